@@ -20,6 +20,30 @@ function dialogBody(): { shown: number; whole: number; text: string } | null {
     : null
 }
 
+/** Leaves the page inside the transaction that stores an app; further requests keep the transaction open until then. */
+function leaveDuring(method: 'get' | 'put', app: string): void {
+  const original = IDBObjectStore.prototype[method]
+  IDBObjectStore.prototype[method] = function (this: IDBObjectStore, ...args: [IDBValidKey]) {
+    const prolong = (): void => void (this.count().onsuccess = prolong)
+    if (JSON.stringify(window.mesoscope.getState().scenario).includes(app)) {
+      prolong()
+      location.href = 'about:blank'
+    }
+    return original.apply(this, args)
+  }
+}
+
+/** Whether a branch of a stored workspace contains a text. */
+function isStored(text: string): Promise<boolean> {
+  return new Promise((resolve) => {
+    const opening = indexedDB.open('mesoscope')
+    opening.onsuccess = () => {
+      const all = opening.result.transaction('kept').objectStore('kept').getAll()
+      all.onsuccess = () => resolve(JSON.stringify(all.result.map(({ branches }) => branches)).includes(text))
+    }
+  })
+}
+
 describe.skipIf(!isInstalled)('the page in Safari’s engine', () => {
   let browser: WebKit
   let server: Listening
@@ -62,6 +86,19 @@ describe.skipIf(!isInstalled)('the page in Safari’s engine', () => {
       const { scenario } = window.mesoscope.getState()
       return JSON.stringify(scenario).includes('safari')
     })
+  })
+
+  it.each(['get', 'put'] as const)('opens with the work of a page that was left during a stored %s', async (method) => {
+    const address = `${server.url}#/s/first-app?v=1&at=20`
+    await browser.open(address)
+    await browser.press('n')
+    await browser.until('the dialog', dialogBody)
+    await browser.type(`/left-${method}`)
+    await browser.run(leaveDuring, method, `left-${method}`)
+    await browser.press('Enter')
+    await browser.until('the next page', () => location.href === 'about:blank')
+    await browser.open(address)
+    await browser.until('the stored app', isStored, `left-${method}`)
   })
 
   it.each([

@@ -278,6 +278,7 @@ export class Keeper {
     let kept: Workspace | null = null
     await this.world.shelf.change([`workspace/${id}`], ([stored]) => {
       const isOthers = stored !== undefined && (isNewer(stored) || editionOf(stored) !== (known?.edition ?? 0))
+      kept = null
       // If only the cursor has moved, no separate workspace is created.
       if (isOthers && !isChanged) return {}
       const edition = isOthers ? 1 : (known?.edition ?? 0) + (isChanged ? 1 : 0)

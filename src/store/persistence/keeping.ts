@@ -52,8 +52,8 @@ export function makeKeeping(writer: SessionWriter, panels: OpenPanelsStore, worl
     void restOfWords().then(() => writer.notify(notice))
   }
   const make = async (): Promise<Keeper> => {
-    const [{ Keeper }, { browserShelf }] = await Promise.all([import('./keeper.ts'), import('./shelf.ts')])
-    const shelf = world.shelf ?? browserShelf(() => window.indexedDB)
+    const [{ Keeper }, { browserShelf }] = await Promise.all([import('./keeper.ts'), import('./browserShelf.ts')])
+    const shelf = world.shelf ?? browserShelf(window)
     return new Keeper({ shelf, storage, nowMs: Date.now, freshId, tell })
   }
   let keeper: Promise<Keeper> | null = null

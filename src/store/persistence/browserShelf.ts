@@ -1,0 +1,94 @@
+/** The storage of workspaces in the browser's IndexedDB. */
+import type { Puts, Shelf } from './shelf.ts'
+
+const DATABASE = 'mesoscope'
+const STORE = 'kept'
+
+function settled<T>(request: IDBRequest<T>): Promise<T> {
+  return new Promise((resolve, reject) => {
+    request.onsuccess = () => resolve(request.result)
+    request.onerror = () => reject(request.error ?? new Error('IndexedDB failed'))
+  })
+}
+
+/**
+ * Opens a new connection for each use, so that a connection closed by the browser or cleared storage causes no later
+ * errors.
+ */
+async function opened(page: Window): Promise<IDBDatabase> {
+  const request = page.indexedDB.open(DATABASE, 1)
+  request.onupgradeneeded = () => request.result.createObjectStore(STORE)
+  return settled(request)
+}
+
+/** Resolves once the transaction is committed: a request that succeeded may still be rolled back. */
+function committed(transaction: IDBTransaction): Promise<void> {
+  return new Promise((resolve, reject) => {
+    transaction.oncomplete = () => resolve()
+    transaction.onabort = () => reject(transaction.error ?? new Error('IndexedDB took a change back'))
+  })
+}
+
+function write(store: IDBObjectStore, puts: Puts): void {
+  for (const [key, value] of Object.entries(puts)) {
+    if (value === undefined) store.delete(key)
+    else store.put(value, key)
+  }
+}
+
+/** Returns false if the transaction is already being committed or has ended. */
+function abort(transaction: IDBTransaction): boolean {
+  try {
+    transaction.abort()
+    return true
+  } catch {
+    return false
+  }
+}
+
+type Transact = <T>(mode: IDBTransactionMode, work: (store: IDBObjectStore) => Promise<T>) => Promise<T>
+
+/**
+ * Runs transactions, but none while the page is frozen in the back/forward cache: Safari keeps the lock of a frozen
+ * transaction, and every later page would wait for it forever. An aborted transaction runs again if the page returns.
+ */
+function transactionsOf(page: Window): Transact {
+  const running = new Set<IDBTransaction>()
+  let frozen: Promise<unknown> | null = null
+  page.addEventListener('pagehide', ({ persisted }) => {
+    if (!persisted) return
+    const shown = new Promise((resolve) => page.addEventListener('pageshow', resolve, { once: true }))
+    frozen = shown.then(() => (frozen = null))
+    for (const transaction of running) if (abort(transaction)) running.delete(transaction)
+  })
+  const transact: Transact = async (mode, work) => {
+    const database = await opened(page)
+    await frozen
+    const transaction = database.transaction(STORE, mode)
+    running.add(transaction)
+    try {
+      const [, result] = await Promise.all([committed(transaction), work(transaction.objectStore(STORE))])
+      return result
+    } catch (error) {
+      if (running.has(transaction)) throw error
+    } finally {
+      running.delete(transaction)
+      database.close()
+    }
+    return transact(mode, work)
+  }
+  return transact
+}
+
+export function browserShelf(page: Window): Shelf {
+  const transact = transactionsOf(page)
+  return {
+    get: (key) => transact('readonly', (store) => settled<unknown>(store.get(key))),
+    list: (prefix) =>
+      transact('readonly', (store) => settled<unknown[]>(store.getAll(IDBKeyRange.bound(prefix, `${prefix}\uffff`)))),
+    change: (keys, change) =>
+      transact('readwrite', async (store) => {
+        write(store, change(await Promise.all(keys.map((key) => settled<unknown>(store.get(key))))))
+      }),
+  }
+}
