@@ -26,6 +26,16 @@ async function listen(page: Page): Promise<() => Promise<readonly Said[]>> {
   return () => page.evaluate(() => (window as unknown as { said: readonly Said[] }).said)
 }
 
+test('a step that the reader takes before the live region is loaded is announced', async ({ page, mesoscope }) => {
+  let release = (): void => undefined
+  const stepped = new Promise<void>((resolve) => (release = resolve))
+  await page.route('**/Speaker-*.js', (route) => stepped.then(() => route.continue()))
+  await mesoscope.open()
+  await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 1 }))
+  release()
+  await expect(page.locator('output[aria-live=polite]').last()).toContainText(mesoscope.word('step.1.headline'))
+})
+
 for (const lang of ['en', 'zh'] as const) {
   test.describe(`screen readers, ${lang}`, () => {
     test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US' })

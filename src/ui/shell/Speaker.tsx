@@ -61,7 +61,9 @@ export function Speaker(): ReactNode {
       }, EVERY_MS)
       return () => clearInterval(timer)
     }
-    let timer = told.current === null ? null : setTimeout(rest, REST_MS)
+    // This component is loaded late: the reader may have moved the cursor before.
+    const isAtStart = told.current === null && newest(store.getState()) < 0
+    let timer = isAtStart ? null : setTimeout(rest, REST_MS)
     const stop = store.subscribe((session, before) => {
       if (session.cursor === before.cursor) return
       if (timer !== null) clearTimeout(timer)
