@@ -110,3 +110,14 @@ test.describe('by keyboard alone', () => {
     await expect(page.getByRole('search')).toBeHidden()
   })
 })
+
+test('text typed while the palette is loading keeps a space at its end', async ({ mesoscope, page }) => {
+  let release = (): void => undefined
+  const typed = new Promise<void>((resolve) => (release = resolve))
+  await page.route('**/Palette-*.js', (route) => typed.then(() => route.continue()))
+  await mesoscope.open()
+  await page.keyboard.press('Control+k')
+  await page.keyboard.type('whole ')
+  release()
+  await expect(page.getByRole('searchbox', { name: mesoscope.word('palette.label') })).toHaveValue('whole ')
+})

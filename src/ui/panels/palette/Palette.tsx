@@ -43,7 +43,7 @@ function moveFocus(event: KeyboardEvent): void {
 export function Palette({ about }: { readonly about: string | null }): ReactNode {
   const app = useApp()
   const { t } = useWords()
-  const [query, setQuery] = useState(about?.trimEnd() ?? '')
+  const [query, setQuery] = useState(about?.replaceAll('\n', '') ?? '')
   const usable = COMMANDS.filter(
     (command) => !['palette', 'escape'].includes(command.id) && (command.when?.(app) ?? true),
   )
