@@ -53,6 +53,19 @@ test.describe('unsubmitted text', () => {
     await expect(editor).toContainText('HALF WRITTEN')
   })
 
+  test('survives a reload before the first write to the disk has ended', async ({ mesoscope, page }) => {
+    await mesoscope.open()
+    await page.evaluate(() => Object.assign(indexedDB, { open: () => ({}) }) && undefined)
+    const editor = page.locator('.cm-content')
+    await mesoscope.command('command.editor')
+    await editor.fill('HALF WRITTEN')
+    await expect(mesoscope.dialog).not.toContainText(mesoscope.word('editor.good'))
+    await page.reload()
+    await mesoscope.ready()
+    await mesoscope.command('command.editor')
+    await expect(editor).toContainText('HALF WRITTEN')
+  })
+
   test('of the editor runs even if the editor is closed immediately', async ({ mesoscope, page }) => {
     await mesoscope.open()
     await page.evaluate((scenario) => window.mesoscope.load(scenario), own('Abc'))

@@ -4,7 +4,7 @@ import { CLUSTER } from '#sim/components/index.ts'
 import { RunManager } from '#worker/runManager.ts'
 import { onTestFinished } from 'vitest'
 import { makeApp, type App, type AppWorld } from './app.ts'
-import { memoryShelf } from './persistence/shelf.ts'
+import { memoryShelf } from './persistence/shelf.fixture.ts'
 
 export interface NearApp {
   readonly app: App

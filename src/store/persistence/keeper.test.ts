@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Keeper } from './keeper.ts'
-import { memoryShelf } from './shelf.ts'
+import { memoryShelf } from './shelf.fixture.ts'
 
 const DOCUMENT = { version: 1, agents: [{ id: 'a' }], frameworks: [] } as const
 

@@ -122,6 +122,7 @@ export class Keeper {
     const entry = { version: WORKSPACE_VERSION, tab: this.tab, ...workspace }
     try {
       this.setLeft([...this.left().filter((one) => !this.isOwn(one, id)), entry])
+      this.hint()
     } catch {
       // Too large for `localStorage`: the pending asynchronous write stores it, if the browser lets it finish.
     }

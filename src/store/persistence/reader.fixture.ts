@@ -12,7 +12,8 @@ import { withMarker } from '../session/markers.ts'
 import { currentBranch, type SavedFrame } from '../session/session.ts'
 import { Keeper } from './keeper.ts'
 import { keepWork, type WorkKeeping } from './keepWork.ts'
-import { memoryShelf, type Shelf } from './shelf.ts'
+import { memoryShelf } from './shelf.fixture.ts'
+import type { Shelf } from './shelf.ts'
 
 const MOST_TABS = 3
 

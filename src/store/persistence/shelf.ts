@@ -13,20 +13,3 @@ export interface Shelf {
    */
   readonly change: (keys: readonly string[], change: (entries: readonly unknown[]) => Puts) => Promise<void>
 }
-
-/** Storage in memory, for tests and for browsers that deny storage. */
-export function memoryShelf(entries = new Map<string, unknown>()): Shelf {
-  return {
-    get: async (key) => entries.get(key),
-    list: async (prefix) => {
-      const keys = [...entries.keys()].filter((key) => key.startsWith(prefix)).toSorted()
-      return keys.map((key) => entries.get(key))
-    },
-    change: async (keys, change) => {
-      for (const [key, value] of Object.entries(change(keys.map((one) => entries.get(one))))) {
-        if (value === undefined) entries.delete(key)
-        else entries.set(key, value)
-      }
-    },
-  }
-}
