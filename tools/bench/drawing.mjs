@@ -46,12 +46,10 @@ async function long(browser, url) {
   return rows
 }
 
-/** Compact rows at depth 3 on a tall screen, with about 500 arrows in view. */
+/** Compact rows on a tall screen, with about 500 arrows in view. */
 async function dense(browser, url) {
   const { context, page } = await open(browser, url, 4200, { density: 'compact' })
   await load(page, busyCluster(60_000), 20_000)
-  await page.keyboard.press('p')
-  await page.keyboard.press('p')
   await page.evaluate(() => window.mesoscope.goto(10_000))
   await page.mouse.move(700, 450)
   await page.keyboard.down('Control')
@@ -60,15 +58,16 @@ async function dense(browser, url) {
     await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve, 0))))
   }
   await page.keyboard.up('Control')
-  const arrows = await arrowsDrawn(page)
+  // Playing comes first, because scrolling moves most arrows out of view.
   const rows = [
-    row('tall screen: arrows in view', 'arrows', arrows),
+    row('tall screen: arrows in view', 'arrows', await arrowsDrawn(page)),
+    row('tall screen, playing: frames over 17.5 ms', '%', await playing(page)),
+    row('tall screen: arrows in view after playing', 'arrows', await arrowsDrawn(page)),
     row(
       'tall screen, scrolling: frames over 17.5 ms',
       '%',
       await frames(page, SECONDS, () => wheel(page, SECONDS - 0.5)),
     ),
-    row('tall screen, playing: frames over 17.5 ms', '%', await playing(page)),
   ]
   await context.close()
   return rows

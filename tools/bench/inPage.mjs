@@ -44,7 +44,8 @@ export const busyCluster = (untilMs) => ({
  * the reader's settings.
  */
 export async function open(browser, url, height = 900, settings = {}) {
-  const context = await browser.newContext({ viewport: { width: 1440, height }, locale: 'en' })
+  // A returning reader's browser does not store the whole page for offline use in the middle of a measurement.
+  const context = await browser.newContext({ viewport: { width: 1440, height }, locale: 'en', serviceWorkers: 'block' })
   const page = await context.newPage()
   await page.addInitScript(
     (kept) => localStorage.setItem('mesoscope.settings', JSON.stringify({ version: 1, ...kept })),

@@ -1,5 +1,5 @@
 // Serves dist/ like a CDN: with compression, caching and no directory listing. For benchmarks only.
-import { createReadStream, existsSync, readFileSync, statSync } from 'node:fs'
+import { createReadStream, existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { createServer } from 'node:http'
 import path from 'node:path'
 import { brotliCompressSync, gzipSync } from 'node:zlib'
@@ -15,9 +15,16 @@ const TYPES = {
 
 const PACK = { br: (bytes) => brotliCompressSync(bytes), gzip: (bytes) => gzipSync(bytes, { level: 9 }) }
 
+/** Compresses the files beforehand: Brotli would take a core for seconds while the page is measured. */
+function compressed(folder) {
+  const files = readdirSync(folder, { recursive: true }).map((name) => path.join(folder, name))
+  const texts = files.filter((file) => TYPES[path.extname(file)])
+  return new Map(texts.map((file) => [`br ${file}`, PACK.br(readFileSync(file))]))
+}
+
 /** Starts a server on a free port; resolves to `{ url, close }`. */
 export async function serve(folder) {
-  const cache = new Map()
+  const cache = compressed(folder)
   const server = createServer((request, response) => {
     const { pathname } = new URL(`http://localhost${request.url ?? '/'}`)
     const file = path.join(folder, pathname === '/' ? 'index.html' : path.normalize(pathname))
