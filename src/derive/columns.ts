@@ -1,5 +1,4 @@
 /** Typed arrays that grow by doubling. Derived data is stored in columns, as the trace is. */
-import { lastAtMost } from '#base/search.ts'
 
 export class IntColumn {
   data: Int32Array
@@ -19,9 +18,19 @@ export class IntColumn {
     return this.data[i] as number
   }
 
-  /** Index of the last entry ≤ value among ascending entries, or -1. */
+  /**
+   * Index of the last entry ≤ value among ascending entries, or -1. The general `lastAtMost` sees many kinds of arrays
+   * and is slower for that; a frame searches thousands of times.
+   */
   lastAtMost(value: number): number {
-    return lastAtMost(this.data, value, this.length)
+    const { data } = this
+    let after = 0
+    for (let high = this.length; after < high;) {
+      const middle = (after + high) >> 1
+      if ((data[middle] as number) <= value) after = middle + 1
+      else high = middle
+    }
+    return after - 1
   }
 }
 

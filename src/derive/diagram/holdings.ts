@@ -19,12 +19,20 @@ function filterEnd(trace: TraceStore, series: Series): number {
   return until < (trace.at[trace.count - 1] as number) ? trace.ordinalAt(until) : Infinity
 }
 
+/** The agent is the last part but one in the name of a filter's series. */
+function filterAgent({ name }: Series): string {
+  const end = name.lastIndexOf('/')
+  return name.slice(name.lastIndexOf('/', end - 1) + 1, end)
+}
+
 /** Intervals on agents, sorted by begin: all of them, and separate lists for the agents that were queried. */
 class AtAgents {
   readonly all: Intervals<Series>
+  /** The agent of each of `all`. */
+  readonly agents: string[] = []
   private readonly asked = new Map<string, Intervals<Series>>()
   private readonly endOf: (series: Series) => number
-  readonly agentOf: (series: Series) => string
+  private readonly agentOf: (series: Series) => string
 
   constructor(endOf: (series: Series) => number, agentOf: (series: Series) => string) {
     this.all = new Intervals(endOf)
@@ -34,7 +42,9 @@ class AtAgents {
 
   add(start: number, series: Series): void {
     this.all.add(start, series)
-    if (this.asked.size > 0) this.asked.get(this.agentOf(series))?.add(start, series)
+    const agent = this.agentOf(series)
+    this.agents.push(agent)
+    this.asked.get(agent)?.add(start, series)
   }
 
   /** Intervals of one agent. The first call scans all intervals. */
@@ -44,7 +54,7 @@ class AtAgents {
     const own = new Intervals(this.endOf)
     this.asked.set(agent, own)
     this.all.items.forEach((series, i) => {
-      if (this.agentOf(series) === agent) own.add(this.all.start(i), series)
+      if (this.agents[i] === agent) own.add(this.all.start(i), series)
     })
     return own
   }
@@ -58,17 +68,13 @@ export class Holdings {
   private readonly trace: TraceStore
   /** Caches the last decoded point of a series: a bar in view is drawn in every frame. */
   private readonly read = new WeakMap<Series, { readonly k: number; readonly body: unknown }>()
-  private readonly agents = new WeakMap<Series, string>()
   private entries: MapIterator<[string, Series]>
   private seen = 0
 
   constructor(trace: TraceStore) {
     this.trace = trace
-    this.offers = new AtAgents(endOrdinal, (series) => this.offerAgent(series))
-    this.filters = new AtAgents(
-      (series) => filterEnd(trace, series),
-      ({ name }) => name.split('/').at(-2) as string,
-    )
+    this.offers = new AtAgents(endOrdinal, (series) => trace.pointMember(series, 0, 'agent') ?? '')
+    this.filters = new AtAgents((series) => filterEnd(trace, series), filterAgent)
     this.entries = trace.series.entries()
   }
 
@@ -105,14 +111,6 @@ export class Holdings {
     const body = this.trace.pointBody(series, k) as OfferPoint
     this.read.set(series, { k, body })
     return body
-  }
-
-  private offerAgent(series: Series): string {
-    const known = this.agents.get(series)
-    if (known !== undefined) return known
-    const { agent } = this.trace.pointBody(series, 0) as OfferPoint
-    this.agents.set(series, agent)
-    return agent
   }
 
   /** Data of a filter, or null if the trace contains only its end. */

@@ -34,7 +34,7 @@ export class Intervals<T> {
    * Calls `found` for each interval that overlaps [from, to], in order of begin, until it returns `false`. Cost:
    * blocks before `to` + hits.
    */
-  overlapping(from: number, to: number, found: (item: T, start: number, end: number) => unknown): void {
+  overlapping(from: number, to: number, found: (item: T, start: number, end: number, index: number) => unknown): void {
     const stop = this.firstAfter(to)
     for (let block = 0; block << BLOCK_BITS < stop; block += 1) {
       if (this.latestEnd(block) < from) continue
@@ -42,7 +42,7 @@ export class Intervals<T> {
       for (let i = block << BLOCK_BITS; i < last; i += 1) {
         const item = this.items[i] as T
         const end = this.endOf(item)
-        if (end >= from && found(item, this.starts[i] as number, end) === false) return
+        if (end >= from && found(item, this.starts[i] as number, end, i) === false) return
       }
     }
   }
@@ -53,7 +53,8 @@ export class Intervals<T> {
     const first = block << BLOCK_BITS
     if (first + BLOCK > this.items.length) return Infinity
     let latest = -Infinity
-    for (let i = first; i < first + BLOCK; i += 1) latest = Math.max(latest, this.endOf(this.items[i] as T))
+    for (let i = first; i < first + BLOCK && latest < Infinity; i += 1)
+      latest = Math.max(latest, this.endOf(this.items[i] as T))
     if (latest < Infinity) this.latest[block] = latest
     return latest
   }

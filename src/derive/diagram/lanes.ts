@@ -71,6 +71,12 @@ const TONES: Readonly<Record<LaneRole, Tone>> = {
 const EXECUTOR_ROLES: readonly LaneRole[] = ['execdriver', 'executor', 'task', 'daemon', 'registry', 'process']
 const OF_EXECUTOR: ReadonlySet<LaneRole> = new Set(EXECUTOR_ROLES)
 
+/** Extends a list up to an index: a write far beyond its end would turn it into a slow dictionary. */
+function reaching<T>(list: (T | undefined)[], index: number): (T | undefined)[] {
+  while (list.length <= index) list.push(undefined)
+  return list
+}
+
 interface Seat {
   readonly id: string
   readonly role: LaneRole
@@ -93,8 +99,8 @@ export class LaneBook {
   private readonly ranks: number[] = []
   private readonly agentIndex: ReadonlyMap<string, number>
   private readonly frameworkIndex: ReadonlyMap<string, number>
-  private readonly laneOfString: number[] = []
-  private readonly roleOfString: Role[] = []
+  private readonly laneOfString: (Lane | undefined)[] = []
+  private readonly roleOfString: (Role | undefined)[] = []
   private readonly hidden: ReadonlySet<string>
   readonly cast: Cast
   readonly view: ViewOptions
@@ -115,11 +121,7 @@ export class LaneBook {
 
   /** `laneOf` for a string index of the trace; cached. */
   laneOfNumber(trace: TraceStore, number: number): Lane {
-    const known = this.laneOfString[number]
-    if (known !== undefined) return this.byNumber[known] as Lane
-    const lane = this.laneOf(trace.text(number))
-    this.laneOfString[number] = lane.n
-    return lane
+    return (reaching(this.laneOfString, number)[number] ??= this.laneOf(trace.text(number)))
   }
 
   lane(n: number): Lane {
@@ -151,7 +153,7 @@ export class LaneBook {
 
   /** `roleOf` for a string index of the trace; cached. */
   roleOfNumber(trace: TraceStore, number: number): Role {
-    return (this.roleOfString[number] ??= this.roleOf(trace.text(number)))
+    return (reaching(this.roleOfString, number)[number] ??= this.roleOf(trace.text(number)))
   }
 
   private detailOf(group: string): number {

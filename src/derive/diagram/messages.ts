@@ -52,9 +52,15 @@ function lookOf(name: string, entry: MessageEntry | undefined): MessageLook {
   }
 }
 
+interface KnownLook {
+  readonly from: string
+  readonly to: string
+  readonly look: MessageLook
+}
+
 /** Appearance of the messages of one trace, cached by name and by the roles of both ends. */
 export class MessageLooks {
-  private readonly known = new Map<string, MessageLook>()
+  private readonly known = new Map<number, KnownLook[]>()
   /** Cache by the ordinal of the `sent` record. */
   private readonly updates = new Map<number, MessageLook>()
   private readonly trace: TraceStore
@@ -68,14 +74,14 @@ export class MessageLooks {
   /** Appearance of a `sent`, `delivered` or `lost` record. */
   at(i: number): MessageLook {
     const { trace, lanes } = this
-    const name = trace.text(trace.name[i] as number)
+    const number = trace.name[i] as number
     const from = lanes.roleOfNumber(trace, trace.from[i] as number)
     const to = lanes.roleOfNumber(trace, trace.to[i] as number)
-    const key = `${name}|${from}|${to}`
-    const known = this.known.get(key)
-    if (known) return known
+    const named = this.known.get(number) ?? []
+    for (const known of named) if (known.from === from && known.to === to) return known.look
+    const name = trace.text(number)
     const look = lookOf(name, messageEntry(name, from, to))
-    this.known.set(key, look)
+    this.known.set(number, [...named, { from, to, look }])
     return look
   }
 

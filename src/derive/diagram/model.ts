@@ -2,6 +2,7 @@
  * All data that the diagram derives from one trace and one view, extended with the trace. Zoom and density are not
  * part of it, because they only stretch the axis.
  */
+import { sameJson } from '#base/json.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { Axis } from './axis.ts'
@@ -67,8 +68,13 @@ interface Known {
   readonly model: DiagramModel
   readonly shape: string
   readonly cuts: number
-  readonly scenario: Scenario
+  scenario: Scenario
   count: number
+}
+
+/** Most edits leave the frameworks and agents as they are, and a model needs nothing else of its scenario. */
+function hasCastOf(known: Known, scenario: Scenario): boolean {
+  return known.scenario === scenario || sameJson(known.model.lanes.cast, castOf(scenario))
 }
 
 /** Maximum number of cached models for one trace: of the diagram, of a table, and a previous one. */
@@ -82,7 +88,7 @@ const KNOWN = new WeakMap<TraceStore, Known[]>()
 export function diagramModel(trace: TraceStore, scenario: Scenario, view: ViewOptions): DiagramModel {
   const shape = shapeOf(view)
   const models = (KNOWN.get(trace) ?? []).filter(({ cuts }) => cuts === trace.cuts)
-  let known = models.find((other) => other.shape === shape && other.scenario === scenario)
+  let known = models.find((other) => other.shape === shape && hasCastOf(other, scenario))
   if (!known) {
     const model = new DiagramModel(trace, castOf(scenario), view)
     known = { model, shape, cuts: trace.cuts, scenario, count: trace.count }
@@ -91,6 +97,7 @@ export function diagramModel(trace: TraceStore, scenario: Scenario, view: ViewOp
     known.count = trace.count
   }
   const kept = known
+  kept.scenario = scenario
   KNOWN.set(trace, [kept, ...models.filter((other) => other !== kept)].slice(0, MOST_KNOWN))
   kept.model.axis.stretch = stretchOf(view)
   return kept.model

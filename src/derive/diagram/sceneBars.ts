@@ -47,9 +47,9 @@ function inColumns(
     const slots = new Slots()
     let count = 0
     const intervals = agent === null ? of.all : of.of(agent)
-    intervals.overlapping(from, to, (series, start, end) => {
+    intervals.overlapping(from, to, (series, start, end, index) => {
       // The group column skips agents with their own column.
-      if (agent === null && model.lanes.hasOwnLane(of.agentOf(series))) return true
+      if (agent === null && model.lanes.hasOwnLane(of.agents[index] as string)) return true
       count += 1
       put({ series, start, end, x, slots })
       return count < MOST_BARS

@@ -41,8 +41,9 @@ export class Timers {
     for (let i = this.read; i < until; i += 1) {
       if (trace.type[i] !== TYPE_TIMER) continue
       const component = trace.from[i] as number
+      if (trace.text(component).includes('/')) continue
       const lane = lanes.laneOfNumber(trace, component)
-      if (lane.component !== null && !trace.text(component).includes('/')) this.take(i, component, lane.n)
+      if (lane.component !== null) this.take(i, component, lane.n)
     }
     this.read = Math.max(this.read, until)
   }

@@ -111,13 +111,27 @@ export function appAt(trace: TraceStore, framework: string, id: string, ordinal:
   return series ? appIn(trace, series, ordinal) : null
 }
 
+/** Decoded points of each task by their number in the trace: lists read all tasks several times a second. */
+const TASK_POINTS = new WeakMap<Series, Map<number, TaskPoint>>()
+
+/** The k-th point of a task's series. */
+export function taskPoint(trace: TraceStore, series: Series, k: number): TaskPoint {
+  let decoded = TASK_POINTS.get(series)
+  if (!decoded) TASK_POINTS.set(series, (decoded = new Map<number, TaskPoint>()))
+  const number = series.points[k] as number
+  let point = decoded.get(number)
+  if (!point) decoded.set(number, (point = trace.pointBody(series, k) as TaskPoint))
+  return point
+}
+
 /** Tasks of all frameworks as the master sees them, newest first; at most `most`. */
 export function tasksAt(trace: TraceStore, ordinal: number, most: number): readonly TaskPoint[] {
   const all = seriesIndex(trace).of('task')
   const tasks: TaskPoint[] = []
   for (let k = all.length - 1; k >= 0 && tasks.length < most; k -= 1) {
-    const found = pointOf<TaskPoint>(trace, all[k] as Series, ordinal)
-    if (found) tasks.push(found.body)
+    const series = all[k] as Series
+    const last = trace.pointAt(series, ordinal)
+    if (last >= 0) tasks.push(taskPoint(trace, series, last))
   }
   return tasks
 }
@@ -149,20 +163,20 @@ export interface ShareLine {
   readonly steps: readonly (readonly [at: number, share: number])[]
 }
 
-/** Dominant shares of the frameworks, each with its step line; at most the `most` newest corners. */
-export function sharesAt(trace: TraceStore, ordinal: number, most: number): readonly ShareLine[] {
-  return seriesIndex(trace)
-    .of('share')
-    .flatMap((series) => {
-      const [, role, framework] = series.name.split('/')
-      const k = trace.pointAt(series, ordinal)
-      if (framework === undefined || k < 0) return []
-      const steps: [number, number][] = []
-      for (let i = Math.max(0, k + 1 - most); i <= k; i += 1) {
-        steps.push([series.ats[i] as number, series.values[i] as number])
-      }
-      const body = trace.pointBody(series, k) as { resource?: string } | null
-      const share = series.values[k] as number
-      return [{ framework, role: role as string, share, resource: body?.resource ?? '', steps }]
-    })
+/** Dominant shares of the first `mostLines` frameworks, each with the `most` newest corners of its step line. */
+export function sharesAt(trace: TraceStore, ordinal: number, most: number, mostLines = Infinity): readonly ShareLine[] {
+  const lines: ShareLine[] = []
+  for (const series of seriesIndex(trace).of('share')) {
+    if (lines.length >= mostLines) break
+    const [, role = '', framework] = series.name.split('/')
+    const k = trace.pointAt(series, ordinal)
+    if (framework === undefined || k < 0) continue
+    const steps: [number, number][] = []
+    for (let i = Math.max(0, k + 1 - most); i <= k; i += 1) {
+      steps.push([series.ats[i] as number, series.values[i] as number])
+    }
+    const resource = trace.pointMember(series, k, 'resource') ?? ''
+    lines.push({ framework, role, share: series.values[k] as number, resource, steps })
+  }
+  return lines
 }

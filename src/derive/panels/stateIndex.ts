@@ -2,8 +2,8 @@
  * Index of the `state` records of each component and machine: the state at a record, and when it was entered.
  * Extended with the trace.
  */
+import { lastAtMost } from '#base/search.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { IntColumn } from '../columns.ts'
 import { perTrace } from '../perTrace.ts'
 
 const TYPE_STATE = 3
@@ -30,7 +30,9 @@ export function stateOf(trace: TraceStore, i: number): StateAt {
 }
 
 export class StateIndex {
-  private readonly byComponent = new Map<number, IntColumn>()
+  /** Ids of all components and machines, in order of first appearance. */
+  readonly ids: string[] = []
+  private readonly byComponent = new Map<string, number[]>()
   private read = 0
   readonly trace: TraceStore
 
@@ -42,41 +44,40 @@ export class StateIndex {
     const { trace } = this
     for (let i = this.read; i < trace.count; i += 1) {
       if (trace.type[i] !== TYPE_STATE) continue
-      const component = trace.from[i] as number
-      let line = this.byComponent.get(component)
-      if (!line) {
-        line = new IntColumn(4)
-        this.byComponent.set(component, line)
+      const id = trace.text(trace.from[i] as number)
+      const line = this.byComponent.get(id)
+      if (line) line.push(i)
+      else {
+        this.byComponent.set(id, [i])
+        this.ids.push(id)
       }
-      line.push(i)
     }
     this.read = trace.count
   }
 
   /** Last transition at or before a record, or null. */
   at(of: string, ordinal: number): StateAt | null {
-    const line = this.byComponent.get(this.trace.numberOf(of))
-    const k = line ? line.lastAtMost(ordinal) : -1
-    return line && k >= 0 ? stateOf(this.trace, line.at(k)) : null
+    const line = this.byComponent.get(of)
+    const k = line ? lastAtMost(line, ordinal) : -1
+    return line && k >= 0 ? stateOf(this.trace, line[k] as number) : null
   }
 
   /** The last transitions up to a record, newest first. */
   history(of: string, ordinal: number, most: number): readonly StateAt[] {
-    const line = this.byComponent.get(this.trace.numberOf(of))
+    const line = this.byComponent.get(of)
     if (!line) return []
     const found: StateAt[] = []
-    for (let k = line.lastAtMost(ordinal); k >= 0 && found.length < most; k -= 1)
-      found.push(stateOf(this.trace, line.at(k)))
+    for (let k = lastAtMost(line, ordinal); k >= 0 && found.length < most; k -= 1)
+      found.push(stateOf(this.trace, line[k] as number))
     return found
   }
 
   /** Live components at a record, in order of first appearance; at most `most`. */
   components(ordinal: number, most: number): readonly string[] {
     const found: string[] = []
-    for (const [component, line] of this.byComponent) {
-      const id = this.trace.text(component)
-      const k = id.includes('/') ? -1 : line.lastAtMost(ordinal)
-      if (k >= 0 && stateOf(this.trace, line.at(k)).state !== '') found.push(id)
+    for (const [id, line] of this.byComponent) {
+      const k = id.includes('/') ? -1 : lastAtMost(line, ordinal)
+      if (k >= 0 && stateOf(this.trace, line[k] as number).state !== '') found.push(id)
       if (found.length >= most) break
     }
     return found
@@ -85,12 +86,11 @@ export class StateIndex {
   /** Live machines within a component's state (`OWNER/…`: offers, tasks and so on) at a record. */
   booksOf(owner: string, ordinal: number, most: number): readonly StateAt[] {
     const found: StateAt[] = []
-    for (const [component, line] of this.byComponent) {
-      const id = this.trace.text(component)
+    for (const [id, line] of this.byComponent) {
       if (!id.startsWith(`${owner}/`)) continue
-      const k = line.lastAtMost(ordinal)
+      const k = lastAtMost(line, ordinal)
       if (k < 0) continue
-      const state = stateOf(this.trace, line.at(k))
+      const state = stateOf(this.trace, line[k] as number)
       if (state.state !== '') found.push(state)
     }
     return found.sort((a, b) => b.ordinal - a.ordinal).slice(0, most)

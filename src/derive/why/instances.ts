@@ -3,7 +3,7 @@ import { submittedTasks } from '#model/scenario/action.ts'
 import type { BatchSpec, Scenario, TaskSpec } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { type AppPoint, type AppTask, taskSeries, type TaskPoint } from '#model/trace/series.ts'
-import type { AppAt } from '../panels/seriesIndex.ts'
+import { type AppAt, taskPoint } from '../panels/seriesIndex.ts'
 import { beginOf, registrationAt } from './registrations.ts'
 import { isSchedulerGone, type Moment, schedulerTrouble, unreachableSince } from './moment.ts'
 
@@ -77,9 +77,7 @@ function wordsOn({ trace, ordinal }: Moment, framework: string): Word {
   return (task) => {
     const series = trace.series.get(taskSeries(registration.key, task))
     const k = series ? trace.pointAt(series, ordinal) : -1
-    return series && k >= 0 && (series.ordinals[k] as number) >= begin
-      ? (trace.pointBody(series, k) as TaskPoint | null)
-      : null
+    return series && k >= 0 && (series.ordinals[k] as number) >= begin ? taskPoint(trace, series, k) : null
   }
 }
 

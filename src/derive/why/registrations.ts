@@ -20,9 +20,9 @@ class RegistrationIndex {
   }
 
   grow(): void {
-    const { strings } = this.trace
-    for (; this.read < strings.length; this.read += 1) {
-      const machine = strings[this.read] as string
+    const { ids } = stateIndex(this.trace)
+    for (; this.read < ids.length; this.read += 1) {
+      const machine = ids[this.read] as string
       const [first] = MACHINE.exec(machine) ?? []
       if (first !== undefined) this.machines.set(first, [...(this.machines.get(first) ?? []), machine])
     }

@@ -7,6 +7,7 @@ import { decodeText } from '#base/platform.ts'
 import { firstNot, lastAtMost } from '#base/search.ts'
 import { readUtf8 } from '#base/utf8.ts'
 import type { TraceChunk } from './chunk.ts'
+import { memberText } from './memberText.ts'
 import { Readable } from './readable.ts'
 
 /** Below this length, in bytes, decoding in a loop is faster than `TextDecoder`. */
@@ -235,6 +236,12 @@ export class TraceStore extends Readable {
     return text === '' ? null : JSON.parse(text)
   }
 
+  /** The first text with a key in the body of a point, read without decoding the rest of the body. */
+  pointMember(series: Series, k: number, key: string): string | undefined {
+    const { arena, from, to } = bodyAt(this.pointArenas, series.points[k] as number)
+    return memberText(arena, from, to, key)
+  }
+
   /** Index of the point whose value is valid at the record `ordinal`, or -1. Binary search. */
   pointAt(series: Series, ordinal: number): number {
     return lastAtMost(series.ordinals, ordinal)
@@ -248,11 +255,9 @@ export class TraceStore extends Readable {
 
 type Growing = { -readonly [K in keyof Series]: Series[K] }
 
-/** Initial capacity of a series. There are hundreds of thousands with one or two points; an empty array grows to 17 at the first push. */
-const FEW_POINTS = 6
-
+/** Hundreds of thousands of series have two points, and an array reserves room for 17 more at its first push. */
 function added(list: number[], value: number): number[] {
-  if (list.length < FEW_POINTS) return list.concat(value)
+  if (list.length === 1) return [list[0] as number, value]
   list.push(value)
   return list
 }

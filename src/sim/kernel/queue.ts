@@ -21,10 +21,12 @@ export interface DueQueue {
   readonly instants: Map<number, Instant>
   /** Cache of the last look-up: consecutive entries are mostly due at the same instant. */
   newest: Instant | null
+  /** Number of entries. */
+  size: number
 }
 
 export function makeQueue(): DueQueue {
-  return { heap: [], instants: new Map(), newest: null }
+  return { heap: [], instants: new Map(), newest: null, size: 0 }
 }
 
 function instantAt(queue: DueQueue, at: number): Instant {
@@ -42,6 +44,7 @@ function instantAt(queue: DueQueue, at: number): Instant {
 /** Adds an entry. Its `seq` must be higher than that of all earlier entries. */
 export function putEntry(queue: DueQueue, entry: QueueEntry): void {
   instantAt(queue, entry.at).entries.push(entry)
+  queue.size += 1
 }
 
 /** Returns the earliest entry without removing it. */
@@ -57,8 +60,9 @@ export function peekEntry(queue: DueQueue): QueueEntry | undefined {
 }
 
 /** Removes the entry that `peekEntry` returned last. */
-export function dropFirst({ heap }: DueQueue): void {
-  const instant = heap[0] as Instant
+export function dropFirst(queue: DueQueue): void {
+  const instant = queue.heap[0] as Instant
+  queue.size -= 1
   instant.entries[instant.head] = null
   instant.head += 1
 }

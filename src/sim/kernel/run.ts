@@ -191,7 +191,7 @@ export class Run {
   /** Number of components, processes and queued entries: a measure of the time that a checkpoint takes. */
   get objects(): number {
     const { instances, processes, queue } = this.sim.world
-    return queue.heap.reduce((sum, { entries }) => sum + entries.length, instances.size + processes.size)
+    return instances.size + processes.size + queue.size
   }
 
   checkpoint(): Checkpoint {

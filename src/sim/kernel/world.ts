@@ -229,6 +229,7 @@ export function letGo({ queue, ...world }: World): void {
   queue.heap.length = 0
   queue.instants.clear()
   queue.newest = null
+  queue.size = 0
 }
 
 export function makeWorld(latency: Span, links: Faults['links']): World {

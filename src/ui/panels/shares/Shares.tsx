@@ -87,12 +87,12 @@ function nextOf(lines: readonly ShareLine[], trace: TraceStore, ordinal: number)
 
 export function Shares({ closes = false }: Closing): ReactNode {
   const { store } = useApp()
-  const { t, number, maybe } = useWords()
+  const { t, number, maybe, colon } = useWords()
   const moment = useMoment()
   useBranch((branch) => branch.revision)
   const { trace, scenario } = currentBranch(store.getState())
   const ordinal = Math.min(moment.ordinal, trace.count - 1)
-  const lines = sharesAt(trace, ordinal, MOST_STEPS).slice(0, MOST_LINES)
+  const lines = sharesAt(trace, ordinal, MOST_STEPS, MOST_LINES)
   const first = Math.min(moment.at, ...lines.map(({ steps }) => steps[0]?.[0] ?? moment.at))
   const frame: Frame = { from: first, to: Math.max(moment.at, first + 1), top: topOf(lines) }
   const lowest = nextOf(lines, trace, ordinal)
@@ -118,8 +118,9 @@ export function Shares({ closes = false }: Closing): ReactNode {
                 <svg viewBox="0 0 18 4" aria-hidden="true">
                   <path {...lineOf(hueNumber(scenario.frameworks, line.framework), styles.line)} d="M0 2H18" />
                 </svg>
-                {frameworkName(line.framework)} {number(line.share, 2)}{' '}
-                {maybe(`resource.${line.resource}`, {}, line.resource)}
+                {frameworkName(line.framework)}
+                {colon}
+                {number(line.share, 2)} {maybe(`resource.${line.resource}`, {}, line.resource)}
               </li>
             ))}
           </ul>
