@@ -32,6 +32,8 @@ export type ToWorker =
       readonly records: number
       readonly beside?: boolean
     }
+  /** The cursor rests at a time, after which an edit may follow: the worker prepares a checkpoint there. */
+  | { readonly type: 'rest'; readonly run: string; readonly atMs: number }
   | { readonly type: 'close'; readonly run: string }
   | { readonly type: 'ping'; readonly n: number }
   /** A question that is answered by running a scenario; the `answer` carries the same number. */

@@ -13,6 +13,7 @@ import { readSettings, writeSettings, type Store } from './persistence/persist.t
 import type { Shelf } from './persistence/shelf.ts'
 import { makeSession, type Session, type SessionStore } from './session/session.ts'
 import { startLang } from './persistence/settings.ts'
+import { reportRests } from './simulator/rests.ts'
 import { SimClient } from './simulator/simClient.ts'
 import { Playback } from './playback/playback.ts'
 import { makeOpenPanels, type OpenPanelsStore } from './session/openPanels.ts'
@@ -87,6 +88,7 @@ export function makeApp(world: AppWorld): App {
 export async function startApp(app: App, world: AppWorld, arrive: (() => Promise<void>) | null = null): Promise<void> {
   const { store, panels, opener, client } = app
   client.start()
+  reportRests(store, client)
   const { hash, search } = world.window.location
   const workspace = workspaceIn(world.window.history.state)
   rememberPlaces(world.window, store)

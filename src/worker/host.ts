@@ -63,6 +63,9 @@ scope.onmessage = (event: MessageEvent<ToWorker>) => {
     case 'goal':
       runManager.goal(message.run, message.untilMs, message.records, message.beside)
       break
+    case 'rest':
+      runManager.rest(message.run, message.atMs)
+      break
     case 'close':
       runManager.close(message.run)
       break

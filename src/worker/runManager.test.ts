@@ -221,3 +221,41 @@ describe('RunManager', () => {
     expect(page.runManager.busy).toBe(false)
   })
 })
+
+describe('an edit after a rest of the cursor', () => {
+  /** Returns the number of replayed records; the trace must equal that of a run from the start. */
+  function replayed(restMs: number | null, restsIn = 'main'): number {
+    const page = aPage()
+    const compute = (request: ReturnType<typeof open>): void => {
+      page.runManager.open(request)
+      page.runManager.goal(request.run, 30_000, 1_000_000)
+      page.finish()
+    }
+    compute(open('fresh', 1, textOf(20_000, [SLOW])))
+    compute(open('other', 1, textOf(20_000, [{ ...SLOW, atMs: 10 }])))
+    compute(open('main', 1, textOf(20_000)))
+    if (restMs !== null) page.runManager.rest(restsIn, restMs)
+    page.finish()
+    const have = (page.traces.get('main') as TraceStore).ordinalAt(SLOW.atMs - 1) + 1
+    const resume = vi.spyOn(Run, 'resume')
+    compute(open('main', 2, textOf(20_000, [SLOW]), 'main', have))
+    const resumedAt = resume.mock.lastCall?.[2].records ?? 0
+    resume.mockRestore()
+    expect(page.lines('main')).toEqual(page.lines('fresh'))
+    return have - resumedAt
+  }
+
+  it('replays no record if the cursor rested just before the edit', () => {
+    expect(replayed(null)).toBeGreaterThan(0)
+    expect(replayed(SLOW.atMs - 1)).toBe(0)
+  })
+
+  it.each([
+    ['long before the edit', 5000, 'main'],
+    ['after the edit', 16_000, 'main'],
+    ['after the end of the run', 25_000, 'main'],
+    ['in another run', SLOW.atMs - 1, 'other'],
+  ])('resumes at an ordinary checkpoint if the cursor rested %s', (_, atMs, run) => {
+    expect(replayed(atMs, run)).toBe(replayed(null))
+  })
+})

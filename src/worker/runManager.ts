@@ -9,6 +9,7 @@ import { samePrefix } from '#model/scenario/edit.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { FromWorker, ToWorker } from '#model/protocol.ts'
 import { transferables } from '#model/trace/chunk.ts'
+import { RestingPoint } from './restingPoint.ts'
 
 type Open = Extract<ToWorker, { type: 'open' }>
 
@@ -67,6 +68,8 @@ const CHECKPOINT_COST = 0.15
 /** The same in a long run, whose checkpoints are thinned out soon. */
 const LONG_CHECKPOINT_COST = 0.04
 const LONG_RECORDS = 50_000
+/** Weight of a checkpoint above which a copy for each rest of the cursor costs too much time and memory. */
+const MOST_RESTING_WEIGHT = 5000
 export const MAX_RUNS = 12
 
 export class RunManager {
@@ -74,6 +77,7 @@ export class RunManager {
   private watched: string | null = null
   /** Id of the run that is compared with the watched run. It advances only while the watched run has no work. */
   private beside: string | null = null
+  private resting: RestingPoint | null = null
 
   private readonly cluster: ClusterDefinition
   private readonly world: KeeperWorld
@@ -93,6 +97,7 @@ export class RunManager {
     const document: unknown = JSON.parse(text)
     const base = this.runs.get(request.from ?? id)
     const kept = this.begin(request, document, parsed.value, base)
+    this.resting = null
     this.runs.delete(id)
     this.runs.set(id, kept)
     this.watched = id
@@ -109,14 +114,33 @@ export class RunManager {
     const same = base ? samePrefix(base.document as never, document as never) : 0
     // The page's records of another run are valid only if that run is known here.
     const have = request.from === null || same > 0 ? request.have : 0
-    const usable = base?.checkpoints.filter((known) => known.at < same && known.records <= have) ?? []
-    const last = usable.at(-1)
+    const isUsable = (known: Checkpoint): boolean => known.at < same && known.records <= have
+    const usable = base?.checkpoints.filter(isUsable) ?? []
+    const last = base && this.lastCheckpoint(base, isUsable)
+    if (last && last !== usable.at(-1) && usable.length < CHECKPOINTS_KEPT) usable.push(last)
     const run =
       base && last ? Run.resume(scenario, this.cluster, last, base.run.strings) : Run.start(scenario, this.cluster)
     const goal = { untilMs: 0, records: 0 }
     const next = { nextCheckpoint: run.records + CHECKPOINT_RECORDS, advancedMs: 0, copyMs: base?.copyMs ?? COPY_MS }
     const fresh = { ...next, toldAt: -Infinity, chunks: 0, goal }
     return { id, epoch, document, run, checkpoints: usable, have, ...fresh }
+  }
+
+  /** The latest usable one among the checkpoints of a run and that of the resting cursor. */
+  private lastCheckpoint(kept: Kept, isUsable: (known: Checkpoint) => boolean): Checkpoint | undefined {
+    const last = kept.checkpoints.findLast(isUsable)
+    const rested = this.resting?.of === kept.run ? this.resting.checkpoint : null
+    return rested && isUsable(rested) && rested.records > (last?.records ?? 0) ? rested : last
+  }
+
+  /** Prepares a checkpoint at a time that the run has passed, after its first checkpoint. */
+  rest(id: string, atMs: number): void {
+    const kept = this.runs.get(id)
+    if (!kept || kept.run.now <= atMs) return
+    const last = this.lastCheckpoint(kept, ({ at }) => at <= atMs)
+    if (!last || kept.checkpoints.some(({ weight }) => weight > MOST_RESTING_WEIGHT)) return
+    const { run } = kept
+    this.resting = new RestingPoint(run, Run.resume(run.scenario, this.cluster, last, run.strings), atMs)
   }
 
   private forgetOldest(): void {
@@ -135,14 +159,15 @@ export class RunManager {
   }
 
   close(id: string): void {
+    this.resting = null
     this.runs.delete(id)
     if (this.watched === id) this.watched = null
     if (this.beside === id) this.beside = null
   }
 
-  /** Whether the watched run or the compared run has not reached its goal yet. */
+  /** Whether the watched run or the compared run has not reached its goal yet, or a checkpoint is being prepared. */
   get busy(): boolean {
-    return this.next() !== null
+    return this.next() !== null || this.resting?.busy === true
   }
 
   private next(): Kept | null {
@@ -161,6 +186,7 @@ export class RunManager {
 
   /** Advances one run by one slice and posts the new records. */
   work(): void {
+    this.resting?.advance()
     const kept = this.next()
     if (!kept) return
     const started = this.world.nowMs()

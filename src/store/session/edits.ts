@@ -171,11 +171,14 @@ export function branchHere(writer: SessionWriter, name: BranchName): void {
 function makeBranch(writer: SessionWriter, parent: Branch, parsed: Parsed, name: BranchName): void {
   const { cursor, order, branches } = writer.session
   const id = freeId(writer)
-  const copy = parent.trace.fork(parent.trace.count)
+  const same = samePrefix(parent.document, parsed.document)
+  const have = recordsBefore(parent.trace, same)
+  // Outdated records before the cursor stay on the screen until the worker replaces them.
+  const copy = parent.trace.fork(have > cursor.ordinal ? have : parent.trace.count)
   const branch: Branch = {
     ...freshBranch(id, name, parsed, copy, writer.nextEpoch()),
     parent: parent.id,
-    forkedAtMs: Math.min(Math.floor(cursor.at), samePrefix(parent.document, parsed.document)),
+    forkedAtMs: Math.min(Math.floor(cursor.at), same),
     seen: cursor.ordinal,
     // Records after the fork belong to the parent's future.
     markers: parent.markers.filter(({ ordinal }) => ordinal <= cursor.ordinal),
@@ -187,7 +190,7 @@ function makeBranch(writer: SessionWriter, parent: Branch, parsed: Parsed, name:
     current: id,
     selection: null,
   })
-  writer.send(branch, parent.id, recordsBefore(copy, samePrefix(parent.document, parsed.document)))
+  writer.send(branch, parent.id, have)
   writer.notify({ key: 'notice.branched', params: { name: nameParts(name).name }, tone: 'info' })
 }
 

@@ -159,6 +159,11 @@ export class SimClient {
     this.post({ type: 'goal', run, ...known.goal })
   }
 
+  /** Reports the time at which the cursor of a run rests. */
+  rest(run: string, atMs: number): void {
+    this.post({ type: 'rest', run, atMs })
+  }
+
   close(run: string): void {
     this.runs.delete(run)
     if (this.watched === run) this.watched = null
