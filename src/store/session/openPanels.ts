@@ -52,6 +52,8 @@ export interface OpenPanels {
   readonly storyboard: { readonly open: boolean; readonly adds: boolean }
   /** Whether the diagram labels each of its symbols. */
   readonly signs: boolean
+  /** Whether the reader holds the timeline slider. */
+  readonly scrubbing: boolean
 }
 
 export interface MenuPlace {
@@ -80,6 +82,7 @@ export function makeOpenPanels(sheet: 'closed' | 'low'): OpenPanelsStore {
     showsMoments: false,
     storyboard: { open: false, adds: false },
     signs: false,
+    scrubbing: false,
   }))
 }
 

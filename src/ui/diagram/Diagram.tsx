@@ -55,8 +55,9 @@ export function Diagram(props: DiagramProps) {
         </p>
         <svg className={styles.svg} ref={svg} aria-hidden="true">
           <defs>
-            <pattern id={hatch} width="4" height="4" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-              <rect width="2.2" height="4" className={styles.hatch} />
+            {/* Slanted stripes in an upright tile: a rotated pattern is much slower to paint. */}
+            <pattern id={hatch} width="6" height="6" patternUnits="userSpaceOnUse">
+              <path d="M0 0H3.3L0 3.3zM6 0V3.3L3.3 6H0z" className={styles.hatch} />
             </pattern>
             <pattern id={`${prefix}dash`} width="8" height="8" patternUnits="userSpaceOnUse">
               <rect width="8" height="5" className={styles.dash} />

@@ -1,4 +1,5 @@
 /** The sticky lane heads with name and state, and the agents' names above the columns of the gutter. */
+import { sameJson } from '#base/json.ts'
 import type { LaneState } from '#derive/diagram/laneState.ts'
 import type { Layout } from '#derive/diagram/layout.ts'
 import { memo, type Ref } from 'react'
@@ -119,7 +120,12 @@ interface HeadProps {
   readonly onSelect: DiagramProps['onSelectLane']
 }
 
-function LaneHead({ state, x, room, narrow, isTight, isAlone, words, isNew, isBeyond, onMenu, onSelect }: HeadProps) {
+const VISIBLE = ['x', 'room', 'narrow', 'isTight', 'isAlone', 'words', 'isNew', 'isBeyond'] as const
+
+/** A record changes at most a few of the heads, of which a large cluster has dozens. */
+const LaneHead = memo(Head, (a, b) => VISIBLE.every((key) => a[key] === b[key]) && sameJson(a.state, b.state))
+
+function Head({ state, x, room, narrow, isTight, isAlone, words, isNew, isBeyond, onMenu, onSelect }: HeadProps) {
   const { lane } = state
   const beadPx = isTight ? PADDING_PX : BEAD_PX
   const detail = words.laneDetail(lane)

@@ -140,7 +140,7 @@ export class Controller {
 
   private sought(): void {
     const now = this.now()
-    this.scrubs = now - this.lastSeek < SCRUB_MS
+    this.scrubs = this.input?.props.scrubbing === true || now - this.lastSeek < SCRUB_MS
     this.lastSeek = now
   }
 

@@ -105,6 +105,8 @@ export interface DiagramProps {
   readonly marks?: readonly Mark[] | undefined
   /** Whether the cursor moved by a single step, which the view follows smoothly; any other seek jumps. */
   readonly glides?: boolean | undefined
+  /** Whether the cursor was moved by a slider that is still held. */
+  readonly scrubbing?: boolean
   readonly playing: boolean
   readonly reducedMotion: boolean
   readonly words: DiagramWords

@@ -80,6 +80,7 @@ export function Scrubber(): ReactNode {
   const ahead = useBranch((branch) => Math.round(branch.aheadMs / 1000))
   const halted = useBranch((branch) => branch.halted)
   const session = app.store.getState()
+  const hold = (scrubbing: boolean): void => app.panels.setState({ scrubbing })
   return (
     <div className={styles.scrub}>
       <canvas ref={canvas} className={styles.minimap} aria-hidden="true" />
@@ -91,6 +92,9 @@ export function Scrubber(): ReactNode {
         min={0}
         max={STEPS}
         value={Math.round(app.playback.partOf(session.cursor) * part * STEPS)}
+        onPointerDown={() => hold(true)}
+        onPointerUp={() => hold(false)}
+        onPointerCancel={() => hold(false)}
         onChange={(event) => app.playback.seekPart(Number(event.target.value) / STEPS / part)}
       />
       <span className={styles.ahead} aria-hidden="true">

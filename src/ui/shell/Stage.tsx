@@ -108,6 +108,7 @@ function Sequence(): ReactNode {
           marks={marks}
           playing={playing}
           glides={glides}
+          scrubbing={panels.getState().scrubbing}
           reducedMotion={reducedMotion()}
           words={texts}
           loading={loading}

@@ -4,47 +4,36 @@
  */
 import type { Cursor } from '#store/session/session.ts'
 import { useEffect, useState } from 'react'
+import { flushSync } from 'react-dom'
 import { useApp } from './context.ts'
+import { Pacing } from './pacing.ts'
 
-const EVERY_MS = 120
-/** Panels update at staggered times, so that they do not all render in the same frame. */
-const TURN_MS = 20
-const TURNS = 6
-let turns = 0
 /** Seeks at shorter intervals count as one movement. */
 const SCRUB_MS = 90
 
 /** `atOnce`: updates with every seek while dragging, for the slider and for panels that are the focus of attention. */
 export function useMoment(how: 'calmly' | 'atOnce' = 'calmly'): Cursor {
-  const { store } = useApp()
+  const { store, panels } = useApp()
   const [moment, setMoment] = useState(() => store.getState().cursor)
   useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | null = null
-    let shownAt = 0
     let soughtAt = -Infinity
-    const turn = turns++ % TURNS
-    const show = (): void => {
-      timer = null
-      shownAt = performance.now()
-      setMoment(store.getState().cursor)
-    }
+    const show = (): void => setMoment(store.getState().cursor)
+    const pacing = new Pacing(() => flushSync(show))
     show()
     const stop = store.subscribe((session, before) => {
       const stops = before.playing && !session.playing
-      if (session.cursor === before.cursor && !(stops && timer !== null)) return
+      if (session.cursor === before.cursor && !stops) return
       const now = performance.now()
-      const moves = !stops && (session.playing || (how === 'calmly' && now - soughtAt < SCRUB_MS))
+      const drags = how === 'calmly' && !stops && (panels.getState().scrubbing || now - soughtAt < SCRUB_MS)
       soughtAt = now
-      if (timer !== null && moves) return
-      if (timer !== null) clearTimeout(timer)
-      if (!moves) return show()
-      const since = now - shownAt
-      timer = setTimeout(show, since >= EVERY_MS ? turn * TURN_MS : EVERY_MS - since)
+      if (session.playing || drags) return pacing.moved(session.playing ? 'play' : 'drag')
+      pacing.cancel()
+      show()
     })
     return () => {
       stop()
-      if (timer !== null) clearTimeout(timer)
+      pacing.cancel()
     }
-  }, [store, how])
+  }, [store, panels, how])
   return moment
 }

@@ -45,6 +45,24 @@ function seen(from: number, to: number, ends: Ends, uy: number, { top, bottom }:
   return [from + Math.floor(above / CUT_PX) * CUT_PX, Math.min(to, (bottom - ends.y0) / uy)]
 }
 
+function lengthOf({ x0, y0, x1, y1 }: Ends): number {
+  return Math.sqrt((x1 - x0) ** 2 + (y1 - y0) ** 2) || 1
+}
+
+/** Distance of the head's tip from the sender, px. */
+function tipOf(length: number, phase: Arrow['phase'], head: number, dots: boolean): number {
+  return phase === 'delivered' ? length - (dots ? TIP : 1) : length * head
+}
+
+/** Position and direction of the head alone: an arrow within a beam has no line. */
+export function headPose(ends: Ends, phase: Arrow['phase'], head: number, dots: boolean): Pose {
+  const length = lengthOf(ends)
+  const ux = (ends.x1 - ends.x0) / length
+  const uy = (ends.y1 - ends.y0) / length
+  const tip = tipOf(length, phase, head, dots)
+  return { x: ends.x0 + ux * tip, y: ends.y0 + uy * tip, ux, uy }
+}
+
 export function arrowShape(
   ends: Ends,
   phase: Arrow['phase'],
@@ -52,14 +70,12 @@ export function arrowShape(
   dots: boolean,
   span: Span = { top: -Infinity, bottom: Infinity },
 ): ArrowShape {
-  const { x0, y0, x1, y1 } = ends
-  const dx = x1 - x0
-  const dy = y1 - y0
-  const length = Math.hypot(dx, dy) || 1
-  const ux = dx / length
-  const uy = dy / length
+  const { x0, y0 } = ends
+  const length = lengthOf(ends)
+  const pose = headPose(ends, phase, head, dots)
+  const { ux, uy } = pose
   const start = dots ? DOT : 0
-  const tip = phase === 'delivered' ? length - (dots ? TIP : 1) : length * head
+  const tip = tipOf(length, phase, head, dots)
   const at = (s: number): string => `${short(x0 + ux * s)} ${short(y0 + uy * s)}`
   const lineEnd = phase === 'lost' ? tip - 8 : tip - HEAD + 1
   const between = (from: number, to: number): string => {
@@ -70,5 +86,5 @@ export function arrowShape(
   const restFrom = phase === 'lost' ? tip + 8 : tip
   const restTo = length - (dots ? DOT : 0)
   const rest = phase === 'delivered' ? '' : between(restFrom, restTo)
-  return { line, rest, head: { x: x0 + ux * tip, y: y0 + uy * tip, ux, uy } }
+  return { line, rest, head: pose }
 }

@@ -4,10 +4,11 @@
 import type { Arrow } from '#derive/diagram/geometry.ts'
 import arrowsStyles from './arrows.module.css'
 import tones from '../tones.module.css'
-import { arrowShape, type Ends } from './arrowShape.ts'
+import { arrowShape, type Ends, type Span } from './arrowShape.ts'
 import type { CrowdLayer, Seen } from './crowd.ts'
 import { isCrowded } from './crowded.ts'
 import type { Frame } from './frame.ts'
+import { Inputs } from './inputs.ts'
 import type { Pen } from './pen.ts'
 import { Pool, type Pooled } from './pool.ts'
 import type { Ride } from './riders.ts'
@@ -19,6 +20,7 @@ class ArrowNode implements Pooled {
   readonly head: Pen
   readonly dot0: Pen
   readonly dot1: Pen
+  readonly inputs = new Inputs()
   private readonly extra = new Map<string, Pen>()
   seen = 0
   /** Current position on the screen. */
@@ -51,7 +53,7 @@ class ArrowNode implements Pooled {
 }
 
 /** Maximum number of flights that are drawn and animated as single arrows within a crowd. */
-const FEW_FLIGHTS = 40
+const FEW_FLIGHTS = 12
 /** Number of single arrows drawn while the code for crowds is still loading. */
 const MOST_SINGLE = 220
 
@@ -109,28 +111,35 @@ export class Arrows {
     const target = { x0: arrow.x0, y0: arrow.y0 - frame.top, x1: arrow.x1, y1: arrow.y1 - frame.top }
     const drawn = node.from && frame.morph < 1 ? between(node.from, target, frame.morph) : target
     node.drawn = drawn
-    const ends = shifted(drawn, frame.top - frame.origin)
+    const ends = drawn === target ? shifted(arrow, -frame.origin) : shifted(drawn, frame.top - frame.origin)
     const { top, bottom } = frame.scene
     const span = { top: top - frame.origin, bottom: bottom - frame.origin }
-    const shape = arrowShape(ends, arrow.phase, arrow.head, dots && !arrow.stub, span)
-    node.root.attr(
-      'class',
-      `${arrowsStyles.arrow} ${tones[arrow.look.kind]} ${arrow.transitive ? arrowsStyles.transitive : ''}`,
-    )
-    node.root.attr('data-phase', arrow.phase)
     node.root.attr('data-dim', isDim(arrow, frame) ? '' : null)
-    node.root.attr('data-stub', arrow.stub ? '' : null)
     node.root.attr('data-new', isNew(arrow, frame) ? '' : null)
-    node.line.attr('d', shape.line)
-    putHead(node, arrow, shape.head, dots)
-    putDots(node, arrow, ends, dots)
-    node.part('rest', 'path', arrowsStyles.rest, shape.rest !== '')?.attr('d', shape.rest)
-    const { x, y } = shape.head
-    const isFlying = arrow.phase === 'flying' && !arrow.stub
-    node.part('pulse', 'circle', arrowsStyles.pulse, isFlying)?.attr('cx', x).attr('cy', y).attr('r', 11)
-    node.part('cross', 'path', arrowsStyles.cross, arrow.phase === 'lost')?.attr('d', crossAt(x, y))
+    const { phase, head, stub, transitive, look, from, to } = arrow
+    const place = [ends.x0, ends.y0, ends.x1, ends.y1, span.top, span.bottom]
+    if (!node.inputs.areSame(...place, phase, head, stub, transitive, look, from, to, dots))
+      putShape(node, arrow, ends, span, dots)
     putBand(node, arrow, ends, frame)
   }
+}
+
+function putShape(node: ArrowNode, arrow: Arrow, ends: Ends, span: Span, dots: boolean): void {
+  const shape = arrowShape(ends, arrow.phase, arrow.head, dots && !arrow.stub, span)
+  node.root.attr(
+    'class',
+    `${arrowsStyles.arrow} ${tones[arrow.look.kind]} ${arrow.transitive ? arrowsStyles.transitive : ''}`,
+  )
+  node.root.attr('data-phase', arrow.phase)
+  node.root.attr('data-stub', arrow.stub ? '' : null)
+  node.line.attr('d', shape.line)
+  putHead(node, arrow, shape.head, dots)
+  putDots(node, arrow, ends, dots)
+  node.part('rest', 'path', arrowsStyles.rest, shape.rest !== '')?.attr('d', shape.rest)
+  const { x, y } = shape.head
+  const isFlying = arrow.phase === 'flying' && !arrow.stub
+  node.part('pulse', 'circle', arrowsStyles.pulse, isFlying)?.attr('cx', x).attr('cy', y).attr('r', 11)
+  node.part('cross', 'path', arrowsStyles.cross, arrow.phase === 'lost')?.attr('d', crossAt(x, y))
 }
 
 /** Loads the code for crowds when the first crowd appears; until then each arrow is drawn separately. */

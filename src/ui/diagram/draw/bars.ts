@@ -4,9 +4,10 @@ import gutterStyles from './gutter.module.css'
 import textStyles from './text.module.css'
 import { Filters } from './filters.ts'
 import type { Frame } from './frame.ts'
+import { Inputs } from './inputs.ts'
 import { Parts } from './parts.ts'
 import type { WidthOf } from './measure.ts'
-import { short, type Pen } from './pen.ts'
+import { halves, short, type Pen } from './pen.ts'
 import { Pool, type Pooled } from './pool.ts'
 import { hasRoom } from './room.ts'
 import { crossAt, headPath, piePath } from './shapes.ts'
@@ -17,6 +18,7 @@ class OfferNode implements Pooled {
   /** Shares of cpu and memory, hatched. */
   readonly inside: Pen
   readonly parts: Parts
+  readonly inputs = new Inputs()
   seen = 0
 
   constructor(parent: Pen) {
@@ -88,15 +90,17 @@ interface Beside {
 }
 
 function putOffer(
-  { outline, inside, parts }: OfferNode,
+  { outline, inside, parts, inputs }: OfferNode,
   bar: OfferBar,
   frame: Frame,
   { pitch, widthOf }: Beside,
 ): void {
   const { origin, words, patterns, layout } = frame
   const x = bar.x + Math.min(bar.slot, LAST_SLOT) * pitch
-  const height = Math.max(2, bar.y1 - bar.y0)
+  const height = Math.max(2, halves(bar.y1 - bar.y0))
+  const after = Math.max(0, halves(bar.afterY - bar.y1) - 2)
   const y = bar.y0 - origin
+  if (inputs.areSame(x, y, height, after, bar.id, bar.end, bar.slot, words, layout)) return
   const end = y + height
   outline
     .attr('x', x - 5)
@@ -105,7 +109,6 @@ function putOffer(
   const [top, bottom] = [y + 2, Math.max(y + 2, end - 2)]
   inside.attr('fill', `url(#${patterns.hatch})`).attr('d', box(x - 3.5, top, 3, bottom) + box(x + 0.5, top, 3, bottom))
   const used = bar.end === 'accepted'
-  const after = Math.max(0, bar.afterY - bar.y1 - 2)
   parts.part('used', 'path', gutterStyles.used, used)?.attr('d', box(x - 3.5, end + 2, 3, end + 2 + after))
   const name = words.offer(bar.id)
   parts

@@ -1,7 +1,8 @@
 /** Converts a crowd of arrows to path data: one path for all arrows of the same style. */
 import type { Arrow } from '#derive/diagram/geometry.ts'
 import { beamBetween, type Beam, type Span } from '#derive/diagram/crowd.ts'
-import { arrowShape } from './arrowShape.ts'
+import { arrowShape, headPose } from './arrowShape.ts'
+import { shorter } from './pen.ts'
 import { crossAt, FILLED, headPath } from './shapes.ts'
 
 /**
@@ -42,10 +43,8 @@ const PULSE_PX = 11
 /** Length of a flight below which it has no head. */
 const HEAD_ROOM = 15
 
-const px = (value: number): number => Math.round(value * 10) / 10
-
 function circle(x: number, y: number, r: number): string {
-  return `M${px(x - r)} ${px(y)}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0z`
+  return `M${shorter(x - r)} ${shorter(y)}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0z`
 }
 
 /** Stores the position of the last drawn element of each style and checks the distance to the next one. */
@@ -80,13 +79,14 @@ function putArrow(arrow: Arrow, placing: Placing, lined: boolean): void {
   const dim = sight.isDim(arrow)
   const ends = { x0: arrow.x0, y0: arrow.y0 - origin, x1: arrow.x1, y1: arrow.y1 - origin }
   const span = { top: window.top - origin, bottom: window.bottom - origin }
-  const { line, rest, head } = arrowShape(ends, phase, arrow.head, dots && !stub, span)
   const marked = sight.markedAs(arrow)
-  if (marked) paths.add(marked, look.kind, false, line + rest)
-  if (lined) {
-    paths.add(stub ? 'faint' : 'line', look.kind, dim, line)
-    paths.add('rest', look.kind, dim, rest)
+  if (marked || lined) {
+    const { line, rest } = arrowShape(ends, phase, arrow.head, dots && !stub, span)
+    if (marked) paths.add(marked, look.kind, false, line + rest)
+    if (lined) paths.add(stub ? 'faint' : 'line', look.kind, dim, line)
+    if (lined) paths.add('rest', look.kind, dim, rest)
   }
+  const head = headPose(ends, phase, arrow.head, dots && !stub)
   const isSeen = (y: number): boolean => y >= span.top && y <= span.bottom
   if (dots) putDots(arrow, placing, isSeen, dim)
   if (!isSeen(head.y) || stub) return
@@ -132,5 +132,5 @@ function outline(beam: Beam, span: Span, origin: number): string {
   if (span.bottom <= span.top) return ''
   const corners = beamBetween(beam, span)
   if (corners.length < 3) return ''
-  return `M${corners.map(([x, y]) => `${px(x)} ${px(y - origin)}`).join('L')}z`
+  return `M${corners.map(([x, y]) => `${shorter(x)} ${shorter(y - origin)}`).join('L')}z`
 }

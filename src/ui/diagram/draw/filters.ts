@@ -7,9 +7,10 @@ import gutterStyles from './gutter.module.css'
 import textStyles from './text.module.css'
 import { filterShapes, type Shape } from './filterShape.ts'
 import type { Frame } from './frame.ts'
+import { Inputs } from './inputs.ts'
 import { Parts } from './parts.ts'
 import type { WidthOf } from './measure.ts'
-import type { Pen } from './pen.ts'
+import { halves, type Pen } from './pen.ts'
 import { Pool, type Pooled } from './pool.ts'
 import { hasRoom } from './room.ts'
 import { piePath } from './shapes.ts'
@@ -53,6 +54,7 @@ export class Filters {
   private readonly ends: readonly [past: Pen, ahead: Pen]
   private readonly slashes: Pen
   private readonly clocks: Pool<ClockNode>
+  private readonly inputs = new Inputs()
   private readonly widthOf: WidthOf
 
   constructor(parent: Pen, widthOf: WidthOf) {
@@ -67,16 +69,8 @@ export class Filters {
   }
 
   draw(frame: Frame, pitch: number): void {
-    const { filters, top, bottom } = frame.scene
-    const { past, ahead, ends, slashes } = filterShapes(filters, pitch, { origin: frame.origin, top, bottom })
-    const { dash } = frame.patterns
-    this.past[0].draw(past.still, dash)
-    this.past[1].draw(past.moving, dash)
-    this.ahead[0].draw(ahead.still, dash)
-    this.ahead[1].draw(ahead.moving, dash)
-    this.ends[0].attr('d', ends.past)
-    this.ends[1].attr('d', ends.ahead)
-    this.slashes.attr('d', slashes)
+    const { filters } = frame.scene
+    this.drawBars(frame, pitch)
     const holding = new Map<number, number>()
     for (const { x, holds } of filters) if (holds) holding.set(x, (holding.get(x) ?? 0) + 1)
     this.clocks.draw(
@@ -86,11 +80,28 @@ export class Filters {
     )
   }
 
+  private drawBars(frame: Frame, pitch: number): void {
+    const { filters, top, bottom } = frame.scene
+    const places: unknown[] = []
+    for (const bar of filters)
+      places.push(bar.x, bar.slot, bar.y0, halves(bar.y1), bar.untilY, bar.holds, bar.cancelled)
+    if (this.inputs.areSame(pitch, frame.origin, top, bottom, ...places)) return
+    const { past, ahead, ends, slashes } = filterShapes(filters, pitch, { origin: frame.origin, top, bottom })
+    const { dash } = frame.patterns
+    this.past[0].draw(past.still, dash)
+    this.past[1].draw(past.moving, dash)
+    this.ahead[0].draw(ahead.still, dash)
+    this.ahead[1].draw(ahead.moving, dash)
+    this.ends[0].attr('d', ends.past)
+    this.ends[1].attr('d', ends.ahead)
+    this.slashes.attr('d', slashes)
+  }
+
   /** `alone`: no other filter is active on this agent. */
   private putClock({ ring, pie, parts }: ClockNode, bar: FilterBar, frame: Frame, alone: boolean): void {
     const { origin, layout, words } = frame
     const { x } = bar
-    const y = bar.y1 - origin
+    const y = halves(bar.y1 - origin)
     const left = words.duration(bar.remainingMs)
     // Measured with the widest digits, so that the countdown does not appear and disappear.
     const room = hasRoom(layout, x, this.widthOf(left.replace(/\d/g, '0')))

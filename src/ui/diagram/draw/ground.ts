@@ -129,6 +129,7 @@ export class Gaps {
   /** Boxes of the gaps' labels, which other labels avoid. */
   readonly chips: RiderBox[] = []
   private readonly pool: Pool<GapNode>
+  private zigzag = { width: 0, path: '' }
   private readonly widthOf: WidthOf
 
   constructor(parent: Pen, widthOf: WidthOf) {
@@ -138,7 +139,8 @@ export class Gaps {
 
   draw({ scene, layout, origin, words, left, width: seen }: Frame): void {
     const view = { left, right: Math.min(layout.width, left + seen) }
-    const path = zigzag(layout.width)
+    if (this.zigzag.width !== layout.width) this.zigzag = { width: layout.width, path: zigzag(layout.width) }
+    const { path } = this.zigzag
     this.chips.length = 0
     const narrow = layout.form === 'narrow'
     this.pool.draw(

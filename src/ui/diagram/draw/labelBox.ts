@@ -42,13 +42,17 @@ export function boxAt({ x0, y0, x1, y1 }: Arrow, side: Side, along: number, widt
 
 /** Whether two rotated boxes overlap (separating axis test). */
 export function covers(a: Box, b: Box): boolean {
-  const [dx, dy] = [b.x - a.x, b.y - a.y]
+  const dx = b.x - a.x
+  const dy = b.y - a.y
   const reach = a.half + b.half + 2 * TALL
-  if (Math.abs(dx) > reach || Math.abs(dy) > reach) return false
-  return [a, b].every(
-    ({ cos, sin }) =>
-      Math.abs(dx * cos + dy * sin) < spanOf(a, cos, sin) + spanOf(b, cos, sin) + 4 &&
-      Math.abs(dy * cos - dx * sin) < spanOf(a, -sin, cos) + spanOf(b, -sin, cos),
+  return Math.abs(dx) <= reach && Math.abs(dy) <= reach && overlapAlong(a, b, dx, dy) && overlapAlong(b, a, dx, dy)
+}
+
+/** Whether two boxes overlap along both axes of the first one. */
+function overlapAlong({ half, cos, sin }: Box, other: Box, dx: number, dy: number): boolean {
+  return (
+    Math.abs(dx * cos + dy * sin) < half + spanOf(other, cos, sin) + 4 &&
+    Math.abs(dy * cos - dx * sin) < TALL + spanOf(other, -sin, cos)
   )
 }
 
@@ -64,28 +68,32 @@ export function isIn(box: Box, { left, right, top, bottom }: Area): boolean {
 }
 
 /** Whether the dot at one end of an arrow touches a text. */
-export function touchesDot({ x0, y0, x1, y1 }: Arrow, { x, y, half, cos, sin }: Box): boolean {
-  const touches = (dx: number, dy: number): boolean =>
-    Math.abs(dx * cos + dy * sin) < half + DOT_PX && Math.abs(dy * cos - dx * sin) < LETTER_PX + DOT_PX
-  return touches(x0 - x, y0 - y) || touches(x1 - x, y1 - y)
+export function touchesDot({ x0, y0, x1, y1 }: Arrow, box: Box): boolean {
+  return touches(x0 - box.x, y0 - box.y, box) || touches(x1 - box.x, y1 - box.y, box)
 }
 
-/** Share of a text's length along which a line is too close to it, 0..1. */
+function touches(dx: number, dy: number, { half, cos, sin }: Box): boolean {
+  return Math.abs(dx * cos + dy * sin) < half + DOT_PX && Math.abs(dy * cos - dx * sin) < LETTER_PX + DOT_PX
+}
+
+/**
+ * Share of a text's length along which a line is too close to it, 0..1. Called for thousands of pairs in one frame, so
+ * it allocates nothing.
+ */
 export function struckBy({ x0, y0, x1, y1 }: Arrow, { x, y, half, cos, sin }: Box): number {
   // The ends of the line in the box's own directions: along the text, and across it.
-  const [a0, a1] = [(x0 - x) * cos + (y0 - y) * sin, (x1 - x) * cos + (y1 - y) * sin]
-  const [c0, c1] = [(y0 - y) * cos - (x0 - x) * sin, (y1 - y) * cos - (x1 - x) * sin]
+  const a0 = (x0 - x) * cos + (y0 - y) * sin
+  const a1 = (x1 - x) * cos + (y1 - y) * sin
+  const c0 = (y0 - y) * cos - (x0 - x) * sin
+  const c1 = (y1 - y) * cos - (x1 - x) * sin
   // Part of the line, 0..1, that is within the text's length and within its height.
-  const [from, to] = [between(a0, a1, half), between(c0, c1, CLEAR)].reduce(
-    ([low, high], part) => [Math.max(low, part[0]), Math.min(high, part[1])],
-    [0, 1],
-  )
+  const from = Math.max(0, entry(a0, a1, half), entry(c0, c1, CLEAR))
+  const to = 1 - Math.max(0, entry(a1, a0, half), entry(c1, c0, CLEAR))
   return from > to ? 0 : Math.max(0.01, ((to - from) * Math.abs(a1 - a0)) / (2 * half))
 }
 
-/** Range of the parameter at which a value that runs from `a` to `b` is between `-most` and `most`. */
-function between(a: number, b: number, most: number): readonly [number, number] {
-  if (a === b) return Math.abs(a) < most ? [0, 1] : [1, 0]
-  const [t0, t1] = [(-most - a) / (b - a), (most - a) / (b - a)]
-  return t0 < t1 ? [t0, t1] : [t1, t0]
+/** Parameter at which a value that runs from `a` (0) to `b` (1) enters the range from `-most` to `most`. */
+function entry(a: number, b: number, most: number): number {
+  if (a === b) return Math.abs(a) < most ? 0 : 1
+  return ((a < b ? -most : most) - a) / (b - a)
 }

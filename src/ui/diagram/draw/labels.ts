@@ -158,25 +158,29 @@ class Placing {
    */
   private placeOf(arrow: Arrow, width: number): Place | undefined {
     const { stripe, bars = [] } = this.taken
-    const free = PLACES.map((place) => ({ place, box: boxAt(arrow, ...place, width) })).filter(
-      ({ place: [, along], box }) => isWithin(box, arrow, along) && !this.boxes.some((other) => covers(other, box)),
-    )
-    const clear = free.filter(({ box }) => this.struck(arrow, box) === 0)
-    const isOutside = ({ box }: { readonly box: Box }): boolean => !stripe || !isIn(box, stripe)
-    const found =
-      clear.find(isOutside) ??
-      clear.find(({ box }) => !bars.some((bar) => isIn(box, bar))) ??
-      free.find((each) => isOutside(each) && this.struck(arrow, each.box) < CROSSED)
-    return found?.place
+    let betweenBars: Place | undefined
+    let crossed: Place | undefined
+    for (const place of PLACES) {
+      const box = boxAt(arrow, place[0], place[1], width)
+      if (!isWithin(box, arrow, place[1]) || this.boxes.some((other) => covers(other, box))) continue
+      const struck = this.struck(arrow, box)
+      if (struck >= CROSSED) continue
+      const isOutside = !stripe || !isIn(box, stripe)
+      if (isOutside && struck === 0) return place
+      if (isOutside) crossed ??= place
+      else if (struck === 0 && !betweenBars && !bars.some((bar) => isIn(box, bar))) betweenBars = place
+    }
+    return betweenBars ?? crossed
   }
 
-  /** Share of a text that other lines come close to; infinite if it covers a dot. */
+  /** Share of a text that other lines come close to, counted up to `CROSSED`; infinite if it covers a dot. */
   private struck(own: Arrow, box: Box): number {
     let share = 0
     for (const arrow of this.arrows) {
       if (arrow.y0 > box.y + FAR_PX || arrow.y1 < box.y - FAR_PX) continue
       if (touchesDot(arrow, box)) return Infinity
       if (arrow !== own) share += struckBy(arrow, box)
+      if (share >= CROSSED) break
     }
     return share
   }

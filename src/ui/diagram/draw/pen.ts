@@ -40,7 +40,24 @@ export class Pen<E extends Element = SVGElement> {
   }
 }
 
-/** Rounds to two decimals: smaller differences are invisible and make the text longer. */
+const HUNDREDTHS = Array.from({ length: 100 }, (_, n) => String(n / 100).slice(1))
+
+/**
+ * Rounds to two decimals: smaller differences are invisible and make the text longer. Whole numbers are printed faster
+ * than fractions.
+ */
 export function short(value: number): string {
-  return String(Math.round(value * 100) / 100)
+  const hundredths = Math.round(value * 100)
+  const size = Math.abs(hundredths)
+  return `${hundredths < 0 ? '-' : ''}${Math.floor(size / 100)}${HUNDREDTHS[size % 100] ?? ''}`
+}
+
+/** `short` with one decimal. */
+export function shorter(value: number): string {
+  return short(Math.round(value * 10) / 10)
+}
+
+/** Rounds to half px. A bar that grows slowly is then painted again only when its growth can be seen. */
+export function halves(value: number): number {
+  return Math.round(value * 2) / 2
 }

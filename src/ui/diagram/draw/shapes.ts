@@ -1,6 +1,6 @@
 /** Paths of arrow heads and other small shapes. Heads point to the right with their tip at 0, 0. */
 import type { Glyph } from '#derive/diagram/messages.ts'
-import { short } from './pen.ts'
+import { short, shorter } from './pen.ts'
 
 type Command =
   | readonly [letter: 'M' | 'L', x: number, y: number]
@@ -45,7 +45,7 @@ export function headPath(glyph: Glyph, { x, y, ux, uy }: Pose, scale = 1): strin
   const at = (dx: number, dy: number): string => {
     const px = x + (dx * ux - dy * uy) * scale
     const py = y + (dx * uy + dy * ux) * scale
-    return `${Math.round(px * 10) / 10} ${Math.round(py * 10) / 10}`
+    return `${shorter(px)} ${shorter(py)}`
   }
   let path = ''
   for (const command of SHAPES[glyph]) {

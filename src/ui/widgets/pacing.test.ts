@@ -1,0 +1,38 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { Pacing } from './pacing.ts'
+
+/** Moves the cursor in every frame for 5 s, beside a panel whose update takes `costMs` on the test's clock. */
+function moving(movement: 'play' | 'drag', costMs: number) {
+  const render = vi.fn(() => void vi.advanceTimersByTime(costMs))
+  const pacing = new Pacing(render)
+  for (const end = performance.now() + 5000; performance.now() < end; vi.advanceTimersByTime(16)) pacing.moved(movement)
+  return { pacing, render, updates: render.mock.calls.length }
+}
+
+describe('a panel beside a moving cursor', () => {
+  beforeEach(() => void vi.useFakeTimers())
+  afterEach(() => void vi.useRealTimers())
+
+  it.each([
+    ['play', 1, 38, 43],
+    ['drag', 1, 38, 43],
+    ['play', 10, 10, 12],
+    ['drag', 10, 4, 4],
+  ] as const)('during a %s, at %i ms an update, is updated %i to %i times in 5 s', (movement, costMs, least, most) => {
+    const { updates } = moving(movement, costMs)
+    expect(updates).toBeGreaterThanOrEqual(least)
+    expect(updates).toBeLessThanOrEqual(most)
+  })
+
+  it('is updated once when a drag pauses, however heavy', () => {
+    const { render, updates } = moving('drag', 10)
+    vi.advanceTimersByTime(120)
+    expect(render).toHaveBeenCalledTimes(updates + 1)
+    expect(vi.getTimerCount()).toBe(0)
+  })
+
+  it('is not updated after its removal', () => {
+    moving('drag', 10).pacing.cancel()
+    expect(vi.getTimerCount()).toBe(0)
+  })
+})

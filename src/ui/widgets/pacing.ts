@@ -1,0 +1,55 @@
+/** Decides when a panel follows a moving cursor, so that the diagram keeps its frames. */
+
+/** `drag`: seeks by the slider or a held key. */
+type Movement = 'play' | 'drag'
+
+/** Interval of a panel's updates while the cursor moves, and the pause that ends a drag. */
+const EVERY_MS = 120
+/** A panel that takes longer than this does not fit into a frame beside the diagram. */
+const HEAVY_MS = 6
+const HEAVY_EVERY_MS = { play: 500, drag: 2000 }
+/** Panels update at staggered times, so that they do not all render in the same frame. */
+const TURN_MS = 20
+const TURNS = 6
+let turns = 0
+
+export class Pacing {
+  private readonly render: () => void
+  private readonly turnMs = (turns++ % TURNS) * TURN_MS
+  private timer: ReturnType<typeof setTimeout> | undefined
+  /** Time of the next update; null if the panel is up to date. */
+  private dueAt: number | null = null
+  private shownAt = -Infinity
+  /** Number of slow updates in a row: a single one may be a pause of the machine. */
+  private slow = 0
+
+  /** `render` updates the panel before it returns. */
+  constructor(render: () => void) {
+    this.render = render
+  }
+
+  /** Schedules an update. A drag that pauses is shown even by a heavy panel. */
+  moved(movement: Movement): void {
+    if (this.dueAt !== null && movement === 'play') return
+    const now = performance.now()
+    const everyMs = this.slow >= 2 ? HEAVY_EVERY_MS[movement] : EVERY_MS
+    this.dueAt ??= Math.max(this.shownAt + everyMs, now + this.turnMs)
+    if (this.dueAt <= now && this.timer !== undefined) return
+    clearTimeout(this.timer)
+    this.timer = setTimeout(() => this.show(), Math.min(this.dueAt - now, movement === 'drag' ? EVERY_MS : Infinity))
+  }
+
+  /** Drops the scheduled update, because the panel was updated or removed. */
+  cancel(): void {
+    clearTimeout(this.timer)
+    this.timer = undefined
+    this.dueAt = null
+    this.shownAt = performance.now()
+  }
+
+  private show(): void {
+    this.cancel()
+    this.render()
+    this.slow = performance.now() - this.shownAt > HEAVY_MS ? this.slow + 1 : 0
+  }
+}
