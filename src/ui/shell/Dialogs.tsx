@@ -1,8 +1,8 @@
 /** Renders the open dialog, if there is one. Each dialog is loaded on demand. */
 import { closeDialog, type DialogName } from '#store/session/openPanels.ts'
-import { type ComponentType, type ReactNode, Suspense, useEffect } from 'react'
+import { type ReactNode, Suspense, useEffect } from 'react'
 import { useApp, useOpenPanels, useWords } from '../widgets/context.ts'
-import { lazily } from '../widgets/lazily.ts'
+import { type Lazy, lazily } from '../widgets/lazily.tsx'
 import { Broken } from './Broken.tsx'
 import styles from './shell.module.css'
 
@@ -19,7 +19,7 @@ const loadPalette = async () => ({ default: (await import('../panels/palette/Pal
  */
 const FETCH_AFTER_MS = 1000
 
-const DIALOGS: Readonly<Record<DialogName, ComponentType<DialogProps>>> = {
+const DIALOGS: Readonly<Record<DialogName, Lazy<DialogProps>>> = {
   submit: lazily(loadSubmit),
   palette: lazily(loadPalette),
   help: lazily(async () => ({ default: (await import('../panels/help/Help.tsx')).Help })),
@@ -69,7 +69,7 @@ export function Dialogs(): ReactNode {
   return (
     <Broken key={`${open.name} ${open.about ?? ''}`} onLeave={() => closeDialog(panels)}>
       <Suspense fallback={<Loading />}>
-        <Shown about={open.about} />
+        <Shown about={open.about} fallback={<Loading />} />
       </Suspense>
     </Broken>
   )

@@ -4,11 +4,11 @@
  */
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { openDialog } from '#store/session/openPanels.ts'
-import { type ReactNode, Suspense } from 'react'
+import type { ReactNode } from 'react'
 import { Button, useChord } from '../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../widgets/context.ts'
 import { Icon } from '../../widgets/Icon.tsx'
-import { lazily } from '../../widgets/lazily.ts'
+import { lazily } from '../../widgets/lazily.tsx'
 import styles from './act.module.css'
 
 const Faults = lazily(async () => ({ default: (await import('./Faults.tsx')).Faults }))
@@ -46,9 +46,7 @@ export function Act(): ReactNode {
   return (
     <section className={styles.brief} aria-label={t('act.title')}>
       <SubmitButton />
-      <Suspense fallback={null}>
-        <BreakMenu />
-      </Suspense>
+      <BreakMenu />
       {marathon ? null : <p className={styles.note}>{t('act.noMarathon')}</p>}
     </section>
   )
@@ -76,9 +74,7 @@ export function ActTab(): ReactNode {
       </div>
       {marathon ? null : <p className={styles.note}>{refused}</p>}
       <h3 className={styles.sub}>{t('act.faults')}</h3>
-      <Suspense fallback={<div className={styles.faults} />}>
-        <Faults />
-      </Suspense>
+      <Faults fallback={<div className={styles.faults} />} />
     </section>
   )
 }

@@ -3,14 +3,15 @@
  */
 import { stateIndex } from '#derive/panels/stateIndex.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { lazy, type ReactNode, Suspense } from 'react'
+import type { ReactNode } from 'react'
 import { IconButton } from '../../widgets/Button.tsx'
 import { useApp, useWords } from '../../widgets/context.ts'
+import { lazily } from '../../widgets/lazily.tsx'
 import { componentName, stateText } from '../../widgets/names.ts'
 import styles from './inspector.module.css'
 import { States } from './States.tsx'
 
-const MachineOf = lazy(async () => ({ default: (await import('../machine/Machine.tsx')).MachineOf }))
+const MachineOf = lazily(async () => ({ default: (await import('../machine/Machine.tsx')).MachineOf }))
 
 const MOST_HISTORY = 8
 const MOST_BOOKS = 12
@@ -40,9 +41,7 @@ export function ComponentDetails({ id, ordinal }: { readonly id: string; readonl
       </section>
       <section className={styles.section}>
         <h3 className={styles.sub}>{t('beside.machine')}</h3>
-        <Suspense fallback={<output className={styles.meta}>{t('machine.loading')}</output>}>
-          <MachineOf of={id} direction="TB" />
-        </Suspense>
+        <MachineOf of={id} direction="TB" fallback={<output className={styles.meta}>{t('machine.loading')}</output>} />
       </section>
       <States states={index.booksOf(id, ordinal, MOST_BOOKS)} title={t('inspector.books')} />
       <States states={index.history(id, ordinal, MOST_HISTORY)} title={t('inspector.history')} />

@@ -15,12 +15,12 @@ import { keepPace } from '#store/learning/lessonPace.ts'
 import { backward, lead, onward, progressNow } from '#store/learning/lessonPlay.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { type ReactNode, Suspense, useEffect, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Button, IconButton } from '../../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../../widgets/context.ts'
 import { MenuButton, type MenuAction, type MenuGroup } from '../../widgets/Menu.tsx'
 import { usePartWords } from '../../widgets/partWords.ts'
-import { lazily } from '../../widgets/lazily.ts'
+import { lazily } from '../../widgets/lazily.tsx'
 import { Apart } from './Apart.tsx'
 import { Goal } from './Goal.tsx'
 import styles from './lesson.module.css'
@@ -178,11 +178,7 @@ function Running({ lesson }: { readonly lesson: Lesson }): ReactNode {
           {step.goal ? <Goal goal={step.goal} state={progress.goal} isHeld={isHere(held)} /> : null}
         </div>
         <Apart lesson={lesson} progress={progress} isOver={isHere(over) && progress.next === null} />
-        {progress.step === lesson.steps.length - 1 ? (
-          <Suspense fallback={null}>
-            <End lesson={lesson} />
-          </Suspense>
-        ) : null}
+        {progress.step === lesson.steps.length - 1 ? <End lesson={lesson} /> : null}
         <Terms lesson={lesson} step={progress.step} />
       </div>
       <Actions lesson={lesson} progress={progress} onOver={() => setOver(placeNow(app, lesson))} />

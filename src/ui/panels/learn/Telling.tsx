@@ -1,9 +1,9 @@
 /** Shows the explanation of the run: the twelve steps, or the open lesson. */
 import { learningOf } from '#store/learning/learning.ts'
-import { type ReactNode, Suspense, useEffect } from 'react'
+import { type ReactNode, useEffect } from 'react'
 import { useStore } from 'zustand'
 import { useApp, useOpenPanels } from '../../widgets/context.ts'
-import { lazily } from '../../widgets/lazily.ts'
+import { lazily } from '../../widgets/lazily.tsx'
 
 const Predict = lazily(async () => ({ default: (await import('./Predict.tsx')).Predict }))
 const LessonRunner = lazily(async () => ({ default: (await import('./LessonRunner.tsx')).LessonRunner }))
@@ -21,18 +21,8 @@ export function Telling({ otherwise }: { readonly otherwise: ReactNode }): React
   const predicting = useStore(learningOf(app), (learning) => learning.predicting)
   return (
     <>
-      {predicting ? (
-        <Suspense fallback={null}>
-          <Predict />
-        </Suspense>
-      ) : null}
-      {lesson === null ? (
-        otherwise
-      ) : (
-        <Suspense fallback={otherwise}>
-          <LessonRunner key={lesson} id={lesson} />
-        </Suspense>
-      )}
+      {predicting ? <Predict /> : null}
+      {lesson === null ? otherwise : <LessonRunner key={lesson} id={lesson} fallback={otherwise} />}
     </>
   )
 }

@@ -4,10 +4,10 @@ import type { Words } from '#content/locales/words.ts'
 import { headOf } from '#store/playback/follow.ts'
 import { runCommand } from '#store/commands/commands.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { type ReactNode, Suspense } from 'react'
+import type { ReactNode } from 'react'
 import { CommandButton, IconButton, useChord } from '../../widgets/Button.tsx'
 import { useApp, useBranch, useOpenPanels, usePanel, useSession, useWords } from '../../widgets/context.ts'
-import { lazily } from '../../widgets/lazily.ts'
+import { lazily } from '../../widgets/lazily.tsx'
 import { useRoom } from '../../widgets/media.ts'
 import { useMoment } from '../../widgets/moment.ts'
 import { useAtEnd } from '../../widgets/atEnd.ts'
@@ -104,11 +104,7 @@ export function NowText(now: Telling): ReactNode {
   // The position in a link is known before the run has reached it.
   if (!isComputed) return <p className={telling.text}>{t('dialog.loading')}</p>
   if (isAlone) return step
-  return (
-    <Suspense fallback={step}>
-      <Aftermath {...now} step={step} />
-    </Suspense>
-  )
+  return <Aftermath {...now} step={step} fallback={step} />
 }
 
 /** On a desktop, the explanation is a panel that can be closed; elsewhere it is always part of its tab. */

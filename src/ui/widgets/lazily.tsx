@@ -1,0 +1,32 @@
+/**
+ * Creates a component that is loaded on first render, together with the remaining translations. React's `lazy` would
+ * keep the fallback for at least 300 ms, even if the file is there at once.
+ */
+import { restOfWords } from '#content/locales/index.ts'
+import { type ComponentType, type ReactNode, useLayoutEffect } from 'react'
+import { createStore, useStore } from 'zustand'
+
+/** `fallback` is shown until the component is loaded. */
+export type Lazy<P> = (props: P & { readonly fallback?: ReactNode }) => ReactNode
+
+interface Loading<P> {
+  readonly Loaded?: ComponentType<P>
+  readonly error?: Error
+}
+
+export function lazily<P extends object>(load: () => Promise<{ default: ComponentType<P> }>): Lazy<P> {
+  const loading = createStore<Loading<P>>(() => ({}))
+  let started: Promise<void> | null = null
+  const start = (): void => {
+    started ??= Promise.all([load(), restOfWords()]).then(
+      ([module]) => loading.setState({ Loaded: module.default }),
+      (error: Error) => loading.setState({ error }),
+    )
+  }
+  return function Lazily(props) {
+    const { Loaded, error } = useStore(loading)
+    useLayoutEffect(() => start(), [])
+    if (error) throw error
+    return Loaded ? <Loaded {...props} /> : props.fallback
+  }
+}
