@@ -15,7 +15,6 @@ const MOST_STEPS = 240
 const MOST_LINES = 6
 const WIDTH = 460
 const HEIGHT = 64
-const LEFT = 30
 const TOP = 6
 
 function topOf(lines: readonly ShareLine[]): number {
@@ -30,7 +29,7 @@ interface Frame {
 }
 
 function xOf(at: number, { from, to }: Frame): number {
-  return LEFT + ((at - from) / Math.max(1, to - from)) * (WIDTH - LEFT)
+  return ((at - from) / Math.max(1, to - from)) * WIDTH
 }
 
 function yOf(share: number, { top }: Frame): number {
@@ -40,7 +39,7 @@ function yOf(share: number, { top }: Frame): number {
 function pathOf({ steps }: ShareLine, frame: Frame): string {
   let path = ''
   for (const [at, share] of steps) {
-    const x = Math.max(LEFT, xOf(at, frame)).toFixed(1)
+    const x = Math.max(0, xOf(at, frame)).toFixed(1)
     const y = yOf(share, frame).toFixed(1)
     path += path === '' ? `M${x} ${y}` : `H${x}V${y}`
   }
@@ -63,7 +62,7 @@ function Chart({ lines, frame, lowest }: ChartProps): ReactNode {
       aria-hidden="true"
     >
       {[0, 0.5, 1].map((part) => (
-        <path key={part} className={styles.grid} d={`M${LEFT} ${TOP + (1 - part) * HEIGHT}H${WIDTH}`} />
+        <path key={part} className={styles.grid} d={`M0 ${TOP + (1 - part) * HEIGHT}H${WIDTH}`} />
       ))}
       {lines.map((line) => (
         <path
