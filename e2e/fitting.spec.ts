@@ -1,4 +1,5 @@
 /** Checks that texts fit at every size, with long names as in real clusters, in both languages. */
+import type { Page } from '@playwright/test'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { textFaults } from './pages/texts.ts'
 import { PATIENCE } from './slow.ts'
@@ -29,6 +30,14 @@ const LONG_NAMES = {
   untilMs: 40_000,
 }
 
+/** The departures of all messages up to the launches: offers, answers and queues crowd each other there. */
+async function stepsIn(page: Page): Promise<readonly number[]> {
+  const lines = (await page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))).trim().split('\n')
+  const records = lines.map((line) => JSON.parse(line) as { i: number; type: string; step?: number })
+  const steps = records.filter(({ type, step }) => type === 'sent' && step !== undefined)
+  return steps.slice(0, steps.findLastIndex(({ step }) => step === 7) + 1).map(({ i }) => i)
+}
+
 const SIZES = { desktop: [1440, 900], wide: [1920, 1080], tablet: [834, 1112], phone: [390, 844] } as const
 
 for (const lang of ['en', 'zh'] as const) {
@@ -44,10 +53,8 @@ for (const lang of ['en', 'zh'] as const) {
         test.setTimeout(120_000)
         const mesoscope = new Mesoscope(page, lang)
         const faults: Record<string, readonly string[]> = {}
-        const measure = async (state: string): Promise<void> => {
+        const inspect = async (state: string): Promise<void> => {
           await mesoscope.drawn()
-          await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 400)))
-          await page.screenshot({ path: test.info().outputPath(`${state}.png`) })
           // A panel may still be loading on a slow machine: only a fault that stays counts.
           await expect(async () => {
             faults[state] = await textFaults(page)
@@ -55,6 +62,12 @@ for (const lang of ['en', 'zh'] as const) {
           })
             .toPass({ timeout: 3000 * PATIENCE })
             .catch(() => undefined)
+        }
+        const measure = async (state: string): Promise<void> => {
+          await mesoscope.drawn()
+          await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 400)))
+          await page.screenshot({ path: test.info().outputPath(`${state}.png`) })
+          await inspect(state)
         }
         await mesoscope.open('#/s/first-app?v=1')
         await page.keyboard.press('Escape')
@@ -65,12 +78,19 @@ for (const lang of ['en', 'zh'] as const) {
         await page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))
         await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 7 }))
         await measure('long names')
+        for (const record of await stepsIn(page)) {
+          await mesoscope.goto(record)
+          await inspect(`long names, record ${record}`)
+        }
         await mesoscope.goto((await mesoscope.state()).records - 1)
         await measure('an app without room')
         await page.keyboard.press('k')
         await measure('a selected message')
         await page.keyboard.press('P')
         await measure('depth 2')
+        await mesoscope.open('', '?lesson=saying-no')
+        await mesoscope.goto(90)
+        await measure('a lesson')
         expect(Object.entries(faults).filter(([, found]) => found.length > 0)).toEqual([])
       })
     })

@@ -176,7 +176,12 @@ function Head({ state, x, room, narrow, isTight, isAlone, words, isNew, isBeyond
         {both ? <span className={styles.detail}>{detail}</span> : null}
       </span>
       {brief !== '' ? (
-        <span key={isNew ? state.since : 'old'} className={styles.pill} data-state={mood}>
+        <span
+          key={isNew ? state.since : 'old'}
+          className={styles.pill}
+          data-state={mood}
+          data-tight={estimatedWidth(brief) + PILL_PX.wide > room || undefined}
+        >
           {brief}
         </span>
       ) : null}

@@ -9,6 +9,7 @@ import { Parts } from './parts.ts'
 import type { WidthOf } from './measure.ts'
 import { halves, short, type Pen } from './pen.ts'
 import { Pool, type Pooled } from './pool.ts'
+import type { RiderBox } from './riders.ts'
 import { hasRoom } from './room.ts'
 import { crossAt, headPath, piePath } from './shapes.ts'
 
@@ -19,6 +20,8 @@ class OfferNode implements Pooled {
   readonly inside: Pen
   readonly parts: Parts
   readonly inputs = new Inputs()
+  /** Box of the offer's name, if the name is shown. */
+  written: RiderBox | null = null
   seen = 0
 
   constructor(parent: Pen) {
@@ -67,6 +70,11 @@ export class Bars {
     this.timers = new Pool(() => new PieNode(pies))
   }
 
+  /** Boxes of the texts beside the bars in the last drawing. */
+  get written(): readonly RiderBox[] {
+    return [...this.filters.written, ...[...this.offers.nodes()].flatMap(({ written }) => written ?? [])]
+  }
+
   draw(frame: Frame): void {
     const pitch = frame.layout.form === 'narrow' ? 4 : 11
     const { scene } = frame
@@ -89,12 +97,8 @@ interface Beside {
   readonly widthOf: WidthOf
 }
 
-function putOffer(
-  { outline, inside, parts, inputs }: OfferNode,
-  bar: OfferBar,
-  frame: Frame,
-  { pitch, widthOf }: Beside,
-): void {
+function putOffer(node: OfferNode, bar: OfferBar, frame: Frame, { pitch, widthOf }: Beside): void {
+  const { outline, inside, parts, inputs } = node
   const { origin, words, patterns, layout } = frame
   const x = bar.x + Math.min(bar.slot, LAST_SLOT) * pitch
   const height = Math.max(2, halves(bar.y1 - bar.y0))
@@ -119,8 +123,10 @@ function putOffer(
     .part('end', 'path', gutterStyles.barEnd, path !== '')
     ?.attr('d', path)
     .attr('data-end', bar.end)
+  const isNamed = height >= 18 && bar.slot === 0 && hasRoom(layout, bar.x, widthOf(name))
+  node.written = isNamed ? { left: x + 9, top: y + height / 2 - 12, width: widthOf(name) } : null
   parts
-    .part('text', 'text', textStyles.text2, height >= 18 && bar.slot === 0 && hasRoom(layout, bar.x, widthOf(name)))
+    .part('text', 'text', textStyles.text2, isNamed)
     ?.text(name)
     .attr('x', x + 9)
     .attr('y', y + height / 2 + 4)

@@ -12,6 +12,7 @@ import { Parts } from './parts.ts'
 import type { WidthOf } from './measure.ts'
 import { halves, type Pen } from './pen.ts'
 import { Pool, type Pooled } from './pool.ts'
+import type { RiderBox } from './riders.ts'
 import { hasRoom } from './room.ts'
 import { piePath } from './shapes.ts'
 
@@ -49,6 +50,8 @@ class ClockNode implements Pooled {
 }
 
 export class Filters {
+  /** Boxes of the countdowns and their notes in the last drawing. */
+  readonly written: RiderBox[] = []
   private readonly past: readonly [still: ShapePens, moving: ShapePens]
   private readonly ahead: readonly [still: ShapePens, moving: ShapePens]
   private readonly ends: readonly [past: Pen, ahead: Pen]
@@ -71,6 +74,7 @@ export class Filters {
   draw(frame: Frame, pitch: number): void {
     const { filters } = frame.scene
     this.drawBars(frame, pitch)
+    this.written.length = 0
     const holding = new Map<number, number>()
     for (const { x, holds } of filters) if (holds) holding.set(x, (holding.get(x) ?? 0) + 1)
     this.clocks.draw(
@@ -104,7 +108,9 @@ export class Filters {
     const y = halves(bar.y1 - origin)
     const left = words.duration(bar.remainingMs)
     // Measured with the widest digits, so that the countdown does not appear and disappear.
-    const room = hasRoom(layout, x, this.widthOf(left.replace(/\d/g, '0')))
+    const width = this.widthOf(left.replace(/\d/g, '0'))
+    const room = hasRoom(layout, x, width)
+    if (alone && room) this.written.push({ left: x + 10, top: y + 8, width })
     ring.attr('cx', x).attr('cy', y + 20)
     pie.attr('d', piePath(bar.left)).attr('transform', `translate(${x} ${(y + 20).toFixed(1)})`)
     parts
@@ -112,9 +118,10 @@ export class Filters {
       ?.text(left)
       .attr('x', x + 10)
       .attr('y', y + 24)
-    const last = layout.gutter?.columns.at(-1)?.x === x
+    const hasNote = alone && layout.gutter?.columns.at(-1)?.x === x && layout.form !== 'narrow'
+    if (hasNote) this.written.push({ left: x + 10, top: y + 24, width: this.widthOf(words.filters) })
     parts
-      .part('note', 'text', textStyles.text2, alone && last && layout.form !== 'narrow')
+      .part('note', 'text', textStyles.text2, hasNote)
       ?.text(words.filters)
       .attr('x', x + 10)
       .attr('y', y + 40)

@@ -1,5 +1,6 @@
 /** Boxes of labels along arrows, and their collisions with lines, dots and texts. */
 import type { Arrow } from '#derive/diagram/geometry.ts'
+import type { Ends } from './arrowShape.ts'
 
 /** Distance between the middle of a label and its line. */
 const OFFSET = 12
@@ -31,7 +32,7 @@ export interface Area {
 }
 
 /** `along`: position along the arrow, 0..1. */
-export function boxAt({ x0, y0, x1, y1 }: Arrow, side: Side, along: number, width: number): Box {
+export function boxAt({ x0, y0, x1, y1 }: Ends, side: Side, along: number, width: number): Box {
   const length = Math.hypot(x1 - x0, y1 - y0) || 1
   // Text always runs from left to right.
   const way = x1 < x0 ? -1 : 1

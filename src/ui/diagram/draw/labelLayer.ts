@@ -5,9 +5,9 @@ import type { Arrows } from './arrows.ts'
 import type { Ends } from './arrowShape.ts'
 import { isCrowded } from './crowded.ts'
 import type { Frame } from './frame.ts'
-import type { Area, Box } from './labelBox.ts'
+import { type Area, type Box, boxAt } from './labelBox.ts'
 import { countedText, fitted, placedLabels, type Label, type Wanted } from './labels.ts'
-import { marginRows } from './marginRows.ts'
+import { type Counted, marginRows } from './marginRows.ts'
 import type { WidthOf } from './measure.ts'
 import { LabelNode } from './labelNode.ts'
 import type { Pen } from './pen.ts'
@@ -101,7 +101,7 @@ export class LabelLayer {
         const ends = arrows.endsOf(label.arrow, frame)
         node.root.shown(ends !== null)
         if (!ends) return
-        this.boxes.push(labelBox(ends, label))
+        this.boxes.push(...labelBoxes(ends, label))
         node.box.shown(false)
         node.say(label.arrow.step, countedText(label.text, arrivedOf(label)), label.arrow.copy)
         node.text
@@ -120,38 +120,53 @@ export class LabelLayer {
     if (narrow && !isCrowded(frame)) {
       for (const arrow of frame.scene.arrows) {
         if (arrow.stub) continue
-        const text = fitted(
-          frame.words.messageShort(arrow.look, frame.view.dialect),
-          marginRoom(frame, arrow),
-          this.widthOf,
-        )
+        const text = frame.words.messageShort(arrow.look, frame.view.dialect)
         const middle = (arrow.y0 + arrow.y1) / 2
         // The chip of the now rule is also in the margin.
         const y = Math.abs(middle - frame.scene.nowY) < CHIP_PX ? besideNow : middle
         rows.push({ arrow, text, y: y - frame.origin })
       }
     }
-    const kept = marginRows(rows, 15, frame.scene.nowY - CHIP_PX - frame.origin)
-    const x = frame.layout.marginLeft
-    this.leaders.attr('d', kept.map(({ y }) => `M${x - 10} ${y.toFixed(1)}h6`).join(''))
+    const kept = marginRows(rows, 15, frame.scene.nowY - CHIP_PX - frame.origin).map((row) => this.inMargin(frame, row))
+    const led = kept.filter(({ x }) => x === frame.layout.marginLeft)
+    this.leaders.attr('d', led.map(({ x, y }) => `M${x - 10} ${y.toFixed(1)}h6`).join(''))
     this.margin.draw(
       kept,
       ({ arrow }) => arrow.key,
-      (node, { arrow, text, y, count }) => {
+      (node, { arrow, text, x, y }) => {
         node.box.shown(false)
-        const room = marginRoom(frame, arrow) - this.widthOf(countedText('', count))
-        node.say(arrow.step, countedText(fitted(text, room, this.widthOf), count), arrow.copy)
+        node.say(arrow.step, text, arrow.copy)
         node.text.attr('text-anchor', 'start').attr('x', 0).attr('y', 4)
         node.root.attr('data-dim', isDim(arrow, frame) ? '' : null)
         node.root.attr('transform', `translate(${x} ${y.toFixed(1)})`)
       },
     )
   }
+
+  /** Text and position of a row. A long text begins left of the margin, as far as nothing is drawn there. */
+  private inMargin(frame: Frame, { arrow, text, y, count }: Counted<Row>): Row & { readonly x: number } {
+    const { width, marginLeft } = frame.layout
+    const end = width - (arrow.step > 0 ? 22 : 4) - this.widthOf(countedText('', count))
+    const x = Math.min(marginLeft, Math.max(Math.floor(end - this.widthOf(text)), freeFrom(frame, y + frame.origin)))
+    return { arrow, x, y, text: countedText(fitted(text, end - x, this.widthOf), count) }
+  }
 }
 
-/** Width available for a label in the margin, after the step's number. */
-function marginRoom({ layout }: Frame, { step }: Arrow): number {
-  return layout.width - layout.marginLeft - (step > 0 ? 22 : 4)
+/** Distance of a label in the margin from other drawings, and the height around the now rule with queues and timers. */
+const CLEAR_PX = 10
+const AROUND_NOW_PX = 80
+
+/** Left edge of the empty area at a height of the run. */
+function freeFrom({ scene, layout }: Frame, y: number): number {
+  const crossing = [...scene.arrows, ...scene.folds].filter(({ y0, y1 }) => y0 - CLEAR_PX < y && y < y1 + CLEAR_PX)
+  const points = scene.points.filter((point) => Math.abs(point.y - y) < CHIP_PX)
+  const isNearNow = Math.abs(y - scene.nowY) < AROUND_NOW_PX
+  const edges = [
+    ...crossing.flatMap(({ x0, x1 }) => [x0, x1]),
+    ...points.flatMap(({ x, x1 }) => [x, x1]),
+    ...(isNearNow ? [...scene.timers.map(({ x }) => x), ...scene.waiting.map(({ x }) => x + AROUND_NOW_PX)] : []),
+  ]
+  return Math.max(layout.gutter?.right ?? layout.marginLeft, ...edges.filter(Number.isFinite)) + CLEAR_PX
 }
 
 /** Height of a label next to the now rule: above the rule's chip, or below it if a gap's chip is there. */
@@ -190,9 +205,18 @@ function signatureOf({ scene, view, layout, selection, words }: Frame): string {
   return `${sum} ${scene.arrows.length} ${view.dialect} ${layout.width} ${selection} ${words.now}`
 }
 
-function labelBox({ x0, y0, x1, y1 }: Ends, { along, side, width }: Label): RiderBox {
-  const y = y0 + (y1 - y0) * along + (side === 'above' ? -12 : 12)
-  return { left: x0 + (x1 - x0) * along - width / 2, top: y - 12, width }
+/** Height that a slanted label may climb within one of its upright boxes. */
+const CLIMB_PX = 12
+
+/** Upright boxes that cover a label: one for a level label, a stair of them for a slanted one. */
+function labelBoxes(ends: Ends, { along, side, width }: Label): RiderBox[] {
+  const { x, y, cos, sin } = boxAt(ends, side, along, width)
+  const count = Math.max(1, Math.ceil((width * Math.abs(sin)) / CLIMB_PX))
+  const across = (width * cos) / count + CLIMB_PX * Math.abs(sin)
+  return Array.from({ length: count }, (_, k) => {
+    const shift = ((k + 0.5) / count - 0.5) * width
+    return { left: x + shift * cos - across / 2, top: y + shift * sin - 12, width: across }
+  })
 }
 
 /** Transform that turns a label along its line, always readable from left to right. */

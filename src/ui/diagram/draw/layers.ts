@@ -63,10 +63,11 @@ export class DiagramLayers {
     this.density.draw(frame)
     this.flags.draw(frame)
     this.labels.draw(frame, this.arrows, this.gaps.chips, this.cards.written)
-    this.queues.draw(frame, this.arrows, [...this.gaps.chips, ...this.labels.boxes, ...this.cards.written])
-    this.now.draw(frame, [...this.gaps.chips, ...this.queues.boxes])
-    const taken = [...this.gaps.chips, ...this.queues.boxes]
-    this.riders.draw(frame, this.arrows, { taken, labels: this.labels.boxes, beams })
+    const texts = [...this.gaps.chips, ...this.labels.boxes, ...this.cards.written, ...this.bars.written]
+    this.queues.draw(frame, this.arrows, texts)
+    const taken = [...texts, ...this.queues.boxes]
+    const riding = this.riders.draw(frame, this.arrows, { taken, beams })
+    this.now.draw(frame, [...taken, ...riding])
   }
 }
 

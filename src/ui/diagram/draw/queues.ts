@@ -115,20 +115,21 @@ export class Queues {
 
   /** `taken`: boxes that no chip may cover. */
   draw(frame: Frame, arrows: Arrows, taken: readonly RiderBox[]): void {
-    const { scene, left, width, origin } = frame
+    const { scene, layout, left, width, origin } = frame
     this.boxes.length = 0
     if (scene.waiting.length === 0 && this.pool.isEmpty) return
     const y = scene.nowY - origin
     const near = scene.arrows.filter(({ y0, y1 }) => y1 > scene.nowY - 120 && y0 < scene.nowY + 120)
     const lines = near.flatMap((arrow) => arrows.endsOf(arrow, frame) ?? [])
     const boxes = [...taken, ...pieBoxes(frame)]
+    const timesPx = layout.form === 'narrow' ? 4 : layout.timeRight + 12
     this.pool.draw(
       scene.waiting,
       ({ lane, kind }) => `${lane.n} ${kind}`,
       (node, waiting, fresh) => {
         const text = textOf(waiting, frame)
         const wish = { x: waiting.x, y, width: ICON_PX + this.widthOf(text) + 8 }
-        const around = { boxes: [...boxes, ...this.boxes], lines, left: left + 4, right: left + width - 4 }
+        const around = { boxes: [...boxes, ...this.boxes], lines, left: left + timesPx, right: left + width - 4 }
         node.place = queuePlace(wish, around, fresh ? -1 : node.place)
         const box = boxOf(wish, node.place)
         this.boxes.push({ ...box, waiting })

@@ -20,7 +20,7 @@ describe('labels attached to flights', () => {
       if (box) taken.push(box)
     }
     expect(new Set(taken.map(({ top }) => top)).size).toBe(taken.length)
-    expect(taken.length).toBe(4)
+    expect(taken.length).toBe(5)
   })
 
   it('stay in view', () => {

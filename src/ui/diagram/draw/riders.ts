@@ -15,6 +15,8 @@ const HEIGHT = 24
 const GAP = 18
 /** Width of the axis labels, with room for a due time next to them. */
 const AXIS_PX = 150
+/** Half the width of a filter's clock. */
+const BAR_PX = 7
 
 export interface RiderBox {
   readonly left: number
@@ -50,16 +52,20 @@ export function riderBox(
   const inside = (left: number): number => Math.min(Math.max(limits.left, left), limits.right - width)
   const above = y - HEIGHT - GAP
   const below = y + GAP
-  const tops = [...(isLow ? [below, above] : [above, below]), above - HEIGHT - 4, below + HEIGHT + 4]
+  const far = rightward ? x - width + 18 : x - 18
+  const row = HEIGHT + 4
+  const tops = [...(isLow ? [below, above] : [above, below]), above - row, below + row, below + 2 * row]
   for (const top of tops) {
-    const box = { left: inside(near), top, width }
-    if (taken.every((other) => apart(box, other))) return box
+    for (const left of [near, far]) {
+      const box = { left: inside(left), top, width }
+      if (taken.every((other) => apart(box, other))) return box
+    }
   }
   return null
 }
 
-function apart(a: RiderBox, b: RiderBox): boolean {
-  return Math.abs(a.top - b.top) >= HEIGHT + 2 || a.left + a.width + 2 <= b.left || b.left + b.width + 2 <= a.left
+function apart(a: RiderBox, b: RiderBox, height = HEIGHT + 2): boolean {
+  return Math.abs(a.top - b.top) >= height || a.left + a.width + 2 <= b.left || b.left + b.width + 2 <= a.left
 }
 
 class DueNode implements Pooled {
@@ -75,8 +81,6 @@ class DueNode implements Pooled {
 export interface Crowd {
   /** Boxes that are never covered. */
   readonly taken: readonly RiderBox[]
-  /** Boxes of labels, which may be covered if a flight would otherwise have no label. */
-  readonly labels: readonly RiderBox[]
   /** Beams of parallel messages, the largest first. */
   readonly beams: readonly Ride[]
 }
@@ -108,15 +112,23 @@ export class Riders {
     this.boxes = new Pool(() => new LabelNode(boxes))
   }
 
-  draw(frame: Frame, arrows: Arrows, { taken, labels, beams }: Crowd): void {
+  /** Returns the boxes of the drawn texts. A text without a free place is omitted. */
+  draw(frame: Frame, arrows: Arrows, { taken, beams }: Crowd): readonly RiderBox[] {
     const narrow = frame.layout.form === 'narrow'
     const flying = frame.scene.arrows.filter(({ phase, stub }) => phase === 'flying' && !stub)
     const many = narrow ? [] : beams.slice(0, MOST_RIDERS)
     const few = narrow || many.length > 0 ? [] : flying.slice(-MOST_RIDERS)
-    const dues = alone(few)
-    const said = dues.flatMap((arrow) => this.dueBox(arrow, frame, arrows) ?? [])
+    const said: RiderBox[] = []
+    const dues = few.filter((arrow) => {
+      const box = Number.isNaN(arrow.arrivesAt) ? null : this.dueBox(arrow, frame, arrows)
+      const isFree =
+        box && taken.every((other) => apart(box, other, 20)) && said.every((other) => apart(box, other, 15))
+      if (isFree) said.push(box)
+      return isFree
+    })
+    const placed = this.riding([...many, ...rides(few, frame, arrows)], frame, { taken: [...taken, ...said], beams })
     this.boxes.draw(
-      this.riding([...many, ...rides(few, frame, arrows)], frame, { taken: [...taken, ...said], labels, beams }),
+      placed,
       ({ arrow }) => arrow.key,
       (node, riding) => putRider(node, riding),
     )
@@ -125,6 +137,7 @@ export class Riders {
       ({ key }) => key,
       (node, arrow) => putDue(node, arrow, frame, arrows.endsOf(arrow, frame), this.dueWidth(arrow, frame)),
     )
+    return [...said, ...placed.map(({ box }) => box)]
   }
 
   /** Box of the due time next to the receiver. */
@@ -140,7 +153,7 @@ export class Riders {
   }
 
   private riding(wished: readonly Ride[], frame: Frame, crowd: Crowd): Riding[] {
-    const limits = { left: frame.left + 4, right: frame.left + frame.width - 4 }
+    const limits = { left: frame.left + frame.layout.timeRight + 12, right: frame.left + frame.width - 4 }
     const riding: Riding[] = []
     for (const { arrow, count, x, y } of wished) {
       const name = frame.words.message(arrow.look, frame.view.dialect)
@@ -148,7 +161,7 @@ export class Riders {
       const width = this.widthOf(text) + (arrow.step > 0 ? this.widthOf(String(arrow.step)) + 5 : 0) + 20
       const taken = [...crowd.taken, ...riding.map(({ box }) => box)]
       const wish = { x, y, rightward: arrow.x1 >= arrow.x0, width, isLow: isAcrossOffers(arrow, frame) }
-      const box = riderBox(wish, [...taken, ...crowd.labels], limits) ?? riderBox(wish, taken, limits)
+      const box = riderBox(wish, taken, limits)
       if (box) riding.push({ arrow, box, text })
     }
     return riding
@@ -163,16 +176,6 @@ function rides(flying: readonly Arrow[], frame: Frame, arrows: Arrows): Ride[] {
     const { x0, y0, x1, y1 } = ends
     return [{ arrow, count: 1, x: x0 + (x1 - x0) * arrow.head, y: y0 + (y1 - y0) * arrow.head }]
   })
-}
-
-/** Removes flights that end close to an earlier one, so that due times do not overlap. */
-function alone(flying: readonly Arrow[]): Arrow[] {
-  const kept: Arrow[] = []
-  for (const arrow of flying) {
-    if (Number.isNaN(arrow.arrivesAt)) continue
-    if (kept.every((other) => other.to !== arrow.to || Math.abs(other.y1 - arrow.y1) > 15)) kept.push(arrow)
-  }
-  return kept
 }
 
 function putRider(node: LabelNode, { arrow, box, text }: Riding): void {
@@ -191,9 +194,11 @@ function isAcrossOffers({ x0, x1 }: Arrow, { layout: { gutter } }: Frame): boole
   return gutter !== null && Math.min(x0, x1) < gutter.left && Math.max(x0, x1) > gutter.right
 }
 
-/** Whether the due time is placed on the right of the receiver's lane, depending on direction, view and time axis. */
-function isDueRight({ x0, x1 }: Ends, { left, width }: Frame, duePx: number): boolean {
-  return (x1 >= x0 && x1 - left + duePx < width) || x1 - left < AXIS_PX
+/** Whether the due time is placed on the right of the receiver's lane: within the view, clear of times and offers. */
+function isDueRight({ x0, x1 }: Ends, { left, width, layout }: Frame, duePx: number): boolean {
+  const bars = layout.gutter?.columns[0]?.x ?? -Infinity
+  const isBarred = x1 < bars && x1 + duePx > bars - BAR_PX
+  return (x1 >= x0 && x1 - left + duePx < width && !isBarred) || x1 - left < AXIS_PX
 }
 
 function putDue(node: DueNode, arrow: Arrow, frame: Frame, ends: Ends | null, duePx: number): void {
