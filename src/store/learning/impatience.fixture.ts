@@ -1,7 +1,7 @@
 /** An impatient reader of a lesson, simulated on the page's store with the real simulation code. */
 import type { Lesson } from '#model/lesson.ts'
 import type { Action } from '#model/scenario/document.ts'
-import { expect, onTestFinished } from 'vitest'
+import { expect, onTestFinished, vi } from 'vitest'
 import type { App } from '../app.ts'
 import { DISCRETE_MS } from '../playback/playback.ts'
 import { nearApp } from '../nearApp.fixture.ts'
@@ -24,6 +24,9 @@ export class Reader {
 
   /** `isStill`: with reduced motion. */
   constructor(lesson: Lesson, isStill = false) {
+    // A real timer would wait a millisecond in each of thousands of frames.
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    onTestFinished(() => void vi.useRealTimers())
     const { app, work } = nearApp()
     app.intents.setSettings({ reducedMotion: isStill })
     this.app = app
@@ -47,9 +50,7 @@ export class Reader {
   /** Lets the simulator answer, and resolves the promises that wait for it. */
   async breathe(): Promise<void> {
     this.work()
-    await new Promise((resolve) => {
-      setTimeout(resolve, 0)
-    })
+    await vi.advanceTimersByTimeAsync(1)
     this.work()
   }
 
