@@ -5,7 +5,7 @@
 import type { Cursor } from '#store/session/session.ts'
 import { useEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { useApp } from './context.ts'
+import { useApp, useBranch } from './context.ts'
 import { Pacing } from './pacing.ts'
 
 /** Seeks at shorter intervals count as one movement. */
@@ -36,4 +36,9 @@ export function useMoment(how: 'calmly' | 'atOnce' = 'calmly'): Cursor {
     }
   }, [store, panels, how])
   return moment
+}
+
+/** Renders a panel again when the run changes up to a record, but not for each chunk of later records. */
+export function usePast(ordinal: number): void {
+  useBranch(({ epoch, trace, revision }) => `${epoch} ${trace.cuts} ${trace.count > ordinal + 1 ? '' : revision}`)
 }

@@ -7,8 +7,8 @@ import type { Moment } from '#derive/why/moment.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
-import { useApp, useBranch, useSession, useWords } from '../../widgets/context.ts'
-import { useMoment } from '../../widgets/moment.ts'
+import { useApp, useSession, useWords } from '../../widgets/context.ts'
+import { useMoment, usePast } from '../../widgets/moment.ts'
 import { usePartWords } from '../../widgets/partWords.ts'
 import { AppRow } from './AppRow.tsx'
 import styles from './apps.module.css'
@@ -57,7 +57,7 @@ export function Apps(): ReactNode {
   const { t } = useWords()
   const say = usePartWords(APP_TEXTS)
   const moment = useMoment()
-  useBranch((branch) => branch.revision)
+  usePast(moment.ordinal)
   const marathon = useSession((session) =>
     currentBranch(session).scenario.frameworks.some(({ kind }) => kind === 'marathon'),
   )

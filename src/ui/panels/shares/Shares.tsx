@@ -5,7 +5,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { useApp, useBranch, useWords } from '../../widgets/context.ts'
-import { useMoment } from '../../widgets/moment.ts'
+import { useMoment, usePast } from '../../widgets/moment.ts'
 import { frameworkName } from '../../widgets/names.ts'
 import { hueNumber, lineOf } from '../../widgets/frameworks.ts'
 import { type Closing, PanelHead } from '../../widgets/PanelHead.tsx'
@@ -88,7 +88,7 @@ export function Shares({ closes = false }: Closing): ReactNode {
   const { store } = useApp()
   const { t, number, maybe, colon } = useWords()
   const moment = useMoment()
-  useBranch((branch) => branch.revision)
+  usePast(moment.ordinal)
   const { trace, scenario } = currentBranch(store.getState())
   const ordinal = Math.min(moment.ordinal, trace.count - 1)
   const lines = sharesAt(trace, ordinal, MOST_STEPS, MOST_LINES)
