@@ -1,5 +1,6 @@
 /** Checks that texts fit at every size, with long names as in real clusters, in both languages. */
 import type { Page } from '@playwright/test'
+import { TOUR_WORDS } from '#content/tour.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { textFaults } from './pages/texts.ts'
 import { PATIENCE } from './slow.ts'
@@ -70,8 +71,10 @@ for (const lang of ['en', 'zh'] as const) {
           await inspect(state)
         }
         await mesoscope.open('#/s/first-app?v=1')
-        await page.keyboard.press('Escape')
+        const noTour = page.getByRole('button', { name: TOUR_WORDS.no[lang] })
+        await noTour.waitFor()
         await measure('the first picture')
+        await noTour.press('Enter')
         await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 9 }))
         await measure('step 9 of the twelve')
         await page.evaluate((document) => window.mesoscope.load(document), LONG_NAMES)
