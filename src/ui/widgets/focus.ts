@@ -32,7 +32,8 @@ export function focusDiagram(): void {
 export function useOpener(): () => HTMLElement | true {
   const [opener] = useState(onPage)
   return () => {
-    if (opener?.isConnected && opener.checkVisibility()) return opener
+    // A hidden or removed element has no boxes. Safari has `checkVisibility` only from 17.4 on.
+    if (opener && opener.getClientRects().length > 0) return opener
     return document.querySelector<HTMLElement>('[role=application]') ?? true
   }
 }
