@@ -13,10 +13,11 @@ import type { Frame, Patterns } from './draw/frame.ts'
 import { labelFont, makeWidthOf } from './draw/measure.ts'
 import { DiagramLayers } from './draw/layers.ts'
 import { enlargementOf } from './enlargement.ts'
-import { boundsOf, Following, SCRUB_MS } from './following.ts'
+import { boundsOf, Following } from './following.ts'
 import { hitAt, type Hit } from './hit.ts'
 import { DiagramLens } from './lens.ts'
 import { Names } from './names.ts'
+import { NamesTiming } from './namesTiming.ts'
 import type { Drawn } from './signs.ts'
 import type { DiagramProps, Place } from './types.ts'
 
@@ -52,7 +53,6 @@ const WINDOW_STEP = 256
  */
 export const SHEET_PX = 60_000
 const SHEET_EDGE_PX = 4000
-const NAMES_MS = 120
 /** Space kept at both sides of a selected message that is scrolled into view. */
 const SIDE_ROOM_PX = 60
 
@@ -88,7 +88,7 @@ export class Controller {
   private origin = 0
   private picked: readonly [number, number] | null = null
   private frameId = 0
-  private namesTimer: ReturnType<typeof setTimeout> | undefined
+  private readonly namesTiming = new NamesTiming(() => this.name())
   private morphStart = -Infinity
   private readonly cones = new Cones()
   /** A moment that keeps its position on the screen during the next change of zoom or view. */
@@ -118,7 +118,7 @@ export class Controller {
     if (input.width === 0 || input.height === 0) return this.busy(true)
     if (before && before.model !== input.model) this.changeModel(before, input)
     else if (before && before.props.view !== input.props.view) this.keepPlace(before.model, input)
-    if (before?.props.cursor !== input.props.cursor) this.sought()
+    if (before?.props.cursor !== input.props.cursor) this.namesTiming.sought(input.props.scrubbing === true)
     this.following.follow(before, input, this.now())
     this.moveSideways(before && isSelectionMoved(before, input) ? this.toSelection(input) : 0)
     this.draw()
@@ -127,21 +127,11 @@ export class Controller {
 
   destroy(): void {
     cancelAnimationFrame(this.frameId)
-    clearTimeout(this.namesTimer)
+    this.namesTiming.cancel()
   }
 
   private now(): number {
     return performance.now()
-  }
-
-  /** Whether seeks follow each other quickly, as while dragging or holding a key. */
-  private scrubs = false
-  private lastSeek = -Infinity
-
-  private sought(): void {
-    const now = this.now()
-    this.scrubs = this.input?.props.scrubbing === true || now - this.lastSeek < SCRUB_MS
-    this.lastSeek = now
   }
 
   private changeModel(before: Input, input: Input): void {
@@ -192,7 +182,8 @@ export class Controller {
     this.layers.draw(this.frame(input, this.scene))
     this.place(input, this.scene)
     this.lastMoment = { y: input.height / 2, cursor: input.model.axis.cursorAt(y + input.height / 2) }
-    this.nameSoon(byHand)
+    const motion = input.props.playing || this.camera.gliding ? 'animation' : 'step'
+    this.namesTiming.drawn(byHand ? 'gesture' : motion)
     if (y === this.toldY) return
     this.toldY = y
     this.onCamera?.(y)
@@ -283,22 +274,6 @@ export class Controller {
     if (root.getAttribute('aria-busy') === value) return
     root.setAttribute('aria-busy', value)
     body.setAttribute('aria-busy', value)
-  }
-
-  /** Updates the list of names: immediately after a single step, else after a pause in the movement. */
-  private nameSoon(byHand: boolean): void {
-    const scrubs = this.scrubs && this.now() - this.lastSeek < SCRUB_MS
-    if (!byHand && !scrubs && !this.input?.props.playing && !this.camera.gliding) {
-      clearTimeout(this.namesTimer)
-      this.namesTimer = undefined
-      return this.name()
-    }
-    if (this.namesTimer !== undefined && !byHand && !scrubs) return
-    clearTimeout(this.namesTimer)
-    this.namesTimer = setTimeout(() => {
-      this.namesTimer = undefined
-      this.name()
-    }, NAMES_MS)
   }
 
   private name(): void {

@@ -1,12 +1,12 @@
 /**
- * Where a part of the page breaks, the rest goes on: the part says so and offers to try again. Where its files cannot be loaded
- * the card of `gone.js` speaks, and the part stays empty.
+ * Error boundary: a part of the page that throws shows the error and a button to try again. A part whose files cannot be
+ * loaded stays empty, and `gone.js` shows its card.
  */
 import { Component, type ContextType, type ReactNode } from 'react'
 import { WordsContext } from '../widgets/context.ts'
 import styles from './shell.module.css'
 
-/** How browsers say that a part of the page could not be loaded. */
+/** The browsers' error messages for a module that could not be loaded. */
 const GONE = /dynamically imported module|Importing a module script|Unable to preload/
 
 interface BrokenProps {
@@ -23,7 +23,7 @@ export class Broken extends Component<BrokenProps, { readonly message: string | 
     return { message: error instanceof Error ? error.message : String(error) }
   }
 
-  /** A browser does not ask again for a file that failed: the card is shown at each try. */
+  /** Shows the card at each try, because browsers do not request a failed module again. */
   override componentDidCatch(error: unknown): void {
     if (!GONE.test(String(error))) return
     dispatchEvent(new Event('vite:preloadError'))
