@@ -74,6 +74,8 @@ export const MAX_RUNS = 12
 
 export class RunManager {
   private readonly runs = new Map<string, Kept>()
+  /** Requests that start unfinished runs again after they were dropped for newer ones. */
+  private readonly dropped = new Map<string, Open>()
   private watched: string | null = null
   /** Id of the run that is compared with the watched run. It advances only while the watched run has no work. */
   private beside: string | null = null
@@ -87,7 +89,7 @@ export class RunManager {
     this.world = world
   }
 
-  open(request: Open): void {
+  open(request: Open, beside = false): void {
     const { run: id, epoch, text } = request
     const parsed = parseScenario(text)
     if (!parsed.ok) {
@@ -99,8 +101,10 @@ export class RunManager {
     const kept = this.begin(request, document, parsed.value, base)
     this.resting = null
     this.runs.delete(id)
+    this.dropped.delete(id)
     this.runs.set(id, kept)
-    this.watched = id
+    if (beside) this.beside = id
+    else this.watched = id
     this.forgetOldest()
     if (!this.mayReplay(kept)) this.tellCut(kept)
   }
@@ -144,13 +148,25 @@ export class RunManager {
   }
 
   private forgetOldest(): void {
-    for (const id of this.runs.keys()) {
+    for (const [id, kept] of this.runs) {
       if (this.runs.size <= MAX_RUNS) return
-      if (id !== this.watched && id !== this.beside) this.runs.delete(id)
+      if (id !== this.watched && id !== this.beside) this.drop(kept)
     }
   }
 
+  private drop(kept: Kept): void {
+    const { id, epoch, run, have } = kept
+    this.runs.delete(id)
+    if (have === null && run.halted !== null) return
+    // The page must hold all records that the next start replays without sending them.
+    if (have === null) this.postChunk(kept)
+    const text = JSON.stringify(kept.document)
+    this.dropped.set(id, { type: 'open', run: id, epoch, text, from: null, have: have ?? run.records })
+  }
+
   goal(id: string, untilMs: number, records: number, beside = false): void {
+    const dropped = this.dropped.get(id)
+    if (dropped) this.open(dropped, beside)
     const kept = this.runs.get(id)
     if (!kept) return
     kept.goal = { untilMs, records }
@@ -161,6 +177,7 @@ export class RunManager {
   close(id: string): void {
     this.resting = null
     this.runs.delete(id)
+    this.dropped.delete(id)
     if (this.watched === id) this.watched = null
     if (this.beside === id) this.beside = null
   }

@@ -1,5 +1,6 @@
 import { TWO_FRAMEWORKS } from '#content/scenarios/two-frameworks.ts'
 import { jsonLine } from '#model/trace/decode.ts'
+import { MAX_RUNS } from '#worker/runManager.ts'
 import { describe, expect, it } from 'vitest'
 import { nearApp, type NearApp } from '../nearApp.fixture.ts'
 import { currentBranch } from './session.ts'
@@ -72,5 +73,27 @@ describe('an action at the cursor', () => {
     near.work()
     app.playback.advance(100)
     expect(app.store.getState().cursor.at).toBeGreaterThan(cursor.at)
+  })
+})
+
+describe('a branch whose run the worker has dropped for newer ones', () => {
+  /** The first branch, simulated to its end after the reader has made other branches. */
+  function linesAfter(branches: number): string[] {
+    const near = nearApp()
+    const { intents } = near.app
+    intents.openDocument({ ...TWO_FRAMEWORKS, untilMs: 100_000 }, { name: 'two', base: null })
+    near.work()
+    for (let n = 0; n < branches; n += 1) intents.branchHere(`copy ${n}`)
+    near.work()
+    intents.switchBranch('b0')
+    intents.seek({ ordinal: currentBranch(near.app.store.getState()).trace.ordinalAt(50_000), at: 50_000 })
+    near.work()
+    return linesOf(near)
+  }
+
+  it('continues with the same records when the reader returns', () => {
+    const lines = linesAfter(MAX_RUNS)
+    expect(lines.at(-1)).toContain('"halted"')
+    expect(lines).toEqual(linesAfter(1))
   })
 })
