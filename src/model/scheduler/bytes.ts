@@ -11,6 +11,12 @@ function decoded(text: string): Uint8Array | null {
   return fromBase64url(text.replace(/=+$/, '').replaceAll('+', '-').replaceAll('/', '_'))
 }
 
+/** Converts bytes to text; null if they are not base64 of printable ASCII. */
+export function textFromBytes(base64: string): string | null {
+  const text = Array.from(decoded(base64) ?? [], (byte) => String.fromCodePoint(byte)).join('')
+  return /^[\t\n -~]+$/.test(text) ? text : null
+}
+
 /** Converts a uuid such as `12345678-1234-…` to the bytes of a status. */
 export function uuidToBytes(uuid: string): string {
   const hex = uuid.replaceAll('-', '')

@@ -6,6 +6,7 @@ import { EPOCH_MS } from '#base/units.ts'
 import type { TaskInfo, TaskStatus } from '#model/messages/objects.ts'
 import type { KillPolicy, TaskExit } from '#model/messages/executorBodies.ts'
 import { mannerIn, processOf } from '#model/process.ts'
+import { textFromBytes } from '#model/scheduler/bytes.ts'
 import { type ExecutorApi, supervised, type SupervisedTask, timerOf } from './books.ts'
 import { startChecks, stopChecks } from './health.ts'
 import type { TaskProcessInput } from './task.ts'
@@ -35,9 +36,10 @@ function processId(api: ExecutorApi, taskId: string): string {
   return api.isUp(id) ? `${id}~${api.books.input.framework}` : id
 }
 
-/** Command of a task. Plain frameworks pass it to their own executor as `data`. */
+/** Command of a task. A custom executor gets it as `data`: text from plain frameworks, base64 over the HTTP API. */
 function commandOf({ command, data }: TaskInfo): string {
-  return command ? (command.value ?? command.arguments?.join(' ') ?? '') || UNTIL_KILLED : (data ?? UNTIL_KILLED)
+  if (command) return (command.value ?? command.arguments?.join(' ') ?? '') || UNTIL_KILLED
+  return data === undefined ? UNTIL_KILLED : (textFromBytes(data) ?? data)
 }
 
 /** Command that stands for an image's entry point, whose duration is unknown. */
