@@ -175,11 +175,11 @@ describe('an app that does not fit', () => {
 })
 
 describe('offer matching', () => {
-  it('handles the first offers in parallel, then the newest waiting ones, and drops the oldest', () => {
+  it('handles the first offers in parallel, then the newest waiting ones, and declines those that find the queue full', () => {
     const offers = [1, 2, 3, 4, 5].map((n) => ({ id: `O${n}` }) as Offer)
     const { matched, overflow } = inOrderOfMatching(offers, 2, 2)
-    expect(matched.map(({ id }) => id)).toEqual(['O1', 'O2', 'O5', 'O4'])
-    expect(overflow.map(({ id }) => id)).toEqual(['O3'])
+    expect(matched.map(({ id }) => id)).toEqual(['O1', 'O2', 'O4', 'O3'])
+    expect(overflow.map(({ id }) => id)).toEqual(['O5'])
   })
 
   it('launches at most five instances of an app per offer, and releases the rest for the next run', () => {

@@ -186,8 +186,8 @@ function processOffer(api: MarathonApi, offer: Offer): void {
  * beyond the queue's length are declined with a short filter, so that they are offered again soon.
  */
 export function inOrderOfMatching(offers: readonly Offer[], parallel: number, queued: number) {
-  const waiting = offers.slice(parallel).toReversed()
-  return { matched: [...offers.slice(0, parallel), ...waiting.slice(0, queued)], overflow: waiting.slice(queued) }
+  const waiting = offers.slice(parallel, parallel + queued).toReversed()
+  return { matched: [...offers.slice(0, parallel), ...waiting], overflow: offers.slice(parallel + queued) }
 }
 
 export function resourceOffers(api: MarathonApi, event: Received<'scheduler', 'resourceOffers'>): void {
