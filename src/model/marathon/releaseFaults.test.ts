@@ -17,6 +17,17 @@ describe('faults of the last Marathon', () => {
     expect(faultsOf({ ...noMore, healthChecks: [{ protocol: 'HTTP' }] })).toEqual(['upgradeHangs'])
   })
 
+  it('include the hanging upgrade if the over-capacity is less than one instance', () => {
+    const upgradeStrategy = { minimumHealthCapacity: 0.5, maximumOverCapacity: 0.2 }
+    const app = { upgradeStrategy, healthChecks: [{ protocol: 'TCP' }] }
+    expect(faultsOf({ ...app, instances: 4 })).toEqual(['upgradeHangs'])
+    expect(faultsOf({ ...app, instances: 5 })).toEqual([])
+  })
+
+  it('exclude the hanging upgrade if Mesos performs one of the checks', () => {
+    expect(faultsOf({ ...noMore, healthChecks: [{ protocol: 'TCP' }, { protocol: 'MESOS_TCP' }] })).toEqual([])
+  })
+
   it('are absent for other apps', () => {
     expect(faultsOf({ constraints: [['hostname', 'UNIQUE']], healthChecks: [{ protocol: 'HTTP' }] })).toEqual([])
     expect(faultsOf({ ...noMore, healthChecks: [{ protocol: 'MESOS_HTTP' }] })).toEqual([])

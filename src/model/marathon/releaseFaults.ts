@@ -8,14 +8,23 @@ export type ReleaseFault = 'groupBy' | 'groupByScaled' | 'upgradeHangs'
 
 const MESOS_CHECKS = /^(?:COMMAND|MESOS_)/
 
+/**
+ * Whether an upgrade can neither kill an instance (none counts as healthy) nor start one (the capacity is rounded down).
+ * Source: Instance.scala, consideredHealthy; TaskReplaceActor.scala, computeRestartStrategy.
+ */
+function upgradeHangs({ healthChecks, readinessChecks, check, instances, upgradeStrategy }: App): boolean {
+  const isChecked = healthChecks.length > 0 || readinessChecks.length > 0 || check !== null
+  if (!isChecked || healthChecks.some(({ protocol }) => MESOS_CHECKS.test(protocol))) return false
+  const count = Math.max(1, instances)
+  return Math.trunc(count * (1 + upgradeStrategy.maximumOverCapacity)) === count
+}
+
 export function releaseFaults(app: App): readonly ReleaseFault[] {
   const grouped = app.constraints.filter(([, operator]) => operator === 'GROUP_BY')
-  const isChecked =
-    app.readinessChecks.length > 0 || app.healthChecks.some(({ protocol }) => !MESOS_CHECKS.test(protocol))
   const found: Readonly<Record<ReleaseFault, boolean>> = {
     groupBy: grouped.some(([, , value]) => value === undefined),
     groupByScaled: grouped.some(([, , value]) => value !== undefined),
-    upgradeHangs: isChecked && app.upgradeStrategy.maximumOverCapacity === 0,
+    upgradeHangs: upgradeHangs(app),
   }
   return (Object.keys(found) as ReleaseFault[]).filter((fault) => found[fault])
 }

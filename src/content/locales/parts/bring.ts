@@ -45,9 +45,9 @@ const en = {
   'foreign.bcs': 'This is a BCS process. Give it to a scenario with a BCS scheduler.',
   'release.groupBy': 'Marathon 1.11 finds no offer for this app: its GROUP_BY needs the number of values, such as "3".',
   'release.groupByScaled':
-    'Marathon 1.11 finds no offer for more instances once the number of its GROUP_BY changes: place them anew then.',
+    'Marathon 1.11 finds no offer for more instances when this app with GROUP_BY is scaled up: restart the app to place them anew.',
   'release.upgradeHangs':
-    'Upgrades of this app hang in Marathon 1.11: allow maximumOverCapacity above 0, or let Mesos do the checks (MESOS_HTTP).',
+    'Upgrades of this app hang in Marathon 1.11: raise maximumOverCapacity to allow one more instance, or let Mesos do the checks (MESOS_HTTP).',
   'advice.placeholder': '{name} is a placeholder of a template: fill it in',
   'advice.comma': 'remove the comma before the closing bracket',
   'advice.comment': 'JSON has no comments: remove it',
@@ -121,9 +121,10 @@ export const BRING: PartTexts<typeof en> = {
     'foreign.unknown': '这不是应用、应用组或集群的文档。',
     'foreign.bcs': '这是 BCS 进程。请提交给有 BCS 调度器的场景。',
     'release.groupBy': 'Marathon 1.11 找不到适合此应用的邀约：请为 GROUP_BY 写明取值的数量，例如 "3"。',
-    'release.groupByScaled': '修改 GROUP_BY 的数量后，Marathon 1.11 找不到适合新实例的邀约：请重新放置全部实例。',
+    'release.groupByScaled':
+      '此应用使用 GROUP_BY，扩容时 Marathon 1.11 无法为新增实例找到邀约：届时请重启应用，重新放置实例。',
     'release.upgradeHangs':
-      '此应用在 Marathon 1.11 中升级会卡住：请把 maximumOverCapacity 设为大于 0，或改用由 Mesos 执行的检查（MESOS_HTTP）。',
+      '此应用在 Marathon 1.11 中升级会卡住：请调高 maximumOverCapacity，使其至少能多容纳一个实例，或改用由 Mesos 执行的检查（MESOS_HTTP）。',
     'advice.placeholder': '{name} 是模板中的占位符：请填入值',
     'advice.comma': '去掉右括号前的逗号',
     'advice.comment': 'JSON 没有注释：请去掉',
