@@ -11,8 +11,7 @@ function receipt(source: Source, simplified?: string): Receipt {
   return simplified === undefined ? { source } : { source, simplified }
 }
 
-const TAKES_TIME = 'a fixed or random delay stands for the work of Mesos'
-const CANCELLED = 'the timer of a removed filter is cancelled; in Mesos it still fires, without effect'
+const TAKES_TIME = 'a fixed or random delay stands for the real work'
 const SEEDED = 'shuffles use a seeded random stream; entries of hash maps are in order of arrival or of ids'
 const OURS = 'a rule of the plain frameworks of Mesoscope, not of Mesos'
 
@@ -20,7 +19,7 @@ const OURS = 'a rule of the plain frameworks of Mesoscope, not of Mesos'
 const TIMERS: Readonly<Record<string, Receipt>> = {
   allocationInterval: receipt('hierarchical.cpp: initialize'),
   allocate: receipt('hierarchical.cpp: generateOffers'),
-  filter: receipt('hierarchical.cpp: expire, _expire', CANCELLED),
+  filter: receipt('hierarchical.cpp: expire, _expire'),
   inverseFilter: receipt('hierarchical.cpp: updateInverseOffer'),
   offerTimeout: receipt('master.cpp: offerTimeout'),
   agentPingTimeout: receipt('master/constants.hpp: DEFAULT_AGENT_PING_TIMEOUT'),
@@ -155,7 +154,7 @@ export function refusalReceipt(reason: string): Receipt | undefined {
 /** Marathon's reasons for not using an offer whose simulation is simplified. */
 const NO_MATCH_SIMPLIFIED: Readonly<Partial<Record<NoMatchReason, string>>> = {
   NoCorrespondingReservationFound:
-    'an agent that is marked gone loses all reservations, also those of instances to be deleted',
+    'TASK_GONE_BY_OPERATOR removes the reservation of an instance, also of one to be deleted',
   InsufficientDisk: 'agents have only a root disk, and no disks of type path or mount',
 }
 

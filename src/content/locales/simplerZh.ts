@@ -4,16 +4,16 @@
  */
 const SENTENCES: Readonly<Record<string, string>> = {
   'clients read fast enough, so that no event is dropped': '客户端读取从不迟缓，因此不会丢弃事件',
-  'a fixed or random delay stands for the work of Mesos': 'Mesos 在此处所做的工作，以一段固定或随机抽取的时间代替',
-  'a healthy process answers 200, an unhealthy one 503, an ended one not at all':
-    '健康的进程答 200，不健康的答 503；已不在的进程不作答',
+  'a fixed or random delay stands for the real work': '此处的实际工作，以一段固定或随机抽取的时间代替',
+  'a healthy process answers 200 (TCP: connected), an unhealthy one 503 (TCP: refused), an ended one not at all':
+    '健康的进程答 200（TCP：connected），不健康的答 503（TCP：refused）；已不在的进程不作答',
   'the scheduler includes the API and the driver of BCS; the path is an addition of Mesoscope':
     'BCS 的 API 与转换用的 driver 并入调度器；路径是我们自定的',
   'a container gets its new resources after 1 ms': '容器在 1 毫秒后得到新的资源',
   'a rule of the plain frameworks of Mesoscope, not of Mesos': '我们的普通框架如此等待；Mesos 对此没有规定',
   'the SchedulerProcess receives messages during a slow callback': '回调进行期间，SchedulerProcess 仍继续接收消息',
-  'from the design: the code has an empty interface; request, connection and command are one message':
-    '出自设计：代码中是空接口；请求、连接与命令在此合为一条消息',
+  'from the design: the code has only an interface; HTTP, TCP and command checks use the same message':
+    '出自设计：代码中只有接口；HTTP、TCP 与命令检查使用同一种消息',
   'from the design: the code does not dispatch MESSAGE; the route is an addition of Mesoscope':
     '出自设计：代码不分发 MESSAGE；路由是我们自定的',
   'both connections are opened at the same time': '两条连接同时建立',
@@ -46,15 +46,13 @@ const SENTENCES: Readonly<Record<string, string>> = {
   'from the design: the code never runs it': '出自设计：代码中从不执行',
   'a lost message is noticed only when the agent registers again; volumes have a name and a size, but no contents':
     '丢失的操作要等代理重新注册才会被察觉；卷只是一个有名字的数量，没有内容',
-  'the timer of a removed filter is cancelled; in Mesos it still fires, without effect':
-    'Mesos 让被丢弃的过滤器的定时器继续走，到时一无所获；这里则取消它',
   'shuffles use a seeded random stream; entries of hash maps are in order of arrival or of ids':
     '洗牌取自带种子的随机流；哈希表的顺序就是到达顺序或标识顺序',
   'the resources of a host come from the scenario, not from the master': '主机的总资源来自场景，而不是向管理节点读取',
   "regular expressions have the syntax of Marathon's constraints, not of RE2":
     '正则表达式是 Marathon 约束所用的，而不是 RE2 的',
-  'an agent that is marked gone loses all reservations, also those of instances to be deleted':
-    '代理被标记为已消失时，其上的预留随之丢弃，待遗忘的实例也一样',
+  'TASK_GONE_BY_OPERATOR removes the reservation of an instance, also of one to be deleted':
+    'TASK_GONE_BY_OPERATOR 会移除实例的预留，待删除的实例也一样',
   'agents have only a root disk, and no disks of type path or mount':
     '代理只有根磁盘：类型为 path 和 mount 的卷找不到位置',
   'without authentication': '此前没有身份验证',

@@ -128,7 +128,7 @@ const TO_PROCESS = [
   ['SIGKILL', 'control', 2, 'manager/manager.go: StopProcess', { simplified: 'takes as long as a message' }],
 ] as const satisfies readonly Line[]
 
-const CHECK = 'from the design: the code has an empty interface; request, connection and command are one message'
+const CHECK = 'from the design: the code has only an interface; HTTP, TCP and command checks use the same message'
 
 const EXIT =
   'a command reports its end with a message; a SIGKILL is answered, whereas the code checks /proc; in the design the process reports its exit code'

@@ -126,7 +126,8 @@ const FROM_TASK = [
   ['connected', 'status', 'HealthCheckWorker.scala: tcp'],
   ['refused', 'fault', 'HealthCheckWorker.scala: tcp'],
 ] as const
-const ONE_STATUS = 'a healthy process answers 200, an unhealthy one 503, an ended one not at all'
+const ONE_STATUS =
+  'a healthy process answers 200 (TCP: connected), an unhealthy one 503 (TCP: refused), an ended one not at all'
 const PROBE = { depth: 3, simplified: ONE_STATUS } as const
 
 /** Types of events that a client of `GET /v2/events` receives. */

@@ -1,7 +1,6 @@
 /**
- * Sandboxes of ended executors are removed after a week, or earlier if the disk is filling up. Source: slave.cpp,
- * removeExecutor, gc.cpp. Simplified: one sandbox an executor, and a disk that is never fuller than when the agent
- * started.
+ * Sandboxes of ended executors are removed after a week, less the share of the disk headroom. Source: slave.cpp,
+ * removeExecutor, gc.cpp. Simplified: one sandbox per executor, and the disk counts as empty.
  */
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { AgentApi, ExecutorBook } from './books.ts'

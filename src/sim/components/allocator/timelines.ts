@@ -200,8 +200,8 @@ function leave({ books }: AllocatorApi, own: Window<FilterEntry>, entry: FilterE
 }
 
 /**
- * Removes filters that the allocator dropped before they expired. Mesos leaves their timers running without an effect;
- * here they are cancelled, so that the trace shows the end of the filters.
+ * Removes filters that the allocator dropped before they expired. Their timers are cancelled, as in Mesos.
+ * Source: hierarchical.cpp, ~RefusedOfferFilter.
  */
 export function dropFilters(api: AllocatorApi, frameworkId: string, isDropped: (filter: FilterEntry) => boolean): void {
   const own = api.books.filters.get(frameworkId)
