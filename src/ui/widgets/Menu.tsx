@@ -97,7 +97,10 @@ interface MenuAtProps {
   readonly onClose: () => void
 }
 
-/** A menu at a position of the page, opened by a key or from the diagram instead of a button. */
+/**
+ * A menu at a position of the page, opened by a key or from the diagram instead of a button. The popover is manual: the
+ * browser would close an automatic one at the end of the long press that opened it.
+ */
 export function MenuAt({ x, y, label, groups, onClose }: MenuAtProps): ReactNode {
   const menu = useRef<HTMLDivElement>(null)
   useEffect(() => {
@@ -108,21 +111,26 @@ export function MenuAt({ x, y, label, groups, onClose }: MenuAtProps): ReactNode
       place(element, { left: x, top: y, bottom: y })
       focusFirst(element)
     }
+    const onPress = ({ target }: PointerEvent): void => {
+      if (!element?.contains(target as Node)) element?.hidePopover()
+    }
+    document.addEventListener('pointerdown', onPress, true)
     return () => {
+      document.removeEventListener('pointerdown', onPress, true)
       returnFocus(before)
     }
   }, [x, y])
   return (
     <div
       ref={menu}
-      popover="auto"
+      popover="manual"
       role="menu"
       tabIndex={0}
       className={styles.popup}
       aria-label={label}
       // `beforetoggle` instead of `toggle`: that event fires later, when a key may have opened the next menu.
       onBeforeToggle={(event) => (event.newState === 'closed' ? onClose() : undefined)}
-      onKeyDown={onMenuKey}
+      onKeyDown={(event) => (event.key === 'Escape' ? event.currentTarget.hidePopover() : onMenuKey(event))}
     >
       <Entries groups={groups} close={() => menu.current?.hidePopover()} />
     </div>
