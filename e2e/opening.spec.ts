@@ -107,6 +107,17 @@ test.describe('from the opening into the lab', () => {
     await opening.hears(6)
   })
 
+  test('single keys do nothing in the story after they were switched off', async ({ page }) => {
+    const opening = new Opening(page)
+    await page.addInitScript(() => localStorage.setItem('mesoscope.settings', '{"version":1,"shortcuts":false}'))
+    await opening.open('#/story/6')
+    await opening.hears(6)
+    for (const key of ['0', 'n', '?', '/', 'Space']) await page.keyboard.press(key)
+    await opening.hears(7)
+    await page.keyboard.press('Control+k')
+    await expect(page.getByRole('dialog').getByRole('searchbox')).toBeVisible()
+  })
+
   test('Back also returns to the story while the lab is still loading', async ({ page, context }) => {
     const opening = new Opening(page)
     const release = await held(context, '**/assets/addressBar*.js')

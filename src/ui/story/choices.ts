@@ -1,4 +1,4 @@
-/** Language and theme on the opening: stored in the same entry as the lab's settings. */
+/** Language, theme and single keys on the opening: stored in the same entry as the lab's settings. */
 import type { Lang } from '#content/locales/words.ts'
 
 /** Same format as in `store/persistence/persist.ts`; the lab's other settings are left unchanged. */
@@ -11,6 +11,15 @@ export function keepChoice(choice: { readonly lang: Lang } | { readonly theme: '
     localStorage.setItem(SETTINGS_KEY, JSON.stringify({ version: 1, ...before, ...choice }))
   } catch {
     // Storage is full or denied: the choice is valid until the page is closed.
+  }
+}
+
+/** False if the reader has switched single keys off in the lab (WCAG 2.1.4). */
+export function hasSingleKeys(): boolean {
+  try {
+    return (JSON.parse(localStorage.getItem(SETTINGS_KEY) ?? '{}') as { shortcuts?: unknown }).shortcuts !== false
+  } catch {
+    return true
   }
 }
 

@@ -4,7 +4,7 @@ import type { Arrival } from '#store/session/arrival.ts'
 import { copyText } from '#store/session/clipboard.ts'
 import { hold } from '#store/links/held.ts'
 import { isStoryAddress, readAddress, writeAddress } from '#store/links/storyAddress.ts'
-import { keepChoice, turnTheme } from './choices.ts'
+import { hasSingleKeys, keepChoice, turnTheme } from './choices.ts'
 import { find } from './controls.ts'
 import { DOORS, submitArrival } from './doors.ts'
 import type { StoryEvent } from './player.ts'
@@ -106,6 +106,7 @@ export function listen(story: StoryPage, hands: Hands): () => void {
     const isPalette = (ctrlKey || metaKey) && key.toLowerCase() === 'k'
     const command = isPalette ? 'palette' : LAB_KEYS[key]
     if (!isPalette && (ctrlKey || metaKey || altKey)) return
+    if (!isPalette && /^\S$/.test(key) && !hasSingleKeys()) return
     const isPressed = (key === 'Enter' || key === ' ') && (target as Element).closest?.('button, a')
     if (isPressed) return
     if (command !== undefined) hands.openLab({ ...story.place(), command })
