@@ -100,7 +100,9 @@ export function firstPaint() {
     name: 'first-paint',
     transformIndexHtml: {
       order: 'post',
-      handler: async (html, { bundle }) => {
+      handler: async (html, { bundle, path: served }) => {
+        // The development server also serves other pages, which the opening would hide.
+        if (served !== '/index.html') return html
         const early = `{const FILES = ${JSON.stringify(filesOf(bundle))}\n${inlined('src/ui/shell/early.js')}}`
         const gone = `{${inlined('src/ui/shell/gone.js')}}`
         const page = await withOpening(bundle ? withoutStyles(html) : html)
