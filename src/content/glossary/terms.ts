@@ -101,7 +101,7 @@ export const TERMS: readonly Term[] = [
   term('partition', 'partition, unreachable', '网络分区、不可达', 'agent cannot be contacted', '无法联系到代理节点'),
   term('placement', 'placement', '放置', 'choice of the agent', '选择代理节点'),
   term('port', 'port', '端口', 'network resource in ranges', '以范围表示的网络资源'),
-  term('process', 'process', '进程', 'what finally runs', '最终运行的东西'),
+  term('process', 'process', '进程', 'running program of the operating system', '操作系统中正在运行的程序'),
   term('quota', 'quota', '配额', 'guaranteed or limited amount per role', '每个角色的保证量或上限'),
   term(
     'readiness',
@@ -122,11 +122,17 @@ export const TERMS: readonly Term[] = [
   term('revive', 'revive', '重新接收邀约', 'clear filters, ask for offers again', '清除过滤器，重新请求邀约'),
   term('role', 'role', '角色', 'group among which resources are shared', '共享资源的分组'),
   term('rolling', 'rolling upgrade', '滚动升级', 'replace instances step by step', '逐步替换实例'),
-  term('sandbox', 'sandbox', '沙盒', 'working directory of a task', '任务的工作目录'),
+  term('sandbox', 'sandbox', '沙盒', 'working directory of an executor and its tasks', '执行器及其任务的工作目录'),
   term('scale', 'scale', '扩缩', 'change the number of instances', '改变实例数'),
   term('scheduler', 'scheduler', '调度器', 'decides which offer runs which task', '决定哪份邀约运行哪个任务'),
   term('status', 'status update', '状态更新', "message on a task's state", '关于任务状态的消息'),
-  term('suppress', 'suppress', '暂停接收邀约', 'ask for no offers for a while', '请求暂时不要发出邀约'),
+  term(
+    'suppress',
+    'suppress',
+    '暂停接收邀约',
+    'stop offers until the framework asks for them again',
+    '停止邀约，直到框架再次请求',
+  ),
   term('task', 'task', '任务', 'unit of work given to an executor', '交给执行器的工作单元'),
   term(
     'group',
