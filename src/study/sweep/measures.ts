@@ -75,8 +75,12 @@ function longestWait(trace: TraceStore, series: Series): Measured {
     if (short || since === null) continue
     const value = at - since
     const from = since
-    // The first record after the moment at which the wait exceeded the bound.
-    const above = (bound: number): number => Math.min(last(trace), trace.ordinalAt(from + bound) + 1)
+    const earlier = best
+    // The first record after the moment at which a wait exceeded the bound; an earlier, shorter wait may have done so.
+    const above = (bound: number): number =>
+      earlier.above && earlier.value > bound
+        ? earlier.above(bound)
+        : Math.min(last(trace), trace.ordinalAt(from + bound) + 1)
     if (value > best.value) best = { value, ordinal: point ? (series.ordinals[k] as number) : last(trace), above }
     since = null
   }

@@ -63,13 +63,20 @@ describe('the record that satisfies a predicate', () => {
   }
   const { trace } = simulate(parsed(document))
 
-  function shownAt(text: string): number {
+  function shownAt(text: string, run = trace): number {
     const predicate = makePredicate(text)
     if (!predicate.ok) throw new Error(predicate.error.message)
-    const { holds, ordinal } = predicate.value(trace)
+    const { holds, ordinal } = predicate.value(run)
     expect(holds).toBe(true)
-    return trace.at[ordinal] as number
+    return run.at[ordinal] as number
   }
+
+  it('is in the first wait that is long enough, not in the longest', () => {
+    const scale = { atMs: 30_000, do: 'scaleApp', framework: 'marathon', app: '/web', instances: 3 }
+    const twice = simulate(parsed({ ...document, actions: [...document.actions, scale], untilMs: 70_000 })).trace
+    expect(shownAt('waits(/web) > 5s', twice)).toBe(shownAt('waits(/web) > 5s'))
+    expect(shownAt('waits(/web) > 25s', twice)).toBeGreaterThan(55_000)
+  })
 
   it('is the first one after the requested waiting time, not the end of the wait', () => {
     const five = shownAt('waits(/web) > 5s')
