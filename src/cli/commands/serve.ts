@@ -88,7 +88,8 @@ async function serve(args: Args, place: Place): Promise<number> {
   if (port !== null && port > 65_535) throw new Problem(`--port: '${port}' is no port; the last is 65535`)
   const wish = { host: options.get('host') ?? 'localhost', port: port ?? DEFAULT_PORT, isFixed: port !== null }
   const speed = Number(options.get('speed') ?? 1)
-  if (!(speed > 0 && speed <= 1000)) throw new Problem(`--speed: '${options.get('speed')}' is not above 0 to 1000`)
+  if (!(speed > 0 && speed <= 1000))
+    throw new Problem(`--speed: '${options.get('speed')}' must be above 0 and at most 1000`)
   return serveUntilStopped(values, place, { ...wish, speed, isShown: false })
 }
 
