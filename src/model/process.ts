@@ -1,6 +1,6 @@
 /**
- * Behaviour of a task's process, parsed from its command: `sleep N` and `exit N` joined by `;` or `&&` are
- * simulated, a leading `trap '' TERM;` ignores SIGTERM, any other command runs until it is killed.
+ * Behaviour of a task's process, parsed from its command: `sleep N`, `exit N`, `true` and `false` joined by `;` or
+ * `&&` are simulated, a leading `trap '' TERM;` ignores SIGTERM, any other command runs until it is killed.
  */
 export interface ProcessScript {
   /** Run time in ms, or null if the process runs until it is killed. */
@@ -14,16 +14,18 @@ const TRAP = /^trap\s+(?:''|"")\s+(?:SIG)?TERM$/
 
 export function processOf(command: string): ProcessScript {
   const parts = command.split(/;|&&/).map((part) => part.trim())
+  const separators = command.match(/;|&&/g) ?? []
   const ignoresSigterm = TRAP.test(parts[0] ?? '')
   let runMs = 0
   let exitCode = 0
-  for (const part of ignoresSigterm ? parts.slice(1) : parts) {
-    if (part === '') continue
+  for (const [n, part] of parts.entries()) {
+    if (part === '' || (n === 0 && ignoresSigterm)) continue
+    if (exitCode !== 0 && separators[n - 1] === '&&') continue
     const match = STEP.exec(part)
     if (!match || match[1] === 'infinity') return { runMs: null, exitCode: 0, ignoresSigterm }
     if (match[1] !== undefined) runMs += Math.round(Number(match[1]) * 1000)
     else if (match[2] !== undefined) return { runMs, exitCode: Number(match[2]) & 255, ignoresSigterm }
-    else exitCode = part === 'false' ? 1 : 0
+    exitCode = part === 'false' ? 1 : 0
   }
   return { runMs, exitCode, ignoresSigterm }
 }
