@@ -168,7 +168,7 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
     draw: (c) => c.framework(),
   },
   reconcile: {
-    about: 'The framework asks for the state of its tasks.',
+    about: 'The framework asks for the state of its tasks. `roles` has no effect.',
     label: { en: '{name} reconciles its tasks', zh: '{name} 核对任务状态' },
     group: 'frameworks',
     menu: ['offers', 3],

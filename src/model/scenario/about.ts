@@ -36,7 +36,8 @@ export const ABOUT: Readonly<Record<string, string>> = {
   'master.registry': 'Storage of the registered agents: on disk, or only in the memory of the master.',
   'master.registryGcIntervalMs': 'Interval between two clean-ups of the registry.',
   'master.registryMaxAgentAgeMs': 'Time after which unreachable and gone agents are removed from the registry.',
-  'master.registryMaxAgentCount': 'Maximum number of unreachable and gone agents in the registry.',
+  'master.registryMaxAgentCount':
+    'Maximum number of unreachable agents, and separately of gone agents, after a clean-up.',
   'master.registryFetchTimeoutMs': 'Maximum time to read the registry.',
   'master.registryStoreTimeoutMs': 'Maximum time to write the registry.',
   'master.zkSessionTimeoutMs':
@@ -107,9 +108,9 @@ export const ABOUT: Readonly<Record<string, string>> = {
   'agent.flags.authenticationBackoffFactorMs': 'Delay before an authentication. No effect here.',
   frameworks: 'The frameworks of the cluster.',
   'framework.kind':
-    'marathon, the plain framework batch, hoarder (keeps offers without an answer), bcs, or external (a program that connects to the live cluster).',
+    'marathon, batch (a plain framework), hoarder (keeps offers without an answer), bcs, or external (a program that connects to the live cluster).',
   'framework.id': 'Name of the framework and of its scheduler.',
-  'framework.role': 'Role of the framework.',
+  'framework.role': 'Role of the framework; "*" if no role is set.',
   'framework.roles': 'Roles of the framework, if there are several.',
   'framework.suppressedRoles': 'Roles for which the framework wants no offers at its start.',
   'framework.capabilities': 'Capabilities in FrameworkInfo; null: the default of its kind.',
@@ -126,8 +127,8 @@ export const ABOUT: Readonly<Record<string, string>> = {
   'framework.onDone': 'Behaviour after the end of all its tasks: tear down, disconnect, or nothing.',
   'framework.executor': 'A command executor for each task, or one custom executor for all tasks on an agent.',
   'framework.requestResources':
-    'Resources for which it sends REQUEST after the registration; Mesos ignores the request. null: nothing.',
-  'framework.messageToExecutor': 'Message to its executor when a task runs, which the executor returns. null: none.',
+    'Resources for which the framework sends REQUEST after the registration; Mesos ignores the request. null: nothing.',
+  'framework.messageToExecutor': 'Message to the executor when a task runs; the executor sends it back. null: none.',
   'framework.offerFilters':
     "By role: an offer must contain at least one of these amounts. Replaces the master's minAllocatableResources.",
   'framework.offerConstraints':
@@ -141,7 +142,7 @@ export const ABOUT: Readonly<Record<string, string>> = {
   'framework.flags.daemonCheckPhaseMs': 'Time of the first check by the process-daemons; null: a random time for each.',
   'flags.declineOfferDurationMs': 'Duration of the filter of a declined offer. Marathon: 120 s.',
   'flags.minReviveOffersIntervalMs': 'Minimum interval between two revive or suppress calls. Marathon: 5 s.',
-  'flags.suppressOffers': 'Suppresses offers while no app needs them.',
+  'flags.suppressOffers': 'Suppresses offers while no app needs them; on unless disableSuppressOffers is true.',
   'flags.disableSuppressOffers': 'Never suppresses offers, but declines them.',
   'flags.launchTokens': 'Maximum number of launches until the next refresh.',
   'flags.launchTokenRefreshIntervalMs': 'Interval between two refreshes of the launch tokens.',
@@ -193,12 +194,13 @@ export const ABOUT: Readonly<Record<string, string>> = {
   'task.killGraceMs': 'Time between SIGTERM and SIGKILL; null: the default of Mesos, 3 s.',
   'task.perOffer': 'Maximum number of these tasks in one ACCEPT; null: as many as fit.',
   'task.image': 'A Docker image; null: a plain command.',
-  'task.group': 'Tasks of one group are launched together by the default executor, or not at all.',
+  'task.group':
+    'Launches the `count` tasks together or not at all, in a default executor that needs cpus, mem and disk of its own.',
   'task.reserve':
     'The framework first reserves the resources for its role, and releases them after the last such task. No effect for the role "*".',
   'task.maxCompletionMs': 'Maximum run time, after which the executor ends the task; null: no limit.',
   actions: 'Actions of users and faults, in order of time.',
   'action.atMs': 'Virtual time in ms from the start.',
   'action.do': 'Name of the action.',
-  untilMs: 'End of the run; null: as long as the page needs.',
+  untilMs: 'End of the run; null: the page continues the run as needed, the library stops after 60 s.',
 }

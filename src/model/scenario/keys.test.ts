@@ -2,6 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { type JsonSchema, scenarioSchema } from './schema.ts'
 
 const ROOT = scenarioSchema()
+const EXTERNAL_NOTE =
+  'An external scheduler acts only through `call` actions: its SUBSCRIBE call sets its roles and capabilities. The keys from `role` to `callbackMs` have no effect.\n\n'
 
 function part(value: unknown): JsonSchema {
   return (value ?? {}) as JsonSchema
@@ -30,7 +32,7 @@ function typeOf(schema: JsonSchema): string {
 }
 
 function defaultOf(schema: JsonSchema, property: JsonSchema, key: string): string {
-  if ((schema['required'] as readonly string[] | undefined)?.includes(key) === true) return 'needed'
+  if ((schema['required'] as readonly string[] | undefined)?.includes(key) === true) return 'required'
   return property['default'] === undefined ? '' : `\`${JSON.stringify(property['default'])}\``
 }
 
@@ -40,7 +42,7 @@ function table(schema: JsonSchema): string {
     const about = String(property['description'] ?? '')
     return `| \`${key}\` | ${typeOf(property)} | ${defaultOf(schema, property, key)} | ${about} |`.replaceAll('\n', ' ')
   })
-  return ['| key | is | default | means |', '|---|---|---|---|', ...rows].join('\n')
+  return ['| key | type | default | meaning |', '|---|---|---|---|', ...rows].join('\n')
 }
 
 /** The object within a schema: itself, an entry of its list, or the alternative to null. */
@@ -93,7 +95,10 @@ function text(): string {
     section('`executors` of an agent', inner(definition('agent'), 'executors')),
     section('`tasks` of an agent', inner(definition('agent'), 'tasks')),
     ...parts(definition('framework')['oneOf']).map((one) =>
-      section(`A framework: \`${String(one['title'])}\``, table(one)),
+      section(
+        `A framework: \`${String(one['title'])}\``,
+        (one['title'] === 'external' ? EXTERNAL_NOTE : '') + table(one),
+      ),
     ),
     section('`flags` of Marathon', table(definition('flags'))),
     section('`flags` of BCS', inner(framework('bcs'), 'flags')),
@@ -103,7 +108,7 @@ function text(): string {
       'Actions',
       [
         'Each has `atMs` (virtual milliseconds from the start) and `do`; keys in brackets may be left out.\n',
-        '| `do` | keys | means |',
+        '| `do` | keys | meaning |',
         '|---|---|---|',
         ...parts(definition('action')['oneOf']).map(actionRow),
       ].join('\n'),
