@@ -34,13 +34,13 @@ export function isOver(status: GroupStatus): boolean {
   return TERMINAL.has(status)
 }
 
-/** The worst state among the tasks. */
+/** The worst state among the tasks. Staging counts only if no task has started. Source: update.go, updateTaskgroup. */
 export function worstOf(states: readonly GroupStatus[]): GroupStatus {
   const some = (state: GroupStatus): boolean => states.includes(state)
   const all = (state: GroupStatus): boolean => states.length > 0 && states.every((one) => one === state)
   for (const state of ['fail', 'killing', 'error'] as const) if (some(state)) return state
   for (const state of ['finish', 'killed'] as const) if (all(state)) return state
-  for (const state of ['lost', 'staging', 'starting', 'restarting', 'running'] as const) if (some(state)) return state
+  for (const state of ['lost', 'starting', 'restarting', 'running', 'staging'] as const) if (some(state)) return state
   return 'finish'
 }
 
