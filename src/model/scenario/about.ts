@@ -144,7 +144,8 @@ export const ABOUT: Readonly<Record<string, string>> = {
   'flags.minReviveOffersIntervalMs': 'Minimum interval between two revive or suppress calls. Marathon: 5 s.',
   'flags.suppressOffers': 'Suppresses offers while no app needs them; on unless disableSuppressOffers is true.',
   'flags.disableSuppressOffers': 'Never suppresses offers, but declines them.',
-  'flags.launchTokens': 'Maximum number of launches until the next refresh.',
+  'flags.launchTokens':
+    'Number of launch tokens after a refresh. A launch takes one; each update of a running instance that is not unhealthy adds one.',
   'flags.launchTokenRefreshIntervalMs': 'Interval between two refreshes of the launch tokens.',
   'flags.maxParallelOffers': 'Maximum number of offers that are matched in parallel.',
   'flags.maxQueuedOffers': 'Maximum number of offers that wait for matching; the newest is matched first.',
@@ -154,7 +155,7 @@ export const ABOUT: Readonly<Record<string, string>> = {
   'flags.killChunkSize': 'Maximum number of parallel kills.',
   'flags.killRetryTimeoutMs': 'Interval after which a kill is repeated.',
   'flags.taskLaunchConfirmTimeoutMs': 'Time after which a launch without a status from Mesos is killed.',
-  'flags.taskLaunchTimeoutMs': 'Time after which a task that is still staging is killed.',
+  'flags.taskLaunchTimeoutMs': 'Time after which a task that is still staging or starting is killed.',
   'flags.taskReservationTimeoutMs': 'Time in which a reservation must be confirmed.',
   'flags.reconciliationInitialDelayMs': 'Delay of the first reconciliation.',
   'flags.reconciliationIntervalMs': 'Interval between two reconciliations.',
