@@ -23,9 +23,9 @@ function operationsOf({ tasks, operations }: LaunchBody): readonly Operation[] {
   return operations ?? [{ type: 'LAUNCH', taskInfos: tasks ?? [] }]
 }
 
+/** Tasks of a LAUNCH. The driver does not read the tasks of a LAUNCH_GROUP. Source: sched.cpp, acceptOffers. */
 function launchedBy(operation: Operation): readonly TaskInfo[] {
-  if (operation.type === 'LAUNCH') return operation.taskInfos
-  return operation.type === 'LAUNCH_GROUP' ? operation.taskGroup.tasks : []
+  return operation.type === 'LAUNCH' ? operation.taskInfos : []
 }
 
 /** Adds the framework id to executors without one. */
@@ -63,9 +63,7 @@ export function accept(api: DriverApi, event: Received<'driver', 'acceptOffers' 
  */
 export function answerLaunch(api: DriverApi, event: Received<'driver', 'acceptOffers' | 'launchTasks'>): void {
   const partitionAware = api.books.info.capabilities.includes('PARTITION_AWARE')
-  const tasks = operationsOf(event.body).flatMap((operation) =>
-    operation.type === 'LAUNCH' ? operation.taskInfos : [],
-  )
+  const tasks = operationsOf(event.body).flatMap(launchedBy)
   for (const { taskId } of tasks) {
     const status: TaskStatus = {
       taskId,

@@ -1,0 +1,21 @@
+import { describe, expect, it } from 'vitest'
+import { accept, sendMessage } from './calls.ts'
+import { makeSavedOffers, saveOffer } from './savedOffers.ts'
+
+const tasks = [{ taskId: 'task', slaveId: 'S0' }]
+
+// Source: sched.cpp, acceptOffers and sendFrameworkMessage.
+describe('the driver', () => {
+  it.each([
+    { operation: { type: 'LAUNCH', taskInfos: tasks }, receiver: 'agent-1' },
+    { operation: { type: 'LAUNCH_GROUP', taskGroup: { tasks } }, receiver: 'master' },
+  ])('sends a framework message to $receiver after a $operation.type', ({ operation, receiver }) => {
+    const receivers: string[] = []
+    const books = { info: { id: 'F0' }, savedOffers: makeSavedOffers(), savedAgents: new Map() }
+    const api = { books, send: (to: string) => receivers.push(to) } as never
+    saveOffer(books.savedOffers, { id: 'O0', slaveId: 'S0', pid: 'agent-1' })
+    accept(api, { body: { offerIds: ['O0'], operations: [operation] } } as never)
+    sendMessage(api, { body: { executorId: 'executor', slaveId: 'S0', data: 'hello' } } as never)
+    expect(receivers).toEqual(['master', receiver])
+  })
+})
