@@ -3,6 +3,8 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, 
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { DOCUMENTED, isServer, PROGRAM, writeInputs } from './documents.fixture.ts'
+import { clean, whileServing } from './userShell.fixture.ts'
 
 const root = path.resolve(import.meta.dirname, '../..')
 const version = (JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')) as { version: string }).version
@@ -28,11 +30,9 @@ const mistake: number = simulate('first-app').text()
 export { mistake, states }
 `
 
-/** The environment of a user's shell: without the variables of the npm process that started this test. */
-function clean(): NodeJS.ProcessEnv {
-  return Object.fromEntries(
-    Object.entries(process.env).filter(([name]) => !/^npm_|^INIT_CWD$|^VITEST|^NODE_ENV$/.test(name)),
-  )
+/** Matches an output of which a document shows parts, with `…` between them. */
+function abridged(shown: string): RegExp {
+  return new RegExp(shown.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll('…', '.*'))
 }
 
 describe('the package, installed in an empty folder', () => {
@@ -106,6 +106,49 @@ describe('the package, installed in an empty folder', () => {
     } finally {
       server.kill()
     }
+  })
+
+  describe.skipIf(process.platform === 'win32')('in a POSIX shell', () => {
+    const servers = DOCUMENTED.filter(({ line }) => isServer(line) && line !== 'npx mesoscope')
+    it.each(servers)('serves for $document: $line', async ({ line }) => {
+      writeInputs(folder)
+      await whileServing(
+        line.replace(PROGRAM, 'npx mesoscope').replace(/--port \d+/, '--port 0'),
+        folder,
+        async (url) => {
+          expect(await (await fetch(url)).text()).toContain('name="mesoscope-live"')
+          expect((await fetch(new URL('v2/apps', url))).status).toBe(200)
+        },
+      )
+    })
+
+    // Linux' `script` provides the terminal; a stand-in for `xdg-open` records the address.
+    const hasScript = process.platform === 'linux' && spawnSync('script', ['--version']).status === 0
+    it.runIf(hasScript)('opens the page in a browser if it is called at a terminal without arguments', async () => {
+      writeFileSync(path.join(folder, 'xdg-open'), '#!/bin/sh\necho "$1" > opened\n', { mode: 0o755 })
+      await whileServing(`CI= PATH="$PWD:$PATH" script -qc 'npx mesoscope' /dev/null`, folder, async (url) => {
+        await expect
+          .poll(() => readFileSync(path.join(folder, 'opened'), 'utf8'), { timeout: 30_000 })
+          .toContain(url.href)
+        expect((await fetch(url)).status).toBe(200)
+      })
+    })
+
+    const requests = DOCUMENTED.filter(({ line }) => line.startsWith('curl '))
+    const hasCurl = spawnSync('curl', ['--version']).status === 0
+    it.runIf(hasCurl).each([...new Set(requests.map(({ document }) => document))])(
+      'answers the requests of %s as shown',
+      (name) =>
+        whileServing('npx mesoscope serve --port 0', folder, async (url) => {
+          for (const { line, shown } of requests.filter(({ document }) => document === name)) {
+            const request = `${line.replace('localhost:4173', url.host)} --fail --noproxy localhost`
+            expect(start('sh', ['-c', request])).toMatch(abridged(shown || '{…}'))
+            // A reader needs some seconds to type the next request.
+            const headers = { 'content-type': 'application/json' }
+            await fetch(new URL('live/clock', url), { method: 'POST', headers, body: '{"advanceMs":10000}' })
+          }
+        }),
+    )
   })
 
   it('runs the recipes of docs/live.md', async () => {

@@ -53,7 +53,7 @@ export const COMPARE: Command = {
   purpose: 'prints the first differences between the run of a scenario and a recording of a real cluster',
   values: 'SCENARIO RECORDING',
   options: {},
-  examples: [['compare first-app recording.jsonl', '`told alike`, or up to ten differences']],
+  examples: [['compare decline-then-launch recording.jsonl', '`told alike`, or up to ten differences']],
   fails: 'the two differ',
   run: compare,
 }

@@ -1,11 +1,12 @@
 import { deflateRawSync } from 'node:zlib'
 
-/** An archive of one stored and one deflated file. */
-export function archive(): Uint8Array {
-  const files = [
-    { name: 'a.json', text: '{}', method: 0 },
-    { name: 'café/b.json', text: '{"id":"/b"}', method: 8 },
-  ]
+const SAMPLES = [
+  { name: 'a.json', text: '{}', method: 0 },
+  { name: 'café/b.json', text: '{"id":"/b"}', method: 8 },
+]
+
+/** An archive of stored (method 0) and deflated (8) files; by default one of each. */
+export function archive(files = SAMPLES): Uint8Array {
   const parts: Buffer[] = []
   const entries: Buffer[] = []
   let at = 0
