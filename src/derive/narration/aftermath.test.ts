@@ -111,7 +111,7 @@ describe('the aftermath of a fault', () => {
         "crashMaster: lasts, next: restartMaster",
         "crashScheduler: lasts, due in 604799903 ms, next: restartScheduler",
         "teardown: passes",
-        "crashAgent: lasts, 1 tasks, due in 599903 ms, next: restartAgent",
+        "crashAgent: lasts, 1 tasks, due in 81552 ms, next: restartAgent",
         "unregisterAgent: lasts",
         "markAgentGone: passes",
         "deactivateAgent: lasts, 2 tasks, next: reactivateAgent",
@@ -122,8 +122,8 @@ describe('the aftermath of a fault', () => {
         "killTask: passes",
         "setHealth: lasts, next: setHealth",
         "suppress: lasts, next: revive",
-        "cutLink: lasts, 2 tasks, due in 74900 ms, next: healLink",
-        "cutOneWay: lasts, 2 tasks, due in 74900 ms, next: healLink",
+        "cutLink: lasts, 2 tasks, due in 81552 ms, next: healLink",
+        "cutOneWay: lasts, 2 tasks, due in 81552 ms, next: healLink",
         "setLatency: passes",
         "loseNext: passes",
         "duplicateNext: passes",
@@ -147,6 +147,23 @@ it('reports that an agent is given up once the master has removed it', () => {
   const ran = run({ atMs: FAULT_AT, do: 'cutLink', between: ['master', agent] })
   expect(toldAt(ran, FAULT_AT + 1000)).toMatchObject({ isGivenUp: false })
   expect(toldAt(ran, FAULT_AT + 90_000)).toMatchObject({ isGivenUp: true, dueInMs: null })
+})
+
+it.each([
+  { do: 'crashAgent', agent },
+  { do: 'cutLink', between: ['master', agent] },
+])('predicts the moment at which the master gives the agent up after $do', (action) => {
+  const ran = run({ atMs: FAULT_AT, ...action })
+  const due = FAULT_AT + (toldAt(ran, FAULT_AT)?.dueInMs ?? 0)
+  expect([due - 1, due].map((at) => toldAt(ran, at)?.isGivenUp)).toEqual([false, true])
+})
+
+it('does not count a task whose launch has not reached the crashed agent', () => {
+  const { trace } = calm
+  const launch = trace.name.indexOf(trace.numberOf('RunTaskMessage'))
+  const atMs = (trace.at[launch] as number) + 1
+  const ran = run({ atMs, do: 'crashAgent', agent: trace.text(trace.to[launch] as number) })
+  expect(toldAt(ran, atMs)).toMatchObject({ fault: 'crashAgent', impossible: null, tasks: 0 })
 })
 
 it('includes an action in the next millisecond, but no later one', () => {

@@ -23,7 +23,7 @@ export interface Aftermath {
   readonly lasts: boolean
   /** Number of waiting status updates, and the agents that store them. */
   readonly reports: { readonly count: number; readonly agents: readonly string[] }
-  /** Number of tasks on the agent of the fault. */
+  /** Number of started tasks on the agent of the fault. */
   readonly tasks: number
   /** Whether the master removed the agent of the fault, so that its tasks are replaced elsewhere. */
   readonly isGivenUp: boolean
@@ -70,6 +70,17 @@ function patienceMs({ master }: Scenario): number {
   return master.agentPingTimeoutMs * master.maxAgentPingTimeouts
 }
 
+/** Time of the first ping to an agent after a record; the record's own time if the agent has no ping timer. */
+function nextPingAt(trace: TraceStore, ordinal: number, agent: string): number {
+  const [timer, observer] = [trace.numberOf('agentPingTimeout'), trace.numberOf(`observer:${agent}`)]
+  const at = trace.at[ordinal] as number
+  for (let i = ordinal; observer >= 0 && i >= 0; i -= 1) {
+    if (trace.name[i] === timer && trace.from[i] === observer && trace.type[i] === TYPE_TIMER)
+      return Math.max(at, trace.due[i] as number)
+  }
+  return at
+}
+
 function reportsAt(trace: TraceStore, ordinal: number): Aftermath['reports'] {
   const agents = new Set<string>()
   let count = 0
@@ -84,7 +95,7 @@ function reportsAt(trace: TraceStore, ordinal: number): Aftermath['reports'] {
 function tasksOn(trace: TraceStore, ordinal: number, agent: string): number {
   const isHere = (series: Series): boolean => {
     const point = pointOf<TaskPoint | null>(trace, series, ordinal)
-    return point !== null && point.value > 0 && point.body?.agent === agent
+    return point !== null && point.value > 0 && point.body?.agent === agent && point.body.state !== 'TASK_STAGING'
   }
   return seriesIndex(trace).of('task').filter(isHere).length
 }
@@ -111,11 +122,13 @@ function told(
   const cutOff = agentCutOff(action, scenario)
   const agent = fault.agent?.(action) ?? cutOff
   const awaited = fault.awaits?.(action)
-  const due = awaited
-    ? dueAt(trace, record, awaited)
-    : cutOff
-      ? (trace.at[record] as number) + patienceMs(scenario)
-      : null
+  const silent = action.do === 'crashAgent' ? action.agent : cutOff
+  const timerDue = awaited ? dueAt(trace, record, awaited) : null
+  // With default flags, missed pings remove a crashed agent long before its time to register again is over.
+  const due =
+    silent === null
+      ? timerDue
+      : Math.min(timerDue ?? Infinity, nextPingAt(trace, record, silent) + patienceMs(scenario))
   const state = agent === null ? null : stateIndex(trace).at(`master/agent:${agent}`, ordinal)
   const isGivenUp = /unreachable|removed|gone/i.test(state?.state ?? '')
   const impossible = action.impossible ?? null

@@ -37,7 +37,7 @@ const en = {
 
   reports: { one: 'One report waits at {agents}.', other: '{n} reports wait at {agents}.' },
   counts: 'No One Two Three Four Five Six Seven Eight Nine Ten',
-  tasks: { one: 'One task runs on there.', other: '{count} tasks run on there.' },
+  tasks: { one: 'One task keeps running there.', other: '{count} tasks keep running there.' },
   isGivenUp: 'The master has given {agent} up, and its tasks with it.',
   'due.crashScheduler': 'After {span} without it, the master ends its tasks.',
   'due.crashAgent': 'After {span} without it, the master gives it up.',

@@ -19,7 +19,7 @@ const en = {
     "A user creates an app in the Services tab or posts an app document to the scheduler's HTTP interface. The scheduler stores the wish and answers at once; nothing runs yet. From now on it is waiting for a fitting offer.",
   'step.5.headline': 'The master offers resources again.',
   'step.5.text':
-    'In a following allocation round the scheduler is offered resources once more, for example one CPU, 128 MB of memory and port 21452. If it had suppressed offers or its filters are still active, it first asks the master to revive them.',
+    'In a following allocation run the scheduler is offered resources once more, for example one CPU, 128 MB of memory and port 21452. If it had suppressed offers or its filters are still active, it first asks the master to revive them.',
   'step.6.headline': 'The offer fits: the scheduler accepts it.',
   'step.6.text':
     'The scheduler compares the offer with the needs and the placement rules of the process. If everything fits, it accepts, naming the offer and describing the task to launch on it. What it does not use returns to the master.',
