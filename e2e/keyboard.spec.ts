@@ -99,6 +99,19 @@ test.describe('by keyboard alone', () => {
     expect((await mesoscope.state()).record).toBeGreaterThanOrEqual(0)
   })
 
+  test('goes to a match if Enter is pressed before the search has answered', async ({ mesoscope, page }) => {
+    await mesoscope.open()
+    await page.keyboard.press('/')
+    for (const [text, name] of [
+      ['accept', 'message.acceptOffer'],
+      ['kind:decline', 'message.declineOffer'],
+    ] as const) {
+      await page.getByRole('search').getByRole('searchbox').fill(text)
+      await page.keyboard.press('Enter')
+      await expect(mesoscope.inspector.getByRole('heading').first()).toContainText(mesoscope.word(name))
+    }
+  })
+
   test('searches messages and steps through the matches', async ({ mesoscope, page }) => {
     await mesoscope.open()
     await page.keyboard.press('/')

@@ -10,10 +10,15 @@ export interface Found {
   readonly part: number
 }
 
-const NOTHING: Found = { matches: [], hits: new Set(), part: 1 }
+export interface FoundFor extends Found {
+  /** The searched text, which lags behind the field while the reader types. */
+  readonly text: string
+}
+
+const NOTHING: FoundFor = { text: '', matches: [], hits: new Set(), part: 1 }
 
 /** Global: the page has only one search. */
-export const found = createStore<Found>(() => NOTHING)
+export const found = createStore<FoundFor>(() => NOTHING)
 
 export function forgetFound(): void {
   if (found.getState() !== NOTHING) found.setState(NOTHING, true)

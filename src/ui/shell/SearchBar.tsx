@@ -1,5 +1,5 @@
 /** Search field for records. Matches are highlighted in the diagram and can be visited one by one. */
-import { useRef, type KeyboardEvent, type ReactNode } from 'react'
+import { useEffect, useRef, type KeyboardEvent, type ReactNode } from 'react'
 import { currentBranch } from '#store/session/session.ts'
 import { IconButton } from '../widgets/Button.tsx'
 import { useApp, useSession, useOpenPanels, useWords } from '../widgets/context.ts'
@@ -9,18 +9,37 @@ import { useSearching } from './useSearching.ts'
 import { SearchFilters } from './SearchFilters.tsx'
 import styles from './topbar.module.css'
 
+type Step = (by: 1 | -1) => void
+
+/** Holds a step back until the typed text has results. Further typing cancels the step. */
+function useStepWhenAnswered(text: string, isAnswered: boolean, step: Step): Step {
+  const held = useRef<{ readonly text: string; readonly by: 1 | -1 } | null>(null)
+  useEffect(() => {
+    if (held.current?.text !== text) held.current = null
+    if (!held.current || !isAnswered) return
+    const { by } = held.current
+    held.current = null
+    step(by)
+  })
+  return (by) => {
+    if (isAnswered) step(by)
+    else held.current = { text, by }
+  }
+}
+
 export function SearchBar(): ReactNode {
   const { panels, intents, store } = useApp()
   const { t } = useWords()
   const input = useRef<HTMLInputElement>(null)
   const text = useOpenPanels((s) => s.find.text)
   useSearching()
-  const { matches, part } = useMatches()
+  const { matches, part, text: searched } = useMatches()
+  const isAnswered = searched === text && (matches.length > 0 || part === 1)
   const selected = useSession((session) => (session.selection?.kind === 'record' ? session.selection.ordinal : -1))
   const place = matches.indexOf(selected)
   useFocusWhileOpen(input)
   const close = (): void => panels.setState({ find: { open: false, text: '' } })
-  const go = (by: 1 | -1): void => {
+  const go = useStepWhenAnswered(text, isAnswered, (by) => {
     if (matches.length === 0) return
     const { cursor } = store.getState()
     const start = place >= 0 ? place : matches.findLastIndex((i) => i <= cursor.ordinal) + (by === 1 ? 0 : 1)
@@ -29,7 +48,7 @@ export function SearchBar(): ReactNode {
     const { trace } = currentBranch(store.getState())
     intents.setPlaying(false)
     intents.seek({ ordinal: next, at: trace.at[next] as number })
-  }
+  })
   const onKeyDown = (event: KeyboardEvent): void => {
     // Enter first confirms the text of an input method.
     if (event.nativeEvent.isComposing) return

@@ -1,9 +1,9 @@
 /** Hooks for the search results. */
-import { found } from '#store/search/found.ts'
+import { found, type FoundFor } from '#store/search/found.ts'
 import { useStore } from 'zustand'
 
 /** Ordinals of the matching messages, and the share (0..1) of messages that were searched. */
-export function useMatches(): { readonly matches: readonly number[]; readonly part: number } {
+export function useMatches(): FoundFor {
   return useStore(found)
 }
 

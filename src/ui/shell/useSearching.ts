@@ -17,7 +17,7 @@ const TELL_MS = 200
 const AT_ONCE = 64
 
 /** Searches slice by slice until all messages are searched; returns a function that stops it. */
-function goOn(search: Search): () => void {
+function goOn(search: Search, text: string): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined
   let toldAt = -Infinity
   const slice = (): void => {
@@ -26,7 +26,7 @@ function goOn(search: Search): () => void {
     while (!isDone && performance.now() - began < SLICE_MS) isDone = search.work(AT_ONCE)
     if (isDone || began - toldAt > TELL_MS) {
       toldAt = began
-      found.setState(search.found, true)
+      found.setState({ ...search.found, text }, true)
     }
     if (!isDone) timer = setTimeout(slice, 0)
   }
@@ -64,7 +64,7 @@ export function useSearching(): void {
       const search = grows && before ? before.search : new Search(session, text, labelOf)
       known.current = { key, search }
       if (search.isEmpty) forgetFound()
-      else stop = goOn(search)
+      else stop = goOn(search, text)
     }
     const timer = setTimeout(begin, text === '' ? 0 : WAIT_MS)
     return () => {
