@@ -36,6 +36,21 @@ test('a step that the reader takes before the live region is loaded is announced
   await expect(page.locator('output[aria-live=polite]').last()).toContainText(mesoscope.word('step.1.headline'))
 })
 
+test('the messages in view are listed while a run plays', async ({ page, mesoscope }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  await page.clock.install()
+  await mesoscope.open()
+  await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 5 }))
+  await page.clock.pauseAt(Date.now() + 60_000)
+  const names = mesoscope.diagram.getByRole('option')
+  const listed = () => names.evaluateAll((all) => all.map((name) => name.getAttribute('aria-label')))
+  const before = await listed()
+  await page.evaluate(() => window.mesoscope.play())
+  await page.clock.runFor(3000)
+  expect((await mesoscope.state()).playing).toBe(true)
+  expect(await listed()).not.toEqual(before)
+})
+
 for (const lang of ['en', 'zh'] as const) {
   test.describe(`screen readers, ${lang}`, () => {
     test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US' })

@@ -118,7 +118,8 @@ export class Controller {
     if (input.width === 0 || input.height === 0) return this.busy(true)
     if (before && before.model !== input.model) this.changeModel(before, input)
     else if (before && before.props.view !== input.props.view) this.keepPlace(before.model, input)
-    if (before?.props.cursor !== input.props.cursor) this.namesTiming.sought(input.props.scrubbing === true)
+    const { cursor, playing, scrubbing = false } = input.props
+    if (before?.props.cursor !== cursor && (scrubbing || !playing)) this.namesTiming.sought(scrubbing)
     this.following.follow(before, input, this.now())
     this.moveSideways(before && isSelectionMoved(before, input) ? this.toSelection(input) : 0)
     this.draw()
@@ -182,7 +183,7 @@ export class Controller {
     this.layers.draw(this.frame(input, this.scene))
     this.place(input, this.scene)
     this.lastMoment = { y: input.height / 2, cursor: input.model.axis.cursorAt(y + input.height / 2) }
-    const motion = input.props.playing || this.camera.gliding ? 'animation' : 'step'
+    const motion = input.props.playing ? 'playback' : this.camera.gliding ? 'glide' : 'step'
     this.namesTiming.drawn(byHand ? 'gesture' : motion)
     if (y === this.toldY) return
     this.toldY = y

@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { NAMES_MS, NamesTiming } from './namesTiming.ts'
+import { NamesTiming, PLAYING_MS } from './namesTiming.ts'
 
-/** Counts the updates during twelve frames of a quarter interval, and those after the last frame. */
+/** Counts the updates during twelve frames of 50 ms, and those after the last frame. */
 function updates(frame: (timing: NamesTiming) => void): readonly number[] {
   let count = 0
   const timing = new NamesTiming(() => (count += 1))
   for (let n = 0; n < 12; n += 1) {
     frame(timing)
-    vi.advanceTimersByTime(NAMES_MS / 4)
+    vi.advanceTimersByTime(PLAYING_MS / 10)
   }
   const during = count
   vi.runAllTimers()
@@ -20,7 +20,8 @@ describe('the list of names', () => {
 
   it.each([
     ['at each step', 'step', [12, 0]],
-    ['once in each interval of an animation', 'animation', [3, 0]],
+    ['every half second during playback', 'playback', [1, 1]],
+    ['every third frame of a glide', 'glide', [4, 0]],
     ['only after a gesture', 'gesture', [0, 1]],
   ] as const)('is updated %s', (_, motion, counts) => {
     expect(updates((timing) => timing.drawn(motion))).toEqual(counts)

@@ -1,10 +1,12 @@
 /** Decides when the list of names is updated: at once after a single step, later while the diagram moves. */
 import { SCRUB_MS } from './following.ts'
 
-export const NAMES_MS = 120
+const PAUSE_MS = 120
+/** Interval of the updates during playback; each one takes time from a frame. */
+export const PLAYING_MS = 500
 
-/** The cause of a drawing: a single step, playback or a gliding camera, or a gesture of the reader. */
-export type Motion = 'step' | 'animation' | 'gesture'
+/** The cause of a drawing: a single step, playback, a gliding camera, or a gesture of the reader. */
+export type Motion = 'step' | 'playback' | 'glide' | 'gesture'
 
 export class NamesTiming {
   private readonly update: () => void
@@ -17,19 +19,19 @@ export class NamesTiming {
     this.update = update
   }
 
-  /** Records a move of the cursor. */
+  /** Records a move of the cursor by the reader, not by playback. */
   sought(isDragged: boolean): void {
     const now = performance.now()
     this.scrubs = isDragged || now - this.lastSeek < SCRUB_MS
     this.lastSeek = now
   }
 
-  /** Gestures and scrubs postpone the update until they pause; an animation gets one update in each interval. */
+  /** Gestures and scrubs postpone the update until they pause; playback and glides get one update in each interval. */
   drawn(motion: Motion): void {
     const postpones = motion === 'gesture' || (this.scrubs && performance.now() - this.lastSeek < SCRUB_MS)
     if (postpones) this.cancel()
     else if (motion === 'step') return this.updateNow()
-    this.timer ??= setTimeout(() => this.updateNow(), NAMES_MS)
+    this.timer ??= setTimeout(() => this.updateNow(), motion === 'playback' && !postpones ? PLAYING_MS : PAUSE_MS)
   }
 
   cancel(): void {
