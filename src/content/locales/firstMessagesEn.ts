@@ -15,6 +15,7 @@ export const MESSAGES_EN = {
   'lane.daemon': 'Daemon',
   'lane.registry': 'Registry',
   'lane.process': 'Process',
+  'menu.selection': 'Actions for the selection',
   'lane.menu': 'Menu of {name}',
   'laneShort.client': 'C',
   'laneShort.scheduler': 'S',

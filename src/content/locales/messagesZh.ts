@@ -17,6 +17,7 @@ export const messagesZh = {
   'lane.daemon': '常驻进程',
   'lane.registry': '注册中心',
   'lane.process': '进程',
+  'menu.selection': '对所选对象的操作',
   'lane.menu': '{name}的菜单',
   'laneShort.client': '客户',
   'laneShort.scheduler': '调度',

@@ -225,11 +225,11 @@ function centreOf(points: readonly XY[]): XY {
   return { x: (p.x + q.x) / 2, y: (p.y + q.y) / 2 }
 }
 
-/** Position of an interface's name: beside a vertical line, above a horizontal one. */
+/** Position of an interface's name: above a horizontal line, or beside a vertical one and above the border of the bands. */
 export function wireNamePlace({ points, labelAt: { x, y } }: Wire): XY & { readonly anchor: 'start' | 'middle' } {
   const [p, q] = points
   const isLevel = points.length === 2 && p?.y === q?.y
-  return isLevel ? { x, y: y - 26, anchor: 'middle' } : { x: x + 15, y: y + 4, anchor: 'start' }
+  return isLevel ? { x, y: y - 26, anchor: 'middle' } : { x: x + 15, y: y - 6, anchor: 'start' }
 }
 
 const NAME_PX = 104

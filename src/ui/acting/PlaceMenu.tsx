@@ -27,7 +27,7 @@ export function PlaceMenu(): ReactNode {
     <MenuAt
       x={menu.x}
       y={menu.y}
-      label={t('command.faults')}
+      label={t(menu.what.kind === 'lane' || menu.what.kind === 'message' ? 'menu.selection' : 'command.faults')}
       groups={groupsOf(menu.what)}
       onClose={() => panels.setState({ menu: null })}
     />

@@ -3,8 +3,10 @@
  * line that offers it. The tour never blocks clicks on the page, and never appears again unless requested.
  */
 import { stopOf, TOUR, TOUR_WORDS } from '#content/tour.ts'
+import { comparing } from '#store/compare/comparing.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useEffect, useRef } from 'react'
+import { useStore } from 'zustand'
 import { Button, IconButton } from '../../widgets/Button.tsx'
 import { useApp, useSession, useOpenPanels, useWords } from '../../widgets/context.ts'
 import { targetOf } from './stops.ts'
@@ -102,12 +104,14 @@ function Stops({ at }: { readonly at: number }): ReactNode {
 
 export function Tour(): ReactNode {
   const tour = useOpenPanels((s) => s.tour)
-  // A reader in a lesson or with a storyboard is not new, and the line would lie on the strip.
+  // The line would cover a lesson, a storyboard, the differences of a comparison, or the concept figure's caption.
+  const isConcept = useSession((s) => s.view.figure === 'concept')
+  const compares = useStore(comparing, (s) => s.with !== null)
   const isBusy = useOpenPanels((s) => s.lesson !== null || s.storyboard.open)
   const idle = useSession((s) => !s.settings.invited && !s.playing && !s.opening)
   const atStart = useSession((s) => s.cursor.ordinal < 0)
   if (typeof tour === 'number') return <Stops at={tour} />
   if (tour === null || !idle) return null
-  if (tour === 'offer') return isBusy ? null : <Offer />
+  if (tour === 'offer') return isBusy || compares || isConcept ? null : <Offer />
   return atStart ? <Welcome /> : null
 }
