@@ -9,13 +9,16 @@ const JSON_TYPE = { 'content-type': 'application/json' }
 
 describe('the live cluster as a web server', () => {
   const ends: (() => void)[] = []
+  let lastAnswer: Promise<void> | undefined
   afterEach(() => ends.splice(0).forEach((end) => end()))
 
   async function serve(limits: ConstructorParameters<typeof LiveServer>[2] = {}): Promise<string> {
     const made = Cluster.of(SMALL)
     if (!made.ok) throw new Error(JSON.stringify(made.error))
     const live = new LiveServer(made.value, new Set(['localhost', '127.0.0.1']), limits)
-    const server: Server = createServer((asked, response) => void live.answer(asked, response))
+    const server: Server = createServer((asked, response) => {
+      lastAnswer = live.answer(asked, response)
+    })
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
     ends.push(() => {
       live.close()
@@ -56,6 +59,14 @@ describe('the live cluster as a web server', () => {
     expect(open.status).toBe(200)
     expect((await fetch(url)).status).toBe(503)
     await open.body?.cancel()
+  })
+
+  it('drops a request without an error if its client disconnects before the end of the body', async () => {
+    const url = `${await serve({ requests: 1 })}/v2/apps`
+    const post = request(url, { method: 'POST', headers: { 'content-length': 9, expect: '100-continue' } })
+    await new Promise((resolve) => post.once('continue', () => post.destroy()).once('error', resolve))
+    await expect(lastAnswer).resolves.toBeUndefined()
+    expect((await fetch(url)).status).toBe(200)
   })
 
   it('answers requests above the limit with 503', async () => {

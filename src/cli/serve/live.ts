@@ -109,6 +109,9 @@ export class LiveServer {
       const body = await bodyOf(request, this.limits.body)
       if (body === null) return refuse(response, 413, `A body may have ${this.limits.body} bytes`)
       await this.write(response, this.cluster.answer({ ...asked, body }, performance.now()))
+    } catch (error) {
+      // A client that disconnects while it sends its body is not a fault of the server.
+      if (error !== request.errored) throw error
     } finally {
       this.requests -= 1
     }
