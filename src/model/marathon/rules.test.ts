@@ -257,3 +257,15 @@ describe('the rules', () => {
     expect(errors({ ...CMD, id: '/dev/web', role: 'prod' })).toEqual(['/role: got prod, expected one of: [*, dev]'])
   })
 })
+
+describe('the port index of a Mesos health check', () => {
+  it.each(['MESOS_HTTP', 'MESOS_HTTPS', 'MESOS_TCP'])('must address a port of the app: %s', (protocol) => {
+    const refused = [`/healthChecks(0): ${INDEX}`]
+    expect(errors({ ...CMD, healthChecks: [{ protocol, portIndex: 1 }] })).toEqual(refused)
+    expect(errors({ ...CMD, portDefinitions: [], healthChecks: [{ protocol }] })).toEqual(refused)
+    expect(app({ ...CMD, healthChecks: [{ protocol, portIndex: 0 }] }).healthChecks).toHaveLength(1)
+    expect(app({ ...CMD, portDefinitions: [], healthChecks: [{ protocol, port: 80 }] }).healthChecks).toHaveLength(1)
+    const container = { type: 'MESOS', portMappings: [] }
+    expect(app({ ...CMD, container, healthChecks: [{ protocol, portIndex: 0 }] }).healthChecks).toHaveLength(1)
+  })
+})

@@ -66,14 +66,15 @@ function checkCommand(app: CanonicalApp, findings: Findings): void {
 }
 
 const BY_MARATHON: readonly HealthCheck['protocol'][] = ['HTTP', 'HTTPS', 'TCP']
+const NO_SUCH_PORT = 'Health check port indices must address an element of the ports array or container port mappings.'
 
 function checkHealth(app: CanonicalApp, findings: Findings): void {
   const ports = (app.container?.portMappings ?? app.portDefinitions ?? []).length
   app.healthChecks.forEach((check, index) => {
     findings.demand(
-      hasPort(check, ports),
+      !BY_MARATHON.includes(check.protocol) || hasPort(check, ports),
       `/healthChecks(${index})`,
-      'Health check port indices must address an element of the ports array or container port mappings.',
+      NO_SUCH_PORT,
     )
     const mesosPort = check.protocol.startsWith('MESOS_') && app.container?.type === 'DOCKER'
     findings.demand(
@@ -88,7 +89,7 @@ function checkHealth(app: CanonicalApp, findings: Findings): void {
 }
 
 function hasPort(check: HealthCheck, ports: number): boolean {
-  if (check.command !== null || !BY_MARATHON.includes(check.protocol)) return true
+  if (check.command !== null) return true
   return check.portIndex === null ? check.port !== null || ports === 1 : check.portIndex < ports
 }
 
@@ -220,6 +221,11 @@ function checkPath(path: string, at: string, findings: Findings): void {
 
 /** Stage 5: rules for the finished app. Source: AppDefinition.scala, UnreachableStrategy.scala. */
 export function checkDefinition(app: App, findings: Findings): void {
+  // Stage 4 tests only the ports of Marathon's own checks; this stage also tests those of Mesos (portIndexIsValid).
+  const ports = (app.container?.portMappings ?? app.portDefinitions ?? []).length
+  app.healthChecks.forEach((check, index) =>
+    findings.demand(hasPort(check, ports), `/healthChecks(${index})`, NO_SUCH_PORT),
+  )
   const strategy = app.unreachableStrategy
   if (strategy !== 'disabled') {
     const { inactiveAfterSeconds: inactive, expungeAfterSeconds: expunge } = strategy
