@@ -48,7 +48,10 @@ export function gathered(files: readonly Named[]): Gathered | null {
     if (cluster.agents.length === 0)
       for (const { name, found } of files) if (found.kind === 'cluster') notes.add('noAgents', name)
     const apps = new Map([...waiting, ...savedApps(files, notes)])
-    return { document: scenarioOf(cluster, { apps, roles: rolesIn(partsOf(files, 'roles')) }, notes), notes }
+    const document = scenarioOf(cluster, { apps, roles: rolesIn(partsOf(files, 'roles')) }, notes)
+    if (!document.frameworks.some(({ kind }) => kind === 'marathon'))
+      for (const id of apps.keys()) notes.add('noMarathon', id)
+    return { document, notes }
   }
   const submits = submitsOf(files, notes)
   const all = [...submits, ...[...waiting.values()].map((app): Submit => ({ do: 'submitApp', app }))]

@@ -4,6 +4,7 @@
  */
 export type NoteKey =
   | 'noAgents'
+  | 'noMarathon'
   | 'taskTooLarge'
   | 'taskUnreadable'
   | 'taskWithoutAgent'

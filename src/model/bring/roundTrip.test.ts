@@ -109,6 +109,11 @@ describe('a cluster from its dump', () => {
     expect(importOf(apart[2] as Doc).notes.map(({ key }) => key)).toContain('noAgents')
   })
 
+  it('names the apps that are left out because the dump has no Marathon', () => {
+    const { notes } = importOf({ slaves: listAt(STATE_1_11, 'slaves') }, { id: '/new', cmd: 'sleep 9' })
+    expect(notes).toContainEqual({ key: 'noMarathon', params: { count: 1, names: '/new' } })
+  })
+
   it('keeps the used resources if a summary lists no tasks', () => {
     const slaves = listAt(STATE_1_11, 'slaves')
     const { document, notes } = importOf({ slaves })

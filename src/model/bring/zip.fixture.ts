@@ -1,6 +1,6 @@
-import { deflateRawSync } from 'node:zlib'
+import { deflateRawSync, gzipSync } from 'node:zlib'
 
-const SAMPLES = [
+const SAMPLES: readonly { name: string; text: string | Uint8Array; method: number }[] = [
   { name: 'a.json', text: '{}', method: 0 },
   { name: 'café/b.json', text: '{"id":"/b"}', method: 8 },
 ]
@@ -33,4 +33,14 @@ export function archive(files = SAMPLES): Uint8Array {
   end.writeUInt16LE(files.length, 10)
   end.writeUInt32LE(at, 16)
   return Buffer.concat([...parts, ...entries, end])
+}
+
+/** A diagnostics bundle with a gzipped state and log. `size` replaces the declared size of the state. */
+export function bundle(state: string, size = Buffer.byteLength(state)): Uint8Array {
+  const packed = gzipSync(state)
+  packed.writeUInt32LE(size, packed.length - 4)
+  return archive([
+    { name: '10.0.0.1_master/5050-master_state.json.gz', text: packed, method: 8 },
+    { name: '10.0.0.1_master/dcos-mesos-master.service.gz', text: gzipSync('a log'), method: 8 },
+  ])
 }
