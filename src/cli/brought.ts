@@ -3,6 +3,7 @@ import path from 'node:path'
 import { textOfBytes } from '#model/bring/bytes.ts'
 import type { Named } from '#model/bring/gather.ts'
 import { recogniseText } from '#model/bring/recognise.ts'
+import { gzippedJson } from '#model/bring/gzip.ts'
 import { filesInZip, isZip } from '#model/bring/zip.ts'
 import { inflate } from './deflate.ts'
 import { onOneLine, Problem } from './problem.ts'
@@ -27,7 +28,7 @@ export interface BroughtTexts {
 }
 
 /** Names of files that are read from folders and archives, because they can contain JSON or YAML. */
-const READABLE = /\.(?:json5?|jsonc|js|txt|ya?ml|template|tmpl|tpl|j2)$|^[^.]+$/i
+const READABLE = /\.(?:json5?|json\.gz|jsonc|js|txt|ya?ml|template|tmpl|tpl|j2)$|^[^.]+$/i
 
 function isReadable(name: string): boolean {
   const base = path.basename(name)
@@ -39,10 +40,14 @@ export async function broughtTexts(words: readonly string[], place: Place): Prom
   const found: BroughtText[] = []
   const refused: string[] = []
   let room = LARGEST
-  const take = (name: string, bytes: Uint8Array, isNamed: boolean): void => {
-    room -= bytes.length
+  const take = async (name: string, stored: Uint8Array, isNamed: boolean): Promise<void> => {
+    const packed = gzippedJson(name, stored, inflate)
+    room -= packed?.size ?? stored.length
     if (room < 0) throw new Problem(`${name}: with it the files are larger than ${LARGEST_MB} MB`)
-    const text = textOfBytes(bytes)
+    const unpacked = await packed?.read().catch(() => {
+      throw new Problem(`${name}: the gzip archive is damaged`)
+    })
+    const text = textOfBytes(unpacked ?? stored)
     if (text.ok) found.push({ name, text: text.value })
     else if (isNamed) throw new Problem(`${name}: ${refusedWords(text.error)}`)
     else if (text.error.why === 'encoding') refused.push(`${name}: ${refusedWords(text.error)}`)
@@ -58,7 +63,7 @@ export async function broughtTexts(words: readonly string[], place: Place): Prom
       const bytesInside = await file.read().catch(() => {
         throw new Problem(`${name}: ${file.name} is damaged`)
       })
-      take(`${name}/${file.name}`, bytesInside, false)
+      await take(`${name}/${file.name}`, bytesInside, false)
     }
   }
   for (const word of words) {

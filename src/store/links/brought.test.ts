@@ -1,4 +1,4 @@
-import { archive } from '#model/bring/zip.fixture.ts'
+import { archive, bundle } from '#model/bring/zip.fixture.ts'
 import { describe, expect, it } from 'vitest'
 import { LARGEST_MB, readSources, readText } from './brought.ts'
 import { sourceOf } from './sources.ts'
@@ -74,5 +74,21 @@ describe('imported text', () => {
 
   it('is recognized as a run by its first line', () => {
     expect(readText('x', '{"i":0,"at":0,"type":"state","cause":null}\n{"i":1}').found.kind).toBe('run')
+  })
+})
+
+describe('a diagnostics bundle', () => {
+  const dropped = (size?: number) => {
+    const bytes = bundle('{"slaves":[]}', size)
+    return readSources([{ name: 'b.zip', size: bytes.length, bytes: async () => bytes, isInside: false }])
+  }
+
+  it('is read with its gzipped JSON, without its logs', async () => {
+    expect(await dropped()).toMatchObject({ files: [{ text: '{"slaves":[]}' }], refused: [] })
+  })
+
+  it('is refused if its gzipped JSON is too large or longer than declared', async () => {
+    expect((await dropped(2 ** 30)).refused).toMatchObject([{ key: 'notice.import.tooLarge' }])
+    expect((await dropped(2)).refused).toMatchObject([{ key: 'notice.import.damaged' }])
   })
 })

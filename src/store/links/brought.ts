@@ -4,6 +4,7 @@
  */
 import { type Refused, textOfBytes } from '#model/bring/bytes.ts'
 import { type Recognised, recogniseText } from '#model/bring/recognise.ts'
+import { gzippedJson } from '#model/bring/gzip.ts'
 import { filesInZip, isZip } from '#model/bring/zip.ts'
 import type { Notice } from '../session/session.ts'
 import { inflate } from './deflate.ts'
@@ -40,14 +41,20 @@ export async function readSources(sources: readonly Source[]): Promise<ReadFiles
   const files: ReadFile[] = []
   const refused: Omit<Notice, 'n'>[] = []
   let room = LARGEST
-  const take = (name: string, bytes: Uint8Array, isInside: boolean): void => {
-    const text = textOfBytes(bytes)
-    if (text.ok) files.push(readText(name, text.value))
-    else if (!isInside || text.error.why === 'encoding') refused.push(refusal(name, text.error))
-  }
   const fits = (size: number): boolean => {
     room -= size
     return room >= 0
+  }
+  const damaged = (name: string): void =>
+    void refused.push({ key: 'notice.import.damaged', params: { name }, tone: 'error' })
+  const take = async (name: string, stored: Uint8Array, isInside: boolean): Promise<void> => {
+    const packed = gzippedJson(name, stored, inflate)
+    if (packed && !fits(packed.size)) return
+    const bytes = packed ? await packed.read().catch(() => null) : stored
+    if (!bytes) return damaged(name)
+    const text = textOfBytes(bytes)
+    if (text.ok) files.push(readText(name, text.value))
+    else if (!isInside || text.error.why === 'encoding') refused.push(refusal(name, text.error))
   }
   for (const { name, size, bytes: read, isInside } of sources) {
     if (isInside && HIDDEN.test(name)) continue
@@ -55,16 +62,16 @@ export async function readSources(sources: readonly Source[]): Promise<ReadFiles
     const bytes = await read()
     const zipped = isZip(bytes) ? filesInZip(bytes, inflate) : null
     if (!zipped) {
-      take(name, bytes, isInside)
+      await take(name, bytes, isInside)
       continue
     }
     for (const file of zipped) {
       if (HIDDEN.test(file.name)) continue
       if (!fits(file.size)) return { files, refused: [...refused, TOO_LARGE] }
       const inside = await file.read().catch(() => null)
-      if (inside) take(`${name}/${file.name}`, inside, true)
-      else refused.push({ key: 'notice.import.damaged', params: { name: `${name}/${file.name}` }, tone: 'error' })
+      if (inside) await take(`${name}/${file.name}`, inside, true)
+      else damaged(`${name}/${file.name}`)
     }
   }
-  return { files, refused }
+  return { files, refused: room < 0 ? [...refused, TOO_LARGE] : refused }
 }
