@@ -3,10 +3,11 @@ import type { TaskPoint } from '#model/trace/series.ts'
 import { lastAtMost } from '#base/search.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { seriesIndex } from '../panels/seriesIndex.ts'
+import { type ShareOwner, shareOwner } from '../panels/shareOwner.ts'
 import { unlabelled } from './content.ts'
 
 /** A dominant share in both runs; null if a run has none. */
-export interface ShareBeside {
+export interface ShareBeside extends ShareOwner {
   /** Name of the series: `share/ROLE` or `share/ROLE/FRAMEWORK`. */
   readonly series: string
   readonly left: number | null
@@ -35,15 +36,20 @@ function shareAt(trace: TraceStore, name: string, at: number): number | null {
 
 /** All shares that exist in either run at that time, including equal ones, in order of appearance. */
 export function sharesBeside(left: TraceStore, right: TraceStore, at: number): ShareBeside[] {
-  const names = new Set(
+  const owners = new Map(
     [left, right].flatMap((trace) =>
       seriesIndex(trace)
         .of('share')
-        .map(({ name }) => name),
+        .map((series) => [series.name, shareOwner(trace, series)] as const),
     ),
   )
-  return [...names]
-    .map((series) => ({ series, left: shareAt(left, series, at), right: shareAt(right, series, at) }))
+  return [...owners]
+    .map(([series, owner]) => ({
+      series,
+      ...owner,
+      left: shareAt(left, series, at),
+      right: shareAt(right, series, at),
+    }))
     .filter((share) => share.left !== null || share.right !== null)
 }
 

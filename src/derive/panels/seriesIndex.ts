@@ -2,6 +2,7 @@
 import { type AgentPoint, type AppPoint, appSeries, type TaskPoint } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import { perTrace } from '../perTrace.ts'
+import { shareOwner } from './shareOwner.ts'
 
 const TOPICS = ['app', 'agent', 'task', 'share', 'filter', 'suppressed', 'updates'] as const
 type Topic = (typeof TOPICS)[number]
@@ -168,9 +169,9 @@ export function sharesAt(trace: TraceStore, ordinal: number, most: number, mostL
   const lines: ShareLine[] = []
   for (const series of seriesIndex(trace).of('share')) {
     if (lines.length >= mostLines) break
-    const [, role = '', framework] = series.name.split('/')
+    const { role, framework } = shareOwner(trace, series)
     const k = trace.pointAt(series, ordinal)
-    if (framework === undefined || k < 0) continue
+    if (framework === null || k < 0) continue
     const steps: [number, number][] = []
     for (let i = Math.max(0, k + 1 - most); i <= k; i += 1) {
       steps.push([series.ats[i] as number, series.values[i] as number])

@@ -1,8 +1,9 @@
 /** Conditions of "run until", and the first record at which one holds. */
 import type { MessageKind } from '#model/messages/catalogue.ts'
-import { shareSeries } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import type { LaneBook } from '../diagram/lanes.ts'
+import { seriesIndex } from '../panels/seriesIndex.ts'
+import { shareOwner } from '../panels/shareOwner.ts'
 import { selectRecords } from './select.ts'
 
 export type Condition =
@@ -83,9 +84,8 @@ function risesAbove(
   end: number,
 ): number {
   let found = Infinity
-  for (const series of trace.series.values()) {
-    const [topic, role, of] = series.name.split('/')
-    if (topic === 'share' && of === framework && series.name === shareSeries(role as string, framework)) {
+  for (const series of seriesIndex(trace).of('share')) {
+    if (shareOwner(trace, series).framework === framework) {
       found = Math.min(found, firstRise(series, above, from))
     }
   }

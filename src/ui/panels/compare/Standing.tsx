@@ -1,5 +1,5 @@
 /** Shares and placements of both branches at the cursor. */
-import { placementsBeside, sharesBeside, type ShareBeside } from '#derive/compare/standing.ts'
+import { placementsBeside, sharesBeside } from '#derive/compare/standing.ts'
 import type { ReactNode } from 'react'
 import { useMoment } from '../../widgets/moment.ts'
 import { agentName, frameworkName, shortTask } from '../../widgets/names.ts'
@@ -14,19 +14,12 @@ interface StandingProps {
   readonly telling: Telling
 }
 
-/** Parses `share/ROLE` or `share/ROLE/FRAMEWORK`. */
-function whoOf({ series }: ShareBeside): { readonly role: string; readonly framework: string | null } {
-  const [, ...parts] = series.split('/')
-  const framework = parts.length > 1 ? (parts.at(-1) as string) : null
-  return { role: (framework === null ? parts : parts.slice(0, -1)).join('/'), framework }
-}
-
 export function Shares({ pair, telling }: StandingProps): ReactNode {
   const { say, words } = telling
   const moment = useMoment()
   const shares = sharesBeside(pair.left.trace, pair.right.trace, moment.at)
-  const ofFrameworks = shares.filter((share) => whoOf(share).framework !== null)
-  const several = new Set(ofFrameworks.map((share) => whoOf(share).role)).size > 1
+  const ofFrameworks = shares.filter((share) => share.framework !== null)
+  const several = new Set(ofFrameworks.map((share) => share.role)).size > 1
   const text = (share: number | null): string => (share === null ? say('none1') : words.number(share, 3))
   return (
     <section className={styles.panel} aria-label={say('shares')}>
@@ -44,7 +37,7 @@ export function Shares({ pair, telling }: StandingProps): ReactNode {
           </thead>
           <tbody>
             {ofFrameworks.slice(0, MOST_ROWS).map((share) => {
-              const { role, framework } = whoOf(share)
+              const { role, framework } = share
               const by = (share.right ?? 0) - (share.left ?? 0)
               return (
                 <tr key={share.series} data-differs={by !== 0 || undefined}>

@@ -1,0 +1,34 @@
+import { describe, expect, it } from 'vitest'
+import { shareSeries } from '#model/trace/series.ts'
+import { sharesBeside } from '../compare/standing.ts'
+import { LaneBook } from '../diagram/lanes.ts'
+import { firstHolding } from '../search/until.ts'
+import { CAST, Story } from '../trace.fixture.ts'
+import { DEFAULT_VIEW } from '../view.ts'
+import { sharesAt } from './seriesIndex.ts'
+
+describe('the share of a framework in a nested role', () => {
+  const owner = { role: 'dev/web', framework: 'marathon' }
+  const story = new Story()
+  story.state('master', 'before')
+  story.recorder.point(story.now, story.recorder.number(shareSeries(owner.role)), 0.5, { resource: 'cpus', weight: 1 })
+  story.share(owner.role, owner.framework, 0.5)
+  story.state('master', 'after')
+  const trace = story.into()
+
+  it('is one line in the panel', () => {
+    expect(sharesAt(trace, trace.count - 1, 1)).toMatchObject([owner])
+  })
+
+  it('is distinguished from the share of the role in a comparison', () => {
+    expect(sharesBeside(trace, trace, story.now)).toMatchObject([{ role: owner.role, framework: null }, owner])
+  })
+
+  it('stops "run until"', () => {
+    const lanes = new LaneBook(CAST, DEFAULT_VIEW)
+    const found = (framework: string) =>
+      firstHolding(trace, lanes, { kind: 'share', framework, above: 0.3 }, [0, Infinity])
+    expect(found('marathon')).toBeGreaterThanOrEqual(0)
+    expect(found('web')).toBe(-1)
+  })
+})
