@@ -16,3 +16,26 @@ describe('the resources of an agent', () => {
     ['that wants no ports have none', 'cpus:2;mem:2048;ports:[]', 'cpus:2;mem:2048'],
   ])('%s', (_, written, has) => expect(resourcesOf(written)).toBe(has))
 })
+
+describe('the initial state of an agent', () => {
+  const parse = (agent: object) =>
+    parseScenario({ version: 1, agents: [{ id: 'a', ...agent }], frameworks: [{ id: 'f', kind: 'batch' }] })
+  const tasks = (resources: string) => [{ id: 't', framework: 'f', resources }]
+
+  it('must fit into the default resources if the agent names none', () => {
+    expect(parse({ tasks: tasks('cpus:1') }).ok).toBe(true)
+    expect(parse({ reserved: 'cpus(prod):1' }).ok).toBe(true)
+    expect(parse({ tasks: tasks('cpus:2') }).ok).toBe(false)
+  })
+
+  it('may use the default ports', () => {
+    expect(parse({ resources: 'cpus:2', tasks: tasks('ports:[31000-31000]') }).ok).toBe(true)
+    expect(parse({ resources: 'cpus:2;ports:[]', tasks: tasks('ports:[31000-31000]') }).ok).toBe(false)
+  })
+
+  it('includes an earlier id if the agent has only reservations', () => {
+    expect(parse({ resources: 'cpus:2', reserved: 'cpus(prod):1' })).toMatchObject({
+      value: { agents: [{ agentId: 'earlier-S0' }] },
+    })
+  })
+})

@@ -11,7 +11,8 @@ import {
   subtractResources,
   withRole,
 } from '../resources.ts'
-import { boundedResources } from './leaves.ts'
+import { DEFAULT_AGENT_RESOURCES } from './agent.ts'
+import { boundedResources, filledResources } from './leaves.ts'
 import type { Issues } from './read.ts'
 import type { AgentSpec, FrameworkSpec, Scenario } from './types.ts'
 
@@ -20,17 +21,17 @@ type Plain = Readonly<Record<string, unknown>>
 /** Id of the earlier master in generated ids. */
 const EARLIER = 'earlier'
 
-function hasRunning({ tasks, executors }: AgentSpec): boolean {
-  return tasks.length > 0 || executors.length > 0
+function hasEarlierState({ tasks, executors, reserved }: AgentSpec): boolean {
+  return tasks.length > 0 || executors.length > 0 || reserved.length > 0
 }
 
 export function withEarlierIds<S extends Pick<Scenario, 'agents' | 'frameworks'>>(scenario: S): S {
-  if (!scenario.agents.some(hasRunning)) return scenario
+  if (!scenario.agents.some(hasEarlierState)) return scenario
   const known = new Set(
     scenario.agents.flatMap(({ tasks, executors }) => [...tasks, ...executors].map(({ framework }) => framework)),
   )
   const agents = scenario.agents.map((agent, n) =>
-    agent.agentId === null && hasRunning(agent) ? { ...agent, agentId: `${EARLIER}-S${n}` } : agent,
+    agent.agentId === null && hasEarlierState(agent) ? { ...agent, agentId: `${EARLIER}-S${n}` } : agent,
   )
   const frameworks = scenario.frameworks.map((framework: FrameworkSpec, n) =>
     'frameworkId' in framework && framework.frameworkId === null && known.has(framework.id)
@@ -40,9 +41,9 @@ export function withEarlierIds<S extends Pick<Scenario, 'agents' | 'frameworks'>
   return { ...scenario, agents, frameworks }
 }
 
-function resourcesAt(entry: unknown, key: string, otherwise: string): Resources | null {
+function resourcesAt(entry: unknown, key: string, otherwise: string, parse = boundedResources): Resources | null {
   const text = isObject(entry) ? (entry[key] ?? otherwise) : null
-  const read = typeof text === 'string' ? boundedResources(text) : null
+  const read = typeof text === 'string' ? parse(text) : null
   return read?.ok === true ? read.value : null
 }
 
@@ -62,7 +63,7 @@ export function checkRunning(entry: Plain, path: string, issues: Issues): void {
   if (running.length === 0 && entry['reserved'] === undefined) return
   if (entry['count'] !== undefined && running.length > 0)
     return void issues.push({ path: `${path}/count`, message: 'agents that start with tasks are written one by one' })
-  const total = resourcesAt(entry, 'resources', '')
+  const total = resourcesAt(entry, 'resources', DEFAULT_AGENT_RESOURCES, filledResources)
   const reserved = resourcesAt(entry, 'reserved', '')
   if (!total || !reserved) return
   const plain = withRole(reserved, '*')

@@ -88,7 +88,7 @@ function toldResources(written_: string): Result<Resources, string> {
   return boundedResources(written_.replace(/(?:^|;)\s*ports\s*:\s*\[\s*\]\s*(?=;|$)/, ''))
 }
 
-function filledResources(written_: string): Result<Resources, string> {
+export function filledResources(written_: string): Result<Resources, string> {
   const told = toldResources(written_)
   if (!told.ok || written_.includes('ports')) return told
   return boundedResources(`${formatResources(told.value)};${DEFAULT_PORTS}`)
