@@ -47,19 +47,19 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
     draw: (c) => on(c, 'marathon', () => ({ app: c.appId(), force: c.chance(60) })),
   },
   destroyApp: {
-    about: 'DELETE /v2/apps/{id}.',
+    about: 'DELETE /v2/apps/{id}. `force` is true by default.',
     label: { en: 'Destroy {name}', zh: '销毁 {name}' },
     group: 'work',
     draw: anApp,
   },
   resetDelay: {
-    about: 'DELETE /v2/queue/{id}/delay.',
+    about: 'DELETE /v2/queue/{id}/delay. `force` has no effect.',
     label: { en: 'Reset the delay of {name}', zh: '取消 {name} 的延迟' },
     group: 'work',
     draw: anApp,
   },
   request: {
-    about: 'Any other HTTP request to Marathon.',
+    about: 'Any other POST, PUT, PATCH or DELETE request to Marathon. `list` is a body that is a JSON list.',
     group: 'work',
     sample: () => ({ method: 'DELETE', path: '/v2/groups' }),
     draw: (c) => on(c, 'marathon', () => c.pick(REQUESTS)(c.appId())),
@@ -96,12 +96,12 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
     draw: aProcess,
   },
   reloadProcess: {
-    about: 'Runs the reload command of a BCS Process.',
+    about: 'Runs the reload command of a BCS Process. No effect with `asImplemented`.',
     group: 'work',
     draw: aProcess,
   },
   restartProcess: {
-    about: 'Restarts the processes of a BCS Process on their agents.',
+    about: 'Restarts the processes of a BCS Process on their agents. No effect with `asImplemented`.',
     group: 'work',
     draw: aProcess,
   },
@@ -154,21 +154,21 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
     },
   },
   suppress: {
-    about: 'The framework wants no offers.',
+    about: 'The framework wants no offers. Impossible for Marathon.',
     label: { en: '{name} suppresses offers', zh: '{name} 暂停接收邀约' },
     group: 'frameworks',
     menu: ['offers', 1],
     draw: (c) => c.framework(),
   },
   revive: {
-    about: 'The framework wants offers again, and its filters are removed.',
+    about: 'The framework wants offers again, and its filters are removed. Impossible for Marathon.',
     label: { en: '{name} revives offers', zh: '{name} 重新接收邀约' },
     group: 'frameworks',
     menu: ['offers', 2],
     draw: (c) => c.framework(),
   },
   reconcile: {
-    about: 'The framework asks for the state of its tasks. `roles` has no effect.',
+    about: 'The framework asks for the state of its tasks; a hoarder does not. `roles` has no effect.',
     label: { en: '{name} reconciles its tasks', zh: '{name} 核对任务状态' },
     group: 'frameworks',
     menu: ['offers', 3],
@@ -235,7 +235,7 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
     draw: () => ({}),
   },
   addAgent: {
-    about: 'Starts one more agent.',
+    about: 'Starts one more agent. Its `tasks`, `executors` and `reserved` need an `agentId`.',
     group: 'agents',
     sample: ({ document }, n) => ({ agent: { ...document.agents.at(-1), count: undefined, id: `agent-new-${n}` } }),
     draw: (c) => ({ agent: { id: `late-${c.at}`, resources: 'cpus:2;mem:1024;ports:[31000-31009]' } }),
@@ -255,7 +255,8 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
     draw: (c) => c.agent(),
   },
   restartAgent: {
-    about: "Starts the agent's process again; after a reboot of its host, as a new agent, or with other resources.",
+    about:
+      "Starts the agent's process again: with `rebooted` after a reboot of its host, with `newId` as a new agent. Other `resources` need one of the two.",
     label: { en: 'Restart {name}', zh: '重启 {name}' },
     group: 'agents',
     menu: ['agentProcess', 2],
@@ -283,7 +284,8 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
     draw: (c) => c.agent(),
   },
   drainAgent: {
-    about: 'Kills all tasks of the agent and launches no new ones there.',
+    about:
+      'Kills all tasks of the agent and launches no new ones there. As in Mesos, a v0 command executor ignores `maxGraceMs`.',
     label: { en: 'Drain {name}', zh: '排空 {name}' },
     group: 'agents',
     menu: ['agentService', 1],
@@ -315,7 +317,7 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
     draw: (c) => c.agent(),
   },
   crashExecutor: {
-    about: "Ends an executor's process.",
+    about: 'Ends the process of the executor `ID@AGENT`.',
     label: { en: 'Crash {name}', zh: '使 {name} 崩溃' },
     group: 'agents',
     draw: (c) => found('executor', c.executor()),

@@ -27,7 +27,7 @@ export const ABOUT: Readonly<Record<string, string>> = {
   'master.allocator': 'The allocator of Mesos.',
   'master.roleSorter': 'Order of the roles.',
   'master.frameworkSorter': 'Order of the frameworks of a role.',
-  'master.whitelist': 'Only these agents are offered; null: all agents.',
+  'master.whitelist': 'Only the agents with these ids are offered; null: all agents.',
   'master.domain': 'Region and zone of the master. Agents in other regions are remote.',
   'master.maxCompletedFrameworks': 'Maximum number of ended frameworks in the memory of the master.',
   'master.maxCompletedTasksPerFramework': 'Maximum number of ended tasks of a framework in the memory of the master.',
@@ -38,8 +38,8 @@ export const ABOUT: Readonly<Record<string, string>> = {
   'master.registryMaxAgentAgeMs': 'Time after which unreachable and gone agents are removed from the registry.',
   'master.registryMaxAgentCount':
     'Maximum number of unreachable agents, and separately of gone agents, after a clean-up.',
-  'master.registryFetchTimeoutMs': 'Maximum time to read the registry.',
-  'master.registryStoreTimeoutMs': 'Maximum time to write the registry.',
+  'master.registryFetchTimeoutMs': 'Maximum time to read the registry. A read takes at most 1 ms here.',
+  'master.registryStoreTimeoutMs': 'Maximum time to write the registry. A write takes at most 1 ms here.',
   'master.zkSessionTimeoutMs':
     'Time until ZooKeeper notices a dead master. Then agents and v0 drivers are notified, and another master leads.',
   'master.authenticationV0TimeoutMs': 'Maximum time for an authentication. No effect here.',
@@ -67,8 +67,9 @@ export const ABOUT: Readonly<Record<string, string>> = {
   'agent.containerLaunchMs': 'Time to start a container.',
   'agent.imagePullMs': 'Time to download an image. Each image is downloaded once.',
   'agent.fetchMs': 'Time to download a URI.',
-  'agent.agentId': 'Agent id from an earlier master, stored in the registry; null: the agent was never registered.',
-  'agent.hostname': "Host name in the answers of the master; null: the agent's id.",
+  'agent.agentId':
+    'Agent id from an earlier master, stored in the registry; null: a generated id if the agent starts with tasks, executors or `reserved`, otherwise none.',
+  'agent.hostname': "Host name in the answers of the master; null: the agent's id. Constraints compare the id.",
   'agent.reserved': 'Resources that were reserved at run time, such as "cpus(prod):1".',
   'agent.executors': 'Executors that run on the agent from the start.',
   'agent.executors.id': 'Id of the executor.',
@@ -117,7 +118,8 @@ export const ABOUT: Readonly<Record<string, string>> = {
   'framework.startAtMs': 'Start time of the driver.',
   'framework.stopAtMs': 'Time at which the framework tears itself down; null: never.',
   'framework.callbackMs': 'Time that the scheduler needs for a callback.',
-  'framework.frameworkId': 'Framework id from an earlier master; null: the framework was never registered.',
+  'framework.frameworkId':
+    'Framework id from an earlier master; null: a generated id if an agent starts with its tasks or executors, otherwise none.',
   'framework.name': "Name in the answers of the master; null: the framework's id.",
   'framework.apps': 'App documents that Marathon had stored before the scenario.',
   'framework.api': 'The driver of v0, or the HTTP API of v1.',
@@ -128,7 +130,8 @@ export const ABOUT: Readonly<Record<string, string>> = {
   'framework.executor': 'A command executor for each task, or one custom executor for all tasks on an agent.',
   'framework.requestResources':
     'Resources for which the framework sends REQUEST after the registration; Mesos ignores the request. null: nothing.',
-  'framework.messageToExecutor': 'Message to the executor when a task runs; the executor sends it back. null: none.',
+  'framework.messageToExecutor':
+    'Message to the executor when a task runs; only a custom executor sends it back. null: none.',
   'framework.offerFilters':
     "By role: an offer must contain at least one of these amounts. Replaces the master's minAllocatableResources.",
   'framework.offerConstraints':
