@@ -6,7 +6,7 @@ import type { App } from '#model/marathon/shape.ts'
 import type { StatusCode } from '#model/messages/marathon.ts'
 import { isConfigChange } from '#model/marathon/update.ts'
 import { deploymentsOf } from './appPoint.ts'
-import { type MarathonApi, noteVersion, touch } from './books.ts'
+import { type MarathonApi, type MarathonBooks, noteVersion, touch } from './books.ts'
 import type { DeploymentRecord, RunSpec } from './store.ts'
 import { cancelDeployment, startDeployment } from './deployment.ts'
 import { publishGroupChange } from './events.ts'
@@ -28,16 +28,21 @@ export interface AppsChange {
   readonly sentenced?: readonly string[]
 }
 
-/** Refuses a change. Refusals of the group manager are also published as events. */
+interface Refusal {
+  readonly status: 403 | 404 | 409
+  readonly message: string
+  readonly deployments?: readonly object[]
+}
+
+/**
+ * Refuses a change. The group manager checks the limit of deployments first, and also publishes its refusals as events.
+ */
 export function refuseChange(
   api: MarathonApi,
   { request, group, version }: Pick<AppsChange, 'request' | 'group' | 'version'>,
-  {
-    status,
-    message,
-    ...more
-  }: { readonly status: 403 | 404 | 409; readonly message: string; readonly deployments?: readonly object[] },
+  refusal: Refusal,
 ): void {
+  const { status, message, ...more } = limitRefusal(api.books) ?? refusal
   publishGroupChange(api, group, version, message)
   refuse(api, request, status, message, more)
 }
@@ -54,13 +59,18 @@ function tooMany(most: number): string {
   )
 }
 
+function limitRefusal({ spec, store }: MarathonBooks): Refusal | null {
+  const most = spec.flags.maxRunningDeployments
+  return store.deployments.size >= most ? { status: 403, message: tooMany(most) } : null
+}
+
 /** Returns whether the change can be deployed now. With `force`, cancels running deployments of the same apps. */
 function clearTheWay(api: MarathonApi, change: AppsChange, apps: readonly string[]): boolean {
   const { books } = api
   const inTheWay = [...new Set(apps.flatMap((app) => deploymentsOf(books, app)))]
-  const { maxRunningDeployments } = books.spec.flags
-  if (books.store.deployments.size >= maxRunningDeployments) {
-    refuseChange(api, change, { status: 403, message: tooMany(maxRunningDeployments) })
+  const atLimit = limitRefusal(books)
+  if (atLimit) {
+    refuseChange(api, change, atLimit)
     return false
   }
   if (inTheWay.length > 0 && !change.force) {

@@ -242,6 +242,16 @@ describe('responses to documents', () => {
     ])
   })
 
+  it('are 403 at the limit of deployments, even if the id is in use or the app is missing', () => {
+    const app = { id: '/a', cmd: 'sleep 1', cpus: 64 }
+    const run = told({
+      flags: { maxRunningDeployments: 1 },
+      actions: [submit(7000, app), submit(7100, app), onMarathon({ atMs: 7200, do: 'restartApp', app: '/b' })],
+      untilMs: 8000,
+    })
+    expect(run.sent('403')).toHaveLength(2)
+  })
+
   it('are 403 if too many deployments run', () => {
     const run = told({
       flags: { maxRunningDeployments: 1 },
