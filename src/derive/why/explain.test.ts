@@ -33,6 +33,29 @@ const CAUSES: readonly Row[] = [
     'NotDeployed',
   ],
   [
+    'an inactive instance on a lost agent still occupies its rack',
+    cluster(
+      ['a', 'b'].map((id) => ({
+        id,
+        resources: 'cpus:4;mem:4096',
+        attributes: { rack: 'r1' },
+        startAtMs: id === 'a' ? 0 : 15_000,
+      })),
+      [
+        submit(2000, {
+          id: '/web',
+          constraints: [['rack', 'UNIQUE']],
+          unreachableStrategy: { inactiveAfterSeconds: 0, expungeAfterSeconds: 600 },
+        }),
+        act(20_000, { do: 'crashAgent', agent: 'a' }),
+      ],
+      { master: { agentPingTimeoutMs: 2000, maxAgentPingTimeouts: 2 } },
+    ),
+    web,
+    50,
+    'UnfulfilledConstraint',
+  ],
+  [
     'the scheduler crashed',
     cluster(ONE, [submit(2000, { id: '/web' }), act(20_000, { do: 'crashScheduler', framework: 'marathon' })]),
     web,

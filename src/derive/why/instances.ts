@@ -19,6 +19,8 @@ export interface Placed {
   readonly isSick?: true
   /** Set if the scheduler knows that the task is ending. */
   readonly isKilled?: true
+  /** Set if the instance is UnreachableInactive: it is replaced, but still counts for constraints. */
+  readonly isInactive?: true
   /** Whether the instance does not count towards the wanted number. */
   readonly leaves: boolean
 }
@@ -59,6 +61,7 @@ function placedOf({ tasks }: AppPoint): readonly Placed[] {
     const more = {
       ...(lacks === undefined ? {} : { lacks }),
       ...(task.healthy === false ? ({ isSick: true } as const) : {}),
+      ...(task.condition === 'UnreachableInactive' ? ({ isInactive: true } as const) : {}),
       ...(task.condition === 'Killing' ? ({ isKilled: true } as const) : {}),
     }
     const { id, instance, agent } = task

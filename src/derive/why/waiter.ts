@@ -87,5 +87,7 @@ export function batchWaiter(moment: Moment, spec: BatchSpec): Waiter {
 
 /** Sites of the instances that count for the constraints of the next one. */
 export function sitesOf({ placed }: Waiter, sites: ReadonlyMap<string, Site>): readonly Site[] {
-  return placed.flatMap(({ agent, stage, leaves }) => (leaves || stage === 'lost' ? [] : (sites.get(agent) ?? [])))
+  return placed.flatMap(({ agent, stage, leaves, isInactive }) =>
+    leaves || (stage === 'lost' && !isInactive) ? [] : (sites.get(agent) ?? []),
+  )
 }

@@ -104,6 +104,23 @@ describe('a lost agent', () => {
     expect(second).toBe('Scheduled Provisioned Starting Running')
   })
 
+  it('has its inactive instances counted by constraints until they are expunged', () => {
+    const unreachableStrategy = { inactiveAfterSeconds: 0, expungeAfterSeconds: 60 }
+    const livesAt = (untilMs: number) =>
+      told({
+        agents: TWO.map((agent) => ({ ...agent, attributes: { rack: 'r1' } })),
+        master: SHORT,
+        flags: { taskLostExpungeInitialDelayMs: 1000 },
+        actions: [
+          submit(7000, { id: '/web', ...FOREVER, constraints: [['rack', 'UNIQUE']], unreachableStrategy }),
+          { atMs: 12_000, do: 'crashAgent', agent: 'agent-1' },
+        ],
+        untilMs,
+      }).lives('web')
+    expect(livesAt(60_000)).toEqual(['Scheduled Provisioned Starting Running UnreachableInactive', 'Scheduled'])
+    expect(livesAt(200_000).at(-1)).toBe('Scheduled Provisioned Starting Running')
+  })
+
   it('that returns in time has its instances Running again', () => {
     const strategy = { inactiveAfterSeconds: 100, expungeAfterSeconds: 200 }
     const [app, ...faults] = story.actions

@@ -59,7 +59,9 @@ function siteOf({ agent, region, zone, attributes }: Placement): Site {
 function placedOf(books: MarathonBooks, { app, configVersion }: RunSpec): readonly InstanceRecord[] {
   if (app.constraints.length === 0) return []
   return instancesOf(books, app.id).filter((instance) => {
-    const counts = instance.task && !isScheduled(instance) && !isLost(instance)
+    // The launcher does not treat UnreachableInactive as lost. Source: Condition.scala, isLost.
+    const keepsPlace = !isLost(instance) || instance.condition === 'UnreachableInactive'
+    const counts = instance.task && !isScheduled(instance) && keepsPlace
     return counts && instance.spec.version >= configVersion
   })
 }
