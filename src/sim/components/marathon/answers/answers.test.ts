@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { startRun } from '../../../simulate.ts'
 import { appAnswer } from './apps.ts'
-import { deploymentsAnswer } from './queue.ts'
+import { deploymentsAnswer, queueAnswer } from './queue.ts'
 import { marathonView } from './view.ts'
 
 const WEB = { id: '/web', cmd: 'sleep infinity', cpus: 1, mem: 128 }
@@ -44,6 +44,22 @@ describe("the health of a task in Marathon's answers", () => {
     const [result] = causeOf('HTTP', []).app.tasks[0]?.healthCheckResults ?? []
     expect(result).toMatchObject({ alive: true })
     expect(result).not.toHaveProperty('lastFailureCause')
+  })
+})
+
+describe('a queued app', () => {
+  it('is overdue without a backoff', () => {
+    expect(queueAnswer(viewAt(20_000, { cpus: 64 }), [])).toMatchObject({ queue: [{ delay: { overdue: true } }] })
+  })
+
+  it.each([
+    [999, false],
+    [1000, true],
+  ])('is overdue %i ms after the end of its backoff: %s', (ms, overdue) => {
+    const view = viewAt(20_000, { cmd: 'exit 1', backoffSeconds: 60 })
+    const [delay] = view.books.delays.values()
+    const now = (delay?.reference ?? 0) + 60_000 + ms
+    expect(queueAnswer({ ...view, now }, [])).toMatchObject({ queue: [{ delay: { timeLeftSeconds: 0, overdue } }] })
   })
 })
 

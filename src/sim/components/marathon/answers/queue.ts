@@ -32,17 +32,22 @@ function lastUnused(book: LauncherBook | undefined): readonly object[] {
   }))
 }
 
+/** Marathon compares whole seconds, so an app is overdue 1 s after its backoff. Source: LaunchStats.scala, queueDelay. */
+function delayJson(until: SimTime | null, now: SimTime): object {
+  const seconds = Math.trunc(((until ?? now) - now) / 1000)
+  return { timeLeftSeconds: Math.max(0, seconds), overdue: until === null || seconds < 0 }
+}
+
 function queueItem({ books, now }: MarathonView, id: string, withOffers: boolean): object | [] {
   const queued = queuedOf(books, id)
   const [first] = queued
   const spec = books.store.apps.get(id) ?? first?.spec
   if (!first || !spec) return []
-  const until = delayedUntil(books, spec) ?? now
   const book = books.launchers.get(id)
   return {
     // Without `role`, which Marathon returns since 1.9, because python-marathon rejects unknown members.
     count: queued.length,
-    delay: { timeLeftSeconds: Math.max(0, Math.floor((until - now) / 1000)), overdue: until <= now },
+    delay: delayJson(delayedUntil(books, spec), now),
     since: formatIso(Math.min(...queued.map(({ since }) => since))),
     processedOffersSummary: offersSummary(book),
     ...(withOffers ? { lastUnusedOffers: lastUnused(book) } : {}),
