@@ -80,6 +80,8 @@ export function environment(app: App, context: TaskContext): readonly Variable[]
   variables.set('MARATHON_APP_RESOURCE_MEM', javaDouble(app.mem))
   variables.set('MARATHON_APP_RESOURCE_DISK', javaDouble(app.disk))
   variables.set('MARATHON_APP_RESOURCE_GPUS', String(app.gpus))
+  // Simplified: groups do not store `enforceRole`.
+  variables.set('MARATHON_APP_ENFORCE_GROUP_ROLE', 'FALSE')
   addLabels(app, variables)
   variables.set('HOST', context.host)
   addPorts(app, context.hostPorts, variables)
