@@ -11,7 +11,6 @@ import type { App, CsiVolume, EngineType, Labels, Volume } from './shape.ts'
 export type External = Extract<Volume, { readonly kind: 'external' | 'csi' }>
 type Dvdi = Extract<Volume, { readonly kind: 'external' }>
 
-const NAME = /^[A-Za-z0-9](?:[A-Za-z0-9_.=,-]*)$/
 const LABEL = /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?$/
 /** Name of an option: namespace, slash, name. */
 const OPTION = /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?\/[A-Za-z0-9](?:[-A-Za-z0-9._:]*[A-Za-z0-9])?$/
@@ -31,10 +30,10 @@ export function checkExternal(
   demandFeature('external_volumes', settings, path, findings)
   if (volume.kind === 'csi') return
   const { name, provider, options } = volume.external
-  for (const [key, value, pattern] of [['name', name, NAME] as const, ['provider', provider, LABEL] as const]) {
-    if (value === null) findings.add(`${path}/external/${key}`, 'not defined')
-    else demandMatch(value, pattern, `${path}/external/${key}`, findings)
-  }
+  if (name === null) findings.add(`${path}/external/name`, 'not defined')
+  else findings.demand(name !== '', `${path}/external/name`, 'must not be empty')
+  if (provider === null) findings.add(`${path}/external/provider`, 'not defined')
+  else demandMatch(provider, LABEL, `${path}/external/provider`, findings)
   Object.keys(options).forEach((key, index) =>
     demandMatch(key, OPTION, `${path}/external/options/keys(${index})`, findings),
   )

@@ -245,3 +245,15 @@ describe('a volume of the Container Storage Interface', () => {
     expect(errors(one('/late', 'RW'), cluster)).toHaveLength(2)
   })
 })
+
+describe('the name of a dvdi volume', () => {
+  const named = (name: string) => ({ ...CMD, container: mesos(dvdi({ name })) })
+
+  it('may contain any character', () => {
+    expect(app(named('name=pool/orders;size=5'), EXTERNAL).container?.volumes).toHaveLength(1)
+  })
+
+  it('must not be empty', () => {
+    expect(errors(named(''), EXTERNAL)).toEqual(['/container/volumes(0)/external/name: must not be empty'])
+  })
+})
