@@ -38,8 +38,8 @@ export interface Pose {
 }
 
 /**
- * Path of a rotated and positioned head. The coordinates are computed here instead of using `transform`: the compositor
- * creates a layer for each transformed node, which costs 2 ms a frame for 300 of them.
+ * Path of a rotated and positioned head. The coordinates are computed here instead of using `transform`: the browser
+ * handles each transformed node singly when it assigns layers, which costs 2 ms a frame for 300 of them.
  */
 export function headPath(glyph: Glyph, { x, y, ux, uy }: Pose, scale = 1): string {
   const at = (dx: number, dy: number): string => {
