@@ -9,7 +9,7 @@ import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useEffect } from 'react'
 import { useStore } from 'zustand'
 import { Button } from '../../widgets/Button.tsx'
-import { useApp, useBranch, useWords } from '../../widgets/context.ts'
+import { useApp, useBranch, useSession, useWords } from '../../widgets/context.ts'
 import { DialogFrame } from '../../widgets/DialogFrame.tsx'
 import { Icon } from '../../widgets/Icon.tsx'
 import { agentName } from '../../widgets/names.ts'
@@ -26,20 +26,17 @@ const UPGRADE_HORIZON_MS = 900_000
 const RECORDS_AT_ONCE = 20_000
 const MOST_AGENTS = 4
 
-/**
- * Simulates the run until the outcome of all apps is known; returns false until then. `isUpgrading`: a deployment still
- * replaces instances.
- */
-function useSettled(isUpgrading: boolean): boolean {
+/** Simulates the run up to the virtual ms `horizon`; returns false until then. */
+function useSettled(horizon: number): boolean {
   const { opener, store } = useApp()
   const revision = useBranch((branch) => branch.revision)
   const branch = currentBranch(store.getState())
-  const last = branch.document.actions?.at(-1)?.atMs ?? 0
-  const horizon = last + (isUpgrading ? UPGRADE_HORIZON_MS : HORIZON_MS)
   const settled = branch.halted !== null || (branch.trace.at[branch.trace.count - 1] ?? 0) >= horizon
+  // Each move of the cursor replaces the worker's target with a nearer one, so the request is repeated.
+  const cursor = useSession((session) => (settled ? null : session.cursor))
   useEffect(() => {
     if (!settled) opener.writer.reach(currentBranch(store.getState()).trace.count + RECORDS_AT_ONCE)
-  }, [opener, store, settled, revision])
+  }, [opener, store, settled, revision, cursor])
   return settled
 }
 
@@ -139,13 +136,21 @@ export function Plan(): ReactNode {
   const say = usePartWords(BRING)
   const { apps, refused, strange, changed, changedAtMs, elsewhere } = useStore(planned)
   useBranch((branch) => branch.revision)
-  const { trace } = currentBranch(store.getState())
-  const points = new Map(appsAt(trace, trace.count - 1).map(({ framework, point }) => [point.id, { framework, point }]))
-  const rows = apps.map((id) => {
-    const { framework = '', point } = points.get(id) ?? {}
-    return { id, point, upgrade: changed.has(id) ? upgradeOf(trace, framework, id, changedAtMs) : null }
-  })
-  const settled = useSettled(rows.some(({ upgrade }) => upgrade?.tookMs === null))
+  const { trace, document } = currentBranch(store.getState())
+  const upgrades = new Map(
+    appsAt(trace, trace.count - 1)
+      .filter(({ point }) => changed.has(point.id))
+      .map(({ framework, point: { id } }) => [id, upgradeOf(trace, framework, id, changedAtMs)]),
+  )
+  const last = document.actions?.at(-1)?.atMs ?? 0
+  const ends = [...upgrades.values()].map((upgrade) =>
+    upgrade?.tookMs === null ? last + UPGRADE_HORIZON_MS : changedAtMs + (upgrade?.tookMs ?? 0),
+  )
+  const horizon = Math.max(last + HORIZON_MS, ...ends)
+  // The worker may be far beyond the horizon; the outcome must not depend on its speed.
+  const points = new Map(appsAt(trace, trace.ordinalAt(horizon)).map(({ point }) => [point.id, point]))
+  const rows = apps.map((id) => ({ id, point: points.get(id), upgrade: upgrades.get(id) ?? null }))
+  const settled = useSettled(horizon)
   const running = rows.filter(isFine).length
   const inOrder = settled ? rows.toSorted((a, b) => Number(isFine(a)) - Number(isFine(b))) : rows
   return (
