@@ -12,6 +12,7 @@ describe('the driver', () => {
   ])('sends a framework message to $receiver after a $operation.type', ({ operation, receiver }) => {
     const receivers: string[] = []
     const books = { info: { id: 'F0' }, savedOffers: makeSavedOffers(), savedAgents: new Map() }
+    // The casts allow stubs with only the parts of the API and of the events that these two effects read.
     const api = { books, send: (to: string) => receivers.push(to) } as never
     saveOffer(books.savedOffers, { id: 'O0', slaveId: 'S0', pid: 'agent-1' })
     accept(api, { body: { offerIds: ['O0'], operations: [operation] } } as never)
