@@ -1,0 +1,124 @@
+/** The data of the Overview. All texts are in the user's language; all positions are ordinals of the trace. */
+
+export type Outcome = 'running' | 'waiting' | 'failing' | 'finished' | 'stopped' | 'refused'
+
+export type ChapterKind = 'start' | 'import' | 'launch' | 'change' | 'kill' | 'fault' | 'recovery' | 'offer' | 'other'
+
+/** `client`, `master`, `agents`, `executors`, or `framework:ID` for the scheduler of a framework. */
+export type LaneId = 'client' | 'master' | 'agents' | 'executors' | `framework:${string}`
+
+/** Whose a chapter or a row is; decides its colour (`derive/overview/owners.ts`). */
+export interface Owner {
+  readonly framework: string
+  /** Id of an app, a pod or a BCS process; null for the framework as a whole. */
+  readonly app: string | null
+}
+
+/** A headline, and sentences that explain it. */
+export interface Caption {
+  readonly headline: string
+  readonly sentences: readonly string[]
+}
+
+/** A framework's place in the allocator's order. `share` is the unweighted dominant share, 0 to 1. */
+export interface OrderEntry {
+  readonly framework: string
+  readonly role: string
+  readonly weight: number
+  readonly share: number
+}
+
+/** One arrow of a row. A status update has four, any other message one. */
+export interface Hop {
+  readonly from: LaneId
+  readonly to: LaneId
+  /** Number among the twelve steps; null if it has none, or if it would look out of order. */
+  readonly step: number | null
+  /** `lost`: it never arrives. `unseen`: it is assumed, and no record shows it. */
+  readonly fate: 'sent' | 'arrived' | 'lost' | 'unseen'
+}
+
+/** Messages with the same meaning, or a note on a wait or an event. */
+export interface Row {
+  /** Unique in the run, and the same at every cursor. */
+  readonly id: string
+  /** Drawn as a solid, a dashed or a dotted arrow, or as a note without one. */
+  readonly shape: 'message' | 'decline' | 'status' | 'note'
+  readonly label: string
+  /** The label for a phone: at most about 36 characters. */
+  readonly shortLabel: string
+  /** Empty for a note. */
+  readonly hops: readonly Hop[]
+  /** The lane that a note stands on; null for other rows. */
+  readonly lane: LaneId | null
+  readonly owner: Owner | null
+  readonly isTrouble: boolean
+  readonly agents: readonly string[]
+  readonly tasks: readonly string[]
+  /** Ascending; has the `sent` record of each merged message. */
+  readonly records: readonly number[]
+  /** The record at which the row is complete, where Next stops; Infinity while a message is under way. */
+  readonly stop: number
+  readonly caption: Caption
+  /** Rows with the same `id` here are one exchange that repeats: "3 times so far; the next offer is due at 166 s". */
+  readonly repeat: { readonly id: string; readonly count: number; readonly label: string } | null
+  /** Only for an offer among competing frameworks: the `allocation` record, the stage, and the order for this offer. */
+  readonly allocation?: number
+  readonly stage?: 1 | 2
+  readonly order?: readonly OrderEntry[]
+}
+
+/** One cause and its outcome, as at the cursor. */
+export interface Chapter {
+  /** Unique in the run, and the same at every cursor. */
+  readonly id: string
+  readonly kind: ChapterKind
+  /** Its first record, and that record's time. */
+  readonly first: number
+  readonly fromMs: number
+  /** Its line in the list: "/api runs: 2 on agent-2, 1 on agent-3". */
+  readonly title: string
+  /** A remark at the end of the line, or empty: "took 7.1 s, mostly pulling nginx". */
+  readonly remark: string
+  /** Id of the app, framework or agent, `master`, or null. */
+  readonly subject: string | null
+  readonly owner: Owner | null
+  /** Null while it is under way, and where no outcome applies. */
+  readonly outcome: Outcome | null
+  /** A cause of `explain`, or null. */
+  readonly why: string | null
+  readonly isTrouble: boolean
+  readonly order?: readonly OrderEntry[]
+}
+
+/** The content of an open chapter, as at the cursor. */
+export interface ChapterBody {
+  /** Ascending by `stop`. */
+  readonly rows: readonly Row[]
+  /** Where the chapter stands at the cursor; once it has an outcome, that outcome and its cause. */
+  readonly caption: Caption
+}
+
+/** A place where Back, Next and playing stop. */
+export interface Stop {
+  readonly ordinal: number
+  readonly chapter: string
+  readonly row: string
+}
+
+/** The chapters of one trace. It reads records as the trace grows; no answer for a cursor reveals a later record. */
+export interface Overview {
+  /** The chapters that began at or before the cursor, by their start. An unchanged chapter is the same object. */
+  readonly chaptersAt: (cursor: number) => readonly Chapter[]
+  readonly bodyAt: (chapter: string, cursor: number) => ChapterBody
+  /** Id of the chapter that is open unless the user selects another; at a stop, the chapter of that stop. */
+  readonly openAt: (cursor: number) => string | null
+  /** The nearest stop after or before the cursor; null if the trace has none so far. Repetitions have no stops. */
+  readonly nextStop: (cursor: number) => Stop | null
+  readonly previousStop: (cursor: number) => Stop | null
+  /**
+   * The first record at which a chapter has its outcome: all instances run, it waits for a named reason that lasts, it
+   * has failed three times, or the consequences of a fault are over. Null if the trace does not reach so far.
+   */
+  readonly settledAt: (chapter: string) => number | null
+}
