@@ -3,7 +3,7 @@ import { expect, test } from './test.ts'
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 test.describe('actions', () => {
-  test('before the end create a branch and keep the original @everywhere', async ({ mesoscope, submit }) => {
+  test('before the end create a branch and keep the original @smoke @everywhere', async ({ mesoscope, submit }) => {
     await mesoscope.open()
     await mesoscope.computed()
     await mesoscope.button('command.toEnd').click()
@@ -24,7 +24,7 @@ test.describe('actions', () => {
     await submit.open()
     await submit.send()
     expect(JSON.stringify((await mesoscope.state()).scenario)).toContain('/hello')
-    await mesoscope.page.keyboard.press('Control+z')
+    await mesoscope.page.keyboard.press('ControlOrMeta+z')
     await expect.poll(async () => (await mesoscope.state()).scenario).toBe('first-app')
   })
 

@@ -17,7 +17,10 @@ async function drop(page: Page, files: Readonly<Record<string, string>>): Promis
 
 const en = BRING.en
 
-test('forty files dropped together are listed one by one and run in a DC/OS cluster', async ({ mesoscope, page }) => {
+test('forty files dropped together are listed one by one and run in a DC/OS cluster @smoke', async ({
+  mesoscope,
+  page,
+}) => {
   await mesoscope.open()
   const others = {
     'pod.json': '{"id": "/pod", "containers": [{"name": "a", "resources": {"cpus": 0.1, "mem": 32}}]}',

@@ -34,7 +34,10 @@ async function violations(page: Page, rules: readonly string[] = []): Promise<re
 }
 
 test.describe('comparing two branches', () => {
-  test('names where and why they diverge, and steps through the differences by key', async ({ mesoscope, page }) => {
+  test('names where and why they diverge, and steps through the differences by key @smoke', async ({
+    mesoscope,
+    page,
+  }) => {
     const compare = new ComparePage(mesoscope)
     await crashedBranch(mesoscope)
     await page.keyboard.press('c')

@@ -10,7 +10,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 /** Opens the editor's form. */
 async function form(mesoscope: Mesoscope): Promise<Locator> {
   const { page } = mesoscope
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   const search = mesoscope.dialog.getByRole('searchbox', { name: mesoscope.word('palette.label') })
   await search.fill(mesoscope.word('command.editor'))
   await search.press('Enter')
@@ -91,7 +91,7 @@ test('an app in the editor is recognized and converted to a scenario by a button
   const editor = await form(mesoscope)
   await editor.getByRole('radio', { name: mesoscope.word('editor.json') }).check()
   const code = editor.getByRole('textbox', { name: mesoscope.word('editor.label') })
-  await code.press('Control+a')
+  await code.press('ControlOrMeta+a')
   await page.keyboard.insertText('{"id": "/web", "cmd": "sleep 600", }')
   await editor.getByRole('button', { name: BRING.en['mend.clean'] }).click()
   await expect(editor).toContainText(EDITOR_TEXTS.en.isApps)

@@ -42,7 +42,7 @@ test.describe('unsubmitted text', () => {
     }
     await edit()
     await editor.click()
-    await page.keyboard.press('Control+Home')
+    await page.keyboard.press('ControlOrMeta+Home')
     await page.keyboard.type('HALF WRITTEN ')
     await page.keyboard.press('Escape')
     await expect(editor).toHaveCount(0)
@@ -211,7 +211,7 @@ test.describe('a run', () => {
   })
 })
 
-test('a browser with data of the released version opens with everything that the reader created', async ({
+test('a browser with data of the released version opens with everything that the reader created @smoke', async ({
   browser,
   baseURL,
 }) => {

@@ -4,7 +4,7 @@ import { expect, test } from './test.ts'
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 test.describe('by keyboard alone', () => {
-  test('steps, selects, follows causes, changes depth @everywhere', async ({ mesoscope, page }) => {
+  test('steps, selects, follows causes, changes depth @smoke @everywhere', async ({ mesoscope, page }) => {
     await mesoscope.open()
     await page.keyboard.press('ArrowRight')
     expect((await mesoscope.state()).record).toBeGreaterThanOrEqual(0)
@@ -53,7 +53,7 @@ test.describe('by keyboard alone', () => {
     await page.keyboard.press('n')
     await expect(submit.root).toBeVisible()
     await submit.field('submit.id').focus()
-    await page.keyboard.press('Control+a')
+    await page.keyboard.press('ControlOrMeta+a')
     await page.keyboard.type('/typed')
     await page.keyboard.press('Enter')
     await expect(submit.root).toBeHidden()
@@ -62,7 +62,7 @@ test.describe('by keyboard alone', () => {
 
   test('finds a command in the palette', async ({ mesoscope, page }) => {
     await mesoscope.open()
-    await page.keyboard.press('Control+k')
+    await page.keyboard.press('ControlOrMeta+k')
     await page.getByRole('searchbox', { name: mesoscope.word('palette.label') }).fill('depth more')
     await page.keyboard.press('Enter')
     await expect.poll(async () => (await mesoscope.state()).depth).toBe(2)
@@ -129,7 +129,7 @@ test('text typed while the palette is loading keeps a space at its end', async (
   const typed = new Promise<void>((resolve) => (release = resolve))
   await page.route('**/Palette-*.js', (route) => typed.then(() => route.continue()))
   await mesoscope.open()
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('whole ')
   release()
   await expect(page.getByRole('searchbox', { name: mesoscope.word('palette.label') })).toHaveValue('whole ')

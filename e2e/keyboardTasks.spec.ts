@@ -71,7 +71,7 @@ test.describe('by keyboard alone', () => {
     await keyboard.use(page.getByRole('button', { name: LAB_TEXTS.en.break, exact: true }))
     await keyboard.choose(page.getByRole('menuitem', { name: mesoscope.word('act.scale'), exact: true }))
     await expect(mesoscope.dialog.getByRole('spinbutton')).toBeFocused()
-    await page.keyboard.press('Control+a')
+    await page.keyboard.press('ControlOrMeta+a')
     await page.keyboard.type('2')
     await keyboard.press('Enter')
     await expect(mesoscope.dialog).toBeHidden()

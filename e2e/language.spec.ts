@@ -5,7 +5,7 @@ test.describe('the language', () => {
   test.describe('of a Chinese browser', () => {
     test.use({ locale: 'zh-CN', contextOptions: { reducedMotion: 'reduce' } })
 
-    test('is Chinese, including the narration', async ({ page }) => {
+    test('is Chinese, including the narration @smoke', async ({ page }) => {
       const mesoscope = new Mesoscope(page, 'zh')
       await mesoscope.open()
       expect(await mesoscope.nextStep()).toBe(1)
@@ -22,7 +22,7 @@ test.describe('the language', () => {
       await mesoscope.run('command.editor')
       const editor = page.getByRole('dialog', { name: mesoscope.word('editor.title') })
       await editor.getByRole('textbox', { name: mesoscope.word('editor.label') }).click()
-      await page.keyboard.press('Control+End')
+      await page.keyboard.press('ControlOrMeta+End')
       await page.keyboard.type('x')
       await expect(editor.getByRole('listitem').first()).toContainText(/第 \d+ 行第 \d+ 列不是 JSON：应为文本结尾/)
     })

@@ -14,7 +14,7 @@ const GOAL = TWELVE_STEPS.steps.findIndex(({ goal }) => goal !== undefined)
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 test.describe('lesson 1', () => {
-  test('is completed by mouse, with the app submitted in its dialog', async ({ mesoscope, submit }) => {
+  test('is completed by mouse, with the app submitted in its dialog @smoke', async ({ mesoscope, submit }) => {
     const lesson = new LessonPage(mesoscope, TWELVE_STEPS, 1)
     await mesoscope.open()
     await mesoscope.button('command.learn').or(mesoscope.button('top.learn')).first().click()
@@ -41,7 +41,7 @@ test.describe('lesson 1', () => {
   test('is completed by keyboard alone', async ({ mesoscope, page }) => {
     const lesson = new LessonPage(mesoscope, TWELVE_STEPS, 1)
     await mesoscope.open()
-    await page.keyboard.press('Control+k')
+    await page.keyboard.press('ControlOrMeta+k')
     await expect(mesoscope.dialog.getByRole('searchbox')).toBeFocused()
     await page.keyboard.type(mesoscope.word('command.learn'))
     await page.keyboard.press('Enter')

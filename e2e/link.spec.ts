@@ -4,7 +4,7 @@ import { Mesoscope } from './pages/mesoscope.ts'
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 test.describe('a link', () => {
-  test('opens the same moment in a new browser @everywhere', async ({ mesoscope, submit, browser }) => {
+  test('opens the same moment in a new browser @smoke @everywhere', async ({ mesoscope, submit, browser }) => {
     await mesoscope.open()
     await submit.open()
     await submit.send()
@@ -74,7 +74,7 @@ test.describe('a link', () => {
   })
 })
 
-test('the page has an API for programs', async ({ mesoscope, page }) => {
+test('the page has an API for programs @smoke', async ({ mesoscope, page }) => {
   await mesoscope.open()
   await page.evaluate(() => window.mesoscope.load('decline-then-launch'))
   expect((await mesoscope.state()).scenario).toBe('decline-then-launch')

@@ -102,7 +102,9 @@ test.describe('a live cluster', () => {
   })
   test.afterEach(() => server.stop())
 
-  test('shows a launch requested by a client, immediately if the reader has not touched the page', async ({ page }) => {
+  test('shows a launch requested by a client, immediately if the reader has not touched the page @smoke', async ({
+    page,
+  }) => {
     const events = page.waitForResponse((response) => response.url().endsWith('/live/events'))
     await page.goto(server.url)
     await events

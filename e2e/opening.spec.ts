@@ -13,7 +13,7 @@ for (const lang of ['en', 'zh'] as const) {
         : { locale: 'en-US', colorScheme: 'light' },
     )
 
-    test('shows one question, and leads through the launch to its end with the Next button @everywhere', async ({
+    test('shows one question, and leads through the launch to its end with the Next button @smoke @everywhere', async ({
       page,
     }) => {
       const opening = new Opening(page, lang)
@@ -114,7 +114,7 @@ test.describe('from the opening into the lab', () => {
     await opening.hears(6)
     for (const key of ['0', 'n', '?', '/', 'Space']) await page.keyboard.press(key)
     await opening.hears(7)
-    await page.keyboard.press('Control+k')
+    await page.keyboard.press('ControlOrMeta+k')
     await expect(page.getByRole('dialog').getByRole('searchbox')).toBeVisible()
   })
 

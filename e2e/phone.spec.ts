@@ -18,7 +18,7 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('tabpanel')).toContainText(mesoscope.word('message.resourceOffer'))
   })
 
-  test('an app is submitted', async ({ mesoscope, submit, page }) => {
+  test('an app is submitted @smoke', async ({ mesoscope, submit, page }) => {
     await mesoscope.open()
     await mesoscope.button('act.app').click()
     await submit.send()

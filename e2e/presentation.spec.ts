@@ -80,7 +80,7 @@ test('B blanks the screen, and the next key press only shows it again', async ({
   await expect(lesson.headline(1)).toBeVisible()
 })
 
-test('the notes open in a separate window that controls the page @everywhere', async ({ mesoscope, page }) => {
+test('the notes open in a separate window that controls the page @smoke @everywhere', async ({ mesoscope, page }) => {
   const lesson = new LessonPage(mesoscope, TWELVE_STEPS, 1)
   await present(mesoscope, lesson)
   const opened = page.waitForEvent('popup')
@@ -140,7 +140,7 @@ test('without a lesson, the twelve steps are presented, from the palette', async
   await mesoscope.open()
   // The first two steps are simulated, so that a key press jumps to them immediately.
   await expect.poll(async () => (await mesoscope.state()).records).toBeGreaterThan(200)
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   // Typed immediately: text typed while the palette is loading appears in its field.
   const wanted = mesoscope.word('command.present')
   await page.keyboard.type(wanted)

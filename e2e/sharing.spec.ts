@@ -43,7 +43,7 @@ async function drop(page: Page, name: string, text: string): Promise<void> {
 }
 
 async function run(mesoscope: Mesoscope, key: Key): Promise<void> {
-  await mesoscope.page.keyboard.press('Control+k')
+  await mesoscope.page.keyboard.press('ControlOrMeta+k')
   const search = mesoscope.dialog.getByRole('searchbox', { name: mesoscope.word('palette.label') })
   await search.fill(mesoscope.word(key))
   await search.press('Enter')
@@ -86,7 +86,7 @@ test('a dropped scenario opens; a pasted app is submitted', async ({ mesoscope, 
   await expect(mesoscope.apps).toContainText('/pasted')
 })
 
-test('hostile files, texts and links are reported as plain text and never become markup', async ({
+test('hostile files, texts and links are reported as plain text and never become markup @smoke', async ({
   mesoscope,
   page,
 }) => {
@@ -127,7 +127,7 @@ test('only scripts of the build are allowed to run', async ({ mesoscope, page })
   expect([...new Set(blocked)].toSorted()).toEqual(['connect-src', 'script-src-attr', 'script-src-elem'])
 })
 
-test('an edited scenario runs immediately, at the same moment', async ({ mesoscope, page }) => {
+test('an edited scenario runs immediately, at the same moment @smoke', async ({ mesoscope, page }) => {
   await mesoscope.open()
   await mesoscope.goto(150)
   const { at } = await mesoscope.state()
@@ -142,7 +142,7 @@ test('an edited scenario runs immediately, at the same moment', async ({ mesosco
   await editor.getByRole('radio', { name: mesoscope.word('editor.json') }).check()
   const text = editor.getByRole('textbox', { name: mesoscope.word('editor.label') })
   await text.click()
-  await page.keyboard.press('Control+End')
+  await page.keyboard.press('ControlOrMeta+End')
   await page.keyboard.type('x')
   await expect(editor.getByRole('status')).toContainText('your text is kept')
   await expect(text).toContainText('}x')
@@ -167,7 +167,7 @@ test('the editor completes keys of the schema', async ({ mesoscope, page }) => {
   await run(mesoscope, 'command.editor')
   const editor = page.getByRole('dialog', { name: mesoscope.word('editor.title') })
   await editor.getByRole('textbox', { name: mesoscope.word('editor.label') }).click()
-  await page.keyboard.press('Control+Home')
+  await page.keyboard.press('ControlOrMeta+Home')
   await page.keyboard.press('ArrowRight')
   await page.keyboard.type('"net')
   await expect(page.getByRole('option', { name: /network/ })).toBeVisible()
@@ -194,7 +194,7 @@ test('an incident of the gallery opens at its moment, and so does its fix', asyn
   await expect.poll(asked).toBe(false)
 })
 
-test('an embedded page is controlled by its parent', async ({ page }) => {
+test('an embedded page is controlled by its parent @smoke', async ({ page }) => {
   await page.goto('/embed-example.html')
   const state = page.getByRole('status')
   await expect(state).toContainText('first-app, event 0')
@@ -207,7 +207,7 @@ test('an embedded page is controlled by its parent', async ({ page }) => {
 test.describe('with its service worker', () => {
   test.use({ serviceWorkers: 'allow' })
 
-  test('the page opens again without a network', async ({ mesoscope, page, context }) => {
+  test('the page opens again without a network @smoke', async ({ mesoscope, page, context }) => {
     await mesoscope.open()
     await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined))
     await context.setOffline(true)

@@ -98,6 +98,6 @@ test('all twelve steps are added by one button, each with its headline', async (
     await expect(board.caption(n)).toHaveValue(mesoscope.word(key))
   // The page's cursor has not moved.
   expect((await mesoscope.state()).record).toBe(-1)
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await expect(mesoscope.dialog).toBeVisible()
 })

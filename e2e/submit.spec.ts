@@ -4,7 +4,7 @@ import { expect, test } from './test.ts'
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 test.describe('submitting an app', () => {
-  test('by form: the app reaches TASK_RUNNING at the client @everywhere', async ({ mesoscope, submit }) => {
+  test('by form: the app reaches TASK_RUNNING at the client @smoke @everywhere', async ({ mesoscope, submit }) => {
     await mesoscope.open()
     await submit.open()
     await submit.type('submit.id', '/by-form')

@@ -54,7 +54,7 @@ test('is skipped by Esc, and starts again on request', async ({ mesoscope, page 
   await page.keyboard.press('Escape')
   await expect(tour.card).toHaveCount(0)
   expect((await mesoscope.state()).record).toBe(-1)
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type(mesoscope.word('command.tour'))
   await page.keyboard.press('Enter')
   await expect(tour.heading(0)).toBeVisible()

@@ -16,7 +16,7 @@ async function faults(mesoscope: Mesoscope): Promise<readonly string[]> {
 
 for (const lang of ['en', 'zh'] as const) {
   const word = (key: keyof typeof WHY_TEXTS.en): string => String(WHY_TEXTS[lang][key])
-  test(`the reason why an app waits is shown, and a fix opens as a branch in which the app runs (${lang})`, async ({
+  test(`the reason why an app waits is shown, and a fix opens as a branch in which the app runs (${lang}) @smoke`, async ({
     page,
   }) => {
     const mesoscope = new Mesoscope(page, lang)

@@ -190,7 +190,7 @@ export class Mesoscope {
 
   /** Runs a command through the palette and waits until the palette is closed. */
   async run(key: Key): Promise<void> {
-    await this.page.keyboard.press('Control+k')
+    await this.page.keyboard.press('ControlOrMeta+k')
     const search = this.dialog.getByRole('searchbox', { name: this.word('palette.label') })
     await search.fill(this.word(key))
     await search.press('Enter')
@@ -236,7 +236,7 @@ export class Mesoscope {
 
   /** Runs a command through the palette. */
   async command(key: Key): Promise<void> {
-    await this.page.keyboard.press('Control+k')
+    await this.page.keyboard.press('ControlOrMeta+k')
     const search = this.dialog.getByRole('searchbox', { name: this.word('palette.label') })
     await search.fill(this.word(key))
     await search.press('Enter')

@@ -24,7 +24,7 @@ export class SubmitDialog {
 
   /** Types key by key: in Firefox, `fill` sets the value without an event that React notices. */
   async type(key: Parameters<Mesoscope['word']>[0], text: string): Promise<void> {
-    await this.field(key).press('Control+a')
+    await this.field(key).press('ControlOrMeta+a')
     await this.field(key).pressSequentially(text)
   }
 

@@ -169,7 +169,7 @@ const BOOKS: readonly View[] = [
     name: 'palette',
     within: '[role=dialog]',
     open: async (mesoscope) => {
-      await mesoscope.page.keyboard.press('Control+k')
+      await mesoscope.page.keyboard.press('ControlOrMeta+k')
       await expect(mesoscope.dialog).toBeVisible()
     },
   },
