@@ -2,6 +2,7 @@
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { makeHandlers } from './session/answers.ts'
 import { SessionWriter, START } from './session/sessionWriter.ts'
+import { makeHighlight, type HighlightStore } from './session/highlight.ts'
 import { makeIntents, type Intents } from './session/intents.ts'
 import { forgetPlace, lastPlace, rememberPlaces } from './links/lastPlace.ts'
 import { openLink, type Opener } from './links/opening.ts'
@@ -21,6 +22,7 @@ import { makeOpenPanels, type OpenPanelsStore } from './session/openPanels.ts'
 export interface App {
   readonly store: SessionStore
   readonly panels: OpenPanelsStore
+  readonly highlight: HighlightStore
   readonly intents: Intents
   readonly playback: Playback
   readonly client: SimClient
@@ -78,7 +80,8 @@ export function makeApp(world: AppWorld): App {
   const page = makePage(opener, playback)
   const system = world.window.matchMedia('(prefers-reduced-motion: reduce)')
   const reducedMotion = (): boolean => store.getState().settings.reducedMotion ?? system.matches
-  return { store, panels, intents, playback, client, opener, page, makeWorker: world.makeWorker, reducedMotion }
+  const [highlight, { makeWorker }] = [makeHighlight(store), world]
+  return { store, panels, highlight, intents, playback, client, opener, page, makeWorker, reducedMotion }
 }
 
 /**

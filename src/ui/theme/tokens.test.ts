@@ -93,6 +93,7 @@ function distance(a: string, b: string, eye: keyof typeof SEEN): number {
 }
 
 const KINDS = ['control', 'offer', 'launch', 'decline', 'status', 'fault']
+const OWNERS = [1, 2, 3, 4, 5, 6, 7].map((n) => `owner-${n}`)
 const THEMES = [
   ['light', light],
   ['dark', dark],
@@ -133,6 +134,24 @@ describe.each(THEMES)('the palette in the %s theme', (_name, theme) => {
       }
     }
     expect(contrast(colour('on-ink'), colour('ink'))).toBeGreaterThanOrEqual(7)
+  })
+
+  it('writes owners and trouble with a contrast of at least 4.5:1, and labels on their fills too', () => {
+    for (const name of [...OWNERS, 'owner-none', 'trouble']) {
+      for (const other of ['panel', 'canvas', 'raise', 'on-owner']) {
+        expect(contrast(colour(name), colour(other)), `${name}, ${other}`).toBeGreaterThanOrEqual(4.5)
+      }
+    }
+  })
+
+  it('keeps owners distinguishable with every type of colour vision: 6 in OKLab × 100', () => {
+    for (const eye of Object.keys(SEEN) as (keyof typeof SEEN)[]) {
+      for (const [i, a] of OWNERS.entries()) {
+        for (const b of OWNERS.slice(i + 1)) {
+          expect(distance(colour(a), colour(b), eye), `${a}, ${b}, ${eye}`).toBeGreaterThan(6)
+        }
+      }
+    }
   })
 
   it('shows the focus with a contrast of at least 3:1', () => {

@@ -1,0 +1,102 @@
+/**
+ * Assigns colours to apps and frameworks in the order of their first appearance in the scenario, so that a later
+ * arrival or departure changes no earlier colour.
+ */
+import { canonicalPath } from '#model/marathon/ids.ts'
+import type { Action, Scenario } from '#model/scenario/types.ts'
+import type { Owner } from './chapter.ts'
+
+/** Number of the tokens `--owner-N`. */
+export const OWNER_COLORS = 7
+
+/** Identifies an owner in maps and joins. A scheduler after a failover (`marathon~2`) is the same owner. */
+export function ownerKey({ framework, app }: Owner): string {
+  return `${framework.split('~')[0]} ${app ?? ''}`
+}
+
+function fieldOf(document: unknown, key: string): unknown {
+  return typeof document === 'object' && document !== null ? Reflect.get(document, key) : undefined
+}
+
+function listOf(document: unknown, key: string): readonly unknown[] {
+  const list = fieldOf(document, key)
+  return Array.isArray(list) ? list : []
+}
+
+function pathOf(document: unknown, base: string): string[] {
+  const id = fieldOf(document, 'id')
+  return typeof id === 'string' ? [canonicalPath(id, base)] : []
+}
+
+function appsOfGroup(group: unknown, parent: string): string[] {
+  const base = pathOf(group, parent)[0] ?? parent
+  const members = [...listOf(group, 'apps'), ...listOf(group, 'pods')].flatMap((app) => pathOf(app, base))
+  return [...members, ...listOf(group, 'groups').flatMap((child) => appsOfGroup(child, base))]
+}
+
+function appsOfRequest({ method, path, body, list }: Extract<Action, { do: 'request' }>): string[] {
+  const [, route, rest = ''] = /^\/v2\/(apps|pods|groups)(\/.*)?$/.exec(path) ?? []
+  if (!route || method === 'DELETE') return []
+  if (route === 'groups') return appsOfGroup(body, canonicalPath(rest))
+  if (canonicalPath(rest) !== '/') return method === 'PUT' ? [canonicalPath(rest)] : []
+  return (list ?? [body]).flatMap((app) => pathOf(app, '/'))
+}
+
+/** Ids of the apps, pods or processes that an action may create. */
+function appsOf(action: Action): string[] {
+  if (action.do === 'submitApp' || action.do === 'updateApp') return pathOf(action.app, '/')
+  if (action.do === 'submitGroup') return appsOfGroup(action.group, '/')
+  if (action.do === 'request') return appsOfRequest(action)
+  if (action.do !== 'submitProcess') return []
+  const name = fieldOf(fieldOf(action.process, 'metadata'), 'name')
+  return typeof name === 'string' ? [name] : []
+}
+
+interface Arrival extends Owner {
+  readonly atMs: number
+  /** Marathon and BCS take colours from the end of the palette, which leaves its start to their apps. */
+  readonly fromEnd: boolean
+}
+
+function arrivals(scenario: Scenario): Arrival[] {
+  const frameworks = scenario.frameworks.flatMap((spec): Arrival[] => {
+    const own = { framework: spec.id, atMs: spec.startAtMs }
+    const stored = spec.kind === 'marathon' ? spec.apps.flatMap((app) => pathOf(app, '/')) : []
+    const fromEnd = spec.kind === 'marathon' || spec.kind === 'bcs'
+    return [{ ...own, app: null, fromEnd }, ...stored.map((app) => ({ ...own, app, fromEnd: false }))]
+  })
+  const submitted = scenario.actions.flatMap((action) =>
+    appsOf(action).map((app) => ({ framework: String(action['framework']), app, atMs: action.atMs, fromEnd: false })),
+  )
+  return [...frameworks, ...submitted].toSorted((a, b) => a.atMs - b.atMs)
+}
+
+function assignColors(scenario: Scenario): ReadonlyMap<string, number> {
+  const colors = new Map<string, number>()
+  const uses = Array.from({ length: OWNER_COLORS }, () => 0)
+  for (const arrival of arrivals(scenario)) {
+    const key = ownerKey(arrival)
+    if (colors.has(key)) continue
+    const fewest = Math.min(...uses)
+    const index = arrival.fromEnd ? uses.lastIndexOf(fewest) : uses.indexOf(fewest)
+    uses[index] = fewest + 1
+    colors.set(key, index + 1)
+  }
+  return colors
+}
+
+function hashedColor(key: string): number {
+  let hash = 0
+  for (let i = 0; i < key.length; i += 1) hash = (hash * 31 + key.charCodeAt(i)) >>> 0
+  return (hash % OWNER_COLORS) + 1
+}
+
+const assigned = new WeakMap<Scenario, ReadonlyMap<string, number>>()
+
+/** Colour of an owner, 1 to `OWNER_COLORS`. The jobs of a framework without apps have the framework's colour. */
+export function ownerColorIndex(scenario: Scenario, owner: Owner): number {
+  const colors = assigned.get(scenario) ?? assignColors(scenario)
+  assigned.set(scenario, colors)
+  const key = ownerKey(owner)
+  return colors.get(key) ?? colors.get(ownerKey({ ...owner, app: null })) ?? hashedColor(key)
+}

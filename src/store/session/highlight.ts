@@ -1,0 +1,48 @@
+/** The app, framework, task or agent that the user selected. Every view highlights it. */
+import type { Owner } from '#derive/overview/chapter.ts'
+import { ownerKey } from '#derive/overview/owners.ts'
+import { createStore, type StoreApi } from 'zustand/vanilla'
+import type { SessionStore } from './session.ts'
+
+export interface Highlight {
+  readonly owner: Owner | null
+  /** Id of a task of `owner`. */
+  readonly task: string | null
+  readonly agent: string | null
+}
+
+export interface HighlightStore extends StoreApi<Highlight> {
+  /** Each setter replaces the whole selection; selecting the same thing again clears it. */
+  readonly toggleOwner: (owner: Owner) => void
+  readonly toggleTask: (task: string, owner: Owner) => void
+  readonly toggleAgent: (agent: string) => void
+  readonly clear: () => void
+}
+
+const NOTHING: Highlight = { owner: null, task: null, agent: null }
+
+/** Whether something of `owner` belongs to the selection. A selected framework includes its apps. */
+export function isHighlighted(selected: Owner | null, owner: Owner | null): boolean {
+  if (!selected || !owner) return false
+  return ownerKey(selected) === ownerKey(selected.app === null ? { ...owner, app: null } : owner)
+}
+
+/** The selection is cleared when another scenario opens. */
+export function makeHighlight(session: SessionStore): HighlightStore {
+  const store = createStore<Highlight>(() => NOTHING)
+  const toggle = (isSame: boolean, next: Partial<Highlight>): void =>
+    store.setState(isSame ? NOTHING : { ...NOTHING, ...next })
+  session.subscribe((now, before) => {
+    if (now.workspace !== before.workspace) store.setState(NOTHING)
+  })
+  return {
+    ...store,
+    toggleOwner: (owner) => {
+      const now = store.getState()
+      toggle(now.task === null && now.owner !== null && ownerKey(now.owner) === ownerKey(owner), { owner })
+    },
+    toggleTask: (task, owner) => toggle(store.getState().task === task, { task, owner }),
+    toggleAgent: (agent) => toggle(store.getState().agent === agent, { agent }),
+    clear: () => store.setState(NOTHING),
+  }
+}
