@@ -1,4 +1,4 @@
-import { BRIEFING_TEXTS } from '#content/locales/parts/briefing.ts'
+import { BRIEFING_TEXTS } from '#content/locales/features/briefing.ts'
 import { HANDOUT_WORDS, PRESENTER_WORDS } from '#content/teaching.ts'
 import type { Locator, Page } from '@playwright/test'
 import { held } from './pages/held.ts'

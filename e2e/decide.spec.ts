@@ -1,4 +1,4 @@
-import { AFTER_TEXTS } from '#content/locales/parts/after.ts'
+import { AFTER_TEXTS } from '#content/locales/features/aftermath.ts'
 import { Deciding } from './pages/decide.ts'
 import { Keyboard } from './pages/keyboard.ts'
 import { expect, test } from './test.ts'

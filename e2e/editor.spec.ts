@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test'
-import { BRING } from '#content/locales/parts/bring.ts'
-import { EDITOR_TEXTS } from '#content/locales/parts/editor.ts'
+import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
+import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { axeOn } from './pages/axe.ts'
 import { expect, test } from './test.ts'
@@ -93,7 +93,7 @@ test('an app in the editor is recognized and converted to a scenario by a button
   const code = editor.getByRole('textbox', { name: mesoscope.word('editor.label') })
   await code.press('ControlOrMeta+a')
   await page.keyboard.insertText('{"id": "/web", "cmd": "sleep 600", }')
-  await editor.getByRole('button', { name: BRING.en['mend.clean'] }).click()
+  await editor.getByRole('button', { name: IMPORT_TEXTS.en['mend.clean'] }).click()
   await expect(editor).toContainText(EDITOR_TEXTS.en.isApps)
   await editor.getByRole('button', { name: EDITOR_TEXTS.en.makeScenario }).click()
   await expect.poll(async () => JSON.stringify((await mesoscope.state()).scenario)).toContain('"public_ip"')

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { FIND_TEXTS } from '#content/locales/parts/find.ts'
+import { FIND_TEXTS } from '#content/locales/features/find.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { Storyboard } from './pages/storyboard.ts'
 import { expect, test } from './test.ts'

@@ -1,5 +1,5 @@
-import { LAB_TEXTS } from '#content/locales/parts/lab.ts'
-import { WHY_TEXTS } from '#content/locales/parts/why.ts'
+import { LAB_TEXTS } from '#content/locales/features/lab.ts'
+import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { Keyboard, type Stop } from './pages/keyboard.ts'
 import type { Mesoscope } from './pages/mesoscope.ts'
 import { Storyboard } from './pages/storyboard.ts'

@@ -1,4 +1,4 @@
-import { LESSON_TEXTS } from '#content/locales/parts/lessons.ts'
+import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { DECISIONS } from '#content/lessons/decisions.ts'
 import { LOST_AND_FOUND } from '#content/lessons/lost-and-found.ts'
 import { TWELVE_STEPS } from '#content/lessons/twelve-steps.ts'

@@ -1,5 +1,5 @@
 import { LESSONS, loadLessons } from '#content/lessons/index.ts'
-import { LESSON_TEXTS } from '#content/locales/parts/lessons.ts'
+import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { LessonPage } from './pages/lesson.ts'
 import { written } from './pages/words.ts'
 import { Mesoscope } from './pages/mesoscope.ts'

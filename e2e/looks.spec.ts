@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
-import type { Key } from '#content/locales/words.ts'
+import type { Key } from './pages/dictionary.ts'
 import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })

@@ -1,4 +1,4 @@
-import { OPERATE_TEXTS } from '#content/locales/parts/operate.ts'
+import { OPERATE_TEXTS } from '#content/locales/features/operate.ts'
 import { WHO_IS_NEXT } from '#content/lessons/who-is-next.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import { LessonPage } from './pages/lesson.ts'

@@ -1,6 +1,6 @@
 /** Symbols of the diagram show their names: on hover, on touch, and all at once. */
 import type { Page } from '@playwright/test'
-import { SIGN_TEXTS } from '#content/locales/parts/signs.ts'
+import { SIGN_TEXTS } from '#content/locales/features/signs.ts'
 import { filled } from '#content/locales/words.ts'
 import { coveredBy } from './pages/covered.ts'
 import type { Mesoscope } from './pages/mesoscope.ts'

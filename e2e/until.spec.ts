@@ -1,4 +1,4 @@
-import { LAB_TEXTS } from '#content/locales/parts/lab.ts'
+import { LAB_TEXTS } from '#content/locales/features/lab.ts'
 import { axeOn } from './pages/axe.ts'
 import { expect, test } from './test.ts'
 import { Mesoscope } from './pages/mesoscope.ts'

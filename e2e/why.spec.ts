@@ -1,6 +1,6 @@
-import { APP_TEXTS } from '#content/locales/parts/apps.ts'
+import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import { GALLERY_LINKS } from '#content/gallery/links.fixture.ts'
-import { WHY_TEXTS } from '#content/locales/parts/why.ts'
+import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { axeOn } from './pages/axe.ts'
 import { expect, test } from './test.ts'

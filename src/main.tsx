@@ -1,5 +1,5 @@
 /** Composition root of the lab: worker, store, address bar, storage, React. */
-import { loadFirstWords } from '#content/locales/index.ts'
+import { loadDictionary } from '#content/locales/index.ts'
 import type { Page } from '#store/api/pageApi.ts'
 import { type App, makeApp, startApp, type AppWorld } from '#store/app.ts'
 import type { Store } from '#store/persistence/persist.ts'
@@ -35,7 +35,7 @@ async function run(app: App, world: AppWorld, arrival: Arrival | null): Promise<
   if (!embed) rememberLab(world.storage)
   const arriving = async (from: Arrival): Promise<void> => (await import('#store/session/arrival.ts')).arrive(app, from)
   const started = startApp(app, world, arrival && (() => arriving(arrival)))
-  const dictionary = await loadFirstWords(lang)
+  const dictionary = await loadDictionary(lang)
   const root = document.getElementById('root')
   if (root) createRoot(root).render(<Root app={app} first={{ lang, dictionary }} />)
   await started

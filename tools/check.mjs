@@ -7,7 +7,7 @@ import { importersOf, isLong, testsOf } from './imports.mjs'
 import { seconds, statics, step } from './steps.mjs'
 
 /** Unit tests that read the whole source instead of importing it; each takes about a second. */
-const OF_ALL_SOURCE = ['fence', 'firstWords', 'unusedWords', 'unusedExports'].map((name) => `src/cli/${name}.test.ts`)
+const OF_ALL_SOURCE = ['fence', 'unusedWords', 'unusedExports'].map((name) => `src/cli/${name}.test.ts`)
 
 const git = (...args) => spawnSync('git', args, { cwd: root, encoding: 'utf8' }).stdout.trim()
 const lines = (text) => text.split('\n').filter((line) => line !== '')

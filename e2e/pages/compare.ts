@@ -1,6 +1,6 @@
 /** Page object of the comparison. Elements are found by role and name, with the page's own texts. */
 import type { Locator } from '@playwright/test'
-import { COMPARE_TEXTS } from '#content/locales/parts/compare.ts'
+import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import type { Mesoscope } from './mesoscope.ts'
 import { written } from './words.ts'
 

@@ -1,6 +1,6 @@
 /** Page object of “Now you decide”. Elements are found by role and name. */
 import { expect, type Locator, type Page } from '@playwright/test'
-import { DECIDE_TEXTS } from '#content/locales/parts/decide.ts'
+import { DECIDE_TEXTS } from '#content/locales/features/decide.ts'
 import type { Params } from '#content/locales/words.ts'
 import { Opening } from './opening.ts'
 import { written } from './words.ts'

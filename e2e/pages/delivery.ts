@@ -1,6 +1,6 @@
 /** Page object for changing the arrival of a message: the dialog, and the arrow's head in the diagram. */
 import { expect, type Locator } from '@playwright/test'
-import { DELIVERY_TEXTS } from '#content/locales/parts/delivery.ts'
+import { DELIVERY_TEXTS } from '#content/locales/features/delivery.ts'
 import type { Mesoscope } from './mesoscope.ts'
 import { written } from './words.ts'
 

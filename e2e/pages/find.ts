@@ -1,6 +1,6 @@
 /** Page object of “Find me a run where…”. */
 import type { Locator } from '@playwright/test'
-import { FIND_TEXTS } from '#content/locales/parts/find.ts'
+import { FIND_TEXTS } from '#content/locales/features/find.ts'
 import type { Mesoscope } from './mesoscope.ts'
 import { written } from './words.ts'
 

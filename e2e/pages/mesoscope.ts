@@ -3,14 +3,12 @@
  * in both languages.
  */
 import { expect, type Locator, type Page } from '@playwright/test'
-import { en } from '#content/locales/en.ts'
-import { LAB_TEXTS } from '#content/locales/parts/lab.ts'
-import { zh } from '#content/locales/zh.ts'
+import { LAB_TEXTS } from '#content/locales/features/lab.ts'
 import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
 import { DESCRIPTIONS } from '#model/actions/descriptions.ts'
 import type { PageState } from '#store/api/pageApi.ts'
 import type { SidePanel } from '#store/session/sidePanels.ts'
-import type { Key } from '#content/locales/words.ts'
+import { type Key, sentenceOf } from './dictionary.ts'
 import { PATIENCE } from '../slow.ts'
 import { written } from './words.ts'
 
@@ -27,7 +25,7 @@ export class Mesoscope {
 
   /** A text of the page's dictionary; of plural texts the form for many. */
   word(key: Key, params: Readonly<Record<string, string | number>> = {}): string {
-    return written(this.lang, (this.lang === 'en' ? en : zh)[key], params)
+    return written(this.lang, sentenceOf(this.lang, key), params)
   }
 
   /** Name of an action in lists and on the time axis. */

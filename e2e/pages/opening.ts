@@ -1,6 +1,6 @@
 /** Page object of the opening and the story. Elements are found by role and name, in both languages. */
 import { expect, type Locator, type Page } from '@playwright/test'
-import { STORY_TEXTS } from '#content/locales/parts/story.ts'
+import { STORY_TEXTS } from '#content/locales/features/story.ts'
 import { type Lang, type Params } from '#content/locales/words.ts'
 import { written } from './words.ts'
 

@@ -1,8 +1,8 @@
 /** Page object of the storyboard strip and of the Share menu. */
 import { expect, type Download, type Locator } from '@playwright/test'
 import { readFile } from 'node:fs/promises'
-import { STORYBOARD_TEXTS } from '#content/locales/parts/storyboard.ts'
-import type { Key } from '#content/locales/words.ts'
+import { STORYBOARD_TEXTS } from '#content/locales/features/storyboard.ts'
+import type { Key } from './dictionary.ts'
 import type { Mesoscope } from './mesoscope.ts'
 
 type Word = keyof typeof STORYBOARD_TEXTS.en

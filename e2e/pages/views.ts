@@ -1,6 +1,6 @@
 /** All views of the page, each with the steps that open it from the initial page. */
 import { expect } from '@playwright/test'
-import type { Key } from '#content/locales/words.ts'
+import type { Key } from './dictionary.ts'
 import { SIDE_PANELS, type SidePanel } from '#store/session/sidePanels.ts'
 import type { Mesoscope } from './mesoscope.ts'
 import { Storyboard } from './storyboard.ts'

@@ -1,15 +1,15 @@
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { loadLessons } from '#content/lessons/index.ts'
-import { en } from '#content/locales/en.ts'
-import { STORY_TEXTS } from '#content/locales/parts/story.ts'
+import { STORY_TEXTS } from '#content/locales/features/story.ts'
+import { type Key, sentenceOf } from '../pages/dictionary.ts'
 import { serveFiles } from '#cli/serve/files.ts'
 import { listen, type Listening } from '#cli/serve/listen.ts'
 import { written } from '../pages/words.ts'
 import { isInstalled, WebKit } from './browser.ts'
 
 const dist = path.resolve(import.meta.dirname, '../..', process.env['E2E_DIST'] ?? 'dist')
-const word = (key: keyof typeof en): string => written('en', en[key])
+const word = (key: Key): string => written('en', sentenceOf('en', key))
 
 /** Visible and total height of the last dialog's body. */
 function dialogBody(): { shown: number; whole: number; text: string } | null {
@@ -116,7 +116,7 @@ describe.skipIf(!isInstalled)('the page in Safari’s engine', () => {
     await browser.open(`${server.url}?lesson=saying-no`)
     const of = (await loadLessons()).find(({ id }) => id === 'saying-no')?.steps.length ?? 0
     for (const n of [1, 2, 3]) {
-      await browser.says(written('en', en['lesson.step'], { n, of }))
+      await browser.says(written('en', sentenceOf('en', 'lesson.step'), { n, of }))
       await browser.press('PageDown')
     }
   })

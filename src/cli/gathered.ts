@@ -2,13 +2,13 @@
  * Creates a scenario from any supported files: scenarios unchanged, dumps as their cluster, apps in the DC/OS
  * cluster.
  */
-import { BRING } from '#content/locales/parts/bring.ts'
+import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
+import { wordsFor } from '#content/locales/words.ts'
 import { gathered, type Gathered, type Named } from '#model/bring/gather.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { onOneLine, Problem } from './problem.ts'
-import { partSpeech } from './speech.ts'
 
-const say = partSpeech(BRING)
+const { t: say, maybe } = wordsFor('en', IMPORT_TEXTS)
 
 /** Error text for a file that contains no scenario, app or cluster. */
 function refusal({ name, found }: Named): string {
@@ -25,7 +25,7 @@ function refusal({ name, found }: Named): string {
 }
 
 function printNotes({ notes }: Gathered): void {
-  for (const { key, params } of notes.all()) console.error(onOneLine(say(`note.${key}`, params)))
+  for (const { key, params } of notes.all()) console.error(onOneLine(maybe(`note.${key}`, params, key)))
 }
 
 /** Creates the document; notes on omitted parts are printed to standard error. */

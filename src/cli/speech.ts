@@ -1,14 +1,6 @@
 /** Labels for `--lang`: lanes and messages in the words of the DC/OS figure, from the page's translations. */
 import { loadDictionary } from '#content/locales/index.ts'
-import {
-  makeWords,
-  type Dictionary,
-  type Lang,
-  type Params,
-  type PartTexts,
-  type Sentence,
-  type Texts,
-} from '#content/locales/words.ts'
+import { makeWords, type Lang } from '#content/locales/words.ts'
 import type { Lane } from '#derive/diagram/lanes.ts'
 
 export interface Speech {
@@ -45,10 +37,4 @@ export async function speechOf(lang: Lang): Promise<Speech> {
       return id === role ? name : `${name} ${id}`
     },
   }
-}
-
-/** English texts of a part of the translations, for standard error. */
-export function partSpeech<D extends Texts>(part: PartTexts<D>): (key: keyof D, params?: Params) => string {
-  const { say } = makeWords('en', {} as Dictionary)
-  return (key, params = {}) => say(part.en[key] as Sentence, params)
 }

@@ -1,4 +1,4 @@
-import { en } from '#content/locales/en.ts'
+import { en } from '#content/locales/en/index.ts'
 import { exportChart } from '#sim/charts/picture.ts'
 import { CLUSTER } from '#sim/components/index.ts'
 import { describe, expect, it } from 'vitest'

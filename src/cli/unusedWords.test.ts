@@ -1,9 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { en } from '#content/locales/en.ts'
 
 const src = path.resolve(import.meta.dirname, '..')
+/** The story is left out: its keys also stand in story.html, and are made from two variable parts. */
+const FILES = import.meta.glob<object>(['../content/locales/en/*.ts', '!**/index.ts', '!**/story.ts'], {
+  eager: true,
+  import: 'default',
+})
 
 /** Text of all source files of the page and the command, without translations and tests. */
 function sources(folder: string): readonly string[] {
@@ -38,7 +42,8 @@ describe('the translations of the page', () => {
   })
 
   it('are all used', () => {
-    expect(Object.keys(en).filter((key) => !isUsed(key))).toEqual([])
+    const keys = Object.values(FILES).flatMap((texts) => Object.keys(texts))
+    expect(keys.filter((key) => key.includes('.') && !isUsed(key))).toEqual([])
   })
 
   it('are reported if they are unused', () => {

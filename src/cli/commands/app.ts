@@ -1,5 +1,6 @@
 /** `app`: prints Marathon's answer to each document on an empty cluster; with `--check`, mistakes by line. */
-import { BRING } from '#content/locales/parts/bring.ts'
+import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
+import { wordsFor } from '#content/locales/words.ts'
 import { textOfBytes } from '#model/bring/bytes.ts'
 import { DCOS_FLAGS, DCOS_ROLE } from '#model/bring/dcos.ts'
 import { type Judged, judgeText, type Mistake } from '#model/bring/judge.ts'
@@ -9,7 +10,6 @@ import type { Args } from '../args.ts'
 import { broughtTexts } from '../brought.ts'
 import type { Command } from '../command.ts'
 import { Problem } from '../problem.ts'
-import { partSpeech } from '../speech.ts'
 import { print, readBytes, refusedWords, type Place } from '../world.ts'
 
 /** The cluster with the settings that the options choose. */
@@ -36,11 +36,11 @@ async function answerApps(args: Args, place: Place): Promise<number> {
   return 0
 }
 
-const say = partSpeech(BRING)
+const { t: say, maybe } = wordsFor('en', IMPORT_TEXTS)
 
 function mistakeLine(file: string, { line, path, words, advice }: Mistake): string {
   const where = path === '' ? '' : `${path}: `
-  return `${file}:${line}: ${where}${words}${advice ? `; ${say(`advice.${advice.key}`, advice.params)}` : ''}`
+  return `${file}:${line}: ${where}${words}${advice ? `; ${maybe(`advice.${advice.key}`, advice.params, advice.key)}` : ''}`
 }
 
 /** Description of a document that contains no app. */

@@ -1,29 +1,19 @@
 import { MESSAGE_ENTRIES } from '#model/messages/index.ts'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { en } from './en.ts'
-import { COMPARE_TEXTS } from './parts/compare.ts'
-import { DELIVERY_TEXTS } from './parts/delivery.ts'
-import { EDITOR_TEXTS } from './parts/editor.ts'
-import { FIND_TEXTS } from './parts/find.ts'
-import { STORYBOARD_TEXTS } from './parts/storyboard.ts'
-import { STEP_TEXTS } from './parts/steps.ts'
-import { STORY_TEXTS } from './parts/story.ts'
-import { WHY_TEXTS } from './parts/why.ts'
-import { type Key, makeWords, type PartTexts, type Sentence, type Texts, filledChinese } from './words.ts'
-import { zh } from './zh.ts'
+import { en } from './en/index.ts'
+import { SHARE_TEXTS } from './features/share.ts'
+import { LANGS, makeWords, wordsFor, type Sentence, type Texts, filledChinese } from './words.ts'
+import { zh } from './zh/index.ts'
 
-const PARTS: readonly (readonly [string, PartTexts<Texts>])[] = [
-  ['compare', COMPARE_TEXTS],
-  ['delivery', DELIVERY_TEXTS],
-  ['editor', EDITOR_TEXTS],
-  ['find', FIND_TEXTS],
-  ['why', WHY_TEXTS],
-  ['storyboard', STORYBOARD_TEXTS],
-  ['steps', STEP_TEXTS],
-  ['story', STORY_TEXTS],
-]
-const KEYS = Object.keys(en) as Key[]
+const FILES = import.meta.glob<Texts>(['./*/*.ts', '!./features/*', '!./*/index.ts'], {
+  eager: true,
+  import: 'default',
+})
+const featuresOf = (lang: string): string[] =>
+  Object.keys(FILES)
+    .filter((file) => file.startsWith(`./${lang}/`))
+    .map((file) => file.split('/')[2] as string)
 
 function places(sentence: Sentence): string[] {
   const text = typeof sentence === 'string' ? sentence : `${sentence.one ?? ''}${sentence.other}`
@@ -31,27 +21,28 @@ function places(sentence: Sentence): string[] {
 }
 
 describe('the translations', () => {
-  it('have the same placeholders in both languages', () => {
-    const unlike = KEYS.filter((key) => places(en[key]).join() !== places(zh[key]).join())
-    expect(unlike).toEqual([])
+  it.each(LANGS)('have a file in %s for every feature', (lang) => {
+    expect(featuresOf('en').length).toBeGreaterThan(40)
+    expect(featuresOf(lang)).toEqual(featuresOf('en'))
   })
 
-  it('have no empty sentence', () => {
-    const empty = KEYS.filter((key) =>
-      [en[key], zh[key]].some(
-        (sentence: Sentence) => (typeof sentence === 'string' ? sentence : sentence.other).trim() === '',
-      ),
-    )
+  it.each(Object.keys(FILES))('in %s have the keys and placeholders of the English, and are not empty', (file) => {
+    const texts = FILES[file] as Texts
+    const placesOf = (all: Texts) => Object.fromEntries(Object.entries(all).map(([key, text]) => [key, places(text)]))
+    expect(placesOf(texts)).toEqual(placesOf(FILES[file.replace(/^\.\/\w+/, './en')] as Texts))
+    const empty = Object.entries(texts).filter(([, text]) => (typeof text === 'string' ? text : text.other) === '')
     expect(empty).toEqual([])
   })
 
-  it.each(PARTS)('of the part %s have the same placeholders in both languages', (_, { en: english, zh: chinese }) => {
-    const keys = Object.keys(english)
-    expect(Object.keys(chinese)).toEqual(keys)
-    const sentences = (key: string): readonly Sentence[] => [english[key] as Sentence, chinese[key] as Sentence]
-    expect(keys.filter((key) => new Set(sentences(key).map((one) => places(one).join())).size > 1)).toEqual([])
-    const texts = keys.flatMap((key) => sentences(key).map((one) => (typeof one === 'string' ? one : one.other)))
-    expect(texts.filter((text) => text.trim() === '')).toEqual([])
+  it('of a feature are found next to the shared ones, and on their own', () => {
+    const words = makeWords('zh', zh)
+    const [key, text] = Object.entries(SHARE_TEXTS.zh).find(([, one]) => places(one).length === 0) ?? []
+    expect(words.maybe(key, {}, 'missing')).toBe('missing')
+    expect(words.with(SHARE_TEXTS).maybe(key, {}, 'missing')).toBe(text)
+    expect(words.with(SHARE_TEXTS).t('transport.play')).toBe(zh['transport.play'])
+    expect(words.with(SHARE_TEXTS)).toBe(words.with(SHARE_TEXTS))
+    expect(wordsFor('zh', SHARE_TEXTS).t(key)).toBe(text)
+    expect(wordsFor('zh', SHARE_TEXTS).duration(5)).toBe('5 毫秒')
   })
 
   it('exist for every message of the twelve steps', () => {

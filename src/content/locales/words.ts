@@ -1,9 +1,10 @@
 /**
  * Functions that fill in and format translations: sentences by key with `{name}` placeholders, plurals, numbers and
- * times as `Intl` formats them. Each language is a file in this folder; `en.ts` defines the keys and the
+ * times as `Intl` formats them. Each language is a folder; the English files define the keys and the
  * placeholders of each sentence.
  */
-import type { en } from './en.ts'
+import type { en } from './en/index.ts'
+import { UNIT_TEXTS } from './features/units.ts'
 
 export const LANGS = ['en', 'zh'] as const
 export type Lang = (typeof LANGS)[number]
@@ -11,9 +12,10 @@ export type Lang = (typeof LANGS)[number]
 /** A sentence, or one for each plural category of the language, selected by `count`. */
 export type Sentence = string | { readonly one?: string; readonly other: string }
 
+/** Keys of the shared texts. */
 export type Key = keyof typeof en
-/** Type of a language file: a missing key is a type error. */
-export type Dictionary = { readonly [K in Key]: Sentence }
+/** The shared texts of a language. */
+export type Dictionary = Translation<typeof en>
 
 type Places<S> = S extends `${string}{${infer Name}}${infer Rest}` ? Name | Places<Rest> : never
 type TextOf<S> = S extends { readonly other: infer Other } ? Other | (S extends { one: infer One } ? One : never) : S
@@ -28,13 +30,14 @@ export type ParamsOf<K extends Key> = [PlacesOf<K>] extends [never]
 
 export type Params = Readonly<Record<string, Value>>
 
-/** Translations of a part that is loaded when it is opened, in all languages; not part of the page's first script. */
 export type Texts = Readonly<Record<string, Sentence>>
-export interface PartTexts<D extends Texts> {
-  readonly en: D
-  readonly zh: { readonly [K in keyof D]: Sentence }
+/** The English texts `D` in another language: a missing key is a type error. */
+export type Translation<D> = { readonly [K in keyof D]: D[K] extends string ? string : Sentence }
+/** The texts of one feature in all languages. */
+export type FeatureTexts<D extends Texts> = { readonly en: D } & {
+  readonly [L in Exclude<Lang, 'en'>]: Translation<D>
 }
-/** Like `t` of `Words`, for the translations of a part. */
+/** Fills in one of the texts `D`. */
 export type Say<D extends Texts> = <K extends keyof D>(
   key: K,
   ...params: [Places<TextOf<D[K]>>] extends [never]
@@ -47,7 +50,9 @@ export interface Words {
   readonly t: <K extends Key>(key: K, ...params: ParamsOf<K>) => string
   /** For keys that are made from data; returns the fallback if there is no such key. */
   readonly maybe: (key: string, params: Params, fallback: string) => string
-  /** Fills in a sentence of a part's own translations (`PartTexts`). */
+  /** The same words, with the texts of a feature too. */
+  readonly with: <D extends Texts>(texts: FeatureTexts<D>) => FeatureWords<D>
+  /** Fills in a sentence that is not looked up by key. */
   readonly say: (sentence: Sentence, params: Params) => string
   readonly number: (value: number, digits?: number) => string
   /** Virtual ms in seconds with three decimals: `720.041`. */
@@ -62,6 +67,11 @@ export interface Words {
   readonly gap: '' | ' '
   /** Separator of a name and its explanation. */
   readonly colon: '：' | ': '
+}
+
+/** Words whose `t` and `maybe` look in the texts `D` of a feature before the shared ones. */
+export interface FeatureWords<D extends Texts> extends Omit<Words, 't'> {
+  readonly t: Words['t'] & Say<D>
 }
 
 export function filled(text: string, params: Params): string {
@@ -121,6 +131,14 @@ function grouped(value: number): string {
   return Math.abs(value) < 1000 ? text : text.replace(/\B(?=(?:\d{3})+$)/g, ',')
 }
 
+/** The texts of one feature, for code outside the page's components. It has no shared texts. */
+export function wordsFor<D extends Texts>(
+  lang: Lang,
+  texts: FeatureTexts<D>,
+): Omit<Words, 't' | 'with'> & { readonly t: Say<D> } {
+  return makeWords(lang, UNIT_TEXTS[lang] as Dictionary).with(texts)
+}
+
 export function makeWords(lang: Lang, dictionary: Dictionary): Words {
   const locale = lang === 'zh' ? 'zh-CN' : 'en'
   const formats = new Map<number, Intl.NumberFormat>()
@@ -143,8 +161,13 @@ export function makeWords(lang: Lang, dictionary: Dictionary): Words {
     const isOne = lang === 'en' && Number(params['count'] ?? 0) === 1
     return fill((isOne ? sentence.one : undefined) ?? sentence.other, shown(params))
   }
+  const features = new WeakMap<object, Words>()
   return {
     lang,
+    with: <D extends Texts>(texts: FeatureTexts<D>) => {
+      if (!features.has(texts)) features.set(texts, makeWords(lang, { ...dictionary, ...texts[lang] }))
+      return features.get(texts) as FeatureWords<D>
+    },
     t: (key, ...[params]) => say(dictionary[key], params ?? {}),
     maybe: (key, params, fallback) => {
       const sentence = (dictionary as Readonly<Record<string, Sentence | undefined>>)[key]

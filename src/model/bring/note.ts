@@ -1,5 +1,5 @@
 /**
- * Notes of an import about its scenario: a key of the texts in `content/locales/parts/bring.ts`, and the values that
+ * Notes of an import about its scenario: a key of the texts in `content/locales/en/import.ts`, and the values that
  * are inserted.
  */
 export type NoteKey =

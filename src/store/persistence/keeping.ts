@@ -1,5 +1,4 @@
 /** Loads the keeper on demand and notifies the reader of storage problems. */
-import { restOfWords } from '#content/locales/index.ts'
 import { freshId } from '../session/edits.ts'
 import { openDialog, type OpenPanelsStore } from '../session/openPanels.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
@@ -49,7 +48,7 @@ export function makeKeeping(writer: SessionWriter, panels: OpenPanelsStore, worl
     told.add(trouble)
     const tone = trouble === 'unread' || trouble === 'aside' ? 'info' : 'warning'
     const notice = { key: `notice.keep.${trouble}`, params: { count }, tone, ...actOf(trouble, panels) } as const
-    void restOfWords().then(() => writer.notify(notice))
+    queueMicrotask(() => writer.notify(notice))
   }
   const make = async (): Promise<Keeper> => {
     const [{ Keeper }, { browserShelf }] = await Promise.all([import('./keeper.ts'), import('./browserShelf.ts')])

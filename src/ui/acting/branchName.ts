@@ -1,5 +1,5 @@
 /** Names for the branches of the reader's actions, with their causes, so that they follow the language. */
-import type { Key, Params, PartTexts, Sentence, Texts, Words } from '#content/locales/words.ts'
+import type { Key, Params, FeatureTexts, Sentence, Texts, Words } from '#content/locales/words.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { BranchName, Origin, Part } from '#store/session/branchName.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
@@ -33,7 +33,7 @@ export function textBranch(
 /** Named by a sentence of a part's own translations. */
 export function partBranch<D extends Texts>(
   words: Words,
-  texts: PartTexts<D>,
+  texts: FeatureTexts<D>,
   key: keyof D,
   parts: Readonly<Record<string, Part>> = {},
 ): BranchName {

@@ -2,6 +2,7 @@
  * Bar over the diagram for a live cluster: the last program that sent a request, the reader's delay, and a button back
  * to the present.
  */
+import { LIVE_TEXTS } from '#content/locales/features/live.ts'
 import { live } from '#store/cluster/live.ts'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
@@ -15,7 +16,7 @@ import styles from './liveBar.module.css'
 const BEHIND_S = 5
 
 export function LiveBar(): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(LIVE_TEXTS)
   const { follows, talks, watch, now } = useStore(live)
   const second = useSession(({ cursor }) => Math.floor(cursor.at / 1000))
   const behind = Math.max(0, Math.floor(now / 1000) - second)

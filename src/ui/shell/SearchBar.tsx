@@ -1,4 +1,5 @@
 /** Search field for records. Matches are highlighted in the diagram and can be visited one by one. */
+import { SEARCH_TEXTS } from '#content/locales/features/search.ts'
 import { useEffect, useRef, type KeyboardEvent, type ReactNode } from 'react'
 import { currentBranch } from '#store/session/session.ts'
 import { IconButton } from '../widgets/Button.tsx'
@@ -29,7 +30,7 @@ function useStepWhenAnswered(text: string, isAnswered: boolean, step: Step): Ste
 
 export function SearchBar(): ReactNode {
   const { panels, intents, store } = useApp()
-  const { t } = useWords()
+  const { t } = useWords(SEARCH_TEXTS)
   const input = useRef<HTMLInputElement>(null)
   const text = useOpenPanels((s) => s.find.text)
   useSearching()

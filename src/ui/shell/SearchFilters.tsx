@@ -1,4 +1,5 @@
 /** Menu of search filters: each adds its keyword to the search field or removes it. */
+import { SEARCH_TEXTS } from '#content/locales/features/search.ts'
 import { appsAt } from '#derive/panels/seriesIndex.ts'
 import { PRESETS, toggledFilter, type Preset } from '#derive/search/query.ts'
 import { MESSAGE_KINDS } from '#model/messages/catalogue.ts'
@@ -16,7 +17,7 @@ const MOST = 12
 
 export function SearchFilters(): ReactNode {
   const { panels, store, intents } = useApp()
-  const words = useWords()
+  const words = useWords(SEARCH_TEXTS)
   const { t } = words
   const entry = (label: string, filter: string, then?: () => void): MenuAction => ({
     label,
@@ -41,7 +42,7 @@ export function SearchFilters(): ReactNode {
         label: t('search.presets'),
         items: PRESETS.map((preset) => entry(t(`search.${preset}`), `is:${preset}`, () => reveal(preset))),
       },
-      { label: t('until.kind'), items: MESSAGE_KINDS.map((kind) => entry(t(`kind.${kind}`), `kind:${kind}`)) },
+      { label: t('search.kind'), items: MESSAGE_KINDS.map((kind) => entry(t(`kind.${kind}`), `kind:${kind}`)) },
       {
         label: t('search.lanes'),
         items: lanes

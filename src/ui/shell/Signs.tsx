@@ -1,5 +1,5 @@
 /** Names of the diagram's symbols: of the one under the pointer, or of all while the Help key is held. */
-import { SIGN_TEXTS } from '#content/locales/parts/signs.ts'
+import { SIGN_TEXTS } from '#content/locales/features/signs.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import type { Controller } from '../diagram/controller.ts'
 import { labelFont, makeWidthOf } from '../diagram/draw/measure.ts'
@@ -7,7 +7,6 @@ import { countedText } from '../diagram/draw/labels.ts'
 import { linesInView, type SignInPage, signsInView } from '../diagram/signs.ts'
 import { useApp, useWords } from '../widgets/context.ts'
 import { useMoment } from '../widgets/moment.ts'
-import { usePartWords } from '../widgets/partWords.ts'
 import { type Line, placedNames } from './placedNames.ts'
 import { isUnderOther, textsOn } from './readTexts.ts'
 import styles from './signs.module.css'
@@ -21,7 +20,7 @@ const EDGE_PX = 8
 
 function Pointed({ sign, place }: SignInPage): ReactNode {
   const words = useWords()
-  const say = usePartWords(SIGN_TEXTS)
+  const say = useWords(SIGN_TEXTS).t
   const [isOver, setOver] = useState(false)
   useEffect(() => {
     const timer = setTimeout(() => setOver(true), STAYS_MS)
@@ -43,7 +42,7 @@ function Pointed({ sign, place }: SignInPage): ReactNode {
 
 function All({ controller }: { readonly controller: Controller }): ReactNode {
   const { panels } = useApp()
-  const say = usePartWords(SIGN_TEXTS)
+  const say = useWords(SIGN_TEXTS).t
   useMoment()
   useEffect(() => {
     const end = (): void => panels.setState({ signs: false })

@@ -1,5 +1,5 @@
 /** The menu “View”: all panels and views of the run, with check marks for the open ones. */
-import { LAB_TEXTS } from '#content/locales/parts/lab.ts'
+import { LAB_TEXTS } from '#content/locales/features/lab.ts'
 import { commandOf, keysOf, runCommand } from '#store/commands/commands.ts'
 import { BESIDE_TABS, beside } from '#store/session/lowerPanel.ts'
 import { openDialog } from '#store/session/openPanels.ts'
@@ -9,7 +9,6 @@ import { Button } from '../widgets/Button.tsx'
 import { useApp, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
 import { MenuButton, type MenuAction, type MenuGroup } from '../widgets/Menu.tsx'
-import { usePartWords } from '../widgets/partWords.ts'
 
 /** Returns a menu entry that runs a command and shows its first key. */
 function useCommandEntry(): (id: string, label: string, checked?: boolean) => MenuAction {
@@ -24,7 +23,7 @@ function useCommandEntry(): (id: string, label: string, checked?: boolean) => Me
 export function useViewGroups(): () => readonly MenuGroup[] {
   const app = useApp()
   const { t } = useWords()
-  const say = usePartWords(LAB_TEXTS)
+  const say = useWords(LAB_TEXTS).t
   const entry = useCommandEntry()
   return () => {
     const session = app.store.getState()
@@ -58,7 +57,7 @@ export function useViewGroups(): () => readonly MenuGroup[] {
 }
 
 export function ViewMenu(): ReactNode {
-  const say = usePartWords(LAB_TEXTS)
+  const say = useWords(LAB_TEXTS).t
   const groups = useViewGroups()
   const trigger = (
     <Button look="bare">

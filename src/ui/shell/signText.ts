@@ -1,5 +1,5 @@
 /** Describes a symbol of the diagram in one line. */
-import type { SIGN_TEXTS } from '#content/locales/parts/signs.ts'
+import type { SIGN_TEXTS } from '#content/locales/features/signs.ts'
 import type { Say, Words } from '#content/locales/words.ts'
 import type { Sign } from '#derive/diagram/signs.ts'
 import { agentName, frameworkName, laneName } from '../widgets/names.ts'

@@ -1,13 +1,9 @@
 /** Handles files and texts that are dropped or pasted on the page. The code that reads them is loaded on demand. */
-import { restOfWords } from '#content/locales/index.ts'
 import { type Held, heldIn, takeHeld } from '#store/links/held.ts'
 import { type RefObject, useEffect, useRef } from 'react'
 import { useApp, useWords } from '../widgets/context.ts'
 
-const load = async () => {
-  const [loaded] = await Promise.all([import('../panels/import/opened.ts'), restOfWords()])
-  return loaded
-}
+const load = () => import('../panels/import/opened.ts')
 
 const FIELDS = 'input, textarea, select, [contenteditable], .cm-editor'
 

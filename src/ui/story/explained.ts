@@ -1,5 +1,5 @@
 /** The explanation shown by “Tell me more”: of the message's step, or of its specific cause. */
-import { STEP_TEXTS } from '#content/locales/parts/steps.ts'
+import { STEP_TEXTS } from '#content/locales/features/steps.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
 import type { StoryWords } from './storyWords.ts'
 

@@ -3,7 +3,7 @@
  * that it is visible before any script runs.
  */
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
-import { STORY_TEXTS } from '#content/locales/parts/story.ts'
+import { STORY_TEXTS } from '#content/locales/features/story.ts'
 import { amountOf } from '#derive/story/amount.ts'
 import type { Lang } from '#content/locales/words.ts'
 import template from './story.html?raw'

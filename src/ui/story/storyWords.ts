@@ -1,5 +1,5 @@
 /** Translated texts of the story's messages: sentence, quote, short meaning, technical term. */
-import { STORY_TEXTS } from '#content/locales/parts/story.ts'
+import { STORY_TEXTS } from '#content/locales/features/story.ts'
 import { filled, type Lang, type Params, type Sentence } from '#content/locales/words.ts'
 import type { Amount } from '#derive/story/amount.ts'
 import type { Meaning, StoryMessage } from '#derive/story/messages.ts'

@@ -1,11 +1,10 @@
 /** Head of a panel below the diagram: name, a sentence about the moment, close button. */
-import { LAB_TEXTS } from '#content/locales/parts/lab.ts'
+import { LAB_TEXTS } from '#content/locales/features/lab.ts'
 import { type SidePanel, togglePanel } from '#store/session/sidePanels.ts'
 import type { ReactNode } from 'react'
 import { IconButton } from './Button.tsx'
-import { useApp } from './context.ts'
+import { useApp, useWords } from './context.ts'
 import styles from './panelHead.module.css'
-import { usePartWords } from './partWords.ts'
 
 export interface Closing {
   /** Whether the panel has a close button; as a tab of a sheet it has none. */
@@ -14,7 +13,7 @@ export interface Closing {
 
 export function CloseButton({ panel }: { readonly panel: SidePanel }): ReactNode {
   const app = useApp()
-  const say = usePartWords(LAB_TEXTS)
+  const say = useWords(LAB_TEXTS).t
   return <IconButton icon="cross" label={say('close', { name: say(panel) })} onClick={() => togglePanel(app, panel)} />
 }
 

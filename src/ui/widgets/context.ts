@@ -1,5 +1,5 @@
 /** Hooks for all components: the app, parts of its state, translations. */
-import type { Words } from '#content/locales/words.ts'
+import type { FeatureTexts, FeatureWords, Texts, Words } from '#content/locales/words.ts'
 import type { App } from '#store/app.ts'
 import { currentBranch, type Branch, type Session } from '#store/session/session.ts'
 import type { OpenPanels } from '#store/session/openPanels.ts'
@@ -20,8 +20,12 @@ export function useApp(): App {
   return given(useContext(AppContext))
 }
 
-export function useWords(): Words {
-  return given(useContext(WordsContext))
+/** The shared texts and the formats of the page's language; with `texts`, those of a feature too. */
+export function useWords(): Words
+export function useWords<D extends Texts>(texts: FeatureTexts<D>): FeatureWords<D>
+export function useWords(texts?: FeatureTexts<Texts>): Words {
+  const words = given(useContext(WordsContext))
+  return texts ? words.with(texts) : words
 }
 
 export function useSession<T>(select: (session: Session) => T): T {

@@ -1,8 +1,7 @@
 /**
- * Creates a component that is loaded on first render, together with the remaining translations. React's `lazy` would
- * keep the fallback for at least 300 ms, even if the file is there at once.
+ * Creates a component that is loaded on first render. React's `lazy` would keep the fallback for at least 300 ms,
+ * even if the file is there at once.
  */
-import { restOfWords } from '#content/locales/index.ts'
 import { type ComponentType, type ReactNode, useLayoutEffect } from 'react'
 import { createStore, useStore } from 'zustand'
 
@@ -18,8 +17,8 @@ export function lazily<P extends object>(load: () => Promise<{ default: Componen
   const loading = createStore<Loading<P>>(() => ({}))
   let started: Promise<void> | null = null
   const start = (): void => {
-    started ??= Promise.all([load(), restOfWords()]).then(
-      ([module]) => loading.setState({ Loaded: module.default }),
+    started ??= load().then(
+      (module) => loading.setState({ Loaded: module.default }),
       (error: Error) => loading.setState({ error }),
     )
   }

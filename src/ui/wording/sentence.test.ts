@@ -1,7 +1,7 @@
 // @module-tag long
 import { SCENARIOS } from '#content/scenarios/index.ts'
-import { en } from '#content/locales/en.ts'
-import { zh } from '#content/locales/zh.ts'
+import { en } from '#content/locales/en/index.ts'
+import { zh } from '#content/locales/zh/index.ts'
 import { makeWords, type Words } from '#content/locales/words.ts'
 import { castOf } from '#derive/diagram/lanes.ts'
 import { DiagramModel } from '#derive/diagram/model.ts'

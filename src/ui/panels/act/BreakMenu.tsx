@@ -1,5 +1,5 @@
 /** The menu “Break it”: crashes, cut links, lost messages, drains, and actions that need a form. */
-import { LAB_TEXTS } from '#content/locales/parts/lab.ts'
+import { LAB_TEXTS } from '#content/locales/features/lab.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { type DialogName, openDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -9,7 +9,6 @@ import { Button } from '../../widgets/Button.tsx'
 import { useApp, useWords } from '../../widgets/context.ts'
 import { Icon } from '../../widgets/Icon.tsx'
 import { MenuButton, type MenuAction, type MenuGroup } from '../../widgets/Menu.tsx'
-import { usePartWords } from '../../widgets/partWords.ts'
 
 const FAULTS = [
   ['crash', 'cross', crashGroups],
@@ -22,7 +21,7 @@ export function BreakMenu(): ReactNode {
   const app = useApp()
   const words = useWords()
   const { t } = words
-  const say = usePartWords(LAB_TEXTS)
+  const say = useWords(LAB_TEXTS).t
   const form = (name: DialogName, label: string, refused: string | null = null): MenuAction => ({
     label,
     refused,

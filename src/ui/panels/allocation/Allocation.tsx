@@ -2,6 +2,7 @@
  * The allocator's decisions: the next framework and why, the decisions of one allocation run, the sorter's order over
  * time, agents as a heat map.
  */
+import { ALLOCATION_TEXTS } from '#content/locales/features/allocation.ts'
 import {
   allocationRuns,
   allocationTable,
@@ -15,7 +16,7 @@ import {
 import type { TraceStore } from '#model/trace/store.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
-import type { Words } from '#content/locales/words.ts'
+import type { FeatureWords } from '#content/locales/words.ts'
 import { Button, IconButton } from '../../widgets/Button.tsx'
 import { useApp, useBranch, useSession, useWords } from '../../widgets/context.ts'
 import { useMoment } from '../../widgets/moment.ts'
@@ -27,7 +28,7 @@ import { Heat } from './Heat.tsx'
 const MOST_AGENTS = 60
 const MOST_POINTS = 12
 
-function nextText({ t, number }: Words, next: Next | null): string {
+function nextText({ t, number }: FeatureWords<typeof ALLOCATION_TEXTS.en>, next: Next | null): string {
   if (!next) return t('allocation.nobody')
   const { role, framework, because } = next
   const told = { name: frameworkName(framework.framework), share: number(framework.share, 3), role: role.role }
@@ -54,7 +55,7 @@ function Cell({
   readonly agent: string
   readonly framework: string
 }): ReactNode {
-  const words = useWords()
+  const words = useWords(ALLOCATION_TEXTS)
   const { t, maybe } = words
   const decisions = table.at(agent, framework)
   if (decisions.length === 0) return <td className={styles.none}>{t('allocation.notVisited')}</td>
@@ -73,7 +74,7 @@ function Cell({
 }
 
 function Decisions({ table }: { readonly table: AllocationTable }): ReactNode {
-  const words = useWords()
+  const words = useWords(ALLOCATION_TEXTS)
   const { t } = words
   const { agents, frameworks, record } = table
   const more = agents.length - MOST_AGENTS
@@ -112,7 +113,7 @@ function Decisions({ table }: { readonly table: AllocationTable }): ReactNode {
 /** Table of the selected allocation run, or of the last one before the cursor. */
 function Run({ trace, ordinal }: { readonly trace: TraceStore; readonly ordinal: number }): ReactNode {
   const { intents } = useApp()
-  const { t, seconds, maybe } = useWords()
+  const { t, seconds, maybe } = useWords(ALLOCATION_TEXTS)
   const runs = allocationRuns(trace)
   const k = runs.lastAtMost(ordinal)
   const table = k < 0 ? null : allocationTable(trace, runs.at(k))
@@ -138,7 +139,7 @@ function Run({ trace, ordinal }: { readonly trace: TraceStore; readonly ordinal:
 
 function Order({ history }: { readonly history: readonly OrderPoint[] }): ReactNode {
   const { playback } = useApp()
-  const { t, seconds, number } = useWords()
+  const { t, seconds, number } = useWords(ALLOCATION_TEXTS)
   return (
     <table className={styles.table}>
       <caption>{t('allocation.order')}</caption>
@@ -178,7 +179,7 @@ function Order({ history }: { readonly history: readonly OrderPoint[] }): ReactN
 
 export function Allocation(): ReactNode {
   const { store } = useApp()
-  const words = useWords()
+  const words = useWords(ALLOCATION_TEXTS)
   const moment = useMoment()
   const selection = useSession((session) => session.selection)
   useBranch((branch) => branch.revision)

@@ -2,6 +2,7 @@
  * Heat map for more than a dozen agents: one cell for each, coloured by its used cpus and hatched if resources are
  * offered.
  */
+import { ALLOCATION_TEXTS } from '#content/locales/features/allocation.ts'
 import { agentsAt } from '#derive/panels/seriesIndex.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type CSSProperties, type KeyboardEvent, type ReactNode, useState } from 'react'
@@ -41,7 +42,7 @@ interface CellProps {
 
 function Cell({ bar, stop, onFocus, onKeyDown }: CellProps): ReactNode {
   const { intents } = useApp()
-  const words = useWords()
+  const words = useWords(ALLOCATION_TEXTS)
   const { number, t } = words
   const offered = bar.offered.reduce((sum, { part }) => sum + part, 0)
   const label = t('allocation.heatCell', {
@@ -70,7 +71,7 @@ function Cell({ bar, stop, onFocus, onKeyDown }: CellProps): ReactNode {
 
 export function Heat({ ordinal }: { readonly ordinal: number }): ReactNode {
   const { store } = useApp()
-  const { t } = useWords()
+  const { t } = useWords(ALLOCATION_TEXTS)
   const [here, setHere] = useState(0)
   const { trace, scenario } = currentBranch(store.getState())
   if (scenario.agents.length <= A_DOZEN) return null

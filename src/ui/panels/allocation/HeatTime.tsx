@@ -1,4 +1,5 @@
 /** Heat map over time: a row for each agent and a column for each interval, coloured by the used cpus. */
+import { ALLOCATION_TEXTS } from '#content/locales/features/allocation.ts'
 import { heatOf, type Heat } from '#derive/panels/heat.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { scaleLinear } from 'd3-scale'
@@ -51,7 +52,7 @@ function paint(canvas: HTMLCanvasElement, { agents, columns, used }: Heat): void
 
 export function HeatTime({ ordinal }: { readonly ordinal: number }): ReactNode {
   const { store, intents, playback } = useApp()
-  const { t, seconds, number } = useWords()
+  const { t, seconds, number } = useWords(ALLOCATION_TEXTS)
   const canvas = useRef<HTMLCanvasElement>(null)
   const { trace } = currentBranch(store.getState())
   const heat = heatOf(trace, ordinal, MOST_AGENTS, MOST_COLUMNS)

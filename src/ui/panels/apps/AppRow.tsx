@@ -1,5 +1,5 @@
 /** A row of the app list: name, state, a “Why?” button while the app waits, and a menu. */
-import { APP_TEXTS } from '#content/locales/parts/apps.ts'
+import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { AppAt } from '#derive/panels/seriesIndex.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useState } from 'react'
@@ -9,7 +9,6 @@ import { IconButton } from '../../widgets/Button.tsx'
 import { useApp, useWords } from '../../widgets/context.ts'
 import { MenuButton, type MenuGroup } from '../../widgets/Menu.tsx'
 import { agentName, frameworkName } from '../../widgets/names.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { appName } from './appName.ts'
 import styles from './apps.module.css'
 import { type AppState, clauseOf, standingOf } from './clause.ts'
@@ -55,8 +54,8 @@ interface Props {
 
 export function AppRow({ row, state, waits }: Props): ReactNode {
   const app = useApp()
-  const words = useWords()
-  const say = usePartWords(APP_TEXTS)
+  const words = useWords(APP_TEXTS)
+  const say = useWords(APP_TEXTS).t
   const [isWide, setWide] = useState(false)
   const { point, framework } = row
   const { title, path } = appName(point.id)

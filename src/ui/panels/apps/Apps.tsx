@@ -1,5 +1,5 @@
 /** List of Marathon's apps and of other frameworks' tasks at the cursor: waiting apps first, then apps in trouble. */
-import { APP_TEXTS } from '#content/locales/parts/apps.ts'
+import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import { fits, needOf, unusedAt } from '#derive/panels/room.ts'
 import { type AppAt, appsAt, tasksAt } from '#derive/panels/seriesIndex.ts'
 import { instancesOf, isWaiting, troubleOf } from '#derive/why/instances.ts'
@@ -9,7 +9,6 @@ import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { useApp, useSession, useWords } from '../../widgets/context.ts'
 import { useMoment, usePast } from '../../widgets/moment.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { AppRow } from './AppRow.tsx'
 import styles from './apps.module.css'
 import { type AppState, STANDINGS, standingOf } from './clause.ts'
@@ -54,8 +53,8 @@ function isOnWay({ actions }: Scenario, atMs: number): boolean {
 
 export function Apps(): ReactNode {
   const { store } = useApp()
-  const { t } = useWords()
-  const say = usePartWords(APP_TEXTS)
+  const { t } = useWords(APP_TEXTS)
+  const say = useWords(APP_TEXTS).t
   const moment = useMoment()
   usePast(moment.ordinal)
   const marathon = useSession((session) =>

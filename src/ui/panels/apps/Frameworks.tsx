@@ -1,5 +1,6 @@
 /** Rows for frameworks without apps: their tasks as counted by the master, and whether tasks are waiting. */
-import { CONDITION_TEXTS } from '#content/locales/parts/condition.ts'
+import { APP_TEXTS } from '#content/locales/features/apps.ts'
+import { CONDITION_TEXTS } from '#content/locales/features/condition.ts'
 import type { AppAt } from '#derive/panels/seriesIndex.ts'
 import { isWaiting, tasksOf, troubleOf } from '#derive/why/instances.ts'
 import { hasStarted, type Moment } from '#derive/why/moment.ts'
@@ -8,7 +9,6 @@ import type { TaskPoint } from '#model/trace/series.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../../widgets/context.ts'
 import { frameworkName } from '../../widgets/names.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import styles from './apps.module.css'
 import { standingOfTasks } from './clause.ts'
 import { Broken, Mark } from './Mark.tsx'
@@ -40,9 +40,9 @@ function Row({
   readonly list: readonly TaskPoint[]
   readonly moment: Moment
 }): ReactNode {
-  const words = useWords()
+  const words = useWords(APP_TEXTS)
   const { t, maybe } = words
-  const say = usePartWords(CONDITION_TEXTS)
+  const say = useWords(CONDITION_TEXTS).t
   const tasks = spec.kind === 'batch' && isSmall(spec) && hasStarted(moment, spec.id) ? tasksOf(moment, spec) : null
   const waits = tasks !== null && tasks.wanted > 0 && isWaiting(moment, spec.id, tasks)
   if (list.length === 0 && !waits) return null

@@ -1,4 +1,5 @@
 /** Tasks of an app: condition, agent, and actions. */
+import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { AppTask } from '#model/trace/series.ts'
 import type { ReactNode } from 'react'
 import { labelWith } from '../../acting/actionLabel.ts'
@@ -39,7 +40,7 @@ function TaskRow({
   framework: string
 }): ReactNode {
   const app = useApp()
-  const words = useWords()
+  const words = useWords(APP_TEXTS)
   const { t, maybe } = words
   const state = maybe(`condition.${condition}`, {}, condition)
   const groups = (): readonly MenuGroup[] => [

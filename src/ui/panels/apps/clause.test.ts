@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { APP_TEXTS } from '#content/locales/parts/apps.ts'
+import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import { filled, type Params, type Sentence } from '#content/locales/words.ts'
 import type { Placed } from '#derive/why/instances.ts'
 import { type AppState, clauseOf, standingOf, standingOfTasks } from './clause.ts'

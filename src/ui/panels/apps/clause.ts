@@ -1,5 +1,5 @@
 /** Describes the state of an app in one clause: the agents on which it runs, or the reason why it does not. */
-import { APP_TEXTS } from '#content/locales/parts/apps.ts'
+import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { Say } from '#content/locales/words.ts'
 import type { Instances, Trouble } from '#derive/why/instances.ts'
 import { isTerminal } from '#model/taskState.ts'

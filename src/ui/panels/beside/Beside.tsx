@@ -1,4 +1,5 @@
 /** Panel below the diagram: the same run as a transcript, a state chart, or a table of allocations. */
+import { BESIDE_TEXTS } from '#content/locales/features/beside.ts'
 import { BESIDE_TABS, type BesideTab, openBeside } from '#store/session/lowerPanel.ts'
 import { type ReactNode, useRef } from 'react'
 import { IconButton } from '../../widgets/Button.tsx'
@@ -15,7 +16,7 @@ const CONTENTS: Readonly<Record<BesideTab, Lazy<object>>> = {
 }
 
 export function BesidePanel({ tab }: { readonly tab: BesideTab }): ReactNode {
-  const { t } = useWords()
+  const { t, maybe } = useWords(BESIDE_TEXTS)
   const part = useRef<HTMLElement>(null)
   useFocusKept(part)
   const Shown = CONTENTS[tab]
@@ -24,11 +25,11 @@ export function BesidePanel({ tab }: { readonly tab: BesideTab }): ReactNode {
       <Tabs
         label={t('beside.title')}
         value={tab}
-        tabs={BESIDE_TABS.map((value) => ({ value, label: t(`beside.${value}`) }))}
+        tabs={BESIDE_TABS.map((value) => ({ value, label: maybe(`beside.${value}`, {}, value) }))}
         onChange={openBeside}
         aside={<IconButton icon="cross" label={t('beside.close')} onClick={() => openBeside(null)} />}
       >
-        <h2 className="unseen">{t(`beside.${tab}`)}</h2>
+        <h2 className="unseen">{maybe(`beside.${tab}`, {}, tab)}</h2>
         <Shown fallback={<output className={styles.loading}>{t('dialog.loading')}</output>} />
       </Tabs>
     </section>

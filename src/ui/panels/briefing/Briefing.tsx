@@ -2,15 +2,14 @@
  * Title, note and question of the opened link, shown above the diagram. If the link contains an end moment, playing
  * stops there and the question appears. All of it is untrusted text and rendered as plain text.
  */
-import { BRIEFING_TEXTS } from '#content/locales/parts/briefing.ts'
+import { BRIEFING_TEXTS } from '#content/locales/features/briefing.ts'
 import type { LinkBriefing, LinkPosition } from '#model/link/types.ts'
 import { briefings, briefingOf, showBriefing } from '#store/links/briefing.ts'
 import { momentIn } from '#store/links/link.ts'
 import { type ReactNode, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
 import { Button, IconButton } from '../../widgets/Button.tsx'
-import { useApp, useBranch, useSession } from '../../widgets/context.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
+import { useApp, useBranch, useSession, useWords } from '../../widgets/context.ts'
 import styles from './briefing.module.css'
 
 /** Ordinal at which playing stops; null if there is none or the run has not reached it. */
@@ -43,7 +42,7 @@ function useStopping(stop: number | null): void {
 
 function Way({ stop }: { readonly stop: number }): ReactNode {
   const { intents, store } = useApp()
-  const say = usePartWords(BRIEFING_TEXTS)
+  const say = useWords(BRIEFING_TEXTS).t
   const [start] = useState(() => store.getState().cursor)
   const isThere = useSession((session) => session.cursor.ordinal >= stop)
   const playing = useSession((session) => session.playing)
@@ -70,7 +69,7 @@ function Way({ stop }: { readonly stop: number }): ReactNode {
 
 function Card({ briefing }: { readonly briefing: LinkBriefing }): ReactNode {
   const { store } = useApp()
-  const say = usePartWords(BRIEFING_TEXTS)
+  const say = useWords(BRIEFING_TEXTS).t
   const { title, note, question, until } = briefing
   const stop = useStop(until)
   useStopping(stop)

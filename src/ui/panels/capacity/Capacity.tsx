@@ -2,7 +2,7 @@
  * Capacity of the agents by framework: used parts are solid, offered ones hatched, reserved ones outlined, free ones
  * empty, stranded ones dotted.
  */
-import { CAPACITY_TEXTS } from '#content/locales/parts/capacity.ts'
+import { CAPACITY_TEXTS } from '#content/locales/features/capacity.ts'
 import type { Say, Words } from '#content/locales/words.ts'
 import { appWithoutRoom, type Homeless, needsOf } from '#derive/panels/room.ts'
 import { agentsAt, appsAt } from '#derive/panels/seriesIndex.ts'
@@ -13,7 +13,6 @@ import { fillOf, hueNumber, HUES } from '../../widgets/frameworks.ts'
 import { useMoment } from '../../widgets/moment.ts'
 import { agentName, frameworkName } from '../../widgets/names.ts'
 import { type Closing, PanelHead } from '../../widgets/PanelHead.tsx'
-import { usePartWords } from '../../widgets/partWords.ts'
 import styles from './capacity.module.css'
 import { barsOf, type Bar, type Measured } from './capacityAt.ts'
 
@@ -123,7 +122,7 @@ function Agent({ bars, say, lacking }: AgentProps): ReactNode {
 
 /** Colours of the frameworks, and the pattern of offered resources. A single framework needs no legend. */
 function Legend({ bars }: { readonly bars: readonly Bar[] }): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(CAPACITY_TEXTS)
   const frameworks = useBranch((branch) => branch.scenario.frameworks)
   const kinds = (['reserved', 'stranded'] as const).filter((kind) => bars.some((bar) => bar[kind] > 0))
   const isOffered = bars.some(({ offered }) => offered.length > 0)
@@ -169,9 +168,9 @@ function needText(words: Words, say: SayCapacity, { need }: Homeless): string {
 
 export function Capacity({ closes = false }: Closing): ReactNode {
   const { store } = useApp()
-  const words = useWords()
+  const words = useWords(CAPACITY_TEXTS)
   const { t } = words
-  const say = usePartWords(CAPACITY_TEXTS)
+  const say = useWords(CAPACITY_TEXTS).t
   const moment = useMoment()
   useBranch((branch) => branch.revision)
   const { trace, scenario } = currentBranch(store.getState())

@@ -1,5 +1,5 @@
 /** Comparison of two branches on a common clock: where and why they diverge, all differences, shares and placements. */
-import { COMPARE_TEXTS } from '#content/locales/parts/compare.ts'
+import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import { comparedSides } from '#store/compare/comparedSides.ts'
 import { keepBeside } from '#store/compare/comparedRun.ts'
 import { compareWith, comparing } from '#store/compare/comparing.ts'
@@ -7,7 +7,6 @@ import { type ReactNode, useEffect, useLayoutEffect, useMemo, useState } from 'r
 import { useBranchName } from '../../shell/BranchMenu.tsx'
 import { useApp, useSession, useWords } from '../../widgets/context.ts'
 import { useRoom } from '../../widgets/media.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { Tabs } from '../../widgets/Tabs.tsx'
 import styles from './compare.module.css'
 import { Details } from './Details.tsx'
@@ -95,7 +94,7 @@ function Aside({ pair, telling, sides, other }: ShownProps): ReactNode {
 /** Translations of the comparison, and the names of both branches. */
 function useTelling(current: string, other: string): Telling {
   const words = useWords()
-  const say = usePartWords(COMPARE_TEXTS)
+  const say = useWords(COMPARE_TEXTS).t
   const nameOf = useBranchName()
   const left = nameOf(current)
   const right = nameOf(other)

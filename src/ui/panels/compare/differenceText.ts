@@ -1,5 +1,5 @@
 /** Describes a difference and its reason in sentences. The differences are computed in `derive/compare`. */
-import type { COMPARE_TEXTS } from '#content/locales/parts/compare.ts'
+import type { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import type { Say, Words } from '#content/locales/words.ts'
 import type { Difference } from '#derive/compare/differences.ts'
 import type { Edits } from '#derive/compare/edits.ts'

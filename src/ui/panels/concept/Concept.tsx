@@ -2,6 +2,7 @@
  * The concept figure: Application, Service and Core, drawn from the trace at the cursor. React renders bands, boxes and
  * lines when they change; messages move in a separate group with every frame (ADR 0004).
  */
+import { CONCEPT_TEXTS } from '#content/locales/features/concept.ts'
 import { must } from '#base/assert.ts'
 import { ConceptCast, type Box } from '#derive/concept/cast.ts'
 import { columnsThatFit, conceptLayout, type ConceptLayout } from '#derive/concept/layout.ts'
@@ -37,7 +38,7 @@ function useFigure(width: number, height: number) {
 
 export function Concept(): ReactNode {
   const app = useApp()
-  const words = useWords()
+  const words = useWords(CONCEPT_TEXTS)
   const { t } = words
   const body = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(body)

@@ -1,5 +1,6 @@
 /** Background of the concept figure: bands with their names, and lines with the names of the interfaces. */
-import type { Words } from '#content/locales/words.ts'
+import type { CONCEPT_TEXTS } from '#content/locales/features/concept.ts'
+import type { FeatureWords } from '#content/locales/words.ts'
 import { wireNamePlace, type ConceptLayout, type Wire } from '#derive/concept/layout.ts'
 import type { ReactNode } from 'react'
 import styles from './concept.module.css'
@@ -7,7 +8,7 @@ import { path } from './drawing.ts'
 
 interface GroundProps {
   readonly layout: ConceptLayout
-  readonly t: Words['t']
+  readonly t: FeatureWords<typeof CONCEPT_TEXTS.en>['t']
   /** The group of the moving messages. */
   readonly children: ReactNode
 }
@@ -40,7 +41,13 @@ export function Ground({ layout, t, children }: GroundProps): ReactNode {
 }
 
 /** Name of a line: next to a vertical one, above a horizontal one. */
-function Label({ wire, t }: { readonly wire: Wire; readonly t: Words['t'] }): ReactNode {
+function Label({
+  wire,
+  t,
+}: {
+  readonly wire: Wire
+  readonly t: FeatureWords<typeof CONCEPT_TEXTS.en>['t']
+}): ReactNode {
   if (wire.label === null) return null
   const { x, y, anchor } = wireNamePlace(wire)
   return (

@@ -1,5 +1,6 @@
 /** Names of the concept figure's boxes: generic ones, or those of the example if the scenario has its components. */
-import type { Words } from '#content/locales/words.ts'
+import type { CONCEPT_TEXTS } from '#content/locales/features/concept.ts'
+import type { FeatureWords } from '#content/locales/words.ts'
 import type { Box } from '#derive/concept/cast.ts'
 import type { BoxState } from '#derive/concept/moment.ts'
 import { appsAt } from '#derive/panels/seriesIndex.ts'
@@ -23,7 +24,7 @@ function isDocker(app: unknown): boolean {
 }
 
 export interface Naming {
-  readonly words: Words
+  readonly words: FeatureWords<typeof CONCEPT_TEXTS.en>
   readonly scenario: Scenario
   readonly docker: ReadonlySet<string>
 }
@@ -109,5 +110,6 @@ export function nameOfEnd(naming: Naming, box: Box): string {
     const part = words.t(box.role === 'task' ? 'lane.task' : 'lane.executor')
     return words.t('concept.partOn', { part, agent: agentName(words, box.agent) })
   }
-  return words.t(box.role === 'schedulers' ? 'concept.schedulers' : 'lane.agents', { count: box.members })
+  const size = { count: box.members }
+  return box.role === 'schedulers' ? words.t('concept.schedulers', size) : words.t('lane.agents', size)
 }

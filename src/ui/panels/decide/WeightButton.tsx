@@ -2,7 +2,7 @@
  * Button shown after the reader chose another framework than the allocator: reruns the cluster with a weight that leads
  * to the reader's choice.
  */
-import { DECIDE_TEXTS } from '#content/locales/parts/decide.ts'
+import { DECIDE_TEXTS } from '#content/locales/features/decide.ts'
 import { type Contenders, WEIGHT_AHEAD_MS, weightFor } from '#derive/decide/contenders.ts'
 import { decideBranch } from '#store/learning/ownAnswer.ts'
 import type { ReactNode } from 'react'

@@ -1,11 +1,10 @@
 /** Texts of “Now you decide”, filled with amounts and names. */
-import { DECIDE_TEXTS } from '#content/locales/parts/decide.ts'
+import { DECIDE_TEXTS } from '#content/locales/features/decide.ts'
 import type { Say, Words } from '#content/locales/words.ts'
 import type { Amount } from '#derive/story/amount.ts'
 import type { BranchName } from '#store/session/branchName.ts'
 import { partBranch } from '../../acting/branchName.ts'
 import { useWords } from '../../widgets/context.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 
 const GB = 1024
 
@@ -27,7 +26,7 @@ export function answerBranch(words: Words, launch: readonly string[]): BranchNam
 
 export function useDecideWords(): DecideWords {
   const words = useWords()
-  const tell = usePartWords(DECIDE_TEXTS)
+  const tell = useWords(DECIDE_TEXTS).t
   const cpus = (count: number): string => tell('cpus', { count })
   const memory = (memMb: number): string =>
     memMb >= GB ? `${words.number(memMb / GB, 1)} GB` : `${words.number(memMb, 0)} MB`

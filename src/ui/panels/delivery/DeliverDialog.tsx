@@ -1,5 +1,5 @@
 /** Dialog for the arrival of a message, entered as a time or as a delay; both fields stay in sync. */
-import { DELIVERY_TEXTS } from '#content/locales/parts/delivery.ts'
+import { DELIVERY_TEXTS } from '#content/locales/features/delivery.ts'
 import { deliveryOf, type Delivery } from '#store/session/delivery.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -7,7 +7,6 @@ import { type FormEvent, type ReactNode, useState } from 'react'
 import { Button } from '../../widgets/Button.tsx'
 import { useApp, useWords } from '../../widgets/context.ts'
 import { DialogFrame } from '../../widgets/DialogFrame.tsx'
-import { usePartWords } from '../../widgets/partWords.ts'
 import styles from '../../widgets/form.module.css'
 import { useFieldsDraft } from '../../widgets/useDraft.ts'
 import { deliver, messageNameOf } from './deliver.ts'
@@ -41,7 +40,7 @@ function useTyped(sent: number, sentAt: number, first: number) {
 function Known({ delivery, arrivesAt }: { readonly delivery: Delivery; readonly arrivesAt: number }): ReactNode {
   const app = useApp()
   const words = useWords()
-  const say = usePartWords(DELIVERY_TEXTS)
+  const say = useWords(DELIVERY_TEXTS).t
   const { seconds, duration } = words
   const { sentAt, sent } = delivery
   const { typed, setAt, setDelay, clear, deliverMs } = useTyped(sent, sentAt, arrivesAt)
@@ -99,7 +98,7 @@ function Known({ delivery, arrivesAt }: { readonly delivery: Delivery; readonly 
 /** `about`: the ordinal of a record of the message. */
 export function DeliverDialog({ about }: { readonly about: string | null }): ReactNode {
   const { store } = useApp()
-  const say = usePartWords(DELIVERY_TEXTS)
+  const say = useWords(DELIVERY_TEXTS).t
   // Read once when the dialog opens, as the typed values refer to this message.
   const [delivery] = useState(() => deliveryOf(currentBranch(store.getState()).trace, Number(about ?? -1)))
   if (delivery && delivery.arrivesAt !== null) return <Known delivery={delivery} arrivesAt={delivery.arrivesAt} />

@@ -1,11 +1,10 @@
 /** Overlay of the diagram while an arrow's head is dragged: preview of the arrow, allowed range, arrival time. */
-import { DELIVERY_TEXTS } from '#content/locales/parts/delivery.ts'
+import { DELIVERY_TEXTS } from '#content/locales/features/delivery.ts'
 import { deliveryOf } from '#store/session/delivery.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import type { Controller } from '../../diagram/controller.ts'
 import { useApp, useWords } from '../../widgets/context.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { deliver } from './deliver.ts'
 import styles from './delivery.module.css'
 import { listenForGrip, type Grip } from './grip.ts'
@@ -15,7 +14,7 @@ const LABEL_PX = 240
 export function DeliveryDrag({ controller }: { readonly controller: Controller }): ReactNode {
   const app = useApp()
   const words = useWords()
-  const say = usePartWords(DELIVERY_TEXTS)
+  const say = useWords(DELIVERY_TEXTS).t
   const cover = useRef<HTMLDivElement>(null)
   const [grip, setGrip] = useState<Grip | null>(null)
   useEffect(() => {
@@ -46,7 +45,7 @@ export function DeliveryDrag({ controller }: { readonly controller: Controller }
 
 function Ghost({ grip, told }: { readonly grip: Grip; readonly told: string }): ReactNode {
   const words = useWords()
-  const say = usePartWords(DELIVERY_TEXTS)
+  const say = useWords(DELIVERY_TEXTS).t
   const { x0, y0, x1, y, atMs, arrow } = grip
   const by = Number.isNaN(arrow.arrivesAt) ? 0 : atMs - arrow.arrivesAt
   const shift = by === 0 ? '' : say(by > 0 ? 'late' : 'soon', { span: words.duration(Math.abs(by)) })

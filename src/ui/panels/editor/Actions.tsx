@@ -2,12 +2,11 @@
  * Form for the timed actions: submits, faults and operator actions, with the keys that the schema defines for each
  * kind.
  */
-import { EDITOR_TEXTS } from '#content/locales/parts/editor.ts'
+import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
 import { ACTION_NAMES, type ActionName } from '#model/actions/actions.ts'
 import { type ReactNode, useState } from 'react'
 import { Button, IconButton } from '../../widgets/Button.tsx'
 import { useApp, useWords } from '../../widgets/context.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { actionName } from '../../wording/actionName.ts'
 import {
   type ActionKey,
@@ -46,7 +45,7 @@ function parsed(text: string): { readonly ok: boolean; readonly value?: unknown 
 }
 
 function KeyField({ document, change, n, of, value }: KeyProps): ReactNode {
-  const say = usePartWords(EDITOR_TEXTS)
+  const say = useWords(EDITOR_TEXTS).t
   const { key, type, needed } = of
   const set = (next: unknown): string | null => change(withActionKey(document, n, key, next))
   const label = needed ? key : say('optional', { key })
@@ -104,7 +103,7 @@ function KindChoice({ label, value, names, onChange }: KindProps): ReactNode {
 }
 
 function Row({ document, change, n }: Part & { readonly n: number }): ReactNode {
-  const say = usePartWords(EDITOR_TEXTS)
+  const say = useWords(EDITOR_TEXTS).t
   const action = document.actions?.[n]
   if (!action) return null
   const names = possibleActions(document)
@@ -144,7 +143,7 @@ function Row({ document, change, n }: Part & { readonly n: number }): ReactNode 
 
 export function Actions(part: Part): ReactNode {
   const { store } = useApp()
-  const say = usePartWords(EDITOR_TEXTS)
+  const say = useWords(EDITOR_TEXTS).t
   const { document, change } = part
   const names = possibleActions(document)
   const [chosen, setChosen] = useState<ActionName>('crashMaster')

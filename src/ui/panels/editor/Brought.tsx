@@ -1,6 +1,6 @@
 /** Shown if the editor's text is not a scenario but of another known type: names the type and offers to convert it. */
-import { BRING } from '#content/locales/parts/bring.ts'
-import { EDITOR_TEXTS } from '#content/locales/parts/editor.ts'
+import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
+import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
 import { gathered } from '#model/bring/gather.ts'
 import { isMendable } from '#model/bring/judge.ts'
 import { mended } from '#model/bring/near.ts'
@@ -8,7 +8,7 @@ import { type Recognised, recogniseText } from '#model/bring/recognise.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../../widgets/Button.tsx'
-import { usePartWords } from '../../widgets/partWords.ts'
+import { useWords } from '../../widgets/context.ts'
 
 type Brought = Extract<Recognised, { kind: 'apps' | 'group' | 'cluster' | 'foreign' }>
 
@@ -25,14 +25,14 @@ export function broughtIn(text: string): Brought | null {
 
 /** Names the type of the text instead of listing mistakes. */
 export function BroughtText({ found }: { readonly found: Brought }): ReactNode {
-  const say = usePartWords(EDITOR_TEXTS)
-  const bring = usePartWords(BRING)
+  const say = useWords(EDITOR_TEXTS).t
+  const bring = useWords(IMPORT_TEXTS).t
   if (found.kind === 'foreign') return bring(`foreign.${found.what}`)
   return say(found.kind === 'cluster' ? 'isCluster' : 'isApps')
 }
 
 export function MakeScenario({ found, write }: { found: Brought; write: (text: string) => void }): ReactNode {
-  const say = usePartWords(EDITOR_TEXTS)
+  const say = useWords(EDITOR_TEXTS).t
   const change = (): void => {
     const document = gathered([{ name: '', found }])?.document
     if (document) write(printScenario(document, 2))
@@ -42,6 +42,6 @@ export function MakeScenario({ found, write }: { found: Brought; write: (text: s
 
 /** Button that removes comments and trailing commas. */
 export function Clean({ text, write }: { text: string; write: (text: string) => void }): ReactNode {
-  const bring = usePartWords(BRING)
+  const bring = useWords(IMPORT_TEXTS).t
   return isMendable(text) ? <Button onClick={() => write(mended(text))}>{bring('mend.clean')}</Button> : null
 }

@@ -1,5 +1,5 @@
 /** Editor of the scenario as JSON and as a form, next to the resulting diagram. Changes run immediately. */
-import { EDITOR_TEXTS } from '#content/locales/parts/editor.ts'
+import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { Dialog } from '@base-ui/react/dialog'
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react'
@@ -7,7 +7,6 @@ import { Button, IconButton } from '../../widgets/Button.tsx'
 import { useApp, useWords } from '../../widgets/context.ts'
 import { focusDiagram, useOpener } from '../../widgets/focus.ts'
 import { type IssueText, useIssueText } from '../../widgets/issueText.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { Segmented } from '../../widgets/Segmented.tsx'
 import { type CodeView, openCode } from './codeView.ts'
 import { BroughtText, broughtIn, Clean, MakeScenario } from './Brought.tsx'
@@ -17,7 +16,7 @@ import { useAbove } from './useAbove.ts'
 import { type Editing, useEditing } from './useEditing.ts'
 
 function Code({ text, write }: Pick<Editing, 'text' | 'write'>): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(EDITOR_TEXTS)
   const place = useRef<HTMLDivElement>(null)
   const code = useRef<CodeView>(null)
   const heard = useRef(write)
@@ -50,8 +49,8 @@ interface StatusProps extends Pick<Editing, 'text' | 'issues' | 'write' | 'disca
 }
 
 function Status({ text, issues, write, discard, isCode }: StatusProps): ReactNode {
-  const { t } = useWords()
-  const say = usePartWords(EDITOR_TEXTS)
+  const { t } = useWords(EDITOR_TEXTS)
+  const say = useWords(EDITOR_TEXTS).t
   const issueText = useIssueText()
   const brought = issues.length === 0 ? null : broughtIn(text)
   return (
@@ -102,7 +101,7 @@ function leaveAtEnd(event: KeyboardEvent<HTMLElement>): void {
 
 export function Editor(): ReactNode {
   const { panels } = useApp()
-  const { t } = useWords()
+  const { t } = useWords(EDITOR_TEXTS)
   const editing = useEditing()
   const bottom = useAbove('footer')
   const [side, setSide] = useState<'json' | 'form'>('json')

@@ -1,4 +1,5 @@
 /** Form for agents, frameworks, network and run of the scenario document. */
+import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
 import type { AgentDocument, FrameworkDocument } from '#model/scenario/document.ts'
 import type { ReactNode } from 'react'
 import { Button, IconButton } from '../../widgets/Button.tsx'
@@ -24,7 +25,7 @@ const KINDS = ['marathon', 'batch', 'hoarder', 'bcs'] as const
 const DEFAULT_LATENCY = [1, 5] as const
 
 function AgentRow({ document, change, agent, n }: Part & { readonly agent: AgentDocument; readonly n: number }) {
-  const { t } = useWords()
+  const { t } = useWords(EDITOR_TEXTS)
   return (
     <li className={styles.row}>
       <Field label={t('editor.id')} value={agent.id} onChange={(id) => change(withAgent(document, n, { id }))} />
@@ -55,7 +56,7 @@ function FrameworkRow({
   framework,
   n,
 }: Part & { readonly framework: FrameworkDocument; readonly n: number }) {
-  const { t } = useWords()
+  const { t } = useWords(EDITOR_TEXTS)
   return (
     <li className={styles.row}>
       <Field
@@ -102,7 +103,7 @@ function FrameworkRow({
 }
 
 function Network({ document, change }: Part): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(EDITOR_TEXTS)
   const latency = document.network?.latencyMs ?? DEFAULT_LATENCY
   const [from, to] = typeof latency === 'number' ? [latency, latency] : latency
   return (
@@ -124,7 +125,7 @@ function Network({ document, change }: Part): ReactNode {
 }
 
 function Run({ document, change }: Part): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(EDITOR_TEXTS)
   return (
     <div className={styles.row}>
       <Field
@@ -144,7 +145,7 @@ function Run({ document, change }: Part): ReactNode {
 }
 
 export function Form({ editing }: { readonly editing: Editing }): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(EDITOR_TEXTS)
   const { document, change } = editing
   if (!document) return <p className={styles.form}>{t('editor.formBad')}</p>
   const part: Part = { document, change }

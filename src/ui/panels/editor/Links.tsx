@@ -1,9 +1,8 @@
 /** Form for the latencies between pairs of components. */
-import { EDITOR_TEXTS } from '#content/locales/parts/editor.ts'
+import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
 import type { ReactNode } from 'react'
 import { Button, IconButton } from '../../widgets/Button.tsx'
 import { useWords } from '../../widgets/context.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { withLinks } from './actionEdits.ts'
 import styles from './editor.module.css'
 import { Field } from './Field.tsx'
@@ -16,8 +15,8 @@ function spanOf({ latencyMs }: Link): readonly [number, number] {
 }
 
 export function Links({ document, change }: Part): ReactNode {
-  const { t } = useWords()
-  const say = usePartWords(EDITOR_TEXTS)
+  const { t } = useWords(EDITOR_TEXTS)
+  const say = useWords(EDITOR_TEXTS).t
   const links = document.network?.links ?? []
   const set = (n: number, link: Partial<Link>): string | null =>
     change(

@@ -1,15 +1,15 @@
 /** Form for roles with their weight and quota. */
-import { EDITOR_TEXTS } from '#content/locales/parts/editor.ts'
+import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
 import type { ReactNode } from 'react'
 import { Button, IconButton } from '../../widgets/Button.tsx'
-import { usePartWords } from '../../widgets/partWords.ts'
+import { useWords } from '../../widgets/context.ts'
 import { withNewRole, withoutRole, withQuota, withRole, withRoleName } from './actionEdits.ts'
 import styles from './editor.module.css'
 import { Field } from './Field.tsx'
 import type { Part } from './useEditing.ts'
 
 function Row({ document, change, name }: Part & { readonly name: string }): ReactNode {
-  const say = usePartWords(EDITOR_TEXTS)
+  const say = useWords(EDITOR_TEXTS).t
   const role = document.roles?.[name] ?? {}
   const weight = (text: string) =>
     change(withRole(document, name, { weight: text.trim() === '' ? undefined : Number(text) }))
@@ -36,7 +36,7 @@ function Row({ document, change, name }: Part & { readonly name: string }): Reac
 }
 
 export function Roles(part: Part): ReactNode {
-  const say = usePartWords(EDITOR_TEXTS)
+  const say = useWords(EDITOR_TEXTS).t
   const { document, change } = part
   return (
     <>

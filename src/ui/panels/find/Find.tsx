@@ -2,7 +2,7 @@
  * “Find me a run where…”: runs many seeds in workers and lists the matching runs, which can be opened, shrunk and
  * shared.
  */
-import { FIND_TEXTS } from '#content/locales/parts/find.ts'
+import { FIND_TEXTS } from '#content/locales/features/find.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { poolSize } from '#store/simulator/workerPool.ts'
 import { type ReactNode, useEffect, useRef } from 'react'
@@ -10,7 +10,6 @@ import { useStore } from 'zustand'
 import { Button } from '../../widgets/Button.tsx'
 import { useApp, useWords } from '../../widgets/context.ts'
 import { DialogFrame } from '../../widgets/DialogFrame.tsx'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { Copy } from '../share/Copy.tsx'
 import { choicesOf, type Draft, draftIn, firstDraft } from './draft.ts'
 import { commandOf } from './commandLine.ts'
@@ -22,7 +21,7 @@ import { Where } from './Where.tsx'
 
 function Progress(): ReactNode {
   const { number } = useWords()
-  const say = usePartWords(FIND_TEXTS)
+  const say = useWords(FIND_TEXTS).t
   const { found, running, stopped } = useStore(finding)
   const place = useRef<HTMLDivElement>(null)
   useEffect(() => {
@@ -51,7 +50,7 @@ function Progress(): ReactNode {
 }
 
 function Command({ draft, base }: { readonly draft: Draft; readonly base: string | null }): ReactNode {
-  const say = usePartWords(FIND_TEXTS)
+  const say = useWords(FIND_TEXTS).t
   const text = commandOf(draft, base)
   return (
     <details className={styles.measures}>
@@ -101,7 +100,7 @@ function useSearchDraft(): SearchDraft {
 
 export function Find(): ReactNode {
   const app = useApp()
-  const say = usePartWords(FIND_TEXTS)
+  const say = useWords(FIND_TEXTS).t
   const running = useStore(finding, (now) => now.running)
   const { draft, choices, change } = useSearchDraft()
   const session = app.store.getState()

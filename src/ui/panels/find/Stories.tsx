@@ -1,5 +1,5 @@
 /** Results of a search: each kind of run once, with its moment, a thumbnail, and links to open it. */
-import { FIND_TEXTS } from '#content/locales/parts/find.ts'
+import { FIND_TEXTS } from '#content/locales/features/find.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { HitFound } from '#model/sweep/answers.ts'
@@ -14,7 +14,6 @@ import { useStore } from 'zustand'
 import { partBranch } from '../../acting/branchName.ts'
 import { Button } from '../../widgets/Button.tsx'
 import { useApp, useWords } from '../../widgets/context.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { Small as Picture } from '../gallery/Small.tsx'
 import { sentenceOf } from '../../wording/sentence.ts'
 import { finding, makeSmaller, shownOf, type Small } from './sweepSearch.ts'
@@ -32,7 +31,7 @@ interface Shown {
 /** Button that creates and copies the link of a run. */
 function CopyLink({ shown, seed }: { readonly shown: Shown; readonly seed: number }): ReactNode {
   const { t } = useWords()
-  const say = usePartWords(FIND_TEXTS)
+  const say = useWords(FIND_TEXTS).t
   const { intents } = useApp()
   const [said, setSaid] = useState<string | null>(null)
   const copy = async (): Promise<void> => {
@@ -53,7 +52,7 @@ function CopyLink({ shown, seed }: { readonly shown: Shown; readonly seed: numbe
 
 function SmallText({ small }: { readonly small: Small | undefined }): ReactNode {
   const { seconds } = useWords()
-  const say = usePartWords(FIND_TEXTS)
+  const say = useWords(FIND_TEXTS).t
   if (!small) return null
   if (small.state === 'working') return <output className={styles.note}>{say('shrinking')}</output>
   if (small.state === 'failed')
@@ -66,7 +65,7 @@ function SmallText({ small }: { readonly small: Small | undefined }): ReactNode 
 function Item({ story, shown }: { readonly story: Story; readonly shown: Shown }): ReactNode {
   const app = useApp()
   const words = useWords()
-  const say = usePartWords(FIND_TEXTS)
+  const say = useWords(FIND_TEXTS).t
   const small = useStore(finding, (now) => now.small.get(story.hit.seed))
   const find = useStore(finding, (now) => now.sweep?.find ?? '')
   const { seed } = story.hit
@@ -101,7 +100,7 @@ function Item({ story, shown }: { readonly story: Story; readonly shown: Shown }
 }
 
 export function Stories(): ReactNode {
-  const say = usePartWords(FIND_TEXTS)
+  const say = useWords(FIND_TEXTS).t
   const now = useStore(finding)
   const stories = now.found?.stories ?? []
   const shown = stories.slice(0, MOST_SHOWN).flatMap((story) => {

@@ -1,11 +1,11 @@
 /** Form for the runs to search: the seeds, and the scenario values that vary. */
-import { FIND_TEXTS } from '#content/locales/parts/find.ts'
+import { FIND_TEXTS } from '#content/locales/features/find.ts'
 import { MOST_KNOBS } from '#model/sweep/knobs.ts'
 import type { SyntaxIssue } from '#model/sweep/grammar.ts'
 import type { Say } from '#content/locales/words.ts'
 import { type ReactNode, useId } from 'react'
 import { Button, IconButton } from '../../widgets/Button.tsx'
-import { usePartWords } from '../../widgets/partWords.ts'
+import { useWords } from '../../widgets/context.ts'
 import { type Choices, type Draft, type KnobDraft, knobNamed, nextKnob, varyOf } from './draft.ts'
 import { MOST_RUNS } from './sweepSearch.ts'
 import styles from './find.module.css'
@@ -46,7 +46,7 @@ interface RowProps {
 const PATH = ' path'
 
 function Row({ knob, names, change }: RowProps): ReactNode {
-  const say = usePartWords(FIND_TEXTS)
+  const say = useWords(FIND_TEXTS).t
   const options = [...names.map((name) => [name, knobText(say, name)] as const), [PATH, say('knob.path')] as const]
   const called = knob.path ? knob.name || say('knob.path') : knobText(say, knob.name)
   return (
@@ -68,7 +68,7 @@ function Row({ knob, names, change }: RowProps): ReactNode {
 }
 
 export function Where({ draft, choices, issue, badSeeds, change }: WhereProps): ReactNode {
-  const say = usePartWords(FIND_TEXTS)
+  const say = useWords(FIND_TEXTS).t
   const id = useId()
   const { knobs } = draft
   const setKnob = (n: number, knob: KnobDraft | null): void =>

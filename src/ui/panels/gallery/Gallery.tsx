@@ -1,4 +1,5 @@
 /** Gallery of real incidents: each with its story, and links to a run that shows it and to a run with the fix. */
+import { GALLERY_TEXTS } from '#content/locales/features/gallery.ts'
 import type { Both, Incident, Moment } from '#content/gallery/incident.ts'
 import { INCIDENT_GROUPS, INCIDENTS } from '#content/gallery/index.ts'
 import { findRecord } from '#derive/search/findRecord.ts'
@@ -68,7 +69,7 @@ function usePrepared(): ReadonlyMap<string, Prepared> {
 
 function Card({ incident, one }: { readonly incident: Incident; readonly one: Prepared | undefined }): ReactNode {
   const { panels } = useApp()
-  const { t, lang } = useWords()
+  const { t, lang } = useWords(GALLERY_TEXTS)
   const said = (text: Both): string => text[lang]
   const close = (): void => closeDialog(panels)
   const title = said(incident.title)
@@ -112,7 +113,7 @@ function Card({ incident, one }: { readonly incident: Incident; readonly one: Pr
 }
 
 export function Gallery(): ReactNode {
-  const { t, lang } = useWords()
+  const { t, lang } = useWords(GALLERY_TEXTS)
   const done = usePrepared()
   return (
     <DialogFrame title={t('gallery.title')} size="wide">

@@ -2,6 +2,7 @@
  * Content of a lesson's handout: head with link, steps with pictures, questions with room for answers, glossary,
  * answers.
  */
+import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { TERMS } from '#content/glossary/terms.ts'
 import { LESSONS } from '#content/lessons/index.ts'
 import { QUESTIONS } from '#content/lessons/questions.ts'
@@ -19,7 +20,7 @@ import { lessonLink } from './lessonLink.ts'
 import { Lines } from './Lines.tsx'
 
 function Head({ lesson }: { readonly lesson: Lesson }): ReactNode {
-  const { t, lang } = useWords()
+  const { t, lang } = useWords(LESSON_TEXTS)
   const number = LESSONS.findIndex(({ id }) => id === lesson.id) + 1
   const link = lessonLink(lesson.id, location)
   return (

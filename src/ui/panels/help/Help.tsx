@@ -1,5 +1,6 @@
 /** Dialog with the keyboard shortcuts, which can be switched off, changed and reset here. */
-import { SIGN_TEXTS } from '#content/locales/parts/signs.ts'
+import { HELP_TEXTS } from '#content/locales/features/help.ts'
+import { SIGN_TEXTS } from '#content/locales/features/signs.ts'
 import type { Command } from '#store/commands/command.ts'
 import { COMMAND_GROUPS } from '#store/commands/command.ts'
 import { COMMANDS, keysOf } from '#store/commands/commands.ts'
@@ -8,7 +9,6 @@ import { type KeyboardEvent, type ReactNode, useState } from 'react'
 import { Button, Kbd } from '../../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../../widgets/context.ts'
 import { DialogFrame } from '../../widgets/DialogFrame.tsx'
-import { usePartWords } from '../../widgets/partWords.ts'
 import styles from './help.module.css'
 import { Legend } from './Legend.tsx'
 
@@ -16,7 +16,7 @@ const MODIFIERS = new Set(['Shift', 'Control', 'Alt', 'Meta', 'Tab'])
 
 function KeyOf({ command }: { readonly command: Command }): ReactNode {
   const { intents, store } = useApp()
-  const { t } = useWords()
+  const { t } = useWords(HELP_TEXTS)
   const settings = useSession((session) => session.settings)
   const [listening, setListening] = useState(false)
   const keys = keysOf(command, settings)
@@ -51,7 +51,7 @@ function KeyOf({ command }: { readonly command: Command }): ReactNode {
 const OF_LANE = /^(lane|solo|goLane)(\d)$/
 
 function Keys(): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(HELP_TEXTS)
   const changed = useSession((session) => session.settings.keys)
   const isListed = ({ id }: Command): boolean =>
     !/[2-9]$/.test(OF_LANE.exec(id)?.[0] ?? '') || changed[id] !== undefined
@@ -74,8 +74,8 @@ function Keys(): ReactNode {
 
 export function Help(): ReactNode {
   const { intents } = useApp()
-  const { t } = useWords()
-  const say = usePartWords(SIGN_TEXTS)
+  const { t } = useWords(HELP_TEXTS)
+  const say = useWords(SIGN_TEXTS).t
   const { shortcuts, keys } = useSession((session) => session.settings)
   return (
     <DialogFrame title={t('help.title')} size="wide">

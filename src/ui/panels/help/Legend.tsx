@@ -1,7 +1,7 @@
 /** Legend of the diagram's symbols. */
-import { SIGN_TEXTS } from '#content/locales/parts/signs.ts'
+import { SIGN_TEXTS } from '#content/locales/features/signs.ts'
 import type { ReactNode } from 'react'
-import { usePartWords } from '../../widgets/partWords.ts'
+import { useWords } from '../../widgets/context.ts'
 import styles from './legend.module.css'
 
 const PICTURES = {
@@ -30,7 +30,7 @@ const PICTURES = {
 } as const
 
 export function Legend(): ReactNode {
-  const say = usePartWords(SIGN_TEXTS)
+  const say = useWords(SIGN_TEXTS).t
   return (
     <>
       <p>{say('hold')}</p>

@@ -2,7 +2,7 @@
  * Opens dropped, pasted or selected files by their type. Notices report unknown files, and refused apps open in a
  * dialog to be corrected.
  */
-import { BRING } from '#content/locales/parts/bring.ts'
+import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import type { Words } from '#content/locales/words.ts'
 import { gathered, type Named, withSubmits } from '#model/bring/gather.ts'
 import { DCOS_CLUSTER } from '#model/bring/dcos.ts'
@@ -42,7 +42,7 @@ function openRead(app: App, words: Words, { files, refused }: ReadFiles, arrival
     openScenario(app, scenario)
     const names = files.filter((file) => file !== scenario).map(({ name }) => name)
     if (names.length > 0)
-      tell(app, words.say(BRING[words.lang]['note.skipped'], { names: names.join(', ') }), 'warning')
+      tell(app, words.say(IMPORT_TEXTS[words.lang]['note.skipped'], { names: names.join(', ') }), 'warning')
     return
   }
   if (files.some(({ found }) => found.kind === 'cluster')) return openCluster(app, words, files)
@@ -95,13 +95,13 @@ function openCluster(app: App, { say, lang }: Words, files: readonly Named[]): v
   }
   void standOn(app, SETTLED_MS)
   tellOpened(app, files[0]?.name ?? '')
-  const notes = all.notes.all().map(({ key, params }) => say(BRING[lang][`note.${key}`], params))
+  const notes = all.notes.all().map(({ key, params }) => say(IMPORT_TEXTS[lang][`note.${key}`], params))
   if (notes.length > 0) tell(app, notes.join(' '), 'warning')
 }
 
 /** Reports a file that is not an app, with its recognized type. */
 function tellStrange(app: App, { say, lang }: Words, { name, found }: ReadFile): void {
-  if (found.kind === 'foreign') tell(app, `${name}: ${say(BRING[lang][`foreign.${found.what}`], {})}`, 'error')
+  if (found.kind === 'foreign') tell(app, `${name}: ${say(IMPORT_TEXTS[lang][`foreign.${found.what}`], {})}`, 'error')
   else if (found.kind === 'run') app.intents.notify({ key: 'notice.import.trace', params: { name }, tone: 'error' })
   else app.intents.notify({ key: 'notice.import.unknown', params: { name }, tone: 'error' })
 }

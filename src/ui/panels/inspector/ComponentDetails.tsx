@@ -1,6 +1,7 @@
 /**
  * Details of a component at the cursor: its state, its history, and the state machines of the objects that it keeps.
  */
+import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import { stateIndex } from '#derive/panels/stateIndex.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
@@ -17,7 +18,7 @@ const MOST_HISTORY = 8
 const MOST_BOOKS = 12
 
 export function ComponentDetails({ id, ordinal }: { readonly id: string; readonly ordinal: number }): ReactNode {
-  const words = useWords()
+  const words = useWords(INSPECTOR_TEXTS)
   const { intents, store } = useApp()
   const { t, seconds } = words
   const { trace } = currentBranch(store.getState())

@@ -1,4 +1,5 @@
 /** The body of a message as a list of fields, and completely as JSON. */
+import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import type { TraceRecord } from '#model/trace/records.ts'
 import { Fragment, type ReactNode } from 'react'
 import { Button } from '../../widgets/Button.tsx'
@@ -65,7 +66,7 @@ export function shortIds(value: string): string {
 }
 
 export function Fields({ body }: { readonly body: unknown }): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(INSPECTOR_TEXTS)
   const fields = fieldsOf(body)
   if (fields.length === 0) return null
   return (
@@ -86,7 +87,7 @@ export function Fields({ body }: { readonly body: unknown }): ReactNode {
 }
 
 export function Json({ record }: { readonly record: TraceRecord }): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(INSPECTOR_TEXTS)
   const [copied, copy] = useCopy<number>()
   const text = JSON.stringify(record, null, 2)
   return (

@@ -1,4 +1,5 @@
 /** Details of the selected record, or of the one at the cursor: sentence, reason, states, fields, JSON, source. */
+import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { CommandButton, IconButton } from '../../widgets/Button.tsx'
@@ -17,7 +18,7 @@ import { sentenceOf, titleOf } from '../../wording/sentence.ts'
 import { States } from './States.tsx'
 
 function Head({ found, closes }: { readonly found: Inspected } & Closing): ReactNode {
-  const words = useWords()
+  const words = useWords(INSPECTOR_TEXTS)
   const { intents } = useApp()
   const { t } = words
   return (
@@ -40,7 +41,7 @@ function Head({ found, closes }: { readonly found: Inspected } & Closing): React
 }
 
 function Meta({ found }: { readonly found: Inspected }): ReactNode {
-  const words = useWords()
+  const words = useWords(INSPECTOR_TEXTS)
   const { t, seconds, duration } = words
   const { record, sentAt, endedAt, lost, standsFor } = found
   const nameOf = (id: string): string => componentName(words, standsFor(id))
@@ -92,7 +93,7 @@ function bodyOf({ record }: Inspected): unknown {
 
 export function Inspector({ closes = false }: Closing): ReactNode {
   const { store } = useApp()
-  const { t } = useWords()
+  const { t } = useWords(INSPECTOR_TEXTS)
   const moment = useMoment()
   const selection = useSession((session) => session.selection)
   useSession((session) => currentBranch(session).revision)

@@ -1,4 +1,5 @@
 /** Source of the selected record in Mesos, Marathon or BCS, as a link, and whether the simulation simplifies it. */
+import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import type { Receipt as ReceiptOf } from '#model/messages/catalogue.ts'
 import { sourceOf } from '#model/sources.ts'
 import type { ReactNode } from 'react'
@@ -10,7 +11,7 @@ import styles from './inspector.module.css'
 const load = async () => (await import('#content/locales/simplerZh.ts')).simplerInChinese
 
 export function Receipt({ receipt }: { readonly receipt: ReceiptOf }): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(INSPECTOR_TEXTS)
   const simpler = useLoadedText(load)
   const { source, simplified } = receipt
   const { file, place, url } = sourceOf(source)

@@ -1,4 +1,5 @@
 /** States of the components that took part in an event, with the last transition of each. */
+import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import type { StateAt } from '#derive/panels/stateIndex.ts'
 import type { ReactNode } from 'react'
 import { useApp, useWords } from '../../widgets/context.ts'
@@ -6,7 +7,7 @@ import { componentName, stateText } from '../../widgets/names.ts'
 import styles from './inspector.module.css'
 
 export function States({ states, title }: { readonly states: readonly StateAt[]; readonly title?: string }): ReactNode {
-  const words = useWords()
+  const words = useWords(INSPECTOR_TEXTS)
   const { intents } = useApp()
   const { t } = words
   if (states.length === 0) return null

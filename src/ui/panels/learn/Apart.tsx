@@ -1,5 +1,5 @@
 /** Shown when the reader's own actions have changed the lesson's run: lists them and offers the way back. */
-import { LESSON_TEXTS } from '#content/locales/parts/lessons.ts'
+import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import type { Lesson } from '#model/lesson.ts'
 import { recordAt } from '#model/trace/decode.ts'
@@ -11,7 +11,6 @@ import { partBranch } from '../../acting/branchName.ts'
 import { actionLabel } from '../../acting/actionLabel.ts'
 import { Button } from '../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../widgets/context.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import styles from './lesson.module.css'
 
 interface ApartProps {
@@ -24,7 +23,7 @@ interface ApartProps {
 export function Apart({ lesson, progress: { apart }, isOver }: ApartProps): ReactNode {
   const app = useApp()
   const words = useWords()
-  const say = usePartWords(LESSON_TEXTS)
+  const say = useWords(LESSON_TEXTS).t
   const document = useBranch((branch) => branch.document)
   const isOther = useMemo(() => !isOfLesson(lesson, document), [lesson, document])
   const isShown = apart.length > 0 || isOver || isOther

@@ -1,5 +1,5 @@
 /** The end of a lesson: a decision for the reader, its outcome, and a picture of the run. */
-import { LESSON_TEXTS } from '#content/locales/parts/lessons.ts'
+import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { DECISIONS } from '#content/lessons/decisions.ts'
 import type { Lesson, LessonChoice } from '#model/lesson.ts'
 import { type Crossroads, crossroads, decide } from '#store/learning/lessonDecision.ts'
@@ -10,7 +10,6 @@ import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { textBranch } from '../../acting/branchName.ts'
 import { Button } from '../../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../../widgets/context.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { fileName, saveBlob } from '../share/files.ts'
 import { pngOf } from '../share/picture.ts'
 import styles from './end.module.css'
@@ -27,7 +26,7 @@ function Decision({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const app = useApp()
   const words = useWords()
   const { lang } = words
-  const say = usePartWords(LESSON_TEXTS)
+  const say = useWords(LESSON_TEXTS).t
   const [decided, setDecided] = useState<Decided | null>(null)
   const ordinal = useSession((session) => session.cursor.ordinal)
   const isShown = decided !== null && decided.shows !== null && ordinal >= decided.shows
@@ -63,7 +62,7 @@ function Decision({ lesson }: { readonly lesson: Lesson }): ReactNode {
 
 function Keep(): ReactNode {
   const app = useApp()
-  const say = usePartWords(LESSON_TEXTS)
+  const say = useWords(LESSON_TEXTS).t
   const keep = async (): Promise<void> => {
     const name = titleOf(currentBranch(app.store.getState()).document, 'en')
     const picture = await pictureOfRun(app)

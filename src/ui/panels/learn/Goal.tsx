@@ -1,5 +1,5 @@
 /** The reader's task in a lesson, with a button that opens the required form. */
-import { LESSON_TEXTS } from '#content/locales/parts/lessons.ts'
+import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import type { LessonAction, LessonGoal } from '#model/lesson.ts'
 import { type DialogName, openDialog } from '#store/session/openPanels.ts'
@@ -7,7 +7,6 @@ import { type ReactNode, useEffect, useRef } from 'react'
 import { actionLabel } from '../../acting/actionLabel.ts'
 import { Button } from '../../widgets/Button.tsx'
 import { useApp, useWords } from '../../widgets/context.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import styles from './lesson.module.css'
 
 /** The dialog for the task and its subject; null if the task is done through a menu. */
@@ -41,9 +40,9 @@ interface GoalProps {
 
 export function Goal({ goal, state, isHeld }: GoalProps): ReactNode {
   const { panels } = useApp()
-  const words = useWords()
+  const words = useWords(LESSON_TEXTS)
   const { t, lang } = words
-  const say = usePartWords(LESSON_TEXTS)
+  const say = useWords(LESSON_TEXTS).t
   const isOpen = state === 'open'
   const box = useRef<HTMLDivElement>(null)
   useEffect(() => {

@@ -1,4 +1,5 @@
 /** Dialog with the lessons, the twelve steps with links into the run, and the glossary. */
+import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { TERMS } from '#content/glossary/terms.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useState } from 'react'
@@ -13,7 +14,7 @@ const STEPS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
 
 function Steps(): ReactNode {
   const { playback, panels } = useApp()
-  const { t } = useWords()
+  const { t } = useWords(LESSON_TEXTS)
   const { beats } = playback.timeline()
   return (
     <ol className={styles.steps}>
@@ -42,7 +43,7 @@ function Steps(): ReactNode {
 }
 
 function Glossary(): ReactNode {
-  const { t, lang } = useWords()
+  const { t, lang } = useWords(LESSON_TEXTS)
   const [query, setQuery] = useState('')
   const wanted = query.trim().toLowerCase()
   const other = lang === 'en' ? 'zh' : 'en'
@@ -73,7 +74,7 @@ function Glossary(): ReactNode {
 }
 
 export function Learn(): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(LESSON_TEXTS)
   const [tab, setTab] = useState<'lessons' | 'steps' | 'glossary'>('lessons')
   return (
     <DialogFrame title={t('learn.title')}>

@@ -1,7 +1,7 @@
 /** The open lesson, shown instead of the narration: the current step's text, its task, and the Next button. */
 import { TERMS } from '#content/glossary/terms.ts'
 import { LESSONS } from '#content/lessons/index.ts'
-import { LESSON_TEXTS } from '#content/locales/parts/lessons.ts'
+import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { LESSON_WORDS } from '#content/teaching.ts'
 import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import { termsOfSteps } from '#derive/lessons/lessonTerms.ts'
@@ -19,7 +19,6 @@ import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Button, IconButton } from '../../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../../widgets/context.ts'
 import { MenuButton, type MenuAction, type MenuGroup } from '../../widgets/Menu.tsx'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { lazily } from '../../widgets/lazily.tsx'
 import { Apart } from './Apart.tsx'
 import { Goal } from './Goal.tsx'
@@ -30,7 +29,7 @@ import { useLesson, useProgress } from './useLesson.ts'
 const End = lazily(async () => ({ default: (await import('./End.tsx')).End }))
 
 function Dots({ lesson, at }: { readonly lesson: Lesson; readonly at: number }): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(LESSON_TEXTS)
   return (
     <p className={telling.dots}>
       <span className="unseen">{t('lesson.step', { n: at + 1, of: lesson.steps.length })}</span>
@@ -60,7 +59,7 @@ function usePresenterKeys(lesson: Lesson): void {
 }
 
 function Terms({ lesson, step }: { readonly lesson: Lesson; readonly step: number }): ReactNode {
-  const { t, lang } = useWords()
+  const { t, lang } = useWords(LESSON_TEXTS)
   const terms = termsOfSteps(lesson, TERMS, lang)[step] ?? []
   if (terms.length === 0) return null
   return (
@@ -81,8 +80,8 @@ const LEAVES_MS = 800
 /** Buttons of a step: Back, and Next; at a task, a button that performs it; at the end, the next lesson. */
 function Actions({ lesson, progress, onOver }: StageProps): ReactNode {
   const app = useApp()
-  const { t } = useWords()
-  const say = usePartWords(LESSON_TEXTS)
+  const { t } = useWords(LESSON_TEXTS)
+  const say = useWords(LESSON_TEXTS).t
   const next = useRef<HTMLButtonElement>(null)
   useEffect(() => next.current?.focus({ preventScroll: true }), [lesson])
   const last = progress.step === lesson.steps.length - 1
@@ -116,7 +115,7 @@ function Actions({ lesson, progress, onOver }: StageProps): ReactNode {
 /** Menu of a lesson: print, present, start over. */
 function LessonMenu({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const app = useApp()
-  const { t, lang } = useWords()
+  const { t, lang } = useWords(LESSON_TEXTS)
   const entry = (id: string): MenuAction => ({ label: t(commandOf(id).name), run: () => runCommand(app, id) })
   const groups = (): readonly MenuGroup[] => [
     { items: [entry('handout'), entry('present')] },
@@ -143,7 +142,7 @@ function placeNow(app: App, lesson: Lesson): Place {
 
 function Running({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const app = useApp()
-  const { t, lang } = useWords()
+  const { t, lang } = useWords(LESSON_TEXTS)
   const progress = useProgress(lesson)
   usePresenterKeys(lesson)
   const [over, setOver] = useState<Place | null>(null)

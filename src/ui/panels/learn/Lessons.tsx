@@ -4,7 +4,7 @@ import { LESSON_WORDS } from '#content/teaching.ts'
 import { lessonMinutes } from '#derive/lessons/lessonMinutes.ts'
 import type { Lesson } from '#model/lesson.ts'
 import { withProgress } from '#store/learning/learningMerge.ts'
-import { LESSON_TEXTS } from '#content/locales/parts/lessons.ts'
+import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { learningOf, type LessonRecord, parseLearning, printLearning } from '#store/learning/learning.ts'
 import { clearLearning } from '#store/learning/learningNotes.ts'
 import { beginLesson, continueLesson } from '#store/learning/lessonOpening.ts'
@@ -14,7 +14,6 @@ import { useStore } from 'zustand'
 import { Button } from '../../widgets/Button.tsx'
 import { useApp, useWords } from '../../widgets/context.ts'
 import { Icon } from '../../widgets/Icon.tsx'
-import { usePartWords } from '../../widgets/partWords.ts'
 import styles from './learn.module.css'
 import { LessonPicture } from './LessonPicture.tsx'
 
@@ -30,7 +29,7 @@ const LONGEST_FILE = 200_000
 
 function Progress(): ReactNode {
   const learning = learningOf(useApp())
-  const { t } = useWords()
+  const { t } = useWords(LESSON_TEXTS)
   const file = useRef<HTMLInputElement>(null)
   const [refused, setRefused] = useState(false)
   const take = (): void => {
@@ -72,8 +71,8 @@ interface StopProps {
 /** A lesson in the list: its question, length, progress, and a button to start it. */
 function Stop({ lesson, n, record, isNext }: StopProps): ReactNode {
   const app = useApp()
-  const { t, lang } = useWords()
-  const say = usePartWords(LESSON_TEXTS)
+  const { t, lang } = useWords(LESSON_TEXTS)
+  const say = useWords(LESSON_TEXTS).t
   const title = t('lesson.name', { n, title: lesson.title[lang] })
   const isBegun = record !== undefined && !record.done
   const named = (name: string): string => `${name}${lang === 'zh' ? '：' : ': '}${title}`
@@ -129,7 +128,7 @@ function Stop({ lesson, n, record, isNext }: StopProps): ReactNode {
 /** Link to the gallery of real incidents, after the lessons. */
 function Real(): ReactNode {
   const { panels } = useApp()
-  const say = usePartWords(LESSON_TEXTS)
+  const say = useWords(LESSON_TEXTS).t
   return (
     <section className={styles.real} aria-label={say('real')}>
       <div>

@@ -1,5 +1,6 @@
 /** Prediction mode: the run pauses before a decision, asks for a prediction, and then explains the decision. */
-import { filled, type Words } from '#content/locales/words.ts'
+import { PREDICT_TEXTS } from '#content/locales/features/predict.ts'
+import { filled, type FeatureWords } from '#content/locales/words.ts'
 import { PREDICT_WORDS } from '#content/teaching.ts'
 import { learningOf } from '#store/learning/learning.ts'
 import { noteMissed, notePrediction } from '#store/learning/learningNotes.ts'
@@ -17,7 +18,7 @@ import styles from './predict.module.css'
 
 type Told = Decision['question']
 
-function said(words: Words, { key, params }: Told): string {
+function said(words: FeatureWords<typeof PREDICT_TEXTS.en>, { key, params }: Told): string {
   const shown = Object.fromEntries(
     Object.entries(params).map(([name, value]) => {
       if (typeof value === 'object') return [name, words.list(value.map((one) => nameIn(words, name, one)))]
@@ -28,19 +29,22 @@ function said(words: Words, { key, params }: Told): string {
   return later === undefined ? words.maybe(key, shown, key) : filled(later, shown)
 }
 
-function nameIn(words: Words, place: string, value: string): string {
+function nameIn(words: FeatureWords<typeof PREDICT_TEXTS.en>, place: string, value: string): string {
   if (place === 'resources' || place === 'used') return amounts(words, value)
   return ['agent', 'agents', 'framework', 'to'].includes(place) ? componentName(words, value) : value
 }
 
-function optionText(words: Words, { kind }: Decision, option: string): string {
+function optionText(words: FeatureWords<typeof PREDICT_TEXTS.en>, { kind }: Decision, option: string): string {
   if (kind === 'reason') return PREDICT_WORDS[option]?.[words.lang] ?? words.maybe(`reason.${option}`, {}, option)
   if (kind === 'answer') return words.maybe(`predict.option.${option}`, {}, option)
   return kind === 'message' ? option : componentName(words, option)
 }
 
 /** Explanation of a decision, with further facts from the run. */
-function explained(words: Words, { decision: { kind, right, why }, asksWhy }: Put): string {
+function explained(
+  words: FeatureWords<typeof PREDICT_TEXTS.en>,
+  { decision: { kind, right, why }, asksWhy }: Put,
+): string {
   const { reason, passedOver } = why.params
   const more: string[] = []
   const told = kind === 'reason' || (kind === 'answer' && right === 'decline' && !asksWhy)
@@ -69,7 +73,7 @@ interface QuestionProps {
 
 /** The answers as buttons. */
 function Options({ put, onAnswer }: QuestionProps): ReactNode {
-  const words = useWords()
+  const words = useWords(PREDICT_TEXTS)
   const { decision, answer } = put
   return (
     <>
@@ -92,7 +96,7 @@ function Options({ put, onAnswer }: QuestionProps): ReactNode {
 }
 
 function Question({ put, onAnswer }: QuestionProps): ReactNode {
-  const words = useWords()
+  const words = useWords(PREDICT_TEXTS)
   const { t } = words
   const { decision, answer, back } = put
   const right = answer === decision.right
@@ -204,7 +208,7 @@ function useQuestions(): Questions {
 
 export function Predict(): ReactNode {
   const learning = learningOf(useApp())
-  const { t } = useWords()
+  const { t } = useWords(PREDICT_TEXTS)
   const predicted = useStore(learning, (state) => state.predicted)
   const { put, none, ready, answer, next } = useQuestions()
   const sum = (which: 'right' | 'wrong'): number =>

@@ -2,6 +2,7 @@
  * Draws a state chart: active states filled, the last transition thick, possible transitions dark, the previewed target
  * outlined.
  */
+import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import { edgeOf, isWithin, type ChartNow } from '#derive/panels/chart.ts'
 import type { Chart, PictureState, PictureTransition } from '#model/chart.ts'
 import { type ReactNode, useEffect, useId, useMemo, useRef } from 'react'
@@ -100,7 +101,7 @@ interface HowProps {
 }
 
 export function ChartPicture({ chart, now, name, direction, preview }: PictureProps): ReactNode {
-  const words = useWords()
+  const words = useWords(MACHINE_TEXTS)
   const marker = useId()
   const layout = useMemo(() => {
     const nameOf = (state: PictureState): string => stateText(words, state.path)

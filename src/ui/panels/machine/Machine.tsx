@@ -1,4 +1,5 @@
 /** State chart of the selected component, or of the selected message's receiver, and of the objects that it keeps. */
+import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import { chartNow } from '#derive/panels/chart.ts'
 import { stateIndex } from '#derive/panels/stateIndex.ts'
 import type { Chart, PictureTransition } from '#model/chart.ts'
@@ -32,7 +33,7 @@ function subjectOf(session: Session): string {
 
 function Chosen({ subject, ordinal }: { readonly subject: string; readonly ordinal: number }): ReactNode {
   const { intents, store } = useApp()
-  const words = useWords()
+  const words = useWords(MACHINE_TEXTS)
   const { trace } = currentBranch(store.getState())
   const owner = ownerOf(subject) ?? subject
   const index = stateIndex(trace)
@@ -62,7 +63,7 @@ interface ShownProps {
 
 function Shown({ chart, of, ordinal, direction }: ShownProps): ReactNode {
   const { store } = useApp()
-  const words = useWords()
+  const words = useWords(MACHINE_TEXTS)
   const { t, seconds } = words
   const [preview, setPreview] = useState<PictureTransition | null>(null)
   const { trace } = currentBranch(store.getState())
@@ -92,7 +93,7 @@ function Shown({ chart, of, ordinal, direction }: ShownProps): ReactNode {
 /** The chart of one component, used in the inspector and in the panel below the diagram. */
 export function MachineOf({ of, direction }: { readonly of: string; readonly direction: Direction }): ReactNode {
   const { store } = useApp()
-  const { t } = useWords()
+  const { t } = useWords(MACHINE_TEXTS)
   const moment = useMoment()
   useBranch((branch) => branch.revision)
   const chart = useChart(of)

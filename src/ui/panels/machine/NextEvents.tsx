@@ -1,8 +1,9 @@
 /** List of events that a state machine accepts next; hovering over one previews its target state. */
+import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import { eventName } from '#derive/panels/chart.ts'
 import type { PictureTransition } from '#model/chart.ts'
 import type { ReactNode } from 'react'
-import type { Words } from '#content/locales/words.ts'
+import type { FeatureWords } from '#content/locales/words.ts'
 import { useWords } from '../../widgets/context.ts'
 import { stateText } from '../../widgets/names.ts'
 import styles from './machine.module.css'
@@ -13,7 +14,10 @@ interface NextProps {
   readonly onPreview: (transition: PictureTransition | null) => void
 }
 
-function whenText({ t, duration, maybe }: Words, transition: PictureTransition): string {
+function whenText(
+  { t, duration, maybe }: FeatureWords<typeof MACHINE_TEXTS.en>,
+  transition: PictureTransition,
+): string {
   const { kind, delay } = transition
   if (kind === 'always') return t('machine.always')
   if (kind === 'done') return t('machine.done')
@@ -25,7 +29,7 @@ function whenText({ t, duration, maybe }: Words, transition: PictureTransition):
 }
 
 export function NextEvents({ next, preview, onPreview }: NextProps): ReactNode {
-  const words = useWords()
+  const words = useWords(MACHINE_TEXTS)
   const { t } = words
   if (next.length === 0) return <p className={styles.meta}>{t('machine.nothing')}</p>
   return (

@@ -2,7 +2,7 @@
  * Describes the effects of the last fault, with a button for the next action within the text; shows the step's text if
  * there is no fault to describe.
  */
-import { AFTER_TEXTS } from '#content/locales/parts/after.ts'
+import { AFTER_TEXTS } from '#content/locales/features/aftermath.ts'
 import { actedMoment, type Aftermath as Told, aftermathAt } from '#derive/narration/aftermath.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'

@@ -1,5 +1,5 @@
 /** Creates the sentences that describe the effects of a fault. */
-import type { AFTER_TEXTS } from '#content/locales/parts/after.ts'
+import type { AFTER_TEXTS } from '#content/locales/features/aftermath.ts'
 import type { Params, Words } from '#content/locales/words.ts'
 import type { Aftermath } from '#derive/narration/aftermath.ts'
 import { agentName, componentName, frameworkName, shortTask } from '../../widgets/names.ts'

@@ -2,7 +2,7 @@
  * Dialog for all actions of the scenario format that have no menu entry, such as weights, quota, further agents or
  * tasks.
  */
-import { OPERATE_TEXTS } from '#content/locales/parts/operate.ts'
+import { OPERATE_TEXTS } from '#content/locales/features/operate.ts'
 import { appsAt, tasksAt } from '#derive/panels/seriesIndex.ts'
 import { ACTION_NAMES, type ActionName } from '#model/actions/actions.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
@@ -15,7 +15,6 @@ import { Button } from '../../widgets/Button.tsx'
 import { useApp, useWords } from '../../widgets/context.ts'
 import { DialogFrame } from '../../widgets/DialogFrame.tsx'
 import { useIssueText } from '../../widgets/issueText.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import styles from '../../widgets/form.module.css'
 import { useDraft } from '../../widgets/useDraft.ts'
 import { actionName } from '../../wording/actionName.ts'
@@ -49,7 +48,7 @@ interface FieldProps {
 
 function Named({ field, text, onText }: FieldProps): ReactNode {
   const { key, type, needed, choices } = field
-  const say = usePartWords(OPERATE_TEXTS)
+  const say = useWords(OPERATE_TEXTS).t
   const list = useId()
   const name = `key.${key}`
   const plain = name in OPERATE_TEXTS.en ? say(name as 'key.agent') : key
@@ -138,7 +137,7 @@ interface Operating {
 function useOperating(first: ActionName): Operating {
   const app = useApp()
   const words = useWords()
-  const say = usePartWords(OPERATE_TEXTS)
+  const say = useWords(OPERATE_TEXTS).t
   const session = app.store.getState()
   const { document } = currentBranch(session)
   const [name, setName] = useState<ActionName>(first)
@@ -180,7 +179,7 @@ export function OperateDialog({ about }: { readonly about: string | null }): Rea
   const { store, panels } = useApp()
   const words = useWords()
   const { t } = words
-  const say = usePartWords(OPERATE_TEXTS)
+  const say = useWords(OPERATE_TEXTS).t
   const groups = actGroups(currentBranch(store.getState()).document)
   const wanted = ACTION_NAMES.find((name) => name === about)
   const { name, choose, fields, texts, write, issues, send } = useOperating(

@@ -1,4 +1,5 @@
 /** The command palette: searches all commands by name. */
+import { PALETTE_TEXTS } from '#content/locales/features/palette.ts'
 import type { Command } from '#store/commands/command.ts'
 import { COMMANDS, keysOf } from '#store/commands/commands.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -42,7 +43,7 @@ function moveFocus(event: KeyboardEvent): void {
 /** `about`: text that was typed before the palette was loaded; Enter is stored as a line break. */
 export function Palette({ about }: { readonly about: string | null }): ReactNode {
   const app = useApp()
-  const { t } = useWords()
+  const { t } = useWords(PALETTE_TEXTS)
   const [query, setQuery] = useState(about?.replaceAll('\n', '') ?? '')
   const usable = COMMANDS.filter(
     (command) => !['palette', 'escape'].includes(command.id) && (command.when?.(app) ?? true),

@@ -1,5 +1,5 @@
 /** Outcome of imported apps, one line each: where it runs, why it waits, or why it is refused. */
-import { BRING } from '#content/locales/parts/bring.ts'
+import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { appsAt } from '#derive/panels/seriesIndex.ts'
 import { type Upgrade, upgradeOf } from '#derive/panels/upgrade.ts'
 import type { AppPoint } from '#model/trace/series.ts'
@@ -13,7 +13,6 @@ import { useApp, useBranch, useSession, useWords } from '../../widgets/context.t
 import { DialogFrame } from '../../widgets/DialogFrame.tsx'
 import { Icon } from '../../widgets/Icon.tsx'
 import { agentName } from '../../widgets/names.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { outcomeOf } from './outcome.ts'
 import styles from './plan.module.css'
 
@@ -51,7 +50,7 @@ interface RowProps {
 function Row({ id, point, upgrade, settled }: RowProps): ReactNode {
   const { panels } = useApp()
   const words = useWords()
-  const say = usePartWords(BRING)
+  const say = useWords(IMPORT_TEXTS).t
   const outcome = outcomeOf(point)
   const wanted = point?.wanted ?? 0
   const state = outcome.kind === 'runs' ? 'runs' : settled ? 'waits' : 'busy'
@@ -92,7 +91,7 @@ function Row({ id, point, upgrade, settled }: RowProps): ReactNode {
 
 function Refused({ app: { id, text, mistakes } }: { readonly app: RefusedApp }): ReactNode {
   const { panels, intents } = useApp()
-  const say = usePartWords(BRING)
+  const say = useWords(IMPORT_TEXTS).t
   const mend = (): void => {
     intents.setDraft('submit', text)
     openDialog(panels, 'submit')
@@ -115,7 +114,7 @@ function Refused({ app: { id, text, mistakes } }: { readonly app: RefusedApp }):
 }
 
 function Strange({ file: { name, what } }: { readonly file: StrangeFile }): ReactNode {
-  const say = usePartWords(BRING)
+  const say = useWords(IMPORT_TEXTS).t
   return (
     <li className={styles.row} data-state="refused">
       <Icon name="warning" />
@@ -133,7 +132,7 @@ function isFine({ point }: Pick<RowProps, 'point'>): boolean {
 export function Plan(): ReactNode {
   const { store } = useApp()
   const { t } = useWords()
-  const say = usePartWords(BRING)
+  const say = useWords(IMPORT_TEXTS).t
   const { apps, refused, strange, changed, changedAtMs, elsewhere } = useStore(planned)
   useBranch((branch) => branch.revision)
   const { trace, document } = currentBranch(store.getState())

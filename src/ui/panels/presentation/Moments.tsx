@@ -1,15 +1,14 @@
 /** Headline of a storyboard frame, in large type for a classroom. */
-import { STORYBOARD_TEXTS } from '#content/locales/parts/storyboard.ts'
+import { STORYBOARD_TEXTS } from '#content/locales/features/storyboard.ts'
 import type { ReactNode } from 'react'
 import { Button, IconButton } from '../../widgets/Button.tsx'
 import { useWords } from '../../widgets/context.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import styles from './presentation.module.css'
 import type { ShownMoments } from './useMoments.ts'
 
 export function Moments({ moments }: { readonly moments: ShownMoments }): ReactNode {
   const { t } = useWords()
-  const say = usePartWords(STORYBOARD_TEXTS)
+  const say = useWords(STORYBOARD_TEXTS).t
   const { n, count, headline, forward, backward } = moments
   return (
     <section className={styles.moment} aria-label={say('title')}>

@@ -1,4 +1,5 @@
 /** The presenter's notes: text for the current step, the next headline, a clock. */
+import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { PRESENTER_WORDS as WORDS } from '#content/teaching.ts'
 import type { Lesson } from '#model/lesson.ts'
 import { type ReactNode, useEffect, useState } from 'react'
@@ -39,7 +40,7 @@ function Clock({ since }: { readonly since: number }): ReactNode {
 }
 
 function Page({ told, since }: { readonly told: Told; readonly since: number }): ReactNode {
-  const { t, lang } = useWords()
+  const { t, lang } = useWords(LESSON_TEXTS)
   const { here, note, next, acts } = told
   return (
     <section className={styles.notes} aria-label={t('lesson.notes')}>

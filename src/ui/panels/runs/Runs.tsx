@@ -1,4 +1,5 @@
 /** List of the runs stored in this browser, the newest first; each can be opened or deleted. */
+import { RUNS_TEXTS } from '#content/locales/features/runs.ts'
 import { openKept } from '#store/links/opening.ts'
 import type { Summary } from '#store/persistence/workspace.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -25,7 +26,7 @@ function useRuns(): readonly [readonly Summary[] | null, (id: string) => void] {
 
 function Row({ run, forget }: { readonly run: Summary; readonly forget: (id: string) => void }): ReactNode {
   const { opener, panels } = useApp()
-  const words = useWords()
+  const words = useWords(RUNS_TEXTS)
   const isOpen = useSession((session) => session.workspace === run.id)
   const name = runTitle(words, run)
   const open = (): void => {
@@ -46,7 +47,7 @@ function Row({ run, forget }: { readonly run: Summary; readonly forget: (id: str
 }
 
 export function Runs(): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(RUNS_TEXTS)
   const [runs, forget] = useRuns()
   return (
     <DialogFrame title={t('command.runs')}>

@@ -1,4 +1,5 @@
 /** Title and description of a stored run in a list. */
+import { RUNS_TEXTS } from '#content/locales/features/runs.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { Summary } from '#store/persistence/workspace.ts'
 
@@ -8,7 +9,8 @@ export function runTitle({ t, lang }: Words, { title }: Summary): string {
 }
 
 /** Size of a run and the time of its last change. */
-export function runNote({ t, lang }: Words, { branches, markers, savedAtMs }: Summary, isOpen: boolean): string {
+export function runNote(words: Words, { branches, markers, savedAtMs }: Summary, isOpen: boolean): string {
+  const { t, lang } = words.with(RUNS_TEXTS)
   const time = new Intl.DateTimeFormat(lang === 'zh' ? 'zh-CN' : 'en', { dateStyle: 'medium', timeStyle: 'short' })
   const sizes = [
     branches > 1 ? t('runs.size', { count: branches }) : '',

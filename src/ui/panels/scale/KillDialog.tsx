@@ -1,4 +1,5 @@
 /** Dialog that ends a task: killed by its scheduler, or by a failure of its process. */
+import { SCALE_TEXTS } from '#content/locales/features/scale.ts'
 import { appsAt, tasksAt } from '#derive/panels/seriesIndex.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -49,7 +50,7 @@ function livingTasks(session: Session): readonly Living[] {
 }
 
 function AfterChoice({ value, choose }: { readonly value: After; readonly choose: (after: After) => void }): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(SCALE_TEXTS)
   return (
     <label>
       {t('kill.after')}
@@ -66,7 +67,7 @@ function AfterChoice({ value, choose }: { readonly value: After; readonly choose
 
 export function KillDialog(): ReactNode {
   const app = useApp()
-  const words = useWords()
+  const words = useWords(SCALE_TEXTS)
   const { t, maybe } = words
   const tasks = livingTasks(app.store.getState())
   const [id, setId] = useState(tasks[0]?.id ?? '')

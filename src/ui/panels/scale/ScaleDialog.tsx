@@ -1,4 +1,5 @@
 /** Dialog for the number of an app's instances. */
+import { SCALE_TEXTS } from '#content/locales/features/scale.ts'
 import { appsAt, type AppAt } from '#derive/panels/seriesIndex.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -52,7 +53,7 @@ function useScaling(about: string | null): Scaling {
 
 export function ScaleDialog({ about }: { readonly about: string | null }): ReactNode {
   const { panels } = useApp()
-  const { t } = useWords()
+  const { t } = useWords(SCALE_TEXTS)
   const { apps, chosen, id, count, force, change, send } = useScaling(about)
   if (!chosen) {
     return (

@@ -1,4 +1,5 @@
 /** Dialogs for the scenario: its seed, its JSON text, a file; and for the name of the branch. */
+import { SCENARIO_DIALOG_TEXTS } from '#content/locales/features/scenarioDialog.ts'
 import { withSeed } from '#model/scenario/edit.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import { printScenario } from '#model/scenario/print.ts'
@@ -35,7 +36,7 @@ function Mistakes({ issues }: { readonly issues: readonly ParseIssue[] }): React
 
 function Seed(): ReactNode {
   const { intents, store, panels } = useApp()
-  const words = useWords()
+  const words = useWords(SCENARIO_DIALOG_TEXTS)
   const { t } = words
   const { id, document, scenario } = currentBranch(store.getState())
   const draft = useDraft(`seed ${id}`, () => String(scenario.seed))
@@ -70,7 +71,7 @@ function Seed(): ReactNode {
 
 function BranchName(): ReactNode {
   const { intents, store, panels } = useApp()
-  const { t } = useWords()
+  const { t } = useWords(SCENARIO_DIALOG_TEXTS)
   const branch = currentBranch(store.getState())
   const nameOf = useBranchName()
   const draft = useDraft(`branch name ${branch.id}`, () => nameOf(branch.id))
@@ -101,7 +102,7 @@ function BranchName(): ReactNode {
 
 function Whole(): ReactNode {
   const { store, panels, opener } = useApp()
-  const { t } = useWords()
+  const { t } = useWords(SCENARIO_DIALOG_TEXTS)
   const { text, setText, clear } = useDraft('scenario', () =>
     printScenario(currentBranch(store.getState()).document, 2),
   )

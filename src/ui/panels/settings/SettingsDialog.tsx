@@ -1,4 +1,5 @@
 /** Dialog for the page's settings, which are stored in this browser. */
+import { SETTINGS_TEXTS } from '#content/locales/features/settings.ts'
 import { DENSITIES, DIALECTS, TIME_SCALES, type Density, type Dialect } from '#derive/view.ts'
 import type { ReactNode } from 'react'
 import { useApp, useSession, useWords } from '../../widgets/context.ts'
@@ -31,7 +32,7 @@ const LANGUAGES = [
 
 function Page(): ReactNode {
   const { intents } = useApp()
-  const { t } = useWords()
+  const { t } = useWords(SETTINGS_TEXTS)
   const { theme, reducedMotion } = useSession((session) => session.settings)
   const lang = useSession((session) => session.lang)
   const motion = reducedMotion === null ? 'system' : reducedMotion ? 'off' : 'on'
@@ -56,7 +57,7 @@ function Page(): ReactNode {
 
 function Drawing(): ReactNode {
   const { intents } = useApp()
-  const { t } = useWords()
+  const { t } = useWords(SETTINGS_TEXTS)
   const { dialect, density, scale } = useSession((session) => session.view)
   const keep = (change: { dialect: Dialect } | { density: Density }): void => {
     intents.setView(change)
@@ -87,7 +88,7 @@ function Drawing(): ReactNode {
 }
 
 export function SettingsDialog(): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(SETTINGS_TEXTS)
   return (
     <DialogFrame title={t('settings.title')}>
       <Page />

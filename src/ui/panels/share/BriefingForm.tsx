@@ -1,12 +1,11 @@
 /** Form for a link's title, note and question, and for the moment up to which it plays. */
-import { BRIEFING_TEXTS } from '#content/locales/parts/briefing.ts'
+import { BRIEFING_TEXTS } from '#content/locales/features/briefing.ts'
 import type { Words } from '#content/locales/words.ts'
 import { LONGEST_WORDS } from '#model/link/briefing.ts'
 import { beatsIn } from '#store/playback/beats.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../../widgets/context.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { markerName } from '../../widgets/names.ts'
 import { stepCaption } from '../storyboard/captions.ts'
 import styles from './share.module.css'
@@ -41,7 +40,7 @@ function momentsAhead(words: Words, session: Session): readonly Moment[] {
 
 /** Fields for title, note and question. */
 export function WordsFields({ fields, change }: Pick<BriefingForm, 'fields' | 'change'>): ReactNode {
-  const say = usePartWords(BRIEFING_TEXTS)
+  const say = useWords(BRIEFING_TEXTS).t
   return (
     <>
       <label className={styles.field}>
@@ -82,7 +81,7 @@ export function UntilField({
   readonly form: BriefingForm
 }): ReactNode {
   const words = useWords()
-  const say = usePartWords(BRIEFING_TEXTS)
+  const say = useWords(BRIEFING_TEXTS).t
   const moments = momentsAhead(words, session)
   const isKnown = moments.some(({ ordinal }) => String(ordinal) === fields.until)
   return (

@@ -1,6 +1,6 @@
 /** Exports of the current moment: pictures, storyboard, files and commands. */
 import { castOf } from '#derive/diagram/lanes.ts'
-import { EXPORT_TEXTS } from '#content/locales/parts/exports.ts'
+import { SHARE_TEXTS } from '#content/locales/features/share.ts'
 import { mermaid, MERMAID_DRAWS } from '#derive/text/mermaid.ts'
 import { plantuml } from '#derive/text/plantuml.ts'
 import type { SequenceOptions } from '#derive/text/sequence.ts'
@@ -12,7 +12,6 @@ import { type ReactNode, useState } from 'react'
 import { Button } from '../../widgets/Button.tsx'
 import { useApp, useWords } from '../../widgets/context.ts'
 import { laneDetail, laneName } from '../../widgets/names.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { Copy } from './Copy.tsx'
 import { sharedApps } from './curl.ts'
 import { fileName, saveBlob, saveText } from './files.ts'
@@ -27,7 +26,7 @@ function useName(): () => string {
 }
 
 export function Pictures(): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(SHARE_TEXTS)
   const name = useName()
   const svg = (): void => {
     const picture = pictureOfDiagram()
@@ -69,10 +68,10 @@ function useSequence(): () => SequenceOptions {
 
 export function Files(): ReactNode {
   const { store } = useApp()
-  const { t } = useWords()
+  const { t } = useWords(SHARE_TEXTS)
   const name = useName()
   const options = useSequence()
-  const say = usePartWords(EXPORT_TEXTS)
+  const say = useWords(SHARE_TEXTS).t
   const [length, setLength] = useState(0)
   const branch = () => currentBranch(store.getState())
   const saveMermaid = (): void => {
@@ -108,8 +107,8 @@ export function Files(): ReactNode {
 
 export function Curl(): ReactNode {
   const { store } = useApp()
-  const { t } = useWords()
-  const say = usePartWords(EXPORT_TEXTS)
+  const { t } = useWords(SHARE_TEXTS)
+  const say = useWords(SHARE_TEXTS).t
   const apps = sharedApps(currentBranch(store.getState()).document)
   const [n, setN] = useState(0)
   const app = apps[n]

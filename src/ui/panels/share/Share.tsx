@@ -2,14 +2,14 @@
  * Dialog for sharing the current moment: a link with a title and a note, a QR code, an embed, pictures; the scenario
  * and the run as files; an app as a command.
  */
-import { BRIEFING_TEXTS } from '#content/locales/parts/briefing.ts'
+import { SHARE_TEXTS } from '#content/locales/features/share.ts'
+import { BRIEFING_TEXTS } from '#content/locales/features/briefing.ts'
 import type { LinkBriefing } from '#model/link/types.ts'
 import { linkOf } from '#store/links/link.ts'
 import type { Session } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useApp, useWords } from '../../widgets/context.ts'
 import { DialogFrame } from '../../widgets/DialogFrame.tsx'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { LONGEST_QR, Qr } from '../../widgets/Qr.tsx'
 import { UntilField, WordsFields } from './BriefingForm.tsx'
 import { Copy } from './Copy.tsx'
@@ -35,7 +35,7 @@ export function useLink(session: Session, briefing: LinkBriefing | null): string
 }
 
 function QrOf({ text }: { readonly text: string }): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(SHARE_TEXTS)
   return (
     <figure className={styles.qr}>
       <Qr text={text} />
@@ -61,7 +61,7 @@ interface WordsPartProps {
 
 /** Section for the link's texts; opened initially if any of them is filled in. */
 function WordsPart({ session, form, isBare, onBare }: WordsPartProps): ReactNode {
-  const say = usePartWords(BRIEFING_TEXTS)
+  const say = useWords(BRIEFING_TEXTS).t
   const [wasWritten] = useState(form.briefing !== null)
   return (
     <details className={styles.words} open={wasWritten}>
@@ -78,7 +78,7 @@ function WordsPart({ session, form, isBare, onBare }: WordsPartProps): ReactNode
 }
 
 function LinkPart({ session }: { readonly session: Session }): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(SHARE_TEXTS)
   const form = useBriefing(session)
   const [isBare, setBare] = useState(false)
   const made = useLink(session, form.briefing)
@@ -112,7 +112,7 @@ function LinkPart({ session }: { readonly session: Session }): ReactNode {
 
 export function Share(): ReactNode {
   const { store } = useApp()
-  const { t } = useWords()
+  const { t } = useWords(SHARE_TEXTS)
   // The moment at which the dialog was opened, even if the run continues playing.
   const [session] = useState(() => store.getState())
   return (

@@ -1,4 +1,5 @@
 /** Chart of the dominant shares over time: the framework with the lowest share gets the next offer. */
+import { SHARES_TEXTS } from '#content/locales/features/shares.ts'
 import { orderNow, whoIsNext } from '#derive/panels/allocationTable.ts'
 import { sharesAt, type ShareLine } from '#derive/panels/seriesIndex.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -86,7 +87,7 @@ function nextOf(lines: readonly ShareLine[], trace: TraceStore, ordinal: number)
 
 export function Shares({ closes = false }: Closing): ReactNode {
   const { store } = useApp()
-  const { t, number, maybe, colon } = useWords()
+  const { t, number, maybe, colon } = useWords(SHARES_TEXTS)
   const moment = useMoment()
   usePast(moment.ordinal)
   const { trace, scenario } = currentBranch(store.getState())

@@ -1,12 +1,11 @@
 /** Menu that saves the storyboard as one picture, or clears it. */
-import { STORYBOARD_TEXTS } from '#content/locales/parts/storyboard.ts'
+import { STORYBOARD_TEXTS } from '#content/locales/features/storyboard.ts'
 import { titleOf } from '#store/links/builtIn.ts'
 import { currentBranch, type SavedFrame } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { IconButton } from '../../widgets/Button.tsx'
-import { useApp } from '../../widgets/context.ts'
+import { useApp, useWords } from '../../widgets/context.ts'
 import { MenuButton } from '../../widgets/Menu.tsx'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { fileName, saveBlob, saveText } from '../share/files.ts'
 import { pngOf } from '../share/picture.ts'
 import { storyboardPicture } from './frames.ts'
@@ -19,7 +18,7 @@ interface SaveMenuProps {
 
 export function SaveMenu({ frames, onClear }: SaveMenuProps): ReactNode {
   const { store } = useApp()
-  const say = usePartWords(STORYBOARD_TEXTS)
+  const say = useWords(STORYBOARD_TEXTS).t
   const name = (): string => `${fileName(titleOf(currentBranch(store.getState()).document, 'en'))}-storyboard`
   const picture = async () => storyboardPicture(await unpacked(frames))
   const svg = async (): Promise<void> => saveText(`${name()}.svg`, 'image/svg+xml', (await picture()).svg)

@@ -2,14 +2,13 @@
  * The storyboard as a strip below the diagram, with its frames in order and buttons to add the current moment or all
  * twelve steps.
  */
-import { STORYBOARD_TEXTS } from '#content/locales/parts/storyboard.ts'
+import { STORYBOARD_TEXTS } from '#content/locales/features/storyboard.ts'
 import { LONGEST_CAPTION } from '#store/persistence/workspace.ts'
 import { currentBranch, type SavedFrame } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Button, CommandButton, IconButton, useChord } from '../../widgets/Button.tsx'
 import { useApp, useBranch, useOpenPanels, useWords } from '../../widgets/context.ts'
 import { Icon } from '../../widgets/Icon.tsx'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { inLight, type Picture, pictureOfDiagram } from '../share/picture.ts'
 import { captionOf, stepCaption } from './captions.ts'
 import { type Frame, imageUrl, movedFrame, withCaption, withFrame, withoutFrame } from './frames.ts'
@@ -49,7 +48,7 @@ interface FrameProps {
 
 function FrameItem({ frames, frame, n, change, focusOn }: FrameProps): ReactNode {
   const { intents } = useApp()
-  const say = usePartWords(STORYBOARD_TEXTS)
+  const say = useWords(STORYBOARD_TEXTS).t
   const url = usePictureUrl(frame)
   const { caption, ordinal, at } = frame
   const place = { n: n + 1 }
@@ -156,7 +155,7 @@ function useSteps(change: Change): { readonly draw: () => void; readonly count: 
 }
 
 function Head({ frames, change }: { readonly frames: readonly SavedFrame[]; readonly change: Change }): ReactNode {
-  const say = usePartWords(STORYBOARD_TEXTS)
+  const say = useWords(STORYBOARD_TEXTS).t
   const { draw, count, drawer } = useSteps(change)
   return (
     <div className={styles.head}>
@@ -193,7 +192,7 @@ function focusIn(strip: HTMLElement | null, n: number, by: 1 | -1 | null): void 
 }
 
 export function StoryboardStrip(): ReactNode {
-  const say = usePartWords(STORYBOARD_TEXTS)
+  const say = useWords(STORYBOARD_TEXTS).t
   const [frames, change] = useBoard()
   const add = useAdding()
   const chord = useChord('addMoment')

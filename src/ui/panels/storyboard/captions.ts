@@ -1,5 +1,5 @@
 /** Default captions of storyboard frames: the headline that the page shows at that moment. */
-import { AFTER_TEXTS } from '#content/locales/parts/after.ts'
+import { AFTER_TEXTS } from '#content/locales/features/aftermath.ts'
 import type { Words } from '#content/locales/words.ts'
 import { actedMoment, aftermathAt } from '#derive/narration/aftermath.ts'
 import { stepCause } from '#derive/narration/stepCause.ts'

@@ -1,8 +1,7 @@
 /** The fields of an app's form, in sections, each with Marathon's original error message. */
-import { SUBMITTING_TEXTS } from '#content/locales/parts/submitting.ts'
+import { SUBMIT_TEXTS } from '#content/locales/features/submit.ts'
 import { type ReactNode, useId, useState } from 'react'
 import { useWords } from '../../widgets/context.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { adviceOf } from './advice.ts'
 import { type Doc, type Field, type Section, SECTIONS } from './appForm.ts'
 import styles from './submit.module.css'
@@ -32,8 +31,8 @@ function useTyped({ field, doc, onChange }: OneProps): readonly [string, (text: 
 
 function One(props: OneProps): ReactNode {
   const { field, errors } = props
-  const { t, maybe } = useWords()
-  const say = usePartWords(SUBMITTING_TEXTS)
+  const { t, maybe } = useWords(SUBMIT_TEXTS)
+  const say = useWords(SUBMIT_TEXTS).t
   const id = useId()
   const [text, type] = useTyped(props)
   const told = errors.get(field.id) ?? []
@@ -87,7 +86,7 @@ function One(props: OneProps): ReactNode {
 
 /** A section of the form. It is initially open if one of its fields has an error or a value. */
 function Part({ section, ...rest }: AppFieldsProps & { readonly section: Section }): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(SUBMIT_TEXTS)
   const fields = (
     <div className={styles.fields}>
       {section.fields.map((field) => (

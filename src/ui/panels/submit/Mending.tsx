@@ -1,5 +1,5 @@
 /** Mistakes of an app document by line, with suggestions, and buttons for automatic corrections. */
-import { BRING } from '#content/locales/parts/bring.ts'
+import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { isMendable, judgeText, type Mistake, settingFor } from '#model/bring/judge.ts'
 import { filled, findNear, mended, placeholderNames } from '#model/bring/near.ts'
 import type { ClusterView } from '#model/marathon/answer.ts'
@@ -9,14 +9,13 @@ import { type ReactNode, useId, useState } from 'react'
 import { partBranch } from '../../acting/branchName.ts'
 import { Button } from '../../widgets/Button.tsx'
 import { useApp, useWords } from '../../widgets/context.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { readText } from './judge.ts'
 import styles from './submit.module.css'
 
 const MOST_SHOWN = 12
 
 function Line({ mistake: { line, path, words, advice } }: { readonly mistake: Mistake }): ReactNode {
-  const say = usePartWords(BRING)
+  const say = useWords(IMPORT_TEXTS).t
   const tell = say as (key: string, params: object) => string
   return (
     <li>
@@ -29,7 +28,7 @@ function Line({ mistake: { line, path, words, advice } }: { readonly mistake: Mi
 
 /** Input fields for the placeholders of a template. */
 function Placeholders({ text, setText }: { text: string; setText: (text: string) => void }): ReactNode {
-  const say = usePartWords(BRING)
+  const say = useWords(IMPORT_TEXTS).t
   const id = useId()
   const names = placeholderNames(findNear(text))
   const [values, setValues] = useState<Readonly<Record<string, string>>>({})
@@ -70,7 +69,7 @@ function mistakesIn(text: string, cluster: ClusterView): readonly Mistake[] {
 export function Mending({ text, setText, cluster, framework, lines }: MendingProps): ReactNode {
   const { store, intents } = useApp()
   const words = useWords()
-  const say = usePartWords(BRING)
+  const say = useWords(IMPORT_TEXTS).t
   const { doc } = readText(text)
   const mistakes = mistakesIn(text, cluster)
   if (mistakes.length === 0) return null
@@ -79,7 +78,7 @@ export function Mending({ text, setText, cluster, framework, lines }: MendingPro
   const change = (): void => {
     if (setting === null) return
     const document = withMarathonSettings(currentBranch(store.getState()).document, framework, setting)
-    intents.editFrom(document, 0, partBranch(words, BRING, 'mend.settings'))
+    intents.editFrom(document, 0, partBranch(words, IMPORT_TEXTS, 'mend.settings'))
   }
   return (
     <div className={styles.mending}>

@@ -2,7 +2,7 @@
  * Checks before an app is submitted whether it would fit on an agent. If not, shows why, with a picture and a suitable
  * new agent.
  */
-import { WHY_TEXTS } from '#content/locales/parts/why.ts'
+import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { type Forecast, forecast, forecastRooms } from '#derive/why/forecast.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { normalisedApp } from '#model/marathon/write.ts'
@@ -13,7 +13,6 @@ import { Button } from '../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../widgets/context.ts'
 import { Icon } from '../../widgets/Icon.tsx'
 import { useMoment } from '../../widgets/moment.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { Rooms } from '../why/Rooms.tsx'
 import { fixText, whyText } from '../why/whyText.ts'
 import styles from './submit.module.css'
@@ -46,7 +45,7 @@ interface RoomProps {
 export function NoRoom({ found, framework }: RoomProps): ReactNode {
   const page = useApp()
   const words = useWords()
-  const say = usePartWords(WHY_TEXTS)
+  const say = useWords(WHY_TEXTS).t
   const { fit, wanted, cause, newAgent } = found
   if (newAgent === null) return null
   const why = cause ? whyText(words, cause.why, cause.facts, framework) : ''

@@ -1,7 +1,7 @@
 /**
  * Dialog to submit or update an app: a form and JSON for the same text, validated by Marathon's own rules while typing.
  */
-import { SUBMITTING_TEXTS } from '#content/locales/parts/submitting.ts'
+import { SUBMIT_TEXTS } from '#content/locales/features/submit.ts'
 import { type ClusterView, EMPTY_CLUSTER } from '#model/marathon/answer.ts'
 import { appsAt } from '#derive/panels/seriesIndex.ts'
 import { planned } from '#store/links/planned.ts'
@@ -15,7 +15,6 @@ import { useApp, useBranch, useWords } from '../../widgets/context.ts'
 import { DialogFrame } from '../../widgets/DialogFrame.tsx'
 import { DraftNote } from '../../widgets/DraftNote.tsx'
 import { Icon } from '../../widgets/Icon.tsx'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { Tabs } from '../../widgets/Tabs.tsx'
 import { type Draft, useDraft } from '../../widgets/useDraft.ts'
 import { perform } from '../../acting/perform.ts'
@@ -72,7 +71,7 @@ function changeText(session: Session, id: string): string {
 }
 
 function Verdict({ judgement }: { readonly judgement: Judgement }): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(SUBMIT_TEXTS)
   const whole = judgement.errors.get('') ?? []
   const good = judgement.status < 300
   return (
@@ -111,7 +110,7 @@ function FormTab({
   judgement: Judgement
   toJson: () => void
 }): ReactNode {
-  const { t, list } = useWords()
+  const { t, list } = useWords(SUBMIT_TEXTS)
   const read = readText(text)
   if (read.doc === null) {
     return (
@@ -135,7 +134,7 @@ function FormTab({
 }
 
 function Examples({ choose }: { readonly choose: (text: string) => void }): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(SUBMIT_TEXTS)
   return (
     <p className={styles.examples}>
       {t('submit.example')}
@@ -157,7 +156,7 @@ function Choose({
   options: readonly string[]
   onChange: (value: string) => void
 }): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(SUBMIT_TEXTS)
   if (options.length < 2) return null
   return (
     <label className={styles.choose}>
@@ -268,11 +267,11 @@ function Content({ tab, about, writing, toJson }: ContentProps): ReactNode {
 /** `about`: id of the app to update, or null for a new one. */
 export function SubmitDialog({ about }: { readonly about: string | null }): ReactNode {
   const { panels } = useApp()
-  const { t } = useWords()
+  const { t } = useWords(SUBMIT_TEXTS)
   const writing = useWriting(about)
   const { text, judgement, force, setForce } = writing
   const [tab, setTab] = useState<'form' | 'json'>(() => (readText(text).doc === null ? 'json' : 'form'))
-  const say = usePartWords(SUBMITTING_TEXTS)
+  const say = useWords(SUBMIT_TEXTS).t
   const form = useRef<HTMLFormElement>(null)
   const isRefused = judgement.status >= 300
   const isBrought = planned.getState().refused.some((one) => one.text === text)
@@ -337,7 +336,7 @@ function JsonTab({
   judgement: Judgement
   told: readonly string[]
 }): ReactNode {
-  const { t } = useWords()
+  const { t } = useWords(SUBMIT_TEXTS)
   return (
     <>
       <textarea

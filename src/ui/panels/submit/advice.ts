@@ -1,5 +1,5 @@
 /** Hint about the expected value of a refused field, shown next to Marathon's own message. */
-import type { SUBMITTING_TEXTS } from '#content/locales/parts/submitting.ts'
+import type { SUBMIT_TEXTS } from '#content/locales/features/submit.ts'
 
 const ADVICE = {
   id: 'id',
@@ -20,7 +20,7 @@ const ADVICE = {
   backoff: 'number',
   backoffFactor: 'number',
   maxDelay: 'number',
-} as const satisfies Readonly<Record<string, keyof (typeof SUBMITTING_TEXTS)['en']>>
+} as const satisfies Readonly<Record<string, keyof (typeof SUBMIT_TEXTS)['en']>>
 
 export type Advice = (typeof ADVICE)[keyof typeof ADVICE] | 'other'
 

@@ -1,9 +1,10 @@
 /** Copies the run as shown in the view: as a Markdown table, text, or a Mermaid diagram. */
+import { TRANSCRIPT_TEXTS } from '#content/locales/features/transcript.ts'
 import { castOf } from '#derive/diagram/lanes.ts'
 import { mermaid } from '#derive/text/mermaid.ts'
 import { traceText } from '#derive/text/text.ts'
 import { markdownTable, type Transcript } from '#derive/panels/transcript.ts'
-import type { Words } from '#content/locales/words.ts'
+import type { FeatureWords } from '#content/locales/words.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../../widgets/Button.tsx'
@@ -19,7 +20,12 @@ type Format = (typeof FORMATS)[number]
 /** Upper limit of copied rows, for documents and tickets; the command line prints all. */
 export const MOST_ROWS = 5000
 
-function textOf(format: Format, words: Words, session: Session, table: Transcript): string {
+function textOf(
+  format: Format,
+  words: FeatureWords<typeof TRANSCRIPT_TEXTS.en>,
+  session: Session,
+  table: Transcript,
+): string {
   const { trace, scenario } = currentBranch(session)
   const { depth, dialect } = session.view
   const cast = castOf(scenario)
@@ -48,7 +54,7 @@ function textOf(format: Format, words: Words, session: Session, table: Transcrip
 
 export function CopyRun({ table }: { readonly table: Transcript }): ReactNode {
   const { store } = useApp()
-  const words = useWords()
+  const words = useWords(TRANSCRIPT_TEXTS)
   const { t } = words
   const [copied, copy] = useCopy<Format>()
   return (

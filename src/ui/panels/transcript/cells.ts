@@ -1,4 +1,5 @@
 /** Texts of the cells in a row of the transcript. */
+import { TRANSCRIPT_TEXTS } from '#content/locales/features/transcript.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { TranscriptRow } from '#derive/panels/transcript.ts'
 import { recordAt } from '#model/trace/decode.ts'
@@ -28,7 +29,7 @@ export function cellsOf(words: Words, session: Session, row: TranscriptRow): Rea
     from: nameOf(row.from),
     to: nameOf(row.to),
     message: row.step > 0 ? `${row.step} ${title}` : title,
-    arrives: row.isLost ? t('transcript.lost', { when: ended }) : ended,
+    arrives: row.isLost ? words.with(TRANSCRIPT_TEXTS).t('transcript.lost', { when: ended }) : ended,
     sentence: sentenceOf(told),
   }
 }

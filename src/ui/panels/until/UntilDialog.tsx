@@ -2,9 +2,10 @@
  * Dialog “Run until”: the condition and its subject, the progress of the search, and options if the condition is never
  * met.
  */
+import { UNTIL_TEXTS } from '#content/locales/features/until.ts'
 import { CONDITIONS, type Condition } from '#derive/search/until.ts'
 import { MESSAGE_KINDS } from '#model/messages/catalogue.ts'
-import type { Words } from '#content/locales/words.ts'
+import type { FeatureWords } from '#content/locales/words.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { MessageKind } from '#model/messages/catalogue.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -57,7 +58,7 @@ function launchables({ actions, frameworks }: Scenario): readonly string[] {
 
 export function UntilDialog(): ReactNode {
   const { panels } = useApp()
-  const { t } = useWords()
+  const { t } = useWords(UNTIL_TEXTS)
   const scenario = useBranch((branch) => branch.scenario)
   const draft = useFieldsDraft('until', () => FIRST)
   const wish = fitting(draft.fields, scenario)
@@ -75,7 +76,7 @@ export function UntilDialog(): ReactNode {
   const actions = (
     <>
       <Button onClick={() => (until.running ? until.stop() : closeDialog(panels))}>
-        {t(until.running ? 'until.stop' : 'dialog.cancel')}
+        {until.running ? t('until.stop') : t('dialog.cancel')}
       </Button>
       <Button look="primary" type="submit" form="run-until" disabled={condition === null || until.running}>
         {t('until.do')}
@@ -122,7 +123,7 @@ interface FieldsProps {
 }
 
 function Fields({ wish, change, scenario }: FieldsProps): ReactNode {
-  const words = useWords()
+  const words = useWords(UNTIL_TEXTS)
   const { t } = words
   const { kind } = wish
   if (kind === 'message') return <MessageFields wish={wish} change={change} words={words} />
@@ -157,7 +158,11 @@ function Fields({ wish, change, scenario }: FieldsProps): ReactNode {
   )
 }
 
-function MessageFields({ wish, change, words }: Omit<FieldsProps, 'scenario'> & { readonly words: Words }): ReactNode {
+function MessageFields({
+  wish,
+  change,
+  words,
+}: Omit<FieldsProps, 'scenario'> & { readonly words: FeatureWords<typeof UNTIL_TEXTS.en> }): ReactNode {
   const { t } = words
   return (
     <>
@@ -189,7 +194,7 @@ interface OutcomeProps {
 }
 
 function Outcome({ until, condition }: OutcomeProps): ReactNode {
-  const words = useWords()
+  const words = useWords(UNTIL_TEXTS)
   const { running, looked, ended } = until
   const further = ended !== null && ended.how !== 'stopped' && !(ended.how === 'halted' && ended.why !== 'until')
   return (
@@ -207,11 +212,14 @@ function Outcome({ until, condition }: OutcomeProps): ReactNode {
   )
 }
 
-function lookedText({ t, seconds, number }: Words, looked: Until['looked']): string {
+function lookedText({ t, seconds, number }: FeatureWords<typeof UNTIL_TEXTS.en>, looked: Until['looked']): string {
   return t('until.looking', { n: number(looked?.records ?? 0), s: seconds(looked?.at ?? 0) })
 }
 
-function endText({ t, seconds, number }: Words, ended: NonNullable<Until['ended']>): string {
+function endText(
+  { t, seconds, number }: FeatureWords<typeof UNTIL_TEXTS.en>,
+  ended: NonNullable<Until['ended']>,
+): string {
   const params = { n: number(ended.records), s: seconds(ended.at) }
   if (ended.how === 'bound') return t('until.bound', params)
   if (ended.how === 'halted') return t(ended.why === 'until' ? 'until.ended' : 'until.never', params)

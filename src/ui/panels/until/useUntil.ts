@@ -2,6 +2,7 @@
  * Runs the dialog's search: reports its progress, moves the cursor to the result, and can continue after the search
  * limit.
  */
+import { UNTIL_TEXTS } from '#content/locales/features/until.ts'
 import type { Condition } from '#derive/search/until.ts'
 import { searchAhead, type Ended, type Looked } from '#store/playback/until.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -22,7 +23,7 @@ export interface Until {
 
 export function useUntil(): Until {
   const app = useApp()
-  const { t, seconds } = useWords()
+  const { t, seconds } = useWords(UNTIL_TEXTS)
   const stopper = useRef<AbortController | null>(null)
   const [looked, setLooked] = useState<Looked | null>(null)
   const [running, setRunning] = useState(false)

@@ -1,15 +1,14 @@
 /** Collapsed details of an explanation: Marathon's checks, the newest offer of each agent, decline filters. */
-import { WHY_TEXTS } from '#content/locales/parts/why.ts'
+import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Explanation } from '#model/questions.ts'
 import type { FunnelStep } from '#model/trace/series.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../../widgets/context.ts'
 import { agentName } from '../../widgets/names.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import styles from './why.module.css'
 
 function Funnel({ steps }: { readonly steps: readonly FunnelStep[] }): ReactNode {
-  const { t, number } = useWords()
+  const { t, number } = useWords(WHY_TEXTS)
   return (
     <table className={styles.table}>
       <caption>{t('why.funnel')}</caption>
@@ -34,7 +33,7 @@ function Funnel({ steps }: { readonly steps: readonly FunnelStep[] }): ReactNode
 }
 
 function Offers({ offers }: Pick<Explanation, 'offers'>): ReactNode {
-  const words = useWords()
+  const words = useWords(WHY_TEXTS)
   const { t } = words
   if (offers.length === 0) return null
   return (
@@ -55,7 +54,7 @@ function Offers({ offers }: Pick<Explanation, 'offers'>): ReactNode {
 
 function Refusals({ refusals }: Pick<Explanation, 'refusals'>): ReactNode {
   const words = useWords()
-  const say = usePartWords(WHY_TEXTS)
+  const say = useWords(WHY_TEXTS).t
   if (refusals.length === 0) return null
   return (
     <>
@@ -72,7 +71,7 @@ function Refusals({ refusals }: Pick<Explanation, 'refusals'>): ReactNode {
 }
 
 function Filters({ filters, at }: Pick<Explanation, 'filters' | 'at'>): ReactNode {
-  const words = useWords()
+  const words = useWords(WHY_TEXTS)
   const { t, seconds, duration } = words
   if (filters.length === 0) return null
   return (
@@ -90,7 +89,7 @@ function Filters({ filters, at }: Pick<Explanation, 'filters' | 'at'>): ReactNod
 }
 
 export function Checks({ told }: { readonly told: Explanation }): ReactNode {
-  const say = usePartWords(WHY_TEXTS)
+  const say = useWords(WHY_TEXTS).t
   const { funnel, offers, refusals, filters, at } = told
   const looked = funnel[0]?.processed ?? 0
   if (looked === 0 && refusals.length === 0 && filters.length === 0) return null

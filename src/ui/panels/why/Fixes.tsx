@@ -3,7 +3,7 @@
  * without a change.
  */
 import type { Fix, Remedies, Subject } from '#model/questions.ts'
-import { WHY_TEXTS } from '#content/locales/parts/why.ts'
+import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { applyPatch } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { printScenario } from '#model/scenario/print.ts'
@@ -12,7 +12,6 @@ import type { Cursor } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useMemo } from 'react'
 import { useApp, useWords } from '../../widgets/context.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { useAsked } from './useAsked.ts'
 import { fixText } from './whyText.ts'
 import styles from './why.module.css'
@@ -31,7 +30,7 @@ function longEnough(document: ScenarioDocument, launchesAtMs: number): ScenarioD
 function One({ document, fix }: { readonly document: ScenarioDocument; readonly fix: Fix }): ReactNode {
   const app = useApp()
   const words = useWords()
-  const say = usePartWords(WHY_TEXTS)
+  const say = useWords(WHY_TEXTS).t
   const text = fixText(words, fix.does, fix.facts)
   const open = (): void => {
     const patched = applyPatch(document, fix.change)
@@ -61,7 +60,7 @@ function isComing({ fixes, launchesAnywayAtMs, changesTried }: Remedies): boolea
 }
 
 function List({ fixes, document }: { readonly fixes: readonly Fix[]; readonly document: ScenarioDocument }): ReactNode {
-  const say = usePartWords(WHY_TEXTS)
+  const say = useWords(WHY_TEXTS).t
   if (fixes.length === 0) return null
   return (
     <section className={styles.part} aria-label={say('fixes')}>
@@ -78,7 +77,7 @@ function List({ fixes, document }: { readonly fixes: readonly Fix[]; readonly do
 }
 
 function Note({ remedies }: { readonly remedies: Remedies }): ReactNode {
-  const say = usePartWords(WHY_TEXTS)
+  const say = useWords(WHY_TEXTS).t
   const { number } = useWords()
   const { fixes, launchesAnywayAtMs, changesTried } = remedies
   const anyway = launchesAnywayAtMs === null ? null : number(launchesAnywayAtMs / 1000, 1)
@@ -99,7 +98,7 @@ export function Fixes({
   readonly cursor: Cursor
   readonly document: ScenarioDocument
 }): ReactNode {
-  const say = usePartWords(WHY_TEXTS)
+  const say = useWords(WHY_TEXTS).t
   const text = useMemo(() => printScenario(document), [document])
   const record = cursor.ordinal < 0 ? {} : { record: cursor.ordinal }
   const [asked] = useAsked([{ kind: 'fixes', text, subject, at: Math.floor(cursor.at), ...record }])

@@ -1,9 +1,8 @@
 /** The limit of a role as a bar: used and free parts, and the part of another instance that exceeds the limit. */
-import { WHY_TEXTS } from '#content/locales/parts/why.ts'
+import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { WhyFacts } from '#model/questions.ts'
 import { type ReactNode, useId } from 'react'
 import { useWords } from '../../widgets/context.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { roomText } from './whyText.ts'
 import styles from './rooms.module.css'
 
@@ -12,7 +11,7 @@ const HEIGHT = 28
 
 export function Limit({ facts }: { readonly facts: WhyFacts }): ReactNode {
   const words = useWords()
-  const say = usePartWords(WHY_TEXTS)
+  const say = useWords(WHY_TEXTS).t
   const hatch = useId()
   const { role = '', resource = 'cpus' } = facts
   const [limit, used, needed] = [Number(facts['limit']), Number(facts['used']), Number(facts['needed'])]

@@ -1,6 +1,6 @@
 /** Explains an offer: the allocation run that granted it, and the choice of the framework and the agent. */
 import type { QuestionMap, WhyAgent, WhyFramework } from '#model/questions.ts'
-import { WHY_TEXTS } from '#content/locales/parts/why.ts'
+import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { OfferPoint } from '#model/trace/series.ts'
 import { lastAtMost } from '#base/search.ts'
@@ -9,7 +9,6 @@ import { currentBranch, type Session } from '#store/session/session.ts'
 import { type ReactNode, useState } from 'react'
 import { useApp, useWords } from '../../widgets/context.ts'
 import { agentName, frameworkName, shortOffer } from '../../widgets/names.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { amounts } from '../../wording/sentence.ts'
 import { useAsked } from './useAsked.ts'
 import styles from './why.module.css'
@@ -44,7 +43,7 @@ export function firstOffer({ selection, cursor }: Session, trace: TraceStore): s
 function Order({ why }: { readonly why: WhyFramework }): ReactNode {
   const words = useWords()
   const { number, maybe } = words
-  const say = usePartWords(WHY_TEXTS)
+  const say = useWords(WHY_TEXTS).t
   const { order, passedOver, framework, role, agent } = why
   const isGot = (one: { framework: string; role: string }): boolean => one.framework === framework && one.role === role
   const outcome = (one: { framework: string; role: string }): string => {
@@ -82,7 +81,7 @@ function Order({ why }: { readonly why: WhyFramework }): ReactNode {
 
 function Agents({ why }: { readonly why: WhyAgent }): ReactNode {
   const words = useWords()
-  const say = usePartWords(WHY_TEXTS)
+  const say = useWords(WHY_TEXTS).t
   const { others, framework } = why
   if (others.length === 0) return <p>{say('only')}</p>
   return (
@@ -107,7 +106,7 @@ function Agents({ why }: { readonly why: WhyAgent }): ReactNode {
 
 function Answer({ answer }: { readonly answer: QuestionMap['offer']['answer'] }): ReactNode {
   const words = useWords()
-  const say = usePartWords(WHY_TEXTS)
+  const say = useWords(WHY_TEXTS).t
   const { framework: why, agent: whyAgent } = answer
   if (!why || !whyAgent) return <p>{say('unknown')}</p>
   const { run, trigger, stage, role } = why
@@ -130,7 +129,7 @@ function Answer({ answer }: { readonly answer: QuestionMap['offer']['answer'] })
 
 function Asked({ offer }: { readonly offer: string }): ReactNode {
   const { store } = useApp()
-  const say = usePartWords(WHY_TEXTS)
+  const say = useWords(WHY_TEXTS).t
   const [of] = useState(() => {
     const session = store.getState()
     return { text: printScenario(currentBranch(session).document), at: Math.floor(session.cursor.at) }
@@ -144,7 +143,7 @@ function Asked({ offer }: { readonly offer: string }): ReactNode {
 export function OfferWhy(): ReactNode {
   const { store } = useApp()
   const words = useWords()
-  const say = usePartWords(WHY_TEXTS)
+  const say = useWords(WHY_TEXTS).t
   const session = store.getState()
   const { trace } = currentBranch(session)
   const [offer, setOffer] = useState(() => firstOffer(session, trace))

@@ -2,15 +2,14 @@
  * An agent as a block, with the blocks of its tasks and that of one more instance in its free corner: outlined if it
  * fits, hatched where it exceeds the free resources.
  */
-import { WHY_TEXTS } from '#content/locales/parts/why.ts'
-import type { Words } from '#content/locales/words.ts'
+import { WHY_TEXTS } from '#content/locales/features/why.ts'
+import type { FeatureWords, Words } from '#content/locales/words.ts'
 import type { Occupant } from '#derive/why/occupants.ts'
 import { areaOf, type Rectangle, roomPicture, type Scale } from '#derive/why/picture.ts'
 import type { AgentRoom, Misfit } from '#model/questions.ts'
 import { type ReactNode, useId } from 'react'
 import { useWords } from '../../widgets/context.ts'
 import { agentName, frameworkName } from '../../widgets/names.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { Label } from './Label.tsx'
 import { portsText, roomText } from './whyText.ts'
 import styles from './rooms.module.css'
@@ -22,7 +21,7 @@ const RESOURCES: Readonly<Record<string, string>> = {
   InsufficientGpus: 'gpus',
 }
 
-type Say = ReturnType<typeof usePartWords<typeof WHY_TEXTS.en>>
+type Say = FeatureWords<typeof WHY_TEXTS.en>['t']
 
 function missingText(words: Words, say: Say, { reason, needed = '', offered = '' }: Misfit): string {
   const resource = RESOURCES[reason]
@@ -74,7 +73,7 @@ interface RoomProps {
 
 export function Room({ name, room, asks, scale, occupants }: RoomProps): ReactNode {
   const words = useWords()
-  const say = usePartWords(WHY_TEXTS)
+  const say = useWords(WHY_TEXTS).t
   const hatch = useId()
   const shape = roomPicture(areaOf(asks), room, scale, occupants)
   const wrong = faults(words, say, room)

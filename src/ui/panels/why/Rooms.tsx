@@ -1,12 +1,11 @@
 /** Shows one more instance of an app to scale, and how it fits on each agent. */
-import { WHY_TEXTS } from '#content/locales/parts/why.ts'
+import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Occupant } from '#derive/why/occupants.ts'
 import { areaOf, scaleOf } from '#derive/why/picture.ts'
 import type { AgentRoom } from '#model/questions.ts'
 import type { CSSProperties, ReactNode } from 'react'
 import { useWords } from '../../widgets/context.ts'
 import { useMedia } from '../../widgets/media.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { hasRoomFor, Label } from './Label.tsx'
 import { Room } from './Room.tsx'
 import { roomText } from './whyText.ts'
@@ -30,7 +29,7 @@ interface RoomsProps {
 
 export function Rooms({ name, asks, agents, occupants }: RoomsProps): ReactNode {
   const words = useWords()
-  const say = usePartWords(WHY_TEXTS)
+  const say = useWords(WHY_TEXTS).t
   const isWide = useMedia('(min-width: 1200px)')
   if (asks === '' || agents.length === 0) return null
   const shown = agents.slice(0, MOST_ROOMS)

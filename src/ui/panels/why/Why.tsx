@@ -2,7 +2,7 @@
  * Dialog that explains why an app or framework waits: the main cause, a picture, changes that help, the failed checks;
  * or how an offer was allocated.
  */
-import { WHY_TEXTS } from '#content/locales/parts/why.ts'
+import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { appsAt } from '#derive/panels/seriesIndex.ts'
 import { explain } from '#derive/why/explain.ts'
 import { occupantsAt } from '#derive/why/occupants.ts'
@@ -14,7 +14,6 @@ import { useApp, useBranch, useWords } from '../../widgets/context.ts'
 import { DialogFrame } from '../../widgets/DialogFrame.tsx'
 import { useMoment } from '../../widgets/moment.ts'
 import { frameworkName } from '../../widgets/names.ts'
-import { usePartWords } from '../../widgets/partWords.ts'
 import { Segmented } from '../../widgets/Segmented.tsx'
 import { Checks } from './Checks.tsx'
 import { Fixes } from './Fixes.tsx'
@@ -52,7 +51,7 @@ function Waits({
   readonly framework: string
 }): ReactNode {
   const words = useWords()
-  const say = usePartWords(WHY_TEXTS)
+  const say = useWords(WHY_TEXTS).t
   const { wanted, running, unready = 0, old = 0 } = told.instances
   const counts = { running, wanted, old, all: running + unready }
   if (!told.waiting || told.why === null) return <p className={styles.first}>{say('isWell', { name, ...counts })}</p>
@@ -127,7 +126,7 @@ function firstChoice(session: Session, cursor: Cursor, choices: readonly Choice[
 
 function Waiting({ about, kind }: { readonly about: string | null; readonly kind: 'app' | 'framework' }): ReactNode {
   const { store } = useApp()
-  const say = usePartWords(WHY_TEXTS)
+  const say = useWords(WHY_TEXTS).t
   const cursor = useAskedMoment()
   const session = store.getState()
   const choices = useMemo(() => choicesOf(session, cursor, kind), [session, cursor, kind])
@@ -170,8 +169,8 @@ function firstKind({ selection, cursor }: Session, trace: TraceStore): Kind {
 /** `about`: the id of an app or of a framework. */
 export function Why({ about }: { readonly about: string | null }): ReactNode {
   const { store } = useApp()
-  const { t } = useWords()
-  const say = usePartWords(WHY_TEXTS)
+  const { t } = useWords(WHY_TEXTS)
+  const say = useWords(WHY_TEXTS).t
   const session = store.getState()
   const { trace, scenario } = currentBranch(session)
   const isFramework = scenario.frameworks.some(({ id }) => id === about)

@@ -1,5 +1,5 @@
 /** Texts of causes and changes, with translated names and amounts. */
-import { WHY_TEXTS } from '#content/locales/parts/why.ts'
+import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Params, Sentence, Words } from '#content/locales/words.ts'
 import type { Deed, Why, WhyFacts } from '#model/questions.ts'
 import { componentName, agentName, frameworkName } from '../../widgets/names.ts'

@@ -1,0 +1,69 @@
+/** The texts that `mesoscope.word` knows: the shared ones, and those of features whose keys have a prefix. */
+import { en } from '#content/locales/en/index.ts'
+import { ALLOCATION_TEXTS } from '#content/locales/features/allocation.ts'
+import { APP_TEXTS } from '#content/locales/features/apps.ts'
+import { BESIDE_TEXTS } from '#content/locales/features/beside.ts'
+import { CAPACITY_TEXTS } from '#content/locales/features/capacity.ts'
+import { CONCEPT_TEXTS } from '#content/locales/features/concept.ts'
+import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
+import { GALLERY_TEXTS } from '#content/locales/features/gallery.ts'
+import { HELP_TEXTS } from '#content/locales/features/help.ts'
+import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
+import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
+import { LIVE_TEXTS } from '#content/locales/features/live.ts'
+import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
+import { MARKERS_TEXTS } from '#content/locales/features/markers.ts'
+import { PALETTE_TEXTS } from '#content/locales/features/palette.ts'
+import { PREDICT_TEXTS } from '#content/locales/features/predict.ts'
+import { RUNS_TEXTS } from '#content/locales/features/runs.ts'
+import { SCALE_TEXTS } from '#content/locales/features/scale.ts'
+import { SCENARIO_DIALOG_TEXTS } from '#content/locales/features/scenarioDialog.ts'
+import { SEARCH_TEXTS } from '#content/locales/features/search.ts'
+import { SETTINGS_TEXTS } from '#content/locales/features/settings.ts'
+import { SHARE_TEXTS } from '#content/locales/features/share.ts'
+import { SHARES_TEXTS } from '#content/locales/features/shares.ts'
+import { SUBMIT_TEXTS } from '#content/locales/features/submit.ts'
+import { TRANSCRIPT_TEXTS } from '#content/locales/features/transcript.ts'
+import { UNTIL_TEXTS } from '#content/locales/features/until.ts'
+import { WHY_TEXTS } from '#content/locales/features/why.ts'
+import type { Lang, Sentence } from '#content/locales/words.ts'
+import { zh } from '#content/locales/zh/index.ts'
+
+const FEATURES = [
+  ALLOCATION_TEXTS,
+  APP_TEXTS,
+  BESIDE_TEXTS,
+  CAPACITY_TEXTS,
+  CONCEPT_TEXTS,
+  EDITOR_TEXTS,
+  GALLERY_TEXTS,
+  HELP_TEXTS,
+  INSPECTOR_TEXTS,
+  LESSON_TEXTS,
+  LIVE_TEXTS,
+  MACHINE_TEXTS,
+  MARKERS_TEXTS,
+  PALETTE_TEXTS,
+  PREDICT_TEXTS,
+  RUNS_TEXTS,
+  SCALE_TEXTS,
+  SCENARIO_DIALOG_TEXTS,
+  SEARCH_TEXTS,
+  SETTINGS_TEXTS,
+  SHARE_TEXTS,
+  SHARES_TEXTS,
+  SUBMIT_TEXTS,
+  TRANSCRIPT_TEXTS,
+  UNTIL_TEXTS,
+  WHY_TEXTS,
+] as const
+
+type KeysOf<T> = T extends { readonly en: infer D } ? keyof D : never
+export type Key = keyof typeof en | KeysOf<(typeof FEATURES)[number]>
+
+export function sentenceOf(lang: Lang, key: Key): Sentence {
+  const all: readonly Readonly<Record<string, Sentence>>[] = [{ en, zh }, ...FEATURES].map((texts) => texts[lang])
+  const sentence = all.find((texts) => key in texts)?.[key]
+  if (sentence === undefined) throw new Error(`No text has the key ${key}`)
+  return sentence
+}

@@ -1,0 +1,20 @@
+/** The inspector. */
+export default {
+  'inspector.empty': 'Nothing has happened yet. Play, or select a message to see what it says and why.',
+  'inspector.unselect': 'Clear the selection',
+  'inspector.way': '{from} → {to}',
+  'inspector.sent': 'sent {s}',
+  'inspector.arrived': 'arrives {s}',
+  'inspector.lostAt': 'lost {s}',
+  'inspector.since': 'since {s} s',
+  'inspector.machines': 'State machines',
+  'inspector.books': 'Keeps records of',
+  'inspector.history': 'History',
+  'inspector.event': 'The event that led to it',
+  'inspector.fields': 'Fields',
+  'inspector.copy': 'Copy',
+  'inspector.copied': 'Copied',
+  'receipt.title': 'Source',
+  'receipt.exact': 'exact',
+  'receipt.simplified': 'simplified',
+} as const

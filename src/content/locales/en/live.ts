@@ -1,0 +1,9 @@
+/** The bar of a live cluster. */
+export default {
+  'live.title': 'Live cluster',
+  'live.follows': 'Live',
+  'live.return': 'Back to now',
+  'live.behind': '{s} s behind',
+  'live.nobody': 'Nobody has talked to it yet',
+  'live.talk': '{who}: {what}',
+} as const

@@ -1,0 +1,28 @@
+/** The questions of Predict. */
+export default {
+  'predict.off': 'Stop asking',
+  'predict.intro': 'Play, or go to the next question: the run stops before a decision and asks you.',
+  'predict.next': 'Next question',
+  'predict.none': 'The computed part of this run has no further decisions.',
+  'predict.loading': 'Looking for decisions…',
+  'predict.score': '{right} right, {wrong} wrong so far',
+  'predict.right': 'Right.',
+  'predict.wrong': 'No: {right}.',
+  'predict.again': 'This question comes back later.',
+  'predict.back': 'Asked again: you missed this one.',
+  'predict.framework': 'The allocator looks at {agent}. Which framework gets the offer?',
+  'predict.framework.why':
+    'Allocation run {run} gave {agent} to {framework}. Dominant shares in the order of the sorter: {shares}.',
+  'predict.framework.passed': 'Passed over: {list}.',
+  'predict.answer': '{framework} has an offer of {agent}: {resources}. What does it do?',
+  'predict.answer.accept': '{framework} accepted and used {used}.',
+  'predict.answer.decline': '{framework} declined.',
+  'predict.reason': 'The first check that refused: {reason}.',
+  'predict.noReason': 'It had nothing to launch.',
+  'predict.agent': '{framework} has offers of {agents}. On which agent does it launch?',
+  'predict.agent.why': 'It used {used} of {agent}.',
+  'predict.message': '{name} has arrived at {to}. Which of the twelve messages follows?',
+  'predict.message.why': 'After step {step} comes step {nextStep}: {next}.',
+  'predict.option.accept': 'Accept',
+  'predict.option.decline': 'Decline',
+} as const

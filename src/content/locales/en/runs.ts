@@ -1,0 +1,10 @@
+/** The list of saved runs. */
+export default {
+  'runs.none':
+    'No runs yet. A run is saved here when you change something, mark a moment, or open a scenario of your own.',
+  'runs.note': 'These runs are saved in this browser, each with its branches, markers, storyboards and drafts.',
+  'runs.size': { one: '{count} branch', other: '{count} branches' },
+  'runs.markers': { one: '{count} marker', other: '{count} markers' },
+  'runs.open': 'open now',
+  'runs.delete': 'Delete {name}',
+} as const

@@ -1,0 +1,20 @@
+/** The dialogs that scale an app and kill its tasks. */
+export default {
+  'scale.title': 'Scale an app',
+  'scale.app': 'App',
+  'scale.instances': 'Instances',
+  'scale.force': 'Even if a deployment is running (force)',
+  'scale.do': 'Scale',
+  'scale.none': 'There is no app at this moment. Submit one first.',
+  'kill.title': 'Kill, fail or finish a task',
+  'kill.none': 'No task is running at this moment.',
+  'kill.task': 'Task',
+  'kill.after': 'After a kill',
+  'kill.after.again': 'Marathon launches it again',
+  'kill.after.scale': 'the app gets one instance less (scale)',
+  'kill.after.wipe': 'the instance is deleted with its reservations and volumes (wipe)',
+  'kill.kill': 'Kill',
+  'kill.fail': 'Let it fail',
+  'kill.finish': 'Let it finish',
+  'kill.note': 'A kill is requested by the scheduler. A process fails or finishes by itself.',
+} as const

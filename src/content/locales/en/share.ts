@@ -1,0 +1,28 @@
+/** The Share dialog. */
+export default {
+  long: 'The Mermaid file has {length} characters. Mermaid draws at most {most}, unless the page that shows it raises maxTextSize. At a lower depth it is shorter.',
+  copyWindows: 'Copy for the Windows prompt',
+  'share.title': 'Share this moment',
+  'share.link': 'Link',
+  'share.length': { one: '{count} character', other: '{count} characters' },
+  'share.holds':
+    'The link contains the scenario with your changes, this moment and your view. Nothing is sent to a server.',
+  'share.copy': 'Copy link',
+  'share.embed': 'Embed',
+  'share.copyEmbed': 'Copy embed code',
+  'share.qr': 'QR code of the link',
+  'share.file': 'Save the scenario as a file',
+  'share.lines': 'Save the run as JSON lines',
+  'share.tooLarge': 'This scenario is too large for a link. Save it as a file.',
+  'share.none': 'Making the link…',
+  'share.picture': 'Picture',
+  'share.svg': 'Save the visible part as SVG',
+  'share.png': 'Save the visible part as PNG',
+  'share.files': 'Files',
+  'share.mermaid': 'Save as Mermaid',
+  'share.plantuml': 'Save as PlantUML',
+  'share.filesNote': 'Mermaid and PlantUML files contain the messages up to this moment, at the current depth.',
+  'share.curl': 'App as a curl command',
+  'share.curlApp': 'App',
+  'share.copyCurl': 'Copy command',
+} as const

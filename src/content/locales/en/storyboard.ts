@@ -1,0 +1,23 @@
+/** Texts of the storyboard. */
+export default {
+  title: 'Storyboard',
+  note: 'Go to a moment of the run and add it: its picture and headline come here. They stay with this branch, on this machine.',
+  list: 'Chosen moments',
+  count: { one: '{count} moment', other: '{count} moments' },
+  add: 'Add this moment',
+  addTip: 'Add the moment on the screen',
+  allSteps: 'All 12 steps',
+  someSteps: { one: 'The {count} step of this run', other: 'The {count} steps of this run' },
+  present: 'Present',
+  place: '{n} of {count}',
+  handout: 'Print',
+  caption: 'Caption of picture {n}',
+  earlier: 'Move picture {n} to the left',
+  later: 'Move picture {n} to the right',
+  remove: 'Remove picture {n}',
+  goTo: 'Go to the moment of picture {n}',
+  more: 'Save or clear the storyboard',
+  svg: 'Save as one SVG picture',
+  png: 'Save as one PNG picture',
+  clear: 'Remove all pictures',
+} as const

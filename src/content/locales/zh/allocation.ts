@@ -1,0 +1,32 @@
+import type en from '../en/allocation.ts'
+import type { Translation } from '../words.ts'
+
+export default {
+  'allocation.run': '第 {run} 轮，{trigger}，在 {s} 秒',
+  'allocation.previous': '上一轮',
+  'allocation.nextRun': '下一轮',
+  'allocation.none': '还没有分配过。',
+  'allocation.nothing': '没有代理节点有可提供的资源，因此没有做出决定。',
+  'allocation.decisions': '决定：代理节点 × 框架',
+  'allocation.granted': '分到 {what}',
+  'allocation.notVisited': '未考察',
+  'allocation.omitted': { other: '另有 {count} 次拒绝未保留。' },
+  'allocation.more': { other: '另有 {count} 个代理节点' },
+  'allocation.heat': '各代理节点的 cpu 使用比例',
+  'allocation.heatTime': 'cpu 使用比例：{agents} 个代理节点，从 0 到 {s} 秒',
+  'allocation.heatHint': '每行一个代理节点，时间向右。点按即选中该代理节点，并到达那个时刻。',
+  'allocation.heatNone': '无',
+  'allocation.heatAll': '全部',
+  'allocation.heatCell': '{agent}：{total} 个 CPU 中已用 {used}，已邀约 {offered}',
+  'allocation.heatMore': { other: '另有 {count} 个代理节点' },
+  'allocation.next': '下一个是 {name}：它的主导份额 {share} 在角色 {role} 中最低。',
+  'allocation.nextTie': '下一个是 {name}：它的份额 {share} 与别的相同，但得到分配的次数更少。',
+  'allocation.nextName': '下一个是 {name}：份额与次数都相同，由名称决定。',
+  'allocation.nextRole': '下一个是 {name}：角色 {role} 的份额 {roleShare} 最低，其中 {name} 的份额为 {share}。',
+  'allocation.nextAlone': '下一个是 {name}：它是唯一的框架。',
+  'allocation.nobody': '没有下一个：没有可接收邀约的框架。',
+  'allocation.order': '排序器次序的变化',
+  'allocation.orderAt': '时间',
+  'allocation.orderRun': '轮次',
+  'allocation.orderWho': '从先到后，附主导份额',
+} satisfies Translation<typeof en>

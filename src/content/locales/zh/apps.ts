@@ -1,0 +1,32 @@
+import type en from '../en/apps.ts'
+import type { Translation } from '../words.ts'
+
+export default {
+  inPath: '位于 {path}',
+  details: '任务和所需资源',
+  runsOn: '运行在{agent}上',
+  run: '{count} 个在运行',
+  runOn: '{count} 个运行在 {agents} 个代理节点上',
+  allRunOn: '{count} 个都运行在{agent}上',
+  someRun: '{wanted} 个中有 {running} 个在运行；{rest}',
+  noRoom: '等待中，没有节点放得下',
+  offer: '等待邀约',
+  delayed: '等待：启动多次失败',
+  startsOn: '正在{agent}上启动',
+  starts: '正在启动',
+  stopped: '已停止：不需要任何实例',
+  schedulerGone: '{framework} 已不在：无人照看',
+  unreachable: '无法连接其代理节点',
+  unhealthy: '运行中，但健康检查没过',
+  unchecked: '在运行，健康状况尚未检查',
+  notReady: '在运行，但尚未就绪',
+  onWay: '应用已提交，调度器保存后会显示在这里。',
+  'apps.none': '还没有应用。提交一个，看看集群把它放到哪里。',
+  'apps.noTasks': '还没有任务。',
+  'apps.tasks': '{count} 个任务',
+  'apps.menu': '对 {name} 的操作',
+  'apps.keeps': '保留 {mb} MB',
+  'apps.taskMenu': '对任务 {name} 的操作',
+  'apps.scale': '扩缩…',
+  'apps.edit': '修改…',
+} satisfies Translation<typeof en>

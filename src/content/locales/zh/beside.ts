@@ -1,0 +1,8 @@
+import type en from '../en/beside.ts'
+import type { Translation } from '../words.ts'
+
+export default {
+  'beside.title': '更多视图',
+  'beside.allocation': '分配',
+  'beside.close': '关闭此视图',
+} satisfies Translation<typeof en>

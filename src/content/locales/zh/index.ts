@@ -1,0 +1,22 @@
+import type { Dictionary } from '../words.ts'
+import actMenus from './actMenus.ts'
+import commands from './commands.ts'
+import diagram from './diagram.ts'
+import notices from './notices.ts'
+import sentences from './sentences.ts'
+import shell from './shell.ts'
+import states from './states.ts'
+import steps from './steps.ts'
+import units from './units.ts'
+
+export const zh: Dictionary = {
+  ...actMenus,
+  ...commands,
+  ...diagram,
+  ...notices,
+  ...sentences,
+  ...shell,
+  ...states,
+  ...steps,
+  ...units,
+}

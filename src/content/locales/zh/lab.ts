@@ -1,0 +1,20 @@
+import type en from '../en/lab.ts'
+import type { Translation } from '../words.ts'
+
+export default {
+  view: '视图',
+  panels: '面板',
+  narration: '步骤说明',
+  inspector: '所选内容的详情',
+  capacity: '代理节点的容量',
+  shares: '主导份额',
+  views: '同一次运行',
+  machine: '状态图',
+  allocation: '分配器的决定',
+  moments: '时刻',
+  markers: '标记…',
+  branch: '从这里分支',
+  signs: '标出所有符号的名称（按住 ?）',
+  close: '关闭：{name}',
+  break: '制造故障',
+} satisfies Translation<typeof en>

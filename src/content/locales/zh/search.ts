@@ -1,0 +1,19 @@
+import type en from '../en/search.ts'
+import type { Translation } from '../words.ts'
+
+export default {
+  'search.label': '搜索消息',
+  'search.found': '第 {n} 条，共 {count} 条',
+  'search.soFar': '目前找到 {count} 条',
+  'search.progress': '已搜索的部分',
+  'search.next': '下一处',
+  'search.previous': '上一处',
+  'search.close': '关闭搜索',
+  'search.filter': '筛选',
+  'search.filters': '筛选消息',
+  'search.presets': '出了什么问题',
+  'search.lanes': '泳道',
+  'search.unanswered': '光标处尚未答复的邀约',
+  'search.lostAck': '丢失的确认',
+  'search.kind': '消息种类',
+} satisfies Translation<typeof en>
