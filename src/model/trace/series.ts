@@ -6,6 +6,7 @@
  * | `share/ROLE` | weighted dominant share of the role, 0..1 | `{ resource, weight }` |
  * | `share/ROLE/FRAMEWORK` | dominant share of the framework in that role | `{ resource }` |
  * | `order` | run | `[{ role, share, count, frameworks: [{ framework, share, count }] }]` in the sorter's order |
+ * | `sorters` | run | `SortersPoint`: after each run with grants, if frameworks compete |
  * | `offer/OFFER` | 1 outstanding, 0 ended | `OfferPoint` |
  * | `filter/FRAMEWORK/ROLE/AGENT/N` | until, virtual ms; 0 once it is gone | `FilterPoint` |
  * | `agent/AGENT` | 1 registered and active, 0 not | `AgentPoint` |
@@ -18,6 +19,7 @@
 export const shareSeries = (role: string, framework?: string): string =>
   framework === undefined ? `share/${role}` : `share/${role}/${framework}`
 export const orderSeries = (): string => 'order'
+export const sortersSeries = (): string => 'sorters'
 export const offerSeries = (offer: string): string => `offer/${offer}`
 export const filterSeries = (framework: string, role: string, agent: string, n: number): string =>
   `filter/${framework}/${role}/${agent}/${n}`
@@ -39,6 +41,32 @@ export interface QuotaPoint {
   readonly guarantees: Amounts
   readonly limits: Amounts
   readonly consumed: Amounts
+}
+
+/** A role, a subtree of roles, or a framework in a role. */
+export interface SorterEntry {
+  /** Path of a role (`a/.` is the role `a` beside its children), or id of a framework. */
+  readonly name: string
+  readonly weight: number
+  /** Number of allocations. */
+  readonly count: number
+  /** Used and offered thousandths, in the order of `SortersPoint.resources`. */
+  readonly held: readonly number[]
+  /** Roles or frameworks in the order that breaks the last tie; absent for a framework. */
+  readonly children?: readonly SorterEntry[]
+  /** Why a framework is not in its role's order. */
+  readonly idle?: 'Suppressed' | 'Inactive'
+}
+
+/** The sorters after a run. Subtracting the run's grants gives their state at each grant. */
+export interface SortersPoint {
+  /** Scalars that count in shares, with the cluster's totals in thousandths. */
+  readonly resources: readonly { readonly name: string; readonly total: number }[]
+  readonly roles: readonly SorterEntry[]
+  /** For each grant of the record, its position in the order of granting. */
+  readonly turns: readonly number[]
+  /** Number of the record's refusals that belong to stage 1; they come first. */
+  readonly firstStageRefusals: number
 }
 
 export type OfferEnd = 'accepted' | 'declined' | 'rescinded' | 'discarded'

@@ -108,8 +108,8 @@ function frameworkRanks(state: AllocatorState, granted: readonly number[]): numb
   return ranks
 }
 
-/** Grants by framework id, then agent id, then order of granting. Mesos does not define the order; ours is by id. */
-function sortedGrants(state: AllocatorState, notes: Notes): Grant[] {
+/** Turns of the grants by framework id, then agent id, then turn. Mesos does not define the order; ours is by id. */
+function sortedTurns(state: AllocatorState, notes: Notes): number[] {
   const { clients, agents } = notes
   const count = clients.length
   const frameworkRank = frameworkRanks(state, clients)
@@ -121,9 +121,9 @@ function sortedGrants(state: AllocatorState, notes: Notes): Grant[] {
     keys[i] = (framework * state.agents.rows + agent) * count + i
   }
   keys.sort()
-  const grants: Grant[] = []
-  for (let i = 0; i < count; i += 1) grants.push(grantAt(state, notes, (keys[i] as number) % count))
-  return grants
+  const turns: number[] = []
+  for (let i = 0; i < count; i += 1) turns.push((keys[i] as number) % count)
+  return turns
 }
 
 function grantAt(state: AllocatorState, notes: Notes, i: number): Grant {
@@ -138,10 +138,12 @@ function grantAt(state: AllocatorState, notes: Notes, i: number): Grant {
 }
 
 export function finishPlan(state: AllocatorState, notes: Notes, triggers: readonly Trigger[]): AllocationPlan {
+  const turns = sortedTurns(state, notes)
   return {
     run: state.runs,
     trigger: formatTrigger(triggers),
-    grants: sortedGrants(state, notes),
+    grants: turns.map((turn) => grantAt(state, notes, turn)),
+    turns,
     refusals: notes.refusals,
     refusalsOmitted: notes.omitted,
     order: notes.order,

@@ -73,6 +73,8 @@ export interface AllocationPlan {
    * offer.
    */
   readonly grants: readonly Grant[]
+  /** For each of `grants`, its position in the order of granting. */
+  readonly turns: readonly number[]
   /** The first `MOST_REFUSALS` refusals, in the order of the visits. */
   readonly refusals: readonly Refusal[]
   readonly refusalsOmitted: number

@@ -15,7 +15,8 @@ import { type AllocatorApi, type FilterEntry, makeAllocatorBooks } from './books
 import * as calls from './calls.ts'
 import { allocatorMachine } from './machine.ts'
 import { endInverseFilter, generateInverseOffers, maintained } from './maintenance.ts'
-import { endFilter, nameOf, touch, writeOrder, writeQuotas, writeShares } from './timelines.ts'
+import { writeSorters } from './sorters.ts'
+import { endFilter, nameOf, touch, touchAll, writeOrder, writeQuotas, writeShares } from './timelines.ts'
 
 function armBatch(api: AllocatorApi): void {
   const { allocationIntervalMs } = api.scenario.master
@@ -50,9 +51,12 @@ function publish(api: AllocatorApi, plan: AllocationPlan): void {
   api.books.last = { run: plan.run, at: api.now, grants: plan.grants }
   api.allocation({ run: plan.run, trigger: plan.trigger, json: allocationJson(plan, (id) => nameOf(api, id)) })
   for (const { role, framework: id } of plan.grants) touch(api, role, id)
+  // A new agent lowers every share. They are written here, once for all agents that joined since the last run.
+  if (plan.trigger.includes('addSlave')) touchAll(api)
   writeShares(api)
   writeOrder(api, plan.run)
   writeQuotas(api)
+  writeSorters(api, plan)
   for (const callback of callbacks(api, plan)) {
     api.books.callbacksToMaster += 1
     api.send('master', 'offerCallback', callback)

@@ -1,0 +1,124 @@
+/** The order of frameworks that the allocator used for one grant. Source: hierarchical.cpp, sorter.hpp (compareDRF). */
+import type { Grant } from '#model/trace/records.ts'
+import type { SorterEntry } from '#model/trace/series.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import type { OrderEntry } from '../overview/chapter.ts'
+import { type Holding, holdingBefore, outcomeKey, roleOfPath, type Round, roundAt, visitKey } from './round.ts'
+
+/** A resource in CPUs, MB or its own unit. */
+export interface Amount {
+  readonly resource: string
+  /** Used and offered. */
+  readonly held: number
+  /** The part of `held` that this allocation run has offered so far. */
+  readonly granted: number
+  readonly total: number
+}
+
+/** A role with everything below it, or a framework in a role, as its sorter sees it. */
+export interface Contender {
+  readonly kind: 'role' | 'framework'
+  readonly name: string
+  readonly weight: number
+  /** Unweighted dominant share, 0 to 1. */
+  readonly share: number
+  /** Null while it holds nothing. */
+  readonly dominant: string | null
+  /** Number of earlier allocations. */
+  readonly count: number
+  readonly amounts: readonly Amount[]
+}
+
+/** Why one contender precedes another: share ÷ weight, then fewer allocations, then role name or framework id. */
+export interface Comparison {
+  readonly by: 'share' | 'count' | 'name'
+  readonly first: Contender
+  readonly second: Contender
+}
+
+export interface Place extends OrderEntry {
+  /** From the top-level role down to the framework itself, which is last. */
+  readonly levels: readonly Contender[]
+  readonly dominant: string | null
+  readonly amounts: readonly Amount[]
+  /**
+   * Why it did not get this grant although it is ahead of the winner: a reason of the allocator (`Filtered`,
+   * `Suppressed`, `QuotaLimit`, …), `Served` (it got another part of the agent), `NoGuarantee` (stage 1 is only for
+   * unmet guarantees), or `Unrecorded` (past the record's limit of refusals). Behind the winner only `Suppressed` and
+   * `Inactive` occur. Otherwise null.
+   */
+  readonly skipped: string | null
+}
+
+export interface GrantOrder {
+  readonly grant: Grant
+  /** First to last. Suppressed and inactive frameworks stand where their share would put them. */
+  readonly entries: readonly Place[]
+  /** Index of the entry that got the grant. */
+  readonly winner: number
+}
+
+function contenderOf(round: Round, entry: SorterEntry, { held, granted, count }: Holding): Contender {
+  const amounts = round.sorters.resources.map(({ name, total }, column) => ({
+    resource: name,
+    held: (held[column] ?? 0) / 1000,
+    granted: (granted[column] ?? 0) / 1000,
+    total: total / 1000,
+  }))
+  const share = Math.max(0, ...amounts.map((amount) => amount.held / amount.total))
+  const dominant = amounts.find((amount) => share > 0 && amount.held / amount.total === share)?.resource ?? null
+  const [kind, name] = entry.children ? ['role' as const, roleOfPath(entry.name)] : ['framework' as const, entry.name]
+  return { kind, name, weight: entry.weight, share, dominant, count, amounts }
+}
+
+function weighted({ share, weight }: Contender): number {
+  return share / weight
+}
+
+/** Lists the frameworks below the entries in the sorter's order; `skipped` has only their idleness so far. */
+function placesOf(round: Round, entries: readonly SorterEntry[], turn: number, above: readonly Contender[]): Place[] {
+  return entries
+    .map((entry) => ({ entry, own: contenderOf(round, entry, holdingBefore(round, entry, turn)) }))
+    .sort((a, b) => weighted(a.own) - weighted(b.own) || a.own.count - b.own.count)
+    .flatMap(({ entry, own }) => {
+      const levels = [...above, own]
+      if (entry.children) return placesOf(round, entry.children, turn, levels)
+      const role = above.at(-1)?.name ?? ''
+      const weight = above.find(({ name }) => name === role)?.weight ?? 1
+      const { name: framework, share, dominant, amounts } = own
+      return [{ framework, role, weight, share, dominant, amounts, levels, skipped: entry.idle ?? null }]
+    })
+}
+
+/** The order for the grant with this index in an `allocation` record; null if no frameworks competed. */
+export function orderAt(trace: TraceStore, allocation: number, grantIndex: number): GrantOrder | null {
+  const round = roundAt(trace, allocation)
+  const grant = round?.record.grants[grantIndex]
+  if (!round || !grant) return null
+  const { stage, agent } = grant
+  const entries = placesOf(round, round.sorters.roles, round.firstTurns.get(visitKey(stage, agent)) ?? 0, [])
+  const winner = entries.findIndex(({ framework, role }) => framework === grant.framework && role === grant.role)
+  const silent = stage === 1 && round.record.refusalsOmitted === 0 ? 'NoGuarantee' : 'Unrecorded'
+  // A role's further frameworks are not visited once nothing is left for the role.
+  const exhausted = new Set<string>()
+  for (const [index, place] of entries.slice(0, winner).entries()) {
+    const outcome = round.outcomes.get(outcomeKey(stage, { ...place, agent }))
+    if (outcome === 'NothingAllocatable') exhausted.add(place.role)
+    const skipped = place.skipped ?? outcome ?? (exhausted.has(place.role) ? 'NothingAllocatable' : silent)
+    entries[index] = { ...place, skipped }
+  }
+  return { grant, entries, winner }
+}
+
+/** Index of the grant that an allocation run made first; -1 if no frameworks competed. */
+export function firstGrant(trace: TraceStore, allocation: number): number {
+  return roundAt(trace, allocation)?.sorters.turns.indexOf(0) ?? -1
+}
+
+/** Why `first` precedes `second` in one order: the comparison at the level where their paths part. */
+export function compare(first: Place, second: Place): Comparison {
+  const level = first.levels.findIndex((contender, depth) => contender !== second.levels[depth])
+  const [a, b] = [first.levels[level] as Contender, second.levels[level] as Contender]
+  const tie = a.count === b.count ? 'name' : 'count'
+  return { by: weighted(a) === weighted(b) ? tie : 'share', first: a, second: b }
+}

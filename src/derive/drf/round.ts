@@ -1,0 +1,112 @@
+/** One allocation run, indexed so that the sorters' state before any of its grants is found by binary search. */
+import { firstNot } from '#base/search.ts'
+import { resourcesOf, scalarMilli } from '#model/resources.ts'
+import type { AllocationRecord, Grant } from '#model/trace/records.ts'
+import { type SorterEntry, type SortersPoint, sortersSeries } from '#model/trace/series.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { perTrace } from '../perTrace.ts'
+
+/** The run's grants to a sorter entry: their turns, and the sums of their amounts before each turn and after the last. */
+interface Granted {
+  readonly turns: number[]
+  readonly sums: (readonly number[])[]
+}
+
+export interface Round {
+  readonly record: AllocationRecord
+  readonly sorters: SortersPoint
+  readonly granted: ReadonlyMap<SorterEntry, Granted>
+  /** By `visitKey`: the turn of the first grant. The roles are sorted once for each agent in each stage. */
+  readonly firstTurns: ReadonlyMap<string, number>
+  /** By `outcomeKey`: the reason of a refusal, or `Served`. */
+  readonly outcomes: ReadonlyMap<string, string>
+}
+
+export function visitKey(stage: number, agent: string): string {
+  return `${stage} ${agent}`
+}
+
+export function outcomeKey(stage: number, visit: Pick<Grant, 'agent' | 'role' | 'framework'>): string {
+  return `${stage} ${visit.agent} ${visit.role} ${visit.framework}`
+}
+
+/** Name of the role of a sorter's path. */
+export function roleOfPath(path: string): string {
+  return path.endsWith('/.') ? path.slice(0, -2) : path
+}
+
+/** For each `ROLE FRAMEWORK`, the entries from the top-level role down to the framework. */
+function chainsOf(roles: readonly SorterEntry[]): Map<string, readonly SorterEntry[]> {
+  const chains = new Map<string, readonly SorterEntry[]>()
+  const visit = (entry: SorterEntry, above: readonly SorterEntry[]): void => {
+    const chain = [...above, entry]
+    if (entry.children) for (const child of entry.children) visit(child, chain)
+    else chains.set(`${roleOfPath(above.at(-1)?.name ?? '')} ${entry.name}`, chain)
+  }
+  for (const role of roles) visit(role, [])
+  return chains
+}
+
+function indexRound(record: AllocationRecord, sorters: SortersPoint): Round {
+  const chains = chainsOf(sorters.roles)
+  const granted = new Map<SorterEntry, Granted>()
+  const firstTurns = new Map<string, number>()
+  const outcomes = new Map<string, string>()
+  const amountsByText = new Map<string, readonly number[]>()
+  const byTurn = [...record.grants]
+  for (const [index, grant] of record.grants.entries()) byTurn[sorters.turns[index] as number] = grant
+  for (const [turn, grant] of byTurn.entries()) {
+    const { stage, agent, role, framework, resources } = grant
+    const amounts =
+      amountsByText.get(resources) ?? sorters.resources.map(({ name }) => scalarMilli(resourcesOf(resources), name))
+    amountsByText.set(resources, amounts)
+    for (const entry of chains.get(`${role} ${framework}`) ?? []) {
+      const own = granted.get(entry) ?? { turns: [], sums: [amounts.map(() => 0)] }
+      granted.set(entry, own)
+      own.turns.push(turn)
+      own.sums.push((own.sums.at(-1) ?? []).map((sum, column) => sum + (amounts[column] as number)))
+    }
+    if (!firstTurns.has(visitKey(stage, agent))) firstTurns.set(visitKey(stage, agent), turn)
+    outcomes.set(outcomeKey(stage, grant), 'Served')
+  }
+  for (const [index, refusal] of record.refusals.entries())
+    outcomes.set(outcomeKey(index < sorters.firstStageRefusals ? 1 : 2, refusal), refusal.reason)
+  return { record, sorters, granted, firstTurns, outcomes }
+}
+
+const MAX_CACHED_ROUNDS = 8
+const cacheOf = perTrace(() => ({ rounds: new Map<number, Round>(), grow: () => undefined }))
+
+/** Null unless the record is an allocation with grants among competing frameworks, in a trace with timelines. */
+export function roundAt(trace: TraceStore, allocation: number): Round | null {
+  const { rounds } = cacheOf(trace)
+  const known = rounds.get(allocation)
+  if (known) return known
+  const series = trace.series.get(sortersSeries())
+  const k = series ? trace.pointAt(series, allocation) : -1
+  if (series?.ordinals[k] !== allocation) return null
+  const round = indexRound(trace.body(allocation) as AllocationRecord, trace.pointBody(series, k) as SortersPoint)
+  if (rounds.size >= MAX_CACHED_ROUNDS) rounds.delete(rounds.keys().next().value as number)
+  rounds.set(allocation, round)
+  return round
+}
+
+export interface Holding {
+  readonly count: number
+  readonly held: readonly number[]
+  /** The part of `held` that this run has granted. */
+  readonly granted: readonly number[]
+}
+
+/** What an entry held before the grant with this turn. */
+export function holdingBefore(round: Round, entry: SorterEntry, turn: number): Holding {
+  const own = round.granted.get(entry)
+  if (!own) return { count: entry.count, held: entry.held, granted: [] }
+  const k = firstNot(0, own.turns.length, (i) => (own.turns[i] as number) < turn)
+  const [before = [], all = []] = [own.sums[k], own.sums.at(-1)]
+  return {
+    count: entry.count - (own.turns.length - k),
+    held: entry.held.map((milli, column) => milli - (all[column] as number) + (before[column] as number)),
+    granted: before,
+  }
+}

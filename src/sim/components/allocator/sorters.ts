@@ -1,0 +1,47 @@
+/** Writes the timeline `sorters`, from which `derive/drf` computes the order of each grant. */
+import { type SorterEntry, type SortersPoint, sortersSeries } from '#model/trace/series.ts'
+import type { AllocationPlan } from '../../allocator/plan.ts'
+import type { SorterNode } from '../../allocator/sorterTree.ts'
+import type { AllocatorApi } from './books.ts'
+import { nameOf } from './timelines.ts'
+
+function membersOf({ children, idle }: SorterNode): SorterNode[] {
+  return [...children, ...idle].sort((a, b) => (a.path < b.path ? -1 : 1))
+}
+
+function frameworkEntry(api: AllocatorApi, leaf: SorterNode, columns: readonly number[]): SorterEntry {
+  const { frameworks, clients } = api.books.state
+  const held = columns.map((column) => leaf.alloc[column] ?? 0)
+  const entry = { name: nameOf(api, leaf.path), weight: 1, count: leaf.count, held }
+  if (leaf.active) return entry
+  const framework = frameworks[clients.framework[leaf.tag] as number]
+  const isSuppressed = framework?.active && framework.suppressed.has(clients.role[leaf.tag] as number)
+  return { ...entry, idle: isSuppressed ? 'Suppressed' : 'Inactive' }
+}
+
+function roleEntry(api: AllocatorApi, node: SorterNode, columns: readonly number[]): SorterEntry {
+  const frameworks = node.leaf ? api.books.state.roles[node.tag]?.sorter : null
+  return {
+    name: node.path,
+    weight: node.weight,
+    count: node.count,
+    held: columns.map((column) => node.alloc[column] ?? 0),
+    children: frameworks
+      ? membersOf(frameworks.root).map((leaf) => frameworkEntry(api, leaf, columns))
+      : membersOf(node).map((child) => roleEntry(api, child, columns)),
+  }
+}
+
+export function writeSorters(api: AllocatorApi, plan: AllocationPlan): void {
+  if (!api.timelines || plan.grants.length === 0) return
+  const { roles, roleSorter, totals, names } = api.books.state
+  if (roles.reduce((sum, role) => sum + (role.sorter?.leaves.size ?? 0), 0) < 2) return
+  const columns = [...names.keys()].filter((column) => totals.counted[column] && (totals.milli[column] ?? 0) > 0)
+  const point: SortersPoint = {
+    resources: columns.map((column) => ({ name: names[column] as string, total: totals.milli[column] as number })),
+    roles: membersOf(roleSorter.root).map((node) => roleEntry(api, node, columns)),
+    turns: plan.turns,
+    firstStageRefusals: plan.refusals.filter(({ stage }) => stage === 1).length,
+  }
+  api.point(sortersSeries(), plan.run, point)
+}
