@@ -20,7 +20,7 @@ export default defineConfig({
     coverage: { provider: 'v8', include: ['src/**'] },
     // A bound for what hangs, not a measure of speed: the machines are noisy.
     testTimeout: 120_000,
-    tags: [{ name: 'long', description: 'runs whole clusters; `npm run check` leaves it out where it can' }],
+    tags: [{ name: 'long', description: 'runs many or large clusters; only `npm test -- --all` includes it' }],
     projects: [
       {
         extends: true,
@@ -46,6 +46,7 @@ export default defineConfig({
           name: 'package',
           environment: 'node',
           include: ['src/**/*.package.test.ts'],
+          globalSetup: 'tools/packageSetup.mjs',
           hookTimeout: 300_000,
         },
       },

@@ -12,11 +12,15 @@ const OTHERS = {
   forced: { colorScheme: 'light', forcedColors: 'active' },
 } as const
 
-/** Checks all rules in the light theme, and in the other themes those that depend on colours. */
-async function check(page: Page, { name, within: own }: Pick<View, 'name' | 'within'>): Promise<void> {
+/**
+ * Checks all rules in the light theme. With `themes`, also checks those that depend on colours in the other themes:
+ * once is enough, as the colours of a view do not depend on its language.
+ */
+async function check(page: Page, { name, within: own }: Pick<View, 'name' | 'within'>, themes: boolean): Promise<void> {
   const within = own ?? 'body'
   await page.emulateMedia(LIGHT)
   expect(await violationsOf(axeOn(page).include(within)), name).toEqual([])
+  if (!themes) return
   for (const [theme, media] of Object.entries(OTHERS)) {
     await page.emulateMedia(media)
     const contrast = axeOn(page).include(within).withRules(['color-contrast', 'link-in-text-block'])
@@ -24,11 +28,11 @@ async function check(page: Page, { name, within: own }: Pick<View, 'name' | 'wit
   }
 }
 
-async function checkAll(mesoscope: Mesoscope, views: readonly View[]): Promise<void> {
+async function checkAll(mesoscope: Mesoscope, views: readonly View[], themes: boolean): Promise<void> {
   for (const view of views) {
     await mesoscope.alone()
     await view.open(mesoscope)
-    await check(mesoscope.page, view)
+    await check(mesoscope.page, view, themes)
   }
 }
 
@@ -39,7 +43,7 @@ for (const lang of ['en', 'zh'] as const) {
 
     test('finds nothing on the first visit @smoke', async ({ page }) => {
       await new Mesoscope(page, lang).open()
-      await check(page, { name: 'first visit' })
+      await check(page, { name: 'first visit' }, lang === 'en')
     })
 
     for (const [group, views] of Object.entries(VIEWS)) {
@@ -47,13 +51,13 @@ for (const lang of ['en', 'zh'] as const) {
         const mesoscope = new Mesoscope(page, lang)
         await mesoscope.open()
         await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 5 }))
-        await checkAll(mesoscope, views)
+        await checkAll(mesoscope, views, lang === 'en')
       })
     }
 
     test('finds nothing in the embed', async ({ page }) => {
       await new Mesoscope(page, lang).open('', '?embed=1')
-      await check(page, { name: 'embed' })
+      await check(page, { name: 'embed' }, lang === 'en')
     })
   })
 }
@@ -69,15 +73,15 @@ for (const [name, viewport] of Object.entries({
     test('finds nothing', async ({ mesoscope, page }) => {
       await mesoscope.open()
       await mesoscope.goto(240)
-      await check(page, { name: 'page' })
-      await checkAll(mesoscope, VIEWS.beside)
+      await check(page, { name: 'page' }, true)
+      await checkAll(mesoscope, VIEWS.beside, false)
       await mesoscope.alone()
       await page
         .getByRole('banner')
         .getByRole('button', { name: mesoscope.word('top.more'), exact: true })
         .click()
       await page.getByRole('menu').waitFor()
-      await check(page, { name: 'menu', within: '[role=menu]' })
+      await check(page, { name: 'menu', within: '[role=menu]' }, true)
     })
   })
 }

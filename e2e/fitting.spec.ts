@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test'
 import { TOUR_WORDS } from '#content/tour.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
+import { settled } from './pages/settled.ts'
 import { textFaults } from './pages/texts.ts'
 import { PATIENCE } from './slow.ts'
 import { expect, test } from './test.ts'
@@ -66,8 +67,7 @@ for (const lang of ['en', 'zh'] as const) {
         }
         const measure = async (state: string): Promise<void> => {
           await mesoscope.drawn()
-          await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 400)))
-          await page.screenshot({ path: test.info().outputPath(`${state}.png`) })
+          await settled(page)
           await inspect(state)
         }
         await mesoscope.open('#/s/first-app?v=1')

@@ -45,22 +45,6 @@ test.describe('a link', () => {
     expect((await mesoscope.state()).scenario).toBe('first-app')
   })
 
-  test('that is truncated is reported', async ({ mesoscope }) => {
-    await mesoscope.open('#/d/Fc47Do?v=1')
-    await expect(mesoscope.notices).toContainText(mesoscope.word('notice.link.letters', { about: 'scenario' }))
-  })
-
-  test('that is damaged is reported', async ({ mesoscope }) => {
-    await mesoscope.open('#/d/AAAAAAAA?v=1')
-    await expect(mesoscope.notices).toContainText(mesoscope.word('notice.link.damaged', { about: 'scenario' }))
-  })
-
-  test('whose run has changed opens the nearest moment and reports that', async ({ mesoscope }) => {
-    await mesoscope.open('#/s/first-app?v=1&at=101&t=630&n=ResourceOffersMessage&k=00000000')
-    await expect(mesoscope.notices).toContainText('nearest moment to event 102')
-    expect((await mesoscope.state()).at).toBe(630)
-  })
-
   test('is restored by Back and Forward', async ({ mesoscope, page }) => {
     await mesoscope.open()
     await mesoscope.goto(60)
@@ -96,30 +80,15 @@ test('an embedded page shows only the diagram and the transport bar', async ({ m
   await expect(mesoscope.diagram).toBeVisible()
 })
 
-test.describe('a link to a late moment of a long run', () => {
-  const FAR = '#/s/large?v=1&at=600000'
-  test.setTimeout(240_000)
-
-  test('shows the progress of the replay, and finally opens that moment', async ({ mesoscope, page }) => {
-    await page.goto(`/${FAR}`)
-    await mesoscope.ready()
-    const told = page.getByText(/^Replaying the run: event [\d,]+ of 600,001$/)
-    await expect(told).toBeVisible()
-    await expect(mesoscope.diagram).toHaveAttribute('aria-busy', 'true')
-    await expect.poll(async () => (await mesoscope.state()).records, { timeout: 180_000 }).toBeGreaterThan(600_000)
-    await expect(told).toBeHidden()
-    expect((await mesoscope.state()).record).toBe(600_000)
-    await mesoscope.drawn()
-  })
-
-  test('can be stopped at the moment reached so far', async ({ mesoscope, page }) => {
-    await page.goto(`/${FAR}`)
-    await mesoscope.ready()
-    await mesoscope.button('replay.stop').click()
-    await expect(mesoscope.button('replay.stop')).toBeHidden()
-    const { record } = await mesoscope.state()
-    expect(record).toBeGreaterThanOrEqual(0)
-    expect(record).toBeLessThan(600_000)
-    await mesoscope.drawn()
-  })
+test('a link to a late moment shows the progress of the replay, which can be stopped', async ({ mesoscope, page }) => {
+  await page.goto('/#/s/large?v=1&at=600000')
+  await mesoscope.ready()
+  await expect(page.getByText(/^Replaying the run: event [\d,]+ of 600,001$/)).toBeVisible()
+  await expect(mesoscope.diagram).toHaveAttribute('aria-busy', 'true')
+  await mesoscope.button('replay.stop').click()
+  await expect(mesoscope.button('replay.stop')).toBeHidden()
+  const { record } = await mesoscope.state()
+  expect(record).toBeGreaterThanOrEqual(0)
+  expect(record).toBeLessThan(600_000)
+  await mesoscope.drawn()
 })

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs'
+import { availableParallelism } from 'node:os'
 import { defineConfig } from '@playwright/test'
 import { PATIENCE } from './slow.ts'
 
@@ -11,6 +12,7 @@ const args = [
   '--no-first-run',
   '--disable-dev-shm-usage',
 ]
+const cores = availableParallelism()
 const chromium = process.env['E2E_CHROMIUM']
 const firefox = process.env['E2E_FIREFOX'] ?? (existsSync('/usr/bin/firefox-esr') ? '/usr/bin/firefox-esr' : undefined)
 
@@ -28,7 +30,9 @@ export default defineConfig({
   outputDir: results,
   forbidOnly: Boolean(process.env['CI']),
   retries: 0,
-  workers: 2,
+  fullyParallel: true,
+  // A test keeps about two cores busy: the page and its simulation worker.
+  workers: Math.min(cores, Math.max(2, Math.floor(cores / 2))),
   timeout: 60_000,
   // Generous timeouts for busy machines: speed is measured by `npm run bench`.
   expect: { timeout: 15_000 * PATIENCE },

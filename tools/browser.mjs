@@ -1,5 +1,5 @@
 // Finds a Chromium for tests or installs one. Tried in this order: environment variable, Playwright's own, the
-// system's, Playwright's download, Debian's package.
+// system's, Playwright's download, and with E2E_APT=1 Debian's package.
 import { spawnSync } from 'node:child_process'
 import { accessSync, constants, existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
@@ -74,8 +74,9 @@ async function download() {
   return result.status === 0 ? managed() : undefined
 }
 
-/** Installs the distribution's package with Chinese fonts, on Debian as root. */
+/** Installs the distribution's package with Chinese fonts, on Debian as root and only on request. */
 function debian() {
+  if (process.env.E2E_APT !== '1') return undefined
   const os = existsSync('/etc/os-release') ? readFileSync('/etc/os-release', 'utf8') : ''
   if (!/^ID(_LIKE)?=.*debian/m.test(os) || process.getuid?.() !== 0) return undefined
   console.log('Debian and root: installing a browser for tests.')
@@ -91,7 +92,10 @@ function debian() {
   return undefined
 }
 
-/** `{ path, how }` of a working browser; exits with a message if there is none. */
+export const NO_BROWSER =
+  'The browser tests need Chromium or Chrome: install one, set E2E_CHROMIUM to its path, or on Debian as root set E2E_APT=1.'
+
+/** `{ path, how }` of a working browser, or null. */
 export async function findChromium() {
   const given = fromEnvironment()
   if (given) return given
@@ -105,6 +109,13 @@ export async function findChromium() {
     const file = await find()
     if (file) return { path: file, how }
   }
-  console.error('No Chromium or Chrome. Install one, or set E2E_CHROMIUM=/path/to/chrome.')
+  return null
+}
+
+/** Path of a working browser; exits with a message if there is none. */
+export async function requireChromium() {
+  const browser = await findChromium()
+  if (browser) return browser.path
+  console.error(NO_BROWSER)
   process.exit(1)
 }

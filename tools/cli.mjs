@@ -1,13 +1,11 @@
 // Builds the command line program if its sources have changed, and returns its path.
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { ensureDeps, root, run } from './ensure.mjs'
-import { fingerprint } from './fingerprint.mjs'
+import { buildIfChanged } from './fingerprint.mjs'
 
 const LAYERS = ['base', 'model', 'sim', 'derive', 'content', 'study', 'live', 'cli']
 const SOURCES = ['package-lock.json', 'vite.cli.config.ts', ...LAYERS.map((layer) => `src/${layer}`)]
 const folder = path.join(root, 'node_modules', '.mesoscope')
-const stamp = path.join(folder, 'stamp')
 
 /** Builds the program into a folder; prints only errors, and exits if the build fails. */
 export function buildCli(into) {
@@ -21,11 +19,6 @@ export function buildCli(into) {
 /** Path of the built program, which is built first if it is outdated. */
 export function builtCli() {
   ensureDeps()
-  const main = path.join(folder, 'main.mjs')
-  const want = fingerprint(SOURCES)
-  if (existsSync(main) && existsSync(stamp) && readFileSync(stamp, 'utf8') === want) return main
-  mkdirSync(folder, { recursive: true })
-  buildCli(folder)
-  writeFileSync(stamp, want)
-  return main
+  buildIfChanged('cli', { sources: SOURCES, outputs: ['node_modules/.mesoscope/main.mjs'] }, () => buildCli(folder))
+  return path.join(folder, 'main.mjs')
 }

@@ -1,21 +1,39 @@
 // Detects changes of files since a build, by their names, sizes and times.
 import { createHash } from 'node:crypto'
-import { readdirSync, statSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { root } from './ensure.mjs'
 
+/** Tests and documents are part of no build. */
+const NOT_BUILT = /\.(test|fixture)\.tsx?$|README\.md$|[\\/]__\w+__[\\/]/
+
 function filesBelow(name) {
   const whole = path.join(root, name)
+  if (!existsSync(whole)) return []
   if (!statSync(whole).isDirectory()) return [whole]
-  return readdirSync(whole, { recursive: true }).map((file) => path.join(whole, String(file)))
+  return readdirSync(whole, { recursive: true })
+    .filter((file) => !NOT_BUILT.test(file))
+    .map((file) => path.join(whole, file))
 }
 
 /** Hash of files and folders, whose names are relative to the project's root. */
-export function fingerprint(names) {
+function fingerprint(names) {
   const hash = createHash('sha256')
   for (const file of names.flatMap(filesBelow).sort()) {
-    const { size, mtimeMs } = statSync(file)
-    hash.update(`${file} ${size} ${mtimeMs}\n`)
+    const stats = statSync(file)
+    if (stats.isFile()) hash.update(`${file} ${stats.size} ${stats.mtimeMs}\n`)
   }
   return hash.digest('hex')
+}
+
+/** Calls `build` if a source or an output has changed since its last call; returns whether it did. */
+export function buildIfChanged(name, { sources, outputs }, build) {
+  const stamp = path.join(root, 'node_modules', '.mesoscope', `${name}.stamp`)
+  const before = fingerprint(sources)
+  const state = () => `${before} ${fingerprint(outputs)}`
+  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === state()) return false
+  build()
+  mkdirSync(path.dirname(stamp), { recursive: true })
+  writeFileSync(stamp, state())
+  return true
 }

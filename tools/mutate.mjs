@@ -6,7 +6,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync }
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { root } from './ensure.mjs'
-import { importersOf, isLong, testsOf } from './imports.mjs'
+import { testFiles } from './testFiles.mjs'
 
 const LIMIT_MS = 120_000
 const MOST_TESTS = 3
@@ -72,14 +72,30 @@ function passes(tests) {
   return spawnSync(process.execPath, args, { cwd: copy, stdio: 'ignore', timeout: LIMIT_MS }).status === 0
 }
 
-const importers = importersOf()
+const unitTests = testFiles().unit
+
+/** The tests of a file's folder and those that import it, ordered by relevance: its own test, importers, neighbours. */
+function nearestTests(file) {
+  const rank = (test) => {
+    const relative = path.posix.relative(path.posix.dirname(test), file)
+    const text = readFileSync(path.join(root, test), 'utf8')
+    if (test.replace('.test.', '.') === file) return 3
+    if ([`#${file.slice('src/'.length)}'`, `'./${relative}'`, `'${relative}'`].some((name) => text.includes(name)))
+      return 2
+    return relative.includes('/') ? 0 : 1
+  }
+  const ranked = unitTests.map((test) => ({ test, rank: rank(test) })).filter((entry) => entry.rank > 0)
+  return ranked.sort((a, b) => b.rank - a.rank).map(({ test }) => test)
+}
+
 let [planted, survived] = [0, 0]
 for (const file of words) {
   const text = readFileSync(path.join(root, file), 'utf8')
-  const near = testsOf([file], importers).filter((test) => !isLong(test.file))
-  const tests = near.slice(0, MOST_TESTS).map((test) => test.file)
+  const tests = nearestTests(file).slice(0, MOST_TESTS)
   if (tests.length === 0 || !passes(tests)) {
-    console.log(`${file}: ${tests.length === 0 ? 'no test imports it' : 'its tests fail without a fault'}`)
+    console.log(
+      `${file}: ${tests.length === 0 ? 'no test imports it or lies beside it' : 'its tests fail without a fault'}`,
+    )
     continue
   }
   for (const { changed, line, shown } of sampled(faultsOf(text), most)) {

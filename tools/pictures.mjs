@@ -5,7 +5,7 @@ import { ensureDeps, root, run } from './ensure.mjs'
 import { movingPicture } from './movingPicture.mjs'
 
 ensureDeps()
-const { findChromium } = await import('./browser.mjs')
+const { requireChromium } = await import('./browser.mjs')
 const { serve } = await import('./bench/serve.mjs')
 const { chromium } = await import('playwright-core')
 if (run('vite/bin/vite.js', ['build', '--logLevel', 'warn']).status !== 0) process.exit(1)
@@ -110,7 +110,7 @@ async function story() {
   return frames
 }
 
-const { path: executablePath } = await findChromium()
+const executablePath = await requireChromium()
 const args = [
   ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
   '--disable-quic',

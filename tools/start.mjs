@@ -1,11 +1,12 @@
 // `npm start`: installs missing packages, builds, serves, and prints the address. PORT and HOST set the address.
 import { pathToFileURL } from 'node:url'
 import { builtCli } from './cli.mjs'
-import { ensureDeps, root, run } from './ensure.mjs'
+import { ensureDeps, root } from './ensure.mjs'
+import { buildPage } from './page.mjs'
 
 const startedMs = Date.now()
 ensureDeps()
-if (run('vite/bin/vite.js', ['build', '--logLevel', 'warn']).status !== 0) process.exit(1)
+buildPage()
 const { main } = await import(pathToFileURL(builtCli()).href)
 const { PORT, HOST } = process.env
 const where = [...(PORT ? ['--port', PORT] : []), ...(HOST ? ['--host', HOST] : [])]

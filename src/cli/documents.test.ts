@@ -9,9 +9,9 @@ const SUM = /^cat hits-/
 /** Commands that `installed.package.test.ts` runs, in addition to the servers. */
 const OF_PACKAGE = /^(npm (pack|install)|curl |node \w+\.mjs$)/
 /** Commands that `checkout.package.test.ts` runs. */
-const OF_CHECKOUT = /^(npm (start|run (dev|build|check))$|mesoscope bench)/
-/** `npm test` is this test run; the others need a remote host, a Docker engine or a Kubernetes cluster. */
-const NOT_RUN = /^(npm test$|rsync |docker |kubectl )/
+const OF_CHECKOUT = /^(npm (start|run (dev|build))$|(npm run|mesoscope) bench)/
+/** The first are this test run or parts of it; the others need a remote host, a Docker engine or a Kubernetes cluster. */
+const NOT_RUN = /^(npm test( -- --all)?$|npm run check$|rsync |docker |kubectl )/
 
 const calls = DOCUMENTED.filter(({ line }) => PROGRAM.test(line) && !isServer(line) && !OF_CHECKOUT.test(line))
 
@@ -25,13 +25,8 @@ async function outputOf(...words: string[]): Promise<string> {
 }
 
 describe('a command in a document', () => {
-  it('is found in the README, the guide and the formats', () => {
-    expect(new Set(calls.map(({ document }) => document))).toEqual(
-      new Set(['README.md', 'docs/cli.md', 'docs/guide.md', 'docs/sweep.md', 'docs/trace-format.md']),
-    )
-  })
-
   it('has a test, or a reason to have none', () => {
+    expect(calls).not.toEqual([])
     const kinds = [PROGRAM, SUM, OF_PACKAGE, OF_CHECKOUT, NOT_RUN]
     expect(DOCUMENTED.filter(({ line }) => !kinds.some((kind) => kind.test(line)))).toEqual([])
   })

@@ -6,7 +6,9 @@ const root = path.resolve(import.meta.dirname, '../..')
 const FOLDERS = ['docs', 'e2e', 'src', 'tools']
 
 function filesIn(folder: string): string[] {
-  return readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) => `${folder}/${name}`)
+  return readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' }).map(
+    (name) => `${folder}/${name.replaceAll('\\', '/')}`,
+  )
 }
 
 const all = [...readdirSync(root), ...FOLDERS.flatMap(filesIn)]

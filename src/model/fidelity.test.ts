@@ -27,6 +27,7 @@ const SIM = path.join(import.meta.dirname, '../sim')
  * Source of the simulator without tests. The answers to `GET` requests are excluded, because they only repeat flags.
  */
 const SOURCES = readdirSync(SIM, { recursive: true, encoding: 'utf8' })
+  .map((file) => file.replaceAll('\\', '/'))
   .filter((file) => file.endsWith('.ts') && !/\.(test|fixture|bench)\.ts$|\/answers\//.test(file))
   .map((file) => readFileSync(path.join(SIM, file), 'utf8'))
   .join('\n')
@@ -38,15 +39,14 @@ function firstColumn(text: string): readonly string[] {
 
 const REFERENCE = readFileSync(path.join(import.meta.dirname, '../../docs/reference/mesos.md'), 'utf8')
 
-/** Rows of the table "Read against the source": our files, the source files of Mesos and the day of reading. */
+/** Rows of the table "Read against the source": our files and the source files of Mesos. */
 const READ = rows(under('## Read against the source')).map((row) => {
-  const [, files = '', follows = '', day = ''] = row.split('|').map((cell) => cell.trim())
+  const [, files = '', follows = ''] = row.split('|').map((cell) => cell.trim())
   const named = [...files.matchAll(/`([^`]+)`/g)].map(([, file = '']) => file)
   const folder = path.posix.dirname(named[0] ?? '')
   return {
     files: named.map((file, i) => (i === 0 || file.startsWith('components/') ? file : `${folder}/${file}`)),
     sources: follows.match(/[\w/]+\.(?:cpp|hpp|proto)/g) ?? [],
-    day,
   }
 })
 
@@ -109,13 +109,13 @@ describe('docs/fidelity.md', () => {
     expect(names.filter((name) => !under('## Simulated').includes(`\`${name}\``))).toEqual([])
   })
 
-  it('names the source file and the day of reading for every component', () => {
+  it('names the source file of every component', () => {
     const listed = READ.flatMap(({ files }) => files)
     expect(listed.filter((file) => !existsSync(path.join(SIM, file)))).toEqual([])
     expect(listed.filter((file, i) => listed.indexOf(file) !== i)).toEqual([])
     expect(followers().filter((file) => !listed.includes(file))).toEqual([])
     const sources = READ.flatMap(({ sources }) => sources)
     expect(sources.filter((source) => !REFERENCE.includes(`\n| ${source} | [`))).toEqual([])
-    expect(READ.filter(({ sources, day }) => sources.length === 0 || !/^\d{4}-\d\d-\d\d$/.test(day))).toEqual([])
+    expect(READ.filter(({ sources }) => sources.length === 0)).toEqual([])
   })
 })

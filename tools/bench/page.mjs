@@ -1,12 +1,13 @@
 // Benchmarks of the page in a browser: `node tools/bench/page.mjs NAME…` prints one JSON line for each row. Called by
 // `bench`.
-import { mkdtempSync, rmSync } from 'node:fs'
+import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { ensureDeps, run } from '../ensure.mjs'
+import { ensureDeps } from '../ensure.mjs'
+import { buildPage, DIST } from '../page.mjs'
 
 ensureDeps()
-const { findChromium } = await import('../browser.mjs')
+const { requireChromium } = await import('../browser.mjs')
 const { benchSize } = await import('./size.mjs')
 const { benchLoad } = await import('./load.mjs')
 const { benchDrawing } = await import('./drawing.mjs')
@@ -14,13 +15,14 @@ const { benchMachines } = await import('./machines.mjs')
 const { serve } = await import('./serve.mjs')
 
 const names = process.argv.slice(2)
-const stdio = ['ignore', process.stderr, 'inherit']
 const ofPage = ['size', 'load', 'drawing'].some((name) => names.includes(name))
 // A separate folder, so that another build does not replace the files during a measurement of several minutes.
 const dist = mkdtempSync(path.join(tmpdir(), 'mesoscope-page-'))
 process.on('exit', () => rmSync(dist, { recursive: true, force: true }))
-const build = ['build', '--logLevel', 'warn', '--outDir', dist, '--emptyOutDir']
-if (ofPage && run('vite/bin/vite.js', build, { stdio }).status !== 0) process.exit(1)
+if (ofPage) {
+  buildPage()
+  cpSync(DIST, dist, { recursive: true })
+}
 const print = (rows) => {
   for (const row of rows) console.log(JSON.stringify(row))
 }
@@ -28,7 +30,7 @@ const print = (rows) => {
 if (names.includes('size')) print(benchSize(dist))
 if (names.some((name) => name !== 'size')) {
   const { chromium } = await import('playwright-core')
-  const { path: executablePath } = await findChromium()
+  const executablePath = await requireChromium()
   const args = [
     ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
     '--disable-quic',

@@ -1,0 +1,36 @@
+import { describe, expect, it, vi } from 'vitest'
+import { nearApp } from '../nearApp.fixture.ts'
+import { openLink } from './opening.ts'
+
+async function opened(fragment: string) {
+  const { app, work } = nearApp()
+  await openLink(app.opener, fragment, { restore: false })
+  return { app, work, session: () => app.store.getState() }
+}
+
+describe('opening a link', () => {
+  it.each([
+    ['truncated', '#/d/Fc47Do?v=1', 'notice.link.letters'],
+    ['damaged', '#/d/AAAAAAAA?v=1', 'notice.link.damaged'],
+  ])('reports a %s scenario and opens the first built-in one', async (_, fragment, key) => {
+    const { session } = await opened(fragment)
+    expect(session().notices).toMatchObject([{ key, params: { about: 'scenario' }, tone: 'error' }])
+    expect(session().base).toBe('first-app')
+  })
+
+  it('goes to the nearest moment if the run has changed, and reports that', async () => {
+    const { work, session } = await opened('#/s/first-app?v=1&at=101&t=630&n=ResourceOffersMessage&k=00000000')
+    work()
+    await vi.waitFor(() => expect(session().notices).toMatchObject([{ params: { event: 102 }, tone: 'warning' }]))
+    expect(session().cursor.at).toBe(630)
+  })
+
+  it('replays the run until it reaches the linked record', async () => {
+    const { work, session } = await opened('#/s/first-app?v=1&at=240')
+    await vi.waitFor(() => expect(session().replaying).toBe(240))
+    work()
+    await vi.waitFor(() => expect(session().replaying).toBe(null))
+    expect(session().cursor.ordinal).toBe(240)
+    expect(session().notices).toEqual([])
+  })
+})

@@ -1,0 +1,15 @@
+// Builds the page into dist, unless dist already holds the build of the current sources.
+import path from 'node:path'
+import { root, run } from './ensure.mjs'
+import { buildIfChanged } from './fingerprint.mjs'
+
+export const DIST = path.join(root, 'dist')
+export const PAGE_SOURCES = ['package-lock.json', 'vite.config.ts', 'index.html', 'public', 'src', 'tools']
+
+/** Returns whether it built; exits if the build fails. */
+export function buildPage() {
+  return buildIfChanged('page', { sources: PAGE_SOURCES, outputs: ['dist'] }, () => {
+    const stdio = ['ignore', process.stderr, 'inherit']
+    if (run('vite/bin/vite.js', ['build', '--logLevel', 'warn'], { stdio }).status !== 0) process.exit(1)
+  })
+}
