@@ -4,13 +4,44 @@ export interface BenchRow {
   readonly case: string
   readonly unit: string
   readonly value: number
+  /** The same figure at the baseline commit; null if that commit does not measure it. */
+  readonly baseline?: number | null
+  /** `value / baseline`; null without a baseline or if it is 0. */
+  readonly ratio?: number | null
+}
+
+/** Reads the JSON lines of a benchmark's output. */
+export function parseRows(output: string): BenchRow[] {
+  return output
+    .split('\n')
+    .filter((line) => line.startsWith('{'))
+    .map((line) => JSON.parse(line) as BenchRow)
+}
+
+/** Adds the baseline's figures. Rows with equal names, such as the calibration loops, are paired in order. */
+export function withBaseline(rows: readonly BenchRow[], baselineRows: readonly BenchRow[]): BenchRow[] {
+  const unpaired = [...baselineRows]
+  return rows.map((row) => {
+    const index = unpaired.findIndex((other) => other.case === row.case && other.unit === row.unit)
+    const baseline = index < 0 ? null : (unpaired.splice(index, 1)[0]?.value ?? null)
+    return { ...row, baseline, ratio: baseline ? row.value / baseline : null }
+  })
+}
+
+const rounded = (value: number): string => String(Number(value.toPrecision(4)))
+
+function comparison({ baseline, ratio }: BenchRow): string {
+  if (baseline === undefined) return ''
+  if (baseline === null) return 'not in the baseline'
+  return `${typeof ratio === 'number' ? `${ratio.toFixed(2)} × ` : ''}baseline ${rounded(baseline)}`
 }
 
 /** Prints rows as a table, with numbers rounded to four digits. */
 export function formatTable(rows: readonly BenchRow[]): string {
-  const cells = rows.map((row) => [row.bench, row.case, String(Number(row.value.toPrecision(4))), row.unit])
-  const widths = [0, 1, 2].map((k) => Math.max(...cells.map((row) => (row[k] as string).length)))
-  const line = (row: readonly string[]) =>
-    `${(row[0] as string).padEnd(widths[0] as number)}  ${(row[1] as string).padEnd(widths[1] as number)}  ${(row[2] as string).padStart(widths[2] as number)} ${row[3]}`
-  return cells.map((row) => `${line(row)}\n`).join('')
+  const width = (cell: (row: BenchRow) => string): number => Math.max(...rows.map((row) => cell(row).length))
+  const [bench, name] = [width((row) => row.bench), width((row) => row.case)]
+  const [value, unit] = [width((row) => rounded(row.value)), width((row) => row.unit)]
+  const line = (row: BenchRow): string =>
+    `${row.bench.padEnd(bench)}  ${row.case.padEnd(name)}  ${rounded(row.value).padStart(value)} ${row.unit.padEnd(unit)}  ${comparison(row)}`
+  return rows.map((row) => `${line(row).trimEnd()}\n`).join('')
 }

@@ -1,7 +1,7 @@
 /** Runs the benchmarks that need a browser as a separate program, whose output lines are rows. */
 import { spawnSync } from 'node:child_process'
 import path from 'node:path'
-import type { BenchRow } from './bench.ts'
+import { type BenchRow, parseRows } from './bench.ts'
 import { Problem } from './problem.ts'
 import type { Place } from './world.ts'
 
@@ -16,8 +16,5 @@ export function benchPage(place: Place, name: string, input = ''): BenchRow[] {
     maxBuffer: 1 << 26,
   })
   if (result.status !== 0) throw new Problem(`${name}: the benchmark did not end well`, 1)
-  return result.stdout
-    .split('\n')
-    .filter((line) => line.startsWith('{'))
-    .map((line) => JSON.parse(line) as BenchRow)
+  return parseRows(result.stdout)
 }

@@ -1,50 +1,55 @@
 /** `bench`: runs the benchmarks and prints tables or JSON lines. Those of the page run in a browser. */
 import { existsSync } from 'node:fs'
 import path from 'node:path'
-import { benchAllocator } from '#sim/allocator/bench.ts'
-import { formatTable, type BenchRow } from '../bench.ts'
 import type { Args } from '../args.ts'
-import { benchKernel } from '../benchKernel.ts'
-import { benchLive } from '../benchLive.ts'
-import { benchMachines } from '../benchMachines.ts'
-import { benchPage } from '../benchPage.ts'
+import { formatTable, withBaseline } from '../bench.ts'
+import { measureIn, withCheckout } from '../benchBaseline.ts'
+import { BENCH_PARTS, type BenchPart } from '../benchParts.ts'
 import type { Command } from '../command.ts'
 import { Problem } from '../problem.ts'
 import { print, type Place } from '../world.ts'
 
-const nowMs = (): number => performance.now()
-
-const BENCHES: Readonly<Record<string, (place: Place) => Promise<readonly BenchRow[]>>> = {
-  allocator: async () => benchAllocator(nowMs),
-  machines: async (place) => benchMachines(place, nowMs),
-  kernel: () => benchKernel(nowMs),
-  live: async () => benchLive(nowMs),
-  drawing: async (place) => benchPage(place, 'drawing'),
-  load: async (place) => benchPage(place, 'load'),
-  size: async (place) => benchPage(place, 'size'),
+function partNamed(name: string): BenchPart {
+  const part = Object.hasOwn(BENCH_PARTS, name) ? BENCH_PARTS[name] : undefined
+  if (part) return part
+  throw new Problem(`${name}: there is no such benchmark; there are ${Object.keys(BENCH_PARTS).join(', ')}`)
 }
 
 async function bench(args: Args, place: Place): Promise<number> {
   if (!existsSync(path.join(place.root, 'tools', 'bench')))
     throw new Problem('bench: an installed package has no benchmarks; run it in a checkout')
-  const unknown = args.values.find((name) => !Object.hasOwn(BENCHES, name))
-  if (unknown !== undefined) {
-    throw new Problem(`${unknown}: there is no such benchmark; there are ${Object.keys(BENCHES).join(', ')}`)
+  const names = args.values.length > 0 ? args.values : Object.keys(BENCH_PARTS)
+  const parts = names.map((name) => ({ name, ...partNamed(name) }))
+  const asJson = args.flags.has('json')
+  const inDetail = asJson || args.values.length > 0
+
+  async function measureAll(baseline: string | null): Promise<void> {
+    for (const { name, run, headlines } of parts) {
+      const select: BenchPart['headlines'] = inDetail ? (rows) => rows : headlines
+      const rows =
+        baseline === null
+          ? select(await run(place))
+          : withBaseline(select(measureIn(place.root, name)), select(measureIn(baseline, name)))
+      await print(asJson ? rows.map((row) => `${JSON.stringify(row)}\n`).join('') : formatTable(rows))
+    }
   }
-  const names = args.values.length > 0 ? args.values : Object.keys(BENCHES)
-  for (const name of names) {
-    const rows = await (BENCHES[name] as (place: Place) => Promise<readonly BenchRow[]>)(place)
-    const text = args.flags.has('json') ? rows.map((row) => `${JSON.stringify(row)}\n`).join('') : formatTable(rows)
-    await print(text)
-  }
+
+  const ref = args.options.get('baseline')
+  await (ref === undefined ? measureAll(null) : withCheckout(place.root, ref, measureAll))
   return 0
 }
 
 export const BENCH: Command = {
-  purpose: 'measures the kernel, the allocator and the page',
+  purpose: 'measures the kernel, the allocator and the page: headline figures, or all figures of the named parts',
   values: '[NAME…]',
-  options: { json: { about: 'one JSON line per figure: bench, case, unit, value' } },
-  examples: [['bench allocator', 'the table of one benchmark']],
+  options: {
+    baseline: { value: 'REF', about: 'also measures this commit, branch or tag, and prints the ratios' },
+    json: { about: 'all figures, one JSON line each: bench, case, unit, value; with --baseline also baseline, ratio' },
+  },
+  examples: [
+    ['bench allocator', 'all figures of one part'],
+    ['bench --baseline main', 'the headline figures, compared with those of main'],
+  ],
   isForDevelopers: true,
   run: bench,
 }

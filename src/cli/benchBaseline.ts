@@ -1,0 +1,52 @@
+/** Measures another commit beside this checkout, for `bench --baseline`. */
+import { spawnSync } from 'node:child_process'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, cpSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { type BenchRow, parseRows } from './bench.ts'
+import { Problem } from './problem.ts'
+
+function git(cwd: string, ...args: string[]): string | null {
+  const { status, stdout } = spawnSync('git', args, { cwd, encoding: 'utf8' })
+  return status === 0 ? stdout.trim() : null
+}
+
+/** Links the installed packages into a checkout with the same lockfile. Any other checkout installs its own. */
+function sharePackages(root: string, checkout: string): void {
+  const lockfileOf = (folder: string): string => readFileSync(path.join(folder, 'package-lock.json'), 'utf8')
+  if (lockfileOf(root) !== lockfileOf(checkout)) return
+  const [from, to] = [path.join(root, 'node_modules'), path.join(checkout, 'node_modules')]
+  mkdirSync(to)
+  cpSync(path.join(from, '.package-lock.json'), path.join(to, '.package-lock.json'))
+  // The other names with a dot are build caches, which must not be shared.
+  for (const name of readdirSync(from).filter((entry) => !entry.startsWith('.')))
+    symlinkSync(path.join(from, name), path.join(to, name), 'junction')
+}
+
+/** Calls `work` with a temporary checkout of a commit, branch or tag. */
+export async function withCheckout(root: string, ref: string, work: (folder: string) => Promise<void>): Promise<void> {
+  const commit = git(root, 'rev-parse', '--verify', '--quiet', '--end-of-options', `${ref}^{commit}`)
+  if (commit === null) throw new Problem(`--baseline: '${ref}' is not a commit, branch or tag of this repository`)
+  const folder = mkdtempSync(path.join(tmpdir(), 'mesoscope-baseline-'))
+  try {
+    const cloned = git(root, 'clone', '--shared', '--no-checkout', '.', folder) !== null
+    if (!cloned || git(folder, 'checkout', '--detach', commit) === null)
+      throw new Problem(`--baseline: Git could not check out '${ref}'`)
+    sharePackages(root, folder)
+    await work(folder)
+  } finally {
+    rmSync(folder, { recursive: true, force: true })
+  }
+}
+
+/** Runs one part in a new process, so that both sides start with the same heap. No rows if the checkout lacks it. */
+export function measureIn(checkout: string, part: string): readonly BenchRow[] {
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['tools/mesoscope.mjs', 'bench', part, '--json'], {
+    cwd: checkout,
+    encoding: 'utf8',
+    maxBuffer: 1 << 26,
+  })
+  if (status === 0) return parseRows(stdout)
+  if (stderr.includes('there is no such benchmark')) return []
+  throw new Problem([`${part}: the benchmark failed in ${checkout}`, ...stderr.trim().split('\n').slice(-10)], 1)
+}

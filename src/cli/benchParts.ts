@@ -1,0 +1,60 @@
+/** The parts of `bench`. A new benchmark is one entry of `BENCH_PARTS`. */
+import { benchAllocator } from '#sim/allocator/bench.ts'
+import type { BenchRow } from './bench.ts'
+import { benchKernel } from './benchKernel.ts'
+import { benchLive } from './benchLive.ts'
+import { benchMachines } from './benchMachines.ts'
+import { benchPage } from './benchPage.ts'
+import type { Place } from './world.ts'
+
+type Rows = readonly BenchRow[]
+
+export interface BenchPart {
+  readonly run: (place: Place) => Rows | Promise<Rows>
+  /** Selects or summarizes the few rows that `bench` without a name prints. */
+  readonly headlines: (rows: Rows) => Rows
+}
+
+const nowMs = (): number => performance.now()
+
+/** Selects the rows whose case matches one of the patterns. */
+function matching(...patterns: readonly RegExp[]): BenchPart['headlines'] {
+  return (rows) => rows.filter((row) => patterns.some((pattern) => pattern.test(row.case)))
+}
+
+/** For each runtime, the median speed of all machines and its ratio to XState's `transition`. */
+function machineMedians(rows: Rows): Rows {
+  const figures = { compiled: 'median of all machines', ratio: "median ratio to XState's transition" }
+  return ['Node', "Chromium's worker"].flatMap((runtime) =>
+    Object.entries(figures).flatMap(([suffix, name]) => {
+      const sorted = rows
+        .filter((row) => row.case.startsWith(`${runtime}: `) && row.case.endsWith(`, ${suffix}`))
+        .toSorted((a, b) => a.value - b.value)
+      const middle = sorted[sorted.length >> 1]
+      return middle ? [{ ...middle, case: `${runtime}: ${name}` }] : []
+    }),
+  )
+}
+
+export const BENCH_PARTS: Readonly<Record<string, BenchPart>> = {
+  allocator: {
+    run: () => benchAllocator(nowMs),
+    headlines: matching(/^10000 agents × 200 frameworks, (\d+ offers|all filtered)/),
+  },
+  machines: { run: (place) => benchMachines(place, nowMs), headlines: machineMedians },
+  kernel: {
+    run: () => benchKernel(nowMs),
+    headlines: matching(/^(first-app|large, with timelines): whole run/, /for 5 s: (whole run|most memory)/),
+  },
+  live: { run: () => benchLive(nowMs), headlines: matching(/^GET \/v2\/apps/, /× 100,/) },
+  drawing: {
+    run: (place) => benchPage(place, 'drawing'),
+    headlines: matching(
+      /^(playing|scrolling|large, playing): frames/,
+      /^(edit at the cursor.*median|scrub.*95th|large: until all)/,
+      /times as long/,
+    ),
+  },
+  load: { run: (place) => benchPage(place, 'load'), headlines: matching(/^first message/, /^lab by a link/) },
+  size: { run: (place) => benchPage(place, 'size'), headlines: matching(/^script (until|for) the first/) },
+}
