@@ -8,16 +8,17 @@ import { expect, test } from './test.ts'
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 /**
- * Plays each lesson from its link to its last step with the Next button, which also performs the tasks. In English on a
- * desktop, in Chinese on a phone.
+ * Plays each lesson from its link to its last step with the Next button, which also performs the tasks. The lessons
+ * alternate between English on a desktop and Chinese on a phone; their unit tests check the texts of both languages.
  */
-for (const lang of ['en', 'zh'] as const) {
-  test.describe(`every lesson is played to its end, ${lang}`, () => {
+for (const [parity, lang] of (['en', 'zh'] as const).entries()) {
+  test.describe(`a lesson is played to its end, ${lang}`, () => {
     test.use(
       lang === 'zh' ? { locale: 'zh-CN', viewport: { width: 390, height: 844 }, hasTouch: true } : { locale: 'en-US' },
     )
 
     for (const [n, { id }] of LESSONS.entries()) {
+      if (n % 2 !== parity) continue
       test(id, async ({ page }) => {
         test.setTimeout(120_000)
         const [lesson] = (await loadLessons()).filter((one) => one.id === id)

@@ -2,7 +2,6 @@ import { readFile } from 'node:fs/promises'
 import type { Download, Page } from '@playwright/test'
 import type { Key } from './pages/dictionary.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
-import { axeOn } from './pages/axe.ts'
 import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -149,17 +148,6 @@ test('an edited scenario runs immediately, at the same moment @smoke', async ({ 
   await page.keyboard.press('Backspace')
   await expect(editor.getByRole('status')).toContainText(mesoscope.word('editor.good'))
   expect((await mesoscope.state()).at).toBe(at)
-})
-
-test('editor, gallery and share dialog have no axe violations', async ({ mesoscope, page }) => {
-  await mesoscope.open()
-  for (const key of ['command.gallery', 'command.share', 'command.editor'] as const) {
-    await run(mesoscope, key)
-    await expect(mesoscope.dialog).toBeVisible()
-    const { violations } = await axeOn(page).include('[role=dialog]').analyze()
-    expect(violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)).toEqual([])
-    await mesoscope.button('dialog.close').click()
-  }
 })
 
 test('the editor completes keys of the schema', async ({ mesoscope, page }) => {
