@@ -1,7 +1,5 @@
-/**
- * Parses the words of a command: values in order, `--name value` and `--name=value` options, `--flag` without a
- * value.
- */
+/** Reads a command's arguments: values in order, `--name value` and `--name=value` options, flags, and `--`. */
+import { parseArgs } from 'node:util'
 import type { Command } from './command.ts'
 import { Problem } from './problem.ts'
 
@@ -15,20 +13,25 @@ export function readArgs(words: readonly string[], known: Command['options']): A
   const values: string[] = []
   const options = new Map<string, string>()
   const flags = new Set<string>()
-  for (let i = 0; i < words.length; i += 1) {
-    const word = words[i] as string
-    if (!word.startsWith('--')) {
-      values.push(word)
-      continue
-    }
-    const [name = '', inline] = word.slice(2).split(/=(.*)/s)
+  const types = Object.entries(known).map(
+    ([name, { value }]) => [name, { type: value === undefined ? 'boolean' : 'string' }] as const,
+  )
+  // No command has short options, so `-app.json` is a value: mask it, or the parser would split it into letters.
+  const args = words.map((word) => (word.startsWith('--') ? word : 'value'))
+  // Not strict: an option's value may begin with dashes, and the error messages are ours.
+  const { tokens } = parseArgs({ args, options: Object.fromEntries(types), strict: false, tokens: true })
+  for (const token of tokens) {
+    if (token.kind === 'positional') values.push(words[token.index] as string)
+    if (token.kind !== 'option') continue
+    const { name } = token
+    const value = token.inlineValue === false ? words[token.index + 1] : token.value
     const option = Object.hasOwn(known, name) ? known[name] : undefined
-    if (option?.value === undefined && option && inline === undefined) flags.add(name)
-    else if (option?.value !== undefined) {
-      const value = inline ?? words[(i += 1)]
-      if (value === undefined) throw new Problem(`--${name}: a value is missing`)
-      options.set(name, value)
-    } else throw new Problem(`--${name}: there is no such option`)
+    if (!option) throw new Problem(`--${name}: there is no such option`)
+    if (option.value === undefined) {
+      if (value !== undefined) throw new Problem(`--${name}: this option takes no value`)
+      flags.add(name)
+    } else if (value === undefined) throw new Problem(`--${name}: a value is missing`)
+    else options.set(name, value)
   }
   return { values, options, flags }
 }
