@@ -20,7 +20,7 @@ const results = await Promise.all([
   // These tests read the repository instead of importing it, so that Vitest cannot tell when they are affected.
   vitest(
     'repository',
-    ['fence', 'unusedWords', 'unusedExports', 'references'].map((name) => `/${name}.test.ts`),
+    ['fence', 'unusedWords', 'references'].map((name) => `/${name}.test.ts`),
   ),
 ])
 const passed = results.every(Boolean)

@@ -12,7 +12,7 @@ const run = async (line: string) => (await promisify(exec)(line, { cwd: root, en
 // The project's global setup has built the page, so these commands find dist up to date and leave it alone.
 describe.skipIf(process.platform === 'win32')('a documented command in a checkout', { timeout: 300_000 }, () => {
   it('npm run build keeps an up-to-date page and its service worker in dist', async () => {
-    expect(await run('node tools/build.mjs')).toContain('dist is up to date')
+    expect(await run('npm run build')).toContain('dist is up to date')
     expect(['index.html', 'sw.js', 'assets'].filter((name) => !existsSync(path.join(root, 'dist', name)))).toEqual([])
   })
 

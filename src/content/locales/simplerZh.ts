@@ -71,5 +71,5 @@ export function simplerInChinese(sentence: string): string | null {
   return SENTENCES[sentence] ?? null
 }
 
-/** English sentences with a translation. */
+/** English sentences with a translation. @internal */
 export const SIMPLER: readonly string[] = Object.keys(SENTENCES)

@@ -69,7 +69,7 @@ export function* aligning(left: TraceStore, right: TraceStore, span: Span): Step
   return { left: sides[0], right: sides[1], shared, untilMs: lookedUntil(sides, span.untilMs) }
 }
 
-/** Computes the alignment at once, for tests and small runs. */
+/** Computes the alignment at once, for tests and small runs. @internal */
 export function aligned(left: TraceStore, right: TraceStore, span: Span = { untilMs: Infinity }): Alignment {
   return atOnce(aligning(left, right, span))
 }
@@ -299,7 +299,7 @@ function aboutOf(trace: TraceStore, i: number, exact: boolean): string {
   }
 }
 
-/** Number of records in [from, to) with this verdict. */
+/** Number of records in [from, to) with this verdict. @internal */
 export function countVerdict(side: Side, from: number, to: number, verdict: number): number {
   let count = 0
   for (let i = Math.max(0, from); i < Math.min(to, side.count); i += 1) if (side.verdict[i] === verdict) count += 1

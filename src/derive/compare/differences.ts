@@ -63,7 +63,7 @@ function* differencesOf(
   return { list, equalAfter, counts, hidden: entries.length - list.length }
 }
 
-/** Differences that the two diagrams show. */
+/** Differences that the two diagrams show. @internal */
 export function shownDifferences(alignment: Alignment, left: DiagramModel, right: DiagramModel): Differences {
   return atOnce(shownDifferencesInSteps(alignment, left, right))
 }

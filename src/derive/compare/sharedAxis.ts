@@ -233,7 +233,7 @@ export class SharedModel extends DiagramModel {
 /** Number of rows processed per step. */
 const PER_BREATH = 3000
 
-/** Places the marks of both sides at the heights of the common rows. Cost: O(marks). */
+/** Places the marks of both sides at the heights of the common rows. Cost: O(marks). @internal */
 export function layOut(left: SharedModel, right: SharedModel, rows: Rows): void {
   atOnce(layingOut(left, right, rows))()
 }

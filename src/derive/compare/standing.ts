@@ -83,7 +83,7 @@ export function placementsBeside(left: TraceStore, right: TraceStore, at: number
   return found
 }
 
-/** Leaves out all entries that are equal on both sides. */
+/** Leaves out all entries that are equal on both sides. @internal */
 export function differencesAt(left: TraceStore, right: TraceStore, at: number): Standing {
   return {
     shares: sharesBeside(left, right, at).filter((share) => share.left !== share.right),

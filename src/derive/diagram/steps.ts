@@ -4,7 +4,7 @@ import { SENT, START } from './marks.ts'
 import type { DiagramModel } from './model.ts'
 import type { Cursor } from '../view.ts'
 
-/** Cursor at the next shown record, or at the end of the computed run. A fold counts as one step. */
+/** Cursor at the next shown record, or at the end of the computed run. A fold counts as one step. @internal */
 export function nextStep(model: DiagramModel, cursor: Cursor): Cursor {
   const { axis, marks, trace } = model
   const k = marks.ord.lastAtMost(cursor.ordinal) + 1
@@ -13,7 +13,7 @@ export function nextStep(model: DiagramModel, cursor: Cursor): Cursor {
   return settled(model, marks.ord.at(fold ? fold.endMark - 1 : k))
 }
 
-/** Cursor at the previous shown record, or at the start. */
+/** Cursor at the previous shown record, or at the start. @internal */
 export function previousStep(model: DiagramModel, cursor: Cursor): Cursor {
   const { axis, marks } = model
   const here = marks.ord.lastAtMost(cursor.ordinal)
@@ -63,7 +63,7 @@ export function nextMessage(
   return null
 }
 
-/** Number of shown records up to a cursor, and in total: `event 37 of 212`. */
+/** Number of shown records up to a cursor, and in total: `event 37 of 212`. @internal */
 export function countOf({ marks }: DiagramModel, cursor: Cursor): { readonly past: number; readonly all: number } {
   const start = marks.kind.at(0) === START ? 1 : 0
   return { past: Math.max(0, marks.ord.lastAtMost(cursor.ordinal) + 1 - start), all: marks.length - start }

@@ -95,7 +95,7 @@ export class TraceChecksums {
   }
 }
 
-/** Checksum for one record. For several records, `TraceChecksums` is faster. */
+/** Checksum for one record. For several records, `TraceChecksums` is faster. @internal */
 export function checksumOf(trace: TraceStore, ordinal: number): string {
   return new TraceChecksums(trace).at(ordinal)
 }

@@ -73,6 +73,7 @@ function asRawContainer(container: Container | null): RawContainer | null {
 /**
  * Whether only the number of instances differs: Marathon then plans a ScaleApplication instead of a
  * RestartApplication.
+ * @internal
  */
 export function isOnlyScaling(from: App, to: App): boolean {
   return from.instances !== to.instances && !isConfigChange(from, to)

@@ -228,4 +228,5 @@ export interface MessageBodies {
   ACKNOWLEDGED: { readonly taskId: string; readonly uuid: string }
 }
 
+/** @internal */
 export type MessageName = keyof MessageBodies

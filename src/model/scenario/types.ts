@@ -28,7 +28,6 @@ export type {
   MarathonFlags,
   MasterFlags,
   RunningExecutor,
-  RunningState,
   RunningTask,
   Span,
   TaskSpec,

@@ -223,7 +223,7 @@ export function readKnobs(text: string, document: ScenarioDocument): Result<read
   return knobs.length > MOST_KNOBS ? issue(0, 'many', String(MOST_KNOBS), `at most ${MOST_KNOBS} knobs`) : ok(knobs)
 }
 
-/** Prints knobs in the format of `readKnobs`. */
+/** Prints knobs in the format of `readKnobs`. @internal */
 export function printKnobs(knobs: readonly Knob[]): string {
   return knobs.map(({ name, from, to }) => `${name}=${from}..${to}`).join(',')
 }

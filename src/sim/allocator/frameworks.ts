@@ -33,7 +33,6 @@ import {
 import { ABILITY, SPECIAL, type ConstraintGroup, type FrameworkRow } from './tables.ts'
 
 /** Capabilities that the allocator uses. */
-export type FrameworkCapability = keyof typeof ABILITY
 
 /** Framework properties of a SUBSCRIBE or UPDATE_FRAMEWORK; absent ones are empty. */
 export interface FrameworkInfo {

@@ -178,7 +178,7 @@ export function filtersOn(state: AllocatorState, agent: string): FilterView[] {
   return Array.from({ length: count }, (_, slot) => filterView(state, agent, (start + slot) * ENTRY_STRIDE))
 }
 
-/** All active filters. */
+/** All active filters. @internal */
 export function filtersInForce(state: AllocatorState): FilterView[] {
   return [...state.agents.index.keys()].flatMap((agent) => filtersOn(state, agent))
 }

@@ -67,10 +67,12 @@ export interface Stepper {
  */
 export const MAX_MICROSTEPS = 200
 
+/** @internal */
 export function isArm(effect: ChartEffect): effect is ChartArm {
   return effect.type === 'chart.arm'
 }
 
+/** @internal */
 export function isCancel(effect: ChartEffect): effect is ChartCancel {
   return effect.type === 'chart.cancel'
 }

@@ -3,7 +3,7 @@
  * Compares the shipped charts with the output of XState's own graph tools: every state is reachable and every edge is
  * exported correctly.
  */
-import { getAdjacencyMap, toDirectedGraph } from '@xstate/graph'
+import { getAdjacencyMap, toDirectedGraph } from 'xstate/graph'
 import { describe, expect, it } from 'vitest'
 import type { AnyStateMachine } from 'xstate'
 import { exportChart } from '../charts/picture.ts'

@@ -139,6 +139,7 @@ export function keepLearning(storage: Store, tell: (trouble: Failure | 'aside') 
   return { store, follow }
 }
 
+/** @internal */
 export function makeLearning(storage: Store): LearningStore {
   return keepLearning(storage, () => undefined).store
 }

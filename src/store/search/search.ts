@@ -63,7 +63,7 @@ export class Search {
   }
 }
 
-/** Searches the whole run at once: for tests and small runs. */
+/** Searches the whole run at once: for tests and small runs. @internal */
 export function searched(session: Session, text: string, label: (look: MessageLook) => string): readonly number[] {
   const search = new Search(session, text, label)
   if (!search.isEmpty) search.work(Infinity)

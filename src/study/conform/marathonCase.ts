@@ -22,7 +22,7 @@ function isFields(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-/** Whether a folder contains cases of this kind. */
+/** Whether a folder contains cases of this kind. @internal */
 export function isMarathonFolder(files: Readonly<Record<string, string>>): boolean {
   const parsed = parseExpectations(files)
   return typeof parsed !== 'string' && parsed.cases.every((each) => isFields(each) && typeof each['file'] === 'string')

@@ -191,6 +191,7 @@ export interface Grade {
   readonly why: Decision['why']
 }
 
+/** @internal */
 export function grade({ right, why }: Decision, answer: string): Grade {
   return { correct: answer === right, right, why }
 }

@@ -1,5 +1,5 @@
 // The same messages drawn in the usual way: one keyed D3 join with a group for each message, without a pool.
-import { select } from 'd3-selection'
+import { select } from 'd3'
 
 const ROW_PX = 18
 const LANE_PX = 140

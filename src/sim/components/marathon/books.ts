@@ -5,7 +5,7 @@ import type { SimTime } from '#base/units.ts'
 import type { PreparedConstraint } from '#model/marathon/constraints.ts'
 import type { Needs } from '#model/marathon/task.ts'
 import type { MarathonSpec } from '#model/scenario/types.ts'
-import type { AppPoint, UnusedOffer } from '#model/trace/series.ts'
+import type { UnusedOffer } from '#model/trace/series.ts'
 import type { Api } from '../../kernel/definition.ts'
 import type { OfferAnswers } from '../offerAnswers.ts'
 import type { RunSpec, InstanceRecord, MarathonStore } from './store.ts'
@@ -267,5 +267,3 @@ export function nextVersion(api: MarathonApi): SimTime {
   store.lastVersion = Math.max(api.now, store.lastVersion + 1)
   return store.lastVersion
 }
-
-export type { AppPoint }

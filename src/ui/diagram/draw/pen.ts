@@ -1,5 +1,5 @@
 /** An SVG element that caches its attributes and writes only changed ones. */
-import { creator } from 'd3-selection'
+import { creator } from 'd3'
 
 type Value = string | number | null
 

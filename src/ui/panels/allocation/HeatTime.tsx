@@ -2,7 +2,7 @@
 import { ALLOCATION_TEXTS } from '#content/locales/features/allocation.ts'
 import { heatOf, type Heat } from '#derive/panels/heat.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { scaleLinear } from 'd3-scale'
+import { scaleLinear } from 'd3'
 import { type MouseEvent, type ReactNode, useEffect, useRef } from 'react'
 import { useApp, useWords } from '../../widgets/context.ts'
 import styles from './allocation.module.css'
