@@ -53,6 +53,7 @@ const TIMERS: Readonly<Record<string, Receipt>> = {
   fetch: receipt('slave.cpp: launchExecutor', TAKES_TIME),
   imagePull: receipt('slave.cpp: launchExecutor', TAKES_TIME),
   containerLaunch: receipt('slave.cpp: launchExecutor', TAKES_TIME),
+  memoryGrowth: receipt('slave.cpp: launchExecutor', TAKES_TIME),
   containerUpdate: receipt('slave.cpp: registerExecutor', TAKES_TIME),
   containerRecovery: receipt('slave.cpp: recover', TAKES_TIME),
   subscribeBackoff: receipt('sched.cpp: doReliableRegistration'),

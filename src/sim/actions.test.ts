@@ -138,6 +138,20 @@ const ROWS: readonly Row[] = [
   { do: 'finishTask', in: BATCH, keys: { task: 't', exitCode: 3 }, tells: /TASK_FAILED seen by scheduler/ },
   { do: 'failTask', in: BATCH, keys: { task: 't' }, tells: /TASK_FAILED seen by scheduler/ },
   { do: 'exceedMemory', in: BATCH, keys: { task: 't' }, tells: /TASK_FAILED seen by scheduler/ },
+  {
+    do: 'failLaunches',
+    in: MARATHON,
+    after: [actionOf(AT + 10, 'restartApp', onApp)],
+    keys: { step: 'start', app: '/web' },
+    tells: /TASK_FAILED seen by scheduler/,
+  },
+  {
+    do: 'repairLaunches',
+    in: MARATHON,
+    after: [...before('failLaunches', { step: 'start' }), actionOf(AT + 10, 'restartApp', onApp)],
+    keys: {},
+    tells: /TASK_RUNNING seen by scheduler/,
+  },
   { do: 'suppress', in: BATCH, keys: { framework: 'f' }, tells: /driver:f -> master SUPPRESS/ },
   { do: 'suppress', in: BATCH, keys: { framework: 'f', roles: ['prod'] }, tells: /Suppressed × 2/ },
   {

@@ -13,6 +13,7 @@ export const TIMERS_ZH: Readonly<Record<string, string>> = {
   connectRetry: '重试连接',
   containerLaunch: '启动容器',
   containerRecovery: '恢复容器',
+  memoryGrowth: '内存增长',
   containerUpdate: '更新容器',
   diskWatchInterval: '磁盘检查周期',
   dockerInspect: '查询 Docker 容器',

@@ -3,6 +3,7 @@
  * name on a time axis. The parser, the JSON Schema and the canonical form of a document use this table, so it is
  * part of the page's first script. Data for menus, editors and random clusters is in `descriptions.ts`.
  */
+import { LAUNCH_STEPS, type LaunchStep } from '../launchFailures.ts'
 import type { AgentDocument, ForeignDocument, FrameworkDocument, TaskDocument } from '../scenario/document.ts'
 import { AGENT } from '../scenario/agent.ts'
 import { TASKS } from '../scenario/framework.ts'
@@ -49,6 +50,11 @@ interface OnNext {
   /** Name of the message; absent for the next message of any name. */
   readonly name?: string
 }
+/** Launches on an agent, of an app, or both; without either key, all launches. */
+interface OnLaunches {
+  readonly agent?: string
+  readonly app?: string
+}
 type Nothing = Readonly<Record<never, never>>
 
 /** Keys of each action besides `atMs` and `do`, in the document's form: keys with a default may be absent. */
@@ -81,6 +87,8 @@ export interface ActionKeys {
   finishTask: { readonly task: string; readonly exitCode?: number }
   failTask: { readonly task: string; readonly exitCode?: number }
   exceedMemory: { readonly task: string }
+  failLaunches: OnLaunches & { readonly step: LaunchStep }
+  repairLaunches: OnLaunches
   setHealth: { readonly task: string; readonly healthy: boolean }
   /** Answers the next offer of an agent in place of the scheduler. */
   answerOffer: OnFramework &
@@ -166,6 +174,7 @@ const force = or(boolean(), false)
 const someRoles = may(list(role(), 100))
 const name = may(someText("a message's name"))
 const exitCode = may(whole(0, 255))
+const launches = { agent: may(someText('the id of an agent')), app: may(someText('the id of an app')) }
 
 /** An executor as `ID@AGENT`. */
 const executor = must(
@@ -268,6 +277,11 @@ export const ACTIONS: { readonly [A in ActionName]: ActionEntry<A> } = {
   finishTask: { name: { en: 'task finishes', zh: '任务完成' }, keys: { task, exitCode } },
   failTask: { name: { en: 'task fails', zh: '任务失败' }, keys: { task, exitCode } },
   exceedMemory: { name: { en: 'memory limit exceeded', zh: '超出内存上限' }, keys: { task } },
+  failLaunches: {
+    name: { en: 'launches fail', zh: '启动开始失败' },
+    keys: { step: must(choice(...LAUNCH_STEPS)), ...launches },
+  },
+  repairLaunches: { name: { en: 'launches repaired', zh: '启动恢复正常' }, keys: launches },
   setHealth: { name: { en: 'health changes', zh: '健康状况改变' }, keys: { task, healthy: must(boolean()) } },
   answerOffer: {
     name: { en: 'offer answered', zh: '答复邀约' },

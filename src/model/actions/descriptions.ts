@@ -2,6 +2,7 @@
  * Descriptions of the actions for menus, editors, the JSON Schema and random clusters. Keys and names are in
  * `actions.ts`; this larger table is loaded on demand.
  */
+import { LAUNCH_STEPS } from '../launchFailures.ts'
 import type { ActionName } from './actions.ts'
 import { REQUESTS, anApp, aProcess, aTask, found, on, sampleProcess } from './draws.ts'
 import { NETWORK_DESCRIPTIONS } from './networkDescriptions.ts'
@@ -128,7 +129,8 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
     draw: (c) => aTask(c),
   },
   failTask: {
-    about: "Ends a task's process, with exit code 1 by default.",
+    about:
+      "Ends a task's process, with exit code 1 by default. If its container is still being launched, the pull, fetch or start fails.",
     label: { en: 'Let {name} fail', zh: '让 {name} 失败' },
     group: 'work',
     draw: (c) => aTask(c, { exitCode: 1 }),
@@ -138,6 +140,18 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
     label: { en: 'OOM-kill {name}', zh: '让 {name} 内存超限' },
     group: 'work',
     draw: (c) => aTask(c),
+  },
+  failLaunches: {
+    about:
+      'From now on, launches on the `agent` or of the `app` (without both: all launches) fail at the `step`. Running tasks are not affected.',
+    group: 'work',
+    sample: () => ({ step: 'start' }),
+    draw: (c) => ({ step: c.pick(LAUNCH_STEPS), ...(c.chance(80) ? c.agent() : { app: c.appId() }) }),
+  },
+  repairLaunches: {
+    about: 'Ends the `failLaunches` actions with this `agent` or `app`; without both, all of them.',
+    group: 'work',
+    draw: (c) => (c.chance(50) ? c.agent() : {}),
   },
   setHealth: {
     about: 'Sets the result of the health checks of a task.',

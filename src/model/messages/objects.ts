@@ -103,6 +103,8 @@ export interface TaskInfo {
   /** Grace period in nanoseconds. */
   readonly killPolicy?: { readonly gracePeriod: number }
   readonly maxCompletionTime?: number
+  /** Memory limit in MB, if it is higher than the task's `mem`. */
+  readonly limits?: { readonly mem: number | 'Infinity' }
   readonly labels?: Readonly<Record<string, string>>
   readonly discovery?: { readonly name: string; readonly ports: readonly number[] }
   readonly data?: string

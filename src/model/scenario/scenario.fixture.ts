@@ -186,6 +186,7 @@ const VALUES: Values = {
   limits: quantities(['mem', 'disk']),
   instances: fc.nat(9),
   exitCode: fc.nat(255),
+  step: fc.constantFrom('pull', 'register', 'memory'),
   maxGraceMs: ms,
   startMs: ms,
   durationMs: ms,

@@ -6,6 +6,7 @@ import type { NetworkAction } from '#model/actions/networkDescriptions.ts'
 import type { ActionName, ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../kernel/definition.ts'
 import { AGENT_ACTIONS, MESOS_TASK_ACTIONS } from './agent/actions.ts'
+import { LAUNCH_ACTIONS } from './agent/launchActions.ts'
 import { BATCH_ACTIONS, PLAIN_SCHEDULER_CALLS } from './batch/actions.ts'
 import { BCS_ACTIONS, BCS_CALLS, BCS_TASK_ACTIONS, usesBcs } from './bcs/actions.ts'
 import { daemonProcess } from './bcs/daemon/daemon.ts'
@@ -46,6 +47,7 @@ function taskActionsOf(api: ActionApi, task: string): typeof MESOS_TASK_ACTIONS 
 export const ACTIONS: ActionTable<Exclude<ActionName, NetworkAction>> = {
   ...MASTER_ACTIONS,
   ...AGENT_ACTIONS,
+  ...LAUNCH_ACTIONS,
   ...SCHEDULER_ACTIONS,
   ...MARATHON_ACTIONS,
   ...BATCH_ACTIONS,

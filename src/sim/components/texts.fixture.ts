@@ -71,7 +71,15 @@ export const TEXTS: Readonly<Record<string, Readonly<Record<string, string>>>> =
     'Executor terminated': 'slave.cpp: sendExecutorTerminatedStatusUpdate',
     'Executor did not register within': 'slave.cpp: registerExecutorTimeout',
     'Executor did not reregister within': 'slave.cpp: reregisterExecutorTimeout',
-    'Failed to launch container: Container destroyed during': 'slave/containerizer/mesos/containerizer.cpp: _launch',
+  },
+  'agent/launchFailures.ts': {
+    'Failed to launch container:': 'slave.cpp: executorLaunched',
+    'Container destroyed during': 'slave/containerizer/mesos/containerizer.cpp: _launch',
+    "Failed to fetch all URIs for container '": 'slave/containerizer/fetcher.cpp: run',
+    "Failed to run '": 'docker/docker.cpp: ___pull',
+    'when trying to get the manifest': 'uri/fetchers/docker.cpp: __fetch',
+    'Failed to fork executor:': 'slave/containerizer/docker.cpp: launchExecutorProcess',
+    'Failed to fork: Failed to clone child process:': 'slave/containerizer/mesos/containerizer.cpp: _launch',
   },
   'agent/memory.ts': {
     'Memory limit exceeded: Requested:': 'slave/containerizer/mesos/isolators/cgroups/subsystems/memory.cpp: oomWaited',

@@ -41,6 +41,16 @@ function container(rng: RngState): Keys {
   return { container: { type: 'MESOS', volumes } }
 }
 
+const FAILURES: readonly Keys[] = [
+  { env: { MESOSCOPE_PULL: 'fail' }, container: { type: 'DOCKER', docker: { image: 'nginx' } } },
+  { env: { MESOSCOPE_PULL: 'fail' }, container: { type: 'MESOS', docker: { image: 'nginx' } } },
+  { env: { MESOSCOPE_FETCH: 'fail' }, fetch: [{ uri: 'https://files.example/app.tgz' }] },
+  { env: { MESOSCOPE_START: 'fail' } },
+  { env: { MESOSCOPE_REGISTER: 'fail' } },
+  { env: { MESOSCOPE_EXIT: '127' } },
+  { env: { MESOSCOPE_MEMORY: '900' } },
+]
+
 function app({ rng }: Moment): Keys {
   return {
     id: pick(rng, ['/web', '/db', '/shop/cart']),
@@ -49,7 +59,7 @@ function app({ rng }: Moment): Keys {
     mem: pick(rng, [32, 128]),
     instances: nextInt(rng, 1, 3),
     ...(chance(rng, 25) ? { constraints: [['rack', pick(rng, ['UNIQUE', 'CLUSTER', 'GROUP_BY'])]] } : {}),
-    ...container(rng),
+    ...(chance(rng, 15) ? pick(rng, FAILURES) : container(rng)),
     ...(chance(rng, 40) ? { healthChecks: [healthCheck(rng)] } : {}),
     ...(chance(rng, 20) ? { upgradeStrategy: { minimumHealthCapacity: 0.5, maximumOverCapacity: 0 } } : {}),
   }

@@ -117,6 +117,12 @@ const processes: Story = (rng, document) => {
   ]
 }
 
+/** The launches on an agent fail at one step for a while. */
+const brokenAgent: Story = (rng, document) => {
+  const keys = anAgent(rng, document)
+  return [step(rng, NOW, 'failLaunches', keys), step(rng, LATER, 'repairLaunches', keys)]
+}
+
 /** One of several actions, with equal probability. */
 function oneOf(...names: readonly ActionName[]): Story {
   return (rng) => [step(rng, NOW, pick(rng, names))]
@@ -164,6 +170,7 @@ const STORIES: readonly Story[] = [
   twoSteps('deactivateAgent', 'reactivateAgent', anAgent),
   twoSteps('reserve', 'unreserve', (r, d) => ({ ...anAgent(r, d), role: 'prod', resources: 'cpus:0.5' })),
   twoSteps('submitTasks', 'finishTask', () => ({})),
+  brokenAgent,
   failover,
   cut,
   silence,

@@ -4,6 +4,7 @@ import type { ActionOf, AgentSpec } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
 import { resourcesIn } from '../resourceText.ts'
 import { agentProcess } from './agent.ts'
+import { orFailLaunch } from './launchActions.ts'
 import { exceedMemory } from './memory.ts'
 
 /** Spec of an agent from the scenario, or of one added later, with the resources of its last restart. */
@@ -98,7 +99,7 @@ function endTask(usualCode: number): ActionDefinition<ActionOf<'finishTask' | 'f
 /** Actions on tasks that are run by Mesos' own executors. */
 export const MESOS_TASK_ACTIONS: ActionTable<'finishTask' | 'failTask' | 'exceedMemory' | 'setHealth'> = {
   finishTask: endTask(0),
-  failTask: endTask(1),
+  failTask: orFailLaunch(endTask(1)),
   exceedMemory,
   setHealth: {
     possible: notRunning,

@@ -6,9 +6,20 @@ import { nextInt } from '#base/rng.ts'
 import type { CommandInfo, ContainerInfo, ExecutorInfo, TaskInfo } from '#model/messages/objects.ts'
 import type { ProcessPlan } from '../../kernel/definition.ts'
 import type { ExecutorInput } from '../executor/input.ts'
-import { type AgentApi, agentId, codeId, containerProcess, driverId, type ExecutorBook, frameworkOf } from './books.ts'
+import {
+  type AgentApi,
+  agentId,
+  codeId,
+  containerProcess,
+  driverId,
+  type ExecutorBook,
+  executorMachine,
+  executorsOf,
+  frameworkOf,
+} from './books.ts'
 import { agentDisk } from './disk.ts'
 import type { ExecutorMachineInput } from './executorMachine.ts'
+import { type FailingSteps, failingSteps } from './launchFailures.ts'
 
 const NANOSECONDS = 1_000_000
 /**
@@ -43,19 +54,37 @@ export function withApi(info: ExecutorInfo): ExecutorInfo {
 
 /**
  * Time to pull an image, or null if none is needed. An image is pulled once: later containers wait for the same pull,
- * unless a new pull is forced.
+ * unless a new pull is forced. A pull that fails takes as long as one request.
  */
-function pullMs(api: AgentApi, container: ContainerInfo | undefined): number | null {
+function pullMs(api: AgentApi, container: ContainerInfo | undefined, failing: FailingSteps): number | null {
   const image = container?.image
   if (image === undefined) return null
   const { images, spec } = api.books
   const there = images.get(image)
-  if (there !== undefined && container?.forcePullImage !== true) return there > api.now ? there - api.now : null
+  const isReused = there !== undefined && container?.forcePullImage !== true && !failing.isImageBroken
+  if (isReused) return there > api.now ? there - api.now : null
+  if (failing.steps.includes('pull')) return nextInt(api.rng, spec.fetchMs[0], spec.fetchMs[1])
   const [low, high] = spec.imagePullMs
   const duration = nextInt(api.rng, low, high)
   images.set(image, api.now + duration)
   agentDisk(api).images[image] = api.now + duration
   return duration
+}
+
+/**
+ * Forgets an image whose pull has failed, unless other containers wait for it. A pull that only outlasts its container
+ * continues, as the Docker daemon keeps the layers.
+ */
+export function cancelPull(api: AgentApi, ended: ExecutorBook): void {
+  const { books } = api
+  const image = ended.info.container?.image
+  if (image === undefined || (books.images.get(image) ?? 0) <= api.now) return
+  const waits = ({ info, key }: ExecutorBook): boolean =>
+    info.container?.image === image &&
+    /^registering\.(?:pulling|fetching)$/.test(api.stateOf(executorMachine(key, agentId(api))) ?? '')
+  if ([...executorsOf(books)].some((other) => other !== ended && waits(other))) return
+  books.images.delete(image)
+  delete agentDisk(api).images[image]
 }
 
 /** Time to fetch the uris, which are fetched in sequence, or null if there are none. */
@@ -68,14 +97,16 @@ function fetchMs(api: AgentApi, command: CommandInfo | undefined): number | null
 export function machineInput(api: AgentApi, executor: ExecutorBook): ExecutorMachineInput {
   const { frameworkId, executorId, info } = executor
   const [low, high] = api.books.spec.containerLaunchMs
+  const failing = failingSteps(api, agentId(api), executor)
   return {
     frameworkId,
     executorId,
     recovered: false,
     docker: info.container?.type === 'DOCKER',
-    pullMs: pullMs(api, info.container),
+    pullMs: pullMs(api, info.container, failing),
     fetchMs: fetchMs(api, info.command),
     launchMs: nextInt(api.rng, low, high),
+    failing: failing.steps,
   }
 }
 

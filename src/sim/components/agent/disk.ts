@@ -127,6 +127,10 @@ export function checkpointTask(api: AgentApi, executor: ExecutorBook, task: Task
   if (file) file.tasks[task.taskId] = task
 }
 
+export function checkpointedTasks(api: AgentApi, executor: ExecutorBook): readonly TaskInfo[] {
+  return Object.values(executorFile(api, executor)?.tasks ?? {})
+}
+
 export function checkpointGroup(api: AgentApi, executor: ExecutorBook, group: TaskGroupInfo): void {
   for (const task of group.tasks) checkpointTask(api, executor, task)
 }

@@ -18,11 +18,12 @@ import {
   stepExecutor,
   type Termination,
 } from './books.ts'
-import { destroyContainer, graceMs, startContainer } from './containers.ts'
-import { agentDisk, checkpointPid } from './disk.ts'
+import { cancelPull, destroyContainer, graceMs, startContainer } from './containers.ts'
+import { agentDisk, checkpointedTasks, checkpointPid } from './disk.ts'
 import { executorMachine } from './executorMachine.ts'
 import { tellExecutorExited } from './exits.ts'
-import { memoryLimitation } from './memory.ts'
+import { destroyedDuring, stepFailure } from './launchFailures.ts'
+import { memoryGrown, memoryLimitation, watchMemory } from './memory.ts'
 import { removeExecutorIfDone, removeFrameworkIfIdle } from './removal.ts'
 import { makeUpdate, statusUpdate } from './statusUpdates.ts'
 import { taskRecord } from './tasks.ts'
@@ -86,6 +87,8 @@ function takeBack(api: AgentApi, executor: ExecutorBook, { tasks, updates }: Ret
     const own = { frameworkId, taskId, state: stateFor(info, 'TASK_DROPPED'), reason, message, executorId }
     statusUpdate(api, makeUpdate(api, own), '')
   }
+  for (const task of checkpointedTasks(api, executor))
+    if (executor.launched.has(task.taskId)) watchMemory(api, executor, task)
   executor.everSentTask ||= executor.heard || executor.launched.size > 0
   const stays = executor.everSentTask || executor.queued.size > 0
   if (!stays) stepExecutor(api, executor, { type: 'shutdown' })
@@ -135,7 +138,10 @@ function sendQueued(api: AgentApi): void {
   for (const task of queued.values()) if (!grouped.has(task.taskId)) sendTask(api, executor, task)
   for (const taskGroup of queuedGroups.splice(0))
     api.send(executor.pid ?? '', 'LAUNCH_GROUP', { taskGroup: evolve(taskGroup) })
-  for (const task of queued.values()) launched.set(task.taskId, taskRecord(executor, task, 'TASK_STAGING'))
+  for (const task of queued.values()) {
+    launched.set(task.taskId, taskRecord(executor, task, 'TASK_STAGING'))
+    watchMemory(api, executor, task)
+  }
   if (queued.size > 0) executor.everSentTask = true
   queued.clear()
 }
@@ -215,11 +221,15 @@ export const AGENT_EXECUTOR: Definition = defineComponent<AgentApi>({
       reason: 'REASON_EXECUTOR_REREGISTRATION_TIMEOUT',
       message: `Executor did not reregister within ${durationText(api.books.spec.flags.executorReregistrationTimeoutMs)}`,
     })),
-    noteLaunchFailed: note((_api, _executor, { during }) => ({
-      state: 'TASK_FAILED',
-      reason: 'REASON_CONTAINER_LAUNCH_FAILED',
-      message: `Failed to launch container: Container destroyed during ${during as string}`,
-    })),
+    noteLaunchFailed: note((_api, _executor, { during }) => destroyedDuring(during as string)),
+    noteStepFailed: note((api, executor, { step }) => {
+      if (step === 'pull') cancelPull(api, executor)
+      return stepFailure(step as string, executor)
+    }),
+    notePullFailed: note((_api, executor) => stepFailure('pull', executor)),
+    noteFetchFailed: note((_api, executor) => stepFailure('fetch', executor)),
+    noteStartFailed: note((_api, executor) => stepFailure('start', executor)),
+    memoryGrown,
     noteMemoryLimit: note((_api, executor) => memoryLimitation(executor)),
     destroy,
     reap,

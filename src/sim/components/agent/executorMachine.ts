@@ -1,5 +1,6 @@
 /** State machine of an executor on its agent. Source: slave.cpp. */
-import { and, not, setup } from 'xstate'
+import { and, assign, not, setup } from 'xstate'
+import type { ContainerStep } from '#model/launchFailures.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import { effectNames } from '../define.ts'
 
@@ -14,6 +15,8 @@ export interface ExecutorMachineInput {
   readonly pullMs: number | null
   readonly fetchMs: number | null
   readonly launchMs: number
+  /** Steps that fail when the launch reaches them. */
+  readonly failing: readonly ContainerStep[]
 }
 
 const executor = setup({
@@ -22,33 +25,45 @@ const executor = setup({
     events: {} as SimEvent,
     input: {} as ExecutorMachineInput,
   },
-  actions: effectNames(
-    'watchRegistration',
-    'stopWatchingRegistration',
-    'startContainer',
-    'registered',
-    'reregistered',
-    'subscribed',
-    'updateContainer',
-    'sendQueued',
-    'beat',
-    'stopRunning',
-    'askToShutDown',
-    'stopGrace',
-    'noteRegistrationTimeout',
-    'noteReregistrationTimeout',
-    'noteLaunchFailed',
-    'noteMemoryLimit',
-    'destroy',
-    'reap',
-    'ended',
-    'forgetMachine',
-  ),
+  actions: {
+    ...effectNames(
+      'watchRegistration',
+      'stopWatchingRegistration',
+      'startContainer',
+      'registered',
+      'reregistered',
+      'subscribed',
+      'updateContainer',
+      'sendQueued',
+      'beat',
+      'stopRunning',
+      'askToShutDown',
+      'stopGrace',
+      'noteRegistrationTimeout',
+      'noteReregistrationTimeout',
+      'noteLaunchFailed',
+      'noteStepFailed',
+      'notePullFailed',
+      'noteFetchFailed',
+      'noteStartFailed',
+      'memoryGrown',
+      'noteMemoryLimit',
+      'destroy',
+      'reap',
+      'ended',
+      'forgetMachine',
+    ),
+    noteFaults: assign({ failing: ({ event }) => event['steps'] as readonly ContainerStep[] }),
+  },
   guards: {
     isRecovered: ({ context }) => context.recovered,
     isDocker: ({ context }) => context.docker,
     hasImage: ({ context }) => context.pullMs !== null,
     hasUris: ({ context }) => context.fetchMs !== null,
+    pullFails: ({ context }) => context.failing.includes('pull'),
+    fetchFails: ({ context }) => context.failing.includes('fetch'),
+    startFails: ({ context }) => context.failing.includes('start'),
+    executorHangs: ({ context }) => context.failing.includes('register'),
     hasWork: ({ event }) => event['hasWork'] === true,
     isCall: ({ event }) => event['v1'] === true,
   },
@@ -74,6 +89,8 @@ export const executorMachine = executor.createMachine({
         shutdown: 'terminating.asked',
         containerEnded: 'terminated',
         launchFailed: { target: 'terminated', actions: 'noteLaunchFailed' },
+        stepFailed: { target: 'terminated', actions: 'noteStepFailed' },
+        faults: { actions: 'noteFaults' },
         executorRegistrationTimeout: { target: 'terminating.destroyed', actions: 'noteRegistrationTimeout' },
       },
       states: {
@@ -87,13 +104,31 @@ export const executorMachine = executor.createMachine({
         },
         pulling: {
           after: {
-            imagePull: [{ guard: and([not('isDocker'), 'hasUris']), target: 'fetching' }, { target: 'starting' }],
+            imagePull: [
+              { guard: 'pullFails', target: '#agentExecutor.terminated', actions: 'notePullFailed' },
+              { guard: and([not('isDocker'), 'hasUris']), target: 'fetching' },
+              { target: 'starting' },
+            ],
           },
         },
         fetching: {
-          after: { fetch: [{ guard: and(['isDocker', 'hasImage']), target: 'pulling' }, { target: 'starting' }] },
+          after: {
+            fetch: [
+              { guard: 'fetchFails', target: '#agentExecutor.terminated', actions: 'noteFetchFailed' },
+              { guard: and(['isDocker', 'hasImage']), target: 'pulling' },
+              { target: 'starting' },
+            ],
+          },
         },
-        starting: { after: { containerLaunch: { target: 'waiting', actions: 'startContainer' } } },
+        starting: {
+          after: {
+            containerLaunch: [
+              { guard: 'startFails', target: '#agentExecutor.terminated', actions: 'noteStartFailed' },
+              { guard: 'executorHangs', target: 'waiting' },
+              { target: 'waiting', actions: 'startContainer' },
+            ],
+          },
+        },
         waiting: {
           on: {
             registers: [
@@ -122,6 +157,7 @@ export const executorMachine = executor.createMachine({
         queued: { actions: 'updateContainer' },
         containerUpdate: { actions: 'sendQueued' },
         heartbeat: { actions: 'beat' },
+        memoryGrowth: { actions: 'memoryGrown' },
         memoryLimit: { target: 'terminating.destroyed', actions: 'noteMemoryLimit' },
         shutdown: 'terminating.asked',
         containerEnded: 'terminated',

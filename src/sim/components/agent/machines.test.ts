@@ -83,7 +83,7 @@ describe('the agent’s lifecycle', () => {
 
 describe('the machine of an executor on its agent', () => {
   const facts = { frameworkId: 'F', executorId: 'e', recovered: false, docker: false, pullMs: null, fetchMs: null }
-  const mesos = rows(executorMachine, { ...facts, launchMs: 20 })
+  const mesos = rows(executorMachine, { ...facts, launchMs: 20, failing: [] })
 
   it.each([
     [
@@ -136,7 +136,7 @@ describe('the machine of an executor on its agent', () => {
     ['docker, image there', { docker: true, pullMs: null, fetchMs: null }, ['starting']],
     ['mesos, uris only', { docker: false, pullMs: null, fetchMs: 1 }, ['fetching', 'starting']],
   ])('prepares a container: %s', (_what, more, states) => {
-    const context = { ...facts, launchMs: 20, ...more }
+    const context = { ...facts, launchMs: 20, failing: [], ...more }
     const step = rows(executorMachine, context)
     const timers = { pulling: 'imagePull', fetching: 'fetch', starting: 'containerLaunch' }
     const walked: string[] = []

@@ -3,14 +3,14 @@
  * oomWaited; slave.cpp, sendExecutorTerminatedStatusUpdate.
  */
 import { scalarMilli } from '#model/resources.ts'
-import { addedAgent } from '#model/scenario/action.ts'
+import type { TaskInfo } from '#model/messages/objects.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
-import type { ActionApi, ActionDefinition } from '../../kernel/definition.ts'
+import type { ActionApi, ActionDefinition, SimEvent } from '../../kernel/definition.ts'
+import { KILLED_STATUS, memoryKillMs } from '../executor/ending.ts'
 import { resourcesIn } from '../resourceText.ts'
-import { type AgentBooks, type ExecutorBook, executorMachine, executorsOf, type Termination } from './books.ts'
+import { type AgentApi, agentId, type ExecutorBook, executorMachine, ownExecutor, type Termination } from './books.ts'
+import { allExecutors } from './lookUp.ts'
 
-/** Exit status of a process killed by the kernel: 128 plus SIGKILL. */
-const KILLED_STATUS = 137
 const MILLI = 1000
 const UNIT = 1024
 
@@ -35,6 +35,17 @@ export function memoryLimitation(executor: ExecutorBook): Termination {
   }
 }
 
+/** Starts the timer at which a growing task exceeds its limit. Docker containers are not watched by the agent. */
+export function watchMemory(api: AgentApi, { info }: ExecutorBook, task: TaskInfo): void {
+  const ms = info.container?.type === 'DOCKER' ? null : memoryKillMs(api, agentId(api), task)
+  const timer = `memoryGrowth ${task.taskId}`
+  if (ms !== null && api.dueAt(timer) === null) api.arm(timer, ms, { type: 'memoryGrowth', taskId: task.taskId })
+}
+
+export function memoryGrown(api: AgentApi, { taskId }: SimEvent): void {
+  if (ownExecutor(api).launched.has(taskId as string)) api.step(api.id, { type: 'memoryLimit' })
+}
+
 interface Place {
   readonly machine: string
   readonly isDocker: boolean
@@ -42,13 +53,9 @@ interface Place {
 
 /** Container of a task, from the books of the task's agent; null if that agent is down. */
 function placeOf(api: ActionApi, task: string): Place | null {
-  const added = api.scenario.actions.flatMap((action) => (action.do === 'addAgent' ? [addedAgent(action).id] : []))
-  for (const agent of [...api.scenario.agents.map(({ id }) => id), ...added]) {
-    const books = api.booksOf(agent) as AgentBooks | null
-    for (const executor of books === null ? [] : executorsOf(books))
-      if (executor.launched.has(task))
-        return { machine: executorMachine(executor.key, agent), isDocker: executor.info.container?.type === 'DOCKER' }
-  }
+  for (const { agent, executor } of allExecutors(api))
+    if (executor.launched.has(task))
+      return { machine: executorMachine(executor.key, agent), isDocker: executor.info.container?.type === 'DOCKER' }
   return null
 }
 

@@ -82,6 +82,7 @@ function recoverFramework(api: AgentApi, file: FrameworkFile): void {
       pullMs: null,
       fetchMs: null,
       launchMs: 0,
+      failing: [],
     }
     api.spawn('agent/executor', executorMachine(executor.key, agentId(api)), input)
   }

@@ -8,6 +8,7 @@ import type { KillPolicy, TaskExit } from '#model/messages/executorBodies.ts'
 import { mannerIn, processOf } from '#model/process.ts'
 import { textFromBytes } from '#model/scheduler/bytes.ts'
 import { type ExecutorApi, supervised, type SupervisedTask, timerOf } from './books.ts'
+import { forcedExit } from './ending.ts'
 import { startChecks, stopChecks } from './health.ts'
 import type { TaskProcessInput } from './task.ts'
 
@@ -61,7 +62,8 @@ export function start(api: ExecutorApi, info: TaskInfo, group: readonly string[]
   const process = processId(api, info.taskId)
   const task = supervised(info, process, group)
   api.books.tasks.set(info.taskId, task)
-  const input: TaskProcessInput = { taskId: info.taskId, parent: api.id }
+  const exit = forcedExit(api, api.books.input.agent, info, api.books.traits.docker)
+  const input: TaskProcessInput = { taskId: info.taskId, parent: api.id, ...(exit ? { exit } : {}) }
   api.spawn('task', process, input)
   const environment = mannerIn(info.command?.environment)
   api.send(process, 'fork', { command: commandOf(info), ...(environment === undefined ? {} : { environment }) })

@@ -2,6 +2,7 @@
 import type { SentBy } from '#model/messages/channels.ts'
 import { assign, setup } from 'xstate'
 import { nextInt } from '#base/rng.ts'
+import type { ProcessExit } from '#model/launchFailures.ts'
 import { mannerOf, processOf } from '#model/process.ts'
 import type { Api, Definition, SimEvent } from '../../kernel/definition.ts'
 import { isMessage, on, type Received } from '../../kernel/handlers.ts'
@@ -11,6 +12,8 @@ export interface TaskProcessInput {
   readonly taskId: string
   /** Id of the executor that is its parent process. */
   readonly parent: string
+  /** End of the process, unless its command ends earlier. */
+  readonly exit?: ProcessExit
 }
 
 /** State of the process, read by its executor's health checks and by actions. */
@@ -35,11 +38,14 @@ const task = setup({
   types: { context: {} as TaskProcess, events: {} as SimEvent, input: {} as TaskProcessInput },
   actions: {
     ...effectNames('startClock', 'stopClock', 'shutDown', 'forgetManner', 'reap', 'tellParent', 'answerProbe'),
-    readCommand: assign(({ event }) => {
+    readCommand: assign(({ context: { exit }, event }) => {
       if (!isMessage(event, 'task', 'fork')) return {}
       const manner = mannerOf(event.body.environment)
       const [healthy, ready] = [manner.healthyAfterMs === 0, manner.readyAfterMs === 0]
-      return { ...processOf(event.body.command), ...manner, healthy, ready }
+      const script = processOf(event.body.command)
+      const forced =
+        exit && exit.afterMs < (script.runMs ?? Infinity) ? { runMs: exit.afterMs, exitCode: exit.exitCode } : {}
+      return { ...script, ...forced, ...manner, healthy, ready }
     }),
     endWith: assign({ exitCode: ({ event }) => event['exitCode'] as number, signal: null }),
     terminate: assign({ exitCode: null, signal: 'Terminated' }),

@@ -71,6 +71,7 @@ export function taskInfo({ spec, task, resources, mesosUser }: Launch): TaskInfo
   const container = containerInfo(app)
   const healthCheck = healthCheckInfo(app)
   const grace = app.taskKillGracePeriodSeconds
+  const limit = app.resourceLimits?.mem ?? null
   return {
     name,
     taskId: task.id,
@@ -80,6 +81,7 @@ export function taskInfo({ spec, task, resources, mesosUser }: Launch): TaskInfo
     ...(container === null ? {} : { container }),
     ...(healthCheck === null ? {} : { healthCheck }),
     ...(grace === null ? {} : { killPolicy: { gracePeriod: grace * NANOSECONDS_PER_SECOND } }),
+    ...(limit === null ? {} : { limits: { mem: typeof limit === 'number' ? limit : ('Infinity' as const) } }),
     ...(Object.keys(app.labels).length > 0 ? { labels: app.labels } : {}),
     discovery: { name, ports: task.hostPorts.filter((port) => port !== null) },
   }

@@ -1,0 +1,35 @@
+/** Classifies the end of a task by its status: the step of the launch that failed, or the cause of a later end. */
+import type { LaunchStep } from './launchFailures.ts'
+
+/**
+ * `health`: killed for failed health checks; `overdue`: killed by Marathon because the launch took too long;
+ * `finished`: exited with code 0 soon after its start; `lost`: ended with its agent.
+ */
+export type FailureKind = LaunchStep | 'health' | 'overdue' | 'finished' | 'lost' | 'other'
+
+export interface EndStatus {
+  readonly state: string
+  readonly reason?: string | null | undefined
+  readonly message?: string | null | undefined
+  readonly healthy?: boolean | undefined
+}
+
+/** In order of precedence. Messages decide where there is no reason, as in Marathon's `lastTaskFailure`. */
+const PATTERNS: readonly (readonly [FailureKind, RegExp])[] = [
+  ['memory', /LIMITATION_MEMORY|Memory limit exceeded|Container exited with status 137|\bOOM\b/i],
+  ['register', /EXECUTOR_REGISTRATION_TIMEOUT|Executor did not register/i],
+  ['fetch', /Failed to fetch|during fetching|while fetching/i],
+  ['pull', /Failed to launch container.*(?:\bpull|manifest|\bimage\b|provisioning)/is],
+  ['start', /CONTAINER_LAUNCH_FAILED|Failed to launch container/i],
+  ['health', /health check failed/i],
+  ['exit', /exited with status|terminated with signal/i],
+]
+
+export function failureKind({ state, reason, message, healthy }: EndStatus): FailureKind {
+  if (state === 'TASK_FINISHED') return 'finished'
+  if (state === 'TASK_KILLED' && healthy === false) return 'health'
+  const text = `${reason ?? ''} ${message ?? ''}`.slice(0, 2000)
+  const found = PATTERNS.find(([, pattern]) => pattern.test(text))
+  if (found) return found[0]
+  return /^TASK_(?:LOST|GONE|DROPPED|UNKNOWN|UNREACHABLE)/.test(state) ? 'lost' : 'other'
+}

@@ -1,0 +1,62 @@
+/** The `failLaunches` actions that are in force, and their effect on one launch. */
+import { CONTAINER_STEPS, DEFAULT_EXIT_AFTER_MS, failuresIn, type LaunchFailures } from './launchFailures.ts'
+import { canonicalPath } from './marathon/ids.ts'
+import type { Action, ActionOf } from './scenario/types.ts'
+
+export type LaunchFault = ActionOf<'failLaunches'>
+type Repair = ActionOf<'repairLaunches'>
+/** An absent key stands for all agents, or for all apps. */
+type Scope = Pick<Repair, 'agent' | 'app'>
+
+/** Cached, because every launch asks. The live cluster appends to its list of actions, so the length is compared. */
+const RELEVANT = new WeakMap<readonly Action[], { length: number; actions: readonly (LaunchFault | Repair)[] }>()
+
+function relevant(all: readonly Action[]): readonly (LaunchFault | Repair)[] {
+  const known = RELEVANT.get(all)
+  if (known?.length === all.length) return known.actions
+  const actions = all.filter((action) => action.do === 'failLaunches' || action.do === 'repairLaunches')
+  RELEVANT.set(all, { length: all.length, actions })
+  return actions
+}
+
+/** Whether every key that `scope` has is the same in `target`. */
+export function covers(
+  scope: Scope,
+  { agent, app }: { agent?: string | undefined; app?: string | undefined },
+): boolean {
+  if (scope.agent !== undefined && scope.agent !== agent) return false
+  return scope.app === undefined || (app !== undefined && canonicalPath(scope.app) === canonicalPath(app))
+}
+
+/** Faults in force at a time. With `before`, that action and later ones do not count. */
+export function launchFaultsAt(actions: readonly Action[], atMs: number, before?: Action): readonly LaunchFault[] {
+  let faults: LaunchFault[] = []
+  for (const action of relevant(actions)) {
+    if (action.atMs > atMs || action === before) break
+    if (action.do === 'failLaunches') faults.push(action)
+    else faults = faults.filter((fault) => !covers(action, fault))
+  }
+  return faults
+}
+
+export interface FailingLaunch extends LaunchFailures {
+  /** Whether the image itself is broken, so that a copy on the agent does not help. */
+  readonly isImageBroken: boolean
+}
+
+/** Failures of a launch on an agent, from the task's environment and from the faults. */
+export function failuresOfLaunch(
+  faults: readonly LaunchFault[],
+  agent: string,
+  environment: Readonly<Record<string, string>> = {},
+): FailingLaunch {
+  const own = failuresIn(environment)
+  const matching = faults.filter((fault) => covers(fault, { agent, app: environment['MARATHON_APP_ID'] }))
+  const steps = new Set([...own.steps, ...matching.map(({ step }) => step)])
+  return {
+    steps: CONTAINER_STEPS.filter((step) => steps.has(step)),
+    exit: steps.has('exit') ? { afterMs: DEFAULT_EXIT_AFTER_MS, exitCode: 1 } : own.exit,
+    memoryMb: steps.has('memory') ? Infinity : own.memoryMb,
+    isImageBroken: own.steps.includes('pull') || matching.some(({ step, app }) => step === 'pull' && app !== undefined),
+  }
+}

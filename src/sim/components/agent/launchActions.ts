@@ -1,0 +1,64 @@
+/** Actions that make launches fail: all launches of an app or on an agent, or the one launch of a task. */
+import { covers, launchFaultsAt } from '#model/launchFaults.ts'
+import type { ActionOf } from '#model/scenario/types.ts'
+import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
+import { executorMachine } from './books.ts'
+import { failingSteps } from './launchFailures.ts'
+import { allExecutors } from './lookUp.ts'
+
+/** The step that an executor's machine is in, by its state. */
+const STEPS: Readonly<Record<string, string>> = {
+  'registering.pulling': 'pull',
+  'registering.fetching': 'fetch',
+  'registering.starting': 'start',
+}
+
+/** Tells launches in progress which of their steps fail from now on. A failing step that has begun fails at once. */
+function updateLaunches(api: ActionApi): void {
+  for (const { agent, executor } of allExecutors(api)) {
+    const machine = executorMachine(executor.key, agent)
+    const step = STEPS[api.stateOf(machine) ?? '']
+    if (step === undefined) continue
+    const { steps } = failingSteps(api, agent, executor)
+    api.step(machine, steps.some((one) => one === step) ? { type: 'stepFailed', step } : { type: 'faults', steps })
+  }
+}
+
+export const LAUNCH_ACTIONS: ActionTable<'failLaunches' | 'repairLaunches'> = {
+  failLaunches: { possible: () => null, perform: updateLaunches },
+  repairLaunches: {
+    possible: (api, action) =>
+      launchFaultsAt(api.scenario.actions, api.now, action).some((fault) => covers(action, fault))
+        ? null
+        : 'no failLaunches action is in force there',
+    perform: updateLaunches,
+  },
+}
+
+/** The event that fails the launch of a task's container, with its machine; null if it is not being launched. */
+function failureOf(api: ActionApi, task: string) {
+  for (const { agent, executor } of allExecutors(api)) {
+    if (!executor.queued.has(task)) continue
+    const machine = executorMachine(executor.key, agent)
+    const step = STEPS[api.stateOf(machine) ?? '']
+    return step === undefined ? null : { machine, event: { type: 'stepFailed', step } }
+  }
+  return null
+}
+
+type FailTask = ActionDefinition<ActionOf<'failTask'>>
+
+/** Extends `failTask` to a task whose container is being launched: the current step fails. */
+export function orFailLaunch(running: FailTask): FailTask {
+  return {
+    possible: (api, action) => {
+      const problem = running.possible(api, action)
+      return problem !== null && failureOf(api, action.task) === null ? problem : null
+    },
+    perform: (api, action) => {
+      const failure = running.possible(api, action) === null ? null : failureOf(api, action.task)
+      if (failure) api.step(failure.machine, failure.event)
+      else running.perform(api, action)
+    },
+  }
+}

@@ -1,0 +1,61 @@
+/**
+ * Launches of containers that fail: which step fails, and Mesos' message. Source: slave.cpp, executorLaunched; the
+ * messages are those of the fetcher and of both containerizers.
+ */
+import type { ContainerStep } from '#model/launchFailures.ts'
+import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import type { ExecutorBook, Termination } from './books.ts'
+
+interface Now {
+  readonly scenario: Scenario
+  readonly now: number
+}
+
+export interface FailingSteps {
+  readonly steps: readonly ContainerStep[]
+  readonly isImageBroken: boolean
+}
+
+/** Steps that fail for an executor and the tasks that wait for it. */
+export function failingSteps({ scenario, now }: Now, agent: string, { info, queued }: ExecutorBook): FailingSteps {
+  const faults = launchFaultsAt(scenario.actions, now)
+  const all = [info, ...queued.values()].map(({ command }) => failuresOfLaunch(faults, agent, command?.environment))
+  return {
+    steps: [...new Set(all.flatMap(({ steps }) => steps))],
+    isImageBroken: all.some(({ isImageBroken }) => isImageBroken),
+  }
+}
+
+/** Docker adds the tag `latest` to an image without one. Source: docker/docker.cpp, pull. */
+function tagged(image: string): string {
+  return image.split('/').at(-1)?.includes(':') === true ? image : `${image}:latest`
+}
+
+/** The scenario does not say why a step fails, so each message has a common cause. */
+function causeOf(step: string, { info, containerId }: ExecutorBook): string {
+  const isDocker = info.container?.type === 'DOCKER'
+  const image = tagged(info.container?.image ?? '')
+  if (step === 'fetch') return `Failed to fetch all URIs for container '${containerId}': exited with status 1`
+  if (step === 'pull')
+    return isDocker
+      ? `Failed to run 'docker -H unix:///var/run/docker.sock pull ${image}': exited with status 1; stderr='Error: image ${image} not found'`
+      : "Unexpected HTTP response '404 Not Found' when trying to get the manifest"
+  return isDocker
+    ? 'Failed to fork executor: Failed to clone: Resource temporarily unavailable'
+    : 'Failed to fork: Failed to clone child process: Failed to clone: Resource temporarily unavailable'
+}
+
+function launchFailure(cause: string): Termination {
+  const message = `Failed to launch container: ${cause}`
+  return { state: 'TASK_FAILED', reason: 'REASON_CONTAINER_LAUNCH_FAILED', message }
+}
+
+export function stepFailure(step: string, executor: ExecutorBook): Termination {
+  return launchFailure(causeOf(step, executor))
+}
+
+/** `during`: the state of the container, as Mesos names it. */
+export function destroyedDuring(during: string): Termination {
+  return launchFailure(`Container destroyed during ${during}`)
+}

@@ -1,0 +1,40 @@
+/** Ends of a task's process that its environment or a fault causes: an exit code, or the memory limit. */
+import { outOfMemoryMs, type ProcessExit } from '#model/launchFailures.ts'
+import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
+import type { TaskInfo } from '#model/messages/objects.ts'
+import { scalarMilli } from '#model/resources.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import { resourcesIn } from '../resourceText.ts'
+
+/** Exit status of a process killed by the kernel: 128 plus SIGKILL. */
+export const KILLED_STATUS = 137
+
+interface Now {
+  readonly scenario: Scenario
+  readonly now: number
+}
+
+/** The task's limit in MB. The memory that the agent adds for the executor is assumed to be used by the executor. */
+export function memoryLimitMb({ limits, resources }: TaskInfo): number {
+  return limits ? Number(limits.mem) : scalarMilli(resourcesIn(resources), 'mem') / 1000
+}
+
+function failuresOf({ scenario, now }: Now, agent: string, task: TaskInfo) {
+  return failuresOfLaunch(launchFaultsAt(scenario.actions, now), agent, task.command?.environment)
+}
+
+/** Time from a task's start until it exceeds its memory limit, or null if it never does. */
+export function memoryKillMs(api: Now, agent: string, task: TaskInfo): number | null {
+  const failures = failuresOf(api, agent, task)
+  return failures.memoryMb === null ? null : outOfMemoryMs(failures, memoryLimitMb(task))
+}
+
+/**
+ * The first end of a process that its command does not describe. Only Docker reports a memory kill as an exit; the
+ * agent watches the memory of Mesos' own containers (`../agent/memory.ts`).
+ */
+export function forcedExit(api: Now, agent: string, task: TaskInfo, isDocker: boolean): ProcessExit | null {
+  const { exit } = failuresOf(api, agent, task)
+  const afterMs = isDocker ? memoryKillMs(api, agent, task) : null
+  return afterMs !== null && afterMs < (exit?.afterMs ?? Infinity) ? { afterMs, exitCode: KILLED_STATUS } : exit
+}
