@@ -4,6 +4,7 @@
  */
 import type { ActionName } from '#model/actions/actions.ts'
 import { cutWaysOf } from '#model/actions/cutWays.ts'
+import { covers } from '#model/launchFaults.ts'
 import type { Action, ActionOf } from '#model/scenario/document.ts'
 
 /** An action that the reader can take now. */
@@ -88,6 +89,14 @@ export const FAULTS = {
   crashExecutor: { awaits: () => RELAUNCH },
   failTask: { awaits: () => RELAUNCH },
   exceedMemory: { awaits: () => RELAUNCH },
+  failLaunches: {
+    endedBy: (fault, later) => later.do === 'repairLaunches' && covers(later, fault),
+    next: ({ agent, app }) => ({
+      do: 'repairLaunches',
+      ...(agent === undefined ? {} : { agent }),
+      ...(app === undefined ? {} : { app }),
+    }),
+  },
   killTask: {},
   setHealth: {
     isFault: ({ healthy }) => !healthy,

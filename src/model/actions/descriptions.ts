@@ -144,12 +144,14 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
   failLaunches: {
     about:
       'From now on, launches on the `agent` or of the `app` (without both: all launches) fail at the `step`. Running tasks are not affected.',
+    label: { en: 'Fail launches: {name}', zh: '让启动失败：{name}' },
     group: 'work',
     sample: () => ({ step: 'start' }),
     draw: (c) => ({ step: c.pick(LAUNCH_STEPS), ...(c.chance(80) ? c.agent() : { app: c.appId() }) }),
   },
   repairLaunches: {
     about: 'Ends the `failLaunches` actions with this `agent` or `app`; without both, all of them.',
+    label: { en: 'Repair launches: {name}', zh: '恢复启动：{name}' },
     group: 'work',
     draw: (c) => (c.chance(50) ? c.agent() : {}),
   },

@@ -9,6 +9,8 @@ import { actionName } from '../wording/actionName.ts'
 
 /** Name of the component, app or message that an action affects. */
 function subjectOf(words: Words, draft: ActionDraft): string {
+  if (draft.do === 'failLaunches' || draft.do === 'repairLaunches')
+    return draft.app ?? (draft.agent === undefined ? '*' : agentName(words, draft.agent))
   if ('message' in draft) return draft.message
   if ('from' in draft) return ('name' in draft ? draft.name : undefined) ?? words.t('act.message')
   if ('task' in draft) return componentName(words, `task:${draft.task}`)

@@ -11,6 +11,7 @@ export default {
   'act.crash': 'Crash…',
   'act.cut': 'Cut link…',
   'act.lose': 'Lose next…',
+  'act.launches': 'Fail launches…',
   'act.drain': 'Drain…',
   'act.cutHint': 'Between',
   'act.loseHint': 'The next message on the way is lost',

@@ -13,6 +13,7 @@ export default {
   'act.crash': '崩溃…',
   'act.cut': '断开链路…',
   'act.lose': '丢失消息…',
+  'act.launches': '让启动失败…',
   'act.drain': '排空…',
   'act.cutHint': '在两者之间',
   'act.loseHint': '途中的下一条消息丢失',

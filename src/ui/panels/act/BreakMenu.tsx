@@ -5,6 +5,7 @@ import { type DialogName, openDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { crashGroups, cutGroups, drainGroups, loseGroups } from '../../acting/actionMenus.ts'
+import { launchGroups } from '../../acting/launchMenus.ts'
 import { Button } from '../../widgets/Button.tsx'
 import { useApp, useWords } from '../../widgets/context.ts'
 import { Icon } from '../../widgets/Icon.tsx'
@@ -15,6 +16,7 @@ const FAULTS = [
   ['cut', 'cut', cutGroups],
   ['lose', 'lose', loseGroups],
   ['drain', 'drain', drainGroups],
+  ['launches', 'warning', launchGroups],
 ] as const
 
 export function BreakMenu(): ReactNode {

@@ -9,6 +9,7 @@ import { useApp, useWords } from '../../widgets/context.ts'
 import { Icon, type IconName } from '../../widgets/Icon.tsx'
 import { MenuButton, type MenuGroup } from '../../widgets/Menu.tsx'
 import { crashGroups, cutGroups, drainGroups, loseGroups } from '../../acting/actionMenus.ts'
+import { launchGroups } from '../../acting/launchMenus.ts'
 import styles from './act.module.css'
 
 function Fault({
@@ -43,6 +44,7 @@ export function Faults(): ReactNode {
       <Fault icon="cut" label={t('act.cut')} groups={() => cutGroups(app, words)} />
       <Fault icon="lose" label={t('act.lose')} groups={() => loseGroups(app, words)} />
       <Fault icon="drain" label={t('act.drain')} groups={() => drainGroups(app, words)} />
+      <Fault icon="warning" label={t('act.launches')} groups={() => launchGroups(app, words)} />
       <Button look="bare" className={styles.more} onClick={() => openDialog(app.panels, 'operate')}>
         {t('act.more')}
       </Button>

@@ -51,7 +51,7 @@ function One(props: OneProps): ReactNode {
         <select {...common} onChange={(event) => type(event.target.value)}>
           {field.choices?.map((choice) => (
             <option key={choice} value={choice}>
-              {choice === '' ? t('submit.protocolNone') : choice}
+              {choice === '' ? t('submit.protocolNone') : maybe(`submit.${field.id}.${choice}`, {}, choice)}
             </option>
           ))}
         </select>

@@ -55,6 +55,19 @@ describe('a field', () => {
     })
   })
 
+  it('makes one step of the launch fail, and gives the app that step', () => {
+    const step = field('failingStep')
+    const pulled = step.write({ env: { A: '1' } }, 'pull')
+    expect(pulled).toMatchObject({ env: { A: '1', MESOSCOPE_PULL: 'fail' }, container: { type: 'DOCKER' } })
+    const fetched = step.write(pulled, 'fetch')
+    expect([step.read(fetched), fetched.env, fetched.fetch.length]).toEqual([
+      'fetch',
+      { A: '1', MESOSCOPE_FETCH: 'fail' },
+      1,
+    ])
+    expect(step.write(step.write({ id: '/a' }, 'start'), '')).toEqual({ id: '/a' })
+  })
+
   it('stores a text that is not a number unchanged, so that Marathon refuses it', () => {
     expect(field('cpus').write({}, 'much')).toEqual({ cpus: 'much' })
   })

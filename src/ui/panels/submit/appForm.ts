@@ -3,6 +3,9 @@
  * own part and leaves the rest unchanged. An invalid value is stored as text, so that Marathon's parser reports the
  * error.
  */
+import { CONTAINER_STEPS, FAILURE_VARIABLES, failuresIn } from '#model/launchFailures.ts'
+import { MANNER_VARIABLES } from '#model/process.ts'
+
 export type Doc = Readonly<Record<string, unknown>>
 
 export interface Field {
@@ -200,8 +203,25 @@ const PROTOCOL: Field = {
   },
 }
 
+/** The step of the launch that fails. An app without an image or a file gets one, so that it has the step. */
+const FAILING_STEP: Field = {
+  id: 'failingStep',
+  paths: [],
+  kind: 'choice',
+  choices: ['', ...CONTAINER_STEPS],
+  read: ({ env }) => failuresIn(isDoc(env) ? env : {}).steps[0] ?? '',
+  write: (doc, text) => {
+    let changed = doc
+    for (const step of CONTAINER_STEPS)
+      changed = withValue(changed, ['env', FAILURE_VARIABLES[step]], step === text ? 'fail' : undefined)
+    if (text === 'pull' && IMAGE.read(changed) === '') return IMAGE.write(changed, 'example/app')
+    const hasFiles = at(changed, ['fetch', '0']) !== undefined || at(changed, ['uris', '0']) !== undefined
+    return text === 'fetch' && !hasFiles ? { ...changed, fetch: [{ uri: 'https://files.example/app.tgz' }] } : changed
+  },
+}
+
 export interface Section {
-  readonly id: 'basics' | 'resources' | 'network' | 'env' | 'health' | 'upgrade'
+  readonly id: 'basics' | 'resources' | 'network' | 'env' | 'behavior' | 'health' | 'upgrade'
   readonly fields: readonly Field[]
 }
 
@@ -219,6 +239,17 @@ export const SECTIONS: readonly Section[] = [
   },
   { id: 'network', fields: [PORTS, line('role', ['role']), CONSTRAINTS] },
   { id: 'env', fields: [ENV] },
+  {
+    id: 'behavior',
+    fields: [
+      FAILING_STEP,
+      line('memoryUse', ['env', FAILURE_VARIABLES.memory]),
+      line('exitAfter', ['env', FAILURE_VARIABLES.exitAfter]),
+      line('exitCode', ['env', FAILURE_VARIABLES.exit]),
+      line('healthyAfter', ['env', MANNER_VARIABLES.healthyAfter]),
+      line('shutdown', ['env', MANNER_VARIABLES.shutdown]),
+    ],
+  },
   {
     id: 'health',
     fields: [

@@ -1,0 +1,71 @@
+/** The menu “Fail launches…”: for each app and agent, the steps of a launch that can fail, and their repair. */
+import { LAUNCH_FAULTS_TEXTS } from '#content/locales/features/launchFaults.ts'
+import type { Words } from '#content/locales/words.ts'
+import { appsAt } from '#derive/panels/seriesIndex.ts'
+import { LAUNCH_STEPS, type LaunchStep } from '#model/launchFailures.ts'
+import { covers, launchFaultsAt } from '#model/launchFaults.ts'
+import type { App } from '#store/app.ts'
+import { standingAt } from '#store/session/possible.ts'
+import { currentBranch } from '#store/session/session.ts'
+import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
+import { agentName } from '../widgets/names.ts'
+import { perform } from './perform.ts'
+
+/** Further apps and agents are reachable through “More…”. */
+const MAX_TARGETS = 8
+
+type Scope = { readonly agent: string } | { readonly app: string }
+
+interface AppDocument {
+  readonly container?: { readonly docker?: unknown }
+  readonly fetch?: readonly unknown[]
+}
+
+/** Why a step cannot fail for an app, or null. */
+function missingStep(step: LaunchStep, document: AppDocument | null): 'noImage' | 'noUris' | null {
+  if (document === null) return null
+  if (step === 'pull' && !document.container?.docker) return 'noImage'
+  return step === 'fetch' && (document.fetch ?? []).length === 0 ? 'noUris' : null
+}
+
+function stepGroups(app: App, words: Words, scope: Scope, document: AppDocument | null): readonly MenuGroup[] {
+  const { t } = words.with(LAUNCH_FAULTS_TEXTS)
+  const session = app.store.getState()
+  const { actions } = currentBranch(session).scenario
+  const faults = launchFaultsAt(actions, session.cursor.at).filter((fault) => covers(scope, fault))
+  const items = LAUNCH_STEPS.map((step): MenuAction => {
+    const refusal = faults.some((fault) => fault.step === step) ? 'alreadyFails' : missingStep(step, document)
+    const run = (): void => void perform(app, words, { do: 'failLaunches', step, ...scope })
+    return { label: t(`step.${step}`), refused: refusal && t(refusal), run }
+  })
+  const repair: MenuAction = {
+    label: t('repair'),
+    refused: faults.length > 0 ? null : t('nothingFails'),
+    run: () => void perform(app, words, { do: 'repairLaunches', ...scope }),
+  }
+  return [{ label: t('fromNow'), items }, { items: [repair] }]
+}
+
+export function launchGroups(app: App, words: Words): readonly MenuGroup[] {
+  const { t } = words.with(LAUNCH_FAULTS_TEXTS)
+  const session = app.store.getState()
+  const { trace, scenario } = currentBranch(session)
+  const target = (label: string, scope: Scope, document: AppDocument | null): MenuAction => ({
+    label,
+    inner: () => stepGroups(app, words, scope, document),
+    run: () => undefined,
+  })
+  const isMarathon = (framework: string): boolean =>
+    scenario.frameworks.some(({ id, kind }) => id === framework && kind === 'marathon')
+  const apps = appsAt(trace, session.cursor.ordinal)
+    .filter(({ framework, point }) => point.gone !== true && isMarathon(framework))
+    .slice(0, MAX_TARGETS)
+    .map(({ point }) => target(point.id, { app: point.id }, point.app ?? {}))
+  const agents = standingAt(scenario, session.cursor.at)
+    .agents.slice(0, MAX_TARGETS)
+    .map((agent) => target(agentName(words, agent), { agent }, null))
+  return [
+    { label: t('ofApp'), items: apps },
+    { label: t('onAgent'), items: agents },
+  ].filter(({ items }) => items.length > 0)
+}
