@@ -1,3 +1,6 @@
+import type en from '../en/launchFaults.ts'
+import type { Translation } from '../words.ts'
+
 export default {
   ofApp: '某个应用',
   onAgent: '某个代理节点',
@@ -13,4 +16,4 @@ export default {
   nothingFails: '这里没有设置启动故障',
   noImage: '该应用没有镜像',
   noUris: '该应用不下载文件',
-} as const
+} satisfies Translation<typeof en>
