@@ -61,6 +61,8 @@ interface Row {
 
 const onApp = { framework: 'marathon', app: '/web' }
 const before = (name: ActionName, keys: Keys): readonly Action[] => [actionOf(6000, name, keys)]
+const restart = [actionOf(AT + 10, 'restartApp', onApp)]
+const brokenRestart = [...before('failLaunches', { step: 'start' }), ...restart]
 const pong = { from: 'a', to: 'observer:a', name: 'PongSlaveMessage' }
 const tasks = { framework: 'f', tasks: [{ id: 'u', cpus: 1, mem: 64 }] }
 
@@ -138,20 +140,8 @@ const ROWS: readonly Row[] = [
   { do: 'finishTask', in: BATCH, keys: { task: 't', exitCode: 3 }, tells: /TASK_FAILED seen by scheduler/ },
   { do: 'failTask', in: BATCH, keys: { task: 't' }, tells: /TASK_FAILED seen by scheduler/ },
   { do: 'exceedMemory', in: BATCH, keys: { task: 't' }, tells: /TASK_FAILED seen by scheduler/ },
-  {
-    do: 'failLaunches',
-    in: MARATHON,
-    after: [actionOf(AT + 10, 'restartApp', onApp)],
-    keys: { step: 'start', app: '/web' },
-    tells: /TASK_FAILED seen by scheduler/,
-  },
-  {
-    do: 'repairLaunches',
-    in: MARATHON,
-    after: [...before('failLaunches', { step: 'start' }), actionOf(AT + 10, 'restartApp', onApp)],
-    keys: {},
-    tells: /TASK_RUNNING seen by scheduler/,
-  },
+  { do: 'failLaunches', in: MARATHON, after: restart, keys: { step: 'start' }, tells: /TASK_FAILED seen by scheduler/ },
+  { do: 'repairLaunches', in: MARATHON, after: brokenRestart, keys: {}, tells: /TASK_RUNNING seen by scheduler/ },
   { do: 'suppress', in: BATCH, keys: { framework: 'f' }, tells: /driver:f -> master SUPPRESS/ },
   { do: 'suppress', in: BATCH, keys: { framework: 'f', roles: ['prod'] }, tells: /Suppressed × 2/ },
   {
