@@ -24,7 +24,9 @@ test.describe('the language', () => {
       await editor.getByRole('textbox', { name: mesoscope.word('editor.label') }).click()
       await page.keyboard.press('ControlOrMeta+End')
       await page.keyboard.type('x')
-      await expect(editor.getByRole('listitem').first()).toContainText(/第 \d+ 行第 \d+ 列不是 JSON：应为文本结尾/)
+      await expect(editor.getByRole('listitem').first()).toContainText(
+        /第 \d+ 行第 \d+ 列有 JSON 语法错误：应为文本结尾/,
+      )
     })
 
     test('explains in Chinese where the simulation is simpler than Mesos', async ({ page }) => {

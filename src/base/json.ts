@@ -17,6 +17,28 @@ export function sameJson(a: unknown, b: unknown): boolean {
   )
 }
 
+/** What the scanner can expect, in English. */
+export const JSON_TOKENS = {
+  end: 'the end of the text',
+  character: 'a character of a string, or a closing quote',
+  key: 'a key in double quotes',
+  string: 'a string',
+  value: 'a value',
+  depth: 'at most 1000 levels',
+  colon: '":"',
+  objectEnd: '"," or "}"',
+  listEnd: '"," or "]"',
+} as const
+type Token = keyof typeof JSON_TOKENS
+
+export interface JsonSyntaxError {
+  readonly line: number
+  readonly column: number
+  readonly expected: Token
+  /** The character in quotes; null at the end of the text. */
+  readonly found: string | null
+}
+
 interface Reader {
   readonly text: string
   at: number
@@ -25,43 +47,47 @@ interface Reader {
 /** Syntax error, thrown and caught only in this file. */
 class Mistake {
   readonly at: number
-  readonly expected: string
-  constructor(at: number, expected: string) {
+  readonly expected: Token
+  constructor(at: number, expected: Token) {
     this.at = at
     this.expected = expected
   }
 }
 
-/**
- * Describes the first syntax error: `line 3, column 7: expected ":", found "x"`, or null if the text is JSON. Called
- * for texts that `JSON.parse` refused. O(n); nesting is limited to 1000 levels.
- */
+/** The first syntax error as an English sentence, or null if the text is JSON. */
 export function jsonMistake(text: string): string | null {
+  const error = jsonSyntaxError(text)
+  if (error === null) return null
+  const { line, column, expected, found } = error
+  return `not JSON at line ${line}, column ${column}: expected ${JSON_TOKENS[expected]}, found ${found ?? JSON_TOKENS.end}`
+}
+
+/** The first syntax error of a text that `JSON.parse` refused, or null. O(n); nesting is limited to 1000 levels. */
+export function jsonSyntaxError(text: string): JsonSyntaxError | null {
   const reader: Reader = { text, at: 0 }
   try {
     skipValue(reader, 0)
     skipBlanks(reader)
-    if (reader.at < text.length) throw new Mistake(reader.at, 'the end of the text')
+    if (reader.at < text.length) throw new Mistake(reader.at, 'end')
     return null
   } catch (caught) {
     if (!(caught instanceof Mistake)) throw caught
-    return sentence(text, caught)
+    return located(text, caught)
   }
 }
 
-function sentence(text: string, { at, expected }: Mistake): string {
+function located(text: string, { at, expected }: Mistake): JsonSyntaxError {
   const before = text.slice(0, at).split('\n')
   const column = (before.at(-1) ?? '').length + 1
-  const found =
-    at >= text.length ? 'the end of the text' : JSON.stringify(String.fromCodePoint(text.codePointAt(at) ?? 0))
-  return `not JSON at line ${before.length}, column ${column}: expected ${expected}, found ${found}`
+  const found = at >= text.length ? null : JSON.stringify(String.fromCodePoint(text.codePointAt(at) ?? 0))
+  return { line: before.length, column, expected, found }
 }
 
 function skipBlanks(reader: Reader): void {
   while (' \t\n\r'.includes(reader.text[reader.at] ?? 'x')) reader.at += 1
 }
 
-function take(reader: Reader, pattern: RegExp, expected: string): string {
+function take(reader: Reader, pattern: RegExp, expected: Token): string {
   pattern.lastIndex = reader.at
   const match = pattern.exec(reader.text)
   if (!match) throw new Mistake(reader.at, expected)
@@ -74,23 +100,23 @@ const STRING_START = /"/y
 const STRING_PART = /[^"\\\p{Cc}]+|[\u007f-\u009f]+|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/uy
 const COLON = /:/y
 
-function skipString(reader: Reader, expected: string): void {
+function skipString(reader: Reader, expected: Token): void {
   take(reader, STRING_START, expected)
-  while (reader.text[reader.at] !== '"') take(reader, STRING_PART, 'a character of a string, or a closing quote')
+  while (reader.text[reader.at] !== '"') take(reader, STRING_PART, 'character')
   reader.at += 1
 }
 
 function skipValue(reader: Reader, depth: number): void {
   skipBlanks(reader)
   const first = reader.text[reader.at]
-  if (first === '"') skipString(reader, 'a string')
+  if (first === '"') skipString(reader, 'string')
   else if (first === '{') skipMembers(reader, depth, '}')
   else if (first === '[') skipMembers(reader, depth, ']')
-  else take(reader, WORD, 'a value')
+  else take(reader, WORD, 'value')
 }
 
 function skipMembers(reader: Reader, depth: number, close: '}' | ']'): void {
-  if (depth >= 1000) throw new Mistake(reader.at, 'at most 1000 levels')
+  if (depth >= 1000) throw new Mistake(reader.at, 'depth')
   reader.at += 1
   skipBlanks(reader)
   if (reader.text[reader.at] === close) {
@@ -100,14 +126,14 @@ function skipMembers(reader: Reader, depth: number, close: '}' | ']'): void {
   for (;;) {
     skipBlanks(reader)
     if (close === '}') {
-      skipString(reader, 'a key in double quotes')
+      skipString(reader, 'key')
       skipBlanks(reader)
-      take(reader, COLON, '":"')
+      take(reader, COLON, 'colon')
     }
     skipValue(reader, depth + 1)
     skipBlanks(reader)
     const next = reader.text[reader.at]
-    if (next !== ',' && next !== close) throw new Mistake(reader.at, `"," or "${close}"`)
+    if (next !== ',' && next !== close) throw new Mistake(reader.at, close === '}' ? 'objectEnd' : 'listEnd')
     reader.at += 1
     if (next === close) return
   }

@@ -1,6 +1,8 @@
 /** JSON Patch (RFC 6902) on plain JSON values: add, remove, replace and test. Values are never changed in place. */
 import { type Result, err, ok } from '#base/result.ts'
 import { isPlainObject, sameJson } from '#base/json.ts'
+import { type CodedError, coded } from './errors/coded.ts'
+import { withError } from './errors/text.ts'
 import { pointer, pointerParts } from './pointer.ts'
 
 export type PatchOperation =
@@ -11,6 +13,7 @@ export interface PatchIssue {
   /** Index of the operation that failed. */
   readonly operation: number
   readonly message: string
+  readonly cause?: CodedError
 }
 
 /** Index in `list` that `part` denotes, or null. With `behind`, the index after the last entry is valid too. */
@@ -35,16 +38,16 @@ function valueAt(root: unknown, parts: readonly string[]): unknown {
   return value
 }
 
-/** Copy of `root` in which `change` was applied to the container of the pointer's last part, or an error text. */
+/** Copy of `root` in which `change` was applied to the container of the pointer's last part, or an error. */
 function changed(
   root: unknown,
   parts: readonly string[],
-  change: (container: unknown, part: string) => Result<unknown, string>,
-): Result<unknown, string> {
+  change: (container: unknown, part: string) => Result<unknown, CodedError>,
+): Result<unknown, CodedError> {
   const [part = '', ...rest] = parts
   if (rest.length === 0) return change(root, part)
   const inner = valueAt(root, [part])
-  if (inner === undefined) return err(`there is nothing at "${part}"`)
+  if (inner === undefined) return err(coded('patchNothingAt', { part }))
   const made = changed(inner, rest, change)
   return made.ok ? ok(withPart(root, part, made.value)) : made
 }
@@ -55,35 +58,35 @@ function withPart(container: unknown, part: string, value: unknown): unknown {
   return { ...(container as object), [part]: value }
 }
 
-function added(container: unknown, part: string, value: unknown): Result<unknown, string> {
+function added(container: unknown, part: string, value: unknown): Result<unknown, CodedError> {
   if (Array.isArray(container)) {
     const index = indexOf(container, part, true)
-    return index === null ? err(`"${part}" is no place of this list`) : ok(container.toSpliced(index, 0, value))
+    return index === null ? err(coded('patchBadIndex', { part })) : ok(container.toSpliced(index, 0, value))
   }
-  return isPlainObject(container)
-    ? ok({ ...container, [part]: value })
-    : err(`"${part}" is in neither a list nor an object`)
+  return isPlainObject(container) ? ok({ ...container, [part]: value }) : err(coded('patchNoContainer', { part }))
 }
 
-function removed(container: unknown, part: string): Result<unknown, string> {
-  if (valueAt(container, [part]) === undefined) return err(`there is nothing at "${part}"`)
+function removed(container: unknown, part: string): Result<unknown, CodedError> {
+  if (valueAt(container, [part]) === undefined) return err(coded('patchNothingAt', { part }))
   if (Array.isArray(container)) return ok(container.toSpliced(Number(part), 1))
   return ok(Object.fromEntries(Object.entries(container as object).filter(([key]) => key !== part)))
 }
 
-function replaced(container: unknown, part: string, value: unknown): Result<unknown, string> {
-  if (valueAt(container, [part]) === undefined) return err(`there is nothing at "${part}"`)
+function replaced(container: unknown, part: string, value: unknown): Result<unknown, CodedError> {
+  if (valueAt(container, [part]) === undefined) return err(coded('patchNothingAt', { part }))
   return ok(withPart(container, part, value))
 }
 
-function applied(root: unknown, operation: PatchOperation): Result<unknown, string> {
+function applied(root: unknown, operation: PatchOperation): Result<unknown, CodedError> {
   const parts = pointerParts(operation.path)
-  if (parts === null) return err(`"${operation.path}" is not a JSON pointer`)
+  if (parts === null) return err(coded('patchBadPointer', { path: operation.path }))
   switch (operation.op) {
     case 'test':
-      return sameJson(valueAt(root, parts), operation.value) ? ok(root) : err(`${operation.path} has another value`)
+      return sameJson(valueAt(root, parts), operation.value)
+        ? ok(root)
+        : err(coded('patchTestFailed', { path: operation.path }))
     case 'remove':
-      return parts.length === 0 ? err('the whole document cannot be removed') : changed(root, parts, removed)
+      return parts.length === 0 ? err(coded('patchRemoveRoot')) : changed(root, parts, removed)
     case 'add':
       if (parts.length === 0) return ok(operation.value)
       return changed(root, parts, (container, part) => added(container, part, operation.value))
@@ -91,7 +94,7 @@ function applied(root: unknown, operation: PatchOperation): Result<unknown, stri
       if (parts.length === 0) return ok(operation.value)
       return changed(root, parts, (container, part) => replaced(container, part, operation.value))
     default:
-      return err('only add, remove, replace and test are understood')
+      return err(coded('patchUnknownOp'))
   }
 }
 
@@ -100,7 +103,7 @@ export function applyPatch(root: unknown, operations: readonly PatchOperation[])
   let value = root
   for (const [operation, one] of operations.entries()) {
     const next = applied(value, one)
-    if (!next.ok) return err({ operation, message: next.error })
+    if (!next.ok) return err(withError({ operation }, next.error))
     value = next.value
   }
   return ok(value)
@@ -108,20 +111,20 @@ export function applyPatch(root: unknown, operations: readonly PatchOperation[])
 
 /** Parses operations from an unknown value. */
 export function parsePatch(value: unknown): Result<readonly PatchOperation[], PatchIssue> {
-  if (!Array.isArray(value)) return err({ operation: 0, message: 'expected a list of operations' })
+  if (!Array.isArray(value)) return err(withError({ operation: 0 }, coded('patchNoList')))
   for (const [operation, one] of value.entries()) {
-    const message = operationMistake(one)
-    if (message !== null) return err({ operation, message })
+    const error = operationMistake(one)
+    if (error !== null) return err(withError({ operation }, error))
   }
   return ok(value as readonly PatchOperation[])
 }
 
-function operationMistake(one: unknown): string | null {
-  if (!isPlainObject(one) || typeof one['path'] !== 'string') return 'an operation has "op" and "path"'
+function operationMistake(one: unknown): CodedError | null {
+  if (!isPlainObject(one) || typeof one['path'] !== 'string') return coded('patchBadOperation')
   const op = one['op']
   if (op === 'remove') return null
-  if (op !== 'add' && op !== 'replace' && op !== 'test') return 'only add, remove, replace and test are understood'
-  return Object.hasOwn(one, 'value') ? null : `${op} needs a "value"`
+  if (op !== 'add' && op !== 'replace' && op !== 'test') return coded('patchUnknownOp')
+  return Object.hasOwn(one, 'value') ? null : coded('patchNoValue', { op })
 }
 
 /**

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { errorText } from './errors/text.ts'
 import {
   addResources,
   containsRanges,
@@ -71,7 +72,7 @@ describe('resources with labels and volumes', () => {
     'cannot be written into a document: %s',
     (text) => {
       const parsed = parseResources(text)
-      expect(parsed.ok ? null : parsed.error).toMatch(/is not of the form name:value$/)
+      expect(parsed.ok ? null : errorText(parsed.error)).toMatch(/is not of the form name:value$/)
     },
   )
 

@@ -3,6 +3,7 @@
  * Source: values.cpp, resources.cpp.
  */
 import { type Result, err, ok } from '#base/result.ts'
+import { type CodedError, coded } from './errors/coded.ts'
 
 export type Range = readonly [low: number, high: number]
 
@@ -266,23 +267,23 @@ export function formatResources(resources: Resources): string {
 
 const ENTRY = /^([A-Za-z][\w.-]*)\s*(?:\(([^)]*)\))?\s*(?:\{([^}]*)\})?(?:\[([^\]]*)\])?\s*:\s*(.+)$/
 
-function parseRanges(text: string): Result<readonly Range[], string> {
+function parseRanges(text: string): Result<readonly Range[], CodedError> {
   const ranges: Range[] = []
   for (const part of text.slice(1, -1).split(',')) {
     const match = /^\s*(\d+)\s*-\s*(\d+)\s*$/.exec(part)
-    if (!match) return err(`'${part.trim()}' is not a range like 31000-32000`)
+    if (!match) return err(coded('badRange', { text: part.trim() }))
     const low = Number(match[1])
     const high = Number(match[2])
-    if (low > high) return err(`the range ${low}-${high} is inverted`)
-    if (ranges.some(([a, b]) => low <= b && a <= high)) return err(`the range ${low}-${high} overlaps another`)
+    if (low > high) return err(coded('invertedRange', { low, high }))
+    if (ranges.some(([a, b]) => low <= b && a <= high)) return err(coded('overlappingRange', { low, high }))
     ranges.push([low, high])
   }
   return ok(ranges)
 }
 
-function parseEntry(text: string): Result<Resource, string> {
+function parseEntry(text: string): Result<Resource, CodedError> {
   const match = ENTRY.exec(text)
-  if (!match) return err(`'${text}' is not of the form name:value`)
+  if (!match) return err(coded('badResource', { text }))
   const [, name = '', roleText, braces, volume, value = ''] = match
   const role = roleText === undefined || roleText.trim() === '' ? '*' : roleText.trim()
   const base = {
@@ -294,9 +295,11 @@ function parseEntry(text: string): Result<Resource, string> {
   }
   if (value.startsWith('[') && value.endsWith(']')) {
     const ranges = parseRanges(value)
-    return ranges.ok ? ok({ ...base, milli: 0, ranges: mergeRanges(ranges.value) }) : err(`${name}: ${ranges.error}`)
+    return ranges.ok
+      ? ok({ ...base, milli: 0, ranges: mergeRanges(ranges.value) })
+      : err(coded('inResource', { name, error: ranges.error }))
   }
-  if (!/^\d+(\.\d+)?$/.test(value.trim())) return err(`${name}: '${value.trim()}' is not a number of 0 or more`)
+  if (!/^\d+(\.\d+)?$/.test(value.trim())) return err(coded('badNumber', { name, text: value.trim() }))
   return ok({ ...base, milli: toMilli(Number(value)), ranges: null })
 }
 
@@ -304,13 +307,13 @@ function parseEntry(text: string): Result<Resource, string> {
  * Parses `cpus:2;mem(prod):1024;ports:[31000-32000]`; `(*)` is unreserved; a zero amount equals an absent one.
  * Labels and volumes are not supported, because only API calls create them.
  */
-export function parseResources(text: string): Result<Resources, string> {
+export function parseResources(text: string): Result<Resources, CodedError> {
   const entries = readResources(text)
   const made = entries.ok && entries.value.find(({ labels, volume }) => labels !== undefined || volume !== undefined)
-  return made ? err(`'${formatEntry(made)}' is not of the form name:value`) : entries
+  return made ? err(coded('badResource', { text: formatEntry(made) })) : entries
 }
 
-function readResources(text: string): Result<Resources, string> {
+function readResources(text: string): Result<Resources, CodedError> {
   const entries: Resource[] = []
   for (const part of text.split(';')) {
     if (part.trim() === '') continue
@@ -324,6 +327,6 @@ function readResources(text: string): Result<Resources, string> {
 /** `parseResources` for text from our own code: throws if it is invalid. */
 export function resourcesOf(text: string): Resources {
   const parsed = readResources(text)
-  if (!parsed.ok) throw new Error(`Broken assumption: resources '${text}': ${parsed.error}`)
+  if (!parsed.ok) throw new Error(`Broken assumption: resources '${text}': ${parsed.error.code}`)
   return parsed.value
 }

@@ -4,6 +4,7 @@
  * part of the page's first script. Data for menus, editors and random clusters is in `descriptions.ts`.
  */
 import { LAUNCH_STEPS, type LaunchStep } from '../launchFailures.ts'
+import { coded } from '../errors/coded.ts'
 import type { AgentDocument, ForeignDocument, FrameworkDocument, TaskDocument } from '../scenario/document.ts'
 import { AGENT } from '../scenario/agent.ts'
 import { TASKS } from '../scenario/framework.ts'
@@ -164,26 +165,22 @@ interface ActionEntry<A extends ActionName> {
   readonly frameworks?: readonly FrameworkDocument['kind'][]
 }
 
-const framework = must(someText('the id of a framework'))
-const agent = must(someText('the id of an agent'))
-const app = must(someText('the id of an app'))
+const framework = must(someText('frameworkId'))
+const agent = must(someText('agentId'))
+const app = must(someText('appId'))
 /** Also the id of an app with exactly one task. */
-const task = must(someText("a task's id"))
-const component = must(someText('the id of a component'))
+const task = must(someText('taskId'))
+const component = must(someText('componentId'))
 const force = or(boolean(), false)
 const someRoles = may(list(role(), 100))
-const name = may(someText("a message's name"))
+const name = may(someText('messageName'))
 const exitCode = may(whole(0, 255))
-const launches = { agent: may(someText('the id of an agent')), app: may(someText('the id of an app')) }
+const launches = { agent: may(someText('agentId')), app: may(someText('appId')) }
 
 /** An executor as `ID@AGENT`. */
-const executor = must(
-  text('an executor', 400, (id) => (/^.+@[^@]+$/.test(id) ? null : 'expected an executor as ID@AGENT')),
-)
+const executor = must(text('executor', 400, (id) => (/^.+@[^@]+$/.test(id) ? null : coded('badExecutor'))))
 /** Id of a message, `SENDER#n`. */
-const message = must(
-  text('the id of a message', 400, (id) => (/^.+#\d+$/.test(id) ? null : 'expected the id of a message: SENDER#n')),
-)
+const message = must(text('messageId', 400, (id) => (/^.+#\d+$/.test(id) ? null : coded('badMessageId'))))
 
 export const ACTIONS: { readonly [A in ActionName]: ActionEntry<A> } = {
   submitApp: {
@@ -227,8 +224,8 @@ export const ACTIONS: { readonly [A in ActionName]: ActionEntry<A> } = {
     keys: {
       framework,
       method: must(choice('POST', 'PUT', 'PATCH', 'DELETE')),
-      path: must(text('a path', 1000, (path) => (path.startsWith('/v2/') ? null : 'expected a path below /v2/'))),
-      query: may(map(someText('a name'), text('a value', 1000), 100)),
+      path: must(text('path', 1000, (path) => (path.startsWith('/v2/') ? null : coded('badPath')))),
+      query: may(map(someText('name'), text('value', 1000), 100)),
       body: may(document()),
       list: may(list(document(), 10_000)),
     },
@@ -256,17 +253,17 @@ export const ACTIONS: { readonly [A in ActionName]: ActionEntry<A> } = {
   },
   stopProcess: {
     name: { en: 'stop process', zh: '停止进程' },
-    keys: { framework, process: must(someText('the name of a process')) },
+    keys: { framework, process: must(someText('processName')) },
     frameworks: ['bcs'],
   },
   reloadProcess: {
     name: { en: 'reload process', zh: '重新加载进程' },
-    keys: { framework, process: must(someText('the name of a process')) },
+    keys: { framework, process: must(someText('processName')) },
     frameworks: ['bcs'],
   },
   restartProcess: {
     name: { en: 'restart process', zh: '重启进程' },
-    keys: { framework, process: must(someText('the name of a process')) },
+    keys: { framework, process: must(someText('processName')) },
     frameworks: ['bcs'],
   },
   killTask: {
@@ -285,7 +282,7 @@ export const ACTIONS: { readonly [A in ActionName]: ActionEntry<A> } = {
   setHealth: { name: { en: 'health changes', zh: '健康状况改变' }, keys: { task, healthy: must(boolean()) } },
   answerOffer: {
     name: { en: 'offer answered', zh: '答复邀约' },
-    keys: { framework, agent, launch: or(list(someText('the id of an app or task'), 100), []), refuseMs: may(ms()) },
+    keys: { framework, agent, launch: or(list(someText('appOrTaskId'), 100), []), refuseMs: may(ms()) },
     frameworks: ['marathon', 'batch'],
   },
   suppress: { name: { en: 'suppress offers', zh: '暂停接收邀约' }, keys: { framework, roles: someRoles } },

@@ -4,8 +4,9 @@
  */
 import { isPlainObject as isObject } from '#base/json.ts'
 import { type Result, err, ok } from '#base/result.ts'
+import { coded } from '../errors/coded.ts'
 import { processOf } from '../process.ts'
-import { type Issues, read } from '../scenario/read.ts'
+import { type Issues, issueAt, read } from '../scenario/read.ts'
 import type { ParseIssue } from '../scenario/types.ts'
 import {
   DOCUMENT,
@@ -116,7 +117,7 @@ function mixed(spec: Readonly<Record<string, unknown>>): ParseIssue | null {
   const template = isObject(spec['template']) ? spec['template']['spec'] : undefined
   if (!isObject(template) || template['containers'] === undefined) return null
   const path = '/spec/template/spec/containers'
-  return { path, message: 'a document of kind "process" holds no containers' }
+  return issueAt(path, coded('processWithContainers'))
 }
 
 function sameTwice(spec: ProcessSpec): Issues {
@@ -125,7 +126,7 @@ function sameTwice(spec: ProcessSpec): Issues {
     const again = names.findIndex((name, i) => names.indexOf(name) < i)
     if (again < 0) return []
     const path = `/spec/template/spec/processes/${at}/ports/${again}/name`
-    return [{ path, message: `the port "${names[again] ?? ''}" is named twice` }]
+    return [issueAt(path, coded('duplicatePort', { name: names[again] ?? '' }))]
   })
 }
 

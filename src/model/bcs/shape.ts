@@ -3,6 +3,7 @@
  * docs/reference/bcs.md#process-documents. The key `simulate` is our addition: behaviour of the commands, the
  * package and the process in the simulation.
  */
+import { type CodedError, coded } from '../errors/coded.ts'
 import {
   type KeysOut,
   boolean,
@@ -22,18 +23,18 @@ import {
   whole,
 } from '../scenario/shape.ts'
 
-const word = () => text('a text', 500)
+const word = () => text('text', 500)
 
-function badName(name: string): string | null {
-  return /^[A-Za-z][A-Za-z0-9-]*$/.test(name) ? null : 'expected letters, digits and dashes, beginning with a letter'
+function badName(name: string): CodedError | null {
+  return /^[A-Za-z][A-Za-z0-9-]*$/.test(name) ? null : coded('badName')
 }
-const named = () => text('a name', 100, badName)
+const named = () => text('name', 100, badName)
 
 /** Mistake in an amount that is written as text, such as `"0.5"`, or null. */
-function badAmount(value: string): string | null {
-  return /^\d+(\.\d+)?$/.test(value) ? null : 'expected an amount such as "0.5"'
+function badAmount(value: string): CodedError | null {
+  return /^\d+(\.\d+)?$/.test(value) ? null : coded('badAmountText')
 }
-const amount = () => either(text('an amount', 20, badAmount), number(0, 1e6))
+const amount = () => either(text('amount', 20, badAmount), number(0, 1e6))
 
 const PORT = object({
   name: must(named()),
@@ -42,7 +43,7 @@ const PORT = object({
 })
 
 const URI = object({
-  value: must(text('the address of a package', 1000)),
+  value: must(text('packageUrl', 1000)),
   user: or(word(), ''),
   pwd: or(word(), ''),
   outputDir: or(word(), ''),
@@ -105,13 +106,13 @@ const RESTART_POLICY = object({
 const KILL_POLICY = object({ gracePeriod: may(whole(0, 1_000_000)) })
 
 const PROCESS_KEYS = {
-  procName: must(text('the name of an executable', 200)),
+  procName: must(text('executableName', 200)),
   user: or(word(), ''),
   workPath: or(word(), ''),
   pidFile: or(word(), ''),
   ports: or(list(PORT, 100), []),
   uris: or(list(URI, 20), []),
-  startCmd: must(text('a command', 1000)),
+  startCmd: must(text('command', 1000)),
   startGracePeriod: or(whole(0, 1_000_000), 1),
   /** Overrides the kill policy of the document. */
   killPolicy: may(KILL_POLICY),
@@ -120,7 +121,7 @@ const PROCESS_KEYS = {
   reloadCmd: or(word(), ''),
   healthChecks: or(list(CHECK, 3), []),
   resources: or(object({ limits: or(object({ cpu: or(amount(), 0.1), memory: or(amount(), 64) }), {}) }), {}),
-  env: or(list(object({ name: must(word()), value: or(text('a text', 1000), '') }), 1000), []),
+  env: or(list(object({ name: must(word()), value: or(text('text', 1000), '') }), 1000), []),
   secrets: or(list(object({ secretName: must(word()), items: or(list(object(ITEM), 100), []) }), 100), []),
   configmaps: or(list(object({ name: must(word()), items: or(list(object(ITEM), 100), []) }), 100), []),
   simulate: or(SIMULATE, {}),

@@ -33,15 +33,15 @@ export async function readCompared(
   packed: string,
   inflate: Inflate,
 ): Promise<Result<LinkCompared, LinkProblem>> {
-  const wrong = (about: string): Result<LinkCompared, LinkProblem> =>
-    err(problem('compared', about, `the branch that this link compares with cannot be read: ${about}`))
+  const wrong = (about: string, more: Pick<LinkProblem, 'cause'> = {}): Result<LinkCompared, LinkProblem> =>
+    err({ ...problem('compared', about, `the branch that this link compares with cannot be read: ${about}`), ...more })
   const unpacked = packed.length > LONGEST ? null : await unpack(packed, 'changes', inflate)
   if (!unpacked?.ok) return wrong(unpacked?.error.message ?? 'it is too long')
   if (!Array.isArray(unpacked.value)) return wrong('it is no list')
   const [own, name, ...rest] = unpacked.value as readonly unknown[]
   const operations = parsePatch(unpackedOperations(rest))
   const patched = operations.ok ? applyPatch(minimalDocument(document), operations.value) : operations
-  if (!patched.ok) return wrong(patched.error.message)
+  if (!patched.ok) return wrong(patched.error.message, { cause: patched.error.cause })
   const read = readScenario(patched.value)
   if (!read.ok) return wrong(read.error.map(({ path, message }) => `${path} ${message}`).join('; '))
   return ok({ document: read.value.document, names: [nameIn(own), nameIn(name)] })

@@ -107,6 +107,7 @@ async function withChanges(
   const operations = parsePatch(unpackedOperations(packed.value))
   const patched = operations.ok ? applyPatch(minimalDocument(seeded as ScenarioDocument), operations.value) : operations
   if (patched.ok) return patched
-  const about = patched.error.message
-  return err(problem('operations', about, `the changes in this link do not fit the scenario any more: ${about}`))
+  const { message: about, cause } = patched.error
+  const message = `the changes in this link do not fit the scenario any more: ${about}`
+  return err({ ...problem('operations', about, message), cause })
 }

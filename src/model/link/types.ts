@@ -79,6 +79,8 @@ export interface LinkProblem {
   readonly message: string
   /** Mistakes of the document, for the code `scenario`. */
   readonly issues?: readonly ParseIssue[]
+  /** Code of the error in `about`, if the changes of the link cannot be applied. */
+  readonly cause?: ParseIssue['cause']
 }
 
 /** Decoded parts of a link, and the mistakes in the rest. */

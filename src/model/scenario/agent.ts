@@ -1,4 +1,5 @@
 /** An agent of the document, its flags and their defaults. Source: slave/flags.cpp, slave/constants.hpp. */
+import { coded } from '../errors/coded.ts'
 import { agentResources, attributes, componentId, domain, resources, role, someText, taskId } from './leaves.ts'
 import {
   type KeysOut,
@@ -47,11 +48,11 @@ const MAX_RUNNING = 10_000
 
 /** Source: validation.cpp, validateID. */
 const earlierId = () =>
-  nullable(text('an id', 255, (id) => (/^$|^\.{1,2}$|[/\\\p{Cc}]/u.test(id) ? 'Mesos has no such id' : null)))
+  nullable(text('id', 255, (id) => (/^$|^\.{1,2}$|[/\\\p{Cc}]/u.test(id) ? coded('badMesosId') : null)))
 
 const EXECUTOR = object({
-  id: must(someText('the id of an executor')),
-  framework: must(someText('the id of a framework')),
+  id: must(someText('executorId')),
+  framework: must(someText('frameworkId')),
   resources: or(resources(), ''),
   role: or(nullable(role()), null),
   type: or(choice(...EXECUTOR_TYPES), 'CUSTOM'),
@@ -59,13 +60,13 @@ const EXECUTOR = object({
 
 const RUNNING = object({
   id: must(taskId()),
-  framework: must(someText('the id of a framework')),
-  name: or(nullable(text('a name', 1000)), null),
+  framework: must(someText('frameworkId')),
+  name: or(nullable(text('name', 1000)), null),
   resources: or(resources(), ''),
   role: or(nullable(role()), null),
-  executor: or(nullable(someText('the id of an executor')), null),
+  executor: or(nullable(someText('executorId')), null),
   state: or(choice(...RUNNING_STATES), 'TASK_RUNNING'),
-  image: or(nullable(text('the name of an image', 500)), null),
+  image: or(nullable(text('imageName', 500)), null),
 })
 
 export const AGENT = object({
@@ -80,7 +81,7 @@ export const AGENT = object({
   fetchMs: or(span(), [100, 500]),
   flags: or(AGENT_FLAGS, {}),
   agentId: or(earlierId(), null),
-  hostname: or(nullable(someText('the name of a host')), null),
+  hostname: or(nullable(someText('hostname')), null),
   reserved: or(resources(), ''),
   executors: or(list(EXECUTOR, MAX_RUNNING), []),
   tasks: or(list(RUNNING, MAX_RUNNING), []),

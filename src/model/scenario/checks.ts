@@ -3,11 +3,12 @@
  * limits for sums. They read the raw document, so that an invalid value does not cause a second issue.
  */
 import { isPlainObject as isObject } from '#base/json.ts'
+import { type CodedError, coded } from '../errors/coded.ts'
 import { ACTIONS, type ActionName } from '../actions/actions.ts'
 import { MAX_AGENTS, unfoldedIds } from './agent.ts'
 import { FRAMEWORK } from './framework.ts'
 import { OWN_IDS } from './leaves.ts'
-import { type Issues, below } from './read.ts'
+import { type Issues, below, issueAt } from './read.ts'
 
 type Plain = Readonly<Record<string, unknown>>
 
@@ -68,7 +69,7 @@ function knownIds(document: Plain, issues: Issues): Known {
   const claim = (id: string, path: string): void => {
     const owner = owners.get(id)
     if (owner === undefined) owners.set(id, path)
-    else issues.push({ path: `${path}/id`, message: `the id "${id}" is taken by ${owner}` })
+    else issues.push(issueAt(`${path}/id`, coded('duplicateId', { id, owner })))
   }
   const agents = new Map<string, number>()
   let allAgents = true
@@ -79,7 +80,7 @@ function knownIds(document: Plain, issues: Issues): Known {
     const before = total
     total += countOf(entry) ?? 1
     if (before <= MAX_AGENTS && total > MAX_AGENTS) {
-      issues.push({ path, message: `with this entry there are ${total} agents; at most ${MAX_AGENTS} are allowed` })
+      issues.push(issueAt(path, coded('tooManyAgents', { total, max: MAX_AGENTS })))
     }
     if (id === undefined || total > MAX_AGENTS) continue
     const ids = unfoldedIds(id, countOf(entry))
@@ -102,21 +103,21 @@ function knownIds(document: Plain, issues: Issues): Known {
   return { agents, frameworks, allAgents: allAgents && total <= MAX_AGENTS, allFrameworks }
 }
 
-function agentIssue(id: string, atMs: number, known: Known): string | null {
+function agentIssue(id: string, atMs: number, known: Known): CodedError | null {
   const from = known.agents.get(id)
-  if (from === undefined) return known.allAgents ? `there is no agent "${id}"` : null
-  return from <= atMs ? null : `agent "${id}" is added only at ${from} ms`
+  if (from === undefined) return known.allAgents ? coded('unknownAgent', { id }) : null
+  return from <= atMs ? null : coded('agentAddedLater', { id, from })
 }
 
-function frameworkIssue(id: string, known: Known): string | null {
-  return known.frameworks.has(id) || !known.allFrameworks ? null : `there is no framework "${id}"`
+function frameworkIssue(id: string, known: Known): CodedError | null {
+  return known.frameworks.has(id) || !known.allFrameworks ? null : coded('unknownFramework', { id })
 }
 
 /**
  * Issue about the id of a component, or null. Unknown tasks, executors and processes are accepted, because they may
  * be created later.
  */
-function componentIssue(id: string, known: Known): string | null {
+function componentIssue(id: string, known: Known): CodedError | null {
   const plain = id.replace(/~\d+$/, '')
   if (OWN_IDS.includes(plain)) return null
   const colon = plain.indexOf(':')
@@ -132,16 +133,18 @@ function componentIssue(id: string, known: Known): string | null {
     case 'executor':
     case 'execdriver': {
       const at = rest.lastIndexOf('@')
-      return at < 1 ? `expected ${prefix}:ID@AGENT` : agentIssue(rest.slice(at + 1), Infinity, known)
+      return at < 1
+        ? coded('expectedForm', { form: `${prefix}:ID@AGENT` })
+        : agentIssue(rest.slice(at + 1), Infinity, known)
     }
     case 'task':
     case 'process':
-      return rest === '' ? `expected ${prefix}:ID` : null
+      return rest === '' ? coded('expectedForm', { form: `${prefix}:ID` }) : null
     default:
-      if (colon >= 0) return `there is no kind of component "${prefix}"`
+      if (colon >= 0) return coded('unknownComponentKind', { prefix })
       if (known.agents.has(plain) || known.frameworks.has(plain) || !known.allAgents || !known.allFrameworks)
         return null
-      return `there is no component "${id}"`
+      return coded('unknownComponent', { id })
   }
 }
 
@@ -149,11 +152,11 @@ function checkBetween(value: unknown, path: string, known: Known, issues: Issues
   const ends = listOf(value)
   if (ends.length !== 2) return
   ends.forEach((end, i) => {
-    const message = typeof end === 'string' && end !== '' ? componentIssue(end, known) : null
-    if (message !== null) issues.push({ path: below(path, i), message })
+    const error = typeof end === 'string' && end !== '' ? componentIssue(end, known) : null
+    if (error !== null) issues.push(issueAt(below(path, i), error))
   })
   if (typeof ends[0] === 'string' && ends[0] !== '' && ends[0] === ends[1])
-    issues.push({ path, message: 'a link has two different ends' })
+    issues.push(issueAt(path, coded('sameEnds')))
 }
 
 function checkFramework(action: Plain, name: string, path: string, known: Known, issues: Issues): void {
@@ -162,10 +165,10 @@ function checkFramework(action: Plain, name: string, path: string, known: Known,
   const missing = frameworkIssue(id, known)
   const kind = known.frameworks.get(id)
   const kinds = (Object.hasOwn(ACTIONS, name) ? ACTIONS[name as ActionName] : null)?.frameworks
-  if (missing !== null) issues.push({ path: `${path}/framework`, message: missing })
+  if (missing !== null) issues.push(issueAt(`${path}/framework`, missing))
   else if (kind && kinds && !kinds.some((one) => one === kind)) {
-    const message = `${name} is for ${kinds.join(', ')}; "${id}" is of kind ${kind}`
-    issues.push({ path: `${path}/framework`, message })
+    const error = coded('wrongFrameworkKind', { action: name, kinds: kinds.join(', '), id, kind })
+    issues.push(issueAt(`${path}/framework`, error))
   }
 }
 
@@ -177,21 +180,21 @@ function checkAction(action: unknown, path: string, known: Known, issues: Issues
   checkBetween(action['between'], `${path}/between`, known, issues)
   const agent = textOf(action, 'agent')
   const missing = agent ? agentIssue(agent, atMs, known) : null
-  if (missing !== null) issues.push({ path: `${path}/agent`, message: missing })
+  if (missing !== null) issues.push(issueAt(`${path}/agent`, missing))
   if (name === 'crashExecutor') {
     const on = /^.+@([^@]+)$/.exec(textOf(action, 'executor') ?? '')?.[1]
-    const message = on === undefined ? null : agentIssue(on, atMs, known)
-    if (message !== null) issues.push({ path: `${path}/executor`, message })
+    const error = on === undefined ? null : agentIssue(on, atMs, known)
+    if (error !== null) issues.push(issueAt(`${path}/executor`, error))
   }
   for (const key of ['from', 'to']) {
     const id = textOf(action, key)
-    const message = id ? componentIssue(id, known) : null
-    if (message !== null) issues.push({ path: below(path, key), message })
+    const error = id ? componentIssue(id, known) : null
+    if (error !== null) issues.push(issueAt(below(path, key), error))
   }
 }
 
 /** Kinds of frameworks that can have tasks from before the scenario. */
-const KEEPERS: readonly (string | null)[] = ['marathon', 'batch', null]
+const KEEPERS: readonly string[] = ['marathon', 'batch']
 
 /**
  * Checks the initial executors and tasks of an agent: their framework must exist, and a framework must not have two
@@ -204,13 +207,12 @@ function checkRunning({ entry, path }: AgentEntry, known: Known, seen: Set<strin
       if (id === undefined || id === '') return
       const at = `${path}/${key}/${i}`
       const kind = known.frameworks.get(id)
-      const message = frameworkIssue(id, known)
-      if (message !== null) issues.push({ path: `${at}/framework`, message })
-      else if (kind !== undefined && !KEEPERS.includes(kind))
-        issues.push({ path: `${at}/framework`, message: `"${id}" is of kind ${kind}, which starts without tasks` })
+      const error = frameworkIssue(id, known)
+      if (error !== null) issues.push(issueAt(`${at}/framework`, error))
+      else if (kind && !KEEPERS.includes(kind))
+        issues.push(issueAt(`${at}/framework`, coded('startsWithoutTasks', { id, kind })))
       const own = `${id} ${textOf(running, 'id')}`
-      if (key === 'tasks' && seen.has(own))
-        issues.push({ path: `${at}/id`, message: `${id} has a task of this id before it` })
+      if (key === 'tasks' && seen.has(own)) issues.push(issueAt(`${at}/id`, coded('duplicateRunningTask', { id })))
       if (key === 'tasks') seen.add(own)
     })
 }

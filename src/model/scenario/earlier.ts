@@ -3,6 +3,7 @@
  * the ids that an earlier master assigned, they are generated here.
  */
 import { isPlainObject as isObject } from '#base/json.ts'
+import { coded } from '../errors/coded.ts'
 import {
   addResources,
   containsResources,
@@ -13,7 +14,7 @@ import {
 } from '../resources.ts'
 import { DEFAULT_AGENT_RESOURCES } from './agent.ts'
 import { boundedResources, filledResources } from './leaves.ts'
-import type { Issues } from './read.ts'
+import { type Issues, issueAt } from './read.ts'
 import type { AgentSpec, FrameworkSpec, Scenario } from './types.ts'
 
 type Plain = Readonly<Record<string, unknown>>
@@ -62,19 +63,17 @@ export function checkRunning(entry: Plain, path: string, issues: Issues): void {
   )
   if (running.length === 0 && entry['reserved'] === undefined) return
   if (entry['count'] !== undefined && running.length > 0)
-    return void issues.push({ path: `${path}/count`, message: 'agents that start with tasks are written one by one' })
+    return void issues.push(issueAt(`${path}/count`, coded('countWithTasks')))
   const total = resourcesAt(entry, 'resources', DEFAULT_AGENT_RESOURCES, filledResources)
   const reserved = resourcesAt(entry, 'reserved', '')
   if (!total || !reserved) return
   const plain = withRole(reserved, '*')
-  if (!containsResources(total, plain))
-    return void issues.push({ path: `${path}/reserved`, message: 'the agent has not so much that is unreserved' })
+  if (!containsResources(total, plain)) return void issues.push(issueAt(`${path}/reserved`, coded('reservedTooMuch')))
   let left = addResources(subtractResources(total, plain), reserved)
   for (const { one, path: at } of running) {
     const wanted = resourcesAt(one, 'resources', '') ?? NO_RESOURCES
     if (!holds(one)) continue
-    if (!containsResources(left, wanted))
-      return void issues.push({ path: `${at}/resources`, message: 'the agent has not so much left' })
+    if (!containsResources(left, wanted)) return void issues.push(issueAt(`${at}/resources`, coded('runningTooMuch')))
     left = subtractResources(left, wanted)
   }
 }

@@ -1,4 +1,5 @@
 /** Frameworks of the document by kind, with defaults. */
+import { coded } from '../errors/coded.ts'
 import type { OfferConstraint } from '../offerConstraints.ts'
 import { allocatable, componentId, names, resources, role, someText, taskId } from './leaves.ts'
 import {
@@ -73,10 +74,10 @@ export const MARATHON_FLAGS = object({
   gpuSchedulingBehavior: or(choice('restricted', 'unrestricted'), 'restricted'),
   acceptedResourceRolesDefaultBehavior: or(choice('any', 'unreserved', 'reserved'), 'any'),
   mesosRole: may(role()),
-  mesosUser: or(nullable(text('a user', 100)), null),
+  mesosUser: or(nullable(text('user', 100)), null),
   maintenanceMode: or(boolean(), true),
   drainingSeconds: or(whole(), 0),
-  enableFeatures: or(names('names of features'), []),
+  enableFeatures: or(names('featureNames'), []),
 })
 
 /** List of the framework's roles, at most 100. */
@@ -91,7 +92,7 @@ const COMMON = {
   startAtMs: or(ms(), 0),
   stopAtMs: or(nullable(ms()), null),
   callbackMs: or(ms(), 0),
-  name: or(nullable(someText('a name')), null),
+  name: or(nullable(someText('name')), null),
 }
 
 /** Default size of a task: 1 cpu and 128 MB, as in Mesos' example frameworks. */
@@ -109,7 +110,7 @@ export const TASK = object({
   ignoreSigterm: or(boolean(), false),
   killGraceMs: or(nullable(ms()), null),
   perOffer: or(nullable(whole(1)), null),
-  image: or(nullable(text('the name of an image', 500)), null),
+  image: or(nullable(text('imageName', 500)), null),
   group: or(boolean(), false),
   reserve: or(boolean(), false),
   maxCompletionMs: or(nullable(ms()), null),
@@ -117,7 +118,7 @@ export const TASK = object({
 export const TASKS = list(TASK, 1000)
 
 /** Keys of frameworks that can resume tasks from before the scenario. */
-const RETURNING = { frameworkId: or(nullable(someText('the id that a master gave')), null) }
+const RETURNING = { frameworkId: or(nullable(someText('assignedId')), null) }
 
 const MARATHON = object({
   kind: must(constant('marathon')),
@@ -141,11 +142,9 @@ function isExpression(source: string): boolean {
   }
 }
 
-const attribute = must(someText("an attribute's name"))
-const value = must(text('a text', 1000))
-const regex = must(
-  text('a regular expression', 1000, (source) => (isExpression(source) ? null : 'it is not a regular expression')),
-)
+const attribute = must(someText('attributeName'))
+const value = must(text('text', 1000))
+const regex = must(text('regex', 1000, (source) => (isExpression(source) ? null : coded('badRegex'))))
 const CONSTRAINT = variants<OfferConstraint>('predicate', {
   exists: object({ predicate: must(constant('exists')), attribute }),
   notExists: object({ predicate: must(constant('notExists')), attribute }),
@@ -166,7 +165,7 @@ const BATCH = object({
   onDone: or(nullable(choice('teardown', 'disconnect')), null),
   executor: or(choice('command', 'custom'), 'command'),
   requestResources: or(nullable(resources()), null),
-  messageToExecutor: or(nullable(someText('a message')), null),
+  messageToExecutor: or(nullable(someText('message')), null),
   offerFilters: or(map(role(), allocatable(), 100), {}),
   offerConstraints: or(map(role(), list(list(CONSTRAINT, 100), 100), 100), {}),
   tasks: or(TASKS, []),

@@ -1,5 +1,6 @@
 /** Small shapes that several tables use: names, resources, rates. */
 import { type Result, err, ok } from '#base/result.ts'
+import { type CodedError, type Noun, coded, noun } from '../errors/coded.ts'
 import { type Resource, type Resources, formatMilli, formatResources, parseResources, toMilli } from '../resources.ts'
 import { type Shape, type BadText, above, either, list, map, must, object, text, whole, written } from './shape.ts'
 
@@ -7,68 +8,69 @@ import { type Shape, type BadText, above, either, list, map, must, object, text,
 export const OWN_IDS: readonly string[] = ['client', 'master', 'allocator', 'registry']
 
 const badId: BadText = (id) => {
-  if (id === '') return 'an id must not be empty'
-  if (OWN_IDS.includes(id)) return `"${id}" names a component of its own; choose another id`
+  if (id === '') return coded('empty', { what: noun('id') })
+  if (OWN_IDS.includes(id)) return coded('reservedId', { id })
   const taken = /[:@/#~]/.exec(id)
-  if (taken) return `an id must not contain "${taken[0]}": ids of components are built with it`
-  if (/[\s\p{Cc}]/u.test(id)) return 'an id must not contain blanks or control characters'
+  if (taken) return coded('idCharacter', { character: taken[0] })
+  if (/[\s\p{Cc}]/u.test(id)) return coded('idWhitespace')
   return null
 }
 
 /** Id of an agent or a framework. */
-export const componentId = (): Shape<string> => text('an id', 100, badId)
+export const componentId = (): Shape<string> => text('id', 100, badId)
 
 /** Source: validation.cpp, validateID. */
 export const badTaskId: BadText = (id) => {
-  if (id === '' || id === '.' || id === '..') return `a task's id must not be ${id === '' ? 'empty' : `"${id}"`}`
-  if (/[/\\\p{Cc}]/u.test(id)) return 'a task\'s id must not contain "/", "\\" or control characters'
+  if (id === '') return coded('empty', { what: noun('taskId') })
+  if (id === '.' || id === '..') return coded('badTaskId', { id })
+  if (/[/\\\p{Cc}]/u.test(id)) return coded('taskIdCharacter')
   return null
 }
 export const LONGEST_TASK_ID = 240
-export const taskId = (): Shape<string> => text("a task's id", LONGEST_TASK_ID, badTaskId)
+export const taskId = (): Shape<string> => text('taskId', LONGEST_TASK_ID, badTaskId)
 
 /** Source: roles.cpp. */
 const badRole: BadText = (role) => {
   if (role === '*') return null
-  if (role === '') return 'a role must not be empty'
-  if (/[\s\u007f]/.test(role)) return 'a role must not contain blanks'
+  if (role === '') return coded('empty', { what: noun('role') })
+  if (/[\s\u007f]/.test(role)) return coded('roleWhitespace')
   for (const part of role.split('/')) {
-    if (part === '') return 'a role must not start or end with "/" or have two in a row'
-    if (part === '.' || part === '..' || part === '*') return `a part of a role must not be "${part}"`
-    if (part.startsWith('-')) return 'a part of a role must not start with "-"'
+    if (part === '') return coded('roleSlash')
+    if (part === '.' || part === '..' || part === '*') return coded('rolePart', { part })
+    if (part.startsWith('-')) return coded('roleDash')
   }
   return null
 }
-export const role = (): Shape<string> => text('a role', 200, badRole)
+export const role = (): Shape<string> => text('role', 200, badRole)
 /** Any role except `*`, because only these can have reservations. */
 export const ownRole = (): Shape<string> =>
-  text('a role', 200, (name) => (name === '*' ? 'nothing can be reserved for the role "*"' : badRole(name)))
+  text('role', 200, (name) => (name === '*' ? coded('reserveForStar') : badRole(name)))
 
-export const someText = (what: string): Shape<string> =>
-  text(what, 1000, (name) => (name === '' ? `${what} must not be empty` : null))
+export const someText = (what: Noun): Shape<string> =>
+  text(what, 1000, (name) => (name === '' ? coded('empty', { what: noun(what) }) : null))
 
 /** Maximum amount of one resource, in its unit. Source: quota.cpp, validation. */
 const MAX_AMOUNT = 1e12
 
-function amountIssue(resources: Resources): string | null {
+function amountIssue(resources: Resources): CodedError | null {
   for (const { name, role: reserved, milli, ranges } of resources) {
-    if (milli > MAX_AMOUNT * 1000) return `${name}: more than ${MAX_AMOUNT}`
+    if (milli > MAX_AMOUNT * 1000) return coded('amountTooLarge', { name, max: MAX_AMOUNT })
     if (ranges && (ranges.length > 1000 || ranges.some(([, high]) => high > 4_294_967_295)))
-      return `${name}: at most 1000 ranges, up to 4294967295`
+      return coded('tooManyRanges', { name })
     const bad = badRole(reserved)
-    if (bad !== null) return `${name}(${reserved}): ${bad}`
+    if (bad !== null) return coded('inRole', { name, role: reserved, error: bad })
   }
   return null
 }
 
-export function boundedResources(written_: string): Result<Resources, string> {
+export function boundedResources(written_: string): Result<Resources, CodedError> {
   const parsed = parseResources(written_.replace(/\s+/g, ' '))
   if (!parsed.ok) return parsed
   const issue = amountIssue(parsed.value)
   return issue === null ? parsed : err(issue)
 }
 
-function canonical(read: (text: string) => Result<Resources, string>): (text: string) => string {
+function canonical(read: (text: string) => Result<Resources, CodedError>): (text: string) => string {
   return (same) => {
     const parsed = read(same)
     return parsed.ok ? formatResources(parsed.value) : same
@@ -76,19 +78,18 @@ function canonical(read: (text: string) => Result<Resources, string>): (text: st
 }
 
 /** Resources as text: `cpus:4;mem(prod):1024;ports:[31000-32000]`. */
-export const resources = (): Shape<Resources> =>
-  written('resources such as "cpus:4;mem:4096"', boundedResources, canonical(boundedResources))
+export const resources = (): Shape<Resources> => written('resources', boundedResources, canonical(boundedResources))
 
 /** DEFAULT_PORTS. Source: src/slave/constants.hpp; containerizer.cpp, resources. */
 const DEFAULT_PORTS = 'ports:[31000-32000]'
 const NO_PORTS = 'ports:[]'
 
 /** Parses resources after removing an empty `ports:[]`, which Mesos' grammar refuses. */
-function toldResources(written_: string): Result<Resources, string> {
+function toldResources(written_: string): Result<Resources, CodedError> {
   return boundedResources(written_.replace(/(?:^|;)\s*ports\s*:\s*\[\s*\]\s*(?=;|$)/, ''))
 }
 
-export function filledResources(written_: string): Result<Resources, string> {
+export function filledResources(written_: string): Result<Resources, CodedError> {
   const told = toldResources(written_)
   if (!told.ok || written_.includes('ports')) return told
   return boundedResources(`${formatResources(told.value)};${DEFAULT_PORTS}`)
@@ -107,22 +108,21 @@ function canonicalOfAgent(written_: string): string {
  * Resources of an agent. Without `ports` it has Mesos' default range; `ports:[]` means none. Mesos would also detect
  * the disk; here an agent has disk only if it is named, so that offers can match the DC/OS figure.
  */
-export const agentResources = (): Shape<Resources> =>
-  written('resources such as "cpus:4;mem:4096"', filledResources, canonicalOfAgent)
+export const agentResources = (): Shape<Resources> => written('resources', filledResources, canonicalOfAgent)
 
-function unreservedResources(written_: string): Result<Resources, string> {
+function unreservedResources(written_: string): Result<Resources, CodedError> {
   const parsed = boundedResources(written_)
   if (!parsed.ok) return parsed
-  if (parsed.value.length === 0) return err('name at least one resource')
+  if (parsed.value.length === 0) return err(coded('noResource'))
   const reserved = parsed.value.find((entry) => entry.role !== '*')
-  if (reserved) return err(`write "${reserved.name}" without "(${reserved.role})": the role is a key of its own`)
+  if (reserved) return err(coded('roleInResource', { name: reserved.name, role: reserved.role }))
   const revocable = parsed.value.find((entry) => entry.revocable)
-  return revocable ? err(`${revocable.name}: revocable resources cannot be reserved`) : parsed
+  return revocable ? err(coded('revocable', { name: revocable.name })) : parsed
 }
 
 /** Resources written without a role, as RESERVE and UNRESERVE name them. */
 export const unreserved = (): Shape<Resources> =>
-  written('resources such as "cpus:4;mem:4096"', unreservedResources, canonical(unreservedResources))
+  written('resources', unreservedResources, canonical(unreservedResources))
 
 const QUANTITY = /^\s*([A-Za-z][\w.-]*)\s*:\s*(\d+(?:\.\d+)?)\s*$/
 
@@ -130,15 +130,15 @@ const QUANTITY = /^\s*([A-Za-z][\w.-]*)\s*:\s*(\d+(?:\.\d+)?)\s*$/
  * Parses amounts by name only: `cpus:6;mem:6144`. Zeros are kept, because a limit of 0 differs from no limit.
  * Source: resource_quantities.hpp, ResourceLimits.
  */
-export function parseQuantities(written_: string): Result<Resources, string> {
+export function parseQuantities(written_: string): Result<Resources, CodedError> {
   const found: Resource[] = []
   for (const part of written_.split(';')) {
     if (part.trim() === '') continue
     const match = QUANTITY.exec(part)
-    if (!match) return err(`"${part.trim().slice(0, 40)}" is not an amount such as cpus:6`)
+    if (!match) return err(coded('badAmount', { text: part.trim().slice(0, 40) }))
     const [, name = '', amount = ''] = match
-    if (found.some((entry) => entry.name === name)) return err(`${name} is named twice`)
-    if (Number(amount) > MAX_AMOUNT) return err(`${name}: more than ${MAX_AMOUNT}`)
+    if (found.some((entry) => entry.name === name)) return err(coded('duplicateName', { name }))
+    if (Number(amount) > MAX_AMOUNT) return err(coded('amountTooLarge', { name, max: MAX_AMOUNT }))
     found.push({ name, role: '*', revocable: false, milli: toMilli(Number(amount)), ranges: null })
   }
   return ok(found)
@@ -149,19 +149,19 @@ function formatQuantities(quantities: Resources): string {
 }
 
 export const quantities = (): Shape<Resources> =>
-  written('amounts such as "cpus:6;mem:6144"', parseQuantities, (same) => {
+  written('quantities', parseQuantities, (same) => {
     const parsed = parseQuantities(same)
     return parsed.ok ? formatQuantities(parsed.value) : same
   })
 
-function quantityText(written_: string): Result<string, string> {
+function quantityText(written_: string): Result<string, CodedError> {
   const parsed = parseQuantities(written_)
   if (!parsed.ok) return parsed
-  return parsed.value.length === 0 ? err('name at least one amount') : ok(formatQuantities(parsed.value))
+  return parsed.value.length === 0 ? err(coded('noAmount')) : ok(formatQuantities(parsed.value))
 }
 
 const oneQuantity = (): Shape<string> =>
-  written('an amount such as "cpus:0.01"', quantityText, (same) => {
+  written('quantity', quantityText, (same) => {
     const parsed = quantityText(same)
     return parsed.ok ? parsed.value : same
   })
@@ -171,7 +171,7 @@ function parts(written_: string, separator: string): readonly string[] {
   return written_.trim() === '' ? [] : written_.split(separator).map((part) => part.trim())
 }
 
-function readAllocatable(written_: string): Result<readonly string[], string> {
+function readAllocatable(written_: string): Result<readonly string[], CodedError> {
   const amounts: string[] = []
   for (const part of parts(written_, '|')) {
     const amount = quantityText(part)
@@ -183,12 +183,12 @@ function readAllocatable(written_: string): Result<readonly string[], string> {
 
 /** `cpus:0.01|mem:32`, or the equivalent list. */
 export const allocatable = (): Shape<readonly string[]> =>
-  either(written('amounts such as "cpus:0.01|mem:32"', readAllocatable), list(oneQuantity(), 100))
+  either(written('allocatable', readAllocatable), list(oneQuantity(), 100))
 
 /** A flag with a list of names: `gpus,disk`, or the equivalent list. */
-export const names = (what: string): Shape<readonly string[]> =>
+export const names = (what: 'resourceNames' | 'featureNames'): Shape<readonly string[]> =>
   either(
-    written<readonly string[]>(`${what}, joined by commas`, (same) => ok(parts(same, ','))),
+    written<readonly string[]>(`${what}Joined`, (same) => ok(parts(same, ','))),
     list(someText(what)),
   )
 
@@ -206,37 +206,37 @@ export interface Rate {
   readonly perMs: number
 }
 
-function readRate(written_: string): Result<Rate, string> {
+function readRate(written_: string): Result<Rate, CodedError> {
   const match = /^\s*(\d+)\s*\/\s*(\d+(?:\.\d+)?)\s*([a-z]+)\s*$/.exec(written_)
   const unit = UNIT_MS[match?.[3] ?? '']
-  if (!match || unit === undefined) return err('expected a rate such as "1/10mins"')
+  if (!match || unit === undefined) return err(coded('badRate'))
   const rate = { count: Number(match[1]), perMs: Math.round(Number(match[2]) * unit) }
-  return rate.count >= 1 && rate.perMs >= 1 ? ok(rate) : err('both numbers of a rate are above 0')
+  return rate.count >= 1 && rate.perMs >= 1 ? ok(rate) : err(coded('zeroRate'))
 }
 
 /** `1/10mins`, or `{ "count": 1, "perMs": 600000 }`. */
 export const rate = (): Shape<Rate> =>
-  either(written('a rate such as "1/10mins"', readRate), object({ count: must(whole(1)), perMs: must(whole(1)) }))
+  either(written('rate', readRate), object({ count: must(whole(1)), perMs: must(whole(1)) }))
 
-function readPercent(written_: string): Result<number, string> {
+function readPercent(written_: string): Result<number, CodedError> {
   const match = /^\s*(\d+(?:\.\d+)?)%\s*$/.exec(written_)
   const share = Number(match?.[1]) / 100
-  return match && share <= 1 ? ok(share) : err('expected a percentage from "0%" to "100%"')
+  return match && share <= 1 ? ok(share) : err(coded('badPercentage'))
 }
 
 /** Percentage such as `100%`, parsed to a share 0..1. */
-export const percent = (): Shape<number> => written('a percentage such as "100%"', readPercent)
+export const percent = (): Shape<number> => written('percentage', readPercent)
 
-export const domain = () => object({ region: must(someText('a region')), zone: must(someText('a zone')) })
+export const domain = () => object({ region: must(someText('region')), zone: must(someText('zone')) })
 
 /** A title in one language or in both. */
 export const localText = () =>
-  either(text('a title', 500), object({ en: must(text('a title', 500)), zh: must(text('a title', 500)) }))
+  either(text('title', 500), object({ en: must(text('title', 500)), zh: must(text('title', 500)) }))
 
 export const attributes = (): Shape<Readonly<Record<string, string>>> =>
-  map(someText("an attribute's name"), text("an attribute's value"), 100)
+  map(someText('attributeName'), text('attributeValue'), 100)
 
 /** The two ends of a link. */
-export const between = (): Shape<readonly string[]> => list(someText('the id of a component'), 2, 2)
+export const between = (): Shape<readonly string[]> => list(someText('componentId'), 2, 2)
 
 export const weight = (): Shape<number> => above(0)

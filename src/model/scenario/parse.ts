@@ -1,6 +1,7 @@
 /** Parses a scenario: converts the user's JSON to the kernel's form, or returns every mistake in it. */
 import { type Result, err, ok } from '#base/result.ts'
-import { isPlainObject as isObject, jsonMistake } from '#base/json.ts'
+import { isPlainObject as isObject, jsonSyntaxError } from '#base/json.ts'
+import { type CodedError, coded } from '../errors/coded.ts'
 import { ACTION, unfolded } from './action.ts'
 import { agentSpecs } from './agent.ts'
 import { canonical } from './canonical.ts'
@@ -8,7 +9,7 @@ import { crossChecks } from './checks.ts'
 import type { Action, ScenarioDocument } from './document.ts'
 import { withEarlierIds } from './earlier.ts'
 import { frameworkSpec } from './framework.ts'
-import { type Issues, read } from './read.ts'
+import { type Issues, issueAt, read } from './read.ts'
 import { MAX_TEXT, MAX_TEXT_MB, plainMistake } from './plain.ts'
 import { SCENARIO, type ScenarioRead } from './table.ts'
 import type { ParseIssue, RoleRules, Scenario } from './types.ts'
@@ -35,11 +36,11 @@ export function parseScenario(input: unknown): Result<Scenario, readonly ParseIs
 /** Like `parseScenario`, but also returns the document, for callers that edit it. */
 export function readScenario(input: unknown): Result<ReadScenario, readonly ParseIssue[]> {
   const value = typeof input === 'string' ? valueOf(input) : checkedValue(input)
-  if (!value.ok) return err([{ path: '/', message: value.error }])
+  if (!value.ok) return err([issueAt('/', value.error)])
   const given = value.value
-  if (!isObject(given)) return err([{ path: '/', message: 'expected an object: a scenario' }])
+  if (!isObject(given)) return err([issueAt('/', coded('notScenario'))])
   const newer = newerVersion(given['version'])
-  if (newer !== null) return err([{ path: '/version', message: newer }])
+  if (newer !== null) return err([issueAt('/version', newer)])
   const issues: Issues = []
   const raw = read<ScenarioRead>(SCENARIO, given, '', issues)
   innerChecks(given, issues)
@@ -51,26 +52,33 @@ export function readScenario(input: unknown): Result<ReadScenario, readonly Pars
 
 function bounded(issues: Issues): Issues {
   if (issues.length <= MAX_ISSUES) return issues
-  return [...issues.slice(0, MAX_ISSUES), { path: '/', message: `${issues.length - MAX_ISSUES} more mistakes` }]
+  return [...issues.slice(0, MAX_ISSUES), issueAt('/', coded('moreErrors', { n: issues.length - MAX_ISSUES }))]
 }
 
-/** Error text for a document of a newer format, in place of a list of unknown keys. */
-function newerVersion(version: unknown): string | null {
+/** Error for a document of a newer format, in place of a list of unknown keys. */
+function newerVersion(version: unknown): CodedError | null {
   return typeof version === 'number' && Number.isInteger(version) && version > 1
-    ? `this is version ${version} of the format; this program reads version 1`
+    ? coded('newerVersion', { version })
     : null
 }
 
-function valueOf(text: string): Result<unknown, string> {
-  if (text.length > MAX_TEXT) return err(`the text is longer than ${MAX_TEXT_MB} MB`)
+function valueOf(text: string): Result<unknown, CodedError> {
+  if (text.length > MAX_TEXT) return err(coded('textTooLong', { max: MAX_TEXT_MB }))
   try {
     return checkedValue(JSON.parse(text.replace(/^\ufeff/, '')) as unknown)
   } catch {
-    return err(jsonMistake(text) ?? 'the text is not JSON')
+    return err(syntaxError(text))
   }
 }
 
-function checkedValue(value: unknown): Result<unknown, string> {
+function syntaxError(text: string): CodedError {
+  const error = jsonSyntaxError(text)
+  if (error === null) return coded('notJson')
+  const { line, column, expected, found } = error
+  return coded('jsonSyntax', { line, column, what: coded(`json.${expected}`), found: found ?? coded('json.end') })
+}
+
+function checkedValue(value: unknown): Result<unknown, CodedError> {
   const mistake = plainMistake(value)
   return mistake === null ? ok(value) : err(mistake)
 }

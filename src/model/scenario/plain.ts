@@ -2,6 +2,7 @@
  * Checks that a value can be represented in JSON and is not too large. Values of other programs may be cyclic or
  * contain a Date.
  */
+import { type CodedError, coded } from '../errors/coded.ts'
 
 /** Maximum nesting depth of lists and objects. */
 export const MAX_DEPTH = 64
@@ -16,22 +17,20 @@ export const MAX_TEXT_MB = 64
 export const MAX_TEXT = MAX_TEXT_MB * 1024 * 1024
 
 /** Description of the first part that JSON cannot represent, or null. */
-export function plainMistake(root: unknown): string | null {
+export function plainMistake(root: unknown): CodedError | null {
   let left = MAX_VALUES
   let room = MAX_TEXT
-  const mistake = (value: unknown, depth: number): string | null => {
+  const mistake = (value: unknown, depth: number): CodedError | null => {
     left -= 1
-    if (left < 0) return `the document holds more than ${MAX_VALUES} values`
+    if (left < 0) return coded('tooManyValues', { max: MAX_VALUES })
     if (typeof value === 'string') room -= value.length
-    if (room < 0) return `the document is longer than ${MAX_TEXT_MB} MB`
+    if (room < 0) return coded('documentTooLong', { max: MAX_TEXT_MB })
     if (value === null || typeof value === 'string' || typeof value === 'boolean' || value === undefined) return null
-    if (typeof value === 'number')
-      return Number.isFinite(value) ? null : 'the document holds a number that is not finite'
-    if (typeof value !== 'object') return `the document holds a ${typeof value}, which JSON cannot say`
-    if (depth >= MAX_DEPTH) return `the document is nested deeper than ${MAX_DEPTH} levels`
+    if (typeof value === 'number') return Number.isFinite(value) ? null : coded('notFinite')
+    if (typeof value !== 'object') return coded('notJsonType', { type: typeof value })
+    if (depth >= MAX_DEPTH) return coded('tooDeep', { max: MAX_DEPTH })
     const kind: unknown = Object.getPrototypeOf(value)
-    if (!Array.isArray(value) && kind !== null && Object.getPrototypeOf(kind) !== null)
-      return 'the document holds something that is neither a list nor a plain object'
+    if (!Array.isArray(value) && kind !== null && Object.getPrototypeOf(kind) !== null) return coded('notPlain')
     for (const [key, part] of Object.entries(value)) {
       if (!Array.isArray(value)) room -= key.length
       const found = mistake(part, depth + 1)

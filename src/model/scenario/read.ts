@@ -2,6 +2,8 @@
 import { assertNever } from '#base/assert.ts'
 import { isPlainObject as isObject } from '#base/json.ts'
 import { err } from '#base/result.ts'
+import { type CodedError, type ErrorParam, coded, noun } from '../errors/coded.ts'
+import { errorText, withError } from '../errors/text.ts'
 import { pointer } from '../pointer.ts'
 import { closest } from './closest.ts'
 import type { Key, ObjectSpec, Shape, Spec } from './shape.ts'
@@ -25,10 +27,15 @@ export function below(path: string, key: string | number): string {
   return path + pointer(key)
 }
 
+/** An issue with the English text of `error`. */
+export function issueAt(path: string, error: CodedError): ParseIssue {
+  return withError({ path }, error)
+}
+
 /** Short description of a value for an error message. */
-export function shown(value: unknown): string {
-  if (Array.isArray(value)) return 'a list'
-  if (typeof value === 'object' && value !== null) return 'an object'
+function shown(value: unknown): string | CodedError {
+  if (Array.isArray(value)) return noun('list')
+  if (typeof value === 'object' && value !== null) return noun('object')
   if (typeof value === 'string') return JSON.stringify(value.length > 40 ? `${value.slice(0, 40)}…` : value)
   return String(value)
 }
@@ -39,15 +46,15 @@ export function read<T>(shape: Shape<T>, value: unknown, path: string, issues: I
 }
 
 function readSpec(spec: Spec, value: unknown, path: string, issues: Issues): unknown {
-  const wrong = (what: string): Nothing => {
-    issues.push({ path, message: `expected ${what}, found ${shown(value)}` })
+  const wrong = (what: ErrorParam): Nothing => {
+    issues.push(issueAt(path, coded('expected', { what, found: shown(value) })))
   }
   switch (spec.kind) {
     case 'whole':
     case 'number':
       return isNumberOf(spec, value) ? value + 0 : wrong(numberWords(spec))
     case 'boolean':
-      return typeof value === 'boolean' ? value : wrong('true or false')
+      return typeof value === 'boolean' ? value : wrong(noun('boolean'))
     case 'constant':
       return value === spec.value ? value : wrong(JSON.stringify(spec.value))
     case 'text':
@@ -82,8 +89,8 @@ function readEither(spec: Extract<Spec, { kind: 'either' }>, value: unknown, pat
   if (typeof value === 'string') return readSpec(spec.text, value, path, issues)
   const isWanted = spec.other.kind !== 'object' || (typeof value === 'object' && value !== null)
   if (isWanted) return readSpec(spec.other, value, path, issues)
-  const usual = 'what' in spec.text ? spec.text.what : 'a text'
-  issues.push({ path, message: `expected ${usual}, found ${shown(value)}` })
+  const usual = noun('what' in spec.text ? spec.text.what : 'text')
+  issues.push(issueAt(path, coded('expected', { what: usual, found: shown(value) })))
   return undefined
 }
 
@@ -95,74 +102,79 @@ function isNumberOf(spec: NumberSpec, value: unknown): value is number {
   return spec.aboveMin ? value > spec.min : value >= spec.min
 }
 
-function numberWords(spec: NumberSpec): string {
-  const noun = spec.kind === 'whole' ? 'a whole number' : 'a number'
-  return spec.kind === 'number' && spec.aboveMin
-    ? `${noun} above ${spec.min}, at most ${spec.max}`
-    : `${noun} from ${spec.min} to ${spec.max}`
+function numberWords(spec: NumberSpec): CodedError {
+  const { min, max } = spec
+  if (spec.kind === 'whole') return coded('wholeRange', { min, max })
+  return coded(spec.aboveMin ? 'numberAbove' : 'numberRange', { min, max })
 }
 
 function readText(spec: Extract<Spec, { kind: 'text' }>, value: unknown, path: string, issues: Issues): unknown {
   if (typeof value !== 'string') {
-    issues.push({ path, message: `expected ${spec.what}, found ${shown(value)}` })
+    issues.push(issueAt(path, coded('expected', { what: noun(spec.what), found: shown(value) })))
     return undefined
   }
-  const bad = value.length > spec.max ? `${spec.what} has at most ${spec.max} characters` : spec.bad(value)
-  if (bad !== null) issues.push({ path, message: bad })
+  const bad = value.length > spec.max ? coded('tooLong', { what: noun(spec.what), max: spec.max }) : spec.bad(value)
+  if (bad !== null) issues.push(issueAt(path, bad))
   return value
 }
 
 function readChoice(of: readonly string[], value: unknown, path: string, issues: Issues): unknown {
   if (typeof value === 'string' && of.includes(value)) return value
   const names = of.map((name) => `"${name}"`).join(', ')
-  const hint = typeof value === 'string' && issues.length < HINTED ? meant(value, of) : ''
-  const words =
-    of.length > 8 && hint !== ''
-      ? `${shown(value)} is not known here`
-      : `expected one of ${names}, found ${shown(value)}`
-  issues.push({ path, message: words + hint })
+  const near = typeof value === 'string' && issues.length < HINTED ? closest(value, of) : null
+  const found = shown(value)
+  const error =
+    of.length > 8 && near !== null ? coded('unknownValue', { found }) : coded('expectedOneOf', { names, found })
+  issues.push(issueAt(path, withHint(error, near)))
   return undefined
 }
 
-function meant(name: string, known: readonly string[]): string {
-  const near = closest(name, known)
-  return near === null ? '' : `; did you mean "${near}"?`
+function withHint(error: CodedError, near: string | null): CodedError {
+  return near === null ? error : coded('didYouMean', { error, near })
 }
 
 function readList(spec: Extract<Spec, { kind: 'list' }>, value: unknown, path: string, issues: Issues): unknown {
   if (!Array.isArray(value)) {
-    issues.push({ path, message: `expected a list, found ${shown(value)}` })
+    issues.push(issueAt(path, coded('expected', { what: noun('list'), found: shown(value) })))
     return undefined
   }
   if (value.length > spec.max || value.length < spec.min) {
-    const bound = value.length > spec.max ? `at most ${spec.max}` : `at least ${spec.min}`
-    issues.push({ path, message: `expected ${bound} entries, found ${value.length}` })
+    const { min, max } = spec
+    const found = value.length
+    issues.push(
+      issueAt(path, found > max ? coded('tooManyEntries', { max, found }) : coded('tooFewEntries', { min, found })),
+    )
     return undefined
   }
   return Array.from(value, (item: unknown, i) => readSpec(spec.of, item, below(path, i), issues))
+}
+
+function shownInEnglish(value: unknown): string {
+  const text = shown(value)
+  return typeof text === 'string' ? text : errorText(text)
 }
 
 function readSpan(max: number, value: unknown, path: string, issues: Issues): unknown {
   const ends: readonly unknown[] = Array.isArray(value) ? value : [value, value]
   const isTime = (part: unknown): part is number => Number.isInteger(part) && (part as number) >= 0
   if (ends.length !== 2 || !ends.every((part) => isTime(part) && part <= max)) {
-    const found = Array.isArray(value) && value.length <= 4 ? `[${value.map(shown).join(', ')}]` : shown(value)
-    issues.push({ path, message: `expected [low, high] in whole milliseconds of 0 or more, found ${found}` })
+    const found = Array.isArray(value) && value.length <= 4 ? `[${value.map(shownInEnglish).join(', ')}]` : shown(value)
+    issues.push(issueAt(path, coded('badSpan', { found })))
     return undefined
   }
   const [low, high] = ends as [number, number]
-  if (low > high) issues.push({ path, message: `the low end ${low} is above the high end ${high}` })
+  if (low > high) issues.push(issueAt(path, coded('invertedSpan', { low, high })))
   return [low + 0, high + 0]
 }
 
 function readMap(spec: Extract<Spec, { kind: 'map' }>, value: unknown, path: string, issues: Issues): unknown {
   if (!isObject(value)) {
-    issues.push({ path, message: `expected an object, found ${shown(value)}` })
+    issues.push(issueAt(path, coded('expected', { what: noun('object'), found: shown(value) })))
     return undefined
   }
   const names = Object.keys(value).sort(byText)
   if (names.length > spec.max) {
-    issues.push({ path, message: `expected at most ${spec.max} entries, found ${names.length}` })
+    issues.push(issueAt(path, coded('tooManyEntries', { max: spec.max, found: names.length })))
     return undefined
   }
   const entries = names.map((name) => {
@@ -180,7 +192,7 @@ export function byText(a: string, b: string): number {
 
 function readObject(spec: ObjectSpec, value: unknown, path: string, issues: Issues): unknown {
   if (!isObject(value)) {
-    issues.push({ path, message: `expected an object, found ${shown(value)}` })
+    issues.push(issueAt(path, coded('expected', { what: noun('object'), found: shown(value) })))
     return undefined
   }
   refuseUnknown(spec, value, path, issues)
@@ -196,14 +208,14 @@ function refuseUnknown(spec: ObjectSpec, value: object, path: string, issues: Is
   const known = Object.keys(spec.keys)
   for (const name of Object.keys(value)) {
     if (Object.hasOwn(spec.keys, name)) continue
-    const hint = issues.length < HINTED ? meant(name, known) : ''
-    issues.push({ path: below(path, name), message: `there is no such key here${hint}` })
+    const near = issues.length < HINTED ? closest(name, known) : null
+    issues.push(issueAt(below(path, name), withHint(coded('unknownKey'), near)))
   }
 }
 
 function readKey(key: Key<unknown>, value: unknown, path: string, issues: Issues): unknown {
   if (value !== undefined) return readSpec(key.shape, value, path, issues)
-  if (key.need === 'must') issues.push({ path, message: 'this key is missing' })
+  if (key.need === 'must') issues.push(issueAt(path, coded('missingKey')))
   return key.default === undefined ? undefined : readSpec(key.shape, key.default, path, issues)
 }
 
@@ -214,39 +226,39 @@ function readVariants(
   issues: Issues,
 ): unknown {
   if (!isObject(value)) {
-    issues.push({ path, message: `expected an object, found ${shown(value)}` })
+    issues.push(issueAt(path, coded('expected', { what: noun('object'), found: shown(value) })))
     return undefined
   }
   const which = Object.hasOwn(value, spec.by) ? value[spec.by] : undefined
   const one = typeof which === 'string' && Object.hasOwn(spec.of, which) ? spec.of[which] : undefined
   if (one) return readObject(one, value, path, issues)
   const at = below(path, spec.by)
-  if (which === undefined) issues.push({ path: at, message: 'this key is missing' })
+  if (which === undefined) issues.push(issueAt(at, coded('missingKey')))
   else readChoice(Object.keys(spec.of), which, at, issues)
   return undefined
 }
 
 function readWritten(spec: Extract<Spec, { kind: 'written' }>, value: unknown, path: string, issues: Issues): unknown {
   if (typeof value !== 'string') {
-    issues.push({ path, message: `expected ${spec.what}, found ${shown(value)}` })
+    issues.push(issueAt(path, coded('expected', { what: noun(spec.what), found: shown(value) })))
     return undefined
   }
-  const parsed = value.length > MAX_WRITTEN ? err(`more than ${MAX_WRITTEN} characters`) : spec.read(value)
+  const parsed = value.length > MAX_WRITTEN ? err(coded('tooManyCharacters', { max: MAX_WRITTEN })) : spec.read(value)
   if (parsed.ok) return parsed.value
-  issues.push({ path, message: parsed.error })
+  issues.push(issueAt(path, parsed.error))
   return undefined
 }
 
 function readDocument(keys: readonly string[], value: unknown, path: string, issues: Issues): unknown {
   if (!isObject(value)) {
-    issues.push({ path, message: `expected an object, found ${shown(value)}` })
+    issues.push(issueAt(path, coded('expected', { what: noun('object'), found: shown(value) })))
     return undefined
   }
   for (const key of keys) {
     const part = Object.hasOwn(value, key) ? value[key] : undefined
-    if (part === undefined) issues.push({ path: below(path, key), message: 'this key is missing' })
+    if (part === undefined) issues.push(issueAt(below(path, key), coded('missingKey')))
     else if (typeof part !== 'string' || part === '')
-      issues.push({ path: below(path, key), message: `expected a text, found ${shown(part)}` })
+      issues.push(issueAt(below(path, key), coded('expected', { what: noun('text'), found: shown(part) })))
   }
   return value
 }

@@ -1,5 +1,7 @@
 /** JSON Schema (draft 2020-12) of a scenario, generated from the parser's tables. */
 import { assertNever } from '#base/assert.ts'
+import { noun } from '../errors/coded.ts'
+import { errorText } from '../errors/text.ts'
 import type { ActionName } from '../actions/actions.ts'
 import { DESCRIPTIONS } from '../actions/descriptions.ts'
 import { ABOUT } from './about.ts'
@@ -68,7 +70,7 @@ function schemaOf(spec: Spec, path: string, whole = false): JsonSchema {
     case 'variants':
       return { oneOf: Object.entries(spec.of).map(([name, one]) => ({ title: name, ...variant(one, name, path) })) }
     case 'written':
-      return { type: 'string', description: spec.what }
+      return { type: 'string', description: errorText(noun(spec.what)) }
     case 'document':
       return { type: 'object', required: spec.must }
     case 'either':

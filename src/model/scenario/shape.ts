@@ -3,13 +3,14 @@
  * (`schema.ts`) use the same table, so that they cannot disagree.
  */
 import type { Result } from '#base/result.ts'
+import type { CodedError, Noun } from '../errors/coded.ts'
 
 export type Spec =
   | { readonly kind: 'whole'; readonly min: number; readonly max: number }
   | { readonly kind: 'number'; readonly min: number; readonly max: number; readonly aboveMin: boolean }
   | { readonly kind: 'boolean' }
   | { readonly kind: 'constant'; readonly value: number | string }
-  | { readonly kind: 'text'; readonly what: string; readonly max: number; readonly bad: BadText }
+  | { readonly kind: 'text'; readonly what: Noun; readonly max: number; readonly bad: BadText }
   | { readonly kind: 'choice'; readonly of: readonly string[] }
   | { readonly kind: 'nullable'; readonly of: Spec }
   | { readonly kind: 'list'; readonly of: Spec; readonly min: number; readonly max: number }
@@ -36,13 +37,13 @@ export interface ObjectSpec {
 /** A text with its own grammar, such as resources. `write` returns its canonical text. */
 export interface WrittenSpec {
   readonly kind: 'written'
-  readonly what: string
-  readonly read: (text: string) => Result<unknown, string>
+  readonly what: Noun
+  readonly read: (text: string) => Result<unknown, CodedError>
   readonly write: (text: string) => string
 }
 
 /** Returns the mistake in a text, or null. */
-export type BadText = (text: string) => string | null
+export type BadText = (text: string) => CodedError | null
 
 /** A shape that parses to a `T`. `out` exists only for the type checker. */
 export type Shape<T> = Spec & { readonly out?: T }
@@ -79,7 +80,7 @@ export const number = (min = 0, max = 1_000_000_000): Shape<number> => ({ kind: 
 export const above = (min: number, max = 1_000_000_000): Shape<number> => ({ kind: 'number', min, max, aboveMin: true })
 export const boolean = (): Shape<boolean> => ({ kind: 'boolean' })
 export const constant = <T extends number | string>(value: T): Shape<T> => ({ kind: 'constant', value })
-export const text = (what = 'a text', max = 1000, bad: BadText = () => null): Shape<string> => ({
+export const text = (what: Noun = 'text', max = 1000, bad: BadText = () => null): Shape<string> => ({
   kind: 'text',
   what,
   max,
@@ -100,8 +101,8 @@ export const object = <K extends Readonly<Record<string, Key<unknown>>>>(
   keys: K,
 ): ObjectSpec & { readonly keys: K; readonly out?: KeysOut<K> } => ({ kind: 'object', keys })
 export const written = <T>(
-  what: string,
-  read: (text: string) => Result<T, string>,
+  what: Noun,
+  read: (text: string) => Result<T, CodedError>,
   write: (text: string) => string = (same) => same,
 ): Shape<T> => ({ kind: 'written', what, read, write })
 /** Any JSON object, copied unchanged; `keys` must exist as texts. */

@@ -2,6 +2,7 @@
  * A scenario, version 1, with all defaults filled in. `parse.ts` creates it from the user's document; `print.ts`
  * prints documents. Durations are virtual milliseconds.
  */
+import type { CodedError } from '../errors/coded.ts'
 import type { OfferConstraints } from '../offerConstraints.ts'
 import type { Resources } from '../resources.ts'
 import type { Action, ForeignDocument } from './document.ts'
@@ -149,5 +150,8 @@ export interface Scenario {
 /** A mistake in the user's document: its path, such as `/agents/0/resources`, and a message. */
 export interface ParseIssue {
   readonly path: string
+  /** In English. */
   readonly message: string
+  /** Code and parameters of the message. Not enumerable, so absent after copying. */
+  readonly cause?: CodedError
 }

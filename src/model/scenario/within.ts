@@ -1,9 +1,10 @@
 /** Checks within one entry: mutually exclusive keys, order of limits, amounts within limits. */
 import { isPlainObject as isObject } from '#base/json.ts'
+import { coded } from '../errors/coded.ts'
 import { scalarMilli } from '../resources.ts'
 import { checkRunning } from './earlier.ts'
 import { parseQuantities } from './leaves.ts'
-import { type Issues, below } from './read.ts'
+import { type Issues, below, issueAt } from './read.ts'
 
 /** Maximum length of the compared lists of roles; longer ones were refused before. */
 const MAX_ROLES = 100
@@ -19,32 +20,32 @@ function checkRoles(entry: Plain, path: string, issues: Issues): void {
   const { role, roles, suppressedRoles } = entry
   const flag = plainAt(entry, 'flags')['mesosRole']
   if (role !== undefined && roles !== undefined) {
-    issues.push({ path: `${path}/roles`, message: 'give either "role" or "roles"' })
+    issues.push(issueAt(`${path}/roles`, coded('roleAndRoles')))
     return
   }
   if (flag !== undefined && (role !== undefined || roles !== undefined)) {
-    issues.push({ path: `${path}/flags/mesosRole`, message: 'give the role once: here, or as "role"' })
+    issues.push(issueAt(`${path}/flags/mesosRole`, coded('roleTwice')))
     return
   }
   const own: readonly unknown[] = Array.isArray(roles) ? roles : [role ?? flag ?? '*']
   if (own.length > MAX_ROLES) return
   own.forEach((name, i) => {
     if (own.indexOf(name) < i)
-      issues.push({ path: `${path}/roles/${i}`, message: `the role "${String(name)}" is named twice` })
+      issues.push(issueAt(`${path}/roles/${i}`, coded('duplicateRole', { name: String(name) })))
   })
   if (!Array.isArray(suppressedRoles) || suppressedRoles.length > MAX_ROLES) return
   suppressedRoles.forEach((name: unknown, i) => {
     if (typeof name !== 'string' || own.includes(name)) return
-    issues.push({ path: `${path}/suppressedRoles/${i}`, message: `"${name}" is not a role of this framework` })
+    issues.push(issueAt(`${path}/suppressedRoles/${i}`, coded('foreignRole', { name })))
   })
 }
 
 function checkMarathonFlags(flags: Plain, path: string, issues: Issues): void {
   const { suppressOffers, disableSuppressOffers, localPortMin = 10_000, localPortMax = 20_000 } = flags
   if (typeof suppressOffers === 'boolean' && suppressOffers === disableSuppressOffers)
-    issues.push({ path: `${path}/disableSuppressOffers`, message: 'this contradicts "suppressOffers"' })
+    issues.push(issueAt(`${path}/disableSuppressOffers`, coded('contradictsSuppress')))
   if (typeof localPortMin === 'number' && typeof localPortMax === 'number' && localPortMin > localPortMax)
-    issues.push({ path: `${path}/localPortMin`, message: `${localPortMin} is above localPortMax, ${localPortMax}` })
+    issues.push(issueAt(`${path}/localPortMin`, coded('aboveLocalPortMax', { low: localPortMin, high: localPortMax })))
 }
 
 function checkTasks(tasks: unknown, path: string, issues: Issues): void {
@@ -53,7 +54,7 @@ function checkTasks(tasks: unknown, path: string, issues: Issues): void {
   tasks.forEach((task: unknown, i) => {
     const id = isObject(task) ? task['id'] : undefined
     if (typeof id !== 'string') return
-    if (seen.has(id)) issues.push({ path: `${path}/${i}/id`, message: `the id "${id}" is taken by a task before it` })
+    if (seen.has(id)) issues.push(issueAt(`${path}/${i}/id`, coded('duplicateTaskId', { id })))
     seen.add(id)
   })
 }
@@ -65,21 +66,21 @@ function checkFramework(entry: unknown, path: string, issues: Issues): void {
   if (entry['kind'] === 'marathon') checkMarathonFlags(plainAt(entry, 'flags'), `${path}/flags`, issues)
   const { startAtMs = 0, stopAtMs } = entry
   if (typeof startAtMs === 'number' && typeof stopAtMs === 'number' && stopAtMs < startAtMs)
-    issues.push({ path: `${path}/stopAtMs`, message: `${stopAtMs} is before startAtMs, ${startAtMs}` })
+    issues.push(issueAt(`${path}/stopAtMs`, coded('stopBeforeStart', { stop: stopAtMs, start: startAtMs })))
 }
 
 function checkAgent(entry: unknown, path: string, issues: Issues): void {
   if (isObject(entry)) checkRunning(entry, path, issues)
   const { authenticationTimeoutMinMs: low = 5000, authenticationTimeoutMaxMs: high = 60_000 } = plainAt(entry, 'flags')
   if (typeof low === 'number' && typeof high === 'number' && low > high)
-    issues.push({ path: `${path}/flags/authenticationTimeoutMinMs`, message: `${low} is above the maximum, ${high}` })
+    issues.push(issueAt(`${path}/flags/authenticationTimeoutMinMs`, coded('aboveMaximum', { low, high })))
 }
 
 /** Guarantees must be within limits, and only top-level roles can have a quota. Source: quota.cpp */
 function checkQuota(role: string, guarantees: unknown, limits: unknown, path: string, issues: Issues): void {
   if (role === '*' || role.includes('/')) {
-    const message = role === '*' ? 'the role "*" cannot have a quota' : 'only a role at the top can have a quota'
-    issues.push({ path, message })
+    const error = role === '*' ? coded('quotaForStar') : coded('quotaForChild')
+    issues.push(issueAt(path, error))
     return
   }
   if (typeof guarantees !== 'string' || typeof limits !== 'string') return
@@ -89,7 +90,7 @@ function checkQuota(role: string, guarantees: unknown, limits: unknown, path: st
   const over = wanted.value.find(({ name, milli }) =>
     most.value.some((limit) => limit.name === name && milli > scalarMilli([limit], name)),
   )
-  if (over) issues.push({ path: `${path}/guarantees`, message: `the guarantee of ${over.name} is above its limit` })
+  if (over) issues.push(issueAt(`${path}/guarantees`, coded('guaranteeAboveLimit', { name: over.name })))
 }
 
 /** Maximum number of instances of one app. Creating more would block the worker longer than the page tolerates. */
@@ -98,10 +99,7 @@ const MAX_INSTANCES = 100_000
 function checkInstances(holder: Plain, path: string, issues: Issues): void {
   const { instances } = holder
   if (typeof instances === 'number' && instances > MAX_INSTANCES)
-    issues.push({
-      path: `${path}/instances`,
-      message: `expected at most ${MAX_INSTANCES} instances, found ${instances}`,
-    })
+    issues.push(issueAt(`${path}/instances`, coded('tooManyInstances', { max: MAX_INSTANCES, found: instances })))
 }
 
 function checkAction(action: unknown, path: string, issues: Issues): void {

@@ -3,6 +3,7 @@
  * resources.
  */
 import { type Result, err, ok } from '#base/result.ts'
+import { errorText } from '#model/errors/text.ts'
 import { type Resources, countRanges, parseResources } from '#model/resources.ts'
 
 /**
@@ -18,7 +19,7 @@ export function parseQuantities(text: string): Result<Quantities, string> {
     const name = part.slice(0, Math.max(0, part.indexOf(':'))).trim()
     if (!/^[A-Za-z][\w.-]*$/.test(name)) return err(`'${part.trim()}' is not an amount of the form name:value`)
     const parsed = parseResources(part)
-    if (!parsed.ok) return parsed
+    if (!parsed.ok) return err(errorText(parsed.error))
     const entry = parsed.value[0]
     const amount = entry?.ranges ? countRanges(entry.ranges) * 1000 : (entry?.milli ?? 0)
     amounts.set(name, (amounts.get(name) ?? 0) + amount)

@@ -3,6 +3,7 @@
  * from other windows are ignored. Described in docs/embed.md.
  */
 import { isPlainObject } from '#base/json.ts'
+import { errorText } from '#model/errors/text.ts'
 import { plainMistake } from '#model/scenario/plain.ts'
 import type { Page } from './pageApi.ts'
 
@@ -39,7 +40,7 @@ function ordinal(value: unknown): number {
 /** Checks a scenario argument. Unlike JSON, a message can contain cycles and dates. */
 function scenario(value: unknown): unknown {
   const mistake = plainMistake(value)
-  if (mistake !== null) throw new Error(`/: ${mistake}`)
+  if (mistake !== null) throw new Error(`/: ${errorText(mistake)}`)
   const text = typeof value === 'string' ? value : JSON.stringify(value ?? null)
   if (text.length > LARGEST) throw new Error('too large')
   return value

@@ -91,9 +91,9 @@ export async function openLink(opener: Opener, fragment: string, visit: Visit): 
   if (/^#?\/?$/.test(fragment)) return openFirst(opener)
   const [{ decoded }] = await Promise.all([loadCodec(), loadBuiltIn()])
   const link = await decoded(fragment)
-  for (const { code, about, issues } of link.problems) {
+  for (const { code, about, issues, cause } of link.problems) {
     const details = issues ? { details: issues } : {}
-    writer.notify({ key: `notice.link.${code}`, params: { about }, tone: 'error', ...details })
+    writer.notify({ key: `notice.link.${code}`, params: { about }, tone: 'error', cause, ...details })
   }
   if (!link.scenario) {
     if (writer.session.order.length === 0) await openFirst(opener)

@@ -5,6 +5,7 @@
 import type { Made } from './branchName.ts'
 import type { Lang, Key } from '#content/locales/words.ts'
 import type { Cursor, ViewOptions } from '#derive/view.ts'
+import type { CodedError } from '#model/errors/coded.ts'
 import type { Halt } from '#model/protocol.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { ParseIssue, Scenario } from '#model/scenario/types.ts'
@@ -78,6 +79,8 @@ export interface Notice {
   readonly params: Readonly<Record<string, string | number>>
   readonly tone: 'info' | 'warning' | 'error'
   readonly details?: readonly ParseIssue[]
+  /** Code of the error whose English text is the parameter `about`. */
+  readonly cause?: CodedError | undefined
   /** Action offered with the notice; the notice stays until the reader uses it or dismisses it. */
   readonly act?: { readonly label: Key & `notice.${string}`; readonly run: () => void }
 }

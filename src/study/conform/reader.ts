@@ -1,5 +1,6 @@
 /** Parses the unknown records of a case file and keeps the first mistake. */
 import type { Result } from '#base/result.ts'
+import { errorText } from '#model/errors/text.ts'
 import { type Resources, parseResources } from '#model/resources.ts'
 import { type Quantities, parseQuantities } from '#sim/allocator/quantities.ts'
 
@@ -78,7 +79,8 @@ function readParsed<T>(reader: Reader, key: string, text: string, parsed: Result
 
 export function readResources(reader: Reader, key: string, fallback?: string): Resources {
   const text = readText(reader, key, fallback)
-  return readParsed(reader, key, text, parseResources(text), [])
+  const parsed = parseResources(text)
+  return readParsed(reader, key, text, parsed.ok ? parsed : { ok: false, error: errorText(parsed.error) }, [])
 }
 
 export function readQuantities(reader: Reader, key: string): Quantities {

@@ -20,8 +20,8 @@ function Card({ notice }: { readonly notice: Notice }): ReactNode {
   const words = useWords()
   const issueText = useIssueText()
   const { n, tone, details, params, act } = notice
-  const { about } = params
-  const told = typeof about === 'string' ? { ...notice, params: { ...params, about: issueText(about) } } : notice
+  const about = notice.cause && issueText({ message: String(params['about']), cause: notice.cause })
+  const told = about ? { ...notice, params: { ...params, about } } : notice
   useEffect(() => {
     if (tone !== 'info' || act) return
     const timer = setTimeout(() => intents.dismiss(n), NEWS_MS)
@@ -34,9 +34,9 @@ function Card({ notice }: { readonly notice: Notice }): ReactNode {
         <p>{noticeText(words, told)}</p>
         {details ? (
           <ul>
-            {details.slice(0, 8).map(({ path, message }) => (
+            {details.slice(0, 8).map(({ path, message, cause }) => (
               <li key={`${path} ${message}`}>
-                <code>{path || '/'}</code> {issueText(message)}
+                <code>{path || '/'}</code> {issueText({ message, cause })}
               </li>
             ))}
           </ul>

@@ -1,10 +1,10 @@
-/** Translates the mistakes found in a reader's document. */
-import { type LoadedText, useLoadedText } from './loadedText.ts'
+/** Translates the errors found in a user's document. */
+import { type TranslatableError, translatedError } from '#content/locales/errorText.ts'
+import { useWords } from './context.ts'
 
-export type IssueText = LoadedText
-
-const load = async () => (await import('#content/locales/issuesZh.ts')).issueInChinese
+export type IssueText = (issue: TranslatableError) => string
 
 export function useIssueText(): IssueText {
-  return useLoadedText(load)
+  const words = useWords()
+  return (issue) => translatedError(words, issue)
 }

@@ -2,6 +2,7 @@
 import actMenus from './actMenus.ts'
 import commands from './commands.ts'
 import diagram from './diagram.ts'
+import errors from './errors.ts'
 import notices from './notices.ts'
 import sentences from './sentences.ts'
 import shell from './shell.ts'
@@ -13,6 +14,7 @@ export const en = {
   ...actMenus,
   ...commands,
   ...diagram,
+  ...errors,
   ...notices,
   ...sentences,
   ...shell,

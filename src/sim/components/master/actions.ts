@@ -1,4 +1,5 @@
 /** Users' actions on the master, also through its operator endpoints: when each is possible, and its effect. */
+import { errorText } from '#model/errors/text.ts'
 import { containsResources, parseResources } from '#model/resources.ts'
 import type { ActionName, ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
@@ -52,7 +53,7 @@ function reservationRefusal(books: MasterBooks, action: ActionOf<'reserve' | 'un
   const fault = roleFault(action.role)
   if (fault !== null) return fault
   const parsed = parseResources(action.resources)
-  if (!parsed.ok) return parsed.error
+  if (!parsed.ok) return errorText(parsed.error)
   const type = action.do === 'reserve' ? 'RESERVE' : 'UNRESERVE'
   const operation: Reservation = { type, role: action.role, resources: action.resources }
   if (!containsResources(unusedOf(agent), bothSides(operation).from))

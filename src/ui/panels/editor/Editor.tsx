@@ -32,7 +32,7 @@ function Code({ text, write }: Pick<Editing, 'text' | 'write'>): ReactNode {
     if (!place.current) return
     const made = openCode(place.current, first.current, label, {
       onText: (next) => heard.current(next),
-      issueText: (message) => told.current(message),
+      issueText: (issue) => told.current(issue),
     })
     code.current = made
     return () => {
@@ -66,10 +66,10 @@ function Status({ text, issues, write, discard, isCode }: StatusProps): ReactNod
       </output>
       {issues.length > 0 && !brought ? (
         <ul>
-          {issues.slice(0, 5).map(({ path, message }) => (
+          {issues.slice(0, 5).map(({ path, message, cause }) => (
             <li key={`${path} ${message}`}>
               {path === '' || path === '/' ? null : <code>{path} </code>}
-              {issueText(message)}
+              {issueText({ message, cause })}
             </li>
           ))}
         </ul>

@@ -74,9 +74,9 @@ function complete(last: LastRead) {
 
 /** Mistakes with their ranges in the text; one that is not valid JSON has a mistake at its start. */
 function diagnosticsOf(state: EditorState, issues: readonly ParseIssue[], issueText: IssueText): readonly Diagnostic[] {
-  return issues.slice(0, 100).map(({ path, message }) => {
+  return issues.slice(0, 100).map(({ path, message, cause }) => {
     const { from, to } = rangeOf(state, path)
-    return { from, to, severity: 'error', message: `${path}: ${issueText(message)}` }
+    return { from, to, severity: 'error', message: `${path}: ${issueText({ message, cause })}` }
   })
 }
 

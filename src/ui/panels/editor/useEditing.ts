@@ -111,7 +111,8 @@ export function useEditing(): Editing {
     },
     change: (document) => {
       const now = readScenario(document)
-      if (!now.ok) return now.error.map(({ path, message }) => `${path}: ${issueText(message)}`).join('; ')
+      if (!now.ok)
+        return now.error.map(({ path, message, cause }) => `${path}: ${issueText({ message, cause })}`).join('; ')
       write(printScenario(document, 2))
       return null
     },

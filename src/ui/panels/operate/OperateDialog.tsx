@@ -109,9 +109,9 @@ function Mistakes({ issues }: { readonly issues: readonly ParseIssue[] }): React
   if (issues.length === 0) return null
   return (
     <ul className={styles.mistakes} role="alert">
-      {issues.map(({ path, message }) => (
+      {issues.map(({ path, message, cause }) => (
         <li key={`${path} ${message}`}>
-          <code>{path.replace(/^\/actions\/\d+\/?/, '') || '/'}</code> {issueText(message)}
+          <code>{path.replace(/^\/actions\/\d+\/?/, '') || '/'}</code> {issueText({ message, cause })}
         </li>
       ))}
     </ul>

@@ -25,9 +25,9 @@ function Mistakes({ issues }: { readonly issues: readonly ParseIssue[] }): React
   if (issues.length === 0) return null
   return (
     <ul className={styles.mistakes}>
-      {issues.slice(0, 50).map(({ path, message }) => (
+      {issues.slice(0, 50).map(({ path, message, cause }) => (
         <li key={`${path} ${message}`}>
-          <code>{path || '/'}</code> {issueText(message)}
+          <code>{path || '/'}</code> {issueText({ message, cause })}
         </li>
       ))}
     </ul>
