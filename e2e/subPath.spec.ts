@@ -1,0 +1,68 @@
+/** The page below a sub-path of a static host, as on GitHub Pages. */
+import { readFile } from 'node:fs/promises'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import path from 'node:path'
+import { Opening } from './pages/opening.ts'
+import { expect, test } from './test.ts'
+
+const DIST = path.resolve(import.meta.dirname, '..', process.env['E2E_DIST'] ?? 'dist')
+const PREFIX = '/tools/mesoscope/'
+const TYPES: Record<string, string> = {
+  '.html': 'text/html',
+  '.js': 'text/javascript',
+  '.css': 'text/css',
+  '.svg': 'image/svg+xml',
+}
+
+/** Serves only files below the prefix, without rewrite rules, and records every other request. */
+async function staticHost() {
+  const missing: string[] = []
+  const server = createServer((request, response) => {
+    const { pathname } = new URL(request.url ?? '/', 'http://localhost')
+    const name = pathname.startsWith(PREFIX) ? pathname.slice(PREFIX.length) || 'index.html' : ''
+    readFile(path.join(DIST, name)).then(
+      (bytes) => response.writeHead(200, { 'content-type': TYPES[path.extname(name)] ?? 'text/plain' }).end(bytes),
+      () => {
+        missing.push(pathname)
+        response.writeHead(404).end()
+      },
+    )
+  })
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  const url = `http://localhost:${(server.address() as AddressInfo).port}${PREFIX}`
+  return { url, missing, close: () => server.close().closeAllConnections() }
+}
+
+test.use({ serviceWorkers: 'allow', contextOptions: { reducedMotion: 'reduce' } })
+
+test('below a sub-path the story, the lab, links, licences and offline use work', async ({ mesoscope, page }) => {
+  const host = await staticHost()
+  try {
+    await page.goto(host.url)
+    await mesoscope.ready()
+    await expect(new Opening(page).question).toBeVisible()
+
+    await page.goto('about:blank')
+    await page.goto(`${host.url}#/s/first-app?v=1&at=240`)
+    await mesoscope.ready()
+    await expect.poll(async () => (await mesoscope.state()).record).toBe(240)
+
+    await mesoscope.run('command.help')
+    const href = await mesoscope.dialog.getByRole('link', { name: /licences/ }).getAttribute('href')
+    const licenses = await page.request.get(new URL(href ?? '', page.url()).href)
+    expect(await licenses.text()).toMatch(/^react \S+ \(MIT\)$/m)
+    await mesoscope.alone()
+
+    expect(await page.evaluate(async () => (await navigator.serviceWorker.ready).scope)).toBe(host.url)
+    host.close()
+    await page.reload()
+    await mesoscope.ready()
+    await mesoscope.run('command.share')
+    const link = mesoscope.dialog.getByRole('textbox', { name: /^Link/ })
+    await expect.poll(() => link.inputValue()).toContain(`${host.url}#/s/first-app`)
+    expect(host.missing).toEqual([])
+  } finally {
+    host.close()
+  }
+})
