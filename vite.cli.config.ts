@@ -1,9 +1,11 @@
 import { builtinModules } from 'node:module'
 import { defineConfig } from 'vite'
+import { licenses } from './tools/licenses.mjs'
 
 /** The headless program for plain Node: itself, the thread of a large run, and the library of the package. */
 export default defineConfig({
   publicDir: false,
+  plugins: [licenses().write],
   build: {
     ssr: true,
     outDir: 'node_modules/.mesoscope',

@@ -1,14 +1,17 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
+import { licenses } from './tools/licenses.mjs'
 import { offline } from './tools/offline.mjs'
 import { contentPolicy } from './tools/policy.mjs'
 import { CHUNKS, firstPaint } from './tools/firstPaint.mjs'
 
+const bundled = licenses({ serviceWorker: true })
+
 /** One configuration for the page (build, dev, preview) and for the unit tests. */
 export default defineConfig({
   base: './',
-  plugins: [react(), firstPaint(), contentPolicy(), offline()],
-  worker: { format: 'es' },
+  plugins: [react(), firstPaint(), contentPolicy(), offline(), bundled.write],
+  worker: { format: 'es', plugins: () => [bundled.collect] },
   build: {
     target: 'es2023',
     sourcemap: true,

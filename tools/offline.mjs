@@ -30,7 +30,7 @@ export function offline() {
     },
     workbox: {
       sourcemap: false,
-      globPatterns: ['**/*.{js,css,html,svg,png}'],
+      globPatterns: ['**/*.{js,css,html,svg,png,txt}'],
       cleanupOutdatedCaches: true,
       navigateFallbackAllowlist: PAGE,
     },

@@ -4,7 +4,7 @@ import { root, run } from './ensure.mjs'
 import { buildIfChanged } from './fingerprint.mjs'
 
 export const DIST = path.join(root, 'dist')
-export const PAGE_SOURCES = ['package-lock.json', 'vite.config.ts', 'index.html', 'public', 'src', 'tools']
+export const PAGE_SOURCES = ['package-lock.json', 'vite.config.ts', 'index.html', 'NOTICE', 'public', 'src', 'tools']
 
 /** Returns whether it built; exits if the build fails. */
 export function buildPage() {

@@ -35,6 +35,23 @@ function abridged(shown: string): RegExp {
   return new RegExp(shown.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll('…', '.*'))
 }
 
+/** Names of the libraries in a build, read from its source maps, the bundler’s comments and Workbox's version marks. */
+function librariesIn(build: string): string[] {
+  const names = readdirSync(build, { recursive: true, encoding: 'utf8' })
+    .filter((file) => /\.(m?js|map)$/.test(file))
+    .flatMap((file) => {
+      const text = readFileSync(path.join(build, file), 'utf8')
+      const sources: string[] = file.endsWith('.map')
+        ? JSON.parse(text).sources
+        : (text.match(/^\/\/ node_modules\/.*/gm) ?? [])
+      return [
+        ...sources.flatMap((source) => /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(source)?.[1] ?? []),
+        ...[...text.matchAll(/"workbox:([a-z-]+):\d/g)].map(([, name]) => `workbox-${name}`),
+      ]
+    })
+  return [...new Set(names)]
+}
+
 describe('the package, installed in an empty folder', () => {
   let folder = ''
   let tarball = ''
@@ -73,6 +90,27 @@ describe('the package, installed in an empty folder', () => {
     expect(files.filter((file) => /\.map$|\.test\./.test(file))).toEqual([])
   })
 
+  it('has its own licence and notice, and can be published', () => {
+    const installed = path.join(folder, 'node_modules/mesoscope')
+    expect(readdirSync(installed)).toEqual(expect.arrayContaining(['LICENSE', 'NOTICE']))
+    expect(JSON.parse(readFileSync(path.join(installed, 'package.json'), 'utf8'))).not.toHaveProperty('private')
+  })
+
+  it.each([
+    ['dist', ['react', 'xstate', '@codemirror/view', 'd3-scale', 'workbox-core']],
+    ['lib', ['xstate']],
+  ])('has the licence of each library that is bundled in %s', (build, known) => {
+    const libraries = librariesIn(path.join(root, build))
+    expect(libraries).toEqual(expect.arrayContaining(known))
+    const text = readFileSync(path.join(folder, 'node_modules/mesoscope', build, 'third-party-licenses.txt'), 'utf8')
+    for (const name of libraries) {
+      const source = path.join(root, 'node_modules', name)
+      const file = readdirSync(source).find((entry) => /^licen[cs]e/i.test(entry)) ?? 'LICENSE'
+      expect(text.includes(`\n${name} `), `the name of ${name}`).toBe(true)
+      expect(text.includes(readFileSync(path.join(source, file), 'utf8').trim()), `the text of ${name}`).toBe(true)
+    }
+  })
+
   it('provides a command that works from any folder', () => {
     const below = path.join(folder, 'below')
     mkdirSync(below)
@@ -102,6 +140,8 @@ describe('the package, installed in an empty folder', () => {
       const asset = await fetch(new URL(script, url))
       expect([asset.status, asset.headers.get('content-type')]).toEqual([200, 'text/javascript; charset=utf-8'])
       expect(asset.headers.get('cache-control')).toContain('immutable')
+      const licenses = await fetch(new URL('third-party-licenses.txt', url))
+      expect(licenses.headers.get('content-type')).toBe('text/plain; charset=utf-8')
       expect((await fetch(new URL('nowhere', url))).status).toBe(404)
     } finally {
       server.kill()

@@ -17,6 +17,7 @@ export default {
   'help.mouse.lane': 'The button in the head of a lane folds or hides the lane, or breaks the component.',
   'help.mouse.scrub': 'Drag in the bar at the bottom to move through time.',
   'help.about': 'About',
+  'help.licenses': 'Open-source licences',
   'help.aboutText':
     'Everything you see is computed here, from a scenario and a seed; nothing is sent anywhere. The same link shows the same moment everywhere. Mesoscope is not affiliated with the Apache Software Foundation or D2iQ.',
 } as const

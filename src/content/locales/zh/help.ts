@@ -18,6 +18,7 @@ export default {
   'help.mouse.lane': '泳道顶部的按钮可以折叠、隐藏它，或制造故障。',
   'help.mouse.scrub': '在底部的条上拖动，可在时间中移动。',
   'help.about': '关于',
+  'help.licenses': '开源许可证',
   'help.aboutText':
     '你看到的一切都由场景和种子在本机算出，不会发送到任何地方。同一个链接在任何机器上显示同一时刻。Mesoscope 与 Apache 软件基金会及 D2iQ 没有隶属关系。',
 } satisfies Translation<typeof en>

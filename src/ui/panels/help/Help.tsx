@@ -111,6 +111,9 @@ export function Help(): ReactNode {
           </ul>
           <h3>{t('help.about')}</h3>
           <p>{t('help.aboutText')}</p>
+          <a href="./third-party-licenses.txt" target="_blank" rel="license noreferrer">
+            {t('help.licenses')}
+          </a>
         </section>
       </div>
     </DialogFrame>
