@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { MAX_PATTERN_LENGTH, compilePattern, matchesWhole } from './pattern.ts'
+import { MAX_PATTERN_LENGTH, compilePattern, javaPatternError, matchesWhole } from './pattern.ts'
 
 function matches(source: string, text: string): boolean {
-  const compiled = compilePattern(source)
+  const compiled = compilePattern(source, 'java')
   if (!compiled.ok) throw new Error(`${source}: ${compiled.error}`)
   return matchesWhole(compiled.value, text)
 }
@@ -33,7 +33,22 @@ describe('compilePattern', () => {
     ['[\\D]', '5', false],
     ['[a-]', '-', true],
     ['\\x41\\u0042', 'AB', true],
-    ['\\Qa.b\\E+', 'a.bb', false],
+    ['\\Qa.b\\E+', 'a.bb', true],
+    ['^(?!gpu).*', 'cpu-1', true],
+    ['^(?!gpu).*', 'gpu-1', false],
+    ['(?=.*\\d)(?=.*-).+', 'a-1', true],
+    ['.*(?<!\\.old)', 'a.old', false],
+    ['.*(?<=a(?!b).)', 'xac', true],
+    ['\\p{Alpha}+', 'rack', true],
+    ['\\p{Alpha}+', 'rack1', false],
+    ['\\p{L}\\P{L}', 'é1', true],
+    ['[a-z&&[^aeiou]]+', 'rck', true],
+    ['[a-z&&[^aeiou]]+', 'rack', false],
+    ['[a-c[x-z]]', 'y', true],
+    ['[]a]', ']', true],
+    ['a(?i:b)c', 'aBc', true],
+    ['a(?i:b)c', 'aBC', false],
+    ['\\Aa\\z', 'a', true],
     ['a*?b', 'aab', true],
     ['(a*)*b', 'aaab', true],
     ['(?i)Rack', 'rACK', true],
@@ -60,12 +75,20 @@ describe('compilePattern', () => {
     '(?<!a)b',
     '(a)\\1',
     'a*+',
-    '\\p{L}',
     '[a&&b]',
     '\\',
     '[]',
-  ])('refuses %s', (source) => {
+  ])('refuses %s in the syntax of RE2', (source) => {
     expect(compilePattern(source).ok).toBe(false)
+  })
+
+  it.each(['(a)\\1', 'a*+', '(?>a)', '(?x)a b', '\\p{IsLatin}', 'a{1001}', 'a{2}{3}', '\\R'])(
+    'calls the valid Java pattern %s unsupported',
+    (source) => expect(javaPatternError(source, 'invalid')).toMatch(/^is not supported by Mesoscope: /),
+  )
+
+  it.each(['(', '[a', '*a', 'a**', 'a{2,1}', '[z-a]', '\\y', '(?z)a'])('calls %s invalid, as Java does', (source) => {
+    expect(javaPatternError(source, 'invalid')).toBe('invalid')
   })
 
   it("agrees with JavaScript's engine on syntax that both support", () => {
@@ -81,6 +104,7 @@ describe('compilePattern', () => {
     const text = `${'a'.repeat(20_000)}!`
     expect(matches('(a+)+$', text)).toBe(false)
     expect(matches('(a|a)*b', text)).toBe(false)
+    expect(matches('((?=(?!a*b)a*!).)*b', text)).toBe(false)
     expect(matches('(.*a){20}b', text.slice(-2000))).toBe(false)
   })
 

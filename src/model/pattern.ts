@@ -1,157 +1,161 @@
 /**
- * Regular expressions that cannot hang: a common subset of Java's syntax, matched by simulating all states at once
- * (Thompson), in time proportional to text × pattern. Patterns come from users and from links.
- * Supported: literals, escapes, `.`, classes, groups (also named and non-capturing), `|`, `*` `+` `?` `{n}` `{n,}`
- * `{n,m}` and their lazy forms, `^` `$` `\b` `\B`, a leading `(?i)`. Refused: look-around, back references,
- * possessive forms, class intersections and unions, `\p{…}`.
+ * Regular expressions that cannot hang: Java's syntax, matched by simulating all states at once (Thompson), in time
+ * proportional to text × pattern. Patterns come from users and from links. Not supported: back references, possessive
+ * repeats, atomic groups, flags other than `i` and `s`, Unicode scripts and blocks.
  */
 import { type Result, err, ok } from '#base/result.ts'
-import { type CharSet, type Node, PatternFault, parsePattern } from './patternParse.ts'
+import { type Anchor, type Node, parsePattern, PatternError, type Syntax, UnsupportedPattern } from './patternParse.ts'
+import { type CharSet, LINE_END, WORD } from './patternSets.ts'
 
 /** Longest pattern accepted, in characters. */
 export const MAX_PATTERN_LENGTH = 1000
 /** Maximum number of states of a pattern, with counted repeats expanded. */
 export const MAX_PATTERN_STATES = 2000
 
+/** A look-around. The steps of a look-ahead read the text backwards, so that one pass answers for all positions. */
+interface Look {
+  readonly op: 'look'
+  readonly steps: readonly Step[]
+  readonly isAhead: boolean
+  readonly isNegated: boolean
+}
+
 type Step =
-  | { readonly op: 'char'; readonly set: CharTest }
+  | { readonly op: 'char'; readonly set: CharSet }
   | { readonly op: 'split'; readonly to: readonly [number, number] }
   | { readonly op: 'jump'; to: number }
-  | { readonly op: 'assert'; readonly at: 'start' | 'end' | 'word' | 'inside' }
+  | { readonly op: 'assert'; readonly at: Anchor }
+  | Look
   | { readonly op: 'match' }
-
-/** A character set with precomputed results for ASCII. */
-interface CharTest {
-  readonly set: CharSet
-  readonly ascii: Uint8Array
-}
 
 export interface Pattern {
   readonly source: string
-  readonly ignoreCase: boolean
   readonly steps: readonly Step[]
 }
 
-/** Compiles a pattern, or returns an error text for the user. */
-export function compilePattern(source: string): Result<Pattern, string> {
-  if (source.length > MAX_PATTERN_LENGTH) return err(`longer than ${MAX_PATTERN_LENGTH} characters`)
+function compile(source: string, syntax: Syntax): Pattern | PatternError {
+  if (source.length > MAX_PATTERN_LENGTH) return new UnsupportedPattern(`longer than ${MAX_PATTERN_LENGTH} characters`)
   try {
-    const { node, ignoreCase } = parsePattern(source)
-    const steps = new Steps(ignoreCase)
-    steps.add(node)
-    steps.list.push({ op: 'match' })
-    return ok({ source, ignoreCase, steps: steps.list })
-  } catch (fault) {
-    if (fault instanceof PatternFault) return err(fault.message)
-    throw fault
+    return { source, steps: new Steps(false, { nodes: 0, states: 0 }).of(parsePattern(source, syntax)) }
+  } catch (error) {
+    if (error instanceof PatternError) return error
+    throw error
   }
+}
+
+/** Compiles a pattern, or returns an error text for the user. */
+export function compilePattern(source: string, syntax: Syntax = 're2'): Result<Pattern, string> {
+  const compiled = compile(source, syntax)
+  return compiled instanceof PatternError ? err(compiled.message) : ok(compiled)
+}
+
+/**
+ * Why a pattern in Java's syntax is refused, or null. `invalid`: Marathon's text for a pattern that Java refuses. It
+ * is never used for a pattern that only Mesoscope cannot match.
+ */
+export function javaPatternError(source: string, invalid: string): string | null {
+  const compiled = compile(source, 'java')
+  if (compiled instanceof UnsupportedPattern) return `is not supported by Mesoscope: ${compiled.message}`
+  return compiled instanceof PatternError ? invalid : null
 }
 
 /** Whether the pattern matches the whole text, as Java's `matches`. O(text × states). */
 export function matchesWhole(pattern: Pattern, text: string): boolean {
-  const chars = [...(pattern.ignoreCase ? text.toLowerCase() : text)]
-  const run = new Run(pattern.steps, chars)
-  let threads = run.closure([0], 0)
-  for (let at = 0; at < chars.length; at += 1) {
-    const code = (chars[at] as string).codePointAt(0) ?? 0
-    const next = threads.flatMap((pc) => {
-      const step = pattern.steps[pc]
-      return step?.op === 'char' && accepts(step.set, code) ? [pc + 1] : []
-    })
-    if (next.length === 0) return false
-    threads = run.closure(next, at + 1)
-  }
-  return threads.some((pc) => pattern.steps[pc]?.op === 'match')
+  const codes = Array.from(text, (char) => char.codePointAt(0) ?? 0)
+  return new Matcher(codes).ends(pattern.steps, null)[codes.length] === 1
 }
 
-class Run {
-  readonly #steps: readonly Step[]
-  readonly #chars: readonly string[]
-  /** Position + 1 at which each step was last reached. */
-  readonly #seen: Int32Array
+class Matcher {
+  readonly #codes: readonly number[]
+  readonly #looks = new Map<Look, Uint8Array>()
 
-  constructor(steps: readonly Step[], chars: readonly string[]) {
-    this.#steps = steps
-    this.#chars = chars
-    this.#seen = new Int32Array(steps.length)
+  constructor(codes: readonly number[]) {
+    this.#codes = codes
   }
 
-  /** All steps reachable from `from` without reading a character. */
-  closure(from: readonly number[], at: number): number[] {
-    const reached: number[] = []
-    const open = [...from]
-    for (let pc = open.pop(); pc !== undefined; pc = open.pop()) {
-      if (this.#seen[pc] === at + 1) continue
-      this.#seen[pc] = at + 1
-      const step = this.#steps[pc] as Step
-      if (step.op === 'jump') open.push(step.to)
-      else if (step.op === 'split') open.push(...step.to)
-      else if (step.op === 'assert') {
-        if (this.#holds(step.at, at)) open.push(pc + 1)
-      } else reached.push(pc)
+  /** Marks the positions at which a match ends. It begins at the start, or anywhere for a look-around. */
+  ends(steps: readonly Step[], look: Look | null): Uint8Array {
+    const { length } = this.#codes
+    const ends = new Uint8Array(length + 1)
+    const seen = new Int32Array(steps.length)
+    let open = [0]
+    for (let n = 0; n <= length && open.length > 0; n += 1) {
+      const at = look?.isAhead ? length - n : n
+      const code = this.#codes[look?.isAhead ? at - 1 : at]
+      const next = look ? [0] : []
+      for (let pc = open.pop(); pc !== undefined; pc = open.pop()) {
+        if (seen[pc] === n + 1) continue
+        seen[pc] = n + 1
+        const step = steps[pc] as Step
+        if (step.op === 'jump') open.push(step.to)
+        else if (step.op === 'split') open.push(...step.to)
+        else if (step.op === 'match') ends[at] = 1
+        else if (step.op === 'char') {
+          if (code !== undefined && step.set(code)) next.push(pc + 1)
+        } else if (step.op === 'look' ? this.#sees(step, at) : this.#isAt(step.at, at)) open.push(pc + 1)
+      }
+      open = next
     }
-    return reached
+    return ends
   }
 
-  #holds(where: 'start' | 'end' | 'word' | 'inside', at: number): boolean {
-    if (where === 'start') return at === 0
-    const last = this.#chars.length
-    if (where === 'end') return at === last || (at === last - 1 && this.#chars[at] === '\n')
-    const border = isWordChar(this.#chars[at - 1]) !== isWordChar(this.#chars[at])
-    return border === (where === 'word')
+  #sees(look: Look, at: number): boolean {
+    const ends = this.#looks.get(look) ?? this.ends(look.steps, look)
+    this.#looks.set(look, ends)
+    return (ends[at] === 1) !== look.isNegated
+  }
+
+  #isAt(anchor: Anchor, at: number): boolean {
+    const [before, after] = [this.#codes[at - 1], this.#codes[at]]
+    if (anchor === 'start') return before === undefined
+    if (anchor === 'end') return after === undefined
+    if (anchor === 'lastLine') return after === undefined || (at === this.#codes.length - 1 && LINE_END(after))
+    return (WORD(before ?? 0) !== WORD(after ?? 0)) === (anchor === 'word')
   }
 }
 
-function isWordChar(char: string | undefined): boolean {
-  return char !== undefined && /^\w$/.test(char)
-}
-
-function has(set: CharSet, code: number): boolean {
-  return set.ranges.some(([low, high]) => low <= code && code <= high) !== set.negated
-}
-
-/**
- * Compiles a character set. If case is ignored the text is in lower case, but the set may contain upper-case
- * letters.
- */
-function charTest(set: CharSet, ignoreCase: boolean): CharTest {
-  const within = (code: number) => set.ranges.some(([low, high]) => low <= code && code <= high)
-  const upper = (code: number) => (ignoreCase && code >= 97 && code <= 122 ? code - 32 : code)
-  const ascii = Uint8Array.from({ length: 128 }, (_, code) =>
-    Number((within(code) || within(upper(code))) !== set.negated),
-  )
-  return { set, ascii }
-}
-
-function accepts(test: CharTest, code: number): boolean {
-  return code < 128 ? test.ascii[code] === 1 : has(test.set, code)
+/** Size of a pattern so far, with its look-arounds. Nodes count too: `((){1000}){1000}` has no states. */
+interface Size {
+  nodes: number
+  states: number
 }
 
 /** Compiles a parsed pattern into a list of steps. */
 class Steps {
   readonly list: Step[] = []
-  /** Number of nodes compiled, including those without a step: `((){1000}){1000}` must reach the limit too. */
-  #written = 0
-  readonly #ignoreCase: boolean
-  readonly #tests = new Map<CharSet, CharTest>()
+  readonly #isBackwards: boolean
+  readonly #size: Size
 
-  constructor(ignoreCase: boolean) {
-    this.#ignoreCase = ignoreCase
+  constructor(isBackwards: boolean, size: Size) {
+    this.#isBackwards = isBackwards
+    this.#size = size
+  }
+
+  of(node: Node): readonly Step[] {
+    this.add(node)
+    this.#size.states += this.list.length
+    return [...this.list, { op: 'match' }]
   }
 
   add(node: Node): void {
-    this.#written += 1
-    if (this.list.length > MAX_PATTERN_STATES || this.#written > MAX_PATTERN_STATES * 4)
-      throw new PatternFault(`needs more than ${MAX_PATTERN_STATES} states`)
+    const size = this.#size
+    size.nodes += 1
+    if (size.states + this.list.length > MAX_PATTERN_STATES || size.nodes > MAX_PATTERN_STATES * 4)
+      throw new UnsupportedPattern(`needs more than ${MAX_PATTERN_STATES} states`)
     switch (node.kind) {
       case 'set':
-        this.list.push({ op: 'char', set: this.#test(node.set) })
+        this.list.push({ op: 'char', set: node.set })
         return
       case 'assert':
         this.list.push({ op: 'assert', at: node.at })
         return
+      case 'look': {
+        const { part, isAhead, isNegated } = node
+        this.list.push({ op: 'look', steps: new Steps(isAhead, size).of(part), isAhead, isNegated })
+        return
+      }
       case 'sequence':
-        for (const part of node.parts) this.add(part)
+        for (const part of this.#isBackwards ? node.parts.toReversed() : node.parts) this.add(part)
         return
       case 'choice':
         this.#choice(node.parts)
@@ -159,13 +163,6 @@ class Steps {
       case 'repeat':
         this.#repeat(node)
     }
-  }
-
-  /** Returns the test for a set; one test per set, also if the set is repeated. */
-  #test(set: CharSet): CharTest {
-    const test = this.#tests.get(set) ?? charTest(set, this.#ignoreCase)
-    this.#tests.set(set, test)
-    return test
   }
 
   /**

@@ -1,68 +1,59 @@
-/**
- * Parses a pattern into a tree. Throws a `PatternFault` for a pattern that Java refuses or that is not supported
- * here. Source: java.util.regex.Pattern.
- */
+/** Parses a pattern into a tree. Source: java.util.regex.Pattern. */
+import { type CharSet, ESCAPED_SETS, inAnyCase, LINE_END, not, propertySet, range } from './patternSets.ts'
 
-export interface CharSet {
-  /** Inclusive ranges of code points. */
-  readonly ranges: readonly (readonly [number, number])[]
-  readonly negated: boolean
-}
+/** Marathon uses Java's syntax. Mesos and BCS use RE2, which has neither look-around nor nested classes. */
+export type Syntax = 'java' | 're2'
+
+/** `lastLine`: the end, or before a line break at the end. */
+export type Anchor = 'start' | 'end' | 'lastLine' | 'word' | 'inside'
 
 export type Node =
   | { readonly kind: 'set'; readonly set: CharSet }
-  | { readonly kind: 'assert'; readonly at: 'start' | 'end' | 'word' | 'inside' }
+  | { readonly kind: 'assert'; readonly at: Anchor }
+  | { readonly kind: 'look'; readonly part: Node; readonly isAhead: boolean; readonly isNegated: boolean }
   | { readonly kind: 'sequence' | 'choice'; readonly parts: readonly Node[] }
   | { readonly kind: 'repeat'; readonly part: Node; readonly min: number; readonly max: number | null }
 
-export class PatternFault extends Error {}
+/** The pattern is invalid. */
+export class PatternError extends Error {}
+
+/** The pattern may be valid, but uses something that is not implemented here. */
+export class UnsupportedPattern extends PatternError {}
 
 /** Highest count in `{n,m}`. */
 const MAX_COUNT = 1000
 const MAX_NESTING = 100
 
-const DIGIT: CharSet['ranges'] = [[48, 57]]
-const WORD: CharSet['ranges'] = [...DIGIT, [65, 90], [95, 95], [97, 122]]
-const SPACE: CharSet['ranges'] = [
-  [9, 13],
-  [32, 32],
-]
-const LINE_END: CharSet['ranges'] = [
-  [10, 10],
-  [13, 13],
-  [0x85, 0x85],
-  [0x2028, 0x2029],
-]
-const CLASSES: Readonly<Record<string, CharSet>> = {
-  d: { ranges: DIGIT, negated: false },
-  D: { ranges: DIGIT, negated: true },
-  w: { ranges: WORD, negated: false },
-  W: { ranges: WORD, negated: true },
-  s: { ranges: SPACE, negated: false },
-  S: { ranges: SPACE, negated: true },
-}
-const CONTROLS: Readonly<Record<string, number>> = { t: 9, n: 10, r: 13, f: 12, a: 7, e: 27 }
-const CONTROL_LENGTHS: Readonly<Record<string, number>> = { x: 2, u: 4 }
+const CONTROLS: ReadonlyMap<string, number> = new Map(Object.entries({ t: 9, n: 10, r: 13, f: 12, a: 7, e: 27 }))
+const ANCHORS: Readonly<Record<string, Anchor>> = { b: 'word', B: 'inside', A: 'start', z: 'end', Z: 'lastLine' }
 
-export function parsePattern(source: string): { readonly node: Node; readonly ignoreCase: boolean } {
-  const ignoreCase = source.startsWith('(?i)')
-  const parser = new Parser([...source], ignoreCase ? 4 : 0)
-  return { node: parser.whole(), ignoreCase }
+export function parsePattern(source: string, syntax: Syntax): Node {
+  return new Parser([...unquoted(source)], syntax).whole()
+}
+
+/** Replaces `\Q…\E` by escaped characters, as Java does before it parses. */
+function unquoted(source: string): string {
+  return source.replace(/\\Q(.*?)(?:\\E|$)|\\./gs, (whole, quoted?: string) =>
+    quoted === undefined ? whole : [...quoted].map((c) => `\\x{${c.codePointAt(0)?.toString(16)}}`).join(''),
+  )
 }
 
 class Parser {
   readonly #chars: readonly string[]
-  #at: number
+  readonly #syntax: Syntax
+  #at = 0
   #nesting = 0
+  /** Letters of the flags that are on: `i` ignores case, `s` lets a dot match line breaks. */
+  #flags = ''
 
-  constructor(chars: readonly string[], at: number) {
+  constructor(chars: readonly string[], syntax: Syntax) {
     this.#chars = chars
-    this.#at = at
+    this.#syntax = syntax
   }
 
   whole(): Node {
     const node = this.#choice()
-    if (this.#at < this.#chars.length) throw new PatternFault('an unmatched closing bracket')
+    if (this.#at < this.#chars.length) throw new PatternError('an unmatched closing bracket')
     return node
   }
 
@@ -79,14 +70,17 @@ class Parser {
   }
 
   #repeated(): Node {
-    let node = this.#atom()
-    for (let bounds = this.#bounds(); bounds !== null; bounds = this.#bounds()) {
-      if (node.kind === 'repeat') throw new PatternFault('a repeat of a repeat')
-      node = { kind: 'repeat', part: node, min: bounds[0], max: bounds[1] }
-      this.#take('?')
-      if (this.#peek() === '+') throw new PatternFault('a possessive repeat')
+    const flags = this.#match(/^\(\?([a-zA-Z]*)-?([a-zA-Z]*)\)/)
+    if (flags) {
+      this.#setFlags(flags)
+      return { kind: 'sequence', parts: [] }
     }
-    return node
+    const part = this.#atom()
+    const bounds = this.#bounds()
+    if (bounds === null) return part
+    if (this.#peek() === '+') throw new UnsupportedPattern('a possessive repeat')
+    this.#take('?')
+    return { kind: 'repeat', part, min: bounds[0], max: bounds[1] }
   }
 
   #bounds(): readonly [number, number | null] | null {
@@ -97,129 +91,145 @@ class Parser {
     const min = this.#count()
     const open = this.#take(',')
     const max = open ? (this.#peek() === '}' ? null : this.#count()) : min
-    if (!this.#take('}') || (max !== null && max < min)) throw new PatternFault('an illegal repeat')
+    if (!this.#take('}') || (max !== null && max < min)) throw new PatternError('an illegal repeat')
     return [min, max]
   }
 
   #count(): number {
-    let digits = ''
-    for (let c = this.#peek(); c !== undefined && c >= '0' && c <= '9'; c = this.#peek()) {
-      digits += c
-      this.#at += 1
-    }
-    if (digits === '' || Number(digits) > MAX_COUNT) throw new PatternFault('an illegal repeat')
+    const digits = this.#match(/^\d+/)?.[0]
+    if (digits === undefined) throw new PatternError('an illegal repeat')
+    if (Number(digits) > MAX_COUNT) throw new UnsupportedPattern(`a repeat of more than ${MAX_COUNT}`)
     return Number(digits)
   }
 
   #atom(): Node {
+    // Java repeats the empty text in this case.
+    if (this.#match(/^\{\d+(?:,\d*)?\}/)) throw new UnsupportedPattern('a counted repeat of nothing')
+    const anchor = this.#match(/^\\([bBAzZ])(?!\{g\})/)?.[1]
+    if (anchor !== undefined) return { kind: 'assert', at: ANCHORS[anchor] as Anchor }
     const c = this.#next()
     switch (c) {
       case '(':
-        return this.#group()
+        return this.#nested(() => this.#group())
       case '[':
-        return { kind: 'set', set: this.#class() }
+        return { kind: 'set', set: this.#nested(() => this.#class()) }
       case '.':
-        return { kind: 'set', set: { ranges: LINE_END, negated: true } }
+        return { kind: 'set', set: this.#flags.includes('s') ? () => true : not(LINE_END) }
       case '^':
         return { kind: 'assert', at: 'start' }
       case '$':
-        return { kind: 'assert', at: 'end' }
-      case '\\':
-        return this.#escape()
+        return { kind: 'assert', at: 'lastLine' }
       case '*':
       case '+':
       case '?':
       case '{':
-        throw new PatternFault(`nothing to repeat before '${c}'`)
-      default:
-        return single(c)
+        throw new PatternError(`nothing to repeat before '${c}'`)
+      default: {
+        const one = this.#character(c)
+        return { kind: 'set', set: typeof one === 'number' ? this.#cased(range(one, one)) : one }
+      }
     }
+  }
+
+  #nested<T>(parse: () => T): T {
+    this.#nesting += 1
+    if (this.#nesting > MAX_NESTING) throw new UnsupportedPattern('groups nested too deep')
+    const parsed = parse()
+    this.#nesting -= 1
+    return parsed
   }
 
   #group(): Node {
-    this.#nesting += 1
-    if (this.#nesting > MAX_NESTING) throw new PatternFault('groups nested too deep')
-    if (this.#take('?')) this.#groupKind()
-    const node = this.#choice()
-    if (!this.#take(')')) throw new PatternFault('an unclosed group')
-    this.#nesting -= 1
-    // Wrapped in a sequence, so that a repeat may follow a group that is itself a repeat.
-    return { kind: 'sequence', parts: [node] }
+    const outerFlags = this.#flags
+    const look = this.#syntax === 'java' ? this.#match(/^\?(<?)([=!])/) : null
+    if (!look && this.#take('?')) this.#groupKind()
+    const part = this.#choice()
+    if (!this.#take(')')) throw new PatternError('an unclosed group')
+    this.#flags = outerFlags
+    return look ? { kind: 'look', part, isAhead: look[1] === '', isNegated: look[2] === '!' } : part
   }
 
   #groupKind(): void {
-    if (this.#take(':')) return
-    const name = /^<[A-Za-z][A-Za-z0-9]*>/.exec(this.#chars.slice(this.#at, this.#at + 64).join(''))
-    if (name === null) throw new PatternFault('a construct that is not known here')
-    this.#at += name[0].length
+    if (this.#take('>')) throw new UnsupportedPattern('an atomic group')
+    const flags = this.#match(/^([a-zA-Z]*)-?([a-zA-Z]*):/)
+    if (flags) this.#setFlags(flags)
+    else if (!this.#match(/^<[A-Za-z][A-Za-z0-9]*>/)) throw new PatternError('an unknown kind of group')
   }
 
-  #escape(): Node {
-    if (this.#peek() === 'b' || this.#peek() === 'B')
-      return { kind: 'assert', at: this.#next() === 'b' ? 'word' : 'inside' }
-    if (this.#peek() === 'Q') return this.#quoted()
-    return { kind: 'set', set: this.#escapedSet() }
+  #setFlags([, on = '', off = '']: RegExpExecArray): void {
+    if (/[^idmsuxcU]/.test(on + off)) throw new PatternError('an unknown flag')
+    const other = /[^is]/.exec(on)?.[0]
+    if (other !== undefined) throw new UnsupportedPattern(`the flag (?${other})`)
+    this.#flags = [...new Set(this.#flags + on)].filter((flag) => !off.includes(flag)).join('')
   }
 
-  #quoted(): Node {
-    this.#at += 1
-    const parts: Node[] = []
-    while (this.#at < this.#chars.length) {
-      if (this.#peek() === '\\' && this.#chars[this.#at + 1] === 'E') {
-        this.#at += 2
-        break
-      }
-      parts.push(single(this.#next()))
-    }
-    return { kind: 'sequence', parts }
+  #cased(set: CharSet): CharSet {
+    return this.#flags.includes('i') ? inAnyCase(set) : set
   }
 
-  /** Character set of an escape sequence, outside or inside a class. */
-  #escapedSet(): CharSet {
-    const c = this.#next()
-    const known = Object.hasOwn(CLASSES, c) ? CLASSES[c] : undefined
-    if (known !== undefined) return known
-    const control = Object.hasOwn(CONTROLS, c) ? CONTROLS[c] : undefined
-    if (control !== undefined) return only(control)
-    const length = Object.hasOwn(CONTROL_LENGTHS, c) ? CONTROL_LENGTHS[c] : undefined
-    if (length !== undefined) return only(this.#hex(length))
-    if (/^[A-Za-z0-9]$/.test(c)) throw new PatternFault(`an escape that is not known here: \\${c}`)
-    return only(c.codePointAt(0) ?? 0)
+  /** The code point of a literal or an escape, or the class of an escape. `c` was already read. */
+  #character(c: string): number | CharSet {
+    if (c !== '\\') return c.codePointAt(0) ?? 0
+    const code = this.#escapedCode()
+    if (code !== null) return code
+    const letter = this.#next()
+    const lower = letter.toLowerCase()
+    const set = lower === 'p' ? this.#property() : ESCAPED_SETS.get(lower)
+    if (set) return letter === lower ? set : not(set)
+    if (/[1-9k]/.test(letter)) throw new UnsupportedPattern('a back reference')
+    if (/[bGNRX]/.test(letter)) throw new UnsupportedPattern(`the escape \\${letter}`)
+    if (/[A-Za-z0]/.test(letter) && !CONTROLS.has(letter)) throw new PatternError(`an illegal escape: \\${letter}`)
+    return CONTROLS.get(letter) ?? letter.codePointAt(0) ?? 0
   }
 
-  #hex(length: number): number {
-    const digits = this.#chars.slice(this.#at, this.#at + length).join('')
-    if (digits.length !== length || !/^[\dA-Fa-f]+$/.test(digits)) throw new PatternFault('an illegal escape')
-    this.#at += length
-    return Number.parseInt(digits, 16)
+  /** A character that is given by its number; null for other escapes. */
+  #escapedCode(): number | null {
+    const hex = this.#match(/^(?:x([\dA-Fa-f]{2})|x\{([\dA-Fa-f]+)\}|u([\dA-Fa-f]{4}))/)
+    if (hex) return Number.parseInt(hex[1] ?? hex[2] ?? hex[3] ?? '', 16)
+    const octal = this.#match(/^0([0-3][0-7]{2}|[0-7]{1,2})/)?.[1]
+    if (octal !== undefined) return Number.parseInt(octal, 8)
+    return this.#take('c') ? this.#next().charCodeAt(0) ^ 64 : null
   }
 
+  #property(): CharSet {
+    const name = this.#match(/^(?:\{([^}]+)\}|([A-Za-z]))/)
+    if (!name) throw new PatternError('an illegal character class')
+    const set = propertySet(name[1] ?? name[2] ?? '')
+    if (!set) throw new UnsupportedPattern(`the class \\p${name[0]}`)
+    return this.#cased(set)
+  }
+
+  /** A class after its `[`: unions of members, intersected by `&&`. */
   #class(): CharSet {
-    const negated = this.#take('^')
-    const ranges: (readonly [number, number])[] = []
-    if (this.#peek() === ']') throw new PatternFault('an empty class')
-    while (!this.#take(']')) {
-      const set = this.#member()
-      if (set.negated) ranges.push(...complement(set.ranges))
-      else if (this.#peek() === '-' && this.#chars[this.#at + 1] !== ']') ranges.push(this.#range(set))
-      else ranges.push(...set.ranges)
-    }
-    return { ranges, negated }
-  }
-
-  #range(from: CharSet): readonly [number, number] {
-    this.#at += 1
-    const low = lone(from)
-    const high = lone(this.#member())
-    if (low === null || high === null || high < low) throw new PatternFault('an illegal range')
-    return [low, high]
+    const isNegated = this.#take('^')
+    let members: CharSet[] = []
+    const unions = [members]
+    // A `]` at the start is a member.
+    do {
+      if (this.#match(/^&&/)) unions.push((members = []))
+      else members.push(this.#member())
+    } while (!this.#take(']'))
+    if (unions.length > 1 && (this.#syntax === 're2' || unions.some((union) => union.length === 0)))
+      throw new UnsupportedPattern('this intersection of classes')
+    return (code) => unions.every((union) => union.some((set) => set(code))) !== isNegated
   }
 
   #member(): CharSet {
     const c = this.#next()
-    if (c === '\\') return this.#escapedSet()
-    if (c === '[' || (c === '&' && this.#peek() === '&')) throw new PatternFault('a class in a class')
-    return only(c.codePointAt(0) ?? 0)
+    if (c === '[' && this.#syntax === 're2') throw new UnsupportedPattern('a class in a class')
+    if (c === '[') return this.#nested(() => this.#class())
+    const low = this.#character(c)
+    if (typeof low !== 'number') return low
+    const high = this.#match(/^-(?![[\]])/) ? this.#character(this.#next()) : low
+    if (typeof high !== 'number' || high < low) throw new PatternError('an illegal range')
+    return this.#cased(range(low, high))
+  }
+
+  /** Reads what an expression matches at the current position. */
+  #match(expression: RegExp): RegExpExecArray | null {
+    const found = expression.exec(this.#chars.slice(this.#at, this.#at + 64).join(''))
+    if (found) this.#at += [...found[0]].length
+    return found
   }
 
   #peek(): string | undefined {
@@ -234,32 +244,8 @@ class Parser {
 
   #next(): string {
     const c = this.#peek()
-    if (c === undefined) throw new PatternFault('an unexpected end')
+    if (c === undefined) throw new PatternError('an unexpected end')
     this.#at += 1
     return c
   }
-}
-
-function only(code: number): CharSet {
-  return { ranges: [[code, code]], negated: false }
-}
-
-function single(char: string): Node {
-  return { kind: 'set', set: only(char.codePointAt(0) ?? 0) }
-}
-
-function lone(set: CharSet): number | null {
-  const [range] = set.ranges
-  return set.ranges.length === 1 && !set.negated && range !== undefined && range[0] === range[1] ? range[0] : null
-}
-
-function complement(ranges: CharSet['ranges']): (readonly [number, number])[] {
-  const rest: [number, number][] = []
-  let from = 0
-  for (const [low, high] of ranges) {
-    if (low > from) rest.push([from, low - 1])
-    from = high + 1
-  }
-  rest.push([from, 0x10ffff])
-  return rest
 }

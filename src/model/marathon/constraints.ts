@@ -3,7 +3,7 @@
  * SchedulingValidation.scala, Constraints.scala; docs/reference/marathon.md#constraints.
  */
 import { assertNever } from '#base/assert.ts'
-import { type Pattern, compilePattern, matchesWhole } from '../pattern.ts'
+import { type Pattern, compilePattern, javaPatternError, matchesWhole } from '../pattern.ts'
 
 export const OPERATORS = ['UNIQUE', 'CLUSTER', 'GROUP_BY', 'LIKE', 'MAX_PER', 'UNLIKE', 'IS'] as const
 export type Operator = (typeof OPERATORS)[number]
@@ -42,7 +42,7 @@ function valueError(operator: Operator, value: string | undefined): string | nul
     case 'LIKE':
     case 'UNLIKE':
       if (value === undefined) return 'LIKE and UNLIKE require a non-empty, regular expression value'
-      return compilePattern(value).ok ? null : 'is not a valid regular expression'
+      return javaPatternError(value, 'is not a valid regular expression')
     case 'IS':
       if (LITERAL.test(value ?? '')) return null
       return 'IS only supports Mesos text and float values (see http://mesos.apache.org/documentation/latest/attributes-resources/)'
@@ -149,7 +149,7 @@ export function prepareConstraints(constraints: readonly (readonly string[])[]):
     const [field = '', operatorText = '', value = null] = constraint
     const operator = asOperator(operatorText)
     if (operator === null || constraintError(constraint) !== null) return []
-    const compiled = (operator === 'LIKE' || operator === 'UNLIKE') && value ? compilePattern(value) : null
+    const compiled = (operator === 'LIKE' || operator === 'UNLIKE') && value ? compilePattern(value, 'java') : null
     return [{ field, operator, value, pattern: compiled?.ok === true ? compiled.value : null }]
   })
 }

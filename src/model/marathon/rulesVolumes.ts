@@ -1,5 +1,5 @@
 /** Rules for volumes. Source: AppValidation.scala, validVolume. */
-import { compilePattern } from '../pattern.ts'
+import { javaPatternError } from '../pattern.ts'
 import { type Findings } from './errors.ts'
 import { checkExternal } from './rulesExternal.ts'
 import { type Settings, areUnique, demandFeature } from './rulesFeatures.ts'
@@ -75,8 +75,9 @@ function checkPlace(constraint: readonly string[], path: string, findings: Findi
   if (field === undefined) findings.add(path, 'Missing field and operator')
   else if (field !== 'path' || operator === undefined || value === undefined)
     findings.add(path, `Unsupported constraint ${constraint.join(',')}`)
-  else if (operator === 'LIKE' || operator === 'UNLIKE')
-    findings.demand(compilePattern(value).ok, `${path}/${value}`, 'Invalid regular expression')
-  else if (OTHER_OPERATORS.includes(operator)) findings.add(path, 'Operator must be one of LIKE, UNLIKE')
+  else if (operator === 'LIKE' || operator === 'UNLIKE') {
+    const error = javaPatternError(value, 'Invalid regular expression')
+    if (error !== null) findings.add(`${path}/${value}`, error)
+  } else if (OTHER_OPERATORS.includes(operator)) findings.add(path, 'Operator must be one of LIKE, UNLIKE')
   else findings.add(path, `unknown constraint operator ${operator}`)
 }
