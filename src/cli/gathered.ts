@@ -4,9 +4,12 @@
  */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { wordsFor } from '#content/locales/words.ts'
-import { gathered, type Gathered, type Named } from '#model/bring/gather.ts'
+import type { ReadFiles } from '#model/bring/files.ts'
+import { gathered, type Named } from '#model/bring/gather.ts'
+import { Notes } from '#model/bring/note.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { onOneLine, Problem } from './problem.ts'
+import { unreadLine } from './brought.ts'
+import { printNote, Problem } from './problem.ts'
 
 const { t: say, maybe } = wordsFor('en', IMPORT_TEXTS)
 
@@ -19,25 +22,42 @@ function refusal({ name, found }: Named): string {
       return `${name}: ${found.fault}`
     case 'run':
       return `${name}: this is a run; bring the scenario that it came from`
+    case 'apps':
+    case 'group':
+      return say('note.noApps', { names: name })
+    case 'cluster':
+      return say('note.noState', { names: name })
     default:
       return `${name}: neither an answer of Mesos or Marathon, nor an app, nor a scenario`
   }
 }
 
-function printNotes({ notes }: Gathered): void {
-  for (const { key, params } of notes.all()) console.error(onOneLine(maybe(`note.${key}`, params, key)))
+/** Prints the notes, and the names of the files that were not needed. */
+export function printNotes({ unneeded }: ReadFiles, notes = new Notes()): void {
+  for (const name of unneeded) notes.add('unneeded', name)
+  for (const { key, params } of notes.all()) printNote(maybe(`note.${key}`, params, key))
 }
 
-/** Creates the document; notes on omitted parts are printed to standard error. */
-export function documentOf(files: readonly Named[]): ScenarioDocument {
-  const scenario = files.map(({ found }) => found).find((found) => found.kind === 'scenario')
-  if (scenario) {
-    const others = files.filter(({ found }) => found !== scenario).map(({ name }) => name)
-    if (others.length > 0) console.error(onOneLine(say('note.skipped', { names: others.join(', ') })))
-    return scenario.value as unknown as ScenarioDocument
+/** Names the files besides a scenario or a link, which is opened alone. */
+export function printOthers(read: ReadFiles, opened: Named): void {
+  const notes = new Notes()
+  for (const file of read.files) if (file !== opened) notes.add('besideScenario', file.name)
+  for (const file of read.unreadable) printNote(unreadLine(file))
+  printNotes(read, notes)
+}
+
+/** Creates the document from apps and dumps; notes on omitted parts are printed to standard error. */
+export function documentOf(read: ReadFiles): ScenarioDocument {
+  const { files, unreadable } = read
+  // A cluster that lacks a part of its archive would give wrong answers.
+  const isIncomplete = unreadable.some(({ reason }) => reason.why === 'checksum' || reason.why === 'password')
+  const all = isIncomplete ? null : gathered(files)
+  if (!all) {
+    printNotes(read)
+    const lines = [...unreadable.map(unreadLine), ...(isIncomplete ? [] : files.map(refusal))]
+    throw new Problem(lines.length === 0 ? 'no file to read' : lines)
   }
-  const all = gathered(files)
-  if (!all) throw new Problem(files.length === 0 ? 'no file to read' : files.map(refusal))
-  printNotes(all)
+  for (const file of unreadable) printNote(unreadLine(file))
+  printNotes(read, all.notes)
   return all.document
 }

@@ -122,7 +122,7 @@ describe('run', () => {
   it('names the files that it does not read beside a scenario', async () => {
     const app = shell.file('web.json', { id: '/web', cmd: 'sleep 60' })
     expect(await shell.run('import', shell.file('small.json', SMALL), app)).toBe(0)
-    expect(shell.problems).toEqual(['Not read: web.json'])
+    expect(shell.problems).toEqual(['Not read, since a scenario or a link is opened alone: web.json'])
   })
 })
 

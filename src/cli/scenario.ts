@@ -9,9 +9,9 @@ import type { LinkProblem } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import { broughtTexts, namedIn } from './brought.ts'
+import { readNamedFiles } from './brought.ts'
 import { inflate } from './deflate.ts'
-import { documentOf } from './gathered.ts'
+import { documentOf, printOthers } from './gathered.ts'
 import { Problem } from './problem.ts'
 import { isFile, isFolder, type Place } from './world.ts'
 
@@ -58,12 +58,19 @@ export function isScenario(names: readonly string[], place: Place): boolean {
 const LONGEST_LINK = 200_000
 
 export async function givenFiles(names: readonly string[], place: Place): Promise<Given> {
-  const brought = await broughtTexts(names, place)
-  for (const { text } of brought.texts) {
-    const link = text.length < LONGEST_LINK ? fragmentOf(text) : null
-    if (link !== null) return fromLink(link)
+  const read = await readNamedFiles(names, place)
+  for (const file of read.files) {
+    const link = file.text.length < LONGEST_LINK ? fragmentOf(file.text) : null
+    if (link === null) continue
+    printOthers(read, file)
+    return fromLink(link)
   }
-  return { document: documentOf(namedIn(brought)), builtIn: null }
+  for (const file of read.files) {
+    if (file.found.kind !== 'scenario') continue
+    printOthers(read, file)
+    return { document: file.found.value as unknown as ScenarioDocument, builtIn: null }
+  }
+  return { document: documentOf(read), builtIn: null }
 }
 
 export async function givenScenario(name: string, place: Place): Promise<Given> {
@@ -73,7 +80,9 @@ export async function givenScenario(name: string, place: Place): Promise<Given> 
     if (document) return { document, builtIn: name }
     if (name.includes('#')) return fromLink(name)
     const known = BUILT_IN.map((scenario) => scenario.id).join(', ')
-    const shown = name.length > 200 ? `${name.slice(0, 200)}…` : name
+    // A document in place of its file name is not repeated: it may hold passwords.
+    const isDocument = /^\s*[{[]|\n/.test(name)
+    const shown = isDocument ? 'this text' : name.length > 200 ? `${name.slice(0, 200)}…` : name
     throw new Problem(`${shown}: neither a file, nor a link, nor a built-in scenario (${known})`)
   }
   return givenFiles([name], place)

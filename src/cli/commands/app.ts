@@ -3,13 +3,16 @@ import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { wordsFor } from '#content/locales/words.ts'
 import { textOfBytes } from '#model/bring/bytes.ts'
 import { DCOS_FLAGS, DCOS_ROLE } from '#model/bring/dcos.ts'
-import { type Judged, judgeText, type Mistake } from '#model/bring/judge.ts'
+import { type ReadFile, readPasted } from '#model/bring/files.ts'
+import { type Judged, type JudgedApp, judgeText, type Mistake } from '#model/bring/judge.ts'
+import { lineOf } from '#model/bring/places.ts'
 import { releaseFaults } from '#model/marathon/releaseFaults.ts'
 import { answerPostApp, type ClusterView, EMPTY_CLUSTER } from '#model/marathon/answer.ts'
 import type { Args } from '../args.ts'
-import { broughtTexts } from '../brought.ts'
+import { readNamedFiles, unreadLine } from '../brought.ts'
 import type { Command } from '../command.ts'
-import { Problem } from '../problem.ts'
+import { printNotes } from '../gathered.ts'
+import { onOneLine, printNote, Problem } from '../problem.ts'
 import { print, readBytes, refusedWords, type Place } from '../world.ts'
 
 /** The cluster with the settings that the options choose. */
@@ -21,6 +24,11 @@ function clusterFor({ flags, options }: Args): ClusterView {
   return { ...EMPTY_CLUSTER, defaultRole, features: new Set([features].flat().map((name) => name?.trim() ?? '')) }
 }
 
+/** Converts YAML. Any other text is posted as it is. */
+async function asJson(name: string, text: string): Promise<string> {
+  return (await readPasted(name, text)).files[0]?.text ?? text
+}
+
 async function answerApps(args: Args, place: Place): Promise<number> {
   if (args.values.length === 0) throw new Problem('FILE: it is missing')
   const cluster = clusterFor(args)
@@ -30,7 +38,7 @@ async function answerApps(args: Args, place: Place): Promise<number> {
   if (refused.length > 0) throw new Problem(refused)
   for (const { file, text } of files) {
     if (!text.ok) continue
-    const { status, body } = answerPostApp(text.value, cluster)
+    const { status, body } = answerPostApp(await asJson(file, text.value), cluster)
     await print(`${JSON.stringify({ file, status, body })}\n`)
   }
   return 0
@@ -38,32 +46,50 @@ async function answerApps(args: Args, place: Place): Promise<number> {
 
 const { t: say, maybe } = wordsFor('en', IMPORT_TEXTS)
 
-function mistakeLine(file: string, { line, path, words, advice }: Mistake): string {
+function mistakeLine(
+  { name: file, lineAt }: ReadFile,
+  { line: ownLine, offset, path, words, advice }: Mistake,
+): string {
+  const line = lineAt?.(offset) ?? ownLine
   const where = path === '' ? '' : `${path}: `
   return `${file}:${line}: ${where}${words}${advice ? `; ${maybe(`advice.${advice.key}`, advice.params, advice.key)}` : ''}`
 }
 
 /** Description of a document that contains no app. */
-function strangeness(file: string, { found }: Judged): readonly string[] {
+function strangeness(file: string, found: Judged['found']): readonly string[] {
   if (found.kind === 'foreign') return [`${file}:1: ${say(`foreign.${found.what}`)}`]
   return found.kind === 'unknown' ? [`${file}:1: this is no app, group or list of apps`] : []
 }
 
-async function checkApps(args: Args, cluster: ClusterView, place: Place): Promise<number> {
-  const brought = await broughtTexts(args.values, place)
-  let refused = brought.refused.length
-  for (const line of brought.refused) await print(`${line}\n`)
-  for (const { name, text } of brought.texts) {
-    const judged = judgeText(text, cluster)
-    const mistakes = [...judged.mistakes, ...judged.apps.flatMap((app) => app.mistakes)].sort((a, b) => a.line - b.line)
-    const lines = [...strangeness(name, judged), ...mistakes.map((mistake) => mistakeLine(name, mistake))]
-    for (const { id, app } of judged.apps)
-      for (const fault of app ? releaseFaults(app) : [])
-        console.error(`${name}: note: ${id}: ${say(`release.${fault}`)}`)
-    refused += lines.length
-    for (const line of new Set(lines)) await print(`${line}\n`)
+/** Prints what Marathon accepts, but probably is not meant. */
+function printWarnings({ name, text, lineAt }: ReadFile, { id, app, unknownKeys }: JudgedApp): void {
+  for (const { path, meant, offset } of unknownKeys) {
+    const hint = meant === null ? '' : `; did you mean "${meant}"?`
+    const line = lineAt?.(offset) ?? lineOf(text, offset)
+    printNote(`${name}:${line}: warning: /${path.join('/')}: Marathon ignores this key${hint}`)
   }
-  return refused === 0 ? 0 : 1
+  for (const fault of app ? releaseFaults(app) : []) printNote(`${name}: note: ${id}: ${say(`release.${fault}`)}`)
+}
+
+async function checkApps(args: Args, cluster: ClusterView, place: Place): Promise<number> {
+  const read = await readNamedFiles(args.values, place)
+  const errors = read.unreadable.map(unreadLine)
+  let checked = 0
+  for (const file of read.files) {
+    const { name, text, found } = file
+    const { apps, mistakes: own } = found.kind === 'unknown' ? { apps: [], mistakes: [] } : judgeText(text, cluster)
+    const mistakes = [...own, ...apps.flatMap((app) => app.mistakes)].sort((a, b) => a.line - b.line)
+    for (const line of new Set([...strangeness(name, found), ...mistakes.map((one) => mistakeLine(file, one))]))
+      errors.push(line)
+    for (const app of apps) printWarnings(file, app)
+    if (['scenario', 'cluster', 'run'].includes(found.kind))
+      printNote(`${name}: note: not checked, since it is no app or group`)
+    checked += apps.length
+  }
+  printNotes(read)
+  if (checked === 0 && errors.length === 0) printNote('note: no app was found, so nothing was checked')
+  for (const line of errors) await print(`${onOneLine(line)}\n`)
+  return errors.length === 0 ? 0 : 1
 }
 
 export const APP: Command = {
@@ -79,6 +105,6 @@ export const APP: Command = {
     ['app web.json', 'one JSON line: 201 with the app and its defaults, or Marathon’s error'],
     ['app --check --dcos apps/', 'every mistake in a folder of apps, for a pull request'],
   ],
-  fails: 'with --check, when an app is refused',
+  fails: 'with --check, when an app is refused or a file cannot be read',
   run: answerApps,
 }

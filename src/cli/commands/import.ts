@@ -3,6 +3,7 @@ import type { Args } from '../args.ts'
 import type { Command } from '../command.ts'
 import { Problem } from '../problem.ts'
 import { givenFiles, givenScenario, isLink, parsedScenario } from '../scenario.ts'
+import { documentToShare, REDACT } from '../secrets.ts'
 import { print, type Place } from '../world.ts'
 
 async function importFiles(args: Args, place: Place): Promise<number> {
@@ -11,14 +12,14 @@ async function importFiles(args: Args, place: Place): Promise<number> {
   const isOneLink = more.length === 0 && isLink(first)
   const { document } = await (isOneLink ? givenScenario(first, place) : givenFiles(args.values, place))
   parsedScenario(document)
-  await print(`${JSON.stringify(document, null, 1)}\n`)
+  await print(`${JSON.stringify(documentToShare(document, args), null, 1)}\n`)
   return 0
 }
 
 export const IMPORT: Command = {
   purpose: 'prints a scenario for the answers of a real cluster, with its running tasks',
   values: 'FILE…',
-  options: {},
+  options: { redact: REDACT },
   examples: [
     ['import state.json > cluster.json', 'the answer of GET /state of a Mesos master, from version 0.22 on'],
     ['import bundle.zip', 'a diagnostics bundle, a folder or several files are one cluster'],

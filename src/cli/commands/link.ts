@@ -3,16 +3,18 @@ import { BUILT_IN } from '#content/scenarios/index.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import { positionOf } from '#model/link/moment.ts'
 import type { LinkParts, LinkPosition } from '#model/link/types.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { simulate } from '#sim/simulate.ts'
 import { oneValue, wholeOption, type Args } from '../args.ts'
 import { deflate } from '../deflate.ts'
 import type { Command } from '../command.ts'
 import { Problem } from '../problem.ts'
-import { givenScenario, parsedScenario, type Given } from '../scenario.ts'
+import { givenScenario, parsedScenario } from '../scenario.ts'
+import { documentToShare, REDACT } from '../secrets.ts'
 import { print, type Place } from '../world.ts'
 import { withEnd } from './run.ts'
 
-function position({ document }: Given, ordinal: number): LinkPosition {
+function position(document: ScenarioDocument, ordinal: number): LinkPosition {
   const { trace } = simulate(parsedScenario(withEnd(document)))
   if (ordinal >= trace.count) throw new Problem(`--at: the run has only ${trace.count} records`)
   return positionOf(trace, ordinal)
@@ -23,7 +25,8 @@ async function link(args: Args, place: Place): Promise<number> {
   parsedScenario(given.document)
   const at = wholeOption(args, 'at', 0, null)
   const base = BUILT_IN.find(({ id }) => id === given.builtIn) ?? null
-  const parts: LinkParts = { document: given.document, base, position: at === null ? null : position(given, at) }
+  const document = documentToShare(given.document, args)
+  const parts: LinkParts = { document, base, position: at === null ? null : position(document, at) }
   const link = await encodeLink(parts, deflate)
   if (!link.ok) throw new Problem(`link: ${link.error.message}`)
   await print(`${link.value}\n`)
@@ -33,7 +36,10 @@ async function link(args: Args, place: Place): Promise<number> {
 export const LINK: Command = {
   purpose: 'prints the link that opens a scenario in the page',
   values: 'SCENARIO',
-  options: { at: { value: 'N', about: 'ordinal of the record at which the page opens' } },
-  examples: [['link first-app --at 120', 'the fragment, `#…`, to append to the address of the page']],
+  options: { at: { value: 'N', about: 'ordinal of the record at which the page opens' }, redact: REDACT },
+  examples: [
+    ['link first-app --at 120', 'the fragment, `#…`, to append to the address of the page'],
+    ['link web.json --redact', 'a link without the app’s passwords, for a bug report'],
+  ],
   run: link,
 }

@@ -6,13 +6,15 @@ import type { AgentDocument, MarathonDocument, ScenarioDocument } from '../scena
 
 export const DCOS_ROLE = 'slave_public'
 
+export const DCOS_FEATURES = ['vips', 'task_killing', 'external_volumes', 'gpu_resources', 'secrets'] as const
+
 /** Marathon's flags in `marathon.sh`, which include `--default_accepted_resource_roles "*"`. */
 export const DCOS_FLAGS: NonNullable<MarathonDocument['flags']> = {
   declineOfferDurationMs: 300_000,
   maxInstancesPerOffer: 100,
   taskLaunchTimeoutMs: 86_400_000,
   acceptedResourceRolesDefaultBehavior: 'unreserved',
-  enableFeatures: ['vips', 'task_killing', 'external_volumes', 'gpu_resources', 'secrets'],
+  enableFeatures: DCOS_FEATURES,
 }
 
 const PRIVATE: AgentDocument = {

@@ -2,15 +2,16 @@
  * Combines several documents into one scenario: a cluster from its dumps, or the DC/OS cluster for apps without a
  * dump.
  */
-import { isPlainObject } from '#base/json.ts'
+import { isPlainObject, sameJson } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import type { Action, ForeignDocument, RoleDocument, ScenarioDocument } from '../scenario/document.ts'
 import { appsInGroup, asWritten, podsInGroup } from './apps.ts'
 import { DCOS_CLUSTER } from './dcos.ts'
 import { scenarioOf } from './dump/document.ts'
 import { readAnswer } from './dump/read.ts'
+import type { SavedApps } from './dump/savedApps.ts'
 import type { DumpedAgent, DumpedCluster } from './dump/types.ts'
-import { docAt, listAt, textAt } from './dump/values.ts'
+import { docAt, listAt, numberOf, textAt } from './dump/values.ts'
 import { Notes } from './note.ts'
 import type { ClusterPart, Recognised } from './recognise.ts'
 
@@ -27,6 +28,10 @@ export interface Gathered {
 /** Time at which the first imported app is submitted: Marathon is registered and has received offers by then. */
 const FIRST_SUBMIT_MS = 3000
 const BETWEEN_SUBMITS_MS = 10
+/** Many apps follow each other faster, so that all are submitted well before a run's default end. */
+const ALL_SUBMITS_MS = 15_000
+/** Source: MarathonConf.scala, max_running_deployments. */
+const DEFAULT_MAX_DEPLOYMENTS = 100
 
 type Part = Extract<Recognised, { kind: 'cluster' }>
 
@@ -35,26 +40,35 @@ function partsOf(files: readonly Named[], ...parts: readonly ClusterPart[]): rea
   return parts.flatMap((part) => found.filter((one) => one.part === part).map(({ value }) => value))
 }
 
+/** Notes why a file is of no use in any import. */
+function noteUnused({ name, found }: Named, notes: Notes): void {
+  if (found.kind === 'foreign' || found.kind === 'unknown') notes.add('foreign', name)
+  else if (found.kind === 'run') notes.add('run', name)
+  else if (found.kind === 'notJson') notes.add('notJson', `${name} (${found.fault})`)
+}
+
 /** Combined scenario, or null if no document is a cluster, an app or a group. */
-export function gathered(files: readonly Named[]): Gathered | null {
-  const notes = new Notes()
-  for (const { name, found } of files) {
-    if (found.kind === 'foreign') notes.add('foreign', name)
-    else if (found.kind === 'unknown' || found.kind === 'run' || found.kind === 'notJson') notes.add('skipped', name)
-  }
-  const cluster = clusterIn(files)
+export function gathered(files: readonly Named[], notes = new Notes()): Gathered | null {
+  for (const file of files) noteUnused(file, notes)
+  const cluster = clusterIn(files, notes)
   const waiting = waitingApps(partsOf(files, 'queue'), notes)
   if (cluster) {
     if (cluster.agents.length === 0)
       for (const { name, found } of files) if (found.kind === 'cluster') notes.add('noAgents', name)
-    const apps = new Map([...waiting, ...savedApps(files, notes)])
-    const document = scenarioOf(cluster, { apps, roles: rolesIn(partsOf(files, 'roles')) }, notes)
-    if (!document.frameworks.some(({ kind }) => kind === 'marathon'))
-      for (const id of apps.keys()) notes.add('noMarathon', id)
-    return { document, notes }
+    const saved = files.map((file) => savedApps(file, notes)).filter(({ size }) => size > 0)
+    const apps = [new Map([...waiting].filter(([id]) => !saved.some((one) => one.has(id)))), ...saved]
+    const frameworkIds = partsOf(files, 'info').map((info) => textAt(info, 'frameworkId'))
+    return {
+      document: scenarioOf(cluster, { apps, frameworkIds, roles: rolesIn(partsOf(files, 'roles')) }, notes),
+      notes,
+    }
   }
+  for (const { name, found } of files)
+    if (found.kind === 'cluster' && found.part !== 'queue') notes.add('noState', name)
   const submits = submitsOf(files, notes)
-  const all = [...submits, ...[...waiting.values()].map((app): Submit => ({ do: 'submitApp', app }))]
+  const submitted = new Set(submits.flatMap(appsOfSubmit).map((app) => canonicalPath(textAt(app, 'id'))))
+  const queued = [...waiting].filter(([id]) => !submitted.has(id)).map(([, app]): Submit => ({ do: 'submitApp', app }))
+  const all = [...submits, ...queued]
   return all.length === 0 ? null : { document: withSubmits(DCOS_CLUSTER, all), notes }
 }
 
@@ -62,7 +76,7 @@ export function gathered(files: readonly Named[]): Gathered | null {
  * Merges the answers. The one with the most agents takes precedence, because masters that are not leading know none;
  * others fill in missing data.
  */
-function clusterIn(files: readonly Named[]): DumpedCluster | null {
+function clusterIn(files: readonly Named[], notes: Notes): DumpedCluster | null {
   const operator = partsOf(files, 'getState')
   const pieces = operator.filter((answer) => !('get_state' in answer))
   const answers = [
@@ -75,6 +89,10 @@ function clusterIn(files: readonly Named[]): DumpedCluster | null {
   const dumps = answers.map(readAnswer)
   const [first, ...rest] = [...dumps].sort((a, b) => b.agents.length - a.agents.length || tasksIn(b) - tasksIn(a))
   if (!first) return null
+  const known = new Set(first.agents.map(({ id }) => id))
+  const others = dumps.flatMap(({ agents }, n) => (agents.some(({ id }) => !known.has(id)) ? [answers[n]] : []))
+  for (const { name, found } of files)
+    if (found.kind === 'cluster' && others.includes(found.value)) notes.add('otherAgents', name)
   return rest.reduce(joined, first)
 }
 
@@ -100,12 +118,19 @@ function joined(one: DumpedCluster, other: DumpedCluster): DumpedCluster {
   }
 }
 
-/** Documents of apps that run or wait in the cluster, by id. */
-function savedApps(files: readonly Named[], notes: Notes): ReadonlyMap<string, ForeignDocument> {
+function appsOfSubmit(submit: Submit): readonly ForeignDocument[] {
+  return submit.do === 'submitApp' ? [submit.app] : appsInGroup(submit.group)
+}
+
+/** The apps of one file, which run or wait in the cluster. */
+function savedApps(file: Named, notes: Notes): SavedApps {
   const apps = new Map<string, ForeignDocument>()
-  for (const submit of submitsOf(files, notes))
-    for (const app of submit.do === 'submitApp' ? [submit.app] : appsInGroup(submit.group))
-      if (typeof app['id'] === 'string') apps.set(canonicalPath(app['id']), asWritten(app))
+  for (const app of submitsOf([file], notes).flatMap(appsOfSubmit)) {
+    const id = canonicalPath(textAt(app, 'id'))
+    if (apps.has(id) && !sameJson(apps.get(id), app)) notes.add('appRepeated', id)
+    if (textAt(app, 'id') === '') notes.add('noId', file.name)
+    else apps.set(id, app)
+  }
   return apps
 }
 
@@ -139,7 +164,7 @@ function rolesIn(answers: readonly ForeignDocument[]): Readonly<Record<string, R
 }
 
 function quantities(amounts: Readonly<Record<string, unknown>>): string {
-  const entries = Object.entries(amounts).filter(([, amount]) => typeof amount === 'number')
+  const entries = Object.entries(amounts).filter(([, amount]) => numberOf(amount) !== null)
   return entries.map(([name, amount]) => `${name}:${String(amount)}`).join(';')
 }
 
@@ -150,6 +175,7 @@ export type Submit =
 /** Requests to Marathon that submit the imported apps and groups, in the order of the documents. */
 export function submitsOf(files: readonly Named[], notes: Notes): readonly Submit[] {
   return files.flatMap(({ name, found }): readonly Submit[] => {
+    if (found.kind === 'apps' && found.apps.length === 0) notes.add('noApps', name)
     if (found.kind === 'apps') return found.apps.map((app) => ({ do: 'submitApp', app: asWritten(app) }))
     if (found.kind !== 'group') return []
     if (podsInGroup(found.group) > 0) notes.add('pods', name)
@@ -177,11 +203,28 @@ export function withWrittenApps(group: ForeignDocument): ForeignDocument {
   return { ...rest, ...apps, ...groups }
 }
 
+/**
+ * Raises a Marathon's limit of running deployments if the scenario's submits could exceed it. Waiting between submits
+ * would not do: the deployment of an app that finds no room never ends.
+ */
+export function withRoomForDeployments(document: ScenarioDocument, id: string): ScenarioDocument {
+  const needed = (document.actions ?? []).filter((action) => action['framework'] === id).length
+  const frameworks = document.frameworks.map((framework) => {
+    if (framework.kind !== 'marathon' || framework.id !== id) return framework
+    const limit = framework.flags?.maxRunningDeployments ?? DEFAULT_MAX_DEPLOYMENTS
+    if (needed <= limit) return framework
+    // With room for the user's own changes afterwards.
+    return { ...framework, flags: { ...framework.flags, maxRunningDeployments: needed + DEFAULT_MAX_DEPLOYMENTS } }
+  })
+  return frameworks.every((one, i) => one === document.frameworks[i]) ? document : { ...document, frameworks }
+}
+
 /** Adds the submits to the scenario, shortly one after the other, to the first Marathon. */
 export function withSubmits(document: ScenarioDocument, submits: readonly Submit[]): ScenarioDocument {
   const framework = document.frameworks.find(({ kind }) => kind === 'marathon')?.id ?? 'marathon'
+  const gapMs = Math.min(BETWEEN_SUBMITS_MS, ALL_SUBMITS_MS / submits.length)
   const actions = submits.map(
-    (submit, n) => ({ atMs: FIRST_SUBMIT_MS + n * BETWEEN_SUBMITS_MS, framework, ...submit }) as unknown as Action,
+    (submit, n) => ({ atMs: FIRST_SUBMIT_MS + Math.floor(n * gapMs), framework, ...submit }) as unknown as Action,
   )
-  return { ...document, actions: [...(document.actions ?? []), ...actions] }
+  return withRoomForDeployments({ ...document, actions: [...(document.actions ?? []), ...actions] }, framework)
 }

@@ -1,23 +1,41 @@
-/** Reads `.json.gz` files: a diagnostics bundle of DC/OS stores the master's state as one. Source: RFC 1952, 2.3. */
-import type { Inflate } from '../link/types.ts'
-import type { ZippedFile } from './zip.ts'
+/** Unpacks gzip with the platform's DecompressionStream: a diagnostics bundle stores the master's state that way. */
+import { joinBytes, UnreadableFile } from './input.ts'
 
-const HEADER = 10
-const TRAILER = 8
-const FLAGS = { checksum: 2, extra: 4, name: 8, comment: 16 } as const
+/** The part of the stream that is used here. The ES2023 types lack it. */
+interface Platform {
+  readonly DecompressionStream: new (format: 'gzip') => {
+    readonly writable: { getWriter(): { write(bytes: Uint8Array): Promise<void>; close(): Promise<void> } }
+    readonly readable: { getReader(): { read(): Promise<{ value?: Uint8Array }>; cancel(): Promise<void> } }
+  }
+}
 
-/** The packed file, or null for any other name or content: the logs of a bundle are large and stay packed. */
-export function gzippedJson(name: string, bytes: Uint8Array, inflate: Inflate): ZippedFile | null {
-  if (!/\.json\.gz$/i.test(name) || bytes.length < HEADER + TRAILER || bytes[0] !== 0x1f || bytes[1] !== 0x8b)
-    return null
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
-  const flags = view.getUint8(3)
-  let start = HEADER
-  if (flags & FLAGS.extra) start += 2 + view.getUint16(start, true)
-  if (flags & FLAGS.name) start = bytes.indexOf(0, start) + 1
-  if (flags & FLAGS.comment) start = bytes.indexOf(0, start) + 1
-  if (flags & FLAGS.checksum) start += 2
-  const size = view.getUint32(bytes.length - 4, true)
-  // Node refuses a limit of 0.
-  return { name, size, read: () => inflate(bytes.subarray(start, -TRAILER), Math.max(1, size)) }
+/** A browser unpacks each piece at once, and a piece can grow a thousandfold. */
+const PIECE = 1 << 14
+/** The most that deflate can reach. */
+const MAX_RATIO = 1032
+
+/** The unpacked bytes, or null if there are more than `limit`. */
+export async function gunzip(bytes: Uint8Array, limit: number): Promise<Uint8Array | null> {
+  // The last four bytes state the size, which allows a quick refusal. In a truncated file they are arbitrary.
+  const stated = bytes.subarray(-4).reduceRight((size, byte) => size * 256 + byte, 0)
+  if (stated > limit && stated <= bytes.length * MAX_RATIO) return null
+  const { readable, writable } = new (globalThis as unknown as Platform).DecompressionStream('gzip')
+  const [reader, writer] = [readable.getReader(), writable.getWriter()]
+  const feed = async (): Promise<void> => {
+    for (let at = 0; at < bytes.length; at += PIECE) await writer.write(bytes.subarray(at, at + PIECE))
+    await writer.close()
+  }
+  // The reader gets the same errors.
+  feed().catch(() => undefined)
+  const chunks: Uint8Array[] = []
+  for (let size = 0; size <= limit;) {
+    const { value } = await reader.read().catch(() => {
+      throw new UnreadableFile({ why: 'damaged' })
+    })
+    if (!value) return joinBytes(chunks)
+    chunks.push(value)
+    size += value.length
+  }
+  await reader.cancel()
+  return null
 }

@@ -6,11 +6,12 @@ import { type ClusterView, EMPTY_CLUSTER, parseApp } from '../marathon/answer.ts
 import type { MarathonError } from '../marathon/errors.ts'
 import { describeFault, parseJson } from '../marathon/jsonText.ts'
 import type { App } from '../marathon/shape.ts'
+import { type UnknownKey, unknownKeysOf } from '../marathon/unknownKeys.ts'
 import type { ForeignDocument } from '../scenario/document.ts'
 import { type Advice, adviceFor } from './advice.ts'
 import { asWritten } from './apps.ts'
 import { findNear, mended, type Near } from './near.ts'
-import { lineOf, offsetOf, pathParts, valueAt } from './places.ts'
+import { lineOf, offsetsIn, pathParts, valueAt } from './places.ts'
 import { type Recognised, recogniseText } from './recognise.ts'
 
 export interface Mistake {
@@ -28,6 +29,8 @@ export interface JudgedApp {
   /** The parsed app, or null if it is refused. */
   readonly app: App | null
   readonly mistakes: readonly Mistake[]
+  /** Keys that Marathon ignores, with the offset of their values. */
+  readonly unknownKeys: readonly (UnknownKey & { readonly offset: number })[]
 }
 
 export interface Judged {
@@ -110,20 +113,28 @@ function causesOf({ commas, comments, placeholders }: Near): readonly Cause[] {
 
 function judgeApps(text: string, cluster: ClusterView): readonly JudgedApp[] {
   const taken: App[] = [...cluster.apps]
+  const offsetOf = offsetsIn(text)
   return appsIn(JSON.parse(text), [], '/').map(({ app, at }): JudgedApp => {
     const read = parseApp(asWritten(app), { ...cluster, apps: taken })
     if (read.ok) taken.push(read.value)
     const id = typeof app['id'] === 'string' ? app['id'] : ''
-    if (read.ok) return { id: read.value.id, app: read.value, mistakes: [] }
+    const unknown = unknownKeysOf(asWritten(app), 'app')
+    const unknownKeys = unknown.map((key) => ({ ...key, offset: offsetOf([...at, ...key.path]) }))
+    if (read.ok) return { id: read.value.id, app: read.value, mistakes: [], unknownKeys }
     const mistakes = mistakesOf(read.error, app, cluster).map(({ parts, ...mistake }) => {
-      const offset = offsetOf(text, [...at, ...parts])
+      const offset = offsetOf([...at, ...parts])
       return { ...mistake, offset, line: lineOf(text, offset) }
     })
-    return { id, app: null, mistakes }
+    return { id, app: null, mistakes, unknownKeys }
   })
 }
 
 type Unplaced = Omit<Mistake, 'line' | 'offset'> & { readonly parts: readonly string[] }
+
+/** Marathon quotes the whole object in which a key is missing, with any passwords in it. */
+function withoutQuotedObject(error: string): string {
+  return error.replace(/( is undefined on object): .*/s, '$1').replace(/^[["].* is not an object$/s, 'is not an object')
+}
 
 /** Marathon's errors about an app, one by one, with advice. A refusal that depends only on settings is marked. */
 export function mistakesOf(error: MarathonError, app: ForeignDocument, cluster: ClusterView): readonly Unplaced[] {
@@ -136,7 +147,12 @@ export function mistakesOf(error: MarathonError, app: ForeignDocument, cluster: 
   return details.flatMap(({ path, errors }: { readonly path: string; readonly errors: readonly string[] }) => {
     const parts = pathParts(path)
     const value = valueAt(app, parts)
-    return errors.map((words) => ({ path, parts, words, advice: setting ?? adviceFor(path, words, value) }))
+    return errors.map((words) => ({
+      path,
+      parts,
+      words: withoutQuotedObject(words),
+      advice: setting ?? adviceFor(path, words, value),
+    }))
   })
 }
 

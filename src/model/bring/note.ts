@@ -12,18 +12,46 @@ export type NoteKey =
   | 'usedWithoutTasks'
   | 'appRefused'
   | 'appGuessed'
-  | 'renamed'
   | 'inactiveAgent'
   | 'inactiveFramework'
   | 'waits'
   | 'pods'
   | 'podTasks'
   | 'foreign'
-  | 'skipped'
+  | 'run'
+  | 'notJson'
+  | 'besideScenario'
+  | 'unneeded'
+  | 'noState'
+  | 'otherAgents'
+  | 'emptyAgent'
+  | 'noApps'
+  | 'noId'
+  | 'appLeftOut'
+  | 'appRepeated'
+  | 'marathonGuessed'
 
 export interface Note {
   readonly key: NoteKey
   readonly params: Readonly<Record<string, string | number>>
+}
+
+/** Notes about tasks and agents, of which a dump can have thousands. They always name only the first. */
+const COUNTED: ReadonlySet<NoteKey> = new Set([
+  'taskTooLarge',
+  'taskUnreadable',
+  'taskWithoutAgent',
+  'unreachable',
+  'usedWithoutTasks',
+  'podTasks',
+])
+const FIRST_FEW = 3
+/** A diagnostics bundle has thousands of logs. */
+const MAX_UNNEEDED = 50
+
+/** The first names, followed by the number of the others. */
+export function listed(names: readonly string[], max: number): string {
+  return [...names.slice(0, max), ...(names.length > max ? [`… (+${names.length - max})`] : [])].join(', ')
 }
 
 /** Collects notes. Notes with the same key are merged into one with a count and the first names. */
@@ -36,13 +64,10 @@ export class Notes {
     else this.#names.set(key, [name])
   }
 
-  all(): readonly Note[] {
-    return [...this.#names].map(([key, names]) => ({
-      key,
-      params: {
-        count: names.length,
-        names: names.length > 3 ? `${names.slice(0, 3).join(', ')}, …` : names.join(', '),
-      },
-    }))
+  all(maxNames = Infinity): readonly Note[] {
+    return [...this.#names].map(([key, names]) => {
+      const max = COUNTED.has(key) ? FIRST_FEW : key === 'unneeded' ? MAX_UNNEEDED : Infinity
+      return { key, params: { count: names.length, names: listed(names, Math.min(max, maxNames)) } }
+    })
   }
 }

@@ -1,4 +1,5 @@
 /** Finds the position of a value in a JSON text by the path of a Marathon error. */
+import { findNodeAtLocation, getLocation, type Node, parseTree } from 'jsonc-parser'
 
 /**
  * Splits a path: `/healthChecks(0)/command/value` → `healthChecks`, `0`, `command`, `value`. Source: Marathon's Path
@@ -25,63 +26,23 @@ export function valueAt(value: unknown, parts: readonly string[]): unknown {
   return here
 }
 
-/** Matches a whole string, a single bracket, colon or comma, or a run of other characters. */
-const TOKEN = /"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s"{}[\],:]+/g
-
-interface Level {
-  readonly isList: boolean
-  index: number
-  key: string
-  /** Number of path parts that lead to this level; -1 if it is not on the path. */
-  readonly matched: number
-}
-
-/**
- * Offset of the value at a path, or of its deepest existing ancestor. One pass over the text, which stops at the
- * value.
- */
-export function offsetOf(text: string, parts: readonly string[]): number {
-  const levels: Level[] = []
-  let best = { offset: Math.max(0, text.search(/\S/)), matched: 0 }
-  let isKey = false
-  for (const { 0: token, index: offset } of text.matchAll(TOKEN)) {
-    const level = levels.at(-1)
-    if (token === ':' || token === '}' || token === ']') {
-      if (token !== ':') levels.pop()
-      isKey = false
-      continue
+/** Returns a function that finds the offset of the value at a path, or of its deepest existing ancestor. */
+export function offsetsIn(text: string): (parts: readonly string[]) => number {
+  let root: Node | undefined
+  return (parts) => {
+    let node = (root ??= parseTree(text))
+    for (const part of parts) {
+      const inner = node && findNodeAtLocation(node, [node.type === 'array' ? Number(part) : part])
+      if (!inner) break
+      node = inner
     }
-    if (token === ',') {
-      if (level?.isList) level.index += 1
-      isKey = level?.isList === false
-      continue
-    }
-    if (isKey && level) {
-      level.key = unquoted(token)
-      isKey = false
-      continue
-    }
-    const matched = matchedAt(level, parts)
-    if (matched > best.matched) best = { offset, matched }
-    if (matched === parts.length) return offset
-    if (token === '{' || token === '[') levels.push({ isList: token === '[', index: 0, key: '', matched })
-    isKey = token === '{'
+    return node?.offset ?? 0
   }
-  return best.offset
 }
 
-function matchedAt(level: Level | undefined, parts: readonly string[]): number {
-  if (!level) return 0
-  const own = level.isList ? String(level.index) : level.key
-  return level.matched >= 0 && parts[level.matched] === own ? level.matched + 1 : -1
-}
-
-function unquoted(token: string): string {
-  try {
-    return String(JSON.parse(token))
-  } catch {
-    return token
-  }
+/** Keys and indexes of the value that begins at an offset. */
+export function pathAt(text: string, offset: number): readonly (string | number)[] {
+  return getLocation(text, offset + 1).path.filter((part) => part !== '')
 }
 
 /** Line number of an offset, from 1. */

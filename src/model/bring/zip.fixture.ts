@@ -1,38 +1,49 @@
-import { deflateRawSync, gzipSync } from 'node:zlib'
+import { crc32, deflateRawSync, gzipSync } from 'node:zlib'
 
-const SAMPLES: readonly { name: string; text: string | Uint8Array; method: number }[] = [
-  { name: 'a.json', text: '{}', method: 0 },
-  { name: 'café/b.json', text: '{"id":"/b"}', method: 8 },
-]
+interface Entry {
+  readonly name: string
+  readonly text: string | Uint8Array
+  /** 0: stored, 8: deflated. The data of any other method is stored. */
+  readonly method: number
+  /** Replaces the true checksum. */
+  readonly crc?: number
+  readonly isEncrypted?: boolean
+}
 
-/** An archive of stored (method 0) and deflated (8) files; by default one of each. */
-export function archive(files = SAMPLES): Uint8Array {
-  const parts: Buffer[] = []
-  const entries: Buffer[] = []
+/** The fields that the local header and the directory have in common. */
+function fieldsOf({ name, text, method, crc, isEncrypted }: Entry, packed: number): Buffer {
+  const fields = Buffer.alloc(26)
+  fields.writeUInt16LE(20, 0)
+  fields.writeUInt16LE(isEncrypted ? 0x801 : 0x800, 2)
+  fields.writeUInt16LE(method, 4)
+  fields.writeUInt32LE(crc ?? crc32(text), 10)
+  fields.writeUInt32LE(packed, 14)
+  fields.writeUInt32LE(Buffer.byteLength(text), 18)
+  fields.writeUInt16LE(Buffer.byteLength(name), 22)
+  return fields
+}
+
+/** A zip archive, which may be damaged in ways that no library would write. */
+export function archive(files: readonly Entry[]): Uint8Array {
+  const parts: Uint8Array[] = []
+  const entries: Uint8Array[] = []
   let at = 0
-  for (const { name, text, method } of files) {
-    const plain = Buffer.from(text)
-    const data = method === 8 ? deflateRawSync(plain) : plain
-    const title = Buffer.from(name)
-    const head = Buffer.alloc(30)
-    head.writeUInt32LE(0x04034b50, 0)
-    head.writeUInt16LE(title.length, 26)
-    const entry = Buffer.alloc(46)
-    entry.writeUInt32LE(0x02014b50, 0)
-    entry.writeUInt16LE(method, 10)
-    entry.writeUInt32LE(data.length, 20)
-    entry.writeUInt32LE(plain.length, 24)
-    entry.writeUInt16LE(title.length, 28)
-    entry.writeUInt32LE(at, 42)
-    parts.push(head, title, data)
-    entries.push(entry, title)
-    at += 30 + title.length + data.length
+  for (const file of files) {
+    const data = file.method === 8 ? deflateRawSync(file.text) : Buffer.from(file.text)
+    const [fields, name, position] = [fieldsOf(file, data.length), Buffer.from(file.name), Buffer.alloc(14)]
+    position.writeUInt32LE(at, 10)
+    parts.push(Buffer.from('PK\x03\x04'), fields, name, data)
+    entries.push(Buffer.from('PK\x01\x02\x14\x00'), fields, position, name)
+    at += 30 + name.length + data.length
   }
+  const directory = Buffer.concat(entries)
   const end = Buffer.alloc(22)
   end.writeUInt32LE(0x06054b50, 0)
+  end.writeUInt16LE(files.length, 8)
   end.writeUInt16LE(files.length, 10)
+  end.writeUInt32LE(directory.length, 12)
   end.writeUInt32LE(at, 16)
-  return Buffer.concat([...parts, ...entries, end])
+  return Buffer.concat([...parts, directory, end])
 }
 
 /** A diagnostics bundle with a gzipped state and log. `size` replaces the declared size of the state. */

@@ -2,21 +2,13 @@
  * Files of a drop or a file field, including the contents of folders. Everything that the browser provides only during
  * the event is read at once.
  */
+import { type Input, isHiddenPath } from '#model/bring/input.ts'
 
-export interface Source {
-  readonly name: string
-  readonly size: number
-  readonly bytes: () => Promise<Uint8Array>
-  /** Whether the file was found inside a folder: non-text files are skipped there. */
-  readonly isInside: boolean
-}
-
-/** Hidden files and `node_modules`, which are skipped in folders. */
-export const HIDDEN = /(?:^|\/)\.|node_modules\//
+export type Source = Input
 
 /** Source of a single selected file. */
 export function sourceOf(file: File, name = file.name, isInside = false): Source {
-  const bytes = async (): Promise<Uint8Array> => new Uint8Array(await file.arrayBuffer())
+  const bytes: Input['bytes'] = async (from, to) => new Uint8Array(await file.slice(from, to).arrayBuffer())
   return { name: name.slice(-120), size: file.size, bytes, isInside }
 }
 
@@ -30,11 +22,11 @@ export async function sourcesIn(data: DataTransfer): Promise<readonly Source[]> 
 
 async function sourcesBelow(entry: FileSystemEntry, folder: string): Promise<readonly Source[]> {
   const name = folder === '' ? entry.name : `${folder}/${entry.name}`
+  if (folder !== '' && isHiddenPath(`${entry.name}/`)) return []
   if (entry.isFile) {
     const file = await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject))
     return [sourceOf(file, name, folder !== '')]
   }
-  if (HIDDEN.test(name)) return []
   const reader = (entry as FileSystemDirectoryEntry).createReader()
   const inside: FileSystemEntry[] = []
   for (;;) {

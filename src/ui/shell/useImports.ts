@@ -23,7 +23,7 @@ export function useImports(): RefObject<HTMLDivElement | null> {
     const take = async ({ sources, text }: Held, alone = false): Promise<void> => {
       const { openSources, openText } = await load()
       if (sources) await openSources(app, words, await sources, { alone })
-      else if (text !== '') openText(app, words, text, { alone })
+      else if (text !== '') await openText(app, words, text, { alone })
     }
     const onDragOver = (event: DragEvent): void => {
       if (isField(event.target)) return

@@ -7,6 +7,7 @@ import {
   formatResources,
   NO_RESOURCES,
   type Resources,
+  scalarMilli,
   subtractResources,
   withRole,
 } from '../../resources.ts'
@@ -14,7 +15,6 @@ import type {
   Action,
   AgentDocument,
   ExecutorDocument,
-  ForeignDocument,
   FrameworkDocument,
   RoleDocument,
   RunningDocument,
@@ -23,18 +23,17 @@ import type {
 import { badTaskId, LONGEST_TASK_ID } from '../../scenario/leaves.ts'
 import { type Capability, RUNNING_STATES } from '../../scenario/settings.ts'
 import { isTerminal } from '../../taskState.ts'
-import { DCOS_FLAGS, DCOS_ROLE } from '../dcos.ts'
+import { DCOS_FEATURES, DCOS_FLAGS, DCOS_ROLE } from '../dcos.ts'
 import type { Notes } from '../note.ts'
 import { masterOf } from './flags.ts'
-import { appsOf, type HeldTask, isMarathon } from './marathon.ts'
+import { appsOf, type HeldTask, needFeatures } from './marathon.ts'
 import { Names } from './names.ts'
 import { Room } from './room.ts'
+import { appsByMarathon, type SavedApps, type SavedByMarathon } from './savedApps.ts'
 import type { DumpedAgent, DumpedCluster, DumpedExecutor, DumpedFramework, DumpedTask } from './types.ts'
 
 /** Data about the cluster from other documents. */
-export interface Beside {
-  /** App documents by id, from `/v2/apps`, `/v2/groups` and `/v2/queue`. */
-  readonly apps: ReadonlyMap<string, ForeignDocument>
+export interface Beside extends SavedByMarathon {
   readonly roles: Readonly<Record<string, RoleDocument>>
 }
 
@@ -76,13 +75,16 @@ export function scenarioOf(cluster: DumpedCluster, beside: Beside, notes: Notes)
   const rest = takeRest(owners, places, names, notes)
   const actions = [...agentActions(places.values(), notes), ...frameworkActions(owners, notes)]
   const roles = Object.entries(beside.roles)
+  const saved = appsByMarathon(cluster.frameworks, beside, notes)
+  for (const { agent, id } of places.values())
+    if (scalarMilli(agent.total, 'cpus') === 0 || scalarMilli(agent.total, 'mem') === 0) notes.add('emptyAgent', id)
   return {
     version: 1,
     title: cluster.name || 'A cluster',
     ...masterOf(cluster),
     ...(roles.length === 0 ? {} : { roles: beside.roles }),
     agents: [...places.values()].map(agentDocument),
-    frameworks: [...owners.map((owner) => frameworkDocument(owner, beside, notes)), ...rest],
+    frameworks: [...owners.map((owner) => frameworkDocument(owner, saved.get(owner.framework), notes)), ...rest],
     ...(actions.length === 0 ? {} : { actions: actions.sort((a, b) => a.atMs - b.atMs) }),
   }
 }
@@ -196,7 +198,8 @@ const CAPABILITIES: readonly Capability[] = [
 const MAX_MS = 1_000_000_000_000
 const NEVER_MS = MAX_MS
 
-function frameworkDocument(owner: Owner, { apps }: Beside, notes: Notes): FrameworkDocument {
+/** `saved`: undefined if the framework is no Marathon. */
+function frameworkDocument(owner: Owner, saved: SavedApps | undefined, notes: Notes): FrameworkDocument {
   const { framework, id, role, tasks } = owner
   const { name, roles, active } = framework
   const failoverTimeoutMs = Math.min(MAX_MS, Math.round(framework.failoverTimeoutMs))
@@ -209,13 +212,14 @@ function frameworkDocument(owner: Owner, { apps }: Beside, notes: Notes): Framew
     // The framework is known only from its tasks, as after a failover, so its scheduler never starts.
     ...(active || tasks.length === 0 ? {} : { startAtMs: NEVER_MS }),
   }
-  if (!isMarathon(framework)) return { ...common, kind: 'batch', checkpoint: framework.checkpoint, failoverTimeoutMs }
-  const flags = role === DCOS_ROLE ? DCOS_FLAGS : {}
+  if (!saved) return { ...common, kind: 'batch', checkpoint: framework.checkpoint, failoverTimeoutMs }
+  const apps = appsOf(tasks, saved, role, notes)
+  const flags = role === DCOS_ROLE ? DCOS_FLAGS : needFeatures(apps, role) ? { enableFeatures: DCOS_FEATURES } : {}
   return {
     ...common,
     kind: 'marathon',
     flags: { ...flags, failoverTimeoutMs },
-    apps: appsOf(tasks, id === 'marathon' || apps.size === 0 ? apps : new Map(), role, notes),
+    apps,
   }
 }
 

@@ -3,26 +3,14 @@
  * tasks' resources.
  */
 import { EMPTY_CLUSTER, parseApp } from '../../marathon/answer.ts'
-import { isPathText, isPodTask, parseTaskId } from '../../marathon/ids.ts'
+import { canonicalPath, isPodTask, parseTaskId } from '../../marathon/ids.ts'
 import { countRanges, scalarMilli, type Resources, portRanges } from '../../resources.ts'
 import type { ForeignDocument } from '../../scenario/document.ts'
+import { UNKNOWN_COMMAND } from '../../secrets/placeholders.ts'
+import { DCOS_FEATURES } from '../dcos.ts'
+import { mistakesOf } from '../judge.ts'
 import type { Notes } from '../note.ts'
-import type { DumpedFramework, DumpedTask } from './types.ts'
-
-const FEATURES = new Set(['vips', 'task_killing', 'external_volumes', 'gpu_resources', 'secrets'])
-
-/** Recognises Marathon by its name and by task ids in Marathon's format. */
-export function isMarathon({ name, tasks }: DumpedFramework): boolean {
-  return /marathon/i.test(name) && tasks.every(({ id }) => isAppOf(id) || isPodTask(id))
-}
-
-function isAppOf(taskId: string): boolean {
-  const name = parseTaskId(taskId)
-  return name !== null && isPathText(name.app)
-}
-
-/** Command for tasks whose real command is unknown; it runs until it is killed. */
-const UNTOLD = '# the command is not in the dump'
+import type { DumpedTask } from './types.ts'
 
 export interface HeldTask {
   readonly task: DumpedTask
@@ -42,7 +30,9 @@ function guessed(id: string, tasks: readonly HeldTask[], role: string): ForeignD
   const roles = [...new Set(held.map((resource) => resource.role))]
   return {
     id,
-    ...(task.image === '' ? { cmd: UNTOLD } : { container: { type: 'DOCKER', docker: { image: task.image } } }),
+    ...(task.image === ''
+      ? { cmd: UNKNOWN_COMMAND }
+      : { container: { type: 'DOCKER', docker: { image: task.image } } }),
     cpus: amount(held, 'cpus'),
     mem: amount(held, 'mem'),
     ...(disk === 0 ? {} : { disk }),
@@ -51,6 +41,11 @@ function guessed(id: string, tasks: readonly HeldTask[], role: string): ForeignD
     portDefinitions: Array.from({ length: ports }, () => ({ port: 0 })),
     ...(roles.includes(role) && role !== '*' ? { acceptedResourceRoles: roles } : {}),
   }
+}
+
+/** Whether Marathon accepts some of the apps only with the features that DC/OS enables. */
+export function needFeatures(apps: readonly ForeignDocument[], role: string): boolean {
+  return apps.some((app) => !parseApp(app, { ...EMPTY_CLUSTER, defaultRole: role }).ok)
 }
 
 /** Documents for the apps of all tasks, and for saved apps without tasks. */
@@ -69,13 +64,19 @@ export function appsOf(
     else if (id !== undefined) running.set(id, [held])
   }
   const apps: ForeignDocument[] = []
-  const view = { ...EMPTY_CLUSTER, defaultRole: role, features: FEATURES }
+  const view = { ...EMPTY_CLUSTER, defaultRole: role, features: new Set(DCOS_FEATURES) }
   for (const [id, app] of saved) {
     const read = parseApp(app, view)
     if (read.ok) apps.push(app)
-    else notes.add('appRefused', id)
+    else {
+      const [error] = mistakesOf(read.error, app, view)
+      notes.add(
+        running.has(id) ? 'appRefused' : 'appLeftOut',
+        `${id} (${[error?.path, error?.words].filter(Boolean).join(': ')})`,
+      )
+    }
   }
-  const told = new Set(apps.map(({ id }) => id))
+  const told = new Set(apps.map(({ id }) => canonicalPath(String(id))))
   for (const [id, own] of running) {
     if (told.has(id)) continue
     apps.push(guessed(id, own, role))

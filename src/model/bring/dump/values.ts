@@ -37,6 +37,18 @@ export function textsAt(value: Doc, key: string): readonly string[] {
   return Array.isArray(list) ? list.filter((item): item is string => typeof item === 'string') : []
 }
 
+/** A number, also in quotes, as tools that convert JSON write it; null for anything else. */
+export function numberOf(value: unknown): number | null {
+  const number = typeof value === 'string' && value.trim() !== '' ? Number(value) : value
+  return typeof number === 'number' && Number.isFinite(number) ? number : null
+}
+
+/** A boolean, also in quotes. */
+export function booleanAt(value: Doc, key: string, otherwise: boolean): boolean {
+  const text = String(value[key]).toLowerCase()
+  return text === 'true' || (text !== 'false' && otherwise)
+}
+
 const RANGE = /(\d+)\s*-\s*(\d+)/g
 
 /** Parses ranges such as `[31000-31005, 31007-31007]`, in any order and with overlaps. */
@@ -51,8 +63,8 @@ function entryOf(name: string, role: string, value: unknown): Resource | null {
   const revocable = name.endsWith(REVOCABLE)
   const plain = revocable ? name.slice(0, -REVOCABLE.length) : name
   if (!NAME.test(plain)) return null
-  if (typeof value === 'number' && value >= 0)
-    return { name: plain, role, revocable, milli: toMilli(value), ranges: null }
+  const amount = numberOf(value)
+  if (amount !== null && amount >= 0) return { name: plain, role, revocable, milli: toMilli(amount), ranges: null }
   if (typeof value !== 'string' || !value.startsWith('[')) return null
   return { name: plain, role, revocable, milli: 0, ranges: rangesIn(value) }
 }

@@ -4,9 +4,10 @@
  */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import type { Words } from '#content/locales/words.ts'
-import { gathered, type Named, withSubmits } from '#model/bring/gather.ts'
+import { gathered, type Named, submitsOf, withSubmits } from '#model/bring/gather.ts'
 import { DCOS_CLUSTER } from '#model/bring/dcos.ts'
-import { type ReadFile, type ReadFiles, readSources, readText } from '#store/links/brought.ts'
+import { type ReadFile, type ReadFiles, readFiles, readPasted } from '#model/bring/files.ts'
+import { Notes } from '#model/bring/note.ts'
 import type { Source } from '#store/links/sources.ts'
 import type { App } from '#store/app.ts'
 import { titleOf } from '#store/links/builtIn.ts'
@@ -22,31 +23,47 @@ export interface Arrival {
   readonly alone: boolean
 }
 
+/** Limit for all files that are read, together. */
+const MAX_MB = 64
+/** Limit of the names in one note of a notice. */
+const MAX_NAMES = 20
+
 export async function openSources(app: App, words: Words, sources: readonly Source[], arrival: Arrival): Promise<void> {
-  openRead(app, words, await readSources(sources), arrival)
+  openRead(app, words, await readFiles(sources, MAX_MB), arrival)
 }
 
-export function openText(app: App, words: Words, text: string, arrival: Arrival): void {
+export async function openText(app: App, words: Words, text: string, arrival: Arrival): Promise<void> {
   const fragment = fragmentOf(text)
   if (fragment !== null) return void openLink(app.opener, fragment, { restore: false })
-  openRead(app, words, { files: [readText(words.t('import.pasted'), text)], refused: [] }, arrival)
+  openRead(app, words, await readPasted(words.t('import.pasted'), text), arrival)
 }
 
-function openRead(app: App, words: Words, { files, refused }: ReadFiles, arrival: Arrival): void {
-  for (const notice of refused.slice(0, 3)) app.intents.notify(notice)
-  if (files.length === 0) return
-  const link = files.map(({ text }) => (text.length < 200_000 ? fragmentOf(text) : null)).find((one) => one !== null)
-  if (link) return void openLink(app.opener, link, { restore: false })
-  const scenario = files.find(({ found }) => found.kind === 'scenario')
-  if (scenario) {
-    openScenario(app, scenario)
-    const names = files.filter((file) => file !== scenario).map(({ name }) => name)
-    if (names.length > 0)
-      tell(app, words.say(IMPORT_TEXTS[words.lang]['note.skipped'], { names: names.join(', ') }), 'warning')
-    return
-  }
-  if (files.some(({ found }) => found.kind === 'cluster')) return openCluster(app, words, files)
-  openApps(app, words, files, arrival)
+function openRead(app: App, words: Words, { files, unreadable, unneeded }: ReadFiles, arrival: Arrival): void {
+  const notes = new Notes()
+  const link = files.find(({ text }) => text.length < 200_000 && fragmentOf(text) !== null)
+  const alone = link ?? files.find(({ found }) => found.kind === 'scenario')
+  if (link) void openLink(app.opener, fragmentOf(link.text) ?? '', { restore: false })
+  else if (alone) openScenario(app, alone)
+  else if (files.some(({ found }) => found.kind === 'cluster')) openCluster(app, files, notes)
+  else if (files.length > 0) openApps(app, words, files, { ...arrival, notes })
+  for (const file of alone ? files : []) if (file !== alone) notes.add('besideScenario', file.name)
+  for (const name of unneeded) notes.add('unneeded', name)
+  const { maybe, gap } = words.with(IMPORT_TEXTS)
+  const said = notes.all(MAX_NAMES)
+  const isHarmless = files.length > 0 && said.every(({ key }) => key === 'unneeded')
+  if (said.length > 0)
+    tell(
+      app,
+      said.map(({ key, params }) => maybe(`note.${key}`, params, key)).join(gap),
+      isHarmless ? 'info' : 'warning',
+    )
+  const errors = unreadable.map(({ name, reason }) => maybe(`unread.${reason.why}`, { name, ...reason }, name))
+  if (errors.length > 0) tell(app, firstSentences(errors, gap), 'error')
+}
+
+function firstSentences(sentences: readonly string[], gap: string): string {
+  const more = sentences.length > MAX_NAMES ? [`… (+${sentences.length - MAX_NAMES})`] : []
+  return [...sentences.slice(0, MAX_NAMES), ...more].join(gap)
 }
 
 function openScenario(app: App, { name, text }: ReadFile): void {
@@ -85,8 +102,8 @@ async function standOn({ opener, intents, store }: App, atMs: number): Promise<v
   intents.seek({ ordinal, at: atMs })
 }
 
-function openCluster(app: App, { say, lang }: Words, files: readonly Named[]): void {
-  const all = gathered(files)
+function openCluster(app: App, files: readonly Named[], notes: Notes): void {
+  const all = gathered(files, notes)
   if (!all) return
   const details = openAnything(app.opener, all.document)
   if (details.length > 0) {
@@ -95,8 +112,6 @@ function openCluster(app: App, { say, lang }: Words, files: readonly Named[]): v
   }
   void standOn(app, SETTLED_MS)
   tellOpened(app, files[0]?.name ?? '')
-  const notes = all.notes.all().map(({ key, params }) => say(IMPORT_TEXTS[lang][`note.${key}`], params))
-  if (notes.length > 0) tell(app, notes.join(' '), 'warning')
 }
 
 /** Reports a file that is not an app, with its recognized type. */
@@ -112,11 +127,19 @@ function strangeFile({ name, found }: ReadFile): StrangeFile {
   return { name, what: found.kind === 'foreign' ? found.what : found.kind === 'run' ? 'run' : 'unknown' }
 }
 
-function openApps(app: App, words: Words, files: readonly ReadFile[], { alone }: Arrival): void {
+function openApps(
+  app: App,
+  words: Words,
+  files: readonly ReadFile[],
+  { alone, notes }: Arrival & { readonly notes: Notes },
+): void {
+  // Only for its notes about empty lists and pods: the apps are checked one by one below.
+  submitsOf(files, notes)
   const others = files.filter(({ found }) => !APPS.has(found.kind))
   const apps = files.filter(({ found }) => APPS.has(found.kind))
   if (apps.length === 0) {
-    for (const file of others.slice(0, 3)) tellStrange(app, words, file)
+    if (others.length > 3) for (const { name } of others) notes.add('foreign', name)
+    else for (const file of others) tellStrange(app, words, file)
     return
   }
   const strange = others.map(strangeFile)

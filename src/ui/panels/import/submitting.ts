@@ -1,7 +1,8 @@
 /** Creates the Marathon requests for imported apps: new apps are submitted, existing ones are updated. */
 import type { Words } from '#content/locales/words.ts'
 import { appsInGroup, asWritten } from '#model/bring/apps.ts'
-import { groupSubmits, type Submit, withWrittenApps } from '#model/bring/gather.ts'
+import type { ReadFile } from '#model/bring/files.ts'
+import { groupSubmits, type Submit, withRoomForDeployments, withWrittenApps } from '#model/bring/gather.ts'
 import { judgeText } from '#model/bring/judge.ts'
 import { mended } from '#model/bring/near.ts'
 import { recogniseText } from '#model/bring/recognise.ts'
@@ -9,7 +10,6 @@ import { mergeAppUpdate, type ClusterView } from '#model/marathon/answer.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { Action, ForeignDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'
-import type { ReadFile } from '#store/links/brought.ts'
 import type { RefusedApp } from '#store/links/planned.ts'
 import { actedDocument } from '#store/session/edits.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
@@ -125,7 +125,7 @@ export function submitAll(app: App, words: Words, framework: string, { all }: Wi
     currentBranch(store.getState()).document,
   )
   const details = intents.edit(
-    document,
+    withRoomForDeployments(document, framework),
     actionBranch(words, { do: 'submitApp', framework, app: { id: all[0]?.id ?? '' } } as ActionDraft),
   )
   if (details.length > 0) {

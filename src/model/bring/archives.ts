@@ -1,0 +1,79 @@
+/** Reads zip archives with zip.js. Loaded with the first archive. Only the directory and the wanted entries are read. */
+import { configure, ERR_INVALID_CRC32, Reader, Writer, ZipReader } from '@zip.js/zip.js/lib/zip-core-custom.js'
+import type { FileEntry } from '@zip.js/zip.js/lib/zip-core-custom.js'
+import { type Input, isHiddenPath, joinBytes, UnreadableFile } from './input.ts'
+
+// The platform's DecompressionStream inflates; the page's security policy allows no workers from blobs.
+configure({ useWebWorkers: false })
+
+/** Source: APPNOTE.TXT 4.4.5. */
+const METHODS: Readonly<Record<number, string>> = { 9: 'Deflate64', 12: 'bzip2', 14: 'LZMA', 93: 'Zstandard', 95: 'xz' }
+const STORED = 0
+const DEFLATED = 8
+
+class InputReader extends Reader<Input> {
+  readonly #input: Input
+
+  constructor(input: Input) {
+    super(input)
+    this.#input = input
+    this.size = input.size
+  }
+
+  override readUint8Array(index: number, length: number): Promise<Uint8Array> {
+    return this.#input.bytes(index, Math.min(this.size, index + length))
+  }
+}
+
+/** Collects chunks, and stops the unpacking once it has more than `wanted` bytes. */
+class ChunkWriter extends Writer<null> {
+  readonly chunks: Uint8Array[] = []
+  missing: number
+
+  constructor(wanted: number) {
+    super()
+    this.missing = wanted
+  }
+
+  override async writeUint8Array(chunk: Uint8Array): Promise<void> {
+    this.chunks.push(chunk)
+    this.missing -= chunk.length
+    if (this.missing < 0) throw new Error('enough')
+  }
+
+  override async getData(): Promise<null> {
+    return null
+  }
+}
+
+async function unpack(entry: FileEntry, from: number, to: number): Promise<Uint8Array> {
+  const method = entry.compressionMethod
+  if (entry.encrypted) throw new UnreadableFile({ why: 'password' })
+  if (method !== STORED && method !== DEFLATED)
+    throw new UnreadableFile({ why: 'method', method: METHODS[method] ?? `method ${method}` })
+  const writer = new ChunkWriter(to < entry.uncompressedSize ? to : Infinity)
+  try {
+    await entry.getData(writer, { checkCrc32: true })
+  } catch (error) {
+    const isChecksum = error instanceof Error && error.message === ERR_INVALID_CRC32
+    if (writer.missing >= 0) throw new UnreadableFile({ why: isChecksum ? 'checksum' : 'damaged' })
+  }
+  return joinBytes(writer.chunks).subarray(from, to)
+}
+
+/** The files of an archive, named `ARCHIVE/PATH`. */
+export async function filesInZip(archive: Input): Promise<readonly Input[]> {
+  // Names are only shown, never used as paths.
+  const reader = new ZipReader(new InputReader(archive), { filenameValidation: 'tolerant' })
+  const entries = await reader.getEntries().catch(() => {
+    throw new UnreadableFile({ why: 'damaged' })
+  })
+  return entries
+    .filter((entry): entry is FileEntry => !entry.directory && !isHiddenPath(entry.filename))
+    .map((entry) => ({
+      name: `${archive.name}/${entry.filename}`,
+      size: entry.uncompressedSize,
+      isInside: true,
+      bytes: (from, to) => unpack(entry, from, to),
+    }))
+}

@@ -1,0 +1,71 @@
+/** Finds the Marathons of a dump, whatever their names, and the one to which each saved app belongs. */
+import { sameJson } from '#base/json.ts'
+import { isPathText, isPodTask, parseTaskId } from '../../marathon/ids.ts'
+import type { ForeignDocument } from '../../scenario/document.ts'
+import type { Notes } from '../note.ts'
+import type { DumpedFramework } from './types.ts'
+
+/** App documents by id. */
+export type SavedApps = ReadonlyMap<string, ForeignDocument>
+
+export interface SavedByMarathon {
+  /** One entry for each file, from `/v2/apps`, `/v2/groups` or `/v2/queue`. Later files take precedence. */
+  readonly apps: readonly SavedApps[]
+  /** Framework ids from `/v2/info`. */
+  readonly frameworkIds: readonly string[]
+}
+
+interface Marathon {
+  readonly framework: DumpedFramework
+  /** Ids of the apps that have tasks. */
+  readonly running: ReadonlySet<string>
+  readonly apps: Map<string, ForeignDocument>
+}
+
+function appOf(taskId: string): string | null {
+  const app = parseTaskId(taskId)?.app
+  return app !== undefined && isPathText(app) ? app : null
+}
+
+/** A Marathon has task ids in its format, and is known by its name, its id or the tasks of saved apps. */
+function asMarathon(framework: DumpedFramework, saved: SavedByMarathon): Marathon | null {
+  const { id, name, tasks } = framework
+  if (!tasks.every((task) => appOf(task.id) !== null || isPodTask(task.id))) return null
+  const running = new Set(tasks.flatMap((task) => appOf(task.id) ?? []))
+  const hasSaved = (): boolean => saved.apps.some((apps) => [...apps.keys()].some((app) => running.has(app)))
+  const isKnown = /marathon/i.test(name) || saved.frameworkIds.includes(id) || hasSaved()
+  return isKnown ? { framework, running, apps: new Map() } : null
+}
+
+/** The Marathon that a file was saved from: it runs most of the file's apps, and fewest others. */
+function sourceOf(apps: SavedApps, marathons: readonly Marathon[], saved: SavedByMarathon): Marathon | undefined {
+  const scored = marathons.map((marathon) => {
+    const { framework, running } = marathon
+    const shared = [...apps.keys()].filter((id) => running.has(id)).length
+    const isNamed = Number(saved.frameworkIds.includes(framework.id)) * 2 + Number(framework.name === 'marathon')
+    return { marathon, shared, fit: shared / (running.size || 1), isNamed }
+  })
+  return scored.sort((a, b) => b.shared - a.shared || b.fit - a.fit || b.isNamed - a.isNamed)[0]?.marathon
+}
+
+/** The saved apps of each Marathon. Other frameworks have no entry. */
+export function appsByMarathon(
+  frameworks: readonly DumpedFramework[],
+  saved: SavedByMarathon,
+  notes: Notes,
+): ReadonlyMap<DumpedFramework, SavedApps> {
+  const marathons = frameworks.flatMap((framework) => asMarathon(framework, saved) ?? [])
+  for (const apps of saved.apps) {
+    const source = sourceOf(apps, marathons, saved)
+    for (const [id, app] of apps) {
+      const owner = [source, ...marathons].find((marathon) => marathon?.running.has(id)) ?? source
+      if (!owner) notes.add('noMarathon', id)
+      else if (marathons.length > 1 && !owner.running.has(id))
+        notes.add('marathonGuessed', `${id} (${owner.framework.name})`)
+      const earlier = owner?.apps.get(id)
+      if (earlier && !sameJson(earlier, app)) notes.add('appRepeated', id)
+      owner?.apps.set(id, app)
+    }
+  }
+  return new Map(marathons.map(({ framework, apps }) => [framework, apps]))
+}

@@ -1,0 +1,139 @@
+/**
+ * Reads the files of an import, for the page and the command alike: opens archives, decodes texts, converts YAML, and
+ * recognises each text. Every file ends up in exactly one list of the result.
+ */
+import { textOfBytes } from './bytes.ts'
+import { gunzip } from './gzip.ts'
+import { type Input, type Unreadable, UnreadableFile } from './input.ts'
+import { type Recognised, recogniseText } from './recognise.ts'
+
+export interface ReadFile {
+  readonly name: string
+  /** JSON, also if the file is YAML. */
+  readonly text: string
+  readonly found: Recognised
+  /** For YAML: the file's own line for an offset in `text`. */
+  readonly lineAt?: (offset: number) => number
+}
+
+export interface UnreadFile {
+  readonly name: string
+  readonly isInside: boolean
+  readonly reason: Unreadable
+}
+
+export interface ReadFiles {
+  readonly files: readonly ReadFile[]
+  readonly unreadable: readonly UnreadFile[]
+  /** Names of logs, pictures and other files in folders and archives that hold no document. */
+  readonly unneeded: readonly string[]
+}
+
+const MB = 1024 * 1024
+/** The YAML parser needs about a second and 100 MB for each MB. */
+const MAX_YAML_MB = 4
+/** Bytes that are enough to tell JSON from a log. */
+const HEAD = 512
+
+const DOCUMENT_NAME = /\.(?:json[5c]?|ya?ml)(?:\.gz)?$/i
+/** Names of templates, and names that say nothing. */
+const VAGUE_NAME = /\.(?:js|txt|template|tmpl|tpl|j2)$|(?:^|[/\\])[^./\\]+$/i
+const UNNEEDED_NAME = /\.(?:log|service|output|gz|tgz|xz|bz2|zip|jar|png|jpe?g|pdf|md|html)$/i
+
+function startsWith(bytes: Uint8Array, ...first: readonly number[]): boolean {
+  return first.every((byte, i) => bytes[i] === byte)
+}
+
+/** Whether a file in a folder or an archive is worth reading. A large or unknown one must begin like JSON. */
+async function isNeeded({ name, size, bytes }: Input): Promise<boolean> {
+  if (DOCUMENT_NAME.test(name) || (VAGUE_NAME.test(name) && size <= MB)) return true
+  if (UNNEEDED_NAME.test(name)) return false
+  const head = await bytes(0, Math.min(size, HEAD)).catch(() => new Uint8Array())
+  const ascii = String.fromCharCode(...head.filter((byte) => byte > 0 && byte < 128))
+  return /^\s*(?:\[\s*)?\{\s*"/.test(ascii)
+}
+
+/** Whether the first line with content is `key:` or an item of a list. */
+function beginsLikeYaml(text: string): boolean {
+  const lines = text.slice(0, 20_000).split(/\r\n?|\n/)
+  const first = lines.find((line) => !/^\s*(?:#|%|---|$)/.test(line)) ?? ''
+  return /^\s*(?:-(?:\s|$)|["']?[\w.$-]+["']? *:(?:\s|$))/.test(first)
+}
+
+/** Recognises a text of any kind. This is the one place where an input gets its kind. */
+async function readText(name: string, text: string): Promise<ReadFile> {
+  const found = recogniseText(text)
+  if ((found.kind !== 'unknown' && found.kind !== 'notJson') || !beginsLikeYaml(text)) return { name, text, found }
+  // A text that only resembles YAML stays what it was.
+  const isMeant = /\.ya?ml(?:\.gz)?$/i.test(name) || /^[ -]{0,20}(?:id|agents|apps):/m.test(text.slice(0, 20_000))
+  if (!isMeant) return { name, text, found }
+  if (text.length > MAX_YAML_MB * MB) throw new UnreadableFile({ why: 'yamlTooLarge', limit: MAX_YAML_MB })
+  const converted = (await import('./yaml.ts')).yamlAsJson(text.replace(/\r\n?/g, '\n'))
+  const inner = recogniseText(converted.text)
+  // Many configuration files say `version: 1`.
+  const isOther = inner.kind === 'scenario' && !('agents' in inner.value || 'frameworks' in inner.value)
+  return { name, ...converted, found: isOther ? { kind: 'unknown' } : inner }
+}
+
+class FileCollector implements ReadFiles {
+  readonly files: ReadFile[] = []
+  readonly unreadable: UnreadFile[] = []
+  readonly unneeded: string[] = []
+  readonly #limitMb: number
+  #room: number
+
+  constructor(limitMb: number) {
+    this.#limitMb = limitMb
+    this.#room = limitMb * MB
+  }
+
+  /** Runs `read`, and lists the file if it turns out unreadable. */
+  async attempt({ name, isInside }: Pick<Input, 'name' | 'isInside'>, read: () => Promise<void>): Promise<void> {
+    try {
+      await read()
+    } catch (error) {
+      if (!(error instanceof UnreadableFile)) throw error
+      if (isInside && error.reason.why === 'binary') this.unneeded.push(name)
+      else this.unreadable.push({ name, isInside, reason: error.reason })
+    }
+  }
+
+  async open(input: Input, isZipped = false): Promise<void> {
+    // An archive within an archive stays closed: it would have to be unpacked as a whole.
+    const isClosed = input.isInside && (isZipped || !/\.zip$/i.test(input.name))
+    const head = isClosed ? new Uint8Array() : await input.bytes(0, Math.min(input.size, 4))
+    if (startsWith(head, 0x50, 0x4b, 3, 4) || startsWith(head, 0x50, 0x4b, 5, 6)) {
+      const { filesInZip } = await import('./archives.ts')
+      for (const file of await filesInZip(input)) await this.attempt(file, () => this.open(file, true))
+    } else if (input.isInside && !(await isNeeded(input))) this.unneeded.push(input.name)
+    else await this.#read(input)
+  }
+
+  async #read({ name, size, isInside, bytes: read }: Input): Promise<void> {
+    const stored = size > this.#room ? null : await read(0, size)
+    const bytes = stored && startsWith(stored, 0x1f, 0x8b) ? await gunzip(stored, this.#room) : stored
+    const isAlone = this.files.length === 0 || size > this.#limitMb * MB
+    if (!bytes) throw new UnreadableFile({ why: isAlone ? 'tooLarge' : 'noRoom', limit: this.#limitMb })
+    const text = textOfBytes(bytes)
+    if (!text.ok) throw new UnreadableFile(text.error)
+    const file = await readText(name, text.value)
+    const isGuess = isInside && !DOCUMENT_NAME.test(name) && !VAGUE_NAME.test(name)
+    if (isGuess && !['apps', 'group', 'cluster'].includes(file.found.kind)) return void this.unneeded.push(name)
+    this.#room -= bytes.length
+    this.files.push(file)
+  }
+}
+
+/** `limitMb`: for the unpacked size of all files that are read. */
+export async function readFiles(inputs: Iterable<Input>, limitMb: number): Promise<ReadFiles> {
+  const collector = new FileCollector(limitMb)
+  for (const input of inputs) await collector.attempt(input, () => collector.open(input))
+  return collector
+}
+
+/** Like `readFiles`, for pasted text. */
+export async function readPasted(name: string, text: string): Promise<ReadFiles> {
+  const collector = new FileCollector(Infinity)
+  await collector.attempt({ name, isInside: false }, async () => void collector.files.push(await readText(name, text)))
+  return collector
+}

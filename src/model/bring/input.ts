@@ -1,0 +1,43 @@
+/** A file that the user gives to the page or the command, and the reasons for which one is not read. */
+import type { Refused } from './bytes.ts'
+
+export interface Input {
+  readonly name: string
+  readonly size: number
+  /** Whether it was found in a folder or an archive, where many files are not meant. */
+  readonly isInside: boolean
+  /** Reads a range, so that a large archive need not fit into memory. */
+  readonly bytes: (from: number, to: number) => Promise<Uint8Array>
+}
+
+export type Unreadable =
+  | Refused
+  | { readonly why: 'damaged' | 'checksum' | 'password' }
+  | { readonly why: 'method'; readonly method: string }
+  /** `limit`: MB. `noRoom`: too large together with the files before it. */
+  | { readonly why: 'tooLarge' | 'noRoom' | 'yamlTooLarge'; readonly limit: number }
+  | { readonly why: 'yaml'; readonly line: number; readonly error: string }
+
+export class UnreadableFile extends Error {
+  readonly reason: Unreadable
+
+  constructor(reason: Unreadable) {
+    super(reason.why)
+    this.reason = reason
+  }
+}
+
+/** Hidden files and `node_modules`, which folders and archives are read without. */
+export function isHiddenPath(path: string): boolean {
+  return /(?:^|[/\\])(?:\.[^./\\]|node_modules[/\\])/.test(path)
+}
+
+export function joinBytes(chunks: readonly Uint8Array[]): Uint8Array {
+  const joined = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0))
+  let at = 0
+  for (const chunk of chunks) {
+    joined.set(chunk, at)
+    at += chunk.length
+  }
+  return joined
+}

@@ -1,0 +1,89 @@
+/** Replaces single values by placeholders, so that the run stays the same. */
+import { sameJson } from '#base/json.ts'
+import { isUri } from '../marathon/rulesDeprecated.ts'
+import { processOf } from '../process.ts'
+
+const PLACEHOLDER = /redacted-(\d{1,9})/g
+
+/** The command of a task whose real command an import does not know. It runs until it is killed. */
+export const UNKNOWN_COMMAND = '# the command is not in the dump'
+
+function isSimulated(step: string): boolean {
+  return processOf(step).runMs !== null || /^sleep\s+infinity$/.test(step)
+}
+
+/**
+ * Equal values get the same placeholder and different values different ones: Marathon restarts an app whose
+ * environment has changed, and a scheduler finds its reservations by their labels.
+ */
+export class Placeholders {
+  readonly #numbers = new Map<string, number>()
+  readonly #first: number
+  readonly #publicValues: ReadonlySet<string>
+
+  /** `text`: the whole document, which may contain placeholders already. `publicValues` are never replaced. */
+  constructor(text: string, publicValues: ReadonlySet<string>) {
+    this.#first = [...text.matchAll(PLACEHOLDER)].reduce((last, [, n]) => Math.max(last, Number(n)), 0) + 1
+    this.#publicValues = publicValues
+  }
+
+  /** The values that were replaced. */
+  get values(): readonly string[] {
+    return [...this.#numbers.keys()]
+  }
+
+  whole(value: string): string {
+    if (value === '' || /^redacted-\d{1,9}$/.test(value) || this.#publicValues.has(value)) return value
+    const number = this.#numbers.get(value) ?? this.#first + this.#numbers.size
+    this.#numbers.set(value, number)
+    return `redacted-${number}`
+  }
+
+  /** Keeps the simulated steps of a command, such as `sleep 5` and `exit 1`, and replaces each other step. */
+  command(command: string): string {
+    // Marathon refuses a command of one character.
+    if (command === UNKNOWN_COMMAND || command.length < 2) return command
+    const replace = (part: string): string => {
+      const step = part.trim()
+      return isSimulated(step) ? part : part.replace(step, () => this.whole(step))
+    }
+    return command
+      .split(/(;|&&)/)
+      .map(replace)
+      .join('')
+  }
+
+  /** Like `command`, for the words of a program that runs without a shell. */
+  words(words: readonly string[]): readonly string[] {
+    const line = words.join(' ')
+    if (line.split(/;|&&/).every((step) => isSimulated(step.trim()))) return words
+    const replaced = words.map((word) => this.command(word))
+    return sameJson(processOf(replaced.join(' ')), processOf(line)) ? replaced : [this.command(line)]
+  }
+
+  /** Replaces the user, password, query and fragment of an address. An address that Marathon refuses stays invalid. */
+  uri(uri: string): string {
+    const [, scheme = '', rest = ''] = /^([A-Za-z][\w+.:-]{0,40}:\/\/)?(.*)$/s.exec(uri) ?? []
+    const query = rest.search(/[?#]/)
+    // A password may contain any character. An `@` in the query or path ends no credentials, unless a `:` precedes it.
+    const authority = rest.split(/[/?#]/, 1)[0] ?? ''
+    const hasPassword = /:(?!\d+$)/.test(authority.replace(/\[[^[]*\]/, '')) && !authority.includes('@')
+    const at = (hasPassword ? rest : rest.slice(0, query < 0 ? undefined : query)).lastIndexOf('@')
+    const isUser = at >= 0 && (hasPassword || authority.includes('@'))
+    const user = isUser ? `${this.whole(rest.slice(0, at))}@` : ''
+    const place = rest.slice(isUser ? at + 1 : 0).replace(/([?#])(.+)/s, (_, mark, tail) => mark + this.whole(tail))
+    const replaced = scheme + user + place
+    return isUri(replaced) && !isUri(uri) ? `${replaced} ` : replaced
+  }
+
+  /** Replaces credentials before the registry of an image. `name:tag@sha256:…` has none. */
+  image(image: string): string {
+    const [, name = '', digest = ''] = /^(.*?)(@sha\d+:[\da-f]+)?$/s.exec(image) ?? []
+    return name.includes('@') ? this.uri(name) + digest : image
+  }
+
+  /** Replaces the credentials of all addresses within a text. */
+  urisIn(text: string): string {
+    return text.includes('://') ? text.replace(/:\/\/\S+/g, (rest) => this.uri(`x${rest}`).slice(1).trim()) : text
+  }
+}

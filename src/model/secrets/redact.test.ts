@@ -1,0 +1,163 @@
+// @module-tag long
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { BUILT_IN } from '#content/scenarios/index.ts'
+import { redactForSharing } from '#content/scenarios/redaction.ts'
+import { simulate } from '#sim/simulate.ts'
+import { DCOS_CLUSTER } from '../bring/dcos.ts'
+import { FORTY } from '../bring/fortyApps.fixture.ts'
+import { gathered } from '../bring/gather.ts'
+import { recognise, recogniseText } from '../bring/recognise.ts'
+import { checksumOf } from '../link/checksum.ts'
+import { processOf } from '../process.ts'
+import { parseScenario } from '../scenario/parse.ts'
+import { isLikelySecret } from './likely.ts'
+import { Placeholders } from './placeholders.ts'
+import { redact } from './redact.ts'
+import { MARKER, SECRET_APP, SECRET_DOCKER_APP, SECRET_STATE } from './secrets.fixture.ts'
+
+const imported = (...values) => gathered(values.map((value) => ({ name: 'file', found: recognise(value) }))).document
+const withActions = (...actions) => ({
+  ...DCOS_CLUSTER,
+  actions: actions.map((action, n) => ({ atMs: 3000 + 8000 * n, framework: 'marathon', ...action })),
+})
+
+/** Checksum over the time, components and cause of every record. */
+function runOf(document) {
+  const { trace } = simulate(parseScenario({ untilMs: 25_000, ...document }).value)
+  return [trace.count, checksumOf(trace, trace.count - 1)]
+}
+
+const CASES = {
+  apps: imported([SECRET_APP, SECRET_DOCKER_APP]),
+  group: imported({ id: '/pay', groups: [{ id: 'eu', apps: [{ ...SECRET_APP, id: 'billing' }] }] }),
+  dump: imported(SECRET_STATE, { apps: [SECRET_APP] }),
+  'live requests': withActions(
+    { do: 'request', method: 'PUT', path: '/v2/apps', query: { token: MARKER }, list: [SECRET_APP] },
+    { do: 'request', method: 'PATCH', path: '/v2/apps/billing', body: { env: { A: `${MARKER}-patch` } } },
+  ),
+  'an update of only a password': withActions(
+    { do: 'submitApp', app: { id: '/a', cmd: './run', env: { A: `${MARKER}-1` } } },
+    { do: 'updateApp', app: { id: '/a', env: { A: `${MARKER}-2` } } },
+    { do: 'updateApp', app: { id: '/a', env: { A: `${MARKER}-2` } } },
+  ),
+  'refused apps': imported([
+    { id: '/a', cmd: './run', env: [`A=${MARKER}`] },
+    { id: '/b', cmd: './run', uris: [`https://u:${MARKER} ^/@host/a`] },
+    { id: '/d', cmd: 'x' },
+    { id: '/c', cmd: [MARKER], env: { PIN: 4711 } },
+  ]),
+}
+
+describe('redaction', () => {
+  it.each(Object.entries(CASES))('removes every marker from %s, and keeps the run', (_, document) => {
+    const redacted = redact(document)
+    expect(JSON.stringify(document)).toContain(MARKER)
+    expect(JSON.stringify(redacted)).not.toMatch(/hunter2|4711/)
+    expect(runOf(redacted.document)).toEqual(runOf(document))
+    expect(redact(redacted.document).replaced).toEqual([])
+  })
+
+  it('keeps what the run needs, and lists the places and what remains', () => {
+    const { document, replaced, remaining } = redact(CASES.dump)
+    expect(document.frameworks[0].apps[0]).toMatchObject({
+      cmd: expect.stringMatching(/^sleep 2 && redacted-\d+$/),
+      env: { MESOSCOPE_HEALTHY_AFTER: '3' },
+      labels: { MARATHON_SINGLE_INSTANCE_APP: 'true' },
+    })
+    const path = '/frameworks/0/apps/0/env/DB_PASSWORD'
+    const password = { kind: 'environment', path, owner: '/billing', name: 'DB_PASSWORD', isLikelySecret: true }
+    expect(replaced).toContainEqual(password)
+    expect(remaining).toMatchObject({ hosts: ['node0.corp.example'], apps: ['/billing'] })
+    expect(remaining.uris[0]).toMatch(/^https:\/\/redacted-\d+@repo\.example\/billing\.tgz$/)
+  })
+
+  it('covers BCS processes and calls of the scheduler API', () => {
+    const spec = {
+      startCmd: `./game ${MARKER}`,
+      stopCmd: `./stop ${MARKER}`,
+      env: [{ name: 'A', value: MARKER }],
+      uris: [{ value: 'http://packages/game.tgz', user: MARKER, pwd: MARKER }],
+      healthChecks: [{ http: { headers: { Authorization: MARKER } } }],
+    }
+    const process = {
+      metadata: { labels: { app: 'game', note: MARKER } },
+      constraint: { intersectionItem: [{ unionData: [{ set: { item: ['app:game'] } }] }] },
+      spec,
+    }
+    const variables = [
+      { name: 'A', value: MARKER },
+      { name: 'B', type: 'SECRET', secret: { type: 'VALUE', value: { data: MARKER } } },
+    ]
+    const task = {
+      command: {
+        value: MARKER,
+        arguments: [MARKER],
+        environment: { variables },
+        uris: [{ value: `s3://a:${MARKER}@b/c` }],
+      },
+      labels: { labels: [{ key: 'a', value: MARKER }] },
+      data: btoa(MARKER),
+    }
+    const call = { type: 'ACCEPT', accept: { operations: [{ launch: { task_infos: [task] } }] } }
+    const text = JSON.stringify(redact(withActions({ do: 'submitProcess', process }, { do: 'call', call })))
+    expect(text).not.toContain(MARKER)
+    expect(text).not.toContain(btoa(MARKER))
+    expect(text).toContain('"app":"game"')
+  })
+
+  it('keeps the run of apps that use all features of Marathon', () => {
+    const files = Object.values({ ...FORTY.run, ...FORTY.wait }).map((text) => ({
+      name: '',
+      found: recogniseText(text),
+    }))
+    const { document } = gathered(files)
+    expect(runOf(redact(document).document)).toEqual(runOf(document))
+  })
+
+  it('leaves the built-in scenarios as they are', () => {
+    for (const { document } of BUILT_IN) expect(redactForSharing(document).document).toBe(document)
+  })
+})
+
+describe('placeholders', () => {
+  const fresh = () => new Placeholders('', new Set())
+
+  it.each([
+    ['https://u:p@host/a.tgz', 'https://redacted-1@host/a.tgz'],
+    ['https://u:p/@?#x@host/a', 'https://redacted-1@host/a'],
+    ['https://token@host:8443/a#b', 'https://redacted-1@host:8443/a#redacted-2'],
+    ['https://host:8443/@scope/a.tgz', 'https://host:8443/@scope/a.tgz'],
+    ['https://host/a?to=me@example.org', 'https://host/a?redacted-1'],
+    ['file:///etc/docker.tar.gz', 'file:///etc/docker.tar.gz'],
+  ])('turn %s into %s', (uri, expected) => expect(fresh().uri(uri)).toBe(expected))
+
+  it('leave the digest of an image', () => {
+    expect(fresh().image('nginx:1@sha256:ab12')).toBe('nginx:1@sha256:ab12')
+  })
+
+  it('keep the behaviour of any command, and none of its other text', () => {
+    const piece = fc.constantFrom('sleep 1', 'exit 3', 'true', 'false', "trap '' TERM", ';', '&&', ' ', MARKER, '&')
+    const holds = (pieces) => {
+      const command = fresh().command(pieces.join(''))
+      expect(command).not.toContain(MARKER)
+      expect(processOf(command)).toEqual(processOf(pieces.join('')))
+    }
+    fc.assert(fc.property(fc.array(piece, { maxLength: 8 }), holds), { seed: 1, numRuns: 500 })
+  })
+})
+
+describe('a likely secret', () => {
+  it.each([
+    ['DB_PASSWORD', 'x', true],
+    ['apiKey', 'x', true],
+    ['DATABASE', 'postgres://app:x@db/app', true],
+    ['cmd', './run --token=x', true],
+    ['cmd', 'mysql -pabcdef', true],
+    ['X', 'wJalrXUtnFEMI7K7MDENGbPxRfiCY', true],
+    ['LOG_LEVEL', 'debug', false],
+    ['cmd', 'python3 -m http.server $PORT0', false],
+    ['cmd', 'serve -p 8080', false],
+    ['author', 'me', false],
+  ])('%s = %s: %s', (name, value, expected) => expect(isLikelySecret(name, value)).toBe(expected))
+})
