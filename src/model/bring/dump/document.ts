@@ -176,7 +176,7 @@ function agentDocument({ agent, id, tasks, executors }: Place): AgentDocument {
     ...(Object.keys(attributes).length === 0 ? {} : { attributes }),
     ...(domain === null ? {} : { domain }),
     agentId: agent.id,
-    ...(hostname === id ? {} : { hostname }),
+    ...(hostname === id || hostname === '' ? {} : { hostname }),
     ...(reserved.length === 0 ? {} : { reserved: formatResources(reserved) }),
     ...(executors.length === 0 ? {} : { executors }),
     ...(tasks.length === 0 ? {} : { tasks }),
