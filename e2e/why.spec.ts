@@ -3,6 +3,7 @@ import { GALLERY_LINKS } from '#content/gallery/links.fixture.ts'
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { axeOn } from './pages/axe.ts'
+import { written } from './pages/words.ts'
 import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -33,7 +34,7 @@ for (const lang of ['en', 'zh'] as const) {
     await expect(dialog).toHaveCount(0)
     await expect.poll(async () => JSON.stringify((await mesoscope.state()).scenario)).toContain('"cpus":1,"mem":256')
     await page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))
-    await expect(mesoscope.apps).toContainText(new RegExp(`/big ?${String(APP_TEXTS[lang].runsOn).split('{')[0]}`))
+    await expect(mesoscope.apps).toContainText(written(lang, APP_TEXTS[lang].running, { running: 1, wanted: 1 }))
   })
 
   test(`an offer is explained by its allocation run, the choice of the framework and of the agent (${lang})`, async ({

@@ -5,8 +5,8 @@ import type { TraceStore } from '#model/trace/store.ts'
 import type { LaneBook } from './lanes.ts'
 import type { Dialect } from '../view.ts'
 
-/** Arrowhead. The kind of a message is shown by arrowhead and dash pattern as well as by colour. */
-export type Glyph = 'open' | 'diamond' | 'hollowDiamond' | 'arrow' | 'slashed' | 'disc' | 'ring' | 'cross'
+/** Arrowhead. Each points at the receiver. The kind of a message is shown by arrowhead and dash pattern as well as by colour. */
+export type Glyph = 'open' | 'diamond' | 'hollowDiamond' | 'arrow' | 'barred' | 'dart' | 'hollowDart' | 'crossed'
 
 export interface MessageLook {
   readonly name: string
@@ -25,9 +25,9 @@ const GLYPHS: Readonly<Record<MessageKind, Glyph>> = {
   control: 'open',
   offer: 'diamond',
   launch: 'arrow',
-  decline: 'slashed',
-  status: 'disc',
-  fault: 'cross',
+  decline: 'barred',
+  status: 'dart',
+  fault: 'crossed',
 }
 
 const ACKNOWLEDGEMENT = /acknowledge/i
@@ -35,7 +35,7 @@ const RESCINDED = /rescind/i
 
 function glyphOf(kind: MessageKind, name: string): Glyph {
   if (kind === 'offer' && RESCINDED.test(name)) return 'hollowDiamond'
-  if (kind === 'status' && ACKNOWLEDGEMENT.test(name)) return 'ring'
+  if (kind === 'status' && ACKNOWLEDGEMENT.test(name)) return 'hollowDart'
   return GLYPHS[kind]
 }
 

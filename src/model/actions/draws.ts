@@ -29,10 +29,11 @@ export function found(key: string, value: unknown): Keys | null {
 }
 
 /** Minimal document from which the BCS scheduler starts a process. */
-export function sampleProcess(name: string): Keys {
-  const started = { procName: 'server', startCmd: './start.sh', stopCmd: './stop.sh', startGracePeriod: 10 }
-  const processes = [{ ...started, resources: { limits: { cpu: '0.1', memory: '64' } } }]
-  return { metadata: { name, namespace: 'play' }, spec: { instance: 1, template: { spec: { processes } } } }
+export function sampleProcess(name: string, { cpus, mem, count } = { cpus: 0.1, mem: 64, count: 1 }): Keys {
+  const commands = { startCmd: './start.sh', stopCmd: './stop.sh', reloadCmd: './reload.sh', startGracePeriod: 1 }
+  const processes = [{ procName: name, ...commands, resources: { limits: { cpu: `${cpus}`, memory: `${mem}` } } }]
+  const spec = { instance: count, template: { spec: { processes } } }
+  return { apiVersion: 'v4', kind: 'process', metadata: { name, namespace: 'play' }, spec }
 }
 
 /** Requests for random clusters that have no action of their own; `app` is the id of an app. */

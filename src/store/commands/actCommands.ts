@@ -4,14 +4,7 @@ import type { Command } from './command.ts'
 import { deliveryOf, type Delivery } from '../session/delivery.ts'
 import { currentBranch } from '../session/session.ts'
 import { openDialog } from '../session/openPanels.ts'
-
-function marathons({ store }: App): readonly string[] {
-  const session = store.getState()
-  if (session.order.length === 0) return []
-  return currentBranch(session).scenario.frameworks.flatMap(({ id, kind }) => (kind === 'marathon' ? [id] : []))
-}
-
-const hasMarathon = (app: App): boolean => marathons(app).length > 0
+import { openWork, workOf } from '../session/work.ts'
 
 function faults({ panels, store }: App): void {
   const { selection } = store.getState()
@@ -35,8 +28,8 @@ export const ACT_COMMANDS: readonly Command[] = [
     name: 'command.submit',
     group: 'act',
     keys: ['n'],
-    when: hasMarathon,
-    run: ({ panels }) => openDialog(panels, 'submit'),
+    when: ({ store }) => store.getState().order.length > 0,
+    run: ({ panels, store }) => openWork(panels, workOf(currentBranch(store.getState()).scenario)[0]),
   },
   { id: 'faults', name: 'command.faults', group: 'act', keys: ['x'], run: faults },
   {

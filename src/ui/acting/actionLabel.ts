@@ -1,4 +1,5 @@
 /** Labels of actions, for menus and as names of the branches that the actions create. */
+import { isPlainObject } from '#base/json.ts'
 import type { Params, Words } from '#content/locales/words.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import { DESCRIPTIONS } from '#model/actions/descriptions.ts'
@@ -6,6 +7,10 @@ import type { ActionDescription } from '#model/actions/description.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { agentName, componentName, frameworkName } from '../widgets/names.ts'
 import { actionName } from '../wording/actionName.ts'
+
+function nameOf(metadata: unknown): string {
+  return isPlainObject(metadata) ? String(metadata['name'] ?? '') : ''
+}
 
 /** Name of the component, app or message that an action affects. */
 function subjectOf(words: Words, draft: ActionDraft): string {
@@ -15,6 +20,8 @@ function subjectOf(words: Words, draft: ActionDraft): string {
   if ('from' in draft) return ('name' in draft ? draft.name : undefined) ?? words.t('act.message')
   if ('task' in draft) return componentName(words, `task:${draft.task}`)
   if ('executor' in draft) return componentName(words, `executor:${draft.executor}`)
+  if ('process' in draft) return typeof draft.process === 'string' ? draft.process : nameOf(draft.process['metadata'])
+  if ('tasks' in draft) return words.series(draft.tasks.map(({ id }) => id))
   if ('app' in draft) return typeof draft.app === 'string' ? draft.app : String(draft.app['id'] ?? '')
   if ('agent' in draft) return typeof draft.agent === 'string' ? agentName(words, draft.agent) : draft.agent.id
   return 'framework' in draft ? frameworkName(draft.framework) : ''

@@ -12,7 +12,10 @@ import type { App } from '#store/app.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
 import { agentName } from '../widgets/names.ts'
 import { actionLabel } from './actionLabel.ts'
+import { clusterAt } from './cluster.ts'
+import { fitsKind, type FrameworkKind, kindOf } from './fitting.ts'
 import { perform } from './perform.ts'
+import { subjectsOf } from './subjects.ts'
 
 /** Upper limit of agents in a menu; the others are reachable through the menus of their lanes. */
 const MOST_AGENTS = 12
@@ -45,10 +48,12 @@ export function crashGroups(app: App, words: Words): readonly MenuGroup[] {
   return [
     {
       label: words.t('lane.scheduler'),
-      items: scenario.frameworks.flatMap(({ id }) => [
-        of({ do: 'crashScheduler', framework: id }),
-        of({ do: 'restartScheduler', framework: id }),
-      ]),
+      items: scenario.frameworks
+        .filter(({ kind }) => fitsKind('crashScheduler', kind))
+        .flatMap(({ id }) => [
+          of({ do: 'crashScheduler', framework: id }),
+          of({ do: 'restartScheduler', framework: id }),
+        ]),
     },
     { label: words.t('lane.master'), items: [of({ do: 'crashMaster' }), of({ do: 'restartMaster' })] },
     {
@@ -101,11 +106,13 @@ export function drainGroups(app: App, words: Words): readonly MenuGroup[] {
 type Of = (draft: ActionDraft) => MenuAction
 
 /** Menu entries of the actions in a section. Each action gets those of `values` that match its keys. */
-function sectionOf(section: MenuSection, values: object, of: Of): readonly MenuAction[] {
-  return menuActions(section).map((name) => {
-    const keys = Object.entries(values).filter(([key]) => Object.hasOwn(ACTIONS[name].keys, key))
-    return of({ do: name, ...Object.fromEntries(keys) } as ActionDraft)
-  })
+function sectionOf(section: MenuSection, values: object, of: Of, kind?: FrameworkKind): readonly MenuAction[] {
+  return menuActions(section)
+    .filter((name) => fitsKind(name, kind))
+    .map((name) => {
+      const keys = Object.entries(values).filter(([key]) => Object.hasOwn(ACTIONS[name].keys, key))
+      return of({ do: name, ...Object.fromEntries(keys) } as ActionDraft)
+    })
 }
 
 /** Entries of a link. An action that affects a single direction has one entry for each direction. */
@@ -123,14 +130,21 @@ function agentGroup(app: App, words: Words, standing: Standing, agent: string): 
   return { label: agentName(words, agent), items: sectionOf('agentService', { agent }, of) }
 }
 
-function schedulerGroups(framework: string, of: Of): readonly MenuGroup[] {
-  const [crash, restart, ...others] = sectionOf('scheduler', { framework }, of)
-  const takeover = of({ do: 'restartScheduler', framework, takeover: true })
-  const link = linkSection(framework, 'master', of)
+function schedulerGroups(framework: string, kind: FrameworkKind, of: Of): readonly MenuGroup[] {
+  const own = sectionOf('scheduler', { framework }, of, kind)
+  const takeover = fitsKind('restartScheduler', kind) ? [of({ do: 'restartScheduler', framework, takeover: true })] : []
   return [
-    { items: [crash, restart, takeover, ...others].filter((item) => item !== undefined) },
-    { items: [...sectionOf('offers', { framework }, of), ...link] },
+    { items: [...own.slice(0, 2), ...takeover, ...own.slice(2)] },
+    { items: [...sectionOf('offers', { framework }, of, kind), ...linkSection(framework, 'master', of)] },
   ]
+}
+
+/** Crashes or restarts the process-daemon of each agent. */
+function daemonActions({ store }: App, of: Of): readonly MenuAction[] {
+  const cluster = clusterAt({ ...currentBranch(store.getState()), ...store.getState().cursor })
+  return (['restartDaemon', 'crashDaemon'] as const)
+    .flatMap((name) => subjectsOf(name, cluster).map(({ agent }) => of({ do: name, agent: String(agent) })))
+    .slice(0, MOST_AGENTS)
 }
 
 /** Menu of a lane: actions on its component. */
@@ -139,8 +153,10 @@ export function laneGroups(app: App, words: Words, id: string): readonly MenuGro
   const of: Of = (draft) => entry(app, words, standing, draft)
   const component = id.replace(/^(driver|updates):/, '')
   const role = roleOf(component, (name) => standing.agents.includes(name))
-  if (role === 'scheduler' && standing.scenario.frameworks.some((framework) => framework.id === component))
-    return schedulerGroups(component, of)
+  const kind = role === 'scheduler' ? kindOf(standing.scenario, component) : undefined
+  if (kind) return schedulerGroups(component.split('~')[0] as string, kind, of)
+  if (id === 'client' || id === 'registry') return []
+  if (id === 'daemon') return [{ items: daemonActions(app, of) }]
   if (role === 'master' || role === 'allocator')
     return [{ items: sectionOf('master', {}, of) }, ...cutGroups(app, words)]
   if (role === 'agent') {

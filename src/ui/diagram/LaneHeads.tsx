@@ -93,12 +93,12 @@ const BOLD = 1.08
 const PILL_PX = { latin: 6, wide: 16 }
 
 /**
- * The longest form of a state that fits: complete, without the remark in brackets, or only its number. Empty rather
+ * The longest form of a state that fits: complete, without its remark, or only its number. Empty rather
  * than truncated.
  */
 function fittingState(state: string, room: number): string {
   const fits = (text: string): boolean => estimatedWidth(text) + PILL_PX[/[⺀-￿]/.test(text) ? 'wide' : 'latin'] <= room
-  const brief = state.replace(/（.*）$/, '')
+  const brief = state.replace(/（.*）$| used$|^已用 /, '')
   const number = /^\d+( 个)?(?= )/.exec(brief)?.[0] ?? ''
   return [state, brief, number].find(fits) ?? ''
 }

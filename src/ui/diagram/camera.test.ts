@@ -5,8 +5,8 @@ import { clampZoom, MOST_ZOOM } from './zoom.ts'
 const bounds = { height: 600, endY: 10_000 }
 
 describe('the camera', () => {
-  it('puts the now rule at 60 % of the height', () => {
-    expect(followTop(5000, 600)).toBe(4640)
+  it('puts the now rule at 75 % of the height', () => {
+    expect(followTop(5000, 600)).toBe(4550)
   })
 
   it('scrolls in 240 ms to a near position and in 400 ms to a distant one', () => {

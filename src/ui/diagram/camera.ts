@@ -2,7 +2,7 @@
  * Scroll position of the diagram: follows the cursor, scrolls smoothly to a position, and stops following when the
  * reader scrolls. Times in ms of real time.
  */
-export const FOLLOW_AT = 0.6
+export const FOLLOW_AT = 0.75
 const GLIDE_NEAR_MS = 240
 const GLIDE_FAR_MS = 400
 /** Space above the first row, px. */

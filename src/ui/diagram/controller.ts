@@ -16,6 +16,7 @@ import { enlargementOf } from './enlargement.ts'
 import { boundsOf, Following } from './following.ts'
 import { hitAt, type Hit } from './hit.ts'
 import { DiagramLens } from './lens.ts'
+import { Meanings } from './meanings.ts'
 import { Names } from './names.ts'
 import { NamesTiming } from './namesTiming.ts'
 import type { Drawn } from './signs.ts'
@@ -58,7 +59,8 @@ const SIDE_ROOM_PX = 60
 
 /** Whether the selection or the positions of the lanes changed, for example because a panel opened next to them. */
 function isSelectionMoved(before: Input, { props, width }: Input): boolean {
-  return before.props.selection !== props.selection || before.width !== width || before.props.view !== props.view
+  const isOther = before.props.selection !== props.selection || before.props.subject !== props.subject
+  return isOther || before.width !== width || before.props.view !== props.view
 }
 
 export class Controller {
@@ -91,6 +93,7 @@ export class Controller {
   private readonly namesTiming = new NamesTiming(() => this.name())
   private morphStart = -Infinity
   private readonly cones = new Cones()
+  private meanings: Meanings | null = null
   /** A moment that keeps its position on the screen during the next change of zoom or view. */
   private anchor: { readonly moment: Cursor; readonly screenY: number } | null = null
 
@@ -224,6 +227,7 @@ export class Controller {
   private frame(input: Input, scene: Scene): Frame {
     const { props, layout, width, height } = input
     const t = (this.now() - this.morphStart) / MORPH_MS
+    if (!this.meanings?.holdsFor(props)) this.meanings = new Meanings(props)
     return {
       scene,
       layout,
@@ -237,6 +241,8 @@ export class Controller {
       picked: this.picked,
       selection: props.selection,
       hovered: this.hovered,
+      subject: props.subject ?? null,
+      meanings: this.meanings,
       matches: props.matches ?? null,
       cone: this.cones.of(props),
       morph: t >= 1 ? 1 : eased(Math.max(0, t)),
@@ -303,7 +309,8 @@ export class Controller {
    * Horizontal scroll, px, that brings the selected message into view; 0 if it is visible or as visible as possible.
    */
   private toSelection({ props, layout, model, width }: Input): number {
-    const { selection, trace } = props
+    const { trace } = props
+    const selection = props.selection ?? props.subject ?? null
     if (selection === null || selection >= trace.count || trace.type[selection] !== 0) return 0
     const ends = [trace.from[selection] as number, trace.to[selection] as number]
     const xs = ends

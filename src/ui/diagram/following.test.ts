@@ -94,22 +94,22 @@ describe('a finished run', () => {
     })
   }
 
-  it('keeps the cursor between 14 % and 66 % of the view at every step, forwards and backwards', () => {
+  it('keeps the cursor between 14 % and 80 % of the view at every step, forwards and backwards', () => {
     for (const steps of [cursors, cursors.toReversed()]) {
       const shares = sharesOf(steps, {})
       expect(shares.length).toBeGreaterThan(50)
       expect(Math.min(...shares)).toBeGreaterThanOrEqual(0.139)
-      expect(Math.max(...shares)).toBeLessThanOrEqual(0.661)
+      expect(Math.max(...shares)).toBeLessThanOrEqual(0.801)
     }
   })
 
   it('moves the view only when the cursor leaves that range', () => {
     const shares = sharesOf(cursors, {})
-    expect(Math.min(...shares)).toBeLessThan(0.62)
-    expect(Math.max(...shares)).toBeGreaterThan(0.62)
+    expect(Math.min(...shares)).toBeLessThan(0.77)
+    expect(Math.max(...shares)).toBeGreaterThan(0.77)
   })
 
-  it('keeps the cursor at 60 % of the view while it plays', () => {
+  it('keeps the cursor at 75 % of the view while it plays', () => {
     const shares = sharesOf(cursors, { playing: true }, 16)
     expect(shares.length).toBeGreaterThan(50)
     for (const share of shares) expect(share).toBeCloseTo(FOLLOW_AT)

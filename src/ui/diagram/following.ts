@@ -95,7 +95,7 @@ export class Following {
     const onScreen = nowY - this.camera.y
     const scrubs = nowMs - this.lastSeek < SCRUB_MS
     this.lastSeek = nowMs
-    if (onScreen >= height * 0.14 && onScreen <= height * 0.66) return
+    if (onScreen >= height * 0.14 && onScreen <= height * 0.8) return
     if (scrubs || props.glides !== true) this.lookAt(nowY, input)
     else this.camera.go(followTop(nowY, height), boundsOf(input), nowMs, props.reducedMotion)
   }

@@ -39,7 +39,7 @@ describe.each(TIME_SCALES)('a long run on the scale %s', (scale) => {
     expect(axis.endY - camera.y).toBeLessThanOrEqual(700)
     lens.fit()
     expect(state.zoom).toBe(1)
-    expect(axis.yOf(state.cursor) - camera.y).toBeCloseTo(420)
+    expect(axis.yOf(state.cursor) - camera.y).toBeCloseTo(525)
   })
 
   it('cannot be zoomed out further than to its whole length', () => {

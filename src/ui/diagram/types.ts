@@ -2,8 +2,10 @@
 import type { Arrow, Mark, Point, Waiting } from '#derive/diagram/geometry.ts'
 import type { LaneState } from '#derive/diagram/laneState.ts'
 import type { Lane } from '#derive/diagram/lanes.ts'
+import type { MessageFacts } from '#derive/diagram/messageFacts.ts'
 import type { MessageLook } from '#derive/diagram/messages.ts'
 import type { DiagramModel } from '#derive/diagram/model.ts'
+import type { Owner } from '#derive/overview/chapter.ts'
 import type { Cursor, Dialect, ViewOptions } from '#derive/view.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -21,13 +23,15 @@ export interface DiagramWords {
   readonly message: (look: MessageLook, dialect: Dialect) => string
   /** Short label of one or two words, for a phone's margin. */
   readonly messageShort: (look: MessageLook, dialect: Dialect) => string
+  /** Labels with app, amount or reason, the most informative first: `decline: /api needs 2 CPUs`. */
+  readonly detailed: (look: MessageLook, facts: MessageFacts, dialect: Dialect) => readonly string[]
   /** `Scheduler`, `Agent 1`, `3 more agents`. */
   readonly laneName: (lane: Lane) => string
   /** Paler detail after the name, such as `Marathon`; may be empty. */
   readonly laneDetail: (lane: Lane) => string
   /** `S`, `A1`. */
   readonly laneShort: (lane: Lane) => string
-  /** Text of the state pill: `waiting`, `1/4 CPU`, `not started`. */
+  /** Text of the state pill: `waiting`, `1/4 CPU used`, `not started`. */
   readonly laneState: (state: LaneState) => string
   /** `A1` above a column of the gutter; null stands for all other agents. */
   readonly agentShort: (agent: string | null) => string
@@ -94,6 +98,12 @@ export interface DiagramProps {
    * `changed`.
    */
   readonly matches?: ReadonlySet<number> | ReadonlyMap<number, string> | undefined
+  /** The app or framework whose messages stand out. */
+  readonly highlight?: Owner | null | undefined
+  /** Colour of an app or framework; absent: messages have the colour of their kind. */
+  readonly ownerColor?: ((owner: Owner) => string) | undefined
+  /** Ordinal of the `sent` record of the message that a lesson points at. */
+  readonly subject?: number | null | undefined
   /** Diagram model with a custom layout, as in comparison mode; absent: derived from trace and view. */
   readonly model?: DiagramModel | undefined
   /**

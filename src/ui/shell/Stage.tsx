@@ -5,8 +5,10 @@ import type { Session } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useMemo, useState } from 'react'
 import { Diagram } from '../diagram/Diagram.tsx'
 import type { Controller } from '../diagram/controller.ts'
+import { HighlightBar } from '../diagram/HighlightBar.tsx'
 import type { SignInPage } from '../diagram/signs.ts'
 import type { DiagramProps, Place } from '../diagram/types.ts'
+import { useEmphasis } from '../diagram/useEmphasis.ts'
 import { BesidePlace } from '../panels/beside/Place.tsx'
 import { useBeside } from '../panels/beside/useBeside.ts'
 import { CommandButton } from '../widgets/Button.tsx'
@@ -15,7 +17,6 @@ import { markerName } from '../widgets/names.ts'
 import { diagramWords } from './diagramWords.ts'
 import { Concept, DeliveryDrag, Peek, Replaying, Signs } from './later.tsx'
 import type { Peeked } from './Peek.tsx'
-import { useHits } from './useMatches.ts'
 import styles from './shell.module.css'
 
 function below({ left, top, height }: Place): { readonly x: number; readonly y: number } {
@@ -84,8 +85,7 @@ function Sequence(): ReactNode {
   const playing = useSession((session) => session.playing)
   const glides = useSession((session) => session.glides === true)
   const loading = useSession((session) => session.opening || isReplaying(session))
-  const selection = useSession((session) => (session.selection?.kind === 'record' ? session.selection.ordinal : null))
-  const found = useHits()
+  const emphasis = useEmphasis()
   const marks = useMarks(words)
   const texts = useMemo(() => diagramWords(words, scenario), [words, scenario])
   const [peeked, setPeeked] = useState<Peeked | null>(null)
@@ -103,8 +103,7 @@ function Sequence(): ReactNode {
           scenario={scenario}
           cursor={cursor}
           view={view}
-          selection={selection}
-          matches={found}
+          {...emphasis}
           marks={marks}
           playing={playing}
           glides={glides}
@@ -126,6 +125,7 @@ function Sequence(): ReactNode {
           onSign={setSign}
           onPeek={(ordinal, place) => setPeeked(ordinal === null || place === null ? null : { ordinal, place })}
         />
+        <HighlightBar />
         {controller && !embed ? <DeliveryDrag controller={controller} /> : null}
       </div>
       {peeked ? <Peek peeked={peeked} /> : null}

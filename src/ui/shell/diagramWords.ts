@@ -3,6 +3,7 @@ import type { Words } from '#content/locales/words.ts'
 import type { MessageLook } from '#derive/diagram/messages.ts'
 import type { Dialect } from '#derive/view.ts'
 import type { Scenario } from '#model/scenario/types.ts'
+import { detailTexts } from '../diagram/details.ts'
 import type { DiagramWords } from '../diagram/types.ts'
 import {
   agentName,
@@ -31,15 +32,27 @@ function stateReported({ maybe }: Words, { state }: MessageLook, dialect: Dialec
   return dialect === 'figure' && state !== undefined ? maybe(`task.${state}`, {}, '') : ''
 }
 
-export function diagramWords(words: Words, scenario: Scenario): DiagramWords {
-  const { t, maybe, seconds, duration, number } = words
+function messageWords(words: Words): Pick<DiagramWords, 'message' | 'messageShort' | 'detailed'> {
+  const message: DiagramWords['message'] = (look, dialect) =>
+    stateReported(words, look, dialect) || messageText(words, look, dialect)
+  const messageShort: DiagramWords['message'] = (look, dialect) => {
+    const name = message(look, dialect)
+    return dialect === 'figure' && look.state === undefined ? words.maybe(`short.${look.figure}`, {}, name) : name
+  }
   return {
-    message: (look, dialect) => stateReported(words, look, dialect) || messageText(words, look, dialect),
-    messageShort: (look, dialect) =>
-      stateReported(words, look, dialect) ||
-      (dialect === 'figure'
-        ? maybe(`short.${look.figure}`, {}, messageText(words, look, dialect))
-        : messageText(words, look, dialect)),
+    message,
+    messageShort,
+    detailed: (look, facts, dialect) => {
+      const names = [...new Set([message(look, dialect), messageShort(look, dialect)])]
+      return detailTexts(words, facts).flatMap((detail) => names.map((name) => `${name}${words.colon}${detail}`))
+    },
+  }
+}
+
+export function diagramWords(words: Words, scenario: Scenario): DiagramWords {
+  const { t, seconds, duration, number } = words
+  return {
+    ...messageWords(words),
     laneName: (lane) => laneName(words, lane),
     laneDetail,
     laneShort: (lane) => laneShort(words, lane, scenario),

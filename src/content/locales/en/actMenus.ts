@@ -6,7 +6,6 @@ export default {
   'act.scale': 'Scale',
   'act.kill': 'Kill',
   'act.faults': 'Faults',
-  'act.noMarathon': 'This scenario has no Marathon, so there are no apps.',
   'refusal.nothing': 'There is nothing to undo',
   'act.crash': 'Crash…',
   'act.cut': 'Cut link…',
@@ -33,4 +32,6 @@ export default {
   'refusal.noCause': 'Nothing led to it',
   'refusal.noEffect': 'It led to no message yet',
   'act.more': 'More…',
+  'act.submit.job': 'Submit job',
+  'act.submit.process': 'Submit process',
 } as const

@@ -70,7 +70,7 @@ export default {
   'command.copyLink': 'Copy the link to this moment',
   'command.share': 'Link, pictures and files of this moment',
   'command.escape': 'Close, or clear the selection',
-  'command.submit': 'Submit an app',
+  'command.submit': 'Submit an app, job or process',
   'command.faults': 'Faults for the selection',
   'command.operate': 'All actions: weight, quota, agents, tasks, processes',
   'command.why': 'Why does an app wait?',

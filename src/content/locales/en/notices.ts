@@ -56,4 +56,6 @@ export default {
   'notice.live': 'A program talks to the live cluster.',
   'notice.live.watch': 'Watch it',
   'notice.live.refused': 'The cluster refused this: {message}',
+  'notice.actionImpossible': '“{action}” had no effect: {why}.',
+  'notice.actionRefused': '“{action}” was refused with status {status}: {why}.',
 } as const

@@ -5,7 +5,7 @@ export default {
   note: 'It happens one millisecond after the current moment.',
   do: 'Do it',
   optional: '{key} (may be empty)',
-  notJson: 'This is not JSON.',
+  notJson: 'this is not valid JSON',
   'group.work': 'Apps, tasks and processes',
   'group.frameworks': 'Schedulers',
   'group.operator': 'Master, roles and reservations',
@@ -44,4 +44,7 @@ export default {
   'key.byMs': 'Later by, ms',
   'key.message': 'Id of the message',
   'key.deliverMs': 'Arrives at, ms',
+  invalid: 'Check “{field}”: {why}.',
+  notNow: '{name} (not possible now)',
+  'key.step': 'Step that fails',
 } as const

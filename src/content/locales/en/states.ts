@@ -19,7 +19,7 @@ export default {
   'phase.lost': 'lost',
   'state.notStarted': 'not started',
   'state.gone': 'gone',
-  'state.cpus': '{used}/{total} CPU',
+  'state.cpus': '{used}/{total} CPU used',
   'state.alive': { one: '{count} running', other: '{count} running' },
   'state.open': 'watching',
   'state.absent': 'unknown',

@@ -8,7 +8,6 @@ export default {
   'act.scale': '扩缩',
   'act.kill': '终止',
   'act.faults': '故障',
-  'act.noMarathon': '此场景中没有 Marathon，因此没有应用。',
   'refusal.nothing': '没有可以撤销的操作',
   'act.crash': '崩溃…',
   'act.cut': '断开链路…',
@@ -35,4 +34,6 @@ export default {
   'refusal.noCause': '没有什么引起它',
   'refusal.noEffect': '它还没有引起任何消息',
   'act.more': '更多…',
+  'act.submit.job': '提交作业',
+  'act.submit.process': '提交进程',
 } satisfies Translation<typeof en>

@@ -72,7 +72,7 @@ export default {
   'command.copyLink': '复制此刻的链接',
   'command.share': '此刻的链接、图片和文件',
   'command.escape': '关闭，或取消选择',
-  'command.submit': '提交应用',
+  'command.submit': '提交应用、作业或进程',
   'command.faults': '对所选对象制造故障',
   'command.operate': '其他操作：权重、配额、代理节点、任务、进程',
   'command.why': '应用为什么在等待？',

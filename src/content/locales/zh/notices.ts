@@ -49,4 +49,6 @@ export default {
   'notice.live': '有程序正在与实时集群通信。',
   'notice.live.watch': '观看',
   'notice.live.refused': '集群拒绝了此操作：{message}',
+  'notice.actionImpossible': '“{action}”没有生效：{why}。',
+  'notice.actionRefused': '“{action}”被拒绝，状态码 {status}：{why}。',
 } satisfies Translation<typeof en>

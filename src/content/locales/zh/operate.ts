@@ -7,7 +7,7 @@ export default {
   note: '它发生在当前时刻之后的一毫秒。',
   do: '执行',
   optional: '{key}（可为空）',
-  notJson: '这不是 JSON。',
+  notJson: '这不是有效的 JSON',
   'group.work': '应用、任务与进程',
   'group.frameworks': '调度器',
   'group.operator': '管理节点、角色与预留',
@@ -46,4 +46,7 @@ export default {
   'key.byMs': '推迟（毫秒）',
   'key.message': '消息的 id',
   'key.deliverMs': '送达时刻（毫秒）',
+  invalid: '请检查“{field}”：{why}。',
+  notNow: '{name}（现在不可用）',
+  'key.step': '失败的步骤',
 } satisfies Translation<typeof en>

@@ -40,6 +40,7 @@ export const words = {
   message,
   messageShort: (look, dialect) =>
     message(look, dialect).replace('resource ', '').replace('task status ', '').split(' ')[0],
+  detailed: () => [],
   laneName,
   laneDetail: (lane) => (lane.role === 'scheduler' ? title(lane.id) : ''),
   laneShort: (lane) =>

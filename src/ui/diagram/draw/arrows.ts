@@ -9,6 +9,7 @@ import type { CrowdLayer, Seen } from './crowd.ts'
 import { isCrowded } from './crowded.ts'
 import type { Frame } from './frame.ts'
 import { Inputs } from './inputs.ts'
+import { isDim } from './isDim.ts'
 import type { Pen } from './pen.ts'
 import { Pool, type Pooled } from './pool.ts'
 import type { Ride } from './riders.ts'
@@ -116,12 +117,20 @@ export class Arrows {
     const span = { top: top - frame.origin, bottom: bottom - frame.origin }
     node.root.attr('data-dim', isDim(arrow, frame) ? '' : null)
     node.root.attr('data-new', isNew(arrow, frame) ? '' : null)
+    node.root.attr('data-subject', arrow.sent === frame.subject ? '' : null)
+    node.root.attr('style', colorStyle(arrow, frame))
     const { phase, head, stub, transitive, look, from, to } = arrow
     const place = [ends.x0, ends.y0, ends.x1, ends.y1, span.top, span.bottom]
     if (!node.inputs.areSame(...place, phase, head, stub, transitive, look, from, to, dots))
       putShape(node, arrow, ends, span, dots)
     putBand(node, arrow, ends, frame)
   }
+}
+
+/** Inline style that gives an arrow or its label the colour of its app. */
+export function colorStyle(arrow: Arrow, { meanings }: Frame): string | null {
+  const color = meanings.colorOf(arrow)
+  return color === null ? null : `--kind:${color}`
 }
 
 function putShape(node: ArrowNode, arrow: Arrow, ends: Ends, span: Span, dots: boolean): void {
@@ -184,7 +193,7 @@ class LateCrowd {
  * Whether an arrow is drawn separately from the crowd: selected, hovered and new arrows, and flights if they are few.
  */
 function isAlone(arrow: Arrow, frame: Frame, few: boolean): boolean {
-  if (arrow.sent === frame.selection || arrow.sent === frame.hovered) return true
+  if (arrow.sent === frame.selection || arrow.sent === frame.hovered || arrow.sent === frame.subject) return true
   return (few && arrow.phase === 'flying') || isNew(arrow, frame)
 }
 
@@ -231,17 +240,12 @@ function putDots(node: ArrowNode, arrow: Arrow, ends: Ends, dots: boolean): void
 function putBand(node: ArrowNode, arrow: Arrow, ends: Ends, frame: Frame): void {
   const selected = frame.selection === arrow.sent
   const hovered = frame.hovered === arrow.sent
-  const match = frame.matches?.has(arrow.sent) ?? false
+  const match = arrow.sent === frame.subject || (frame.matches?.has(arrow.sent) ?? false)
   const band = node.part('band', 'path', arrowsStyles.band, selected || hovered || match)
   if (!band) return
   band.attr('d', `M${ends.x0} ${ends.y0}L${ends.x1} ${ends.y1}`)
   band.attr('data-state', selected ? 'selected' : hovered ? 'hovered' : 'match')
   band.attr('data-how', frame.matches instanceof Map ? (frame.matches.get(arrow.sent) ?? null) : null)
-}
-
-function isDim(arrow: Arrow, { cone, selection }: Frame): boolean {
-  if (!cone || selection === arrow.sent) return false
-  return !cone.past.has(arrow.sent) && !cone.future.has(arrow.sent)
 }
 
 /** Whether rows are high enough for dots. */

@@ -2,6 +2,7 @@
 import type { Scene } from '#derive/diagram/geometry.ts'
 import type { Layout } from '#derive/diagram/layout.ts'
 import type { ViewOptions } from '#derive/view.ts'
+import type { Meanings } from '../meanings.ts'
 import type { DiagramWords } from '../types.ts'
 
 /** Causal past and future of the selected or hovered message, which are highlighted. Ordinals of `sent` records. */
@@ -26,6 +27,9 @@ export interface Frame {
   readonly picked: readonly [top: number, bottom: number] | null
   readonly selection: number | null
   readonly hovered: number | null
+  /** The message that a lesson points at. */
+  readonly subject: number | null
+  readonly meanings: Meanings
   readonly matches: ReadonlySet<number> | ReadonlyMap<number, string> | null
   readonly cone: Cone | null
   /** Progress (0..1) of the animation after a change of lanes or depth; 1 at rest. */

@@ -5,11 +5,12 @@ import type { Arrows } from './arrows.ts'
 import type { Ends } from './arrowShape.ts'
 import { isCrowded } from './crowded.ts'
 import type { Frame } from './frame.ts'
+import { isDim } from './isDim.ts'
 import { type Area, type Box, boxAt } from './labelBox.ts'
 import { countedText, fitted, placedLabels, type Label, type Wanted } from './labels.ts'
 import { type Counted, marginRows } from './marginRows.ts'
 import type { WidthOf } from './measure.ts'
-import { LabelNode } from './labelNode.ts'
+import { badgeWidth, LabelNode } from './labelNode.ts'
 import type { Pen } from './pen.ts'
 import { Pool } from './pool.ts'
 import type { RiderBox } from './riders.ts'
@@ -26,6 +27,9 @@ const END_PX = 10
 const WRITTEN_PX = 8
 const CHIP_HALVES_PX = [6, 16] as const
 
+/** Distance of a label in the margin from the right edge. */
+const EDGE_PX = 4
+
 interface Row {
   readonly arrow: Arrow
   readonly text: string
@@ -39,6 +43,7 @@ export class LabelLayer {
   private readonly widthOf: WidthOf
   private placed: Label[] = []
   private signature = ''
+  private meanings: Frame['meanings'] | null = null
   /** Boxes of the labels of delivered messages. */
   readonly boxes: RiderBox[] = []
 
@@ -66,16 +71,23 @@ export class LabelLayer {
   private placement(frame: Frame, chips: readonly RiderBox[], written: readonly RiderBox[]): readonly Label[] {
     const { scene, view, words, selection } = frame
     const signature = signatureOf(frame)
-    if (signature === this.signature) return this.placed
+    if (signature === this.signature && frame.meanings === this.meanings) return this.placed
+    this.meanings = frame.meanings
     this.signature = signature
     const few = !isCrowded(frame)
     const wanted: Wanted[] = []
     for (const arrow of scene.arrows) {
-      const must = arrow.sent === selection
+      const must = arrow.sent === selection || arrow.sent === frame.subject
       if (!must && (!few || arrow.stub)) continue
       const { look } = arrow
       const short = words.messageShort(look, view.dialect)
-      wanted.push({ arrow, text: words.message(look, view.dialect), short, must })
+      wanted.push({
+        arrow,
+        text: words.message(look, view.dialect),
+        short,
+        must,
+        detailed: frame.meanings.labelsOf(arrow),
+      })
     }
     const boxOf = ({ left, top, width }: RiderBox, middle: number): Box => {
       const half = width / 2
@@ -85,7 +97,12 @@ export class LabelLayer {
       ...written.map((text) => boxOf(text, WRITTEN_PX)),
       ...chips.flatMap((chip) => CHIP_HALVES_PX.map((middle) => boxOf(chip, middle))),
     ]
-    this.placed = placedLabels(wanted, this.widthOf, { stripe: stripeOf(frame), bars: barsOf(frame), written: taken })
+    this.placed = placedLabels(wanted, this.widthOf, {
+      stripe: stripeOf(frame),
+      bars: barsOf(frame),
+      written: taken,
+      span: [frame.layout.timeRight, frame.layout.width],
+    })
     return this.placed
   }
 
@@ -103,11 +120,9 @@ export class LabelLayer {
         if (!ends) return
         this.boxes.push(...labelBoxes(ends, label))
         node.box.shown(false)
-        node.say(label.arrow.step, countedText(label.text, arrivedOf(label)), label.arrow.copy)
-        node.text
-          .attr('text-anchor', 'middle')
-          .attr('y', label.side === 'above' ? -7 : 16)
-          .attr('x', 0)
+        const { step, copy } = label.arrow
+        const text = countedText(label.text, arrivedOf(label))
+        node.say({ step, text, copy }, -(badgeWidth(step) + this.widthOf(text)) / 2, label.side === 'above' ? -7 : 16)
         node.root.attr('data-dim', label.arrows.every((arrow) => isDim(arrow, frame)) ? '' : null)
         node.root.attr('transform', alongTransform(ends, label.along))
       },
@@ -120,14 +135,13 @@ export class LabelLayer {
     if (narrow && !isCrowded(frame)) {
       for (const arrow of frame.scene.arrows) {
         if (arrow.stub) continue
-        const text = frame.words.messageShort(arrow.look, frame.view.dialect)
         const middle = (arrow.y0 + arrow.y1) / 2
         // The chip of the now rule is also in the margin.
         const y = Math.abs(middle - frame.scene.nowY) < CHIP_PX ? besideNow : middle
-        rows.push({ arrow, text, y: y - frame.origin })
+        rows.push({ arrow, text: this.marginText(frame, arrow, y), y: y - frame.origin })
       }
     }
-    const kept = marginRows(rows, 15, frame.scene.nowY - CHIP_PX - frame.origin).map((row) => this.inMargin(frame, row))
+    const kept = marginRows(rows, 16, frame.scene.nowY - CHIP_PX - frame.origin).map((row) => this.inMargin(frame, row))
     const led = kept.filter(({ x }) => x === frame.layout.marginLeft)
     this.leaders.attr('d', led.map(({ x, y }) => `M${x - 10} ${y.toFixed(1)}h6`).join(''))
     this.margin.draw(
@@ -135,18 +149,25 @@ export class LabelLayer {
       ({ arrow }) => arrow.key,
       (node, { arrow, text, x, y }) => {
         node.box.shown(false)
-        node.say(arrow.step, text, arrow.copy)
-        node.text.attr('text-anchor', 'start').attr('x', 0).attr('y', 4)
+        node.say({ step: arrow.step, text, copy: arrow.copy }, 0, 4)
         node.root.attr('data-dim', isDim(arrow, frame) ? '' : null)
         node.root.attr('transform', `translate(${x} ${y.toFixed(1)})`)
       },
     )
   }
 
+  /** The most informative label that fits beside the drawing at a height of the run. */
+  private marginText(frame: Frame, arrow: Arrow, y: number): string {
+    const { width, marginLeft } = frame.layout
+    const room = width - EDGE_PX - badgeWidth(arrow.step) - Math.min(marginLeft, freeFrom(frame, y))
+    const detailed = frame.meanings.labelsOf(arrow).find((text) => this.widthOf(text) <= room)
+    return detailed ?? frame.words.messageShort(arrow.look, frame.view.dialect)
+  }
+
   /** Text and position of a row. A long text begins left of the margin, as far as nothing is drawn there. */
   private inMargin(frame: Frame, { arrow, text, y, count }: Counted<Row>): Row & { readonly x: number } {
     const { width, marginLeft } = frame.layout
-    const end = width - (arrow.step > 0 ? 22 : 4) - this.widthOf(countedText('', count))
+    const end = width - EDGE_PX - badgeWidth(arrow.step) - this.widthOf(countedText('', count))
     const x = Math.min(marginLeft, Math.max(Math.floor(end - this.widthOf(text)), freeFrom(frame, y + frame.origin)))
     return { arrow, x, y, text: countedText(fitted(text, end - x, this.widthOf), count) }
   }
@@ -199,10 +220,10 @@ function areaOf({ x, slot, y0 }: Pick<OfferBar, 'x' | 'slot' | 'y0'>, bottom: nu
   return { left: middle - HALF_BAR_PX, right: middle + HALF_BAR_PX, top: y0, bottom: bottom + END_PX }
 }
 
-function signatureOf({ scene, view, layout, selection, words }: Frame): string {
+function signatureOf({ scene, view, layout, selection, subject, words }: Frame): string {
   let sum = 0
   for (const arrow of scene.arrows) sum = (sum * 31 + arrow.key * 7 + arrow.y1 + arrow.y0 + arrow.x1) % 4_294_967_291
-  return `${sum} ${scene.arrows.length} ${view.dialect} ${layout.width} ${selection} ${words.now}`
+  return `${sum} ${scene.arrows.length} ${view.dialect} ${layout.width} ${selection} ${subject} ${words.now}`
 }
 
 /** Height that a slanted label may climb within one of its upright boxes. */
@@ -226,9 +247,4 @@ function alongTransform({ x0, y0, x1, y1 }: Ends, along: number): string {
   const angle = (Math.atan2(y1 - y0, x1 - x0) * 180) / Math.PI
   const upright = angle > 90 ? angle - 180 : angle < -90 ? angle + 180 : angle
   return `translate(${x.toFixed(1)} ${y.toFixed(1)}) rotate(${upright.toFixed(1)})`
-}
-
-function isDim(arrow: Arrow, { cone, selection }: Frame): boolean {
-  if (!cone || selection === arrow.sent) return false
-  return !cone.past.has(arrow.sent) && !cone.future.has(arrow.sent)
 }

@@ -4,6 +4,7 @@
  */
 import type { Arrow } from '#derive/diagram/geometry.ts'
 import { type Area, type Box, boxAt, covers, isIn, type Side, struckBy, touchesDot } from './labelBox.ts'
+import { badgeWidth } from './labelNode.ts'
 
 export interface Label {
   /** The arrow along which the label is written. */
@@ -22,12 +23,16 @@ export interface Label {
 const ENDS = 32
 /** Length by which a long name may exceed a short line. */
 const OVERHANG = 16
+/** Length by which a label with details may exceed its line. */
+const DETAIL_OVERHANG = 44
 
 export interface Wanted {
   readonly arrow: Arrow
   readonly text: string
   /** A short form of one or two words, used if the text does not fit. */
   readonly short?: string
+  /** Labels with details, the most informative first; tried before `text`. */
+  readonly detailed?: readonly string[]
   readonly must: boolean
 }
 
@@ -46,9 +51,9 @@ export function fitted(text: string, room: number, widthOf: WidthOf): string {
   return low < 4 ? '' : `${text.slice(0, low)}…`
 }
 
-/** The text of a label that names several arrows. */
+/** The text of a label that names several arrows. The count follows the name, not the details. */
 export function countedText(text: string, count: number): string {
-  return count > 1 ? `${text} × ${count}` : text
+  return count > 1 ? text.replace(/: |：|$/, (colon) => ` × ${count}${colon}`) : text
 }
 
 /** Share of a text that other lines may cross if there is no better position. */
@@ -70,6 +75,8 @@ export interface Taken {
   readonly bars?: readonly Area[]
   /** Texts that are already written. */
   readonly written?: readonly Box[]
+  /** Left and right edge of the room for labels. */
+  readonly span?: readonly [left: number, right: number]
 }
 
 /** Places labels; `wanted` is sorted by start. Cost: linear in the number of labels at similar heights. */
@@ -100,6 +107,15 @@ function runsOf(wanted: readonly Wanted[]): Wanted[][] {
   return runs
 }
 
+function lengthOf({ x0, y0, x1, y1 }: Arrow): number {
+  return Math.hypot(x1 - x0, y1 - y0)
+}
+
+/** Arrows that may carry the label of a run. Above the first and below the last there is no other arrow of the run. */
+function hostsOf(run: readonly Wanted[]): readonly Wanted[] {
+  return [run[0] as Wanted, run.at(-1) as Wanted, ...run.slice(1, -1)]
+}
+
 class Placing {
   readonly labels: Label[] = []
   private readonly boxes: Box[]
@@ -114,34 +130,59 @@ class Placing {
     this.taken = taken
   }
 
-  /** Places a label for each arrow of a run, or one for all of them. */
+  /** Places a label for each arrow of a run, or one for all of them; with details if there is room for them. */
   place(run: readonly Wanted[]): void {
-    const single = run.flatMap((wanted) => this.put(wanted, [wanted]) ?? [])
+    if (run.some(({ detailed = [] }) => detailed.length > 0)) {
+      const before = this.labels.length
+      if (run.every((wanted) => this.putDetailed(wanted, [wanted]))) return
+      this.takeBack(this.labels.length - before)
+      if (run.length > 1 && hostsOf(run).some((wanted) => this.putDetailed(wanted, run))) return
+    }
+    const single = run.filter((wanted) => this.putDetailed(wanted, [wanted]) ?? this.putName(wanted, [wanted]))
     if (single.length === run.length || run.length === 1) return
-    const [labels, boxes] = [
-      this.labels.splice(-single.length, single.length),
-      this.boxes.splice(-single.length, single.length),
-    ]
-    // Above the first arrow or below the last one there is no other arrow of the run.
-    const hosts = [run[0] as Wanted, run.at(-1) as Wanted, ...run.slice(1, -1)]
-    if (hosts.some((wanted) => this.put(wanted, run))) return
+    const [labels, boxes] = this.takeBack(single.length)
+    if (hostsOf(run).some((wanted) => this.putName(wanted, run))) return
     this.labels.push(...labels)
     this.boxes.push(...boxes)
   }
 
+  /** Removes the newest labels, and returns them with their boxes. */
+  private takeBack(count: number): readonly [Label[], Box[]] {
+    return [this.labels.splice(-count, count), this.boxes.splice(-count, count)]
+  }
+
+  /** Width of a label besides its text: the badge, and the number of arrows. */
+  private extraWidth({ arrow }: Wanted, run: readonly Wanted[]): number {
+    return badgeWidth(arrow.step) + this.widthOf(countedText('', run.length))
+  }
+
+  /** Writes the most informative label that fits and is true of all arrows of a run. */
+  private putDetailed(wanted: Wanted, run: readonly Wanted[]): Label | null {
+    const room = lengthOf(wanted.arrow) + DETAIL_OVERHANG - this.extraWidth(wanted, run)
+    const texts = (wanted.detailed ?? []).filter(
+      (text) => this.widthOf(text) <= room && run.every(({ detailed }) => detailed?.includes(text)),
+    )
+    return this.put({ ...wanted, must: false }, run, texts)
+  }
+
   /** Writes the name of all arrows of a run along one of them: in full, else its short form, else its beginning. */
-  private put(wanted: Wanted, run: readonly Wanted[]): Label | null {
-    const { arrow, text, short = text, must } = wanted
-    const length = Math.hypot(arrow.x1 - arrow.x0, arrow.y1 - arrow.y0)
-    const others = arrow.step > 0 ? this.widthOf(String(arrow.step)) + 5 : 0
-    const more = others + this.widthOf(countedText('', run.length))
+  private putName(wanted: Wanted, run: readonly Wanted[]): Label | null {
+    const { text, short = text } = wanted
+    const length = lengthOf(wanted.arrow)
+    const more = this.extraWidth(wanted, run)
     const texts = new Set([
       ...[text, short].filter((each) => this.widthOf(each) + more <= length - ENDS),
       ...[length + OVERHANG, length * 0.7, length * 0.45].map((room) => fitted(short, room - more, this.widthOf)),
     ])
     texts.delete('')
+    return this.put(wanted, run, texts)
+  }
+
+  /** Writes the first of the texts for which there is a place. */
+  private put(wanted: Wanted, run: readonly Wanted[], texts: Iterable<string>): Label | null {
+    const { arrow, must } = wanted
     for (const shown of texts) {
-      const width = this.widthOf(shown) + more
+      const width = this.widthOf(shown) + this.extraWidth(wanted, run)
       const place = this.placeOf(arrow, width) ?? (must ? PLACES[0] : undefined)
       if (!place) continue
       const [side, along] = place
@@ -157,11 +198,12 @@ class Placing {
    * The first free position; else one between the bars; else one that another line crosses, which the text interrupts.
    */
   private placeOf(arrow: Arrow, width: number): Place | undefined {
-    const { stripe, bars = [] } = this.taken
+    const { stripe, bars = [], span: [left, right] = [-Infinity, Infinity] } = this.taken
     let betweenBars: Place | undefined
     let crossed: Place | undefined
     for (const place of PLACES) {
       const box = boxAt(arrow, place[0], place[1], width)
+      if (box.x - box.half < left || box.x + box.half > right) continue
       if (!isWithin(box, arrow, place[1]) || this.boxes.some((other) => covers(other, box))) continue
       const struck = this.struck(arrow, box)
       if (struck >= CROSSED) continue

@@ -2,10 +2,10 @@
 import type { Arrow } from '#derive/diagram/geometry.ts'
 import arrowsStyles from './arrows.module.css'
 import tones from '../tones.module.css'
-import type { Arrows } from './arrows.ts'
+import { type Arrows, colorStyle } from './arrows.ts'
 import type { Ends } from './arrowShape.ts'
 import type { Frame } from './frame.ts'
-import { LabelNode } from './labelNode.ts'
+import { badgeWidth, LabelNode } from './labelNode.ts'
 import type { WidthOf } from './measure.ts'
 import type { Pen } from './pen.ts'
 import { Pool, type Pooled } from './pool.ts'
@@ -13,6 +13,8 @@ import { Pool, type Pooled } from './pool.ts'
 const MOST_RIDERS = 8
 const HEIGHT = 24
 const GAP = 18
+const PADDING_PX = 10
+const MAX_TEXT_PX = 300
 /** Width of the axis labels, with room for a due time next to them. */
 const AXIS_PX = 150
 /** Half the width of a filter's clock. */
@@ -130,7 +132,7 @@ export class Riders {
     this.boxes.draw(
       placed,
       ({ arrow }) => arrow.key,
-      (node, riding) => putRider(node, riding),
+      (node, riding) => putRider(node, riding, frame),
     )
     this.dues.draw(
       dues,
@@ -157,8 +159,9 @@ export class Riders {
     const riding: Riding[] = []
     for (const { arrow, count, x, y } of wished) {
       const name = frame.words.message(arrow.look, frame.view.dialect)
-      const text = count === 1 ? name : `${name} × ${count}`
-      const width = this.widthOf(text) + (arrow.step > 0 ? this.widthOf(String(arrow.step)) + 5 : 0) + 20
+      const detailed = count === 1 && frame.meanings.labelsOf(arrow).find((one) => this.widthOf(one) <= MAX_TEXT_PX)
+      const text = count === 1 ? detailed || name : `${name} × ${count}`
+      const width = this.widthOf(text) + badgeWidth(arrow.step) + 2 * PADDING_PX
       const taken = [...crowd.taken, ...riding.map(({ box }) => box)]
       const wish = { x, y, rightward: arrow.x1 >= arrow.x0, width, isLow: isAcrossOffers(arrow, frame) }
       const box = riderBox(wish, taken, limits)
@@ -178,15 +181,12 @@ function rides(flying: readonly Arrow[], frame: Frame, arrows: Arrows): Ride[] {
   })
 }
 
-function putRider(node: LabelNode, { arrow, box, text }: Riding): void {
+function putRider(node: LabelNode, { arrow, box, text }: Riding, frame: Frame): void {
+  node.root.attr('style', colorStyle(arrow, frame))
   node.root.attr('class', `${arrowsStyles.label} ${tones[arrow.look.kind]}`)
   node.root.attr('transform', `translate(${box.left.toFixed(1)} ${box.top.toFixed(1)})`)
   node.box.shown(true).attr('width', box.width).attr('height', HEIGHT).attr('rx', 6)
-  node.say(arrow.step, text, false)
-  node.text
-    .attr('text-anchor', 'middle')
-    .attr('x', box.width / 2)
-    .attr('y', 16)
+  node.say({ step: arrow.step, text, copy: false }, PADDING_PX, 16)
 }
 
 /** Whether a flight crosses the stripe with the offers. */

@@ -7,24 +7,35 @@ type Command =
   | readonly ['Z']
   | readonly ['O', x: number, r: number]
 
+const KITE: readonly Command[] = [['M', -14, 0], ['L', -10, -5.5], ['L', 1, 0], ['L', -10, 5.5], ['Z']]
+const DART: readonly Command[] = [['M', -12, -5.5], ['L', 0.5, 0], ['L', -12, 5.5], ['L', -8, 0], ['Z']]
+
+/** The head of a message, or the sign at the end of a declined offer. */
+type Shape = Glyph | 'slashed'
+
 /** `O` is a circle around (x, 0). */
-const SHAPES: Readonly<Record<Glyph, readonly Command[]>> = {
+const SHAPES: Readonly<Record<Shape, readonly Command[]>> = {
   arrow: [['M', -11, -5.5], ['L', 0.5, 0], ['L', -11, 5.5], ['Z']],
   open: [['M', -10, -4.5], ['L', -0.5, 0], ['L', -10, 4.5], ['Z']],
-  diamond: [['M', -12, 0], ['L', -5.5, -5.5], ['L', 1, 0], ['L', -5.5, 5.5], ['Z']],
-  hollowDiamond: [['M', -12, 0], ['L', -5.5, -5.5], ['L', 1, 0], ['L', -5.5, 5.5], ['Z']],
+  diamond: KITE,
+  hollowDiamond: KITE,
+  barred: [['M', -9, -4.5], ['L', -0.5, 0], ['L', -9, 4.5], ['Z'], ['M', -12.5, -5.5], ['L', -12.5, 5.5]],
+  dart: DART,
+  hollowDart: DART,
+  crossed: [
+    ['M', -8, -5],
+    ['L', 0, 0],
+    ['L', -8, 5],
+    ['Z'],
+    ['M', -18, -3.5],
+    ['L', -11, 3.5],
+    ['M', -18, 3.5],
+    ['L', -11, -3.5],
+  ],
   slashed: [
     ['O', -5, 5],
     ['M', -8.5, 3.5],
     ['L', -1.5, -3.5],
-  ],
-  disc: [['O', -4.5, 4.5]],
-  ring: [['O', -4.5, 4.5]],
-  cross: [
-    ['M', -9, -4.5],
-    ['L', 0, 4.5],
-    ['M', -9, 4.5],
-    ['L', 0, -4.5],
   ],
 }
 
@@ -41,7 +52,7 @@ export interface Pose {
  * Path of a rotated and positioned head. The coordinates are computed here instead of using `transform`: the browser
  * handles each transformed node singly when it assigns layers, which costs 2 ms a frame for 300 of them.
  */
-export function headPath(glyph: Glyph, { x, y, ux, uy }: Pose, scale = 1): string {
+export function headPath(glyph: Shape, { x, y, ux, uy }: Pose, scale = 1): string {
   const at = (dx: number, dy: number): string => {
     const px = x + (dx * ux - dy * uy) * scale
     const py = y + (dx * uy + dy * ux) * scale
@@ -59,7 +70,7 @@ export function headPath(glyph: Glyph, { x, y, ux, uy }: Pose, scale = 1): strin
   return path
 }
 
-export const FILLED: ReadonlySet<Glyph> = new Set(['arrow', 'diamond', 'disc'])
+export const FILLED: ReadonlySet<Glyph> = new Set(['arrow', 'diamond', 'dart'])
 
 export const CROSS = crossAt(0, 0)
 
@@ -95,8 +106,8 @@ export const SIGNS: Readonly<Record<Glyph, string>> = {
   open: '▷',
   diamond: '◆',
   hollowDiamond: '◇',
-  slashed: '⊘',
-  disc: '●',
-  ring: '○',
-  cross: '✕',
+  barred: '⊘',
+  dart: '➤',
+  hollowDart: '➢',
+  crossed: '✕',
 }

@@ -24,9 +24,8 @@ export function BreakMenu(): ReactNode {
   const words = useWords()
   const { t } = words
   const say = useWords(LAB_TEXTS).t
-  const form = (name: DialogName, label: string, refused: string | null = null): MenuAction => ({
+  const form = (name: DialogName, label: string): MenuAction => ({
     label,
-    refused,
     run: () => openDialog(app.panels, name),
   })
   const groups = (): readonly MenuGroup[] => {
@@ -44,7 +43,7 @@ export function BreakMenu(): ReactNode {
       {
         items: [
           form('kill', t('act.kill')),
-          form('scale', t('act.scale'), hasApps ? null : t('act.noMarathon')),
+          ...(hasApps ? [form('scale', t('act.scale'))] : []),
           form('operate', t('act.more')),
         ],
       },

@@ -1,50 +1,24 @@
-/** A row of the app list: name, state, a “Why?” button while the app waits, and a menu. */
+/** A row of the app list: name, state, “Why?” while the app waits, and a menu. A click selects the app and lists its tasks. */
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { AppAt } from '#derive/panels/seriesIndex.ts'
-import { openDialog } from '#store/session/openPanels.ts'
-import { type ReactNode, useState } from 'react'
-import { labelWith } from '../../acting/actionLabel.ts'
-import { perform } from '../../acting/perform.ts'
+import { isHighlighted } from '#store/session/highlight.ts'
+import { type CSSProperties, type ReactNode, useState } from 'react'
+import { kindOf } from '../../acting/fitting.ts'
+import { appActions } from '../../acting/workMenus.ts'
 import { IconButton } from '../../widgets/Button.tsx'
-import { useApp, useWords } from '../../widgets/context.ts'
+import { useApp, useBranch, useWords } from '../../widgets/context.ts'
 import { MenuButton, type MenuGroup } from '../../widgets/Menu.tsx'
-import { agentName, frameworkName } from '../../widgets/names.ts'
+import { frameworkName } from '../../widgets/names.ts'
+import { useHighlight } from '../../widgets/useHighlight.ts'
+import { useOwnerColor } from '../../widgets/useOwnerColor.ts'
 import { appName } from './appName.ts'
 import styles from './apps.module.css'
 import { type AppState, clauseOf, standingOf } from './clause.ts'
 import { Broken, Mark } from './Mark.tsx'
+import { ProcessButtons } from './ProcessButtons.tsx'
 import { needsOf } from './status.ts'
 import { Tasks } from './Tasks.tsx'
 import { WhyButton } from './WhyButton.tsx'
-
-function appGroups(
-  app: ReturnType<typeof useApp>,
-  words: ReturnType<typeof useWords>,
-  { framework, point }: AppAt,
-): readonly MenuGroup[] {
-  const { t } = words
-  const { id } = point
-  return [
-    {
-      items: [
-        { label: t('apps.scale'), run: () => openDialog(app.panels, 'scale', id) },
-        { label: t('apps.edit'), run: () => openDialog(app.panels, 'submit', id) },
-        {
-          label: labelWith(words, 'restartApp', { name: id }),
-          run: () => void perform(app, words, { do: 'restartApp', framework, app: id }),
-        },
-        {
-          label: labelWith(words, 'resetDelay', { name: id }),
-          run: () => void perform(app, words, { do: 'resetDelay', framework, app: id }),
-        },
-        {
-          label: labelWith(words, 'destroyApp', { name: id }),
-          run: () => void perform(app, words, { do: 'destroyApp', framework, app: id }),
-        },
-      ],
-    },
-  ]
-}
 
 interface Props {
   readonly row: AppAt
@@ -55,20 +29,29 @@ interface Props {
 export function AppRow({ row, state, waits }: Props): ReactNode {
   const app = useApp()
   const words = useWords(APP_TEXTS)
-  const say = useWords(APP_TEXTS).t
-  const [isWide, setWide] = useState(false)
+  const say = words.t
+  const [isOpened, setOpened] = useState(false)
   const { point, framework } = row
   const { title, path } = appName(point.id)
-  const names = { agent: (id: string) => agentName(words, id), framework: frameworkName(framework) }
+  const owner = { framework, app: point.id }
+  const isSelected = isHighlighted(useHighlight().owner, owner)
+  const isWide = isOpened || isSelected
+  const style = { '--owner': useOwnerColor()(owner) } as CSSProperties
+  const isProcess = useBranch((branch) => kindOf(branch.scenario, framework) === 'bcs')
   const needs = needsOf(words, point)
   const groups = (): readonly MenuGroup[] => [
-    { items: [{ label: say('details'), checked: isWide, run: () => setWide(!isWide) }] },
-    ...appGroups(app, words, row),
+    { items: [{ label: say('details'), checked: isOpened, run: () => setOpened(!isOpened) }] },
+    { items: appActions(app, words, row) },
   ]
   return (
-    <li className={styles.app}>
+    <li className={styles.app} style={style} data-app={point.id} data-selected={isSelected || undefined}>
       <Mark standing={standingOf(state)} />
-      <button type="button" className={styles.name} aria-expanded={isWide} onClick={() => setWide(!isWide)}>
+      <button
+        type="button"
+        className={styles.name}
+        aria-pressed={isSelected}
+        onClick={() => app.highlight.toggleOwner(owner)}
+      >
         <Broken text={title} />
       </button>
       <MenuButton
@@ -82,10 +65,11 @@ export function AppRow({ row, state, waits }: Props): ReactNode {
               <Broken text={say('inPath', { path })} />
             </small>
           )}{' '}
-          {clauseOf(say, names, state)}
+          {clauseOf(words, frameworkName(framework), state)}
         </p>
         {waits ? <WhyButton id={point.id} /> : null}
       </div>
+      {isProcess && point.wanted > 0 ? <ProcessButtons row={row} /> : null}
       {isWide ? (
         <div className={styles.more}>
           {needs === '' ? null : <small>{needs}</small>}

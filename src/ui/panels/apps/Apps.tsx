@@ -1,6 +1,6 @@
 /** List of Marathon's apps and of other frameworks' tasks at the cursor: waiting apps first, then apps in trouble. */
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
-import { fits, needOf, unusedAt } from '#derive/panels/room.ts'
+import { unusedAt } from '#derive/panels/room.ts'
 import { type AppAt, appsAt, tasksAt } from '#derive/panels/seriesIndex.ts'
 import { instancesOf, isWaiting, troubleOf } from '#derive/why/instances.ts'
 import type { Moment } from '#derive/why/moment.ts'
@@ -13,6 +13,7 @@ import { AppRow } from './AppRow.tsx'
 import styles from './apps.module.css'
 import { type AppState, STANDINGS, standingOf } from './clause.ts'
 import { Frameworks } from './Frameworks.tsx'
+import { obstacleOf } from './obstacle.ts'
 import { statusOf } from './status.ts'
 
 interface Row {
@@ -26,12 +27,11 @@ function rowsAt(moment: Moment, apps: readonly AppAt[]): readonly Row[] {
   const free = apps.some(({ point }) => point.queued > 0) ? unusedAt(moment.trace, moment.ordinal) : []
   const rows = apps.map((row): Row => {
     const instances = instancesOf(moment, row)
-    const need = needOf(row)
     const state: AppState = {
       status: statusOf(row.point),
       instances,
       trouble: troubleOf(moment, row.framework, instances),
-      hasRoom: need === null || free === null || free.some((rest) => fits(rest, need)),
+      obstacle: obstacleOf(moment, row, free),
     }
     const waits = isWaiting(moment, row.framework, instances) && standingOf(state) !== 'starts'
     return { row, state, waits }

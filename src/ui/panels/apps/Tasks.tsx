@@ -2,8 +2,7 @@
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { AppTask } from '#model/trace/series.ts'
 import type { ReactNode } from 'react'
-import { labelWith } from '../../acting/actionLabel.ts'
-import { perform } from '../../acting/perform.ts'
+import { taskActions } from '../../acting/workMenus.ts'
 import { IconButton } from '../../widgets/Button.tsx'
 import { useApp, useWords } from '../../widgets/context.ts'
 import { MenuButton, type MenuGroup } from '../../widgets/Menu.tsx'
@@ -43,28 +42,8 @@ function TaskRow({
   const words = useWords(APP_TEXTS)
   const { t, maybe } = words
   const state = maybe(`condition.${condition}`, {}, condition)
-  const groups = (): readonly MenuGroup[] => [
-    {
-      items: [
-        {
-          label: labelWith(words, 'killTask', { name: shortTask(id) }),
-          run: () => void perform(app, words, { do: 'killTask', framework, task: id }),
-        },
-        {
-          label: labelWith(words, 'failTask', { name: shortTask(id) }),
-          run: () => void perform(app, words, { do: 'failTask', task: id }),
-        },
-        {
-          label: labelWith(words, 'exceedMemory', { name: shortTask(id) }),
-          run: () => void perform(app, words, { do: 'exceedMemory', task: id }),
-        },
-        {
-          label: labelWith(words, 'finishTask', { name: shortTask(id) }),
-          run: () => void perform(app, words, { do: 'finishTask', task: id }),
-        },
-      ],
-    },
-  ]
+  const isRunning = condition.toLowerCase() === 'running'
+  const groups = (): readonly MenuGroup[] => [{ items: taskActions(app, words, { id, framework, isRunning }) }]
   return (
     <li className={styles.task}>
       <span className={styles.taskText}>
@@ -75,10 +54,12 @@ function TaskRow({
           {keptMb === undefined ? null : <span className={styles.kept}>{t('apps.keeps', { mb: keptMb })}</span>}
         </span>
       </span>
-      <MenuButton
-        trigger={<IconButton icon="more" label={t('apps.taskMenu', { name: shortTask(id) })} />}
-        groups={groups}
-      />
+      {agent === null ? null : (
+        <MenuButton
+          trigger={<IconButton icon="more" label={t('apps.taskMenu', { name: shortTask(id) })} />}
+          groups={groups}
+        />
+      )}
     </li>
   )
 }

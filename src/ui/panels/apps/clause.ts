@@ -1,8 +1,12 @@
 /** Describes the state of an app in one clause: the agents on which it runs, or the reason why it does not. */
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
-import type { Say } from '#content/locales/words.ts'
+import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
+import type { Words } from '#content/locales/words.ts'
 import type { Instances, Trouble } from '#derive/why/instances.ts'
 import { isTerminal } from '#model/taskState.ts'
+import { shortageText } from '../../diagram/details.ts'
+import { agentName } from '../../widgets/names.ts'
+import type { Obstacle } from './obstacle.ts'
 import type { AppStatus } from './status.ts'
 
 /** Order of the list: waiting apps, apps in trouble, all others. */
@@ -13,8 +17,7 @@ export interface AppState {
   readonly status: AppStatus
   readonly instances: Instances
   readonly trouble: Trouble | null
-  /** Whether an agent has room for another instance. */
-  readonly hasRoom: boolean
+  readonly obstacle: Obstacle | null
 }
 
 function isStarting({ placed }: Instances): boolean {
@@ -29,44 +32,47 @@ export function standingOf({ instances, trouble }: AppState): Standing {
   return isStarting(instances) ? 'starts' : 'waits'
 }
 
-type SayApp = Say<(typeof APP_TEXTS)['en']>
-
-/** Translated names of agents and frameworks. */
-export interface Names {
-  readonly agent: (id: string) => string
-  readonly framework: string
-}
-
 function placesOf({ placed }: Instances, stage: 'running' | 'launching'): readonly string[] {
   return [...new Set(placed.filter((one) => one.stage === stage && !one.leaves).map(({ agent }) => agent))]
 }
 
-function runningText(say: SayApp, { agent }: Names, instances: Instances): string {
-  const { current: running } = instances
+function runningText(words: Words, instances: Instances): string {
+  const { t } = words.with(APP_TEXTS)
+  const counts = { running: instances.current, wanted: instances.wanted }
   const agents = placesOf(instances, 'running')
   const [only] = agents
-  if (only === undefined) return say('run', { count: running })
-  if (agents.length > 1) return say('runOn', { count: running, agents: agents.length })
-  return running === 1 ? say('runsOn', { agent: agent(only) }) : say('allRunOn', { count: running, agent: agent(only) })
+  if (only === undefined) return t('running', counts)
+  if (agents.length > 1) return t('runningOnSeveral', { ...counts, agents: agents.length })
+  return t('runningOn', { ...counts, agent: agentName(words, only) })
 }
 
-function missingText(say: SayApp, { agent }: Names, { status, instances, hasRoom }: AppState): string {
+function obstacleText(words: Words, obstacle: Obstacle): string {
+  const { t } = words.with(APP_TEXTS)
+  if (obstacle.kind === 'declined') return t('declined', { reason: words.with(ARROW_TEXTS).t(obstacle.reason) })
+  const amounts = obstacle.amounts.flatMap(([reason, amount]) => shortageText(words, reason, `${amount}`) ?? [])
+  return t('noRoom', { amounts: words.list(amounts) })
+}
+
+function missingText(words: Words, { status, instances, obstacle }: AppState): string {
+  const { t } = words.with(APP_TEXTS)
   if (isStarting(instances)) {
     const [only, ...others] = placesOf(instances, 'launching')
-    return only !== undefined && others.length === 0 ? say('startsOn', { agent: agent(only) }) : say('starts')
+    return only !== undefined && others.length === 0 ? t('startsOn', { agent: agentName(words, only) }) : t('starts')
   }
-  if (status === 'Delayed') return say('delayed')
-  return say(hasRoom ? 'offer' : 'noRoom')
+  if (status === 'Delayed') return t('delayed')
+  return obstacle ? obstacleText(words, obstacle) : t('offer')
 }
 
-export function clauseOf(say: SayApp, names: Names, state: AppState): string {
+/** `framework`: the display name of the app's framework. */
+export function clauseOf(words: Words, framework: string, state: AppState): string {
+  const { t } = words.with(APP_TEXTS)
   const { instances, trouble } = state
   const { wanted, current: running } = instances
-  if (trouble !== null) return say(trouble, { framework: names.framework })
-  if (wanted === 0) return say('stopped')
-  if (running >= wanted) return runningText(say, names, instances)
-  const rest = missingText(say, names, state)
-  return running === 0 ? rest : say('someRun', { running, wanted, rest })
+  if (trouble !== null) return t(trouble, { framework })
+  if (wanted === 0) return t('stopped')
+  if (running >= wanted) return runningText(words, instances)
+  const rest = missingText(words, state)
+  return running === 0 ? rest : t('someRun', { running, wanted, rest })
 }
 
 /**

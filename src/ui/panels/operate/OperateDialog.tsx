@@ -3,14 +3,17 @@
  * tasks.
  */
 import { OPERATE_TEXTS } from '#content/locales/features/operate.ts'
-import { appsAt, tasksAt } from '#derive/panels/seriesIndex.ts'
+import type { Words } from '#content/locales/words.ts'
 import { ACTION_NAMES, type ActionName } from '#model/actions/actions.ts'
+import { parseProcess } from '#model/bcs/process.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
-import { executorsAt, standingAt, type ActionDraft } from '#store/session/possible.ts'
-import { currentBranch, type Session } from '#store/session/session.ts'
+import type { ActionDraft } from '#store/session/possible.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type FormEvent, type ReactNode, useId, useMemo, useState } from 'react'
-import { actionBranch } from '../../acting/branchName.ts'
+import { type Cluster, clusterAt } from '../../acting/cluster.ts'
+import { tryAction } from '../../acting/perform.ts'
+import { subjectsOf } from '../../acting/subjects.ts'
 import { Button } from '../../widgets/Button.tsx'
 import { useApp, useWords } from '../../widgets/context.ts'
 import { DialogFrame } from '../../widgets/DialogFrame.tsx'
@@ -18,26 +21,11 @@ import { useIssueText } from '../../widgets/issueText.ts'
 import styles from '../../widgets/form.module.css'
 import { useDraft } from '../../widgets/useDraft.ts'
 import { actionName } from '../../wording/actionName.ts'
-import { type ActField, actGroups, actOf, draftOf, type Present } from './draft.ts'
+import { type ActField, actGroups, actOf, draftOf, SUBJECT_KEYS } from './draft.ts'
+import { WorkDialog } from './WorkDialog.tsx'
 
-const MOST_TASKS = 200
-/**
- * Keys whose value must be an existing object. Other keys also accept new names, such as a role or a component added
- * later.
- */
-const OF_THOSE_THERE = new Set(['framework', 'agent', 'app', 'task', 'executor', 'process'])
-
-function presentAt(session: Session): Present {
-  const { trace, scenario } = currentBranch(session)
-  const { ordinal, at } = session.cursor
-  const apps = appsAt(trace, ordinal)
-  const ofApps = apps.flatMap(({ point }) => point.tasks.map(({ id }) => id))
-  return {
-    agents: standingAt(scenario, at).agents,
-    apps: apps.map(({ point }) => point.id),
-    tasks: [...new Set([...ofApps, ...tasksAt(trace, ordinal, MOST_TASKS).map(({ task }) => task)])],
-    executors: executorsAt(trace, ordinal),
-  }
+function fieldName(words: Words, key: string): string {
+  return words.with(OPERATE_TEXTS).maybe(`key.${key}`, {}, key)
 }
 
 interface FieldProps {
@@ -48,11 +36,10 @@ interface FieldProps {
 
 function Named({ field, text, onText }: FieldProps): ReactNode {
   const { key, type, needed, choices } = field
-  const say = useWords(OPERATE_TEXTS).t
+  const words = useWords(OPERATE_TEXTS)
   const list = useId()
-  const name = `key.${key}`
-  const plain = name in OPERATE_TEXTS.en ? say(name as 'key.agent') : key
-  const label = needed ? plain : say('optional', { key: plain })
+  const plain = fieldName(words, key)
+  const label = needed ? plain : words.t('optional', { key: plain })
   const onChange = (event: { target: { value: string } }): void => onText(event.target.value)
   if (type === 'boolean') {
     return (
@@ -70,7 +57,7 @@ function Named({ field, text, onText }: FieldProps): ReactNode {
       </label>
     )
   }
-  if (choices.length > 0 && OF_THOSE_THERE.has(key)) {
+  if (choices.length > 0 && SUBJECT_KEYS.has(key)) {
     return (
       <label>
         {label}
@@ -104,18 +91,28 @@ function Named({ field, text, onText }: FieldProps): ReactNode {
   )
 }
 
-function Mistakes({ issues }: { readonly issues: readonly ParseIssue[] }): ReactNode {
+/** Each error as a sentence that names its field, and the place within the field's JSON. */
+function Errors({ issues }: { readonly issues: readonly ParseIssue[] }): ReactNode {
+  const words = useWords(OPERATE_TEXTS)
   const issueText = useIssueText()
   if (issues.length === 0) return null
   return (
     <ul className={styles.mistakes} role="alert">
-      {issues.map(({ path, message, cause }) => (
-        <li key={`${path} ${message}`}>
-          <code>{path.replace(/^\/actions\/\d+\/?/, '') || '/'}</code> {issueText({ message, cause })}
-        </li>
-      ))}
+      {issues.map(({ path, message, cause }) => {
+        const [key = '', ...inside] = path.replace(/^\/actions\/\d+\/?/, '').split('/')
+        const field = [key === '' ? words.t('what') : fieldName(words, key), ...inside].join(' › ')
+        return <li key={`${path} ${message}`}>{words.t('invalid', { field, why: issueText({ message, cause }) })}</li>
+      })}
     </ul>
   )
+}
+
+/** Errors in a process's document, which BCS would refuse. */
+function processErrors(action: ActionDraft): readonly ParseIssue[] {
+  const parsed = action.do === 'submitProcess' ? parseProcess(action.process) : null
+  return parsed?.ok === false
+    ? parsed.error.map(({ path, message, cause }) => ({ path: `process${path}`, message, ...(cause ? { cause } : {}) }))
+    : []
 }
 
 /** Parses the texts of a stored draft, by key. */
@@ -134,7 +131,7 @@ interface Operating {
   readonly send: (event: FormEvent) => void
 }
 
-function useOperating(first: ActionName): Operating {
+function useOperating(first: ActionName, cluster: Cluster): Operating {
   const app = useApp()
   const words = useWords()
   const say = useWords(OPERATE_TEXTS).t
@@ -144,15 +141,15 @@ function useOperating(first: ActionName): Operating {
   const { text: kept, setText, clear } = useDraft(`operate ${name}`, () => '{}')
   const written = useMemo(() => writtenIn(kept), [kept])
   const [issues, setIssues] = useState<readonly ParseIssue[]>([])
-  // Read once, as the run does not change while the dialog is open.
-  const [there] = useState(() => presentAt(session))
-  const draft = useMemo(() => draftOf(document, name, there), [document, name, there])
-  const texts = { ...draft?.texts, ...written }
+  const draft = useMemo(() => draftOf(document, name, cluster, written), [document, name, cluster, written])
+  const texts = draft?.texts ?? {}
   const send = (event: FormEvent): void => {
     event.preventDefault()
     const read = actOf(name, draft?.fields ?? [], texts)
     if (!read.ok) return setIssues([{ path: read.key, message: say('notJson') }])
-    const found = app.intents.act(read.act, actionBranch(words, read.act as ActionDraft))
+    const action = read.act as ActionDraft
+    const invalid = processErrors(action)
+    const found = invalid.length > 0 ? invalid : tryAction(app, words, action)
     if (found.length > 0) return setIssues(found)
     clear()
     closeDialog(app.panels)
@@ -175,16 +172,26 @@ function useOperating(first: ActionName): Operating {
   }
 }
 
-export function OperateDialog({ about }: { readonly about: string | null }): ReactNode {
+interface Props {
+  /** `job` or `process` for the short form; else the action that is chosen first. */
+  readonly about: string | null
+}
+
+export function OperateDialog({ about }: Props): ReactNode {
+  return about === 'job' || about === 'process' ? <WorkDialog kind={about} /> : <AllActions about={about} />
+}
+
+function AllActions({ about }: Props): ReactNode {
   const { store, panels } = useApp()
   const words = useWords()
   const { t } = words
   const say = useWords(OPERATE_TEXTS).t
-  const groups = actGroups(currentBranch(store.getState()).document)
-  const wanted = ACTION_NAMES.find((name) => name === about)
-  const { name, choose, fields, texts, write, issues, send } = useOperating(
-    wanted ?? groups[0]?.names[0] ?? 'setWeight',
-  )
+  // Read once, so that the choices stay the same while the dialog is open.
+  const [cluster] = useState(() => clusterAt({ ...currentBranch(store.getState()), ...store.getState().cursor }))
+  const groups = actGroups(cluster.scenario)
+  const possible = groups.flatMap(({ names }) => names).filter((one) => subjectsOf(one, cluster).length > 0)
+  const first = possible.find((one) => one === about) ?? possible[0] ?? 'setWeight'
+  const { name, choose, fields, texts, write, issues, send } = useOperating(first, cluster)
   const actions = (
     <>
       <Button onClick={() => closeDialog(panels)}>{t('dialog.cancel')}</Button>
@@ -208,8 +215,8 @@ export function OperateDialog({ about }: { readonly about: string | null }): Rea
             {groups.map(({ id, names }) => (
               <optgroup key={id} label={say(`group.${id}`)}>
                 {names.map((one) => (
-                  <option key={one} value={one}>
-                    {actionName(words, one)}
+                  <option key={one} value={one} disabled={!possible.includes(one)}>
+                    {possible.includes(one) ? actionName(words, one) : say('notNow', { name: actionName(words, one) })}
                   </option>
                 ))}
               </optgroup>
@@ -224,7 +231,7 @@ export function OperateDialog({ about }: { readonly about: string | null }): Rea
             onText={(text) => write(field.key, text)}
           />
         ))}
-        <Mistakes issues={issues} />
+        <Errors issues={issues} />
         <p className={styles.note}>{say('note')}</p>
       </form>
     </DialogFrame>

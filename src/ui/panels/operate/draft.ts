@@ -2,8 +2,13 @@
 import { DESCRIPTIONS } from '#model/actions/descriptions.ts'
 import type { ActionGroup } from '#model/actions/description.ts'
 import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
+import { LAUNCH_STEPS } from '#model/launchFailures.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
-import { type ActionKey, actionKeys, newAction, possibleActions } from '../editor/actionEdits.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import type { Cluster } from '../../acting/cluster.ts'
+import { fitsScenario } from '../../acting/fitting.ts'
+import { type Subject, subjectsOf } from '../../acting/subjects.ts'
+import { type ActionKey, actionKeys, newAction } from '../editor/actionEdits.ts'
 
 const GROUPS: readonly ActionGroup[] = ['operator', 'work', 'agents', 'frameworks', 'network']
 
@@ -12,21 +17,12 @@ export interface ActGroup {
   readonly names: readonly ActionName[]
 }
 
-/** Actions that the components of this scenario can perform, in groups. */
-export function actGroups(document: ScenarioDocument): readonly ActGroup[] {
-  const possible = possibleActions(document)
-  const names = (Object.keys(DESCRIPTIONS) as ActionName[]).filter((name) => possible.includes(name))
+/** Actions that exist for the frameworks of a scenario, in groups. */
+export function actGroups(scenario: Scenario): readonly ActGroup[] {
+  const names = (Object.keys(DESCRIPTIONS) as ActionName[]).filter((name) => fitsScenario(name, scenario))
   return GROUPS.map((id) => ({ id, names: names.filter((name) => DESCRIPTIONS[name].group === id) })).filter(
     (group) => group.names.length > 0,
   )
-}
-
-/** Ids of the components, apps and tasks that exist at the moment. */
-export interface Present {
-  readonly agents: readonly string[]
-  readonly apps: readonly string[]
-  readonly tasks: readonly string[]
-  readonly executors: readonly string[]
 }
 
 function rolesOf({ roles = {}, frameworks }: ScenarioDocument): readonly string[] {
@@ -34,60 +30,36 @@ function rolesOf({ roles = {}, frameworks }: ScenarioDocument): readonly string[
   return [...new Set([...own, ...Object.keys(roles)])].filter((role) => role !== undefined && role !== '*') as string[]
 }
 
-function frameworksFor({ frameworks }: ScenarioDocument, name: ActionName): readonly string[] {
-  const kinds = ACTIONS[name].frameworks
-  return frameworks.filter(({ kind }) => kinds === undefined || kinds.includes(kind)).map(({ id }) => id)
+/** Suggestions for a key that is no subject of its action; empty if any text is allowed. */
+function suggestionsOf(document: ScenarioDocument, key: string, { agents, apps }: Cluster): readonly string[] {
+  if (key === 'app') return apps.map(({ point }) => point.id)
+  if (key === 'agent') return agents
+  if (key === 'role') return rolesOf(document)
+  if (!['from', 'to', 'of', 'peer'].includes(key)) return []
+  return ['master', ...document.frameworks.flatMap(({ id }) => [`driver:${id}`, id]), ...agents]
 }
 
-function componentsOf({ frameworks }: ScenarioDocument, agents: readonly string[]): readonly string[] {
-  return ['master', ...frameworks.flatMap(({ id }) => [`driver:${id}`, id]), ...agents]
+const OPTIONS: Readonly<Record<string, readonly string[]>> = {
+  step: LAUNCH_STEPS,
+  method: ['POST', 'PUT', 'PATCH', 'DELETE'],
 }
 
-function processesOf({ actions = [] }: ScenarioDocument): readonly string[] {
-  return actions.flatMap((action) => {
-    const metadata = action.do === 'submitProcess' ? action.process['metadata'] : null
-    const name = typeof metadata === 'object' && metadata !== null && 'name' in metadata ? metadata.name : null
-    return typeof name === 'string' ? [name] : []
-  })
-}
-
-/** Possible values of a key; empty if any text is allowed. */
-export function choicesOf(
-  document: ScenarioDocument,
-  name: ActionName,
-  key: string,
-  there: Present,
-): readonly string[] {
-  switch (key) {
-    case 'framework':
-      return frameworksFor(document, name)
-    case 'agent':
-      return there.agents
-    case 'app':
-      return there.apps
-    case 'task':
-      return there.tasks
-    case 'executor':
-      return there.executors
-    case 'process':
-      return processesOf(document)
-    case 'role':
-      return rolesOf(document)
-    case 'from':
-    case 'to':
-    case 'of':
-    case 'peer':
-      return componentsOf(document, there.agents)
-    default:
-      return []
-  }
-}
+/** Keys whose value must be an existing object. Other keys also accept new names. */
+export const SUBJECT_KEYS: ReadonlySet<string> = new Set([
+  'framework',
+  'agent',
+  'app',
+  'task',
+  'executor',
+  'process',
+  'step',
+])
 
 export interface ActField extends ActionKey {
   readonly choices: readonly string[]
 }
 
-/** The keys of an action and their initial texts; null if no component can perform it. */
+/** The keys of an action and their texts; null if the action is not possible now. */
 export interface Draft {
   readonly fields: readonly ActField[]
   readonly texts: Readonly<Record<string, string>>
@@ -98,19 +70,36 @@ function textOf(value: unknown, type: ActionKey['type']): string {
   return type === 'json' ? JSON.stringify(value, null, typeof value === 'object' ? 1 : 0) : String(value)
 }
 
-export function draftOf(document: ScenarioDocument, name: ActionName, there: Present): Draft | null {
+/** `chosen`: the texts that the user has entered. The values of the other keys follow the chosen subject. */
+export function draftOf(
+  document: ScenarioDocument,
+  name: ActionName,
+  cluster: Cluster,
+  chosen: Readonly<Record<string, string>> = {},
+): Draft | null {
   const sample = newAction(document, name, 0)
-  if (!sample) return null
+  const all = subjectsOf(name, cluster)
+  const narrowed = (subjects: readonly Subject[], key: string): readonly Subject[] => {
+    const matching = subjects.filter((subject) => subject[key] === chosen[key])
+    return matching.length > 0 ? matching : subjects
+  }
+  const ofFramework = 'framework' in ACTIONS[name].keys ? narrowed(all, 'framework') : all
+  const [subject] = [...SUBJECT_KEYS].reduce(narrowed, ofFramework)
+  if (!sample || !subject) return null
   const before = document.actions ?? []
-  const keys = actionKeys({ ...document, actions: [...before, sample] }, before.length)
-  const fields = keys.map((key) => ({
-    ...key,
-    choices: key.type === 'text' ? choicesOf(document, name, key.key, there) : [],
-  }))
+  const fields = actionKeys({ ...document, actions: [...before, sample] }, before.length).map((field): ActField => {
+    const { key, type } = field
+    const options = OPTIONS[key]
+    if (options) return { ...field, type: 'text', choices: options }
+    if (type !== 'text') return { ...field, choices: [] }
+    if (!SUBJECT_KEYS.has(key) || !(key in subject)) return { ...field, choices: suggestionsOf(document, key, cluster) }
+    return { ...field, choices: [...new Set((key === 'framework' ? all : ofFramework).map((one) => String(one[key])))] }
+  })
+  const values: Subject = { ...sample, ...subject }
   const texts = fields.map(({ key, type, choices }) => {
-    const value = (sample as unknown as Readonly<Record<string, unknown>>)[key]
-    const known = typeof value === 'string' && choices.length > 0 && !choices.includes(value) ? choices[0] : value
-    return [key, textOf(known, type)] as const
+    // A stored choice may name an app or a task that no longer exists.
+    const isStale = SUBJECT_KEYS.has(key) && choices.length > 0 && !choices.includes(chosen[key] ?? '')
+    return [key, (isStale ? undefined : chosen[key]) ?? textOf(values[key], type)] as const
   })
   return { fields, texts: Object.fromEntries(texts) }
 }

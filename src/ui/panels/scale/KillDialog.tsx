@@ -8,6 +8,7 @@ import { Button } from '../../widgets/Button.tsx'
 import { useApp, useWords } from '../../widgets/context.ts'
 import { DialogFrame } from '../../widgets/DialogFrame.tsx'
 import { shortTask } from '../../widgets/names.ts'
+import { kindOf } from '../../acting/fitting.ts'
 import { perform } from '../../acting/perform.ts'
 import styles from '../../widgets/form.module.css'
 
@@ -37,10 +38,17 @@ const AFTER_KEYS = { again: {}, scale: { scale: true }, wipe: { wipe: true } } a
 
 /** Running tasks: those of apps as known to their Marathon, others as known to the master. */
 function livingTasks(session: Session): readonly Living[] {
-  const { trace } = currentBranch(session)
+  const { trace, scenario } = currentBranch(session)
   const { ordinal } = session.cursor
   const apps = appsAt(trace, ordinal).flatMap(({ framework, point }) =>
-    point.tasks.map(({ id, condition }) => ({ framework, id, state: `condition.${condition}`, ofApp: true })),
+    point.tasks
+      .filter(({ agent }) => agent !== null)
+      .map(({ id, condition }) => ({
+        framework,
+        id,
+        state: `condition.${condition}`,
+        ofApp: kindOf(scenario, framework) === 'marathon',
+      })),
   )
   const known = new Set(apps.map(({ id }) => id))
   const others = tasksAt(trace, ordinal, MOST_TASKS)

@@ -7,6 +7,7 @@ import type { FormEvent, ReactNode } from 'react'
 import { Button } from '../../widgets/Button.tsx'
 import { useApp, useWords } from '../../widgets/context.ts'
 import { DialogFrame } from '../../widgets/DialogFrame.tsx'
+import { kindOf } from '../../acting/fitting.ts'
 import { perform } from '../../acting/perform.ts'
 import styles from '../../widgets/form.module.css'
 import { useFieldsDraft } from '../../widgets/useDraft.ts'
@@ -31,7 +32,10 @@ function useScaling(about: string | null): Scaling {
   const app = useApp()
   const words = useWords()
   const session = app.store.getState()
-  const apps = appsAt(currentBranch(session).trace, session.cursor.ordinal)
+  const { trace, scenario } = currentBranch(session)
+  const apps = appsAt(trace, session.cursor.ordinal).filter(
+    ({ framework }) => kindOf(scenario, framework) === 'marathon',
+  )
   const { fields, change, clear } = useFieldsDraft(`scale ${about ?? ''}`, () => {
     const first = apps.find(({ point }) => point.id === about) ?? apps[0]
     return { id: about ?? first?.point.id ?? '', count: String((first?.point.wanted ?? 0) + 1), force: false }

@@ -1,0 +1,22 @@
+/** The forms that submit a job or a BCS process. */
+export default {
+  'title.job': 'Submit a job',
+  'title.process': 'Submit a process',
+  'about.job': 'A batch framework launches the tasks of a job on the offers that fit them.',
+  'about.process': 'BCS runs a plain process on the host: process-executor asks process-daemon to start it.',
+  newFramework: 'No framework here takes jobs, so the batch framework “{name}” is added.',
+  framework: 'Framework',
+  name: 'Name',
+  cpus: 'CPUs',
+  mem: 'Memory (MB)',
+  'count.job': 'Tasks',
+  'count.process': 'Instances',
+  seconds: 'Run time in seconds (empty: until it is killed)',
+  more: 'More…',
+  'error.name': 'The name must begin with a letter and may contain only letters, digits and dashes.',
+  'error.taken': 'This name is already in use. Choose another one.',
+  'error.cpus': 'CPUs must be a number of at least 0.01.',
+  'error.mem': 'Memory must be a whole number of at least 32 MB.',
+  'error.count': 'The count must be a whole number from 1 to 1,000.',
+  'error.seconds': 'The run time must be a number of seconds above 0, or empty.',
+} as const

@@ -1,0 +1,48 @@
+/** Finds out whether the cluster refused an action: it was not possible, or its request got an error response. */
+import type { ParseIssue } from '#model/scenario/types.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { actionIndex } from './actionIndex.ts'
+
+export interface Refusal {
+  /** HTTP status of the response; null if the action was not possible. */
+  readonly status: number | null
+  /** The reasons in English, as the simulator or the scheduler gives them. */
+  readonly reasons: readonly string[]
+}
+
+/** Virtual ms within which a scheduler responds. */
+export const RESPONDS_WITHIN_MS = 2000
+
+interface ErrorBody {
+  readonly message?: string
+  /** Marathon lists `errors` for each path, BCS one `message`. */
+  readonly details?: readonly (Partial<ParseIssue> & { readonly errors?: readonly string[] })[]
+}
+
+function isCausedBy(trace: TraceStore, ordinal: number, action: number): boolean {
+  let i = ordinal
+  while (i > action) i = trace.cause[i] as number
+  return i === action
+}
+
+function errorResponse(trace: TraceStore, action: number): Refusal | null {
+  const last = trace.ordinalAt((trace.at[action] as number) + RESPONDS_WITHIN_MS)
+  for (let i = action + 1; i <= last; i += 1) {
+    if (trace.typeOf(i) !== 'sent' || trace.text(trace.to[i] as number) !== 'client') continue
+    const status = Number(trace.text(trace.name[i] as number))
+    if (!(status >= 400) || !isCausedBy(trace, i, action)) continue
+    const { message = '', details = [] } = (trace.body(i) as { readonly body?: ErrorBody }).body ?? {}
+    const reasons = details.map(({ path, errors, message: own }) => `${path}: ${errors?.join(', ') ?? own}`)
+    return { status, reasons: [message, ...reasons].filter((reason) => reason !== '') }
+  }
+  return null
+}
+
+/** The refusal of the last action of a kind at a time; null if it was carried out, or is not in the trace. */
+export function refusalOfAction(trace: TraceStore, name: string, atMs: number): Refusal | null {
+  const index = actionIndex(trace)
+  const ordinal = index.until(trace.ordinalAt(atMs), 20).find((i) => trace.at[i] === atMs && index.at(i).do === name)
+  if (ordinal === undefined) return null
+  const { impossible } = index.at(ordinal)
+  return impossible === undefined ? errorResponse(trace, ordinal) : { status: null, reasons: [impossible] }
+}

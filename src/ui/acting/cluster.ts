@@ -1,0 +1,44 @@
+/** The parts of the cluster that actions can refer to at a moment. */
+import { agentsAt, type AgentAt, type AppAt, appsAt, tasksAt } from '#derive/panels/seriesIndex.ts'
+import { type Moment, stateOf } from '#derive/why/moment.ts'
+import { isTerminal } from '#model/taskState.ts'
+import type { TaskPoint } from '#model/trace/series.ts'
+import { executorsAt, type Standing, standingAt } from '#store/session/possible.ts'
+
+const MAX_LISTED = 200
+
+export interface Cluster extends Standing {
+  /** Virtual ms. */
+  readonly at: number
+  /** Marathon's apps and the processes of BCS. */
+  readonly apps: readonly AppAt[]
+  /** Tasks that have not ended, as the master sees them. */
+  readonly tasks: readonly TaskPoint[]
+  readonly executors: readonly string[]
+  readonly registered: readonly AgentAt[]
+  /** Ids of the frameworks that are connected to the master. */
+  readonly connected: readonly string[]
+  /** Id of the next message that the master will send. */
+  readonly nextMessage: string
+}
+
+function nextMessageOfMaster({ trace, ordinal }: Moment): string {
+  let i = Math.min(ordinal, trace.count - 1)
+  while (i >= 0 && (trace.typeOf(i) !== 'sent' || trace.text(trace.from[i] as number) !== 'master')) i -= 1
+  return `master#${i < 0 ? 1 : Number(trace.messageId(i).split('#').at(-1)) + 1}`
+}
+
+export function clusterAt(moment: Moment): Cluster {
+  const { trace, scenario, ordinal, at } = moment
+  const isConnected = (id: string) => stateOf(moment, `master/framework:${id}`).state?.startsWith('connected')
+  return {
+    ...standingAt(scenario, at),
+    at,
+    apps: appsAt(trace, ordinal).filter(({ point }) => point.gone !== true),
+    tasks: tasksAt(trace, ordinal, MAX_LISTED).filter(({ state }) => !isTerminal(state)),
+    connected: scenario.frameworks.map(({ id }) => id).filter(isConnected),
+    nextMessage: nextMessageOfMaster(moment),
+    executors: executorsAt(trace, ordinal),
+    registered: agentsAt(trace, ordinal, MAX_LISTED),
+  }
+}

@@ -1,0 +1,33 @@
+/** Decides which actions exist for a kind of framework, whatever its state. */
+import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+
+export type FrameworkKind = Scenario['frameworks'][number]['kind']
+
+/** Actions that a scenario may contain for any framework, but that only these kinds carry out. */
+const ONLY_FOR: Readonly<Partial<Record<ActionName, readonly FrameworkKind[]>>> = {
+  suppress: ['batch', 'hoarder', 'bcs'],
+  revive: ['batch', 'hoarder', 'bcs'],
+  reconcile: ['marathon', 'batch', 'bcs'],
+  crashScheduler: ['marathon', 'batch', 'hoarder', 'bcs'],
+  restartScheduler: ['marathon', 'batch', 'hoarder', 'bcs'],
+  // BCS runs its processes outside containers.
+  exceedMemory: ['marathon', 'batch', 'external'],
+  crashDaemon: ['bcs'],
+  restartDaemon: ['bcs'],
+}
+
+export function fitsKind(name: ActionName, kind: FrameworkKind | undefined): boolean {
+  const kinds = ONLY_FOR[name] ?? ACTIONS[name].frameworks
+  return kinds === undefined || (kind !== undefined && kinds.includes(kind))
+}
+
+/** `id` may name a later registration of the framework, such as `marathon~2`. */
+export function kindOf({ frameworks }: Scenario, id: string): FrameworkKind | undefined {
+  return frameworks.find((framework) => framework.id === id.split('~')[0])?.kind
+}
+
+/** Whether any framework of the scenario has the action. */
+export function fitsScenario(name: ActionName, { frameworks }: Scenario): boolean {
+  return fitsKind(name, undefined) || frameworks.some(({ kind }) => fitsKind(name, kind))
+}

@@ -1,0 +1,124 @@
+/** For each action, the subjects on which it has an effect at a moment, as values of its keys. */
+import type { AppAt } from '#derive/panels/seriesIndex.ts'
+import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
+import { launchFaultsAt } from '#model/launchFaults.ts'
+import { resourcesOf, scalarMilli } from '#model/resources.ts'
+import { type ActionDraft, refusalOf } from '#store/session/possible.ts'
+import type { Cluster } from './cluster.ts'
+import { fitsKind, kindOf } from './fitting.ts'
+
+export type Subject = Readonly<Record<string, unknown>>
+type Finder = (cluster: Cluster, name: ActionName) => readonly Subject[]
+
+const frameworks: Finder = ({ scenario, down, at }, name) =>
+  scenario.frameworks
+    .filter(({ kind, startAtMs }) => fitsKind(name, kind) && startAtMs <= at)
+    .filter(({ id }) => name === 'restartScheduler' || !down.has(id))
+    .map(({ id }) => ({ framework: id }))
+
+const connected: Finder = (cluster, name) =>
+  frameworks(cluster, name).filter(({ framework }) => cluster.connected.includes(String(framework)))
+
+const agents: Finder = (cluster) => cluster.agents.map((agent) => ({ agent }))
+
+function apps(keysOf: (app: AppAt['point']) => Subject | null): Finder {
+  return ({ apps: all, scenario, down }, name) =>
+    all.flatMap(({ framework, point }) => {
+      const keys = fitsKind(name, kindOf(scenario, framework)) && !down.has(framework) ? keysOf(point) : null
+      return keys ? [{ framework, ...keys }] : []
+    })
+}
+
+/** Marathon refuses to change an app during its deployment, unless the change is forced. */
+function forced({ deployments }: AppAt['point']): Subject {
+  return { force: deployments.length > 0 }
+}
+
+const processes = apps(({ id, wanted }) => (wanted > 0 ? { process: id } : null))
+
+const tasks: Finder = ({ tasks: all, scenario, down }, name) =>
+  all
+    .filter(({ framework }) => fitsKind(name, kindOf(scenario, framework)))
+    .filter(({ framework, state }) => (name === 'killTask' ? !down.has(framework) : state === 'TASK_RUNNING'))
+    .map(({ task, framework }) => ({ framework: framework.split('~')[0], task }))
+
+/** Agents whose latest action among `related` is one of `wanted`; `null` stands for none. */
+function agentsAfter(related: readonly ActionName[], wanted: readonly (ActionName | null)[]): Finder {
+  return ({ agents: all, scenario, at }) => {
+    const past = scenario.actions.filter((action) => action.atMs <= at && related.includes(action.do))
+    const latest = (agent: string) => past.findLast((action) => 'agent' in action && action.agent === agent)?.do ?? null
+    return all.filter((agent) => wanted.includes(latest(agent))).map((agent) => ({ agent }))
+  }
+}
+
+const MAINTENANCE = ['scheduleMaintenance', 'cancelMaintenance', 'startMaintenance', 'stopMaintenance'] as const
+const DAEMON = ['crashDaemon', 'restartDaemon'] as const
+
+const agentsWithRoom: Finder = ({ registered }) =>
+  registered.flatMap(({ agent, point }) => {
+    const unreserved = (text: string): number =>
+      scalarMilli(
+        resourcesOf(text).filter(({ role }) => role === '*'),
+        'cpus',
+      )
+    const free = Object.values(point.used).reduce((rest, used) => rest - unreserved(used), unreserved(point.total))
+    return free > 0 ? [{ agent, resources: `cpus:${Math.min(free, 1000) / 1000}` }] : []
+  })
+
+const reservations: Finder = ({ scenario, at }) => {
+  const held = new Map<string, Subject>()
+  for (const action of scenario.actions) {
+    if (action.atMs > at || (action.do !== 'reserve' && action.do !== 'unreserve')) continue
+    const { agent, role, resources } = action
+    if (action.do === 'reserve') held.set(`${agent} ${role}`, { agent, role, resources })
+    else held.delete(`${agent} ${role}`)
+  }
+  return [...held.values()]
+}
+
+const FINDERS: Readonly<Partial<Record<ActionName, Finder>>> = {
+  updateApp: apps((app) => ({ app: { id: app.id, instances: app.wanted + 1 }, ...forced(app) })),
+  scaleApp: apps((app) => ({ app: app.id, instances: app.wanted + 1, ...forced(app) })),
+  restartApp: apps((app) => ({ app: app.id, ...forced(app) })),
+  destroyApp: apps(({ id }) => ({ app: id, force: true })),
+  resetDelay: apps(({ id, queued }) => (queued > 0 ? { app: id } : null)),
+  cancelDeployment: apps(({ id, deployments }) => (deployments.length > 0 ? { app: id } : null)),
+  request: (cluster, name) =>
+    frameworks(cluster, name).map((keys) => ({ ...keys, method: 'POST', path: '/v2/tasks/delete', body: { ids: [] } })),
+  failLaunches: () => [{}],
+  repairLaunches: ({ scenario, at }) => (launchFaultsAt(scenario.actions, at).length > 0 ? [{}] : []),
+  teardown: connected,
+  suppress: connected,
+  revive: connected,
+  reconcile: connected,
+  deliverAt: ({ nextMessage, at }) => [{ message: nextMessage, deliverMs: Math.floor(at) + 5000 }],
+  stopProcess: processes,
+  reloadProcess: processes,
+  restartProcess: processes,
+  crashExecutor: ({ executors }) => executors.map((executor) => ({ executor })),
+  crashDaemon: agentsAfter(DAEMON, [null, 'restartDaemon']),
+  restartDaemon: agentsAfter(DAEMON, ['crashDaemon']),
+  scheduleMaintenance: agentsAfter(MAINTENANCE, [null, 'cancelMaintenance', 'stopMaintenance']),
+  cancelMaintenance: agentsAfter(MAINTENANCE, ['scheduleMaintenance']),
+  startMaintenance: agentsAfter(MAINTENANCE, ['scheduleMaintenance']),
+  stopMaintenance: agentsAfter(MAINTENANCE, ['startMaintenance']),
+  reserve: agentsWithRoom,
+  unreserve: reservations,
+  addAgent: () => [{}],
+  cutLink: (cluster) => cluster.agents.map((agent) => ({ between: [agent, 'master'] })),
+  cutOneWay: (cluster) => cluster.agents.map((agent) => ({ from: agent, to: 'master' })),
+  healLink: ({ cut }) => [...cut].map((way) => ({ between: way.split('>') })),
+}
+
+function finderOf(name: ActionName): Finder {
+  const { keys } = ACTIONS[name]
+  if ('task' in keys) return tasks
+  if ('framework' in keys) return frameworks
+  return 'agent' in keys ? agents : () => [{}]
+}
+
+/** Empty if the action is not possible now. An action without a subject has one empty entry. */
+export function subjectsOf(name: ActionName, cluster: Cluster): readonly Subject[] {
+  const found = (FINDERS[name] ?? finderOf(name))(cluster, name)
+  return found.filter((keys) => refusalOf({ do: name, ...keys } as ActionDraft, cluster) === null)
+}

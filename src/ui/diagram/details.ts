@@ -1,0 +1,65 @@
+/** Words the facts of a message for its label. Each function returns alternatives, the most informative first. */
+import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
+import type { Words } from '#content/locales/words.ts'
+import type { DeclineReason } from '#derive/diagram/declineReason.ts'
+import type { MessageFacts } from '#derive/diagram/messageFacts.ts'
+import type { NoMatchReason } from '#model/trace/series.ts'
+import { agentName, frameworkName } from '../widgets/names.ts'
+
+function sizeText(words: Words, mb: number): string {
+  const { t } = words.with(ARROW_TEXTS)
+  return mb >= 1024 && mb % 512 === 0 ? t('gb', { n: mb / 1024 }) : t('mb', { n: mb })
+}
+
+/** An amount of the resource that a reason names, such as `3 CPUs`; null if the reason names none. */
+export function shortageText(words: Words, reason: NoMatchReason, amount: string | undefined): string | null {
+  const { t } = words.with(ARROW_TEXTS)
+  const count = Number(amount)
+  if (!Number.isFinite(count)) return null
+  if (reason === 'InsufficientCpus') return t('cpus', { count })
+  if (reason === 'InsufficientGpus') return t('gpus', { count })
+  if (reason === 'InsufficientMemory') return sizeText(words, count)
+  return reason === 'InsufficientDisk' ? t('disk', { amount: sizeText(words, count) }) : null
+}
+
+function reasonTexts(words: Words, decline: DeclineReason): readonly string[] {
+  const { t } = words.with(ARROW_TEXTS)
+  if (decline.kind === 'idle') return [t('idle'), t('idleShort')]
+  const { subject } = decline
+  if (decline.kind === 'backoff') return [t('backoff', { subject }), t('backoffShort')]
+  const [needed, offered] = [decline.needed, decline.offered].map((n) => shortageText(words, decline.reason, n))
+  const reason = t(decline.reason)
+  if (!needed) return [t('misfit', { subject, reason }), reason]
+  const both = offered ? [t('needsOffered', { subject, needed, offered })] : []
+  return [...both, t('needs', { subject, needed }), t('needsShort', { needed })]
+}
+
+/** Names of the apps; for a framework without apps, of its task. */
+function subjectTexts(words: Words, { owners, tasks }: MessageFacts): readonly string[] {
+  const { t } = words.with(ARROW_TEXTS)
+  const [only, ...others] = owners
+  if (!only) return []
+  if (others.length > 0) {
+    const names = owners.map(({ app, framework }) => app ?? frameworkName(framework))
+    return [words.series(names), t('apps', { count: names.length })]
+  }
+  if (only.app === null) return tasks.length > 1 ? [t('tasks', { count: tasks.length })] : tasks
+  return tasks.length > 1 ? [`${tasks.length} × ${only.app}`, only.app] : [only.app]
+}
+
+export function detailTexts(words: Words, facts: MessageFacts): readonly string[] {
+  const { t } = words.with(ARROW_TEXTS)
+  const { reason, amount, agents } = facts
+  if (reason) return reasonTexts(words, reason)
+  const [agent] = agents
+  const place = agents.length > 1 ? t('agents', { count: agents.length }) : agent && agentName(words, agent)
+  const subjects = place ? [place] : subjectTexts(words, facts)
+  if (!amount) return subjects
+  const cpus = t('cpus', { count: amount.cpus })
+  const first = subjects.slice(0, 1)
+  const lists = [
+    [...first, cpus, sizeText(words, amount.memMb)],
+    [...first, cpus],
+  ]
+  return [...new Set([...lists.map(words.series), ...(place ? [cpus] : subjects)])]
+}
