@@ -1,5 +1,6 @@
 import { BRIEFING_TEXTS } from '#content/locales/features/briefing.ts'
-import { HANDOUT_WORDS, PRESENTER_WORDS } from '#content/teaching.ts'
+import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
+import { PRESENTATION_TEXTS } from '#content/locales/features/presentation.ts'
 import type { Locator, Page } from '@playwright/test'
 import { held } from './pages/held.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
@@ -63,8 +64,8 @@ for (const lang of ['en', 'zh'] as const) {
     await expect(paper.getByRole('heading', { name: TITLE[lang] })).toBeVisible()
     await expect(paper.getByText(QUESTION[lang])).toBeVisible()
     await expect(paper.getByRole('img')).toHaveCount(3)
-    await expect(mesoscope.dialog.getByRole('button', { name: HANDOUT_WORDS.print[lang], exact: true })).toBeEnabled()
-    await press(mesoscope.dialog.getByRole('button', { name: HANDOUT_WORDS.close[lang], exact: true }))
+    await expect(mesoscope.dialog.getByRole('button', { name: HANDOUT_TEXTS[lang].print, exact: true })).toBeEnabled()
+    await press(mesoscope.dialog.getByRole('button', { name: HANDOUT_TEXTS[lang].close, exact: true }))
 
     await press(board.button('goTo', 1))
     await press(mesoscope.button('top.share'))
@@ -108,7 +109,9 @@ test('the storyboard is presented frame by frame, and ends with the question', a
   await mesoscope.dialog.getByRole('textbox', { name: BRIEFING_TEXTS.en.question }).fill(QUESTION.en)
   await page.keyboard.press('Escape')
   await board.button('present').click()
-  const heading = page.getByRole('complementary', { name: PRESENTER_WORDS.name.en }).getByRole('heading', { level: 2 })
+  const heading = page
+    .getByRole('complementary', { name: PRESENTATION_TEXTS.en.name })
+    .getByRole('heading', { level: 2 })
   await expect(heading).toHaveText(mesoscope.word('step.3.headline'))
   await expect.poll(async () => (await mesoscope.state()).record).toBe(107)
   await page.keyboard.press('PageDown')

@@ -1,6 +1,6 @@
 /** Checks that texts fit at every size, with long names as in real clusters, in both languages. */
 import type { Page } from '@playwright/test'
-import { TOUR_WORDS } from '#content/tour.ts'
+import { TOUR_TEXTS } from '#content/locales/features/tour.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { settled } from './pages/settled.ts'
 import { textFaults } from './pages/texts.ts'
@@ -71,7 +71,7 @@ for (const lang of ['en', 'zh'] as const) {
           await inspect(state)
         }
         await mesoscope.open('#/s/first-app?v=1')
-        const noTour = page.getByRole('button', { name: TOUR_WORDS.no[lang] })
+        const noTour = page.getByRole('button', { name: TOUR_TEXTS[lang].no })
         await noTour.waitFor()
         await measure('the first picture')
         await noTour.press('Enter')

@@ -1,4 +1,3 @@
-import { PREDICT_WORDS } from '#content/teaching.ts'
 import type { Locator } from '@playwright/test'
 import { expect, test } from './test.ts'
 
@@ -62,7 +61,7 @@ test('a decline is followed by a question for the reason; missed questions are r
   const why = panel.getByText('Which check refuses it first?')
   await expect(why).toBeVisible()
   await panel.getByRole('group').getByRole('button').first().click()
-  const nothing = PREDICT_WORDS['nothing']?.en ?? ''
+  const nothing = mesoscope.word('predict.option.nothing')
   await expect(panel).toContainText(mesoscope.word('predict.wrong', { right: nothing }))
   await expect(panel).toContainText(mesoscope.word('predict.noReason'))
   await page.reload()

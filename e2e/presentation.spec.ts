@@ -1,7 +1,8 @@
 import type { Page } from '@playwright/test'
 import { TWELVE_STEPS_NOTES } from '#content/lessons/notes/twelve-steps.ts'
 import { TWELVE_STEPS } from '#content/lessons/twelve-steps.ts'
-import { LESSON_WORDS, PRESENTER_WORDS } from '#content/teaching.ts'
+import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
+import { PRESENTATION_TEXTS } from '#content/locales/features/presentation.ts'
 import { LessonPage } from './pages/lesson.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { axeOn } from './pages/axe.ts'
@@ -19,13 +20,13 @@ function isFullScreen(page: Page): Promise<boolean> {
 async function present(mesoscope: Mesoscope, lesson: LessonPage): Promise<void> {
   await mesoscope.open('', `?lesson=${lesson.lesson.id}`)
   await expect(lesson.headline(0)).toBeVisible()
-  await lesson.region.getByRole('button', { name: LESSON_WORDS.menu[mesoscope.lang], exact: true }).click()
+  await lesson.region.getByRole('button', { name: LESSON_TEXTS[mesoscope.lang].menu, exact: true }).click()
   await mesoscope.menuItem(mesoscope.word('command.present')).click()
   await expect(bar(mesoscope)).toBeVisible()
 }
 
 function bar(mesoscope: Mesoscope) {
-  return mesoscope.page.getByRole('toolbar', { name: PRESENTER_WORDS.name[mesoscope.lang], exact: true })
+  return mesoscope.page.getByRole('toolbar', { name: PRESENTATION_TEXTS[mesoscope.lang].name, exact: true })
 }
 
 function notes(mesoscope: Mesoscope, page: Page = mesoscope.page) {
@@ -50,10 +51,10 @@ for (const lang of ['en', 'zh'] as const) {
       for (let step = 0; step <= LAST; step += 1) {
         await expect(lesson.headline(step)).toBeVisible()
         await expect(notes(mesoscope)).toContainText(TWELVE_STEPS_NOTES[step]?.[lang] ?? '')
-        if (step === GOAL) await expect(notes(mesoscope)).toContainText(PRESENTER_WORDS.goal[lang])
+        if (step === GOAL) await expect(notes(mesoscope)).toContainText(PRESENTATION_TEXTS[lang].goal)
         if (step < LAST) await page.keyboard.press(step % 2 ? 'ArrowRight' : 'PageDown')
       }
-      await expect(notes(mesoscope)).toContainText(PRESENTER_WORDS.last[lang])
+      await expect(notes(mesoscope)).toContainText(PRESENTATION_TEXTS[lang].last)
       await page.keyboard.press('PageUp')
       await expect(lesson.headline(LAST - 1)).toBeVisible()
       const { violations } = await axeOn(page).analyze()
@@ -72,7 +73,7 @@ test('B blanks the screen, and the next key press only shows it again', async ({
   await present(mesoscope, lesson)
   await page.keyboard.press('PageDown')
   await expect(lesson.headline(1)).toBeVisible()
-  const blank = page.getByRole('status', { name: PRESENTER_WORDS.blanked.en })
+  const blank = page.getByRole('status', { name: PRESENTATION_TEXTS.en.blanked })
   await page.keyboard.press('b')
   await expect(blank).toBeVisible()
   await page.keyboard.press('PageDown')
@@ -84,7 +85,7 @@ test('the notes open in a separate window that controls the page @smoke @everywh
   const lesson = new LessonPage(mesoscope, TWELVE_STEPS, 1)
   await present(mesoscope, lesson)
   const opened = page.waitForEvent('popup')
-  await bar(mesoscope).getByRole('button', { name: PRESENTER_WORDS.window.en, exact: true }).click()
+  await bar(mesoscope).getByRole('button', { name: PRESENTATION_TEXTS.en.window, exact: true }).click()
   const other = await opened
   await expect(notes(mesoscope, other)).toContainText(TWELVE_STEPS_NOTES[0]?.en ?? '')
   await other.keyboard.press('PageDown')
@@ -92,7 +93,7 @@ test('the notes open in a separate window that controls the page @smoke @everywh
   await expect(notes(mesoscope, other)).toContainText(TWELVE_STEPS_NOTES[1]?.en ?? '')
   const closed = other.waitForEvent('close')
   await page.bringToFront()
-  await bar(mesoscope).getByRole('button', { name: PRESENTER_WORDS.end.en, exact: true }).click()
+  await bar(mesoscope).getByRole('button', { name: PRESENTATION_TEXTS.en.end, exact: true }).click()
   await closed
   await expect(bar(mesoscope)).toHaveCount(0)
 })

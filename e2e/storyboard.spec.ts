@@ -1,4 +1,4 @@
-import { HANDOUT_WORDS } from '#content/teaching.ts'
+import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { Storyboard } from './pages/storyboard.ts'
 import { axeOn } from './pages/axe.ts'
@@ -63,7 +63,7 @@ for (const lang of ['en', 'zh'] as const) {
     const paper = mesoscope.dialog.getByRole('article')
     await expect(paper.getByRole('heading', { name: /^2\. <script>/ })).toBeVisible()
     await expect(paper.getByRole('img')).toHaveCount(2)
-    await expect(paper.getByText(HANDOUT_WORDS.openRun[lang])).toBeVisible()
+    await expect(paper.getByText(HANDOUT_TEXTS[lang].openRun)).toBeVisible()
     for (const format of ['A4', 'Letter']) {
       const printed = (await page.pdf({ format })).toString('latin1')
       expect(printed.match(/\/Type ?\/Page\b/g)?.length, `two frames on ${format}`).toBeLessThanOrEqual(2)

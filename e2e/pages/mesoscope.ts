@@ -4,8 +4,7 @@
  */
 import { expect, type Locator, type Page } from '@playwright/test'
 import { LAB_TEXTS } from '#content/locales/features/lab.ts'
-import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
-import { DESCRIPTIONS } from '#model/actions/descriptions.ts'
+import type { ActionName } from '#model/actions/actions.ts'
 import type { PageState } from '#store/api/pageApi.ts'
 import type { SidePanel } from '#store/session/sidePanels.ts'
 import { type Key, sentenceOf } from './dictionary.ts'
@@ -30,12 +29,12 @@ export class Mesoscope {
 
   /** Name of an action in lists and on the time axis. */
   actionName(name: ActionName): string {
-    return ACTIONS[name].name[this.lang]
+    return this.word(`action.${name}`)
   }
 
   /** Label of an action in menus. */
   actionLabel(name: ActionName, params: Readonly<Record<string, string | number>>): string {
-    return written(this.lang, DESCRIPTIONS[name].label?.[this.lang] ?? this.actionName(name), params)
+    return this.word(`actionLabel.${name}`, params)
   }
 
   /**

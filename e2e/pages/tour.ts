@@ -1,7 +1,10 @@
 /** Page object of the tour: its welcome card, the line that offers it, and its cards. */
 import type { Locator } from '@playwright/test'
-import { stopOf, TOUR, TOUR_WORDS } from '#content/tour.ts'
+import { TOUR_TEXTS } from '#content/locales/features/tour.ts'
+import type { Params } from '#content/locales/words.ts'
+import { TOUR } from '#content/tour.ts'
 import type { Mesoscope } from './mesoscope.ts'
+import { written } from './words.ts'
 
 export class TourPage {
   readonly mesoscope: Mesoscope
@@ -11,8 +14,8 @@ export class TourPage {
     this.mesoscope = mesoscope
   }
 
-  private word(key: keyof typeof TOUR_WORDS): string {
-    return TOUR_WORDS[key][this.mesoscope.lang]
+  private word(key: keyof typeof TOUR_TEXTS.en, params?: Params): string {
+    return written(this.mesoscope.lang, TOUR_TEXTS[this.mesoscope.lang][key], params)
   }
 
   private region(name: string): Locator {
@@ -20,7 +23,7 @@ export class TourPage {
   }
 
   get welcome(): Locator {
-    return this.region(TOUR[0].title[this.mesoscope.lang])
+    return this.region(this.word('title.what'))
   }
 
   /** The card of the tour, or the line that offers it. */
@@ -28,7 +31,7 @@ export class TourPage {
     return this.region(this.word('name'))
   }
 
-  button(key: keyof typeof TOUR_WORDS): Locator {
+  button(key: keyof typeof TOUR_TEXTS.en): Locator {
     return this.mesoscope.page.getByRole('button', { name: this.word(key), exact: true })
   }
 
@@ -37,10 +40,10 @@ export class TourPage {
   }
 
   heading(stop: number): Locator {
-    return this.card.getByRole('heading', { name: TOUR[stop]?.title[this.mesoscope.lang] ?? '', exact: true })
+    return this.card.getByRole('heading', { name: this.word(`title.${TOUR[stop]}`), exact: true })
   }
 
   count(stop: number): Locator {
-    return this.card.getByText(stopOf(stop + 1, TOUR.length)[this.mesoscope.lang])
+    return this.card.getByText(this.word('stop', { n: stop + 1, of: TOUR.length }))
   }
 }

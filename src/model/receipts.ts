@@ -2,6 +2,7 @@
  * Receipts of rules other than messages: timers, and the reasons of refusals, of matching and of task states. Files
  * and functions are those of `sources.ts`.
  */
+import { SIMPLIFIED } from './simplifications.ts'
 import type { Receipt } from './messages/catalogue.ts'
 import type { Role } from './roles.ts'
 import type { Source } from './sources.ts'
@@ -10,10 +11,6 @@ import { NO_MATCH_REASONS, type NoMatchReason } from './trace/series.ts'
 function receipt(source: Source, simplified?: string): Receipt {
   return simplified === undefined ? { source } : { source, simplified }
 }
-
-const TAKES_TIME = 'a fixed or random delay stands for the real work'
-const SEEDED = 'shuffles use a seeded random stream; entries of hash maps are in order of arrival or of ids'
-const OURS = 'a rule of the plain frameworks of Mesoscope, not of Mesos'
 
 /** Receipts by `ROLE NAME`, or by `NAME` if the timer has the same source for all roles. */
 const TIMERS: Readonly<Record<string, Receipt>> = {
@@ -29,9 +26,9 @@ const TIMERS: Readonly<Record<string, Receipt>> = {
   failoverTimeout: receipt('master.cpp: frameworkFailoverTimeout'),
   'master heartbeat': receipt('master/constants.hpp: DEFAULT_HEARTBEAT_INTERVAL'),
   registryGcInterval: receipt('master/constants.hpp: DEFAULT_REGISTRY_GC_INTERVAL'),
-  registryFetch: receipt('registrar.cpp: recover', TAKES_TIME),
+  registryFetch: receipt('registrar.cpp: recover', SIMPLIFIED.takesTime),
   registryFetchTimeout: receipt('master/flags.cpp: registry_fetch_timeout'),
-  registryStore: receipt('registrar.cpp: update', TAKES_TIME),
+  registryStore: receipt('registrar.cpp: update', SIMPLIFIED.takesTime),
   registryStoreTimeout: receipt('master/flags.cpp: registry_store_timeout'),
   registrationBackoff: receipt('slave.cpp: doReliableRegistration'),
   pingWatchdog: receipt('slave.cpp: pingTimeout'),
@@ -44,36 +41,33 @@ const TIMERS: Readonly<Record<string, Receipt>> = {
   'agent heartbeat': receipt('slave/constants.hpp: DEFAULT_EXECUTOR_HEARTBEAT_INTERVAL'),
   'execdriver heartbeat': receipt('executor/executor.cpp: heartbeat'),
   gcDelay: receipt('slave/constants.hpp: GC_DELAY'),
-  diskWatchInterval: receipt(
-    'slave/constants.hpp: DISK_WATCH_INTERVAL',
-    'sandboxes have no size: only their age counts',
-  ),
-  reap: receipt('reap.cpp: MIN_REAP_INTERVAL', 'a random delay within the interval stands for the polling'),
-  launchAuthorization: receipt('slave.cpp: authorizeTask', TAKES_TIME),
-  fetch: receipt('slave.cpp: launchExecutor', TAKES_TIME),
-  imagePull: receipt('slave.cpp: launchExecutor', TAKES_TIME),
-  containerLaunch: receipt('slave.cpp: launchExecutor', TAKES_TIME),
-  memoryGrowth: receipt('slave.cpp: launchExecutor', TAKES_TIME),
-  containerUpdate: receipt('slave.cpp: registerExecutor', TAKES_TIME),
-  containerRecovery: receipt('slave.cpp: recover', TAKES_TIME),
+  diskWatchInterval: receipt('slave/constants.hpp: DISK_WATCH_INTERVAL', SIMPLIFIED.sandboxSize),
+  reap: receipt('reap.cpp: MIN_REAP_INTERVAL', SIMPLIFIED.pollDelay),
+  launchAuthorization: receipt('slave.cpp: authorizeTask', SIMPLIFIED.takesTime),
+  fetch: receipt('slave.cpp: launchExecutor', SIMPLIFIED.takesTime),
+  imagePull: receipt('slave.cpp: launchExecutor', SIMPLIFIED.takesTime),
+  containerLaunch: receipt('slave.cpp: launchExecutor', SIMPLIFIED.takesTime),
+  memoryGrowth: receipt('slave.cpp: launchExecutor', SIMPLIFIED.takesTime),
+  containerUpdate: receipt('slave.cpp: registerExecutor', SIMPLIFIED.takesTime),
+  containerRecovery: receipt('slave.cpp: recover', SIMPLIFIED.takesTime),
   subscribeBackoff: receipt('sched.cpp: doReliableRegistration'),
   connectDelay: receipt('scheduler/constants.hpp: DEFAULT_CONNECTION_DELAY_MAX'),
   'execdriver connectDelay': receipt('executor/executor.cpp: backoff'),
   subscribeRetry: receipt('launcher/executor.cpp: doReliableRegistration'),
-  subscribeAgain: receipt('launcher/executor.cpp: doReliableRegistration', OURS),
+  subscribeAgain: receipt('launcher/executor.cpp: doReliableRegistration', SIMPLIFIED.plainFrameworks),
   killGrace: receipt('launcher/executor.cpp: kill'),
   operationRetry: receipt('status_update_manager/operation.cpp: update'),
   zkSessionTimeout: receipt('contender/zookeeper.cpp: contend'),
   dockerInspect: receipt('docker/executor.cpp: launchTask'),
-  'executor containerLaunch': receipt('default_executor.cpp: launchGroup', TAKES_TIME),
+  'executor containerLaunch': receipt('default_executor.cpp: launchGroup', SIMPLIFIED.takesTime),
   'executor killRetry': receipt('docker/executor.cpp: _killTask'),
   selfExit: receipt('launcher/executor.cpp: selfTerminate'),
   'executor healthCheck': receipt('health_checker.cpp: failure'),
   maxCompletionTime: receipt('launcher/executor.cpp: taskCompletionTimeout'),
-  'task run': receipt('launcher/executor.cpp: launch', 'the scenario sets the end of the task'),
-  stopAt: receipt('sched.cpp: stop', OURS),
-  taskDue: receipt('scheduler.hpp: resourceOffers', OURS),
-  processExit: receipt('process.hpp: exited', TAKES_TIME),
+  'task run': receipt('launcher/executor.cpp: launch', SIMPLIFIED.taskEnd),
+  stopAt: receipt('sched.cpp: stop', SIMPLIFIED.plainFrameworks),
+  taskDue: receipt('scheduler.hpp: resourceOffers', SIMPLIFIED.plainFrameworks),
+  processExit: receipt('process.hpp: exited', SIMPLIFIED.takesTime),
 
   launchTokenRefresh: receipt('LaunchTokenConfig.scala: launchTokenRefreshInterval'),
   reviveInterval: receipt('ReviveOffersConfig.scala: minReviveOffersInterval'),
@@ -87,13 +81,13 @@ const TIMERS: Readonly<Record<string, Receipt>> = {
   scaleApps: receipt('MarathonConf.scala: scaleAppsInterval'),
   masterSilence: receipt('HeartbeatActor.scala: HeartbeatActor'),
   killRetry: receipt('KillConfig.scala: killRetryTimeout'),
-  snapshot: receipt('InstanceTrackerActor.scala: initializing', TAKES_TIME),
+  snapshot: receipt('InstanceTrackerActor.scala: initializing', SIMPLIFIED.takesTime),
   recount: receipt('TaskStartActor.scala: firstSyncDelay'),
   'scheduler healthCheck': receipt('HealthCheckActor.scala: preStart'),
   healthTimeout: receipt('HealthCheckWorker.scala: run'),
   readinessCheck: receipt('ReadinessCheckExecutorImpl.scala: execute'),
   readinessTimeout: receipt('ReadinessCheckExecutorImpl.scala: akkaHttpGet'),
-  connectRetry: receipt('InfoResource.scala: index', 'the user repeats the request until Marathon answers'),
+  connectRetry: receipt('InfoResource.scala: index', SIMPLIFIED.userRetries),
 
   ackWait: receipt('executor/executor.go: waitForAckAndExit'),
   exitLook: receipt('app/app.go: handleExecutorFinish'),
@@ -105,17 +99,14 @@ const TIMERS: Readonly<Record<string, Receipt>> = {
   startGracePeriod: receipt('manager/manager.go: loopCheckProcess'),
   stopTimeout: receipt('manager/manager.go: StopProcess'),
   stopPoll: receipt('manager/manager.go: StopProcess'),
-  unpack: receipt('download.go: downloadAndTarProcessPackages', TAKES_TIME),
-  transfer: receipt('download.go: downloadProcessPackages', TAKES_TIME),
-  startCmd: receipt('manager/manager.go: startProcess', TAKES_TIME),
-  stopCmd: receipt('manager/manager.go: StopProcess', TAKES_TIME),
-  reloadCmd: receipt('executor/executor.go: ReloadTasks', TAKES_TIME),
-  'process run': receipt('manager/manager.go: processIsOk', 'the scenario sets the end of the process'),
+  unpack: receipt('download.go: downloadAndTarProcessPackages', SIMPLIFIED.takesTime),
+  transfer: receipt('download.go: downloadProcessPackages', SIMPLIFIED.takesTime),
+  startCmd: receipt('manager/manager.go: startProcess', SIMPLIFIED.takesTime),
+  stopCmd: receipt('manager/manager.go: StopProcess', SIMPLIFIED.takesTime),
+  reloadCmd: receipt('executor/executor.go: ReloadTasks', SIMPLIFIED.takesTime),
+  'process run': receipt('manager/manager.go: processIsOk', SIMPLIFIED.processEnd),
   lifetime: receipt('scheduler/transaction.go: TRANSACTION_DEFAULT_LIFEPERIOD'),
-  transactionLook: receipt(
-    'scheduler/transaction.go: startTransactionLoop',
-    'the resources of a host come from the scenario, not from the master',
-  ),
+  transactionLook: receipt('scheduler/transaction.go: startTransactionLoop', SIMPLIFIED.hostResources),
   offerLife: receipt('offer/offerpool.go: checkOffers'),
   silenceCheck: receipt('scheduler/scheduler.go: DATA_CHECK_INTERVAL'),
 }
@@ -132,10 +123,7 @@ export function timerReceipt(role: Role, name: string): Receipt | undefined {
 const REFUSALS: Readonly<Record<string, Receipt>> = {
   Inactive: receipt('hierarchical.cpp: deactivateFramework'),
   Suppressed: receipt('hierarchical.cpp: suppressRoles'),
-  OfferConstraints: receipt(
-    'offer_constraints_filter.cpp: isAgentExcluded',
-    "regular expressions have the syntax of Marathon's constraints, not of RE2",
-  ),
+  OfferConstraints: receipt('offer_constraints_filter.cpp: isAgentExcluded', SIMPLIFIED.regexSyntax),
   NothingAllocatable: receipt('resources.cpp: isAllocatableTo'),
   MinAllocatable: receipt('hierarchical.cpp: allocatable'),
   Gpus: receipt('hierarchical.cpp: isCapableOfReceivingAgent'),
@@ -154,9 +142,8 @@ export function refusalReceipt(reason: string): Receipt | undefined {
 
 /** Marathon's reasons for not using an offer whose simulation is simplified. */
 const NO_MATCH_SIMPLIFIED: Readonly<Partial<Record<NoMatchReason, string>>> = {
-  NoCorrespondingReservationFound:
-    'TASK_GONE_BY_OPERATOR removes the reservation of an instance, also of one to be deleted',
-  InsufficientDisk: 'agents have only a root disk, and no disks of type path or mount',
+  NoCorrespondingReservationFound: SIMPLIFIED.goneReservation,
+  InsufficientDisk: SIMPLIFIED.rootDisk,
 }
 
 export function noMatchReceipt(reason: NoMatchReason): Receipt {
@@ -172,7 +159,7 @@ export function taskReasonReceipt(reason: string): Receipt | undefined {
 
 /** Receipts of record types that have no name of their own. */
 const RECORDS: Readonly<Record<string, Receipt>> = {
-  allocation: receipt('hierarchical.cpp: __generateOffers', SEEDED),
+  allocation: receipt('hierarchical.cpp: __generateOffers', SIMPLIFIED.shuffles),
   task: receipt('mesos.proto: TaskState'),
   exited: receipt('process.hpp: exited'),
 }

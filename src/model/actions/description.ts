@@ -1,6 +1,6 @@
 /** The form in which an action is described for menus, editors, the JSON Schema and random clusters. */
 import type { ScenarioDocument } from '../scenario/document.ts'
-import type { ActionName, Labels } from './actions.ts'
+import type { ActionName } from './actions.ts'
 import type { Chooser, Keys } from './chooser.ts'
 
 /** Group in the dialog that lists all actions. Within a group, actions have the order of this table. */
@@ -19,12 +19,6 @@ export interface SampleOf {
 export interface ActionDescription {
   /** Explanation for the schema, editors and the list of all keys. */
   readonly about: string
-  /**
-   * Menu label, also used as the name of the branch that the action creates; absent if it equals the action's name.
-   * Placeholders: `name` (of the framework, agent, app, task or message), `a` and `b` (ends of a link or direction),
-   * `count`, `by`, `s`.
-   */
-  readonly label?: Labels
   readonly group: ActionGroup
   /** Menu section and position in it; absent if only the dialog lists the action. */
   readonly menu?: readonly [section: MenuSection, place: number]

@@ -1,5 +1,5 @@
 /**
- * Descriptions of the actions for menus, editors, the JSON Schema and random clusters. Keys and names are in
+ * Descriptions of the actions for menus, editors, the JSON Schema and random clusters. Their keys are in
  * `actions.ts`; this larger table is loaded on demand.
  */
 import { LAUNCH_STEPS } from '../launchFailures.ts'
@@ -11,14 +11,12 @@ import type { ActionDescription } from './description.ts'
 export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
   submitApp: {
     about: 'POST /v2/apps.',
-    label: { en: 'Submit {name}', zh: '提交 {name}' },
     group: 'work',
     sample: (_, n) => ({ app: { id: `/app-${n}`, cmd: 'sleep 60', cpus: 0.1, mem: 32 } }),
     draw: (c) => on(c, 'marathon', () => ({ app: c.app() })),
   },
   updateApp: {
     about: 'PUT /v2/apps/{id} with the changed keys.',
-    label: { en: 'Update {name}', zh: '更新 {name}' },
     group: 'work',
     sample: ({ apps }) => ({ app: { id: apps[0] ?? '/app', instances: 2 } }),
     draw: (c) => on(c, 'marathon', () => ({ app: { id: c.appId(), cpus: c.pick([0.2, 0.4]) }, force: c.chance(60) })),
@@ -26,7 +24,6 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
   submitGroup: {
     about:
       'POST /v2/groups, or PUT for an existing group: deploys all its apps together, in the order of their dependencies.',
-    label: { en: 'Submit {name}', zh: '提交 {name}' },
     group: 'work',
     sample: (_, n) => ({ group: { id: `/group-${n}`, apps: [{ id: 'app', cmd: 'sleep 60', cpus: 0.1, mem: 32 }] } }),
     draw: (c) =>
@@ -37,25 +34,21 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
   },
   scaleApp: {
     about: 'PUT /v2/apps/{id} with another number of instances.',
-    label: { en: 'Scale {name} to {count}', zh: '把 {name} 扩缩到 {count}' },
     group: 'work',
     draw: (c) => on(c, 'marathon', () => ({ app: c.appId(), instances: c.whole(0, 4), force: c.chance(60) })),
   },
   restartApp: {
     about: 'POST /v2/apps/{id}/restart.',
-    label: { en: 'Restart {name}', zh: '重启 {name}' },
     group: 'work',
     draw: (c) => on(c, 'marathon', () => ({ app: c.appId(), force: c.chance(60) })),
   },
   destroyApp: {
     about: 'DELETE /v2/apps/{id}. `force` is true by default.',
-    label: { en: 'Destroy {name}', zh: '销毁 {name}' },
     group: 'work',
     draw: anApp,
   },
   resetDelay: {
     about: 'DELETE /v2/queue/{id}/delay. `force` has no effect.',
-    label: { en: 'Reset the delay of {name}', zh: '取消 {name} 的延迟' },
     group: 'work',
     draw: anApp,
   },
@@ -74,7 +67,6 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
   cancelDeployment: {
     about:
       'DELETE /v2/deployments/{id} for the deployment of the app: restores the previous state, or with force stops without restoring it.',
-    label: { en: 'Cancel the deployment of {name}', zh: '取消 {name} 的部署' },
     group: 'work',
     draw: (c) => on(c, 'marathon', () => ({ app: c.appId(), force: c.chance(50) })),
   },
@@ -109,7 +101,6 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
   killTask: {
     about:
       'Asks the framework to kill a task. With scale, Marathon reduces the number of instances; with wipe, it deletes the instance and its reservations.',
-    label: { en: 'Kill {name}', zh: '终止 {name}' },
     group: 'work',
     draw: (c, { framework }) => {
       const task = c.task(framework)
@@ -124,34 +115,29 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
   },
   finishTask: {
     about: "Ends a task's process, with exit code 0 by default. An app with one task can be named instead of the task.",
-    label: { en: 'Let {name} finish', zh: '让 {name} 完成' },
     group: 'work',
     draw: (c) => aTask(c),
   },
   failTask: {
     about:
       "Ends a task's process, with exit code 1 by default. If its container is still being launched, the pull, fetch or start fails.",
-    label: { en: 'Let {name} fail', zh: '让 {name} 失败' },
     group: 'work',
     draw: (c) => aTask(c, { exitCode: 1 }),
   },
   exceedMemory: {
     about: 'A task exceeds the memory of its container, and Mesos ends the container.',
-    label: { en: 'OOM-kill {name}', zh: '让 {name} 内存超限' },
     group: 'work',
     draw: (c) => aTask(c),
   },
   failLaunches: {
     about:
       'From now on, launches on the `agent` or of the `app` (without both: all launches) fail at the `step`. Running tasks are not affected.',
-    label: { en: 'Fail launches: {name}', zh: '让启动失败：{name}' },
     group: 'work',
     sample: () => ({ step: 'start' }),
     draw: (c) => ({ step: c.pick(LAUNCH_STEPS), ...(c.chance(80) ? c.agent() : { app: c.appId() }) }),
   },
   repairLaunches: {
     about: 'Ends the `failLaunches` actions with this `agent` or `app`; without both, all of them.',
-    label: { en: 'Repair launches: {name}', zh: '恢复启动：{name}' },
     group: 'work',
     draw: (c) => (c.chance(50) ? c.agent() : {}),
   },
@@ -162,7 +148,6 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
   },
   answerOffer: {
     about: "Answers the framework's next offer of an agent: launches these apps or tasks if they fit, or declines.",
-    label: { en: 'Answer the next offer of {name}', zh: '代答{name}的下一份邀约' },
     group: 'frameworks',
     draw: (c) => {
       const launch = c.chance(60) ? [c.appId()] : []
@@ -171,35 +156,30 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
   },
   suppress: {
     about: 'The framework wants no offers. Impossible for Marathon.',
-    label: { en: '{name} suppresses offers', zh: '{name} 暂停接收邀约' },
     group: 'frameworks',
     menu: ['offers', 1],
     draw: (c) => c.framework(),
   },
   revive: {
     about: 'The framework wants offers again, and its filters are removed. Impossible for Marathon.',
-    label: { en: '{name} revives offers', zh: '{name} 重新接收邀约' },
     group: 'frameworks',
     menu: ['offers', 2],
     draw: (c) => c.framework(),
   },
   reconcile: {
     about: 'The framework asks for the state of its tasks; a hoarder does not. `roles` has no effect.',
-    label: { en: '{name} reconciles its tasks', zh: '{name} 核对任务状态' },
     group: 'frameworks',
     menu: ['offers', 3],
     draw: (c) => c.framework(),
   },
   teardown: {
     about: 'POST /teardown to the master: removes the framework and ends its tasks.',
-    label: { en: 'Tear {name} down', zh: '关闭框架 {name}' },
     group: 'frameworks',
     menu: ['scheduler', 3],
     draw: (c) => c.framework(),
   },
   crashScheduler: {
     about: "Ends the scheduler's process.",
-    label: { en: 'Crash {name}', zh: '使 {name} 崩溃' },
     group: 'frameworks',
     menu: ['scheduler', 1],
     draw: (c) => c.framework(),
@@ -207,7 +187,6 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
   restartScheduler: {
     about:
       'Starts the scheduler again. With takeover, starts a second one while the first still runs; with forgets, without its stored data.',
-    label: { en: 'Restart {name}', zh: '重启 {name}' },
     group: 'frameworks',
     menu: ['scheduler', 2],
     draw: (c) => ({ ...c.framework(), takeover: c.chance(30) }),
@@ -238,14 +217,12 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
   },
   crashMaster: {
     about: "Ends the master's process.",
-    label: { en: 'Crash the master', zh: '使管理节点崩溃' },
     group: 'operator',
     menu: ['master', 1],
     draw: () => ({}),
   },
   restartMaster: {
     about: 'Starts the master again.',
-    label: { en: 'Restart the master', zh: '重启管理节点' },
     group: 'operator',
     menu: ['master', 2],
     draw: () => ({}),
@@ -258,14 +235,12 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
   },
   unregisterAgent: {
     about: 'The agent shuts down and unregisters.',
-    label: { en: 'Shut {name} down in order', zh: '正常关闭 {name}' },
     group: 'agents',
     menu: ['agentProcess', 3],
     draw: (c) => c.agent(),
   },
   crashAgent: {
     about: "Ends the agent's process. Its executors continue to run.",
-    label: { en: 'Crash {name}', zh: '使 {name} 崩溃' },
     group: 'agents',
     menu: ['agentProcess', 1],
     draw: (c) => c.agent(),
@@ -273,28 +248,24 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
   restartAgent: {
     about:
       "Starts the agent's process again: with `rebooted` after a reboot of its host, with `newId` as a new agent. Other `resources` need one of the two.",
-    label: { en: 'Restart {name}', zh: '重启 {name}' },
     group: 'agents',
     menu: ['agentProcess', 2],
     draw: (c) => c.agent(),
   },
   markAgentGone: {
     about: 'Tells the master that the agent will not return.',
-    label: { en: 'Mark {name} gone', zh: '标记 {name} 已离开' },
     group: 'agents',
     menu: ['agentService', 4],
     draw: (c) => c.agent(),
   },
   deactivateAgent: {
     about: 'The agent is no longer offered.',
-    label: { en: 'Deactivate {name}', zh: '停用 {name}' },
     group: 'agents',
     menu: ['agentService', 2],
     draw: (c) => c.agent(),
   },
   reactivateAgent: {
     about: 'The agent is offered again.',
-    label: { en: 'Reactivate {name}', zh: '重新启用 {name}' },
     group: 'agents',
     menu: ['agentService', 3],
     draw: (c) => c.agent(),
@@ -302,39 +273,33 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
   drainAgent: {
     about:
       'Kills all tasks of the agent and launches no new ones there. As in Mesos, a v0 command executor ignores `maxGraceMs`.',
-    label: { en: 'Drain {name}', zh: '排空 {name}' },
     group: 'agents',
     menu: ['agentService', 1],
     draw: (c) => ({ ...c.agent(), markGone: c.chance(30), ...(c.chance(50) ? { maxGraceMs: 1000 } : {}) }),
   },
   scheduleMaintenance: {
     about: "POST /maintenance/schedule with a window for the agent's machine. Its frameworks get inverse offers.",
-    label: { en: 'Schedule maintenance of {name}', zh: '安排 {name} 的维护' },
     group: 'agents',
     sample: () => ({ startMs: 60_000, durationMs: 60_000 }),
     draw: (c) => ({ ...c.agent(), startMs: c.whole(0, 60_000), ...(c.chance(50) ? { durationMs: 10_000 } : {}) }),
   },
   cancelMaintenance: {
     about: 'POST /maintenance/schedule without the machine.',
-    label: { en: 'Call off the maintenance of {name}', zh: '取消 {name} 的维护' },
     group: 'agents',
     draw: (c) => c.agent(),
   },
   startMaintenance: {
     about: 'POST /machine/down: the agent is shut down, and none may register from its machine.',
-    label: { en: 'Take down the machine of {name}', zh: '让 {name} 的机器下线' },
     group: 'agents',
     draw: (c) => c.agent(),
   },
   stopMaintenance: {
     about: 'POST /machine/up: the maintenance is over, and an agent may register again.',
-    label: { en: 'Bring the machine of {name} back', zh: '让 {name} 的机器恢复' },
     group: 'agents',
     draw: (c) => c.agent(),
   },
   crashExecutor: {
     about: 'Ends the process of the executor `ID@AGENT`.',
-    label: { en: 'Crash {name}', zh: '使 {name} 崩溃' },
     group: 'agents',
     draw: (c) => found('executor', c.executor()),
   },

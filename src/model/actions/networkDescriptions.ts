@@ -6,7 +6,6 @@ import { aWay, found } from './draws.ts'
 export const NETWORK_DESCRIPTIONS = {
   cutLink: {
     about: 'All messages between the two components are lost.',
-    label: { en: 'Cut {a} – {b}', zh: '断开 {a} – {b}' },
     group: 'network',
     menu: ['link', 1],
     undoneBy: 'healLink',
@@ -14,7 +13,6 @@ export const NETWORK_DESCRIPTIONS = {
   },
   cutOneWay: {
     about: 'Messages in one direction are lost; the other direction works. healLink ends it.',
-    label: { en: 'Cut only {a} → {b}', zh: '仅断开 {a} → {b}' },
     group: 'network',
     menu: ['link', 3],
     undoneBy: 'healLink',
@@ -25,7 +23,6 @@ export const NETWORK_DESCRIPTIONS = {
   },
   healLink: {
     about: 'The link works again.',
-    label: { en: 'Heal {a} – {b}', zh: '恢复 {a} – {b}' },
     group: 'network',
     menu: ['link', 2],
     draw: (c) => found('between', c.cutEnds()),
@@ -45,28 +42,24 @@ export const NETWORK_DESCRIPTIONS = {
   },
   loseNext: {
     about: 'The next messages from one component to the other are lost.',
-    label: { en: 'Lose the next {name}, {a} → {b}', zh: '丢失下一条{name}，{a} → {b}' },
     group: 'network',
     menu: ['nextMessage', 1],
     draw: (c) => aWay(c, { count: c.whole(1, 2) }),
   },
   duplicateNext: {
     about: 'The next messages from one component to the other arrive twice.',
-    label: { en: 'Double the next {name}, {a} → {b}', zh: '下一条{name}送达两次，{a} → {b}' },
     group: 'network',
     menu: ['nextMessage', 2],
     draw: (c) => c.way(),
   },
   delayNext: {
     about: 'The next message from one component to the other is delayed.',
-    label: { en: 'Delay the next {name} by {by}, {a} → {b}', zh: '下一条{name}推迟 {by}，{a} → {b}' },
     group: 'network',
     menu: ['nextMessage', 3],
     draw: (c) => aWay(c, { byMs: c.whole(10, 3000) }),
   },
   deliverAt: {
     about: 'Sets the arrival time of one message.',
-    label: { en: 'Deliver {name} at {s} s', zh: '{name} 在 {s} 秒送达' },
     group: 'network',
     draw: (c) => {
       const message = c.message()

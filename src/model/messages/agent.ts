@@ -1,32 +1,29 @@
 /** Messages that agents and their status-update managers send. */
+import { SIMPLIFIED } from '../simplifications.ts'
 import { type Line, lines } from './lines.ts'
 
-const NO_OVERSUBSCRIPTION = 'totals never change: neither resource providers nor oversubscription are simulated'
-
 const TO_MASTER = [
-  ['RegisterSlaveMessage', 'control', 3, 'slave.cpp: doReliableRegistration', { simplified: 'without authentication' }],
+  [
+    'RegisterSlaveMessage',
+    'control',
+    3,
+    'slave.cpp: doReliableRegistration',
+    { simplified: SIMPLIFIED.noAuthentication },
+  ],
   [
     'ReregisterSlaveMessage',
     'control',
     3,
     'slave.cpp: doReliableRegistration',
-    { simplified: 'completed frameworks are not listed' },
+    { simplified: SIMPLIFIED.completedFrameworks },
   ],
-  ['UpdateSlaveMessage', 'control', 3, 'slave.cpp: registered', { simplified: NO_OVERSUBSCRIPTION }],
+  ['UpdateSlaveMessage', 'control', 3, 'slave.cpp: registered', { simplified: SIMPLIFIED.fixedTotals }],
   ['UnregisterSlaveMessage', 'control', 3, 'slave.cpp: signaled'],
   ['StatusUpdateMessage', 'status', 1, 'slave.cpp: forward', { figure: 'statusUpdate', step: 10 }],
   ['UpdateOperationStatusMessage', 'status', 3, 'slave.cpp: sendOperationStatusUpdate'],
-  [
-    'ExitedExecutorMessage',
-    'fault',
-    3,
-    'slave.cpp: executorTerminated',
-    { simplified: 'the status is 9 for an executor that was killed or left live tasks behind' },
-  ],
+  ['ExitedExecutorMessage', 'fault', 3, 'slave.cpp: executorTerminated', { simplified: SIMPLIFIED.executorStatus }],
   ['ExecutorToFrameworkMessage', 'control', 3, 'slave.cpp: executorMessage', { http: 'MESSAGE' }],
 ] as const satisfies readonly Line[]
-
-const CONTAINER_UPDATE = 'a container gets its new resources after 1 ms'
 
 /**
  * Messages to executors. v0 uses the names of the protobufs, v1 the types of the events; a refused call is answered
@@ -47,7 +44,7 @@ const TO_EXECUTOR = [
     'launch',
     1,
     'slave.cpp: ___run',
-    { figure: 'launchTask', http: 'LAUNCH', step: 8, simplified: CONTAINER_UPDATE },
+    { figure: 'launchTask', http: 'LAUNCH', step: 8, simplified: SIMPLIFIED.resizeDelay },
   ],
   ['KillTaskMessage', 'control', 2, 'slave.cpp: kill', { http: 'KILL' }],
   ['ShutdownExecutorMessage', 'control', 2, 'slave.cpp: _shutdownExecutor', { http: 'SHUTDOWN' }],
@@ -56,7 +53,7 @@ const TO_EXECUTOR = [
     'status',
     3,
     'slave.cpp: ___statusUpdate',
-    { http: 'ACKNOWLEDGED', simplified: 'the status of the container is known at once' },
+    { http: 'ACKNOWLEDGED', simplified: SIMPLIFIED.containerStatus },
   ],
   ['FrameworkToExecutorMessage', 'control', 3, 'slave.cpp: schedulerMessage', { http: 'MESSAGE' }],
   ['SUBSCRIBED', 'control', 2, 'slave.cpp: subscribe', { driver: 'ExecutorRegisteredMessage' }],
@@ -65,9 +62,15 @@ const TO_EXECUTOR = [
     'launch',
     1,
     'slave.cpp: ___run',
-    { figure: 'launchTask', driver: 'RunTaskMessage', step: 8, simplified: CONTAINER_UPDATE },
+    { figure: 'launchTask', driver: 'RunTaskMessage', step: 8, simplified: SIMPLIFIED.resizeDelay },
   ],
-  ['LAUNCH_GROUP', 'launch', 1, 'slave.cpp: ___run', { figure: 'launchTask', step: 8, simplified: CONTAINER_UPDATE }],
+  [
+    'LAUNCH_GROUP',
+    'launch',
+    1,
+    'slave.cpp: ___run',
+    { figure: 'launchTask', step: 8, simplified: SIMPLIFIED.resizeDelay },
+  ],
   ['KILL', 'control', 2, 'slave.cpp: kill', { driver: 'KillTaskMessage' }],
   ['SHUTDOWN', 'control', 2, 'slave.cpp: _shutdownExecutor', { driver: 'ShutdownExecutorMessage' }],
   ['ACKNOWLEDGED', 'status', 3, 'slave.cpp: ___statusUpdate', { driver: 'StatusUpdateAcknowledgementMessage' }],

@@ -1,4 +1,5 @@
 /** Messages that drivers (v0), libraries (v1) and the plain frameworks send. */
+import { SIMPLIFIED } from '../simplifications.ts'
 import type { MessageKind } from './catalogue.ts'
 import { lines, type Line } from './lines.ts'
 import type { Source } from '../sources.ts'
@@ -56,19 +57,18 @@ const METHODS = [
 ] as const satisfies readonly Inside[]
 
 /** Callbacks run one at a time inside the SchedulerProcess. */
-const BLOCKED = 'the SchedulerProcess receives messages during a slow callback'
 const CALLBACKS = [
   ['registered', 'control', 'sched.cpp: registered'],
   ['reregistered', 'control', 'sched.cpp: reregistered'],
   ['disconnected', 'fault', 'sched.cpp: detected'],
-  ['resourceOffers', 'offer', 'sched.cpp: resourceOffers', BLOCKED],
+  ['resourceOffers', 'offer', 'sched.cpp: resourceOffers', SIMPLIFIED.slowCallback],
   ['offerRescinded', 'offer', 'sched.cpp: rescindOffer'],
-  ['statusUpdate', 'status', 'sched.cpp: statusUpdate', BLOCKED],
+  ['statusUpdate', 'status', 'sched.cpp: statusUpdate', SIMPLIFIED.slowCallback],
   ['slaveLost', 'fault', 'sched.cpp: lostSlave'],
   ['executorLost', 'fault', 'sched.cpp: lostExecutor'],
   ['frameworkMessage', 'control', 'sched.cpp: frameworkMessage'],
   ['error', 'fault', 'sched.cpp: error'],
-  ['connected', 'control', 'scheduler/scheduler.cpp: connected', 'both connections are opened at the same time'],
+  ['connected', 'control', 'scheduler/scheduler.cpp: connected', SIMPLIFIED.twoConnections],
   ['received', 'control', 'scheduler/scheduler.cpp: receive'],
 ] as const satisfies readonly Inside[]
 

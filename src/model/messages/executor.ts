@@ -1,4 +1,5 @@
 /** Messages that executors of both API generations and their tasks send. */
+import { SIMPLIFIED } from '../simplifications.ts'
 import { type Line, lines } from './lines.ts'
 
 const TO_AGENT = [
@@ -17,7 +18,7 @@ const TO_AGENT = [
     'control',
     2,
     'executor/executor.cpp: connected',
-    { driver: 'RegisterExecutorMessage', simplified: 'both connections are opened at the same time' },
+    { driver: 'RegisterExecutorMessage', simplified: SIMPLIFIED.twoConnections },
   ],
   [
     'UPDATE',
@@ -51,16 +52,8 @@ const METHODS = [
   ['stop', 'control', 2, 'exec.cpp: stop'],
 ] as const satisfies readonly Line[]
 
-const REAPING = 'the end of a process is noticed after a random delay of 0 to 100 ms'
-
 const TO_TASK = [
-  [
-    'fork',
-    'launch',
-    2,
-    'launcher/executor.cpp: launch',
-    { simplified: 'a nested container is started directly, without the agent' },
-  ],
+  ['fork', 'launch', 2, 'launcher/executor.cpp: launch', { simplified: SIMPLIFIED.nestedContainer }],
   ['SIGTERM', 'control', 2, 'launcher/executor.cpp: kill'],
   ['SIGKILL', 'control', 2, 'launcher/executor.cpp: kill'],
 ] as const satisfies readonly Line[]
@@ -70,5 +63,7 @@ export const EXECUTOR_ENTRIES = [
   ...lines('execdriver', 'executor', CALLBACKS),
   ...lines('executor', 'execdriver', METHODS),
   ...lines('executor', 'task', TO_TASK),
-  ...lines('task', 'executor', [['exit', 'status', 2, 'launcher/executor.cpp: reaped', { simplified: REAPING }]]),
+  ...lines('task', 'executor', [
+    ['exit', 'status', 2, 'launcher/executor.cpp: reaped', { simplified: SIMPLIFIED.reapDelay }],
+  ]),
 ]

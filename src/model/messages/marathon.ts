@@ -2,6 +2,7 @@
  * HTTP messages between client and Marathon, and the events that Marathon streams. Facts:
  * docs/reference/marathon.md#rest-interface.
  */
+import { SIMPLIFIED } from '../simplifications.ts'
 import type { MessageEntry, MessageKind } from './catalogue.ts'
 import type { Role } from '../roles.ts'
 import type { Source } from '../sources.ts'
@@ -33,12 +34,10 @@ function step<const From extends Role, const To extends Role, const Name extends
   return { name, from, to, figure, driver: name, http: name, depth: 1, ...about }
 }
 
-const ONE_ADDRESS = 'the name is resolved at once; opening the connection is not a separate message'
-
 const INIT = step(['GET /v2/info', 'client', 'scheduler'], 'init', {
   step: 1,
   kind: 'control',
-  receipt: { source: 'InfoResource.scala: index', simplified: ONE_ADDRESS },
+  receipt: { source: 'InfoResource.scala: index', simplified: SIMPLIFIED.nameLookup },
 })
 
 const LAUNCH = step(['POST /v2/apps', 'client', 'scheduler'], 'launchProcess', {
@@ -113,8 +112,6 @@ export const EVENTS = [
   ['framework_message_event', 'control', 'Events.scala: MesosFrameworkMessageEvent'],
 ] as const satisfies readonly (readonly [type: string, kind: MessageKind, source: Source])[]
 
-const NO_BUFFER = 'clients read fast enough, so that no event is dropped'
-
 /** Health and readiness checks over the network, and exit reports of the task's process. */
 const TO_TASK = [
   ['GET {path}', 'status', 'HealthCheckWorker.scala: http'],
@@ -126,9 +123,7 @@ const FROM_TASK = [
   ['connected', 'status', 'HealthCheckWorker.scala: tcp'],
   ['refused', 'fault', 'HealthCheckWorker.scala: tcp'],
 ] as const
-const ONE_STATUS =
-  'a healthy process answers 200 (TCP: connected), an unhealthy one 503 (TCP: refused), an ended one not at all'
-const PROBE = { depth: 3, simplified: ONE_STATUS } as const
+const PROBE = { depth: 3, simplified: SIMPLIFIED.healthAnswer } as const
 
 /** Types of events that a client of `GET /v2/events` receives. */
 export type EventType = (typeof EVENTS)[number][0] | 'status_update_event'
@@ -151,7 +146,7 @@ export const MARATHON_ENTRIES = [
     }),
   ),
   ...EVENTS.map(([name, kind, source]) =>
-    entry({ name, from: 'scheduler', to: 'client', kind, source, simplified: NO_BUFFER }),
+    entry({ name, from: 'scheduler', to: 'client', kind, source, simplified: SIMPLIFIED.noEventBuffer }),
   ),
   ...TO_TASK.map(([name, kind, source]) => entry({ name, from: 'scheduler', to: 'task', kind, source, ...PROBE })),
   ...FROM_TASK.map(([name, kind, source]) => entry({ name, from: 'task', to: 'scheduler', kind, source, ...PROBE })),

@@ -1,4 +1,5 @@
 /** Messages that the master, its observers and its allocator send. */
+import { SIMPLIFIED } from '../simplifications.ts'
 import { lines } from './lines.ts'
 
 const TO_DRIVER = lines('master', 'driver', [
@@ -55,8 +56,7 @@ const TO_AGENT = lines('master', 'agent', [
     3,
     'master.cpp: _accept',
     {
-      simplified:
-        'a lost message is noticed only when the agent registers again; volumes have a name and a size, but no contents',
+      simplified: SIMPLIFIED.lostOperation,
     },
   ],
   ['AcknowledgeOperationStatusMessage', 'status', 3, 'master.cpp: updateOperationStatus'],

@@ -2,8 +2,6 @@
 import { isPlainObject } from '#base/json.ts'
 import type { Params, Words } from '#content/locales/words.ts'
 import type { ActionName } from '#model/actions/actions.ts'
-import { DESCRIPTIONS } from '#model/actions/descriptions.ts'
-import type { ActionDescription } from '#model/actions/description.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { agentName, componentName, frameworkName } from '../widgets/names.ts'
 import { actionName } from '../wording/actionName.ts'
@@ -33,10 +31,9 @@ function endsOf(words: Words, draft: ActionDraft): Params {
   return a === undefined || b === undefined ? {} : { a: componentName(words, a), b: componentName(words, b) }
 }
 
-/** `params`: values for the label's placeholders (`ActionDescription`). */
+/** `params`: values for the label's placeholders (`content/locales/en/actions.ts`). */
 export function labelWith(words: Words, name: ActionName, params: Params): string {
-  const { label }: Partial<ActionDescription> = Object.hasOwn(DESCRIPTIONS, name) ? DESCRIPTIONS[name] : {}
-  return label ? words.say(label[words.lang], params) : actionName(words, name)
+  return words.maybe(`actionLabel.${name}`, params, actionName(words, name))
 }
 
 export function actionLabel(words: Words, draft: ActionDraft): string {

@@ -83,4 +83,5 @@ export default {
   more: 'Decide on in this run',
   loading: 'The offer is on its way…',
   failed: 'This run has no such offer any more. The lab is open behind this page.',
+  hour: '1 h',
 } as const

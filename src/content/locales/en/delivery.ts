@@ -15,4 +15,5 @@ export default {
   drag: 'arrives at {s} s, {span} after it was sent',
   late: '+{span}',
   soon: '−{span}',
+  branch: 'Deliver {name} at {s} s',
 } as const

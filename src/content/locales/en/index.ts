@@ -1,4 +1,5 @@
 /** The texts that the whole lab shares. */
+import actions from './actions.ts'
 import actMenus from './actMenus.ts'
 import commands from './commands.ts'
 import diagram from './diagram.ts'
@@ -8,9 +9,11 @@ import sentences from './sentences.ts'
 import shell from './shell.ts'
 import states from './states.ts'
 import steps from './steps.ts'
+import timers from './timers.ts'
 import units from './units.ts'
 
 export const en = {
+  ...actions,
   ...actMenus,
   ...commands,
   ...diagram,
@@ -20,5 +23,6 @@ export const en = {
   ...shell,
   ...states,
   ...steps,
+  ...timers,
   ...units,
 } as const

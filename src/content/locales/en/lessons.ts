@@ -44,4 +44,6 @@ export default {
   'learn.find': 'Find a term',
   'learn.show': 'Show step {n} in the run',
   'learn.slave': 'Agents were once called “slaves”. The old word remains only in the names of messages and fields.',
+  menu: 'Menu of the lesson',
+  handout: 'Handout',
 } as const

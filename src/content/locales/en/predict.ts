@@ -25,4 +25,6 @@ export default {
   'predict.message.why': 'After step {step} comes step {nextStep}: {next}.',
   'predict.option.accept': 'Accept',
   'predict.option.decline': 'Decline',
+  'predict.why': '{framework} declines the offer of {agent}: {resources}. Which check refuses it first?',
+  'predict.option.nothing': 'None: nothing waited for an offer',
 } as const

@@ -84,4 +84,5 @@ export default {
   more: '在这次运行里继续做决定',
   loading: '邀约正在路上…',
   failed: '这次运行里没有这份邀约了。实验台就在这一页后面。',
+  hour: '1 小时',
 } satisfies Translation<typeof en>

@@ -17,4 +17,5 @@ export default {
   drag: '在 {s} 秒送达，发出后 {span}',
   late: '+{span}',
   soon: '−{span}',
+  branch: '{name} 在 {s} 秒送达',
 } satisfies Translation<typeof en>

@@ -1,4 +1,5 @@
 import type { Dictionary } from '../words.ts'
+import actions from './actions.ts'
 import actMenus from './actMenus.ts'
 import commands from './commands.ts'
 import diagram from './diagram.ts'
@@ -8,9 +9,11 @@ import sentences from './sentences.ts'
 import shell from './shell.ts'
 import states from './states.ts'
 import steps from './steps.ts'
+import timers from './timers.ts'
 import units from './units.ts'
 
 export const zh: Dictionary = {
+  ...actions,
   ...actMenus,
   ...commands,
   ...diagram,
@@ -20,5 +23,6 @@ export const zh: Dictionary = {
   ...shell,
   ...states,
   ...steps,
+  ...timers,
   ...units,
 }

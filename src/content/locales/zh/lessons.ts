@@ -45,4 +45,6 @@ export default {
   'learn.find': '查找术语',
   'learn.show': '在运行中显示第 {n} 步',
   'learn.slave': '代理节点过去称为“slave”。这个词只保留在协议的消息名称中。',
+  menu: '本课菜单',
+  handout: '讲义',
 } satisfies Translation<typeof en>

@@ -26,4 +26,6 @@ export default {
   'predict.message.why': '第 {step} 步之后是第 {nextStep} 步：{next}。',
   'predict.option.accept': '接受',
   'predict.option.decline': '拒绝',
+  'predict.why': '{framework} 拒绝了 {agent} 的邀约：{resources}。最先拒绝它的是哪项检查？',
+  'predict.option.nothing': '没有：没有任何任务在等待邀约',
 } satisfies Translation<typeof en>

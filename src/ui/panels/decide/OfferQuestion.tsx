@@ -30,8 +30,8 @@ export function scaleOf({ room, waiting }: OfferChoice): CSSProperties {
   } as CSSProperties
 }
 
-function timeText({ duration, lang }: DecideWords, time: Time): string {
-  if (time === '3600000') return lang === 'zh' ? '1 小时' : '1 h'
+function timeText({ duration, tell }: DecideWords, time: Time): string {
+  if (time === '3600000') return tell('hour')
   return duration(Number(time))
 }
 

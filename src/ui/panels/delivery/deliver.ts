@@ -1,13 +1,12 @@
 /** Changes the arrival time of a message, and names the action. */
 import type { Words } from '#content/locales/words.ts'
-import { must } from '#base/assert.ts'
-import { DESCRIPTIONS } from '#model/actions/descriptions.ts'
+import { DELIVERY_TEXTS } from '#content/locales/features/delivery.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { App } from '#store/app.ts'
 import { modelOf } from '#store/commands/playCommands.ts'
 import { deliverAt, withDelivery, type Delivery } from '#store/session/delivery.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { textBranch } from '../../acting/branchName.ts'
+import { partBranch } from '../../acting/branchName.ts'
 import { componentName, messageText } from '../../widgets/names.ts'
 
 /** Name of a message: `Offer, Master to driver of Marathon`. */
@@ -25,9 +24,8 @@ export function deliver(app: App, words: Words, delivery: Delivery, deliverMs: n
   const session = app.store.getState()
   const action = deliverAt(delivery, deliverMs, session.cursor.at)
   const look = modelOf(session).looks.at(delivery.sent)
-  const label = must(DESCRIPTIONS.deliverAt.label, 'the action has a label')
   const message = { key: `message.${look.figure}` }
-  const name = textBranch(words, label, { name: message, s: words.seconds(deliverMs) })
+  const name = partBranch(words, DELIVERY_TEXTS, 'branch', { name: message, s: words.seconds(deliverMs) })
   const document = withDelivery(currentBranch(session).document, action)
   const issues = app.intents.editFrom(document, action.atMs ?? 0, name)
   if (issues.length === 0) return true

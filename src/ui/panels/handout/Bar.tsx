@@ -1,5 +1,5 @@
 /** The bar above a handout: progress of the drawing, one option, print, close. */
-import { HANDOUT_WORDS as WORDS } from '#content/teaching.ts'
+import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { Dialog } from '@base-ui/react/dialog'
 import type { ReactNode } from 'react'
@@ -18,19 +18,19 @@ interface BarProps {
 
 export function Bar({ progress, option, isChosen, onChoose, isReady }: BarProps): ReactNode {
   const { panels } = useApp()
-  const { lang } = useWords()
+  const { t } = useWords(HANDOUT_TEXTS)
   return (
     <div className={styles.bar}>
-      <Dialog.Title className={styles.title}>{WORDS.title[lang]}</Dialog.Title>
+      <Dialog.Title className={styles.title}>{t('title')}</Dialog.Title>
       <output className={styles.progress}>{progress}</output>
       <label className={styles.check}>
         <input type="checkbox" checked={isChosen} onChange={(event) => onChoose(event.target.checked)} />
         {option}
       </label>
       <Button look="primary" disabled={!isReady} onClick={() => window.print()}>
-        {WORDS.print[lang]}
+        {t('print')}
       </Button>
-      <Button onClick={() => closeDialog(panels)}>{WORDS.close[lang]}</Button>
+      <Button onClick={() => closeDialog(panels)}>{t('close')}</Button>
     </div>
   )
 }

@@ -1,5 +1,5 @@
 /** Handout of the open run: title, note and link, the storyboard's pictures with room for notes, a question. */
-import { HANDOUT_WORDS as WORDS } from '#content/teaching.ts'
+import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import { titleOf } from '#store/links/builtIn.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { type ReactNode, useMemo, useState } from 'react'
@@ -28,7 +28,7 @@ function useStart(frames: readonly Frame[]): Session {
 }
 
 function Link({ session, form }: { readonly session: Session; readonly form: BriefingForm }): ReactNode {
-  const { lang } = useWords()
+  const { t, colon } = useWords(HANDOUT_TEXTS)
   const link = useLink(session, form.briefing)
   if (!link || link.length > LONGEST_QR) return null
   const typed = typedLink(link)
@@ -36,10 +36,10 @@ function Link({ session, form }: { readonly session: Session; readonly form: Bri
     <figure className={styles.qr}>
       <Qr text={link} />
       <figcaption>
-        {WORDS.openRun[lang]}
+        {t('openRun')}
         {typed === null ? null : (
           <>
-            {lang === 'zh' ? '：' : ': '}
+            {colon}
             <a href={link}>{typed}</a>
           </>
         )}
@@ -56,7 +56,7 @@ interface SheetProps {
 }
 
 function Sheet({ frames, session, form, isLined }: SheetProps): ReactNode {
-  const { t, lang, seconds } = useWords()
+  const { t, lang, seconds } = useWords(HANDOUT_TEXTS)
   const { title, note, question } = form.fields
   return (
     <article className={styles.paper} lang={lang === 'zh' ? 'zh-CN' : 'en'}>
@@ -66,7 +66,7 @@ function Sheet({ frames, session, form, isLined }: SheetProps): ReactNode {
           {note.trim() === '' ? null : <p className={styles.written}>{note}</p>}
           {isLined ? (
             <p className={styles.who}>
-              {WORDS.name[lang]} <i /> {WORDS.date[lang]} <i />
+              {t('name')} <i /> {t('date')} <i />
             </p>
           ) : null}
         </div>
@@ -96,7 +96,7 @@ function Sheet({ frames, session, form, isLined }: SheetProps): ReactNode {
 
 export function BoardPaper(): ReactNode {
   const { store } = useApp()
-  const { lang } = useWords()
+  const { t } = useWords(HANDOUT_TEXTS)
   const { frames, done, toDraw, drawn } = useBoardFrames()
   const session = useStart(frames)
   const form = useBriefing(session)
@@ -105,8 +105,8 @@ export function BoardPaper(): ReactNode {
   return (
     <>
       <Bar
-        progress={done ? '' : WORDS.drawing[lang]}
-        option={WORDS.lines[lang]}
+        progress={done ? '' : t('drawing')}
+        option={t('lines')}
         isChosen={isLined}
         onChoose={setLined}
         isReady={done}

@@ -1,5 +1,5 @@
 /** Print preview of a lesson or of the open run, for A4 and Letter. */
-import { drawingOf, HANDOUT_WORDS as WORDS } from '#content/teaching.ts'
+import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import type { Lesson } from '#model/lesson.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { Dialog } from '@base-ui/react/dialog'
@@ -27,14 +27,16 @@ function useLight(): void {
 }
 
 function Paper({ lesson }: { readonly lesson: Lesson }): ReactNode {
-  const { lang } = useWords()
+  const { t } = useWords(HANDOUT_TEXTS)
   const [answers, setAnswers] = useState(false)
   const { failed, pictures, shots, played, now, done, drawn } = usePictures(lesson)
   return (
     <>
       <Bar
-        progress={done ? (failed ? WORDS.none[lang] : '') : drawingOf(pictures.length + 1, lesson.steps.length)[lang]}
-        option={WORDS.answers[lang]}
+        progress={
+          done ? (failed ? t('none') : '') : t('drawingOf', { n: pictures.length + 1, of: lesson.steps.length })
+        }
+        option={t('answers')}
         isChosen={answers}
         onChoose={setAnswers}
         isReady={done}

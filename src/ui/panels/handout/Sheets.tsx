@@ -2,11 +2,11 @@
  * Content of a lesson's handout: head with link, steps with pictures, questions with room for answers, glossary,
  * answers.
  */
+import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { TERMS } from '#content/glossary/terms.ts'
 import { LESSONS } from '#content/lessons/index.ts'
 import { QUESTIONS } from '#content/lessons/questions.ts'
-import { HANDOUT_WORDS as WORDS, momentOf } from '#content/teaching.ts'
 import { termsOfSteps } from '#derive/lessons/lessonTerms.ts'
 import type { Lesson } from '#model/lesson.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -20,23 +20,24 @@ import { lessonLink } from './lessonLink.ts'
 import { Lines } from './Lines.tsx'
 
 function Head({ lesson }: { readonly lesson: Lesson }): ReactNode {
-  const { t, lang } = useWords(LESSON_TEXTS)
+  const { t, lang, colon } = useWords(HANDOUT_TEXTS)
+  const lessonWords = useWords(LESSON_TEXTS)
   const number = LESSONS.findIndex(({ id }) => id === lesson.id) + 1
   const link = lessonLink(lesson.id, location)
   return (
     <header className={styles.head}>
       <div>
-        <h1>{t('lesson.name', { n: number, title: lesson.title[lang] })}</h1>
+        <h1>{lessonWords.t('lesson.name', { n: number, title: lesson.title[lang] })}</h1>
         <p>{lesson.summary[lang]}</p>
         <p className={styles.who}>
-          {WORDS.name[lang]} <i /> {WORDS.date[lang]} <i />
+          {t('name')} <i /> {t('date')} <i />
         </p>
       </div>
       <figure className={styles.qr}>
         <Qr text={link} />
         <figcaption>
-          {WORDS.open[lang]}
-          {lang === 'zh' ? '：' : ': '}
+          {t('open')}
+          {colon}
           <a href={link}>{link}</a>
         </figcaption>
       </figure>
@@ -53,10 +54,11 @@ interface StepProps {
 }
 
 function Step({ lesson, n, picture, shot, trace }: StepProps): ReactNode {
-  const { lang, seconds } = useWords()
+  const { t, lang, seconds } = useWords(HANDOUT_TEXTS)
   const step = lesson.steps[n]
   if (!step) return null
-  const at = shot && trace ? momentOf(seconds(trace.at[shot.ordinal] as number), shot.ordinal + 1)[lang] : null
+  const at =
+    shot && trace ? t('moment', { s: seconds(trace.at[shot.ordinal] as number), event: shot.ordinal + 1 }) : null
   return (
     <section className={styles.step}>
       <h2>{step.headline[lang]}</h2>
@@ -75,7 +77,7 @@ function Step({ lesson, n, picture, shot, trace }: StepProps): ReactNode {
       {step.goal ? (
         <div className={styles.turn}>
           <p>
-            <strong>{WORDS.turn[lang]}</strong> {step.goal.text[lang]} {WORDS.saw[lang]}
+            <strong>{t('turn')}</strong> {step.goal.text[lang]} {t('saw')}
           </p>
           <Lines count={2} />
         </div>
@@ -85,10 +87,10 @@ function Step({ lesson, n, picture, shot, trace }: StepProps): ReactNode {
 }
 
 function Questions({ lesson }: { readonly lesson: Lesson }): ReactNode {
-  const { lang } = useWords()
+  const { t, lang } = useWords(HANDOUT_TEXTS)
   return (
     <section>
-      <h2>{WORDS.questions[lang]}</h2>
+      <h2>{t('questions')}</h2>
       <ol className={styles.questions}>
         {(QUESTIONS[lesson.id] ?? []).map(({ ask }) => (
           <li key={ask.en}>
@@ -102,11 +104,11 @@ function Questions({ lesson }: { readonly lesson: Lesson }): ReactNode {
 }
 
 function Terms({ lesson }: { readonly lesson: Lesson }): ReactNode {
-  const { lang } = useWords()
+  const { t, lang } = useWords(HANDOUT_TEXTS)
   const other = lang === 'en' ? 'zh' : 'en'
   return (
     <section className={styles.words}>
-      <h2>{WORDS.words[lang]}</h2>
+      <h2>{t('words')}</h2>
       <dl>
         {termsOfSteps(lesson, TERMS, lang)
           .flat()
@@ -124,10 +126,10 @@ function Terms({ lesson }: { readonly lesson: Lesson }): ReactNode {
 }
 
 function Answers({ lesson }: { readonly lesson: Lesson }): ReactNode {
-  const { lang } = useWords()
+  const { t, lang } = useWords(HANDOUT_TEXTS)
   return (
     <section className={styles.answers}>
-      <h2>{WORDS.answersTitle[lang]}</h2>
+      <h2>{t('answersTitle')}</h2>
       <ol>
         {(QUESTIONS[lesson.id] ?? []).map(({ answer }) => (
           <li key={answer.en}>{answer[lang]}</li>

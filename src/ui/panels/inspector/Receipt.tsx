@@ -1,18 +1,19 @@
 /** Source of the selected record in Mesos, Marathon or BCS, as a link, and whether the simulation simplifies it. */
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
+import { SIMPLIFICATIONS_TEXTS } from '#content/locales/features/simplifications.ts'
 import type { Receipt as ReceiptOf } from '#model/messages/catalogue.ts'
 import { sourceOf } from '#model/sources.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../../widgets/context.ts'
 import { Icon } from '../../widgets/Icon.tsx'
-import { useLoadedText } from '../../widgets/loadedText.ts'
 import styles from './inspector.module.css'
 
-const load = async () => (await import('#content/locales/simplerZh.ts')).simplerInChinese
+/** A receipt holds the English text, which the command line prints. */
+const KEYS = new Map<string, string>(Object.entries(SIMPLIFICATIONS_TEXTS.en).map(([key, text]) => [text, key]))
 
 export function Receipt({ receipt }: { readonly receipt: ReceiptOf }): ReactNode {
   const { t } = useWords(INSPECTOR_TEXTS)
-  const simpler = useLoadedText(load)
+  const { maybe } = useWords(SIMPLIFICATIONS_TEXTS)
   const { source, simplified } = receipt
   const { file, place, url } = sourceOf(source)
   return (
@@ -23,7 +24,7 @@ export function Receipt({ receipt }: { readonly receipt: ReceiptOf }): ReactNode
           {place}
         </a>
         <small>{file}</small>
-        {simplified ? <p>{simpler(simplified)}</p> : null}
+        {simplified ? <p>{maybe(KEYS.get(simplified) ?? '', {}, simplified)}</p> : null}
       </div>
       <span className={styles.badge} data-simplified={simplified !== undefined || undefined}>
         {simplified === undefined ? <Icon name="check" small /> : null}

@@ -2,7 +2,6 @@
 import { TERMS } from '#content/glossary/terms.ts'
 import { LESSONS } from '#content/lessons/index.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
-import { LESSON_WORDS } from '#content/teaching.ts'
 import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import { termsOfSteps } from '#derive/lessons/lessonTerms.ts'
 import type { Lesson, LessonStep } from '#model/lesson.ts'
@@ -115,13 +114,13 @@ function Actions({ lesson, progress, onOver }: StageProps): ReactNode {
 /** Menu of a lesson: print, present, start over. */
 function LessonMenu({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const app = useApp()
-  const { t, lang } = useWords(LESSON_TEXTS)
+  const { t } = useWords(LESSON_TEXTS)
   const entry = (id: string): MenuAction => ({ label: t(commandOf(id).name), run: () => runCommand(app, id) })
   const groups = (): readonly MenuGroup[] => [
     { items: [entry('handout'), entry('present')] },
     { items: [{ label: t('lesson.again'), run: () => beginLesson(app, lesson) }] },
   ]
-  return <MenuButton groups={groups} trigger={<IconButton icon="more" label={LESSON_WORDS.menu[lang]} />} />
+  return <MenuButton groups={groups} trigger={<IconButton icon="more" label={t('menu')} />} />
 }
 
 interface StageProps {

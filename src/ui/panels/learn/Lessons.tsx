@@ -1,6 +1,5 @@
 /** The list of lessons, followed by the incidents, and the progress, which can be cleared, exported and imported. */
 import { loadLessons } from '#content/lessons/index.ts'
-import { LESSON_WORDS } from '#content/teaching.ts'
 import { lessonMinutes } from '#derive/lessons/lessonMinutes.ts'
 import type { Lesson } from '#model/lesson.ts'
 import { withProgress } from '#store/learning/learningMerge.ts'
@@ -71,11 +70,11 @@ interface StopProps {
 /** A lesson in the list: its question, length, progress, and a button to start it. */
 function Stop({ lesson, n, record, isNext }: StopProps): ReactNode {
   const app = useApp()
-  const { t, lang } = useWords(LESSON_TEXTS)
+  const { t, lang, colon } = useWords(LESSON_TEXTS)
   const say = useWords(LESSON_TEXTS).t
   const title = t('lesson.name', { n, title: lesson.title[lang] })
   const isBegun = record !== undefined && !record.done
-  const named = (name: string): string => `${name}${lang === 'zh' ? '：' : ': '}${title}`
+  const named = (name: string): string => `${name}${colon}${title}`
   const again = t(record ? 'lesson.again' : 'lesson.begin')
   const state = record?.done ? 'done' : isNext ? 'next' : 'ahead'
   const reached = isBegun ? t('lesson.reached', { n: record.reached, of: lesson.steps.length }) : null
@@ -115,10 +114,10 @@ function Stop({ lesson, n, record, isNext }: StopProps): ReactNode {
         </Button>
         <Button
           look="bare"
-          aria-label={named(LESSON_WORDS.handout[lang])}
+          aria-label={named(t('handout'))}
           onClick={() => openDialog(app.panels, 'handout', lesson.id)}
         >
-          {LESSON_WORDS.handout[lang]}
+          {t('handout')}
         </Button>
       </div>
     </li>

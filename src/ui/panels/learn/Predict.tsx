@@ -1,7 +1,6 @@
 /** Prediction mode: the run pauses before a decision, asks for a prediction, and then explains the decision. */
 import { PREDICT_TEXTS } from '#content/locales/features/predict.ts'
-import { filled, type FeatureWords } from '#content/locales/words.ts'
-import { PREDICT_WORDS } from '#content/teaching.ts'
+import type { FeatureWords } from '#content/locales/words.ts'
 import { learningOf } from '#store/learning/learning.ts'
 import { noteMissed, notePrediction } from '#store/learning/learningNotes.ts'
 import { Asking, type Decision, decisionsOf, scenarioKey } from '#store/learning/predictions.ts'
@@ -25,8 +24,7 @@ function said(words: FeatureWords<typeof PREDICT_TEXTS.en>, { key, params }: Tol
       return [name, typeof value === 'string' ? nameIn(words, name, value) : value]
     }),
   )
-  const later = PREDICT_WORDS[key]?.[words.lang]
-  return later === undefined ? words.maybe(key, shown, key) : filled(later, shown)
+  return words.maybe(key, shown, key)
 }
 
 function nameIn(words: FeatureWords<typeof PREDICT_TEXTS.en>, place: string, value: string): string {
@@ -35,7 +33,8 @@ function nameIn(words: FeatureWords<typeof PREDICT_TEXTS.en>, place: string, val
 }
 
 function optionText(words: FeatureWords<typeof PREDICT_TEXTS.en>, { kind }: Decision, option: string): string {
-  if (kind === 'reason') return PREDICT_WORDS[option]?.[words.lang] ?? words.maybe(`reason.${option}`, {}, option)
+  if (kind === 'reason')
+    return option === 'nothing' ? words.t('predict.option.nothing') : words.maybe(`reason.${option}`, {}, option)
   if (kind === 'answer') return words.maybe(`predict.option.${option}`, {}, option)
   return kind === 'message' ? option : componentName(words, option)
 }

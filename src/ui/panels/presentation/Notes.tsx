@@ -1,6 +1,6 @@
 /** The presenter's notes: text for the current step, the next headline, a clock. */
+import { PRESENTATION_TEXTS } from '#content/locales/features/presentation.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
-import { PRESENTER_WORDS as WORDS } from '#content/teaching.ts'
 import type { Lesson } from '#model/lesson.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useWords } from '../../widgets/context.ts'
@@ -20,7 +20,7 @@ export function elapsedText(ms: number): string {
 }
 
 function Clock({ since }: { readonly since: number }): ReactNode {
-  const { lang } = useWords()
+  const { t } = useWords(PRESENTATION_TEXTS)
   const [now, setNow] = useState(() => Date.now())
   useEffect(() => {
     const timer = setInterval(() => setNow(Date.now()), 1000)
@@ -30,29 +30,24 @@ function Clock({ since }: { readonly since: number }): ReactNode {
   return (
     <p className={styles.clock}>
       <span>
-        <b>{elapsedText(now - since)}</b> {WORDS.elapsed[lang]}
+        <b>{elapsedText(now - since)}</b> {t('elapsed')}
       </span>
       <span>
-        <b>{`${two(date.getHours())}:${two(date.getMinutes())}`}</b> {WORDS.clock[lang]}
+        <b>{`${two(date.getHours())}:${two(date.getMinutes())}`}</b> {t('clock')}
       </span>
     </p>
   )
 }
 
 function Page({ told, since }: { readonly told: Told; readonly since: number }): ReactNode {
-  const { t, lang } = useWords(LESSON_TEXTS)
+  const { t, colon } = useWords(PRESENTATION_TEXTS)
+  const lessonWords = useWords(LESSON_TEXTS)
   const { here, note, next, acts } = told
   return (
-    <section className={styles.notes} aria-label={t('lesson.notes')}>
+    <section className={styles.notes} aria-label={lessonWords.t('lesson.notes')}>
       <h2>{here}</h2>
-      <p className={styles.note}>{note ?? WORDS.none[lang]}</p>
-      <p className={styles.next}>
-        {acts
-          ? WORDS.goal[lang]
-          : next === null
-            ? WORDS.last[lang]
-            : `${WORDS.next[lang]}${lang === 'zh' ? '：' : ': '}${next}`}
-      </p>
+      <p className={styles.note}>{note ?? t('none')}</p>
+      <p className={styles.next}>{acts ? t('goal') : next === null ? t('last') : `${t('next')}${colon}${next}`}</p>
       <Clock since={since} />
     </section>
   )

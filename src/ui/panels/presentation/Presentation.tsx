@@ -2,7 +2,7 @@
  * Presentation mode: the diagram and its explanation in large type; each key press plays one beat. Notes are shown on
  * the page or in a separate window; B blanks the screen; Esc ends the presentation and restores the page.
  */
-import { PRESENTER_WORDS as WORDS } from '#content/teaching.ts'
+import { PRESENTATION_TEXTS } from '#content/locales/features/presentation.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { Button, IconButton, useChord } from '../../widgets/Button.tsx'
@@ -53,7 +53,7 @@ interface BarProps {
 }
 
 function Bar({ notes, noted, onPress, onWindow }: BarProps): ReactNode {
-  const { lang, t } = useWords()
+  const { t } = useWords(PRESENTATION_TEXTS)
   const { intents, playback } = useApp()
   const playing = useSession((session) => session.playing)
   const play = (): void => {
@@ -61,7 +61,7 @@ function Bar({ notes, noted, onPress, onWindow }: BarProps): ReactNode {
     intents.setPlaying(!playing)
   }
   return (
-    <div className={styles.bar} role="toolbar" aria-label={WORDS.name[lang]}>
+    <div className={styles.bar} role="toolbar" aria-label={t('name')}>
       <IconButton
         icon={playing ? 'pause' : 'play'}
         label={t(playing ? 'transport.pause' : 'transport.play')}
@@ -69,17 +69,17 @@ function Bar({ notes, noted, onPress, onWindow }: BarProps): ReactNode {
         onClick={play}
       />
       <Button look="bare" aria-pressed={noted} data-chord="s" onClick={() => onPress('notes')}>
-        {WORDS.notes[lang]}
+        {t('notes')}
       </Button>
       {notes.other ? null : (
         <Button look="bare" onClick={onWindow}>
-          {WORDS.window[lang]}
+          {t('window')}
         </Button>
       )}
       <Button look="bare" data-chord="b" onClick={() => onPress('blank')}>
-        {WORDS.blank[lang]}
+        {t('blank')}
       </Button>
-      <IconButton icon="cross" label={WORDS.end[lang]} chord="Escape" onClick={() => onPress('end')} />
+      <IconButton icon="cross" label={t('end')} chord="Escape" onClick={() => onPress('end')} />
     </div>
   )
 }
@@ -93,7 +93,7 @@ function endOf(panels: ReturnType<typeof useApp>['panels']): () => void {
 
 export function Presentation(): ReactNode {
   const app = useApp()
-  const { lang } = useWords()
+  const { t } = useWords(PRESENTATION_TEXTS)
   const lesson = usePresentedLesson()
   const showsMoments = useOpenPanels((s) => s.showsMoments)
   const shown = useMoments(showsMoments)
@@ -117,21 +117,21 @@ export function Presentation(): ReactNode {
   usePresenterKeys(notes.other, onPress)
   const onWindow = (): void => {
     openedAt.current = Date.now()
-    notes.open(WORDS.notes[lang])
+    notes.open(t('notes'))
     setNoted(false)
   }
   const page = <Notes lesson={lesson} moments={moments} since={since} />
   return (
     <>
-      <aside ref={told} tabIndex={-1} className={styles.told} aria-label={WORDS.name[lang]}>
+      <aside ref={told} tabIndex={-1} className={styles.told} aria-label={t('name')}>
         <h1 className="unseen">Mesoscope</h1>
         <div className={styles.scroll}>{moments ? <Moments moments={moments} /> : <Narration />}</div>
         <Bar notes={notes} noted={noted} onPress={onPress} onWindow={onWindow} />
       </aside>
-      {notes.blocked ? <output className={styles.blocked}>{WORDS.blocked[lang]}</output> : null}
+      {notes.blocked ? <output className={styles.blocked}>{t('blocked')}</output> : null}
       {noted || notes.blocked ? <div className={styles.over}>{page}</div> : null}
       {notes.other ? createPortal(page, notes.other.document.body) : null}
-      {blank ? <output className={styles.blank} aria-label={WORDS.blanked[lang]} /> : null}
+      {blank ? <output className={styles.blank} aria-label={t('blanked')} /> : null}
     </>
   )
 }

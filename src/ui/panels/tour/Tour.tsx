@@ -2,7 +2,8 @@
  * The tour of the page. A first visit at the plain address starts with its first stop; a visit by a link only shows a
  * line that offers it. The tour never blocks clicks on the page, and never appears again unless requested.
  */
-import { stopOf, TOUR, TOUR_WORDS } from '#content/tour.ts'
+import { TOUR_TEXTS } from '#content/locales/features/tour.ts'
+import { TOUR } from '#content/tour.ts'
 import { comparing } from '#store/compare/comparing.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useEffect, useRef } from 'react'
@@ -16,8 +17,7 @@ import { useDismissal, useEscape, usePlaces, useReturn } from './useStops.ts'
 /** Card for a first visit: the first stop, and two ways to start without the tour. */
 function Welcome(): ReactNode {
   const { intents, panels } = useApp()
-  const { lang } = useWords()
-  const [{ title, text }] = TOUR
+  const { t } = useWords(TOUR_TEXTS)
   const answer = (act: () => void): void => {
     intents.setSettings({ invited: true })
     panels.setState({ tour: null })
@@ -25,18 +25,18 @@ function Welcome(): ReactNode {
   }
   useDismissal(() => answer(() => undefined))
   return (
-    <section className={styles.welcome} aria-label={title[lang]}>
+    <section className={styles.welcome} aria-label={t('title.what')}>
       <div className={styles.head}>
-        <h2>{title[lang]}</h2>
-        <IconButton icon="cross" label={TOUR_WORDS.skip[lang]} onClick={() => answer(() => undefined)} />
+        <h2>{t('title.what')}</h2>
+        <IconButton icon="cross" label={t('skip')} onClick={() => answer(() => undefined)} />
       </div>
-      <p>{text[lang]}</p>
+      <p>{t('text.what')}</p>
       <div className={styles.actions}>
         <Button look="primary" onClick={() => answer(() => panels.setState({ tour: 1 }))}>
-          {TOUR_WORDS.start[lang]}
+          {t('start')}
         </Button>
-        <Button onClick={() => answer(() => intents.setPlaying(true))}>{TOUR_WORDS.play[lang]}</Button>
-        <Button onClick={() => answer(() => openDialog(panels, 'submit'))}>{TOUR_WORDS.submit[lang]}</Button>
+        <Button onClick={() => answer(() => intents.setPlaying(true))}>{t('play')}</Button>
+        <Button onClick={() => answer(() => openDialog(panels, 'submit'))}>{t('submit')}</Button>
       </div>
     </section>
   )
@@ -45,56 +45,56 @@ function Welcome(): ReactNode {
 /** Line that offers the tour after a visit by a link, without covering the page. */
 function Offer(): ReactNode {
   const { intents, panels } = useApp()
-  const { lang } = useWords()
+  const { t } = useWords(TOUR_TEXTS)
   const answer = (tour: number | null): void => {
     intents.setSettings({ invited: true })
     panels.setState({ tour })
   }
   useDismissal(() => answer(null))
   return (
-    <section className={styles.offer} aria-label={TOUR_WORDS.name[lang]}>
-      <span>{TOUR_WORDS.offer[lang]}</span>
+    <section className={styles.offer} aria-label={t('name')}>
+      <span>{t('offer')}</span>
       <Button look="bare" onClick={() => answer(0)}>
-        {TOUR_WORDS.start[lang]}
+        {t('start')}
       </Button>
-      <IconButton icon="cross" label={TOUR_WORDS.no[lang]} onClick={() => answer(null)} />
+      <IconButton icon="cross" label={t('no')} onClick={() => answer(null)} />
     </section>
   )
 }
 
 function Stops({ at }: { readonly at: number }): ReactNode {
   const { panels } = useApp()
-  const { lang } = useWords()
+  const { t } = useWords(TOUR_TEXTS)
   const stop = TOUR[at] ?? TOUR[0]
   const last = at === TOUR.length - 1
   const leave = (): void => panels.setState({ tour: null })
   const next = useRef<HTMLButtonElement>(null)
   const card = useRef<HTMLElement>(null)
   const ring = useRef<HTMLDivElement>(null)
-  useReturn(stop.id)
+  useReturn(stop)
   useEscape(leave)
   // Delayed by a frame, as the dialog that started the tour first restores the focus.
   useEffect(() => {
     const frame = requestAnimationFrame(() => next.current?.focus({ preventScroll: true }))
     return () => cancelAnimationFrame(frame)
   }, [])
-  usePlaces(card, ring, () => targetOf(stop.id))
+  usePlaces(card, ring, () => targetOf(stop))
   return (
     <>
       <div ref={ring} className={styles.ring} />
-      <section ref={card} className={styles.card} aria-label={TOUR_WORDS.name[lang]}>
+      <section ref={card} className={styles.card} aria-label={t('name')}>
         <div className={styles.head}>
-          <small>{stopOf(at + 1, TOUR.length)[lang]}</small>
-          <IconButton icon="cross" label={TOUR_WORDS.skip[lang]} onClick={leave} />
+          <small>{t('stop', { n: at + 1, of: TOUR.length })}</small>
+          <IconButton icon="cross" label={t('skip')} onClick={leave} />
         </div>
         <div aria-live="polite">
-          <h2>{stop.title[lang]}</h2>
-          <p>{stop.text[lang]}</p>
+          <h2>{t(`title.${stop}`)}</h2>
+          <p>{t(`text.${stop}`)}</p>
         </div>
         <div className={styles.actions}>
-          {at === 0 ? null : <Button onClick={() => panels.setState({ tour: at - 1 })}>{TOUR_WORDS.back[lang]}</Button>}
+          {at === 0 ? null : <Button onClick={() => panels.setState({ tour: at - 1 })}>{t('back')}</Button>}
           <Button ref={next} look="primary" onClick={() => panels.setState({ tour: last ? null : at + 1 })}>
-            {TOUR_WORDS[last ? 'done' : 'next'][lang]}
+            {t(last ? 'done' : 'next')}
           </Button>
         </div>
       </section>

@@ -2,7 +2,7 @@
 import type { TourStop } from '#content/tour.ts'
 import type { Box } from './place.ts'
 
-const TARGETS: Readonly<Record<TourStop['id'], readonly string[]>> = {
+const TARGETS: Readonly<Record<TourStop, readonly string[]>> = {
   what: [],
   play: ['footer [role=toolbar]'],
   lanes: ['[data-tour=lanes]'],
@@ -26,7 +26,7 @@ function clipped({ left, top, width, height }: DOMRect, more: number): Box {
 }
 
 /** Visible part of a stop's target; null if it is not visible. */
-export function targetOf(stop: TourStop['id']): Box | null {
+export function targetOf(stop: TourStop): Box | null {
   for (const selector of TARGETS[stop]) {
     const element = document.querySelector(selector)
     const box = element ? clipped(element.getBoundingClientRect(), stop === 'lanes' ? BELOW_HEADS : 0) : null

@@ -47,7 +47,7 @@ export function usePlaces(
  * Stops that need an offer on the screen: if the cursor is earlier, it moves to the first offer with its decline and
  * filter.
  */
-const SHOWS_AN_OFFER = new Set<TourStop['id']>(['lanes', 'offers'])
+const SHOWS_AN_OFFER = new Set<TourStop>(['lanes', 'offers'])
 
 function showOffer(app: App): Cursor | null {
   const { beats, trace } = app.playback.timeline()
@@ -61,7 +61,7 @@ function showOffer(app: App): Cursor | null {
 }
 
 /** Restores the cursor and the focus when the tour ends, if the tour has moved them. */
-export function useReturn(stop: TourStop['id']): void {
+export function useReturn(stop: TourStop): void {
   const app = useApp()
   const moved = useRef<Cursor | null>(null)
   useEffect(() => {

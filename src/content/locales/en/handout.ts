@@ -1,0 +1,21 @@
+/** The printed handout of a lesson or a storyboard. */
+export default {
+  title: 'Handout',
+  print: 'Print',
+  close: 'Close',
+  answers: 'With answers',
+  name: 'Name',
+  date: 'Date',
+  open: 'Open the lesson',
+  openRun: 'Open this run',
+  lines: 'Lines for notes',
+  drawing: 'Drawing the pictures…',
+  turn: 'Your turn.',
+  saw: 'What did you see?',
+  questions: 'Questions',
+  answersTitle: 'Answers',
+  words: 'Words of the field',
+  none: 'The run of this lesson cannot be drawn here.',
+  drawingOf: 'Drawing picture {n} of {of}…',
+  moment: '{s} s, event {event}',
+} as const
