@@ -1,3 +1,4 @@
+// @module-tag long
 import { TWO_FRAMEWORKS } from '#content/scenarios/two-frameworks.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { shareSeries } from '#model/trace/series.ts'

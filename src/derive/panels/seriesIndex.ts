@@ -4,7 +4,7 @@ import type { Series, TraceStore } from '#model/trace/store.ts'
 import { perTrace } from '../perTrace.ts'
 import { shareOwner } from './shareOwner.ts'
 
-const TOPICS = ['app', 'agent', 'task', 'share', 'filter', 'suppressed', 'updates'] as const
+const TOPICS = ['app', 'offer', 'agent', 'task', 'share', 'filter', 'suppressed', 'updates'] as const
 type Topic = (typeof TOPICS)[number]
 
 export class SeriesIndex {

@@ -1,0 +1,45 @@
+/** Recently declined offers of an agent. */
+import { lastAtMost } from '#base/search.ts'
+import type { OfferPoint } from '#model/trace/series.ts'
+import type { Series, TraceStore } from '#model/trace/store.ts'
+import { seriesIndex } from '../panels/seriesIndex.ts'
+import { perTrace } from '../perTrace.ts'
+import type { Moment } from '../why/moment.ts'
+
+const RECENT_MS = 10_000
+
+interface Offers {
+  readonly starts: number[]
+  readonly series: Series[]
+}
+
+const offerIndex = perTrace((trace: TraceStore) => {
+  const byAgent = new Map<string, Offers>()
+  let read = 0
+  const grow = (): void => {
+    for (const all = seriesIndex(trace).of('offer'); read < all.length; read += 1) {
+      const series = all[read] as Series
+      const agent = trace.pointMember(series, 0, 'agent') ?? ''
+      const offers = byAgent.get(agent) ?? { starts: [], series: [] }
+      offers.starts.push(series.ordinals[0] as number)
+      offers.series.push(series)
+      byAgent.set(agent, offers)
+    }
+  }
+  return { byAgent, grow }
+})
+
+/** The framework that declined the agent's latest offer, unless that is long ago or only the rest after an accept. */
+export function declinedBy({ trace, ordinal, at }: Moment, agent: string): string | null {
+  const { starts = [], series = [] } = offerIndex(trace).byAgent.get(agent) ?? {}
+  let framework: string | null = null
+  for (let n = lastAtMost(starts, ordinal); n >= 0; n -= 1) {
+    const offer = series[n] as Series
+    const k = trace.pointAt(offer, ordinal)
+    if (at - (offer.ats[k] as number) > RECENT_MS) break
+    const point = trace.pointBody(offer, k) as OfferPoint
+    if (point.end === 'accepted') return null
+    if (point.end === 'declined') framework ??= point.framework
+  }
+  return framework
+}

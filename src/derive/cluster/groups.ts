@@ -1,0 +1,45 @@
+/** Groups of similar agents, for large clusters: the same size, status and load. */
+import { group } from 'd3'
+import { type AgentStatus, type AgentView, sumUsage, type Usage } from './agents.ts'
+import type { Amounts } from './amounts.ts'
+
+const LOADS = ['full', 'partial', 'empty'] as const
+/** An agent counts as full from this part of its CPUs or its memory on. */
+const FULL = 0.9
+const MAX_SIZES = 4
+
+export interface AgentGroup extends Usage {
+  readonly key: string
+  readonly status: AgentStatus
+  readonly load: (typeof LOADS)[number]
+  /** Resources of each agent; null for the group of all rarer sizes. */
+  readonly size: Amounts | null
+  readonly agents: readonly AgentView[]
+}
+
+function loadOf({ used, total }: AgentView): AgentGroup['load'] {
+  if (used.cpus === 0 && used.mem === 0) return 'empty'
+  return used.cpus > total.cpus * FULL || used.mem > total.mem * FULL ? 'full' : 'partial'
+}
+
+function sizeKey({ total }: AgentView): string {
+  return `${total.cpus} ${total.mem} ${total.gpus}`
+}
+
+/** The most common sizes first; within a size, agents in trouble first. */
+export function groupAgents(agents: readonly AgentView[]): readonly AgentGroup[] {
+  const sizes = [...group(agents, sizeKey).values()].sort((a, b) => b.length - a.length)
+  const classes = [
+    ...sizes.slice(0, MAX_SIZES).map((same) => ({ same, size: same[0]?.total ?? null })),
+    { same: sizes.slice(MAX_SIZES).flat(), size: null },
+  ]
+  const rank = ({ status, load }: AgentGroup): number => (status === 'active' ? LOADS.length : 0) + LOADS.indexOf(load)
+  return classes.flatMap(({ same, size }, index) =>
+    [...group(same, (agent) => `${index} ${agent.status} ${loadOf(agent)}`)]
+      .map(([key, members]): AgentGroup => {
+        const first = members[0] as AgentView
+        return { key, status: first.status, load: loadOf(first), size, agents: members, ...sumUsage(members) }
+      })
+      .sort((a, b) => rank(a) - rank(b)),
+  )
+}

@@ -1,0 +1,123 @@
+/** The life of one task up to a moment: its states, and where the time of its launch went. */
+import { firstNot } from '#base/search.ts'
+import { isTerminal } from '#model/taskState.ts'
+import type { Owner } from '../overview/chapter.ts'
+import { stateIndex } from '../panels/stateIndex.ts'
+import type { Moment } from '../why/moment.ts'
+import { appPointOf } from './apps.ts'
+import { masterView, ownerOfTask, type TaskEntry, taskIndex } from './taskIndex.ts'
+import { executorMachine } from './tasks.ts'
+
+export type PhaseKind = 'offer' | 'sending' | 'pulling' | 'fetching' | 'starting' | 'reporting'
+
+export interface Phase {
+  readonly kind: PhaseKind
+  readonly fromMs: number
+  readonly toMs: number
+}
+
+export interface Launch {
+  readonly id: string
+  readonly owner: Owner
+  readonly agent: string
+  /** The master's states so far; the last one is the present one. */
+  readonly states: readonly string[]
+  readonly reason: string | null
+  /** Consecutive, without gaps. */
+  readonly phases: readonly Phase[]
+  /** `done`: its scheduler knows that it runs. `failed`: it ended before that. */
+  readonly progress: 'underWay' | 'done' | 'failed'
+}
+
+interface Sighting {
+  readonly ordinal: number
+  readonly at: number
+  readonly state: string
+  readonly seenBy: string
+}
+
+const MAX_HISTORY = 200
+
+/** Records of the task's latest launch: a framework may use an id again. */
+function sightingsOf({ trace, ordinal }: Moment, { records }: TaskEntry): Sighting[] {
+  const all = records
+    .filter((i) => i <= ordinal)
+    .slice(-MAX_HISTORY)
+    .map((i) => {
+      const { seenBy } = trace.body(i) as { readonly seenBy: string }
+      return { ordinal: i, at: trace.at[i] as number, state: trace.text(trace.name[i] as number), seenBy }
+    })
+  const isLaunch = (one: Sighting, k: number): boolean =>
+    one.seenBy === 'master' && one.state === 'TASK_STAGING' && (k === 0 || isTerminal(all[k - 1]?.state ?? ''))
+  return all.slice(Math.max(0, all.findLastIndex(isLaunch)))
+}
+
+/** Since when the scheduler wanted to launch the task; null if it does not tell. */
+function wantedSince(moment: Moment, { framework, id }: TaskEntry, owner: Owner, launched: number): number | null {
+  const { trace, scenario } = moment
+  const spec = scenario.frameworks.find((one) => one.id === framework)
+  if (spec?.kind === 'batch') {
+    const task = spec.tasks.find((one) => id === one.id || id.startsWith(`${one.id}-`))
+    return task ? Math.max(task.atMs, spec.startAtMs) : null
+  }
+  const instance = /^.+\.instance-[0-9a-f-]{36}/.exec(id)?.[0]
+  const history = stateIndex(trace).history(`${framework}/instance:${instance}`, launched, MAX_HISTORY)
+  const scheduled = history.find(({ state }) => state === 'Scheduled')
+  return scheduled ? (trace.at[scheduled.ordinal] as number) : (appPointOf({ ...moment, ordinal: launched }, owner)?.since ?? null)
+}
+
+type Start = readonly [kind: PhaseKind, atMs: number]
+
+function startsOnAgent(moment: Moment, machine: string, launched: number): Start[] {
+  return stateIndex(moment.trace)
+    .history(machine, moment.ordinal, MAX_HISTORY)
+    .filter(({ ordinal, state }) => ordinal > launched && /\.(?:pulling|fetching|starting)$/.test(state))
+    .map(({ ordinal, state }): Start => [state.split('.').at(-1) as PhaseKind, moment.trace.at[ordinal] as number])
+    .toReversed()
+}
+
+function launchOf(moment: Moment, entry: TaskEntry): Launch | null {
+  const seen = masterView(moment.trace, entry, moment.ordinal)
+  const sightings = sightingsOf(moment, entry)
+  const [first] = sightings
+  if (!seen || !first) return null
+  const { agent, reason } = seen.point
+  const task = { id: entry.id, owner: ownerOfTask(moment.scenario, entry) }
+  const byMaster = sightings.filter(({ seenBy }) => seenBy === 'master').map(({ state }) => state)
+  const states = byMaster.filter((state, k) => state !== byMaster[k - 1])
+  // A task that ran before the scenario began has no launch.
+  if (first.state !== 'TASK_STAGING') return { ...task, agent, states, reason, phases: [], progress: 'done' }
+  const running = sightings.find(({ state }) => state === 'TASK_RUNNING')
+  const known = sightings.find(({ state, seenBy }) => state === 'TASK_RUNNING' && seenBy === 'scheduler')
+  const end = known ?? sightings.find(({ state }) => isTerminal(state))
+  const endMs = end?.at ?? moment.at
+  const wanted = wantedSince(moment, entry, task.owner, first.ordinal)
+  const onAgent = startsOnAgent(moment, executorMachine(moment, agent, task), first.ordinal)
+  const arrived = sightings.find(({ seenBy }) => seenBy === 'agent')
+  const starts: Start[] = [
+    ...(wanted === null ? [] : [['offer', Math.min(wanted, first.at)] as const]),
+    ['sending', first.at],
+    ...(onAgent.length === 0 && arrived ? [['starting', arrived.at] as const] : onAgent),
+    ...(running ? [['reporting', running.at] as const] : []),
+  ]
+  const phases = starts
+    .filter(([, atMs]) => atMs <= endMs)
+    .map(([kind, fromMs], k, all) => ({ kind, fromMs, toMs: all[k + 1]?.[1] ?? endMs }))
+  return { ...task, agent, states, reason, phases, progress: known ? 'done' : end ? 'failed' : 'underWay' }
+}
+
+export function launchOfTask(moment: Moment, framework: string, task: string): Launch | null {
+  const entry = taskIndex(moment.trace).find(framework, task)
+  return entry ? launchOf(moment, entry) : null
+}
+
+/** The newest launch of an owner that satisfies `matches`. */
+export function newestLaunch(moment: Moment, matches: (owner: Owner) => boolean): Launch | null {
+  const { all } = taskIndex(moment.trace)
+  const begun = firstNot(0, all.length, (k) => (all[k]?.records[0] as number) <= moment.ordinal)
+  for (let k = begun - 1; k >= 0; k -= 1) {
+    const entry = all[k] as TaskEntry
+    if (matches(ownerOfTask(moment.scenario, entry))) return launchOf(moment, entry)
+  }
+  return null
+}

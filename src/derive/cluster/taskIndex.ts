@@ -1,0 +1,99 @@
+/** Index of the launches in a trace, by agent and by task. Extended with the trace. */
+import { parseTaskId } from '#model/marathon/ids.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import { RECORD_TYPES } from '#model/trace/records.ts'
+import type { TaskPoint } from '#model/trace/series.ts'
+import type { Series, TraceStore } from '#model/trace/store.ts'
+import type { Owner } from '../overview/chapter.ts'
+import { seriesIndex, taskPoint } from '../panels/seriesIndex.ts'
+import { perTrace } from '../perTrace.ts'
+
+const TYPE_TASK = RECORD_TYPES.indexOf('task')
+
+export interface TaskEntry {
+  readonly framework: string
+  readonly id: string
+  /** Its `task` records, ascending. */
+  readonly records: number[]
+  /** The master's timelines of it: one for each registration of the framework that used this id. */
+  readonly series: Series[]
+}
+
+class TaskIndex {
+  /** In order of their first record. */
+  readonly all: TaskEntry[] = []
+  readonly byAgent = new Map<string, Set<TaskEntry>>()
+  private readonly byKey = new Map<string, TaskEntry>()
+  private readonly trace: TraceStore
+  private readRecords = 0
+  private readSeries = 0
+
+  constructor(trace: TraceStore) {
+    this.trace = trace
+  }
+
+  find(framework: string, id: string): TaskEntry | undefined {
+    return this.byKey.get(`${framework.split('~')[0]}/${id}`)
+  }
+
+  grow(): void {
+    const { trace } = this
+    for (; this.readRecords < trace.count; this.readRecords += 1)
+      if (trace.type[this.readRecords] === TYPE_TASK) this.add(this.readRecords)
+    const series = seriesIndex(trace).of('task')
+    for (; this.readSeries < series.length; this.readSeries += 1) {
+      const one = series[this.readSeries] as Series
+      const [, framework = '', ...id] = one.name.split('/')
+      this.find(framework, id.join('/'))?.series.push(one)
+    }
+  }
+
+  private add(i: number): void {
+    const { trace } = this
+    const framework = trace.text(trace.from[i] as number).split('~')[0] as string
+    const [id, agent] = [trace.text(trace.to[i] as number), trace.text(trace.link[i] as number)]
+    let entry = this.find(framework, id)
+    if (!entry) {
+      entry = { framework, id, records: [], series: [] }
+      this.byKey.set(`${framework}/${id}`, entry)
+      this.all.push(entry)
+    }
+    entry.records.push(i)
+    this.byAgent.set(agent, (this.byAgent.get(agent) ?? new Set<TaskEntry>()).add(entry))
+  }
+}
+
+export const taskIndex = perTrace((trace) => new TaskIndex(trace))
+
+/** The master's view of a task at a record, and whether it holds resources; null before its launch. */
+export function masterView(
+  trace: TraceStore,
+  { series }: TaskEntry,
+  ordinal: number,
+): { readonly point: TaskPoint; readonly isLive: boolean } | null {
+  const newest = series.findLast(({ ordinals }) => (ordinals[0] as number) <= ordinal)
+  if (!newest) return null
+  const k = trace.pointAt(newest, ordinal)
+  return { point: taskPoint(trace, newest, k), isLive: newest.values[k] === 1 }
+}
+
+const POD_TASK = /^(.+)\.instance-[0-9a-f-]{36}\./
+const BCS_TASK = /^\d{19}\.\d+\.\d+\.([^.]+)\./
+
+function appOfTask(kind: string | undefined, id: string): string | null {
+  if (kind === 'bcs') return BCS_TASK.exec(id)?.[1] ?? null
+  if (kind !== 'marathon') return null
+  const pod = POD_TASK.exec(id)?.[1]
+  return parseTaskId(id)?.app ?? (pod === undefined ? null : `/${pod.replaceAll('_', '/')}`)
+}
+
+const owners = new WeakMap<TaskEntry, Owner>()
+
+export function ownerOfTask({ frameworks }: Scenario, entry: TaskEntry): Owner {
+  const known = owners.get(entry)
+  if (known) return known
+  const { framework, id } = entry
+  const owner = { framework, app: appOfTask(frameworks.find((spec) => spec.id === framework)?.kind, id) }
+  owners.set(entry, owner)
+  return owner
+}

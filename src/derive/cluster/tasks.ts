@@ -1,0 +1,73 @@
+/** The tasks on an agent at a moment, and what the agent is doing for them. */
+import type { Owner } from '../overview/chapter.ts'
+import { stateIndex } from '../panels/stateIndex.ts'
+import { type Moment, stateOf } from '../why/moment.ts'
+import type { AgentView } from './agents.ts'
+import { type Amounts, parseAmounts } from './amounts.ts'
+import { appPointOf } from './apps.ts'
+import { masterView, ownerOfTask, taskIndex } from './taskIndex.ts'
+
+export interface TaskView {
+  readonly id: string
+  readonly owner: Owner
+  /** The master's state, such as `TASK_RUNNING`. */
+  readonly state: string
+  readonly amounts: Amounts
+}
+
+/** In order of launch. Tasks on an agent that the master has lost are included: they may still run. */
+export function tasksOn({ trace, scenario, ordinal }: Moment, { id: agent, status }: AgentView): readonly TaskView[] {
+  const isLost = status === 'cutOff' || status === 'unreachable'
+  const tasks: TaskView[] = []
+  for (const entry of taskIndex(trace).byAgent.get(agent) ?? []) {
+    const seen = masterView(trace, entry, ordinal)
+    if (seen?.point.agent !== agent) continue
+    const { state, resources } = seen.point
+    if (seen.isLive || (isLost && state === 'TASK_UNREACHABLE'))
+      tasks.push({ id: entry.id, owner: ownerOfTask(scenario, entry), state, amounts: parseAmounts(resources) })
+  }
+  return tasks
+}
+
+export interface TaskMarks {
+  /** Only during an upgrade or a restart of its app. */
+  readonly version: 'old' | 'new' | null
+  /** Null without checks. */
+  readonly health: 'healthy' | 'unhealthy' | 'unchecked' | 'notReady' | null
+}
+
+/** What the scheduler knows about a task beyond its state. */
+export function marksOf(moment: Moment, { id, owner }: Pick<TaskView, 'id' | 'owner'>): TaskMarks {
+  const task = appPointOf(moment, owner)?.tasks.find((one) => one.id === id)
+  if (!task) return { version: null, health: null }
+  const isReplacing = Boolean(stateOf(moment, `${owner.framework}/replace:${owner.app}`).state)
+  const version = isReplacing ? (task.leaves ? 'old' : 'new') : null
+  if (task.healthy === false) return { version, health: 'unhealthy' }
+  if (task.lacks) return { version, health: task.lacks === 'health' ? 'unchecked' : 'notReady' }
+  return { version, health: task.healthy ? 'healthy' : null }
+}
+
+/** Id of the agent's state machine for the executor of a task. The tasks of a pod share their instance's. */
+export function executorMachine(moment: Moment, agent: string, task: Pick<TaskView, 'id' | 'owner'>): string {
+  const own = `${agent}/executor:${task.id}`
+  if (stateIndex(moment.trace).at(own, moment.ordinal)) return own
+  const instance = appPointOf(moment, task.owner)?.tasks.find(({ id }) => id === task.id)?.instance ?? task.id
+  return `${agent}/executor:${instance.replace(/^.+\.(?=instance-)/, '')}`
+}
+
+export interface Download {
+  readonly kind: 'pulling' | 'fetching'
+  readonly owner: Owner
+  readonly sinceMs: number
+}
+
+/** The first image or file that the agent is downloading for one of its tasks. */
+export function downloadOn(moment: Moment, agent: string, tasks: readonly TaskView[]): Download | null {
+  for (const task of tasks) {
+    if (task.state !== 'TASK_STAGING') continue
+    const { state, since } = stateOf(moment, executorMachine(moment, agent, task))
+    const kind = (['pulling', 'fetching'] as const).find((one) => state?.endsWith(one))
+    if (kind) return { kind, owner: task.owner, sinceMs: since }
+  }
+  return null
+}

@@ -1,0 +1,78 @@
+/** Instances and tasks that have no place on an agent yet. */
+import type { BatchSpec } from '#model/scenario/types.ts'
+import type { Series } from '#model/trace/store.ts'
+import type { Owner } from '../overview/chapter.ts'
+import { seriesIndex } from '../panels/seriesIndex.ts'
+import { type Demand, demandOfApp, demandOfTask } from '../why/demand.ts'
+import { tasksOf } from '../why/instances.ts'
+import { hasStarted, type Moment } from '../why/moment.ts'
+import { demandOfProcess } from '../why/processDemand.ts'
+import { type Amounts, mapAmounts } from './amounts.ts'
+import { appPointOf } from './apps.ts'
+import { masterView, taskIndex } from './taskIndex.ts'
+
+export interface Waiting {
+  readonly owner: Owner
+  readonly count: number
+  /** Resources of one instance. */
+  readonly need: Amounts
+}
+
+/** The tasks of larger batch frameworks are not counted, because that takes longer than a frame. */
+const MAX_BATCH_TASKS = 2000
+
+const queuedCounts = new WeakMap<Series, { readonly point: number | undefined; readonly count: number }>()
+
+/** Reads the count without parsing the point, which may be tens of kilobytes long. */
+function queuedAt({ trace, ordinal }: Moment, series: Series): number {
+  const k = trace.pointAt(series, ordinal)
+  const point = series.points[k]
+  const known = queuedCounts.get(series)
+  if (known && known.point === point) return known.count
+  const count = k < 0 ? 0 : Number(/"queued":(\d+)/.exec(trace.pointText(series, k))?.[1] ?? 0)
+  queuedCounts.set(series, { point, count })
+  return count
+}
+
+function needOf({ scalars, anyPorts, fixedPorts }: Demand): Amounts {
+  return mapAmounts((measure) => (measure === 'ports' ? anyPorts + fixedPorts.length : scalars[measure] / 1000))
+}
+
+/** An instance waits until the master has accepted its launch. */
+function waitingOfApp(moment: Moment, owner: Owner): Waiting[] {
+  const point = appPointOf(moment, owner)
+  const demand = point?.app ? demandOfApp(point.app, null) : demandOfProcess(moment, owner.framework, owner.app ?? '')
+  if (!point || !demand) return []
+  const inTransit = point.tasks.filter(({ id, condition }) => {
+    if (condition !== 'Provisioned') return false
+    const entry = taskIndex(moment.trace).find(owner.framework, id)
+    return !entry || !masterView(moment.trace, entry, moment.ordinal)
+  })
+  const count = (point.unmatched ?? point.queued) + inTransit.length
+  return count > 0 ? [{ owner, count, need: needOf(demand) }] : []
+}
+
+function waitingOfBatch(moment: Moment, spec: BatchSpec): Waiting[] {
+  const size = spec.tasks.reduce((sum, { count }) => sum + (count ?? 1), 0)
+  if (size > MAX_BATCH_TASKS || !hasStarted(moment, spec.id)) return []
+  const { missing } = tasksOf(moment, spec)
+  const [next] = missing
+  if (!next) return []
+  const count = missing.reduce((sum, kind) => sum + kind.count, 0)
+  return [{ owner: { framework: spec.id, app: null }, count, need: needOf(demandOfTask(next.task, next.count)) }]
+}
+
+/** At most `limit` owners, the newest app first, and the number of the others with queued instances. */
+export function waitingAt(moment: Moment, limit: number): { readonly shown: Waiting[]; readonly more: number } {
+  const queued = seriesIndex(moment.trace)
+    .of('app')
+    .filter((series) => queuedAt(moment, series) > 0)
+  const batches = moment.scenario.frameworks.filter((spec) => spec.kind === 'batch')
+  const shown: Waiting[] = []
+  while (shown.length < limit && queued.length > 0) {
+    const [, framework = '', ...app] = (queued.pop() as Series).name.split('/')
+    shown.push(...waitingOfApp(moment, { framework, app: app.join('/') }))
+  }
+  for (const spec of batches) if (shown.length < limit) shown.push(...waitingOfBatch(moment, spec))
+  return { shown, more: queued.length }
+}

@@ -1,0 +1,44 @@
+/** The right-hand column of the lab: DRF order, cluster, selection, shares over time. */
+import { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
+import { nextAgent } from '#derive/cluster/additions.ts'
+import { currentBranch } from '#store/session/session.ts'
+import type { ReactNode } from 'react'
+import { perform } from '../../acting/perform.ts'
+import { Button } from '../../widgets/Button.tsx'
+import { useApp, useBranch, usePanel, useWords } from '../../widgets/context.ts'
+import { Icon } from '../../widgets/Icon.tsx'
+import { AddFramework } from '../drf/AddFramework.tsx'
+import { Order } from '../drf/Order.tsx'
+import { ShareChart } from '../drf/ShareChart.tsx'
+import styles from './cluster.module.css'
+import { Cluster } from './Cluster.tsx'
+import { Selected } from './Selected.tsx'
+
+function AddAgent(): ReactNode {
+  const app = useApp()
+  const words = useWords(CLUSTER_TEXTS)
+  const add = (): void => void perform(app, words, { do: 'addAgent', agent: nextAgent(currentBranch(app.store.getState()).scenario) })
+  return (
+    <Button onClick={add}>
+      <Icon name="plus" small />
+      {words.t('do.addAgent')}
+    </Button>
+  )
+}
+
+export function ClusterColumn(): ReactNode {
+  const competes = useBranch(({ scenario }) => scenario.frameworks.flatMap(({ roles }) => roles).length > 1)
+  const showsShares = usePanel('shares')
+  return (
+    <div className={styles.column}>
+      {showsShares && competes ? <Order /> : null}
+      <Cluster />
+      <div className={styles.actions}>
+        <AddAgent />
+        <AddFramework />
+      </div>
+      <Selected />
+      {showsShares ? <ShareChart /> : null}
+    </div>
+  )
+}

@@ -1,0 +1,48 @@
+/** The cluster picture in a dialog: the agents that come closest to fitting one more instance, and that instance. */
+import { parseAmounts } from '#derive/cluster/amounts.ts'
+import type { Owner } from '#derive/overview/chapter.ts'
+import type { Moment } from '#derive/why/moment.ts'
+import type { AgentRoom } from '#model/questions.ts'
+import type { ReactNode } from 'react'
+import { cardsScene } from './cards.ts'
+import styles from './cluster.module.css'
+import { type ClusterModel, clusterModel } from './model.ts'
+import { SceneView } from './SceneView.tsx'
+import { useStyle } from './useCluster.ts'
+
+const MAX_AGENTS = 4
+
+interface FitPictureProps {
+  readonly moment: Moment
+  readonly owner: Owner
+  /** Resources of one instance, in the text format of Mesos. */
+  readonly asks: string
+  /** The best fit first. */
+  readonly rooms: readonly AgentRoom[]
+}
+
+export function FitPicture({ moment, owner, asks, rooms }: FitPictureProps): ReactNode {
+  const style = { ...useStyle(), highlight: { owner: null, task: null, agent: null } }
+  const { t } = style.words
+  if (asks === '' || rooms.length === 0) return null
+  const whole = clusterModel(moment, null)
+  const nearest = new Set(rooms.slice(0, MAX_AGENTS).map(({ agent }) => agent))
+  const model: ClusterModel = {
+    ...whole,
+    agents: whole.agents.filter(({ id }) => nearest.has(id)),
+    waiting: [{ owner, count: 1, need: parseAmounts(asks) }],
+    moreWaiting: 0,
+    fit: { owner, rooms },
+  }
+  const layout = (width: number) => {
+    const scene = cardsScene(model, { ...style, width })
+    return { ...scene, boxes: scene.boxes.map((box) => ({ ...box, target: undefined })) }
+  }
+  const more = whole.agents.length - model.agents.length
+  return (
+    <div className={styles.fit}>
+      <SceneView label={t('fit.title')} layout={layout} />
+      {more > 0 ? <p>{t('moreAgents', { count: more })}</p> : null}
+    </div>
+  )
+}

@@ -1,0 +1,121 @@
+/** Layout for a few agents: a card for each, and the waiting instances at the same scale below. */
+import type { AgentView } from '#derive/cluster/agents.ts'
+import type { Amounts, Measure } from '#derive/cluster/amounts.ts'
+import type { Waiting } from '#derive/cluster/waiting.ts'
+import { ownerKey } from '#derive/overview/owners.ts'
+import { max, scaleLinear } from 'd3'
+import { agentName } from '../../widgets/names.ts'
+import { agentBar, type Bar, fitting, isDimmed, span, waitingKey } from './bars.ts'
+import { amountsText, amountText, needText, ownerName } from './clusterText.ts'
+import { type ClusterModel, measuresOf, type Style } from './model.ts'
+import { isTrouble, notesOf } from './notes.ts'
+import { type Box, type Label, LINE, paragraph, type Scene, stack, textWidth, truncate } from './scene.ts'
+
+export const PAD = 10
+const BAR_GAP = 3
+/** An instance that is larger than every agent shrinks the scale by at most this factor. */
+const MAX_OVERSIZE = 3
+
+interface Scales {
+  readonly measures: readonly Measure[]
+  readonly of: (measure: Measure) => Bar['scale']
+}
+
+/** One scale for each resource, shared by all agents and the waiting instances. */
+export function scalesOf(model: ClusterModel, { words, width }: Style): Scales {
+  const measures = measuresOf(model)
+  const sizes = [...model.agents.slice(0, 200).map(({ total }) => total), ...model.waiting.map(({ need }) => need)]
+  const widest = max(measures, (measure) => max(sizes, (size) => textWidth(amountText(words, measure, size[measure]))))
+  const left = PAD + Math.max(44, widest ?? 0) + 6
+  const of = (measure: Measure): Bar['scale'] => {
+    const largest = max(model.agents, ({ total }) => total[measure]) ?? 0
+    const need = max(model.waiting, (one) => one.need[measure]) ?? 0
+    const end = largest === 0 ? need : Math.min(Math.max(largest, need), largest * MAX_OVERSIZE)
+    return scaleLinear([0, end || 1], [left, width - PAD]).clamp(true)
+  }
+  return { measures, of }
+}
+
+/** A labelled bar for each resource; the first is tall enough for names. */
+function rows({ words }: Style, scales: Scales, key: string, size: Amounts, draw: (bar: Bar) => Box[]): ((top: number) => Scene)[] {
+  return scales.measures
+    .filter((measure, n) => n < 2 || size[measure] > 0)
+    .map((measure, n) => (y) => {
+      const bar = { key: `${key} ${measure}`, measure, scale: scales.of(measure), y, height: n === 0 ? 28 : 14 }
+      const label = { key: bar.key, x: PAD, y: y + bar.height / 2, text: amountText(words, measure, size[measure]) }
+      return { height: bar.height, boxes: draw(bar), labels: [label] }
+    })
+}
+
+export function agentSummary({ words }: Style, { status, unused }: AgentView): string {
+  if (status !== 'active') return words.t(`status.${status}`)
+  return words.t('free', { amount: amountsText(words, unused, ['cpus', 'mem']) })
+}
+
+export function card(model: ClusterModel, style: Style, scales: Scales, agent: AgentView, top: number): Scene {
+  const { words, width } = style
+  const key = `agent ${agent.id}`
+  const [name, summary, notes] = [agentName(words, agent.id), agentSummary(style, agent), notesOf(words, model, agent)]
+  const bars = rows(style, scales, key, agent.total, (bar) => agentBar(model, style, bar, agent))
+  const lines = notes.map((note, n) => (y: number) => {
+    const tone = note.isTrouble ? 'trouble' : undefined
+    return paragraph({ key: `${key} note ${n}`, x: PAD, text: note.text, tone }, width - 2 * PAD, y)
+  })
+  const body = stack([...bars, (y) => stack(lines, 0, y)], BAR_GAP, top + 28)
+  // Room for one note is always kept, so that the cards do not jump with each offer.
+  const rect = { x: 0, y: top, width, height: 28 + body.height + (notes.length === 0 ? LINE + BAR_GAP : 0) + 5 }
+  const trouble = isTrouble(agent.status)
+  const described = [amountsText(words, agent.total, scales.measures), summary, ...notes.map(({ text }) => text)]
+  const frame: Box[] = [
+    { key, ...rect, look: 'card', isTrouble: trouble },
+    {
+      key,
+      ...rect,
+      look: 'area',
+      name: `${name}${words.colon}${described.join('; ')}`,
+      target: { kind: 'agent', agent: agent.id },
+      isSelected: style.highlight.agent === agent.id,
+    },
+  ]
+  const head: Label[] = [
+    { key, x: PAD, y: top + 15, text: truncate(name, (width - 3 * PAD - textWidth(summary)) / 1.15), tone: 'title' },
+    { key: `${key} free`, x: width - PAD, y: top + 15, text: summary, anchor: 'end', tone: trouble ? 'trouble' : undefined },
+  ]
+  return { height: rect.height, boxes: [...frame, ...body.boxes], labels: [...head, ...body.labels] }
+}
+
+function waitingRows(style: Style, scales: Scales, { owner, count, need }: Waiting, top: number): Scene {
+  const { words, width } = style
+  const key = `waiting ${ownerKey(owner)}`
+  const title = count > 1 ? `${ownerName(owner)} × ${words.number(count)}` : ownerName(owner)
+  const name = words.t('waiting.described', { name: ownerName(owner), count, need: needText(words, need) })
+  const labels: Label[] = []
+  const block = (bar: Bar): Box[] => {
+    const rect = span(bar, 0, need[bar.measure])
+    const [isFirst, label] = [bar.measure === 'cpus', fitting([title], rect)]
+    const x = rect.x + rect.width + 6
+    if (isFirst && !label) labels.push({ key, x, y: bar.y + bar.height / 2, text: truncate(title, width - x), tone: 'strong' })
+    const looks = { look: 'pending', color: style.color(owner), label, tip: name, isDimmed: isDimmed(style, owner) } as const
+    return [{ key: waitingKey(owner, bar.measure), ...rect, ...looks, name: isFirst ? name : undefined, target: { kind: 'owner', owner } }]
+  }
+  const scene = stack(rows(style, scales, key, need, block), BAR_GAP, top)
+  return { ...scene, labels: [...scene.labels, ...labels] }
+}
+
+export function waitingScene(model: ClusterModel, style: Style, scales: Scales, top: number): Scene {
+  const { waiting, moreWaiting } = model
+  if (waiting.length === 0) return { height: 0, boxes: [], labels: [] }
+  const { t } = style.words
+  const head = (y: number): Scene => {
+    const title: Label = { key: 'waiting', x: 0, y: y + 14, text: t('waiting.title'), tone: 'title' }
+    const text = moreWaiting > 0 ? t('waiting.more', { count: moreWaiting }) : t('waiting.size')
+    return { height: 20, boxes: [], labels: [title, { key: 'waiting size', x: style.width, y: y + 14, text, anchor: 'end' }] }
+  }
+  return stack([head, ...waiting.map((one) => (y: number) => waitingRows(style, scales, one, y))], 8, top)
+}
+
+export function cardsScene(model: ClusterModel, style: Style): Scene {
+  const scales = scalesOf(model, style)
+  const cards = model.agents.map((agent) => (top: number) => card(model, style, scales, agent, top))
+  return stack([...cards, (top) => waitingScene(model, style, scales, top)], 6)
+}

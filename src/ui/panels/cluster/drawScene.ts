@@ -1,0 +1,131 @@
+/**
+ * Draws a scene with keyed joins. Content is set at once and only geometry is animated, so that an interrupted
+ * transition is always followed by one to the right place.
+ */
+import { easeCubicInOut, local, select, type Selection } from 'd3'
+import type { Box, Label, Rect, Scene } from './scene.ts'
+
+type Layer = Selection<SVGGElement, unknown, null, undefined>
+
+export interface DrawOptions {
+  /** 0 draws without transitions. */
+  readonly durationMs: number
+  /** Prefix of the ids of patterns, unique in the page. */
+  readonly id: string
+}
+
+/** Geometry that a node has or is moving to. */
+const destination = local<string>()
+
+function geometryOf({ x, y, width, height }: Rect): string {
+  return `${x} ${y} ${width} ${height}`
+}
+
+function moveBox(node: SVGGElement, rect: Rect, durationMs: number): void {
+  if (durationMs > 0 && destination.get(node) === geometryOf(rect)) return
+  destination.set(node, geometryOf(rect))
+  const { x, y, width, height } = rect
+  const box = select(node).interrupt()
+  box.selectChildren().interrupt()
+  if (durationMs === 0) {
+    box.attr('transform', `translate(${x},${y})`)
+    box.select('rect').attr('width', width).attr('height', height)
+    box.select('text').attr('x', width / 2).attr('y', height / 2)
+    return
+  }
+  const moving = box.transition().duration(durationMs).ease(easeCubicInOut).attr('transform', `translate(${x},${y})`)
+  moving.select('rect').attr('width', width).attr('height', height)
+  moving.select('text').attr('x', width / 2).attr('y', height / 2)
+}
+
+function patternId(id: string, color: string | undefined): string {
+  return `${id}-${(color ?? '').replaceAll(/\W/g, '')}`
+}
+
+function drawPatterns(svg: SVGSVGElement, boxes: readonly Box[], id: string): void {
+  const colors = new Set(boxes.filter(({ look }) => look === 'hatched').map(({ color }) => color ?? ''))
+  select(svg)
+    .select('defs')
+    .selectAll<SVGPatternElement, string>('pattern')
+    .data(colors, (color) => color)
+    .join((enter) => {
+      const pattern = enter.append('pattern').attr('id', (color) => patternId(id, color))
+      pattern.attr('width', 6).attr('height', 6).attr('patternUnits', 'userSpaceOnUse').attr('patternTransform', 'rotate(45)')
+      pattern.append('path').attr('d', 'M3 0V6').style('stroke', (color) => color)
+      return pattern
+    })
+}
+
+function flag(isSet: boolean | undefined): string | null {
+  return isSet ? '' : null
+}
+
+function isButton({ name, target }: Box): boolean {
+  return name !== undefined && target !== undefined
+}
+
+function drawBoxes(layer: Layer, boxes: readonly Box[], { durationMs, id }: DrawOptions): void {
+  const old = layer.selectChildren<SVGGElement, Box>()
+  const before = new Map(old.data().map((box) => [box.key, box]))
+  const all = old
+    .data(boxes, ({ key }) => key)
+    .join((enter) => {
+      const added = enter.append('g')
+      added.append('rect')
+      added.append('text').attr('aria-hidden', true)
+      return added.each((box, i, nodes) => {
+        const grows = box.look === 'hatched' ? { ...box, width: 0 } : box
+        moveBox(nodes[i] as SVGGElement, before.get(box.origin ?? '') ?? grows, 0)
+      })
+    })
+    .attr('data-look', ({ look }) => look)
+    .attr('data-kind', ({ target }) => target?.kind ?? null)
+    .attr('data-selected', ({ isSelected }) => flag(isSelected))
+    .attr('data-dimmed', ({ isDimmed }) => flag(isDimmed))
+    .attr('data-trouble', ({ isTrouble }) => flag(isTrouble))
+    .attr('data-overlay', ({ isOverlay }) => flag(isOverlay))
+    .attr('data-tip', ({ tip }) => tip ?? null)
+    .attr('role', (box) => (isButton(box) ? 'button' : box.name === undefined ? null : 'img'))
+    .attr('aria-label', ({ name }) => name ?? null)
+    .attr('aria-pressed', (box) => (isButton(box) ? box.isSelected === true : null))
+    .style('--color', ({ color }) => color ?? null)
+  all
+    .select('rect')
+    .attr('rx', ({ look, height }) => (look === 'card' || look === 'area' ? 8 : Math.min(4, height / 4)))
+    .style('fill', ({ look, color }) => (look === 'hatched' ? `url(#${patternId(id, color)})` : null))
+  all.select('text').text(({ label }) => label ?? '')
+  all.each((box, i, nodes) => moveBox(nodes[i] as SVGGElement, box, durationMs))
+  // The picture is one tab stop; the arrow keys move within it.
+  const buttons = all.filter(isButton).nodes()
+  const stop = buttons.find((node) => node.tabIndex === 0) ?? buttons[0]
+  all.attr('tabindex', (box, i, nodes) => (isButton(box) ? (nodes[i] === stop ? 0 : -1) : null))
+}
+
+function drawLabels(layer: Layer, labels: readonly Label[], durationMs: number): void {
+  layer
+    .selectChildren<SVGTextElement, Label>()
+    .data(labels, ({ key }) => key)
+    .join('text')
+    .text(({ text }) => text)
+    .attr('x', ({ x }) => x)
+    .attr('text-anchor', ({ anchor }) => anchor ?? null)
+    .attr('data-tone', ({ tone }) => tone ?? null)
+    .style('fill', ({ color }) => color ?? null)
+    .each(({ y }, i, nodes) => {
+      const node = nodes[i] as SVGTextElement
+      const before = destination.get(node)
+      destination.set(node, String(y))
+      if (durationMs === 0 || before === undefined) select(node).interrupt().attr('y', y)
+      else if (before !== String(y)) select(node).transition().duration(durationMs).ease(easeCubicInOut).attr('y', y)
+    })
+}
+
+/** `svg` has `defs` and the groups `data-layer` = `ground`, `boxes` and `labels`. */
+export function drawScene(svg: SVGSVGElement, { boxes, labels }: Scene, options: DrawOptions): void {
+  const layer = (name: string): Layer => select(svg).select<SVGGElement>(`[data-layer=${name}]`)
+  const isGround = ({ look }: Box): boolean => look === 'card' || look === 'track'
+  drawPatterns(svg, boxes, options.id)
+  drawBoxes(layer('ground'), boxes.filter(isGround), options)
+  drawBoxes(layer('boxes'), boxes.filter((box) => !isGround(box)), options)
+  drawLabels(layer('labels'), labels, options.durationMs)
+}

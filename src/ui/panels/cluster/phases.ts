@@ -1,0 +1,24 @@
+/** Layout of a launch as a waterfall: one row for each phase, on a common time scale. */
+import type { Launch } from '#derive/cluster/launch.ts'
+import { greatest, max, scaleLinear } from 'd3'
+import type { Style } from './model.ts'
+import { type Box, type Scene, stack, textWidth } from './scene.ts'
+
+const ROW = 14
+const TIME_WIDTH = 52
+
+export function phasesScene({ id, phases, owner }: Launch, { words, color, width }: Style): Scene {
+  const names = phases.map(({ kind }) => words.t(`phase.${kind}`))
+  const [from, to] = [phases[0]?.fromMs ?? 0, phases.at(-1)?.toMs ?? 0]
+  const x = scaleLinear([from, Math.max(to, from + 1)], [(max(names, textWidth) ?? 0) + 8, width - TIME_WIDTH])
+  const longest = greatest(phases, ({ fromMs, toMs }) => toMs - fromMs)
+  const rows = phases.map((phase, n) => (y: number): Scene => {
+    const [key, text, time] = [`${id} ${n}`, names[n] ?? '', words.duration(phase.toMs - phase.fromMs)]
+    const rect = { x: x(phase.fromMs), y, width: Math.max(2, x(phase.toMs) - x(phase.fromMs)), height: ROW }
+    const box: Box = { key, ...rect, look: 'solid', color: color(phase.kind === 'offer' ? null : owner), name: `${text}${words.colon}${time}` }
+    const line = { y: y + ROW / 2, tone: phase === longest ? ('strong' as const) : undefined }
+    const labels = [{ key, x: 0, text, ...line }, { key: `${key} time`, x: width, text: time, anchor: 'end' as const, ...line }]
+    return { height: ROW, boxes: [box], labels }
+  })
+  return stack(rows, 5)
+}

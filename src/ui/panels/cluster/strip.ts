@@ -1,0 +1,56 @@
+/** Layout for a phone: one bar of CPUs for each agent, or the sums of a larger cluster. */
+import { type AgentView, sumUsage } from '#derive/cluster/agents.ts'
+import { max, scaleLinear } from 'd3'
+import { agentName } from '../../widgets/names.ts'
+import { agentBar, summedBar } from './bars.ts'
+import { agentSummary } from './cards.ts'
+import { amountText } from './clusterText.ts'
+import type { ClusterModel, Style } from './model.ts'
+import { isTrouble } from './notes.ts'
+import { type Box, type Label, type Scene, stack, textWidth, truncate } from './scene.ts'
+
+const MAX_ROWS = 4
+const HEIGHT = 24
+const LEFT = 68
+
+function agentRow(model: ClusterModel, style: Style, agent: AgentView, y: number): Scene {
+  const { words, width } = style
+  const key = `agent ${agent.id}`
+  const scale = scaleLinear([0, max(model.agents, ({ total }) => total.cpus) || 1], [LEFT, width]).clamp(true)
+  const bar = agentBar(model, style, { key, measure: 'cpus', scale, y, height: HEIGHT }, agent)
+  const name = agentName(words, agent.id)
+  const isActive = agent.status === 'active'
+  const tone = isTrouble(agent.status) ? 'trouble' : undefined
+  const text = isActive ? words.t('strip.free', { amount: amountText(words, 'cpus', agent.unused.cpus) }) : agentSummary(style, agent)
+  const end = scale(agent.total.cpus) - 6
+  const hasRoom = textWidth(text) < end - (max(bar, (box) => (box.target ? box.x + box.width : LEFT)) ?? LEFT)
+  const labels: Label[] = [{ key, x: 0, y: y + HEIGHT / 2, text: truncate(isActive || hasRoom ? name : text, LEFT - 2), tone }]
+  if (hasRoom) labels.push({ key: `${key} free`, x: end, y: y + HEIGHT / 2, text, anchor: 'end', tone: tone ?? 'strong' })
+  const area: Box = {
+    key,
+    x: 0,
+    y,
+    width,
+    height: HEIGHT,
+    look: 'area',
+    name: `${name}${words.colon}${agentSummary(style, agent)}`,
+    target: { kind: 'agent', agent: agent.id },
+  }
+  return { height: HEIGHT, boxes: [area, ...bar], labels }
+}
+
+export function stripScene(model: ClusterModel, style: Style): Scene {
+  const { agents } = model
+  const { words, width } = style
+  if (agents.length <= MAX_ROWS) return stack(agents.map((agent) => (y) => agentRow(model, style, agent, y)), 4)
+  const usage = sumUsage(agents)
+  const sums = (['cpus', 'mem'] as const).map((measure) => (y: number): Scene => {
+    const scale = scaleLinear([0, usage.total[measure] || 1], [0, width * 0.55]).clamp(true)
+    const [used, total] = [amountText(words, measure, usage.used[measure]), amountText(words, measure, usage.total[measure])]
+    const text = words.t('strip.used', { used, total })
+    const area: Box = { key: measure, x: 0, y, width, height: 14, look: 'area', name: text }
+    const boxes = summedBar(style, { key: measure, measure, scale, y, height: 14 }, usage)
+    return { height: 14, boxes: [area, ...boxes], labels: [{ key: measure, x: width, y: y + 7, text, anchor: 'end' }] }
+  })
+  return stack(sums, 4)
+}

@@ -1,0 +1,131 @@
+/** Layouts for many agents: small tiles, and for very many, groups that open into tiles. */
+import type { AgentView } from '#derive/cluster/agents.ts'
+import { type AgentGroup, groupAgents } from '#derive/cluster/groups.ts'
+import { ownerKey } from '#derive/overview/owners.ts'
+import { isHighlighted } from '#store/session/highlight.ts'
+import { group, range, scaleBand, scaleLinear, sum } from 'd3'
+import { agentName } from '../../widgets/names.ts'
+import { type Bar, isDimmed, span, summedBar } from './bars.ts'
+import { agentSummary, card, PAD, scalesOf, waitingScene } from './cards.ts'
+import { amountsText, ownerName } from './clusterText.ts'
+import { type ClusterModel, GROUPS_FROM, type Style } from './model.ts'
+import { isTrouble } from './notes.ts'
+import { type Box, type Label, paragraph, type Rect, type Scene, stack, textWidth, truncate } from './scene.ts'
+
+const MEASURES = ['cpus', 'mem'] as const
+/** Up to this number of tiles, each has its agent's name. */
+const MAX_NAMED = 48
+const MAX_OPENED = 96
+const GAP = 4
+
+/** One block for each owner, because a tile has no room for single tasks. */
+function tileBar(model: ClusterModel, style: Style, bar: Bar, agent: AgentView): Box[] {
+  let from = 0
+  const owners = [...group(model.tasksOf(agent), ({ owner }) => ownerKey(owner))].flatMap(([key, tasks]): Box[] => {
+    const [first] = tasks
+    if (!first) return []
+    const amount = sum(tasks, ({ amounts }) => amounts[bar.measure])
+    from += amount
+    const look = tasks.some(({ state }) => state === 'TASK_RUNNING') ? 'solid' : 'faded'
+    const colors = { color: style.color(first.owner), isDimmed: isDimmed(style, first.owner) }
+    return [{ key: `${bar.key} ${key}`, ...span(bar, from - amount, amount), look, ...colors, isOverlay: true }]
+  })
+  const room = summedBar(style, bar, { ...agent, usedBy: [], reservedFor: [] })
+  return [...room.map((box) => ({ ...box, isOverlay: true })), ...owners]
+}
+
+function tile(model: ClusterModel, style: Style, agent: AgentView, rect: Rect): Scene {
+  const { words } = style
+  const key = `tile ${agent.id}`
+  const isNamed = rect.height > 30
+  const inset = isNamed ? 6 : 3
+  const bars = MEASURES.flatMap((measure, n) => {
+    const scale = scaleLinear([0, agent.total[measure] || 1], [rect.x + inset, rect.x + rect.width - inset + 1]).clamp(true)
+    const y = rect.y + rect.height - inset - 18 + n * 12
+    return tileBar(model, style, { key: `${key} ${measure}`, measure, scale, y, height: n === 0 ? 10 : 6 }, agent)
+  })
+  const owners = [...new Set(model.tasksOf(agent).map(({ owner }) => ownerName(owner)))]
+  const title = agentName(words, agent.id)
+  const name = `${title}${words.colon}${[agentSummary(style, agent), ...owners.slice(0, 6)].join('; ')}`
+  const trouble = isTrouble(agent.status)
+  const color = agent.status === 'active' ? undefined : 'var(--text-2)'
+  const isSelected = style.highlight.agent === agent.id
+  const boxes: Box[] = [
+    { key, ...rect, look: 'card', color, isTrouble: trouble },
+    { key, ...rect, look: 'area', name, tip: name, target: { kind: 'agent', agent: agent.id }, isSelected },
+  ]
+  const text = truncate(agent.status === 'active' ? title : words.t(`status.${agent.status}`), rect.width - 2 * inset)
+  const label: Label = { key, x: rect.x + inset, y: rect.y + 11, text, tone: trouble ? 'trouble' : undefined }
+  return { height: rect.height, boxes: [...boxes, ...bars], labels: isNamed ? [label] : [] }
+}
+
+export function tileGrid(model: ClusterModel, style: Style, agents: readonly AgentView[], top: number): Scene {
+  const [width, height] = agents.length <= MAX_NAMED ? [74, 44] : [34, 24]
+  const columns = Math.max(1, Math.floor(style.width / width))
+  const x = scaleBand(range(columns), [0, style.width + GAP])
+  const tiles = agents.map((agent, n) => {
+    const y = top + Math.floor(n / columns) * (height + GAP)
+    return tile(model, style, agent, { x: x(n % columns) ?? 0, y, width: x.bandwidth() - GAP, height })
+  })
+  return {
+    height: Math.max(0, Math.ceil(agents.length / columns) * (height + GAP) - GAP),
+    boxes: tiles.flatMap(({ boxes }) => boxes),
+    labels: tiles.flatMap(({ labels }) => labels),
+  }
+}
+
+function groupCard(model: ClusterModel, style: Style, one: AgentGroup, isOpen: boolean, top: number): Scene {
+  const { words, width, highlight } = style
+  const key = `group ${one.key}`
+  const state = one.status === 'active' ? words.t(`load.${one.load}`) : words.t(`status.${one.status}`)
+  const title = words.t('group.title', { count: one.agents.length, state })
+  const size = one.size ? words.t('group.each', { amount: amountsText(words, one.size, MEASURES) }) : words.t('group.others')
+  const { owner } = highlight
+  const count = owner ? sum(one.agents, (agent) => model.tasksOf(agent).filter((task) => isHighlighted(owner, task.owner)).length) : 0
+  const free = words.t('free', { amount: amountsText(words, one.unused, MEASURES) })
+  const note = owner && count > 0 ? words.t('group.tasks', { count, name: ownerName(owner) }) : free
+  const bars = MEASURES.flatMap((measure, n) => {
+    const scale = scaleLinear([0, one.total[measure] || 1], [PAD, width - PAD]).clamp(true)
+    const bar = { key: `${key} ${measure}`, measure, scale, y: top + 26 + n * 15, height: n === 0 ? 12 : 7 }
+    return summedBar(style, bar, one).map((box) => ({ ...box, isOverlay: true }))
+  })
+  const rect = { key, x: 0, y: top, width, height: 70 }
+  const name = `${title}${words.colon}${size}; ${note}`
+  const color = owner && count > 0 ? { color: style.color(owner) } : {}
+  const labels: Label[] = [
+    { key, x: PAD, y: top + 14, text: truncate(title, (width - 2 * PAD) / 1.15), tone: 'title' },
+    { key: `${key} note`, x: PAD, y: top + 59, text: truncate(note, width - 3 * PAD - textWidth(size)), ...color },
+    { key: `${key} size`, x: width - PAD, y: top + 59, text: size, anchor: 'end' },
+  ]
+  const frame: Box[] = [
+    { ...rect, look: 'card', ...color, isTrouble: isTrouble(one.status) },
+    { ...rect, look: 'area', name, target: { kind: 'group', key: one.key }, isSelected: isOpen },
+  ]
+  return { height: rect.height, boxes: [...frame, ...bars], labels }
+}
+
+function groupParts(model: ClusterModel, style: Style, open: string | null): ((top: number) => Scene)[] {
+  return groupAgents(model.agents).flatMap((one) => {
+    const head = (top: number): Scene => groupCard(model, style, one, one.key === open, top)
+    if (one.key !== open) return [head]
+    const tiles = (top: number): Scene => tileGrid(model, style, one.agents.slice(0, MAX_OPENED), top)
+    const text = style.words.t('moreAgents', { count: one.agents.length - MAX_OPENED })
+    const more = (top: number): Scene => paragraph({ key: 'more', x: 0, text }, style.width, top)
+    return one.agents.length > MAX_OPENED ? [head, tiles, more] : [head, tiles]
+  })
+}
+
+/** Tiles or groups, then the selected agent's card and the waiting instances. `open`: key of the open group. */
+export function tilesScene(model: ClusterModel, style: Style, open: string | null): Scene {
+  const { agents } = model
+  const scales = scalesOf(model, style)
+  const selected = agents.filter(({ id }) => id === style.highlight.agent)
+  return stack(
+    [
+      ...(agents.length < GROUPS_FROM ? [(top: number) => tileGrid(model, style, agents, top)] : groupParts(model, style, open)),
+      ...selected.map((agent) => (top: number) => card(model, style, scales, agent, top)),
+      (top) => waitingScene(model, style, scales, top),
+    ],
+    6,
+  )
+}
