@@ -27,12 +27,21 @@ function numbered(taken: ReadonlySet<string>, stem: string, first: number): stri
 /** An agent of the size of the first one. */
 export function nextAgent(scenario: Scenario): AgentDocument {
   const [first] = scenario.agents
-  const id = numbered(takenNames(scenario), /^(.+)-\d+$/.exec(first?.id ?? '')?.[1] ?? 'agent', scenario.agents.length + 1)
+  const id = numbered(
+    takenNames(scenario),
+    /^(.+)-\d+$/.exec(first?.id ?? '')?.[1] ?? 'agent',
+    scenario.agents.length + 1,
+  )
   return first ? { id, resources: formatResources(first.resources) } : { id }
 }
 
 /** Each new framework has a role of its own, because weights and quotas belong to roles. */
-export function withFramework(document: ScenarioDocument, scenario: Scenario, kind: AddedKind, startAtMs: number): ScenarioDocument {
+export function withFramework(
+  document: ScenarioDocument,
+  scenario: Scenario,
+  kind: AddedKind,
+  startAtMs: number,
+): ScenarioDocument {
   const taken = takenNames(scenario)
   const id = taken.has(kind) ? numbered(taken, kind, 2) : kind
   const common = { id, role: id, startAtMs }

@@ -46,7 +46,10 @@ function partsOf(texts: Readonly<Record<string, string>>): Parts {
 
 function unusedReservations({ total, used }: AgentPoint): Parts {
   if (!total.includes('(')) return []
-  const unused = Object.values(used).reduce((rest, text) => subtractResources(rest, resourcesOf(text)), resourcesOf(total))
+  const unused = Object.values(used).reduce(
+    (rest, text) => subtractResources(rest, resourcesOf(text)),
+    resourcesOf(total),
+  )
   const roles = [...new Set(unused.map(({ role }) => role))].filter((role) => role !== '*')
   return roles.map((role) => [role, amountsOf(unused.filter((entry) => entry.role === role))])
 }
@@ -95,7 +98,8 @@ function viewOf(moment: Moment, { id, resources }: AgentSpec): AgentView {
   const { trace, ordinal } = moment
   const series = trace.series.get(agentSeries(id))
   const k = series ? trace.pointAt(series, ordinal) : -1
-  if (series && k >= 0) return { id, status: statusOf(moment, id, series.values[k] === 1), ...usageAt(trace, series, k) }
+  if (series && k >= 0)
+    return { id, status: statusOf(moment, id, series.values[k] === 1), ...usageAt(trace, series, k) }
   const total = amountsOf(resources)
   const empty = { total, used: NO_AMOUNTS, unused: total, usedBy: [], offeredTo: [], reservedFor: [] }
   return { id, status: statusOf(moment, id, false), ...empty }

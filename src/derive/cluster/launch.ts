@@ -63,7 +63,9 @@ function wantedSince(moment: Moment, { framework, id }: TaskEntry, owner: Owner,
   const instance = /^.+\.instance-[0-9a-f-]{36}/.exec(id)?.[0]
   const history = stateIndex(trace).history(`${framework}/instance:${instance}`, launched, MAX_HISTORY)
   const scheduled = history.find(({ state }) => state === 'Scheduled')
-  return scheduled ? (trace.at[scheduled.ordinal] as number) : (appPointOf({ ...moment, ordinal: launched }, owner)?.since ?? null)
+  return scheduled
+    ? (trace.at[scheduled.ordinal] as number)
+    : (appPointOf({ ...moment, ordinal: launched }, owner)?.since ?? null)
 }
 
 type Start = readonly [kind: PhaseKind, atMs: number]

@@ -23,7 +23,8 @@ function stepsOf(trace: TraceStore, series: Series, last: number, now: number): 
     const [at, share] = [ats[k] as number, values[k] as number]
     if (share > (values[k - 1] ?? 0) && trace.typeOf(ordinals[k] as number) === 'allocation') offeredAt = at
     // The answers to several offers lower the share step by step; only the last value counts.
-    const isSpike = k < last ? (ats[k + 1] as number) - offeredAt < QUICK_ANSWER_MS : at === offeredAt && now - at < QUICK_ANSWER_MS
+    const isSpike =
+      k < last ? (ats[k + 1] as number) - offeredAt < QUICK_ANSWER_MS : at === offeredAt && now - at < QUICK_ANSWER_MS
     if (!isSpike && share !== steps.at(-1)?.[1]) steps.push([at, share])
   }
   const first = last <= MAX_POINTS ? [[ats[0] as number, 0] as const] : []

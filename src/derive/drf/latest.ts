@@ -27,7 +27,8 @@ export function latestOffer(trace: TraceStore, ordinal: number): LatestOffer | n
     const driver = `driver:${round.record.grants[index]?.framework}`
     if (!firstTurns.has(driver)) firstTurns.set(driver, turn)
   }
-  const turnOf = (name: number | undefined): number | undefined => firstTurns.get(trace.text(name ?? -1).split('~')[0] ?? '')
+  const turnOf = (name: number | undefined): number | undefined =>
+    firstTurns.get(trace.text(name ?? -1).split('~')[0] ?? '')
   for (let i = ordinal; i > Math.max(allocation, ordinal - MAX_LOOKBACK); i -= 1) {
     const type = trace.typeOf(i)
     const turn = type === 'sent' || type === 'delivered' ? (turnOf(trace.to[i]) ?? turnOf(trace.from[i])) : undefined

@@ -28,7 +28,12 @@ function withCpus(quantities: string | undefined, cpus: number | null | undefine
 }
 
 /** A guarantee cannot exceed the limit, so the one that was not changed follows. */
-function withQuota(role: RoleDocument, before: Settings, setting: 'guarantee' | 'limit', value: number | null): RoleDocument {
+function withQuota(
+  role: RoleDocument,
+  before: Settings,
+  setting: 'guarantee' | 'limit',
+  value: number | null,
+): RoleDocument {
   const wanted = { ...before, [setting]: value }
   const isCrossed = (wanted.guarantee ?? 0) > (wanted.limit ?? Infinity)
   const guarantees = withCpus(role.quota?.guarantees, isCrossed ? value : wanted.guarantee)
@@ -45,7 +50,11 @@ export interface Change {
 }
 
 /** The document with a setting changed from the start of the run. */
-export function withSetting(document: ScenarioDocument, scenario: Scenario, { spec, setting, value }: Change): ScenarioDocument {
+export function withSetting(
+  document: ScenarioDocument,
+  scenario: Scenario,
+  { spec, setting, value }: Change,
+): ScenarioDocument {
   if (setting === 'cpus' || setting === 'mem' || setting === 'count') {
     const frameworks = document.frameworks.map((one) =>
       one.id === spec.id && one.kind === 'batch'
@@ -56,6 +65,7 @@ export function withSetting(document: ScenarioDocument, scenario: Scenario, { sp
   }
   const [name = '*'] = spec.roles
   const role = document.roles?.[name] ?? {}
-  const changed = setting === 'weight' ? { ...role, weight: value ?? 1 } : withQuota(role, settingsOf(scenario, spec), setting, value)
+  const changed =
+    setting === 'weight' ? { ...role, weight: value ?? 1 } : withQuota(role, settingsOf(scenario, spec), setting, value)
   return { ...document, roles: { ...document.roles, [name]: changed } }
 }

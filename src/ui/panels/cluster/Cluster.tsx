@@ -27,7 +27,11 @@ function unnamedOwners({ agents, tasksOf }: ClusterModel): readonly Owner[] {
   const isUnnamed = (cpus: number, owner: Owner): boolean =>
     agents.length >= TILES_FROM || cpus / largest < NARROW * Math.max(1, ownerName(owner).length / 5)
   const tasks = agents.flatMap(tasksOf).filter(({ amounts, owner }) => isUnnamed(amounts.cpus, owner))
-  return rollups(tasks, (same) => same, ({ owner }) => ownerKey(owner))
+  return rollups(
+    tasks,
+    (same) => same,
+    ({ owner }) => ownerKey(owner),
+  )
     .sort(([, a], [, b]) => b.length - a.length)
     .flatMap(([, same]) => same[0]?.owner ?? [])
 }
@@ -81,7 +85,9 @@ export function Cluster(): ReactNode {
       <SceneView
         label={t('agents', { count: agents.length })}
         layout={(width) =>
-          agents.length < TILES_FROM ? cardsScene(model, { ...style, width }) : tilesScene(model, { ...style, width }, open)
+          agents.length < TILES_FROM
+            ? cardsScene(model, { ...style, width })
+            : tilesScene(model, { ...style, width }, open)
         }
         onSelect={onSelect}
       />

@@ -17,7 +17,8 @@ import { Selected } from './Selected.tsx'
 function AddAgent(): ReactNode {
   const app = useApp()
   const words = useWords(CLUSTER_TEXTS)
-  const add = (): void => void perform(app, words, { do: 'addAgent', agent: nextAgent(currentBranch(app.store.getState()).scenario) })
+  const add = (): void =>
+    void perform(app, words, { do: 'addAgent', agent: nextAgent(currentBranch(app.store.getState()).scenario) })
   return (
     <Button onClick={add}>
       <Icon name="plus" small />

@@ -19,7 +19,11 @@ export function ClusterStrip(): ReactNode {
   }
   return (
     <div className={styles.strip}>
-      <SceneView label={style.words.t('strip.title')} layout={(width) => stripScene(model, { ...style, width })} onSelect={onSelect} />
+      <SceneView
+        label={style.words.t('strip.title')}
+        layout={(width) => stripScene(model, { ...style, width })}
+        onSelect={onSelect}
+      />
     </div>
   )
 }

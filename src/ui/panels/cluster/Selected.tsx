@@ -65,7 +65,10 @@ function AgentActions({ moment, agent }: { readonly moment: Moment; readonly age
             {words.t(`do.${draft.do}`)}
           </Action>
         ))}
-      <MenuButton trigger={<IconButton icon="more" label={words.t('do.more')} />} groups={() => laneGroups(app, words, agent)} />
+      <MenuButton
+        trigger={<IconButton icon="more" label={words.t('do.more')} />}
+        groups={() => laneGroups(app, words, agent)}
+      />
     </div>
   )
 }
@@ -101,11 +104,16 @@ function SelectedAgent({ moment, id }: { readonly moment: Moment; readonly id: s
 function States({ launch: { states, progress } }: { readonly launch: Launch }): ReactNode {
   const { words } = useStyle()
   const now = states.at(-1) ?? ''
-  const ahead = progress === 'underWay' && USUAL_STATES.includes(now) ? USUAL_STATES.slice(USUAL_STATES.indexOf(now) + 1) : []
+  const ahead =
+    progress === 'underWay' && USUAL_STATES.includes(now) ? USUAL_STATES.slice(USUAL_STATES.indexOf(now) + 1) : []
   return (
     <ol className={styles.states} aria-label={words.t('selected.states')}>
       {[...states, ...ahead].map((state, n) => (
-        <li key={`${n} ${state}`} aria-current={n === states.length - 1 ? 'step' : undefined} data-ahead={n >= states.length || undefined}>
+        <li
+          key={`${n} ${state}`}
+          aria-current={n === states.length - 1 ? 'step' : undefined}
+          data-ahead={n >= states.length || undefined}
+        >
           <span>{stateText(words, state)}</span>
         </li>
       ))}
@@ -128,7 +136,10 @@ function Instance({ moment, launch }: { readonly moment: Moment; readonly launch
   const kind = moment.scenario.frameworks.find(({ id }) => id === owner.framework)?.kind
   const time = words.duration((phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0))
   const name = ownerName(owner)
-  const title = owner.app === null ? t('selected.task', { name }) : t(isSelected ? 'selected.instance' : 'selected.newest', { name })
+  const title =
+    owner.app === null
+      ? t('selected.task', { name })
+      : t(isSelected ? 'selected.instance' : 'selected.newest', { name })
   return (
     <section className={styles.section} aria-label={t('selected.title')}>
       <Head title={title} isSelected={isSelected} />
@@ -136,13 +147,17 @@ function Instance({ moment, launch }: { readonly moment: Moment; readonly launch
       <States launch={launch} />
       {isSelected && !hasEnded ? (
         <div className={styles.actions}>
-          {kind === 'external' ? null : <Action draft={{ do: 'killTask', framework: owner.framework, task }}>{t('do.killTask')}</Action>}
+          {kind === 'external' ? null : (
+            <Action draft={{ do: 'killTask', framework: owner.framework, task }}>{t('do.killTask')}</Action>
+          )}
           <Action draft={{ do: 'failTask', task }}>{t('do.failTask')}</Action>
           <Action draft={{ do: 'exceedMemory', task }}>{t('do.exceedMemory')}</Action>
         </div>
       ) : null}
       {phases.length > 0 ? <h3>{t(`launch.${progress}`, { time })}</h3> : null}
-      {phases.length > 0 ? <SceneView label={t('launch.title')} layout={(width) => phasesScene(launch, { ...style, width })} /> : null}
+      {phases.length > 0 ? (
+        <SceneView label={t('launch.title')} layout={(width) => phasesScene(launch, { ...style, width })} />
+      ) : null}
     </section>
   )
 }

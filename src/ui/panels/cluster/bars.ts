@@ -26,13 +26,20 @@ const LABELLED_HEIGHT = 20
 const MIN_BLOCK = 4
 const GAP = 1.5
 
-export function span({ scale, y, height }: Bar, from: number, amount: number): Pick<Box, 'x' | 'y' | 'width' | 'height'> {
+export function span(
+  { scale, y, height }: Bar,
+  from: number,
+  amount: number,
+): Pick<Box, 'x' | 'y' | 'width' | 'height'> {
   const width = scale(from + amount) - scale(from)
   return { x: scale(from), y, width: Math.max(1, width - (width > MIN_BLOCK ? GAP : 0)), height }
 }
 
 /** The first of the texts that fits into a block. */
-export function fitting(texts: readonly string[], { width, height }: Pick<Box, 'width' | 'height'>): string | undefined {
+export function fitting(
+  texts: readonly string[],
+  { width, height }: Pick<Box, 'width' | 'height'>,
+): string | undefined {
   return height < LABELLED_HEIGHT ? undefined : texts.find((text) => textWidth(text) * 1.05 + 4 <= width)
 }
 
@@ -55,7 +62,12 @@ function taskBox(model: ClusterModel, style: Style, bar: Bar, task: TaskView, fr
   const marks = marksOf(model.moment, task)
   const [name, remarks] = [ownerName(owner), remarksOf(words, state, marks)]
   const rect = span(bar, from, amounts[bar.measure])
-  const described = words.series([name, ...(state === 'TASK_RUNNING' ? [stateText(words, state)] : []), ...remarks, needText(words, amounts)])
+  const described = words.series([
+    name,
+    ...(state === 'TASK_RUNNING' ? [stateText(words, state)] : []),
+    ...remarks,
+    needText(words, amounts),
+  ])
   return {
     key: `${bar.key} ${ownerKey(owner)} ${id}`,
     ...rect,
@@ -75,12 +87,23 @@ function taskBox(model: ClusterModel, style: Style, bar: Bar, task: TaskView, fr
 /** The tasks of one owner side by side. If none has room for a label, one label lies across them. */
 function ownerBoxes(model: ClusterModel, style: Style, bar: Bar, tasks: readonly TaskView[], from: number): Box[] {
   const { owner } = tasks[0] as TaskView
-  const whole = span(bar, from, sum(tasks, ({ amounts }) => amounts[bar.measure]))
+  const whole = span(
+    bar,
+    from,
+    sum(tasks, ({ amounts }) => amounts[bar.measure]),
+  )
   const text = `${ownerName(owner)} × ${tasks.length}`
   const look = tasks.some(({ state }) => state === 'TASK_RUNNING') ? 'solid' : lookOf(tasks[0]?.state ?? '', false)
   const label = fitting([text, ownerName(owner)], whole)
-  const all = { key: `${bar.key} ${ownerKey(owner)}`, look, color: style.color(owner), label, isDimmed: isDimmed(style, owner) }
-  if (tasks.length > 1 && whole.width < tasks.length * MIN_BLOCK) return [{ ...all, ...whole, tip: text, target: { kind: 'owner', owner } }]
+  const all = {
+    key: `${bar.key} ${ownerKey(owner)}`,
+    look,
+    color: style.color(owner),
+    label,
+    isDimmed: isDimmed(style, owner),
+  }
+  if (tasks.length > 1 && whole.width < tasks.length * MIN_BLOCK)
+    return [{ ...all, ...whole, tip: text, target: { kind: 'owner', owner } }]
   let next = from
   const boxes = tasks.map((task) => {
     next += task.amounts[bar.measure]
@@ -104,7 +127,13 @@ function unusedBoxes({ words, color }: Style, bar: Bar, usage: Usage): Box[] {
     left += amount
     const tip = words.t('offered', { amount: amountText(words, measure, amount), framework: frameworkName(framework) })
     const rect = span(bar, left - amount, amount)
-    return { key: `${bar.key} offer ${framework}`, ...rect, look: 'hatched', color: color({ framework, app: null }), tip }
+    return {
+      key: `${bar.key} offer ${framework}`,
+      ...rect,
+      look: 'hatched',
+      color: color({ framework, app: null }),
+      tip,
+    }
   })
   const reservations = present(usage.reservedFor, measure).map(([role, amount]): Box => {
     right -= amount

@@ -37,7 +37,13 @@ export function scalesOf(model: ClusterModel, { words, width }: Style): Scales {
 }
 
 /** A labelled bar for each resource; the first is tall enough for names. */
-function rows({ words }: Style, scales: Scales, key: string, size: Amounts, draw: (bar: Bar) => Box[]): ((top: number) => Scene)[] {
+function rows(
+  { words }: Style,
+  scales: Scales,
+  key: string,
+  size: Amounts,
+  draw: (bar: Bar) => Box[],
+): ((top: number) => Scene)[] {
   return scales.measures
     .filter((measure, n) => n < 2 || size[measure] > 0)
     .map((measure, n) => (y) => {
@@ -79,7 +85,14 @@ export function card(model: ClusterModel, style: Style, scales: Scales, agent: A
   ]
   const head: Label[] = [
     { key, x: PAD, y: top + 15, text: truncate(name, (width - 3 * PAD - textWidth(summary)) / 1.15), tone: 'title' },
-    { key: `${key} free`, x: width - PAD, y: top + 15, text: summary, anchor: 'end', tone: trouble ? 'trouble' : undefined },
+    {
+      key: `${key} free`,
+      x: width - PAD,
+      y: top + 15,
+      text: summary,
+      anchor: 'end',
+      tone: trouble ? 'trouble' : undefined,
+    },
   ]
   return { height: rect.height, boxes: [...frame, ...body.boxes], labels: [...head, ...body.labels] }
 }
@@ -94,9 +107,24 @@ function waitingRows(style: Style, scales: Scales, { owner, count, need }: Waiti
     const rect = span(bar, 0, need[bar.measure])
     const [isFirst, label] = [bar.measure === 'cpus', fitting([title], rect)]
     const x = rect.x + rect.width + 6
-    if (isFirst && !label) labels.push({ key, x, y: bar.y + bar.height / 2, text: truncate(title, width - x), tone: 'strong' })
-    const looks = { look: 'pending', color: style.color(owner), label, tip: name, isDimmed: isDimmed(style, owner) } as const
-    return [{ key: waitingKey(owner, bar.measure), ...rect, ...looks, name: isFirst ? name : undefined, target: { kind: 'owner', owner } }]
+    if (isFirst && !label)
+      labels.push({ key, x, y: bar.y + bar.height / 2, text: truncate(title, width - x), tone: 'strong' })
+    const looks = {
+      look: 'pending',
+      color: style.color(owner),
+      label,
+      tip: name,
+      isDimmed: isDimmed(style, owner),
+    } as const
+    return [
+      {
+        key: waitingKey(owner, bar.measure),
+        ...rect,
+        ...looks,
+        name: isFirst ? name : undefined,
+        target: { kind: 'owner', owner },
+      },
+    ]
   }
   const scene = stack(rows(style, scales, key, need, block), BAR_GAP, top)
   return { ...scene, labels: [...scene.labels, ...labels] }
@@ -109,7 +137,11 @@ export function waitingScene(model: ClusterModel, style: Style, scales: Scales, 
   const head = (y: number): Scene => {
     const title: Label = { key: 'waiting', x: 0, y: y + 14, text: t('waiting.title'), tone: 'title' }
     const text = moreWaiting > 0 ? t('waiting.more', { count: moreWaiting }) : t('waiting.size')
-    return { height: 20, boxes: [], labels: [title, { key: 'waiting size', x: style.width, y: y + 14, text, anchor: 'end' }] }
+    return {
+      height: 20,
+      boxes: [],
+      labels: [title, { key: 'waiting size', x: style.width, y: y + 14, text, anchor: 'end' }],
+    }
   }
   return stack([head, ...waiting.map((one) => (y: number) => waitingRows(style, scales, one, y))], 8, top)
 }

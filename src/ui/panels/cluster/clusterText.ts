@@ -34,7 +34,11 @@ export function amountsText(words: ClusterWords, amounts: Amounts, measures: rea
 
 /** Only the measures that are not zero. */
 export function needText(words: ClusterWords, amounts: Amounts): string {
-  return amountsText(words, amounts, MEASURES.filter((measure) => amounts[measure] > 0))
+  return amountsText(
+    words,
+    amounts,
+    MEASURES.filter((measure) => amounts[measure] > 0),
+  )
 }
 
 export function ownerName({ framework, app }: Owner): string {

@@ -30,12 +30,18 @@ function moveBox(node: SVGGElement, rect: Rect, durationMs: number): void {
   if (durationMs === 0) {
     box.attr('transform', `translate(${x},${y})`)
     box.select('rect').attr('width', width).attr('height', height)
-    box.select('text').attr('x', width / 2).attr('y', height / 2)
+    box
+      .select('text')
+      .attr('x', width / 2)
+      .attr('y', height / 2)
     return
   }
   const moving = box.transition().duration(durationMs).ease(easeCubicInOut).attr('transform', `translate(${x},${y})`)
   moving.select('rect').attr('width', width).attr('height', height)
-  moving.select('text').attr('x', width / 2).attr('y', height / 2)
+  moving
+    .select('text')
+    .attr('x', width / 2)
+    .attr('y', height / 2)
 }
 
 function patternId(id: string, color: string | undefined): string {
@@ -50,8 +56,15 @@ function drawPatterns(svg: SVGSVGElement, boxes: readonly Box[], id: string): vo
     .data(colors, (color) => color)
     .join((enter) => {
       const pattern = enter.append('pattern').attr('id', (color) => patternId(id, color))
-      pattern.attr('width', 6).attr('height', 6).attr('patternUnits', 'userSpaceOnUse').attr('patternTransform', 'rotate(45)')
-      pattern.append('path').attr('d', 'M3 0V6').style('stroke', (color) => color)
+      pattern
+        .attr('width', 6)
+        .attr('height', 6)
+        .attr('patternUnits', 'userSpaceOnUse')
+        .attr('patternTransform', 'rotate(45)')
+      pattern
+        .append('path')
+        .attr('d', 'M3 0V6')
+        .style('stroke', (color) => color)
       return pattern
     })
 }
@@ -80,6 +93,9 @@ function drawBoxes(layer: Layer, boxes: readonly Box[], { durationMs, id }: Draw
     })
     .attr('data-look', ({ look }) => look)
     .attr('data-kind', ({ target }) => target?.kind ?? null)
+    .attr('data-agent', ({ target }) => (target?.kind === 'agent' ? target.agent : null))
+    .attr('data-task', ({ target, name }) => (target?.kind === 'task' && name ? target.task : null))
+    .attr('data-share', ({ share }) => share ?? null)
     .attr('data-selected', ({ isSelected }) => flag(isSelected))
     .attr('data-dimmed', ({ isDimmed }) => flag(isDimmed))
     .attr('data-trouble', ({ isTrouble }) => flag(isTrouble))
@@ -126,6 +142,10 @@ export function drawScene(svg: SVGSVGElement, { boxes, labels }: Scene, options:
   const isGround = ({ look }: Box): boolean => look === 'card' || look === 'track'
   drawPatterns(svg, boxes, options.id)
   drawBoxes(layer('ground'), boxes.filter(isGround), options)
-  drawBoxes(layer('boxes'), boxes.filter((box) => !isGround(box)), options)
+  drawBoxes(
+    layer('boxes'),
+    boxes.filter((box) => !isGround(box)),
+    options,
+  )
   drawLabels(layer('labels'), labels, options.durationMs)
 }

@@ -41,7 +41,10 @@ export interface Style {
 function fitOf(moment: Moment, waiting: readonly Waiting[], selected: Owner | null): Fit | null {
   const { owner } = waiting.find((one) => isHighlighted(selected, one.owner)) ?? waiting[0] ?? {}
   if (!owner) return null
-  return { owner, rooms: explain(moment, owner.app === null ? { framework: owner.framework } : { app: owner.app }).agents }
+  return {
+    owner,
+    rooms: explain(moment, owner.app === null ? { framework: owner.framework } : { app: owner.app }).agents,
+  }
 }
 
 export function clusterModel(moment: Moment, selected: Owner | null): ClusterModel {

@@ -29,7 +29,10 @@ const SHORT_OF: Readonly<Record<string, string>> = {
 function misfitText(words: ClusterWords, name: string, { reason, needed = '' }: Misfit): string {
   const { t } = words
   if (reason === 'InsufficientPorts') {
-    const port = needed.split(', ').filter((part) => /^\d+$/.test(part)).join(', ')
+    const port = needed
+      .split(', ')
+      .filter((part) => /^\d+$/.test(part))
+      .join(', ')
     return port === '' ? t('fit.ports', { name }) : t('fit.port', { name, port })
   }
   if (reason === 'UnfulfilledConstraint') return t('fit.constraint', { name, constraint: needed })

@@ -15,9 +15,18 @@ export function phasesScene({ id, phases, owner }: Launch, { words, color, width
   const rows = phases.map((phase, n) => (y: number): Scene => {
     const [key, text, time] = [`${id} ${n}`, names[n] ?? '', words.duration(phase.toMs - phase.fromMs)]
     const rect = { x: x(phase.fromMs), y, width: Math.max(2, x(phase.toMs) - x(phase.fromMs)), height: ROW }
-    const box: Box = { key, ...rect, look: 'solid', color: color(phase.kind === 'offer' ? null : owner), name: `${text}${words.colon}${time}` }
+    const box: Box = {
+      key,
+      ...rect,
+      look: 'solid',
+      color: color(phase.kind === 'offer' ? null : owner),
+      name: `${text}${words.colon}${time}`,
+    }
     const line = { y: y + ROW / 2, tone: phase === longest ? ('strong' as const) : undefined }
-    const labels = [{ key, x: 0, text, ...line }, { key: `${key} time`, x: width, text: time, anchor: 'end' as const, ...line }]
+    const labels = [
+      { key, x: 0, text, ...line },
+      { key: `${key} time`, x: width, text: time, anchor: 'end' as const, ...line },
+    ]
     return { height: ROW, boxes: [box], labels }
   })
   return stack(rows, 5)

@@ -26,6 +26,8 @@ export interface Box extends Rect {
   /** Accessible name; a box with a name and a target is a button. */
   readonly name?: string | undefined
   readonly target?: Target | undefined
+  /** Id of the framework whose share the box shows. */
+  readonly share?: string
   readonly isSelected?: boolean
   readonly isDimmed?: boolean
   readonly isTrouble?: boolean
@@ -70,7 +72,8 @@ export function stack(parts: readonly ((top: number) => Scene)[], gap: number, t
 /** Estimated width of a text of 12 px. Measuring it would force a layout for each block. */
 export function textWidth(text: string): number {
   let width = 0
-  for (const char of text) width += char > '\u2e7f' ? 12 : /[ilt.,:/' ]/.test(char) ? 3.8 : /[A-Zmw%]/.test(char) ? 9 : 6.8
+  for (const char of text)
+    width += char > '\u2e7f' ? 12 : /[ilt.,:/' ]/.test(char) ? 3.8 : /[A-Zmw%]/.test(char) ? 9 : 6.8
   return width
 }
 

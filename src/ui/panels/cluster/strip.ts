@@ -21,11 +21,16 @@ function agentRow(model: ClusterModel, style: Style, agent: AgentView, y: number
   const name = agentName(words, agent.id)
   const isActive = agent.status === 'active'
   const tone = isTrouble(agent.status) ? 'trouble' : undefined
-  const text = isActive ? words.t('strip.free', { amount: amountText(words, 'cpus', agent.unused.cpus) }) : agentSummary(style, agent)
+  const text = isActive
+    ? words.t('strip.free', { amount: amountText(words, 'cpus', agent.unused.cpus) })
+    : agentSummary(style, agent)
   const end = scale(agent.total.cpus) - 6
   const hasRoom = textWidth(text) < end - (max(bar, (box) => (box.target ? box.x + box.width : LEFT)) ?? LEFT)
-  const labels: Label[] = [{ key, x: 0, y: y + HEIGHT / 2, text: truncate(isActive || hasRoom ? name : text, LEFT - 2), tone }]
-  if (hasRoom) labels.push({ key: `${key} free`, x: end, y: y + HEIGHT / 2, text, anchor: 'end', tone: tone ?? 'strong' })
+  const labels: Label[] = [
+    { key, x: 0, y: y + HEIGHT / 2, text: truncate(isActive || hasRoom ? name : text, LEFT - 2), tone },
+  ]
+  if (hasRoom)
+    labels.push({ key: `${key} free`, x: end, y: y + HEIGHT / 2, text, anchor: 'end', tone: tone ?? 'strong' })
   const area: Box = {
     key,
     x: 0,
@@ -42,11 +47,18 @@ function agentRow(model: ClusterModel, style: Style, agent: AgentView, y: number
 export function stripScene(model: ClusterModel, style: Style): Scene {
   const { agents } = model
   const { words, width } = style
-  if (agents.length <= MAX_ROWS) return stack(agents.map((agent) => (y) => agentRow(model, style, agent, y)), 4)
+  if (agents.length <= MAX_ROWS)
+    return stack(
+      agents.map((agent) => (y) => agentRow(model, style, agent, y)),
+      4,
+    )
   const usage = sumUsage(agents)
   const sums = (['cpus', 'mem'] as const).map((measure) => (y: number): Scene => {
     const scale = scaleLinear([0, usage.total[measure] || 1], [0, width * 0.55]).clamp(true)
-    const [used, total] = [amountText(words, measure, usage.used[measure]), amountText(words, measure, usage.total[measure])]
+    const [used, total] = [
+      amountText(words, measure, usage.used[measure]),
+      amountText(words, measure, usage.total[measure]),
+    ]
     const text = words.t('strip.used', { used, total })
     const area: Box = { key: measure, x: 0, y, width, height: 14, look: 'area', name: text }
     const boxes = summedBar(style, { key: measure, measure, scale, y, height: 14 }, usage)

@@ -40,7 +40,9 @@ function tile(model: ClusterModel, style: Style, agent: AgentView, rect: Rect): 
   const isNamed = rect.height > 30
   const inset = isNamed ? 6 : 3
   const bars = MEASURES.flatMap((measure, n) => {
-    const scale = scaleLinear([0, agent.total[measure] || 1], [rect.x + inset, rect.x + rect.width - inset + 1]).clamp(true)
+    const scale = scaleLinear([0, agent.total[measure] || 1], [rect.x + inset, rect.x + rect.width - inset + 1]).clamp(
+      true,
+    )
     const y = rect.y + rect.height - inset - 18 + n * 12
     return tileBar(model, style, { key: `${key} ${measure}`, measure, scale, y, height: n === 0 ? 10 : 6 }, agent)
   })
@@ -79,9 +81,13 @@ function groupCard(model: ClusterModel, style: Style, one: AgentGroup, isOpen: b
   const key = `group ${one.key}`
   const state = one.status === 'active' ? words.t(`load.${one.load}`) : words.t(`status.${one.status}`)
   const title = words.t('group.title', { count: one.agents.length, state })
-  const size = one.size ? words.t('group.each', { amount: amountsText(words, one.size, MEASURES) }) : words.t('group.others')
+  const size = one.size
+    ? words.t('group.each', { amount: amountsText(words, one.size, MEASURES) })
+    : words.t('group.others')
   const { owner } = highlight
-  const count = owner ? sum(one.agents, (agent) => model.tasksOf(agent).filter((task) => isHighlighted(owner, task.owner)).length) : 0
+  const count = owner
+    ? sum(one.agents, (agent) => model.tasksOf(agent).filter((task) => isHighlighted(owner, task.owner)).length)
+    : 0
   const free = words.t('free', { amount: amountsText(words, one.unused, MEASURES) })
   const note = owner && count > 0 ? words.t('group.tasks', { count, name: ownerName(owner) }) : free
   const bars = MEASURES.flatMap((measure, n) => {
@@ -122,7 +128,9 @@ export function tilesScene(model: ClusterModel, style: Style, open: string | nul
   const selected = agents.filter(({ id }) => id === style.highlight.agent)
   return stack(
     [
-      ...(agents.length < GROUPS_FROM ? [(top: number) => tileGrid(model, style, agents, top)] : groupParts(model, style, open)),
+      ...(agents.length < GROUPS_FROM
+        ? [(top: number) => tileGrid(model, style, agents, top)]
+        : groupParts(model, style, open)),
       ...selected.map((agent) => (top: number) => card(model, style, scales, agent, top)),
       (top) => waitingScene(model, style, scales, top),
     ],

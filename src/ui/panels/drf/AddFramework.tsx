@@ -18,7 +18,11 @@ export function AddFramework(): ReactNode {
     const { document, scenario } = currentBranch(session)
     editScenario(app, words, withFramework(document, scenario, kind, Math.floor(session.cursor.at) + 1))
   }
-  const items = ADDED_KINDS.map((kind) => ({ label: t(`add.${kind}`), note: t(`add.${kind}.note`), run: () => add(kind) }))
+  const items = ADDED_KINDS.map((kind) => ({
+    label: t(`add.${kind}`),
+    note: t(`add.${kind}.note`),
+    run: () => add(kind),
+  }))
   const trigger = (
     <Button>
       <Icon name="plus" small />

@@ -42,7 +42,9 @@ function Stepper({ setting, value, onChange }: StepperProps): ReactNode {
   const parse = (text: string): number | null | undefined => {
     if (text.trim() === '') return isOptional ? null : undefined
     const number = Number(text.replace(',', '.'))
-    return Number.isFinite(number) && number > 0 && (setting !== 'count' || Number.isInteger(number)) ? number : undefined
+    return Number.isFinite(number) && number > 0 && (setting !== 'count' || Number.isInteger(number))
+      ? number
+      : undefined
   }
   const change = (next: number | null | undefined, text: string | null): void => {
     setTyped(text)
@@ -53,7 +55,12 @@ function Stepper({ setting, value, onChange }: StepperProps): ReactNode {
     <>
       <label htmlFor={id}>{label}</label>
       <span className={styles.stepper}>
-        <button type="button" aria-label={t('set.less', { label })} aria-disabled={lower === undefined} onClick={() => change(lower, null)}>
+        <button
+          type="button"
+          aria-label={t('set.less', { label })}
+          aria-disabled={lower === undefined}
+          onClick={() => change(lower, null)}
+        >
           −
         </button>
         <input
@@ -66,7 +73,11 @@ function Stepper({ setting, value, onChange }: StepperProps): ReactNode {
           onChange={({ target }) => change(parse(target.value), target.value)}
           onBlur={() => setTyped(null)}
         />
-        <button type="button" aria-label={t('set.more', { label })} onClick={() => change(stepped(setting, value, 1), null)}>
+        <button
+          type="button"
+          aria-label={t('set.more', { label })}
+          onClick={() => change(stepped(setting, value, 1), null)}
+        >
           +
         </button>
       </span>
@@ -77,7 +88,10 @@ function Stepper({ setting, value, onChange }: StepperProps): ReactNode {
 export function FrameworkControls({ spec }: { readonly spec: FrameworkSpec }): ReactNode {
   const app = useApp()
   const words = useDrfWords()
-  const settings = settingsOf(useBranch(({ scenario }) => scenario), spec)
+  const settings = settingsOf(
+    useBranch(({ scenario }) => scenario),
+    spec,
+  )
   const stepper = (setting: Setting): ReactNode => {
     const value = settings[setting]
     const onChange = (next: number | null): void => {

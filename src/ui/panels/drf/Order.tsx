@@ -62,7 +62,11 @@ export function Order(): ReactNode {
   return (
     <section className={styles.section} aria-label={t('order.title')}>
       <header>
-        <h2>{latest ? t('order.at', { s: words.number((moment.trace.at[latest.allocation] ?? 0) / 1000, 1) }) : t('order.title')}</h2>
+        <h2>
+          {latest
+            ? t('order.at', { s: words.number((moment.trace.at[latest.allocation] ?? 0) / 1000, 1) })
+            : t('order.title')}
+        </h2>
         <p>{t('order.rule')}</p>
       </header>
       {latest && order ? (
@@ -71,8 +75,13 @@ export function Order(): ReactNode {
             <b>{headline}</b>
             {`${words.gap}${reason}`}
           </p>
-          <SceneView label={t('order.list')} layout={(width) => orderScene({ order, words, color, width, ...contextAt(moment, latest.allocation) })} />
-          {latest.grants.length > 1 ? <Turns turn={turn} count={latest.grants.length} onTurn={(next) => setChosen({ ordinal, turn: next })} /> : null}
+          <SceneView
+            label={t('order.list')}
+            layout={(width) => orderScene({ order, words, color, width, ...contextAt(moment, latest.allocation) })}
+          />
+          {latest.grants.length > 1 ? (
+            <Turns turn={turn} count={latest.grants.length} onTurn={(next) => setChosen({ ordinal, turn: next })} />
+          ) : null}
         </>
       ) : (
         <p>{t('order.none')}</p>

@@ -23,7 +23,8 @@ function resultOf(words: DrfWords, moment: Moment): string | null {
     return { name: frameworkName(id), count: tasks.filter(({ owner }) => owner.framework === id).length, share }
   })
   const told = words.list(parts.map((part) => words.t('result.part', { ...part, share: percent(words, part.share) })))
-  const isAsInPaper = parts.map(({ count }) => count).join() === '3,2' && parts.every(({ share }) => Math.abs(share - 2 / 3) < 1e-9)
+  const isAsInPaper =
+    parts.map(({ count }) => count).join() === '3,2' && parts.every(({ share }) => Math.abs(share - 2 / 3) < 1e-9)
   return words.t(isAsInPaper ? 'result.paper' : 'result.other', { parts: told })
 }
 

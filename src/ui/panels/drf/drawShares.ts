@@ -47,20 +47,37 @@ export function drawShares(svg: SVGSVGElement, { lines, nowMs, width, words, col
   const top = [0.02, 0.1, 0.2].find((end) => highest > 0 && highest <= end / 2) ?? 1
   const y = scaleLinear([0, top], [bottom, MARGIN.top])
   const chart = select(svg)
-  const times = axisBottom<number>(x).ticks(3).tickSize(4).tickFormat((s) => words.t('unit.s', { n: words.number(s, 1) }))
-  const shares = axisLeft<number>(y).tickValues([0, top / 2, top]).tickSize(MARGIN.left - right).tickPadding(6)
+  const times = axisBottom<number>(x)
+    .ticks(3)
+    .tickSize(4)
+    .tickFormat((s) => words.t('unit.s', { n: words.number(s, 1) }))
+  const shares = axisLeft<number>(y)
+    .tickValues([0, top / 2, top])
+    .tickSize(MARGIN.left - right)
+    .tickPadding(6)
   chart.select<SVGGElement>('[data-axis=time]').attr('transform', `translate(0,${bottom})`).call(times)
   chart
     .select<SVGGElement>('[data-axis=share]')
     .attr('transform', `translate(${MARGIN.left},0)`)
     .call(shares.tickFormat((share) => percent(words, share)))
-  const path = line<readonly [number, number]>(([at]) => x(at / 1000), ([, share]) => y(share)).curve(curveStepAfter)
-  const labelYs = spread(lines.map((one) => y(shareNow(one))), bottom - 4)
+  const path = line<readonly [number, number]>(
+    ([at]) => x(at / 1000),
+    ([, share]) => y(share),
+  ).curve(curveStepAfter)
+  const labelYs = spread(
+    lines.map((one) => y(shareNow(one))),
+    bottom - 4,
+  )
   const drawn = chart
     .select('[data-lines]')
     .selectChildren<SVGGElement, ShareHistory>()
     .data(lines, ({ role, framework }) => `${role} ${framework}`)
-    .join((enter) => enter.append('g').call((g) => g.append('path')).call((g) => g.append('text')))
+    .join((enter) =>
+      enter
+        .append('g')
+        .call((g) => g.append('path'))
+        .call((g) => g.append('text')),
+    )
     .style('color', ({ framework }) => color({ framework, app: null }))
   drawn.select('path').attr('d', (one) => path([...one.steps, [nowMs, shareNow(one)]]))
   drawn

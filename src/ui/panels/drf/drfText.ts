@@ -18,7 +18,11 @@ export function resourceName({ t }: DrfWords, resource: string): string {
 }
 
 /** `44 %`, or with a weight `44 % ÷ 2 = 22 %`. */
-export function weightedText(words: DrfWords, { share, weight }: Pick<Contender, 'share' | 'weight'>, digits?: number): string {
+export function weightedText(
+  words: DrfWords,
+  { share, weight }: Pick<Contender, 'share' | 'weight'>,
+  digits?: number,
+): string {
   const plain = percent(words, share, digits)
   return weight === 1 ? plain : `${plain} ÷ ${words.number(weight)} = ${percent(words, share / weight, digits)}`
 }
@@ -41,9 +45,11 @@ function comparisonText(words: DrfWords, order: GrantOrder, winner: Place, next:
   const { by, first, second } = compare(winner, next)
   const names = { first: nameAt(words, order, first), second: nameAt(words, order, second) }
   if (by === 'count') return t('why.count', { ...names, a: first.count, b: second.count })
-  if (by === 'name') return first.kind === 'role' ? t('why.name', { a: first.name, b: second.name }) : t('why.id', names)
+  if (by === 'name')
+    return first.kind === 'role' ? t('why.name', { a: first.name, b: second.name }) : t('why.id', names)
   // Shares that round to the same figure get more digits.
-  const digits = percent(words, first.share / first.weight) === percent(words, second.share / second.weight) ? 3 : undefined
+  const digits =
+    percent(words, first.share / first.weight) === percent(words, second.share / second.weight) ? 3 : undefined
   const shares = { ...names, a: weightedText(words, first, digits), b: weightedText(words, second, digits) }
   return t(first.weight === 1 && second.weight === 1 ? 'why.share' : 'why.weighted', shares)
 }
@@ -53,7 +59,11 @@ export function verdictOf(words: DrfWords, order: GrantOrder): readonly [headlin
   const { t } = words
   const { grant, entries, winner } = order
   const amount = amountsText(words, parseAmounts(grant.resources), ['cpus', 'mem'])
-  const headline = t('gets', { framework: frameworkName(grant.framework), amount, agent: agentName(words, grant.agent) })
+  const headline = t('gets', {
+    framework: frameworkName(grant.framework),
+    amount,
+    agent: agentName(words, grant.agent),
+  })
   const next = entries.slice(winner + 1).find(({ skipped }) => skipped === null)
   const [place] = entries.slice(winner)
   if (grant.stage === 1) return [headline, t('why.guarantee', { role: grant.role })]

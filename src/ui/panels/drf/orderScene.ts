@@ -47,26 +47,48 @@ function resourceRow(view: OrderView, place: Place, amount: Amount, y: number): 
   const color = view.color({ framework: place.framework, app: null })
   const isDominant = resource === place.dominant
   const used = held - offeredOf(view, place, amount)
-  const box = (name: string, look: Box['look'], from: number, to: number): Box => ({ key: `${key} ${name}`, x: x(from), y, width: x(to) - x(from), height: BAR, look, color })
+  const box = (name: string, look: Box['look'], from: number, to: number): Box => ({
+    key: `${key} ${name}`,
+    x: x(from),
+    y,
+    width: x(to) - x(from),
+    height: BAR,
+    look,
+    color,
+  })
   const quota = view.quotaOf(place.role)
   const marks = (['guarantees', 'limits'] as const).flatMap((part): Box[] => {
     const milli = quota?.[part][resource]
     if (milli === undefined) return []
     const mark = { x: x(milli / 1000) - 1, y: y - 2, width: 2, height: BAR + 4 }
-    return [{ key: `${key} ${part}`, ...mark, look: 'solid', color: part === 'limits' ? 'var(--trouble)' : 'var(--text-1)' }]
+    return [
+      { key: `${key} ${part}`, ...mark, look: 'solid', color: part === 'limits' ? 'var(--trouble)' : 'var(--text-1)' },
+    ]
   })
   const line = { y: y + BAR / 2, tone: isDominant ? ('strong' as const) : undefined }
   const labels: Label[] = [
     { key, x: PAD, text: truncate(resourceName(words, resource), LEFT - PAD - 2), ...line },
-    { key: `${key} part`, x: width - PAD, text: `${partText(words, amount)} = ${percent(words, held / total)}`, anchor: 'end', ...line },
+    {
+      key: `${key} part`,
+      x: width - PAD,
+      text: `${partText(words, amount)} = ${percent(words, held / total)}`,
+      anchor: 'end',
+      ...line,
+    },
   ]
-  const boxes = [box('track', 'track', 0, total), box('used', isDominant ? 'solid' : 'faded', 0, used), box('offered', 'hatched', used, held)]
+  const boxes = [
+    box('track', 'track', 0, total),
+    box('used', isDominant ? 'solid' : 'faded', 0, used),
+    box('offered', 'hatched', used, held),
+  ]
   return { height: BAR, boxes: [...boxes, ...marks], labels }
 }
 
 function quotaLines({ words, quotaOf }: OrderView, role: string): string[] {
   return (['guarantees', 'limits'] as const).flatMap((part) => {
-    const amounts = Object.entries(quotaOf(role)?.[part] ?? {}).map(([name, milli]) => amountText(words, name, milli / 1000))
+    const amounts = Object.entries(quotaOf(role)?.[part] ?? {}).map(([name, milli]) =>
+      amountText(words, name, milli / 1000),
+    )
     return amounts.length === 0 ? [] : [words.t(`quota.${part}`, { role, amount: words.series(amounts) })]
   })
 }
@@ -80,10 +102,17 @@ function linesOf(view: OrderView, place: Place): string[] {
     return level.kind === 'role' && (level.weight !== 1 || isShared || place.levels.length > 2)
   })
   const hasOffers = place.amounts.some((amount) => offeredOf(view, place, amount) > 0)
-  const dominant = place.dominant === null ? t('holdsNothing') : t('dominant', { resource: resourceName(words, place.dominant) })
+  const dominant =
+    place.dominant === null ? t('holdsNothing') : t('dominant', { resource: resourceName(words, place.dominant) })
   return [
     hasOffers ? `${dominant} · ${t('hatched')}` : dominant,
-    ...roles.map((role) => t(role.weight === 1 ? 'roleShare' : 'roleWeight', { role: role.name, weight: role.weight, share: weightedText(words, role) })),
+    ...roles.map((role) =>
+      t(role.weight === 1 ? 'roleShare' : 'roleWeight', {
+        role: role.name,
+        weight: role.weight,
+        share: weightedText(words, role),
+      }),
+    ),
     ...quotaLines(view, place.role),
   ]
 }
@@ -93,11 +122,23 @@ function placeCard(view: OrderView, place: Place, index: number, top: number): S
   const key = `${place.role} ${place.framework}`
   const owner = { framework: place.framework, app: null }
   const [color, isWinner] = [view.color(owner), index === order.winner]
-  const shown = place.amounts.filter(({ resource }, column) => resource === 'cpus' || resource === 'mem' || order.entries.some((other) => other.dominant === resource || (resource === 'gpus' && (other.amounts[column]?.held ?? 0) > 0)))
+  const shown = place.amounts.filter(
+    ({ resource }, column) =>
+      resource === 'cpus' ||
+      resource === 'mem' ||
+      order.entries.some(
+        (other) => other.dominant === resource || (resource === 'gpus' && (other.amounts[column]?.held ?? 0) > 0),
+      ),
+  )
   const skipped = place.skipped === null ? [] : [skipText(words, place.skipped)]
   const lines = [...linesOf(view, place), ...skipped]
-  const texts = lines.map((text, n) => (y: number) =>
-    paragraph({ key: `${key} line ${n}`, x: PAD, text, tone: skipped.includes(text) ? 'strong' : undefined }, width - 2 * PAD, y),
+  const texts = lines.map(
+    (text, n) => (y: number) =>
+      paragraph(
+        { key: `${key} line ${n}`, x: PAD, text, tone: skipped.includes(text) ? 'strong' : undefined },
+        width - 2 * PAD,
+        y,
+      ),
   )
   const rows = shown.map((amount) => (y: number) => resourceRow(view, place, amount, y))
   const body = stack([...rows, (y) => stack(texts, 0, y)], 4, top + 30)
@@ -115,7 +156,7 @@ function placeCard(view: OrderView, place: Place, index: number, top: number): S
   ]
   const frame: Box[] = [
     { ...rect, look: 'card', color: isWinner ? color : undefined, isSelected: isWinner },
-    { ...rect, look: 'area', name },
+    { ...rect, look: 'area', name, share: place.framework },
   ]
   return { height: rect.height, boxes: [...frame, ...body.boxes], labels: [...head, ...body.labels] }
 }
@@ -127,5 +168,8 @@ export function orderScene(view: OrderView): Scene {
   const omitted = (key: 'more.ahead' | 'more.behind', count: number): ((top: number) => Scene)[] =>
     count > 0 ? [(top) => paragraph({ key, x: 0, text: view.words.t(key, { count }) }, view.width, top)] : []
   const cards = shown.map((place, n) => (top: number) => placeCard(view, place, first + n, top))
-  return stack([...omitted('more.ahead', first), ...cards, ...omitted('more.behind', entries.length - first - shown.length)], 6)
+  return stack(
+    [...omitted('more.ahead', first), ...cards, ...omitted('more.behind', entries.length - first - shown.length)],
+    6,
+  )
 }
