@@ -1,9 +1,8 @@
 /** Prints a note on standard error for each action that was not possible at its time. */
 import type { TraceChunk } from '#model/trace/chunk.ts'
 import { TracePiece } from '#model/trace/piece.ts'
-import { RECORD_TYPES } from '#model/trace/records.ts'
+import { RECORD } from '#model/trace/records.ts'
 
-const ACTION = RECORD_TYPES.indexOf('action')
 /** Maximum number of printed notes; further ones are only counted. */
 const MOST = 20
 
@@ -15,10 +14,10 @@ export class RefusedActions {
   /** Reads a chunk. Chunks must be passed in the order of the trace, from the first on. */
   add(chunk: TraceChunk): void {
     for (const text of chunk.strings) this.strings.push(text)
-    if (!chunk.type.includes(ACTION)) return
+    if (!chunk.type.includes(RECORD.action)) return
     const piece = new TracePiece(chunk, this.strings)
     for (let i = 0; i < piece.count; i += 1)
-      if (piece.type[i] === ACTION) this.note(piece.at[i] ?? 0, piece.bodyText(i))
+      if (piece.type[i] === RECORD.action) this.note(piece.at[i] ?? 0, piece.bodyText(i))
   }
 
   private note(at: number, body: string): void {

@@ -3,7 +3,7 @@
  * arrive.
  */
 import type { SimTime } from '#base/units.ts'
-import { RECORD_TYPES } from '#model/trace/records.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { TracePiece } from '#model/trace/piece.ts'
 
 export interface Mail {
@@ -14,10 +14,6 @@ export interface Mail {
 }
 
 export type MailListener = (mail: Mail) => void
-
-const SENT = RECORD_TYPES.indexOf('sent')
-const DELIVERED = RECORD_TYPES.indexOf('delivered')
-const LOST = RECORD_TYPES.indexOf('lost')
 
 export class MailBook {
   private readonly listeners = new Map<string, Set<MailListener>>()
@@ -34,17 +30,17 @@ export class MailBook {
 
   note(piece: TracePiece, i: number): void {
     const type = piece.type[i]
-    if (type !== SENT && type !== DELIVERED && type !== LOST) return
+    if (type !== RECORD.sent && type !== RECORD.delivered && type !== RECORD.lost) return
     const listeners = this.listeners.get(piece.text(piece.to[i] as number))
     if (!listeners || listeners.size === 0) return
-    if (type === SENT) {
+    if (type === RECORD.sent) {
       this.bodies.set(piece.first + i, piece.bodyText(i))
       return
     }
     const sent = piece.link[i] as number
     const text = this.bodies.get(sent)
     this.bodies.delete(sent)
-    if (type === LOST || text === undefined) return
+    if (type === RECORD.lost || text === undefined) return
     const mail = {
       at: piece.at[i] as number,
       from: piece.text(piece.from[i] as number),

@@ -3,6 +3,7 @@
  * before the first difference is equal byte for byte; later records are paired by their subject, each kind in its
  * own order.
  */
+import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { PlainNames, sayTheSame, subjectOf, unlabelled } from './content.ts'
 import { pairNearest } from './pairing.ts'
@@ -43,11 +44,6 @@ export interface Span {
   readonly most?: number
 }
 
-const TYPE_SENT = 0
-const TYPE_LOST = 2
-const TYPE_TIMER = 6
-const TYPE_TASK = 7
-const TYPE_ACTION = 8
 const MOST = 200_000
 const PER_BREATH = 2000
 
@@ -173,7 +169,7 @@ class Work {
     for (let l = 0; l < left.count; l += 1) {
       const r = left.mate[l] as number
       if (l >= shared) this.settle(l, r, r < 0 ? ONLY : this.verdictOf(l, r))
-      else if (left.trace.type[l] === TYPE_SENT) this.judgeShared(l)
+      else if (left.trace.type[l] === RECORD.sent) this.judgeShared(l)
       if (l % PER_BREATH === PER_BREATH - 1) yield
     }
     for (let r = shared; r < right.count; r += 1) if ((right.mate[r] as number) < 0) right.verdict[r] = ONLY
@@ -196,9 +192,9 @@ class Work {
     const [a, b] = [this.left.trace, this.right.trace]
     if (!sayTheSame(a, l, b, r)) return CHANGED
     const type = a.type[l]
-    if (type === TYPE_TIMER && !Object.is(lasts(a, l), lasts(b, r))) return CHANGED
+    if (type === RECORD.timer && !Object.is(lasts(a, l), lasts(b, r))) return CHANGED
     const moved = a.at[l] === b.at[r] ? SAME : MOVED
-    return type === TYPE_SENT ? Math.max(moved, this.fateVerdict(l, r)) : moved
+    return type === RECORD.sent ? Math.max(moved, this.fateVerdict(l, r)) : moved
   }
 
   /** Verdict of a message that ended in both runs within the compared part: same, moved or changed. */
@@ -206,7 +202,7 @@ class Work {
     const [a, b] = [this.left.trace, this.right.trace]
     const [one, two] = [a.fate[l] as number, b.fate[r] as number]
     if (one < 0 || two < 0 || one >= this.left.count || two >= this.right.count) return this.openVerdict(l, r)
-    if ((a.type[one] === TYPE_LOST) !== (b.type[two] === TYPE_LOST)) return CHANGED
+    if ((a.type[one] === RECORD.lost) !== (b.type[two] === RECORD.lost)) return CHANGED
     return a.at[one] === b.at[two] ? SAME : MOVED
   }
 
@@ -246,7 +242,7 @@ function* endsOf({ trace, count }: Side, from: number): Steps<Map<number, number
   for (let i = from; i < count; i += 1) {
     if (i % PER_BREATH === 0) yield
     const type = trace.type[i] as number
-    if (type === TYPE_SENT || type > TYPE_LOST) continue
+    if (type === RECORD.sent || type > RECORD.lost) continue
     const sent = trace.link[i] as number
     const known = ends.get(sent)
     if (known) known.push(i)
@@ -265,7 +261,7 @@ function* keyed(side: Side, from: number, exact: boolean): Steps<Map<string, num
   for (let i = from; i < count; i += 1) {
     if (i % PER_BREATH === 0) yield
     const type = trace.type[i] as number
-    if ((mate[i] as number) >= 0 || type === 1 || type === TYPE_LOST) continue
+    if ((mate[i] as number) >= 0 || type === RECORD.delivered || type === RECORD.lost) continue
     const key = keyOf(trace, i, exact, names)
     const known = found.get(key)
     if (known) known.push(i)
@@ -286,13 +282,13 @@ function keyOf(trace: TraceStore, i: number, exact: boolean, names: PlainNames):
 function aboutOf(trace: TraceStore, i: number, exact: boolean): string {
   const plain = (text: string): string => (exact ? text : unlabelled(text))
   switch (trace.type[i]) {
-    case TYPE_SENT:
+    case RECORD.sent:
       return plain(subjectOf(trace.bodyText(i)))
-    case TYPE_ACTION:
+    case RECORD.action:
       return plain(trace.bodyText(i))
-    case TYPE_TIMER:
+    case RECORD.timer:
       return trace.whatOf(i)
-    case TYPE_TASK:
+    case RECORD.task:
       return trace.bodyText(i)
     default:
       return ''

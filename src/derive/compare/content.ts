@@ -2,6 +2,7 @@
  * Compares the content of records without generated numbers. In another run the same offer has another number, the
  * same task another uuid and the same event another date; these do not count as differences.
  */
+import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
 const UUID = /[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g
@@ -42,8 +43,6 @@ export function subjectOf(bodyText: string): string {
   return task === undefined ? (AGENT.exec(bodyText)?.[1] ?? '') : `${task} ${STATE.exec(bodyText)?.[1] ?? ''}`
 }
 
-const TYPE_ALLOCATION = 4
-
 /** Text of an allocation with sorted grants and refusals, because their order is random. */
 function allocationText(trace: TraceStore, i: number): string {
   const { grants, refusals } = trace.body(i) as {
@@ -59,6 +58,6 @@ function allocationText(trace: TraceStore, i: number): string {
 /** Whether two records of one type are equal apart from generated numbers. */
 export function sayTheSame(left: TraceStore, i: number, right: TraceStore, j: number): boolean {
   if (left.hasBodyOf(i, right, j)) return true
-  if (left.type[i] === TYPE_ALLOCATION) return allocationText(left, i) === allocationText(right, j)
+  if (left.type[i] === RECORD.allocation) return allocationText(left, i) === allocationText(right, j)
   return unlabelled(left.bodyText(i)) === unlabelled(right.bodyText(j))
 }

@@ -1,4 +1,5 @@
 /** Differences of two aligned runs, ordered by time: one entry for each message. */
+import { RECORD } from '#model/trace/records.ts'
 import type { DiagramModel } from '../diagram/model.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { CHANGED, MOVED, ONLY, SAME, type Alignment, type Side } from './alignment.ts'
@@ -27,11 +28,6 @@ export interface Differences {
   /** Number of differing records of both runs that this view does not show. */
   readonly hidden: number
 }
-
-const TYPE_SENT = 0
-const TYPE_DELIVERED = 1
-const TYPE_LOST = 2
-const TYPE_HALTED = 10
 
 /** Number of records processed per step. */
 const PER_BREATH = 8000
@@ -114,7 +110,7 @@ function* changedHeads({ trace, verdict, count }: Side, entry: (i: number) => En
   for (let i = 0; i < count; i += 1) {
     if (i % PER_BREATH === PER_BREATH - 1) yield
     const type = trace.type[i]
-    const isHead = type !== TYPE_DELIVERED && type !== TYPE_LOST && type !== TYPE_HALTED
+    const isHead = type !== RECORD.delivered && type !== RECORD.lost && type !== RECORD.halted
     const made = (verdict[i] as number) >= MOVED && isHead ? entry(i) : null
     if (made) heads.push(made)
   }
@@ -133,7 +129,7 @@ function entryOf({ left, right }: Alignment, l: number): Entry {
 /** Time from which a message differs that both runs sent equally: the earlier of its two arrivals or losses. */
 function partsAtEnd({ left, right }: Pick<Alignment, 'left' | 'right'>, l: number, r: number): number | null {
   const [one, two] = [left.trace, right.trace]
-  if (one.type[l] !== TYPE_SENT || one.at[l] !== two.at[r] || !sayTheSame(one, l, two, r)) return null
+  if (one.type[l] !== RECORD.sent || one.at[l] !== two.at[r] || !sayTheSame(one, l, two, r)) return null
   const ends = [endOf(one, l), endOf(two, r)].filter((at) => at !== null)
   return ends.length === 0 ? null : Math.min(...ends)
 }

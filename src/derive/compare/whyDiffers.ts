@@ -2,6 +2,7 @@
  * Finds the reason why a record differs. Follows its causes up to an action of only one run, a lost message, or a
  * change.
  */
+import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { CHANGED, ONLY, PENDING, SAME, type Alignment, type Side } from './alignment.ts'
 import type { Difference } from './differences.ts'
@@ -32,11 +33,6 @@ export type Why =
   /** The records contain no reason. */
   | { readonly kind: 'unknown' }
 
-const TYPE_DELIVERED = 1
-const TYPE_LOST = 2
-const TYPE_STATE = 3
-const TYPE_ALLOCATION = 4
-const TYPE_ACTION = 8
 const MOST_STEPS = 10_000
 const MOST_LOOK = 50_000
 
@@ -46,7 +42,7 @@ export function whyDiffers(alignment: Alignment, difference: Difference): Why {
   const start = difference[name]
   const fate = fateReason(alignment, difference)
   if (fate) return fate
-  if (side.trace.type[start] === TYPE_ACTION) return { kind: 'action', side: name, ordinal: start }
+  if (side.trace.type[start] === RECORD.action) return { kind: 'action', side: name, ordinal: start }
   const act = networkAct(alignment, difference)
   if (act) return act
   const why = fromCauses(alignment, name, start)
@@ -73,7 +69,7 @@ function networkAct({ left, right }: Alignment, difference: Difference): Why | n
 function lastActOn({ trace, verdict }: Side, sent: number): number {
   const fate = trace.fate[sent] as number
   for (let i = fate < 0 ? sent : fate; i >= Math.max(0, sent - MOST_LOOK); i -= 1) {
-    if (trace.type[i] === TYPE_ACTION && verdict[i] === ONLY && isAbout(trace, i, sent)) return i
+    if (trace.type[i] === RECORD.action && verdict[i] === ONLY && isAbout(trace, i, sent)) return i
   }
   return -1
 }
@@ -90,8 +86,8 @@ function isAbout(trace: TraceStore, act: number, sent: number): boolean {
 function fateReason({ left, right }: Alignment, difference: Difference): Why | null {
   if (difference.left < 0 || difference.right < 0) return null
   const [one, two] = [left.trace.fate[difference.left] as number, right.trace.fate[difference.right] as number]
-  const lostLeft = one >= 0 && left.trace.type[one] === TYPE_LOST
-  const lostRight = two >= 0 && right.trace.type[two] === TYPE_LOST
+  const lostLeft = one >= 0 && left.trace.type[one] === RECORD.lost
+  const lostRight = two >= 0 && right.trace.type[two] === RECORD.lost
   if (lostLeft === lostRight || one < 0 || two < 0) return null
   return lostRight ? lostAs('right', right.trace, two) : lostAs('left', left.trace, one)
 }
@@ -105,11 +101,11 @@ function lostAs(side: SideName, trace: TraceStore, ordinal: number): Why {
 function actBehind(trace: TraceStore, lost: number): number {
   const receiver = trace.to[lost] as number
   for (let i = lost - 1; i >= Math.max(0, lost - MOST_LOOK); i -= 1) {
-    if (trace.type[i] !== TYPE_STATE || trace.from[i] !== receiver) continue
+    if (trace.type[i] !== RECORD.state || trace.from[i] !== receiver) continue
     if (trace.text(trace.to[i] as number) !== '') return -1
     let root = i
     while ((trace.cause[root] as number) >= 0) root = trace.cause[root] as number
-    return trace.type[root] === TYPE_ACTION ? root : -1
+    return trace.type[root] === RECORD.action ? root : -1
   }
   return -1
 }
@@ -126,7 +122,7 @@ function fromCauses(alignment: Alignment, name: SideName, start: number): Why | 
   let i = trace.cause[start] as number
   for (let step = 0; i >= 0 && step < MOST_STEPS; step += 1) {
     const verdict = side.verdict[i] as number
-    if (trace.type[i] === TYPE_ACTION && verdict === ONLY) return { kind: 'action', side: name, ordinal: i }
+    if (trace.type[i] === RECORD.action && verdict === ONLY) return { kind: 'action', side: name, ordinal: i }
     if (verdict === SAME || verdict === PENDING) return nearest ?? stoodOtherwise(alignment, name, i, below)
     if (verdict !== ONLY) {
       const pair = pairOf(alignment, name, i)
@@ -151,7 +147,7 @@ function pairOf(alignment: Alignment, name: SideName, i: number): Difference {
 /** The `sent` record of a delivery or loss; any other record itself. */
 export function headOf(trace: TraceStore, i: number): number {
   const type = trace.type[i]
-  return type === TYPE_DELIVERED || type === TYPE_LOST ? (trace.link[i] as number) : i
+  return type === RECORD.delivered || type === RECORD.lost ? (trace.link[i] as number) : i
 }
 
 /**
@@ -174,8 +170,8 @@ function stoodOtherwise(alignment: Alignment, name: SideName, cause: number, bel
 /** Component that a record is about. */
 function actorOf(trace: TraceStore, i: number): string {
   const type = trace.type[i]
-  if (type === TYPE_ALLOCATION) return 'allocator'
-  return trace.text((type === TYPE_DELIVERED || type === TYPE_LOST ? trace.to : trace.from)[i] as number)
+  if (type === RECORD.allocation) return 'allocator'
+  return trace.text((type === RECORD.delivered || type === RECORD.lost ? trace.to : trace.from)[i] as number)
 }
 
 function lastTouching({ trace, verdict, count }: Side, actor: string, last: number, from: number): number {
@@ -185,8 +181,8 @@ function lastTouching({ trace, verdict, count }: Side, actor: string, last: numb
   for (let i = start; i >= Math.max(from, start - MOST_LOOK); i -= 1) {
     if ((verdict[i] as number) <= SAME) continue
     const type = trace.type[i]
-    const isEnd = type === TYPE_DELIVERED || type === TYPE_LOST
-    if (isEnd ? trace.to[i] === number : type === TYPE_STATE && isOf(trace, i, actor)) return i
+    const isEnd = type === RECORD.delivered || type === RECORD.lost
+    if (isEnd ? trace.to[i] === number : type === RECORD.state && isOf(trace, i, actor)) return i
   }
   return -1
 }

@@ -2,6 +2,7 @@
  * Marks: the records with a position on the time axis, in order. A message has two, for its departure and for its
  * arrival or loss. They are computed once per view and extended with the trace.
  */
+import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { ByteColumn, IntColumn } from '../columns.ts'
 import { isShown, type LaneBook } from './lanes.ts'
@@ -17,16 +18,6 @@ export const ACTION = 6
 export const ENDED = 7
 /** Departure of a message to a hidden lane. */
 export const STUB = 8
-
-const TYPE_SENT = 0
-const TYPE_DELIVERED = 1
-const TYPE_LOST = 2
-const TYPE_STATE = 3
-const TYPE_ALLOCATION = 4
-const TYPE_EXITED = 5
-const TYPE_ACTION = 8
-const TYPE_BROKEN = 9
-const TYPE_HALTED = 10
 
 const BLOCK_BITS = 8
 /** Maximum number of causes that are followed to find a message through a hidden lane. */
@@ -101,23 +92,23 @@ export class Marks {
 
   private take(i: number): void {
     switch (this.trace.type[i]) {
-      case TYPE_SENT:
+      case RECORD.sent:
         return this.takeSent(i)
-      case TYPE_DELIVERED:
+      case RECORD.delivered:
         return this.takeEnd(i, DELIVERED)
-      case TYPE_LOST:
+      case RECORD.lost:
         return this.takeEnd(i, LOST)
-      case TYPE_STATE:
+      case RECORD.state:
         return this.takeState(i)
-      case TYPE_ALLOCATION:
+      case RECORD.allocation:
         return this.takeAllocation(i)
-      case TYPE_EXITED:
+      case RECORD.exited:
         return this.takeExited(i)
-      case TYPE_ACTION:
+      case RECORD.action:
         this.add(i, ACTION, -1)
         return
-      case TYPE_BROKEN:
-      case TYPE_HALTED:
+      case RECORD.broken:
+      case RECORD.halted:
         this.add(i, ENDED, -1)
         return
       default:
@@ -157,7 +148,7 @@ export class Marks {
     const { trace, lanes } = this
     let i = trace.cause[sent] as number
     for (let step = 0; i >= 0 && step < MAX_CAUSES; step += 1) {
-      if (trace.type[i] === TYPE_DELIVERED) {
+      if (trace.type[i] === RECORD.delivered) {
         const message = trace.link[i] as number
         const from = lanes.laneOfNumber(trace, trace.from[message] as number)
         const to = lanes.laneOfNumber(trace, trace.to[message] as number)

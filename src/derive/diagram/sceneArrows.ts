@@ -2,13 +2,11 @@
  * Messages of a scene: in flight, delivered, lost, copies, those through hidden lanes, and the activations that they
  * cause.
  */
+import { RECORD } from '#model/trace/records.ts'
 import type { Activation, Arrow, Phase } from './geometry.ts'
 import { FOLDED, ROW_PX } from './axis.ts'
 import { DELIVERED, LOST, SENT, STUB } from './marks.ts'
 import type { Moment } from './scene.ts'
-
-const TYPE_DELIVERED = 1
-const TYPE_TIMER = 6
 
 /** Position of the ✕ on the path: lost on the way, or refused by the receiver. */
 const LOST_ON_THE_WAY = 0.55
@@ -134,8 +132,8 @@ function wokenBy({ model }: Moment, arrow: Arrow): number {
   let i = trace.cause[arrow.sent] as number
   for (let step = 0; i >= 0 && step < MAX_CAUSES; step += 1) {
     const type = trace.type[i]
-    if (type === TYPE_TIMER) return -1
-    if (type === TYPE_DELIVERED) {
+    if (type === RECORD.timer) return -1
+    if (type === RECORD.delivered) {
       return lanes.laneOfNumber(trace, trace.to[i] as number) === arrow.from ? i : -1
     }
     i = trace.cause[i] as number

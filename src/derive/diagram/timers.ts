@@ -1,9 +1,8 @@
 /** Running timers per lane at a moment, drawn as pies. */
+import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { IntColumn } from '../columns.ts'
 import type { LaneBook } from './lanes.ts'
-
-const TYPE_TIMER = 6
 
 export interface RunningTimer {
   /** Ordinal of the `timer` record that armed it. */
@@ -39,7 +38,7 @@ export class Timers {
   grow(until = this.trace.count): void {
     const { trace, lanes } = this
     for (let i = this.read; i < until; i += 1) {
-      if (trace.type[i] !== TYPE_TIMER) continue
+      if (trace.type[i] !== RECORD.timer) continue
       const component = trace.from[i] as number
       if (trace.text(component).includes('/')) continue
       const lane = lanes.laneOfNumber(trace, component)

@@ -1,10 +1,9 @@
 /** The `action` records of a trace, extended with it. */
 import type { Action } from '#model/scenario/document.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { IntColumn } from '../columns.ts'
 import { perTrace } from '../perTrace.ts'
-
-const TYPE_ACTION = 8
 
 /** An action as stored in its record. */
 export type ActionDone = Action & { readonly impossible?: string }
@@ -19,7 +18,8 @@ export class ActionIndex {
   }
 
   grow(): void {
-    for (let i = this.read; i < this.trace.count; i += 1) if (this.trace.type[i] === TYPE_ACTION) this.ordinals.push(i)
+    for (let i = this.read; i < this.trace.count; i += 1)
+      if (this.trace.type[i] === RECORD.action) this.ordinals.push(i)
     this.read = this.trace.count
   }
 

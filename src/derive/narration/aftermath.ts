@@ -5,6 +5,7 @@
 import type { ActionName } from '#model/actions/actions.ts'
 import type { Action } from '#model/scenario/document.ts'
 import type { Scenario } from '#model/scenario/types.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { TaskPoint } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import { pointOf, seriesIndex } from '../panels/seriesIndex.ts'
@@ -37,7 +38,6 @@ export interface Aftermath {
 const MOST = 40
 /** Number of records after an action in which its timers are searched. */
 const REACH = 3000
-const TYPE_TIMER = 6
 
 /** Entry of the fault table for an action, or null if the action is not a fault. */
 function faultOf(action: Action): Fault<ActionName> | null {
@@ -50,7 +50,7 @@ function faultOf(action: Action): Fault<ActionName> | null {
 function dueAt(trace: TraceStore, ordinal: number, { timer, of }: Awaited): number | null {
   const name = trace.numberOf(timer)
   for (let i = ordinal; name >= 0 && i < Math.min(trace.count, ordinal + REACH); i += 1) {
-    const isIt = trace.type[i] === TYPE_TIMER && trace.name[i] === name && trace.whatOf(i) === 'armed'
+    const isIt = trace.type[i] === RECORD.timer && trace.name[i] === name && trace.whatOf(i) === 'armed'
     if (isIt && trace.text(trace.from[i] as number).startsWith(of)) return trace.due[i] as number
   }
   return null
@@ -75,7 +75,7 @@ function nextPingAt(trace: TraceStore, ordinal: number, agent: string): number {
   const [timer, observer] = [trace.numberOf('agentPingTimeout'), trace.numberOf(`observer:${agent}`)]
   const at = trace.at[ordinal] as number
   for (let i = ordinal; observer >= 0 && i >= 0; i -= 1) {
-    if (trace.name[i] === timer && trace.from[i] === observer && trace.type[i] === TYPE_TIMER)
+    if (trace.name[i] === timer && trace.from[i] === observer && trace.type[i] === RECORD.timer)
       return Math.max(at, trace.due[i] as number)
   }
   return at

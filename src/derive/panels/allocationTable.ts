@@ -3,16 +3,14 @@
  * framework.
  */
 import { recordAt } from '#model/trace/decode.ts'
-import type { AllocationRecord } from '#model/trace/records.ts'
+import { RECORD, type AllocationRecord } from '#model/trace/records.ts'
 import { orderSeries, shareSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { IntColumn } from '../columns.ts'
 import { Ordinals } from '../ordinals.ts'
 import { perTrace } from '../perTrace.ts'
 
-const TYPE_ALLOCATION = 4
-
-const runs = perTrace((trace) => new Ordinals(trace, (i) => trace.type[i] === TYPE_ALLOCATION))
+const runs = perTrace((trace) => new Ordinals(trace, (i) => trace.type[i] === RECORD.allocation))
 
 /** Ordinals of the allocation runs, ascending. Memoized; rebuilt after a truncation. */
 export function allocationRuns(trace: TraceStore): IntColumn {
@@ -41,7 +39,7 @@ function byName(a: string, b: string): number {
 }
 
 export function allocationTable(trace: TraceStore, ordinal: number): AllocationTable | null {
-  if (ordinal < 0 || ordinal >= trace.count || trace.type[ordinal] !== TYPE_ALLOCATION) return null
+  if (ordinal < 0 || ordinal >= trace.count || trace.type[ordinal] !== RECORD.allocation) return null
   const record = recordAt(trace, ordinal) as AllocationRecord
   const cells = new Map<string, Decision[]>()
   const note = (agent: string, framework: string, decision: Decision): void => {

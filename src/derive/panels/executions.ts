@@ -1,11 +1,11 @@
 /** Executors and tasks by agent, in order of first appearance; extended with the trace. */
 import { agentOf } from '#model/roles.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { TaskPoint } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import { perTrace } from '../perTrace.ts'
 import { seriesIndex } from './seriesIndex.ts'
 
-const TYPE_STATE = 3
 /** Executors of Mesos, and BCS' daemon, which replaces them. */
 const IS_EXECUTOR = /^(executor|daemon):/
 
@@ -39,7 +39,7 @@ class Executions {
   grow(): void {
     const { trace } = this
     for (let i = this.read; i < trace.count; i += 1) {
-      if (trace.type[i] === TYPE_STATE) this.take(trace.from[i] as number)
+      if (trace.type[i] === RECORD.state) this.take(trace.from[i] as number)
     }
     this.read = trace.count
     const all = seriesIndex(trace).of('task')

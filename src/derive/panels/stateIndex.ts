@@ -3,10 +3,9 @@
  * Extended with the trace.
  */
 import { lastAtMost } from '#base/search.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { perTrace } from '../perTrace.ts'
-
-const TYPE_STATE = 3
 
 export interface StateAt {
   readonly of: string
@@ -43,7 +42,7 @@ export class StateIndex {
   grow(): void {
     const { trace } = this
     for (let i = this.read; i < trace.count; i += 1) {
-      if (trace.type[i] !== TYPE_STATE) continue
+      if (trace.type[i] !== RECORD.state) continue
       const id = trace.text(trace.from[i] as number)
       const line = this.byComponent.get(id)
       if (line) line.push(i)

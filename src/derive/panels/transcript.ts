@@ -1,4 +1,5 @@
 /** The run as a table with a row for each event that the view shows, in order. Extended with the diagram's marks. */
+import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { IntColumn } from '../columns.ts'
 import { ACTION, ALLOCATION, ENDED, EXITED, SENT, STUB, type Marks } from '../diagram/marks.ts'
@@ -20,7 +21,6 @@ export interface TranscriptRow {
 }
 
 const ROW_KINDS: ReadonlySet<number> = new Set([SENT, STUB, ALLOCATION, EXITED, ACTION, ENDED])
-const TYPE_LOST = 2
 
 /** Ordinals of the rows of one view, ascending. */
 export class Transcript {
@@ -77,7 +77,7 @@ export class Transcript {
 
 function endOf(trace: TraceStore, sent: number): { at: number; isLost: boolean } | null {
   const fate = trace.fate[sent] as number
-  if (fate >= 0) return { at: trace.at[fate] as number, isLost: trace.type[fate] === TYPE_LOST }
+  if (fate >= 0) return { at: trace.at[fate] as number, isLost: trace.type[fate] === RECORD.lost }
   const due = trace.due[sent] as number
   return Number.isNaN(due) ? null : { at: due, isLost: false }
 }

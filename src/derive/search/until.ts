@@ -1,5 +1,6 @@
 /** Conditions of "run until", and the first record at which one holds. */
 import type { MessageKind } from '#model/messages/catalogue.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import type { LaneBook } from '../diagram/lanes.ts'
 import { seriesIndex } from '../panels/seriesIndex.ts'
@@ -24,10 +25,6 @@ export const CONDITIONS = [
   'message',
 ] as const satisfies readonly Condition['kind'][]
 
-const SENT = 0
-const TASK = 7
-const BROKEN = 9
-
 /**
  * Ordinal of the first record in [from, to) at which the condition holds, or -1. Call it in slices for long runs;
  * the condition on a share always searches the whole computed run.
@@ -45,7 +42,7 @@ export function firstHolding(
     case 'declined':
       return first(from, end, (i) => isDecline(trace, i, condition.framework))
     case 'broken':
-      return first(from, end, (i) => trace.type[i] === BROKEN)
+      return first(from, end, (i) => trace.type[i] === RECORD.broken)
     case 'share':
       return risesAbove(trace, condition, from, end)
     case 'message': {
@@ -62,7 +59,7 @@ function first(from: number, end: number, holds: (i: number) => boolean): number
 }
 
 function isRunning(trace: TraceStore, i: number, what: string | null): boolean {
-  if (trace.type[i] !== TASK || trace.text(trace.name[i] as number) !== 'TASK_RUNNING') return false
+  if (trace.type[i] !== RECORD.task || trace.text(trace.name[i] as number) !== 'TASK_RUNNING') return false
   if (what === null) return true
   const task = trace.text(trace.to[i] as number)
   // Ids of an app's tasks begin with its path, with underscores for slashes; `count` tasks begin with their common
@@ -72,7 +69,7 @@ function isRunning(trace: TraceStore, i: number, what: string | null): boolean {
 }
 
 function isDecline(trace: TraceStore, i: number, framework: string | null): boolean {
-  if (trace.type[i] !== SENT || trace.text(trace.name[i] as number) !== 'DECLINE') return false
+  if (trace.type[i] !== RECORD.sent || trace.text(trace.name[i] as number) !== 'DECLINE') return false
   const from = trace.text(trace.from[i] as number).replace(/~\d+$/, '')
   return framework === null || from === `driver:${framework}`
 }

@@ -3,6 +3,7 @@
  * cause in the trace, not the number of the step.
  */
 import type { MessageKind } from '#model/messages/catalogue.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { AppPoint, UnusedOffer } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { pointOf, seriesIndex } from '../panels/seriesIndex.ts'
@@ -31,8 +32,6 @@ export interface StoryMessage {
   readonly to: StoryRole
   readonly meaning: Meaning
 }
-
-const SENT = 0
 
 /** Sender and receiver of each of the twelve steps. */
 const ENDS: readonly (readonly [StoryRole, StoryRole])[] = [
@@ -138,7 +137,7 @@ export function storyMessages(trace: TraceStore): readonly StoryMessage[] {
   const teller = new Teller(trace)
   const found: StoryMessage[] = []
   for (let i = 0; i < trace.count; i += 1) {
-    const step = trace.type[i] === SENT ? trace.stepOf(i) : 0
+    const step = trace.type[i] === RECORD.sent ? trace.stepOf(i) : 0
     const delivered = trace.fate[i] as number
     if (step === 0 || delivered < 0) continue
     const [from, to] = ENDS[step - 1] as (typeof ENDS)[number]

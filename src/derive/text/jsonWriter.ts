@@ -2,16 +2,10 @@
 import { ByteText } from '#base/byteText.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
 import { recordAt } from '#model/trace/decode.ts'
-import { RECORD_TYPES, TIMER_WHATS } from '#model/trace/records.ts'
+import { RECORD, RECORD_TYPES, TIMER_WHATS } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { ByteNames } from './byteNames.ts'
 import { Phrase } from './utf8Fragments.ts'
-
-const SENT = RECORD_TYPES.indexOf('sent')
-const DELIVERED = RECORD_TYPES.indexOf('delivered')
-const STATE = RECORD_TYPES.indexOf('state')
-const ALLOCATION = RECORD_TYPES.indexOf('allocation')
-const TIMER = RECORD_TYPES.indexOf('timer')
 
 const I = new Phrase('{"i":')
 const AT = new Phrase(',"at":')
@@ -57,7 +51,13 @@ export class JsonWriter {
     const { out, trace } = this
     const k = i - chunk.first
     const type = chunk.type[k] as number
-    if (type !== SENT && type !== DELIVERED && type !== STATE && type !== TIMER && type !== ALLOCATION) {
+    if (
+      type !== RECORD.sent &&
+      type !== RECORD.delivered &&
+      type !== RECORD.state &&
+      type !== RECORD.timer &&
+      type !== RECORD.allocation
+    ) {
       out.text(JSON.stringify(recordAt(trace, i)))
     } else {
       out.reserve(ROOM)
@@ -76,10 +76,10 @@ export class JsonWriter {
   }
 
   private keys(chunk: TraceChunk, type: number, i: number): void {
-    if (type === SENT) this.sent(chunk, i)
-    else if (type === DELIVERED) this.way(i, this.trace.link[i] as number)
-    else if (type === STATE) this.state(i)
-    else if (type === TIMER) this.timer(i)
+    if (type === RECORD.sent) this.sent(chunk, i)
+    else if (type === RECORD.delivered) this.way(i, this.trace.link[i] as number)
+    else if (type === RECORD.state) this.state(i)
+    else if (type === RECORD.timer) this.timer(i)
     else this.members(chunk, i - chunk.first)
   }
 

@@ -1,7 +1,7 @@
 /** Writes the text lines of a trace as bytes, directly from the columns, because millions of them are printed. */
 import { ByteText } from '#base/byteText.ts'
 import type { Readable } from '#model/trace/readable.ts'
-import { RECORD_TYPES, TIMER_WHATS } from '#model/trace/records.ts'
+import { RECORD, TIMER_WHATS } from '#model/trace/records.ts'
 import { ByteNames } from './byteNames.ts'
 import { Phrase } from './utf8Fragments.ts'
 import { NONE, told, type Widths } from './recordText.ts'
@@ -12,11 +12,6 @@ export interface LineOptions {
   /** Whether lines begin with the ordinal, which lower depths keep. */
   readonly ordinals?: boolean
 }
-
-const SENT = RECORD_TYPES.indexOf('sent')
-const DELIVERED = RECORD_TYPES.indexOf('delivered')
-const STATE = RECORD_TYPES.indexOf('state')
-const TIMER = RECORD_TYPES.indexOf('timer')
 
 const BLANKS = new Phrase('  ')
 const TIME = new Phrase(' ms  ')
@@ -73,18 +68,18 @@ export class LineWriter {
     const name = trace.name[i] as number
     if (name < 0 || !endsWell(this.strings[name] as string)) return false
     switch (trace.type[i]) {
-      case SENT:
+      case RECORD.sent:
         if (Number.isNaN(trace.due[i])) return false
         this.way(trace, i, GOES, name)
         if (trace.stepOf(i) !== 0) this.step(trace.stepOf(i))
         return true
-      case DELIVERED:
+      case RECORD.delivered:
         this.way(trace, i, COMES, name)
         return true
-      case STATE:
+      case RECORD.state:
         this.change(trace, i, name)
         return true
-      case TIMER:
+      case RECORD.timer:
         if (Number.isNaN(trace.due[i])) return false
         this.timer(trace, i, name)
         return true

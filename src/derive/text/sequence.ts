@@ -2,7 +2,7 @@
  * The messages of a run between the lanes of a depth, for the formats of other tools. Lower depths keep the
  * ordinals.
  */
-import type { Depth } from '#model/trace/records.ts'
+import { RECORD, type Depth } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { isShown, LaneBook, type Cast, type Lane } from '../diagram/lanes.ts'
 import { labelOf, MessageLooks, type MessageLook } from '../diagram/messages.ts'
@@ -38,9 +38,6 @@ export interface Sequence {
   readonly nameOf: (lane: Lane) => string
 }
 
-const TYPE_SENT = 0
-const TYPE_LOST = 2
-
 export function sequence(trace: TraceStore, options: SequenceOptions): Sequence {
   const { cast, depth = 3, dialect, words = (key) => key, from = 0, to = trace.count } = options
   const book = new LaneBook(cast, { ...DEFAULT_VIEW, depth })
@@ -48,7 +45,7 @@ export function sequence(trace: TraceStore, options: SequenceOptions): Sequence 
   const messages: SequenceMessage[] = []
   const used = new Set<Lane>()
   for (let i = from; i < Math.min(to, trace.count); i += 1) {
-    if (trace.type[i] !== TYPE_SENT) continue
+    if (trace.type[i] !== RECORD.sent) continue
     const sender = book.laneOfNumber(trace, trace.from[i] as number)
     const receiver = book.laneOfNumber(trace, trace.to[i] as number)
     if (!isShown(book.view, trace.depthOf(i), sender, receiver)) continue
@@ -62,7 +59,7 @@ export function sequence(trace: TraceStore, options: SequenceOptions): Sequence 
       from: sender,
       to: receiver,
       label: step > 0 ? `${step} ${text}` : text,
-      isLost: fate >= 0 && trace.type[fate] === TYPE_LOST,
+      isLost: fate >= 0 && trace.type[fate] === RECORD.lost,
     })
   }
   const lanes = book.lanes.filter((lane) => used.has(lane))

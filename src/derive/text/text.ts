@@ -4,7 +4,7 @@ import { roleOf, type Role } from '#model/roles.ts'
 import { TracePiece } from '#model/trace/piece.ts'
 import type { Readable } from '#model/trace/readable.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
-import type { Depth, RecordType } from '#model/trace/records.ts'
+import { RECORD, type Depth, type RecordType } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Cast } from '../diagram/lanes.ts'
 import { LineWriter, type LineOptions } from './lineWriter.ts'
@@ -119,7 +119,8 @@ class Chosen {
     if (this.all) return true
     const { name, types, depth = 3, from = 0, to = Number.POSITIVE_INFINITY } = this.options
     if (ordinal < from || ordinal >= to) return false
-    if (name !== undefined && (trace.type[i] !== 0 || trace.text(trace.name[i] as number) !== name)) return false
+    if (name !== undefined && (trace.type[i] !== RECORD.sent || trace.text(trace.name[i] as number) !== name))
+      return false
     if (types && !types.includes(trace.typeOf(i))) return false
     return depth === 3 || recordDepth(trace, i, this.roles) <= depth
   }

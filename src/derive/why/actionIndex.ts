@@ -1,7 +1,5 @@
-import { RECORD_TYPES } from '#model/trace/records.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-
-const ACTION = RECORD_TYPES.indexOf('action')
 
 /** An index of the actions of a trace. Each action is read once, however often the trace grows. */
 export abstract class ActionIndex {
@@ -14,7 +12,7 @@ export abstract class ActionIndex {
 
   grow(): void {
     const { trace } = this
-    for (let i = this.read; i < trace.count; i += 1) if (trace.type[i] === ACTION) this.add(i, trace.bodyText(i))
+    for (let i = this.read; i < trace.count; i += 1) if (trace.type[i] === RECORD.action) this.add(i, trace.bodyText(i))
     this.read = trace.count
   }
 

@@ -1,10 +1,9 @@
 /** The allocator's newest refusals and the active decline filters for one framework. */
 import { lastAtMost } from '#base/search.ts'
-import { type AllocationRecord, RECORD_TYPES } from '#model/trace/records.ts'
+import { RECORD, type AllocationRecord } from '#model/trace/records.ts'
 import { type FilterPoint, filterSeries, suppressedSeries } from '#model/trace/series.ts'
 import { type Moment, stateOf } from './moment.ts'
 
-const ALLOCATION = RECORD_TYPES.indexOf('allocation')
 /**
  * Maximum number of past allocation runs that are searched: between two batches, which consider every agent, there
  * are runs for single agents.
@@ -22,7 +21,7 @@ export function refusalsOf({ trace, ordinal }: Moment, framework: string): reado
   const newest = new Map<string, Refused>()
   let runs = 0
   for (let i = ordinal; i >= 0 && runs < MOST_RUNS; i -= 1) {
-    if (trace.type[i] !== ALLOCATION) continue
+    if (trace.type[i] !== RECORD.allocation) continue
     runs += 1
     const { refusals, trigger } = trace.body(i) as AllocationRecord
     for (const { framework: to, agent, reason } of refusals)

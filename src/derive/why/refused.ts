@@ -4,11 +4,8 @@
  */
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { WhyFacts } from '#model/questions.ts'
-import { RECORD_TYPES } from '#model/trace/records.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { Moment } from './moment.ts'
-
-const SENT = RECORD_TYPES.indexOf('sent')
-const ACTION = RECORD_TYPES.indexOf('action')
 
 interface Apps {
   readonly id?: string
@@ -49,7 +46,7 @@ function refusedAt({ trace }: Moment, i: number, app: string): WhyFacts | null {
   if (!/^[45]\d\d$/.test(trace.strings[trace.name[i] as number] ?? '')) return null
   const heard = trace.cause[i] as number
   const asked = heard < 0 ? -1 : (trace.link[heard] as number)
-  if (asked < 0 || trace.type[asked] !== SENT) return null
+  if (asked < 0 || trace.type[asked] !== RECORD.sent) return null
   const { body } = trace.body(asked) as { readonly body?: Apps }
   if (typeof body !== 'object' || body === null || !brings(body, app)) return null
   const framework = trace.strings[trace.from[i] as number] ?? ''
@@ -76,7 +73,8 @@ export function refusalOf(moment: Moment, app: string): WhyFacts | null {
   const { trace, ordinal } = moment
   for (let i = ordinal; i >= 0; i -= 1) {
     const type = trace.type[i]
-    const found = type === SENT ? refusedAt(moment, i, app) : type === ACTION ? unheardAt(moment, i, app) : null
+    const found =
+      type === RECORD.sent ? refusedAt(moment, i, app) : type === RECORD.action ? unheardAt(moment, i, app) : null
     if (found) return found
   }
   return null

@@ -5,11 +5,11 @@
  */
 import { hashText } from '#base/rng.ts'
 import { FLAG_WHAT, FLAG_WHAT_SHIFT } from '../trace/chunk.ts'
-import { RECORD_TYPES } from '../trace/records.ts'
+import { RECORD } from '../trace/records.ts'
 import type { TraceStore } from '../trace/store.ts'
 
 /** Record types whose `link` column is the index of a string. */
-const LINK_IS_TEXT = new Set([RECORD_TYPES.indexOf('state'), RECORD_TYPES.indexOf('task')])
+const LINK_IS_TEXT = new Set([RECORD.state, RECORD.task])
 
 /** Number of records between two cached sums. */
 const STRIDE = 4096

@@ -1,5 +1,5 @@
 /** Decodes one record from the columns, with the keys and key order of `records.ts`. */
-import { RECORD_TYPES, type RecordType, type SeenBy, type TraceRecord } from './records.ts'
+import { RECORD, type RecordType, type SeenBy, type TraceRecord } from './records.ts'
 import type { TraceStore } from './store.ts'
 
 function orNull(value: number): number | null {
@@ -75,11 +75,6 @@ export function recordAt(trace: TraceStore, i: number): TraceRecord {
   return { ...base, ...KEYS[type](row) } as TraceRecord
 }
 
-const SENT = RECORD_TYPES.indexOf('sent')
-const DELIVERED = RECORD_TYPES.indexOf('delivered')
-const STATE = RECORD_TYPES.indexOf('state')
-const TIMER = RECORD_TYPES.indexOf('timer')
-
 /** One line of the JSON lines format, without the line end. Equal to `JSON.stringify(recordAt(trace, i))`, but most records skip the object. */
 export function jsonLine(trace: TraceStore, i: number): string {
   const keys = hotKeys(trace, i)
@@ -95,17 +90,17 @@ function hotKeys(trace: TraceStore, i: number): string | null {
   const to = trace.to[i] as number
   const name = trace.name[i] as number
   switch (trace.type[i]) {
-    case SENT: {
+    case RECORD.sent: {
       const step = trace.stepOf(i)
       const way = `"id":${JSON.stringify(trace.messageId(i))},"from":${text(from)},"to":${text(to)},"name":${text(name)}`
       const when = `"arrivesAt":${orNull(trace.due[i] as number)},"depth":${trace.depthOf(i)}`
       return `${way},${when}${step > 0 ? `,"step":${step}` : ''},"body":${trace.bodyText(i) || 'null'}`
     }
-    case DELIVERED:
+    case RECORD.delivered:
       return `"id":${JSON.stringify(trace.messageId(i))},"from":${text(from)},"to":${text(to)},"name":${text(name)}`
-    case STATE:
+    case RECORD.state:
       return `"of":${text(from)},"from":${text(trace.link[i] as number)},"to":${text(to)},"event":${text(name)}`
-    case TIMER:
+    case RECORD.timer:
       return `"of":${text(from)},"name":${text(name)},"what":"${trace.whatOf(i)}","dueAt":${orNull(trace.due[i] as number)}`
     default:
       return null

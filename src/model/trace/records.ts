@@ -1,19 +1,22 @@
 /** Records of a trace as objects. The keys have the order of the JSON lines, on which other programs rely. */
 
-export const RECORD_TYPES = [
-  'sent',
-  'delivered',
-  'lost',
-  'state',
-  'allocation',
-  'exited',
-  'timer',
-  'task',
-  'action',
-  'broken',
-  'halted',
-] as const
-export type RecordType = (typeof RECORD_TYPES)[number]
+/** The number that stands for each record type in a trace's `type` column. */
+export const RECORD = {
+  sent: 0,
+  delivered: 1,
+  lost: 2,
+  state: 3,
+  allocation: 4,
+  exited: 5,
+  timer: 6,
+  task: 7,
+  action: 8,
+  broken: 9,
+  halted: 10,
+} as const
+export type RecordType = keyof typeof RECORD
+/** The record types by their number: `RECORD` lists them in that order. */
+export const RECORD_TYPES = Object.keys(RECORD) as readonly RecordType[]
 
 export const TIMER_WHATS = ['armed', 'fired', 'cancelled'] as const
 export type TimerWhat = (typeof TIMER_WHATS)[number]

@@ -6,6 +6,7 @@ import { assert } from '#base/assert.ts'
 import { decodeText } from '#base/platform.ts'
 import { firstNot, lastAtMost } from '#base/search.ts'
 import { readUtf8 } from '#base/utf8.ts'
+import { RECORD } from './records.ts'
 import type { TraceChunk } from './chunk.ts'
 import { memberText } from './memberText.ts'
 import { Readable } from './readable.ts'
@@ -193,7 +194,7 @@ export class TraceStore extends Readable {
 
   /** `SENDER#n` of a `sent`, `delivered` or `lost` record. */
   messageId(i: number): string {
-    const sent = this.type[i] === 0 ? i : (this.link[i] as number)
+    const sent = this.type[i] === RECORD.sent ? i : (this.link[i] as number)
     return `${this.text(this.from[sent] as number)}#${this.link[sent] as number}`
   }
 

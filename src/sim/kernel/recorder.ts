@@ -3,13 +3,8 @@ import { assert } from '#base/assert.ts'
 import { encodeText } from '#base/platform.ts'
 import { writeUtf8 } from '#base/utf8.ts'
 import { FLAG_STEP_SHIFT, FLAG_WHAT_SHIFT, type TraceChunk } from '#model/trace/chunk.ts'
-import { RECORD_TYPES, TIMER_WHATS, type Depth, type RecordType, type TimerWhat } from '#model/trace/records.ts'
+import { RECORD, TIMER_WHATS, type Depth, type RecordType, type TimerWhat } from '#model/trace/records.ts'
 
-const TYPE_NUMBER = new Map<RecordType, number>(RECORD_TYPES.map((type, n) => [type, n]))
-const SENT = RECORD_TYPES.indexOf('sent')
-const DELIVERED = RECORD_TYPES.indexOf('delivered')
-const STATE = RECORD_TYPES.indexOf('state')
-const TIMER = RECORD_TYPES.indexOf('timer')
 const WHAT_NUMBER = new Map<TimerWhat, number>(TIMER_WHATS.map((what, n) => [what, n]))
 
 export interface Row {
@@ -205,7 +200,7 @@ export class Recorder {
     const what = row.what === undefined ? 0 : (WHAT_NUMBER.get(row.what) as number)
     return this.write(
       row.at,
-      TYPE_NUMBER.get(row.type) as number,
+      RECORD[row.type],
       row.from === undefined ? -1 : this.number(row.from),
       row.to === undefined ? -1 : this.number(row.to),
       row.name === undefined ? -1 : this.number(row.name),
@@ -223,13 +218,13 @@ export class Recorder {
    */
   sent(at: number, way: Way, cause: number, n: number, due: number, step: number, body: unknown): number {
     const flags = way.depth | (step << FLAG_STEP_SHIFT)
-    return this.write(at, SENT, way.fromNumber, way.toNumber, way.nameNumber, cause, n, due, flags, body)
+    return this.write(at, RECORD.sent, way.fromNumber, way.toNumber, way.nameNumber, cause, n, due, flags, body)
   }
 
   /** Appends a `delivered` record. `to`: component with the receiver's id at arrival. */
   delivered(at: number, { fromNumber, nameNumber, depth }: Way, to: number, sent: number, step: number): number {
     const flags = depth | (step << FLAG_STEP_SHIFT)
-    return this.write(at, DELIVERED, fromNumber, to, nameNumber, sent, sent, Number.NaN, flags, undefined)
+    return this.write(at, RECORD.delivered, fromNumber, to, nameNumber, sent, sent, Number.NaN, flags, undefined)
   }
 
   state(at: number, of: number, before: string, after: string, event: string, cause: number): number {
@@ -240,12 +235,12 @@ export class Recorder {
       c.name = this.number(event)
       c.from = this.number(before)
     }
-    return this.write(at, STATE, of, c.to, c.name, cause, c.from, Number.NaN, 0, undefined)
+    return this.write(at, RECORD.state, of, c.to, c.name, cause, c.from, Number.NaN, 0, undefined)
   }
 
   timer(at: number, of: number, name: number, what: TimerWhat, due: number, cause: number): number {
     const flags = (WHAT_NUMBER.get(what) as number) << FLAG_WHAT_SHIFT
-    return this.write(at, TIMER, of, -1, name, cause, -1, due, flags, undefined)
+    return this.write(at, RECORD.timer, of, -1, name, cause, -1, due, flags, undefined)
   }
 
   private write(

@@ -2,10 +2,8 @@
 import type { IntColumn } from '#derive/columns.ts'
 import { Ordinals } from '#derive/ordinals.ts'
 import { perTrace } from '#derive/perTrace.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-
-const SENT = 0
-const DELIVERED = 1
 
 export class Beats {
   private readonly sentOnes: Ordinals
@@ -18,8 +16,8 @@ export class Beats {
 
   constructor(trace: TraceStore) {
     this.trace = trace
-    this.sentOnes = new Ordinals(trace, (i) => trace.type[i] === SENT && trace.stepOf(i) !== 0)
-    this.arrivals = new Ordinals(trace, (i) => trace.type[i] === DELIVERED && trace.stepOf(i) !== 0)
+    this.sentOnes = new Ordinals(trace, (i) => trace.type[i] === RECORD.sent && trace.stepOf(i) !== 0)
+    this.arrivals = new Ordinals(trace, (i) => trace.type[i] === RECORD.delivered && trace.stepOf(i) !== 0)
     this.sent = this.sentOnes.column
     this.arrived = this.arrivals.column
   }

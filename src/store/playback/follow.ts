@@ -1,9 +1,9 @@
 /** Navigation between the messages of a run: to the cause, to the effect, and along a lane. */
 import type { DiagramModel } from '#derive/diagram/model.ts'
 import { SENT } from '#derive/diagram/marks.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
-const TYPE_SENT = 0
 /** Number of records searched for an effect. */
 const MAX_LOOK = 20_000
 
@@ -38,12 +38,12 @@ export function causeOf(trace: TraceStore, ordinal: number, shown: Shown = all):
 /** The first shown message that a record caused; -1 if there is none or it is not simulated yet. */
 export function effectOf(trace: TraceStore, ordinal: number, shown: Shown = all): number {
   const head = headOf(trace, ordinal)
-  const fate = trace.type[head] === TYPE_SENT ? (trace.fate[head] as number) : -1
+  const fate = trace.type[head] === RECORD.sent ? (trace.fate[head] as number) : -1
   const roots = new Set([head, fate].filter((i) => i >= 0))
   const end = Math.min(trace.count, head + MAX_LOOK)
   for (let i = head + 1; i < end; i += 1) {
     if (!roots.has(trace.cause[i] as number)) continue
-    if (trace.type[i] === TYPE_SENT && shown(i)) return i
+    if (trace.type[i] === RECORD.sent && shown(i)) return i
     roots.add(i)
   }
   return -1
@@ -53,7 +53,8 @@ export function effectOf(trace: TraceStore, ordinal: number, shown: Shown = all)
 export function neighbourOf(model: DiagramModel, ordinal: number, by: 1 | -1): number {
   const { trace, marks, lanes } = model
   const head = ordinal < 0 ? -1 : headOf(trace, ordinal)
-  const lane = head < 0 || trace.type[head] !== TYPE_SENT ? null : lanes.laneOfNumber(trace, trace.from[head] as number)
+  const lane =
+    head < 0 || trace.type[head] !== RECORD.sent ? null : lanes.laneOfNumber(trace, trace.from[head] as number)
   let k = marks.ord.lastAtMost(head)
   if (by === -1 && k >= 0 && marks.ord.at(k) >= head) k -= 1
   else if (by === 1) k += 1

@@ -1,5 +1,6 @@
 /** Moves the delivery of one message: the message, its allowed arrival times, and the `deliverAt` action. */
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { headOf } from '../playback/follow.ts'
 
@@ -15,13 +16,11 @@ export interface Delivery {
   readonly refusal: 'isLost' | null
 }
 
-const TYPE_SENT = 0
-
 /** The delivery of the message that a record belongs to; null if the record belongs to no message. */
 export function deliveryOf(trace: TraceStore, ordinal: number): Delivery | null {
   if (ordinal < 0 || ordinal >= trace.count) return null
   const sent = headOf(trace, ordinal)
-  if (trace.type[sent] !== TYPE_SENT) return null
+  if (trace.type[sent] !== RECORD.sent) return null
   const fate = trace.fate[sent] as number
   const due = trace.due[sent] as number
   // The message was lost when it was sent: it has no arrival time, and none can be set.

@@ -6,6 +6,7 @@ import { cutWaysOf } from '#model/actions/cutWays.ts'
 import { agentOf } from '#model/roles.ts'
 import type { ActionKeys } from '#model/actions/actions.ts'
 import type { Action, ActionName, Scenario } from '#model/scenario/types.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { addedAgents } from './scenarioFacts.ts'
 
@@ -145,7 +146,7 @@ export function executorsAt(trace: TraceStore, ordinal: number, most = 24): read
   const alive = new Set<string>()
   const end = Math.min(ordinal, trace.count - 1)
   for (let i = 0; i <= end; i += 1) {
-    if (trace.type[i] !== 3) continue
+    if (trace.type[i] !== RECORD.state) continue
     const of = trace.text(trace.from[i] as number)
     if (!of.startsWith('executor:')) continue
     const id = of.slice('executor:'.length)

@@ -3,13 +3,8 @@
  * contains, and the timers in between. The recording has no causes, but its times must be consistent with ours.
  */
 import type { Scenario } from '#model/scenario/types.ts'
-import { RECORD_TYPES } from '#model/trace/records.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-
-const SENT = RECORD_TYPES.indexOf('sent')
-const DELIVERED = RECORD_TYPES.indexOf('delivered')
-const EXITED = RECORD_TYPES.indexOf('exited')
-const ACTION = RECORD_TYPES.indexOf('action')
 
 /** Timer of the allocator's periodic runs. Its time does not determine the content of the offers. */
 export const BATCH_TIMER = 'allocationInterval'
@@ -34,14 +29,14 @@ export function causeOf(trace: TraceStore, i: number, isTold: (ordinal: number) 
     at = next
     const type = trace.type[at]
     const time = trace.at[at] as number
-    if (type === DELIVERED && isTold(trace.link[at] as number))
+    if (type === RECORD.delivered && isTold(trace.link[at] as number))
       return { trigger: trace.link[at] as number, at: time, root: '', timers }
-    if (type === EXITED && isTold(at)) return { trigger: at, at: time, root: '', timers }
+    if (type === RECORD.exited && isTold(at)) return { trigger: at, at: time, root: '', timers }
     if (trace.typeOf(at) === 'timer' && trace.whatOf(at) === 'fired') timers.push(nameAt(trace, at))
     if (timers.at(-1) === BATCH_TIMER) return { trigger: null, at: time, root: BATCH_TIMER, timers }
     next = trace.cause[at] as number
   }
-  const begins = trace.type[at] === ACTION ? `action ${at}` : `start of ${trace.text(trace.from[at] as number)}`
+  const begins = trace.type[at] === RECORD.action ? `action ${at}` : `start of ${trace.text(trace.from[at] as number)}`
   return { trigger: null, at: trace.at[at] as number, root: begins, timers }
 }
 
@@ -52,7 +47,7 @@ function nameAt(trace: TraceStore, i: number): string {
 /** Whether a record can occur in a recording, that is whether it is a message or a broken link. */
 export function canBeTold(trace: TraceStore, i: number): boolean {
   const type = trace.type[i]
-  return type === SENT || type === EXITED
+  return type === RECORD.sent || type === RECORD.exited
 }
 
 /**

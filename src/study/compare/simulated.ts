@@ -12,14 +12,10 @@ import type {
 } from '#model/messages/objects.ts'
 import { roleOf } from '#model/roles.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import { RECORD_TYPES } from '#model/trace/records.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { agentIds } from '#sim/kernel/sim.ts'
 import { anItem, errorKind, isAcknowledgement, isUpdate, type Actor, type Item, type Tale } from './tale.ts'
-
-const SENT = RECORD_TYPES.indexOf('sent')
-const DELIVERED = RECORD_TYPES.indexOf('delivered')
-const EXITED = RECORD_TYPES.indexOf('exited')
 
 /** Fields of all compared messages; all are optional, because one function reads every body. */
 interface AnyBody {
@@ -182,7 +178,7 @@ function sentItem(teller: Teller, i: number): Item | null {
   const body = devolve<AnyBody>((trace.body(i) ?? {}) as AnyBody)
   learn(teller, to, name, body)
   const fate = trace.fate[i] as number
-  const delivered = fate >= 0 && trace.type[fate] === DELIVERED
+  const delivered = fate >= 0 && trace.type[fate] === RECORD.delivered
   return anItem({
     n: i,
     kind: 'message',
@@ -218,7 +214,12 @@ export function simulatedTale(trace: TraceStore, scenario: Scenario): Tale {
   }
   const items: Item[] = []
   for (let i = 0; i < trace.count; i += 1) {
-    const item = trace.type[i] === SENT ? sentItem(teller, i) : trace.type[i] === EXITED ? brokenItem(teller, i) : null
+    const item =
+      trace.type[i] === RECORD.sent
+        ? sentItem(teller, i)
+        : trace.type[i] === RECORD.exited
+          ? brokenItem(teller, i)
+          : null
     if (item) items.push(item)
   }
   return { items, endMs: trace.count === 0 ? 0 : (trace.at[trace.count - 1] as number) }

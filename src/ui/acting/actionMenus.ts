@@ -4,6 +4,7 @@ import { ACTIONS } from '#model/actions/actions.ts'
 import type { MenuSection } from '#model/actions/description.ts'
 import { menuActions } from '#model/actions/menuActions.ts'
 import { roleOf } from '#model/roles.ts'
+import { RECORD } from '#model/trace/records.ts'
 import { executorsAt, refusalOf, standingAt, type Standing, type ActionDraft } from '#store/session/possible.ts'
 import { deliveryOf } from '#store/session/delivery.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -173,7 +174,7 @@ export function laneGroups(app: App, words: Words, id: string): readonly MenuGro
 export function messageGroups(app: App, words: Words, ordinal: number): readonly MenuGroup[] {
   const { trace } = currentBranch(app.store.getState())
   const standing = standingOf(app)
-  const sent = trace.type[ordinal] === 0 ? ordinal : (trace.link[ordinal] as number)
+  const sent = trace.type[ordinal] === RECORD.sent ? ordinal : (trace.link[ordinal] as number)
   const [from, to, name] = [trace.from, trace.to, trace.name].map((column) => trace.text(column[sent] as number))
   if (!from || !to || !name) return []
   const next = { from, to, name, byMs: 5000 }

@@ -7,6 +7,7 @@ import { lanesStandAlike, type Layout } from '#derive/diagram/layout.ts'
 import type { DiagramModel } from '#derive/diagram/model.ts'
 import { momentOf, sceneOf } from '#derive/diagram/scene.ts'
 import type { Cursor } from '#derive/view.ts'
+import { RECORD } from '#model/trace/records.ts'
 import { Camera, eased } from './camera.ts'
 import { Cones } from './cones.ts'
 import type { Frame, Patterns } from './draw/frame.ts'
@@ -311,7 +312,7 @@ export class Controller {
   private toSelection({ props, layout, model, width }: Input): number {
     const { trace } = props
     const selection = props.selection ?? props.subject ?? null
-    if (selection === null || selection >= trace.count || trace.type[selection] !== 0) return 0
+    if (selection === null || selection >= trace.count || trace.type[selection] !== RECORD.sent) return 0
     const ends = [trace.from[selection] as number, trace.to[selection] as number]
     const xs = ends
       .map((end) => layout.x[model.lanes.laneOfNumber(trace, end).n] as number)

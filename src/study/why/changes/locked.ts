@@ -1,10 +1,9 @@
 /** Proposes to force changes that Marathon refused because a deployment had locked the app. */
 import type { Moment } from '#derive/why/moment.ts'
-import { RECORD_TYPES } from '#model/trace/records.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { type Case, type Change, setting } from './case.ts'
 
-const SENT = RECORD_TYPES.indexOf('sent')
 /** Maximum time between a request and Marathon's refusal. */
 const ANSWER_MS = 1000
 
@@ -12,7 +11,7 @@ function refusalTimes({ trace, ordinal }: Moment): readonly number[] {
   const conflict = trace.numberOf('409')
   const times: number[] = []
   for (let i = 0; conflict >= 0 && i <= ordinal; i += 1)
-    if (trace.name[i] === conflict && trace.type[i] === SENT) times.push(trace.at[i] as number)
+    if (trace.name[i] === conflict && trace.type[i] === RECORD.sent) times.push(trace.at[i] as number)
   return times
 }
 

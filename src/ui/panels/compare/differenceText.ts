@@ -8,6 +8,7 @@ import { headOf, whyDiffers } from '#derive/compare/whyDiffers.ts'
 import type { DiagramModel } from '#derive/diagram/model.ts'
 import type { Action } from '#model/scenario/types.ts'
 import { recordAt } from '#model/trace/decode.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { componentName } from '../../widgets/names.ts'
 import { actionLabel, labelWith } from '../../acting/actionLabel.ts'
@@ -54,7 +55,7 @@ function actName(
 }
 
 function sentOf({ trace }: DiagramModel, message: string): number {
-  for (let i = 0; i < trace.count; i += 1) if (trace.type[i] === 0 && trace.messageId(i) === message) return i
+  for (let i = 0; i < trace.count; i += 1) if (trace.type[i] === RECORD.sent && trace.messageId(i) === message) return i
   return -1
 }
 
@@ -65,9 +66,9 @@ interface Ends {
 }
 
 function endsOf({ trace }: DiagramModel, head: number): Ends {
-  const fate = trace.type[head] === 0 ? (trace.fate[head] as number) : -1
+  const fate = trace.type[head] === RECORD.sent ? (trace.fate[head] as number) : -1
   const ended = fate < 0 ? null : (trace.at[fate] as number)
-  return { sent: trace.at[head] as number, ended, isLost: fate >= 0 && trace.type[fate] === 2 }
+  return { sent: trace.at[head] as number, ended, isLost: fate >= 0 && trace.type[fate] === RECORD.lost }
 }
 
 /** Times of a difference in both runs: of sending, or of arrival if both were sent at the same time. */
@@ -95,7 +96,7 @@ export function differenceText(telling: Telling, pair: Pick<Pair, 'models'>, dif
       : say('told.lostLeft', { what, s: words.seconds(a.ended) })
   if (kind === 'changed') return say('told.changed', { what, s })
   const times = { what, a: words.seconds(a.sent), b: words.seconds(b.sent) }
-  if (models.left.trace.type[left] !== 0) return say('told.movedRecord', times)
+  if (models.left.trace.type[left] !== RECORD.sent) return say('told.movedRecord', times)
   if (a.sent !== b.sent) return say('told.sentMoved', times)
   const arrivals = { a: words.seconds(a.ended ?? a.sent), b: words.seconds(b.ended ?? b.sent) }
   return say('told.arrivalMoved', { what, ...arrivals })

@@ -8,6 +8,7 @@ import { commonRowsInSteps } from '#derive/compare/rows.ts'
 import { layingOut, SharedModel } from '#derive/compare/sharedAxis.ts'
 import type { Steps } from '#derive/compare/steps.ts'
 import type { ViewOptions } from '#derive/view.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { App } from '#store/app.ts'
 import type { Branch } from '#store/session/session.ts'
 
@@ -70,7 +71,8 @@ function* pointedOut({ trace, verdict, count }: Side, from: number): Steps<Reado
   const found = new Map<number, string>()
   for (let i = 0; i < count; i += 1) {
     if (i % (4 * READ_AT_ONCE) === 0) yield
-    const how = trace.type[i] === 0 && (i >= from || (verdict[i] as number) > 1) ? HOW[verdict[i] as number] : undefined
+    const how =
+      trace.type[i] === RECORD.sent && (i >= from || (verdict[i] as number) > 1) ? HOW[verdict[i] as number] : undefined
     if (how) found.set(i, how)
   }
   return found

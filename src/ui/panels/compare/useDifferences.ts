@@ -3,6 +3,7 @@ import type { Difference } from '#derive/compare/differences.ts'
 import { nextDifference } from '#derive/compare/differences.ts'
 import type { DiagramModel } from '#derive/diagram/model.ts'
 import type { Cursor } from '#derive/view.ts'
+import { RECORD } from '#model/trace/records.ts'
 import { comparing } from '#store/compare/comparing.ts'
 import { useEffect, useRef, useState } from 'react'
 import { useApp, useSession } from '../../widgets/context.ts'
@@ -16,7 +17,7 @@ const TOGETHER_MS = 2000
 function heightOf(model: DiagramModel, head: number): number {
   const { marks, axis, trace } = model
   if (head < 0) return -1
-  const fate = trace.type[head] === 0 ? (trace.fate[head] as number) : -1
+  const fate = trace.type[head] === RECORD.sent ? (trace.fate[head] as number) : -1
   const near = fate >= 0 && (trace.at[fate] as number) - (trace.at[head] as number) <= TOGETHER_MS
   for (const ordinal of near ? [fate, head] : [head]) {
     const k = marks.markOf(ordinal)
