@@ -8,7 +8,7 @@ import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
-import { actionIndex } from './actionIndex.ts'
+import { actionIndex } from '../actionIndex.ts'
 import { actedMoment, type Aftermath, aftermathAt } from './aftermath.ts'
 import { FAULTS } from './faults.ts'
 
@@ -140,7 +140,7 @@ describe('the aftermath of a fault', () => {
     if (!next) return
     const ran = run(fault, { atMs: FAULT_AT + 6001, ...next })
     const [newest] = actionIndex(ran.trace).until(ran.trace.count - 1, 1)
-    expect(actionIndex(ran.trace).at(newest as number)).not.toHaveProperty('impossible')
+    expect(actionIndex(ran.trace).actionAt(newest as number)).not.toHaveProperty('impossible')
     expect(toldAt(ran, FAULT_AT + 6100)?.fault).not.toBe(name)
   })
 })

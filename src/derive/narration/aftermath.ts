@@ -10,7 +10,7 @@ import type { TaskPoint } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import { pointOf, seriesIndex } from '../panels/seriesIndex.ts'
 import { stateIndex } from '../panels/stateIndex.ts'
-import { actionIndex, type ActionDone } from './actionIndex.ts'
+import { actionIndex, type ActionDone } from '../actionIndex.ts'
 import { type Awaited, type Fault, type FaultName, FAULTS, type Offered } from './faults.ts'
 
 export interface Aftermath {
@@ -164,7 +164,7 @@ export function aftermathAt(moment: Moment, step: number): Aftermath | null {
   const actions = actionIndex(moment.trace)
   const later: Action[] = []
   for (const record of actions.until(moment.ordinal, MOST)) {
-    const action = actions.at(record)
+    const action = actions.actionAt(record)
     const fault = faultOf(action)
     const isPossible = action.impossible === undefined
     const stands = fault?.endedBy && isPossible ? !later.some((one) => fault.endedBy?.(action, one)) : false

@@ -1,7 +1,7 @@
 /** Finds out whether the cluster refused an action: it was not possible, or its request got an error response. */
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { actionIndex } from './actionIndex.ts'
+import { actionIndex } from '../actionIndex.ts'
 
 export interface Refusal {
   /** HTTP status of the response; null if the action was not possible. */
@@ -41,8 +41,10 @@ function errorResponse(trace: TraceStore, action: number): Refusal | null {
 /** The refusal of the last action of a kind at a time; null if it was carried out, or is not in the trace. */
 export function refusalOfAction(trace: TraceStore, name: string, atMs: number): Refusal | null {
   const index = actionIndex(trace)
-  const ordinal = index.until(trace.ordinalAt(atMs), 20).find((i) => trace.at[i] === atMs && index.at(i).do === name)
+  const ordinal = index
+    .until(trace.ordinalAt(atMs), 20)
+    .find((i) => trace.at[i] === atMs && index.actionAt(i).do === name)
   if (ordinal === undefined) return null
-  const { impossible } = index.at(ordinal)
+  const { impossible } = index.actionAt(ordinal)
   return impossible === undefined ? errorResponse(trace, ordinal) : { status: null, reasons: [impossible] }
 }

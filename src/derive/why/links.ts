@@ -1,6 +1,6 @@
 /** Index of the links that actions have cut. */
 import { perTrace } from '../perTrace.ts'
-import { ActionIndex } from './actionIndex.ts'
+import { ActionIndex } from '../actionIndex.ts'
 
 interface LinkAction {
   readonly do: string
@@ -29,7 +29,7 @@ function stepOf(ordinal: number, text: string): Step | null {
 class LinkIndex extends ActionIndex {
   private readonly steps: Step[] = []
 
-  protected add(ordinal: number, text: string): void {
+  protected override add(ordinal: number, text: string): void {
     const step = stepOf(ordinal, text)
     if (step) this.steps.push(step)
   }

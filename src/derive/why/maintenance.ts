@@ -1,7 +1,7 @@
 /** Index of the maintenance that operators have scheduled for agents' machines. */
 import type { MarathonSpec } from '#model/scenario/types.ts'
 import { perTrace } from '../perTrace.ts'
-import { ActionIndex } from './actionIndex.ts'
+import { ActionIndex } from '../actionIndex.ts'
 import type { Moment } from './moment.ts'
 
 /** Matches the actions on maintenance; others contain whole apps and are not parsed. */
@@ -35,7 +35,7 @@ function next(before: Maintenance, { do: does, startMs = 0, durationMs = Infinit
 class MaintenanceIndex extends ActionIndex {
   private readonly steps = new Map<string, { readonly ordinal: number; readonly now: Maintenance }[]>()
 
-  protected add(ordinal: number, text: string): void {
+  protected override add(ordinal: number, text: string): void {
     if (!DOES.test(text)) return
     const action = JSON.parse(text) as MaintenanceAction
     if (action.impossible !== undefined) return

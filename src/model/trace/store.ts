@@ -89,7 +89,7 @@ export class TraceStore extends Readable {
   private noteFates(first: number): void {
     for (let i = first; i < this.count; i += 1) {
       const type = this.type[i]
-      if (type === 1 || type === 2) this.fate[this.link[i] as number] = i
+      if (type === RECORD.delivered || type === RECORD.lost) this.fate[this.link[i] as number] = i
     }
   }
 
@@ -144,7 +144,7 @@ export class TraceStore extends Readable {
     this.cuts += 1
     for (let i = count; i < this.count; i += 1) {
       const type = this.type[i]
-      if (type === 1 || type === 2) this.fate[this.link[i] as number] = -1
+      if (type === RECORD.delivered || type === RECORD.lost) this.fate[this.link[i] as number] = -1
     }
     this.fate.fill(-1, count, this.count)
     this.count = count
