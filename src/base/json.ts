@@ -32,6 +32,8 @@ export const JSON_TOKENS = {
 type Token = keyof typeof JSON_TOKENS
 
 export interface JsonSyntaxError {
+  /** Position in the text, from 0. */
+  readonly offset: number
   readonly line: number
   readonly column: number
   readonly expected: Token
@@ -80,7 +82,7 @@ function located(text: string, { at, expected }: Mistake): JsonSyntaxError {
   const before = text.slice(0, at).split('\n')
   const column = (before.at(-1) ?? '').length + 1
   const found = at >= text.length ? null : JSON.stringify(String.fromCodePoint(text.codePointAt(at) ?? 0))
-  return { line: before.length, column, expected, found }
+  return { offset: at, line: before.length, column, expected, found }
 }
 
 function skipBlanks(reader: Reader): void {

@@ -1,7 +1,8 @@
 /**
  * JSON parser whose error texts are the same in every engine. The engine's own parser is used; only if it refuses
- * the text, `locate` scans it for the position and the reason.
+ * the text, `locate` words the scanner's finding as Marathon's parser does.
  */
+import { type JsonSyntaxError, jsonSyntaxError } from '#base/json.ts'
 import { type Result, err, ok } from '#base/result.ts'
 
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject
@@ -68,136 +69,43 @@ interface Trouble {
   readonly what: string
 }
 
-class Stop extends Error {
-  readonly trouble: Trouble
-  constructor(trouble: Trouble) {
-    super(trouble.what)
-    this.trouble = trouble
-  }
+const EXPECTED: Readonly<Record<JsonSyntaxError['expected'], string>> = {
+  end: 'end-of-input',
+  character: 'an escape instead of a control character',
+  key: 'double-quote to start field name',
+  string: 'a value',
+  value: 'a value',
+  depth: 'a value',
+  colon: 'a colon to separate field name and value',
+  objectEnd: 'comma to separate Object entries',
+  listEnd: 'comma to separate Array entries',
 }
 
-const NUMBER = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y
-const WORD = /[A-Za-z_$][\w$]*/y
-const BLANK = /[ \t\n\r]*/y
+function unexpected(text: string, offset: number, wanted: string): Trouble {
+  const c = text[offset]
+  const found = c === undefined ? 'end-of-input' : `character ('${c}' (code ${c.codePointAt(0)}))`
+  return { offset, what: `Unexpected ${found}: was expecting ${wanted}` }
+}
+
+/** The scanner stops at the backslash of a bad escape; Marathon reports the character that is wrong. */
+function inString(text: string, offset: number): Trouble {
+  if (offset === text.length) return unexpected(text, offset, 'closing quote for a string value')
+  if (text[offset] !== '\\') return unexpected(text, offset, EXPECTED.character)
+  const digits = /^u[\dA-Fa-f]*/.exec(text.slice(offset + 1, offset + 5))?.[0]
+  return unexpected(text, offset + 1 + (digits?.length ?? 0), digits ? 'a hexadecimal digit' : 'a known escape')
+}
 
 /** Finds the first syntax error in a text that the engine refused. */
 function locate(text: string): Trouble {
-  try {
-    const walk = new Walk(text)
-    walk.value('a value')
-    walk.end()
-  } catch (stop) {
-    if (stop instanceof Stop) return stop.trouble
-    throw stop
-  }
-  return { offset: text.length, what: 'Unexpected end-of-input' }
-}
-
-class Walk {
-  readonly #text: string
-  #at = 0
-
-  constructor(text: string) {
-    this.#text = text
-  }
-
-  value(wanted: string): void {
-    this.#blanks()
-    const c = this.#text[this.#at]
-    if (c === '{') this.#object()
-    else if (c === '[') this.#array()
-    else if (c === '"') this.#string()
-    else if (!this.#skip(NUMBER)) this.#word(wanted)
-    this.#blanks()
-  }
-
-  end(): void {
-    if (this.#at < this.#text.length) this.#unexpected('end-of-input')
-  }
-
-  #object(): void {
-    this.#at += 1
-    this.#blanks()
-    if (this.#take('}')) return
-    for (;;) {
-      this.#blanks()
-      if (this.#text[this.#at] !== '"') this.#unexpected('double-quote to start field name')
-      this.#string()
-      this.#blanks()
-      if (!this.#take(':')) this.#unexpected('a colon to separate field name and value')
-      this.value('a value')
-      if (this.#take('}')) return
-      if (!this.#take(',')) this.#unexpected('comma to separate Object entries')
-    }
-  }
-
-  #array(): void {
-    this.#at += 1
-    this.#blanks()
-    if (this.#take(']')) return
-    for (;;) {
-      this.value('a value')
-      if (this.#take(']')) return
-      if (!this.#take(',')) this.#unexpected('comma to separate Array entries')
-    }
-  }
-
-  #string(): void {
-    for (this.#at += 1; this.#at < this.#text.length; this.#at += 1) {
-      const c = this.#text[this.#at] as string
-      if (c === '"') {
-        this.#at += 1
-        return
-      }
-      if (c < ' ') this.#unexpected('an escape instead of a control character')
-      if (c === '\\') this.#escape()
-    }
-    this.#unexpected('closing quote for a string value')
-  }
-
-  #escape(): void {
-    this.#at += 1
-    const c = this.#text[this.#at] ?? ''
-    if (c === 'u') {
-      for (let i = 1; i <= 4; i += 1) {
-        this.#at += 1
-        if (!/[\dA-Fa-f]/.test(this.#text[this.#at] ?? '')) this.#unexpected('a hexadecimal digit')
-      }
-    } else if (c === '' || !'"\\/bfnrt'.includes(c)) this.#unexpected('a known escape')
-  }
-
-  #word(wanted: string): void {
-    const start = this.#at
-    if (!this.#skip(WORD)) this.#unexpected(wanted)
-    const word = this.#text.slice(start, this.#at)
-    if (word === 'true' || word === 'false' || word === 'null') return
-    throw new Stop({ offset: start, what: `Unrecognized token '${word}': was expecting 'null', 'true' or 'false'` })
-  }
-
-  #blanks(): void {
-    this.#skip(BLANK)
-  }
-
-  #take(c: string): boolean {
-    if (this.#text[this.#at] !== c) return false
-    this.#at += 1
-    return true
-  }
-
-  #skip(pattern: RegExp): boolean {
-    pattern.lastIndex = this.#at
-    const found = pattern.exec(this.#text)
-    if (found === null) return false
-    this.#at += found[0].length
-    return true
-  }
-
-  #unexpected(wanted: string): never {
-    const c = this.#text[this.#at]
-    const what =
-      c === undefined
-        ? `Unexpected end-of-input: was expecting ${wanted}`
-        : `Unexpected character ('${c}' (code ${c.codePointAt(0)})): was expecting ${wanted}`
-    throw new Stop({ offset: this.#at, what })
-  }
+  const error = jsonSyntaxError(text)
+  if (error === null) return { offset: text.length, what: 'Unexpected end-of-input' }
+  const { offset, expected } = error
+  if (expected === 'character') return inString(text, offset)
+  // The scanner reads `nullx` as `null` and stops at the `x`; Marathon reports the whole word.
+  const literal = /(?:true|false|null)$/.exec(text.slice(Math.max(0, offset - 5), offset))?.[0] ?? ''
+  const start = offset - literal.length
+  const word = /^[A-Za-z_$][\w$]*/.exec(text.slice(start))?.[0] ?? ''
+  if (word !== literal && (literal !== '' || expected === 'value'))
+    return { offset: start, what: `Unrecognized token '${word}': was expecting 'null', 'true' or 'false'` }
+  return unexpected(text, offset, EXPECTED[expected])
 }
