@@ -4,6 +4,7 @@ import type { RecordType } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { LaneBook } from '../diagram/lanes.ts'
 import { MessageLooks } from '../diagram/messages.ts'
+import { type Matcher, taskPrefixOf } from './matchers.ts'
 
 export interface Query {
   /** Text in names of components and messages, or in bodies; case-insensitive. */
@@ -26,11 +27,9 @@ export function selectRecords(trace: TraceStore, lanes: LaneBook, query: Query, 
   return found
 }
 
-type Test = (i: number) => boolean
-
 /** Returns the test of a query. Cheap conditions are checked first: a body is decoded only if all others hold. */
-export function recordTest(trace: TraceStore, lanes: LaneBook, query: Query): Test {
-  const tests: Test[] = []
+export function recordTest(trace: TraceStore, lanes: LaneBook, query: Query): Matcher {
+  const tests: Matcher[] = []
   const { types, kinds, text, app, field } = query
   if (types && types.length > 0) tests.push((i) => types.includes(trace.typeOf(i)))
   if (query.lanes && query.lanes.length > 0) tests.push(laneTest(trace, lanes, new Set(query.lanes)))
@@ -41,7 +40,7 @@ export function recordTest(trace: TraceStore, lanes: LaneBook, query: Query): Te
   return (i) => tests.every((test) => test(i))
 }
 
-function laneTest(trace: TraceStore, lanes: LaneBook, ids: ReadonlySet<string>): Test {
+function laneTest(trace: TraceStore, lanes: LaneBook, ids: ReadonlySet<string>): Matcher {
   const isOn = (number: number): boolean => number >= 0 && ids.has(lanes.laneOfNumber(trace, number).id)
   return (i) => {
     const type = trace.typeOf(i)
@@ -52,7 +51,7 @@ function laneTest(trace: TraceStore, lanes: LaneBook, ids: ReadonlySet<string>):
   }
 }
 
-function kindTest(trace: TraceStore, lanes: LaneBook, kinds: readonly MessageKind[]): Test {
+function kindTest(trace: TraceStore, lanes: LaneBook, kinds: readonly MessageKind[]): Matcher {
   const looks = new MessageLooks(trace, lanes)
   return (i) => {
     const type = trace.typeOf(i)
@@ -61,12 +60,9 @@ function kindTest(trace: TraceStore, lanes: LaneBook, kinds: readonly MessageKin
   }
 }
 
-/**
- * Ids of an app's tasks begin with its path, with underscores for slashes. Source: docs/reference/marathon.md#names.
- */
-function appTest(trace: TraceStore, app: string): Test {
+function appTest(trace: TraceStore, app: string): Matcher {
   const quoted = JSON.stringify(app)
-  const taskPrefix = `${app.replace(/^\//, '').replaceAll('/', '_')}.`
+  const taskPrefix = taskPrefixOf(app)
   return (i) => {
     if (trace.text(trace.to[i] as number).includes(taskPrefix)) return true
     if (trace.text(trace.from[i] as number).includes(taskPrefix)) return true
@@ -75,7 +71,7 @@ function appTest(trace: TraceStore, app: string): Test {
   }
 }
 
-function fieldTest(trace: TraceStore, field: string): Test {
+function fieldTest(trace: TraceStore, field: string): Matcher {
   const split = field.indexOf('=')
   const key = (split < 0 ? field : field.slice(0, split)).trim().toLowerCase()
   const value =
@@ -100,7 +96,7 @@ function hasField(body: unknown, key: string, value: string): boolean {
   })
 }
 
-function textTest(trace: TraceStore, text: string): Test {
+function textTest(trace: TraceStore, text: string): Matcher {
   const wanted = text.toLowerCase()
   const hits: (boolean | undefined)[] = []
   const isHit = (number: number): boolean => {

@@ -1,10 +1,10 @@
 /** Conditions of "run until", and the first record at which one holds. */
 import type { MessageKind } from '#model/messages/catalogue.ts'
-import { RECORD } from '#model/trace/records.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import type { LaneBook } from '../diagram/lanes.ts'
 import { seriesIndex } from '../panels/seriesIndex.ts'
 import { shareOwner } from '../panels/shareOwner.ts'
+import { type Matcher, ofType, taskPrefixOf } from './matchers.ts'
 import { selectRecords } from './select.ts'
 
 export type Condition =
@@ -38,11 +38,11 @@ export function firstHolding(
   const end = Math.min(to, trace.count)
   switch (condition.kind) {
     case 'running':
-      return first(from, end, (i) => isRunning(trace, i, condition.what))
+      return first(from, end, running(trace, condition.what))
     case 'declined':
-      return first(from, end, (i) => isDecline(trace, i, condition.framework))
+      return first(from, end, declined(trace, condition.framework))
     case 'broken':
-      return first(from, end, (i) => trace.type[i] === RECORD.broken)
+      return first(from, end, ofType(trace, 'broken'))
     case 'share':
       return risesAbove(trace, condition, from, end)
     case 'message': {
@@ -53,25 +53,26 @@ export function firstHolding(
   }
 }
 
-function first(from: number, end: number, holds: (i: number) => boolean): number {
+function first(from: number, end: number, holds: Matcher): number {
   for (let i = from; i < end; i += 1) if (holds(i)) return i
   return -1
 }
 
-function isRunning(trace: TraceStore, i: number, what: string | null): boolean {
-  if (trace.type[i] !== RECORD.task || trace.text(trace.name[i] as number) !== 'TASK_RUNNING') return false
-  if (what === null) return true
-  const task = trace.text(trace.to[i] as number)
-  // Ids of an app's tasks begin with its path, with underscores for slashes; `count` tasks begin with their common
-  // name.
-  if (what.startsWith('/')) return task.startsWith(`${what.slice(1).replaceAll('/', '_')}.`)
+function running(trace: TraceStore, what: string | null): Matcher {
+  const isRunning = ofType(trace, 'task', 'TASK_RUNNING')
+  return (i) => isRunning(i) && (what === null || isTaskOf(trace.text(trace.to[i] as number), what))
+}
+
+/** `what`: the id of an app, of a task, or the common name of `count` tasks. */
+function isTaskOf(task: string, what: string): boolean {
+  if (what.startsWith('/')) return task.startsWith(taskPrefixOf(what))
   return task === what || (task.startsWith(`${what}-`) && /^\d+$/.test(task.slice(what.length + 1)))
 }
 
-function isDecline(trace: TraceStore, i: number, framework: string | null): boolean {
-  if (trace.type[i] !== RECORD.sent || trace.text(trace.name[i] as number) !== 'DECLINE') return false
-  const from = trace.text(trace.from[i] as number).replace(/~\d+$/, '')
-  return framework === null || from === `driver:${framework}`
+function declined(trace: TraceStore, framework: string | null): Matcher {
+  const isDecline = ofType(trace, 'sent', 'DECLINE')
+  const senderOf = (i: number): string => trace.text(trace.from[i] as number).replace(/~\d+$/, '')
+  return (i) => isDecline(i) && (framework === null || senderOf(i) === `driver:${framework}`)
 }
 
 function risesAbove(

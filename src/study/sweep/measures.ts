@@ -4,6 +4,7 @@
  */
 import type { MeasureName } from '#model/sweep/measures.ts'
 import { lastAtMost } from '#base/search.ts'
+import { type Matcher, ofType } from '#derive/search/matchers.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 
 export interface Measured {
@@ -21,7 +22,7 @@ function last(trace: TraceStore): number {
 }
 
 /** Number of matching records, with the first of them. */
-function count(trace: TraceStore, fits: (i: number) => boolean): Measured {
+function count(trace: TraceStore, fits: Matcher): Measured {
   let value = 0
   let ordinal = -1
   for (let i = 0; i < trace.count; i += 1) {
@@ -32,11 +33,6 @@ function count(trace: TraceStore, fits: (i: number) => boolean): Measured {
   return { value, ordinal: ordinal < 0 ? last(trace) : ordinal }
 }
 
-function named(trace: TraceStore, type: string, name: string | undefined): Measured {
-  const number = name === undefined ? null : trace.numberOf(name)
-  return count(trace, (i) => trace.typeOf(i) === type && (number === null || trace.name[i] === number))
-}
-
 interface StatusBody {
   readonly status?: { readonly state?: string }
   readonly update?: StatusBody
@@ -44,7 +40,7 @@ interface StatusBody {
 
 /** Number of lost messages with a name, or of lost status updates with a state. */
 function lost(trace: TraceStore, name: string | undefined): Measured {
-  if (!name?.startsWith('TASK_')) return named(trace, 'lost', name)
+  if (!name?.startsWith('TASK_')) return count(trace, ofType(trace, 'lost', name))
   return count(trace, (i) => {
     if (trace.typeOf(i) !== 'lost') return false
     const body = trace.body(trace.link[i] as number) as StatusBody | null
@@ -103,9 +99,9 @@ function share(trace: TraceStore, words: readonly string[]): Measured {
 
 /** Number of offers that were rescinded while an ACCEPT with them was in flight. */
 function rescindedDuringAccept(trace: TraceStore): Measured {
-  const accept = trace.numberOf('ACCEPT')
+  const isAccept = ofType(trace, 'sent', 'ACCEPT')
   return count(trace, (i) => {
-    if (trace.typeOf(i) !== 'sent' || trace.name[i] !== accept) return false
+    if (!isAccept(i)) return false
     const { offerIds } = trace.body(i) as { offerIds: readonly string[] }
     return offerIds.some((offer) => endedBetween(trace, offer, i, trace.fate[i] as number))
   })
@@ -122,12 +118,12 @@ function endedBetween(trace: TraceStore, offer: string, sent: number, arrived: n
 export const MEASURES: Readonly<Record<MeasureName, Measure>> = {
   waits: (t, [app]) => waits(t, app as string),
   share,
-  count: (t, [name]) => named(t, 'sent', name),
+  count: (t, [name]) => count(t, ofType(t, 'sent', name)),
   lost: (t, [name]) => lost(t, name),
-  task: (t, [state]) => named(t, 'task', state),
+  task: (t, [state]) => count(t, ofType(t, 'task', state)),
   timer: (t, [name]) =>
     count(t, (i) => t.typeOf(i) === 'timer' && t.whatOf(i) === 'fired' && t.text(t.name[i] as number) === name),
   rescindedDuringAccept,
-  broken: (t) => named(t, 'broken', undefined),
+  broken: (t) => count(t, ofType(t, 'broken')),
   records: (t) => ({ value: t.count, ordinal: last(t) }),
 }
