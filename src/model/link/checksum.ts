@@ -9,7 +9,7 @@ import { RECORD } from '../trace/records.ts'
 import type { TraceStore } from '../trace/store.ts'
 
 /** Record types whose `link` column is the index of a string. */
-const LINK_IS_TEXT = new Set([RECORD.state, RECORD.task])
+const LINK_IS_TEXT = new Set<number>([RECORD.state, RECORD.task])
 
 /** Number of records between two cached sums. */
 const STRIDE = 4096
