@@ -1,7 +1,6 @@
 /** Opens each panel when it first has content at the cursor; resets with another scenario. */
 import { appWithoutRoom } from '#derive/panels/room.ts'
 import { actedMoment, aftermathAt } from '#derive/narration/aftermath.ts'
-import { sharesAt } from '#derive/panels/seriesIndex.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { openItself, type SidePanel } from '#store/session/sidePanels.ts'
 import { type ReactNode, useEffect, useRef } from 'react'
@@ -19,10 +18,7 @@ const SPEAKS: Readonly<Record<Exclude<SidePanel, 'inspector'>, (app: App, ordina
     return aftermathAt({ trace, scenario, ...actedMoment(trace, ordinal, session.cursor.at) }, step) !== null
   },
   capacity: ({ store }, ordinal) => appWithoutRoom(currentBranch(store.getState()).trace, ordinal) !== null,
-  shares: ({ store }, ordinal) => {
-    const lines = sharesAt(currentBranch(store.getState()).trace, ordinal, 1)
-    return new Set(lines.map(({ framework }) => framework)).size > 1
-  },
+  shares: ({ store }) => currentBranch(store.getState()).scenario.frameworks.length > 1,
 }
 
 export function Openers(): ReactNode {

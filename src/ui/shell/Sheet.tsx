@@ -3,10 +3,9 @@ import { SHEET_TABS, type SheetTab } from '#store/session/openPanels.ts'
 import type { ReactNode } from 'react'
 import { ActTab } from '../panels/act/Act.tsx'
 import { Apps } from '../panels/apps/Apps.tsx'
-import { Capacity } from '../panels/capacity/Capacity.tsx'
+import { ClusterColumn } from '../panels/cluster/ClusterColumn.tsx'
 import { Inspector } from '../panels/inspector/Inspector.tsx'
 import { Narration } from '../panels/narration/Narration.tsx'
-import { Shares } from '../panels/shares/Shares.tsx'
 import { IconButton } from '../widgets/Button.tsx'
 import { Tabs } from '../widgets/Tabs.tsx'
 import { useApp, useOpenPanels, useWords } from '../widgets/context.ts'
@@ -25,12 +24,7 @@ const CONTENTS: Readonly<Record<SheetTab, () => ReactNode>> = {
       <Apps />
     </>
   ),
-  cluster: () => (
-    <>
-      <Shares />
-      <Capacity />
-    </>
-  ),
+  cluster: () => <ClusterColumn />,
   details: () => <Inspector />,
 }
 

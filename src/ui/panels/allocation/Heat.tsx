@@ -3,20 +3,17 @@
  * offered.
  */
 import { ALLOCATION_TEXTS } from '#content/locales/features/allocation.ts'
-import { agentsAt } from '#derive/panels/seriesIndex.ts'
+import { type AgentView, agentViews } from '#derive/cluster/agents.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type CSSProperties, type KeyboardEvent, type ReactNode, useState } from 'react'
 import { useApp, useWords } from '../../widgets/context.ts'
 import { agentName } from '../../widgets/names.ts'
-import { barsOf, type Bar } from '../capacity/capacityAt.ts'
 import styles from './allocation.module.css'
 import { HeatTime } from './HeatTime.tsx'
 
-/** Clusters with fewer agents are shown by the capacity bars. */
+/** Clusters with fewer agents need no heat map. */
 const A_DOZEN = 12
 const MOST_CELLS = 1000
-/** Natural sort order: node-2 before node-10. */
-const BY_NAME = new Intl.Collator('en', { numeric: true })
 
 /**
  * Index of the cell to which a key moves the focus; up and down move by a row of the layout. The whole map is a single
@@ -33,23 +30,24 @@ function wantedCell(key: string, cells: readonly HTMLElement[], at: number): num
 }
 
 interface CellProps {
-  readonly bar: Bar
+  readonly agent: AgentView
   /** Whether the cell is the map's tab stop. */
   readonly stop: boolean
   readonly onFocus: () => void
   readonly onKeyDown: (event: KeyboardEvent<HTMLElement>) => void
 }
 
-function Cell({ bar, stop, onFocus, onKeyDown }: CellProps): ReactNode {
+function Cell({ agent, stop, onFocus, onKeyDown }: CellProps): ReactNode {
   const { intents } = useApp()
   const words = useWords(ALLOCATION_TEXTS)
   const { number, t } = words
-  const offered = bar.offered.reduce((sum, { part }) => sum + part, 0)
+  const { id, used, total, status } = agent
+  const offered = agent.offeredTo.reduce((sum, [, { cpus }]) => sum + cpus, 0)
   const label = t('allocation.heatCell', {
-    agent: agentName(words, bar.agent),
-    used: number(bar.usedSum, 1),
-    total: number(bar.total, 1),
-    offered: number(offered * bar.total, 1),
+    agent: agentName(words, id),
+    used: number(used.cpus, 1),
+    total: number(total.cpus, 1),
+    offered: number(offered, 1),
   })
   return (
     <li>
@@ -58,12 +56,12 @@ function Cell({ bar, stop, onFocus, onKeyDown }: CellProps): ReactNode {
         tabIndex={stop ? 0 : -1}
         aria-label={label}
         data-tip={label}
-        data-active={bar.active}
+        data-active={status === 'active'}
         data-offered={offered > 0 || undefined}
-        style={{ '--part': `${Math.round((bar.usedSum / bar.total) * 100)}%` } as CSSProperties}
+        style={{ '--part': `${Math.round((used.cpus / total.cpus) * 100)}%` } as CSSProperties}
         onFocus={onFocus}
         onKeyDown={onKeyDown}
-        onClick={() => intents.select({ kind: 'component', id: bar.agent })}
+        onClick={() => intents.select({ kind: 'component', id })}
       />
     </li>
   )
@@ -75,8 +73,9 @@ export function Heat({ ordinal }: { readonly ordinal: number }): ReactNode {
   const [here, setHere] = useState(0)
   const { trace, scenario } = currentBranch(store.getState())
   if (scenario.agents.length <= A_DOZEN) return null
-  const agents = [...agentsAt(trace, ordinal, MOST_CELLS)].sort((a, b) => BY_NAME.compare(a.agent, b.agent))
-  const bars = agents.flatMap((agent) => barsOf(agent).filter(({ resource }) => resource === 'cpus'))
+  const agents = agentViews({ trace, scenario, ordinal, at: trace.at[ordinal] ?? 0 })
+    .filter(({ status, total }) => status !== 'joining' && total.cpus > 0)
+    .slice(0, MOST_CELLS)
   const more = scenario.agents.length - MOST_CELLS
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     const cells = [...(event.currentTarget.closest('ul')?.querySelectorAll('button') ?? [])]
@@ -91,11 +90,11 @@ export function Heat({ ordinal }: { readonly ordinal: number }): ReactNode {
       <h3 className={styles.sub}>{t('allocation.heat')}</h3>
       <HeatTime ordinal={ordinal} />
       <ul className={styles.heat}>
-        {bars.map((bar, k) => (
+        {agents.map((agent, k) => (
           <Cell
-            key={bar.agent}
-            bar={bar}
-            stop={k === Math.min(here, bars.length - 1)}
+            key={agent.id}
+            agent={agent}
+            stop={k === Math.min(here, agents.length - 1)}
             onFocus={() => setHere(k)}
             onKeyDown={onKeyDown}
           />

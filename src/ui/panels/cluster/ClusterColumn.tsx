@@ -5,7 +5,7 @@ import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { perform } from '../../acting/perform.ts'
 import { Button } from '../../widgets/Button.tsx'
-import { useApp, useBranch, usePanel, useWords } from '../../widgets/context.ts'
+import { useApp, useBranch, useSession, useWords } from '../../widgets/context.ts'
 import { Icon } from '../../widgets/Icon.tsx'
 import { AddFramework } from '../drf/AddFramework.tsx'
 import { Order } from '../drf/Order.tsx'
@@ -28,11 +28,11 @@ function AddAgent(): ReactNode {
 }
 
 export function ClusterColumn(): ReactNode {
-  const competes = useBranch(({ scenario }) => scenario.frameworks.flatMap(({ roles }) => roles).length > 1)
-  const showsShares = usePanel('shares')
+  const competes = useBranch(({ scenario }) => scenario.frameworks.length > 1)
+  const showsShares = useSession(({ settings }) => settings.panels.shares) ?? competes
   return (
     <div className={styles.column}>
-      {showsShares && competes ? <Order /> : null}
+      {showsShares ? <Order /> : null}
       <Cluster />
       <div className={styles.actions}>
         <AddAgent />

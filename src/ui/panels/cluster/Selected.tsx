@@ -8,9 +8,11 @@ import { isHighlighted } from '#store/session/highlight.ts'
 import { type ActionDraft, refusalOf, standingAt } from '#store/session/possible.ts'
 import { type CSSProperties, type ReactNode, useEffect, useRef } from 'react'
 import { laneGroups } from '../../acting/actionMenus.ts'
+import { fitsKind, kindOf } from '../../acting/fitting.ts'
 import { perform } from '../../acting/perform.ts'
+import { taskActions } from '../../acting/workMenus.ts'
 import { Button, IconButton } from '../../widgets/Button.tsx'
-import { useApp } from '../../widgets/context.ts'
+import { useApp, useBranch } from '../../widgets/context.ts'
 import { MenuButton } from '../../widgets/Menu.tsx'
 import { agentName, shortTask } from '../../widgets/names.ts'
 import styles from './cluster.module.css'
@@ -121,6 +123,28 @@ function States({ launch: { states, progress } }: { readonly launch: Launch }): 
   )
 }
 
+function TaskActions({ launch: { id: task, owner, states } }: { readonly launch: Launch }): ReactNode {
+  const app = useApp()
+  const { words } = useStyle()
+  const { framework } = owner
+  const kind = useBranch(({ scenario }) => kindOf(scenario, framework))
+  const isRunning = states.at(-1) === 'TASK_RUNNING'
+  const items = taskActions(app, words, { id: task, framework, isRunning })
+  return (
+    <div className={styles.actions}>
+      {fitsKind('killTask', kind) ? (
+        <Action draft={{ do: 'killTask', framework, task }}>{words.t('do.killTask')}</Action>
+      ) : null}
+      {isRunning && fitsKind('failTask', kind) ? (
+        <Action draft={{ do: 'failTask', task }}>{words.t('do.failTask')}</Action>
+      ) : null}
+      {items.length > 2 ? (
+        <MenuButton trigger={<IconButton icon="more" label={words.t('do.more')} />} groups={() => [{ items }]} />
+      ) : null}
+    </div>
+  )
+}
+
 function Instance({ moment, launch }: { readonly moment: Moment; readonly launch: Launch }): ReactNode {
   const style = useStyle()
   const { words, highlight } = style
@@ -133,7 +157,6 @@ function Instance({ moment, launch }: { readonly moment: Moment; readonly launch
     t('selected.where', { task: shortTask(task), agent: agentName(words, launch.agent) }),
     ...(hasEnded ? [reason] : [health && t(`health.${health}`), version && t(`version.${version}`)]),
   ]
-  const kind = moment.scenario.frameworks.find(({ id }) => id === owner.framework)?.kind
   const time = words.duration((phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0))
   const name = ownerName(owner)
   const title =
@@ -145,15 +168,7 @@ function Instance({ moment, launch }: { readonly moment: Moment; readonly launch
       <Head title={title} isSelected={isSelected} />
       <p>{facts.filter(Boolean).join(' · ')}</p>
       <States launch={launch} />
-      {isSelected && !hasEnded ? (
-        <div className={styles.actions}>
-          {kind === 'external' ? null : (
-            <Action draft={{ do: 'killTask', framework: owner.framework, task }}>{t('do.killTask')}</Action>
-          )}
-          <Action draft={{ do: 'failTask', task }}>{t('do.failTask')}</Action>
-          <Action draft={{ do: 'exceedMemory', task }}>{t('do.exceedMemory')}</Action>
-        </div>
-      ) : null}
+      {isSelected && !hasEnded ? <TaskActions launch={launch} /> : null}
       {phases.length > 0 ? <h3>{t(`launch.${progress}`, { time })}</h3> : null}
       {phases.length > 0 ? (
         <SceneView label={t('launch.title')} layout={(width) => phasesScene(launch, { ...style, width })} />

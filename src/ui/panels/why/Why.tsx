@@ -5,7 +5,6 @@
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { appsAt } from '#derive/panels/seriesIndex.ts'
 import { explain } from '#derive/why/explain.ts'
-import { occupantsAt } from '#derive/why/occupants.ts'
 import type { Explanation, Subject } from '#model/questions.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { currentBranch, type Cursor, type Session } from '#store/session/session.ts'
@@ -15,11 +14,11 @@ import { DialogFrame } from '../../widgets/DialogFrame.tsx'
 import { useMoment } from '../../widgets/moment.ts'
 import { frameworkName } from '../../widgets/names.ts'
 import { Segmented } from '../../widgets/Segmented.tsx'
+import { FitPicture } from '../cluster/FitPicture.tsx'
 import { Checks } from './Checks.tsx'
 import { Fixes } from './Fixes.tsx'
 import { Limit } from './Limit.tsx'
 import { OfferWhy } from './OfferWhy.tsx'
-import { Rooms } from './Rooms.tsx'
 import { whyText } from './whyText.ts'
 import styles from './why.module.css'
 
@@ -85,7 +84,7 @@ function About({ choice, cursor }: { readonly choice: Choice; readonly cursor: C
     () => explain({ trace, scenario, ordinal: cursor.ordinal, at: cursor.at }, subject),
     [trace, scenario, cursor, subject],
   )
-  const occupants = useMemo(() => occupantsAt(trace, cursor.ordinal), [trace, cursor])
+  const owner = { framework, app: 'app' in subject ? subject.app : null }
   return (
     <>
       <div className={styles.about}>
@@ -98,7 +97,7 @@ function About({ choice, cursor }: { readonly choice: Choice; readonly cursor: C
         {told.why === 'QuotaLimit' ? (
           <Limit facts={told.facts} />
         ) : (
-          <Rooms name={name} asks={told.asks} agents={told.agents} occupants={occupants} />
+          <FitPicture moment={{ trace, scenario, ...cursor }} owner={owner} asks={told.asks} rooms={told.agents} />
         )}
       </div>
       <Checks told={told} />
