@@ -1,14 +1,12 @@
 /** Index of the launches in a trace, by agent and by task. Extended with the trace. */
 import { parseTaskId } from '#model/marathon/ids.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import { RECORD_TYPES } from '#model/trace/records.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { TaskPoint } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import type { Owner } from '../overview/chapter.ts'
 import { seriesIndex, taskPoint } from '../panels/seriesIndex.ts'
 import { perTrace } from '../perTrace.ts'
-
-const TYPE_TASK = RECORD_TYPES.indexOf('task')
 
 export interface TaskEntry {
   readonly framework: string
@@ -39,7 +37,7 @@ class TaskIndex {
   grow(): void {
     const { trace } = this
     for (; this.readRecords < trace.count; this.readRecords += 1)
-      if (trace.type[this.readRecords] === TYPE_TASK) this.add(this.readRecords)
+      if (trace.type[this.readRecords] === RECORD.task) this.add(this.readRecords)
     const series = seriesIndex(trace).of('task')
     for (; this.readSeries < series.length; this.readSeries += 1) {
       const one = series[this.readSeries] as Series

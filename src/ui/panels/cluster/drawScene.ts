@@ -2,7 +2,7 @@
  * Draws a scene with keyed joins. Content is set at once and only geometry is animated, so that an interrupted
  * transition is always followed by one to the right place.
  */
-import { easeCubicInOut, local, select, type Selection } from 'd3'
+import { easeCubicInOut, interrupt, local, select, type Selection } from 'd3'
 import type { Box, Label, Rect, Scene } from './scene.ts'
 
 type Layer = Selection<SVGGElement, unknown, null, undefined>
@@ -25,8 +25,9 @@ function moveBox(node: SVGGElement, rect: Rect, durationMs: number): void {
   if (durationMs > 0 && destination.get(node) === geometryOf(rect)) return
   destination.set(node, geometryOf(rect))
   const { x, y, width, height } = rect
-  const box = select(node).interrupt()
-  box.selectChildren().interrupt()
+  const box = select(node)
+  // Importing `interrupt` also keeps d3-transition, which adds `selection.transition`, in the bundle.
+  for (const part of [node, ...node.children]) interrupt(part)
   if (durationMs === 0) {
     box.attr('transform', `translate(${x},${y})`)
     box.select('rect').attr('width', width).attr('height', height)
