@@ -111,6 +111,8 @@ export interface Overview {
   /** The chapters that began at or before the cursor, by their start. An unchanged chapter is the same object. */
   readonly chaptersAt: (cursor: number) => readonly Chapter[]
   readonly bodyAt: (chapter: string, cursor: number) => ChapterBody
+  /** The caption of `bodyAt`, without the cost of the rows. */
+  readonly captionAt: (chapter: string, cursor: number) => Caption
   /** Id of the chapter that is open unless the user selects another; at a stop, the chapter of that stop. */
   readonly openAt: (cursor: number) => string | null
   /** The nearest stop after or before the cursor; null if the trace has none so far. Repetitions have no stops. */

@@ -1,0 +1,84 @@
+/** What an action does, in words. */
+import type { Params } from '#content/locales/words.ts'
+import type { Context } from '../context.ts'
+import { eventsUntil } from '../context.ts'
+import { endsOf } from '../scan/actions.ts'
+import { frameworkOf } from '../scan/ledger.ts'
+import { appOfAction, fieldOf, groupOfAction } from '../scan/requests.ts'
+import type { ActionBody, Thread } from '../scan/types.ts'
+
+/** Marathon's defaults. */
+const DEFAULTS = { instances: 1, cpus: 1, mem: 128 }
+
+function sized({ phrases }: Context, name: string, count: number, cpus: number, mem: number): string {
+  const amount = phrases.words.series([phrases.amount('cpus', cpus), phrases.amount('mem', mem)])
+  return count === 1 ? phrases.t('asked.one', { name, amount }) : phrases.t('asked.many', { name, count, amount })
+}
+
+/** What a submission asks for: `/api × 3, each 2 CPUs, 1 GB`; null for other chapters. */
+export function askedText(context: Context, { action, workload, kind }: Thread): string | null {
+  if (workload?.kind === 'job')
+    return context.phrases.cut(
+      workload.specs.map(({ id, count, cpus, mem }) => sized(context, id, count ?? 1, cpus, mem)),
+    )
+  if (!action || !workload || kind !== 'launch') return null
+  if (workload.kind === 'process') {
+    const count = Number(fieldOf(fieldOf(action['process'], 'spec'), 'instance') ?? 1)
+    return count === 1 ? workload.id : `${workload.id} × ${count}`
+  }
+  const [count, cpus, mem] = (['instances', 'cpus', 'mem'] as const).map(
+    (key) => fieldOf(action['app'], key) ?? DEFAULTS[key],
+  )
+  const isValid =
+    typeof count === 'number' && typeof cpus === 'number' && typeof mem === 'number' && Math.min(count, cpus, mem) >= 0
+  return isValid ? sized(context, workload.id, count, cpus, mem) : workload.id
+}
+
+function endName({ phrases, ledger }: Context, component: string): string {
+  const role = ledger.role(component)
+  if (role === 'master') return phrases.t('master')
+  return role === 'driver' || role === 'scheduler' ? phrases.framework(frameworkOf(component)) : component
+}
+
+function paramsOf(context: Context, thread: Thread, action: ActionBody): Params {
+  const { phrases, ledger, cursor } = context
+  const plain = Object.entries(action).filter((entry): entry is [string, string | number] =>
+    /^(?:string|number)$/.test(typeof entry[1]),
+  )
+  const [one = '', other = ''] = endsOf(action).map((end) => endName(context, end))
+  const events = eventsUntil(thread.events, cursor)
+  const task = events[0]?.task
+  const added =
+    action.do === 'addAgent'
+      ? events
+          .filter(({ kind }) => kind === 'action')
+          .map(({ at }) => String(fieldOf(fieldOf(ledger.trace.body(at), 'agent'), 'id')))
+      : []
+  const room = (key: string): string =>
+    typeof action[key] === 'string' && action[key] !== ''
+      ? phrases.words.series(action[key].split(';'))
+      : phrases.t('none')
+  const instance = task?.workload.id ? phrases.t('instanceOf', { name: task.workload.id, agent: task.agent }) : null
+  return {
+    ...Object.fromEntries(plain),
+    name: thread.workload?.id || appOfAction(action) || groupOfAction(action) || phrases.t('anApp'),
+    scheduler: phrases.framework(String(action['framework'])),
+    agent: added.length > 0 ? phrases.agents(added) : String(action['agent']),
+    count: added.length > 0 ? added.length : Number(action['instances'] ?? action['count'] ?? 1),
+    task: instance ?? task?.id ?? String(action['task'] ?? action['executor']),
+    one,
+    other,
+    what: String(action['name'] ?? fieldOf(action['call'], 'type') ?? phrases.t('message')),
+    time: phrases.time(Number(action['byMs'] ?? 0)),
+    at: phrases.moment(Number(action['deliverMs'] ?? action['startMs'] ?? 0)),
+    latency: [action['latencyMs']].flat().join('–'),
+    ...Object.fromEntries(['resources', 'guarantees', 'limits'].map((key) => [key, room(key)])),
+  }
+}
+
+export function deedText(context: Context, thread: Thread): string {
+  const { phrases } = context
+  const action = thread.action as ActionBody
+  const variant = action['healthy'] === true || action['takeover'] === true ? `${action.do}.yes` : action.do
+  return phrases.say(`do.${variant}`, paramsOf(context, thread, action)) || action.do
+}

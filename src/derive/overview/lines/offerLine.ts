@@ -1,0 +1,104 @@
+/** The line of a chapter about offers among competing frameworks. */
+import { shareSeries } from '#model/trace/series.ts'
+import { firstGrant, type GrantOrder, orderAt } from '../../drf/order.ts'
+import { type Context, eventsUntil, until } from '../context.ts'
+import { countBy, unique } from '../phrases.ts'
+import { entriesOf, orderOf, verdictOf } from '../rows/shares.ts'
+import type { Round, Task, Thread } from '../scan/types.ts'
+import type { Line } from './line.ts'
+
+function openOffers({ declines, accepts, rescinds, size }: Round, cursor: number): number {
+  return size - until(declines, cursor).length - until(accepts, cursor).length - until(rescinds, cursor).length
+}
+
+/** `its share: 22 % → 44 %`, once the master has taken back what the launch left of the offer. */
+function shareText(
+  { ledger, phrases, cursor }: Context,
+  { grant, entries, winner }: GrantOrder,
+  tasks: readonly Task[],
+): string {
+  const { trace } = ledger
+  const series = trace.series.get(shareSeries(grant.role, grant.framework))
+  const arrival =
+    trace.fate[tasks.findLast(({ workload }) => workload.framework === grant.framework)?.accepted ?? -1] ?? -1
+  const after = arrival < 0 ? Infinity : trace.ordinalAt(ledger.ms(arrival))
+  const share = series?.values[trace.pointAt(series, after)]
+  const hasMovedOn = after < cursor && ledger.ms(cursor) > ledger.ms(arrival)
+  if (!hasMovedOn || share === undefined) return ''
+  return phrases.t('remark.share', {
+    before: phrases.percent(entries[winner]?.share ?? 0),
+    after: phrases.percent(share),
+  })
+}
+
+function contestLine(context: Context, thread: Thread, rounds: readonly Round[]): Omit<Line, 'order'> {
+  const { phrases, cursor } = context
+  const tasks = eventsUntil(thread.events, cursor).flatMap(({ kind, task }) =>
+    kind === 'accept' && task ? [task] : [],
+  )
+  const round = rounds.find(({ framework }) => framework === thread.subject) as Round
+  const order = orderOf(context, round)
+  const { clause = '', sentences = [] } = order ? verdictOf(context, order) : {}
+  const counts = countBy(tasks, ({ workload }) => workload.framework)
+  const own = tasks.filter(({ workload }) => workload.framework === round.framework)
+  const others = [...counts].filter(([framework]) => framework !== round.framework)
+  const also =
+    others.length > 0 &&
+    phrases.t('line.alsoStart', {
+      who: phrases.names(
+        others.map(([framework]) => framework),
+        'frameworks',
+      ),
+      count: others.length,
+      tasks: phrases.t('tasks', { count: tasks.length - own.length }),
+    })
+  const key = own.length > 0 ? 'line.starts' : openOffers(round, cursor) > 0 ? 'line.gets' : 'line.declines'
+  const statement = phrases.say(key, {
+    clause,
+    what: phrases.tasks(own),
+    agents: phrases.agents(own.map(({ agent }) => agent)),
+  })
+  const title = also ? phrases.sentence(statement) + phrases.words.gap + also : statement
+  return {
+    title,
+    remark: order && own.length > 0 ? shareText(context, order, own) : '',
+    caption: () => phrases.caption(title, ...sentences),
+  }
+}
+
+function idleLine({ phrases, cursor, ledger }: Context, rounds: readonly Round[]): Omit<Line, 'order'> {
+  const isKept = (round: Round): boolean =>
+    /^(?:hoarder|bcs|external)$/.test(ledger.frameworks.get(round.framework)?.kind ?? '')
+  const names = (some: readonly Round[]) => {
+    const frameworks = unique(some.map(({ framework }) => framework))
+    return { who: phrases.names(frameworks, 'frameworks'), count: frameworks.length }
+  }
+  const kept = rounds.filter(
+    (round) => isKept(round) && until(round.declines, cursor).length === 0 && until(round.accepts, cursor).length === 0,
+  )
+  const declined = rounds.filter(({ declines }) => until(declines, cursor).length > 0)
+  const count = declined.reduce((sum, { declines }) => sum + until(declines, cursor).length, 0)
+  const parts = [
+    ...(kept.length > 0 ? [phrases.t('line.holds', names(kept))] : []),
+    ...(declined.length > 0
+      ? [phrases.t('line.declineAll', { ...names(declined), offers: phrases.t('offers', { count }) })]
+      : []),
+  ]
+  const title = parts.length === 0 ? phrases.t('line.offered', names(rounds)) : phrases.words.series(parts)
+  const remark = phrases.t('remark.rounds', { count: new Set(rounds.map(({ allocation }) => allocation)).size })
+  return {
+    title,
+    remark,
+    caption: () => phrases.caption(title, phrases.t(kept.length > 0 ? 'tell.held' : 'tell.idle')),
+  }
+}
+
+export function offerLine(context: Context, thread: Thread): Line {
+  const { trace } = context.ledger
+  const rounds = eventsUntil(thread.events, context.cursor).flatMap(({ kind, round }) =>
+    kind === 'offer' && round ? [round] : [],
+  )
+  const first = orderAt(trace, thread.first, firstGrant(trace, thread.first))
+  const line = thread.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, thread, rounds)
+  return { ...line, ...(first ? { order: entriesOf(first) } : {}) }
+}

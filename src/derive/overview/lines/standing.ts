@@ -1,0 +1,103 @@
+/** How a workload stands in a chapter at a record: the outcome, without its texts. */
+import type { Explanation } from '#model/questions.ts'
+import { eventsUntil, explainAt, seriesOf, stateAt, type Tally, tallyAt, until } from '../context.ts'
+import { WAIT_MS } from '../rows/plan.ts'
+import type { Ledger } from '../scan/ledger.ts'
+import type { Event, Thread, Workload } from '../scan/types.ts'
+
+/** An instance that is placed but does not serve yet waits after this time. */
+export const PLACED_WAIT_MS = 20_000
+/** After failures, an instance counts as running once it has lived twice as long as the last one, and this long. */
+const PROOF_MS = 5000
+const MAX_PROOF_MS = 60_000
+
+export const PLACED = /^(?:Pulling|Starting|Unhealthy|NotReady)$/
+/** Causes that usually end by themselves within seconds. */
+const PASSING = /^(?:NoOffers|Filtered|OffersSuppressed|Backoff|LaunchTokens)$/
+/** Events that answer an action on a task. */
+const EFFECTS = /^(?:status|health|unhealthy|healthy|removedWith)$/
+
+export type State = 'asked' | 'launching' | 'stopping' | 'running' | 'waiting' | 'failing' | 'ended' | 'stopped'
+
+export interface Standing {
+  readonly state: State
+  readonly tally: Tally
+  readonly found: Explanation | null
+  /** Whether time alone cannot change it. */
+  readonly isStable: boolean
+}
+
+/** The newest event other than an offer. */
+export function lastProgress(thread: Thread, cursor: number): number {
+  return thread.events.findLast(({ at, kind }) => at <= cursor && kind !== 'offer')?.at ?? thread.first
+}
+
+function hasDeclined({ trace }: Ledger, thread: Thread, cursor: number): boolean {
+  const round = thread.events.findLast(({ at, kind }) => at <= cursor && kind === 'offer')?.round
+  if (!round || until(round.declines, cursor).length < round.size) return false
+  const arrival = trace.fate[round.declines.at(-1) as number] as number
+  return arrival >= 0 && arrival <= cursor && round.sent > lastProgress(thread, cursor)
+}
+
+/** Whether the launches of a chapter have failed, and no instance has outlived the failed ones yet. */
+function isFailing(ledger: Ledger, thread: Thread, tally: Tally, cursor: number): boolean {
+  const failures = eventsUntil(thread.failures, cursor)
+  const { task, at } = failures.at(-1) ?? {}
+  if (!task || at === undefined) return false
+  if (tally.serving < (tally.wanted ?? 0)) return true
+  const lifeMs = task.accepted < 0 ? Infinity : ledger.ms(at) - ledger.ms(task.accepted)
+  if (failures.length === 1 && lifeMs > MAX_PROOF_MS) return false
+  const youngest = tally.running.reduce((newest, { accepted }) => Math.max(newest, accepted), at)
+  return ledger.ms(cursor) - ledger.ms(youngest) < Math.min(2 * lifeMs, lifeMs + MAX_PROOF_MS) + PROOF_MS
+}
+
+/** Whether the scheduler has shown an effect of the action or the loss that began the chapter. */
+function hasEffect(ledger: Ledger, thread: Thread, cursor: number): boolean {
+  const series = seriesOf(ledger, thread.workload)
+  if (!series) return true
+  const isAimed = thread.origin === 'loss' || thread.events[0]?.task !== undefined
+  const effect = isAimed ? thread.events.find(({ kind }: Event) => EFFECTS.test(kind))?.at : thread.opened
+  return (series.ordinals[ledger.trace.pointAt(series, cursor)] ?? -1) >= (effect ?? Infinity)
+}
+
+function waitOf(ledger: Ledger, thread: Thread, cursor: number, idleMs: number): Explanation | null {
+  const isEnd = ledger.trace.typeOf(cursor) === 'halted'
+  const isLong = idleMs >= WAIT_MS
+  if (!isEnd && !isLong && !hasDeclined(ledger, thread, cursor)) return null
+  const found = explainAt(ledger, thread.workload as Workload, cursor)
+  if (found.why === null) return null
+  const lasts = PLACED.test(found.why) ? idleMs >= PLACED_WAIT_MS : isLong || !PASSING.test(found.why)
+  return isEnd || lasts ? found : null
+}
+
+export function standingAt(ledger: Ledger, thread: Thread, cursor: number): Standing {
+  const workload = thread.workload as Workload
+  const tally = tallyAt(ledger, workload, cursor)
+  const is = (state: State, isStable: boolean, found: Explanation | null = null): Standing => ({
+    state,
+    tally,
+    found,
+    isStable,
+  })
+  if (cursor < thread.opened) return is('asked', true)
+  const { wanted, serving, running, changing, ended } = tally
+  const idleMs = ledger.ms(cursor) - ledger.ms(lastProgress(thread, cursor))
+  const isQuiet = idleMs >= WAIT_MS || ledger.trace.typeOf(cursor) === 'halted'
+  if (!isQuiet && !hasEffect(ledger, thread, cursor)) return is('asked', false)
+  if (!wanted && workload.id !== '')
+    return running.length + changing.length > 0 ? is('stopping', true) : is('stopped', true)
+  if (!wanted) {
+    const isAway = ended.some((task) => stateAt(task, cursor) === 'TASK_UNREACHABLE')
+    return isAway
+      ? is('waiting', false, explainAt(ledger, workload, cursor))
+      : is(ended.length > 0 ? 'ended' : 'asked', true)
+  }
+  if (workload.id !== '' && isFailing(ledger, thread, tally, cursor))
+    return is('failing', false, serving < wanted ? explainAt(ledger, workload, cursor) : null)
+  if (serving >= wanted) {
+    const hasExtra = workload.kind === 'app' && running.length + changing.length > wanted
+    return hasExtra && !isQuiet ? is('stopping', false) : is('running', true)
+  }
+  const found = waitOf(ledger, thread, cursor, idleMs)
+  return found ? is('waiting', false, found) : is('launching', false)
+}

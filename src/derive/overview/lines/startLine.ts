@@ -1,0 +1,67 @@
+/** The line of the first chapter: the start of a cluster, or the summary of an imported one. */
+import { formatResources, quantities } from '#model/resources.ts'
+import { isTerminal } from '#model/taskState.ts'
+import { type Context, eventsUntil, until } from '../context.ts'
+import { unique } from '../phrases.ts'
+import type { Event, Thread } from '../scan/types.ts'
+import type { Line } from './line.ts'
+
+function subjects(events: readonly Event[], pattern: RegExp): readonly string[] {
+  return unique(events.flatMap(({ kind, subject }) => (pattern.test(kind) && subject !== undefined ? [subject] : [])))
+}
+
+/** `3 agents and Marathon join` */
+export function joinText({ phrases }: Context, events: readonly Event[]): string | null {
+  const [agents, frameworks] = [subjects(events, /^(?:re)?register$/), subjects(events, /^subscribe$/)]
+  const names = [
+    ...(agents.length > 1 ? [phrases.t('agents', { count: agents.length })] : agents),
+    ...(frameworks.length > 2
+      ? [phrases.t('frameworks', { count: frameworks.length })]
+      : frameworks.map((id) => phrases.framework(id))),
+  ]
+  return names.length === 0
+    ? null
+    : phrases.t('line.join', { who: phrases.words.list(names), count: agents.length + frameworks.length })
+}
+
+function importLine({ phrases, ledger: { scenario } }: Context): Line {
+  const agents = scenario.agents.filter(({ startAtMs }) => startAtMs === 0)
+  const tasks = agents.flatMap((agent) => agent.tasks.filter(({ state }) => !isTerminal(state)))
+  const used = [...tasks, ...agents.flatMap(({ executors }) => executors)]
+  const sum = (all: typeof used | typeof agents, name: string): number =>
+    all.reduce((milli, { resources }) => milli + (quantities(resources).get(name) ?? 0), 0)
+  const free = phrases.words.series(
+    ['cpus', 'mem'].map((name) => phrases.amount(name, Math.max(0, sum(agents, name) - sum(used, name)) / 1000)),
+  )
+  const title = phrases.t('line.import', {
+    agents: phrases.t('agents', { count: agents.length }),
+    tasks: phrases.t('tasks', { count: tasks.length }),
+    free,
+  })
+  const total = phrases.room(agents.map(({ resources }) => formatResources(resources)))
+  const frameworks = phrases.cut(scenario.frameworks.map(({ id }) => phrases.framework(id))) || phrases.t('none')
+  return {
+    title,
+    remark: phrases.t('remark.simulated'),
+    caption: () => phrases.caption(title, phrases.t('tell.simulated'), phrases.t('tell.total', { total, frameworks })),
+  }
+}
+
+export function startLine(context: Context, thread: Thread): Line {
+  if (thread.kind === 'import') return importLine(context)
+  const { phrases, cursor, ledger } = context
+  const events = eventsUntil(thread.events, cursor)
+  const joined = joinText(context, events) ?? phrases.t('line.start')
+  const round = events.find((event) => event.round && until(event.round.declines, cursor).length > 0)?.round
+  const declines = round && phrases.t('line.nothingToRun', { scheduler: phrases.framework(round.framework) })
+  const title = declines ? phrases.sentence(joined) + phrases.words.gap + declines : joined
+  const agents = new Set(subjects(events, /^register$/))
+  const total = () =>
+    phrases.room(
+      ledger.scenario.agents.filter(({ id }) => agents.has(id)).map(({ resources }) => formatResources(resources)),
+    )
+  return {
+    title,
+    caption: () => phrases.caption(title, agents.size > 0 && phrases.t('tell.cluster', { total: total() })),
+  }
+}

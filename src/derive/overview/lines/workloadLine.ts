@@ -1,0 +1,221 @@
+/** The line of a chapter about an app, a process or a job. */
+import { whyText } from '../../text/whyText.ts'
+import type { Outcome } from '../chapter.ts'
+import { type Context, eventsUntil, explainAt, firstAt, stateAt } from '../context.ts'
+import { countBy } from '../phrases.ts'
+import { causeText, quoted, stateText } from '../rows/endings.ts'
+import { retriesText } from '../rows/rows.ts'
+import type { Event, Status, Task, Thread, Workload } from '../scan/types.ts'
+import { deedText } from './deeds.ts'
+import type { Line } from './line.ts'
+import { type Standing, standingAt } from './standing.ts'
+import { shortWhy, waitCaption } from './why.ts'
+
+/** A wait that is told after it is over lasts at least this long. */
+const NOTABLE_MS = 2500
+
+interface Own extends Context, Standing {
+  readonly thread: Thread
+  readonly workload: Workload
+  readonly events: readonly Event[]
+}
+
+function endOf(context: Context, { task, status, kind }: Event): string {
+  if (!status) return context.phrases.say(`end.${kind}`)
+  return causeText(context, task as Task, status) || stateText(context, status.state)
+}
+
+/** What began a chapter other than a launch: the action, or the loss. */
+function beginning(own: Own): string | null {
+  const { phrases, thread, events, workload } = own
+  if (thread.action && thread.kind !== 'launch') return deedText(own, thread)
+  const [first] = events
+  if (thread.origin !== 'loss' || !first?.task) return null
+  const name = phrases.name(workload)
+  const loss = events.find(({ kind, status }) => kind === 'status' && status?.state !== 'TASK_KILLING') ?? first
+  const cause = first.kind === 'unhealthy' || first.kind === 'health' ? phrases.t('end.health') : endOf(own, loss)
+  return phrases.t('line.loss', { name, agent: first.task.agent, cause })
+}
+
+/** The longest wait for an offer, with its cause at the time. */
+function pastWait(own: Own): string | false {
+  const { ledger, phrases, events, workload } = own
+  let longest = { ms: NOTABLE_MS, since: -1 }
+  let since = own.thread.first
+  for (const { at, kind } of events) {
+    const ms = ledger.ms(at) - ledger.ms(since)
+    if (kind === 'accept' && ms > longest.ms) longest = { ms, since }
+    if (kind !== 'offer' && kind !== 'backoff') since = at
+  }
+  if (longest.since < 0) return false
+  const { why, facts } = explainAt(ledger, workload, firstAt(ledger, ledger.ms(longest.since) + longest.ms / 2))
+  return (
+    why !== null &&
+    phrases.t('tell.waited', {
+      time: phrases.time(longest.ms),
+      why: whyText(phrases.words, why, facts, workload.framework),
+    })
+  )
+}
+
+/** `took 7.1 s, mostly pulling nginx` */
+function tookText(own: Own): string {
+  const { ledger, phrases, events, thread } = own
+  const last = events.findLast(
+    ({ kind, status }) => kind === 'healthy' || (kind === 'status' && status?.state === 'TASK_RUNNING'),
+  )
+  if (!last?.task || last.task.accepted < thread.first) return ''
+  const ms = ledger.ms(last.at) - ledger.ms(thread.first)
+  const [pull, start] = ['pull', 'start'].map((name) =>
+    events.find(({ kind, task }) => kind === name && task === last.task),
+  )
+  const isPull = pull && start && ledger.ms(start.at) - ledger.ms(pull.at) > ms / 2
+  const time = phrases.time(ms)
+  return isPull ? phrases.t('remark.pull', { time, image: last.task.image ?? '' }) : phrases.t('remark.took', { time })
+}
+
+/** `2 finished, 1 killed` */
+function endsText(own: Own): string {
+  const counts = countBy(own.tally.ended, (task) => stateAt(task, own.cursor) ?? '')
+  return own.phrases.words.series(
+    [...counts].map(([state, count]) => own.phrases.t('counted', { count, state: stateText(own, state) })),
+  )
+}
+
+function countText({ phrases, tally: { serving, wanted } }: Own): string {
+  return serving > 0 ? phrases.t('remark.running', { running: serving, wanted: wanted ?? 0 }) : ''
+}
+
+interface Parts extends Omit<Line, 'title' | 'caption'> {
+  /** The key of the title, and its parameters other than the name. */
+  readonly key: string
+  readonly params?: Readonly<Record<string, string | number>>
+  readonly sentences?: () => readonly (string | false)[]
+}
+
+function running(own: Own): Parts {
+  const { phrases, tally, workload, thread, cursor } = own
+  const failure = eventsUntil(thread.failures, cursor).at(-1)
+  const isJob = workload.id === ''
+  const remark = isJob && tally.ended.length > 0 ? endsText(own) : tookText(own)
+  const failed = () => failure !== undefined && phrases.t('tell.failedBefore', { cause: endOf(own, failure) })
+  return {
+    key: 'running',
+    params: { places: phrases.places(tally.running) },
+    outcome: 'running',
+    remark,
+    sentences: () => [failed() || pastWait(own)],
+  }
+}
+
+function failing(own: Own): Parts {
+  const { phrases, thread, cursor, found, workload } = own
+  const failures = eventsUntil(thread.failures, cursor)
+  const last = failures.at(-1) as Event
+  const next = (): string | false => {
+    if (!found?.why) return false
+    const { why, facts } = found
+    if (why === 'Backoff' && facts['how'] !== 'over')
+      return phrases.t('tell.nextLaunch', { at: phrases.moment(Number(facts['untilMs'])) })
+    return !/^(?:Backoff|Starting|NoOffers)$/.test(why) && whyText(phrases.words, why, facts, workload.framework)
+  }
+  const sentences = () => [quoted(own, last.status as Status), phrases.sentence(retriesText(own, thread)), next()]
+  const remark = phrases.t('repeat.failures', { count: failures.length })
+  const key = failures.length > (own.tally.wanted ?? 1) ? 'failing' : 'failed'
+  return {
+    key,
+    params: { cause: endOf(own, last) },
+    outcome: 'failing',
+    why: found?.why ?? null,
+    isTrouble: true,
+    remark,
+    sentences,
+  }
+}
+
+function ended(own: Own): Parts {
+  const states = own.tally.ended.map((task) => stateAt(task, own.cursor))
+  const hasFailed = states.some((state) => state === 'TASK_FAILED' || state === 'TASK_ERROR')
+  const outcome: Outcome = hasFailed
+    ? 'failing'
+    : states.every((state) => state === 'TASK_FINISHED')
+      ? 'finished'
+      : 'stopped'
+  const bad = own.events.findLast(
+    ({ kind, status }) => kind === 'status' && /FAILED|ERROR|LOST|DROPPED|GONE/.test(status?.state ?? ''),
+  )?.status
+  const params = { places: own.phrases.places(own.tally.ended), ends: endsText(own) }
+  return {
+    key: 'ended',
+    params,
+    outcome,
+    isTrouble: hasFailed,
+    sentences: () => [pastWait(own), bad !== undefined && quoted(own, bad)],
+  }
+}
+
+function launching(own: Own): Parts {
+  const { phrases, tally, events } = own
+  const newest = new Map(events.flatMap((event) => (event.task ? [[event.task, event.kind] as const] : [])))
+  const pulling = tally.changing.filter((task) => newest.get(task) === 'pull')
+  const agents = pulling.map(({ agent }) => agent)
+  const pull =
+    pulling.length > 0 &&
+    phrases.sentence(
+      phrases.say('row.pull', {
+        agents: phrases.agents(agents),
+        image: pulling[0]?.image ?? '',
+        count: new Set(agents).size,
+      }),
+    )
+  const part = tally.running.length > 0 && phrases.t('tell.sofar', { places: phrases.places(tally.running) })
+  return { key: 'launching', remark: countText(own), sentences: () => [part, pull] }
+}
+
+function partsOf(own: Own): Parts {
+  const { state, found, phrases, workload, tally } = own
+  if (state === 'running') return running(own)
+  if (state === 'failing') return failing(own)
+  if (state === 'ended') return ended(own)
+  if (state === 'stopped') return { key: tally.wanted === null ? 'gone' : 'stopped', outcome: 'stopped' }
+  if (state === 'stopping') return { key: 'stopping' }
+  if (state !== 'waiting' || !found) return launching(own)
+  const remark =
+    workload.id === '' && tally.ended.length > 0
+      ? phrases.words.series([countText(own), endsText(own)].filter(Boolean))
+      : countText(own)
+  return {
+    key: 'waiting',
+    params: { why: shortWhy(phrases, found, workload) },
+    outcome: 'waiting',
+    why: found.why,
+    isTrouble: true,
+    remark,
+  }
+}
+
+export function workloadLine(context: Context, thread: Thread): Line {
+  const { ledger, phrases, cursor } = context
+  const workload = thread.workload as Workload
+  const standing = standingAt(ledger, thread, cursor)
+  const own: Own = { ...context, ...standing, thread, workload, events: eventsUntil(thread.events, cursor) }
+  const { key, params = {}, sentences = () => [], ...rest } = partsOf(own)
+  const before = beginning(own)
+  const jobs = workload.kind === 'job' ? (ledger.jobs.get(workload.framework) ?? []) : []
+  const isOneOfMany = jobs[0] !== undefined && jobs[0] !== workload
+  const name = isOneOfMany
+    ? phrases.t('jobOf', { scheduler: phrases.name(workload), job: phrases.cut(workload.specs.map(({ id }) => id)) })
+    : phrases.name(workload)
+  const statement = phrases.say(`line.${key}`, { ...params, name })
+  const joined =
+    before === null
+      ? statement
+      : phrases.sentence(before) + phrases.words.gap + phrases.say(`line.${key}`, { ...params, name: phrases.t('it') })
+  const title = before !== null && standing.state === 'asked' ? before : joined
+  const { found } = standing
+  const caption = () =>
+    key === 'waiting' && found
+      ? waitCaption(context, found, workload)
+      : phrases.caption(standing.state === 'asked' ? title : statement, ...sentences())
+  return { ...rest, title, caption, isMoving: !standing.isStable }
+}

@@ -1,0 +1,96 @@
+/** The Overview of a trace: its chapters, their rows, and the places where stepping stops (docs/overview.md). */
+import type { Scenario } from '#model/scenario/types.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import type { Formats } from '../text/whyText.ts'
+import type { Chapter, ChapterBody, Overview } from './chapter.ts'
+import { Lines } from './lines/lines.ts'
+import { Phrases } from './phrases.ts'
+import { rowsAt } from './rows/rows.ts'
+import { Scan } from './scan/scan.ts'
+import { Stops } from './stops.ts'
+
+const NO_BODY: ChapterBody = { rows: [], caption: { headline: '', sentences: [] } }
+
+/** What is known of a trace in any language. */
+interface Index {
+  readonly cuts: number
+  readonly scan: Scan
+  readonly stops: Stops
+  readonly languages: Map<string, { readonly phrases: Phrases; readonly lines: Lines }>
+}
+
+const INDEXES = new WeakMap<TraceStore, Index>()
+const OVERVIEWS = new WeakMap<TraceStore, Map<string, { readonly scenario: Scenario; readonly overview: Overview }>>()
+
+function indexOf(trace: TraceStore, scenario: Scenario): Index {
+  let index = INDEXES.get(trace)
+  if (index?.cuts !== trace.cuts || !index.scan.ledger.adopt(scenario)) {
+    const scan = new Scan(trace, scenario)
+    index = { cuts: trace.cuts, scan, stops: new Stops(scan.ledger), languages: new Map() }
+    INDEXES.set(trace, index)
+  }
+  index.scan.grow()
+  return index
+}
+
+function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
+  const now = () => {
+    const { scan, stops, languages } = indexOf(trace, scenario)
+    const { ledger } = scan
+    const phrases = languages.get(words.lang)?.phrases ?? new Phrases(words)
+    const own = languages.get(words.lang) ?? { phrases, lines: new Lines(ledger, phrases) }
+    languages.set(words.lang, own)
+    return { ledger, stops, ...own }
+  }
+  const within = (cursor: number): number => Math.min(cursor, trace.count - 1)
+  let listed: readonly Chapter[] = []
+  return {
+    chaptersAt: (cursor) => {
+      const { ledger, lines } = now()
+      const at = within(cursor)
+      const chapters = ledger.threads.filter(({ born }) => born <= at).map((thread) => lines.chapterAt(thread, at))
+      if (chapters.length !== listed.length || chapters.some((chapter, k) => chapter !== listed[k])) listed = chapters
+      return listed
+    },
+    bodyAt: (chapter, cursor) => {
+      const { ledger, lines, phrases, stops } = now()
+      const thread = ledger.byId.get(chapter)
+      const at = within(cursor)
+      if (!thread || thread.born > at) return NO_BODY
+      return {
+        rows: rowsAt({ ledger, phrases, cursor: at }, thread, stops.of(thread).byRow),
+        caption: lines.lineAt(thread, at).caption(),
+      }
+    },
+    captionAt: (chapter, cursor) => {
+      const { ledger, lines } = now()
+      const thread = ledger.byId.get(chapter)
+      return thread && thread.born <= within(cursor) ? lines.lineAt(thread, within(cursor)).caption() : NO_BODY.caption
+    },
+    openAt: (cursor) => {
+      const { ledger, stops } = now()
+      const at = within(cursor)
+      const stop = stops.previous(at + 1)
+      const action = ledger.threads.findLast(
+        ({ origin, born }) => born <= at && (origin === 'action' || origin === 'start'),
+      )
+      return (action && action.first > (stop?.ordinal ?? -1) ? action.id : stop?.chapter) ?? null
+    },
+    nextStop: (cursor) => now().stops.next(within(cursor)),
+    previousStop: (cursor) => now().stops.previous(Math.min(cursor, trace.count)),
+    settledAt: (chapter) => {
+      const { ledger, stops } = now()
+      const thread = ledger.byId.get(chapter)
+      return thread ? stops.settledAt(thread) : null
+    },
+  }
+}
+
+/** Equal arguments return the same object. It reads new records at each call, and starts again after a cut. */
+export function overviewOf(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
+  const known = OVERVIEWS.get(trace) ?? new Map()
+  OVERVIEWS.set(trace, known)
+  if (known.get(words.lang)?.scenario !== scenario)
+    known.set(words.lang, { scenario, overview: makeOverview(trace, scenario, words) })
+  return known.get(words.lang).overview
+}

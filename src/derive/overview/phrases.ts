@@ -1,0 +1,146 @@
+/** The words of the Overview: sentences by key, and names, amounts and lists for their placeholders. */
+import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
+import type { Params, Say, Sentence } from '#content/locales/words.ts'
+import { quantities, resourcesOf } from '#model/resources.ts'
+import { type Formats, frameworkName, roomText } from '../text/whyText.ts'
+import type { Caption, Owner } from './chapter.ts'
+import type { Task, Workload } from './scan/types.ts'
+
+/** A sentence with plural forms takes `count`, also where it does not show it. */
+type Counted<D> = {
+  readonly [K in keyof D]: D[K] extends { readonly other: infer Text extends string } ? `${Text}{count}` : D[K] & string
+}
+
+/** Longer lists of names are cut. */
+const MAX_NAMES = 3
+const MAX_SHORT_LABEL = 36
+
+export function countBy<T>(items: Iterable<T>, keyOf: (item: T) => string): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>()
+  for (const item of items) counts.set(keyOf(item), (counts.get(keyOf(item)) ?? 0) + 1)
+  return counts
+}
+
+export function unique<T>(items: Iterable<T>): T[] {
+  return [...new Set(items)]
+}
+
+export function ownerOf({ framework, id }: Workload): Owner {
+  return { framework, app: id === '' ? null : id }
+}
+
+const collator = new Intl.Collator('en', { numeric: true })
+
+export class Phrases {
+  readonly words: Formats
+  readonly t: Say<Counted<typeof CHAPTERS_TEXTS.en>>
+  private readonly texts: Readonly<Record<string, Sentence | undefined>>
+
+  constructor(words: Formats) {
+    this.words = words
+    this.texts = CHAPTERS_TEXTS[words.lang]
+    this.t = (key, ...[params]) => this.say(key, params ?? {})
+  }
+
+  /** For keys that are made from data; empty if there is no such text. */
+  say(key: string, params: Params = {}): string {
+    const sentence = this.texts[key]
+    return sentence === undefined ? '' : this.words.say(sentence, params)
+  }
+
+  /** A label as a sentence. Names keep their case. */
+  sentence(label: string): string {
+    const text = label.replace(/^(?:the|a|an|its?|no|one) /, (word) => word.charAt(0).toUpperCase() + word.slice(1))
+    return /[.?!。？！]”?$/.test(text) ? text : this.t('sentence', { text })
+  }
+
+  caption(headline: string, ...sentences: readonly (string | false)[]): Caption {
+    return { headline: this.sentence(headline), sentences: sentences.filter((one): one is string => Boolean(one)) }
+  }
+
+  short(label: string): string {
+    return label.length <= MAX_SHORT_LABEL ? label : `${label.slice(0, MAX_SHORT_LABEL - 1).trimEnd()}…`
+  }
+
+  framework(id: string): string {
+    return frameworkName(id)
+  }
+
+  /** An app or a process by its id; other tasks by their framework. */
+  name({ id, framework }: Workload): string {
+    return id || frameworkName(framework)
+  }
+
+  /** `/web × 3`, or the ids of a batch scheduler's tasks. */
+  tasks(tasks: readonly Task[]): string {
+    const counts = countBy(
+      unique(tasks),
+      ({ id, workload }) => workload.id || (tasks.length > 1 ? id.replace(/-\d+$/, '') : id),
+    )
+    const names = [...counts].map(([name, count]) =>
+      count > 1
+        ? `${name} × ${this.words.number(count)}`
+        : (tasks.find(({ id, workload }) => !workload.id && id.startsWith(`${name}-`))?.id ?? name),
+    )
+    return this.cut(names)
+  }
+
+  /** `a, b, c and 4 more` */
+  cut(items: readonly string[]): string {
+    if (items.length <= MAX_NAMES + 1) return this.words.series(items)
+    return this.t('more', { some: this.words.series(items.slice(0, MAX_NAMES)), count: items.length - MAX_NAMES })
+  }
+
+  /** Up to three names, or else their number. */
+  names(ids: readonly string[], kind: 'agents' | 'frameworks'): string {
+    const all = unique(ids)
+    if (all.length > MAX_NAMES) return this.t(kind, { count: all.length })
+    return this.words.list(all.sort(collator.compare).map((id) => (kind === 'agents' ? id : frameworkName(id))))
+  }
+
+  agents(ids: readonly string[]): string {
+    return this.names(ids, 'agents')
+  }
+
+  /** `2 on agent-2, 1 on agent-3` */
+  places(tasks: readonly Task[]): string {
+    const counts = [...countBy(tasks, ({ agent }) => agent)].sort(([a], [b]) => collator.compare(a, b))
+    const unit = tasks[0]?.workload.id ? 'instances' : 'tasks'
+    if (counts.length > 1 && counts.length <= MAX_NAMES)
+      return this.words.series(counts.map(([where, count]) => this.t('onEach', { count, where })))
+    const where = this.agents(counts.map(([agent]) => agent))
+    return this.t('on', { what: this.t(unit, { count: tasks.length }), where })
+  }
+
+  /** One resource in its unit: `2 CPUs`, `512 MB`. */
+  amount(resource: string, value: number): string {
+    return /^(?:cpus|gpus|mem|disk)$/.test(resource)
+      ? roomText(this.words, `${resource}:${value}`)
+      : `${this.words.number(value)} ${resource}`
+  }
+
+  /** The CPUs, memory and GPUs in the sum of resource texts. */
+  room(texts: readonly string[]): string {
+    const sums = new Map<string, number>()
+    for (const [text, times] of countBy(texts, (one) => one.replace(/;?ports[^;]*/g, '')))
+      for (const [name, milli] of quantities(resourcesOf(text))) sums.set(name, (sums.get(name) ?? 0) + milli * times)
+    const amounts = ['cpus', 'mem', 'gpus'].flatMap((name) =>
+      name === 'cpus' || sums.get(name) ? [this.amount(name, (sums.get(name) ?? 0) / 1000)] : [],
+    )
+    return this.words.series(amounts)
+  }
+
+  /** A duration or a moment, rounded as people say it. */
+  time(ms: number): string {
+    return this.words.duration(ms < 1000 ? ms : Math.round(ms / 100) * 100)
+  }
+
+  /** A moment of the run, always in seconds. */
+  moment(ms: number): string {
+    return this.t('seconds', { n: this.words.number(ms / 1000, 1) })
+  }
+
+  percent(share: number): string {
+    return this.t('percent', { n: this.words.number(share * 100, share > 0 && share < 0.1 ? 1 : 0) })
+  }
+}

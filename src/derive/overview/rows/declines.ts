@@ -1,0 +1,116 @@
+/** Why a scheduler declines offers, and when the next ones are due. */
+import type { MessageBodies } from '#model/messages/bodies.ts'
+import type { Misfit } from '#model/questions.ts'
+import { resourcesOf } from '#model/resources.ts'
+import type { AppPoint } from '#model/trace/series.ts'
+import { type Demand, misfitsOf } from '../../why/demand.ts'
+import { type Context, seriesOf, tallyAt } from '../context.ts'
+import { countBy } from '../phrases.ts'
+import { demandAt, offersOf } from '../scan/offers.ts'
+import type { Offered, Round, Workload } from '../scan/types.ts'
+
+/** Mesos' filter if a DECLINE names none. */
+const DEFAULT_REFUSE_S = 5
+const NOWHERE = { site: { hostname: '', attributes: {}, region: null, zone: null }, placed: [], mastersRegion: null }
+
+export const SHORT_OF: Readonly<Record<string, string>> = {
+  InsufficientCpus: 'cpus',
+  InsufficientMemory: 'mem',
+  InsufficientDisk: 'disk',
+  InsufficientGpus: 'gpus',
+}
+
+export interface Declined extends Omit<Misfit, 'reason'> {
+  readonly agent: string
+  /** One of Marathon's reasons, `placed`, `idle` or `other`. */
+  readonly reason: string
+}
+
+function bodyOf({ ledger }: Context, decline: number): MessageBodies['DECLINE'] {
+  return ledger.trace.body(decline) as MessageBodies['DECLINE']
+}
+
+export function refuseMs(context: Context, decline: number): number {
+  return (bodyOf(context, decline).filters?.refuseSeconds ?? DEFAULT_REFUSE_S) * 1000
+}
+
+/** The offers that these DECLINEs of a round answer. */
+export function declinedOffers(context: Context, round: Round, declines: readonly number[]): readonly Offered[] {
+  const offers = offersOf(context.ledger.trace, round)
+  if (declines.length === offers.length) return offers
+  const ids = new Set(declines.flatMap((decline) => bodyOf(context, decline).offerIds))
+  return offers.filter(({ id }) => ids.has(id))
+}
+
+/** The workload for which a framework looked at a round: its first that lacks instances. */
+export function waitingAt({ ledger }: Context, { framework, sent }: Round): Workload | null {
+  const all = [
+    ...(ledger.jobs.get(framework) ?? []),
+    ...[...ledger.apps.values()].filter((app) => app.framework === framework),
+  ]
+  const lacks = (workload: Workload): boolean => {
+    const { wanted, running, changing } = tallyAt(ledger, workload, sent)
+    return (
+      (workload.id !== '' || (workload.thread?.first ?? Infinity) <= sent) &&
+      running.length + changing.length < (wanted ?? 0)
+    )
+  }
+  return all.find(lacks) ?? null
+}
+
+function misfitOf(demand: Demand | null, { resources }: Offered): Misfit | undefined {
+  return demand
+    ? misfitsOf({ ...demand, constraints: [], staysInRegion: false }, resourcesOf(resources), NOWHERE)[0]
+    : undefined
+}
+
+/** The reason for each declined offer: Marathon's own where its queue still has it, else the first that the amounts show. */
+export function reasonsOf(
+  context: Context,
+  workload: Workload | null,
+  round: Round,
+  declines: readonly number[],
+): readonly Declined[] {
+  const { ledger, cursor } = context
+  const offers = declinedOffers(context, round, declines)
+  if (!workload) return offers.map(({ agent }) => ({ agent, reason: 'idle' }))
+  const series = seriesOf(ledger, workload)
+  const k = series ? ledger.trace.pointAt(series, declines[0] as number) : -1
+  const point = series && k >= 0 ? (ledger.trace.pointBody(series, k) as AppPoint | null) : null
+  const said = new Map(point?.offers?.map(({ offer, reasons }) => [offer, reasons[0]]))
+  const demand = demandAt(ledger, workload, round.sent)
+  const launched = workload.tasks.findLast(
+    ({ accepted }) => accepted > round.sent && accepted <= cursor && round.accepts.includes(accepted),
+  )
+  const isPlaced = point
+    ? (point.unmatched ?? point.queued) === 0
+    : launched !== undefined && demandAt(ledger, workload, launched.accepted) === null
+  const isConstrained =
+    (demand?.constraints.length ?? 0) > 0 && (declines.at(-1) as number) < (launched?.accepted ?? -1)
+  const other = isConstrained ? 'UnfulfilledConstraint' : isPlaced ? 'placed' : 'other'
+  return offers.map((offer) => ({
+    agent: offer.agent,
+    ...(said.get(offer.id) ?? misfitOf(demand, offer) ?? { reason: other }),
+  }))
+}
+
+/** `it offers 1 CPU, /api needs 2`, for offers with the same reason. */
+export function reasonText({ phrases }: Context, name: string, all: readonly Declined[]): string {
+  const { reason = 'other', needed = '' } = all[0] ?? {}
+  const resource = SHORT_OF[reason]
+  const count = all.length
+  if (resource === undefined) return phrases.say(`no.${reason}`, { name, count }) || phrases.t('no.other', { name })
+  const most = all.reduce((best, { offered }) => Math.max(best, Number(offered ?? 0)), 0)
+  return phrases.t('no.short', {
+    name,
+    count,
+    offered: phrases.amount(resource, most),
+    needed: phrases.amount(resource, Number(needed)),
+  })
+}
+
+/** The declined offers by reason, the most frequent first. */
+export function byReason(all: readonly Declined[]): readonly (readonly Declined[])[] {
+  const counts = [...countBy(all, ({ reason }) => reason)].sort((a, b) => b[1] - a[1])
+  return counts.map(([reason]) => all.filter((one) => one.reason === reason))
+}

@@ -1,0 +1,45 @@
+/** What a status update says about a task, in words. */
+import type { TaskStatus } from '#model/messages/objects.ts'
+import type { Context } from '../context.ts'
+import type { Status, Task } from '../scan/types.ts'
+
+interface Body {
+  readonly update?: { readonly status: TaskStatus }
+  readonly status?: TaskStatus
+}
+
+export function statusOf({ ledger }: Context, { messages }: Status): TaskStatus {
+  const { update, status } = ledger.trace.body(messages[0] as number) as Body
+  return (update?.status ?? status) as TaskStatus
+}
+
+/** `running`, `lost` */
+export function stateText({ phrases }: Context, state: string): string {
+  return phrases.say(`state.${state}`) || state
+}
+
+/** Why a task ended: `exited with code 1`; empty if its state says it all. */
+export function causeText(context: Context, task: Task, status: Status): string {
+  const { phrases } = context
+  const { state, reason = '', message = '' } = statusOf(context, status)
+  if (state === 'TASK_KILLED' && status.isFailure) return phrases.t('end.health')
+  const known = /Failed to fetch/.test(message)
+    ? phrases.t('end.fetch')
+    : task.image !== null && /Failed to launch container.*(?:pull|manifest|image)/is.test(message)
+      ? phrases.t('end.pull', { image: task.image })
+      : phrases.say(`end.${reason.replace('_AGENT_', '_SLAVE_')}`)
+  if (known !== '') return known
+  const code = /exited with status (\d+)/.exec(message)?.[1]
+  if (code !== undefined && state !== 'TASK_KILLED') return phrases.t('end.exit', { code })
+  return /^TASK_(?:FAILED|ERROR|LOST|DROPPED)$/.test(state) && !message.includes(task.id)
+    ? (message.split('\n')[0] ?? '')
+    : ''
+}
+
+/** The state, reason and message as Mesos sends them. */
+export function quoted(context: Context, status: Status): string {
+  const { state, reason, message } = statusOf(context, status)
+  const what = reason ? `${state} (${reason})` : state
+  const text = message?.split('\n')[0]
+  return text ? context.phrases.t('mesos.message', { what, message: text }) : context.phrases.t('mesos.state', { what })
+}

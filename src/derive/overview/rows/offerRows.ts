@@ -1,0 +1,146 @@
+/** Texts of the rows about offers: the wait for them, the allocator's order, the offers, and declines. */
+import { orderAt } from '../../drf/order.ts'
+import { whyText } from '../../text/whyText.ts'
+import { explainAt, firstAt } from '../context.ts'
+import { shortWhy } from '../lines/why.ts'
+import { offersOf } from '../scan/offers.ts'
+import type { Offered, Round, Workload } from '../scan/types.ts'
+import { byReason, reasonsOf, reasonText, refuseMs, waitingAt } from './declines.ts'
+import type { Draft, RowContext } from './draft.ts'
+import { entriesOf, grantsOf, orderOf, verdictOf } from './shares.ts'
+
+/** Larger rounds among competing frameworks have one row for all agents. */
+const MAX_GRANT_ROWS = 24
+/** Offers are listed in a caption up to this number. */
+const MAX_LISTED = 4
+
+function roundsOf({ plan }: RowContext): readonly Round[] {
+  return plan.events.flatMap(({ round }) => round ?? [])
+}
+
+function offerDraft(context: RowContext, framework: string, offers: readonly Offered[]): Draft {
+  const { phrases, thread } = context
+  const agents = offers.map(({ agent }) => agent)
+  const amount = phrases.room(offers.map(({ resources }) => resources))
+  const params = {
+    scheduler: phrases.framework(framework),
+    agents: phrases.agents(agents),
+    amount,
+    count: offers.length,
+  }
+  const each = offers
+    .slice(0, MAX_LISTED)
+    .map(({ agent, resources }) => phrases.t('offer.each', { agent, amount: phrases.room([resources]) }))
+  const listed = offers.length > 1 && offers.length <= MAX_LISTED && each.join(phrases.words.gap)
+  const caption = phrases.caption(
+    phrases.t('head.offer', params),
+    listed,
+    phrases.t(thread.workload ? 'tell.offer' : 'tell.firstOffer'),
+  )
+  return { label: phrases.t('row.offer', params), shortLabel: phrases.t('short.offer', params), caption, agents }
+}
+
+/** One row, or among competing frameworks one for each agent, since the allocator sorts again for each. */
+export function offerRows(context: RowContext): readonly Draft[] {
+  const { ledger, phrases, thread } = context
+  const round = context.first.round as Round
+  const offers = roundsOf(context).flatMap((one) => offersOf(ledger.trace, one))
+  const grants = round.allocation < 0 ? [] : grantsOf(context, round)
+  const isSplit = !thread.workload && thread.origin !== 'idle' && grants.length <= MAX_GRANT_ROWS
+  const orders = (isSplit ? grants : grants.slice(0, 1)).flatMap(
+    (index) => orderAt(ledger.trace, round.allocation, index) ?? [],
+  )
+  const rows = orders.flatMap((order): Draft[] => {
+    const { agent, resources, stage } = order.grant
+    const isOffered = offers.some((offer) => offer.agent === agent)
+    if (isSplit && !isOffered) return []
+    const draft = offerDraft(context, round.framework, isSplit ? [{ id: '', agent, resources }] : offers)
+    const { clause, sentences } = verdictOf(context, order)
+    const caption = { headline: draft.caption.headline, sentences: [phrases.sentence(clause), ...sentences] }
+    return [{ ...draft, caption, allocation: round.allocation, stage, order: entriesOf(order) }]
+  })
+  return rows.length > 0 ? rows : [offerDraft(context, round.framework, offers)]
+}
+
+function decline(context: RowContext): Draft {
+  const { phrases, plan, thread, first } = context
+  const round = first.round as Round
+  const workload = thread.workload ?? waitingAt(context, round)
+  const scheduler = phrases.framework(round.framework)
+  const name = workload ? phrases.name(workload) : scheduler
+  const all = plan.events.flatMap((event) => reasonsOf(context, workload, event.round as Round, event.messages))
+  const groups = byReason(all)
+  const agents = all.map(({ agent }) => agent)
+  const briefs = groups.map(([one]) => phrases.say(`lack.${one?.reason}`) || phrases.t('lack.other'))
+  const reason = groups.length === 1 ? reasonText(context, name, all) : phrases.words.series(briefs)
+  const params = { scheduler, agents: phrases.agents(agents), reason }
+  const details = groups.map((group) =>
+    phrases.sentence(
+      phrases.agents(group.map(({ agent }) => agent)) + phrases.words.colon + reasonText(context, name, group),
+    ),
+  )
+  const ms = refuseMs(context, first.at)
+  const filter = ms > 0 ? phrases.t('tell.filter', { scheduler, time: phrases.time(ms) }) : phrases.t('tell.noFilter')
+  const caption = phrases.caption(phrases.t('head.decline', params), ...(groups.length > 1 ? details : []), filter)
+  const shortLabel = phrases.t('short.decline', { reason: briefs[0] ?? '' })
+  return { label: phrases.t('row.decline', params), shortLabel, caption, agents }
+}
+
+function compared(context: RowContext): Draft {
+  const { phrases } = context
+  const round = context.first.round as Round
+  const order = orderOf(context, round)
+  const { clause = '', figures = '', sentences = [] } = order ? verdictOf(context, order) : {}
+  const caption = phrases.caption(clause, ...sentences)
+  return { label: phrases.t('row.compare', { figures }), shortLabel: figures, caption, lane: 'master' }
+}
+
+/** A wait of a workload: for the next allocation round, or for the cause that `explain` finds. */
+function wait(context: RowContext): Draft {
+  const { phrases, ledger, first, thread, plan } = context
+  const workload = thread.workload as Workload
+  const ms = ledger.ms(first.at) - ledger.ms(first.since as number)
+  const interval = ledger.scenario.master.allocationIntervalMs
+  const name = phrases.name(workload)
+  if (plan.kind === 'round' && ms <= interval * 1.1) {
+    const label = phrases.t('row.round', { time: phrases.time(ms) })
+    const headline = phrases.t('head.round', { name, time: phrases.time(ms) })
+    return {
+      label,
+      caption: phrases.caption(headline, phrases.t('tell.round', { time: phrases.time(interval) })),
+      lane: 'master',
+    }
+  }
+  const ordinal = plan.kind === 'wait' ? first.at : Math.min(first.at, firstAt(ledger, ledger.ms(first.at) - ms / 2))
+  const found = explainAt(ledger, workload, ordinal)
+  const why = shortWhy(phrases, found, workload)
+  const label =
+    plan.kind === 'wait' ? phrases.t('row.wait', { why }) : phrases.t('row.waited', { why, time: phrases.time(ms) })
+  const sentence = found.why !== null && whyText(phrases.words, found.why, found.facts, workload.framework)
+  return {
+    label,
+    caption: phrases.caption(phrases.t('line.waiting', { name, why }), sentence),
+    lane: `framework:${workload.framework}`,
+  }
+}
+
+function kept({ phrases, first, ledger }: RowContext): Draft {
+  const { framework, sent } = first.round as Round
+  const label = phrases.t('row.kept', { scheduler: phrases.framework(framework), at: phrases.moment(ledger.ms(sent)) })
+  return { label, caption: phrases.caption(label, phrases.t('tell.kept')), lane: `framework:${framework}` }
+}
+
+function timeout({ phrases, first, plan }: RowContext): Draft {
+  const count = plan.events.reduce((sum, { messages }) => sum + messages.length, 0)
+  const label = phrases.t('row.rescind', { who: phrases.framework((first.round as Round).framework), count })
+  return { label, caption: phrases.caption(label, phrases.t('tell.rescind')) }
+}
+
+export const OFFER_ROWS: Readonly<Record<string, (context: RowContext) => Draft>> = {
+  decline,
+  compare: compared,
+  round: wait,
+  wait,
+  kept,
+  timeout,
+}

@@ -1,0 +1,165 @@
+/** The rows of a chapter at a record, with their arrows and texts. */
+import type { Hop, Owner, Row } from '../chapter.ts'
+import { type Context, eventsUntil, until } from '../context.ts'
+import { ownerOf, unique } from '../phrases.ts'
+import type { Event, Thread } from '../scan/types.ts'
+import { CLUSTER_ROWS, clusterRow, laneOf } from './clusterRows.ts'
+import { refuseMs } from './declines.ts'
+import type { Draft, RowContext } from './draft.ts'
+import { OFFER_ROWS, offerRows } from './offerRows.ts'
+import { type Plan, plansAt, stopOf } from './plan.ts'
+import { delayOf, TASK_ROWS } from './taskRows.ts'
+
+const DRAFTS = { ...TASK_ROWS, ...OFFER_ROWS, ...CLUSTER_ROWS }
+/** Delays of a crash loop that are listed. */
+const MAX_DELAYS = 4
+
+/** One arrow for each pair of lanes; it has arrived when all its messages have. */
+function hopsOf(context: Context, thread: Thread, { kind, events }: Plan): readonly Hop[] {
+  const { ledger, cursor } = context
+  const { trace } = ledger
+  const hops = new Map<string, Hop>()
+  const lanes = new Map<number, ReturnType<typeof laneOf>>()
+  const lane = (name: number) =>
+    lanes.get(name) ?? (lanes.set(name, laneOf(context, trace.text(name))).get(name) as Hop['from'])
+  for (const sent of kind === 'failedAgain' ? [] : events.flatMap(({ messages }) => until(messages, cursor))) {
+    const [from, to] = [lane(trace.from[sent] as number), lane(trace.to[sent] as number)]
+    const end = trace.fate[sent] as number
+    const own = end < 0 || end > cursor ? 'sent' : trace.typeOf(end) === 'lost' ? 'lost' : 'arrived'
+    const before = hops.get(`${from} ${to}`)?.fate
+    const fate = before === undefined || before === 'arrived' || own === 'sent' ? own : before
+    const step = kind === 'offer' && thread.origin !== 'start' ? 5 : trace.stepOf(sent)
+    hops.set(`${from} ${to}`, {
+      from,
+      to,
+      step: step === 0 || /^(?:lost|late|doubled)$/.test(kind) ? null : step,
+      fate,
+    })
+  }
+  return [...hops.values()]
+}
+
+/** `failed 5 times; delays: 1 s, 1.2 s, 1.3 s`, and the time of the next launch. */
+export function retriesText(context: Context, thread: Thread): string {
+  const { phrases, cursor, ledger } = context
+  const timers = eventsUntil(thread.events, cursor).filter(({ kind }) => kind === 'backoff')
+  const isLastOfBurst = ({ at }: Event, k: number): boolean =>
+    ledger.ms(timers[k + 1]?.at ?? at) >= (ledger.trace.due[at] as number) || k === timers.length - 1
+  const delays = timers.filter(isLastOfBurst).map(({ at }) => phrases.time(delayOf(context, at)))
+  const shown = delays.length <= MAX_DELAYS ? delays : [...delays.slice(0, MAX_DELAYS - 1), `… ${delays.at(-1)}`]
+  const count = eventsUntil(thread.failures, cursor).length
+  if (delays.length === 0) return phrases.t('repeat.failures', { count })
+  return phrases.t('repeat.retries', { count, delays: phrases.words.series(shown) })
+}
+
+function repeatOf(context: Context, thread: Thread, plan: Plan, plans: readonly Plan[]): Row['repeat'] {
+  const { phrases, ledger, cursor } = context
+  if (plan.fold === null) return null
+  if (plan.fold === 'retries')
+    return {
+      id: `${thread.id}/retries`,
+      count: eventsUntil(thread.failures, cursor).length,
+      label: retriesText(context, thread),
+    }
+  if (plan.fold === 'more') {
+    const count = plan.folded.length
+    return { id: `${thread.id}/${plan.id}`, count: count + 1, label: phrases.t('repeat.more', { count }) }
+  }
+  const round = plan.events[0]?.round
+  const offer =
+    plans.find(({ kind, events }) => kind === 'offer' && events.some((event) => event.round === round)) ?? plan
+  const count = offer.folded.length + 1
+  const declines = until(offer.folded.at(-1)?.round?.declines ?? [], cursor)
+  const last = declines.at(-1)
+  const due = last === undefined ? 0 : ledger.ms(last) + refuseMs(context, last)
+  const isDue =
+    due > ledger.ms(cursor) &&
+    thread.workload !== null &&
+    thread.events.findLast(({ at }) => at <= cursor)?.kind === 'offer' &&
+    cursor < thread.closed
+  const label = isDue
+    ? phrases.t('repeat.due', { count, at: phrases.moment(due) })
+    : phrases.t('repeat.times', { count })
+  return { id: `${thread.id}/${offer.id}`, count, label }
+}
+
+function ownerOfRow({ thread, tasks, first, plan }: RowContext): Owner | null {
+  const [task] = tasks
+  if (task)
+    return tasks.every(({ workload }) => workload === task.workload)
+      ? ownerOf(task.workload)
+      : { framework: task.workload.framework, app: null }
+  if (thread.workload) return /^(?:offer|decline|round|timeout)$/.test(plan.kind) ? null : ownerOf(thread.workload)
+  return first.round && first.round.allocation >= 0 ? { framework: first.round.framework, app: null } : null
+}
+
+function recordsOf({ events, folded }: Plan, cursor: number): readonly number[] {
+  const own = ({ at, messages, kind, round }: Event): readonly number[] => {
+    if (round && (kind === 'compare' || kind === 'kept')) return [kind === 'kept' ? round.sent : round.allocation]
+    return messages.length > 0 ? until(messages, cursor) : [at]
+  }
+  return unique([...events, ...folded].flatMap(own)).sort((a, b) => a - b)
+}
+
+function rowsOfPlan(
+  context: Context,
+  thread: Thread,
+  plan: Plan,
+  plans: readonly Plan[],
+  stop: number,
+): readonly Row[] {
+  const { phrases, cursor } = context
+  const tasks = unique(plan.events.flatMap(({ task }) => task ?? []))
+  const own: RowContext = { ...context, thread, plan, tasks, first: plan.events[0] as Event }
+  const drafts: readonly Draft[] = plan.kind === 'offer' ? offerRows(own) : [(DRAFTS[plan.kind] ?? clusterRow)(own)]
+  const hops = hopsOf(context, thread, plan)
+  const isLost = hops.some(({ fate }) => fate === 'lost')
+  const shape =
+    hops.length === 0 ? 'note' : plan.kind === 'decline' ? 'decline' : own.first.status ? 'status' : 'message'
+  const common = { shape, hops, stop, owner: ownerOfRow(own), tasks: tasks.map(({ id }) => id) } as const
+  const more = { records: recordsOf(plan, cursor), repeat: repeatOf(context, thread, plan, plans) }
+  return drafts.map(({ shortLabel, lane = 'master', isTrouble = false, agents, caption, ...draft }, k) => ({
+    ...common,
+    ...more,
+    ...draft,
+    id: `${thread.id}/${plan.id}${k === drafts.length - 1 ? '' : `/${k}`}`,
+    shortLabel: phrases.short(shortLabel || draft.label),
+    lane: shape === 'note' ? lane : null,
+    isTrouble: isTrouble || isLost,
+    agents: unique(agents ?? tasks.map(({ agent }) => agent)),
+    caption:
+      isLost && !/^(?:lost|ping|probe)$/.test(plan.kind)
+        ? { ...caption, sentences: [phrases.t('tell.neverArrives'), ...caption.sentences] }
+        : caption,
+  }))
+}
+
+/** Leaves off the numbers of steps before the status updates that would look out of order. */
+function inOrder(rows: readonly Row[], thread: Thread): readonly Row[] {
+  let highest = 0
+  return rows.map((row) => {
+    const step = row.hops[0]?.step ?? null
+    const isLaunch = thread.workload !== null || thread.origin === 'start' || thread.kind === 'offer'
+    if (step === null || (step >= 9 && isLaunch && highest > 0)) return row
+    const isNumbered = isLaunch && step < 9 && step >= highest
+    if (isNumbered) highest = step
+    return isNumbered ? row : { ...row, hops: row.hops.map((hop) => ({ ...hop, step: null })) }
+  })
+}
+
+/** `stops` has the stop of each row as far as the trace reaches: a row that will merge more is not complete yet. */
+export function rowsAt(context: Context, thread: Thread, stops: ReadonlyMap<string, number>): readonly Row[] {
+  const { ledger, cursor } = context
+  const plans = plansAt(ledger, thread, cursor)
+  const stopAt = (plan: Plan): number => {
+    const stop = stops.get(plan.id) ?? stopOf(ledger, plan)
+    return stop <= cursor ? stop : Infinity
+  }
+  const sorted = plans
+    .map((plan) => ({ plan, stop: stopAt(plan) }))
+    .sort((a, b) => (a.stop === b.stop ? 0 : a.stop - b.stop))
+  return inOrder(
+    sorted.flatMap(({ plan, stop }) => rowsOfPlan(context, thread, plan, plans, stop)),
+    thread,
+  )
+}

@@ -1,0 +1,102 @@
+/** Why a framework gets an offer before the others, in words. */
+import type { AllocationRecord } from '#model/trace/records.ts'
+import { compare, type Contender, type GrantOrder, orderAt, type Place } from '../../drf/order.ts'
+import { roundAt } from '../../drf/round.ts'
+import type { OrderEntry } from '../chapter.ts'
+import type { Context } from '../context.ts'
+import type { Round } from '../scan/types.ts'
+
+const IDLE = /^(?:Suppressed|Inactive)$/
+
+export function entriesOf({ entries }: GrantOrder): readonly OrderEntry[] {
+  return entries
+    .filter(({ skipped }) => !IDLE.test(skipped ?? ''))
+    .map(({ framework, role, weight, share }) => ({ framework, role, weight, share }))
+}
+
+/** The indexes of an allocation's grants to the framework of a round, in the order in which they were made. */
+export function grantsOf({ ledger }: Context, { allocation, framework }: Round): readonly number[] {
+  const run = roundAt(ledger.trace, allocation)
+  const grants: AllocationRecord['grants'] = run?.record.grants ?? []
+  const own = [...grants.keys()].filter((index) => grants[index]?.framework === framework)
+  return own.sort((a, b) => (run?.sorters.turns[a] ?? 0) - (run?.sorters.turns[b] ?? 0))
+}
+
+export function orderOf(context: Context, round: Round): GrantOrder | null {
+  return orderAt(context.ledger.trace, round.allocation, grantsOf(context, round)[0] ?? -1)
+}
+
+export interface Verdict {
+  /** `cpu-hungry has the lower share (33 % < 44 %)` */
+  readonly clause: string
+  /** `33 % < 44 %` */
+  readonly figures: string
+  readonly sentences: readonly string[]
+}
+
+function figure({ phrases }: Context, { share, weight }: Contender, isWeighted: boolean): string {
+  return isWeighted ? `${phrases.percent(share)} ÷ ${phrases.words.number(weight)}` : phrases.percent(share)
+}
+
+/** `X holds 33 % of the CPUs and 6 % of the memory: CPUs are its dominant resource.` */
+function holding({ phrases }: Context, { kind, name, dominant, amounts }: Contender, place: Place): string {
+  const isOwn =
+    kind === 'framework' || place.levels.at(-1)?.share === place.levels.find((level) => level.name === name)?.share
+  const who = isOwn ? phrases.framework(place.framework) : phrases.t('role', { name })
+  if (dominant === null) return phrases.t('share.nothing', { who })
+  const resourceName = (resource: string): string => phrases.say(`resource.${resource}`) || resource
+  const parts = amounts
+    .filter(({ resource, held }) => resource === dominant || (held > 0 && /^(?:cpus|mem)$/.test(resource)))
+    .map(({ resource, held, total }) =>
+      phrases.t('share.part', { share: phrases.percent(held / total), resource: resourceName(resource) }),
+    )
+  return phrases.t('share.holds', { who, parts: phrases.words.list(parts), resource: resourceName(dominant) })
+}
+
+export function verdictOf(context: Context, { entries, winner, grant }: GrantOrder): Verdict {
+  const { phrases } = context
+  const place = entries[winner] as Place
+  const who = phrases.framework(place.framework)
+  const isRival = ({ framework, skipped }: Place): boolean => framework !== place.framework && !IDLE.test(skipped ?? '')
+  const ahead = entries.slice(0, winner).filter(isRival)
+  const rival = entries.slice(winner + 1).find(isRival)
+  const skips = ahead.slice(0, 2).map(({ framework, skipped }) =>
+    phrases.t('share.skipped', {
+      other: phrases.framework(framework),
+      reason: phrases.say(`skip.${skipped}`) || phrases.t('skip.other'),
+    }),
+  )
+  if (grant.stage === 1)
+    return {
+      clause: phrases.t('share.quota', { who, role: grant.role }),
+      figures: phrases.t('share.quotaFirst'),
+      sentences: [phrases.t('tell.quota')],
+    }
+  if (ahead.length > 0 || !rival) {
+    const others = phrases.names(
+      ahead.map(({ framework }) => framework),
+      'frameworks',
+    )
+    const clause =
+      ahead.length > 0
+        ? phrases.say('share.next', { who, others, count: ahead.length })
+        : phrases.t('share.alone', { who })
+    return {
+      clause,
+      figures: phrases.t('share.isNext', { who }),
+      sentences: [...skips, holding(context, place.levels.at(-1) as Contender, place)],
+    }
+  }
+  const { by, first, second } = compare(place, rival)
+  const isWeighted = first.weight !== second.weight
+  const figures = `${figure(context, first, isWeighted)} ${by === 'share' ? '<' : '='} ${figure(context, second, isWeighted)}`
+  const params = { who, figures, other: phrases.framework(rival.framework), own: first.count, others: second.count }
+  const tie = by === 'name' ? (first.kind === 'role' ? 'roleName' : 'frameworkId') : by
+  const rule = phrases.t(isWeighted ? 'tell.weighted' : 'tell.drf')
+  const sentences = [
+    holding(context, first, place),
+    holding(context, second, rival),
+    by === 'share' ? rule : phrases.say(`tell.tie.${tie}`, params),
+  ]
+  return { clause: phrases.say(`share.by.${tie}`, params), figures, sentences }
+}

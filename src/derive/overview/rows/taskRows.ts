@@ -1,0 +1,157 @@
+/** Texts of the rows about tasks: launches, status updates, kills and failures. */
+import { isTerminal } from '#model/taskState.ts'
+import { eventsUntil, until } from '../context.ts'
+import type { Status, Task } from '../scan/types.ts'
+import type { Draft, RowContext } from './draft.ts'
+import { causeText, quoted, stateText } from './endings.ts'
+
+function placesOf({ phrases, tasks, plan }: RowContext) {
+  const scheduler = phrases.framework(tasks[0]?.workload.framework ?? '')
+  const agents = phrases.agents(tasks.map(({ agent }) => agent))
+  return { what: phrases.tasks(tasks), agents, scheduler, count: tasks.length, kind: plan.kind }
+}
+
+/** A row whose label, headline and explanation need only the tasks and their agents. */
+function plain(context: RowContext, more: Partial<Draft> = {}): Draft {
+  const { phrases } = context
+  const places = placesOf(context)
+  const label = phrases.say(`row.${places.kind}`, places)
+  const headline = phrases.say(`head.${places.kind}`, places) || label
+  const caption = phrases.caption(headline, phrases.say(`tell.${places.kind}`, places))
+  return { label, shortLabel: phrases.say(`short.${places.kind}`, places), caption, ...more }
+}
+
+function accept(context: RowContext): Draft {
+  const { phrases, tasks, ledger, thread, first } = context
+  const places = placesOf(context)
+  const resources = tasks.map((task) => task.resources)
+  const firstApp = ledger.threads.find(
+    ({ workload, events }) =>
+      workload?.kind === 'app' && events.some(({ kind, at }) => kind === 'accept' && at <= first.at),
+  )
+  const isFirst = thread === firstApp && thread.events.find(({ kind }) => kind === 'accept') === first
+  return plain(context, {
+    caption: phrases.caption(
+      phrases.t('head.accept', places),
+      phrases.t('tell.accept', { amount: phrases.room(resources), places: phrases.places(tasks) }),
+      isFirst && phrases.t('tell.instance'),
+    ),
+  })
+}
+
+/** An agent pulls an image or fetches files: with the time that it took, once the tasks have moved on. */
+function pull(context: RowContext): Draft {
+  const { phrases, ledger, thread, tasks, first, cursor, plan } = context
+  const next = eventsUntil(thread.events, cursor).filter(
+    ({ at, task, kind }) => at > first.at && task && kind !== plan.kind && kind !== 'launch' && tasks.includes(task),
+  )
+  const places = {
+    ...placesOf(context),
+    image: tasks[0]?.image ?? '',
+    count: new Set(tasks.map(({ agent }) => agent)).size,
+  }
+  const isOver = new Set(next.map(({ task }) => task)).size === tasks.length
+  const ends = [
+    ...new Map(next.toReversed().map(({ task, at }) => [task, ledger.ms(at) - ledger.ms(first.at)])).values(),
+  ]
+  const label = phrases.say(`row.${plan.kind}`, places)
+  const [least, most] = [phrases.time(Math.min(...ends)), phrases.time(Math.max(...ends))]
+  const time = least === most ? most : phrases.t('range', { least, most })
+  const caption = phrases.caption(label, phrases.say(`tell.${plan.kind}`))
+  return { label: isOver ? label + phrases.words.colon + time : label, caption, lane: 'agents' }
+}
+
+function status(context: RowContext): Draft {
+  const { phrases, first, tasks, plan } = context
+  const update = first.status as Status
+  const { state } = update
+  const places = { ...placesOf(context), state: stateText(context, state) }
+  if (/^TASK_(?:STAGING|STARTING|RUNNING|KILLING)$/.test(state)) {
+    const isBack = context.ledger.trace.stepOf(first.at) === 11
+    const label = phrases.t(state === 'TASK_RUNNING' ? 'row.statusOn' : 'row.status', places)
+    const caption = phrases.caption(
+      phrases.t('head.status', places),
+      phrases.say(isBack ? 'tell.back' : `tell.${state}`, places),
+    )
+    return { label, shortLabel: phrases.t('row.status', places), caption }
+  }
+  const causes = new Set(
+    plan.events.slice(0, 20).map((event) => causeText(context, event.task as Task, event.status as Status)),
+  )
+  const cause = phrases.cut([...causes].filter((one) => one !== ''))
+  const brief = phrases.t('row.status', places)
+  const withCause = (text: string): string => (cause === '' ? text : text + phrases.words.colon + cause)
+  const isWanted = state === 'TASK_KILLED' && tasks.every(({ kill }) => (kill?.[0] ?? Infinity) < first.at)
+  const isTrouble = update.isFailure || !(isWanted || state === 'TASK_FINISHED')
+  const hint = phrases.say(`tell.${state}`, places) || (isTerminal(state) && phrases.t('tell.ended'))
+  const caption = phrases.caption(withCause(phrases.t('head.status', places)), quoted(context, update), hint)
+  return { label: withCause(brief), shortLabel: cause === '' || !isTrouble ? brief : cause, caption, isTrouble }
+}
+
+/** An update that repeats a state: resent, confirmed by the master, or with the result of a health check. */
+function again(context: RowContext): Draft {
+  const { phrases, first, plan, ledger } = context
+  const isSick = plan.kind === 'health' && ledger.trace.bodyText(first.at).includes('"healthy":false')
+  const kind = plan.kind === 'health' ? (isSick ? 'unhealthy' : 'healthy') : plan.kind
+  const places = { ...placesOf(context), state: stateText(context, (first.status as Status).state) }
+  const label = phrases.say(`row.${kind}`, places)
+  return { label, caption: phrases.caption(label, phrases.say(`tell.${kind}`, places)), isTrouble: isSick }
+}
+
+function failedAgain(context: RowContext): Draft {
+  const { phrases, first, thread, cursor } = context
+  const task = first.task as Task
+  const update = first.status as Status
+  const cause = causeText(context, task, update) || stateText(context, update.state)
+  const label = phrases.t('row.failedAgain', { name: phrases.name(task.workload), cause })
+  const delay = eventsUntil(thread.events, Math.min(cursor, task.accepted)).findLast(({ kind }) => kind === 'backoff')
+  const waited = delay && phrases.t('tell.failedAgain', { time: phrases.time(delayOf(context, delay.at)) })
+  const lane = `framework:${task.workload.framework}` as const
+  return { label, caption: phrases.caption(label, waited ?? false, quoted(context, update)), lane, isTrouble: true }
+}
+
+/** Length of the delay whose timer is armed at a record. */
+export function delayOf({ ledger }: Pick<RowContext, 'ledger'>, timer: number): number {
+  return (ledger.trace.due[timer] as number) - ledger.ms(timer)
+}
+
+function backoff(context: RowContext): Draft {
+  const { phrases, plan, thread } = context
+  const [timer = 0] = until(
+    plan.events.map(({ at }) => at),
+    context.cursor,
+  ).slice(-1)
+  const framework = thread.workload?.framework ?? ''
+  const label = phrases.t('row.backoff', {
+    scheduler: phrases.framework(framework),
+    time: phrases.time(delayOf(context, timer)),
+  })
+  return { label, caption: phrases.caption(label, phrases.t('tell.backoff')), lane: `framework:${framework}` }
+}
+
+const onScheduler = (isTrouble: boolean) => (context: RowContext) =>
+  plain(context, { lane: `framework:${context.tasks[0]?.workload.framework ?? ''}`, isTrouble })
+const onExecutor = (isTrouble: boolean) => (context: RowContext) => plain(context, { lane: 'executors', isTrouble })
+
+export const TASK_ROWS: Readonly<Record<string, (context: RowContext) => Draft>> = {
+  accept,
+  launch: plain,
+  start: plain,
+  kill: plain,
+  killAgain: (context) => plain(context, { isTrouble: true }),
+  pull,
+  fetch: pull,
+  status,
+  resend: again,
+  confirm: again,
+  health: again,
+  failedAgain,
+  backoff,
+  healthy: onScheduler(false),
+  unhealthy: onScheduler(true),
+  removedWith: (context) => plain(context, { lane: 'master', isTrouble: true }),
+  daemonStarts: onExecutor(false),
+  daemonStops: onExecutor(false),
+  processExits: onExecutor(true),
+  sigkill: onExecutor(true),
+}

@@ -1,0 +1,209 @@
+/** Events of the master, agents and frameworks. Each goes to the chapter of the newest action on its subject. */
+import { isTerminal } from '#model/taskState.ts'
+import { linkKey } from './actions.ts'
+import { frameworkOf, type Ledger } from './ledger.ts'
+import { listOf } from './requests.ts'
+import type { Thread } from './types.ts'
+
+/** Components that register within this time of the start, or of each other, share a chapter. */
+const TOGETHER_MS = 2500
+
+/** Whether the cluster is still starting: nothing else has happened yet. */
+export function isStarting(ledger: Ledger, i: number): boolean {
+  return ledger.ms(i) <= TOGETHER_MS || ledger.threads.every(({ origin }) => origin === 'start' || origin === 'idle')
+}
+
+function note(ledger: Ledger, thread: Thread | null, i: number, kind: string, subject: string): void {
+  if (!thread) return
+  const messages = ledger.trace.typeOf(i) === 'sent' ? [i] : []
+  const isBackground = thread.origin === 'start' && ledger.lastAction !== null && kind === 'suppress'
+  ledger.add(thread, { at: i, kind, messages, subject }, isBackground)
+  ledger.lastNoted = thread
+}
+
+function startOf(ledger: Ledger): Thread {
+  return ledger.threads[0] as Thread
+}
+
+function own(ledger: Ledger, i: number, origin: 'join' | 'leave', key: string): Thread {
+  const last = ledger.watchers.get(origin)
+  const isShared = origin === 'join' && last !== undefined && ledger.ms(i) - ledger.ms(last.first) <= TOGETHER_MS
+  const subject = key.slice(key.indexOf(':') + 1)
+  const thread = isShared ? last : ledger.open(i, { kind: origin === 'join' ? 'other' : 'fault', origin, subject })
+  ledger.watchers.set(origin, thread).set(key, thread)
+  return thread
+}
+
+/** The chapter of a registration. */
+function joined(ledger: Ledger, i: number, key: string): Thread {
+  const isEarly =
+    isStarting(ledger, i) || (startOf(ledger).kind === 'import' && ledger.idleMs(startOf(ledger), i) < 5000)
+  return ledger.watcher(key, 'master') ?? (isEarly ? startOf(ledger) : own(ledger, i, 'join', key))
+}
+
+/** The chapter that got an event at this very moment. */
+export function justNoted(ledger: Ledger, i: number): Thread | null {
+  const thread = ledger.lastNoted
+  return thread && ledger.idleMs(thread, i) === 0 ? thread : null
+}
+
+const AGENT_STATES: Readonly<Record<string, string>> = {
+  'registered.disconnected': 'agentDisconnected',
+  'registered.connected.active': 'agentBack',
+  'registered.connected.deactivated': 'agentDeactivated',
+  'registered.connected.draining': 'agentDraining',
+  'registered.connected.drained': 'agentDrained',
+  unreachable: 'agentUnreachable',
+  gone: 'agentGone',
+  removed: 'agentRemoved',
+}
+const FRAMEWORK_STATES: Readonly<Record<string, string>> = {
+  disconnected: 'frameworkDisconnected',
+  'connected.active': 'frameworkBack',
+  completed: 'frameworkRemoved',
+}
+export const CLUSTER_STATES = [...Object.keys(AGENT_STATES), ...Object.keys(FRAMEWORK_STATES), 'leading']
+
+function scanAgentState(ledger: Ledger, i: number, agent: string, before: string): void {
+  const kind = AGENT_STATES[ledger.to(i)]
+  if (kind === undefined || before === 'registering' || before === 'unknown') return
+  const key = `agent:${agent}`
+  const thread = ledger.watcher(key, 'master')
+  if (kind !== 'agentBack') note(ledger, thread ?? own(ledger, i, 'leave', key), i, kind, agent)
+  else note(ledger, thread, i, before.startsWith('registered.connected') ? 'agentActive' : kind, agent)
+}
+
+function scanFrameworkState(ledger: Ledger, i: number, framework: string, before: string): void {
+  const kind = FRAMEWORK_STATES[ledger.to(i)]
+  const key = `framework:${framework}`
+  if (kind === 'frameworkBack')
+    return note(ledger, before === 'absent' ? null : ledger.watcher(key, 'master'), i, kind, framework)
+  if (kind === undefined) return
+  const watcher = ledger.watcher(key, 'master')
+  const isCause = watcher !== null && (watcher.kind !== 'other' || watcher.action?.do === 'call')
+  note(ledger, isCause ? watcher : own(ledger, i, 'leave', key), i, kind, framework)
+}
+
+export function scanClusterState(ledger: Ledger, i: number): void {
+  const machine = ledger.from(i)
+  if (!machine.startsWith('master')) return
+  if (machine === 'master') return note(ledger, ledger.watcher('master'), i, 'masterLeads', 'master')
+  const [, kind, name] = /^master\/(agent|framework):([^~]+)/.exec(machine) ?? []
+  if (name === undefined) return
+  const before = ledger.trace.text(ledger.trace.link[i] as number)
+  if (kind === 'agent') scanAgentState(ledger, i, name, before)
+  else scanFrameworkState(ledger, i, name, before)
+}
+
+type Handler = (ledger: Ledger, i: number) => void
+
+function fromAgent(kind: string): Handler {
+  return (ledger, i) => note(ledger, joined(ledger, i, `agent:${ledger.from(i)}`), i, kind, ledger.from(i))
+}
+
+function toAgent(kind: string): Handler {
+  return (ledger, i) => note(ledger, ledger.recentWatcher(i, `agent:${ledger.to(i)}`), i, kind, ledger.to(i))
+}
+
+/** A message that follows at once from the newest event, such as the news of a lost agent. */
+function atOnce(kind: string): Handler {
+  return (ledger, i) => note(ledger, justNoted(ledger, i), i, kind, frameworkOf(ledger.to(i)))
+}
+
+/** A call that schedulers also make by themselves; it is shown if an action asked for it, or during the start. */
+function call(kind: string, actions: RegExp, isInStart = false): Handler {
+  return (ledger, i) => {
+    const framework = frameworkOf(ledger.from(i))
+    const watcher = ledger.recentWatcher(i, `framework:${framework}`, 'master')
+    const thread = actions.test(watcher?.action?.do ?? '') ? watcher : null
+    note(ledger, thread ?? (isInStart && isStarting(ledger, i) ? startOf(ledger) : null), i, kind, framework)
+  }
+}
+
+function inverseAnswer(kind: string): Handler {
+  return (ledger, i) => note(ledger, ledger.recentWatcher(i, 'maintenance'), i, kind, frameworkOf(ledger.from(i)))
+}
+
+const inverseOffer: Handler = (ledger, i) => {
+  const thread = ledger.threads.findLast(({ action }) => action?.do === 'scheduleMaintenance')
+  if (!thread) return
+  ledger.watchers.set('maintenance', thread)
+  note(ledger, thread, i, 'inverseOffer', frameworkOf(ledger.to(i)))
+}
+
+const subscribe: Handler = (ledger, i) => {
+  if (ledger.to(i) !== 'master') return
+  const framework = frameworkOf(ledger.from(i))
+  note(ledger, joined(ledger, i, `framework:${framework}`), i, 'subscribe', framework)
+}
+
+const teardown: Handler = (ledger, i) => {
+  const framework = frameworkOf(ledger.from(i))
+  const key = `framework:${framework}`
+  const watcher = ledger.recentWatcher(i, key)
+  const isCause = watcher?.action?.do === 'teardown' || watcher?.action?.do === 'call'
+  note(ledger, isCause ? watcher : own(ledger, i, 'leave', key), i, 'teardown', framework)
+}
+
+const frameworkError: Handler = (ledger, i) => {
+  const framework = frameworkOf(ledger.to(i))
+  if (ledger.from(i) === 'master')
+    note(ledger, joined(ledger, i, `framework:${framework}`), i, 'frameworkError', framework)
+}
+
+const suppress = call('suppress', /^(?:suppress|call)$/, true)
+
+/** Handlers of `sent` records by the name of the message. */
+export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
+  'GET /v2/info': (ledger, i) =>
+    note(ledger, isStarting(ledger, i) ? startOf(ledger) : null, i, 'find', frameworkOf(ledger.to(i))),
+  RegisterSlaveMessage: fromAgent('register'),
+  ReregisterSlaveMessage: fromAgent('reregister'),
+  UnregisterSlaveMessage: fromAgent('unregister'),
+  ShutdownMessage: toAgent('shutdown'),
+  DrainSlaveMessage: toAgent('drain'),
+  ApplyOperationMessage: (ledger, i) => {
+    if (/^(?:un)?reserve$/.test(ledger.watcher(`agent:${ledger.to(i)}`)?.action?.do ?? ''))
+      toAgent('operation')(ledger, i)
+  },
+  LostSlaveMessage: atOnce('agentLost'),
+  FAILURE: (ledger, i) => {
+    if (!ledger.trace.bodyText(i).includes('"executorId"')) atOnce('agentLost')(ledger, i)
+  },
+  SUBSCRIBE: subscribe,
+  TEARDOWN: teardown,
+  FrameworkErrorMessage: frameworkError,
+  ERROR: frameworkError,
+  RECONCILE: call('reconcile', /^(?:reconcile|restart|heal|call)/),
+  REVIVE: call('revive', /^(?:revive|call)$/),
+  REQUEST: call('request', /^call$/, true),
+  SUPPRESS: suppress,
+  UPDATE_FRAMEWORK: (ledger, i) => {
+    if (isStarting(ledger, i) && listOf(ledger.trace.body(i), 'suppressedRoles').length > 0) suppress(ledger, i)
+  },
+  InverseOffersMessage: inverseOffer,
+  INVERSE_OFFERS: inverseOffer,
+  ACCEPT_INVERSE_OFFERS: inverseAnswer('inverseAccept'),
+  DECLINE_INVERSE_OFFERS: inverseAnswer('inverseDecline'),
+}
+
+/** A message that a cut link swallows, or a ping that finds no agent. */
+export function scanLost(ledger: Ledger, i: number): void {
+  const sent = ledger.trace.link[i] as number
+  const [from, to] = [ledger.from(i), ledger.to(i)]
+  const isPing = from.startsWith('observer:') || to.startsWith('observer:')
+  const agent = (from.startsWith('observer:') ? from : to).slice('observer:'.length)
+  // Health checks go to a task, whose id names no agent.
+  const host = to.startsWith('task:')
+    ? ledger.tasks.get(to.slice('task:'.length))?.findLast(({ states }) => !isTerminal(states.at(-1) ?? ''))?.agent
+    : to
+  const thread = isPing ? ledger.watcher(`agent:${agent}`) : ledger.watcher(linkKey(ledger, [from, host ?? to]))
+  if (thread?.kind !== 'fault') return
+  const kind = isPing ? 'ping' : host === to ? 'lost' : 'probe'
+  ledger.add(thread, {
+    at: i,
+    kind,
+    messages: [sent],
+    subject: isPing ? agent : host === to ? ledger.name(i) : (host ?? ''),
+  })
+}

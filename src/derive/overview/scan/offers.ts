@@ -1,0 +1,235 @@
+/** Follows offers to their answers, and begins the chapters of offers among competing frameworks. */
+import type { MessageBodies } from '#model/messages/bodies.ts'
+import { resourcesOf } from '#model/resources.ts'
+import { sortersSeries } from '#model/trace/series.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { appAt } from '../../panels/seriesIndex.ts'
+import { type Demand, demandOfApp, demandOfTask, shortScalars } from '../../why/demand.ts'
+import { demandOfProcess } from '../../why/processDemand.ts'
+import { isStarting, justNoted } from './cluster.ts'
+import { frameworkOf, type Ledger, pushTo } from './ledger.ts'
+import { scanLaunches } from './tasks.ts'
+import type { Offered, Round, Thread, Workload } from './types.ts'
+
+/** For this long after an action, Next does not stop for offers that nobody uses. */
+const AFTER_ACTION_MS = 15_000
+
+export function offersOf(trace: TraceStore, round: Round): readonly Offered[] {
+  round.offers ??= (trace.body(round.sent) as MessageBodies['ResourceOffersMessage']).offers.map(
+    ({ id, hostname, resources }) => ({ id, agent: hostname, resources }),
+  )
+  return round.offers
+}
+
+/** Equal for rounds that offer a framework the same resources. */
+export function signatureOf(trace: TraceStore, round: Round): string {
+  round.signature ??= `${round.framework} ${offersOf(trace, round)
+    .map(({ agent, resources }) => `${agent}=${resources}`)
+    .sort()
+    .join(' ')}`
+  return round.signature
+}
+
+/** What one more instance of a workload needs at a record; null if only its scheduler knows. */
+export function demandAt({ trace, scenario, frameworks }: Ledger, workload: Workload, ordinal: number): Demand | null {
+  const { kind, framework, id, specs, tasks } = workload
+  if (kind === 'process')
+    return demandOfProcess({ trace, scenario, ordinal, at: trace.at[ordinal] as number }, framework, id)
+  const spec = frameworks.get(framework)
+  if (spec?.kind === 'marathon') return demandOfApp(appAt(trace, framework, id, ordinal)?.point.app, spec.flags)
+  const launched = new Set(tasks.filter(({ accepted }) => accepted <= ordinal).map((task) => task.id))
+  const next = specs.find(({ id: name, count }) => !launched.has(count === null ? name : `${name}-${count - 1}`))
+  return next ? demandOfTask(next, next.count ?? 1) : null
+}
+
+export class OfferScan {
+  private readonly ledger: Ledger
+  private readonly bySent = new Map<number, Round>()
+  /** The newest allocation among competing frameworks, with its rounds and its chapter. */
+  private allocation = -1
+  private siblings: Round[] = []
+  private contest: Thread | null = null
+  /** The chapter of the rounds that change nothing. */
+  private idle: Thread | null = null
+  private lastContest = -1
+  /** Rounds that were declined although a workload seemed to fit, with the number of chapters at that time. */
+  private readonly useless = new Map<string, number>()
+  private outstanding = 0
+
+  constructor(ledger: Ledger) {
+    this.ledger = ledger
+  }
+
+  allocated(i: number): void {
+    const { trace } = this.ledger
+    const series = trace.series.get(sortersSeries())
+    this.allocation = series?.ordinals[trace.pointAt(series, i)] === i ? i : -1
+    this.siblings = []
+    this.contest = null
+  }
+
+  /** The master creates an offer; the message with it follows. */
+  created(): void {
+    this.outstanding += 1
+  }
+
+  offered(i: number): void {
+    const { ledger, allocation } = this
+    if (ledger.from(i) !== 'master') return
+    const framework = frameworkOf(ledger.to(i))
+    const lists = { declines: [], accepts: [], rescinds: [], threads: [] }
+    const size = this.outstanding
+    const round: Round = {
+      framework,
+      sent: i,
+      allocation,
+      size,
+      ...lists,
+      contest: null,
+      offers: null,
+      signature: null,
+    }
+    this.outstanding = 0
+    this.bySent.set(i, round)
+    pushTo(ledger.rounds, framework, round)
+    const wanting = [...(ledger.wanting.get(framework) ?? [])]
+    if (allocation >= 0) this.compete(round, wanting)
+    for (const workload of wanting) {
+      const thread = ledger.current(workload, i)
+      if (thread) ledger.add(thread, { at: i, kind: 'offer', messages: [i], round }, isEchoOf(thread, round.contest))
+    }
+    const chooser = ledger.watchers.get(`offer:${framework}`)
+    if (chooser && offersOf(ledger.trace, round).some(({ agent }) => agent === chooser.action?.['agent'])) {
+      ledger.watchers.delete(`offer:${framework}`)
+      this.show(chooser, round, wanting.length > 0)
+    } else if (wanting.length === 0 && allocation < 0) this.showUnwanted(round)
+  }
+
+  private showUnwanted(round: Round): void {
+    const { ledger } = this
+    const last = ledger.lastAction
+    const isAsked =
+      last !== null &&
+      /^(?:revive|call|addAgent)$/.test(last.action?.do ?? '') &&
+      ledger.ms(round.sent) - ledger.ms(last.first) < 2000
+    const thread = isAsked ? last : isStarting(ledger, round.sent) ? ledger.threads[0] : null
+    if (thread) this.show(thread, round, false)
+  }
+
+  private show(thread: Thread, round: Round, isEcho: boolean): void {
+    round.threads.push(thread)
+    this.ledger.add(thread, { at: round.sent, kind: 'offer', messages: [round.sent], round }, isEcho)
+  }
+
+  private compete(round: Round, wanting: readonly Workload[]): void {
+    const { ledger } = this
+    const isEcho = wanting.some(({ thread }) => thread?.origin === 'action')
+    if (!this.contest && this.seemsUseful(round, wanting))
+      this.contest = this.openContest(round, round.sent, this.siblings)
+    this.siblings.push(round)
+    round.contest = this.contest
+    if (this.contest) return this.show(this.contest, round, isEcho)
+    const action = ledger.lastAction?.first ?? -1
+    if (!this.idle || (this.idle.first < action && this.idle.first < this.lastContest))
+      this.idle = ledger.open(round.sent, {
+        kind: 'offer',
+        origin: 'idle',
+        subject: round.framework,
+        first: round.allocation,
+      })
+    this.show(this.idle, round, isEcho || (action >= 0 && ledger.ms(round.sent) - ledger.ms(action) < AFTER_ACTION_MS))
+  }
+
+  private openContest(round: Round, i: number, earlier: readonly Round[]): Thread {
+    const { framework: subject, allocation: first } = round
+    const thread = this.ledger.open(i, { kind: 'offer', origin: 'contest', subject, first })
+    this.lastContest = first
+    for (const other of earlier) {
+      other.contest = thread
+      this.show(thread, other, true)
+    }
+    return thread
+  }
+
+  private seemsUseful(round: Round, wanting: readonly Workload[]): boolean {
+    const { ledger } = this
+    if (wanting.length === 0) return false
+    if (
+      this.useless.size > 0 &&
+      this.useless.get(signatureOf(ledger.trace, round)) === (ledger.lastAction?.first ?? -1)
+    )
+      return false
+    const offers = offersOf(ledger.trace, round)
+    return wanting.some((workload) => {
+      const demand = (workload.demand ??= demandAt(ledger, workload, round.sent))
+      return (
+        demand !== null && offers.some(({ resources }) => shortScalars(demand, resourcesOf(resources)).length === 0)
+      )
+    })
+  }
+
+  /** The round of an answer. Marathon and batch schedulers answer as they get an offer; the others may keep it. */
+  private roundOf(i: number, framework: string, idOf: () => string | undefined): Round | undefined {
+    const { ledger } = this
+    const kind = ledger.frameworks.get(framework)?.kind
+    const caused = kind === 'marathon' || kind === 'batch' ? ledger.causeIn(i, this.bySent) : undefined
+    if (caused?.framework === framework) return caused
+    const id = idOf()
+    return ledger.rounds
+      .get(framework)
+      ?.findLast((round) => offersOf(ledger.trace, round).some((offer) => offer.id === id))
+  }
+
+  private answered(round: Round | undefined, list: 'declines' | 'accepts' | 'rescinds', i: number): void {
+    round?.[list].push(i)
+    for (const thread of round?.threads ?? []) this.ledger.mark(thread, i)
+  }
+
+  declined(i: number): void {
+    const { ledger } = this
+    const idOf = () => (ledger.trace.body(i) as MessageBodies['DECLINE']).offerIds[0]
+    const round = this.roundOf(i, frameworkOf(ledger.from(i)), idOf)
+    this.answered(round, 'declines', i)
+    if (round?.contest && round.declines.length === round.size)
+      this.useless.set(signatureOf(ledger.trace, round), ledger.lastAction?.first ?? -1)
+  }
+
+  accepted(i: number): void {
+    const { ledger } = this
+    const body = ledger.trace.body(i) as MessageBodies['ACCEPT']
+    const round = this.roundOf(i, frameworkOf(ledger.from(i)), () => body.offerIds[0])
+    if (body.operations.length === 0) return this.answered(round, 'declines', i)
+    this.answered(round, 'accepts', i)
+    if (
+      round &&
+      round.allocation >= 0 &&
+      !round.contest &&
+      body.operations.some(({ type }) => type.startsWith('LAUNCH'))
+    ) {
+      const isSibling = (other: Round): boolean => other.allocation === round.allocation
+      const all = [...ledger.rounds.values()].flatMap((rounds) => rounds.slice(-20).filter(isSibling))
+      this.openContest(
+        round,
+        i,
+        [...new Set([round, ...all])].sort((a, b) => a.sent - b.sent),
+      )
+    }
+    scanLaunches(ledger, i, body, round ?? null, round ? offersOf(ledger.trace, round) : [])
+  }
+
+  rescinded(i: number): void {
+    const { ledger } = this
+    if (ledger.from(i) !== 'master') return
+    const framework = frameworkOf(ledger.to(i))
+    const { offerId } = ledger.trace.body(i) as MessageBodies['RESCIND']
+    const thread = justNoted(ledger, i)
+    if (thread) ledger.add(thread, { at: i, kind: 'rescind', messages: [i], subject: framework })
+    const isOpen = (round: Round): boolean => offersOf(ledger.trace, round).some(({ id }) => id === offerId)
+    this.answered(ledger.rounds.get(framework)?.findLast(isOpen), 'rescinds', i)
+  }
+}
+
+/** Next stops in the chapter of the user's own action, and otherwise in that of the competing frameworks. */
+function isEchoOf(thread: Thread, contest: Thread | null): boolean {
+  return contest !== null && thread.origin !== 'action'
+}

@@ -1,0 +1,71 @@
+/** Which apps a request to Marathon or BCS is about. */
+import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
+import type { ActionBody } from './types.ts'
+
+export function fieldOf(document: unknown, key: string): unknown {
+  return typeof document === 'object' && document !== null ? Reflect.get(document, key) : undefined
+}
+
+export function listOf(document: unknown, key: string): readonly unknown[] {
+  const list = fieldOf(document, key)
+  return Array.isArray(list) ? list : []
+}
+
+function pathOf(document: unknown, base = '/'): string | null {
+  const id = fieldOf(document, 'id')
+  return typeof id === 'string' ? canonicalPath(id, base) : null
+}
+
+function appsOfGroup(group: unknown, parent: string): readonly string[] {
+  const base = pathOf(group, parent) ?? parent
+  const own = [...listOf(group, 'apps'), ...listOf(group, 'pods')].flatMap((app) => pathOf(app, base) ?? [])
+  return [...own, ...listOf(group, 'groups').flatMap((child) => appsOfGroup(child, base))]
+}
+
+const ROUTE = /^\/v2\/(apps|pods|queue)(\/.*?)??(\/restart|\/delay|\/tasks(?:\/([^/]+))?|::instances.*)?\/?$/
+
+/** A `request` about one app as the action that does the same; any other action is returned as it is. */
+export function plainAction(action: ActionBody): ActionBody {
+  const [, route, path = '', tail, task] = (action.do === 'request' && ROUTE.exec(String(action['path']))) || []
+  if (route === undefined) return action
+  const { method, body } = action
+  const app = canonicalPath(path)
+  if (app === '/') return method === 'POST' && body ? { ...action, do: 'submitApp', app: body } : action
+  if (tail === '/restart') return { ...action, do: 'restartApp', app }
+  if (tail === '/delay') return { ...action, do: 'resetDelay', app }
+  if (tail !== undefined) return { ...action, do: 'killTask', task: task ?? app }
+  if (method === 'DELETE') return { ...action, do: 'destroyApp', app }
+  const { id: _id, instances, ...rest } = (body ?? {}) as Readonly<Record<string, unknown>>
+  if (typeof instances === 'number' && Object.keys(rest).length === 0)
+    return { ...action, do: 'scaleApp', app, instances }
+  return { ...action, do: 'updateApp', app: { ...(body as object), id: app } }
+}
+
+/** Id of the one app or process that an action names, or null. */
+export function appOfAction({ app, process, task, framework }: ActionBody): string | null {
+  if (typeof app === 'string') return canonicalPath(app)
+  if (app !== undefined) return pathOf(app)
+  if (typeof process === 'string') return process
+  const name = fieldOf(fieldOf(process, 'metadata'), 'name')
+  if (typeof name === 'string') return name
+  return typeof task === 'string' && framework !== undefined ? (parseTaskId(task)?.app ?? null) : null
+}
+
+/** Id of the group that an action names, or null. */
+export function groupOfAction(action: ActionBody): string | null {
+  if (action.do === 'submitGroup') return pathOf(action['group']) ?? '/'
+  const [whole, path = ''] = /^\/v2\/groups(\/.*)?$/.exec(String(action['path'])) ?? []
+  return whole === undefined ? null : (pathOf(action['body'], canonicalPath(path)) ?? canonicalPath(path))
+}
+
+/** Ids of the apps that a request about several apps changes. `known` lists the apps so far. */
+export function appsOfAction(action: ActionBody, known: () => readonly string[]): readonly string[] {
+  const { path, body, group } = action
+  const root = groupOfAction(action)
+  if (root === null) {
+    const ofTasks = listOf(body, 'ids').flatMap((id) => parseTaskId(String(id))?.app ?? [])
+    return [...new Set([...listOf(action, 'list').flatMap((app) => pathOf(app) ?? []), ...ofTasks])]
+  }
+  const named = appsOfGroup(group ?? body, canonicalPath(String(path ?? '').slice('/v2/groups'.length)))
+  return named.length > 0 ? named : known().filter((id) => root === '/' || id.startsWith(`${root}/`))
+}

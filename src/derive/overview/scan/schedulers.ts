@@ -1,0 +1,104 @@
+/** What the schedulers want: Marathon's launch queue and health checks, the jobs of batch schedulers, BCS' restarts. */
+import { parseTaskId } from '#model/marathon/ids.ts'
+import type { TaskSpec } from '#model/scenario/types.ts'
+import { frameworkOf, type Ledger, pushTo } from './ledger.ts'
+import { disrupted } from './statuses.ts'
+import { member, taskOf } from './tasks.ts'
+import type { Workload } from './types.ts'
+
+const MACHINE = /^([^/]+)\/(launcher|scale|replace|stop|app):(.+)$/
+
+function appOf(ledger: Ledger, i: number): Workload | null {
+  const [, scheduler = '', , id] = MACHINE.exec(ledger.from(i)) ?? []
+  return id === undefined ? null : ledger.app(frameworkOf(scheduler), id)
+}
+
+/** A launcher of Marathon begins or ceases to look at offers. */
+export function scanLauncher(ledger: Ledger, i: number): void {
+  const workload = appOf(ledger, i)
+  if (!workload) return
+  const wants = ledger.to(i) === 'matching'
+  ledger.setWanting(workload, wants)
+  if (!wants) return
+  const cause = ledger.recentWatcher(i, `framework:${workload.framework}`)
+  const thread = ledger.current(workload, i)
+  if (thread) return ledger.mark(thread, i)
+  ledger.add(ledger.begin(workload, i, 'demand', cause), { at: i, kind: 'wants' })
+}
+
+/** Marathon has finished a step of a deployment for an app. */
+export function scanDeployed(ledger: Ledger, i: number): void {
+  const thread = appOf(ledger, i)?.thread
+  if (thread) ledger.mark(thread, i)
+}
+
+export function scanBackoff(ledger: Ledger, i: number): void {
+  const workload = ledger.trace.whatOf(i) === 'armed' ? appOf(ledger, i) : null
+  const thread = workload && ledger.current(workload, i)
+  if (thread) ledger.add(thread, { at: i, kind: 'backoff' })
+}
+
+/** BCS looks for offers again after a task group has failed. */
+export function scanReschedule(ledger: Ledger, i: number): void {
+  const [, scheduler = '', name] = /^([^/]+)\/taskgroup:\d+\.([^.]+)\./.exec(ledger.from(i)) ?? []
+  if (name === undefined) return
+  const workload = ledger.app(frameworkOf(scheduler), name)
+  workload.unplaced += 1
+  ledger.setWanting(workload, true)
+}
+
+/** A result of one of Marathon's health checks. */
+export function scanHealth(ledger: Ledger, i: number): void {
+  const text = ledger.trace.bodyText(i)
+  const framework = frameworkOf(ledger.from(i))
+  const id = member(text, 'taskId')
+  const workload = ledger.app(framework, member(text, 'appId') ?? parseTaskId(id ?? '')?.app ?? '')
+  const instance = member(text, 'instanceId') ?? ''
+  const task =
+    id === undefined ? workload.tasks.findLast((one) => one.id.startsWith(instance)) : taskOf(ledger, framework, id)
+  if (!task) return
+  const isHealthy = text.includes('"alive":true')
+  if (!isHealthy && id === undefined) return
+  task.isUnhealthy = !isHealthy
+  const fault = ledger.watcher(`link:agent:${task.agent} framework:${framework}`)
+  const thread = isHealthy
+    ? ledger.current(workload, i)
+    : disrupted(ledger, workload, i, fault?.kind === 'fault' ? fault : null, hasSickened(workload, task.id))
+  if (thread) ledger.add(thread, { at: i, kind: isHealthy ? 'healthy' : 'unhealthy', task })
+}
+
+function hasSickened({ thread }: Workload, id: string): boolean {
+  return thread?.events.some(({ kind, task }) => kind === 'unhealthy' && task?.id === id) ?? false
+}
+
+/** The jobs that the scenario gives to batch schedulers: the tasks of a framework that are due at the same time. */
+export class JobQueue {
+  private readonly ledger: Ledger
+  /** Latest first. */
+  private readonly jobs: { readonly atMs: number; readonly framework: string; readonly specs: TaskSpec[] }[] = []
+  nextMs = Infinity
+
+  constructor(ledger: Ledger) {
+    this.ledger = ledger
+    for (const spec of ledger.scenario.frameworks) {
+      if (spec.kind !== 'batch') continue
+      const byTime = new Map<number, TaskSpec[]>()
+      for (const task of spec.tasks) pushTo(byTime, Math.max(task.atMs, spec.startAtMs), task)
+      for (const [atMs, specs] of byTime) this.jobs.push({ atMs, framework: spec.id, specs })
+    }
+    this.jobs.sort((a, b) => a.atMs - b.atMs).reverse()
+    this.nextMs = this.jobs.at(-1)?.atMs ?? Infinity
+  }
+
+  /** Begins the chapters of the jobs that are due at a record. */
+  release(i: number): void {
+    const { ledger, jobs } = this
+    for (let job = jobs.at(-1); job && job.atMs <= ledger.ms(i); job = jobs.at(-1)) {
+      jobs.pop()
+      const workload = ledger.job(job.framework, job.specs)
+      ledger.setWanting(workload, true)
+      ledger.add(ledger.begin(workload, i, 'demand'), { at: i, kind: 'wants' }, job.atMs === 0)
+    }
+    this.nextMs = jobs.at(-1)?.atMs ?? Infinity
+  }
+}

@@ -1,0 +1,179 @@
+/** Follows tasks from their ACCEPT to their executors, and their kills. */
+import { parseTaskId } from '#model/marathon/ids.ts'
+import type { MessageBodies } from '#model/messages/bodies.ts'
+import type { Operation, TaskInfo } from '#model/messages/objects.ts'
+import { agentOf } from '#model/roles.ts'
+import { isTerminal } from '#model/taskState.ts'
+import { frameworkOf, type Ledger, type NewEvent, pushTo } from './ledger.ts'
+import type { Offered, Round, Task, Thread, Workload } from './types.ts'
+
+/** `TIME.0.INDEX.NAME.NAMESPACE.CLUSTER` */
+const BCS_TASK = /^\d+\.\d+\.\d+\.([^.]+)\./
+
+function workloadOf(ledger: Ledger, framework: string, task: string): Workload {
+  const kind = ledger.frameworks.get(framework)?.kind
+  const app = kind === 'marathon' ? parseTaskId(task)?.app : kind === 'bcs' ? BCS_TASK.exec(task)?.[1] : undefined
+  const name = task.replace(/-\d+$/, '')
+  const hasIt = ({ specs }: Workload): boolean => specs.some(({ id, count }) => id === (count === null ? task : name))
+  return ledger.jobs.get(framework)?.findLast(hasIt) ?? ledger.app(framework, app ?? '')
+}
+
+type Known = Partial<Pick<Task, 'frameworkId' | 'resources' | 'image' | 'accepted' | 'told'>>
+
+export function addTask(ledger: Ledger, framework: string, id: string, agent: string, known: Known): Task {
+  const { frameworkId = '', resources = '', image = null, accepted = -1, told = '' } = known
+  const workload = workloadOf(ledger, framework, id)
+  const task: Task = {
+    id,
+    workload,
+    frameworkId,
+    agent,
+    resources,
+    image,
+    accepted,
+    ordinals: [],
+    states: [],
+    statuses: [],
+    told,
+    contest: null,
+    target: null,
+    kill: null,
+    isUnhealthy: false,
+  }
+  workload.tasks.push(task)
+  pushTo(ledger.tasks, id, task)
+  return task
+}
+
+export function taskOf(ledger: Ledger, framework: string, id: string): Task | undefined {
+  return ledger.tasks.get(id)?.findLast(({ workload }) => workload.framework === framework)
+}
+
+/** The first string with this key in a JSON text. Parsing the messages of each task would double the scan's time. */
+export function member(text: string, key: string): string | undefined {
+  const start = text.indexOf(`"${key}":"`)
+  if (start < 0) return undefined
+  const from = start + key.length + 4
+  const value = text.slice(from, text.indexOf('"', from))
+  return value.includes('\\')
+    ? (JSON.parse(/^"(?:[^"\\]|\\.)*"/.exec(text.slice(from - 1))?.[0] ?? '""') as string)
+    : value
+}
+
+/** The task on an agent that a message is about. */
+export function taskIn(ledger: Ledger, text: string, agent: string, id = member(text, 'taskId')): Task | undefined {
+  const all = ledger.tasks.get(id ?? '')
+  if (!all || all.length === 1) return all?.[0]
+  const frameworkId = member(text, 'frameworkId')
+  const there = all.filter((task) => task.agent === agent)
+  return there.findLast((task) => task.frameworkId === frameworkId) ?? there.at(-1)
+}
+
+/** Adds an event of a task's launch to the chapter of its workload, and to that of the offer. */
+export function addLaunchEvent(ledger: Ledger, task: Task, event: NewEvent): readonly Thread[] {
+  const { workload, contest } = task
+  const thread = ledger.current(workload, event.at) ?? ledger.begin(workload, event.at, 'demand')
+  const isOwn = contest === null || thread.origin === 'action'
+  ledger.add(thread, event, !isOwn)
+  if (contest) ledger.add(contest, event, isOwn)
+  return contest ? [thread, contest] : [thread]
+}
+
+function infosOf(operation: Operation): readonly TaskInfo[] {
+  if (operation.type === 'LAUNCH_GROUP') return operation.taskGroup.tasks
+  return operation.type === 'LAUNCH' ? operation.taskInfos : []
+}
+
+/** An ACCEPT that only reserves resources or gives them back goes to the app whose id is in its labels. */
+function scanOperations(ledger: Ledger, i: number, round: Round | null, agent: string): void {
+  const framework = frameworkOf(ledger.from(i))
+  const text = ledger.trace.bodyText(i)
+  const id = /([\w.-]+)\.(?:instance|marathon)-[0-9a-f-]{36}/.exec(text)?.[0]
+  const app = id === undefined ? undefined : parseTaskId(`${id}._app`)?.app
+  const thread = app === undefined ? null : ledger.app(framework, app).thread
+  const kind = /"type":"(?:RESERVE|CREATE)"/.test(text) ? 'reserve' : 'unreserve'
+  const event = { at: i, kind, messages: [i], subject: agent }
+  if (thread) ledger.add(thread, event)
+  for (const other of round?.threads ?? []) ledger.add(other, event, thread !== null)
+}
+
+export function scanLaunches(
+  ledger: Ledger,
+  i: number,
+  { frameworkId, offerIds, operations }: MessageBodies['ACCEPT'],
+  round: Round | null,
+  offers: readonly Offered[],
+): void {
+  const framework = frameworkOf(ledger.from(i))
+  const agent = offers.find(({ id }) => id === offerIds[0])?.agent ?? ''
+  if (operations.every((operation) => infosOf(operation).length === 0)) return scanOperations(ledger, i, round, agent)
+  for (const operation of operations)
+    for (const [index, { taskId, resources, container, executor }] of infosOf(operation).entries()) {
+      const known = { frameworkId, resources, image: container?.image ?? null, accepted: i }
+      const task = addTask(ledger, framework, taskId, agent, known)
+      const runner = operation.type === 'LAUNCH_GROUP' ? operation.executor : executor
+      if (runner) pushTo(ledger.executors, `${runner.executorId}@${agent}`, task)
+      const { workload } = task
+      if (workload.kind === 'job' || (workload.kind === 'process' && index === 0)) {
+        workload.unplaced -= 1
+        workload.demand = null
+        ledger.setWanting(workload, workload.unplaced > 0)
+      }
+      task.contest = round?.contest ?? null
+      const event = { at: i, kind: 'accept', messages: [i], task, ...(round ? { round } : {}) }
+      const threads = addLaunchEvent(ledger, task, event)
+      const others = [...(round?.threads ?? []), ledger.requests.get(ledger.lastAction?.first ?? -1)]
+      for (const other of new Set(others))
+        if (
+          other &&
+          !threads.includes(other) &&
+          /^(?:answerOffer|call)$/.test(other.action?.do ?? '') &&
+          ledger.idleMs(other, i) < 1000
+        )
+          ledger.add(other, event, true)
+    }
+}
+
+/** Step 7 or 8: the master sends a task to its agent, or the agent to its executor. */
+export function scanRun(ledger: Ledger, i: number): void {
+  const step = ledger.trace.stepOf(i)
+  if (step !== 7 && step !== 8) return
+  const text = ledger.trace.bodyText(i)
+  const agent = step === 7 ? ledger.to(i) : ledger.from(i)
+  const isGroup = /GROUP|Group/.test(ledger.name(i))
+  const group = isGroup ? (JSON.parse(text) as MessageBodies['RunTaskGroupMessage']).taskGroup.tasks : null
+  for (const id of group?.map(({ taskId }) => taskId) ?? [member(text, 'taskId')]) {
+    const task = taskIn(ledger, text, agent, id)
+    if (task) addLaunchEvent(ledger, task, { at: i, kind: step === 7 ? 'launch' : 'start', messages: [i], task })
+  }
+}
+
+export function tasksOfExecutor(ledger: Ledger, executor: string, agent: string): readonly Task[] {
+  const tasks = ledger.executors.get(`${executor}@${agent}`) ?? ledger.tasks.get(executor) ?? []
+  return tasks.filter((task) => task.agent === agent && !isTerminal(task.states.at(-1) ?? ''))
+}
+
+/** An agent pulls the image or fetches the files of an executor. */
+export function scanPull(ledger: Ledger, i: number): void {
+  const [, agent = '', executor = ''] = /^([^/]+)\/executor:(.+)$/.exec(ledger.from(i)) ?? []
+  const kind = ledger.to(i).endsWith('pulling') ? 'pull' : 'fetch'
+  for (const task of tasksOfExecutor(ledger, executor, agent)) addLaunchEvent(ledger, task, { at: i, kind, task })
+}
+
+/** The tasks of a KILL or a SHUTDOWN on any part of its way. */
+export function killedTasks(ledger: Ledger, i: number): readonly Task[] {
+  const text = ledger.trace.bodyText(i)
+  const [from, to] = [ledger.from(i), ledger.to(i)]
+  const id = member(text, 'taskId')
+  if (id !== undefined) {
+    const task = to === 'master' ? taskOf(ledger, frameworkOf(from), id) : taskIn(ledger, text, agentOf(to) ?? to, id)
+    return task ? [task] : []
+  }
+  if (to.startsWith('execdriver:'))
+    return tasksOfExecutor(ledger, to.slice('execdriver:'.length, to.lastIndexOf('@')), from)
+  const executor = `${member(text, 'executorId')}@`
+  const [key] = [...ledger.executors.keys()].filter(
+    (one) => one.startsWith(executor) && (to === 'master' || one === executor + to),
+  )
+  return ledger.executors.get(key ?? '') ?? []
+}

@@ -1,0 +1,139 @@
+/** Texts of causes and changes, with translated names and amounts. */
+import { WHY_TEXTS } from '#content/locales/features/why.ts'
+import type { Params, Sentence, Words } from '#content/locales/words.ts'
+import type { Deed, Why, WhyFacts } from '#model/questions.ts'
+
+/** The formatting functions of a language, without its shared texts. */
+export type Formats = Omit<Words, 't' | 'with'>
+
+/** `names` replaces the ids of agents and other components in a sentence. */
+interface Naming extends Formats {
+  readonly names?: { readonly agent: (id: string) => string; readonly component: (id: string) => string }
+}
+
+/** Marathon has its product name; other frameworks are named by their ids. */
+export function frameworkName(id: string): string {
+  return id.replace(/^marathon(?=$|~)/, 'Marathon')
+}
+
+const GB = 1024
+
+function memory(words: Naming, mb: number, disk: boolean): string {
+  const say = sayer(words)
+  const inGb = mb / GB
+  // Only round numbers of GB are converted: 1000 MB is not 1 GB.
+  const isRound = mb >= GB && Number.isInteger(inGb * 4)
+  const key = `room.${disk ? 'disk' : ''}${isRound ? 'Gb' : 'Mb'}`
+  return say(disk ? key : key.toLowerCase(), { n: words.number(isRound ? inGb : mb) })
+}
+
+function sayer({ lang, say }: Formats): (key: string, params?: Params) => string {
+  const texts = WHY_TEXTS[lang] as Readonly<Record<string, Sentence>>
+  return (key, params = {}) => say(texts[key] ?? key, params)
+}
+
+/** `cpus:2;mem:2048;ports:[…]` becomes `2 CPUs, 2 GB`. */
+export function roomText(words: Naming, resources: string): string {
+  const say = sayer(words)
+  const parts = resources.split(';').flatMap((part) => {
+    const [, name, value] = /^(\w+)[^:]*:([\d.]+)$/.exec(part) ?? []
+    const amount = Number(value)
+    if (name === 'cpus' || name === 'gpus') return [say(`room.${name}`, { count: amount })]
+    return name === 'mem' || name === 'disk' ? [memory(words, amount, name === 'disk')] : []
+  })
+  return parts.length === 0 ? say('nothing') : words.series(parts)
+}
+
+const AMOUNTS: ReadonlySet<string> = new Set(['needed', 'offered', 'limit', 'used', 'kept'])
+
+/** In English, the second number of CPUs in a sentence has no unit: “may use 2 CPUs, and 2 are in use”. */
+function amountText(words: Naming, name: string, resource: string, value: number): string {
+  const isSecond = words.lang === 'en' && (name === 'used' || name === 'offered')
+  return isSecond && (resource === 'cpus' || resource === 'gpus')
+    ? words.number(value)
+    : roomText(words, `${resource}:${value}`)
+}
+
+/** Converts facts to the placeholder values of a sentence. */
+function placesOf(words: Naming, facts: WhyFacts): Params {
+  const resource = facts['resource']
+  const shown = Object.entries(facts).map(([name, value]): readonly [string, string | number] => {
+    if (name === 'agent' || name === 'busy') return [name, words.names?.agent(String(value)) ?? String(value)]
+    if (name === 'framework') return [name, String(value).split(', ').map(frameworkName).join(', ')]
+    if (name === 'one' || name === 'other') return [name, words.names?.component(String(value)) ?? String(value)]
+    if (name === 'resources') return ['amount', roomText(words, String(value))]
+    if (name === 'mb') return ['amount', roomText(words, `mem:${value}`)]
+    if (name === 'ms') return ['s', Number(value) / 1000]
+    if (name === 'untilMs') return ['until', words.seconds(Number(value))]
+    if (resource !== undefined && AMOUNTS.has(name))
+      return [name, amountText(words, name, String(resource), Number(value))]
+    return [name, value]
+  })
+  // “1 CPU is in use”, “2 are in use”.
+  const inUnits = Number(facts['used']) / (resource === 'mem' || resource === 'disk' ? GB : 1)
+  return { ...(facts['used'] === undefined ? {} : { count: inUnits }), ...Object.fromEntries(shown) }
+}
+
+const SHORT: Readonly<Record<string, string>> = {
+  InsufficientCpus: 'cpus',
+  InsufficientMemory: 'mem',
+  InsufficientDisk: 'disk',
+  InsufficientGpus: 'gpus',
+}
+
+/** Fixed ports of a demand such as `8080, 2 × any`, and the number of arbitrary ports. */
+export function portsText(needed: string): { readonly port: string; readonly count: number } {
+  const parts = needed.split(', ')
+  const isAny = (part: string): boolean => part.endsWith(' × any')
+  return { port: parts.filter((part) => !isAny(part)).join(', '), count: Number.parseInt(parts.find(isAny) ?? '0', 10) }
+}
+
+function portText(words: Naming, part: string, places: Params): string {
+  const { port, count } = portsText(String(places['needed'] ?? ''))
+  return sayer(words)(port === '' ? `${part}.any` : part, { ...places, needed: port, count })
+}
+
+/** Describes the agent that comes closest to fitting, if agents lack different resources. */
+function nearText(words: Naming, reason: string, places: Params): string {
+  if (reason === 'InsufficientPorts') return portText(words, 'near.InsufficientPorts', places)
+  const key = reason in SHORT ? 'near.Insufficient' : `near.${reason}`
+  return sayer(words)(key in WHY_TEXTS.en ? key : `why.${reason}`, places)
+}
+
+/**
+ * A cause as a sentence, and a second one if running tasks occupy an agent that is large enough. `framework`: the
+ * waiting framework, used if the cause does not name another one.
+ */
+export function whyText(words: Naming, why: Why, facts: WhyFacts, framework: string): string {
+  const cause = causeText(words, why, facts, framework)
+  return facts['busy'] === undefined ? cause : cause + words.gap + sayer(words)('why.busy', placesOf(words, facts))
+}
+
+function causeText(words: Naming, why: Why, facts: WhyFacts, framework: string): string {
+  const say = sayer(words)
+  const near = facts['near']
+  const resource = SHORT[String(near ?? why)]
+  const places = placesOf(words, { framework, ...(resource === undefined ? {} : { resource }), ...facts })
+  if (near !== undefined) return nearText(words, String(near), places)
+  if (resource !== undefined)
+    return say(Number(facts['offered'] ?? 0) > 0 ? 'why.Insufficient' : 'why.InsufficientNothing', places)
+  if (why === 'InsufficientPorts')
+    return portText(words, `why.InsufficientPorts${facts['how'] === 'taken' ? '.taken' : ''}`, places)
+  const texts: Readonly<Record<string, unknown>> = WHY_TEXTS.en
+  const cases = [
+    ...(facts['role'] === '*' || facts['needed'] === '*' ? ['plain'] : []),
+    ...(facts['offered'] === '0' ? ['nothing'] : []),
+    facts['how'],
+    facts['standing'],
+    facts['check'],
+    ...(facts['app'] ? ['app'] : []),
+    ...(facts['agent'] ? ['agent'] : []),
+  ]
+  const quoted = facts['message'] === undefined ? [] : [facts['how'] === 'over' ? 'overMessage' : 'message']
+  const special = [...quoted, ...cases].map((one) => `why.${why}.${one}`).find((key) => key in texts)
+  return say(special ?? `why.${why}`, places)
+}
+
+export function fixText(words: Naming, does: Deed, facts: WhyFacts): string {
+  return sayer(words)(`fix.${does}`, placesOf(words, facts))
+}
