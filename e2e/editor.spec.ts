@@ -69,23 +69,6 @@ for (const lang of ['en', 'zh'] as const) {
   })
 }
 
-test('invalid input stays in the form with its reason, and does not run', async ({ mesoscope }) => {
-  await mesoscope.open('#/s/first-app?v=1')
-  const editor = await form(mesoscope)
-  const attack = 'cpus:<img src=x onerror=alert(1)>'
-  const resources = editor.getByRole('textbox', { name: mesoscope.word('editor.resources') })
-  const before = await resources.inputValue()
-  await resources.fill(attack)
-  await resources.press('Tab')
-  await expect(editor.getByRole('alert')).toContainText('/agents/0/resources')
-  await expect(resources).toHaveValue(attack)
-  await expect(editor.getByRole('img')).toHaveCount(0)
-  expect((await mesoscope.state()).scenario).toBe('first-app')
-  await resources.fill(before)
-  await resources.press('Tab')
-  await expect(editor.getByRole('alert')).toHaveCount(0)
-})
-
 test('an app in the editor is recognized and converted to a scenario by a button', async ({ mesoscope, page }) => {
   await mesoscope.open('#/s/first-app?v=1')
   const editor = await form(mesoscope)

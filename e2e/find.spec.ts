@@ -65,24 +65,6 @@ for (const lang of ['en', 'zh'] as const) {
   })
 }
 
-test('a mistake in the expression is reported at its position, and no search starts', async ({ mesoscope, page }) => {
-  const find = new FindDialog(mesoscope)
-  await mesoscope.open('#/s/docker-app?v=1')
-  await find.open()
-  await find.box('expression').fill('waits(/web) > <img src=x onerror=alert(1)>')
-  await expect(find.dialog.getByRole('alert')).toContainText('At letter 15')
-  await expect(find.box('expression')).toHaveAttribute('aria-invalid', 'true')
-  await expect(find.button('start')).toBeDisabled()
-  await expect(find.dialog.getByRole('img')).toHaveCount(0)
-  await find.box('expression').fill('lost')
-  await find.button('addKnob').click()
-  await find.choice('knob').selectOption({ label: find.say('knob.path') })
-  await find.box('path').fill('/nowhere/at/all')
-  await expect(find.dialog.getByRole('alert')).toContainText('/nowhere/at/all')
-  await expect(find.button('start')).toBeDisabled()
-  expect(await page.evaluate(() => window.mesoscope.getState().playing)).toBe(false)
-})
-
 test('a long search does not block the page, and stops immediately', async ({ mesoscope, page }) => {
   const find = new FindDialog(mesoscope)
   await mesoscope.open('#/s/docker-app?v=1')

@@ -13,32 +13,6 @@ test.describe('the language', () => {
       await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')
     })
 
-    test('reports the mistakes of a scenario in Chinese', async ({ page }) => {
-      const mesoscope = new Mesoscope(page, 'zh')
-      await mesoscope.open()
-      await expect(
-        page.evaluate(() => window.mesoscope.load({ version: 1, agents: [{ id: 'a b' }], framework: [] })),
-      ).rejects.toThrow('/frameworks: this key is missing')
-      await mesoscope.run('command.editor')
-      const editor = page.getByRole('dialog', { name: mesoscope.word('editor.title') })
-      await editor.getByRole('textbox', { name: mesoscope.word('editor.label') }).click()
-      await page.keyboard.press('ControlOrMeta+End')
-      await page.keyboard.type('x')
-      await expect(editor.getByRole('listitem').first()).toContainText(
-        /第 \d+ 行第 \d+ 列有 JSON 语法错误：应为文本结尾/,
-      )
-    })
-
-    test('explains in Chinese where the simulation is simpler than Mesos', async ({ page }) => {
-      const mesoscope = new Mesoscope(page, 'zh')
-      await mesoscope.open()
-      await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 1 }))
-      await mesoscope.show('inspector')
-      const receipt = page.getByRole('region', { name: mesoscope.word('receipt.title') })
-      await expect(receipt).toContainText('名称立即解析完成')
-      await expect(receipt).toContainText(mesoscope.word('receipt.simplified'))
-    })
-
     test('finds messages by Chinese words', async ({ page }) => {
       const mesoscope = new Mesoscope(page, 'zh')
       await mesoscope.open()

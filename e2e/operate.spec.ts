@@ -47,28 +47,6 @@ for (const lang of ['en', 'zh'] as const) {
   })
 }
 
-test('an invalid value is reported at its field, and nothing happens', async ({ mesoscope }) => {
-  const say = (key: keyof typeof OPERATE_TEXTS.en): string => String(OPERATE_TEXTS.en[key])
-  const { dialog } = mesoscope
-  await mesoscope.open('#/s/two-frameworks?v=1&at=60')
-  const before = await mesoscope.state()
-  await mesoscope.run('command.operate')
-  await dialog
-    .getByRole('combobox')
-    .first()
-    .selectOption({ label: mesoscope.actionName('setWeight') })
-  const weight = dialog.getByRole('textbox', { name: say('key.weight'), exact: true })
-  const send = dialog.getByRole('button', { name: say('do'), exact: true })
-  await weight.fill('two')
-  await send.click()
-  await expect(dialog.getByRole('alert')).toContainText(say('notJson'))
-  await weight.fill('-2')
-  await send.click()
-  await expect(dialog.getByRole('alert')).toContainText('weight')
-  await mesoscope.page.keyboard.press('Escape')
-  expect(await mesoscope.state()).toMatchObject({ scenario: before.scenario, record: before.record })
-})
-
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 

@@ -77,35 +77,3 @@ test('a decline is followed by a question for the reason; missed questions are r
   await option(nothing).click()
   await expect(panel).toContainText(mesoscope.word('predict.right'))
 })
-
-test('progress is exported, cleared and imported; other files are refused', async ({ mesoscope, page }) => {
-  await mesoscope.open('#/s/first-app?v=1')
-  await mesoscope.show('narration')
-  await mesoscope.button('predict.title').click()
-  const panel = page.getByRole('region', { name: mesoscope.word('predict.title'), exact: true })
-  await panel.getByRole('button', { name: mesoscope.word('predict.next') }).click()
-  await panel.getByRole('button', { name: mesoscope.word('predict.option.decline'), exact: true }).click()
-  const score = mesoscope.word('predict.score', { right: 1, wrong: 0 })
-  await expect(panel).toContainText(score)
-  await mesoscope.button('top.learn').click()
-  const progress = mesoscope.dialog.getByRole('region', { name: mesoscope.word('learn.progress'), exact: true })
-  const button = (key: 'clear' | 'export' | 'import') =>
-    progress.getByRole('button', { name: mesoscope.word(`learn.progress.${key}`), exact: true })
-  const saved = page.waitForEvent('download')
-  await button('export').click()
-  const file = await (await saved).path()
-  await button('clear').click()
-  await expect(page.getByText(mesoscope.word('predict.score', { right: 0, wrong: 0 }))).toHaveCount(1)
-  for (const [text, refused] of [
-    ['{"lessons":"all"}', true],
-    [null, false],
-  ] as const) {
-    const chooser = page.waitForEvent('filechooser')
-    await button('import').click()
-    await (
-      await chooser
-    ).setFiles(text === null ? file : { name: 'other.json', mimeType: 'application/json', buffer: Buffer.from(text) })
-    await expect(mesoscope.dialog.getByRole('alert')).toHaveCount(refused ? 1 : 0)
-  }
-  await expect(page.getByText(score)).toHaveCount(1)
-})

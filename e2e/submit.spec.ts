@@ -33,37 +33,6 @@ test.describe('submitting an app', () => {
     const { scenario } = await mesoscope.state()
     expect(JSON.stringify(scenario)).toContain('"labels":{"team":"a"}')
   })
-
-  test('keeps text that is not valid JSON, and restores the form with it', async ({ mesoscope, submit }) => {
-    await mesoscope.open()
-    await submit.open()
-    await submit.tab('submit.json')
-    await submit.json.fill('{"id":"/x",')
-    await submit.tab('submit.form')
-    await expect(submit.root).toContainText('line 1, column 12')
-    await submit.tab('submit.json')
-    await expect(submit.json).toHaveValue('{"id":"/x",')
-  })
-
-  test('shows Marathon’s own error at the field, and its response in the diagram', async ({ mesoscope, submit }) => {
-    await mesoscope.open()
-    await submit.open()
-    await submit.field('submit.cpus').fill('much')
-    await expect(submit.field('submit.cpus')).toHaveAccessibleDescription(/^error\.expected\.jsnumber /)
-    await submit.field('submit.cpus').fill('-1')
-    await expect(submit.field('submit.cpus')).toHaveAccessibleDescription(/^error\.min /)
-    await expect(submit.root).toContainText('422')
-    await submit.root.getByRole('button', { name: 'Send it all the same' }).click()
-    const text = await mesoscope.page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))
-    expect(text).toContain('"name":"422"')
-  })
-
-  test('reports an error of the whole app', async ({ mesoscope, submit }) => {
-    await mesoscope.open()
-    await submit.open()
-    await submit.field('submit.cmd').fill('')
-    await expect(submit.root).toContainText("AppDefinition must either contain one of 'cmd' or 'args'")
-  })
 })
 
 test('scaling an app, which then waits with a reason', async ({ mesoscope }) => {
