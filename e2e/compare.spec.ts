@@ -73,7 +73,7 @@ test.describe('comparing two branches', () => {
     const left = compare.diagram('left', 'Crash Agent 1')
     const right = compare.diagram('right', 'main')
     await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 4 }))
-    const card = /^\d+ equal records$/
+    const card = /^\d+ identical records$/
     await expect(left.getByRole('option', { name: card }).first()).toBeVisible()
     const name = (await left.getByRole('option', { name: card }).first().getAttribute('aria-label')) ?? ''
     await expect(right.getByRole('option', { name }).first()).toBeVisible()
@@ -110,7 +110,7 @@ test.describe('comparing two branches', () => {
     await expect(compare.details).toContainText('launch task from Master to Agent 1 is lost')
     await expect(compare.detailsOf('left')).toBeChecked()
     await compare.detailsOf('right').check()
-    await expect(compare.details).toContainText('Master hands task my-app')
+    await expect(compare.details).toContainText('Master forwards task my-app')
     await expect(compare.details).toContainText(mesoscope.word('inspector.fields'))
     await expect(compare.details).toContainText('master.cpp')
     // The right side's keys select its next message.

@@ -54,7 +54,7 @@ test('after a crash of the master, the narration offers to restart it', async ({
   await mesoscope.menuItem(mesoscope.actionLabel('crashMaster', {})).press('Enter')
   const narration = page.getByRole('region', { name: mesoscope.word('narration.title') })
   await expect(narration).toContainText(AFTER_TEXTS.en['head.crashMaster'])
-  await expect(narration).toContainText('Two reports wait at the agent.')
+  await expect(narration).toContainText('Two status updates are pending on the agent.')
   await narration.getByRole('button', { name: 'Restart it' }).click()
   await expect(narration).toContainText(AFTER_TEXTS.en['head.restartMaster'])
   await expect.poll(async () => (await mesoscope.state()).playing).toBe(true)

@@ -46,9 +46,9 @@ test.describe('by keyboard alone', () => {
     await keyboard.choose(mesoscope.menuItem(/^Crash Agent 1/))
     await expect(mesoscope.notices).toContainText(mesoscope.word('notice.branched', { name: 'Crash Agent 1' }))
     await keyboard.keepsFocus()
-    await keyboard.use(page.getByRole('button', { name: 'Branch: Crash Agent 1, 2 in all' }))
+    await keyboard.use(page.getByRole('button', { name: 'Branch: Crash Agent 1, 2 in total' }))
     await keyboard.choose(page.getByRole('menuitemradio', { name: mesoscope.word('branch.main') }))
-    await expect(page.getByRole('button', { name: 'Branch: main, 2 in all' })).toBeFocused()
+    await expect(page.getByRole('button', { name: 'Branch: main, 2 in total' })).toBeFocused()
   })
 
   test('a message is lost through its menu', async ({ mesoscope, page }) => {

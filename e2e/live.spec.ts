@@ -122,7 +122,7 @@ test.describe('a live cluster', () => {
     await events
     await page.keyboard.press('Shift')
     await server.post('v2/apps', WEB)
-    await page.getByRole('button', { name: 'Watch it' }).click()
+    await page.getByRole('button', { name: 'Watch', exact: true }).click()
     const live = page.getByRole('region', { name: 'Live cluster' })
     await expect(live).toBeVisible()
     await page.getByRole('button', { name: 'Pause' }).click()

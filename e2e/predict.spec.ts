@@ -20,12 +20,12 @@ test('predicting: the run pauses before a decision, the answer is graded and exp
   const panel = page.getByRole('region', { name: mesoscope.word('predict.title'), exact: true })
   await panel.getByRole('button', { name: mesoscope.word('predict.next') }).click()
   const option = (name: string) => panel.getByRole('button', { name, exact: true })
-  const offered = panel.getByText('The allocator looks at Agent 1. Which framework gets the offer?')
+  const offered = panel.getByText('The allocator is looking at Agent 1. Which framework gets the offer?')
   await expect(offered).toBeVisible()
   const { record } = await mesoscope.state()
   await option('cpu-hungry').click()
   await expect(panel).toContainText(mesoscope.word('predict.wrong', { right: 'memory-hungry' }))
-  await expect(panel).toContainText('Dominant shares in the order of the sorter')
+  await expect(panel).toContainText('Dominant shares, in sorter order')
   expect((await mesoscope.state()).record).toBe(record)
   for (let others = 0; others < 2; others += 1) {
     await panel.getByRole('button', { name: mesoscope.word('predict.next') }).click()
@@ -58,7 +58,7 @@ test('a decline is followed by a question for the reason; missed questions are r
   // The explanation does not reveal the reason before the next question.
   await expect(panel).not.toContainText(mesoscope.word('predict.noReason'))
   await next.click()
-  const why = panel.getByText('Which check refuses it first?')
+  const why = panel.getByText('Which check fails first?')
   await expect(why).toBeVisible()
   await panel.getByRole('group').getByRole('button').first().click()
   const nothing = mesoscope.word('predict.option.nothing')

@@ -118,7 +118,7 @@ test('if the files of an open page are gone, a card explains that and reloads th
   const { server, url, without } = await serve()
   const page = await browser.newPage({ locale: 'en-US', serviceWorkers: 'block' })
   const mesoscope = new Mesoscope(page)
-  const card = page.getByRole('alert').filter({ hasText: 'There is a new version: reload. Your moment stays.' })
+  const card = page.getByRole('alert').filter({ hasText: 'A new version is available.' })
   try {
     // Only the page itself is available, as if from a cache.
     without(/assets/)

@@ -103,6 +103,12 @@ function fittingState(state: string, room: number): string {
   return [state, brief, number].find(fits) ?? ''
 }
 
+/** On a phone any name that does not fit is shortened; elsewhere only that of a numbered agent. */
+function needsShortName(name: string, role: string, room: number, narrow: boolean, beadPx: number): boolean {
+  if (narrow) return estimatedWidth(name) * BOLD + (room < TIGHT_PX ? PADDING_PX : BEAD_PX) > room
+  return role === 'agent' && /^\D+\d+$/.test(name) && estimatedWidth(name) + beadPx > room
+}
+
 interface HeadProps {
   readonly state: LaneState
   readonly x: number
@@ -135,8 +141,7 @@ function Head({ state, x, room, narrow, isTight, isAlone, words, isNew, isBeyond
   const both = !narrow && !isTight && isAlone && detail !== '' && room >= bothPx
   // If several schedulers have the same role, the framework's own name identifies the lane better.
   const long = isAlone || detail === '' ? full : detail
-  const isShort = narrow || (lane.role === 'agent' && /^\D+\d+$/.test(long) && estimatedWidth(long) + beadPx > room)
-  const name = isShort ? words.laneShort(lane) : long
+  const name = needsShortName(long, lane.role, room, narrow, beadPx) ? words.laneShort(lane) : long
   // The number that distinguishes similar lanes, such as agents, is never truncated.
   const number = /[-\s]?\d+$/.exec(name)?.[0] ?? ''
   // A long host name may need both lines; the state is then only part of the button's accessible name.

@@ -29,7 +29,7 @@ export interface DiagramWords {
   readonly laneName: (lane: Lane) => string
   /** Paler detail after the name, such as `Marathon`; may be empty. */
   readonly laneDetail: (lane: Lane) => string
-  /** `S`, `A1`. */
+  /** At most four letters: `Exec`, `prod`, `A1`. */
   readonly laneShort: (lane: Lane) => string
   /** Text of the state pill: `waiting`, `1/4 CPU used`, `not started`. */
   readonly laneState: (state: LaneState) => string

@@ -4,7 +4,7 @@ export default {
   title: 'Title',
   note: 'Note',
   question: 'Question',
-  questionHint: 'Asked when the link is open, or where playing stops.',
+  questionHint: 'Asked when the link opens, or when playback stops.',
   until: 'Play from here to',
   still: 'Nowhere: stay at this moment',
   moment: '{s} s: {name}',
@@ -12,7 +12,7 @@ export default {
   card: 'Note from this link',
   from: 'From the person who made this link',
   play: 'Play',
-  goOn: 'Play on',
-  again: 'Again',
+  goOn: 'Continue',
+  again: 'Replay',
   close: 'Close this note',
 } as const

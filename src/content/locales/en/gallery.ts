@@ -1,11 +1,11 @@
 /** The gallery of incidents. */
 export default {
-  'gallery.title': 'Gallery of incidents',
-  'gallery.note': 'Real incidents with Mesos and Marathon, each retold by the smallest run that shows it.',
+  'gallery.title': 'Incident gallery',
+  'gallery.note': 'Real Mesos and Marathon incidents, each reduced to the smallest run that reproduces it.',
   'gallery.shows': 'See what happens',
-  'gallery.cures': 'See the cure',
-  'gallery.look': 'The cause and the cure',
-  'gallery.cure': 'Cure',
+  'gallery.cures': 'See the fix',
+  'gallery.look': 'Root cause and fix',
+  'gallery.cure': 'Fix',
   'gallery.source': 'Source',
   'gallery.preparing': 'Preparing this run…',
 } as const

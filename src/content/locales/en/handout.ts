@@ -14,8 +14,8 @@ export default {
   saw: 'What did you see?',
   questions: 'Questions',
   answersTitle: 'Answers',
-  words: 'Words of the field',
-  none: 'The run of this lesson cannot be drawn here.',
+  words: 'Glossary',
+  none: 'The diagrams for this lesson could not be drawn.',
   drawingOf: 'Drawing picture {n} of {of}…',
   moment: '{s} s, event {event}',
 } as const

@@ -1,6 +1,6 @@
 /** The inspector. */
 export default {
-  'inspector.empty': 'Nothing has happened yet. Play, or select a message to see what it says and why.',
+  'inspector.empty': 'Nothing has happened yet. Press Play, or select a message to see its content and cause.',
   'inspector.unselect': 'Clear the selection',
   'inspector.way': '{from} → {to}',
   'inspector.sent': 'sent {s}',
@@ -8,9 +8,9 @@ export default {
   'inspector.lostAt': 'lost {s}',
   'inspector.since': 'since {s} s',
   'inspector.machines': 'State machines',
-  'inspector.books': 'Keeps records of',
+  'inspector.books': 'Tracks',
   'inspector.history': 'History',
-  'inspector.event': 'The event that led to it',
+  'inspector.event': 'Triggering event',
   'inspector.fields': 'Fields',
   'inspector.copy': 'Copy',
   'inspector.copied': 'Copied',

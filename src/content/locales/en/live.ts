@@ -4,6 +4,6 @@ export default {
   'live.follows': 'Live',
   'live.return': 'Back to now',
   'live.behind': '{s} s behind',
-  'live.nobody': 'Nobody has talked to it yet',
+  'live.nobody': 'No requests yet',
   'live.talk': '{who}: {what}',
 } as const

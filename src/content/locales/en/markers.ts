@@ -5,5 +5,5 @@ export default {
   'marker.name': 'Name of the marker at {s} s',
   'marker.go': 'Go to {name}, {s} s',
   'marker.remove': 'Remove {name}',
-  'marker.add': 'Set a marker at {s} s',
+  'marker.add': 'Add a marker at {s} s',
 } as const

@@ -2,5 +2,5 @@
 export default {
   'palette.title': 'Commands',
   'palette.label': 'Find a command',
-  'palette.none': 'No command has this name.',
+  'palette.none': 'No matching commands.',
 } as const

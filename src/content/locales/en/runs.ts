@@ -5,6 +5,6 @@ export default {
   'runs.note': 'These runs are saved in this browser, each with its branches, markers, storyboards and drafts.',
   'runs.size': { one: '{count} branch', other: '{count} branches' },
   'runs.markers': { one: '{count} marker', other: '{count} markers' },
-  'runs.open': 'open now',
+  'runs.open': 'currently open',
   'runs.delete': 'Delete {name}',
 } as const

@@ -3,12 +3,12 @@ export default {
   'scenarioDialog.title': 'Scenario',
   'scenarioDialog.seed': 'Seed',
   'scenarioDialog.seedNote':
-    'Another seed gives another run of the same scenario, with other latencies and another order of events.',
-  'scenarioDialog.branch': 'Name of this branch',
+    'A different seed gives a different run of the same scenario: latencies and the order of events change.',
+  'scenarioDialog.branch': 'Branch name',
   'scenarioDialog.json': 'Scenario as JSON',
   'scenarioDialog.file': 'Open a file…',
   'scenarioDialog.open': 'Open as a new run',
   'scenarioDialog.save': 'Save',
   'scenarioDialog.run': 'Run with this seed',
-  'scenarioDialog.mistakes': { one: '{count} mistake', other: '{count} mistakes' },
+  'scenarioDialog.mistakes': { one: '{count} error', other: '{count} errors' },
 } as const

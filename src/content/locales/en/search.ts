@@ -3,7 +3,7 @@ export default {
   'search.label': 'Search messages',
   'search.found': { one: '{n} of {count} message', other: '{n} of {count} messages' },
   'search.soFar': { one: '{count} message so far', other: '{count} messages so far' },
-  'search.progress': 'How much of the run was searched',
+  'search.progress': 'Search progress',
   'search.next': 'Next match',
   'search.previous': 'Previous match',
   'search.close': 'Close the search',
@@ -11,7 +11,7 @@ export default {
   'search.filters': 'Filter messages',
   'search.presets': 'Common problems',
   'search.lanes': 'Lane',
-  'search.unanswered': 'Unanswered offers, at the cursor',
+  'search.unanswered': 'Offers unanswered at this moment',
   'search.lostAck': 'Lost acknowledgements',
-  'search.kind': 'Kind of message',
+  'search.kind': 'Message type',
 } as const

@@ -1,6 +1,6 @@
 /** The tour of the page: its cards, and a title and a text for each stop. */
 export default {
-  name: 'Tour of the page',
+  name: 'Page tour',
   start: 'Show me around',
   play: 'Play the 12 steps',
   submit: 'Submit your first app',
@@ -9,27 +9,27 @@ export default {
   skip: 'Skip the tour',
   done: 'Done',
   offer: 'New here?',
-  no: 'No, thank you',
+  no: 'No thanks',
   stop: 'Step {n} of {of}',
   'title.what': 'Watch a cluster launch your app',
   'text.what':
     'A whole DC/OS cluster runs here in your browser, simulated message by message. Nothing is recorded in advance: whatever you do changes the run.',
   'title.play': 'Play, step, go back',
   'text.play':
-    'Space plays and stops; the arrow keys go one event on or back. Drag the bar to be anywhere in the run. Time is slowed down so that milliseconds can be seen.',
+    'Space plays and pauses; the arrow keys step forward and back. Drag the timeline to jump anywhere in the run. Time is slowed down so that you can see milliseconds.',
   'title.lanes': 'Lanes and arrows',
   'text.lanes':
-    'Each lane is a part of the cluster, with its present state below its name. Time runs down; an arrow is a message, and its slope is the time that it travels. Press one to read it.',
+    'Each lane is a cluster component, with its current state below its name. Time runs downward. An arrow is a message, and its slope shows its latency. Click one to read it.',
   'title.offers': 'Offers and filters',
   'text.offers':
-    'Beside the master, a hatched bar is an offer, as long as it is out. A dashed one with a countdown is a filter: a decline has hidden these resources from a framework for that long.',
+    'Next to the master, a hatched bar is an open offer. A dashed bar with a countdown is a filter: after a decline, these resources are not offered to that framework until it expires.',
   'title.act': 'Act',
   'text.act':
-    'Submit an app at the moment where you stand, crash something, cut a link, lose a message. Where you change a past that was seen, a branch begins; nothing is lost.',
+    'Submit an app at the current moment, crash a component, cut a link or drop a message. Changing the past creates a branch, so nothing is lost.',
   'title.why': 'Why?',
   'text.why':
-    'Your apps stand here. While one waits, Why? says which check refused which offer, what filters are in force, and what would launch it.',
+    'Your apps are listed here. While one is waiting, “Why?” shows which check rejected which offer, which filters are active, and what would get it launched.',
   'title.share': 'Share the moment',
   'text.share':
-    'The address is the scenario, your changes and this very moment: whoever opens it sees the same run. Lessons that lead through all of this are under Learn.',
+    'The URL holds the scenario, your changes and this exact moment, so anyone who opens it sees the same run. You will find lessons on all of this under Learn.',
 } as const

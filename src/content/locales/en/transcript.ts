@@ -8,7 +8,7 @@ export default {
   'transcript.message': 'Message',
   'transcript.arrives': 'Arrives',
   'transcript.sentence': 'What happens',
-  'transcript.lost': '{when} lost',
+  'transcript.lost': 'lost at {when}',
   'transcript.empty': 'Nothing has happened yet.',
   'transcript.count': { one: '{count} row', other: '{count} rows' },
   'transcript.copy.markdown': 'Copy as Markdown',

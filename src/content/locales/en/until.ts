@@ -1,18 +1,18 @@
 /** The “Run until” dialog. */
 export default {
   'until.what': 'Run until',
-  'until.running': 'a task runs',
+  'until.running': 'a task is running',
   'until.declined': 'an offer is declined',
   'until.share': 'a dominant share rises above',
-  'until.broken': 'an invariant is broken',
+  'until.broken': 'an invariant is violated',
   'until.message': 'a message contains',
   'until.task': 'App or task',
   'until.framework': 'Framework',
   'until.any': 'any',
-  'until.above': 'Above, in percent of the cluster',
+  'until.above': 'Threshold, in percent of the cluster',
   'until.text': 'Text in its name, sender, receiver or fields',
   'until.brokenHint':
-    'Invariants are checked while the run is computed: resources are conserved, an offer has one state, an update waits for its acknowledgement.',
+    'Invariants are checked as the run is computed: resources are conserved, an offer is in one state at a time, and an update waits for its acknowledgement.',
   'until.do': 'Run',
   'until.stop': 'Stop',
   'until.looking': 'Searched {n} records, up to {s} s.',
@@ -20,6 +20,6 @@ export default {
   'until.ended': 'It does not happen before the run ends at {s} s.',
   'until.never': 'It never happens: this run has no further events after {s} s.',
   'until.stopped': 'Stopped at {s} s.',
-  'until.further': 'Search further',
-  'until.kind': 'Kind of message',
+  'until.further': 'Keep searching',
+  'until.kind': 'Message type',
 } as const

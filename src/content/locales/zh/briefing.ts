@@ -11,10 +11,10 @@ export default {
   still: '不播放：停在此刻',
   moment: '{s} 秒：{name}',
   bare: '只显示时序图，不显示面板',
-  card: '随链接附上的文字',
-  from: '来自制作此链接的人',
+  card: '链接附带的说明',
+  from: '来自链接的分享者',
   play: '播放',
   goOn: '继续播放',
   again: '重播',
-  close: '关闭链接附上的文字',
+  close: '关闭说明',
 } satisfies Translation<typeof en>

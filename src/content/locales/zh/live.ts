@@ -6,6 +6,6 @@ export default {
   'live.follows': '实时',
   'live.return': '回到现在',
   'live.behind': '落后 {s} 秒',
-  'live.nobody': '尚无程序与它通信',
+  'live.nobody': '尚未收到请求',
   'live.talk': '{who}：{what}',
 } satisfies Translation<typeof en>

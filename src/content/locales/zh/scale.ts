@@ -14,9 +14,9 @@ export default {
   'kill.after': '终止之后',
   'kill.after.again': 'Marathon 再次启动它',
   'kill.after.scale': '实例数减一（scale）',
-  'kill.after.wipe': '忘掉该实例及为它保留的一切（wipe）',
+  'kill.after.wipe': '删除该实例及其预留和卷（wipe）',
   'kill.kill': '终止',
   'kill.fail': '让它失败',
   'kill.finish': '让它完成',
-  'kill.note': '终止由调度器请求；失败和完成发生在进程本身。',
+  'kill.note': '终止由调度器发起；失败和完成由进程自身决定。',
 } satisfies Translation<typeof en>

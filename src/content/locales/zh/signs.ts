@@ -2,7 +2,7 @@ import type en from '../en/signs.ts'
 import type { Translation } from '../words.ts'
 
 export default {
-  gap: '{span} 内什么都没发生，已略去',
+  gap: '空闲 {span}，已略去',
   offer: '邀约：{agent}的空闲资源为 {framework} 保留，直到它答复',
   'offer.accepted': '{agent}的邀约：{framework} 已接受',
   'offer.declined': '{agent}的邀约：{framework} 已拒绝',
@@ -16,9 +16,9 @@ export default {
   'waiting.updates': '{count} 个状态更新在等待',
   'waiting.queue': '{count} 个实例在等待邀约',
   'waiting.inbox': '{count} 条消息在等待：{lane}正忙',
-  activation: '{lane}收到消息后、答复前在处理',
+  activation: '{lane}正在处理消息',
   absent: '{lane}此时没有运行',
-  'short.gap': '什么都没发生',
+  'short.gap': '空闲时间',
   'short.offer': '邀约',
   'short.rest': '已用和剩余',
   'short.filter': '暂时拒绝',
@@ -28,12 +28,12 @@ export default {
   'short.activation': '处理中',
   'short.absent': '未运行',
   title: '符号',
-  'legend.gap': '锯齿线：什么都没发生的时间，已略去',
-  'legend.offer': '管理节点旁的斜纹条：一份邀约，长度就是它未决的时间',
+  'legend.gap': '锯齿线：已略去的空闲时间',
+  'legend.offer': '管理节点旁的斜纹条：尚未答复的邀约',
   'legend.filter': '虚线条：拒绝之后，这些资源暂时不再向该框架提供',
   'legend.clock': '饼形：拒绝或定时器的剩余时间',
   'legend.waiting': '信封：等待中的消息或状态更新',
-  'legend.activation': '泳道的加粗部分：收到消息后、答复前的处理',
+  'legend.activation': '泳道的加粗部分：组件正在处理消息',
   'legend.absent': '点状泳道：该组件没有运行',
   hold: '按住 ? 标出屏幕上每个符号的名称；指向或触摸一个符号可以了解更多。',
 } satisfies Translation<typeof en>

@@ -1,4 +1,4 @@
-/** Button that opens “Why does it wait?” for an app or a framework. */
+/** Button that opens “Why is it waiting?” for an app or a framework. */
 import { openDialog } from '#store/session/openPanels.ts'
 import type { ReactNode } from 'react'
 import { Button, useChord } from '../../widgets/Button.tsx'

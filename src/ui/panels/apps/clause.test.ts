@@ -37,7 +37,7 @@ describe("an app's state in a clause", () => {
   })
 
   it('gives the reason why the app does not run', () => {
-    expect(told(state(1, []))).toEqual(['waits', 'waits for an offer'])
+    expect(told(state(1, []))).toEqual(['waits', 'waiting for an offer'])
     expect(told(state(1, [], NO_ROOM))).toEqual(['waits', 'waits: no agent has 3 CPUs free'])
     expect(told(state(1, [], { obstacle: { kind: 'declined', reason: 'InsufficientPorts' } }))[1]).toBe(
       'waits: offers declined, no free port',
@@ -53,7 +53,7 @@ describe("an app's state in a clause", () => {
     )
     expect(told(state(1, [on('agent-1', 'running')], { trouble: 'unhealthy' }))).toEqual([
       'sick',
-      'runs, but fails its health check',
+      'running, but failing its health check',
     ])
   })
 })

@@ -60,7 +60,7 @@ describe('the description of two runs', () => {
   it('names a lost message and its consequences', () => {
     const told = story(MAIN, marathonRun([LOSE]))
     expect(told[2]).toMatch(
-      /^task status update, Master to driver of Marathon arrives in A and is lost in B at [\d.]+ s, because an action of yours took it away\.$/,
+      /^task status update, Master to driver of Marathon arrives in A and is lost in B at [\d.]+ s, because your action dropped it\.$/,
     )
   })
 

@@ -12,7 +12,7 @@ const start = () => screen.getByRole<HTMLButtonElement>('button', { name: en.sta
 it('reports an error in the expression or in a path as plain text, and cannot start', async () => {
   const { user } = await renderInApp(<Find about={null} />, { link: '#/s/docker-app?v=1' })
   fill(field(en.expression), 'waits(/web) > <img src=x onerror=alert(1)>')
-  expect(screen.getByRole('alert').textContent).toContain('At letter 15')
+  expect(screen.getByRole('alert').textContent).toContain('At character 15')
   expect(field(en.expression).getAttribute('aria-invalid')).toBe('true')
   expect(start().disabled).toBe(true)
   expect(screen.getByRole('dialog').querySelector('img')).toBe(null)

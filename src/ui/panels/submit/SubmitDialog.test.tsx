@@ -28,7 +28,7 @@ describe('the submit dialog', () => {
     fill(field('CPUs'), '-1')
     expect(descriptionOf(field('CPUs'))).toMatch(/^error\.min/)
     expect(dialogText()).toContain('422')
-    await user.click(screen.getByRole('button', { name: 'Send it all the same' }))
+    await user.click(screen.getByRole('button', { name: 'Submit anyway' }))
     work()
     const { trace } = branch()
     expect(trace.name.includes(trace.numberOf('422'))).toBe(true)

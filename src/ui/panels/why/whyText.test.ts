@@ -15,7 +15,7 @@ describe('the text of a cause', () => {
     [
       'QuotaLimit',
       { role: 'dev', resource: 'cpus', limit: '2', used: '2' },
-      'Role dev may use 2 CPUs, and 2 are in use.',
+      'Role dev is limited to 2 CPUs, and 2 are in use.',
     ],
     ['InsufficientCpus', { needed: '2', offered: '1' }, 'It needs 2 CPUs on one agent, and none has more than 1 free.'],
     [
@@ -27,14 +27,14 @@ describe('the text of a cause', () => {
     [
       'HeldByOthers',
       { agent: 'agent-1', framework: 'hoarder' },
-      'Agent 1 has room, but hoarder holds its offer and gives no answer.',
+      'Agent 1 has room, but hoarder is holding its offer without responding.',
     ],
     [
       'SchedulerGone',
       { framework: 'marathon', how: 'removed' },
-      'The master has removed Marathon and ended its tasks.',
+      'The master has removed Marathon and killed its tasks.',
     ],
-    ['Starting', { agent: 'agent-1' }, 'An offer was accepted: its container starts on Agent 1.'],
+    ['Starting', { agent: 'agent-1' }, 'An offer was accepted, and its container is starting on Agent 1.'],
   ])('%s', (why, facts, text) => expect(whyText(english, why, facts, 'marathon')).toBe(text))
 
   it.each([...WHYS, ...NO_MATCH_REASONS])('%s has a sentence in both languages', (why) => {
@@ -51,7 +51,7 @@ describe('the text of a change', () => {
   })
 
   it.each([
-    [fixText(english, 'ask', { resources: 'cpus:1' }), 'Ask for 1 CPU'],
+    [fixText(english, 'ask', { resources: 'cpus:1' }), 'Request 1 CPU'],
     [fixText(english, 'raiseLimit', { role: 'dev', resources: 'cpus:4' }), 'Raise the limit of dev to 4 CPUs'],
     [fixText(english, 'addAgentWithPort', { port: '32080', count: 1 }), 'Add an agent with port 32080'],
     [fixText(english, 'addAgentLike', { agent: 'agent-1', count: 3 }), 'Add 3 empty agents like Agent 1'],
