@@ -13,7 +13,7 @@ it('reports an invalid value at its field, and performs no action', async () => 
     ['-2', '“Weight”: expected a number above 0'],
   ]) {
     fill(screen.getByRole('textbox', { name: 'Weight' }), value)
-    await user.click(screen.getByRole('button', { name: 'Do it' }))
+    await user.click(screen.getByRole('button', { name: 'Run' }))
     expect(screen.getByRole('alert').textContent).toContain(error)
   }
   expect(branch().document).toBe(before)
