@@ -16,8 +16,11 @@ class LiveServer {
     this.url = url
   }
 
-  static async start(): Promise<LiveServer> {
-    const child = spawn(process.execPath, ['tools/mesoscope.mjs', 'serve', '--port', '0'], { cwd: root })
+  static async start(...options: readonly string[]): Promise<LiveServer> {
+    // The server uses the tests' build, and saves its session among their results.
+    const env = { E2E_DIST: 'dist', ...process.env, XDG_STATE_HOME: test.info().outputPath() }
+    const args = ['tools/mesoscope.mjs', 'serve', '--port', '0', ...options]
+    const child = spawn(process.execPath, args, { cwd: root, env })
     const line = await new Promise<string>((resolve) => child.stdout.once('data', (text) => resolve(String(text))))
     return new LiveServer(child, /http:\S+/.exec(line)?.[0] ?? '')
   }

@@ -3,8 +3,9 @@ import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { builtCli } from './cli.mjs'
 import { root } from './ensure.mjs'
+import { buildPage } from './page.mjs'
 
-// End-to-end tests build the page into a separate folder.
-const page = process.env.E2E_DIST ? { page: path.resolve(root, process.env.E2E_DIST) } : {}
+// `serve` builds the page, unless end-to-end tests name the folder of their own build.
+const page = process.env.E2E_DIST ? { page: path.resolve(root, process.env.E2E_DIST) } : { buildPage }
 const { main } = await import(pathToFileURL(builtCli()).href)
 process.exitCode = await main(process.argv.slice(2), { cwd: process.env.INIT_CWD ?? process.cwd(), root, ...page })

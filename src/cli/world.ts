@@ -11,6 +11,8 @@ export interface Place {
   readonly root: string
   /** Folder of the built page; default: `dist` in the root. */
   readonly page?: string
+  /** Builds the page if it is missing or outdated; only a checkout can. */
+  readonly buildPage?: () => void
   /** Command with which the user starts the program: `mesoscope` if it is installed. */
   readonly program?: string
   /** Start time as of `Date.now()`, if the page was built first; `serve` prints the time since then. */

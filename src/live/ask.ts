@@ -3,10 +3,11 @@
  * records.
  */
 import type { Result } from '#base/result.ts'
-import { err, ok } from '#base/result.ts'
+import { ok } from '#base/result.ts'
 import type { HttpAnswer } from '#model/messages/marathonBodies.ts'
 import { RECORD_TYPES } from '#model/trace/records.ts'
-import type { Done, RecordWatcher, Refusal, Session, Wish } from './session.ts'
+import type { RecordWatcher } from './run.ts'
+import type { Done, Refusal, Session, Wish } from './session.ts'
 
 const SENT = RECORD_TYPES.indexOf('sent')
 const DELIVERED = RECORD_TYPES.indexOf('delivered')
@@ -17,7 +18,6 @@ const LOST = RECORD_TYPES.indexOf('lost')
  * zk_timeout.
  */
 const PATIENCE_MS = 10_000
-const STEP_MS = 1
 
 export interface Answered {
   readonly status: number
@@ -77,10 +77,8 @@ export function ask(session: Session, wish: Wish, requester = 'client'): Result<
   const follower = new Follower(requester)
   const watch = follower.watch(session.records)
   const done = session.perform(wish, watch)
-  if (!done.ok) return done.error.why === 'mistaken' ? done : err(done.error)
-  const last = session.now + PATIENCE_MS
-  while (follower.answer === null && !follower.isLost && session.now < last && !session.isOver)
-    session.advance(session.now + STEP_MS, undefined, watch)
+  if (!done.ok) return done
+  session.advanceUntil(() => follower.answer !== null || follower.isLost, PATIENCE_MS, watch)
   const { answer } = follower
   return ok(
     answer && !follower.isLost ? { kind: 'answered', answer, done: done.value } : { kind: 'silent', done: done.value },

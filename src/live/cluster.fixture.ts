@@ -1,4 +1,5 @@
 /** A live cluster without sockets, for tests: requests as a client sends them, with time controlled by the test. */
+import { ok } from '#base/result.ts'
 import type { Reply, Response, Sink, Stream } from './http.ts'
 import { Cluster } from './cluster.ts'
 
@@ -12,8 +13,9 @@ export class TestCluster {
   readonly cluster: Cluster
   private wallMs = 0
 
+  /** `document`: a scenario, or a cluster that was created elsewhere. */
   constructor(document: unknown = SMALL) {
-    const made = Cluster.of(document)
+    const made = document instanceof Cluster ? ok(document) : Cluster.of(document)
     if (!made.ok) throw new Error(JSON.stringify(made.error))
     this.cluster = made.value
     this.cluster.start(0)
@@ -68,4 +70,21 @@ export class TestCluster {
     const stop = stream.open(sink)
     return { text: () => parts.join(''), stop, isClosed: () => isClosed, stream }
   }
+}
+
+/** A value parsed from JSON. */
+export type Loose = ReturnType<typeof JSON.parse>
+
+/** Parses the records of a stream: a length in bytes, a line end, JSON. */
+export function eventsIn(text: string): Loose[] {
+  const bytes = new TextEncoder().encode(text)
+  const decoder = new TextDecoder()
+  const events: Loose[] = []
+  for (let at = 0; at < bytes.length;) {
+    const end = bytes.indexOf(10, at)
+    const length = Number(decoder.decode(bytes.subarray(at, end)))
+    events.push(JSON.parse(decoder.decode(bytes.subarray(end + 1, end + 1 + length))))
+    at = end + 1 + length
+  }
+  return events
 }

@@ -4,11 +4,13 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import { Clock } from './clock.ts'
 import { controlApi } from './control.ts'
+import type { Change } from './growth.ts'
 import { type Asked, plainPath, programOf, type Response } from './http.ts'
 import { Journal } from './journal.ts'
+import { asScript, callbackOf } from './jsonp.ts'
 import { marathonApi } from './marathon/api.ts'
 import { EventStreams } from './marathon/events.ts'
-import { MASTER_NAMES, masterApi } from './master/api.ts'
+import { endpointAt, masterApi } from './master/api.ts'
 import { operatorApi } from './master/operator.ts'
 import { OperatorStreams } from './master/streams.ts'
 import { SchedulerApi } from './scheduler/api.ts'
@@ -24,117 +26,146 @@ const CALM_MS = 10_000
 const EVENTS_A_TICK = 20_000
 
 const MARATHON = /^(?:\/(?:service\/)?marathon)?(\/(?:v2(?:\/.*)?|ping|metrics))$/
-/**
- * Path of the scheduler API. DC/OS serves the master below `/mesos`, and the master also serves its endpoints below
- * its own name: `/mesos/master/state`.
- */
 const SCHEDULER = /^(?:\/mesos)?(?:\/master)?\/api\/v1\/scheduler$/
-const MASTER = /^(?:\/mesos)?(?:\/master)?\/([a-z-]+(?:\.json)?|metrics\/snapshot)$/
 /** Path of the operator API, including longer paths, as in Mesos. */
 const OPERATOR = /^(?:\/mesos)?(?:\/master)?\/api\/v1(?:\/|$)/
-
-function masterName(path: string): string | null {
-  const name = MASTER.exec(path)?.[1] ?? null
-  return name !== null && MASTER_NAMES.includes(name.replace(/\.json$/, '')) ? name : null
-}
 
 /** Whether the cluster answers a path; all other paths belong to the page. */
 export function isClusterPath(path: string): boolean {
   const plain = plainPath(path)
   return (
     MARATHON.test(plain) ||
-    masterName(plain) !== null ||
+    endpointAt(plain) !== null ||
     /^\/live(?:\/|$)/.test(plain) ||
     /^\/api\/v1(?:\/|$)/.test(plain) ||
     /^\/(?:service\/)?marathon(?:\/|$)|^\/(?:master|mesos)(?:\/|$)/.test(plain)
   )
 }
 
+/** All that is needed to resume a cluster. */
+export interface SavedCluster {
+  /** Scenario for a reset without a body. */
+  readonly first: ScenarioDocument
+  /** Initial document of the current session. */
+  readonly start: ScenarioDocument
+  /** The same list as long as the session lasts; it only grows. */
+  readonly changes: readonly Change[]
+  readonly now: number
+  readonly speed: number
+  readonly paused: boolean
+}
+
+/** The APIs that keep streams open on a session. */
+function streamsOf(session: Session) {
+  return {
+    events: new EventStreams(session),
+    schedulers: new SchedulerApi(session),
+    operators: new OperatorStreams(session),
+  }
+}
+
 export class Cluster {
   session: Session
   readonly clock: Clock
   readonly journal = new Journal()
-  /** Scenario for a reset without a body. */
-  private first: ScenarioDocument
-  private readonly streams = new EventStreams()
-  private schedulers: SchedulerApi
-  private operators: OperatorStreams
+  private readonly first: ScenarioDocument
+  private streams: ReturnType<typeof streamsOf>
+  private isResumed = false
   /** False until the first request; virtual time is paused until then. */
   isStarted = false
 
-  private constructor(session: Session, speed: number) {
+  private constructor(session: Session, first: ScenarioDocument, time: { speed: number; paused?: boolean }) {
     this.session = session
-    this.schedulers = new SchedulerApi(session)
-    this.operators = new OperatorStreams(session)
-    this.first = session.start
+    this.streams = streamsOf(session)
+    session.onAction = (action) => this.journal.edit(action)
+    this.first = first
     this.clock = new Clock(0, session.now)
-    this.clock.change(0, { speed })
+    this.clock.change(0, time)
   }
 
   /** Creates a settled cluster. Its virtual time is paused until the first request. */
   static of(document: unknown, speed = 1): Result<Cluster, readonly ParseIssue[]> {
     const session = settledSession(document)
-    return session.ok ? ok(new Cluster(session.value, speed)) : session
+    return session.ok ? ok(new Cluster(session.value, session.value.start, { speed })) : session
+  }
+
+  /** Replays a saved cluster up to its time, where it stays until the first request. */
+  static resume({ first, start, changes, now, speed, paused }: SavedCluster): Result<Cluster, readonly ParseIssue[]> {
+    const session = Session.of(start, changes)
+    if (!session.ok) return session
+    session.value.advance(now)
+    const cluster = new Cluster(session.value, first, { speed, paused })
+    cluster.isResumed = true
+    return ok(cluster)
+  }
+
+  get saved(): SavedCluster {
+    const { start, changes, now } = this.session
+    return { first: this.first, start, changes, now, ...this.clock.state }
   }
 
   get isReady(): boolean {
-    return isSettled(this.session.view(), this.session.start)
+    return !this.session.isFull && isSettled(this.session.view(), this.session.start)
   }
 
   /** Advances the session to the clock's virtual time. */
   tick(wallMs: number): void {
-    if (!this.isStarted) return
     const { clock, session } = this
+    if (!this.isStarted) return
     const wanted = clock.at(wallMs)
     if (wanted > session.now && !session.advance(wanted, EVENTS_A_TICK)) clock.setAt(wallMs, session.now)
-    this.schedulers.sweep()
-    this.operators.sweep()
-    this.journal.tick(session.now, clock.state)
+    this.streams.schedulers.sweep()
+    this.streams.events.sweep()
+    this.journal.tick({ now: session.now, ...clock.state, full: session.isFull })
   }
 
   /** Restarts with another scenario, or with the first one. */
   reset(document: unknown, wallMs: number): Result<null, readonly ParseIssue[]> {
     const session = settledSession(document ?? this.first)
     if (!session.ok) return session
-    this.schedulers.end()
-    this.operators.end()
+    this.endStreams()
     this.session = session.value
-    this.schedulers = new SchedulerApi(this.session)
-    this.operators = new OperatorStreams(this.session)
+    this.streams = streamsOf(this.session)
+    this.session.onAction = (action) => this.journal.edit(action)
     this.clock.setAt(wallMs, this.session.now)
     this.journal.reset(this.session.now)
     return ok(null)
   }
 
+  /** Closes the streams of Marathon and the master, without an effect on the session. */
+  endStreams(): void {
+    for (const api of Object.values(this.streams)) api.end()
+  }
+
   answer(given: Asked, wallMs: number): Response {
     const asked = { ...given, path: plainPath(given.path) }
     const { path, method } = asked
-    if (!this.isStarted && !path.startsWith('/live')) this.start(wallMs)
+    if (!path.startsWith('/live')) this.start(wallMs)
     this.tick(wallMs)
     if (/^\/live(?:\/|$)/.test(path)) return controlApi(this, asked, wallMs)
-    const before = this.session.actions.length
     const response = this.answerAs(asked)
-    for (const action of this.session.actions.slice(before)) this.journal.edit(action)
     const status = 'status' in response ? response.status : 200
     this.journal.talk({ atMs: this.session.now, who: programOf(asked), what: `${method} ${path}`, status })
     return response
   }
 
-  /** Starts the clock at the first request. */
+  /** Starts the clock at the first request. The schedulers of a resumed session lose their connections then. */
   start(wallMs: number): void {
     if (this.isStarted) return
     this.isStarted = true
+    if (this.isResumed) this.streams.schedulers.disconnectAll()
     this.clock.setAt(wallMs, this.session.now)
   }
 
   private answerAs(asked: Asked): Response {
+    const { session, streams } = this
     const marathon = MARATHON.exec(asked.path)?.[1]
-    if (marathon !== undefined) return marathonApi(this.session, this.streams, { ...asked, path: marathon })
-    if (SCHEDULER.test(asked.path)) return this.schedulers.answer(asked)
-    if (OPERATOR.test(asked.path)) return operatorApi(this.session, this.operators, asked)
-    const name = masterName(asked.path)
-    const reply = name === null ? null : masterApi(this.session, name, asked)
-    return reply ?? { status: 404, text: '' }
+    if (marathon !== undefined) return marathonApi(session, streams.events, { ...asked, path: marathon })
+    if (SCHEDULER.test(asked.path)) return streams.schedulers.answer(asked)
+    if (OPERATOR.test(asked.path)) return operatorApi(session, streams.operators, asked)
+    const callback = callbackOf(asked)
+    const reply = masterApi(session, asked)
+    return callback === undefined ? reply : asScript(reply, callback)
   }
 }
 

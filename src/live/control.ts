@@ -3,7 +3,7 @@ import { isPlainObject } from '#base/json.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { Cluster } from './cluster.ts'
 import { type Asked, programOf, type Reply, type Response } from './http.ts'
-import type { Refusal, Session, Wish } from './session.ts'
+import { FULL, type Refusal, type Session, type Wish } from './session.ts'
 
 /** Maximum speed. The cluster is designed for × 1 to × 100; a thousand is as fast as the machine allows. */
 const FASTEST = 1000
@@ -42,7 +42,7 @@ function isWish(value: unknown): value is Wish {
 
 /** Performs a list of actions in order. The first refused action ends it; the earlier ones stay done. */
 function perform(cluster: Cluster, value: unknown): Reply {
-  const { session, journal } = cluster
+  const { session } = cluster
   const wishes = Array.isArray(value) ? (value as readonly unknown[]) : [value]
   if (wishes.length === 0 || !wishes.every(isWish))
     return message(
@@ -56,7 +56,6 @@ function perform(cluster: Cluster, value: unknown): Reply {
       const reply = refusal(result.error)
       return { ...reply, json: { ...(reply.json as object), ...(Array.isArray(value) ? { done } : {}) } }
     }
-    journal.edit(result.value.action)
     done.push({ atMs: result.value.atMs, record: result.value.record })
   }
   return { status: 200, json: Array.isArray(value) ? { atMs: done.at(-1)?.atMs, done } : done[0] }
@@ -98,7 +97,8 @@ function setClock(cluster: Cluster, value: unknown, wallMs: number): Response {
 
 function ready(cluster: Cluster): Reply {
   const isReady = cluster.isReady
-  return { status: isReady ? 200 : 503, json: { ready: isReady, ...clockJson(cluster) } }
+  const full = cluster.session.isFull ? { full: true, message: FULL } : {}
+  return { status: isReady ? 200 : 503, json: { ready: isReady, ...full, ...clockJson(cluster) } }
 }
 
 function reset(cluster: Cluster, value: unknown, wallMs: number): Reply {
@@ -113,6 +113,7 @@ function sessionState(cluster: Cluster): object {
   return {
     ...clockJson(cluster),
     paused: clock.state.paused || !isStarted,
+    full: session.isFull,
     edits: session.actions.length,
     talks: journal.recent,
   }

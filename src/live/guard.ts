@@ -1,5 +1,6 @@
 /** Refuses requests from other web pages: only local programs and the page itself may use the cluster. */
 import type { Asked, Reply } from './http.ts'
+import { callbackOf, jsonpRefusal } from './jsonp.ts'
 
 /**
  * Accepted host names of this machine, without port: `localhost`, `127.0.0.1`, its own name, and the address that
@@ -34,10 +35,13 @@ function refused(message: string): Reply {
   return { status: 403, json: { message } }
 }
 
-/** Refusal of a request, or null if it is allowed. */
-export function guard({ headers }: Asked, names: HostNames): Reply | null {
+/** Refusal of a request, or null if it is allowed. `jsonpOrigin`: the page that may read the master with JSONP. */
+export function guard(asked: Asked, names: HostNames, jsonpOrigin: string | null = null): Reply | null {
+  const { headers } = asked
   const { host = '', origin } = headers
   if (!isOwnHost(host, names)) return refused(`The cluster does not answer to the host '${host}'`)
+  const callback = callbackOf(asked)
+  if (callback !== undefined) return jsonpRefusal(asked, callback, jsonpOrigin)
   const isForeign = origin !== undefined && origin.toLowerCase() !== `http://${host.toLowerCase()}`
   if (isForeign || headers['sec-fetch-site'] === 'cross-site')
     return refused('The cluster does not answer to pages from elsewhere')

@@ -9,6 +9,8 @@ export interface Asked {
   /** Headers by lower-case name. */
   readonly headers: Readonly<Record<string, string | undefined>>
   readonly body: string
+  /** IP address at which the client reaches the server; default: loopback. */
+  readonly ip?: string
 }
 
 type Headers = Readonly<Record<string, string>>
@@ -44,6 +46,17 @@ export type Response = Reply | Stream | Steps
 
 export function first(query: Query, name: string): string | undefined {
   return query.get(name)?.[0]
+}
+
+/** Parses a body of the type `application/x-www-form-urlencoded`; null if its percent-encoding is invalid. */
+export function formOf({ body }: Asked): ReadonlyMap<string, string> | null {
+  const decode = (text = '') => decodeURIComponent(text.replaceAll('+', ' '))
+  try {
+    const pairs = body.split('&').map((pair) => pair.split(/=(.*)/s))
+    return new Map(pairs.map(([name, value]) => [decode(name), decode(value)]))
+  } catch {
+    return null
+  }
 }
 
 /** Parses a boolean query value in any case; every other word is false, as in Java. */

@@ -13,8 +13,11 @@ export interface Talk {
 }
 
 interface Time {
+  readonly now: SimTime
   readonly speed: number
   readonly paused: boolean
+  /** Whether the session refuses changes because of its size. */
+  readonly full: boolean
 }
 
 const KEPT_TALKS = 50
@@ -48,9 +51,9 @@ export class Journal {
     if (same < 0 || !talk.what.startsWith('GET ')) this.tell('talk', talk)
   }
 
-  tick(now: SimTime, time: Time): void {
+  tick(time: Time): void {
     this.ticks += 1
-    if (this.ticks % TICKS_A_WORD === 0) this.tell('now', { now, ...time })
+    if (this.ticks % TICKS_A_WORD === 0) this.tell('now', time)
   }
 
   reset(now: SimTime): void {

@@ -8,19 +8,16 @@ import type { SimTime } from '#base/units.ts'
 import type { Action, FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
-import type { ParseIssue } from '#model/scenario/types.ts'
-import { TracePiece } from '#model/trace/piece.ts'
-import type { WorldView } from '#sim/kernel/definition.ts'
-import type { Run } from '#sim/kernel/run.ts'
-import { startRun } from '#sim/simulate.ts'
-import { MailBook, type MailListener } from './mail.ts'
+import type { ParseIssue, Scenario } from '#model/scenario/types.ts'
+import { type LogEntry, sizeOf } from './actionLog.ts'
+import { type Change, Growth, MAX_GROWTH } from './growth.ts'
+import { Launches } from './launches.ts'
+import { LiveRun, type RecordWatcher } from './run.ts'
 
-/** End of a session's run: practically never. */
-const NEVER_MS = Number.MAX_SAFE_INTEGER
-/** Maximum number of events between two reads of the records, which limits their memory. */
-const EVENTS_A_BREATH = 5000
-/** Maximum number of characters by which a session may extend its initial document. */
-const MAX_GROWTH = 2_000_000
+/** Remaining characters below which a session is full even before it has refused an action. */
+const MIN_ROOM = 200
+
+export const FULL = 'this session is as long as it may get; POST /live/reset begins a new one'
 
 /** An action as a program sends it, without a time: it is performed immediately. */
 export type Wish = Readonly<Record<string, unknown>> & { readonly do: string }
@@ -36,89 +33,56 @@ export type Refusal =
   | { readonly why: 'mistaken'; readonly issues: readonly ParseIssue[] }
   | { readonly why: 'impossible' | 'full'; readonly message: string }
 
-/** Called for each new record, to follow a chain of causes. */
-export type RecordWatcher = (piece: TracePiece, i: number) => void
+export function refusalText(refusal: Refusal): string {
+  if (refusal.why !== 'mistaken') return refusal.message
+  return refusal.issues.map(({ message }) => message).join('; ')
+}
 
-export class Session {
+export class Session extends LiveRun {
   /** Initial document of the session. */
   readonly start: ScenarioDocument
-  private readonly run: Run
-  private readonly strings: string[] = []
-  private readonly mail = new MailBook()
-  private readonly frameworks: FrameworkDocument[]
-  private readonly done: Action[] = []
-  private grown = 0
-  private time: SimTime = 0
+  readonly launches: Launches = new Launches(this)
+  /** Called for each performed action. */
+  onAction: (action: Action) => void = () => undefined
+  private readonly growth: Growth
+  /** Times of the initial document's actions. A repetition at such a time would be sorted before them. */
+  private readonly plannedAt: ReadonlySet<number>
+  private wasRefused = false
 
-  private constructor(start: ScenarioDocument, run: Run) {
-    this.start = start
-    this.run = run
-    this.frameworks = [...start.frameworks]
+  private constructor(growth: Growth, scenario: Scenario) {
+    super(scenario)
+    this.growth = growth
+    this.start = growth.start
+    this.plannedAt = new Set(scenario.actions.map(({ atMs }) => atMs))
   }
 
-  static of(document: unknown): Result<Session, readonly ParseIssue[]> {
-    const read = readScenario(document)
-    if (!read.ok) return read
-    const { scenario, document: start } = read.value
-    const grown = {
-      ...scenario,
-      actions: [...scenario.actions],
-      frameworks: [...scenario.frameworks],
-      untilMs: NEVER_MS,
-    }
-    return ok(new Session(start, startRun(grown, { timelines: false, strings: false })))
+  /** Creates a session at time 0. `changes`: those of an earlier session, which happen again as time advances. */
+  static of(document: unknown, changes: readonly Change[] = []): Result<Session, readonly ParseIssue[]> {
+    const start = readScenario(document)
+    if (!start.ok) return start
+    const growth = new Growth(start.value.document)
+    for (const change of changes) growth.add(change)
+    const read = changes.length === 0 ? start : readScenario(growth.document())
+    return read.ok ? ok(new Session(growth, read.value.scenario)) : read
   }
 
-  /** Virtual time up to which the run is computed. */
-  get now(): SimTime {
-    return this.time
-  }
-
-  get records(): number {
-    return this.run.records
-  }
-
-  /** Whether the run has used up its budget of records: it still answers, but nothing changes any more. */
-  get isOver(): boolean {
-    return this.run.halted !== null
-  }
-
-  view(): WorldView {
-    return this.run.view()
-  }
-
-  /** Actions performed since the start, in order. */
+  /** Actions performed since the start, with repeated calls folded. */
   get actions(): readonly Action[] {
-    return this.done
+    return this.growth.log.actions
+  }
+
+  get changes(): readonly Change[] {
+    return this.growth.changes
+  }
+
+  /** Whether the session refuses changes because of its size. */
+  get isFull(): boolean {
+    return this.isOver || this.wasRefused || this.growth.room < MIN_ROOM
   }
 
   /** The session up to now as a scenario. */
   document(): ScenarioDocument {
-    const actions = [...(this.start.actions ?? []), ...this.done].sort((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0))
-    return minimalDocument({ ...this.start, frameworks: this.frameworks, actions, untilMs: Math.max(1, this.time) })
-  }
-
-  /** Calls `listener` for each message that arrives at a component. Returns a function that removes the listener. */
-  listen(component: string, listener: MailListener): () => void {
-    return this.mail.listen(component, listener)
-  }
-
-  /** Advances to a virtual time, by at most `events` events. Returns whether the time was reached. */
-  advance(untilMs: SimTime, events = Number.POSITIVE_INFINITY, watch?: RecordWatcher): boolean {
-    let left = events
-    while (left > 0) {
-      const before = this.run.events
-      this.run.advance({ untilMs, events: Math.min(left, EVENTS_A_BREATH) })
-      this.takeRecords(watch)
-      const used = this.run.events - before
-      if (used < Math.min(left, EVENTS_A_BREATH)) {
-        this.time = Math.max(this.time, untilMs)
-        return true
-      }
-      left -= used
-    }
-    this.time = Math.max(this.time, this.run.now)
-    return false
+    return minimalDocument({ ...this.growth.document(), untilMs: Math.max(1, this.now) })
   }
 
   /**
@@ -126,22 +90,36 @@ export class Session {
    * millisecond.
    */
   perform(wish: Wish, watch?: RecordWatcher): Result<Done, Refusal> {
-    this.advance(this.time)
-    const atMs = this.time + 1
-    const given = { atMs, ...wish } as unknown as Action
-    const read = this.read(given)
-    if (!read.ok) return err({ why: 'mistaken', issues: read.error })
-    const size = JSON.stringify(given).length + 1
-    if (this.isOver || this.grown + size > MAX_GROWTH)
-      return err({ why: 'full', message: 'this session is as long as it may get; POST /live/reset begins a new one' })
-    const impossible = read.value.map((action) => this.run.whyNot(action)).find((why) => why !== null)
-    if (impossible !== undefined && impossible !== null) return err({ why: 'impossible', message: impossible })
-    this.grown += size
-    this.done.push(given)
-    for (const action of read.value) this.run.append(action)
-    const record = this.run.records
-    this.advance(atMs, undefined, watch)
-    return ok({ atMs, record, action: given })
+    const action = this.timed(wish)
+    const read = this.read(action)
+    if (!read.ok) return read
+    const entry = this.plannedAt.has(action.atMs) ? { action } : this.growth.log.entryFor(action)
+    const refusal = this.roomFor([entry]) ?? this.whyNotAll(read.value)
+    if (refusal) return err(refusal)
+    this.wasRefused = false
+    return ok(this.commit(entry, action, read.value, watch))
+  }
+
+  /** Why a list of actions is invalid or does not fit, or null. Performs none of them. */
+  whyInvalid(wishes: readonly Wish[]): Refusal | null {
+    const actions = wishes.map((wish) => this.timed(wish))
+    for (const action of actions) {
+      const read = this.read(action)
+      if (!read.ok) return read.error
+    }
+    return this.roomFor(actions.map((action) => ({ action })))
+  }
+
+  /** Why an action would be refused now, or null. */
+  whyRefused(wish: Wish): Refusal | null {
+    const read = this.read(this.timed(wish))
+    return read.ok ? this.whyNotAll(read.value) : read.error
+  }
+
+  /** Records that an external scheduler has lost its connection. A full session accepts this too. */
+  disconnect(framework: string): void {
+    const action = this.timed({ do: 'crashScheduler', framework })
+    if (!this.isOver && !this.whyNotAll([action])) this.commit({ action }, action, [action])
   }
 
   /**
@@ -149,43 +127,56 @@ export class Session {
    * the start.
    */
   addFramework(framework: FrameworkDocument): Result<null, readonly ParseIssue[]> {
-    const read = readScenario({
-      ...this.start,
-      frameworks: [...this.frameworks, framework],
-      actions: this.agentsAdded(),
-    })
+    const { frameworks, addedAgents } = this.growth
+    const read = readScenario({ ...this.start, frameworks: [...frameworks, framework], actions: addedAgents })
     if (!read.ok) return read
     const spec = read.value.scenario.frameworks.at(-1)
     assert(spec !== undefined, 'the framework was read')
     this.run.addFramework(spec)
-    this.frameworks.push(framework)
-    this.grown += JSON.stringify(framework).length + 1
+    this.growth.add({ framework })
     return ok(null)
   }
 
-  /** Agents added by actions, to which later actions may refer. */
-  private agentsAdded(): readonly Action[] {
-    return [...(this.start.actions ?? []), ...this.done].filter((action) => action.do === 'addAgent')
+  /** Completes the current millisecond, and returns the action for the next one. */
+  private timed(wish: Wish): Action {
+    this.advance(this.now)
+    return { atMs: this.now + 1, ...wish } as unknown as Action
+  }
+
+  private roomFor(entries: readonly LogEntry[]): Refusal | null {
+    if (!this.isOver && this.growth.fits(entries)) return null
+    // An action that would not fit into an empty session says nothing about this one.
+    if (entries.every((entry) => sizeOf(entry) <= MAX_GROWTH)) this.wasRefused = true
+    return { why: 'full', message: FULL }
+  }
+
+  private whyNotAll(actions: readonly Action[]): Refusal | null {
+    const message = actions.map((action) => this.run.whyNot(action)).find((why) => why !== null)
+    return message === undefined ? null : { why: 'impossible', message }
+  }
+
+  private commit(entry: LogEntry, action: Action, unfolded: readonly Action[], watch?: RecordWatcher): Done {
+    this.growth.add(entry)
+    for (const one of unfolded) this.run.append(one)
+    const record = this.records
+    this.advance(action.atMs, undefined, watch)
+    this.onAction(action)
+    return { atMs: action.atMs, record, action }
   }
 
   /** The action in the kernel's form; an `addAgent` with a count becomes several. */
-  private read(action: Action): Result<readonly Action[], readonly ParseIssue[]> {
-    const earlier = this.agentsAdded()
-    const document = { ...this.start, frameworks: this.frameworks, actions: [...earlier, action] }
-    const read = readScenario(document)
+  private read(action: Action): Result<readonly Action[], Refusal> {
+    if ('repeats' in action)
+      return err({
+        why: 'mistaken',
+        issues: [{ path: '/repeats', message: 'a live cluster takes one call at a time' }],
+      })
+    const { frameworks, addedAgents } = this.growth
+    const earlier = addedAgents.filter(({ atMs }) => atMs !== action.atMs)
+    const read = readScenario({ ...this.start, frameworks, actions: [...earlier, action] })
     if (read.ok) return ok(read.value.scenario.actions.filter(({ atMs }) => atMs === action.atMs))
     const own = `/actions/${earlier.length}`
-    return err(read.error.map(({ path, message }) => ({ path: path.replace(own, '') || '/', message })))
-  }
-
-  private takeRecords(watch?: RecordWatcher): void {
-    const chunk = this.run.takeChunk()
-    for (const text of chunk.strings) this.strings.push(text)
-    if (chunk.count === 0) return
-    const piece = new TracePiece(chunk, this.strings)
-    for (let i = 0; i < piece.count; i += 1) {
-      watch?.(piece, i)
-      this.mail.note(piece, i)
-    }
+    const issues = read.error.map(({ path, message }) => ({ path: path.replace(own, '') || '/', message }))
+    return err({ why: 'mistaken', issues })
   }
 }

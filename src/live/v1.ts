@@ -2,6 +2,7 @@
  * Common checks for requests to the master's APIs of version 1: method, headers and JSON. Source: master/http.cpp,
  * api, scheduler.
  */
+import { isPlainObject } from '#base/json.ts'
 import type { Asked, Reply } from './http.ts'
 
 export function plain(status: number, text = ''): Reply {
@@ -20,12 +21,16 @@ export function refusalOf({ method, headers }: Asked): Reply | null {
   return /^application\/json\b/i.test(type) ? null : plain(415, JSON_ALONE)
 }
 
+export function isObjectList(value: unknown): boolean {
+  return Array.isArray(value) && value.every(isPlainObject)
+}
+
 export function acceptsJson({ headers }: Asked): boolean {
   const accept = headers['accept']
   return accept === undefined || accept === '' || /application\/(?:json|\*)|\*\/\*/i.test(accept)
 }
 
-export function jsonOf({ body }: Asked): { readonly value: unknown } | null {
+export function jsonOf({ body }: Pick<Asked, 'body'>): { readonly value: unknown } | null {
   try {
     return { value: JSON.parse(body) as unknown }
   } catch {

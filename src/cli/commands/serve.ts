@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { hostname } from 'node:os'
 import path from 'node:path'
-import { Cluster, isClusterPath } from '#live/cluster.ts'
+import { isClusterPath } from '#live/cluster.ts'
 import { hostNames } from '#live/guard.ts'
 import { wholeOption, type Args } from '../args.ts'
 import type { Command } from '../command.ts'
@@ -10,9 +10,10 @@ import { Problem } from '../problem.ts'
 import { isScenario } from '../scenario.ts'
 import { openBrowser } from '../serve/browser.ts'
 import { serveFiles } from '../serve/files.ts'
+import { type Kept, keptInFile, keptInMemory } from '../serve/keeper.ts'
 import { listen, type Listening, type Wish } from '../serve/listen.ts'
 import { LiveServer } from '../serve/live.ts'
-import { type Opened, openedWith } from '../serve/opened.ts'
+import type { Opened } from '../serve/opened.ts'
 import { targetOf } from '../serve/target.ts'
 import { print, type Place } from '../world.ts'
 
@@ -23,12 +24,27 @@ function liveMark({ isLiveShown }: Opened): string {
 
 export const DEFAULT_PORT = 4173
 
-async function serverOf(place: Place, wish: Wish, opened: Opened, speed: number): Promise<Listening> {
+interface Served extends Wish {
+  /** Absent: 1, or that of the resumed session. */
+  readonly speed?: number | undefined
+  /** File that keeps the session. */
+  readonly state?: string | undefined
+  readonly jsonp?: string | null
+  /** Whether the page is opened in the user's browser. */
+  readonly isShown: boolean
+}
+
+/** Folder of the built page. A checkout builds it first. */
+function builtPage(place: Place): string {
   const page = place.page ?? path.join(place.root, 'dist')
+  place.buildPage?.()
   if (!existsSync(path.join(page, 'index.html'))) throw new Problem('The page is not built: `npm run build` does it')
-  const cluster = Cluster.of(opened.document, speed)
-  if (!cluster.ok) throw new Problem(cluster.error.map((issue) => `${issue.path}: ${issue.message}`))
-  const live = new LiveServer(cluster.value, hostNames(wish.host, hostname()))
+  return page
+}
+
+async function serverOf(page: string, wish: Served, { cluster, opened, save }: Kept): Promise<Listening> {
+  const { host, jsonp = null } = wish
+  const live = new LiveServer(cluster, { names: hostNames(host, hostname()), host, jsonp, save, warn: console.error })
   const files = serveFiles(page, liveMark(opened))
   const listening = await listen((request, response) => {
     const answer = isClusterPath(targetOf(request).pathname) ? live.answer : files
@@ -47,10 +63,13 @@ async function serverOf(place: Place, wish: Wish, opened: Opened, speed: number)
   return { ...listening, close }
 }
 
-/** Resolves when the user or the system stops the program. */
+/**
+ * Resolves when the user or the system stops the program. The handlers stay: npm forwards Ctrl+C, and the second signal
+ * must not end the program before it has saved the session.
+ */
 function stopped(): Promise<void> {
   return new Promise((resolve) => {
-    for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve())
+    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => resolve())
   })
 }
 
@@ -58,27 +77,43 @@ function readyAfter({ startedMs }: Place): string {
   return startedMs === undefined ? '' : ` after ${((Date.now() - startedMs) / 1000).toFixed(1)} s`
 }
 
-interface Served extends Wish {
-  readonly speed: number
-  /** Whether the page is opened in the user's browser. */
-  readonly isShown: boolean
+function resumeCommand({ program = 'npm run mesoscope --' }: Place, file: string): string {
+  const word = /^[\w./:\\-]+$/.test(file) ? file : `'${file.replaceAll("'", String.raw`'\''`)}'`
+  return `${program} serve --state ${word}`
 }
 
 async function serveUntilStopped(names: readonly string[], place: Place, wish: Served): Promise<number> {
-  const opened = await openedWith(names, place)
-  const { url, close } = await serverOf(place, wish, opened, wish.speed)
-  const { fragment } = opened
-  await print(`Mesoscope is ready${readyAfter(place)}: ${url}${fragment}  (Ctrl+C stops)\n`)
-  if (wish.isShown) openBrowser(`${url}${fragment}`)
-  await stopped()
-  await close()
+  const { state, speed } = wish
+  const kept = await (state === undefined ? keptInMemory(names, place, speed) : keptInFile(state, names, place, speed))
+  let file: string | null
+  try {
+    const { url, close } = await serverOf(builtPage(place), wish, kept)
+    const stop = stopped()
+    const address = `${url}${kept.opened.fragment}`
+    const resumed = kept.isResumed ? `Resumed ${state} at ${(kept.cluster.session.now / 1000).toFixed(3)} s.\n` : ''
+    await print(`Mesoscope is ready${readyAfter(place)}: ${address}  (Ctrl+C stops)\n${resumed}`)
+    if (wish.isShown) openBrowser(address)
+    await stop
+    await close()
+  } finally {
+    file = kept.close()
+  }
+  if (file !== null) console.log(`The session is saved. To resume it: ${resumeCommand(place, file)}`)
   return 0
+}
+
+/** Parses `--jsonp`: the origin of a web page, as browsers write it. */
+function originOf(given: string | undefined): string | null {
+  if (given === undefined) return null
+  const url = /^https?:\/\/[^/*@?#\s]+\/?$/i.test(given) && URL.canParse(given) ? new URL(given) : null
+  if (!url) throw new Problem(`--jsonp: '${given}' is not the origin of a page, such as http://localhost:8000`)
+  return url.origin
 }
 
 /** Serves the page with the named scenario or files; on a terminal it also opens the browser. */
 export async function openPage(names: readonly string[], place: Place): Promise<number> {
   const isShown = Boolean(process.stdout.isTTY) && process.env['CI'] !== 'true'
-  return serveUntilStopped(names, place, { host: 'localhost', port: DEFAULT_PORT, isFixed: false, speed: 1, isShown })
+  return serveUntilStopped(names, place, { host: 'localhost', port: DEFAULT_PORT, isFixed: false, isShown })
 }
 
 async function serve(args: Args, place: Place): Promise<number> {
@@ -87,10 +122,12 @@ async function serve(args: Args, place: Place): Promise<number> {
   const port = wholeOption(args, 'port', 0, null)
   if (port !== null && port > 65_535) throw new Problem(`--port: '${port}' is no port; the last is 65535`)
   const wish = { host: options.get('host') ?? 'localhost', port: port ?? DEFAULT_PORT, isFixed: port !== null }
-  const speed = Number(options.get('speed') ?? 1)
-  if (!(speed > 0 && speed <= 1000))
+  const speed = options.has('speed') ? Number(options.get('speed')) : undefined
+  if (speed !== undefined && !(speed > 0 && speed <= 1000))
     throw new Problem(`--speed: '${options.get('speed')}' must be above 0 and at most 1000`)
-  return serveUntilStopped(values, place, { ...wish, speed, isShown: false })
+  const [state, jsonp] = [options.get('state'), originOf(options.get('jsonp'))]
+  if (state === '' || state === '-') throw new Problem('--state: expected the name of a file')
+  return serveUntilStopped(values, place, { ...wish, speed, state, jsonp, isShown: false })
 }
 
 export const SERVE: Command = {
@@ -100,10 +137,13 @@ export const SERVE: Command = {
     port: { value: 'N', about: `default: ${DEFAULT_PORT}, or the next free one` },
     host: { value: 'H', about: 'the address to listen on; default: localhost, for this machine only' },
     speed: { value: 'X', about: 'virtual time runs X times as fast as the clock, at most 1000; default: 1' },
+    state: { value: 'FILE', about: 'saves each change to this file, and resumes the session in it' },
+    jsonp: { value: 'ORIGIN', about: "lets this one page read the master with `jsonp`, as Mesos' web UI does" },
   },
   examples: [
     ['serve', 'the page, and a DC/OS cluster that answers as Marathon and Mesos at the same address'],
     ['serve my.json --port 8080 --speed 10', 'a cluster of your own, ten times as fast'],
+    ['serve --state lab.jsonl', 'a session that continues after Ctrl+C or a kill'],
   ],
   run: serve,
 }

@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net'
 import { afterEach, describe, expect, it } from 'vitest'
 import { Cluster } from '#live/cluster.ts'
 import { SMALL } from '#live/cluster.fixture.ts'
-import { LiveServer } from './live.ts'
+import { type LiveOptions, LiveServer } from './live.ts'
 
 const JSON_TYPE = { 'content-type': 'application/json' }
 
@@ -12,10 +12,10 @@ describe('the live cluster as a web server', () => {
   let lastAnswer: Promise<void> | undefined
   afterEach(() => ends.splice(0).forEach((end) => end()))
 
-  async function serve(limits: ConstructorParameters<typeof LiveServer>[2] = {}): Promise<string> {
+  async function serve(limits: LiveOptions['limits'] = {}, more: Partial<LiveOptions> = {}): Promise<string> {
     const made = Cluster.of(SMALL)
     if (!made.ok) throw new Error(JSON.stringify(made.error))
-    const live = new LiveServer(made.value, new Set(['localhost', '127.0.0.1']), limits)
+    const live = new LiveServer(made.value, { names: new Set(['localhost', '127.0.0.1']), limits, ...more })
     const server: Server = createServer((asked, response) => {
       lastAnswer = live.answer(asked, response)
     })
@@ -67,6 +67,36 @@ describe('the live cluster as a web server', () => {
     await new Promise((resolve) => post.once('continue', () => post.destroy()).once('error', resolve))
     await expect(lastAnswer).resolves.toBeUndefined()
     expect((await fetch(url)).status).toBe(200)
+  })
+
+  it('does not confirm a change that it could not save, and warns once', async () => {
+    const warnings: string[] = []
+    let failure: string | null = 'the disk is full'
+    const url = await serve({}, { save: () => failure, warn: (line) => void warnings.push(line) })
+    const post = async (id: string) =>
+      (
+        await fetch(`${url}/v2/apps`, {
+          method: 'POST',
+          headers: JSON_TYPE,
+          body: JSON.stringify({ id, cmd: 'sleep 9' }),
+        })
+      ).status
+    expect([await post('/a'), await post('/b'), warnings]).toEqual([507, 507, ['the disk is full']])
+    failure = null
+    expect((await fetch(`${url}/v2/apps/b`)).status).toBe(404)
+    expect(await post('/b')).toBe(201)
+  })
+
+  it('warns once that the session is full', async () => {
+    const warnings: string[] = []
+    const url = await serve({}, { warn: (line) => void warnings.push(line) })
+    for (const id of ['/a', '/b', '/c'])
+      await fetch(`${url}/v2/apps`, {
+        method: 'POST',
+        headers: JSON_TYPE,
+        body: JSON.stringify({ id, cmd: 'x'.repeat(1_100_000) }),
+      })
+    expect(warnings).toEqual([expect.stringContaining('The session is full')])
   })
 
   it('answers requests above the limit with 503', async () => {

@@ -2,7 +2,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Cluster } from '#live/cluster.ts'
 import { guard, type HostNames } from '#live/guard.ts'
-import type { Asked, Query, Reply, Response, Stream } from '#live/http.ts'
+import type { Asked, Query, Reply, Sink, Steps, Stream } from '#live/http.ts'
+import { advertisedIp } from './advertised.ts'
 import type { Answer } from './files.ts'
 import { targetOf } from './target.ts'
 
@@ -60,6 +61,8 @@ function writeReply(response: ServerResponse, { status, headers = {}, json, text
   response.writeHead(status, {
     ...type,
     'cache-control': 'no-cache, no-store, must-revalidate',
+    // Keeps browsers from running an answer as a script of another page.
+    'x-content-type-options': 'nosniff',
     ...headers,
     ...(status === 204 ? {} : { 'content-length': Buffer.byteLength(body) }),
   })
@@ -72,24 +75,50 @@ function refuse(response: ServerResponse, status: number, message: string): void
   writeReply(response, { status, json: { message } })
 }
 
-/** Serves the cluster's answers. `names`: accepted host names of this machine. */
+export interface LiveOptions {
+  /** Accepted host names of this machine. */
+  readonly names: HostNames
+  /** Address that the server is bound to; default: localhost. */
+  readonly host?: string
+  /** Origin of the page that may read the master with JSONP. */
+  readonly jsonp?: string | null
+  /** Saves the cluster before anything is sent. Returns the reason if that fails, else null. */
+  readonly save?: () => string | null
+  /** Shows a line to the user who runs the server. */
+  readonly warn?: (line: string) => void
+  readonly limits?: Partial<typeof LIMITS>
+}
+
+const NOWHERE: Sink = { write: () => undefined, close: () => undefined }
+
+/** Serves the cluster's answers. */
 export class LiveServer {
   private readonly cluster: Cluster
-  private readonly names: HostNames
+  private readonly options: LiveOptions
   private readonly timer: NodeJS.Timeout
   private readonly limits: typeof LIMITS
   private streams = 0
   private requests = 0
+  private isClosed = false
+  private saveFailure: string | null = null
+  /** The session of which the user was told that it is full. */
+  private fullSession: object | null = null
 
-  constructor(cluster: Cluster, names: HostNames, limits: Partial<typeof LIMITS> = {}) {
+  constructor(cluster: Cluster, options: LiveOptions) {
     this.cluster = cluster
-    this.names = names
-    this.limits = { ...LIMITS, ...limits }
-    this.timer = setInterval(() => cluster.tick(performance.now()), TICK_MS)
+    this.options = options
+    this.limits = { ...LIMITS, ...options.limits }
+    this.timer = setInterval(() => {
+      cluster.tick(performance.now())
+      this.afterChange()
+    }, TICK_MS)
   }
 
+  /** Stops the cluster and ends its streams. Nothing changes the session afterwards. */
   close(): void {
+    this.isClosed = true
     clearInterval(this.timer)
+    this.cluster.endStreams()
   }
 
   readonly answer: Answer = async (request, response) => {
@@ -100,15 +129,16 @@ export class LiveServer {
       query: queryOf(searchParams),
       headers: headersOf(request),
       body: '',
+      ip: advertisedIp(this.options.host ?? 'localhost', request.headers.host, request.socket.localAddress),
     }
-    const refusal = guard(asked, this.names)
+    const refusal = guard(asked, this.options.names, this.options.jsonp)
     if (refusal) return writeReply(response, refusal)
     if (this.requests >= this.limits.requests) return refuse(response, 503, 'Too many requests at once')
     this.requests += 1
     try {
       const body = await bodyOf(request, this.limits.body)
       if (body === null) return refuse(response, 413, `A body may have ${this.limits.body} bytes`)
-      await this.write(response, this.cluster.answer({ ...asked, body }, performance.now()))
+      await this.respond(response, { ...asked, body })
     } catch (error) {
       // A client that disconnects while it sends its body is not a fault of the server.
       if (error !== request.errored) throw error
@@ -117,42 +147,70 @@ export class LiveServer {
     }
   }
 
-  private async write(response: ServerResponse, answer: Response): Promise<void> {
-    if ('steps' in answer) return writeReply(response, await finished(answer.steps))
-    if ('open' in answer) return this.stream(response, answer)
-    writeReply(response, answer)
+  /**
+   * Saves the cluster, and warns of a failure or a full session. Node sends what was written to a stream only after the
+   * current callback, so no client sees an event before it is saved.
+   */
+  private afterChange(): void {
+    const { save, warn } = this.options
+    const { session } = this.cluster
+    const failure = save?.() ?? null
+    if (failure !== null && this.saveFailure === null) warn?.(failure)
+    this.saveFailure = failure
+    if (!session.isFull || this.fullSession === session) return
+    this.fullSession = session
+    warn?.('The session is full: changes get 507. POST /live/reset begins a new one.')
+  }
+
+  private async respond(response: ServerResponse, asked: Asked): Promise<void> {
+    if (this.isClosed) return refuse(response, 503, 'The server is stopping')
+    const isRead = asked.method === 'GET' || asked.method === 'HEAD'
+    if (this.saveFailure !== null && !isRead) return refuse(response, 507, this.saveFailure)
+    let answer = this.cluster.answer(asked, performance.now())
+    if ('steps' in answer) answer = await this.finished(answer)
+    if (!this.isClosed) this.afterChange()
+    if (this.saveFailure !== null && !isRead) {
+      if ('open' in answer) answer.open(NOWHERE)()
+      return refuse(response, 507, `The request was performed, but not saved. ${this.saveFailure}`)
+    }
+    return 'open' in answer ? this.stream(response, answer) : writeReply(response, answer)
+  }
+
+  private async finished({ steps }: Steps): Promise<Reply> {
+    while (!this.isClosed) {
+      const { done, value } = steps.next()
+      if (done === true) return value
+      this.afterChange()
+      await new Promise((resolve) => void setImmediate(resolve))
+    }
+    return { status: 503, json: { message: 'The server is stopping' } }
   }
 
   private stream(response: ServerResponse, { status, headers, open }: Stream): void {
-    if (this.streams >= this.limits.streams) return refuse(response, 503, 'Too many open streams')
+    if (this.streams >= this.limits.streams) {
+      // A scheduler has subscribed already, and must not stay connected.
+      open(NOWHERE)()
+      return refuse(response, 503, 'Too many open streams')
+    }
     response.writeHead(status, headers)
     if (response.req.method === 'HEAD') return void response.end()
     this.streams += 1
     response.flushHeaders()
-    const stop = open({
+    const sink: Sink = {
       write: (text) => {
-        if (response.destroyed) return
+        if (response.destroyed || response.writableEnded) return
         response.write(text)
         if (response.writableLength > MAX_BEHIND) response.destroy()
       },
       close: () => response.end(),
-    })
+    }
+    const stop = open(sink)
     const isEvents = headers['content-type']?.startsWith('text/event-stream') ?? false
-    const beat = isEvents ? setInterval(() => response.write('\r\n'), BEAT_MS) : undefined
+    const beat = isEvents ? setInterval(() => sink.write('\r\n'), BEAT_MS) : undefined
     response.once('close', () => {
       clearInterval(beat)
       this.streams -= 1
       stop()
-    })
-  }
-}
-
-async function finished(steps: Generator<void, Reply>): Promise<Reply> {
-  for (;;) {
-    const { done, value } = steps.next()
-    if (done === true) return value
-    await new Promise((resolve) => {
-      setImmediate(resolve)
     })
   }
 }

@@ -5,6 +5,7 @@ import { dryRun, groupAnswer } from '#sim/components/marathon/answers/groups.ts'
 import { type MarathonView, marathonView } from '#sim/components/marathon/answers/view.ts'
 import { ask } from '../ask.ts'
 import { type Asked, flag, type Reply, type Response } from '../http.ts'
+import { servedTo } from '../served.ts'
 import type { Session } from '../session.ts'
 import { changeOf, hasRoute } from './changes.ts'
 import type { EventStreams } from './events.ts'
@@ -14,6 +15,12 @@ import { READS } from './reads.ts'
 /** Id of the Marathon framework, or null if this cluster has none. */
 function marathonOf(session: Session): string | null {
   return session.start.frameworks.find(({ kind }) => kind === 'marathon')?.id ?? null
+}
+
+/** Whether no instance of Marathon runs, so that a real port would refuse the connection. */
+function isDown(session: Session, framework: string): boolean {
+  const world = session.view()
+  return world.stateOf(framework) === null && world.stateOf(`${framework}~2`) === null
 }
 
 function message(status: number, text: string): Reply {
@@ -114,14 +121,15 @@ const NO_LEADER = 'Could not determine the current leader'
 
 export function marathonApi(session: Session, streams: EventStreams, asked: Asked): Response {
   const { method, path } = asked
+  const framework = marathonOf(session)
+  if (framework !== null && isDown(session, framework)) return message(503, NO_LEADER)
   if (path === '/ping') return ping(asked)
   if (path === '/metrics') return metrics(session)
-  const framework = marathonOf(session)
   if (framework === null) return message(503, 'This cluster has no Marathon')
-  const view = marathonView(session.view(), framework)
+  const view = marathonView(session.view(), framework, servedTo(asked, session))
   if (!view) return message(503, NO_LEADER)
   const isRead = method === 'GET' || method === 'HEAD'
-  if (isRead && path === '/v2/events') return streams.open(session, asked)
+  if (isRead && path === '/v2/events') return streams.open(view, asked)
   const refusal = mediaRefusal(asked)
   if (refusal) return refusal
   if (!isRead) return change(session, framework, view, asked)

@@ -1,9 +1,18 @@
-/** `GET /v2/events`: events of the simulated Marathon as server-sent events. Source: HttpEventStreamServlet.scala. */
+/**
+ * `GET /v2/events`: events of the simulated Marathon as server-sent events. They are those that the simulated client
+ * receives, and a stream ends with the client's. Source: HttpEventStreamServlet.scala; HttpEventStreamActor.scala.
+ */
 import { formatIso } from '#base/units.ts'
-import type { Asked, Sink, Stream } from '../http.ts'
+import { RECORD_TYPES } from '#model/trace/records.ts'
+import { marathonView, type MarathonView } from '#sim/components/marathon/answers/view.ts'
+import { taskAddress } from '#sim/components/served.ts'
+import type { Asked, Response, Sink } from '../http.ts'
+import { LOOPBACK } from '../served.ts'
 import type { Session } from '../session.ts'
 
-const ADDRESS = '127.0.0.1'
+const STATE = RECORD_TYPES.indexOf('state')
+/** Virtual time in which the simulated client reaches a Marathon that has just started. */
+const RECONNECT_MS = 2500
 
 /** Types of events that contain a plan. */
 const WITH_PLAN = /^deployment_/
@@ -19,43 +28,93 @@ function withGroups(event: object): object {
     : event
 }
 
-function frame(type: string, event: object): string {
-  return `event: ${type}\ndata: ${JSON.stringify(event)}\n\n`
+function withAddress({ books, served }: MarathonView, event: object): object {
+  const { taskId } = event as { readonly taskId: string }
+  return served ? { ...event, ipAddresses: [taskAddress(served, books.store.frameworkId ?? '', taskId)] } : event
+}
+
+const connectionOf = ({ books }: MarathonView): string => `client/connection:${books.framework}`
+
+interface Listener {
+  readonly view: MarathonView
+  readonly tell: (type: string, event: object) => void
+  /** Stops listening to the session. */
+  readonly stop: () => void
+  readonly sink: Sink
 }
 
 /** Open event streams. Every attached client receives events about others that attach or detach. */
 export class EventStreams {
-  private readonly sinks = new Set<(type: string, event: object) => void>()
+  private readonly session: Session
+  private readonly listeners = new Set<Listener>()
 
-  private tellAll(type: string, at: number): void {
-    for (const tell of this.sinks) tell(type, { remoteAddress: ADDRESS, eventType: type, timestamp: formatIso(at) })
+  constructor(session: Session) {
+    this.session = session
   }
 
-  /** Opens a stream. `session`: called again after a restart of the cluster. */
-  open(session: Session, { query }: Asked): Stream {
-    const types = new Set(query.get('event_type') ?? [])
-    const isLight = query.get('plan-format')?.includes('light') ?? false
-    const open = (sink: Sink) => {
-      const tell = (type: string, event: object) => {
-        if (types.size > 0 && !types.has(type)) return
-        sink.write(frame(type, isLight || !WITH_PLAN.test(type) ? event : withGroups(event)))
-      }
-      const stop = session.listen('client', ({ name, body }) => {
-        // Answers have numeric names, and events about the simulated client's own stream are skipped.
-        if (/^[a-z]/.test(name) && !name.startsWith('event_stream_')) tell(name, body as object)
-      })
-      this.sinks.add(tell)
-      this.tellAll('event_stream_attached', session.now)
-      return () => {
-        stop()
-        this.sinks.delete(tell)
-        this.tellAll('event_stream_detached', session.now)
-      }
-    }
+  open(view: MarathonView, asked: Asked): Response {
+    const { session } = this
+    if (!session.advanceUntil(() => session.view().stateOf(connectionOf(view)) === 'listening', RECONNECT_MS))
+      return { status: 503, json: { message: 'The simulated client cannot reach Marathon' } }
     return {
       status: 200,
       headers: { 'content-type': 'text/event-stream;charset=utf-8', 'cache-control': 'no-cache' },
-      open,
+      open: (sink) => this.attach(view, asked, sink),
     }
+  }
+
+  /** Closes the streams of a Marathon that no longer leads. */
+  sweep(): void {
+    for (const listener of this.listeners) {
+      const { id, framework } = listener.view.books
+      if (marathonView(this.session.view(), framework)?.books.id !== id) this.close(listener)
+    }
+  }
+
+  /** Closes all streams. */
+  end(): void {
+    for (const listener of this.listeners) this.close(listener)
+  }
+
+  private attach(view: MarathonView, { query }: Asked, sink: Sink): () => void {
+    const types = new Set(query.get('event_type') ?? [])
+    const isLight = query.get('plan-format')?.includes('light') ?? false
+    const tell = (type: string, event: object) => {
+      if (types.size > 0 && !types.has(type)) return
+      const planned = isLight || !WITH_PLAN.test(type) ? event : withGroups(event)
+      const whole = type === 'status_update_event' ? withAddress(view, event) : planned
+      sink.write(`event: ${type}\ndata: ${JSON.stringify(whole)}\n\n`)
+    }
+    const stopMail = this.session.listen('client', ({ from, name, body }) => {
+      // Answers have numeric names, and events about the simulated client's own stream are skipped.
+      if (from === view.books.id && /^[a-z]/.test(name) && !name.startsWith('event_stream_')) tell(name, body as object)
+    })
+    // Marathon may crash and lead again between two sweeps.
+    const connection = connectionOf(view)
+    const stopRecords = this.session.watch((piece, i) => {
+      if (piece.type[i] === STATE && piece.text(piece.from[i] as number) === connection) this.close(listener)
+    })
+    const stop = () => {
+      stopMail()
+      stopRecords()
+    }
+    const listener = { view, tell, sink, stop }
+    this.listeners.add(listener)
+    this.tellAll('event_stream_attached')
+    return () => {
+      stop()
+      if (this.listeners.delete(listener)) this.tellAll('event_stream_detached')
+    }
+  }
+
+  private close(listener: Listener): void {
+    listener.stop()
+    this.listeners.delete(listener)
+    listener.sink.close()
+  }
+
+  private tellAll(type: string): void {
+    const event = { remoteAddress: LOOPBACK, eventType: type, timestamp: formatIso(this.session.now) }
+    for (const { tell } of this.listeners) tell(type, event)
   }
 }

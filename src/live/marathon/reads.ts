@@ -1,4 +1,5 @@
 /** Marathon's read requests, answered from its current state. */
+import { EPOCH_MS, formatIso } from '#base/units.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import {
   appAnswer,
@@ -9,7 +10,7 @@ import {
   versionsAnswer,
 } from '#sim/components/marathon/answers/apps.ts'
 import { groupAnswer, groupApps, groupVersions } from '#sim/components/marathon/answers/groups.ts'
-import { infoAnswer } from '#sim/components/marathon/answers/info.ts'
+import { infoAnswer, leaderOf } from '#sim/components/marathon/answers/info.ts'
 import { labelSelector } from '#sim/components/marathon/answers/labels.ts'
 import { deploymentsAnswer, queueAnswer } from '#sim/components/marathon/answers/queue.ts'
 import { tasksAnswer, tasksOf } from '#sim/components/marathon/answers/tasks.ts'
@@ -65,9 +66,9 @@ function appTasks(view: MarathonView, _: Asked, [path = '']: readonly string[]):
   if (group) {
     const start = group.id === '/' ? '/' : `${group.id}/`
     const apps = [...books.store.apps.keys()].filter((app) => app.startsWith(start))
-    return { status: 200, json: { tasks: apps.flatMap((app) => tasksOf(books, app)) } }
+    return { status: 200, json: { tasks: apps.flatMap((app) => tasksOf(view, app)) } }
   }
-  return found(books.store.apps.has(id) ? { tasks: tasksOf(books, id) } : null, noApp(id))
+  return found(books.store.apps.has(id) ? { tasks: tasksOf(view, id) } : null, noApp(id))
 }
 
 function appVersions(view: MarathonView, _: Asked, [path = '']: readonly string[]): Reply {
@@ -75,9 +76,22 @@ function appVersions(view: MarathonView, _: Asked, [path = '']: readonly string[
   return found(versionsAnswer(view, id), noApp(id))
 }
 
+const TIMESTAMP = /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d{1,9})?)?(?:Z|[+-]\d\d:\d\d)$/i
+
+/** Virtual time of an ISO-8601 timestamp with an offset, or NaN. Source: Timestamp.scala, apply. */
+function timeOf(text: string): number {
+  return TIMESTAMP.test(text) ? Date.parse(text.toUpperCase()) - EPOCH_MS : Number.NaN
+}
+
 function appVersion(view: MarathonView, _: Asked, [path = '', version = '']: readonly string[]): Reply {
   const id = canonicalPath(path)
-  return found(versionAnswer(view, id, version), `${noApp(id)} in version ${version}`)
+  const at = timeOf(version)
+  if (Number.isNaN(at))
+    return {
+      status: 422,
+      json: { message: `Invalid timestamp provided '${version}'. Expecting ISO-8601 datetime string.` },
+    }
+  return found(versionAnswer(view, id, at), `${noApp(id)} in version ${formatIso(at)}`)
 }
 
 function showGroup(view: MarathonView, asked: Asked, [path = '']: readonly string[]): Reply {
@@ -102,8 +116,8 @@ function listTasks(view: MarathonView, { query }: Asked): Reply {
   return { status: 200, json: tasksAnswer(view, [...(query.get('status') ?? []), ...(query.get('status[]') ?? [])]) }
 }
 
-function leader({ books }: MarathonView): Reply {
-  return { status: 200, json: { leader: `${books.id}:8080` } }
+function leader(view: MarathonView): Reply {
+  return { status: 200, json: { leader: leaderOf(view) } }
 }
 
 /** Reads by path. Longer paths come first, as in Jersey. Source: AppsResource.scala and its neighbours. */

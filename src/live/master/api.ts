@@ -1,59 +1,137 @@
-/** The master's read endpoints. Source: readonly_handler.cpp, master/http.cpp. */
-import { slavesAnswer } from '#sim/components/master/answers/agents.ts'
+/** The master's endpoints from before version 1. Source: readonly_handler.cpp, master/http.cpp. */
+import { withoutNulls } from '#model/scheduler/reader.ts'
+import { slavesAnswer, VERSION } from '#sim/components/master/answers/agents.ts'
 import { flagsAnswer } from '#sim/components/master/answers/flags.ts'
 import { frameworksAnswer } from '#sim/components/master/answers/frameworks.ts'
 import { metricsAnswer } from '#sim/components/master/answers/metrics.ts'
 import { rolesAnswer, tasksAnswer } from '#sim/components/master/answers/roles.ts'
 import { stateAnswer } from '#sim/components/master/answers/state.ts'
 import { summaryAnswer } from '#sim/components/master/answers/summary.ts'
-
-import { masterView, type MasterView } from '#sim/components/master/answers/view.ts'
-import { type Asked, first, type Query, type Reply } from '../http.ts'
+import { masterView } from '#sim/components/master/answers/view.ts'
+import { type Asked, first, formOf, type Query, type Reply } from '../http.ts'
+import { servedTo } from '../served.ts'
 import type { Session } from '../session.ts'
-import { VERSION } from './version.ts'
+import { isObjectList, jsonOf, plain } from '../v1.ts'
+import { teardown, updateWeights, weightInfos } from './changes.ts'
+import { changeMachines, maintenanceSchedule, maintenanceStatus, updateSchedule } from './maintenance.ts'
+import type { Master } from './perform.ts'
+import { quotaStatus, removeQuota, requestQuota } from './quota.ts'
+import { changeReservation } from './reservations.ts'
 
-type Read = (view: MasterView, session: Session, asked: Asked) => unknown
+type Handler = (master: Master, asked: Asked) => Reply
 
-/** Whole number from a query parameter; an invalid one counts as absent. */
-function wholeIn(query: Query, name: string, otherwise: number): number {
+/** Handlers by method; `*` stands for any. */
+type Endpoint = Readonly<Record<string, Handler>>
+
+/** Number from a query parameter. An invalid one counts as absent; Mesos casts a negative one to a huge size. */
+function sizeIn(query: Query, name: string, otherwise: number): number {
   const text = first(query, name) ?? ''
-  return /^\d+$/.test(text) ? Number(text) : otherwise
+  if (!/^[+-]?\d+$/.test(text)) return otherwise
+  return Number(text) < 0 ? Number.POSITIVE_INFINITY : Number(text)
 }
 
-const READS: Readonly<Record<string, Read>> = {
-  state: (_, session) => stateAnswer(session.view()),
-  'state-summary': (_, session) => summaryAnswer(session.view()),
-  slaves: (view, _, { query }) => slavesAnswer(view, first(query, 'slave_id')),
-  frameworks: (view, _, { query }) => frameworksAnswer(view, first(query, 'framework_id')),
-  tasks: (view, _, { query }) =>
-    tasksAnswer(view, {
-      limit: wholeIn(query, 'limit', 100),
-      offset: wholeIn(query, 'offset', 0),
-      isAscending: first(query, 'order') === 'asc',
-      frameworkId: first(query, 'framework_id'),
-      taskId: first(query, 'task_id'),
-    }),
-  roles: (view) => rolesAnswer(view),
-  flags: (view) => flagsAnswer(view.scenario.master),
-  'metrics/snapshot': (view, { now }) => metricsAnswer(view, now),
+const read =
+  (answer: (master: Master, query: Query) => unknown): Handler =>
+  (master, { query }) => ({ status: 200, json: answer(master, query) })
+
+const withJson =
+  (change: (master: Master, body: unknown) => Reply): Handler =>
+  (master, asked) => {
+    const json = jsonOf(asked)
+    return json ? change(master, withoutNulls(json.value)) : plain(400, 'Failed to parse body into JSON: syntax error')
+  }
+
+/** Handler of a form with these required fields. */
+const withForm =
+  (names: readonly string[], change: (master: Master, values: readonly string[]) => Reply): Handler =>
+  (master, asked) => {
+    const form = formOf(asked)
+    if (!form) return plain(400, 'Unable to decode query string: invalid percent-encoding')
+    const missing = names.find((name) => !form.has(name))
+    if (missing !== undefined) return plain(400, `Missing '${missing}' query parameter in the request body`)
+    return change(
+      master,
+      names.map((name) => form.get(name) ?? ''),
+    )
+  }
+
+const reservation = (action: 'reserve' | 'unreserve'): Handler =>
+  withForm(['slaveId', 'resources'], (master, [id = '', body = '']) => {
+    const json = jsonOf({ body })
+    if (!json) return plain(400, "Error in parsing 'resources' query parameter in the request body")
+    return changeReservation(master, action, id, withoutNulls(json.value))
+  })
+
+const tasks = read(({ view }, query) =>
+  tasksAnswer(view, {
+    limit: sizeIn(query, 'limit', 100),
+    offset: sizeIn(query, 'offset', 0),
+    isAscending: first(query, 'order') === 'asc',
+    frameworkId: first(query, 'framework_id'),
+    taskId: first(query, 'task_id'),
+  }),
+)
+
+const putWeights = withJson((master, infos) =>
+  isObjectList(infos) ? updateWeights(master, infos) : plain(400, 'Expecting a JSON array of weights'),
+)
+const noVolumes: Handler = () => plain(501, "The simulated master does not create or destroy an operator's volumes")
+
+const ENDPOINTS = new Map<string, Endpoint>([
+  ['state', { '*': read(({ session, view }) => stateAnswer(session.view(), view.served)) }],
+  ['state-summary', { '*': read(({ session, view }) => summaryAnswer(session.view(), view.served)) }],
+  ['slaves', { '*': read(({ view }, query) => slavesAnswer(view, first(query, 'slave_id'))) }],
+  ['frameworks', { '*': read(({ view }, query) => frameworksAnswer(view, first(query, 'framework_id'))) }],
+  ['tasks', { '*': tasks }],
+  ['roles', { '*': read(({ view }) => rolesAnswer(view)) }],
+  ['flags', { '*': read(({ view }) => flagsAnswer(view.scenario.master)) }],
+  ['metrics/snapshot', { '*': read(({ session, view }) => metricsAnswer(view, session.now)) }],
+  ['health', { '*': () => ({ status: 200, text: '' }) }],
+  ['teardown', { POST: withForm(['frameworkId'], (master, [id = '']) => teardown(master, id)) }],
+  ['weights', { GET: read(({ view }) => weightInfos(view)), PUT: putWeights }],
+  [
+    'quota',
+    {
+      GET: read(({ view }) => quotaStatus(view)),
+      POST: withJson(requestQuota),
+      DELETE: (master, { path }) => removeQuota(master, /\/quota\/(.*)$/.exec(path)?.[1] ?? ''),
+    },
+  ],
+  ['maintenance/schedule', { GET: read(({ view }) => maintenanceSchedule(view)), POST: withJson(updateSchedule) }],
+  ['maintenance/status', { GET: read(({ view }) => maintenanceStatus(view)) }],
+  ['machine/down', { POST: withJson((master, ids) => changeMachines(master, 'startMaintenance', ids)) }],
+  ['machine/up', { POST: withJson((master, ids) => changeMachines(master, 'stopMaintenance', ids)) }],
+  ['reserve', { POST: reservation('reserve') }],
+  ['unreserve', { POST: reservation('unreserve') }],
+  ['create-volumes', { POST: noVolumes }],
+  ['destroy-volumes', { POST: noVolumes }],
+])
+
+/**
+ * Name of the master's endpoint at a path, or null. DC/OS serves the master below `/mesos`, and the master also serves
+ * its endpoints below its own name: `/mesos/master/state`.
+ */
+export function endpointAt(path: string): string | null {
+  const name = path.replace(/^(?:\/mesos)?(?:\/master)?\/|\.json$/g, '').replace(/^quota\/.*/, 'quota')
+  return ENDPOINTS.has(name) || name === 'version' || name === 'redirect' ? name : null
 }
 
-/** Redirects to the leading master, which is always this one. Source: master/http.cpp, redirect. */
-function redirect({ headers }: Asked): Reply {
-  return { status: 307, headers: { location: `//${headers['host'] ?? 'localhost'}` }, text: '' }
+function notAllowed(endpoint: Endpoint, method: string): Reply {
+  const methods = Object.keys(endpoint)
+  const reply = plain(405, `Expecting one of { '${methods.join("', '")}' }, but received '${method}'`)
+  return { ...reply, headers: { ...reply.headers, allow: methods.join(', ') } }
 }
 
-/** Answers an endpoint `/master/NAME` or `/NAME.json`; null if the master does not have it. */
-export function masterApi(session: Session, name: string, asked: Asked): Reply | null {
-  const plain = name.replace(/\.json$/, '')
-  if (plain === 'version') return { status: 200, json: VERSION }
-  if (plain === 'redirect') return redirect(asked)
-  const read = Object.hasOwn(READS, plain) ? READS[plain] : undefined
-  if (!read && plain !== 'health') return null
-  if (asked.method !== 'GET' && asked.method !== 'HEAD') return { status: 405, headers: { allow: 'GET' }, text: '' }
-  const view = masterView(session.view())
-  if (!view) return { status: 503, text: '' }
-  return read ? { status: 200, json: read(view, session, asked) } : { status: 200, text: '' }
+export function masterApi(session: Session, asked: Asked): Reply {
+  const name = endpointAt(asked.path)
+  if (name === 'version') return { status: 200, json: VERSION }
+  // The leading master is always this one. Source: master/http.cpp, redirect.
+  if (name === 'redirect')
+    return { status: 307, headers: { location: `//${asked.headers['host'] ?? 'localhost'}` }, text: '' }
+  const endpoint = ENDPOINTS.get(name ?? '')
+  if (!endpoint) return { status: 404, text: '' }
+  const handler = endpoint[asked.method === 'HEAD' ? 'GET' : asked.method] ?? endpoint['*']
+  if (!handler) return notAllowed(endpoint, asked.method)
+  const view = masterView(session.view(), servedTo(asked, session))
+  return view ? handler({ session, view }, asked) : { status: 503, text: '' }
 }
-
-export const MASTER_NAMES: readonly string[] = [...Object.keys(READS), 'version', 'health', 'redirect']

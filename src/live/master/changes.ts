@@ -1,17 +1,14 @@
 /**
- * Calls with which an operator changes the cluster, performed as actions of the session. Source: master/http.cpp,
- * drainAgent, deactivateAgent, reactivateAgent, markAgentGone, teardown; master/weights_handler.cpp, update.
+ * An operator's changes of agents, frameworks and weights. Source: master/http.cpp, _drainAgent, _deactivateAgent,
+ * _reactivateAgent, _markAgentGone, _teardown; master/weights_handler.cpp, _updateWeights.
  */
 import { isPlainObject } from '#base/json.ts'
+import { type Fields, idOf, listOf, present } from '#model/scheduler/reader.ts'
 import type { MasterView } from '#sim/components/master/answers/view.ts'
+import { slaveIdBy } from '#sim/components/master/operator.ts'
 import type { Reply } from '../http.ts'
-import type { Session, Wish } from '../session.ts'
 import { plain } from '../v1.ts'
-
-type Fields = Readonly<Record<string, unknown>>
-
-const fieldsOf = (given: unknown): Fields => (isPlainObject(given) ? given : {})
-const idIn = (fields: Fields, name: string): string => String(fieldsOf(fields[name])['value'] ?? '')
+import { type Master, performAll } from './perform.ts'
 
 /** Parses a protobuf Duration to ms: `"90s"`, or its seconds and nanoseconds. */
 function msOf(given: unknown): number | undefined {
@@ -20,48 +17,54 @@ function msOf(given: unknown): number | undefined {
   return Number(given['seconds'] ?? 0) * 1000 + Math.round(Number(given['nanos'] ?? given['nanoseconds'] ?? 0) / 1e6)
 }
 
-type Change = (fields: Fields, view: MasterView) => readonly Wish[] | Reply
-
-/** Action on a registered agent, which the scenario identifies by its name. */
-function onAgent(name: string, unknown: Reply, more: (fields: Fields) => Fields = () => ({})): Change {
-  return (fields, { books }) => {
-    const agent = books.names.get(idIn(fields, 'agent_id'))
-    return agent === undefined ? unknown : [{ do: name, agent, ...more(fields) }]
-  }
+/** The scenario's name of an agent. A former id of an agent that has registered again names none. */
+function agentNamed({ books }: MasterView, id = ''): string | undefined {
+  const name = books.names.get(id)
+  return name !== undefined && slaveIdBy(books, name) === id ? name : undefined
 }
 
-const UNKNOWN = plain(400, 'Unknown agent')
-
-const CHANGES: Readonly<Record<string, Change>> = {
-  DRAIN_AGENT: onAgent('drainAgent', UNKNOWN, ({ max_grace_period, mark_gone }) => {
-    const maxGraceMs = msOf(max_grace_period)
-    return { ...(maxGraceMs === undefined ? {} : { maxGraceMs }), ...(mark_gone === true ? { markGone: true } : {}) }
-  }),
-  DEACTIVATE_AGENT: onAgent('deactivateAgent', UNKNOWN),
-  REACTIVATE_AGENT: onAgent('reactivateAgent', UNKNOWN),
-  MARK_AGENT_GONE: onAgent('markAgentGone', plain(404, 'Agent not found')),
-  TEARDOWN: (fields, { books }) => {
-    const id = idIn(fields, 'framework_id')
-    const framework = books.frameworks.get(id)?.name
-    return framework === undefined ? plain(400, `No framework found with ID ${id}`) : [{ do: 'teardown', framework }]
-  },
-  UPDATE_WEIGHTS: ({ weight_infos }) =>
-    (Array.isArray(weight_infos) ? weight_infos : []).map((one) => {
-      const { role, weight } = fieldsOf(one)
-      return { do: 'setWeight', role, weight }
-    }),
+function onAgent(master: Master, action: string, fields: Fields, more: Fields = {}): Reply {
+  const agent = agentNamed(master.view, idOf(fields['agent_id']))
+  return agent === undefined ? plain(400, 'Unknown agent') : performAll(master, [{ do: action, agent, ...more }])
 }
 
-/** Performs a call of the operator API that changes the cluster; null for other calls. */
-export function change(session: Session, view: MasterView, type: string, call: Fields): Reply | null {
-  const made = Object.hasOwn(CHANGES, type) ? CHANGES[type]?.(fieldsOf(call[type.toLowerCase()]), view) : undefined
-  if (made === undefined) return null
-  if ('status' in made) return made
-  for (const wish of made) {
-    const done = session.perform(wish)
-    if (done.ok) continue
-    const { error } = done
-    return plain(400, error.why === 'mistaken' ? error.issues.map(({ message }) => message).join('; ') : error.message)
-  }
-  return plain(200)
+export function drainAgent(master: Master, fields: Fields): Reply {
+  const more = { maxGraceMs: msOf(fields['max_grace_period']), markGone: fields['mark_gone'] === true || undefined }
+  return onAgent(master, 'drainAgent', fields, present(more))
+}
+
+export function deactivateAgent(master: Master, fields: Fields): Reply {
+  const id = idOf(fields['agent_id']) ?? ''
+  const isDone = master.view.books.deactivated.has(id) && agentNamed(master.view, id) !== undefined
+  return isDone ? plain(200) : onAgent(master, 'deactivateAgent', fields)
+}
+
+export function reactivateAgent(master: Master, fields: Fields): Reply {
+  return onAgent(master, 'reactivateAgent', fields)
+}
+
+export function markAgentGone(master: Master, fields: Fields): Reply {
+  const id = idOf(fields['agent_id']) ?? ''
+  if (master.view.books.gone.has(id)) return plain(200)
+  if (agentNamed(master.view, id) === undefined) return plain(404, `Agent '${id}' not found`)
+  return onAgent(master, 'markAgentGone', fields)
+}
+
+export function teardown(master: Master, frameworkId: string): Reply {
+  const { session, view } = master
+  const record = view.books.frameworks.get(frameworkId)
+  if (!record) return plain(400, 'No framework found with specified ID')
+  const framework = session.launches.schedulers.get(frameworkId) ?? record.name
+  return performAll(master, [{ do: 'teardown', framework, frameworkId }])
+}
+
+export function weightInfos({ books }: MasterView): readonly object[] {
+  return [...books.weights].map(([role, weight]) => ({ weight, role }))
+}
+
+export function updateWeights(master: Master, infos: unknown): Reply {
+  return performAll(
+    master,
+    listOf(infos).map(({ role, weight }) => ({ do: 'setWeight', role, weight })),
+  )
 }

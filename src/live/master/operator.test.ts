@@ -39,11 +39,12 @@ describe("the master's operator API", () => {
     ['GET_FLAGS', { get_flags: { flags: expect.arrayContaining([{ name: 'allocation_interval', value: '1secs' }]) } }],
     ['GET_METRICS', { get_metrics: { metrics: expect.arrayContaining([{ name: 'master/tasks_running', value: 2 }]) } }],
     ['GET_ROLES', { get_roles: { roles: [{ name: '*', weight: 1, frameworks: [{}] }] } }],
-    ['GET_MASTER', { get_master: { master_info: { port: 5050 } } }],
+    ['GET_MASTER', { get_master: { master_info: { port: 4173, pid: 'master@127.0.0.1:4173' } } }],
     ['GET_EXECUTORS', { get_executors: {} }],
   ])('answers %s', (type, told) => {
-    expect(call(type)).toMatchObject({ status: 200, json: { type, ...told } })
-    expect(call(type, {}, '/mesos/master/api/v1/operator').status).toBe(200)
+    const own = { [type.toLowerCase()]: {} }
+    expect(call(type, own)).toMatchObject({ status: 200, json: { type, ...told } })
+    expect(call(type, own, '/mesos/master/api/v1/operator').status).toBe(200)
   })
 
   it('drains, deactivates and marks agents gone, and tears down a framework, as actions of the session', () => {
@@ -67,6 +68,12 @@ describe("the master's operator API", () => {
     ['TEARDOWN', { teardown: { framework_id: { value: 'nobody' } } }, 400],
     ['UPDATE_WEIGHTS', { update_weights: { weight_infos: [{ role: 'dev', weight: -1 }] } }, 400],
     ['GROW_VOLUME', {}, 501],
+    ['NOPE', {}, 400],
+    ['UPDATE_WEIGHTS', {}, 400],
+    ['UPDATE_WEIGHTS', { update_weights: { weight_infos: 2 } }, 400],
+    ['MARK_AGENT_GONE', {}, 400],
+    ['MARK_AGENT_GONE', { mark_agent_gone: {} }, 400],
+    ['GET_METRICS', {}, 400],
   ])('refuses %s with %j by %i', (type, more, status) => {
     expect(call(type, more).status).toBe(status)
   })

@@ -1,5 +1,6 @@
-/** The master's operator API, version 1, in JSON. Source: master/http.cpp, api. */
-import { isPlainObject } from '#base/json.ts'
+/** The master's operator API, version 1, in JSON. Source: master/http.cpp, api; master/validation.cpp, validate. */
+import { type Fields, fieldsOf, idOf, textOf, withoutNulls } from '#model/scheduler/reader.ts'
+import { VERSION } from '#sim/components/master/answers/agents.ts'
 import { flagsAnswer } from '#sim/components/master/answers/flags.ts'
 import { metricsAnswer } from '#sim/components/master/answers/metrics.ts'
 import {
@@ -10,50 +11,116 @@ import {
 } from '#sim/components/master/answers/operator.ts'
 import { executorsResponse, tasksResponse } from '#sim/components/master/answers/operatorTasks.ts'
 import { masterView, type MasterView } from '#sim/components/master/answers/view.ts'
-import type { Asked, Response } from '../http.ts'
+import type { Asked, Reply, Response } from '../http.ts'
+import { servedTo } from '../served.ts'
 import type { Session } from '../session.ts'
-import { acceptsJson, JSON_ALONE, jsonOf, plain, refusalOf } from '../v1.ts'
+import { acceptsJson, isObjectList, JSON_ALONE, jsonOf, plain, refusalOf } from '../v1.ts'
+import {
+  deactivateAgent,
+  drainAgent,
+  markAgentGone,
+  reactivateAgent,
+  teardown,
+  updateWeights,
+  weightInfos,
+} from './changes.ts'
+import { changeMachines, maintenanceSchedule, maintenanceStatus, updateSchedule } from './maintenance.ts'
+import type { Master } from './perform.ts'
+import { quotaStatus, removeQuota, requestQuota, updateQuota } from './quota.ts'
+import { changeReservation } from './reservations.ts'
 import { type OperatorStreams, stateResponse } from './streams.ts'
-import { change } from './changes.ts'
-import { VERSION } from './version.ts'
-
-type Read = (view: MasterView, session: Session) => object
 
 const pairs = (all: Readonly<Record<string, unknown>>): readonly object[] =>
   Object.entries(all).map(([name, value]) => ({ name, value }))
 
-const READS: Readonly<Record<string, Read>> = {
-  GET_HEALTH: () => ({ healthy: true }),
-  GET_FLAGS: ({ scenario }) => ({ flags: pairs(flagsAnswer(scenario.master).flags) }),
-  GET_VERSION: () => ({ version_info: VERSION }),
-  GET_METRICS: (view, { now }) => ({ metrics: pairs(metricsAnswer(view, now)) }),
-  GET_LOGGING_LEVEL: () => ({ level: 0 }),
-  GET_STATE: stateResponse,
-  GET_AGENTS: agentsResponse,
-  GET_FRAMEWORKS: frameworksResponse,
-  GET_EXECUTORS: executorsResponse,
-  GET_TASKS: tasksResponse,
-  GET_ROLES: rolesResponse,
-  GET_WEIGHTS: ({ books }) => ({ weight_infos: [...books.weights].map(([role, weight]) => ({ weight, role })) }),
-  GET_MASTER: masterResponse,
+const READS = new Map<string, (view: MasterView, session: Session) => object>([
+  ['GET_HEALTH', () => ({ healthy: true })],
+  ['GET_FLAGS', ({ scenario }) => ({ flags: pairs(flagsAnswer(scenario.master).flags) })],
+  ['GET_VERSION', () => ({ version_info: VERSION })],
+  ['GET_METRICS', (view, { now }) => ({ metrics: pairs(metricsAnswer(view, now)) })],
+  ['GET_LOGGING_LEVEL', () => ({ level: 0 })],
+  ['GET_STATE', stateResponse],
+  ['GET_AGENTS', agentsResponse],
+  ['GET_FRAMEWORKS', frameworksResponse],
+  ['GET_EXECUTORS', executorsResponse],
+  ['GET_TASKS', tasksResponse],
+  ['GET_ROLES', rolesResponse],
+  ['GET_WEIGHTS', (view) => ({ weight_infos: weightInfos(view) })],
+  ['GET_MASTER', masterResponse],
+  ['GET_QUOTA', (view) => ({ status: quotaStatus(view) })],
+  ['GET_MAINTENANCE_SCHEDULE', (view) => ({ schedule: maintenanceSchedule(view) })],
+  ['GET_MAINTENANCE_STATUS', (view) => ({ status: maintenanceStatus(view) })],
+])
+
+type Change = (master: Master, own: Fields) => Reply
+
+const reservation =
+  (action: 'reserve' | 'unreserve'): Change =>
+  (master, own) =>
+    changeReservation(master, action, idOf(own['agent_id']) ?? '', own['resources'])
+
+/** Calls that change the cluster. Each gets its own member of the call: `drain_agent` for DRAIN_AGENT. */
+const CHANGES = new Map<string, Change>([
+  ['DRAIN_AGENT', drainAgent],
+  ['DEACTIVATE_AGENT', deactivateAgent],
+  ['REACTIVATE_AGENT', reactivateAgent],
+  ['MARK_AGENT_GONE', markAgentGone],
+  ['TEARDOWN', (master, own) => teardown(master, idOf(own['framework_id']) ?? '')],
+  ['UPDATE_WEIGHTS', (master, own) => updateWeights(master, own['weight_infos'])],
+  ['UPDATE_QUOTA', updateQuota],
+  ['SET_QUOTA', (master, own) => requestQuota(master, own['quota_request'])],
+  ['REMOVE_QUOTA', (master, own) => removeQuota(master, textOf(own['role']) ?? '')],
+  ['UPDATE_MAINTENANCE_SCHEDULE', (master, own) => updateSchedule(master, own['schedule'])],
+  ['START_MAINTENANCE', (master, own) => changeMachines(master, 'startMaintenance', own['machines'])],
+  ['STOP_MAINTENANCE', (master, own) => changeMachines(master, 'stopMaintenance', own['machines'])],
+  ['RESERVE_RESOURCES', reservation('reserve')],
+  ['UNRESERVE_RESOURCES', reservation('unreserve')],
+])
+
+/** Calls of Mesos that the simulated master does not have. */
+const NOT_SIMULATED: ReadonlySet<string> = new Set([
+  'UNKNOWN',
+  'SET_LOGGING_LEVEL',
+  'LIST_FILES',
+  'READ_FILE',
+  'GET_OPERATIONS',
+  'CREATE_VOLUMES',
+  'DESTROY_VOLUMES',
+  'GROW_VOLUME',
+  'SHRINK_VOLUME',
+])
+
+const invalid = (why: string): Reply => plain(400, `Failed to validate master::Call: ${why}`)
+
+/** Refusal of a call that Mesos cannot parse or finds incomplete, or null. */
+function validate(type: string, own: Fields | undefined): Reply | null {
+  if (NOT_SIMULATED.has(type)) return plain(501, `The simulated master does not answer ${type}`)
+  // Protobuf drops an unknown value of an enum.
+  if (type !== 'SUBSCRIBE' && !READS.has(type) && !CHANGES.has(type)) return invalid("Expecting 'type' to be present")
+  const member = type.toLowerCase()
+  if (!own && (CHANGES.has(type) || type === 'GET_METRICS')) return invalid(`Expecting '${member}' to be present`)
+  if (/_(?:AGENT|AGENT_GONE|RESOURCES)$/.test(type) && idOf(own?.['agent_id']) === undefined)
+    return invalid(`Not initialized: ${member}.agent_id`)
+  const lists = ['weight_infos', 'quota_configs'].filter((name) => own?.[name] !== undefined)
+  const wrong = lists.find((name) => !isObjectList(own?.[name]))
+  return wrong === undefined ? null : invalid(`Expecting '${wrong}' to be a list of objects`)
 }
 
 export function operatorApi(session: Session, streams: OperatorStreams, asked: Asked): Response {
-  const view = masterView(session.view())
+  const served = servedTo(asked, session)
+  const view = masterView(session.view(), served)
   if (!view) return plain(503, 'Master has not finished recovery')
   const refusal = refusalOf(asked)
   if (refusal) return refusal
   const json = jsonOf(asked)
   if (!json) return plain(400, 'Failed to parse body into JSON: syntax error')
-  const call = isPlainObject(json.value) ? json.value : {}
-  const type = typeof call['type'] === 'string' ? call['type'] : ''
-  if (type === '') return plain(400, "Failed to validate master::Call: Expecting 'type' to be present")
+  const call = fieldsOf(withoutNulls(json.value)) ?? {}
+  const type = textOf(call['type']) ?? ''
+  const own = fieldsOf(call[type.toLowerCase()])
+  const error = validate(type, own)
+  if (error) return error
   if (!acceptsJson(asked)) return plain(406, JSON_ALONE)
-  if (type === 'SUBSCRIBE') return streams.stream()
-  const read = Object.hasOwn(READS, type) ? READS[type] : undefined
+  const read = READS.get(type)
   if (read) return { status: 200, json: { type, [type.toLowerCase()]: read(view, session) } }
-  return (
-    change(session, view, type, call) ??
-    plain(501, `The simulated master does not answer ${type}; POST /live/actions does what an operator does`)
-  )
+  return CHANGES.get(type)?.({ session, view }, own ?? {}) ?? streams.stream(served)
 }

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { TestCluster } from '../cluster.fixture.ts'
+import { eventsIn, TestCluster } from '../cluster.fixture.ts'
 
 let live = new TestCluster()
 
@@ -8,23 +8,6 @@ beforeEach(() => {
   live.ask('POST', '/v2/apps', { id: '/web', cmd: 'sleep 1000', cpus: 0.5, mem: 64, instances: 2 })
   live.wait(10_000)
 })
-
-interface StreamEvent {
-  readonly type: string
-  readonly [key: string]: unknown
-}
-
-/** Parses the events of a record stream. */
-function eventsIn(text: string): readonly StreamEvent[] {
-  const events: StreamEvent[] = []
-  for (let rest = text; rest !== '';) {
-    const [length = ''] = rest.split('\n', 1)
-    const end = length.length + 1 + Number(length)
-    events.push(JSON.parse(rest.slice(length.length + 1, end)) as StreamEvent)
-    rest = rest.slice(end)
-  }
-  return events
-}
 
 describe('a stream of the operator API', () => {
   it('begins with the state, and reports each state of a new task in order', () => {
@@ -42,7 +25,7 @@ describe('a stream of the operator API', () => {
       type: 'TASK_ADDED',
       task_added: { task: { name: 'job', state: 'TASK_STAGING' } },
     })
-    const states = events.flatMap(({ task_updated: update }) => (update ? [(update as { state: string }).state] : []))
+    const states = events.flatMap(({ task_updated: update }) => (update ? [update.status.state] : []))
     expect(states.slice(0, 3)).toEqual(['TASK_STARTING', 'TASK_RUNNING', 'TASK_FINISHED'])
     expect(events.some(({ type }) => type === 'HEARTBEAT')).toBe(true)
   })

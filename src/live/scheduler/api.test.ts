@@ -2,98 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { SMALL, TestCluster } from '../cluster.fixture.ts'
-
-const URL = '/api/v1/scheduler'
-const INFO = {
-  user: 'root',
-  name: 'My Framework',
-  failover_timeout: 60,
-  capabilities: [{ type: 'PARTITION_AWARE' }, null],
-}
-
-/** A value parsed from JSON. */
-type Loose = ReturnType<typeof JSON.parse>
-
-/** Parses the records of a stream: a length in bytes, a line end, JSON. */
-function eventsIn(text: string): Loose[] {
-  const bytes = Buffer.from(text)
-  const events: Loose[] = []
-  for (let at = 0; at < bytes.length;) {
-    const end = bytes.indexOf('\n', at)
-    const length = Number(bytes.subarray(at, end))
-    events.push(JSON.parse(String(bytes.subarray(end + 1, end + 1 + length))))
-    at = end + 1 + length
-  }
-  return events
-}
-
-/** A scheduler written as an external program. */
-class Scheduler {
-  readonly live: TestCluster
-  readonly id: { readonly value: string }
-  private readonly stream
-  private readonly headers
-
-  constructor(live: TestCluster, info: object = INFO, id?: { readonly value: string }) {
-    this.live = live
-    const again = id ? { framework_id: id } : {}
-    this.stream = live.listen('POST', URL, {
-      type: 'SUBSCRIBE',
-      ...again,
-      subscribe: { framework_info: { ...info, ...(id ? { id } : {}) } },
-    })
-    this.headers = { 'mesos-stream-id': this.stream.stream.headers['mesos-stream-id'] ?? '' }
-    const [first] = this.events() as unknown as { subscribed: { framework_id: { value: string } } }[]
-    this.id = first?.subscribed.framework_id ?? { value: '' }
-  }
-
-  events(type?: string): Loose[] {
-    return eventsIn(this.stream.text()).filter((event) => type === undefined || event.type === type)
-  }
-
-  call(type: string, own: object = {}, headers: Readonly<Record<string, string>> = this.headers) {
-    return this.live.ask('POST', URL, { type, framework_id: this.id, [type.toLowerCase()]: own }, headers)
-  }
-
-  get isClosed(): boolean {
-    return this.stream.isClosed()
-  }
-
-  leave(): void {
-    this.stream.stop()
-  }
-
-  /** Launches a task on the first offer and returns its id. */
-  launch(command: string): { readonly value: string } {
-    const [offer] = this.events('OFFERS').at(-1).offers.offers
-    const task_id = { value: `task-${this.live.cluster.session.now}` }
-    const resources = [
-      { name: 'cpus', type: 'SCALAR', scalar: { value: 0.5 } },
-      { name: 'mem', type: 'SCALAR', scalar: { value: 32 }, role: null },
-    ]
-    const info = {
-      name: 'one',
-      task_id,
-      agent_id: offer.agent_id,
-      resources,
-      command: { value: command, shell: true },
-    }
-    const operations = [{ type: 'LAUNCH', launch: { task_infos: [info] } }]
-    expect(this.call('ACCEPT', { offer_ids: [offer.id], operations, filters: { refuse_seconds: 1 } }).status).toBe(202)
-    return task_id
-  }
-
-  states(): string[] {
-    return this.events('UPDATE').map((event) => event['update'].status.state as string)
-  }
-
-  acknowledgeAll(): void {
-    for (const { update } of this.events('UPDATE')) {
-      const { uuid, agent_id, task_id } = update.status
-      if (uuid) expect(this.call('ACKNOWLEDGE', { uuid, agent_id, task_id }).status).toBe(202)
-    }
-  }
-}
+import { INFO, Scheduler, URL } from './scheduler.fixture.ts'
 
 describe('the scheduler API', () => {
   it('serves a scheduler from its subscription to the end of a task', () => {
@@ -157,7 +66,7 @@ describe('the scheduler API', () => {
     expect(scheduler.call('TEARDOWN').status).toBe(202)
     live.wait(100)
     expect(scheduler.isClosed).toBe(true)
-    expect(scheduler.call('REVIVE').status).toBe(403)
+    expect(scheduler.call('REVIVE').status).toBe(400)
     expect(live.json('GET', '/state')).toMatchObject({
       frameworks: [],
       completed_frameworks: [{ name: 'My Framework' }],

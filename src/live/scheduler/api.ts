@@ -1,41 +1,50 @@
 /** The master's scheduler API, version 1, over HTTP in JSON. Source: master/http.cpp, scheduler. */
-import { makeRng, nextUuid } from '#base/rng.ts'
+import { makeRng, nextUuid, type RngState } from '#base/rng.ts'
 import type { Result } from '#base/result.ts'
 import { readCall, type SchedulerCall } from '#model/scheduler/calls.ts'
 import { withoutNulls } from '#model/scheduler/reader.ts'
 import { connectionOf, nextInstance } from '#sim/components/external/external.ts'
 import { masterView } from '#sim/components/master/answers/view.ts'
+import type { MasterBooks } from '#sim/components/master/books.ts'
 import { ask, type Outcome } from '../ask.ts'
 import type { Asked, Reply, Response, Sink } from '../http.ts'
-import type { Refusal, Session } from '../session.ts'
+import { refusalReply } from '../master/perform.ts'
+import { servedTo } from '../served.ts'
+import { FULL, type Refusal, type Session } from '../session.ts'
 import { acceptsJson, jsonOf, JSON_ALONE, plain, refusalOf } from '../v1.ts'
 import { Connection } from './connection.ts'
 import { frameworkIdFor } from './names.ts'
+
+/** Maximum virtual time that a subscription waits for its first event. */
+const MAX_WAIT_MS = 10_000
+/** Maximum virtual time that an answer waits until the end of a connection is noticed. */
+const NOTICE_MS = 100
 
 type Subscribe = Extract<SchedulerCall, { readonly type: 'SUBSCRIBE' }>
 
 export class SchedulerApi {
   private readonly session: Session
   private readonly open = new Set<Connection>()
-  private readonly ids = makeRng(0, 'streams')
-  /** Scenario ids of the frameworks, by the id that the master assigned. */
-  private readonly names = new Map<string, string>()
+  private readonly ids: RngState
 
   constructor(session: Session) {
     this.session = session
+    // A resumed session must not give out the stream ids of its earlier run.
+    this.ids = makeRng(session.changes.length, 'streams')
   }
 
   answer(asked: Asked): Response {
     const refusal = refusalOf(asked)
     if (refusal) return refusal
-    if (!masterView(this.session.view())) return plain(503, 'Master has not finished recovery')
+    const books = this.books()
+    if (!books) return plain(503, 'Master has not finished recovery')
     const json = jsonOf(asked)
     if (!json) return plain(400, 'Failed to parse body into JSON: syntax error')
     const call = readCall(json.value)
     if (!call.ok) return plain(400, call.error)
     const given = withoutNulls(json.value)
-    if (call.value?.type === 'SUBSCRIBE') return this.subscribe(asked, call.value, given)
-    return this.call(asked, given)
+    if (call.value?.type === 'SUBSCRIBE') return this.subscribe(asked, this.frameworkFor(call.value, books), given)
+    return this.call(asked, given, books)
   }
 
   /** Closes the streams of connections that ended in the simulated cluster. */
@@ -58,35 +67,66 @@ export class SchedulerApi {
     return this.session.view().stateOf(connectionOf(instance))
   }
 
+  /** Ends the connections of a resumed session, whose programs have lost their streams. */
+  disconnectAll(): void {
+    for (const { id, kind } of this.session.view().scenario.frameworks)
+      if (kind === 'external') for (const instance of [`${id}~2`, id]) this.disconnect(id, connectionOf(instance))
+  }
+
+  /** The master detects a closed connection at once, even if the clock is paused. */
+  private disconnect(framework: string, component: string): void {
+    const state = this.session.view().stateOf(component)
+    if (state === null || state === 'closed') return
+    this.session.disconnect(framework)
+    this.session.advanceUntil(() => !(this.books()?.frameworkAt.has(component) ?? false), NOTICE_MS)
+  }
+
+  private books(): MasterBooks | undefined {
+    return masterView(this.session.view())?.books
+  }
+
+  private hasTwoConnections(framework: string): boolean {
+    return this.stateOf(framework) !== null && this.stateOf(`${framework}~2`) !== null
+  }
+
   /**
    * Scenario id of the framework: the known id of a returning scheduler, else a new one derived from the framework's
-   * name.
+   * name. An id is free again once the master has removed the last framework that had it.
    */
-  private frameworkFor({ body: { frameworkInfo } }: Subscribe): string {
-    const known = this.names.get(frameworkInfo.id ?? '')
-    if (known !== undefined) return known
+  private frameworkFor({ body: { frameworkInfo } }: Subscribe, { completedFrameworks }: MasterBooks): string {
+    const { schedulers } = this.session.launches
+    const lastOwners = new Map([...schedulers].map(([frameworkId, id]) => [id, frameworkId]))
+    const known = schedulers.get(frameworkInfo.id ?? '')
+    if (known !== undefined && lastOwners.get(known) === frameworkInfo.id) return known
     const { frameworks, agents } = this.session.view().scenario
     const isTaken = (id: string): boolean => {
       const own = frameworks.find((one) => one.id === id)
       if (own?.kind !== 'external')
         return own !== undefined || agents.some((agent) => agent.id === id) || this.stateOf(id) !== null
-      return this.stateOf(id) !== null || this.stateOf(`${id}~2`) !== null
+      const owner = lastOwners.get(id)
+      const mayReturn = owner !== undefined && !completedFrameworks.has(owner)
+      return mayReturn || this.stateOf(id) !== null || this.stateOf(`${id}~2`) !== null
     }
     return frameworkIdFor(frameworkInfo.name, isTaken)
   }
 
-  private subscribe(asked: Asked, call: Subscribe, json: unknown): Response {
+  private subscribe(asked: Asked, framework: string, json: unknown): Response {
     if (asked.headers['mesos-stream-id'] !== undefined)
       return plain(400, "Subscribe calls should not include the 'Mesos-Stream-Id' header")
     if (!acceptsJson(asked)) return plain(406, JSON_ALONE)
-    const framework = this.frameworkFor(call)
     const instance = nextInstance((one) => this.stateOf(one) !== null, framework)
     if (instance === null) return plain(503, 'This framework is being failed over already')
     if (!this.session.view().scenario.frameworks.some(({ id }) => id === framework)) {
+      if (this.session.isFull) return plain(507, FULL)
       const added = this.session.addFramework({ id: framework, kind: 'external' })
       if (!added.ok) return plain(400, added.error.map(({ message }) => message).join('; '))
     }
-    const connection = new Connection(framework, connectionOf(instance), nextUuid(this.ids))
+    const connection = new Connection(
+      framework,
+      connectionOf(instance),
+      nextUuid(this.ids),
+      servedTo(asked, this.session),
+    )
     const stop = this.session.listen(connection.component, connection.hear)
     const refused = replyTo(ask(this.session, { do: 'call', framework, call: json }, connection.component))
     if (refused.status !== 200) {
@@ -94,8 +134,10 @@ export class SchedulerApi {
       return refused
     }
     // The master's first event, SUBSCRIBED or ERROR, arrives a millisecond after its HTTP status.
-    while (!connection.hasSpoken && !this.session.isOver) this.session.advance(this.session.now + 1)
-    this.names.set(connection.frameworkId, framework)
+    this.session.advanceUntil(() => connection.hasSpoken, MAX_WAIT_MS)
+    // A connection that was taken over ends before the new one sends its calls.
+    this.session.advanceUntil(() => !this.hasTwoConnections(framework), NOTICE_MS)
+    this.sweep()
     return {
       status: 200,
       headers: { 'content-type': 'application/json', 'mesos-stream-id': connection.streamId },
@@ -108,16 +150,13 @@ export class SchedulerApi {
     connection.open(sink)
     return () => {
       stop()
-      // The master detects a closed connection at once.
-      if (this.open.delete(connection) && this.session.view().stateOf(connection.component) !== null)
-        this.session.perform({ do: 'crashScheduler', framework: connection.framework })
+      if (this.open.delete(connection)) this.disconnect(connection.framework, connection.component)
     }
   }
 
-  private call(asked: Asked, json: unknown): Reply {
+  private call(asked: Asked, json: unknown, books: MasterBooks): Reply {
     const id = (json as { readonly framework_id: { readonly value: string } }).framework_id.value
-    const framework = this.names.get(id)
-    if (framework === undefined) return plain(400, 'Framework cannot be found')
+    if (!books.frameworks.has(id)) return plain(400, 'Framework cannot be found')
     const connection = [...this.open].find(
       (one) => one.frameworkId === id && this.session.view().stateOf(one.component) === 'subscribed',
     )
@@ -131,18 +170,13 @@ export class SchedulerApi {
       )
     const read = readCall(json)
     if (read.ok && read.value === null) return plain(202)
-    return replyTo(ask(this.session, { do: 'call', framework, call: json }, connection.component))
+    return replyTo(ask(this.session, { do: 'call', framework: connection.framework, call: json }, connection.component))
   }
 }
 
 /** Converts the simulated master's answer to text. */
 function replyTo(outcome: Result<Outcome, Refusal>): Reply {
-  if (!outcome.ok) {
-    const { error } = outcome
-    return error.why === 'mistaken'
-      ? plain(400, error.issues.map(({ message }) => message).join('; '))
-      : plain(503, error.message)
-  }
+  if (!outcome.ok) return refusalReply(outcome.error, 503)
   if (outcome.value.kind === 'silent')
     return plain(504, 'The simulated master did not answer: the call or its answer was lost')
   const { status, body } = outcome.value.answer

@@ -3,13 +3,21 @@
  * the scheduler HTTP API.
  */
 import { utf8Length } from '#base/utf8.ts'
-import { eventJson } from '#model/scheduler/events.ts'
+import type { MasterInfo } from '#model/messages/objects.ts'
+import { eventJson, masterInfoJson } from '#model/scheduler/events.ts'
+import { containerStatus, type Served } from '#sim/components/served.ts'
 import type { Mail } from '../mail.ts'
 import type { Sink } from '../http.ts'
 
 export function recordOf(event: object): string {
   const text = JSON.stringify(event)
   return `${utf8Length(text)}\n${text}`
+}
+
+/** The parts of an event that depend on the server. */
+interface ServedEvent {
+  readonly subscribed?: object
+  readonly update?: { readonly status: { readonly source: string; readonly task_id: { readonly value: string } } }
 }
 
 export class Connection {
@@ -22,10 +30,12 @@ export class Connection {
   frameworkId = ''
   /** Whether an event was received. */
   hasSpoken = false
+  private readonly served: Served
   private sink: Sink | null = null
   private waiting: string[] = []
 
-  constructor(framework: string, component: string, streamId: string) {
+  constructor(framework: string, component: string, streamId: string, served: Served) {
+    this.served = served
     this.framework = framework
     this.component = component
     this.streamId = streamId
@@ -37,9 +47,23 @@ export class Connection {
     if (!event) return
     this.hasSpoken = true
     if (name === 'SUBSCRIBED') this.frameworkId = (body as { readonly frameworkId: string }).frameworkId
-    const record = recordOf(event)
+    const record = recordOf(this.completed(event, body))
     if (this.sink) this.sink.write(record)
     else this.waiting.push(record)
+  }
+
+  /** Adds the addresses of the master and of a task's container. */
+  private completed(event: ServedEvent, body: unknown): object {
+    const { served } = this
+    const { subscribed, update } = event
+    const { masterInfo } = (body ?? {}) as { readonly masterInfo?: MasterInfo }
+    if (subscribed && masterInfo) {
+      const master_info = masterInfoJson({ ...masterInfo, hostname: served.ip, port: served.port }, served.ip)
+      return { ...event, subscribed: { ...subscribed, master_info } }
+    }
+    if (!update || update.status.source === 'SOURCE_MASTER') return event
+    const status = { ...update.status, ...containerStatus(served, this.frameworkId, update.status.task_id.value) }
+    return { ...event, update: { status } }
   }
 
   open(sink: Sink): void {

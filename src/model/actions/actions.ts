@@ -9,6 +9,7 @@ import type { AgentDocument, ForeignDocument, FrameworkDocument, TaskDocument } 
 import { AGENT } from '../scenario/agent.ts'
 import { TASKS } from '../scenario/framework.ts'
 import { between, ownRole, quantities, role, someText, unreserved, weight } from '../scenario/leaves.ts'
+import { MAX_REPEAT_NUMBERS, type Repeat } from '../scenario/repeats.ts'
 import type { Span } from '../scenario/settings.ts'
 import {
   type Key,
@@ -17,6 +18,7 @@ import {
   document,
   list,
   map,
+  MAX_MS,
   may,
   ms,
   must,
@@ -76,7 +78,7 @@ export interface ActionKeys {
     readonly list?: readonly ForeignDocument[]
   }
   /** A call of an external scheduler, in the JSON of the scheduler API. */
-  call: OnFramework & { readonly call: ForeignDocument }
+  call: OnFramework & { readonly call: ForeignDocument; readonly repeats?: readonly Repeat[] }
   /** `force`: cancels without a deployment that restores the former state. */
   cancelDeployment: OnApp
   submitTasks: OnFramework & { readonly tasks: readonly TaskDocument[] }
@@ -102,7 +104,8 @@ export interface ActionKeys {
   suppress: OnRoles
   revive: OnRoles
   reconcile: OnRoles
-  teardown: OnFramework
+  /** `frameworkId`: the id that the master assigned, if the framework has registered more than once. */
+  teardown: OnFramework & { readonly frameworkId?: string }
   crashScheduler: OnFramework
   /** `forgets`: the scheduler's stored state is lost, including its framework id. */
   restartScheduler: OnFramework & { readonly takeover?: boolean; readonly forgets?: boolean }
@@ -168,6 +171,7 @@ const force = or(boolean(), false)
 const someRoles = may(list(role(), 100))
 const name = may(someText('messageName'))
 const exitCode = may(whole(0, 255))
+const repeats = list(list(whole(-MAX_MS, MAX_MS), MAX_REPEAT_NUMBERS, 1), MAX_REPEAT_NUMBERS)
 const launches = { agent: may(someText('agentId')), app: may(someText('appId')) }
 
 /** An executor as `ID@AGENT`. */
@@ -217,7 +221,7 @@ export const ACTIONS: { readonly [A in ActionName]: ActionEntry<A> } = {
     frameworks: ['marathon'],
   },
   call: {
-    keys: { framework, call: must(document('type')) },
+    keys: { framework, call: must(document('type')), repeats: may(repeats) },
     frameworks: ['external'],
   },
   cancelDeployment: {
@@ -261,7 +265,7 @@ export const ACTIONS: { readonly [A in ActionName]: ActionEntry<A> } = {
   suppress: { keys: { framework, roles: someRoles } },
   revive: { keys: { framework, roles: someRoles } },
   reconcile: { keys: { framework, roles: someRoles } },
-  teardown: { keys: { framework } },
+  teardown: { keys: { framework, frameworkId: may(text()) } },
   crashScheduler: { keys: { framework } },
   restartScheduler: { keys: { framework, takeover: or(boolean(), false), forgets: may(boolean()) } },
   crashMaster: { keys: {} },
@@ -274,7 +278,7 @@ export const ACTIONS: { readonly [A in ActionName]: ActionEntry<A> } = {
   deactivateAgent: { keys: { agent } },
   reactivateAgent: { keys: { agent } },
   drainAgent: { keys: { agent, maxGraceMs: may(ms()), markGone: or(boolean(), false) } },
-  scheduleMaintenance: { keys: { agent, startMs: must(ms()), durationMs: may(ms()) } },
+  scheduleMaintenance: { keys: { agent, startMs: must(ms(-MAX_MS)), durationMs: may(ms()) } },
   cancelMaintenance: { keys: { agent } },
   startMaintenance: { keys: { agent } },
   stopMaintenance: { keys: { agent } },

@@ -59,7 +59,8 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
     draw: (c) => on(c, 'marathon', () => c.pick(REQUESTS)(c.appId())),
   },
   call: {
-    about: 'A call of an external scheduler, as JSON of the scheduler API, version 1.',
+    about:
+      'A call of an external scheduler, as JSON of the scheduler API, version 1. Each entry of `repeats` sends it again: the ms since the previous time, then for each offer the difference between its number and that of the previous offer.',
     group: 'frameworks',
     sample: () => ({ call: { type: 'SUBSCRIBE', subscribe: { framework_info: { user: 'root', name: 'mine' } } } }),
     draw: () => null,
@@ -173,7 +174,8 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
     draw: (c) => c.framework(),
   },
   teardown: {
-    about: 'POST /teardown to the master: removes the framework and ends its tasks.',
+    about:
+      'POST /teardown to the master: removes the framework and ends its tasks. With `frameworkId`, only the registration with this id.',
     group: 'frameworks',
     menu: ['scheduler', 3],
     draw: (c) => c.framework(),

@@ -15,6 +15,8 @@ export interface FrameworkInfo {
   readonly hostname: string
   readonly principal?: string
   readonly capabilities: readonly string[]
+  readonly webuiUrl?: string
+  readonly labels?: readonly { readonly key: string; readonly value?: string }[]
   /** Minimum quantities by role; an offer must contain at least one of them. */
   readonly offerFilters?: Readonly<Record<string, readonly string[]>>
 }

@@ -4,6 +4,7 @@ import { ACTION_NAMES, ACTIONS, type ActionName } from '../actions/actions.ts'
 import { AGENT, type AgentRead, agentSpecs, unfoldedIds } from './agent.ts'
 import { TASKS } from './framework.ts'
 import { read } from './read.ts'
+import { repetitions } from './repeats.ts'
 import { type ObjectSpec, constant, ms, must, object, or, variants } from './shape.ts'
 import type { Action, ActionOf, AgentSpec, TaskSpec } from './types.ts'
 
@@ -17,9 +18,13 @@ export const ACTION = variants<Action>('do', Object.fromEntries(ACTION_NAMES.map
 
 /**
  * Splits an `addAgent` with a `count` into one action per agent, all in the same millisecond and in the order of
- * their ids. Other actions are returned unchanged.
+ * their ids, and a `call` with `repeats` into one action per call. Other actions are returned unchanged.
  */
 export function unfolded(action: Action): readonly Action[] {
+  if (action.do === 'call' && action.repeats !== undefined) {
+    const { repeats, ...first } = action
+    return repetitions(first, repeats)
+  }
   if (action.do !== 'addAgent' || action.agent.count === undefined) return [action]
   const { count, ...agent } = action.agent
   return unfoldedIds(agent.id, count).map((id) => ({ ...action, agent: { ...agent, id } }))

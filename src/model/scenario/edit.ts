@@ -70,12 +70,26 @@ function firstEnd(a: ScenarioDocument, b: ScenarioDocument): number {
   return one === other ? Infinity : Math.min(one, other)
 }
 
+/** Time of the first repetition in which two calls differ; null if they differ in more than their `repeats`. */
+function firstOtherRepeat(a: Action, b: Action): number | null {
+  if (a.do !== 'call' || b.do !== 'call' || !sameJson({ ...a, repeats: 0 }, { ...b, repeats: 0 })) return null
+  const [one = [], other = []] = [a.repeats, b.repeats]
+  let atMs = timeOf(a)
+  let i = 0
+  for (; i < one.length && sameJson(one[i], other[i]); i += 1) atMs += one[i]?.[0] ?? 0
+  return atMs + Math.min(one[i]?.[0] ?? Infinity, other[i]?.[0] ?? Infinity)
+}
+
 function firstDifference(a: readonly Action[], b: readonly Action[]): number {
+  let inRepeats = Infinity
   for (let i = 0; i < Math.max(a.length, b.length); i += 1) {
     const [one, other] = [a[i], b[i]]
-    if (one === undefined) return timeOf(other as Action)
-    if (other === undefined) return timeOf(one)
-    if (one !== other && !sameJson(one, other)) return Math.min(timeOf(one), timeOf(other))
+    if (one === undefined) return Math.min(inRepeats, timeOf(other as Action))
+    if (other === undefined) return Math.min(inRepeats, timeOf(one))
+    if (one === other || sameJson(one, other)) continue
+    const repeatAt = firstOtherRepeat(one, other)
+    if (repeatAt === null) return Math.min(inRepeats, timeOf(one), timeOf(other))
+    inRepeats = Math.min(inRepeats, repeatAt)
   }
-  return Infinity
+  return inRepeats
 }

@@ -173,6 +173,8 @@ const VALUES: Values = {
   body: fc.constant({ instances: 2 }),
   list: fc.constant([{ id: '/web' }]),
   call: fc.constant({ type: 'REVIVE', framework_id: { value: 'x' } }),
+  repeats: fc.array(fc.tuple(fc.integer({ min: 1, max: 9999 })), { maxLength: 3 }),
+  frameworkId: fc.constant('master-0000'),
   app: fc.constantFrom('/web', '/db'),
   task: fc.constantFrom('t', 't-0'),
   tasks,

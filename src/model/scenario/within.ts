@@ -5,6 +5,7 @@ import { scalarMilli } from '../resources.ts'
 import { checkRunning } from './earlier.ts'
 import { parseQuantities } from './leaves.ts'
 import { type Issues, below, issueAt } from './read.ts'
+import { MAX_REPEAT_NUMBERS, repeatNumbers, repeatsError } from './repeats.ts'
 
 /** Maximum length of the compared lists of roles; longer ones were refused before. */
 const MAX_ROLES = 100
@@ -102,11 +103,17 @@ function checkInstances(holder: Plain, path: string, issues: Issues): void {
     issues.push(issueAt(`${path}/instances`, coded('tooManyInstances', { max: MAX_INSTANCES, found: instances })))
 }
 
+function checkRepeats({ call, repeats }: Plain, path: string, issues: Issues): void {
+  const error = isObject(call) && Array.isArray(repeats) ? repeatsError(call, repeats) : null
+  if (error !== null) issues.push(issueAt(`${path}/repeats`, error))
+}
+
 function checkAction(action: unknown, path: string, issues: Issues): void {
   if (!isObject(action)) return
   if (action['do'] === 'submitTasks') checkTasks(action['tasks'], `${path}/tasks`, issues)
   if (action['do'] === 'addAgent') checkAgent(action['agent'], `${path}/agent`, issues)
   if (isObject(action['app'])) checkInstances(action['app'], `${path}/app`, issues)
+  if (action['do'] === 'call') checkRepeats(action, path, issues)
   if (action['do'] === 'scaleApp') checkInstances(action, path, issues)
   const { role, guarantees, limits } = action
   if (action['do'] === 'setQuota' && typeof role === 'string') checkQuota(role, guarantees, limits, path, issues)
@@ -120,6 +127,8 @@ export function innerChecks(document: Plain, issues: Issues): void {
   eachOf(document['agents'], (entry, i) => checkAgent(entry, `/agents/${i}`, issues))
   eachOf(document['frameworks'], (entry, i) => checkFramework(entry, `/frameworks/${i}`, issues))
   eachOf(document['actions'], (entry, i) => checkAction(entry, `/actions/${i}`, issues))
+  if (Array.isArray(document['actions']) && repeatNumbers(document['actions']) > MAX_REPEAT_NUMBERS)
+    issues.push(issueAt('/actions', coded('tooManyRepeats', { max: MAX_REPEAT_NUMBERS })))
   for (const [role, rules] of Object.entries(plainAt(document, 'roles'))) {
     const quota = isObject(rules) ? rules['quota'] : undefined
     if (!isObject(quota)) continue

@@ -45,6 +45,10 @@ function frameworkInfo(reader: Reader, given: unknown): FrameworkInfo {
   const capabilities = listOf(fields['capabilities']).map(({ type }) => String(type))
   const isMulti = capabilities.includes('MULTI_ROLE')
   const [id, principal] = [idOf(fields['id']), textOf(fields['principal'])]
+  const labels = listOf(fieldsOf(fields['labels'])?.['labels']).map(({ key, value }) => ({
+    key: String(key),
+    ...optional('value', textOf(value)),
+  }))
   return {
     user: user ?? '',
     name: name ?? '',
@@ -55,6 +59,8 @@ function frameworkInfo(reader: Reader, given: unknown): FrameworkInfo {
     hostname: textOf(fields['hostname']) ?? '',
     ...(principal === undefined ? {} : { principal }),
     capabilities,
+    ...optional('webuiUrl', textOf(fields['webui_url'])),
+    ...(labels.length === 0 ? {} : { labels }),
   }
 }
 

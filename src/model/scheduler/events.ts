@@ -51,7 +51,7 @@ function offerJson({
   }
 }
 
-function unavailabilityJson({ start, duration }: Unavailability): object {
+export function unavailabilityJson({ start, duration }: Unavailability): object {
   const end = duration === undefined ? {} : { duration: { nanoseconds: duration } }
   return { start: { nanoseconds: start }, ...end }
 }
@@ -85,15 +85,17 @@ function statusJson(status: Evolved<TaskStatus>): object {
   }
 }
 
-export function masterInfoJson({ id, port, hostname }: MasterInfo): object {
+export function masterInfoJson({ id, port, hostname }: MasterInfo, ip = IP): object {
+  const isV6 = ip.includes(':')
   return {
     id,
-    ip: 16_777_343,
+    // The bytes of an IPv4 address in network order, read as a little-endian number.
+    ip: isV6 ? 0 : ip.split('.').reduceRight((sum, byte) => sum * 256 + Number(byte), 0),
     port,
-    pid: `master@${IP}:${port}`,
+    pid: `master@${isV6 ? `[${ip}]` : ip}:${port}`,
     hostname,
     version: '1.12.0',
-    address: { hostname, ip: IP, port },
+    address: { hostname, ip, port },
   }
 }
 

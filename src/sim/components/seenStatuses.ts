@@ -2,15 +2,22 @@
  * Statuses of a task that master and agents store. Source: master.cpp, updateTask; slave.cpp,
  * Executor::updateTaskState.
  */
-import type { SeenStatus } from '#model/messages/objects.ts'
+import type { SeenStatus, TaskStatus } from '#model/messages/objects.ts'
+
+/** A status in the master's books. It is complete unless a re-registering agent reported it. */
+export type StoredStatus = SeenStatus & Partial<TaskStatus>
 
 /** Appends a status. It replaces the last one if both have the same state. */
+export function withWholeStatus(before: readonly StoredStatus[], status: StoredStatus): readonly StoredStatus[] {
+  return [...(before.at(-1)?.state === status.state ? before.slice(0, -1) : before), status]
+}
+
+/** Appends only the part of a status that agents report when they re-register. */
 export function withStatus(
   before: readonly SeenStatus[],
   { state, timestamp, healthy }: SeenStatus,
 ): readonly SeenStatus[] {
-  const kept = before.at(-1)?.state === state ? before.slice(0, -1) : before
-  return [...kept, { state, timestamp, ...(healthy === undefined ? {} : { healthy }) }]
+  return withWholeStatus(before, { state, timestamp, ...(healthy === undefined ? {} : { healthy }) })
 }
 
 /** The health in the task's last status. Source: protobuf_utils.cpp, getTaskHealth. */

@@ -154,8 +154,7 @@ export class Run {
     const { scenario, world, agents } = this.sim
     assert(action.atMs > world.now, 'an action is later than what has happened')
     const actions = scenario.actions as Action[]
-    const later = actions.findIndex((other, i) => i >= world.nextAction && other.atMs > action.atMs)
-    actions.splice(later < 0 ? actions.length : later, 0, action)
+    actions.splice(actions.findLastIndex((other) => other.atMs <= action.atMs) + 1, 0, action)
     if (action.do === 'addAgent') agents.add(action.agent.id)
   }
 

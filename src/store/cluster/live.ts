@@ -20,6 +20,8 @@ export interface Live {
   readonly now: number
   readonly speed: number
   readonly paused: boolean
+  /** Whether the session refuses changes because of its size. */
+  readonly full: boolean
   /** Newest requests, in order of time. */
   readonly talks: readonly Talk[]
   /** Opens the live session or returns to its present; null without a live cluster. */
@@ -34,6 +36,7 @@ export const live = createStore<Live>(() => ({
   now: 0,
   speed: 1,
   paused: false,
+  full: false,
   talks: [],
   watch: null,
   send: null,

@@ -15,11 +15,16 @@ const GROW_MS = 1000
 const BEFORE_EDIT_MS = 20
 const NEWS_MS = 20_000
 const TALKS_KEPT = 20
+/** Number of edits after which the document is loaded again, because the server folds repeated calls. */
+const RELOAD_EDITS = 500
+/** Extending a long session takes time; it may use at most one part in this many. */
+const GROW_SHARE = 10
 
 interface State {
   readonly now: number
   readonly speed: number
   readonly paused: boolean
+  readonly full: boolean
   readonly edits: number
   readonly talks: readonly Talk[]
 }
@@ -29,6 +34,15 @@ function isShownAtOnce(): boolean {
   return document.querySelector<HTMLMetaElement>('meta[name="mesoscope-live"]')?.content === 'shown'
 }
 
+function withActions(document: ScenarioDocument, added: readonly Action[]): ScenarioDocument {
+  return added.length === 0 ? document : { ...document, actions: [...(document.actions ?? []), ...added] }
+}
+
+/** Whether an action comes from a scheduler that has subscribed since the document was loaded. */
+function isOfNewFramework(action: Action, { frameworks }: ScenarioDocument): boolean {
+  return action.do === 'call' && !frameworks.some(({ id }) => id === action.framework)
+}
+
 export class LiveLink {
   private readonly app: App
   private document: ScenarioDocument | null = null
@@ -36,6 +50,10 @@ export class LiveLink {
   private isTouched = false
   private toldAt = 0
   private grownTo = 0
+  private nextGrowAt = 0
+  private editsSinceLoad = 0
+  /** Edits that arrived while the document is being loaded; null at other times. */
+  private editsInLoad: Action[] | null = null
   /** Whether the run has not reached the document's end; the document is extended as soon as it has. */
   private isBehind = false
 
@@ -48,7 +66,7 @@ export class LiveLink {
     const hear = <T>(name: string, heard: (data: T) => void) =>
       source.addEventListener(name, (event) => heard(JSON.parse((event as MessageEvent<string>).data) as T))
     hear<State>('session', (state) => this.begin(state))
-    hear<Pick<State, 'now' | 'speed' | 'paused'>>('now', (state) => this.tick(state))
+    hear<Pick<State, 'now' | 'speed' | 'paused' | 'full'>>('now', (state) => this.tick(state))
     hear<Action>('edit', (action) => this.edited(action))
     hear<Talk>('talk', (talk) => live.setState({ talks: [...live.getState().talks, talk].slice(-TALKS_KEPT) }))
     hear('reset', () => void this.begun())
@@ -62,8 +80,8 @@ export class LiveLink {
     })
   }
 
-  private begin({ now, speed, paused, edits, talks }: State): void {
-    live.setState({ now, speed, paused, talks: talks.slice(-TALKS_KEPT) })
+  private begin({ now, speed, paused, full, edits, talks }: State): void {
+    live.setState({ now, speed, paused, full, talks: talks.slice(-TALKS_KEPT) })
     this.toldAt = performance.now()
     // The document may have grown during a reload or a lost connection.
     this.document = null
@@ -76,7 +94,7 @@ export class LiveLink {
     if (isLive(this.app.store.getState())) await this.watch()
   }
 
-  private tick(state: Pick<State, 'now' | 'speed' | 'paused'>): void {
+  private tick(state: Pick<State, 'now' | 'speed' | 'paused' | 'full'>): void {
     live.setState(state)
     this.toldAt = performance.now()
   }
@@ -89,7 +107,13 @@ export class LiveLink {
 
   private edited(action: Action): void {
     const { document } = this
-    if (document) this.document = { ...document, actions: [...(document.actions ?? []), action] }
+    this.editsInLoad?.push(action)
+    if (document && !this.editsInLoad) {
+      this.editsSinceLoad += 1
+      const isAppendable = this.editsSinceLoad < RELOAD_EDITS && !isOfNewFramework(action, document)
+      if (isAppendable) this.document = withActions(document, [action])
+      else void this.load()
+    }
     if (isLive(this.app.store.getState())) this.grow()
     else this.announce()
   }
@@ -106,10 +130,19 @@ export class LiveLink {
   }
 
   private async load(): Promise<ScenarioDocument> {
-    const response = await fetch('live')
-    const document = (await response.json()) as ScenarioDocument
-    this.document = document
-    return document
+    const edits: Action[] = []
+    this.editsInLoad = edits
+    try {
+      const loaded = (await (await fetch('live')).json()) as ScenarioDocument
+      const later = edits.filter(({ atMs }) => atMs > (loaded.untilMs ?? 0))
+      if (this.editsInLoad !== edits) return loaded
+      if (later.some((action) => isOfNewFramework(action, loaded))) return await this.load()
+      this.editsSinceLoad = 0
+      this.document = withActions(loaded, later)
+      return this.document
+    } finally {
+      if (this.editsInLoad === edits) this.editsInLoad = null
+    }
   }
 
   private async watch(): Promise<void> {
@@ -152,6 +185,8 @@ export class LiveLink {
     const session = store.getState()
     const { document } = this
     if (!document || !isLive(session) || globalThis.document.hidden) return
+    const startedAt = performance.now()
+    if (!isAsked && startedAt < this.nextGrowAt) return
     const { halted } = currentBranch(session)
     this.isBehind = halted === null && !isAsked
     if (this.isBehind || halted === 'budget') return
@@ -159,6 +194,7 @@ export class LiveLink {
     if (untilMs <= this.grownTo && currentBranch(session).document.untilMs === this.grownTo) return
     this.grownTo = untilMs
     followDocument(writer, { ...document, untilMs })
+    this.nextGrowAt = startedAt + (performance.now() - startedAt) * GROW_SHARE
   }
 
   private async send(action: Omit<Action, 'atMs'>): Promise<void> {

@@ -1,8 +1,9 @@
 /**
- * Bar over the diagram for a live cluster: the last program that sent a request, the reader's delay, and a button back
+ * Bar below the diagram for a live cluster: the last program that sent a request, the delay of playback, and a button back
  * to the present.
  */
 import { LIVE_TEXTS } from '#content/locales/features/live.ts'
+import { delayMs } from '#store/cluster/delay.ts'
 import { live } from '#store/cluster/live.ts'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
@@ -11,15 +12,14 @@ import { useSession, useWords } from '../widgets/context.ts'
 import styles from './liveBar.module.css'
 
 /**
- * Delay, s, from which the reader is behind: playing a launch message by message takes longer than the launch itself.
+ * Delay, s, from which playback is behind: playing a launch message by message takes longer than the launch itself.
  */
 const BEHIND_S = 5
 
 export function LiveBar(): ReactNode {
   const { t } = useWords(LIVE_TEXTS)
-  const { follows, talks, watch, now } = useStore(live)
-  const second = useSession(({ cursor }) => Math.floor(cursor.at / 1000))
-  const behind = Math.max(0, Math.floor(now / 1000) - second)
+  const { follows, talks, watch, now, full } = useStore(live)
+  const behind = useSession((session) => (follows ? Math.floor(delayMs(session, now) / 1000) : 0))
   const last = talks.at(-1)
   const isPresent = follows && behind < BEHIND_S
   return (
@@ -29,6 +29,11 @@ export function LiveBar(): ReactNode {
       <output title={talks.map(({ who, what }) => t('live.talk', { who, what })).join('\n')}>
         {last ? t('live.talk', { who: last.who, what: last.what }) : t('live.nobody')}
       </output>
+      {full ? (
+        <p className={styles.full} role="alert">
+          {t('live.full')}
+        </p>
+      ) : null}
     </section>
   )
 }

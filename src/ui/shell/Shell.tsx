@@ -148,8 +148,8 @@ export function Shell(): ReactNode {
             <Broken>
               {compared === null ? <Stage key={presenting ? 'presented' : 'seen'} /> : <Compare other={compared} />}
             </Broken>
-            {isShownLive ? <LiveBar /> : null}
           </div>
+          {isShownLive ? <LiveBar /> : null}
           {hasStoryboard && !presenting && !embed ? <StoryboardStrip /> : null}
           {placed ? <PlaceMenu /> : null}
         </main>

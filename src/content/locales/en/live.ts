@@ -4,6 +4,7 @@ export default {
   'live.follows': 'Live',
   'live.return': 'Back to now',
   'live.behind': '{s} s behind',
+  'live.full': 'This session is full and takes no more changes. POST /live/reset starts a new one.',
   'live.nobody': 'No requests yet',
   'live.talk': '{who}: {what}',
 } as const

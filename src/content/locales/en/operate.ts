@@ -12,6 +12,7 @@ export default {
   'group.agents': 'Agents and executors',
   'group.network': 'Network and messages',
   'key.framework': 'Framework',
+  'key.frameworkId': 'Framework ID, if it has registered more than once',
   'key.agent': 'Agent',
   'key.app': 'App',
   'key.role': 'Role',

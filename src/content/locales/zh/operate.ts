@@ -14,6 +14,7 @@ export default {
   'group.agents': '代理节点及其上运行的组件',
   'group.network': '网络与消息',
   'key.framework': '框架',
+  'key.frameworkId': '框架 ID（该框架注册过多次时填写）',
   'key.agent': '代理节点',
   'key.app': '应用',
   'key.role': '角色',

@@ -54,7 +54,7 @@ export function deleteGroup(api: MarathonApi, event: HttpEvent): void {
   const request = requestOf(event)
   const group = canonicalPath(appInPath(request, '/v2/groups'))
   const { apps, groups } = api.books.store
-  if (group !== '/' && !groups.has(group) && ![...apps.keys()].some((id) => isBelow(id, group)))
+  if (group !== '/' && !groups.has(group) && ![...apps.keys(), ...groups.keys()].some((id) => isBelow(id, group)))
     return refuse(api, request, 404, `Group '${group}' does not exist`)
   const isLeft = (id: string): boolean => id !== group && !isBelow(id, group)
   deploy(api, {

@@ -8,7 +8,7 @@ import { agentIds, driverIds } from './addresses.ts'
 import type { MasterBooks } from './books.ts'
 import { masterProcess } from './definitions.ts'
 import type { OPERATOR } from './machines/master.ts'
-import { slaveIdBy, unusedOf } from './operator.ts'
+import { slaveIdBy, tornDown, unusedOf } from './operator.ts'
 import { quotaFault } from './quota.ts'
 import { staticFault } from './reservations.ts'
 import { roleFault } from './roleNames.ts'
@@ -61,9 +61,9 @@ function reservationRefusal(books: MasterBooks, action: ActionOf<'reserve' | 'un
   return staticFault(agent, operation)
 }
 
-function teardownRefusal(books: MasterBooks, { framework }: ActionOf<'teardown'>): string | null {
-  const isKnown = [...books.frameworks.values()].some(({ name }) => name === framework)
-  return isKnown ? null : `the master does not know the framework ${framework}`
+function teardownRefusal(books: MasterBooks, { framework, frameworkId }: ActionOf<'teardown'>): string | null {
+  const isKnown = tornDown(books, { framework, frameworkId }).length > 0
+  return isKnown ? null : `the master does not know the framework ${frameworkId ?? framework}`
 }
 
 function notScheduled(agent: string): string {

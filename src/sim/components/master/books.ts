@@ -4,11 +4,12 @@
  */
 import type { SentBy } from '#model/messages/channels.ts'
 import { makeWindow, type Window } from '#base/window.ts'
-import type { AgentInfo, ExecutorInfo, FrameworkInfo, MasterInfo, SeenStatus } from '#model/messages/objects.ts'
+import type { AgentInfo, ExecutorInfo, FrameworkInfo, MasterInfo } from '#model/messages/objects.ts'
 import type { OfferConstraints } from '#model/offerConstraints.ts'
 import type { Resources } from '#model/resources.ts'
 import type { Machine } from '../../kernel/bulk.ts'
 import type { Api } from '../../kernel/definition.ts'
+import type { StoredStatus } from '../seenStatuses.ts'
 import type { MachineRecord, QuotaRecord, Registry, RegistryOperation } from './registry.ts'
 
 export type MasterApi = Api<MasterBooks, SentBy['master']>
@@ -123,7 +124,7 @@ export interface TaskRecord {
    * Statuses seen by this master or by the agent, oldest first. Of consecutive ones with the same state only the newest
    * is kept.
    */
-  statuses: readonly SeenStatus[]
+  statuses: readonly StoredStatus[]
 }
 
 export interface OfferRecord {

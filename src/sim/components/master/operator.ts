@@ -7,7 +7,7 @@ import { addResources, containsResources, NO_RESOURCES, type Resources, subtract
 import type { SimEvent } from '../../kernel/definition.ts'
 import { bothSides, type Reservation } from '../operations.ts'
 import { resourceText } from '../resourceText.ts'
-import { type AgentRecord, type MasterApi } from './books.ts'
+import { type AgentRecord, type FrameworkRecord, type MasterApi } from './books.ts'
 import { frameworkMachine, offersOn } from './lookUp.ts'
 import { keyOf, recordOf } from './agents.ts'
 import { call } from './calls.ts'
@@ -34,9 +34,22 @@ export function slaveIdBy(books: MasterApi['books'], name: string): string | und
   return newest
 }
 
+/**
+ * Frameworks that a teardown removes: the one with `frameworkId`, else all registrations of the scenario's framework.
+ * An external scheduler is known by its connection, because it chooses its name itself.
+ */
+export function tornDown(
+  books: MasterApi['books'],
+  { framework, frameworkId }: Readonly<Record<string, unknown>>,
+): readonly FrameworkRecord[] {
+  const ownerOf = ({ pid, name }: FrameworkRecord): string => /^driver:([^~]+)/.exec(pid)?.[1] ?? name
+  return [...books.frameworks.values()].filter((one) =>
+    frameworkId === undefined ? ownerOf(one) === framework : one.id === frameworkId,
+  )
+}
+
 export function teardown(api: MasterApi, event: SimEvent): void {
-  for (const framework of api.books.frameworks.values())
-    if (framework.name === event['framework']) api.step(frameworkMachine(framework), { type: 'remove' })
+  for (const framework of tornDown(api.books, event)) api.step(frameworkMachine(framework), { type: 'remove' })
 }
 
 export function markAgentGone(api: MasterApi, event: SimEvent): void {

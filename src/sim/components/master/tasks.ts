@@ -8,7 +8,7 @@ import type { Resources } from '#model/resources.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import { resourceText, resourcesIn } from '../resourceText.ts'
-import { withStatus } from '../seenStatuses.ts'
+import { withWholeStatus } from '../seenStatuses.ts'
 import { type AgentRecord, type FrameworkRecord, type MasterApi, type TaskRecord } from './books.ts'
 import { agentMachine, freeKey, taskKey, taskMachine } from './lookUp.ts'
 import { call } from './calls.ts'
@@ -90,13 +90,13 @@ export function closeTask(api: MasterApi, task: TaskRecord): void {
 }
 
 /** Adds a status created by the master to the task's statuses, even if the task has ended. Source: updateTask. */
-function noteMade(api: MasterApi, task: TaskRecord, state: string): void {
-  task.statuses = withStatus(task.statuses, { state, timestamp: secondsNow(api) })
+function noteMade(api: MasterApi, task: TaskRecord, state: string, reason: string): void {
+  task.statuses = withWholeStatus(task.statuses, { state, timestamp: secondsNow(api), source: 'SOURCE_MASTER', reason })
 }
 
 /** Ends a task by decision of the master, regardless of the agent. The allocator is notified unless `silent`. */
 export function endTask(api: MasterApi, task: TaskRecord, state: string, reason: string, silent: boolean): void {
-  noteMade(api, task, state)
+  noteMade(api, task, state, reason)
   if (!isTerminal(task.state)) {
     api.step(taskMachine(task), { type: state, silent })
     task.state = state
@@ -115,7 +115,7 @@ export function loseSight(
   unreachableTime: number,
 ): void {
   const lives = !isTerminal(task.state)
-  noteMade(api, task, state)
+  noteMade(api, task, state, reason)
   if (lives) {
     task.state = state
     task.reason = reason
@@ -249,7 +249,7 @@ export function removeExecutor(
 export function removeTasksOf(api: MasterApi, framework: FrameworkRecord): void {
   for (const task of framework.tasks.values()) endTask(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED', false)
   for (const task of framework.unreachable.values()) {
-    noteMade(api, task, 'TASK_KILLED')
+    noteMade(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED')
     if (!isTerminal(task.state)) {
       task.state = 'TASK_KILLED'
       task.reason = 'REASON_FRAMEWORK_REMOVED'

@@ -9,7 +9,7 @@ import { type FrameworkRecord, type MasterApi, type TaskRecord } from './books.t
 import { isAgentConnected, isConnected, taskKey } from './lookUp.ts'
 import { type Call, callerOf, reporterOf } from './callers.ts'
 import { changeTask, checkDrained, closeTask, removeExecutor } from './tasks.ts'
-import { withStatus } from '../seenStatuses.ts'
+import { withWholeStatus } from '../seenStatuses.ts'
 import { secondsNow, tellExecutorLost, tellUpdate } from './tell.ts'
 
 /** Forwards the update first, then changes the task's record. */
@@ -25,7 +25,7 @@ export function StatusUpdateMessage(api: MasterApi, event: Received<'master', 'S
     tellUpdate(api, framework, update, agent.name)
   }
   if (!task) return
-  task.statuses = withStatus(task.statuses, status)
+  task.statuses = withWholeStatus(task.statuses, status)
   changeTask(api, task, update.latestState ?? status.state, status.reason ?? null)
 }
 

@@ -1,5 +1,5 @@
 /** Apps as Marathon's REST interface shows them. Source: AppsResource.scala, AppInfoBaseData.scala, InfoEmbedResolver.scala, AppVersionsResource.scala. */
-import { formatIso } from '#base/units.ts'
+import { formatIso, type SimTime } from '#base/units.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { normalisedApp } from '#model/marathon/write.ts'
 import { countsOf, deploymentsOf } from '../appPoint.ts'
@@ -7,10 +7,11 @@ import type { MarathonBooks } from '../books.ts'
 import { readinessResults } from '../readiness.ts'
 import type { RunSpec } from '../store.ts'
 import { labelSelector } from './labels.ts'
+import { taskStats } from './taskStats.ts'
 import { tasksOf } from './tasks.ts'
 import type { MarathonView } from './view.ts'
 
-export type Embed = 'tasks' | 'deployments' | 'readiness' | 'counts' | 'lastTaskFailure'
+export type Embed = 'tasks' | 'deployments' | 'readiness' | 'counts' | 'lastTaskFailure' | 'taskStats'
 
 const PREFIX = /^(?:group\.apps|apps|app)\./
 /** `embed` values and the members that they add. Deprecated values add more than their name suggests. */
@@ -21,6 +22,7 @@ const EMBEDS: ReadonlyMap<string, readonly Embed[]> = new Map<string, readonly E
   ['readiness', ['readiness']],
   ['lastTaskFailure', ['lastTaskFailure']],
   ['counts', ['counts']],
+  ['taskStats', ['taskStats']],
 ])
 
 /** Parses `embed` values with or without a prefix. */
@@ -48,7 +50,8 @@ export function readinessOf(books: MarathonBooks, app: string): readonly object[
   }))
 }
 
-export function appInfo({ books }: MarathonView, spec: RunSpec, embeds: ReadonlySet<Embed>): object {
+export function appInfo(view: MarathonView, spec: RunSpec, embeds: ReadonlySet<Embed>): object {
+  const { books } = view
   const { id } = spec.app
   const failure = embeds.has('lastTaskFailure') ? books.store.failures.get(id) : undefined
   return {
@@ -56,7 +59,8 @@ export function appInfo({ books }: MarathonView, spec: RunSpec, embeds: Readonly
     ...(embeds.has('counts') ? countsOf(books, id) : {}),
     ...(embeds.has('deployments') ? { deployments: deploymentsOf(books, id).map((one) => ({ id: one })) } : {}),
     ...(embeds.has('readiness') ? { readinessCheckResults: readinessOf(books, id) } : {}),
-    ...(embeds.has('tasks') ? { tasks: tasksOf(books, id) } : {}),
+    ...(embeds.has('tasks') ? { tasks: tasksOf(view, id) } : {}),
+    ...(embeds.has('taskStats') ? taskStats(view, spec) : {}),
     ...(failure === undefined ? {} : { lastTaskFailure: failure }),
   }
 }
@@ -110,7 +114,7 @@ export function versionsAnswer({ books }: MarathonView, id: string): object | nu
   return { versions: versions.reverse() }
 }
 
-export function versionAnswer({ books }: MarathonView, id: string, version: string): object | null {
-  const spec = books.store.versions.get(id)?.find((one) => formatIso(one.version) === version)
+export function versionAnswer({ books }: MarathonView, id: string, version: SimTime): object | null {
+  const spec = books.store.versions.get(id)?.find((one) => one.version === version)
   return spec ? specJson(spec) : null
 }

@@ -1,4 +1,4 @@
-/** The tree of groups that follows from the ids of the apps. Source: GroupsResource.scala, GroupInfoService.scala. */
+/** Groups as Marathon's REST interface shows them. Source: GroupsResource.scala, GroupInfoService.scala. */
 import { ok, type Result } from '#base/result.ts'
 import { formatIso, type SimTime } from '#base/units.ts'
 import type { MarathonError } from '#model/marathon/errors.ts'
@@ -29,17 +29,25 @@ function below({ id, groups }: Group, name: string): Group {
   return made
 }
 
-/** The tree of groups. A group's version is that of the newest change in it. */
-function treeOf({ books }: MarathonView): Group {
+/**
+ * The tree of submitted groups and of those that the ids of the apps imply. A group's version is that of its newest
+ * app; a group without apps has the version of the last change.
+ */
+function treeOf({ books: { store } }: MarathonView): Group {
   const root = emptyGroup('/')
-  for (const spec of books.store.apps.values()) {
+  const enter = (names: readonly string[], version: SimTime): Group => {
+    root.version = Math.max(root.version, version)
     let group = root
-    group.version = Math.max(group.version, spec.version)
-    for (const name of spec.app.id.split('/').slice(1, -1)) {
+    for (const name of names) {
       group = below(group, name)
-      group.version = Math.max(group.version, spec.version)
+      group.version = Math.max(group.version, version)
     }
-    group.apps.push(spec)
+    return group
+  }
+  for (const spec of store.apps.values()) enter(spec.app.id.split('/').slice(1, -1), spec.version).apps.push(spec)
+  for (const id of store.groups.keys()) {
+    const names = id.split('/').filter(Boolean)
+    if (enter(names, 0).version === 0) enter(names, store.lastVersion)
   }
   return root
 }
@@ -64,7 +72,7 @@ function groupJson(view: MarathonView, group: Group, shown: Shown): object {
     ...(members.has('group.groups')
       ? { groups: [...group.groups.values()].map((one) => groupJson(view, one, shown)) }
       : {}),
-    dependencies: [],
+    dependencies: view.books.store.groups.get(group.id) ?? [],
     version: formatIso(group.version),
   }
 }

@@ -1,4 +1,5 @@
 /** `GET /v2/info`. Source: InfoResource.scala. */
+import { hostAndPort } from '../../served.ts'
 import type { MarathonBooks } from '../books.ts'
 import type { MarathonView } from './view.ts'
 
@@ -24,17 +25,27 @@ export function infoJson({ id, spec, store }: MarathonBooks): object {
   }
 }
 
+/** Address of the leading instance. Source: LeaderResource.scala, index. */
+export function leaderOf({ books, served }: MarathonView): string {
+  return served ? hostAndPort(served.ip, served.port) : `${books.id}:8080`
+}
+
 /** `GET /v2/info` over HTTP, with further members that simulated clients do not read. */
-export function infoAnswer({ books }: MarathonView): object {
+export function infoAnswer(view: MarathonView): object {
+  const { books, served } = view
   const { marathon_config: config, ...rest } = infoJson(books) as { readonly marathon_config: object }
   const { flags } = books.spec
   return {
     ...rest,
+    leader: leaderOf(view),
     marathon_config: {
       ...config,
       framework_name: books.framework,
       ha: true,
-      hostname: books.id,
+      executor: '//cmd',
+      hostname: served?.ip ?? books.id,
+      mesos_leader_ui_url: `http://${served ? leaderOf(view) : 'master:5050'}/`,
+      mesos_user: flags.mesosUser,
       launch_token: flags.launchTokens,
       launch_token_refresh_interval: flags.launchTokenRefreshIntervalMs,
       master: 'zk://zk-1:2181/mesos',
@@ -59,6 +70,6 @@ export function infoAnswer({ books }: MarathonView): object {
       zk_session_timeout: 10_000,
       zk_timeout: 10_000,
     },
-    http_config: { http_port: 8080, https_port: 8443 },
+    http_config: { http_port: served?.port ?? 8080, https_port: 8443 },
   }
 }

@@ -1,7 +1,8 @@
 /** Tasks as Marathon's REST interface lists them. Source: TaskConversion.scala, HealthConversion.scala, TasksResource.scala. */
 import { formatIso, type SimTime } from '#base/units.ts'
 import { servicePorts } from '#model/marathon/normalise.ts'
-import type { CheckHealth, MarathonBooks } from '../books.ts'
+import { taskAddress } from '../../served.ts'
+import type { CheckHealth } from '../books.ts'
 import type { InstanceRecord } from '../store.ts'
 import { instancesOf } from '../books.ts'
 import { isAlive } from '../healthBook.ts'
@@ -25,12 +26,12 @@ function healthJson(instance: string, health: CheckHealth): object {
 }
 
 /** A task as JSON, or null for an instance that was never launched. */
-export function taskJson(books: MarathonBooks, instance: InstanceRecord): object | null {
+export function taskJson({ books, served }: MarathonView, instance: InstanceRecord): object | null {
   const { task, id } = instance
   if (!task) return null
   const { region, zone } = task.placement
   return {
-    ipAddresses: [],
+    ipAddresses: served && task.state !== null ? [taskAddress(served, books.store.frameworkId ?? '', task.id)] : [],
     ...taskBody(instance),
     healthCheckResults: [...(books.health.get(task.id)?.values() ?? [])].map((health) => healthJson(id, health)),
     ...(region === null ? {} : { region }),
@@ -38,18 +39,19 @@ export function taskJson(books: MarathonBooks, instance: InstanceRecord): object
   }
 }
 
-export function tasksOf(books: MarathonBooks, app: string): readonly object[] {
-  return instancesOf(books, app).flatMap((instance) => taskJson(books, instance) ?? [])
+export function tasksOf(view: MarathonView, app: string): readonly object[] {
+  return instancesOf(view.books, app).flatMap((instance) => taskJson(view, instance) ?? [])
 }
 
 const CONDITIONS: Readonly<Record<string, string>> = { running: 'Running', staging: 'Staging' }
 
 /** `GET /v2/tasks`, filtered by the requested conditions; unknown ones are ignored. */
-export function tasksAnswer({ books }: MarathonView, statuses: readonly string[]): object {
+export function tasksAnswer(view: MarathonView, statuses: readonly string[]): object {
+  const { books } = view
   const wanted = new Set(statuses.flatMap((status) => CONDITIONS[status.toLowerCase()] ?? []))
   const tasks = [...books.store.instances.values()].flatMap((instance) => {
     const app = books.store.apps.get(instance.spec.app.id)?.app
-    const task = app && (wanted.size === 0 || wanted.has(instance.condition)) ? taskJson(books, instance) : null
+    const task = app && (wanted.size === 0 || wanted.has(instance.condition)) ? taskJson(view, instance) : null
     return task && app ? { ...task, servicePorts: servicePorts(app) } : []
   })
   return { tasks }

@@ -14,10 +14,18 @@ import {
   secondsAt,
   unreservedOf,
 } from './values.ts'
-import type { MasterView } from './view.ts'
+import { addressOf, type MasterView } from './view.ts'
 
 /** Version of the Mesos build that the simulator reproduces. */
 export const MESOS_VERSION = '1.12.0'
+
+/** `GET /version`. */
+export const VERSION = {
+  version: MESOS_VERSION,
+  build_date: '2026-01-01 00:00:00',
+  build_time: 1_767_225_600,
+  build_user: 'mesoscope',
+}
 
 export function sumOf(all: Iterable<Resources>): Resources {
   let sum = NO_RESOURCES
@@ -51,7 +59,7 @@ export function agentJson(view: MasterView, agent: AgentRecord): JsonObject {
   const drain = books.draining.get(id)
   return {
     ...infoJson(view, id, info),
-    pid: `slave(1)@${view.hostname(info.hostname)}:${info.port}`,
+    pid: `slave(1)@${addressOf(view, view.hostname(info.hostname), info.port)}`,
     registered_time: secondsAt(registeredAt),
     ...(reregisteredAt === null ? {} : { reregistered_time: secondsAt(reregisteredAt) }),
     resources: resourcesJson(total),

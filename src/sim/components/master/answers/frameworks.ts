@@ -8,7 +8,7 @@ import { frameworkMachine, offersOf } from '../lookUp.ts'
 import { sumOf } from './agents.ts'
 import { executorJson, offerJson, taskJson } from './tasks.ts'
 import { type Json, type JsonObject, resourcesJson, secondsAt } from './values.ts'
-import type { MasterView } from './view.ts'
+import { addressOf, type MasterView } from './view.ts'
 
 function* usedBy(agents: Iterable<AgentRecord>, id: string): Generator<Resources> {
   for (const agent of agents) {
@@ -18,8 +18,8 @@ function* usedBy(agents: Iterable<AgentRecord>, id: string): Generator<Resources
 }
 
 /** The driver's address. A scheduler over HTTP has none. */
-function pidOf({ pid, v1, info }: FrameworkRecord): { readonly pid?: string } {
-  return v1 || pid === '' ? {} : { pid: `scheduler@${info.hostname}:${SCHEDULER_PORT}` }
+function pidOf(view: MasterView, { pid, v1, info }: FrameworkRecord): { readonly pid?: string } {
+  return v1 || pid === '' ? {} : { pid: `scheduler@${addressOf(view, info.hostname, SCHEDULER_PORT)}` }
 }
 
 const SCHEDULER_PORT = 15_101
@@ -32,12 +32,12 @@ export function frameworkSummary(view: MasterView, framework: FrameworkRecord): 
   return {
     id,
     name: view.frameworkName(name),
-    ...pidOf(framework),
+    ...pidOf(view, framework),
     used_resources: resourcesJson(sumOf(usedBy(books.agents.values(), id))),
     offered_resources: resourcesJson(offered),
     capabilities: [...info.capabilities],
     hostname: info.hostname,
-    webui_url: '',
+    webui_url: info.webuiUrl ?? '',
     active: state === 'connected.active',
     connected: state.startsWith('connected'),
     recovered: pid === '' && framework.unregisteredAt === null,
@@ -72,11 +72,12 @@ export function frameworkJson(view: MasterView, framework: FrameworkRecord): Jso
     resources: resourcesJson(held),
     ...(registeredAt === reregisteredAt ? {} : { reregistered_time: secondsAt(reregisteredAt) }),
     ...rolesJson(framework),
-    tasks: [...framework.tasks.values()].map(taskJson),
-    unreachable_tasks: [...framework.unreachable.values()].map(taskJson),
-    completed_tasks: [...framework.completed.values()].map(taskJson),
+    tasks: [...framework.tasks.values()].map((task) => taskJson(view, task)),
+    unreachable_tasks: [...framework.unreachable.values()].map((task) => taskJson(view, task)),
+    completed_tasks: [...framework.completed.values()].map((task) => taskJson(view, task)),
     offers: offers.map(offerJson),
     executors: executorsOf(view, id),
+    ...(info.labels === undefined ? {} : { labels: info.labels }),
     offer_constraints: {},
   }
 }

@@ -13,7 +13,7 @@ import { allocated } from './operatorTasks.ts'
 import { drainJson, MESOS_VERSION, sumOf } from './agents.ts'
 import { rolesAnswer } from './roles.ts'
 import { domainJson, resourcesProtobuf, secondsAt } from './values.ts'
-import type { MasterView } from './view.ts'
+import { addressOf, masterInfoOf, type MasterView } from './view.ts'
 
 const NANOSECONDS = 1_000_000
 
@@ -39,7 +39,7 @@ export function agentResponse(view: MasterView, record: AgentRecord): object {
     active: view.stateOf(agentMachine(record)) === 'registered.connected.active',
     deactivated: view.books.deactivated.has(id),
     version: MESOS_VERSION,
-    pid: `slave(1)@${view.hostname(info.hostname)}:${info.port}`,
+    pid: `slave(1)@${addressOf(view, view.hostname(info.hostname), info.port)}`,
     registered_time: timeAt(registeredAt),
     ...(reregisteredAt === null ? {} : { reregistered_time: timeAt(reregisteredAt) }),
     total_resources: resourcesProtobuf(total),
@@ -75,6 +75,8 @@ export function frameworkResponse(view: MasterView, record: FrameworkRecord): ob
       hostname: info.hostname,
       ...(info.principal === undefined ? {} : { principal: info.principal }),
       capabilities: info.capabilities.map((type) => ({ type })),
+      ...(info.webuiUrl === undefined ? {} : { webui_url: info.webuiUrl }),
+      ...(info.labels === undefined ? {} : { labels: { labels: info.labels } }),
     },
     active: state === 'connected.active',
     connected: state.startsWith('connected'),
@@ -126,7 +128,7 @@ export function rolesResponse(view: MasterView): object {
   }
 }
 
-export function masterResponse({ books }: MasterView): object {
-  const at = secondsAt(books.startedAt)
-  return { master_info: masterInfoJson(books.info), start_time: at, elected_time: at }
+export function masterResponse(view: MasterView): object {
+  const at = secondsAt(view.books.startedAt)
+  return { master_info: masterInfoJson(masterInfoOf(view), view.served?.ip), start_time: at, elected_time: at }
 }

@@ -2,9 +2,12 @@
  * Tasks and executors in the format of the master's operator API, version 1. Source:
  * include/mesos/v1/master/master.proto, Response.
  */
-import type { SeenStatus } from '#model/messages/objects.ts'
 import type { Resources } from '#model/resources.ts'
+import { uuidToBytes } from '#model/scheduler/bytes.ts'
+import { present } from '#model/scheduler/reader.ts'
+import type { StoredStatus } from '../../seenStatuses.ts'
 import type { FrameworkRecord, TaskRecord } from '../books.ts'
+import { containerStatusOf } from './tasks.ts'
 import { resourcesProtobuf } from './values.ts'
 import type { MasterView } from './view.ts'
 
@@ -14,11 +17,24 @@ export function allocated(resources: Resources, role: string): readonly object[]
   return resourcesProtobuf(resources).map((one) => ({ ...(one as object), allocation_info: { role } }))
 }
 
-export function statusResponse({ taskId, slaveId }: TaskRecord, status: SeenStatus): object {
-  return { task_id: value(taskId), agent_id: value(slaveId), ...status }
+export function statusResponse(view: MasterView, task: TaskRecord, status: StoredStatus): object {
+  const { state, timestamp, healthy, message, source, reason, executorId, uuid } = status
+  return present({
+    task_id: value(task.taskId),
+    agent_id: value(task.slaveId),
+    state,
+    timestamp,
+    healthy,
+    message,
+    source: source === 'SOURCE_SLAVE' ? 'SOURCE_AGENT' : source,
+    reason: reason?.replace('_SLAVE_', '_AGENT_'),
+    executor_id: executorId === undefined ? undefined : value(executorId),
+    uuid: uuid === undefined ? undefined : uuidToBytes(uuid),
+    ...containerStatusOf(view, task, status),
+  })
 }
 
-export function taskResponse(record: TaskRecord): object {
+export function taskResponse(view: MasterView, record: TaskRecord): object {
   const { name, taskId, frameworkId, executorId, slaveId, state, role, resources, statuses } = record
   return {
     name,
@@ -28,15 +44,17 @@ export function taskResponse(record: TaskRecord): object {
     agent_id: value(slaveId),
     state,
     resources: allocated(resources, role),
-    statuses: statuses.map((status) => statusResponse(record, status)),
+    statuses: statuses.map((status) => statusResponse(view, record, status)),
+    ...view.served?.detailsOf(frameworkId, taskId).members,
     ...(record.statusState === undefined ? {} : { status_update_state: record.statusState }),
   }
 }
 
-export function tasksResponse({ books }: MasterView): object {
+export function tasksResponse(view: MasterView): object {
+  const { books } = view
   const all = [...books.frameworks.values(), ...books.completedFrameworks.values()]
   const written = (of: (record: FrameworkRecord) => ReadonlyMap<string, TaskRecord>) =>
-    all.flatMap((one) => [...of(one).values()].map(taskResponse))
+    all.flatMap((one) => [...of(one).values()].map((task) => taskResponse(view, task)))
   return {
     tasks: written(({ tasks }) => tasks),
     unreachable_tasks: written(({ unreachable }) => unreachable),

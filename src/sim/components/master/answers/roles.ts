@@ -1,10 +1,16 @@
 /** `GET /roles` and `GET /tasks`. Source: readonly_handler.cpp, roles, tasks. */
-import { addResources, NO_RESOURCES, type Resources } from '#model/resources.ts'
+import { valuesIn } from '#base/window.ts'
+import type { UsedPart } from '#model/messages/allocatorBodies.ts'
+import { addResources, type Resources, subtractResources } from '#model/resources.ts'
+import { quantitiesOf } from '../../../allocator/quantities.ts'
 import { resourcesIn } from '../../resourceText.ts'
-import { offersOf } from '../lookUp.ts'
+import type { TaskRecord } from '../books.ts'
+import { usedParts } from '../holdings.ts'
+import { isWithin } from '../quota.ts'
+import type { QuotaRecord } from '../registry.ts'
 import { sumOf } from './agents.ts'
 import { taskJson } from './tasks.ts'
-import { type Json, type JsonObject, reservedByRole, resourcesJson } from './values.ts'
+import { type JsonObject, reservedByRole, resourcesJson } from './values.ts'
 import type { MasterView } from './view.ts'
 
 /** Scalars only: quantities contain no ports and no amounts of 0. */
@@ -14,30 +20,55 @@ function quantities(resources: Resources): JsonObject {
   return Object.fromEntries(Object.entries(all).filter(([, amount]) => amount !== 0))
 }
 
-/** Roles with a subscribed framework, a weight, a quota or a reservation. */
-function knownRoles({ books }: MasterView): readonly string[] {
-  const subscribed = [...books.frameworks.values()].flatMap(({ info }) => info.roles)
-  const reserved = [...books.agents.values()].flatMap(({ total }) => [...reservedByRole(total).keys()])
-  return [...new Set(['*', ...subscribed, ...books.weights.keys(), ...books.quotas.keys(), ...reserved])].sort()
+/** Amounts of a quota by name. A limit of 0 is kept, because it differs from no limit. */
+export function amountsJson(text: string): Readonly<Record<string, number>> {
+  return Object.fromEntries([...quantitiesOf(text)].map(([name, milli]) => [name, milli / 1000]))
 }
 
-function roleJson(view: MasterView, name: string): JsonObject {
+/** A role and the roles above it: `a/b` → `a`, `a/b`. */
+function withAncestors(role: string): readonly string[] {
+  return role.split('/').map((_, i, names) => names.slice(0, i + 1).join('/'))
+}
+
+/** Quotas by role. A quota without guarantees and limits was removed. */
+export function quotasOf({ books }: MasterView): ReadonlyMap<string, QuotaRecord> {
+  return new Map([...books.quotas].filter(([, { guarantees, limits }]) => guarantees !== '' || limits !== ''))
+}
+
+/** Roles with a framework, a weight, a quota or a reservation, and their ancestors. Source: master.cpp, knownRoles. */
+function knownRoles(view: MasterView, parts: readonly UsedPart[]): readonly string[] {
   const { books } = view
-  const frameworks = [...books.frameworks.values()].filter(({ info }) => info.roles.includes(name))
-  const tasks = frameworks.flatMap((framework) => [...framework.tasks.values()].filter(({ role }) => role === name))
-  const offers = frameworks.flatMap((framework) => offersOf(books, framework).filter(({ role }) => role === name))
-  const allocated = sumOf(tasks.map(({ resources }) => resources))
-  const offered = sumOf(offers.map(({ resources }) => resources))
-  const reserved = sumOf([...books.agents.values()].map(({ total }) => reservedByRole(total).get(name) ?? NO_RESOURCES))
+  const subscribed = [...books.frameworks.values()].flatMap(({ info }) => info.roles)
+  const reserved = [...books.agents.values()].flatMap(({ total }) => [...reservedByRole(total).keys()])
+  const used = parts.map(({ role }) => role)
+  const named = [...subscribed, ...used, ...books.weights.keys(), ...quotasOf(view).keys(), ...reserved]
+  return [...new Set(named.flatMap(withAncestors))].sort()
+}
+
+/** Amounts include the roles below. Source: master.cpp, RoleResourceBreakdown. */
+function roleJson({ books }: MasterView, parts: readonly UsedPart[], name: string): JsonObject {
+  const isInside = ({ role }: { readonly role: string }): boolean => isWithin(role, name)
+  const reservedPart = (resources: Resources) => resources.filter((entry) => entry.role !== '*' && isInside(entry))
+  const frameworks = [...books.frameworks.values()].filter(
+    ({ id, info }) => info.roles.includes(name) || parts.some((part) => part.frameworkId === id && part.role === name),
+  )
+  const allocated = sumOf(parts.filter(isInside).map(({ resources }) => resourcesIn(resources)))
+  const offered = sumOf(
+    valuesIn(books.offers)
+      .filter(isInside)
+      .map(({ resources }) => resources),
+  )
+  const reserved = sumOf([...books.agents.values()].map(({ total }) => reservedPart(total)))
+  const usedReserved = sumOf(parts.map(({ resources }) => reservedPart(resourcesIn(resources))))
   const quota = books.quotas.get(name)
   return {
     name,
     weight: books.weights.get(name) ?? 1,
     quota: {
       role: name,
-      guarantee: quantities(resourcesIn(quota?.guarantees ?? '')),
-      limit: quantities(resourcesIn(quota?.limits ?? '')),
-      consumed: quantities(allocated),
+      guarantee: amountsJson(quota?.guarantees ?? ''),
+      limit: amountsJson(quota?.limits ?? ''),
+      consumed: quantities(subtractResources(addResources(allocated, reserved), usedReserved)),
     },
     resources: quantities(addResources(allocated, offered)),
     allocated: quantities(allocated),
@@ -48,7 +79,8 @@ function roleJson(view: MasterView, name: string): JsonObject {
 }
 
 export function rolesAnswer(view: MasterView): JsonObject {
-  return { roles: knownRoles(view).map((name) => roleJson(view, name)) }
+  const parts = [...view.books.agents.values()].flatMap((agent) => usedParts(agent))
+  return { roles: knownRoles(view, parts).map((name) => roleJson(view, parts, name)) }
 }
 
 export interface TaskPage {
@@ -61,12 +93,13 @@ export interface TaskPage {
   readonly taskId?: string | undefined
 }
 
-function firstTime(task: JsonObject): number {
-  const [first] = (task['statuses'] ?? []) as readonly { readonly timestamp?: number }[]
-  return first?.timestamp ?? Number.POSITIVE_INFINITY
+/** A task without a status counts as the oldest. Source: readonly_handler.cpp, TaskComparator. */
+function firstTime({ statuses }: TaskRecord): number {
+  return statuses[0]?.timestamp ?? 0
 }
 
-export function tasksAnswer({ books }: MasterView, page: TaskPage): JsonObject {
+export function tasksAnswer(view: MasterView, page: TaskPage): JsonObject {
+  const { books } = view
   const { limit, offset, isAscending, frameworkId, taskId } = page
   const frameworks = [...books.frameworks.values(), ...books.completedFrameworks.values()].filter(
     ({ id }) => frameworkId === undefined || id === frameworkId,
@@ -78,7 +111,6 @@ export function tasksAnswer({ books }: MasterView, page: TaskPage): JsonObject {
       ...completed.values(),
     ])
     .filter((task) => taskId === undefined || task.taskId === taskId)
-    .map(taskJson)
-    .sort((a, b) => (isAscending ? 1 : -1) * (firstTime(a) - firstTime(b) || 0))
-  return { tasks: tasks.slice(offset, offset + limit) as readonly Json[] }
+    .sort((a, b) => (isAscending ? 1 : -1) * (firstTime(a) - firstTime(b)))
+  return { tasks: tasks.slice(offset, offset + limit).map((task) => taskJson(view, task)) }
 }

@@ -1,11 +1,12 @@
 /** `GET /state` of the master. Source: readonly_handler.cpp, state; common/http.cpp, json. */
 import type { WorldView } from '../../../kernel/definition.ts'
+import type { Served } from '../../served.ts'
 import { agentMachine } from '../lookUp.ts'
-import { agentJson, MESOS_VERSION, recoveredAgents } from './agents.ts'
+import { agentJson, recoveredAgents, VERSION } from './agents.ts'
 import { flagsAnswer } from './flags.ts'
 import { frameworksAnswer } from './frameworks.ts'
 import { domainJson, type JsonObject, secondsAt } from './values.ts'
-import { type MasterView, masterView } from './view.ts'
+import { addressOf, masterInfoOf, type MasterView, masterView } from './view.ts'
 
 function countsOf({ books, stateOf }: MasterView): JsonObject {
   const agents = [...books.agents.values()]
@@ -18,16 +19,16 @@ function countsOf({ books, stateOf }: MasterView): JsonObject {
 }
 
 /** The answer to `GET /state`, or null while no master leads. */
-export function stateAnswer(world: WorldView): JsonObject | null {
-  const view = masterView(world)
+export function stateAnswer(world: WorldView, served: Served | null = null): JsonObject | null {
+  const view = masterView(world, served)
   if (!view) return null
   const { books, scenario } = view
-  const { id, hostname, port } = books.info
+  const { id, hostname, port } = masterInfoOf(view)
   const { domain } = scenario.master
-  const pid = `master@${hostname}:${port}`
+  const pid = `master@${addressOf(view, hostname, port)}`
   const where = domain ? { domain: domainJson(domain) } : {}
   return {
-    version: MESOS_VERSION,
+    ...VERSION,
     start_time: secondsAt(books.startedAt),
     elected_time: secondsAt(books.startedAt),
     id,

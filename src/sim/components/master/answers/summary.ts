@@ -1,10 +1,11 @@
 /** `GET /state-summary`: agents and frameworks with counts of their tasks. Source: readonly_handler.cpp, stateSummary. */
 import type { WorldView } from '../../../kernel/definition.ts'
+import type { Served } from '../../served.ts'
 import type { FrameworkRecord, TaskRecord } from '../books.ts'
 import { agentJson } from './agents.ts'
 import { frameworkSummary } from './frameworks.ts'
 import type { JsonObject } from './values.ts'
-import { masterView } from './view.ts'
+import { masterInfoOf, masterView } from './view.ts'
 
 const COUNTED = [
   'TASK_STAGING',
@@ -42,10 +43,10 @@ function tasksOf({ tasks, unreachable, completed }: FrameworkRecord): readonly T
   return [...tasks.values(), ...unreachable.values(), ...completed.values()]
 }
 
-export function summaryAnswer(world: WorldView): JsonObject | null {
-  const view = masterView(world)
+export function summaryAnswer(world: WorldView, served: Served | null = null): JsonObject | null {
+  const view = masterView(world, served)
   if (!view) return null
-  const { agents, frameworks, info } = view.books
+  const { agents, frameworks } = view.books
   const onAgents = new Map<string, Tally>()
   const ofFrameworks = new Map<string, Tally>()
   for (const framework of frameworks.values())
@@ -55,7 +56,7 @@ export function summaryAnswer(world: WorldView): JsonObject | null {
     }
   const told = ({ counts, others }: Tally, key: string) => ({ ...counts, [key]: [...others] })
   return {
-    hostname: info.hostname,
+    hostname: masterInfoOf(view).hostname,
     slaves: [...agents.values()].map((agent) => ({
       ...agentJson(view, agent),
       ...told(tallyIn(onAgents, agent.id), 'framework_ids'),

@@ -1,8 +1,28 @@
 /** Tasks, executors and offers in the format of the master's endpoints. Source: common/http.cpp, json. */
+import type { StoredStatus } from '../../seenStatuses.ts'
+import { containerStatus } from '../../served.ts'
 import type { ExecutorRecord, OfferRecord, TaskRecord } from '../books.ts'
 import { type Json, type JsonObject, resourcesJson } from './values.ts'
+import type { MasterView } from './view.ts'
 
-export function taskJson(task: TaskRecord): JsonObject {
+/** The member `container_status` in a live cluster. Statuses that the master created have none. */
+export function containerStatusOf({ served }: MasterView, task: TaskRecord, { source }: StoredStatus): JsonObject {
+  return served && source !== 'SOURCE_MASTER' ? containerStatus(served, task.frameworkId, task.taskId) : {}
+}
+
+function statusJson(view: MasterView, task: TaskRecord, status: StoredStatus): JsonObject {
+  const { state, timestamp, healthy } = status
+  return { state, timestamp, ...containerStatusOf(view, task, status), ...(healthy === undefined ? {} : { healthy }) }
+}
+
+/** Members from the task's launch. Unlike in the protobuf, labels are a plain list, and the kill policy is omitted. */
+function launchJson({ served }: MasterView, { frameworkId, taskId }: TaskRecord): JsonObject {
+  const { labels, kill_policy: _killPolicy, ...members } = served?.detailsOf(frameworkId, taskId).members ?? {}
+  const list = labels === undefined ? {} : { labels: (labels as JsonObject)['labels'] ?? [] }
+  return { ...list, ...(members as JsonObject) }
+}
+
+export function taskJson(view: MasterView, task: TaskRecord): JsonObject {
   const { taskId, name, frameworkId, executorId = '', slaveId, state, resources, role, statuses } = task
   return {
     id: taskId,
@@ -13,7 +33,8 @@ export function taskJson(task: TaskRecord): JsonObject {
     state,
     resources: resourcesJson(resources),
     role,
-    statuses: statuses.map((status) => ({ ...status })),
+    statuses: statuses.map((status) => statusJson(view, task, status)),
+    ...launchJson(view, task),
   }
 }
 

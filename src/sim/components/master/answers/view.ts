@@ -1,6 +1,8 @@
 /** Data for the master's endpoints: its books, the states of its machines, and names from the scenario. */
+import type { MasterInfo } from '#model/messages/objects.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { WorldView } from '../../../kernel/definition.ts'
+import { hostAndPort, type Served } from '../../served.ts'
 import type { MasterBooks } from '../books.ts'
 
 export interface MasterView {
@@ -11,15 +13,28 @@ export interface MasterView {
   /** Name of a framework by its id in the scenario; `hostname`: that of an agent's host. */
   readonly frameworkName: (id: string) => string
   readonly hostname: (id: string) => string
+  /** Null outside a live cluster. */
+  readonly served: Served | null
 }
 
-function namesOf(entries: readonly (readonly [id: string, name: string | null])[]): (id: string) => string {
-  const names = new Map(entries)
-  return (id) => names.get(id) ?? id
+/** Looks up names in a table that is built on first use. */
+function namesOf(entries: () => readonly (readonly [id: string, name: string | null])[]): (id: string) => string {
+  let names: ReadonlyMap<string, string | null> | undefined
+  return (id) => (names ??= new Map(entries())).get(id) ?? id
+}
+
+/** Host and port of a process in its pid: the server's IP address in a live cluster, else the name of the host. */
+export function addressOf({ served }: MasterView, hostname: string, port: number): string {
+  return hostAndPort(served?.ip ?? hostname, port)
+}
+
+/** The master's id and the address at which clients reach it. */
+export function masterInfoOf({ books, served }: MasterView): MasterInfo {
+  return served ? { id: books.info.id, hostname: served.ip, port: served.port } : books.info
 }
 
 /** Returns null while no master leads: it then does not answer, or answers 503. */
-export function masterView(world: WorldView): MasterView | null {
+export function masterView(world: WorldView, served: Served | null = null): MasterView | null {
   if (world.stateOf('master') !== 'leading') return null
   const books = world.booksOf('master') as MasterBooks | null
   const { scenario } = world
@@ -27,9 +42,10 @@ export function masterView(world: WorldView): MasterView | null {
     books && {
       books,
       scenario,
+      served,
       stateOf: (id) => world.stateOf(id),
-      frameworkName: namesOf(scenario.frameworks.map(({ id, name }) => [id, name])),
-      hostname: namesOf(scenario.agents.map(({ id, hostname }) => [id, hostname])),
+      frameworkName: namesOf(() => scenario.frameworks.map(({ id, name }) => [id, name])),
+      hostname: namesOf(() => scenario.agents.map(({ id, hostname }) => [id, hostname])),
     }
   )
 }

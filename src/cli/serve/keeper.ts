@@ -1,0 +1,129 @@
+/** Opens the cluster of `serve`, and keeps its session: in the file of `--state`, or else in a new file at the end. */
+import { existsSync, mkdirSync, mkdtempSync, realpathSync, statSync } from 'node:fs'
+import { homedir, tmpdir } from 'node:os'
+import path from 'node:path'
+import type { Result } from '#base/result.ts'
+import { Cluster, type SavedCluster } from '#live/cluster.ts'
+import { printScenario } from '#model/scenario/print.ts'
+import type { ParseIssue } from '#model/scenario/types.ts'
+import { Problem } from '../problem.ts'
+import { type Place, readBytes } from '../world.ts'
+import { takeLock } from './lock.ts'
+import { type Opened, openedWith } from './opened.ts'
+import { StateFile } from './stateFile.ts'
+import { parseState } from './stateFormat.ts'
+
+export interface Kept {
+  readonly cluster: Cluster
+  readonly opened: Opened
+  readonly isResumed: boolean
+  /** Saves what has changed. Returns the reason if that fails, else null. */
+  readonly save: () => string | null
+  /** Saves the session for the last time. Returns the file that resumes it, or null if there is nothing to resume. */
+  readonly close: () => string | null
+}
+
+const REASONS: Readonly<Record<string, string>> = {
+  ENOENT: 'its folder does not exist',
+  EACCES: 'this user may not write there',
+  EROFS: 'the file system is read-only',
+  ENOSPC: 'the disk is full',
+}
+
+function cannotWrite(name: string, error: unknown): string {
+  const { code = '', message } = error as NodeJS.ErrnoException
+  return `${name} cannot be written: ${REASONS[code] ?? message}`
+}
+
+function clusterOf(made: Result<Cluster, readonly ParseIssue[]>, heading: readonly string[] = []): Cluster {
+  if (made.ok) return made.value
+  throw new Problem([...heading, ...made.error.map((issue) => `${issue.path}: ${issue.message}`)])
+}
+
+/** Folders for a session without `--state`, best first. The second one lasts only until the machine restarts. */
+const FOLDERS: readonly (() => string)[] = [
+  () => {
+    const folder = path.join(process.env['XDG_STATE_HOME'] || path.join(homedir(), '.local', 'state'), 'mesoscope')
+    mkdirSync(folder, { recursive: true, mode: 0o700 })
+    return folder
+  },
+  () => mkdtempSync(path.join(tmpdir(), 'mesoscope-')),
+]
+
+function saveToNewFile(saved: SavedCluster): string {
+  const name = `session-${new Date().toISOString().slice(0, 19).replaceAll(':', '')}-${process.pid}.jsonl`
+  let failure: unknown
+  for (const folder of FOLDERS) {
+    try {
+      const file = new StateFile(path.join(folder(), name))
+      file.save(saved)
+      file.close()
+      return file.path
+    } catch (error) {
+      failure = error
+    }
+  }
+  throw new Problem(cannotWrite('The session', failure))
+}
+
+/** A new cluster that is saved only when it is closed, and only if it was changed. */
+export async function keptInMemory(names: readonly string[], place: Place, speed = 1): Promise<Kept> {
+  const opened = await openedWith(names, place)
+  const cluster = clusterOf(Cluster.of(opened.document, speed))
+  const close = () => {
+    const { saved } = cluster
+    return saved.changes.length > 0 || saved.start !== saved.first ? saveToNewFile(saved) : null
+  }
+  return { cluster, opened, isResumed: false, save: () => null, close }
+}
+
+type Found = Pick<Kept, 'cluster' | 'opened' | 'isResumed'>
+
+async function resumed(name: string, names: readonly string[], place: Place, speed?: number): Promise<Found> {
+  const saved = parseState(Buffer.from(readBytes(place, name)))
+  if (!saved.ok) throw new Problem(`${name} ${saved.error}. It was left unchanged; name another file to start anew.`)
+  const { first, start } = saved.value
+  if (names.length > 0 && printScenario((await openedWith(names, place)).document) !== printScenario(first))
+    throw new Problem(`${name} holds a session of another scenario: leave out ${names.join(' ')} to resume it`)
+  const made = Cluster.resume({ ...saved.value, speed: speed ?? saved.value.speed })
+  const cluster = clusterOf(made, [`${name} holds an invalid session, and was left unchanged:`])
+  return { cluster, opened: { document: start, fragment: '', isLiveShown: true }, isResumed: true }
+}
+
+/** The cluster of a state file, or a new one if the file is missing or empty. `speed` overrides the saved one. */
+export async function keptInFile(name: string, names: readonly string[], place: Place, speed?: number): Promise<Kept> {
+  const given = path.resolve(place.cwd, name)
+  const found = existsSync(given) ? statSync(given) : null
+  if (found && !found.isFile()) throw new Problem(`--state: ${name} is not a regular file`)
+  const file = new StateFile(found ? realpathSync(given) : given)
+  const lock = `${file.path}.lock`
+  const unlock = await takeLock(lock).catch((error: unknown) => {
+    throw new Problem(cannotWrite(name, error))
+  })
+  if (typeof unlock === 'number')
+    throw new Problem(`${name} is in use by process ${unlock}. If that is no Mesoscope server, delete ${lock}`)
+  try {
+    const opening = found && found.size > 0 ? resumed(name, names, place, speed) : keptInMemory(names, place, speed)
+    const { cluster, opened, isResumed } = await opening
+    const save = () => {
+      try {
+        file.save(cluster.saved)
+        return null
+      } catch (error) {
+        return cannotWrite(name, error)
+      }
+    }
+    const close = () => {
+      const failure = save()
+      file.close()
+      unlock()
+      return failure === null ? name : saveToNewFile(cluster.saved)
+    }
+    const failure = save()
+    if (failure !== null) throw new Problem(failure)
+    return { cluster, opened, isResumed, save, close }
+  } catch (error) {
+    unlock()
+    throw error
+  }
+}

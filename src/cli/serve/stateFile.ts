@@ -1,0 +1,79 @@
+/** Keeps a live cluster in a file, so that a kill at any moment loses nothing that was answered. */
+import { closeSync, fdatasyncSync, openSync, renameSync, rmSync, writeSync } from 'node:fs'
+import type { SavedCluster } from '#live/cluster.ts'
+import { type Body, bodyLines, bodyWith, EMPTY_BODY, HEADER_BYTES, headerOf, linesOf } from './stateFormat.ts'
+
+/** Apps may contain secrets, so only the user can read the file. */
+const PRIVATE = 0o600
+
+function writeAt(handle: number, bytes: Uint8Array, position: number): void {
+  for (let done = 0; done < bytes.length;) done += writeSync(handle, bytes, done, bytes.length - done, position + done)
+}
+
+/** The open file and what it holds. */
+interface Written {
+  readonly handle: number
+  readonly changes: SavedCluster['changes']
+  count: number
+  body: Body
+  header: string
+}
+
+export class StateFile {
+  readonly path: string
+  private written: Written | null = null
+
+  constructor(path: string) {
+    this.path = path
+  }
+
+  /** Writes what has changed since the last call. Throws if that fails; the next call then tries again. */
+  save(saved: SavedCluster): void {
+    const { written } = this
+    if (written?.changes !== saved.changes) return this.replace(saved)
+    const { handle } = written
+    const hasChanges = written.count < saved.changes.length
+    if (hasChanges) {
+      const lines = linesOf(saved.changes.slice(written.count))
+      writeAt(handle, lines, HEADER_BYTES + written.body.bytes)
+      // The header must not reach the disk before the lines that it counts.
+      fdatasyncSync(handle)
+      written.body = bodyWith(written.body, lines)
+      written.count = saved.changes.length
+    }
+    const header = headerOf(saved, written.body)
+    if (header === written.header) return
+    writeAt(handle, Buffer.from(header), 0)
+    if (hasChanges) fdatasyncSync(handle)
+    written.header = header
+  }
+
+  close(): void {
+    if (this.written) closeSync(this.written.handle)
+    this.written = null
+  }
+
+  /** Writes a whole session beside the file, and then puts it in the file's place. */
+  private replace(saved: SavedCluster): void {
+    const lines = bodyLines(saved)
+    const body = bodyWith(EMPTY_BODY, lines)
+    const header = headerOf(saved, body)
+    const draft = `${this.path}.new`
+    rmSync(draft, { force: true })
+    const handle = openSync(draft, 'wx', PRIVATE)
+    try {
+      writeAt(handle, Buffer.concat([Buffer.from(header), lines]), 0)
+      fdatasyncSync(handle)
+    } catch (error) {
+      rmSync(draft, { force: true })
+      throw error
+    } finally {
+      closeSync(handle)
+    }
+    // Windows cannot replace an open file.
+    this.close()
+    renameSync(draft, this.path)
+    const { changes } = saved
+    this.written = { handle: openSync(this.path, 'r+'), changes, count: changes.length, body, header }
+  }
+}

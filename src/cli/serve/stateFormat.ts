@@ -1,0 +1,85 @@
+/**
+ * Format of a state file: lines of JSON (docs/live.md#the-state-file). The first has a fixed length and is rewritten in
+ * place; the second has the scenarios; each further one is a change.
+ */
+import { crc32 } from 'node:zlib'
+import { isPlainObject } from '#base/json.ts'
+import { err, ok, type Result } from '#base/result.ts'
+import type { SavedCluster } from '#live/cluster.ts'
+import type { Change } from '#live/growth.ts'
+
+const FORMAT = 'mesoscope-session'
+const VERSION = 1
+export const HEADER_BYTES = 256
+const CHANGE_STARTS = ['{"action":', '{"repeat":', '{"framework":']
+
+/** The lines after the header that are known to be complete: their length, and their CRC-32. */
+export interface Body {
+  readonly bytes: number
+  readonly crc: number
+}
+
+export const EMPTY_BODY: Body = { bytes: 0, crc: 0 }
+
+export function bodyWith({ bytes, crc }: Body, lines: Uint8Array): Body {
+  return { bytes: bytes + lines.length, crc: lines.length === 0 ? crc : crc32(lines, crc) }
+}
+
+type Time = Pick<SavedCluster, 'now' | 'speed' | 'paused'>
+
+/** The header. Its checksum covers the body and the header's own values. */
+export function headerOf({ now, speed, paused }: Time, { bytes, crc }: Body): string {
+  const values = { format: FORMAT, version: VERSION, now, speed, paused, bytes }
+  return `${JSON.stringify({ ...values, crc: crc32(JSON.stringify(values), crc) }).padEnd(HEADER_BYTES - 1)}\n`
+}
+
+export function linesOf(values: readonly object[]): Buffer {
+  return Buffer.from(values.map((value) => `${JSON.stringify(value)}\n`).join(''))
+}
+
+/** All lines after the header. `first` is omitted unless a reset has replaced it. */
+export function bodyLines({ first, start, changes }: SavedCluster): Buffer {
+  return linesOf([first === start ? { start } : { start, first }, ...changes])
+}
+
+function parsed(line: string): Readonly<Record<string, unknown>> | null {
+  try {
+    const value: unknown = JSON.parse(line)
+    return isPlainObject(value) ? value : null
+  } catch {
+    return null
+  }
+}
+
+/**
+ * Whether the bytes after the body are what a kill leaves behind: changes that were being written. They were not
+ * answered, because the header is written before the answer.
+ */
+function isInterruptedWrite(tail: string): boolean {
+  const lines = tail.split('\n')
+  const last = lines.pop() ?? ''
+  const isChange = (line: string) => CHANGE_STARTS.some((start) => line.startsWith(start))
+  const isBegun = isChange(last) || CHANGE_STARTS.some((start) => start.startsWith(last))
+  return isBegun && lines.every((line) => isChange(line) && parsed(line) !== null)
+}
+
+/** Parses a state file. The error completes the sentence "FILE …". */
+export function parseState(file: Buffer): Result<SavedCluster, string> {
+  const text = file.toString('utf8', 0, HEADER_BYTES)
+  if (!text.includes(FORMAT)) return err('is not a state file of `serve --state`')
+  const header = parsed(text)
+  if (!header) return err('is damaged: its first line cannot be read')
+  if (Number(header['version']) > VERSION)
+    return err(`has version ${String(header['version'])} of the format; this program reads version ${VERSION}`)
+  const { now, speed, paused, bytes } = header as unknown as Time & Body
+  const end = HEADER_BYTES + bytes
+  if (file.length < end) return err(`is damaged: it ends after ${file.length} of ${end} bytes`)
+  const body = file.subarray(HEADER_BYTES, end)
+  if (headerOf({ now, speed, paused }, bodyWith(EMPTY_BODY, body)) !== text)
+    return err('is damaged: its checksum does not match')
+  if (!isInterruptedWrite(file.toString('utf8', end))) return err(`is damaged: it has other data after byte ${end}`)
+  const [scenarios, ...changes] = body.toString('utf8').trimEnd().split('\n').map(parsed)
+  if (!scenarios || changes.includes(null)) return err('is damaged: a line is not JSON')
+  const { start, first = start } = scenarios as Pick<SavedCluster, 'start'> & Partial<SavedCluster>
+  return ok({ first, start, changes: changes as unknown as readonly Change[], now, speed, paused })
+}

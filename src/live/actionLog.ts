@@ -1,0 +1,63 @@
+/** The actions of a session. A scheduler's repeated calls are folded into the `repeats` of an earlier one. */
+import { must } from '#base/assert.ts'
+import type { Action } from '#model/scenario/document.ts'
+import { patternOf, type Repeat } from '#model/scenario/repeats.ts'
+
+/** Number of actions from which calls are folded. A short session lists each call, which is easier to read. */
+const FOLD_FROM = 200
+
+/** A new action, or a repetition: the index of the repeated action, then the numbers of a `Repeat`. */
+export type LogEntry = { readonly action: Action } | { readonly repeat: readonly number[] }
+
+/** A call that later ones may repeat, with the time and the last offer of its newest repetition. */
+interface Series {
+  readonly index: number
+  readonly repeats: Repeat[]
+  atMs: number
+  offer: number
+}
+
+function seriesKey(action: Action): { readonly key: string; readonly offers: readonly number[] } | null {
+  const pattern = action.do === 'call' ? patternOf(action.call) : null
+  return pattern && { key: `${(action as { framework: string }).framework} ${pattern.key}`, offers: pattern.offers }
+}
+
+export class ActionLog {
+  /** The actions as a document has them. */
+  readonly actions: Action[] = []
+  private readonly byKey = new Map<string, Series>()
+  private readonly byIndex = new Map<number, Series>()
+
+  /** The shortest entry for an action that is later than all before it. Changes nothing. */
+  entryFor(action: Action): LogEntry {
+    const found = this.actions.length < FOLD_FROM ? null : seriesKey(action)
+    const series = found && this.byKey.get(found.key)
+    if (!found || !series) return { action }
+    const steps = found.offers.map((offer, i) => offer - (found.offers[i - 1] ?? series.offer))
+    return { repeat: [series.index, action.atMs - series.atMs, ...steps] }
+  }
+
+  add(entry: LogEntry): void {
+    if ('action' in entry) return this.addAction(entry.action)
+    const [index = -1, afterMs = 0, ...steps] = entry.repeat
+    const series = must(this.byIndex.get(index), `action ${index} is a call that can be repeated`)
+    if (series.repeats.length === 0) this.actions[index] = { ...this.actions[index], repeats: series.repeats } as Action
+    series.repeats.push([afterMs, ...steps])
+    series.atMs += afterMs
+    for (const step of steps) series.offer += step
+  }
+
+  private addAction(action: Action): void {
+    const index = this.actions.push(action) - 1
+    const found = seriesKey(action)
+    if (!found) return
+    const series = { index, repeats: [], atMs: action.atMs, offer: found.offers.at(-1) ?? 0 }
+    this.byKey.set(found.key, series)
+    this.byIndex.set(index, series)
+  }
+}
+
+/** Number of characters that an entry adds to the document. */
+export function sizeOf(entry: LogEntry): number {
+  return JSON.stringify('action' in entry ? entry.action : entry.repeat.slice(1)).length + 1
+}

@@ -1,0 +1,56 @@
+/** The document of a session, which grows by actions and external frameworks up to a limit. */
+import type { Action, FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
+import { MAX_REPEAT_NUMBERS, repeatNumbers } from '#model/scenario/repeats.ts'
+import { MAX_ACTIONS } from '#model/scenario/table.ts'
+import { ActionLog, type LogEntry, sizeOf } from './actionLog.ts'
+
+/** Maximum number of characters by which a session may extend its initial document. */
+export const MAX_GROWTH = 2_000_000
+
+/** One step by which the session's document has grown. */
+export type Change = LogEntry | { readonly framework: FrameworkDocument }
+
+export class Growth {
+  readonly start: ScenarioDocument
+  readonly changes: Change[] = []
+  readonly log = new ActionLog()
+  readonly frameworks: FrameworkDocument[]
+  /** Actions that add agents, to which later actions may refer. */
+  readonly addedAgents: Action[]
+  /** Characters that may still be added. */
+  room: number
+
+  constructor(start: ScenarioDocument) {
+    const { frameworks, actions = [] } = start
+    this.start = start
+    this.frameworks = [...frameworks]
+    this.addedAgents = actions.filter((action) => action.do === 'addAgent')
+    // A number in `repeats` takes at least two characters.
+    this.room = Math.min(MAX_GROWTH, 2 * (MAX_REPEAT_NUMBERS - repeatNumbers(actions)))
+  }
+
+  add(change: Change): void {
+    this.changes.push(change)
+    if ('framework' in change) {
+      this.frameworks.push(change.framework)
+      this.room -= JSON.stringify(change.framework).length + 1
+      return
+    }
+    this.log.add(change)
+    this.room -= sizeOf(change)
+    if ('action' in change && change.action.do === 'addAgent') this.addedAgents.push(change.action)
+  }
+
+  /** Whether the document stays within its limits. Each external scheduler keeps one action for its disconnection. */
+  fits(entries: readonly LogEntry[]): boolean {
+    const added = entries.filter((entry) => 'action' in entry).length
+    const kept = this.frameworks.filter(({ kind }) => kind === 'external').length
+    const count = (this.start.actions?.length ?? 0) + this.log.actions.length + added + kept
+    return (added === 0 || count <= MAX_ACTIONS) && entries.reduce((sum, one) => sum + sizeOf(one), 0) <= this.room
+  }
+
+  document(): ScenarioDocument {
+    const actions = [...(this.start.actions ?? []), ...this.log.actions].sort((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0))
+    return { ...this.start, frameworks: this.frameworks, actions }
+  }
+}

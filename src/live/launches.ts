@@ -1,0 +1,122 @@
+/**
+ * What the session's records say about each launched task and each external scheduler. It outlives a master, as the
+ * agents' knowledge does in Mesos, and a replay of the session rebuilds it.
+ */
+import { hashText } from '#base/rng.ts'
+import { parseTaskId } from '#model/marathon/ids.ts'
+import type { TaskInfo } from '#model/messages/objects.ts'
+import { type Fields, fieldsOf, idOf, listOf } from '#model/scheduler/reader.ts'
+import { RECORD_TYPES } from '#model/trace/records.ts'
+import { marathonView } from '#sim/components/marathon/answers/view.ts'
+import type { MarathonStore } from '#sim/components/marathon/store.ts'
+import { taskInfo } from '#sim/components/marathon/taskInfo.ts'
+import { taskKey } from '#sim/components/master/lookUp.ts'
+import type { TaskDetails } from '#sim/components/served.ts'
+import type { LiveRun, RecordWatcher } from './run.ts'
+import { appMembers, launchedMembers, networkOf, submittedMembers } from './taskMembers.ts'
+
+const SENT = RECORD_TYPES.indexOf('sent')
+const ACTION = RECORD_TYPES.indexOf('action')
+
+const NO_DETAILS: TaskDetails = { members: {}, network: null }
+/** Number of container addresses: 127.1.0.1 to 127.254.255.254. They are loopback ones, so clients reach no stranger. */
+const ADDRESSES = 254 * 256 * 254
+
+interface RunBody {
+  readonly frameworkId: string
+  readonly task?: TaskInfo
+  readonly taskGroup?: { readonly tasks: readonly TaskInfo[] }
+}
+
+export class Launches {
+  /** Id of each external scheduler in the scenario, by the framework id that the master assigned. Newest last. */
+  readonly schedulers = new Map<string, string>()
+  private readonly run: LiveRun
+  private readonly details = new Map<string, TaskDetails>()
+  /** Tasks of ACCEPT calls that the master has not sent to an agent. */
+  private readonly submitted = new Map<string, Fields>()
+  private readonly addresses = new Set<number>()
+
+  constructor(run: LiveRun) {
+    this.run = run
+    run.watch(this.note)
+  }
+
+  readonly detailsOf = (frameworkId: string, taskId: string): TaskDetails =>
+    this.details.get(taskKey(frameworkId, taskId)) ?? this.earlierTask(frameworkId, taskId)
+
+  private readonly note: RecordWatcher = (piece, i) => {
+    const type = piece.type[i]
+    if (type !== SENT && type !== ACTION) return
+    const name = piece.text(piece.name[i] as number)
+    if (name === 'call') this.noteCall(piece.bodyText(i))
+    else if (name === 'RunTaskMessage' || name === 'RunTaskGroupMessage') {
+      if (piece.text(piece.from[i] as number) === 'master') this.noteRun(JSON.parse(piece.bodyText(i)) as RunBody)
+    } else if (name === 'SUBSCRIBED') this.noteSubscribed(piece.text(piece.to[i] as number), piece.bodyText(i))
+  }
+
+  private noteSubscribed(component: string, body: string): void {
+    const framework = /^driver:([^~]+)/.exec(component)?.[1]
+    const spec = this.run.view().scenario.frameworks.find(({ id }) => id === framework)
+    if (spec?.kind === 'external') this.schedulers.set((JSON.parse(body) as RunBody).frameworkId, spec.id)
+  }
+
+  private noteCall(body: string): void {
+    if (!body.includes('LAUNCH')) return
+    const call = fieldsOf((JSON.parse(body) as Fields)['call'])
+    for (const { launch, launch_group: group } of listOf(fieldsOf(call?.['accept'])?.['operations'])) {
+      const infos = fieldsOf(launch)?.['task_infos'] ?? fieldsOf(fieldsOf(group)?.['task_group'])?.['tasks']
+      for (const info of listOf(infos))
+        this.submitted.set(taskKey(idOf(call?.['framework_id']) ?? '', idOf(info['task_id']) ?? ''), info)
+    }
+  }
+
+  private noteRun({ frameworkId, task, taskGroup }: RunBody): void {
+    for (const info of task ? [task] : (taskGroup?.tasks ?? [])) {
+      const key = taskKey(frameworkId, info.taskId)
+      const submitted = this.submitted.get(key)
+      this.submitted.delete(key)
+      this.remember(key, submitted ? submittedMembers(submitted) : this.membersOf(frameworkId, info))
+    }
+  }
+
+  private membersOf(frameworkId: string, info: TaskInfo): Fields {
+    const name = parseTaskId(info.taskId)
+    const store = name && this.marathonStore(frameworkId)
+    const spec = store && (store.instances.get(name.instance)?.spec ?? store.apps.get(name.app))
+    return spec ? appMembers(info, spec.app) : launchedMembers(info)
+  }
+
+  /** Details of a task that ran before the scenario began, if Marathon knows it. */
+  private earlierTask(frameworkId: string, taskId: string): TaskDetails {
+    const name = parseTaskId(taskId)
+    const instance = name && this.marathonStore(frameworkId)?.instances.get(name.instance)
+    if (!instance || instance.task?.id !== taskId) return NO_DETAILS
+    const info = taskInfo({ spec: instance.spec, task: instance.task, resources: '', mesosUser: null })
+    return this.remember(taskKey(frameworkId, taskId), appMembers(info, instance.spec.app))
+  }
+
+  private marathonStore(frameworkId: string): MarathonStore | undefined {
+    const world = this.run.view()
+    const marathons = world.scenario.frameworks.filter(({ kind }) => kind === 'marathon')
+    return marathons
+      .map(({ id }) => marathonView(world, id)?.books.store)
+      .find((one) => one?.frameworkId === frameworkId)
+  }
+
+  private remember(key: string, members: Fields): TaskDetails {
+    const network = networkOf(members)
+    const details = { members, network: network && { ...network, ip: this.freeAddress(key) } }
+    this.details.set(key, details)
+    return details
+  }
+
+  /** An unused address. It depends on the task's id, so that it is the same after a restart. */
+  private freeAddress(key: string): string {
+    let n = (hashText(key) >>> 0) % ADDRESSES
+    while (this.addresses.has(n)) n = (n + 1) % ADDRESSES
+    this.addresses.add(n)
+    const subnet = Math.floor(n / 254)
+    return `127.${1 + (subnet >> 8)}.${subnet & 255}.${1 + (n % 254)}`
+  }
+}

@@ -1,0 +1,159 @@
+/**
+ * Events of the operator API. The records of each event of the simulation say which objects it may have changed; the
+ * master's books, read before the next event, say how. Source: master.cpp, updateTask, addSlave, removeFramework;
+ * framework.cpp, addTask.
+ */
+import { sameJson } from '#base/json.ts'
+import { RECORD_TYPES } from '#model/trace/records.ts'
+import { agentResponse, frameworkResponse } from '#sim/components/master/answers/operator.ts'
+import { statusResponse, taskResponse } from '#sim/components/master/answers/operatorTasks.ts'
+import type { MasterView } from '#sim/components/master/answers/view.ts'
+import type { FrameworkRecord, MasterBooks, TaskRecord } from '#sim/components/master/books.ts'
+import type { StoredStatus } from '#sim/components/seenStatuses.ts'
+import type { RecordWatcher } from '../run.ts'
+
+const [SENT, DELIVERED, LOST, STATE, TASK] = (['sent', 'delivered', 'lost', 'state', 'task'] as const).map((type) =>
+  RECORD_TYPES.indexOf(type),
+)
+
+/** Writes an event for one subscriber. Must be called before the simulation goes on. */
+export type MasterEvent = (view: MasterView) => object
+
+/** A task as the subscribers know it. */
+interface KnownTask {
+  readonly state: string
+  readonly statuses: readonly StoredStatus[]
+  readonly isUnreachable: boolean
+}
+
+/** Stands for a status update whose task is unknown, because it was sent before the first subscription. */
+const ANY_TASK = Symbol('any task')
+
+export class MasterEvents {
+  private readonly books: MasterBooks
+  private readonly agents: Set<string>
+  private readonly frameworks = new Map<FrameworkRecord, Pick<FrameworkRecord, 'info' | 'reregisteredAt'>>()
+  /** Tasks that may still change, by task id. Different frameworks may use the same id. */
+  private readonly tasks = new Map<string, Map<TaskRecord, KnownTask>>()
+  /** Task ids of status updates in flight, by the ordinals of their `sent` records. */
+  private readonly updates = new Map<number, string>()
+  private readonly touched = new Set<string | typeof ANY_TASK>()
+  private isAgentTouched = false
+
+  constructor(books: MasterBooks) {
+    this.books = books
+    this.agents = new Set(books.agents.keys())
+    for (const framework of books.frameworks.values()) {
+      this.frameworks.set(framework, { ...framework })
+      for (const task of [...framework.tasks.values(), ...framework.unreachable.values()]) this.remember(task)
+    }
+  }
+
+  readonly note: RecordWatcher = (piece, i) => {
+    const type = piece.type[i]
+    if (type === TASK) this.touched.add(piece.text(piece.to[i] as number))
+    else if (type === STATE) this.isAgentTouched ||= piece.text(piece.from[i] as number).startsWith('master/agent:')
+    else if (piece.text(piece.name[i] as number) === 'StatusUpdateMessage') {
+      if (piece.text(piece.to[i] as number) !== 'master') return
+      const sent = piece.link[i] as number
+      if (type === SENT) this.updates.set(piece.first + i, taskIdIn(piece.bodyText(i)))
+      if (type === DELIVERED) this.touched.add(this.updates.get(sent) ?? ANY_TASK)
+      if (type === DELIVERED || type === LOST) this.updates.delete(sent)
+    }
+  }
+
+  /** Events since the last call, in the master's order: additions, changes of tasks, removals. */
+  take(): readonly MasterEvent[] {
+    const added = [...this.agentsAdded(), ...this.frameworksChanged()]
+    const removed = [...this.frameworksRemoved(), ...this.agentsRemoved()]
+    // A removal adds a status even to tasks that have ended, which leaves no record.
+    const isAll = this.touched.has(ANY_TASK) || removed.length > 0
+    const ids = new Set([...this.touched, ...(isAll ? this.tasks.keys() : [])])
+    this.touched.clear()
+    this.isAgentTouched = false
+    return [...added, ...[...ids].flatMap((id) => (id === ANY_TASK ? [] : [...this.tasksChanged(id)])), ...removed]
+  }
+
+  private *agentsAdded(): Generator<MasterEvent> {
+    if (!this.isAgentTouched) return
+    for (const [id, agent] of this.books.agents) {
+      if (this.agents.has(id)) continue
+      this.agents.add(id)
+      yield (view) => ({ type: 'AGENT_ADDED', agent_added: { agent: agentResponse(view, agent) } })
+    }
+  }
+
+  private *agentsRemoved(): Generator<MasterEvent> {
+    if (this.agents.size === this.books.agents.size) return
+    for (const id of this.agents) {
+      if (this.books.agents.has(id)) continue
+      this.agents.delete(id)
+      yield () => ({ type: 'AGENT_REMOVED', agent_removed: { agent_id: { value: id } } })
+    }
+  }
+
+  private *frameworksChanged(): Generator<MasterEvent> {
+    for (const framework of this.books.frameworks.values()) {
+      const known = this.frameworks.get(framework)
+      if (known?.info === framework.info && known.reregisteredAt === framework.reregisteredAt) continue
+      this.frameworks.set(framework, { ...framework })
+      if (known?.reregisteredAt === framework.reregisteredAt && sameJson(known.info, framework.info)) continue
+      const type = known ? 'FRAMEWORK_UPDATED' : 'FRAMEWORK_ADDED'
+      yield (view) => ({ type, [type.toLowerCase()]: { framework: frameworkResponse(view, framework) } })
+    }
+  }
+
+  private *frameworksRemoved(): Generator<MasterEvent> {
+    for (const framework of this.frameworks.keys()) {
+      if (this.books.frameworks.get(framework.id) === framework) continue
+      this.frameworks.delete(framework)
+      yield (view) => {
+        const { framework_info } = frameworkResponse(view, framework) as { readonly framework_info: object }
+        return { type: 'FRAMEWORK_REMOVED', framework_removed: { framework_info } }
+      }
+    }
+  }
+
+  private *tasksChanged(taskId: string): Generator<MasterEvent> {
+    const active = new Set([...this.books.frameworks.values()].flatMap(({ tasks }) => tasks.get(taskId) ?? []))
+    for (const task of new Set([...(this.tasks.get(taskId)?.keys() ?? []), ...active])) {
+      const known = this.tasks.get(taskId)?.get(task)
+      if (known && !(known.isUnreachable && active.has(task))) yield* updatesOf(task, known)
+      else yield (view) => ({ type: 'TASK_ADDED', task_added: { task: taskResponse(view, task) } })
+      this.remember(task)
+    }
+  }
+
+  private remember(task: TaskRecord): void {
+    const { taskId, state, statuses } = task
+    const framework = this.books.frameworks.get(task.frameworkId)
+    const isUnreachable = framework?.unreachable.get(taskId) === task
+    const same = this.tasks.get(taskId) ?? new Map<TaskRecord, KnownTask>()
+    if (isUnreachable || framework?.tasks.get(taskId) === task) same.set(task, { state, statuses, isUnreachable })
+    else same.delete(task)
+    if (same.size === 0) this.tasks.delete(taskId)
+    else this.tasks.set(taskId, same)
+  }
+}
+
+function taskIdIn(body: string): string {
+  return (JSON.parse(body) as { update: { status: { taskId: string } } }).update.status.taskId
+}
+
+/**
+ * An event for each new status, unless it only repeats the state and is no result of a check. An agent that repeats an
+ * unacknowledged update adds the task's newest state. Mesos sends no event then, but here no state goes unreported.
+ */
+function* updatesOf(task: TaskRecord, known: KnownTask): Generator<MasterEvent> {
+  const isNews = (status: StoredStatus): boolean =>
+    !known.statuses.includes(status) &&
+    (status.state !== known.statuses.at(-1)?.state || (status.reason?.endsWith('CHECK_STATUS_UPDATED') ?? false))
+  const news = task.statuses.filter(isNews)
+  for (const status of news.length === 0 && task.state !== known.state ? task.statuses.slice(-1) : news) {
+    yield (view) => {
+      const framework_id = { value: task.frameworkId }
+      const task_updated = { framework_id, status: statusResponse(view, task, status), state: task.state }
+      return { type: 'TASK_UPDATED', task_updated }
+    }
+  }
+}

@@ -1,0 +1,44 @@
+/** Performs an operator's request as actions of the session: all of them or none, and answers after their effect. */
+import type { MasterView } from '#sim/components/master/answers/view.ts'
+import type { Reply } from '../http.ts'
+import { refusalText, type Refusal, type Session, type Wish } from '../session.ts'
+import { plain } from '../v1.ts'
+
+/** Maximum virtual time that an answer waits for the registry. */
+const MAX_WAIT_MS = 10_000
+
+/** The session and its leading master. */
+export interface Master {
+  readonly session: Session
+  readonly view: MasterView
+}
+
+export function refusalReply(refusal: Refusal, impossible = 400): Reply {
+  const status = { full: 507, mistaken: 400, impossible }[refusal.why]
+  return plain(status, refusalText(refusal))
+}
+
+/** Performs actions whose order and preconditions the caller has checked. */
+export function performChecked({ session, view }: Master, wishes: readonly Wish[], status = 200): Reply {
+  const invalid = session.whyInvalid(wishes)
+  if (invalid) return refusalReply(invalid)
+  const isWritten = () => view.books.registrar.storing.length + view.books.registrar.queue.length === 0
+  for (const wish of wishes) {
+    const done = session.perform(wish)
+    if (!done.ok) return refusalReply(done.error)
+    // A later action may depend on this one, as a quota does on the others.
+    if (wish.do === 'setQuota' || wish === wishes.at(-1)) {
+      if (!session.advanceUntil(isWritten, MAX_WAIT_MS)) return plain(503, 'The master could not write its registry')
+    }
+  }
+  return plain(status)
+}
+
+/** Performs actions that do not depend on each other, unless one of them is refused. */
+export function performAll(master: Master, wishes: readonly Wish[]): Reply {
+  for (const wish of wishes) {
+    const refusal = master.session.whyRefused(wish)
+    if (refusal) return refusalReply(refusal)
+  }
+  return performChecked(master, wishes)
+}

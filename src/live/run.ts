@@ -1,0 +1,107 @@
+/** A run of the kernel without an end. Its records are shown to watchers and then dropped. */
+import type { SimTime } from '#base/units.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import { TracePiece } from '#model/trace/piece.ts'
+import type { WorldView } from '#sim/kernel/definition.ts'
+import type { Run } from '#sim/kernel/run.ts'
+import { startRun } from '#sim/simulate.ts'
+import { MailBook, type MailListener } from './mail.ts'
+
+/** Maximum number of events between two reads of the records, which limits their memory. */
+const EVENTS_A_BATCH = 5000
+
+/** Called for each new record, in order. */
+export type RecordWatcher = (piece: TracePiece, i: number) => void
+
+export class LiveRun {
+  protected readonly run: Run
+  private readonly strings: string[] = []
+  private readonly mail = new MailBook()
+  private readonly watchers = new Set<RecordWatcher>()
+  private readonly afterEvents = new Set<() => void>()
+  private time: SimTime = 0
+
+  constructor(scenario: Scenario) {
+    const { actions, frameworks } = scenario
+    const growing = {
+      ...scenario,
+      actions: [...actions],
+      frameworks: [...frameworks],
+      untilMs: Number.MAX_SAFE_INTEGER,
+    }
+    this.run = startRun(growing, { timelines: false, strings: false })
+  }
+
+  /** Virtual time up to which the run is computed. */
+  get now(): SimTime {
+    return this.time
+  }
+
+  get records(): number {
+    return this.run.records
+  }
+
+  /** Whether the run has used up its budget of records: it still answers, but nothing changes any more. */
+  get isOver(): boolean {
+    return this.run.halted !== null
+  }
+
+  view(): WorldView {
+    return this.run.view()
+  }
+
+  /** Calls `listener` for each message that arrives at a component. Returns a function that removes the listener. */
+  listen(component: string, listener: MailListener): () => void {
+    return this.mail.listen(component, listener)
+  }
+
+  /**
+   * Calls `watcher` for each record, and `afterEvent` after the records of each event, while the world is still as that
+   * event left it. The latter slows the run down. Returns a function that removes both.
+   */
+  watch(watcher: RecordWatcher, afterEvent?: () => void): () => void {
+    this.watchers.add(watcher)
+    if (afterEvent) this.afterEvents.add(afterEvent)
+    return () => {
+      this.watchers.delete(watcher)
+      if (afterEvent) this.afterEvents.delete(afterEvent)
+    }
+  }
+
+  /** Advances to a virtual time, by at most `events` events. Returns whether the time was reached. */
+  advance(untilMs: SimTime, events = Number.POSITIVE_INFINITY, watch?: RecordWatcher): boolean {
+    for (let left = events; left > 0;) {
+      const batch = Math.min(left, this.afterEvents.size > 0 ? 1 : EVENTS_A_BATCH)
+      const { events: eventsBefore, records: recordsBefore } = this.run
+      this.run.advance({ untilMs, events: batch })
+      const used = this.run.events - eventsBefore
+      if (this.run.records > recordsBefore) this.takeRecords(watch)
+      if (used > 0) for (const afterEvent of this.afterEvents) afterEvent()
+      if (used < batch) {
+        this.time = Math.max(this.time, untilMs)
+        return true
+      }
+      left -= used
+    }
+    this.time = Math.max(this.time, this.run.now)
+    return false
+  }
+
+  /** Advances by single milliseconds until a condition holds, for at most `maxMs`. Returns whether it holds. */
+  advanceUntil(holds: () => boolean, maxMs: number, watch?: RecordWatcher): boolean {
+    const last = this.time + maxMs
+    while (!holds() && this.time < last && !this.isOver) this.advance(this.time + 1, undefined, watch)
+    return holds()
+  }
+
+  private takeRecords(watch?: RecordWatcher): void {
+    const chunk = this.run.takeChunk()
+    for (const text of chunk.strings) this.strings.push(text)
+    const piece = new TracePiece(chunk, this.strings)
+    for (let i = 0; i < piece.count; i += 1) {
+      watch?.(piece, i)
+      for (const watcher of this.watchers) watcher(piece, i)
+      this.mail.note(piece, i)
+    }
+  }
+}

@@ -1,0 +1,156 @@
+/**
+ * Members that Mesos copies from a launch to its task, as protobuf JSON. The simulated messages carry only a part of
+ * them. Source: protobuf_utils.cpp, createTask; TaskBuilder.scala; PortDiscovery.scala; HealthCheck.scala, toMesos.
+ */
+import type { App, PortMapping } from '#model/marathon/shape.ts'
+import type { ContainerInfo, HealthCheckInfo, TaskInfo } from '#model/messages/objects.ts'
+import { type Fields, fieldsOf, listOf, present, textOf } from '#model/scheduler/reader.ts'
+import { mesosCheck } from '#sim/components/marathon/taskInfo.ts'
+
+type Pairs = Readonly<Record<string, string>>
+
+function labelsJson(labels: Pairs = {}): object | undefined {
+  const pairs = Object.entries(labels).map(([key, value]) => ({ key, value }))
+  return pairs.length === 0 ? undefined : { labels: pairs }
+}
+
+function containerJson({ type, image, forcePullImage = false }: ContainerInfo): Fields {
+  if (image === undefined) return { type }
+  if (type === 'DOCKER') return { type, docker: { image, network: 'HOST', force_pull_image: forcePullImage } }
+  return { type, mesos: { image: { type: 'DOCKER', docker: { name: image }, cached: !forcePullImage } } }
+}
+
+function healthCheckJson(check: HealthCheckInfo): Fields {
+  return {
+    type: check.type,
+    delay_seconds: check.delaySeconds,
+    interval_seconds: check.intervalSeconds,
+    timeout_seconds: check.timeoutSeconds,
+    consecutive_failures: check.consecutiveFailures,
+    grace_period_seconds: check.gracePeriodSeconds,
+  }
+}
+
+/** Members of a task of any simulated framework. */
+export function launchedMembers(info: TaskInfo): Fields {
+  const { labels, discovery, container, healthCheck, killPolicy, command } = info
+  const ports = discovery?.ports.map((number) => ({ number, protocol: 'tcp' }))
+  return present({
+    user: command?.user,
+    labels: labelsJson(labels),
+    discovery: discovery && { visibility: 'FRAMEWORK', name: discovery.name, ports: { ports } },
+    container: container && containerJson(container),
+    health_check: healthCheck && healthCheckJson(healthCheck),
+    kill_policy: killPolicy && { grace_period: { nanoseconds: killPolicy.gracePeriod } },
+  })
+}
+
+/** Members of a task as an external scheduler has submitted them. */
+export function submittedMembers(info: Fields): Fields {
+  const names = ['labels', 'discovery', 'container', 'health_check', 'kill_policy']
+  const members = Object.fromEntries(names.map((name) => [name, fieldsOf(info[name])]))
+  return present({ user: textOf(fieldsOf(info['command'])?.['user']), ...members })
+}
+
+/** The network of a container, or null if it uses that of its agent. */
+export function networkOf(members: Fields): { readonly name?: string } | null {
+  const container = fieldsOf(members['container'])
+  const [info] = listOf(container?.['network_infos'])
+  if (info) return present({ name: textOf(info['name']) })
+  const mode = fieldsOf(container?.['docker'])?.['network']
+  return mode === 'BRIDGE' || mode === 'USER' ? {} : null
+}
+
+interface Port extends Pick<PortMapping, 'name' | 'protocol' | 'labels' | 'hostPort' | 'networkNames'> {
+  /** Port inside the container; in host mode the same as `hostPort`. */
+  readonly containerPort: number
+}
+
+const isHostMode = ({ networks }: App): boolean => networks.every(({ mode }) => mode === 'host')
+
+/** The app's ports with the host ports that a task was given, in their order. */
+function portsOf(app: App, hostPorts: readonly number[]): readonly Port[] {
+  const left = [...hostPorts]
+  if (isHostMode(app))
+    return app.portDefinitions.map((one, i) => ({
+      ...one,
+      networkNames: [],
+      hostPort: left[i] ?? 0,
+      containerPort: left[i] ?? 0,
+    }))
+  return (app.container?.portMappings ?? []).map((one) => {
+    const hostPort = one.hostPort === null ? null : (left.shift() ?? 0)
+    return { ...one, hostPort, containerPort: one.containerPort === 0 ? (hostPort ?? 0) : one.containerPort }
+  })
+}
+
+function scopesOf(app: App, { hostPort, networkNames }: Port): readonly Pairs[] {
+  if (isHostMode(app)) return [{}]
+  if (hostPort !== null) return [{ 'network-scope': 'host' }]
+  const names = networkNames.length > 0 ? networkNames : app.networks.flatMap(({ name }) => name ?? [])
+  return names.map((name) => ({ 'network-scope': 'container', 'network-name': name }))
+}
+
+function discoveryPorts(app: App, ports: readonly Port[]): readonly object[] {
+  return ports.flatMap((port) =>
+    port.protocol.split(',').flatMap((protocol) =>
+      scopesOf(app, port).map((scope) =>
+        present({
+          number: port.hostPort ?? port.containerPort,
+          name: port.name ?? undefined,
+          protocol,
+          labels: labelsJson({ ...port.labels, ...scope }),
+        }),
+      ),
+    ),
+  )
+}
+
+/** Adds the app's networks to a container: Docker's bridge in its own member, all others as `network_infos`. */
+function withNetworks(container: Fields, app: App, ports: readonly Port[]): Fields {
+  const port_mappings = ports.flatMap(({ hostPort, containerPort, protocol: both }) =>
+    hostPort === null
+      ? []
+      : both.split(',').map((protocol) => ({ host_port: hostPort, container_port: containerPort, protocol })),
+  )
+  const docker = fieldsOf(container['docker'])
+  const isBridge = app.networks.some(({ mode }) => mode === 'container/bridge')
+  const infos = app.networks.map(({ name, labels }) =>
+    present({
+      name: name ?? 'mesos-bridge',
+      labels: labelsJson(labels),
+      port_mappings: docker ? undefined : port_mappings,
+    }),
+  )
+  return present({
+    ...container,
+    docker: docker && { ...docker, network: isBridge ? 'BRIDGE' : 'USER', port_mappings },
+    network_infos: docker && isBridge ? undefined : infos,
+  })
+}
+
+/** What the executor checks: the command, or the port and path. */
+function checkTarget(app: App, ports: readonly Port[]): Fields {
+  const check = mesosCheck(app)
+  if (!check) return {}
+  if (check.protocol === 'COMMAND') return { command: { shell: true, value: check.command?.value ?? '' } }
+  const port = check.port ?? ports[check.portIndex ?? 0]?.containerPort ?? 0
+  if (check.protocol === 'MESOS_TCP') return { tcp: { port } }
+  return {
+    http: present({ scheme: check.protocol === 'MESOS_HTTP' ? 'http' : 'https', port, path: check.path ?? undefined }),
+  }
+}
+
+/** Members of a Marathon task: those of its launch, completed from its app. */
+export function appMembers(info: TaskInfo, app: App): Fields {
+  const members = launchedMembers(info)
+  const ports = portsOf(app, info.discovery?.ports ?? [])
+  const container = fieldsOf(members['container'])
+  const healthCheck = fieldsOf(members['health_check'])
+  return present({
+    ...members,
+    discovery: { ...fieldsOf(members['discovery']), ports: { ports: discoveryPorts(app, ports) } },
+    container: isHostMode(app) ? container : withNetworks(container ?? { type: 'MESOS' }, app, ports),
+    health_check: healthCheck && { ...healthCheck, ...checkTarget(app, ports) },
+  })
+}

@@ -1,0 +1,90 @@
+/** The compact form of a scheduler's repeated calls: the key `repeats` of the action `call` (docs/live.md). */
+import { isPlainObject } from '#base/json.ts'
+import { coded, type CodedError } from '../errors/coded.ts'
+
+type Plain = Readonly<Record<string, unknown>>
+
+/**
+ * One repetition: the milliseconds since the previous one, then one step for each offer. A step is the difference
+ * between the offer's number and the number of the offer named before it.
+ */
+export type Repeat = readonly number[]
+
+/** Maximum count of numbers in all `repeats` of a document. */
+export const MAX_REPEAT_NUMBERS = 1_000_000
+/** Maximum length of a repeated call as JSON, without its offer ids. Every repetition writes it to the trace. */
+const MAX_REPEATED_CALL = 1000
+
+const OFFER_ID = /^(.{0,100}-O)(0|[1-9]\d{0,8})$/
+
+interface CallPattern {
+  /** Equal for calls that differ only in the numbers of their offers. */
+  readonly key: string
+  /** Common start of the offer ids; empty if the call names no offer. */
+  readonly prefix: string
+  readonly offers: readonly number[]
+}
+
+/** Name of the call's own member: `decline` for a DECLINE. */
+const memberOf = (call: Plain): string => String(call['type']).toLowerCase()
+
+function withOfferIds(call: Plain, ids: unknown): Plain {
+  const member = memberOf(call)
+  return { ...call, [member]: { ...(call[member] as Plain), offer_ids: ids } }
+}
+
+function splitOfferId(id: unknown): RegExpExecArray | null {
+  const isId = isPlainObject(id) && Object.keys(id).length === 1 && typeof id['value'] === 'string'
+  return isId ? OFFER_ID.exec(id['value'] as string) : null
+}
+
+/** Splits a call into its constant part and the numbers of its offers. Null if it cannot be repeated. */
+export function patternOf(call: Plain): CallPattern | null {
+  const own = call[memberOf(call)]
+  const ids = isPlainObject(own) ? own['offer_ids'] : undefined
+  const parts = Array.isArray(ids) ? ids.map(splitOfferId) : []
+  const prefix = parts[0]?.[1] ?? ''
+  if (parts.some((part) => part?.[1] !== prefix)) return null
+  const key = JSON.stringify(prefix === '' ? call : withOfferIds(call, prefix))
+  return key.length > MAX_REPEATED_CALL ? null : { key, prefix, offers: parts.map((part) => Number(part?.[2])) }
+}
+
+interface Repeated {
+  readonly atMs: number
+  readonly call: Plain
+}
+
+/** The action itself and each repetition, as separate actions. */
+export function repetitions<A extends Repeated>(first: A, repeats: readonly Repeat[]): readonly A[] {
+  const { prefix = '', offers = [] } = patternOf(first.call) ?? {}
+  let { atMs } = first
+  let offer = offers.at(-1) ?? 0
+  const later = repeats.map(([afterMs = 0, ...steps]) => {
+    atMs += afterMs
+    const ids = steps.map((step) => ({ value: `${prefix}${(offer += step)}` }))
+    return { ...first, atMs, call: prefix === '' ? first.call : withOfferIds(first.call, ids) }
+  })
+  return [first, ...later]
+}
+
+/** Error in the `repeats` of a call, or null. Wrong types are reported by the shape of the action. */
+export function repeatsError(call: Plain, repeats: readonly unknown[]): CodedError | null {
+  const pattern = patternOf(call)
+  if (!pattern) return coded('notRepeatable', { max: MAX_REPEATED_CALL })
+  for (const [i, repeat] of repeats.entries()) {
+    if (!Array.isArray(repeat)) continue
+    if (repeat[0] < 1) return coded('repeatTooEarly', { entry: i })
+    if (pattern.prefix === '' && repeat.length > 1) return coded('repeatWithoutOffers', { entry: i })
+  }
+  return null
+}
+
+/** Count of the numbers in the `repeats` of some actions. */
+export function repeatNumbers(actions: readonly unknown[]): number {
+  let count = 0
+  for (const action of actions) {
+    const repeats = isPlainObject(action) ? action['repeats'] : undefined
+    if (Array.isArray(repeats)) for (const repeat of repeats) count += Array.isArray(repeat) ? repeat.length : 0
+  }
+  return count
+}
