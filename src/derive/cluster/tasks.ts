@@ -40,7 +40,8 @@ export interface TaskMarks {
 export function marksOf(moment: Moment, { id, owner }: Pick<TaskView, 'id' | 'owner'>): TaskMarks {
   const task = appPointOf(moment, owner)?.tasks.find((one) => one.id === id)
   if (!task) return { version: null, health: null }
-  const isReplacing = Boolean(stateOf(moment, `${owner.framework}/replace:${owner.app}`).state)
+  const { state } = stateOf(moment, `${owner.framework}/replace:${owner.app}`)
+  const isReplacing = state?.startsWith('replacing') === true
   const version = isReplacing ? (task.leaves ? 'old' : 'new') : null
   if (task.healthy === false) return { version, health: 'unhealthy' }
   if (task.lacks) return { version, health: task.lacks === 'health' ? 'unchecked' : 'notReady' }

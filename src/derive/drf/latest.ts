@@ -1,4 +1,5 @@
 /** Finds the offer that the DRF picture explains at a cursor. */
+import { RECORD } from '#model/trace/records.ts'
 import { sortersSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { roundAt } from './round.ts'
@@ -8,31 +9,48 @@ export interface LatestOffer {
   readonly allocation: number
   /** Indexes of the record's grants in the order of granting. */
   readonly grants: readonly number[]
-  /** Position in `grants` of the first grant to the framework that the cursor's message concerns. */
+  /** Position in `grants` of the first grant to the framework that the latest offer or answer concerns. */
   readonly turn: number
 }
 
 const MAX_LOOKBACK = 2000
+/** Further allocation runs may take place while an offer is on its way. */
+const MAX_RUNS_BACK = 6
+const OFFER_OR_ANSWER = /^(?:ResourceOffersMessage|OFFERS|ACCEPT|DECLINE)$/
 
-/** The latest allocation among competing frameworks at or before a record; null if there is none. */
-export function latestOffer(trace: TraceStore, ordinal: number): LatestOffer | null {
-  const series = trace.series.get(sortersSeries())
-  const allocation = series?.ordinals[trace.pointAt(series, ordinal)]
-  const round = allocation === undefined ? null : roundAt(trace, allocation)
-  if (!round || allocation === undefined) return null
+/** The newest offer or answer in the records after `from`: its framework and its `sent` record. */
+function lastExchange(trace: TraceStore, from: number, to: number): { framework: string; sent: number } | null {
+  for (let i = to; i > Math.max(from, to - MAX_LOOKBACK); i -= 1) {
+    const type = trace.type[i]
+    if (type !== RECORD.sent && type !== RECORD.delivered) continue
+    if (!OFFER_OR_ANSWER.test(trace.text(trace.name[i] as number))) continue
+    const peer = [trace.to[i], trace.from[i]].map((name) => trace.text(name ?? -1)).find((name) => name !== 'master')
+    const framework = (peer ?? '').replace(/^driver:/, '').replace(/~.*/, '')
+    return { framework, sent: type === RECORD.sent ? i : (trace.link[i] as number) }
+  }
+  return null
+}
+
+/** Null if the run granted nothing to the framework. */
+function offerIn(trace: TraceStore, allocation: number, framework: string | null): LatestOffer | null {
+  const round = roundAt(trace, allocation)
+  if (!round) return null
   const { turns } = round.sorters
   const grants = [...turns.keys()].sort((a, b) => (turns[a] as number) - (turns[b] as number))
-  const firstTurns = new Map<string, number>()
-  for (const [turn, index] of grants.entries()) {
-    const driver = `driver:${round.record.grants[index]?.framework}`
-    if (!firstTurns.has(driver)) firstTurns.set(driver, turn)
+  const turn = framework === null ? 0 : grants.findIndex((index) => round.record.grants[index]?.framework === framework)
+  return turn < 0 ? null : { allocation, grants, turn }
+}
+
+/** The latest offer among competing frameworks at or before a record; null if there is none. */
+export function latestOffer(trace: TraceStore, ordinal: number): LatestOffer | null {
+  const series = trace.series.get(sortersSeries())
+  const newest = series?.ordinals[trace.pointAt(series, ordinal)]
+  if (!series || newest === undefined) return null
+  const exchange = lastExchange(trace, newest, ordinal)
+  const last = exchange ? trace.pointAt(series, exchange.sent) : -1
+  for (let k = last; exchange && k >= Math.max(0, last - MAX_RUNS_BACK); k -= 1) {
+    const offer = offerIn(trace, series.ordinals[k] as number, exchange.framework)
+    if (offer) return offer
   }
-  const turnOf = (name: number | undefined): number | undefined =>
-    firstTurns.get(trace.text(name ?? -1).split('~')[0] ?? '')
-  for (let i = ordinal; i > Math.max(allocation, ordinal - MAX_LOOKBACK); i -= 1) {
-    const type = trace.typeOf(i)
-    const turn = type === 'sent' || type === 'delivered' ? (turnOf(trace.to[i]) ?? turnOf(trace.from[i])) : undefined
-    if (turn !== undefined) return { allocation, grants, turn }
-  }
-  return { allocation, grants, turn: 0 }
+  return offerIn(trace, newest, null)
 }

@@ -45,7 +45,7 @@ export default {
   'health.notReady': '未就绪',
   'version.old': '旧版',
   'version.new': '新版',
-  'note.offered': '斜线：向 {framework} 邀约 {amount}',
+  'note.offered': '正向 {framework} 邀约：{amount}',
   'note.declined': '{framework} 拒绝了它的邀约',
   'note.reserved': '虚线框：为角色 {role} 预留',
   'note.pulling': '正在拉取 {image}：已用 {time}',

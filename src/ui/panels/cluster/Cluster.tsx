@@ -82,6 +82,7 @@ export function Cluster(): ReactNode {
       </header>
       {stateOf(moment, 'master').state === '' ? <p data-trouble>{t('masterDown')}</p> : null}
       {agents.length === 0 ? <p>{t('noAgents')}</p> : null}
+      {agents.length >= TILES_FROM ? <p>{t('tiles.key')}</p> : null}
       <SceneView
         label={t('agents', { count: agents.length })}
         layout={(width) =>
@@ -91,7 +92,6 @@ export function Cluster(): ReactNode {
         }
         onSelect={onSelect}
       />
-      {agents.length >= TILES_FROM ? <p>{t('tiles.key')}</p> : null}
       <Legend model={model} />
     </section>
   )

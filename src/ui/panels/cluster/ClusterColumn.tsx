@@ -7,7 +7,10 @@ import { perform } from '../../acting/perform.ts'
 import { Button } from '../../widgets/Button.tsx'
 import { useApp, useBranch, useSession, useWords } from '../../widgets/context.ts'
 import { Icon } from '../../widgets/Icon.tsx'
+import { useRoom } from '../../widgets/media.ts'
+import { useHighlight } from '../../widgets/useHighlight.ts'
 import { AddFramework } from '../drf/AddFramework.tsx'
+import { AllControls } from '../drf/FrameworkControls.tsx'
 import { Order } from '../drf/Order.tsx'
 import { ShareChart } from '../drf/ShareChart.tsx'
 import styles from './cluster.module.css'
@@ -29,17 +32,23 @@ function AddAgent(): ReactNode {
 
 export function ClusterColumn(): ReactNode {
   const competes = useBranch(({ scenario }) => scenario.frameworks.length > 1)
+  const { task, agent } = useHighlight()
+  const isSelected = task !== null || agent !== null
+  // In a wide window the controls are in the list of frameworks on the left.
+  const hasControls = useRoom() !== 'desktop'
   const showsShares = useSession(({ settings }) => settings.panels.shares) ?? competes
   return (
     <div className={styles.column}>
       {showsShares ? <Order /> : null}
+      {hasControls && competes ? <AllControls /> : null}
       <Cluster />
+      {isSelected ? <Selected /> : null}
+      {showsShares ? <ShareChart /> : null}
       <div className={styles.actions}>
         <AddAgent />
         <AddFramework />
       </div>
-      <Selected />
-      {showsShares ? <ShareChart /> : null}
+      {isSelected ? null : <Selected />}
     </div>
   )
 }

@@ -9,7 +9,8 @@ import { group, type ScaleLinear, sum } from 'd3'
 import { frameworkName } from '../../widgets/names.ts'
 import { amountText, needText, ownerName, remarksOf, stateText } from './clusterText.ts'
 import type { ClusterModel, Style } from './model.ts'
-import { type Box, textWidth } from './scene.ts'
+import type { Box } from './scene.ts'
+import { textWidth } from './text.ts'
 
 export interface Bar {
   readonly key: string
@@ -24,6 +25,8 @@ export interface Bar {
 const LABELLED_HEIGHT = 20
 /** Narrower tasks of one owner are drawn as one block. */
 const MIN_BLOCK = 4
+/** Width of a bold text relative to a normal one. */
+const BOLD = 1.1
 const GAP = 1.5
 
 export function span(
@@ -40,7 +43,7 @@ export function fitting(
   texts: readonly string[],
   { width, height }: Pick<Box, 'width' | 'height'>,
 ): string | undefined {
-  return height < LABELLED_HEIGHT ? undefined : texts.find((text) => textWidth(text) * 1.05 + 4 <= width)
+  return height < LABELLED_HEIGHT ? undefined : texts.find((text) => textWidth(text) * BOLD + 4 <= width)
 }
 
 export function isDimmed({ highlight }: Style, owner: Owner): boolean {
@@ -110,7 +113,7 @@ function ownerBoxes(model: ClusterModel, style: Style, bar: Bar, tasks: readonly
     return taskBox(model, style, bar, task, next - task.amounts[bar.measure])
   })
   if (label === undefined || boxes.some((box) => box.label !== undefined)) return boxes
-  const width = textWidth(label) + 4
+  const width = textWidth(label) * BOLD + 4
   const middle = { x: whole.x + (whole.width - width) / 2, y: bar.y + bar.height / 2 - 8, width, height: 16 }
   return [...boxes, { ...all, ...middle, isOverlay: true }]
 }

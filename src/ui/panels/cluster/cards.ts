@@ -9,7 +9,8 @@ import { agentBar, type Bar, fitting, isDimmed, span, waitingKey } from './bars.
 import { amountsText, amountText, needText, ownerName } from './clusterText.ts'
 import { type ClusterModel, measuresOf, type Style } from './model.ts'
 import { isTrouble, notesOf } from './notes.ts'
-import { type Box, type Label, LINE, paragraph, type Scene, stack, textWidth, truncate } from './scene.ts'
+import { type Box, type Label, LINE, type Scene, stack } from './scene.ts'
+import { paragraph, textWidth, truncate } from './text.ts'
 
 export const PAD = 10
 const BAR_GAP = 3
@@ -100,7 +101,10 @@ export function card(model: ClusterModel, style: Style, scales: Scales, agent: A
 function waitingRows(style: Style, scales: Scales, { owner, count, need }: Waiting, top: number): Scene {
   const { words, width } = style
   const key = `waiting ${ownerKey(owner)}`
-  const title = count > 1 ? `${ownerName(owner)} × ${words.number(count)}` : ownerName(owner)
+  const counted = count > 1 ? `${ownerName(owner)} × ${words.number(count)}` : ownerName(owner)
+  // A batch framework's queue is the normal case, and gets one row.
+  const isBrief = owner.app === null
+  const title = isBrief ? `${counted} · ${amountText(words, 'mem', need.mem)}` : counted
   const name = words.t('waiting.described', { name: ownerName(owner), count, need: needText(words, need) })
   const labels: Label[] = []
   const block = (bar: Bar): Box[] => {
@@ -126,7 +130,7 @@ function waitingRows(style: Style, scales: Scales, { owner, count, need }: Waiti
       },
     ]
   }
-  const scene = stack(rows(style, scales, key, need, block), BAR_GAP, top)
+  const scene = stack(rows(style, scales, key, need, block).slice(0, isBrief ? 1 : undefined), BAR_GAP, top)
   return { ...scene, labels: [...scene.labels, ...labels] }
 }
 

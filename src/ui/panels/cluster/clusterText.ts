@@ -41,6 +41,12 @@ export function needText(words: ClusterWords, amounts: Amounts): string {
   )
 }
 
+/** The CPUs and the memory of an offer, if it has them. */
+export function offerText(words: ClusterWords, amounts: Amounts): string {
+  const main = (['cpus', 'mem'] as const).filter((measure) => amounts[measure] > 0)
+  return main.length > 0 ? amountsText(words, amounts, main) : needText(words, amounts)
+}
+
 export function ownerName({ framework, app }: Owner): string {
   return app ?? frameworkName(framework)
 }

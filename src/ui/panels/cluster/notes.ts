@@ -5,7 +5,7 @@ import { declinedBy } from '#derive/cluster/declines.ts'
 import { downloadOn } from '#derive/cluster/tasks.ts'
 import type { AgentRoom, Misfit } from '#model/questions.ts'
 import { frameworkName } from '../../widgets/names.ts'
-import { amountsText, amountText, type ClusterWords, ownerName } from './clusterText.ts'
+import { amountText, type ClusterWords, offerText, ownerName } from './clusterText.ts'
 import type { ClusterModel, Fit } from './model.ts'
 
 export interface Note {
@@ -79,7 +79,7 @@ export function notesOf(words: ClusterWords, model: ClusterModel, agent: AgentVi
   if (agent.status !== 'active') return [{ text: t(`status.${agent.status}.note`), isTrouble: isTrouble(agent.status) }]
   const fit = fitNote(words, model.fit, agent)
   const offers = agent.offeredTo.map(([framework, amounts]) =>
-    t('note.offered', { amount: amountsText(words, amounts, ['cpus', 'mem']), framework: frameworkName(framework) }),
+    t('note.offered', { amount: offerText(words, amounts), framework: frameworkName(framework) }),
   )
   const download = downloadText(words, model, agent)
   const isQuiet = offers.length === 0 && download === null && !fit?.isTrouble

@@ -2,7 +2,8 @@
 import type { Launch } from '#derive/cluster/launch.ts'
 import { greatest, max, scaleLinear } from 'd3'
 import type { Style } from './model.ts'
-import { type Box, type Scene, stack, textWidth } from './scene.ts'
+import { type Box, type Scene, stack } from './scene.ts'
+import { textWidth } from './text.ts'
 
 const ROW = 14
 const TIME_WIDTH = 52

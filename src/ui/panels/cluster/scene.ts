@@ -68,34 +68,3 @@ export function stack(parts: readonly ((top: number) => Scene)[], gap: number, t
   const height = Math.max(0, y - gap - top)
   return { height, boxes: scenes.flatMap(({ boxes }) => boxes), labels: scenes.flatMap(({ labels }) => labels) }
 }
-
-/** Estimated width of a text of 12 px. Measuring it would force a layout for each block. */
-export function textWidth(text: string): number {
-  let width = 0
-  for (const char of text)
-    width += char > '\u2e7f' ? 12 : /[ilt.,:/' ]/.test(char) ? 3.8 : /[A-Zmw%]/.test(char) ? 9 : 6.8
-  return width
-}
-
-/** Shortens a text in its middle, because names differ at either end. */
-export function truncate(text: string, width: number): string {
-  let short = text
-  for (let kept = text.length - 1; kept > 1 && textWidth(short) > width; kept -= 1)
-    short = `${text.slice(0, Math.floor(kept / 2))}…${text.slice(-Math.ceil(kept / 2))}`
-  return short
-}
-
-/** A paragraph, broken at spaces and between Chinese characters. */
-export function paragraph(label: Omit<Label, 'y'>, width: number, top: number): Scene {
-  const lines = ['']
-  for (const word of label.text.match(/[\u2e80-\uffff][，。、；：）]?\s*|[^\s\u2e80-\uffff]+\s*/g) ?? []) {
-    const last = lines.at(-1) ?? ''
-    if (last !== '' && textWidth(last + word.trimEnd()) > width) lines.push(word)
-    else lines[lines.length - 1] = last + word
-  }
-  const labels = lines.map((line, n) => {
-    const text = textWidth(line.trimEnd()) > width ? truncate(line, width) : line
-    return { ...label, key: `${label.key} ${n}`, y: top + LINE * (n + 0.5), text }
-  })
-  return { height: LINE * lines.length, boxes: [], labels }
-}

@@ -7,7 +7,8 @@ import { agentSummary } from './cards.ts'
 import { amountText } from './clusterText.ts'
 import type { ClusterModel, Style } from './model.ts'
 import { isTrouble } from './notes.ts'
-import { type Box, type Label, type Scene, stack, textWidth, truncate } from './scene.ts'
+import { type Box, type Label, type Scene, stack } from './scene.ts'
+import { textWidth, truncate } from './text.ts'
 
 const MAX_ROWS = 4
 const HEIGHT = 24

@@ -10,7 +10,8 @@ import { agentSummary, card, PAD, scalesOf, waitingScene } from './cards.ts'
 import { amountsText, ownerName } from './clusterText.ts'
 import { type ClusterModel, GROUPS_FROM, type Style } from './model.ts'
 import { isTrouble } from './notes.ts'
-import { type Box, type Label, paragraph, type Rect, type Scene, stack, textWidth, truncate } from './scene.ts'
+import { type Box, type Label, type Rect, type Scene, stack } from './scene.ts'
+import { paragraph, truncate } from './text.ts'
 
 const MEASURES = ['cpus', 'mem'] as const
 /** Up to this number of tiles, each has its agent's name. */
@@ -56,13 +57,18 @@ function tile(model: ClusterModel, style: Style, agent: AgentView, rect: Rect): 
     { key, ...rect, look: 'card', color, isTrouble: trouble },
     { key, ...rect, look: 'area', name, tip: name, target: { kind: 'agent', agent: agent.id }, isSelected },
   ]
-  const text = truncate(agent.status === 'active' ? title : words.t(`status.${agent.status}`), rect.width - 2 * inset)
-  const label: Label = { key, x: rect.x + inset, y: rect.y + 11, text, tone: trouble ? 'trouble' : undefined }
-  return { height: rect.height, boxes: [...boxes, ...bars], labels: isNamed ? [label] : [] }
+  const line = (suffix: string, y: number, text: string): Label => {
+    const tone = trouble ? 'trouble' : undefined
+    return { key: key + suffix, x: rect.x + inset, y: rect.y + y, text: truncate(text, rect.width - 2 * inset), tone }
+  }
+  if (!isNamed) return { height: rect.height, boxes: [...boxes, ...bars], labels: [] }
+  if (agent.status === 'active')
+    return { height: rect.height, boxes: [...boxes, ...bars], labels: [line('', 11, title)] }
+  return { height: rect.height, boxes, labels: [line('', 11, title), line(' status', 29, agentSummary(style, agent))] }
 }
 
 export function tileGrid(model: ClusterModel, style: Style, agents: readonly AgentView[], top: number): Scene {
-  const [width, height] = agents.length <= MAX_NAMED ? [74, 44] : [34, 24]
+  const [width, height] = agents.length <= MAX_NAMED ? [66, 44] : [34, 24]
   const columns = Math.max(1, Math.floor(style.width / width))
   const x = scaleBand(range(columns), [0, style.width + GAP])
   const tiles = agents.map((agent, n) => {
@@ -92,16 +98,16 @@ function groupCard(model: ClusterModel, style: Style, one: AgentGroup, isOpen: b
   const note = owner && count > 0 ? words.t('group.tasks', { count, name: ownerName(owner) }) : free
   const bars = MEASURES.flatMap((measure, n) => {
     const scale = scaleLinear([0, one.total[measure] || 1], [PAD, width - PAD]).clamp(true)
-    const bar = { key: `${key} ${measure}`, measure, scale, y: top + 26 + n * 15, height: n === 0 ? 12 : 7 }
+    const bar = { key: `${key} ${measure}`, measure, scale, y: top + 42 + n * 15, height: n === 0 ? 12 : 7 }
     return summedBar(style, bar, one).map((box) => ({ ...box, isOverlay: true }))
   })
-  const rect = { key, x: 0, y: top, width, height: 70 }
+  const rect = { key, x: 0, y: top, width, height: 86 }
   const name = `${title}${words.colon}${size}; ${note}`
   const color = owner && count > 0 ? { color: style.color(owner) } : {}
   const labels: Label[] = [
-    { key, x: PAD, y: top + 14, text: truncate(title, (width - 2 * PAD) / 1.15), tone: 'title' },
-    { key: `${key} note`, x: PAD, y: top + 59, text: truncate(note, width - 3 * PAD - textWidth(size)), ...color },
-    { key: `${key} size`, x: width - PAD, y: top + 59, text: size, anchor: 'end' },
+    { key, x: PAD, y: top + 14, text: truncate(title, (width - 2 * PAD) / 1.2), tone: 'title' },
+    { key: `${key} note`, x: PAD, y: top + 75, text: truncate(note, width - 2 * PAD), ...color },
+    { key: `${key} size`, x: PAD, y: top + 30, text: size },
   ]
   const frame: Box[] = [
     { ...rect, look: 'card', ...color, isTrouble: isTrouble(one.status) },

@@ -114,3 +114,21 @@ export function FrameworkControls({ spec }: { readonly spec: FrameworkSpec }): R
     </fieldset>
   )
 }
+
+const MAX_LISTED = 8
+
+/** The controls of the frameworks, for a sheet, where their list is in another tab. */
+export function AllControls(): ReactNode {
+  const { t } = useDrfWords()
+  const frameworks = useBranch(({ scenario }) => scenario.frameworks)
+  return (
+    <div className={styles.all}>
+      {frameworks.slice(0, MAX_LISTED).map((spec, n, all) => (
+        <details key={spec.id} name="framework-controls" open={n === all.length - 1}>
+          <summary>{t('set.title', { name: frameworkName(spec.id) })}</summary>
+          <FrameworkControls spec={spec} />
+        </details>
+      ))}
+    </div>
+  )
+}

@@ -67,7 +67,13 @@ export function Order(): ReactNode {
             ? t('order.at', { s: words.number((moment.trace.at[latest.allocation] ?? 0) / 1000, 1) })
             : t('order.title')}
         </h2>
-        <p>{t('order.rule')}</p>
+        <p>
+          {t(
+            order?.entries.some(({ levels }) => levels.some(({ weight }) => weight !== 1))
+              ? 'order.weighted'
+              : 'order.rule',
+          )}
+        </p>
       </header>
       {latest && order ? (
         <>

@@ -3,7 +3,7 @@ import type { ShareHistory } from '#derive/drf/history.ts'
 import { axisBottom, axisLeft, curveStepAfter, line, max, min, scaleLinear, select } from 'd3'
 import { frameworkName } from '../../widgets/names.ts'
 import type { OwnerColor } from '../../widgets/useOwnerColor.ts'
-import { textWidth, truncate } from '../cluster/scene.ts'
+import { textWidth, truncate } from '../cluster/text.ts'
 import { type DrfWords, percent } from './drfText.ts'
 
 export const CHART_HEIGHT = 140

@@ -5,7 +5,7 @@ import type { FeatureWords } from '#content/locales/words.ts'
 import { parseAmounts } from '#derive/cluster/amounts.ts'
 import { compare, type Contender, type GrantOrder, type Place } from '#derive/drf/order.ts'
 import { agentName, frameworkName } from '../../widgets/names.ts'
-import { amountsText, isMeasure } from '../cluster/clusterText.ts'
+import { isMeasure, offerText } from '../cluster/clusterText.ts'
 
 export type DrfWords = FeatureWords<typeof CLUSTER_TEXTS.en> & FeatureWords<typeof DRF_TEXTS.en>
 
@@ -58,7 +58,7 @@ function comparisonText(words: DrfWords, order: GrantOrder, winner: Place, next:
 export function verdictOf(words: DrfWords, order: GrantOrder): readonly [headline: string, reason: string] {
   const { t } = words
   const { grant, entries, winner } = order
-  const amount = amountsText(words, parseAmounts(grant.resources), ['cpus', 'mem'])
+  const amount = offerText(words, parseAmounts(grant.resources))
   const headline = t('gets', {
     framework: frameworkName(grant.framework),
     amount,

@@ -7,7 +7,8 @@ import { frameworkName } from '../../widgets/names.ts'
 import type { OwnerColor } from '../../widgets/useOwnerColor.ts'
 import { PAD } from '../cluster/cards.ts'
 import { amountText, isMeasure } from '../cluster/clusterText.ts'
-import { type Box, type Label, paragraph, type Scene, stack, textWidth, truncate } from '../cluster/scene.ts'
+import { type Box, type Label, type Scene, stack } from '../cluster/scene.ts'
+import { paragraph, textWidth, truncate } from '../cluster/text.ts'
 import { type DrfWords, percent, resourceName, skipText, weightedText } from './drfText.ts'
 
 export interface OrderView {
@@ -24,7 +25,7 @@ export interface OrderView {
 const MAX_AHEAD = 3
 const MAX_CARDS = 5
 const LEFT = 64
-const FIGURES = 126
+const FIGURES = 122
 const BAR = 14
 
 function offeredOf({ offered }: OrderView, place: Place, { resource, held, granted }: Amount): number {
@@ -105,7 +106,8 @@ function linesOf(view: OrderView, place: Place): string[] {
   const dominant =
     place.dominant === null ? t('holdsNothing') : t('dominant', { resource: resourceName(words, place.dominant) })
   return [
-    hasOffers ? `${dominant} · ${t('hatched')}` : dominant,
+    dominant,
+    ...(hasOffers ? [t('hatched')] : []),
     ...roles.map((role) =>
       t(role.weight === 1 ? 'roleShare' : 'roleWeight', {
         role: role.name,
@@ -144,13 +146,16 @@ function placeCard(view: OrderView, place: Place, index: number, top: number): S
   const body = stack([...rows, (y) => stack(texts, 0, y)], 4, top + 30)
   const rect = { key, x: 0, y: top, width, height: 30 + body.height + 6 }
   const title = `${index + 1}. ${frameworkName(place.framework)}`
-  const share = percent(words, place.share)
+  // The figure that decides: divided by the weight if the framework has its role to itself.
+  const isAlone =
+    place.levels.length === 2 && order.entries.every((other) => other === place || other.role !== place.role)
+  const share = percent(words, isAlone ? place.share / place.weight : place.share)
   const badge = isWinner ? words.t('winner') : ''
   const parts = shown.map((amount) => `${resourceName(words, amount.resource)} ${partText(words, amount)}`)
   const name = `${title}${words.colon}${[share, badge, ...parts, ...lines].filter(Boolean).join('; ')}`
   const badgeEnd = width - PAD - textWidth(share) * 1.3 - 8
   const head: Label[] = [
-    { key, x: PAD, y: top + 16, text: truncate(title, (badgeEnd - textWidth(badge) - 2 * PAD) / 1.15), tone: 'title' },
+    { key, x: PAD, y: top + 16, text: truncate(title, (badgeEnd - textWidth(badge) - 2 * PAD) / 1.2), tone: 'title' },
     { key: `${key} badge`, x: badgeEnd, y: top + 16, text: badge, anchor: 'end', color },
     { key: `${key} share`, x: width - PAD, y: top + 16, text: share, anchor: 'end', tone: 'figure', color },
   ]
