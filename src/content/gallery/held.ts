@@ -4,17 +4,17 @@ import { type Incident, incident } from './incident.ts'
 
 const HELD = incident({
   id: 'hoarded-offers',
-  title: { en: 'A framework sits on its offers', zh: '框架抱着邀约不放' },
+  title: { en: 'A framework hoards its offers', zh: '框架占着邀约不放' },
   story: {
-    en: 'A scheduler kept one and the same offer for more than ten minutes. Nothing ran on it, and another framework that needed that agent waited.',
+    en: 'A scheduler held the same offer for more than ten minutes. Nothing ran on it, and another framework that needed that agent had to wait.',
     zh: '某个调度器把同一份邀约留了十多分钟。这些资源上没有运行任何任务，而另一个需要该代理节点的框架一直在等。',
   },
   look: {
-    en: 'From 5 s on Marathon wants offers, and none comes: every resource stands in an offer that nobody answers. Offered counts like used, and Mesos takes nothing back by default.',
+    en: 'From 5 s on, Marathon wants offers and gets none: every resource is tied up in an unanswered offer. Offered resources count as used, and by default Mesos never rescinds them.',
     zh: '从第 5 秒起 Marathon 需要邀约，却一份也没有：所有资源都在无人回应的邀约里。邀约中的资源与已用资源同样计算，而 Mesos 默认不会收回。',
   },
   cureText: {
-    en: 'An offer timeout of 10 s on the master: the offers are rescinded and Marathon gets its turn. It mends, it does not heal: the hoarder should decline and suppress.',
+    en: 'Set a 10 s offer timeout on the master: the offers are rescinded and Marathon gets its turn. This is only a workaround; the hoarder should decline and suppress offers.',
     zh: '在管理节点上设置 10 秒的邀约超时：邀约被撤回，轮到 Marathon。这只是缓解：囤积者本应拒绝并暂停接收邀约。',
   },
   sources: ['mesos/storm#132 (2016-04-19)', 'mesos/storm#50 (2015-06-24)', 'mesos/elasticsearch#575 (2016-07-19)'],
@@ -39,15 +39,15 @@ const BLOCKED = incident({
   id: 'blocked-callback',
   title: { en: 'The callback that did not return', zh: '没有返回的回调' },
   story: {
-    en: 'Seven of sixteen cpus and nearly all memory stood as “offered”, and nobody else could start anything, while one scheduler was busy with its own build.',
+    en: 'Seven of 16 CPUs and nearly all memory showed as “offered”, and nobody else could launch anything, while one scheduler was busy with its own build.',
     zh: '十六个 CPU 中有七个、几乎全部内存都显示为“已邀约”，别人什么也启动不了，而某个调度器正忙于自己的构建。',
   },
   look: {
-    en: 'The DECLINE hangs for 55 s. Callbacks and driver calls are one actor: what the scheduler says during a callback leaves when it ends. Until then the master counts the offer as given.',
-    zh: 'DECLINE 过了 55 秒才发出。回调与驱动调用属于同一个 actor：回调期间说的话要等回调结束才发出。在此之前，管理节点认为邀约已在对方手中。',
+    en: 'The DECLINE is stuck for 55 s. Callbacks and driver calls share one actor, so a call made during a callback is only sent when the callback returns. Until then the master counts the offer as outstanding.',
+    zh: 'DECLINE 过了 55 秒才发出。回调与驱动调用属于同一个 actor：回调期间发起的调用要等回调返回后才发出。在此之前，管理节点认为邀约已在对方手中。',
   },
   cureText: {
-    en: 'A callback that returns at once: the decline arrives, and the other framework is offered the rest with the next batches, at about 6 s.',
+    en: 'Return from the callback immediately: the decline arrives, and the other framework is offered the rest in the next allocation runs, at about 6 s.',
     zh: '让回调立即返回：拒绝及时到达，另一个框架约在第 6 秒得到剩余资源。',
   },
   sources: ['mesos/mesos-distcc#3 (2016-08-31)'],
@@ -74,18 +74,18 @@ const BLOCKED = incident({
 
 const ENDLESS = incident({
   id: 'endless-no',
-  title: { en: 'The endless no', zh: '没完没了的拒绝' },
+  title: { en: 'Endless declines', zh: '没完没了的拒绝' },
   story: {
-    en: 'On an idle cluster the logs fill without end: the master sends offers, two frameworks decline them, again and again. Is this right?',
+    en: 'On an idle cluster the logs keep growing: the master sends offers and two frameworks decline them, over and over. Is this normal?',
     zh: '空闲的集群上日志不停增长：管理节点发出邀约，两个框架一再拒绝。这正常吗？',
   },
   look: {
-    en: 'A rhythm of six seconds for each framework and agent. A decline is a filter of 5 s, not a goodbye; its end triggers nothing, so the agent comes back with the next batch after it.',
-    zh: '每个框架与代理节点都以六秒为节奏。拒绝只是 5 秒的过滤器，不是告别；它结束时不触发任何事，代理节点要到下一批才回来。',
+    en: 'The cycle takes six seconds per framework and agent. A decline only sets a 5 s filter. Its expiry triggers nothing, so the agent is offered again in the next allocation run after it.',
+    zh: '对每个框架和代理节点，这个循环每六秒重复一次。拒绝只会设置 5 秒的过滤器；过滤器到期不会触发分配，该节点要到下一轮分配才会再次被提供。',
   },
   cureText: {
-    en: 'Decline for 120 s: each framework says no once per agent, then there is silence.',
-    zh: '拒绝 120 秒：每个框架对每个代理节点只说一次“不”，随后安静。',
+    en: 'Decline for 120 s: each framework declines once per agent, and then the logs go quiet.',
+    zh: '拒绝 120 秒：每个框架对每个代理节点只拒绝一次，日志随即安静下来。',
   },
   sources: ['d2iq-archive/marathon#1917 (2015-08-03)', 'mesos/chronos#509 (2015-08-06)'],
   document: {
@@ -106,18 +106,18 @@ const ENDLESS = incident({
 
 const HUNGRY = incident({
   id: 'many-idle-one-hungry',
-  title: { en: 'Many idle, one hungry', zh: '众人皆闲，一人挨饿' },
+  title: { en: 'Idle frameworks starve a busy one', zh: '空闲的框架饿死了繁忙的框架' },
   story: {
-    en: 'With hundreds of small frameworks the one that did the work had the largest share, and got no offers any more.',
+    en: 'With hundreds of small frameworks, the one doing the work had the largest share and stopped getting offers.',
     zh: '有数百个小框架时，真正干活的那个份额最大，于是再也收不到邀约。',
   },
   look: {
-    en: 'Each run of the allocator gives the agent to the framework with the smallest share. The idle ones have none, decline at once and are back in six seconds: the builder with its share of 0.5 is never reached, though 4 CPUs lie idle.',
+    en: 'Each allocation run gives the agent to the framework with the lowest share. The idle ones have a share of zero, decline immediately and are back in six seconds. The builder, with a share of 0.5, is never reached, although 4 CPUs are idle.',
     zh: '分配器每次都把代理节点给份额最小的框架。空闲框架份额为零，立刻拒绝，六秒后又回来：份额 0.5 的 builder 永远轮不到，尽管还有 4 个 CPU 空闲。',
   },
   cureText: {
-    en: 'The idle ones decline for 120 s: after at most twelve batches all of them are filtered, and the builder is offered what it needs.',
-    zh: '空闲框架拒绝 120 秒：最多十二批之后它们都被过滤，builder 得到所需的邀约。',
+    en: 'Have the idle frameworks decline for 120 s: after at most twelve allocation runs all of them are filtered, and the builder is offered what it needs.',
+    zh: '空闲框架拒绝 120 秒：最多十二轮分配之后它们都被过滤，builder 得到所需的邀约。',
   },
   sources: ['d2iq-archive/marathon#1931 (2015-08-04)', 'apache/spark#10924 and #8639 (2015-09, 2016-05)'],
   document: {

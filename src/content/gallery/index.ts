@@ -14,8 +14,8 @@ export interface IncidentGroup {
 
 export const INCIDENT_GROUPS: readonly IncidentGroup[] = [
   { asks: { en: 'Why does no offer come?', zh: '为什么收不到邀约？' }, incidents: HELD_INCIDENTS },
-  { asks: { en: 'Why is every offer refused?', zh: '为什么每份邀约都被拒绝？' }, incidents: REFUSED_INCIDENTS },
-  { asks: { en: 'What does Marathon not show?', zh: 'Marathon 没有显示什么？' }, incidents: HIDDEN_INCIDENTS },
+  { asks: { en: 'Why is every offer declined?', zh: '为什么每份邀约都被拒绝？' }, incidents: REFUSED_INCIDENTS },
+  { asks: { en: 'What doesn’t Marathon show?', zh: 'Marathon 没有显示什么？' }, incidents: HIDDEN_INCIDENTS },
   { asks: { en: 'Why did it end?', zh: '任务为什么结束了？' }, incidents: LOST_INCIDENTS },
   { asks: { en: 'Why does it start so late?', zh: '为什么启动得这么晚？' }, incidents: LATE_INCIDENTS },
 ]

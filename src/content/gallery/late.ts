@@ -4,17 +4,17 @@ import { type Incident, incident } from './incident.ts'
 
 const EARLY_REVIVE = incident({
   id: 'early-revive',
-  title: { en: 'The revive came too early', zh: '恢复来得太早' },
+  title: { en: 'The revive came too early', zh: 'REVIVE 来得太早' },
   story: {
-    en: 'Now and then an app did not start for two minutes, though its scheduler had revived its offers at once. Revive and decline had been handled in the other order than they were meant.',
-    zh: '偶尔有应用两分钟都不启动，尽管调度器马上恢复了邀约。恢复与拒绝的处理次序与本意相反。',
+    en: 'Occasionally an app did not start for two minutes, although its scheduler had revived offers immediately. The revive and a decline had been processed in the wrong order.',
+    zh: '偶尔有应用两分钟都不启动，尽管调度器马上恢复了邀约。REVIVE 和 DECLINE 的处理顺序颠倒了。',
   },
   look: {
-    en: 'REVIVE arrives at 3 s and drops the filters that exist: none. The DECLINE that was on its way all the time arrives at 4 s and sets a fresh one for 120 s, and nobody revives again: the task starts at about 125 s.',
+    en: 'REVIVE arrives at 3 s and clears all filters, but there are none yet. The DECLINE, still in flight, arrives at 4 s and sets a new 120 s filter. Nothing revives again, so the task starts at about 125 s.',
     zh: 'REVIVE 在第 3 秒到达，清除已有的过滤器：一个也没有。一直在路上的 DECLINE 第 4 秒才到，又设下 120 秒的过滤器，而再没有人恢复：任务约在第 125 秒才启动。',
   },
   cureText: {
-    en: 'Revive once more some seconds later, as Marathon does: the filter goes, and the task starts at about 8 s.',
+    en: 'Revive again a few seconds later, as Marathon does: the filter is cleared, and the task starts at about 8 s.',
     zh: '几秒后再恢复一次，Marathon 正是这样做的：过滤器消失，任务约在第 8 秒启动。',
   },
   sources: [
@@ -44,18 +44,18 @@ const EARLY_REVIVE = incident({
 
 const LONG_BACKOFF = incident({
   id: 'long-backoff',
-  title: { en: 'Punished for an hour', zh: '被罚一小时' },
+  title: { en: 'An hour of backoff', zh: '长达一小时的退避' },
   story: {
-    en: 'What made an app fail was repaired, but the app was still held back: its next launch stood nearly an hour away.',
+    en: 'The cause of an app’s failures was fixed, but the app was still held back: its next launch was nearly an hour away.',
     zh: '让应用失败的原因已经修好，应用却仍被推迟：下一次启动还在将近一小时之后。',
   },
   look: {
-    en: 'The launches drift apart: 10, 20, 40, 80 s after each failure, up to maxLaunchDelaySeconds, then 3600 and today 300 by default. The delay belongs to the app and its version, not to the cause: time alone ends it.',
-    zh: '每次失败后启动间隔加倍：10、20、40、80 秒，直到 maxLaunchDelaySeconds，当时默认 3600，如今 300。推迟属于应用及其版本，与原因无关：只有时间能让它结束。',
+    en: 'The delay doubles with each failure: 10, 20, 40, 80 s, up to maxLaunchDelaySeconds (3600 by default at the time, 300 today). The delay is tied to the app and its version, not to the cause, so fixing the cause does not reset it.',
+    zh: '每次失败后启动间隔加倍：10、20、40、80 秒，直到 maxLaunchDelaySeconds，当时默认 3600，如今 300。退避延迟绑定在应用及其版本上，修复故障原因并不会重置它。',
   },
   cureText: {
     en: 'Reset the delay at 100 s (DELETE /v2/queue/{id}/delay): the next launch comes within seconds instead of at 165 s.',
-    zh: '第 100 秒重置推迟（DELETE /v2/queue/{id}/delay）：几秒内就再次启动，而不是等到第 165 秒。',
+    zh: '第 100 秒重置退避延迟（DELETE /v2/queue/{id}/delay）：几秒内就再次启动，而不是等到第 165 秒。',
   },
   sources: ['d2iq-archive/marathon#1681 (2015-06-17)', 'd2iq-archive/marathon#1456 (2015-05-04)'],
   document: {

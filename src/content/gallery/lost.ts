@@ -6,15 +6,15 @@ const PULL = incident({
   id: 'one-minute-pull',
   title: { en: 'One minute to pull an image', zh: '一分钟拉镜像' },
   story: {
-    en: 'An image must be pulled by hand first, or the task fails. The second try works: the layers are there by then.',
-    zh: '必须先手动拉取镜像，否则任务失败。第二次就成功了：那时各层已经在了。',
+    en: 'An image must be pulled by hand first, or the task fails. The second attempt works, because the layers are cached by then.',
+    zh: '必须先手动拉取镜像，否则任务失败。第二次就成功了：那时镜像层已有缓存。',
   },
   look: {
-    en: 'A minute of nothing on the scheduler’s lane, then a timer of the agent fires: the executor did not register in time, for the image was still on its way. The agent, not the executor, reports TASK_FAILED. Marathon tries again, and by then the image is there.',
+    en: 'Nothing happens on the scheduler’s lane for a minute, then a timer fires on the agent: the executor did not register in time, because the image was still downloading. The agent, not the executor, reports TASK_FAILED. Marathon retries, and by then the image is there.',
     zh: '调度器的泳道上一分钟毫无动静，然后代理节点的定时器触发：镜像还在路上，执行器没有及时注册。报告 TASK_FAILED 的是代理节点而不是执行器。Marathon 再试一次，那时镜像已经在了。',
   },
   cureText: {
-    en: 'An executor registration timeout of ten minutes on the agent: the first try succeeds.',
+    en: 'Set the agent’s executor registration timeout to ten minutes: the first attempt succeeds.',
     zh: '在代理节点上把执行器注册超时设为十分钟：第一次就成功。',
   },
   sources: ['d2iq-archive/marathon#1161 (2015-02-09)', 'mantl/mantl#29 (2015-02-17)', 'dcos/dcos#1801 (2017-08-07)'],
@@ -39,17 +39,17 @@ const PULL = incident({
 
 const FAILOVER = incident({
   id: 'zero-seconds',
-  title: { en: 'Zero seconds to come back', zh: '故障转移时限为 0 秒' },
+  title: { en: 'A failover timeout of zero', zh: '故障转移时限为 0 秒' },
   story: {
     en: 'The scheduler restarts, or the network hiccups, and all its containers are gone. The new process is told that its framework was removed.',
     zh: '调度器重启，或网络抖动一下，它的所有容器就都没了。新进程被告知它的框架已被移除。',
   },
   look: {
-    en: 'The failover timer is due at its own instant: the default is 0. Every agent is told to shut the framework down, and no status update tells anybody.',
+    en: 'The failover timeout defaults to 0, so it expires immediately. Every agent is told to shut down the framework, and no status update reports it.',
     zh: '故障转移定时器在同一瞬间到期：默认值是 0。所有代理节点被要求关闭该框架，没有任何状态更新通知任何人。',
   },
   cureText: {
-    en: 'A failover timeout of a week, as Marathon sets it: the tasks live on, and the framework comes back to them.',
+    en: 'Set a one-week failover timeout, as Marathon does: the tasks keep running, and the framework reconnects to them.',
     zh: '像 Marathon 那样设为一周：任务继续运行，框架回来后接管它们。',
   },
   sources: [
@@ -81,17 +81,17 @@ const FAILOVER = incident({
 
 const TWINS = incident({
   id: 'two-of-the-same',
-  title: { en: 'Two of the same after a partition', zh: '网络恢复后多出一个相同的任务' },
+  title: { en: 'A duplicate task after a partition', zh: '网络恢复后多出一个相同的任务' },
   story: {
-    en: 'A job is reported lost and issued again. When the network returns the old one is still running, and two write the same output.',
+    en: 'A job is reported lost and relaunched. When the network recovers, the old one is still running, and both write the same output.',
     zh: '一个作业被报告丢失并重新提交。网络恢复后旧的仍在运行，两个作业写同一份输出。',
   },
   look: {
-    en: 'TASK_LOST at about 90 s, made by the master from missed pings, with the process alive beside it. Lost means unknown. After healing the same task is reported running again.',
+    en: 'At about 90 s the master reports TASK_LOST because of missed pings, while the process is still alive. Lost means unknown. After the partition heals, the same task is reported as running again.',
     zh: '约第 90 秒的 TASK_LOST 由管理节点根据错过的 ping 产生，而进程仍然活着。“丢失”意味着“不知道”。网络恢复后同一任务又被报告为运行中。',
   },
   cureText: {
-    en: 'Once the old one is seen again, it is killed: one is left.',
+    en: 'Kill the old task as soon as it reappears: only one is left.',
     zh: '一旦再次看到旧任务就结束它：只剩一个。',
   },
   sources: [
@@ -126,17 +126,17 @@ const TWINS = incident({
 
 const WATCHMAN = incident({
   id: 'sick-watchman',
-  title: { en: 'The watchman was the sick one', zh: '出问题的是检查方' },
+  title: { en: 'The health checker was overloaded', zh: '出问题的是检查方' },
   story: {
-    en: 'The host of Marathon was overloaded. The health checks of many apps failed together, and a minute of it could kill every instance.',
+    en: 'Marathon’s host was overloaded. The health checks of many apps failed at once, and one minute of that could kill every instance.',
     zh: 'Marathon 所在的主机过载。许多应用的健康检查一起失败，一分钟就足以结束所有实例。',
   },
   look: {
-    en: 'From 60 s on the checks cannot get through, while every process is well. Failures that are counted in one place kill in many: a check measures the path and the target together.',
-    zh: '从第 60 秒起检查无法到达，而所有进程都健康。在一处计数的失败会在多处结束实例：检查同时度量路径与目标。',
+    en: 'From 60 s on the checks cannot get through, although every process is healthy. A problem in one place kills instances everywhere, because a check tests the network path as well as the target.',
+    zh: '从第 60 秒起检查无法到达，而所有进程都健康。一处的问题会导致各处的实例被终止，因为检查的结果同时取决于网络路径和目标进程。',
   },
   cureText: {
-    en: 'Ten failures in a row instead of three: the checks outlast the 40 s.',
+    en: 'Allow ten consecutive failures instead of three: the instances survive the 40 s outage.',
     zh: '把连续失败次数从三次改为十次：检查撑过这 40 秒。',
   },
   sources: ['d2iq-archive/marathon#3317 (2016-02-23)', 'd2iq-archive/marathon#430 (2014-08-05)'],

@@ -6,16 +6,16 @@ const HALF_FREE = incident({
   id: 'half-the-cluster-free',
   title: { en: 'Waiting with half the cluster free', zh: '集群空了一半还在等' },
   story: {
-    en: 'The app sits in Waiting, nothing says why, and the cluster has enough of everything.',
+    en: 'The app is stuck in Waiting with no explanation, although the cluster has enough of everything.',
     zh: '应用一直处于 Waiting，没有任何解释，而集群的资源看起来都够。',
   },
   look: {
-    en: 'Three cpus are free, one on each agent; the app needs two on one. Offers are tested one by one, sums over agents do not count. Each refusal is a decline of 120 s, then silence.',
-    zh: '三个代理节点各空一个 CPU，而应用要在一个代理节点上用两个。邀约逐个检查，跨代理节点的总和不算数。每次拒绝是 120 秒的过滤，然后一片寂静。',
+    en: 'Three CPUs are free, one on each agent, but the app needs two on one agent. Offers are checked one by one; totals across agents do not count. Each offer is declined for 120 s, and then nothing happens.',
+    zh: '三个代理节点各空一个 CPU，而应用要在一个代理节点上用两个。邀约逐个检查，跨代理节点的总和不算数。每次拒绝都会设置 120 秒的过滤器，之后便不再有邀约。',
   },
   cureText: {
-    en: 'Ask for what one agent has: with 1 CPU it launches on the first offer.',
-    zh: '只要求一个代理节点拥有的资源：1 个 CPU 时在第一份邀约上就启动。',
+    en: 'Request no more than one agent has: with 1 CPU the app launches on the first offer.',
+    zh: '申请量不超过单个代理节点的空闲资源：1 个 CPU 时在第一份邀约上就启动。',
   },
   sources: [
     'd2iq-archive/marathon#1090 (2015-01-23)',
@@ -45,17 +45,17 @@ const HALF_FREE = incident({
 
 const SPREAD = incident({
   id: 'impossible-spread',
-  title: { en: 'Spread that cannot be', zh: '无法实现的分散' },
+  title: { en: 'A spread that cannot be satisfied', zh: '无法满足的分散约束' },
   story: {
-    en: 'An app that is spread over racks stalls while a big agent is empty, because a nearly full small one still sends offers.',
+    en: 'An app that is spread across racks stalls while a large agent has plenty of room, because a nearly full small one still sends offers.',
     zh: '按机架分散的应用停住了，而一个大代理节点空着，因为几乎满载的小代理节点仍在发邀约。',
   },
   look: {
-    en: 'One instance on the small agent, two on the large; for the fourth the small one has no room and the large one may not take it. Look at the pair of agent and reason, never at the counts alone.',
-    zh: '小代理节点上一个实例，大代理节点上两个；第四个：小代理节点没有空间，大代理节点不被允许。要看“代理节点与原因”这一对，不要只看计数。',
+    en: 'One instance is on the small agent and two are on the large one. For the fourth, the small agent has no room and the constraint rules out the large one. Look at the reason for each agent, not just at the totals.',
+    zh: '小代理节点上一个实例，大代理节点上两个；第四个：小代理节点没有空间，大代理节点又不满足约束。要逐个节点查看拒绝原因，不要只看总数。',
   },
   cureText: {
-    en: 'Another agent in rack a, at 30 s: the fourth instance starts a second later.',
+    en: 'Add an agent to rack a at 30 s: the fourth instance starts a second later.',
     zh: '第 30 秒在机架 a 增加一个代理节点：一秒后第四个实例启动。',
   },
   sources: ['d2iq-archive/marathon#4281 (2016-08-31)', 'd2iq-archive/marathon#3857 (2016-05-03)'],
@@ -96,15 +96,15 @@ const PORT = incident({
   id: 'port-10000',
   title: { en: 'Port 0 that became 10000', zh: '变成 10000 的 0 号端口' },
   story: {
-    en: 'An app asks for any port but sets requirePorts. It never starts, and the log wants port 10000.',
+    en: 'An app asks for any port but sets requirePorts. It never starts, and the log says that it needs port 10000.',
     zh: '应用要求任意端口，却设置了 requirePorts。它永远不启动，日志里要的是 10000 端口。',
   },
   look: {
-    en: 'The stored app already says 10000: port 0 became a service port. With requirePorts that number must be in the offer, and agents offer 31000 to 32000. Ports are looked at last.',
+    en: 'The stored app already says 10000: port 0 was turned into a service port. With requirePorts that port must be in the offer, but agents offer 31000 to 32000. Ports are checked last.',
     zh: '存储的应用里已是 10000：端口 0 变成了服务端口。有 requirePorts 时邀约必须含此端口，而代理节点只提供 31000 到 32000。端口是最后检查的。',
   },
   cureText: {
-    en: 'Without requirePorts a port of the offer is taken, and the app launches on the first offer.',
+    en: 'Remove requirePorts: the app takes a port from the offer and launches on the first one.',
     zh: '去掉 requirePorts：使用邀约中的端口，应用在第一份邀约上就启动。',
   },
   sources: [
@@ -136,15 +136,15 @@ const ROLE = incident({
   id: 'wrong-role',
   title: { en: 'Right resources, wrong role', zh: '资源对了，角色错了' },
   story: {
-    en: 'A load balancer wants the role slave_public, all agents are unreserved: “insufficient”, although everything is free.',
+    en: 'A load balancer requires the role slave_public, but no agent has resources reserved for it. Marathon reports “insufficient”, although everything is free.',
     zh: '负载均衡器要求角色 slave_public，而所有代理节点都未预留：虽然一切空闲，却显示“不足”。',
   },
   look: {
-    en: 'Every offer is refused for its role until 30 s, when part of the agent is reserved. Reserved resources were never refused, so their offer comes in spite of the 120 s filter.',
+    en: 'Every offer is declined because of its role until 30 s, when part of the agent is reserved. The reserved resources were never declined, so they are offered despite the 120 s filter.',
     zh: '直到第 30 秒预留了代理节点的一部分资源之前，每份邀约都因角色被拒。预留的资源从未被拒绝过，所以不受 120 秒过滤器影响。',
   },
   cureText: {
-    en: 'Without acceptedResourceRoles the app launches on the first offer, on what is unreserved.',
+    en: 'Remove acceptedResourceRoles: the app launches on the first offer, on unreserved resources.',
     zh: '去掉 acceptedResourceRoles，应用在第一份邀约上就用未预留的资源启动。',
   },
   sources: [
@@ -174,17 +174,17 @@ const ROLE = incident({
 
 const SECOND_SEAT = incident({
   id: 'second-seat',
-  title: { en: 'The restart that needs a second seat', zh: '重启需要双份资源' },
+  title: { en: 'A restart needs spare capacity', zh: '重启需要双份资源' },
   story: {
-    en: 'The first deployment is fine; a restart stays in RestartApplication for ever.',
+    en: 'The first deployment works, but a restart is stuck in RestartApplication forever.',
     zh: '第一次部署正常；重启却永远停在 RestartApplication。',
   },
   look: {
-    en: 'By default the new instance starts before the old one is killed, and there is room for one. The old one runs, the new one waits for cpus, and a second restart is answered 409: locked.',
+    en: 'By default the new instance starts before the old one is killed, but there is room for only one. The old one keeps running, the new one waits for CPUs, and a second restart gets 409: locked.',
     zh: '默认先启动新实例再结束旧实例，而空间只够一个。旧的在跑，新的等 CPU，第二次重启得到 409：已锁定。',
   },
   cureText: {
-    en: 'minimumHealthCapacity 0 and maximumOverCapacity 0: the old one is killed first, the new one takes its place.',
+    en: 'Set minimumHealthCapacity and maximumOverCapacity to 0: the old instance is killed first, and the new one takes its place.',
     zh: 'minimumHealthCapacity 0 与 maximumOverCapacity 0：先结束旧的，新的取而代之。',
   },
   sources: [
