@@ -128,10 +128,10 @@ describe('the cluster', () => {
 
   it('never has more tasks on an active agent than the master counts as used, in random clusters', () => {
     let count = 0
-    for (let seed = 1; seed <= 2; seed += 1) {
+    for (let seed = 1; seed <= 12 && count <= 100; seed += 1) {
       const { trace, document } = fuzzRun(seed)
       const scenario = scenarioOf(document)
-      for (let at = 0; at < trace.at[trace.count - 1]; at += 1777) {
+      for (let at = 0; at < trace.at[trace.count - 1]; at += 777) {
         const moment = { trace, scenario, ordinal: trace.ordinalAt(at), at }
         for (const agent of agentViews(moment).filter(({ status }) => status === 'active')) {
           const tasks = tasksOn(moment, agent)
@@ -146,7 +146,7 @@ describe('the cluster', () => {
         }
       }
     }
-    expect(count).toBeGreaterThan(50)
+    expect(count).toBeGreaterThan(100)
   })
 })
 

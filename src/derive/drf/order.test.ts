@@ -115,13 +115,13 @@ describe('orderAt', () => {
 
   it('explains every grant of random clusters with faults', () => {
     let count = 0
-    for (let seed = 1; seed <= 4; seed += 1) {
+    for (let seed = 1; seed <= 12 && count <= 100; seed += 1) {
       const { trace } = fuzzRun(seed)
       for (const order of ordersOf(trace).slice(0, 80)) {
         expectExplained(trace, order)
         count += 1
       }
     }
-    expect(count).toBeGreaterThan(50)
+    expect(count).toBeGreaterThan(100)
   })
 })
