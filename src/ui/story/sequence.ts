@@ -1,10 +1,10 @@
 /** The sequence diagram next to the map: message n is always in row n, so that nothing scrolls. */
 import { KIND_OF, type StoryMessage, type StoryRole } from '#derive/story/messages.ts'
-import { arrow, type Arrow } from './arrow.ts'
-import { type Drawn, drawn } from './nodes.ts'
+import { arrow, type Arrow } from '../sequence/arrow.ts'
+import { type Drawn, drawn } from '../sequence/nodes.ts'
 import type { Place } from './places.ts'
 import type { StoryWords } from './storyWords.ts'
-import { widthOf } from './textWidth.ts'
+import { widthOf } from '../sequence/textWidth.ts'
 
 export const LANES: readonly StoryRole[] = ['client', 'scheduler', 'master', 'agent', 'executor']
 

@@ -4,7 +4,7 @@
 import type { StoryMessage } from '#derive/story/messages.ts'
 import { type CardPlace, cardPlace, isCovered } from './cardPlace.ts'
 import { onMap } from './mapDrawing.ts'
-import type { Drawn } from './nodes.ts'
+import type { Drawn } from '../sequence/nodes.ts'
 import type { Places } from './places.ts'
 import { ghostOf, gridOf, type Grid, laneOf, LANES, rowOf } from './sequence.ts'
 import type { StoryWords } from './storyWords.ts'

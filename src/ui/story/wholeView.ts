@@ -1,11 +1,11 @@
 /** The whole run on one screen: all arrows with their meaning, and brackets for offer, decision, launch and report. */
 import { bracketsOf, type Bracket } from '#derive/story/brackets.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
-import { type Drawn, drawn } from './nodes.ts'
+import { type Drawn, drawn } from '../sequence/nodes.ts'
 import type { Place, Places } from './places.ts'
 import { type Grid, headWidth, LANES, laneOf, rowOf } from './sequence.ts'
 import type { StoryKey, StoryWords } from './storyWords.ts'
-import { widthOf } from './textWidth.ts'
+import { widthOf } from '../sequence/textWidth.ts'
 
 interface Sheet extends Grid {
   readonly isNarrow: boolean

@@ -2,6 +2,8 @@
  * SVG elements as data, and a function that updates the page to match them. Elements are reused while their keys stay
  * the same, so that they can be animated.
  */
+import { namespaces, select } from 'd3'
+
 export interface Drawn {
   readonly tag: string
   readonly key: string
@@ -10,8 +12,6 @@ export interface Drawn {
   readonly text: string
 }
 
-const SVG = 'http://www.w3.org/2000/svg'
-
 /** Creates an element. `key` identifies it among its siblings; by default, its tag and position do. */
 export function drawn(tag: string, attributes: Drawn['attributes'], children: readonly Drawn[] | string = []): Drawn {
   const { key = '', ...rest } = attributes
@@ -19,9 +19,7 @@ export function drawn(tag: string, attributes: Drawn['attributes'], children: re
   return { tag, key: String(key), attributes: rest, children: isText ? [] : children, text: isText ? children : '' }
 }
 
-const KEYS = new WeakMap<Element, string>()
-
-function bringInLine(element: Element, { attributes, children, text }: Drawn): void {
+function update(element: Element, { attributes, children, text }: Drawn): void {
   for (const name of element.getAttributeNames()) if (!(name in attributes)) element.removeAttribute(name)
   for (const [name, value] of Object.entries(attributes)) {
     if (element.getAttribute(name) !== String(value)) element.setAttribute(name, String(value))
@@ -30,18 +28,11 @@ function bringInLine(element: Element, { attributes, children, text }: Drawn): v
   else if (element.textContent !== text) element.textContent = text
 }
 
-/** Updates the children of an element to match the given ones. */
+/** Updates the children of an element to match the given ones, by a keyed join. */
 export function draw(parent: Element, children: readonly Drawn[]): void {
-  const before = new Map([...parent.children].map((child) => [KEYS.get(child) ?? '', child]))
-  children.forEach((child, place) => {
-    const key = child.key === '' ? `${child.tag} ${place}` : child.key
-    const known = before.get(key)
-    const element = known ?? document.createElementNS(SVG, child.tag)
-    before.delete(key)
-    KEYS.set(element, key)
-    bringInLine(element, child)
-    // Moving an element in the document would restart its animations.
-    if (parent.children[place] !== element) parent.insertBefore(element, parent.children[place] ?? null)
-  })
-  for (const gone of before.values()) gone.remove()
+  select(parent)
+    .selectChildren<Element, Drawn | undefined>()
+    .data(children, (child, place) => child?.key || `${child?.tag} ${place}`)
+    .join((enter) => enter.append(({ tag }) => document.createElementNS(namespaces['svg'] as string, tag)))
+    .each((child, place, elements) => update(elements[place] as Element, child))
 }

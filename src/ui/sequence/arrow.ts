@@ -16,6 +16,8 @@ export interface Arrow {
   readonly turn?: number
   /** Distance by which the number is moved up from the middle of the line, px. */
   readonly lift?: number
+  /** Whether the number stands on the sender instead of in the middle. */
+  readonly isNumberAtSender?: boolean
 }
 
 /** Arrow heads point to the right, with their tips at 0. `room`: distance between the end of the line and the tip. */
@@ -34,9 +36,10 @@ const HEADS: Readonly<
  * The number is in the middle of the line; on a short line it moves towards the sender, so that it does not cover the
  * head.
  */
-function numberMark({ number: n, radius, lift = 0 }: Arrow, [dx, dy]: readonly [number, number], room: number): Drawn {
+function numberMark(shown: Arrow, [dx, dy]: readonly [number, number], room: number): Drawn {
+  const { number: n, radius, lift = 0, isNumberAtSender = false } = shown
   const length = Math.hypot(dx, dy)
-  const back = Math.max(0, radius + room + 1 - length / 2) / length
+  const back = isNumberAtSender ? 0.5 : Math.max(0, radius + room + 1 - length / 2) / length
   const style = `transform: translate(${-dx * back}px, ${-dy * back - lift}px)`
   return drawn('g', { class: 'n', key: 'n', style }, [
     drawn('circle', { r: radius }),
