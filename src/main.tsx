@@ -21,18 +21,8 @@ function storage(): Store {
   }
 }
 
-/** Stores that the reader has used the lab: the plain address then opens the lab. Read by `ui/shell/early.js`. */
-function rememberLab(store: Store): void {
-  try {
-    store.setItem('mesoscope.lab', '1')
-  } catch {
-    // Storage is full: the plain address opens the story again.
-  }
-}
-
 async function run(app: App, world: AppWorld, arrival: Arrival | null): Promise<void> {
   const { lang, embed } = app.store.getState()
-  if (!embed) rememberLab(world.storage)
   const arriving = async (from: Arrival): Promise<void> => (await import('#store/session/arrival.ts')).arrive(app, from)
   const started = startApp(app, world, arrival && (() => arriving(arrival)))
   const dictionary = await loadDictionary(lang)

@@ -14,13 +14,20 @@ import { StoryPage } from './ui/story/storyPage.ts'
 /** Delay before the lab's files are loaded, so that they do not slow down the first messages. */
 const LAB_AFTER_MS = 4000
 
+/** A moment of the story opens in the detailed diagram, which has the same arrows; what the user starts, in the Overview. */
+function labAddress({ isPlayground, record, actionAtMs }: Arrival): string {
+  if (isPlayground) return '#/s/playground?v=1&view=overview'
+  const view = record !== undefined ? '&view=sequence' : actionAtMs !== undefined ? '&view=overview' : ''
+  return `#/s/first-app?v=1${view}`
+}
+
 /** Opens the lab. Its address is a new entry in the browser's history, so that Back returns to the story. */
 async function leave(story: StoryPage, deaf: () => void, arrival: Arrival): Promise<Page> {
   story.leave()
   const { openLab } = await import('./main.tsx')
   deaf()
   if (!isStoryAddress(location.hash)) writeAddress('', false)
-  history.pushState(null, '', '#/s/first-app?v=1')
+  history.pushState(null, '', labAddress(arrival))
   const worker = story.run.release()
   if (worker) giveSimulator(worker)
   document.documentElement.dataset['opens'] = 'lab'

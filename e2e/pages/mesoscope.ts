@@ -39,12 +39,13 @@ export class Mesoscope {
 
   /**
    * Opens the lab, optionally with a link's fragment, and waits for its first records. At the plain address it opens as
-   * for a returning reader. The opening has its own page object (`opening.ts`).
+   * for a returning user who chose the detailed diagram. The opening and the Overview have their own page objects.
    */
   async open(fragment = '', search = ''): Promise<void> {
     await this.page.addInitScript(() => {
       try {
-        localStorage.setItem('mesoscope.lab', '1')
+        if (!localStorage.getItem('mesoscope.lab')) localStorage.setItem('mesoscope.lab', '1')
+        if (!localStorage.getItem('mesoscope.view')) localStorage.setItem('mesoscope.view', 'sequence')
       } catch {
         // Storage is denied; the test then opens the lab by a link.
       }

@@ -55,6 +55,7 @@ export const BENCH_PARTS: Readonly<Record<string, BenchPart>> = {
       /times as long/,
     ),
   },
+  overview: { run: (place) => benchPage(place, 'overview'), headlines: matching(/^ratio/) },
   load: { run: (place) => benchPage(place, 'load'), headlines: matching(/^first message/, /^lab by a link/) },
   size: { run: (place) => benchPage(place, 'size'), headlines: matching(/^script (until|for) the first/) },
 }

@@ -13,8 +13,8 @@ export type Dialect = (typeof DIALECTS)[number]
 export const DENSITIES = ['comfortable', 'compact', 'presentation'] as const
 export type Density = (typeof DENSITIES)[number]
 
-/** Figures of the same moment: messages over time, or messages between the layers. */
-export const FIGURES = ['sequence', 'concept'] as const
+/** Figures of the same moment: every message over time, messages between the layers, or chapters. */
+export const FIGURES = ['sequence', 'concept', 'overview'] as const
 export type Figure = (typeof FIGURES)[number]
 
 export interface ViewOptions {

@@ -7,6 +7,8 @@ import { makeIntents, type Intents } from './session/intents.ts'
 import { forgetPlace, lastPlace, rememberPlaces } from './links/lastPlace.ts'
 import { openLink, type Opener } from './links/opening.ts'
 import { workspaceIn } from './links/ownAddress.ts'
+import { PLAYGROUND } from './links/builtIn.ts'
+import { preferredFigure, saveLabVisit, savePlaygroundVisit } from './links/preferredView.ts'
 import { isStoryAddress } from './links/storyAddress.ts'
 import { makePage, type Page } from './api/pageApi.ts'
 import { makeKeeping } from './persistence/keeping.ts'
@@ -46,6 +48,8 @@ export interface AppWorld {
 function startSession(world: AppWorld): Session {
   const settings = readSettings(world.storage)
   const lang = startLang(settings.lang, world.window.navigator.languages)
+  const embed = new URLSearchParams(world.window.location.search).get('embed') === '1'
+  const figure = preferredFigure(world.storage, embed)
   return {
     branches: {},
     order: [],
@@ -54,14 +58,14 @@ function startSession(world: AppWorld): Session {
     playing: false,
     playUntil: null,
     speed: 1,
-    view: { ...DEFAULT_VIEW, dialect: settings.dialect, density: settings.density },
+    view: { ...DEFAULT_VIEW, figure, dialect: settings.dialect, density: settings.density },
     selection: null,
     lang,
     settings,
     base: null,
     workspace: '',
     drafts: {},
-    embed: new URLSearchParams(world.window.location.search).get('embed') === '1',
+    embed,
     notices: [],
     worker: 'starting',
     opening: true,
@@ -91,6 +95,12 @@ export function makeApp(world: AppWorld): App {
 export async function startApp(app: App, world: AppWorld, arrive: (() => Promise<void>) | null = null): Promise<void> {
   const { store, panels, opener, client } = app
   client.start()
+  if (!store.getState().embed) {
+    saveLabVisit(world.storage)
+    store.subscribe(({ base }, before) => {
+      if (base === PLAYGROUND && before.base !== base) savePlaygroundVisit(world.storage)
+    })
+  }
   reportRests(store, client)
   const { hash, search } = world.window.location
   const workspace = workspaceIn(world.window.history.state)

@@ -21,6 +21,7 @@ import { IDEA_8 } from './idea-8-lost-messages.ts'
 import { IDEA_9 } from './idea-9-lost-is-not-dead.ts'
 import { IDEA_10 } from './idea-10-crashes.ts'
 import { OPERATORS_DAY } from './operators-day.ts'
+import { PLAYGROUND } from './playground.ts'
 import { RESIDENT_AGENT_LOST } from './resident-agent-lost.ts'
 import { RESIDENT_APP } from './resident-app.ts'
 import { HTTP_APIS } from './http-apis.ts'
@@ -48,6 +49,7 @@ const BUSY = { en: 'What does a busy cluster do?', zh: '繁忙的集群在做什
 /** Scenarios with a reviewed golden text of their run. */
 export const SCENARIOS: readonly BuiltInScenario[] = [
   { id: 'first-app', asks: LAUNCH, document: FIRST_APP },
+  { id: 'playground', asks: LAUNCH, document: PLAYGROUND },
   { id: 'docker-app', asks: LAUNCH, document: DOCKER_APP },
   { id: 'you-decide', asks: SHARE, document: YOU_DECIDE },
   { id: 'two-frameworks', asks: SHARE, document: TWO_FRAMEWORKS },

@@ -1,5 +1,6 @@
 /** `window.mesoscope`: the page's API for programs. Described in docs/embed.md. */
 import { sameJson } from '#base/json.ts'
+import type { Figure } from '#derive/view.ts'
 import { fragmentIn } from '#model/link/linkText.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
@@ -20,6 +21,8 @@ export interface PageState {
   readonly records: number
   /** Virtual ms. */
   readonly at: number
+  /** `sequence`: the detailed diagram at `depth`. */
+  readonly view: Figure
   readonly depth: Depth
   readonly playing: boolean
   readonly lang: Lang
@@ -70,6 +73,7 @@ function stateOf({ writer }: Opener): PageState {
     record: cursor.ordinal,
     records: trace.count,
     at: cursor.at,
+    view: view.figure,
     depth: view.depth,
     playing,
     lang,

@@ -5,6 +5,7 @@
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import type { App } from '../app.ts'
+import { PLAYGROUND } from '../links/builtIn.ts'
 import { followDocument } from '../session/edits.ts'
 import { currentBranch } from '../session/session.ts'
 import { isLive, live, type Talk } from './live.ts'
@@ -123,7 +124,7 @@ export class LiveLink {
     if (this.isAnnounced) return
     this.isAnnounced = true
     const { cursor, order, base } = this.app.store.getState()
-    const isFirst = cursor.ordinal < 0 && order.length === 1 && base !== null
+    const isFirst = (cursor.ordinal < 0 || base === PLAYGROUND) && order.length === 1 && base !== null
     if (isFirst && !this.isTouched) return void this.watch()
     const act = { label: 'notice.live.watch', run: () => void this.watch() } as const
     this.app.intents.notify({ key: 'notice.live', params: {}, tone: 'info', act })

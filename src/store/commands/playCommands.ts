@@ -6,6 +6,7 @@ import { comparing } from '../compare/comparing.ts'
 import { causeOf, effectOf, headOf, neighbourOf, shownIn } from '../playback/follow.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 import { openItself } from '../session/sidePanels.ts'
+import { startAgain } from '../session/startAgain.ts'
 
 const SLOWEST = 1 / 16
 const FASTEST = 16
@@ -103,6 +104,15 @@ export const PLAY_COMMANDS: readonly Command[] = [
     when: canStart,
     run: ({ playback }) => playback.step(-1),
   },
+  {
+    id: 'replay',
+    name: 'command.replay',
+    group: 'play',
+    keys: [],
+    when: canStart,
+    run: ({ playback }) => playback.replay(),
+  },
+  { id: 'startAgain', name: 'command.startAgain', group: 'play', keys: [], when: canStart, run: startAgain },
   {
     id: 'nextBeat',
     name: 'command.nextBeat',

@@ -1,13 +1,14 @@
 /** Commands that change the view: zoom, depth, lanes, panels. */
-import { DENSITIES, DIALECTS, FIGURES, TIME_SCALES } from '#derive/view.ts'
+import { DENSITIES, DIALECTS, TIME_SCALES } from '#derive/view.ts'
 import type { PlainKey } from '#content/locales/words.ts'
-import type { Depth } from '#model/trace/records.ts'
 import type { App } from '../app.ts'
 import type { Command } from './command.ts'
 import { compareWith, comparing } from '../compare/comparing.ts'
 import { modelOf } from './playCommands.ts'
 import { loadCodec } from '../links/codec.ts'
+import { preferredFigure } from '../links/preferredView.ts'
 import { copyText } from '../session/clipboard.ts'
+import { chooseLevel, type Level, levelOf } from '../session/level.ts'
 import { closeDialog, openDialog } from '../session/openPanels.ts'
 import { SIDE_PANELS, type SidePanel, togglePanel } from '../session/sidePanels.ts'
 
@@ -20,10 +21,7 @@ function nextOf<T>(list: readonly T[], value: T): T {
 
 const isDrawn = ({ playback }: App): boolean => playback.lens !== null
 
-function setDepth({ intents, store }: App, by: 1 | -1): void {
-  const depth = store.getState().view.depth + by
-  if (depth >= 1 && depth <= 3) intents.setView({ depth: depth as Depth, folded: {} })
-}
+const levelNow = ({ store }: App): Level => levelOf(store.getState().view)
 
 function lanesOf({ store }: App): readonly { readonly id: string; readonly hidden: boolean }[] {
   return modelOf(store.getState()).lanes.lanes
@@ -124,16 +122,16 @@ export const VIEW_COMMANDS: readonly Command[] = [
     name: 'command.deeper',
     group: 'view',
     keys: ['P'],
-    when: ({ store }) => store.getState().view.depth < 3,
-    run: (app) => setDepth(app, 1),
+    when: (app) => levelNow(app) < 3,
+    run: (app) => chooseLevel(app, (levelNow(app) + 1) as Level),
   },
   {
     id: 'shallower',
     name: 'command.shallower',
     group: 'view',
     keys: ['p'],
-    when: ({ store }) => store.getState().view.depth > 1,
-    run: (app) => setDepth(app, -1),
+    when: (app) => levelNow(app) > 0,
+    run: (app) => chooseLevel(app, (levelNow(app) - 1) as Level),
   },
   {
     id: 'timeScale',
@@ -147,7 +145,10 @@ export const VIEW_COMMANDS: readonly Command[] = [
     name: 'command.nextView',
     group: 'view',
     keys: ['v'],
-    run: ({ intents, store }) => intents.setView({ figure: nextOf(FIGURES, store.getState().view.figure) }),
+    run: ({ intents, store, opener }) => {
+      const { view, embed } = store.getState()
+      intents.setView({ figure: view.figure === 'concept' ? preferredFigure(opener.storage, embed) : 'concept' })
+    },
   },
   {
     id: 'zoomIn',

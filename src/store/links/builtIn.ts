@@ -1,12 +1,26 @@
-/** Built-in scenarios by id, for links and menus. All except the first are loaded on demand. */
+/** Built-in scenarios by id, for links and menus. All except the first and the playground are loaded on demand. */
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import type { BuiltInScenario } from '#content/scenarios/index.ts'
+import { PLAYGROUND as PLAYGROUND_DOCUMENT } from '#content/scenarios/playground.ts'
+import type { Cursor } from '#derive/view.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 
-/** The scenario that a first visit opens. */
+/** The scenario of the story. */
 export const FIRST = 'first-app'
+export const PLAYGROUND = 'playground'
 
-let known: readonly Pick<BuiltInScenario, 'id' | 'document'>[] = [{ id: FIRST, document: FIRST_APP }]
+/** Virtual ms by which the playground's agents have joined and Marathon is idle. */
+const PLAYGROUND_READY_MS = 10_000
+
+/** Where a scenario opens: the playground as a started cluster, all others before their first record. */
+export function startOf(id: string | null): Cursor {
+  return { ordinal: -1, at: id === PLAYGROUND ? PLAYGROUND_READY_MS : 0 }
+}
+
+let known: readonly Pick<BuiltInScenario, 'id' | 'document'>[] = [
+  { id: FIRST, document: FIRST_APP },
+  { id: PLAYGROUND, document: PLAYGROUND_DOCUMENT },
+]
 
 /** Loads all built-in scenarios; afterwards `builtIn` finds them. */
 export async function loadBuiltIn(): Promise<readonly BuiltInScenario[]> {

@@ -1,6 +1,6 @@
 /** Converts between the page's view and the view part of a link. */
-import { DEFAULT_VIEW, FIGURES, TIME_SCALES, type ViewOptions } from '#derive/view.ts'
-import type { LinkView } from '#model/link/types.ts'
+import { DEFAULT_VIEW, type Figure, FIGURES, TIME_SCALES, type ViewOptions } from '#derive/view.ts'
+import type { LinkView, OpenedLink } from '#model/link/types.ts'
 import { markersOf, markersText } from '../session/markers.ts'
 import type { Selection, Session } from '../session/session.ts'
 
@@ -24,7 +24,8 @@ export function linkViewOf(session: Session): LinkView {
   return {
     ...(view.depth === DEFAULT_VIEW.depth ? {} : { depth: view.depth }),
     ...(settings.lang === null ? {} : { lang }),
-    ...(view.figure === DEFAULT_VIEW.figure ? {} : { view: view.figure }),
+    // A link with a moment opens the detailed diagram without being told.
+    ...(view.figure === 'sequence' && session.cursor.ordinal >= 0 ? {} : { view: view.figure }),
     ...(view.scale === DEFAULT_VIEW.scale ? {} : { timeScale: view.scale }),
     ...(selected === undefined ? {} : { selection: selected }),
     ...(view.hidden.length === 0 ? {} : { hidden: view.hidden }),
@@ -32,9 +33,19 @@ export function linkViewOf(session: Session): LinkView {
   }
 }
 
+/** Whether a link says anything about the detailed diagram: a moment, a depth, lanes, a selection, a comparison. */
+function isDetailed({ view, position, compared, briefing }: OpenedLink): boolean {
+  const parts = [position, compared, briefing, view.depth, view.timeScale, view.hidden, view.selection, view.markers]
+  return parts.some((part) => part !== undefined && part !== null)
+}
+
 /** The view of a link, completed with defaults; invalid values are ignored. */
-export function viewOf(link: LinkView): Pick<ViewOptions, 'depth' | 'scale' | 'hidden' | 'figure'> {
+export function viewOf(
+  opened: OpenedLink,
+  preferred: Figure,
+): Pick<ViewOptions, 'depth' | 'scale' | 'hidden' | 'figure'> {
+  const link = opened.view
   const scale = TIME_SCALES.find((name) => name === link.timeScale) ?? DEFAULT_VIEW.scale
-  const figure = FIGURES.find((name) => name === link.view) ?? DEFAULT_VIEW.figure
+  const figure = FIGURES.find((name) => name === link.view) ?? (isDetailed(opened) ? 'sequence' : preferred)
   return { depth: link.depth ?? DEFAULT_VIEW.depth, scale, hidden: link.hidden ?? [], figure }
 }

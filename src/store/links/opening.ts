@@ -7,9 +7,9 @@ import { minimalDocument } from '#model/scenario/print.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import { keptIn } from './ownAddress.ts'
 import { showBriefing } from './briefing.ts'
-import { builtIn, FIRST, loadBuiltIn, titleOf } from './builtIn.ts'
+import { builtIn, FIRST, loadBuiltIn, PLAYGROUND, startOf, titleOf } from './builtIn.ts'
 import { loadCodec } from './codec.ts'
-import { START, type SessionWriter } from '../session/sessionWriter.ts'
+import type { SessionWriter } from '../session/sessionWriter.ts'
 import { compareWith } from '../compare/comparing.ts'
 import { addBranch, openDocument, switchBranch, travelTo } from '../session/edits.ts'
 import type { Intents } from '../session/intents.ts'
@@ -20,6 +20,7 @@ import { openWorkspace } from '../persistence/restore.ts'
 import type { Workspace } from '../persistence/workspace.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 import { selectionOf, viewOf } from './linkView.ts'
+import { hasVisitedPlayground, preferredFigure } from './preferredView.ts'
 
 export interface Opener {
   readonly writer: SessionWriter
@@ -51,13 +52,13 @@ export async function chooseBuiltIn(opener: Opener, id: string): Promise<void> {
   await loadBuiltIn()
   const document = builtIn(id)
   const kept = document ? await keptOf(opener, document, id) : null
-  if (!kept || !openWorkspace(opener.writer, kept, START)) openKnown(opener, id)
+  if (!kept || !openWorkspace(opener.writer, kept, startOf(id))) openKnown(opener, id)
 }
 
 function openKnown({ writer }: Opener, id: string): boolean {
   const document = builtIn(id)
   if (!document) return false
-  openDocument(writer, document, { name: titleOf(document, writer.session.lang), base: id })
+  openDocument(writer, document, { name: titleOf(document, writer.session.lang), base: id, at: startOf(id) })
   return true
 }
 
@@ -103,10 +104,11 @@ export async function openLink(opener: Opener, fragment: string, visit: Visit): 
 }
 
 async function openFirst(opener: Opener): Promise<void> {
-  const document = builtIn(FIRST)
+  const id = !opener.writer.session.embed && hasVisitedPlayground(opener.storage) ? PLAYGROUND : FIRST
+  const document = builtIn(id)
   if (!document) throw new Error('Broken assumption: the first scenario is built in')
-  const kept = await keptOf(opener, document, FIRST)
-  if (!kept || !openWorkspace(opener.writer, kept, null)) openKnown(opener, FIRST)
+  const kept = await keptOf(opener, document, id)
+  if (!kept || !openWorkspace(opener.writer, kept, null)) openKnown(opener, id)
 }
 
 /** The newest stored workspace that has a branch with this document. */
@@ -140,11 +142,12 @@ async function goTo(opener: Opener, link: OpenedLink, { document, base }: Opened
   const { writer, intents } = opener
   const { view } = link
   const position = visit.place ?? link.position
-  const at: Cursor = position ? { ordinal: position.ordinal, at: Math.max(0, position.at) } : { ordinal: -1, at: 0 }
+  const at: Cursor = position ? { ordinal: position.ordinal, at: Math.max(0, position.at) } : startOf(base)
   const { order, workspace } = writer.session
   const isHere = order.length > 0 && writer.session.base === base && (visit.workspace ?? workspace) === workspace
+  // The view comes first, so that only the view of the link is loaded.
+  intents.setView(viewOf(link, preferredFigure(opener.storage, writer.session.embed)))
   if (!isHere || !stand(opener, document, at)) await openFresh(opener, { document, base, at, visit })
-  intents.setView(viewOf(view))
   if (view.markers !== undefined)
     intents.setMarkers(joined(currentBranch(writer.session).markers, markersIn(view.markers)))
   if (view.lang === 'en' || view.lang === 'zh') intents.setLang(view.lang)

@@ -4,6 +4,7 @@ import { diagramModel, type DiagramModel } from '#derive/diagram/model.ts'
 import type { Marks } from '#derive/diagram/marks.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { type Beats, beatsIn } from './beats.ts'
+import { makePace } from './pace.ts'
 import type { Intents } from '../session/intents.ts'
 import { isLive, live } from '../cluster/live.ts'
 import { currentBranch, type Cursor, type Session, type SessionStore } from '../session/session.ts'
@@ -25,6 +26,12 @@ export interface Lens {
   readonly show: (from: Cursor, to: Cursor) => void
 }
 
+/** Steps of the Overview, which replace those along the time axis while it is on the screen. */
+export interface RowSteps {
+  readonly step: (by: 1 | -1) => void
+  readonly replay: () => void
+}
+
 /** Interval of the jumps that replace smooth playing under reduced motion, in ms at speed 1; never shorter. */
 export const DISCRETE_MS = 700
 
@@ -36,6 +43,8 @@ const BACKLOG_MS = 15_000
 const CATCH_UP_MS = 2000
 
 export class Playback {
+  readonly pace = makePace()
+  private rows: RowSteps | null = null
   private through: Lens | null = null
   private shared: DiagramModel | null = null
   /** Last computed position of the cursor on the axis. Recomputed if the axis was stretched differently since. */
@@ -52,6 +61,20 @@ export class Playback {
   /** Called by the diagram when it appears, and with null when it is removed. */
   lookThrough(lens: Lens | null): void {
     this.through = lens
+  }
+
+  /** Called by the Overview when it appears, and with null when it is removed. */
+  stepByRows(rows: RowSteps | null): void {
+    this.rows = rows
+  }
+
+  /** Plays the last step again. */
+  replay(): void {
+    if (this.rows) return this.rows.replay()
+    const { ordinal } = this.store.getState().cursor
+    if (ordinal < 0) return
+    this.step(-1)
+    this.intents.playUntil(ordinal)
   }
 
   get lens(): Lens | null {
@@ -73,6 +96,7 @@ export class Playback {
 
   /** Moves to the record of the next or previous mark and stops playing; a fold counts as one mark. */
   step(by: 1 | -1): void {
+    if (this.rows) return this.rows.step(by)
     this.intents.setPlaying(false)
     const target = by === 1 ? this.after() : this.before()
     if (target) this.intents.seek(target, true)
@@ -110,25 +134,25 @@ export class Playback {
   }
 
   /** Ordinal at which the next of the twelve steps arrives, skipping folded ones; null if it is not simulated yet. */
-  nextBeat(sentAfter = -1): number | null {
-    const { trace, beats, marks, axis } = this.timeline()
+  nextBeat(): number | null {
+    const { beats, marks, axis } = this.timeline()
     const { cursor } = this.store.getState()
-    const counts = (ordinal: number): boolean =>
-      (trace.link[ordinal] as number) > sentAfter && shown(marks, axis, ordinal)
-    const found = beats.next(cursor.ordinal, counts)
+    const found = beats.next(cursor.ordinal, (ordinal) => shown(marks, axis, ordinal))
     return found < 0 ? null : found
   }
 
   /** Plays to the next beat and stops there; a second call on the way jumps to it. */
-  playBeat(reducedMotion: boolean, sentAfter = -1): void {
+  playBeat(reducedMotion: boolean): void {
+    if (this.rows) return this.rows.step(1)
     const { playUntil, playing } = this.store.getState()
-    const target = playing && playUntil !== null ? playUntil : this.nextBeat(sentAfter)
+    const target = playing && playUntil !== null ? playUntil : this.nextBeat()
     if (target === null) return this.intents.setPlaying(true)
     if (!reducedMotion && !(playing && playUntil !== null)) return this.intents.playUntil(target)
     this.land(target)
   }
 
   previousBeat(): void {
+    if (this.rows) return this.rows.step(-1)
     const { beats, marks, axis } = this.timeline()
     const { cursor } = this.store.getState()
     const found = beats.previous(cursor.ordinal, (ordinal) => shown(marks, axis, ordinal))
@@ -138,7 +162,7 @@ export class Playback {
 
   /** Moves the cursor to a record and stops playing. */
   land(ordinal: number): void {
-    const { trace } = this.timeline()
+    const { trace } = currentBranch(this.store.getState())
     this.intents.setPlaying(false)
     const to = Math.max(-1, Math.min(ordinal, trace.count - 1))
     this.intents.seek({ ordinal: to, at: to < 0 ? 0 : (trace.at[to] as number) })
@@ -180,7 +204,7 @@ export class Playback {
    * the cursor waits. A large cluster writes more records within one millisecond than are simulated ahead: the cursor
    * moves on through them.
    */
-  private isBehind(cursor: Cursor): boolean {
+  isBehind(cursor: Cursor): boolean {
     const { aheadMs, halted, trace } = currentBranch(this.store.getState())
     if (halted !== null || aheadMs > cursor.at) return false
     const next = cursor.ordinal + 1
@@ -235,7 +259,7 @@ export class Playback {
 }
 
 /** Whether the reader follows a live run: its end moves on, so playing waits there instead of stopping. */
-function isFollowed(session: Session): boolean {
+export function isFollowed(session: Session): boolean {
   return live.getState().follows && isLive(session)
 }
 

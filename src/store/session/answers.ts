@@ -33,7 +33,8 @@ export function makeHandlers(writer: SessionWriter): SimHandlers {
       const branch = writer.session.branches[run]
       if (!branch) return
       branch.trace.truncate(records, strings)
-      writer.set(changed(writer.session, run, { halted: null }))
+      // The records that were cut off belonged to another run: seeing them is no reason for a branch.
+      writer.set(changed(writer.session, run, { halted: null, seen: Math.min(branch.seen, records - 1) }))
     },
     // `onProgress` follows each chunk immediately and changes the session once for both.
     onChunk: (run, chunk) => writer.session.branches[run]?.trace.append(chunk),

@@ -4,6 +4,7 @@
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
 import { openAnything, until } from '../links/opening.ts'
+import { playToOutcome } from '../playback/outcome.ts'
 import { openDialog, type DialogName } from './openPanels.ts'
 import { currentBranch } from './session.ts'
 
@@ -12,8 +13,11 @@ export interface Arrival {
   readonly document?: ScenarioDocument
   /** Ordinal of a record, if the run is the story's own. */
   readonly record?: number
-  /** Virtual ms; absent: the start. */
-  readonly atMs?: number
+  /** Virtual ms of an action in `document`, which is played to its outcome. */
+  readonly actionAtMs?: number
+  readonly isPlayground?: boolean
+  /** Whether the user came to submit an app. */
+  readonly opensForm?: boolean
   readonly dialog?: { readonly name: DialogName; readonly about: string | null }
   /** Id of a command. */
   readonly command?: string
@@ -31,10 +35,16 @@ async function goTo({ opener, playback }: App, atMs: number): Promise<void> {
   if (writer.session.current === id) playback.land(currentBranch(writer.session).trace.ordinalAt(atMs))
 }
 
-export async function arrive(app: App, { document, record, atMs, dialog, command }: Arrival): Promise<void> {
+export async function arrive(app: App, arrival: Arrival): Promise<void> {
+  const { document, record, actionAtMs, opensForm, dialog, command } = arrival
   if (document) openAnything(app.opener, document)
   if (record !== undefined) await app.page.goto(record)
-  if (atMs !== undefined) await goTo(app, atMs)
+  if (actionAtMs !== undefined) {
+    await goTo(app, actionAtMs - 1)
+    playToOutcome(app, actionAtMs)
+  }
+  // A wide window has the form in view.
+  if (opensForm && !matchMedia('(min-width: 1101px)').matches) openDialog(app.panels, 'newApp')
   if (dialog) openDialog(app.panels, dialog.name, dialog.about)
   if (command !== undefined) {
     const { runCommand } = await import('../commands/commands.ts')

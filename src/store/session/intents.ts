@@ -89,6 +89,13 @@ function stopReplaying(writer: SessionWriter): void {
   seek(writer, { ordinal, at: ordinal < 0 ? 0 : (trace.at[ordinal] as number) }, false)
 }
 
+/** Choosing a depth leaves the Overview. */
+function setView(writer: SessionWriter, change: Partial<ViewOptions>): void {
+  const { view } = writer.session
+  const figure = view.figure === 'overview' && change.depth !== undefined ? 'sequence' : view.figure
+  writer.set({ view: { ...view, figure, ...change } })
+}
+
 function translateBranches(writer: SessionWriter, names: Readonly<Record<string, string>>, lang: Lang): void {
   for (const [id, name] of Object.entries(names)) {
     const made = writer.session.branches[id]?.made
@@ -132,7 +139,7 @@ export function makeIntents(writer: SessionWriter): Intents {
     setPlaying: (playing) => writer.set({ playing, playUntil: null }),
     playUntil: (ordinal) => writer.set({ playing: true, playUntil: ordinal }),
     setSpeed: (speed) => writer.set({ speed: Math.min(16, Math.max(1 / 16, speed)) }),
-    setView: (change) => writer.set({ view: { ...writer.session.view, ...change } }),
+    setView: (change) => setView(writer, change),
     select: (selection) => writer.set({ selection }),
     setMarkers: (markers) => writer.setBranch(writer.session.current, { markers }),
     setFrames: (frames) => writer.setBranch(writer.session.current, { frames }),

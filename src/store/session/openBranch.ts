@@ -8,6 +8,8 @@ import type { App } from '../app.ts'
 import { type BranchName, nameParts } from './branchName.ts'
 import { freshBranch } from './edits.ts'
 import { settle } from '../links/opening.ts'
+import { playToOutcome } from '../playback/outcome.ts'
+import { isOverviewShown } from './overviewShown.ts'
 import { currentBranch, type Branch, type Cursor } from './session.ts'
 
 /** A record of the branch's own run, or a virtual time. */
@@ -28,18 +30,23 @@ function freeId(branches: Readonly<Record<string, Branch>>): string {
  * Opens the document as a child of the current branch. An invalid document changes nothing; its issues are returned.
  */
 export function openBranch(
-  { opener }: App,
+  app: App,
   document: ScenarioDocument,
   name: BranchName,
   moment: Moment,
 ): readonly ParseIssue[] {
+  const { opener } = app
   const { writer } = opener
   const parsed = parseScenario(document)
   if (!parsed.ok) return parsed.error
   const { session } = writer
   const parent = currentBranch(session)
   const id = freeId(session.branches)
-  const cursor = cursorOf(moment)
+  const same = samePrefix(parent.document, document)
+  // The Overview plays a changed action from its beginning, instead of jumping to its result.
+  const isPlayed = 'atMs' in moment && same <= moment.atMs && isOverviewShown(session)
+  const from = Math.max(0, same - 1)
+  const cursor = isPlayed ? { ordinal: same === 0 ? -1 : parent.trace.ordinalAt(from), at: from } : cursorOf(moment)
   const branch: Branch = {
     ...freshBranch(
       id,
@@ -49,7 +56,7 @@ export function openBranch(
       writer.nextEpoch(),
     ),
     parent: parent.id,
-    forkedAtMs: Math.min(Math.floor(cursor.at), samePrefix(parent.document, document)),
+    forkedAtMs: Math.min(Math.floor(cursor.at), same),
     cursor,
   }
   writer.set({
@@ -64,5 +71,6 @@ export function openBranch(
   writer.send(branch, parent.id)
   writer.notify({ key: 'notice.branched', params: { name: nameParts(name).name }, tone: 'info' })
   if ('position' in moment) void settle(opener, moment.position)
+  if (isPlayed) playToOutcome(app, same)
   return []
 }

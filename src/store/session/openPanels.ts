@@ -5,6 +5,7 @@ import type { SidePanel } from './sidePanels.ts'
 /** Dialogs that commands, buttons and tests can open. */
 export type DialogName =
   | 'submit'
+  | 'newApp'
   | 'palette'
   | 'help'
   | 'share'

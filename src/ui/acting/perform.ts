@@ -1,11 +1,12 @@
 /**
  * Performs a user's action: adds it to the scenario one millisecond after the cursor, from where the run is simulated
- * again.
+ * again and played to the action's outcome.
  */
 import { translatedError } from '#content/locales/errorText.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { Action, ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '#store/app.ts'
+import { playToOutcome } from '#store/playback/outcome.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { actionLabel } from './actionLabel.ts'
 import { actionBranch } from './branchName.ts'
@@ -19,6 +20,7 @@ export function tryAction(app: App, words: Words, draft: ActionDraft): readonly 
   const isReported = draft.do === 'submitApp' || draft.do === 'updateApp'
   if (issues.length === 0 && !(isReported && app.panels.getState().dialog?.name === 'submit'))
     void reportRefusal(app, words, draft, atMs)
+  if (issues.length === 0) playToOutcome(app, atMs)
   return issues
 }
 

@@ -1,5 +1,6 @@
 /** Phone layout: a single card with the current step and large buttons, instead of panels. */
 import { openDialog } from '#store/session/openPanels.ts'
+import { isOverviewShown } from '#store/session/overviewShown.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { longWait } from '../panels/apps/longWait.ts'
@@ -7,7 +8,7 @@ import { Dots, NowText, useTold } from '../panels/narration/Narration.tsx'
 import { Telling } from '../panels/learn/Telling.tsx'
 import { useAtEnd } from '../widgets/atEnd.ts'
 import { Button, CommandButton } from '../widgets/Button.tsx'
-import { useApp, useWords } from '../widgets/context.ts'
+import { useApp, useSession, useWords } from '../widgets/context.ts'
 import { useMoment } from '../widgets/moment.ts'
 import styles from './shell.module.css'
 
@@ -51,9 +52,10 @@ function StepCard(): ReactNode {
 }
 
 export function Caption(): ReactNode {
+  const isOverview = useSession(isOverviewShown)
   return (
     <div className={styles.caption}>
-      <Telling otherwise={<StepCard />} />
+      <Telling otherwise={isOverview ? null : <StepCard />} />
     </div>
   )
 }

@@ -6,29 +6,22 @@ import { comparedBranch, comparing } from '#store/compare/comparing.ts'
 import { isLive, live } from '#store/cluster/live.ts'
 import { briefings } from '#store/links/briefing.ts'
 import { chordText } from '#store/commands/keys.ts'
+import { isOverviewShown } from '#store/session/overviewShown.ts'
 import { type ReactNode, useEffect } from 'react'
 import { useStore } from 'zustand'
-import { Act } from '../panels/act/Act.tsx'
-import { Narration } from '../panels/narration/Narration.tsx'
-import { useOpenPanels, usePanel, useSession, useWords } from '../widgets/context.ts'
-import { useRoom, type Room } from '../widgets/media.ts'
+import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
+import { useRoom } from '../widgets/media.ts'
 import { isMac } from '../widgets/Button.tsx'
 import { Broken } from './Broken.tsx'
-import { Caption } from './Caption.tsx'
 import { Dialogs } from './Dialogs.tsx'
 import {
-  Apps,
   Briefing,
-  Capacity,
+  ClusterStrip,
   Compare,
   DropPlace,
-  Inspector,
   LiveBar,
-  Openers,
   PlaceMenu,
   Presentation,
-  Shares,
-  Sheet,
   Speaker,
   StoryboardStrip,
   Tips,
@@ -36,6 +29,7 @@ import {
 } from './later.tsx'
 import { Notices } from './Notices.tsx'
 import styles from './shell.module.css'
+import { Sides } from './Sides.tsx'
 import { Stage } from './Stage.tsx'
 import { TopBar } from './TopBar.tsx'
 import { Transport } from './Transport.tsx'
@@ -58,60 +52,6 @@ function useRootAttributes(): void {
   }, [theme, still, lang])
 }
 
-function Left(): ReactNode {
-  const { t } = useWords()
-  return (
-    <aside className={styles.left} aria-label={t('shell.left')}>
-      <Act />
-      <div className={styles.apps}>
-        <Apps />
-      </div>
-      <Narration />
-    </aside>
-  )
-}
-
-function Right(): ReactNode {
-  const { t } = useWords()
-  return (
-    <aside className={styles.right} aria-label={t('inspector.title')}>
-      <Broken>
-        <Inspector closes />
-      </Broken>
-    </aside>
-  )
-}
-
-/** Capacity and shares below the diagram, once one of them is open. */
-function Strip(): ReactNode {
-  const { t } = useWords()
-  const capacity = usePanel('capacity')
-  const shares = usePanel('shares')
-  if (!capacity && !shares) return null
-  return (
-    <section className={styles.strip} aria-label={t('shell.strip')}>
-      {capacity ? <Capacity closes /> : null}
-      {shares ? <Shares closes /> : null}
-    </section>
-  )
-}
-
-function Sides({ room }: { readonly room: Room }): ReactNode {
-  const inspector = usePanel('inspector')
-  const size = useOpenPanels((s) => s.sheet.size)
-  if (room === 'desktop') {
-    return (
-      <>
-        <Left />
-        {inspector ? <Right /> : null}
-        <Strip />
-        <Openers />
-      </>
-    )
-  }
-  return room === 'phone' && size === 'closed' ? <Caption /> : <Sheet />
-}
-
 export function Shell(): ReactNode {
   useKeys()
   usePlayback()
@@ -129,6 +69,7 @@ export function Shell(): ReactNode {
   const isShownLive = useSession((session) => shownIn !== null && isLive(session))
   const isBriefed = useStore(briefings, ({ briefing }) => briefing !== null)
   const hasStoryboard = useOpenPanels((s) => s.storyboard.open)
+  const hasStrip = useSession(isOverviewShown) && room !== 'desktop' && !presenting
   const { t } = useWords()
   if (empty) return <Opening />
   return (
@@ -144,6 +85,7 @@ export function Shell(): ReactNode {
         <main className={styles.main} aria-label={t('diagram.title')}>
           {touring && !presenting ? <Tour /> : null}
           {isBriefed && !presenting ? <Briefing /> : null}
+          {hasStrip ? <ClusterStrip /> : null}
           <div className={styles.view}>
             <Broken>
               {compared === null ? <Stage key={presenting ? 'presented' : 'seen'} /> : <Compare other={compared} />}

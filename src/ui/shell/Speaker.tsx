@@ -8,6 +8,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { beatsIn } from '#store/playback/beats.ts'
 import { headOf } from '#store/playback/follow.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
+import { isOverviewShown } from '#store/session/overviewShown.ts'
 import { modelOf } from '#store/commands/playCommands.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
@@ -35,7 +36,12 @@ function newest(session: Session): number {
   return k > 0 ? marks.ord.at(k) : -1
 }
 
+/** The Overview's caption is a live region of its own. */
 export function Speaker(): ReactNode {
+  return useSession(isOverviewShown) ? null : <EventSpeaker />
+}
+
+function EventSpeaker(): ReactNode {
   const { store } = useApp()
   const words = useWords()
   const playing = useSession((session) => session.playing)

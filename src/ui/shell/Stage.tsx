@@ -1,36 +1,16 @@
-/** Connects the diagram to the session: passes its props and handles its callbacks. */
-import type { Words } from '#content/locales/words.ts'
-import type { MenuPlace } from '#store/session/openPanels.ts'
-import type { Session } from '#store/session/session.ts'
-import { type ReactNode, useEffect, useMemo, useState } from 'react'
-import { Diagram } from '../diagram/Diagram.tsx'
-import type { Controller } from '../diagram/controller.ts'
-import { HighlightBar } from '../diagram/HighlightBar.tsx'
-import type { SignInPage } from '../diagram/signs.ts'
-import type { DiagramProps, Place } from '../diagram/types.ts'
-import { useEmphasis } from '../diagram/useEmphasis.ts'
+/** The middle of the page: the Overview, the detailed diagram or the concept figure, and the panel below it. */
+import type { ReactNode } from 'react'
 import { BesidePlace } from '../panels/beside/Place.tsx'
 import { useBeside } from '../panels/beside/useBeside.ts'
 import { CommandButton } from '../widgets/Button.tsx'
-import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
-import { markerName } from '../widgets/names.ts'
-import { diagramWords } from './diagramWords.ts'
-import { Concept, DeliveryDrag, Peek, Replaying, Signs } from './later.tsx'
-import type { Peeked } from './Peek.tsx'
+import { useSession, useWords } from '../widgets/context.ts'
+import { Concept, DetailedDiagram, Overview, Replaying } from './later.tsx'
 import styles from './shell.module.css'
-
-function below({ left, top, height }: Place): { readonly x: number; readonly y: number } {
-  return { x: left, y: top + height }
-}
-
-function isReplaying({ replaying }: Session): boolean {
-  return typeof replaying === 'number'
-}
 
 export function Stage(): ReactNode {
   const besides = useBeside((state) => state.tab !== null)
   const figure = useSession((session) => session.view.figure)
-  const replaying = useSession(isReplaying)
+  const replaying = useSession((session) => typeof session.replaying === 'number')
   const { t } = useWords()
   return (
     <div className={styles.stage} data-beside={besides || undefined}>
@@ -41,95 +21,15 @@ export function Stage(): ReactNode {
             {t('view.sequence')}
           </CommandButton>
         </div>
+      ) : figure === 'overview' ? (
+        <div className={styles.drawing}>
+          <Overview fallback={<div aria-busy="true" />} />
+        </div>
       ) : (
-        <Sequence />
+        <DetailedDiagram fallback={<div aria-busy="true" />} />
       )}
       <BesidePlace />
       {replaying ? <Replaying /> : null}
     </div>
-  )
-}
-
-/** The branch's markers with their display names. */
-function useMarks(words: Words): NonNullable<DiagramProps['marks']> {
-  const markers = useBranch((branch) => branch.markers)
-  return useMemo(() => markers.map((mark, n) => ({ ...mark, name: markerName(words, mark, n) })), [markers, words])
-}
-
-/** Registers the mounted diagram's zoom commands with the playback. */
-function useController() {
-  const { playback } = useApp()
-  const [controller, setController] = useState<Controller | null>(null)
-  useEffect(() => {
-    playback.lookThrough(controller?.lens ?? null)
-    return () => playback.lookThrough(null)
-  }, [playback, controller])
-  return [controller, setController] as const
-}
-
-/** The symbol under the pointer, or `all` while all symbols are named. */
-function useSigns() {
-  const [sign, setSign] = useState<SignInPage | null>(null)
-  const isAll = useOpenPanels((panels) => panels.signs)
-  return [isAll ? 'all' : sign, setSign] as const
-}
-
-function Sequence(): ReactNode {
-  const { intents, panels, reducedMotion } = useApp()
-  const words = useWords()
-  const trace = useBranch((branch) => branch.trace)
-  const revision = useBranch((branch) => branch.revision)
-  const scenario = useBranch((branch) => branch.scenario)
-  const cursor = useSession((session) => session.cursor)
-  const view = useSession((session) => session.view)
-  const playing = useSession((session) => session.playing)
-  const glides = useSession((session) => session.glides === true)
-  const loading = useSession((session) => session.opening || isReplaying(session))
-  const emphasis = useEmphasis()
-  const marks = useMarks(words)
-  const texts = useMemo(() => diagramWords(words, scenario), [words, scenario])
-  const [peeked, setPeeked] = useState<Peeked | null>(null)
-  const [sign, setSign] = useSigns()
-  const [controller, setController] = useController()
-  const embed = useSession((session) => session.embed)
-  const openMenu = (what: MenuPlace['what'], place: Place): void => panels.setState({ menu: { what, ...below(place) } })
-  return (
-    <>
-      <div className={styles.drawing}>
-        <Diagram
-          onController={setController}
-          trace={trace}
-          revision={revision}
-          scenario={scenario}
-          cursor={cursor}
-          view={view}
-          {...emphasis}
-          marks={marks}
-          playing={playing}
-          glides={glides}
-          scrubbing={panels.getState().scrubbing}
-          reducedMotion={reducedMotion()}
-          words={texts}
-          loading={loading}
-          onSelect={(ordinal) => intents.select(ordinal === null ? null : { kind: 'record', ordinal })}
-          onSeek={(to) => {
-            intents.setPlaying(false)
-            intents.seek(to)
-          }}
-          onZoom={(zoom) => intents.setView({ zoom })}
-          onOpenFold={(ordinal) => intents.setView({ open: [...view.open, ordinal] })}
-          onCloseFold={(ordinal) => intents.setView({ open: view.open.filter((other) => other !== ordinal) })}
-          onSelectLane={(lane) => intents.select({ kind: 'component', id: lane.component ?? lane.id })}
-          onLaneMenu={({ id }, place) => openMenu({ kind: 'lane', id }, place)}
-          onMessageMenu={(ordinal, place) => openMenu({ kind: 'message', ordinal }, place)}
-          onSign={setSign}
-          onPeek={(ordinal, place) => setPeeked(ordinal === null || place === null ? null : { ordinal, place })}
-        />
-        <HighlightBar />
-        {controller && !embed ? <DeliveryDrag controller={controller} /> : null}
-      </div>
-      {peeked ? <Peek peeked={peeked} /> : null}
-      {controller && sign ? <Signs pointed={sign} controller={controller} /> : null}
-    </>
   )
 }

@@ -1,6 +1,6 @@
 /** The top bar: scenario, branches if there are several, depth; then search, View, Learn, Share and the settings. */
 import { commandOf } from '#store/commands/commands.ts'
-import type { Depth } from '#model/trace/records.ts'
+import { chooseLevel, type Level, levelOf, LEVELS } from '#store/session/level.ts'
 import type { ReactNode } from 'react'
 import { CommandButton, IconButton } from '../widgets/Button.tsx'
 import { useApp, useSession, useOpenPanels, useWords } from '../widgets/context.ts'
@@ -16,15 +16,15 @@ import { useViewGroups, ViewMenu } from './ViewMenu.tsx'
 import styles from './topbar.module.css'
 
 export function DepthControl(): ReactNode {
-  const { intents } = useApp()
+  const app = useApp()
   const { t } = useWords()
-  const depth = useSession((session) => session.view.depth)
+  const level = useSession((session) => levelOf(session.view))
   return (
     <Segmented
       label={t('depth.label')}
-      value={String(depth)}
-      choices={(['1', '2', '3'] as const).map((value) => ({ value, label: t(`depth.${value}`) }))}
-      onChange={(value) => intents.setView({ depth: Number(value) as Depth, folded: {} })}
+      value={String(level)}
+      choices={LEVELS.map((value) => ({ value: String(value), label: t(`depth.${value}`) }))}
+      onChange={(value) => chooseLevel(app, Number(value) as Level)}
     />
   )
 }
@@ -37,21 +37,21 @@ function useEntry(): (id: string) => MenuAction {
 }
 
 function MoreMenu(): ReactNode {
-  const { intents, store } = useApp()
+  const app = useApp()
   const { t } = useWords()
   const entry = useEntry()
   const viewGroups = useViewGroups()
   const groups = () => {
-    const { view } = store.getState()
-    const depths = ([1, 2, 3] as const).map((depth) => ({
-      label: t(`depth.${depth}`),
-      chosen: depth === view.depth,
-      run: () => intents.setView({ depth, folded: {} }),
+    const { view } = app.store.getState()
+    const depths = LEVELS.map((level) => ({
+      label: t(`depth.${level}`),
+      chosen: level === levelOf(view),
+      run: () => chooseLevel(app, level),
     }))
     return [
       { label: t('depth.label'), items: depths },
       { items: ['toStart', 'toEnd', 'zoomReset', 'search', 'palette', 'learn'].map(entry) },
-      { items: ['undo', 'redo', 'faults'].map(entry) },
+      { items: ['undo', 'redo', 'startAgain', 'faults'].map(entry) },
       ...viewGroups().slice(1),
       { items: ['language', 'theme', 'settings', 'help'].map(entry) },
     ]

@@ -1,14 +1,19 @@
 /** The transport bar at the bottom: play, step, timeline slider. */
 import { commandOf } from '#store/commands/commands.ts'
+import { openDialog } from '#store/session/openPanels.ts'
+import { isOverviewShown } from '#store/session/overviewShown.ts'
+import { openWork } from '#store/session/work.ts'
 import type { ReactNode } from 'react'
+import { useWork } from '../panels/act/SubmitButton.tsx'
 import { useAtEnd } from '../widgets/atEnd.ts'
-import { Button, CommandButton } from '../widgets/Button.tsx'
-import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
+import { Button, CommandButton, IconButton } from '../widgets/Button.tsx'
+import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
 import type { Room } from '../widgets/media.ts'
 import { MenuButton, type MenuGroup } from '../widgets/Menu.tsx'
 import { useMoment } from '../widgets/moment.ts'
 import { useChord } from '../widgets/Button.tsx'
+import { Timeline } from './later.tsx'
 import { Scrubber } from './Scrubber.tsx'
 import styles from './transport.module.css'
 
@@ -99,9 +104,90 @@ function WholeRun(): ReactNode {
   )
 }
 
+/** Undo and "Start again"; with names where there is room. */
+function Rewind({ look }: { readonly look: 'icon' | 'bare' }): ReactNode {
+  const app = useApp()
+  const { t } = useWords()
+  const canUndo = useSession(() => commandOf('undo').when?.(app) ?? true)
+  return (
+    <div className={styles.rewind}>
+      <CommandButton id="undo" icon="undo" look={look} isOff={!canUndo} className={styles.button}>
+        {t('transport.undo')}
+      </CommandButton>
+      <CommandButton id="startAgain" icon="restart" look={look} className={styles.button} />
+    </div>
+  )
+}
+
+/** The main button of a narrow window: it submits an app, a job or a process. */
+function AddApp(): ReactNode {
+  const app = useApp()
+  const { t } = useWords()
+  const [work] = useWork()
+  const isOverview = useSession(isOverviewShown)
+  const open = (): void =>
+    work === 'app' && isOverview ? openDialog(app.panels, 'newApp') : openWork(app.panels, work)
+  return (
+    <Button look="primary" className={styles.add} data-command="submit" onClick={open}>
+      <Icon name="plus" />
+      {t(work === 'app' ? 'act.app' : `act.submit.${work}`)}
+    </Button>
+  )
+}
+
+/** Opens the sheet, which a phone has closed at first. */
+function ShowSheet(): ReactNode {
+  const { panels } = useApp()
+  const { t } = useWords()
+  const isOpen = useOpenPanels(({ sheet }) => sheet.size !== 'closed')
+  const toggle = (): void => panels.setState({ sheet: { tab: 'explain', size: isOpen ? 'closed' : 'high' } })
+  return (
+    <IconButton
+      icon={isOpen ? 'down' : 'up'}
+      label={t('transport.details')}
+      aria-expanded={isOpen}
+      data-tour="more"
+      className={styles.button}
+      onClick={toggle}
+    />
+  )
+}
+
+function OverviewTransport({ room }: { readonly room: Room }): ReactNode {
+  const { t, number, seconds } = useWords()
+  const embed = useSession((session) => session.embed)
+  const { at } = useMoment('atOnce')
+  const look = room === 'desktop' ? 'bare' : 'icon'
+  return (
+    <footer className={styles.transport} data-rows>
+      <div className={styles.buttons} role="toolbar" aria-label={t('transport.title')}>
+        <CommandButton id="back" look="outline" className={styles.button}>
+          {t('narration.back')}
+        </CommandButton>
+        <PlayButton />
+        <CommandButton id="step" look="outline" className={styles.button}>
+          {t('narration.next')}
+        </CommandButton>
+        <CommandButton id="replay" icon="replay" look={look} className={styles.button} />
+        {room === 'phone' && !embed ? <ShowSheet /> : null}
+      </div>
+      <Speed />
+      <Timeline className={styles.scrub} fallback={<div className={styles.scrub} />} />
+      <GoOn room={room} />
+      <div className={styles.clock} role="timer" aria-live="off" aria-label={t('transport.clock')}>
+        <b>{t('time.s', { s: room === 'phone' ? number(at / 1000, 1) : seconds(at) })}</b>
+      </div>
+      {embed ? null : <Rewind look={look} />}
+      {room === 'desktop' || embed ? null : <AddApp />}
+    </footer>
+  )
+}
+
 export function Transport({ room }: { readonly room: Room }): ReactNode {
   const { t } = useWords()
   const embed = useSession((session) => session.embed)
+  const isOverview = useSession(isOverviewShown)
+  if (isOverview) return <OverviewTransport room={room} />
   return (
     <footer className={styles.transport}>
       <div className={styles.buttons} role="toolbar" aria-label={t('transport.title')}>
@@ -116,11 +202,8 @@ export function Transport({ room }: { readonly room: Room }): ReactNode {
       {room === 'phone' ? null : <WholeRun />}
       <GoOn room={room} />
       <Clock />
-      {room === 'desktop' || embed ? null : (
-        <CommandButton id="submit" icon="plus" look="primary" className={styles.add}>
-          {t('act.app')}
-        </CommandButton>
-      )}
+      {room === 'desktop' && !embed ? <Rewind look="icon" /> : null}
+      {room === 'desktop' || embed ? null : <AddApp />}
     </footer>
   )
 }

@@ -28,7 +28,11 @@ const isStory = /^#\/story(\/|$)/.test(location.hash)
 const isPlain = /^#?\/?$/.test(location.hash)
 const opens = asked.has('embed') || asked.has('lesson') || !(isStory || (isPlain && !returns)) ? 'lab' : 'story'
 dataset.opens = opens
-for (const [rel, href] of FILES[opens]) {
+// A guess at the link's view, which only decides what is loaded early.
+const isDetailed =
+  /[?&](at|depth|view)=/.test(location.hash) || asked.has('embed') || kept('mesoscope.view') === 'sequence'
+const view = isDetailed && !location.hash.includes('view=overview') ? 'detailed' : 'overview'
+for (const [rel, href] of [...FILES[opens], ...(opens === 'lab' ? FILES[view] : [])]) {
   const link = Object.assign(document.createElement('link'), { rel, href, crossOrigin: '' })
   if (rel === 'preload') link.as = 'style'
   document.head.append(link)

@@ -1,31 +1,27 @@
-/** Components that are loaded right after the first picture, as they are not needed for playing. */
-import { type ComponentType, type ReactNode, useEffect, useState } from 'react'
-import type { Controller } from '../diagram/controller.ts'
-import type { SignInPage } from '../diagram/signs.ts'
-import { useApp } from '../widgets/context.ts'
+/** Components that are loaded when they are first shown. */
 import { lazily } from '../widgets/lazily.tsx'
 import type { Closing } from '../widgets/PanelHead.tsx'
-import type { Peeked } from './Peek.tsx'
-
-/** Like `lazily`, for components that nobody misses before the run has its first records. */
-function onceReady<P extends object>(load: () => Promise<{ default: ComponentType<P> }>): (props: P) => ReactNode {
-  const Loaded = lazily(load)
-  return function OnceReady(props: P) {
-    const { page } = useApp()
-    const [isReady, setReady] = useState(false)
-    useEffect(() => void page.ready.then(() => setReady(true)), [page])
-    return isReady ? <Loaded {...props} /> : null
-  }
-}
+import { onceReady } from './onceReady.tsx'
 
 export const Inspector = lazily<Closing>(async () => ({
   default: (await import('../panels/inspector/Inspector.tsx')).Inspector,
 }))
 export const Apps = lazily(async () => ({ default: (await import('../panels/apps/Apps.tsx')).Apps }))
-export const Shares = lazily<Closing>(async () => ({ default: (await import('../panels/shares/Shares.tsx')).Shares }))
-export const Capacity = lazily<Closing>(async () => ({
-  default: (await import('../panels/capacity/Capacity.tsx')).Capacity,
+export const DetailedDiagram = lazily(async () => ({
+  default: (await import('./DetailedDiagram.tsx')).DetailedDiagram,
 }))
+export const ClusterColumn = lazily(async () => ({
+  default: (await import('../panels/cluster/ClusterColumn.tsx')).ClusterColumn,
+}))
+export const ClusterStrip = lazily(async () => ({
+  default: (await import('../panels/cluster/ClusterStrip.tsx')).ClusterStrip,
+}))
+export const Overview = lazily(async () => ({ default: (await import('../overview/Overview.tsx')).Overview }))
+export const Timeline = lazily<{ readonly className: string | undefined }>(async () => ({
+  default: (await import('../overview/Timeline.tsx')).Timeline,
+}))
+export const NewApp = lazily(async () => ({ default: (await import('../panels/submit/NewApp.tsx')).NewApp }))
+export const BreakMenu = lazily(async () => ({ default: (await import('../panels/act/BreakMenu.tsx')).BreakMenu }))
 export const Openers = lazily(async () => ({ default: (await import('./Openers.tsx')).Openers }))
 export const PlaceMenu = lazily(async () => ({ default: (await import('../acting/PlaceMenu.tsx')).PlaceMenu }))
 export const Sheet = lazily(async () => ({ default: (await import('./Sheet.tsx')).Sheet }))
@@ -33,15 +29,8 @@ export const DropPlace = onceReady(async () => ({ default: (await import('./Drop
 export const Replaying = lazily(async () => ({ default: (await import('./Replaying.tsx')).Replaying }))
 export const SearchBar = lazily(async () => ({ default: (await import('./SearchBar.tsx')).SearchBar }))
 export const Concept = lazily(async () => ({ default: (await import('../panels/concept/Concept.tsx')).Concept }))
-export const Peek = lazily<{ readonly peeked: Peeked }>(async () => ({ default: (await import('./Peek.tsx')).Peek }))
-export const Signs = lazily<{ readonly pointed: SignInPage | 'all'; readonly controller: Controller }>(async () => ({
-  default: (await import('./Signs.tsx')).Signs,
-}))
 export const Compare = lazily<{ readonly other: string }>(async () => ({
   default: (await import('../panels/compare/Compare.tsx')).Compare,
-}))
-export const DeliveryDrag = onceReady<{ readonly controller: Controller }>(async () => ({
-  default: (await import('../panels/delivery/DeliveryDrag.tsx')).DeliveryDrag,
 }))
 export const LiveBar = lazily(async () => ({ default: (await import('./LiveBar.tsx')).LiveBar }))
 export const Speaker = onceReady(async () => ({ default: (await import('./Speaker.tsx')).Speaker }))

@@ -1,4 +1,5 @@
-/** Advances the playback with the browser's animation frames. */
+/** Advances the playback with the browser's animation frames. The Overview plays by rows instead. */
+import { isOverviewShown } from '#store/session/overviewShown.ts'
 import { useEffect } from 'react'
 import { useApp, useSession } from '../widgets/context.ts'
 
@@ -7,7 +8,7 @@ const LONGEST_FRAME_MS = 250
 
 export function usePlayback(): void {
   const { playback, reducedMotion } = useApp()
-  const playing = useSession((session) => session.playing)
+  const playing = useSession((session) => session.playing && !isOverviewShown(session))
   useEffect(() => {
     if (!playing) return
     let before = performance.now()

@@ -55,12 +55,7 @@ export const DOORS: readonly Door[] = [
     about: 'door.big.about',
     picture:
       '<rect class="free" x="2" y="6" width="18" height="36" rx="2"/><rect class="want" x="2" y="24" width="18" height="18" rx="2"/><rect class="lack" x="20" y="24" width="50" height="18" rx="2"/>',
-    leadsTo: (run) => ({
-      document: madeTooBig(run.document),
-      // The moment of the accepted offer, which is a decline in the changed run.
-      atMs: sentAt(run, ({ meaning }) => meaning.is === 'launches'),
-      dialog: { name: 'why', about: '/my-app' },
-    }),
+    leadsTo: ({ document }) => ({ document: madeTooBig(document), actionAtMs: document.actions?.[0]?.atMs ?? 0 }),
   },
   {
     id: 'crash',
@@ -70,7 +65,7 @@ export const DOORS: readonly Door[] = [
       '<rect class="crashed" x="2" y="8" width="68" height="32" rx="5"/><circle class="dot master" cx="20" cy="24" r="4.5"/><path class="cross" d="M34 17l14 14M48 17L34 31"/>',
     leadsTo: (run) => {
       const atMs = sentAt(run, ({ meaning, to }) => meaning.is === 'reports' && to === 'master') + 1
-      return { document: withCrash(run.document, atMs), atMs }
+      return { document: withCrash(run.document, atMs), actionAtMs: atMs }
     },
   },
   {
@@ -82,8 +77,3 @@ export const DOORS: readonly Door[] = [
     leadsTo: () => ({ document: YOU_DECIDE, dialog: { name: 'decide', about: null } }),
   },
 ]
-
-/** Opens the submit form on an idle cluster without the story's app. */
-export function submitArrival(document: ScenarioDocument): Arrival {
-  return { document: { ...endless(document), actions: [] }, dialog: { name: 'submit', about: null } }
-}

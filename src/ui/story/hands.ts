@@ -6,7 +6,7 @@ import { hold } from '#store/links/held.ts'
 import { isStoryAddress, readAddress, writeAddress } from '#store/links/storyAddress.ts'
 import { hasSingleKeys, keepChoice, turnTheme } from './choices.ts'
 import { find } from './controls.ts'
-import { DOORS, submitArrival } from './doors.ts'
+import { DOORS } from './doors.ts'
 import type { StoryEvent } from './player.ts'
 import type { StoryPage } from './storyPage.ts'
 
@@ -60,8 +60,8 @@ function doing(story: StoryPage, hands: Hands): Readonly<Record<string, (button:
     again: event({ do: 'go', n: 1 }),
     play: () => act(story, { do: story.state.isPlaying ? 'pause' : 'play' }),
     loop: () => story.toggleLoop(),
-    lab: () => hands.openLab(story.place()),
-    submit: () => hands.openLab(submitArrival(story.run.document)),
+    lab: () => hands.openLab(story.state.phase === 'told' ? story.place() : { isPlayground: true }),
+    submit: () => hands.openLab({ isPlayground: true, opensForm: true }),
     share: (button) => void share(button, story, hands),
     theme: turnTheme,
     language: () => {
@@ -80,7 +80,7 @@ function doing(story: StoryPage, hands: Hands): Readonly<Record<string, (button:
 export function follow(story: StoryPage, { openLab }: Hands): boolean {
   const address = readAddress(location.hash)
   if (location.hash !== '' && !isStoryAddress(location.hash)) return false
-  if (address.is === 'submit') openLab(submitArrival(story.run.document))
+  if (address.is === 'submit') openLab({ isPlayground: true, opensForm: true })
   else if (address.is === 'end') story.send({ do: 'whole' })
   else if (address.is === 'step') story.send({ do: 'go', n: address.n })
   else story.send({ do: 'leave' })

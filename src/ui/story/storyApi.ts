@@ -13,6 +13,7 @@ function stateOf({ run, state, told, words }: StoryPage): PageState {
     record,
     records: run.trace.count,
     at: record < 0 ? 0 : (run.trace.at[record] as number),
+    view: 'sequence',
     depth: 1,
     playing: state.isPlaying,
     lang: words.lang,

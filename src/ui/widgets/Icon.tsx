@@ -63,6 +63,8 @@ const SHAPES = {
   flag: <path d="M5.5 17V3.5M5.5 4h9l-2.2 3 2.2 3h-9" />,
   check: <path d="M5 10.5l3.5 3.5L15.5 6.5" strokeWidth="2.2" />,
   file: <path d="M5.5 2.8h6l3.5 3.6v10.8h-9.5zM11.5 2.8v3.6H15" />,
+  replay: <path d="M4.6 7.2A6.2 6.2 0 1 1 3.8 11M4 3.6v3.8h3.8M9 8v4.2l3.2-2.1z" />,
+  restart: <path d="M15.6 7A6.2 6.2 0 1 0 16.2 11M16 3.4v3.8h-3.8" />,
   undo: <path d="M7.5 5L4 8.5 7.5 12M4.5 8.5H12a4 4 0 010 8H8" />,
   redo: <path d="M12.5 5L16 8.5 12.5 12M15.5 8.5H8a4 4 0 000 8h4" />,
   trash: <path d="M4.5 6h11M8 6V4h4v2M6 6l.7 10h6.6L14 6" />,

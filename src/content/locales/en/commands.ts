@@ -2,6 +2,8 @@
 export default {
   'command.play': 'Play or pause',
   'command.step': 'Step',
+  'command.replay': 'Replay this step',
+  'command.startAgain': 'Start again',
   'command.back': 'Step back',
   'command.nextBeat': 'Next of the 12 steps',
   'command.previousBeat': 'Previous of the 12 steps',

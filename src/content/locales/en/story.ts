@@ -3,6 +3,7 @@
  * translated.
  */
 export default {
+  simulated: 'A simulated DC/OS cluster: Mesos and Marathon.',
   question: 'You want to run\na program.\nWho decides where?',
   follow: 'Follow it',
   submit: 'Submit your own app',

@@ -4,6 +4,8 @@ import type { Translation } from '../words.ts'
 export default {
   'command.play': '播放或暂停',
   'command.step': '前进一步',
+  'command.replay': '重放这一步',
+  'command.startAgain': '重新开始',
   'command.back': '后退一步',
   'command.nextBeat': '12 步中的下一步',
   'command.previousBeat': '12 步中的上一步',

@@ -2,6 +2,7 @@ import type en from '../en/story.ts'
 import type { Translation } from '../words.ts'
 
 export default {
+  simulated: '一个模拟的 DC/OS 集群：Mesos 和 Marathon。',
   question: '你想跑一个程序。\n在哪台机器上跑，\n谁说了算？',
   follow: '跟着走一遍',
   submit: '提交自己的应用',

@@ -3,6 +3,7 @@ import { newerState, type Step, type StepCause, stepCause } from '#derive/narrat
 import type { Words } from '#content/locales/words.ts'
 import { headOf } from '#store/playback/follow.ts'
 import { runCommand } from '#store/commands/commands.ts'
+import { isOverviewShown } from '#store/session/overviewShown.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { CommandButton, IconButton, useChord } from '../../widgets/Button.tsx'
@@ -19,6 +20,10 @@ import styles from './narration.module.css'
 const STEPS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
 
 const Aftermath = lazily(async () => ({ default: (await import('./Aftermath.tsx')).Aftermath }))
+
+const PresentedCaption = lazily(async () => ({
+  default: (await import('../../overview/PresentedCaption.tsx')).PresentedCaption,
+}))
 
 export interface Told {
   /** The last step at the cursor, or 0 before the first. */
@@ -112,6 +117,8 @@ function TwelveSteps(): ReactNode {
   const open = usePanel('narration')
   const presenting = useOpenPanels((panels) => panels.presenting)
   const isBeside = useRoom() === 'desktop' && !presenting
+  // The Overview has its own caption.
+  if (useSession(isOverviewShown)) return presenting ? <PresentedCaption /> : null
   return open || !isBeside ? <StepPanel closes={isBeside} /> : null
 }
 

@@ -103,6 +103,14 @@ function settle(root: HTMLElement): void {
   }
 }
 
+function addDrawing(drawing: SVGSVGElement, origin: Origin, into: SVGElement): void {
+  const copy = copied(drawing, null)
+  if (!copy) return
+  for (const [key, value] of Object.entries(boxIn(origin, drawing.getBoundingClientRect())))
+    copy.setAttribute(key, String(value))
+  into.append(copy)
+}
+
 /** Adds the backgrounds and texts of an HTML element and its descendants to the picture. */
 function painted(element: Element, origin: Origin, into: SVGElement): void {
   const looks = getComputedStyle(element)
@@ -114,6 +122,7 @@ function painted(element: Element, origin: Origin, into: SVGElement): void {
   }
   for (const child of element.childNodes) {
     if (child instanceof Text) writeText(child, looks, origin, into)
+    else if (child instanceof SVGSVGElement && child.role === 'group') addDrawing(child, origin, into)
     else if (child instanceof Element && !(child instanceof SVGElement)) painted(child, origin, into)
   }
 }
@@ -142,13 +151,43 @@ function fitting(range: Range, looks: CSSStyleDeclaration, edge: number): string
   return kept === '' ? '' : `${kept}…`
 }
 
-function writeText(node: Text, looks: CSSStyleDeclaration, origin: Origin, into: SVGElement): void {
-  if (node.data.trim() === '') return
+/** Offsets at which the lines of a text begin. */
+function lineStarts(node: Text): readonly number[] {
   const range = document.createRange()
-  // Surrounding blanks have a width of their own and are excluded from the range.
-  range.setStart(node, node.data.length - node.data.trimStart().length)
-  range.setEnd(node, node.data.trimEnd().length)
-  const text = fitting(range, looks, edgeOf(node))
+  range.selectNodeContents(node)
+  const starts = [0]
+  if (range.getClientRects().length < 2) return starts
+  let bottom = Number.POSITIVE_INFINITY
+  for (let k = 0; k < node.length; k += 1) {
+    if (node.data[k] === ' ') continue
+    range.setStart(node, k)
+    range.setEnd(node, k + 1)
+    const box = range.getBoundingClientRect()
+    if (box.top + box.height / 2 > bottom) starts.push(k)
+    bottom = box.bottom
+  }
+  return starts
+}
+
+function writeText(node: Text, looks: CSSStyleDeclaration, origin: Origin, into: SVGElement): void {
+  lineStarts(node).forEach((start, k, starts) => {
+    const line = node.data.slice(start, starts[k + 1])
+    if (line.trim() === '') return
+    const range = document.createRange()
+    // Surrounding blanks have a width of their own and are excluded from the range.
+    range.setStart(node, start + line.length - line.trimStart().length)
+    range.setEnd(node, start + line.trimEnd().length)
+    writeLine(range, edgeOf(node), looks, { origin, into })
+  })
+}
+
+function writeLine(
+  range: Range,
+  edge: number,
+  looks: CSSStyleDeclaration,
+  { origin, into }: { origin: Origin; into: SVGElement },
+): void {
+  const text = fitting(range, looks, edge)
   const box = boxIn(origin, range.getBoundingClientRect())
   if (text === '' || box.width === 0) return
   const element = made('text', {
@@ -173,8 +212,24 @@ function groundOf(element: Element): string {
   return 'white'
 }
 
+/** Exports the Overview with all listed chapters and rows, also those that are scrolled out of view. */
+export function pictureOfOverview(root: HTMLElement): Picture {
+  const scrolled = [...root.children].map((child) => [child, child.scrollTop] as const)
+  root.dataset['export'] = ''
+  const [width, height] = [root.offsetWidth, root.offsetHeight]
+  const picture = made('svg', { xmlns: SVG, width, height, viewBox: `0 0 ${width} ${height}` })
+  picture.append(made('rect', { width, height, fill: groundOf(root) }))
+  const origin = originOf(root)
+  for (const child of root.children) painted(child, origin, picture)
+  delete root.dataset['export']
+  for (const [child, top] of scrolled) child.scrollTop = top
+  return { svg: new XMLSerializer().serializeToString(picture), width, height }
+}
+
 /** Exports the current diagram at its visible size; null if there is none. */
 export function pictureOfDiagram(cut: Cut | null = null): Picture | null {
+  const overview = document.querySelector<HTMLElement>('main [data-overview]')
+  if (overview) return pictureOfOverview(overview)
   const root = diagramElement()
   return root ? pictureOf(root, cut) : null
 }
@@ -212,12 +267,7 @@ export function pictureOf(root: HTMLElement, cut: Cut | null = null): Picture | 
   const [width, height] = [root.offsetWidth, heightOf(root, origin, cut)]
   const picture = made('svg', { xmlns: SVG, width, height, viewBox: `0 0 ${width} ${height}` })
   picture.append(made('rect', { width, height, fill: groundOf(root) }))
-  const copy = copied(drawing, null)
-  if (copy) {
-    for (const [key, value] of Object.entries(boxIn(origin, drawing.getBoundingClientRect())))
-      copy.setAttribute(key, String(value))
-    picture.append(copy)
-  }
+  addDrawing(drawing, origin, picture)
   for (const child of root.children) if (child.getAttribute('role') !== 'application') painted(child, origin, picture)
   return { svg: new XMLSerializer().serializeToString(picture), width, height }
 }

@@ -17,7 +17,7 @@ import { Rooms } from '../why/Rooms.tsx'
 import { fixText, whyText } from '../why/whyText.ts'
 import styles from './submit.module.css'
 
-/** Forecast for an app without room; null if it fits or if Marathon refuses it anyway. */
+/** Forecast for an app at the cursor; null if Marathon refuses it anyway. */
 export function useForecast(app: App | null, framework: string): Forecast | null {
   const { store } = useApp()
   const cursor = useMoment()
@@ -31,8 +31,7 @@ export function useForecast(app: App | null, framework: string): Forecast | null
   return useMemo(() => {
     if (app === null || now === null) return null
     const asked = { framework, app: normalisedApp(app), rooms: now.rooms }
-    const found = forecast(now.moment, asked, now.document)
-    return found?.newAgent ? found : null
+    return forecast(now.moment, asked, now.document)
   }, [app, framework, now])
 }
 

@@ -7,7 +7,7 @@ import { appsAt } from '#derive/panels/seriesIndex.ts'
 import { planned } from '#store/links/planned.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
-import { playToNextStep } from '#store/playback/nextStep.ts'
+import { isOverviewShown } from '#store/session/overviewShown.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type Dispatch, type FormEvent, type ReactNode, type SetStateAction, useMemo, useRef, useState } from 'react'
 import { Button } from '../../widgets/Button.tsx'
@@ -220,8 +220,8 @@ function useWriting(about: string | null): Writing {
     closeDialog(app.panels)
     // In a lesson, playing pauses at its next step.
     if (status < 300 && app.panels.getState().lesson !== null) app.intents.setPlaying(true)
-    else if (status < 300) void playToNextStep(app)
-    else
+    // The Overview plays the refusal like any other outcome.
+    else if (status >= 300 && !isOverviewShown(app.store.getState()))
       void showRefusal(app, status, atMs).then((isShown) => {
         const { message } = judgement
         if (isShown) app.intents.notify({ key: 'notice.appRefused', params: { status, message }, tone: 'warning' })

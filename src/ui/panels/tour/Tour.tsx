@@ -104,14 +104,14 @@ function Stops({ at }: { readonly at: number }): ReactNode {
 
 export function Tour(): ReactNode {
   const tour = useOpenPanels((s) => s.tour)
-  // The line would cover a lesson, a storyboard, the differences of a comparison, or the concept figure's caption.
-  const isConcept = useSession((s) => s.view.figure === 'concept')
+  // The line would cover a lesson, a storyboard, the differences of a comparison, or a figure's caption.
+  const hasCaption = useSession((s) => s.view.figure !== 'sequence')
   const compares = useStore(comparing, (s) => s.with !== null)
   const isBusy = useOpenPanels((s) => s.lesson !== null || s.storyboard.open)
   const idle = useSession((s) => !s.settings.invited && !s.playing && !s.opening)
   const atStart = useSession((s) => s.cursor.ordinal < 0)
   if (typeof tour === 'number') return <Stops at={tour} />
   if (tour === null || !idle) return null
-  if (tour === 'offer') return isBusy || compares || isConcept ? null : <Offer />
-  return atStart ? <Welcome /> : null
+  if (tour === 'offer') return isBusy || compares || hasCaption ? null : <Offer />
+  return atStart && !hasCaption ? <Welcome /> : null
 }

@@ -1,0 +1,72 @@
+/** Page object of the Overview and the short form. */
+import { NEW_APP_TEXTS } from '#content/locales/features/newApp.ts'
+import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
+import { expect, type Locator } from '@playwright/test'
+import type { Mesoscope } from './mesoscope.ts'
+import { written } from './words.ts'
+
+export class Overview {
+  readonly mesoscope: Mesoscope
+
+  constructor(mesoscope: Mesoscope) {
+    this.mesoscope = mesoscope
+  }
+
+  word(key: keyof typeof OVERVIEW_TEXTS.en): string {
+    return written(this.mesoscope.lang, OVERVIEW_TEXTS[this.mesoscope.lang][key], {})
+  }
+
+  formWord(key: keyof typeof NEW_APP_TEXTS.en): string {
+    return written(this.mesoscope.lang, NEW_APP_TEXTS[this.mesoscope.lang][key], {})
+  }
+
+  /** Opens an address in a browser that has never chosen a view. */
+  async open(address = '#/s/playground?v=1'): Promise<void> {
+    await this.mesoscope.page.goto(`/${address}`)
+    await this.mesoscope.ready()
+    await expect(this.region).toHaveAttribute('aria-busy', 'false')
+  }
+
+  get region(): Locator {
+    return this.mesoscope.page.getByRole('region', { name: this.word('title'), exact: true })
+  }
+
+  get chapters(): Locator {
+    return this.region.getByRole('list', { name: this.word('chapters') }).locator('[aria-expanded]')
+  }
+
+  get rows(): Locator {
+    return this.region.getByRole('group').getByRole('button')
+  }
+
+  get caption(): Locator {
+    return this.mesoscope.page.getByRole('region', { name: this.word('caption') })
+  }
+
+  get form(): Locator {
+    const name = this.formWord('title')
+    return this.mesoscope.page.getByRole('region', { name }).or(this.mesoscope.page.getByRole('dialog', { name }))
+  }
+
+  field(name: 'name' | 'cpus' | 'mem' | 'instances'): Locator {
+    return this.form.getByRole('textbox', { name: this.formWord(name) })
+  }
+
+  formButton(key: keyof typeof NEW_APP_TEXTS.en): Locator {
+    return this.form.getByRole('button', { name: this.formWord(key), exact: true })
+  }
+
+  /** Waits until the run has paused by itself at the outcome of an action. */
+  async paused(): Promise<void> {
+    await expect(this.caption).toContainText(this.word('paused.outcome'), { timeout: 50_000 })
+  }
+
+  /** Submits an example and plays it quickly to its outcome. */
+  async example(name: 'plain' | 'docker' | 'big' | 'crash'): Promise<void> {
+    await this.mesoscope.setSpeed('16×')
+    if (!(await this.form.isVisible()) && this.mesoscope.page.viewportSize()!.width <= 1100)
+      await this.mesoscope.button('act.app').click()
+    await this.formButton(`example.${name}`).click()
+    await this.paused()
+  }
+}

@@ -1,0 +1,46 @@
+/** The view and the scenario that open when a link names none. */
+import type { Figure } from '#derive/view.ts'
+import type { Store } from '../persistence/persist.ts'
+
+const VIEW_KEY = 'mesoscope.view'
+/** Set once the lab was used, which `ui/shell/early.js` reads; `playground` once the playground was open. */
+const LAB_KEY = 'mesoscope.lab'
+
+function read(storage: Store, key: string): string | null {
+  try {
+    return storage.getItem(key)
+  } catch {
+    return null
+  }
+}
+
+function write(storage: Store, key: string, value: string): void {
+  try {
+    storage.setItem(key, value)
+  } catch {
+    // Storage is full or denied: the next visit opens like a first one.
+  }
+}
+
+/** The Overview, unless the user last chose a detailed depth. An embedded page shows the Overview only on request. */
+export function preferredFigure(storage: Store, isEmbedded: boolean): Figure {
+  return isEmbedded || read(storage, VIEW_KEY) === 'sequence' ? 'sequence' : 'overview'
+}
+
+export function savePreferredFigure(storage: Store, figure: 'overview' | 'sequence'): void {
+  write(storage, VIEW_KEY, figure)
+}
+
+/** From now on the plain address opens the lab instead of the story. */
+export function saveLabVisit(storage: Store): void {
+  if (read(storage, LAB_KEY) === null) write(storage, LAB_KEY, '1')
+}
+
+/** From now on the plain address opens the playground. */
+export function savePlaygroundVisit(storage: Store): void {
+  write(storage, LAB_KEY, 'playground')
+}
+
+export function hasVisitedPlayground(storage: Store): boolean {
+  return read(storage, LAB_KEY) === 'playground'
+}

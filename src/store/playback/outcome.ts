@@ -1,0 +1,74 @@
+/** After an action of the user, plays the run until the action has its outcome, and pauses there. */
+import { loadDictionary } from '#content/locales/index.ts'
+import { makeWords } from '#content/locales/words.ts'
+import type { Overview } from '#derive/overview/chapter.ts'
+import type { App } from '../app.ts'
+import { isLive, live } from '../cluster/live.ts'
+import { currentBranch, type Session } from '../session/session.ts'
+
+/** Id of the first chapter that begins at or after a time; null if it is not simulated yet. */
+function chapterFrom(overview: Overview, session: Session, atMs: number): string | null {
+  const { trace, halted, aheadMs } = currentBranch(session)
+  if (halted === null && aheadMs <= atMs) return null
+  return overview.chaptersAt(trace.count - 1).find(({ fromMs }) => fromMs >= atMs)?.id ?? null
+}
+
+function announce({ store, intents, playback }: App, overview: Overview, chapter: string): void {
+  const { cursor, view } = store.getState()
+  playback.pace.setState({ pause: { reason: 'outcome', cursor } })
+  // The Overview's caption tells the outcome itself.
+  if (view.figure === 'overview') return
+  const { headline } = overview.bodyAt(chapter, cursor.ordinal).caption
+  intents.notify({ key: 'notice.outcome', params: { headline }, tone: 'info' })
+}
+
+/** Sets the end of playing once it is simulated. Ends when playing stops or the scenario is edited again. */
+function watch(app: App, overviewNow: () => Overview, atMs: number, epoch: number): void {
+  const { store, intents } = app
+  let goal: { readonly chapter: string; readonly ordinal: number } | null = null
+  let revision = -1
+  const check = (): void => {
+    const session = store.getState()
+    const branch = currentBranch(session)
+    if (!session.playing || branch.epoch !== epoch) {
+      unsubscribe()
+      const reached = branch.epoch === epoch ? goal : null
+      // The cursor arrives right after playing has stopped.
+      queueMicrotask(() => {
+        if (reached?.ordinal === store.getState().cursor.ordinal) announce(app, overviewNow(), reached.chapter)
+      })
+      return
+    }
+    if (goal !== null || branch.revision === revision) return
+    revision = branch.revision
+    const chapter = chapterFrom(overviewNow(), session, atMs)
+    const settled = chapter === null ? null : overviewNow().settledAt(chapter)
+    if (chapter === null || settled === null) return
+    goal = { chapter, ordinal: Math.max(settled, session.cursor.ordinal) }
+    intents.playUntil(goal.ordinal)
+  }
+  const unsubscribe = store.subscribe(check)
+  check()
+}
+
+/** `atMs`: the time of the action that was just added; by default right after the cursor. */
+export function playToOutcome(app: App, atMs = Math.floor(app.store.getState().cursor.at) + 1): void {
+  const { store, intents, panels } = app
+  // A lesson waits for Next.
+  if (panels.getState().lesson !== null) return
+  intents.setPlaying(true)
+  // The clock of a live cluster does not pause.
+  if (isLive(store.getState())) return live.setState({ follows: true })
+  const { epoch } = currentBranch(store.getState())
+  const { lang } = store.getState()
+  void Promise.all([import('#derive/overview/overview.ts'), loadDictionary(lang)]).then(
+    ([{ overviewOf }, dictionary]) => {
+      const words = makeWords(lang, dictionary)
+      const overviewNow = (): Overview => {
+        const { trace, scenario } = currentBranch(store.getState())
+        return overviewOf(trace, scenario, words)
+      }
+      watch(app, overviewNow, atMs, epoch)
+    },
+  )
+}

@@ -1,0 +1,22 @@
+/** What the Overview is animating, and why playing has paused by itself. */
+import type { Stop } from '#derive/overview/chapter.ts'
+import { createStore, type StoreApi } from 'zustand/vanilla'
+import type { Cursor } from '../session/session.ts'
+
+/** A row whose message is travelling. The cursor moves to its stop when it arrives. */
+export interface Flight {
+  readonly stop: Stop
+  readonly durationMs: number
+}
+
+export interface Pace {
+  readonly flight: Flight | null
+  /** Holds as long as the session has this cursor. */
+  readonly pause: { readonly reason: 'outcome' | 'quiet'; readonly cursor: Cursor } | null
+}
+
+export type PaceStore = StoreApi<Pace>
+
+export function makePace(): PaceStore {
+  return createStore<Pace>(() => ({ flight: null, pause: null }))
+}

@@ -1,0 +1,137 @@
+import { en } from '#content/locales/en/index.ts'
+import { makeWords } from '#content/locales/words.ts'
+import { overviewOf } from '#derive/overview/overview.ts'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { openBuiltIn } from '../links/opening.ts'
+import { nearApp } from '../nearApp.fixture.ts'
+import { currentBranch } from '../session/session.ts'
+import { startAgain } from '../session/startAgain.ts'
+import { playToOutcome } from './outcome.ts'
+import { RowPlayer } from './rowPlayer.ts'
+
+const WORDS = makeWords('en', en)
+
+async function playground() {
+  const { app, work } = nearApp()
+  await openBuiltIn(app.opener, 'playground')
+  work()
+  const branch = () => currentBranch(app.store.getState())
+  const overview = () => overviewOf(branch().trace, branch().scenario, WORDS)
+  onTestFinished(new RowPlayer(app, overview).start())
+  const ordinal = () => app.store.getState().cursor.ordinal
+  const act = (action) => expect(app.intents.act(action, 'action')).toEqual([])
+  const add = (more) => {
+    act({ do: 'submitApp', framework: 'marathon', app: { id: '/a', cmd: 'sleep infinity', cpus: 1, mem: 64, ...more } })
+    work()
+  }
+  /** Plays to the outcome of the newest action; returns the real ms that this took. */
+  const play = async () => {
+    playToOutcome(app)
+    await vi.dynamicImportSettled()
+    let ms = 0
+    for (; app.store.getState().playing && ms < 300_000; ms += 50) {
+      work()
+      await vi.advanceTimersByTimeAsync(50)
+    }
+    return ms
+  }
+  const newest = () => overview().chaptersAt(ordinal()).at(-1)
+  return { app, work, branch, overview, ordinal, act, add, play, newest, pace: () => app.playback.pace.getState() }
+}
+
+beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] }))
+afterEach(() => void vi.useRealTimers())
+
+describe('an action plays to its outcome', () => {
+  it('pauses when three instances run, after about ten seconds', async () => {
+    const { add, play, newest, pace } = await playground()
+    add({ instances: 3 })
+    const ms = await play()
+    expect(newest()).toMatchObject({ subject: '/a', outcome: 'running' })
+    expect(pace().pause?.reason).toBe('outcome')
+    expect(ms).toBeGreaterThan(5000)
+    expect(ms).toBeLessThan(13_000)
+  })
+
+  it.each([
+    ['waiting', { cpus: 6 }],
+    ['failing', { cmd: 'sleep 2; exit 1' }],
+    ['refused', { cpus: -1 }],
+  ])('pauses when the app is %s', async (outcome, more) => {
+    const { app, add, play, newest } = await playground()
+    add(more)
+    await play()
+    expect(app.store.getState().playing).toBe(false)
+    expect(newest()?.outcome).toBe(outcome)
+  })
+
+  it('pauses again after Play if nothing changes any more, and skips ahead at the next Play', async () => {
+    const { app, add, play, work, pace } = await playground()
+    add({ cpus: 6 })
+    await play()
+    const times = []
+    for (let press = 0; press < 3; press += 1) {
+      app.intents.setPlaying(true)
+      for (let k = 0; k < 5; k += 1) {
+        work()
+        await vi.advanceTimersByTimeAsync(2000)
+      }
+      expect([app.store.getState().playing, pace().pause?.reason]).toEqual([false, 'quiet'])
+      times.push(app.store.getState().cursor.at)
+    }
+    expect(times[2] - times[1]).toBe(120_000)
+  })
+
+  it('does not play in a lesson', async () => {
+    const { app, add } = await playground()
+    app.panels.setState({ lesson: 'saying-no' })
+    add({})
+    playToOutcome(app)
+    expect(app.store.getState().playing).toBe(false)
+  })
+})
+
+describe('steps', () => {
+  it('moves the cursor when the message arrives, and at once if Next is pressed again', async () => {
+    const { app, add, overview, ordinal, pace } = await playground()
+    add({})
+    const start = ordinal()
+    const first = overview().nextStop(start)
+    const second = overview().nextStop(first.ordinal)
+    app.playback.step(1)
+    expect([ordinal(), pace().flight?.stop]).toEqual([start, first])
+    app.playback.step(1)
+    expect([ordinal(), pace().flight?.stop]).toEqual([first.ordinal, second])
+    await vi.advanceTimersByTimeAsync(5000)
+    expect([ordinal(), pace().flight]).toEqual([second.ordinal, null])
+    app.playback.replay()
+    expect([ordinal(), pace().flight?.stop]).toEqual([first.ordinal, second])
+    app.playback.step(-1)
+    await vi.advanceTimersByTimeAsync(5000)
+    expect([ordinal(), pace().flight]).toEqual([first.ordinal, null])
+  })
+
+  it('drops a travelling message when the cursor is moved elsewhere', async () => {
+    const { app, add, ordinal, pace } = await playground()
+    add({})
+    app.playback.step(1)
+    app.playback.land(5)
+    await vi.advanceTimersByTimeAsync(5000)
+    expect([ordinal(), pace().flight]).toEqual([5, null])
+  })
+})
+
+it.each([
+  ['Undo', (app) => app.intents.undo()],
+  ['Start again', startAgain],
+])('%s empties the playground, and the next app makes no branch', async (_, rewind) => {
+  const { app, add, play, work, branch, newest } = await playground()
+  add({})
+  await play()
+  rewind(app)
+  work()
+  expect(branch().scenario.actions).toEqual([])
+  expect(newest()?.kind).toBe('start')
+  add({})
+  expect(app.store.getState().order).toHaveLength(1)
+})

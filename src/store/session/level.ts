@@ -1,0 +1,19 @@
+/** The level of detail: the Overview, or a depth of the detailed diagram. */
+import type { ViewOptions } from '#derive/view.ts'
+import type { Depth } from '#model/trace/records.ts'
+import type { App } from '../app.ts'
+import { savePreferredFigure } from '../links/preferredView.ts'
+
+/** 0: the Overview. */
+export type Level = 0 | Depth
+export const LEVELS: readonly Level[] = [0, 1, 2, 3]
+
+export function levelOf({ figure, depth }: ViewOptions): Level {
+  return figure === 'overview' ? 0 : depth
+}
+
+/** Shows a level at the user's request; links without a view then open in it too. */
+export function chooseLevel({ intents, opener, store }: App, level: Level): void {
+  intents.setView(level === 0 ? { figure: 'overview' } : { depth: level, folded: {} })
+  if (!store.getState().embed) savePreferredFigure(opener.storage, level === 0 ? 'overview' : 'sequence')
+}

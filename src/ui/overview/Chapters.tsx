@@ -1,0 +1,63 @@
+/** The chapters as one line each, with the open one's diagram below its line. */
+import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
+import type { Chapter, Owner } from '#derive/overview/chapter.ts'
+import { type ReactNode, useState } from 'react'
+import { Button } from '../widgets/Button.tsx'
+import { useWords } from '../widgets/context.ts'
+import { Icon } from '../widgets/Icon.tsx'
+import { useOwnerColor } from '../widgets/useOwnerColor.ts'
+import styles from './overview.module.css'
+
+/** Chapters listed on each side of the open one; a button shows as many more. */
+const PAGE = 25
+
+interface ChaptersProps {
+  readonly chapters: readonly Chapter[]
+  readonly open: string | null
+  readonly isDimmed: (owner: Owner | null) => boolean
+  readonly onOpen: (chapter: Chapter) => void
+  /** The diagram of the open chapter. */
+  readonly children: ReactNode
+}
+
+export function Chapters({ chapters, open, isDimmed, onOpen, children }: ChaptersProps): ReactNode {
+  const { t, number } = useWords()
+  const say = useWords(OVERVIEW_TEXTS).t
+  const colorOf = useOwnerColor()
+  const [reach, setReach] = useState(PAGE)
+  const place = chapters.findIndex(({ id }) => id === open)
+  const middle = place < 0 ? chapters.length : place
+  const [from, to] = [Math.max(0, middle - reach), Math.min(chapters.length, middle + reach + 1)]
+  const more = (label: string): ReactNode => (
+    <li>
+      <Button look="bare" wide onClick={() => setReach(reach * 3)}>
+        {label}
+      </Button>
+    </li>
+  )
+  return (
+    <ol className={styles.chapters} aria-label={say('chapters')}>
+      {from > 0 ? more(say('earlier', { count: from })) : null}
+      {chapters.slice(from, to).map((chapter) => (
+        <li key={chapter.id} data-chapter={chapter.id}>
+          <button
+            type="button"
+            className={styles.chapter}
+            aria-expanded={chapter.id === open}
+            data-trouble={chapter.isTrouble || undefined}
+            data-dimmed={isDimmed(chapter.owner) || undefined}
+            onClick={() => onOpen(chapter)}
+          >
+            <Icon name={chapter.id === open ? 'down' : 'right'} />
+            <time>{t('time.s', { s: number(chapter.fromMs / 1000, 1) })}</time>
+            <i style={{ background: colorOf(chapter.owner) }} />
+            <span>{chapter.title}</span>
+            <small>{chapter.remark}</small>
+          </button>
+          {chapter.id === open ? children : null}
+        </li>
+      ))}
+      {to < chapters.length ? more(say('later', { count: chapters.length - to })) : null}
+    </ol>
+  )
+}

@@ -1,0 +1,68 @@
+/** Names and states above the lanes of the Overview. */
+import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
+import type { Say } from '#content/locales/words.ts'
+import type { LaneId } from '#derive/overview/chapter.ts'
+import { laneFacts, type LaneFacts } from '#derive/panels/laneFacts.ts'
+import { currentBranch } from '#store/session/session.ts'
+import type { ReactNode } from 'react'
+import { useApp, useWords } from '../widgets/context.ts'
+import { useMoment, usePast } from '../widgets/moment.ts'
+import { frameworkName, stateText } from '../widgets/names.ts'
+import type { Lanes } from './lanes.ts'
+import styles from './overview.module.css'
+import { Term } from './Term.tsx'
+
+type SayOverview = Say<typeof OVERVIEW_TEXTS.en>
+type FixedLane = Exclude<LaneId, `framework:${string}`>
+
+/** Role of a lane, which is its colour and its term in the glossary. */
+const ROLES = { client: 'client', master: 'master', agents: 'agent', executors: 'executor' } as const
+
+const frameworkOf = (lane: LaneId): string | null => /^framework:(.*)$/s.exec(lane)?.[1] ?? null
+
+export function laneName(say: SayOverview, lane: LaneId): string {
+  const framework = frameworkOf(lane)
+  return framework === null ? say(`lane.${lane as FixedLane}`) : frameworkName(framework)
+}
+
+function useDetail(facts: LaneFacts): (lane: LaneId) => string {
+  const words = useWords()
+  const say = useWords(OVERVIEW_TEXTS).t
+  return (lane) => {
+    if (lane === 'client') return say('lane.client.detail')
+    if (lane === 'agents') return say('lane.agents.detail', { count: facts.agents })
+    if (lane === 'executors') return say('lane.executors.detail', { count: facts.runningTasks })
+    if (lane !== 'master') return say('lane.scheduler')
+    return facts.master === null
+      ? words.t('state.notStarted')
+      : facts.master === ''
+        ? say('lane.down')
+        : stateText(words, facts.master)
+  }
+}
+
+export function LaneHeads({ lanes }: { readonly lanes: Lanes }): ReactNode {
+  const { store } = useApp()
+  const say = useWords(OVERVIEW_TEXTS).t
+  const { ordinal } = useMoment()
+  usePast(ordinal)
+  const { trace } = currentBranch(store.getState())
+  const detailOf = useDetail(laneFacts(trace, Math.min(ordinal, trace.count - 1)))
+  const shared = lanes.more > 0 ? lanes.ids.findLast((lane) => frameworkOf(lane) !== null) : undefined
+  return (
+    <ul className={styles.heads} aria-label={say('lanes')} data-tour="lanes">
+      {lanes.ids.map((lane) => {
+        const role = frameworkOf(lane) === null ? ROLES[lane as FixedLane] : 'scheduler'
+        return (
+          <li key={lane}>
+            <i style={{ background: `var(--lane-${role})` }} />
+            <Term id={role}>
+              <b>{lane === shared ? say('lane.schedulers', { count: lanes.more + 1 }) : laneName(say, lane)}</b>
+            </Term>
+            <small>{detailOf(lane)}</small>
+          </li>
+        )
+      })}
+    </ul>
+  )
+}

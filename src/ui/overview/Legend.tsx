@@ -1,0 +1,23 @@
+/** The key to badges, lines and colours. */
+import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
+import type { ReactNode } from 'react'
+import { useWords } from '../widgets/context.ts'
+import styles from './overview.module.css'
+
+export function Legend(): ReactNode {
+  const say = useWords(OVERVIEW_TEXTS).t
+  return (
+    <ul className={styles.legend} aria-label={say('legend')}>
+      <li>
+        <b aria-hidden="true">5</b>
+        {say('legend.step')}
+      </li>
+      {(['message', 'decline', 'status'] as const).map((shape) => (
+        <li key={shape}>
+          <i data-shape={shape} />
+          {say(`legend.${shape}`)}
+        </li>
+      ))}
+    </ul>
+  )
+}

@@ -1,0 +1,101 @@
+/** The Overview: a run as chapters, the open one as a sequence diagram, and a caption. */
+import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
+import type { Owner, Row } from '#derive/overview/chapter.ts'
+import { RowPlayer } from '#store/playback/rowPlayer.ts'
+import { isHighlighted } from '#store/session/highlight.ts'
+import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
+import { useHighlight } from '../widgets/useHighlight.ts'
+import { CaptionCard } from './CaptionCard.tsx'
+import { Chapters } from './Chapters.tsx'
+import { LaneHeads } from './LaneHeads.tsx'
+import { lanesOf } from './lanes.ts'
+import { Legend } from './Legend.tsx'
+import styles from './overview.module.css'
+import { Sequence } from './Sequence.tsx'
+import { type OpenChapter, useOverview, useShown } from './useOverview.ts'
+
+function useRowPlayer(): void {
+  const app = useApp()
+  const overview = useOverview()
+  useEffect(() => new RowPlayer(app, overview).start(), [app, overview])
+}
+
+/** Inner size of the scrolling area, px. */
+function useInnerSize(area: RefObject<HTMLElement | null>): { readonly width: number; readonly height: number } {
+  const [size, setSize] = useState({ width: 0, height: 0 })
+  useLayoutEffect(() => {
+    const element = area.current
+    if (!element) return
+    const measure = (): void => setSize({ width: element.clientWidth, height: element.clientHeight })
+    const observer = new ResizeObserver(measure)
+    measure()
+    observer.observe(element)
+    return () => observer.disconnect()
+  }, [area])
+  return size
+}
+
+/** Height of a chapter's line, which stays above its rows. */
+const HEAD_PX = 40
+
+/** Keeps the current row in view, or else the end of the open chapter. */
+function useScrolled(area: RefObject<HTMLElement | null>, open: OpenChapter | null, height: number): void {
+  const place = `${open?.chapter.id} ${open?.rows.length} ${open?.current?.id}`
+  useLayoutEffect(() => {
+    const element = area.current
+    const target = element?.querySelector('.current') ?? element?.querySelector('[role=group]')
+    if (!element || !target) return
+    const [view, box] = [element.getBoundingClientRect(), target.getBoundingClientRect()]
+    const scale = view.height / element.offsetHeight || 1
+    if (box.bottom + 8 > view.bottom) element.scrollBy(0, (box.bottom + 8 - view.bottom) / scale)
+    else if (box.top < view.top + HEAD_PX)
+      element.scrollBy(0, -Math.min(view.top + HEAD_PX - box.top, view.bottom - box.bottom) / scale)
+  }, [area, place, height])
+}
+
+export function Overview(): ReactNode {
+  useRowPlayer()
+  const { intents } = useApp()
+  const say = useWords(OVERVIEW_TEXTS).t
+  const { chapters, open, flight, pause, choose } = useShown()
+  const scenario = useBranch((branch) => branch.scenario)
+  const isBusy = useSession(({ opening, replaying }) => opening || typeof replaying === 'number')
+  const isResting = useSession(({ playing, embed }) => !playing && !embed)
+  const isHeld = useOpenPanels(({ scrubbing, presenting, lesson }) => scrubbing || presenting || lesson !== null)
+  const presenting = useOpenPanels((panels) => panels.presenting)
+  const area = useRef<HTMLDivElement>(null)
+  const { width, height } = useInnerSize(area)
+  useScrolled(area, open, height)
+  const lanes = lanesOf(scenario, open?.rows ?? [], width)
+  const selectedOwner = useHighlight().owner
+  const isDimmed = (owner: Owner | null): boolean => !!owner && !!selectedOwner && !isHighlighted(selectedOwner, owner)
+  const select = (row: Row): void => {
+    const ordinal = row.records[0]
+    intents.select(row === open?.selected || ordinal === undefined ? null : { kind: 'record', ordinal })
+  }
+  return (
+    <section className={styles.overview} aria-label={say('title')} aria-busy={isBusy || width === 0} data-overview>
+      <div className={styles.headRoom} style={{ width }}>
+        <LaneHeads lanes={lanes} />
+      </div>
+      <div className={styles.area} ref={area}>
+        <Chapters chapters={chapters} open={open?.chapter.id ?? null} isDimmed={isDimmed} onOpen={choose}>
+          {open && width > 0 ? (
+            <Sequence
+              rows={open.rows}
+              title={open.chapter.title}
+              current={open.current?.id ?? null}
+              selected={open.selected?.id ?? null}
+              {...{ lanes, width, flight, isDimmed, onSelect: select }}
+            />
+          ) : null}
+        </Chapters>
+      </div>
+      {isBusy || presenting ? null : (
+        <CaptionCard open={open} pause={pause} offersFixes={isResting && !isHeld && !flight} />
+      )}
+      <Legend />
+    </section>
+  )
+}

@@ -1,0 +1,97 @@
+/** The Overview of the current branch, and the part of it that is on the screen. */
+import type { Caption, Chapter, Overview, Row } from '#derive/overview/chapter.ts'
+import { overviewOf } from '#derive/overview/overview.ts'
+import { ownerKey } from '#derive/overview/owners.ts'
+import type { Flight, Pace } from '#store/playback/pace.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { useCallback, useState } from 'react'
+import { useStore } from 'zustand'
+import { useApp, useSession, useWords } from '../widgets/context.ts'
+import { usePast } from '../widgets/moment.ts'
+import { useHighlight } from '../widgets/useHighlight.ts'
+
+/** Returns a function that gives the Overview, up to date with the trace. */
+export function useOverview(): () => Overview {
+  const { store } = useApp()
+  const words = useWords()
+  return useCallback(() => {
+    const { trace, scenario } = currentBranch(store.getState())
+    return overviewOf(trace, scenario, words)
+  }, [store, words])
+}
+
+export interface OpenChapter {
+  readonly chapter: Chapter
+  readonly rows: readonly Row[]
+  /** The row that the caption explains; null if it tells where the whole chapter stands. */
+  readonly current: Row | null
+  readonly selected: Row | null
+  readonly caption: Caption
+}
+
+export interface Shown {
+  readonly chapters: readonly Chapter[]
+  readonly open: OpenChapter | null
+  readonly flight: Flight | null
+  /** Why playing has paused by itself at the cursor. */
+  readonly pause: NonNullable<Pace['pause']>['reason'] | null
+  readonly choose: (chapter: Chapter) => void
+}
+
+interface Position {
+  readonly ordinal: number
+  readonly isFlying: boolean
+  readonly isPaused: boolean
+  /** The selected record, or -1. */
+  readonly record: number
+}
+
+export function openChapter(overview: Overview, chapter: Chapter, position: Position): OpenChapter {
+  const { ordinal, isFlying, isPaused, record } = position
+  const body = overview.bodyAt(chapter.id, ordinal)
+  // At a stop, messages that are still under way are the next steps.
+  const isAtStop = overview.previousStop(ordinal + 1)?.ordinal === ordinal
+  const rows = isAtStop ? body.rows.filter(({ stop }) => stop <= ordinal) : body.rows
+  const selected = rows.find(({ records }) => records.includes(record)) ?? null
+  const newest = rows.findLast(({ stop }) => stop === ordinal || stop === Infinity) ?? null
+  const tellsRow = isFlying || (chapter.outcome === null && !isPaused)
+  const current = (isFlying ? null : selected) ?? (tellsRow ? newest : null)
+  return { chapter, rows, current, selected, caption: (current ?? body).caption }
+}
+
+/** The chapter that the user opened, or the newest one of the selected app. It stays open while it is under way. */
+function useChoice(chapters: readonly Chapter[], ordinal: number) {
+  const { owner } = useHighlight()
+  const key = owner && ownerKey(owner)
+  const [choice, setChoice] = useState<{ id: string | null; ordinal: number; key: string | null }>({
+    id: null,
+    ordinal,
+    key,
+  })
+  if (choice.key !== key) {
+    const id = chapters.findLast((chapter) => chapter.owner && ownerKey(chapter.owner) === key)?.id ?? null
+    setChoice({ id, ordinal, key })
+  }
+  const chosen = chapters.find(({ id }) => id === choice.id)
+  const isUnderWay = chosen?.outcome === null && (chosen.kind === 'launch' || chosen.kind === 'change')
+  const choose = ({ id }: Chapter): void => setChoice({ id, ordinal, key })
+  return [choice.ordinal === ordinal || isUnderWay ? chosen : undefined, choose] as const
+}
+
+export function useShown(): Shown {
+  const { store, playback } = useApp()
+  const overview = useOverview()()
+  const cursor = useSession((session) => session.cursor)
+  const record = useSession(({ selection }) => (selection?.kind === 'record' ? selection.ordinal : -1))
+  const { flight, pause: paused } = useStore(playback.pace)
+  const wanted = flight?.stop.ordinal ?? cursor.ordinal
+  usePast(wanted)
+  const ordinal = Math.min(wanted, currentBranch(store.getState()).trace.count - 1)
+  const chapters = overview.chaptersAt(ordinal)
+  const [chosen, choose] = useChoice(chapters, ordinal)
+  const id = overview.openAt(ordinal)
+  const chapter = chosen ?? chapters.find((one) => one.id === id)
+  const pause = paused?.cursor === cursor && !flight ? paused.reason : null
+  const position = { ordinal, record, isFlying: flight !== null, isPaused: pause !== null }
+  return { chapters, open: chapter ? openChapter(overview, chapter, position) : null, flight, pause, choose }
+}

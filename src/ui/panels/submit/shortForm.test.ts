@@ -1,0 +1,30 @@
+import { describe, expect, it } from 'vitest'
+import { amountOf, appOf, FIRST_FIELDS, proposedName, stepped } from './shortForm.ts'
+
+describe('the short form', () => {
+  it.each([
+    ['mem', '2 GB', 2048],
+    ['mem', '512MiB', 512],
+    ['mem', '1,024', 1024],
+    ['cpus', '0,5', 0.5],
+    ['cpus', '２', 2],
+    ['cpus', '2 GB', null],
+    ['cpus', '-1', null],
+    ['cpus', '', null],
+    ['instances', '1.5', null],
+  ])('reads %s %j as %j', (field, text, value) => expect(amountOf(field, text)).toBe(value))
+
+  it('steps through useful values and back', () => {
+    const walk = (field, from, by, count) => Array.from({ length: count }, () => (from = stepped(field, from, by)))
+    expect(walk('cpus', '2', -1, 5)).toEqual(['1', '0.5', '0.25', '0.1', '0.1'])
+    expect(walk('cpus', '0.1', 1, 4)).toEqual(['0.25', '0.5', '1', '2'])
+    expect(walk('mem', '1 GB', 1, 1)).toEqual(['2048'])
+    expect(walk('instances', 'many', -1, 4)).toEqual(['3', '2', '1', '1'])
+  })
+
+  it('proposes a name that is not taken, and adds the slash to a typed one', () => {
+    expect(proposedName(new Set(['/web']))).toBe('/api')
+    expect(proposedName(new Set(['/web', '/api', '/db', '/cache', '/worker', '/app']))).toBe('/app-2')
+    expect(appOf(FIRST_FIELDS, ' shop ')).toMatchObject({ id: '/shop', cpus: 1, mem: 512, instances: 3 })
+  })
+})

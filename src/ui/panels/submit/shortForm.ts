@@ -1,0 +1,72 @@
+/** The four fields of the short form, the app that they describe, and the examples. */
+import { scalarMilli } from '#model/resources.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+
+export const AMOUNTS = ['cpus', 'mem', 'instances'] as const
+export type Amount = (typeof AMOUNTS)[number]
+
+/** As typed. `name` counts only once `isNamed`; until then the form proposes an unused one. */
+export type ShortFields = Readonly<Record<Amount | 'name', string>> & { readonly isNamed: boolean }
+
+export const FIRST_FIELDS: ShortFields = { name: '', isNamed: false, cpus: '1', mem: '512', instances: '3' }
+
+const NAMES = ['/web', '/api', '/db', '/cache', '/worker']
+const MB_PER_UNIT: Readonly<Record<string, number>> = { '': 1, m: 1, g: 1024 }
+
+/** `base`, or `base-2` and so on if it is taken. */
+export function unusedName(base: string, taken: ReadonlySet<string>): string {
+  let name = base
+  for (let n = 2; taken.has(name); n += 1) name = `${base}-${n}`
+  return name
+}
+
+export function proposedName(taken: ReadonlySet<string>): string {
+  return NAMES.find((name) => !taken.has(name)) ?? unusedName('/app', taken)
+}
+
+/** The number in a field, or null. Memory may have a unit; a decimal comma and full-width digits are read. */
+export function amountOf(field: Amount, text: string): number | null {
+  const plain = text
+    .normalize('NFKC')
+    .trim()
+    .toLowerCase()
+    .replace(/,(?=\d{3}\b)/g, '')
+    .replace(',', '.')
+  const [, digits, unit = ''] = /^(\d+\.?\d*|\.\d+)\s*(?:([mg])i?b?)?$/.exec(plain) ?? []
+  if (digits === undefined || (unit !== '' && field !== 'mem')) return null
+  const value = Number(digits) * (MB_PER_UNIT[unit] as number)
+  return field === 'instances' && !Number.isSafeInteger(value) ? null : value
+}
+
+/** The value after a press of − or +. */
+export function stepped(field: Amount, text: string, by: 1 | -1): string {
+  const value = amountOf(field, text)
+  if (value === null) return FIRST_FIELDS[field]
+  if (field === 'mem') return String(Math.max(32, Math.round(value * 2 ** by)))
+  if (field === 'instances') return String(Math.max(1, value + by))
+  const next = by === 1 ? Math.floor(value) + 1 : Math.ceil(value) - 1
+  const fraction = by === 1 ? [0.1, 0.25, 0.5].find((one) => one > value) : [0.5, 0.25].find((one) => one < value)
+  return String(by === 1 ? (fraction ?? next) : next > 0 ? next : (fraction ?? 0.1))
+}
+
+/** Marathon's document for the fields. A value that is no number stays text, so that Marathon's rules refuse it. */
+export function appOf(fields: ShortFields, name: string): Readonly<Record<string, unknown>> {
+  const amounts = AMOUNTS.map((field) => [field, amountOf(field, fields[field]) ?? fields[field]])
+  const id = name.trim()
+  return { id: id.startsWith('/') ? id : `/${id}`, cmd: 'sleep infinity', ...Object.fromEntries(amounts) }
+}
+
+export const EXAMPLES = ['plain', 'docker', 'big', 'crash'] as const
+export type Example = (typeof EXAMPLES)[number]
+
+function largestAgentCpus({ agents }: Scenario): number {
+  return agents.reduce((most, { resources }) => Math.max(most, scalarMilli(resources, 'cpus') / 1000), 0)
+}
+
+export function exampleApp(example: Example, scenario: Scenario): { readonly id: string } & Record<string, unknown> {
+  const sleeps = { cmd: 'sleep infinity', mem: 256 }
+  if (example === 'plain') return { id: '/hello', ...sleeps, cpus: 0.5, instances: 3 }
+  if (example === 'big') return { id: '/too-big', ...sleeps, cpus: Math.floor(largestAgentCpus(scenario)) + 2 }
+  if (example === 'crash') return { id: '/crash', cmd: 'sleep 2; exit 1', cpus: 0.5, mem: 128, backoffFactor: 2 }
+  return { id: '/nginx', container: { type: 'DOCKER', docker: { image: 'nginx' } }, cpus: 1, mem: 256, instances: 2 }
+}

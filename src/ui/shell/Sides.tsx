@@ -1,0 +1,62 @@
+/** What stands around the diagram: two columns in a wide window, else a sheet or a card below it. */
+import { isOverviewShown } from '#store/session/overviewShown.ts'
+import type { ReactNode } from 'react'
+import { Act } from '../panels/act/Act.tsx'
+import { SubmitButton, useWork } from '../panels/act/SubmitButton.tsx'
+import { Narration } from '../panels/narration/Narration.tsx'
+import { useOpenPanels, usePanel, useSession, useWords } from '../widgets/context.ts'
+import type { Room } from '../widgets/media.ts'
+import { Broken } from './Broken.tsx'
+import { Caption } from './Caption.tsx'
+import { Apps, BreakMenu, ClusterColumn, Inspector, NewApp, Openers, Sheet } from './later.tsx'
+import styles from './shell.module.css'
+
+function Left(): ReactNode {
+  const { t } = useWords()
+  const isOverview = useSession(isOverviewShown)
+  const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
+  const [main, ...others] = useWork()
+  const hasForm = isOverview && main === 'app' && !isInLesson
+  return (
+    <aside className={styles.left} aria-label={t('shell.left')} data-form={hasForm || undefined}>
+      {hasForm ? <NewApp fallback={<div className={styles.formRoom} />} /> : <Act />}
+      <div className={styles.apps}>
+        <Apps />
+      </div>
+      <Narration />
+      {hasForm ? (
+        <section className={styles.faults} aria-label={t('act.title')}>
+          {others.map((work) => (
+            <SubmitButton key={work} work={work} isMain={false} />
+          ))}
+          <BreakMenu />
+        </section>
+      ) : null}
+    </aside>
+  )
+}
+
+/** The inspector while it is open, else the cluster. */
+function Right(): ReactNode {
+  const { t } = useWords()
+  const inspector = usePanel('inspector')
+  const cluster = usePanel('capacity')
+  if (!inspector && !cluster) return null
+  return (
+    <aside className={styles.right} aria-label={t(inspector ? 'inspector.title' : 'shell.right')}>
+      <Broken key={String(inspector)}>{inspector ? <Inspector closes /> : <ClusterColumn />}</Broken>
+    </aside>
+  )
+}
+
+export function Sides({ room }: { readonly room: Room }): ReactNode {
+  const size = useOpenPanels((s) => s.sheet.size)
+  if (room !== 'desktop') return room === 'phone' && size === 'closed' ? <Caption /> : <Sheet />
+  return (
+    <>
+      <Left />
+      <Right />
+      <Openers />
+    </>
+  )
+}
