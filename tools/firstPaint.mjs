@@ -10,6 +10,9 @@ const STORY = /\/src\/story\.ts$/
 const LAB = /\/src\/main\.tsx$/
 /** Modules that the lab imports on demand to open a link: the codec and the built-in scenarios. */
 const LINK = /\/src\/(store\/links\/link|content\/scenarios\/index)\.ts$/
+/** The two views of the lab; a link needs only one of them. */
+const OVERVIEW = /\/src\/ui\/overview\/(Overview|Timeline)\.tsx$/
+const DETAILED = /\/src\/ui\/shell\/DetailedDiagram\.tsx$/
 /** Modules used by start.ts, which are kept separate from the page's chunks. */
 const BEFORE = /\/src\/simulator\.ts$|preload-helper/
 
@@ -24,10 +27,12 @@ const chunkOf = (name, entry) => (id, build) => (isPartOf(entry, id, build, new 
  * story.
  */
 export const CHUNKS = [
-  { name: 'start', test: BEFORE, priority: 3 },
-  { name: chunkOf('story', STORY), priority: 2 },
-  { name: chunkOf('first', LAB), priority: 1 },
-  { name: chunkOf('link', LINK), priority: 0 },
+  { name: 'start', test: BEFORE, priority: 5 },
+  { name: chunkOf('story', STORY), priority: 4 },
+  { name: chunkOf('first', LAB), priority: 3 },
+  { name: chunkOf('link', LINK), priority: 2 },
+  { name: chunkOf('detailed', DETAILED), priority: 1 },
+  { name: chunkOf('overview', OVERVIEW), priority: 0 },
 ]
 
 /** Whether an entry imports a module statically, directly or indirectly. */
@@ -76,7 +81,11 @@ function filesOf(bundle) {
   // The bundler's runtime is a file of its own, which every other file imports.
   const story = named('modulepreload', /\/(story|rolldown-runtime)-[^/]*\.js$/)
   const lab = [...named('modulepreload', /\/(first|link)-[^/]*\.js$/), ...named('preload', /\/first-[^/]*\.css$/)]
-  return { story, lab: [...story, ...lab] }
+  const view = (name) => [
+    ...named('modulepreload', new RegExp(`/${name}-[^/]*\\.js$`)),
+    ...named('preload', new RegExp(`/${name}-[^/]*\\.css$`)),
+  ]
+  return { story, lab: [...story, ...lab], overview: view('overview'), detailed: view('detailed') }
 }
 
 /**

@@ -89,23 +89,38 @@ async function jump(page, name, keys = '') {
   for (const key of keys) await page.keyboard.press(key === 'p' ? 'Shift+P' : key)
 }
 
-/** Takes pictures of the opening, the twelve steps and the end of the story. */
-async function story() {
+/** Takes a picture at each row of two launches in the playground: an app that runs, and one that is too big. */
+async function playground() {
   const page = await browser.newPage({
-    viewport: { width: 1000, height: 640 },
+    viewport: { width: 1280, height: 760 },
     locale: 'en-US',
     reducedMotion: 'reduce',
   })
+  await page.goto(`${server.url}#/s/playground`)
   const frames = []
-  for (const step of ['', ...Array.from({ length: 12 }, (_, at) => `#/story/${at + 1}`), '#/story/end']) {
-    await page.goto('about:blank')
-    await page.goto(server.url + step)
+  const take = async (ms) => {
     await page.waitForLoadState('networkidle')
-    // The animation loop reports no end, but arrow and sentence rest after a second. A fixed time suffices, as nothing
-    // is tested here.
-    await page.waitForTimeout(1000)
-    frames.push({ png: await page.screenshot(), ms: step.endsWith('end') ? 6000 : 2500 })
+    // Waits until the panels have followed. A fixed time suffices, as nothing is tested here.
+    await page.waitForTimeout(400)
+    frames.push({ png: await page.screenshot(), ms })
   }
+  const paused = page.getByText('Paused at this result')
+  for (const name of ['Submit app', 'too big']) {
+    await page.getByRole('button', { name, exact: true }).hover()
+    await take(1500)
+    await page.getByRole('button', { name, exact: true }).click()
+    await paused.waitFor({ state: 'hidden' })
+    while (!(await paused.isVisible())) {
+      const { record } = await page.evaluate(() => window.mesoscope.getState())
+      await take(1400)
+      await page.waitForFunction(
+        (n) => window.mesoscope.getState().record !== n || !window.mesoscope.getState().playing,
+        record,
+      )
+    }
+  }
+  await page.getByRole('button', { name: /Ask for/ }).waitFor()
+  await take(6000)
   await page.close()
   return frames
 }
@@ -127,6 +142,7 @@ try {
     await page.addInitScript(() => {
       localStorage.setItem('mesoscope.settings', '{"version":1,"invited":true}')
       localStorage.setItem('mesoscope.lab', '1')
+      localStorage.setItem('mesoscope.view', 'sequence')
     })
     await page.goto(server.url + address)
     await page.evaluate(async () => {
@@ -146,7 +162,7 @@ try {
     await page.screenshot({ path: path.join(folder, `${name}.png`) })
     await page.close()
   }
-  writeFileSync(path.join(folder, 'launch.png'), movingPicture(await story()))
+  writeFileSync(path.join(folder, 'launch.png'), movingPicture(await playground()))
 } finally {
   await browser.close()
   server.close()

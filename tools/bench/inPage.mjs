@@ -40,7 +40,7 @@ export const busyCluster = (untilMs) => ({
 })
 
 /**
- * Opens the lab in a new browser context, as for a returning reader. `height`: px of a window 1440 wide; `settings`:
+ * Opens the detailed diagram in a new browser context, as for a returning reader. `height`: px of a window 1440 wide; `settings`:
  * the reader's settings.
  */
 export async function open(browser, url, height = 900, settings = {}) {
@@ -48,7 +48,10 @@ export async function open(browser, url, height = 900, settings = {}) {
   const context = await browser.newContext({ viewport: { width: 1440, height }, locale: 'en', serviceWorkers: 'block' })
   const page = await context.newPage()
   await page.addInitScript(
-    (kept) => localStorage.setItem('mesoscope.settings', JSON.stringify({ version: 1, ...kept })),
+    (kept) => {
+      localStorage.setItem('mesoscope.settings', JSON.stringify({ version: 1, ...kept }))
+      localStorage.setItem('mesoscope.view', 'sequence')
+    },
     { ...settings, invited: true },
   )
   await page.goto(url)

@@ -19,6 +19,9 @@ async function once(browser, url) {
   await page.evaluate(async () => {
     while (!window.mesoscope) await new Promise((resolve) => setTimeout(resolve, 10))
     await window.mesoscope.ready
+    // A link to the lab opens the Overview, which is ready once it is drawn.
+    while (!document.getElementById('story') && !document.querySelector('[data-overview][aria-busy=false]'))
+      await new Promise((resolve) => setTimeout(resolve, 10))
   })
   const found = await page.evaluate(async () => {
     const ready = performance.now()

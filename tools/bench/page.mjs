@@ -12,10 +12,11 @@ const { benchSize } = await import('./size.mjs')
 const { benchLoad } = await import('./load.mjs')
 const { benchDrawing } = await import('./drawing.mjs')
 const { benchMachines } = await import('./machines.mjs')
+const { benchOverview } = await import('./overview.mjs')
 const { serve } = await import('./serve.mjs')
 
 const names = process.argv.slice(2)
-const ofPage = ['size', 'load', 'drawing'].some((name) => names.includes(name))
+const ofPage = ['size', 'load', 'drawing', 'overview'].some((name) => names.includes(name))
 // A separate folder, so that another build does not replace the files during a measurement of several minutes.
 const dist = mkdtempSync(path.join(tmpdir(), 'mesoscope-page-'))
 process.on('exit', () => rmSync(dist, { recursive: true, force: true }))
@@ -42,6 +43,7 @@ if (names.some((name) => name !== 'size')) {
     if (names.includes('machines')) print(await benchMachines(browser))
     if (names.includes('load')) print(await benchLoad(browser, server.url))
     if (names.includes('drawing')) print(await benchDrawing(browser, server.url))
+    if (names.includes('overview')) print(await benchOverview(browser, server.url))
   } finally {
     await browser.close()
     server.close()
