@@ -29,6 +29,13 @@ export function ownerOf({ framework, id }: Workload): Owner {
   return { framework, app: id === '' ? null : id }
 }
 
+/** One task for each instance. */
+export function instancesOf(tasks: readonly Task[]): readonly Task[] {
+  return [
+    ...new Map(tasks.map((task) => [`${task.workload.framework} ${task.instance} ${task.accepted}`, task])).values(),
+  ]
+}
+
 const collator = new Intl.Collator('en', { numeric: true })
 
 export class Phrases {
@@ -50,8 +57,13 @@ export class Phrases {
 
   /** A label as a sentence. Names keep their case. */
   sentence(label: string): string {
-    const text = label.replace(/^(?:the|a|an|its?|no|one) /, (word) => word.charAt(0).toUpperCase() + word.slice(1))
+    const text = label.replace(/^(?:the|a|an|its?|no|one|you) /, (word) => word.charAt(0).toUpperCase() + word.slice(1))
     return /[.?!。？！]”?$/.test(text) ? text : this.t('sentence', { text })
+  }
+
+  /** Statements as sentences; a single one stays without its full stop. */
+  paragraph(parts: readonly string[]): string {
+    return parts.length === 1 ? (parts[0] as string) : parts.map((part) => this.sentence(part)).join(this.words.gap)
   }
 
   caption(headline: string, ...sentences: readonly (string | false)[]): Caption {
@@ -74,7 +86,7 @@ export class Phrases {
   /** `/web × 3`, or the ids of a batch scheduler's tasks. */
   tasks(tasks: readonly Task[]): string {
     const counts = countBy(
-      unique(tasks),
+      instancesOf(tasks),
       ({ id, workload }) => workload.id || (tasks.length > 1 ? id.replace(/-\d+$/, '') : id),
     )
     const names = [...counts].map(([name, count]) =>
@@ -85,16 +97,25 @@ export class Phrases {
     return this.cut(names)
   }
 
+  /** `3 instances of /web`, for a sentence. */
+  subject(tasks: readonly Task[]): string {
+    const all = instancesOf(tasks)
+    const [name, ...others] = unique(all.map(({ workload }) => workload.id))
+    return name && others.length === 0 && all.length > 1
+      ? this.t('instancesOf', { count: all.length, name })
+      : this.tasks(tasks)
+  }
+
   /** `a, b, c and 4 more` */
   cut(items: readonly string[]): string {
     if (items.length <= MAX_NAMES + 1) return this.words.series(items)
     return this.t('more', { some: this.words.series(items.slice(0, MAX_NAMES)), count: items.length - MAX_NAMES })
   }
 
-  /** Up to three names, or else their number. */
+  /** One or two names, or else their number. */
   names(ids: readonly string[], kind: 'agents' | 'frameworks'): string {
     const all = unique(ids)
-    if (all.length > MAX_NAMES) return this.t(kind, { count: all.length })
+    if (all.length > 2) return this.t(kind, { count: all.length })
     return this.words.list(all.sort(collator.compare).map((id) => (kind === 'agents' ? id : frameworkName(id))))
   }
 
@@ -103,7 +124,8 @@ export class Phrases {
   }
 
   /** `2 on agent-2, 1 on agent-3` */
-  places(tasks: readonly Task[]): string {
+  places(all: readonly Task[]): string {
+    const tasks = instancesOf(all)
     const counts = [...countBy(tasks, ({ agent }) => agent)].sort(([a], [b]) => collator.compare(a, b))
     const unit = tasks[0]?.workload.id ? 'instances' : 'tasks'
     if (counts.length > 1 && counts.length <= MAX_NAMES)

@@ -3,7 +3,7 @@ import { lastAtMost } from '#base/search.ts'
 import type { Stop } from './chapter.ts'
 import { firstAt, seriesOf } from './context.ts'
 import { lastProgress, PLACED, standingAt } from './lines/standing.ts'
-import { MAX_ATTEMPTS, plansAt, stopOf, WAIT_MS } from './rows/plan.ts'
+import { MAX_ATTEMPTS, plansAt, stopsOf, WAIT_MS } from './rows/plan.ts'
 import type { Ledger } from './scan/ledger.ts'
 import type { Thread } from './scan/types.ts'
 
@@ -43,7 +43,9 @@ export class Stops {
     const marks = thread.marks.length
     const known = this.known.get(thread)
     if (known && (known.count === count || (known.isFinal && known.marks === marks))) return known
-    const all = plansAt(ledger, thread, count - 1).map((plan) => ({ plan, stop: stopOf(ledger, plan) }))
+    const plans = plansAt(ledger, thread, count - 1)
+    const byRow = stopsOf(ledger, plans)
+    const all = plans.map((plan) => ({ plan, stop: byRow.get(plan.id) as number }))
     const own = all
       .filter(({ plan, stop }) => stop < Infinity && plan.events.some(({ isEcho }) => !isEcho))
       .sort((a, b) => a.stop - b.stop)
@@ -52,7 +54,7 @@ export class Stops {
       count,
       marks,
       isFinal: isOld && all.every(({ stop }) => stop < Infinity),
-      byRow: new Map(all.map(({ plan, stop }) => [plan.id, stop])),
+      byRow,
       ordinals: own.map(({ stop }) => stop),
       rows: own.map(({ plan }) => `${thread.id}/${plan.id}`),
     }
@@ -160,7 +162,7 @@ export class Stops {
   }
 
   /** How long a chapter may be silent before a further consequence follows. */
-  private patienceOf({ action, subject }: Thread, seen: ReadonlySet<string>): number {
+  private patienceOf({ action, subject, first }: Thread, seen: ReadonlySet<string>): number {
     const { master, frameworks } = this.ledger.scenario
     const name = action?.do ?? ''
     const isAgent = subject !== null && subject !== 'master' && !this.ledger.frameworks.has(subject)
@@ -174,7 +176,11 @@ export class Stops {
       !seen.has('frameworkRemoved')
     )
       return spec.failoverTimeoutMs + QUIET_MS
-    if (name === 'healLink' && isAgent && !seen.has('agentBack')) return master.agentPingTimeoutMs * 2
+    const before =
+      name === 'healLink' && isAgent
+        ? this.ledger.threads.findLast((one) => one.first < first && one.subject === subject)
+        : undefined
+    if (before?.events.some(({ kind }) => kind === 'agentUnreachable') && !seen.has('agentBack')) return 2 * PATIENCE_MS
     return /^(?:restart|heal|drain|kill)/.test(name) ? RESTART_QUIET_MS : QUIET_MS
   }
 

@@ -1,9 +1,10 @@
 /** The line of a chapter about a fault, an operator's action, a refused request or several apps. */
 import type { Outcome } from '../chapter.ts'
 import { type Context, eventsUntil } from '../context.ts'
-import { countBy, unique } from '../phrases.ts'
+import { countBy, instancesOf, unique } from '../phrases.ts'
 import { briefRefusal, refusalText, subjectsOf } from '../rows/clusterRows.ts'
 import { causeText, stateText } from '../rows/endings.ts'
+import { fieldOf } from '../scan/requests.ts'
 import type { Event, Status, Task, Thread } from '../scan/types.ts'
 import { deedText } from './deeds.ts'
 import type { Line } from './line.ts'
@@ -12,10 +13,12 @@ import { joinText } from './startLine.ts'
 /** Events that sum up a chapter; of each line, the newest is told. */
 const RESULTS = [
   /^(?:masterLeads)$/,
-  /^(?:agent(?:Disconnected|Unreachable|Gone|Removed|Drained|Back)|shutdown)$/,
-  /^framework(?:Disconnected|Back|Removed)$/,
+  /^agent(?:Disconnected|Unreachable|Gone|Removed|Drained|Back)$/,
+  /^framework(?:Disconnected|Back|Removed|Error)$/,
   /^(?:lost|late|doubled|probe|inverseDecline|sigkill)$/,
 ]
+/** A result that follows after this time is told with its delay. */
+const LATER_MS = 1000
 const OUTCOMES: Readonly<Record<string, Outcome>> = {
   TASK_KILLED: 'stopped',
   TASK_FINISHED: 'finished',
@@ -39,7 +42,7 @@ export function refusedLine(context: Context, thread: Thread): Line | null {
     answer === undefined
       ? phrases.t('line.impossible', { reason })
       : phrases.t('line.refused', { scheduler, message: briefRefusal(context, answer) })
-  const title = phrases.sentence(deed) + phrases.words.gap + result
+  const title = phrases.paragraph([deed, result])
   const why = thread.kind === 'launch' && thread.workload?.id ? 'NotDeployed' : null
   const full = answer !== undefined && refusalText(context, answer)
   return {
@@ -68,11 +71,14 @@ function resultText(context: Context, thread: Thread, events: readonly Event[], 
     count: subjects.length,
     time: phrases.time(ms),
     what: phrases.tasks(tasks),
+    at: phrases.moment(ledger.ms(last.at)),
+    message: last.kind === 'frameworkError' ? String(fieldOf(ledger.trace.body(sent), 'message')) : '',
   }
-  return phrases.say(`result.${last.kind}`, params) || phrases.say(`row.${last.kind}`, params)
+  const later = ms >= LATER_MS && phrases.say(`result.${last.kind}.later`, params)
+  return later || phrases.say(`result.${last.kind}`, params) || phrases.say(`row.${last.kind}`, params)
 }
 
-/** The newest news of each task: `2 tasks lost, 1 unreachable`. */
+/** The newest news of each task: `t-0 is lost; 2 instances of /web are unreachable`. */
 function tasksText(context: Context, events: readonly Event[]): string | null {
   const { phrases, ledger, cursor } = context
   const isHeard = ({ messages }: Event): boolean =>
@@ -87,13 +93,12 @@ function tasksText(context: Context, events: readonly Event[]): string | null {
     const [{ task, status }] = same as [Event]
     const cause =
       newest.length === 1 && status && state === 'TASK_FAILED' ? causeText(context, task as Task, status as Status) : ''
-    const text = phrases.t('result.tasks', {
-      what: phrases.tasks(same.map((event) => event.task as Task)),
-      state: stateText(context, state),
-    })
+    const tasks = same.map((event) => event.task as Task)
+    const params = { who: phrases.subject(tasks), count: instancesOf(tasks).length, state: stateText(context, state) }
+    const text = phrases.say(`result.${state}`, params) || phrases.t('result.tasks', params)
     return cause === '' ? text : text + phrases.words.colon + cause
   })
-  return parts.length === 0 ? null : phrases.words.series(parts)
+  return parts.length === 0 ? null : parts.join(phrases.t('semicolon'))
 }
 
 /** The outcome of several apps: the worst one, once all have one. */
@@ -120,7 +125,7 @@ export function actionLine(context: Context, thread: Thread, lineOf: (child: Thr
   if (deed !== null && children[0]?.events[0]?.kind === 'member') {
     const lines = children.map(lineOf)
     const done = lines.filter(({ outcome }) => outcome === 'running' || outcome === 'stopped').length
-    const title = phrases.sentence(deed) + phrases.words.gap + phrases.t('line.group', { done, count: lines.length })
+    const title = phrases.paragraph([deed, phrases.t('line.group', { done, count: lines.length })])
     return {
       title,
       ...together(lines),
@@ -140,9 +145,7 @@ export function actionLine(context: Context, thread: Thread, lineOf: (child: Thr
     tasksText(context, events),
   ].filter((text) => text !== null)
   const parts = [deed, ...results].filter((text) => text !== null)
-  const title = parts
-    .map((text, k) => (k < parts.length - 1 || k > 0 ? phrases.sentence(text) : text))
-    .join(phrases.words.gap)
+  const title = phrases.paragraph(parts)
   const state = events[0]?.task ? events.findLast(({ kind }) => kind === 'status')?.status?.state : undefined
   const outcome = events.some(({ kind }) => kind === 'frameworkRemoved') ? 'stopped' : (OUTCOMES[state ?? ''] ?? null)
   const about = phrases.say(`about.${thread.action?.do}`, {

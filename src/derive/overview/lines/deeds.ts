@@ -65,7 +65,10 @@ function paramsOf(context: Context, thread: Thread, action: ActionBody): Params 
     scheduler: phrases.framework(String(action['framework'])),
     agent: added.length > 0 ? phrases.agents(added) : String(action['agent']),
     count: added.length > 0 ? added.length : Number(action['instances'] ?? action['count'] ?? 1),
-    task: instance ?? task?.id ?? String(action['task'] ?? action['executor']),
+    task: instance ?? (task ? phrases.t('task', { id: task.id }) : String(action['task'] ?? action['executor'])),
+    step: phrases.say(`step.${String(action['step'])}`),
+    scope:
+      [action['app'], action['agent']].filter((part) => typeof part === 'string').join(', ') || phrases.t('everywhere'),
     one,
     other,
     what: String(action['name'] ?? fieldOf(action['call'], 'type') ?? phrases.t('message')),
@@ -79,6 +82,11 @@ function paramsOf(context: Context, thread: Thread, action: ActionBody): Params 
 export function deedText(context: Context, thread: Thread): string {
   const { phrases } = context
   const action = thread.action as ActionBody
-  const variant = action['healthy'] === true || action['takeover'] === true ? `${action.do}.yes` : action.do
+  const variant =
+    action['healthy'] === true || action['takeover'] === true
+      ? `${action.do}.yes`
+      : action.do === 'crashExecutor' && !thread.events[0]?.task
+        ? 'crashExecutor.idle'
+        : action.do
   return phrases.say(`do.${variant}`, paramsOf(context, thread, action)) || action.do
 }

@@ -58,10 +58,12 @@ function contestLine(context: Context, thread: Thread, rounds: readonly Round[])
     what: phrases.tasks(own),
     agents: phrases.agents(own.map(({ agent }) => agent)),
   })
-  const title = also ? phrases.sentence(statement) + phrases.words.gap + also : statement
+  const title = phrases.paragraph(also ? [statement, also] : [statement])
+  const remark = order && own.length > 0 ? shareText(context, order, own) : ''
   return {
     title,
-    remark: order && own.length > 0 ? shareText(context, order, own) : '',
+    remark,
+    isMoving: own.length > 0 && remark === '',
     caption: () => phrases.caption(title, ...sentences),
   }
 }
@@ -84,8 +86,9 @@ function idleLine({ phrases, cursor, ledger }: Context, rounds: readonly Round[]
       ? [phrases.t('line.declineAll', { ...names(declined), offers: phrases.t('offers', { count }) })]
       : []),
   ]
-  const title = parts.length === 0 ? phrases.t('line.offered', names(rounds)) : phrases.words.series(parts)
-  const remark = phrases.t('remark.rounds', { count: new Set(rounds.map(({ allocation }) => allocation)).size })
+  const title = parts.length === 0 ? phrases.t('line.offered', names(rounds)) : phrases.paragraph(parts)
+  const takenBack = rounds.reduce((sum, { rescinds }) => sum + until(rescinds, cursor).length, 0)
+  const remark = takenBack > 0 ? phrases.t('remark.takenBack', { count: takenBack }) : ''
   return {
     title,
     remark,

@@ -1,12 +1,13 @@
 /** How a workload stands in a chapter at a record: the outcome, without its texts. */
 import type { Explanation } from '#model/questions.ts'
 import { eventsUntil, explainAt, seriesOf, stateAt, type Tally, tallyAt, until } from '../context.ts'
+import { instancesOf } from '../phrases.ts'
 import { WAIT_MS } from '../rows/plan.ts'
 import type { Ledger } from '../scan/ledger.ts'
 import type { Event, Thread, Workload } from '../scan/types.ts'
 
 /** An instance that is placed but does not serve yet waits after this time. */
-export const PLACED_WAIT_MS = 20_000
+const PLACED_WAIT_MS = 20_000
 /** After failures, an instance counts as running once it has lived twice as long as the last one, and this long. */
 const PROOF_MS = 5000
 const MAX_PROOF_MS = 60_000
@@ -17,7 +18,7 @@ const PASSING = /^(?:NoOffers|Filtered|OffersSuppressed|Backoff|LaunchTokens)$/
 /** Events that answer an action on a task. */
 const EFFECTS = /^(?:status|health|unhealthy|healthy|removedWith)$/
 
-export type State = 'asked' | 'launching' | 'stopping' | 'running' | 'waiting' | 'failing' | 'ended' | 'stopped'
+type State = 'asked' | 'launching' | 'stopping' | 'running' | 'waiting' | 'failing' | 'ended' | 'stopped'
 
 export interface Standing {
   readonly state: State
@@ -95,7 +96,7 @@ export function standingAt(ledger: Ledger, thread: Thread, cursor: number): Stan
   if (workload.id !== '' && isFailing(ledger, thread, tally, cursor))
     return is('failing', false, serving < wanted ? explainAt(ledger, workload, cursor) : null)
   if (serving >= wanted) {
-    const hasExtra = workload.kind === 'app' && running.length + changing.length > wanted
+    const hasExtra = workload.kind === 'app' && instancesOf([...running, ...changing]).length > wanted
     return hasExtra && !isQuiet ? is('stopping', false) : is('running', true)
   }
   const found = waitOf(ledger, thread, cursor, idleMs)

@@ -54,7 +54,13 @@ export function startLine(context: Context, thread: Thread): Line {
   const joined = joinText(context, events) ?? phrases.t('line.start')
   const round = events.find((event) => event.round && until(event.round.declines, cursor).length > 0)?.round
   const declines = round && phrases.t('line.nothingToRun', { scheduler: phrases.framework(round.framework) })
-  const title = declines ? phrases.sentence(joined) + phrases.words.gap + declines : joined
+  const held = events.find((event) => ledger.frameworks.get(event.round?.framework ?? '')?.kind === 'hoarder')?.round
+  const holds = held && phrases.t('line.holds', { who: phrases.framework(held.framework), count: 1 })
+  const title = phrases.paragraph([joined, declines, holds].filter((part) => part !== undefined))
+  const [asker] = subjects(events, /^request$/)
+  const asked = asker !== undefined && phrases.t('tell.asked', { scheduler: phrases.framework(asker) })
+  const takenBack = held && until(held.rescinds, cursor)[0]
+  const timeout = takenBack !== undefined && phrases.t('tell.takenBack', { at: phrases.moment(ledger.ms(takenBack)) })
   const agents = new Set(subjects(events, /^register$/))
   const total = () =>
     phrases.room(
@@ -62,6 +68,7 @@ export function startLine(context: Context, thread: Thread): Line {
     )
   return {
     title,
-    caption: () => phrases.caption(title, agents.size > 0 && phrases.t('tell.cluster', { total: total() })),
+    caption: () =>
+      phrases.caption(title, asked, timeout, agents.size > 0 && phrases.t('tell.cluster', { total: total() })),
   }
 }

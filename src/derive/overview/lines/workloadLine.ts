@@ -1,9 +1,12 @@
 /** The line of a chapter about an app, a process or a job. */
+import { isTerminal } from '#model/taskState.ts'
 import { whyText } from '../../text/whyText.ts'
 import type { Outcome } from '../chapter.ts'
 import { type Context, eventsUntil, explainAt, firstAt, stateAt } from '../context.ts'
 import { countBy } from '../phrases.ts'
 import { causeText, quoted, stateText } from '../rows/endings.ts'
+import { WAIT_MS } from '../rows/plan.ts'
+import { stillPulling } from '../rows/taskRows.ts'
 import { retriesText } from '../rows/rows.ts'
 import type { Event, Status, Task, Thread, Workload } from '../scan/types.ts'
 import { deedText } from './deeds.ts'
@@ -30,11 +33,16 @@ function beginning(own: Own): string | null {
   const { phrases, thread, events, workload } = own
   if (thread.action && thread.kind !== 'launch') return deedText(own, thread)
   const [first] = events
-  if (thread.origin !== 'loss' || !first?.task) return null
+  if (thread.origin !== 'loss' || !first?.task || own.state === 'failing') return null
   const name = phrases.name(workload)
   const loss = events.find(({ kind, status }) => kind === 'status' && status?.state !== 'TASK_KILLING') ?? first
   const cause = first.kind === 'unhealthy' || first.kind === 'health' ? phrases.t('end.health') : endOf(own, loss)
-  return phrases.t('line.loss', { name, agent: first.task.agent, cause })
+  const agents = phrases.agents(
+    events.flatMap(({ kind, task }) =>
+      kind === first.kind && task && task.accepted < thread.first ? [task.agent] : [],
+    ),
+  )
+  return phrases.t('line.loss', { name, agents, cause })
 }
 
 /** The longest wait for an offer, with its cause at the time. */
@@ -51,6 +59,7 @@ function pastWait(own: Own): string | false {
   const { why, facts } = explainAt(ledger, workload, firstAt(ledger, ledger.ms(longest.since) + longest.ms / 2))
   return (
     why !== null &&
+    (why !== 'OffersSuppressed' || longest.ms >= WAIT_MS) &&
     phrases.t('tell.waited', {
       time: phrases.time(longest.ms),
       why: whyText(phrases.words, why, facts, workload.framework),
@@ -62,7 +71,8 @@ function pastWait(own: Own): string | false {
 function tookText(own: Own): string {
   const { ledger, phrases, events, thread } = own
   const last = events.findLast(
-    ({ kind, status }) => kind === 'healthy' || (kind === 'status' && status?.state === 'TASK_RUNNING'),
+    ({ kind, status, at }) =>
+      kind === 'healthy' || (status?.state === 'TASK_RUNNING' && kind === 'status' && ledger.trace.stepOf(at) === 9),
   )
   if (!last?.task || last.task.accepted < thread.first) return ''
   const ms = ledger.ms(last.at) - ledger.ms(thread.first)
@@ -77,9 +87,41 @@ function tookText(own: Own): string {
 /** `2 finished, 1 killed` */
 function endsText(own: Own): string {
   const counts = countBy(own.tally.ended, (task) => stateAt(task, own.cursor) ?? '')
+  if (counts.size === 1 && own.state === 'ended')
+    return own.phrases.t('all', { count: own.tally.ended.length, state: stateText(own, [...counts.keys()].join()) })
   return own.phrases.words.series(
     [...counts].map(([state, count]) => own.phrases.t('counted', { count, state: stateText(own, state) })),
   )
+}
+
+/** Events that are worth a sentence even when all went well in the end. */
+function mishaps({ phrases, events, ledger }: Own): readonly string[] {
+  return ['resend', 'sigkill', 'orphan'].flatMap((name) => {
+    const { task, at, status } = events.find(({ kind }) => kind === name) ?? {}
+    if (!task || at === undefined) return []
+    const sent = task.statuses.find(({ state }) => state === status?.state)?.messages[0] ?? at
+    const params = {
+      what: phrases.tasks([task]),
+      agents: task.agent,
+      time: phrases.time(ledger.ms(at) - ledger.ms(sent)),
+    }
+    return [phrases.say(`mishap.${name}`, params)]
+  })
+}
+
+function stopped(own: Own): Parts {
+  const { events, phrases, ledger, thread, tally } = own
+  const last = events.findLast(({ kind, status }) => kind === 'status' && isTerminal(status?.state ?? ''))
+  const remark = last
+    ? phrases.t('remark.took', { time: phrases.time(ledger.ms(last.at) - ledger.ms(thread.first)) })
+    : ''
+  const failed = () => last?.status?.state === 'TASK_FAILED' && quoted(own, last.status)
+  return {
+    key: tally.wanted === null ? 'gone' : 'stopped',
+    outcome: 'stopped',
+    remark,
+    sentences: () => [failed(), ...mishaps(own)],
+  }
 }
 
 function countText({ phrases, tally: { serving, wanted } }: Own): string {
@@ -104,7 +146,7 @@ function running(own: Own): Parts {
     params: { places: phrases.places(tally.running) },
     outcome: 'running',
     remark,
-    sentences: () => [failed() || pastWait(own)],
+    sentences: () => [failed() || pastWait(own), ...mishaps(own)],
   }
 }
 
@@ -150,26 +192,15 @@ function ended(own: Own): Parts {
     params,
     outcome,
     isTrouble: hasFailed,
-    sentences: () => [pastWait(own), bad !== undefined && quoted(own, bad)],
+    sentences: () => [pastWait(own), bad !== undefined && quoted(own, bad), ...mishaps(own)],
   }
 }
 
 function launching(own: Own): Parts {
-  const { phrases, tally, events } = own
-  const newest = new Map(events.flatMap((event) => (event.task ? [[event.task, event.kind] as const] : [])))
-  const pulling = tally.changing.filter((task) => newest.get(task) === 'pull')
-  const agents = pulling.map(({ agent }) => agent)
-  const pull =
-    pulling.length > 0 &&
-    phrases.sentence(
-      phrases.say('row.pull', {
-        agents: phrases.agents(agents),
-        image: pulling[0]?.image ?? '',
-        count: new Set(agents).size,
-      }),
-    )
+  const { phrases, tally, thread, cursor } = own
   const part = tally.running.length > 0 && phrases.t('tell.sofar', { places: phrases.places(tally.running) })
-  return { key: 'launching', remark: countText(own), sentences: () => [part, pull] }
+  const key = cursor === thread.closed - 1 ? 'unfinished' : 'launching'
+  return { key, remark: countText(own), sentences: () => [part, stillPulling(own, thread)] }
 }
 
 function partsOf(own: Own): Parts {
@@ -177,7 +208,7 @@ function partsOf(own: Own): Parts {
   if (state === 'running') return running(own)
   if (state === 'failing') return failing(own)
   if (state === 'ended') return ended(own)
-  if (state === 'stopped') return { key: tally.wanted === null ? 'gone' : 'stopped', outcome: 'stopped' }
+  if (state === 'stopped') return stopped(own)
   if (state === 'stopping') return { key: 'stopping' }
   if (state !== 'waiting' || !found) return launching(own)
   const remark =
@@ -201,8 +232,11 @@ export function workloadLine(context: Context, thread: Thread): Line {
   const own: Own = { ...context, ...standing, thread, workload, events: eventsUntil(thread.events, cursor) }
   const { key, params = {}, sentences = () => [], ...rest } = partsOf(own)
   const before = beginning(own)
-  const jobs = workload.kind === 'job' ? (ledger.jobs.get(workload.framework) ?? []) : []
-  const isOneOfMany = jobs[0] !== undefined && jobs[0] !== workload
+  const spec = ledger.frameworks.get(workload.framework)
+  const isOneOfMany =
+    spec?.kind === 'batch' &&
+    workload.kind === 'job' &&
+    (thread.action ? spec.tasks.length > 0 : spec.tasks.length > workload.specs.length)
   const name = isOneOfMany
     ? phrases.t('jobOf', { scheduler: phrases.name(workload), job: phrases.cut(workload.specs.map(({ id }) => id)) })
     : phrases.name(workload)
@@ -210,7 +244,7 @@ export function workloadLine(context: Context, thread: Thread): Line {
   const joined =
     before === null
       ? statement
-      : phrases.sentence(before) + phrases.words.gap + phrases.say(`line.${key}`, { ...params, name: phrases.t('it') })
+      : phrases.paragraph([before, phrases.say(`line.${key}`, { ...params, name: phrases.t('it') })])
   const title = before !== null && standing.state === 'asked' ? before : joined
   const { found } = standing
   const caption = () =>

@@ -1,4 +1,5 @@
 /** What a status update says about a task, in words. */
+import { failureKind } from '#model/failureKind.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
 import type { Context } from '../context.ts'
 import type { Status, Task } from '../scan/types.ts'
@@ -8,7 +9,7 @@ interface Body {
   readonly status?: TaskStatus
 }
 
-export function statusOf({ ledger }: Context, { messages }: Status): TaskStatus {
+function statusOf({ ledger }: Context, { messages }: Status): TaskStatus {
   const { update, status } = ledger.trace.body(messages[0] as number) as Body
   return (update?.status ?? status) as TaskStatus
 }
@@ -23,12 +24,12 @@ export function causeText(context: Context, task: Task, status: Status): string 
   const { phrases } = context
   const { state, reason = '', message = '' } = statusOf(context, status)
   if (state === 'TASK_KILLED' && status.isFailure) return phrases.t('end.health')
-  const known = /Failed to fetch/.test(message)
-    ? phrases.t('end.fetch')
-    : task.image !== null && /Failed to launch container.*(?:pull|manifest|image)/is.test(message)
-      ? phrases.t('end.pull', { image: task.image })
-      : phrases.say(`end.${reason.replace('_AGENT_', '_SLAVE_')}`)
+  const kind = failureKind({ state, reason, message })
+  const known =
+    phrases.say(`end.${kind === 'exit' ? '' : kind}`, { image: task.image ?? '' }) ||
+    phrases.say(`end.${reason.replace('_AGENT_', '_SLAVE_')}`)
   if (known !== '') return known
+  if (state === 'TASK_FAILED' && task.workload.kind === 'process') return phrases.t('end.processExits')
   const code = /exited with status (\d+)/.exec(message)?.[1]
   if (code !== undefined && state !== 'TASK_KILLED') return phrases.t('end.exit', { code })
   return /^TASK_(?:FAILED|ERROR|LOST|DROPPED)$/.test(state) && !message.includes(task.id)

@@ -1,5 +1,6 @@
 /** Texts of the rows about offers: the wait for them, the allocator's order, the offers, and declines. */
 import { orderAt } from '../../drf/order.ts'
+import { amountOf } from '../../story/amount.ts'
 import { whyText } from '../../text/whyText.ts'
 import { explainAt, firstAt } from '../context.ts'
 import { shortWhy } from '../lines/why.ts'
@@ -28,16 +29,25 @@ function offerDraft(context: RowContext, framework: string, offers: readonly Off
     amount,
     count: offers.length,
   }
-  const each = offers
-    .slice(0, MAX_LISTED)
-    .map(({ agent, resources }) => phrases.t('offer.each', { agent, amount: phrases.room([resources]) }))
+  const sorted =
+    offers.length > MAX_LISTED ? [] : offers.toSorted((a, b) => a.agent.localeCompare(b.agent, 'en', { numeric: true }))
+  const each = sorted.map(({ agent, resources }) =>
+    phrases.t('offer.each', { agent, amount: phrases.room([resources]) }),
+  )
+  const cpus = sorted.map(({ agent, resources }) =>
+    phrases.t('offer.part', { agent, amount: phrases.amount('cpus', amountOf(resources).cpus) }),
+  )
+  const label =
+    offers.length > 1 && offers.length < MAX_LISTED
+      ? phrases.t('row.offers', { list: phrases.words.series(cpus) })
+      : phrases.t('row.offer', params)
   const listed = offers.length > 1 && offers.length <= MAX_LISTED && each.join(phrases.words.gap)
   const caption = phrases.caption(
     phrases.t('head.offer', params),
     listed,
     phrases.t(thread.workload ? 'tell.offer' : 'tell.firstOffer'),
   )
-  return { label: phrases.t('row.offer', params), shortLabel: phrases.t('short.offer', params), caption, agents }
+  return { label, shortLabel: phrases.t('short.offer', params), caption, agents }
 }
 
 /** One row, or among competing frameworks one for each agent, since the allocator sorts again for each. */
@@ -116,7 +126,11 @@ function wait(context: RowContext): Draft {
   const why = shortWhy(phrases, found, workload)
   const label =
     plan.kind === 'wait' ? phrases.t('row.wait', { why }) : phrases.t('row.waited', { why, time: phrases.time(ms) })
-  const sentence = found.why !== null && whyText(phrases.words, found.why, found.facts, workload.framework)
+  const spec = ledger.frameworks.get(workload.framework)
+  const sentence =
+    found.why === 'OffersSuppressed' && spec?.kind === 'marathon' && plan.kind === 'round'
+      ? phrases.t('tell.reviveInterval', { time: phrases.time(spec.flags.minReviveOffersIntervalMs) })
+      : found.why !== null && whyText(phrases.words, found.why, found.facts, workload.framework)
   return {
     label,
     caption: phrases.caption(phrases.t('line.waiting', { name, why }), sentence),

@@ -32,9 +32,11 @@ export interface Plan {
 /** Kinds whose events merge into one row however far apart they are. */
 const ALWAYS_MERGED = /^(?:action|find|register|reregister|subscribe|agentBack|frameworkBack|confirm|reconcile)$/
 /** Kinds that have one row, into which later events fold. */
-const ONCE = /^(?:resend|ping|probe|lost|killAgain|unhealthy|health|suppress|rescind|inverse\w+)$/
+const ONCE = /^(?:resend|ping|probe|lost|killAgain|unhealthy|health|backoff|suppress|rescind|inverse\w+)$/
 /** Kinds after which a pause needs no note of its own. */
-const EXPLAINED = /^(?:backoff|pull|fetch|unhealthy|refusal)$/
+const EXPLAINED = /^(?:backoff|pull|fetch|download|unhealthy|refusal|killAgain|resend)$/
+
+const OF_ROUND = /^(?:offer|decline|timeout|compare)$/
 
 function derived(kind: string, at: number, base: Event, more: Partial<Event> = {}): Event {
   return { at, kind, messages: NO_MESSAGES, isEcho: base.isEcho, ...more }
@@ -51,7 +53,9 @@ function longWait(ledger: Ledger, thread: Thread, last: Event, before: number): 
   if (!workload || at > before || at < thread.opened || EXPLAINED.test(last.kind)) return null
   if (last.kind === 'offer' && until(last.round?.declines ?? [], at).length > 0) return null
   const { wanted, serving } = tallyAt(ledger, workload, at)
-  return serving < (wanted ?? 0) ? derived('wait', at, last, { since: last.at, isEcho: false }) : null
+  const isUnheard = last.status && !until(last.messages, at).some((sent) => ledger.trace.stepOf(sent) === 11)
+  const more = { since: last.at, isEcho: false, ...(isUnheard && last.task ? { task: last.task } : {}) }
+  return serving < (wanted ?? 0) ? derived(isUnheard ? 'unheard' : 'wait', at, last, more) : null
 }
 
 /** The events of a chapter, with the answers to its offers and the notes on its waits. */
@@ -127,6 +131,8 @@ class Planner {
   private readonly isRetry: (event: Event) => boolean
   /** The first declined round with each signature. */
   private readonly declined = new Map<string, Round>()
+  /** The kinds of events so far, each with its subject. */
+  private readonly named = new Set<string>()
   private readonly ofRound = new Map<Round, Map<string, Plan>>()
 
   constructor(ledger: Ledger, thread: Thread, cursor: number) {
@@ -138,8 +144,7 @@ class Planner {
 
   /** The row of an earlier round that offered the same and was declined too. */
   private repeated({ kind, round }: Event): Plan | undefined {
-    if (!round || !/^(?:offer|decline|timeout|compare)$/.test(kind) || this.thread.origin === 'contest')
-      return undefined
+    if (!round || !OF_ROUND.test(kind) || this.thread.origin === 'contest') return undefined
     const isIdle = this.thread.origin === 'idle'
     if (!isIdle && !isDeclined(round, this.cursor)) return undefined
     const signature = isIdle ? round.framework : signatureOf(this.ledger.trace, round)
@@ -150,7 +155,7 @@ class Planner {
 
   private merges(plan: Plan, event: Event): boolean {
     const { kind, round } = event
-    if (ALWAYS_MERGED.test(kind)) return true
+    if (ALWAYS_MERGED.test(kind)) return event.subject === undefined || !this.named.has(`${kind} ${event.subject}`)
     if (/^(?:round|wait|compare)$/.test(kind) || (kind === 'offer' && round && round.allocation >= 0)) return false
     const pause = this.ledger.ms(event.at) - this.ledger.ms((plan.events.at(-1) as Event).at)
     return plan.folded.length === 0 && pause <= (this.thread.origin === 'start' ? 2 * MERGE_MS : MERGE_MS)
@@ -163,23 +168,22 @@ class Planner {
     const isRetry = this.isRetry(event)
     const repeated = isRetry ? undefined : this.repeated(event)
     const isMerged = last !== undefined && !repeated && this.merges(last, event)
-    const limit = ONCE.test(event.kind) || (event.kind === 'compare' && this.thread.origin === 'idle') ? 1 : MAX_ALIKE
+    const isOnce = ONCE.test(event.kind) || ALWAYS_MERGED.test(event.kind)
+    const limit = isOnce || (event.kind === 'compare' && this.thread.origin === 'idle') ? 1 : MAX_ALIKE
     const isMore = alike.length >= limit && this.thread.origin !== 'contest'
     let plan = repeated ?? last
     if (plan && isMerged) plan.events.push(event)
     else if (plan && (repeated || isRetry || isMore)) {
       plan.folded.push(event)
-      plan.fold ??= isRetry
-        ? 'retries'
-        : /^(?:offer|decline|timeout|compare)$/.test(event.kind) && (repeated || this.thread.origin === 'idle')
-          ? 'declines'
-          : 'more'
+      const isDecline = OF_ROUND.test(event.kind) && (repeated !== undefined || this.thread.origin === 'idle')
+      plan.fold ??= isRetry || event.kind === 'backoff' ? 'retries' : isDecline ? 'declines' : 'more'
     } else {
       plan = { id: `${event.kind}-${event.at}`, kind: event.kind, events: [event], folded: [], fold: null }
       if (this.plans.at(-1)?.id.startsWith(plan.id)) plan = { ...plan, id: `${plan.id}-${this.plans.length}` }
       this.plans.push(plan)
       this.alike.set(key, [...alike, plan])
     }
+    if (event.subject !== undefined) this.named.add(`${event.kind} ${event.subject}`)
     if (event.round) this.ofRound.set(event.round, (this.ofRound.get(event.round) ?? new Map()).set(event.kind, plan))
   }
 }
@@ -199,7 +203,7 @@ export function plansAt(ledger: Ledger, thread: Thread, cursor: number): readonl
 }
 
 /** The record at which the last message of a row arrives or is lost; Infinity if the trace ends before. */
-export function stopOf({ trace }: Ledger, { events }: Plan): number {
+function arrivalOf({ trace }: Ledger, { events }: Plan): number {
   let stop = -1
   for (const { at, messages } of events) {
     stop = Math.max(stop, at)
@@ -213,4 +217,21 @@ export function stopOf({ trace }: Ledger, { events }: Plan): number {
     }
   }
   return stop
+}
+
+/**
+ * Where Next stops for each row. A scheduler reacts to a status update before its own event reaches the user; the
+ * reaction is told after the update nevertheless.
+ */
+export function stopsOf(ledger: Ledger, plans: readonly Plan[]): ReadonlyMap<string, number> {
+  const stops = new Map<string, number>()
+  let update = -1
+  for (const plan of plans) {
+    const own = arrivalOf(ledger, plan)
+    const isEarly =
+      /^(?:backoff|round)$/.test(plan.kind) && update >= own && ledger.ms(update) - ledger.ms(own) < BRIEF_MS
+    stops.set(plan.id, !isEarly ? own : update + 1 < ledger.trace.count ? update + 1 : Infinity)
+    if (plan.kind === 'status') update = own
+  }
+  return stops
 }

@@ -7,7 +7,7 @@ import { CLUSTER_ROWS, clusterRow, laneOf } from './clusterRows.ts'
 import { refuseMs } from './declines.ts'
 import type { Draft, RowContext } from './draft.ts'
 import { OFFER_ROWS, offerRows } from './offerRows.ts'
-import { type Plan, plansAt, stopOf } from './plan.ts'
+import { type Plan, plansAt, stopsOf } from './plan.ts'
 import { delayOf, TASK_ROWS } from './taskRows.ts'
 
 const DRAFTS = { ...TASK_ROWS, ...OFFER_ROWS, ...CLUSTER_ROWS }
@@ -140,7 +140,12 @@ function inOrder(rows: readonly Row[], thread: Thread): readonly Row[] {
   return rows.map((row) => {
     const step = row.hops[0]?.step ?? null
     const isLaunch = thread.workload !== null || thread.origin === 'start' || thread.kind === 'offer'
-    if (step === null || (step >= 9 && isLaunch && highest > 0)) return row
+    if (step === null) return row
+    if (step >= 9 && isLaunch && highest > 0) {
+      // After a failure the steps begin again.
+      if (row.isTrouble) highest = 1
+      return row
+    }
     const isNumbered = isLaunch && step < 9 && step >= highest
     if (isNumbered) highest = step
     return isNumbered ? row : { ...row, hops: row.hops.map((hop) => ({ ...hop, step: null })) }
@@ -151,8 +156,9 @@ function inOrder(rows: readonly Row[], thread: Thread): readonly Row[] {
 export function rowsAt(context: Context, thread: Thread, stops: ReadonlyMap<string, number>): readonly Row[] {
   const { ledger, cursor } = context
   const plans = plansAt(ledger, thread, cursor)
+  const own = stopsOf(ledger, plans)
   const stopAt = (plan: Plan): number => {
-    const stop = stops.get(plan.id) ?? stopOf(ledger, plan)
+    const stop = stops.get(plan.id) ?? own.get(plan.id) ?? Infinity
     return stop <= cursor ? stop : Infinity
   }
   const sorted = plans

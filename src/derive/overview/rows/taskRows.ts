@@ -1,14 +1,22 @@
 /** Texts of the rows about tasks: launches, status updates, kills and failures. */
 import { isTerminal } from '#model/taskState.ts'
-import { eventsUntil, until } from '../context.ts'
-import type { Status, Task } from '../scan/types.ts'
+import { type Context, eventsUntil, stateAt, until } from '../context.ts'
+import { instancesOf } from '../phrases.ts'
+import type { Status, Task, Thread } from '../scan/types.ts'
 import type { Draft, RowContext } from './draft.ts'
 import { causeText, quoted, stateText } from './endings.ts'
 
 function placesOf({ phrases, tasks, plan }: RowContext) {
   const scheduler = phrases.framework(tasks[0]?.workload.framework ?? '')
   const agents = phrases.agents(tasks.map(({ agent }) => agent))
-  return { what: phrases.tasks(tasks), agents, scheduler, count: tasks.length, kind: plan.kind }
+  return {
+    what: phrases.tasks(tasks),
+    who: phrases.subject(tasks),
+    agents,
+    scheduler,
+    count: instancesOf(tasks).length,
+    kind: plan.kind,
+  }
 }
 
 /** A row whose label, headline and explanation need only the tasks and their agents. */
@@ -61,18 +69,30 @@ function pull(context: RowContext): Draft {
   return { label: isOver ? label + phrases.words.colon + time : label, caption, lane: 'agents' }
 }
 
+/** `agent-3 is still pulling nginx.`, if the newest event of any task is the pull of its image. */
+export function stillPulling({ phrases, cursor }: Context, thread: Thread): string | false {
+  const newest = new Map(
+    eventsUntil(thread.events, cursor).flatMap(({ task, kind }) => (task ? [[task, kind] as const] : [])),
+  )
+  const tasks = [...newest].flatMap(([task, kind]) =>
+    kind === 'pull' && stateAt(task, cursor) === 'TASK_STAGING' ? [task] : [],
+  )
+  const agents = tasks.map(({ agent }) => agent)
+  const params = { agents: phrases.agents(agents), image: tasks[0]?.image ?? '', count: new Set(agents).size }
+  return tasks.length > 0 && phrases.t('tell.stillPulling', params)
+}
+
 function status(context: RowContext): Draft {
   const { phrases, first, tasks, plan } = context
   const update = first.status as Status
   const { state } = update
   const places = { ...placesOf(context), state: stateText(context, state) }
+  const headline = phrases.say(`head.${state}`, places) || phrases.t('head.status', places)
   if (/^TASK_(?:STAGING|STARTING|RUNNING|KILLING)$/.test(state)) {
     const isBack = context.ledger.trace.stepOf(first.at) === 11
     const label = phrases.t(state === 'TASK_RUNNING' ? 'row.statusOn' : 'row.status', places)
-    const caption = phrases.caption(
-      phrases.t('head.status', places),
-      phrases.say(isBack ? 'tell.back' : `tell.${state}`, places),
-    )
+    const others = state === 'TASK_RUNNING' && stillPulling(context, context.thread)
+    const caption = phrases.caption(headline, others, phrases.say(isBack ? 'tell.back' : `tell.${state}`, places))
     return { label, shortLabel: phrases.t('row.status', places), caption }
   }
   const causes = new Set(
@@ -84,7 +104,7 @@ function status(context: RowContext): Draft {
   const isWanted = state === 'TASK_KILLED' && tasks.every(({ kill }) => (kill?.[0] ?? Infinity) < first.at)
   const isTrouble = update.isFailure || !(isWanted || state === 'TASK_FINISHED')
   const hint = phrases.say(`tell.${state}`, places) || (isTerminal(state) && phrases.t('tell.ended'))
-  const caption = phrases.caption(withCause(phrases.t('head.status', places)), quoted(context, update), hint)
+  const caption = phrases.caption(withCause(headline), quoted(context, update), hint)
   return { label: withCause(brief), shortLabel: cause === '' || !isTrouble ? brief : cause, caption, isTrouble }
 }
 
@@ -150,6 +170,9 @@ export const TASK_ROWS: Readonly<Record<string, (context: RowContext) => Draft>>
   healthy: onScheduler(false),
   unhealthy: onScheduler(true),
   removedWith: (context) => plain(context, { lane: 'master', isTrouble: true }),
+  unheard: (context) => plain(context, { lane: 'agents', isTrouble: true }),
+  download: onExecutor(false),
+  orphan: onExecutor(true),
   daemonStarts: onExecutor(false),
   daemonStops: onExecutor(false),
   processExits: onExecutor(true),

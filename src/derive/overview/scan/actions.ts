@@ -13,7 +13,7 @@ const KINDS: readonly (readonly [ChapterKind, RegExp])[] = [
   ['launch', /^submit/],
   ['change', /^(?:update|scale|restart|reload)(?:App|Process)$|^(?:resetDelay|cancelDeployment|request)$/],
   ['kill', /^(?:kill|destroy|stopProcess|finish|teardown)/],
-  ['recovery', /^(?:restart|heal|reactivate|stopMaintenance|cancelMaintenance)/],
+  ['recovery', /^(?:restart|heal|reactivate|repair|stopMaintenance|cancelMaintenance)/],
   ['fault', /^(?:crash|cut|close|fail|exceed|setHealth|unregister|mark|drain|deactivate|startMaint|deliverAt)|Next$/],
 ]
 const ON_REQUEST = /App$|Process$|^(?:resetDelay|cancelDeployment)$/
@@ -43,6 +43,7 @@ function workloadOf(ledger: Ledger, action: ActionBody, [task]: readonly Task[])
   const framework = String(action['framework'])
   if (action.do === 'submitTasks') return ledger.job(framework, submittedTasks(action as ActionOf<'submitTasks'>))
   if (task) return task.workload.id === '' ? null : task.workload
+  if (action['framework'] === undefined) return null
   const id = appOfAction(action)
   return id === null ? null : ledger.app(framework, id)
 }
@@ -73,6 +74,7 @@ function watchedBy(ledger: Ledger, action: ActionBody): readonly string[] {
   const { agent, framework } = action
   if (action.do.endsWith('Master')) return ['master']
   if (action.do === 'answerOffer') return [`offer:${String(framework)}`]
+  if (action.do.endsWith('Launches')) return []
   if (agent !== undefined) return [`agent:${String(fieldOf(agent, 'id') ?? agent)}`]
   if (/^(?:cut|heal|close)/.test(action.do)) {
     const keys = endsOf(action).map((end) => keyOf(ledger, end))
@@ -90,6 +92,7 @@ function subjectOf(ledger: Ledger, action: ActionBody, [task]: readonly Task[]):
   if (agent !== undefined && framework === undefined) return String(fieldOf(agent, 'id') ?? agent)
   if (typeof framework === 'string') return groupOfAction(action) ?? framework
   if (role !== undefined) return 'master'
+  if (typeof action['app'] === 'string') return canonicalPath(action['app'])
   const keys = endsOf(action).map((end) => keyOf(ledger, end))
   const key = keys.find((one) => one.startsWith('agent:')) ?? keys.find((one) => one.startsWith('framework:'))
   return key?.slice(key.indexOf(':') + 1) ?? null

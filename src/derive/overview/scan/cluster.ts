@@ -5,12 +5,13 @@ import { frameworkOf, type Ledger } from './ledger.ts'
 import { listOf } from './requests.ts'
 import type { Thread } from './types.ts'
 
-/** Components that register within this time of the start, or of each other, share a chapter. */
-const TOGETHER_MS = 2500
+/** Components that register within the first of these times belong to the start; later ones share a chapter within the second. */
+const START_MS = 2500
+const TOGETHER_MS = 1000
 
 /** Whether the cluster is still starting: nothing else has happened yet. */
 export function isStarting(ledger: Ledger, i: number): boolean {
-  return ledger.ms(i) <= TOGETHER_MS || ledger.threads.every(({ origin }) => origin === 'start' || origin === 'idle')
+  return ledger.ms(i) <= START_MS || ledger.threads.every(({ origin }) => origin === 'start' || origin === 'idle')
 }
 
 function note(ledger: Ledger, thread: Thread | null, i: number, kind: string, subject: string): void {
@@ -198,7 +199,8 @@ export function scanLost(ledger: Ledger, i: number): void {
     ? ledger.tasks.get(to.slice('task:'.length))?.findLast(({ states }) => !isTerminal(states.at(-1) ?? ''))?.agent
     : to
   const thread = isPing ? ledger.watcher(`agent:${agent}`) : ledger.watcher(linkKey(ledger, [from, host ?? to]))
-  if (thread?.kind !== 'fault') return
+  // Registrations have rows of their own.
+  if (thread?.kind !== 'fault' || /^(?:Reregister|Register)Slave|^SUBSCRIBE$/.test(ledger.name(i))) return
   const kind = isPing ? 'ping' : host === to ? 'lost' : 'probe'
   ledger.add(thread, {
     at: i,

@@ -142,7 +142,9 @@ export class Ledger {
   takeOver(thread: Thread, i: number): void {
     const { workload } = thread
     if (!workload) return
-    if (workload.thread) workload.thread.closed = i
+    // The master may note a loss a few records before its message about it.
+    const end = thread.origin === 'loss' ? this.trace.ordinalAt(this.ms(i) - 1) + 1 : i
+    if (workload.thread) workload.thread.closed = Math.max(end, workload.thread.opened + 1)
     Object.assign(workload, { thread, pending: null, demand: null })
     thread.opened = i
     this.mark(thread, i)

@@ -112,7 +112,9 @@ export class OfferScan {
       last !== null &&
       /^(?:revive|call|addAgent)$/.test(last.action?.do ?? '') &&
       ledger.ms(round.sent) - ledger.ms(last.first) < 2000
-    const thread = isAsked ? last : isStarting(ledger, round.sent) ? ledger.threads[0] : null
+    const isIdle =
+      isStarting(ledger, round.sent) && !ledger.threads.some(({ workload }) => workload?.framework === round.framework)
+    const thread = isAsked ? last : isIdle ? ledger.threads[0] : null
     if (thread) this.show(thread, round, false)
   }
 

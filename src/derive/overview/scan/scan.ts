@@ -3,7 +3,7 @@
  * one. Most records are skipped by the number of their name, without a look at their body.
  */
 import type { Scenario } from '#model/scenario/types.ts'
-import { RECORD_TYPES } from '#model/trace/records.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { scanAction, scanAnswer, scanRequest, scanRequestArrival, scanTrapped } from './actions.ts'
 import { CLUSTER_MESSAGES, CLUSTER_STATES, scanClusterState, scanLost } from './cluster.ts'
@@ -12,10 +12,6 @@ import { OfferScan } from './offers.ts'
 import { JobQueue, scanBackoff, scanDeployed, scanHealth, scanLauncher, scanReschedule } from './schedulers.ts'
 import { StatusScan } from './statuses.ts'
 import { scanPull, scanRun } from './tasks.ts'
-
-const [SENT, DELIVERED, LOST, STATE, ALLOCATION, TIMER, TASK, ACTION] = (
-  ['sent', 'delivered', 'lost', 'state', 'allocation', 'timer', 'task', 'action'] as const
-).map((type) => RECORD_TYPES.indexOf(type))
 
 type Handler = (i: number) => void
 type Rule = readonly [names: readonly string[], handler: Handler]
@@ -80,6 +76,7 @@ function stateTable(ledger: Ledger, offers: OfferScan, statuses: StatusScan): Ta
     [['outstanding'], () => offers.created()],
     [['matching'], (i) => scanLauncher(ledger, i)],
     [['scaled', 'replaced'], (i) => scanDeployed(ledger, i)],
+    [['staging.downloading'], (i) => statuses.note(i, ledger.from(i).replace(/^.*\//, ''), 'download')],
     [['fail'], (i) => scanReschedule(ledger, i)],
     [['registering.pulling', 'registering.fetching'], (i) => scanPull(ledger, i)],
   ])
@@ -126,17 +123,17 @@ export class Scan {
 
   private record(trace: TraceStore, i: number): void {
     const type = trace.type[i]
-    if (type === SENT) {
+    if (type === RECORD.sent) {
       this.messages.at(trace, trace.name[i] as number)?.(i)
       if (this.ledger.traps.length > 0) scanTrapped(this.ledger, i)
-    } else if (type === DELIVERED) this.arrivals.at(trace, trace.name[i] as number)?.(i)
-    else if (type === STATE) {
+    } else if (type === RECORD.delivered) this.arrivals.at(trace, trace.name[i] as number)?.(i)
+    else if (type === RECORD.state) {
       this.left.at(trace, trace.link[i] as number)?.(i)
       this.entered.at(trace, trace.to[i] as number)?.(i)
-    } else if (type === TIMER) this.timers.at(trace, trace.name[i] as number)?.(i)
-    else if (type === TASK) this.statuses.seen(i)
-    else if (type === ALLOCATION) this.offers.allocated(i)
-    else if (type === ACTION) scanAction(this.ledger, i)
-    else if (type === LOST) scanLost(this.ledger, i)
+    } else if (type === RECORD.timer) this.timers.at(trace, trace.name[i] as number)?.(i)
+    else if (type === RECORD.task) this.statuses.seen(i)
+    else if (type === RECORD.allocation) this.offers.allocated(i)
+    else if (type === RECORD.action) scanAction(this.ledger, i)
+    else if (type === RECORD.lost) scanLost(this.ledger, i)
   }
 }

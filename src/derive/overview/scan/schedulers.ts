@@ -1,9 +1,9 @@
 /** What the schedulers want: Marathon's launch queue and health checks, the jobs of batch schedulers, BCS' restarts. */
-import { parseTaskId } from '#model/marathon/ids.ts'
+
 import type { TaskSpec } from '#model/scenario/types.ts'
 import { frameworkOf, type Ledger, pushTo } from './ledger.ts'
 import { disrupted } from './statuses.ts'
-import { member, taskOf } from './tasks.ts'
+import { member } from './tasks.ts'
 import type { Workload } from './types.ts'
 
 const MACHINE = /^([^/]+)\/(launcher|scale|replace|stop|app):(.+)$/
@@ -43,6 +43,7 @@ export function scanReschedule(ledger: Ledger, i: number): void {
   const [, scheduler = '', name] = /^([^/]+)\/taskgroup:\d+\.([^.]+)\./.exec(ledger.from(i)) ?? []
   if (name === undefined) return
   const workload = ledger.app(frameworkOf(scheduler), name)
+  if (workload.thread?.action?.do === 'stopProcess') return
   workload.unplaced += 1
   ledger.setWanting(workload, true)
 }
@@ -51,14 +52,12 @@ export function scanReschedule(ledger: Ledger, i: number): void {
 export function scanHealth(ledger: Ledger, i: number): void {
   const text = ledger.trace.bodyText(i)
   const framework = frameworkOf(ledger.from(i))
-  const id = member(text, 'taskId')
-  const workload = ledger.app(framework, member(text, 'appId') ?? parseTaskId(id ?? '')?.app ?? '')
-  const instance = member(text, 'instanceId') ?? ''
-  const task =
-    id === undefined ? workload.tasks.findLast((one) => one.id.startsWith(instance)) : taskOf(ledger, framework, id)
-  if (!task) return
+  const workload = ledger.app(framework, member(text, 'appId') ?? '')
+  // Marathon calls the id of the instance `taskId` in the event of a failed check.
+  const instance = member(text, 'instanceId') ?? member(text, 'taskId') ?? ''
+  const task = workload.tasks.findLast(({ id }) => id.startsWith(instance))
   const isHealthy = text.includes('"alive":true')
-  if (!isHealthy && id === undefined) return
+  if (!task || (!isHealthy && ledger.name(i) !== 'failed_health_check_event')) return
   task.isUnhealthy = !isHealthy
   const fault = ledger.watcher(`link:agent:${task.agent} framework:${framework}`)
   const thread = isHealthy
@@ -67,7 +66,9 @@ export function scanHealth(ledger: Ledger, i: number): void {
   if (thread) ledger.add(thread, { at: i, kind: isHealthy ? 'healthy' : 'unhealthy', task })
 }
 
+/** Whether the current chapter tells of failed checks of this task already, or of earlier failures. */
 function hasSickened({ thread }: Workload, id: string): boolean {
+  if (thread && thread.failures.length > 0) return true
   return thread?.events.some(({ kind, task }) => kind === 'unhealthy' && task?.id === id) ?? false
 }
 

@@ -43,7 +43,7 @@ function addLoss(ledger: Ledger, task: Task, event: NewEvent, fault: Thread | nu
   const stays =
     (target !== null && target === workload.thread) ||
     task.kill !== null ||
-    (isFailure && (isYoung || (workload.thread?.failures.length ?? 0) > 0))
+    ((isFailure || event.kind === 'processExits') && (isYoung || (workload.thread?.failures.length ?? 0) > 0))
   const cause = target && !target.workload ? target : fault
   const isShown = workload.kind !== 'outside' || workload.thread !== null || cause === null
   const own = isShown ? disrupted(ledger, workload, event.at, fault, stays) : null
@@ -113,7 +113,11 @@ export class StatusScan {
     const { ledger } = this
     const step = ledger.trace.stepOf(i)
     const isOwn = step === 9 && (state === 'TASK_FAILED' || state === 'TASK_FINISHED')
-    const isNews = !isResent && (step === 11 ? state !== task.told : !task.statuses.some((one) => one.state === state))
+    const isNews =
+      !isResent &&
+      (step === 11
+        ? state !== task.told && state !== 'TASK_STAGING'
+        : !task.statuses.some((one) => one.state === state))
     const isLaunch = STARTS.has(state) && step !== 11
     const fault = isLaunch || isOwn || (task.kill && step !== 11) ? null : faultOf(ledger, task, i)
     const isFailure = isNews && isOwnFailure(task, state, fault)
@@ -196,7 +200,9 @@ export class StatusScan {
     const tasks = ledger.tasks.get(component.slice(component.indexOf(':') + 1))
     const task = tasks?.findLast(({ kill }) => kill !== null) ?? tasks?.at(-1)
     if (!task) return
-    if (kind === 'daemonStarts' && task.target === null) addLaunchEvent(ledger, task, { at: i, kind, task })
+    if (kind === 'daemonStarts' && isTerminal(task.states.at(-1) ?? ''))
+      addLoss(ledger, task, { at: i, kind: 'orphan', task }, null)
+    else if (/^(?:daemonStarts|download)$/.test(kind)) addLaunchEvent(ledger, task, { at: i, kind, task })
     else addLoss(ledger, task, { at: i, kind, task }, task.kill ? null : faultOf(ledger, task, i), false)
   }
 }

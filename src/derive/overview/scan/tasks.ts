@@ -8,11 +8,23 @@ import { frameworkOf, type Ledger, type NewEvent, pushTo } from './ledger.ts'
 import type { Offered, Round, Task, Thread, Workload } from './types.ts'
 
 /** `TIME.0.INDEX.NAME.NAMESPACE.CLUSTER` */
-const BCS_TASK = /^\d+\.\d+\.\d+\.([^.]+)\./
+const BCS_TASK = /^(\d+)\.\d+(\.\d+\.([^.]+)\..*)$/
+/** `APP.instance-UUID.CONTAINER.INCARNATION` */
+const MARATHON_TASK = /^(.+\.instance-[0-9a-f-]{36})\.[^.]+(\.\d+)?$/
+
+function instanceOf(task: string): string {
+  const [, head, tail = ''] = MARATHON_TASK.exec(task) ?? BCS_TASK.exec(task) ?? []
+  return head === undefined ? task : head + tail
+}
+
+function appOfTask(task: string): string | undefined {
+  const instance = MARATHON_TASK.exec(task)?.[1]
+  return parseTaskId(instance === undefined ? task : `${instance}._app`)?.app
+}
 
 function workloadOf(ledger: Ledger, framework: string, task: string): Workload {
   const kind = ledger.frameworks.get(framework)?.kind
-  const app = kind === 'marathon' ? parseTaskId(task)?.app : kind === 'bcs' ? BCS_TASK.exec(task)?.[1] : undefined
+  const app = kind === 'marathon' ? appOfTask(task) : kind === 'bcs' ? BCS_TASK.exec(task)?.[3] : undefined
   const name = task.replace(/-\d+$/, '')
   const hasIt = ({ specs }: Workload): boolean => specs.some(({ id, count }) => id === (count === null ? task : name))
   return ledger.jobs.get(framework)?.findLast(hasIt) ?? ledger.app(framework, app ?? '')
@@ -25,6 +37,7 @@ export function addTask(ledger: Ledger, framework: string, id: string, agent: st
   const workload = workloadOf(ledger, framework, id)
   const task: Task = {
     id,
+    instance: instanceOf(id),
     workload,
     frameworkId,
     agent,

@@ -31,6 +31,8 @@ export interface Workload {
 
 export interface Task {
   readonly id: string
+  /** Shared by the tasks of one instance of a pod or a BCS process. */
+  readonly instance: string
   readonly workload: Workload
   /** The master's id of the framework; empty for a task that was launched before the trace. */
   readonly frameworkId: string
