@@ -81,5 +81,5 @@ export function firstAt({ trace }: Ledger, ms: number): number {
 
 /** The last record that a chapter tells about: a later chapter of its workload ends it. */
 export function horizonOf(thread: Thread, cursor: number): number {
-  return Math.min(cursor, thread.closed - 1)
+  return cursor < thread.followed ? cursor : thread.closed - 1
 }

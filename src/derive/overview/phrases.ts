@@ -57,7 +57,10 @@ export class Phrases {
 
   /** A label as a sentence. Names keep their case. */
   sentence(label: string): string {
-    const text = label.replace(/^(?:the|a|an|its?|no|one|you) /, (word) => word.charAt(0).toUpperCase() + word.slice(1))
+    const text = label.replace(
+      /^(?:the|a|an|its?|no|one|you|tasks?) /,
+      (word) => word.charAt(0).toUpperCase() + word.slice(1),
+    )
     return /[.?!。？！]”?$/.test(text) ? text : this.t('sentence', { text })
   }
 
@@ -101,9 +104,11 @@ export class Phrases {
   subject(tasks: readonly Task[]): string {
     const all = instancesOf(tasks)
     const [name, ...others] = unique(all.map(({ workload }) => workload.id))
-    return name && others.length === 0 && all.length > 1
-      ? this.t('instancesOf', { count: all.length, name })
-      : this.tasks(tasks)
+    if (others.length > 0) return this.t('tasks', { count: all.length })
+    if (name) return all.length > 1 ? this.t('instancesOf', { count: all.length, name }) : name
+    return all.length > 2
+      ? this.t('tasks', { count: all.length })
+      : this.t('task', { count: all.length, id: this.words.list(all.map(({ id }) => id)) })
   }
 
   /** `a, b, c and 4 more` */

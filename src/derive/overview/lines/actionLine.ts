@@ -56,7 +56,10 @@ export function refusedLine(context: Context, thread: Thread): Line | null {
 
 function resultText(context: Context, thread: Thread, events: readonly Event[], pattern: RegExp): string | null {
   const { phrases, ledger } = context
-  const last = events.findLast(({ kind }) => pattern.test(kind))
+  // A scheduler that has crashed or left does not get the master's error.
+  const isTold = (kind: string): boolean =>
+    kind !== 'frameworkError' || thread.kind === 'recovery' || thread.kind === 'other'
+  const last = events.findLast(({ kind }) => pattern.test(kind) && isTold(kind))
   if (!last || (last.kind === 'lost' && thread.action?.do !== 'loseNext')) return null
   const same = events.filter(({ kind }) => kind === last.kind)
   const subjects = unique(same.flatMap(({ subject }) => subject ?? []))

@@ -65,7 +65,8 @@ function paramsOf(context: Context, thread: Thread, action: ActionBody): Params 
     scheduler: phrases.framework(String(action['framework'])),
     agent: added.length > 0 ? phrases.agents(added) : String(action['agent']),
     count: added.length > 0 ? added.length : Number(action['instances'] ?? action['count'] ?? 1),
-    task: instance ?? (task ? phrases.t('task', { id: task.id }) : String(action['task'] ?? action['executor'])),
+    task:
+      instance ?? (task ? phrases.t('task', { id: task.id, count: 1 }) : String(action['task'] ?? action['executor'])),
     step: phrases.say(`step.${String(action['step'])}`),
     scope:
       [action['app'], action['agent']].filter((part) => typeof part === 'string').join(', ') || phrases.t('everywhere'),

@@ -21,6 +21,7 @@ interface Memo {
   /** The newest record that changed what the line shows, and the record for which it is computed. */
   readonly changed: number
   readonly at: number
+  readonly isClosed: boolean
   line: Line | null
   chapter: Chapter | null
 }
@@ -56,14 +57,14 @@ export class Lines {
     return (threads[Math.floor(MAX_EAGER / Math.max(1, scenario.agents.length))]?.born ?? Infinity) <= cursor
   }
 
-  private compute(thread: Thread, cursor: number): Line {
+  private compute(thread: Thread, { at: cursor, isClosed }: Memo): Line {
     const context = { ledger: this.ledger, phrases: this.phrases, cursor }
     if (thread.origin === 'start') return startLine(context, thread)
     if (thread.kind === 'offer') return offerLine(context, thread)
     const refused = thread.action && refusedLine(context, thread)
     if (refused) return refused
     return thread.workload
-      ? workloadLine(context, thread)
+      ? workloadLine(context, thread, isClosed)
       : actionLine(context, thread, (child) => this.lineAt(child, cursor))
   }
 
@@ -73,29 +74,30 @@ export class Lines {
     const series = horizon >= thread.opened ? seriesOf(this.ledger, thread.workload) : undefined
     const point = series?.ordinals[trace.pointAt(series, horizon)] ?? -1
     const changed = Math.max(thread.marks[lastAtMost(thread.marks, horizon)] as number, point)
-    const known = this.memos.get(thread)
-    if (known?.changed === changed && known.line && !known.line.isMoving && !thread.workload?.id) return known
+    const isClosed = cursor >= thread.followed
+    const last = this.memos.get(thread)
+    const known = last?.changed === changed && last.isClosed === isClosed ? last : undefined
+    if (known?.line && !known.line.isMoving && known.at <= horizon) return known
     const isCoarse = horizon === cursor && this.isLarge(cursor) && trace.typeOf(cursor) !== 'halted'
     const at = isCoarse
       ? Math.max(changed, trace.ordinalAt(Math.floor(this.ledger.ms(cursor) / 1000) * 1000 - 1))
       : horizon
-    if (known?.changed === changed && (known.at === at || (known.line && !known.line.isMoving && at > known.at)))
-      return known
-    const memo: Memo = { changed, at, line: null, chapter: null }
+    if (known?.at === at) return known
+    const memo: Memo = { changed, at, isClosed, line: null, chapter: null }
     this.memos.set(thread, memo)
     return memo
   }
 
   lineAt(thread: Thread, cursor: number): Line {
     const memo = this.memoAt(thread, cursor)
-    return (memo.line ??= this.compute(thread, memo.at))
+    return (memo.line ??= this.compute(thread, memo))
   }
 
   chapterAt(thread: Thread, cursor: number): Chapter {
     const before = this.memos.get(thread)?.chapter
     const memo = this.memoAt(thread, cursor)
     if (memo.chapter) return memo.chapter
-    const chapter = this.chapterOf(thread, () => (memo.line ??= this.compute(thread, memo.at)))
+    const chapter = this.chapterOf(thread, () => (memo.line ??= this.compute(thread, memo)))
     return (memo.chapter = before && !this.isLarge(cursor) && isSame(before, chapter) ? before : chapter)
   }
 

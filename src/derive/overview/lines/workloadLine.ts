@@ -1,8 +1,9 @@
 /** The line of a chapter about an app, a process or a job. */
 import { isTerminal } from '#model/taskState.ts'
+import { launchOfTask } from '../../cluster/launch.ts'
 import { whyText } from '../../text/whyText.ts'
 import type { Outcome } from '../chapter.ts'
-import { type Context, eventsUntil, explainAt, firstAt, stateAt } from '../context.ts'
+import { type Context, eventsUntil, explainAt, firstAt, stateAt, until } from '../context.ts'
 import { countBy } from '../phrases.ts'
 import { causeText, quoted, stateText } from '../rows/endings.ts'
 import { WAIT_MS } from '../rows/plan.ts'
@@ -20,6 +21,7 @@ const NOTABLE_MS = 2500
 interface Own extends Context, Standing {
   readonly thread: Thread
   readonly workload: Workload
+  readonly isClosed: boolean
   readonly events: readonly Event[]
 }
 
@@ -76,12 +78,12 @@ function tookText(own: Own): string {
   )
   if (!last?.task || last.task.accepted < thread.first) return ''
   const ms = ledger.ms(last.at) - ledger.ms(thread.first)
-  const [pull, start] = ['pull', 'start'].map((name) =>
-    events.find(({ kind, task }) => kind === name && task === last.task),
-  )
-  const isPull = pull && start && ledger.ms(start.at) - ledger.ms(pull.at) > ms / 2
   const time = phrases.time(ms)
-  return isPull ? phrases.t('remark.pull', { time, image: last.task.image ?? '' }) : phrases.t('remark.took', { time })
+  const moment = { trace: ledger.trace, scenario: ledger.scenario, ordinal: last.at, at: ledger.ms(last.at) }
+  const phases = ms < NOTABLE_MS ? [] : (launchOfTask(moment, own.workload.framework, last.task.id)?.phases ?? [])
+  const longest = phases.find(({ fromMs, toMs }) => toMs - fromMs > ms / 2)
+  const mostly = phrases.say(`mostly.${longest?.kind}`, { image: last.task.image ?? '' })
+  return mostly === '' ? phrases.t('remark.took', { time }) : phrases.t('remark.mostly', { time, mostly })
 }
 
 /** `2 finished, 1 killed` */
@@ -96,16 +98,17 @@ function endsText(own: Own): string {
 
 /** Events that are worth a sentence even when all went well in the end. */
 function mishaps({ phrases, events, ledger }: Own): readonly string[] {
-  return ['resend', 'sigkill', 'orphan'].flatMap((name) => {
+  return ['resend', 'destroyed', 'sigkill', 'orphan'].flatMap((name) => {
     const { task, at, status } = events.find(({ kind }) => kind === name) ?? {}
     if (!task || at === undefined) return []
     const sent = task.statuses.find(({ state }) => state === status?.state)?.messages[0] ?? at
+    if (name === 'resend' && ledger.ms(at) - ledger.ms(sent) < NOTABLE_MS) return []
     const params = {
-      what: phrases.tasks([task]),
+      what: phrases.subject([task]),
       agents: task.agent,
       time: phrases.time(ledger.ms(at) - ledger.ms(sent)),
     }
-    return [phrases.say(`mishap.${name}`, params)]
+    return [phrases.sentence(phrases.say(`mishap.${name}`, params))]
   })
 }
 
@@ -187,19 +190,25 @@ function ended(own: Own): Parts {
     ({ kind, status }) => kind === 'status' && /FAILED|ERROR|LOST|DROPPED|GONE/.test(status?.state ?? ''),
   )?.status
   const params = { places: own.phrases.places(own.tally.ended), ends: endsText(own) }
+  const lastEnd = own.tally.ended.reduce(
+    (newest, { ordinals }) => Math.max(newest, until(ordinals, own.cursor).at(-1) ?? 0),
+    0,
+  )
+  const remark = own.phrases.t('remark.ended', { at: own.phrases.moment(own.ledger.ms(lastEnd)) })
   return {
     key: 'ended',
     params,
     outcome,
+    remark,
     isTrouble: hasFailed,
     sentences: () => [pastWait(own), bad !== undefined && quoted(own, bad), ...mishaps(own)],
   }
 }
 
 function launching(own: Own): Parts {
-  const { phrases, tally, thread, cursor } = own
+  const { phrases, tally, thread } = own
   const part = tally.running.length > 0 && phrases.t('tell.sofar', { places: phrases.places(tally.running) })
-  const key = cursor === thread.closed - 1 ? 'unfinished' : 'launching'
+  const key = own.isClosed ? 'unfinished' : 'launching'
   return { key, remark: countText(own), sentences: () => [part, stillPulling(own, thread)] }
 }
 
@@ -225,11 +234,12 @@ function partsOf(own: Own): Parts {
   }
 }
 
-export function workloadLine(context: Context, thread: Thread): Line {
+/** `isClosed`: a later chapter has taken over the workload. */
+export function workloadLine(context: Context, thread: Thread, isClosed: boolean): Line {
   const { ledger, phrases, cursor } = context
   const workload = thread.workload as Workload
   const standing = standingAt(ledger, thread, cursor)
-  const own: Own = { ...context, ...standing, thread, workload, events: eventsUntil(thread.events, cursor) }
+  const own: Own = { ...context, ...standing, thread, workload, isClosed, events: eventsUntil(thread.events, cursor) }
   const { key, params = {}, sentences = () => [], ...rest } = partsOf(own)
   const before = beginning(own)
   const spec = ledger.frameworks.get(workload.framework)

@@ -76,7 +76,7 @@ function repeatOf(context: Context, thread: Thread, plan: Plan, plans: readonly 
     due > ledger.ms(cursor) &&
     thread.workload !== null &&
     thread.events.findLast(({ at }) => at <= cursor)?.kind === 'offer' &&
-    cursor < thread.closed
+    cursor < thread.followed
   const label = isDue
     ? phrases.t('repeat.due', { count, at: phrases.moment(due) })
     : phrases.t('repeat.times', { count })

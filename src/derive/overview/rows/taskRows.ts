@@ -171,6 +171,7 @@ export const TASK_ROWS: Readonly<Record<string, (context: RowContext) => Draft>>
   unhealthy: onScheduler(true),
   removedWith: (context) => plain(context, { lane: 'master', isTrouble: true }),
   unheard: (context) => plain(context, { lane: 'agents', isTrouble: true }),
+  destroyed: (context) => plain(context, { lane: 'agents', isTrouble: true }),
   download: onExecutor(false),
   orphan: onExecutor(true),
   daemonStarts: onExecutor(false),

@@ -80,7 +80,18 @@ export class Ledger {
     let id = `${rest.origin}-${first}`
     if (this.byId.has(id)) id += `-${this.threads.length}`
     const lists = { events: [], marks: [i], children: [], failures: [] }
-    const thread = { ...rest, ...lists, id, first, born: i, action, workload, opened: Infinity, closed: Infinity }
+    const thread = {
+      ...rest,
+      ...lists,
+      id,
+      first,
+      born: i,
+      action,
+      workload,
+      opened: Infinity,
+      closed: Infinity,
+      followed: Infinity,
+    }
     this.threads.splice(this.threads.findLastIndex((other) => other.first <= first) + 1, 0, thread)
     this.byId.set(id, thread)
     return thread
@@ -144,7 +155,8 @@ export class Ledger {
     if (!workload) return
     // The master may note a loss a few records before its message about it.
     const end = thread.origin === 'loss' ? this.trace.ordinalAt(this.ms(i) - 1) + 1 : i
-    if (workload.thread) workload.thread.closed = Math.max(end, workload.thread.opened + 1)
+    if (workload.thread)
+      Object.assign(workload.thread, { closed: Math.max(end, workload.thread.opened + 1), followed: i })
     Object.assign(workload, { thread, pending: null, demand: null })
     thread.opened = i
     this.mark(thread, i)

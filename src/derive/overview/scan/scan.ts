@@ -77,6 +77,7 @@ function stateTable(ledger: Ledger, offers: OfferScan, statuses: StatusScan): Ta
     [['matching'], (i) => scanLauncher(ledger, i)],
     [['scaled', 'replaced'], (i) => scanDeployed(ledger, i)],
     [['staging.downloading'], (i) => statuses.note(i, ledger.from(i).replace(/^.*\//, ''), 'download')],
+    [['terminating.destroyed'], (i) => statuses.destroyed(i)],
     [['fail'], (i) => scanReschedule(ledger, i)],
     [['registering.pulling', 'registering.fetching'], (i) => scanPull(ledger, i)],
   ])

@@ -3,7 +3,7 @@ import { isTerminal } from '#model/taskState.ts'
 import { appSeries } from '#model/trace/series.ts'
 import { servedAt } from '../../panels/seriesIndex.ts'
 import { frameworkOf, type Ledger, type NewEvent } from './ledger.ts'
-import { addLaunchEvent, addTask, killedTasks, member, taskIn, taskOf } from './tasks.ts'
+import { addLaunchEvent, addTask, killedTasks, member, taskIn, taskOf, tasksOfMachine } from './tasks.ts'
 import type { Status, Task, Thread, Workload } from './types.ts'
 
 /** A task that fails within this time of its ACCEPT belongs to the chapter of its launch. */
@@ -192,6 +192,14 @@ export class StatusScan {
   private killCause(task: Task, i: number): Thread | null {
     const fault = faultOf(this.ledger, task, i)
     return fault && fault.first > (task.workload.thread?.first ?? -1) ? fault : null
+  }
+
+  /** An agent destroys an executor that it had told to shut down. */
+  destroyed(i: number): void {
+    const { ledger } = this
+    if (ledger.trace.text(ledger.trace.link[i] as number) !== 'terminating.asked') return
+    for (const task of tasksOfMachine(ledger, i))
+      if (task.kill) addLoss(ledger, task, { at: i, kind: 'destroyed', task }, null)
   }
 
   /** A note on a task whose id follows the prefix of a component: `task:ID`, `process:ID`. */

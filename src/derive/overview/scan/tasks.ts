@@ -161,16 +161,21 @@ export function scanRun(ledger: Ledger, i: number): void {
   }
 }
 
-export function tasksOfExecutor(ledger: Ledger, executor: string, agent: string): readonly Task[] {
+function tasksOfExecutor(ledger: Ledger, executor: string, agent: string): readonly Task[] {
   const tasks = ledger.executors.get(`${executor}@${agent}`) ?? ledger.tasks.get(executor) ?? []
   return tasks.filter((task) => task.agent === agent && !isTerminal(task.states.at(-1) ?? ''))
 }
 
+/** The tasks of the executor whose state in its agent a record changes. */
+export function tasksOfMachine(ledger: Ledger, i: number): readonly Task[] {
+  const [, agent = '', executor = ''] = /^([^/]+)\/executor:(.+)$/.exec(ledger.from(i)) ?? []
+  return tasksOfExecutor(ledger, executor, agent)
+}
+
 /** An agent pulls the image or fetches the files of an executor. */
 export function scanPull(ledger: Ledger, i: number): void {
-  const [, agent = '', executor = ''] = /^([^/]+)\/executor:(.+)$/.exec(ledger.from(i)) ?? []
   const kind = ledger.to(i).endsWith('pulling') ? 'pull' : 'fetch'
-  for (const task of tasksOfExecutor(ledger, executor, agent)) addLaunchEvent(ledger, task, { at: i, kind, task })
+  for (const task of tasksOfMachine(ledger, i)) addLaunchEvent(ledger, task, { at: i, kind, task })
 }
 
 /** The tasks of a KILL or a SHUTDOWN on any part of its way. */

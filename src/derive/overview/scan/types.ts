@@ -131,4 +131,6 @@ export interface Thread {
   /** From this record until before `closed`, it gets the events of its workload. */
   opened: number
   closed: number
+  /** The record at which the next chapter of its workload begins; at most a moment after `closed`. */
+  followed: number
 }
