@@ -1,5 +1,5 @@
-// Writes src/content/locales/features/*.ts, which bind the languages of each feature. Run it after adding a feature
-// or a language.
+// Writes the files of src/content/locales that import the languages: features/*.ts and index.ts. Run it after adding a
+// feature or a language.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 
@@ -25,6 +25,12 @@ function binding(file) {
     '',
   ].join('\n')
 }
+
+const loaders = languages.map((lang) =>
+  lang === 'en' ? '  en: async () => en,' : `  ${lang}: async () => (await import('./${lang}/index.ts')).${lang},`,
+)
+const index = path.join(locales, 'index.ts')
+writeFileSync(index, readFileSync(index, 'utf8').replace(/(?:^ {2}\w+: async .*\n)+/m, `${loaders.join('\n')}\n`))
 
 for (const file of readdirSync(path.join(locales, 'en'))) {
   const isShared = file === 'index.ts' || shared.includes(`'./${file}'`)

@@ -2,6 +2,7 @@
 import { en } from './en/index.ts'
 import type { Dictionary, Lang } from './words.ts'
 
+/** Written by `npm run texts`. */
 const LOADERS: Readonly<Record<Lang, () => Promise<Dictionary>>> = {
   en: async () => en,
   zh: async () => (await import('./zh/index.ts')).zh,

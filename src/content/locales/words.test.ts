@@ -77,7 +77,7 @@ describe('formatting', () => {
       }),
     )
     for (const count of [0, 1, 2, 1.5, 11, 21, 101]) {
-      const told = words.say({ one: 'one', other: 'other' }, { count })
+      const told = words.say(lang === 'en' ? { one: 'one', other: 'other' } : { other: 'other' }, { count })
       expect(told).toBe(lang === 'en' && plurals.select(count) === 'one' ? 'one' : 'other')
     }
   })

@@ -5,11 +5,11 @@
  */
 import type { en } from './en/index.ts'
 import { UNIT_TEXTS } from './features/units.ts'
+import { type DocumentLang, documentLang, type Lang, LANGUAGES } from './languages.ts'
 
-export const LANGS = ['en', 'zh'] as const
-export type Lang = (typeof LANGS)[number]
+export { type Lang, LANGS } from './languages.ts'
 
-/** A sentence, or one for each plural category of the language, selected by `count`. */
+/** A sentence, or its plural and, where the language has one, its form for a `count` of 1. */
 export type Sentence = string | { readonly one?: string; readonly other: string }
 
 /** Keys of the shared texts. */
@@ -47,6 +47,10 @@ export type Say<D extends Texts> = <K extends keyof D>(
 
 export interface Words {
   readonly lang: Lang
+  /** Selects the texts of a lesson or another bilingual document. */
+  readonly documentLang: DocumentLang
+  /** BCP 47 tag of the language. */
+  readonly locale: string
   readonly t: <K extends Key>(key: K, ...params: ParamsOf<K>) => string
   /** For keys that are made from data; returns the fallback if there is no such key. */
   readonly maybe: (key: string, params: Params, fallback: string) => string
@@ -122,7 +126,7 @@ export function filledChinese(text: string, params: Params): string {
 }
 
 /**
- * Formats a whole number like `Intl` in both languages, at a tenth of the cost: initialising `Intl` would delay the
+ * Formats a whole number like `Intl` in English and Chinese, at a tenth of the cost: initialising `Intl` would delay the
  * first picture.
  */
 function grouped(value: number): string {
@@ -140,10 +144,10 @@ export function wordsFor<D extends Texts>(
 }
 
 export function makeWords(lang: Lang, dictionary: Dictionary): Words {
-  const locale = lang === 'zh' ? 'zh-CN' : 'en'
+  const { tag: locale, isWide = false } = LANGUAGES[lang]
   const formats = new Map<number, Intl.NumberFormat>()
   const number = (value: number, digits = 3): string => {
-    if (Number.isSafeInteger(value)) return grouped(value)
+    if (Number.isSafeInteger(value) && (lang === 'en' || lang === 'zh')) return grouped(value)
     let format = formats.get(digits)
     if (!format) {
       format = new Intl.NumberFormat(locale, { maximumFractionDigits: digits })
@@ -154,16 +158,17 @@ export function makeWords(lang: Lang, dictionary: Dictionary): Words {
   let items: Intl.ListFormat | null = null
   const shown = (params: Params): Params =>
     Object.fromEntries(Object.entries(params).map(([k, v]) => [k, typeof v === 'number' ? number(v) : v]))
-  const fill = lang === 'zh' ? filledChinese : filled
+  const fill = isWide ? filledChinese : filled
   const say = (sentence: Sentence, params: Params): string => {
     if (typeof sentence === 'string') return fill(sentence, shown(params))
-    // English has a singular form, Chinese has none.
-    const isOne = lang === 'en' && Number(params['count'] ?? 0) === 1
+    const isOne = Number(params['count'] ?? 0) === 1
     return fill((isOne ? sentence.one : undefined) ?? sentence.other, shown(params))
   }
   const features = new WeakMap<object, Words>()
   return {
     lang,
+    documentLang: documentLang(lang),
+    locale,
     with: <D extends Texts>(texts: FeatureTexts<D>) => {
       if (!features.has(texts)) features.set(texts, makeWords(lang, { ...dictionary, ...texts[lang] }))
       return features.get(texts) as FeatureWords<D>
@@ -180,11 +185,11 @@ export function makeWords(lang: Lang, dictionary: Dictionary): Words {
     list: (texts) => {
       items ??= new Intl.ListFormat(locale, { type: 'conjunction' })
       const pieces = items.formatToParts(texts).map(({ value }) => value)
-      return lang === 'zh' ? pieces.reduce(joinedChinese, '') : pieces.join('')
+      return isWide ? pieces.reduce(joinedChinese, '') : pieces.join('')
     },
-    series: (texts) => texts.join(lang === 'zh' ? '、' : ', '),
-    gap: lang === 'zh' ? '' : ' ',
-    colon: lang === 'zh' ? '：' : ': ',
+    series: (texts) => texts.join(isWide ? '、' : ', '),
+    gap: isWide ? '' : ' ',
+    colon: isWide ? '：' : ': ',
   }
 }
 

@@ -1,4 +1,5 @@
 /** Settings, stored in `localStorage` because they are needed before the first picture. */
+import { LANGS } from '#content/locales/languages.ts'
 import { isPlainObject } from '#base/json.ts'
 import { type PanelChoices, SIDE_PANELS } from '../session/sidePanels.ts'
 import { DEFAULT_SETTINGS, type Settings } from './settings.ts'
@@ -38,7 +39,7 @@ export function readSettings(store: Store): Settings {
   const { theme, lang, shortcuts, keys, dialect, density, reducedMotion, invited, panels } = saved
   return {
     theme: oneOf(theme, ['system', 'light', 'dark'] as const, 'system'),
-    lang: oneOf(lang, ['en', 'zh', null] as const, null),
+    lang: oneOf(lang, [...LANGS, null], null),
     shortcuts: shortcuts !== false,
     keys: keysOf(keys),
     dialect: oneOf(dialect, ['figure', 'driver', 'http'] as const, 'figure'),

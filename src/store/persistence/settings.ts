@@ -1,4 +1,5 @@
 /** Settings of the page. Stored in the browser (`versioned.ts`), never in a link. */
+import { type Lang, LANGS } from '#content/locales/languages.ts'
 import type { Density, Dialect } from '#derive/view.ts'
 import type { PanelChoices } from '../session/sidePanels.ts'
 
@@ -7,7 +8,7 @@ export type Theme = 'system' | 'light' | 'dark'
 export interface Settings {
   readonly theme: Theme
   /** Null: the browser's language. */
-  readonly lang: 'en' | 'zh' | null
+  readonly lang: Lang | null
   /** Whether single keys without Ctrl, Alt or Meta run commands (WCAG 2.1.4: can be switched off). */
   readonly shortcuts: boolean
   /** Remapped keys by command id; an empty list removes the command's keys. */
@@ -35,8 +36,8 @@ export const DEFAULT_SETTINGS: Settings = {
 }
 
 /** Initial language: the chosen one, else the browser's first supported one, else English. */
-export function startLang(chosen: 'en' | 'zh' | null, browser: readonly string[]): 'en' | 'zh' {
+export function startLang(chosen: Lang | null, browser: readonly string[]): Lang {
   if (chosen) return chosen
-  const known = browser.map((tag) => tag.toLowerCase().split('-')[0]).find((tag) => tag === 'en' || tag === 'zh')
-  return known === 'zh' ? 'zh' : 'en'
+  const known = browser.flatMap((tag) => LANGS.filter((lang) => lang === tag.toLowerCase().split('-')[0]))
+  return known[0] ?? 'en'
 }

@@ -2,6 +2,7 @@
  * Names of branches that the page made. A branch stores the cause of its name, so that the name follows the language of
  * the reader; a name that the reader typed stays as typed.
  */
+import type { DocumentLang } from '#content/locales/languages.ts'
 import { isPlainObject } from '#base/json.ts'
 import { LANGS, type Lang, type Params, type Sentence, type Value } from '#content/locales/words.ts'
 import type { Deed, WhyFacts } from '#model/questions.ts'
@@ -15,7 +16,9 @@ export type Origin =
   | { readonly is: 'action'; readonly action: Omit<Action, 'atMs'> }
   | { readonly is: 'fix'; readonly does: Deed; readonly facts: WhyFacts }
   | { readonly is: 'key'; readonly key: string; readonly params: Params }
-  | ({ readonly is: 'sentence'; readonly parts?: Readonly<Record<string, Part>> } & Readonly<Record<Lang, Sentence>>)
+  | ({ readonly is: 'sentence'; readonly parts?: Readonly<Record<string, Part>> } & Readonly<
+      Record<DocumentLang, Sentence>
+    >)
 
 export interface Made {
   /** Language of the branch's present name. */

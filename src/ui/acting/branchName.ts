@@ -42,7 +42,7 @@ export function partBranch<D extends Texts>(
 
 export function sentenceName(words: Words, from: Sentenced): string {
   const parts = Object.entries(from.parts ?? {}).map(([place, part]) => [place, valueOf(words, part)] as const)
-  return words.say(from[words.lang], Object.fromEntries(parts))
+  return words.say(from[words.documentLang], Object.fromEntries(parts))
 }
 
 function valueOf(words: Words, part: Part): string | number {

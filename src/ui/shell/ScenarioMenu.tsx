@@ -44,7 +44,7 @@ function recentGroup(app: App, words: Words, runs: readonly Summary[]): MenuGrou
 export function ScenarioMenu(): ReactNode {
   const app = useApp()
   const words = useWords()
-  const { t, lang } = words
+  const { t, documentLang: lang } = words
   const base = useSession((session) => session.base)
   const document = useBranch((branch) => branch.document)
   const title = titleOf(document, lang) || t('scenario.untitled')

@@ -2,6 +2,7 @@
  * Layout of the page: top bar, actions and apps on the left, diagram, transport bar, and open panels; on smaller
  * screens a sheet or a card instead of panels.
  */
+import { LANGUAGES } from '#content/locales/languages.ts'
 import { comparedBranch, comparing } from '#store/compare/comparing.ts'
 import { isLive, live } from '#store/cluster/live.ts'
 import { briefings } from '#store/links/briefing.ts'
@@ -48,7 +49,7 @@ function useRootAttributes(): void {
     else dataset['theme'] = theme
     if (still === true) dataset['still'] = ''
     else delete dataset['still']
-    document.documentElement.lang = lang === 'zh' ? 'zh-CN' : 'en'
+    document.documentElement.lang = LANGUAGES[lang].tag
   }, [theme, still, lang])
 }
 

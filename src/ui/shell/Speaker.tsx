@@ -26,7 +26,7 @@ function meaningOf(words: Words, trace: TraceStore, ordinal: number, isLong: boo
   const before = beatsIn(trace).told(head - 1)
   const cause = stepCause(trace, head, before)
   const headline = headlineOf(words, cause, newerState(trace, head, before))
-  return isLong ? `${headline}${words.lang === 'zh' ? '' : ' '}${words.t(`step.${cause}.text`)}` : headline
+  return isLong ? `${headline}${words.gap}${words.t(`step.${cause}.text`)}` : headline
 }
 
 /** Ordinal of the last event at the cursor, or -1. */

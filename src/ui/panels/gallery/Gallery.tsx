@@ -69,11 +69,10 @@ function usePrepared(): ReadonlyMap<string, Prepared> {
 
 function Card({ incident, one }: { readonly incident: Incident; readonly one: Prepared | undefined }): ReactNode {
   const { panels } = useApp()
-  const { t, lang } = useWords(GALLERY_TEXTS)
+  const { t, colon, documentLang: lang } = useWords(GALLERY_TEXTS)
   const said = (text: Both): string => text[lang]
   const close = (): void => closeDialog(panels)
   const title = said(incident.title)
-  const colon = lang === 'zh' ? '：' : ': '
   return (
     <li className={styles.card}>
       <Small picture={one?.picture} />
@@ -113,7 +112,7 @@ function Card({ incident, one }: { readonly incident: Incident; readonly one: Pr
 }
 
 export function Gallery(): ReactNode {
-  const { t, lang } = useWords(GALLERY_TEXTS)
+  const { t, documentLang: lang } = useWords(GALLERY_TEXTS)
   const done = usePrepared()
   return (
     <DialogFrame title={t('gallery.title')} size="wide">

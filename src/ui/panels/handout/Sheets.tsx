@@ -2,6 +2,7 @@
  * Content of a lesson's handout: head with link, steps with pictures, questions with room for answers, glossary,
  * answers.
  */
+import { LANGUAGES } from '#content/locales/languages.ts'
 import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { TERMS } from '#content/glossary/terms.ts'
@@ -20,7 +21,7 @@ import { lessonLink } from './lessonLink.ts'
 import { Lines } from './Lines.tsx'
 
 function Head({ lesson }: { readonly lesson: Lesson }): ReactNode {
-  const { t, lang, colon } = useWords(HANDOUT_TEXTS)
+  const { t, documentLang: lang, colon } = useWords(HANDOUT_TEXTS)
   const lessonWords = useWords(LESSON_TEXTS)
   const number = LESSONS.findIndex(({ id }) => id === lesson.id) + 1
   const link = lessonLink(lesson.id, location)
@@ -54,7 +55,7 @@ interface StepProps {
 }
 
 function Step({ lesson, n, picture, shot, trace }: StepProps): ReactNode {
-  const { t, lang, seconds } = useWords(HANDOUT_TEXTS)
+  const { t, documentLang: lang, seconds } = useWords(HANDOUT_TEXTS)
   const step = lesson.steps[n]
   if (!step) return null
   const at =
@@ -87,7 +88,7 @@ function Step({ lesson, n, picture, shot, trace }: StepProps): ReactNode {
 }
 
 function Questions({ lesson }: { readonly lesson: Lesson }): ReactNode {
-  const { t, lang } = useWords(HANDOUT_TEXTS)
+  const { t, documentLang: lang } = useWords(HANDOUT_TEXTS)
   return (
     <section>
       <h2>{t('questions')}</h2>
@@ -104,7 +105,7 @@ function Questions({ lesson }: { readonly lesson: Lesson }): ReactNode {
 }
 
 function Terms({ lesson }: { readonly lesson: Lesson }): ReactNode {
-  const { t, lang } = useWords(HANDOUT_TEXTS)
+  const { t, documentLang: lang } = useWords(HANDOUT_TEXTS)
   const other = lang === 'en' ? 'zh' : 'en'
   return (
     <section className={styles.words}>
@@ -115,7 +116,7 @@ function Terms({ lesson }: { readonly lesson: Lesson }): ReactNode {
           .map((term) => (
             <div key={term.id}>
               <dt>
-                {term[lang]} <span lang={other === 'zh' ? 'zh-CN' : 'en'}>{term[other]}</span>
+                {term[lang]} <span lang={LANGUAGES[other].tag}>{term[other]}</span>
               </dt>
               <dd>{term.meaning[lang]}</dd>
             </div>
@@ -126,7 +127,7 @@ function Terms({ lesson }: { readonly lesson: Lesson }): ReactNode {
 }
 
 function Answers({ lesson }: { readonly lesson: Lesson }): ReactNode {
-  const { t, lang } = useWords(HANDOUT_TEXTS)
+  const { t, documentLang: lang } = useWords(HANDOUT_TEXTS)
   return (
     <section className={styles.answers}>
       <h2>{t('answersTitle')}</h2>
@@ -149,7 +150,7 @@ export interface SheetsProps {
 
 export function Sheets({ lesson, pictures, shots, trace, answers }: SheetsProps): ReactNode {
   return (
-    <article className={styles.paper} lang={useWords().lang === 'zh' ? 'zh-CN' : 'en'}>
+    <article className={styles.paper} lang={LANGUAGES[useWords().documentLang].tag}>
       <Head lesson={lesson} />
       {lesson.steps.map(({ headline }, n) => (
         <Step

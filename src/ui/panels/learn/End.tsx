@@ -25,7 +25,7 @@ interface Decided {
 function Decision({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const app = useApp()
   const words = useWords()
-  const { lang } = words
+  const { documentLang: lang } = words
   const say = useWords(LESSON_TEXTS).t
   const [decided, setDecided] = useState<Decided | null>(null)
   const ordinal = useSession((session) => session.cursor.ordinal)

@@ -41,7 +41,7 @@ interface GoalProps {
 export function Goal({ goal, state, isHeld }: GoalProps): ReactNode {
   const { panels } = useApp()
   const words = useWords(LESSON_TEXTS)
-  const { t, lang } = words
+  const { t, documentLang: lang } = words
   const say = useWords(LESSON_TEXTS).t
   const isOpen = state === 'open'
   const box = useRef<HTMLDivElement>(null)

@@ -1,4 +1,5 @@
 /** Dialog with the lessons, the twelve steps with links into the run, and the glossary. */
+import { LANGUAGES } from '#content/locales/languages.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { TERMS } from '#content/glossary/terms.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -43,7 +44,7 @@ function Steps(): ReactNode {
 }
 
 function Glossary(): ReactNode {
-  const { t, lang } = useWords(LESSON_TEXTS)
+  const { t, documentLang: lang } = useWords(LESSON_TEXTS)
   const [query, setQuery] = useState('')
   const wanted = query.trim().toLowerCase()
   const other = lang === 'en' ? 'zh' : 'en'
@@ -62,7 +63,7 @@ function Glossary(): ReactNode {
         {found.map((term) => (
           <div key={term.id}>
             <dt>
-              {term[lang]} <span lang={other === 'zh' ? 'zh-CN' : 'en'}>{term[other]}</span>
+              {term[lang]} <span lang={LANGUAGES[other].tag}>{term[other]}</span>
             </dt>
             <dd>{term.meaning[lang]}</dd>
           </div>

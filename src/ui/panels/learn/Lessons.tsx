@@ -70,7 +70,7 @@ interface StopProps {
 /** A lesson in the list: its question, length, progress, and a button to start it. */
 function Stop({ lesson, n, record, isNext }: StopProps): ReactNode {
   const app = useApp()
-  const { t, lang, colon } = useWords(LESSON_TEXTS)
+  const { t, documentLang: lang, colon } = useWords(LESSON_TEXTS)
   const say = useWords(LESSON_TEXTS).t
   const title = t('lesson.name', { n, title: lesson.title[lang] })
   const isBegun = record !== undefined && !record.done

@@ -67,7 +67,7 @@ export function Aftermath({ told: { sent }, short = false, step }: Telling & { r
     <div data-short={short || undefined}>
       <h3 className={telling.headline}>{head}</h3>
       <p className={telling.text}>
-        {facts.map((fact) => `${fact}${words.lang === 'zh' ? '' : ' '}`).join('')}
+        {facts.map((fact) => `${fact}${words.gap}`).join('')}
         {button}
       </p>
     </div>

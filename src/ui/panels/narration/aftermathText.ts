@@ -4,7 +4,7 @@ import type { Params, Words } from '#content/locales/words.ts'
 import type { Aftermath } from '#derive/narration/aftermath.ts'
 import { agentName, componentName, frameworkName, shortTask } from '../../widgets/names.ts'
 
-type Texts = (typeof AFTER_TEXTS)['en' | 'zh']
+type Texts = (typeof AFTER_TEXTS)[Words['lang']]
 type TextKey = keyof Texts
 
 const DAY_MS = 86_400_000

@@ -59,7 +59,7 @@ function useNotes(id: string): readonly BothWords[] {
 
 /** Notes for the current step of a lesson. */
 export function useLessonTold(lesson: Lesson): Told {
-  const { lang } = useWords()
+  const { documentLang: lang } = useWords()
   const { step, goal } = useProgress(lesson)
   const note = useNotes(lesson.id)[step]
   return {

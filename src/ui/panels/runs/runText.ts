@@ -3,15 +3,15 @@ import { RUNS_TEXTS } from '#content/locales/features/runs.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { Summary } from '#store/persistence/workspace.ts'
 
-export function runTitle({ t, lang }: Words, { title }: Summary): string {
+export function runTitle({ t, documentLang: lang }: Words, { title }: Summary): string {
   const text = typeof title === 'object' ? title?.[lang] : title
   return text || t('scenario.untitled')
 }
 
 /** Size of a run and the time of its last change. */
 export function runNote(words: Words, { branches, markers, savedAtMs }: Summary, isOpen: boolean): string {
-  const { t, lang } = words.with(RUNS_TEXTS)
-  const time = new Intl.DateTimeFormat(lang === 'zh' ? 'zh-CN' : 'en', { dateStyle: 'medium', timeStyle: 'short' })
+  const { t, locale } = words.with(RUNS_TEXTS)
+  const time = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' })
   const sizes = [
     branches > 1 ? t('runs.size', { count: branches }) : '',
     markers > 0 ? t('runs.markers', { count: markers }) : '',

@@ -1,4 +1,5 @@
 /** Dialog for the page's settings, which are stored in this browser. */
+import { LANGS, LANGUAGES } from '#content/locales/languages.ts'
 import { SETTINGS_TEXTS } from '#content/locales/features/settings.ts'
 import { DENSITIES, DIALECTS, TIME_SCALES, type Density, type Dialect } from '#derive/view.ts'
 import type { ReactNode } from 'react'
@@ -25,10 +26,7 @@ function Line<T extends string>(props: LineProps<T>): ReactNode {
 
 const MOTIONS = ['system', 'on', 'off'] as const
 const THEMES = ['system', 'light', 'dark'] as const
-const LANGUAGES = [
-  { value: 'en', label: 'English' },
-  { value: 'zh', label: '中文' },
-] as const
+const LANGUAGE_OPTIONS = LANGS.map((value) => ({ value, label: LANGUAGES[value].name }))
 
 function Page(): ReactNode {
   const { intents } = useApp()
@@ -38,7 +36,7 @@ function Page(): ReactNode {
   const motion = reducedMotion === null ? 'system' : reducedMotion ? 'off' : 'on'
   return (
     <>
-      <Line label={t('settings.language')} value={lang} choices={LANGUAGES} onChange={intents.setLang} />
+      <Line label={t('settings.language')} value={lang} choices={LANGUAGE_OPTIONS} onChange={intents.setLang} />
       <Line
         label={t('settings.theme')}
         value={theme}
