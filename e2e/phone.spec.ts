@@ -1,3 +1,4 @@
+import { Cluster } from './pages/cluster.ts'
 import { expect, test } from './test.ts'
 
 test.use({ viewport: { width: 390, height: 844 }, contextOptions: { reducedMotion: 'reduce' } })
@@ -13,7 +14,7 @@ test.describe('on a phone', () => {
       .getByRole('button', { name: mesoscope.word('caption.more') })
       .click()
     await page.getByRole('tab', { name: mesoscope.word('sheet.cluster') }).click()
-    await expect(page.getByRole('region', { name: mesoscope.word('capacity.title') })).toContainText('Agent 1')
+    await expect(new Cluster(mesoscope).picture).toContainText('Agent 1')
     await page.getByRole('tab', { name: mesoscope.word('sheet.details') }).click()
     await expect(page.getByRole('tabpanel')).toContainText(mesoscope.word('message.resourceOffer'))
   })

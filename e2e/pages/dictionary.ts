@@ -3,7 +3,6 @@ import { en } from '#content/locales/en/index.ts'
 import { ALLOCATION_TEXTS } from '#content/locales/features/allocation.ts'
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import { BESIDE_TEXTS } from '#content/locales/features/beside.ts'
-import { CAPACITY_TEXTS } from '#content/locales/features/capacity.ts'
 import { CONCEPT_TEXTS } from '#content/locales/features/concept.ts'
 import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
 import { GALLERY_TEXTS } from '#content/locales/features/gallery.ts'
@@ -21,7 +20,6 @@ import { SCENARIO_DIALOG_TEXTS } from '#content/locales/features/scenarioDialog.
 import { SEARCH_TEXTS } from '#content/locales/features/search.ts'
 import { SETTINGS_TEXTS } from '#content/locales/features/settings.ts'
 import { SHARE_TEXTS } from '#content/locales/features/share.ts'
-import { SHARES_TEXTS } from '#content/locales/features/shares.ts'
 import { SUBMIT_TEXTS } from '#content/locales/features/submit.ts'
 import { TRANSCRIPT_TEXTS } from '#content/locales/features/transcript.ts'
 import { UNTIL_TEXTS } from '#content/locales/features/until.ts'
@@ -33,7 +31,6 @@ const FEATURES = [
   ALLOCATION_TEXTS,
   APP_TEXTS,
   BESIDE_TEXTS,
-  CAPACITY_TEXTS,
   CONCEPT_TEXTS,
   EDITOR_TEXTS,
   GALLERY_TEXTS,
@@ -51,7 +48,6 @@ const FEATURES = [
   SEARCH_TEXTS,
   SETTINGS_TEXTS,
   SHARE_TEXTS,
-  SHARES_TEXTS,
   SUBMIT_TEXTS,
   TRANSCRIPT_TEXTS,
   UNTIL_TEXTS,

@@ -21,10 +21,6 @@ export function needOf({ point }: AppAt): Need | null {
   return Object.fromEntries(NEEDED.map((name) => [name, Number(app[name] ?? 0)]))
 }
 
-export function needsOf(apps: readonly AppAt[]): readonly Need[] {
-  return apps.map(needOf).filter((need) => need !== null)
-}
-
 export function fits(free: Resources, need: Need): boolean {
   const has = quantities(free)
   return Object.entries(need).every(([name, wanted]) => (has.get(name) ?? 0) / 1000 >= wanted)

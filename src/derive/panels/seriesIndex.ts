@@ -2,7 +2,6 @@
 import { type AgentPoint, type AppPoint, appSeries, type TaskPoint } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import { perTrace } from '../perTrace.ts'
-import { shareOwner } from './shareOwner.ts'
 
 const TOPICS = ['app', 'offer', 'agent', 'task', 'share', 'filter', 'suppressed', 'updates'] as const
 type Topic = (typeof TOPICS)[number]
@@ -153,31 +152,4 @@ export function agentsAt(trace: TraceStore, ordinal: number, most: number): read
       agents.push({ agent: series.name.slice('agent/'.length), active: found.value > 0, point: found.body })
   }
   return agents
-}
-
-export interface ShareLine {
-  readonly framework: string
-  readonly role: string
-  readonly share: number
-  readonly resource: string
-  /** Corners of the step line up to the record: virtual ms and share, ascending. */
-  readonly steps: readonly (readonly [at: number, share: number])[]
-}
-
-/** Dominant shares of the first `mostLines` frameworks, each with the `most` newest corners of its step line. */
-export function sharesAt(trace: TraceStore, ordinal: number, most: number, mostLines = Infinity): readonly ShareLine[] {
-  const lines: ShareLine[] = []
-  for (const series of seriesIndex(trace).of('share')) {
-    if (lines.length >= mostLines) break
-    const { role, framework } = shareOwner(trace, series)
-    const k = trace.pointAt(series, ordinal)
-    if (framework === null || k < 0) continue
-    const steps: [number, number][] = []
-    for (let i = Math.max(0, k + 1 - most); i <= k; i += 1) {
-      steps.push([series.ats[i] as number, series.values[i] as number])
-    }
-    const resource = trace.pointMember(series, k, 'resource') ?? ''
-    lines.push({ framework, role, share: series.values[k] as number, resource, steps })
-  }
-  return lines
 }

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest'
 import { shareSeries } from '#model/trace/series.ts'
 import { sharesBeside } from '../compare/standing.ts'
 import { LaneBook } from '../diagram/lanes.ts'
+import { shareHistories } from '../drf/history.ts'
 import { firstHolding } from '../search/until.ts'
 import { CAST, Story } from '../trace.fixture.ts'
 import { DEFAULT_VIEW } from '../view.ts'
-import { sharesAt } from './seriesIndex.ts'
 
 describe('the share of a framework in a nested role', () => {
   const owner = { role: 'dev/web', framework: 'marathon' }
@@ -16,8 +16,8 @@ describe('the share of a framework in a nested role', () => {
   story.state('master', 'after')
   const trace = story.into()
 
-  it('is one line in the panel', () => {
-    expect(sharesAt(trace, trace.count - 1, 1)).toMatchObject([owner])
+  it('is one line in the chart', () => {
+    expect(shareHistories({ trace, ordinal: trace.count - 1, at: story.now }, 2)).toMatchObject([owner])
   })
 
   it('is distinguished from the share of the role in a comparison', () => {

@@ -4,6 +4,7 @@ import { isPanelOpen, openItself, type SidePanel, togglePanel } from './sidePane
 
 function lab() {
   const { app } = nearApp()
+  app.intents.setView({ depth: 1 })
   const isOpen = (name: SidePanel): boolean => isPanelOpen(name, app.store.getState(), app.panels.getState())
   return { app, isOpen }
 }
@@ -25,6 +26,18 @@ describe('a panel of the lab', () => {
     openItself(app, 'capacity')
     expect(isOpen('capacity')).toBe(false)
     togglePanel(app, 'capacity')
+    expect(isOpen('capacity')).toBe(true)
+  })
+})
+
+describe('the cluster', () => {
+  it('is open beside the Overview, and when the shares are opened', () => {
+    const { app, isOpen } = lab()
+    togglePanel(app, 'shares')
+    expect(isOpen('capacity')).toBe(true)
+    togglePanel(app, 'shares')
+    expect(isOpen('capacity')).toBe(false)
+    app.intents.setView({ figure: 'overview' })
     expect(isOpen('capacity')).toBe(true)
   })
 })

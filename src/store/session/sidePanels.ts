@@ -6,17 +6,20 @@ import type { App } from '../app.ts'
 import type { OpenPanels } from './openPanels.ts'
 import type { Session } from './session.ts'
 
+/** `capacity` is the cluster column and `shares` its DRF sections; settings and commands are stored by these names. */
 export const SIDE_PANELS = ['narration', 'inspector', 'capacity', 'shares'] as const
 export type SidePanel = (typeof SIDE_PANELS)[number]
 
 /** The reader's choice by panel; a panel without a choice opens automatically. */
 export type PanelChoices = Readonly<Partial<Record<SidePanel, boolean>>>
 
-type Chosen = Pick<Session, 'selection' | 'settings'>
+type Chosen = Pick<Session, 'selection' | 'settings' | 'view'>
 
-/** The inspector is open while something is selected. */
-function opensItself(name: SidePanel, { selection }: Chosen, { opened }: Pick<OpenPanels, 'opened'>): boolean {
-  return name === 'inspector' ? selection !== null : opened.includes(name)
+/** The inspector is open while something is selected; the cluster beside the Overview, and with the shares in it. */
+function opensItself(name: SidePanel, session: Chosen, panels: Pick<OpenPanels, 'opened'>): boolean {
+  if (name === 'inspector') return session.selection !== null
+  if (name === 'capacity' && (session.view.figure === 'overview' || isPanelOpen('shares', session, panels))) return true
+  return panels.opened.includes(name)
 }
 
 export function isPanelOpen(name: SidePanel, session: Chosen, panels: Pick<OpenPanels, 'opened'>): boolean {

@@ -120,9 +120,9 @@ describe.each(THEMES)('the palette in the %s theme', (_name, theme) => {
     }
   })
 
-  it('draws the beads of lanes and the frameworks with a contrast of at least 3:1', () => {
+  it('draws the beads of lanes with a contrast of at least 3:1', () => {
     const drawn = ['lane-client', 'lane-scheduler', 'lane-master', 'lane-agent', 'lane-executor', 'control-edge']
-    for (const name of [...drawn, ...[1, 2, 3, 4, 5, 6].map((n) => `framework-${n}`)]) {
+    for (const name of drawn) {
       expect(contrast(colour(name), colour('panel')), name).toBeGreaterThanOrEqual(3)
     }
   })

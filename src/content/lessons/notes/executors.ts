@@ -7,8 +7,8 @@ export const EXECUTORS_NOTES: readonly BothWords[] = [
     '预告三种：由代理节点提供的、由框架自带的，以及自己什么都不启动的。',
   ),
   both(
-    'Ask where the 0.1 CPU went: show the capacity panel. It surprises many who compute how much fits.',
-    '提问：0.1 个 CPU 去哪了？指出容量面板。计算容量的人常常对此感到意外。',
+    'Ask where the 0.1 CPU went: show the cluster picture. It surprises many who compute how much fits.',
+    '提问：0.1 个 CPU 去哪了？指出集群图。计算容量的人常常对此感到意外。',
   ),
   both('One to one: a hundred commands are a hundred executors.', '一对一：一百条命令就有一百个执行器。'),
   both(

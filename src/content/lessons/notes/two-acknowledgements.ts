@@ -23,8 +23,8 @@ export const TWO_ACKNOWLEDGEMENTS_NOTES: readonly BothWords[] = [
     '顺序靠等待保证：每个任务同一时刻只有一条更新在途中。',
   ),
   both(
-    'Wrong idea 7: “resources are free when the scheduler acknowledges”. Look at the capacity panel before you go on.',
-    '错误想法 7：“调度器确认后资源才释放”。继续之前先看容量面板。',
+    'Wrong idea 7: “resources are free when the scheduler acknowledges”. Look at the cluster picture before you go on.',
+    '错误想法 7：“调度器确认后资源才释放”。继续之前先看集群图。',
   ),
   both('Ask before you lose it: who will notice? Collect answers.', '丢失之前先提问：谁会发现？收集答案。'),
   both(

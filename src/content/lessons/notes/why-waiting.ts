@@ -13,8 +13,8 @@ export const WHY_WAITING_NOTES: readonly BothWords[] = [
   ),
   both('The 120 seconds did not matter: a change of the app revives.', '120 秒并不重要：修改应用会重新接收邀约。'),
   both(
-    'Wrong idea 3: “an offer is free until it is accepted”. The striped part of the capacity is offered: nobody else can have it.',
-    '错误想法 3：“接受之前邀约是空闲的”。容量条中带斜纹的部分已在邀约里，别人得不到。',
+    'Wrong idea 3: “an offer is free until it is accepted”. The hatched part of an agent is offered: nobody else can have it.',
+    '错误想法 3：“接受之前邀约是空闲的”。代理节点中带斜线的部分已在邀约里，别人得不到。',
   ),
   both(
     "Ask what Marathon could do about it: nothing. It is the operator's turn.",

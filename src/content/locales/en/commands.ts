@@ -49,7 +49,7 @@ export default {
   'command.showLanes': 'Show all lanes',
   'command.inspector': 'Show or hide the inspector',
   'command.narration': 'Show or hide the step explanation',
-  'command.capacity': 'Capacity on or off',
+  'command.capacity': 'Cluster on or off',
   'command.shares': 'Dominant shares on or off',
   'command.search': 'Search messages',
   'command.theme': 'Theme: system, light, dark',

@@ -4,7 +4,7 @@ export default {
   panels: 'Panels',
   narration: 'Step explanation',
   inspector: 'Selection details',
-  capacity: 'Capacity of the agents',
+  capacity: 'Cluster',
   shares: 'Dominant shares',
   views: 'Other views',
   machine: 'State chart',

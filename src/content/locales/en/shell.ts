@@ -52,7 +52,6 @@ export default {
   'scenarioDialog.seedName': 'seed {n}',
   'search.placeholder': 'Search messages',
   'share.copied': 'Copied',
-  'shares.none': 'No framework holds anything yet.',
   'sheet.title': 'Panels',
   'sheet.explain': 'Explain',
   'sheet.act': 'Act',

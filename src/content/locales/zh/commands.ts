@@ -51,7 +51,7 @@ export default {
   'command.showLanes': '显示全部泳道',
   'command.inspector': '打开或关闭详情',
   'command.narration': '打开或关闭步骤说明',
-  'command.capacity': '打开或关闭容量',
+  'command.capacity': '打开或关闭集群',
   'command.shares': '打开或关闭主导份额',
   'command.search': '搜索消息',
   'command.theme': '主题：系统、浅色、深色',

@@ -6,7 +6,7 @@ export default {
   panels: '面板',
   narration: '步骤说明',
   inspector: '所选内容的详情',
-  capacity: '代理节点的容量',
+  capacity: '集群',
   shares: '主导份额',
   views: '其他视图',
   machine: '状态图',

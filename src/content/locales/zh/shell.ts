@@ -54,7 +54,6 @@ export default {
   'scenarioDialog.seedName': '种子 {n}',
   'search.placeholder': '搜索消息',
   'share.copied': '已复制',
-  'shares.none': '还没有框架占用资源。',
   'sheet.title': '面板',
   'sheet.explain': '讲解',
   'sheet.act': '操作',

@@ -1,5 +1,6 @@
 /** Menu that adds a competing framework at the cursor. */
 import { ADDED_KINDS, type AddedKind, withFramework } from '#derive/cluster/additions.ts'
+import { playToOutcome } from '#store/playback/outcome.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../../widgets/Button.tsx'
@@ -16,7 +17,8 @@ export function AddFramework(): ReactNode {
   const add = (kind: AddedKind): void => {
     const session = app.store.getState()
     const { document, scenario } = currentBranch(session)
-    editScenario(app, words, withFramework(document, scenario, kind, Math.floor(session.cursor.at) + 1))
+    const atMs = Math.floor(session.cursor.at) + 1
+    if (editScenario(app, words, withFramework(document, scenario, kind, atMs))) playToOutcome(app, atMs)
   }
   const items = ADDED_KINDS.map((kind) => ({
     label: t(`add.${kind}`),

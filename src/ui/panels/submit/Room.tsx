@@ -13,7 +13,8 @@ import { Button } from '../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../widgets/context.ts'
 import { Icon } from '../../widgets/Icon.tsx'
 import { useMoment } from '../../widgets/moment.ts'
-import { Rooms } from '../why/Rooms.tsx'
+import { FitPicture } from '../cluster/FitPicture.tsx'
+import { useShownMoment } from '../cluster/useCluster.ts'
 import { fixText, whyText } from '../why/whyText.ts'
 import styles from './submit.module.css'
 
@@ -61,6 +62,8 @@ export function NoRoom({ found, framework }: RoomProps): ReactNode {
   )
 }
 
-export function RoomPicture({ found, name }: { readonly found: Forecast; readonly name: string }): ReactNode {
-  return found.cause ? <Rooms name={name} asks={found.asks} agents={found.agents} /> : null
+export function RoomPicture({ found, framework, name }: RoomProps & { readonly name: string }): ReactNode {
+  const moment = useShownMoment()
+  if (!found.cause) return null
+  return <FitPicture moment={moment} owner={{ framework, app: name }} asks={found.asks} rooms={found.agents} />
 }

@@ -312,7 +312,7 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
         >
           <Content tab={tab} about={about} writing={writing} toJson={() => setTab('json')} />
         </Tabs>
-        {room ? <RoomPicture found={room} name={judgement.app?.id ?? ''} /> : null}
+        {room ? <RoomPicture found={room} framework={writing.framework} name={judgement.app?.id ?? ''} /> : null}
         {about === null ? null : (
           <label className={styles.check}>
             <input type="checkbox" checked={force} onChange={(event) => setForce(event.target.checked)} />

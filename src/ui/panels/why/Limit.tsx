@@ -4,7 +4,7 @@ import type { WhyFacts } from '#model/questions.ts'
 import { type ReactNode, useId } from 'react'
 import { useWords } from '../../widgets/context.ts'
 import { roomText } from './whyText.ts'
-import styles from './rooms.module.css'
+import styles from './limit.module.css'
 
 const WIDTH = 360
 const HEIGHT = 28

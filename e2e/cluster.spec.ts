@@ -1,0 +1,136 @@
+import { axeOn, violationsOf } from './pages/axe.ts'
+import { Cluster } from './pages/cluster.ts'
+import { Mesoscope } from './pages/mesoscope.ts'
+import { expect, test } from './test.ts'
+
+const submit = (atMs: number, app: object) => ({ atMs, do: 'submitApp', framework: 'marathon', app })
+const web = { id: '/web', cmd: 'sleep 1000', cpus: 1, mem: 512, instances: 3 }
+const agents = (count: number) => [{ id: 'agent', count, resources: 'cpus:4;mem:4096;disk:20000;ports:[31000-32000]' }]
+const THREE_APPS = {
+  version: 1,
+  agents: agents(3),
+  frameworks: [{ id: 'marathon', kind: 'marathon' }],
+  actions: [
+    submit(12_000, web),
+    submit(25_000, {
+      id: '/api',
+      container: { type: 'DOCKER', docker: { image: 'nginx' } },
+      cpus: 2,
+      mem: 1024,
+      instances: 3,
+    }),
+    submit(45_000, { id: '/db', cmd: 'sleep 1000', cpus: 3, mem: 2048 }),
+  ],
+  untilMs: 70_000,
+}
+
+test('the cluster follows the cursor, backwards too @smoke', async ({ mesoscope, page }) => {
+  const cluster = new Cluster(mesoscope)
+  await cluster.open(THREE_APPS)
+  await cluster.seek(51_200)
+  await expect(cluster.tasks).toHaveCount(6)
+  await expect(cluster.agent('agent-1')).toHaveAccessibleName(/free: 1 CPU, 2.5 GB; 2 CPUs short for \/db/)
+  await expect(cluster.picture).toContainText(cluster.word('waiting.title'))
+  expect(await violationsOf(axeOn(page))).toEqual([])
+  await cluster.seek(28_900)
+  await expect(cluster.agent('agent-3')).toHaveAccessibleName(/Pulling nginx/)
+  await expect(cluster.picture).not.toContainText('/db')
+  await expect(cluster.section('selected.title')).toContainText(cluster.word('phase.pulling'))
+})
+
+test('interrupted transitions end in the picture that reduced motion shows at once', async ({ mesoscope, page }) => {
+  const cluster = new Cluster(mesoscope)
+  const geometry = () =>
+    cluster.picture.locator('[data-look]').evaluateAll((boxes) =>
+      boxes.map((box) =>
+        [box.getAttribute('transform'), box.firstElementChild?.getAttribute('width')]
+          .join()
+          .match(/[\d.]+/g)
+          ?.map((n) => Math.round(Number(n))),
+      ),
+    )
+  await cluster.open(THREE_APPS)
+  await cluster.seek(28_900)
+  await expect(cluster.tasks).toHaveCount(6)
+  const still = await geometry()
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  for (const atMs of [26_003, 51_200, 13_003, 25_500, 28_900]) await cluster.seek(atMs)
+  await expect.poll(geometry).toEqual(still)
+})
+
+test('the keyboard selects a task and kills it, and an agent is drained', async ({ mesoscope, page }) => {
+  const cluster = new Cluster(mesoscope)
+  await cluster.open({ ...THREE_APPS, actions: [submit(12_000, web)] })
+  await cluster.seek(20_000)
+  await expect(cluster.tasks).toHaveCount(3)
+  await mesoscope.setSpeed('16×')
+  await cluster.agent('agent-1').focus()
+  await page.keyboard.press('ArrowRight')
+  await page.keyboard.press('Enter')
+  const killed = await cluster.tasks.first().getAttribute('data-task')
+  await expect(cluster.tasks.first()).toHaveAttribute('aria-pressed', 'true')
+  await expect(cluster.section('selected.title')).toContainText(/Its launch took/)
+  await cluster.button('do.killTask').click()
+  await expect(cluster.picture.locator(`[data-task="${killed}"]`)).toHaveCount(0, { timeout: 40_000 })
+  await cluster.agent('agent-2').click({ position: { x: 20, y: 12 } })
+  await cluster.button('do.drainAgent').click()
+  await expect(cluster.agent('agent-2')).toHaveAccessibleName(/drain/, { timeout: 40_000 })
+  await cluster.button('do.addAgent').click()
+  await expect(cluster.agent('agent-4')).toBeVisible({ timeout: 40_000 })
+})
+
+test('many agents are groups that open into tiles', async ({ mesoscope }) => {
+  const cluster = new Cluster(mesoscope)
+  await cluster.open({ ...THREE_APPS, agents: agents(200), actions: [submit(3000, web)], untilMs: 9000 })
+  await cluster.seek(9000, 100_000)
+  await cluster.picture.getByRole('button', { name: /^1 agent, partly used/ }).click()
+  await expect(cluster.picture.locator('[data-agent]')).toHaveAccessibleName(/\/web/)
+  await expect(cluster.picture).toContainText('199 agents, empty')
+})
+
+test('the DRF picture explains the offer at the cursor, ends as the paper does, and follows a change', async ({
+  mesoscope,
+  page,
+}) => {
+  const cluster = new Cluster(mesoscope)
+  const order = cluster.section('order.title')
+  await cluster.open('two-frameworks')
+  await cluster.seek(3005)
+  await expect(order).toContainText('cpu-hungry is offered 4 CPUs, 9 GB')
+  await expect(order.locator('[data-share]').first()).toHaveAccessibleName(
+    /^1. cpu-hungry: 33\s%; gets the offer; CPUs 3 of 9/,
+  )
+  await expect(order).not.toContainText('Result')
+  await cluster.seek(6900)
+  await expect(order).toContainText('memory-hungry runs 3 tasks (67 %) and cpu-hungry runs 2 tasks (67 %)')
+  await expect(cluster.section('chart.title')).toContainText('100 %')
+  expect(await violationsOf(axeOn(page))).toEqual([])
+  await cluster
+    .controls('cpu-hungry')
+    .getByRole('textbox', { name: cluster.word('set.count') })
+    .fill('1')
+  await expect(order).toContainText(/Result with your changes: memory-hungry runs 4 tasks/)
+})
+
+test.describe('on a phone, in Chinese', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, locale: 'zh-CN' })
+
+  test('a competing framework is added, and its weight is doubled', async ({ page }) => {
+    const cluster = new Cluster(new Mesoscope(page, 'zh'))
+    await cluster.open('playground')
+    await page
+      .getByRole('group', { name: cluster.word('strip.title') })
+      .getByRole('button')
+      .first()
+      .tap()
+    await cluster.button('add').tap()
+    await page.getByRole('menuitem', { name: cluster.word('add.batch') }).tap()
+    await expect(cluster.section('order.title')).toContainText('batch', { timeout: 40_000 })
+    const label = cluster.word('set.weight')
+    await cluster
+      .controls('batch')
+      .getByRole('button', { name: cluster.word('set.more', { label }) })
+      .tap()
+    await expect(cluster.section('order.title')).toContainText('权重 2')
+  })
+})
