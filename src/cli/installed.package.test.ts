@@ -27,7 +27,12 @@ const TYPED = `
 import { simulate } from 'mesoscope'
 const states: string[] = simulate('first-app').ofType('task').map((task) => task.state)
 const mistake: number = simulate('first-app').text()
-export { mistake, states }
+// TypeScript gives an imported JSON file these wide types.
+const imported = { version: 1, agents: [{ id: 'a' }], frameworks: [{ id: 'm', kind: 'marathon' }] }
+const warnings: readonly { path: string; message: string }[] = simulate(imported).warnings
+// @ts-expect-error A scenario that is written in place is still checked.
+simulate({ version: 1, agents: [], frameworks: [{ id: 'm', kind: 'marthon' }] })
+export { mistake, states, warnings }
 `
 
 /** Matches an output of which a document shows parts, with `…` between them. */

@@ -1,19 +1,24 @@
 /** The package as a library: `import { simulate } from 'mesoscope'`. Its exports are stable (docs/library.md). */
+import { escapeControls } from '#base/controls.ts'
+import { warningText } from '#content/warningText.ts'
+import { mergeWarnings, RunWarnings } from '#model/warnings/run.ts'
+import { scenarioWarnings } from '#model/warnings/scenario.ts'
 import { BUILT_IN } from '#content/scenarios/index.ts'
 import { jsonLine, recordAt } from '#model/trace/decode.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import { positionOf } from '#model/link/moment.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { parseScenario } from '#model/scenario/parse.ts'
+import { parseScenario, readScenario } from '#model/scenario/parse.ts'
 import type { ParseIssue, Scenario } from '#model/scenario/types.ts'
-import type { RecordType, TraceRecord } from '#model/trace/records.ts'
+import { RECORD_TYPES, type RecordType, type TraceRecord } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { traceText } from '#derive/text/text.ts'
 import { simulate as runWhole } from '#sim/simulate.ts'
 import { explainWithFixes } from '#study/why/explainWithFixes.ts'
 import { isKnown, unknownSubject } from '#study/why/known.ts'
 import { deflate } from './deflate.ts'
+import { checkChoice, checkOptions, described, withoutModule } from './libraryArguments.ts'
 
 export type { ScenarioDocument } from '#model/scenario/document.ts'
 export type { ParseIssue } from '#model/scenario/types.ts'
@@ -24,7 +29,7 @@ export class ScenarioError extends Error {
   readonly issues: readonly ParseIssue[]
 
   constructor(issues: readonly ParseIssue[]) {
-    super(issues.map(({ path, message }) => `${path}: ${message}`).join('\n'))
+    super(issues.map(({ path, message }) => escapeControls(`${path}: ${message}`)).join('\n'))
     this.name = 'ScenarioError'
     this.issues = issues
   }
@@ -36,6 +41,25 @@ export interface SimulateOptions {
   /** End of the run in virtual ms; default: the scenario's own end, or 60,000. */
   readonly untilMs?: number
 }
+
+/** A part of the scenario that had no effect. */
+export interface ScenarioWarning {
+  /** Kind of the warning, such as `afterEnd` or `didNothing`. */
+  readonly code: string
+  /** JSON pointer into the scenario. */
+  readonly path: string
+  readonly message: string
+}
+
+/**
+ * A scenario imported from a JSON file, whose `version` TypeScript widens to `number`. It is checked when it runs. A
+ * scenario that is written in place has the literal 1, and is checked as a `ScenarioDocument`.
+ */
+export type ImportedScenario<V extends number> = {
+  readonly version: V
+  readonly agents: readonly object[]
+  readonly frameworks: readonly object[]
+} & (number extends V ? unknown : never)
 
 /** Reason why an app waits: the JSON of `mesoscope explain`. */
 export type Explanation = ReturnType<typeof explainWithFixes<{ readonly app: string }>>
@@ -63,6 +87,15 @@ export class Simulation {
     this.trace = trace
   }
 
+  /** Keys without effect, apps that Marathon refused, and actions that did nothing. A test should expect none. */
+  get warnings(): readonly ScenarioWarning[] {
+    const { scenario, trace } = this
+    const ofScenario = scenarioWarnings(scenario, parsed(scenario), scenario.untilMs ?? DEFAULT_END_MS)
+    const text = warningText('en')
+    const all = mergeWarnings(ofScenario, new RunWarnings(scenario).add(trace, 0, trace.count).found)
+    return all.map((warning) => ({ code: warning.code, path: warning.path, message: escapeControls(text(warning)) }))
+  }
+
   /** Number of records. */
   get count(): number {
     return this.trace.count
@@ -82,12 +115,13 @@ export class Simulation {
   /** One record by its ordinal `i`. */
   record(i: number): TraceRecord {
     if (!Number.isInteger(i) || i < 0 || i >= this.count)
-      throw new RangeError(`there is no record ${i}; the run has ${this.count}`)
+      throw new RangeError(`there is no record ${described(i)}; the run has ${this.count}`)
     return recordAt(this.trace, i)
   }
 
   /** The records of one type, in order. */
   ofType<T extends RecordType>(type: T): readonly RecordOf<T>[] {
+    checkChoice('type of record', type, RECORD_TYPES)
     const found: RecordOf<T>[] = []
     for (let i = 0; i < this.count; i += 1)
       if (this.trace.typeOf(i) === type) found.push(recordAt(this.trace, i) as RecordOf<T>)
@@ -98,11 +132,14 @@ export class Simulation {
    * Explains why an app waits at a moment (default: the end of the run), with changes that would launch it. Throws a
    * `RangeError` for an app that the scenario never has.
    */
-  explain(app: string, { atMs = this.endMs }: { readonly atMs?: number } = {}): Explanation {
+  explain(app: string, options: { readonly atMs?: number } = {}): Explanation {
+    if (typeof app !== 'string') throw new TypeError(`app: expected the id of an app, found ${described(app)}`)
+    checkOptions(options, ['atMs'])
+    const { atMs = this.endMs } = options
     if (!(atMs >= 0 && atMs <= this.endMs)) throw new RangeError(`atMs: the run goes from 0 to ${this.endMs}`)
     const { trace } = this
     const subject = { app: canonicalPath(app) }
-    if (!isKnown(subject, this.scenario, trace)) throw new RangeError(unknownSubject(subject))
+    if (!isKnown(subject, this.scenario, trace)) throw new RangeError(unknownSubject({ app: described(subject.app) }))
     const moment = { trace, scenario: parsed(this.scenario), ordinal: trace.ordinalAt(atMs), at: atMs }
     return explainWithFixes(this.scenario, moment, subject)
   }
@@ -128,24 +165,31 @@ export class Simulation {
   }
 }
 
-function documentOf(scenario: ScenarioDocument | string): ScenarioDocument {
-  if (typeof scenario !== 'string') return scenario
-  const found = BUILT_IN.find(({ id }) => id === scenario)
-  if (!found) throw new RangeError(`${scenario}: there is no such built-in scenario; \`builtIn\` lists them`)
-  return found.document
+function documentOf(scenario: unknown): ScenarioDocument {
+  if (typeof scenario === 'string' && !/^\s*[{[]/.test(scenario)) {
+    const found = BUILT_IN.find(({ id }) => id === scenario)
+    if (found) return found.document
+    if (scenario.includes('#/')) throw new RangeError('this is a link; `mesoscope import LINK` prints its scenario')
+    throw new RangeError(`${described(scenario)}: there is no such built-in scenario; \`builtIn\` lists them`)
+  }
+  const read = readScenario(withoutModule(scenario))
+  if (!read.ok) throw new ScenarioError(read.error)
+  return read.value.document
 }
 
 /** Ids of the built-in scenarios. */
 export const builtIn: readonly string[] = BUILT_IN.map(({ id }) => id)
 
 /**
- * Runs a scenario to its end. Accepts a document or the id of a built-in one; throws a `ScenarioError` if the
+ * Runs a scenario to its end. Accepts a document, its JSON text or the id of a built-in one; throws a `ScenarioError` if the
  * document is invalid.
  */
-export function simulate(scenario: ScenarioDocument | string, options: SimulateOptions = {}): Simulation {
+export function simulate<V extends number = 1>(
+  scenario: ScenarioDocument | ImportedScenario<V> | string,
+  options: SimulateOptions = {},
+): Simulation {
+  checkOptions(options, ['seed', 'untilMs'])
   const given = documentOf(scenario)
-  const valid = parseScenario(given)
-  if (!valid.ok) throw new ScenarioError(valid.error)
   const untilMs = options.untilMs ?? given.untilMs ?? DEFAULT_END_MS
   const document = { ...given, untilMs, ...(options.seed === undefined ? {} : { seed: options.seed }) }
   return new Simulation(document, runWhole(parsed(document)).trace)

@@ -9,7 +9,7 @@ import type { Command } from './command.ts'
 import { COMMANDS } from './commands/index.ts'
 import { openPage } from './commands/serve.ts'
 import { commandHelp, helpText } from './help.ts'
-import { onOneLine, Problem } from './problem.ts'
+import { printNote, Problem } from './problem.ts'
 import { isScenario } from './scenario.ts'
 import { print, type Place } from './world.ts'
 
@@ -56,7 +56,7 @@ async function dispatch(words: readonly string[], place: Place): Promise<number>
  */
 function ownFault(error: unknown): number {
   const message = error instanceof Error ? error.message : String(error)
-  console.error(`mesoscope failed: ${message.split('\n')[0]?.slice(0, 300)}`)
+  printNote(`mesoscope failed: ${message.split('\n')[0]?.slice(0, 300)}`)
   if (process.env['MESOSCOPE_DEBUG']) console.error(error)
   else console.error('MESOSCOPE_DEBUG=1 shows where.')
   return 1
@@ -71,7 +71,7 @@ export async function main(words: readonly string[], place: Place): Promise<numb
     return await dispatch(words, place)
   } catch (error) {
     if (!(error instanceof Problem)) return ownFault(error)
-    for (const line of error.lines) console.error(onOneLine(line))
+    for (const line of error.lines) printNote(line)
     return error.exit
   }
 }

@@ -1,11 +1,8 @@
-/** Text on one line: line ends and other control characters, as names in a document can have, become escapes. */
-export function onOneLine(text: string): string {
-  return text.replace(/\p{Cc}/gu, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`)
-}
+import { escapeControls } from '#base/controls.ts'
 
 /** Prints a line on standard error, which may contain the user's text. */
 export function printNote(line: string): void {
-  console.error(onOneLine(line))
+  console.error(escapeControls(line))
 }
 
 /** An error that ends a command, with the lines for standard error and the exit code. */

@@ -19,6 +19,8 @@ export interface Given {
   readonly document: ScenarioDocument
   /** Id of the scenario if it is a built-in one, else null. */
   readonly builtIn: string | null
+  /** Whether the document was made from apps or dumps. */
+  readonly isImported?: true
 }
 
 function builtIn(id: string): ScenarioDocument | undefined {
@@ -70,7 +72,7 @@ export async function givenFiles(names: readonly string[], place: Place): Promis
     printOthers(read, file)
     return { document: file.found.value as unknown as ScenarioDocument, builtIn: null }
   }
-  return { document: documentOf(read), builtIn: null }
+  return { document: documentOf(read), builtIn: null, isImported: true }
 }
 
 export async function givenScenario(name: string, place: Place): Promise<Given> {

@@ -1,4 +1,5 @@
 /** `app`: prints Marathon's answer to each document on an empty cluster; with `--check`, mistakes by line. */
+import { escapeControls } from '#base/controls.ts'
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { wordsFor } from '#content/locales/words.ts'
 import { textOfBytes } from '#model/bring/bytes.ts'
@@ -12,7 +13,7 @@ import type { Args } from '../args.ts'
 import { readNamedFiles, unreadLine } from '../brought.ts'
 import type { Command } from '../command.ts'
 import { printNotes } from '../gathered.ts'
-import { onOneLine, printNote, Problem } from '../problem.ts'
+import { printNote, Problem } from '../problem.ts'
 import { print, readBytes, refusedWords, type Place } from '../world.ts'
 
 /** The cluster with the settings that the options choose. */
@@ -88,7 +89,7 @@ async function checkApps(args: Args, cluster: ClusterView, place: Place): Promis
   }
   printNotes(read)
   if (checked === 0 && errors.length === 0) printNote('note: no app was found, so nothing was checked')
-  for (const line of errors) await print(`${onOneLine(line)}\n`)
+  for (const line of errors) await print(`${escapeControls(line)}\n`)
   return errors.length === 0 ? 0 : 1
 }
 

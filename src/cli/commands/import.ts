@@ -4,6 +4,7 @@ import type { Command } from '../command.ts'
 import { Problem } from '../problem.ts'
 import { givenFiles, givenScenario, isLink, parsedScenario } from '../scenario.ts'
 import { documentToShare, REDACT } from '../secrets.ts'
+import { printWarnings } from '../warnings.ts'
 import { print, type Place } from '../world.ts'
 
 async function importFiles(args: Args, place: Place): Promise<number> {
@@ -11,7 +12,7 @@ async function importFiles(args: Args, place: Place): Promise<number> {
   const [first = '', ...more] = args.values
   const isOneLink = more.length === 0 && isLink(first)
   const { document } = await (isOneLink ? givenScenario(first, place) : givenFiles(args.values, place))
-  parsedScenario(document)
+  printWarnings(document, parsedScenario(document))
   await print(`${JSON.stringify(documentToShare(document, args), null, 1)}\n`)
   return 0
 }

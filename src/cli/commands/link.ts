@@ -11,6 +11,7 @@ import type { Command } from '../command.ts'
 import { Problem } from '../problem.ts'
 import { givenScenario, parsedScenario } from '../scenario.ts'
 import { documentToShare, REDACT } from '../secrets.ts'
+import { printWarnings } from '../warnings.ts'
 import { print, type Place } from '../world.ts'
 import { withEnd } from './run.ts'
 
@@ -22,7 +23,8 @@ function position(document: ScenarioDocument, ordinal: number): LinkPosition {
 
 async function link(args: Args, place: Place): Promise<number> {
   const given = await givenScenario(oneValue(args, 'SCENARIO'), place)
-  parsedScenario(given.document)
+  // The page plays on after the command's default end.
+  printWarnings({ ...given.document, untilMs: given.document.untilMs ?? Infinity }, parsedScenario(given.document))
   const at = wholeOption(args, 'at', 0, null)
   const base = BUILT_IN.find(({ id }) => id === given.builtIn) ?? null
   const document = documentToShare(given.document, args)

@@ -3,6 +3,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { roleOf } from '#model/roles.ts'
 import type { Depth } from '#model/trace/records.ts'
 import { TraceStore } from '#model/trace/store.ts'
+import { RunWarnings } from '#model/warnings/run.ts'
 import { LANGS } from '#content/locales/words.ts'
 import { castOf, type Cast } from '#derive/diagram/lanes.ts'
 import { JsonWriter } from '#derive/text/jsonWriter.ts'
@@ -13,11 +14,11 @@ import { TextLog } from '#derive/text/text.ts'
 import { choiceOption, oneValue, secondsOption, wholeOption, type Args } from '../args.ts'
 import { chunksOf } from '../chunks.ts'
 import type { Command } from '../command.ts'
-import { RefusedActions } from '../refusedActions.ts'
 import { DEFAULT_END_MS } from '../runChunks.ts'
 import { givenScenario, parsedScenario } from '../scenario.ts'
 import { speechOf, type Speech } from '../speech.ts'
 import { Progress } from '../progress.ts'
+import { printWarnings } from '../warnings.ts'
 import { print, type Place } from '../world.ts'
 
 /** The document with an end; the default is one minute. */
@@ -37,24 +38,24 @@ async function printRun(args: Args, place: Place): Promise<number> {
   const depth = Number(choiceOption(args, 'depth', ['1', '2', '3'], '3')) as Depth
   const speech = args.options.has('lang') ? await speechOf(choiceOption(args, 'lang', LANGS, 'en')) : null
   const scenario = parsedScenario(optionsIn(given.document, args))
-  const refused = new RefusedActions()
+  const refused = new RunWarnings(given.document)
   const run = chunksOf(scenario, { timelines: false, bodies: format !== 'text', strings: false })
   const chunks = counted(run, refused)
   const shown = { depth, cast: castOf(scenario) }
   if (format === 'text') await printText(chunks, shown, speech)
   else if (format === 'jsonl') await printJson(chunks, shown)
   else await printFigure(chunks, format === 'mermaid' ? mermaid : plantuml, shown, speech)
-  process.stderr.write(refused.text())
+  printWarnings(given.document, scenario, refused.found)
   return 0
 }
 
 type Chunks = ReturnType<typeof chunksOf>
 
 /** Passes chunks on. If the trace is written to a file or a pipe, the terminal shows the number of records. */
-async function* counted(chunks: Chunks, refused: RefusedActions): Chunks {
+async function* counted(chunks: Chunks, refused: RunWarnings): Chunks {
   const progress = new Progress()
   for await (const chunk of chunks) {
-    refused.add(chunk)
+    refused.addChunk(chunk)
     if (!process.stdout.isTTY) progress.show(() => `${chunk.first} records`)
     yield chunk
   }

@@ -1,4 +1,5 @@
 /** `state`: prints the simulated master's answer to `GET /state` at a moment. */
+import { RunWarnings } from '#model/warnings/run.ts'
 import { stateAnswer } from '#sim/components/master/answers/state.ts'
 import { startRun } from '#sim/simulate.ts'
 import { oneValue, secondsOption, type Args } from '../args.ts'
@@ -6,6 +7,7 @@ import type { Command } from '../command.ts'
 import { Problem } from '../problem.ts'
 import { DEFAULT_END_MS } from '../runChunks.ts'
 import { givenScenario, parsedScenario } from '../scenario.ts'
+import { printWarnings } from '../warnings.ts'
 import { print, type Place } from '../world.ts'
 
 /** Number of records after which they are discarded: a large cluster has millions. */
@@ -14,12 +16,18 @@ const RECORDS_A_BREATH = 50_000
 async function printState(args: Args, place: Place): Promise<number> {
   const { document } = await givenScenario(oneValue(args, 'SCENARIO'), place)
   const at = secondsOption(args, 'at') ?? document.untilMs ?? DEFAULT_END_MS
-  const run = startRun(parsedScenario({ ...document, untilMs: at }), {
+  const scenario = parsedScenario({ ...document, untilMs: at })
+  const run = startRun(scenario, {
     timelines: false,
     bodies: false,
     strings: false,
   })
-  while (run.advance({ records: run.records + RECORDS_A_BREATH })) run.takeChunk()
+  const warnings = new RunWarnings(document)
+  for (let isRunning = true; isRunning;) {
+    isRunning = run.advance({ records: run.records + RECORDS_A_BREATH })
+    warnings.addChunk(run.takeChunk())
+  }
+  printWarnings(document, scenario, warnings.found)
   const answer = stateAnswer(run.view())
   if (!answer) throw new Problem(`no master leads at ${at / 1000} s: it would not answer`)
   await print(`${JSON.stringify(answer, null, 2)}\n`)

@@ -12,9 +12,11 @@ import { finished, positionOfHit, shardOf, shrinkingHit, trying, type Hit, type 
 import { oneValue, type Args } from '../args.ts'
 import { deflate } from '../deflate.ts'
 import type { Command } from '../command.ts'
-import { Problem } from '../problem.ts'
+import { printNote, Problem } from '../problem.ts'
 import { givenScenario, parsedScenario, type Given } from '../scenario.ts'
 import { Progress } from '../progress.ts'
+import { warnOfSecrets } from '../secrets.ts'
+import { printWarnings } from '../warnings.ts'
 import { print, type Place } from '../world.ts'
 import { withEnd } from './run.ts'
 
@@ -57,7 +59,8 @@ async function tell(given: Given, hit: Hit): Promise<void> {
 async function sweep(args: Args, place: Place): Promise<number> {
   const given = await givenScenario(oneValue(args, 'SCENARIO'), place)
   const document = withEnd(given.document)
-  parsedScenario(document)
+  printWarnings(document, parsedScenario(document))
+  warnOfSecrets(document, 'give it the output of `import --redact` to share the links')
   const { size, seeds } = seedsOf(args)
   const words = new SoughtWords(args.options.get('find') ?? '')
   const found = predicateOf(args)
@@ -85,7 +88,7 @@ async function sweep(args: Args, place: Place): Promise<number> {
     await tell(given, args.flags.has('shrink') ? finished(shrinkingHit(hit, predicate)) : hit)
   }
   progress.clear()
-  for (const word of words.unknown()) console.error(`note: --find: no run has ${word}`)
+  for (const word of words.unknown()) printNote(`note: --find: no run has ${word}`)
   const summary = { runs: tried, hits, distinct: stories.size, ...(impossible > 0 ? { impossible } : {}) }
   await print(`${JSON.stringify(summary)}\n`)
   return 0

@@ -1,17 +1,25 @@
 /** Redaction as the page and the command apply it: values of the built-in scenarios are public, and stay. */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { redact, type Redacted, replaceableValues, type Replacement } from '#model/secrets/redact.ts'
+import { redact, type Redacted, redactVersions, replaceableValues, type Replacement } from '#model/secrets/redact.ts'
 import { BUILT_IN } from './index.ts'
 
-let publicValues: ReadonlySet<string> | null = null
+let known: ReadonlySet<string> | null = null
 /** The page asks again for every position of its cursor. Documents are never modified. */
 const CACHE = new WeakMap<ScenarioDocument, Redacted>()
 
+function publicValues(): ReadonlySet<string> {
+  return (known ??= replaceableValues(BUILT_IN.map((scenario) => scenario.document)))
+}
+
 export function redactForSharing(document: ScenarioDocument): Redacted {
-  publicValues ??= replaceableValues(BUILT_IN.map((scenario) => scenario.document))
-  const redacted = CACHE.get(document) ?? redact(document, publicValues)
+  const redacted = CACHE.get(document) ?? redact(document, publicValues())
   CACHE.set(document, redacted)
   return redacted
+}
+
+/** For branches that are compared with each other. */
+export function redactTogether(documents: readonly ScenarioDocument[]): readonly ScenarioDocument[] {
+  return redactVersions(documents, publicValues())
 }
 
 export function likelySecretsIn(document: ScenarioDocument): readonly Replacement[] {

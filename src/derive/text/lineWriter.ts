@@ -1,5 +1,6 @@
 /** Writes the text lines of a trace as bytes, directly from the columns, because millions of them are printed. */
 import { ByteText } from '#base/byteText.ts'
+import { escapeControls } from '#base/controls.ts'
 import type { Readable } from '#model/trace/readable.ts'
 import { RECORD, TIMER_WHATS } from '#model/trace/records.ts'
 import { ByteNames } from './byteNames.ts'
@@ -43,9 +44,9 @@ export class LineWriter {
     this.widths = widths
     this.ordinals = ordinals
     this.stepText = stepText
-    this.senders = new ByteNames(strings, (text) => text.padEnd(widths.from))
-    this.receivers = new ByteNames(strings, (text) => text.padEnd(widths.to))
-    this.names = new ByteNames(strings, (text) => text)
+    this.senders = new ByteNames(strings, (text) => escapeControls(text).padEnd(widths.from))
+    this.receivers = new ByteNames(strings, (text) => escapeControls(text).padEnd(widths.to))
+    this.names = new ByteNames(strings, escapeControls)
   }
 
   /** Writes the line of a record; `ordinal` is its ordinal in the whole trace. */
@@ -58,7 +59,7 @@ export class LineWriter {
     }
     out.number(trace.at[i] as number, widths.at)
     TIME.put(out)
-    if (!this.hot(trace, i)) out.text(told(trace, i, widths, this.stepText).trimEnd())
+    if (!this.hot(trace, i)) out.text(escapeControls(told(trace, i, widths, this.stepText).trimEnd()))
     out.reserve(1)
     out.byte(LINE_END)
   }

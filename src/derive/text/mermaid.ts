@@ -20,7 +20,7 @@ export function mermaid(trace: TraceStore, options: SequenceOptions): string {
 /** Maximum length of a text that Mermaid draws, unless the page sets a higher `maxTextSize`. */
 export const MERMAID_DRAWS = 50_000
 
-/** Escapes `;`, `#`, line ends, `<br>` and `$$`, which have a meaning in Mermaid. */
+/** Escapes `;`, `#`, control characters, `<br>` and `$$`, which have a meaning in Mermaid. */
 function escaped(text: string): string {
-  return text.replace(/[#;<$]/g, (letter) => `#${letter.charCodeAt(0)};`).replaceAll('\n', ' ')
+  return text.replace(/[#;<$]/g, (letter) => `#${letter.charCodeAt(0)};`).replace(/\p{Cc}/gu, ' ')
 }

@@ -24,7 +24,7 @@ export function plantuml(trace: TraceStore, options: SequenceOptions): string {
 const MARKUP = /[\\"~<>%&$#]|([*_/\-='^])\1+/g
 
 function escaped(text: string): string {
-  return text.replaceAll('\n', ' ').replace(MARKUP, (signs) => [...signs].map(codePoint).join(''))
+  return text.replace(/\p{Cc}/gu, ' ').replace(MARKUP, (signs) => [...signs].map(codePoint).join(''))
 }
 
 function codePoint(sign: string): string {

@@ -49,8 +49,12 @@ class Redactor {
   /** The constraints of BCS processes as JSON: they can refer to labels, as `"name:value"`. */
   readonly #constraints: string
 
-  constructor({ actions = [], frameworks }: ScenarioDocument, publicValues: ReadonlySet<string>) {
-    this.placeholders = new Placeholders(JSON.stringify([actions, frameworks]), publicValues)
+  constructor(documents: readonly ScenarioDocument[], publicValues: ReadonlySet<string>) {
+    const actions = documents.flatMap((document) => document.actions ?? [])
+    this.placeholders = new Placeholders(
+      JSON.stringify([actions, documents.map((one) => one.frameworks)]),
+      publicValues,
+    )
     const processes = actions.flatMap((action) => (action.do === 'submitProcess' ? [action.process] : []))
     const specs = processes.flatMap((process) => [process, process['spec']]).filter(isPlainObject)
     this.#constraints = JSON.stringify(specs.map((spec) => spec['constraint']))
@@ -59,7 +63,9 @@ class Redactor {
   /** Redacts a document for Marathon. */
   marathon(value: unknown, kind: 'app' | 'group', path: string): unknown {
     for (const unknown of unknownKeysOf(value, kind)) this.#ignored.add(path + pointer(...unknown.path))
-    return this.at(value, 'plain', path)
+    const redacted = this.at(value, 'plain', path)
+    this.#ignored.clear()
+    return redacted
   }
 
   at(value: unknown, rule: Rule, path: string): unknown {
@@ -205,7 +211,7 @@ function redactWith(redactor: Redactor, document: ScenarioDocument): ScenarioDoc
 
 /** `document` must be valid. `publicValues`: values that everyone knows, which stay. */
 export function redact(document: ScenarioDocument, publicValues: ReadonlySet<string> = new Set()): Redacted {
-  const redactor = new Redactor(document, publicValues)
+  const redactor = new Redactor([document], publicValues)
   const redacted = redactWith(redactor, document)
   const { replaced, names } = redactor
   const hosts = document.agents.map(({ id, hostname }) => hostname ?? id)
@@ -213,13 +219,19 @@ export function redact(document: ScenarioDocument, publicValues: ReadonlySet<str
   return { document: replaced.length === 0 ? document : redacted, replaced, remaining }
 }
 
+/** Redacts versions of one scenario with the same placeholders, so that they differ only where they did before. */
+export function redactVersions(
+  documents: readonly ScenarioDocument[],
+  publicValues: ReadonlySet<string>,
+): readonly ScenarioDocument[] {
+  const redactor = new Redactor(documents, publicValues)
+  const redacted = documents.map((document) => redactWith(redactor, document))
+  return redactor.replaced.length === 0 ? documents : redacted
+}
+
 /** The values that `redact` would replace in these documents. */
 export function replaceableValues(documents: readonly ScenarioDocument[]): ReadonlySet<string> {
-  return new Set(
-    documents.flatMap((document) => {
-      const redactor = new Redactor(document, new Set())
-      redactWith(redactor, document)
-      return redactor.placeholders.values
-    }),
-  )
+  const redactor = new Redactor(documents, new Set())
+  for (const document of documents) redactWith(redactor, document)
+  return new Set(redactor.placeholders.values)
 }

@@ -3,6 +3,7 @@ import type { App } from '../app.ts'
 import type { Command } from './command.ts'
 import { deliveryOf, type Delivery } from '../session/delivery.ts'
 import { currentBranch } from '../session/session.ts'
+import { canTravel } from '../session/undo.ts'
 import { openDialog } from '../session/openPanels.ts'
 import { openWork, workOf } from '../session/work.ts'
 
@@ -69,7 +70,7 @@ export const ACT_COMMANDS: readonly Command[] = [
     name: 'command.undo',
     group: 'act',
     keys: ['Mod+z'],
-    when: ({ store }) => currentBranch(store.getState()).undo.length > 0,
+    when: ({ store }) => canTravel(store.getState(), 'undo'),
     run: ({ intents }) => intents.undo(),
   },
   {
@@ -77,7 +78,7 @@ export const ACT_COMMANDS: readonly Command[] = [
     name: 'command.redo',
     group: 'act',
     keys: ['Mod+Shift+z'],
-    when: ({ store }) => currentBranch(store.getState()).redo.length > 0,
+    when: ({ store }) => canTravel(store.getState(), 'redo'),
     run: ({ intents }) => intents.redo(),
   },
   {

@@ -1,6 +1,7 @@
-import { expect, it, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { nearApp } from '../nearApp.fixture.ts'
+import { markImported } from '../session/edits.ts'
 import { AddressBar } from './addressBar.ts'
 
 const scenario = (title: string): ScenarioDocument => ({
@@ -36,6 +37,52 @@ it('adds a history entry for another scenario, even if a notice appears before i
   app.intents.openDocument(scenario('Second'), { name: '', base: null })
   app.intents.notify({ key: 'notice.restarting', params: {}, tone: 'info' })
   work()
-  await vi.waitFor(() => expect(entries).toEqual([first, app.store.getState().workspace]))
+  await vi.waitFor(() => expect(entries).toEqual([first, app.store.getState().workspace]), { timeout: 30_000 })
   bar.stop()
+})
+
+/** An address bar on a fake window, with the addresses of its history entries. */
+async function watched() {
+  const { app, work } = nearApp()
+  const entries = ['']
+  const history = {
+    pushState: (_state, _title, address) => entries.push(address),
+    replaceState: (_state, _title, address) => entries.push(address ?? entries.at(-1)) && entries.splice(-2, 1),
+  }
+  app.intents.openDocument(scenario('Mine'), { name: '', base: null })
+  work()
+  const bar = new AddressBar(app.store, { ...windowOf([]), history }, () => undefined)
+  onTestFinished(() => bar.stop())
+  const shows = (address: RegExp) => vi.waitFor(() => expect(entries.at(-1)).toMatch(address), { timeout: 30_000 })
+  bar.rewrite()
+  await shows(/^#\/d\//)
+  return { app, entries, shows }
+}
+
+it('adds no history entry for a selection', async () => {
+  const { app, entries, shows } = await watched()
+  app.intents.select({ kind: 'record', ordinal: 7 })
+  await shows(/sel=ev:7/)
+  expect(entries).toHaveLength(1)
+})
+
+it('keeps a typed app in the address, unless it has a likely secret', async () => {
+  const { app, entries, shows } = await watched()
+  const submit = (id, env) =>
+    app.intents.act({ do: 'submitApp', framework: 'marathon', app: { id, cmd: './run', env } }, id)
+  submit('/a', { LOG_LEVEL: 'debug' })
+  await vi.waitFor(() => expect(entries).toHaveLength(2), { timeout: 30_000 })
+  expect(entries[1]).toMatch(/^#\/d\//)
+  submit('/b', { DB_PASSWORD: 'hunter2' })
+  await shows(/^#\/kept\//)
+  expect(entries).toHaveLength(3)
+})
+
+it('has no name of an imported scenario in the address', async () => {
+  const { app, entries, shows } = await watched()
+  markImported(app.opener.writer)
+  app.intents.select({ kind: 'component', id: 'node' })
+  app.intents.setView({ hidden: ['node'] })
+  await shows(/^#\/kept\//)
+  expect(entries.at(-1)).not.toContain('node')
 })

@@ -1,13 +1,13 @@
 /**
  * Keeps the current moment in the address bar. The fragment is rewritten after changes, at most once a second; a new
- * history entry is added when the scenario, the branch, the view or the selection changed. Back and Forward return to
+ * history entry is added when the scenario, the branch or the view changed. Back and Forward return to
  * these entries.
  */
 import type { LinkBriefing } from '#model/link/types.ts'
 import { briefingOf, briefings } from './briefing.ts'
 import { loadCodec } from './codec.ts'
-import { selectionText } from './linkView.ts'
-import { ownAddress, workspaceIn } from './ownAddress.ts'
+import { keptIn, workspaceIn } from './ownAddress.ts'
+import { isLive } from '../cluster/live.ts'
 import { comparedBranch, comparing } from '../compare/comparing.ts'
 import { markersOf } from '../session/markers.ts'
 import { currentBranch, type Session, type SessionStore } from '../session/session.ts'
@@ -18,19 +18,20 @@ const REST_MS = 250
 
 /** Parts of the session that start a new history entry when they change. */
 function placeOf(session: Session): readonly unknown[] {
-  const { view, selection, current } = session
-  const { document } = currentBranch(session)
+  const { view, current } = session
+  // The document of a live cluster grows every second.
+  const document = isLive(session) ? null : currentBranch(session).document
   const compared = comparedBranch(session, comparing.getState().with)
   const seen = [view.depth, view.scale, view.figure, view.hidden.join()]
-  return [session.workspace, current, document, selectionText(selection), compared, ...seen]
+  return [session.workspace, current, document, compared, ...seen]
 }
+
+const REWRITTEN = ['workspace', 'cursor', 'lang', 'selection', 'isImported'] as const
 
 /** Whether parts changed that are written into the current history entry. */
 function isRewritten(session: Session, before: Session): boolean {
   const marked = markersOf(session) !== markersOf(before)
-  return (
-    marked || session.workspace !== before.workspace || session.cursor !== before.cursor || session.lang !== before.lang
-  )
+  return marked || REWRITTEN.some((part) => session[part] !== before[part])
 }
 
 /** Listens for navigation by the browser; returns a function that removes the listeners. */
@@ -97,6 +98,7 @@ export class AddressBar {
     // The workspace id is stored at once, so that a reload finds the workspace.
     page.history.replaceState({ workspace: store.getState().workspace }, '')
     this.hear(store.getState(), since)
+    void this.hidePrivate()
   }
 
   stop(): void {
@@ -113,6 +115,14 @@ export class AddressBar {
     this.place = placeOf(session)
     this.workspace = session.workspace
     this.page.history.replaceState({ workspace: session.workspace }, '')
+    void this.hidePrivate()
+  }
+
+  /** Takes a link with secrets out of the address as soon as it is open. */
+  private async hidePrivate(): Promise<void> {
+    if (keptIn(this.page.location.hash) !== null) return
+    const { isPrivate } = await loadCodec()
+    if (!this.following && isPrivate(this.store.getState())) this.schedule()
   }
 
   /** Writes the current moment into the present history entry, even without a change. */
@@ -155,20 +165,20 @@ export class AddressBar {
     const mine = this.turn
     const session = this.store.getState()
     if (session.opening) return this.schedule()
-    const { linkOf } = await loadCodec()
+    const { addressOf } = await loadCodec()
     const { left } = this
     this.left = null
     if (left) {
       const { workspace } = left.session
-      const last = (await linkOf(left.session, left.briefing)) ?? ownAddress(workspace)
+      const last = await addressOf(left.session, left.briefing)
       if (mine !== this.turn) return
       this.push = left.push
-      this.put(last, workspace)
+      if (last !== null) this.put(last, workspace)
       this.push = true
     }
-    const link = (await linkOf(session)) ?? ownAddress(session.workspace)
+    const link = await addressOf(session)
     const isNew = link !== this.written || this.workspace !== session.workspace
-    if (mine === this.turn && isNew) this.put(link, session.workspace)
+    if (mine === this.turn && isNew && link !== null) this.put(link, session.workspace)
   }
 
   private put(link: string, workspace: string): void {

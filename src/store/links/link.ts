@@ -1,4 +1,5 @@
 /** Encodes a moment of the session as a link, and decodes links. */
+import { redactForSharing, redactTogether } from '#content/scenarios/redaction.ts'
 import { TraceChecksums } from '#model/link/checksum.ts'
 import { decodeLink } from '#model/link/decode.ts'
 import { encodeLink } from '#model/link/encode.ts'
@@ -10,7 +11,12 @@ import { comparedBranch, comparing } from '../compare/comparing.ts'
 import { briefingOf } from './briefing.ts'
 import { deflate, inflate } from './deflate.ts'
 import { linkViewOf } from './linkView.ts'
+import { ownAddressOf } from './ownMoment.ts'
+import { isPrivate, linkedDocuments } from './privacy.ts'
 import { currentBranch, type Branch, type Session } from '../session/session.ts'
+
+export { ownMomentIn } from './ownMoment.ts'
+export { isPrivate }
 
 export function decoded(fragment: string): Promise<OpenedLink> {
   return decodeLink(fragment, inflate, builtIn)
@@ -63,11 +69,38 @@ async function prepared(session: Session): Promise<void> {
   }
 }
 
-/** The fragment for the current moment, or null if the scenario is too large for a link. */
-export async function linkOf(session: Session, briefing?: LinkBriefing | null): Promise<string | null> {
+/** The parts with placeholders for values that can hold secrets. The run is the same, so the position stays. */
+function redactedParts(parts: LinkParts): LinkParts {
+  const { document, compared } = parts
+  if (!compared) return { ...parts, document: redactForSharing(document).document }
+  const [own = document, other = document] = redactTogether([document, compared.document])
+  return { ...parts, document: own, compared: { ...compared, document: other } }
+}
+
+/** Whether the default link to the session has placeholders. */
+export function isRedacted(session: Session): boolean {
+  return linkedDocuments(session).some((document) => redactForSharing(document).replaced.length > 0)
+}
+
+/**
+ * The fragment for the current moment, or null if the scenario is too large for a link. It is redacted unless the
+ * original is asked for.
+ */
+export async function linkOf(
+  session: Session,
+  briefing?: LinkBriefing | null,
+  isOriginal = false,
+): Promise<string | null> {
   await prepared(session)
-  const link = await encodeLink(partsOf(session, briefing), deflate)
+  const parts = partsOf(session, briefing)
+  const link = await encodeLink(isOriginal ? parts : redactedParts(parts), deflate)
   return link.ok ? link.value : null
+}
+
+/** The fragment for the address bar. Null: an embedded page stores nothing, so it keeps its address. */
+export async function addressOf(session: Session, briefing?: LinkBriefing | null): Promise<string | null> {
+  if (isPrivate(session)) return session.embed ? null : ownAddressOf(session)
+  return (await linkOf(session, briefing, true)) ?? ownAddressOf(session)
 }
 
 /**

@@ -88,7 +88,7 @@ function branchWith(session: Session, document: ScenarioDocument): string | null
 export async function openLink(opener: Opener, fragment: string, visit: Visit): Promise<void> {
   const { writer } = opener
   const own = keptIn(fragment)
-  if (own !== null) return openOwn(opener, own, visit.place ?? null)
+  if (own !== null) return openOwn(opener, own, fragment, visit)
   if (/^#?\/?$/.test(fragment)) return openFirst(opener)
   const [{ decoded }] = await Promise.all([loadCodec(), loadBuiltIn()])
   const link = await decoded(fragment)
@@ -116,16 +116,31 @@ async function keptOf({ keeping }: Opener, document: ScenarioDocument, base: str
   return keeping.mayHold() ? (await keeping.keeper()).find(document, base) : null
 }
 
-/**
- * Opens a workspace whose scenario is too large for a link: its address contains the workspace's id in this browser.
- */
-async function openOwn(opener: Opener, id: string, place: LinkPosition | null): Promise<void> {
-  if (await openKept(opener, id)) {
-    if (place) void settle(opener, place)
+/** Opens a workspace whose scenario is private or too large for a link: its address has its id in this browser. */
+async function openOwn(opener: Opener, id: string, fragment: string, visit: Visit): Promise<void> {
+  const { writer, intents } = opener
+  const [{ ownMomentIn }] = await Promise.all([loadCodec(), loadBuiltIn()])
+  // Another tab may have changed the workspace, which then has a new id in this one.
+  const now = visit.isReload ? id : (await opener.keeping.keeper()).nowOf(id)
+  if (!(await openKept(opener, now))) {
+    writer.notify({ key: 'notice.keep.elsewhere', params: {}, tone: 'error' })
+    if (writer.session.order.length === 0) await openFirst(opener)
     return
   }
-  opener.writer.notify({ key: 'notice.keep.elsewhere', params: {}, tone: 'error' })
-  if (opener.writer.session.order.length === 0) await openFirst(opener)
+  const { view, position, selection, branch, comparedWith, isDocument } = ownMomentIn(fragment)
+  const isThere = (): boolean => isDocument?.(currentBranch(writer.session).document) ?? true
+  // After a reload the stored workspace is newer than the address.
+  if (!visit.isReload && branch !== null) switchBranch(writer, branch)
+  if (!visit.isReload && isDocument && !isThere()) travelTo(writer, isDocument)
+  if (view) {
+    intents.setView(view)
+    intents.select(selection)
+    compareWith(comparedWith)
+  }
+  if (!visit.isReload) intents.setPlaying(false)
+  const place = visit.place ?? (isThere() || !visit.isReload ? position : null)
+  if (place) void settle(opener, place)
+  else if (view && !visit.isReload) intents.seek({ ordinal: -1, at: 0 })
 }
 
 /** Opens a stored workspace as it was left; returns false if this browser does not have it. */

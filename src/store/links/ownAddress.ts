@@ -1,6 +1,6 @@
 /**
- * Addresses that are valid only in this browser. History entries store the id of their workspace; a scenario too large
- * for a link is addressed by its workspace: `#/kept/ID`.
+ * Addresses that are valid only in this browser. History entries store the id of their workspace; a scenario that is
+ * private or too large for a link is addressed by its workspace: `#/kept/ID`.
  */
 import { isPlainObject } from '#base/json.ts'
 
@@ -12,7 +12,7 @@ export function ownAddress(workspace: string): string {
 
 /** The workspace id in a fragment, or null. */
 export function keptIn(fragment: string): string | null {
-  const id = /^#?\/?kept\/([^/?#]*)$/.exec(fragment)?.[1]
+  const id = /^#?\/?kept\/([^/?#]*)(?:\?[^#]*)?$/.exec(fragment)?.[1]
   return id !== undefined && ID.test(id) ? id : null
 }
 

@@ -1,13 +1,15 @@
 /** Triggers the keeper: changes are stored immediately, the cursor's position after a delay. */
 import type { Session, SessionStore } from '../session/session.ts'
 import type { Keeper } from './keeper.ts'
-import { isSameWork, madeWork } from './madeWork.ts'
+import { isSameWork, isWorthKeeping, madeWork } from './madeWork.ts'
 
 const REST_MS = 500
 /** Interval while the run plays, as the cursor then moves with every frame. */
 const PLAYING_MS = 5000
 /** Writing takes at most 1/10 of the time: large workspaces are written less often. */
 const SHARE = 10
+/** The parts of a session in which the user's work can change. */
+const WORK = ['branches', 'drafts', 'branchSteps', 'isImported'] as const
 
 export interface WorkKeeping {
   /** Resolves when all previous changes are stored. */
@@ -28,10 +30,25 @@ function listen(page: Window, leave: () => void): () => void {
   }
 }
 
+/**
+ * Returns a function that asks the browser, once, not to evict the stored work. Firefox asks the user in turn, so it is
+ * called only when the user has made or imported something.
+ */
+function persistenceRequest(page: Window): (session: Session) => void {
+  let isAsked = false
+  return (session) => {
+    if (isAsked || session.embed || !isWorthKeeping(session)) return
+    isAsked = true
+    // Pages without HTTPS lack the API. Without the grant the work is stored all the same.
+    void page.navigator?.storage?.persist?.().catch(() => false)
+  }
+}
+
 export function keepWork(store: SessionStore, keeper: Keeper, page: Window): WorkKeeping {
   let timer: ReturnType<typeof setTimeout> | null = null
   let dueMs = Infinity
   let busyUntilMs = 0
+  const askToPersist = persistenceRequest(page)
   const save = async (session: Session): Promise<void> => {
     const startMs = Date.now()
     await keeper.save(session)
@@ -62,12 +79,15 @@ export function keepWork(store: SessionStore, keeper: Keeper, page: Window): Wor
       schedule(0)
       return
     }
-    const isTouched = session.branches !== before.branches || session.drafts !== before.drafts
-    if (isTouched && !isSameWork(madeWork(session), madeWork(before))) schedule(0)
-    else if (session.cursor !== before.cursor) schedule(session.playing ? PLAYING_MS : REST_MS)
+    const isTouched = WORK.some((part) => session[part] !== before[part])
+    if (isTouched && !isSameWork(madeWork(session), madeWork(before))) {
+      askToPersist(session)
+      schedule(0)
+    } else if (session.cursor !== before.cursor) schedule(session.playing ? PLAYING_MS : REST_MS)
   }
   keeper.adopt(store.getState())
   if (store.getState().order.length > 0) schedule(0)
+  if (store.getState().isImported) askToPersist(store.getState())
   const unwatch = store.subscribe(hear)
   keeper.readsAfter(flush)
   const deaf = listen(page, () => {

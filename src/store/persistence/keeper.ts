@@ -18,7 +18,7 @@ import {
   hashOf,
   isNewer,
   parseWorkspace,
-  savedBranches,
+  savedWork,
   type Summary,
   summaryOf,
   type Workspace,
@@ -99,11 +99,9 @@ export class Keeper {
     return this.next(async () => {
       const id = this.nowOf(session.workspace)
       if (!this.known.has(id) && !isWorthKeeping(session)) return
-      const { base, current, drafts } = session
       const { unread = [], edition = 0 } = this.known.get(id) ?? {}
-      const branches = savedBranches(session)
       const savedAtMs = this.world.nowMs()
-      await this.write({ workspace: { id, edition, base, savedAtMs, current, branches, drafts, unread }, made })
+      await this.write({ workspace: { id, edition, savedAtMs, unread, ...savedWork(session) }, made })
     })
   }
 
@@ -116,9 +114,8 @@ export class Keeper {
     const { made = null, edition = 0, unread = [] } = this.known.get(id) ?? {}
     const isWritten = made !== null && isSameWork(made, madeWork(session))
     if (isWritten || !isWorthKeeping(session)) return
-    const { base, current, drafts } = session
     const savedAtMs = this.world.nowMs()
-    const workspace = { id, edition, base, savedAtMs, current, branches: savedBranches(session), drafts, unread }
+    const workspace = { id, edition, savedAtMs, unread, ...savedWork(session) }
     const entry = { version: WORKSPACE_VERSION, tab: this.tab, ...workspace }
     try {
       this.setLeft([...this.left().filter((one) => !this.isOwn(one, id)), entry])

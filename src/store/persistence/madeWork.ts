@@ -4,7 +4,7 @@ import { minimalDocument } from '#model/scenario/print.ts'
 import { builtIn } from '../links/builtIn.ts'
 import { currentBranch, type Branch, type Session } from '../session/session.ts'
 
-/** The drafts, followed by the id and the parts of each branch. */
+/** The parts of the whole workspace, followed by the id and the parts of each branch. */
 export type MadeWork = readonly unknown[]
 
 function partsOf(branch: Branch | undefined): readonly unknown[] {
@@ -13,8 +13,8 @@ function partsOf(branch: Branch | undefined): readonly unknown[] {
   return [document, name, isNamed, markers, frames, undo, redo]
 }
 
-export function madeWork({ order, branches, drafts }: Session): MadeWork {
-  return [drafts, ...order.flatMap((id) => [id, ...partsOf(branches[id])])]
+export function madeWork({ order, branches, drafts, branchSteps, isImported }: Session): MadeWork {
+  return [drafts, branchSteps, isImported, ...order.flatMap((id) => [id, ...partsOf(branches[id])])]
 }
 
 export function isSameWork(a: MadeWork, b: MadeWork): boolean {
@@ -29,7 +29,13 @@ export function isWorthKeeping(session: Session): boolean {
     const { markers, frames = [], isNamed, undo, redo } = branches[id] as Branch
     return markers.length > 0 || frames.length > 0 || isNamed === true || undo.length > 0 || redo.length > 0
   }
-  if (order.length > 1 || Object.keys(drafts).length > 0 || order.some(isMade)) return true
+  if (
+    order.length > 1 ||
+    (session.branchSteps?.length ?? 0) > 0 ||
+    Object.keys(drafts).length > 0 ||
+    order.some(isMade)
+  )
+    return true
   // An embedded page opens its scenario again on each load.
   if (embed) return false
   const original = base === null ? undefined : builtIn(base)

@@ -31,7 +31,7 @@ function opened(saved: SavedBranch): Branch[] {
 
 /** Replaces the open workspace. `at`: cursor instead of the stored one. Returns false if no branch can be opened. */
 export function openWorkspace(writer: SessionWriter, workspace: Workspace, at: Cursor | null): boolean {
-  const { id, base, drafts } = workspace
+  const { id, base, drafts, isImported = false, closed = [] } = workspace
   const branches = workspace.branches.flatMap(opened)
   const current = branches.find((branch) => branch.id === workspace.current) ?? branches[0]
   if (!current) return false
@@ -46,6 +46,8 @@ export function openWorkspace(writer: SessionWriter, workspace: Workspace, at: C
     cursor,
     base,
     workspace: id,
+    isImported,
+    branchSteps: closed.flatMap((step) => opened(step.branch).map((branch) => ({ ...step, does: 'reopen', branch }))),
     drafts,
     playing: false,
     playUntil: null,

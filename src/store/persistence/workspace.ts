@@ -9,7 +9,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { type Made, madeOf } from '../session/branchName.ts'
 import { LONGEST_NAME, MOST_MARKERS } from '../session/markers.ts'
-import type { Cursor, Marker, SavedFrame, Session } from '../session/session.ts'
+import type { Branch, BranchStep, Cursor, Marker, SavedFrame, Session } from '../session/session.ts'
 
 export const WORKSPACE_VERSION = 1
 /** Limit of frames in a storyboard: many programs cannot open the picture of a longer one. */
@@ -39,6 +39,11 @@ export interface SavedBranch {
   readonly redo?: readonly ScenarioDocument[]
 }
 
+/** A closed branch that undo or redo can bring back. */
+export interface ClosedBranch extends Pick<BranchStep, 'to' | 'index' | 'edits'> {
+  readonly branch: SavedBranch
+}
+
 export interface Workspace {
   readonly id: string
   /** Increases with each change by the reader. A tab overwrites an entry only if it knows the entry's edition. */
@@ -49,6 +54,9 @@ export interface Workspace {
   readonly branches: readonly SavedBranch[]
   /** Unsubmitted text of forms, by form. */
   readonly drafts: Readonly<Record<string, string>>
+  /** Both are absent in entries of released versions. */
+  readonly isImported?: boolean
+  readonly closed?: readonly ClosedBranch[]
   /** Branches that this version cannot read, unchanged. */
   readonly unread: readonly unknown[]
 }
@@ -88,19 +96,23 @@ export function summaryOf({ id, base, savedAtMs, current, branches }: Workspace)
   }
 }
 
-/** The branches of a session in their stored form. */
-export function savedBranches(session: Session): readonly SavedBranch[] {
-  const { current, order, branches, cursor } = session
-  return order.flatMap((id): SavedBranch[] => {
-    const branch = branches[id]
-    if (!branch) return []
-    const { name, isNamed = false, made, parent, forkedAtMs, document, markers, frames, seen, undo, redo } = branch
-    const { ordinal, at } = id === current ? cursor : branch.cursor
-    const place = { ordinal, at: Math.floor(at) }
-    const steps = { undo: undo.slice(-MOST_UNDONE), redo: redo.slice(-MOST_UNDONE) }
-    const board = { ...(frames ? { frames } : {}), ...(made ? { made } : {}) }
-    return [{ id, name, isNamed, parent, forkedAtMs, document, cursor: place, seen, markers, ...board, ...steps }]
-  })
+function savedBranch(branch: Branch, { ordinal, at }: Cursor): SavedBranch {
+  const { id, name, isNamed = false, made, parent, forkedAtMs, document, markers, frames, seen, undo, redo } = branch
+  const place = { ordinal, at: Math.floor(at) }
+  const steps = { undo: undo.slice(-MOST_UNDONE), redo: redo.slice(-MOST_UNDONE) }
+  const board = { ...(frames ? { frames } : {}), ...(made ? { made } : {}) }
+  return { id, name, isNamed, parent, forkedAtMs, document, cursor: place, seen, markers, ...board, ...steps }
+}
+
+/** The parts of a workspace that come from the session, in their stored form. */
+export function savedWork(session: Session): Omit<Workspace, 'id' | 'edition' | 'savedAtMs' | 'unread'> {
+  const { base, current, drafts, order, cursor, isImported = false, branchSteps = [] } = session
+  const open = order.flatMap((id) => session.branches[id] ?? [])
+  const branches = open.map((branch) => savedBranch(branch, branch.id === current ? cursor : branch.cursor))
+  const closed = branchSteps
+    .filter(({ does }) => does === 'reopen')
+    .map(({ to, index, edits, branch }) => ({ to, index, edits, branch: savedBranch(branch, branch.cursor) }))
+  return { base, current, branches, drafts, isImported, closed }
 }
 
 function wholeOr(value: unknown, fallback: number): number {
@@ -160,6 +172,15 @@ function branchOf(value: unknown): SavedBranch | null {
   }
 }
 
+function closedOf(value: unknown): ClosedBranch[] {
+  if (!isPlainObject(value)) return []
+  const branch = branchOf(value['branch'])
+  const counts = Object.entries(isPlainObject(value['edits']) ? value['edits'] : {})
+  const edits = Object.fromEntries(counts.map(([id, count]) => [id, Math.min(wholeOr(count, 0), MOST_UNDONE)]))
+  const to = value['to'] === 'redo' ? 'redo' : 'undo'
+  return branch ? [{ branch, to, index: wholeOr(value['index'], 0), edits }] : []
+}
+
 function draftsOf(value: unknown): Readonly<Record<string, string>> {
   if (!isPlainObject(value)) return {}
   const texts = Object.entries(value).filter((entry): entry is [string, string] => typeof entry[1] === 'string')
@@ -187,6 +208,8 @@ export function parseWorkspace(value: unknown, id: string): Workspace | null {
     current: branches.some((branch) => branch.id === value['current']) ? String(value['current']) : first.id,
     branches,
     drafts: draftsOf(value['drafts']),
+    isImported: value['isImported'] === true,
+    closed: Array.isArray(value['closed']) ? value['closed'].flatMap(closedOf) : [],
     unread: [...before, ...read.flatMap((one) => (one.branch ? [] : [one.value]))],
   }
 }

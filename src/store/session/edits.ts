@@ -81,6 +81,8 @@ export function openDocument(
     cursor: at,
     base: opening.base,
     workspace: freshId(),
+    isImported: false,
+    branchSteps: [],
     drafts: {},
     playing: false,
     playUntil: null,
@@ -155,7 +157,7 @@ export function freshId(): string {
   return [...crypto.getRandomValues(new Uint32Array(3))].map((part) => part.toString(36)).join('')
 }
 
-function freeId(writer: SessionWriter): string {
+export function freeId(writer: SessionWriter): string {
   const { branches } = writer.session
   let n = Object.keys(branches).length
   while (branches[`b${n}`]) n += 1
@@ -237,9 +239,15 @@ export function travelTo(writer: SessionWriter, fits: (document: ScenarioDocumen
   return false
 }
 
+/** Keeps the open workspace out of the address from now on. Call it in the same task as the edit or the opening. */
+export function markImported(writer: SessionWriter): void {
+  if (writer.session.isImported !== true) writer.set({ isImported: true })
+}
+
 /** Replaces the document by the newer one of a live cluster; the change cannot be undone. */
 export function followDocument(writer: SessionWriter, document: ScenarioDocument): void {
   const parsed = parseScenario(document)
+  markImported(writer)
   if (parsed.ok) replaceDocument(writer, currentBranch(writer.session), { document, scenario: parsed.value }, false)
 }
 
@@ -270,7 +278,7 @@ export function switchBranch(writer: SessionWriter, id: string): void {
   writer.send(sent, left.id)
 }
 
-export function closeBranch(writer: SessionWriter, id: string): void {
+export function removeBranch(writer: SessionWriter, id: string): void {
   const { order, current } = writer.session
   if (order.length < 2) return
   if (current === id) switchBranch(writer, order.find((other) => other !== id) as string)

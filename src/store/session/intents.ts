@@ -6,18 +6,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Action, ParseIssue } from '#model/scenario/types.ts'
 import type { BranchName } from './branchName.ts'
 import type { SessionWriter } from './sessionWriter.ts'
-import {
-  actedDocument,
-  branchHere,
-  closeBranch,
-  edit,
-  editFrom,
-  goOn,
-  openDocument,
-  switchBranch,
-  travel,
-  type Opening,
-} from './edits.ts'
+import { actedDocument, branchHere, edit, editFrom, goOn, openDocument, switchBranch, type Opening } from './edits.ts'
 import {
   currentBranch,
   type Cursor,
@@ -27,6 +16,7 @@ import {
   type SavedFrame,
   type Selection,
 } from './session.ts'
+import { closeBranch, travelOneStep } from './undo.ts'
 import { isAtPresent, live } from '../cluster/live.ts'
 import type { Settings } from '../persistence/settings.ts'
 
@@ -127,8 +117,8 @@ export function makeIntents(writer: SessionWriter): Intents {
     edit: (document, name, own) => edit(writer, document, name, own),
     editFrom: (document, atMs, name) => editFrom(writer, document, atMs, name),
     branchHere: (name) => branchHere(writer, name),
-    undo: () => travel(writer, 'undo'),
-    redo: () => travel(writer, 'redo'),
+    undo: () => travelOneStep(writer, 'undo'),
+    redo: () => travelOneStep(writer, 'redo'),
     goOn: () => goOn(writer),
     switchBranch: (id) => switchBranch(writer, id),
     renameBranch: (id, name) => writer.setBranch(id, { name, isNamed: true, made: undefined }),

@@ -72,6 +72,17 @@ export interface Branch {
   readonly cursor: Cursor
 }
 
+/** A change of the list of branches that undo or redo can make. */
+export interface BranchStep {
+  readonly to: 'undo' | 'redo'
+  readonly does: 'reopen' | 'close'
+  readonly branch: Branch
+  /** Position of the branch in `order`. */
+  readonly index: number
+  /** Number of undoable edits of each open branch when the step was made. */
+  readonly edits: Readonly<Record<string, number>>
+}
+
 /** A short message at the edge of the page: key of its text and the parameters. */
 export interface Notice {
   readonly n: number
@@ -109,6 +120,10 @@ export interface Session {
   readonly base: string | null
   /** Id under which the open scenario is stored with its branches and markers. */
   readonly workspace: string
+  /** Whether the workspace holds imported documents or a live session, which stay out of the address. */
+  readonly isImported?: boolean
+  /** Oldest first. */
+  readonly branchSteps?: readonly BranchStep[]
   /** Unsubmitted text of forms, by form. */
   readonly drafts: Readonly<Record<string, string>>
   /** Whether the page shows only the diagram and the transport bar (`?embed=1`). */

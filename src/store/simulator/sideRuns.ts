@@ -1,14 +1,15 @@
-/** Runs that are drawn only as thumbnails. They are simulated one after the other in a separate worker. */
+/** Runs that are not on the screen, such as those of thumbnails. They are simulated one after the other in a separate worker. */
 import type { FromWorker, ToWorker } from '#model/protocol.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { TraceStore } from '#model/trace/store.ts'
 
-/** Longer runs are cut after this number of records. */
+/** By default, longer runs are cut after this number of records. */
 const MOST_RECORDS = 20_000
 
 interface Waiting {
   readonly trace: TraceStore
+  readonly records: number
   readonly done: (trace: TraceStore | null) => void
 }
 
@@ -23,13 +24,13 @@ export class SideRuns {
   }
 
   /** Returns the complete trace once the run has ended, or null if the scenario cannot be run. */
-  run(document: ScenarioDocument): Promise<TraceStore | null> {
+  run(document: ScenarioDocument, records = MOST_RECORDS): Promise<TraceStore | null> {
     this.count += 1
     const run = `side-${this.count}`
     return new Promise((done) => {
-      this.waiting.set(run, { trace: new TraceStore(), done })
+      this.waiting.set(run, { trace: new TraceStore(), records, done })
       this.post({ type: 'open', run, epoch: 1, text: printScenario(document), from: null, have: 0 })
-      this.post({ type: 'goal', run, untilMs: Number.MAX_SAFE_INTEGER, records: MOST_RECORDS })
+      this.post({ type: 'goal', run, untilMs: Number.MAX_SAFE_INTEGER, records })
     })
   }
 
@@ -50,7 +51,7 @@ export class SideRuns {
     if (message.type === 'reset') waiting.trace.truncate(message.records, message.strings)
     else if (message.type === 'chunk') waiting.trace.append(message.chunk)
     else if (message.type === 'progress') {
-      if (message.halted !== null || message.records >= MOST_RECORDS) this.end(message.run, waiting, waiting.trace)
+      if (message.halted !== null || message.records >= waiting.records) this.end(message.run, waiting, waiting.trace)
     } else this.end(message.run, waiting, null)
   }
 

@@ -28,6 +28,9 @@ export default {
     'The simulator hung at event {event}, after {seconds} s, and was stopped. Undo your last change, or open another scenario.',
   'notice.appRefused': 'Marathon rejected the app with {status}: {message}. Its response is selected.',
   'notice.notCopied': 'The browser blocked access to the clipboard. Use Share instead.',
+  'notice.closed.undo': 'Closed the branch “{name}”. Undo brings it back.',
+  'notice.closed.redo': 'Undone: {name}. Redo brings its branch back.',
+  'notice.copiedRedacted': 'Copied, without the values that could hold secrets. Share lists them.',
   'notice.copied': 'Copied.',
   'notice.noRoom': 'This scenario is too large for a link. Save it as a file.',
   'notice.import.unknown': '{name} is neither a scenario, an app document, nor a link of Mesoscope.',
@@ -51,7 +54,7 @@ export default {
   },
   'notice.keep.aside': 'Some saved data could not be read. It was set aside in browser storage; nothing was deleted.',
   'notice.keep.elsewhere':
-    'This run exists only in the browser that created it, because its scenario is too large for a link. Ask for the scenario as a file.',
+    'This address works only in the browser that made it, because its scenario is private or too large for a link. Ask for a link from Share, or for the scenario file.',
   'notice.keep.runs': 'Recent runs',
   'notice.keep.share': 'Share',
   'notice.live': 'A client is sending requests to the live cluster.',

@@ -6,9 +6,10 @@ import { isMendable } from '#model/bring/judge.ts'
 import { mended } from '#model/bring/near.ts'
 import { type Recognised, recogniseText } from '#model/bring/recognise.ts'
 import { printScenario } from '#model/scenario/print.ts'
+import { markImported } from '#store/session/edits.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../../widgets/Button.tsx'
-import { useWords } from '../../widgets/context.ts'
+import { useApp, useWords } from '../../widgets/context.ts'
 
 type Brought = Extract<Recognised, { kind: 'apps' | 'group' | 'cluster' | 'foreign' }>
 
@@ -33,7 +34,9 @@ export function BroughtText({ found }: { readonly found: Brought }): ReactNode {
 
 export function MakeScenario({ found, write }: { found: Brought; write: (text: string) => void }): ReactNode {
   const say = useWords(EDITOR_TEXTS).t
+  const { opener } = useApp()
   const change = (): void => {
+    markImported(opener.writer)
     const document = gathered([{ name: '', found }])?.document
     if (document) write(printScenario(document, 2))
   }

@@ -9,6 +9,7 @@ import { focusDiagram, useOpener } from '../../widgets/focus.ts'
 import { type IssueText, useIssueText } from '../../widgets/issueText.ts'
 import { Segmented } from '../../widgets/Segmented.tsx'
 import { type CodeView, openCode } from './codeView.ts'
+import { Warnings } from './Warnings.tsx'
 import { BroughtText, broughtIn, Clean, MakeScenario } from './Brought.tsx'
 import styles from './editor.module.css'
 import { Form } from './Form.tsx'
@@ -44,11 +45,11 @@ function Code({ text, write }: Pick<Editing, 'text' | 'write'>): ReactNode {
   return <div className={styles.code} ref={place} />
 }
 
-interface StatusProps extends Pick<Editing, 'text' | 'issues' | 'write' | 'discard'> {
+interface StatusProps extends Pick<Editing, 'text' | 'document' | 'issues' | 'write' | 'discard'> {
   readonly isCode: boolean
 }
 
-function Status({ text, issues, write, discard, isCode }: StatusProps): ReactNode {
+function Status({ text, document, issues, write, discard, isCode }: StatusProps): ReactNode {
   const { t } = useWords(EDITOR_TEXTS)
   const say = useWords(EDITOR_TEXTS).t
   const issueText = useIssueText()
@@ -74,6 +75,7 @@ function Status({ text, issues, write, discard, isCode }: StatusProps): ReactNod
           ))}
         </ul>
       ) : null}
+      {document ? <Warnings document={document} /> : null}
       {isCode && issues.length === 0 ? <p className={styles.keys}>{say('keys')}</p> : null}
       {issues.length > 0 ? (
         <div className={styles.ways}>

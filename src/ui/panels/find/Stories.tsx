@@ -1,5 +1,6 @@
 /** Results of a search: each kind of run once, with its moment, a thumbnail, and links to open it. */
 import { FIND_TEXTS } from '#content/locales/features/find.ts'
+import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { HitFound } from '#model/sweep/answers.ts'
@@ -38,7 +39,8 @@ function CopyLink({ shown, seed }: { readonly shown: Shown; readonly seed: numbe
     const { base: id } = finding.getState()
     const original = id === null ? undefined : builtIn(id)
     const base = original && id !== null ? { id, document: original } : null
-    const link = await encodeLink({ document: shown.document, base, position: shown.hit.position }, deflate)
+    const { document } = redactForSharing(shown.document)
+    const link = await encodeLink({ document, base, position: shown.hit.position }, deflate)
     const isCopied = link.ok && (await copyText(`${location.origin}${location.pathname}${link.value}`))
     if (link.ok && !isCopied) intents.notify({ key: 'notice.notCopied', params: {}, tone: 'warning' })
     else setSaid(isCopied ? t('share.copied') : say('noLink'))

@@ -6,6 +6,8 @@ import { type ReactNode, useMemo, useState } from 'react'
 import { useApp, useWords } from '../../widgets/context.ts'
 import { LONGEST_QR, Qr } from '../../widgets/Qr.tsx'
 import { WordsFields } from '../share/BriefingForm.tsx'
+import { Privacy } from '../share/Privacy.tsx'
+import { useSharing } from '../share/useSharing.ts'
 import { useLink } from '../share/Share.tsx'
 import { type BriefingForm, useBriefing } from '../share/useBriefing.ts'
 import { type Frame, imageUrl } from '../storyboard/frames.ts'
@@ -27,9 +29,9 @@ function useStart(frames: readonly Frame[]): Session {
   )
 }
 
-function Link({ session, form }: { readonly session: Session; readonly form: BriefingForm }): ReactNode {
+function Link({ session, form, isOriginal }: Pick<SheetProps, 'session' | 'form' | 'isOriginal'>): ReactNode {
   const { t, colon } = useWords(HANDOUT_TEXTS)
-  const link = useLink(session, form.briefing)
+  const link = useLink(session, form.briefing, isOriginal)
   if (!link || link.length > LONGEST_QR) return null
   const typed = typedLink(link)
   return (
@@ -53,9 +55,10 @@ interface SheetProps {
   readonly session: Session
   readonly form: BriefingForm
   readonly isLined: boolean
+  readonly isOriginal: boolean
 }
 
-function Sheet({ frames, session, form, isLined }: SheetProps): ReactNode {
+function Sheet({ frames, session, form, isLined, isOriginal }: SheetProps): ReactNode {
   const { t, lang, seconds } = useWords(HANDOUT_TEXTS)
   const { title, note, question } = form.fields
   return (
@@ -70,7 +73,7 @@ function Sheet({ frames, session, form, isLined }: SheetProps): ReactNode {
             </p>
           ) : null}
         </div>
-        <Link session={session} form={form} />
+        <Link session={session} form={form} isOriginal={isOriginal} />
       </header>
       {frames.map(({ picture, caption, ordinal, at }, n) => (
         <section key={`${ordinal} ${n}`} className={styles.step}>
@@ -100,6 +103,7 @@ export function BoardPaper(): ReactNode {
   const { frames, done, toDraw, drawn } = useBoardFrames()
   const session = useStart(frames)
   const form = useBriefing(session)
+  const sharing = useSharing(session)
   const [isLined, setLined] = useState(true)
   const { trace, scenario } = currentBranch(store.getState())
   return (
@@ -114,8 +118,9 @@ export function BoardPaper(): ReactNode {
       <div className={styles.desk} aria-busy={!done}>
         <div className={styles.form}>
           <WordsFields {...form} />
+          {sharing.isSensitive ? <Privacy {...sharing} /> : null}
         </div>
-        <Sheet frames={frames} session={session} form={form} isLined={isLined} />
+        <Sheet frames={frames} session={session} form={form} isLined={isLined} isOriginal={sharing.isOriginal} />
       </div>
       {toDraw.length > 0 ? <StepPictures trace={trace} scenario={scenario} records={toDraw} onDone={drawn} /> : null}
     </>

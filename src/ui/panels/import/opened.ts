@@ -14,8 +14,10 @@ import { titleOf } from '#store/links/builtIn.ts'
 import { fragmentOf } from '#model/link/linkText.ts'
 import { openAnything, openLink, until } from '#store/links/opening.ts'
 import { planned, type StrangeFile } from '#store/links/planned.ts'
+import { markImported } from '#store/session/edits.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
+import { notifyOfWarnings } from './warnings.ts'
 import { submitAll, wishesOf, type Wish, type Wishes } from './submitting.ts'
 
 /** `alone`: the reader has not opened anything yet, so imported apps get a cluster of their own. */
@@ -74,9 +76,11 @@ function openScenario(app: App, { name, text }: ReadFile): void {
 }
 
 function tellOpened(app: App, name: string): void {
+  markImported(app.opener.writer)
   const { document } = currentBranch(app.store.getState())
   const title = titleOf(document, app.store.getState().lang) || name
   app.intents.notify({ key: 'notice.import.opened', params: { name: title }, tone: 'info' })
+  notifyOfWarnings(app)
 }
 
 /** Shows a notice with a sentence that is already translated. */
@@ -149,7 +153,9 @@ function openApps(
   if (!marathon) return app.intents.notify({ key: 'notice.import.noMarathon', params: {}, tone: 'error', act })
   const wishes = wishesOf(app.store.getState(), marathon.id, apps)
   const { at } = app.store.getState().cursor
+  markImported(app.opener.writer)
   if (!submitAll(app, words, marathon.id, wishes)) return
+  notifyOfWarnings(app)
   show(app, wishes, { elsewhere: act.run, atMs: at, strange })
   const [only] = wishes.all
   // An app that was already running is described in the plan instead.
@@ -166,8 +172,10 @@ function openInDcos(app: App, files: readonly ReadFile[], strange: readonly Stra
   const wishes = wishesOf(app.store.getState(), 'marathon', files)
   const submits = wishes.all.map(({ submit }: Wish) => submit)
   if (submits.length > 0) openAnything(app.opener, withSubmits(DCOS_CLUSTER, submits))
+  markImported(app.opener.writer)
   app.intents.setPlaying(submits.length > 0)
   for (const { n, key } of app.store.getState().notices) if (OFFERS.has(key)) app.intents.dismiss(n)
+  notifyOfWarnings(app)
   show(app, wishes, { elsewhere: null, atMs: 0, strange })
 }
 

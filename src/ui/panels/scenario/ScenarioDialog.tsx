@@ -4,6 +4,8 @@ import { withSeed } from '#model/scenario/edit.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
+import { notifyOfWarnings } from '../import/warnings.ts'
+import { markImported } from '#store/session/edits.ts'
 import { openAnything } from '#store/links/opening.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -101,7 +103,8 @@ function BranchName(): ReactNode {
 }
 
 function Whole(): ReactNode {
-  const { store, panels, opener } = useApp()
+  const app = useApp()
+  const { store, panels, opener } = app
   const { t } = useWords(SCENARIO_DIALOG_TEXTS)
   const { text, setText, clear } = useDraft('scenario', () =>
     printScenario(currentBranch(store.getState()).document, 2),
@@ -116,6 +119,9 @@ function Whole(): ReactNode {
     if (!read.ok) return
     clear()
     openAnything(opener, text)
+    // The text was pasted or read from a file.
+    markImported(opener.writer)
+    notifyOfWarnings(app)
     closeDialog(panels)
   }
   const actions = (

@@ -1,5 +1,9 @@
 /** Exports of the current moment: pictures, storyboard, files and commands. */
 import { castOf } from '#derive/diagram/lanes.ts'
+import { PRIVACY_TEXTS } from '#content/locales/features/privacy.ts'
+import { redactForSharing } from '#content/scenarios/redaction.ts'
+import { SideRuns } from '#store/simulator/sideRuns.ts'
+import type { App } from '#store/app.ts'
 import { SHARE_TEXTS } from '#content/locales/features/share.ts'
 import { mermaid, MERMAID_DRAWS } from '#derive/text/mermaid.ts'
 import { plantuml } from '#derive/text/plantuml.ts'
@@ -66,8 +70,26 @@ function useSequence(): () => SequenceOptions {
   }
 }
 
-export function Files(): ReactNode {
-  const { store } = useApp()
+interface ExportProps {
+  /** Whether values that can hold secrets are included. */
+  readonly isOriginal: boolean
+}
+
+/** The run as JSON lines. Messages repeat an app's values in many forms, so the redacted scenario is run again. */
+async function runAsLines({ store, makeWorker }: App, isOriginal: boolean): Promise<string | null> {
+  const { document, trace } = currentBranch(store.getState())
+  const { count } = trace
+  const shared = isOriginal ? document : redactForSharing(document).document
+  if (shared === document) return linesOf(trace, 0, count - 1)
+  const runs = new SideRuns(makeWorker)
+  const again = await runs.run(shared, count).finally(() => runs.stop())
+  return again && linesOf(again, 0, count - 1)
+}
+
+export function Files({ isOriginal }: ExportProps): ReactNode {
+  const app = useApp()
+  const { store } = app
+  const privacy = useWords(PRIVACY_TEXTS).t
   const { t } = useWords(SHARE_TEXTS)
   const name = useName()
   const options = useSequence()
@@ -79,12 +101,14 @@ export function Files(): ReactNode {
     setLength(text.length)
     saveText(`${name()}.mmd`, 'text/plain', text)
   }
+  const saveLines = async (): Promise<void> => {
+    const text = await runAsLines(app, isOriginal)
+    if (text !== null) saveText(`${name()}.jsonl`, 'application/x-ndjson', text)
+    else app.intents.notify({ key: 'notice.import.said', params: { text: privacy('linesFailed') }, tone: 'error' })
+  }
   const files: readonly (readonly [string, () => void])[] = [
     [t('share.file'), () => saveText(`${name()}.json`, 'application/json', `${printScenario(branch().document, 2)}\n`)],
-    [
-      t('share.lines'),
-      () => saveText(`${name()}.jsonl`, 'application/x-ndjson', linesOf(branch().trace, 0, branch().trace.count - 1)),
-    ],
+    [t('share.lines'), () => void saveLines()],
     [t('share.mermaid'), saveMermaid],
     [t('share.plantuml'), () => saveText(`${name()}.puml`, 'text/plain', plantuml(branch().trace, options()))],
   ]
@@ -98,6 +122,7 @@ export function Files(): ReactNode {
           </Button>
         ))}
       </p>
+      {redactForSharing(branch().document).replaced.length > 0 ? <p>{privacy('fileWarning')}</p> : null}
       <output className={styles.note}>
         {length > MERMAID_DRAWS ? say('long', { length, most: MERMAID_DRAWS }) : t('share.filesNote')}
       </output>
@@ -105,11 +130,12 @@ export function Files(): ReactNode {
   )
 }
 
-export function Curl(): ReactNode {
+export function Curl({ isOriginal }: ExportProps): ReactNode {
   const { store } = useApp()
   const { t } = useWords(SHARE_TEXTS)
   const say = useWords(SHARE_TEXTS).t
-  const apps = sharedApps(currentBranch(store.getState()).document)
+  const { document } = currentBranch(store.getState())
+  const apps = sharedApps(isOriginal ? document : redactForSharing(document).document)
   const [n, setN] = useState(0)
   const app = apps[n]
   if (!app) return null

@@ -14,24 +14,31 @@ import { LONGEST_QR, Qr } from '../../widgets/Qr.tsx'
 import { UntilField, WordsFields } from './BriefingForm.tsx'
 import { Copy } from './Copy.tsx'
 import { Curl, Files, Pictures } from './Exports.tsx'
+import { Privacy } from './Privacy.tsx'
+import { useSharing } from './useSharing.ts'
 import styles from './share.module.css'
 import { type BriefingForm, useBriefing } from './useBriefing.ts'
 
 /** Link to the moment; undefined while it is being created, null if the scenario is too large. */
-export function useLink(session: Session, briefing: LinkBriefing | null): string | null | undefined {
-  const [link, setLink] = useState<string | null | undefined>(undefined)
+export function useLink(
+  session: Session,
+  briefing: LinkBriefing | null,
+  isOriginal: boolean,
+): string | null | undefined {
+  const [made, setMade] = useState<{ readonly link: string | null; readonly isOriginal: boolean } | null>(null)
   const words = JSON.stringify(briefing)
   useEffect(() => {
     let wanted = true
-    void linkOf(session, JSON.parse(words) as LinkBriefing | null).then((fragment) => {
+    void linkOf(session, JSON.parse(words) as LinkBriefing | null, isOriginal).then((fragment) => {
       const { origin, pathname } = location
-      if (wanted) setLink(fragment === null ? null : `${origin}${pathname}${fragment}`)
+      if (wanted) setMade({ link: fragment === null ? null : `${origin}${pathname}${fragment}`, isOriginal })
     })
     return () => {
       wanted = false
     }
-  }, [session, words])
-  return link
+  }, [session, words, isOriginal])
+  // The original link must not stay on the screen while the redacted one is being made.
+  return made?.isOriginal === isOriginal ? made.link : undefined
 }
 
 function QrOf({ text }: { readonly text: string }): ReactNode {
@@ -77,11 +84,11 @@ function WordsPart({ session, form, isBare, onBare }: WordsPartProps): ReactNode
   )
 }
 
-function LinkPart({ session }: { readonly session: Session }): ReactNode {
+function LinkPart({ session, isOriginal }: { readonly session: Session; readonly isOriginal: boolean }): ReactNode {
   const { t } = useWords(SHARE_TEXTS)
   const form = useBriefing(session)
   const [isBare, setBare] = useState(false)
-  const made = useLink(session, form.briefing)
+  const made = useLink(session, form.briefing, isOriginal)
   if (made === null) return <p>{t('share.tooLarge')}</p>
   const whole = made ?? ''
   const link = isBare ? withoutPanels(whole) : whole
@@ -115,12 +122,15 @@ export function Share(): ReactNode {
   const { t } = useWords(SHARE_TEXTS)
   // The moment at which the dialog was opened, even if the run continues playing.
   const [session] = useState(() => store.getState())
+  const sharing = useSharing(session)
+  const { isOriginal } = sharing
   return (
     <DialogFrame title={t('share.title')}>
-      <LinkPart session={session} />
+      {sharing.isSensitive ? <Privacy {...sharing} /> : null}
+      <LinkPart session={session} isOriginal={isOriginal} />
       <Pictures />
-      <Files />
-      <Curl />
+      <Files isOriginal={isOriginal} />
+      <Curl isOriginal={isOriginal} />
     </DialogFrame>
   )
 }

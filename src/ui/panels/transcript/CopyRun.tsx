@@ -1,5 +1,6 @@
 /** Copies the run as shown in the view: as a Markdown table, text, or a Mermaid diagram. */
 import { TRANSCRIPT_TEXTS } from '#content/locales/features/transcript.ts'
+import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { castOf } from '#derive/diagram/lanes.ts'
 import { mermaid } from '#derive/text/mermaid.ts'
 import { traceText } from '#derive/text/text.ts'
@@ -26,12 +27,16 @@ function textOf(
   session: Session,
   table: Transcript,
 ): string {
-  const { trace, scenario } = currentBranch(session)
+  const { trace, scenario, document } = currentBranch(session)
   const { depth, dialect } = session.view
   const cast = castOf(scenario)
   const rows = Math.min(table.length, MOST_ROWS)
   const to = rows < table.length ? table.ordinals.at(rows) : trace.count
-  if (format === 'text') return traceText(trace, { depth, cast, ordinals: true, to })
+  if (format === 'text') {
+    const text = traceText(trace, { depth, cast, ordinals: true, to })
+    // Only the lines of actions contain documents.
+    return redactForSharing(document).document === document ? text : text.replace(/( ms {2}action .*?=)[[{].*/g, '$1…')
+  }
   if (format === 'mermaid') {
     return mermaid(trace, {
       cast,

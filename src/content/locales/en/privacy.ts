@@ -1,0 +1,28 @@
+/** What sharing replaces and what remains. */
+export default {
+  title: 'Secrets',
+  replaced: {
+    one: '{count} value that could hold a secret is replaced. The run stays the same.',
+    other: '{count} values that could hold secrets are replaced. The run stays the same.',
+  },
+  original: {
+    one: '{count} original value is included. Anyone who gets this can read it.',
+    other: '{count} original values are included. Anyone who gets this can read them.',
+  },
+  nothing: 'This scenario has no values that could hold secrets.',
+  includeOriginal: 'Include the original values',
+  'kind.environment': 'Environment',
+  'kind.label': 'Labels',
+  'kind.credential': 'Credentials',
+  'kind.command': 'Commands',
+  'kind.parameter': 'Docker parameters',
+  'kind.other': 'Other values',
+  remains: 'Still included',
+  'remains.hosts': 'Host names',
+  'remains.apps': 'App ids',
+  'remains.images': 'Images',
+  'remains.uris': 'Addresses',
+  remainsToo: 'Also roles, attributes, constraints, and the names of variables and labels.',
+  fileWarning: 'The scenario file is your own complete copy: it keeps the original values, including any passwords.',
+  linesFailed: 'The run could not be simulated again, so nothing was saved.',
+} as const

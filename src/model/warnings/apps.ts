@@ -1,0 +1,87 @@
+/** Warnings about the apps in a scenario: Marathon refuses them, ignores a key, or a `MESOSCOPE_*` variable is wrong. */
+import { isPlainObject } from '#base/json.ts'
+import { appsInGroup, asWritten } from '../bring/apps.ts'
+import { mistakesOf } from '../bring/judge.ts'
+import { CONTAINER_STEPS, FAILURE_VARIABLES } from '../launchFailures.ts'
+import { type ClusterView, EMPTY_CLUSTER, parseApp } from '../marathon/answer.ts'
+import { canonicalPath } from '../marathon/ids.ts'
+import { unknownKeysOf } from '../marathon/unknownKeys.ts'
+import { pointer } from '../pointer.ts'
+import { MANNER_VARIABLES } from '../process.ts'
+import { closest } from '../scenario/closest.ts'
+import type { ForeignDocument, ScenarioDocument } from '../scenario/document.ts'
+import type { MarathonSpec, Scenario } from '../scenario/types.ts'
+import { meant, warning, type Warning } from './warning.ts'
+
+const NUMBER = /^\s*\d+(?:\.\d+)?\s*$/
+
+/** The valid values of each variable, and examples of them. */
+const VARIABLES = new Map<string, readonly [isValid: (value: string) => boolean, examples: string]>([
+  ...[MANNER_VARIABLES.healthyAfter, MANNER_VARIABLES.readyAfter].map(
+    (name) => [name, [(value: string) => NUMBER.test(value) || value.trim() === 'never', '"30", "never"']] as const,
+  ),
+  ...[MANNER_VARIABLES.shutdown, FAILURE_VARIABLES.exit, FAILURE_VARIABLES.exitAfter].map(
+    (name) => [name, [(value: string) => NUMBER.test(value), '"1", "30"']] as const,
+  ),
+  ...CONTAINER_STEPS.map(
+    (step) => [FAILURE_VARIABLES[step], [(value: string) => /^\s*fail\s*$/i.test(value), '"fail"']] as const,
+  ),
+  [FAILURE_VARIABLES.memory, [(value) => NUMBER.test(value) || /^\s*leak\s*$/i.test(value), '"900", "leak"']],
+])
+
+/** `path`: of the app, or of its group. */
+function* variableWarnings({ env }: ForeignDocument, path: (name: string) => string): Generator<Warning> {
+  for (const [name, value] of Object.entries(isPlainObject(env) ? env : {})) {
+    if (!/^MESOSCOPE_/i.test(name) || typeof value !== 'string') continue
+    const [isValid, examples = ''] = VARIABLES.get(name) ?? []
+    if (!isValid) yield warning('unknownVariable', path(name), { name, ...meant(closest(name, [...VARIABLES.keys()])) })
+    else if (!isValid(value)) yield warning('badVariable', path(name), { name, examples })
+  }
+}
+
+function* refusal(app: ForeignDocument, path: string, settings: ClusterView): Generator<Warning> {
+  const read = parseApp(app, settings)
+  if (read.ok) return
+  const errors = mistakesOf(read.error, app, settings).map((error) =>
+    [error.path, error.words].filter(Boolean).join(': '),
+  )
+  yield warning('appRefused', path, { id: typeof app['id'] === 'string' ? app['id'] : '', errors: errors.join('; ') })
+}
+
+function* keyWarnings(document: ForeignDocument, kind: 'app' | 'group', path: string): Generator<Warning> {
+  for (const key of unknownKeysOf(asWritten(document), kind))
+    yield warning('unknownKey', path + pointer(...key.path), meant(key.meant))
+  for (const app of kind === 'app' ? [document] : appsInGroup(document))
+    yield* variableWarnings(app, (name) => (kind === 'app' ? path + pointer('env', name) : path))
+}
+
+function settingsOf({ roles, flags }: MarathonSpec): ClusterView {
+  return { ...EMPTY_CLUSTER, defaultRole: roles[0] ?? '*', features: new Set(flags.enableFeatures) }
+}
+
+/** Each app is checked by itself, in linear time. Conflicts between apps show in the run. */
+export function* appWarnings(document: ScenarioDocument, { frameworks }: Scenario): Generator<Warning> {
+  const settings = new Map<unknown, ClusterView>()
+  for (const [i, spec] of frameworks.entries()) {
+    if (spec.kind !== 'marathon') continue
+    settings.set(spec.id, settingsOf(spec))
+    const ids = new Set<string>()
+    for (const [n, app] of spec.apps.entries()) {
+      const [path, id] = [`/frameworks/${i}/apps/${n}`, canonicalPath(String(app['id']))]
+      if (ids.has(id)) yield warning('appRepeated', path, { id })
+      ids.add(id)
+      yield* refusal(app, path, settingsOf(spec))
+      yield* keyWarnings(app, 'app', path)
+    }
+  }
+  for (const [i, action] of (document.actions ?? []).entries()) {
+    const own = settings.get(action['framework'])
+    if (!own) continue
+    if (action.do === 'submitApp') yield* refusal(action.app, `/actions/${i}/app`, own)
+    if (action.do === 'submitApp' || action.do === 'updateApp')
+      yield* keyWarnings(action.app, 'app', `/actions/${i}/app`)
+    if (action.do !== 'submitGroup') continue
+    for (const app of appsInGroup(action.group)) yield* refusal(app, `/actions/${i}/group`, own)
+    yield* keyWarnings(action.group, 'group', `/actions/${i}/group`)
+  }
+}

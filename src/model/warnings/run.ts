@@ -1,0 +1,91 @@
+/** Finds the actions of a run that did nothing: they were impossible at their time, or their request was refused. */
+import { sameJson } from '#base/json.ts'
+import type { Action, ScenarioDocument } from '../scenario/document.ts'
+import type { TraceChunk } from '../trace/chunk.ts'
+import { TracePiece } from '../trace/piece.ts'
+import type { Readable } from '../trace/readable.ts'
+import { RECORD } from '../trace/records.ts'
+import { warning, type Warning } from './warning.ts'
+
+const CLIENT = 'client'
+
+type Records = Readable & { readonly cause: ArrayLike<number> }
+
+interface Performed {
+  readonly atMs: number
+  /** The action's record, as JSON. */
+  readonly body: string
+}
+
+export class RunWarnings {
+  readonly found: Warning[] = []
+  readonly #actions: readonly Action[]
+  readonly #strings: string[] = []
+  /** The action behind each record on the way from an action to the answer of its request, by ordinal. */
+  readonly #requests = new Map<number, Performed>()
+  /** Indexes of the actions that have a warning. */
+  readonly #reported = new Set<number>()
+
+  constructor({ actions = [] }: ScenarioDocument) {
+    this.#actions = actions
+  }
+
+  /** Reads a chunk. Chunks must be passed in the order of the trace, from the first on. */
+  addChunk(chunk: TraceChunk): void {
+    for (const text of chunk.strings) this.#strings.push(text)
+    if (this.#requests.size > 0 || chunk.type.includes(RECORD.action))
+      this.add(new TracePiece(chunk, this.#strings), chunk.first, chunk.count)
+  }
+
+  /** Reads `count` records; `first` is the ordinal of the first. */
+  add(trace: Records, first: number, count: number): this {
+    for (let i = 0; i < count; i += 1) {
+      const type = trace.type[i]
+      if (type === RECORD.action) this.#performed(trace, i, first + i)
+      else if (this.#requests.size > 0 && (type === RECORD.sent || type === RECORD.delivered))
+        this.#message(trace, i, first + i)
+    }
+    return this
+  }
+
+  #performed(trace: Records, i: number, ordinal: number): void {
+    const performed = { atMs: trace.at[i] ?? 0, body: trace.bodyText(i) }
+    const { impossible, framework } = JSON.parse(performed.body) as { impossible?: string; framework?: string }
+    if (impossible !== undefined) this.#report('didNothing', performed, { reason: impossible })
+    else if (framework !== undefined) this.#requests.set(ordinal, performed)
+  }
+
+  #message(trace: Records, i: number, ordinal: number): void {
+    const cause = trace.cause[i] ?? -1
+    const performed = this.#requests.get(cause)
+    if (!performed) return
+    const isRequest = trace.text(trace.from[i] ?? -1) === CLIENT
+    const name = trace.text(trace.name[i] ?? -1)
+    const isAnswer = trace.text(trace.to[i] ?? -1) === CLIENT && /^\d{3}$/.test(name)
+    if (isRequest || isAnswer) this.#requests.delete(cause)
+    if (isRequest) this.#requests.set(ordinal, performed)
+    else if (isAnswer && Number(name) >= 400) this.#report('requestRefused', performed, { status: name })
+  }
+
+  #report(code: Warning['code'], { atMs, body }: Performed, params: Warning['params']): void {
+    const record = JSON.parse(body) as Readonly<Record<string, unknown>>
+    // A record omits the keys that have their default.
+    const index = this.#actions.findIndex(
+      (action, n) =>
+        (action.atMs ?? 0) === atMs &&
+        !this.#reported.has(n) &&
+        Object.entries(record).every(([key, value]) => key === 'impossible' || sameJson(action[key], value)),
+    )
+    this.#reported.add(index)
+    const path = index < 0 ? '/actions' : `/actions/${index}`
+    this.found.push(warning(code, path, { action: String(record['do']), at: atMs / 1000, ...params }))
+  }
+}
+
+/** Both lists together. The refusal of an invalid app is reported once, with its reason. */
+export function mergeWarnings(ofScenario: readonly Warning[], ofRun: readonly Warning[]): readonly Warning[] {
+  const invalid = new Set(
+    ofScenario.flatMap(({ code, path }) => (code === 'appRefused' ? [path.replace(/\/\w+$/, '')] : [])),
+  )
+  return [...ofScenario, ...ofRun.filter(({ code, path }) => code !== 'requestRefused' || !invalid.has(path))]
+}

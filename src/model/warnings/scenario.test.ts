@@ -1,0 +1,117 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import path from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { BUILT_IN } from '#content/scenarios/index.ts'
+import { warningText } from '#content/warningText.ts'
+import { ABOUT } from '../scenario/about.ts'
+import { parseScenario } from '../scenario/parse.ts'
+import { SCENARIO } from '../scenario/table.ts'
+import { NOT_SIMULATED, scenarioWarnings } from './scenario.ts'
+
+const BASE = {
+  version: 1,
+  agents: [{ id: 'a', resources: 'cpus:4;mem:4096' }],
+  frameworks: [
+    { id: 'm', kind: 'marathon' },
+    { id: 'b', kind: 'batch' },
+  ],
+}
+
+function warningsOf(parts) {
+  const document = { ...BASE, ...parts }
+  const parsed = parseScenario(document)
+  expect(parsed.error).toBeUndefined()
+  return scenarioWarnings(document, parsed.value, document.untilMs ?? 60_000)
+}
+const acting = (action) => ({ actions: [{ atMs: 3000, ...action }] })
+const adding = (agent) => acting({ do: 'addAgent', agent: { id: 'new', resources: 'cpus:4;mem:4096', ...agent } })
+const submitting = (app) => acting({ do: 'submitApp', framework: 'm', app: { id: '/web', cmd: 'sleep 9', ...app } })
+const TASKS = [{ id: 't', framework: 'b' }]
+
+describe('a warning', () => {
+  it.each([
+    [adding({ reserved: 'cpus(prod):2' }), '/actions/0/agent/reserved: has no effect without agentId'],
+    [adding({ tasks: TASKS }), '/actions/0/agent/tasks: has no effect without agentId'],
+    [
+      adding({ tasks: TASKS, agentId: 'S9' }),
+      '/actions/0/agent/tasks/0/framework: has no effect without /frameworks/1/frameworkId',
+    ],
+    [adding({ startAtMs: 500_000 }), '/actions/0/agent/startAtMs: has no effect: an added agent starts at'],
+    [
+      acting({ atMs: 90_000, do: 'crashMaster' }),
+      '/actions/0/atMs: never happens: it is due at 90 s, and the run ends at 60 s',
+    ],
+    [{ agents: [{ id: 'n', count: 3, agentId: 'S1' }] }, '/agents/0/agentId: several agents have the id "S1"'],
+    [{ master: { whitelist: ['a', 'z'] } }, '/master/whitelist/1: there is no agent "z"'],
+    [
+      { frameworks: [{ id: 'm', kind: 'marathon', apps: [{ id: '/Bad', cmd: 'sleep 9' }] }] },
+      '/frameworks/0/apps/0: Marathon refuses the app /Bad: /id: ',
+    ],
+    [
+      acting({ do: 'loseNext', from: 'master', to: 'a', name: 'RunTaskMesage' }),
+      '/actions/0/name: no message is named "RunTaskMesage", so the action has no effect; did you mean "RunTaskMessage"?',
+    ],
+    [submitting({ cpus: '0.5' }), '/actions/0/app: Marathon refuses the app /web: /cpus: error.expected.jsnumber'],
+    [
+      submitting({ contraints: [] }),
+      '/actions/0/app/contraints: Marathon ignores this key; did you mean "constraints"?',
+    ],
+    [submitting({ env: { MESOSCOPE_HEALTHY_AFTER: '30s' } }), '/actions/0/app/env/MESOSCOPE_HEALTHY_AFTER: this value'],
+    [submitting({ env: { MESOSCOPE_READY_AFTER: 'Never' } }), '/actions/0/app/env/MESOSCOPE_READY_AFTER: this value'],
+    [submitting({ env: { MESOSCOPE_PUL: 'fail' } }), 'did you mean "MESOSCOPE_PULL"?'],
+    [
+      acting({ do: 'killTask', framework: 'b', task: 't', scale: true }),
+      '/actions/0/scale: has no effect with kind: batch',
+    ],
+    [
+      acting({ do: 'submitTasks', framework: 'b', tasks: [{ id: 't', exitCode: 3 }] }),
+      '/exitCode: has no effect without runMs',
+    ],
+  ])('names the path and the cause: %#', (parts, line) => {
+    const lines = warningsOf(parts).map((warning) => `${warning.path}: ${warningText('en')(warning)}`)
+    expect(lines).toEqual([expect.stringContaining(line)])
+  })
+
+  it('is not given for a built-in scenario, or for values that work', () => {
+    for (const { id, document } of BUILT_IN) expect(warningsOf(document), id).toEqual([])
+    expect(warningsOf(submitting({ env: { MESOSCOPE_HEALTHY_AFTER: '30', MESOSCOPE_MEMORY: 'leak' } }))).toEqual([])
+  })
+})
+
+/** The names of all keys of a shape, at any depth. */
+function keysIn(shape): readonly string[] {
+  if (shape.kind === 'object') return Object.entries(shape.keys).flatMap(([name, key]) => [name, ...keysIn(key.shape)])
+  const inner = shape.kind === 'variants' ? Object.values(shape.of) : [shape.of, shape.other]
+  return inner.filter((one) => one?.kind).flatMap(keysIn)
+}
+
+describe('every key of a scenario', () => {
+  const folder = path.resolve(import.meta.dirname, '../../sim')
+  const files = readdirSync(folder, { recursive: true }).filter((file) =>
+    /(?<!\.test|\.fixture|\.bench)\.ts$/.test(file),
+  )
+  const code = files.map((file) => readFileSync(path.join(folder, file), 'utf8').replace(/\/\*[^]*?\*\/|\/\/.*/g, ''))
+  const used = new Set(code.flatMap((text) => text.match(/\w+/g) ?? []))
+  const { master, agentFlags, marathonFlags } = NOT_SIMULATED
+  const warned = [...master, ...agentFlags, ...marathonFlags]
+  /** Keys that the page shows, that the parser turns into others, or that allow one value. */
+  const RESOLVED = ['title', 'en', 'zh', 'mesosRole', 'suppressOffers', 'allocator', 'roleSorter', 'frameworkSorter']
+
+  it('is read by the simulator, or has a warning', () => {
+    const keys = [...new Set(keysIn(SCENARIO))]
+    expect(keys.length).toBeGreaterThan(150)
+    expect(keys.filter((key) => !used.has(key) && !warned.includes(key) && !RESOLVED.includes(key))).toEqual([])
+  })
+
+  it('that is documented as having no effect has a warning', () => {
+    const documented = Object.keys(ABOUT).filter((key) => ABOUT[key].includes('No effect here'))
+    const set = (keys) => Object.fromEntries(keys.map((key) => [key, 7]))
+    const warnings = warningsOf({
+      master: set(master),
+      agents: [{ id: 'a', flags: set(agentFlags) }],
+      frameworks: [{ id: 'm', kind: 'marathon', flags: set(marathonFlags) }],
+    })
+    const names = (paths) => paths.map((one) => one.split(/[./]/).at(-1)).sort()
+    expect(names(warnings.map((warning) => warning.path))).toEqual(names(documented))
+  })
+})

@@ -1,0 +1,172 @@
+/** Finds the keys of a valid scenario that have no effect, without running it. docs/scenarios.md lists the cases. */
+import { MESSAGE_ENTRIES } from '../messages/index.ts'
+import { unfoldedIds } from '../scenario/agent.ts'
+import { closest } from '../scenario/closest.ts'
+import type { Action, AgentDocument, FrameworkDocument, ScenarioDocument, TaskDocument } from '../scenario/document.ts'
+import { MAX_MS } from '../scenario/shape.ts'
+import type { Scenario } from '../scenario/types.ts'
+import { appWarnings } from './apps.ts'
+import { meant, warning, type Warning } from './warning.ts'
+
+/** Keys that are accepted because the real programs have them, and that nothing simulates. @internal */
+export const NOT_SIMULATED = {
+  master: ['authenticationV0TimeoutMs', 'maxOperatorEventStreamSubscribers'],
+  agentFlags: [
+    'maxCompletedExecutorsPerFramework',
+    'authenticationTimeoutMinMs',
+    'authenticationTimeoutMaxMs',
+    'authenticationBackoffFactorMs',
+  ],
+  marathonFlags: [
+    'offerMatchingTimeoutMs',
+    'taskOperationNotificationTimeoutMs',
+    'mesosHeartbeatIntervalMs',
+    'mesosHeartbeatFailureThreshold',
+    'storageCompactionIntervalMs',
+    'maxParallelStatusUpdates',
+    'maxQueuedStatusUpdates',
+    'eventStreamMaxOutstandingMessages',
+  ],
+  external: ['role', 'roles', 'suppressedRoles', 'capabilities', 'startAtMs', 'stopAtMs', 'callbackMs'],
+  resetDelay: ['force'],
+  reconcile: ['roles'],
+} as const
+
+/** Whether a key has a value other than null, false or empty. */
+function isSet(value: unknown): boolean {
+  return Array.isArray(value)
+    ? value.length > 0
+    : value !== undefined && value !== null && value !== false && value !== ''
+}
+
+function setKeys(object: object | undefined, keys: readonly string[]): readonly string[] {
+  return Object.entries(object ?? {}).flatMap(([key, value]) => (keys.includes(key) && isSet(value) ? [key] : []))
+}
+
+function notSimulated(object: object | undefined, keys: readonly string[], path: string): readonly Warning[] {
+  return setKeys(object, keys).map((key) => warning('notSimulated', `${path}/${key}`))
+}
+
+interface Context {
+  readonly document: ScenarioDocument
+  readonly scenario: Scenario
+  readonly endMs: number
+  /** The `agentId`s so far. */
+  readonly agentIds: Set<string>
+}
+
+/** An import uses the greatest time for "never". */
+function afterEnd(atMs: number | null | undefined, path: string, { endMs }: Context): readonly Warning[] {
+  const isLate = typeof atMs === 'number' && atMs > endMs && atMs < MAX_MS
+  return isLate ? [warning('afterEnd', path, { at: atMs / 1000, end: endMs / 1000 })] : []
+}
+
+function* agentWarnings(agent: AgentDocument, path: string, context: Context): Generator<Warning> {
+  const { agentId, count = 1, flags } = agent
+  yield* notSimulated(flags, NOT_SIMULATED.agentFlags, `${path}/flags`)
+  if (typeof agentId !== 'string') return
+  if (count > 1 || context.agentIds.has(agentId)) yield warning('sharedAgentId', `${path}/agentId`, { id: agentId })
+  context.agentIds.add(agentId)
+}
+
+function* addedAgentWarnings(agent: AgentDocument, path: string, context: Context): Generator<Warning> {
+  yield* agentWarnings(agent, path, context)
+  if ((agent.startAtMs ?? 0) > 0) yield warning('addedStart', `${path}/startAtMs`)
+  if (!isSet(agent.agentId)) {
+    for (const key of setKeys(agent, ['reserved', 'tasks', 'executors']))
+      yield warning('needs', `${path}/${key}`, { key: 'agentId' })
+    return
+  }
+  // Without an id from before, a framework registers anew and does not own what the agent brings.
+  for (const key of ['tasks', 'executors'] as const)
+    for (const [n, { framework }] of (agent[key] ?? []).entries()) {
+      const i = context.scenario.frameworks.findIndex(({ id }) => id === framework)
+      const spec = context.scenario.frameworks[i]
+      if (spec && 'frameworkId' in spec && spec.frameworkId === null)
+        yield warning('needs', `${path}/${key}/${n}/framework`, { key: `/frameworks/${i}/frameworkId` })
+    }
+}
+
+function* taskWarnings(
+  tasks: readonly TaskDocument[],
+  path: string,
+  owner: unknown,
+  context: Context,
+): Generator<Warning> {
+  const roles = context.scenario.frameworks.find(({ id }) => id === owner)?.roles ?? []
+  for (const [n, task] of tasks.entries()) {
+    yield* afterEnd(task.atMs, `${path}/${n}/atMs`, context)
+    if ((task.exitCode ?? 0) !== 0 && !isSet(task.runMs))
+      yield warning('needs', `${path}/${n}/exitCode`, { key: 'runMs' })
+    if (task.reserve && roles.every((role) => role === '*'))
+      yield warning('needs', `${path}/${n}/reserve`, { key: 'role' })
+  }
+}
+
+function* frameworkWarnings(framework: FrameworkDocument, path: string, context: Context): Generator<Warning> {
+  if (framework.kind === 'external') return yield* notSimulated(framework, NOT_SIMULATED.external, path)
+  yield* afterEnd(framework.startAtMs, `${path}/startAtMs`, context)
+  yield* afterEnd(framework.stopAtMs, `${path}/stopAtMs`, context)
+  if (framework.kind === 'batch') yield* taskWarnings(framework.tasks ?? [], `${path}/tasks`, framework.id, context)
+  if (framework.kind !== 'marathon') return
+  const { flags = {} } = framework
+  yield* notSimulated(flags, NOT_SIMULATED.marathonFlags, `${path}/flags`)
+  if (flags.maintenanceMode === false && (flags.drainingSeconds ?? 0) > 0)
+    yield warning('needs', `${path}/flags/drainingSeconds`, { key: 'maintenanceMode' })
+}
+
+function* actionWarnings(action: Action, path: string, context: Context): Generator<Warning> {
+  yield* afterEnd(action.atMs, `${path}/atMs`, context)
+  const framework = context.scenario.frameworks.find(({ id }) => id === action['framework'])
+  switch (action.do) {
+    case 'addAgent':
+      return yield* addedAgentWarnings(action.agent, `${path}/agent`, context)
+    case 'submitTasks':
+      return yield* taskWarnings(action.tasks, `${path}/tasks`, action.framework, context)
+    case 'resetDelay':
+    case 'reconcile':
+      return yield* notSimulated(action, NOT_SIMULATED[action.do], path)
+    case 'killTask':
+      for (const key of framework?.kind === 'marathon' ? [] : setKeys(action, ['scale', 'wipe']))
+        yield warning('notWith', `${path}/${key}`, { key: `kind: ${framework?.kind}` })
+      return
+    case 'reloadProcess':
+    case 'restartProcess':
+      if (framework?.kind === 'bcs' && framework.asImplemented) yield warning('notWith', path, { key: 'asImplemented' })
+      return
+    case 'loseNext':
+    case 'duplicateNext':
+    case 'delayNext': {
+      const { name } = action
+      const names = MESSAGE_ENTRIES.map((entry): string => entry.name)
+      if (name !== undefined && !names.includes(name))
+        yield warning('unknownMessage', `${path}/name`, { name, ...meant(closest(name, names)) })
+    }
+  }
+}
+
+function* whitelistWarnings({ document, scenario }: Context): Generator<Warning> {
+  const added = (document.actions ?? []).flatMap((action) => (action.do === 'addAgent' ? [action.agent] : []))
+  const ids = new Set([
+    ...scenario.agents.map(({ id }) => id),
+    ...added.flatMap(({ id, count }) => unfoldedIds(id, count)),
+  ])
+  for (const [n, id] of (scenario.master.whitelist ?? []).entries())
+    if (!ids.has(id)) yield warning('unknownAgent', `/master/whitelist/${n}`, { id })
+}
+
+/** `endMs`: the time at which the run ends; Infinity if it goes on as long as it is watched. */
+export function scenarioWarnings(document: ScenarioDocument, scenario: Scenario, endMs: number): readonly Warning[] {
+  const context: Context = { document, scenario, endMs, agentIds: new Set() }
+  return [
+    ...notSimulated(document.master, NOT_SIMULATED.master, '/master'),
+    ...whitelistWarnings(context),
+    ...document.agents.flatMap((agent, i) => [
+      ...agentWarnings(agent, `/agents/${i}`, context),
+      ...afterEnd(agent.startAtMs, `/agents/${i}/startAtMs`, context),
+    ]),
+    ...document.frameworks.flatMap((framework, i) => [...frameworkWarnings(framework, `/frameworks/${i}`, context)]),
+    ...(document.actions ?? []).flatMap((action, i) => [...actionWarnings(action, `/actions/${i}`, context)]),
+    ...appWarnings(document, scenario),
+  ]
+}

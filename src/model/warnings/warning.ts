@@ -1,0 +1,33 @@
+/** A valid part of a scenario that does not do what it says. The texts are `warning.CODE` in `locales/en/warnings.ts`. */
+export type WarningCode =
+  | 'notSimulated'
+  | 'needs'
+  | 'notWith'
+  | 'afterEnd'
+  | 'sharedAgentId'
+  | 'addedStart'
+  | 'unknownAgent'
+  | 'unknownMessage'
+  | 'unknownKey'
+  | 'unknownVariable'
+  | 'badVariable'
+  | 'appRefused'
+  | 'appRepeated'
+  | 'didNothing'
+  | 'requestRefused'
+
+export interface Warning {
+  readonly code: WarningCode
+  /** JSON pointer into the scenario. */
+  readonly path: string
+  /** `meant`: a known name that is similar to the given one. */
+  readonly params: Readonly<Record<string, string | number>>
+}
+
+export function warning(code: WarningCode, path: string, params: Warning['params'] = {}): Warning {
+  return { code, path, params }
+}
+
+export function meant(name: string | null): Warning['params'] {
+  return name === null ? {} : { meant: name }
+}

@@ -1,0 +1,61 @@
+/**
+ * The query of an address `#/kept/ID`: the moment and the view, for reload and Back. It consists of numbers and the
+ * page's own words, and so tells nothing about the scenario.
+ */
+import { DEFAULT_VIEW, FIGURES, TIME_SCALES, type ViewOptions } from '#derive/view.ts'
+import { positionKeys, readPosition, readView, viewKeys } from '#model/link/keys.ts'
+import type { LinkPosition } from '#model/link/types.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { isLive } from '../cluster/live.ts'
+import { comparedBranch, comparing } from '../compare/comparing.ts'
+import { hashOf } from '../persistence/workspace.ts'
+import { currentBranch, type Selection, type Session } from '../session/session.ts'
+import { linkViewOf, selectionOf } from './linkView.ts'
+import { ownAddress } from './ownAddress.ts'
+
+export interface OwnMoment {
+  readonly position: LinkPosition | null
+  /** Null for an address without a query, as released versions wrote it. */
+  readonly view: Pick<ViewOptions, 'depth' | 'scale' | 'figure'> | null
+  readonly selection: Selection | null
+  /** Ids of the branch, and of the branch that it is compared with. */
+  readonly branch: string | null
+  readonly comparedWith: string | null
+  /** Whether a document is the one of the address; null if the address names none. */
+  readonly isDocument: ((document: ScenarioDocument) => boolean) | null
+}
+
+export function ownAddressOf(session: Session): string {
+  const { document, trace } = currentBranch(session)
+  const { ordinal } = session.cursor
+  const at = trace.at[ordinal]
+  // These three can contain the names of hosts and apps.
+  const { hidden: _hidden, markers: _markers, selection, ...view } = linkViewOf(session)
+  const compared = comparedBranch(session, comparing.getState().with)
+  const query = new URLSearchParams({
+    b: session.current,
+    // The document of a live cluster grows every second.
+    ...(isLive(session) ? {} : { doc: hashOf(document).toString(36) }),
+    ...(at === undefined || ordinal >= trace.count ? {} : positionKeys({ ordinal, at, name: '', checksum: null })),
+    ...viewKeys({ ...view, view: session.view.figure, ...(selection?.startsWith('ev:') ? { selection } : {}) }),
+    ...(compared === null ? {} : { with: compared }),
+  })
+  return `${ownAddress(session.workspace)}?${query}`
+}
+
+export function ownMomentIn(fragment: string): OwnMoment {
+  const params = Object.fromEntries(new URLSearchParams(fragment.split('?')[1] ?? ''))
+  const position = readPosition(params)
+  const { b = null, doc, with: comparedWith = null } = params
+  const { depth = DEFAULT_VIEW.depth, timeScale, view, selection } = readView(params, [])
+  const figure = FIGURES.find((name) => name === view)
+  const scale = TIME_SCALES.find((name) => name === timeScale) ?? DEFAULT_VIEW.scale
+  return {
+    position: position && 'ordinal' in position ? position : null,
+    view: figure ? { depth, scale, figure } : null,
+    selection: selectionOf(selection),
+    branch: b,
+    comparedWith,
+    isDocument: doc === undefined ? null : (document) => hashOf(document).toString(36) === doc,
+  }
+}

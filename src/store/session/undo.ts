@@ -1,0 +1,83 @@
+/**
+ * Undo and redo. Each branch has the history of its own document. Before the first entry of that history comes the
+ * action that made the branch: undoing it closes the branch. Closed branches are kept, so that they can come back.
+ */
+import { TraceStore } from '#model/trace/store.ts'
+import { freeId, removeBranch, switchBranch, travel } from './edits.ts'
+import { type Branch, type BranchStep, currentBranch, type Session } from './session.ts'
+import type { SessionWriter } from './sessionWriter.ts'
+
+type Direction = 'undo' | 'redo'
+
+/** Limit of closed branches that can be brought back, in each direction. */
+const MAX_STEPS = 10
+
+function withStep(writer: SessionWriter, to: Direction, step: Omit<BranchStep, 'edits' | 'to'>): void {
+  const { order, branches, branchSteps = [] } = writer.session
+  const edits = Object.fromEntries(order.map((id) => [id, branches[id]?.undo.length ?? 0]))
+  const own = [...branchSteps.filter((one) => one.to === to), { ...step, to, edits }].slice(-MAX_STEPS)
+  writer.set({ branchSteps: [...branchSteps.filter((one) => one.to !== to), ...own] })
+}
+
+/** Closes a branch; `to` is the direction that opens it again. */
+function close(writer: SessionWriter, id: string, to: Direction): void {
+  const { order, branches, current, cursor } = writer.session
+  const branch = branches[id]
+  if (!branch || order.length < 2) return
+  if (id === current && branch.parent !== null) switchBranch(writer, branch.parent)
+  removeBranch(writer, id)
+  // The trace is dropped and simulated again if the branch comes back.
+  const dormant = { epoch: 0, trace: new TraceStore(), aheadMs: 0, halted: null }
+  const closed = { ...branch, ...dormant, cursor: id === current ? cursor : branch.cursor }
+  withStep(writer, to, { does: 'reopen', branch: closed, index: order.indexOf(id) })
+  writer.notify({ key: `notice.closed.${to}`, params: { name: branch.name }, tone: 'info' })
+}
+
+export function closeBranch(writer: SessionWriter, id: string): void {
+  close(writer, id, 'undo')
+}
+
+function reopen(writer: SessionWriter, step: BranchStep): void {
+  const { branches, order } = writer.session
+  const id = branches[step.branch.id] ? freeId(writer) : step.branch.id
+  const branch: Branch = { ...step.branch, id }
+  writer.set({ branches: { ...branches, [id]: branch }, order: order.toSpliced(step.index, 0, id) })
+  switchBranch(writer, id)
+  // A branch that redo brought back needs no step: undo closes it like any new branch.
+  if (step.to === 'undo') withStep(writer, 'redo', { does: 'close', branch, index: step.index })
+}
+
+/** The newest step of a direction, unless an edit of the current branch comes first. */
+function dueStep(session: Session, to: Direction): BranchStep | undefined {
+  const { id, undo, redo } = currentBranch(session)
+  const step = session.branchSteps?.findLast((one) => one.to === to)
+  if (!step) return undefined
+  const edits = step.edits[id]
+  if (to === 'undo') return edits !== undefined && undo.length <= edits ? step : undefined
+  if (step.does === 'close') return step.branch.id === id && undo.length === edits ? step : undefined
+  return redo.length === 0 || undo.length >= (edits ?? Infinity) ? step : undefined
+}
+
+function hasParent(session: Session): boolean {
+  const { parent, id } = currentBranch(session)
+  // The id of a closed parent may have gone to a later branch.
+  const at = parent === null ? -1 : session.order.indexOf(parent)
+  return at >= 0 && at < session.order.indexOf(id)
+}
+
+export function canTravel(session: Session, to: Direction): boolean {
+  const isEdited = currentBranch(session)[to].length > 0
+  return isEdited || dueStep(session, to) !== undefined || (to === 'undo' && hasParent(session))
+}
+
+/** Undoes or redoes the last edit, the closing of a branch, or the action that made the current one. */
+export function travelOneStep(writer: SessionWriter, to: Direction): void {
+  const { session } = writer
+  const step = dueStep(session, to)
+  if (step) {
+    writer.set({ branchSteps: (session.branchSteps ?? []).filter((one) => one !== step) })
+    if (step.does === 'reopen') reopen(writer, step)
+    else close(writer, step.branch.id, 'undo')
+  } else if (currentBranch(session)[to].length > 0) travel(writer, to)
+  else if (to === 'undo' && hasParent(session)) close(writer, session.current, 'redo')
+}

@@ -1,0 +1,34 @@
+/** Warnings about a scenario, in the user's language. */
+import { WARNINGS_TEXTS } from '#content/locales/features/warnings.ts'
+import { type Lang, wordsFor } from '#content/locales/words.ts'
+import { warningText } from '#content/warningText.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { parseScenario } from '#model/scenario/parse.ts'
+import type { ParseIssue } from '#model/scenario/types.ts'
+import { scenarioWarnings } from '#model/warnings/scenario.ts'
+import type { App } from '#store/app.ts'
+import { currentBranch } from '#store/session/session.ts'
+
+export interface ShownWarnings {
+  readonly heading: string
+  readonly details: readonly ParseIssue[]
+}
+
+export function warningsIn(document: ScenarioDocument, lang: Lang): ShownWarnings {
+  const parsed = parseScenario(document)
+  // Without `untilMs` the page goes on as long as it is watched.
+  const warnings = parsed.ok ? scenarioWarnings(document, parsed.value, document.untilMs ?? Infinity) : []
+  const text = warningText(lang)
+  return {
+    heading: wordsFor(lang, WARNINGS_TEXTS).t('count', { count: warnings.length }),
+    details: warnings.map((warning) => ({ path: warning.path, message: text(warning) })),
+  }
+}
+
+/** Shows the warnings about the open scenario in a notice. */
+export function notifyOfWarnings({ store, intents }: App): void {
+  const session = store.getState()
+  const { heading, details } = warningsIn(currentBranch(session).document, session.lang)
+  if (details.length > 0)
+    intents.notify({ key: 'notice.import.said', params: { text: heading }, tone: 'warning', details })
+}
