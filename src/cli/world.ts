@@ -1,6 +1,7 @@
 /** Access of the commands to the file system, the standard streams and the clock. */
 import { type Stats, closeSync, openSync, readSync, readdirSync, statSync } from 'node:fs'
 import path from 'node:path'
+import { escapeControlsInLines } from '#base/controls.ts'
 import { type Refused, textOfBytes } from '#model/bring/bytes.ts'
 import { Problem } from './problem.ts'
 
@@ -146,8 +147,17 @@ const KEPT = 1 << 16
  * the bytes may be reused.
  */
 export async function print(text: string | Uint8Array): Promise<void> {
-  if (!process.stdout.write(typeof text === 'string' ? text : buffered(text)))
+  if (!process.stdout.write(harmless(typeof text === 'string' ? text : buffered(text))))
     await new Promise<void>((resolve) => process.stdout.once('drain', resolve))
+}
+
+/** Escapes control characters. JSON has escaped those below the space, but neither DEL nor U+0080 to U+009F. */
+function harmless(text: string | Buffer): string | Buffer {
+  if (typeof text === 'string') return escapeControlsInLines(text)
+  let hasControl = text.includes(0x7f)
+  for (let at = text.indexOf(0xc2); at >= 0 && !hasControl; at = text.indexOf(0xc2, at + 1))
+    hasControl = (text[at + 1] ?? 0xff) < 0xa0
+  return hasControl ? escapeControlsInLines(text.toString()) : text
 }
 
 /** Large arrays unchanged, copies of small ones. */

@@ -7,7 +7,7 @@ import { minimalDocument } from '#model/scenario/print.ts'
 import type { Depth } from '#model/trace/records.ts'
 import { linesOf } from '../session/answers.ts'
 import { builtIn } from '../links/builtIn.ts'
-import { openAnything, openBuiltIn, openLink, until, type Opener } from '../links/opening.ts'
+import { openBuiltIn, openLink, until, type Opener } from '../links/opening.ts'
 import { comparedBranch, comparing } from '../compare/comparing.ts'
 import { currentBranch, type Lang, type Session } from '../session/session.ts'
 import type { Playback } from '../playback/playback.ts'
@@ -109,8 +109,8 @@ async function load(opener: Opener, scenario: unknown): Promise<void> {
   } else if (typeof scenario !== 'string' || !(await openBuiltIn(opener, scenario))) {
     if (typeof scenario === 'string' && !/^\s*[[{]/.test(scenario))
       throw new Error('/: neither a link, nor the id of a built-in scenario, nor JSON')
-    const { documentOf } = await import('./documentOf.ts')
-    const issues = openAnything(opener, documentOf(scenario))
+    const { openGiven } = await import('./documentOf.ts')
+    const issues = openGiven(opener, scenario)
     if (issues.length > 0) throw new Error(issues.map(({ path, message }) => `${path}: ${message}`).join('\n'))
   }
   await opened(opener)

@@ -37,7 +37,7 @@ it('adds a history entry for another scenario, even if a notice appears before i
   app.intents.openDocument(scenario('Second'), { name: '', base: null })
   app.intents.notify({ key: 'notice.restarting', params: {}, tone: 'info' })
   work()
-  await vi.waitFor(() => expect(entries).toEqual([first, app.store.getState().workspace]), { timeout: 30_000 })
+  await vi.waitFor(() => expect(entries).toEqual([first, app.store.getState().workspace]))
   bar.stop()
 })
 

@@ -5,7 +5,8 @@
  */
 import type { LinkBriefing } from '#model/link/types.ts'
 import { briefingOf, briefings } from './briefing.ts'
-import { loadCodec } from './codec.ts'
+import { isPrivate } from './privacy.ts'
+import { addressOf } from './writeLink.ts'
 import { keptIn, workspaceIn } from './ownAddress.ts'
 import { isLive } from '../cluster/live.ts'
 import { comparedBranch, comparing } from '../compare/comparing.ts'
@@ -98,7 +99,7 @@ export class AddressBar {
     // The workspace id is stored at once, so that a reload finds the workspace.
     page.history.replaceState({ workspace: store.getState().workspace }, '')
     this.hear(store.getState(), since)
-    void this.hidePrivate()
+    this.hidePrivate()
   }
 
   stop(): void {
@@ -115,14 +116,12 @@ export class AddressBar {
     this.place = placeOf(session)
     this.workspace = session.workspace
     this.page.history.replaceState({ workspace: session.workspace }, '')
-    void this.hidePrivate()
+    this.hidePrivate()
   }
 
   /** Takes a link with secrets out of the address as soon as it is open. */
-  private async hidePrivate(): Promise<void> {
-    if (keptIn(this.page.location.hash) !== null) return
-    const { isPrivate } = await loadCodec()
-    if (!this.following && isPrivate(this.store.getState())) this.schedule()
+  private hidePrivate(): void {
+    if (keptIn(this.page.location.hash) === null && isPrivate(this.store.getState())) this.schedule()
   }
 
   /** Writes the current moment into the present history entry, even without a change. */
@@ -165,7 +164,6 @@ export class AddressBar {
     const mine = this.turn
     const session = this.store.getState()
     if (session.opening) return this.schedule()
-    const { addressOf } = await loadCodec()
     const { left } = this
     this.left = null
     if (left) {

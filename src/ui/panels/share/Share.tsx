@@ -5,7 +5,7 @@
 import { SHARE_TEXTS } from '#content/locales/features/share.ts'
 import { BRIEFING_TEXTS } from '#content/locales/features/briefing.ts'
 import type { LinkBriefing } from '#model/link/types.ts'
-import { linkOf } from '#store/links/link.ts'
+import { linkOf } from '#store/links/writeLink.ts'
 import type { Session } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useApp, useWords } from '../../widgets/context.ts'

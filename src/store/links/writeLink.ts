@@ -1,0 +1,96 @@
+/** Encodes a moment of the session as a link for others, or as the page's own address. Loaded after the first picture. */
+import { redactForSharing, redactTogether } from '#content/scenarios/redaction.ts'
+import { TraceChecksums } from '#model/link/checksum.ts'
+import { encodeLink } from '#model/link/encode.ts'
+import { positionOf } from '#model/link/moment.ts'
+import type { LinkBriefing, LinkCompared, LinkParts } from '#model/link/types.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { comparedBranch, comparing } from '../compare/comparing.ts'
+import { currentBranch, type Branch, type Session } from '../session/session.ts'
+import { briefingOf } from './briefing.ts'
+import { builtIn } from './builtIn.ts'
+import { deflate } from './deflate.ts'
+import { linkViewOf } from './linkView.ts'
+import { ownAddressOf } from './ownMoment.ts'
+import { isPrivate, linkedDocuments } from './privacy.ts'
+
+const SUMS = new WeakMap<TraceStore, { readonly cuts: number; readonly sums: TraceChecksums }>()
+
+function sumsOf(trace: TraceStore): TraceChecksums {
+  const known = SUMS.get(trace)
+  if (known?.cuts === trace.cuts) return known.sums
+  const sums = new TraceChecksums(trace)
+  SUMS.set(trace, { cuts: trace.cuts, sums })
+  return sums
+}
+
+/** All parts of the session that a link contains. `briefing`: replaces the briefing that the page shows. */
+function partsOf(session: Session, briefing: LinkBriefing | null = briefingOf(session)): LinkParts {
+  const branch = currentBranch(session)
+  const { trace, document } = branch
+  const { ordinal } = session.cursor
+  const original = session.base === null ? undefined : builtIn(session.base)
+  return {
+    document,
+    base: original && session.base !== null ? { id: session.base, document: original } : null,
+    position: ordinal >= 0 && ordinal < trace.count ? positionOf(trace, ordinal, sumsOf(trace)) : null,
+    view: linkViewOf(session),
+    compared: comparedOf(session),
+    briefing,
+  }
+}
+
+function nameOf({ parent, isNamed, name }: Branch): string | null {
+  return parent !== null || isNamed === true ? name : null
+}
+
+function comparedOf(session: Session): LinkCompared | null {
+  const id = comparedBranch(session, comparing.getState().with)
+  const other = id === null ? undefined : session.branches[id]
+  return other ? { document: other.document, names: [nameOf(currentBranch(session)), nameOf(other)] } : null
+}
+
+/** Number of records summed before the page can draw again: a few ms. */
+const RECORDS_AT_ONCE = 8192
+
+/** Computes the checksum of a long run in slices, so that the page can draw in between. */
+async function prepared(session: Session): Promise<void> {
+  const { trace } = currentBranch(session)
+  while (!sumsOf(trace).prepare(session.cursor.ordinal, RECORDS_AT_ONCE)) {
+    await new Promise((resolve) => setTimeout(resolve, 0))
+  }
+}
+
+/** The parts with placeholders for values that can hold secrets. The run is the same, so the position stays. */
+function redactedParts(parts: LinkParts): LinkParts {
+  const { document, compared } = parts
+  if (!compared) return { ...parts, document: redactForSharing(document).document }
+  const [own = document, other = document] = redactTogether([document, compared.document])
+  return { ...parts, document: own, compared: { ...compared, document: other } }
+}
+
+/** Whether the default link to the session has placeholders. */
+export function isRedacted(session: Session): boolean {
+  return linkedDocuments(session).some((document) => redactForSharing(document).replaced.length > 0)
+}
+
+/**
+ * The fragment for the current moment, or null if the scenario is too large for a link. It is redacted unless the
+ * original is asked for.
+ */
+export async function linkOf(
+  session: Session,
+  briefing?: LinkBriefing | null,
+  isOriginal = false,
+): Promise<string | null> {
+  await prepared(session)
+  const parts = partsOf(session, briefing)
+  const link = await encodeLink(isOriginal ? parts : redactedParts(parts), deflate)
+  return link.ok ? link.value : null
+}
+
+/** The fragment for the address bar. Null: an embedded page stores nothing, so it keeps its address. */
+export async function addressOf(session: Session, briefing?: LinkBriefing | null): Promise<string | null> {
+  if (isPrivate(session)) return session.embed ? null : ownAddressOf(session)
+  return (await linkOf(session, briefing, true)) ?? ownAddressOf(session)
+}
