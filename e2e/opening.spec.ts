@@ -2,6 +2,7 @@ import { axeOn } from './pages/axe.ts'
 import { held } from './pages/held.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { Opening } from './pages/opening.ts'
+import { Overview } from './pages/overview.ts'
 import { expect, test } from './test.ts'
 
 for (const lang of ['en', 'zh'] as const) {
@@ -130,23 +131,25 @@ test.describe('from the opening into the lab', () => {
     await opening.hears(6)
   })
 
-  test('the form opens on an idle cluster of the reader’s own', async ({ page }) => {
-    const opening = new Opening(page)
-    const mesoscope = new Mesoscope(page)
+  test('on a phone, the short form opens on the empty playground', async ({ page }) => {
+    const [opening, mesoscope] = [new Opening(page), new Mesoscope(page)]
+    await page.setViewportSize({ width: 390, height: 844 })
     await opening.open()
     await opening.link('submit').click()
-    await expect(mesoscope.dialog.getByRole('heading', { name: mesoscope.word('submit.title') })).toBeVisible()
-    const { scenario } = await mesoscope.state()
-    expect(JSON.stringify(scenario)).not.toContain('submitApp')
+    await expect(new Overview(mesoscope).formButton('submit')).toBeVisible()
+    expect((await mesoscope.state()).scenario).toBe('playground')
   })
 
-  for (const door of ['big', 'crash'] as const) {
-    test(`the button “${door}” opens it`, async ({ page }) => {
-      const opening = new Opening(page)
+  for (const [door, conclusion] of [
+    ['big', /\/my-app cannot start/],
+    ['crash', /master/i],
+  ] as const) {
+    test(`the button “${door}” plays to its conclusion`, async ({ page }) => {
+      const [opening, overview] = [new Opening(page), new Overview(new Mesoscope(page))]
       await opening.open('#/story/end')
       await page.getByRole('button', { name: opening.word(`door.${door}`) }).click()
-      await expect(page.getByRole('application')).toBeVisible()
-      await expect.poll(async () => (await new Mesoscope(page).state()).record).toBeGreaterThan(100)
+      await overview.paused()
+      await expect(overview.caption).toContainText(conclusion)
       await expect(page).toHaveURL(/at=\d/)
       await page.goBack()
       await expect(opening.thought).toBeVisible({ timeout: 20_000 })
@@ -163,16 +166,18 @@ test.describe('from the opening into the lab', () => {
     await expect(opening.question).toBeVisible()
     await mesoscope.goto(88)
     expect((await mesoscope.state()).record).toBe(88)
-    await expect(page.getByRole('application')).toBeVisible()
+    await expect(new Overview(new Mesoscope(page)).region).toBeVisible()
   })
 
-  test('a returning reader gets the lab at the plain address', async ({ page }) => {
+  test('a returning user gets the playground at the plain address', async ({ page }) => {
     const opening = new Opening(page)
     await opening.open()
     await opening.link('lab').click()
-    await expect(page.getByRole('application')).toBeVisible()
+    await expect(new Overview(new Mesoscope(page)).region).toBeVisible()
     await page.goto('about:blank')
     await page.goto('/')
-    await expect(page.getByRole('application')).toBeVisible()
+    await expect(new Overview(new Mesoscope(page)).form).toBeVisible()
+    expect((await new Mesoscope(page).state()).scenario).toBe('playground')
+    await expect(new Overview(new Mesoscope(page)).region).toBeVisible()
   })
 })

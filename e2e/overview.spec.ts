@@ -51,7 +51,7 @@ test.describe('without motion', () => {
     await expect(overview.caption).toContainText(/\/too-big.*6 CPUs/)
     await expect(overview.rows.filter({ hasText: /declines/ }).first()).toContainText('CPUs')
     await overview.caption
-      .getByRole('button', { name: /Ask for/ })
+      .getByRole('button', { name: /Request/ })
       .first()
       .click({ timeout: 40_000 })
     await expect(mesoscope.apps).toContainText('1 of 1 running')

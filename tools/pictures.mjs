@@ -119,7 +119,10 @@ async function playground() {
       )
     }
   }
-  await page.getByRole('button', { name: /Ask for/ }).waitFor()
+  await page
+    .getByRole('button', { name: /Request/ })
+    .first()
+    .waitFor()
   await take(6000)
   await page.close()
   return frames

@@ -31,6 +31,8 @@ export const LEARN_COMMANDS: readonly Command[] = [
     run: ({ panels, intents }) => {
       intents.setPlaying(false)
       intents.setSettings({ invited: true })
+      // The tour explains the detailed diagram; the Overview has its caption and its key.
+      intents.setView({ figure: 'sequence' })
       panels.setState({ tour: 0, dialog: null })
     },
   },

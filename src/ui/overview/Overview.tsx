@@ -3,6 +3,7 @@ import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { Owner, Row } from '#derive/overview/chapter.ts'
 import { RowPlayer } from '#store/playback/rowPlayer.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { useHighlight } from '../widgets/useHighlight.ts'
@@ -56,7 +57,7 @@ function useScrolled(area: RefObject<HTMLElement | null>, open: OpenChapter | nu
 
 export function Overview(): ReactNode {
   useRowPlayer()
-  const { intents } = useApp()
+  const { intents, store } = useApp()
   const say = useWords(OVERVIEW_TEXTS).t
   const { chapters, open, flight, pause, choose } = useShown()
   const scenario = useBranch((branch) => branch.scenario)
@@ -71,7 +72,8 @@ export function Overview(): ReactNode {
   const selectedOwner = useHighlight().owner
   const isDimmed = (owner: Owner | null): boolean => !!owner && !!selectedOwner && !isHighlighted(selectedOwner, owner)
   const select = (row: Row): void => {
-    const ordinal = row.records[0]
+    const { trace } = currentBranch(store.getState())
+    const ordinal = row.records.find((record) => trace.typeOf(record) === 'sent') ?? row.records[0]
     intents.select(row === open?.selected || ordinal === undefined ? null : { kind: 'record', ordinal })
   }
   return (
