@@ -5,7 +5,7 @@
 import type { Chart, ChartQuestion } from './chart.ts'
 import type { PatchOperation } from './patch.ts'
 import type { ShrinkAnswer, TrialsAnswer } from './sweep/answers.ts'
-import type { FunnelStep, NoMatchReason } from './trace/series.ts'
+import type { AppFailures, FunnelStep, NoMatchReason } from './trace/series.ts'
 
 /** Changes that help an app or a framework at a record or, without one, at the last record until `at`. */
 interface FixesQuestion {
@@ -125,10 +125,19 @@ export interface Misfit {
   readonly reason: Why
   readonly needed?: string
   readonly offered?: string
+  /** `path` or `mount`, if a disk of that type is missing. */
+  readonly disk?: string
 }
 
 /** Answer about a subject; the subject's own key comes first. */
 export type Explanation<S extends Subject = Subject> = S & Findings
+
+export interface Failures extends AppFailures {
+  /** Whether the app failed repeatedly and has not stayed up since. */
+  readonly looping: boolean
+  /** Whether the program, its image or its files are the cause, so that no setting cures it. */
+  readonly broken: boolean
+}
 
 export interface Findings {
   readonly at: number
@@ -147,6 +156,8 @@ export interface Findings {
   /** Cause of waiting, or null if the subject does not wait. */
   readonly why: Why | null
   readonly facts: WhyFacts
+  /** Failures of the app's current version, also while an instance runs; null if there are none. */
+  readonly failures: Failures | null
   readonly funnel: readonly FunnelStep[]
   readonly funnelLastOffers: readonly FunnelStep[]
   readonly offers: readonly { readonly agent: string; readonly at: number; readonly reasons: readonly string[] }[]
@@ -226,6 +237,17 @@ export const DEEDS = [
   'shorterShutdown',
   'replaceAtOnce',
   'force',
+  'moreMemory',
+  'moreMemoryAndAdd',
+  'longerRegistration',
+  'longerLaunch',
+  'repairAgent',
+  'repairLaunches',
+  'avoidAgent',
+  'unreserve',
+  'removeAbandoned',
+  'rootVolume',
+  'addAgentWithDisk',
 ] as const
 export type Deed = (typeof DEEDS)[number]
 
@@ -247,6 +269,12 @@ export interface Remedies {
   readonly launchesAnywayAtMs: number | null
   /** Number of changes that were tried. */
   readonly changesTried: number
+  /** Mesos' message if no change helps because the app fails after each launch that a change brings about. */
+  readonly failsAnyway?: string
+  /** Number of changes that were not tried, or not to the end, because the budget of work was spent; absent if none. */
+  readonly changesSkipped?: number
+  /** Number of changes that the search may try; only in an answer that is not complete yet. */
+  readonly changesPlanned?: number
 }
 
 export interface Standing {

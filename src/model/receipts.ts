@@ -143,7 +143,7 @@ export function refusalReceipt(reason: string): Receipt | undefined {
 /** Marathon's reasons for not using an offer whose simulation is simplified. */
 const NO_MATCH_SIMPLIFIED: Readonly<Partial<Record<NoMatchReason, string>>> = {
   NoCorrespondingReservationFound: SIMPLIFIED.goneReservation,
-  InsufficientDisk: SIMPLIFIED.rootDisk,
+  InsufficientDisk: SIMPLIFIED.plainDisks,
 }
 
 export function noMatchReceipt(reason: NoMatchReason): Receipt {

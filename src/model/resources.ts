@@ -23,10 +23,12 @@ export interface Resource {
   readonly labels?: string
   /** Persistent volume on this disk, `ID:PATH`; absent for a plain disk. Source: mesos.proto, DiskInfo. */
   readonly volume?: string
+  /** `MOUNT:ROOT` or `PATH:ROOT` for a disk other than the root disk. Source: mesos.proto, DiskInfo.Source. */
+  readonly source?: string
 }
 
 /**
- * Normalised list: one entry per (name, role, revocable, labels, volume), in canonical order, without empty entries.
+ * Normalised list: one entry per (name, role, revocable, labels, source, volume), in canonical order, without empty entries.
  */
 export type Resources = readonly Resource[]
 
@@ -46,6 +48,7 @@ function compareKeys(a: Resource, b: Resource): number {
     compareText(a.role, b.role) ||
     Number(a.revocable) - Number(b.revocable) ||
     compareText(a.labels ?? '', b.labels ?? '') ||
+    compareText(a.source ?? '', b.source ?? '') ||
     compareText(a.volume ?? '', b.volume ?? '')
   )
 }
@@ -62,6 +65,7 @@ export function sameKey(a: Resource, b: Resource): boolean {
     a.revocable === b.revocable &&
     (a.ranges === null) === (b.ranges === null) &&
     a.labels === b.labels &&
+    a.source === b.source &&
     a.volume === b.volume
   )
 }
@@ -185,8 +189,9 @@ export function withRole(resources: Resources, role: string): Resources {
   return normalise(resources.map((entry) => bare(entry, role)))
 }
 
-function bare({ name, revocable, milli, ranges }: Resource, role: string): Resource {
-  return { name, role, revocable, milli, ranges }
+function bare({ name, revocable, milli, ranges, source }: Resource, role: string): Resource {
+  const entry = { name, role, revocable, milli, ranges }
+  return source === undefined ? entry : { ...entry, source }
 }
 
 /** The same amounts reserved for a role, with labels. */
@@ -251,8 +256,22 @@ function formatEntry(entry: Resource): string {
   const role = entry.role === '*' ? '' : `(${entry.role})`
   const braces = entry.revocable ? REVOCABLE : entry.labels
   const value = entry.ranges ? formatRanges(entry.ranges) : formatMilli(entry.milli)
-  const volume = entry.volume === undefined ? '' : `[${entry.volume}]`
-  return `${entry.name}${role}${braces === undefined ? '' : `{${braces}}`}${volume}:${value}`
+  return `${entry.name}${role}${braces === undefined ? '' : `{${braces}}`}${diskText(entry)}:${value}`
+}
+
+/** `[MOUNT:/mnt/a,ID:PATH]`, with either part or none. Source: resources.cpp, operator<< of DiskInfo. */
+export function diskText({ source, volume }: Resource): string {
+  if (source === undefined) return volume === undefined ? '' : `[${volume}]`
+  return volume === undefined ? `[${source}]` : `[${source},${volume}]`
+}
+
+const SOURCE = /^((?:MOUNT|PATH):[^,]+)(?:,(.*))?$/
+
+function parseDisk(name: string, text: string | undefined): Pick<Resource, 'source' | 'volume'> {
+  if (text === undefined) return {}
+  const [, source, volume] = (name === 'disk' ? SOURCE.exec(text) : null) ?? []
+  if (source === undefined) return { volume: text }
+  return volume === undefined ? { source } : { source, volume }
 }
 
 const REVOCABLE = 'REV'
@@ -284,14 +303,14 @@ function parseRanges(text: string): Result<readonly Range[], CodedError> {
 function parseEntry(text: string): Result<Resource, CodedError> {
   const match = ENTRY.exec(text)
   if (!match) return err(coded('badResource', { text }))
-  const [, name = '', roleText, braces, volume, value = ''] = match
+  const [, name = '', roleText, braces, disk, value = ''] = match
   const role = roleText === undefined || roleText.trim() === '' ? '*' : roleText.trim()
   const base = {
     name,
     role,
     revocable: braces === REVOCABLE,
     ...(braces === undefined || braces === REVOCABLE ? {} : { labels: braces }),
-    ...(volume === undefined ? {} : { volume }),
+    ...parseDisk(name, disk),
   }
   if (value.startsWith('[') && value.endsWith(']')) {
     const ranges = parseRanges(value)

@@ -40,7 +40,7 @@ export const SIMPLIFIED = {
   hostResources: 'the resources of a host come from the scenario, not from the master',
   regexSyntax: "regular expressions have the syntax of Marathon's constraints, not of RE2",
   goneReservation: 'TASK_GONE_BY_OPERATOR removes the reservation of an instance, also of one to be deleted',
-  rootDisk: 'agents have only a root disk, and no disks of type path or mount',
+  plainDisks: 'disks have no profiles, and a quota does not limit path and mount disks',
   noAuthentication: 'without authentication',
   bcsExitCode: 'the design reports the exit code; in the code it is always 0',
   completedFrameworks: 'completed frameworks are not listed',

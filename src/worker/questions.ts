@@ -18,7 +18,10 @@ import { startRun } from '#sim/simulate.ts'
 import { decisions } from '#study/grade/decisions.ts'
 import { makePredicate, type Predicate } from '#study/sweep/predicate.ts'
 import { positionOfHit, shrinkingHit, trying, type Hit } from '#study/sweep/sweep.ts'
-import { HORIZON_MS, searchFixes } from '#study/why/fixes.ts'
+import { searchFixes } from '#study/why/fixes.ts'
+import { budgetOf } from '#study/why/budget.ts'
+import { explainLarge } from '#study/why/forks.ts'
+import { MAX_LOOK_MS } from '#study/why/goal.ts'
 import { whyAgent, whyFramework } from '#study/why/offer.ts'
 import { Replay } from '#study/why/replay.ts'
 
@@ -88,13 +91,17 @@ function subjectOf(question: Unread): Subject {
 function* fixes(question: Unread): Work<Answered<'fixes'>> {
   const at = wholeOf(question, 'at')
   const subject = subjectOf(question)
-  const { document } = readable(textOf(question, 'text'))
-  const begun = yield* Replay.upTo(document, at, at + HORIZON_MS)
+  const { document, scenario: whole } = readable(textOf(question, 'text'))
+  if (budgetOf(whole).fromMoment) {
+    const large = yield* explainLarge(whole, subject, at)
+    return yield* searchFixes(document, large.moment, large.explanation, { paused: large.replay })
+  }
+  const begun = yield* Replay.upTo(document, at, at + MAX_LOOK_MS)
   if (!begun) throw new Refused('the scenario has mistakes')
   const { trace, scenario } = begun.replay
   const ordinal = Math.min(wholeOf(question, 'record', trace.ordinalAt(at)), trace.count - 1)
   const moment = { trace, scenario, ordinal, at }
-  return yield* searchFixes(document, moment, explain(moment, subject), begun)
+  return yield* searchFixes(document, moment, explain(moment, subject), { begun })
 }
 
 function* offer(question: Unread): Work<Answered<'offer'>> {

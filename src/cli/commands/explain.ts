@@ -1,11 +1,17 @@
 /** `explain`: prints why an app or a framework waits at a moment, and changes that would help. */
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { Subject } from '#model/questions.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import type { TraceStore } from '#model/trace/store.ts'
 import { simulate } from '#sim/simulate.ts'
+import { budgetOf, FULL_BUDGET } from '#study/why/budget.ts'
 import { explainWithFixes } from '#study/why/explainWithFixes.ts'
+import { finish } from '#study/why/fixes.ts'
+import { explainLarge } from '#study/why/forks.ts'
 import { isKnown, unknownSubject } from '#study/why/known.ts'
 import { oneValue, secondsOption, type Args } from '../args.ts'
 import type { Command } from '../command.ts'
+import { searchWithProgress } from '../findFixes.ts'
 import { Problem } from '../problem.ts'
 import { givenScenario, parsedScenario } from '../scenario.ts'
 import { print, type Place } from '../world.ts'
@@ -20,29 +26,45 @@ function subjectOf(args: Args): Subject {
   return { app: canonicalPath(app) }
 }
 
-async function explain(args: Args, place: Place): Promise<number> {
-  const given = await givenScenario(oneValue(args, 'SCENARIO'), place)
-  const subject = subjectOf(args)
-  const document = withEnd(given.document)
-  const scenario = parsedScenario(document)
-  const { trace } = simulate(scenario)
-  const end = trace.at[trace.count - 1] ?? 0
+function momentIn(args: Args, end: number): number {
   const at = secondsOption(args, 'at') ?? end
   if (at > end) throw new Problem(`--at: the run ends at ${end / 1000} s`)
-  if (!isKnown(subject, document, trace))
-    throw new Problem(`--${'app' in subject ? 'app' : 'framework'}: ${unknownSubject(subject)}`)
-  const told = explainWithFixes(document, { trace, scenario, ordinal: trace.ordinalAt(at), at }, subject)
+  return at
+}
+
+async function answerOf(args: Args, document: ScenarioDocument, subject: Subject) {
+  const scenario = parsedScenario(document)
+  const check = (trace: TraceStore): void => {
+    if (!isKnown(subject, document, trace))
+      throw new Problem(`--${'app' in subject ? 'app' : 'framework'}: ${unknownSubject(subject)}`)
+  }
+  const budget = args.flags.has('thorough') ? FULL_BUDGET : budgetOf(scenario)
+  if (budget.fromMoment) {
+    const paused = finish(explainLarge(scenario, subject, momentIn(args, scenario.untilMs ?? 0)))
+    check(paused.moment.trace)
+    return searchWithProgress(document, paused)
+  }
+  const { trace } = simulate(scenario)
+  const at = momentIn(args, trace.at[trace.count - 1] ?? 0)
+  check(trace)
+  return explainWithFixes(document, { trace, scenario, ordinal: trace.ordinalAt(at), at }, subject, budget)
+}
+
+async function explain(args: Args, place: Place): Promise<number> {
+  const given = await givenScenario(oneValue(args, 'SCENARIO'), place)
+  const told = await answerOf(args, withEnd(given.document), subjectOf(args))
   await print(`${JSON.stringify(told, null, 2)}\n`)
   return 0
 }
 
 export const EXPLAIN: Command = {
-  purpose: 'explains why an app or a framework waits, and which changes would help',
+  purpose: 'explains why an app or a framework waits or fails, and which changes would help',
   values: 'SCENARIO',
   options: {
     app: { value: '/id', about: 'the app' },
     framework: { value: 'ID', about: 'the framework; either this or --app is required' },
     at: { value: 'S', about: 'the moment, in seconds of virtual time; default: the end of the run' },
+    thorough: { about: 'search a large cluster as thoroughly as a small one; can take minutes and gigabytes' },
   },
   examples: [['explain docker-app --app /web --at 8', 'JSON: the cause, the refusals behind it, fixes']],
   run: explain,

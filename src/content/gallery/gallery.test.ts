@@ -149,9 +149,10 @@ describe.each(WAITING)('%s: %s', (id, app, at, why) => {
   const { document, trace } = shown(incident(id))
   const explained = explainWithFixes(document, momentIn({ document, trace }, at), { app })
 
-  it(`waits for ${why}, and a new run finds a fix`, () => {
+  it(`waits for ${why}, and a new run finds a fix unless the program is broken`, () => {
     expect(explained).toMatchObject({ waiting: true, why })
-    expect(explained.fixes.length).toBeGreaterThan(0)
+    expect(explained.fixes.length > 0).toBe(id !== 'long-backoff')
+    expect(explained.failures?.broken ?? false).toBe(id === 'long-backoff')
   })
 
   // An app that fails repeatedly is launched sooner with the cure, and then waits again.

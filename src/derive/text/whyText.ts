@@ -58,7 +58,8 @@ function amountText(words: Naming, name: string, resource: string, value: number
 function placesOf(words: Naming, facts: WhyFacts): Params {
   const resource = facts['resource']
   const shown = Object.entries(facts).map(([name, value]): readonly [string, string | number] => {
-    if (name === 'agent' || name === 'busy') return [name, words.names?.agent(String(value)) ?? String(value)]
+    if (name === 'agent' || name === 'busy' || name === 'leftOn')
+      return [name, words.names?.agent(String(value)) ?? String(value)]
     if (name === 'framework') return [name, String(value).split(', ').map(frameworkName).join(', ')]
     if (name === 'one' || name === 'other') return [name, words.names?.component(String(value)) ?? String(value)]
     if (name === 'resources') return ['amount', roomText(words, String(value))]
@@ -101,12 +102,13 @@ function nearText(words: Naming, reason: string, places: Params): string {
 }
 
 /**
- * A cause as a sentence, and a second one if running tasks occupy an agent that is large enough. `framework`: the
+ * A cause as a sentence, and a second one if running tasks or leftovers occupy an agent that is large enough. `framework`: the
  * waiting framework, used if the cause does not name another one.
  */
 export function whyText(words: Naming, why: Why, facts: WhyFacts, framework: string): string {
   const cause = causeText(words, why, facts, framework)
-  return facts['busy'] === undefined ? cause : cause + words.gap + sayer(words)('why.busy', placesOf(words, facts))
+  const more = ['orphaned', 'abandoned', 'busy'].find((name) => facts[name] !== undefined)
+  return more === undefined ? cause : cause + words.gap + sayer(words)(`why.${more}`, placesOf(words, facts))
 }
 
 function causeText(words: Naming, why: Why, facts: WhyFacts, framework: string): string {
@@ -114,6 +116,7 @@ function causeText(words: Naming, why: Why, facts: WhyFacts, framework: string):
   const near = facts['near']
   const resource = SHORT[String(near ?? why)]
   const places = placesOf(words, { framework, ...(resource === undefined ? {} : { resource }), ...facts })
+  if (why === 'InsufficientDisk' && facts['disk'] !== undefined) return say('why.InsufficientDisk.typed', places)
   if (near !== undefined) return nearText(words, String(near), places)
   if (resource !== undefined)
     return say(Number(facts['offered'] ?? 0) > 0 ? 'why.Insufficient' : 'why.InsufficientNothing', places)

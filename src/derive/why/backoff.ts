@@ -20,6 +20,8 @@ interface Update {
 
 /** Mesos' message about the most recently ended task that is relaunched: `Command exited with status 1`. */
 function lastWords({ trace, ordinal }: Moment, { point }: Waiter): WhyFacts {
+  const { failures } = point ?? {}
+  if (failures && failures.message !== '') return { message: failures.message }
   const update = trace.numberOf('statusUpdate')
   const ended = new Set((point?.tasks ?? []).flatMap(({ id, condition }) => (ENDED.has(condition) ? [id] : [])))
   if (update < 0 || ended.size === 0) return {}

@@ -39,24 +39,60 @@ function firstReason(all: readonly Declined[]): NoMatchReason | undefined {
   return NO_MATCH_REASONS.find((one) => all.some(({ misfit }) => misfit.reason === one))
 }
 
+/** An agent's misfits. Where the app refuses its role, the others are those that would remain if it accepted the role. */
+function obstaclesOf({ fit, demand }: Search, { room, returned }: Trial): readonly Misfit[] {
+  const role = returned.misfits.find(({ reason }) => reason === 'UnfulfilledRole')
+  return role ? [role, ...fit(room, returned.free, { ...demand, accepted: null })] : returned.misfits
+}
+
+/** Whether an agent would take an instance if no task ran on it. */
+function fitsWhenEmpty({ fit, demand, waiter }: Search, { room }: Trial): boolean {
+  const constraints = demand.constraints.filter(({ operator }) => !/^(?:UNIQUE|MAX_PER|GROUP_BY)$/.test(operator))
+  return fit(room, openTo(waiter.roles, room.total, demand.resident), { ...demand, constraints }).length === 0
+}
+
+/**
+ * The reason whose removal helps: one of an agent with the fewest obstacles. The role of an agent is blamed only if
+ * every agent of an accepted role is ruled out by more than its size and its running tasks.
+ */
+function decisiveReason(search: Search, trials: readonly Trial[]): NoMatchReason | undefined {
+  const all = trials.map((trial) => ({ trial, obstacles: obstaclesOf(search, trial) }))
+  const accepted = all.filter(({ obstacles }) => obstacles[0]?.reason !== 'UnfulfilledRole')
+  const fewest = (some: typeof all): number =>
+    some.reduce((min, { obstacles }) => Math.min(min, obstacles.length), Infinity)
+  const isRoleEnough = all.some(({ obstacles }) => obstacles.length === 1 && obstacles[0]?.reason === 'UnfulfilledRole')
+  const blamesRole = isRoleEnough
+    ? !accepted.some(
+        ({ trial, obstacles }) => obstacles.every(({ reason }) => SHORT.has(reason)) || fitsWhenEmpty(search, trial),
+      )
+    : accepted.length === 0
+  const considered = blamesRole ? all : accepted
+  const least = fewest(considered)
+  const closest = considered.filter(({ obstacles }) => obstacles.length === least)
+  return firstReason(
+    closest.flatMap(({ trial, obstacles }) => obstacles.map((misfit) => ({ agent: trial.room.agent, misfit }))),
+  )
+}
+
 /** Facts of the agent that has the most of the missing resource. */
 function told(reason: NoMatchReason, all: readonly Declined[]): WhyFacts {
   const same = all.filter(({ misfit }) => misfit.reason === reason)
   const size = ({ misfit }: Declined): number => Number(misfit.offered ?? 0) || 0
   const best = same.toSorted((a, b) => size(b) - size(a))[0]
   if (!best) return {}
-  const { needed = '', offered = '' } = best.misfit
-  return { agent: best.agent, needed, offered }
+  const { needed = '', offered = '', disk } = best.misfit
+  return { agent: best.agent, needed, offered, ...(disk === undefined ? {} : { disk }) }
 }
 
 /**
  * Facts of the agent with the best fit, which are more helpful than the first reason if agents lack different
- * resources. An unfulfilled constraint applies to every agent with room.
+ * resources. An unfulfilled constraint or role applies to every agent with room.
  */
 function nearFacts(reason: NoMatchReason, trials: readonly Trial[]): WhyFacts {
-  if (reason === 'UnfulfilledConstraint') return {}
+  if (reason === 'UnfulfilledConstraint' || reason === 'UnfulfilledRole') return {}
   const others = trials.filter(
-    ({ returned: { misfits } }) => misfits.length > 0 && misfits.every((misfit) => misfit.reason !== reason),
+    ({ returned: { misfits } }) =>
+      misfits.length > 0 && misfits.every((misfit) => misfit.reason !== reason && misfit.reason !== 'UnfulfilledRole'),
   )
   const near = others.toSorted((a, b) => lackOf(a) - lackOf(b))[0]
   const [first] = near?.returned.misfits ?? []
@@ -110,7 +146,11 @@ export function declined(search: Search): Cause | null {
   const active = available.length > 0 ? available : trials
   const now = active.flatMap(({ room, returned }) => returned.misfits.map((misfit) => ({ agent: room.agent, misfit })))
   if (said.length === 0 && active.some(fits)) return null
-  const why = firstReason(said) ?? firstReason(now)
+  const reported = firstReason(said)
+  // The free resources do not show whether a resident instance waits for its own reservation.
+  const isResident = said.some(({ misfit }) => misfit.reason === 'NoCorrespondingReservationFound')
+  const isSeen = !isResident && active.every(({ returned }) => returned.misfits.length > 0)
+  const why = (isSeen ? decisiveReason(search, active) : undefined) ?? reported ?? firstReason(now)
   if (why === undefined) return null
   const facts = told(why, now.some(({ misfit }) => misfit.reason === why) ? now : said)
   const taken = why === 'InsufficientPorts' ? takenPort(active) : null

@@ -1,12 +1,8 @@
 /** The resources and constraints of one instance, and the reasons why an agent does not satisfy them. */
 import type { Misfit } from '#model/questions.ts'
-import {
-  type PreparedConstraint,
-  type Site,
-  meetsConstraint,
-  prepareConstraints,
-  regionAllowed,
-} from '#model/marathon/constraints.ts'
+import { type PreparedConstraint, type Site, prepareConstraints, regionAllowed } from '#model/marathon/constraints.ts'
+import { type DiskNeed, matchDisks } from '#model/marathon/disks.ts'
+import { type Hosts, unmetConstraints } from '#model/marathon/hosts.ts'
 import {
   type Range,
   type Resources,
@@ -33,6 +29,8 @@ const INSUFFICIENT = {
 export interface Demand {
   /** In thousandths. */
   readonly scalars: Readonly<Record<ScalarName, number>>
+  /** Volumes on path and mount disks; `scalars.disk` is the root disk. */
+  readonly disks: readonly DiskNeed[]
   readonly fixedPorts: readonly number[]
   /** Number of dynamic ports. */
   readonly anyPorts: number
@@ -63,7 +61,7 @@ interface AppDocument {
   readonly portDefinitions?: readonly { readonly port?: number }[]
   readonly container?: {
     readonly portMappings?: readonly { readonly hostPort?: number | null }[]
-    readonly volumes?: readonly { readonly persistent?: { readonly size?: number } }[]
+    readonly volumes?: readonly { readonly persistent?: DiskNeed }[]
   }
   readonly constraints?: readonly (readonly string[])[]
   readonly acceptedResourceRoles?: readonly string[]
@@ -86,8 +84,9 @@ function acceptedRoles({ acceptedResourceRoles, role = '*' }: AppDocument, flags
 /** Source: docs/reference/marathon.md#resource-matching. */
 export function demandOfApp(document: unknown, flags: MarathonSpec['flags'] | null): Demand {
   const app = (document ?? {}) as AppDocument
-  const volumes = (app.container?.volumes ?? []).flatMap(({ persistent }) => (persistent ? [persistent.size ?? 0] : []))
-  const disk = (app.disk ?? 0) + volumes.reduce((sum, size) => sum + size, 0)
+  const volumes = (app.container?.volumes ?? []).flatMap(({ persistent }) => persistent ?? [])
+  const disks = volumes.filter(({ type }) => type === 'path' || type === 'mount')
+  const disk = volumes.reduce((sum, volume) => (disks.includes(volume) ? sum : sum + volume.size), app.disk ?? 0)
   const ports = portsOf(app)
   const behavior = app.labels?.['GPU_SCHEDULING_BEHAVIOR'] ?? flags?.gpuSchedulingBehavior
   return {
@@ -97,6 +96,7 @@ export function demandOfApp(document: unknown, flags: MarathonSpec['flags'] | nu
       disk: toMilli(disk),
       gpus: toMilli(app.gpus ?? 0),
     },
+    disks,
     fixedPorts: ports.filter((port) => port !== 0),
     anyPorts: ports.filter((port) => port === 0).length,
     constraints: prepareConstraints(app.constraints ?? []),
@@ -122,6 +122,7 @@ export function demandOfTask({ cpus, mem, disk, gpus, ports, group }: TaskSpec, 
       disk: toMilli(disk * times + executor.disk),
       gpus: toMilli(gpus * times),
     },
+    disks: [],
     fixedPorts: [],
     anyPorts: ports * times,
     constraints: [],
@@ -135,15 +136,21 @@ export function demandOfTask({ cpus, mem, disk, gpus, ports, group }: TaskSpec, 
 }
 
 /** Scalars of the demand, as Mesos prints them. */
-export function asksOf({ scalars }: Demand): string {
+export function asksOf({ scalars: own, disks }: Demand): string {
+  const scalars = { ...own, disk: disks.reduce((sum, { size }) => sum + toMilli(size), own.disk) }
   return SCALARS.flatMap((name) => (scalars[name] > 0 ? [`${name}:${formatMilli(scalars[name])}`] : [])).join(';')
 }
 
 /** Insufficient scalars, as Marathon's reasons. */
-export function shortScalars({ scalars }: Demand, offered: Resources): readonly Misfit[] {
-  const held = quantities(offered.filter(({ revocable }) => !revocable))
-  return SCALARS.flatMap((name) => {
+export function shortScalars({ scalars, disks }: Demand, offered: Resources): readonly Misfit[] {
+  const held = quantities(offered.filter(({ revocable, source }) => !revocable && source === undefined))
+  const match = matchDisks(disks, offered)
+  return SCALARS.flatMap((name): readonly Misfit[] => {
     const there = held.get(name) ?? 0
+    if (name === 'disk' && !match.fits)
+      return [
+        { reason: 'InsufficientDisk', needed: String(match.needed), offered: String(match.offered), disk: match.type },
+      ]
     if (there >= scalars[name]) return []
     return [{ reason: INSUFFICIENT[name], needed: formatMilli(scalars[name]), offered: formatMilli(there) }]
   })
@@ -165,8 +172,8 @@ function constraintText({ field, operator, value }: PreparedConstraint): string 
   return [field, operator, ...(value === null ? [] : [value])].join(':')
 }
 
-function misplaced({ constraints, instances }: Demand, site: Site, placed: readonly Site[]): readonly Misfit[] {
-  const unmet = constraints.filter((constraint) => !meetsConstraint(constraint, site, placed, instances))
+function misplaced({ constraints, instances }: Demand, place: Place): readonly Misfit[] {
+  const unmet = unmetConstraints(constraints, place, instances)
   return unmet.length === 0 ? [] : [{ reason: 'UnfulfilledConstraint', needed: unmet.map(constraintText).join(', ') }]
 }
 
@@ -179,20 +186,27 @@ export interface Place {
   readonly site: Site
   /** Sites of the instances that count for the constraints. */
   readonly placed: readonly Site[]
+  readonly hosts?: Hosts
   readonly mastersRegion: string | null
 }
 
+/** Resources of the roles that the app accepts. */
+export function usableOf({ accepted }: Demand, free: Resources): Resources {
+  return accepted === null ? free : free.filter(({ role }) => accepted.includes(role))
+}
+
 /** Reasons why an instance does not fit into the free resources of an agent, in Marathon's order; empty if it fits. */
-export function misfitsOf(demand: Demand, free: Resources, { site, placed, mastersRegion }: Place): readonly Misfit[] {
+export function misfitsOf(demand: Demand, free: Resources, place: Place): readonly Misfit[] {
+  const { site, mastersRegion } = place
   const { accepted, sparesGpus, constraints, staysInRegion } = demand
-  const usable = accepted === null ? free : free.filter(({ role }) => accepted.includes(role))
+  const usable = usableOf(demand, free)
   const isRefused = accepted !== null && free.length > 0 && usable.length === 0
   const roles = [...new Set(free.map(({ role }) => role))].join(', ')
   const gpus = sparesGpus ? (quantities(free).get('gpus') ?? 0) : 0
   const isAbroad = staysInRegion && !regionAllowed(constraints, site.region, mastersRegion)
   const found: readonly Misfit[] = [
     ...(isRefused ? [{ reason: 'UnfulfilledRole', needed: accepted.join(', '), offered: roles } as const] : []),
-    ...misplaced(demand, site, placed),
+    ...misplaced(demand, place),
     ...shortScalars(demand, usable),
     ...shortPorts(demand, usable),
     ...(gpus > 0 ? [{ reason: 'DeclinedScarceResources', needed: '0', offered: formatMilli(gpus) } as const] : []),

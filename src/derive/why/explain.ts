@@ -8,7 +8,9 @@ import { appSeries, type FunnelStep, NO_MATCH_REASONS } from '#model/trace/serie
 import { appAt, type AppAt, appsAt, servedAt } from '../panels/seriesIndex.ts'
 import { stateIndex } from '../panels/stateIndex.ts'
 import { asksOf } from './demand.ts'
+import { failureFacts, failuresAt } from './failures.ts'
 import { isWaiting } from './instances.ts'
+import { leftoverFacts } from './leftovers.ts'
 import { type Cause, hasStarted, type Moment, schedulerTrouble } from './moment.ts'
 import { nearest } from './nearest.ts'
 import { offerCause } from './offerCauses.ts'
@@ -132,7 +134,12 @@ function explained<S extends Subject>(moment: Moment, subject: S, waiter: Waiter
       ...(old > 0 ? { old } : {}),
     },
     why: cause?.why ?? null,
-    facts: cause?.facts ?? {},
+    facts: {
+      ...cause?.facts,
+      ...(search ? leftoverFacts(search) : {}),
+      ...(point ? failureFacts(moment, { framework, point }) : {}),
+    },
+    failures: point ? failuresAt(moment, { framework, point }) : null,
     funnel: point?.funnel ?? EMPTY_FUNNEL,
     funnelLastOffers: point?.funnelLastOffers ?? EMPTY_FUNNEL,
     offers: (point?.offers ?? []).map(({ agent, at, reasons }) => ({
@@ -158,6 +165,7 @@ function missing<S extends Subject>(moment: Moment, subject: S): Explanation<S> 
     instances: { wanted: 0, running: 0 },
     why: 'NotDeployed',
     facts: ('app' in subject ? refusalOf(moment, subject.app) : null) ?? {},
+    failures: null,
     funnel: EMPTY_FUNNEL,
     funnelLastOffers: EMPTY_FUNNEL,
     offers: [],
@@ -169,13 +177,16 @@ function missing<S extends Subject>(moment: Moment, subject: S): Explanation<S> 
   return { ...subject, ...findings }
 }
 
-/** Waiter for a framework with apps: the cause of its first waiting app, and the instances of all. */
+/** Waiter for a framework with apps: the cause of its first waiting or failing app, and the instances of all. */
 function appsWaiter(moment: Moment, spec: FrameworkSpec): Waiter {
   const waiters = appsAt(moment.trace, moment.ordinal)
     .filter(({ framework, point }) => framework === spec.id && point.gone !== true)
     .map((app) => appWaiter(moment, app))
   const total = (of: (waiter: Waiter) => number): number => waiters.reduce((sum, waiter) => sum + of(waiter), 0)
-  const first = waiters.find((waiter) => isWaiting(moment, spec.id, waiter)) ?? waiters[0]
+  const first =
+    waiters.find((waiter) => isWaiting(moment, spec.id, waiter)) ??
+    waiters.find(({ point }) => point?.failures) ??
+    waiters[0]
   return {
     ...(first ?? idleWaiter(spec)),
     wanted: total(({ wanted }) => wanted),

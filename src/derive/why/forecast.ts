@@ -1,37 +1,95 @@
 /** Predicts whether an app would find room before it is submitted, and describes a missing agent. */
 import type { AgentRoom } from '#model/questions.ts'
-import { quantities } from '#model/resources.ts'
+import { normalise, ports, portRanges, type Resources, subtractResources } from '#model/resources.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { asksOf, demandOfApp, SCALARS } from './demand.ts'
+import { asksOf, type Demand, demandOfApp, SCALARS, usableOf } from './demand.ts'
 import type { Cause, Moment } from './moment.ts'
 import { agentFor, type NewAgent } from './newAgent.ts'
 import { nearest } from './nearest.ts'
 import { lastingCause } from './offerCauses.ts'
+import { disksTaken, type Packing, packings, sizeOf } from './packing.ts'
 import { type Search, searchOf } from './search.ts'
 import { type Room, roomsOf } from './rooms.ts'
 import { idleWaiter, type Waiter } from './waiter.ts'
 
 export interface Forecast {
   readonly wanted: number
-  /** Number of instances for which there is room now, ignoring constraints between them. */
+  /** Number of instances that will run: resources, ports, roles, quotas and constraints allow them. */
   readonly fit: number
+  /** More than `fit` if constraints make the number depend on the order of the offers. */
+  readonly fitAtBest: number
   /** Reason why not a single instance fits, or null if one does. */
   readonly cause: Cause | null
+  /** Reason why the instances beyond `fit` do not fit, or null if all do. */
+  readonly rest: Cause | null
   readonly asks: string
   readonly agents: readonly AgentRoom[]
   readonly newAgent: NewAgent | null
 }
 
-function fitting({ trials, demand }: Search): number {
-  const free = trials.flatMap((trial) =>
-    trial.room.standing === 'active' && trial.misfits.length === 0 ? [quantities(trial.free)] : [],
+/** Unused resources of an agent after `count` instances have taken theirs. */
+function afterLaunches(demand: Demand, free: Resources, room: Room, count: number): Resources {
+  const needed = new Map<string, number>(SCALARS.map((name) => [name, demand.scalars[name] * count]))
+  let anyPorts = demand.anyPorts * count
+  const taken = usableOf(demand, free)
+    .filter(({ source }) => source === undefined)
+    .map((entry) => {
+      if (entry.ranges === null) {
+        const milli = Math.min(entry.milli, needed.get(entry.name) ?? 0)
+        needed.set(entry.name, (needed.get(entry.name) ?? 0) - milli)
+        return { ...entry, milli }
+      }
+      const fixed = ports(
+        demand.fixedPorts.map((port) => [port, port]),
+        entry.role,
+      )
+      const ranges = portRanges(subtractResources([entry], [fixed])).flatMap(([low, high]) => {
+        const size = Math.min(anyPorts, high - low + 1)
+        anyPorts -= size
+        return size > 0 ? [[low, low + size - 1] as const] : []
+      })
+      return { ...entry, ranges: portRanges([fixed, ports(ranges)]) }
+    })
+  return subtractResources(room.unused, normalise([...taken, ...disksTaken(demand, free, count).flat()]))
+}
+
+/** Reason why one more instance does not fit after a packing. */
+function causeAfter({ moment, waiter, demand, trials }: Search, packing: Packing): Cause | null {
+  const rooms = trials.map(({ room, free }) => {
+    const count = packing.get(room) ?? 0
+    return count === 0 ? room : { ...room, unused: afterLaunches(demand, free, room, count) }
+  })
+  const cause = lastingCause(searchOf(moment, { ...waiter, placed: placedBy(packing) }, demand, rooms))
+  // The agent is busy with the app's own instances, which is not worth a sentence.
+  const { busy: _busy, ...facts } = cause?.facts ?? {}
+  return cause && { ...cause, facts }
+}
+
+function placedBy(packing: Packing): Waiter['placed'] {
+  return [...packing].flatMap(([{ agent }, count]) =>
+    Array.from({ length: count }, () => ({ task: '', agent, stage: 'running', leaves: false }) as const),
   )
-  return free.reduce((sum, there) => {
-    const times = SCALARS.flatMap((name) =>
-      demand.scalars[name] > 0 ? [Math.floor((there.get(name) ?? 0) / demand.scalars[name])] : [],
-    )
-    return sum + Math.min(...times, demand.fixedPorts.length > 0 ? 1 : Infinity)
-  }, 0)
+}
+
+/** Number of instances, up to `most`, that the quotas allow, and the quota that stops the next one. */
+function withinQuota({ quota, waiter, demand, trials }: Search, most: number): { count: number; stop: Cause | null } {
+  const reserved = trials.flatMap(({ free }) => usableOf(demand, free).filter(({ role }) => role !== '*'))
+  const stopOf = (count: number): Cause | null => {
+    const scalars = Object.fromEntries(SCALARS.map((name) => [name, demand.scalars[name] * count]))
+    return quota.stopOf(waiter.roles[0] ?? '*', { ...demand, scalars: scalars as Demand['scalars'] }, reserved)
+  }
+  let [low, high] = [0, most]
+  while (low < high) {
+    const middle = Math.ceil((low + high) / 2)
+    if (stopOf(middle) === null) low = middle
+    else high = middle - 1
+  }
+  return { count: low, stop: low < most ? stopOf(low + 1) : null }
+}
+
+/** A resident app reserves only unreserved resources, whatever roles it accepts. */
+function demandOfNewApp(demand: Demand): Demand {
+  return demand.resident ? { ...demand, accepted: ['*'], resident: false } : demand
 }
 
 /** Agents at a moment, including those that are registering. Can be reused for several forecasts. */
@@ -53,7 +111,7 @@ export function forecast(
 ): Forecast | null {
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
   if (spec?.kind !== 'marathon') return null
-  const demand = demandOfApp(app, spec.flags)
+  const demand = demandOfNewApp(demandOfApp(app, spec.flags))
   const wanted = demand.instances
   const { role } = app as { readonly role?: string }
   const waiter: Waiter = {
@@ -64,15 +122,13 @@ export function forecast(
     demand,
   }
   const search = searchOf(moment, waiter, demand, rooms)
-  const fit = Math.min(wanted, fitting(search))
-  const cause = lastingCause(search)
-  const newAgent =
-    fit >= wanted
-      ? null
-      : agentFor(
-          { demand, missing: Math.max(1, wanted - fit), placed: [], roles: waiter.roles },
-          moment.scenario,
-          document,
-        )
-  return { wanted, fit, cause, asks: asksOf(demand), agents: nearest(search, cause), newAgent }
+  const { worst, best } = packings(search)
+  const { count: fitAtBest, stop } = withinQuota(search, sizeOf(best))
+  const fit = Math.min(fitAtBest, sizeOf(worst))
+  const rest = fit >= wanted ? null : fit < sizeOf(worst) ? stop : causeAfter(search, worst)
+  const cause = fit === 0 && wanted > 0 ? (lastingCause(search) ?? rest) : null
+  const placed = [...worst].flatMap(([{ site }, count]) => Array.from({ length: count }, () => site))
+  const shortage = { demand, missing: wanted - fit, placed, roles: waiter.roles }
+  const newAgent = fit >= wanted ? null : agentFor(shortage, moment.scenario, document)
+  return { wanted, fit, fitAtBest, cause, rest, asks: asksOf(demand), agents: nearest(search, cause), newAgent }
 }

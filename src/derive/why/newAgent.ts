@@ -1,5 +1,6 @@
 /** Designs an additional agent with room for all waiting instances, as a scenario defines it. */
 import { type PreparedConstraint, fieldAttribute, attributeText, type Site } from '#model/marathon/constraints.ts'
+import { hostsAt } from '#model/marathon/hosts.ts'
 import type { Deed, WhyFacts } from '#model/questions.ts'
 import { formatMilli, quantities } from '#model/resources.ts'
 import type { AgentDocument, ScenarioDocument } from '#model/scenario/document.ts'
@@ -46,7 +47,7 @@ function spreadOf({ demand, missing }: Shortage): { readonly count: number; each
 function valueFor({ field, operator, value }: PreparedConstraint, placed: readonly Site[]): string | null {
   if (operator === 'UNLIKE') return null
   const isNamed = operator === 'CLUSTER' || operator === 'IS' || operator === 'LIKE'
-  if (isNamed && value !== null && value !== '') return (value.split('|')[0] ?? value).replaceAll(/[()^$]|\.\*/g, '')
+  if (isNamed && value !== null && value !== '') return (value.split('|')[0] ?? value).replaceAll(/[()^$\\]|\.\*/g, '')
   const there = operator === 'CLUSTER' && placed[0] ? fieldAttribute(field, placed[0]) : null
   return there ? attributeText(there) : NAME
 }
@@ -86,6 +87,11 @@ function scalarsFor({ scalars }: Demand, each: number, first: AgentSpec | undefi
   })
 }
 
+function disksFor({ disks }: Demand, each: number): readonly string[] {
+  const all = Array.from({ length: disks.length === 0 ? 0 : each }, () => disks).flat()
+  return all.map(({ type, size }, k) => `disk[${type.toUpperCase()}:/dcos/volume${k}]:${size}`)
+}
+
 function portsFor({ fixedPorts }: Demand): string {
   const outside = fixedPorts.filter((port) => port < PORTS[0] || port > PORTS[1])
   const ranges = [`${PORTS[0]}-${PORTS[1]}`, ...[...new Set(outside)].map((port) => `${port}-${port}`)]
@@ -96,17 +102,21 @@ function portsFor({ fixedPorts }: Demand): string {
  * Whether an empty copy of an agent with another id would be offered to the framework and have room for `each`
  * instances. Agents with GPUs or in another region may be excluded.
  */
-function holds(
-  { demand, placed, roles }: Shortage,
-  each: number,
-  agent: AgentSpec,
-  mastersRegion: string | null,
-): boolean {
+function holds({ demand, placed, roles }: Shortage, each: number, agent: AgentSpec, scenario: Scenario): boolean {
   const many = Object.fromEntries(SCALARS.map((name) => [name, demand.scalars[name] * each])) as Demand['scalars']
   const sparesGpus = demand.scalars.gpus === 0
-  const asked = { ...demand, scalars: many, anyPorts: demand.anyPorts * each, sparesGpus, staysInRegion: true }
+  const asked = {
+    ...demand,
+    scalars: many,
+    disks: Array.from({ length: demand.disks.length === 0 ? 0 : each }, () => demand.disks).flat(),
+    anyPorts: demand.anyPorts * each,
+    sparesGpus,
+    staysInRegion: true,
+  }
+  const mastersRegion = scenario.master.domain?.region ?? null
+  const hosts = hostsAt(scenario, Infinity)
   const site = { ...siteOf(agent), hostname: NAME }
-  return misfitsOf(asked, openTo(roles, agent.resources), { site, placed, mastersRegion }).length === 0
+  return misfitsOf(asked, openTo(roles, agent.resources), { site, placed, hosts, mastersRegion }).length === 0
 }
 
 /** Keys of an agent's document that a copy of it has too. */
@@ -122,26 +132,34 @@ function freeName({ agents, actions }: Scenario, wanted: string): string {
   return name
 }
 
+/** A host name that is not a valid id, such as one with dots, is given as `hostname`. */
+function identityOf(scenario: Scenario, name: string | null): Pick<AgentDocument, 'id' | 'hostname'> {
+  const id = freeName(scenario, name !== null && /^[a-z][\w-]*$/i.test(name) ? name : NAME)
+  return name === null || id === name ? { id } : { id, hostname: name }
+}
+
 /** Returns a copy of an existing agent if it is sufficient for all waiting instances, else a custom one. */
 export function agentFor(shortage: Shortage, scenario: Scenario, document: ScenarioDocument): NewAgent {
   const { demand } = shortage
   const { count, each } = spreadOf(shortage)
   const many = count === 1 ? {} : { count }
-  const mastersRegion = scenario.master.domain?.region ?? null
+  const specs = new Map(scenario.agents.map((spec) => [spec.id, spec]))
   for (const said of document.agents) {
-    const one = scenario.agents.find(({ id }) => id === said.id || id === `${said.id}-1`)
-    if (!one || !holds(shortage, each, one, mastersRegion)) continue
+    const one = specs.get(said.id) ?? specs.get(`${said.id}-1`)
+    if (!one || !holds(shortage, each, one, scenario)) continue
     const agent = { id: freeName(scenario, NAME), ...many, ...likeness(said) }
     return { agent, does: 'addAgentLike', facts: { agent: one.id, count } }
   }
   const role = demand.accepted?.includes('*') === false ? (demand.accepted[0] ?? null) : null
   const scalars = scalarsFor(demand, each, scenario.agents[0])
-  const plain = [...scalars, portsFor(demand)]
-  const resources = plain.map((one) => (role === null ? one : one.replace(':', `(${role}):`))).join(';')
+  const plain = [...scalars, ...disksFor(demand, each), portsFor(demand)]
+  const resources = plain
+    .map((one) => (role === null ? one : one.replace(/^\w+/, (name) => `${name}(${role})`)))
+    .join(';')
   const traits = traitsFor(shortage, scenario)
   const { attributes, domain, name } = traits
   const agent = {
-    id: freeName(scenario, name ?? NAME),
+    ...identityOf(scenario, name),
     ...many,
     resources,
     ...(Object.keys(attributes).length === 0 ? {} : { attributes }),
@@ -167,6 +185,8 @@ function nameOf({ demand }: Shortage, { scalars, traits, role }: Made, count: nu
   })
   const told = [...Object.entries(attributes).map(([key, value]) => `${key} ${value}`), ...places]
   if (told.length > 0) return { does: 'addAgentWith', facts: { what: told.join(', '), count } }
+  const [disk] = demand.disks
+  if (disk) return { does: 'addAgentWithDisk', facts: { disk: disk.type, mb: disk.size, count } }
   if (role !== null) return { does: 'addAgentFor', facts: { role, resources, count } }
   if (demand.fixedPorts.length > 0)
     return { does: 'addAgentWithPort', facts: { port: demand.fixedPorts.join(', '), count } }

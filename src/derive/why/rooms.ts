@@ -17,6 +17,8 @@ export interface Room {
   /** Resources offered to other frameworks that have not answered in time. */
   readonly held: Resources
   readonly holders: readonly string[]
+  /** Resources of tasks and executors, by framework. */
+  readonly used: AgentPoint['used']
   readonly site: Site
 }
 
@@ -138,7 +140,8 @@ function roomOf(moment: Moment, spec: AgentSpec, framework: string, whenNew: Age
   const total = point ? resourcesOf(point.body.total) : spec.resources
   const others = heldOf(moment, spec.id).filter(([holder]) => holder !== framework)
   const held = sum(others.map(([, text]) => text))
-  const used = sum(Object.values(point?.body.used ?? {}))
+  const before = [...spec.executors, ...spec.tasks].map(({ resources }) => resources)
+  const used = point ? sum(Object.values(point.body.used)) : before.reduce(addResources, NO_RESOURCES)
   return {
     agent: spec.id,
     standing,
@@ -146,6 +149,7 @@ function roomOf(moment: Moment, spec: AgentSpec, framework: string, whenNew: Age
     unused: subtractResources(total, addResources(used, held)),
     held,
     holders: others.map(([holder]) => holder),
+    used: point?.body.used ?? {},
     site: siteOf(spec),
   }
 }

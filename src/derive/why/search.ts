@@ -1,4 +1,5 @@
 /** The search for room: each agent, and whether one more waiting instance would fit on it. */
+import { hostsAt } from '#model/marathon/hosts.ts'
 import type { Misfit } from '#model/questions.ts'
 import { addResources, NO_RESOURCES, type Resources, resourcesOf } from '#model/resources.ts'
 import { type Demand, misfitsOf } from './demand.ts'
@@ -37,7 +38,9 @@ export function searchOf(
 ): Search {
   const placed = sitesOf(waiter, new Map(rooms.map(({ agent, site }) => [agent, site])))
   const mastersRegion = moment.scenario.master.domain?.region ?? null
-  const fit: Search['fit'] = ({ site }, free, asked = demand) => misfitsOf(asked, free, { site, placed, mastersRegion })
+  const hosts = hostsAt(moment.scenario, moment.at)
+  const fit: Search['fit'] = ({ site }, free, asked = demand) =>
+    misfitsOf(asked, free, { site, placed, hosts, mastersRegion })
   const trials = rooms.map((room) => {
     const free = freeFor(room, waiter.roles, demand.resident)
     const misfits = fit(room, free)

@@ -69,7 +69,7 @@ export const ABOUT: Readonly<Record<string, string>> = {
   'agent.fetchMs': 'Time to download a URI.',
   'agent.agentId':
     'Agent id from an earlier master, stored in the registry; null: a generated id if the agent starts with tasks, executors or `reserved`, otherwise none. Do not combine it with `count`: the agents would share the id.',
-  'agent.hostname': "Host name in the answers of the master; null: the agent's id. Constraints compare the id.",
+  'agent.hostname': "Host name in the answers of the master and for Marathon's constraints; null: the agent's id.",
   'agent.reserved': 'Resources that were reserved at run time, such as "cpus(prod):1".',
   'agent.executors': 'Executors that run on the agent from the start.',
   'agent.executors.id': 'Id of the executor.',

@@ -1,4 +1,5 @@
 /** Resources in the form of the HTTP API. Source: include/mesos/v1/mesos.proto, Resource. */
+import { sourceIn, sourceJson } from '../diskJson.ts'
 import {
   formatMilli,
   formatResources,
@@ -53,7 +54,7 @@ function resource(reader: Reader, entry: Fields): Resource | [] {
     value >= 0 &&
     Number.isFinite(value) &&
     (ranges ?? []).every(([a, b]) => a <= b)
-  const [labels, volume] = [labelsIn(entry), volumeIn(entry)]
+  const [labels, volume, source] = [labelsIn(entry), volumeIn(entry), sourceIn(entry['disk'])]
   if (!isSound || /[{}]/.test(labels ?? '') || /[[\]]/.test(volume ?? '')) {
     reader.fault(`Invalid resource: ${JSON.stringify(entry).slice(0, 200)}`)
     return []
@@ -66,6 +67,7 @@ function resource(reader: Reader, entry: Fields): Resource | [] {
     ranges,
     ...(labels === undefined ? {} : { labels }),
     ...(volume === undefined ? {} : { volume }),
+    ...(source === undefined ? {} : { source }),
   }
 }
 
@@ -86,10 +88,10 @@ function reservationJson({ role, labels }: Resource): object {
 }
 
 /** Disk information of a volume `ID:PATH`. */
-function diskJson(volume: string | undefined): object {
-  if (volume === undefined) return {}
+function diskJson({ volume, source }: Resource): object {
+  if (volume === undefined) return source === undefined ? {} : { disk: sourceJson(source) }
   const [id = '', path = ''] = volume.split(/:(.*)/s)
-  return { disk: { persistence: { id }, volume: { container_path: path, mode: 'RW' } } }
+  return { disk: { persistence: { id }, volume: { container_path: path, mode: 'RW' }, ...sourceJson(source) } }
 }
 
 /** Resources as JSON. `role` is written in addition to `reservations`, for both older and newer schedulers. */
@@ -101,7 +103,7 @@ export function writeResources(text: string, allocatedTo: string): readonly obje
       : { type: 'SCALAR', scalar: { value: Number(formatMilli(entry.milli)) } }),
     role: entry.role,
     ...reservationJson(entry),
-    ...diskJson(entry.volume),
+    ...diskJson(entry),
     ...(entry.revocable ? { revocable: {} } : {}),
     allocation_info: { role: allocatedTo },
   }))

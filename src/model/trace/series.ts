@@ -16,6 +16,8 @@
  * | `suppressed/FRAMEWORK/ROLE` | 1 suppressed, 0 not | |
  * | `quota/ROLE` | 1 | `QuotaPoint`: as it stood after an allocation run |
  */
+import type { FailureKind } from '../failureKind.ts'
+
 export const shareSeries = (role: string, framework?: string): string =>
   framework === undefined ? `share/${role}` : `share/${role}/${framework}`
 export const orderSeries = (): string => 'order'
@@ -186,8 +188,26 @@ export interface AppPoint {
   readonly tasks: readonly AppTask[]
   /** Number of tasks missing from `tasks`. */
   readonly tasksOmitted: number
+  /** Absent if no task of the current configuration has failed. */
+  readonly failures?: AppFailures
   /** Whether the app was deleted and no task of it runs. Instances with a reservation may be left. */
   readonly gone?: boolean
+}
+
+/** Number of failed tasks, and the last failure. */
+export interface AppFailures {
+  readonly count: number
+  readonly state: string
+  readonly reason: string | null
+  readonly message: string
+  readonly kind: FailureKind
+  readonly agent: string
+  /** Virtual ms. */
+  readonly atMs: number
+  /** Time for which the task had been running; 0 if it never ran. */
+  readonly ranMs: number
+  /** Set if a real Marathon reported the failure, and it did not happen in the run. */
+  readonly reported?: true
 }
 
 export const MAX_TASKS_SHOWN = 100

@@ -1,6 +1,6 @@
 /**
  * Resources as columns: a vector of the unreserved scalars that are not revocable ("plain"), which quota limits and
- * most agents consist of, and a short list of everything else ("rest": reserved, revocable, ranges).
+ * most agents consist of, and a short list of everything else ("rest": reserved, revocable, ranges, mount and path disks).
  */
 import {
   NO_RESOURCES,
@@ -17,7 +17,7 @@ import { type AllocatorState, columnOf } from './state.ts'
 import type { Amounts } from './tables.ts'
 
 function isPlain(entry: Resource): boolean {
-  return entry.ranges === null && entry.role === '*' && !entry.revocable
+  return entry.ranges === null && entry.role === '*' && !entry.revocable && entry.source === undefined
 }
 
 /**

@@ -1,4 +1,4 @@
-import { formatMilli, formatRanges, type Resource, type Resources } from '#model/resources.ts'
+import { diskText, formatMilli, formatRanges, type Resource, type Resources } from '#model/resources.ts'
 
 /**
  * Formats allocated resources as in Mesos' messages: `cpus(allocated: *):1; mem(allocated: *):64`. `dynamic`: resources
@@ -9,8 +9,8 @@ export function allocatedText(resources: Resources, role: string, dynamic: Resou
 }
 
 function entryText(entry: Resource, role: string, dynamic: Resources): string {
-  const { name, volume, revocable, ranges, milli } = entry
-  const disk = volume === undefined ? '' : `[${volume}]`
+  const { name, revocable, ranges, milli } = entry
+  const disk = diskText(entry)
   const amount = ranges === null ? formatMilli(milli) : formatRanges(ranges)
   return `${name}(allocated: ${role})${reservationText(entry, dynamic)}${disk}${revocable ? '{REV}' : ''}:${amount}`
 }

@@ -3,6 +3,7 @@
  * trace, byte for byte, in Node and in every browser. The caller limits the work of each `advance` call.
  */
 import { cloneData } from '#base/platform.ts'
+import { lazyCopy } from '#base/lazyCopy.ts'
 import { assert } from '#base/assert.ts'
 import type { Action, FrameworkSpec, Scenario } from '#model/scenario/types.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
@@ -109,6 +110,16 @@ export class Run {
     world.halted = null
     const run = new Run(makeSim(scenario, cluster, options, world, recorder), options)
     return run
+  }
+
+  /**
+   * A run that continues from here, with a scenario that differs only in later actions. It copies parts of the world as
+   * it touches them, so this run must not advance while the fork is in use.
+   */
+  fork(scenario: Scenario, options: RunOptions = {}): Run {
+    const { cluster, world, recorder } = this.sim
+    const resumed = Recorder.resumed(recorder.next, recorder.strings)
+    return new Run(makeSim(scenario, cluster, options, lazyCopy(world), resumed), options)
   }
 
   get now(): number {

@@ -37,7 +37,13 @@ function healthCheck(rng: RngState): Keys {
 function container(rng: RngState): Keys {
   if (chance(rng, 15)) return { container: { type: 'DOCKER', docker: { image: 'nginx' } } }
   if (!chance(rng, 15)) return {}
-  const volumes = [{ containerPath: 'data', mode: 'RW', persistent: { size: pick(rng, [10, 600]) } }]
+  const volumes = [
+    {
+      containerPath: 'data',
+      mode: 'RW',
+      persistent: { type: pick(rng, ['root', 'root', 'path', 'mount']), size: pick(rng, [10, 600]) },
+    },
+  ]
   return { container: { type: 'MESOS', volumes } }
 }
 
@@ -58,7 +64,9 @@ function app({ rng }: Moment): Keys {
     cpus: pick(rng, [0.1, 0.5, 2]),
     mem: pick(rng, [32, 128]),
     instances: nextInt(rng, 1, 3),
-    ...(chance(rng, 25) ? { constraints: [['rack', pick(rng, ['UNIQUE', 'CLUSTER', 'GROUP_BY'])]] } : {}),
+    ...(chance(rng, 25)
+      ? { constraints: [[pick(rng, ['rack', 'rack', 'hostname']), pick(rng, ['UNIQUE', 'CLUSTER', 'GROUP_BY'])]] }
+      : {}),
     ...(chance(rng, 15) ? pick(rng, FAILURES) : container(rng)),
     ...(chance(rng, 40) ? { healthChecks: [healthCheck(rng)] } : {}),
     ...(chance(rng, 20) ? { upgradeStrategy: { minimumHealthCapacity: 0.5, maximumOverCapacity: 0 } } : {}),

@@ -18,9 +18,11 @@ const ROLES = ['*', 'prod', 'dev'] as const
 function agent(rng: RngState, k: number): AgentDocument {
   const reserved = chance(rng, 15) ? ';cpus(prod):1;mem(prod):256' : ''
   const gpus = chance(rng, 10) ? ';gpus:1' : ''
+  const disks = chance(rng, 40) ? ';disk[MOUNT:/mnt/a]:700;disk[PATH:/mnt/b]:900' : ''
   return {
     id: `agent-${k}`,
-    resources: `cpus:${nextInt(rng, 1, 6)};mem:${pick(rng, [512, 1024, 4096])};disk:1024;ports:[31000-31009]${reserved}${gpus}`,
+    ...(chance(rng, 20) ? { hostname: pick(rng, ['db.example', 'web.example']) } : {}),
+    resources: `cpus:${nextInt(rng, 1, 6)};mem:${pick(rng, [512, 1024, 4096])};disk:1024;ports:[31000-31009]${reserved}${gpus}${disks}`,
     attributes: { rack: pick(rng, ['a', 'b']) },
     startAtMs: pick(rng, [0, 0, 0, 3000]),
     flags: {

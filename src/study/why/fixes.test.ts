@@ -45,7 +45,7 @@ const RESTART = cluster(
 )
 const BACKOFF = cluster(
   [{ id: 'a', resources: 'cpus:4;mem:4096' }],
-  [submit(2000, { id: '/b', cmd: 'sleep 1; exit 1', backoffSeconds: 10, backoffFactor: 2 })],
+  [submit(2000, { id: '/b', backoffSeconds: 30 }), { atMs: 9000, do: 'failTask', task: '/b' }],
 )
 const LATE = cluster(
   [{ id: 'a', resources: 'cpus:4;mem:4096', startAtMs: 50_000 }],
@@ -107,7 +107,7 @@ const STORIES: readonly (readonly [string, ScenarioDocument, string, number, str
     'InsufficientCpus',
     add('/actions/0/app/upgradeStrategy', { minimumHealthCapacity: 0, maximumOverCapacity: 0 }),
   ],
-  ['it failed and is held back', BACKOFF, '/b', 12_000, 'Backoff', replace('/actions/0/app/backoffSeconds', 0)],
+  ['it failed once and is held back', BACKOFF, '/b', 12_000, 'Backoff', replace('/actions/0/app/backoffSeconds', 0)],
   [
     'there is no agent',
     LATE,

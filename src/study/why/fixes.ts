@@ -12,18 +12,16 @@ import { candidates } from './changes/candidates.ts'
 import type { Case, Change } from './changes/case.ts'
 import { lockedOut } from './changes/locked.ts'
 import { placeOfApp, placeOfTasks } from './changes/place.ts'
-import { type Baseline, launchTime } from './launchTime.ts'
-import { type Begun, Replays, type Replay } from './replay.ts'
+import { inOrder } from './changes/order.ts'
+import { asActions } from './changes/update.ts'
+import { type Budget, budgetOf, MAX_EVENTS, MAX_EVENTS_OF_ONE } from './budget.ts'
+import { forksOf, runTo } from './forks.ts'
+import { lastsMs, MAX_LOOK_MS, slownessMs } from './goal.ts'
+import type { Baseline } from './launchTime.ts'
+import { type Begun, type Replay, Replays, type TestRuns } from './replay.ts'
+import { type Goal, refusalsIn, Trial } from './trial.ts'
 
-/**
- * Maximum number of test runs; maximum time from the moment to a launch, longer than Marathon's filter of 120 s;
- * maximum number of fixes.
- */
-export const MOST_RUNS = 24
-export const HORIZON_MS = 150_000
-export const MOST_FIXES = 5
-/** Virtual ms between two checks of a test run. */
-const LOOK_MS = 5000
+const MAX_FIXES = 5
 /**
  * Minimum gain of a fix: less than one batch of the allocator is coincidence, and less than a tenth of the wait does
  * not count.
@@ -32,53 +30,10 @@ const WORTH_MS = 1000
 const WORTH_SHARE = 0.1
 /** Maximum time to a launch without any change for which no fix is searched. */
 const SOON_MS = 6000
+/** Maximum time between a request and Marathon's answer. */
+const ANSWER_MS = 1000
 /** Causes that a launch follows by itself; fixes are searched only if the wait continues. */
-const ON_ITS_WAY: ReadonlySet<Why | null> = new Set(['OffersSuppressed', 'Pulling', 'Starting', 'NoOffers'])
-
-/** Maximum number of events of all test runs of a search, and of one of them. At least one change is tried. */
-const MOST_EVENTS = 1_500_000
-const MOST_EVENTS_OF_ONE = 500_000
-
-/** Launch time in a test run up to `lastMs`, or null. Large runs are stopped early, so that later effects are not found. */
-function* launchIn(
-  replay: Replay,
-  baseline: Baseline,
-  lastMs = Infinity,
-  firstMs = baseline.at + 1,
-): Generator<void, number | null> {
-  for (let until = firstMs; ; until += LOOK_MS) {
-    const goesOn = yield* replay.advance(until)
-    const launchesAtMs = launchTime(replay, baseline)
-    if (launchesAtMs !== null || !goesOn || until >= lastMs || replay.events > MOST_EVENTS_OF_ONE) return launchesAtMs
-  }
-}
-
-/** The unchanged run, looked at no further than needed: of a large cluster that is the longest part of a search. */
-class Anyway {
-  private readonly replay: Replay
-  private readonly baseline: Baseline
-  private seenMs = -1
-  /** When it launches by itself; null: not as far as it was looked at. */
-  launchesAtMs: number | null = null
-
-  constructor(replay: Replay, baseline: Baseline) {
-    this.replay = replay
-    this.baseline = baseline
-  }
-
-  *lookTo(untilMs: number): Generator<void, number | null> {
-    if (this.launchesAtMs === null && untilMs > this.seenMs) {
-      this.launchesAtMs = yield* launchIn(
-        this.replay,
-        this.baseline,
-        untilMs,
-        Math.max(this.seenMs, this.baseline.at + 1),
-      )
-      this.seenMs = untilMs
-    }
-    return this.launchesAtMs
-  }
-}
+const ON_ITS_WAY: ReadonlySet<Why | null> = new Set(['OffersSuppressed', 'Pulling', 'Starting', 'NoOffers', null])
 
 interface Candidate {
   readonly change: Change
@@ -90,19 +45,12 @@ function candidate(document: ScenarioDocument, change: Change): Candidate | [] {
   return patched.ok ? { change, document: patched.value as ScenarioDocument } : []
 }
 
-function bySize(a: Change, b: Change): number {
-  return a.operations.length - b.operations.length || a.size - b.size
-}
-
-/** Whether a known fix needs only some of these operations. */
-function isMoreThanNeeded({ operations }: Change, found: readonly Fix[]): boolean {
+/** Whether a known fix needs only some of these operations, or makes them unnecessary. */
+function isMoreThanNeeded({ operations, unless }: Change, found: readonly Fix[]): boolean {
   const own = new Set(operations.map((operation) => JSON.stringify(operation)))
-  return found.some(({ change }) => change.every((operation) => own.has(JSON.stringify(operation))))
-}
-
-/** Removes duplicate changes: three equal agents lead to the same one. */
-function distinct(changes: readonly Change[]): Change[] {
-  return [...new Map(changes.map((change) => [JSON.stringify(change.operations), change])).values()]
+  return found.some(
+    ({ change, does }) => does === unless || change.every((operation) => own.has(JSON.stringify(operation))),
+  )
 }
 
 /** Waiter for an app that its scheduler refused, without instances. */
@@ -142,63 +90,131 @@ function worthFrom(launchesAtMs: number, { since }: Baseline): number {
 
 const NOTHING: Remedies = { fixes: [], launchesAnywayAtMs: null, changesTried: 0 }
 
+function goalOf(of: Case, budget: Budget): Goal {
+  const { explanation, waiter } = of
+  const { at, since, failures } = explanation
+  const app = 'app' in explanation ? explanation.app : waiter.point?.id
+  return {
+    subject: app === undefined ? { framework: waiter.framework } : { app },
+    waiter,
+    // An app that does not exist counts as wanted from the start.
+    since: since ?? failures?.atMs ?? 0,
+    at,
+    lastMs: at + budget.horizonMs + slownessMs(blocker(of) ?? of),
+    lastsMs: lastsMs(of),
+    stepMs: budget.stepMs,
+  }
+}
+
+/** Whether Marathon refused more requests in a test run than the scenario itself can account for. */
+function isRefused({ moment }: Case, { replay }: Trial): boolean {
+  const { trace, scenario, at } = moment
+  const open = scenario.actions.filter(({ atMs }) => Math.abs(atMs - at) <= ANSWER_MS).length
+  return refusalsIn(replay.trace, at + ANSWER_MS) > refusalsIn(trace, at) + open
+}
+
+interface Plan {
+  readonly of: Case
+  readonly goal: Goal
+  readonly tries: readonly Candidate[]
+  /** Number of changes that the budget excludes. */
+  readonly skipped: number
+}
+
+function* tryAll({ of, goal, tries, skipped }: Plan, runs: TestRuns): Generator<Remedies | void, Remedies> {
+  const { meter } = runs
+  const last = meter.events + MAX_EVENTS
+  const anyway = new Trial(runs.unchanged(), goal)
+  const isSpent = (): boolean => meter.events > last
+  const soon = ON_ITS_WAY.has(of.explanation.why) ? yield* anyway.lookTo(goal.at + SOON_MS, isSpent) : null
+  if (soon !== null && (soon - goal.at <= SOON_MS || !of.explanation.waiting))
+    return of.explanation.waiting ? { ...NOTHING, launchesAnywayAtMs: soon } : NOTHING
+  const fixes: Fix[] = []
+  let [changesTried, changesSkipped] = [0, skipped]
+  let failsAnyway: string | undefined
+  for (const [k, { change, document }] of tries.entries()) {
+    if (fixes.length === MAX_FIXES || isMoreThanNeeded(change, fixes)) continue
+    if (changesTried > 0 && isSpent()) {
+      changesSkipped += tries.length - k
+      break
+    }
+    if (change.isLastResort && (yield* anyway.lookTo(Infinity, isSpent)) !== null) continue
+    yield { fixes: [...fixes], launchesAnywayAtMs: null, changesTried, changesPlanned: changesTried + tries.length - k }
+    const replay = runs.changed(document)
+    if (!replay) continue
+    const trial = new Trial(replay, goal)
+    const launchesAtMs = yield* trial.lookTo(Infinity, () => replay.events > MAX_EVENTS_OF_ONE)
+    changesTried += 1
+    failsAnyway = trial.relapse?.message ?? failsAnyway
+    if (launchesAtMs === null || isRefused(of, trial)) continue
+    const worth = worthFrom(launchesAtMs, goal)
+    if (((yield* anyway.lookTo(worth, () => anyway.replay.events > MAX_EVENTS)) ?? Infinity) < worth) continue
+    fixes.push({ change: change.operations, launchesAtMs, does: change.does, facts: change.facts })
+  }
+  yield { fixes: [...fixes], launchesAnywayAtMs: null, changesTried, changesPlanned: changesTried }
+  const launchesAnywayAtMs = yield* anyway.lookTo(Infinity, isSpent)
+  const isHopeless = fixes.length === 0 && launchesAnywayAtMs === null
+  return {
+    fixes,
+    launchesAnywayAtMs,
+    changesTried,
+    ...(changesSkipped > 0 ? { changesSkipped } : {}),
+    ...(isHopeless && failsAnyway !== undefined ? { failsAnyway } : {}),
+  }
+}
+
+function planOf(of: Case, budget: Budget): Plan {
+  const helped = blocker(of) ?? of
+  const all = inOrder(candidates(helped))
+  const possible = budget.fromMoment ? inOrder(all.flatMap((change) => asActions(helped, change) ?? [])) : all
+  const chosen = possible.slice(0, budget.maxRuns)
+  const tries = chosen.flatMap((change) => candidate(of.document, change))
+  return { of, goal: goalOf(of, budget), tries, skipped: all.length - chosen.length }
+}
+
+export interface SearchOptions {
+  /** Default: by the size of the cluster. */
+  readonly budget?: Budget | undefined
+  /** A run up to the moment, which saves repeating it: `begun` for the full budget, `paused` for the small one. */
+  readonly begun?: Begun
+  readonly paused?: Replay
+}
+
 /**
- * Searches in steps, between which a worker can handle messages, and yields the fixes found so far. Fewest operations
- * come first, then the smallest relative change. A change that launches the instance no earlier than the unchanged run
- * is not a fix.
+ * Searches in steps, between which a caller can handle messages or give up, and yields the fixes found so far. A change
+ * is a fix if Marathon accepts it, and more instances work earlier than in the unchanged run and stay up.
  */
 export function* searchFixes(
   document: ScenarioDocument,
   moment: Moment,
   explanation: Explanation,
-  begun: Begun | null = null,
+  { budget = budgetOf(moment.scenario), begun, paused }: SearchOptions = {},
 ): Generator<Remedies | void, Remedies> {
-  const of = explanation.waiting ? caseOf(document, moment, explanation) : null
+  const of = explanation.waiting || explanation.failures ? caseOf(document, moment, explanation) : null
   if (!of) return NOTHING
-  const { at, why, since } = explanation
-  const { point, framework } = of.waiter
-  const app = 'app' in explanation ? explanation.app : point?.id
-  const subject = app === undefined ? { framework } : { app }
-  // An app that does not exist counts as wanted from the start.
-  const baseline: Baseline = { subject, waiter: of.waiter, since: since ?? 0, at }
-  const changes = distinct(candidates(blocker(of) ?? of)).sort(bySize)
-  const tries = changes.slice(0, MOST_RUNS).flatMap((change) => candidate(document, change))
-  const changed = tries.map((one) => one.document)
-  const focus = app === undefined ? null : { app, serving: of.waiter.serving }
-  const replays = yield* Replays.of(document, changed, at, at + HORIZON_MS, begun, focus)
-  if (!replays) return NOTHING
-  const anyway = new Anyway(replays.unchanged(), baseline)
-  const soon = yield* anyway.lookTo(at + SOON_MS)
-  if (soon !== null && soon - at <= SOON_MS && ON_ITS_WAY.has(why))
-    return { fixes: [], launchesAnywayAtMs: soon, changesTried: 0 }
-  const found: Fix[] = []
-  const last = replays.meter.events + MOST_EVENTS
-  let changesTried = 0
-  for (const { change, document: altered } of tries) {
-    if (found.length === MOST_FIXES || (changesTried > 0 && replays.meter.events > last)) break
-    if (isMoreThanNeeded(change, found)) continue
-    if (change.isLastResort && (yield* anyway.lookTo(Infinity)) !== null) continue
-    const replay = replays.changed(altered)
-    if (!replay) continue
-    changesTried += 1
-    const launchesAtMs = yield* launchIn(replay, baseline)
-    if (launchesAtMs === null) continue
-    const worth = worthFrom(launchesAtMs, baseline)
-    if (((yield* anyway.lookTo(worth)) ?? Infinity) < worth) continue
-    const { operations, does, facts } = change
-    found.push({ change: operations, launchesAtMs, does, facts })
-    yield { fixes: [...found], launchesAnywayAtMs: null, changesTried }
-  }
-  const isSpent = replays.meter.events > last
-  const launchesAnywayAtMs = isSpent ? anyway.launchesAtMs : yield* anyway.lookTo(Infinity)
-  return { fixes: found, launchesAnywayAtMs, changesTried }
+  const plan = planOf(of, budget)
+  const { subject, at } = plan.goal
+  const focus = 'app' in subject ? { app: subject.app, serving: of.waiter.serving } : null
+  const changed = plan.tries.map((one) => one.document)
+  const runs = budget.fromMoment
+    ? forksOf(paused ?? (yield* runTo(moment.scenario, subject, at)), at + MAX_LOOK_MS, focus)
+    : yield* Replays.of(document, changed, at, at + MAX_LOOK_MS, begun, focus)
+  return runs ? yield* tryAll(plan, runs) : NOTHING
 }
 
-/** Searches at once. */
-export function findFixes(document: ScenarioDocument, moment: Moment, explanation: Explanation): Remedies {
-  const steps = searchFixes(document, moment, explanation)
+/** Runs all steps at once. */
+export function finish<T>(steps: Generator<unknown, T>): T {
   for (;;) {
     const { done, value } = steps.next()
     if (done === true) return value
   }
+}
+
+export function findFixes(
+  document: ScenarioDocument,
+  moment: Moment,
+  explanation: Explanation,
+  budget?: Budget,
+): Remedies {
+  return finish(searchFixes(document, moment, explanation, { budget }))
 }

@@ -24,6 +24,14 @@ export interface Begun {
   readonly before: Checkpoint
 }
 
+/** Source of the runs of a search. */
+export interface TestRuns {
+  readonly meter: Meter
+  unchanged(): Replay
+  /** Null if the document is invalid. */
+  changed(document: ScenarioDocument): Replay | null
+}
+
 /** A run and its trace, which grows by `take`. */
 export class Replay {
   readonly trace: TraceStore
@@ -65,14 +73,20 @@ export class Replay {
       full = this.run.events - before === EVENTS_PER_STEP
       this.events += this.run.events - before
       this.meter.events += this.run.events - before
+      this.trace.append(this.run.takeChunk())
     }
-    this.trace.append(this.run.takeChunk())
     return goesOn
   }
 
   /** Checkpoint from which another run can resume; the trace contains everything before it. */
   checkpoint(): Checkpoint {
     return this.run.checkpoint()
+  }
+
+  /** A run that continues from here with other future actions. This one must not advance while it is in use. */
+  fork(scenario: Scenario, meter: Meter): Replay {
+    const run = this.run.fork(scenario, { bodies: false, focus: meter.focus })
+    return new Replay(run, this.trace.fork(this.trace.count), scenario, meter)
   }
 
   get strings(): readonly string[] {
@@ -84,7 +98,7 @@ const EVENTS_PER_STEP = 2000
 /** Maximum number of checkpoints, each of which is a copy of the world. */
 const MOST_CHECKPOINTS = 6
 
-export class Replays {
+export class Replays implements TestRuns {
   readonly meter: Meter
   private readonly document: ScenarioDocument
   private readonly untilMs: number

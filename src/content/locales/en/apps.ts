@@ -13,6 +13,7 @@ export default {
   unreachable: 'agent unreachable',
   unhealthy: 'running, but failing its health check',
   unchecked: 'running; no health check result yet',
+  failing: 'keeps failing',
   notReady: 'running, but not ready yet',
   onWay: 'Your app is on its way. It appears here once the scheduler has stored it.',
   'apps.none': 'No apps yet. Submit one and watch it get scheduled.',

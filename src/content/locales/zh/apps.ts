@@ -15,6 +15,7 @@ export default {
   unreachable: '无法连接其代理节点',
   unhealthy: '运行中，但健康检查失败',
   unchecked: '运行中，尚无健康检查结果',
+  failing: '反复失败',
   notReady: '运行中，但尚未就绪',
   onWay: '应用已提交，调度器保存后会显示在这里。',
   'apps.none': '还没有应用。提交一个，看看集群把它放到哪里。',

@@ -35,7 +35,7 @@ export default {
   hostResources: '主机的总资源来自场景，而不是向管理节点读取',
   regexSyntax: '正则表达式是 Marathon 约束所用的，而不是 RE2 的',
   goneReservation: 'TASK_GONE_BY_OPERATOR 会移除实例的预留，待删除的实例也一样',
-  rootDisk: '代理只有根磁盘：类型为 path 和 mount 的卷找不到位置',
+  plainDisks: '磁盘没有 profile，配额也不限制 path 和 mount 磁盘',
   noAuthentication: '此前没有身份验证',
   bcsExitCode: '设计中退出码可知，代码中始终为 0',
   completedFrameworks: '不列出已结束的框架',

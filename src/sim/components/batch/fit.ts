@@ -41,9 +41,9 @@ function needOf(spec: TaskSpec): Need {
   ]
 }
 
-/** Entries that a task may use: reserved ones first, revocable ones never. */
+/** Entries that a task may use: reserved ones first, revocable ones and mount or path disks never. */
 function usable(offered: Resources, name: string): readonly Resource[] {
-  const entries = offered.filter((entry) => entry.name === name && !entry.revocable)
+  const entries = offered.filter((entry) => entry.name === name && !entry.revocable && entry.source === undefined)
   return [...entries.filter(({ role }) => role !== '*'), ...entries.filter(({ role }) => role === '*')]
 }
 

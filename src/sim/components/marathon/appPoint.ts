@@ -15,6 +15,7 @@ import {
 } from './books.ts'
 import type { InstanceRecord } from './store.ts'
 import { isHealthy, isOutOfTheWay } from './conditions.ts'
+import { failuresOf } from './failures.ts'
 import { funnelSteps, lastOffersFunnel } from './funnel.ts'
 import { isBecomingReady } from './readiness.ts'
 
@@ -186,6 +187,7 @@ function appPoint(api: MarathonApi, id: string): AppPoint {
     tokens: books.tokens,
     deployments: deploymentsOf(books, id),
   }
+  const failures = failuresOf(books, id)
   const shown = isBrief(api, point) ? 0 : MAX_TASKS_SHOWN
   return {
     ...point,
@@ -193,6 +195,7 @@ function appPoint(api: MarathonApi, id: string): AppPoint {
     ...(shown === 0 ? {} : queueMembers(books.launchers.get(id))),
     tasks: firstOf(instances?.values() ?? [], shown).map((instance) => shownTask(api, instance)),
     tasksOmitted: Math.max(0, total - shown),
+    ...(failures ? { failures } : {}),
     ...(isGone(books, id) ? { gone: true } : {}),
   }
 }
@@ -205,12 +208,17 @@ export function touchByTokens(books: MarathonBooks): void {
   for (const { app, scheduled } of books.launchers.values()) if (scheduled.size > 0) books.touched.add(app)
 }
 
+/** A focus on all points of an app includes the apps that are being deployed, for which it may wait. */
+function isInFocus({ focus, books }: MarathonApi, id: string): boolean {
+  return focus === null || focus.app === id || (focus.serving < 0 && isInDeployment(books, id))
+}
+
 /** Writes the timelines of changed apps. A point contains the app's document if that is new. */
 export function writePoints(api: MarathonApi): void {
   const { books } = api
   if (!api.timelines) return books.touched.clear()
   for (const id of books.touched) {
-    if (api.focus !== null && api.focus.app !== id) continue
+    if (!isInFocus(api, id)) continue
     const point = appPoint(api, id)
     const text = JSON.stringify(point)
     const spec = books.store.apps.get(id)

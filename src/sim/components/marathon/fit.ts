@@ -3,6 +3,8 @@
  * docs/reference/marathon.md#constraints, #resource-matching.
  */
 import { parseAttribute, prepareConstraints, type Site } from '#model/marathon/constraints.ts'
+import type { DiskNeed } from '#model/marathon/disks.ts'
+import { hostsAt } from '#model/marathon/hosts.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { needs } from '#model/marathon/task.ts'
 import type { Offer, Operation } from '#model/messages/objects.ts'
@@ -93,6 +95,7 @@ export type Fit = Extract<MatchResult, { readonly fits: true }>
 export interface Terms {
   readonly offered: Resources
   readonly needs?: PreparedSpec['needs']
+  readonly disks?: readonly DiskNeed[]
   readonly roles?: readonly string[]
 }
 
@@ -108,6 +111,7 @@ export function tryFit(api: MarathonApi, round: Round, instance: InstanceRecord,
     asImplemented: books.spec.asImplemented,
     site: siteOf(round.placement),
     placed: placed.flatMap(({ task }) => (task ? [siteOf(task.placement)] : [])),
+    ...(app.constraints.length > 0 ? { hosts: hostsAt(api.scenario, api.now) } : {}),
     mastersRegion: books.mastersRegion,
     gpusAreScarce: areGpusScarce(app, books.spec.flags.gpuSchedulingBehavior),
     inMaintenance: isInMaintenance(round.offer, api.now, books.spec.flags),

@@ -16,6 +16,7 @@ import type { InstanceRecord, RunSpec } from './store.ts'
 import { publish } from './events.ts'
 import { type FailureBefore, isMesosLevel, noteHealth, noteResult } from './healthBook.ts'
 import { tellDeployment } from './progress.ts'
+import { noteUnhealthyKill } from './failures.ts'
 import { terminate } from './terminate.ts'
 
 /** Maximum delay of the first round. */
@@ -177,6 +178,7 @@ function killUnhealthy(api: MarathonApi, instance: InstanceRecord, { cause, at }
     slaveId: task?.placement.slaveId,
     timestamp: formatIso(at ?? api.now),
   })
+  noteUnhealthyKill(api, instance, cause ?? 'unknown')
   terminate(api, instance)
 }
 

@@ -3,7 +3,6 @@
  * backoff, launch queue, event stream, scale check and deployments. Source: InstanceTracker, InstanceUpdater.scala,
  * InstanceChangedEventsGenerator.scala; docs/reference/marathon.md#status-updates.
  */
-import { formatIso } from '#base/units.ts'
 import { instanceId } from '#model/marathon/ids.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
@@ -22,6 +21,7 @@ import type { Goal, InstanceRecord, RunSpec, TaskRecord } from './store.ts'
 import { isActive, isLive, isTerminalCondition, unreachableSince } from './conditions.ts'
 import { publishInstanceChanged, publishStatusUpdate } from './events.ts'
 import { noteHealthOfTask } from './healthBook.ts'
+import { noteFailure } from './failures.ts'
 import { killTask, noteEnded } from './kills.ts'
 import { askAgain, dropLauncher, requeue } from './launcher.ts'
 import { tellDeployment } from './progress.ts'
@@ -176,31 +176,6 @@ function afterChange(api: MarathonApi, instance: InstanceRecord, before: string,
   if (instance.goal !== 'Running' && isLive(instance)) killTask(api, instance)
   if (isOver(instance) || isGivenUp(instance, api.now)) expunge(api, instance)
   else tellDeployment(api, instance)
-}
-
-const FAILURES: ReadonlySet<string> = new Set([
-  'TASK_ERROR',
-  'TASK_FAILED',
-  'TASK_LOST',
-  'TASK_DROPPED',
-  'TASK_GONE',
-  'TASK_GONE_BY_OPERATOR',
-  'TASK_UNKNOWN',
-])
-
-/** Stores the failure for `lastTaskFailure`. Source: TaskFailure.scala, FromMesosStatusUpdateEvent. */
-function noteFailure({ books, now }: MarathonApi, { spec, task }: InstanceRecord, status: TaskStatus): void {
-  if (!task || !FAILURES.has(status.state)) return
-  books.store.failures.set(spec.app.id, {
-    appId: spec.app.id,
-    host: task.placement.agent,
-    message: status.message ?? '',
-    slaveId: task.placement.slaveId,
-    state: status.state,
-    taskId: task.id,
-    timestamp: formatIso(now),
-    version: formatIso(spec.version),
-  })
 }
 
 /** Removes the kill, health and readiness of an ended task. */

@@ -3,13 +3,9 @@
  * ResourceMatcher.scala, NoOfferMatchReason.scala; docs/reference/marathon.md#resource-matching.
  */
 import type { RngState } from '#base/rng.ts'
-import {
-  type PreparedConstraint,
-  type Site,
-  dividesByZero,
-  meetsConstraint,
-  regionAllowed,
-} from '#model/marathon/constraints.ts'
+import { type PreparedConstraint, type Site, dividesByZero, regionAllowed } from '#model/marathon/constraints.ts'
+import { type DiskNeed, matchDisks } from '#model/marathon/disks.ts'
+import { type Hosts, unmetConstraints } from '#model/marathon/hosts.ts'
 import type { Needs, PortNeed } from '#model/marathon/task.ts'
 import {
   type Resource,
@@ -25,6 +21,8 @@ import { matchPorts } from './ports.ts'
 
 export interface MatchRequest {
   readonly needs: Needs
+  /** Volumes to be reserved on path and mount disks. */
+  readonly disks?: readonly DiskNeed[]
   readonly constraints: readonly PreparedConstraint[]
   /** Accepted resource roles. */
   readonly roles: readonly string[]
@@ -34,6 +32,8 @@ export interface MatchRequest {
   readonly asImplemented: boolean
   readonly site: Site
   readonly placed: readonly Site[]
+  /** Absent if each agent's host name is its id. */
+  readonly hosts?: Hosts
   readonly mastersRegion: string | null
   /** Whether agents with GPUs are reserved for apps that need them. */
   readonly gpusAreScarce: boolean
@@ -59,19 +59,26 @@ interface Scalars {
 }
 
 /** Takes scalars from several roles together, in the offer's order. */
-function matchScalars(needs: Needs, accepted: readonly Resource[]): Scalars {
+function matchScalars({ needs, disks = [] }: MatchRequest, accepted: readonly Resource[]): Scalars {
   const taken: Resource[] = []
   const reasons: NoMatch[] = []
   for (const [name, member, reason] of SCALARS) {
     const need = needs[member]
     let left = need
-    for (const { role, milli } of accepted.filter((entry) => entry.name === name && entry.ranges === null)) {
+    for (const { role, milli } of accepted.filter(
+      (entry) => entry.name === name && entry.ranges === null && entry.source === undefined,
+    )) {
       const part = Math.min(left, milli)
       if (part > 0) taken.push(scalar(name, part, role))
       left -= part
     }
     if (left > 0) reasons.push({ reason, needed: formatMilli(need), offered: formatMilli(need - left) })
   }
+  if (disks.length === 0) return { taken, reasons }
+  const match = matchDisks(disks, accepted)
+  if (match.fits) taken.push(...match.taken)
+  else if (reasons.every(({ reason }) => reason !== 'InsufficientDisk'))
+    reasons.push({ reason: 'InsufficientDisk', needed: String(match.needed), offered: String(match.offered) })
   return { taken, reasons }
 }
 
@@ -80,10 +87,10 @@ function constraintText({ field, operator, value }: PreparedConstraint): string 
 }
 
 function placeReasons(request: MatchRequest): readonly NoMatch[] {
-  const { constraints, site, placed, instances, asImplemented, inMaintenance } = request
+  const { constraints, instances, asImplemented, inMaintenance } = request
+  const violated = unmetConstraints(constraints, request, instances)
   const unmet = constraints.filter(
-    (constraint) =>
-      (asImplemented && dividesByZero(constraint)) || !meetsConstraint(constraint, site, placed, instances),
+    (constraint) => (asImplemented && dividesByZero(constraint)) || violated.includes(constraint),
   )
   const reasons: NoMatch[] = []
   if (unmet.length > 0) reasons.push({ reason: 'UnfulfilledConstraint', needed: unmet.map(constraintText).join(', ') })
@@ -114,7 +121,7 @@ function inFunnelOrder(reasons: readonly NoMatch[]): readonly NoMatch[] {
 export function matchOffer(request: MatchRequest, offered: Resources): MatchResult {
   const { needs, roles, constraints, site, mastersRegion } = request
   const accepted = offered.filter(({ role, revocable }) => roles.includes(role) && !revocable)
-  const scalars = matchScalars(needs, accepted)
+  const scalars = matchScalars(request, accepted)
   const offeredRoles = [...new Set(offered.map(({ role }) => role))]
   const noRole: readonly NoMatch[] =
     accepted.length > 0

@@ -4,6 +4,7 @@
  * PersistentVolumeMatcher.scala, TaskLabels.scala, OfferMatcherReconciler.scala;
  * docs/reference/marathon.md#matching-offers, #revive-and-suppress.
  */
+import { type DiskNeed, matchDisks } from '#model/marathon/disks.ts'
 import { safePath } from '#model/marathon/ids.ts'
 import { hasVolumes } from '#model/marathon/migrate.ts'
 import type { App, Volume } from '#model/marathon/shape.ts'
@@ -68,11 +69,16 @@ function sizeMilli({ persistent }: Persistent): number {
   return persistent.size * 1000
 }
 
-/** Disk that an app needs. Simulated agents have only a root disk, so a volume of another type fits nowhere. */
-function diskNeeded(app: App): number {
-  const volumes = volumesOf(app)
-  if (volumes.some(({ persistent }) => persistent.type !== 'root')) return Infinity
-  return volumes.reduce((sum, volume) => sum + sizeMilli(volume), needs(app).diskMilli)
+const isOnRoot = ({ persistent }: Persistent): boolean => persistent.type === 'root'
+
+function rootDiskNeeded(app: App): number {
+  return volumesOf(app)
+    .filter(isOnRoot)
+    .reduce((sum, volume) => sum + sizeMilli(volume), needs(app).diskMilli)
+}
+
+function otherDisksNeeded(app: App): readonly DiskNeed[] {
+  return volumesOf(app).flatMap((volume) => (isOnRoot(volume) ? [] : [volume.persistent]))
 }
 
 export type Turn =
@@ -115,11 +121,12 @@ function onReservation(api: MarathonApi, round: Round, instance: InstanceRecord,
 function reservable(api: MarathonApi, round: Round, instance: InstanceRecord): Turn {
   const { app } = instance.spec
   const all = prepare(app, api.books)
-  const diskMilli = diskNeeded(app)
+  const diskMilli = rootDiskNeeded(app)
   const result = tryFit(api, round, instance, {
     offered: round.rest,
     roles: ['*'],
     needs: { ...all.needs, diskMilli },
+    disks: otherDisksNeeded(app),
   })
   if (!result.fits) return { kind: 'none', result }
   return { kind: 'reserve', instance, taken: result.taken }
@@ -132,11 +139,25 @@ function makeVolume(api: MarathonApi, app: App, volume: Persistent): LocalVolume
   return { id: `${safePath(app.id)}#${containerPath}#${timeBased}`, containerPath, sizeMilli: sizeMilli(volume) }
 }
 
+/** The app's volumes on the disks of an offer that fits. A volume on a mount disk grows to the size of the disk. */
+function makeVolumes(api: MarathonApi, app: App, offered: Resources): readonly LocalVolume[] {
+  const match = matchDisks(
+    otherDisksNeeded(app),
+    offered.filter(({ role }) => role === '*'),
+  )
+  const disks = match.fits ? [...match.taken] : []
+  return volumesOf(app).map((volume) => {
+    const made = makeVolume(api, app, volume)
+    const { source, milli = 0 } = (isOnRoot(volume) ? undefined : disks.shift()) ?? {}
+    return source === undefined ? made : { ...made, source, sizeMilli: milli }
+  })
+}
+
 /** Adds RESERVE of all resources and CREATE of the volumes to the answer. The launch follows with a later offer. */
 export function reserve(api: MarathonApi, round: Round, instance: InstanceRecord, taken: Resources): void {
   const { books } = api
   const { app } = instance.spec
-  const volumes = volumesOf(app).map((volume) => makeVolume(api, app, volume))
+  const volumes = makeVolumes(api, app, round.rest)
   const labels = labelsOf(books, instance.id)
   const { agent, slaveId } = round.placement
   const timeoutAt = api.now + books.spec.flags.taskReservationTimeoutMs
@@ -154,7 +175,13 @@ export function reserve(api: MarathonApi, round: Round, instance: InstanceRecord
 }
 
 function volumeResource(role: string, labels: Readonly<Record<string, string>>, volume: LocalVolume): Resource {
-  return { ...scalar('disk', volume.sizeMilli, role), labels: labelsText(labels), volume: volumeText(volume) }
+  const source = volume.source === undefined ? {} : { source: volume.source }
+  return {
+    ...scalar('disk', volume.sizeMilli, role),
+    ...source,
+    labels: labelsText(labels),
+    volume: volumeText(volume),
+  }
 }
 
 /** Whether the instance has ended but still has a reservation. */

@@ -1,5 +1,6 @@
 /** The data that Marathon stores in ZooKeeper, which survives a crash. Source: docs/reference/marathon.md#launch-path, #deployments. */
 import type { SimTime } from '#base/units.ts'
+import type { AppFailures } from '#model/trace/series.ts'
 import type { App } from '#model/marathon/shape.ts'
 
 export type Goal = 'Running' | 'Stopped' | 'Decommissioned'
@@ -34,6 +35,8 @@ export interface TaskRecord {
   state: string | null
   /** Result of the executor's own check (COMMAND and MESOS_*). */
   mesosHealthy: boolean | null
+  /** Set once the task counts as a failure of its app. */
+  isCounted?: true
 }
 
 /** A persistent volume on an agent's disk. Source: LocalVolume.scala. */
@@ -42,6 +45,8 @@ export interface LocalVolume {
   readonly id: string
   readonly containerPath: string
   readonly sizeMilli: number
+  /** The path or mount disk that it is on. */
+  readonly source?: string
 }
 
 /** Resources reserved on an agent for an instance of a resident app. Source: Reservation.scala. */
@@ -119,6 +124,8 @@ export interface MarathonStore {
   /** Newest versions of each existing app, oldest first. */
   readonly versions: Map<string, readonly RunSpec[]>
   readonly failures: Map<string, TaskFailure>
+  /** Failures by app, for its timeline; Marathon itself does not count them. */
+  readonly histories: Map<string, { readonly configVersion: SimTime; readonly failures: AppFailures }>
   /** Last version assigned; every change gets a higher one. */
   lastVersion: SimTime
 }
@@ -132,6 +139,7 @@ export function makeStore(): MarathonStore {
     deployments: new Map(),
     versions: new Map(),
     failures: new Map(),
+    histories: new Map(),
     lastVersion: -1,
   }
 }

@@ -11,6 +11,7 @@ import { reconcileChecks } from './health.ts'
 import { forceExpunge, isGivenUp } from './instances.ts'
 import { recount } from './launcher.ts'
 import { isReservationOverdue } from './resident.ts'
+import { noteOverdueKill } from './failures.ts'
 import { killSurplusOf, startMissingOf } from './scale.ts'
 import { terminate } from './terminate.ts'
 
@@ -96,20 +97,21 @@ export function scaleTouched(api: MarathonApi): void {
   }
 }
 
-/** Whether the launch is overdue: no status from Mesos, or staging for too long. */
-function isOverdue(api: MarathonApi, { condition, task }: InstanceRecord): boolean {
-  const { taskLaunchConfirmTimeoutMs, taskLaunchTimeoutMs } = api.books.spec.flags
-  if (!task) return false
-  const age = api.now - task.stagedAt
-  if (condition === 'Provisioned') return age > taskLaunchConfirmTimeoutMs
-  return (condition === 'Staging' || condition === 'Starting') && age > taskLaunchTimeoutMs
+/** Time within which a launch must get its first status from Mesos, or leave staging; null if it has done both. */
+function timeoutOf({ books }: MarathonApi, { condition }: InstanceRecord): number | null {
+  const { taskLaunchConfirmTimeoutMs, taskLaunchTimeoutMs } = books.spec.flags
+  if (condition === 'Provisioned') return taskLaunchConfirmTimeoutMs
+  return condition === 'Staging' || condition === 'Starting' ? taskLaunchTimeoutMs : null
 }
 
 export function killOverdue(api: MarathonApi): void {
   const { books } = api
   for (const id of books.unborn) {
     const instance = books.store.instances.get(id)
-    if (instance && isOverdue(api, instance)) terminate(api, instance)
+    const timeoutMs = instance ? timeoutOf(api, instance) : null
+    if (!instance?.task || timeoutMs === null || api.now - instance.task.stagedAt <= timeoutMs) continue
+    noteOverdueKill(api, instance, timeoutMs)
+    terminate(api, instance)
   }
   for (const id of books.reserving) {
     const instance = books.store.instances.get(id)

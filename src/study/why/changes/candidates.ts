@@ -14,11 +14,13 @@ import {
   raiseLimit,
   stopHolders,
 } from './cluster.ts'
+import { longerTimeouts, moreMemory, repairLaunches } from './failures.ts'
+import { releaseLeftovers } from './leftovers.ts'
 import { forced } from './locked.ts'
 import { lowered, otherDemands } from './demands.ts'
 import { accepted, anew, submitAgain } from './refused.ts'
 import { repairs } from './repairs.ts'
-import { otherChecks, SCHEDULER_CHANGES, withoutReadiness } from './scheduler.ts'
+import { cancelUpgrade, otherChecks, SCHEDULER_CHANGES, withoutReadiness } from './scheduler.ts'
 
 const CLUSTER_CHANGES: Readonly<Record<string, readonly ((of: Case) => readonly Change[])[]>> = {
   HeldByOthers: [offerTimeout, longerDeclines, stopHolders],
@@ -50,6 +52,18 @@ function roomWithoutChecks(of: Case): readonly Change[] {
   )
 }
 
+/** Changes against failures that have happened, or that the launch in progress is heading for. */
+function cures(of: Case): readonly Change[] {
+  const { failures } = of.explanation
+  return [
+    ...moreMemory(of),
+    ...longerTimeouts(of),
+    ...repairLaunches(of),
+    ...(failures ? cancelUpgrade(of) : []),
+    ...(failures?.kind === 'health' ? otherChecks(of) : []),
+  ]
+}
+
 export function candidates(of: Case): readonly Change[] {
   const why = of.explanation.why ?? ''
   if (why === 'NotDeployed') return of.explanation.facts['how'] === 'refused' ? accepted(of) : submitAgain(of)
@@ -57,7 +71,21 @@ export function candidates(of: Case): readonly Change[] {
   const isWaitingForOffer = of.waiter.unmatched > 0
   const room =
     isWaitingForOffer && !NO_ROOM_NEEDED.has(why)
-      ? [lowered, otherDemands, anotherAgent, roomWithoutChecks, ...(why === 'HeldByOthers' ? [] : [stopHolders])]
+      ? [
+          releaseLeftovers,
+          lowered,
+          otherDemands,
+          anotherAgent,
+          roomWithoutChecks,
+          ...(why === 'HeldByOthers' ? [] : [stopHolders]),
+        ]
       : []
-  return [...repairs(of), ...anew(of), ...forced(of), ...special, ...room.flatMap((changes) => changes(of))]
+  return [
+    ...cures(of),
+    ...repairs(of),
+    ...anew(of),
+    ...forced(of),
+    ...special,
+    ...room.flatMap((changes) => changes(of)),
+  ]
 }

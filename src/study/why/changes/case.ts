@@ -2,7 +2,7 @@
 import type { Moment } from '#derive/why/moment.ts'
 import type { Waiter } from '#derive/why/waiter.ts'
 import type { Deed, Explanation, WhyFacts } from '#model/questions.ts'
-import type { PatchOperation } from '#model/patch.ts'
+import { applyPatch, type PatchOperation } from '#model/patch.ts'
 import { pointer } from '#model/pointer.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Place } from './place.ts'
@@ -16,6 +16,8 @@ export interface Change {
   readonly facts: WhyFacts
   /** Set if the change is omitted when the app starts by itself after a while. */
   readonly isLastResort?: true
+  /** Kind of change that makes this one unnecessary if it helps. */
+  readonly unless?: Deed
 }
 
 export interface Case {
@@ -27,7 +29,7 @@ export interface Case {
   readonly place: Place | null
 }
 
-type Path = readonly (string | number)[]
+export type Path = readonly (string | number)[]
 
 /** Operation that sets the value at a path, including missing parents. */
 export function setting(document: ScenarioDocument, path: Path, value: unknown): PatchOperation {
@@ -44,6 +46,22 @@ export function setting(document: ScenarioDocument, path: Path, value: unknown):
     inside = next
   }
   return { op: 'replace', path: '', value }
+}
+
+/** Operations that set one value at several paths, which may share a missing parent. */
+export function settings(
+  document: ScenarioDocument,
+  paths: readonly Path[],
+  value: unknown,
+): readonly PatchOperation[] {
+  let changed = document
+  return paths.map((path, k) => {
+    const operation = setting(changed, path, value)
+    const isShared = paths[k + 1]?.slice(0, -1).join() === path.slice(0, -1).join()
+    const patched = isShared ? applyPatch(changed, [operation]) : null
+    if (patched?.ok) changed = patched.value as ScenarioDocument
+    return operation
+  })
 }
 
 /** Operation that adds an action at the moment of the question. */

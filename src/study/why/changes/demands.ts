@@ -1,5 +1,6 @@
 /** Proposes changes of an instance's demand: fewer resources, other ports, other constraints. */
 import { SCALARS, type ScalarName } from '#derive/why/demand.ts'
+import type { DiskNeed } from '#model/marathon/disks.ts'
 import { formatMilli, quantities, resourcesOf } from '#model/resources.ts'
 import { type Case, type Change, setting } from './case.ts'
 import type { Place } from './place.ts'
@@ -38,7 +39,7 @@ function smallerVolume({ document }: Case, place: Place, missingMb: number): Cha
 /** Lowers the demand to the free resources of an agent; null if these are too few for the program. */
 function less(of: Case, place: Place, free: ReadonlyMap<string, number>): Change | null {
   const { demand } = of.waiter
-  if (!demand) return null
+  if (!demand || demand.disks.length > 0) return null
   const short = SCALARS.filter((name) => demand.scalars[name] > (free.get(name) ?? 0))
   const there = (name: ScalarName): number => free.get(name) ?? 0
   if (short.length === 1 && short[0] === 'disk' && volumesOf(place).length > 0)
@@ -57,7 +58,22 @@ export function lowered(of: Case): readonly Change[] {
     ({ standing, misfits }) =>
       standing === 'active' && misfits.length > 0 && misfits.every(({ reason }) => SHORTAGES.has(reason)),
   )
-  return near.flatMap(({ free }) => less(of, place, quantities(resourcesOf(free))) ?? [])
+  return near.flatMap(
+    ({ free }) => less(of, place, quantities(resourcesOf(free).filter(({ source }) => source === undefined))) ?? [],
+  )
+}
+
+/** Moves volumes from path and mount disks to the root disk, without the keys that only those disks have. */
+function onRootDisk({ document, waiter }: Case, place: Place): readonly Change[] {
+  const { volumes = [] } = (place.values['container'] ?? {}) as { volumes?: { persistent?: Partial<DiskNeed> }[] }
+  const operations = volumes.flatMap(({ persistent }, k) => {
+    if (persistent?.type !== 'path' && persistent?.type !== 'mount') return []
+    const path = [...place.pathOf('container'), 'volumes', k, 'persistent']
+    return [setting(document, path, { type: 'root', size: persistent.size })]
+  })
+  return operations.length === 0
+    ? []
+    : [{ operations, size: 1, does: 'rootVolume', facts: { app: waiter.point?.id ?? '' } }]
 }
 
 interface PortDocument {
@@ -151,6 +167,7 @@ export function otherDemands(of: Case): readonly Change[] {
   if (!place || waiter.kind !== 'marathon') return []
   const reasons = new Set(explanation.agents.flatMap(({ misfits }) => misfits.map(({ reason }) => reason)))
   return [
+    ...(reasons.has('InsufficientDisk') ? onRootDisk(of, place) : []),
     ...(reasons.has('InsufficientPorts') ? otherPorts(of, place) : []),
     ...(reasons.has('UnfulfilledConstraint') ? dropConstraints(of, place) : []),
     ...(reasons.has('UnfulfilledRole') ? otherRoles(of, place) : []),

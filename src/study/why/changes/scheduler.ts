@@ -1,4 +1,5 @@
 /** Proposes changes of the waiting framework: its flags, role and capabilities. */
+import { behaviorOf } from '#derive/why/failures.ts'
 import { pointer } from '#model/pointer.ts'
 import { acting, type Case, type Change, flagSetting, frameworkIn, setting } from './case.ts'
 
@@ -122,7 +123,7 @@ function ignoreMaintenance(of: Case): readonly Change[] {
 }
 
 /** Cancels an upgrade, so that the old version continues while the new one does not work. */
-function cancelUpgrade(of: Case): readonly Change[] {
+export function cancelUpgrade(of: Case): readonly Change[] {
   const { framework, point, old } = of.waiter
   if (!point || old === 0 || point.deployments.length === 0) return []
   return [
@@ -130,17 +131,22 @@ function cancelUpgrade(of: Case): readonly Change[] {
   ]
 }
 
-/** Grace period for a program that starts slowly and would be killed for its health checks. */
+/** Minimum grace period for a program that starts slowly and would be killed for its health checks. */
 const LONG_GRACE_S = 300
 
-export function otherChecks({ document, place, waiter }: Case): readonly Change[] {
+export function otherChecks({ document, moment, place, waiter }: Case): readonly Change[] {
   const checks = (place?.values['healthChecks'] ?? []) as readonly { readonly gracePeriodSeconds?: number }[]
   if (!place || checks.length === 0) return []
   const path = place.pathOf('healthChecks')
   const app = waiter.point?.id ?? ''
-  const patient = checks.map((_, k) => setting(document, [...path, k, 'gracePeriodSeconds'], LONG_GRACE_S))
+  const startupMs = waiter.point ? (behaviorOf(moment, waiter.point).startupMs ?? 0) : 0
+  // Half as much again as the start takes, in whole minutes.
+  const seconds = Math.max(LONG_GRACE_S, Math.ceil((1.5 * startupMs) / 60_000) * 60)
+  const patient = checks.flatMap(({ gracePeriodSeconds = LONG_GRACE_S }, k) =>
+    gracePeriodSeconds < seconds ? [setting(document, [...path, k, 'gracePeriodSeconds'], seconds)] : [],
+  )
   return [
-    change(patient, 'longerGrace', { app, ms: LONG_GRACE_S * 1000 }),
+    ...(patient.length > 0 ? [change(patient, 'longerGrace', { app, ms: seconds * 1000 })] : []),
     { ...change([{ op: 'remove', path: pointer(...path) }], 'dropHealthChecks', { app }, 2), isLastResort: true },
   ]
 }

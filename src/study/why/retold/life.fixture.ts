@@ -63,7 +63,7 @@ export const LIFE = [
     web,
     40,
     'Backoff',
-    { does: 'resetDelay' },
+    { message: 'Command exited with status 127' },
   ),
   row(
     'marathon#2583: unhealthy, and never killed',

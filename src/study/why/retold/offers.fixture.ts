@@ -22,8 +22,8 @@ export const OFFERS = [
     ),
     web,
     40,
-    'UnfulfilledRole',
-    { near: 'InsufficientCpus', agent: 'pub', does: 'ask' },
+    'InsufficientCpus',
+    { agent: 'pub', does: 'ask' },
   ),
   row(
     'there is no public agent',
@@ -50,7 +50,7 @@ export const OFFERS = [
     web,
     40,
     'OtherRole',
-    { others: 'maintenance', does: 'joinRole' },
+    { others: 'maintenance', does: 'unreserve' },
   ),
   row(
     'reserved agents that have GPUs, too',
@@ -244,7 +244,7 @@ export const OFFERS = [
     jobs,
     50,
     'ClusterFull',
-    { does: 'addAgentLike' },
+    { abandoned: 'old', does: 'removeAbandoned' },
   ),
   row(
     'a Marathon that lost its store registers anew',

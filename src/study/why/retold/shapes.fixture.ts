@@ -189,7 +189,7 @@ export const SHAPES = [
     web,
     40,
     'OtherRole',
-    { others: 'kafka', does: 'ask' },
+    { others: 'kafka', does: 'unreserve' },
   ),
   row(
     'Marathon takes unreserved resources unless an app says otherwise',

@@ -2,6 +2,7 @@
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import { unusedAt } from '#derive/panels/room.ts'
 import { type AppAt, appsAt, tasksAt } from '#derive/panels/seriesIndex.ts'
+import { isLooping } from '#derive/why/failures.ts'
 import { instancesOf, isWaiting, troubleOf } from '#derive/why/instances.ts'
 import type { Moment } from '#derive/why/moment.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -27,10 +28,12 @@ function rowsAt(moment: Moment, apps: readonly AppAt[]): readonly Row[] {
   const free = apps.some(({ point }) => point.queued > 0) ? unusedAt(moment.trace, moment.ordinal) : []
   const rows = apps.map((row): Row => {
     const instances = instancesOf(moment, row)
+    // An app in a crash loop must not look healthy while an instance briefly runs.
+    const isDoomed = instances.serving >= instances.wanted && isLooping(moment, row)
     const state: AppState = {
       status: statusOf(row.point),
       instances,
-      trouble: troubleOf(moment, row.framework, instances),
+      trouble: troubleOf(moment, row.framework, instances) ?? (isDoomed ? 'failing' : null),
       obstacle: obstacleOf(moment, row, free),
     }
     const waits = isWaiting(moment, row.framework, instances) && standingOf(state) !== 'starts'

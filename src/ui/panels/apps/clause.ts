@@ -16,7 +16,7 @@ export type Standing = (typeof STANDINGS)[number]
 export interface AppState {
   readonly status: AppStatus
   readonly instances: Instances
-  readonly trouble: Trouble | null
+  readonly trouble: Trouble | 'failing' | null
   readonly obstacle: Obstacle | null
 }
 

@@ -1,5 +1,6 @@
 /** Finds the app that the reader is most likely to ask about. */
 import { appsAt } from '#derive/panels/seriesIndex.ts'
+import { isLooping } from '#derive/why/failures.ts'
 import { instancesOf, troubleOf } from '#derive/why/instances.ts'
 import type { Moment } from '#derive/why/moment.ts'
 
@@ -13,7 +14,7 @@ export function longWait(moment: Moment): string | null {
     const { point, framework } = app
     if (point.gone === true || point.wanted === 0) return false
     const waits = point.queued > 0 && at - (point.since ?? at) > LONG_MS
-    return waits || troubleOf(moment, framework, instancesOf(moment, app)) !== null
+    return waits || isLooping(moment, app) || troubleOf(moment, framework, instancesOf(moment, app)) !== null
   })
   return found?.point.id ?? null
 }

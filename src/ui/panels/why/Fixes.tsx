@@ -10,14 +10,13 @@ import { printScenario } from '#model/scenario/print.ts'
 import { openBranch } from '#store/session/openBranch.ts'
 import type { Cursor } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
-import { type ReactNode, useMemo } from 'react'
+import { type ReactNode, useMemo, useState } from 'react'
+import { Button } from '../../widgets/Button.tsx'
 import { useApp, useWords } from '../../widgets/context.ts'
 import { useAsked } from './useAsked.ts'
 import { fixText } from './whyText.ts'
 import styles from './why.module.css'
 
-/** Maximum time until the launch, s, for a change to count as a solution. Source: study/why/fixes.ts. */
-const HORIZON_S = 150
 /** Virtual ms that a new branch continues after the launch. */
 const AFTER_MS = 30_000
 
@@ -78,15 +77,38 @@ function List({ fixes, document }: { readonly fixes: readonly Fix[]; readonly do
 
 function Note({ remedies }: { readonly remedies: Remedies }): ReactNode {
   const say = useWords(WHY_TEXTS).t
-  const { number } = useWords()
-  const { fixes, launchesAnywayAtMs, changesTried } = remedies
+  const { number, gap } = useWords()
+  const { fixes, launchesAnywayAtMs, changesTried, changesSkipped = 0, failsAnyway } = remedies
   const anyway = launchesAnywayAtMs === null ? null : number(launchesAnywayAtMs / 1000, 1)
   if (anyway !== null)
     return (
       <output className={styles.note}>{say(isComing(remedies) ? 'byItself' : 'byItselfLate', { s: anyway })}</output>
     )
-  if (fixes.length > 0 || changesTried === 0) return null
-  return <output className={styles.note}>{say('none', { count: changesTried, s: HORIZON_S })}</output>
+  const none =
+    failsAnyway === undefined ? say('none', { count: changesTried }) : say('noneLasts', { message: failsAnyway })
+  const notes = [
+    ...(fixes.length === 0 && changesTried > 0 ? [none] : []),
+    ...(changesSkipped > 0 ? [say('skipped', { count: changesSkipped })] : []),
+  ]
+  return notes.length === 0 ? null : <output className={styles.note}>{notes.join(gap)}</output>
+}
+
+/** Progress of the search, with a button that ends it. */
+function Progress({ part, onStop }: { readonly part: Remedies | undefined; readonly onStop: () => void }): ReactNode {
+  const say = useWords(WHY_TEXTS).t
+  const { changesTried = 0, changesPlanned = 0 } = part ?? {}
+  return (
+    <p className={styles.note}>
+      <output>
+        {changesTried < changesPlanned
+          ? say('searchingOn', { n: changesTried + 1, count: changesPlanned })
+          : say('searching')}
+      </output>{' '}
+      <Button look="bare" onClick={onStop}>
+        {say('stop')}
+      </Button>
+    </p>
+  )
 }
 
 export function Fixes({
@@ -101,7 +123,18 @@ export function Fixes({
   const say = useWords(WHY_TEXTS).t
   const text = useMemo(() => printScenario(document), [document])
   const record = cursor.ordinal < 0 ? {} : { record: cursor.ordinal }
-  const [asked] = useAsked([{ kind: 'fixes', text, subject, at: Math.floor(cursor.at), ...record }])
+  const question = { kind: 'fixes', text, subject, at: Math.floor(cursor.at), ...record } as const
+  const key = JSON.stringify([subject, cursor])
+  const [stopped, setStopped] = useState<{ key: string; text: string; fixes: readonly Fix[] } | null>(null)
+  const isStopped = stopped?.key === key && stopped.text === text
+  const [asked] = useAsked(isStopped ? [] : [question])
+  if (isStopped)
+    return (
+      <>
+        <List fixes={stopped.fixes} document={document} />
+        <output className={styles.note}>{say('stopped')}</output>
+      </>
+    )
   if (asked?.state === 'failed') return <output className={styles.note}>{say('failed', { why: asked.why })}</output>
   const remedies = asked?.state === 'answered' ? asked.answer : asked?.part
   return (
@@ -110,7 +143,7 @@ export function Fixes({
       {asked?.state === 'answered' ? (
         <Note remedies={asked.answer} />
       ) : (
-        <output className={styles.note}>{say(remedies ? 'searchingOn' : 'searching')}</output>
+        <Progress part={remedies} onStop={() => setStopped({ key, text, fixes: remedies?.fixes ?? [] })} />
       )}
     </>
   )

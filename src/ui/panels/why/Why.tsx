@@ -5,7 +5,7 @@
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { appsAt } from '#derive/panels/seriesIndex.ts'
 import { explain } from '#derive/why/explain.ts'
-import type { Explanation, Subject } from '#model/questions.ts'
+import type { Explanation, Subject, WhyFacts } from '#model/questions.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { currentBranch, type Cursor, type Session } from '#store/session/session.ts'
 import { type ReactNode, useMemo, useState } from 'react'
@@ -16,6 +16,7 @@ import { frameworkName } from '../../widgets/names.ts'
 import { Segmented } from '../../widgets/Segmented.tsx'
 import { FitPicture } from '../cluster/FitPicture.tsx'
 import { Checks } from './Checks.tsx'
+import { Failures } from './Failures.tsx'
 import { Fixes } from './Fixes.tsx'
 import { Limit } from './Limit.tsx'
 import { OfferWhy } from './OfferWhy.tsx'
@@ -40,6 +41,11 @@ function nameOf(subject: Subject): string {
   return 'app' in subject ? subject.app : frameworkName(subject.framework)
 }
 
+/** The failures show Mesos' message themselves. */
+function withoutMessage({ message: _message, ...facts }: WhyFacts): WhyFacts {
+  return facts
+}
+
 function Waits({
   told,
   name,
@@ -53,11 +59,19 @@ function Waits({
   const say = useWords(WHY_TEXTS).t
   const { wanted, running, unready = 0, old = 0 } = told.instances
   const counts = { running, wanted, old, all: running + unready }
-  if (!told.waiting || told.why === null) return <p className={styles.first}>{say('isWell', { name, ...counts })}</p>
+  const isFailing = told.failures?.looping === true
+  if (!told.waiting || told.why === null)
+    return isFailing ? (
+      <h3 className={styles.head}>{say('failing', { name })}</h3>
+    ) : (
+      <p className={styles.first}>{say('isWell', { name, ...counts })}</p>
+    )
   return (
     <div aria-live="polite">
-      <h3 className={styles.head}>{say('waits', { name })}</h3>
-      <p className={styles.first}>{whyText(words, told.why, told.facts, framework)}</p>
+      <h3 className={styles.head}>{say(isFailing ? 'failing' : 'waits', { name })}</h3>
+      <p className={styles.first}>
+        {whyText(words, told.why, told.failures ? withoutMessage(told.facts) : told.facts, framework)}
+      </p>
       {told.since === null ? null : (
         <p className={styles.note}>
           {say(`since${unready === 0 ? '' : 'Unready'}${old === 0 ? '' : 'Old'}`, {
@@ -90,7 +104,8 @@ function About({ choice, cursor }: { readonly choice: Choice; readonly cursor: C
       <div className={styles.about}>
         <div>
           <Waits told={told} name={name} framework={framework} />
-          {told.waiting && told.why !== 'NotDeployed' ? (
+          <Failures told={told} />
+          {(told.waiting || told.failures) && told.why !== 'NotDeployed' ? (
             <Fixes key={name} subject={subject} cursor={cursor} document={document} />
           ) : null}
         </div>

@@ -1,5 +1,6 @@
 /** Values of Mesos in the format of its endpoints. Source: common/http.cpp, json. */
 import { EPOCH_MS, type SimTime } from '#base/units.ts'
+import { sourceJson } from '#model/diskJson.ts'
 import { formatMilli, mergeRanges, type Range, type Resources } from '#model/resources.ts'
 
 export type Json = string | number | boolean | null | readonly Json[] | { readonly [key: string]: Json }
@@ -56,7 +57,7 @@ export function domainJson({ region, zone }: { readonly region: string; readonly
 
 /** Resources as protobufs, in the format of the endpoints. Source: resources_utils.cpp, convertResourceFormat. */
 export function resourcesProtobuf(resources: Resources): readonly Json[] {
-  return resources.map(({ name, role, revocable, milli, ranges, labels, volume }) => ({
+  return resources.map(({ name, role, revocable, milli, ranges, labels, volume, source }) => ({
     name,
     ...(ranges
       ? { type: 'RANGES', ranges: { range: ranges.map(([begin, end]) => ({ begin, end })) } }
@@ -64,7 +65,9 @@ export function resourcesProtobuf(resources: Resources): readonly Json[] {
     role,
     ...(role === '*' ? {} : { reservations: [reservationJson(role, labels)] }),
     ...(revocable ? { revocable: {} } : {}),
-    ...(volume === undefined ? {} : { disk: volumeJson(volume) }),
+    ...((volume ?? source) === undefined
+      ? {}
+      : { disk: { ...(volume === undefined ? {} : volumeJson(volume)), ...sourceJson(source) } }),
   }))
 }
 

@@ -1,0 +1,115 @@
+/**
+ * A deep copy of plain data (objects, arrays, maps, sets, typed arrays) in which the values of maps are copied at their
+ * first use. Shared references and cycles are kept; symbol keys are left out. The original must not change while the
+ * copy is in use.
+ */
+export function lazyCopy<T>(root: T): T {
+  return new Copier().copy(root)
+}
+
+const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
+
+class Copier {
+  readonly #copies = new Map<object, object>()
+  /** Copies that have no members yet. A list instead of recursion, because linked data is deep. */
+  readonly #open: (readonly [original: object, copy: object])[] = []
+
+  copy<T>(value: T): T {
+    const result = this.#shell(value)
+    for (let next = this.#open.pop(); next; next = this.#open.pop()) this.#fill(...next)
+    return result
+  }
+
+  #shell<T>(value: T): T {
+    if (!isObject(value)) return value
+    let copy = this.#copies.get(value)
+    if (copy === undefined) {
+      copy = this.#emptyLike(value)
+      this.#copies.set(value, copy)
+      if (!ArrayBuffer.isView(copy)) this.#open.push([value, copy])
+    }
+    return copy as T
+  }
+
+  #emptyLike(value: object): object {
+    if (Array.isArray(value)) return []
+    if (value instanceof Map) return value.size === 0 ? new Map() : new LazyMap(this)
+    if (value instanceof Set) return new Set()
+    return ArrayBuffer.isView(value) ? (value as Uint8Array).slice() : {}
+  }
+
+  #fill(original: object, copy: object): void {
+    if (Array.isArray(original)) for (const item of original) (copy as unknown[]).push(this.#shell(item))
+    else if (original instanceof Set) for (const item of original) (copy as Set<unknown>).add(this.#shell(item))
+    else if (original instanceof Map)
+      for (const [key, value] of original) (copy as LazyMap).borrow(this.#shell(key), value)
+    else
+      for (const [key, value] of Object.entries(original))
+        if (key === '__proto__')
+          Object.defineProperty(copy, key, {
+            value: this.#shell(value),
+            enumerable: true,
+            writable: true,
+            configurable: true,
+          })
+        else (copy as Record<string, unknown>)[key] = this.#shell(value)
+  }
+}
+
+class LazyMap extends Map<unknown, unknown> {
+  readonly #copier: Copier
+  /** Keys whose values still belong to the original. */
+  readonly #borrowed = new Set<unknown>()
+
+  constructor(copier: Copier) {
+    super()
+    this.#copier = copier
+  }
+
+  borrow(key: unknown, value: unknown): void {
+    super.set(key, value)
+    if (isObject(value)) this.#borrowed.add(key)
+  }
+
+  #ownAll(): void {
+    for (const key of this.#borrowed) this.get(key)
+  }
+
+  override get(key: unknown): unknown {
+    if (this.#borrowed.delete(key)) super.set(key, this.#copier.copy(super.get(key)))
+    return super.get(key)
+  }
+
+  override set(key: unknown, value: unknown): this {
+    this.#borrowed.delete(key)
+    return super.set(key, value)
+  }
+
+  override delete(key: unknown): boolean {
+    this.#borrowed.delete(key)
+    return super.delete(key)
+  }
+
+  override clear(): void {
+    this.#borrowed.clear()
+    super.clear()
+  }
+
+  override values(): MapIterator<unknown> {
+    this.#ownAll()
+    return super.values()
+  }
+
+  override entries(): MapIterator<[unknown, unknown]> {
+    this.#ownAll()
+    return super.entries()
+  }
+
+  override [Symbol.iterator](): MapIterator<[unknown, unknown]> {
+    return this.entries()
+  }
+
+  override forEach(visit: (value: unknown, key: unknown, map: Map<unknown, unknown>) => void): void {
+    for (const [key, value] of this) visit(value, key, this)
+  }
+}

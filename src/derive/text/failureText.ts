@@ -1,0 +1,24 @@
+/** Sentences about the failures of an app: how often and how it failed, and what that means. */
+import { WHY_TEXTS } from '#content/locales/features/why.ts'
+import type { Params } from '#content/locales/words.ts'
+import type { Failures, WhyFacts } from '#model/questions.ts'
+import type { Formats } from './whyText.ts'
+
+type Key = keyof (typeof WHY_TEXTS)['en']
+
+function brokenKey({ kind }: Failures): Key {
+  if (kind === 'pull' || kind === 'fetch' || kind === 'health' || kind === 'finished') return `broken.${kind}`
+  return 'broken'
+}
+
+/** The history with Mesos' message, and a conclusion if no setting can cure the app. */
+export function failureSentences(words: Formats, failures: Failures, facts: WhyFacts): readonly string[] {
+  const say = (key: Key, params: Params = {}): string => words.say(WHY_TEXTS[words.lang][key], params)
+  const { count, kind, state, message, reported, broken } = failures
+  const how = say(`failure.${kind}`, { s: Number(facts['timeoutMs'] ?? 0) / 1000 })
+  return [
+    reported ? say('failures.reported') : say('failures', { count, how }),
+    message === '' ? state : say('failures.message', { state, message }),
+    ...(broken ? [say(brokenKey(failures))] : []),
+  ]
+}

@@ -1,0 +1,108 @@
+/** The history of an app: how often its current version failed, how, and whether a setting can cure it. */
+import type { FailureKind } from '#model/failureKind.ts'
+import { type LaunchFailures, MEMORY_GROWTH_MS } from '#model/launchFailures.ts'
+import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
+import { mannerOf, processOf } from '#model/process.ts'
+import type { Failures, WhyFacts } from '#model/questions.ts'
+import { type AppFailures, type AppPoint, appSeries } from '#model/trace/series.ts'
+import { type AppAt, servedAt } from '../panels/seriesIndex.ts'
+import type { Moment } from './moment.ts'
+import { agentsOf } from './rooms.ts'
+
+interface AppDocument {
+  readonly cmd?: string | null
+  readonly args?: readonly string[]
+  readonly env?: Readonly<Record<string, unknown>>
+  readonly healthChecks?: readonly { readonly gracePeriodSeconds?: number }[]
+}
+
+/** What the scenario says about an app's process, on whichever agent it runs. */
+export interface Behavior extends LaunchFailures {
+  /** Ms from the start until the process is healthy and ready; null for never. */
+  readonly startupMs: number | null
+  /** Ms from the start within which the process may end by itself; 0 if it does not. */
+  readonly fragileMs: number
+}
+
+export function behaviorOf({ scenario, at }: Pick<Moment, 'scenario' | 'at'>, { id, app }: AppPoint): Behavior {
+  const { cmd, args = [], env = {} } = (app ?? {}) as AppDocument
+  const texts = Object.entries(env).filter((entry): entry is [string, string] => typeof entry[1] === 'string')
+  const environment = { MARATHON_APP_ID: id, ...Object.fromEntries(texts) }
+  const faults = launchFaultsAt(scenario.actions, at).filter((fault) => fault.app !== undefined)
+  const own = failuresOfLaunch(faults, '', environment)
+  const { runMs, exitCode } = processOf((cmd ?? args.join(' ')) || 'sleep infinity')
+  const scripted = runMs !== null && runMs <= (own.exit?.afterMs ?? Infinity) ? { afterMs: runMs, exitCode } : null
+  const exit = scripted ?? own.exit
+  const { healthyAfterMs, readyAfterMs } = mannerOf(environment)
+  return {
+    ...own,
+    exit,
+    startupMs: healthyAfterMs === null || readyAfterMs === null ? null : Math.max(healthyAfterMs, readyAfterMs),
+    fragileMs: Math.max(
+      own.memoryMb === null ? 0 : MEMORY_GROWTH_MS,
+      exit && exit.exitCode !== 0 ? exit.afterMs + 1 : 0,
+    ),
+  }
+}
+
+/** Whether the app fails like this wherever it runs, whatever its resources and timeouts. */
+function isBroken(kind: FailureKind, { steps, exit, memoryMb, startupMs }: Behavior): boolean {
+  if (kind === 'exit' || kind === 'finished') return exit !== null
+  if (kind === 'memory') return memoryMb === Infinity || exit?.exitCode === 137
+  if (kind === 'health') return startupMs === null
+  return steps.some((step) => step === kind)
+}
+
+/** Time that an instance must outlive its predecessor's run, beyond twice its length, to count as recovered. */
+const RECOVERY_MS = 10_000
+
+/** Begin of the current period in which all wanted instances serve; null if they do not. */
+function servingSince({ trace, ordinal }: Moment, { framework, point }: AppAt): number | null {
+  const series = trace.series.get(appSeries(framework, point.id))
+  let since: number | null = null
+  for (let k = series ? trace.pointAt(series, ordinal) : -1; series && k >= 0; k -= 1) {
+    const served = servedAt(trace, series, k)
+    if (!served || served.serving < served.wanted) break
+    since = series.ats[k] as number
+  }
+  return since
+}
+
+/** Whether an app failed repeatedly and has not stayed up since, also if an instance runs at the moment. */
+export function isLooping(moment: Moment, app: AppAt): boolean {
+  const { failures, wanted } = app.point
+  if (!failures || failures.count < 2 || failures.kind === 'lost' || wanted === 0) return false
+  const since = servingSince(moment, app)
+  return moment.at - (since ?? moment.at) < 2 * failures.ranMs + RECOVERY_MS
+}
+
+export function failuresAt(moment: Moment, app: AppAt): Failures | null {
+  const { failures } = app.point
+  if (!failures) return null
+  const broken = !failures.reported && isBroken(failures.kind, behaviorOf(moment, app.point))
+  return { ...failures, looping: isLooping(moment, app), broken }
+}
+
+/** The timeout that ended the last attempt, by the name of its setting. */
+function timeoutFacts(moment: Moment, { framework, point }: AppAt, { kind, agent }: AppFailures): WhyFacts {
+  if (kind === 'register') {
+    const flags = agentsOf(moment).find(({ id }) => id === agent)?.flags
+    return flags ? { timeout: 'executorRegistrationTimeoutMs', timeoutMs: flags.executorRegistrationTimeoutMs } : {}
+  }
+  if (kind === 'health') {
+    const [check] = ((point.app ?? {}) as AppDocument).healthChecks ?? []
+    return { timeout: 'gracePeriodSeconds', timeoutMs: (check?.gracePeriodSeconds ?? 0) * 1000 }
+  }
+  const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
+  if (kind !== 'overdue' || spec?.kind !== 'marathon') return {}
+  const isUnconfirmed = point.failures?.message.endsWith(` ${spec.flags.taskLaunchTimeoutMs / 1000} s`) === false
+  const timeout = isUnconfirmed ? 'taskLaunchConfirmTimeoutMs' : 'taskLaunchTimeoutMs'
+  return { timeout, timeoutMs: spec.flags[timeout] }
+}
+
+export function failureFacts(moment: Moment, app: AppAt): WhyFacts {
+  const { failures } = app.point
+  if (!failures) return {}
+  const timeout = failures.reported ? {} : timeoutFacts(moment, app, failures)
+  return { failures: failures.count, lastFailure: failures.message, ...timeout }
+}

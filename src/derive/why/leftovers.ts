@@ -1,0 +1,54 @@
+/** Resources that nobody looks after: reservations of roles without a framework, and tasks of a scheduler that is down. */
+import type { WhyFacts } from '#model/questions.ts'
+import { addResources, type Resources, resourcesOf, subtractResources, withRole } from '#model/resources.ts'
+import { hasStarted, isSchedulerGone } from './moment.ts'
+import { agentsOf, type Room } from './rooms.ts'
+import { fits, isActive, type Search } from './search.ts'
+
+/** An agent on which the waiting instance would fit without its leftovers. */
+export interface Leftover {
+  readonly agent: string
+  /** Frameworks whose schedulers are down, and whose tasks would have to end. */
+  readonly frameworks: readonly string[]
+  /** Dynamic reservations for roles that no running scheduler has. */
+  readonly reserved: Resources
+}
+
+export function leftoversOf(search: Search): readonly Leftover[] {
+  const { moment, trials, waiter, fit } = search
+  if (trials.some((trial) => isActive(trial) && fits(trial))) return []
+  const { frameworks } = moment.scenario
+  const down = frameworks.filter(
+    ({ id }) => id !== waiter.framework && hasStarted(moment, id) && isSchedulerGone(moment, id),
+  )
+  const roles = frameworks.flatMap((spec) => (down.includes(spec) ? [] : spec.roles))
+  const isOrphaned = (role: string): boolean => !roles.some((own) => own === role || own.startsWith(`${role}/`))
+  const configured = new Map(agentsOf(moment).map(({ id, resources }) => [id, resources]))
+  const orphaned = (room: Room, unused: Resources): Resources =>
+    subtractResources(unused, configured.get(room.agent) ?? []).filter(({ role }) => role !== '*' && isOrphaned(role))
+  return trials.filter(isActive).flatMap(({ room, returned: { free } }): readonly Leftover[] => {
+    const { agent } = room
+    const reserved = orphaned(room, room.unused)
+    if (reserved.length > 0 && fit(room, addResources(free, withRole(reserved, '*'))).length === 0)
+      return [{ agent, frameworks: [], reserved }]
+    const owners = down.flatMap(({ id }) => (room.used[id] ? [id] : []))
+    if (owners.length === 0) return []
+    const used = resourcesOf(owners.map((id) => room.used[id]).join(';'))
+    const all = orphaned(room, addResources(room.unused, used))
+    const freed = addResources(
+      withRole(all, '*'),
+      used.filter(({ role }) => role === '*'),
+    )
+    return fit(room, addResources(free, freed)).length === 0 ? [{ agent, frameworks: owners, reserved: all }] : []
+  })
+}
+
+/** Names the leftovers of the agent that is easiest to free. */
+export function leftoverFacts(search: Search): WhyFacts {
+  const all = leftoversOf(search)
+  const first = all.find(({ frameworks }) => frameworks.length === 0) ?? all[0]
+  if (!first) return {}
+  const { agent, frameworks, reserved } = first
+  if (frameworks.length > 0) return { abandoned: frameworks.join(', '), leftOn: agent }
+  return { orphaned: [...new Set(reserved.map(({ role }) => role))].join(', '), leftOn: agent }
+}

@@ -1,0 +1,112 @@
+/** Places the instances of an app on the agents as Marathon would, to find out how many fit. */
+import type { PreparedConstraint, Site } from '#model/marathon/constraints.ts'
+import { matchDisks } from '#model/marathon/disks.ts'
+import { hostsAt, unmetConstraints } from '#model/marathon/hosts.ts'
+import { countRanges, normalise, portRanges, type Resources, scalarMilli, subtractResources } from '#model/resources.ts'
+import { type Demand, SCALARS, usableOf } from './demand.ts'
+import type { Room } from './rooms.ts'
+import { hardRefusal, isActive, type Search, type Trial } from './search.ts'
+
+/** Number of instances on each agent. */
+export type Packing = ReadonlyMap<Room, number>
+
+/** The path and mount disks of each instance that finds some, up to `most` instances. */
+export function disksTaken(demand: Demand, free: Resources, most: number): readonly Resources[] {
+  const all: Resources[] = []
+  for (let rest = usableOf(demand, free); demand.disks.length > 0 && all.length < most;) {
+    const match = matchDisks(demand.disks, rest)
+    if (!match.fits) break
+    all.push(match.taken)
+    rest = subtractResources(rest, normalise(match.taken))
+  }
+  return all
+}
+
+/** Number of instances that fit into the free resources of one agent, without regard to constraints. */
+function capacityOf(demand: Demand, free: Resources): number {
+  const usable = usableOf(demand, free).filter(({ source }) => source === undefined)
+  const ports = demand.anyPorts + demand.fixedPorts.length
+  return Math.min(
+    demand.instances,
+    demand.disks.length > 0 ? disksTaken(demand, free, demand.instances).length : Infinity,
+    demand.fixedPorts.length > 0 ? 1 : Infinity,
+    ports > 0 ? Math.floor(countRanges(portRanges(usable)) / ports) : Infinity,
+    ...SCALARS.map((name) =>
+      demand.scalars[name] > 0 ? Math.floor(scalarMilli(usable, name) / demand.scalars[name]) : Infinity,
+    ),
+  )
+}
+
+/** Whether the allocator offers the agent to the framework. Source: hierarchical.cpp, isCapableOfReceivingAgent. */
+function isOffered(search: Search, { room }: Trial): boolean {
+  const { master, frameworks } = search.moment.scenario
+  const spec = frameworks.find(({ id }) => id === search.waiter.framework)
+  const takesGpus =
+    spec?.kind === 'marathon' &&
+    (spec.capabilities?.includes('GPU_RESOURCES') ?? spec.flags.enableFeatures.includes('gpu_resources'))
+  const isSpared = master.filterGpuResources && !takesGpus && scalarMilli(room.total, 'gpus') > 0
+  return !isSpared && hardRefusal(search, room.agent)?.reason !== 'OfferConstraints'
+}
+
+/** Whether a constraint depends on where the other instances are. */
+function counts({ operator, value }: PreparedConstraint): boolean {
+  return operator === 'CLUSTER' ? value === null || value === '' : /^(?:UNIQUE|GROUP_BY|MAX_PER)$/.test(operator)
+}
+
+interface Slot {
+  readonly room: Room
+  readonly capacity: number
+}
+
+/** Instances up to which constraints are checked; each check compares with all instances before it. */
+const MAX_CHECKED = 1000
+
+function packInOrder({ demand, moment }: Search, slots: readonly Slot[]): Packing {
+  const constraints = demand.constraints.filter(counts)
+  const hosts = hostsAt(moment.scenario, moment.at)
+  const packing = new Map<Room, number>()
+  const placed: Site[] = []
+  const allows = (site: Site): boolean =>
+    placed.length >= MAX_CHECKED ||
+    unmetConstraints(constraints, { site, placed, hosts }, demand.instances).length === 0
+  // An agent that a constraint refused may be allowed after instances were placed elsewhere.
+  for (let before = -1; placed.length > before && placed.length < demand.instances;) {
+    before = placed.length
+    for (const { room, capacity } of slots)
+      while ((packing.get(room) ?? 0) < capacity && placed.length < demand.instances && allows(room.site)) {
+        packing.set(room, (packing.get(room) ?? 0) + 1)
+        placed.push(room.site)
+      }
+  }
+  return packing
+}
+
+/** Agents up to which all orders of offers are tried; of more, only this many starting points. */
+const ALL_ORDERS = 4
+const MAX_STARTS = 6
+
+function ordersOf(slots: readonly Slot[]): readonly (readonly Slot[])[] {
+  if (slots.length <= 1) return [slots]
+  if (slots.length <= ALL_ORDERS)
+    return slots.flatMap((first) => ordersOf(slots.filter((slot) => slot !== first)).map((rest) => [first, ...rest]))
+  const starts = Math.min(slots.length, MAX_STARTS)
+  return Array.from({ length: starts }, (_, n) => Math.floor((n * slots.length) / starts)).map((k) => [
+    ...slots.slice(k),
+    ...slots.slice(0, k),
+  ])
+}
+
+export function sizeOf(packing: Packing): number {
+  return [...packing.values()].reduce((sum, count) => sum + count, 0)
+}
+
+/** The smallest and the largest packing. They differ if constraints make the result depend on the order of offers. */
+export function packings(search: Search): { readonly worst: Packing; readonly best: Packing } {
+  const { trials, demand } = search
+  const slots = trials
+    .filter((trial) => isActive(trial) && trial.returned.misfits.length === 0 && isOffered(search, trial))
+    .map(({ room, returned }) => ({ room, capacity: capacityOf(demand, returned.free) }))
+  const orders = demand.constraints.some(counts) ? ordersOf(slots) : [slots]
+  const all = orders.map((order) => packInOrder(search, order)).toSorted((a, b) => sizeOf(a) - sizeOf(b))
+  return { worst: all[0] ?? new Map(), best: all.at(-1) ?? new Map() }
+}

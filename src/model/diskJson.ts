@@ -1,0 +1,17 @@
+/** The source of a disk in Mesos' JSON, and in the form of `Resource.source`. Source: mesos.proto, DiskInfo.Source. */
+import { isPlainObject } from '#base/json.ts'
+
+export function sourceJson(source: string | undefined) {
+  if (source === undefined) return {}
+  const [type = '', root = ''] = source.split(/:(.*)/s)
+  return { source: { type, [type.toLowerCase()]: { root } } }
+}
+
+/** Source of a resource's `disk`; undefined for a root disk, or if the text form cannot hold it. */
+export function sourceIn(disk: unknown): string | undefined {
+  const source = isPlainObject(disk) ? disk['source'] : undefined
+  if (!isPlainObject(source) || (source['type'] !== 'MOUNT' && source['type'] !== 'PATH')) return undefined
+  const place = source[source['type'].toLowerCase()]
+  const root = isPlainObject(place) ? place['root'] : undefined
+  return typeof root === 'string' && /^[^\s,;[\]]+$/.test(root) ? `${source['type']}:${root}` : undefined
+}

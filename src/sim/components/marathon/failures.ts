@@ -1,0 +1,89 @@
+/**
+ * Failures of an app's tasks: the last one as Marathon shows it, and a count for the current configuration, which
+ * only the timeline has. Source: TaskFailure.scala.
+ */
+import { formatIso } from '#base/units.ts'
+import { type EndStatus, failureKind, type FailureKind } from '#model/failureKind.ts'
+import type { TaskStatus } from '#model/messages/objects.ts'
+import type { AppFailures } from '#model/trace/series.ts'
+import { type MarathonApi, type MarathonBooks, touch } from './books.ts'
+import type { InstanceRecord } from './store.ts'
+
+const FAILED_STATES: ReadonlySet<string> = new Set([
+  'TASK_ERROR',
+  'TASK_FAILED',
+  'TASK_LOST',
+  'TASK_DROPPED',
+  'TASK_GONE',
+  'TASK_GONE_BY_OPERATOR',
+  'TASK_UNKNOWN',
+])
+
+/** Run time below which a task that exits with code 0 counts as a failure: Marathon expects it to keep running. */
+const SHORT_RUN_MS = 30_000
+
+function storeLastFailure({ books, now }: MarathonApi, { spec, task }: InstanceRecord, status: EndStatus): void {
+  if (!task) return
+  books.store.failures.set(spec.app.id, {
+    appId: spec.app.id,
+    host: task.placement.agent,
+    message: status.message ?? '',
+    slaveId: task.placement.slaveId,
+    state: status.state,
+    taskId: task.id,
+    timestamp: formatIso(now),
+    version: formatIso(spec.version),
+  })
+}
+
+function count({ books, now }: MarathonApi, instance: InstanceRecord, status: EndStatus, kind: FailureKind): void {
+  const { spec, task, goal } = instance
+  const { id } = spec.app
+  const isCurrent = goal === 'Running' && spec.configVersion === books.store.apps.get(id)?.configVersion
+  if (!task || task.isCounted || !isCurrent) return
+  task.isCounted = true
+  const before = historyOf(books, id)
+  const failures: AppFailures = {
+    count: (before?.reported ? 0 : (before?.count ?? 0)) + 1,
+    state: status.state,
+    reason: status.reason ?? null,
+    message: status.message ?? '',
+    kind,
+    agent: task.placement.agent,
+    atMs: now,
+    ranMs: task.startedAt === null ? 0 : now - task.startedAt,
+  }
+  books.store.histories.set(id, { configVersion: spec.configVersion, failures })
+  touch(books, id)
+}
+
+export function noteFailure(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
+  const { state, healthy } = status
+  if (FAILED_STATES.has(state)) storeLastFailure(api, instance, status)
+  const isShortRun = state === 'TASK_FINISHED' && api.now - (instance.task?.startedAt ?? api.now) < SHORT_RUN_MS
+  if (FAILED_STATES.has(state) || isShortRun || (state === 'TASK_KILLED' && healthy === false))
+    count(api, instance, status, failureKind(status))
+}
+
+/** Source: TaskFailure.scala, FromUnhealthyInstanceKillEvent. */
+export function noteUnhealthyKill(api: MarathonApi, instance: InstanceRecord, cause: string): void {
+  const status = { state: 'TASK_KILLED', message: `Task was killed since health check failed. Reason: ${cause}` }
+  storeLastFailure(api, instance, status)
+  count(api, instance, status, 'health')
+}
+
+export function noteOverdueKill(api: MarathonApi, instance: InstanceRecord, timeoutMs: number): void {
+  const message = `Marathon killed the task because it did not start within ${timeoutMs / 1000} s`
+  count(api, instance, { state: 'TASK_KILLED', message }, 'overdue')
+}
+
+function historyOf({ store }: MarathonBooks, app: string): AppFailures | null {
+  const history = store.histories.get(app)
+  return history && history.configVersion === store.apps.get(app)?.configVersion ? history.failures : null
+}
+
+/** Failures of the app's current configuration. A single task that finished is none. */
+export function failuresOf(books: MarathonBooks, app: string): AppFailures | null {
+  const failures = historyOf(books, app)
+  return failures?.kind === 'finished' && failures.count === 1 && !failures.reported ? null : failures
+}

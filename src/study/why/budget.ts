@@ -1,0 +1,35 @@
+/** The budget of work of a search for fixes. docs/explain.md states it. */
+import type { Scenario } from '#model/scenario/types.ts'
+
+export interface Budget {
+  /** Whether test runs begin at the moment of the question, so that only changes made by actions can be tried. */
+  readonly fromMoment: boolean
+  readonly maxRuns: number
+  /** Virtual ms from the moment to a launch, beyond the time of a slow pull or start. */
+  readonly horizonMs: number
+  /** Virtual ms between two checks of a test run. */
+  readonly stepMs: number
+}
+
+/** The horizon is longer than Marathon's filter of 120 s. */
+export const FULL_BUDGET: Budget = { fromMoment: false, maxRuns: 24, horizonMs: 150_000, stepMs: 5000 }
+/** In a large cluster each test run costs a round of offers of all agents, and a run from the start far more. */
+const SMALL_BUDGET: Budget = { fromMoment: true, maxRuns: 3, horizonMs: 20_000, stepMs: 1000 }
+
+/** Maximum number of events of all test runs of a search, and of one of them. At least one change is tried. */
+export const MAX_EVENTS = 1_500_000
+export const MAX_EVENTS_OF_ONE = 500_000
+
+const LARGE_AGENTS = 500
+const LARGE_TASKS = 1000
+
+export function budgetOf({ agents, actions }: Scenario): Budget {
+  const running = agents.reduce((sum, { tasks }) => sum + tasks.length, 0)
+  const submitted = actions.reduce(
+    (sum, action) => sum + (action.do === 'submitApp' ? Number(action.app['instances']) || 1 : 0),
+    0,
+  )
+  const isLarge =
+    agents.length >= LARGE_AGENTS || running >= LARGE_TASKS || (agents.length >= 100 && submitted >= LARGE_TASKS)
+  return isLarge ? SMALL_BUDGET : FULL_BUDGET
+}

@@ -1,0 +1,100 @@
+/** Proposes cures for launches that fail: more memory, longer timeouts, the repair of an agent. */
+import { behaviorOf } from '#derive/why/failures.ts'
+import { agentsOf } from '#derive/why/rooms.ts'
+import { launchFaultsAt } from '#model/launchFaults.ts'
+import { unfoldedIds } from '#model/scenario/agent.ts'
+import type { AgentDocument } from '#model/scenario/document.ts'
+import { containerMs } from '../goal.ts'
+import { acting, type Case, type Change, frameworkIn, type Path, setting, settings } from './case.ts'
+import { anotherAgent } from './cluster.ts'
+
+const MINUTE_MS = 60_000
+/** The registration timeout that Marathon's documentation recommends for Docker images. */
+const USUAL_TIMEOUT_MS = 5 * MINUTE_MS
+const MEMORY_STEP_MB = 128
+
+/** Raises the memory above what the process uses: with a margin, else exactly, else with another agent. */
+export function moreMemory(of: Case): readonly Change[] {
+  const { document, moment, place, waiter } = of
+  const { point, demand } = waiter
+  const used = point ? behaviorOf(moment, point).memoryMb : null
+  if (!place || !demand || used === null || used === Infinity) return []
+  const limit = (place.values['resourceLimits'] as { readonly mem?: unknown } | undefined)?.mem
+  if (limit === 'unlimited' || used <= (typeof limit === 'number' ? limit : demand.scalars.mem / 1000)) return []
+  const path = typeof limit === 'number' ? [...place.pathOf('resourceLimits'), 'mem'] : place.pathOf('mem')
+  const raise = (mb: number): Change => ({
+    operations: [setting(document, path, mb)],
+    size: 1,
+    does: 'moreMemory',
+    facts: { mb },
+  })
+  const roomy = Math.ceil((used * 1.1) / MEMORY_STEP_MB) * MEMORY_STEP_MB
+  const larger = { ...demand, scalars: { ...demand.scalars, mem: roomy * 1000 } }
+  const all = { ...waiter, demand: larger, unmatched: waiter.wanted, serving: 0, placed: [] }
+  const withAgent = anotherAgent({ ...of, waiter: all }).map((added): Change => {
+    const operations = [...raise(roomy).operations, ...added.operations]
+    return { operations, size: 3, does: 'moreMemoryAndAdd', facts: { mb: roomy }, unless: 'moreMemory' }
+  })
+  return [raise(roomy), { ...raise(Math.ceil(used)), size: 2, unless: 'moreMemory' }, ...withAgent]
+}
+
+function agentEntries({ document }: Case): readonly (readonly [Path, AgentDocument])[] {
+  return [
+    ...document.agents.map((agent, k) => [['agents', k], agent] as const),
+    ...(document.actions ?? []).flatMap((action, k) =>
+      action.do === 'addAgent' ? [[['actions', k, 'agent'], action.agent] as const] : [],
+    ),
+  ]
+}
+
+/** Raises each timeout that is shorter than the pull and fetch: the agents' and Marathon's. */
+export function longerTimeouts(of: Case): readonly Change[] {
+  const { document, moment, waiter } = of
+  const { point } = waiter
+  const spec = moment.scenario.frameworks.find(({ id }) => id === waiter.framework)
+  if (!point || spec?.kind !== 'marathon') return []
+  const agents = agentsOf(moment)
+  const longest = agents.reduce((most, agent) => Math.max(most, containerMs(point, agent)), 0)
+  const ms = Math.max(USUAL_TIMEOUT_MS, Math.ceil((2 * longest) / MINUTE_MS) * MINUTE_MS)
+  const hasty = new Set(
+    agents
+      .filter((agent) => containerMs(point, agent) >= agent.flags.executorRegistrationTimeoutMs)
+      .map(({ id }) => id),
+  )
+  const ofAgents = agentEntries(of)
+    .filter(([, { id, count }]) => hasty.has(unfoldedIds(id, count)[0] ?? id))
+    .map(([path]) => [...path, 'flags', 'executorRegistrationTimeoutMs'])
+  const ofMarathon = (['taskLaunchConfirmTimeoutMs', 'taskLaunchTimeoutMs'] as const)
+    .filter((flag) => spec.flags[flag] <= longest)
+    .map((flag) => ['frameworks', frameworkIn(of).index, 'flags', flag])
+  const operations = settings(document, [...ofAgents, ...ofMarathon], ms)
+  if (operations.length === 0) return []
+  const does = ofAgents.length > 0 ? 'longerRegistration' : 'longerLaunch'
+  return [{ operations, size: 1, does, facts: { ms, framework: waiter.framework } }]
+}
+
+/** Repairs the agents on which launches fail, or takes them out of service. A fault of one app is the app's own. */
+export function repairLaunches(of: Case): readonly Change[] {
+  const { moment, waiter } = of
+  const { framework, point, kind } = waiter
+  const faults = launchFaultsAt(moment.scenario.actions, moment.at).filter(({ app }) => app === undefined)
+  if (!point || faults.length === 0) return []
+  const soon = kind === 'marathon' ? [acting(of, { do: 'resetDelay', framework, app: point.id })] : []
+  if (faults.some(({ agent }) => agent === undefined))
+    return [{ operations: [acting(of, { do: 'repairLaunches' }), ...soon], size: 1, does: 'repairLaunches', facts: {} }]
+  const agent = faults.find((fault) => fault.agent === point.failures?.agent)?.agent ?? faults[0]?.agent ?? ''
+  return [
+    {
+      operations: [acting(of, { do: 'repairLaunches', agent }), ...soon],
+      size: 1,
+      does: 'repairAgent',
+      facts: { agent },
+    },
+    {
+      operations: [acting(of, { do: 'deactivateAgent', agent }), ...soon],
+      size: 2,
+      does: 'avoidAgent',
+      facts: { agent },
+    },
+  ]
+}

@@ -1,0 +1,41 @@
+/** Proposes to release what a service has left behind: its reservations, and the tasks of its dead scheduler. */
+import { type Leftover, leftoversOf } from '#derive/why/leftovers.ts'
+import { searchOf } from '#derive/why/search.ts'
+import { formatResources, withRole } from '#model/resources.ts'
+import { acting, type Case, type Change } from './case.ts'
+
+/** Time for the tasks of a removed framework to end, after which their reservations can be released. */
+const TEARDOWN_MS = 10_000
+const MAX_AGENTS = 10
+
+function unreserving(of: Case, leftovers: readonly Leftover[], afterMs: number): Change['operations'] {
+  const atMs = Math.ceil(of.moment.at) + afterMs
+  return leftovers.flatMap(({ agent, reserved }) =>
+    [...new Set(reserved.map(({ role }) => role))].map((role) => {
+      const resources = formatResources(
+        withRole(
+          reserved.filter((entry) => entry.role === role),
+          '*',
+        ),
+      )
+      return acting(of, { do: 'unreserve', agent, role, resources, atMs })
+    }),
+  )
+}
+
+export function releaseLeftovers(of: Case): readonly Change[] {
+  const { moment, waiter, explanation } = of
+  if (!waiter.demand || explanation.facts['leftOn'] === undefined) return []
+  const all = leftoversOf(searchOf(moment, waiter, waiter.demand))
+  const count = Math.min(waiter.unmatched, MAX_AGENTS)
+  const idle = all.filter(({ frameworks }) => frameworks.length === 0).slice(0, count)
+  if (idle.length > 0) {
+    const role = [...new Set(idle.flatMap(({ reserved }) => reserved.map((entry) => entry.role)))].join(', ')
+    return [{ operations: unreserving(of, idle, 0), size: 1, does: 'unreserve', facts: { role } }]
+  }
+  const used = all.slice(0, count)
+  const frameworks = [...new Set(used.flatMap((one) => one.frameworks))]
+  const teardowns = frameworks.map((framework) => acting(of, { do: 'teardown', framework }))
+  const operations = [...teardowns, ...unreserving(of, used, TEARDOWN_MS)]
+  return [{ operations, size: 2, does: 'removeAbandoned', facts: { framework: frameworks.join(', ') } }]
+}

@@ -1,0 +1,43 @@
+/** The order in which changes are tried and listed. */
+import type { PatchOperation } from '#model/patch.ts'
+import type { Deed } from '#model/questions.ts'
+import type { Change } from './case.ts'
+
+/** Below 0: keeps what the user asked for and removes the cause. Above 0: gives up a safeguard. */
+const RANKS: Readonly<Partial<Record<Deed, number>>> = {
+  moreMemory: -1,
+  moreMemoryAndAdd: -1,
+  longerRegistration: -1,
+  longerLaunch: -1,
+  longerGrace: -1,
+  repairAgent: -1,
+  repairLaunches: -1,
+  unreserve: -1,
+  removeAbandoned: -1,
+  ignoreMaintenance: 1,
+  noBackoff: 1,
+  dropHealthChecks: 1,
+  dropReadiness: 1,
+  dropHealthChecksAndAdd: 1,
+  dropReadinessAndAdd: 1,
+}
+
+const rankOf = ({ does }: Change): number => RANKS[does] ?? 0
+
+/** Each action of a change creates the list of actions if the document has none; only the first may. */
+function withOneList(operations: readonly PatchOperation[]): readonly PatchOperation[] {
+  const first = operations.findIndex(({ path }) => path === '/actions')
+  return operations.map((operation, k) =>
+    k > first && operation.op === 'add' && operation.path === '/actions'
+      ? { op: 'add', path: '/actions/-', value: (operation.value as readonly unknown[])[0] }
+      : operation,
+  )
+}
+
+/** Sorts by rank, number of operations and relative size. Removes duplicates: three equal agents lead to the same change. */
+export function inOrder(changes: readonly Change[]): readonly Change[] {
+  const distinct = new Map(changes.map((change) => [JSON.stringify(change.operations), change]))
+  return [...distinct.values()]
+    .map((change) => ({ ...change, operations: withOneList(change.operations) }))
+    .sort((a, b) => rankOf(a) - rankOf(b) || a.operations.length - b.operations.length || a.size - b.size)
+}

@@ -1,0 +1,93 @@
+/** One test run: finds the time from which more instances work, and stay up. */
+import { appAt } from '#derive/panels/seriesIndex.ts'
+import type { ActionName } from '#model/actions/actions.ts'
+import { RECORD_TYPES } from '#model/trace/records.ts'
+import type { AppFailures } from '#model/trace/series.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { type Baseline, launchTime } from './launchTime.ts'
+import type { Replay } from './replay.ts'
+
+export interface Goal extends Baseline {
+  /** Virtual time by which the launch must happen. */
+  readonly lastMs: number
+  /** Time for which no task may fail after the launch. */
+  readonly lastsMs: number
+  /** Virtual ms between two checks. */
+  readonly stepMs: number
+}
+
+/** Actions of the scenario whose failures no change prevents. A launch has to last only until the next one. */
+const SCRIPTED: ReadonlySet<ActionName> = new Set([
+  'failTask',
+  'finishTask',
+  'exceedMemory',
+  'setHealth',
+  'crashExecutor',
+  'failLaunches',
+])
+
+export class Trial {
+  /** Null if there is no lasting launch as far as the run has been followed. */
+  launchesAtMs: number | null = null
+  /** The last failure that followed a launch. */
+  relapse: AppFailures | null = null
+  readonly replay: Replay
+  private goal: Goal
+  private seenMs = -1
+  private hasEnded = false
+
+  constructor(replay: Replay, goal: Goal) {
+    this.replay = replay
+    this.goal = goal
+  }
+
+  private get isDecided(): boolean {
+    return this.launchesAtMs !== null || this.hasEnded || this.seenMs >= this.goal.lastMs
+  }
+
+  /** Follows the run up to a time, or until `isSpent`. Returns the launch time, or null. */
+  *lookTo(untilMs: number, isSpent: () => boolean): Generator<void, number | null> {
+    while (!this.isDecided && this.seenMs < untilMs && (this.seenMs < 0 || !isSpent())) {
+      const { at, stepMs } = this.goal
+      yield* this.advance(this.seenMs < 0 ? at + 1 : this.seenMs + stepMs)
+      const launch = launchTime(this.replay, this.goal)
+      if (launch !== null && (yield* this.lasts(launch))) this.launchesAtMs = launch
+    }
+    return this.launchesAtMs
+  }
+
+  private *advance(untilMs: number): Generator<void, void> {
+    if (untilMs <= this.seenMs) return
+    this.seenMs = untilMs
+    this.hasEnded = !(yield* this.replay.advance(untilMs))
+  }
+
+  /** Whether no task fails soon after a launch. After a failure, the search continues from it. */
+  private *lasts(launchMs: number): Generator<void, boolean> {
+    const { goal, replay } = this
+    const { subject, waiter, lastsMs } = goal
+    if (lastsMs === 0 || !('app' in subject)) return true
+    const from = Math.max(launchMs, goal.at)
+    const scripted = replay.scenario.actions.find((action) => action.atMs > from && SCRIPTED.has(action.do))
+    const until = Math.min(from + lastsMs, (scripted?.atMs ?? Infinity) - 1)
+    yield* this.advance(until)
+    const { trace } = replay
+    const last = appAt(trace, waiter.framework, subject.app, trace.ordinalAt(until))?.point.failures
+    if (!last || last.atMs <= launchMs || last.kind === 'lost') return true
+    this.relapse = last
+    const serving = Math.min(waiter.serving, Math.max(0, waiter.wanted - 1))
+    this.goal = { ...goal, since: last.atMs, at: Math.max(goal.at, last.atMs), waiter: { ...waiter, serving } }
+    return false
+  }
+}
+
+const SENT = RECORD_TYPES.indexOf('sent')
+
+/** Number of requests up to a time that Marathon refused as invalid. */
+export function refusalsIn(trace: TraceStore, untilMs: number): number {
+  const invalid = trace.numberOf('422')
+  let count = 0
+  for (let i = invalid < 0 ? -1 : trace.ordinalAt(untilMs); i >= 0; i -= 1)
+    if (trace.name[i] === invalid && trace.type[i] === SENT) count += 1
+  return count
+}
