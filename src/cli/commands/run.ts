@@ -116,7 +116,7 @@ export const RUN: Command = {
         '1: the twelve arrows of the DC/OS figure and state changes, 2: also inside the programs, 3: everything (default)',
     },
     format: { value: 'text|jsonl|mermaid|plantuml', about: 'default: text, one line per record' },
-    lang: { value: 'en|zh', about: 'labels of the DC/OS figure in this language' },
+    lang: { value: LANGS.join('|'), about: 'labels of the DC/OS figure in this language' },
   },
   examples: [
     ['run first-app --depth 1', 'how an app is launched, in twelve steps'],

@@ -1,4 +1,5 @@
 /** Commands that change the view: zoom, depth, lanes, panels. */
+import { LANGS } from '#content/locales/languages.ts'
 import { DENSITIES, DIALECTS, TIME_SCALES } from '#derive/view.ts'
 import type { PlainKey } from '#content/locales/words.ts'
 import type { App } from '../app.ts'
@@ -228,7 +229,7 @@ export const VIEW_COMMANDS: readonly Command[] = [
     name: 'command.language',
     group: 'page',
     keys: [],
-    run: ({ intents, store }) => intents.setLang(store.getState().lang === 'en' ? 'zh' : 'en'),
+    run: ({ intents, store }) => intents.setLang(LANGS[LANGS.indexOf(store.getState().lang) + 1] ?? 'en'),
   },
   {
     id: 'palette',

@@ -1,4 +1,5 @@
 /** Built-in scenarios by id, for links and menus. All except the first and the playground are loaded on demand. */
+import { documentLang, type Lang } from '#content/locales/languages.ts'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import type { BuiltInScenario } from '#content/scenarios/index.ts'
 import { PLAYGROUND as PLAYGROUND_DOCUMENT } from '#content/scenarios/playground.ts'
@@ -35,8 +36,8 @@ export function builtIn(id: string): ScenarioDocument | undefined {
 }
 
 /** Title of a document in a language. */
-export function titleOf(document: ScenarioDocument, lang: 'en' | 'zh'): string {
+export function titleOf(document: ScenarioDocument, lang: Lang): string {
   const { title } = document
   if (title === undefined) return ''
-  return typeof title === 'string' ? title : title[lang]
+  return typeof title === 'string' ? title : title[documentLang(lang)]
 }

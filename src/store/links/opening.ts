@@ -1,4 +1,5 @@
 /** Opens links, built-in scenarios and documents, and reports the parts that could not be opened. */
+import { LANGS } from '#content/locales/languages.ts'
 import { sameJson } from '#base/json.ts'
 import { type LinkCompared, type LinkPosition, type OpenedLink, UNTIMED } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -165,7 +166,8 @@ async function goTo(opener: Opener, link: OpenedLink, { document, base }: Opened
   if (!isHere || !stand(opener, document, at)) await openFresh(opener, { document, base, at, visit })
   if (view.markers !== undefined)
     intents.setMarkers(joined(currentBranch(writer.session).markers, markersIn(view.markers)))
-  if (view.lang === 'en' || view.lang === 'zh') intents.setLang(view.lang)
+  const lang = LANGS.find((one) => one === view.lang)
+  if (lang) intents.setLang(lang)
   intents.select(selectionOf(view.selection))
   compareWith(link.compared ? besideOf(opener, link.compared) : null)
   showBriefing(writer.session, link.briefing ?? null)

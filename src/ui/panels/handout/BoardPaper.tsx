@@ -1,4 +1,5 @@
 /** Handout of the open run: title, note and link, the storyboard's pictures with room for notes, a question. */
+import { LANGUAGES } from '#content/locales/languages.ts'
 import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import { titleOf } from '#store/links/builtIn.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
@@ -62,7 +63,7 @@ function Sheet({ frames, session, form, isLined, isOriginal }: SheetProps): Reac
   const { t, lang, seconds } = useWords(HANDOUT_TEXTS)
   const { title, note, question } = form.fields
   return (
-    <article className={styles.paper} lang={lang === 'zh' ? 'zh-CN' : 'en'}>
+    <article className={styles.paper} lang={LANGUAGES[lang].tag}>
       <header className={styles.head}>
         <div>
           <h1>{title.trim() || titleOf(currentBranch(session).document, lang) || 'Mesoscope'}</h1>
