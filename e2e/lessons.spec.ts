@@ -8,13 +8,15 @@ import { expect, test } from './test.ts'
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 /**
- * Plays each lesson from its link to its last step with the Next button, which also performs the tasks. The lessons
+ * Plays each lesson from its link to its last step with the Next button, which also performs the tasks. Each part has its subject in view. The lessons
  * alternate between English on a desktop and Chinese on a phone; their unit tests check the texts of both languages.
  */
 for (const [parity, lang] of (['en', 'zh'] as const).entries()) {
   test.describe(`a lesson is played to its end, ${lang}`, () => {
     test.use(
-      lang === 'zh' ? { locale: 'zh-CN', viewport: { width: 390, height: 844 }, hasTouch: true } : { locale: 'en-US' },
+      lang === 'zh'
+        ? { locale: 'zh-CN', viewport: { width: 390, height: 844 }, hasTouch: true }
+        : { locale: 'en-US', viewport: { width: 1366, height: 768 } },
     )
 
     for (const [n, { id }] of LESSONS.entries()) {
@@ -29,6 +31,7 @@ for (const [parity, lang] of (['en', 'zh'] as const).entries()) {
         for (const [step, { text, goal }] of lesson.steps.entries()) {
           await expect(shown.headline(step)).toBeVisible({ timeout: 20_000 })
           await expect(shown.region.getByText(text[lang])).toBeVisible()
+          await expect(page.locator('[data-subject]'), `subject of part ${step + 1}`).toBeInViewport()
           if (step < lesson.steps.length - 1) await (goal ? shown.doIt : shown.next).click()
         }
         const name =

@@ -38,7 +38,7 @@ test.describe('the same run in other panels', () => {
     await mesoscope.button('command.toEnd').click()
     await page.keyboard.press('M')
     const views = page.getByRole('region', { name: mesoscope.word('beside.title') })
-    await expect(views.getByRole('figure', { name: /^State chart of Master, \d+ states, now in/ })).toBeVisible()
+    await expect(views.getByRole('figure', { name: /^State chart of .+, \d+ states, now in/ })).toBeVisible()
     await views.getByRole('combobox', { name: mesoscope.word('machine.choose') }).selectOption('agent-1')
     await expect(views.getByRole('figure', { name: /^State chart of Agent 1/ })).toBeVisible()
     await expect(views.getByRole('heading', { name: mesoscope.word('machine.next') })).toBeVisible()

@@ -1,5 +1,6 @@
 /** View settings of the reader: depth, dialect, time scale, lanes. They never affect the trace. */
 import type { Depth } from '#model/trace/records.ts'
+import type { Owner } from './overview/chapter.ts'
 
 /** Mapping of virtual time to height: with compressed quiet gaps, true time, or one row per record. */
 export const TIME_SCALES = ['gaps', 'true', 'order'] as const
@@ -31,6 +32,8 @@ export interface ViewOptions {
   readonly folded: Readonly<Record<string, boolean>>
   /** Repetitions that the reader opened, by the ordinal of their first record. */
   readonly open: readonly number[]
+  /** The app or framework whose messages the detailed diagram shows alone. */
+  readonly only?: Owner | null
 }
 
 export const DEFAULT_VIEW: ViewOptions = {

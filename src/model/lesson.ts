@@ -35,6 +35,15 @@ export interface LessonGoal {
   readonly solution: LessonAction
 }
 
+/**
+ * An element of the page: the row of an app, an agent or a task in the cluster, a framework's share, or a lane's head.
+ * An id that ends in `*` matches any id with that beginning.
+ */
+export interface LessonSubject {
+  readonly kind: 'app' | 'agent' | 'task' | 'share' | 'lane'
+  readonly id: string
+}
+
 export interface LessonStep {
   readonly headline: BothWords
   readonly text: BothWords
@@ -44,6 +53,8 @@ export interface LessonStep {
    */
   readonly on: LessonEvent | null
   readonly goal?: LessonGoal
+  /** What the step points at. Absent: the message that its record belongs to or follows from. */
+  readonly subject?: LessonSubject
   /** Depth shown from this step on, unless the reader chose another. */
   readonly depth?: Depth
 }
@@ -75,7 +86,13 @@ export interface Lesson {
   readonly view?: {
     readonly hidden?: readonly string[]
     readonly folded?: Readonly<Record<string, boolean>>
+    /** Absent for the detailed diagram. */
+    readonly figure?: 'overview'
+    /** Labels of the arrows, in place of the user's setting. */
+    readonly dialect?: 'driver' | 'http'
   }
+  /** The record at which the first step stops; absent for the start of the run. */
+  readonly opensAt?: LessonEvent
   /** Steps in order. The last one has no goal: free play. */
   readonly steps: readonly LessonStep[]
   /**

@@ -4,6 +4,7 @@
  */
 import type { BothWords, LessonAction, LessonChoice, LessonDecision, LessonEvent } from '#model/lesson.ts'
 import { arrived, both, task } from './events.ts'
+import { SOURCE_DECISIONS } from './sourceDecisions.ts'
 
 function choice(text: BothWords, does: readonly LessonAction[], shows: LessonEvent, outcome: BothWords): LessonChoice {
   return { text, does, shows, outcome }
@@ -365,4 +366,5 @@ export const DECISIONS: Readonly<Record<string, LessonDecision>> = {
       ),
     ],
   },
+  ...SOURCE_DECISIONS,
 }

@@ -10,6 +10,7 @@ export const DRAINING: Lesson = {
   summary: both('Draining, and why two copies are not enough.', '排空节点，以及为什么两个副本还不够。'),
   faces: [],
   view: { folded: { executor: true } },
+  opensAt: arrived('DECLINE'),
   scenario: {
     version: 1,
     title: both('Lesson 12: taking a machine down', '第 12 课：让一台机器下线'),
@@ -43,22 +44,28 @@ export const DRAINING: Lesson = {
         solution: { do: 'drainAgent', agent: 'node-1' },
       },
     },
-    told(
-      arrived('DrainSlaveMessage', { to: 'node-1' }),
-      both('The agent ends its tasks.', '代理节点结束自己的任务。'),
-      both(
-        'The master offers nothing of node-1 any more, and the agent kills each task. Nobody starts a new copy first.',
-        '管理节点不再发出 node-1 的邀约，代理节点逐个终止任务。没有人会先启动新的副本。',
+    {
+      ...told(
+        arrived('DrainSlaveMessage', { to: 'node-1' }),
+        both('The agent ends its tasks.', '代理节点结束自己的任务。'),
+        both(
+          'The master offers nothing of node-1 any more, and the agent kills each task. Nobody starts a new copy first.',
+          '管理节点不再发出 node-1 的邀约，代理节点逐个终止任务。没有人会先启动新的副本。',
+        ),
       ),
-    ),
-    told(
-      task('TASK_KILLED', 'scheduler', { task: 'shop*' }),
-      both('The shop is closed.', '商店关门了。'),
-      both(
-        'Both copies end at the same time. Two copies help against a lost machine only where they run on two machines.',
-        '两个副本同时结束。只有在两台机器上运行，两个副本才能防止机器故障。',
+      depth: 3,
+    },
+    {
+      ...told(
+        task('TASK_KILLED', 'scheduler', { task: 'shop*' }),
+        both('The shop is closed.', '商店关门了。'),
+        both(
+          'Both copies end at the same time. Two copies help against a lost machine only where they run on two machines.',
+          '两个副本同时结束。只有在两台机器上运行，两个副本才能防止机器故障。',
+        ),
       ),
-    ),
+      depth: 1,
+    },
     told(
       arrived('ACCEPT', { from: 'driver:marathon' }),
       both('It opens again elsewhere.', '它在别处重新开张。'),

@@ -13,6 +13,7 @@ export const EXECUTORS: Lesson = {
   ),
   faces: [],
   view: { hidden: ['client', 'registry', 'task'], folded: { command: true, custom: true, bcs: true, master: true } },
+  opensAt: arrived('FrameworkRegisteredMessage'),
   scenario: {
     version: 1,
     title: both('Lesson 6: executors', '第 6 课：执行器'),

@@ -20,6 +20,8 @@ export const LESSONS: readonly LessonEntry[] = [
   { id: 'outside-marathon', load: async () => (await import('./outside-marathon.ts')).OUTSIDE_MARATHON },
   { id: 'draining', load: async () => (await import('./draining.ts')).DRAINING },
   { id: 'tickets', load: async () => (await import('./tickets.ts')).TICKETS },
+  { id: 'driver-path', load: async () => (await import('./driver-path.ts')).DRIVER_PATH },
+  { id: 'bcs-process', load: async () => (await import('./bcs-process.ts')).BCS_PROCESS },
 ]
 
 export function loadLessons(): Promise<readonly Lesson[]> {

@@ -1,6 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { castOf, LaneBook } from '#derive/diagram/lanes.ts'
 import { lessonPlaces, lessonProgress } from '#derive/lessons/lessonProgress.ts'
+import { diagramModel } from '#derive/diagram/model.ts'
+import { shownSubject, stopOf } from '#derive/lessons/lessonSubject.ts'
 import { termsOfSteps } from '#derive/lessons/lessonTerms.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import type { Lesson } from '#model/lesson.ts'
@@ -37,6 +39,13 @@ function traceTo(lesson: Lesson, document: ScenarioDocument, step: number, from:
     if (lessonPlaces(lesson, trace)[step]?.begins !== null) break
   }
   return trace
+}
+
+function modelOf(lesson: Lesson, trace: TraceStore, step = 0) {
+  const depth = lesson.steps.slice(0, step + 1).findLast((one) => one.depth)?.depth ?? 1
+  const parsed = parseScenario(lesson.scenario)
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
+  return diagramModel(trace, parsed.value, { ...DEFAULT_VIEW, depth, ...lesson.view })
 }
 
 interface Played {
@@ -138,6 +147,15 @@ describe.each(lessons)('lesson $id', (lesson) => {
     }
   })
 
+  it('opens before its second step, and draws the message at which a step begins, or its cause', () => {
+    expect(stopOf(lesson, trace, 0) ?? Infinity).toBeLessThan(stopOf(lesson, trace, 1) ?? -1)
+    for (const [step, { headline, subject }] of lesson.steps.entries()) {
+      const stop = stopOf(lesson, trace, step) ?? -1
+      if (subject || stop < 0 || !['sent', 'delivered', 'lost'].includes(trace.typeOf(stop))) continue
+      expect.soft(shownSubject(modelOf(lesson, trace, step), stop), headline.en).toHaveProperty('sent')
+    }
+  })
+
   it('ends in free play', () => {
     expect(lesson.steps.at(-1)).not.toHaveProperty('goal')
     expect(lesson.steps.at(-1)?.text.en).toMatch(/free play|play freely/i)
@@ -193,6 +211,21 @@ describe('the lessons', () => {
     expect(ids(acks)).toEqual(expect.arrayContaining(['acknowledgement']))
     expect(ids(executors)).toEqual(expect.arrayContaining(['group', 'grace']))
     for (const lesson of lessons) expect(ids(termsOfSteps(lesson, TERMS, 'zh')).length).toBeGreaterThan(4)
+  })
+})
+
+describe('lesson bcs-process', () => {
+  it('stops at every method of the interfaces Executor and Manager, and the arrow has its name', () => {
+    const lesson = lessons.find(({ id }) => id === 'bcs-process') as Lesson
+    const { trace } = played(lesson)
+    const model = modelOf(lesson, trace)
+    const calls = lesson.steps.flatMap(({ headline }, step) => {
+      const shown = shownSubject(model, stopOf(lesson, trace, step) ?? -1)
+      return 'sent' in shown && model.looks.withState(shown.sent).call === headline.en ? [headline.en] : []
+    })
+    expect(calls.join(' ')).toBe(
+      'LaunchTaskgroup CreateProcess InspectProcessStatus AckTaskStatusMessage HeartBeat ReloadTasks RestartTasks Shutdown StopProcess DeleteProcess',
+    )
   })
 })
 

@@ -1,6 +1,6 @@
 import type { FrameworkDocument } from '#model/scenario/document.ts'
 import type { Lesson } from '#model/lesson.ts'
-import { acted, both, task, told } from './events.ts'
+import { acted, arrived, both, task, told } from './events.ts'
 
 const PATIENT = {
   kind: 'batch',
@@ -17,6 +17,7 @@ export const LOST_AND_FOUND: Lesson = {
   summary: both('A partition, and the TASK_LOST that comes back.', '网络分区，以及会回来的 TASK_LOST。'),
   faces: [9],
   view: { hidden: ['client'], folded: { aware: true, unaware: true, executor: true } },
+  opensAt: arrived('FrameworkRegisteredMessage'),
   scenario: {
     version: 1,
     title: both('Lesson 7: lost and found', '第 7 课：失而复得'),
@@ -61,22 +62,28 @@ export const LOST_AND_FOUND: Lesson = {
         solution: { do: 'cutLink', between: ['master', 'agent-1'] },
       },
     },
-    told(
-      { type: 'lost', where: { name: 'PingSlaveMessage' } },
-      both('A ping without an answer.', '没有回应的 ping。'),
-      both(
-        'One missed ping means nothing. The master waits for five in a row, each 15 seconds, before it believes anything: 75 seconds after the first.',
-        '丢失一次 ping 说明不了什么。管理节点要连续等到五次，每次 15 秒，才会下结论：从第一次算起 75 秒。',
+    {
+      ...told(
+        { type: 'lost', where: { name: 'PingSlaveMessage' } },
+        both('A ping without an answer.', '没有回应的 ping。'),
+        both(
+          'One missed ping means nothing. The master waits for five in a row, each 15 seconds, before it believes anything: 75 seconds after the first.',
+          '丢失一次 ping 说明不了什么。管理节点要连续等到五次，每次 15 秒，才会下结论：从第一次算起 75 秒。',
+        ),
       ),
-    ),
-    told(
-      { type: 'timer', where: { of: 'agent-1', name: 'pingWatchdog', what: 'fired' } },
-      both('The other side notices first.', '另一边先发觉。'),
-      both(
-        'The agent has missed the pings for 75 seconds as well. It takes the master for lost and tries to register again, in vain. Its tasks run on: look at the executors, nothing has happened there.',
-        '代理节点也有 75 秒没有收到 ping。它认为管理节点丢了，尝试重新注册，但都是徒劳。它的任务仍在运行：看看执行器，那里什么也没有发生。',
+      depth: 3,
+    },
+    {
+      ...told(
+        { type: 'timer', where: { of: 'agent-1', name: 'pingWatchdog', what: 'fired' } },
+        both('The other side notices first.', '另一边先发觉。'),
+        both(
+          'The agent has missed the pings for 75 seconds as well. It takes the master for lost and tries to register again, in vain. Its tasks run on: look at the executors, nothing has happened there.',
+          '代理节点也有 75 秒没有收到 ping。它认为管理节点丢了，尝试重新注册，但都是徒劳。它的任务仍在运行：看看执行器，那里什么也没有发生。',
+        ),
       ),
-    ),
+      depth: 2,
+    },
     told(
       task('TASK_LOST', 'master'),
       both('Lost does not mean dead.', '丢失并不等于死亡。'),

@@ -1,6 +1,6 @@
 import { submitApp } from '../appActions.ts'
 import type { Lesson } from '#model/lesson.ts'
-import { acted, both, filtered, task, told } from './events.ts'
+import { acted, arrived, both, filtered, task, told } from './events.ts'
 
 const ROOM = 'cpus:8;mem:8192;ports:[31000-32000]'
 
@@ -11,6 +11,7 @@ export const OUTSIDE_MARATHON: Lesson = {
   question: both('What if Marathon cannot tell why?', 'Marathon 说不出原因时怎么查？'),
   summary: both('A limit that cuts offers, and a node that is gone.', '削减邀约的上限，以及失联的节点。'),
   faces: [],
+  opensAt: arrived('DECLINE'),
   scenario: {
     version: 1,
     title: both('Lesson 11: look behind Marathon', '第 11 课：看看 Marathon 背后'),

@@ -275,4 +275,44 @@ export const QUESTIONS: Readonly<Record<string, readonly LessonQuestion[]>> = {
       '因为部署要等新实例就绪，才会结束旧实例，保证始终有实例在服务。',
     ),
   ],
+  'driver-path': [
+    question(
+      'Which call has replaced LaunchTasksMessage?',
+      '哪个调用取代了 LaunchTasksMessage？',
+      'ACCEPT, with a LAUNCH operation.',
+      '带有 LAUNCH 操作的 ACCEPT。',
+    ),
+    question(
+      'In which OS process does the SchedulerProcess run?',
+      'SchedulerProcess 运行在哪个操作系统进程中？',
+      "In the scheduler's own: it is part of the driver library.",
+      '在调度器自己的进程中：它是驱动库的一部分。',
+    ),
+    question(
+      'What does the agent do with a RunTaskMessage if the executor is not running?',
+      '执行器尚未运行时，代理节点如何处理 RunTaskMessage？',
+      'It queues the task, starts the executor, and passes the task on once the executor has registered.',
+      '让任务排队并启动执行器，等执行器注册后再把任务转交给它。',
+    ),
+  ],
+  'bcs-process': [
+    question(
+      'Which program runs StartCmd?',
+      'StartCmd 由哪个程序执行？',
+      'process-daemon, when process-executor calls CreateProcess.',
+      '由 process-daemon 在 process-executor 调用 CreateProcess 之后执行。',
+    ),
+    question(
+      'How does the executor learn that the process has ended?',
+      '执行器如何得知进程已经结束？',
+      'It calls InspectProcessStatus once a second.',
+      '它每秒调用一次 InspectProcessStatus。',
+    ),
+    question(
+      'Which three calls stop a process?',
+      '停止进程要经过哪三个调用？',
+      'Shutdown on the executor, then StopProcess and DeleteProcess on the daemon.',
+      '先是执行器的 Shutdown，然后是 process-daemon 的 StopProcess 和 DeleteProcess。',
+    ),
+  ],
 }

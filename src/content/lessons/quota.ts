@@ -11,7 +11,8 @@ export const QUOTA: Lesson = {
   question: both('How does a team get what it was promised?', '承诺给一个团队的资源怎样兑现？'),
   summary: both('Guarantees, headroom and limits.', '保证量、余量与上限。'),
   faces: [],
-  view: { hidden: ['client'], folded: { dev: true, prod: true, executor: true } },
+  view: { figure: 'overview', hidden: ['client'], folded: { dev: true, prod: true, executor: true } },
+  opensAt: arrived('addSlave'),
   scenario: {
     version: 1,
     title: both('Lesson 4: quota and roles', '第 4 课：配额与角色'),
@@ -39,29 +40,29 @@ export const QUOTA: Lesson = {
     {
       ...told(
         null,
-        both('Two roles share two agents.', '两个角色共享两个代理节点。'),
+        both('Two roles share two agents', '两个角色共享两个代理节点'),
         both(
-          'A role is the group among which resources are shared. Role dev has work without end, in tasks of four seconds. Role prod will have a few important tasks, but later.',
-          '角色是共享资源的分组。角色 dev 有做不完的任务，每个四秒。角色 prod 会有几个重要的任务，但要晚些才来。',
+          'Mesos shares resources among roles. The role dev has an endless queue of four-second tasks. The role prod will have a few important tasks later.',
+          'Mesos 在角色之间分配资源。角色 dev 有源源不断的任务，每个运行四秒。角色 prod 稍后才会有几个重要的任务。',
         ),
       ),
       depth: 2,
     },
     told(
-      { type: 'allocation', where: { 'grants.*.framework': 'dev' } },
-      both('First come, first served.', '先到先得。'),
+      arrived('ACCEPT', { from: 'driver:dev' }),
+      both('First come, first served', '先到先得'),
       both(
-        'Nobody else is registered yet, so dev is offered the agent and fills its CPUs. That is fair as long as nobody else wants any.',
-        '还没有别人注册，于是代理节点的资源都发给了 dev，它用满了 CPU。只要没有别人想要，这就是公平的。',
+        'No other framework has registered yet, so dev gets the offer and accepts it for two tasks of 2 CPUs: all the CPUs of that agent.',
+        '还没有其他框架注册，所以 dev 得到邀约，并用它启动两个各需 2 个 CPU 的任务，占满了该节点的 CPU。',
       ),
     ),
     {
       ...told(
         arrived('FrameworkRegisteredMessage', { to: 'driver:prod' }),
-        both('Too late for a share.', '来晚了，没有份额。'),
+        both('prod comes too late', 'prod 来晚了'),
         both(
-          "prod registers. Only memory is left, and memory without CPUs runs nothing. When dev's tasks end, prod has nothing to run yet, and dev takes the CPUs again. An operator can promise prod its resources: a quota.",
-          'prod 注册了。只剩下内存，而没有 CPU 的内存什么也运行不了。dev 的任务结束时，prod 还没有任务，dev 又拿走了 CPU。运维人员可以向 prod 作出保证：配额。',
+          'prod registers, but dev takes the CPUs first, and takes them again whenever its tasks end. An operator can set resources aside for prod with a quota.',
+          'prod 注册了，但 dev 先拿到了 CPU，而且每当任务结束又会再次拿走。运维人员可以用配额为 prod 留出资源。',
         ),
       ),
       goal: {
@@ -74,37 +75,46 @@ export const QUOTA: Lesson = {
         solution: { do: 'setQuota', role: 'prod', guarantees: 'cpus:4;mem:2048', limits: 'cpus:4;mem:2048' },
       },
     },
-    told(
-      { type: 'allocation', where: { 'grants.*.stage': 1 } },
-      both('The first stage serves guarantees.', '第一阶段先满足保证量。'),
-      both(
-        'Every allocation run has two stages. The first goes only to roles whose guarantee is not yet met, and gives them just what is missing; DRF among everybody comes second.',
-        '每个分配周期有两个阶段。第一阶段只面向保证量尚未满足的角色，给的正好是缺少的部分；所有人之间的 DRF 在第二阶段。',
+    {
+      ...told(
+        { type: 'allocation', where: { 'grants.*.stage': 1 } },
+        both('Guarantees are served first', '先满足保证量'),
+        both(
+          'An allocation has two stages. The first serves only roles whose guarantee is not met, and offers them just what is missing. The second shares the rest by DRF.',
+          '每次分配有两个阶段。第一阶段只面向保证量尚未满足的角色，只给它们缺少的部分；第二阶段再按 DRF 分配其余资源。',
+        ),
       ),
-    ),
-    told(
-      { type: 'allocation', where: { 'refusals.*.reason': 'Headroom' } },
-      both('What is promised is kept back.', '承诺的部分被留住。'),
-      both(
-        'prod declines, it has nothing to run. Still its guarantee is not given away: the second stage leaves so much free everywhere that the promise can be kept. This is the headroom, and it may look like waste.',
-        'prod 拒绝了邀约，因为还没有任务。但它的保证量不会被送走：第二阶段会留出足够的空闲资源以兑现承诺。这就是余量（headroom），看起来可能像浪费。',
+      subject: { kind: 'share', id: 'prod' },
+    },
+    {
+      ...told(
+        { type: 'allocation', where: { 'refusals.*.reason': 'Headroom' } },
+        both('Guaranteed resources are held back', '保证的资源会被留出来'),
+        both(
+          'prod has no tasks yet and declines its offers. Even so, dev does not get these CPUs: the allocator keeps enough free to meet the guarantee. This is called headroom, and it can look like waste.',
+          'prod 还没有任务，拒绝了邀约。即便如此，这些 CPU 也不会分给其他角色：分配器会留出足够的空闲资源来满足保证量。这叫余量（headroom），看起来可能像浪费。',
+        ),
       ),
-    ),
+      subject: { kind: 'share', id: 'prod' },
+    },
     told(
       arrived('ACCEPT', { from: 'driver:prod' }),
-      both('The promise is kept.', '承诺兑现。'),
+      both('prod launches without a wait', 'prod 无需等待即可启动'),
       both(
-        "prod's tasks have come, and the next offer fits: nobody had to be killed for it. Mesos does not preempt for quota; it waits for resources to become free and keeps them.",
-        'prod 的任务来了，下一份邀约正好合适：没有任何任务为此被终止。Mesos 不会为配额抢占资源，而是等资源空出来再留住。',
+        "prod's tasks have arrived, and its next offer fits. No task was killed for it: Mesos does not preempt for quota, but waits until resources are free and holds them back.",
+        'prod 的任务来了，下一份邀约正好放得下。没有任务因此被终止：Mesos 不会为配额抢占资源，而是等资源空出来再留住。',
       ),
     ),
-    told(
-      { type: 'allocation', where: { 'refusals.*.reason': 'QuotaLimit', 'refusals.*.framework': 'prod' } },
-      both('And no more than the limit.', '但不超过上限。'),
-      both(
-        'prod would have a third task, but its limit is reached: it is offered no more CPUs, even if some lie idle. Free play: raise the limit, drop the guarantee, and see who gets the CPUs.',
-        'prod 还有第三个任务，但已到上限：即使有空闲 CPU 也不再向它发出邀约。自由操作：提高上限、去掉保证量，看看 CPU 归谁。',
+    {
+      ...told(
+        { type: 'allocation', where: { 'refusals.*.reason': 'QuotaLimit', 'refusals.*.framework': 'prod' } },
+        both('The limit caps it', '上限起作用了'),
+        both(
+          'prod has a third task, but with 4 CPUs it has reached its limit, and is offered no more even if some are idle. Free play: raise the limit or remove the guarantee, and see who gets the CPUs.',
+          'prod 还有第三个任务，但 4 个 CPU 已达上限：即使有空闲 CPU，也不会再邀约给它。自由操作：提高上限或取消保证量，看看 CPU 归谁。',
+        ),
       ),
-    ),
+      subject: { kind: 'share', id: 'prod' },
+    },
   ],
 }

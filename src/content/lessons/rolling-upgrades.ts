@@ -12,7 +12,8 @@ export const ROLLING_UPGRADES: Lesson = {
     'Marathon 如何替换运行中的实例，又如何放慢失败者。',
   ),
   faces: [],
-  view: { folded: { master: true, executor: true } },
+  view: { figure: 'overview', folded: { master: true, executor: true } },
+  opensAt: arrived('POST /v2/apps'),
   scenario: {
     version: 1,
     title: both('Lesson 9: upgrades, health and backoff', '第 9 课：升级、健康与退避'),
@@ -44,10 +45,10 @@ export const ROLLING_UPGRADES: Lesson = {
     {
       ...told(
         null,
-        both('Two copies, always.', '始终两份。'),
+        both('An app with two instances', '一个有两个实例的应用'),
         both(
-          'An app with two instances and a health check is about to be submitted. Marathon turns every wish into a deployment: an ordered change towards a new state.',
-          '一个有两个实例并带健康检查的应用即将提交。Marathon 把每个愿望变成一次部署：按顺序变更到新的状态。',
+          'The client submits an app with two instances and a health check. Marathon turns every change into a deployment: a plan that leads to the new state.',
+          '客户端提交了一个有两个实例并带健康检查的应用。Marathon 把每次变更都变成一次部署，即通向新状态的执行计划。',
         ),
       ),
       depth: 2,
@@ -60,21 +61,24 @@ export const ROLLING_UPGRADES: Lesson = {
         '它有一个计划，只有一步：把应用从零扩到两个实例。在它结束之前，对该应用的其他变更会被拒绝，除非强制执行。',
       ),
     ),
-    told(
-      task('TASK_RUNNING', 'scheduler'),
-      both('Running is not healthy.', '运行中不等于健康。'),
-      both(
-        'The task runs, but its check has not succeeded yet, so the deployment does not count it.',
-        '任务在运行，但它的健康检查还没有成功，所以部署不把它算作完成。',
+    {
+      ...told(
+        task('TASK_RUNNING', 'scheduler'),
+        both('Running is not healthy.', '运行中不等于健康。'),
+        both(
+          'The task runs, but its check has not succeeded yet, so the deployment does not count it.',
+          '任务在运行，但它的健康检查还没有成功，所以部署不把它算作完成。',
+        ),
       ),
-    ),
+      subject: { kind: 'app', id: '/web' },
+    },
     {
       ...told(
         arrived('deployment_success'),
-        both('Two are healthy: done.', '两个都健康：完成。'),
+        both('Both are healthy', '两个实例都健康'),
         both(
-          'Both checks have succeeded. Now a new release, without leaving anybody unserved.',
-          '两个检查都成功了。现在发布新版本，并且不能让任何人得不到服务。',
+          'Both health checks have passed, and the deployment is complete. Now roll out a new release without downtime.',
+          '两个健康检查都已通过，部署完成。现在发布新版本，并且不能中断服务。',
         ),
       ),
       goal: {
@@ -87,14 +91,17 @@ export const ROLLING_UPGRADES: Lesson = {
         solution: { do: 'updateApp', framework: 'marathon', app: { id: '/web', env: { RELEASE: '2' } } },
       },
     },
-    told(
-      task('TASK_RUNNING', 'scheduler'),
-      both('Old and new side by side.', '新旧并存。'),
-      both(
-        'By default Marathon keeps all old instances until new ones are healthy, and may run twice as many meanwhile. That needs room: without it the upgrade would wait for ever.',
-        '默认情况下，Marathon 会保留所有旧实例，直到新实例健康，期间最多可运行两倍的数量。这需要空间：没有空间，升级就会一直等下去。',
+    {
+      ...told(
+        task('TASK_RUNNING', 'scheduler'),
+        both('Old and new side by side.', '新旧并存。'),
+        both(
+          'By default Marathon keeps all old instances until new ones are healthy, and may run twice as many meanwhile. That needs room: without it the upgrade would wait for ever.',
+          '默认情况下，Marathon 会保留所有旧实例，直到新实例健康，期间最多可运行两倍的数量。这需要空间：没有空间，升级就会一直等下去。',
+        ),
       ),
-    ),
+      subject: { kind: 'agent', id: 'agent-1' },
+    },
     told(
       sent('KILL'),
       both('One in, one out.', '一个进，一个出。'),
@@ -108,8 +115,8 @@ export const ROLLING_UPGRADES: Lesson = {
         arrived('deployment_success'),
         both('Upgraded.', '升级完成。'),
         both(
-          'Two new instances serve, no old one is left. What if the next release is broken?',
-          '两个新实例在服务，旧的都退出了。如果下一个版本是坏的呢？',
+          'Both new instances are healthy, and the old ones are gone. What if the next release is broken?',
+          '两个新实例都健康，旧实例已全部退出。如果下一个版本有问题呢？',
         ),
       ),
       goal: {
@@ -123,24 +130,24 @@ export const ROLLING_UPGRADES: Lesson = {
       task('TASK_FAILED', 'scheduler'),
       both('It fails at once.', '立即失败。'),
       both(
-        'The new process ended with 1. The old instances serve on, since no new one was ever healthy.',
-        '新进程以 1 退出。旧实例继续服务，因为新实例从未健康过。',
+        'The new process exited with code 1. The old instances keep serving, because no new one has become healthy.',
+        '新进程以退出码 1 结束。由于没有新实例变为健康，旧实例继续提供服务。',
       ),
     ),
     told(
       { type: 'timer', where: { name: 'backoff', what: 'armed' } },
-      both('Marathon slows down.', 'Marathon 放慢速度。'),
+      both('Marathon backs off', 'Marathon 开始退避'),
       both(
-        'After the first failure it waits one second before the next launch. Every further one makes the delay 1.15 times as long, up to 300 seconds. The page says Delayed then.',
-        '第一次失败后，它等一秒再启动。此后每失败一次，延迟变为 1.15 倍，最长 300 秒。这时页面显示“已延迟”。',
+        'After a failure, Marathon waits one second before it launches again. Each further failure makes the delay 1.15 times as long, up to 300 seconds.',
+        '失败之后，Marathon 会等一秒再重新启动实例。此后每失败一次，延迟就变为 1.15 倍，最长 300 秒。',
       ),
     ),
     told(
-      task('TASK_FAILED', 'scheduler'),
-      both('Again, and again.', '一次又一次。'),
+      arrived('ACCEPT'),
+      both('The next attempt', '下一次尝试'),
       both(
-        'The same once more, a little later each time. Free play: force an update with a working command, reset the delay, or read in Why what Marathon waits for.',
-        '同样的事再来一次，每次都晚一点。自由操作：强制更新为可用的命令，取消延迟，或在“为什么”中查看 Marathon 在等什么。',
+        'The delay is over, and Marathon accepts an offer for the same broken release. This repeats until someone steps in. Free play: force an update with a working command, or cancel the deployment.',
+        '延迟结束，Marathon 为同一个有问题的版本再次接受邀约。如果没有人干预，这会一直重复。自由操作：强制更新为可用的命令，或取消部署。',
       ),
     ),
   ],

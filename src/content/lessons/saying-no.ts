@@ -9,6 +9,7 @@ export const SAYING_NO: Lesson = {
   summary: both('Declines, filters, suppress and revive.', '拒绝、过滤器、暂停与重新接收邀约。'),
   faces: [4],
   view: { folded: { batch: true, marathon: true, executor: true } },
+  opensAt: arrived('FrameworkRegisteredMessage'),
   scenario: {
     version: 1,
     title: both('Lesson 2: saying no', '第 2 课：拒绝邀约'),

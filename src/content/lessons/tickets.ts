@@ -23,6 +23,7 @@ export const TICKETS: Lesson = {
   ),
   faces: [],
   view: { folded: { executor: true } },
+  opensAt: arrived('DECLINE'),
   scenario: {
     version: 1,
     title: both('Lesson 13: three tickets', '第 13 课：三张工单'),
@@ -105,22 +106,28 @@ export const TICKETS: Lesson = {
         '它在第一个公共代理节点上运行，Marathon 每五秒检查一次健康状态。这个节点马上就要断电。',
       ),
     ),
-    told(
-      sent('KILL', { from: 'driver:marathon' }),
-      both('“The node is dead, and nothing replaces the app.”', '“节点宕机了，应用却没有被替换。”'),
-      both(
-        'Its health checks fail, so Marathon kills the task and waits until it has ended. That word would have to come from the dead node.',
-        '健康检查接连失败，于是 Marathon 终止该任务，并等待它结束的消息。而这条消息本应由宕机的节点发出。',
+    {
+      ...told(
+        sent('KILL', { from: 'driver:marathon' }),
+        both('“The node is dead, and nothing replaces the app.”', '“节点宕机了，应用却没有被替换。”'),
+        both(
+          'Its health checks fail, so Marathon kills the task and waits until it has ended. That word would have to come from the dead node.',
+          '健康检查接连失败，于是 Marathon 终止该任务，并等待它结束的消息。而这条消息本应由宕机的节点发出。',
+        ),
       ),
-    ),
-    told(
-      task('TASK_UNREACHABLE', 'scheduler'),
-      both('The master gives the node up.', '管理节点放弃了这个节点。'),
-      both(
-        'Five pings, 15 seconds each, went without an answer. Only now does Marathon know that it may start another instance. A health check finds a fault quickly; it does not tell who is dead.',
-        '连续五次 ping，每次 15 秒，都没有回应。到这时 Marathon 才知道可以另启动一个实例。健康检查能很快发现故障，却说不出是谁宕机了。',
+      depth: 2,
+    },
+    {
+      ...told(
+        task('TASK_UNREACHABLE', 'scheduler'),
+        both('The master gives the node up.', '管理节点放弃了这个节点。'),
+        both(
+          'Five pings, 15 seconds each, went without an answer. Only now does Marathon know that it may start another instance. A health check finds a fault quickly; it does not tell who is dead.',
+          '连续五次 ping，每次 15 秒，都没有回应。到这时 Marathon 才知道可以另启动一个实例。健康检查能很快发现故障，却说不出是谁宕机了。',
+        ),
       ),
-    ),
+      depth: 1,
+    },
     told(
       task('TASK_RUNNING', 'scheduler', { task: 'proxy*', agent: 'public-2' }),
       both('Closed: replaced on the other public agent.', '已解决：在另一个公共代理节点上被替换。'),

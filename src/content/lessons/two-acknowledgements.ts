@@ -9,6 +9,7 @@ export const TWO_ACKNOWLEDGEMENTS: Lesson = {
   summary: both('How status travels, and what a lost message does.', '状态如何传递，丢失一条消息会怎样。'),
   faces: [6, 7, 8],
   view: { hidden: ['client', 'allocator', 'observer'] },
+  opensAt: arrived('FrameworkRegisteredMessage'),
   scenario: {
     version: 1,
     title: both('Lesson 5: two acknowledgements', '第 5 课：两次确认'),

@@ -17,6 +17,7 @@ export const WHY_WAITING: Lesson = {
     '没有邀约合适的应用，以及无人归还的邀约。',
   ),
   faces: [3],
+  opensAt: arrived('DECLINE'),
   scenario: {
     version: 1,
     title: both('Lesson 10: why is it waiting?', '第 10 课：它为什么在等待？'),

@@ -39,7 +39,10 @@ describe('lanes of a depth', () => {
   it('show daemon, registry and process only for a BCS scheduler', () => {
     const bcs: Cast = { ...CAST, frameworks: [{ id: 'bcs', kind: 'bcs' }] }
     expect(ids({ depth: 2 }, bcs).slice(-3)).toEqual(['daemon', 'registry', 'process'])
-    expect(ids({ depth: 1 }, bcs).at(-1)).toBe('executor')
+    const names = (cast: Cast) => new LaneBook(cast, DEFAULT_VIEW).lanes.flatMap(({ name }) => name ?? [])
+    expect(names(bcs)).toEqual(['process-executor', 'process-daemon'])
+    expect(names({ ...CAST, frameworks: [...CAST.frameworks, ...bcs.frameworks] })).toEqual(names(bcs))
+    expect(names(CAST)).toEqual([])
   })
 
   it('can be folded and unfolded individually', () => {

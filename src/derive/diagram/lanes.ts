@@ -7,6 +7,7 @@ import { ownerOf, roleOf, type Role } from '#model/roles.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { ViewOptions } from '../view.ts'
+import { DRIVER_PROCESSES, isBcsExecutor, PROCESS_DAEMON, PROCESS_EXECUTOR } from './sourceNames.ts'
 
 /** Ids of frameworks and agents in the scenario. */
 export interface Cast {
@@ -33,6 +34,8 @@ export interface Lane {
   readonly n: number
   readonly id: string
   readonly role: LaneRole
+  /** Its name in the source code, shown in place of the role's; else null. */
+  readonly name: string | null
   readonly tone: Tone
   /** Group of lanes that can be folded into one. */
   readonly group: string
@@ -71,6 +74,13 @@ const TONES: Readonly<Record<LaneRole, Tone>> = {
 const EXECUTOR_ROLES: readonly LaneRole[] = ['execdriver', 'executor', 'task', 'daemon', 'registry', 'process']
 const OF_EXECUTOR: ReadonlySet<LaneRole> = new Set(EXECUTOR_ROLES)
 
+const OF_DAEMON: ReadonlySet<LaneRole> = new Set(['daemon', 'registry', 'process'])
+const SOME_BCS_EXECUTOR = 'executor:0.app.namespace.cluster.0000000000000000@'
+
+/** Messages that carry a user's command to a BCS process. Its path is shown without a gap at every depth. */
+const BCS_COMMAND =
+  /^(?:PUT|DELETE|POST) \/process|^MESSAGE$|^FrameworkToExecutorMessage$|^SHUTDOWN$|^ShutdownExecutorMessage$/
+
 /** Extends a list up to an index: a write far beyond its end would turn it into a slow dictionary. */
 function reaching<T>(list: (T | undefined)[], index: number): (T | undefined)[] {
   while (list.length <= index) list.push(undefined)
@@ -102,12 +112,16 @@ export class LaneBook {
   private readonly laneOfString: (Lane | undefined)[] = []
   private readonly roleOfString: (Role | undefined)[] = []
   private readonly hidden: ReadonlySet<string>
+  private readonly hasBcs: boolean
+  private readonly hasOnlyBcs: boolean
   readonly cast: Cast
   readonly view: ViewOptions
 
   constructor(cast: Cast, view: ViewOptions) {
     this.cast = cast
     this.view = view
+    this.hasBcs = cast.frameworks.some(({ kind }) => kind === 'bcs')
+    this.hasOnlyBcs = this.hasBcs && cast.frameworks.every(({ kind }) => kind === 'bcs')
     this.hidden = new Set(view.hidden)
     this.agentIndex = new Map(cast.agents.map((id, i) => [id, i]))
     this.frameworkIndex = new Map(cast.frameworks.map(({ id }, i) => [id, i]))
@@ -156,6 +170,18 @@ export class LaneBook {
     return (reaching(this.roleOfString, number)[number] ??= this.roleOf(trace.text(number)))
   }
 
+  /** The least depth at which the diagram shows a message. */
+  depthOf(trace: TraceStore, sent: number): number {
+    return this.hasBcs && BCS_COMMAND.test(trace.text(trace.name[sent] as number)) ? 1 : trace.depthOf(sent)
+  }
+
+  private nameOf({ id, role }: Seat): string | null {
+    if (role === 'daemon') return PROCESS_DAEMON
+    if (id === PROCESS_EXECUTOR || (role === 'executor' && this.hasOnlyBcs)) return PROCESS_EXECUTOR
+    const isDriver = role === 'driver' || role === 'execdriver'
+    return isDriver && this.view.dialect === 'driver' ? DRIVER_PROCESSES[role] : null
+  }
+
   private detailOf(group: string): number {
     const folded = this.view.folded[group]
     if (folded === undefined) return this.view.depth
@@ -166,9 +192,10 @@ export class LaneBook {
     const { frameworks, agents } = this.cast
     const schedulers = frameworks.flatMap(({ id }) => [id, `driver:${id}`])
     const own = agents.slice(0, UNFOLDED_AGENTS + 1).flatMap((id) => [id, `updates:${id}`])
-    const bcs = frameworks.some(({ kind }) => kind === 'bcs') ? ['daemon:', 'registry', 'process:'] : []
+    const bcs = this.hasBcs ? [SOME_BCS_EXECUTOR, 'daemon:', 'registry', 'process:'] : []
+    const task = this.hasOnlyBcs ? [] : ['task:']
     const master = ['master', 'allocator', 'observer:']
-    return ['client', ...schedulers, ...master, ...own, 'execdriver:', 'executor:', 'task:', ...bcs]
+    return ['client', ...schedulers, ...master, ...own, 'execdriver:', 'executor:', ...task, ...bcs]
   }
 
   private seatOf(component: string): Seat {
@@ -178,7 +205,7 @@ export class LaneBook {
     if (role === 'master' || role === 'allocator' || role === 'observer') return this.masterSeat(role)
     if (role === 'agent') return this.agentSeat(id)
     if (role === 'updates') return this.updatesSeat(id.slice('updates:'.length))
-    if (OF_EXECUTOR.has(role)) return this.executorSeat(role)
+    if (OF_EXECUTOR.has(role)) return this.executorSeat(role, isBcsExecutor(id))
     return { id, role, group: id, rank: 0, component: id }
   }
 
@@ -224,11 +251,14 @@ export class LaneBook {
     return { id: 'updates', role: 'updates', group: 'updates', rank: 300_001, component: null }
   }
 
-  private executorSeat(role: Role): Seat {
-    const split = role === 'executor' || this.detailOf('executor') >= 2
-    const shown = split ? role : 'executor'
-    const rank = 400_000 + EXECUTOR_ROLES.indexOf(shown)
-    return { id: shown, role: shown, group: 'executor', rank, component: null }
+  /** The daemon of BCS has a lane at every depth; next to other frameworks, so has its executor. */
+  private executorSeat(role: Role, isOfBcs: boolean): Seat {
+    const folded = OF_DAEMON.has(role) && this.view.folded['executor'] !== true ? 'daemon' : 'executor'
+    const shown = this.detailOf('executor') >= 2 ? role : folded
+    const seat = { role: shown, group: 'executor', component: null }
+    if (shown === 'executor' && isOfBcs && !this.hasOnlyBcs && this.view.folded['executor'] !== true)
+      return { ...seat, id: PROCESS_EXECUTOR, rank: 400_000 + EXECUTOR_ROLES.indexOf('daemon') - 0.5 }
+    return { ...seat, id: shown, rank: 400_000 + EXECUTOR_ROLES.indexOf(shown) }
   }
 
   private seat(seat: Seat): Lane {
@@ -238,6 +268,7 @@ export class LaneBook {
       n: this.byNumber.length,
       id: seat.id,
       role: seat.role,
+      name: this.nameOf(seat),
       tone: TONES[seat.role],
       group: seat.group,
       component: seat.component,

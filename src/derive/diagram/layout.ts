@@ -53,6 +53,9 @@ const MEASURES: Readonly<Record<Form | 'tight', Measures>> = {
   narrow: { left: 24, right: 100, leastLane: 30, leastRight: 30, column: 15, gutterPad: 14 },
 }
 
+/** Right margin if the last lane has a long name from the source, such as `process-daemon`. */
+const NAMED_RIGHT_PX = 68
+
 /** Width below which the diagram has the narrow form. */
 export const NARROW_BELOW = 600
 
@@ -95,7 +98,8 @@ function layoutWith(book: LaneBook, widthPx: number, form: Form, measured: Form 
   const columns = columnsOf(book, shown)
   // Columns of many agents are narrower, so that the lanes keep their width.
   const column = columns.length <= 2 ? widest : Math.min(widest, Math.max(15, (widthPx * 0.13) / columns.length))
-  const measures = { ...rest, column }
+  const isLastNamed = form === 'wide' && (shown.at(-1)?.name ?? null) !== null
+  const measures = { ...rest, column, right: isLastNamed ? NAMED_RIGHT_PX : rest.right }
   const gutter = columns.length === 0 ? 0 : 2 * measures.gutterPad + Math.max(0, columns.length - 1) * measures.column
   const room = widthPx - measures.left - measures.right - gutter
   const step = Math.max(measures.leastLane * 0.8, stepOf(shown, room, measures))

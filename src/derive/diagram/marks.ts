@@ -5,7 +5,9 @@
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { ByteColumn, IntColumn } from '../columns.ts'
+import { concerns } from './concerns.ts'
 import { isShown, type LaneBook } from './lanes.ts'
+import { PROCESS_EXECUTOR } from './sourceNames.ts'
 
 /** Kinds of marks. `START` is at virtual time 0 and has no record. */
 export const START = 0
@@ -119,7 +121,8 @@ export class Marks {
     const { trace, lanes } = this
     const from = lanes.laneOfNumber(trace, trace.from[i] as number)
     const to = lanes.laneOfNumber(trace, trace.to[i] as number)
-    if (from.hidden || !isShown(lanes.view, trace.depthOf(i), from, to)) return
+    if (from.hidden || !isShown(lanes.view, lanes.depthOf(trace, i), from, to)) return
+    if (lanes.view.only && !concerns(trace, i, lanes.view.only)) return
     const k = this.add(i, to.hidden ? STUB : SENT, i)
     this.starts[i] = k + 1
     if (!to.hidden) this.flying.data[k >> BLOCK_BITS] = this.flying.at(k >> BLOCK_BITS) + 1
@@ -130,7 +133,7 @@ export class Marks {
     const sent = trace.link[i] as number
     const from = lanes.laneOfNumber(trace, trace.from[i] as number)
     const to = lanes.laneOfNumber(trace, trace.to[i] as number)
-    if (to.hidden || !isShown(lanes.view, trace.depthOf(sent), from, to)) return
+    if (to.hidden || !isShown(lanes.view, lanes.depthOf(trace, sent), from, to)) return
     const start = from.hidden ? this.handedOnFrom(sent) : (this.starts[sent] as number) - 1
     if (start < 0) return
     const k = this.add(i, kind, sent)
@@ -208,7 +211,7 @@ export class Marks {
 function speaksFor(lanes: LaneBook, lane: string, component: string): boolean {
   if (lane === component) return true
   const role = lanes.roleOf(component)
-  return lane === role || (lane === 'agents' && role === 'agent')
+  return lane === role || (lane === PROCESS_EXECUTOR && role === 'executor') || (lane === 'agents' && role === 'agent')
 }
 
 /** Ordinals of a lane's `state` records, and the number of live components after each. */

@@ -3,6 +3,7 @@ import type { MessageEntry, MessageKind } from '#model/messages/catalogue.ts'
 import { messageEntry } from '#model/messages/index.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { LaneBook } from './lanes.ts'
+import { bcsCallOf } from './sourceNames.ts'
 import type { Dialect } from '../view.ts'
 
 /** Arrowhead. Each points at the receiver. The kind of a message is shown by arrowhead and dash pattern as well as by colour. */
@@ -19,6 +20,8 @@ export interface MessageLook {
   readonly entry: MessageEntry | undefined
   /** Task state such as `TASK_RUNNING`, if the label of a status update contains it. */
   readonly state?: string
+  /** The method of BCS that the message calls, such as `CreateProcess`. */
+  readonly call?: string
 }
 
 const GLYPHS: Readonly<Record<MessageKind, Glyph>> = {
@@ -63,6 +66,7 @@ export class MessageLooks {
   private readonly known = new Map<number, KnownLook[]>()
   /** Cache by the ordinal of the `sent` record. */
   private readonly updates = new Map<number, MessageLook>()
+  private readonly calls = new Map<string, MessageLook>()
   private readonly trace: TraceStore
   private readonly lanes: LaneBook
 
@@ -87,11 +91,11 @@ export class MessageLooks {
 
   /**
    * Appearance of a `sent` record. For a status update it includes the reported state, to distinguish consecutive
-   * updates.
+   * updates; for a call within BCS, the name of the method.
    */
   withState(sent: number): MessageLook {
     const look = this.at(sent)
-    if (look.figure !== 'statusUpdate') return look
+    if (look.figure !== 'statusUpdate') return this.withCall(look, bcsCallOf(this.trace, sent))
     const known = this.updates.get(sent)
     if (known) return known
     const state = /"(?:state|taskStatus)":"(TASK_\w+)"/.exec(this.trace.bodyText(sent))?.[1]
@@ -99,10 +103,17 @@ export class MessageLooks {
     this.updates.set(sent, told)
     return told
   }
+
+  private withCall(look: MessageLook, call: string | undefined): MessageLook {
+    if (call === undefined) return look
+    if (!this.calls.has(call)) this.calls.set(call, { ...look, call })
+    return this.calls.get(call) as MessageLook
+  }
 }
 
 /** Label in a dialect: a text that needs no translation, or the key of the figure's label. */
 export function labelOf(look: MessageLook, dialect: Dialect): { readonly key: string } | { readonly text: string } {
+  if (look.call !== undefined && dialect !== 'http') return { text: look.call }
   if (dialect === 'figure') return { key: look.figure }
   return { text: dialect === 'driver' ? look.driver : look.http }
 }

@@ -60,8 +60,16 @@ const holdingsOf = perTrace((trace) => new Holdings(trace))
 
 /** Cache key: the parts of a view that require another model. */
 function shapeOf(view: ViewOptions): string {
-  const { depth, scale, hidden, folded, open } = view
-  return JSON.stringify([depth, scale, hidden, Object.entries(folded).toSorted(), open])
+  const { depth, scale, hidden, folded, open, only } = view
+  return JSON.stringify([
+    depth,
+    scale,
+    hidden,
+    Object.entries(folded).toSorted(),
+    open,
+    only,
+    view.dialect === 'driver',
+  ])
 }
 
 interface Known {

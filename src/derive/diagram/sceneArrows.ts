@@ -58,7 +58,8 @@ function arrowOf(moment: Moment, start: number, end: number): Arrow {
     key: end >= 0 && marks.mate.at(start) !== end ? marks.ord.at(end) * 2 + 1 : sent * 2,
     sent: final === sent ? sent : final,
     look: looks.withState(final),
-    step: trace.stepOf(final),
+    // The numbers are those of the DC/OS figure; the driver's path has steps of its own.
+    step: model.view.dialect === 'driver' ? 0 : trace.stepOf(final),
     from,
     to,
     x0,

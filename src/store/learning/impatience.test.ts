@@ -81,6 +81,8 @@ describe.each(lessons.filter(({ steps }) => steps.some(({ goal }) => goal)))('a 
   it('is reported next to the text and can be undone, after which the lesson continues to its end', async () => {
     const reader = new Reader(lesson)
     await reader.breathe()
+    // The first two parts may stop within the same millisecond.
+    reader.app.playback.land(-1)
     reader.act(goal?.solution as Omit<Action, 'atMs'>, true)
     await reader.watch(FRAMES)
     expect(reader.stand.apart).toHaveLength(1)

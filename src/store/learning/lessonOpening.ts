@@ -1,9 +1,10 @@
 /** Opens a lesson on the page, at its start or where the reader left it. */
 import { LESSONS } from '#content/lessons/index.ts'
+import { stopOf } from '#derive/lessons/lessonSubject.ts'
 import type { Lesson } from '#model/lesson.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
-import { openKept } from '../links/opening.ts'
+import { openKept, until } from '../links/opening.ts'
 import { currentBranch, type Cursor } from '../session/session.ts'
 import { SideRuns } from '../simulator/sideRuns.ts'
 import { learningOf } from './learning.ts'
@@ -51,7 +52,16 @@ function open(app: App, lesson: Lesson, document: ScenarioDocument, at?: Cursor)
   intents.setPlaying(false)
   const name = lesson.title[store.getState().lang]
   if (intents.openDocument(document, { name, base: null, ...(at ? { at } : {}) }).length > 0) return
-  intents.setView({ depth: lesson.steps[0]?.depth ?? 1, folded: {}, hidden: [], open: [], ...lesson.view })
+  const { dialect } = store.getState().settings
+  intents.setView({
+    figure: 'sequence',
+    depth: lesson.steps[0]?.depth ?? 1,
+    dialect,
+    folded: {},
+    hidden: [],
+    open: [],
+    ...lesson.view,
+  })
   intents.select(null)
   tell(app, lesson)
 }
@@ -59,6 +69,19 @@ function open(app: App, lesson: Lesson, document: ScenarioDocument, at?: Cursor)
 /** Opens a lesson at its start, replacing the open scenario. */
 export function beginLesson(app: App, lesson: Lesson): void {
   open(app, lesson, lesson.scenario)
+  if (lesson.opensAt) void showOpening(app, lesson)
+}
+
+/** Moves to the first step's record once the run has reached it, unless the user has moved on. */
+async function showOpening({ store, opener, playback }: App, lesson: Lesson): Promise<void> {
+  const { workspace } = store.getState()
+  const isLeft = (): boolean => {
+    const session = store.getState()
+    return session.workspace !== workspace || session.playing || session.cursor.ordinal >= 0
+  }
+  const stop = (): number | null => stopOf(lesson, currentBranch(store.getState()).trace, 0)
+  await until(opener.writer, () => isLeft() || stop() !== null)
+  if (!isLeft()) playback.land(stop() ?? -1)
 }
 
 /**

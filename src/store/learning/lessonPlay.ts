@@ -3,6 +3,7 @@
  */
 import { sameJson } from '#base/json.ts'
 import { lessonProgress, type LessonProgress, SHOWS_MS } from '#derive/lessons/lessonProgress.ts'
+import { stopOf } from '#derive/lessons/lessonSubject.ts'
 import type { Lesson } from '#model/lesson.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
@@ -18,14 +19,21 @@ const PATIENCE_MS = 300_000
 /** Number of records after the cursor that are searched for the next step. */
 const MOST_RECORDS = 20_000
 
+/** Real time after which the rest of the way to the next step is skipped. */
+const MAX_TRAVEL_MS = 3500
+
 export function progressNow(app: App, lesson: Lesson): LessonProgress {
   const session = app.store.getState()
   return lessonProgress(lesson, currentBranch(session).trace, session.cursor.ordinal)
 }
 
 function go(app: App, to: number): void {
-  if (app.reducedMotion()) app.playback.land(to)
-  else app.intents.playUntil(to)
+  if (app.reducedMotion()) return app.playback.land(to)
+  app.intents.playUntil(to)
+  setTimeout(() => {
+    const { playing, playUntil } = app.store.getState()
+    if (playing && playUntil === to) app.playback.land(to)
+  }, MAX_TRAVEL_MS)
 }
 
 /**
@@ -75,10 +83,10 @@ async function lookedFor(app: App, lesson: Lesson): Promise<Onward> {
 
 /** Jumps to the start of the current step, or of the previous one if the cursor is already there. */
 export function backward(app: App, lesson: Lesson): void {
-  const { step, places } = progressNow(app, lesson)
-  const { ordinal } = app.store.getState().cursor
-  const begins = places[step]?.begins ?? -1
-  app.playback.land(ordinal > begins ? begins : (places[step - 1]?.begins ?? -1))
+  const { step } = progressNow(app, lesson)
+  const session = app.store.getState()
+  const stop = (of: number): number => stopOf(lesson, currentBranch(session).trace, of) ?? -1
+  app.playback.land(session.cursor.ordinal > stop(step) ? stop(step) : stop(Math.max(0, step - 1)))
 }
 
 /** Performs the solution of a step's task at the cursor. */

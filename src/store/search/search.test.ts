@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { DRIVER_PATH } from '#content/lessons/driver-path.ts'
 import type { MessageLook } from '#derive/diagram/messages.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { Search, searched } from './search.ts'
@@ -35,6 +36,18 @@ describe('searching the messages of a run', () => {
     expect(inBodies.length).toBeGreaterThan(3)
     // Messages within one lane are not drawn.
     expect(inBodies.every((i) => expected.includes(i))).toBe(true)
+  })
+
+  it('finds the names of the source code in every dialect', () => {
+    const { app, work } = nearApp()
+    app.intents.openDocument({ ...DRIVER_PATH.scenario, untilMs: 3000 }, { name: 'x', base: null })
+    work()
+    const here = app.store.getState()
+    const { trace } = currentBranch(here)
+    const names = (text: string) => searched(here, text, label).map((i) => trace.text(trace.name[i] as number))
+    expect(names('LaunchTasksMessage')).toEqual(['ACCEPT'])
+    expect(names('SchedulerProcess')).toContain('ResourceOffersMessage')
+    expect(names('ExecutorProcess')).toContain('RunTaskMessage')
   })
 
   it('requires all words, each anywhere in the message', () => {

@@ -5,6 +5,7 @@
 import { SENT } from '#derive/diagram/marks.ts'
 import type { MessageLook } from '#derive/diagram/messages.ts'
 import type { DiagramModel } from '#derive/diagram/model.ts'
+import { sourceNameOf } from '#derive/diagram/sourceNames.ts'
 import { presetRecords, typedQuery } from '#derive/search/query.ts'
 import { recordTest } from '#derive/search/select.ts'
 import { modelOf } from '../commands/playCommands.ts'
@@ -70,23 +71,25 @@ export function searched(session: Session, text: string, label: (look: MessageLo
   return search.found.matches
 }
 
-/** Tests a message for words. Each name is looked up once; bodies are read only for words that no name contains. */
+/** Tests a message for words, under its names in all dialects and in the source code. Each name is looked up once; bodies are read only for words that no name contains. */
 function wordTest(
   { trace, looks }: DiagramModel,
   words: readonly string[],
   label: (look: MessageLook) => string,
 ): Test {
   const lowered: string[] = []
-  const textOf = (number: number): string => (lowered[number] ??= trace.text(number).toLowerCase())
+  const textOf = (number: number): string =>
+    (lowered[number] ??= `${trace.text(number)} ${sourceNameOf(trace.text(number))}`.toLowerCase())
   const labels = new Map<MessageLook, string>()
   const labelOf = (look: MessageLook): string => {
     let text = labels.get(look)
-    if (text === undefined) labels.set(look, (text = label(look).toLowerCase()))
+    if (text === undefined)
+      labels.set(look, (text = [label(look), look.driver, look.http, look.call].join(' ').toLowerCase()))
     return text
   }
   return (i) => {
     const names = [trace.name, trace.from, trace.to].map((column) => textOf(column[i] as number))
-    const shown = labelOf(looks.at(i))
+    const shown = labelOf(looks.at(i).figure === 'statusUpdate' ? looks.at(i) : looks.withState(i))
     const left = words.filter((word) => !shown.includes(word) && !names.some((name) => name.includes(word)))
     if (left.length === 0) return true
     const body = trace.bodyText(i).toLowerCase()

@@ -2,7 +2,7 @@
 import { sameJson } from '#base/json.ts'
 import type { LaneState } from '#derive/diagram/laneState.ts'
 import type { Layout } from '#derive/diagram/layout.ts'
-import { memo, type Ref } from 'react'
+import { memo, type ReactNode, type Ref } from 'react'
 import { estimatedWidth } from './draw/measure.ts'
 import styles from './heads.module.css'
 import tones from './tones.module.css'
@@ -109,6 +109,12 @@ function needsShortName(name: string, role: string, room: number, narrow: boolea
   return role === 'agent' && /^\D+\d+$/.test(name) && estimatedWidth(name) + beadPx > room
 }
 
+/** Lets a name such as `ExecutorProcess` wrap between its words. */
+function breakable(name: string): ReactNode {
+  const [, first, rest] = /^(.*[a-z])([A-Z].*)$/.exec(name) ?? []
+  return first === undefined ? name : [first, <wbr key="break" />, rest]
+}
+
 interface HeadProps {
   readonly state: LaneState
   readonly x: number
@@ -152,6 +158,7 @@ function Head({ state, x, room, narrow, isTight, isAlone, words, isNew, isBeyond
     <button
       type="button"
       className={`${styles.laneHead} ${tones[lane.tone]}`}
+      data-lane={lane.id}
       data-tight={(narrow && room < TIGHT_PX) || undefined}
       data-long={(!narrow && estimatedWidth(name) + beadPx > room) || undefined}
       data-beyond={isBeyond || undefined}
@@ -171,7 +178,7 @@ function Head({ state, x, room, narrow, isTight, isAlone, words, isNew, isBeyond
       <span className={styles.title}>
         <span className={styles.bead} />
         {wraps ? (
-          <span className={styles.wrapped}>{name}</span>
+          <span className={styles.wrapped}>{breakable(name)}</span>
         ) : (
           <span className={styles.whole}>
             <span className={styles.laneName}>{name.slice(0, name.length - number.length)}</span>

@@ -1,8 +1,9 @@
-/** Names and states above the lanes of the Overview. */
+/** Names and states above the lanes of the Overview. A click on a name opens that lane's state chart. */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { Say } from '#content/locales/words.ts'
 import type { LaneId } from '#derive/overview/chapter.ts'
 import { laneFacts, type LaneFacts } from '#derive/panels/laneFacts.ts'
+import { openMachine } from '#store/session/machineChoice.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { useApp, useWords } from '../widgets/context.ts'
@@ -54,9 +55,9 @@ export function LaneHeads({ lanes }: { readonly lanes: Lanes }): ReactNode {
       {lanes.ids.map((lane) => {
         const role = frameworkOf(lane) === null ? ROLES[lane as FixedLane] : 'scheduler'
         return (
-          <li key={lane}>
+          <li key={lane} data-lane={lane}>
             <i style={{ background: `var(--lane-${role})` }} />
-            <Term id={role}>
+            <Term id={role} onClick={() => openMachine(lane)}>
               <b>{lane === shared ? say('lane.schedulers', { count: lanes.more + 1 }) : laneName(say, lane)}</b>
             </Term>
             <small>{detailOf(lane)}</small>

@@ -7,7 +7,14 @@ import styles from './term.module.css'
 /** Half of the definition's greatest width, with its margin to the window, px. */
 const HALF_PX = 136
 
-export function Term({ id, children }: { readonly id: string; readonly children: ReactNode }): ReactNode {
+interface TermProps {
+  readonly id: string
+  readonly children: ReactNode
+  /** Called on a click, besides showing the definition. */
+  readonly onClick?: () => void
+}
+
+export function Term({ id, children, onClick }: TermProps): ReactNode {
   const { lang, colon } = useWords()
   const [box, setBox] = useState<DOMRect | null>(null)
   const tip = useId()
@@ -25,7 +32,10 @@ export function Term({ id, children }: { readonly id: string; readonly children:
         aria-describedby={box ? tip : undefined}
         onPointerEnter={show}
         onFocus={show}
-        onClick={show}
+        onClick={(event) => {
+          show(event)
+          onClick?.()
+        }}
         onPointerLeave={(event) => (event.pointerType === 'mouse' ? hide() : undefined)}
         onBlur={hide}
         onKeyDown={(event) => (event.key === 'Escape' ? hide() : undefined)}

@@ -94,6 +94,7 @@ export function messageText(words: Words, look: MessageLook, dialect: Dialect): 
 
 export function laneName(words: Words, lane: Lane): string {
   const { t } = words
+  if (lane.name !== null) return lane.name
   switch (lane.role) {
     case 'agents':
       return t('lane.agents', { count: lane.members })
@@ -118,7 +119,9 @@ export function laneShort(words: Words, lane: Lane, scenario: Scenario): string 
   const schedulers = scenario.frameworks.length
   if (lane.role === 'scheduler' && schedulers > 1) {
     const index = scenario.frameworks.findIndex(({ id }) => id === lane.id.split('~')[0])
-    // One letter and the number, as lanes on a phone are only 30 px apart.
+    // Lanes on a phone are only 30 px apart: three letters of the name if they are unique, else a number.
+    const short = lane.id.slice(0, 3)
+    if (scenario.frameworks.filter(({ id }) => id.startsWith(short)).length === 1) return short
     return `${t('laneShort.scheduler').slice(0, 1)}${index + 1}`
   }
   return t(`laneShort.${lane.role}`)

@@ -16,4 +16,6 @@ export const NOTES: Readonly<Record<string, () => Promise<readonly BothWords[]>>
   'outside-marathon': async () => (await import('./outside-marathon.ts')).OUTSIDE_MARATHON_NOTES,
   draining: async () => (await import('./draining.ts')).DRAINING_NOTES,
   tickets: async () => (await import('./tickets.ts')).TICKETS_NOTES,
+  'driver-path': async () => (await import('./driver-path.ts')).DRIVER_PATH_NOTES,
+  'bcs-process': async () => (await import('./bcs-process.ts')).BCS_PROCESS_NOTES,
 }

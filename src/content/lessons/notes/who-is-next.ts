@@ -15,8 +15,8 @@ export const WHO_IS_NEXT_NOTES: readonly BothWords[] = [
     '在黑板上计算：4/18 与 1/9。较大的就是主导份额。',
   ),
   both(
-    'Ask who is next before you press. Then compare with the shares panel.',
-    '按键之前先问：下一个是谁？然后对照份额面板。',
+    'Ask who is next before you press. Then compare with the fair shares beside the diagram.',
+    '按键之前先问：下一个是谁？然后对照旁边的公平份额图。',
   ),
   both(
     'Again ask first: 8/18 against 3/9. Most get it right from here on.',

@@ -105,4 +105,11 @@ export default {
   'actionLabel.duplicateNext': 'Duplicate the next {name}, {a} → {b}',
   'actionLabel.delayNext': 'Delay the next {name} by {by}, {a} → {b}',
   'actionLabel.deliverAt': 'Deliver {name} at {s} s',
+  'actionLabel.submitTasks': 'Submit {name}',
+  'actionLabel.submitProcess': 'Submit {name}',
+  'actionLabel.stopProcess': 'Stop {name}',
+  'actionLabel.reloadProcess': 'Reload {name}',
+  'actionLabel.restartProcess': 'Restart {name}',
+  'actionLabel.crashDaemon': 'Crash the process-daemon of {name}',
+  'actionLabel.restartDaemon': 'Restart the process-daemon of {name}',
 } as const

@@ -28,4 +28,5 @@ export default {
   DeclinedScarceResources: 'GPU agent spared',
   highlighted: 'Highlighted: {name}',
   clear: 'Stop highlighting {name}',
+  alone: 'Show alone',
 } as const

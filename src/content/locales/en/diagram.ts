@@ -134,4 +134,5 @@ export default {
   'laneMenu.unfold': 'Expand',
   'laneMenu.hide': 'Hide this lane',
   'laneMenu.showAll': 'Show all lanes',
+  'laneMenu.machine': 'State chart',
 } as const

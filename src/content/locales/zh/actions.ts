@@ -103,4 +103,11 @@ export default {
   'actionLabel.duplicateNext': '下一条{name}送达两次，{a} → {b}',
   'actionLabel.delayNext': '下一条{name}推迟 {by}，{a} → {b}',
   'actionLabel.deliverAt': '{name} 在 {s} 秒送达',
+  'actionLabel.submitTasks': '提交 {name}',
+  'actionLabel.submitProcess': '提交 {name}',
+  'actionLabel.stopProcess': '停止 {name}',
+  'actionLabel.reloadProcess': '重新加载 {name}',
+  'actionLabel.restartProcess': '重启 {name}',
+  'actionLabel.crashDaemon': '使{name}的 process-daemon 崩溃',
+  'actionLabel.restartDaemon': '重启{name}的 process-daemon',
 } satisfies Translation<typeof en>

@@ -30,4 +30,5 @@ export default {
   DeclinedScarceResources: '不占用 GPU 节点',
   highlighted: '已突出显示：{name}',
   clear: '取消突出显示 {name}',
+  alone: '只看它',
 } satisfies Translation<typeof en>

@@ -136,4 +136,5 @@ export default {
   'laneMenu.unfold': '展开',
   'laneMenu.hide': '隐藏此泳道',
   'laneMenu.showAll': '显示全部泳道',
+  'laneMenu.machine': '状态图',
 } satisfies Translation<typeof en>

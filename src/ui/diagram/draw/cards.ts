@@ -74,7 +74,7 @@ export class Cards {
   private readonly cards: Pool<CardNode>
   private readonly points: Pool<PointNode>
   private readonly brackets: Pool<BracketNode>
-  /** Boxes of the texts at the left edge in the last drawing. */
+  /** Boxes of the points' texts in the last drawing. */
   readonly written: RiderBox[] = []
   private readonly widthOf: WidthOf
 
@@ -160,10 +160,10 @@ export class Cards {
     node.mark.attr('d', MARKS[point.kind]).attr('transform', `translate(${x} ${y})`)
     node.line.attr('d', across ? `M${x + 8} ${y}H${layout.width}` : `M${point.x1} ${y}H${point.x}`)
     const text = layout.form === 'narrow' && !across ? '' : words.point(point)
-    const width = across ? this.widthOf(text) : 0
+    const width = this.widthOf(text)
     const above = { left: x + 12, width, top: point.y - 18, bottom: point.y - 2 }
     const left = across ? clearLeft(above, scene.arrows) : above.left
-    if (across) this.written.push({ left, top: Number(y) - 18, width })
+    if (text !== '') this.written.push({ left, top: Number(y) - (across ? 18 : 8), width })
     node.text
       .text(text)
       .attr('x', left)

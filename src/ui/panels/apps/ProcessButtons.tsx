@@ -16,9 +16,7 @@ export function ProcessButtons({ row: { framework, point } }: { readonly row: Ap
     <div className={styles.buttons}>
       {PROCESS_ACTIONS.map((name) => {
         const draft = { do: name, framework, process: point.id }
-        const run = (): void => {
-          if (perform(app, words, draft)) app.intents.setPlaying(true)
-        }
+        const run = (): void => void perform(app, words, draft)
         return (
           <Button key={name} aria-label={actionLabel(words, draft)} data-tip={words.t(`tip.${name}`)} onClick={run}>
             {words.t(name)}

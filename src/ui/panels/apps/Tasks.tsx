@@ -6,7 +6,7 @@ import { taskActions } from '../../acting/workMenus.ts'
 import { IconButton } from '../../widgets/Button.tsx'
 import { useApp, useWords } from '../../widgets/context.ts'
 import { MenuButton, type MenuGroup } from '../../widgets/Menu.tsx'
-import { agentName, shortTask } from '../../widgets/names.ts'
+import { shortTask } from '../../widgets/names.ts'
 import styles from './apps.module.css'
 
 const MOST_TASKS = 40
@@ -50,7 +50,7 @@ function TaskRow({
         <TaskName id={id} />
         <span className={styles.taskState}>
           {state}
-          {agent ? ` · ${agentName(words, agent)}` : ''}
+          {agent ? ` · ${agent}` : ''}
           {keptMb === undefined ? null : <span className={styles.kept}>{t('apps.keeps', { mb: keptMb })}</span>}
         </span>
       </span>

@@ -25,10 +25,10 @@ const told = (of: AppState): readonly [string, string] => [standingOf(of), claus
 
 describe("an app's state in a clause", () => {
   it('names the agents on which the app runs', () => {
-    expect(told(state(1, [on('agent-1', 'running')]))).toEqual(['runs', '1 of 1 running on Agent 1'])
+    expect(told(state(1, [on('agent-1', 'running')]))).toEqual(['runs', '1 of 1 running on agent-1'])
     expect(told(state(2, [on('agent-1', 'running'), on('agent-1', 'running')]))).toEqual([
       'runs',
-      '2 of 2 running on Agent 1',
+      '2 of 2 running on agent-1',
     ])
     expect(told(state(2, [on('agent-1', 'running'), on('agent-2', 'running')]))).toEqual([
       'runs',
@@ -43,7 +43,7 @@ describe("an app's state in a clause", () => {
       'waits: offers declined, no free port',
     )
     expect(told(state(1, [], { status: 'Delayed' }))[1]).toBe('waits: backoff after failed launches')
-    expect(told(state(1, [on('agent-1', 'launching')]))).toEqual(['starts', 'starting on Agent 1'])
+    expect(told(state(1, [on('agent-1', 'launching')]))).toEqual(['starts', 'starting on agent-1'])
     expect(told(state(0, []))[0]).toBe('stopped')
   })
 

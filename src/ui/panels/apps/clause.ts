@@ -5,7 +5,6 @@ import type { Words } from '#content/locales/words.ts'
 import type { Instances, Trouble } from '#derive/why/instances.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { shortageText } from '../../diagram/details.ts'
-import { agentName } from '../../widgets/names.ts'
 import type { Obstacle } from './obstacle.ts'
 import type { AppStatus } from './status.ts'
 
@@ -43,7 +42,7 @@ function runningText(words: Words, instances: Instances): string {
   const [only] = agents
   if (only === undefined) return t('running', counts)
   if (agents.length > 1) return t('runningOnSeveral', { ...counts, agents: agents.length })
-  return t('runningOn', { ...counts, agent: agentName(words, only) })
+  return t('runningOn', { ...counts, agent: only })
 }
 
 function obstacleText(words: Words, obstacle: Obstacle): string {
@@ -57,7 +56,7 @@ function missingText(words: Words, { status, instances, obstacle }: AppState): s
   const { t } = words.with(APP_TEXTS)
   if (isStarting(instances)) {
     const [only, ...others] = placesOf(instances, 'launching')
-    return only !== undefined && others.length === 0 ? t('startsOn', { agent: agentName(words, only) }) : t('starts')
+    return only !== undefined && others.length === 0 ? t('startsOn', { agent: only }) : t('starts')
   }
   if (status === 'Delayed') return t('delayed')
   return obstacle ? obstacleText(words, obstacle) : t('offer')

@@ -169,6 +169,19 @@ const PICTURES: Readonly<Record<string, ReactNode>> = {
     block('want', 58, 14, 24, 14),
     block('want', 58, 32, 24, 14),
   ],
+  'driver-path': (
+    <Run
+      lanes={SCHEDULING}
+      messages={[message('offer', 1, 0), message('launch', 0, 1), message('launch', 1, 2), message('launch', 2, 3)]}
+    />
+  ),
+  'bcs-process': [
+    block('frame', 8, 20, 22, 20),
+    block('frame', 40, 12, 48, 36),
+    <path key="calls" data-k="pointer" d="M30 30h9m-4-4l4 4-4 4" />,
+    block('want', 46, 23, 16, 14),
+    block('want', 66, 23, 16, 14),
+  ],
   tickets: [10, 27, 44].map((y, n) => (
     <g key={y}>
       {block('frame', 12, y - 5, 72, 12)}

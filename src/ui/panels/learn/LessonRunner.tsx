@@ -24,6 +24,7 @@ import { Goal } from './Goal.tsx'
 import styles from './lesson.module.css'
 import telling from './telling.module.css'
 import { useLesson, useProgress } from './useLesson.ts'
+import { useSubject } from './useSubject.ts'
 
 const End = lazily(async () => ({ default: (await import('./End.tsx')).End }))
 
@@ -144,6 +145,7 @@ function Running({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const { t, lang } = useWords(LESSON_TEXTS)
   const progress = useProgress(lesson)
   usePresenterKeys(lesson)
+  useSubject(lesson, progress.step)
   const [over, setOver] = useState<Place | null>(null)
   const [held, setHeld] = useState<Place | null>(null)
   const step = lesson.steps[progress.step] as LessonStep

@@ -10,6 +10,7 @@ import { useWords } from '../../widgets/context.ts'
 import { stateText } from '../../widgets/names.ts'
 import { layoutChart, type ChartLayout, type Direction, type EdgeLine, type StateBox } from './layout.ts'
 import styles from './machine.module.css'
+import { Token } from './Token.tsx'
 
 interface PictureProps {
   readonly chart: Chart
@@ -110,6 +111,7 @@ export function ChartPicture({ chart, now, name, direction, preview }: PicturePr
   const figure = useInSight(layout, preview?.to ?? now.state)
   const edges = layout.edges.map(({ edge }) => edge)
   const taken = now.last && now.last.before !== '' ? edgeOf(edges, now.last) : null
+  const takenPath = layout.edges.find(({ edge }) => edge === taken)?.path
   const states = chart.picture.states.length - 1
   const where =
     now.state === null ? words.t('machine.gone') : words.t('machine.now', { state: stateText(words, now.state) })
@@ -145,6 +147,7 @@ export function ChartPicture({ chart, now, name, direction, preview }: PicturePr
             marker={marker}
           />
         ))}
+        {takenPath && now.last ? <Token path={takenPath} ordinal={now.last.ordinal} /> : null}
       </svg>
     </figure>
   )

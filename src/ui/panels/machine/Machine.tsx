@@ -1,38 +1,40 @@
-/** State chart of the selected component, or of the selected message's receiver, and of the objects that it keeps. */
+/** The state chart panel: a choice of the machine, its chart, and the events that it takes next. */
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
+import type { Words } from '#content/locales/words.ts'
 import { chartNow } from '#derive/panels/chart.ts'
 import { stateIndex } from '#derive/panels/stateIndex.ts'
 import type { Chart, PictureTransition } from '#model/chart.ts'
 import { ownerOf } from '#model/roles.ts'
-import { headOf } from '#store/playback/follow.ts'
-import { currentBranch, type Session } from '#store/session/session.ts'
+import { machineChoice } from '#store/session/machineChoice.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useState } from 'react'
-import { useApp, useBranch, useSession, useWords } from '../../widgets/context.ts'
+import { useStore } from 'zustand'
+import { useApp, useBranch, useWords } from '../../widgets/context.ts'
 import { useMoment } from '../../widgets/moment.ts'
-import { componentName } from '../../widgets/names.ts'
+import { componentName, stateText } from '../../widgets/names.ts'
 import { ChartPicture } from './ChartPicture.tsx'
+import { CopyButton } from './CopyButton.tsx'
 import type { Direction } from './layout.ts'
 import styles from './machine.module.css'
 import { NextEvents } from './NextEvents.tsx'
 import { useChart } from './useChart.ts'
+import { useSubject } from './useSubject.ts'
 
 const MOST_BOOKS = 24
 const MOST_COMPONENTS = 60
 
-/** Id of the component whose chart is shown: the selected one, the receiver of the selected message, or the master. */
-function subjectOf(session: Session): string {
-  const { selection } = session
-  const { trace } = currentBranch(session)
-  if (selection?.kind === 'component') return selection.id
-  if (selection?.kind !== 'record' || selection.ordinal >= trace.count) return 'master'
-  const head = headOf(trace, selection.ordinal)
-  const type = trace.typeOf(head)
-  if (type === 'state' || type === 'timer') return trace.text(trace.from[head] as number)
-  return type === 'sent' ? trace.text(trace.to[head] as number) : 'master'
+/** Several components keep a machine for the same task, so the name includes the keeper. */
+function machineName(words: Words, id: string): string {
+  const owner = ownerOf(id)
+  const name = componentName(words, id)
+  return owner === null
+    ? name
+    : words.with(MACHINE_TEXTS).t('machine.keptBy', { name, owner: componentName(words, owner) })
 }
 
 function Chosen({ subject, ordinal }: { readonly subject: string; readonly ordinal: number }): ReactNode {
-  const { intents, store } = useApp()
+  const { store } = useApp()
+  const isChosen = useStore(machineChoice).id !== null
   const words = useWords(MACHINE_TEXTS)
   const { trace } = currentBranch(store.getState())
   const owner = ownerOf(subject) ?? subject
@@ -43,10 +45,16 @@ function Chosen({ subject, ordinal }: { readonly subject: string; readonly ordin
   return (
     <label className={styles.choice}>
       {words.t('machine.choose')}
-      <select value={subject} onChange={(event) => intents.select({ kind: 'component', id: event.target.value })}>
+      <select
+        value={isChosen ? subject : ''}
+        onChange={(event) => machineChoice.setState({ id: event.target.value || null })}
+      >
+        <option value="">
+          {isChosen ? words.t('machine.follow') : words.t('machine.following', { name: machineName(words, subject) })}
+        </option>
         {ids.map((id) => (
           <option key={id} value={id}>
-            {componentName(words, id)}
+            {machineName(words, id)}
           </option>
         ))}
       </select>
@@ -74,6 +82,9 @@ function Shown({ chart, of, ordinal, direction }: ShownProps): ReactNode {
       <aside className={styles.beside}>
         {now.last ? (
           <p className={styles.meta}>
+            {now.last.before !== '' && now.state !== null ? (
+              <b className={styles.change}>{`${stateText(words, now.last.before)} → ${stateText(words, now.state)}`}</b>
+            ) : null}
             {t('machine.last', { event: now.last.event, s: seconds(trace.at[now.last.ordinal] as number) })}
           </p>
         ) : null}
@@ -90,28 +101,35 @@ function Shown({ chart, of, ordinal, direction }: ShownProps): ReactNode {
   )
 }
 
-/** The chart of one component, used in the inspector and in the panel below the diagram. */
-export function MachineOf({ of, direction }: { readonly of: string; readonly direction: Direction }): ReactNode {
-  const { store } = useApp()
+function Loaded({
+  chart,
+  ...rest
+}: Omit<ShownProps, 'chart'> & { readonly chart: Chart | null | undefined }): ReactNode {
   const { t } = useWords(MACHINE_TEXTS)
-  const moment = useMoment()
-  useBranch((branch) => branch.revision)
-  const chart = useChart(of)
-  const ordinal = Math.min(moment.ordinal, currentBranch(store.getState()).trace.count - 1)
   if (chart === undefined) return <output className={styles.meta}>{t('machine.loading')}</output>
   if (chart === null) return <p className={styles.meta}>{t('machine.unknown')}</p>
-  return <Shown key={of} chart={chart} of={of} ordinal={ordinal} direction={direction} />
+  return <Shown key={chart.kind} chart={chart} {...rest} />
+}
+
+/** The chart of one component, for the inspector. */
+export function MachineOf({ of, direction }: { readonly of: string; readonly direction: Direction }): ReactNode {
+  const { store } = useApp()
+  const moment = useMoment()
+  useBranch((branch) => branch.revision)
+  const ordinal = Math.min(moment.ordinal, currentBranch(store.getState()).trace.count - 1)
+  return <Loaded chart={useChart(of)} of={of} ordinal={ordinal} direction={direction} />
 }
 
 export function Machine(): ReactNode {
-  const { store } = useApp()
-  const moment = useMoment()
-  useSession((session) => session.selection)
-  const subject = subjectOf(store.getState())
+  const { of, ordinal } = useSubject()
+  const chart = useChart(of)
   return (
     <div className={styles.place}>
-      <Chosen subject={subject} ordinal={moment.ordinal} />
-      <MachineOf of={subject} direction="LR" />
+      <div className={styles.bar}>
+        <Chosen subject={of} ordinal={ordinal} />
+        {chart ? <CopyButton chart={chart} /> : null}
+      </div>
+      <Loaded chart={chart} of={of} ordinal={ordinal} direction="LR" />
     </div>
   )
 }

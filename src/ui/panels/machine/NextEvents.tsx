@@ -28,10 +28,32 @@ function whenText(
   return eventName(transition)
 }
 
-export function NextEvents({ next, preview, onPreview }: NextProps): ReactNode {
+/** Events that change the state come first; those that only run actions are folded away. */
+export function NextEvents({ next, ...rest }: NextProps): ReactNode {
+  const { t } = useWords(MACHINE_TEXTS)
+  if (next.length === 0) return <p className={styles.meta}>{t('machine.nothing')}</p>
+  const changing = next.filter(({ to }) => to !== null)
+  const staying = next.filter(({ to }) => to === null)
+  return (
+    <>
+      {changing.length > 0 ? (
+        <Events next={changing} {...rest} />
+      ) : (
+        <p className={styles.meta}>{t('machine.settled')}</p>
+      )}
+      {staying.length > 0 ? (
+        <details className={styles.staying}>
+          <summary>{t('machine.staying', { count: staying.length })}</summary>
+          <Events next={staying} {...rest} />
+        </details>
+      ) : null}
+    </>
+  )
+}
+
+function Events({ next, preview, onPreview }: NextProps): ReactNode {
   const words = useWords(MACHINE_TEXTS)
   const { t } = words
-  if (next.length === 0) return <p className={styles.meta}>{t('machine.nothing')}</p>
   return (
     <ul className={styles.next}>
       {next.map((transition) => (
@@ -46,10 +68,12 @@ export function NextEvents({ next, preview, onPreview }: NextProps): ReactNode {
           >
             <b>{whenText(words, transition)}</b>
             {transition.guard === null ? null : <span>{t('machine.guard', { guard: transition.guard })}</span>}
-            <span>
-              <span aria-hidden="true">→ </span>
-              {transition.to === null ? t('machine.stays') : stateText(words, transition.to)}
-            </span>
+            {transition.to === null ? null : (
+              <span>
+                <span aria-hidden="true">→ </span>
+                {stateText(words, transition.to)}
+              </span>
+            )}
           </button>
         </li>
       ))}

@@ -20,28 +20,22 @@ function questionOf(session: Session, of: string): ChartQuestion {
   return { kind: 'chart', of, role, framework, states, events }
 }
 
-/** Cache of charts by question, shared by all components of the same kind. */
+/** Cache of charts by question. */
 const KNOWN = new Map<string, Chart | null>()
 
 /** The chart of a component; undefined while it is loading, null if there is none. */
-export function useChart(of: string | null): Chart | null | undefined {
+export function useChart(of: string): Chart | null | undefined {
   const { store, client } = useApp()
-  const [answer, setAnswer] = useState<{ readonly of: string; readonly chart: Chart | null } | null>(null)
+  const key = JSON.stringify(questionOf(store.getState(), of))
+  const [last, setLast] = useState<{ readonly of: string; readonly chart: Chart | null } | null>(null)
   useEffect(() => {
-    if (of === null) return undefined
-    let stale = false
-    const question = questionOf(store.getState(), of)
-    const key = JSON.stringify(question)
-    const known = KNOWN.get(key)
-    const show = (chart: Chart | null): void => {
+    if (KNOWN.has(key)) return
+    void client.ask(JSON.parse(key) as ChartQuestion).then((reply) => {
+      const chart = reply.ok ? reply.answer : null
       KNOWN.set(key, chart)
-      if (!stale) setAnswer({ of, chart })
-    }
-    if (known !== undefined) show(known)
-    else void client.ask({ ...question }).then((reply) => show(reply.ok ? reply.answer : null))
-    return () => {
-      stale = true
-    }
-  }, [client, store, of])
-  return of !== null && answer?.of === of ? answer.chart : undefined
+      setLast({ of, chart })
+    })
+  }, [client, key, of])
+  // A machine's question changes as its run grows; its chart stays in view until the new answer is there.
+  return KNOWN.has(key) ? KNOWN.get(key) : last?.of === of ? last.chart : undefined
 }

@@ -153,7 +153,6 @@ function useOperating(first: ActionName, cluster: Cluster): Operating {
     if (found.length > 0) return setIssues(found)
     clear()
     closeDialog(app.panels)
-    app.intents.setPlaying(true)
   }
   return {
     name,

@@ -2,6 +2,7 @@
 import { WORK_TEXTS } from '#content/locales/features/work.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { App } from '#store/app.ts'
+import { playToOutcome } from '#store/playback/outcome.ts'
 import { closeDialog, openDialog } from '#store/session/openPanels.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -16,12 +17,21 @@ import { useFieldsDraft } from '../../widgets/useDraft.ts'
 import { firstFields, takersOf, workAction, type WorkError, workErrors } from './workForm.ts'
 import type { WorkFields, WorkKind } from './workForm.ts'
 
-/** Adds a batch framework that starts at the cursor. */
-function addFramework({ store, intents }: App, words: Words, id: string, draft: ActionDraft): void {
-  const session = store.getState()
+/** A run with an end lasts at least this long after a new framework starts. */
+const RUN_ON_MS = 30_000
+
+/** Adds a batch framework with the job; it starts right after the cursor. */
+function addFramework(app: App, words: Words, draft: Extract<ActionDraft, { readonly do: 'submitTasks' }>): void {
+  const session = app.store.getState()
   const { document } = currentBranch(session)
-  const added = { id, kind: 'batch', startAtMs: Math.floor(session.cursor.at) + 1 } as const
-  intents.edit({ ...document, frameworks: [...document.frameworks, added] }, actionBranch(words, draft))
+  const startAtMs = Math.floor(session.cursor.at) + 1
+  const frameworks = [
+    ...document.frameworks,
+    { id: draft.framework, kind: 'batch', startAtMs, tasks: draft.tasks } as const,
+  ]
+  const end = typeof document.untilMs === 'number' ? { untilMs: Math.max(document.untilMs, startAtMs + RUN_ON_MS) } : {}
+  app.intents.edit({ ...document, frameworks, ...end }, actionBranch(words, draft))
+  playToOutcome(app, startAtMs)
 }
 
 interface FieldsProps {
@@ -87,11 +97,10 @@ export function WorkDialog({ kind }: { readonly kind: WorkKind }): ReactNode {
     setErrors(found)
     if (found.length > 0) return
     const draft = workAction(kind, fields)
-    if (!hasTaker) addFramework(app, words, fields.framework, draft)
-    if (!perform(app, words, draft)) return
+    if (!hasTaker && draft.do === 'submitTasks') addFramework(app, words, draft)
+    else if (!perform(app, words, draft)) return
     clear()
     closeDialog(app.panels)
-    app.intents.setPlaying(true)
   }
   const more = (): void => openDialog(app.panels, 'operate', kind === 'job' ? 'submitTasks' : 'submitProcess')
   const actions = (

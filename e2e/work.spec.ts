@@ -1,0 +1,69 @@
+import { APP_TEXTS } from '#content/locales/features/apps.ts'
+import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
+import { Mesoscope } from './pages/mesoscope.ts'
+import { written } from './pages/words.ts'
+import { expect, test } from './test.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+const actionsOf = async (mesoscope: Mesoscope) =>
+  ((await mesoscope.state()).scenario.actions ?? []).map((one) => one.do)
+
+for (const lang of ['en', 'zh'] as const) {
+  test.describe(`BCS, ${lang}`, () => {
+    test.use(lang === 'zh' ? { locale: 'zh-CN', viewport: { width: 390, height: 844 }, hasTouch: true } : {})
+
+    test('a process is submitted as prefilled, reloaded and stopped', async ({ page }) => {
+      test.setTimeout(120_000)
+      const mesoscope = new Mesoscope(page, lang)
+      const texts = APP_TEXTS[lang]
+      const toEnd = async (): Promise<void> => {
+        await mesoscope.computed()
+        await mesoscope.goto((await mesoscope.state()).records - 1)
+      }
+      await mesoscope.open('#/s/bcs-launch?v=1&at=400')
+      await mesoscope.button('act.submit.process').click()
+      await mesoscope.dialog.getByRole('button', { name: mesoscope.word('act.submit.process') }).click()
+      await toEnd()
+      if (lang === 'zh') {
+        await mesoscope.button('caption.more').click()
+        await page.getByRole('tab', { name: mesoscope.word('sheet.act') }).click()
+      }
+      const row = page.locator('[data-app=server]')
+      await expect(row).toContainText(written(lang, texts.running, { running: 1, wanted: 1 }))
+      await row.getByText(written(lang, texts.reloadProcess), { exact: true }).click()
+      await toEnd()
+      await row.getByText(written(lang, texts.stopProcess), { exact: true }).click()
+      await toEnd()
+      await expect(row).toHaveCount(0)
+      expect(await actionsOf(mesoscope)).toEqual(['submitProcess', 'submitProcess', 'reloadProcess', 'stopProcess'])
+    })
+  })
+}
+
+test('without a framework that takes work, a job brings its own', async ({ mesoscope, page }) => {
+  await mesoscope.open()
+  const agents = [{ id: 'node', resources: 'cpus:2;mem:1024' }]
+  await page.evaluate((document) => window.mesoscope.load(document), {
+    version: 1,
+    agents,
+    frameworks: [{ id: 'mine', kind: 'external' }],
+    untilMs: 5000,
+  } as never)
+  await mesoscope.button('act.submit.job').click()
+  await mesoscope.dialog.getByRole('button', { name: mesoscope.word('act.submit.job') }).click()
+  await expect
+    .poll(() => page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER).then(String)))
+    .toContain('TASK_RUNNING')
+})
+
+test('a selected app can be shown alone, and arrows name it @smoke', async ({ mesoscope, page }) => {
+  await mesoscope.open('#/s/first-app?v=1&at=261')
+  await expect(mesoscope.diagram.getByText(/accept.*: \/my-app/)).toBeVisible()
+  const declines = page.getByRole('option', { name: mesoscope.word('message.declineOffer') })
+  await expect(declines).not.toHaveCount(0)
+  await page.locator('[data-app="/my-app"]').click()
+  await page.getByRole('button', { name: written('en', ARROW_TEXTS.en.alone) }).click()
+  await expect(declines).toHaveCount(0)
+  await expect(page.getByRole('option', { name: mesoscope.word('message.acceptOffer') })).toHaveCount(1)
+})

@@ -1,0 +1,45 @@
+/** The names that the source code of Mesos and BCS gives to components and calls, where the trace uses others. */
+import type { TraceStore } from '#model/trace/store.ts'
+
+/** Executors of BCS: `INDEX.APP.NAMESPACE.CLUSTER.NANOSECONDS@AGENT`. Source: docs/reference/bcs.md#ids. */
+const BCS_EXECUTOR = /^exec(?:utor|driver):\d+\.[^.]+\.[^.]+\.[^.]+\.\d{16,}@/
+
+export const PROCESS_EXECUTOR = 'process-executor'
+export const PROCESS_DAEMON = 'process-daemon'
+
+/** The libprocess actors inside the two drivers. Source: sched.cpp, exec.cpp. */
+export const DRIVER_PROCESSES = { driver: 'SchedulerProcess', execdriver: 'ExecutorProcess' } as const
+
+export function isBcsExecutor(component: string): boolean {
+  return BCS_EXECUTOR.test(component)
+}
+
+/** Empty if the component has no other name. */
+export function sourceNameOf(component: string): string {
+  if (isBcsExecutor(component)) return PROCESS_EXECUTOR
+  if (component.startsWith('daemon:')) return PROCESS_DAEMON
+  if (component.startsWith('driver:')) return DRIVER_PROCESSES.driver
+  return component.startsWith('execdriver:') ? DRIVER_PROCESSES.execdriver : ''
+}
+
+/** Methods of the interfaces `Executor` and `Manager`, by message. Source: docs/reference/bcs.md#executor, #daemon. */
+const BCS_CALLS: ReadonlyMap<string, string> = new Map([
+  ['launchTaskGroup', 'LaunchTaskgroup'],
+  ['shutdown', 'Shutdown'],
+  ['acknowledged', 'AckTaskStatusMessage'],
+  ['POST /heartbeat', 'HeartBeat'],
+  ['POST /process', 'CreateProcess'],
+  ['GET /process/{id}/status', 'InspectProcessStatus'],
+  ['PUT /process/{id}/stop/{timeout}', 'StopProcess'],
+  ['DELETE /process/{id}', 'DeleteProcess'],
+  ['PUT /process/{id}/reload', 'ReloadProcess'],
+  ['PUT /process/{id}/restart', 'RestartProcess'],
+])
+
+/** The method of BCS that a message calls, or undefined. */
+export function bcsCallOf(trace: TraceStore, sent: number): string | undefined {
+  const name = trace.text(trace.name[sent] as number)
+  if (name !== 'frameworkMessage' && !BCS_CALLS.has(name)) return undefined
+  if (!isBcsExecutor(trace.text(trace.from[sent] as number))) return undefined
+  return BCS_CALLS.get(name) ?? (trace.bodyText(sent).includes('RELOAD') ? 'ReloadTasks' : 'RestartTasks')
+}

@@ -1,0 +1,69 @@
+/** Finds the state machine to show: the one that an event changed, or the one behind a lane or a task. */
+import { type Role, roleOf } from '#model/roles.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { type StateAt, stateIndex, stateOf } from './stateIndex.ts'
+
+/** Number of records that are searched back for a change of state. */
+const MAX_LOOK = 20_000
+/** One event often changes several machines. Those of tasks say most about a launch. */
+const PREFERRED = [/\/(?:task|instance|process|taskgroup):/, /^[^/]*$/, /\/offer:/]
+
+/** Whether a record begins the handling of an event; its effects follow it directly. */
+function beginsEvent(trace: TraceStore, i: number): boolean {
+  const type = trace.typeOf(i)
+  return type === 'delivered' || type === 'action' || type === 'exited' || trace.at[i] !== trace.at[i - 1]
+}
+
+/** The last record among the direct effects of the event that a record belongs to. */
+export function endOfEvent(trace: TraceStore, ordinal: number): number {
+  let end = ordinal
+  while (end >= 0 && end + 1 < trace.count && !beginsEvent(trace, end + 1)) end += 1
+  return end
+}
+
+function rankOf({ of, before }: StateAt): number {
+  const rank = PREFERRED.findIndex((pattern) => pattern.test(of))
+  return (rank < 0 ? PREFERRED.length : rank) + (before === '' ? PREFERRED.length + 1 : 0)
+}
+
+/** The most telling change of state in the event that a record belongs to; null if it changed none. */
+export function changeIn(trace: TraceStore, ordinal: number): StateAt | null {
+  const changes: StateAt[] = []
+  for (let i = endOfEvent(trace, ordinal); i >= 0; i -= 1) {
+    if (trace.typeOf(i) === 'state') changes.push(stateOf(trace, i))
+    if (beginsEvent(trace, i)) break
+  }
+  return changes.filter(({ state }) => state !== '').toSorted((a, b) => rankOf(a) - rankOf(b))[0] ?? null
+}
+
+/** The change of the event at a record, or else of the latest event before it that changed a state. */
+export function latestChange(trace: TraceStore, ordinal: number): StateAt | null {
+  for (let i = endOfEvent(trace, ordinal); i >= Math.max(0, ordinal - MAX_LOOK); i -= 1) {
+    if (trace.typeOf(i) === 'state' && trace.text(trace.to[i] as number) !== '') return changeIn(trace, i)
+  }
+  return null
+}
+
+/** Lanes that stand for several components, in the detailed diagram and in the Overview. */
+const LANE_ROLES: ReadonlyMap<string, Role> = new Map([
+  ...(['observer', 'updates', 'execdriver', 'executor', 'task', 'daemon', 'process'] as const).map(
+    (role) => [role, role] as const,
+  ),
+  ['agents', 'agent'],
+  ['executors', 'executor'],
+  ['process-executor', 'executor'],
+])
+
+/**
+ * The machine for the id of a component or a lane. For a lane of many components it is the one that
+ * changed last.
+ */
+export function machineFor(trace: TraceStore, id: string, ordinal: number, agents: ReadonlySet<string>): string {
+  const index = stateIndex(trace)
+  if (id.startsWith('framework:')) return id.slice('framework:'.length)
+  const role = LANE_ROLES.get(id)
+  if (role === undefined) return id
+  const components = index.ids.filter((one) => !one.includes('/') && roleOf(one, (name) => agents.has(name)) === role)
+  const changedAt = (one: string): number => index.at(one, ordinal)?.ordinal ?? -1
+  return components.reduce((latest, one) => (changedAt(one) > changedAt(latest) ? one : latest), components[0] ?? id)
+}

@@ -1,0 +1,72 @@
+/** Converts a state chart to the JSON configuration that XState's `createMachine` takes. */
+import type { ChartPicture, PictureState, PictureTransition } from '#model/chart.ts'
+
+type Config = Readonly<Record<string, unknown>>
+
+function withoutEmpty(config: Config): Config {
+  const isEmpty = (value: unknown): boolean =>
+    value === null || value === false || (typeof value === 'object' && Object.keys(value).length === 0)
+  return Object.fromEntries(Object.entries(config).filter(([, value]) => !isEmpty(value)))
+}
+
+/** In XState's ids a dot separates states. */
+function idOf({ machine }: ChartPicture): string {
+  return machine.replaceAll('.', '-')
+}
+
+function transitionConfig(picture: ChartPicture, { to, guard, actions, reenter }: PictureTransition): Config {
+  const target = to === null ? null : `#${[idOf(picture), to].filter((part) => part !== '').join('.')}`
+  return withoutEmpty({ target, guard, actions, reenter })
+}
+
+/** The states that a machine enters when it starts, if no guard holds. */
+function enteredFirst({ states, transitions }: ChartPicture): ReadonlySet<string> {
+  const entered = new Set([''])
+  for (const path of entered) {
+    const state = states.find((one) => one.path === path)
+    const onward = transitions.find(({ from, kind, guard }) => from === path && kind === 'always' && guard === null)
+    for (const next of [state?.initial, state?.parent, onward?.to]) if (typeof next === 'string') entered.add(next)
+  }
+  return entered
+}
+
+/**
+ * Without their code, XState would fail on a guard that it evaluates at the start, and skip a computed delay. Both
+ * become events: `when isRecovered`, `after backoff`.
+ */
+function startable(picture: ChartPicture, transition: PictureTransition): PictureTransition {
+  const { kind, guard, from, delay } = transition
+  if (typeof delay === 'string') return { ...transition, kind: 'event', event: `after ${delay}` }
+  if (kind !== 'always' || guard === null || !enteredFirst(picture).has(from)) return transition
+  return { ...transition, kind: 'event', event: `when ${guard}`, guard: null }
+}
+
+function stateConfig(picture: ChartPicture, state: PictureState): Config {
+  const own = picture.transitions.filter(({ from }) => from === state.path).map((one) => startable(picture, one))
+  const ofKind = (kind: PictureTransition['kind']) => own.filter((transition) => transition.kind === kind)
+  const configs = (transitions: readonly PictureTransition[]) =>
+    transitions.map((one) => transitionConfig(picture, one))
+  const byKey = (transitions: readonly PictureTransition[], keyOf: (one: PictureTransition) => string): Config =>
+    Object.fromEntries(
+      transitions.map(keyOf).map((key) => [key, configs(transitions.filter((one) => keyOf(one) === key))]),
+    )
+  const children = picture.states.filter(({ parent }) => parent === state.path)
+  return withoutEmpty({
+    description: state.description,
+    type: state.kind === 'final' ? 'final' : null,
+    initial: children.find(({ path }) => path === state.initial)?.name ?? null,
+    entry: state.entry,
+    exit: state.exit,
+    always: configs(ofKind('always')),
+    on: byKey(ofKind('event'), ({ event }) => event),
+    after: byKey(ofKind('after'), ({ delay }) => String(delay)),
+    onDone: configs(ofKind('done')),
+    states: Object.fromEntries(children.map((child) => [child.name, stateConfig(picture, child)])),
+  })
+}
+
+/** Guards and actions appear by name; `machine.provide` gives them their code. */
+export function xstateConfig(picture: ChartPicture): Config {
+  const [root] = picture.states
+  return { id: idOf(picture), ...(root ? stateConfig(picture, root) : {}) }
+}
