@@ -6,6 +6,7 @@ import type { Dialect } from '#derive/view.ts'
 import type { Words } from '#content/locales/words.ts'
 import { ownerOf } from '#model/roles.ts'
 import type { Scenario } from '#model/scenario/types.ts'
+import { abbreviated } from './abbreviated.ts'
 
 /** Marathon has its product name; other frameworks are named by their ids. */
 export function frameworkName(id: string): string {
@@ -116,13 +117,9 @@ export function laneShort(words: Words, lane: Lane, scenario: Scenario): string 
   const { t } = words
   if (lane.role === 'agent') return agentShort(lane.id, scenario)
   if (lane.role === 'agents') return `+${lane.members}`
-  const schedulers = scenario.frameworks.length
-  if (lane.role === 'scheduler' && schedulers > 1) {
-    const index = scenario.frameworks.findIndex(({ id }) => id === lane.id.split('~')[0])
-    // Lanes on a phone are only 30 px apart: three letters of the name if they are unique, else a number.
-    const short = lane.id.slice(0, 3)
-    if (scenario.frameworks.filter(({ id }) => id.startsWith(short)).length === 1) return short
-    return `${t('laneShort.scheduler').slice(0, 1)}${index + 1}`
+  if (lane.role === 'scheduler' && scenario.frameworks.length > 1) {
+    const names = scenario.frameworks.map(({ id }) => frameworkName(id))
+    return abbreviated(frameworkName(lane.id.split('~')[0] ?? ''), names)
   }
   return t(`laneShort.${lane.role}`)
 }
