@@ -1,4 +1,5 @@
 /** Opens a lesson on the page, at its start or where the reader left it. */
+import { documentLang } from '#content/locales/languages.ts'
 import { LESSONS } from '#content/lessons/index.ts'
 import { stopOf } from '#derive/lessons/lessonSubject.ts'
 import type { Lesson } from '#model/lesson.ts'
@@ -50,7 +51,7 @@ function tell(app: App, { id }: Lesson): void {
 function open(app: App, lesson: Lesson, document: ScenarioDocument, at?: Cursor): void {
   const { intents, store } = app
   intents.setPlaying(false)
-  const name = lesson.title[store.getState().lang]
+  const name = lesson.title[documentLang(store.getState().lang)]
   if (intents.openDocument(document, { name, base: null, ...(at ? { at } : {}) }).length > 0) return
   const { dialect } = store.getState().settings
   intents.setView({

@@ -1,6 +1,7 @@
 /**
  * Controls a lesson on the current run: next and previous step, tasks, and the return from the reader's own actions.
  */
+import { documentLang } from '#content/locales/languages.ts'
 import { sameJson } from '#base/json.ts'
 import { lessonProgress, type LessonProgress, SHOWS_MS } from '#derive/lessons/lessonProgress.ts'
 import { stopOf } from '#derive/lessons/lessonSubject.ts'
@@ -95,7 +96,7 @@ export function doGoal(app: App, lesson: Lesson, step: number, lang: Lang): void
   if (!goal) return
   app.intents.setPlaying(false)
   const named = { en: goal.text.en.replace(/\.$/, ''), zh: goal.text.zh.replace(/。$/, '') }
-  const name: BranchName = { text: named[lang], lang, from: { is: 'sentence', ...named } }
+  const name: BranchName = { text: named[documentLang(lang)], lang, from: { is: 'sentence', ...named } }
   const issues = app.intents.act(goal.solution as Omit<Action, 'atMs'>, name)
   if (issues.length > 0) refused(app, issues)
 }

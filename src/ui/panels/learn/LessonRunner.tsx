@@ -59,7 +59,7 @@ function usePresenterKeys(lesson: Lesson): void {
 }
 
 function Terms({ lesson, step }: { readonly lesson: Lesson; readonly step: number }): ReactNode {
-  const { t, lang } = useWords(LESSON_TEXTS)
+  const { t, documentLang: lang } = useWords(LESSON_TEXTS)
   const terms = termsOfSteps(lesson, TERMS, lang)[step] ?? []
   if (terms.length === 0) return null
   return (
@@ -142,7 +142,7 @@ function placeNow(app: App, lesson: Lesson): Place {
 
 function Running({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const app = useApp()
-  const { t, lang } = useWords(LESSON_TEXTS)
+  const { t, documentLang: lang } = useWords(LESSON_TEXTS)
   const progress = useProgress(lesson)
   usePresenterKeys(lesson)
   useSubject(lesson, progress.step)
