@@ -107,9 +107,9 @@ test('the DRF picture explains the offer at the cursor, ends as the paper does, 
   expect(await violationsOf(axeOn(page))).toEqual([])
   await cluster
     .controls('cpu-hungry')
-    .getByRole('textbox', { name: cluster.word('set.count') })
-    .fill('1')
-  await expect(order).toContainText(/Result with your changes: memory-hungry runs 4 tasks/)
+    .getByRole('textbox', { name: cluster.word('set.cpus') })
+    .fill('6')
+  await expect(order).toContainText(/Result with your changes: memory-hungry runs 3 tasks .* cpu-hungry runs 1 task /)
 })
 
 test.describe('on a phone, in Chinese', () => {
