@@ -14,7 +14,7 @@ test.describe('on a phone', () => {
       .getByRole('button', { name: mesoscope.word('caption.more') })
       .click()
     await page.getByRole('tab', { name: mesoscope.word('sheet.cluster') }).click()
-    await expect(new Cluster(mesoscope).picture).toContainText('Agent 1')
+    await expect(new Cluster(mesoscope).picture).toContainText('agent-1')
     await page.getByRole('tab', { name: mesoscope.word('sheet.details') }).click()
     await expect(page.getByRole('tabpanel')).toContainText(mesoscope.word('message.resourceOffer'))
   })

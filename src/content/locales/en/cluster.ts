@@ -62,6 +62,7 @@ export default {
   'fit.unlisted': 'Not on the master’s whitelist',
   'fit.maintenance': 'Maintenance is due, so {name} avoids it',
   'waiting.title': 'Waiting for a place',
+  'waiting.each': '{name}, {amount} each',
   'waiting.size': 'size of one, to scale',
   'waiting.more': { one: 'and {count} more app', other: 'and {count} more apps' },
   'waiting.described': '{name}: {count} waiting for a place, with {need} each',

@@ -8,7 +8,7 @@ import { hasStarted, type Moment } from '#derive/why/moment.ts'
 import type { BatchSpec, FrameworkSpec } from '#model/scenario/types.ts'
 import type { TaskPoint } from '#model/trace/series.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
-import type { ReactNode } from 'react'
+import type { CSSProperties, ReactNode } from 'react'
 import { useApp, useOpenPanels, useWords } from '../../widgets/context.ts'
 import { frameworkName } from '../../widgets/names.ts'
 import { useHighlight } from '../../widgets/useHighlight.ts'
@@ -67,12 +67,11 @@ function Row({ spec, list, moment, competes }: RowProps): ReactNode {
   const role = competes ? [drf.t('role', { role: drf.series(spec.roles) })] : []
   const hasControls = isSelected || (competes && !isInLesson && moment.scenario.frameworks.length <= MAX_CONTROLLED)
   return (
-    <li className={styles.app}>
+    <li className={styles.app} style={{ '--owner': color } as CSSProperties} data-selected={isSelected || undefined}>
       <Mark standing={trouble ? 'sick' : waits ? 'waits' : standingOfTasks(list.map(({ state }) => state))} />
       <button
         type="button"
         className={styles.name}
-        style={{ color }}
         aria-pressed={isSelected}
         onClick={() => highlight.toggleOwner(owner)}
       >

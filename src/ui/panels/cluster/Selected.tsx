@@ -14,7 +14,7 @@ import { taskActions } from '../../acting/workMenus.ts'
 import { Button, IconButton } from '../../widgets/Button.tsx'
 import { useApp, useBranch } from '../../widgets/context.ts'
 import { MenuButton } from '../../widgets/Menu.tsx'
-import { agentName, shortTask } from '../../widgets/names.ts'
+import { shortTask } from '../../widgets/names.ts'
 import styles from './cluster.module.css'
 import { needText, ownerName, stateText } from './clusterText.ts'
 import { phasesScene } from './phases.ts'
@@ -35,7 +35,10 @@ function Head({ title, isSelected }: { readonly title: string; readonly isSelect
   const { t } = useStyle().words
   const head = useRef<HTMLElement>(null)
   useEffect(() => {
-    if (isSelected) head.current?.parentElement?.scrollIntoView({ block: 'nearest' })
+    if (!isSelected) return
+    // The pictures above get their height only after they are measured.
+    const frame = requestAnimationFrame(() => head.current?.parentElement?.scrollIntoView({ block: 'nearest' }))
+    return () => cancelAnimationFrame(frame)
   }, [title, isSelected])
   return (
     <header ref={head}>
@@ -83,7 +86,7 @@ function SelectedAgent({ moment, id }: { readonly moment: Moment; readonly id: s
   const tasks = tasksOn(moment, agent)
   return (
     <section className={styles.section} aria-label={words.t('selected.title')}>
-      <Head title={agentName(words, id)} isSelected />
+      <Head title={id} isSelected />
       <p>{`${words.t(`status.${agent.status}`)} · ${needText(words, agent.total)}`}</p>
       <AgentActions moment={moment} agent={id} />
       <p className={styles.legend}>
@@ -154,7 +157,7 @@ function Instance({ moment, launch }: { readonly moment: Moment; readonly launch
   const { health, version } = marksOf(moment, launch)
   const hasEnded = isTerminal(launch.states.at(-1) ?? '')
   const facts = [
-    t('selected.where', { task: shortTask(task), agent: agentName(words, launch.agent) }),
+    t('selected.where', { task: shortTask(task), agent: launch.agent }),
     ...(hasEnded ? [reason] : [health && t(`health.${health}`), version && t(`version.${version}`)]),
   ]
   const time = words.duration((phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0))

@@ -87,7 +87,7 @@ function taskBox(model: ClusterModel, style: Style, bar: Bar, task: TaskView, fr
   }
 }
 
-/** The tasks of one owner side by side. If none has room for a label, one label lies across them. */
+/** The tasks of one owner and version side by side. If none has room for a label, one label lies across them. */
 function ownerBoxes(model: ClusterModel, style: Style, bar: Bar, tasks: readonly TaskView[], from: number): Box[] {
   const { owner } = tasks[0] as TaskView
   const whole = span(
@@ -95,11 +95,13 @@ function ownerBoxes(model: ClusterModel, style: Style, bar: Bar, tasks: readonly
     from,
     sum(tasks, ({ amounts }) => amounts[bar.measure]),
   )
+  const { version } = marksOf(model.moment, tasks[0] as TaskView)
   const text = `${ownerName(owner)} × ${tasks.length}`
-  const look = tasks.some(({ state }) => state === 'TASK_RUNNING') ? 'solid' : lookOf(tasks[0]?.state ?? '', false)
-  const label = fitting([text, ownerName(owner)], whole)
+  const look = lookOf((tasks.find(({ state }) => state === 'TASK_RUNNING') ?? tasks[0])?.state ?? '', version === 'old')
+  const marked = version ? [style.words.series([text, style.words.t(`version.${version}`)])] : []
+  const label = fitting([...marked, text, ownerName(owner)], whole)
   const all = {
-    key: `${bar.key} ${ownerKey(owner)}`,
+    key: `${bar.key} ${ownerKey(owner)} ${version}`,
     look,
     color: style.color(owner),
     label,
@@ -156,7 +158,9 @@ function track(bar: Bar, usage: Usage): Box[] {
 export function agentBar(model: ClusterModel, style: Style, bar: Bar, agent: AgentView): Box[] {
   const tasks = model.tasksOf(agent).filter(({ amounts }) => amounts[bar.measure] > 0)
   let from = 0
-  const blocks = [...group(tasks, ({ owner }) => ownerKey(owner)).values()].flatMap((same) => {
+  const blocks = [
+    ...group(tasks, (task) => `${ownerKey(task.owner)} ${marksOf(model.moment, task).version}`).values(),
+  ].flatMap((same) => {
     const boxes = ownerBoxes(model, style, bar, same, from)
     from += sum(same, ({ amounts }) => amounts[bar.measure])
     return boxes

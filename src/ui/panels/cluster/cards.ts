@@ -4,7 +4,6 @@ import type { Amounts, Measure } from '#derive/cluster/amounts.ts'
 import type { Waiting } from '#derive/cluster/waiting.ts'
 import { ownerKey } from '#derive/overview/owners.ts'
 import { max, scaleLinear } from 'd3'
-import { agentName } from '../../widgets/names.ts'
 import { agentBar, type Bar, fitting, isDimmed, span, waitingKey } from './bars.ts'
 import { amountsText, amountText, needText, ownerName } from './clusterText.ts'
 import { type ClusterModel, measuresOf, type Style } from './model.ts'
@@ -62,7 +61,7 @@ export function agentSummary({ words }: Style, { status, unused }: AgentView): s
 export function card(model: ClusterModel, style: Style, scales: Scales, agent: AgentView, top: number): Scene {
   const { words, width } = style
   const key = `agent ${agent.id}`
-  const [name, summary, notes] = [agentName(words, agent.id), agentSummary(style, agent), notesOf(words, model, agent)]
+  const [name, summary, notes] = [agent.id, agentSummary(style, agent), notesOf(words, model, agent)]
   const bars = rows(style, scales, key, agent.total, (bar) => agentBar(model, style, bar, agent))
   const lines = notes.map((note, n) => (y: number) => {
     const tone = note.isTrouble ? 'trouble' : undefined
@@ -104,7 +103,9 @@ function waitingRows(style: Style, scales: Scales, { owner, count, need }: Waiti
   const counted = count > 1 ? `${ownerName(owner)} × ${words.number(count)}` : ownerName(owner)
   // A batch framework's queue is the normal case, and gets one row.
   const isBrief = owner.app === null
-  const title = isBrief ? `${counted} · ${amountText(words, 'mem', need.mem)}` : counted
+  const title = isBrief
+    ? words.t('waiting.each', { name: counted, amount: amountText(words, 'mem', need.mem) })
+    : counted
   const name = words.t('waiting.described', { name: ownerName(owner), count, need: needText(words, need) })
   const labels: Label[] = []
   const block = (bar: Bar): Box[] => {
@@ -112,7 +113,13 @@ function waitingRows(style: Style, scales: Scales, { owner, count, need }: Waiti
     const [isFirst, label] = [bar.measure === 'cpus', fitting([title], rect)]
     const x = rect.x + rect.width + 6
     if (isFirst && !label)
-      labels.push({ key, x, y: bar.y + bar.height / 2, text: truncate(title, width - x), tone: 'strong' })
+      labels.push({
+        key,
+        x,
+        y: bar.y + bar.height / 2,
+        text: truncate(textWidth(title) <= width - x ? title : counted, width - x),
+        tone: 'strong',
+      })
     const looks = {
       look: 'pending',
       color: style.color(owner),

@@ -82,14 +82,15 @@ export function notesOf(words: ClusterWords, model: ClusterModel, agent: AgentVi
     t('note.offered', { amount: offerText(words, amounts), framework: frameworkName(framework) }),
   )
   const download = downloadText(words, model, agent)
-  const isQuiet = offers.length === 0 && download === null && !fit?.isTrouble
+  const hasRoom = model.fit?.rooms.some((room) => room.agent === agent.id && room.misfits.length === 0)
+  const isQuiet = offers.length === 0 && download === null && !fit?.isTrouble && !hasRoom
   const declined = isQuiet ? declinedBy(model.moment, agent.id) : null
   const reserved = agent.reservedFor.length > 0 ? words.list(agent.reservedFor.map(([role]) => role)) : null
   const texts = [
     ...(download === null ? offers : [download]),
     ...(declined === null ? [] : [t('note.declined', { framework: frameworkName(declined) })]),
-    ...(reserved === null ? [] : [t('note.reserved', { role: reserved })]),
   ]
+  if (reserved !== null && texts.length === 0 && !fit) texts.push(t('note.reserved', { role: reserved }))
   // An offer says more than that there is room.
   const isRedundant = fit?.isTrouble === false && (offers.length > 0 || download !== null)
   return [...(fit && !isRedundant ? [fit] : []), ...texts.map((text) => ({ text, isTrouble: false }))]

@@ -1,7 +1,6 @@
 /** Layout for a phone: one bar of CPUs for each agent, or the sums of a larger cluster. */
 import { type AgentView, sumUsage } from '#derive/cluster/agents.ts'
 import { max, scaleLinear } from 'd3'
-import { agentName } from '../../widgets/names.ts'
 import { agentBar, summedBar } from './bars.ts'
 import { agentSummary } from './cards.ts'
 import { amountText } from './clusterText.ts'
@@ -19,7 +18,7 @@ function agentRow(model: ClusterModel, style: Style, agent: AgentView, y: number
   const key = `agent ${agent.id}`
   const scale = scaleLinear([0, max(model.agents, ({ total }) => total.cpus) || 1], [LEFT, width]).clamp(true)
   const bar = agentBar(model, style, { key, measure: 'cpus', scale, y, height: HEIGHT }, agent)
-  const name = agentName(words, agent.id)
+  const name = agent.id
   const isActive = agent.status === 'active'
   const tone = isTrouble(agent.status) ? 'trouble' : undefined
   const text = isActive

@@ -4,7 +4,6 @@ import { type AgentGroup, groupAgents } from '#derive/cluster/groups.ts'
 import { ownerKey } from '#derive/overview/owners.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { group, range, scaleBand, scaleLinear, sum } from 'd3'
-import { agentName } from '../../widgets/names.ts'
 import { type Bar, isDimmed, span, summedBar } from './bars.ts'
 import { agentSummary, card, PAD, scalesOf, waitingScene } from './cards.ts'
 import { amountsText, ownerName } from './clusterText.ts'
@@ -48,7 +47,7 @@ function tile(model: ClusterModel, style: Style, agent: AgentView, rect: Rect): 
     return tileBar(model, style, { key: `${key} ${measure}`, measure, scale, y, height: n === 0 ? 10 : 6 }, agent)
   })
   const owners = [...new Set(model.tasksOf(agent).map(({ owner }) => ownerName(owner)))]
-  const title = agentName(words, agent.id)
+  const title = agent.id
   const name = `${title}${words.colon}${[agentSummary(style, agent), ...owners.slice(0, 6)].join('; ')}`
   const trouble = isTrouble(agent.status)
   const color = agent.status === 'active' ? undefined : 'var(--text-2)'

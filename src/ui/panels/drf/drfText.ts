@@ -4,7 +4,7 @@ import type { DRF_TEXTS } from '#content/locales/features/drf.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import { parseAmounts } from '#derive/cluster/amounts.ts'
 import { compare, type Contender, type GrantOrder, type Place } from '#derive/drf/order.ts'
-import { agentName, frameworkName } from '../../widgets/names.ts'
+import { frameworkName } from '../../widgets/names.ts'
 import { isMeasure, offerText } from '../cluster/clusterText.ts'
 
 export type DrfWords = FeatureWords<typeof CLUSTER_TEXTS.en> & FeatureWords<typeof DRF_TEXTS.en>
@@ -62,7 +62,7 @@ export function verdictOf(words: DrfWords, order: GrantOrder): readonly [headlin
   const headline = t('gets', {
     framework: frameworkName(grant.framework),
     amount,
-    agent: agentName(words, grant.agent),
+    agent: grant.agent,
   })
   const next = entries.slice(winner + 1).find(({ skipped }) => skipped === null)
   const [place] = entries.slice(winner)
