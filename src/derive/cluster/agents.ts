@@ -2,7 +2,8 @@
 import { resourcesOf, subtractResources } from '#model/resources.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'
 import { type AgentPoint, agentSeries } from '#model/trace/series.ts'
-import type { Series, TraceStore } from '#model/trace/store.ts'
+import type { Series } from '#model/trace/store.ts'
+import { perTrace } from '../perTrace.ts'
 import { linkIndex } from '../why/links.ts'
 import { maintenanceOf } from '../why/maintenance.ts'
 import { bookedAs, type Moment, stateOf } from '../why/moment.ts'
@@ -61,18 +62,6 @@ function usageOf(point: AgentPoint): Usage {
   return { total, used, unused, usedBy, offeredTo: partsOf(point.offered), reservedFor: unusedReservations(point) }
 }
 
-/** The last decoded point of each agent: most agents do not change between two frames. */
-const decoded = new WeakMap<Series, { readonly point: number; readonly usage: Usage }>()
-
-function usageAt(trace: TraceStore, series: Series, k: number): Usage {
-  const point = series.points[k] as number
-  const known = decoded.get(series)
-  if (known?.point === point) return known.usage
-  const usage = usageOf(trace.pointBody(series, k) as AgentPoint)
-  decoded.set(series, { point, usage })
-  return usage
-}
-
 /** The master's states of an agent that is not active. */
 const BOOKED: readonly (readonly [RegExp, AgentStatus])[] = [
   [/deactivated$/, 'deactivated'],
@@ -94,20 +83,39 @@ function statusOf(moment: Moment, id: string, isActive: boolean): AgentStatus {
   return BOOKED.find(([pattern]) => pattern.test(booked))?.[1] ?? 'joining'
 }
 
-function viewOf(moment: Moment, { id, resources }: AgentSpec): AgentView {
-  const { trace, ordinal } = moment
-  const series = trace.series.get(agentSeries(id))
-  const k = series ? trace.pointAt(series, ordinal) : -1
-  if (series && k >= 0)
-    return { id, status: statusOf(moment, id, series.values[k] === 1), ...usageAt(trace, series, k) }
-  const total = amountsOf(resources)
-  const empty = { total, used: NO_AMOUNTS, unused: total, usedBy: [], offeredTo: [], reservedFor: [] }
-  return { id, status: statusOf(moment, id, false), ...empty }
+interface Known {
+  series: Series | undefined
+  /** Index of the point that `view` shows; -1 before the agent has registered. */
+  point: number
+  view: AgentView
 }
 
-/** In the scenario's order. */
+/** The last view of each agent: most agents do not change between two frames. */
+const knownAgents = perTrace(() => ({ byId: new Map<string, Known>(), grow: () => undefined }))
+
+function unregistered({ id, resources }: AgentSpec): AgentView {
+  const total = amountsOf(resources)
+  return { id, status: 'joining', total, used: NO_AMOUNTS, unused: total, usedBy: [], offeredTo: [], reservedFor: [] }
+}
+
+/** In the scenario's order. An unchanged agent is the same object as in the last call. */
 export function agentViews(moment: Moment): readonly AgentView[] {
-  return agentsOf(moment).map((spec) => viewOf(moment, spec))
+  const { trace, ordinal } = moment
+  const { byId } = knownAgents(trace)
+  return agentsOf(moment).map((spec) => {
+    const { id } = spec
+    let known = byId.get(id)
+    if (!known) byId.set(id, (known = { series: undefined, point: -1, view: unregistered(spec) }))
+    const series = (known.series ??= trace.series.get(agentSeries(id)))
+    const k = series ? trace.pointAt(series, ordinal) : -1
+    const status = statusOf(moment, id, series?.values[k] === 1)
+    if (k !== known.point) {
+      const usage = series && k >= 0 ? usageOf(trace.pointBody(series, k) as AgentPoint) : unregistered(spec)
+      known.view = { ...usage, id, status }
+      known.point = k
+    } else if (status !== known.view.status) known.view = { ...known.view, status }
+    return known.view
+  })
 }
 
 function sumParts(all: readonly Parts[]): Parts {

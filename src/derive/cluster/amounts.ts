@@ -6,10 +6,8 @@ export type Measure = (typeof MEASURES)[number]
 export type Amounts = Readonly<Record<Measure, number>>
 
 export function mapAmounts(amountOf: (measure: Measure) => number): Amounts {
-  const [cpus = 0, mem = 0, gpus = 0, disk = 0, ports = 0] = MEASURES.map(
-    (measure) => Math.round(amountOf(measure) * 1000) / 1000,
-  )
-  return { cpus, mem, gpus, disk, ports }
+  const of = (measure: Measure): number => Math.round(amountOf(measure) * 1000) / 1000
+  return { cpus: of('cpus'), mem: of('mem'), gpus: of('gpus'), disk: of('disk'), ports: of('ports') }
 }
 
 export const NO_AMOUNTS = mapAmounts(() => 0)
@@ -33,7 +31,15 @@ export function parseAmounts(text: string): Amounts {
 }
 
 export function sumAmounts(all: readonly Amounts[]): Amounts {
-  return mapAmounts((measure) => all.reduce((sum, amounts) => sum + amounts[measure], 0))
+  const sums = { cpus: 0, mem: 0, gpus: 0, disk: 0, ports: 0 }
+  for (const { cpus, mem, gpus, disk, ports } of all) {
+    sums.cpus += cpus
+    sums.mem += mem
+    sums.gpus += gpus
+    sums.disk += disk
+    sums.ports += ports
+  }
+  return mapAmounts((measure) => sums[measure])
 }
 
 export function subtractAmounts(from: Amounts, taken: Amounts): Amounts {

@@ -121,6 +121,13 @@ describe('the cluster', () => {
     ])
   })
 
+  it('tells the backoff of a retry from its wait for an offer', () => {
+    const app = { ...web, instances: 1, backoffSeconds: 10, env: { MESOSCOPE_EXIT: '1' } }
+    const { phases } = newestLaunch(run({ ...CLUSTER, actions: [submit(3000, app)] })(69_000), () => true)
+    expect(phases.slice(0, 2).map(({ kind }) => kind)).toEqual(['backoff', 'offer'])
+    expect(phases[0].toMs - phases[0].fromMs).toBeGreaterThan(9000)
+  })
+
   it('shows unused reservations by role', () => {
     const at = run({ ...CLUSTER, agents: [{ id: 'a', resources: 'cpus:2;mem:1024;cpus(prod):1' }], untilMs: 5000 })
     expect(agentViews(at(4000))[0]).toMatchObject({ total: { cpus: 3 }, reservedFor: [['prod', { cpus: 1 }]] })

@@ -1,5 +1,5 @@
 /** Groups of similar agents, for large clusters: the same size, status and load. */
-import { group } from 'd3'
+import { flatGroup, group } from 'd3'
 import { type AgentStatus, type AgentView, sumUsage, type Usage } from './agents.ts'
 import type { Amounts } from './amounts.ts'
 
@@ -22,8 +22,13 @@ function loadOf({ used, total }: AgentView): AgentGroup['load'] {
   return used.cpus > total.cpus * FULL || used.mem > total.mem * FULL ? 'full' : 'partial'
 }
 
+/** Cached, because printing numbers for each of thousands of agents would take most of a frame. */
+const sizeKeys = new WeakMap<Amounts, string>()
+
 function sizeKey({ total }: AgentView): string {
-  return `${total.cpus} ${total.mem} ${total.gpus}`
+  const key = sizeKeys.get(total) ?? `${total.cpus} ${total.mem} ${total.gpus}`
+  sizeKeys.set(total, key)
+  return key
 }
 
 /** The most common sizes first; within a size, agents in trouble first. */
@@ -35,11 +40,15 @@ export function groupAgents(agents: readonly AgentView[]): readonly AgentGroup[]
   ]
   const rank = ({ status, load }: AgentGroup): number => (status === 'active' ? LOADS.length : 0) + LOADS.indexOf(load)
   return classes.flatMap(({ same, size }, index) =>
-    [...group(same, (agent) => `${index} ${agent.status} ${loadOf(agent)}`)]
-      .map(([key, members]): AgentGroup => {
-        const first = members[0] as AgentView
-        return { key, status: first.status, load: loadOf(first), size, agents: members, ...sumUsage(members) }
-      })
+    flatGroup(same, ({ status }) => status, loadOf)
+      .map(([status, load, members]): AgentGroup => ({
+        key: `${index} ${status} ${load}`,
+        status,
+        load,
+        size,
+        agents: members,
+        ...sumUsage(members),
+      }))
       .sort((a, b) => rank(a) - rank(b)),
   )
 }

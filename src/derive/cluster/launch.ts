@@ -1,6 +1,7 @@
 /** The life of one task up to a moment: its states, and where the time of its launch went. */
 import { firstNot } from '#base/search.ts'
 import { isTerminal } from '#model/taskState.ts'
+import { appSeries } from '#model/trace/series.ts'
 import type { Owner } from '../overview/chapter.ts'
 import { stateIndex } from '../panels/stateIndex.ts'
 import type { Moment } from '../why/moment.ts'
@@ -8,7 +9,7 @@ import { appPointOf } from './apps.ts'
 import { masterView, ownerOfTask, type TaskEntry, taskIndex } from './taskIndex.ts'
 import { executorMachine } from './tasks.ts'
 
-export type PhaseKind = 'offer' | 'sending' | 'pulling' | 'fetching' | 'starting' | 'reporting'
+export type PhaseKind = 'backoff' | 'offer' | 'sending' | 'pulling' | 'fetching' | 'starting' | 'reporting'
 
 export interface Phase {
   readonly kind: PhaseKind
@@ -70,6 +71,21 @@ function wantedSince(moment: Moment, { framework, id }: TaskEntry, owner: Owner,
 
 type Start = readonly [kind: PhaseKind, atMs: number]
 
+/** The wait before a launch: Marathon's delay after failures, if there was one, and then the wait for an offer. */
+function startsOfWait({ trace }: Moment, { framework, app }: Owner, wantedMs: number, launch: Sighting): Start[] {
+  const series = app === null ? undefined : trace.series.get(appSeries(framework, app))
+  const last = series ? trace.pointAt(series, launch.ordinal) : -1
+  let untilMs = wantedMs
+  for (let k = last; series && k >= Math.max(0, last - MAX_HISTORY) && (series.ats[k] as number) >= wantedMs; k -= 1) {
+    const delay = Number(/"delayUntilMs":(\d+)/.exec(trace.pointText(series, k))?.[1] ?? 0)
+    if (delay <= wantedMs) continue
+    // The delay also ends if it is reset, at the next point.
+    untilMs = Math.min(delay, launch.at, k < last ? (series.ats[k + 1] as number) : Infinity)
+    break
+  }
+  return [...(untilMs > wantedMs ? [['backoff', wantedMs] as const] : []), ['offer', untilMs]]
+}
+
 function startsOnAgent(moment: Moment, machine: string, launched: number): Start[] {
   return stateIndex(moment.trace)
     .history(machine, moment.ordinal, MAX_HISTORY)
@@ -97,7 +113,7 @@ function launchOf(moment: Moment, entry: TaskEntry): Launch | null {
   const onAgent = startsOnAgent(moment, executorMachine(moment, agent, task), first.ordinal)
   const arrived = sightings.find(({ seenBy }) => seenBy === 'agent')
   const starts: Start[] = [
-    ...(wanted === null ? [] : [['offer', Math.min(wanted, first.at)] as const]),
+    ...(wanted === null ? [] : startsOfWait(moment, task.owner, Math.min(wanted, first.at), first)),
     ['sending', first.at],
     ...(onAgent.length === 0 && arrived ? [['starting', arrived.at] as const] : onAgent),
     ...(running ? [['reporting', running.at] as const] : []),

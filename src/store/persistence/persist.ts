@@ -1,7 +1,7 @@
 /** Settings, stored in `localStorage` because they are needed before the first picture. */
 import { LANGS } from '#content/locales/languages.ts'
 import { isPlainObject } from '#base/json.ts'
-import { type PanelChoices, SIDE_PANELS } from '../session/sidePanels.ts'
+import { type PanelChoices, CHOICE_KEYS } from '../session/sidePanels.ts'
 import { DEFAULT_SETTINGS, type Settings } from './settings.ts'
 import type { Failure } from './failure.ts'
 import { readVersioned, type Store, writeVersioned } from './versioned.ts'
@@ -29,7 +29,7 @@ function keysOf(value: unknown): Readonly<Record<string, readonly string[]>> {
 function panelsOf(value: unknown): PanelChoices {
   if (!isPlainObject(value)) return {}
   return Object.fromEntries(
-    SIDE_PANELS.flatMap((name) => (typeof value[name] === 'boolean' ? [[name, value[name]]] : [])),
+    CHOICE_KEYS.flatMap((name) => (typeof value[name] === 'boolean' ? [[name, value[name]]] : [])),
   )
 }
 

@@ -37,8 +37,11 @@ describe('the cluster', () => {
     expect(isOpen('capacity')).toBe(true)
     togglePanel(app, 'shares')
     expect(isOpen('capacity')).toBe(false)
+    app.intents.setSettings({ panels: { capacity: false } })
     app.intents.setView({ figure: 'overview' })
     expect(isOpen('capacity')).toBe(true)
+    togglePanel(app, 'capacity')
+    expect(isOpen('capacity')).toBe(false)
   })
 })
 

@@ -10,10 +10,24 @@ import type { Session } from './session.ts'
 export const SIDE_PANELS = ['narration', 'inspector', 'capacity', 'shares'] as const
 export type SidePanel = (typeof SIDE_PANELS)[number]
 
+/** In the Overview these panels have choices of their own, so that closing one beside the diagram does not hide it there. */
+const IN_OVERVIEW = { capacity: 'cluster', shares: 'drf' } as const
+export const CHOICE_KEYS = [...SIDE_PANELS, ...Object.values(IN_OVERVIEW)]
+type ChoiceKey = (typeof CHOICE_KEYS)[number]
+
 /** The reader's choice by panel; a panel without a choice opens automatically. */
-export type PanelChoices = Readonly<Partial<Record<SidePanel, boolean>>>
+export type PanelChoices = Readonly<Partial<Record<ChoiceKey, boolean>>>
 
 type Chosen = Pick<Session, 'selection' | 'settings' | 'view'>
+
+function choiceKey(name: SidePanel, { view }: Chosen): ChoiceKey {
+  return view.figure === 'overview' && (name === 'capacity' || name === 'shares') ? IN_OVERVIEW[name] : name
+}
+
+/** Undefined if the user has not opened or closed the panel. */
+export function panelChoice(name: SidePanel, session: Chosen): boolean | undefined {
+  return session.settings.panels[choiceKey(name, session)]
+}
 
 /** The inspector is open while something is selected; the cluster beside the Overview, and with the shares in it. */
 function opensItself(name: SidePanel, session: Chosen, panels: Pick<OpenPanels, 'opened'>): boolean {
@@ -23,7 +37,7 @@ function opensItself(name: SidePanel, session: Chosen, panels: Pick<OpenPanels, 
 }
 
 export function isPanelOpen(name: SidePanel, session: Chosen, panels: Pick<OpenPanels, 'opened'>): boolean {
-  return session.settings.panels[name] ?? opensItself(name, session, panels)
+  return panelChoice(name, session) ?? opensItself(name, session, panels)
 }
 
 /** Opens a panel that has new content, unless the reader closed it. */
@@ -38,8 +52,9 @@ export function openItself({ panels }: App, name: SidePanel): void {
  */
 export function togglePanel({ store, panels, intents }: App, name: SidePanel): void {
   const session = store.getState()
-  const { [name]: choice, ...others } = session.settings.panels
+  const key = choiceKey(name, session)
+  const { [key]: choice, ...others } = session.settings.panels
   const open = !isPanelOpen(name, session, panels.getState())
   const follows = name === 'inspector' && (open ? session.selection !== null : choice === true && !session.selection)
-  intents.setSettings({ panels: follows ? others : { ...others, [name]: open } })
+  intents.setSettings({ panels: follows ? others : { ...others, [key]: open } })
 }

@@ -89,6 +89,7 @@ export default {
   'launch.done': 'Its launch took {time}',
   'launch.underWay': 'Its launch has taken {time} so far',
   'launch.failed': 'Its launch ended after {time}, before it ran',
+  'phase.backoff': 'Backoff after a failure',
   'phase.offer': 'Waiting for an offer',
   'phase.sending': 'Going to the agent',
   'phase.pulling': 'Pulling the image',

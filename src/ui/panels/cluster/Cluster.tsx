@@ -1,10 +1,9 @@
 /** The cluster at the cursor: agents with their tasks as blocks, free and offered room, waiting instances. */
-import { sumUsage } from '#derive/cluster/agents.ts'
 import type { Owner } from '#derive/overview/chapter.ts'
 import { ownerKey } from '#derive/overview/owners.ts'
 import { stateOf } from '#derive/why/moment.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
-import { rollups } from 'd3'
+import { rollups, sum } from 'd3'
 import { type CSSProperties, type ReactNode, useState } from 'react'
 import { useApp } from '../../widgets/context.ts'
 import { cardsScene } from './cards.ts'
@@ -21,8 +20,8 @@ const MAX_LEGEND = 12
 const NARROW = 0.2
 
 /** Owners whose blocks may lack a name, those with the most tasks first. */
-function unnamedOwners({ agents, tasksOf }: ClusterModel): readonly Owner[] {
-  if (agents.length >= GROUPS_FROM) return sumUsage(agents).usedBy.map(([framework]) => ({ framework, app: null }))
+function unnamedOwners({ moment, agents, tasksOf }: ClusterModel): readonly Owner[] {
+  if (agents.length >= GROUPS_FROM) return moment.scenario.frameworks.map(({ id }) => ({ framework: id, app: null }))
   const largest = Math.max(...agents.map(({ total }) => total.cpus))
   const isUnnamed = (cpus: number, owner: Owner): boolean =>
     agents.length >= TILES_FROM || cpus / largest < NARROW * Math.max(1, ownerName(owner).length / 5)
@@ -69,7 +68,8 @@ export function Cluster(): ReactNode {
   const [open, setOpen] = useState<string | null>(null)
   const model = clusterModel(moment, style.highlight.owner)
   const { agents } = model
-  const { used, total } = sumUsage(agents.filter(({ status }) => status !== 'gone'))
+  const present = agents.filter(({ status }) => status !== 'gone')
+  const [used, total] = [sum(present, (agent) => agent.used.cpus), sum(present, (agent) => agent.total.cpus)]
   const onSelect = (target: Target): void => {
     if (target.kind === 'group') setOpen(target.key === open ? null : target.key)
     else selectTarget(highlight, target)
@@ -78,7 +78,7 @@ export function Cluster(): ReactNode {
     <section className={styles.section} aria-label={t('title')}>
       <header>
         <h2>{t('title')}</h2>
-        <p>{t('inUse', { used: words.number(used.cpus, 1), total: amountText(words, 'cpus', total.cpus) })}</p>
+        <p>{t('inUse', { used: words.number(used, 1), total: amountText(words, 'cpus', total) })}</p>
       </header>
       {stateOf(moment, 'master').state === '' ? <p data-trouble>{t('masterDown')}</p> : null}
       {agents.length === 0 ? <p>{t('noAgents')}</p> : null}

@@ -2,6 +2,7 @@
 import { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
 import { nextAgent } from '#derive/cluster/additions.ts'
 import { currentBranch } from '#store/session/session.ts'
+import { panelChoice } from '#store/session/sidePanels.ts'
 import type { ReactNode } from 'react'
 import { perform } from '../../acting/perform.ts'
 import { Button } from '../../widgets/Button.tsx'
@@ -36,7 +37,7 @@ export function ClusterColumn(): ReactNode {
   const isSelected = task !== null || agent !== null
   // In a wide window the controls are in the list of frameworks on the left.
   const hasControls = useRoom() !== 'desktop'
-  const showsShares = useSession(({ settings }) => settings.panels.shares) ?? competes
+  const showsShares = useSession((session) => panelChoice('shares', session)) ?? competes
   return (
     <div className={styles.column}>
       {showsShares ? <Order /> : null}

@@ -5,7 +5,7 @@ import { marksOf, type TaskView } from '#derive/cluster/tasks.ts'
 import type { Owner } from '#derive/overview/chapter.ts'
 import { ownerKey } from '#derive/overview/owners.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
-import { group, type ScaleLinear, sum } from 'd3'
+import { group, range, type ScaleLinear, sum } from 'd3'
 import { frameworkName } from '../../widgets/names.ts'
 import { amountText, needText, ownerName, remarksOf, stateText } from './clusterText.ts'
 import type { ClusterModel, Style } from './model.ts'
@@ -27,6 +27,7 @@ const LABELLED_HEIGHT = 20
 const MIN_BLOCK = 4
 /** Width of a bold text relative to a normal one. */
 const BOLD = 1.1
+const MAX_ABBREVIATION = 16
 const GAP = 1.5
 
 export function span(
@@ -44,6 +45,13 @@ export function fitting(
   { width, height }: Pick<Box, 'width' | 'height'>,
 ): string | undefined {
   return height < LABELLED_HEIGHT ? undefined : texts.find((text) => textWidth(text) * BOLD + 4 <= width)
+}
+
+/** Ever shorter forms of a name: `/shop/cart`, `cart`, `car…`. */
+function shortForms(name: string): string[] {
+  const last = name.slice(name.lastIndexOf('/') + 1)
+  const lengths = range(Math.min(last.length - 1, MAX_ABBREVIATION), 2, -1)
+  return [name, last, ...lengths.map((length) => `${last.slice(0, length)}…`)]
 }
 
 export function isDimmed({ highlight }: Style, owner: Owner): boolean {
@@ -76,7 +84,10 @@ function taskBox(model: ClusterModel, style: Style, bar: Bar, task: TaskView, fr
     ...rect,
     look: lookOf(state, marks.version === 'old'),
     color: style.color(owner),
-    label: fitting([words.series([name, ...remarks]), words.series([name, ...remarks.slice(0, 1)]), name], rect),
+    label: fitting(
+      [words.series([name, ...remarks]), words.series([name, ...remarks.slice(0, 1)]), ...shortForms(name)],
+      rect,
+    ),
     tip: described,
     name: bar.height < LABELLED_HEIGHT ? undefined : described,
     target: { kind: 'task', task: id, owner },
@@ -114,10 +125,11 @@ function ownerBoxes(model: ClusterModel, style: Style, bar: Bar, tasks: readonly
     next += task.amounts[bar.measure]
     return taskBox(model, style, bar, task, next - task.amounts[bar.measure])
   })
-  if (label === undefined || boxes.some((box) => box.label !== undefined)) return boxes
+  const isNamed = boxes.some((box) => box.label !== undefined && !box.label.endsWith('…'))
+  if (label === undefined || isNamed) return boxes
   const width = textWidth(label) * BOLD + 4
   const middle = { x: whole.x + (whole.width - width) / 2, y: bar.y + bar.height / 2 - 8, width, height: 16 }
-  return [...boxes, { ...all, ...middle, isOverlay: true }]
+  return [...boxes.map((box) => ({ ...box, label: undefined })), { ...all, ...middle, isOverlay: true }]
 }
 
 function present(parts: Parts, measure: Measure): (readonly [string, number])[] {

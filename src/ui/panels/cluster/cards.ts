@@ -24,7 +24,7 @@ interface Scales {
 /** One scale for each resource, shared by all agents and the waiting instances. */
 export function scalesOf(model: ClusterModel, { words, width }: Style): Scales {
   const measures = measuresOf(model)
-  const sizes = [...model.agents.slice(0, 200).map(({ total }) => total), ...model.waiting.map(({ need }) => need)]
+  const sizes = [...new Set(model.agents.map(({ total }) => total)), ...model.waiting.map(({ need }) => need)]
   const widest = max(measures, (measure) => max(sizes, (size) => textWidth(amountText(words, measure, size[measure]))))
   const left = PAD + Math.max(44, widest ?? 0) + 6
   const of = (measure: Measure): Bar['scale'] => {

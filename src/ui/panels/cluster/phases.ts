@@ -20,7 +20,7 @@ export function phasesScene({ id, phases, owner }: Launch, { words, color, width
       key,
       ...rect,
       look: 'solid',
-      color: color(phase.kind === 'offer' ? null : owner),
+      color: color(phase.kind === 'offer' || phase.kind === 'backoff' ? null : owner),
       name: `${text}${words.colon}${time}`,
     }
     const line = { y: y + ROW / 2, tone: phase === longest ? ('strong' as const) : undefined }

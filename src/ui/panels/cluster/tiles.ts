@@ -129,8 +129,8 @@ function groupParts(model: ClusterModel, style: Style, open: string | null): ((t
 /** Tiles or groups, then the selected agent's card and the waiting instances. `open`: key of the open group. */
 export function tilesScene(model: ClusterModel, style: Style, open: string | null): Scene {
   const { agents } = model
-  const scales = scalesOf(model, style)
   const selected = agents.filter(({ id }) => id === style.highlight.agent)
+  const scales = scalesOf({ ...model, agents: selected.length > 0 ? selected : agents.slice(0, MAX_NAMED) }, style)
   return stack(
     [
       ...(agents.length < GROUPS_FROM
