@@ -1,4 +1,7 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { createServer, type Server } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { expect, test } from './test.ts'
@@ -31,8 +34,17 @@ class LiveServer {
     return (await response.json()) as T
   }
 
-  stop(): void {
-    this.child.kill()
+  async get<T = Record<string, unknown>>(where: string): Promise<T> {
+    return (await (await fetch(new URL(where, this.url))).json()) as T
+  }
+
+  /** Stops the server, and returns what it prints from now on. */
+  async stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<string> {
+    const { child } = this
+    let printed = ''
+    child.stdout?.on('data', (text) => (printed += String(text)))
+    if (child.exitCode === null && child.signalCode === null && child.kill(signal)) await once(child, 'close')
+    return printed
   }
 }
 
@@ -152,6 +164,48 @@ test.describe('a live cluster', () => {
       .toContain('"do":"crashAgent"')
   })
 
+  test('has a bar that covers nothing, is up to date when quiet, and says that the session is full', async ({
+    page,
+  }) => {
+    await server.post('v2/apps', { ...WEB, instances: 0 })
+    await server.post('live/clock', { advanceMs: 60_000 })
+    await page.goto(server.url)
+    const live = page.getByRole('region', { name: 'Live cluster' })
+    await expect(live.getByText('Live', { exact: true })).toBeVisible()
+    const overlap = await live.evaluate(
+      (bar) => (bar.previousElementSibling?.getBoundingClientRect().bottom ?? 0) - bar.getBoundingClientRect().top,
+    )
+    expect(overlap).toBeLessThanOrEqual(0)
+    await server.post('live/clock', { advanceMs: 60_000 })
+    // The second request exceeds the session's size.
+    const body = { id: '/Invalid', cmd: 'x'.repeat(1_100_000) }
+    for (let i = 0; i < 2; i += 1) await server.post('v2/apps', body)
+    await expect(live.getByRole('alert')).toContainText('This session is full')
+  })
+
+  test('follows a scheduler that subscribes after the page has opened the session', async ({ page }) => {
+    await server.post('v2/apps', { ...WEB, instances: 0 })
+    await page.goto(server.url)
+    await expect(page.getByRole('region', { name: 'Live cluster' })).toBeVisible()
+    await schedule(new URL('api/v1/scheduler', server.url))
+    await expect
+      .poll(() => page.evaluate(async () => (await window.mesoscope.lines(0, 1_000_000)).includes('TASK_FINISHED')))
+      .toBe(true)
+  })
+
+  test('is saved when it is stopped, and loses nothing in a kill once it has a state file', async () => {
+    await server.post('v2/apps', WEB)
+    const file = /serve --state '?([^'\n]+)/.exec(await server.stop('SIGINT'))?.[1] ?? ''
+    server = await LiveServer.start('--state', file)
+    await server.post('live/clock', { paused: true })
+    await server.post('v2/apps', { ...WEB, id: '/api' })
+    const before = [await server.get('live/clock'), await server.get('v2/apps')]
+    await server.stop('SIGKILL')
+    server = await LiveServer.start('--state', file)
+    expect([await server.get('live/clock'), await server.get('v2/apps')]).toEqual(before)
+    expect(before[1]).toMatchObject({ apps: [{ id: '/web' }, { id: '/api' }] })
+  })
+
   test('a session with an external scheduler opens from its link without the server, with the same bytes', async ({
     page,
   }) => {
@@ -159,7 +213,7 @@ test.describe('a live cluster', () => {
     await server.post('v2/apps', WEB)
     await server.post('live/clock', { advanceMs: 10_000 })
     const session = await (await fetch(new URL('live', server.url))).text()
-    server.stop()
+    await server.stop()
     const [told, link] = [
       ['run', '-', '--format', 'jsonl'],
       ['link', '-'],
@@ -171,5 +225,45 @@ test.describe('a live cluster', () => {
     await page.evaluate(() => window.mesoscope.ready)
     const lines = await page.evaluate(() => window.mesoscope.lines(0, 1_000_000))
     expect(lines.trimEnd() === told?.trimEnd()).toBe(true)
+  })
+})
+
+test.describe('jsonp', () => {
+  const pages: Server[] = []
+  let server: LiveServer
+  test.afterEach(async () => {
+    for (const one of pages.splice(0)) one.close().closeAllConnections()
+    await server.stop()
+  })
+
+  /** Serves an empty page on a free port, and returns its origin. */
+  async function emptyPage(): Promise<string> {
+    const one = createServer((_, response) => response.setHeader('content-type', 'text/html').end('<title>x</title>'))
+    pages.push(one)
+    await once(one.listen(0, '127.0.0.1'), 'listening')
+    return `http://127.0.0.1:${(one.address() as AddressInfo).port}`
+  }
+
+  test('is read by the page of --jsonp, and by no page on another local port', async ({ page }) => {
+    const [allowed, other] = [await emptyPage(), await emptyPage()]
+    server = await LiveServer.start('--jsonp', allowed)
+    /** Loads the state as a script, and returns the version in it, or null. */
+    const read = (host: string, referrerPolicy = '') =>
+      page.evaluate(
+        (script) =>
+          new Promise((resolve) => {
+            Object.assign(window, { take: (state: { version: string }) => resolve(state.version) })
+            const done = () => resolve(null)
+            document.head.append(
+              Object.assign(document.createElement('script'), script, { onload: done, onerror: done }),
+            )
+          }),
+        { referrerPolicy, src: `http://${host}:${new URL(server.url).port}/master/state?jsonp=take` },
+      )
+    await page.goto(allowed)
+    expect([await read('localhost'), await read('127.0.0.1')]).toEqual(['1.12.0', '1.12.0'])
+    await page.goto(`${other}/${allowed}/`)
+    for (const host of ['localhost', '127.0.0.1'])
+      for (const policy of ['', 'no-referrer', 'unsafe-url']) expect(await read(host, policy)).toBeNull()
   })
 })

@@ -1,13 +1,14 @@
 /** Starts command lines as a user's shell does. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import path from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 
 /** The environment of a user's shell: without the variables of the npm process that started this test. */
 export function clean(): NodeJS.ProcessEnv {
-  return Object.fromEntries(
-    Object.entries(process.env).filter(([name]) => !/^npm_|^INIT_CWD$|^VITEST|^NODE_ENV$/.test(name)),
-  )
+  const own = Object.entries(process.env).filter(([name]) => !/^npm_|^INIT_CWD$|^VITEST|^NODE_ENV$/.test(name))
+  // A stopped server saves its session, which must not land in the developer's home folder.
+  return { ...Object.fromEntries(own), XDG_STATE_HOME: path.resolve(import.meta.dirname, '../../test-results/state') }
 }
 
 /** Starts a server in a POSIX shell, calls `visit` with the printed address, and stops the server with its children. */

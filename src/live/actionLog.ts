@@ -1,5 +1,6 @@
 /** The actions of a session. A scheduler's repeated calls are folded into the `repeats` of an earlier one. */
 import { must } from '#base/assert.ts'
+import { isPlainObject } from '#base/json.ts'
 import type { Action } from '#model/scenario/document.ts'
 import { patternOf, type Repeat } from '#model/scenario/repeats.ts'
 
@@ -17,9 +18,15 @@ interface Series {
   offer: number
 }
 
+/** Keys of a call in the kernel's form. */
+const CALL_KEYS = 'atMs,do,framework,call'
+
+/** What a call shares with its repetitions, and its offers; null for other actions. The action may be invalid. */
 function seriesKey(action: Action): { readonly key: string; readonly offers: readonly number[] } | null {
-  const pattern = action.do === 'call' ? patternOf(action.call) : null
-  return pattern && { key: `${(action as { framework: string }).framework} ${pattern.key}`, offers: pattern.offers }
+  const isCall = action.do === 'call' && Object.keys(action).join() === CALL_KEYS && isPlainObject(action.call)
+  if (!isCall || typeof action.framework !== 'string') return null
+  const pattern = patternOf(action.call)
+  return pattern && { key: `${action.framework} ${pattern.key}`, offers: pattern.offers }
 }
 
 export class ActionLog {

@@ -5,13 +5,9 @@
 import type { Result } from '#base/result.ts'
 import { ok } from '#base/result.ts'
 import type { HttpAnswer } from '#model/messages/marathonBodies.ts'
-import { RECORD_TYPES } from '#model/trace/records.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { RecordWatcher } from './run.ts'
 import type { Done, Refusal, Session, Wish } from './session.ts'
-
-const SENT = RECORD_TYPES.indexOf('sent')
-const DELIVERED = RECORD_TYPES.indexOf('delivered')
-const LOST = RECORD_TYPES.indexOf('lost')
 
 /**
  * Timeout of the client in virtual ms, equal to Marathon's own request timeout. Source: MarathonConf.scala,
@@ -47,8 +43,9 @@ class Follower {
 
   readonly watch: (action: number) => RecordWatcher = (action) => (piece, i) => {
     const type = piece.type[i]
-    if (type === SENT) this.sent(piece, i, action)
-    else if (type === DELIVERED || type === LOST) this.ended(piece.link[i] as number, type === LOST, piece.first + i)
+    if (type === RECORD.sent) this.sent(piece, i, action)
+    else if (type === RECORD.delivered || type === RECORD.lost)
+      this.ended(piece.link[i] as number, type === RECORD.lost, piece.first + i)
   }
 
   private sent(piece: Parameters<RecordWatcher>[0], i: number, action: number): void {

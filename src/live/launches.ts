@@ -6,7 +6,7 @@ import { hashText } from '#base/rng.ts'
 import { parseTaskId } from '#model/marathon/ids.ts'
 import type { TaskInfo } from '#model/messages/objects.ts'
 import { type Fields, fieldsOf, idOf, listOf } from '#model/scheduler/reader.ts'
-import { RECORD_TYPES } from '#model/trace/records.ts'
+import { RECORD } from '#model/trace/records.ts'
 import { marathonView } from '#sim/components/marathon/answers/view.ts'
 import type { MarathonStore } from '#sim/components/marathon/store.ts'
 import { taskInfo } from '#sim/components/marathon/taskInfo.ts'
@@ -14,9 +14,6 @@ import { taskKey } from '#sim/components/master/lookUp.ts'
 import type { TaskDetails } from '#sim/components/served.ts'
 import type { LiveRun, RecordWatcher } from './run.ts'
 import { appMembers, launchedMembers, networkOf, submittedMembers } from './taskMembers.ts'
-
-const SENT = RECORD_TYPES.indexOf('sent')
-const ACTION = RECORD_TYPES.indexOf('action')
 
 const NO_DETAILS: TaskDetails = { members: {}, network: null }
 /** Number of container addresses: 127.1.0.1 to 127.254.255.254. They are loopback ones, so clients reach no stranger. */
@@ -47,7 +44,7 @@ export class Launches {
 
   private readonly note: RecordWatcher = (piece, i) => {
     const type = piece.type[i]
-    if (type !== SENT && type !== ACTION) return
+    if (type !== RECORD.sent && type !== RECORD.action) return
     const name = piece.text(piece.name[i] as number)
     if (name === 'call') this.noteCall(piece.bodyText(i))
     else if (name === 'RunTaskMessage' || name === 'RunTaskGroupMessage') {

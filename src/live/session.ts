@@ -91,9 +91,10 @@ export class Session extends LiveRun {
    */
   perform(wish: Wish, watch?: RecordWatcher): Result<Done, Refusal> {
     const action = this.timed(wish)
-    const read = this.read(action)
-    if (!read.ok) return read
     const entry = this.plannedAt.has(action.atMs) ? { action } : this.growth.log.entryFor(action)
+    // A repetition is valid, because the call that it repeats was.
+    const read = 'repeat' in entry ? ok([action]) : this.read(action)
+    if (!read.ok) return read
     const refusal = this.roomFor([entry]) ?? this.whyNotAll(read.value)
     if (refusal) return err(refusal)
     this.wasRefused = false

@@ -3,14 +3,13 @@
  * receives, and a stream ends with the client's. Source: HttpEventStreamServlet.scala; HttpEventStreamActor.scala.
  */
 import { formatIso } from '#base/units.ts'
-import { RECORD_TYPES } from '#model/trace/records.ts'
+import { RECORD } from '#model/trace/records.ts'
 import { marathonView, type MarathonView } from '#sim/components/marathon/answers/view.ts'
 import { taskAddress } from '#sim/components/served.ts'
 import type { Asked, Response, Sink } from '../http.ts'
 import { LOOPBACK } from '../served.ts'
 import type { Session } from '../session.ts'
 
-const STATE = RECORD_TYPES.indexOf('state')
 /** Virtual time in which the simulated client reaches a Marathon that has just started. */
 const RECONNECT_MS = 2500
 
@@ -92,7 +91,7 @@ export class EventStreams {
     // Marathon may crash and lead again between two sweeps.
     const connection = connectionOf(view)
     const stopRecords = this.session.watch((piece, i) => {
-      if (piece.type[i] === STATE && piece.text(piece.from[i] as number) === connection) this.close(listener)
+      if (piece.type[i] === RECORD.state && piece.text(piece.from[i] as number) === connection) this.close(listener)
     })
     const stop = () => {
       stopMail()

@@ -4,17 +4,13 @@
  * framework.cpp, addTask.
  */
 import { sameJson } from '#base/json.ts'
-import { RECORD_TYPES } from '#model/trace/records.ts'
+import { RECORD } from '#model/trace/records.ts'
 import { agentResponse, frameworkResponse } from '#sim/components/master/answers/operator.ts'
 import { statusResponse, taskResponse } from '#sim/components/master/answers/operatorTasks.ts'
 import type { MasterView } from '#sim/components/master/answers/view.ts'
 import type { FrameworkRecord, MasterBooks, TaskRecord } from '#sim/components/master/books.ts'
 import type { StoredStatus } from '#sim/components/seenStatuses.ts'
 import type { RecordWatcher } from '../run.ts'
-
-const [SENT, DELIVERED, LOST, STATE, TASK] = (['sent', 'delivered', 'lost', 'state', 'task'] as const).map((type) =>
-  RECORD_TYPES.indexOf(type),
-)
 
 /** Writes an event for one subscriber. Must be called before the simulation goes on. */
 export type MasterEvent = (view: MasterView) => object
@@ -51,14 +47,15 @@ export class MasterEvents {
 
   readonly note: RecordWatcher = (piece, i) => {
     const type = piece.type[i]
-    if (type === TASK) this.touched.add(piece.text(piece.to[i] as number))
-    else if (type === STATE) this.isAgentTouched ||= piece.text(piece.from[i] as number).startsWith('master/agent:')
+    if (type === RECORD.task) this.touched.add(piece.text(piece.to[i] as number))
+    else if (type === RECORD.state)
+      this.isAgentTouched ||= piece.text(piece.from[i] as number).startsWith('master/agent:')
     else if (piece.text(piece.name[i] as number) === 'StatusUpdateMessage') {
       if (piece.text(piece.to[i] as number) !== 'master') return
       const sent = piece.link[i] as number
-      if (type === SENT) this.updates.set(piece.first + i, taskIdIn(piece.bodyText(i)))
-      if (type === DELIVERED) this.touched.add(this.updates.get(sent) ?? ANY_TASK)
-      if (type === DELIVERED || type === LOST) this.updates.delete(sent)
+      if (type === RECORD.sent) this.updates.set(piece.first + i, taskIdIn(piece.bodyText(i)))
+      if (type === RECORD.delivered) this.touched.add(this.updates.get(sent) ?? ANY_TASK)
+      if (type === RECORD.delivered || type === RECORD.lost) this.updates.delete(sent)
     }
   }
 

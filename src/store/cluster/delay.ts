@@ -1,8 +1,6 @@
 /** How far the page's playback is behind a live cluster. */
-import { RECORD_TYPES } from '#model/trace/records.ts'
+import { RECORD } from '#model/trace/records.ts'
 import { currentBranch, type Session } from '../session/session.ts'
-
-const TASK = RECORD_TYPES.indexOf('task')
 
 /**
  * Virtual ms from the cursor to the cluster's newest action or change of a task. Heartbeats and allocation rounds do
@@ -11,7 +9,7 @@ const TASK = RECORD_TYPES.indexOf('task')
 export function delayMs(session: Session, now: number): number {
   const { trace, scenario } = currentBranch(session)
   const { ordinal, at } = session.cursor
-  const unseen = trace.type.subarray(ordinal + 1, trace.count).lastIndexOf(TASK)
+  const unseen = trace.type.subarray(ordinal + 1, trace.count).lastIndexOf(RECORD.task)
   const taskAt = unseen < 0 ? 0 : (trace.at[ordinal + 1 + unseen] as number)
   const actionAt = scenario.actions.findLast(({ atMs }) => atMs <= now)?.atMs ?? 0
   return Math.max(0, Math.max(taskAt, actionAt) - at)
