@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import path from 'node:path'
+import type { Page } from '@playwright/test'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { expect, test } from './test.ts'
 
@@ -117,6 +118,13 @@ test.describe('a live cluster', () => {
   })
   test.afterEach(() => server.stop())
 
+  /** Opens the lab, and waits until it has loaded a session that was changed before. */
+  async function openLab(page: Page): Promise<void> {
+    const session = page.waitForResponse((response) => response.url().endsWith('/live'))
+    await page.goto(`${server.url}#/s/first-app?v=1`)
+    await session
+  }
+
   test('shows a launch requested by a client, immediately if the reader has not touched the page @smoke', async ({
     page,
   }) => {
@@ -169,7 +177,7 @@ test.describe('a live cluster', () => {
   }) => {
     await server.post('v2/apps', { ...WEB, instances: 0 })
     await server.post('live/clock', { advanceMs: 60_000 })
-    await page.goto(server.url)
+    await openLab(page)
     const live = page.getByRole('region', { name: 'Live cluster' })
     await expect(live.getByText('Live', { exact: true })).toBeVisible()
     const overlap = await live.evaluate(
@@ -185,7 +193,7 @@ test.describe('a live cluster', () => {
 
   test('follows a scheduler that subscribes after the page has opened the session', async ({ page }) => {
     await server.post('v2/apps', { ...WEB, instances: 0 })
-    await page.goto(server.url)
+    await openLab(page)
     await expect(page.getByRole('region', { name: 'Live cluster' })).toBeVisible()
     await schedule(new URL('api/v1/scheduler', server.url))
     await expect

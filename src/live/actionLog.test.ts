@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, it } from 'vitest'
 import { makeRng, nextInt } from '#base/rng.ts'
 import { repetitions } from '#model/scenario/repeats.ts'
