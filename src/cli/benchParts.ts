@@ -1,6 +1,7 @@
 /** The parts of `bench`. A new benchmark is one entry of `BENCH_PARTS`. */
 import { benchAllocator } from '#sim/allocator/bench.ts'
 import type { BenchRow } from './bench.ts'
+import { benchExplain } from './benchExplain.ts'
 import { benchKernel } from './benchKernel.ts'
 import { benchLive } from './benchLive.ts'
 import { benchMachines } from './benchMachines.ts'
@@ -46,6 +47,7 @@ export const BENCH_PARTS: Readonly<Record<string, BenchPart>> = {
     run: () => benchKernel(nowMs),
     headlines: matching(/^(first-app|large, with timelines): whole run/, /for 5 s: (whole run|most memory)/),
   },
+  explain: { run: () => benchExplain(), headlines: matching(/of explain to state/) },
   live: { run: () => benchLive(nowMs), headlines: matching(/^GET \/v2\/apps/, /× 100,/) },
   drawing: {
     run: (place) => benchPage(place, 'drawing'),

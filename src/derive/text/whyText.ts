@@ -107,8 +107,9 @@ function nearText(words: Naming, reason: string, places: Params): string {
  */
 export function whyText(words: Naming, why: Why, facts: WhyFacts, framework: string): string {
   const cause = causeText(words, why, facts, framework)
-  const more = ['orphaned', 'abandoned', 'busy'].find((name) => facts[name] !== undefined)
-  return more === undefined ? cause : cause + words.gap + sayer(words)(`why.${more}`, placesOf(words, facts))
+  const has = (name: string): boolean => facts[name] !== undefined
+  const more = [...['orphaned', 'abandoned', 'busy'].filter(has).slice(0, 1), ...['reported'].filter(has)]
+  return [cause, ...more.map((name) => sayer(words)(`why.${name}`, placesOf(words, facts)))].join(words.gap)
 }
 
 function causeText(words: Naming, why: Why, facts: WhyFacts, framework: string): string {

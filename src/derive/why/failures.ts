@@ -7,6 +7,7 @@ import type { Failures, WhyFacts } from '#model/questions.ts'
 import { type AppFailures, type AppPoint, appSeries } from '#model/trace/series.ts'
 import { type AppAt, servedAt } from '../panels/seriesIndex.ts'
 import type { Moment } from './moment.ts'
+import { reportedFacts, reportedFailure } from './reported.ts'
 import { agentsOf } from './rooms.ts'
 
 interface AppDocument {
@@ -77,7 +78,7 @@ export function isLooping(moment: Moment, app: AppAt): boolean {
 }
 
 export function failuresAt(moment: Moment, app: AppAt): Failures | null {
-  const { failures } = app.point
+  const failures = app.point.failures ?? reportedFailure(moment, app.point.id)
   if (!failures) return null
   const broken = !failures.reported && isBroken(failures.kind, behaviorOf(moment, app.point))
   return { ...failures, looping: isLooping(moment, app), broken }
@@ -102,7 +103,12 @@ function timeoutFacts(moment: Moment, { framework, point }: AppAt, { kind, agent
 
 export function failureFacts(moment: Moment, app: AppAt): WhyFacts {
   const { failures } = app.point
-  if (!failures) return {}
-  const timeout = failures.reported ? {} : timeoutFacts(moment, app, failures)
-  return { failures: failures.count, lastFailure: failures.message, ...timeout }
+  const reported = reportedFacts(moment, app.point.id)
+  if (!failures) return reported
+  return {
+    failures: failures.count,
+    lastFailure: failures.message,
+    ...timeoutFacts(moment, app, failures),
+    ...reported,
+  }
 }

@@ -17,6 +17,7 @@ const ANSWERED = new Set([
   'tasksUnhealthy',
   'deployments',
   'lastTaskFailure',
+  'lastUnusedOffers',
   'readinessCheckResults',
   'taskStats',
 ])

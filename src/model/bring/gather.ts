@@ -12,6 +12,7 @@ import { readAnswer } from './dump/read.ts'
 import type { SavedApps } from './dump/savedApps.ts'
 import type { DumpedAgent, DumpedCluster } from './dump/types.ts'
 import { docAt, listAt, numberOf, textAt } from './dump/values.ts'
+import { offeredAgents, withEvidence } from './evidence.ts'
 import { Notes } from './note.ts'
 import type { ClusterPart, Recognised } from './recognise.ts'
 
@@ -49,6 +50,20 @@ function noteUnused({ name, found }: Named, notes: Notes): void {
 
 /** Combined scenario, or null if no document is a cluster, an app or a group. */
 export function gathered(files: readonly Named[], notes = new Notes()): Gathered | null {
+  const document = combined(files, notes)
+  return (
+    document && {
+      document: withEvidence(
+        document,
+        files.map(({ found }) => found),
+        notes,
+      ),
+      notes,
+    }
+  )
+}
+
+function combined(files: readonly Named[], notes: Notes): ScenarioDocument | null {
   for (const file of files) noteUnused(file, notes)
   const cluster = clusterIn(files, notes)
   const waiting = waitingApps(partsOf(files, 'queue'), notes)
@@ -58,10 +73,7 @@ export function gathered(files: readonly Named[], notes = new Notes()): Gathered
     const saved = files.map((file) => savedApps(file, notes)).filter(({ size }) => size > 0)
     const apps = [new Map([...waiting].filter(([id]) => !saved.some((one) => one.has(id)))), ...saved]
     const frameworkIds = partsOf(files, 'info').map((info) => textAt(info, 'frameworkId'))
-    return {
-      document: scenarioOf(cluster, { apps, frameworkIds, roles: rolesIn(partsOf(files, 'roles')) }, notes),
-      notes,
-    }
+    return scenarioOf(cluster, { apps, frameworkIds, roles: rolesIn(partsOf(files, 'roles')) }, notes)
   }
   for (const { name, found } of files)
     if (found.kind === 'cluster' && found.part !== 'queue') notes.add('noState', name)
@@ -69,7 +81,17 @@ export function gathered(files: readonly Named[], notes = new Notes()): Gathered
   const submitted = new Set(submits.flatMap(appsOfSubmit).map((app) => canonicalPath(textAt(app, 'id'))))
   const queued = [...waiting].filter(([id]) => !submitted.has(id)).map(([, app]): Submit => ({ do: 'submitApp', app }))
   const all = [...submits, ...queued]
-  return all.length === 0 ? null : { document: withSubmits(DCOS_CLUSTER, all), notes }
+  if (all.length === 0) return null
+  const agents = offeredAgents(files.map(({ found }) => found))
+  if (agents.length === 0) return withSubmits(DCOS_CLUSTER, all)
+  for (const { id } of agents) notes.add('offeredAgents', id)
+  // The offers were made to the waiting apps, so these come first.
+  const waits = (submit: Submit): number =>
+    Number(appsOfSubmit(submit).some((app) => waiting.has(canonicalPath(textAt(app, 'id')))))
+  return withSubmits(
+    { ...DCOS_CLUSTER, agents },
+    all.toSorted((a, b) => waits(b) - waits(a)),
+  )
 }
 
 /**

@@ -15,6 +15,8 @@ export type NoteKey =
   | 'inactiveAgent'
   | 'inactiveFramework'
   | 'waits'
+  | 'failed'
+  | 'offeredAgents'
   | 'pods'
   | 'podTasks'
   | 'foreign'

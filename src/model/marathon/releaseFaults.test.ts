@@ -3,7 +3,7 @@ import { EMPTY_CLUSTER, parseApp } from './answer.ts'
 import { releaseFaults } from './releaseFaults.ts'
 
 function faultsOf(more: object): readonly string[] {
-  const read = parseApp({ id: '/web', cmd: 'sleep 60', ...more }, EMPTY_CLUSTER)
+  const read = parseApp({ id: '/web', cmd: 'sleep 60', ...more }, { ...EMPTY_CLUSTER, defaultRole: 'prod' })
   if (!read.ok) throw new Error(JSON.stringify(read.error))
   return releaseFaults(read.value)
 }
@@ -22,6 +22,15 @@ describe('faults of the last Marathon', () => {
     const app = { upgradeStrategy, healthChecks: [{ protocol: 'TCP' }] }
     expect(faultsOf({ ...app, instances: 4 })).toEqual(['upgradeHangs'])
     expect(faultsOf({ ...app, instances: 5 })).toEqual([])
+  })
+
+  it('do not advise more capacity where Marathon refuses it', () => {
+    const healthChecks = [{ protocol: 'TCP' }]
+    const container = { type: 'MESOS', volumes: [{ containerPath: 'data', mode: 'RW', persistent: { size: 100 } }] }
+    expect(faultsOf({ container, healthChecks })).toEqual(['upgradeHangsAlone'])
+    const labels = { MARATHON_SINGLE_INSTANCE_APP: 'true' }
+    const upgradeStrategy = { minimumHealthCapacity: 0, maximumOverCapacity: 0 }
+    expect(faultsOf({ labels, upgradeStrategy, healthChecks })).toEqual(['upgradeHangsAlone'])
   })
 
   it('exclude the hanging upgrade if Mesos performs one of the checks', () => {

@@ -2,9 +2,11 @@
  * Faults of Marathon's last release that affect an accepted app. The simulated Marathon has them with
  * `asImplemented` (docs/fidelity.md#marathon-as-documented-and-as-implemented).
  */
+import { hasVolumes } from './migrate.ts'
 import type { App } from './shape.ts'
 
-export type ReleaseFault = 'groupBy' | 'groupByScaled' | 'upgradeHangs'
+/** `upgradeHangsAlone`: the hanging upgrade of an app that may not have additional instances. */
+export type ReleaseFault = 'groupBy' | 'groupByScaled' | 'upgradeHangs' | 'upgradeHangsAlone'
 
 const MESOS_CHECKS = /^(?:COMMAND|MESOS_)/
 
@@ -19,12 +21,19 @@ function upgradeHangs({ healthChecks, readinessChecks, check, instances, upgrade
   return Math.trunc(count * (1 + upgradeStrategy.maximumOverCapacity)) === count
 }
 
+/** Whether Marathon refuses any `maximumOverCapacity` but 0. Source: UpgradeStrategy.scala. */
+function forbidsOverCapacity(app: App): boolean {
+  const isSingle = app.labels['MARATHON_SINGLE_INSTANCE_APP'] === 'true'
+  return isSingle || hasVolumes(app, 'persistent') || hasVolumes(app, 'external')
+}
+
 export function releaseFaults(app: App): readonly ReleaseFault[] {
   const grouped = app.constraints.filter(([, operator]) => operator === 'GROUP_BY')
   const found: Readonly<Record<ReleaseFault, boolean>> = {
     groupBy: grouped.some(([, , value]) => value === undefined),
     groupByScaled: grouped.some(([, , value]) => value !== undefined),
-    upgradeHangs: upgradeHangs(app),
+    upgradeHangs: upgradeHangs(app) && !forbidsOverCapacity(app),
+    upgradeHangsAlone: upgradeHangs(app) && forbidsOverCapacity(app),
   }
   return (Object.keys(found) as ReleaseFault[]).filter((fault) => found[fault])
 }

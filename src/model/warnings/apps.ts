@@ -2,8 +2,10 @@
 import { isPlainObject } from '#base/json.ts'
 import { appsInGroup, asWritten } from '../bring/apps.ts'
 import { mistakesOf } from '../bring/judge.ts'
-import { CONTAINER_STEPS, FAILURE_VARIABLES } from '../launchFailures.ts'
+import { CONTAINER_STEPS, FAILURE_VARIABLES, failuresIn } from '../launchFailures.ts'
 import { type ClusterView, EMPTY_CLUSTER, parseApp } from '../marathon/answer.ts'
+import { prepareConstraints } from '../marathon/constraints.ts'
+import { type Hosts, hostsAt, namedId } from '../marathon/hosts.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { unknownKeysOf } from '../marathon/unknownKeys.ts'
 import { pointer } from '../pointer.ts'
@@ -39,6 +41,29 @@ function* variableWarnings({ env }: ForeignDocument, path: (name: string) => str
   }
 }
 
+/** A pull or fetch can fail only if the app has one. */
+function* stepWarnings(app: ForeignDocument, path: string): Generator<Warning> {
+  const { env, container, fetch, uris } = app
+  const { steps } = failuresIn(isPlainObject(env) ? env : {})
+  const needs = (step: 'pull' | 'fetch', key: string) =>
+    warning('needs', path + pointer('env', FAILURE_VARIABLES[step]), { key })
+  if (steps.includes('pull') && !(isPlainObject(container) && container['docker']))
+    yield needs('pull', 'container.docker.image')
+  if (steps.includes('fetch') && ![fetch, uris].some((list) => Array.isArray(list) && list.length > 0))
+    yield needs('fetch', 'fetch')
+}
+
+function* hostWarnings({ constraints }: ForeignDocument, path: string, hosts: Hosts): Generator<Warning> {
+  if (hosts.size === 0 || !Array.isArray(constraints)) return
+  const lists = constraints.filter(
+    (one): one is string[] => Array.isArray(one) && one.every((part) => typeof part === 'string'),
+  )
+  for (const constraint of prepareConstraints(lists)) {
+    const id = namedId(constraint, hosts)
+    if (id !== null) yield warning('pinnedToId', path, { id, hostname: hosts.get(id) ?? '' })
+  }
+}
+
 function* refusal(app: ForeignDocument, path: string, settings: ClusterView): Generator<Warning> {
   const read = parseApp(app, settings)
   if (read.ok) return
@@ -60,7 +85,9 @@ function settingsOf({ roles, flags }: MarathonSpec): ClusterView {
 }
 
 /** Each app is checked by itself, in linear time. Conflicts between apps show in the run. */
-export function* appWarnings(document: ScenarioDocument, { frameworks }: Scenario): Generator<Warning> {
+export function* appWarnings(document: ScenarioDocument, scenario: Scenario): Generator<Warning> {
+  const { frameworks } = scenario
+  const hosts = hostsAt(scenario, Infinity)
   const settings = new Map<unknown, ClusterView>()
   for (const [i, spec] of frameworks.entries()) {
     if (spec.kind !== 'marathon') continue
@@ -72,16 +99,22 @@ export function* appWarnings(document: ScenarioDocument, { frameworks }: Scenari
       ids.add(id)
       yield* refusal(app, path, settingsOf(spec))
       yield* keyWarnings(app, 'app', path)
+      yield* stepWarnings(app, path)
+      yield* hostWarnings(app, `${path}/constraints`, hosts)
     }
   }
   for (const [i, action] of (document.actions ?? []).entries()) {
     const own = settings.get(action['framework'])
     if (!own) continue
     if (action.do === 'submitApp') yield* refusal(action.app, `/actions/${i}/app`, own)
-    if (action.do === 'submitApp' || action.do === 'updateApp')
+    if (action.do === 'submitApp') yield* stepWarnings(action.app, `/actions/${i}/app`)
+    if (action.do === 'submitApp' || action.do === 'updateApp') {
       yield* keyWarnings(action.app, 'app', `/actions/${i}/app`)
+      yield* hostWarnings(action.app, `/actions/${i}/app/constraints`, hosts)
+    }
     if (action.do !== 'submitGroup') continue
     for (const app of appsInGroup(action.group)) yield* refusal(app, `/actions/${i}/group`, own)
+    for (const app of appsInGroup(action.group)) yield* hostWarnings(app, `/actions/${i}/group`, hosts)
     yield* keyWarnings(action.group, 'group', `/actions/${i}/group`)
   }
 }

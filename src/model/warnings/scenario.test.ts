@@ -115,3 +115,17 @@ describe('every key of a scenario', () => {
     expect(names(warnings.map((warning) => warning.path))).toEqual(names(documented))
   })
 })
+
+it('warns of a constraint that names an agent by its id, but not by its host name', () => {
+  const agents = [{ id: 'a', hostname: 'db1.example' }]
+  const pinned = (value) => warningsOf({ agents, ...submitting({ constraints: [['hostname', 'CLUSTER', value]] }) })
+  expect(pinned('a')).toEqual([
+    { code: 'pinnedToId', path: '/actions/0/app/constraints', params: { id: 'a', hostname: 'db1.example' } },
+  ])
+  expect(pinned('db1.example')).toEqual([])
+})
+
+it('warns of a failing pull or fetch in an app that has none', () => {
+  const found = warningsOf(submitting({ env: { MESOSCOPE_PULL: 'fail', MESOSCOPE_FETCH: 'fail' } }))
+  expect(found.map(({ params }) => params.key)).toEqual(['container.docker.image', 'fetch'])
+})

@@ -11,6 +11,7 @@ export type WarningCode =
   | 'unknownKey'
   | 'unknownVariable'
   | 'badVariable'
+  | 'pinnedToId'
   | 'appRefused'
   | 'appRepeated'
   | 'didNothing'

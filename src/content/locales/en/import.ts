@@ -22,6 +22,9 @@ export default {
   'note.appGuessed': 'These apps have no saved document. They were rebuilt from their tasks: {names}',
   'note.inactiveAgent': 'Not connected in the dump, and after 4 s here: {names}',
   'note.inactiveFramework': 'Not connected in the dump, and not here either: {names}',
+  'note.failed': 'Marathon reported a failed task, which “Why?” shows but the run does not repeat: {names}',
+  'note.offeredAgents':
+    'The agents have only what they last offered to the waiting apps. Add the answer of GET /state for the whole cluster: {names}',
   'note.waits': 'Waiting for offers in the dump: {names}',
   'note.pods': 'Pods are not simulated and were left out of {names}.',
   'note.podTasks': 'Pods are not simulated. Running ones continue, and Marathon ignores them: {names}',
@@ -67,6 +70,8 @@ export default {
   'release.groupBy': 'Marathon 1.11 finds no offer for this app: its GROUP_BY needs the number of values, such as "3".',
   'release.groupByScaled':
     'Marathon 1.11 finds no offer for more instances when this app with GROUP_BY is scaled up: restart the app to place them anew.',
+  'release.upgradeHangsAlone':
+    'Upgrades of this app hang in Marathon 1.11: let Mesos do the checks (MESOS_HTTP, MESOS_TCP or COMMAND).',
   'release.upgradeHangs':
     'Upgrades of this app hang in Marathon 1.11: raise maximumOverCapacity to allow one more instance, or let Mesos do the checks (MESOS_HTTP).',
   'advice.placeholder': '{name} is a placeholder of a template: fill it in',

@@ -11,6 +11,8 @@ export default {
   'warning.unknownKey': 'Marathon ignores this key',
   'warning.unknownVariable': 'Mesoscope knows no variable {name}',
   'warning.badVariable': 'this value of {name} is ignored; valid values look like {examples}',
+  'warning.pinnedToId':
+    'names the agent "{id}" by its id. That works here, but Marathon compares the host name: write "{hostname}"',
   'warning.appRefused': 'Marathon refuses the app {id}: {errors}',
   'warning.appRepeated': 'is ignored: {id} is already in this list',
   'warning.didNothing': '{action} at {at} s did nothing: {reason}',

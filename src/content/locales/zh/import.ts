@@ -11,6 +11,8 @@ export default {
   'note.appGuessed': '没有保存 {names} 的文档：由其任务的占用代替。',
   'note.inactiveAgent': '在转储中未连接，这里 4 秒后也断开：{names}',
   'note.inactiveFramework': '在转储中未连接，这里也不连接：{names}',
+  'note.failed': 'Marathon 报告过任务失败；“为什么？”会显示它，但本次运行不会重现：{names}',
+  'note.offeredAgents': '代理节点只有最近一次提供给等待中应用的资源。要得到完整集群，请加上 GET /state 的应答：{names}',
   'note.waits': '转储时正在等待邀约：{names}',
   'note.pods': '不模拟 pod，已从 {names} 中略去。',
   'note.podTasks': '不模拟 pod。已在运行的继续运行，Marathon 不管理它们：{names}',
@@ -51,6 +53,8 @@ export default {
   'release.groupBy': 'Marathon 1.11 找不到适合此应用的邀约：请为 GROUP_BY 写明取值的数量，例如 "3"。',
   'release.groupByScaled':
     '此应用使用 GROUP_BY，扩容时 Marathon 1.11 无法为新增实例找到邀约：届时请重启应用，重新放置实例。',
+  'release.upgradeHangsAlone':
+    '此应用在 Marathon 1.11 中升级会卡住：请改用由 Mesos 执行的检查（MESOS_HTTP、MESOS_TCP 或 COMMAND）。',
   'release.upgradeHangs':
     '此应用在 Marathon 1.11 中升级会卡住：请调高 maximumOverCapacity，使其至少能多容纳一个实例，或改用由 Mesos 执行的检查（MESOS_HTTP）。',
   'advice.placeholder': '{name} 是模板中的占位符：请填入值',

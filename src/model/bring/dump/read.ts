@@ -3,7 +3,8 @@
  * `/frameworks` and the operator's GET_STATE. Source: http.cpp of these versions; master.proto, Response.GetState.
  */
 import { isPlainObject } from '#base/json.ts'
-import { normalise, type Resources, subtractResources, withRole } from '../../resources.ts'
+import { sourceIn } from '../../diskJson.ts'
+import { normalise, type Resources, scalarMilli, subtractResources, withRole } from '../../resources.ts'
 import type { Domain } from '../../scenario/settings.ts'
 import type { DumpedAgent, DumpedCluster, DumpedExecutor, DumpedFramework, DumpedTask } from './types.ts'
 import {
@@ -46,11 +47,29 @@ function attributesOf(value: Doc): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, String(one)]))
 }
 
+/**
+ * Unreserved resources with their mount and path disks. The disk of a task in a dump has no source, so these disks
+ * count as root disk if tasks may use them.
+ */
+function unreservedOf(agent: Doc): Resources {
+  const all = listAt(agent, 'unreserved_resources_full')
+  const kept = all.flatMap((entry) => {
+    const source = sourceIn(entry['disk'])
+    return protobufs([entry]).map((resource) => (source === undefined ? resource : { ...resource, source }))
+  })
+  const reserved = Object.values(docAt(agent, 'reserved_resources_full')).flatMap(protobufs)
+  const plain = scalarMilli(
+    [...kept, ...reserved].filter(({ source }) => source === undefined),
+    'disk',
+  )
+  return scalarMilli(amounts(agent['used_resources']), 'disk') > plain ? protobufs(all) : kept
+}
+
 /** Total resources, with reservations if the answer lists them; masters before 0.26 only return the sum. */
 function totalOf(agent: Doc): Resources {
   if (Array.isArray(agent['unreserved_resources_full']))
     return normalise([
-      ...protobufs(agent['unreserved_resources_full']),
+      ...unreservedOf(agent),
       ...Object.values(docAt(agent, 'reserved_resources_full')).flatMap(protobufs),
     ])
   const reserved = Object.entries(docAt(agent, 'reserved_resources')).flatMap(([role, part]) => amounts(part, role))

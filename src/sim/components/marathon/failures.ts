@@ -44,7 +44,7 @@ function count({ books, now }: MarathonApi, instance: InstanceRecord, status: En
   task.isCounted = true
   const before = historyOf(books, id)
   const failures: AppFailures = {
-    count: (before?.reported ? 0 : (before?.count ?? 0)) + 1,
+    count: (before?.count ?? 0) + 1,
     state: status.state,
     reason: status.reason ?? null,
     message: status.message ?? '',
@@ -85,5 +85,5 @@ function historyOf({ store }: MarathonBooks, app: string): AppFailures | null {
 /** Failures of the app's current configuration. A single task that finished is none. */
 export function failuresOf(books: MarathonBooks, app: string): AppFailures | null {
   const failures = historyOf(books, app)
-  return failures?.kind === 'finished' && failures.count === 1 && !failures.reported ? null : failures
+  return failures?.kind === 'finished' && failures.count === 1 ? null : failures
 }

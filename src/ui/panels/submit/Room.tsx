@@ -46,14 +46,18 @@ export function NoRoom({ found, framework }: RoomProps): ReactNode {
   const page = useApp()
   const words = useWords()
   const say = useWords(WHY_TEXTS).t
-  const { fit, wanted, cause, newAgent } = found
+  const { fit, fitAtBest: most, wanted, cause, rest, newAgent } = found
   if (newAgent === null) return null
-  const why = cause ? whyText(words, cause.why, cause.facts, framework) : ''
+  const why = rest ? whyText(words, rest.why, rest.facts, framework) : ''
+  const part = [
+    say(most > fit ? 'forecast.between' : 'forecast.part', { fit, most, wanted }),
+    ...(rest ? [say('forecast.rest', { why })] : []),
+  ]
   return (
     <div className={styles.room} aria-live="polite">
       <p>
         <Icon name="warning" />
-        {cause ? say('forecast.waits', { why }) : say('forecast.part', { fit, wanted })}
+        {cause ? say('forecast.waits', { why }) : part.join(words.gap)}
       </p>
       <Button onClick={() => void perform(page, words, { do: 'addAgent', agent: newAgent.agent })}>
         {fixText(words, newAgent.does, newAgent.facts)}

@@ -1,0 +1,83 @@
+/** Compares `explain` with `state` on imported clusters with ten tasks on each agent. Each command is a new process. */
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { gathered } from '#model/bring/gather.ts'
+import { recognise } from '#model/bring/recognise.ts'
+import type { BenchRow } from './bench.ts'
+import { Problem } from './problem.ts'
+
+const TASKS_PER_AGENT = 10
+const INSTANCES_PER_APP = 5
+/** Makes a process write its use of resources to descriptor 3 when it exits. */
+const REPORT = `data:text/javascript,${encodeURIComponent(
+  "import { writeSync } from 'node:fs'; process.on('exit', () => writeSync(3, JSON.stringify(process.resourceUsage())))",
+)}`
+
+/** The answer to `GET /state` of a cluster in which each agent has one of its 16 CPUs free. */
+function dumpOf(agents: number): object {
+  const slaves = Array.from({ length: agents }, (_, k) => ({
+    id: `bench-S${k}`,
+    hostname: `node${k}.example`,
+    resources: { cpus: 16, mem: 64_000, disk: 100_000, ports: '[31000-32000]' },
+  }))
+  const apps = (agents * TASKS_PER_AGENT) / INSTANCES_PER_APP
+  const tasks = Array.from({ length: agents * TASKS_PER_AGENT }, (_, k) => {
+    const port = 31_000 + (k % TASKS_PER_AGENT)
+    return {
+      id: `app${k % apps}.${k.toString(16).padStart(8, '0')}-1111-11e9-8888-0242ac110002`,
+      slave_id: `bench-S${Math.floor(k / TASKS_PER_AGENT)}`,
+      state: 'TASK_RUNNING',
+      resources: { cpus: 1.5, mem: 1024, ports: `[${port}-${port}]` },
+    }
+  })
+  return { slaves, frameworks: [{ id: 'bench-0000', name: 'marathon', tasks }] }
+}
+
+interface Usage {
+  readonly seconds: number
+  readonly mib: number
+  readonly output: string
+}
+
+function measure(...args: readonly string[]): Usage {
+  const { status, output } = spawnSync(process.execPath, ['--import', REPORT, process.argv[1] ?? '', ...args], {
+    stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
+    encoding: 'utf8',
+    maxBuffer: 2 ** 30,
+  })
+  if (status !== 0) throw new Problem(`${args[0]} failed: ${output[2]}`)
+  const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(output[3] ?? '') as NodeJS.ResourceUsage
+  return { seconds: (userCPUTime + systemCPUTime) / 1e6, mib: maxRSS / 1024, output: output[1] ?? '' }
+}
+
+function rowsOf(agents: number, file: string): readonly BenchRow[] {
+  const app = { id: '/big', cmd: 'sleep 999', cpus: 4, mem: 1024 }
+  const imported = gathered([{ name: 'state', found: recognise(dumpOf(agents)) }])?.document
+  writeFileSync(
+    file,
+    JSON.stringify({ ...imported, actions: [{ atMs: 10_000, do: 'submitApp', framework: 'marathon', app }] }),
+  )
+  const [state, explain] = [measure('state', file), measure('explain', file, '--app', app.id)]
+  const { fixes } = JSON.parse(explain.output) as { readonly fixes: readonly unknown[] }
+  const figures = [
+    ['state, processor time', 's', state.seconds],
+    ['explain, processor time', 's', explain.seconds],
+    ['state, most memory', 'MiB', state.mib],
+    ['explain, most memory', 'MiB', explain.mib],
+    ['fixes found', 'fixes', fixes.length],
+    ['time of explain to state', '×', explain.seconds / state.seconds],
+    ['memory of explain to state', '×', explain.mib / state.mib],
+  ] as const
+  return figures.map(([name, unit, value]) => ({ bench: 'explain', case: `${agents} agents: ${name}`, unit, value }))
+}
+
+export function benchExplain(sizes: readonly number[] = [200, 2000]): readonly BenchRow[] {
+  const folder = mkdtempSync(path.join(tmpdir(), 'mesoscope-'))
+  try {
+    return sizes.flatMap((agents) => rowsOf(agents, path.join(folder, 'scenario.json')))
+  } finally {
+    rmSync(folder, { recursive: true, force: true })
+  }
+}

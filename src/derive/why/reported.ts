@@ -1,0 +1,59 @@
+/** Evidence that a real Marathon reported, which an import keeps in the app's document (`model/bring/evidence.ts`). */
+import { appsInGroup } from '#model/bring/apps.ts'
+import { type Doc, docAt, listAt, textAt, textsAt } from '#model/bring/dump/values.ts'
+import { failureKind } from '#model/failureKind.ts'
+import { canonicalPath } from '#model/marathon/ids.ts'
+import type { WhyFacts } from '#model/questions.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import type { AppFailures } from '#model/trace/series.ts'
+import type { Moment } from './moment.ts'
+
+type Documents = ReadonlyMap<string, readonly (readonly [atMs: number, app: Doc])[]>
+
+/** Cached, with the number of actions: the live cluster appends to them. */
+const DOCUMENTS = new WeakMap<Scenario, { readonly actions: number; readonly documents: Documents }>()
+
+/** The documents of each app with evidence, from the first that has some. */
+function documentsOf(scenario: Scenario): Documents {
+  const { frameworks, actions } = scenario
+  const known = DOCUMENTS.get(scenario)
+  if (known?.actions === actions.length) return known.documents
+  const documents = new Map<string, (readonly [number, Doc])[]>()
+  const add = (atMs: number, app: Doc): void => {
+    const hasEvidence = 'lastTaskFailure' in app || 'lastUnusedOffers' in app
+    if (!hasEvidence && documents.size === 0) return
+    const id = canonicalPath(textAt(app, 'id'))
+    if (hasEvidence && !documents.has(id)) documents.set(id, [])
+    documents.get(id)?.push([atMs, app])
+  }
+  for (const spec of frameworks) for (const app of spec.kind === 'marathon' ? spec.apps : []) add(0, app)
+  for (const action of actions) {
+    if (action.do === 'submitApp' || action.do === 'updateApp') add(action.atMs, action.app)
+    if (action.do === 'submitGroup') for (const app of appsInGroup(action.group)) add(action.atMs, app)
+  }
+  DOCUMENTS.set(scenario, { actions: actions.length, documents })
+  return documents
+}
+
+/** The app's newest document: a later change makes the evidence obsolete. */
+function documentAt({ scenario, at }: Moment, app: string): Doc {
+  return (
+    documentsOf(scenario)
+      .get(app)
+      ?.findLast(([atMs]) => atMs <= at)?.[1] ?? {}
+  )
+}
+
+export function reportedFailure(moment: Moment, app: string): AppFailures | null {
+  const failure = docAt(documentAt(moment, app), 'lastTaskFailure')
+  const [state, message, agent] = [textAt(failure, 'state'), textAt(failure, 'message'), textAt(failure, 'host')]
+  if (state === '') return null
+  const kind = failureKind({ state, message })
+  return { count: 1, state, reason: null, message, kind, agent, atMs: 0, ranMs: 0, reported: true }
+}
+
+/** `reported`: the reasons for which the real Marathon declined its last offers. */
+export function reportedFacts(moment: Moment, app: string): WhyFacts {
+  const reasons = listAt(documentAt(moment, app), 'lastUnusedOffers').flatMap((offer) => textsAt(offer, 'reason'))
+  return reasons.length === 0 ? {} : { reported: [...new Set(reasons)].join(', ') }
+}

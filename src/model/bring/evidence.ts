@@ -1,0 +1,118 @@
+/**
+ * What Marathon's answers say about why an app does not run: the offers that it declined, and its last failed task.
+ * The evidence stays in the app's document, under keys that Marathon ignores and `explain` reads.
+ */
+import { isPlainObject } from '#base/json.ts'
+import { canonicalPath } from '../marathon/ids.ts'
+import { formatResources, mergeRanges, normalise, type Range, type Resource, toMilli } from '../resources.ts'
+import type { AgentDocument, ForeignDocument, ScenarioDocument } from '../scenario/document.ts'
+import { appsInGroup } from './apps.ts'
+import { Names } from './dump/names.ts'
+import { type Doc, docAt, listAt, numberOf, textAt, textsAt } from './dump/values.ts'
+import type { Notes } from './note.ts'
+import type { Recognised } from './recognise.ts'
+
+function queueOf(found: readonly Recognised[]): readonly Doc[] {
+  return found.flatMap((one) => (one.kind === 'cluster' && one.part === 'queue' ? listAt(one.value, 'queue') : []))
+}
+
+/** Source: offer.raml, OfferResource. */
+function resourceOf(entry: Doc): Resource | [] {
+  const [name, role] = [textAt(entry, 'name'), textAt(entry, 'role') || '*']
+  if (!/^[A-Za-z][\w.-]*$/.test(name) || !/^[^\s(){}[\];:]+$/.test(role)) return []
+  const ranges = listAt(entry, 'ranges').flatMap(({ begin, end }): readonly Range[] => {
+    const [low, high] = [numberOf(begin), numberOf(end)]
+    return low !== null && high !== null && low <= high ? [[low, high]] : []
+  })
+  const base = { name, role, revocable: false }
+  return ranges.length > 0
+    ? { ...base, milli: 0, ranges: mergeRanges(ranges) }
+    : { ...base, milli: toMilli(numberOf(entry['scalar']) ?? 0), ranges: null }
+}
+
+/** One agent for each that made an unused offer, with the resources of its newest offer. */
+export function offeredAgents(found: readonly Recognised[]): readonly AgentDocument[] {
+  const unused = queueOf(found).flatMap((entry) => listAt(entry, 'lastUnusedOffers'))
+  const offers = unused
+    .toSorted((a, b) => Date.parse(textAt(a, 'timestamp')) - Date.parse(textAt(b, 'timestamp')) || 0)
+    .map((one) => docAt(one, 'offer'))
+    .filter((offer) => Array.isArray(offer['resources']))
+  const newest = new Map(offers.map((offer) => [textAt(offer, 'agentId', 'hostname'), offer]))
+  const names = new Names()
+  names.idFor('marathon')
+  return [...newest].map(([agentId, offer]) => {
+    const hostname = textAt(offer, 'hostname') || agentId
+    const id = names.idFor(hostname)
+    const text = formatResources(normalise(listAt(offer, 'resources').flatMap(resourceOf)))
+    const attributes = listAt(offer, 'attributes').flatMap((one) => {
+      const value = one['text'] ?? one['scalar']
+      return typeof value === 'string' || typeof value === 'number' ? [[textAt(one, 'name'), String(value)]] : []
+    })
+    return {
+      id,
+      resources: text.includes('ports') ? text : [text, 'ports:[]'].filter(Boolean).join(';'),
+      ...(attributes.length === 0 ? {} : { attributes: Object.fromEntries(attributes) as Record<string, string> }),
+      ...(hostname === id || hostname === '' ? {} : { hostname }),
+    }
+  })
+}
+
+/** The last failure, unless the app's configuration has changed since. */
+function failureOf(app: Doc): Doc {
+  const failure = docAt(app, 'lastTaskFailure')
+  const changedAt = textAt(docAt(app, 'versionInfo'), 'lastConfigChangeAt')
+  if (textAt(failure, 'state') === '' || Date.parse(textAt(failure, 'version')) < Date.parse(changedAt)) return {}
+  const keys = ['state', 'message', 'host'].map((key) => [key, textAt(failure, key)])
+  return { lastTaskFailure: Object.fromEntries(keys) }
+}
+
+/** The reasons for which the newest offers were declined. */
+function reasonsOf(entry: Doc): Doc {
+  const summary = listAt(docAt(entry, 'processedOffersSummary'), 'rejectSummaryLastOffers')
+  const reason = new Set([
+    ...summary.flatMap((step) => (Number(step['declined']) > 0 ? [textAt(step, 'reason')] : [])),
+    ...listAt(entry, 'lastUnusedOffers').flatMap((offer) => textsAt(offer, 'reason')),
+  ])
+  return reason.size === 0 ? {} : { lastUnusedOffers: [{ reason: [...reason] }] }
+}
+
+function evidenceIn(found: readonly Recognised[], notes: Notes): ReadonlyMap<string, Doc> {
+  const apps = found.flatMap((one) =>
+    one.kind === 'apps' ? one.apps : one.kind === 'group' ? appsInGroup(one.group) : [],
+  )
+  const evidence = new Map<string, Doc>()
+  const add = (app: Doc, keys: Doc): void => {
+    const id = canonicalPath(textAt(app, 'id'))
+    if (Object.keys(keys).length > 0) evidence.set(id, { ...evidence.get(id), ...keys })
+  }
+  for (const app of apps) add(app, failureOf(app))
+  for (const entry of queueOf(found))
+    add(docAt(entry, 'app'), { ...failureOf(docAt(entry, 'app')), ...reasonsOf(entry) })
+  for (const [id, keys] of evidence)
+    if ('lastTaskFailure' in keys) notes.add('failed', `${id} (${textAt(docAt(keys, 'lastTaskFailure'), 'state')})`)
+  return evidence
+}
+
+/** Adds the evidence of the imported documents to the scenario's apps. */
+export function withEvidence(document: ScenarioDocument, found: readonly Recognised[], notes: Notes): ScenarioDocument {
+  const evidence = evidenceIn(found, notes)
+  if (evidence.size === 0) return document
+  const app = (own: ForeignDocument, base = '/'): ForeignDocument => ({
+    ...own,
+    ...evidence.get(canonicalPath(textAt(own, 'id'), base)),
+  })
+  const group = (own: ForeignDocument, base = '/'): ForeignDocument => {
+    const id = canonicalPath(textAt(own, 'id'), base)
+    const within = (key: string, add: typeof app): Doc =>
+      Array.isArray(own[key]) ? { [key]: own[key].filter(isPlainObject).map((one) => add(one, id)) } : {}
+    return { ...own, ...within('apps', app), ...within('groups', group) }
+  }
+  const frameworks = document.frameworks.map((one) =>
+    one.kind === 'marathon' && one.apps ? { ...one, apps: one.apps.map((own) => app(own)) } : one,
+  )
+  const actions = document.actions?.map((action) => {
+    if (action.do === 'submitApp') return { ...action, app: app(action.app) }
+    return action.do === 'submitGroup' ? { ...action, group: group(action.group) } : action
+  })
+  return { ...document, frameworks, ...(actions ? { actions } : {}) }
+}
