@@ -15,12 +15,17 @@ const OVERVIEW = /\/src\/ui\/overview\/(Overview|Timeline)\.tsx$/
 const DETAILED = /\/src\/ui\/shell\/DetailedDiagram\.tsx$/
 /** Modules used by start.ts, which are kept separate from the page's chunks. */
 const BEFORE = /\/src\/simulator\.ts$|preload-helper/
+/**
+ * D3's index imports all its modules, so each entry would seem to need those that any part of the page uses. The
+ * bundler adds the ones that a chunk really uses as its dependencies.
+ */
+const D3 = /\/node_modules\/(d3|d3-[\w-]+|internmap|delaunator|robust-predicates)\//
 
 /**
  * Bundles all direct and indirect imports of an entry into one file: small files compress worse, and each costs a round
  * trip.
  */
-const chunkOf = (name, entry) => (id, build) => (isPartOf(entry, id, build, new Set()) ? name : null)
+const chunkOf = (name, entry) => (id, build) => (!D3.test(id) && isPartOf(entry, id, build, new Set()) ? name : null)
 
 /**
  * Groups for `codeSplitting`: groups with a higher priority take their modules first. The lab reuses the modules of the
