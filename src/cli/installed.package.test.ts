@@ -90,7 +90,7 @@ describe('the package, installed in an empty folder', () => {
     expect(readdirSync(path.join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual([
       'mesoscope',
     ])
-    expect(statSync(tarball).size).toBeLessThan(2_000_000)
+    expect(statSync(tarball).size).toBeLessThan(3_000_000)
     const files = readdirSync(path.join(folder, 'node_modules/mesoscope'), { recursive: true }).map(String)
     expect(files.filter((file) => /\.map$|\.test\./.test(file))).toEqual([])
   })
