@@ -133,7 +133,7 @@ describe('app --check', () => {
 
   it('says that nothing was checked in a folder without apps', async () => {
     mkdirSync(path.join(shell.folder, 'apps'))
-    shell.file('apps/README.md', '# Apps')
+    shell.file(path.join('apps', 'README.md'), '# Apps')
     await printed('app', '--check', 'apps')
     expect(notes()).toMatch(/^Skipped.*README\.md\n.*nothing was checked$/)
   })
