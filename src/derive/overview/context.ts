@@ -69,9 +69,20 @@ export function tallyAt(ledger: Ledger, workload: Workload, cursor: number): Tal
   return { ...lists, wanted: served?.wanted ?? null, serving: Math.min(served?.serving ?? 0, running.length) }
 }
 
-export function explainAt({ trace, scenario }: Ledger, { id, framework }: Workload, ordinal: number): Explanation {
+/** The newest answers for each workload: on a large cluster, one costs as much as reading 10,000 records. */
+const EXPLANATIONS = new WeakMap<Workload, Map<number, Explanation>>()
+const MAX_EXPLANATIONS = 8
+
+export function explainAt({ trace, scenario }: Ledger, workload: Workload, ordinal: number): Explanation {
+  const known = EXPLANATIONS.get(workload) ?? new Map<number, Explanation>()
+  EXPLANATIONS.set(workload, known)
+  const { id, framework } = workload
   const moment = { trace, scenario, ordinal, at: trace.at[ordinal] as number }
-  return explain(moment, id === '' ? { framework } : { app: id })
+  const found = known.get(ordinal) ?? explain(moment, id === '' ? { framework } : { app: id })
+  known.delete(ordinal)
+  known.set(ordinal, found)
+  if (known.size > MAX_EXPLANATIONS) known.delete(known.keys().next().value as number)
+  return found
 }
 
 /** The first record at or after a time; the trace's length if it has none. */

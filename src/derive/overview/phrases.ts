@@ -14,6 +14,8 @@ type Counted<D> = {
 /** Longer lists of names are cut. */
 const MAX_NAMES = 3
 const MAX_SHORT_LABEL = 36
+/** From this amount on, memory is told in GB even if that is not exact. */
+const MANY_MB = 10_240
 
 export function countBy<T>(items: Iterable<T>, keyOf: (item: T) => string): ReadonlyMap<string, number> {
   const counts = new Map<string, number>()
@@ -141,6 +143,7 @@ export class Phrases {
 
   /** One resource in its unit: `2 CPUs`, `512 MB`. */
   amount(resource: string, value: number): string {
+    if (resource === 'mem' && value >= MANY_MB) return this.t('gigabytes', { n: this.words.number(value / 1024, 2) })
     return /^(?:cpus|gpus|mem|disk)$/.test(resource)
       ? roomText(this.words, `${resource}:${value}`)
       : `${this.words.number(value)} ${resource}`

@@ -43,7 +43,7 @@ export function refusedLine(context: Context, thread: Thread): Line | null {
       ? phrases.t('line.impossible', { reason })
       : phrases.t('line.refused', { scheduler, message: briefRefusal(context, answer) })
   const title = phrases.paragraph([deed, result])
-  const why = thread.kind === 'launch' && thread.workload?.id ? 'NotDeployed' : null
+  const why = () => (thread.kind === 'launch' && thread.workload?.id ? 'NotDeployed' : null)
   const full = answer !== undefined && refusalText(context, answer)
   return {
     title,
@@ -109,7 +109,7 @@ function together(lines: readonly Line[]): Pick<Line, 'outcome' | 'why' | 'isTro
   const worst = (['failing', 'waiting'] as const).flatMap(
     (name) => lines.find(({ outcome }) => outcome === name) ?? [],
   )[0]
-  if (worst) return { outcome: worst.outcome ?? null, why: worst.why ?? null, isTrouble: true }
+  if (worst) return { outcome: worst.outcome ?? null, why: () => worst.why?.() ?? null, isTrouble: true }
   const outcomes = unique(lines.map(({ outcome }) => outcome ?? null))
   return { outcome: outcomes.includes(null) ? null : outcomes.includes('running') ? 'running' : 'stopped' }
 }
@@ -154,5 +154,10 @@ export function actionLine(context: Context, thread: Thread, lineOf: (child: Thr
   const about = phrases.say(`about.${thread.action?.do}`, {
     scheduler: phrases.framework(String(thread.action?.['framework'])),
   })
-  return { title, outcome, isTrouble: thread.kind === 'fault', caption: () => phrases.caption(title, about) }
+  return {
+    title,
+    outcome,
+    isTrouble: thread.kind === 'fault',
+    caption: () => phrases.caption(title, thread.action?.do !== 'teardown' && about),
+  }
 }

@@ -2,9 +2,10 @@
 import type { Caption, Chapter } from '../chapter.ts'
 
 export interface Line
-  extends Pick<Chapter, 'title'>, Partial<Pick<Chapter, 'remark' | 'outcome' | 'why' | 'isTrouble' | 'order'>> {
+  extends Pick<Chapter, 'title'>, Partial<Pick<Chapter, 'remark' | 'outcome' | 'isTrouble' | 'order'>> {
   /** Computed on demand. */
   readonly caption: () => Caption
+  readonly why?: () => string | null
   /** Set if time alone can change the line. */
   readonly isMoving?: boolean
 }

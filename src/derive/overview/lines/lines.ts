@@ -120,7 +120,7 @@ export class Lines {
         return line().outcome ?? null
       },
       get why() {
-        return line().why ?? null
+        return line().why?.() ?? null
       },
       get isTrouble() {
         return line().isTrouble ?? false

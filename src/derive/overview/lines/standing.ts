@@ -36,8 +36,9 @@ export function lastProgress(thread: Thread, cursor: number): number {
 function hasDeclined({ trace }: Ledger, thread: Thread, cursor: number): boolean {
   const round = thread.events.findLast(({ at, kind }) => at <= cursor && kind === 'offer')?.round
   if (!round || until(round.declines, cursor).length < round.size) return false
-  const arrival = trace.fate[round.declines.at(-1) as number] as number
-  return arrival >= 0 && arrival <= cursor && round.sent > lastProgress(thread, cursor)
+  const hasArrived = (sent: number): boolean =>
+    (trace.fate[sent] as number) >= 0 && (trace.fate[sent] as number) <= cursor
+  return round.declines.every(hasArrived) && round.sent > lastProgress(thread, cursor)
 }
 
 /** Whether the launches of a chapter have failed, and no instance has outlived the failed ones yet. */
@@ -47,7 +48,8 @@ function isFailing(ledger: Ledger, thread: Thread, tally: Tally, cursor: number)
   if (!task || at === undefined) return false
   if (tally.serving < (tally.wanted ?? 0)) return true
   const lifeMs = task.accepted < 0 ? Infinity : ledger.ms(at) - ledger.ms(task.accepted)
-  if (failures.length === 1 && lifeMs > MAX_PROOF_MS) return false
+  const isRetry = task.accepted > (failures[0] as Event).at
+  if (!isRetry && lifeMs > MAX_PROOF_MS) return false
   const youngest = tally.running.reduce((newest, { accepted }) => Math.max(newest, accepted), at)
   return ledger.ms(cursor) - ledger.ms(youngest) < Math.min(2 * lifeMs, lifeMs + MAX_PROOF_MS) + PROOF_MS
 }
@@ -93,8 +95,7 @@ export function standingAt(ledger: Ledger, thread: Thread, cursor: number): Stan
       ? is('waiting', false, explainAt(ledger, workload, cursor))
       : is(ended.length > 0 ? 'ended' : 'asked', true)
   }
-  if (workload.id !== '' && isFailing(ledger, thread, tally, cursor))
-    return is('failing', false, serving < wanted ? explainAt(ledger, workload, cursor) : null)
+  if (workload.id !== '' && isFailing(ledger, thread, tally, cursor)) return is('failing', false)
   if (serving >= wanted) {
     const hasExtra = workload.kind === 'app' && instancesOf([...running, ...changing]).length > wanted
     return hasExtra && !isQuiet ? is('stopping', false) : is('running', true)

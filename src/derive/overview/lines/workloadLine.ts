@@ -57,11 +57,11 @@ function pastWait(own: Own): string | false {
     if (kind === 'accept' && ms > longest.ms) longest = { ms, since }
     if (kind !== 'offer' && kind !== 'backoff') since = at
   }
-  if (longest.since < 0) return false
+  // Marathon's usual pause before it asks for offers is not worth telling.
+  if (longest.since < 0 || (workload.kind === 'app' && longest.ms < WAIT_MS)) return false
   const { why, facts } = explainAt(ledger, workload, firstAt(ledger, ledger.ms(longest.since) + longest.ms / 2))
   return (
     why !== null &&
-    (why !== 'OffersSuppressed' || longest.ms >= WAIT_MS) &&
     phrases.t('tell.waited', {
       time: phrases.time(longest.ms),
       why: whyText(phrases.words, why, facts, workload.framework),
@@ -69,21 +69,49 @@ function pastWait(own: Own): string | false {
   )
 }
 
-/** `took 7.1 s, mostly pulling nginx` */
-function tookText(own: Own): string {
-  const { ledger, phrases, events, thread } = own
+/** The update or check with which the newest instance of this chapter came to run. */
+function lastLaunch({ ledger, events, thread }: Own): Event | null {
   const last = events.findLast(
     ({ kind, status, at }) =>
       kind === 'healthy' || (status?.state === 'TASK_RUNNING' && kind === 'status' && ledger.trace.stepOf(at) === 9),
   )
-  if (!last?.task || last.task.accepted < thread.first) return ''
+  return last?.task && last.task.accepted >= thread.first ? last : null
+}
+
+/** The phases of a launch, the longest first, each as `pulling nginx`. */
+function phasesOf(
+  { ledger, phrases, workload, thread }: Own,
+  { at, task }: Event,
+): readonly { readonly what: string; readonly ms: number }[] {
+  const moment = { trace: ledger.trace, scenario: ledger.scenario, ordinal: at, at: ledger.ms(at) }
+  return (launchOfTask(moment, workload.framework, task?.id ?? '')?.phases ?? [])
+    .map(({ kind, fromMs, toMs }) => ({
+      what: phrases.say(`phase.${kind}`, { image: task?.image ?? '' }),
+      ms: toMs - Math.max(fromMs, ledger.ms(thread.first)),
+    }))
+    .filter(({ what }) => what !== '')
+    .sort((a, b) => b.ms - a.ms)
+}
+
+/** `took 7.1 s, mostly pulling nginx` */
+function tookText(own: Own): string {
+  const { ledger, phrases, thread } = own
+  const last = lastLaunch(own)
+  if (!last) return ''
   const ms = ledger.ms(last.at) - ledger.ms(thread.first)
+  const [longest] = ms < NOTABLE_MS ? [] : phasesOf(own, last)
   const time = phrases.time(ms)
-  const moment = { trace: ledger.trace, scenario: ledger.scenario, ordinal: last.at, at: ledger.ms(last.at) }
-  const phases = ms < NOTABLE_MS ? [] : (launchOfTask(moment, own.workload.framework, last.task.id)?.phases ?? [])
-  const longest = phases.find(({ fromMs, toMs }) => toMs - fromMs > ms / 2)
-  const mostly = phrases.say(`mostly.${longest?.kind}`, { image: last.task.image ?? '' })
-  return mostly === '' ? phrases.t('remark.took', { time }) : phrases.t('remark.mostly', { time, mostly })
+  return longest && longest.ms > ms / 2
+    ? phrases.t('remark.mostly', { time, mostly: longest.what })
+    : phrases.t('remark.took', { time })
+}
+
+function timeSpent(own: Own): string | false {
+  const last = lastLaunch(own)
+  const [longest] = last ? phasesOf(own, last) : []
+  return (
+    longest !== undefined && own.phrases.t('tell.spent', { what: longest.what, time: own.phrases.time(longest.ms) })
+  )
 }
 
 /** `2 finished, 1 killed` */
@@ -143,21 +171,24 @@ function running(own: Own): Parts {
   const failure = eventsUntil(thread.failures, cursor).at(-1)
   const isJob = workload.id === ''
   const remark = isJob && tally.ended.length > 0 ? endsText(own) : tookText(own)
-  const failed = () => failure !== undefined && phrases.t('tell.failedBefore', { cause: endOf(own, failure) })
+  const failed = () =>
+    failure !== undefined && thread.origin !== 'loss' && phrases.t('tell.failedBefore', { cause: endOf(own, failure) })
   return {
     key: 'running',
     params: { places: phrases.places(tally.running) },
     outcome: 'running',
     remark,
-    sentences: () => [failed() || pastWait(own), ...mishaps(own)],
+    sentences: () => [failed() || pastWait(own) || (thread.origin !== 'loss' && timeSpent(own)), ...mishaps(own)],
   }
 }
 
 function failing(own: Own): Parts {
-  const { phrases, thread, cursor, found, workload } = own
+  const { phrases, thread, cursor, workload, ledger, tally } = own
+  const cause = () => (tally.serving < (tally.wanted ?? 0) ? explainAt(ledger, workload, cursor) : null)
   const failures = eventsUntil(thread.failures, cursor)
   const last = failures.at(-1) as Event
   const next = (): string | false => {
+    const found = cause()
     if (!found?.why) return false
     const { why, facts } = found
     if (why === 'Backoff' && facts['how'] !== 'over')
@@ -171,7 +202,7 @@ function failing(own: Own): Parts {
     key,
     params: { cause: endOf(own, last) },
     outcome: 'failing',
-    why: found?.why ?? null,
+    why: () => cause()?.why ?? null,
     isTrouble: true,
     remark,
     sentences,
@@ -228,7 +259,7 @@ function partsOf(own: Own): Parts {
     key: 'waiting',
     params: { why: shortWhy(phrases, found, workload) },
     outcome: 'waiting',
-    why: found.why,
+    why: () => found.why,
     isTrouble: true,
     remark,
   }

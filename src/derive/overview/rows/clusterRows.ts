@@ -38,7 +38,7 @@ function action(context: RowContext): Draft {
   }
   const asked = askedText(context, thread)
   const scheduler = phrases.framework(String(body['framework']))
-  const isFirstRequest = ledger.threads.find((one) => one.workload?.kind === 'app' && one.action) === thread
+  const isFirstRequest = thread.first === ledger.firstSubmit
   const headline = asked === null ? deed : phrases.t('head.submit', { scheduler, what: asked })
   const caption = phrases.caption(
     headline,

@@ -35,10 +35,12 @@ export function refuseMs(context: Context, decline: number): number {
 }
 
 /** The offers that these DECLINEs of a round answer. */
-export function declinedOffers(context: Context, round: Round, declines: readonly number[]): readonly Offered[] {
+function declinedOffers(context: Context, round: Round, declines: readonly number[]): readonly Offered[] {
   const offers = offersOf(context.ledger.trace, round)
   if (declines.length === offers.length) return offers
-  const ids = new Set(declines.flatMap((decline) => bodyOf(context, decline).offerIds))
+  for (let k = round.declinedIds.length; k < declines.length; k += 1)
+    round.declinedIds.push(bodyOf(context, declines[k] as number).offerIds)
+  const ids = new Set(round.declinedIds.slice(0, declines.length).flat())
   return offers.filter(({ id }) => ids.has(id))
 }
 
@@ -58,10 +60,14 @@ export function waitingAt({ ledger }: Context, { framework, sent }: Round): Work
   return all.find(lacks) ?? null
 }
 
-function misfitOf(demand: Demand | null, { resources }: Offered): Misfit | undefined {
-  return demand
-    ? misfitsOf({ ...demand, constraints: [], staysInRegion: false }, resourcesOf(resources), NOWHERE)[0]
-    : undefined
+/** Returns the first reason why a demand does not fit into an offer. Most agents of a large cluster offer the same. */
+function misfitFinder(demand: Demand | null): (offer: Offered) => Misfit | undefined {
+  const known = new Map<string, Misfit | undefined>()
+  const anywhere = demand && { ...demand, constraints: [], staysInRegion: false }
+  return ({ resources }) => {
+    if (anywhere && !known.has(resources)) known.set(resources, misfitsOf(anywhere, resourcesOf(resources), NOWHERE)[0])
+    return known.get(resources)
+  }
 }
 
 /** The reason for each declined offer: Marathon's own where its queue still has it, else the first that the amounts show. */
@@ -88,9 +94,10 @@ export function reasonsOf(
   const isConstrained =
     (demand?.constraints.length ?? 0) > 0 && (declines.at(-1) as number) < (launched?.accepted ?? -1)
   const other = isConstrained ? 'UnfulfilledConstraint' : isPlaced ? 'placed' : 'other'
+  const misfitOf = misfitFinder(demand)
   return offers.map((offer) => ({
     agent: offer.agent,
-    ...(said.get(offer.id) ?? misfitOf(demand, offer) ?? { reason: other }),
+    ...(said.get(offer.id) ?? misfitOf(offer) ?? { reason: other }),
   }))
 }
 

@@ -9,8 +9,11 @@ interface Body {
   readonly status?: TaskStatus
 }
 
-function statusOf({ ledger }: Context, { messages }: Status): TaskStatus {
-  const { update, status } = ledger.trace.body(messages[0] as number) as Body
+/** The update in its newest message so far: an agent may add the reason. */
+function statusOf({ ledger: { trace }, cursor }: Context, { messages }: Status): TaskStatus {
+  const { update, status } = trace.body(
+    messages.findLast((sent) => sent <= cursor && trace.stepOf(sent) < 12) as number,
+  ) as Body
   return (update?.status ?? status) as TaskStatus
 }
 
@@ -23,7 +26,7 @@ export function stateText({ phrases }: Context, state: string): string {
 export function causeText(context: Context, task: Task, status: Status): string {
   const { phrases } = context
   const { state, reason = '', message = '' } = statusOf(context, status)
-  if (state === 'TASK_KILLED' && status.isFailure) return phrases.t('end.health')
+  if (state === 'TASK_KILLED' && status.isFailure) return phrases.t(task.isOverdue ? 'end.overdue' : 'end.health')
   const kind = failureKind({ state, reason, message })
   const known =
     phrases.say(`end.${kind === 'exit' ? '' : kind}`, { image: task.image ?? '' }) ||

@@ -2,7 +2,7 @@
 import { orderAt } from '../../drf/order.ts'
 import { amountOf } from '../../story/amount.ts'
 import { whyText } from '../../text/whyText.ts'
-import { explainAt, firstAt } from '../context.ts'
+import { explainAt, firstAt, until } from '../context.ts'
 import { shortWhy } from '../lines/why.ts'
 import { offersOf } from '../scan/offers.ts'
 import type { Offered, Round, Workload } from '../scan/types.ts'
@@ -121,20 +121,33 @@ function wait(context: RowContext): Draft {
       lane: 'master',
     }
   }
+  const spec = ledger.frameworks.get(workload.framework)
+  const lane = `framework:${workload.framework}` as const
+  const revive = until(ledger.revives.get(workload.framework) ?? [], first.at).at(-1)
+  if (
+    plan.kind === 'round' &&
+    spec?.kind === 'marathon' &&
+    revive !== undefined &&
+    ledger.ms(first.at) - ledger.ms(revive) <= interval * 1.1
+  ) {
+    const params = { time: phrases.time(ms), scheduler: phrases.framework(spec.id) }
+    const rule = phrases.t('tell.reviveInterval', { time: phrases.time(spec.flags.minReviveOffersIntervalMs) })
+    return {
+      label: phrases.t('row.reviveWait', params),
+      caption: phrases.caption(phrases.t('head.reviveWait', { ...params, name }), rule),
+      lane,
+    }
+  }
   const ordinal = plan.kind === 'wait' ? first.at : Math.min(first.at, firstAt(ledger, ledger.ms(first.at) - ms / 2))
   const found = explainAt(ledger, workload, ordinal)
   const why = shortWhy(phrases, found, workload)
   const label =
     plan.kind === 'wait' ? phrases.t('row.wait', { why }) : phrases.t('row.waited', { why, time: phrases.time(ms) })
-  const spec = ledger.frameworks.get(workload.framework)
-  const sentence =
-    found.why === 'OffersSuppressed' && spec?.kind === 'marathon' && plan.kind === 'round'
-      ? phrases.t('tell.reviveInterval', { time: phrases.time(spec.flags.minReviveOffersIntervalMs) })
-      : found.why !== null && whyText(phrases.words, found.why, found.facts, workload.framework)
+  const sentence = found.why !== null && whyText(phrases.words, found.why, found.facts, workload.framework)
   return {
     label,
     caption: phrases.caption(phrases.t('line.waiting', { name, why }), sentence),
-    lane: `framework:${workload.framework}`,
+    lane,
   }
 }
 

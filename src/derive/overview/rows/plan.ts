@@ -1,7 +1,7 @@
 /** Groups the events of a chapter into rows: parallel messages merge, repetitions fold, and long waits get a note. */
 import { eventsUntil, firstAt, horizonOf, tallyAt, until } from '../context.ts'
 import { type Ledger, NO_MESSAGES } from '../scan/ledger.ts'
-import { signatureOf } from '../scan/offers.ts'
+import { offersOf, signatureOf } from '../scan/offers.ts'
 import type { Event, Round, Task, Thread } from '../scan/types.ts'
 
 /** Events of one kind merge if they are at most this far apart. */
@@ -133,6 +133,7 @@ class Planner {
   private readonly declined = new Map<string, Round>()
   /** The kinds of events so far, each with its subject. */
   private readonly named = new Set<string>()
+  private readonly offered = new Map<Plan, Set<string>>()
   private readonly ofRound = new Map<Round, Map<string, Plan>>()
 
   constructor(ledger: Ledger, thread: Thread, cursor: number) {
@@ -153,12 +154,26 @@ class Planner {
     return first === round ? undefined : this.ofRound.get(first)?.get(kind)
   }
 
+  /** Whether a row of offers has an agent of this round already: their amounts must not be added up. */
+  private isOffered(plan: Plan, round: Round): boolean {
+    const { trace } = this.ledger
+    const agents =
+      this.offered.get(plan) ?? new Set(offersOf(trace, plan.events[0]?.round as Round).map(({ agent }) => agent))
+    this.offered.set(plan, agents)
+    const known = agents.size
+    for (const { agent } of offersOf(trace, round)) agents.add(agent)
+    return agents.size < known + round.size
+  }
+
   private merges(plan: Plan, event: Event): boolean {
     const { kind, round } = event
     if (ALWAYS_MERGED.test(kind)) return event.subject === undefined || !this.named.has(`${kind} ${event.subject}`)
     if (/^(?:round|wait|compare)$/.test(kind) || (kind === 'offer' && round && round.allocation >= 0)) return false
+    const offerOf = (one: Round | undefined) => one && this.ofRound.get(one)?.get('offer')
+    if (kind === 'decline' && offerOf(round) !== offerOf(plan.events[0]?.round)) return false
     const pause = this.ledger.ms(event.at) - this.ledger.ms((plan.events.at(-1) as Event).at)
-    return plan.folded.length === 0 && pause <= (this.thread.origin === 'start' ? 2 * MERGE_MS : MERGE_MS)
+    const isNear = plan.folded.length === 0 && pause <= (this.thread.origin === 'start' ? 2 * MERGE_MS : MERGE_MS)
+    return isNear && !(kind === 'offer' && round && this.isOffered(plan, round))
   }
 
   add(event: Event): void {
@@ -176,7 +191,12 @@ class Planner {
     else if (plan && (repeated || isRetry || isMore)) {
       plan.folded.push(event)
       const isDecline = OF_ROUND.test(event.kind) && (repeated !== undefined || this.thread.origin === 'idle')
-      plan.fold ??= isRetry || event.kind === 'backoff' ? 'retries' : isDecline ? 'declines' : 'more'
+      plan.fold ??=
+        isRetry || (event.kind === 'backoff' && (this.thread.failures[0]?.at ?? Infinity) < event.at)
+          ? 'retries'
+          : isDecline
+            ? 'declines'
+            : 'more'
     } else {
       plan = { id: `${event.kind}-${event.at}`, kind: event.kind, events: [event], folded: [], fold: null }
       if (this.plans.at(-1)?.id.startsWith(plan.id)) plan = { ...plan, id: `${plan.id}-${this.plans.length}` }
@@ -202,21 +222,30 @@ export function plansAt(ledger: Ledger, thread: Thread, cursor: number): readonl
   return [...planner.plans, ...notes]
 }
 
-/** The record at which the last message of a row arrives or is lost; Infinity if the trace ends before. */
-function arrivalOf({ trace }: Ledger, { events }: Plan): number {
+/** The last record that the arrival of a message, an action or a change of state brings about at once. */
+function withEffects({ trace }: Ledger, i: number): number {
+  const type = trace.typeOf(i)
+  if (type !== 'delivered' && type !== 'action' && type !== 'state') return i
+  const root = type === 'state' ? trace.cause[i] : i
+  let last = i
+  while (last + 1 < trace.count && trace.cause[last + 1] === root && trace.at[last + 1] === trace.at[i]) last += 1
+  return last
+}
+
+/** The record at which the last message of a row has had its effect, or is lost; Infinity if the trace ends before. */
+function arrivalOf(ledger: Ledger, { events }: Plan): number {
+  const { trace } = ledger
   let stop = -1
   for (const { at, messages } of events) {
     stop = Math.max(stop, at)
     for (const sent of messages) {
       const fate = trace.fate[sent] as number
       const isLate = !((trace.due[sent] as number) - (trace.at[sent] as number) <= LATE_MS)
-      stop = Math.max(
-        stop,
-        isLate && (fate < 0 || trace.at[fate] !== trace.at[sent]) ? sent : fate < 0 ? Infinity : fate,
-      )
+      if (isLate && (fate < 0 || trace.at[fate] !== trace.at[sent])) stop = Math.max(stop, sent)
+      else stop = Math.max(stop, fate < 0 ? Infinity : fate)
     }
   }
-  return stop
+  return stop === Infinity ? stop : withEffects(ledger, stop)
 }
 
 /**

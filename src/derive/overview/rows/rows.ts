@@ -1,7 +1,8 @@
 /** The rows of a chapter at a record, with their arrows and texts. */
+import { lastAtMost } from '#base/search.ts'
 import type { Hop, Owner, Row } from '../chapter.ts'
 import { type Context, eventsUntil, until } from '../context.ts'
-import { ownerOf, unique } from '../phrases.ts'
+import { ownerOf, type Phrases, unique } from '../phrases.ts'
 import type { Event, Thread } from '../scan/types.ts'
 import { CLUSTER_ROWS, clusterRow, laneOf } from './clusterRows.ts'
 import { refuseMs } from './declines.ts'
@@ -101,6 +102,30 @@ function recordsOf({ events, folded }: Plan, cursor: number): readonly number[] 
   return unique([...events, ...folded].flatMap(own)).sort((a, b) => a - b)
 }
 
+/** Kinds whose texts also depend on what has happened since. */
+const FOLLOWING = /^(?:pull|fetch|wants|action)$/
+const KNOWN_DRAFTS = new WeakMap<
+  Phrases,
+  Map<string, { readonly version: string; readonly drafts: readonly Draft[] }>
+>()
+
+/** The texts of a row, which are made again only when it has merged more: an offer may be of a thousand agents. */
+function draftsOf(context: RowContext): readonly Draft[] {
+  const { phrases, thread, plan, first, cursor } = context
+  const make = () => (plan.kind === 'offer' ? offerRows(context) : [(DRAFTS[plan.kind] ?? clusterRow)(context)])
+  if (FOLLOWING.test(plan.kind) || first.status?.state === 'TASK_RUNNING') return make()
+  const all = KNOWN_DRAFTS.get(phrases) ?? new Map()
+  KNOWN_DRAFTS.set(phrases, all)
+  const answers = plan.events.flatMap(({ round }) =>
+    round && /^(?:decline|timeout)$/.test(plan.kind) ? [round.declines, round.accepts, round.rescinds] : [],
+  )
+  const hops = first.status ? plan.events.map(({ messages }) => messages) : []
+  const version = [plan.events.length, ...[...answers, ...hops].map((list) => lastAtMost(list, cursor))].join()
+  const key = `${thread.id}/${plan.id}`
+  if (all.get(key)?.version !== version) all.set(key, { version, drafts: make() })
+  return all.get(key).drafts
+}
+
 function rowsOfPlan(
   context: Context,
   thread: Thread,
@@ -111,7 +136,7 @@ function rowsOfPlan(
   const { phrases, cursor } = context
   const tasks = unique(plan.events.flatMap(({ task }) => task ?? []))
   const own: RowContext = { ...context, thread, plan, tasks, first: plan.events[0] as Event }
-  const drafts: readonly Draft[] = plan.kind === 'offer' ? offerRows(own) : [(DRAFTS[plan.kind] ?? clusterRow)(own)]
+  const drafts = draftsOf(own)
   const hops = hopsOf(context, thread, plan)
   const isLost = hops.some(({ fate }) => fate === 'lost')
   const shape =

@@ -1,5 +1,5 @@
 /** Why a framework gets an offer before the others, in words. */
-import type { AllocationRecord } from '#model/trace/records.ts'
+
 import { compare, type Contender, type GrantOrder, orderAt, type Place } from '../../drf/order.ts'
 import { roundAt } from '../../drf/round.ts'
 import type { OrderEntry } from '../chapter.ts'
@@ -14,12 +14,21 @@ export function entriesOf({ entries }: GrantOrder): readonly OrderEntry[] {
     .map(({ framework, role, weight, share }) => ({ framework, role, weight, share }))
 }
 
+const GRANTS = new WeakMap<Round, readonly number[]>()
+
 /** The indexes of an allocation's grants to the framework of a round, in the order in which they were made. */
-export function grantsOf({ ledger }: Context, { allocation, framework }: Round): readonly number[] {
-  const run = roundAt(ledger.trace, allocation)
-  const grants: AllocationRecord['grants'] = run?.record.grants ?? []
-  const own = [...grants.keys()].filter((index) => grants[index]?.framework === framework)
-  return own.sort((a, b) => (run?.sorters.turns[a] ?? 0) - (run?.sorters.turns[b] ?? 0))
+export function grantsOf({ ledger }: Context, round: Round): readonly number[] {
+  const known = GRANTS.get(round)
+  if (known) return known
+  const run = roundAt(ledger.trace, round.allocation)
+  const own = (run?.record.grants ?? []).flatMap(({ framework }, index) =>
+    framework === round.framework ? [index] : [],
+  )
+  GRANTS.set(
+    round,
+    own.sort((a, b) => (run?.sorters.turns[a] ?? 0) - (run?.sorters.turns[b] ?? 0)),
+  )
+  return own
 }
 
 export function orderOf(context: Context, round: Round): GrantOrder | null {

@@ -30,14 +30,10 @@ function plain(context: RowContext, more: Partial<Draft> = {}): Draft {
 }
 
 function accept(context: RowContext): Draft {
-  const { phrases, tasks, ledger, thread, first } = context
+  const { phrases, tasks, ledger, first } = context
   const places = placesOf(context)
   const resources = tasks.map((task) => task.resources)
-  const firstApp = ledger.threads.find(
-    ({ workload, events }) =>
-      workload?.kind === 'app' && events.some(({ kind, at }) => kind === 'accept' && at <= first.at),
-  )
-  const isFirst = thread === firstApp && thread.events.find(({ kind }) => kind === 'accept') === first
+  const isFirst = first.at === ledger.firstAccept
   return plain(context, {
     caption: phrases.caption(
       phrases.t('head.accept', places),
@@ -66,7 +62,12 @@ function pull(context: RowContext): Draft {
   const [least, most] = [phrases.time(Math.min(...ends)), phrases.time(Math.max(...ends))]
   const time = least === most ? most : phrases.t('range', { least, most })
   const caption = phrases.caption(label, phrases.say(`tell.${plan.kind}`))
-  return { label: isOver ? label + phrases.words.colon + time : label, caption, lane: 'agents' }
+  return {
+    label: isOver ? label + phrases.words.colon + time : label,
+    caption,
+    lane: 'agents',
+    isTrouble: isOver && next.every(({ status }) => status?.state === 'TASK_FAILED'),
+  }
 }
 
 /** `agent-3 is still pulling nginx.`, if the newest event of any task is the pull of its image. */
@@ -90,7 +91,7 @@ function status(context: RowContext): Draft {
   const headline = phrases.say(`head.${state}`, places) || phrases.t('head.status', places)
   if (/^TASK_(?:STAGING|STARTING|RUNNING|KILLING)$/.test(state)) {
     const isBack = context.ledger.trace.stepOf(first.at) === 11
-    const label = phrases.t(state === 'TASK_RUNNING' ? 'row.statusOn' : 'row.status', places)
+    const label = phrases.t('row.statusOn', places)
     const others = state === 'TASK_RUNNING' && stillPulling(context, context.thread)
     const caption = phrases.caption(headline, others, phrases.say(isBack ? 'tell.back' : `tell.${state}`, places))
     return { label, shortLabel: phrases.t('row.status', places), caption }

@@ -118,6 +118,7 @@ export function scanAction(ledger: Ledger, i: number): void {
   ledger.lastAction = thread
   if (action.impossible !== undefined) return
   ledger.lastNoted = thread
+  if (ledger.firstSubmit < 0 && kind === 'launch' && workload?.kind === 'app') ledger.firstSubmit = i
   ledger.requests.set(i, thread)
   for (const task of tasks) task.target = thread
   for (const key of watchedBy(ledger, action)) ledger.watchers.set(key, thread)

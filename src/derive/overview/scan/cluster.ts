@@ -1,7 +1,7 @@
 /** Events of the master, agents and frameworks. Each goes to the chapter of the newest action on its subject. */
 import { isTerminal } from '#model/taskState.ts'
 import { linkKey } from './actions.ts'
-import { frameworkOf, type Ledger } from './ledger.ts'
+import { frameworkOf, type Ledger, pushTo } from './ledger.ts'
 import { listOf } from './requests.ts'
 import type { Thread } from './types.ts'
 
@@ -152,6 +152,7 @@ const frameworkError: Handler = (ledger, i) => {
     note(ledger, joined(ledger, i, `framework:${framework}`), i, 'frameworkError', framework)
 }
 
+const revive = call('revive', /^(?:revive|call)$/)
 const suppress = call('suppress', /^(?:suppress|call)$/, true)
 
 /** Handlers of `sent` records by the name of the message. */
@@ -176,11 +177,16 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   FrameworkErrorMessage: frameworkError,
   ERROR: frameworkError,
   RECONCILE: call('reconcile', /^(?:reconcile|restart|heal|call)/),
-  REVIVE: call('revive', /^(?:revive|call)$/),
+  REVIVE: (ledger, i) => {
+    pushTo(ledger.revives, frameworkOf(ledger.from(i)), i)
+    revive(ledger, i)
+  },
   REQUEST: call('request', /^call$/, true),
   SUPPRESS: suppress,
   UPDATE_FRAMEWORK: (ledger, i) => {
-    if (isStarting(ledger, i) && listOf(ledger.trace.body(i), 'suppressedRoles').length > 0) suppress(ledger, i)
+    if (listOf(ledger.trace.body(i), 'suppressedRoles').length === 0)
+      pushTo(ledger.revives, frameworkOf(ledger.from(i)), i)
+    else if (isStarting(ledger, i)) suppress(ledger, i)
   },
   InverseOffersMessage: inverseOffer,
   INVERSE_OFFERS: inverseOffer,

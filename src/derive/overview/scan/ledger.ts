@@ -34,6 +34,8 @@ export class Ledger {
   readonly jobs = new Map<string, Workload[]>()
   readonly wanting = new Map<string, Set<Workload>>()
   readonly rounds = new Map<string, Round[]>()
+  /** The calls with which it asks for offers again. */
+  readonly revives = new Map<string, number[]>()
   /** By id; frameworks may use the same ids, and the newest task is last. */
   readonly tasks = new Map<string, Task[]>()
   /** By `EXECUTOR@AGENT`, except for executors that have the id of their task. */
@@ -41,6 +43,9 @@ export class Ledger {
   /** The newest chapter of an action, and the newest that got an event about the cluster. */
   lastAction: Thread | null = null
   lastNoted: Thread | null = null
+  /** The first request to run an app and the first ACCEPT for one, whose captions introduce terms. */
+  firstSubmit = -1
+  firstAccept = -1
 
   constructor(trace: TraceStore, scenario: Scenario) {
     this.trace = trace

@@ -77,7 +77,7 @@ export class OfferScan {
     const { ledger, allocation } = this
     if (ledger.from(i) !== 'master') return
     const framework = frameworkOf(ledger.to(i))
-    const lists = { declines: [], accepts: [], rescinds: [], threads: [] }
+    const lists = { declines: [], accepts: [], rescinds: [], threads: [], declinedIds: [] }
     const size = this.outstanding
     const round: Round = {
       framework,
@@ -96,7 +96,7 @@ export class OfferScan {
     if (allocation >= 0) this.compete(round, wanting)
     for (const workload of wanting) {
       const thread = ledger.current(workload, i)
-      if (thread) ledger.add(thread, { at: i, kind: 'offer', messages: [i], round }, isEchoOf(thread, round.contest))
+      if (thread) ledger.add(thread, { at: i, kind: 'offer', messages: [i], round }, isEchoOf(ledger, thread, round))
     }
     const chooser = ledger.watchers.get(`offer:${framework}`)
     if (chooser && offersOf(ledger.trace, round).some(({ agent }) => agent === chooser.action?.['agent'])) {
@@ -231,7 +231,15 @@ export class OfferScan {
   }
 }
 
-/** Next stops in the chapter of the user's own action, and otherwise in that of the competing frameworks. */
-function isEchoOf(thread: Thread, contest: Thread | null): boolean {
-  return contest !== null && thread.origin !== 'action'
+/**
+ * Next stops for an offer in the chapter of the user's own action, and otherwise in that of the competing frameworks.
+ * It does not stop for a workload that has declined before while the user follows another one.
+ */
+function isEchoOf(ledger: Ledger, thread: Thread, { contest, sent }: Round): boolean {
+  const { lastAction: last } = ledger
+  const isElsewhere =
+    last?.workload &&
+    last.first > (thread.events.find(({ kind }) => kind === 'offer')?.at ?? sent) &&
+    ledger.idleMs(last, sent) < AFTER_ACTION_MS
+  return Boolean(isElsewhere) || (contest !== null && thread.origin !== 'action')
 }

@@ -36,6 +36,12 @@ function faultOf(ledger: Ledger, { agent, workload }: Task, i: number): Thread |
   return thread && (thread.kind !== 'other' || /^(?:reconcile|call)$/.test(thread.action?.do ?? '')) ? thread : null
 }
 
+/** Whether a task that fails without a word of its executor does so because of a fault of its agent. */
+function isWithAgent(ledger: Ledger, task: Task, i: number): boolean {
+  const fault = ledger.recentWatcher(i, `agent:${task.agent}`)
+  return fault !== null && task.accepted < fault.first && !/LAUNCH_FAILED|LIMITATION/.test(ledger.trace.bodyText(i))
+}
+
 /** Adds bad news about a task to the chapter of its workload, and to that of the action or fault that caused it. */
 function addLoss(ledger: Ledger, task: Task, event: NewEvent, fault: Thread | null, isFailure = false): Thread[] {
   const { workload, target } = task
@@ -56,7 +62,7 @@ function addLoss(ledger: Ledger, task: Task, event: NewEvent, fault: Thread | nu
 /** Whether a task ended by itself although it should run. */
 function isOwnFailure(task: Task, state: string, fault: Thread | null): boolean {
   if (task.target !== null || fault !== null) return false
-  if (state === 'TASK_KILLED') return task.isUnhealthy
+  if (state === 'TASK_KILLED') return task.isUnhealthy || task.isOverdue
   return (
     state === 'TASK_FAILED' ||
     state === 'TASK_ERROR' ||
@@ -112,7 +118,7 @@ export class StatusScan {
   private begin(task: Task, state: string, i: number, isResent: boolean): void {
     const { ledger } = this
     const step = ledger.trace.stepOf(i)
-    const isOwn = step === 9 && (state === 'TASK_FAILED' || state === 'TASK_FINISHED')
+    const isOwn = /^TASK_(?:FAILED|FINISHED|ERROR)$/.test(state) && (step === 9 || !isWithAgent(ledger, task, i))
     const isNews =
       !isResent &&
       (step === 11
@@ -177,11 +183,15 @@ export class StatusScan {
       if (!isFirst && task.kill && last !== undefined && ledger.to(last) === ledger.from(i)) task.kill.push(i)
       else if (isFirst) {
         const messages = [i]
+        const { workload, accepted, states } = task
+        const isStuck = /^TASK_STA/.test(states.at(-1) ?? '') && ledger.ms(i) - ledger.ms(accepted) >= YOUNG_MS
+        task.isOverdue ||=
+          isStuck && workload.kind === 'app' && !workload.pending && (workload.thread?.first ?? i) < accepted
         addLoss(
           ledger,
           task,
           { at: i, kind: task.kill ? 'killAgain' : 'kill', messages, task },
-          task.isUnhealthy || task.workload.pending ? null : this.killCause(task, i),
+          task.isUnhealthy || task.isOverdue || workload.pending ? null : this.killCause(task, i),
         )
         task.kill = messages
       }

@@ -52,6 +52,7 @@ export function addTask(ledger: Ledger, framework: string, id: string, agent: st
     target: null,
     kill: null,
     isUnhealthy: false,
+    isOverdue: false,
   }
   workload.tasks.push(task)
   pushTo(ledger.tasks, id, task)
@@ -132,6 +133,7 @@ export function scanLaunches(
         workload.demand = null
         ledger.setWanting(workload, workload.unplaced > 0)
       }
+      if (ledger.firstAccept < 0 && workload.kind === 'app') ledger.firstAccept = i
       task.contest = round?.contest ?? null
       const event = { at: i, kind: 'accept', messages: [i], task, ...(round ? { round } : {}) }
       const threads = addLaunchEvent(ledger, task, event)

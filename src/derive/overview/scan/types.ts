@@ -54,6 +54,8 @@ export interface Task {
   /** The messages of its newest kill. */
   kill: number[] | null
   isUnhealthy: boolean
+  /** Whether Marathon kills it because its launch takes too long. */
+  isOverdue: boolean
 }
 
 /** A status update on its way. */
@@ -89,6 +91,7 @@ export interface Round {
   /** Decoded on demand. */
   offers: readonly Offered[] | null
   signature: string | null
+  readonly declinedIds: (readonly string[])[]
 }
 
 export interface Event {
