@@ -2,6 +2,7 @@
 import { benchAllocator } from '#sim/allocator/bench.ts'
 import type { BenchRow } from './bench.ts'
 import { benchExplain } from './benchExplain.ts'
+import { benchChapters } from './benchChapters.ts'
 import { benchKernel } from './benchKernel.ts'
 import { benchLive } from './benchLive.ts'
 import { benchMachines } from './benchMachines.ts'
@@ -48,6 +49,7 @@ export const BENCH_PARTS: Readonly<Record<string, BenchPart>> = {
     headlines: matching(/^(first-app|large, with timelines): whole run/, /for 5 s: (whole run|most memory)/),
   },
   explain: { run: () => benchExplain(), headlines: matching(/of explain to state/) },
+  chapters: { run: benchChapters, headlines: matching(/^1000 agents.*(÷|per record)/, /^250 agents.*per record/) },
   live: { run: () => benchLive(nowMs), headlines: matching(/^GET \/v2\/apps/, /× 100,/) },
   drawing: {
     run: (place) => benchPage(place, 'drawing'),

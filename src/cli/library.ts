@@ -13,14 +13,17 @@ import { parseScenario, readScenario } from '#model/scenario/parse.ts'
 import type { ParseIssue, Scenario } from '#model/scenario/types.ts'
 import { RECORD_TYPES, type RecordType, type TraceRecord } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import type { ChapterRecord } from '#derive/overview/summary.ts'
 import { traceText } from '#derive/text/text.ts'
 import { simulate as runWhole } from '#sim/simulate.ts'
 import { explainWithFixes } from '#study/why/explainWithFixes.ts'
 import { isKnown, unknownSubject } from '#study/why/known.ts'
 import { deflate } from './deflate.ts'
+import { chaptersOf } from './overviewText.ts'
 import { checkChoice, checkOptions, described, withoutModule } from './libraryArguments.ts'
 
 export type { ScenarioDocument } from '#model/scenario/document.ts'
+export type { ChapterRecord, RowRecord } from '#derive/overview/summary.ts'
 export type { ParseIssue } from '#model/scenario/types.ts'
 export type * from '#model/trace/records.ts'
 
@@ -142,6 +145,11 @@ export class Simulation {
     if (!isKnown(subject, this.scenario, trace)) throw new RangeError(unknownSubject({ app: described(subject.app) }))
     const moment = { trace, scenario: parsed(this.scenario), ordinal: trace.ordinalAt(atMs), at: atMs }
     return explainWithFixes(this.scenario, moment, subject)
+  }
+
+  /** What happened, one chapter for each cause and its outcome: the JSON of `mesoscope run --format chapters`. */
+  chapters(): readonly ChapterRecord[] {
+    return chaptersOf(this.trace, parsed(this.scenario))
   }
 
   /** The trace as text with one line per record. */

@@ -1,4 +1,7 @@
 /** `explain`: prints why an app or a framework waits at a moment, and changes that would help. */
+import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
+import { LANGS, wordsFor } from '#content/locales/words.ts'
+import { explanationLines } from '#derive/overview/explanation.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { Subject } from '#model/questions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -9,9 +12,10 @@ import { explainWithFixes } from '#study/why/explainWithFixes.ts'
 import { finish } from '#study/why/fixes.ts'
 import { explainLarge } from '#study/why/forks.ts'
 import { isKnown, unknownSubject } from '#study/why/known.ts'
-import { oneValue, secondsOption, type Args } from '../args.ts'
+import { choiceOption, oneValue, secondsOption, type Args } from '../args.ts'
 import type { Command } from '../command.ts'
 import { searchWithProgress } from '../findFixes.ts'
+import { plainLines } from '../overviewText.ts'
 import { Problem } from '../problem.ts'
 import { givenScenario, parsedScenario } from '../scenario.ts'
 import { print, type Place } from '../world.ts'
@@ -52,8 +56,12 @@ async function answerOf(args: Args, document: ScenarioDocument, subject: Subject
 
 async function explain(args: Args, place: Place): Promise<number> {
   const given = await givenScenario(oneValue(args, 'SCENARIO'), place)
-  const told = await answerOf(args, withEnd(given.document), subjectOf(args))
-  await print(`${JSON.stringify(told, null, 2)}\n`)
+  const format = choiceOption(args, 'format', ['json', 'text'], 'json')
+  const words = wordsFor(choiceOption(args, 'lang', LANGS, 'en'), CHAPTERS_TEXTS)
+  const subject = subjectOf(args)
+  const told = await answerOf(args, withEnd(given.document), subject)
+  if (format === 'json') await print(`${JSON.stringify(told, null, 2)}\n`)
+  else await print(plainLines(explanationLines(words, parsedScenario(given.document), subject, told)))
   return 0
 }
 
@@ -64,8 +72,13 @@ export const EXPLAIN: Command = {
     app: { value: '/id', about: 'the app' },
     framework: { value: 'ID', about: 'the framework; either this or --app is required' },
     at: { value: 'S', about: 'the moment, in seconds of virtual time; default: the end of the run' },
+    format: { value: 'json|text', about: 'default: json; text: sentences' },
+    lang: { value: LANGS.join('|'), about: 'the language of the sentences' },
     thorough: { about: 'search a large cluster as thoroughly as a small one; can take minutes and gigabytes' },
   },
-  examples: [['explain docker-app --app /web --at 8', 'JSON: the cause, the refusals behind it, fixes']],
+  examples: [
+    ['explain docker-app --app /web --at 8 --format text', 'the cause and what helps, as sentences'],
+    ['explain docker-app --app /web --at 8', 'JSON: the cause, the refusals behind it, fixes'],
+  ],
   run: explain,
 }

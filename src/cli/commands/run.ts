@@ -1,4 +1,4 @@
-/** `run`: prints the trace of a scenario as text, JSON lines, Mermaid or PlantUML. */
+/** `run`: prints the trace of a scenario as text, JSON lines, Mermaid or PlantUML, or its chapters. */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { roleOf } from '#model/roles.ts'
 import type { Depth } from '#model/trace/records.ts'
@@ -17,6 +17,8 @@ import type { Command } from '../command.ts'
 import { DEFAULT_END_MS } from '../runChunks.ts'
 import { givenScenario, parsedScenario } from '../scenario.ts'
 import { speechOf, type Speech } from '../speech.ts'
+import { type OverviewFormat, overviewText } from '../overviewText.ts'
+import { Problem } from '../problem.ts'
 import { Progress } from '../progress.ts'
 import { printWarnings } from '../warnings.ts'
 import { print, type Place } from '../world.ts'
@@ -32,19 +34,37 @@ function optionsIn(document: ScenarioDocument, args: Args): ScenarioDocument {
   return { ...document, ...(until === null ? {} : { untilMs: until }), ...(seed === null ? {} : { seed }) }
 }
 
+const FORMATS = ['text', 'jsonl', 'summary', 'chapters', 'mermaid', 'plantuml'] as const
+
+/** The format, if the Overview is printed in it; null for the records. */
+function overviewFormat(args: Args, format: (typeof FORMATS)[number]): OverviewFormat | null {
+  const isSummary = format === 'summary' || format === 'chapters'
+  const view = choiceOption(args, 'view', ['records', 'overview'], isSummary ? 'overview' : 'records')
+  if (view === 'records' && isSummary) throw new Problem(`--view: --format ${format} prints the Overview`)
+  if (view === 'records') return null
+  if (format === 'text' || format === 'jsonl')
+    throw new Problem('--view: the Overview needs --format summary, chapters, mermaid or plantuml')
+  if (args.options.has('depth')) throw new Problem('--depth: the Overview has no depths')
+  return format
+}
+
 async function printRun(args: Args, place: Place): Promise<number> {
   const given = await givenScenario(oneValue(args, 'SCENARIO'), place)
-  const format = choiceOption(args, 'format', ['text', 'jsonl', 'mermaid', 'plantuml'], 'text')
+  const format = choiceOption(args, 'format', FORMATS, 'text')
+  const ofOverview = overviewFormat(args, format)
   const depth = Number(choiceOption(args, 'depth', ['1', '2', '3'], '3')) as Depth
-  const speech = args.options.has('lang') ? await speechOf(choiceOption(args, 'lang', LANGS, 'en')) : null
+  const lang = choiceOption(args, 'lang', LANGS, 'en')
+  const speech = args.options.has('lang') ? await speechOf(lang) : null
   const scenario = parsedScenario(optionsIn(given.document, args))
   const refused = new RunWarnings(given.document)
-  const run = chunksOf(scenario, { timelines: false, bodies: format !== 'text', strings: false })
+  const run = chunksOf(scenario, { timelines: ofOverview !== null, bodies: format !== 'text', strings: false })
   const chunks = counted(run, refused)
   const shown = { depth, cast: castOf(scenario) }
-  if (format === 'text') await printText(chunks, shown, speech)
+  if (ofOverview)
+    await printFitting(overviewText(ofOverview, await whole(chunks), scenario, lang), format, 'an earlier --until')
+  else if (format === 'text') await printText(chunks, shown, speech)
   else if (format === 'jsonl') await printJson(chunks, shown)
-  else await printFigure(chunks, format === 'mermaid' ? mermaid : plantuml, shown, speech)
+  else await printFigure(chunks, format, shown, speech)
   printWarnings(given.document, scenario, refused.found)
   return 0
 }
@@ -90,22 +110,29 @@ async function printJson(chunks: Chunks, { depth, cast }: Shown): Promise<void> 
   }
 }
 
-type Draw = typeof mermaid & typeof plantuml
-
-async function printFigure(chunks: Chunks, draw: Draw, shown: Shown, speech: Speech | null): Promise<void> {
+async function whole(chunks: Chunks): Promise<TraceStore> {
   const trace = new TraceStore()
   for await (const chunk of chunks) trace.append(chunk)
-  const spoken = speech ? ({ dialect: 'figure', words: speech.words, laneName: speech.laneName } as const) : {}
-  const text = draw(trace, { ...shown, ...spoken })
+  return trace
+}
+
+/** Prints a text, and says what makes it shorter if it is too long for Mermaid. */
+async function printFitting(text: string, format: string, shorter: string): Promise<void> {
   await print(text)
-  if (draw === mermaid && text.length > MERMAID_DRAWS)
+  if (format === 'mermaid' && text.length > MERMAID_DRAWS)
     console.error(
-      `${text.length} characters: Mermaid draws at most ${MERMAID_DRAWS}, unless maxTextSize is raised; a lower --depth is shorter`,
+      `${text.length} characters: Mermaid draws at most ${MERMAID_DRAWS}, unless maxTextSize is raised; ${shorter} is shorter`,
     )
 }
 
+async function printFigure(chunks: Chunks, format: string, shown: Shown, speech: Speech | null): Promise<void> {
+  const spoken = speech ? ({ dialect: 'figure', words: speech.words, laneName: speech.laneName } as const) : {}
+  const draw = format === 'mermaid' ? mermaid : plantuml
+  await printFitting(draw(await whole(chunks), { ...shown, ...spoken }), format, 'a lower --depth')
+}
+
 export const RUN: Command = {
-  purpose: 'runs a scenario and prints its trace',
+  purpose: 'runs a scenario and prints its trace, or a summary of it',
   values: 'SCENARIO',
   options: {
     until: { value: 'S', about: 'seconds of virtual time; default: the end of the scenario, or 60' },
@@ -115,10 +142,15 @@ export const RUN: Command = {
       about:
         '1: the twelve arrows of the DC/OS figure and state changes, 2: also inside the programs, 3: everything (default)',
     },
-    format: { value: 'text|jsonl|mermaid|plantuml', about: 'default: text, one line per record' },
-    lang: { value: LANGS.join('|'), about: 'labels of the DC/OS figure in this language' },
+    format: {
+      value: FORMATS.join('|'),
+      about: 'default: text, one line per record; summary: what happened, for people; chapters: the same as JSON',
+    },
+    view: { value: 'records|overview', about: 'what mermaid and plantuml draw; default: records' },
+    lang: { value: LANGS.join('|'), about: 'the Overview, or the labels of the DC/OS figure, in this language' },
   },
   examples: [
+    ['run docker-app --format summary', 'what happened, in a few sentences'],
     ['run first-app --depth 1', 'how an app is launched, in twelve steps'],
     ['run my.json --format jsonl', 'one JSON object per line, for programs'],
   ],

@@ -10,9 +10,9 @@ export function mermaid(trace: TraceStore, options: SequenceOptions): string {
   const { lanes, messages, idOf, nameOf } = sequence(trace, options)
   const lines = ['sequenceDiagram']
   // The prefix of an id makes Mermaid's keywords harmless.
-  for (const lane of lanes) lines.push(`  participant ${idOf(lane)} as ${escaped(nameOf(lane))}`)
+  for (const lane of lanes) lines.push(`  participant ${idOf(lane)} as ${mermaidEscaped(nameOf(lane))}`)
   for (const { ordinal, at, from, to, label, isLost } of messages) {
-    lines.push(`  ${idOf(from)}${isLost ? '-x' : '->>'}${idOf(to)}: [${ordinal}] ${at} ms ${escaped(label)}`)
+    lines.push(`  ${idOf(from)}${isLost ? '-x' : '->>'}${idOf(to)}: [${ordinal}] ${at} ms ${mermaidEscaped(label)}`)
   }
   return `${lines.join('\n')}\n`
 }
@@ -21,6 +21,6 @@ export function mermaid(trace: TraceStore, options: SequenceOptions): string {
 export const MERMAID_DRAWS = 50_000
 
 /** Escapes `;`, `#`, control characters, `<br>` and `$$`, which have a meaning in Mermaid. */
-function escaped(text: string): string {
+export function mermaidEscaped(text: string): string {
   return text.replace(/[#;<$]/g, (letter) => `#${letter.charCodeAt(0)};`).replace(/\p{Cc}/gu, ' ')
 }

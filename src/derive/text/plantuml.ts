@@ -9,9 +9,9 @@ import { sequence, type SequenceOptions } from './sequence.ts'
 export function plantuml(trace: TraceStore, options: SequenceOptions): string {
   const { lanes, messages, idOf, nameOf } = sequence(trace, options)
   const lines = ['@startuml', 'hide footbox']
-  for (const lane of lanes) lines.push(`participant "${escaped(nameOf(lane))}" as ${idOf(lane)}`)
+  for (const lane of lanes) lines.push(`participant "${plantumlEscaped(nameOf(lane))}" as ${idOf(lane)}`)
   for (const { ordinal, at, from, to, label, isLost } of messages) {
-    lines.push(`${idOf(from)} ${isLost ? '->x' : '->'} ${idOf(to)} : [${ordinal}] ${at} ms ${escaped(label)}`)
+    lines.push(`${idOf(from)} ${isLost ? '->x' : '->'} ${idOf(to)} : [${ordinal}] ${at} ms ${plantumlEscaped(label)}`)
   }
   lines.push('@enduml')
   return `${lines.join('\n')}\n`
@@ -23,7 +23,7 @@ export function plantuml(trace: TraceStore, options: SequenceOptions): string {
  */
 const MARKUP = /[\\"~<>%&$#]|([*_/\-='^])\1+/g
 
-function escaped(text: string): string {
+export function plantumlEscaped(text: string): string {
   return text.replace(/\p{Cc}/gu, ' ').replace(MARKUP, (signs) => [...signs].map(codePoint).join(''))
 }
 

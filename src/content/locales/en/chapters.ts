@@ -494,7 +494,6 @@ export default {
   'explain.running': '{name} does not wait: {running} of {wanted} running at {at}.',
   'explain.waiting': '{name} has been waiting since {since}: {running} of {wanted} running at {at}.',
   'explain.missing': '{name} is not running at {at}.',
-  'explain.failures': { one: 'It has failed once: {what}.', other: 'It has failed {count} times, last with {what}.' },
   'explain.anyway': 'Without any change, more instances run at {at}.',
   'explain.fixes': {
     one: 'This change helps; it was tried on this run:',
@@ -504,5 +503,10 @@ export default {
   'explain.noFix': {
     one: 'The one change that was tried does not help.',
     other: 'None of the {count} changes that were tried helps.',
+  },
+  'explain.failsAnyway': 'Whenever it is launched, it fails: “{message}”.',
+  'explain.skipped': {
+    one: '{count} further change was not tried; --thorough tries it.',
+    other: '{count} further changes were not tried; --thorough tries them.',
   },
 } as const

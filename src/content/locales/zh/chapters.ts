@@ -468,9 +468,10 @@ export default {
   'explain.running': '{name} 没有在等待：在 {at}，{wanted} 个中有 {running} 个在运行。',
   'explain.waiting': '{name} 从 {since}起一直在等待：在 {at}，{wanted} 个中有 {running} 个在运行。',
   'explain.missing': '在 {at}，{name} 没有运行。',
-  'explain.failures': '它已失败 {count} 次，最近一次：{what}。',
   'explain.anyway': '不做任何改动，到 {at}也会有更多实例运行。',
   'explain.fixes': '以下改动有效，每一项都在这次运行上试过：',
   'explain.fix': '{fix}（在 {at}运行）',
   'explain.noFix': '试过的 {count} 项改动都没有效果。',
+  'explain.failsAnyway': '它每次启动后都会失败：“{message}”。',
+  'explain.skipped': '还有 {count} 项改动没有尝试；可以用 --thorough 尝试。',
 } satisfies Translation<typeof en>

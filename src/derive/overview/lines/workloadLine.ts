@@ -1,6 +1,7 @@
 /** The line of a chapter about an app, a process or a job. */
 import { isTerminal } from '#model/taskState.ts'
 import { launchOfTask } from '../../cluster/launch.ts'
+import { failureSentences } from '../../text/failureText.ts'
 import { whyText } from '../../text/whyText.ts'
 import type { Outcome } from '../chapter.ts'
 import { type Context, eventsUntil, explainAt, firstAt, stateAt, until } from '../context.ts'
@@ -195,7 +196,16 @@ function failing(own: Own): Parts {
       return phrases.t('tell.nextLaunch', { at: phrases.moment(Number(facts['untilMs'])) })
     return !/^(?:Backoff|Starting|NoOffers)$/.test(why) && whyText(phrases.words, why, facts, workload.framework)
   }
-  const sentences = () => [quoted(own, last.status as Status), phrases.sentence(retriesText(own, thread)), next()]
+  const verdict = (): string | false => {
+    const { failures: known, facts } = explainAt(ledger, workload, cursor)
+    return (known && failureSentences(phrases.words, known, facts)[2]) ?? false
+  }
+  const sentences = () => [
+    quoted(own, last.status as Status),
+    phrases.sentence(retriesText(own, thread)),
+    next(),
+    verdict(),
+  ]
   const remark = phrases.t('repeat.failures', { count: failures.length })
   const key = failures.length > (own.tally.wanted ?? 1) ? 'failing' : 'failed'
   return {

@@ -184,7 +184,7 @@ export class StatusScan {
       else if (isFirst) {
         const messages = [i]
         const { workload, accepted, states } = task
-        const isStuck = /^TASK_STA/.test(states.at(-1) ?? '') && ledger.ms(i) - ledger.ms(accepted) >= YOUNG_MS
+        const isStuck = (states.at(-1) ?? '').startsWith('TASK_STA') && ledger.ms(i) - ledger.ms(accepted) >= YOUNG_MS
         task.isOverdue ||=
           isStuck && workload.kind === 'app' && !workload.pending && (workload.thread?.first ?? i) < accepted
         addLoss(

@@ -5,6 +5,8 @@ import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { SideRuns } from '#store/simulator/sideRuns.ts'
 import type { App } from '#store/app.ts'
 import { SHARE_TEXTS } from '#content/locales/features/share.ts'
+import { overviewDiagram } from '#derive/overview/diagramText.ts'
+import { overviewOf } from '#derive/overview/overview.ts'
 import { mermaid, MERMAID_DRAWS } from '#derive/text/mermaid.ts'
 import { plantuml } from '#derive/text/plantuml.ts'
 import type { SequenceOptions } from '#derive/text/sequence.ts'
@@ -96,8 +98,16 @@ export function Files({ isOriginal }: ExportProps): ReactNode {
   const say = useWords(SHARE_TEXTS).t
   const [length, setLength] = useState(0)
   const branch = () => currentBranch(store.getState())
+  const words = useWords()
+  const diagram = (format: 'mermaid' | 'plantuml'): string => {
+    const { view, cursor } = store.getState()
+    const { trace, scenario } = branch()
+    if (view.figure === 'overview')
+      return overviewDiagram(format, overviewOf(trace, scenario, words), cursor.ordinal, words)
+    return (format === 'mermaid' ? mermaid : plantuml)(trace, options())
+  }
   const saveMermaid = (): void => {
-    const text = mermaid(branch().trace, options())
+    const text = diagram('mermaid')
     setLength(text.length)
     saveText(`${name()}.mmd`, 'text/plain', text)
   }
@@ -110,7 +120,7 @@ export function Files({ isOriginal }: ExportProps): ReactNode {
     [t('share.file'), () => saveText(`${name()}.json`, 'application/json', `${printScenario(branch().document, 2)}\n`)],
     [t('share.lines'), () => void saveLines()],
     [t('share.mermaid'), saveMermaid],
-    [t('share.plantuml'), () => saveText(`${name()}.puml`, 'text/plain', plantuml(branch().trace, options()))],
+    [t('share.plantuml'), () => saveText(`${name()}.puml`, 'text/plain', diagram('plantuml'))],
   ]
   return (
     <>

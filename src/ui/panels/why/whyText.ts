@@ -4,7 +4,7 @@ import * as texts from '#derive/text/whyText.ts'
 import type { Deed, Why, WhyFacts } from '#model/questions.ts'
 import { agentName, componentName } from '../../widgets/names.ts'
 
-export { portsText, roomText } from '#derive/text/whyText.ts'
+export { roomText } from '#derive/text/whyText.ts'
 
 function named(words: Words) {
   const names = { agent: (id: string) => agentName(words, id), component: (id: string) => componentName(words, id) }

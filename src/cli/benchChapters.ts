@@ -1,0 +1,112 @@
+/** Benchmarks the chapters of the Overview against the simulation of the same run, in CPU time. */
+import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
+import { wordsFor } from '#content/locales/words.ts'
+import { dataCentre } from '#content/scenarios/large.ts'
+import { overviewOf } from '#derive/overview/overview.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { simulate } from '#sim/simulate.ts'
+import type { BenchRow } from './bench.ts'
+import { parsedScenario } from './scenario.ts'
+
+const REPETITIONS = 3
+const STEPS = 40
+
+/** Apps of three instances, submitted one after the other; of a hundred, one is too large and one crashes. */
+function busyMarathon(agents: number, apps: number): ScenarioDocument {
+  return {
+    version: 1,
+    title: 'bench',
+    agents: [{ id: 'node', count: agents, resources: 'cpus:4;mem:8192;ports:[31000-32000]' }],
+    frameworks: [{ id: 'marathon', kind: 'marathon' }],
+    actions: Array.from({ length: apps }, (_, k) => {
+      const app = {
+        id: `/app-${k}`,
+        cmd: k % 100 === 7 ? 'sleep 2; exit 1' : 'sleep 1000',
+        cpus: k % 100 === 24 ? 8 : 0.5,
+        instances: 3,
+      }
+      return { atMs: 2000 + Math.floor((k * 20_000) / apps), do: 'submitApp' as const, framework: 'marathon', app }
+    }),
+    untilMs: 30_000,
+  }
+}
+
+function cpuMs<T>(work: () => T): readonly [ms: number, result: T] {
+  const before = process.cpuUsage()
+  const result = work()
+  const { user, system } = process.cpuUsage(before)
+  return [(user + system) / 1000, result]
+}
+
+function measured(document: ScenarioDocument) {
+  const scenario = parsedScenario(document)
+  const [simulation, { trace }] = cpuMs(() => simulate(scenario))
+  const overview = overviewOf(trace, scenario, wordsFor('en', CHAPTERS_TEXTS))
+  const titlesAt = (cursor: number, last: number) =>
+    overview
+      .chaptersAt(cursor)
+      .slice(-last)
+      .map(({ title, why }) => [title, why])
+  const [chapters] = cpuMs(() => titlesAt(trace.count - 1, Infinity))
+  // A step lists the chapters, reads the lines that fit on a screen, and opens one.
+  const [steps] = cpuMs(() => {
+    for (let k = 0, cursor = trace.count >> 1; k < STEPS; k += 1) {
+      cursor = overview.nextStop(cursor)?.ordinal ?? cursor
+      titlesAt(cursor, 20)
+      overview.bodyAt(overview.openAt(cursor) ?? '', cursor)
+    }
+  })
+  return { records: trace.count, simulation, chapters, step: steps / STEPS }
+}
+
+function rowsOf(name: string, document: ScenarioDocument): readonly BenchRow[] {
+  const runs = Array.from({ length: REPETITIONS }, () => measured(document))
+  const median = (of: (run: (typeof runs)[number]) => number): number =>
+    runs.map(of).sort((a, b) => a - b)[REPETITIONS >> 1] as number
+  const row = (what: string, unit: string, value: number): BenchRow => ({
+    bench: 'chapters',
+    case: `${name}: ${what}`,
+    unit,
+    value,
+  })
+  return [
+    row(
+      'records',
+      'records',
+      median(({ records }) => records),
+    ),
+    row(
+      'simulation',
+      'ms',
+      median(({ simulation }) => simulation),
+    ),
+    row(
+      'all chapters',
+      'ms',
+      median(({ chapters }) => chapters),
+    ),
+    row(
+      'chapters per record',
+      'µs',
+      median(({ chapters, records }) => (chapters * 1000) / records),
+    ),
+    row(
+      'chapters ÷ simulation',
+      '%',
+      median(({ chapters, simulation }) => (chapters * 100) / simulation),
+    ),
+    row(
+      'one step',
+      'ms',
+      median(({ step }) => step),
+    ),
+  ]
+}
+
+export function benchChapters(): readonly BenchRow[] {
+  measured(busyMarathon(100, 30))
+  return [
+    ...[1, 2, 4].flatMap((n) => rowsOf(`${250 * n} agents, ${75 * n} apps`, busyMarathon(250 * n, 75 * n))),
+    ...rowsOf('2000 agents, 50 competing frameworks', dataCentre(2000, 50, 20)),
+  ]
+}

@@ -1,0 +1,31 @@
+/** The Overview of a finished run in the formats of the command. */
+import { escapeControls } from '#base/controls.ts'
+import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
+import { type Lang, wordsFor } from '#content/locales/words.ts'
+import { overviewDiagram } from '#derive/overview/diagramText.ts'
+import { overviewOf } from '#derive/overview/overview.ts'
+import { type ChapterRecord, chapterRecords, summaryLines } from '#derive/overview/summary.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+
+export type OverviewFormat = 'summary' | 'chapters' | 'mermaid' | 'plantuml'
+
+/** Lines for a terminal: names and messages come from the user's files, and may hold control characters. */
+export function plainLines(lines: readonly string[]): string {
+  return lines.map((line) => `${escapeControls(line)}\n`).join('')
+}
+
+export function chaptersOf(trace: TraceStore, scenario: Scenario): readonly ChapterRecord[] {
+  return chapterRecords(overviewOf(trace, scenario, wordsFor('en', CHAPTERS_TEXTS)), trace.count - 1)
+}
+
+export function overviewText(format: OverviewFormat, trace: TraceStore, scenario: Scenario, lang: Lang): string {
+  const words = wordsFor(lang, CHAPTERS_TEXTS)
+  const overview = overviewOf(trace, scenario, words)
+  const end = trace.count - 1
+  if (format === 'summary') return plainLines(summaryLines(overview, end, words.gap))
+  if (format !== 'chapters') return overviewDiagram(format, overview, end, words)
+  return `[\n${chapterRecords(overview, end)
+    .map((chapter) => JSON.stringify(chapter))
+    .join(',\n')}\n]\n`
+}

@@ -1,0 +1,95 @@
+/** The Overview as a Mermaid or PlantUML sequence diagram, for documents and tickets. */
+import { mermaidEscaped } from '../text/mermaid.ts'
+import { plantumlEscaped } from '../text/plantuml.ts'
+import type { Formats } from '../text/whyText.ts'
+import type { Hop, LaneId, Overview, Row } from './chapter.ts'
+import { Phrases } from './phrases.ts'
+import { headingOf, startOf } from './summary.ts'
+
+interface Dialect {
+  readonly head: readonly string[]
+  readonly foot: readonly string[]
+  readonly indent: string
+  readonly escaped: (text: string) => string
+  readonly lane: (id: string, name: string) => string
+  readonly chapter: (text: string, lanes: readonly string[]) => string
+  readonly note: (lane: string, text: string) => string
+  readonly arrow: (from: string, to: string, look: { isDashed: boolean; isLost: boolean }, text: string) => string
+}
+
+const MERMAID: Dialect = {
+  head: ['sequenceDiagram'],
+  foot: [],
+  indent: '  ',
+  escaped: mermaidEscaped,
+  lane: (id, name) => `participant ${id} as ${name}`,
+  chapter: (text, lanes) => `Note over ${[...new Set([lanes[0], lanes.at(-1)])].join(',')}: ${text}`,
+  note: (lane, text) => `Note over ${lane}: ${text}`,
+  arrow: (from, to, { isDashed, isLost }, text) =>
+    `${from}${isDashed ? '--' : '-'}${isLost ? 'x' : '>>'}${to}: ${text}`,
+}
+
+const PLANTUML: Dialect = {
+  head: ['@startuml', 'hide footbox'],
+  foot: ['@enduml'],
+  indent: '',
+  escaped: plantumlEscaped,
+  lane: (id, name) => `participant "${name}" as ${id}`,
+  chapter: (text) => `== ${text} ==`,
+  note: (lane, text) => `note over ${lane} : ${text}`,
+  arrow: (from, to, { isDashed, isLost }, text) =>
+    `${from} ${isDashed ? '-->' : '->'}${isLost ? 'x' : ''} ${to} : ${text}`,
+}
+
+const FIXED_LANES: readonly LaneId[] = ['master', 'agents', 'executors']
+
+function lanesOf(rows: readonly Row[]): readonly LaneId[] {
+  const used = new Set(rows.flatMap(({ hops, lane }) => (lane ? [lane] : hops.flatMap(({ from, to }) => [from, to]))))
+  const schedulers = [...used].filter((lane) => lane.startsWith('framework:'))
+  return [...(used.has('client') ? (['client'] as const) : []), ...schedulers, ...FIXED_LANES]
+}
+
+/** The label stands on the first arrow of a row; the others have their step number only. */
+function hopText({ label }: Row, { step }: Hop, index: number): string {
+  return [step === null ? '' : `(${step})`, index === 0 ? label : ''].join(' ').trim() || '…'
+}
+
+function rowLines(dialect: Dialect, rows: readonly Row[], idOf: (lane: LaneId) => string): readonly string[] {
+  const { escaped } = dialect
+  return rows.flatMap((row, k) => {
+    const { repeat, lane, hops, shape } = row
+    const opens = repeat && rows[k - 1]?.repeat?.id !== repeat.id ? [`loop ${escaped(repeat.label)}`] : []
+    const ends = repeat && rows[k + 1]?.repeat?.id !== repeat.id ? ['end'] : []
+    const arrows = hops.map((hop, index) => {
+      const look = { isDashed: shape !== 'message', isLost: hop.fate === 'lost' }
+      return dialect.arrow(idOf(hop.from), idOf(hop.to), look, escaped(hopText(row, hop, index)))
+    })
+    return [...opens, ...(lane ? [dialect.note(idOf(lane), escaped(row.label))] : arrows), ...ends]
+  })
+}
+
+/** All chapters up to a record, each with its rows. Ends with a line end. */
+export function overviewDiagram(
+  format: 'mermaid' | 'plantuml',
+  overview: Overview,
+  cursor: number,
+  words: Formats,
+): string {
+  const dialect = format === 'mermaid' ? MERMAID : PLANTUML
+  const phrases = new Phrases(words)
+  const chapters = overview
+    .chaptersAt(cursor)
+    .map((chapter) => ({ chapter, rows: overview.bodyAt(chapter.id, cursor).rows }))
+  const lanes = lanesOf(chapters.flatMap(({ rows }) => rows))
+  const idOf = (lane: LaneId): string => `p${lanes.indexOf(lane)}`
+  const nameOf = (lane: LaneId): string =>
+    phrases.say(`lane.${lane}`) || phrases.framework(lane.slice('framework:'.length))
+  const body = [
+    ...lanes.map((lane) => dialect.lane(idOf(lane), dialect.escaped(nameOf(lane)))),
+    ...chapters.flatMap(({ chapter, rows }) => [
+      dialect.chapter(dialect.escaped(`${startOf(chapter)}: ${headingOf(chapter)}`), lanes.map(idOf)),
+      ...rowLines(dialect, rows, idOf),
+    ]),
+  ]
+  return `${[...dialect.head, ...body.map((line) => dialect.indent + line), ...dialect.foot].join('\n')}\n`
+}

@@ -1,0 +1,53 @@
+/** The answer of `explain` as sentences. */
+import type { Findings, Remedies, Subject } from '#model/questions.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import { failureSentences } from '../text/failureText.ts'
+import { fixText, type Formats, whyText } from '../text/whyText.ts'
+import { Phrases } from './phrases.ts'
+
+function standingText(phrases: Phrases, name: string, { waiting, since, instances, at }: Findings): string {
+  const params = { name, running: instances.running, wanted: instances.wanted, at: phrases.moment(at) }
+  if (!waiting) return phrases.t('explain.running', params)
+  return since === null
+    ? phrases.t('explain.missing', params)
+    : phrases.t('explain.waiting', { ...params, since: phrases.moment(since) })
+}
+
+function remedyLines(phrases: Phrases, remedies: Remedies): readonly string[] {
+  const { fixes, launchesAnywayAtMs, changesTried, changesSkipped, failsAnyway } = remedies
+  const anyway =
+    launchesAnywayAtMs === null ? [] : [phrases.t('explain.anyway', { at: phrases.moment(launchesAnywayAtMs) })]
+  const skipped = changesSkipped ? [phrases.t('explain.skipped', { count: changesSkipped })] : []
+  if (fixes.length === 0 && (anyway.length > 0 || changesTried === 0)) return [...anyway, ...skipped]
+  const fails = failsAnyway === undefined ? [] : [phrases.t('explain.failsAnyway', { message: failsAnyway })]
+  if (fixes.length === 0) return [phrases.t('explain.noFix', { count: changesTried }), ...fails, ...skipped]
+  const items = fixes.map(({ does, facts, launchesAtMs }) =>
+    phrases.t('explain.fix', { fix: fixText(phrases.words, does, facts), at: phrases.moment(launchesAtMs) }),
+  )
+  return [
+    ...anyway,
+    phrases.t('explain.fixes', { count: fixes.length }),
+    ...items.map((item) => `- ${item}`),
+    ...skipped,
+  ]
+}
+
+/** The framework that waits, or else the scheduler of apps. */
+function frameworkOf({ frameworks }: Scenario, subject: Subject): string {
+  return 'framework' in subject ? subject.framework : (frameworks.find(({ kind }) => kind === 'marathon')?.id ?? '')
+}
+
+export function explanationLines(
+  words: Formats,
+  scenario: Scenario,
+  subject: Subject,
+  found: Findings & Remedies,
+): readonly string[] {
+  const framework = frameworkOf(scenario, subject)
+  const phrases = new Phrases(words)
+  const name = 'app' in subject ? subject.app : phrases.framework(framework)
+  const cause = found.why === null ? null : whyText(words, found.why, found.facts, framework)
+  const failures = found.failures && failureSentences(words, found.failures, found.facts).join(words.gap)
+  const lines = [standingText(phrases, name, found), cause, failures, ...remedyLines(phrases, found)]
+  return lines.filter((line) => line !== null)
+}
