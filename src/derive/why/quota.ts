@@ -4,12 +4,13 @@ import { formatMilli, quantities, type Resources } from '#model/resources.ts'
 import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
 import { type Demand, SCALARS } from './demand.ts'
 import type { Moment } from './moment.ts'
+import { perMoment } from './perMoment.ts'
 import { openTo, type Room } from './rooms.ts'
 
 const PREFIX = quotaSeries('')
 
 /** Quotas of all roles that have one. */
-export function quotasAt({ trace, ordinal }: Moment): ReadonlyMap<string, QuotaPoint> {
+export const quotasAt = perMoment(({ trace, ordinal }): ReadonlyMap<string, QuotaPoint> => {
   const found = new Map<string, QuotaPoint>()
   for (const [name, series] of trace.series) {
     if (!name.startsWith(PREFIX)) continue
@@ -17,7 +18,7 @@ export function quotasAt({ trace, ordinal }: Moment): ReadonlyMap<string, QuotaP
     if (k >= 0) found.set(name.slice(PREFIX.length), trace.pointBody(series, k) as QuotaPoint)
   }
   return found
-}
+})
 
 export interface Stop {
   readonly why: 'QuotaLimit' | 'Headroom'

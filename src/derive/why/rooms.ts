@@ -7,6 +7,7 @@ import type { AgentSpec } from '#model/scenario/types.ts'
 import { agentSeries, type AgentPoint } from '#model/trace/series.ts'
 import { isAvoided, maintenanceOf } from './maintenance.ts'
 import { bookedAs, type Moment, stateOf, unreachableSince } from './moment.ts'
+import { perMoment } from './perMoment.ts'
 
 export interface Room {
   readonly agent: string
@@ -159,8 +160,12 @@ function roomOf(moment: Moment, spec: AgentSpec, framework: string, whenNew: Age
  * yet.
  */
 export function roomsOf(moment: Moment, framework: string, whenNew: AgentStanding | null = null): readonly Room[] {
-  return agentsOf(moment).flatMap((spec) => roomOf(moment, spec, framework, whenNew) ?? [])
+  return allRooms(moment, framework, whenNew)
 }
+
+const allRooms = perMoment((moment, framework: string, whenNew: AgentStanding | null) =>
+  agentsOf(moment).flatMap((spec) => roomOf(moment, spec, framework, whenNew) ?? []),
+)
 
 /**
  * Resources that may be offered to a role: unreserved ones, its own, and those of its ancestors. Source:

@@ -4,6 +4,7 @@ import type { Misfit } from '#model/questions.ts'
 import { addResources, NO_RESOURCES, type Resources, resourcesOf } from '#model/resources.ts'
 import { type Demand, misfitsOf } from './demand.ts'
 import type { Moment } from './moment.ts'
+import { perMoment } from './perMoment.ts'
 import { freeFor, type QuotaView, quotaView } from './quota.ts'
 import { type Refused, refusalsOf } from './refusals.ts'
 import { openTo, type Room, roomsOf } from './rooms.ts'
@@ -61,7 +62,7 @@ export function searchOf(
 }
 
 /** Offers that the framework has not answered, which count as consumed. */
-function offeredTo({ trace, ordinal }: Moment, framework: string): Resources {
+const offeredTo = perMoment(({ trace, ordinal }, framework: string): Resources => {
   let sum: Resources = NO_RESOURCES
   for (const [name, series] of trace.series) {
     if (!name.startsWith('agent/')) continue
@@ -71,7 +72,7 @@ function offeredTo({ trace, ordinal }: Moment, framework: string): Resources {
     if (text !== undefined) sum = addResources(sum, resourcesOf(text))
   }
   return sum
-}
+})
 
 export const isActive = ({ room }: Trial): boolean => room.standing === 'active'
 export const fits = ({ misfits }: Trial): boolean => misfits.length === 0
