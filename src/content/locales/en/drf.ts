@@ -22,9 +22,10 @@ export default {
     'Shares and allocations are tied, so the framework id decides: that of {first} comes before that of {second}.',
   'why.guarantee': 'The quota guarantee of role {role} is not met yet, and guarantees come before fair shares.',
   'why.skipped': {
-    one: 'The framework ahead of it was skipped.',
-    other: 'The {count} frameworks ahead of it were skipped.',
+    one: 'One framework ahead of it was skipped.',
+    other: '{count} frameworks ahead of it were skipped.',
   },
+  'why.served': 'This is what was left after an earlier offer of that agent.',
   'why.alone': 'No other framework wants offers.',
   winner: 'gets the offer',
   part: '{held} of {total}',

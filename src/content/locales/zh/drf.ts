@@ -23,6 +23,7 @@ export default {
   'why.id': '份额和分配次数都相同，由框架 ID 决定：{first} 的 ID 排在 {second} 之前。',
   'why.guarantee': '角色 {role} 的配额保障尚未满足，而保障先于公平份额。',
   'why.skipped': '排在它前面的 {count} 个框架被跳过了。',
+  'why.served': '这是该代理节点在前一份邀约之后剩下的部分。',
   'why.alone': '没有其他框架需要邀约。',
   winner: '得到邀约',
   part: '{held} / {total}',

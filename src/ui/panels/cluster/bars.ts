@@ -125,7 +125,8 @@ function ownerBoxes(model: ClusterModel, style: Style, bar: Bar, tasks: readonly
     next += task.amounts[bar.measure]
     return taskBox(model, style, bar, task, next - task.amounts[bar.measure])
   })
-  const isNamed = boxes.some((box) => box.label !== undefined && !box.label.endsWith('…'))
+  const wanted = version ? style.words.t(`version.${version}`) : ''
+  const isNamed = boxes.some((box) => box.label?.includes(wanted) && !box.label.endsWith('…'))
   if (label === undefined || isNamed) return boxes
   const width = textWidth(label) * BOLD + 4
   const middle = { x: whole.x + (whole.width - width) / 2, y: bar.y + bar.height / 2 - 8, width, height: 16 }

@@ -67,8 +67,10 @@ export function verdictOf(words: DrfWords, order: GrantOrder): readonly [headlin
   const next = entries.slice(winner + 1).find(({ skipped }) => skipped === null)
   const [place] = entries.slice(winner)
   if (grant.stage === 1) return [headline, t('why.guarantee', { role: grant.role })]
+  const served = entries.filter(({ skipped }) => skipped === 'Served').length
   const reasons = [
-    ...(winner > 0 ? [t('why.skipped', { count: winner })] : []),
+    ...(served > 0 ? [t('why.served')] : []),
+    ...(winner > served ? [t('why.skipped', { count: winner - served })] : []),
     ...(place && next ? [comparisonText(words, order, place, next)] : []),
   ]
   return [headline, reasons.join(words.gap) || t('why.alone')]
