@@ -79,8 +79,6 @@ export const LaneHeads = memo(
 
 /** Width between a lane's name and its detail, including the padding of both. */
 const DETAIL_PX = 14
-/** Room below which a narrow head places the name below its bead. */
-const TIGHT_PX = 44
 
 /** Width of the bead, the gap and the padding of a lane's name, for large and small type. */
 const BEAD_PX = 20
@@ -105,7 +103,7 @@ function fittingState(state: string, room: number): string {
 
 /** On a phone any name that does not fit is shortened; elsewhere only that of a numbered agent. */
 function needsShortName(name: string, role: string, room: number, narrow: boolean, beadPx: number): boolean {
-  if (narrow) return estimatedWidth(name) * BOLD + (room < TIGHT_PX ? PADDING_PX : BEAD_PX) > room
+  if (narrow) return estimatedWidth(name) * BOLD + PADDING_PX > room
   return role === 'agent' && /^\D+\d+$/.test(name) && estimatedWidth(name) + beadPx > room
 }
 
@@ -159,7 +157,7 @@ function Head({ state, x, room, narrow, isTight, isAlone, words, isNew, isBeyond
       type="button"
       className={`${styles.laneHead} ${tones[lane.tone]}`}
       data-lane={lane.id}
-      data-tight={(narrow && room < TIGHT_PX) || undefined}
+      data-tight={narrow || undefined}
       data-long={(!narrow && estimatedWidth(name) + beadPx > room) || undefined}
       data-beyond={isBeyond || undefined}
       style={{ left: x, maxWidth: narrow ? undefined : room }}

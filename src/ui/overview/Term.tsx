@@ -15,7 +15,7 @@ interface TermProps {
 }
 
 export function Term({ id, children, onClick }: TermProps): ReactNode {
-  const { lang, colon } = useWords()
+  const { documentLang: lang, colon } = useWords()
   const [box, setBox] = useState<DOMRect | null>(null)
   const tip = useId()
   const term = TERMS.find((one) => one.id === id)
