@@ -1,5 +1,5 @@
 import type { Lesson } from '#model/lesson.ts'
-import { acted, arrived, both, told } from './events.ts'
+import { acted, arrived, both, sent, told } from './events.ts'
 
 /**
  * Quota: guarantees are served first, resources are held back for them, and limits are enforced. Source:
@@ -77,7 +77,7 @@ export const QUOTA: Lesson = {
     },
     {
       ...told(
-        { type: 'allocation', where: { 'grants.*.stage': 1 } },
+        sent('ResourceOffersMessage', { to: 'driver:prod', 'body.offers.*.resources': 'cpus*' }),
         both('Guarantees are served first', '先满足保证量'),
         both(
           'An allocation has two stages. The first serves only roles whose guarantee is not met, and offers them just what is missing. The second shares the rest by DRF.',
@@ -95,7 +95,7 @@ export const QUOTA: Lesson = {
           'prod 还没有任务，拒绝了邀约。即便如此，这些 CPU 也不会分给其他角色：分配器会留出足够的空闲资源来满足保证量。这叫余量（headroom），看起来可能像浪费。',
         ),
       ),
-      subject: { kind: 'share', id: 'prod' },
+      subject: { kind: 'agent', id: 'node-1' },
     },
     told(
       arrived('ACCEPT', { from: 'driver:prod' }),

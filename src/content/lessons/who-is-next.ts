@@ -1,11 +1,11 @@
 import type { Lesson, LessonEvent } from '#model/lesson.ts'
 import { TWO_FRAMEWORKS } from '../scenarios/two-frameworks.ts'
-import { acted, arrived, both, told } from './events.ts'
+import { acted, arrived, both, sent, told } from './events.ts'
 
 const { untilMs: _, ...paper } = TWO_FRAMEWORKS
 
 function granted(framework: string): LessonEvent {
-  return { type: 'allocation', where: { 'grants.0.framework': framework } }
+  return arrived('ResourceOffersMessage', { to: `driver:${framework}` })
 }
 
 /** The example of the paper on dominant resource fairness, then weights. Source: docs/reference/mesos.md#fair-shares, #allocator-examples. */
@@ -40,7 +40,7 @@ export const WHO_IS_NEXT: Lesson = {
         granted('memory-hungry'),
         both('The name breaks the tie', '平局由名字决定'),
         both(
-          "Neither holds anything, so both have a dominant share of 0 %, and neither has had an offer yet. The role's name decides: A comes before B. The offer is the whole agent, not a slice for one task; fairness emerges over many offers.",
+          "Neither holds anything, so both have a dominant share of 0\u00a0%, and neither has had an offer yet. The role's name decides: A comes before B. The offer is the whole agent, not a slice for one task; fairness emerges over many offers.",
           '双方都还没有资源，主导份额都是 0%，也都没有收到过邀约。于是由角色名决定：A 排在 B 之前。邀约包含整个代理节点，而不是一个任务的量；公平是在多次邀约中逐渐形成的。',
         ),
       ),
@@ -51,7 +51,7 @@ export const WHO_IS_NEXT: Lesson = {
         granted('cpu-hungry'),
         both('The lower share goes next', '份额低的先得到邀约'),
         both(
-          'memory-hungry now uses 4 of 18 GB (22 %) and 1 of 9 CPUs (11 %), so memory is its dominant resource. cpu-hungry uses nothing, and gets this offer.',
+          'memory-hungry now uses 4 of 18 GB (22\u00a0%) and 1 of 9 CPUs (11\u00a0%), so memory is its dominant resource. cpu-hungry uses nothing, and gets this offer.',
           'memory-hungry 现在用了 18 GB 中的 4 GB（22%）和 9 个 CPU 中的 1 个（11%），所以内存是它的主导资源。cpu-hungry 还没有使用资源，这份邀约归它。',
         ),
       ),
@@ -62,7 +62,7 @@ export const WHO_IS_NEXT: Lesson = {
         granted('memory-hungry'),
         both('3 CPUs outweigh 4 GB', '3 个 CPU 比 4 GB 占比更大'),
         both(
-          'cpu-hungry uses 3 of 9 CPUs: 33 %. That is more than the 22 % of memory-hungry, which therefore gets this offer.',
+          'cpu-hungry uses 3 of 9 CPUs: 33\u00a0%. That is more than the 22\u00a0% of memory-hungry, which therefore gets this offer.',
           'cpu-hungry 用了 9 个 CPU 中的 3 个，即 33%，高于 memory-hungry 的 22%，所以这份邀约归 memory-hungry。',
         ),
       ),
@@ -73,7 +73,7 @@ export const WHO_IS_NEXT: Lesson = {
         granted('cpu-hungry'),
         both('They take turns', '双方轮流'),
         both(
-          'Two tasks of 4 GB are 44 % of the memory, so cpu-hungry is lower again with 33 %. Only the shares at the moment of the allocation decide.',
+          'Two tasks of 4 GB are 44\u00a0% of the memory, so cpu-hungry is lower again with 33\u00a0%. Only the shares at the moment of the allocation decide.',
           '两个 4 GB 的任务占内存的 44%，于是 33% 的 cpu-hungry 又成了较低的一方。起决定作用的只是分配那一刻的份额。',
         ),
       ),
@@ -115,7 +115,7 @@ export const WHO_IS_NEXT: Lesson = {
         { type: 'allocation', where: { trigger: 'batch' } },
         both('A weight takes nothing away', '权重不会收回资源'),
         both(
-          "B's 67 % now count as 33 %, but A keeps its tasks: Mesos only shares what is free. The weight shows its effect once there is more room.",
+          "B's 67\u00a0% now count as 33\u00a0%, but A keeps its tasks: Mesos only shares what is free. The weight shows its effect once there is more room.",
           'B 的 67% 现在按 33% 计算，但 A 的任务照常运行：Mesos 只分配空闲资源。有了新的空间，权重才会起作用。',
         ),
       ),
@@ -129,10 +129,10 @@ export const WHO_IS_NEXT: Lesson = {
     },
     {
       ...told(
-        { type: 'allocation', where: { 'grants.0.framework': 'cpu-hungry', 'grants.0.resources': 'cpus:9*' } },
+        sent('ResourceOffersMessage', { to: 'driver:cpu-hungry', 'body.offers.*.resources': 'cpus:9*' }),
         both('B goes first', 'B 排在前面'),
         both(
-          'The cluster has doubled, so each uses 33 %. Divided by its weight, B has 17 %, and is offered the whole new agent. Free play: change weights, add agents, and predict who gets the next offer.',
+          'The cluster has doubled, so each uses 33\u00a0%. Divided by its weight, B has 17\u00a0%, and is offered the whole new agent. Free play: change weights, add agents, and predict who gets the next offer.',
           '集群扩大了一倍，双方各占 33%。除以权重后 B 只有 17%，于是整个新代理节点的邀约都归它。自由操作：修改权重、增加代理节点，并预测下一份邀约归谁。',
         ),
       ),

@@ -34,4 +34,5 @@ export default {
   'tip.reloadProcess': 'Runs the reload command; the process keeps running',
   'tip.restartProcess': 'Stops the process and starts it again on the same host',
   'tip.stopProcess': 'Stops the process and deletes it from BCS',
+  withOld: { one: '{rest}; {count} old instance still running', other: '{rest}; {count} old instances still running' },
 } as const

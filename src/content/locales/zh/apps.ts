@@ -36,4 +36,5 @@ export default {
   'tip.reloadProcess': '执行 reloadCmd，进程继续运行',
   'tip.restartProcess': '停止进程，并在同一台主机上重新启动',
   'tip.stopProcess': '停止进程，并将其从 BCS 中删除',
+  withOld: '{rest}；仍有 {count} 个旧实例在运行',
 } satisfies Translation<typeof en>

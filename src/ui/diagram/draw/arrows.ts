@@ -62,6 +62,8 @@ export class Arrows {
   private readonly layer: Pen
   private readonly pool: Pool<ArrowNode>
   private readonly crowd: LateCrowd
+  /** The node that was drawn as the lesson's subject; the pool may hide it without drawing it again. */
+  private subject: Pen | null = null
 
   /** `redraw` is called once the code for crowds is loaded. */
   constructor(parent: Pen, redraw: () => void) {
@@ -97,6 +99,8 @@ export class Arrows {
       seenIn(frame, dots),
     )
     this.layer.attr('class', crowded ? (arrowsStyles.crowded ?? null) : null)
+    this.subject?.attr('data-subject', null)
+    this.subject = null
     this.pool.draw(
       crowd ? singles : singles.slice(0, MOST_SINGLE),
       (arrow) => arrow.key,
@@ -117,7 +121,7 @@ export class Arrows {
     const span = { top: top - frame.origin, bottom: bottom - frame.origin }
     node.root.attr('data-dim', isDim(arrow, frame) ? '' : null)
     node.root.attr('data-new', isNew(arrow, frame) ? '' : null)
-    node.root.attr('data-subject', arrow.sent === frame.subject ? '' : null)
+    if (arrow.sent === frame.subject) this.subject = node.root.attr('data-subject', '')
     node.root.attr('style', colorStyle(arrow, frame))
     const { phase, head, stub, transitive, look, from, to } = arrow
     const place = [ends.x0, ends.y0, ends.x1, ends.y1, span.top, span.bottom]

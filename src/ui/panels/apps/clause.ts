@@ -70,7 +70,8 @@ export function clauseOf(words: Words, framework: string, state: AppState): stri
   if (trouble !== null) return t(trouble, { framework })
   if (wanted === 0) return t('stopped')
   if (running >= wanted) return runningText(words, instances)
-  const rest = missingText(words, state)
+  const missing = missingText(words, state)
+  const rest = instances.old > 0 ? t('withOld', { rest: missing, count: instances.old }) : missing
   return running === 0 ? rest : t('someRun', { running, wanted, rest })
 }
 
