@@ -8,8 +8,9 @@ import { expect, test } from './test.ts'
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 /**
- * Plays each lesson from its link to its last step with the Next button, which also performs the tasks. Each part has its subject in view. The lessons
- * alternate between English on a desktop and Chinese on a phone; their unit tests check the texts of both languages.
+ * Plays each lesson from its link to its last step with the Next button, which also performs the tasks. Each part has
+ * its subject in view. The lessons alternate between English on a desktop and Chinese on a phone; their
+ * unit tests check the texts of both languages.
  */
 for (const [parity, lang] of (['en', 'zh'] as const).entries()) {
   test.describe(`a lesson is played to its end, ${lang}`, () => {

@@ -2,6 +2,7 @@
  * Page object of the lab. Elements are found by role and name, with the page's own texts, so that the same object works
  * in both languages.
  */
+import { LESSONS } from '#content/lessons/index.ts'
 import { expect, type Locator, type Page } from '@playwright/test'
 import { LAB_TEXTS } from '#content/locales/features/lab.ts'
 import type { ActionName } from '#model/actions/actions.ts'
@@ -52,7 +53,9 @@ export class Mesoscope {
     })
     await this.page.goto(`/${search}${fragment}`)
     await this.ready()
-    await this.drawn()
+    const lesson = await LESSONS.find(({ id }) => id === new URLSearchParams(search).get('lesson'))?.load()
+    if (lesson?.view?.figure === 'overview') await expect(this.page.locator('[data-subject]')).toBeVisible()
+    else await this.drawn()
   }
 
   /** Waits for the script and for the first records of the scenario. */

@@ -29,10 +29,6 @@ export function frameworkOfEnd(component: string): string {
   return component.replace(/^driver:/, '').replace(/~\d+$/, '')
 }
 
-export function isSameOwner(a: Owner | null, b: Owner | null): boolean {
-  return a?.framework === b?.framework && a?.app === b?.app
-}
-
 export class MessageOwners {
   private readonly trace: TraceStore
   /** Apps by the prefix of their task ids; two Marathons may have apps with the same id. */
