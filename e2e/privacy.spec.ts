@@ -1,4 +1,7 @@
-/** No secret of an imported app reaches the address, the history, or anything made for others. */
+/** No secret of an imported or live app reaches the address, the history, or anything made for others. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import path from 'node:path'
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { PRIVACY_TEXTS } from '../src/content/locales/features/privacy.ts'
@@ -11,6 +14,7 @@ import { expect, test } from './test.ts'
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 test.beforeEach(({ page }) => recordAddresses(page))
 
+const ROOT = path.resolve(import.meta.dirname, '..')
 const LINK = '#/s/first-app?v=1&at=300'
 
 async function drop(page: Page, name: string, content: string | Uint8Array): Promise<void> {
@@ -85,4 +89,26 @@ test('Share replaces the secrets of a bundle in everything made for others', asy
   await mesoscope.open(new URL(link).hash)
   await expect.poll(async () => (await mesoscope.state()).record).toBe(900)
   await expect(mesoscope.notices.getByRole('listitem')).toHaveCount(0)
+})
+
+test('a request to a live cluster reaches neither the address nor a copied link', async ({ mesoscope, page }) => {
+  const server = spawn(process.execPath, ['tools/mesoscope.mjs', 'serve', '--port', '0'], { cwd: ROOT })
+  try {
+    const [line] = await once(server.stdout, 'data')
+    const url = /http:\S+/.exec(String(line))[0]
+    const headers = { 'content-type': 'application/json' }
+    await page.goto(`${url}#/s/first-app?v=1`)
+    await mesoscope.ready()
+    await fetch(new URL('/v2/apps', url), { method: 'POST', headers, body: JSON.stringify(SECRET_APP) })
+    await expect.poll(() => scenarioText(mesoscope)).toContain(MARKER)
+    await expect(page).toHaveURL(/#\/kept\//)
+    await mesoscope.run('command.share')
+    const field = page.getByRole('textbox', { name: new RegExp(`^${mesoscope.word('share.link')}`) })
+    await expect(field).toHaveValue(/#\/d\//)
+    expect(unpacked(await field.inputValue())).toContain('DB_PASSWORD')
+    expect(unpacked(await field.inputValue()) + (await addresses(page))).not.toContain(MARKER)
+    expect(await (await fetch(new URL('/live', url))).text()).toContain(MARKER)
+  } finally {
+    server.kill()
+  }
 })
