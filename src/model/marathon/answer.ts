@@ -151,7 +151,9 @@ function admit(app: App, old: App | null, cluster: ClusterView): Result<App, Mar
   checkTree(app, cluster, tree)
   checkSharing([...cluster.apps.filter(({ id }) => id !== app.id), app], tree)
   if (tree.any) return err(notValid(tree))
-  const assigned = assignServicePorts(app, old, new Set(cluster.apps.flatMap(servicePorts)), cluster.servicePorts)
+  const taken = new Set<number>()
+  for (const other of cluster.apps) for (const port of servicePorts(other)) taken.add(port)
+  const assigned = assignServicePorts(app, old, taken, cluster.servicePorts)
   if (!assigned.ok || old === null) return assigned
   const change = new Findings()
   checkResidentUpdate(old, assigned.value, change)

@@ -22,3 +22,9 @@ export function dependsOn({ id, dependencies }: Dependent, other: string, groups
   if (groups === undefined || groups.size === 0) return false
   return ['/', ...groupsAbove(id)].some((group) => groups.get(group)?.some((path) => isIn(other, path)) ?? false)
 }
+
+/** Returns whether an app has any dependency, of its own or through a group. Most have none. */
+export function hasDependencies(groups: GroupDependencies = new Map()): (app: Dependent) => boolean {
+  const waiting = [...groups].flatMap(([group, dependencies]) => (dependencies.length > 0 ? [group] : []))
+  return ({ id, dependencies }) => dependencies.length > 0 || waiting.some((group) => isIn(id, group))
+}

@@ -4,7 +4,7 @@
  * PathId.scala, Group.scala; docs/reference/marathon.md#rules-over-several-fields.
  */
 import { constraintError } from './constraints.ts'
-import { type Dependent, dependsOn, type GroupDependencies } from './dependencies.ts'
+import { type Dependent, dependsOn, hasDependencies, type GroupDependencies } from './dependencies.ts'
 import { type Findings, javaDouble } from './errors.ts'
 import { RESERVED_SEGMENTS, SEGMENT_PATTERN, groupsAbove, isSegment, segments } from './ids.ts'
 import { type CanonicalApp, hasVolumes } from './migrate.ts'
@@ -251,9 +251,11 @@ export interface Neighbours {
 /** Stage 6: rules for the root group. Source: Group.scala, RootGroup.scala. */
 export function checkTree(app: App, around: Neighbours, findings: Findings): void {
   const others = around.apps.map(({ id }) => id)
-  const groups = [...around.groups, ...others.flatMap(groupsAbove), ...around.pods.flatMap(groupsAbove)]
+  const prefix = `${app.id}/`
+  const isBelow = (id: string): boolean => id.startsWith(prefix)
+  const isGroup = around.groups.includes(app.id) || others.some(isBelow) || around.pods.some(isBelow)
   const above = groupsAbove(app.id)
-  const clash = groups.includes(app.id) || others.some((id) => above.includes(id))
+  const clash = isGroup || others.some((id) => above.includes(id))
   findings.demand(!clash, '/', 'Groups and Applications may not have the same identifier.')
   findings.demand(
     !around.pods.some((id) => above.includes(id)),
@@ -266,8 +268,8 @@ export function checkTree(app: App, around: Neighbours, findings: Findings): voi
 }
 
 function hasCycle(all: readonly Dependent[], groups?: GroupDependencies): boolean {
-  // Only apps with dependencies can be in a cycle; most apps have none.
-  const apps = groups?.size ? all : all.filter(({ dependencies }) => dependencies.length > 0)
+  // Only apps with dependencies can be in a cycle.
+  const apps = all.filter(hasDependencies(groups))
   const needs = new Map(
     apps.map((app) => [app.id, apps.filter(({ id }) => dependsOn(app, id, groups)).map(({ id }) => id)]),
   )

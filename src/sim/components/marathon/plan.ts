@@ -1,6 +1,6 @@
 /** Deployment plans. Source: DeploymentPlan.scala; docs/reference/marathon.md#deployment-plan. */
 import { formatIso, type SimTime } from '#base/units.ts'
-import { dependsOn } from '#model/marathon/dependencies.ts'
+import { dependsOn, hasDependencies } from '#model/marathon/dependencies.ts'
 import type { DeploymentAction, DeploymentRecord, RunSpec } from './store.ts'
 
 type Apps = ReadonlyMap<string, RunSpec>
@@ -34,13 +34,15 @@ function levelAction({ original, target }: Change, app: string): DeploymentActio
  * are deployed first. Source: DeploymentPlan.scala, runSpecsGroupedByLongestPath.
  */
 function levelsOf({ target, groups }: Change, affected: readonly string[]): ReadonlyMap<string, number> {
+  const isDependent = hasDependencies(groups)
   const levels = new Map<string, number>()
   const level = (id: string): number => {
     const known = levels.get(id)
     if (known !== undefined) return known
     levels.set(id, 0)
     const app = target.get(id)?.app
-    const below = app ? [...target.keys()].filter((other) => other !== id && dependsOn(app, other, groups)) : []
+    const below =
+      app && isDependent(app) ? [...target.keys()].filter((other) => other !== id && dependsOn(app, other, groups)) : []
     const found = below.length === 0 ? 0 : 1 + Math.max(...below.map(level))
     levels.set(id, found)
     return found
@@ -64,8 +66,10 @@ function byDependency(change: Change, affected: readonly string[]): readonly (re
 
 /** Ids of apps that differ between the two states, sorted. */
 export function affectedApps({ original, target }: Change): readonly string[] {
-  const ids = [...new Set([...original.keys(), ...target.keys()])].sort()
-  return ids.filter((id) => original.get(id)?.version !== target.get(id)?.version)
+  const ids: string[] = []
+  for (const [id, { version }] of original) if (target.get(id)?.version !== version) ids.push(id)
+  for (const id of target.keys()) if (!original.has(id)) ids.push(id)
+  return ids.sort()
 }
 
 /**
