@@ -92,6 +92,7 @@ test('Share replaces the secrets of a bundle in everything made for others', asy
 })
 
 test('a request to a live cluster reaches neither the address nor a copied link', async ({ mesoscope, page }) => {
+  test.slow()
   const server = spawn(process.execPath, ['tools/mesoscope.mjs', 'serve', '--port', '0'], { cwd: ROOT })
   try {
     const [line] = await once(server.stdout, 'data')

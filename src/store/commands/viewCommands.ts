@@ -6,7 +6,6 @@ import type { App } from '../app.ts'
 import type { Command } from './command.ts'
 import { compareWith, comparing } from '../compare/comparing.ts'
 import { modelOf } from './playCommands.ts'
-import { loadCodec } from '../links/codec.ts'
 import { preferredFigure } from '../links/preferredView.ts'
 import { copyText } from '../session/clipboard.ts'
 import { chooseLevel, type Level, levelOf } from '../session/level.ts'
@@ -62,11 +61,13 @@ function goToLane({ store, intents }: App, n: number): void {
 
 /** Copies a link to the current moment and shows a notice. */
 async function copyLink({ store, intents }: App): Promise<void> {
-  const { linkOf } = await loadCodec()
-  const fragment = await linkOf(store.getState())
+  const { isRedacted, linkOf } = await import('../links/writeLink.ts')
+  const session = store.getState()
+  const fragment = await linkOf(session)
   const { origin, pathname } = globalThis.location
   const copied = fragment !== null && (await copyText(`${origin}${pathname}${fragment}`))
-  intents.notify({ key: copied ? 'notice.copied' : 'notice.notCopied', params: {}, tone: copied ? 'info' : 'warning' })
+  const done = isRedacted(session) ? 'notice.copiedRedacted' : 'notice.copied'
+  intents.notify({ key: copied ? done : 'notice.notCopied', params: {}, tone: copied ? 'info' : 'warning' })
 }
 
 /** Closes the topmost dialog, menu or search; else clears the selection; else ends the comparison. */

@@ -2,7 +2,7 @@
 import { decodeLink } from '#model/link/decode.ts'
 import { foundMoment, reaches, type FoundMoment } from '#model/link/moment.ts'
 import type { LinkPosition, OpenedLink } from '#model/link/types.ts'
-import type { Branch, Session } from '../session/session.ts'
+import type { Branch } from '../session/session.ts'
 import { builtIn } from './builtIn.ts'
 import { inflate } from './deflate.ts'
 
@@ -10,10 +10,6 @@ export { ownMomentIn } from './ownMoment.ts'
 
 export function decoded(fragment: string): Promise<OpenedLink> {
   return decodeLink(fragment, inflate, builtIn)
-}
-
-export async function linkOf(session: Session): Promise<string | null> {
-  return (await import('./writeLink.ts')).linkOf(session)
 }
 
 /**

@@ -41,6 +41,8 @@ export async function openText(app: App, words: Words, text: string, arrival: Ar
 }
 
 function openRead(app: App, words: Words, { files, unreadable, unneeded }: ReadFiles, arrival: Arrival): void {
+  // The notices of the previous import would be taken for those of this one.
+  for (const { n, key } of app.store.getState().notices) if (key.startsWith('notice.import.')) app.intents.dismiss(n)
   const notes = new Notes()
   const link = files.find(({ text }) => text.length < 200_000 && fragmentOf(text) !== null)
   const alone = link ?? files.find(({ found }) => found.kind === 'scenario')

@@ -1,0 +1,10 @@
+import { expect, it } from 'vitest'
+import { maskCredentials } from './mask.ts'
+
+it.each([
+  ["pull bot:hunter2@registry.example/a:1': exited", "pull …@registry.example/a:1': exited"],
+  ['https://u:hunter2@host/a.tgz?sig=hunter2 failed', 'https://…@host/a.tgz?… failed'],
+  ['/id: \'id\' is undefined on object: {"env":{"A":"hunter2"}}', "/id: 'id' is undefined on object: {…}"],
+  ['fork/exec ./game --key hunter2: no such file or directory', 'fork/exec ./game …: no such file or directory'],
+  ['nginx:1@sha256:ab12 on web@agent-1?', 'nginx:1@sha256:ab12 on web@agent-1?'],
+])('masks %s', (text, expected) => expect(maskCredentials(text)).toBe(expected))
