@@ -1,5 +1,5 @@
 // @module-tag long
-import { MARKER, SECRET_APP } from '#model/secrets/secrets.fixture.ts'
+import { MARKER, SECRET_APP, SECRET_DOCKER_APP } from '#model/secrets/secrets.fixture.ts'
 import { describe, expect, it } from 'vitest'
 import { simulate } from './library.ts'
 
@@ -15,7 +15,7 @@ const withActions = (...actions) => ({ ...SCENARIO, actions: [...SCENARIO.action
 
 describe('the warnings of a run', () => {
   it('are empty if everything had its effect', () => {
-    expect(simulate(SCENARIO).warnings).toEqual([])
+    expect(simulate(withActions({ atMs: 20_000, do: 'markAgentGone', agent: 'a' })).warnings).toEqual([])
   })
 
   it('list late, impossible and refused actions, each once', () => {
@@ -34,6 +34,20 @@ describe('the warnings of a run', () => {
       'requestRefused /actions/3',
     ])
     expect(warnings[3].message).toBe('submitApp at 9 s was refused with status 409')
+  })
+})
+
+describe('the chapters, which are shared as pictures,', () => {
+  it('quote no credentials of an image or of a refused app', () => {
+    const apps = [
+      { ...SECRET_DOCKER_APP, env: { MESOSCOPE_PULL: 'fail' } },
+      { cmd: './run', env: { A: MARKER } },
+    ]
+    const text = JSON.stringify(
+      simulate(withActions(...apps.map((app) => ({ ...SCENARIO.actions[0], app })))).chapters(),
+    )
+    expect(text).toContain('registry.example/worker')
+    expect(text).not.toContain(MARKER)
   })
 })
 

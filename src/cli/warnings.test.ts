@@ -14,13 +14,16 @@ const scenario = (...actions) => ({
 describe('warnings', () => {
   const late = scenario({ atMs: 90_000, do: 'crashMaster' }, { atMs: 9000, do: 'failTask', task: 'nobody' })
 
-  it.each([['run', '--depth', '1'], ['state']])('are printed by %s', async (name, ...options) => {
-    expect(await shell.run(name, shell.file('a.json', late), ...options)).toBe(0)
-    expect(shell.problems).toEqual([
-      expect.stringMatching(/^warning: \/actions\/1\/atMs: never happens/),
-      expect.stringMatching(/^note: failTask at 9 s did nothing: /),
-    ])
-  })
+  it.each([['run', '--depth', '1'], ['state'], ['explain', '--app', '/web']])(
+    'are printed by %s',
+    async (name, ...options) => {
+      expect(await shell.run(name, shell.file('a.json', late), ...options)).toBe(0)
+      expect(shell.problems).toEqual([
+        expect.stringMatching(/^warning: \/actions\/1\/atMs: never happens/),
+        expect.stringMatching(/^note: failTask at 9 s did nothing: /),
+      ])
+    },
+  )
 
   it('follow the end that an option sets', async () => {
     await shell.run(

@@ -6,6 +6,7 @@ import { canonicalPath } from '#model/marathon/ids.ts'
 import type { Subject } from '#model/questions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { RunWarnings } from '#model/warnings/run.ts'
 import { simulate } from '#sim/simulate.ts'
 import { budgetOf, FULL_BUDGET } from '#study/why/budget.ts'
 import { explainWithFixes } from '#study/why/explainWithFixes.ts'
@@ -18,6 +19,7 @@ import { searchWithProgress } from '../findFixes.ts'
 import { plainLines } from '../overviewText.ts'
 import { Problem } from '../problem.ts'
 import { givenScenario, parsedScenario } from '../scenario.ts'
+import { printWarnings } from '../warnings.ts'
 import { print, type Place } from '../world.ts'
 import { withEnd } from './run.ts'
 
@@ -39,6 +41,7 @@ function momentIn(args: Args, end: number): number {
 async function answerOf(args: Args, document: ScenarioDocument, subject: Subject) {
   const scenario = parsedScenario(document)
   const check = (trace: TraceStore): void => {
+    printWarnings(document, scenario, new RunWarnings(document).add(trace, 0, trace.count).found)
     if (!isKnown(subject, document, trace))
       throw new Problem(`--${'app' in subject ? 'app' : 'framework'}: ${unknownSubject(subject)}`)
   }

@@ -2,6 +2,7 @@
 import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
 import type { Params, Say, Sentence } from '#content/locales/words.ts'
 import { quantities, resourcesOf } from '#model/resources.ts'
+import { maskCredentials } from '#model/secrets/mask.ts'
 import { type Formats, frameworkName, roomText } from '../text/whyText.ts'
 import type { Caption, Owner } from './chapter.ts'
 import type { Task, Workload } from './scan/types.ts'
@@ -51,10 +52,10 @@ export class Phrases {
     this.t = (key, ...[params]) => this.say(key, params ?? {})
   }
 
-  /** For keys that are made from data; empty if there is no such text. */
+  /** For keys that are made from data; empty if there is no such text. The Overview is shared as a picture. */
   say(key: string, params: Params = {}): string {
     const sentence = this.texts[key]
-    return sentence === undefined ? '' : this.words.say(sentence, params)
+    return sentence === undefined ? '' : maskCredentials(this.words.say(sentence, params))
   }
 
   /** A label as a sentence. Names keep their case. */

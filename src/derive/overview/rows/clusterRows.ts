@@ -1,4 +1,5 @@
 /** Texts of the rows about actions, requests, agents, frameworks and the master. */
+import { maskCredentials } from '#model/secrets/mask.ts'
 import type { HttpAnswer } from '#model/messages/marathonBodies.ts'
 import type { LaneId } from '../chapter.ts'
 import { type Context, tallyAt } from '../context.ts'
@@ -60,7 +61,9 @@ export function refusalText({ ledger }: Context, answer: number): string {
     const path = String(fieldOf(detail, 'path') ?? '/')
     return listOf(detail, 'errors').map((error) => (path === '/' ? String(error) : `${path}: ${String(error)}`))
   })
-  return details.length > 0 ? details.join('; ') : String(fieldOf(body, 'message') ?? ledger.name(answer))
+  return details.length > 0
+    ? details.map(maskCredentials).join('; ')
+    : String(fieldOf(body, 'message') ?? ledger.name(answer))
 }
 
 /** The first sentence of a refusal. */
