@@ -5,6 +5,7 @@ import { benchExplain } from './benchExplain.ts'
 import { benchChapters } from './benchChapters.ts'
 import { benchKernel } from './benchKernel.ts'
 import { benchLive } from './benchLive.ts'
+import { benchLogs } from './benchLogs.ts'
 import { benchMachines } from './benchMachines.ts'
 import { benchPage } from './benchPage.ts'
 import type { Place } from './world.ts'
@@ -50,6 +51,7 @@ export const BENCH_PARTS: Readonly<Record<string, BenchPart>> = {
   },
   explain: { run: () => benchExplain(), headlines: matching(/of explain to state/) },
   chapters: { run: benchChapters, headlines: matching(/^1000 agents.*(÷|per record)/, /^250 agents.*per record/) },
+  logs: { run: () => benchLogs(nowMs), headlines: matching(/ratio/) },
   live: { run: () => benchLive(nowMs), headlines: matching(/^GET \/v2\/apps/, /× 100,/) },
   drawing: {
     run: (place) => benchPage(place, 'drawing'),

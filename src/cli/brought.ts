@@ -37,7 +37,7 @@ function inputOf(place: Place, name: string, isInside: boolean): Input {
   return { name, size: bytes.length, isInside, bytes: async (from, to) => bytes.subarray(from, to) }
 }
 
-function* inputsOf(words: readonly string[], place: Place): Generator<Input> {
+export function* inputsOf(words: readonly string[], place: Place): Generator<Input> {
   for (const word of words) {
     if (word === '-' || !isFolder(place, word)) yield inputOf(place, word, false)
     else

@@ -8,6 +8,7 @@ import { EXPLAIN } from './explain.ts'
 import { FUZZ } from './fuzz.ts'
 import { IMPORT } from './import.ts'
 import { LINK } from './link.ts'
+import { LOGS } from './logs.ts'
 import { RECEIPTS } from './receipts.ts'
 import { RUN } from './run.ts'
 import { SERVE } from './serve.ts'
@@ -18,6 +19,7 @@ export const COMMANDS: ReadonlyMap<string, Command> = new Map([
   ['run', RUN],
   ['serve', SERVE],
   ['explain', EXPLAIN],
+  ['logs', LOGS],
   ['import', IMPORT],
   ['state', STATE],
   ['link', LINK],

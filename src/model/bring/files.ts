@@ -2,6 +2,7 @@
  * Reads the files of an import, for the page and the command alike: opens archives, decodes texts, converts YAML, and
  * recognises each text. Every file ends up in exactly one list of the result.
  */
+import { looksLikeLog } from '../logs/patterns.ts'
 import { textOfBytes } from './bytes.ts'
 import { gunzip } from './gzip.ts'
 import { type Input, type Unreadable, UnreadableFile } from './input.ts'
@@ -63,7 +64,9 @@ function beginsLikeYaml(text: string): boolean {
 /** Recognises a text of any kind. This is the one place where an input gets its kind. */
 async function readText(name: string, text: string): Promise<ReadFile> {
   const found = recogniseText(text)
-  if ((found.kind !== 'unknown' && found.kind !== 'notJson') || !beginsLikeYaml(text)) return { name, text, found }
+  if (found.kind !== 'unknown' && found.kind !== 'notJson') return { name, text, found }
+  if (looksLikeLog(text)) return { name, text, found: { kind: 'foreign', what: 'log' } }
+  if (!beginsLikeYaml(text)) return { name, text, found }
   // A text that only resembles YAML stays what it was.
   const isMeant = /\.ya?ml(?:\.gz)?$/i.test(name) || /^[ -]{0,20}(?:id|agents|apps):/m.test(text.slice(0, 20_000))
   if (!isMeant) return { name, text, found }

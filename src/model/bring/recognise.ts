@@ -9,7 +9,7 @@ import { findNear, type Near } from './near.ts'
 /** Answers of a Mesos master, and of Marathon's queue and info endpoints. */
 export type ClusterPart = 'state' | 'summary' | 'slaves' | 'frameworks' | 'roles' | 'getState' | 'queue' | 'info'
 
-export type Foreign = 'pod' | 'job' | 'chronos' | 'compose' | 'kubernetes' | 'tasks' | 'bcs'
+export type Foreign = 'pod' | 'job' | 'chronos' | 'compose' | 'kubernetes' | 'tasks' | 'bcs' | 'log'
 
 export type Recognised =
   | { readonly kind: 'scenario'; readonly value: ForeignDocument }

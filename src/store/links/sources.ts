@@ -4,12 +4,13 @@
  */
 import { type Input, isHiddenPath } from '#model/bring/input.ts'
 
-export type Source = Input
+/** A worker cannot be given `bytes`, but it can be given the `blob`. */
+export type Source = Input & { readonly blob: Blob }
 
 /** Source of a single selected file. */
 export function sourceOf(file: File, name = file.name, isInside = false): Source {
   const bytes: Input['bytes'] = async (from, to) => new Uint8Array(await file.slice(from, to).arrayBuffer())
-  return { name: name.slice(-120), size: file.size, bytes, isInside }
+  return { name: name.slice(-120), size: file.size, bytes, isInside, blob: file }
 }
 
 /** Files of a drop, including those in its folders. Must be called during the drop event. */

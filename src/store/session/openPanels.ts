@@ -6,6 +6,7 @@ import type { SidePanel } from './sidePanels.ts'
 export type DialogName =
   | 'submit'
   | 'newApp'
+  | 'logs'
   | 'palette'
   | 'help'
   | 'share'

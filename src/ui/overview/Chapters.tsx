@@ -11,16 +11,25 @@ import styles from './overview.module.css'
 /** Chapters listed on each side of the open one; a button shows as many more. */
 const PAGE = 25
 
-interface ChaptersProps {
-  readonly chapters: readonly Chapter[]
+interface ChaptersProps<C> {
+  readonly chapters: readonly C[]
   readonly open: string | null
   readonly isDimmed: (owner: Owner | null) => boolean
-  readonly onOpen: (chapter: Chapter) => void
+  readonly onOpen: (chapter: C) => void
+  /** By default the chapter's virtual time. */
+  readonly timeOf?: (chapter: C) => string
   /** The diagram of the open chapter. */
   readonly children: ReactNode
 }
 
-export function Chapters({ chapters, open, isDimmed, onOpen, children }: ChaptersProps): ReactNode {
+export function Chapters<C extends Chapter>({
+  chapters,
+  open,
+  isDimmed,
+  onOpen,
+  timeOf,
+  children,
+}: ChaptersProps<C>): ReactNode {
   const { t, number } = useWords()
   const say = useWords(OVERVIEW_TEXTS).t
   const colorOf = useOwnerColor()
@@ -49,7 +58,7 @@ export function Chapters({ chapters, open, isDimmed, onOpen, children }: Chapter
             onClick={() => onOpen(chapter)}
           >
             <Icon name={chapter.id === open ? 'down' : 'right'} />
-            <time>{t('time.s', { s: number(chapter.fromMs / 1000, 1) })}</time>
+            <time>{timeOf?.(chapter) ?? t('time.s', { s: number(chapter.fromMs / 1000, 1) })}</time>
             <i style={{ background: colorOf(chapter.owner) }} />
             <span>{chapter.title}</span>
             <small>{chapter.remark}</small>

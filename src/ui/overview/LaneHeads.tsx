@@ -23,6 +23,8 @@ const frameworkOf = (lane: LaneId): string | null => /^framework:(.*)$/s.exec(la
 
 export function laneName(say: SayOverview, lane: LaneId): string {
   const framework = frameworkOf(lane)
+  // The scheduler of a log has no name of its own.
+  if (framework === 'scheduler') return say('lane.anyScheduler')
   return framework === null ? say(`lane.${lane as FixedLane}`) : frameworkName(framework)
 }
 
@@ -42,13 +44,14 @@ function useDetail(facts: LaneFacts): (lane: LaneId) => string {
   }
 }
 
-export function LaneHeads({ lanes }: { readonly lanes: Lanes }): ReactNode {
-  const { store } = useApp()
+interface HeadsProps {
+  readonly lanes: Lanes
+  readonly detailOf: (lane: LaneId) => string
+  readonly onOpen?: (lane: LaneId) => void
+}
+
+export function Heads({ lanes, detailOf, onOpen }: HeadsProps): ReactNode {
   const say = useWords(OVERVIEW_TEXTS).t
-  const { ordinal } = useMoment()
-  usePast(ordinal)
-  const { trace } = currentBranch(store.getState())
-  const detailOf = useDetail(laneFacts(trace, Math.min(ordinal, trace.count - 1)))
   const shared = lanes.more > 0 ? lanes.ids.findLast((lane) => frameworkOf(lane) !== null) : undefined
   return (
     <ul className={styles.heads} aria-label={say('lanes')} data-tour="lanes">
@@ -57,7 +60,7 @@ export function LaneHeads({ lanes }: { readonly lanes: Lanes }): ReactNode {
         return (
           <li key={lane} data-lane={lane}>
             <i style={{ background: `var(--lane-${role})` }} />
-            <Term id={role} onClick={() => openMachine(lane)}>
+            <Term id={role} onClick={() => onOpen?.(lane)}>
               <b>{lane === shared ? say('lane.schedulers', { count: lanes.more + 1 }) : laneName(say, lane)}</b>
             </Term>
             <small>{detailOf(lane)}</small>
@@ -66,4 +69,13 @@ export function LaneHeads({ lanes }: { readonly lanes: Lanes }): ReactNode {
       })}
     </ul>
   )
+}
+
+export function LaneHeads({ lanes }: { readonly lanes: Lanes }): ReactNode {
+  const { store } = useApp()
+  const { ordinal } = useMoment()
+  usePast(ordinal)
+  const { trace } = currentBranch(store.getState())
+  const detailOf = useDetail(laneFacts(trace, Math.min(ordinal, trace.count - 1)))
+  return <Heads lanes={lanes} detailOf={detailOf} onOpen={openMachine} />
 }

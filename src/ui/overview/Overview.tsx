@@ -4,7 +4,7 @@ import type { Owner, Row } from '#derive/overview/chapter.ts'
 import { RowPlayer } from '#store/playback/rowPlayer.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useRef } from 'react'
 import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { useHighlight } from '../widgets/useHighlight.ts'
 import { CaptionCard } from './CaptionCard.tsx'
@@ -14,45 +14,13 @@ import { lanesOf } from './lanes.ts'
 import { Legend } from './Legend.tsx'
 import styles from './overview.module.css'
 import { Sequence } from './Sequence.tsx'
-import { type OpenChapter, useOverview, useShown } from './useOverview.ts'
+import { useInnerSize, useScrolled } from './useArea.ts'
+import { useOverview, useShown } from './useOverview.ts'
 
 function useRowPlayer(): void {
   const app = useApp()
   const overview = useOverview()
   useEffect(() => new RowPlayer(app, overview).start(), [app, overview])
-}
-
-/** Inner size of the scrolling area, px. */
-function useInnerSize(area: RefObject<HTMLElement | null>): { readonly width: number; readonly height: number } {
-  const [size, setSize] = useState({ width: 0, height: 0 })
-  useLayoutEffect(() => {
-    const element = area.current
-    if (!element) return
-    const measure = (): void => setSize({ width: element.clientWidth, height: element.clientHeight })
-    const observer = new ResizeObserver(measure)
-    measure()
-    observer.observe(element)
-    return () => observer.disconnect()
-  }, [area])
-  return size
-}
-
-/** Height of a chapter's line, which stays above its rows. */
-const HEAD_PX = 40
-
-/** Keeps the current row in view, or else the end of the open chapter. */
-function useScrolled(area: RefObject<HTMLElement | null>, open: OpenChapter | null, height: number): void {
-  const place = `${open?.chapter.id} ${open?.rows.length} ${open?.current?.id}`
-  useLayoutEffect(() => {
-    const element = area.current
-    const target = element?.querySelector('.current') ?? element?.querySelector('[role=group]')
-    if (!element || !target) return
-    const [view, box] = [element.getBoundingClientRect(), target.getBoundingClientRect()]
-    const scale = view.height / element.offsetHeight || 1
-    if (box.bottom + 8 > view.bottom) element.scrollBy(0, (box.bottom + 8 - view.bottom) / scale)
-    else if (box.top < view.top + HEAD_PX)
-      element.scrollBy(0, -Math.min(view.top + HEAD_PX - box.top, view.bottom - box.bottom) / scale)
-  }, [area, place, height])
 }
 
 export function Overview(): ReactNode {
@@ -67,7 +35,7 @@ export function Overview(): ReactNode {
   const presenting = useOpenPanels((panels) => panels.presenting)
   const area = useRef<HTMLDivElement>(null)
   const { width, height } = useInnerSize(area)
-  useScrolled(area, open, height)
+  useScrolled(area, `${open?.chapter.id} ${open?.rows.length} ${open?.current?.id}`, height)
   const lanes = lanesOf(scenario, open?.rows ?? [], width)
   const selectedOwner = useHighlight().owner
   const isDimmed = (owner: Owner | null): boolean => !!owner && !!selectedOwner && !isHighlighted(selectedOwner, owner)

@@ -21,7 +21,11 @@ function lanesIn(rows: readonly Row[]): ReadonlySet<LaneId> {
 }
 
 /** All schedulers if there is room, so that lanes stay in place between chapters; else those of the open chapter. */
-export function lanesOf(scenario: Scenario, rows: readonly Row[], width: number): Lanes {
+export function lanesOf(
+  scenario: { readonly frameworks: readonly Pick<Scenario['frameworks'][number], 'id' | 'kind'>[] },
+  rows: readonly Row[],
+  width: number,
+): Lanes {
   const used = lanesIn(rows)
   const all = scenario.frameworks.map(({ id }): LaneId => `framework:${id}`)
   const hasClient = used.has('client') || scenario.frameworks.some(({ kind }) => kind === 'marathon' || kind === 'bcs')

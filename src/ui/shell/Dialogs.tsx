@@ -22,6 +22,7 @@ const FETCH_AFTER_MS = 1000
 const DIALOGS: Readonly<Record<DialogName, Lazy<DialogProps>>> = {
   submit: lazily(loadSubmit),
   newApp: lazily(async () => ({ default: (await import('../panels/submit/NewApp.tsx')).NewAppDialog })),
+  logs: lazily(async () => ({ default: (await import('../panels/logs/Logs.tsx')).Logs })),
   palette: lazily(loadPalette),
   help: lazily(async () => ({ default: (await import('../panels/help/Help.tsx')).Help })),
   share: lazily(async () => ({ default: (await import('../panels/share/Share.tsx')).Share })),

@@ -63,6 +63,7 @@ export default {
   'foreign.compose': 'This is a Compose file. Write each service as a Marathon app: image, cpus, mem, ports.',
   'foreign.kubernetes':
     'This is a Kubernetes manifest. Write each container as a Marathon app: image, cpus, mem, ports.',
+  'foreign.log': 'This is a log. `mesoscope logs FILE` tells how far each launch in it got.',
   'foreign.tasks': 'This is a list of tasks. Bring the apps themselves: the answer of GET /v2/apps.',
   'foreign.run': 'This is the record of a run. Bring the scenario or the apps that made it.',
   'foreign.unknown': 'This is not a document of an app, a group or a cluster.',

@@ -40,6 +40,7 @@ export default {
   'notice.import.opened': 'Opened: {name}.',
   'notice.import.submitted': 'Submitted: {name}.',
   'notice.import.said': '{text}',
+  'notice.import.logs': 'Read the logs',
   'notice.import.dcos': 'Open in a DC/OS cluster',
   'notice.fresh': 'A new version is available. Reloading keeps your position.',
   'notice.fresh.use': 'Use the new version',

@@ -16,6 +16,7 @@ export default {
   'lane.client': 'You',
   'lane.client.detail': 'the client',
   'lane.scheduler': 'scheduler',
+  'lane.anyScheduler': 'Scheduler',
   'lane.schedulers': '{count} schedulers',
   'lane.master': 'Master',
   'lane.down': 'down',

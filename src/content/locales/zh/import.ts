@@ -46,6 +46,7 @@ export default {
   'foreign.chronos': '这是 Chronos 作业。不模拟作业；用同样命令的应用可以看出它会在哪里运行。',
   'foreign.compose': '这是 Compose 文件。请把每个服务写成 Marathon 应用：image、cpus、mem、端口。',
   'foreign.kubernetes': '这是 Kubernetes 清单。请把每个容器写成 Marathon 应用：image、cpus、mem、端口。',
+  'foreign.log': '这是日志。`mesoscope logs FILE` 可以说明其中每次启动进行到了哪一步。',
   'foreign.tasks': '这是任务列表。请使用应用本身：GET /v2/apps 的应答。',
   'foreign.run': '这是一次运行的记录。请导入产生它的场景或应用。',
   'foreign.unknown': '这不是应用、应用组或集群的文档。',

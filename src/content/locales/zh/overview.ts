@@ -15,6 +15,7 @@ export default {
   'lane.client': '你',
   'lane.client.detail': '客户端',
   'lane.scheduler': '调度器',
+  'lane.anyScheduler': '调度器',
   'lane.schedulers': '{count} 个调度器',
   'lane.master': '管理节点',
   'lane.down': '已宕机',

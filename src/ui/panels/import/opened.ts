@@ -3,11 +3,14 @@
  * dialog to be corrected.
  */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
+import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import type { Words } from '#content/locales/words.ts'
 import { gathered, type Named, submitsOf, withSubmits } from '#model/bring/gather.ts'
 import { DCOS_CLUSTER } from '#model/bring/dcos.ts'
 import { type ReadFile, type ReadFiles, readFiles, readPasted } from '#model/bring/files.ts'
 import { Notes } from '#model/bring/note.ts'
+import { looksLikeLog } from '#model/logs/patterns.ts'
+import { isLogFile, isLogName } from '#model/logs/readLogs.ts'
 import type { Source } from '#store/links/sources.ts'
 import type { App } from '#store/app.ts'
 import { titleOf } from '#store/links/builtIn.ts'
@@ -17,6 +20,7 @@ import { planned, type StrangeFile } from '#store/links/planned.ts'
 import { markImported } from '#store/session/edits.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
+import { openLogs } from '../logs/openLogs.ts'
 import { notifyOfWarnings } from './warnings.ts'
 import { submitAll, wishesOf, type Wish, type Wishes } from './submitting.ts'
 
@@ -31,12 +35,30 @@ const MAX_MB = 64
 const MAX_NAMES = 20
 
 export async function openSources(app: App, words: Words, sources: readonly Source[], arrival: Arrival): Promise<void> {
-  openRead(app, words, await readFiles(sources, MAX_MB), arrival)
+  const isLog = await Promise.all(sources.map(async (one) => !one.isInside && (await isLogFile(one))))
+  const read = await readFiles(
+    sources.filter((_, k) => !isLog[k]),
+    MAX_MB,
+  )
+  const isLogInside = ({ found }: ReadFile): boolean => found.kind === 'foreign' && found.what === 'log'
+  if (!isLog.includes(true) && !read.unneeded.some(isLogName) && !read.files.some(isLogInside))
+    return openRead(app, words, read, arrival)
+  const run = (): void =>
+    openLogs(
+      app,
+      sources.map(({ name, isInside, blob }) => ({ name, isInside, blob })),
+    )
+  if (read.files.every((file) => file.found.kind === 'unknown' || isLogInside(file))) return run()
+  openRead(app, words, { ...read, files: read.files.filter((file) => !isLogInside(file)) }, arrival)
+  const params = { text: words.with(LOGS_TEXTS).t('offer') }
+  app.intents.notify({ key: 'notice.import.said', params, tone: 'info', act: { label: 'notice.import.logs', run } })
 }
 
 export async function openText(app: App, words: Words, text: string, arrival: Arrival): Promise<void> {
   const fragment = fragmentOf(text)
   if (fragment !== null) return void openLink(app.opener, fragment, { restore: false })
+  if (looksLikeLog(text))
+    return openLogs(app, [{ name: words.t('import.pasted'), isInside: false, blob: new Blob([text]) }])
   openRead(app, words, await readPasted(words.t('import.pasted'), text), arrival)
 }
 

@@ -1,0 +1,60 @@
+/** Speed of reading logs, against splitting the same text into lines and matching one pattern. */
+import { readLogs } from '#model/logs/readLogs.ts'
+import type { BenchRow } from './bench.ts'
+
+const MB = 1024 * 1024
+const FRAMEWORK = '7d0e2c1a-93b4-4f55-8a1e-5b6c7d8e9f00-0001'
+
+/** A master's log in which one line in three tells of an offer or a task. */
+function logOf(megabytes: number): Buffer {
+  const lines: string[] = []
+  for (let [k, size] = [0, 0]; size < megabytes * MB; k += 1) {
+    const task = `web.${k.toString(16).padStart(8, '0')}-1111-2222-3333-444455556666`
+    const status = `TASK_RUNNING (Status UUID: 0a1b2c3d-1111-2222-3333-444455556666) for task ${task} of framework ${FRAMEWORK}`
+    const poll = `HTTP GET for /master/state from 10.0.0.9:40022 with User-Agent='${'monitor/1.0 '.repeat(10)}'`
+    const offer = [
+      `Sending offers [ O${k} ] to framework ${FRAMEWORK} (marathon)`,
+      `Processing DECLINE call for offers: [ O${k} ] for framework ${FRAMEWORK}`,
+    ]
+    const messages = [
+      `Launching task ${task} of framework ${FRAMEWORK} (marathon) on agent S1`,
+      `Status update ${status} from agent S1`,
+      `Forwarding status update ${status}`,
+      ...Array.from({ length: 6 }, () => offer).flat(),
+      ...Array.from({ length: 30 }, () => poll),
+    ]
+    for (const message of messages) size += message.length + 50
+    lines.push(...messages.map((message) => `I0101 10:00:00.000000  4711 master.cpp:1000] ${message}\n`))
+  }
+  return Buffer.from(lines.join(''))
+}
+
+export async function benchLogs(nowMs: () => number): Promise<readonly BenchRow[]> {
+  const best = async (work: () => unknown): Promise<number> => {
+    let least = Infinity
+    for (let k = 0; k < 3; k += 1) {
+      const started = nowMs()
+      await work()
+      least = Math.min(least, nowMs() - started)
+    }
+    return least
+  }
+  const read = (log: Buffer) => () =>
+    readLogs([{ name: 'log', size: log.length, isInside: false, bytes: async (from, to) => log.subarray(from, to) }])
+  const [large, small] = [logOf(64), logOf(16)]
+  const plain = await best(() =>
+    large
+      .toString()
+      .split('\n')
+      .filter((line) => /TASK_[A-Z]+ .* for task (\S+)/.test(line)),
+  )
+  const [whole, quarter] = [await best(read(large)), await best(read(small))]
+  const row = (name: string, unit: string, value: number): BenchRow => ({ bench: 'logs', case: name, unit, value })
+  return [
+    row('64 MB: reading', 'ms', whole),
+    row('64 MB: splitting and one pattern', 'ms', plain),
+    row('64 MB: ratio to splitting and one pattern', '×', whole / plain),
+    row('64 MB: ratio to 16 MB', '×', whole / quarter),
+    row('one line of 10 MB', 'ms', await best(read(Buffer.from('Handling status update '.repeat((10 * MB) / 23))))),
+  ]
+}

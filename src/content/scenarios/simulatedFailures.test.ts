@@ -1,0 +1,33 @@
+import { overviewOf } from '#derive/overview/overview.ts'
+import { CAUSE_STEPS } from '#model/logs/report.ts'
+import { parseScenario } from '#model/scenario/parse.ts'
+import { simulate } from '#sim/simulate.ts'
+import { expect, it } from 'vitest'
+import { en } from '../locales/en/index.ts'
+import { makeWords } from '../locales/words.ts'
+import { simulatedFailure } from './simulatedFailures.ts'
+
+const SHOWN = {
+  'image-pull-failed': /pull/i,
+  'fetch-failed': /fetch/i,
+  'container-start-failed': /container/i,
+  'executor-timeout': /register/i,
+  'out-of-memory': /memory/i,
+  'health-check-failed': /health/i,
+  'command-failed': /exited with code 1/,
+  backoff: /exited with code 1/,
+  'constraint-unmet': /rack/,
+  'port-unavailable': /8080/,
+  'insufficient-resources': /6 CPUs/,
+  'agent-lost': /agent-1/,
+}
+
+it.each(Object.keys(CAUSE_STEPS).filter(simulatedFailure))('the simulated %s ends in that trouble', (cause) => {
+  const { document, actionAtMs } = simulatedFailure(cause)
+  const scenario = parseScenario({ ...document, untilMs: 400_000 }).value
+  const { trace } = simulate(scenario)
+  const overview = overviewOf(trace, scenario, makeWords('en', en))
+  const { id } = overview.chaptersAt(trace.count - 1).find(({ fromMs }) => fromMs >= actionAtMs)
+  const { headline, sentences } = overview.captionAt(id, overview.settledAt(id))
+  expect([headline, ...sentences].join(' ')).toMatch(SHOWN[cause])
+})

@@ -1,0 +1,155 @@
+/** The tasks and troubles of logs as chapters of the Overview. Tasks of one app with the same fate share a chapter. */
+import type { LOGS_TEXTS } from '#content/locales/features/logs.ts'
+import type { Say } from '#content/locales/words.ts'
+import {
+  CAUSE_STEPS,
+  type Finding,
+  findingRank,
+  type LogCause,
+  type LoggedTask,
+  type LogLine,
+  type LogReport,
+  type StepLines,
+} from '#model/logs/report.ts'
+import type { Caption, Chapter } from '../overview/chapter.ts'
+
+export type SayLogs = Say<typeof LOGS_TEXTS.en>
+
+/** One task, or a trouble that names none. */
+export interface LogCase {
+  readonly name: string
+  readonly task: LoggedTask | null
+  readonly finding: Finding | null
+  readonly steps: StepLines
+  readonly first: LogLine
+}
+
+export interface LogChapter extends Chapter {
+  readonly cases: readonly [LogCase, ...LogCase[]]
+}
+
+type NextLog = 'master' | 'agent' | 'marathon' | 'sandbox' | 'docker' | 'zookeeper' | 'queue' | 'kernel'
+
+/** The log that tells more about a cause; the agent's, unless listed. */
+const NEXT_LOGS: Partial<Record<LogCause, NextLog>> = {
+  'no-leader': 'zookeeper',
+  'scheduler-refused': 'marathon',
+  'image-pull-failed': 'docker',
+  'fetch-failed': 'sandbox',
+  'executor-timeout': 'sandbox',
+  'out-of-memory': 'kernel',
+  'health-check-failed': 'sandbox',
+  'command-failed': 'sandbox',
+  'invalid-task': 'master',
+  'stale-offer': 'master',
+  'executor-exited': 'sandbox',
+  'kill-unanswered': 'docker',
+  'scheduler-gone': 'marathon',
+  'task-failed': 'sandbox',
+  'reason-not-logged': 'marathon',
+  'constraint-unmet': 'queue',
+  'port-unavailable': 'queue',
+  'insufficient-resources': 'queue',
+  'update-unacknowledged': 'marathon',
+  backoff: 'sandbox',
+  'scheduler-not-registered': 'master',
+}
+
+/** The time that a line prints: the program's own, else that of its prefix. Empty if it has none. */
+export function printedTime({ text }: LogLine): string {
+  const own = /(?:[IWEF]\d{4} |\[\d{4}-\d\d-\d\d |"timestamp": ?"[\d-]+T)(\d\d:\d\d:\d\d(?:[.,]\d{3})?)/.exec(text)
+  return (own ?? /(\d\d:\d\d:\d\d)/.exec(text))?.[1]?.replace(',', '.') ?? ''
+}
+
+/** The step at which a stated trouble stopped the launch; 0 if it came later, or none is stated. */
+export function brokenStep({ finding, task }: LogCase): number {
+  const step = finding ? CAUSE_STEPS[finding.cause] : 0
+  const hasStarted = task?.updates.some(({ state }) => state === 'TASK_RUNNING' || state === 'TASK_STARTING')
+  return step === 8 && (hasStarted || (finding?.cause === 'executor-exited' && task?.steps[8])) ? 0 : step
+}
+
+function lastStep({ task, steps }: LogCase): number {
+  const update = task?.updates.find(({ state }) => state === task.last)
+  return Math.max(update?.origin ?? (task ? 7 : 1), ...Object.keys(update?.steps ?? steps).map(Number))
+}
+
+export function placeOf(say: SayLogs, report: LogReport, { file, line }: LogLine): string {
+  return say('place', { file: report.files[file]?.name ?? '', line: String(line) })
+}
+
+export function captionOf(say: SayLogs, report: LogReport, one: LogCase): Caption {
+  const { name, finding, task } = one
+  if (!finding) {
+    const step = lastStep(one)
+    const state = task?.last
+    const headline = state ? say('seen.state', { name, state, step }) : say('seen.step', { name, step })
+    const next = step === 8 ? 'log.sandbox' : step === 7 ? 'log.agent' : 'log.marathon'
+    return { headline, sentences: [say('seen.fine'), ...(state ? [] : [say('next', { log: say(next) })])] }
+  }
+  const { cause, line, quote, isGuess } = finding
+  const [step, trouble] = [brokenStep(one), say(cause)]
+  const isInMarathon = cause === 'reason-not-logged' && report.files[line.file]?.programs.includes('scheduler')
+  return {
+    headline: step > 0 ? say('stopped.at', { step, trouble }) : say('stopped.later', { name, trouble }),
+    sentences: [
+      say('quote', { place: placeOf(say, report, line), quote }),
+      ...(isGuess ? [say('guess')] : []),
+      ...(isInMarathon ? [] : [say(`${cause}.why`)]),
+      say('next', { log: say(`log.${isInMarathon ? 'sandbox' : (NEXT_LOGS[cause] ?? 'agent')}`) }),
+    ],
+  }
+}
+
+function chapterOf(say: SayLogs, cases: LogChapter['cases'], index: number): LogChapter {
+  const [one] = cases
+  const { name, task, finding } = one
+  const app = task?.app ?? finding?.app ?? null
+  const seen = task?.last
+    ? say('title.state', { name, state: task.last })
+    : say('title.step', { name, step: lastStep(one) })
+  return {
+    id: `log-${index}`,
+    kind: 'launch',
+    first: index,
+    fromMs: 0,
+    title: finding ? say('title.trouble', { name, trouble: say(finding.cause) }) : seen,
+    remark: cases.length > 1 ? say('alike', { count: cases.length - 1 }) : '',
+    subject: app,
+    owner: app === null ? null : { framework: 'scheduler', app },
+    outcome: null,
+    why: null,
+    isTrouble: finding !== null,
+    cases,
+  }
+}
+
+/** In the order of their first lines: the clocks of different hosts cannot be compared. */
+export function logChapters(say: SayLogs, report: LogReport): readonly LogChapter[] {
+  const groups = new Map<string, [LogCase, ...LogCase[]]>()
+  for (const task of report.tasks) {
+    const { app, id, finding, steps, first, last } = task
+    const one = { name: app ?? say('taskName', { id }), task, finding, steps, first }
+    const key = JSON.stringify([app, finding?.cause, last, last === null && lastStep(one)])
+    if (!groups.get(key)?.push(one)) groups.set(key, [one])
+  }
+  const loose = report.findings.map((finding): LogChapter['cases'] => {
+    const upTo = CAUSE_STEPS[finding.cause]
+    const steps = Object.fromEntries(Object.entries(report.steps).filter(([step]) => Number(step) < upTo))
+    return [{ name: finding.app ?? say('cluster'), task: null, finding, steps, first: finding.line }]
+  })
+  const [seen] = Object.values(report.steps)
+  if (groups.size + loose.length === 0 && seen)
+    loose.push([{ name: say('cluster'), task: null, finding: null, steps: report.steps, first: seen }])
+  return [...groups.values(), ...loose]
+    .sort(([a], [b]) => a.first.file - b.first.file || a.first.line - b.first.line)
+    .map((cases, index) => chapterOf(say, cases, index))
+}
+
+/** The chapter with the main trouble, else the last one. */
+export function mainChapter(chapters: readonly LogChapter[]): LogChapter | undefined {
+  const rank = ({ cases: [{ finding }] }: LogChapter): number => (finding ? findingRank(finding) : Infinity)
+  return chapters.reduce<LogChapter | undefined>(
+    (best, one) => (best && rank(best) < rank(one) ? best : one),
+    undefined,
+  )
+}

@@ -1,0 +1,95 @@
+/** One task on the twelve steps, in the order of cause: the printed times come from different clocks. */
+import { FAILED_STATES, type LoggedUpdate, type LogLine, stateRank } from '#model/logs/report.ts'
+import type { Hop, LaneId, Row } from '../overview/chapter.ts'
+import { brokenStep, type LogCase, printedTime, type SayLogs } from './cases.ts'
+
+export interface LogRow extends Row {
+  readonly lines: readonly LogLine[]
+}
+
+const SCHEDULER = 'framework:scheduler'
+
+/** Sender and receiver of steps 1 to 12. */
+const ENDS: readonly (readonly [LaneId, LaneId])[] = [
+  [SCHEDULER, 'master'],
+  ['master', SCHEDULER],
+  [SCHEDULER, 'master'],
+  ['client', SCHEDULER],
+  ['master', SCHEDULER],
+  [SCHEDULER, 'master'],
+  ['master', 'agents'],
+  ['agents', 'executors'],
+  ['executors', 'agents'],
+  ['agents', 'master'],
+  ['master', SCHEDULER],
+  [SCHEDULER, 'client'],
+]
+
+function hopOf(step: number, fate: Hop['fate']): Hop {
+  const [from, to] = ENDS[step - 1] as (typeof ENDS)[number]
+  return { from, to, step, fate }
+}
+
+function rowOf(
+  say: SayLogs,
+  text: string,
+  parts: Pick<LogRow, 'id' | 'shape' | 'hops' | 'lines'> & Partial<LogRow>,
+): LogRow {
+  const [line] = parts.lines
+  const time = line ? printedTime(line) : ''
+  const label =
+    !line && !parts.isTrouble
+      ? say('row.unseen', { label: text })
+      : time
+        ? say('row.time', { label: text, time })
+        : text
+  const empty = { lane: null, owner: null, isTrouble: false, agents: [], tasks: [], records: [], stop: 0, repeat: null }
+  return { ...empty, label, shortLabel: label, caption: { headline: text, sentences: [] }, ...parts }
+}
+
+function statusRow(say: SayLogs, { state, steps, origin, first }: LoggedUpdate): LogRow {
+  const numbers = [9, 10, 11, 12].filter((step) => step >= origin)
+  const lines = numbers.flatMap((step) => steps[step] ?? [])
+  const hops = numbers.map((step) => hopOf(step, steps[step] ? 'arrived' : 'unseen'))
+  return rowOf(say, state, {
+    id: state,
+    shape: 'status',
+    hops,
+    lines: lines.length > 0 ? lines : [first],
+    isTrouble: FAILED_STATES.has(state),
+  })
+}
+
+export function logRows(say: SayLogs, one: LogCase): readonly LogRow[] {
+  const { name, task, finding, steps } = one
+  const broken = brokenStep(one)
+  const launch = ([1, 2, 3, 4, 5, 6, 7, 8] as const)
+    .filter((step) => broken === 0 || step <= broken)
+    .map((step) => {
+      const line = step === broken ? finding?.line : steps[step]
+      const hops = [hopOf(step, step === broken ? 'lost' : line ? 'arrived' : 'unseen')]
+      const parts = { id: `step ${step}`, hops, lines: line ? [line] : [], isTrouble: step === broken }
+      return rowOf(say, say(`step.${step}`, { name }), { ...parts, shape: step === 3 ? 'decline' : 'message' })
+    })
+  const updates = (task?.updates ?? []).toSorted((a, b) => stateRank(a.state) - stateRank(b.state))
+  const statuses = updates.map((update) => statusRow(say, update))
+  if (statuses.length === 0 && (broken === 0 || broken > 8)) {
+    const hops = [9, 10, 11, 12].map((step) => hopOf(step, 'unseen'))
+    statuses.push(rowOf(say, say('step.status'), { id: 'status', shape: 'status', hops, lines: [] }))
+  }
+  if (finding) {
+    const lane = ENDS[broken - 1]?.[0] ?? 'agents'
+    const note = rowOf(say, say(finding.cause), {
+      id: 'cause',
+      shape: 'note',
+      hops: [],
+      lane,
+      lines: [finding.line],
+      isTrouble: true,
+    })
+    const failure = updates.findIndex(({ state }) => stateRank(state) >= 3)
+    statuses.splice(failure >= 0 ? failure : broken > 0 && broken <= 8 ? 0 : statuses.length, 0, note)
+  }
+  const app = task?.app ?? finding?.app
+  return [...launch, ...statuses].map((row) => ({ ...row, owner: app ? { framework: 'scheduler', app } : null }))
+}

@@ -1,0 +1,134 @@
+/** Reads log files piece by piece: plain, gzipped or in a zip archive, in UTF-8 or UTF-16. */
+import { textOfBytes } from '../bring/bytes.ts'
+import type { UnreadFile } from '../bring/files.ts'
+import { gunzipped } from '../bring/gzip.ts'
+import { type Input, UnreadableFile } from '../bring/input.ts'
+import { LogCollector } from './collector.ts'
+import { looksLikeLog } from './patterns.ts'
+import type { LogReport } from './report.ts'
+
+const MB = 1024 * 1024
+/** For all files together, unpacked. */
+export const MAX_LOGS_MB = 1024
+/** A file in a zip archive is unpacked as a whole. */
+const MAX_ZIPPED_MB = 256
+
+/** Names of the files in a folder or a bundle that may be logs of a launch. */
+const LOG_NAME =
+  /(?:mesos|marathon|master|agent|slave|std(?:err|out)|dmesg|kern|syslog|messages|journal|events|\.log|\.out)[^/\\]*$/i
+const OTHER_NAME = /\.(?:json|ya?ml|html|png|jar|pid|conf|sh)(?:\.gz)?$/i
+
+export const isLogName = (name: string): boolean => LOG_NAME.test(name) && !OTHER_NAME.test(name)
+
+/** The part of the platform's decoder that is used here. The ES2023 types lack it. */
+interface Platform {
+  readonly TextDecoder: new (label: string) => { decode(bytes: Uint8Array, options: { stream: boolean }): string }
+}
+
+async function* piecesOf({ size, bytes }: Input, piece: number): AsyncGenerator<Uint8Array> {
+  for (let at = 0; at < size; at += piece) yield await bytes(at, Math.min(size, at + piece))
+}
+
+/** Bytes that are no UTF-8 are replaced: the words that matter are ASCII. */
+function encodingOf(head: Uint8Array): string {
+  const [a, b, c, d] = head
+  if ((a === 0xff && b === 0xfe) || (a !== 0 && b === 0 && c !== 0 && d === 0)) return 'utf-16le'
+  if ((a === 0xfe && b === 0xff) || (a === 0 && b !== 0 && c === 0 && d !== 0)) return 'utf-16be'
+  const text = textOfBytes(head.subarray(0, 16))
+  if (!text.ok && text.error.why === 'binary') throw new UnreadableFile(text.error)
+  return 'utf-8'
+}
+
+async function* textsOf(input: Input, piece: number, onBytes: (count: number) => void): AsyncGenerator<string> {
+  async function* stored(): AsyncGenerator<Uint8Array> {
+    for await (const bytes of piecesOf(input, piece)) {
+      yield bytes
+      onBytes(bytes.length)
+    }
+  }
+  const [a, b] = await input.bytes(0, Math.min(2, input.size))
+  let decoder: InstanceType<Platform['TextDecoder']> | null = null
+  for await (const bytes of a === 0x1f && b === 0x8b ? gunzipped(stored()) : stored()) {
+    decoder ??= new (globalThis as unknown as Platform).TextDecoder(encodingOf(bytes))
+    yield decoder.decode(bytes, { stream: true })
+  }
+}
+
+/** Whether a file that is no archive begins like a log. */
+export async function isLogFile(input: Input): Promise<boolean> {
+  let head = ''
+  try {
+    for await (const text of textsOf(input, 65_536, () => undefined)) if ((head += text).length >= 32_768) break
+  } catch (error) {
+    if (!(error instanceof UnreadableFile)) throw error
+  }
+  return looksLikeLog(head)
+}
+
+export interface ReadLogs {
+  readonly report: LogReport
+  readonly unreadable: readonly UnreadFile[]
+  /** Number of files in folders and archives whose names are not those of logs. */
+  readonly skipped: number
+}
+
+/** The files to read, with those of archives unpacked on first use. */
+async function logInputs(
+  inputs: readonly Input[],
+  attempt: (input: Input, read: () => Promise<void>) => Promise<void>,
+) {
+  const all: Input[] = []
+  const unzipped = (file: Input): Input => {
+    let whole: Promise<Uint8Array> | null = null
+    const bytes: Input['bytes'] = async (from, to) => {
+      if (file.size > MAX_ZIPPED_MB * MB) throw new UnreadableFile({ why: 'tooLarge', limit: MAX_ZIPPED_MB })
+      const part = (await (whole ??= file.bytes(0, file.size))).subarray(from, to)
+      if (to === file.size && to > 2) whole = null
+      return part
+    }
+    return { ...file, bytes }
+  }
+  for (const input of inputs)
+    await attempt(input, async () => {
+      const [a, b, c] = await input.bytes(0, Math.min(4, input.size))
+      if (a !== 0x50 || b !== 0x4b || (c !== 3 && c !== 5)) all.push(input)
+      else all.push(...(await (await import('../bring/archives.ts')).filesInZip(input)).map(unzipped))
+    })
+  const logs = all.filter(({ isInside, name }) => !isInside || isLogName(name))
+  return { logs, skipped: all.length - logs.length }
+}
+
+/** `onProgress`: the part of the files that was read, 0 to 1. Files past the limit are listed as unreadable. */
+export async function readLogs(inputs: readonly Input[], onProgress?: (part: number) => void): Promise<ReadLogs> {
+  const collector = new LogCollector()
+  const unreadable: UnreadFile[] = []
+  const attempt = async ({ name, isInside }: Input, read: () => Promise<void>): Promise<void> => {
+    try {
+      await read()
+    } catch (error) {
+      if (!(error instanceof UnreadableFile)) throw error
+      unreadable.push({ name, isInside, reason: error.reason })
+    }
+  }
+  const { logs, skipped } = await logInputs(inputs, attempt)
+  const total = logs.reduce((sum, { size }) => sum + size, 0)
+  let [done, room] = [0, MAX_LOGS_MB * MB]
+  for (const input of logs)
+    await attempt(input, async () => {
+      const tooLarge = new UnreadableFile({
+        why: room === MAX_LOGS_MB * MB ? 'tooLarge' : 'noRoom',
+        limit: MAX_LOGS_MB,
+      })
+      if (input.size > room) throw tooLarge
+      const write = collector.addFile(input.name)
+      try {
+        for await (const text of textsOf(input, MB, (count) => onProgress?.((done += count) / total))) {
+          if ((room -= text.length) < 0) throw tooLarge
+          write(text, false)
+        }
+      } finally {
+        write('', true)
+      }
+    })
+  return { report: collector.report(), unreadable, skipped }
+}

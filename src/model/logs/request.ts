@@ -1,0 +1,14 @@
+/** Messages between the page and the worker that reads logs. */
+import type { ReadLogs } from './readLogs.ts'
+
+export interface LogFileRef {
+  readonly name: string
+  readonly isInside: boolean
+  /** A `Blob`, which the model's types do not know. */
+  readonly blob: unknown
+}
+
+export type LogAnswer =
+  | { readonly state: 'reading'; readonly part: number }
+  | { readonly state: 'read'; readonly read: ReadLogs }
+  | { readonly state: 'failed'; readonly why: string }

@@ -1,0 +1,34 @@
+/** Size and position of the area in which the chapters scroll. */
+import { type RefObject, useLayoutEffect, useState } from 'react'
+
+/** Inner size of the scrolling area, px. */
+export function useInnerSize(area: RefObject<HTMLElement | null>): { readonly width: number; readonly height: number } {
+  const [size, setSize] = useState({ width: 0, height: 0 })
+  useLayoutEffect(() => {
+    const element = area.current
+    if (!element) return
+    const measure = (): void => setSize({ width: element.clientWidth, height: element.clientHeight })
+    const observer = new ResizeObserver(measure)
+    measure()
+    observer.observe(element)
+    return () => observer.disconnect()
+  }, [area])
+  return size
+}
+
+/** Height of a chapter's line, which stays above its rows. */
+const HEAD_PX = 40
+
+/** Keeps the current row in view, or else the end of the open chapter, whenever `place` changes. */
+export function useScrolled(area: RefObject<HTMLElement | null>, place: string, height: number): void {
+  useLayoutEffect(() => {
+    const element = area.current
+    const target = element?.querySelector('.current') ?? element?.querySelector('[role=group]')
+    if (!element || !target) return
+    const [view, box] = [element.getBoundingClientRect(), target.getBoundingClientRect()]
+    const scale = view.height / element.offsetHeight || 1
+    if (box.bottom + 8 > view.bottom) element.scrollBy(0, (box.bottom + 8 - view.bottom) / scale)
+    else if (box.top < view.top + HEAD_PX)
+      element.scrollBy(0, -Math.min(view.top + HEAD_PX - box.top, view.bottom - box.bottom) / scale)
+  }, [area, place, height])
+}

@@ -1,0 +1,17 @@
+/** The logs that the user has opened. They live in memory only: no address, link or stored work contains them. */
+import type { LogFileRef } from '#model/logs/request.ts'
+import type { App } from '#store/app.ts'
+import { openDialog } from '#store/session/openPanels.ts'
+import { createStore } from 'zustand'
+
+export const openedLogs = createStore<{ readonly files: readonly LogFileRef[] }>(() => ({ files: [] }))
+
+/** Shows logs; while others are shown, it adds them. */
+export function openLogs({ panels }: App, files: readonly LogFileRef[]): void {
+  const before = panels.getState().dialog?.name === 'logs' ? openedLogs.getState().files : []
+  const named = files.map((file) =>
+    before.some(({ name }) => name === file.name) ? { ...file, name: `${file.name} (${before.length + 1})` } : file,
+  )
+  openedLogs.setState({ files: [...before, ...named] })
+  openDialog(panels, 'logs')
+}

@@ -1,0 +1,17 @@
+/** The worker that reads logs, so that a large file does not block the page. It answers one request. */
+import type { LogAnswer, LogFileRef } from '#model/logs/request.ts'
+import { readLogs } from '#model/logs/readLogs.ts'
+
+const answer = (message: LogAnswer): void => postMessage(message)
+
+onmessage = ({ data }: MessageEvent<readonly LogFileRef[]>) => {
+  const inputs = data.map(({ name, isInside, blob }) => {
+    const file = blob as Blob
+    const bytes = async (from: number, to: number) => new Uint8Array(await file.slice(from, to).arrayBuffer())
+    return { name, isInside, size: file.size, bytes }
+  })
+  readLogs(inputs, (part) => answer({ state: 'reading', part })).then(
+    (read) => answer({ state: 'read', read }),
+    (error: unknown) => answer({ state: 'failed', why: error instanceof Error ? error.message : String(error) }),
+  )
+}
