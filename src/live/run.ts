@@ -17,7 +17,8 @@ export class LiveRun {
   protected readonly run: Run
   private readonly strings: string[] = []
   private readonly mail = new MailBook()
-  private readonly watchers = new Set<RecordWatcher>()
+  /** A list, which is quicker than a set to visit for every record. It is replaced, never changed. */
+  private watchers: readonly RecordWatcher[] = []
   private readonly afterEvents = new Set<() => void>()
   private time: SimTime = 0
 
@@ -60,10 +61,10 @@ export class LiveRun {
    * event left it. The latter slows the run down. Returns a function that removes both.
    */
   watch(watcher: RecordWatcher, afterEvent?: () => void): () => void {
-    this.watchers.add(watcher)
+    this.watchers = [...this.watchers, watcher]
     if (afterEvent) this.afterEvents.add(afterEvent)
     return () => {
-      this.watchers.delete(watcher)
+      this.watchers = this.watchers.filter((other) => other !== watcher)
       if (afterEvent) this.afterEvents.delete(afterEvent)
     }
   }
