@@ -133,25 +133,42 @@ export function passedTo(
 /** Minimum number of offers to others in that period; fewer are coincidence. */
 const MANY = 5
 
-function roomOf(moment: Moment, spec: AgentSpec, framework: string, whenNew: AgentStanding | null): Room | null {
-  if (hasLeft(moment, spec.id) && !maintenanceOf(moment, spec.id).isDown) return null
+/** What is the same about an agent for every framework. */
+function usageOf(moment: Moment, spec: AgentSpec) {
   const point = pointOf(moment, spec.id)
-  const standing = standingOf(moment, spec.id, framework, point?.active === true) ?? whenNew
-  if (standing === null) return null
   const total = point ? resourcesOf(point.body.total) : spec.resources
-  const others = heldOf(moment, spec.id).filter(([holder]) => holder !== framework)
-  const held = sum(others.map(([, text]) => text))
   const before = [...spec.executors, ...spec.tasks].map(({ resources }) => resources)
   const used = point ? sum(Object.values(point.body.used)) : before.reduce(addResources, NO_RESOURCES)
+  const offers = heldOf(moment, spec.id)
+  return { agent: spec.id, point, total, offers, free: subtractResources(total, used), site: siteOf(spec) }
+}
+
+const usagesAt = perMoment((moment) =>
+  agentsOf(moment)
+    .filter(({ id }) => !hasLeft(moment, id) || maintenanceOf(moment, id).isDown)
+    .map((spec) => usageOf(moment, spec)),
+)
+
+function roomOf(
+  moment: Moment,
+  usage: ReturnType<typeof usageOf>,
+  framework: string,
+  whenNew: AgentStanding | null,
+): Room | null {
+  const { agent, point, total, offers, free, site } = usage
+  const standing = standingOf(moment, agent, framework, point?.active === true) ?? whenNew
+  if (standing === null) return null
+  const others = offers.filter(([holder]) => holder !== framework)
+  const held = sum(others.map(([, text]) => text))
   return {
-    agent: spec.id,
+    agent,
     standing,
     total,
-    unused: subtractResources(total, addResources(used, held)),
+    unused: held.length === 0 ? free : subtractResources(free, held),
     held,
     holders: others.map(([holder]) => holder),
     used: point?.body.used ?? {},
-    site: siteOf(spec),
+    site,
   }
 }
 
@@ -164,7 +181,7 @@ export function roomsOf(moment: Moment, framework: string, whenNew: AgentStandin
 }
 
 const allRooms = perMoment((moment, framework: string, whenNew: AgentStanding | null) =>
-  agentsOf(moment).flatMap((spec) => roomOf(moment, spec, framework, whenNew) ?? []),
+  usagesAt(moment).flatMap((usage) => roomOf(moment, usage, framework, whenNew) ?? []),
 )
 
 /**

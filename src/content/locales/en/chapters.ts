@@ -118,6 +118,7 @@ export default {
   'phase.pulling': 'pulling {image}',
   'phase.fetching': 'fetching files',
   'phase.starting': 'starting the container',
+  'phase.process': 'installing and starting the process',
   'remark.running': '{running} of {wanted} running',
   'remark.share': 'its share: {before} → {after}',
   'remark.takenBack': { one: '{count} offer rescinded', other: '{count} offers rescinded' },
@@ -129,7 +130,7 @@ export default {
   'result.frameworkRemoved.later': 'After {time} the master removes the framework',
   'result.frameworkError': 'The master reports “{message}”',
   'result.lost': 'This happens at {at}',
-  'result.late': 'It takes {time}',
+  'result.late': 'The {who} arrives {time} after it was sent',
   'result.doubled': 'This happens at {at}',
   'result.tasks': { one: '{who} is {state}', other: '{who} are {state}' },
   'result.sigkill': 'It ignores SIGTERM, and gets SIGKILL after {time}',
@@ -413,6 +414,10 @@ export default {
   'repeat.due': '{count} times so far; the next offer is due by {at}',
   'repeat.more': 'and {count} more like it',
   'repeat.failures': { one: '{count} failure', other: '{count} failures' },
+  'repeat.relaunched': {
+    one: '{count} failure so far',
+    other: '{count} failures so far; it is launched again after each',
+  },
   'repeat.retries': {
     one: '{count} failure so far; delay: {delays}',
     other: '{count} failures so far; delays: {delays}',

@@ -1,9 +1,9 @@
 /** The line of a chapter about offers among competing frameworks. */
 import { shareSeries } from '#model/trace/series.ts'
-import { firstGrant, type GrantOrder, orderAt } from '../../drf/order.ts'
+import { firstGrant, type GrantOrder } from '../../drf/order.ts'
 import { type Context, eventsUntil, until } from '../context.ts'
 import { countBy, unique } from '../phrases.ts'
-import { entriesOf, orderOf, verdictOf } from '../rows/shares.ts'
+import { entriesOf, orderFor, orderOf, verdictOf } from '../rows/shares.ts'
 import type { Round, Task, Thread } from '../scan/types.ts'
 import type { Line } from './line.ts'
 
@@ -20,7 +20,8 @@ function shareText(
   const { trace } = ledger
   const series = trace.series.get(shareSeries(grant.role, grant.framework))
   const arrival =
-    trace.fate[tasks.findLast(({ workload }) => workload.framework === grant.framework)?.accepted ?? -1] ?? -1
+    trace.fate[tasks.findLast(({ workload }) => workload.framework === entries[winner]?.framework)?.accepted ?? -1] ??
+    -1
   const after = arrival < 0 ? Infinity : trace.ordinalAt(ledger.ms(arrival))
   const share = series?.values[trace.pointAt(series, after)]
   const hasMovedOn = after < cursor && ledger.ms(cursor) > ledger.ms(arrival)
@@ -101,7 +102,7 @@ export function offerLine(context: Context, thread: Thread): Line {
   const rounds = eventsUntil(thread.events, context.cursor).flatMap(({ kind, round }) =>
     kind === 'offer' && round ? [round] : [],
   )
-  const first = orderAt(trace, thread.first, firstGrant(trace, thread.first))
+  const first = orderFor(context, thread.first, firstGrant(trace, thread.first))
   const line = thread.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, thread, rounds)
   return { ...line, ...(first ? { order: entriesOf(first) } : {}) }
 }

@@ -87,7 +87,9 @@ function phasesOf(
   const moment = { trace: ledger.trace, scenario: ledger.scenario, ordinal: at, at: ledger.ms(at) }
   return (launchOfTask(moment, workload.framework, task?.id ?? '')?.phases ?? [])
     .map(({ kind, fromMs, toMs }) => ({
-      what: phrases.say(`phase.${kind}`, { image: task?.image ?? '' }),
+      what: phrases.say(`phase.${kind === 'starting' && workload.kind === 'process' ? 'process' : kind}`, {
+        image: task?.image ?? '',
+      }),
       ms: toMs - Math.max(fromMs, ledger.ms(thread.first)),
     }))
     .filter(({ what }) => what !== '')
@@ -100,7 +102,7 @@ function tookText(own: Own): string {
   const last = lastLaunch(own)
   if (!last) return ''
   const ms = ledger.ms(last.at) - ledger.ms(thread.first)
-  const [longest] = ms < NOTABLE_MS ? [] : phasesOf(own, last)
+  const [longest] = ms < NOTABLE_MS || eventsUntil(thread.failures, last.at).length > 0 ? [] : phasesOf(own, last)
   const time = phrases.time(ms)
   return longest && longest.ms > ms / 2
     ? phrases.t('remark.mostly', { time, mostly: longest.what })

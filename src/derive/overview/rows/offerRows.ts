@@ -1,5 +1,5 @@
 /** Texts of the rows about offers: the wait for them, the allocator's order, the offers, and declines. */
-import { orderAt } from '../../drf/order.ts'
+
 import { amountOf } from '../../story/amount.ts'
 import { whyText } from '../../text/whyText.ts'
 import { explainAt, firstAt, until } from '../context.ts'
@@ -8,7 +8,7 @@ import { offersOf } from '../scan/offers.ts'
 import type { Offered, Round, Workload } from '../scan/types.ts'
 import { byReason, reasonsOf, reasonText, refuseMs, waitingAt } from './declines.ts'
 import type { Draft, RowContext } from './draft.ts'
-import { entriesOf, grantsOf, orderOf, verdictOf } from './shares.ts'
+import { entriesOf, grantsOf, orderFor, orderOf, verdictOf } from './shares.ts'
 
 /** Larger rounds among competing frameworks have one row for all agents. */
 const MAX_GRANT_ROWS = 24
@@ -58,7 +58,7 @@ export function offerRows(context: RowContext): readonly Draft[] {
   const grants = round.allocation < 0 ? [] : grantsOf(context, round)
   const isSplit = !thread.workload && thread.origin !== 'idle' && grants.length <= MAX_GRANT_ROWS
   const orders = (isSplit ? grants : grants.slice(0, 1)).flatMap(
-    (index) => orderAt(ledger.trace, round.allocation, index) ?? [],
+    (index) => orderFor(context, round.allocation, index) ?? [],
   )
   const rows = orders.flatMap((order): Draft[] => {
     const { agent, resources, stage } = order.grant

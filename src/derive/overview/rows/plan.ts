@@ -78,7 +78,7 @@ function expanded(ledger: Ledger, thread: Thread, cursor: number): readonly Even
       round.allocation >= 0 &&
       last?.round?.allocation !== round.allocation
     )
-      all.push(derived('compare', Math.max(at, thread.born), event, { round }))
+      all.push(derived('compare', at, event, { round }))
     all.push(event)
     if (kind === 'offer' && round)
       for (const [name, list] of [

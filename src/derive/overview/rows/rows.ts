@@ -49,7 +49,7 @@ export function retriesText(context: Context, thread: Thread): string {
   const delays = timers.filter(isLastOfBurst).map(({ at }) => phrases.time(delayOf(context, at)))
   const shown = delays.length <= MAX_DELAYS ? delays : [...delays.slice(0, MAX_DELAYS - 1), `… ${delays.at(-1)}`]
   const count = eventsUntil(thread.failures, cursor).length
-  if (delays.length === 0) return phrases.t('repeat.failures', { count })
+  if (delays.length === 0) return phrases.t('repeat.relaunched', { count })
   return phrases.t('repeat.retries', { count, delays: phrases.words.series(shown) })
 }
 

@@ -22,7 +22,7 @@ export function grantsOf({ ledger }: Context, round: Round): readonly number[] {
   if (known) return known
   const run = roundAt(ledger.trace, round.allocation)
   const own = (run?.record.grants ?? []).flatMap(({ framework }, index) =>
-    framework === round.framework ? [index] : [],
+    framework === ledger.nameOf(round.framework) ? [index] : [],
   )
   GRANTS.set(
     round,
@@ -31,8 +31,15 @@ export function grantsOf({ ledger }: Context, round: Round): readonly number[] {
   return own
 }
 
+/** The order for one grant, with the scenario's ids of the frameworks. */
+export function orderFor({ ledger }: Context, allocation: number, grant: number): GrantOrder | null {
+  const order = orderAt(ledger.trace, allocation, grant)
+  if (!order || ledger.namesById.size === 0) return order
+  return { ...order, entries: order.entries.map((place) => ({ ...place, framework: ledger.idOf(place.framework) })) }
+}
+
 export function orderOf(context: Context, round: Round): GrantOrder | null {
-  return orderAt(context.ledger.trace, round.allocation, grantsOf(context, round)[0] ?? -1)
+  return orderFor(context, round.allocation, grantsOf(context, round)[0] ?? -1)
 }
 
 export interface Verdict {

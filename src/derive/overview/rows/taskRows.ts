@@ -72,6 +72,7 @@ function pull(context: RowContext): Draft {
 
 /** `agent-3 is still pulling nginx.`, if the newest event of any task is the pull of its image. */
 export function stillPulling({ phrases, cursor }: Context, thread: Thread): string | false {
+  if (!thread.events.some(({ kind }) => kind === 'pull')) return false
   const newest = new Map(
     eventsUntil(thread.events, cursor).flatMap(({ task, kind }) => (task ? [[task, kind] as const] : [])),
   )

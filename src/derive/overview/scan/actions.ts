@@ -105,8 +105,21 @@ function sharedThread(ledger: Ledger, action: ActionBody, i: number): Thread | n
   return isSame && action.impossible === undefined && last.action?.impossible === undefined ? last : null
 }
 
+/** An outside scheduler acknowledges and declines all the time; all calls of one such type share a chapter. */
+function isRoutine(ledger: Ledger, action: ActionBody, i: number): boolean {
+  const type = fieldOf(action['call'], 'type')
+  if ((type !== 'ACKNOWLEDGE' && type !== 'DECLINE') || action.impossible !== undefined) return false
+  const subject = String(action['framework'])
+  const key = `${type}:${subject}`
+  const thread = ledger.watchers.get(key) ?? ledger.open(i, { kind: 'other', origin: 'action', subject, action })
+  ledger.watchers.set(key, thread)
+  ledger.add(thread, { at: i, kind: 'action', subject }, true)
+  return true
+}
+
 export function scanAction(ledger: Ledger, i: number): void {
   const action = plainAction(ledger.trace.body(i) as ActionBody)
+  if (isRoutine(ledger, action, i)) return
   const tasks = tasksOf(ledger, action)
   const workload = workloadOf(ledger, action, tasks)
   const subject = workload ? workload.id || workload.framework : subjectOf(ledger, action, tasks)

@@ -2,7 +2,7 @@
 import { isTerminal } from '#model/taskState.ts'
 import { linkKey } from './actions.ts'
 import { frameworkOf, type Ledger, pushTo } from './ledger.ts'
-import { listOf } from './requests.ts'
+import { fieldOf, listOf } from './requests.ts'
 import type { Thread } from './types.ts'
 
 /** Components that register within the first of these times belong to the start; later ones share a chapter within the second. */
@@ -93,7 +93,7 @@ export function scanClusterState(ledger: Ledger, i: number): void {
   if (name === undefined) return
   const before = ledger.trace.text(ledger.trace.link[i] as number)
   if (kind === 'agent') scanAgentState(ledger, i, name, before)
-  else scanFrameworkState(ledger, i, name, before)
+  else scanFrameworkState(ledger, i, ledger.idOf(name), before)
 }
 
 type Handler = (ledger: Ledger, i: number) => void
@@ -135,6 +135,8 @@ const inverseOffer: Handler = (ledger, i) => {
 const subscribe: Handler = (ledger, i) => {
   if (ledger.to(i) !== 'master') return
   const framework = frameworkOf(ledger.from(i))
+  if (ledger.frameworks.get(framework)?.kind === 'external')
+    ledger.namesById.set(framework, String(fieldOf(fieldOf(ledger.trace.body(i), 'frameworkInfo'), 'name')))
   note(ledger, joined(ledger, i, `framework:${framework}`), i, 'subscribe', framework)
 }
 

@@ -29,6 +29,8 @@ export class Ledger {
   readonly requests = new Map<number, Thread>()
   /** Chapters of actions that wait for a message to lose, repeat or delay. */
   readonly traps: { readonly thread: Thread; left: number }[] = []
+  /** Master and allocator call an outside scheduler's framework by the name that it subscribes with. */
+  readonly namesById = new Map<string, string>()
   readonly apps = new Map<string, Workload>()
   /** By framework. */
   readonly jobs = new Map<string, Workload[]>()
@@ -75,6 +77,15 @@ export class Ledger {
 
   name(i: number): string {
     return this.trace.text(this.trace.name[i] as number)
+  }
+
+  /** The scenario's id of a framework that the master names. */
+  idOf(name: string): string {
+    return this.frameworks.has(name) ? name : ([...this.namesById].findLast(([, own]) => own === name)?.[0] ?? name)
+  }
+
+  nameOf(framework: string): string {
+    return this.namesById.get(framework) ?? framework
   }
 
   role(component: string): Role {

@@ -1,7 +1,7 @@
 /** Follows offers to their answers, and begins the chapters of offers among competing frameworks. */
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import { resourcesOf } from '#model/resources.ts'
-import { sortersSeries } from '#model/trace/series.ts'
+import { type SorterEntry, type SortersPoint, sortersSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { appAt } from '../../panels/seriesIndex.ts'
 import { type Demand, demandOfApp, demandOfTask, shortScalars } from '../../why/demand.ts'
@@ -42,6 +42,11 @@ export function demandAt({ trace, scenario, frameworks }: Ledger, workload: Work
   return next ? demandOfTask(next, next.count ?? 1) : null
 }
 
+/** The frameworks below a sorter's entry that want offers. */
+function contendersIn({ name, children, idle }: SorterEntry): readonly string[] {
+  return children ? children.flatMap(contendersIn) : idle ? [] : [name]
+}
+
 export class OfferScan {
   private readonly ledger: Ledger
   private readonly bySent = new Map<number, Round>()
@@ -63,7 +68,9 @@ export class OfferScan {
   allocated(i: number): void {
     const { trace } = this.ledger
     const series = trace.series.get(sortersSeries())
-    this.allocation = series?.ordinals[trace.pointAt(series, i)] === i ? i : -1
+    const k = series ? trace.pointAt(series, i) : -1
+    const roles = series?.ordinals[k] === i ? (trace.pointBody(series, k) as SortersPoint).roles : []
+    this.allocation = new Set(roles.flatMap(contendersIn)).size > 1 ? i : -1
     this.siblings = []
     this.contest = null
   }

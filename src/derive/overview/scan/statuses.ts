@@ -161,7 +161,7 @@ export class StatusScan {
     if (isAtMaster === false && !isTerminal(state)) return
     const seenBy = isAtMaster ? 'master' : member(trace.bodyText(i), 'seenBy')
     if (seenBy !== 'master' && !(seenBy === 'scheduler' && isTerminal(state))) return
-    const [framework, id] = [frameworkOf(ledger.from(i)), ledger.to(i)]
+    const [framework, id] = [ledger.idOf(frameworkOf(ledger.from(i))), ledger.to(i)]
     const known = taskOf(ledger, framework, id)
     if (!known && seenBy !== 'master') return
     const task = known ?? addTask(ledger, framework, id, trace.text(trace.link[i] as number), { told: state })
