@@ -29,7 +29,7 @@ export default {
   'submit.resources': 'Resources',
   'submit.network': 'Ports and placement',
   'submit.env': 'Environment',
-  'submit.behavior': 'Simulated behavior',
+  'submit.behavior': 'How it behaves',
   'submit.failingStep': 'Launch step that fails',
   'submit.failingStep.pull': 'image pull',
   'submit.failingStep.fetch': 'fetch',

@@ -238,7 +238,6 @@ export const SECTIONS: readonly Section[] = [
     ],
   },
   { id: 'network', fields: [PORTS, line('role', ['role']), CONSTRAINTS] },
-  { id: 'env', fields: [ENV] },
   {
     id: 'behavior',
     fields: [
@@ -250,6 +249,8 @@ export const SECTIONS: readonly Section[] = [
       line('shutdown', ['env', MANNER_VARIABLES.shutdown]),
     ],
   },
+  // After `behavior`, whose fields set variables: this section then opens without moving the field in use.
+  { id: 'env', fields: [ENV] },
   {
     id: 'health',
     fields: [
