@@ -5,7 +5,7 @@ import { archive } from '#model/bring/zip.fixture.ts'
 
 const root = path.resolve(import.meta.dirname, '../..')
 const pages = readdirSync(path.join(root, 'docs')).filter((name) => name.endsWith('.md'))
-const documents = ['README.md', 'CONTRIBUTING.md', ...pages.map((name) => `docs/${name}`)]
+const documents = ['README.md', 'README.zh-CN.md', 'CONTRIBUTING.md', ...pages.map((name) => `docs/${name}`)]
 
 export interface Documented {
   readonly document: string
