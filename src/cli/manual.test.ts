@@ -40,7 +40,7 @@ ${SCENARIO_IS.replace('SCENARIO', '`SCENARIO`').replace('- (', '`-` (')} [Scenar
 
 - \`mesoscope\` on a terminal opens the page, \`mesoscope FILE…\` opens it with these files. Without a terminal, \`mesoscope\` prints its help.
 - \`mesoscope COMMAND --help\` prints the options, an example and the exit codes; \`mesoscope --version\` prints the version.
-- For invalid input, the command prints one line per mistake on standard error, \`path: mistake\`, and nothing on standard output.
+- For invalid input, the command prints one line per error on standard error, \`path: message\`, and nothing on standard output.
 - If the program itself fails, it prints \`mesoscope failed: …\` and the exit code is 1; with \`MESOSCOPE_DEBUG=1\` it also prints the place in the source.
 `
 

@@ -21,6 +21,25 @@ function rows(text: string): readonly string[] {
   return text.split('\n').filter((line) => line.startsWith('| `'))
 }
 
+interface Entry {
+  readonly name: string
+  readonly kind: string
+  readonly receipt: { readonly simplified?: string }
+}
+
+/** One table row for each simplification, with the names that share it grouped by kind. */
+function simplificationRows(entries: readonly Entry[]): readonly string[] {
+  const texts = new Set(entries.flatMap(({ receipt }) => receipt.simplified ?? []))
+  return [...texts].map((text) => {
+    const sharing = entries.filter(({ receipt }) => receipt.simplified === text)
+    const groups = [...new Set(sharing.map(({ kind }) => kind))].map((kind) => {
+      const names = sharing.filter((entry) => entry.kind === kind).map(({ name }) => `\`${name}\``)
+      return `${names.join(', ')} (${kind})`
+    })
+    return `| ${groups.join('; ')} | ${text} |`
+  })
+}
+
 /** Folder of the simulator's source. */
 const SIM = path.join(import.meta.dirname, '../sim')
 /**
@@ -80,18 +99,13 @@ describe('docs/fidelity.md', () => {
     expect(TASK_REASONS.filter((reason) => !SOURCES.includes(reason))).toEqual([])
   })
 
-  it('lists every simplified message with the text of its receipt', () => {
-    const simpler = MESSAGE_ENTRIES.flatMap(({ name, from, to, receipt }) =>
-      receipt.simplified === undefined ? [] : [`| \`${name}\` | ${from} → ${to} | ${receipt.simplified} |`],
-    )
-    expect(rows(under('### Messages'))).toEqual(simpler)
+  it('lists every simplified message with its simplification', () => {
+    const messages = MESSAGE_ENTRIES.map(({ name, from, to, receipt }) => ({ name, kind: `${from} → ${to}`, receipt }))
+    expect(rows(under('### Messages'))).toEqual(simplificationRows(messages))
   })
 
   it('lists every simplified rule', () => {
-    const simpler = ruleReceipts().flatMap(({ kind, name, receipt }) =>
-      receipt.simplified === undefined ? [] : [`| \`${name}\` | ${kind} | ${receipt.simplified} |`],
-    )
-    expect(rows(under('### Timers and rules'))).toEqual(simpler)
+    expect(rows(under('### Timers and rules'))).toEqual(simplificationRows(ruleReceipts()))
   })
 
   it('names all messages and timers that are left out', () => {

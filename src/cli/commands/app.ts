@@ -97,14 +97,14 @@ export const APP: Command = {
   purpose: 'prints Marathon’s answer to each app document, as if it were posted to an empty cluster',
   values: 'FILE…',
   options: {
-    check: { about: 'one line per mistake, with its correction; also reads groups, lists and folders' },
+    check: { about: 'one line per error, with its correction; also reads groups, lists and folders' },
     dcos: { about: 'answer like the Marathon of a DC/OS cluster' },
     role: { value: 'R', about: 'the role of this Marathon; default: *, with --dcos slave_public' },
     features: { value: 'F,…', about: 'its enabled features, such as gpu_resources,secrets' },
   },
   examples: [
     ['app web.json', 'one JSON line: 201 with the app and its defaults, or Marathon’s error'],
-    ['app --check --dcos apps/', 'every mistake in a folder of apps, for a pull request'],
+    ['app --check --dcos apps/', 'every error in a folder of apps, for a pull request'],
   ],
   fails: 'with --check, when an app is refused or a file cannot be read',
   run: answerApps,
