@@ -1,6 +1,8 @@
 /** The shell commands in the fenced blocks of the documents, and the files that these commands name. */
 import { cpSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { gzipSync } from 'node:zlib'
+import { AGENT_LOG, MASTER_LOG } from '#model/logs/logs.fixture.ts'
 import { archive } from '#model/bring/zip.fixture.ts'
 
 const root = path.resolve(import.meta.dirname, '../..')
@@ -63,9 +65,12 @@ export function writeInputs(folder: string): void {
   cpSync(path.join(root, 'src/study/conform/__cases__/allocatable.json'), at('cases/allocatable.json'))
 }
 
-/** Writes a master's `/state` as a file and as a diagnostics bundle. */
+/** Writes a master's `/state` as a file and as a diagnostics bundle, and logs. */
 export function writeDumps(folder: string, state: string): void {
   writeFileSync(path.join(folder, 'state.json'), state)
   const name = '10.0.0.1_master/5050-master_state.json'
-  writeFileSync(path.join(folder, 'bundle.zip'), archive([{ name, text: state, method: 8 }]))
+  const log = { name: '10.0.0.1_master/dcos-mesos-master.service', text: MASTER_LOG.join('\n'), method: 8 }
+  writeFileSync(path.join(folder, 'bundle.zip'), archive([{ name, text: state, method: 8 }, log]))
+  writeFileSync(path.join(folder, 'master.log'), log.text)
+  writeFileSync(path.join(folder, 'agent.log.gz'), gzipSync(AGENT_LOG.join('\n')))
 }

@@ -60,7 +60,7 @@ export const LOGS: Command = {
     lang: { value: 'L', about: 'language of the sentences: en (default) or zh' },
   },
   examples: [
-    ['logs marathon.log agent.log.gz', 'each task on the twelve steps, with the line that states its failure'],
+    ['logs master.log agent.log.gz', 'each task on the twelve steps, with the line that states its failure'],
     ['logs bundle.zip --format json', 'the states of each task, the main cause and its lines'],
   ],
   run: printLogs,

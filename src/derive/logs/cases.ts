@@ -94,7 +94,7 @@ export function captionOf(say: SayLogs, report: LogReport, one: LogCase): Captio
     sentences: [
       say('quote', { place: placeOf(say, report, line), quote }),
       ...(isGuess ? [say('guess')] : []),
-      ...(isInMarathon ? [] : [say(`${cause}.why`)]),
+      ...(isInMarathon ? [] : [say(`why.${cause}`)]),
       say('next', { log: say(`log.${isInMarathon ? 'sandbox' : (NEXT_LOGS[cause] ?? 'agent')}`) }),
     ],
   }

@@ -78,6 +78,13 @@ function useChoice(chapters: readonly Chapter[], ordinal: number) {
   return [choice.ordinal === ordinal || isUnderWay ? chosen : undefined, choose] as const
 }
 
+/** An imported cluster shows its summary, not the idle offers that follow it, until the user steps or acts. */
+function openId(overview: Overview, chapters: readonly Chapter[], ordinal: number): string | null {
+  const [first] = chapters
+  const isIdleImport = first?.kind === 'import' && chapters.every(({ kind }) => kind === 'import' || kind === 'offer')
+  return isIdleImport && overview.previousStop(ordinal + 1)?.ordinal !== ordinal ? first.id : overview.openAt(ordinal)
+}
+
 export function useShown(): Shown {
   const { store, playback } = useApp()
   const overview = useOverview()()
@@ -89,7 +96,7 @@ export function useShown(): Shown {
   const ordinal = Math.min(wanted, currentBranch(store.getState()).trace.count - 1)
   const chapters = overview.chaptersAt(ordinal)
   const [chosen, choose] = useChoice(chapters, ordinal)
-  const id = overview.openAt(ordinal)
+  const id = openId(overview, chapters, ordinal)
   const chapter = chosen ?? chapters.find((one) => one.id === id)
   const pause = paused?.cursor === cursor && !flight ? paused.reason : null
   const position = { ordinal, record, isFlying: flight !== null, isPaused: pause !== null }

@@ -56,72 +56,72 @@ export default {
   'row.time': '{label} · {time}',
   'row.unseen': '{label} (no line)',
   'agent-start-failed': 'the agent exited while starting',
-  'agent-start-failed.why': 'An agent that does not start offers nothing and runs no task.',
+  'why.agent-start-failed': 'An agent that does not start offers nothing and runs no task.',
   'no-leader': 'ZooKeeper cannot be reached',
-  'no-leader.why':
+  'why.no-leader':
     'Without ZooKeeper no master is elected or found, so nothing registers. Check the --zk address and that a majority of the servers is up.',
   'scheduler-refused': 'the master refused the scheduler',
-  'scheduler-refused.why':
+  'why.scheduler-refused':
     'A scheduler that is not subscribed gets no offers. The line names the reason, usually its role or its credentials.',
   'image-pull-failed': 'the image could not be pulled',
-  'image-pull-failed.why':
+  'why.image-pull-failed':
     'The agent pulls the image before it starts the executor. Check its name and tag, the registry’s credentials, and that the agent reaches the registry.',
   'fetch-failed': 'a download failed',
-  'fetch-failed.why':
+  'why.fetch-failed':
     'The agent fetches the app’s URIs into the sandbox before it starts the executor. One of them could not be fetched or unpacked.',
   'container-start-failed': 'the container did not start',
-  'container-start-failed.why':
+  'why.container-start-failed':
     'The agent could not create the container. A Docker app needs docker in the agent’s --containerizers.',
   'executor-timeout': 'the executor did not register in time',
-  'executor-timeout.why':
+  'why.executor-timeout':
     'The agent waits for --executor_registration_timeout, 1 minute by default. Pulling a large image often takes longer.',
   'out-of-memory': 'the process ran out of memory',
-  'out-of-memory.why':
+  'why.out-of-memory':
     'The kernel kills a process that exceeds its container’s memory limit. Raise the app’s mem, or make the process use less.',
   'health-check-failed': 'the health check failed',
-  'health-check-failed.why':
+  'why.health-check-failed':
     'A task is killed after maxConsecutiveFailures failed checks. Check the port and path, and give a slow app a longer gracePeriodSeconds.',
   'command-failed': 'the command exited with an error',
-  'command-failed.why': 'Mesos started the process, and the process itself failed.',
+  'why.command-failed': 'Mesos started the process, and the process itself failed.',
   'staging-timeout': 'the task stayed in staging for too long',
-  'staging-timeout.why':
+  'why.staging-timeout':
     'Marathon kills a task that does not run within --task_launch_timeout. Often its image is still being pulled.',
   'invalid-task': 'the master rejected the task',
-  'invalid-task.why': 'The task’s description is invalid or does not fit the offer, so it never reached an agent.',
+  'why.invalid-task': 'The task’s description is invalid or does not fit the offer, so it never reached an agent.',
   'stale-offer': 'the accepted offer was no longer valid',
-  'stale-offer.why':
+  'why.stale-offer':
     'The offer was rescinded, had timed out or was already used. The scheduler has to launch on a new one.',
   'agent-lost': 'the master gave up on the agent',
-  'agent-lost.why':
+  'why.agent-lost':
     'The agent did not answer the master’s pings in time (75 s by default), or came back too late. Its tasks count as lost or unreachable.',
   'executor-exited': 'the executor exited',
-  'executor-exited.why':
+  'why.executor-exited':
     'The executor ended while its task was not done, so the agent failed the task. Status 127 means that its command was not found.',
   'kill-unanswered': 'a kill gets no answer',
-  'kill-unanswered.why':
+  'why.kill-unanswered':
     'Marathon repeats a kill until a status update confirms it. Often the agent is unreachable or its Docker daemon hangs.',
   'scheduler-gone': 'the scheduler did not come back',
-  'scheduler-gone.why': 'After the framework’s failover timeout the master removes it and kills its tasks.',
+  'why.scheduler-gone': 'After the framework’s failover timeout the master removes it and kills its tasks.',
   'task-failed': 'the task failed',
-  'task-failed.why': 'Mesoscope does not know this message.',
+  'why.task-failed': 'Mesoscope does not know this message.',
   'reason-not-logged': 'the task failed, and these lines do not say why',
-  'reason-not-logged.why':
+  'why.reason-not-logged':
     'Master and agent do not log the message of a status update that they forward. The scheduler does.',
   'constraint-unmet': 'no offer meets the constraints',
-  'constraint-unmet.why': 'Marathon declines offers of agents that break one of the app’s placement constraints.',
+  'why.constraint-unmet': 'Marathon declines offers of agents that break one of the app’s placement constraints.',
   'port-unavailable': 'the host port is not offered',
-  'port-unavailable.why':
+  'why.port-unavailable':
     'The port is in use, or outside the agents’ port range (31000–32000 by default). Port 0 takes any free one.',
   'insufficient-resources': 'the offers are too small',
-  'insufficient-resources.why': 'A task has to fit into the offer of one agent. Request less, or add a larger agent.',
+  'why.insufficient-resources': 'A task has to fit into the offer of one agent. Request less, or add a larger agent.',
   'update-unacknowledged': 'a status update is not acknowledged',
-  'update-unacknowledged.why':
+  'why.update-unacknowledged':
     'The agent resends an update until the scheduler acknowledges it, and holds back later ones. The scheduler or the master may be down.',
   backoff: 'Marathon delays the next launch',
-  'backoff.why': 'After each failed task the delay grows by backoffFactor. The failure itself is in earlier lines.',
+  'why.backoff': 'After each failed task the delay grows by backoffFactor. The failure itself is in earlier lines.',
   'scheduler-not-registered': 'the scheduler’s registration gets no answer',
-  'scheduler-not-registered.why':
+  'why.scheduler-not-registered':
     'The master has to be able to connect back to the scheduler. Check the master’s address and LIBPROCESS_IP.',
   'no-agents': 'no agent is registered',
-  'no-agents.why': 'Without agents the master has nothing to offer.',
+  'why.no-agents': 'Without agents the master has nothing to offer.',
 } as const

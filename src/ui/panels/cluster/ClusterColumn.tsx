@@ -33,6 +33,8 @@ function AddAgent(): ReactNode {
 
 export function ClusterColumn(): ReactNode {
   const competes = useBranch(({ scenario }) => scenario.frameworks.length > 1)
+  // A longer order would push the cluster out of view.
+  const isOrderShort = useBranch(({ scenario }) => scenario.frameworks.length <= 3)
   const { task, agent } = useHighlight()
   const isSelected = task !== null || agent !== null
   // In a wide window the controls are in the list of frameworks on the left.
@@ -40,10 +42,11 @@ export function ClusterColumn(): ReactNode {
   const showsShares = useSession((session) => panelChoice('shares', session)) ?? competes
   return (
     <div className={styles.column}>
-      {showsShares ? <Order /> : null}
+      {showsShares && isOrderShort ? <Order /> : null}
       {hasControls && competes ? <AllControls /> : null}
       <Cluster />
       {isSelected ? <Selected /> : null}
+      {showsShares && !isOrderShort ? <Order /> : null}
       {showsShares ? <ShareChart /> : null}
       <div className={styles.actions}>
         <AddAgent />
