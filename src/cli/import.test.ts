@@ -47,6 +47,13 @@ describe('many apps', () => {
   })
 })
 
+it('thousands of apps are submitted within 20 s, to a Marathon with room for them', async () => {
+  const apps = Array.from({ length: 3000 }, (_, n) => ({ id: `/a${n}`, cmd: 'sleep 999' }))
+  const { actions, frameworks } = await imported(shell.file('apps.json', { apps }))
+  expect([actions.length, actions.at(-1).atMs < 20_000]).toEqual([3000, true])
+  expect(frameworks[0].flags).toMatchObject({ maxRunningDeployments: 3100, launchTokens: 3000 })
+})
+
 describe('saved apps', () => {
   it.each(['marathon-prod', 'scheduler-7'])('find their Marathon under the name %s', async (name) => {
     expect(commandsOf(await imported(state(framework(name, 'web')), saved('a', 'web', '/idle')))).toEqual([

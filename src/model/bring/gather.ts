@@ -33,6 +33,8 @@ const BETWEEN_SUBMITS_MS = 10
 const ALL_SUBMITS_MS = 15_000
 /** Source: MarathonConf.scala, max_running_deployments. */
 const DEFAULT_MAX_DEPLOYMENTS = 100
+/** Marathon's 100 launch tokens would not launch many more apps within a run's default minute. */
+const MAX_WITH_DEFAULT_TOKENS = 1000
 
 type Part = Extract<Recognised, { kind: 'cluster' }>
 
@@ -236,7 +238,9 @@ export function withRoomForDeployments(document: ScenarioDocument, id: string): 
     const limit = framework.flags?.maxRunningDeployments ?? DEFAULT_MAX_DEPLOYMENTS
     if (needed <= limit) return framework
     // With room for the user's own changes afterwards.
-    return { ...framework, flags: { ...framework.flags, maxRunningDeployments: needed + DEFAULT_MAX_DEPLOYMENTS } }
+    const maxRunningDeployments = needed + DEFAULT_MAX_DEPLOYMENTS
+    const tokens = needed > MAX_WITH_DEFAULT_TOKENS ? { launchTokens: needed } : {}
+    return { ...framework, flags: { ...tokens, ...framework.flags, maxRunningDeployments } }
   })
   return frameworks.every((one, i) => one === document.frameworks[i]) ? document : { ...document, frameworks }
 }
