@@ -20,6 +20,15 @@ import { needsOf } from './status.ts'
 import { Tasks } from './Tasks.tsx'
 import { WhyButton } from './WhyButton.tsx'
 
+/** Passes a click on the row's text to its name, which is the control for keyboards and screen readers. */
+function forwardClicks(row: HTMLElement | null): () => void {
+  const forward = ({ target }: Event): void => {
+    if (target instanceof Element && !target.closest('button, [role=menu]')) row?.querySelector('button')?.click()
+  }
+  row?.addEventListener('click', forward)
+  return () => row?.removeEventListener('click', forward)
+}
+
 interface Props {
   readonly row: AppAt
   readonly state: AppState
@@ -44,7 +53,13 @@ export function AppRow({ row, state, waits }: Props): ReactNode {
     { items: appActions(app, words, row) },
   ]
   return (
-    <li className={styles.app} style={style} data-app={point.id} data-selected={isSelected || undefined}>
+    <li
+      ref={forwardClicks}
+      className={styles.app}
+      style={style}
+      data-app={point.id}
+      data-selected={isSelected || undefined}
+    >
       <Mark standing={standingOf(state)} />
       <button
         type="button"
