@@ -57,6 +57,7 @@ const MARATHON = {
   'NoOfferMatchReason.scala': 'mesos/NoOfferMatchReason.scala',
   'OfferMatcherManagerConfig.scala': 'marathon/core/matcher/manager/OfferMatcherManagerConfig.scala',
   'OverdueInstancesActor.scala': 'marathon/core/task/jobs/impl/OverdueInstancesActor.scala',
+  'PodsResource.scala': 'marathon/api/v2/PodsResource.scala',
   'QueueResource.scala': 'marathon/api/v2/QueueResource.scala',
   'LeaderResource.scala': 'marathon/api/v2/LeaderResource.scala',
   'TasksResource.scala': 'marathon/api/v2/TasksResource.scala',

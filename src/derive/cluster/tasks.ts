@@ -6,6 +6,7 @@ import type { AgentView } from './agents.ts'
 import { type Amounts, parseAmounts } from './amounts.ts'
 import { appPointOf } from './apps.ts'
 import { masterView, ownerOfTask, taskIndex } from './taskIndex.ts'
+import { parsePodTaskId, podExecutorId } from '#model/marathon/ids.ts'
 
 export interface TaskView {
   readonly id: string
@@ -52,6 +53,8 @@ export function marksOf(moment: Moment, { id, owner }: Pick<TaskView, 'id' | 'ow
 export function executorMachine(moment: Moment, agent: string, task: Pick<TaskView, 'id' | 'owner'>): string {
   const own = `${agent}/executor:${task.id}`
   if (stateIndex(moment.trace).at(own, moment.ordinal)) return own
+  const ofPod = parsePodTaskId(task.id)
+  if (ofPod) return `${agent}/executor:${podExecutorId(ofPod.instance)}`
   const instance = appPointOf(moment, task.owner)?.tasks.find(({ id }) => id === task.id)?.instance ?? task.id
   return `${agent}/executor:${instance.replace(/^.+\.(?=instance-)/, '')}`
 }

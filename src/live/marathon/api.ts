@@ -90,7 +90,7 @@ function change(session: Session, framework: string, view: MarathonView, asked: 
   if ('fault' in given) return given.fault
   const answered = aboutGroup(view, asked, given.body)
   if (answered) return answered
-  if (asked.path.startsWith('/v2/pods')) return message(501, 'Pods are not simulated')
+  if (asked.path.endsWith('::instances')) return message(501, 'Killing a list of pod instances is not simulated')
   const wish = changeOf(asked, given.body, view)
   if (!wish)
     return hasRoute(asked.path) || READS.some(([path]) => path.test(asked.path))

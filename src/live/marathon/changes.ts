@@ -7,6 +7,7 @@ import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
 import type { MarathonView } from '#sim/components/marathon/answers/view.ts'
 import { type Asked, flag } from '../http.ts'
 import type { Wish } from '../session.ts'
+import { podSpec } from '#sim/components/marathon/store.ts'
 
 type Change = (asked: Asked, parts: readonly string[], body: unknown, view: MarathonView) => Wish | null
 
@@ -77,6 +78,9 @@ const CHANGES: readonly (readonly [method: string, path: RegExp, change: Change]
   ['POST', /^\/v2\/groups(?:\/(.+))?$/, asSent],
   ['PUT', /^\/v2\/groups(?:\/(.+))?$/, asSent],
   ['DELETE', /^\/v2\/groups(?:\/(.+))?$/, asSent],
+  ['POST', /^\/v2\/pods$/, asSent],
+  ['PUT', /^\/v2\/pods\/(.+)$/, asSent],
+  ['DELETE', /^\/v2\/pods\/(.+)$/, asSent],
   ['DELETE', /^\/v2\/leader$/, asSent],
 ]
 
@@ -97,8 +101,10 @@ function request({ method, path, query }: Asked, body: unknown): Wish {
 export function changeOf(asked: Asked, body: unknown, view: MarathonView): Wish | null {
   for (const [method, path, change] of CHANGES) {
     const [, ...parts] = (method === asked.method && path.exec(asked.path)) || []
-    if (method === asked.method && path.test(asked.path))
-      return change(asked, parts, body, view) ?? request(asked, body)
+    if (method !== asked.method || !path.test(asked.path)) continue
+    // The named actions also work on pods, but the routes of apps do not.
+    const isPod = podSpec(view.books.store, canonicalPath(parts[0] ?? '')) !== undefined
+    return (isPod ? null : change(asked, parts, body, view)) ?? request(asked, body)
   }
   return null
 }

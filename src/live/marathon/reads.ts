@@ -15,7 +15,9 @@ import { labelSelector } from '#sim/components/marathon/answers/labels.ts'
 import { deploymentsAnswer, queueAnswer } from '#sim/components/marathon/answers/queue.ts'
 import { tasksAnswer, tasksOf } from '#sim/components/marathon/answers/tasks.ts'
 import type { MarathonView } from '#sim/components/marathon/answers/view.ts'
+import { appSpec, appSpecs } from '#sim/components/marathon/store.ts'
 import { type Asked, first, type Reply } from '../http.ts'
+import { listPods, showPod } from './podReads.ts'
 
 type Read = (view: MarathonView, asked: Asked, parts: readonly string[]) => Reply
 
@@ -65,10 +67,12 @@ function appTasks(view: MarathonView, _: Asked, [path = '']: readonly string[]):
   if (group && !group.isThere) return noGroup(group.id)
   if (group) {
     const start = group.id === '/' ? '/' : `${group.id}/`
-    const apps = [...books.store.apps.keys()].filter((app) => app.startsWith(start))
+    const apps = appSpecs(books.store)
+      .map(({ app }) => app.id)
+      .filter((app) => app.startsWith(start))
     return { status: 200, json: { tasks: apps.flatMap((app) => tasksOf(view, app)) } }
   }
-  return found(books.store.apps.has(id) ? { tasks: tasksOf(view, id) } : null, noApp(id))
+  return found(appSpec(books.store, id) ? { tasks: tasksOf(view, id) } : null, noApp(id))
 }
 
 function appVersions(view: MarathonView, _: Asked, [path = '']: readonly string[]): Reply {
@@ -108,10 +112,6 @@ function appsOfGroup(view: MarathonView, asked: Asked, [path = '']: readonly str
   return { status: 200, json: groupApps(view, canonicalPath(path), embeds(asked)) }
 }
 
-function noPod(_: MarathonView, __: Asked, [path = '']: readonly string[]): Reply {
-  return { status: 404, json: { message: `Pod '${canonicalPath(path)}' does not exist` } }
-}
-
 function listTasks(view: MarathonView, { query }: Asked): Reply {
   return { status: 200, json: tasksAnswer(view, [...(query.get('status') ?? []), ...(query.get('status[]') ?? [])]) }
 }
@@ -136,7 +136,7 @@ export const READS: readonly (readonly [path: RegExp, read: Read])[] = [
   [/^\/v2\/queue$/, (view, asked) => ({ status: 200, json: queueAnswer(view, embeds(asked)) })],
   [/^\/v2\/info$/, (view) => ({ status: 200, json: infoAnswer(view) })],
   [/^\/v2\/leader$/, leader],
-  [/^\/v2\/pods(?:\/::status)?$/, () => ({ status: 200, json: [] })],
-  [/^\/v2\/pods\/(.+?)(?:::.*)?$/, noPod],
+  [/^\/v2\/pods(?:\/::status)?$/, listPods],
+  [/^\/v2\/pods\/(.+?)(?:::(status|versions(?:\/.+)?))?$/, showPod],
   [/^\/v2\/plugins$/, () => ({ status: 200, json: { plugins: [] } })],
 ]

@@ -122,6 +122,22 @@ export function isPodTask(id: string): boolean {
   return POD_TASK.test(id)
 }
 
+export function podTaskId(instance: string, container: string, incarnation: number): string {
+  return `${instance}.${container}.${incarnation}`
+}
+
+/** Pod and instance of a container's task id; null for any other id. */
+export function parsePodTaskId(id: string): Omit<TaskName, 'incarnation'> | null {
+  const at = id.search(POD_TASK)
+  if (at < 0) return null
+  return { app: appOf(id.slice(0, at)), instance: id.slice(0, id.indexOf('.', at + 1)) }
+}
+
+/** Executor id of a pod's instance: `instance-<safe path>.<uuid>`. */
+export function podExecutorId(instance: string): string {
+  return `instance-${instance.replace(/\.instance-(?=[0-9a-f-]{36}$)/, '.')}`
+}
+
 /** Name of the task in Mesos: the segments in reverse order, joined by dots: `/shop/cart` → `cart.shop`. */
 export function mesosTaskName(path: string): string {
   return segments(path).toReversed().join('.')

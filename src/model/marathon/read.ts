@@ -88,7 +88,7 @@ function notEmpty<T>(reader: Reader<readonly T[]>): Reader<readonly T[]> {
   }
 }
 
-const command: Reader<Command> = either<Command>(
+export const command: Reader<Command> = either<Command>(
   object((m) => ({ shell: m.required('shell', text({ min: 1 }), '') })),
   object((m) => ({ argv: m.required('argv', notEmpty(list(anyText)), []) })),
 )
@@ -115,7 +115,7 @@ const check: Reader<Check> = object((m) => ({
   delaySeconds: m.or('delaySeconds', count, 15),
 }))
 
-const artifact: Reader<Artifact> = object((m) => ({
+export const artifact: Reader<Artifact> = object((m) => ({
   uri: m.required('uri', uri, ''),
   extract: m.or('extract', bool, true),
   executable: m.or('executable', bool, false),
@@ -129,7 +129,7 @@ const upgradeStrategy: Reader<UpgradeStrategy> = object((m) => ({
 }))
 
 /** Any text means disabled: the generated union type does not check the value. */
-const unreachableStrategy: Reader<UnreachableStrategy> = (value, at, findings) => {
+export const unreachableStrategy: Reader<UnreachableStrategy> = (value, at, findings) => {
   if (typeof value === 'string') return 'disabled'
   const seconds = long({ min: 0 })
   return object((m) => ({
@@ -139,23 +139,23 @@ const unreachableStrategy: Reader<UnreachableStrategy> = (value, at, findings) =
 }
 
 const resourceLimit = either<ResourceLimit>(anyText, double({}))
-const resourceLimits: Reader<ResourceLimits> = object((m) => ({
+export const resourceLimits: Reader<ResourceLimits> = object((m) => ({
   cpus: m.optional('cpus', resourceLimit),
   mem: m.optional('mem', resourceLimit),
 }))
 
-const executorResources: Reader<ExecutorResources> = object((m) => ({
+export const executorResources: Reader<ExecutorResources> = object((m) => ({
   cpus: m.or('cpus', double({ min: 0.001 }), 0.1),
   mem: m.or('mem', double({ min: 0.001 }), 32),
   disk: m.or('disk', amount, 10),
 }))
 
-const envValue = either<EnvValue>(
+export const envValue = either<EnvValue>(
   anyText,
   small((_, need) => ({ secret: need('secret', anyText, '') })),
 )
 
-const secret = object((m) => ({ source: m.required('source', text({ min: 1 }), '') }))
+export const secret = object((m) => ({ source: m.required('source', text({ min: 1 }), '') }))
 
 const ISO_TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d{1,9})?)?(Z|[+-]\d\d:?\d\d)$/
 const time: Reader<string> = (value, at, findings) => {

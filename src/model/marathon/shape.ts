@@ -3,6 +3,7 @@
  * canonical with all defaults. `null` stands for an absent member. Source: docs/reference/marathon.md#app-fields;
  * the RAML types.
  */
+import type { Pod } from './podShape.ts'
 export type NetworkMode = 'container' | 'container/bridge' | 'host'
 export type Protocol = 'tcp' | 'udp' | 'udp,tcp'
 export type EngineType = 'MESOS' | 'DOCKER'
@@ -261,6 +262,8 @@ interface AppMembers {
 
 /** The app as Marathon stores it. Source: AppDefinition.scala. */
 export interface App extends AppMembers {
+  /** Only in the run spec of a pod (`pod.ts`). */
+  readonly pod?: Pod
   readonly role: string
   readonly container: Container | null
   /** Empty outside host mode. The ports are assigned service ports. */

@@ -93,7 +93,7 @@ function writeVersion(info: VersionInfo | undefined): Loose {
 }
 
 /** Removes null members recursively, for data that already has the printed order. */
-function withoutNulls(value: unknown): Json {
+export function withoutNulls(value: unknown): Json {
   if (Array.isArray(value)) return value.map(withoutNulls)
   if (typeof value !== 'object' || value === null) return value as Json
   return Object.fromEntries(

@@ -68,6 +68,10 @@ const REQUESTS = [
   ['POST /v2/groups', 'launch', 'GroupsResource.scala: createWithPath'],
   ['PUT /v2/groups', 'launch', 'GroupsResource.scala: update'],
   ['DELETE /v2/groups', 'control', 'GroupsResource.scala: delete'],
+  ['POST /v2/pods', 'launch', 'PodsResource.scala: create'],
+  ['PUT /v2/pods/{id}', 'control', 'PodsResource.scala: update'],
+  ['DELETE /v2/pods/{id}', 'control', 'PodsResource.scala: remove'],
+  ['DELETE /v2/pods/{id}::instances/{instanceId}', 'control', 'PodsResource.scala: killInstance'],
   ['DELETE /v2/leader', 'control', 'LeaderResource.scala: delete'],
 ] as const satisfies readonly (readonly [name: string, kind: MessageKind, source: Source])[]
 
@@ -90,6 +94,9 @@ export const EVENTS = [
   ['event_stream_attached', 'control', 'Events.scala: EventStreamAttached'],
   ['event_stream_detached', 'control', 'Events.scala: EventStreamDetached'],
   ['api_post_event', 'control', 'Events.scala: ApiPostEvent'],
+  ['pod_created_event', 'control', 'Events.scala: PodEvent'],
+  ['pod_updated_event', 'control', 'Events.scala: PodEvent'],
+  ['pod_deleted_event', 'control', 'Events.scala: PodEvent'],
   ['group_change_success', 'control', 'Events.scala: GroupChangeSuccess'],
   ['group_change_failed', 'fault', 'Events.scala: GroupChangeFailed'],
   ['deployment_info', 'control', 'Events.scala: DeploymentStatus'],

@@ -11,6 +11,7 @@ import { idsOf } from './actions.ts'
 import { chance, pick } from './cluster.ts'
 import { RARE_STORIES } from './rareStories.ts'
 import { step, type Step, type Story } from './story.ts'
+import { podSteps } from './podStory.ts'
 
 const NOW = [0, 0] as const
 const SOON = [50, 3000] as const
@@ -206,5 +207,6 @@ export function randomTimeline(
     }
     begin = Math.min(begin + nextInt(rng, 1, Math.floor(untilMs / 3)), untilMs - 1)
   }
+  found.push(...podSteps(document).filter(({ atMs }) => atMs < untilMs))
   return found.sort((a, b) => a.atMs - b.atMs)
 }

@@ -1,7 +1,7 @@
 /** HTTP requests of users' actions. Source: docs/reference/marathon.md#rest-interface. */
 import type { SentBy } from '#model/messages/channels.ts'
 import type { HttpRequest } from '#model/messages/marathonBodies.ts'
-import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
+import { canonicalPath, parsePodTaskId, parseTaskId } from '#model/marathon/ids.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 
 type RequestName = keyof SentBy['client']
@@ -33,6 +33,9 @@ function killRequest(event: SimEvent): NamedRequest {
   const app = parseTaskId(task)?.app ?? '/unknown'
   const flags = ['scale', 'wipe'].filter((flag) => event[flag] === true).map((flag) => [flag, 'true'] as const)
   const query = flags.length > 0 ? Object.fromEntries(flags) : undefined
+  const pod = parsePodTaskId(task)
+  if (pod)
+    return named('DELETE /v2/pods/{id}::instances/{instanceId}', `/v2/pods${pod.app}::instances/${pod.instance}`, query)
   return named('DELETE /v2/apps/{id}/tasks/{taskId}', `${pathOf(app)}/tasks/${task}`, query)
 }
 
@@ -53,6 +56,9 @@ const TEMPLATES: readonly (readonly [path: RegExp, template: string])[] = [
   [/^\/v2\/apps\/.+\/tasks\/[^/]+$/, '/v2/apps/{id}/tasks/{taskId}'],
   [/^\/v2\/apps\/.+\/tasks$/, '/v2/apps/{id}/tasks'],
   [/^\/v2\/apps\/.+$/, '/v2/apps/{id}'],
+  [/^\/v2\/pods\/?$/, '/v2/pods'],
+  [/^\/v2\/pods\/.+::instances(?:\/[^/]+)?$/, '/v2/pods/{id}::instances/{instanceId}'],
+  [/^\/v2\/pods\/.+$/, '/v2/pods/{id}'],
   [/^\/v2\/queue\/.+\/delay$/, '/v2/queue/{id}/delay'],
   [/^\/v2\/deployments\/[^/]+$/, '/v2/deployments/{id}'],
   [/^\/v2\/groups(?:\/.+)?$/, '/v2/groups'],

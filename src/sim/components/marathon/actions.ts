@@ -1,7 +1,7 @@
 /**
  * Users' actions on a Marathon, which the client sends as requests, and reconciliation, which Marathon starts itself.
  */
-import { parseTaskId } from '#model/marathon/ids.ts'
+import { parsePodTaskId, parseTaskId } from '#model/marathon/ids.ts'
 import type { Action, ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
 import { instanceOf } from '../schedulerInstances.ts'
@@ -9,6 +9,8 @@ import { canonicalPath } from '#model/marathon/ids.ts'
 import { deploymentsOf } from './appPoint.ts'
 import { isActive } from './conditions.ts'
 import { eachInstanceOf, type MarathonBooks } from './books.ts'
+import { podJson } from '#model/marathon/pod.ts'
+import { podSpec } from './store.ts'
 
 type OnMarathon = Action & { readonly framework: string }
 
@@ -26,6 +28,28 @@ const REQUEST: ActionDefinition<OnMarathon> = { possible: notLeading, perform: r
 
 function booksOf(api: ActionApi, framework: string): MarathonBooks | null {
   return api.booksOf(instanceOf(api, framework)) as MarathonBooks | null
+}
+
+/** Scales or deletes an app, or the pod with that id by the request that pods have for it. */
+const ON_APP_OR_POD: ActionDefinition<ActionOf<'scaleApp'> | ActionOf<'destroyApp'>> = {
+  possible: notLeading,
+  perform: (api, action) => {
+    const { framework, force = action.do === 'destroyApp' } = action
+    const store = booksOf(api, framework)?.store
+    const pod = store && podSpec(store, canonicalPath(action.app))?.app
+    if (!pod) return request(api, action)
+    const change =
+      action.do === 'scaleApp'
+        ? { method: 'PUT', body: podJson({ ...pod, instances: action.instances }) }
+        : { method: 'DELETE' }
+    api.step('client', {
+      type: 'request',
+      framework,
+      path: `/v2/pods${pod.id}`,
+      query: { force: String(force) },
+      ...change,
+    })
+  },
 }
 
 /** Changes an existing group or creates a new one. The root group always exists. */
@@ -105,16 +129,18 @@ export const MARATHON_ACTIONS: ActionTable<
   updateApp: REQUEST,
   submitGroup,
   cancelDeployment,
-  scaleApp: REQUEST,
+  scaleApp: ON_APP_OR_POD,
   restartApp: REQUEST,
-  destroyApp: REQUEST,
+  destroyApp: ON_APP_OR_POD,
   resetDelay: REQUEST,
   request: REQUEST,
 }
 
-function unknownTask(api: ActionApi, { framework, task }: ActionOf<'killTask'>): string | null {
-  const name = parseTaskId(task)
+function unknownTask(api: ActionApi, { framework, task, scale }: ActionOf<'killTask'>): string | null {
+  const name = parseTaskId(task) ?? parsePodTaskId(task)
   const instance = name ? booksOf(api, framework)?.store.instances.get(name.instance) : undefined
+  if (instance?.task?.containers?.some(({ id }) => id === task))
+    return scale === true ? `${task} belongs to a pod, which cannot be killed and scaled in one request` : null
   return instance?.task?.id === task ? null : `${framework} has no task ${task}`
 }
 

@@ -10,7 +10,7 @@ import { normalisedApp } from '#model/marathon/write.ts'
 import type { Result } from '#base/result.ts'
 import { delayedUntil, dropDelay } from './backoff.ts'
 import { type MarathonApi, type MarathonBooks, instancesOf, nextVersion } from './books.ts'
-import type { InstanceRecord, RunSpec } from './store.ts'
+import { appSpec, type InstanceRecord, type RunSpec } from './store.ts'
 import { type Apps, newSpec, planChange, refuseChange, updatedSpec } from './change.ts'
 import { clusterOf } from './cluster.ts'
 import { isActive } from './conditions.ts'
@@ -86,7 +86,7 @@ function createApp(api: MarathonApi, request: Request, app: App, isPost: boolean
 export function patchApp(api: MarathonApi, event: HttpEvent): void {
   const request = requestOf(event)
   const id = canonicalPath(appInPath(request, '/v2/apps'))
-  if (api.books.store.apps.has(id)) putApp(api, event)
+  if (appSpec(api.books.store, id)) putApp(api, event)
   else missing(api, request, id)
 }
 
@@ -114,7 +114,7 @@ export function putApp(api: MarathonApi, event: HttpEvent): void {
   const { books } = api
   const request = requestOf(event)
   const id = canonicalPath(appInPath(request, '/v2/apps'))
-  const before = books.store.apps.get(id)
+  const before = appSpec(books.store, id)
   const view = clusterView(books)
   const isPartial = request.query?.['partialUpdate'] !== 'false'
   const wanted = before && isPartial ? versionAsked(request.body) : null
@@ -149,7 +149,7 @@ function changeApp(api: MarathonApi, request: Request, spec: RunSpec, { isPut, .
 export function restartApp(api: MarathonApi, event: HttpEvent): void {
   const request = requestOf(event)
   const id = canonicalPath(appInPath(request, '/v2/apps', '/restart'))
-  const before = api.books.store.apps.get(id)
+  const before = appSpec(api.books.store, id)
   if (!before) return missing(api, request, id)
   const version = nextVersion(api)
   changeApp(api, request, { ...before, version, configVersion: version }, { version, isPut: false })
@@ -160,7 +160,7 @@ export function deleteApp(api: MarathonApi, event: HttpEvent): void {
   const { books } = api
   const request = requestOf(event)
   const id = canonicalPath(appInPath(request, '/v2/apps'))
-  if (!books.store.apps.has(id)) return missing(api, request, id)
+  if (!appSpec(books.store, id)) return missing(api, request, id)
   const target = new Map(books.store.apps)
   target.delete(id)
   const [version, group] = [nextVersion(api), parentGroup(id)]
@@ -181,7 +181,7 @@ export function withoutVictims(app: App, victims: readonly InstanceRecord[]): Ap
 
 /** Reduces the number of instances by the number of victims, which are killed first. */
 export function scaleBy(api: MarathonApi, request: Request, id: string, victims: readonly InstanceRecord[]): void {
-  const before = api.books.store.apps.get(id)
+  const before = appSpec(api.books.store, id)
   if (!before) return missing(api, request, id)
   const version = nextVersion(api)
   const app = withoutVictims(before.app, victims)

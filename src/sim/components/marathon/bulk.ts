@@ -9,7 +9,7 @@ import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { tellError, withoutVictims } from './apps.ts'
 import { instancesOf, type MarathonApi, nextVersion } from './books.ts'
-import type { InstanceRecord, RunSpec } from './store.ts'
+import { appSpec, type InstanceRecord, type RunSpec } from './store.ts'
 import { type Apps, deploy, newSpec, updatedSpec } from './change.ts'
 import { clusterOf } from './cluster.ts'
 import { isActive } from './conditions.ts'
@@ -98,7 +98,7 @@ function byHost(api: MarathonApi, app: string, host: string | undefined): readon
 export function deleteTasksOfApp(api: MarathonApi, event: HttpEvent): void {
   const request = requestOf(event)
   const app = canonicalPath(request.path.slice('/v2/apps'.length, -'/tasks'.length))
-  if (!api.books.store.apps.has(app)) return refuse(api, request, 404, `App '${app}' does not exist`)
+  if (!appSpec(api.books.store, app)) return refuse(api, request, 404, `App '${app}' does not exist`)
   killAll(api, request, new Map([[app, byHost(api, app, request.query?.['host'])]]))
 }
 

@@ -29,6 +29,7 @@ export function publishInstanceChanged(api: MarathonApi, instance: InstanceRecor
 }
 
 export interface ToldStatus {
+  readonly taskId?: string
   readonly state: string
   readonly message?: string
 }
@@ -38,7 +39,7 @@ export function publishStatusUpdate(api: MarathonApi, instance: InstanceRecord, 
   if (!task) return
   publish(api, 'status_update_event', {
     slaveId: task.placement.slaveId,
-    taskId: task.id,
+    taskId: status.taskId ?? task.id,
     taskStatus: status.state,
     message: status.message ?? '',
     appId: spec.app.id,

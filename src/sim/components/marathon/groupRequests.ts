@@ -12,13 +12,13 @@ function isBelow(app: string, group: string): boolean {
   return group === '/' || app.startsWith(`${group}/`)
 }
 
-/** Assigns the new version to changed apps; the others keep theirs. Source: GroupVersioningUtil.scala. */
+/** Assigns the new version to changed apps; the others, and all pods, keep theirs. Source: GroupVersioningUtil.scala. */
 export function versioned(before: Apps, { apps }: GroupChange, version: number): Apps {
   const specs = apps.map((app) => {
     const known = before.get(app.id)
     return [app.id, known ? updatedSpec(known, app, version) : newSpec(app, version)] as const
   })
-  return new Map(specs)
+  return new Map([...specs, ...[...before].filter(([, { app }]) => app.pod)])
 }
 
 /** The group's apps at an earlier version, if the document requests one; else null. */

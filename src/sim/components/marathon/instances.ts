@@ -164,12 +164,12 @@ function afterChange(api: MarathonApi, instance: InstanceRecord, before: string,
   if (moved) noteCondition(api, instance, status?.reason ?? null)
   requeue(api, instance)
   if (moved && ADVANCES.has(condition)) askAgain(api, instance)
-  if (status) publishStatusUpdate(api, instance, status)
+  if (status && !instance.spec.app.pod) publishStatusUpdate(api, instance, status)
   if (moved) tellChanged(api, instance)
   if (status) noteFailure(api, instance, status)
   const ended = isTerminalCondition(condition)
   const abandoned = condition === 'Scheduled' && status !== undefined
-  if ((ended || abandoned) && instance.task) forgetTask(api, instance.task.id)
+  if ((ended || abandoned) && instance.task) forgetTask(api, instance.task)
   if (abandoned) instance.task = null
   if (ended || condition === 'UnreachableInactive') books.toScale.add(instance.spec.app.id)
   touch(books, instance.spec.app.id)
@@ -179,9 +179,10 @@ function afterChange(api: MarathonApi, instance: InstanceRecord, before: string,
 }
 
 /** Removes the kill, health and readiness of an ended task. */
-function forgetTask(api: MarathonApi, task: string): void {
+function forgetTask(api: MarathonApi, { id: task, containers = [] }: TaskRecord): void {
   const { books } = api
   noteEnded(api, task)
+  for (const { id } of containers) noteEnded(api, id)
   books.health.delete(task)
   books.ready.delete(task)
   books.readiness.delete(task)
@@ -229,7 +230,7 @@ export function expunge(api: MarathonApi, instance: InstanceRecord): void {
   books.lost.delete(instance.id)
   books.reserving.delete(instance.id)
   endMachine(api, instanceMachine(books, instance.id), 'expunge')
-  if (instance.task) forgetTask(api, instance.task.id)
+  if (instance.task) forgetTask(api, instance.task)
   books.toScale.add(app)
   touch(books, app)
   tellDeployment(api, instance)

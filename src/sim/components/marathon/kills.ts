@@ -6,6 +6,7 @@ import { setup } from 'xstate'
 import { type ChartInput, effectNames } from '../define.ts'
 import { type MarathonApi, type MarathonBooks, endMachine, ownName } from './books.ts'
 import type { InstanceRecord } from './store.ts'
+import { openTaskIds } from './podState.ts'
 
 /** One kill: it waits until fewer are in flight, then is sent repeatedly. */
 export const killMachine = setup({
@@ -29,7 +30,7 @@ function machineOf(books: MarathonBooks, task: string): string {
 
 /** Kills the task of an instance. A kill in flight is not repeated here. */
 export function killTask(api: MarathonApi, { task }: InstanceRecord): void {
-  if (task) killById(api, task.id)
+  for (const id of task ? openTaskIds(task) : []) killById(api, id)
 }
 
 export function killById(api: MarathonApi, task: string): void {

@@ -37,6 +37,10 @@ const marathon = setup({
     'changeGroup',
     'deleteGroup',
     'deleteLeader',
+    'postPod',
+    'putPod',
+    'deletePod',
+    'deletePodInstance',
     'snapshotLoaded',
     'settle',
     'reviveRepeat',
@@ -70,6 +74,10 @@ const REQUESTS = {
   'POST /v2/groups': { actions: 'changeGroup' },
   'PUT /v2/groups': { actions: 'changeGroup' },
   'DELETE /v2/groups': { actions: 'deleteGroup' },
+  'POST /v2/pods': { actions: 'postPod' },
+  'PUT /v2/pods/{id}': { actions: 'putPod' },
+  'DELETE /v2/pods/{id}': { actions: 'deletePod' },
+  'DELETE /v2/pods/{id}::instances/{instanceId}': { actions: 'deletePodInstance' },
   'DELETE /v2/leader': { actions: 'deleteLeader' },
 } as const
 

@@ -31,6 +31,7 @@ import { deleteTask } from './taskKiller.ts'
 import * as timers from './timers.ts'
 import { storedBefore } from './storedBefore.ts'
 import { statusUpdate } from './updates.ts'
+import * as pods from './pods.ts'
 
 /** Time from the last call until the operating system has closed the connections. */
 const EXIT_MS = 1
@@ -186,6 +187,10 @@ const OWN_EFFECTS: MarathonEffects = {
   deleteDeployment: on('DELETE /v2/deployments/{id}', bulk.deleteDeployment),
   changeGroup: on(['POST /v2/groups', 'PUT /v2/groups'], groups.putGroup),
   deleteGroup: on('DELETE /v2/groups', groups.deleteGroup),
+  postPod: on('POST /v2/pods', pods.postPod),
+  putPod: on('PUT /v2/pods/{id}', pods.putPod),
+  deletePod: on('DELETE /v2/pods/{id}', pods.deletePod),
+  deletePodInstance: on('DELETE /v2/pods/{id}::instances/{instanceId}', pods.deletePodInstance),
   deleteLeader: on('DELETE /v2/leader', bulk.deleteLeader),
   snapshotLoaded,
   reviveRepeat,

@@ -31,6 +31,7 @@ import {
   withoutReservations,
 } from './resident.ts'
 import { taskInfo } from './taskInfo.ts'
+import { launchGroup, podTasks } from './podLaunch.ts'
 
 /**
  * Waiting instances with the offer's role: one of each version, since instances of a version have the same
@@ -91,8 +92,9 @@ function turnOf(api: MarathonApi, round: Round, waiting: readonly InstanceRecord
 /** Adds a launch to the answer. The instance is stored as Provisioned before anything is sent. */
 function launch(api: MarathonApi, round: Round, instance: InstanceRecord, { taken, hostPorts }: Fit): void {
   const { books } = api
+  const { pod } = instance.spec.app
   const task: TaskRecord = {
-    id: taskId(instance.id, instance.incarnation + 1),
+    ...(pod ? podTasks(pod, instance) : { id: taskId(instance.id, instance.incarnation + 1) }),
     placement: round.placement,
     hostPorts,
     stagedAt: api.now,
@@ -101,9 +103,12 @@ function launch(api: MarathonApi, round: Round, instance: InstanceRecord, { take
     mesosHealthy: null,
   }
   api.step(instanceMachine(books, instance.id), { type: 'provision', task })
-  const { mesosUser } = books.spec.flags
-  const info = taskInfo({ spec: instance.spec, task, resources: resourceText(taken), mesosUser })
-  round.operations.push({ type: 'LAUNCH', taskInfos: [info] })
+  if (pod) round.operations.push(launchGroup({ pod, instance, task, frameworkId: books.store.frameworkId }, taken))
+  else {
+    const { mesosUser } = books.spec.flags
+    const info = taskInfo({ spec: instance.spec, task, resources: resourceText(taken), mesosUser })
+    round.operations.push({ type: 'LAUNCH', taskInfos: [info] })
+  }
   round.rest = subtractResources(round.rest, taken)
 }
 

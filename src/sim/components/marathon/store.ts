@@ -2,6 +2,7 @@
 import type { SimTime } from '#base/units.ts'
 import type { AppFailures } from '#model/trace/series.ts'
 import type { App } from '#model/marathon/shape.ts'
+import type { TaskStatus } from '#model/messages/objects.ts'
 
 export type Goal = 'Running' | 'Stopped' | 'Decommissioned'
 
@@ -23,9 +24,18 @@ export interface RunSpec {
   readonly configVersion: SimTime
 }
 
+/** The task of one container of a pod. */
+export interface ContainerRecord {
+  readonly id: string
+  /** Newest status from Mesos; null before the first. */
+  status: TaskStatus | null
+}
+
 /** One task of an instance. Each relaunch creates a new one. */
 export interface TaskRecord {
   readonly id: string
+  /** Only for a pod. The other members then combine all containers, and `id` is that of the first. */
+  readonly containers?: readonly ContainerRecord[]
   readonly placement: Placement
   /** Host port for each declared port; null if it needs none. */
   readonly hostPorts: readonly (number | null)[]
@@ -116,7 +126,10 @@ export interface TaskFailure {
 /** Persistent state in ZooKeeper, which survives the process. Source: docs/reference/marathon.md#launch-path. */
 export interface MarathonStore {
   frameworkId: string | null
+  /** Apps and pods. */
   readonly apps: Map<string, RunSpec>
+  /** Ids of all pods ever submitted, to tell their tasks from those of an imported cluster's pods. */
+  readonly podIds: Set<string>
   /** Submitted groups, with the ids that each depends on. */
   readonly groups: Map<string, readonly string[]>
   readonly instances: Map<string, InstanceRecord>
@@ -134,6 +147,7 @@ export function makeStore(): MarathonStore {
   return {
     frameworkId: null,
     apps: new Map(),
+    podIds: new Set(),
     groups: new Map(),
     instances: new Map(),
     deployments: new Map(),
@@ -142,4 +156,20 @@ export function makeStore(): MarathonStore {
     histories: new Map(),
     lastVersion: -1,
   }
+}
+
+/** The app with this id. Requests below `/v2/apps` do not see pods. */
+export function appSpec({ apps }: MarathonStore, id: string): RunSpec | undefined {
+  const spec = apps.get(id)
+  return spec?.app.pod ? undefined : spec
+}
+
+export function podSpec({ apps }: MarathonStore, id: string): RunSpec | undefined {
+  const spec = apps.get(id)
+  return spec?.app.pod ? spec : undefined
+}
+
+/** All apps, without pods. */
+export function appSpecs({ apps }: MarathonStore): readonly RunSpec[] {
+  return [...apps.values()].filter(({ app }) => !app.pod)
 }

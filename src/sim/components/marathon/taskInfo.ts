@@ -45,8 +45,7 @@ export function mesosCheck(app: App): HealthCheck | null {
   return app.healthChecks.find(({ protocol }) => protocol in MESOS_CHECKS) ?? null
 }
 
-function healthCheckInfo(app: App): HealthCheckInfo | null {
-  const check = mesosCheck(app)
+export function healthCheckInfo(check: HealthCheck | null): HealthCheckInfo | null {
   if (!check) return null
   return {
     type: MESOS_CHECKS[check.protocol as keyof typeof MESOS_CHECKS],
@@ -55,6 +54,18 @@ function healthCheckInfo(app: App): HealthCheckInfo | null {
     timeoutSeconds: check.timeoutSeconds,
     consecutiveFailures: check.maxConsecutiveFailures,
     gracePeriodSeconds: check.gracePeriodSeconds,
+  }
+}
+
+/** Kill policy and memory limit. `grace` is in seconds. */
+export function limitMembers(
+  grace: number | null,
+  limits: App['resourceLimits'],
+): Pick<TaskInfo, 'killPolicy' | 'limits'> {
+  const limit = limits?.mem ?? null
+  return {
+    ...(grace === null ? {} : { killPolicy: { gracePeriod: grace * NANOSECONDS_PER_SECOND } }),
+    ...(limit === null ? {} : { limits: { mem: typeof limit === 'number' ? limit : ('Infinity' as const) } }),
   }
 }
 
@@ -69,9 +80,7 @@ export function taskInfo({ spec, task, resources, mesosUser }: Launch): TaskInfo
   const { app } = spec
   const name = mesosTaskName(app.id)
   const container = containerInfo(app)
-  const healthCheck = healthCheckInfo(app)
-  const grace = app.taskKillGracePeriodSeconds
-  const limit = app.resourceLimits?.mem ?? null
+  const healthCheck = healthCheckInfo(mesosCheck(app))
   return {
     name,
     taskId: task.id,
@@ -80,8 +89,7 @@ export function taskInfo({ spec, task, resources, mesosUser }: Launch): TaskInfo
     command: commandInfo(spec, task, mesosUser),
     ...(container === null ? {} : { container }),
     ...(healthCheck === null ? {} : { healthCheck }),
-    ...(grace === null ? {} : { killPolicy: { gracePeriod: grace * NANOSECONDS_PER_SECOND } }),
-    ...(limit === null ? {} : { limits: { mem: typeof limit === 'number' ? limit : ('Infinity' as const) } }),
+    ...limitMembers(app.taskKillGracePeriodSeconds, app.resourceLimits),
     ...(Object.keys(app.labels).length > 0 ? { labels: app.labels } : {}),
     discovery: { name, ports: task.hostPorts.filter((port) => port !== null) },
   }

@@ -6,7 +6,7 @@ import type { HttpEvent } from './http.ts'
 import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
 import { formatIso } from '#base/units.ts'
 import type { MarathonApi } from './books.ts'
-import type { InstanceRecord } from './store.ts'
+import { appSpec, type InstanceRecord } from './store.ts'
 import { isActive } from './conditions.ts'
 import { answer, type Request, refuse, requestOf } from './http.ts'
 import { wipeOut } from './instances.ts'
@@ -64,7 +64,7 @@ export function deleteTask(api: MarathonApi, event: HttpEvent): void {
   const { app, task } = partsOf(request)
   const [scale, wipe] = [request.query?.['scale'] === 'true', request.query?.['wipe'] === 'true']
   if (scale && wipe) return refuse(api, request, 400, 'You cannot use scale and wipe at the same time.')
-  if (!books.store.apps.has(app)) return refuse(api, request, 404, `App '${app}' does not exist`)
+  if (!appSpec(books.store, app)) return refuse(api, request, 404, `App '${app}' does not exist`)
   const name = parseTaskId(task)
   const instance = name ? books.store.instances.get(name.instance) : undefined
   if (!instance?.task || instance.spec.app.id !== app) return refuse(api, request, 404, `Task '${task}' does not exist`)

@@ -14,6 +14,7 @@ import { isReservationOverdue } from './resident.ts'
 import { noteOverdueKill } from './failures.ts'
 import { killSurplusOf, startMissingOf } from './scale.ts'
 import { terminate } from './terminate.ts'
+import { openTaskIds } from './podState.ts'
 
 /** First run and interval of the check for tasks that did not start. Source: OverdueTasksActor.scala. */
 const OVERDUE_FIRST_MS = 30_000
@@ -65,7 +66,7 @@ export function reconcile(api: MarathonApi): void {
   const { apps, instances } = books.store
   const known = [...instances.values()].flatMap(({ task, condition, spec }) =>
     task && task.state !== null && !isTerminalCondition(condition) && apps.has(spec.app.id)
-      ? [{ taskId: task.id, slaveId: task.placement.slaveId }]
+      ? openTaskIds(task).map((taskId) => ({ taskId, slaveId: task.placement.slaveId }))
       : [],
   )
   if (known.length > 0) api.send(books.driver, 'reconcileTasks', { statuses: known })

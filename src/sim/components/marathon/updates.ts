@@ -2,19 +2,20 @@
  * Status updates: stored first, then acknowledged. Source: TaskStatusUpdateProcessorImpl.scala, InstanceUpdater.scala;
  * docs/reference/marathon.md#status-updates.
  */
-import { isPodTask, parseTaskId } from '#model/marathon/ids.ts'
+import { parsePodTaskId, parseTaskId } from '#model/marathon/ids.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { type MarathonApi, instanceMachine } from './books.ts'
-import type { InstanceRecord } from './store.ts'
+import type { ContainerRecord, InstanceRecord } from './store.ts'
 import { isAliveState, isTerminalCondition, unreachableSince } from './conditions.ts'
-import { publish } from './events.ts'
+import { publish, publishStatusUpdate } from './events.ts'
 import { killById, noteEnded } from './kills.ts'
+import { combinedStatus, hasEnded } from './podState.ts'
 
 /** Finds an instance by the part of the task id that contains its id. */
 function instanceOf(api: MarathonApi, taskId: string): InstanceRecord | undefined {
-  const name = parseTaskId(taskId)
+  const name = parseTaskId(taskId) ?? parsePodTaskId(taskId)
   return name ? api.books.store.instances.get(name.instance) : undefined
 }
 
@@ -36,12 +37,13 @@ function conditionOf({ state, reason }: TaskStatus): string {
 /** Handles the update of a task without an instance. Source: UnknownInstanceTerminated. */
 function updateOfStranger(api: MarathonApi, status: TaskStatus): void {
   const { taskId, state } = status
-  // Simplified: pod tasks of an imported cluster continue to run, and no pods are started here.
-  if (isPodTask(taskId)) return
+  const ofPod = parsePodTaskId(taskId)
+  // Simplified: the pods of an imported cluster continue to run, although Marathon does not know them.
+  if (ofPod && !api.books.store.podIds.has(ofPod.app)) return
   if (isAliveState(state)) return killById(api, taskId)
   if (state === 'TASK_KILLING') return
   if (isTerminal(state)) noteEnded(api, taskId)
-  const name = parseTaskId(taskId)
+  const name = ofPod ?? parseTaskId(taskId)
   publish(api, 'unknown_instance_terminated_event', {
     instanceId: name?.instance ?? taskId,
     runSpecId: name?.app ?? null,
@@ -66,13 +68,34 @@ function shouldBecomeInactive({ spec, lostSince }: InstanceRecord, status: TaskS
   return now - (lostSince ?? unreachableSince(status, now)) >= unreachableStrategy.inactiveAfterSeconds * 1000
 }
 
+/** Stores the status of one container of a pod; the instance follows the combined status of all. */
+function updateOfContainer(
+  api: MarathonApi,
+  instance: InstanceRecord,
+  container: ContainerRecord,
+  status: TaskStatus,
+): void {
+  const { state, healthy = container.status?.healthy } = status
+  if (isTerminal(state)) noteEnded(api, container.id)
+  if (hasEnded(container)) return
+  const isChanged = container.status?.state !== state || container.status.healthy !== healthy
+  container.status = healthy === undefined ? status : { ...status, healthy }
+  if (isChanged) publishStatusUpdate(api, instance, status)
+  const combined = combinedStatus(instance.task?.containers ?? [])
+  if (combined) applyStatus(api, instance, combined)
+}
+
 function updateOfInstance(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
-  const { taskId, state, reason } = status
-  if (instance.task?.id !== taskId) {
-    if (isAliveState(state)) killById(api, taskId)
-    else if (isTerminal(state)) noteEnded(api, taskId)
-    return
-  }
+  const { taskId, state } = status
+  const container = instance.task?.containers?.find(({ id }) => id === taskId)
+  if (container) updateOfContainer(api, instance, container, status)
+  else if (instance.task?.id === taskId) applyStatus(api, instance, status)
+  else if (isAliveState(state)) killById(api, taskId)
+  else if (isTerminal(state)) noteEnded(api, taskId)
+}
+
+function applyStatus(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
+  const { state, reason } = status
   const isInactive = LOST_STATES.has(state) && shouldBecomeInactive(instance, status, api.now)
   if (!isNews(instance, status, isInactive)) return
   api.step(instanceMachine(api.books, instance.id), {

@@ -5,11 +5,12 @@ import { normalisedApp } from '#model/marathon/write.ts'
 import { countsOf, deploymentsOf } from '../appPoint.ts'
 import type { MarathonBooks } from '../books.ts'
 import { readinessResults } from '../readiness.ts'
-import type { RunSpec } from '../store.ts'
+import { appSpec, appSpecs, type RunSpec } from '../store.ts'
 import { labelSelector } from './labels.ts'
 import { taskStats } from './taskStats.ts'
 import { tasksOf } from './tasks.ts'
 import type { MarathonView } from './view.ts'
+import { podJson } from '#model/marathon/pod.ts'
 
 export type Embed = 'tasks' | 'deployments' | 'readiness' | 'counts' | 'lastTaskFailure' | 'taskStats'
 
@@ -36,7 +37,9 @@ const written = new WeakMap<RunSpec, object>()
 export function specJson(spec: RunSpec): object {
   let json = written.get(spec)
   if (!json) {
-    json = normalisedApp(spec.app, { ...spec, lastConfigChangeAt: spec.configVersion })
+    json = spec.app.pod
+      ? podJson(spec.app, spec.version)
+      : normalisedApp(spec.app, { ...spec, lastConfigChangeAt: spec.configVersion })
     written.set(spec, json)
   }
   return json
@@ -87,7 +90,7 @@ function fits({ cmd, id, label }: AppSearch): (app: App) => boolean {
 export function appsAnswer(view: MarathonView, search: AppSearch, embeds: ReadonlySet<Embed>): object {
   const holds = fits(search)
   const all = new Set<Embed>([...embeds, 'counts', 'deployments'])
-  const apps = [...view.books.store.apps.values()].filter(({ app }) => holds(app))
+  const apps = appSpecs(view.books.store).filter(({ app }) => holds(app))
   return { apps: apps.map((spec) => appInfo(view, spec, all)) }
 }
 
@@ -95,7 +98,7 @@ const ALWAYS: readonly Embed[] = ['counts', 'tasks', 'lastTaskFailure', 'deploym
 
 /** `GET /v2/apps/{id}`, or null if there is no such app. */
 export function appAnswer(view: MarathonView, id: string, embeds: ReadonlySet<Embed>): object | null {
-  const spec = view.books.store.apps.get(id)
+  const spec = appSpec(view.books.store, id)
   return spec ? { app: appInfo(view, spec, new Set([...embeds, ...ALWAYS])) } : null
 }
 
@@ -103,18 +106,18 @@ export function appAnswer(view: MarathonView, id: string, embeds: ReadonlySet<Em
 export function appsBelow(view: MarathonView, group: string, embeds: ReadonlySet<Embed>): object {
   const start = group === '/' ? '/' : `${group}/`
   const all = new Set([...embeds, ...ALWAYS])
-  const apps = [...view.books.store.apps.values()].filter(({ app }) => app.id.startsWith(start))
+  const apps = appSpecs(view.books.store).filter(({ app }) => app.id.startsWith(start))
   return { '*': apps.map((spec) => appInfo(view, spec, all)) }
 }
 
 /** `GET /v2/apps/{id}/versions`, newest first, or null if there is no such app. */
 export function versionsAnswer({ books }: MarathonView, id: string): object | null {
-  if (!books.store.apps.has(id)) return null
+  if (!appSpec(books.store, id)) return null
   const versions = (books.store.versions.get(id) ?? []).map(({ version }) => formatIso(version))
   return { versions: versions.reverse() }
 }
 
 export function versionAnswer({ books }: MarathonView, id: string, version: SimTime): object | null {
   const spec = books.store.versions.get(id)?.find((one) => one.version === version)
-  return spec ? specJson(spec) : null
+  return spec && !spec.app.pod ? specJson(spec) : null
 }

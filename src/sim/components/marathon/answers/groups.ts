@@ -3,12 +3,13 @@ import { ok, type Result } from '#base/result.ts'
 import { formatIso, type SimTime } from '#base/units.ts'
 import type { MarathonError } from '#model/marathon/errors.ts'
 import { changeGroup } from '#model/marathon/group.ts'
-import type { RunSpec } from '../store.ts'
+import { appSpecs, type RunSpec } from '../store.ts'
 import { clusterOf } from '../cluster.ts'
 import { versioned } from '../groupRequests.ts'
 import { planSteps } from '../plan.ts'
 import { appInfo, embedsOf, type Embed } from './apps.ts'
 import type { MarathonView } from './view.ts'
+import { podStatus } from './pods.ts'
 
 interface Group {
   readonly id: string
@@ -67,8 +68,12 @@ function groupJson(view: MarathonView, group: Group, shown: Shown): object {
   const { members, embeds } = shown
   return {
     id: group.id,
-    ...(members.has('group.apps') ? { apps: group.apps.map((spec) => appInfo(view, spec, embeds)) } : {}),
-    ...(members.has('group.pods') ? { pods: [] } : {}),
+    ...(members.has('group.apps')
+      ? { apps: group.apps.filter(({ app }) => !app.pod).map((spec) => appInfo(view, spec, embeds)) }
+      : {}),
+    ...(members.has('group.pods')
+      ? { pods: group.apps.filter(({ app }) => app.pod).map((spec) => podStatus(view.books, spec)) }
+      : {}),
     ...(members.has('group.groups')
       ? { groups: [...group.groups.values()].map((one) => groupJson(view, one, shown)) }
       : {}),
@@ -91,7 +96,7 @@ export function groupAnswer(view: MarathonView, id: string, words: readonly stri
 export function groupApps(view: MarathonView, id: string, words: readonly string[]): readonly object[] {
   const start = id === '/' ? '/' : `${id}/`
   const embeds = embedsOf(words.filter((word) => word.startsWith('group.apps.')))
-  const apps = [...view.books.store.apps.values()].filter(({ app }) => app.id.startsWith(start))
+  const apps = appSpecs(view.books.store).filter(({ app }) => app.id.startsWith(start))
   return apps.map((spec) => appInfo(view, spec, embeds))
 }
 

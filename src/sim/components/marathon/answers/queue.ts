@@ -3,7 +3,7 @@ import { formatIso, type SimTime } from '#base/units.ts'
 import { queuedOf } from '../appPoint.ts'
 import { delayedUntil } from '../backoff.ts'
 import type { LauncherBook, MarathonBooks } from '../books.ts'
-import type { DeploymentRecord } from '../store.ts'
+import type { DeploymentAction, DeploymentRecord } from '../store.ts'
 import { funnelSteps, lastOffersFunnel, makeFunnel } from '../funnel.ts'
 import { readinessOf, specJson } from './apps.ts'
 import type { MarathonView } from './view.ts'
@@ -51,7 +51,7 @@ function queueItem({ books, now }: MarathonView, id: string, withOffers: boolean
     since: formatIso(Math.min(...queued.map(({ since }) => since))),
     processedOffersSummary: offersSummary(book),
     ...(withOffers ? { lastUnusedOffers: lastUnused(book) } : {}),
-    app: specJson(spec),
+    [spec.app.pod ? 'pod' : 'app']: specJson(spec),
   }
 }
 
@@ -64,14 +64,17 @@ export function queueAnswer(view: MarathonView, embeds: readonly string[]): obje
 function deploymentJson(books: MarathonBooks, plan: DeploymentRecord): object {
   const { id, version, affectedApps, steps } = plan
   const at = books.progress.get(id)?.step ?? 0
+  const isPod = (one: string) => (plan.targets.get(one) ?? plan.originals.get(one))?.app.pod !== undefined
+  const actionJson = ({ action, app }: DeploymentAction) =>
+    isPod(app) ? { action: action.replace('Application', 'Pod'), pod: app } : { action, app }
   return {
     id,
     version: formatIso(version),
-    affectedApps,
-    affectedPods: [],
-    steps: steps.map((actions) => ({ actions })),
+    affectedApps: affectedApps.filter((one) => !isPod(one)),
+    affectedPods: affectedApps.filter(isPod),
+    steps: steps.map((actions) => ({ actions: actions.map(actionJson) })),
     currentActions: (steps[at] ?? []).map((action) => ({
-      ...action,
+      ...actionJson(action),
       readinessCheckResults: readinessOf(books, action.app),
     })),
     currentStep: Math.min(at + 1, steps.length),

@@ -3,7 +3,7 @@ import { formatIso, type SimTime } from '#base/units.ts'
 import { servicePorts } from '#model/marathon/normalise.ts'
 import { taskAddress } from '../../served.ts'
 import type { CheckHealth } from '../books.ts'
-import type { InstanceRecord } from '../store.ts'
+import { appSpec, type InstanceRecord } from '../store.ts'
 import { instancesOf } from '../books.ts'
 import { isAlive } from '../healthBook.ts'
 import { taskBody } from '../taskKiller.ts'
@@ -50,7 +50,7 @@ export function tasksAnswer(view: MarathonView, statuses: readonly string[]): ob
   const { books } = view
   const wanted = new Set(statuses.flatMap((status) => CONDITIONS[status.toLowerCase()] ?? []))
   const tasks = [...books.store.instances.values()].flatMap((instance) => {
-    const app = books.store.apps.get(instance.spec.app.id)?.app
+    const app = appSpec(books.store, instance.spec.app.id)?.app
     const task = app && (wanted.size === 0 || wanted.has(instance.condition)) ? taskJson(view, instance) : null
     return task && app ? { ...task, servicePorts: servicePorts(app) } : []
   })

@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest'
+import { EMPTY_CLUSTER, parseApp } from './answer.ts'
+import { parsePodTaskId, podExecutorId } from './ids.ts'
+import { parsePod, podJson } from './pod.ts'
+import { hostPorts } from './task.ts'
+import { normalisedApp } from './write.ts'
+
+const container = (name, more = {}) => ({ name, resources: { cpus: 0.2, mem: 64 }, ...more })
+const pod = (more = {}) => ({ id: '/shop/pair', containers: [container('a'), container('b')], ...more })
+const one = (more) => pod({ containers: [container('a', more)] })
+const errors = (document, cluster?) =>
+  parsePod(document, cluster).error.body.details.map(({ path, errors: texts }) => `${path}: ${texts.join()}`)
+
+describe('a pod', () => {
+  it('needs the resources of its containers and of its executor', () => {
+    expect(parsePod(pod()).value).toMatchObject({ cpus: 0.5, mem: 160, disk: 10, instances: 1, role: '*' })
+  })
+
+  it('needs a host port only for endpoints that ask for one, except in bridge mode', () => {
+    const endpoints = [{ name: 'x', hostPort: 0 }, { name: 'y', hostPort: 31_005 }, { name: 'z' }]
+    expect(hostPorts(parsePod(one({ endpoints })).value)).toEqual([0, 31_005, null])
+    const bridged = { ...one({ endpoints }), networks: [{ mode: 'container/bridge' }] }
+    expect(hostPorts(parsePod(bridged).value)).toEqual([0, 31_005, 0])
+  })
+
+  it('is the same after it was printed and parsed, and has the same needs when read as an app', () => {
+    const { value } = parsePod(
+      one({ endpoints: [{ name: 'x', hostPort: 0 }], healthCheck: { tcp: { endpoint: 'x' } } }),
+    )
+    expect(parsePod(podJson(value, 5)).value).toEqual(value)
+    const app = parseApp(normalisedApp(value)).value
+    expect([app.cpus, app.mem, hostPorts(app)]).toEqual([0.3, 96, [0]])
+  })
+
+  it.each([
+    [pod({ containers: [] }), '/containers: must not be empty'],
+    [pod({ id: 'pair' }), '/id: Path needs to be absolute'],
+    [pod({ containers: [container('a'), container('a')] }), '/containers: container names must be unique'],
+    [pod({ containers: [container('A')] }), '/containers(0)/name: error.pattern'],
+    [pod({ role: 'other' }), '/role: got other, expected one of: [*, shop]'],
+    [pod({ volumes: [{ name: 'v' }] }), '/volumes(0): volume must be referenced by at least one container'],
+    [
+      { ...one({ volumeMounts: [{ name: 'v', mountPath: 'v' }] }), volumes: [{ name: 'v', persistent: { size: 1 } }] },
+      '/volumes(0): Mesoscope does not simulate persistent volumes of pods',
+    ],
+    [
+      one({ endpoints: [{ name: 'x', containerPort: 80 }] }),
+      '/containers(0)/endpoints(0)/containerPort: is not allowed when using host-mode networking',
+    ],
+    [
+      one({ healthCheck: { http: { endpoint: 'x' } } }),
+      '/containers(0)/healthCheck/http/endpoint: contained in the container endpoints',
+    ],
+  ])('is refused with the path of the error (%#)', (document, error) => {
+    expect(errors(document)).toEqual([error])
+  })
+
+  it('cannot have the id of an app', () => {
+    const apps = [parseApp({ id: '/shop/pair', cmd: 'sleep 1' }).value]
+    expect(errors(pod(), { ...EMPTY_CLUSTER, apps })).toEqual(['/: Applications and Pods may not share the same id'])
+  })
+
+  it('has task and executor ids that name the instance', () => {
+    const uuid = '5c1e7f3a-90ab-4c2d-8e1f-012345678999'
+    const instance = `shop_v1.2.instance-${uuid}`
+    expect(parsePodTaskId(`${instance}.main.3`)).toEqual({ app: '/shop/v1.2', instance })
+    expect(parsePodTaskId(`${instance}._app.3`)).toBe(null)
+    expect(podExecutorId(instance)).toBe(`instance-shop_v1.2.${uuid}`)
+  })
+})

@@ -1,0 +1,155 @@
+/**
+ * A pod as a run spec: an `App` with the resources and ports of all containers and of the executor, and the pod itself
+ * in `pod`. Deployments, launch queue and offer matching therefore treat pods and apps alike, as Marathon does.
+ * Source: PodsResource.scala, PodNormalization.scala, PodDefinition.scala.
+ */
+import { err, ok, type Result } from '#base/result.ts'
+import { formatIso, type SimTime } from '#base/units.ts'
+import { type ClusterView, EMPTY_CLUSTER, finish, parseBody } from './answer.ts'
+import { Findings, invalidJson, type MarathonError, notValid } from './errors.ts'
+import type { Json, JsonObject } from './jsonText.ts'
+import type { Pod, PodContainer, PodResources } from './podShape.ts'
+import { readApp } from './read.ts'
+import { podDocument } from './readPod.ts'
+import { checkPod, checkPodInTree } from './rulesPod.ts'
+import type { App, Command, Container, HealthCheck } from './shape.ts'
+import { withoutNulls } from './write.ts'
+
+function normalised(pod: Pod): Pod {
+  if (pod.networks.length === 0) return { ...pod, networks: [{ mode: 'host', name: null, labels: {} }] }
+  if (pod.networks.every(({ mode }) => mode !== 'container/bridge')) return pod
+  const containers = pod.containers.map((container) => ({
+    ...container,
+    endpoints: container.endpoints.map((endpoint) => ({ ...endpoint, hostPort: endpoint.hostPort ?? 0 })),
+  }))
+  return { ...pod, containers }
+}
+
+/** Sum of one resource over executor and containers. */
+function total({ executorResources, containers }: Pod, name: keyof PodResources): number {
+  const parts = [{ gpus: 0, ...executorResources }, ...containers.map(({ resources }) => resources)]
+  return parts.reduce((sum, part) => sum + Math.round(part[name] * 1000), 0) / 1000
+}
+
+function commandText(command: Command): string {
+  return 'shell' in command ? command.shell : command.argv.join(' ')
+}
+
+/** The members that have the same rules in a pod and in an app, as an app document. */
+function sharedMembers(pod: Pod, instances: number): Json {
+  const { id, labels, user, secrets, networks, role, environment, scheduling } = pod
+  const { constraints, acceptedResourceRoles } = scheduling.placement
+  return withoutNulls({
+    id,
+    labels,
+    user,
+    secrets,
+    networks,
+    role,
+    instances,
+    env: environment,
+    cmd: pod.containers
+      .map(({ name, exec }) => `${name}: ${exec ? commandText(exec.command) : 'entrypoint'}`)
+      .join('; '),
+    gpus: total(pod, 'gpus'),
+    constraints: constraints.map(({ fieldName, operator, value }) => [fieldName, operator, ...(value ? [value] : [])]),
+    acceptedResourceRoles: acceptedResourceRoles.length > 0 ? acceptedResourceRoles : null,
+    upgradeStrategy: scheduling.upgrade,
+    unreachableStrategy: scheduling.unreachableStrategy,
+    killSelection: scheduling.killSelection,
+  })
+}
+
+const POD_PATHS: readonly (readonly [inApp: RegExp, inPod: string])[] = [
+  [/^\/env\b/, '/environment'],
+  [/^\/constraints/, '/scheduling/placement/constraints'],
+  [/^\/unreachableStrategy/, '/scheduling/unreachableStrategy'],
+]
+
+function withPodPaths({ status, body }: MarathonError): MarathonError {
+  if (typeof body.details !== 'object') return { status, body }
+  const details = body.details.map(({ path, errors }) => ({
+    path: POD_PATHS.reduce((text, [inApp, inPod]) => text.replace(inApp, inPod), path),
+    errors,
+  }))
+  return { status, body: { ...body, details } }
+}
+
+/** Health check of a container in the form of an app's. The executor performs all checks of a pod. */
+export function healthCheckOf({ healthCheck }: PodContainer, pod: Pod): HealthCheck | null {
+  if (healthCheck === null) return null
+  const { http, tcp, exec, ...times } = healthCheck
+  const endpoint = (http ?? tcp)?.endpoint
+  const index = pod.containers.flatMap(({ endpoints }) => endpoints).findIndex(({ name }) => name === endpoint)
+  return {
+    ...times,
+    protocol: exec ? 'COMMAND' : tcp ? 'MESOS_TCP' : 'MESOS_HTTP',
+    path: http?.path ?? null,
+    port: null,
+    portIndex: exec ? null : index,
+    command: exec && { value: commandText(exec.command) },
+    ignoreHttp1xx: false,
+    ipProtocol: 'IPv4',
+  }
+}
+
+/** Endpoints as port mappings, the only form of an app's ports that can mix fixed, dynamic and no host ports. */
+function portMembers(pod: Pod): Pick<App, 'container' | 'networks' | 'portDefinitions'> {
+  const portMappings = pod.containers
+    .flatMap(({ endpoints }) => endpoints)
+    .map(({ name, containerPort, hostPort }) => ({
+      name,
+      hostPort,
+      containerPort: containerPort ?? 0,
+      servicePort: 0,
+      protocol: 'tcp' as const,
+      labels: {},
+      networkNames: [],
+    }))
+  const container: Container = { type: 'MESOS', docker: null, portMappings, volumes: [], linuxInfo: null }
+  return { container, networks: [{ mode: 'container', name: 'pod', labels: {} }], portDefinitions: [] }
+}
+
+function runSpecOf(shared: App, pod: Pod): App {
+  const { backoff, backoffFactor, maxLaunchDelay } = pod.scheduling.backoff
+  return {
+    ...shared,
+    ...portMembers(pod),
+    cpus: total(pod, 'cpus'),
+    mem: total(pod, 'mem'),
+    disk: total(pod, 'disk'),
+    backoffSeconds: backoff,
+    backoffFactor,
+    maxLaunchDelaySeconds: maxLaunchDelay,
+    // An instance has one health result, which combines those of its containers.
+    healthChecks: pod.containers.flatMap((container) => healthCheckOf(container, pod) ?? []).slice(0, 1),
+    pod: { ...pod, id: shared.id, role: shared.role, networks: shared.networks },
+  }
+}
+
+/** Parses a document as `POST` and `PUT /v2/pods` do. `old`: the pod that it replaces. */
+export function parsePod(
+  document: unknown,
+  cluster: ClusterView = EMPTY_CLUSTER,
+  old: App | null = null,
+): Result<App, MarathonError> {
+  const json = parseBody(document)
+  if (!json.ok) return json
+  const findings = new Findings()
+  const read = podDocument(json.value, '', findings)
+  if (read === undefined) return err(invalidJson(findings))
+  const pod = normalised(read.pod)
+  checkPod(pod, findings)
+  if (findings.any) return err(notValid(findings))
+  const raw = readApp(sharedMembers(pod, read.instances))
+  const shared = raw.ok ? finish(raw.value, old, { ...cluster, apps: [], groups: [], pods: [] }) : raw
+  if (!shared.ok) return err(withPodPaths(shared.error))
+  checkPodInTree(shared.value.id, cluster, findings)
+  return findings.any ? err(notValid(findings)) : ok(runSpecOf(shared.value, pod))
+}
+
+/** The pod as Marathon prints it. */
+export function podJson({ pod, instances }: App, version?: SimTime): JsonObject {
+  const stamp = version === undefined ? null : formatIso(version)
+  return withoutNulls({ ...pod, version: stamp, scaling: { kind: 'fixed', instances } }) as JsonObject
+}

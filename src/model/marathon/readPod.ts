@@ -1,0 +1,150 @@
+/** JSON types of a pod. Source: pod.raml, podContainer.raml, podScheduling.raml. */
+import { isName, isPathText } from './ids.ts'
+import type { Endpoint, Pod, PodContainer, PodHealthCheck, PodScheduling, PodVolume } from './podShape.ts'
+import { artifact, command, envValue, executorResources, resourceLimits, secret, unreachableStrategy } from './read.ts'
+import { network } from './readContainer.ts'
+import { anyText, bool, double, int, list, object, type Reader, record, set, text, word } from './reader.ts'
+
+const name = text({ min: 1, max: 63, pattern: isName })
+const count = int({ min: 0 })
+const port = int({ min: 0, max: 65_535 })
+const amount = double({ min: 0 })
+const fraction = double({ min: 0, max: 1 })
+const labels = record(anyText)
+
+const NO_RESOURCES = { cpus: 0, mem: 0, disk: 0, gpus: 0 }
+const resources = object((m) => ({
+  cpus: m.or('cpus', double({ min: 0.001 }), 1),
+  mem: m.or('mem', amount, 128),
+  disk: m.or('disk', amount, 0),
+  gpus: m.or('gpus', count, 0),
+}))
+
+const endpoint: Reader<Endpoint> = object((m) => ({
+  name: m.required('name', name, ''),
+  containerPort: m.optional('containerPort', port),
+  hostPort: m.optional('hostPort', port),
+  protocol: m.or('protocol', list(anyText), ['tcp']),
+  labels: m.optional('labels', labels),
+}))
+
+const httpCheck = object((m) => ({
+  endpoint: m.required('endpoint', name, ''),
+  path: m.optional('path', anyText),
+  scheme: m.optional('scheme', word('HTTP', 'HTTPS')),
+}))
+const tcpCheck = object((m) => ({ endpoint: m.required('endpoint', name, '') }))
+const commandCheck = object((m) => ({ command: m.required('command', command, { shell: '' }) }))
+
+const healthCheck: Reader<PodHealthCheck> = object((m) => ({
+  http: m.optional('http', httpCheck),
+  tcp: m.optional('tcp', tcpCheck),
+  exec: m.optional('exec', commandCheck),
+  gracePeriodSeconds: m.or('gracePeriodSeconds', count, 300),
+  intervalSeconds: m.or('intervalSeconds', count, 60),
+  maxConsecutiveFailures: m.or('maxConsecutiveFailures', count, 3),
+  timeoutSeconds: m.or('timeoutSeconds', count, 20),
+  delaySeconds: m.or('delaySeconds', count, 15),
+}))
+
+const exec = object((m) => ({
+  command: m.required('command', command, { shell: '' }),
+  overrideEntrypoint: m.optional('overrideEntrypoint', bool),
+}))
+
+const image = object((m) => ({
+  kind: m.required('kind', word('DOCKER'), 'DOCKER'),
+  id: m.required('id', text({ min: 1 }), ''),
+  forcePull: m.optional('forcePull', bool),
+}))
+
+const volumeMount = object((m) => ({
+  name: m.required('name', name, ''),
+  mountPath: m.required('mountPath', text({ min: 1, max: 1024 }), ''),
+  readOnly: m.optional('readOnly', bool),
+}))
+
+const lifecycle = object((m) => ({ killGracePeriodSeconds: m.optional('killGracePeriodSeconds', amount) }))
+
+const container: Reader<PodContainer> = object((m) => ({
+  name: m.required('name', name, ''),
+  exec: m.optional('exec', exec),
+  resources: m.required('resources', resources, NO_RESOURCES),
+  resourceLimits: m.optional('resourceLimits', resourceLimits),
+  endpoints: m.or('endpoints', list(endpoint), []),
+  image: m.optional('image', image),
+  environment: m.or('environment', record(envValue), {}),
+  user: m.optional('user', anyText),
+  healthCheck: m.optional('healthCheck', healthCheck),
+  volumeMounts: m.or('volumeMounts', list(volumeMount), []),
+  artifacts: m.or('artifacts', list(artifact), []),
+  labels: m.or('labels', labels, {}),
+  lifecycle: m.optional('lifecycle', lifecycle),
+}))
+
+const volume: Reader<PodVolume> = object((m) => ({
+  name: m.required('name', name, ''),
+  host: m.optional('host', anyText),
+  secret: m.optional('secret', anyText),
+  persistent: m.optional('persistent', (value) => value),
+}))
+
+const DEFAULT_SCHEDULING: PodScheduling = {
+  backoff: { backoff: 1, backoffFactor: 1.15, maxLaunchDelay: 300 },
+  upgrade: { minimumHealthCapacity: 1, maximumOverCapacity: 1 },
+  placement: { constraints: [], acceptedResourceRoles: [] },
+  killSelection: 'YOUNGEST_FIRST',
+  unreachableStrategy: { inactiveAfterSeconds: 0, expungeAfterSeconds: 0 },
+}
+
+const backoff = object((m) => ({
+  backoff: m.or('backoff', amount, DEFAULT_SCHEDULING.backoff.backoff),
+  backoffFactor: m.or('backoffFactor', amount, DEFAULT_SCHEDULING.backoff.backoffFactor),
+  maxLaunchDelay: m.or('maxLaunchDelay', amount, DEFAULT_SCHEDULING.backoff.maxLaunchDelay),
+}))
+
+const upgrade = object((m) => ({
+  minimumHealthCapacity: m.or('minimumHealthCapacity', fraction, 1),
+  maximumOverCapacity: m.or('maximumOverCapacity', fraction, 1),
+}))
+
+const constraint = object((m) => ({
+  fieldName: m.required('fieldName', anyText, ''),
+  operator: m.required('operator', word('UNIQUE', 'CLUSTER', 'GROUP_BY', 'LIKE', 'UNLIKE', 'MAX_PER', 'IS'), 'UNIQUE'),
+  value: m.optional('value', anyText),
+}))
+
+const placement = object((m) => ({
+  constraints: m.or('constraints', set(constraint), []),
+  acceptedResourceRoles: m.or('acceptedResourceRoles', set(anyText), []),
+}))
+
+const scheduling: Reader<PodScheduling> = object((m) => ({
+  backoff: m.or('backoff', backoff, DEFAULT_SCHEDULING.backoff),
+  upgrade: m.or('upgrade', upgrade, DEFAULT_SCHEDULING.upgrade),
+  placement: m.or('placement', placement, DEFAULT_SCHEDULING.placement),
+  killSelection: m.or('killSelection', word('YOUNGEST_FIRST', 'OLDEST_FIRST'), DEFAULT_SCHEDULING.killSelection),
+  unreachableStrategy: m.or('unreachableStrategy', unreachableStrategy, DEFAULT_SCHEDULING.unreachableStrategy),
+}))
+
+const scaling = object((m) => {
+  m.optional('kind', word('fixed'))
+  return m.or('instances', count, 1)
+})
+
+export const podDocument: Reader<{ readonly pod: Pod; readonly instances: number }> = object((m) => ({
+  pod: {
+    id: m.required('id', text({ min: 1, pattern: isPathText }), ''),
+    labels: m.or('labels', labels, {}),
+    user: m.optional('user', anyText),
+    environment: m.or('environment', record(envValue), {}),
+    containers: m.required('containers', list(container), []),
+    secrets: m.or('secrets', record(secret), {}),
+    volumes: m.or('volumes', list(volume), []),
+    networks: m.or('networks', list(network), []),
+    scheduling: m.or('scheduling', scheduling, DEFAULT_SCHEDULING),
+    executorResources: m.or('executorResources', executorResources, { cpus: 0.1, mem: 32, disk: 10 }),
+    role: m.optional('role', anyText),
+  },
+  instances: m.or('scaling', scaling, 1),
+}))

@@ -1,0 +1,134 @@
+/** LAUNCH_GROUP of a pod's instance: the default executor and one task per container. Source: TaskGroupBuilder.scala. */
+import { formatIso } from '#base/units.ts'
+import { javaDouble } from '#model/marathon/errors.ts'
+import { podExecutorId, podTaskId } from '#model/marathon/ids.ts'
+import { healthCheckOf } from '#model/marathon/pod.ts'
+import type { Pod, PodContainer, PodResources } from '#model/marathon/podShape.ts'
+import type { CommandInfo, Operation, TaskInfo } from '#model/messages/objects.ts'
+import { type Resource, type Resources, scalar, subtractResources, toMilli } from '#model/resources.ts'
+import { resourceText } from '../resourceText.ts'
+import type { InstanceRecord, TaskRecord } from './store.ts'
+import { healthCheckInfo, limitMembers } from './taskInfo.ts'
+
+interface PodLaunch {
+  readonly pod: Pod
+  readonly instance: InstanceRecord
+  readonly task: TaskRecord
+  readonly frameworkId: string | null
+}
+
+/** The members that make a task record that of a pod; its own id is that of the first container. */
+export function podTasks(pod: Pod, { id, incarnation }: InstanceRecord): Pick<TaskRecord, 'id' | 'containers'> {
+  const containers = pod.containers.map(({ name }) => ({ id: podTaskId(id, name, incarnation + 1), status: null }))
+  return { id: containers[0]?.id ?? id, containers }
+}
+
+/** Host port of each endpoint, by name; null if it has none. */
+export function hostPortsByName({ containers }: Pod, { hostPorts }: TaskRecord): ReadonlyMap<string, number | null> {
+  return new Map(containers.flatMap(({ endpoints }) => endpoints).map(({ name }, k) => [name, hostPorts[k] ?? null]))
+}
+
+/** Simplified: takes from the roles in the offer's order, where Marathon packs each amount into one role. */
+function take(from: Resources, amounts: PodResources): Resources {
+  const taken: Resource[] = []
+  for (const name of ['cpus', 'mem', 'disk', 'gpus'] as const) {
+    let left = toMilli(amounts[name])
+    for (const { role, milli } of from.filter((resource) => resource.name === name)) {
+      const part = Math.min(left, milli)
+      if (part > 0) taken.push(scalar(name, part, role))
+      left -= part
+    }
+  }
+  return taken
+}
+
+function endpointVariables({ pod, task }: PodLaunch): Readonly<Record<string, string>> {
+  const hostPorts = hostPortsByName(pod, task)
+  const isHost = pod.networks.some(({ mode }) => mode === 'host')
+  const entries = pod.containers
+    .flatMap(({ endpoints }) => endpoints)
+    .flatMap(({ name, containerPort }) => {
+      const hostPort = hostPorts.get(name) ?? null
+      const ports = { ENDPOINT: isHost ? hostPort : containerPort, EP_HOST: hostPort, EP_CONTAINER: containerPort }
+      const suffix = name.toUpperCase().replaceAll(/[^A-Z0-9_]+/g, '_')
+      return Object.entries(ports).flatMap(([prefix, port]) =>
+        port === null ? [] : [[`${prefix}_${suffix}`, String(port)] as const],
+      )
+    })
+  return Object.fromEntries(entries)
+}
+
+function environment(launch: PodLaunch, container: PodContainer, taskId: string): Readonly<Record<string, string>> {
+  const { pod, instance, task } = launch
+  const { cpus, mem, disk, gpus } = container.resources
+  const own = Object.entries({ ...pod.environment, ...container.environment })
+  return {
+    ...Object.fromEntries(own.flatMap(([name, value]) => (typeof value === 'string' ? [[name, value] as const] : []))),
+    HOST: task.placement.agent,
+    MESOS_TASK_ID: taskId,
+    MESOS_EXECUTOR_ID: podExecutorId(instance.id),
+    MARATHON_APP_ID: pod.id,
+    MARATHON_APP_VERSION: formatIso(instance.spec.version),
+    MARATHON_CONTAINER_ID: container.name,
+    MARATHON_APP_ENFORCE_GROUP_ROLE: 'FALSE',
+    MARATHON_CONTAINER_RESOURCE_CPUS: javaDouble(cpus),
+    MARATHON_CONTAINER_RESOURCE_MEM: javaDouble(mem),
+    MARATHON_CONTAINER_RESOURCE_DISK: javaDouble(disk),
+    MARATHON_CONTAINER_RESOURCE_GPUS: String(gpus),
+    ...endpointVariables(launch),
+  }
+}
+
+function commandLine({ exec }: PodContainer): Pick<CommandInfo, 'shell' | 'value' | 'arguments'> {
+  if (exec === null) return { shell: false }
+  if ('shell' in exec.command) return { shell: true, value: exec.command.shell }
+  const { argv } = exec.command
+  return { shell: false, ...(exec.overrideEntrypoint === true ? { value: argv[0] ?? '' } : {}), arguments: argv }
+}
+
+function containerTask(launch: PodLaunch, container: PodContainer, taskId: string, resources: Resources): TaskInfo {
+  const { pod, task } = launch
+  const { name, image, labels, artifacts, endpoints, lifecycle, resourceLimits } = container
+  const user = container.user ?? pod.user
+  const healthCheck = healthCheckInfo(healthCheckOf(container, pod))
+  const hostPorts = hostPortsByName(pod, task)
+  return {
+    name,
+    taskId,
+    slaveId: task.placement.slaveId,
+    resources: resourceText(resources),
+    command: {
+      ...commandLine(container),
+      environment: environment(launch, container, taskId),
+      ...(artifacts.length > 0 ? { uris: artifacts.map(({ uri }) => uri) } : {}),
+      ...(user === null ? {} : { user }),
+    },
+    ...(image ? { container: { type: 'MESOS', image: image.id, forcePullImage: image.forcePull ?? false } } : {}),
+    ...(healthCheck === null ? {} : { healthCheck }),
+    ...limitMembers(lifecycle?.killGracePeriodSeconds ?? null, resourceLimits),
+    ...(Object.keys(labels).length > 0 ? { labels } : {}),
+    discovery: { name, ports: endpoints.flatMap((endpoint) => hostPorts.get(endpoint.name) ?? []) },
+  }
+}
+
+/** Divides the matched resources: the executor gets what the containers leave, which includes all ports. */
+export function launchGroup(launch: PodLaunch, matched: Resources): Operation {
+  const { pod, instance, task, frameworkId } = launch
+  let rest = matched
+  const tasks = pod.containers.map((container, index) => {
+    const resources = take(rest, container.resources)
+    rest = subtractResources(rest, resources)
+    return containerTask(launch, container, task.containers?.[index]?.id ?? task.id, resources)
+  })
+  return {
+    type: 'LAUNCH_GROUP',
+    executor: {
+      type: 'DEFAULT',
+      executorId: podExecutorId(instance.id),
+      ...(frameworkId === null ? {} : { frameworkId }),
+      resources: resourceText(rest),
+      api: 'v1',
+    },
+    taskGroup: { tasks },
+  }
+}

@@ -1,0 +1,53 @@
+/** State of a pod's instance, from the states of its containers. Source: Instance.scala, InstanceState. */
+import type { TaskStatus } from '#model/messages/objects.ts'
+import { isTerminal } from '#model/taskState.ts'
+import type { ContainerRecord, TaskRecord } from './store.ts'
+
+/** The first of these states that any container has is the instance's. Null: no status yet. */
+const PRECEDENCE: readonly (string | null)[] = [
+  'TASK_ERROR',
+  'TASK_FAILED',
+  'TASK_GONE',
+  'TASK_GONE_BY_OPERATOR',
+  'TASK_DROPPED',
+  'TASK_LOST',
+  'TASK_UNREACHABLE',
+  'TASK_KILLING',
+  'TASK_STARTING',
+  'TASK_STAGING',
+  'TASK_UNKNOWN',
+  null,
+  'TASK_RUNNING',
+  'TASK_FINISHED',
+  'TASK_KILLED',
+]
+
+function rank({ status }: ContainerRecord): number {
+  return PRECEDENCE.indexOf(status?.state ?? null)
+}
+
+/** Whether a container has ended for good. A lost one may return. */
+export function hasEnded({ status }: ContainerRecord): boolean {
+  return status !== null && status.state !== 'TASK_LOST' && isTerminal(status.state)
+}
+
+/** Unhealthy if one container is; healthy if all have started and one is; else unknown. */
+function combinedHealth(containers: readonly ContainerRecord[]): boolean | undefined {
+  if (containers.some(({ status }) => status?.healthy === false)) return false
+  const haveStarted = containers.every(({ status }) => ['TASK_RUNNING', 'TASK_FINISHED'].includes(status?.state ?? ''))
+  return haveStarted && containers.some(({ status }) => status?.healthy === true) ? true : undefined
+}
+
+/** The status that decides the instance's condition, with the health of all containers; null while it is provisioned. */
+export function combinedStatus(containers: readonly ContainerRecord[]): TaskStatus | null {
+  const status = containers.toSorted((a, b) => rank(a) - rank(b))[0]?.status
+  if (!status) return null
+  const { healthy: _own, ...rest } = status
+  const healthy = combinedHealth(containers)
+  return healthy === undefined ? rest : { ...rest, healthy }
+}
+
+/** Ids of the tasks in Mesos: the one of an app, or those of a pod's containers that have not ended. */
+export function openTaskIds({ id, containers }: TaskRecord): readonly string[] {
+  return containers ? containers.filter((container) => !hasEnded(container)).map((container) => container.id) : [id]
+}

@@ -1,0 +1,90 @@
+import { describe, expect, it } from 'vitest'
+import { FOREVER, submit, told } from './marathon.fixture.ts'
+
+const agents = [{ id: 'agent-1', resources: 'cpus:4;mem:4096;disk:1000;ports:[31000-31100]' }]
+const framework = 'marathon'
+const container = (name, shell = 'sleep 9999', more = {}) => ({
+  name,
+  resources: { cpus: 0.5, mem: 64 },
+  exec: { command: { shell } },
+  ...more,
+})
+const pod = (...containers) => ({ id: '/pair', containers })
+const PAIR = pod(container('one', 'sleep 9999', { endpoints: [{ name: 'web', hostPort: 0 }] }), container('two'))
+const request = (atMs, method, path, body?) => ({ atMs, do: 'request', framework, method, path, ...(body && { body }) })
+
+function run(document, actions = [], untilMs = 40_000) {
+  const result = told({ agents, actions: [request(2000, 'POST', '/v2/pods', document), ...actions], untilMs })
+  expect(result.broken).toEqual([])
+  return result
+}
+
+/** Last state of each container's task that Marathon has seen. */
+function states({ records }) {
+  const seen = records.filter(({ type, seenBy }) => type === 'task' && seenBy === 'scheduler')
+  return [...new Map(seen.map(({ task, state }) => [task, `${task.split('.').slice(2).join('.')} ${state}`])).values()]
+}
+
+describe('a pod', () => {
+  it('is launched as one task group, whose executor has its own resources and all ports', () => {
+    const result = run(PAIR)
+    const [{ type, executor, taskGroup }] = result.sent('acceptOffers')[0].body.operations
+    expect(type).toBe('LAUNCH_GROUP')
+    expect(executor.resources).toMatch(/^cpus:0.1;mem:32;disk:10;ports:\[31\d+-31\d+\]$/)
+    expect(taskGroup.tasks.map(({ resources }) => resources)).toEqual(['cpus:0.5;mem:64', 'cpus:0.5;mem:64'])
+    expect(taskGroup.tasks[1].command.environment.ENDPOINT_WEB).toMatch(/^31/)
+    expect(states(result)).toEqual(['one.1 TASK_RUNNING', 'two.1 TASK_RUNNING'])
+    expect(result.app('/pair', 40_000)).toMatchObject({ running: 1, deployments: [] })
+    expect(result.events()).toEqual(expect.arrayContaining(['pod_created_event', '201', 'deployment_success']))
+  })
+
+  it('is scaled without a restart, and deleted with all its containers', () => {
+    const result = run(PAIR, [
+      { atMs: 12_000, do: 'scaleApp', framework, app: '/pair', instances: 2 },
+      { atMs: 30_000, do: 'destroyApp', framework, app: '/pair' },
+    ])
+    expect(result.app('/pair', 29_000)).toMatchObject({ running: 2, deployments: [] })
+    expect(states(result).map((line) => line.slice(4))).toEqual(Array(4).fill('1 TASK_KILLED'))
+    expect(result.app('/pair', 40_000).gone).toBe(true)
+  })
+
+  it('is launched again as a whole when one container fails', () => {
+    const result = run(pod(container('one'), container('two', 'sleep 15; exit 1')), [], 30_000)
+    expect(states(result).toSorted()).toEqual([
+      'one.1 TASK_KILLED',
+      'one.2 TASK_RUNNING',
+      'two.1 TASK_FAILED',
+      'two.2 TASK_RUNNING',
+    ])
+    expect(result.app('/pair', 30_000).failures).toMatchObject({ count: 1, kind: 'exit' })
+  })
+
+  it('keeps running when one container finishes', () => {
+    const result = run(pod(container('init', 'sleep 1'), container('main')))
+    expect(states(result)).toEqual(['init.1 TASK_FINISHED', 'main.1 TASK_RUNNING'])
+    expect(result.app('/pair', 40_000).running).toBe(1)
+  })
+
+  it('is deployed only when its checked container is healthy', () => {
+    const healthCheck = { exec: { command: { shell: 'true' } }, delaySeconds: 15 }
+    const result = run(pod(container('one'), container('two', 'sleep 9999', { healthCheck })))
+    expect(result.app('/pair', 15_000).deployments).toHaveLength(1)
+    expect(result.app('/pair', 40_000)).toMatchObject({ healthy: 1, deployments: [] })
+  })
+
+  it('is replaced after a change', () => {
+    const result = run(PAIR, [request(12_000, 'PUT', '/v2/pods/pair', pod(container('new')))])
+    expect(states(result)).toEqual(['one.1 TASK_KILLED', 'two.1 TASK_KILLED', 'new.1 TASK_RUNNING'])
+  })
+
+  it('survives a restart of Marathon and a change of the root group, and keeps its id from apps', () => {
+    const result = run(PAIR, [
+      { atMs: 10_000, do: 'crashScheduler', framework },
+      { atMs: 11_000, do: 'restartScheduler', framework },
+      request(30_000, 'PUT', '/v2/groups', { id: '/', apps: [] }),
+      submit(32_000, { id: '/pair', ...FOREVER }),
+    ])
+    expect(states(result)).toEqual(['one.1 TASK_RUNNING', 'two.1 TASK_RUNNING'])
+    expect(JSON.stringify(result.sent('422')[0].body)).toContain('Applications and Pods may not share the same id')
+  })
+})

@@ -1,0 +1,88 @@
+/** Requests that change pods. Source: PodsResource.scala, PodManagerImpl.scala. */
+import { refusal } from '#model/marathon/errors.ts'
+import { canonicalPath, parentGroup } from '#model/marathon/ids.ts'
+import { parsePod, podJson } from '#model/marathon/pod.ts'
+import type { App } from '#model/marathon/shape.ts'
+import { killedInstanceJson } from './answers/pods.ts'
+import { tellError } from './apps.ts'
+import { instancesOf, type MarathonApi, nextVersion } from './books.ts'
+import { newSpec, planChange, updatedSpec } from './change.ts'
+import { clusterOf } from './cluster.ts'
+import { startDeployment } from './deployment.ts'
+import { publish } from './events.ts'
+import { answer, appInPath, type HttpEvent, isForced, refuse, type Request, requestOf } from './http.ts'
+import { wipeOut } from './instances.ts'
+import { podSpec } from './store.ts'
+import { terminate } from './terminate.ts'
+
+function podInPath(request: Request): string {
+  return canonicalPath(appInPath(request, '/v2/pods').split('::')[0] ?? '')
+}
+
+function deployPod(api: MarathonApi, request: Request, pod: App, isPost: boolean): void {
+  const { store } = api.books
+  const version = nextVersion(api)
+  const before = podSpec(store, pod.id)
+  const spec = before ? updatedSpec(before, pod, version) : newSpec(pod, version)
+  const target = new Map([...store.apps, [pod.id, spec]])
+  const group = parentGroup(pod.id)
+  const record = planChange(api, { request, group, target, version, force: isForced(request, false) })
+  if (!record) return
+  store.podIds.add(pod.id)
+  publish(api, isPost ? 'pod_created_event' : 'pod_updated_event', { clientIp: request.from, uri: request.path })
+  const headers = { ...(isPost ? { Location: pod.id } : {}), 'Marathon-Deployment-Id': record.id }
+  answer(api, request, isPost ? 201 : 200, podJson(pod, version), headers)
+  startDeployment(api, record)
+}
+
+export function postPod(api: MarathonApi, event: HttpEvent): void {
+  const { spec, store } = api.books
+  const request = requestOf(event)
+  const pod = parsePod(request.body, clusterOf(spec, store))
+  if (!pod.ok) return tellError(api, request, pod.error)
+  const { id } = pod.value
+  if (podSpec(store, id))
+    tellError(api, request, refusal(409, `A pod with id [${id}] already exists.`), parentGroup(id))
+  else deployPod(api, request, pod.value, true)
+}
+
+/** Replaces the whole pod, or creates it. Pods have no partial updates: scaling also sends the whole document. */
+export function putPod(api: MarathonApi, event: HttpEvent): void {
+  const { spec, store } = api.books
+  const request = requestOf(event)
+  const id = podInPath(request)
+  const pod = parsePod(request.body, clusterOf(spec, store), podSpec(store, id)?.app ?? null)
+  if (!pod.ok) return tellError(api, request, pod.error)
+  if (pod.value.id === id) deployPod(api, request, pod.value, false)
+  else refuse(api, request, 400, `'${id}' does not match definition's id ('${pod.value.id}')`)
+}
+
+/** Unlike the deletion of an app, this overrides a running deployment only with `force`. */
+export function deletePod(api: MarathonApi, event: HttpEvent): void {
+  const { store } = api.books
+  const request = requestOf(event)
+  const id = podInPath(request)
+  if (!podSpec(store, id)) return refuse(api, request, 404, `Pod '${id}' does not exist`)
+  const target = new Map([...store.apps].filter(([other]) => other !== id))
+  const [version, group] = [nextVersion(api), parentGroup(id)]
+  const record = planChange(api, { request, group, target, version, force: isForced(request, false) })
+  if (!record) return
+  publish(api, 'pod_deleted_event', { clientIp: request.from, uri: request.path })
+  answer(api, request, 202, undefined, { Location: record.id, 'Marathon-Deployment-Id': record.id })
+  startDeployment(api, record)
+}
+
+/** Kills all containers of an instance, which is then launched again. */
+export function deletePodInstance(api: MarathonApi, event: HttpEvent): void {
+  const { books } = api
+  const request = requestOf(event)
+  const id = podInPath(request)
+  if (!podSpec(books.store, id)) return refuse(api, request, 404, `Pod '${id}' does not exist`)
+  const wanted = request.path.split('::instances/')[1] ?? ''
+  const victim = instancesOf(books, id).find((instance) => instance.id === wanted)
+  if (!victim) return refuse(api, request, 404, `Task '${wanted}' does not exist`)
+  const body = killedInstanceJson(victim)
+  if (request.query?.['wipe'] === 'true') wipeOut(api, victim)
+  else terminate(api, victim)
+  answer(api, request, 200, body)
+}

@@ -1,0 +1,42 @@
+/** A pod is submitted and changed, while the other stories inject their faults. */
+import { makeRng, nextInt, type RngState } from '#base/rng.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { idsOf } from './actions.ts'
+import { chance, pick } from './cluster.ts'
+import { step, type Step } from './story.ts'
+
+const COMMANDS = ['sleep 600', 'sleep 600', 'sleep 600', 'sleep 2', 'sleep 3; exit 1']
+const CHECK = { exec: { command: { shell: 'true' } }, intervalSeconds: 2, timeoutSeconds: 1, delaySeconds: 1 }
+
+function randomPod(rng: RngState) {
+  const containers = ['main', 'sidecar', 'init'].slice(0, nextInt(rng, 1, 3)).map((name) => ({
+    name,
+    resources: { cpus: 0.1, mem: 32 },
+    exec: { command: { shell: pick(rng, COMMANDS) } },
+    ...(chance(rng, 30) ? { endpoints: [{ name, hostPort: 0 }] } : {}),
+    ...(chance(rng, 30) ? { healthCheck: CHECK } : {}),
+  }))
+  return { id: '/pod', containers, scaling: { kind: 'fixed', instances: nextInt(rng, 1, 2) } }
+}
+
+/** Steps with their times, for a fifth of the clusters with a Marathon. They use a random stream of their own. */
+export function podSteps(document: ScenarioDocument): readonly (Step & { readonly atMs: number })[] {
+  const rng = makeRng(document.seed ?? 0, 'pods')
+  const ids = idsOf(document, 'marathon')
+  if (ids.length === 0 || !chance(rng, 20)) return []
+  const framework = pick(rng, ids)
+  const request = (method: string, path: string, body: object = {}) =>
+    step(rng, [2000, 6000], 'request', { framework, method, path, body, query: { force: 'true' } })
+  const steps = [
+    request('POST', '/v2/pods', randomPod(rng)),
+    chance(rng, 50)
+      ? step(rng, [2000, 6000], 'killTask', { framework, task: '/pod' })
+      : request('DELETE', '/v2/pods/pod::instances/unknown'),
+    chance(rng, 50)
+      ? request('PUT', '/v2/pods/pod', randomPod(rng))
+      : step(rng, [2000, 6000], 'scaleApp', { framework, app: '/pod', force: true }),
+    ...(chance(rng, 70) ? [request('DELETE', '/v2/pods/pod')] : []),
+  ]
+  let atMs = 0
+  return steps.map((one) => ({ ...one, atMs: (atMs += one.afterMs) }))
+}
