@@ -66,8 +66,9 @@ export function gathered(files: readonly Named[], notes = new Notes()): Gathered
 }
 
 function combined(files: readonly Named[], notes: Notes): ScenarioDocument | null {
-  for (const file of files) noteUnused(file, notes)
   const cluster = clusterIn(files, notes)
+  // The pods of a dumped cluster run already; submitting them would start them a second time.
+  for (const file of files) if (cluster || podSubmits([file]).length === 0) noteUnused(file, notes)
   const waiting = waitingApps(partsOf(files, 'queue'), notes)
   if (cluster) {
     if (cluster.agents.length === 0)
@@ -82,7 +83,7 @@ function combined(files: readonly Named[], notes: Notes): ScenarioDocument | nul
   const submits = submitsOf(files, notes)
   const submitted = new Set(submits.flatMap(appsOfSubmit).map((app) => canonicalPath(textAt(app, 'id'))))
   const queued = [...waiting].filter(([id]) => !submitted.has(id)).map(([, app]): Submit => ({ do: 'submitApp', app }))
-  const all = [...submits, ...queued]
+  const all = [...submits, ...queued, ...podSubmits(files)]
   if (all.length === 0) return null
   const agents = offeredAgents(files.map(({ found }) => found))
   if (agents.length === 0) return withSubmits(DCOS_CLUSTER, all)
@@ -192,6 +193,19 @@ function quantities(amounts: Readonly<Record<string, unknown>>): string {
   return entries.map(([name, amount]) => `${name}:${String(amount)}`).join(';')
 }
 
+interface PodSubmit {
+  readonly do: 'request'
+  readonly method: 'POST'
+  readonly path: '/v2/pods'
+  readonly body: ForeignDocument
+}
+
+/** Requests that submit the pods of the files. */
+export function podSubmits(files: readonly Named[]): readonly PodSubmit[] {
+  const pods = files.flatMap(({ found }) => (found.kind === 'foreign' ? (found.pods ?? []) : []))
+  return pods.map((body) => ({ do: 'request', method: 'POST', path: '/v2/pods', body }))
+}
+
 export type Submit =
   | { readonly do: 'submitApp'; readonly app: ForeignDocument }
   | { readonly do: 'submitGroup'; readonly group: ForeignDocument }
@@ -246,7 +260,7 @@ export function withRoomForDeployments(document: ScenarioDocument, id: string): 
 }
 
 /** Adds the submits to the scenario, shortly one after the other, to the first Marathon. */
-export function withSubmits(document: ScenarioDocument, submits: readonly Submit[]): ScenarioDocument {
+export function withSubmits(document: ScenarioDocument, submits: readonly (Submit | PodSubmit)[]): ScenarioDocument {
   const framework = document.frameworks.find(({ kind }) => kind === 'marathon')?.id ?? 'marathon'
   const gapMs = Math.min(BETWEEN_SUBMITS_MS, ALL_SUBMITS_MS / submits.length)
   const actions = submits.map(

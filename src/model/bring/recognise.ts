@@ -17,7 +17,8 @@ export type Recognised =
   | { readonly kind: 'apps'; readonly apps: readonly ForeignDocument[]; readonly single: boolean }
   | { readonly kind: 'group'; readonly group: ForeignDocument }
   | { readonly kind: 'cluster'; readonly part: ClusterPart; readonly value: ForeignDocument }
-  | { readonly kind: 'foreign'; readonly what: Foreign }
+  /** `pods`: the documents of a file of pods, which can be run although they are no apps. */
+  | { readonly kind: 'foreign'; readonly what: Foreign; readonly pods?: readonly ForeignDocument[] }
   /** JSON lines of a recorded run. */
   | { readonly kind: 'run' }
   | { readonly kind: 'notJson'; readonly fault: string; readonly near: Near }
@@ -77,6 +78,8 @@ function recogniseList(value: readonly unknown[]): Recognised {
   const items = objectsIn(value)
   const [first] = items ?? []
   if (!items || !first) return { kind: 'unknown' }
+  const pods = items.flatMap(podIn)
+  if (pods.length === items.length) return { kind: 'foreign', what: 'pod', pods }
   const kind = foreignIn(first) ?? marathonIn(first)
   return kind.kind === 'apps' ? { kind: 'apps', apps: items, single: false } : kind
 }
@@ -124,8 +127,16 @@ function partOf(value: ForeignDocument): ClusterPart | null {
   return roles && roles.every((role) => 'weight' in role) ? 'roles' : null
 }
 
+/** The pod of a pod's document or status, if it has containers. */
+function podIn(value: ForeignDocument): readonly ForeignDocument[] {
+  const pod = isPlainObject(value['spec']) && !('apiVersion' in value) ? value['spec'] : value
+  return isList(pod['containers']) && pod['containers'].length > 0 ? [pod] : []
+}
+
 function foreignIn(value: ForeignDocument): Recognised | null {
   const what = foreignOf(value)
+  const pods = what === 'pod' ? podIn(value) : []
+  if (pods.length > 0) return { kind: 'foreign', what: 'pod', pods }
   return what && { kind: 'foreign', what }
 }
 

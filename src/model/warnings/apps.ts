@@ -14,6 +14,7 @@ import { closest } from '../scenario/closest.ts'
 import type { ForeignDocument, ScenarioDocument } from '../scenario/document.ts'
 import type { MarathonSpec, Scenario } from '../scenario/types.ts'
 import { meant, warning, type Warning } from './warning.ts'
+import { parsePod } from '../marathon/pod.ts'
 
 const NUMBER = /^\s*\d+(?:\.\d+)?\s*$/
 
@@ -73,6 +74,14 @@ function* refusal(app: ForeignDocument, path: string, settings: ClusterView): Ge
   yield warning('appRefused', path, { id: typeof app['id'] === 'string' ? app['id'] : '', errors: errors.join('; ') })
 }
 
+function* podRefusal(pod: ForeignDocument, path: string, settings: ClusterView): Generator<Warning> {
+  const read = parsePod(pod, settings)
+  if (read.ok) return
+  const { message, details } = read.error.body
+  const errors = typeof details === 'object' ? details.map((one) => `${one.path}: ${one.errors.join(', ')}`) : [message]
+  yield warning('appRefused', path, { id: typeof pod['id'] === 'string' ? pod['id'] : '', errors: errors.join('; ') })
+}
+
 function* keyWarnings(document: ForeignDocument, kind: 'app' | 'group', path: string): Generator<Warning> {
   for (const key of unknownKeysOf(asWritten(document), kind))
     yield warning('unknownKey', path + pointer(...key.path), meant(key.meant))
@@ -106,6 +115,8 @@ export function* appWarnings(document: ScenarioDocument, scenario: Scenario): Ge
   for (const [i, action] of (document.actions ?? []).entries()) {
     const own = settings.get(action['framework'])
     if (!own) continue
+    if (action.do === 'request' && action.path === '/v2/pods' && action.body)
+      yield* podRefusal(action.body, `/actions/${i}/body`, own)
     if (action.do === 'submitApp') yield* refusal(action.app, `/actions/${i}/app`, own)
     if (action.do === 'submitApp') yield* stepWarnings(action.app, `/actions/${i}/app`)
     if (action.do === 'submitApp' || action.do === 'updateApp') {

@@ -13,7 +13,7 @@ import { recognise, recogniseText } from '#model/bring/recognise.ts'
 /** Returns any other input unchanged; the scenario parser reports its errors. @internal */
 export function documentOf(given: unknown): unknown {
   const found = typeof given === 'string' ? recogniseText(given) : recognise(given)
-  const isBrought = found.kind === 'apps' || found.kind === 'group' || found.kind === 'cluster'
+  const isBrought = found.kind === 'apps' || found.kind === 'group' || found.kind === 'cluster' || 'pods' in found
   return isBrought ? (gathered([{ name: 'document', found }])?.document ?? given) : given
 }
 

@@ -55,7 +55,7 @@ export default {
   'unread.password': '{name} is encrypted with a password and was not read. Unpack the archive first.',
   'unread.method':
     '{name} uses an unsupported compression method ({method}) and was not read. Unpack the archive first.',
-  'foreign.pod': 'This is a Marathon pod. Submit it in a scenario, as a request to POST /v2/pods.',
+  'foreign.pod': 'This is a Marathon pod, not an app. To run it, open it by itself; it needs at least one container.',
   'foreign.job':
     'This is a Metronome job. Jobs are not simulated; an app with the same command shows where it would run.',
   'foreign.chronos':

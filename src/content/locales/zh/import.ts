@@ -41,7 +41,7 @@ export default {
   'unread.checksum': '{name} 已损坏，未读取：校验和（CRC-32）不符。',
   'unread.password': '{name} 有密码保护，未读取。请先解压。',
   'unread.method': '{name} 使用了不支持的压缩方式（{method}），未读取。请先解压。',
-  'foreign.pod': '这是 Marathon 的 pod。请在场景中用 POST /v2/pods 请求提交它。',
+  'foreign.pod': '这是 Marathon 的 pod，不是应用。要运行它，请单独打开；它至少要有一个容器。',
   'foreign.job': '这是 Metronome 作业。不模拟作业；用同样命令的应用可以看出它会在哪里运行。',
   'foreign.chronos': '这是 Chronos 作业。不模拟作业；用同样命令的应用可以看出它会在哪里运行。',
   'foreign.compose': '这是 Compose 文件。请把每个服务写成 Marathon 应用：image、cpus、mem、端口。',

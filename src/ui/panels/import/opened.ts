@@ -5,7 +5,7 @@
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import type { Words } from '#content/locales/words.ts'
-import { gathered, type Named, submitsOf, withSubmits } from '#model/bring/gather.ts'
+import { gathered, type Named, podSubmits, submitsOf, withSubmits } from '#model/bring/gather.ts'
 import { DCOS_CLUSTER } from '#model/bring/dcos.ts'
 import { type ReadFile, type ReadFiles, readFiles, readPasted } from '#model/bring/files.ts'
 import { Notes } from '#model/bring/note.ts'
@@ -23,6 +23,7 @@ import { currentBranch } from '#store/session/session.ts'
 import { openLogs } from '../logs/openLogs.ts'
 import { notifyOfWarnings } from './warnings.ts'
 import { submitAll, wishesOf, type Wish, type Wishes } from './submitting.ts'
+import { perform } from '../../acting/perform.ts'
 
 /** `alone`: the reader has not opened anything yet, so imported apps get a cluster of their own. */
 export interface Arrival {
@@ -71,6 +72,8 @@ function openRead(app: App, words: Words, { files, unreadable, unneeded }: ReadF
   if (link) void openLink(app.opener, fragmentOf(link.text) ?? '', { restore: false })
   else if (alone) openScenario(app, alone)
   else if (files.some(({ found }) => found.kind === 'cluster')) openCluster(app, files, notes)
+  else if (files.length > 0 && files.every((file) => podSubmits([file]).length > 0))
+    openPods(app, words, files, arrival)
   else if (files.length > 0) openApps(app, words, files, { ...arrival, notes })
   for (const file of alone ? files : []) if (file !== alone) notes.add('besideScenario', file.name)
   for (const name of unneeded) notes.add('unneeded', name)
@@ -140,6 +143,20 @@ function openCluster(app: App, files: readonly Named[], notes: Notes): void {
   }
   void standOn(app, SETTLED_MS)
   tellOpened(app, files[0]?.name ?? '')
+}
+
+/** Submits pods to the open cluster's Marathon, or else to a standard DC/OS cluster. */
+function openPods(app: App, words: Words, files: readonly ReadFile[], { alone }: Arrival): void {
+  const submits = podSubmits(files)
+  const marathon = currentBranch(app.store.getState()).scenario.frameworks.find(({ kind }) => kind === 'marathon')
+  if (marathon && !alone) {
+    markImported(app.opener.writer)
+    for (const submit of submits) perform(app, words, { ...submit, framework: marathon.id })
+  } else if (openAnything(app.opener, withSubmits(DCOS_CLUSTER, submits)).length === 0) {
+    markImported(app.opener.writer)
+    app.intents.setPlaying(true)
+  }
+  notifyOfWarnings(app)
 }
 
 /** Reports a file that is not an app, with its recognized type. */
