@@ -1,6 +1,7 @@
 /** Which apps a request to Marathon or BCS is about. */
 import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
 import type { ActionBody } from './types.ts'
+import { podSummary } from '#model/marathon/pod.ts'
 
 export function fieldOf(document: unknown, key: string): unknown {
   return typeof document === 'object' && document !== null ? Reflect.get(document, key) : undefined
@@ -28,7 +29,8 @@ const ROUTE = /^\/v2\/(apps|pods|queue)(\/.*?)??(\/restart|\/delay|\/tasks(?:\/(
 export function plainAction(action: ActionBody): ActionBody {
   const [, route, path = '', tail, task] = (action.do === 'request' && ROUTE.exec(String(action['path']))) || []
   if (route === undefined) return action
-  const { method, body } = action
+  const { method } = action
+  const body = (route === 'pods' ? podSummary(action['body']) : null) ?? action['body']
   const app = canonicalPath(path)
   if (app === '/') return method === 'POST' && body ? { ...action, do: 'submitApp', app: body } : action
   if (tail === '/restart') return { ...action, do: 'restartApp', app }
