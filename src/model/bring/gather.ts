@@ -89,8 +89,8 @@ function combined(files: readonly Named[], notes: Notes): ScenarioDocument | nul
   if (agents.length === 0) return withSubmits(DCOS_CLUSTER, all)
   for (const { id } of agents) notes.add('offeredAgents', id)
   // The offers were made to the waiting apps, so these come first.
-  const waits = (submit: Submit): number =>
-    Number(appsOfSubmit(submit).some((app) => waiting.has(canonicalPath(textAt(app, 'id')))))
+  const waits = (submit: Submit | PodSubmit): number =>
+    Number(submit.do !== 'request' && appsOfSubmit(submit).some((app) => waiting.has(canonicalPath(textAt(app, 'id')))))
   return withSubmits(
     { ...DCOS_CLUSTER, agents },
     all.toSorted((a, b) => waits(b) - waits(a)),
