@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { FIND_TEXTS } from '#content/locales/features/find.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
+import { Overview } from './pages/overview.ts'
 import { Storyboard } from './pages/storyboard.ts'
 import { expect, test } from './test.ts'
 
@@ -133,7 +134,7 @@ test('an invalid app stays in the form, and its refusal can be shown', async ({ 
   await id.fill('My App')
   await submit.field('submit.cmd').press('Enter')
   await expect(id).toBeFocused()
-  await expect(id).toHaveAccessibleDescription(/Use small letters/)
+  await expect(id).toHaveAccessibleDescription(/Use lowercase letters/)
   await submit.root.getByRole('button', { name: 'Submit anyway' }).click()
   await expect(mesoscope.notices).toContainText('422')
   const { record } = await mesoscope.state()
@@ -225,7 +226,7 @@ test('a browser with data of the released version opens with everything that the
   }, RELEASED)
   await page.goto('/')
   await mesoscope.ready()
-  await mesoscope.drawn()
+  await expect(new Overview(mesoscope).region).toBeVisible()
   await expect(page.locator('html[lang=zh-CN][data-theme=dark]')).toHaveCount(1)
   await page.getByRole('button', { name: /^分支/ }).click()
   await page.getByRole('menuitemradio', { name: /Crash Agent 1/ }).click()

@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { Mesoscope } from './pages/mesoscope.ts'
+import { Overview } from './pages/overview.ts'
 import { expect, test } from './test.ts'
 
 test.use({ serviceWorkers: 'allow' })
@@ -128,7 +129,7 @@ test('if the files of an open page are gone, a card explains that and reloads th
     await card.getByRole('button').click()
     await expect(card).toHaveCount(0)
     await mesoscope.ready()
-    await mesoscope.drawn()
+    await expect(new Overview(mesoscope).region).toBeVisible()
 
     await page.evaluate(() => window.mesoscope.goto(100))
     await expect(page).toHaveURL(/at=100/)

@@ -4,6 +4,7 @@ import { currentBranch } from '#store/session/session.ts'
 import { scaleLinear } from 'd3'
 import type { ReactNode } from 'react'
 import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
+import { markerName } from '../widgets/names.ts'
 import { useOwnerColor } from '../widgets/useOwnerColor.ts'
 import styles from './timeline.module.css'
 import { useOverview } from './useOverview.ts'
@@ -32,7 +33,9 @@ function notchesOf(overview: Overview, count: number): readonly number[] {
 
 export function Timeline({ className }: { readonly className: string | undefined }): ReactNode {
   const { store, panels, playback } = useApp()
-  const { t, seconds } = useWords()
+  const words = useWords()
+  const { t, seconds } = words
+  const markers = useBranch((branch) => branch.markers)
   const colorOf = useOwnerColor()
   const overview = useOverview()()
   const cursor = useSession((session) => session.cursor)
@@ -55,6 +58,11 @@ export function Timeline({ className }: { readonly className: string | undefined
           <i key={id} style={{ left: percent(first), background: colorOf(owner) }}>
             {dotted.length <= MAX_NAMED && kind === 'launch' && owner?.app ? <span>{owner.app}</span> : null}
           </i>
+        ))}
+        {markers.map((marker, n) => (
+          <em key={marker.ordinal} style={{ left: percent(marker.ordinal) }}>
+            {markerName(words, marker, n)}
+          </em>
         ))}
         <u style={{ left: percent(ordinal) }} />
       </div>

@@ -14,8 +14,10 @@ export interface DialogProps {
 const loadSubmit = async () => ({ default: (await import('../panels/submit/SubmitDialog.tsx')).SubmitDialog })
 const loadPalette = async () => ({ default: (await import('../panels/palette/Palette.tsx')).Palette })
 
+const loadViews = () => [import('./DetailedDiagram.tsx'), import('../overview/Overview.tsx')]
+
 /**
- * Delay before the most used dialogs are preloaded, so that they do not slow down the first picture and the first run.
+ * Delay before the other view and the most used dialogs are preloaded, so that they do not slow down the first picture and the first run.
  */
 const FETCH_AFTER_MS = 1000
 
@@ -56,7 +58,7 @@ function useFetched(): void {
   useEffect(() => {
     if (store.getState().embed) return
     const timer = setTimeout(() => {
-      if (navigator.onLine) void Promise.allSettled([loadSubmit(), loadPalette()])
+      if (navigator.onLine) void Promise.allSettled([loadSubmit(), loadPalette(), ...loadViews()])
     }, FETCH_AFTER_MS)
     return () => clearTimeout(timer)
   }, [store])

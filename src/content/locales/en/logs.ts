@@ -21,7 +21,7 @@ export default {
   place: '{file}, line {line}',
   noLog: 'no log',
   simulate: 'See this failure simulated',
-  pale: 'Pale steps have no line, which proves nothing: excerpts end anywhere.',
+  pale: 'Pale steps have no line; they may still have happened.',
   alike: { one: 'and 1 more like it', other: 'and {count} more like it' },
   taskName: 'Task {id}',
   cluster: 'The cluster',

@@ -74,7 +74,7 @@ export default {
   'end.REASON_EXECUTOR_REREGISTRATION_TIMEOUT': '执行器未能按时重新注册',
   'end.REASON_EXECUTOR_TERMINATED': '执行器已退出',
   'end.REASON_MAX_COMPLETION_TIME_REACHED': '运行超出时限',
-  'end.REASON_SLAVE_REMOVED': '管理节点放弃了它的代理节点',
+  'end.REASON_SLAVE_REMOVED': '其代理节点不再响应',
   'end.REASON_SLAVE_REMOVED_BY_OPERATOR': '其代理节点被标记为离开',
   'end.REASON_SLAVE_DISCONNECTED': '其代理节点断开了连接',
   'end.REASON_SLAVE_RESTARTED': '其代理节点重启了',

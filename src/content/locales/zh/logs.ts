@@ -16,7 +16,7 @@ export default {
   place: '{file} 第 {line} 行',
   noLog: '无日志',
   simulate: '查看这种故障的模拟',
-  pale: '浅色的步骤没有对应的日志行。这不能说明它没有发生：片段可能在任何地方截断。',
+  pale: '浅色的步骤没有对应的日志行，但仍可能发生过。',
   alike: '另有 {count} 个相同情况',
   taskName: '任务 {id}',
   cluster: '集群',

@@ -50,7 +50,6 @@ export function LogLines({ report, rows, selected, cases, task, onTask }: LogLin
           </li>
         ))}
       </ol>
-      <p>{t('pale')}</p>
     </section>
   )
 }

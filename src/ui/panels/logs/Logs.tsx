@@ -53,7 +53,7 @@ export function Logs(): ReactNode {
   const errors = (read?.unreadable ?? []).map(({ name, reason }) =>
     maybe(`unread.${reason.why}`, { name, ...reason }, name),
   )
-  const notes = [...errors, ...(read ? readingSummary(t, read) : []), t('private')]
+  const notes = [...errors, ...(read ? readingSummary(t, read) : []), t('pale'), t('private')]
   const actions = (
     <>
       <output className={styles.summary}>{notes.join(words.gap)}</output>
