@@ -1,28 +1,35 @@
 // @module-tag long
-import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import fs, { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { makeRng, nextInt } from '#base/rng.ts'
 import { type Loose, SMALL, TestCluster } from '#live/cluster.fixture.ts'
 import { keptInFile, keptInMemory } from './keeper.ts'
 
 /** After this number of further writes the process "dies": the next one writes only a part, and all later ones fail. */
-const death = vi.hoisted(() => ({ writesLeft: Number.POSITIVE_INFINITY, part: 0 }))
+const death = { writesLeft: Number.POSITIVE_INFINITY, part: 0 }
 
-vi.mock('node:fs', async (original) => {
-  const fs = await original<typeof import('node:fs')>()
-  const writeSync = (handle: number, bytes: Uint8Array, ...[offset, length, position]: number[]) => {
-    death.writesLeft -= 1
-    if (death.writesLeft >= 0) return fs.writeSync(handle, bytes, offset, length, position)
-    // The header lies within one page, which the system writes at once.
-    const isHeader = position === 0 && length === 256
-    if (death.writesLeft === -1 && !isHeader)
-      fs.writeSync(handle, bytes, offset, Math.floor(length * death.part), position)
-    throw Object.assign(new Error('killed'), { code: 'ENOSPC' })
-  }
-  return { ...fs, writeSync }
-})
+const { writeSync } = fs
+
+function dyingWrite(handle: number, bytes: Uint8Array, ...[offset, length, position]: number[]) {
+  death.writesLeft -= 1
+  if (death.writesLeft >= 0) return writeSync(handle, bytes, offset, length, position)
+  // The header lies within one page, which the system writes at once.
+  const isHeader = position === 0 && length === 256
+  if (death.writesLeft === -1 && !isHeader) writeSync(handle, bytes, offset, Math.floor(length * death.part), position)
+  throw Object.assign(new Error('killed'), { code: 'ENOSPC' })
+}
+
+/** Test files share their modules, so a mock of the module would miss those that are already loaded. */
+function writeWith(write: unknown) {
+  Object.assign(fs, { writeSync: write })
+  syncBuiltinESMExports()
+}
+
+beforeAll(() => writeWith(dyingWrite))
+afterAll(() => writeWith(writeSync))
 
 let place: { cwd: string; root: string }
 let file: string
@@ -63,6 +70,7 @@ describe('a state file', () => {
         const id = `/app-${(n += 1)}`
         live.ask('POST', '/v2/apps', app(id))
         if (save() !== null) break
+        expect(death.writesLeft).toBeLessThan(5)
         answered.push(id)
         answeredAt = live.cluster.session.now
       }
