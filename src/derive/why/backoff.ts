@@ -1,6 +1,6 @@
 /** Cause `backoff`: Marathon's delay after a failure, with the last message about the failed task. */
 import type { WhyFacts } from '#model/questions.ts'
-import { RECORD_TYPES } from '#model/trace/records.ts'
+import { RECORD } from '#model/trace/records.ts'
 import { type AppPoint, appSeries } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
 import type { Cause, Moment } from './moment.ts'
@@ -8,7 +8,6 @@ import type { Waiter } from './waiter.ts'
 
 /** Conditions of an instance after which it is relaunched. */
 const ENDED: ReadonlySet<string> = new Set(['Failed', 'Error', 'Finished'])
-const DELIVERED = RECORD_TYPES.indexOf('delivered')
 /** Maximum number of past records that are searched for the end of a task. */
 const FAR = 100_000
 /** Time from a revive to a launch: an allocation run and the answer to its offer. */
@@ -26,7 +25,7 @@ function lastWords({ trace, ordinal }: Moment, { point }: Waiter): WhyFacts {
   const ended = new Set((point?.tasks ?? []).flatMap(({ id, condition }) => (ENDED.has(condition) ? [id] : [])))
   if (update < 0 || ended.size === 0) return {}
   for (let i = ordinal; i >= Math.max(0, ordinal - FAR); i -= 1) {
-    if (trace.type[i] !== DELIVERED || trace.name[i] !== update) continue
+    if (trace.type[i] !== RECORD.delivered || trace.name[i] !== update) continue
     const { status } = (trace.body(trace.link[i] as number) ?? {}) as Update
     if (ended.has(status?.taskId ?? '')) return status?.message === undefined ? {} : { message: status.message }
   }

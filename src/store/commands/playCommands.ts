@@ -1,5 +1,6 @@
 /** Commands that move the cursor and the selection. */
 import { diagramModel, type DiagramModel } from '#derive/diagram/model.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { App } from '../app.ts'
 import type { Command } from './command.ts'
 import { comparing } from '../compare/comparing.ts'
@@ -68,7 +69,7 @@ function focus({ store, playback }: App): void {
   const { selection, cursor } = session
   if (selection?.kind !== 'record') return
   const head = headOf(trace, selection.ordinal)
-  const fate = trace.type[head] === 0 ? (trace.fate[head] as number) : head
+  const fate = trace.type[head] === RECORD.sent ? (trace.fate[head] as number) : head
   const end = fate < 0 ? head : fate
   if (cursor.ordinal !== end) return playback.land(end)
   const place = (ordinal: number): Cursor => ({ ordinal, at: trace.at[ordinal] as number })

@@ -1,7 +1,7 @@
 /** One test run: finds the time from which more instances work, and stay up. */
 import { appAt } from '#derive/panels/seriesIndex.ts'
 import type { ActionName } from '#model/actions/actions.ts'
-import { RECORD_TYPES } from '#model/trace/records.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { AppFailures } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { type Baseline, launchTime } from './launchTime.ts'
@@ -81,13 +81,11 @@ export class Trial {
   }
 }
 
-const SENT = RECORD_TYPES.indexOf('sent')
-
 /** Number of requests up to a time that Marathon refused as invalid. */
 export function refusalsIn(trace: TraceStore, untilMs: number): number {
   const invalid = trace.numberOf('422')
   let count = 0
   for (let i = invalid < 0 ? -1 : trace.ordinalAt(untilMs); i >= 0; i -= 1)
-    if (trace.name[i] === invalid && trace.type[i] === SENT) count += 1
+    if (trace.name[i] === invalid && trace.type[i] === RECORD.sent) count += 1
   return count
 }
