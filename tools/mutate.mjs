@@ -9,7 +9,7 @@ import { root } from './ensure.mjs'
 import { testFiles } from './testFiles.mjs'
 
 const LIMIT_MS = 120_000
-const MOST_TESTS = 3
+const MAX_TESTS = 3
 
 /**
  * Patterns and their replacements. Operators are matched with surrounding blanks, so that types and arrow functions are
@@ -91,7 +91,7 @@ function nearestTests(file) {
 let [planted, survived] = [0, 0]
 for (const file of words) {
   const text = readFileSync(path.join(root, file), 'utf8')
-  const tests = nearestTests(file).slice(0, MOST_TESTS)
+  const tests = nearestTests(file).slice(0, MAX_TESTS)
   if (tests.length === 0 || !passes(tests)) {
     console.log(
       `${file}: ${tests.length === 0 ? 'no test imports it or lies beside it' : 'its tests fail without a fault'}`,

@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 
 /** Upper limit of key presses, above the number of tab stops: an element not reached by then is unreachable. */
-const MOST_STOPS = 160
+const MAX_STOPS = 160
 
 /** The focused element as a sighted reader perceives it. */
 export interface Stop {
@@ -27,7 +27,7 @@ export class Keyboard {
   /** Presses Tab or Shift+Tab until the target has the focus. */
   async tabTo(target: Locator, key: 'Tab' | 'Shift+Tab' = 'Tab'): Promise<void> {
     await expect(target).toBeVisible()
-    for (let stops = 0; stops < MOST_STOPS; stops += 1) {
+    for (let stops = 0; stops < MAX_STOPS; stops += 1) {
       if (await target.evaluate((element) => element === document.activeElement)) return
       await this.press(key)
     }
@@ -42,7 +42,7 @@ export class Keyboard {
   /** Moves down to an entry of the open menu and activates it. */
   async choose(entry: Locator): Promise<void> {
     await expect(entry).toBeVisible()
-    for (let steps = 0; steps < MOST_STOPS; steps += 1) {
+    for (let steps = 0; steps < MAX_STOPS; steps += 1) {
       if (await entry.evaluate((element) => element === document.activeElement)) return this.press('Enter')
       await this.press('ArrowDown')
     }

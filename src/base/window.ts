@@ -14,7 +14,7 @@ export interface Window<T> {
 }
 
 /** Number of removed entries at the front above which the array is compacted. */
-const MOST_OVER = 16_384
+const MAX_OVER = 16_384
 
 export function makeWindow<T>(): Window<T> {
   return { entries: [], first: 0, over: 0, size: 0 }
@@ -52,7 +52,7 @@ export function removeFrom<T>(window: Window<T>, number: number): void {
   entries[number - window.first] = null
   window.size -= 1
   while (window.over < entries.length && entries[window.over] === null) window.over += 1
-  if (window.over < MOST_OVER || 2 * window.over < entries.length) return
+  if (window.over < MAX_OVER || 2 * window.over < entries.length) return
   entries.splice(0, window.over)
   window.first += window.over
   window.over = 0

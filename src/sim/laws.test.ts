@@ -13,7 +13,7 @@ import { simulate } from './simulate.ts'
 
 /** End of the checked runs: the laws need not be checked to the end of the longest scenarios. */
 const LONGEST_MS = 30_000
-const MOST_RECORDS = 12_000
+const MAX_RECORDS = 12_000
 
 function scenarioOf(document: unknown): Scenario {
   const parsed = parseScenario(document)
@@ -31,27 +31,27 @@ const STORIES = SCENARIOS.map(({ id, document }) => [id, scenarioOf(document)] a
 
 describe.each(STORIES)('%s', (_id, scenario) => {
   it('gives the same bytes with XState’s own transition as with the compiled charts', () => {
-    const options = { budget: MOST_RECORDS }
+    const options = { budget: MAX_RECORDS }
     const compiled = simulate(scenario, options).trace
     const oracle = simulate(scenario, { ...options, makeStepper: oracleStepper }).trace
     expect(linesOf(oracle)).toEqual(linesOf(compiled))
   })
 
   it('breaks no invariant', () => {
-    const { trace } = simulate(scenario, { checkEvery: 1, budget: MOST_RECORDS })
+    const { trace } = simulate(scenario, { checkEvery: 1, budget: MAX_RECORDS })
     const broken = linesOf(trace).filter((line) => line.includes('"type":"broken"'))
     expect(broken).toEqual([])
   })
 
   it('gives the same trace when resumed from a checkpoint in its middle', () => {
-    const whole = linesOf(simulate(scenario, { budget: MOST_RECORDS }).trace)
-    const run = Run.start(scenario, CLUSTER, { budget: MOST_RECORDS })
+    const whole = linesOf(simulate(scenario, { budget: MAX_RECORDS }).trace)
+    const run = Run.start(scenario, CLUSTER, { budget: MAX_RECORDS })
     run.advance({ records: Math.floor(whole.length / 2) })
     const trace = new TraceStore()
     trace.append(run.takeChunk())
     const checkpoint = run.checkpoint()
     run.advance()
-    const resumed = Run.resume(scenario, CLUSTER, checkpoint, run.strings, { budget: MOST_RECORDS })
+    const resumed = Run.resume(scenario, CLUSTER, checkpoint, run.strings, { budget: MAX_RECORDS })
     resumed.advance()
     trace.append(resumed.takeChunk())
     expect(linesOf(trace)).toEqual(whole)

@@ -7,7 +7,7 @@ import type { Role } from '#model/roles.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import { boundedDocument, MOST_SEEDS_ASKED, type HitFound } from '#model/sweep/answers.ts'
+import { boundedDocument, MAX_SEEDS_ASKED, type HitFound } from '#model/sweep/answers.ts'
 import { readKnobs, variantOf } from '#model/sweep/knobs.ts'
 import { explain } from '#derive/why/explain.ts'
 import { recordAt } from '#model/trace/decode.ts'
@@ -33,7 +33,7 @@ type Unread = Readonly<Record<string, unknown>>
 type Answered<Kind extends QuestionKind> = QuestionMap[Kind]['answer']
 
 /** Maximum number of records of a run that answers a question. */
-const MOST_RECORDS = 1_000_000
+const MAX_RECORDS = 1_000_000
 const EVENTS_PER_STEP = 2000
 const DEFAULT_END_MS = 60_000
 
@@ -68,7 +68,7 @@ function readable(text: string): Pick<Ran, 'scenario' | 'document'> {
 function* ran(text: string, untilMs: number | null): Generator<void, Ran> {
   const { scenario, document } = readable(text)
   const end = scenario.untilMs ?? untilMs ?? DEFAULT_END_MS
-  const run = startRun({ ...scenario, untilMs: end }, { budget: MOST_RECORDS })
+  const run = startRun({ ...scenario, untilMs: end }, { budget: MAX_RECORDS })
   const trace = new TraceStore()
   const limit = untilMs ?? end
   for (;;) {
@@ -129,8 +129,8 @@ function variantsOf(question: Unread): (seed: number) => ScenarioDocument {
 function seedsOf(question: Unread): readonly number[] {
   const { seeds } = question
   const isSeed = (seed: unknown): boolean => typeof seed === 'number' && Number.isInteger(seed) && seed >= 0
-  if (!Array.isArray(seeds) || seeds.length > MOST_SEEDS_ASKED || !seeds.every(isSeed))
-    throw new Refused(`seeds: at most ${MOST_SEEDS_ASKED} whole numbers from 0`)
+  if (!Array.isArray(seeds) || seeds.length > MAX_SEEDS_ASKED || !seeds.every(isSeed))
+    throw new Refused(`seeds: at most ${MAX_SEEDS_ASKED} whole numbers from 0`)
   return seeds as readonly number[]
 }
 

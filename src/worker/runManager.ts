@@ -60,7 +60,7 @@ const CHECKPOINTS_KEPT = 24
  * Maximum total weight of a run's checkpoints, in machines: about 100 MB. Only clusters with thousands of agents
  * reach it.
  */
-const MOST_WEIGHT = 80_000
+const MAX_WEIGHT = 80_000
 /** First estimate of the time that a checkpoint takes for each object of the run, ms. */
 const COPY_MS = 0.01
 /** Upper limit for the time spent on checkpoints, as a share of run time. */
@@ -69,7 +69,7 @@ const CHECKPOINT_COST = 0.15
 const LONG_CHECKPOINT_COST = 0.04
 const LONG_RECORDS = 50_000
 /** Weight of a checkpoint above which a copy for each rest of the cursor costs too much time and memory. */
-const MOST_RESTING_WEIGHT = 5000
+const MAX_RESTING_WEIGHT = 5000
 export const MAX_RUNS = 12
 
 export class RunManager {
@@ -142,7 +142,7 @@ export class RunManager {
     const kept = this.runs.get(id)
     if (!kept || kept.run.now <= atMs) return
     const last = this.lastCheckpoint(kept, ({ at }) => at <= atMs)
-    if (!last || kept.checkpoints.some(({ weight }) => weight > MOST_RESTING_WEIGHT)) return
+    if (!last || kept.checkpoints.some(({ weight }) => weight > MAX_RESTING_WEIGHT)) return
     const { run } = kept
     this.resting = new RestingPoint(run, Run.resume(run.scenario, this.cluster, last, run.strings), atMs)
   }
@@ -296,6 +296,6 @@ export class RunManager {
       kept.checkpoints = kept.checkpoints.filter((_, k) => k % 2 === 0 || k >= newest)
     }
     let weight = kept.checkpoints.reduce((sum, known) => sum + known.weight, 0)
-    while (weight > MOST_WEIGHT && kept.checkpoints.length > 1) weight -= kept.checkpoints.shift()?.weight ?? 0
+    while (weight > MAX_WEIGHT && kept.checkpoints.length > 1) weight -= kept.checkpoints.shift()?.weight ?? 0
   }
 }

@@ -44,7 +44,7 @@ export interface Span {
   readonly most?: number
 }
 
-const MOST = 200_000
+const MAX_ALIGNED_RECORDS = 200_000
 const PER_BREATH = 2000
 
 /**
@@ -53,7 +53,7 @@ const PER_BREATH = 2000
  */
 export function* aligning(left: TraceStore, right: TraceStore, span: Span): Steps<Alignment> {
   const shared = yield* equalBeginning(left, right)
-  const most = span.most ?? MOST
+  const most = span.most ?? MAX_ALIGNED_RECORDS
   const ends = [left, right].map((trace) => {
     const reach = span.untilMs === Infinity ? trace.count : trace.ordinalAt(span.untilMs) + 1
     return Math.max(shared, Math.min(reach, shared + most))

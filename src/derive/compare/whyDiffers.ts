@@ -33,8 +33,8 @@ export type Why =
   /** The records contain no reason. */
   | { readonly kind: 'unknown' }
 
-const MOST_STEPS = 10_000
-const MOST_LOOK = 50_000
+const MAX_STEPS = 10_000
+const MAX_LOOK = 50_000
 
 export function whyDiffers(alignment: Alignment, difference: Difference): Why {
   const name: SideName = difference.right >= 0 ? 'right' : 'left'
@@ -68,7 +68,7 @@ function networkAct({ left, right }: Alignment, difference: Difference): Why | n
 /** Last action that only this run has and that may have delayed a message; -1 if there is none. */
 function lastActOn({ trace, verdict }: Side, sent: number): number {
   const fate = trace.fate[sent] as number
-  for (let i = fate < 0 ? sent : fate; i >= Math.max(0, sent - MOST_LOOK); i -= 1) {
+  for (let i = fate < 0 ? sent : fate; i >= Math.max(0, sent - MAX_LOOK); i -= 1) {
     if (trace.type[i] === RECORD.action && verdict[i] === ONLY && isAbout(trace, i, sent)) return i
   }
   return -1
@@ -100,7 +100,7 @@ function lostAs(side: SideName, trace: TraceStore, ordinal: number): Why {
 /** Action that ended the receiver of a lost message; -1 if the receiver was alive or ended by itself. */
 function actBehind(trace: TraceStore, lost: number): number {
   const receiver = trace.to[lost] as number
-  for (let i = lost - 1; i >= Math.max(0, lost - MOST_LOOK); i -= 1) {
+  for (let i = lost - 1; i >= Math.max(0, lost - MAX_LOOK); i -= 1) {
     if (trace.type[i] !== RECORD.state || trace.from[i] !== receiver) continue
     if (trace.text(trace.to[i] as number) !== '') return -1
     let root = i
@@ -120,7 +120,7 @@ function fromCauses(alignment: Alignment, name: SideName, start: number): Why | 
   let below = start
   let nearest: Why | null = null
   let i = trace.cause[start] as number
-  for (let step = 0; i >= 0 && step < MOST_STEPS; step += 1) {
+  for (let step = 0; i >= 0 && step < MAX_STEPS; step += 1) {
     const verdict = side.verdict[i] as number
     if (trace.type[i] === RECORD.action && verdict === ONLY) return { kind: 'action', side: name, ordinal: i }
     if (verdict === SAME || verdict === PENDING) return nearest ?? stoodOtherwise(alignment, name, i, below)
@@ -178,7 +178,7 @@ function lastTouching({ trace, verdict, count }: Side, actor: string, last: numb
   const number = trace.numberOf(actor)
   if (number < 0) return -1
   const start = Math.min(count - 1, last)
-  for (let i = start; i >= Math.max(from, start - MOST_LOOK); i -= 1) {
+  for (let i = start; i >= Math.max(from, start - MAX_LOOK); i -= 1) {
     if ((verdict[i] as number) <= SAME) continue
     const type = trace.type[i]
     const isEnd = type === RECORD.delivered || type === RECORD.lost

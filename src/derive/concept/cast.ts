@@ -48,7 +48,7 @@ export interface ConceptOptions {
 }
 
 /** Maximum number of columns on an unfolded side; beyond it, a group remains. */
-const MOST_COLUMNS = 24
+const MAX_COLUMNS = 24
 
 export class ConceptCast {
   readonly boxes: readonly Box[]
@@ -62,8 +62,8 @@ export class ConceptCast {
     const frameworks = cast.frameworks.map(({ id }) => id)
     const registry = cast.frameworks.some(({ kind }) => kind === 'bcs')
     const shares = sharesOf(frameworks.length, cast.agents.length, columns - (registry ? 1 : 0))
-    const schedulers = columnsOf(frameworks, unfolded.includes('schedulers') ? MOST_COLUMNS : shares.control)
-    const agents = columnsOf(cast.agents, unfolded.includes('agents') ? MOST_COLUMNS : shares.execution)
+    const schedulers = columnsOf(frameworks, unfolded.includes('schedulers') ? MAX_COLUMNS : shares.control)
+    const agents = columnsOf(cast.agents, unfolded.includes('agents') ? MAX_COLUMNS : shares.execution)
     this.controlColumns = Math.max(1, schedulers.length)
     this.executionColumns = Math.max(1, agents.length) + (registry ? 1 : 0)
     this.boxes = [

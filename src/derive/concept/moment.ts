@@ -37,9 +37,9 @@ export interface Flights {
 }
 
 /** Maximum number of messages in flight that can be distinguished. */
-const MOST_FLYING = 14
+const MAX_FLYING = 14
 /** Maximum number of recently arrived messages. */
-const MOST_ARRIVED = 3
+const MAX_ARRIVED = 3
 const LOST_PART = 0.6
 
 export function flightsOf(model: DiagramModel, cast: ConceptCast, cursor: Cursor): Flights {
@@ -51,7 +51,7 @@ export function flightsOf(model: DiagramModel, cast: ConceptCast, cursor: Cursor
   marks.spanning(nowMark + 1, (start) => {
     if (axis.segment.at(start) !== FOLDED && marks.kind.at(start) === SENT) starts.push(start)
   })
-  const flying = starts.slice(-MOST_FLYING).flatMap((start) => {
+  const flying = starts.slice(-MAX_FLYING).flatMap((start) => {
     const end = marks.mate.at(start)
     const y0 = axis.y(start)
     const y1 = end < 0 ? y0 : axis.y(end)
@@ -60,7 +60,7 @@ export function flightsOf(model: DiagramModel, cast: ConceptCast, cursor: Cursor
   })
   return {
     flights: [...arrivedBefore(model, cast, nowMark), ...flying],
-    more: Math.max(0, starts.length - MOST_FLYING),
+    more: Math.max(0, starts.length - MAX_FLYING),
     folded: null,
   }
 }
@@ -71,7 +71,7 @@ function arrivedBefore(model: DiagramModel, cast: ConceptCast, nowMark: number):
   const found: Flight[] = []
   // The last message is highlighted until something else happens.
   const since = marks.mate.at(nowMark) >= 0 && marks.kind.at(nowMark) !== SENT ? 0 : 1
-  for (let k = nowMark; k > 0 && found.length < MOST_ARRIVED; k -= 1) {
+  for (let k = nowMark; k > 0 && found.length < MAX_ARRIVED; k -= 1) {
     const kind = marks.kind.at(k)
     const start = marks.mate.at(k)
     if ((kind === DELIVERED || kind === LOST) && start >= 0) {
@@ -168,7 +168,7 @@ function offersOut({ holdings }: DiagramModel, ordinal: number): number {
 }
 
 /** Maximum number of tasks that are searched for one box. */
-const MOST_TASKS = 200
+const MAX_TASKS = 200
 
 function taskState(trace: TraceStore, box: Box, ordinal: number): BoxState {
   const nothing = { ...NOTHING, box }
@@ -176,7 +176,7 @@ function taskState(trace: TraceStore, box: Box, ordinal: number): BoxState {
   const tasks = executionsOf(trace).tasksOf(box.agent)
   let newest: TaskPoint | null = null
   let alive = 0
-  for (let n = tasks.length - 1; n >= Math.max(0, tasks.length - MOST_TASKS); n -= 1) {
+  for (let n = tasks.length - 1; n >= Math.max(0, tasks.length - MAX_TASKS); n -= 1) {
     const series = tasks[n] as Series
     const k = trace.pointAt(series, ordinal)
     if (k < 0) continue
@@ -194,7 +194,7 @@ function executorState(trace: TraceStore, box: Box, ordinal: number): BoxState {
   const states = stateIndex(trace)
   let newest: { readonly of: string; readonly state: string } | null = null
   let alive = 0
-  for (let n = executors.length - 1; n >= Math.max(0, executors.length - MOST_TASKS); n -= 1) {
+  for (let n = executors.length - 1; n >= Math.max(0, executors.length - MAX_TASKS); n -= 1) {
     const found = states.at(executors[n] as string, ordinal)
     if (!found) continue
     if (found.state !== '') alive += 1

@@ -36,7 +36,7 @@ interface OrderRow {
   readonly frameworks: readonly { readonly framework: string }[]
 }
 
-const MOST_AGENTS = 20_000
+const MAX_AGENTS = 20_000
 const NOTHING: Amount = { cpus: 0, memMb: 0 }
 
 function sum(amounts: readonly Amount[]): Amount {
@@ -49,7 +49,7 @@ export function contendersAt(trace: TraceStore, ordinal: number, { roles }: Scen
   const series = trace.series.get(orderSeries())
   const k = series ? lastAtMost(series.ordinals, ordinal - 1) : -1
   const rows = series && k >= 0 ? (trace.pointBody(series, k) as readonly OrderRow[]) : []
-  const points = agentsAt(trace, ordinal - 1, MOST_AGENTS).map(({ point }) => point)
+  const points = agentsAt(trace, ordinal - 1, MAX_AGENTS).map(({ point }) => point)
   const total = sum(points.map((point) => amountOf(point.total)))
   const heldBy = (which: 'used' | 'offered', framework: string): Amount =>
     sum(points.map((point) => amountOf(point[which][framework] ?? '')))

@@ -31,7 +31,7 @@ export interface Answer {
 }
 
 /** Maximum number of waiting apps or tasks that can be distinguished in the figure. */
-const MOST_WAITING = 12
+const MAX_WAITING = 12
 
 function waitingApps(trace: TraceStore, ordinal: number, framework: string): readonly Waiting[] {
   return appsAt(trace, ordinal).flatMap(({ framework: owner, point }) => {
@@ -80,7 +80,7 @@ export function offerChoice(
     ? waitingApps(trace, ordinal, framework)
     : waitingTasks(trace, ordinal, trace.at[ordinal] as number, framework, scenario)
   const room = amountOf(resources)
-  return { framework, isMarathon, agent, offer, room, waiting: waiting.slice(0, MOST_WAITING) }
+  return { framework, isMarathon, agent, offer, room, waiting: waiting.slice(0, MAX_WAITING) }
 }
 
 /** Resources of an offer that remain after these launches. */

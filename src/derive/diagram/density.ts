@@ -22,7 +22,7 @@ const BIN_PX = 4
 const SAMPLED = 20_000
 const TICK_PX = 64
 /** Maximum width of a bar as a fraction of the distance between lanes; and px for each doubling of a count. */
-const MOST_WIDE = 0.8
+const MAX_WIDTH = 0.8
 const DOUBLING_PX = 7
 
 export function isDense(moment: Moment): boolean {
@@ -51,7 +51,7 @@ export function densityOf(moment: Moment): Density {
   const until = Math.min(last, nowMark) + 1
   const isExact = densityCounts(model).grow(until)
   const bins = isExact ? exactBins(moment, first, until) : sampledBins(moment, first, until)
-  const most = MOST_WIDE * nearest(moment)
+  const most = MAX_WIDTH * nearest(moment)
   const bars: DensityBar[] = []
   let count = 0
   for (const { bin, counts } of bins) {

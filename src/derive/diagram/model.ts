@@ -86,7 +86,7 @@ function hasCastOf(known: Known, scenario: Scenario): boolean {
 }
 
 /** Maximum number of cached models for one trace: of the diagram, of a table, and a previous one. */
-const MOST_KNOWN = 3
+const MAX_KNOWN = 3
 const KNOWN = new WeakMap<TraceStore, Known[]>()
 
 /**
@@ -106,7 +106,7 @@ export function diagramModel(trace: TraceStore, scenario: Scenario, view: ViewOp
   }
   const kept = known
   kept.scenario = scenario
-  KNOWN.set(trace, [kept, ...models.filter((other) => other !== kept)].slice(0, MOST_KNOWN))
+  KNOWN.set(trace, [kept, ...models.filter((other) => other !== kept)].slice(0, MAX_KNOWN))
   kept.model.axis.stretch = stretchOf(view)
   return kept.model
 }

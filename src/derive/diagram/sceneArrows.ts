@@ -13,7 +13,7 @@ const LOST_ON_THE_WAY = 0.55
 const LOST_AT_THE_END = 0.9
 
 /** Maximum number of arrows in a window; those nearest to the cursor are kept. */
-const MOST_ARROWS = 2500
+const MAX_ARROWS = 2500
 
 /** Arrows that touch the window and have departed by the cursor, in order of departure. */
 export function arrowsOf(moment: Moment): Arrow[] {
@@ -25,7 +25,7 @@ export function arrowsOf(moment: Moment): Arrow[] {
     found.push(arrowOf(moment, start, end))
   }
   marks.spanning(first, (start) => add(start, marks.mate.at(start)))
-  const until = Math.min(last, nowMark, first + MOST_ARROWS)
+  const until = Math.min(last, nowMark, first + MAX_ARROWS)
   for (let k = first; k <= until; k += 1) {
     const kind = marks.kind.at(k)
     const mate = marks.mate.at(k)

@@ -6,7 +6,7 @@ import { type FilterBar, LAST_SLOT, type OfferBar, type TimerPie } from './geome
 import type { Moment } from './scene.ts'
 
 /** Maximum number of bars of one column in a window; later ones are omitted. */
-const MOST_BARS = 80
+const MAX_BARS = 80
 /** Minimum height of a drawn bar. */
 const LEAST_PX = 1.5
 /** Height below an accepted offer in which its remaining resources are shown. */
@@ -35,7 +35,7 @@ class Slots {
   }
 }
 
-/** Calls `put` for each bar of a column in a range of records, at most `MOST_BARS` times. */
+/** Calls `put` for each bar of a column in a range of records, at most `MAX_BARS` times. */
 function inColumns(
   { layout, model }: Moment,
   things: 'offers' | 'filters',
@@ -52,7 +52,7 @@ function inColumns(
       if (agent === null && model.lanes.hasOwnLane(of.agents[index] as string)) return true
       count += 1
       put({ series, start, end, x, slots })
-      return count < MOST_BARS
+      return count < MAX_BARS
     })
   }
 }
@@ -181,7 +181,7 @@ function filterBar(moment: Moment, { series, start, end, x, agent, framework }: 
 }
 
 /** Maximum number of pies on one lane. */
-const MOST_PIES = 3
+const MAX_PIES = 3
 
 /** Running timers as pies, from depth 2 on; the twelve steps have no timers. */
 export function timerPies({ model, layout, cursor }: Moment): TimerPie[] {
@@ -190,7 +190,7 @@ export function timerPies({ model, layout, cursor }: Moment): TimerPie[] {
     model.timers
       .running(lane.n, cursor.ordinal)
       .filter(({ dueAt }) => dueAt > cursor.at)
-      .slice(0, MOST_PIES)
+      .slice(0, MAX_PIES)
       .map(({ ordinal, name, armedAt, dueAt }, place) => ({
         ordinal,
         lane,

@@ -35,7 +35,7 @@ export interface Aftermath {
 }
 
 /** Maximum number of past actions that are considered. */
-const MOST = 40
+const MAX_ACTIONS = 40
 /** Number of records after an action in which its timers are searched. */
 const REACH = 3000
 
@@ -163,7 +163,7 @@ export function actedMoment(trace: TraceStore, ordinal: number, at: number): { o
 export function aftermathAt(moment: Moment, step: number): Aftermath | null {
   const actions = actionIndex(moment.trace)
   const later: Action[] = []
-  for (const record of actions.until(moment.ordinal, MOST)) {
+  for (const record of actions.until(moment.ordinal, MAX_ACTIONS)) {
     const action = actions.actionAt(record)
     const fault = faultOf(action)
     const isPossible = action.impossible === undefined

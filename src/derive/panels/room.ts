@@ -12,7 +12,7 @@ const NEEDED = ['cpus', 'mem', 'disk', 'gpus'] as const
  * Maximum number of agents for which the free resources are computed: in a larger cluster a dozen bars are not
  * informative.
  */
-const MOST_AGENTS = 500
+const MAX_AGENTS = 500
 
 /** Null if no instance waits for an offer, or if the app's document is unknown. */
 export function needOf({ point }: AppAt): Need | null {
@@ -33,8 +33,8 @@ function unusedOf({ total, used }: AgentPoint): Resources {
 
 /** Unused resources of the active agents, or null if the cluster is too large to compute them at every moment. */
 export function unusedAt(trace: TraceStore, ordinal: number): readonly Resources[] | null {
-  const agents = agentsAt(trace, ordinal, MOST_AGENTS)
-  if (agents.length === MOST_AGENTS) return null
+  const agents = agentsAt(trace, ordinal, MAX_AGENTS)
+  if (agents.length === MAX_AGENTS) return null
   return agents.filter(({ active }) => active).map(({ point }) => unusedOf(point))
 }
 

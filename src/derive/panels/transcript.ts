@@ -99,7 +99,7 @@ export function transcriptOf(model: DiagramModel): Transcript {
  * Maximum height of the scrolled element: browsers limit the height of elements. Above it, one pixel of scrolling
  * moves the rows by more than a pixel.
  */
-const MOST_PX = 8_000_000
+const MAX_PX = 8_000_000
 
 export interface RowWindow {
   /** Height of the scrolled element, px. */
@@ -113,7 +113,7 @@ export interface RowWindow {
 
 /** Rows that are visible in a view of `viewPx` scrolled by `scrollPx`. Every row can be reached. */
 export function rowWindow(count: number, rowPx: number, viewPx: number, scrollPx: number): RowWindow {
-  const height = Math.min(count * rowPx, MOST_PX)
+  const height = Math.min(count * rowPx, MAX_PX)
   const exact = count * rowPx
   const room = Math.max(1, height - viewPx)
   const scroll = Math.max(0, Math.min(scrollPx, room))
@@ -126,7 +126,7 @@ export function rowWindow(count: number, rowPx: number, viewPx: number, scrollPx
 /** Scroll position nearest to the current one at which a row is completely visible. */
 export function scrollTo(row: number, count: number, rowPx: number, viewPx: number, scrollPx: number): number {
   const exact = count * rowPx
-  const height = Math.min(exact, MOST_PX)
+  const height = Math.min(exact, MAX_PX)
   const factor = exact <= height ? 1 : (exact - viewPx) / Math.max(1, height - viewPx)
   const offset = scrollPx * factor
   if (row * rowPx < offset) return (row * rowPx) / factor

@@ -4,7 +4,7 @@ import { formatResources, subtractResources } from '#model/resources.ts'
 import type { Cause } from './moment.ts'
 import { hardRefusal, lackOf, type Search, type Trial } from './search.ts'
 
-const MOST_AGENTS = 100
+const MAX_AGENTS = 100
 
 /** Misfits of an agent; of one that has room and is not offered, the allocator's refusal. */
 function misfitsWithRefusal(search: Search, { room, returned }: Trial): readonly Misfit[] {
@@ -20,7 +20,7 @@ export function nearest(search: Search, cause: Cause | null): readonly AgentRoom
     agent === first ? 3 : agent === second ? 2 : Number(standing === 'active')
   return trials
     .toSorted((a, b) => rankOf(b) - rankOf(a) || lackOf(a) - lackOf(b))
-    .slice(0, MOST_AGENTS)
+    .slice(0, MAX_AGENTS)
     .map((trial) => {
       const { room, free, returned } = trial
       return {

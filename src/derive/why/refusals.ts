@@ -8,7 +8,7 @@ import { type Moment, stateOf } from './moment.ts'
  * Maximum number of past allocation runs that are searched: between two batches, which consider every agent, there
  * are runs for single agents.
  */
-const MOST_RUNS = 30
+const MAX_RUNS = 30
 
 export interface Refused {
   readonly agent: string
@@ -20,7 +20,7 @@ export interface Refused {
 export function refusalsOf({ trace, ordinal }: Moment, framework: string): readonly Refused[] {
   const newest = new Map<string, Refused>()
   let runs = 0
-  for (let i = ordinal; i >= 0 && runs < MOST_RUNS; i -= 1) {
+  for (let i = ordinal; i >= 0 && runs < MAX_RUNS; i -= 1) {
     if (trace.type[i] !== RECORD.allocation) continue
     runs += 1
     const { refusals, trigger } = trace.body(i) as AllocationRecord

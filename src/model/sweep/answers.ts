@@ -6,7 +6,7 @@ import type { TraceRecord } from '../trace/records.ts'
 /** Default end of a sweep's runs if the scenario has none, in virtual ms. */
 export const SWEEP_END_MS = 60_000
 /** Maximum number of seeds in one question to a worker. */
-export const MOST_SEEDS_ASKED = 64
+export const MAX_SEEDS_ASKED = 64
 
 /** The document with an end, which a sweep's runs need. */
 export function boundedDocument(document: ScenarioDocument): ScenarioDocument {

@@ -21,10 +21,16 @@ export interface Knob {
   readonly to: number
 }
 
-export const MOST_KNOBS = 8
+export const MAX_KNOBS = 8
 const DEFAULT_END_MS = 60_000
 /** Upper limits of the knobs; higher values would make the runs too slow. */
-const MOST = { latencyMs: 600_000, losses: 100, agents: 1000, refuseMs: 31_536_000_000, instances: 1000 } as const
+const KNOB_LIMITS = {
+  latencyMs: 600_000,
+  losses: 100,
+  agents: 1000,
+  refuseMs: 31_536_000_000,
+  instances: 1000,
+} as const
 
 const KNOB =
   /^\s*(\/[^=]*|[A-Za-z]+(?:\([^()]+\))?)\s*=\s*(-?\d{1,12}(?:\.\d{1,3})?)\s*\.\.\s*(-?\d{1,12}(?:\.\d{1,3})?)\s*$/
@@ -193,7 +199,7 @@ function readKnob(text: string, at: number, document: ScenarioDocument): Result<
   const called = nameOf(name)
   if (!name.startsWith('/') && wordMistake(document, called))
     return issue(place, 'knob', name, `this scenario has no knob '${name}'`)
-  const most = Object.hasOwn(MOST, called.word) ? MOST[called.word as keyof typeof MOST] : Infinity
+  const most = Object.hasOwn(KNOB_LIMITS, called.word) ? KNOB_LIMITS[called.word as keyof typeof KNOB_LIMITS] : Infinity
   const isWhole = Number.isInteger(knob.from) && Number.isInteger(knob.to)
   if (knob.from > knob.to || (most < Infinity && (knob.from < 0 || knob.to > most || !isWhole)))
     return issue(
@@ -220,7 +226,7 @@ export function readKnobs(text: string, document: ScenarioDocument): Result<read
     knobs.push(knob.value)
     at += part.length + 1
   }
-  return knobs.length > MOST_KNOBS ? issue(0, 'many', String(MOST_KNOBS), `at most ${MOST_KNOBS} knobs`) : ok(knobs)
+  return knobs.length > MAX_KNOBS ? issue(0, 'many', String(MAX_KNOBS), `at most ${MAX_KNOBS} knobs`) : ok(knobs)
 }
 
 /** Prints knobs in the format of `readKnobs`. @internal */

@@ -4,7 +4,7 @@ import { joinResources } from './amounts.ts'
 import {
   type AllocationPlan,
   type Grant,
-  MOST_REFUSALS,
+  MAX_REFUSALS,
   REASONS,
   type Reason,
   type Refusal,
@@ -43,7 +43,7 @@ export function makeNotes(state: AllocatorState): Notes {
 }
 
 export function noteRefusal(state: AllocatorState, notes: Notes, visit: Visit, client: number, code: number): void {
-  if (notes.refusals.length >= MOST_REFUSALS) {
+  if (notes.refusals.length >= MAX_REFUSALS) {
     notes.omitted += 1
     return
   }

@@ -75,7 +75,7 @@ export interface AllocationPlan {
   readonly grants: readonly Grant[]
   /** For each of `grants`, its position in the order of granting. */
   readonly turns: readonly number[]
-  /** The first `MOST_REFUSALS` refusals, in the order of the visits. */
+  /** The first `MAX_REFUSALS` refusals, in the order of the visits. */
   readonly refusals: readonly Refusal[]
   readonly refusalsOmitted: number
   /** Order at the start of the run, before anything was granted. */
@@ -83,7 +83,7 @@ export interface AllocationPlan {
 }
 
 /** Maximum number of refusals in a record. */
-export const MOST_REFUSALS = 1000
+export const MAX_REFUSALS = 1000
 
 export function formatTrigger(triggers: readonly Trigger[]): string {
   return triggers.join(' + ')

@@ -10,7 +10,7 @@ import type { Page } from './pageApi.ts'
 /** Longest text or document that is accepted, in characters. */
 const LARGEST = 2 * 1024 * 1024
 /** Upper limit of the records in one answer. */
-export const MOST_LINES = 100_000
+export const MAX_LINES = 100_000
 
 export interface Call {
   readonly id: string | number
@@ -62,7 +62,7 @@ async function called(page: Page, { call, args }: Call): Promise<unknown> {
       return page.load(scenario(first))
     case 'lines': {
       const from = ordinal(first)
-      return page.lines(from, Math.min(ordinal(second), from + MOST_LINES - 1))
+      return page.lines(from, Math.min(ordinal(second), from + MAX_LINES - 1))
     }
     default:
       throw new Error(`unknown call ${JSON.stringify(call.slice(0, 100))}: expected one of ${CALLS}`)

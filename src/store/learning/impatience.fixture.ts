@@ -12,7 +12,7 @@ import { lead, type Onward, progressNow } from './lessonPlay.ts'
 
 /** One frame of playing, ms: long, so that a skipped part of the lesson is noticed. */
 const FRAME_MS = 250
-const MOST_FRAMES = 4000
+const MAX_FRAMES = 4000
 
 export class Reader {
   readonly app: App
@@ -60,16 +60,16 @@ export class Reader {
   }
 
   /** Plays frames until playing stops. */
-  async watch(frames = MOST_FRAMES): Promise<void> {
+  async watch(frames = MAX_FRAMES): Promise<void> {
     // The simulator first searches for a later step before playing starts.
-    if (frames === MOST_FRAMES) for (let n = 0; n < 3; n += 1) await this.breathe()
+    if (frames === MAX_FRAMES) for (let n = 0; n < 3; n += 1) await this.breathe()
     for (let n = 0; n < frames; n += 1) {
       await this.breathe()
       if (!this.app.store.getState().playing) return
       if (this.app.reducedMotion()) this.app.playback.advanceDiscrete(DISCRETE_MS)
       else this.app.playback.advance(FRAME_MS)
     }
-    if (frames === MOST_FRAMES) expect.fail(`part ${this.stand.step} of ${this.lesson.id} plays on and on`)
+    if (frames === MAX_FRAMES) expect.fail(`part ${this.stand.step} of ${this.lesson.id} plays on and on`)
   }
 
   /** Performs an action as the page's forms and menus do; some of them start playing afterwards. */

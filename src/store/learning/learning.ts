@@ -10,7 +10,7 @@ import { mergedLearning } from './learningMerge.ts'
 
 const KEY = 'mesoscope.learning'
 const VERSION = 1
-const MOST_ENTRIES = 500
+const MAX_ENTRIES = 500
 const LONGEST_ID = 120
 
 export interface LessonRecord {
@@ -52,27 +52,27 @@ function count(value: unknown): number {
 
 function entriesOf<T>(value: unknown, read: (entry: Readonly<Record<string, unknown>>) => T): Record<string, T> {
   if (!isRecord(value)) return {}
-  const entries = Object.entries(value).slice(0, MOST_ENTRIES)
+  const entries = Object.entries(value).slice(0, MAX_ENTRIES)
   return Object.fromEntries(
     entries.flatMap(([id, entry]) => (id.length <= LONGEST_ID && isRecord(entry) ? [[id, read(entry)]] : [])),
   )
 }
 
 /** Limits for the stored missed questions: scenarios, and questions of each scenario. The newest are kept. */
-export const MOST_SCENARIOS = 40
-export const MOST_MISSED = 60
+export const MAX_SCENARIOS = 40
+export const MAX_MISSED = 60
 
 function missedOf(value: unknown): Record<string, readonly string[]> {
   if (!isRecord(value)) return {}
   return Object.fromEntries(
     Object.entries(value)
       .filter(([key, ids]) => key.length <= LONGEST_ID && Array.isArray(ids))
-      .slice(-MOST_SCENARIOS)
+      .slice(-MAX_SCENARIOS)
       .map(([key, ids]) => [
         key,
         (ids as readonly unknown[])
           .filter((id): id is string => typeof id === 'string' && id.length <= LONGEST_ID)
-          .slice(-MOST_MISSED),
+          .slice(-MAX_MISSED),
       ]),
   )
 }

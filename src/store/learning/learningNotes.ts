@@ -1,5 +1,5 @@
 /** Writes a learner's steps and answers to the progress store. Loaded on demand with lessons and questions. */
-import { type LearningStore, MOST_MISSED, MOST_SCENARIOS, NOTHING_LEARNT } from './learning.ts'
+import { type LearningStore, MAX_MISSED, MAX_SCENARIOS, NOTHING_LEARNT } from './learning.ts'
 
 /** Records the highest step reached in a lesson. */
 export function noteStep(store: LearningStore, lesson: string, step: number, steps: number): void {
@@ -27,9 +27,9 @@ export function notePrediction(store: LearningStore, kind: string, right: boolea
 /** Adds a wrongly answered question to the missed ones, or removes it after a right answer. */
 export function noteMissed(store: LearningStore, scenario: string, id: string, right: boolean): void {
   const { [scenario]: before = [], ...others } = store.getState().missed
-  const ids = [...before.filter((one) => one !== id), ...(right ? [] : [id])].slice(-MOST_MISSED)
+  const ids = [...before.filter((one) => one !== id), ...(right ? [] : [id])].slice(-MAX_MISSED)
   if (ids.length === 0 && before.length === 0) return
-  const kept = Object.entries(others).slice(1 - MOST_SCENARIOS)
+  const kept = Object.entries(others).slice(1 - MAX_SCENARIOS)
   store.setState({ missed: Object.fromEntries(ids.length === 0 ? kept : [...kept, [scenario, ids]]) })
 }
 

@@ -9,7 +9,7 @@ import { currentBranch, type Cursor } from '../session/session.ts'
 import type { BranchName } from '../session/branchName.ts'
 
 /** Upper limit of records between a decision and its outcome. */
-const MOST_RECORDS = 20_000
+const MAX_RECORDS = 20_000
 
 /** Branch and cursor at which the question was asked; each choice starts there. */
 export interface Crossroads {
@@ -58,9 +58,9 @@ export async function decide(
   const isLeft = (): boolean => store.getState().current !== current
   const isOver = (): boolean => {
     const { trace, halted } = currentBranch(store.getState())
-    return halted !== null || trace.count - cursor.ordinal > MOST_RECORDS
+    return halted !== null || trace.count - cursor.ordinal > MAX_RECORDS
   }
-  opener.writer.reach(cursor.ordinal + MOST_RECORDS + 1)
+  opener.writer.reach(cursor.ordinal + MAX_RECORDS + 1)
   await until(opener.writer, () => isLeft() || outcome() !== null || isOver())
   const ordinal = isLeft() ? null : outcome()
   if (ordinal === null) return null

@@ -18,7 +18,7 @@ import type { BranchName } from '../session/branchName.ts'
  */
 const PATIENCE_MS = 300_000
 /** Number of records after the cursor that are searched for the next step. */
-const MOST_RECORDS = 20_000
+const MAX_RECORDS = 20_000
 
 /** Real time after which the rest of the way to the next step is skipped. */
 const MAX_TRAVEL_MS = 3500
@@ -71,9 +71,9 @@ async function lookedFor(app: App, lesson: Lesson): Promise<Onward> {
   }
   const isOver = (): boolean => {
     const { halted, trace, aheadMs } = currentBranch(store.getState())
-    return halted !== null || trace.count - cursor.ordinal > MOST_RECORDS || aheadMs - cursor.at > PATIENCE_MS
+    return halted !== null || trace.count - cursor.ordinal > MAX_RECORDS || aheadMs - cursor.at > PATIENCE_MS
   }
-  opener.writer.reach(cursor.ordinal + MOST_RECORDS + 1)
+  opener.writer.reach(cursor.ordinal + MAX_RECORDS + 1)
   await until(opener.writer, () => isLeft() || isOver() || progressNow(app, lesson).next !== null)
   if (isLeft()) return 'led'
   const { next } = progressNow(app, lesson)

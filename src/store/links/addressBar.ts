@@ -14,7 +14,7 @@ import { markersOf } from '../session/markers.ts'
 import { currentBranch, type Session, type SessionStore } from '../session/session.ts'
 
 /** Safari refuses more than 100 changes of the history in 30 s. */
-const AT_MOST_EVERY_MS = 1000
+const MIN_INTERVAL_MS = 1000
 const REST_MS = 250
 
 /** Parts of the session that start a new history entry when they change. */
@@ -154,7 +154,7 @@ export class AddressBar {
       if (!this.push) return
       clearTimeout(this.timer)
     }
-    const rest = Math.max(REST_MS, this.wroteAt + AT_MOST_EVERY_MS - this.page.performance.now())
+    const rest = Math.max(REST_MS, this.wroteAt + MIN_INTERVAL_MS - this.page.performance.now())
     this.timer = setTimeout(() => void this.write(), this.push ? 0 : rest)
   }
 

@@ -8,11 +8,11 @@ import type { Intents } from '../session/intents.ts'
 const AFTER_MS = 5000
 /** The registration then waits for a quiet second, but not forever: a live cluster always grows. */
 const QUIET_MS = 1000
-const MOST_WAITS = 60
+const MAX_WAITS = 60
 
 /** Interval and number of retries if the network is unavailable. */
 const AGAIN_MS = 30_000
-const MOST_TRIES = 10
+const MAX_TRIES = 10
 
 /**
  * Registers the service worker, which loads the whole page again, once the run is computed and does not play. If the
@@ -25,7 +25,7 @@ export function keepOffline({ navigator }: Window, intents: Intents, moment: () 
   let tries = 0
   let isWatched = false
   const again = (): void => {
-    if (tries < MOST_TRIES) setTimeout(ask, AGAIN_MS)
+    if (tries < MAX_TRIES) setTimeout(ask, AGAIN_MS)
   }
   const ask = (): void => {
     tries += 1
@@ -37,7 +37,7 @@ export function keepOffline({ navigator }: Window, intents: Intents, moment: () 
   }
   const askWhenQuiet = (before: string, waits: number): void => {
     const now = moment()
-    if (now === before || waits === MOST_WAITS) ask()
+    if (now === before || waits === MAX_WAITS) ask()
     else setTimeout(askWhenQuiet, QUIET_MS, now, waits + 1)
   }
   setTimeout(() => setTimeout(askWhenQuiet, QUIET_MS, moment(), 0), AFTER_MS - QUIET_MS)

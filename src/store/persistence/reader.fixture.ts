@@ -15,7 +15,7 @@ import { keepWork, type WorkKeeping } from './keepWork.ts'
 import { memoryShelf } from './shelf.fixture.ts'
 import type { Shelf } from './shelf.ts'
 
-const MOST_TABS = 3
+const MAX_TABS = 3
 
 const CLUSTER: ScenarioDocument = {
   version: 1,
@@ -179,7 +179,7 @@ export class RandomReader {
   }
 
   private async duplicate({ app }: Tab): Promise<void> {
-    if (this.tabs.length === MOST_TABS) (this.tabs.shift() as Tab).keeping.stop()
+    if (this.tabs.length === MAX_TABS) (this.tabs.shift() as Tab).keeping.stop()
     this.tabs.push(await this.open(app.store.getState().workspace))
   }
 

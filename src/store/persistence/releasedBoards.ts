@@ -8,7 +8,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { SavedFrame } from '../session/session.ts'
 import { readVersioned, type Store } from './versioned.ts'
-import { frameOf, MOST_FRAMES, type Workspace } from './workspace.ts'
+import { frameOf, MAX_FRAMES, type Workspace } from './workspace.ts'
 
 const KEY = 'mesoscope.storyboards'
 const VERSION = 1
@@ -59,7 +59,7 @@ function boardOf(all: readonly ReleasedBoard[], { id, document, base }: BoardOwn
 export function releasedFrames(storage: Store, owner: BoardOwner): readonly SavedFrame[] | undefined {
   const boards = readVersioned(storage, KEY, VERSION)?.['boards']
   if (!Array.isArray(boards)) return undefined
-  const frames = boardOf(boards.filter(isBoard), owner)?.frames.slice(0, MOST_FRAMES).flatMap(frameOf) ?? []
+  const frames = boardOf(boards.filter(isBoard), owner)?.frames.slice(0, MAX_FRAMES).flatMap(frameOf) ?? []
   return frames.length > 0 ? frames : undefined
 }
 

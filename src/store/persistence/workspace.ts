@@ -8,17 +8,17 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { type Made, madeOf } from '../session/branchName.ts'
-import { LONGEST_NAME, MOST_MARKERS } from '../session/markers.ts'
+import { LONGEST_NAME, MAX_MARKERS } from '../session/markers.ts'
 import type { Branch, BranchStep, Cursor, Marker, SavedFrame, Session } from '../session/session.ts'
 
 export const WORKSPACE_VERSION = 1
 /** Limit of frames in a storyboard: many programs cannot open the picture of a longer one. */
-export const MOST_FRAMES = 24
+export const MAX_FRAMES = 24
 /** Limit of a caption, in characters. */
 export const LONGEST_CAPTION = 300
 const LARGEST_FRAME_PX = 20_000
 /** Number of edits that can be undone after a reload. */
-const MOST_UNDONE = 50
+const MAX_UNDONE = 50
 
 export interface SavedBranch {
   readonly id: string
@@ -99,7 +99,7 @@ export function summaryOf({ id, base, savedAtMs, current, branches }: Workspace)
 function savedBranch(branch: Branch, { ordinal, at }: Cursor): SavedBranch {
   const { id, name, isNamed = false, made, parent, forkedAtMs, document, markers, frames, seen, undo, redo } = branch
   const place = { ordinal, at: Math.floor(at) }
-  const steps = { undo: undo.slice(-MOST_UNDONE), redo: redo.slice(-MOST_UNDONE) }
+  const steps = { undo: undo.slice(-MAX_UNDONE), redo: redo.slice(-MAX_UNDONE) }
   const board = { ...(frames ? { frames } : {}), ...(made ? { made } : {}) }
   return { id, name, isNamed, parent, forkedAtMs, document, cursor: place, seen, markers, ...board, ...steps }
 }
@@ -165,8 +165,8 @@ function branchOf(value: unknown): SavedBranch | null {
     document: document as ScenarioDocument,
     cursor: { ordinal, at: wholeOr(place['at'], 0) },
     seen: wholeOr(seen, ordinal),
-    markers: Array.isArray(markers) ? markers.slice(0, MOST_MARKERS).flatMap(markerOf) : [],
-    ...(Array.isArray(frames) ? { frames: frames.slice(0, MOST_FRAMES).flatMap(frameOf) } : {}),
+    markers: Array.isArray(markers) ? markers.slice(0, MAX_MARKERS).flatMap(markerOf) : [],
+    ...(Array.isArray(frames) ? { frames: frames.slice(0, MAX_FRAMES).flatMap(frameOf) } : {}),
     undo: stepsOf(undo),
     redo: stepsOf(redo),
   }
@@ -176,7 +176,7 @@ function closedOf(value: unknown): ClosedBranch[] {
   if (!isPlainObject(value)) return []
   const branch = branchOf(value['branch'])
   const counts = Object.entries(isPlainObject(value['edits']) ? value['edits'] : {})
-  const edits = Object.fromEntries(counts.map(([id, count]) => [id, Math.min(wholeOr(count, 0), MOST_UNDONE)]))
+  const edits = Object.fromEntries(counts.map(([id, count]) => [id, Math.min(wholeOr(count, 0), MAX_UNDONE)]))
   const to = value['to'] === 'redo' ? 'redo' : 'undo'
   return branch ? [{ branch, to, index: wholeOr(value['index'], 0), edits }] : []
 }

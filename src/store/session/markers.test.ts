@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { TraceStore } from '#model/trace/store.ts'
-import { markedSpan, markersIn, markersText, momentOf, MOST_MARKERS, withMarker, withName, without } from './markers.ts'
+import { markedSpan, markersIn, markersText, momentOf, MAX_MARKERS, withMarker, withName, without } from './markers.ts'
 import type { Branch, Marker, Session } from './session.ts'
 
 const branch = (markers: readonly Marker[]): Branch => ({ markers }) as Branch
@@ -15,7 +15,7 @@ describe('markers', () => {
   })
 
   it('are limited in number', () => {
-    const many = Array.from({ length: MOST_MARKERS }, (_, n) => ({ ordinal: n, at: n, name: '' }))
+    const many = Array.from({ length: MAX_MARKERS }, (_, n) => ({ ordinal: n, at: n, name: '' }))
     expect(withMarker(branch(many), { ordinal: 1000, at: 1000 })).toBe(many)
   })
 

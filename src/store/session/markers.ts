@@ -3,7 +3,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { currentBranch, type Branch, type Cursor, type Marker, type Session } from './session.ts'
 
 /** Upper limit: more markers would not fit a link. */
-export const MOST_MARKERS = 50
+export const MAX_MARKERS = 50
 export const LONGEST_NAME = 60
 
 /** The marker's moment in a run: its record, or the last record at its time if the run has a different past. */
@@ -30,7 +30,7 @@ export function markerHere(session: Session): Marker | null {
 /** Adds a marker at the cursor. Returns the same array if the record has a marker or the limit is reached. */
 export function withMarker({ markers }: Branch, cursor: Cursor, name = ''): readonly Marker[] {
   const { ordinal } = cursor
-  if (markers.length >= MOST_MARKERS || markers.some((marker) => marker.ordinal === ordinal)) return markers
+  if (markers.length >= MAX_MARKERS || markers.some((marker) => marker.ordinal === ordinal)) return markers
   return sorted([...markers, { ordinal, at: Math.floor(cursor.at), name: name.slice(0, LONGEST_NAME) }])
 }
 
@@ -75,7 +75,7 @@ function spanOf(a: Cursor, b: Cursor): readonly [Cursor, Cursor] | null {
 /** Merges two lists with one marker for each record; names of the second list win. */
 export function joined(markers: readonly Marker[], more: readonly Marker[]): readonly Marker[] {
   const others = markers.filter(({ ordinal }) => more.every((marker) => marker.ordinal !== ordinal))
-  return sorted([...others, ...more]).slice(0, MOST_MARKERS)
+  return sorted([...others, ...more]).slice(0, MAX_MARKERS)
 }
 
 /** Longest text of markers in a link. Source: `model/link/keys.ts`. */
@@ -103,5 +103,5 @@ export function markersIn(text: string | undefined): readonly Marker[] {
       ? [{ ordinal: Number(match[1]), at: Number(match[2]), name: (match[3] as string).slice(0, LONGEST_NAME) }]
       : []
   })
-  return sorted(found).slice(0, MOST_MARKERS)
+  return sorted(found).slice(0, MAX_MARKERS)
 }

@@ -5,7 +5,7 @@ import { printScenario } from '#model/scenario/print.ts'
 import { TraceStore } from '#model/trace/store.ts'
 
 /** By default, longer runs are cut after this number of records. */
-const MOST_RECORDS = 20_000
+const MAX_RECORDS = 20_000
 
 interface Waiting {
   readonly trace: TraceStore
@@ -24,7 +24,7 @@ export class SideRuns {
   }
 
   /** Returns the complete trace once the run has ended, or null if the scenario cannot be run. */
-  run(document: ScenarioDocument, records = MOST_RECORDS): Promise<TraceStore | null> {
+  run(document: ScenarioDocument, records = MAX_RECORDS): Promise<TraceStore | null> {
     this.count += 1
     const run = `side-${this.count}`
     return new Promise((done) => {

@@ -21,7 +21,7 @@ export interface SimHandlers {
 }
 
 /** Number of restarts at the same place after which the run is not started again. */
-const MOST_RESTARTS = 2
+const MAX_RESTARTS = 2
 
 interface OpenRun {
   readonly epoch: number
@@ -123,7 +123,7 @@ export class SimClient {
     const place = `${this.watched} ${watched.epoch} ${watched.records}`
     this.restarts = place === this.place ? this.restarts + 1 : 1
     this.place = place
-    if (this.restarts <= MOST_RESTARTS) return false
+    if (this.restarts <= MAX_RESTARTS) return false
     watched.isStuck = true
     this.handlers.onStuck?.(this.watched, watched.records)
     return true

@@ -7,7 +7,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import {
   boundedDocument,
-  MOST_SEEDS_ASKED,
+  MAX_SEEDS_ASKED,
   type HitFound,
   type ShrinkAnswer,
   type TrialsAnswer,
@@ -46,7 +46,7 @@ export interface Answerer {
 
 /** Seeds in one question: few enough that every worker gets several questions and stopping wastes little work. */
 function chunkOf(total: number, workers: number): number {
-  return Math.max(1, Math.min(16, MOST_SEEDS_ASKED, Math.floor(total / (workers * 8))))
+  return Math.max(1, Math.min(16, MAX_SEEDS_ASKED, Math.floor(total / (workers * 8))))
 }
 
 function withAnswer(found: Found, stories: Map<string, Story>, { tried, impossible, hits }: TrialsAnswer): Found {

@@ -20,15 +20,15 @@ interface Lane {
 }
 
 /** Workers that one question may crash before it is rejected. */
-const MOST_TRIES = 2
+const MAX_TRIES = 2
 const PING_MS = 2000
-const MOST_UNHEARD = 8
+const MAX_UNHEARD = 8
 /** Upper limit: more workers would only compete for memory bandwidth. */
-const MOST_WORKERS = 8
+const MAX_WORKERS = 8
 
 /** One worker for each core except one, which is left to the page. */
 export function poolSize(hardwareConcurrency: number | undefined): number {
-  return Math.max(1, Math.min(MOST_WORKERS, (hardwareConcurrency ?? 2) - 1))
+  return Math.max(1, Math.min(MAX_WORKERS, (hardwareConcurrency ?? 2) - 1))
 }
 
 export class WorkerPool {
@@ -120,7 +120,7 @@ export class WorkerPool {
     lane.worker = this.makeWorker()
     this.listen(lane)
     if (!job) return
-    if (job.tries < MOST_TRIES) this.waiting.unshift(job)
+    if (job.tries < MAX_TRIES) this.waiting.unshift(job)
     else job.done({ ok: false, answer: 'the simulator stopped on it twice' })
     this.hand()
   }
@@ -128,7 +128,7 @@ export class WorkerPool {
   private watch(): void {
     for (const lane of this.lanes) {
       if (!lane.job) continue
-      if (lane.unheard >= MOST_UNHEARD) this.replace(lane)
+      if (lane.unheard >= MAX_UNHEARD) this.replace(lane)
       else {
         lane.unheard += 1
         lane.worker.postMessage({ type: 'ping', n: 0 } satisfies ToWorker)

@@ -19,7 +19,7 @@ import type { Step } from './story.ts'
 
 /** Maximum number of records of one run. Reaching it is not a failure. */
 const BUDGET = 60_000
-const MOST_STORIES = 7
+const MAX_STORIES = 7
 
 export interface Failure {
   readonly document: ScenarioDocument
@@ -93,7 +93,7 @@ export function fuzzRun(seed: number, cluster: ClusterDefinition = CLUSTER): Fuz
   if (!scenario) return { document, trace, failure: { document, what: 'the random cluster does not parse' } }
   const growing: Growing = { document, run: Run.start(scenario, cluster, { checkEvery: 1, budget: BUDGET }), trace }
   try {
-    for (const step of randomTimeline(rng, document, MOST_STORIES)) grow(growing, rng, step, cluster)
+    for (const step of randomTimeline(rng, document, MAX_STORIES)) grow(growing, rng, step, cluster)
     growing.run.advance()
     trace.append(growing.run.takeChunk())
   } catch (error) {

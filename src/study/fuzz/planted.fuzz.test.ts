@@ -3,11 +3,11 @@ import { describe, expect, it } from 'vitest'
 import { fuzzRun } from './fuzz.ts'
 import { forgotten, planted, withBody, withSend } from './plant.fixture.ts'
 
-const MOST_RUNS = 30
+const MAX_RUNS = 30
 
 /** Failure and seed of the first failing run. */
 function caught(cluster: ClusterDefinition): { seed: number; what: string } | null {
-  for (let seed = 1; seed <= MOST_RUNS; seed += 1) {
+  for (let seed = 1; seed <= MAX_RUNS; seed += 1) {
     const { failure } = fuzzRun(seed, cluster)
     if (failure) return { seed, what: failure.what }
   }
@@ -84,6 +84,6 @@ describe('a fault planted into the model is caught:', () => {
 
 describe('the shipped model', () => {
   it('has no failure in the same runs', () => {
-    for (let seed = 1; seed <= MOST_RUNS; seed += 1) expect(fuzzRun(seed).failure).toBe(null)
+    for (let seed = 1; seed <= MAX_RUNS; seed += 1) expect(fuzzRun(seed).failure).toBe(null)
   })
 })

@@ -15,7 +15,7 @@ interface Life {
 
 /** Maximum number of records per run, and of events per chart. */
 const BUDGET = 20_000
-const MOST_EVENTS = 4000
+const MAX_EVENTS = 4000
 
 /** A stepper that records the events of each component. A state object belongs to one component. */
 function listening(lives: Map<string, Life[]>): MakeStepper {
@@ -50,9 +50,9 @@ function trackOf(compiled: Stepper, lives: readonly Life[]): Track | null {
   const tape: { event: ChartEvent; birth: { input: unknown } | null }[] = []
   const eventful = lives.filter(({ events }) => events.length > 0)
   for (const { input, events } of eventful.toSorted((a, b) => b.events.length - a.events.length)) {
-    for (const [k, event] of events.slice(0, MOST_EVENTS).entries())
+    for (const [k, event] of events.slice(0, MAX_EVENTS).entries())
       tape.push({ event, birth: k === 0 ? { input } : null })
-    if (tape.length >= MOST_EVENTS) break
+    if (tape.length >= MAX_EVENTS) break
   }
   return tape.length === 0 ? null : { compiled, tape }
 }

@@ -1,6 +1,6 @@
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { describe, expect, it } from 'vitest'
-import { MOST_TRIALS, shrink } from './shrink.ts'
+import { MAX_TRIALS, shrink } from './shrink.ts'
 
 const lose = (atMs: number) => ({ atMs, do: 'loseNext', from: 'a', to: 'b' })
 
@@ -34,6 +34,6 @@ describe('shrinking', () => {
       trials += 1
       return trials % 3 === 0
     })
-    expect(trials).toBeLessThanOrEqual(MOST_TRIALS)
+    expect(trials).toBeLessThanOrEqual(MAX_TRIALS)
   })
 })

@@ -7,7 +7,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 export type Shows = (document: ScenarioDocument) => boolean
 
 /** Maximum number of trials, each of which is a run. */
-export const MOST_TRIALS = 400
+export const MAX_TRIALS = 400
 
 const LISTS = ['actions', 'frameworks', 'agents'] as const
 
@@ -57,7 +57,7 @@ function* nearerEnd(document: ScenarioDocument, shows: Trial, budget: Budget): S
 
 /** Shrinks in steps. The given document must match, and so does the result. */
 export function* shrinking(document: ScenarioDocument, shows: Trial): Shrinking {
-  const budget: Budget = { left: MOST_TRIALS }
+  const budget: Budget = { left: MAX_TRIALS }
   let best = document
   for (let round = 0; round < 3; round += 1) {
     const before = JSON.stringify(best)

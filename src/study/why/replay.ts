@@ -96,7 +96,7 @@ export class Replay {
 
 const EVENTS_PER_STEP = 2000
 /** Maximum number of checkpoints, each of which is a copy of the world. */
-const MOST_CHECKPOINTS = 6
+const MAX_CHECKPOINTS = 6
 
 export class Replays implements TestRuns {
   readonly meter: Meter
@@ -136,7 +136,7 @@ export class Replays implements TestRuns {
     const base = Replay.from(document, untilMs, meter)
     if (!base) return null
     const replays = new Replays(document, untilMs, base, meter)
-    for (const time of times.slice(-MOST_CHECKPOINTS)) {
+    for (const time of times.slice(-MAX_CHECKPOINTS)) {
       if (!(yield* base.advance(time - 1))) break
       replays.checkpoints.push(base.checkpoint())
     }

@@ -19,7 +19,7 @@ import { perform } from './perform.ts'
 import { subjectsOf } from './subjects.ts'
 
 /** Upper limit of agents in a menu; the others are reachable through the menus of their lanes. */
-const MOST_AGENTS = 12
+const MAX_AGENTS = 12
 
 export function standingOf(app: App): Standing {
   const session = app.store.getState()
@@ -35,7 +35,7 @@ export function entry(app: App, words: Words, standing: Standing, draft: ActionD
 function pairs({ scenario, agents }: Standing): readonly (readonly [string, string])[] {
   return [
     ...scenario.frameworks.map(({ id }) => [id, 'master'] as const),
-    ...agents.slice(0, MOST_AGENTS).map((agent) => ['master', agent] as const),
+    ...agents.slice(0, MAX_AGENTS).map((agent) => ['master', agent] as const),
   ]
 }
 
@@ -60,7 +60,7 @@ export function crashGroups(app: App, words: Words): readonly MenuGroup[] {
     {
       label: words.t('lane.agent'),
       items: agents
-        .slice(0, MOST_AGENTS)
+        .slice(0, MAX_AGENTS)
         .flatMap((agent) => [of({ do: standing.down.has(agent) ? 'restartAgent' : 'crashAgent', agent })]),
     },
     { label: words.t('lane.executor'), items: executors.map((executor) => of({ do: 'crashExecutor', executor })) },
@@ -101,7 +101,7 @@ export function loseGroups(app: App, words: Words): readonly MenuGroup[] {
 
 export function drainGroups(app: App, words: Words): readonly MenuGroup[] {
   const standing = standingOf(app)
-  return standing.agents.slice(0, MOST_AGENTS).map((agent) => agentGroup(app, words, standing, agent))
+  return standing.agents.slice(0, MAX_AGENTS).map((agent) => agentGroup(app, words, standing, agent))
 }
 
 type Of = (draft: ActionDraft) => MenuAction
@@ -145,7 +145,7 @@ function daemonActions({ store }: App, of: Of): readonly MenuAction[] {
   const cluster = clusterAt({ ...currentBranch(store.getState()), ...store.getState().cursor })
   return (['restartDaemon', 'crashDaemon'] as const)
     .flatMap((name) => subjectsOf(name, cluster).map(({ agent }) => of({ do: name, agent: String(agent) })))
-    .slice(0, MOST_AGENTS)
+    .slice(0, MAX_AGENTS)
 }
 
 /** Menu of a lane: actions on its component. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Camera, eased, followTop } from './camera.ts'
-import { clampZoom, MOST_ZOOM } from './zoom.ts'
+import { clampZoom, MAX_ZOOM } from './zoom.ts'
 
 const bounds = { height: 600, endY: 10_000 }
 
@@ -52,7 +52,7 @@ describe('the camera', () => {
 
 describe('zoom', () => {
   it('is limited to a few rows on one side and to the whole run on the other', () => {
-    expect(clampZoom(1000, 0.5)).toBe(MOST_ZOOM)
+    expect(clampZoom(1000, 0.5)).toBe(MAX_ZOOM)
     expect(clampZoom(0, 0.5)).toBeGreaterThan(0.01)
     expect(clampZoom(0, 0.0003)).toBe(0.0003)
   })

@@ -7,7 +7,7 @@ import styles from './diagram.module.css'
 import type { DiagramWords } from './types.ts'
 
 /** Upper limit of elements in the list; those nearest to the cursor are kept. */
-const MOST_NAMES = 120
+const MAX_NAMES = 120
 
 export interface Looking {
   readonly scene: Scene
@@ -83,8 +83,7 @@ function messagesInView({ scene, words, top, height, selection }: Looking): Name
   const bottom = top + height
   const seen = scene.arrows.filter(({ y0, y1, stub }) => !stub && y1 >= top && y0 <= bottom)
   const distance = ({ y0, y1 }: Arrow): number => Math.abs((y0 + y1) / 2 - scene.nowY)
-  const near =
-    seen.length <= MOST_NAMES ? seen : seen.toSorted((a, b) => distance(a) - distance(b)).slice(0, MOST_NAMES)
+  const near = seen.length <= MAX_NAMES ? seen : seen.toSorted((a, b) => distance(a) - distance(b)).slice(0, MAX_NAMES)
   return near.map((arrow) => {
     const name = words.messageName(arrow)
     const phase = words.phase(arrow.phase)

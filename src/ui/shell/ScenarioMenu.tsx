@@ -15,7 +15,7 @@ import { runNote, runTitle } from '../panels/runs/runText.ts'
 import styles from './topbar.module.css'
 
 /** Number of recent runs in the menu, without the open one. */
-const MOST_RECENT = 4
+const MAX_RECENT = 4
 
 /** Stored runs for the menu, and a function that reads them again before the menu opens. */
 function useRecentRuns(): readonly [readonly Summary[], () => void] {
@@ -26,7 +26,7 @@ function useRecentRuns(): readonly [readonly Summary[], () => void] {
     void opener.keeping
       .keeper()
       .then((keeper) => keeper.list())
-      .then((all) => setRuns(all.filter(({ id }) => id !== store.getState().workspace).slice(0, MOST_RECENT)))
+      .then((all) => setRuns(all.filter(({ id }) => id !== store.getState().workspace).slice(0, MAX_RECENT)))
   }
   return [runs, read]
 }

@@ -13,7 +13,7 @@ import { MenuButton, type MenuAction, type MenuGroup } from '../widgets/Menu.tsx
 import { laneDetail, laneName } from '../widgets/names.ts'
 
 /** Upper limit of lanes and apps in the menu; others can be typed. */
-const MOST = 12
+const MAX_MENU_ITEMS = 12
 
 export function SearchFilters(): ReactNode {
   const { panels, store, intents } = useApp()
@@ -36,7 +36,7 @@ export function SearchFilters(): ReactNode {
   const groups = (): readonly MenuGroup[] => {
     const session = store.getState()
     const lanes = modelOf(session).lanes.lanes.filter(({ hidden }) => !hidden)
-    const apps = appsAt(currentBranch(session).trace, session.cursor.ordinal).slice(0, MOST)
+    const apps = appsAt(currentBranch(session).trace, session.cursor.ordinal).slice(0, MAX_MENU_ITEMS)
     return [
       {
         label: t('search.presets'),
@@ -46,7 +46,7 @@ export function SearchFilters(): ReactNode {
       {
         label: t('search.lanes'),
         items: lanes
-          .slice(0, MOST)
+          .slice(0, MAX_MENU_ITEMS)
           .map((lane) => entry([laneName(words, lane), laneDetail(lane)].filter(Boolean).join(' '), `lane:${lane.id}`)),
       },
       { label: t('apps.title'), items: apps.map(({ point }) => entry(point.id, `app:${point.id}`)) },

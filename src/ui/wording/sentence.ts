@@ -52,7 +52,7 @@ function offersWords(words: Words, offers: readonly Body[]): { what: string; age
 }
 
 /** Maximum number of tasks that are listed by name. */
-const MOST_NAMED = 4
+const MAX_NAMED = 4
 
 /** Names of the launched tasks, single ones or those of a group. */
 function launchedWords(words: Words, body: Body): string {
@@ -63,7 +63,7 @@ function launchedWords(words: Words, body: Body): string {
     ...items(object(group['taskGroup'])['tasks']),
   ])
   const names = tasks.map((task) => shortTask(text(task['taskId']))).filter(Boolean)
-  return names.length <= MOST_NAMED ? words.list(names) : words.series([...names.slice(0, MOST_NAMED - 1), '…'])
+  return names.length <= MAX_NAMED ? words.list(names) : words.series([...names.slice(0, MAX_NAMED - 1), '…'])
 }
 
 /** The first reservation or unreservation of an ACCEPT without a launch, or null. */

@@ -56,7 +56,7 @@ class ArrowNode implements Pooled {
 /** Maximum number of flights that are drawn and animated as single arrows within a crowd. */
 const FEW_FLIGHTS = 12
 /** Number of single arrows drawn while the code for crowds is still loading. */
-const MOST_SINGLE = 220
+const MAX_SINGLE = 220
 
 export class Arrows {
   private readonly layer: Pen
@@ -102,7 +102,7 @@ export class Arrows {
     this.subject?.attr('data-subject', null)
     this.subject = null
     this.pool.draw(
-      crowd ? singles : singles.slice(0, MOST_SINGLE),
+      crowd ? singles : singles.slice(0, MAX_SINGLE),
       (arrow) => arrow.key,
       (node, arrow, fresh) => {
         if (fresh) node.from = null

@@ -4,7 +4,7 @@ export type WidthOf = (text: string) => number
 /** Estimated width of a letter if no canvas is available. */
 const LETTER_PX = 6.3
 const WIDE_LETTER_PX = 12
-const MOST_KNOWN = 5000
+const MAX_KNOWN = 5000
 
 export function estimatedWidth(text: string): number {
   let width = 0
@@ -27,7 +27,7 @@ export function makeWidthOf(font: string): WidthOf {
   return (text) => {
     const before = known.get(text)
     if (before !== undefined) return before
-    if (known.size > MOST_KNOWN) known.clear()
+    if (known.size > MAX_KNOWN) known.clear()
     const width = context.measureText(text).width
     known.set(text, width)
     return width

@@ -10,7 +10,7 @@ import type { WidthOf } from './measure.ts'
 import type { Pen } from './pen.ts'
 import { Pool, type Pooled } from './pool.ts'
 
-const MOST_RIDERS = 8
+const MAX_RIDERS = 8
 const HEIGHT = 24
 const GAP = 18
 const PADDING_PX = 10
@@ -118,8 +118,8 @@ export class Riders {
   draw(frame: Frame, arrows: Arrows, { taken, beams }: Crowd): readonly RiderBox[] {
     const narrow = frame.layout.form === 'narrow'
     const flying = frame.scene.arrows.filter(({ phase, stub }) => phase === 'flying' && !stub)
-    const many = narrow ? [] : beams.slice(0, MOST_RIDERS)
-    const few = narrow || many.length > 0 ? [] : flying.slice(-MOST_RIDERS)
+    const many = narrow ? [] : beams.slice(0, MAX_RIDERS)
+    const few = narrow || many.length > 0 ? [] : flying.slice(-MAX_RIDERS)
     const said: RiderBox[] = []
     const dues = few.filter((arrow) => {
       const box = Number.isNaN(arrow.arrivesAt) ? null : this.dueBox(arrow, frame, arrows)

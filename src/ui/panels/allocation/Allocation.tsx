@@ -25,8 +25,8 @@ import { amounts } from '../../wording/sentence.ts'
 import styles from './allocation.module.css'
 import { Heat } from './Heat.tsx'
 
-const MOST_AGENTS = 60
-const MOST_POINTS = 12
+const MAX_AGENTS = 60
+const MAX_POINTS = 12
 
 function nextText({ t, number }: FeatureWords<typeof ALLOCATION_TEXTS.en>, next: Next | null): string {
   if (!next) return t('allocation.nobody')
@@ -77,7 +77,7 @@ function Decisions({ table }: { readonly table: AllocationTable }): ReactNode {
   const words = useWords(ALLOCATION_TEXTS)
   const { t } = words
   const { agents, frameworks, record } = table
-  const more = agents.length - MOST_AGENTS
+  const more = agents.length - MAX_AGENTS
   if (agents.length === 0) return <p>{t('allocation.nothing')}</p>
   return (
     <>
@@ -94,7 +94,7 @@ function Decisions({ table }: { readonly table: AllocationTable }): ReactNode {
           </tr>
         </thead>
         <tbody>
-          {agents.slice(0, MOST_AGENTS).map((agent) => (
+          {agents.slice(0, MAX_AGENTS).map((agent) => (
             <tr key={agent}>
               <th scope="row">{agentName(words, agent)}</th>
               {frameworks.map((framework) => (
@@ -187,7 +187,7 @@ export function Allocation(): ReactNode {
   const ordinal = Math.min(moment.ordinal, trace.count - 1)
   const chosen = selection?.kind === 'record' && selection.ordinal < trace.count ? selection.ordinal : -1
   const shown = chosen >= 0 && trace.typeOf(chosen) === 'allocation' ? chosen : ordinal
-  const history = orderHistory(trace, ordinal, MOST_POINTS)
+  const history = orderHistory(trace, ordinal, MAX_POINTS)
   return (
     <div className={styles.allocation}>
       <p className={styles.next}>{nextText(words, whoIsNext(orderNow(trace, ordinal)))}</p>

@@ -13,7 +13,7 @@ import { HeatTime } from './HeatTime.tsx'
 
 /** Clusters with fewer agents need no heat map. */
 const A_DOZEN = 12
-const MOST_CELLS = 1000
+const MAX_CELLS = 1000
 
 /**
  * Index of the cell to which a key moves the focus; up and down move by a row of the layout. The whole map is a single
@@ -75,8 +75,8 @@ export function Heat({ ordinal }: { readonly ordinal: number }): ReactNode {
   if (scenario.agents.length <= A_DOZEN) return null
   const agents = agentViews({ trace, scenario, ordinal, at: trace.at[ordinal] ?? 0 })
     .filter(({ status, total }) => status !== 'joining' && total.cpus > 0)
-    .slice(0, MOST_CELLS)
-  const more = scenario.agents.length - MOST_CELLS
+    .slice(0, MAX_CELLS)
+  const more = scenario.agents.length - MAX_CELLS
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     const cells = [...(event.currentTarget.closest('ul')?.querySelectorAll('button') ?? [])]
     const to = cells[wantedCell(event.key, cells, here)]

@@ -7,8 +7,8 @@ import { type MouseEvent, type ReactNode, useEffect, useRef } from 'react'
 import { useApp, useWords } from '../../widgets/context.ts'
 import styles from './allocation.module.css'
 
-const MOST_AGENTS = 200
-const MOST_COLUMNS = 120
+const MAX_AGENTS = 200
+const MAX_COLUMNS = 120
 const STOPS = ['--heat-0', '--heat-1', '--heat-2', '--heat-3', '--heat-4'] as const
 /** Height of the map, and upper limit for the height of a row. */
 const HEIGHT_PX = 160
@@ -55,7 +55,7 @@ export function HeatTime({ ordinal }: { readonly ordinal: number }): ReactNode {
   const { t, seconds, number } = useWords(ALLOCATION_TEXTS)
   const canvas = useRef<HTMLCanvasElement>(null)
   const { trace } = currentBranch(store.getState())
-  const heat = heatOf(trace, ordinal, MOST_AGENTS, MOST_COLUMNS)
+  const heat = heatOf(trace, ordinal, MAX_AGENTS, MAX_COLUMNS)
   useEffect(() => {
     if (canvas.current) paint(canvas.current, heat)
   })

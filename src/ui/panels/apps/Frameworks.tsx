@@ -20,10 +20,10 @@ import { Broken, Mark } from './Mark.tsx'
 import { WhyButton } from './WhyButton.tsx'
 
 /** For larger frameworks, only tasks known to the master are counted, as the list is updated several times a second. */
-const MOST_COUNTED = 2000
+const MAX_COUNTED = 2000
 
 function isSmall({ tasks }: BatchSpec): boolean {
-  return tasks.reduce((sum, { count }) => sum + (count ?? 1), 0) <= MOST_COUNTED
+  return tasks.reduce((sum, { count }) => sum + (count ?? 1), 0) <= MAX_COUNTED
 }
 
 function grouped<T>(items: readonly T[], by: (item: T) => string): ReadonlyMap<string, readonly T[]> {

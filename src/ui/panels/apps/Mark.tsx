@@ -21,13 +21,13 @@ export function Mark({ standing }: { readonly standing: Standing }): ReactNode {
 }
 
 /** Longer parts may wrap anywhere. */
-const MOST_LETTERS = 28
+const MAX_LETTERS = 28
 
 export function Broken({ text }: { readonly text: string }): ReactNode {
   return breakable(text).map((part, i) => (
     <Fragment key={`${i} ${part}`}>
       {i === 0 ? null : <wbr />}
-      <span className={part.length > MOST_LETTERS ? styles.longPart : styles.part}>{part}</span>
+      <span className={part.length > MAX_LETTERS ? styles.longPart : styles.part}>{part}</span>
     </Fragment>
   ))
 }

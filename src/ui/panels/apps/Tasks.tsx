@@ -9,7 +9,7 @@ import { MenuButton, type MenuGroup } from '../../widgets/Menu.tsx'
 import { shortTask } from '../../widgets/names.ts'
 import styles from './apps.module.css'
 
-const MOST_TASKS = 40
+const MAX_TASKS = 40
 
 /** Length of the part at the end of a task's name that distinguishes it from other tasks of the app. */
 const TELLING = 6
@@ -73,7 +73,7 @@ export function Tasks({
 }): ReactNode {
   return (
     <ul className={styles.tasks}>
-      {tasks.slice(0, MOST_TASKS).map((task) => (
+      {tasks.slice(0, MAX_TASKS).map((task) => (
         <TaskRow key={task.id} {...task} framework={framework} />
       ))}
     </ul>

@@ -12,7 +12,7 @@ import { activeSide, rightSelection, sideApp, focusLeft, focusRight, type SidesS
 import type { Telling } from './differenceText.ts'
 import type { Pair } from './usePair.ts'
 
-const MOST_ROWS = 12
+const MAX_ROWS = 12
 
 interface DetailsProps {
   readonly pair: Pair
@@ -60,7 +60,7 @@ function Differing({ pair, telling, left, right }: Omit<DetailsProps, 'sides' | 
           </tr>
         </thead>
         <tbody>
-          {rows.slice(0, MOST_ROWS).map((row) => (
+          {rows.slice(0, MAX_ROWS).map((row) => (
             <tr key={row.name}>
               <th scope="row">{row.name}</th>
               <td>{row.left || say('none1')}</td>

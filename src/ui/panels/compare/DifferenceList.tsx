@@ -8,7 +8,7 @@ import type { Going } from './useDifferences.ts'
 import type { Pair } from './usePair.ts'
 
 /** Number of rows shown around the cursor. */
-const MOST_ROWS = 120
+const MAX_ROWS = 120
 
 const SIGNS: Readonly<Record<Difference['kind'], string>> = { left: '◁', right: '▷', moved: '⇅', changed: '≠' }
 
@@ -69,8 +69,8 @@ export function DifferenceList(props: ListProps): ReactNode {
   const { list, equalAfter } = pair.differences
   const moment = useMoment()
   const here = going.chosen ?? hereIn(list, moment.at)
-  const first = Math.max(0, Math.min(here - MOST_ROWS / 2, list.length - MOST_ROWS))
-  const shown = list.slice(first, first + MOST_ROWS)
+  const first = Math.max(0, Math.min(here - MAX_ROWS / 2, list.length - MAX_ROWS))
+  const shown = list.slice(first, first + MAX_ROWS)
   const behind = list.length - first - shown.length
   const { say } = telling
   return (

@@ -7,7 +7,7 @@ import styles from './compare.module.css'
 import type { Telling } from './differenceText.ts'
 import type { Pair } from './usePair.ts'
 
-const MOST_ROWS = 100
+const MAX_ROWS = 100
 
 interface StandingProps {
   readonly pair: Pair
@@ -36,7 +36,7 @@ export function Shares({ pair, telling }: StandingProps): ReactNode {
             </tr>
           </thead>
           <tbody>
-            {ofFrameworks.slice(0, MOST_ROWS).map((share) => {
+            {ofFrameworks.slice(0, MAX_ROWS).map((share) => {
               const { role, framework } = share
               const by = (share.right ?? 0) - (share.left ?? 0)
               return (
@@ -64,7 +64,7 @@ export function Placements({ pair, telling }: StandingProps): ReactNode {
   const all = placementsBeside(pair.left.trace, pair.right.trace, moment.at)
   const differing = all.filter(({ left, right }) => left !== right)
   const equal = all.length - differing.length
-  const rest = Math.max(0, differing.length - MOST_ROWS)
+  const rest = Math.max(0, differing.length - MAX_ROWS)
   const place = (agent: string | null): string => (agent === null ? say('notRunning') : agentName(words, agent))
   return (
     <section className={styles.panel} aria-label={say('placements')}>
@@ -80,7 +80,7 @@ export function Placements({ pair, telling }: StandingProps): ReactNode {
             </tr>
           </thead>
           <tbody>
-            {differing.slice(0, MOST_ROWS).map(({ framework, task, left, right }) => (
+            {differing.slice(0, MAX_ROWS).map(({ framework, task, left, right }) => (
               <tr key={`${framework} ${task}`} data-differs="">
                 <th scope="row" title={task}>
                   {shortTask(task)}

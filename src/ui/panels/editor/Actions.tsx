@@ -22,7 +22,7 @@ import { Field } from './Field.tsx'
 import type { Part } from './useEditing.ts'
 
 /** Upper limit of rows; further actions can be edited as JSON. */
-const MOST_SHOWN = 100
+const MAX_SHOWN = 100
 
 interface KeyProps extends Part {
   readonly n: number
@@ -159,11 +159,11 @@ export function Actions(part: Part): ReactNode {
       <h3>{say('actions')}</h3>
       <p className={styles.note}>{say('actionsNote')}</p>
       <ol aria-label={say('actions')}>
-        {actions.slice(0, MOST_SHOWN).map((action, n) => (
+        {actions.slice(0, MAX_SHOWN).map((action, n) => (
           <Row key={`${n} ${action.do}`} n={n} {...part} />
         ))}
       </ol>
-      {actions.length > MOST_SHOWN ? <p>{say('more', { count: actions.length - MOST_SHOWN })}</p> : null}
+      {actions.length > MAX_SHOWN ? <p>{say('more', { count: actions.length - MAX_SHOWN })}</p> : null}
       <div className={styles.row}>
         <KindChoice label={say('newAction')} value={name} names={names} onChange={setChosen} />
         <Button onClick={add}>{say('addAction')}</Button>

@@ -22,7 +22,7 @@ import styles from './find.module.css'
 import { useThumbnails } from './useThumbnails.ts'
 
 /** Upper limit of stories in the list. */
-export const MOST_SHOWN = 40
+export const MAX_SHOWN = 40
 
 interface Shown {
   readonly document: ScenarioDocument
@@ -105,7 +105,7 @@ export function Stories(): ReactNode {
   const say = useWords(FIND_TEXTS).t
   const now = useStore(finding)
   const stories = now.found?.stories ?? []
-  const shown = stories.slice(0, MOST_SHOWN).flatMap((story) => {
+  const shown = stories.slice(0, MAX_SHOWN).flatMap((story) => {
     const what = shownOf(now, story)
     return what ? [{ story, what }] : []
   })
@@ -122,8 +122,8 @@ export function Stories(): ReactNode {
           </li>
         ))}
       </ul>
-      {stories.length > MOST_SHOWN ? (
-        <p className={styles.note}>{say('more', { count: stories.length - MOST_SHOWN })}</p>
+      {stories.length > MAX_SHOWN ? (
+        <p className={styles.note}>{say('more', { count: stories.length - MAX_SHOWN })}</p>
       ) : null}
     </section>
   )

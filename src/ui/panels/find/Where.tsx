@@ -1,13 +1,13 @@
 /** Form for the runs to search: the seeds, and the scenario values that vary. */
 import { FIND_TEXTS } from '#content/locales/features/find.ts'
-import { MOST_KNOBS } from '#model/sweep/knobs.ts'
+import { MAX_KNOBS } from '#model/sweep/knobs.ts'
 import type { SyntaxIssue } from '#model/sweep/grammar.ts'
 import type { Say } from '#content/locales/words.ts'
 import { type ReactNode, useId } from 'react'
 import { Button, IconButton } from '../../widgets/Button.tsx'
 import { useWords } from '../../widgets/context.ts'
 import { type Choices, type Draft, type KnobDraft, knobNamed, nextKnob, varyOf } from './draft.ts'
-import { MOST_RUNS } from './sweepSearch.ts'
+import { MAX_RUNS } from './sweepSearch.ts'
 import styles from './find.module.css'
 import { Mistake } from './Mistake.tsx'
 import { Choose, Type } from './What.tsx'
@@ -83,7 +83,7 @@ export function Where({ draft, choices, issue, badSeeds, change }: WhereProps): 
         </div>
         {badSeeds ? (
           <p className={styles.mistake} role="alert">
-            {say('mistake.seeds', { most: MOST_RUNS })}
+            {say('mistake.seeds', { most: MAX_RUNS })}
           </p>
         ) : null}
       </fieldset>
@@ -96,7 +96,7 @@ export function Where({ draft, choices, issue, badSeeds, change }: WhereProps): 
           ))}
         </ul>
         {issue ? <Mistake id={id} text={varyOf(draft)} issue={issue} /> : null}
-        {knobs.length < MOST_KNOBS ? (
+        {knobs.length < MAX_KNOBS ? (
           <Button onClick={() => change({ knobs: [...knobs, nextKnob(choices.knobs, knobs)] })}>
             {say('addKnob')}
           </Button>

@@ -45,7 +45,7 @@ export function setDraft(change: Partial<Draft>): void {
   finding.setState(({ draft }) => ({ draft: draft ? { ...draft, ...change } : draft }))
 }
 
-export const MOST_RUNS = 10_000
+export const MAX_RUNS = 10_000
 
 export interface Mistakes {
   readonly find: SyntaxIssue | null
@@ -65,7 +65,7 @@ export function mistakesOf(draft: Draft, document: ScenarioDocument): Mistakes {
   return {
     find: find.ok ? null : find.error,
     vary: vary.ok ? null : vary.error,
-    seeds: !(from <= to && to - from < MOST_RUNS && to <= 0xffffffff),
+    seeds: !(from <= to && to - from < MAX_RUNS && to <= 0xffffffff),
   }
 }
 

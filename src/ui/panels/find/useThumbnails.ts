@@ -7,7 +7,7 @@ import { useApp } from '../../widgets/context.ts'
 import { thumbnail, type Thumbnail } from '../gallery/thumbnail.ts'
 
 /** Number of thumbnails; later entries of the list have none. */
-const MOST = 12
+const MAX_THUMBNAILS = 12
 
 interface Pictured {
   readonly document: ScenarioDocument
@@ -36,7 +36,7 @@ export function useThumbnails(shown: readonly Pictured[]): ReadonlyMap<HitFound,
       const picture = thumbnail(trace, document, hit.position.ordinal)
       setPictures((before) => new Map(before).set(hit, picture))
     }
-    const room = Math.max(0, MOST - begun.current.size)
+    const room = Math.max(0, MAX_THUMBNAILS - begun.current.size)
     for (const one of shown.filter(({ hit }) => !begun.current.has(hit)).slice(0, room)) {
       begun.current.add(one.hit)
       runs.current ??= new SideRuns(makeWorker)

@@ -8,7 +8,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 export const WIDTH = 160
 export const HEIGHT = 100
 /** Number of messages in a thumbnail. */
-const MOST = 26
+const MAX_MESSAGES = 26
 const EDGE = 10
 
 export interface Stroke {
@@ -33,8 +33,8 @@ export function thumbnail(trace: TraceStore, document: ScenarioDocument, ordinal
   const { lanes, messages } = sequence(trace, { cast: castOf(read.value.scenario), depth: 1 })
   const behind = messages.findIndex((message) => message.ordinal >= ordinal)
   const moment = behind < 0 ? messages.length - 1 : behind
-  const first = Math.max(0, Math.min(moment - Math.floor(MOST / 2), messages.length - MOST))
-  const shown = messages.slice(first, first + MOST)
+  const first = Math.max(0, Math.min(moment - Math.floor(MAX_MESSAGES / 2), messages.length - MAX_MESSAGES))
+  const shown = messages.slice(first, first + MAX_MESSAGES)
   const gap = (WIDTH - 2 * EDGE) / Math.max(1, lanes.length - 1)
   const xs = lanes.map((_, n) => EDGE + n * gap)
   const row = (HEIGHT - 2 * EDGE) / Math.max(1, shown.length)

@@ -53,10 +53,10 @@ function useDrawn(shot: Shot, drawn: (root: HTMLElement | null) => void) {
 const BELOW_NOW_PX = 52
 
 /** Maximum number of lanes that fit on paper. */
-const MOST_LANES = 6
+const MAX_LANES = 6
 
 function viewOfShot(trace: TraceStore, scenario: Scenario, { ordinal, depth }: Shot): ViewOptions {
-  const hidden = quietLanes(trace, { cast: castOf(scenario), depth, ordinal }, MOST_LANES)
+  const hidden = quietLanes(trace, { cast: castOf(scenario), depth, ordinal }, MAX_LANES)
   return { ...DEFAULT_VIEW, depth, hidden }
 }
 

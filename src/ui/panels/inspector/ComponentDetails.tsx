@@ -14,8 +14,8 @@ import { States } from './States.tsx'
 
 const MachineOf = lazily(async () => ({ default: (await import('../machine/Machine.tsx')).MachineOf }))
 
-const MOST_HISTORY = 8
-const MOST_BOOKS = 12
+const MAX_HISTORY = 8
+const MAX_BOOKS = 12
 
 export function ComponentDetails({ id, ordinal }: { readonly id: string; readonly ordinal: number }): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
@@ -44,8 +44,8 @@ export function ComponentDetails({ id, ordinal }: { readonly id: string; readonl
         <h3 className={styles.sub}>{t('beside.machine')}</h3>
         <MachineOf of={id} direction="TB" fallback={<output className={styles.meta}>{t('machine.loading')}</output>} />
       </section>
-      <States states={index.booksOf(id, ordinal, MOST_BOOKS)} title={t('inspector.books')} />
-      <States states={index.history(id, ordinal, MOST_HISTORY)} title={t('inspector.history')} />
+      <States states={index.booksOf(id, ordinal, MAX_BOOKS)} title={t('inspector.books')} />
+      <States states={index.history(id, ordinal, MAX_HISTORY)} title={t('inspector.history')} />
     </>
   )
 }

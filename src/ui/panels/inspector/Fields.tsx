@@ -7,9 +7,9 @@ import { useWords } from '../../widgets/context.ts'
 import { useCopy } from '../../widgets/useCopy.ts'
 import styles from './inspector.module.css'
 
-const MOST_FIELDS = 24
+const MAX_FIELDS = 24
 /** Maximum length of the JSON text: the JSON of a thousand offers would slow down the page. */
-const MOST_LETTERS = 20_000
+const MAX_LETTERS = 20_000
 
 type Field = readonly [name: string, value: string]
 
@@ -24,7 +24,7 @@ function plain(value: unknown): string | null {
 export function fieldsOf(body: unknown): readonly Field[] {
   const fields: Field[] = []
   const walk = (value: unknown, path: string, deep: number): void => {
-    if (fields.length >= MOST_FIELDS || value === undefined || deep > 4) return
+    if (fields.length >= MAX_FIELDS || value === undefined || deep > 4) return
     const text = plain(value)
     if (text !== null) fields.push([path, text])
     else if (Array.isArray(value)) {
@@ -99,7 +99,7 @@ export function Json({ record }: { readonly record: TraceRecord }): ReactNode {
           {copied === record.i ? t('inspector.copied') : t('inspector.copy')}
         </Button>
       </h3>
-      <pre className={styles.json}>{text.length > MOST_LETTERS ? `${text.slice(0, MOST_LETTERS)}…` : text}</pre>
+      <pre className={styles.json}>{text.length > MAX_LETTERS ? `${text.slice(0, MAX_LETTERS)}…` : text}</pre>
     </section>
   )
 }

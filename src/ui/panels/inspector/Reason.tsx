@@ -14,7 +14,7 @@ import type { Inspected } from './inspected.ts'
 import styles from './inspector.module.css'
 import { amounts } from '../../wording/sentence.ts'
 
-const MOST_ROWS = 12
+const MAX_ROWS = 12
 
 interface OrderRole {
   readonly role: string
@@ -34,7 +34,7 @@ function Shares({ ordinal }: { readonly ordinal: number }): ReactNode {
     <section className={styles.section}>
       <h3 className={styles.sub}>{t('reason.order')}</h3>
       <ol className={styles.order}>
-        {rows.slice(0, MOST_ROWS).map(({ role, framework, share }) => (
+        {rows.slice(0, MAX_ROWS).map(({ role, framework, share }) => (
           <li key={`${role} ${framework}`}>
             {frameworkName(framework)} <span>{role}</span> <b>{number(share, 3)}</b>
           </li>
@@ -62,7 +62,7 @@ function Allocation({ record }: { readonly record: AllocationRecord }): ReactNod
       text: maybe(`check.${reason}`, {}, reason),
     })),
   ]
-  const more = rows.length - MOST_ROWS + record.refusalsOmitted
+  const more = rows.length - MAX_ROWS + record.refusalsOmitted
   return (
     <section className={styles.section}>
       <h3 className={styles.sub}>{t('reason.decisions')}</h3>
@@ -75,7 +75,7 @@ function Allocation({ record }: { readonly record: AllocationRecord }): ReactNod
           </tr>
         </thead>
         <tbody>
-          {rows.slice(0, MOST_ROWS).map(({ agent, framework, granted, text }, i) => (
+          {rows.slice(0, MAX_ROWS).map(({ agent, framework, granted, text }, i) => (
             <tr key={`${i} ${agent}`} data-granted={granted}>
               <td>{agentName(words, agent)}</td>
               <td>{frameworkName(framework)}</td>

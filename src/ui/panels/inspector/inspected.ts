@@ -30,8 +30,8 @@ export interface Inspected {
   readonly chosen: boolean
 }
 
-const MOST_LOOK = 60
-const MOST_STATES = 8
+const MAX_LOOK = 60
+const MAX_STATES = 8
 
 /** The last message at or before a record, or the record itself if there is none nearby. */
 function messageBefore(trace: TraceStore, ordinal: number): number {
@@ -111,11 +111,11 @@ function present(receipts: readonly (Receipt | undefined)[]): readonly Receipt[]
 function changedBy(trace: TraceStore, ordinal: number): readonly StateAt[] {
   const caused = new Set([ordinal])
   const found: StateAt[] = []
-  const end = Math.min(trace.count, ordinal + MOST_LOOK)
+  const end = Math.min(trace.count, ordinal + MAX_LOOK)
   for (let i = ordinal + 1; i < end && trace.at[i] === trace.at[ordinal]; i += 1) {
     if (!caused.has(trace.cause[i] as number)) continue
     caused.add(i)
     if (trace.typeOf(i) === 'state') found.push(stateOf(trace, i))
   }
-  return found.slice(0, MOST_STATES)
+  return found.slice(0, MAX_STATES)
 }

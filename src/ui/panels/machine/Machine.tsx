@@ -20,8 +20,8 @@ import { NextEvents } from './NextEvents.tsx'
 import { useChart } from './useChart.ts'
 import { useSubject } from './useSubject.ts'
 
-const MOST_BOOKS = 24
-const MOST_COMPONENTS = 60
+const MAX_BOOKS = 24
+const MAX_COMPONENTS = 60
 
 /** Several components keep a machine for the same task, so the name includes the keeper. */
 function machineName(words: Words, id: string): string {
@@ -39,8 +39,8 @@ function Chosen({ subject, ordinal }: { readonly subject: string; readonly ordin
   const { trace } = currentBranch(store.getState())
   const owner = ownerOf(subject) ?? subject
   const index = stateIndex(trace)
-  const books = index.booksOf(owner, ordinal, MOST_BOOKS)
-  const components = index.components(ordinal, MOST_COMPONENTS)
+  const books = index.booksOf(owner, ordinal, MAX_BOOKS)
+  const components = index.components(ordinal, MAX_COMPONENTS)
   const ids = [...new Set([owner, subject, ...books.map(({ of }) => of), ...components])]
   return (
     <label className={styles.choice}>

@@ -23,7 +23,7 @@ export interface EdgeLine {
   readonly path: string
   /** Centre of the label. */
   readonly label: { readonly x: number; readonly y: number }
-  /** Lines of the label: the events, at most `MOST_LINES`. */
+  /** Lines of the label: the events, at most `MAX_LINES`. */
   readonly lines: readonly string[]
 }
 
@@ -37,14 +37,14 @@ export interface ChartLayout {
 const LETTER_PX = 6.6
 const LINE_PX = 15
 const STATE_PX = 34
-const MOST_LINES = 3
+const MAX_LINES = 3
 const MARGIN = 12
 
 export function labelLines({ transitions }: ChartEdge): readonly string[] {
   const lines = [...new Set(transitions.map((t) => (t.kind === 'always' ? `[${t.guard ?? ''}]` : eventName(t))))]
   const shown = lines.map((line) => (line.length > 30 ? `${line.slice(0, 29)}…` : line)).filter((line) => line !== '[]')
-  if (shown.length <= MOST_LINES) return shown
-  return [...shown.slice(0, MOST_LINES - 1), `+ ${shown.length - MOST_LINES + 1}`]
+  if (shown.length <= MAX_LINES) return shown
+  return [...shown.slice(0, MAX_LINES - 1), `+ ${shown.length - MAX_LINES + 1}`]
 }
 
 function widest(lines: readonly string[]): number {

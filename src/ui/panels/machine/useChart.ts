@@ -7,14 +7,14 @@ import { useEffect, useState } from 'react'
 import { useApp } from '../../widgets/context.ts'
 
 /** Number of transitions sent with the question: the newest suffice to identify the kind of machine. */
-const MOST_SEEN = 60
+const MAX_SEEN = 60
 
 function questionOf(session: Session, of: string): ChartQuestion {
   const { trace, scenario } = currentBranch(session)
   const owner = ownerOf(of) ?? of
   const role = roleOf(owner, (id) => scenario.agents.some((agent) => agent.id === id))
   const framework = scenario.frameworks.find(({ id }) => id === owner.split('~')[0])?.kind ?? null
-  const seen = stateIndex(trace).history(of, trace.count, MOST_SEEN)
+  const seen = stateIndex(trace).history(of, trace.count, MAX_SEEN)
   const states = [...new Set(seen.map(({ state }) => state))].sort()
   const events = [...new Set(seen.map(({ event }) => event))].sort()
   return { kind: 'chart', of, role, framework, states, events }

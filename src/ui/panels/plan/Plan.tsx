@@ -23,7 +23,7 @@ const HORIZON_MS = 60_000
 /** Limit for rolling upgrades, which replace one instance after the other. */
 const UPGRADE_HORIZON_MS = 900_000
 const RECORDS_AT_ONCE = 20_000
-const MOST_AGENTS = 4
+const MAX_AGENTS = 4
 
 /** Simulates the run up to the virtual ms `horizon`; returns false until then. */
 function useSettled(horizon: number): boolean {
@@ -57,8 +57,8 @@ function Row({ id, point, upgrade, settled }: RowProps): ReactNode {
   const text = (): string => {
     switch (outcome.kind) {
       case 'runs': {
-        const names = outcome.agents.slice(0, MOST_AGENTS).map((agent) => agentName(words, agent))
-        const more = outcome.agents.length > MOST_AGENTS ? [`+${outcome.agents.length - MOST_AGENTS}`] : []
+        const names = outcome.agents.slice(0, MAX_AGENTS).map((agent) => agentName(words, agent))
+        const more = outcome.agents.length > MAX_AGENTS ? [`+${outcome.agents.length - MAX_AGENTS}`] : []
         return names.length === 0 ? say('plan.stopped') : say('plan.runs', { where: words.series([...names, ...more]) })
       }
       case 'waits': {

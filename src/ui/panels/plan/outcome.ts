@@ -11,7 +11,7 @@ export type Outcome =
   | { readonly kind: 'none' }
 
 /** More launches than a lost agent would cause within a minute. */
-const MOST_ATTEMPTS = 2
+const MAX_ATTEMPTS = 2
 
 /** Number of the launch, with which a task's id ends: `web.instance-1234….web.3`. */
 function attemptOf(id: string): number {
@@ -21,7 +21,7 @@ function attemptOf(id: string): number {
 export function outcomeOf(point: AppPoint | undefined): Outcome {
   if (!point || point.gone === true) return { kind: 'none' }
   const { running, wanted, queued, deployments, tasks, delayUntilMs, funnelLastOffers = [] } = point
-  if (tasks.some(({ id }) => attemptOf(id) > MOST_ATTEMPTS)) return { kind: 'ends' }
+  if (tasks.some(({ id }) => attemptOf(id) > MAX_ATTEMPTS)) return { kind: 'ends' }
   if (queued === 0 && deployments.length === 0 && running >= wanted) {
     const agents = tasks.flatMap(({ agent, condition }) => (agent !== null && condition === 'Running' ? [agent] : []))
     return { kind: 'runs', agents: [...new Set(agents)] }

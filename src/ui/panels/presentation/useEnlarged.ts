@@ -26,11 +26,11 @@ export function enlargementFor(width: number, height: number, lanesPx = 0): numb
 }
 
 /** Maximum number of iterations: lanes with more room also use more width. */
-const MOST_TRIES = 8
+const MAX_TRIES = 8
 
 function leastWidth(book: LaneBook): number {
   let width = NARROW_BELOW
-  for (let tries = 0; tries < MOST_TRIES; tries += 1) {
+  for (let tries = 0; tries < MAX_TRIES; tries += 1) {
     const taken = Math.ceil(layoutOf(book, width).width)
     if (taken <= width) break
     width = taken

@@ -12,7 +12,7 @@ import { kindOf } from '../../acting/fitting.ts'
 import { perform } from '../../acting/perform.ts'
 import styles from '../../widgets/form.module.css'
 
-const MOST_TASKS = 200
+const MAX_TASKS = 200
 const ENDED = new Set([
   'TASK_FINISHED',
   'TASK_FAILED',
@@ -51,7 +51,7 @@ function livingTasks(session: Session): readonly Living[] {
       })),
   )
   const known = new Set(apps.map(({ id }) => id))
-  const others = tasksAt(trace, ordinal, MOST_TASKS)
+  const others = tasksAt(trace, ordinal, MAX_TASKS)
     .filter(({ task, state }) => !known.has(task) && !ENDED.has(state))
     .map(({ framework, task, state }) => ({ framework, id: task, state: `task.${state}`, ofApp: false }))
   return [...apps, ...others]

@@ -13,7 +13,7 @@ import styles from '../../widgets/form.module.css'
 import { useFieldsDraft } from '../../widgets/useDraft.ts'
 
 /** Upper limit, above the capacity of any scenario. */
-const MOST = 10_000
+const MAX_INSTANCES = 10_000
 
 interface Wish {
   readonly id: string
@@ -66,7 +66,7 @@ export function ScaleDialog({ about }: { readonly about: string | null }): React
       </DialogFrame>
     )
   }
-  const valid = /^\d+$/.test(count) && Number(count) <= MOST
+  const valid = /^\d+$/.test(count) && Number(count) <= MAX_INSTANCES
   const actions = (
     <>
       <Button onClick={() => closeDialog(panels)}>{t('dialog.cancel')}</Button>
@@ -91,7 +91,7 @@ export function ScaleDialog({ about }: { readonly about: string | null }): React
           <input
             type="number"
             min={0}
-            max={MOST}
+            max={MAX_INSTANCES}
             data-first
             value={count}
             onChange={(event) => change({ count: event.target.value })}

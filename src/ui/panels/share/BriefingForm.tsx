@@ -18,7 +18,7 @@ interface Moment {
 }
 
 /** Upper limit of following steps in the list. */
-const MOST_STEPS = 12
+const MAX_STEPS = 12
 
 /** Moments after the cursor up to which a link can play: storyboard frames, markers, and the next steps. */
 function momentsAhead(words: Words, session: Session): readonly Moment[] {
@@ -26,7 +26,7 @@ function momentsAhead(words: Words, session: Session): readonly Moment[] {
   const found = new Map<number, Moment>()
   const beats = beatsIn(trace)
   let ordinal = beats.next(session.cursor.ordinal, () => true)
-  while (ordinal >= 0 && found.size < MOST_STEPS) {
+  while (ordinal >= 0 && found.size < MAX_STEPS) {
     found.set(ordinal, { ordinal, at: trace.at[ordinal] as number, name: stepCaption(words, trace, ordinal) })
     ordinal = beats.next(ordinal, () => true)
   }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { MOST_FRAMES } from '#store/persistence/workspace.ts'
+import { MAX_FRAMES } from '#store/persistence/workspace.ts'
 import { packed, unpacked } from './keptPictures.ts'
 import { linesOf, movedFrame, storyboardPicture, withCaption, withFrame, withoutFrame, type Frame } from './frames.ts'
 
@@ -33,8 +33,8 @@ describe('a storyboard', () => {
 
   it('keeps the newest frames, which can be reordered, captioned and removed', () => {
     let frames: readonly Frame[] = []
-    for (let n = 0; n < MOST_FRAMES + 3; n += 1) frames = withFrame(frames, aFrame(`${n}`))
-    expect(frames).toHaveLength(MOST_FRAMES)
+    for (let n = 0; n < MAX_FRAMES + 3; n += 1) frames = withFrame(frames, aFrame(`${n}`))
+    expect(frames).toHaveLength(MAX_FRAMES)
     const three = frames.slice(0, 3)
     const texts = (all: readonly Frame[]) => all.map(({ caption }) => caption)
     expect(texts(movedFrame(three, 2, -1))).toEqual(['3', '5', '4'])

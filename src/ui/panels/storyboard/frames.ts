@@ -2,7 +2,7 @@
  * Storyboard frames: pictures of selected moments with captions, in the reader's order, and their combination into one
  * picture.
  */
-import { LONGEST_CAPTION, MOST_FRAMES } from '#store/persistence/workspace.ts'
+import { LONGEST_CAPTION, MAX_FRAMES } from '#store/persistence/workspace.ts'
 import type { Picture } from '../share/picture.ts'
 
 export interface Frame {
@@ -15,7 +15,7 @@ export interface Frame {
 
 /** Appends a frame; the oldest ones are removed above the limit. */
 export function withFrame<F>(frames: readonly F[], frame: F): readonly F[] {
-  return [...frames, frame].slice(-MOST_FRAMES)
+  return [...frames, frame].slice(-MAX_FRAMES)
 }
 
 export function withoutFrame<F>(frames: readonly F[], n: number): readonly F[] {

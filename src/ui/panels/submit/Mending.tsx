@@ -12,7 +12,7 @@ import { useApp, useWords } from '../../widgets/context.ts'
 import { readText } from './judge.ts'
 import styles from './submit.module.css'
 
-const MOST_SHOWN = 12
+const MAX_SHOWN = 12
 
 function Line({ mistake: { line, path, words, advice } }: { readonly mistake: Mistake }): ReactNode {
   const say = useWords(IMPORT_TEXTS).t
@@ -84,7 +84,7 @@ export function Mending({ text, setText, cluster, framework, lines }: MendingPro
     <div className={styles.mending}>
       {lines || doc === null ? (
         <ul className={styles.told}>
-          {mistakes.slice(0, MOST_SHOWN).map((mistake) => (
+          {mistakes.slice(0, MAX_SHOWN).map((mistake) => (
             <Line key={`${mistake.offset} ${mistake.path} ${mistake.words}`} mistake={mistake} />
           ))}
         </ul>

@@ -19,7 +19,7 @@ const FORMATS = ['markdown', 'text', 'mermaid'] as const
 type Format = (typeof FORMATS)[number]
 
 /** Upper limit of copied rows, for documents and tickets; the command line prints all. */
-export const MOST_ROWS = 5000
+export const MAX_ROWS = 5000
 
 function textOf(
   format: Format,
@@ -30,7 +30,7 @@ function textOf(
   const { trace, scenario, document } = currentBranch(session)
   const { depth, dialect } = session.view
   const cast = castOf(scenario)
-  const rows = Math.min(table.length, MOST_ROWS)
+  const rows = Math.min(table.length, MAX_ROWS)
   const to = rows < table.length ? table.ordinals.at(rows) : trace.count
   if (format === 'text') {
     const text = traceText(trace, { depth, cast, ordinals: true, to })

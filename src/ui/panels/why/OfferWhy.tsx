@@ -14,7 +14,7 @@ import { useAsked } from './useAsked.ts'
 import styles from './why.module.css'
 
 /** Upper limit of offers in the list; the newest are kept. */
-const MOST_OFFERS = 60
+const MAX_OFFERS = 60
 
 /** Offers made up to a record, the newest first. */
 export function offersUpTo(trace: TraceStore, ordinal: number): readonly OfferPoint[] {
@@ -26,7 +26,7 @@ export function offersUpTo(trace: TraceStore, ordinal: number): readonly OfferPo
   }
   return found
     .sort((a, b) => b.at - a.at)
-    .slice(0, MOST_OFFERS)
+    .slice(0, MAX_OFFERS)
     .map(({ point }) => point)
 }
 
@@ -88,7 +88,7 @@ function Agents({ why }: { readonly why: WhyAgent }): ReactNode {
     <>
       <p className={styles.note}>{say('agentNote', { framework: frameworkName(framework) })}</p>
       <ul className={styles.list}>
-        {others.slice(0, MOST_OFFERS).map(({ agent, granted, reason }) => (
+        {others.slice(0, MAX_OFFERS).map(({ agent, granted, reason }) => (
           <li key={agent}>
             <b>{agentName(words, agent)}</b>
             {words.colon}
