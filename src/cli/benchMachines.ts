@@ -7,7 +7,7 @@ import { benchCharts } from '#sim/charts/bench.ts'
 import { replayCases } from '#study/replay/lives.ts'
 import type { BenchRow } from './bench.ts'
 import { benchPage } from './benchPage.ts'
-import type { Place } from './world.ts'
+import type { CliContext } from './world.ts'
 
 /** Scenarios to replay; those without an end run for a minute. */
 function documents(): readonly object[] {
@@ -16,7 +16,7 @@ function documents(): readonly object[] {
 
 const STEPS = 400_000
 
-export function benchMachines(place: Place, nowMs: () => number): readonly BenchRow[] {
+export function benchMachines(place: CliContext, nowMs: () => number): readonly BenchRow[] {
   const inNode = benchCharts(replayCases(documents()), nowMs, { steps: STEPS })
   const inWorker = benchPage(place, 'machines', JSON.stringify({ documents: documents(), steps: STEPS }))
   const told = (where: string) => (row: BenchRow) => ({ ...row, case: `${where}: ${row.case}` })

@@ -3,10 +3,10 @@ import { spawnSync } from 'node:child_process'
 import path from 'node:path'
 import { type BenchRow, parseRows } from './bench.ts'
 import { Problem } from './problem.ts'
-import type { Place } from './world.ts'
+import type { CliContext } from './world.ts'
 
 /** `input`: standard input of the benchmark. */
-export function benchPage(place: Place, name: string, input = ''): BenchRow[] {
+export function benchPage(place: CliContext, name: string, input = ''): BenchRow[] {
   const script = path.join(place.root, 'tools', 'bench', 'page.mjs')
   const result = spawnSync(process.execPath, [script, name], {
     cwd: place.root,

@@ -8,12 +8,12 @@ import { benchLive } from './benchLive.ts'
 import { benchLogs } from './benchLogs.ts'
 import { benchMachines } from './benchMachines.ts'
 import { benchPage } from './benchPage.ts'
-import type { Place } from './world.ts'
+import type { CliContext } from './world.ts'
 
 type Rows = readonly BenchRow[]
 
 export interface BenchPart {
-  readonly run: (place: Place) => Rows | Promise<Rows>
+  readonly run: (place: CliContext) => Rows | Promise<Rows>
   /** Selects or summarizes the few rows that `bench` without a name prints. */
   readonly headlines: (rows: Rows) => Rows
 }

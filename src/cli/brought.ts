@@ -6,7 +6,7 @@ import { type Input, isHiddenPath } from '#model/bring/input.ts'
 import { closeSync, openSync, readSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { Problem } from './problem.ts'
-import { filesBelow, isFile, isFolder, type Place, readBytes, refusedWords } from './world.ts'
+import { filesBelow, isFile, isFolder, type CliContext, readBytes, refusedWords } from './world.ts'
 
 /** Limit for all files together: a cluster of ten thousand agents with a hundred thousand tasks needs about half. */
 const MAX_MIB = 256
@@ -27,7 +27,7 @@ function readRange(file: string, name: string, from: number, to: number): Uint8A
   }
 }
 
-function inputOf(place: Place, name: string, isInside: boolean): Input {
+function inputOf(place: CliContext, name: string, isInside: boolean): Input {
   if (name !== '-' && isFile(place, name)) {
     const file = path.resolve(place.cwd, name)
     return { name, size: statSync(file).size, isInside, bytes: async (from, to) => readRange(file, name, from, to) }
@@ -37,7 +37,7 @@ function inputOf(place: Place, name: string, isInside: boolean): Input {
   return { name, size: bytes.length, isInside, bytes: async (from, to) => bytes.subarray(from, to) }
 }
 
-export function* inputsOf(words: readonly string[], place: Place): Generator<Input> {
+export function* inputsOf(words: readonly string[], place: CliContext): Generator<Input> {
   for (const word of words) {
     if (word === '-' || !isFolder(place, word)) yield inputOf(place, word, false)
     else
@@ -56,7 +56,7 @@ export function unreadLine({ name, reason }: UnreadFile): string {
 const FATAL: ReadonlySet<string> = new Set(['damaged', 'tooLarge', 'noRoom'])
 
 /** Throws for a damaged or too large file, and for a named one that is no text. The caller reports the others. */
-export async function readNamedFiles(words: readonly string[], place: Place): Promise<ReadFiles> {
+export async function readNamedFiles(words: readonly string[], place: CliContext): Promise<ReadFiles> {
   const read = await readFiles(inputsOf(words, place), MAX_MIB)
   const fatal = read.unreadable.filter(
     ({ isInside, reason: { why } }) => FATAL.has(why) || (!isInside && why !== 'yaml'),

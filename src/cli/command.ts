@@ -3,7 +3,7 @@
  * texts.
  */
 import type { Args } from './args.ts'
-import type { Place } from './world.ts'
+import type { CliContext } from './world.ts'
 
 export interface CommandOption {
   /** Name of the option's value; absent for a flag. */
@@ -24,5 +24,5 @@ export interface Command {
   /** Whether the command needs the project's sources; an installed program omits it. */
   readonly isForDevelopers?: true
   /** Runs the command and returns the exit code. */
-  readonly run: (args: Args, place: Place) => Promise<number>
+  readonly run: (args: Args, place: CliContext) => Promise<number>
 }

@@ -1,7 +1,7 @@
 /** Prints the table of commands for a terminal. */
 import type { Command } from './command.ts'
 import { COMMANDS } from './commands/index.ts'
-import type { Place } from './world.ts'
+import type { CliContext } from './world.ts'
 
 /** Command that starts the program in a checkout. */
 export const FROM_CHECKOUT = 'npm run -s mesoscope --'
@@ -10,7 +10,7 @@ export const SCENARIO_IS =
   'SCENARIO is a file, the id of a built-in scenario, a link, or - (standard input). Files with apps and answers of a cluster are accepted too.'
 
 /** Commands of this program; an installed one omits those that need the project's sources. */
-function shownIn({ program }: Place): readonly (readonly [string, Command])[] {
+function shownIn({ program }: CliContext): readonly (readonly [string, Command])[] {
   return [...COMMANDS].filter(([, command]) => program === undefined || !command.isForDevelopers)
 }
 
@@ -20,7 +20,7 @@ function columns(rows: readonly (readonly [first: string, second: string])[]): s
   return rows.map(([first, second]) => `  ${first.padEnd(width)}  ${second}`)
 }
 
-export function helpText(place: Place): string {
+export function helpText(place: CliContext): string {
   const program = place.program ?? FROM_CHECKOUT
   return [
     `${program} COMMAND`,
@@ -46,7 +46,7 @@ export function exitsOf({ fails }: Command): readonly (readonly [code: string, m
   return [['0', 'success'], ...(fails === undefined ? [] : [['1', fails] as const]), ['2', 'invalid input']]
 }
 
-export function commandHelp(name: string, command: Command, place: Place): string {
+export function commandHelp(name: string, command: Command, place: CliContext): string {
   const program = place.program ?? FROM_CHECKOUT
   const options = Object.entries(command.options)
   const usage = [program, name, command.values, ...(options.length > 0 ? ['[OPTIONS]'] : [])].filter(Boolean)

@@ -11,9 +11,9 @@ import { openPage } from './commands/serve.ts'
 import { commandHelp, helpText } from './help.ts'
 import { printNote, Problem } from './problem.ts'
 import { isScenario } from './scenario.ts'
-import { print, type Place } from './world.ts'
+import { print, type CliContext } from './world.ts'
 
-function versionIn({ root }: Place): string {
+function versionIn({ root }: CliContext): string {
   return (JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')) as { version: string }).version
 }
 
@@ -27,7 +27,7 @@ async function printed(text: string): Promise<number> {
   return 0
 }
 
-async function help([name]: readonly string[], place: Place): Promise<number> {
+async function help([name]: readonly string[], place: CliContext): Promise<number> {
   if (name === undefined) return printed(helpText(place))
   return printed(commandHelp(name, commandNamed(name), place))
 }
@@ -38,7 +38,7 @@ function commandNamed(name: string): Command {
   return command
 }
 
-async function dispatch(words: readonly string[], place: Place): Promise<number> {
+async function dispatch(words: readonly string[], place: CliContext): Promise<number> {
   const [name, ...rest] = words
   if (name === undefined) return isAtTerminal() ? openPage([], place) : help([], place)
   if (name === 'help' || name === '--help' || name === '-h') return help(rest, place)
@@ -62,7 +62,7 @@ function ownFault(error: unknown): number {
   return 1
 }
 
-export async function main(words: readonly string[], place: Place): Promise<number> {
+export async function main(words: readonly string[], place: CliContext): Promise<number> {
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code === 'EPIPE') process.exit(0)
     throw error

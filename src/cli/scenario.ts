@@ -13,7 +13,7 @@ import { readNamedFiles } from './brought.ts'
 import { inflate } from './deflate.ts'
 import { documentOf, printOthers } from './gathered.ts'
 import { Problem } from './problem.ts'
-import { isFile, isFolder, type Place } from './world.ts'
+import { isFile, isFolder, type CliContext } from './world.ts'
 
 export interface Given {
   readonly document: ScenarioDocument
@@ -45,12 +45,12 @@ export function isLink(name: string): boolean {
   return name.includes('#/')
 }
 
-function isOnDisk(name: string, place: Place): boolean {
+function isOnDisk(name: string, place: CliContext): boolean {
   return isFile(place, name) || isFolder(place, name)
 }
 
 /** Whether words can stand for SCENARIO: in one of its forms, or as several files of one cluster. */
-export function isScenario(names: readonly string[], place: Place): boolean {
+export function isScenario(names: readonly string[], place: CliContext): boolean {
   const [name = '', ...more] = names
   if (more.length > 0) return names.every((one) => isOnDisk(one, place))
   return isLink(name) || isOnDisk(name, place) || builtIn(name) !== undefined
@@ -59,7 +59,7 @@ export function isScenario(names: readonly string[], place: Place): boolean {
 /** Maximum length of a file that may be a saved link, as in the page. */
 const LONGEST_LINK = 200_000
 
-export async function givenFiles(names: readonly string[], place: Place): Promise<Given> {
+export async function givenFiles(names: readonly string[], place: CliContext): Promise<Given> {
   const read = await readNamedFiles(names, place)
   for (const file of read.files) {
     const link = file.text.length < LONGEST_LINK ? fragmentOf(file.text) : null
@@ -75,7 +75,7 @@ export async function givenFiles(names: readonly string[], place: Place): Promis
   return { document: documentOf(read), builtIn: null, isImported: true }
 }
 
-export async function givenScenario(name: string, place: Place): Promise<Given> {
+export async function givenScenario(name: string, place: CliContext): Promise<Given> {
   if (isLink(name) && !(name.length < 256 && isFile(place, name))) return fromLink(name)
   if (name !== '-' && !isOnDisk(name, place)) {
     const document = builtIn(name)

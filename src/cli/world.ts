@@ -5,7 +5,7 @@ import { escapeControlsInLines } from '#base/controls.ts'
 import { type Refused, textOfBytes } from '#model/bring/bytes.ts'
 import { Problem } from './problem.ts'
 
-export interface Place {
+export interface CliContext {
   /** Current directory, to which file names are relative. */
   readonly cwd: string
   /** The folder of the project, or of the installed package. */
@@ -30,7 +30,7 @@ const PIECE = 1 << 16
  * Reads a file, or throws a problem that names the file and the reason. `-` is standard input. A file above the
  * limit is refused before it is read, standard input as soon as it exceeds the limit.
  */
-export function readBytes(place: Place, name: string, mostMib = LARGEST_MIB): Uint8Array {
+export function readBytes(place: CliContext, name: string, mostMib = LARGEST_MIB): Uint8Array {
   const most = mostMib * MIB
   const tooLarge = (): Problem => new Problem(`${name}: this is larger than ${mostMib} MiB and was not read`)
   const file = name === '-' ? null : path.resolve(place.cwd, name)
@@ -47,7 +47,7 @@ export function readBytes(place: Place, name: string, mostMib = LARGEST_MIB): Ui
 }
 
 /** Reads a text in UTF-8 or UTF-16; the problem for any other encoding names it. */
-export function readText(place: Place, name: string, mostMib = LARGEST_MIB): string {
+export function readText(place: CliContext, name: string, mostMib = LARGEST_MIB): string {
   const text = textOfBytes(readBytes(place, name, mostMib))
   if (!text.ok) throw new Problem(`${name}: ${refusedWords(text.error)}`)
   return text.value
@@ -114,16 +114,16 @@ function found(file: string): Stats | undefined {
   }
 }
 
-export function isFile(place: Place, name: string): boolean {
+export function isFile(place: CliContext, name: string): boolean {
   return found(path.resolve(place.cwd, name))?.isFile() ?? false
 }
 
-export function isFolder(place: Place, name: string): boolean {
+export function isFolder(place: CliContext, name: string): boolean {
   return found(path.resolve(place.cwd, name))?.isDirectory() ?? false
 }
 
 /** Files below a folder, sorted, as paths that start with the folder's own name. Hidden folders are skipped. */
-export function filesBelow(place: Place, folder: string): string[] {
+export function filesBelow(place: CliContext, folder: string): string[] {
   const root = path.resolve(place.cwd, folder)
   return readdirSync(root, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())

@@ -6,7 +6,7 @@ import { TraceStore } from '#model/trace/store.ts'
 import { Recorder } from '#sim/kernel/recorder.ts'
 import type { Cast } from './diagram/lanes.ts'
 
-interface Told {
+interface RecordOptions {
   readonly depth?: Depth
   readonly step?: number
   readonly cause?: number
@@ -24,7 +24,7 @@ export class Story {
     return this
   }
 
-  send(from: string, to: string, name: string, latency: number | null, told: Told = {}): number {
+  send(from: string, to: string, name: string, latency: number | null, told: RecordOptions = {}): number {
     const n = (this.counts.get(from) ?? 0) + 1
     this.counts.set(from, n)
     const due = latency === null ? null : this.now + latency
@@ -33,20 +33,24 @@ export class Story {
     return this.recorder.add({ ...row, type: 'sent', cause, link: n, due, body })
   }
 
-  end(sent: number, type: 'delivered' | 'lost', row: { from: string; to: string; name: string } & Told): number {
+  end(
+    sent: number,
+    type: 'delivered' | 'lost',
+    row: { from: string; to: string; name: string } & RecordOptions,
+  ): number {
     const { from, to, name, depth = 1, step = 0 } = row
     const body = type === 'lost' ? { why: 'lost by an action' } : undefined
     return this.recorder.add({ at: this.now, type, from, to, name, cause: sent, link: sent, depth, step, body })
   }
 
   /** Sends a message, waits for its latency and delivers it; returns the ordinal of the delivery. */
-  pass(from: string, to: string, name: string, latency: number, told: Told = {}): number {
+  pass(from: string, to: string, name: string, latency: number, told: RecordOptions = {}): number {
     const sent = this.send(from, to, name, latency, told)
     this.now += latency
     return this.end(sent, 'delivered', { from, to, name, ...told })
   }
 
-  lose(from: string, to: string, name: string, told: Told = {}): number {
+  lose(from: string, to: string, name: string, told: RecordOptions = {}): number {
     const sent = this.send(from, to, name, null, told)
     return this.end(sent, 'lost', { from, to, name, ...told })
   }

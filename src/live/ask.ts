@@ -7,7 +7,7 @@ import { ok } from '#base/result.ts'
 import type { HttpAnswer } from '#model/messages/marathonBodies.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { RecordWatcher } from './run.ts'
-import type { Done, Refusal, Session, Wish } from './session.ts'
+import type { Done, Refusal, Session, ActionRequest } from './session.ts'
 
 /**
  * Timeout of the client in virtual ms, equal to Marathon's own request timeout. Source: MarathonConf.scala,
@@ -70,7 +70,7 @@ class Follower {
 }
 
 /** Performs an action that is a request, and advances the session until the answer arrives. */
-export function ask(session: Session, wish: Wish, requester = 'client'): Result<Outcome, Refusal> {
+export function ask(session: Session, wish: ActionRequest, requester = 'client'): Result<Outcome, Refusal> {
   const follower = new Follower(requester)
   const watch = follower.watch(session.records)
   const done = session.perform(wish, watch)

@@ -3,7 +3,7 @@ import { isPlainObject } from '#base/json.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { Cluster } from './cluster.ts'
 import { type Asked, programOf, type Reply, type Response } from './http.ts'
-import { FULL, type Refusal, type Session, type Wish } from './session.ts'
+import { FULL, type Refusal, type Session, type ActionRequest } from './session.ts'
 
 /** Maximum speed. The cluster is designed for × 1 to × 100; a thousand is as fast as the machine allows. */
 const FASTEST = 1000
@@ -36,7 +36,7 @@ function jsonOf({ body }: Asked): Json | null {
   }
 }
 
-function isWish(value: unknown): value is Wish {
+function isWish(value: unknown): value is ActionRequest {
   return isPlainObject(value) && typeof value['do'] === 'string' && !Object.hasOwn(value, 'atMs')
 }
 

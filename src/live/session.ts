@@ -20,7 +20,7 @@ const MIN_ROOM = 200
 export const FULL = 'this session is as long as it may get; POST /live/reset begins a new one'
 
 /** An action as a program sends it, without a time: it is performed immediately. */
-export type Wish = Readonly<Record<string, unknown>> & { readonly do: string }
+export type ActionRequest = Readonly<Record<string, unknown>> & { readonly do: string }
 
 export interface Done {
   readonly atMs: SimTime
@@ -89,7 +89,7 @@ export class Session extends LiveRun {
    * Performs an action in the next millisecond. `watch` is called for its record and all later ones of that
    * millisecond.
    */
-  perform(wish: Wish, watch?: RecordWatcher): Result<Done, Refusal> {
+  perform(wish: ActionRequest, watch?: RecordWatcher): Result<Done, Refusal> {
     const action = this.timed(wish)
     const entry = this.plannedAt.has(action.atMs) ? { action } : this.growth.log.entryFor(action)
     // A repetition is valid, because the call that it repeats was.
@@ -102,7 +102,7 @@ export class Session extends LiveRun {
   }
 
   /** Why a list of actions is invalid or does not fit, or null. Performs none of them. */
-  whyInvalid(wishes: readonly Wish[]): Refusal | null {
+  whyInvalid(wishes: readonly ActionRequest[]): Refusal | null {
     const actions = wishes.map((wish) => this.timed(wish))
     for (const action of actions) {
       const read = this.read(action)
@@ -112,7 +112,7 @@ export class Session extends LiveRun {
   }
 
   /** Why an action would be refused now, or null. */
-  whyRefused(wish: Wish): Refusal | null {
+  whyRefused(wish: ActionRequest): Refusal | null {
     const read = this.read(this.timed(wish))
     return read.ok ? this.whyNotAll(read.value) : read.error
   }
@@ -139,7 +139,7 @@ export class Session extends LiveRun {
   }
 
   /** Completes the current millisecond, and returns the action for the next one. */
-  private timed(wish: Wish): Action {
+  private timed(wish: ActionRequest): Action {
     this.advance(this.now)
     return { atMs: this.now + 1, ...wish } as unknown as Action
   }

@@ -14,7 +14,7 @@ import { readNamedFiles, unreadLine } from '../brought.ts'
 import type { Command } from '../command.ts'
 import { printNotes } from '../gathered.ts'
 import { printNote, Problem } from '../problem.ts'
-import { print, readBytes, refusedWords, type Place } from '../world.ts'
+import { print, readBytes, refusedWords, type CliContext } from '../world.ts'
 
 /** The cluster with the settings that the options choose. */
 function clusterFor({ flags, options }: Args): ClusterView {
@@ -30,7 +30,7 @@ async function asJson(name: string, text: string): Promise<string> {
   return (await readPasted(name, text)).files[0]?.text ?? text
 }
 
-async function answerApps(args: Args, place: Place): Promise<number> {
+async function answerApps(args: Args, place: CliContext): Promise<number> {
   if (args.values.length === 0) throw new Problem('FILE: it is missing')
   const cluster = clusterFor(args)
   if (args.flags.has('check')) return checkApps(args, cluster, place)
@@ -72,7 +72,7 @@ function printWarnings({ name, text, lineAt }: ReadFile, { id, app, unknownKeys 
   for (const fault of app ? releaseFaults(app) : []) printNote(`${name}: note: ${id}: ${say(`release.${fault}`)}`)
 }
 
-async function checkApps(args: Args, cluster: ClusterView, place: Place): Promise<number> {
+async function checkApps(args: Args, cluster: ClusterView, place: CliContext): Promise<number> {
   const read = await readNamedFiles(args.values, place)
   const errors = read.unreadable.map(unreadLine)
   let checked = 0

@@ -7,7 +7,7 @@ import { measureIn, withCheckout } from '../benchBaseline.ts'
 import { BENCH_PARTS, type BenchPart } from '../benchParts.ts'
 import type { Command } from '../command.ts'
 import { Problem } from '../problem.ts'
-import { print, type Place } from '../world.ts'
+import { print, type CliContext } from '../world.ts'
 
 function partNamed(name: string): BenchPart {
   const part = Object.hasOwn(BENCH_PARTS, name) ? BENCH_PARTS[name] : undefined
@@ -15,7 +15,7 @@ function partNamed(name: string): BenchPart {
   throw new Problem(`${name}: there is no such benchmark; there are ${Object.keys(BENCH_PARTS).join(', ')}`)
 }
 
-async function bench(args: Args, place: Place): Promise<number> {
+async function bench(args: Args, place: CliContext): Promise<number> {
   if (!existsSync(path.join(place.root, 'tools', 'bench')))
     throw new Problem('bench: an installed package has no benchmarks; run it in a checkout')
   const names = args.values.length > 0 ? args.values : Object.keys(BENCH_PARTS)

@@ -6,7 +6,7 @@ import type { Args } from '../args.ts'
 import type { Command } from '../command.ts'
 import { Problem } from '../problem.ts'
 import { givenScenario, parsedScenario } from '../scenario.ts'
-import { print, readText, type Place } from '../world.ts'
+import { print, readText, type CliContext } from '../world.ts'
 import { withEnd } from './run.ts'
 
 /** Maximum number of printed differences; later ones mostly follow from the first. */
@@ -21,7 +21,7 @@ function asLongAs(document: ScenarioDocument, recording: string): ScenarioDocume
   return { ...document, untilMs: Math.max(document.untilMs ?? 0, endMs) }
 }
 
-async function compare(args: Args, place: Place): Promise<number> {
+async function compare(args: Args, place: CliContext): Promise<number> {
   const [name, recording, ...rest] = args.values
   if (name === undefined || recording === undefined || rest.length > 0)
     throw new Problem('SCENARIO RECORDING: both are needed, and nothing else')

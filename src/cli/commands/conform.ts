@@ -9,7 +9,7 @@ import { EXPECT_FILE, runMarathonFolder } from '#study/conform/marathonCase.ts'
 import type { Args } from '../args.ts'
 import type { Command } from '../command.ts'
 import { Problem } from '../problem.ts'
-import { filesBelow, isFile, isFolder, print, readText, type Place } from '../world.ts'
+import { filesBelow, isFile, isFolder, print, readText, type CliContext } from '../world.ts'
 
 interface Outcome {
   readonly name: string
@@ -17,7 +17,7 @@ interface Outcome {
   readonly difference: string | null
 }
 
-function allocatorOutcome(place: Place, file: string): Outcome | null {
+function allocatorOutcome(place: CliContext, file: string): Outcome | null {
   let text = ''
   let json: unknown
   try {
@@ -33,7 +33,7 @@ function allocatorOutcome(place: Place, file: string): Outcome | null {
   return { name: path.basename(file, '.json'), difference: outcome.ok ? null : outcome.difference }
 }
 
-function marathonOutcomes(place: Place, folder: string, files: readonly string[]): Outcome[] {
+function marathonOutcomes(place: CliContext, folder: string, files: readonly string[]): Outcome[] {
   const texts = Object.fromEntries(files.map((file) => [path.basename(file), readText(place, file)]))
   return runMarathonFolder(texts).map(({ name, difference }) => ({
     name: `${path.basename(folder)}/${name}`,
@@ -45,7 +45,7 @@ function marathonOutcomes(place: Place, folder: string, files: readonly string[]
  * Results of every case under a path. A folder with `_expect.json` contains Marathon documents; other JSON files are
  * searched for allocator cases.
  */
-function outcomesOf(place: Place, where: string): Outcome[] {
+function outcomesOf(place: CliContext, where: string): Outcome[] {
   if (isFile(place, where)) {
     const outcome = allocatorOutcome(place, where)
     if (!outcome) throw new Problem(`${where}: not a case that \`conform\` knows`)
@@ -69,7 +69,7 @@ function outcomesOf(place: Place, where: string): Outcome[] {
   ]
 }
 
-async function conform(args: Args, place: Place): Promise<number> {
+async function conform(args: Args, place: CliContext): Promise<number> {
   if (args.values.length === 0) throw new Problem('PATH: it is missing')
   const list = args.options.get('only')
   const only =

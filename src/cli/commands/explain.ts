@@ -20,7 +20,7 @@ import { plainLines } from '../overviewText.ts'
 import { Problem } from '../problem.ts'
 import { givenScenario, parsedScenario } from '../scenario.ts'
 import { printWarnings } from '../warnings.ts'
-import { print, type Place } from '../world.ts'
+import { print, type CliContext } from '../world.ts'
 import { withEnd } from './run.ts'
 
 function subjectOf(args: Args): Subject {
@@ -57,7 +57,7 @@ async function answerOf(args: Args, document: ScenarioDocument, subject: Subject
   return explainWithFixes(document, { trace, scenario, ordinal: trace.ordinalAt(at), at }, subject, budget)
 }
 
-async function explain(args: Args, place: Place): Promise<number> {
+async function explain(args: Args, place: CliContext): Promise<number> {
   const given = await givenScenario(oneValue(args, 'SCENARIO'), place)
   const format = choiceOption(args, 'format', ['json', 'text'], 'json')
   const words = wordsFor(choiceOption(args, 'lang', LANGS, 'en'), CHAPTERS_TEXTS)

@@ -5,9 +5,9 @@ import { Problem } from '../problem.ts'
 import { givenFiles, givenScenario, isLink, parsedScenario } from '../scenario.ts'
 import { documentToShare, REDACT } from '../secrets.ts'
 import { printWarnings } from '../warnings.ts'
-import { print, type Place } from '../world.ts'
+import { print, type CliContext } from '../world.ts'
 
-async function importFiles(args: Args, place: Place): Promise<number> {
+async function importFiles(args: Args, place: CliContext): Promise<number> {
   if (args.values.length === 0) throw new Problem('FILE: it is missing')
   const [first = '', ...more] = args.values
   const isOneLink = more.length === 0 && isLink(first)

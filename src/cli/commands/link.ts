@@ -12,7 +12,7 @@ import { Problem } from '../problem.ts'
 import { givenScenario, parsedScenario } from '../scenario.ts'
 import { documentToShare, REDACT } from '../secrets.ts'
 import { printWarnings } from '../warnings.ts'
-import { print, type Place } from '../world.ts'
+import { print, type CliContext } from '../world.ts'
 import { withEnd } from './run.ts'
 
 function position(document: ScenarioDocument, ordinal: number): LinkPosition {
@@ -21,7 +21,7 @@ function position(document: ScenarioDocument, ordinal: number): LinkPosition {
   return positionOf(trace, ordinal)
 }
 
-async function link(args: Args, place: Place): Promise<number> {
+async function link(args: Args, place: CliContext): Promise<number> {
   const given = await givenScenario(oneValue(args, 'SCENARIO'), place)
   // The page plays on after the command's default end.
   printWarnings({ ...given.document, untilMs: given.document.untilMs ?? Infinity }, parsedScenario(given.document))

@@ -10,7 +10,7 @@ import { inputsOf, unreadLine } from '../brought.ts'
 import type { Command } from '../command.ts'
 import { printNote, Problem } from '../problem.ts'
 import { Progress } from '../progress.ts'
-import { type Place, print } from '../world.ts'
+import { type CliContext, print } from '../world.ts'
 
 function jsonOf({ files, tasks, cause, evidence }: LogReport): unknown {
   const states = tasks.map(({ id, updates, last, finding }) => [
@@ -36,7 +36,7 @@ function textOf(say: SayLogs, read: ReadLogs): string {
   return [...(chapters.length > 0 ? chapters : [say('nothing')]), ...readingSummary(say, read)].join('\n')
 }
 
-async function printLogs(args: Args, place: Place): Promise<number> {
+async function printLogs(args: Args, place: CliContext): Promise<number> {
   if (args.values.length === 0) throw new Problem('FILE: it is missing')
   const format = choiceOption(args, 'format', ['text', 'json'], 'text')
   const say = wordsFor(choiceOption(args, 'lang', LANGS, 'en'), LOGS_TEXTS).t

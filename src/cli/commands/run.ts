@@ -21,7 +21,7 @@ import { type OverviewFormat, overviewText } from '../overviewText.ts'
 import { Problem } from '../problem.ts'
 import { Progress } from '../progress.ts'
 import { printWarnings } from '../warnings.ts'
-import { print, type Place } from '../world.ts'
+import { print, type CliContext } from '../world.ts'
 
 /** The document with an end; the default is one minute. */
 export function withEnd(document: ScenarioDocument): ScenarioDocument {
@@ -48,7 +48,7 @@ function overviewFormat(args: Args, format: (typeof FORMATS)[number]): OverviewF
   return format
 }
 
-async function printRun(args: Args, place: Place): Promise<number> {
+async function printRun(args: Args, place: CliContext): Promise<number> {
   const given = await givenScenario(oneValue(args, 'SCENARIO'), place)
   const format = choiceOption(args, 'format', FORMATS, 'text')
   const ofOverview = overviewFormat(args, format)

@@ -11,11 +11,11 @@ import { isScenario } from '../scenario.ts'
 import { openBrowser } from '../serve/browser.ts'
 import { serveFiles } from '../serve/files.ts'
 import { type Kept, keptInFile, keptInMemory } from '../serve/keeper.ts'
-import { listen, type Listening, type Wish } from '../serve/listen.ts'
+import { listen, type Listening, type ListenOptions } from '../serve/listen.ts'
 import { LiveServer } from '../serve/live.ts'
 import type { Opened } from '../serve/opened.ts'
 import { targetOf } from '../serve/target.ts'
-import { print, type Place } from '../world.ts'
+import { print, type CliContext } from '../world.ts'
 
 /** Element that tells the page that the server also has a live cluster, and whether to show it at once. */
 function liveMark({ isLiveShown }: Opened): string {
@@ -24,7 +24,7 @@ function liveMark({ isLiveShown }: Opened): string {
 
 export const DEFAULT_PORT = 4173
 
-interface Served extends Wish {
+interface Served extends ListenOptions {
   /** Absent: 1, or that of the resumed session. */
   readonly speed?: number | undefined
   /** File that keeps the session. */
@@ -35,7 +35,7 @@ interface Served extends Wish {
 }
 
 /** Folder of the built page. A checkout builds it first. */
-function builtPage(place: Place): string {
+function builtPage(place: CliContext): string {
   const page = place.page ?? path.join(place.root, 'dist')
   place.buildPage?.()
   if (!existsSync(path.join(page, 'index.html'))) throw new Problem('The page is not built: `npm run build` does it')
@@ -73,16 +73,16 @@ function stopped(): Promise<void> {
   })
 }
 
-function readyAfter({ startedMs }: Place): string {
+function readyAfter({ startedMs }: CliContext): string {
   return startedMs === undefined ? '' : ` after ${((Date.now() - startedMs) / 1000).toFixed(1)} s`
 }
 
-function resumeCommand({ program = 'npm run mesoscope --' }: Place, file: string): string {
+function resumeCommand({ program = 'npm run mesoscope --' }: CliContext, file: string): string {
   const word = /^[\w./:\\-]+$/.test(file) ? file : `'${file.replaceAll("'", String.raw`'\''`)}'`
   return `${program} serve --state ${word}`
 }
 
-async function serveUntilStopped(names: readonly string[], place: Place, wish: Served): Promise<number> {
+async function serveUntilStopped(names: readonly string[], place: CliContext, wish: Served): Promise<number> {
   const { state, speed } = wish
   const kept = await (state === undefined ? keptInMemory(names, place, speed) : keptInFile(state, names, place, speed))
   let file: string | null
@@ -111,12 +111,12 @@ function originOf(given: string | undefined): string | null {
 }
 
 /** Serves the page with the named scenario or files; on a terminal it also opens the browser. */
-export async function openPage(names: readonly string[], place: Place): Promise<number> {
+export async function openPage(names: readonly string[], place: CliContext): Promise<number> {
   const isShown = Boolean(process.stdout.isTTY) && process.env['CI'] !== 'true'
   return serveUntilStopped(names, place, { host: 'localhost', port: DEFAULT_PORT, isFixed: false, isShown })
 }
 
-async function serve(args: Args, place: Place): Promise<number> {
+async function serve(args: Args, place: CliContext): Promise<number> {
   const { values, options } = args
   if (values.length > 1 && !isScenario(values, place)) throw new Problem(`${values[1]}: one word too many`)
   const port = wholeOption(args, 'port', 0, null)

@@ -8,12 +8,12 @@ import { Problem } from '../problem.ts'
 import { DEFAULT_END_MS } from '../runChunks.ts'
 import { givenScenario, parsedScenario } from '../scenario.ts'
 import { printWarnings } from '../warnings.ts'
-import { print, type Place } from '../world.ts'
+import { print, type CliContext } from '../world.ts'
 
 /** Number of records after which they are discarded: a large cluster has millions. */
 const RECORDS_A_BREATH = 50_000
 
-async function printState(args: Args, place: Place): Promise<number> {
+async function printState(args: Args, place: CliContext): Promise<number> {
   const { document } = await givenScenario(oneValue(args, 'SCENARIO'), place)
   const at = secondsOption(args, 'at') ?? document.untilMs ?? DEFAULT_END_MS
   const scenario = parsedScenario({ ...document, untilMs: at })

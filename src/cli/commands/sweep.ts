@@ -17,7 +17,7 @@ import { givenScenario, parsedScenario, type Given } from '../scenario.ts'
 import { Progress } from '../progress.ts'
 import { warnOfSecrets } from '../secrets.ts'
 import { printWarnings } from '../warnings.ts'
-import { print, type Place } from '../world.ts'
+import { print, type CliContext } from '../world.ts'
 import { withEnd } from './run.ts'
 
 function seedsOf(args: Args): Shard {
@@ -56,7 +56,7 @@ async function tell(given: Given, hit: Hit): Promise<void> {
   await print(`${JSON.stringify({ seed, at, link: await linkOf(given, hit), record })}\n`)
 }
 
-async function sweep(args: Args, place: Place): Promise<number> {
+async function sweep(args: Args, place: CliContext): Promise<number> {
   const given = await givenScenario(oneValue(args, 'SCENARIO'), place)
   const document = withEnd(given.document)
   printWarnings(document, parsedScenario(document))

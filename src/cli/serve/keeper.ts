@@ -7,7 +7,7 @@ import { Cluster, type SavedCluster } from '#live/cluster.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import { Problem } from '../problem.ts'
-import { type Place, readBytes } from '../world.ts'
+import { type CliContext, readBytes } from '../world.ts'
 import { takeLock } from './lock.ts'
 import { type Opened, openedWith } from './opened.ts'
 import { StateFile } from './stateFile.ts'
@@ -67,7 +67,7 @@ function saveToNewFile(saved: SavedCluster): string {
 }
 
 /** A new cluster that is saved only when it is closed, and only if it was changed. */
-export async function keptInMemory(names: readonly string[], place: Place, speed = 1): Promise<Kept> {
+export async function keptInMemory(names: readonly string[], place: CliContext, speed = 1): Promise<Kept> {
   const opened = await openedWith(names, place)
   const cluster = clusterOf(Cluster.of(opened.document, speed))
   const close = () => {
@@ -79,7 +79,7 @@ export async function keptInMemory(names: readonly string[], place: Place, speed
 
 type Found = Pick<Kept, 'cluster' | 'opened' | 'isResumed'>
 
-async function resumed(name: string, names: readonly string[], place: Place, speed?: number): Promise<Found> {
+async function resumed(name: string, names: readonly string[], place: CliContext, speed?: number): Promise<Found> {
   const saved = parseState(Buffer.from(readBytes(place, name)))
   if (!saved.ok) throw new Problem(`${name} ${saved.error}. It was left unchanged; name another file to start anew.`)
   const { first, start } = saved.value
@@ -91,7 +91,12 @@ async function resumed(name: string, names: readonly string[], place: Place, spe
 }
 
 /** The cluster of a state file, or a new one if the file is missing or empty. `speed` overrides the saved one. */
-export async function keptInFile(name: string, names: readonly string[], place: Place, speed?: number): Promise<Kept> {
+export async function keptInFile(
+  name: string,
+  names: readonly string[],
+  place: CliContext,
+  speed?: number,
+): Promise<Kept> {
   const given = path.resolve(place.cwd, name)
   const found = existsSync(given) ? statSync(given) : null
   if (found && !found.isFile()) throw new Problem(`--state: ${name} is not a regular file`)

@@ -10,7 +10,7 @@ export interface Listening {
   readonly close: () => Promise<void>
 }
 
-export interface Wish {
+export interface ListenOptions {
   readonly host: string
   readonly port: number
   /** Whether the user requested this port, so that no other one may be used. */
@@ -74,7 +74,7 @@ function urlOf(host: string, port: number): string {
 }
 
 /** Listens on the requested port, or on the next free one if that is allowed. */
-export async function listen(answer: RequestListener, { host, port, isFixed }: Wish): Promise<Listening> {
+export async function listen(answer: RequestListener, { host, port, isFixed }: ListenOptions): Promise<Listening> {
   for (let next = port; ; next += 1) {
     try {
       const servers = await listenAll(answer, host, next)

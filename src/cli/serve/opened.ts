@@ -6,7 +6,7 @@ import { encodeLink } from '#model/link/encode.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { deflate } from '../deflate.ts'
 import { givenFiles, givenScenario, parsedScenario } from '../scenario.ts'
-import type { Place } from '../world.ts'
+import type { CliContext } from '../world.ts'
 
 export interface Opened {
   readonly document: ScenarioDocument
@@ -20,7 +20,7 @@ function isDumped({ agents }: ScenarioDocument): boolean {
   return agents.some(({ tasks = [] }) => tasks.length > 0)
 }
 
-export async function openedWith(names: readonly string[], place: Place): Promise<Opened> {
+export async function openedWith(names: readonly string[], place: CliContext): Promise<Opened> {
   const [name] = names
   if (name === undefined) return { document: DCOS_CLUSTER, fragment: '', isLiveShown: false }
   const { document, builtIn, isImported } =

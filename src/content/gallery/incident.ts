@@ -8,7 +8,7 @@ export interface Both {
 }
 
 /** The record to open: the nth (from 1, default 1; -1 the last) with all these values, at or after `afterMs`. */
-export interface Moment {
+export interface RecordSelector {
   readonly where: Readonly<Record<string, string | number | boolean>>
   readonly afterMs?: number
   readonly nth?: number
@@ -27,15 +27,15 @@ export interface Incident {
   readonly document: ScenarioDocument
   readonly cure: readonly PatchOperation[]
   /** Moments at which the links of the run and of the cured run open. */
-  readonly opens: Moment
-  readonly opensCure: Moment
+  readonly opens: RecordSelector
+  readonly opensCure: RecordSelector
 }
 
 /** The document takes the title of its incident. */
-interface Told extends Omit<Incident, 'document'> {
+interface IncidentSource extends Omit<Incident, 'document'> {
   readonly document: Omit<ScenarioDocument, 'version' | 'title'>
 }
 
-export function incident(told: Told): Incident {
+export function incident(told: IncidentSource): Incident {
   return { ...told, document: { version: 1, title: told.title, ...told.document } }
 }

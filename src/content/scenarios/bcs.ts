@@ -5,7 +5,7 @@
 import type { BcsDocument, ScenarioDocument } from '#model/scenario/document.ts'
 
 /** Keys of the only process, and of its Process document. */
-interface Wish {
+interface ProcessOptions {
   readonly process?: Readonly<Record<string, unknown>>
   readonly simulate?: Readonly<Record<string, unknown>>
   readonly restartPolicy?: Readonly<Record<string, unknown>>
@@ -13,7 +13,7 @@ interface Wish {
 }
 
 /** The Process document of the BCS scenarios. */
-export function gameProcess({ process, simulate, restartPolicy, graceSeconds = 10 }: Wish = {}) {
+export function gameProcess({ process, simulate, restartPolicy, graceSeconds = 10 }: ProcessOptions = {}) {
   return {
     apiVersion: 'v4',
     kind: 'process',

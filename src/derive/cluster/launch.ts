@@ -4,7 +4,7 @@ import { isTerminal } from '#model/taskState.ts'
 import { appSeries } from '#model/trace/series.ts'
 import type { Owner } from '../overview/chapter.ts'
 import { stateIndex } from '../panels/stateIndex.ts'
-import type { Moment } from '../why/moment.ts'
+import type { WhyContext } from '../why/moment.ts'
 import { appPointOf } from './apps.ts'
 import { masterView, ownerOfTask, type TaskEntry, taskIndex } from './taskIndex.ts'
 import { executorMachine } from './tasks.ts'
@@ -40,7 +40,7 @@ interface Sighting {
 const MAX_HISTORY = 200
 
 /** Records of the task's latest launch: a framework may use an id again. */
-function sightingsOf({ trace, ordinal }: Moment, { records }: TaskEntry): Sighting[] {
+function sightingsOf({ trace, ordinal }: WhyContext, { records }: TaskEntry): Sighting[] {
   const all = records
     .filter((i) => i <= ordinal)
     .slice(-MAX_HISTORY)
@@ -54,7 +54,7 @@ function sightingsOf({ trace, ordinal }: Moment, { records }: TaskEntry): Sighti
 }
 
 /** Since when the scheduler wanted to launch the task; null if it does not tell. */
-function wantedSince(moment: Moment, { framework, id }: TaskEntry, owner: Owner, launched: number): number | null {
+function wantedSince(moment: WhyContext, { framework, id }: TaskEntry, owner: Owner, launched: number): number | null {
   const { trace, scenario } = moment
   const spec = scenario.frameworks.find((one) => one.id === framework)
   if (spec?.kind === 'batch') {
@@ -72,7 +72,7 @@ function wantedSince(moment: Moment, { framework, id }: TaskEntry, owner: Owner,
 type Start = readonly [kind: PhaseKind, atMs: number]
 
 /** The wait before a launch: Marathon's delay after failures, if there was one, and then the wait for an offer. */
-function startsOfWait({ trace }: Moment, { framework, app }: Owner, wantedMs: number, launch: Sighting): Start[] {
+function startsOfWait({ trace }: WhyContext, { framework, app }: Owner, wantedMs: number, launch: Sighting): Start[] {
   const series = app === null ? undefined : trace.series.get(appSeries(framework, app))
   const last = series ? trace.pointAt(series, launch.ordinal) : -1
   let untilMs = wantedMs
@@ -86,7 +86,7 @@ function startsOfWait({ trace }: Moment, { framework, app }: Owner, wantedMs: nu
   return [...(untilMs > wantedMs ? [['backoff', wantedMs] as const] : []), ['offer', untilMs]]
 }
 
-function startsOnAgent(moment: Moment, machine: string, launched: number): Start[] {
+function startsOnAgent(moment: WhyContext, machine: string, launched: number): Start[] {
   return stateIndex(moment.trace)
     .history(machine, moment.ordinal, MAX_HISTORY)
     .filter(({ ordinal, state }) => ordinal > launched && /\.(?:pulling|fetching|starting)$/.test(state))
@@ -94,7 +94,7 @@ function startsOnAgent(moment: Moment, machine: string, launched: number): Start
     .toReversed()
 }
 
-function launchOf(moment: Moment, entry: TaskEntry): Launch | null {
+function launchOf(moment: WhyContext, entry: TaskEntry): Launch | null {
   const seen = masterView(moment.trace, entry, moment.ordinal)
   const sightings = sightingsOf(moment, entry)
   const [first] = sightings
@@ -124,13 +124,13 @@ function launchOf(moment: Moment, entry: TaskEntry): Launch | null {
   return { ...task, agent, states, reason, phases, progress: known ? 'done' : end ? 'failed' : 'underWay' }
 }
 
-export function launchOfTask(moment: Moment, framework: string, task: string): Launch | null {
+export function launchOfTask(moment: WhyContext, framework: string, task: string): Launch | null {
   const entry = taskIndex(moment.trace).find(framework, task)
   return entry ? launchOf(moment, entry) : null
 }
 
 /** The newest launch of an owner that satisfies `matches`. */
-export function newestLaunch(moment: Moment, matches: (owner: Owner) => boolean): Launch | null {
+export function newestLaunch(moment: WhyContext, matches: (owner: Owner) => boolean): Launch | null {
   const { all } = taskIndex(moment.trace)
   const begun = firstNot(0, all.length, (k) => (all[k]?.records[0] as number) <= moment.ordinal)
   for (let k = begun - 1; k >= 0; k -= 1) {

@@ -1,7 +1,7 @@
 /** The tasks on an agent at a moment, and what the agent is doing for them. */
 import type { Owner } from '../overview/chapter.ts'
 import { stateIndex } from '../panels/stateIndex.ts'
-import { type Moment, stateOf } from '../why/moment.ts'
+import { type WhyContext, stateOf } from '../why/moment.ts'
 import type { AgentView } from './agents.ts'
 import { type Amounts, parseAmounts } from './amounts.ts'
 import { appPointOf } from './apps.ts'
@@ -17,7 +17,10 @@ export interface TaskView {
 }
 
 /** In order of launch. Tasks on an agent that the master has lost are included: they may still run. */
-export function tasksOn({ trace, scenario, ordinal }: Moment, { id: agent, status }: AgentView): readonly TaskView[] {
+export function tasksOn(
+  { trace, scenario, ordinal }: WhyContext,
+  { id: agent, status }: AgentView,
+): readonly TaskView[] {
   const isLost = status === 'cutOff' || status === 'unreachable'
   const tasks: TaskView[] = []
   for (const entry of taskIndex(trace).byAgent.get(agent) ?? []) {
@@ -38,7 +41,7 @@ export interface TaskMarks {
 }
 
 /** What the scheduler knows about a task beyond its state. */
-export function marksOf(moment: Moment, { id, owner }: Pick<TaskView, 'id' | 'owner'>): TaskMarks {
+export function marksOf(moment: WhyContext, { id, owner }: Pick<TaskView, 'id' | 'owner'>): TaskMarks {
   const task = appPointOf(moment, owner)?.tasks.find((one) => one.id === id)
   if (!task) return { version: null, health: null }
   const { state } = stateOf(moment, `${owner.framework}/replace:${owner.app}`)
@@ -50,7 +53,7 @@ export function marksOf(moment: Moment, { id, owner }: Pick<TaskView, 'id' | 'ow
 }
 
 /** Id of the agent's state machine for the executor of a task. The tasks of a pod share their instance's. */
-export function executorMachine(moment: Moment, agent: string, task: Pick<TaskView, 'id' | 'owner'>): string {
+export function executorMachine(moment: WhyContext, agent: string, task: Pick<TaskView, 'id' | 'owner'>): string {
   const own = `${agent}/executor:${task.id}`
   if (stateIndex(moment.trace).at(own, moment.ordinal)) return own
   const ofPod = parsePodTaskId(task.id)
@@ -66,7 +69,7 @@ export interface Download {
 }
 
 /** The first image or file that the agent is downloading for one of its tasks. */
-export function downloadOn(moment: Moment, agent: string, tasks: readonly TaskView[]): Download | null {
+export function downloadOn(moment: WhyContext, agent: string, tasks: readonly TaskView[]): Download | null {
   for (const task of tasks) {
     if (task.state !== 'TASK_STAGING') continue
     const { state, since } = stateOf(moment, executorMachine(moment, agent, task))

@@ -84,7 +84,7 @@ function arrivedBefore(model: DiagramModel, cast: ConceptCast, nowMark: number):
   return found
 }
 
-interface Told {
+interface MessageSpan {
   readonly start: number
   readonly end?: number
   readonly part: number
@@ -92,7 +92,11 @@ interface Told {
   readonly age: number
 }
 
-function flightOf(model: DiagramModel, cast: ConceptCast, { start, end = -1, part, phase, age }: Told): Flight[] {
+function flightOf(
+  model: DiagramModel,
+  cast: ConceptCast,
+  { start, end = -1, part, phase, age }: MessageSpan,
+): Flight[] {
   const { trace, marks, looks } = model
   const sent = marks.message.at(end >= 0 ? end : start)
   const [from, to] = [trace.text(trace.from[sent] as number), trace.text(trace.to[sent] as number)]

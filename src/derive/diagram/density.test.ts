@@ -4,7 +4,7 @@ import { densityOf, isDense } from './density.ts'
 import { densityCounts } from './densityCounts.ts'
 import { layoutOf } from './layout.ts'
 import { DiagramModel } from './model.ts'
-import { momentOf, sceneOf, type Moment } from './scene.ts'
+import { momentOf, sceneOf, type SceneContext } from './scene.ts'
 import { CAST, Story } from '../trace.fixture.ts'
 import { DEFAULT_VIEW, type Cursor } from '../view.ts'
 
@@ -23,12 +23,12 @@ function busy(): Story {
 const model = new DiagramModel(busy().into(), CAST, { ...DEFAULT_VIEW, scale: 'true' })
 const END: Cursor = { ordinal: model.trace.count - 1, at: model.trace.at[model.trace.count - 1] as number }
 
-function moment(stretch: number, cursor = END, window: readonly [number, number] = [0, 600]): Moment {
+function moment(stretch: number, cursor = END, window: readonly [number, number] = [0, 600]): SceneContext {
   model.axis.stretch = stretch
   return momentOf(model, layoutOf(model.lanes, 900), cursor, window)
 }
 
-const sum = (moment_: Moment): number => densityOf(moment_).bars.reduce((all, { count }) => all + count, 0)
+const sum = (moment_: SceneContext): number => densityOf(moment_).bars.reduce((all, { count }) => all + count, 0)
 
 describe('density', () => {
   it('replaces arrows exactly where rows cannot be distinguished', () => {
@@ -132,7 +132,7 @@ describe('a folded repetition', () => {
     }
     const idle = new DiagramModel(story.into(), CAST, DEFAULT_VIEW)
     const end: Cursor = { ordinal: idle.trace.count - 1, at: idle.trace.at[idle.trace.count - 1] as number }
-    const looking = (stretch: number): Moment => {
+    const looking = (stretch: number): SceneContext => {
       idle.axis.stretch = stretch
       return momentOf(idle, layoutOf(idle.lanes, 900), end, [0, 600])
     }

@@ -9,7 +9,7 @@ import { firstFold, FOLD_PX, type Fold } from './axis.ts'
 import { densityCounts, KINDS } from './densityCounts.ts'
 import type { Density, DensityBar, Tick } from './geometry.ts'
 import type { DiagramModel } from './model.ts'
-import type { Moment } from './scene.ts'
+import type { SceneContext } from './scene.ts'
 
 /** Minimum number of marks for density; fewer are drawn individually. */
 const LEAST_MARKS = 800
@@ -25,7 +25,7 @@ const TICK_PX = 64
 const MAX_WIDTH = 0.8
 const DOUBLING_PX = 7
 
-export function isDense(moment: Moment): boolean {
+export function isDense(moment: SceneContext): boolean {
   const { first, last, top, bottom, nowMark } = moment
   const until = Math.min(last, nowMark)
   const marks = until - first
@@ -46,7 +46,7 @@ function folded({ axis }: DiagramModel, first: number, until: number): number {
 }
 
 /** Past messages in the window as bars whose width shows their number. */
-export function densityOf(moment: Moment): Density {
+export function densityOf(moment: SceneContext): Density {
   const { model, first, last, nowMark } = moment
   const until = Math.min(last, nowMark) + 1
   const isExact = densityCounts(model).grow(until)
@@ -69,7 +69,7 @@ interface Bin {
 }
 
 /** Exact bins for the marks in [first, until). */
-function exactBins({ model }: Moment, first: number, until: number): Bin[] {
+function exactBins({ model }: SceneContext, first: number, until: number): Bin[] {
   const { axis } = model
   const sums = densityCounts(model)
   const bins: Bin[] = []
@@ -88,7 +88,7 @@ function firstBelow({ axis }: DiagramModel, y: number, from: number): number {
 }
 
 /** Estimated bins: every n-th mark counts n times. */
-function sampledBins({ model }: Moment, first: number, until: number): Bin[] {
+function sampledBins({ model }: SceneContext, first: number, until: number): Bin[] {
   const sums = densityCounts(model)
   const stride = Math.ceil((until - first) / SAMPLED)
   const lanes = model.lanes.lanes.length
@@ -105,12 +105,16 @@ function sampledBins({ model }: Moment, first: number, until: number): Bin[] {
 }
 
 /** Minimum distance between two shown lanes. */
-function nearest({ layout }: Moment): number {
+function nearest({ layout }: SceneContext): number {
   const at = layout.shown.map(({ n }) => layout.x[n] as number)
   return at.slice(1).reduce((least, x, i) => Math.min(least, x - (at[i] as number)), 240)
 }
 
-function barsOf({ layout }: Moment, { bin, counts, most }: Bin & { readonly most: number }, bars: DensityBar[]): void {
+function barsOf(
+  { layout }: SceneContext,
+  { bin, counts, most }: Bin & { readonly most: number },
+  bars: DensityBar[],
+): void {
   for (let place = 0; place < counts.length; place += KINDS) {
     let total = 0
     for (let n = 0; n < KINDS; n += 1) total += counts[place + n] as number
@@ -130,7 +134,7 @@ function barsOf({ layout }: Moment, { bin, counts, most }: Bin & { readonly most
 }
 
 /** Time labels at regular heights. */
-export function densityTicks({ model, top, bottom }: Moment): Tick[] {
+export function densityTicks({ model, top, bottom }: SceneContext): Tick[] {
   const ticks: Tick[] = []
   const end = Math.min(bottom, model.axis.endY)
   for (let y = Math.max(0, Math.ceil(top / TICK_PX) * TICK_PX); y <= end; y += TICK_PX) {

@@ -10,7 +10,7 @@ import { waitingAt } from './sceneWaiting.ts'
 import type { Cursor } from '../view.ts'
 
 /** Inputs shared by the parts of a scene. */
-export interface Moment {
+export interface SceneContext {
   readonly model: DiagramModel
   readonly layout: Layout
   readonly cursor: Cursor
@@ -29,7 +29,7 @@ export function momentOf(
   layout: Layout,
   cursor: Cursor,
   window: readonly [top: number, bottom: number],
-): Moment {
+): SceneContext {
   const { axis } = model
   const [top, bottom] = window
   return {
@@ -46,7 +46,7 @@ export function momentOf(
 }
 
 /** `marks`: the reader's markers, anywhere in the run. */
-export function sceneOf(moment: Moment, marks: readonly Mark[] = []): Scene {
+export function sceneOf(moment: SceneContext, marks: readonly Mark[] = []): Scene {
   if (isDense(moment)) return denseScene(moment, marks)
   const arrows = arrowsOf(moment)
   return {
@@ -72,7 +72,7 @@ export function sceneOf(moment: Moment, marks: readonly Mark[] = []): Scene {
 }
 
 /** Scene with lanes, times, the cursor and density, without single messages. */
-function denseScene(moment: Moment, marks: readonly Mark[]): Scene {
+function denseScene(moment: SceneContext, marks: readonly Mark[]): Scene {
   return {
     top: moment.top,
     bottom: moment.bottom,

@@ -6,7 +6,7 @@ import { RECORD } from '#model/trace/records.ts'
 import type { Activation, Arrow, Phase } from './geometry.ts'
 import { FOLDED, ROW_PX } from './axis.ts'
 import { DELIVERED, LOST, SENT, STUB } from './marks.ts'
-import type { Moment } from './scene.ts'
+import type { SceneContext } from './scene.ts'
 
 /** Position of the ✕ on the path: lost on the way, or refused by the receiver. */
 const LOST_ON_THE_WAY = 0.55
@@ -16,7 +16,7 @@ const LOST_AT_THE_END = 0.9
 const MAX_ARROWS = 2500
 
 /** Arrows that touch the window and have departed by the cursor, in order of departure. */
-export function arrowsOf(moment: Moment): Arrow[] {
+export function arrowsOf(moment: SceneContext): Arrow[] {
   const { model, first, last, nowMark } = moment
   const { marks, axis } = model
   const found: Arrow[] = []
@@ -35,7 +35,7 @@ export function arrowsOf(moment: Moment): Arrow[] {
   return found
 }
 
-function arrowOf(moment: Moment, start: number, end: number): Arrow {
+function arrowOf(moment: SceneContext, start: number, end: number): Arrow {
   const { model, layout, nowMark } = moment
   const { trace, lanes, marks, axis, looks } = model
   const sent = marks.message.at(start)
@@ -89,7 +89,7 @@ interface End {
   readonly stub: boolean
 }
 
-function endY({ model }: Moment, { start, end, due, onTheWay, stub }: End): number {
+function endY({ model }: SceneContext, { start, end, due, onTheWay, stub }: End): number {
   const { axis } = model
   const row = ROW_PX * axis.stretch
   if (stub) return axis.y(start) + row * 0.6
@@ -99,7 +99,7 @@ function endY({ model }: Moment, { start, end, due, onTheWay, stub }: End): numb
 }
 
 /** Length of a stub, which points to the nearer edge of the neighbouring lane. */
-function stubLength({ layout }: Moment, from: number): number {
+function stubLength({ layout }: SceneContext, from: number): number {
   const x = layout.x[from] as number
   const right = layout.shown.find((lane) => (layout.x[lane.n] as number) > x)
   return right ? ((layout.x[right.n] as number) - x) * 0.4 : -40
@@ -108,7 +108,7 @@ function stubLength({ layout }: Moment, from: number): number {
 const MAX_CAUSES = 8
 
 /** Bars on a lane from the waking message to the last message sent because of it. */
-export function activationsOf(moment: Moment, arrows: readonly Arrow[]): Activation[] {
+export function activationsOf(moment: SceneContext, arrows: readonly Arrow[]): Activation[] {
   const { model, layout } = moment
   const { marks, axis } = model
   const byCause = new Map<number, Activation>()
@@ -128,7 +128,7 @@ export function activationsOf(moment: Moment, arrows: readonly Arrow[]): Activat
 }
 
 /** The delivery at the same lane that caused the message, or -1. */
-function wokenBy({ model }: Moment, arrow: Arrow): number {
+function wokenBy({ model }: SceneContext, arrow: Arrow): number {
   const { trace, lanes } = model
   let i = trace.cause[arrow.sent] as number
   for (let step = 0; i >= 0 && step < MAX_CAUSES; step += 1) {

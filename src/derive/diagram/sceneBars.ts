@@ -3,7 +3,7 @@ import type { OfferPoint } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
 import { FOLDED } from './axis.ts'
 import { type FilterBar, LAST_SLOT, type OfferBar, type TimerPie } from './geometry.ts'
-import type { Moment } from './scene.ts'
+import type { SceneContext } from './scene.ts'
 
 /** Maximum number of bars of one column in a window; later ones are omitted. */
 const MAX_BARS = 80
@@ -37,7 +37,7 @@ class Slots {
 
 /** Calls `put` for each bar of a column in a range of records, at most `MAX_BARS` times. */
 function inColumns(
-  { layout, model }: Moment,
+  { layout, model }: SceneContext,
   things: 'offers' | 'filters',
   [from, to]: readonly [number, number],
   put: (thing: Thing) => void,
@@ -66,24 +66,24 @@ interface Thing {
 }
 
 /** Whether an interval begins and ends inside folded repetitions, which represent it. */
-function isFolded({ model }: Moment, start: number, end: number): boolean {
+function isFolded({ model }: SceneContext, start: number, end: number): boolean {
   const { axis, marks } = model
   const first = marks.ord.lastAtMost(start)
   const last = end === Infinity ? first : marks.ord.lastAtMost(end)
   return axis.segment.at(first) === FOLDED && end < Infinity && axis.segment.at(last) === FOLDED
 }
 
-function yOfOrdinal({ model }: Moment, ordinal: number): number {
+function yOfOrdinal({ model }: SceneContext, ordinal: number): number {
   return model.axis.yOf({ ordinal, at: model.trace.at[ordinal] as number })
 }
 
 /** Ordinals of the past records in the window. */
-function ordinalsIn({ model, cursor, top, bottom }: Moment): readonly [number, number] {
+function ordinalsIn({ model, cursor, top, bottom }: SceneContext): readonly [number, number] {
   const { axis } = model
   return [axis.cursorAt(top).ordinal, Math.min(cursor.ordinal, axis.cursorAt(Math.max(top, bottom)).ordinal)]
 }
 
-export function offerBars(moment: Moment): OfferBar[] {
+export function offerBars(moment: SceneContext): OfferBar[] {
   const { holdings } = moment.model
   const bars: OfferBar[] = []
   const [from, to] = ordinalsIn(moment)
@@ -108,7 +108,7 @@ interface OfferPlace {
   readonly x: number
 }
 
-function offerBar(moment: Moment, { start, end, offer, x }: OfferPlace): OfferBar {
+function offerBar(moment: SceneContext, { start, end, offer, x }: OfferPlace): OfferBar {
   const { nowY, cursor } = moment
   const ended = end <= cursor.ordinal
   const y1 = ended ? yOfOrdinal(moment, end) : nowY
@@ -128,7 +128,7 @@ function offerBar(moment: Moment, { start, end, offer, x }: OfferPlace): OfferBa
   }
 }
 
-export function filterBars(moment: Moment): FilterBar[] {
+export function filterBars(moment: SceneContext): FilterBar[] {
   const { holdings } = moment.model
   const bars: FilterBar[] = []
   inColumns(moment, 'filters', ordinalsIn(moment), ({ series, start, end, x, slots }) => {
@@ -151,7 +151,7 @@ interface FilterPlace {
   readonly framework: string
 }
 
-function filterBar(moment: Moment, { series, start, end, x, agent, framework }: FilterPlace): FilterBar {
+function filterBar(moment: SceneContext, { series, start, end, x, agent, framework }: FilterPlace): FilterBar {
   const { model, cursor, nowY } = moment
   const { trace, axis } = model
   const k = trace.pointAt(series, cursor.ordinal)
@@ -184,7 +184,7 @@ function filterBar(moment: Moment, { series, start, end, x, agent, framework }: 
 const MAX_PIES = 3
 
 /** Running timers as pies, from depth 2 on; the twelve steps have no timers. */
-export function timerPies({ model, layout, cursor }: Moment): TimerPie[] {
+export function timerPies({ model, layout, cursor }: SceneContext): TimerPie[] {
   if (model.view.depth < 2) return []
   return layout.shown.flatMap((lane) =>
     model.timers

@@ -4,13 +4,13 @@ import { FOLDED, GAP, firstFold, GAP_PX, PX_PER_MS, type Fold } from './axis.ts'
 import type { Lane } from './lanes.ts'
 import { ACTION, ALLOCATION, ENDED, EXITED, SENT } from './marks.ts'
 import type { MessageLook } from './messages.ts'
-import type { Moment } from './scene.ts'
+import type { SceneContext } from './scene.ts'
 
-export function lifeParts(moment: Moment): LifePart[] {
+export function lifeParts(moment: SceneContext): LifePart[] {
   return moment.layout.shown.flatMap((lane) => lifeOf(moment, lane))
 }
 
-function lifeOf({ model, layout, cursor, top, bottom }: Moment, lane: Lane): LifePart[] {
+function lifeOf({ model, layout, cursor, top, bottom }: SceneContext, lane: Lane): LifePart[] {
   const { marks, axis, trace } = model
   const x = layout.x[lane.n] as number
   const line = marks.states[lane.n]
@@ -51,13 +51,13 @@ function stepOf(pxPerMs: number): number {
   return unit
 }
 
-export function ticksOf(moment: Moment): Tick[] {
+export function ticksOf(moment: SceneContext): Tick[] {
   const { view } = moment.model
   if (view.scale === 'true') return trueTicks(moment)
   return markTicks(moment, view.scale === 'gaps')
 }
 
-function trueTicks({ model, top, bottom }: Moment): Tick[] {
+function trueTicks({ model, top, bottom }: SceneContext): Tick[] {
   const px = PX_PER_MS * model.axis.stretch
   const step = stepOf(px)
   const ticks: Tick[] = []
@@ -68,7 +68,7 @@ function trueTicks({ model, top, bottom }: Moment): Tick[] {
 }
 
 /** Grid lines at round times within a stretch; its first mark has the full time. */
-function markTicks({ model, first, last, bottom, nowMark }: Moment, round: boolean): Tick[] {
+function markTicks({ model, first, last, bottom, nowMark }: SceneContext, round: boolean): Tick[] {
   const { axis, marks } = model
   const step = stepOf(PX_PER_MS * axis.stretch)
   const ticks: Tick[] = []
@@ -99,7 +99,7 @@ function markTicks({ model, first, last, bottom, nowMark }: Moment, round: boole
   return ticks
 }
 
-export function gapsOf(moment: Moment): Gap[] {
+export function gapsOf(moment: SceneContext): Gap[] {
   const { model, first, last, nowY, nowMark, cursor } = moment
   const { axis, marks } = model
   const gaps: Gap[] = []
@@ -120,7 +120,7 @@ const WRITTEN: ReadonlySet<number> = new Set([ACTION, ENDED])
 const WRITTEN_PX = 170
 
 /** Leftmost and rightmost lane of the messages next to a gap. Future messages only keep the label away. */
-function busyAt({ model, layout }: Moment, k: number): readonly [number, number] {
+function busyAt({ model, layout }: SceneContext, k: number): readonly [number, number] {
   const { marks, trace, lanes } = model
   let left = Infinity
   let right = -Infinity
@@ -141,7 +141,7 @@ function busyAt({ model, layout }: Moment, k: number): readonly [number, number]
   return [left, right]
 }
 
-export function foldCards(moment: Moment): FoldCard[] {
+export function foldCards(moment: SceneContext): FoldCard[] {
   const { first, last, nowMark, model } = moment
   const { folds } = model.axis
   const cards: FoldCard[] = []
@@ -153,7 +153,7 @@ export function foldCards(moment: Moment): FoldCard[] {
   return cards
 }
 
-export function openedFolds({ model, layout, first, last, nowMark }: Moment): OpenedFold[] {
+export function openedFolds({ model, layout, first, last, nowMark }: SceneContext): OpenedFold[] {
   const { axis } = model
   return axis.opened
     .filter(({ firstMark, endMark }) => firstMark <= Math.min(last, nowMark) && endMark > first)
@@ -165,7 +165,7 @@ export function openedFolds({ model, layout, first, last, nowMark }: Moment): Op
     }))
 }
 
-function cardOf(moment: Moment, fold: Fold): FoldCard {
+function cardOf(moment: SceneContext, fold: Fold): FoldCard {
   const { model, nowMark } = moment
   const { axis, marks } = model
   const past = Math.floor((nowMark + 1 - fold.firstMark) / fold.marksPerTime)
@@ -183,7 +183,7 @@ function cardOf(moment: Moment, fold: Fold): FoldCard {
 }
 
 /** Messages of one folded exchange, and their lanes. */
-function exchangeOf(moment: Moment, fold: Fold): Pick<FoldCard, 'looks' | 'points' | 'x0' | 'x1'> {
+function exchangeOf(moment: SceneContext, fold: Fold): Pick<FoldCard, 'looks' | 'points' | 'x0' | 'x1'> {
   const { model, layout } = moment
   const { marks, trace, lanes, looks: all } = model
   const looks: MessageLook[] = []
@@ -211,7 +211,7 @@ function exchangeOf(moment: Moment, fold: Fold): Pick<FoldCard, 'looks' | 'point
 }
 
 /** Markers in the window, within the computed run. */
-export function markLines({ model, top, bottom }: Moment, marks: readonly Mark[]): MarkLine[] {
+export function markLines({ model, top, bottom }: SceneContext, marks: readonly Mark[]): MarkLine[] {
   const { axis, trace } = model
   return marks
     .filter(({ ordinal }) => ordinal < trace.count)
@@ -226,7 +226,7 @@ const POINTS: Readonly<Record<number, Point['kind']>> = {
   [ENDED]: 'ended',
 }
 
-export function pointsOf(moment: Moment): Point[] {
+export function pointsOf(moment: SceneContext): Point[] {
   const { model, first, last, nowMark } = moment
   const points: Point[] = []
   for (let k = first; k <= Math.min(last, nowMark); k += 1) {
@@ -236,7 +236,7 @@ export function pointsOf(moment: Moment): Point[] {
   return points
 }
 
-function pointOf({ model, layout }: Moment, k: number): Point | null {
+function pointOf({ model, layout }: SceneContext, k: number): Point | null {
   const { marks, axis, trace, lanes } = model
   const kind = POINTS[marks.kind.at(k)]
   if (kind === undefined) return null

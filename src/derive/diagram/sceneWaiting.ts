@@ -3,11 +3,11 @@ import type { AppPoint } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import type { Arrow, Waiting } from './geometry.ts'
 import type { Lane } from './lanes.ts'
-import type { Moment } from './scene.ts'
+import type { SceneContext } from './scene.ts'
 import { seriesIndex } from '../panels/seriesIndex.ts'
 
 /** `arrows`: arrows of the window, which include all messages in flight. */
-export function waitingAt(moment: Moment, arrows: readonly Arrow[]): Waiting[] {
+export function waitingAt(moment: SceneContext, arrows: readonly Arrow[]): Waiting[] {
   const { layout } = moment
   const late = lateAt(moment, arrows)
   const queued = queuedByFramework(moment)
@@ -23,13 +23,13 @@ export function waitingAt(moment: Moment, arrows: readonly Arrow[]): Waiting[] {
   })
 }
 
-function updatesOf({ model, cursor }: Moment, lane: Lane): number {
+function updatesOf({ model, cursor }: SceneContext, lane: Lane): number {
   const agent = lane.role === 'agent' ? lane.id : lane.role === 'updates' ? lane.component?.slice(8) : undefined
   return agent === undefined ? 0 : model.holdings.updatesWaiting(agent, cursor.ordinal)
 }
 
 /** Number of messages per lane that have arrived while their receiver was busy. */
-function lateAt({ cursor }: Moment, arrows: readonly Arrow[]): ReadonlyMap<number, number> {
+function lateAt({ cursor }: SceneContext, arrows: readonly Arrow[]): ReadonlyMap<number, number> {
   const late = new Map<number, number>()
   for (const { phase, stub, arrivesAt, to } of arrows) {
     if (phase === 'flying' && !stub && arrivesAt < cursor.at) late.set(to.n, (late.get(to.n) ?? 0) + 1)
@@ -37,7 +37,7 @@ function lateAt({ cursor }: Moment, arrows: readonly Arrow[]): ReadonlyMap<numbe
   return late
 }
 
-function queuedByFramework({ model, cursor }: Moment): ReadonlyMap<string, number> {
+function queuedByFramework({ model, cursor }: SceneContext): ReadonlyMap<string, number> {
   const { trace } = model
   const queued = new Map<string, number>()
   for (const series of seriesIndex(trace).of('app')) {

@@ -2,7 +2,7 @@
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import { seriesIndex } from '../panels/seriesIndex.ts'
 import { shareOwner } from '../panels/shareOwner.ts'
-import type { Moment } from '../why/moment.ts'
+import type { WhyContext } from '../why/moment.ts'
 
 export interface ShareHistory {
   readonly framework: string
@@ -32,7 +32,7 @@ function stepsOf(trace: TraceStore, series: Series, last: number, now: number): 
 }
 
 /** The first `limit` frameworks that have had a share. */
-export function shareHistories({ trace, ordinal, at }: Moment, limit: number): readonly ShareHistory[] {
+export function shareHistories({ trace, ordinal, at }: WhyContext, limit: number): readonly ShareHistory[] {
   const lines: ShareHistory[] = []
   for (const series of seriesIndex(trace).of('share')) {
     if (lines.length >= limit) break

@@ -36,7 +36,7 @@ export interface Comparison {
   readonly second: Contender
 }
 
-export interface Place extends OrderEntry {
+export interface RankedFramework extends OrderEntry {
   /** From the top-level role down to the framework itself, which is last. */
   readonly levels: readonly Contender[]
   readonly dominant: string | null
@@ -53,7 +53,7 @@ export interface Place extends OrderEntry {
 export interface GrantOrder {
   readonly grant: Grant
   /** First to last. Suppressed and inactive frameworks stand where their share would put them. */
-  readonly entries: readonly Place[]
+  readonly entries: readonly RankedFramework[]
   /** Index of the entry that got the grant. */
   readonly winner: number
 }
@@ -76,7 +76,12 @@ function weighted({ share, weight }: Contender): number {
 }
 
 /** Lists the frameworks below the entries in the sorter's order; `skipped` has only their idleness so far. */
-function placesOf(round: Round, entries: readonly SorterEntry[], turn: number, above: readonly Contender[]): Place[] {
+function placesOf(
+  round: Round,
+  entries: readonly SorterEntry[],
+  turn: number,
+  above: readonly Contender[],
+): RankedFramework[] {
   return entries
     .map((entry) => ({ entry, own: contenderOf(round, entry, holdingBefore(round, entry, turn)) }))
     .sort((a, b) => weighted(a.own) - weighted(b.own) || a.own.count - b.own.count)
@@ -116,7 +121,7 @@ export function firstGrant(trace: TraceStore, allocation: number): number {
 }
 
 /** Why `first` precedes `second` in one order: the comparison at the level where their paths part. */
-export function compare(first: Place, second: Place): Comparison {
+export function compare(first: RankedFramework, second: RankedFramework): Comparison {
   const level = first.levels.findIndex((contender, depth) => contender !== second.levels[depth])
   const [a, b] = [first.levels[level] as Contender, second.levels[level] as Contender]
   const tie = a.count === b.count ? 'name' : 'count'

@@ -6,7 +6,7 @@ import { type Cast, LaneBook } from '../diagram/lanes.ts'
 import { sequence } from '../text/sequence.ts'
 import { DEFAULT_VIEW } from '../view.ts'
 
-export interface Moment {
+export interface LaneContext {
   readonly cast: Cast
   readonly depth: Depth
   readonly ordinal: number
@@ -26,7 +26,7 @@ function spokenOf(trace: TraceStore, ordinal: number): readonly string[] {
  * Ids of the lanes to hide, so that `most` remain: those that the record names, and those of the newest messages
  * before it. Empty if there are no more than that.
  */
-export function quietLanes(trace: TraceStore, { cast, depth, ordinal }: Moment, most: number): readonly string[] {
+export function quietLanes(trace: TraceStore, { cast, depth, ordinal }: LaneContext, most: number): readonly string[] {
   const { lanes, messages } = sequence(trace, {
     cast,
     depth,

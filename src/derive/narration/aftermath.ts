@@ -105,7 +105,7 @@ function isStillEnding(trace: TraceStore, ordinal: number, action: Action): bool
   return action.do === 'unregisterAgent' && (stateIndex(trace).at(action.agent, ordinal)?.state ?? '') !== ''
 }
 
-interface Moment {
+interface AftermathContext {
   readonly trace: TraceStore
   readonly scenario: Scenario
   readonly ordinal: number
@@ -114,7 +114,7 @@ interface Moment {
 }
 
 function told(
-  { trace, scenario, ordinal, at }: Moment,
+  { trace, scenario, ordinal, at }: AftermathContext,
   record: number,
   action: ActionDone,
   fault: Fault<ActionName>,
@@ -160,7 +160,7 @@ export function actedMoment(trace: TraceStore, ordinal: number, at: number): { o
  * The fault to narrate at a record, or null. A lasting fault is narrated until an action ends it; others until
  * `step`, the ordinal of the newest of the twelve steps, is later.
  */
-export function aftermathAt(moment: Moment, step: number): Aftermath | null {
+export function aftermathAt(moment: AftermathContext, step: number): Aftermath | null {
   const actions = actionIndex(moment.trace)
   const later: Action[] = []
   for (const record of actions.until(moment.ordinal, MAX_ACTIONS)) {

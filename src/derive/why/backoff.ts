@@ -3,7 +3,7 @@ import type { WhyFacts } from '#model/questions.ts'
 import { RECORD } from '#model/trace/records.ts'
 import { type AppPoint, appSeries } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
-import type { Cause, Moment } from './moment.ts'
+import type { Cause, WhyContext } from './moment.ts'
 import type { Waiter } from './waiter.ts'
 
 /** Conditions of an instance after which it is relaunched. */
@@ -18,7 +18,7 @@ interface Update {
 }
 
 /** Mesos' message about the most recently ended task that is relaunched: `Command exited with status 1`. */
-function lastWords({ trace, ordinal }: Moment, { point }: Waiter): WhyFacts {
+function lastWords({ trace, ordinal }: WhyContext, { point }: Waiter): WhyFacts {
   const { failures } = point ?? {}
   if (failures && failures.message !== '') return { message: failures.message }
   const update = trace.numberOf('statusUpdate')
@@ -32,12 +32,12 @@ function lastWords({ trace, ordinal }: Moment, { point }: Waiter): WhyFacts {
   return {}
 }
 
-function seriesOf({ trace }: Moment, { framework, point }: Waiter): Series | undefined {
+function seriesOf({ trace }: WhyContext, { framework, point }: Waiter): Series | undefined {
   return point ? trace.series.get(appSeries(framework, point.id)) : undefined
 }
 
 /** End of the newest delay of instances that wait for an offer. */
-function delayEnd(moment: Moment, waiter: Waiter): number | null {
+function delayEnd(moment: WhyContext, waiter: Waiter): number | null {
   const { trace, ordinal } = moment
   const series = seriesOf(moment, waiter)
   for (let k = series ? trace.pointAt(series, ordinal) : -1; series && k >= 0; k -= 1) {
@@ -52,7 +52,7 @@ function delayEnd(moment: Moment, waiter: Waiter): number | null {
  * Cause for a delay that continues. `isOver`: also for one that ended so recently that the scheduler could not get
  * offers yet.
  */
-export function backoff(moment: Moment, waiter: Waiter, isOver = false): Cause | null {
+export function backoff(moment: WhyContext, waiter: Waiter, isOver = false): Cause | null {
   const { at, scenario } = moment
   const untilMs = delayEnd(moment, waiter)
   if (untilMs === null || untilMs > at === isOver) return null

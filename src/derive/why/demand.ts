@@ -172,7 +172,7 @@ function constraintText({ field, operator, value }: PreparedConstraint): string 
   return [field, operator, ...(value === null ? [] : [value])].join(':')
 }
 
-function misplaced({ constraints, instances }: Demand, place: Place): readonly Misfit[] {
+function misplaced({ constraints, instances }: Demand, place: PlacementSite): readonly Misfit[] {
   const unmet = unmetConstraints(constraints, place, instances)
   return unmet.length === 0 ? [] : [{ reason: 'UnfulfilledConstraint', needed: unmet.map(constraintText).join(', ') }]
 }
@@ -182,7 +182,7 @@ function rankOf(reason: string): number {
   return rank < 0 ? NO_MATCH_REASONS.length : rank
 }
 
-export interface Place {
+export interface PlacementSite {
   readonly site: Site
   /** Sites of the instances that count for the constraints. */
   readonly placed: readonly Site[]
@@ -196,7 +196,7 @@ export function usableOf({ accepted }: Demand, free: Resources): Resources {
 }
 
 /** Reasons why an instance does not fit into the free resources of an agent, in Marathon's order; empty if it fits. */
-export function misfitsOf(demand: Demand, free: Resources, place: Place): readonly Misfit[] {
+export function misfitsOf(demand: Demand, free: Resources, place: PlacementSite): readonly Misfit[] {
   const { site, mastersRegion } = place
   const { accepted, sparesGpus, constraints, staysInRegion } = demand
   const usable = usableOf(demand, free)

@@ -11,7 +11,7 @@ import { asksOf } from './demand.ts'
 import { failureFacts, failuresAt } from './failures.ts'
 import { isWaiting } from './instances.ts'
 import { leftoverFacts } from './leftovers.ts'
-import { type Cause, hasStarted, type Moment, schedulerTrouble } from './moment.ts'
+import { type Cause, hasStarted, type WhyContext, schedulerTrouble } from './moment.ts'
 import { nearest } from './nearest.ts'
 import { offerCause } from './offerCauses.ts'
 import { placedCause } from './placedCauses.ts'
@@ -25,7 +25,7 @@ import { appWaiter, batchWaiter, idleWaiter, type Waiter } from './waiter.ts'
 const EMPTY_FUNNEL: readonly FunnelStep[] = NO_MATCH_REASONS.map((reason) => ({ reason, processed: 0, declined: 0 }))
 
 /** The app in its scheduler's timeline; null if no scheduler has it. */
-function appOf({ trace, scenario, ordinal }: Moment, id: string): AppAt | null {
+function appOf({ trace, scenario, ordinal }: WhyContext, id: string): AppAt | null {
   for (const { id: framework } of scenario.frameworks) {
     const found = appAt(trace, framework, id, ordinal)
     if (found && found.point.gone !== true) return found
@@ -35,7 +35,7 @@ function appOf({ trace, scenario, ordinal }: Moment, id: string): AppAt | null {
 
 /** Cause for missing instances that are not scheduled, because the deployment has not reached them. */
 function deploymentWaits(
-  { trace, ordinal }: Moment,
+  { trace, ordinal }: WhyContext,
   { framework, point, wanted, placed, unmatched }: Waiter,
 ): Cause | null {
   if (!point || point.deployments.length === 0 || unmatched > 0) return null
@@ -58,7 +58,7 @@ interface Reading {
   readonly search: Search | null
 }
 
-function readingOf(moment: Moment, waiter: Waiter): Reading {
+function readingOf(moment: WhyContext, waiter: Waiter): Reading {
   const early = schedulerTrouble(moment, waiter.framework) ?? deploymentWaits(moment, waiter)
   const search = waiter.unmatched > 0 && waiter.demand ? searchOf(moment, waiter, waiter.demand) : null
   if (early) return { cause: early, search }
@@ -74,7 +74,7 @@ const SILENCE_MS = 5000
  * Cause if nothing prevents the next offer from being used, unless the scheduler is so slow that the offer is
  * rescinded first.
  */
-function noOffers(moment: Moment, { framework }: Waiter, search: Search | null): Cause {
+function noOffers(moment: WhyContext, { framework }: Waiter, search: Search | null): Cause {
   const [room] = search ? readyRooms(search) : []
   if (!room || !search) return { why: 'NoOffers', facts: {} }
   const { agent } = room
@@ -91,7 +91,7 @@ function noOffers(moment: Moment, { framework }: Waiter, search: Search | null):
 }
 
 /** Begin of the current period in which too few instances serve. */
-function shortSince({ trace, ordinal }: Moment, { framework, point }: Waiter): number | null {
+function shortSince({ trace, ordinal }: WhyContext, { framework, point }: Waiter): number | null {
   const series = point ? trace.series.get(appSeries(framework, point.id)) : undefined
   if (!series) return null
   let since: number | null = null
@@ -104,7 +104,7 @@ function shortSince({ trace, ordinal }: Moment, { framework, point }: Waiter): n
 }
 
 /** Due time of a plain framework's first task that is not launched or not running; null if all run. */
-function dueSince(moment: Moment, spec: FrameworkSpec | undefined, { dueMs }: Waiter): number | null {
+function dueSince(moment: WhyContext, spec: FrameworkSpec | undefined, { dueMs }: Waiter): number | null {
   return dueMs === null ? null : Math.min(Math.max(dueMs, spec?.startAtMs ?? 0), moment.at)
 }
 
@@ -116,7 +116,7 @@ function begin(short: number | null, cause: Cause | null): number | null {
   return isHeardLate ? Math.min(short, since) : short
 }
 
-function explained<S extends Subject>(moment: Moment, subject: S, waiter: Waiter): Explanation<S> {
+function explained<S extends Subject>(moment: WhyContext, subject: S, waiter: Waiter): Explanation<S> {
   const { wanted, serving, current, old, framework, roles, point } = waiter
   const waiting = isWaiting(moment, framework, waiter)
   const { cause, search } = waiting ? readingOf(moment, waiter) : { cause: null, search: null }
@@ -157,7 +157,7 @@ function explained<S extends Subject>(moment: Moment, subject: S, waiter: Waiter
   return { ...subject, ...findings }
 }
 
-function missing<S extends Subject>(moment: Moment, subject: S): Explanation<S> {
+function missing<S extends Subject>(moment: WhyContext, subject: S): Explanation<S> {
   const findings: Findings = {
     at: moment.at,
     waiting: true,
@@ -178,7 +178,7 @@ function missing<S extends Subject>(moment: Moment, subject: S): Explanation<S> 
 }
 
 /** Waiter for a framework with apps: the cause of its first waiting or failing app, and the instances of all. */
-function appsWaiter(moment: Moment, spec: FrameworkSpec): Waiter {
+function appsWaiter(moment: WhyContext, spec: FrameworkSpec): Waiter {
   const waiters = appsAt(moment.trace, moment.ordinal)
     .filter(({ framework, point }) => framework === spec.id && point.gone !== true)
     .map((app) => appWaiter(moment, app))
@@ -198,7 +198,7 @@ function appsWaiter(moment: Moment, spec: FrameworkSpec): Waiter {
 }
 
 /** The subject with its instances; null if the app or the framework does not exist at that moment. */
-export function waiterOf(moment: Moment, subject: Subject): Waiter | null {
+export function waiterOf(moment: WhyContext, subject: Subject): Waiter | null {
   if ('app' in subject) {
     const app = appOf(moment, subject.app)
     return app && appWaiter(moment, app)
@@ -208,7 +208,7 @@ export function waiterOf(moment: Moment, subject: Subject): Waiter | null {
   return spec.kind === 'batch' ? batchWaiter(moment, spec) : appsWaiter(moment, spec)
 }
 
-export function explain<S extends Subject>(moment: Moment, subject: S): Explanation<S> {
+export function explain<S extends Subject>(moment: WhyContext, subject: S): Explanation<S> {
   const waiter = waiterOf(moment, subject)
   return waiter ? explained(moment, subject, waiter) : missing(moment, subject)
 }

@@ -6,7 +6,7 @@ import { mannerOf, processOf } from '#model/process.ts'
 import type { Failures, WhyFacts } from '#model/questions.ts'
 import { type AppFailures, type AppPoint, appSeries } from '#model/trace/series.ts'
 import { type AppAt, servedAt } from '../panels/seriesIndex.ts'
-import type { Moment } from './moment.ts'
+import type { WhyContext } from './moment.ts'
 import { reportedFacts, reportedFailure } from './reported.ts'
 import { agentsOf } from './rooms.ts'
 
@@ -25,7 +25,7 @@ export interface Behavior extends LaunchFailures {
   readonly fragileMs: number
 }
 
-export function behaviorOf({ scenario, at }: Pick<Moment, 'scenario' | 'at'>, { id, app }: AppPoint): Behavior {
+export function behaviorOf({ scenario, at }: Pick<WhyContext, 'scenario' | 'at'>, { id, app }: AppPoint): Behavior {
   const { cmd, args = [], env = {} } = (app ?? {}) as AppDocument
   const texts = Object.entries(env).filter((entry): entry is [string, string] => typeof entry[1] === 'string')
   const environment = { MARATHON_APP_ID: id, ...Object.fromEntries(texts) }
@@ -58,7 +58,7 @@ function isBroken(kind: FailureKind, { steps, exit, memoryMb, startupMs }: Behav
 const RECOVERY_MS = 10_000
 
 /** Begin of the current period in which all wanted instances serve; null if they do not. */
-function servingSince({ trace, ordinal }: Moment, { framework, point }: AppAt): number | null {
+function servingSince({ trace, ordinal }: WhyContext, { framework, point }: AppAt): number | null {
   const series = trace.series.get(appSeries(framework, point.id))
   let since: number | null = null
   for (let k = series ? trace.pointAt(series, ordinal) : -1; series && k >= 0; k -= 1) {
@@ -70,14 +70,14 @@ function servingSince({ trace, ordinal }: Moment, { framework, point }: AppAt): 
 }
 
 /** Whether an app failed repeatedly and has not stayed up since, also if an instance runs at the moment. */
-export function isLooping(moment: Moment, app: AppAt): boolean {
+export function isLooping(moment: WhyContext, app: AppAt): boolean {
   const { failures, wanted } = app.point
   if (!failures || failures.count < 2 || failures.kind === 'lost' || wanted === 0) return false
   const since = servingSince(moment, app)
   return moment.at - (since ?? moment.at) < 2 * failures.ranMs + RECOVERY_MS
 }
 
-export function failuresAt(moment: Moment, app: AppAt): Failures | null {
+export function failuresAt(moment: WhyContext, app: AppAt): Failures | null {
   const failures = app.point.failures ?? reportedFailure(moment, app.point.id)
   if (!failures) return null
   const broken = !failures.reported && isBroken(failures.kind, behaviorOf(moment, app.point))
@@ -85,7 +85,7 @@ export function failuresAt(moment: Moment, app: AppAt): Failures | null {
 }
 
 /** The timeout that ended the last attempt, by the name of its setting. */
-function timeoutFacts(moment: Moment, { framework, point }: AppAt, { kind, agent }: AppFailures): WhyFacts {
+function timeoutFacts(moment: WhyContext, { framework, point }: AppAt, { kind, agent }: AppFailures): WhyFacts {
   if (kind === 'register') {
     const flags = agentsOf(moment).find(({ id }) => id === agent)?.flags
     return flags ? { timeout: 'executorRegistrationTimeoutMs', timeoutMs: flags.executorRegistrationTimeoutMs } : {}
@@ -101,7 +101,7 @@ function timeoutFacts(moment: Moment, { framework, point }: AppAt, { kind, agent
   return { timeout, timeoutMs: spec.flags[timeout] }
 }
 
-export function failureFacts(moment: Moment, app: AppAt): WhyFacts {
+export function failureFacts(moment: WhyContext, app: AppAt): WhyFacts {
   const { failures } = app.point
   const reported = reportedFacts(moment, app.point.id)
   if (!failures) return reported

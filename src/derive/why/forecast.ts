@@ -3,7 +3,7 @@ import type { AgentRoom } from '#model/questions.ts'
 import { normalise, ports, portRanges, type Resources, subtractResources } from '#model/resources.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { asksOf, type Demand, demandOfApp, SCALARS, usableOf } from './demand.ts'
-import type { Cause, Moment } from './moment.ts'
+import type { Cause, WhyContext } from './moment.ts'
 import { agentFor, type NewAgent } from './newAgent.ts'
 import { nearest } from './nearest.ts'
 import { lastingCause } from './offerCauses.ts'
@@ -93,7 +93,7 @@ function demandOfNewApp(demand: Demand): Demand {
 }
 
 /** Agents at a moment, including those that are registering. Can be reused for several forecasts. */
-export function forecastRooms(moment: Moment, framework: string): readonly Room[] {
+export function forecastRooms(moment: WhyContext, framework: string): readonly Room[] {
   return roomsOf(moment, framework, 'active')
 }
 
@@ -105,7 +105,7 @@ export interface Asked {
 }
 
 export function forecast(
-  moment: Moment,
+  moment: WhyContext,
   { framework, app, rooms }: Asked,
   document: ScenarioDocument,
 ): Forecast | null {

@@ -5,7 +5,7 @@ import { isTerminal } from '#model/taskState.ts'
 import { type AppPoint, type AppTask, taskSeries, type TaskPoint } from '#model/trace/series.ts'
 import { type AppAt, taskPoint } from '../panels/seriesIndex.ts'
 import { beginOf, registrationAt } from './registrations.ts'
-import { isSchedulerGone, type Moment, schedulerTrouble, unreachableSince } from './moment.ts'
+import { isSchedulerGone, type WhyContext, schedulerTrouble, unreachableSince } from './moment.ts'
 
 /** An instance that has an agent. */
 export interface Placed {
@@ -73,7 +73,7 @@ function placedOf({ tasks }: AppPoint): readonly Placed[] {
 type Word = (task: string) => TaskPoint | null
 
 /** The master's view of a framework's tasks. Tasks of an earlier registration may have the same ids and are ignored. */
-function wordsOn({ trace, ordinal }: Moment, framework: string): Word {
+function wordsOn({ trace, ordinal }: WhyContext, framework: string): Word {
   const registration = registrationAt(trace, 'framework', framework, ordinal)
   if (!registration) return () => null
   const begin = beginOf(trace, registration)
@@ -92,7 +92,7 @@ function isServing({ stage, leaves, lacks }: Placed): boolean {
  * Instances of an app. Only those in the timeline, the first hundred, are compared with the master's view. A
  * scheduler that is connected to its master learns about ended tasks by itself.
  */
-export function instancesOf(moment: Moment, { framework, point }: AppAt): Instances {
+export function instancesOf(moment: WhyContext, { framework, point }: AppAt): Instances {
   const all = placedOf(point)
   // Tasks that ended while their scheduler was disconnected count as ended.
   const isDeaf = schedulerTrouble(moment, framework) !== null
@@ -121,14 +121,14 @@ export function instancesOf(moment: Moment, { framework, point }: AppAt): Instan
  * Whether fewer instances serve than are wanted, or no scheduler manages them. A framework that is done may
  * disconnect.
  */
-export function isWaiting(moment: Moment, framework: string, { serving, wanted, isDone }: Instances): boolean {
+export function isWaiting(moment: WhyContext, framework: string, { serving, wanted, isDone }: Instances): boolean {
   return serving < wanted || (isDone !== true && isSchedulerGone(moment, framework))
 }
 
 export type Trouble = 'schedulerGone' | 'unreachable' | 'unhealthy' | 'unchecked' | 'notReady'
 
 /** The first problem of instances that the scheduler considers running, or null. */
-export function troubleOf(moment: Moment, framework: string, { placed }: Instances): Trouble | null {
+export function troubleOf(moment: WhyContext, framework: string, { placed }: Instances): Trouble | null {
   if (isSchedulerGone(moment, framework)) return 'schedulerGone'
   const counts = placed.filter(({ leaves }) => !leaves)
   if (counts.some(({ stage, agent }) => stage === 'lost' || unreachableSince(moment, agent) !== null))
@@ -139,7 +139,7 @@ export function troubleOf(moment: Moment, framework: string, { placed }: Instanc
   return counts.some(({ lacks }) => lacks === 'readiness') ? 'notReady' : null
 }
 
-function dueTasks({ scenario, at }: Moment, spec: BatchSpec): readonly TaskSpec[] {
+function dueTasks({ scenario, at }: WhyContext, spec: BatchSpec): readonly TaskSpec[] {
   const later = scenario.actions.flatMap((action) =>
     action.do === 'submitTasks' && action.framework === spec.id && action.atMs <= at ? submittedTasks(action) : [],
   )
@@ -156,7 +156,7 @@ function idsOf({ id, count }: TaskSpec): readonly string[] {
  */
 const BEFORE = new WeakMap<Scenario, ReadonlyMap<string, readonly string[]>>()
 
-function tasksBefore({ scenario }: Moment, framework: string): readonly string[] {
+function tasksBefore({ scenario }: WhyContext, framework: string): readonly string[] {
   let known = BEFORE.get(scenario)
   if (!known) {
     const found = new Map<string, string[]>()
@@ -188,7 +188,7 @@ export interface Tasks extends Instances {
 }
 
 /** Tasks of a plain framework that are due and have not ended. */
-export function tasksOf(moment: Moment, spec: BatchSpec): Tasks {
+export function tasksOf(moment: WhyContext, spec: BatchSpec): Tasks {
   const seen = wordsOn(moment, spec.id)
   const due = dueTasks(moment, spec).map((task) => ({ task, points: idsOf(task).map(seen) }))
   const missing = due.flatMap(({ task, points }) => {

@@ -1,11 +1,11 @@
 /** Keeps the newest result of a function of the whole cluster: the Overview explains many apps at one moment. */
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import type { Moment } from './moment.ts'
+import type { WhyContext } from './moment.ts'
 
 export function perMoment<A extends readonly (string | null)[], T>(
-  compute: (moment: Moment, ...args: A) => T,
-): (moment: Moment, ...args: A) => T {
+  compute: (moment: WhyContext, ...args: A) => T,
+): (moment: WhyContext, ...args: A) => T {
   const newest = new WeakMap<TraceStore, { readonly key: string; readonly scenario: Scenario; readonly result: T }>()
   return (moment, ...args) => {
     const { trace, scenario, ordinal, at } = moment

@@ -3,7 +3,7 @@ import type { WhyFacts } from '#model/questions.ts'
 import { appSeries, taskSeries } from '#model/trace/series.ts'
 import { stateIndex } from '../panels/stateIndex.ts'
 import { linkIndex } from './links.ts'
-import { type Cause, type Moment, stateOf, unreachableSince } from './moment.ts'
+import { type Cause, type WhyContext, stateOf, unreachableSince } from './moment.ts'
 import type { Placed } from './instances.ts'
 import { registrationAt } from './registrations.ts'
 import { slowScheduler } from './slow.ts'
@@ -13,7 +13,7 @@ import type { Waiter } from './waiter.ts'
  * State of the task's executor in the agent: an executor belongs to one task, a task group, or all tasks of a
  * framework.
  */
-function executorState({ trace, ordinal }: Moment, { agent, task, instance = task }: Placed): string {
+function executorState({ trace, ordinal }: WhyContext, { agent, task, instance = task }: Placed): string {
   const index = stateIndex(trace)
   for (const executor of [task, instance, 'custom']) {
     const own = index.at(`${agent}/executor:${executor}`, ordinal)
@@ -23,7 +23,7 @@ function executorState({ trace, ordinal }: Moment, { agent, task, instance = tas
 }
 
 /** Whether the agent's process daemon is unpacking a package before the process starts. */
-function isFetched(moment: Moment, placed: Placed): boolean {
+function isFetched(moment: WhyContext, placed: Placed): boolean {
   const { agent, task } = placed
   const daemon = stateOf(moment, `daemon:${agent}/process:${task}`).state ?? ''
   return /pulling|fetching/.test(executorState(moment, placed)) || /download|unpack/.test(daemon)
@@ -36,7 +36,7 @@ const PATIENCE_MS = 1000
  * Whether the launch was lost on its way to the agent: no executor is starting or has started a process for the
  * task.
  */
-function isUnheard(moment: Moment, { framework, point }: Waiter, placed: Placed): boolean {
+function isUnheard(moment: WhyContext, { framework, point }: Waiter, placed: Placed): boolean {
   const { trace, ordinal } = moment
   const { task } = placed
   const key = registrationAt(trace, 'framework', framework, ordinal)?.key ?? framework
@@ -52,7 +52,7 @@ function isUnheard(moment: Moment, { framework, point }: Waiter, placed: Placed)
   )
 }
 
-function launching(moment: Moment, waiter: Waiter): Cause | null {
+function launching(moment: WhyContext, waiter: Waiter): Cause | null {
   const { placed } = waiter
   const coming = placed.filter(({ stage, leaves, agent }) => {
     return stage === 'launching' && !leaves && unreachableSince(moment, agent) === null
@@ -70,7 +70,7 @@ function launching(moment: Moment, waiter: Waiter): Cause | null {
   return { why: 'Starting', facts: { agent, task, ...(isLost ? { how: 'unheard' } : {}) } }
 }
 
-function unhealthy(moment: Moment, { placed, framework }: Waiter): Cause | null {
+function unhealthy(moment: WhyContext, { placed, framework }: Waiter): Cause | null {
   const found = placed.find(({ lacks, leaves }) => lacks === 'health' && !leaves)
   if (!found) return null
   const isCutOff = unreachableSince(moment, found.agent) !== null
@@ -79,7 +79,7 @@ function unhealthy(moment: Moment, { placed, framework }: Waiter): Cause | null 
   return { why: 'Unhealthy', facts: { framework, agent: found.agent, task: found.task, check } }
 }
 
-function notReady(_moment: Moment, { placed }: Waiter): Cause | null {
+function notReady(_moment: WhyContext, { placed }: Waiter): Cause | null {
   const found = placed.find(({ lacks, leaves }) => lacks === 'readiness' && !leaves)
   return found ? { why: 'NotReady', facts: { agent: found.agent, task: found.task } } : null
 }
@@ -98,7 +98,7 @@ function patience({ point }: Waiter): WhyFacts {
   return seconds > 0 ? { how: 'strategy', ms: seconds * 1000 } : {}
 }
 
-function unreachable(moment: Moment, waiter: Waiter): Cause | null {
+function unreachable(moment: WhyContext, waiter: Waiter): Cause | null {
   for (const { agent, stage, leaves, task } of waiter.placed) {
     const since = unreachableSince(moment, agent)
     if (leaves || (stage !== 'lost' && since === null)) continue
@@ -109,7 +109,7 @@ function unreachable(moment: Moment, waiter: Waiter): Cause | null {
 }
 
 /** Cause for a KILL without an update that the task has ended. */
-function killUnanswered(moment: Moment, { placed, framework }: Waiter): Cause | null {
+function killUnanswered(moment: WhyContext, { placed, framework }: Waiter): Cause | null {
   for (const { agent, task } of placed) {
     const kill = stateOf(moment, `${framework}/kill:${task}`)
     if (kill.state !== 'issued') continue
@@ -122,7 +122,7 @@ function killUnanswered(moment: Moment, { placed, framework }: Waiter): Cause | 
 
 const CAUSES = [launching, unhealthy, notReady, unreachable, killUnanswered]
 
-export function placedCause(moment: Moment, waiter: Waiter): Cause | null {
+export function placedCause(moment: WhyContext, waiter: Waiter): Cause | null {
   for (const causeOf of CAUSES) {
     const cause = causeOf(moment, waiter)
     if (cause) return cause

@@ -3,7 +3,7 @@ import type { WhyFacts } from '#model/questions.ts'
 import { formatMilli, quantities, type Resources } from '#model/resources.ts'
 import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
 import { type Demand, SCALARS } from './demand.ts'
-import type { Moment } from './moment.ts'
+import type { WhyContext } from './moment.ts'
 import { perMoment } from './perMoment.ts'
 import { openTo, type Room } from './rooms.ts'
 
@@ -35,7 +35,7 @@ function unreserved(resources: Resources): ReadonlyMap<string, number> {
 }
 
 /** `rooms`: all agents; `offeredToIt`: offers to the framework itself, which do not count as used. */
-export function quotaView(moment: Moment, rooms: readonly Room[], offeredToIt: Resources): QuotaView {
+export function quotaView(moment: WhyContext, rooms: readonly Room[], offeredToIt: Resources): QuotaView {
   const quotas = quotasAt(moment)
   const own = unreserved(offeredToIt)
   const spare = (name: string): number =>

@@ -2,7 +2,7 @@
 import { lastAtMost } from '#base/search.ts'
 import { RECORD, type AllocationRecord } from '#model/trace/records.ts'
 import { type FilterPoint, filterSeries, suppressedSeries } from '#model/trace/series.ts'
-import { type Moment, stateOf } from './moment.ts'
+import { type WhyContext, stateOf } from './moment.ts'
 
 /**
  * Maximum number of past allocation runs that are searched: between two batches, which consider every agent, there
@@ -17,7 +17,7 @@ export interface Refused {
 }
 
 /** One refusal for each agent, as of the last batch. */
-export function refusalsOf({ trace, ordinal }: Moment, framework: string): readonly Refused[] {
+export function refusalsOf({ trace, ordinal }: WhyContext, framework: string): readonly Refused[] {
   const newest = new Map<string, Refused>()
   let runs = 0
   for (let i = ordinal; i >= 0 && runs < MAX_RUNS; i -= 1) {
@@ -32,7 +32,7 @@ export function refusalsOf({ trace, ordinal }: Moment, framework: string): reado
 }
 
 /** Filters that hide resources of an agent. A restarted master has lost the earlier ones. */
-export function filtersOn(moment: Moment, framework: string, role: string, agent: string) {
+export function filtersOn(moment: WhyContext, framework: string, role: string, agent: string) {
   const { trace, ordinal, at } = moment
   const found: FilterPoint[] = []
   const leadsSince = stateOf(moment, 'master').since
@@ -46,7 +46,7 @@ export function filtersOn(moment: Moment, framework: string, role: string, agent
   }
 }
 
-export function isSuppressed({ trace, ordinal }: Moment, framework: string, roles: readonly string[]): boolean {
+export function isSuppressed({ trace, ordinal }: WhyContext, framework: string, roles: readonly string[]): boolean {
   const told = roles.map((role) => {
     const series = trace.series.get(suppressedSeries(framework, role))
     return series ? series.values[lastAtMost(series.ordinals, ordinal)] === 1 : false

@@ -5,7 +5,7 @@
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { WhyFacts } from '#model/questions.ts'
 import { RECORD } from '#model/trace/records.ts'
-import type { Moment } from './moment.ts'
+import type { WhyContext } from './moment.ts'
 
 interface Apps {
   readonly id?: string
@@ -42,7 +42,7 @@ function wordsOf({ body }: Answer): { readonly message: string; readonly paths: 
 }
 
 /** Facts of a record that refuses the app, or null. */
-function refusedAt({ trace }: Moment, i: number, app: string): WhyFacts | null {
+function refusedAt({ trace }: WhyContext, i: number, app: string): WhyFacts | null {
   if (!/^[45]\d\d$/.test(trace.strings[trace.name[i] as number] ?? '')) return null
   const heard = trace.cause[i] as number
   const asked = heard < 0 ? -1 : (trace.link[heard] as number)
@@ -61,7 +61,7 @@ interface Submission {
 }
 
 /** Facts of an action that submits the app while no scheduler is running, or null. */
-function unheardAt({ trace }: Moment, i: number, app: string): WhyFacts | null {
+function unheardAt({ trace }: WhyContext, i: number, app: string): WhyFacts | null {
   const { framework = '', app: own, group, impossible } = JSON.parse(trace.bodyText(i)) as Submission
   const document = group ?? own
   if (impossible === undefined || typeof document !== 'object' || !brings(document, app)) return null
@@ -69,7 +69,7 @@ function unheardAt({ trace }: Moment, i: number, app: string): WhyFacts | null {
 }
 
 /** Facts of the newest refusal; null if the app was never submitted, or was accepted. */
-export function refusalOf(moment: Moment, app: string): WhyFacts | null {
+export function refusalOf(moment: WhyContext, app: string): WhyFacts | null {
   const { trace, ordinal } = moment
   for (let i = ordinal; i >= 0; i -= 1) {
     const type = trace.type[i]

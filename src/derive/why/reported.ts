@@ -6,7 +6,7 @@ import { canonicalPath } from '#model/marathon/ids.ts'
 import type { WhyFacts } from '#model/questions.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { AppFailures } from '#model/trace/series.ts'
-import type { Moment } from './moment.ts'
+import type { WhyContext } from './moment.ts'
 
 type Documents = ReadonlyMap<string, readonly (readonly [atMs: number, app: Doc])[]>
 
@@ -36,7 +36,7 @@ function documentsOf(scenario: Scenario): Documents {
 }
 
 /** The app's newest document: a later change makes the evidence obsolete. */
-function documentAt({ scenario, at }: Moment, app: string): Doc {
+function documentAt({ scenario, at }: WhyContext, app: string): Doc {
   return (
     documentsOf(scenario)
       .get(app)
@@ -44,7 +44,7 @@ function documentAt({ scenario, at }: Moment, app: string): Doc {
   )
 }
 
-export function reportedFailure(moment: Moment, app: string): AppFailures | null {
+export function reportedFailure(moment: WhyContext, app: string): AppFailures | null {
   const failure = docAt(documentAt(moment, app), 'lastTaskFailure')
   const [state, message, agent] = [textAt(failure, 'state'), textAt(failure, 'message'), textAt(failure, 'host')]
   if (state === '') return null
@@ -53,7 +53,7 @@ export function reportedFailure(moment: Moment, app: string): AppFailures | null
 }
 
 /** `reported`: the reasons for which the real Marathon declined its last offers. */
-export function reportedFacts(moment: Moment, app: string): WhyFacts {
+export function reportedFacts(moment: WhyContext, app: string): WhyFacts {
   const reasons = listAt(documentAt(moment, app), 'lastUnusedOffers').flatMap((offer) => textsAt(offer, 'reason'))
   return reasons.length === 0 ? {} : { reported: [...new Set(reasons)].join(', ') }
 }

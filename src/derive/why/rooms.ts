@@ -6,7 +6,7 @@ import { addedAgent } from '#model/scenario/action.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'
 import { agentSeries, type AgentPoint } from '#model/trace/series.ts'
 import { isAvoided, maintenanceOf } from './maintenance.ts'
-import { bookedAs, type Moment, stateOf, unreachableSince } from './moment.ts'
+import { bookedAs, type WhyContext, stateOf, unreachableSince } from './moment.ts'
 import { perMoment } from './perMoment.ts'
 
 export interface Room {
@@ -28,7 +28,7 @@ function sum(texts: readonly string[]): Resources {
 }
 
 /** Agents that the scenario has started by that time, including those of actions. */
-export function agentsOf({ scenario, at }: Moment): readonly AgentSpec[] {
+export function agentsOf({ scenario, at }: WhyContext): readonly AgentSpec[] {
   const added = scenario.actions.flatMap((action) =>
     action.do === 'addAgent' && action.atMs <= at ? [addedAgent(action)] : [],
   )
@@ -51,11 +51,11 @@ const LEFT = /^(?:markingGone|gone|removing|removed)/
  * Whether an agent was shut down or removed permanently: the master does not know it any more, and its process has
  * not restarted.
  */
-export function hasLeft(moment: Moment, agent: string): boolean {
+export function hasLeft(moment: WhyContext, agent: string): boolean {
   return stateOf(moment, agent).state === '' && LEFT.test(bookedAs(moment, 'agent', agent).state ?? '')
 }
 
-function activeStanding(moment: Moment, agent: string, framework: string): AgentStanding {
+function activeStanding(moment: WhyContext, agent: string, framework: string): AgentStanding {
   const { master, frameworks } = moment.scenario
   if (master.whitelist?.includes(agent) === false) return 'unlisted'
   const spec = frameworks.find(({ id }) => id === framework)
@@ -63,7 +63,7 @@ function activeStanding(moment: Moment, agent: string, framework: string): Agent
 }
 
 /** Null if the agent has started and is registering. */
-function standingOf(moment: Moment, agent: string, framework: string, isActive: boolean): AgentStanding | null {
+function standingOf(moment: WhyContext, agent: string, framework: string, isActive: boolean): AgentStanding | null {
   if (maintenanceOf(moment, agent).isDown) return 'down'
   if (unreachableSince(moment, agent) !== null) return 'unreachable'
   if (isActive) return activeStanding(moment, agent, framework)
@@ -72,7 +72,7 @@ function standingOf(moment: Moment, agent: string, framework: string, isActive: 
   return state !== null && /drain/.test(state) ? 'draining' : null
 }
 
-function pointOf({ trace, ordinal }: Moment, agent: string): { readonly active: boolean; body: AgentPoint } | null {
+function pointOf({ trace, ordinal }: WhyContext, agent: string): { readonly active: boolean; body: AgentPoint } | null {
   const series = trace.series.get(agentSeries(agent))
   const k = series ? trace.pointAt(series, ordinal) : -1
   const body = series && k >= 0 ? (trace.pointBody(series, k) as AgentPoint | null) : null
@@ -84,7 +84,7 @@ const ANSWER_MS = 100
 
 /** Offers of an agent that have waited for an answer for at least `ANSWER_MS`, by framework. */
 export function heldOf(
-  { trace, ordinal, at }: Moment,
+  { trace, ordinal, at }: WhyContext,
   agent: string,
   forMs = ANSWER_MS,
 ): readonly (readonly [string, string])[] {
@@ -111,7 +111,7 @@ const ROUND_MS = 10_000
  * offers.
  */
 export function passedTo(
-  { trace, ordinal, at }: Moment,
+  { trace, ordinal, at }: WhyContext,
   agent: string,
   framework: string,
   isEnough: (offered: Resources) => boolean,
@@ -134,7 +134,7 @@ export function passedTo(
 const MANY = 5
 
 /** What is the same about an agent for every framework. */
-function usageOf(moment: Moment, spec: AgentSpec) {
+function usageOf(moment: WhyContext, spec: AgentSpec) {
   const point = pointOf(moment, spec.id)
   const total = point ? resourcesOf(point.body.total) : spec.resources
   const before = [...spec.executors, ...spec.tasks].map(({ resources }) => resources)
@@ -150,7 +150,7 @@ const usagesAt = perMoment((moment) =>
 )
 
 function roomOf(
-  moment: Moment,
+  moment: WhyContext,
   usage: ReturnType<typeof usageOf>,
   framework: string,
   whenNew: AgentStanding | null,
@@ -176,7 +176,7 @@ function roomOf(
  * Agents as the master counts them, in the scenario's order. `whenNew`: standing of an agent that has not registered
  * yet.
  */
-export function roomsOf(moment: Moment, framework: string, whenNew: AgentStanding | null = null): readonly Room[] {
+export function roomsOf(moment: WhyContext, framework: string, whenNew: AgentStanding | null = null): readonly Room[] {
   return allRooms(moment, framework, whenNew)
 }
 

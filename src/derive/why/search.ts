@@ -3,7 +3,7 @@ import { hostsAt } from '#model/marathon/hosts.ts'
 import type { Misfit } from '#model/questions.ts'
 import { addResources, NO_RESOURCES, type Resources, resourcesOf } from '#model/resources.ts'
 import { type Demand, misfitsOf } from './demand.ts'
-import type { Moment } from './moment.ts'
+import type { WhyContext } from './moment.ts'
 import { perMoment } from './perMoment.ts'
 import { freeFor, type QuotaView, quotaView } from './quota.ts'
 import { type Refused, refusalsOf } from './refusals.ts'
@@ -21,7 +21,7 @@ export interface Trial {
 }
 
 export interface Search {
-  readonly moment: Moment
+  readonly moment: WhyContext
   readonly waiter: Waiter
   readonly demand: Demand
   readonly trials: readonly Trial[]
@@ -32,7 +32,7 @@ export interface Search {
 }
 
 export function searchOf(
-  moment: Moment,
+  moment: WhyContext,
   waiter: Waiter,
   demand: Demand,
   rooms = roomsOf(moment, waiter.framework),

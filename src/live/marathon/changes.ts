@@ -6,10 +6,10 @@ import { isPlainObject } from '#base/json.ts'
 import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
 import type { MarathonView } from '#sim/components/marathon/answers/view.ts'
 import { type Asked, flag } from '../http.ts'
-import type { Wish } from '../session.ts'
+import type { ActionRequest } from '../session.ts'
 import { podSpec } from '#sim/components/marathon/store.ts'
 
-type Change = (asked: Asked, parts: readonly string[], body: unknown, view: MarathonView) => Wish | null
+type Change = (asked: Asked, parts: readonly string[], body: unknown, view: MarathonView) => ActionRequest | null
 
 function forced({ query }: Asked): object {
   const force = flag(query, 'force')
@@ -21,7 +21,7 @@ function hasOnly({ query }: Asked, ...names: readonly string[]): boolean {
   return [...query.keys()].every((name) => names.includes(name))
 }
 
-function submit(asked: Asked, _: readonly string[], body: unknown): Wish | null {
+function submit(asked: Asked, _: readonly string[], body: unknown): ActionRequest | null {
   return isPlainObject(body) && hasOnly(asked, 'force') ? { do: 'submitApp', app: body, ...forced(asked) } : null
 }
 
@@ -29,7 +29,7 @@ function submit(asked: Asked, _: readonly string[], body: unknown): Wish | null 
  * Converts an update; a document with only the number of instances becomes a scaling. The path names the app, and an
  * id in the body is ignored.
  */
-function update(asked: Asked, [path = '']: readonly string[], body: unknown): Wish | null {
+function update(asked: Asked, [path = '']: readonly string[], body: unknown): ActionRequest | null {
   if (!isPlainObject(body) || !hasOnly(asked, 'force')) return null
   const app = canonicalPath(path)
   const { id: _id, ...rest } = body
@@ -45,7 +45,7 @@ function killOne(
   [path = '', task = '']: readonly string[],
   _body: unknown,
   { books }: MarathonView,
-): Wish | null {
+): ActionRequest | null {
   const name = parseTaskId(task)
   const isCurrent = name !== null && books.store.instances.get(name.instance)?.task?.id === task
   if (!isCurrent || name.app !== canonicalPath(path) || !hasOnly(asked, 'scale', 'wipe')) return null
@@ -84,7 +84,7 @@ const CHANGES: readonly (readonly [method: string, path: RegExp, change: Change]
   ['DELETE', /^\/v2\/leader$/, asSent],
 ]
 
-function request({ method, path, query }: Asked, body: unknown): Wish {
+function request({ method, path, query }: Asked, body: unknown): ActionRequest {
   // Java also parses `True` as `true`.
   const plain = (value: string) => (/^(?:true|false)$/i.test(value) ? value.toLowerCase() : value)
   const said = Object.fromEntries([...query].map(([name, [value = '']]) => [name, plain(value)]))
@@ -98,7 +98,7 @@ function request({ method, path, query }: Asked, body: unknown): Wish {
 }
 
 /** Action for a request, or null if Marathon has no such route. */
-export function changeOf(asked: Asked, body: unknown, view: MarathonView): Wish | null {
+export function changeOf(asked: Asked, body: unknown, view: MarathonView): ActionRequest | null {
   for (const [method, path, change] of CHANGES) {
     const [, ...parts] = (method === asked.method && path.exec(asked.path)) || []
     if (method !== asked.method || !path.test(asked.path)) continue

@@ -9,7 +9,7 @@ import { type Fields, fieldsOf, listOf, present, textOf } from '#model/scheduler
 import type { MasterView } from '#sim/components/master/answers/view.ts'
 import { unavailability } from '#sim/components/master/schedule.ts'
 import type { Reply } from '../http.ts'
-import type { Wish } from '../session.ts'
+import type { ActionRequest } from '../session.ts'
 import { plain } from '../v1.ts'
 import { type Master, performAll } from './perform.ts'
 
@@ -79,7 +79,7 @@ export function updateSchedule(master: Master, schedule: unknown): Reply {
   const { windows = [] } = fieldsOf(schedule) ?? { windows: null }
   if (!Array.isArray(windows)) return plain(400, "Expecting a schedule with a list of 'windows'")
   const seen = new Set<string>()
-  const wishes: Wish[] = []
+  const wishes: ActionRequest[] = []
   for (const window of listOf(windows)) {
     const agents = agentsOn(master.view, window['machine_ids'], seen)
     if (!agents.ok) return plain(400, agents.error)

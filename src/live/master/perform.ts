@@ -1,7 +1,7 @@
 /** Performs an operator's request as actions of the session: all of them or none, and answers after their effect. */
 import type { MasterView } from '#sim/components/master/answers/view.ts'
 import type { Reply } from '../http.ts'
-import { refusalText, type Refusal, type Session, type Wish } from '../session.ts'
+import { refusalText, type Refusal, type Session, type ActionRequest } from '../session.ts'
 import { plain } from '../v1.ts'
 
 /** Maximum virtual time that an answer waits for the registry. */
@@ -19,7 +19,7 @@ export function refusalReply(refusal: Refusal, impossible = 400): Reply {
 }
 
 /** Performs actions whose order and preconditions the caller has checked. */
-export function performChecked({ session, view }: Master, wishes: readonly Wish[], status = 200): Reply {
+export function performChecked({ session, view }: Master, wishes: readonly ActionRequest[], status = 200): Reply {
   const invalid = session.whyInvalid(wishes)
   if (invalid) return refusalReply(invalid)
   const isWritten = () => view.books.registrar.storing.length + view.books.registrar.queue.length === 0
@@ -35,7 +35,7 @@ export function performChecked({ session, view }: Master, wishes: readonly Wish[
 }
 
 /** Performs actions that do not depend on each other, unless one of them is refused. */
-export function performAll(master: Master, wishes: readonly Wish[]): Reply {
+export function performAll(master: Master, wishes: readonly ActionRequest[]): Reply {
   for (const wish of wishes) {
     const refusal = master.session.whyRefused(wish)
     if (refusal) return refusalReply(refusal)

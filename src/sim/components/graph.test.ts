@@ -11,7 +11,7 @@ import { CLUSTER } from './index.ts'
 
 const SHIPPED = [...CLUSTER.definitions].map(([kind, { machine }]) => [kind, machine] as const)
 
-interface Told {
+interface GuardedEvent {
   readonly type: string
   /** Guards that are true for the event. */
   readonly holding: readonly string[]
@@ -27,7 +27,7 @@ function openedUp(machine: AnyStateMachine, first: readonly string[]): AnyStateM
   const names = Object.keys(machine.implementations.guards)
   const holds =
     (name: string) =>
-    ({ event }: { readonly event: Partial<Told> }) =>
+    ({ event }: { readonly event: Partial<GuardedEvent> }) =>
       (event.holding ?? first).includes(name)
   const delays = exportChart(machine).transitions.flatMap(({ delay }) => (typeof delay === 'string' ? [delay] : []))
   return machine.provide({
@@ -52,7 +52,9 @@ function pathOf(value: unknown): string {
 /** Leaves that can be reached by any events. */
 function reached(machine: AnyStateMachine): ReadonlySet<string> {
   const ways = waysToHold(machine)
-  const events = [...machine.events].flatMap((type) => ways.map((holding): Told => ({ type, holding, body: BODY })))
+  const events = [...machine.events].flatMap((type) =>
+    ways.map((holding): GuardedEvent => ({ type, holding, body: BODY })),
+  )
   const found = new Set<string>()
   for (const first of ways) {
     const map = getAdjacencyMap(
@@ -61,7 +63,7 @@ function reached(machine: AnyStateMachine): ReadonlySet<string> {
         events,
         input: INPUT,
         serializeState: ({ value }: { readonly value: unknown }) => pathOf(value),
-        serializeEvent: ({ type, holding }: Told) => `${type} ${holding?.join() ?? ''}`,
+        serializeEvent: ({ type, holding }: GuardedEvent) => `${type} ${holding?.join() ?? ''}`,
         limit: 100_000,
       } as never,
     )

@@ -13,9 +13,9 @@ import { isOverviewShown } from './overviewShown.ts'
 import { currentBranch, type Branch, type Cursor } from './session.ts'
 
 /** A record of the branch's own run, or a virtual time. */
-export type Moment = { readonly position: LinkPosition } | { readonly atMs: number }
+export type BranchPosition = { readonly position: LinkPosition } | { readonly atMs: number }
 
-function cursorOf(moment: Moment): Cursor {
+function cursorOf(moment: BranchPosition): Cursor {
   if ('atMs' in moment) return { ordinal: -1, at: moment.atMs }
   return { ordinal: moment.position.ordinal, at: moment.position.at }
 }
@@ -33,7 +33,7 @@ export function openBranch(
   app: App,
   document: ScenarioDocument,
   name: BranchName,
-  moment: Moment,
+  moment: BranchPosition,
 ): readonly ParseIssue[] {
   const { opener } = app
   const { writer } = opener

@@ -5,7 +5,7 @@ import { align } from './align.ts'
 import { BATCH_TIMER, causeOf } from './causes.ts'
 import type { Cast, Names } from './names.ts'
 import type { Item, Tale } from './tale.ts'
-import { breaksOf, strandsOf, type Told } from './topics.ts'
+import { breaksOf, strandsOf, type TopicItem } from './topics.ts'
 
 export interface Side {
   readonly tale: Tale
@@ -25,8 +25,8 @@ export interface Difference {
 }
 
 export interface Pair {
-  readonly theirs: Told
-  readonly ours: Told
+  readonly theirs: TopicItem
+  readonly ours: TopicItem
 }
 
 export interface Matching {
@@ -67,7 +67,7 @@ function seconds(ms: number): string {
   return `${(ms / 1000).toFixed(3)} s`
 }
 
-function words({ strand, key }: Told): string {
+function words({ strand, key }: TopicItem): string {
   return `${strand}: ${key}`
 }
 
@@ -80,23 +80,23 @@ function shiftOf(pairs: readonly Pair[]): number {
 }
 
 interface Loose {
-  readonly theirs: readonly Told[]
-  readonly ours: readonly Told[]
+  readonly theirs: readonly TopicItem[]
+  readonly ours: readonly TopicItem[]
 }
 
 function compareStrand(
-  theirs: readonly Told[],
-  ours: readonly Told[],
+  theirs: readonly TopicItem[],
+  ours: readonly TopicItem[],
 ): { readonly pairs: readonly Pair[]; readonly loose: Loose } {
   const { both, onlyFirst, onlySecond } = align(
     theirs.map(({ key }) => key),
     ours.map(({ key }) => key),
   )
   return {
-    pairs: both.map(([a, b]) => ({ theirs: theirs[a] as Told, ours: ours[b] as Told })),
+    pairs: both.map(([a, b]) => ({ theirs: theirs[a] as TopicItem, ours: ours[b] as TopicItem })),
     loose: {
-      theirs: onlyFirst.map((at) => theirs[at] as Told),
-      ours: onlySecond.map((at) => ours[at] as Told),
+      theirs: onlyFirst.map((at) => theirs[at] as TopicItem),
+      ours: onlySecond.map((at) => ours[at] as TopicItem),
     },
   }
 }
@@ -123,8 +123,8 @@ function strandDifferences({ theirs, ours }: Loose): readonly Difference[] {
 }
 
 /** Removes simulated messages at the end of a strand that are later than the recording's end. */
-function withoutTail(loose: Loose, strand: readonly Told[], isLate: (told: Told) => boolean): Loose {
-  const late = new Set<Told>()
+function withoutTail(loose: Loose, strand: readonly TopicItem[], isLate: (told: TopicItem) => boolean): Loose {
+  const late = new Set<TopicItem>()
   for (const told of [...strand].reverse()) {
     if (!loose.ours.includes(told) || !isLate(told)) break
     late.add(told)
@@ -146,7 +146,7 @@ function receptionDifferences(pairs: readonly Pair[], endMs: number, ourEndMs: n
  * Returns whether a message may be later than the recording's end. A batch may be up to an interval later in the
  * real cluster, and so may all its effects.
  */
-function lateness(trace: TraceStore, scenario: Scenario, endMs: number): (told: Told) => boolean {
+function lateness(trace: TraceStore, scenario: Scenario, endMs: number): (told: TopicItem) => boolean {
   const batchMs = endMs - scenario.master.allocationIntervalMs
   return ({ item }) => {
     if (item.at > endMs - TAIL_MS) return true
@@ -161,7 +161,7 @@ export function matched(trace: TraceStore, { theirs, ours }: Sides, scenario: Sc
   const simulated = strandsOf(ours.tale, ours.cast, ours.names)
   const sorts = new Set([...recorded.values()].flat().map(({ sort }) => sort))
   const shortened = isShortened(theirs.tale.items)
-  const counts = ({ sort, item }: Told): boolean => sorts.has(sort) || (!shortened && !NOISE.has(item.name))
+  const counts = ({ sort, item }: TopicItem): boolean => sorts.has(sort) || (!shortened && !NOISE.has(item.name))
   const strands = [...new Set([...recorded.keys(), ...simulated.keys()])].map((strand) => {
     const own = (simulated.get(strand) ?? []).filter(counts)
     return { own, ...compareStrand(recorded.get(strand) ?? [], own) }

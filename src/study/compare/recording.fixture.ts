@@ -28,7 +28,7 @@ export function mark(t: number, text: string): RecordedLine {
   return { t, kind: 'mark', text }
 }
 
-export interface Place {
+export interface Participants {
   /** Label and id of the framework, and label and id of the agent. */
   readonly scheduler: string
   readonly framework: string
@@ -38,7 +38,7 @@ export interface Place {
 
 const ALL = 'cpus:4;mem:4096;ports:[31000-32000]'
 
-export function agentRegisters(t: number, { host, agent }: Place, resources = ALL): readonly RecordedLine[] {
+export function agentRegisters(t: number, { host, agent }: Participants, resources = ALL): readonly RecordedLine[] {
   return [
     msg(t, host, 'master', 'RegisterSlaveMessage', { resources, capabilities: 8 }),
     msg(t + 2, 'master.observer', host, 'PingSlaveMessage', { connected: true }),
@@ -48,24 +48,24 @@ export function agentRegisters(t: number, { host, agent }: Place, resources = AL
   ]
 }
 
-export function subscribes(t: number, { scheduler, framework }: Place): readonly RecordedLine[] {
+export function subscribes(t: number, { scheduler, framework }: Participants): readonly RecordedLine[] {
   return [
     call(t, scheduler, 'SUBSCRIBE', { fw_name: scheduler.slice(3), roles: ['*'] }),
     msg(t + 2, 'master', scheduler, 'FrameworkRegisteredMessage', { framework, master: '76d49672' }),
   ]
 }
 
-export function offers(t: number, place: Place, offer: string, resources = ALL): RecordedLine {
+export function offers(t: number, place: Participants, offer: string, resources = ALL): RecordedLine {
   const { scheduler, agent } = place
   return msg(t, 'master', scheduler, 'ResourceOffersMessage', { offers: [{ offer, agent, role: '*', resources }] })
 }
 
-export function declines(t: number, { scheduler, framework }: Place, offer: string, refuse = 5): RecordedLine {
+export function declines(t: number, { scheduler, framework }: Participants, offer: string, refuse = 5): RecordedLine {
   return call(t, scheduler, 'DECLINE', { framework, offers: [offer], refuse_s: refuse })
 }
 
 /** Messages from ACCEPT until the executor has the task; the container takes 30 ms. */
-export function launches(t: number, place: Place, offer: string, task: string): readonly RecordedLine[] {
+export function launches(t: number, place: Participants, offer: string, task: string): readonly RecordedLine[] {
   const { scheduler, framework, host, agent } = place
   const resources = 'cpus:1;mem:64'
   const executor = `executor(${task})`
@@ -80,7 +80,13 @@ export function launches(t: number, place: Place, offer: string, task: string): 
 }
 
 /** Six messages: an update from the executor to the scheduler, and its two acknowledgements. */
-export function updates(t: number, place: Place, task: string, state: string, uuid: string): readonly RecordedLine[] {
+export function updates(
+  t: number,
+  place: Participants,
+  task: string,
+  state: string,
+  uuid: string,
+): readonly RecordedLine[] {
   const { scheduler, framework, host, agent } = place
   const executor = `executor(${task})`
   const status = { task, state, source: 'SOURCE_EXECUTOR', uuid, framework, agent }
@@ -95,7 +101,7 @@ export function updates(t: number, place: Place, task: string, state: string, uu
   ]
 }
 
-export function tearsDown(t: number, { scheduler, framework, host }: Place): readonly RecordedLine[] {
+export function tearsDown(t: number, { scheduler, framework, host }: Participants): readonly RecordedLine[] {
   return [
     call(t, scheduler, 'TEARDOWN', { framework }),
     msg(t + 2, 'master', host, 'ShutdownFrameworkMessage', { framework }),
@@ -103,7 +109,7 @@ export function tearsDown(t: number, { scheduler, framework, host }: Place): rea
   ]
 }
 
-export const PLACE: Place = { scheduler: 'fw:test', framework: 'F0000', host: 'agent1', agent: 'S0' }
+export const PLACE: Participants = { scheduler: 'fw:test', framework: 'F0000', host: 'agent1', agent: 'S0' }
 
 const EVENTS: Readonly<Record<string, string>> = {
   FrameworkRegisteredMessage: 'SUBSCRIBED',

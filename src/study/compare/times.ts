@@ -23,14 +23,14 @@ const LATE_BATCH_MS = 150
 /** Maximum difference between the recorded time of an answer and the time at which the allocator handles it. */
 const EARLY_MS = 20
 
-interface Told {
+interface DescribedItem {
   readonly item: Item
   readonly words: string
 }
 
 /** Counterparts of simulated records. */
 class Counterparts {
-  private readonly map = new Map<number, Told>()
+  private readonly map = new Map<number, DescribedItem>()
 
   constructor({ pairs, breaks }: Matching) {
     for (const { theirs, ours } of pairs)
@@ -47,7 +47,7 @@ class Counterparts {
     return this.map.has(ordinal)
   }
 
-  of(ordinal: number): Told | undefined {
+  of(ordinal: number): DescribedItem | undefined {
     return this.map.get(ordinal)
   }
 
@@ -72,7 +72,7 @@ interface Wait {
 function waitOf(
   cause: Cause,
   at: number,
-  told: Told,
+  told: DescribedItem,
   known: Counterparts,
   first: Map<string, Wait>,
   spreadMs: number,
@@ -95,7 +95,7 @@ function waitOf(
   return null
 }
 
-function waitDifference(wait: Wait, cause: Cause, told: Told): Difference | null {
+function waitDifference(wait: Wait, cause: Cause, told: DescribedItem): Difference | null {
   const { theirs, ours, what, spreadMs } = wait
   const at = told.item.at
   if (cause.trigger !== null && theirs < 0)
@@ -110,7 +110,7 @@ function waitDifference(wait: Wait, cause: Cause, told: Told): Difference | null
 function waitDifferences(trace: TraceStore, scenario: Scenario, known: Counterparts): readonly Difference[] {
   const first = new Map<string, Wait>()
   return known.ordinals.flatMap((ordinal) => {
-    const told = known.of(ordinal) as Told
+    const told = known.of(ordinal) as DescribedItem
     if (!canBeTold(trace, ordinal)) return []
     const cause = causeOf(trace, ordinal, (other) => known.has(other))
     if (cause.timers.includes(BATCH_TIMER)) return []
@@ -130,10 +130,10 @@ function topicOf(words: string): string {
  * before acknowledging it.
  */
 function orderDifferences(trace: TraceStore, known: Counterparts, theirs: Tale): readonly Difference[] {
-  const last = new Map<string, Told>()
+  const last = new Map<string, DescribedItem>()
   const held = heldBack(theirs)
   return known.ordinals.flatMap((ordinal): readonly Difference[] => {
-    const told = known.of(ordinal) as Told
+    const told = known.of(ordinal) as DescribedItem
     if (told.item.kind === 'broken' || held.has(told.item.n)) return []
     const { trigger } = causeOf(trace, ordinal, (other) => known.has(other))
     if (trigger === null) return []

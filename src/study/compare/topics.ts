@@ -7,7 +7,7 @@ import { agentAt, executorKey, type Cast, type Names } from './names.ts'
 import { isOffers, type Actor, type Item, type Tale, type ToldOffer } from './tale.ts'
 
 /** An item, or one offer of a message with several. */
-export interface Told {
+export interface TopicItem {
   readonly item: Item
   readonly offer: ToldOffer | null
   readonly strand: string
@@ -105,7 +105,7 @@ function keyOf(teller: Teller, item: Item): string {
   return parts.filter((part) => part !== null && part !== '').join(' ')
 }
 
-function tell(teller: Teller, item: Item): readonly Told[] {
+function tell(teller: Teller, item: Item): readonly TopicItem[] {
   const strand = `${route(teller, item)} about ${topicOf(teller, item)}`
   const { name, from, to, state, acknowledges } = item
   const sort = [name, from.role, to.role, state ?? '', acknowledges ?? ''].join('|')
@@ -129,13 +129,13 @@ function tell(teller: Teller, item: Item): readonly Told[] {
 const BREATH_MS = 150
 const SHUFFLED: ReadonlySet<string> = new Set(['ResourceOffersMessage', 'OFFERS', 'ACCEPT', 'DECLINE'])
 
-function inBreath(before: Told | undefined, next: Told): boolean {
+function inBreath(before: TopicItem | undefined, next: TopicItem): boolean {
   if (!before || !SHUFFLED.has(before.item.name) || !SHUFFLED.has(next.item.name)) return false
   return next.item.at - before.item.at <= BREATH_MS
 }
 
-function settled(list: readonly Told[]): readonly Told[] {
-  const breaths: Told[][] = []
+function settled(list: readonly TopicItem[]): readonly TopicItem[] {
+  const breaths: TopicItem[][] = []
   for (const told of list) {
     const breath = breaths.at(-1)
     if (breath && inBreath(breath.at(-1), told)) breath.push(told)
@@ -145,9 +145,9 @@ function settled(list: readonly Told[]): readonly Told[] {
 }
 
 /** Messages of a tale by strand, each sorted by time of sending. */
-export function strandsOf(tale: Tale, cast: Cast, names: Names): ReadonlyMap<string, readonly Told[]> {
+export function strandsOf(tale: Tale, cast: Cast, names: Names): ReadonlyMap<string, readonly TopicItem[]> {
   const teller = { cast, names }
-  const strands = new Map<string, Told[]>()
+  const strands = new Map<string, TopicItem[]>()
   for (const item of tale.items) {
     if (item.kind !== 'message') continue
     for (const told of tell(teller, item)) {

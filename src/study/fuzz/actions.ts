@@ -10,7 +10,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { chance, pick } from './cluster.ts'
 import type { Seen } from './seen.ts'
 
-export interface Moment {
+export interface FuzzContext {
   readonly rng: RngState
   readonly document: ScenarioDocument
   readonly seen: Seen
@@ -21,7 +21,7 @@ export function idsOf(document: ScenarioDocument, kind: string): string[] {
   return document.frameworks.filter((framework) => framework.kind === kind).map(({ id }) => id)
 }
 
-function agents({ document }: Moment): string[] {
+function agents({ document }: FuzzContext): string[] {
   const added = (document.actions ?? []).flatMap((action) => (action.do === 'addAgent' ? [action.agent.id] : []))
   return [...document.agents.map(({ id }) => id), ...added]
 }
@@ -57,7 +57,7 @@ const FAILURES: readonly Keys[] = [
   { env: { MESOSCOPE_MEMORY: '900' } },
 ]
 
-function app({ rng }: Moment): Keys {
+function app({ rng }: FuzzContext): Keys {
   return {
     id: pick(rng, ['/web', '/db', '/shop/cart']),
     cmd: pick(rng, ['sleep 600', 'sleep 3', 'sleep 2; exit 1']),
@@ -73,21 +73,21 @@ function app({ rng }: Moment): Keys {
   }
 }
 
-function ends({ rng, seen, document }: Moment): readonly [string, string] {
+function ends({ rng, seen, document }: FuzzContext): readonly [string, string] {
   const places = ['master', ...document.agents.map(({ id }) => id), ...document.frameworks.map(({ id }) => id)]
   const from = seen.messages.length > 0 && chance(rng, 50) ? pick(rng, seen.messages).from : pick(rng, places)
   const to = pick(rng, places)
   return from === to ? ['master', document.agents[0]?.id ?? 'agent-1'] : [from, to]
 }
 
-function way({ rng, seen }: Moment): Keys | null {
+function way({ rng, seen }: FuzzContext): Keys | null {
   if (seen.messages.length === 0) return null
   const { from, to, name } = pick(rng, seen.messages)
   return { from, to, ...(chance(rng, 50) ? { name } : {}) }
 }
 
 /** A message in flight, or one that its sender will send soon; the scenario may name both. */
-function movable({ rng, seen, at }: Moment): string | null {
+function movable({ rng, seen, at }: FuzzContext): string | null {
   const flying = seen.messages.filter(({ due }) => due >= at)
   if (flying.length > 0 && chance(rng, 70)) return pick(rng, flying).id
   if (seen.messages.length === 0) return null
@@ -130,7 +130,7 @@ function bcsProcess(rng: RngState): Keys {
   }
 }
 
-function chooserAt(moment: Moment): Chooser {
+function chooserAt(moment: FuzzContext): Chooser {
   const { rng, document, seen, at } = moment
   const one = <T>(items: readonly T[]): T | null => (items.length === 0 ? null : pick(rng, items))
   const cuts = (document.actions ?? []).flatMap(cutWaysOf)
@@ -164,7 +164,7 @@ function chooserAt(moment: Moment): Chooser {
  * Keys for an action at a moment, or null if the action is not possible. `fixed`: keys that the story has already
  * chosen.
  */
-export function drawn(name: ActionName, moment: Moment, fixed: Keys = {}): Keys | null {
+export function drawn(name: ActionName, moment: FuzzContext, fixed: Keys = {}): Keys | null {
   const keys = DESCRIPTIONS[name].draw(chooserAt(moment), fixed)
   return keys === null ? null : { atMs: moment.at, do: name, ...keys, ...fixed }
 }

@@ -6,7 +6,7 @@ import { memo, type ReactNode, type Ref } from 'react'
 import { estimatedWidth } from './draw/measure.ts'
 import styles from './heads.module.css'
 import tones from './tones.module.css'
-import type { DiagramProps, Place } from './types.ts'
+import type { DiagramProps, PagePosition } from './types.ts'
 
 interface Props {
   readonly layout: Layout
@@ -223,7 +223,7 @@ function Columns({
   )
 }
 
-function placeOf(element: HTMLElement): Place {
+function placeOf(element: HTMLElement): PagePosition {
   const { left, top, width, height } = element.getBoundingClientRect()
   return { left, top, width, height }
 }

@@ -21,7 +21,7 @@ import { Meanings } from './meanings.ts'
 import { Names } from './names.ts'
 import { NamesTiming } from './namesTiming.ts'
 import type { Drawn } from './signs.ts'
-import type { DiagramProps, Place } from './types.ts'
+import type { DiagramProps, PagePosition } from './types.ts'
 
 export interface Elements {
   readonly root: HTMLElement
@@ -369,7 +369,7 @@ export class Controller {
   }
 
   /** Position of a message on the page, for menus and cards. */
-  placeOf(ordinal: number): Place | null {
+  placeOf(ordinal: number): PagePosition | null {
     const arrow = this.scene?.arrows.find(({ sent }) => sent === ordinal)
     if (!arrow) return null
     const box = this.elements.body.getBoundingClientRect()

@@ -4,7 +4,7 @@ import type { Layout } from '#derive/diagram/layout.ts'
 import { type PlacedSign, type Sign, signAt, signsOf } from '#derive/diagram/signs.ts'
 import { QUEUE_HEIGHT, type QueueBox } from './draw/queues.ts'
 import { enlargementOf } from './enlargement.ts'
-import type { Place } from './types.ts'
+import type { PagePosition } from './types.ts'
 
 /** A drawing with its scroll position. */
 export interface Drawn {
@@ -22,7 +22,7 @@ export interface SignInPage {
   readonly id: string
   readonly sign: Sign
   /** The visible part of the symbol. */
-  readonly place: Place
+  readonly place: PagePosition
 }
 
 const MOUSE_PX = 2
@@ -66,7 +66,7 @@ export function signUnder(drawn: Drawn, x: number, y: number, finger: boolean): 
 /** Neighbouring symbols of one kind, which share a name. */
 export interface SignGroup {
   readonly kind: Sign['kind']
-  readonly places: readonly Place[]
+  readonly places: readonly PagePosition[]
 }
 
 /** Maximum distances between two symbols of a group. */
@@ -89,7 +89,7 @@ export function signsInView(drawn: Drawn): readonly SignGroup[] {
   return groups
 }
 
-function isNear(a: Place, b: Place): boolean {
+function isNear(a: PagePosition, b: PagePosition): boolean {
   return (
     a.left - ACROSS_PX <= b.left + b.width &&
     b.left - ACROSS_PX <= a.left + a.width &&

@@ -76,7 +76,7 @@ export interface DiagramWords {
   readonly moreLanes: (count: number) => string
 }
 
-export interface Place {
+export interface PagePosition {
   /** Position on the page for a menu or a card, px. */
   readonly left: number
   readonly top: number
@@ -130,10 +130,10 @@ export interface DiagramProps {
   /** Called when the reader closes an opened repetition. */
   readonly onCloseFold?: ((ordinal: number) => void) | undefined
   readonly onSelectLane?: ((lane: Lane, add: boolean) => void) | undefined
-  readonly onLaneMenu: (lane: Lane, place: Place) => void
-  readonly onMessageMenu: (ordinal: number, place: Place) => void
+  readonly onLaneMenu: (lane: Lane, place: PagePosition) => void
+  readonly onMessageMenu: (ordinal: number, place: PagePosition) => void
   /** Called with the symbol under the pointer or finger, whose name is then shown; null hides it. */
   readonly onSign?: ((sign: SignInPage | null) => void) | undefined
   /** Called after 150 ms over a message, whose card is then shown; null hides it. */
-  readonly onPeek?: ((ordinal: number | null, place: Place | null) => void) | undefined
+  readonly onPeek?: ((ordinal: number | null, place: PagePosition | null) => void) | undefined
 }

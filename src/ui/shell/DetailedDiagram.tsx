@@ -6,7 +6,7 @@ import { Diagram } from '../diagram/Diagram.tsx'
 import type { Controller } from '../diagram/controller.ts'
 import { HighlightBar } from '../diagram/HighlightBar.tsx'
 import type { SignInPage } from '../diagram/signs.ts'
-import type { DiagramProps, Place } from '../diagram/types.ts'
+import type { DiagramProps, PagePosition } from '../diagram/types.ts'
 import { useEmphasis } from '../diagram/useEmphasis.ts'
 import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { markerName } from '../widgets/names.ts'
@@ -15,7 +15,7 @@ import { DeliveryDrag, Peek, Signs } from './diagramParts.tsx'
 import type { Peeked } from './Peek.tsx'
 import styles from './shell.module.css'
 
-function below({ left, top, height }: Place): { readonly x: number; readonly y: number } {
+function below({ left, top, height }: PagePosition): { readonly x: number; readonly y: number } {
   return { x: left, y: top + height }
 }
 
@@ -61,7 +61,8 @@ export function DetailedDiagram(): ReactNode {
   const [sign, setSign] = useSigns()
   const [controller, setController] = useController()
   const embed = useSession((session) => session.embed)
-  const openMenu = (what: MenuPlace['what'], place: Place): void => panels.setState({ menu: { what, ...below(place) } })
+  const openMenu = (what: MenuPlace['what'], place: PagePosition): void =>
+    panels.setState({ menu: { what, ...below(place) } })
   return (
     <>
       <div className={styles.drawing}>

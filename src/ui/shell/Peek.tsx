@@ -4,14 +4,14 @@ import { modelOf } from '#store/commands/playCommands.ts'
 import { headOf } from '#store/playback/follow.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
-import type { Place } from '../diagram/types.ts'
+import type { PagePosition } from '../diagram/types.ts'
 import { sentenceOf, titleOf } from '../wording/sentence.ts'
 import { useApp, useWords } from '../widgets/context.ts'
 import styles from './shell.module.css'
 
 export interface Peeked {
   readonly ordinal: number
-  readonly place: Place
+  readonly place: PagePosition
 }
 
 const WIDTH_PX = 280

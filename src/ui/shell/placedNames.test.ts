@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { NAME_HEIGHT, overlap, placedNames, type Wish } from './placedNames.ts'
+import { NAME_HEIGHT, overlap, placedNames, type NameRequest } from './placedNames.ts'
 
 const WITHIN = { left: 0, top: 0, width: 400, height: 300 }
 
-function wish(text: string, left: number, top: number): Wish {
+function wish(text: string, left: number, top: number): NameRequest {
   return { text, width: 60, places: [{ left, top, width: 10, height: 40 }] }
 }
 

@@ -2,12 +2,12 @@
  * Places the names of many symbols: near their symbols, and never on a text, on a control or on each other. A line leads
  * from each name to its symbol.
  */
-import type { Place } from '../diagram/types.ts'
+import type { PagePosition } from '../diagram/types.ts'
 
-export interface Wish {
+export interface NameRequest {
   readonly text: string
   /** Symbols that share the name. */
-  readonly places: readonly Place[]
+  readonly places: readonly PagePosition[]
   /** Width of the name, px. */
   readonly width: number
 }
@@ -19,7 +19,7 @@ export interface Point {
 
 export type Line = readonly [from: Point, to: Point]
 
-export interface PlacedName extends Place {
+export interface PlacedName extends PagePosition {
   readonly text: string
   /** From the name to its symbol; null if the name touches it. */
   readonly leader: Line | null
@@ -27,13 +27,13 @@ export interface PlacedName extends Place {
 
 export interface Room {
   /** Names stay within this area. */
-  readonly within: Place
+  readonly within: PagePosition
   /** Texts and controls, which are never covered. */
-  readonly taken: readonly Place[]
+  readonly taken: readonly PagePosition[]
   /** Arrows, which are covered only if there is no other room. */
   readonly lines?: readonly Line[]
   /** Whether something lies above the drawing there. */
-  readonly isCovered?: (place: Place) => boolean
+  readonly isCovered?: (place: PagePosition) => boolean
 }
 
 export const NAME_HEIGHT = 20
@@ -54,20 +54,20 @@ const NOT_LEVEL = 12
 /** Symbols wider than this, as a zig-zag, carry their name. */
 const WIDE_PX = 200
 
-function right({ left, width }: Place): number {
+function right({ left, width }: PagePosition): number {
   return left + width
 }
 
-function bottom({ top, height }: Place): number {
+function bottom({ top, height }: PagePosition): number {
   return top + height
 }
 
-export function overlap(a: Place, b: Place, air = 0): boolean {
+export function overlap(a: PagePosition, b: PagePosition, air = 0): boolean {
   return a.left < right(b) + air && b.left < right(a) + air && a.top < bottom(b) + air && b.top < bottom(a) + air
 }
 
 /** Whether a line runs through an area (its part within the area's width is clipped to its height). */
-function runsThrough([from, to]: Line, place: Place): boolean {
+function runsThrough([from, to]: Line, place: PagePosition): boolean {
   let [low, high] = [0, 1]
   for (const [start, by, least, most] of [
     [from.x, to.x - from.x, place.left, right(place)],
@@ -89,7 +89,7 @@ function clamped(value: number, least: number, most: number): number {
 }
 
 /** The shortest line from a name to a symbol; level if they are side by side. */
-function leaderTo(name: Place, sign: Place): Line {
+function leaderTo(name: PagePosition, sign: PagePosition): Line {
   const x = clamped(name.left + name.width / 2, sign.left, right(sign))
   const y = clamped(name.top + name.height / 2, sign.top, bottom(sign))
   return [
@@ -98,7 +98,7 @@ function leaderTo(name: Place, sign: Place): Line {
   ]
 }
 
-function isAt({ x, y }: Point, place: Place): boolean {
+function isAt({ x, y }: Point, place: PagePosition): boolean {
   return x >= place.left && x <= right(place) && y >= place.top && y <= bottom(place)
 }
 
@@ -106,14 +106,14 @@ function lengthOf([from, to]: Line): number {
   return Math.hypot(from.x - to.x, from.y - to.y)
 }
 
-function boundsOf(places: readonly Place[]): Place {
+function boundsOf(places: readonly PagePosition[]): PagePosition {
   const left = Math.min(...places.map((place) => place.left))
   const top = Math.min(...places.map((place) => place.top))
   return { left, top, width: Math.max(...places.map(right)) - left, height: Math.max(...places.map(bottom)) - top }
 }
 
 /** Positions around the symbols, and on a wide symbol along it. */
-function* candidates({ places, width }: Wish): Generator<Place> {
+function* candidates({ places, width }: NameRequest): Generator<PagePosition> {
   const bounds = boundsOf(places)
   const isWide = bounds.width > WIDE_PX
   const from = isWide ? bounds.left : bounds.left - BESIDE_PX - width - REACH_PX
@@ -130,7 +130,7 @@ function* candidates({ places, width }: Wish): Generator<Place> {
 }
 
 /** Places names one after the other: the first symbol of each kind before any second one. Omits names without room. */
-export function placedNames(wishes: readonly Wish[], room: Room): readonly PlacedName[] {
+export function placedNames(wishes: readonly NameRequest[], room: Room): readonly PlacedName[] {
   const seen = new Set<string>()
   const first = wishes.filter(({ text }) => !seen.has(text) && seen.add(text))
   const placed: PlacedName[] = []
@@ -143,14 +143,14 @@ export function placedNames(wishes: readonly Wish[], room: Room): readonly Place
 }
 
 function best(
-  wish: Wish,
+  wish: NameRequest,
   { within, taken, lines = [], isCovered = () => false }: Room,
   placed: readonly PlacedName[],
-  signs: readonly Place[],
+  signs: readonly PagePosition[],
 ): PlacedName | null {
   let least = Infinity
   let found: PlacedName | null = null
-  const isInside = (name: Place): boolean =>
+  const isInside = (name: PagePosition): boolean =>
     name.left >= within.left + AIR_PX &&
     right(name) <= right(within) - AIR_PX &&
     name.top >= within.top &&

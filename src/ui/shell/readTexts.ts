@@ -1,11 +1,11 @@
 /** The texts and controls on the diagram, as boxes on the page, so that nothing is drawn over them. */
-import type { Place } from '../diagram/types.ts'
+import type { PagePosition } from '../diagram/types.ts'
 
 /** Height of a piece of a rotated text. */
 const PIECE_PX = 24
 
 /** Boxes of a text. A rotated text has several, since a single upright one would be much larger than the text. */
-function boxesOf(text: SVGGraphicsElement): readonly Place[] {
+function boxesOf(text: SVGGraphicsElement): readonly PagePosition[] {
   const { left, top, width, height } = text.getBoundingClientRect()
   if (width === 0) return []
   const slope = text.getCTM()?.b ?? 0
@@ -18,14 +18,14 @@ function boxesOf(text: SVGGraphicsElement): readonly Place[] {
 }
 
 /** `body`: the element with the drawing. */
-export function textsOn(body: HTMLElement): readonly Place[] {
+export function textsOn(body: HTMLElement): readonly PagePosition[] {
   const texts = [...body.querySelectorAll<SVGGraphicsElement>('svg text')].flatMap(boxesOf)
   const others = [...body.querySelectorAll('[data-plate], p')].map((element) => element.getBoundingClientRect())
   return [...texts, ...others.filter(({ width }) => width > 0)]
 }
 
 /** Whether an element outside the drawing, such as a card or a menu, lies at a position. */
-export function isUnderOther(body: HTMLElement, { left, top, width, height }: Place): boolean {
+export function isUnderOther(body: HTMLElement, { left, top, width, height }: PagePosition): boolean {
   const xs = [left, left + width / 2, left + width]
   const points = xs.flatMap((x) => [top, top + height].map((y) => document.elementFromPoint(x, y)))
   return points.some((element) => element !== null && !body.contains(element))

@@ -11,7 +11,7 @@ export interface BoxText {
   readonly isBorn: boolean
 }
 
-export interface Moment {
+export interface StoryState {
   readonly trace: TraceStore
   readonly agent: string
   /** Delivered messages. */
@@ -26,7 +26,7 @@ function appOf(past: readonly StoryMessage[]): string {
   return asked?.is === 'asks' ? asked.app : 'my-app'
 }
 
-function agentText({ trace, agent, past, isOpening }: Moment, { say, amount }: StoryWords): string {
+function agentText({ trace, agent, past, isOpening }: StoryState, { say, amount }: StoryWords): string {
   const free = freeOn(trace, agent, past.at(-1)?.delivered ?? -1) ?? freeOn(trace, agent, trace.count - 1)
   const first = freeOn(trace, agent, trace.series.get(`agent/${agent}`)?.ordinals[0] ?? -1)
   if (!free || !first) return say('at.agent', { amount: amount({ cpus: 1, memMb: 128 }) })
@@ -38,7 +38,7 @@ function agentText({ trace, agent, past, isOpening }: Moment, { say, amount }: S
     : say('at.agent.taken', { cpus: say('cpus', { count: first.cpus }), app: appOf(past) })
 }
 
-export function boxTexts(moment: Moment, words: StoryWords): Readonly<Record<BoxRole, BoxText>> {
+export function boxTexts(moment: StoryState, words: StoryWords): Readonly<Record<BoxRole, BoxText>> {
   const { past, isOpening } = moment
   const { say } = words
   const isAsked = past.some(({ meaning }) => meaning.is === 'asks')

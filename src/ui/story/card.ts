@@ -1,7 +1,7 @@
 /** The card with the sentence at the arrow. Screen readers announce the same text at each step. */
 import type { StoryMessage } from '#derive/story/messages.ts'
 import { inHalves } from './halves.ts'
-import type { Place } from './places.ts'
+import type { Bounds } from './places.ts'
 import type { StoryWords } from './storyWords.ts'
 
 export interface Sentence {
@@ -71,7 +71,7 @@ export function fitCard(card: HTMLElement): { readonly width: number; readonly h
 
 export function placeCard(
   card: HTMLElement,
-  { left, top, tip, isAbove }: Place & { tip: number; isAbove: boolean },
+  { left, top, tip, isAbove }: Bounds & { tip: number; isAbove: boolean },
 ): void {
   card.style.transform = `translate(${Math.round(left)}px, ${Math.round(top)}px)`
   card.style.setProperty('--tip', `${tip}px`)

@@ -1,9 +1,9 @@
 /** Position of the card: below or above its arrow, and not covering the numbers of later messages if possible. */
 import type { StoryMessage } from '#derive/story/messages.ts'
-import type { Place, Places } from './places.ts'
+import type { Bounds, Places } from './places.ts'
 import type { Grid } from './sequence.ts'
 
-export interface CardPlace extends Place {
+export interface CardPlace extends Bounds {
   /** Position of the card's pointer from its left edge, px. */
   readonly tip: number
   readonly isAbove: boolean
@@ -17,7 +17,7 @@ const WORTH = 72
 const CORNER = 20
 
 /** Whether the card covers the number of a later message. */
-export function isCovered(message: StoryMessage, n: number, grid: Grid, card: Place): boolean {
+export function isCovered(message: StoryMessage, n: number, grid: Grid, card: Bounds): boolean {
   const [x, y] = [(grid.lane(message.from) + grid.lane(message.to)) / 2, grid.row(n)]
   const by = grid.radius + CLEAR
   return x > card.left - by && x < card.right + by && y > card.top - by && y < card.bottom + by
@@ -35,7 +35,7 @@ export function cardPlace(
   const gap = grid.isTight ? 20 : 26
   const isAbove = grid.row(n) + gap + height > room.bottom + (isStacked ? 12 : 32)
   const top = isAbove ? grid.row(n) - gap - (grid.isTight ? 0 : 14) - height : grid.row(n) + gap
-  const at = (left: number): Place => ({ left, top, right: left + width, bottom: top + height })
+  const at = (left: number): Bounds => ({ left, top, right: left + width, bottom: top + height })
   const within = (left: number): number =>
     Math.max(room.left, middle + CORNER - width, Math.min(room.right - width, middle - CORNER, left))
   const cost = (left: number): number =>

@@ -4,7 +4,7 @@
  */
 import type { StoryRole } from '#derive/story/messages.ts'
 
-export interface Place {
+export interface Bounds {
   readonly left: number
   readonly top: number
   readonly right: number
@@ -12,9 +12,9 @@ export interface Place {
 }
 
 export interface Places {
-  readonly boxes: Readonly<Record<StoryRole, Place>>
+  readonly boxes: Readonly<Record<StoryRole, Bounds>>
   /** Area of the sequence. */
-  readonly room: Place
+  readonly room: Bounds
   /** Size of the page, px. */
   readonly width: number
   readonly height: number
@@ -22,14 +22,14 @@ export interface Places {
   readonly isStacked: boolean
 }
 
-function placeOf(host: HTMLElement, selector: string): Place {
+function placeOf(host: HTMLElement, selector: string): Bounds {
   const own = host.getBoundingClientRect()
   const { left, top, right, bottom } = (host.querySelector(selector) as HTMLElement).getBoundingClientRect()
   return { left: left - own.left, top: top - own.top, right: right - own.left, bottom: bottom - own.top }
 }
 
 export function readPlaces(host: HTMLElement): Places {
-  const box = (role: StoryRole): Place => placeOf(host, `.place.${role}`)
+  const box = (role: StoryRole): Bounds => placeOf(host, `.place.${role}`)
   return {
     boxes: {
       client: box('client'),

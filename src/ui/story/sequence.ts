@@ -2,7 +2,7 @@
 import { KIND_OF, type StoryMessage, type StoryRole } from '#derive/story/messages.ts'
 import { arrow, type Arrow } from '../sequence/arrow.ts'
 import { type Drawn, drawn } from '../sequence/nodes.ts'
-import type { Place } from './places.ts'
+import type { Bounds } from './places.ts'
 import type { StoryWords } from './storyWords.ts'
 import { widthOf } from '../sequence/textWidth.ts'
 
@@ -32,7 +32,7 @@ export function headWidth(role: StoryRole, isTight: boolean, { say }: StoryWords
  * Positions of heads, rows and lanes within an area, for a number of rows. The outer names end at the edges of the
  * area.
  */
-export function gridOf({ left, right, top, bottom }: Place, rows: number, words: StoryWords): Grid {
+export function gridOf({ left, right, top, bottom }: Bounds, rows: number, words: StoryWords): Grid {
   const width = right - left
   const isNarrow = width < 480 || bottom - top < 560
   const first = top + (isNarrow ? 56 : 76)

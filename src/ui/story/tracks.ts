@@ -3,7 +3,7 @@
  * scheduler and master, offers go up on the left, reports in the middle, and answers down on the right.
  */
 import type { StoryMessage } from '#derive/story/messages.ts'
-import type { Place, Places } from './places.ts'
+import type { Bounds, Places } from './places.ts'
 
 type Point = readonly [x: number, y: number]
 
@@ -32,7 +32,7 @@ const GAP = 3
 const LEVEL_APART = 10
 
 /** Distance between two tracks, depending on the width of the boxes. */
-export function trackWidth({ left, right }: Place): number {
+export function trackWidth({ left, right }: Bounds): number {
   return Math.max(18, Math.min(44, (right - left) / 5.3))
 }
 

@@ -2,7 +2,7 @@
 import { bracketsOf, type Bracket } from '#derive/story/brackets.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
 import { type Drawn, drawn } from '../sequence/nodes.ts'
-import type { Place, Places } from './places.ts'
+import type { Bounds, Places } from './places.ts'
 import { type Grid, headWidth, LANES, laneOf, rowOf } from './sequence.ts'
 import type { StoryKey, StoryWords } from './storyWords.ts'
 import { widthOf } from '../sequence/textWidth.ts'
@@ -42,7 +42,7 @@ const BRIEF_NAMES = ['bracket.offer', 'bracket.decision', 'bracket.launch', 'bra
 
 /** Horizontal positions of lanes, labels and brackets, depending on the widths of their texts. */
 function columnsOf(
-  { left, right }: Place,
+  { left, right }: Bounds,
   isSide: boolean,
   messages: readonly StoryMessage[],
   words: StoryWords,
@@ -78,7 +78,7 @@ function columnsOf(
   return { start, end: labelX - SIDE_LABEL.afterLane, labelX, bracketX }
 }
 
-function sheetOf(place: Place, messages: readonly StoryMessage[], words: StoryWords): Sheet {
+function sheetOf(place: Bounds, messages: readonly StoryMessage[], words: StoryWords): Sheet {
   const { left, top, right, bottom } = place
   const width = right - left
   const isNarrow = width < 640 || bottom - top < 520

@@ -107,7 +107,7 @@ export function placesOf(words: Words, body: unknown): Readonly<Record<string, s
   }
 }
 
-interface Told {
+interface SentenceContext {
   readonly words: Words
   /** Maps a component to the one that represents it if its lane is folded: a driver to its scheduler. */
   readonly standsFor?: (id: string) => string
@@ -120,7 +120,7 @@ interface Told {
   readonly lost?: string | null
 }
 
-function messageSentence({ words, record, look, body, standsFor = same, lost = null }: Told): string {
+function messageSentence({ words, record, look, body, standsFor = same, lost = null }: SentenceContext): string {
   if (record.type !== 'sent' && record.type !== 'delivered' && record.type !== 'lost') return ''
   const from = componentName(words, standsFor(record.from))
   const to = componentName(words, standsFor(record.to))
@@ -148,7 +148,7 @@ function lostWhy({ maybe }: Words, why: string): string {
   return maybe(`lost.${why}`, {}, why)
 }
 
-export function sentenceOf(told: Told): string {
+export function sentenceOf(told: SentenceContext): string {
   const { words, record } = told
   const { t } = words
   switch (record.type) {
@@ -189,7 +189,7 @@ export function sentenceOf(told: Told): string {
 }
 
 /** Title of a record: the message's label, or the kind of record. */
-export function titleOf({ words, record, look }: Told): string {
+export function titleOf({ words, record, look }: SentenceContext): string {
   if (look) return messageText(words, look, 'figure')
   if (record.type === 'task') return words.maybe(`task.${record.state}`, {}, record.state)
   if (record.type === 'action') return actionName(words, record.do)

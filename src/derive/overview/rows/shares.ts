@@ -1,6 +1,6 @@
 /** Why a framework gets an offer before the others, in words. */
 
-import { compare, type Contender, type GrantOrder, orderAt, type Place } from '../../drf/order.ts'
+import { compare, type Contender, type GrantOrder, orderAt, type RankedFramework } from '../../drf/order.ts'
 import { roundAt } from '../../drf/round.ts'
 import type { OrderEntry } from '../chapter.ts'
 import type { Context } from '../context.ts'
@@ -55,7 +55,7 @@ function figure({ phrases }: Context, { share, weight }: Contender, isWeighted: 
 }
 
 /** `X holds 33 % of the CPUs and 6 % of the memory: CPUs are its dominant resource.` */
-function holding({ phrases }: Context, { kind, name, dominant, amounts }: Contender, place: Place): string {
+function holding({ phrases }: Context, { kind, name, dominant, amounts }: Contender, place: RankedFramework): string {
   const isOwn =
     kind === 'framework' || place.levels.at(-1)?.share === place.levels.find((level) => level.name === name)?.share
   const who = isOwn ? phrases.framework(place.framework) : phrases.t('role', { name })
@@ -71,9 +71,10 @@ function holding({ phrases }: Context, { kind, name, dominant, amounts }: Conten
 
 export function verdictOf(context: Context, { entries, winner, grant }: GrantOrder): Verdict {
   const { phrases } = context
-  const place = entries[winner] as Place
+  const place = entries[winner] as RankedFramework
   const who = phrases.framework(place.framework)
-  const isRival = ({ framework, skipped }: Place): boolean => framework !== place.framework && !IDLE.test(skipped ?? '')
+  const isRival = ({ framework, skipped }: RankedFramework): boolean =>
+    framework !== place.framework && !IDLE.test(skipped ?? '')
   const ahead = entries.slice(0, winner).filter(isRival)
   const rival = entries.slice(winner + 1).find(isRival)
   const skips = ahead.slice(0, 2).map(({ framework, skipped }) =>

@@ -38,7 +38,7 @@ export interface Beside extends SavedByMarathon {
 }
 
 /** An agent to which tasks are being assigned. */
-interface Place {
+interface AgentSlot {
   readonly agent: DumpedAgent
   readonly id: string
   readonly room: Room
@@ -66,7 +66,7 @@ export function scenarioOf(cluster: DumpedCluster, beside: Beside, notes: Notes)
     return { framework, id, role: framework.roles[0] ?? '*', tasks: [] }
   })
   const places = new Map(
-    cluster.agents.map((agent): [string, Place] => {
+    cluster.agents.map((agent): [string, AgentSlot] => {
       const id = names.idFor(agent.hostname || agent.id)
       return [agent.id, { agent, id, room: new Room(agent.total), tasks: [], executors: [], held: NO_RESOURCES }]
     }),
@@ -89,7 +89,7 @@ export function scenarioOf(cluster: DumpedCluster, beside: Beside, notes: Notes)
   }
 }
 
-function putAll(owner: Owner, places: ReadonlyMap<string, Place>, notes: Notes): void {
+function putAll(owner: Owner, places: ReadonlyMap<string, AgentSlot>, notes: Notes): void {
   for (const executor of owner.framework.executors) putExecutor(owner, executor, places.get(executor.agentId), notes)
   for (const id of owner.framework.unreachable) notes.add('unreachable', id)
   const seen = new Set<string>()
@@ -101,7 +101,7 @@ function putAll(owner: Owner, places: ReadonlyMap<string, Place>, notes: Notes):
   }
 }
 
-function putExecutor(owner: Owner, executor: DumpedExecutor, place: Place | undefined, notes: Notes): void {
+function putExecutor(owner: Owner, executor: DumpedExecutor, place: AgentSlot | undefined, notes: Notes): void {
   const role = executor.role || owner.role
   const held = place?.room.take(executor.resources, role)
   if (!place || !held) return notes.add(place ? 'taskTooLarge' : 'taskWithoutAgent', executor.id)
@@ -119,7 +119,7 @@ function isTaskId(id: string): boolean {
   return id.length <= LONGEST_TASK_ID && badTaskId(id) === null
 }
 
-function putTask(owner: Owner, task: DumpedTask, place: Place, notes: Notes): void {
+function putTask(owner: Owner, task: DumpedTask, place: AgentSlot, notes: Notes): void {
   const state = RUNNING_STATES.find((one) => one === task.state)
   const role = task.role || owner.role
   if (state === undefined || !isTaskId(task.id)) return notes.add('taskUnreadable', task.id)
@@ -144,7 +144,7 @@ function putTask(owner: Owner, task: DumpedTask, place: Place, notes: Notes): vo
 /** Adds a task for the used resources that no dumped task explains: a summary, or `/slaves` alone, lists no tasks. */
 function takeRest(
   owners: readonly Owner[],
-  places: ReadonlyMap<string, Place>,
+  places: ReadonlyMap<string, AgentSlot>,
   names: Names,
   notes: Notes,
 ): readonly FrameworkDocument[] {
@@ -166,7 +166,7 @@ function takeRest(
   return nobody === null ? [] : [{ id: nobody, kind: 'batch', checkpoint: true, failoverTimeoutMs: 604_800_000 }]
 }
 
-function agentDocument({ agent, id, tasks, executors }: Place): AgentDocument {
+function agentDocument({ agent, id, tasks, executors }: AgentSlot): AgentDocument {
   const { hostname, reserved, total, attributes, domain } = agent
   const plain = addResources(subtractResources(total, reserved), withRole(reserved, '*'))
   const text = formatResources(plain)
@@ -223,7 +223,7 @@ function frameworkDocument(owner: Owner, saved: SavedApps | undefined, notes: No
   }
 }
 
-function* agentActions(places: Iterable<Place>, notes: Notes): Generator<Action> {
+function* agentActions(places: Iterable<AgentSlot>, notes: Notes): Generator<Action> {
   for (const { agent, id: on } of places) {
     if (agent.draining) yield { atMs: AFTERWARDS_MS, do: 'drainAgent', agent: on }
     if (agent.deactivated) yield { atMs: SETTLED_MS, do: 'deactivateAgent', agent: on }

@@ -46,13 +46,13 @@ export function memoryGrown(api: AgentApi, { taskId }: SimEvent): void {
   if (ownExecutor(api).launched.has(taskId as string)) api.step(api.id, { type: 'memoryLimit' })
 }
 
-interface Place {
+interface ContainerHost {
   readonly machine: string
   readonly isDocker: boolean
 }
 
 /** Container of a task, from the books of the task's agent; null if that agent is down. */
-function placeOf(api: ActionApi, task: string): Place | null {
+function placeOf(api: ActionApi, task: string): ContainerHost | null {
   for (const { agent, executor } of allExecutors(api))
     if (executor.launched.has(task))
       return { machine: executorMachine(executor.key, agent), isDocker: executor.info.container?.type === 'DOCKER' }

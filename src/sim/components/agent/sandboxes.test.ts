@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { aTask, anAgent, runTask, tell, type Told } from './world.fixture.ts'
+import { aTask, anAgent, runTask, tell, type AgentRun } from './world.fixture.ts'
 
 const WEEK_MS = 604_800_000
 
-const timers = ({ records }: Told, name: string, what: string): number[] =>
+const timers = ({ records }: AgentRun, name: string, what: string): number[] =>
   records.flatMap((record) =>
     record.type === 'timer' && record.name === name && record.what === what ? [record.at] : [],
   )
-const dues = ({ records }: Told, name: string): (number | null)[] =>
+const dues = ({ records }: AgentRun, name: string): (number | null)[] =>
   records.flatMap((record) => (record.type === 'timer' && record.name === name ? [record.dueAt] : []))
 
 describe('the sandbox of an ended executor', () => {

@@ -186,7 +186,7 @@ export function anAgent(more: object = {}): Scenario {
   return parsed.value
 }
 
-export interface Told {
+export interface AgentRun {
   readonly trace: TraceStore
   readonly records: readonly TraceRecord[]
   /** Sent messages that the catalogue does not contain. */
@@ -194,7 +194,7 @@ export interface Told {
 }
 
 /** Runs a scenario to its end. Throws if an invariant is broken or the catalogue lacks a message. */
-export function tell(scenario: Scenario, script: MasterScript = {}, options: RunOptions = {}): Told {
+export function tell(scenario: Scenario, script: MasterScript = {}, options: RunOptions = {}): AgentRun {
   const unknown = new Set<string>()
   const run = Run.start(scenario, cluster(script, unknown), { checkEvery: 1, ...options })
   run.advance()
@@ -211,7 +211,11 @@ export function tell(scenario: Scenario, script: MasterScript = {}, options: Run
  * Messages on the wire (or those that `wanted` selects) as `AT FROM -> TO NAME STATE`; without times if `times` is
  * false.
  */
-export function messages({ records }: Told, wanted: (line: string) => boolean = () => true, times = false): string[] {
+export function messages(
+  { records }: AgentRun,
+  wanted: (line: string) => boolean = () => true,
+  times = false,
+): string[] {
   return records.flatMap((record) => {
     if (record.type !== 'sent') return []
     const { from, to, name, at } = record
@@ -223,7 +227,7 @@ export function messages({ records }: Told, wanted: (line: string) => boolean = 
 }
 
 /** Task states after TASK_STAGING, as `seenBy` recorded them: `TASK STATE REASON`. */
-export function statuses({ records }: Told, seenBy = 'agent'): string[] {
+export function statuses({ records }: AgentRun, seenBy = 'agent'): string[] {
   return records.flatMap((record) =>
     record.type === 'task' && record.seenBy === seenBy && record.state !== 'TASK_STAGING'
       ? [`${record.task} ${record.state}${record.reason === null ? '' : ` ${record.reason}`}`]
@@ -232,6 +236,6 @@ export function statuses({ records }: Told, seenBy = 'agent'): string[] {
 }
 
 /** Successive states of a machine. */
-export function path({ records }: Told, of: string): string[] {
+export function path({ records }: AgentRun, of: string): string[] {
   return records.flatMap((record) => (record.type === 'state' && record.of === of ? [record.to] : []))
 }

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { bcsCluster, gameProcess } from '#content/scenarios/bcs.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { tell, type Told } from './story.fixture.ts'
+import { tell, type BcsRun } from './story.fixture.ts'
 
-type Wish = NonNullable<Parameters<typeof gameProcess>[0]>
+type ProcessOptions = NonNullable<Parameters<typeof gameProcess>[0]>
 
-interface World extends Wish {
+interface World extends ProcessOptions {
   readonly asImplemented?: boolean
   readonly actions?: ScenarioDocument['actions']
   readonly untilMs?: number
@@ -13,7 +13,7 @@ interface World extends Wish {
 
 const SUBMIT = 4000
 
-function run({ asImplemented = false, actions = [], untilMs = 20_000, ...wish }: World): Told {
+function run({ asImplemented = false, actions = [], untilMs = 20_000, ...wish }: World): BcsRun {
   const process = gameProcess({ ...wish, process: { startGracePeriod: 1, ...wish.process } })
   return tell({
     ...bcsCluster({ checkPhaseMs: 4000, asImplemented }),
@@ -22,7 +22,7 @@ function run({ asImplemented = false, actions = [], untilMs = 20_000, ...wish }:
   })
 }
 
-function states(story: Told): readonly string[] {
+function states(story: BcsRun): readonly string[] {
   return story.seen('executor').map(([, state]) => state)
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { bcsCluster, gameProcess } from '#content/scenarios/bcs.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { tell, type Told } from './story.fixture.ts'
+import { tell, type BcsRun } from './story.fixture.ts'
 
 type Actions = NonNullable<ScenarioDocument['actions']>
 
@@ -9,7 +9,7 @@ function run(
   actions: Actions,
   untilMs: number,
   process: object = gameProcess({ process: { startGracePeriod: 1 } }),
-): Told {
+): BcsRun {
   const submit = {
     atMs: 4000,
     do: 'submitProcess',
@@ -20,7 +20,7 @@ function run(
   return tell({ ...host, actions: [submit, ...actions], untilMs })
 }
 
-function impossible({ records }: Told): readonly unknown[] {
+function impossible({ records }: BcsRun): readonly unknown[] {
   return records.flatMap((record) => (record.type === 'action' && 'impossible' in record ? [record['impossible']] : []))
 }
 

@@ -3,7 +3,7 @@ import { BCS_CRASH } from '#content/scenarios/bcs-crash.ts'
 import { BCS_LAUNCH } from '#content/scenarios/bcs-launch.ts'
 import { BCS_ORPHAN } from '#content/scenarios/bcs-orphan.ts'
 import { BCS_STOP, BCS_STOP_SHORT_GRACE } from '#content/scenarios/bcs-stop.ts'
-import { since, tell, type Told } from './story.fixture.ts'
+import { since, tell, type BcsRun } from './story.fixture.ts'
 
 /** The reference sheet rounds to whole seconds and omits network hops. */
 const near = (seconds: number, digits = 1) => expect.closeTo(seconds, digits)
@@ -12,7 +12,7 @@ const near = (seconds: number, digits = 1) => expect.closeTo(seconds, digits)
 const EXECUTOR = /^executor:[^/]*$/
 
 /** Makes the arrival of LAUNCH_GROUP at the executor second 0. */
-function fromLaunch(story: Told): Told {
+function fromLaunch(story: BcsRun): BcsRun {
   return since(story, story.delivered('LAUNCH_GROUP')[0] ?? Number.NaN)
 }
 
@@ -58,7 +58,7 @@ describe('9.1: a normal launch, package cached', () => {
 })
 
 describe('9.2: a stop that the process ignores', () => {
-  const fromStop = (story: Told) => since(story, story.entered('bcs/transaction:2', 'init')[0] ?? Number.NaN)
+  const fromStop = (story: BcsRun) => since(story, story.entered('bcs/transaction:2', 'init')[0] ?? Number.NaN)
   const long = fromStop(tell(BCS_STOP))
   const short = fromStop(tell(BCS_STOP_SHORT_GRACE))
 

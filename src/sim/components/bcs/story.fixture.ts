@@ -5,7 +5,7 @@ import { recordAt } from '#model/trace/decode.ts'
 import type { TaskRecord, TraceRecord } from '#model/trace/records.ts'
 import { simulate } from '../../simulate.ts'
 
-export interface Told {
+export interface BcsRun {
   readonly records: readonly TraceRecord[]
   /** Arrival times of the messages of this name, in seconds since the origin. `from` and `to` are prefixes of ids. */
   delivered(name: string, ends?: { readonly from?: string; readonly to?: string }): readonly number[]
@@ -19,7 +19,7 @@ function isOf(id: string, wanted: string | RegExp): boolean {
   return typeof wanted === 'string' ? id.startsWith(wanted) : wanted.test(id)
 }
 
-function told(records: readonly TraceRecord[], origin: number): Told {
+function told(records: readonly TraceRecord[], origin: number): BcsRun {
   const seconds = ({ at }: TraceRecord): number => (at - origin) / 1000
   return {
     records,
@@ -41,7 +41,7 @@ function told(records: readonly TraceRecord[], origin: number): Told {
 }
 
 /** Runs a document and checks the invariants. `origin`: virtual time of second 0, ms. */
-export function tell(document: ScenarioDocument, origin = 0): Told {
+export function tell(document: ScenarioDocument, origin = 0): BcsRun {
   const parsed = parseScenario(document)
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
   const { trace } = simulate(parsed.value, { checkEvery: 1 })
@@ -52,6 +52,6 @@ export function tell(document: ScenarioDocument, origin = 0): Told {
 }
 
 /** The same run with another second 0. */
-export function since({ records }: Told, seconds: number): Told {
+export function since({ records }: BcsRun, seconds: number): BcsRun {
   return told(records, Math.round(seconds * 1000))
 }

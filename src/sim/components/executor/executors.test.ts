@@ -12,7 +12,7 @@ import {
   runTask,
   statuses,
   tell,
-  type Told,
+  type AgentRun,
 } from '../agent/world.fixture.ts'
 
 const CUSTOM: ExecutorInfo = { type: 'CUSTOM', executorId: 'custom', resources: '' }
@@ -23,7 +23,7 @@ function custom(taskId: string, command: string, api: 'v0' | 'v1' = 'v0'): TaskI
   return { ...task, executor: { ...CUSTOM, api }, data: command }
 }
 
-const between = (told: Told, key: string): string[] =>
+const between = (told: AgentRun, key: string): string[] =>
   messages(told, (line) => {
     const [from = '', , to = ''] = line.split(' ')
     return [from, to].includes('agent-1') && [from, to].includes(`execdriver:${key}@agent-1`)

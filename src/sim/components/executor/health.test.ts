@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { HealthCheckInfo } from '#model/messages/objects.ts'
-import { aTask, anAgent, runGroup, runTask, statuses, tell, type Told } from '../agent/world.fixture.ts'
+import { aTask, anAgent, runGroup, runTask, statuses, tell, type AgentRun } from '../agent/world.fixture.ts'
 
 describe('a health check', () => {
   const CHECK: HealthCheckInfo = {
@@ -14,7 +14,7 @@ describe('a health check', () => {
   const checked = (more: Partial<HealthCheckInfo> = {}) =>
     runTask(3000, aTask('t0', 'sleep 100', { healthCheck: { ...CHECK, ...more } }))
   const HEALTH = 'TASK_RUNNING REASON_TASK_HEALTH_CHECK_STATUS_UPDATED'
-  const healths = (told: Told): (boolean | undefined)[] =>
+  const healths = (told: AgentRun): (boolean | undefined)[] =>
     told.records.flatMap((record) => {
       if (record.type !== 'sent' || record.name !== 'sendStatusUpdate') return []
       return [(record.body as { status: { healthy?: boolean } }).status.healthy]

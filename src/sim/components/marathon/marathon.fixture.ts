@@ -24,7 +24,7 @@ export interface Story {
 
 const AGENT: AgentDocument = { id: 'agent-1', resources: 'cpus:4;mem:4096;ports:[31000-31100]' }
 
-export class Told {
+export class MarathonRun {
   readonly trace: TraceStore
   readonly records: readonly TraceRecord[]
 
@@ -98,7 +98,7 @@ export function told({
   actions,
   untilMs,
   ...rest
-}: Story): Told {
+}: Story): MarathonRun {
   const document: ScenarioDocument = {
     version: 1,
     seed: 3,
@@ -110,7 +110,7 @@ export function told({
   }
   const parsed = parseScenario(document)
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
-  return new Told(simulate(parsed.value, { checkEvery: 1 }).trace)
+  return new MarathonRun(simulate(parsed.value, { checkEvery: 1 }).trace)
 }
 
 export function submit(atMs: number, app: object): Action {

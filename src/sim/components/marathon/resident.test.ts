@@ -4,7 +4,7 @@ import type { Action, AgentDocument } from '#model/scenario/document.ts'
 import type { AgentPoint } from '#model/trace/series.ts'
 import { formatResources, resourcesOf, withRole } from '#model/resources.ts'
 import { describe, expect, it } from 'vitest'
-import { submit, told, type Told } from './marathon.fixture.ts'
+import { submit, told, type MarathonRun } from './marathon.fixture.ts'
 
 const TOTAL = 'cpus:4;mem:4096;disk:1000;ports:[31000-31100]'
 const AGENTS: readonly AgentDocument[] = [
@@ -24,7 +24,7 @@ const DB = {
 const on = (atMs: number, name: string, keys: object): Action =>
   ({ atMs, do: name, framework: 'marathon', ...keys }) as Action
 
-function story(actions: readonly Action[], untilMs: number, app: object = DB): Told {
+function story(actions: readonly Action[], untilMs: number, app: object = DB): MarathonRun {
   return told({ agents: AGENTS, role: 'prod', actions: [submit(3000, app), ...actions], untilMs })
 }
 
@@ -32,7 +32,7 @@ type Given = readonly [Operation, ...Operation[]]
 type Body = { readonly operations: readonly Operation[] }
 
 /** Operations of all ACCEPTs with time and agent; ids are omitted. */
-function operations(run: Told): readonly string[] {
+function operations(run: MarathonRun): readonly string[] {
   const offers = new Map<string, string>()
   for (const { body } of run.sent('ResourceOffersMessage'))
     for (const { id, hostname } of (body as { offers: { id: string; hostname: string }[] }).offers)
@@ -57,7 +57,7 @@ function operationText(operation: Operation): string {
   }
 }
 
-function totalOf(run: Told, agent: string): string {
+function totalOf(run: MarathonRun, agent: string): string {
   const series = run.trace.series.get(`agent/${agent}`)
   if (!series) throw new Error(`${agent} never registered`)
   return (run.trace.pointBody(series, series.points.length - 1) as AgentPoint).total
@@ -67,7 +67,7 @@ const RESERVE = 'RESERVE cpus:1;mem:128;disk:105'
 const FIRST = `${RESERVE} CREATE disk(prod):100`
 const GONE = 'DESTROY disk(prod):100 UNRESERVE cpus:1;mem:128;disk:105'
 
-function onlyAgent(run: Told): string {
+function onlyAgent(run: MarathonRun): string {
   return run.app('/db', 60_000).tasks[0]?.agent ?? 'none'
 }
 

@@ -11,7 +11,7 @@ function specOf(more: object = {}): RunSpec {
 
 const SPEC = specOf()
 
-interface Told {
+interface InstanceOptions {
   readonly condition: string
   readonly stagedAt?: number
   readonly startedAt?: number | null
@@ -21,7 +21,7 @@ interface Told {
 
 function instance(
   id: string,
-  { condition, stagedAt = 0, startedAt = null, since = 0, rack = 'a' }: Told,
+  { condition, stagedAt = 0, startedAt = null, since = 0, rack = 'a' }: InstanceOptions,
 ): InstanceRecord {
   const placement = { agent: `h-${id}`, slaveId: `S-${id}`, region: null, zone: null, attributes: { rack } }
   const task = { id: `${id}.1`, placement, hostPorts: [], stagedAt, startedAt, state: null, mesosHealthy: null }

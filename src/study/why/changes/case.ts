@@ -1,11 +1,11 @@
 /** Input of the search for changes, and helpers that create the operations of a change. */
-import type { Moment } from '#derive/why/moment.ts'
+import type { WhyContext } from '#derive/why/moment.ts'
 import type { Waiter } from '#derive/why/waiter.ts'
 import type { Deed, Explanation, WhyFacts } from '#model/questions.ts'
 import { applyPatch, type PatchOperation } from '#model/patch.ts'
 import { pointer } from '#model/pointer.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import type { Place } from './place.ts'
+import type { AppSource } from './place.ts'
 
 /** A change that might help, as a JSON Patch on the scenario. */
 export interface Change {
@@ -22,11 +22,11 @@ export interface Change {
 
 export interface Case {
   readonly document: ScenarioDocument
-  readonly moment: Moment
+  readonly moment: WhyContext
   readonly explanation: Explanation
   readonly waiter: Waiter
   /** Place in the document that defines the waiting app or tasks, or null. */
-  readonly place: Place | null
+  readonly place: AppSource | null
 }
 
 export type Path = readonly (string | number)[]

@@ -3,7 +3,7 @@ import { SCALARS, type ScalarName } from '#derive/why/demand.ts'
 import type { DiskNeed } from '#model/marathon/disks.ts'
 import { formatMilli, quantities, resourcesOf } from '#model/resources.ts'
 import { type Case, type Change, setting } from './case.ts'
-import type { Place } from './place.ts'
+import type { AppSource } from './place.ts'
 
 /** Minimum share of each resource that a program needs: it is slow with few CPUs, and killed with too little memory. */
 const LEAST_SHARES: Readonly<Record<ScalarName, number>> = { cpus: 0.25, gpus: 0.25, mem: 0.5, disk: 0.5 }
@@ -21,13 +21,13 @@ interface KeptVolume {
 }
 
 /** Persistent volumes of a resident app, which take disk in addition to the app's own. */
-function volumesOf({ values }: Place): readonly KeptVolume[] {
+function volumesOf({ values }: AppSource): readonly KeptVolume[] {
   const { volumes = [] } = (values['container'] ?? {}) as { volumes?: { persistent?: { size?: number } }[] }
   return volumes.flatMap(({ persistent }, index) => (persistent ? [{ index, size: persistent.size ?? 0 }] : []))
 }
 
 /** Shrinks the largest volume until all fit; null if that is not enough. */
-function smallerVolume({ document }: Case, place: Place, missingMb: number): Change | null {
+function smallerVolume({ document }: Case, place: AppSource, missingMb: number): Change | null {
   const [largest] = volumesOf(place).toSorted((a, b) => b.size - a.size)
   const value = Math.floor((largest?.size ?? 0) - missingMb)
   if (!largest || value < largest.size * LEAST_SHARES.disk) return null
@@ -37,7 +37,7 @@ function smallerVolume({ document }: Case, place: Place, missingMb: number): Cha
 }
 
 /** Lowers the demand to the free resources of an agent; null if these are too few for the program. */
-function less(of: Case, place: Place, free: ReadonlyMap<string, number>): Change | null {
+function less(of: Case, place: AppSource, free: ReadonlyMap<string, number>): Change | null {
   const { demand } = of.waiter
   if (!demand || demand.disks.length > 0) return null
   const short = SCALARS.filter((name) => demand.scalars[name] > (free.get(name) ?? 0))
@@ -64,7 +64,7 @@ export function lowered(of: Case): readonly Change[] {
 }
 
 /** Moves volumes from path and mount disks to the root disk, without the keys that only those disks have. */
-function onRootDisk({ document, waiter }: Case, place: Place): readonly Change[] {
+function onRootDisk({ document, waiter }: Case, place: AppSource): readonly Change[] {
   const { volumes = [] } = (place.values['container'] ?? {}) as { volumes?: { persistent?: Partial<DiskNeed> }[] }
   const operations = volumes.flatMap(({ persistent }, k) => {
     if (persistent?.type !== 'path' && persistent?.type !== 'mount') return []
@@ -81,7 +81,7 @@ interface PortDocument {
 }
 
 /** Replaces static host ports of a container by dynamic ones. */
-function freeHostPorts({ document }: Case, place: Place): readonly Change[] {
+function freeHostPorts({ document }: Case, place: AppSource): readonly Change[] {
   const container = (place.values['container'] ?? {}) as {
     readonly portMappings?: readonly PortDocument[]
     readonly docker?: { readonly portMappings?: readonly PortDocument[] }
@@ -95,21 +95,21 @@ function freeHostPorts({ document }: Case, place: Place): readonly Change[] {
   return [{ operations, size: 1, does: 'anyPort', facts: { port: fixed.map((one) => one.hostPort).join(', ') } }]
 }
 
-const drop = (of: Case, place: Place, key: string, does: Change['does']): readonly Change[] => {
+const drop = (of: Case, place: AppSource, key: string, does: Change['does']): readonly Change[] => {
   if (!(key in place.values)) return []
   const { path } = setting(of.document, place.pathOf(key), null)
   return [{ operations: [{ op: 'remove', path }], size: 1, does, facts: {} }]
 }
 
 /** Removes the port that an app gets by default. */
-function withoutPorts({ document }: Case, place: Place): readonly Change[] {
+function withoutPorts({ document }: Case, place: AppSource): readonly Change[] {
   const says = ['ports', 'portDefinitions', 'container', 'networks'].some((key) => key in place.values)
   if (says) return []
   const operations = [setting(document, place.pathOf('portDefinitions'), [])]
   return [{ operations, size: 1, does: 'noPorts', facts: {} }]
 }
 
-function dropConstraints({ document }: Case, place: Place): readonly Change[] {
+function dropConstraints({ document }: Case, place: AppSource): readonly Change[] {
   const constraints = (place.values['constraints'] ?? []) as readonly (readonly string[])[]
   return constraints.map((constraint, k): Change => {
     const { path } = setting(document, [...place.pathOf('constraints'), k], null)
@@ -118,12 +118,12 @@ function dropConstraints({ document }: Case, place: Place): readonly Change[] {
   })
 }
 
-function otherPorts(of: Case, place: Place): readonly Change[] {
+function otherPorts(of: Case, place: AppSource): readonly Change[] {
   return [...freeHostPorts(of, place), ...drop(of, place, 'requirePorts', 'anyPort'), ...withoutPorts(of, place)]
 }
 
 /** Accepts reservations that were offered but that the app does not accept. */
-function otherRoles(of: Case, place: Place): readonly Change[] {
+function otherRoles(of: Case, place: AppSource): readonly Change[] {
   const offered = of.explanation.agents
     .flatMap(({ misfits }) => misfits.filter(({ reason }) => reason === 'UnfulfilledRole'))
     .map((misfit) => misfit.offered ?? '')
@@ -135,14 +135,14 @@ function otherRoles(of: Case, place: Place): readonly Change[] {
   return [...drop(of, place, 'acceptedResourceRoles', 'anyRole'), ...taken]
 }
 
-function onGpuAgents({ document, waiter }: Case, place: Place): readonly Change[] {
+function onGpuAgents({ document, waiter }: Case, place: AppSource): readonly Change[] {
   const path = [...place.pathOf('labels'), 'GPU_SCHEDULING_BEHAVIOR']
   const facts = { app: waiter.point?.id ?? '' }
   return [{ operations: [setting(document, path, 'unrestricted')], size: 1, does: 'gpuAgentsForApp', facts }]
 }
 
 /** Adds a constraint on the region, without which Marathon uses only its own. */
-function otherRegion({ document, explanation }: Case, place: Place): readonly Change[] {
+function otherRegion({ document, explanation }: Case, place: AppSource): readonly Change[] {
   const region = String(explanation.facts['region'] ?? '')
   if (region === '') return []
   const constraints = (place.values['constraints'] ?? []) as readonly unknown[]
@@ -154,7 +154,7 @@ function otherRegion({ document, explanation }: Case, place: Place): readonly Ch
  * Stops old instances before new ones start, so that no additional room is needed. Source:
  * docs/reference/marathon.md#rolling-upgrade.
  */
-function oldOnesFirst({ document, waiter }: Case, place: Place): readonly Change[] {
+function oldOnesFirst({ document, waiter }: Case, place: AppSource): readonly Change[] {
   if (waiter.running === 0) return []
   const value = { minimumHealthCapacity: 0, maximumOverCapacity: 0 }
   const operations = [setting(document, place.pathOf('upgradeStrategy'), value)]

@@ -1,5 +1,5 @@
 /** Proposes to force changes that Marathon refused because a deployment had locked the app. */
-import type { Moment } from '#derive/why/moment.ts'
+import type { WhyContext } from '#derive/why/moment.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { type Case, type Change, setting } from './case.ts'
@@ -7,7 +7,7 @@ import { type Case, type Change, setting } from './case.ts'
 /** Maximum time between a request and Marathon's refusal. */
 const ANSWER_MS = 1000
 
-function refusalTimes({ trace, ordinal }: Moment): readonly number[] {
+function refusalTimes({ trace, ordinal }: WhyContext): readonly number[] {
   const conflict = trace.numberOf('409')
   const times: number[] = []
   for (let i = 0; conflict >= 0 && i <= ordinal; i += 1)
@@ -16,7 +16,7 @@ function refusalTimes({ trace, ordinal }: Moment): readonly number[] {
 }
 
 /** Indexes of the refused changes among the document's actions. */
-export function lockedOut({ actions = [] }: ScenarioDocument, moment: Moment): readonly number[] {
+export function lockedOut({ actions = [] }: ScenarioDocument, moment: WhyContext): readonly number[] {
   const times = refusalTimes(moment)
   return actions.flatMap((action, index) => {
     const isRefused = times.some((at) => at >= action.atMs && at < action.atMs + ANSWER_MS)

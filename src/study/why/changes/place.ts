@@ -6,7 +6,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 type Values = Readonly<Record<string, unknown>>
 type Path = readonly (string | number)[]
 
-export interface Place {
+export interface AppSource {
   /** Values of all keys; an update overrides the submitted ones. */
   readonly values: Values
   /** Path at which a key was last set, or would be set. */
@@ -46,7 +46,7 @@ export function placeOfApp(
   app: string,
   at: number,
   refused: readonly number[] = [],
-): Place | null {
+): AppSource | null {
   const stored = document.frameworks.flatMap((framework, index) => {
     const apps = 'apps' in framework ? (framework.apps ?? []) : []
     return apps.flatMap((own, k) =>
@@ -73,7 +73,7 @@ export function placeOfApp(
 }
 
 /** The first tasks of a plain framework, by id, of which some are not launched. */
-export function placeOfTasks(document: ScenarioDocument, framework: string, task: string): Place | null {
+export function placeOfTasks(document: ScenarioDocument, framework: string, task: string): AppSource | null {
   const index = document.frameworks.findIndex(({ id }) => id === framework)
   const spec = document.frameworks[index]
   const own = spec && 'tasks' in spec ? ((spec.tasks ?? []) as readonly Values[]) : []

@@ -61,9 +61,9 @@ const CROSSED = 0.4
 /** Vertical distance beyond which a line cannot come close to a text. */
 const FAR_PX = 60
 
-type Place = readonly [Side, number]
+type LabelPosition = readonly [Side, number]
 
-const PLACES: readonly Place[] = [0.5, 0.36, 0.64, 0.43, 0.57, 0.29, 0.71, 0.22, 0.78].flatMap((along) => [
+const PLACES: readonly LabelPosition[] = [0.5, 0.36, 0.64, 0.43, 0.57, 0.29, 0.71, 0.22, 0.78].flatMap((along) => [
   ['above', along] as const,
   ['below', along] as const,
 ])
@@ -197,10 +197,10 @@ class Placing {
   /**
    * The first free position; else one between the bars; else one that another line crosses, which the text interrupts.
    */
-  private placeOf(arrow: Arrow, width: number): Place | undefined {
+  private placeOf(arrow: Arrow, width: number): LabelPosition | undefined {
     const { stripe, bars = [], span: [left, right] = [-Infinity, Infinity] } = this.taken
-    let betweenBars: Place | undefined
-    let crossed: Place | undefined
+    let betweenBars: LabelPosition | undefined
+    let crossed: LabelPosition | undefined
     for (const place of PLACES) {
       const box = boxAt(arrow, place[0], place[1], width)
       if (box.x - box.half < left || box.x + box.half > right) continue

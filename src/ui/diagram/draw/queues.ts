@@ -32,20 +32,20 @@ export interface Around {
   readonly right: number
 }
 
-interface Wish {
+interface QueueRequest {
   readonly x: number
   readonly y: number
   readonly width: number
 }
 
 /** Position of a chip: `kept` while it is free, else the first free position, else the first one inside the view. */
-export function queuePlace(wish: Wish, around: Around, kept: number): number {
+export function queuePlace(wish: QueueRequest, around: Around, kept: number): number {
   if (kept >= 0 && isFree(boxOf(wish, kept), around)) return kept
   const inside = PLACES.map((_, place) => place).filter((place) => isInside(boxOf(wish, place), around))
   return inside.find((place) => isFree(boxOf(wish, place), around)) ?? inside[0] ?? 0
 }
 
-export function boxOf({ x, y, width }: Wish, place: number): RiderBox {
+export function boxOf({ x, y, width }: QueueRequest, place: number): RiderBox {
   const [side, top] = PLACES[place] ?? PLACES[0]!
   return { left: side > 0 ? x + BESIDE_PX : x - BESIDE_PX - width, top: y + top, width }
 }

@@ -26,7 +26,7 @@ export interface RiderBox {
   readonly width: number
 }
 
-interface Wish {
+interface RiderRequest {
   /** Position of the flight's head. */
   readonly x: number
   readonly y: number
@@ -46,7 +46,7 @@ interface Limits {
  * if there is no room.
  */
 export function riderBox(
-  { x, y, rightward, width, isLow = false }: Wish,
+  { x, y, rightward, width, isLow = false }: RiderRequest,
   taken: readonly RiderBox[],
   limits: Limits,
 ): RiderBox | null {

@@ -4,7 +4,7 @@ import { unusedAt } from '#derive/panels/room.ts'
 import { type AppAt, appsAt, tasksAt } from '#derive/panels/seriesIndex.ts'
 import { isLooping } from '#derive/why/failures.ts'
 import { instancesOf, isWaiting, troubleOf } from '#derive/why/instances.ts'
-import type { Moment } from '#derive/why/moment.ts'
+import type { WhyContext } from '#derive/why/moment.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
@@ -24,7 +24,7 @@ interface Row {
 }
 
 /** Rows for the apps, in the order of the list. */
-function rowsAt(moment: Moment, apps: readonly AppAt[]): readonly Row[] {
+function rowsAt(moment: WhyContext, apps: readonly AppAt[]): readonly Row[] {
   const free = apps.some(({ point }) => point.queued > 0) ? unusedAt(moment.trace, moment.ordinal) : []
   const rows = apps.map((row): Row => {
     const instances = instancesOf(moment, row)

@@ -4,7 +4,7 @@ import { CONDITION_TEXTS } from '#content/locales/features/condition.ts'
 import { DRF_TEXTS } from '#content/locales/features/drf.ts'
 import type { AppAt } from '#derive/panels/seriesIndex.ts'
 import { isWaiting, tasksOf, troubleOf } from '#derive/why/instances.ts'
-import { hasStarted, type Moment } from '#derive/why/moment.ts'
+import { hasStarted, type WhyContext } from '#derive/why/moment.ts'
 import type { BatchSpec, FrameworkSpec } from '#model/scenario/types.ts'
 import type { TaskPoint } from '#model/trace/series.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
@@ -42,7 +42,7 @@ const MAX_CONTROLLED = 4
 interface RowProps {
   readonly spec: FrameworkSpec
   readonly list: readonly TaskPoint[]
-  readonly moment: Moment
+  readonly moment: WhyContext
   /** Whether other frameworks compete with it; its row then stays, and has the controls. */
   readonly competes: boolean
 }
@@ -96,7 +96,7 @@ export function Frameworks({
 }: {
   readonly tasks: readonly TaskPoint[]
   readonly apps: readonly AppAt[]
-  readonly moment: Moment
+  readonly moment: WhyContext
 }): ReactNode {
   const { frameworks } = moment.scenario
   const competes = frameworks.length > 1

@@ -2,13 +2,13 @@
 import { appsAt } from '#derive/panels/seriesIndex.ts'
 import { isLooping } from '#derive/why/failures.ts'
 import { instancesOf, troubleOf } from '#derive/why/instances.ts'
-import type { Moment } from '#derive/why/moment.ts'
+import type { WhyContext } from '#derive/why/moment.ts'
 
 /** A successful launch takes less time than this. */
 const LONG_MS = 6000
 
 /** Id of the first app that has waited long for an offer or is in trouble; null if there is none. */
-export function longWait(moment: Moment): string | null {
+export function longWait(moment: WhyContext): string | null {
   const { trace, ordinal, at } = moment
   const found = appsAt(trace, ordinal).find((app) => {
     const { point, framework } = app

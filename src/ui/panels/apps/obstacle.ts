@@ -1,7 +1,7 @@
 /** Finds in short why the instances of an app are not launched. "Why?" gives the full answer. */
 import { fits, type Need, needOf } from '#derive/panels/room.ts'
 import type { AppAt } from '#derive/panels/seriesIndex.ts'
-import type { Moment } from '#derive/why/moment.ts'
+import type { WhyContext } from '#derive/why/moment.ts'
 import { demandOfProcess } from '#derive/why/processDemand.ts'
 import type { Resources } from '#model/resources.ts'
 import { NO_MATCH_REASONS, type NoMatchReason } from '#model/trace/series.ts'
@@ -18,7 +18,7 @@ const SHORTAGES: Readonly<Record<string, NoMatchReason>> = {
   gpus: 'InsufficientGpus',
 }
 
-function needOfProcess(moment: Moment, { framework, point }: AppAt): Need | null {
+function needOfProcess(moment: WhyContext, { framework, point }: AppAt): Need | null {
   const demand = point.queued > 0 && point.app === undefined ? demandOfProcess(moment, framework, point.id) : null
   return demand && Object.fromEntries(Object.entries(demand.scalars).map(([name, milli]) => [name, milli / 1000]))
 }
@@ -32,7 +32,7 @@ function lackOfRoom(need: Need, free: readonly Resources[]): Obstacle {
 }
 
 /** `free`: the unused resources of each agent, or null if unknown. Null if the app only waits for its next offer. */
-export function obstacleOf(moment: Moment, app: AppAt, free: readonly Resources[] | null): Obstacle | null {
+export function obstacleOf(moment: WhyContext, app: AppAt, free: readonly Resources[] | null): Obstacle | null {
   const need = needOf(app) ?? needOfProcess(moment, app)
   if (need === null) return null
   if (free && free.length > 0 && !free.some((rest) => fits(rest, need))) return lackOfRoom(need, free)

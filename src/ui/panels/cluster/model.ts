@@ -5,7 +5,7 @@ import { type TaskView, tasksOn } from '#derive/cluster/tasks.ts'
 import { type Waiting, waitingAt } from '#derive/cluster/waiting.ts'
 import type { Owner } from '#derive/overview/chapter.ts'
 import { explain } from '#derive/why/explain.ts'
-import type { Moment } from '#derive/why/moment.ts'
+import type { WhyContext } from '#derive/why/moment.ts'
 import type { AgentRoom } from '#model/questions.ts'
 import { type Highlight, isHighlighted } from '#store/session/highlight.ts'
 import type { OwnerColor } from '../../widgets/useOwnerColor.ts'
@@ -22,7 +22,7 @@ export interface Fit {
 }
 
 export interface ClusterModel {
-  readonly moment: Moment
+  readonly moment: WhyContext
   readonly agents: readonly AgentView[]
   readonly tasksOf: (agent: AgentView) => readonly TaskView[]
   readonly waiting: readonly Waiting[]
@@ -38,7 +38,7 @@ export interface Style {
   readonly width: number
 }
 
-function fitOf(moment: Moment, waiting: readonly Waiting[], selected: Owner | null): Fit | null {
+function fitOf(moment: WhyContext, waiting: readonly Waiting[], selected: Owner | null): Fit | null {
   const { owner } = waiting.find((one) => isHighlighted(selected, one.owner)) ?? waiting[0] ?? {}
   if (!owner) return null
   return {
@@ -47,7 +47,7 @@ function fitOf(moment: Moment, waiting: readonly Waiting[], selected: Owner | nu
   }
 }
 
-export function clusterModel(moment: Moment, selected: Owner | null): ClusterModel {
+export function clusterModel(moment: WhyContext, selected: Owner | null): ClusterModel {
   const agents = agentViews(moment)
   const { shown: waiting, more: moreWaiting } = waitingAt(moment, MAX_WAITING)
   const tasks = new Map<AgentView, readonly TaskView[]>()

@@ -18,7 +18,7 @@ import {
 import { useStore } from 'zustand'
 import { Diagram } from '../../diagram/Diagram.tsx'
 import type { Controller } from '../../diagram/controller.ts'
-import type { DiagramProps, Place } from '../../diagram/types.ts'
+import type { DiagramProps, PagePosition } from '../../diagram/types.ts'
 import { diagramWords } from '../../shell/diagramWords.ts'
 import { AppContext, useApp, useSession, useWords } from '../../widgets/context.ts'
 import { useRoom } from '../../widgets/media.ts'
@@ -85,7 +85,7 @@ function useCommon(): Pick<DiagramProps, 'cursor' | 'view' | 'playing' | 'glides
   return { cursor, view, playing, glides, reducedMotion: reducedMotion(), onZoom: (zoom) => intents.setView({ zoom }) }
 }
 
-function below({ left, top, height }: Place): { readonly x: number; readonly y: number } {
+function below({ left, top, height }: PagePosition): { readonly x: number; readonly y: number } {
   return { x: left, y: top + height }
 }
 
@@ -171,7 +171,7 @@ function useRightMenu({ telling, sides, other }: BothProps & { readonly other: s
       onClose={() => setMenu(null)}
     />
   ) : null
-  return { shown, open: (place: Place, about: About) => setMenu({ ...below(place), about }) }
+  return { shown, open: (place: PagePosition, about: About) => setMenu({ ...below(place), about }) }
 }
 
 function Right(props: BothProps & { readonly other: string }): ReactNode {

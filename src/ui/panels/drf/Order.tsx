@@ -3,7 +3,7 @@ import { agentViews, sumUsage } from '#derive/cluster/agents.ts'
 import { latestOffer } from '#derive/drf/latest.ts'
 import { orderAt } from '#derive/drf/order.ts'
 import { pointOf } from '#derive/panels/seriesIndex.ts'
-import type { Moment } from '#derive/why/moment.ts'
+import type { WhyContext } from '#derive/why/moment.ts'
 import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
 import { type ReactNode, useState } from 'react'
 import { IconButton } from '../../widgets/Button.tsx'
@@ -19,7 +19,7 @@ import { PaperNote } from './PaperNote.tsx'
 import { useDrfWords } from './useDrfWords.ts'
 
 /** Offers and quotas as they were at an allocation run. */
-function contextAt(moment: Moment, allocation: number): Pick<OrderView, 'offered' | 'quotaOf'> {
+function contextAt(moment: WhyContext, allocation: number): Pick<OrderView, 'offered' | 'quotaOf'> {
   const { trace } = moment
   const agents = agentViews({ ...moment, ordinal: allocation, at: trace.at[allocation] as number })
   const quotaOf = (role: string): QuotaPoint | null => {

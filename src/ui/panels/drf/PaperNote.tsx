@@ -2,14 +2,14 @@
 import { agentViews, sumUsage } from '#derive/cluster/agents.ts'
 import { tasksOn } from '#derive/cluster/tasks.ts'
 import { waitingAt } from '#derive/cluster/waiting.ts'
-import type { Moment } from '#derive/why/moment.ts'
+import type { WhyContext } from '#derive/why/moment.ts'
 import type { ReactNode } from 'react'
 import { useSession } from '../../widgets/context.ts'
 import { frameworkName } from '../../widgets/names.ts'
 import { type DrfWords, percent } from './drfText.ts'
 import { useDrfWords } from './useDrfWords.ts'
 
-function resultOf(words: DrfWords, moment: Moment): string | null {
+function resultOf(words: DrfWords, moment: WhyContext): string | null {
   const agents = agentViews(moment)
   const tasks = agents.flatMap((agent) => tasksOn(moment, agent))
   const fits = waitingAt(moment, Infinity).shown.some(({ need }) =>
@@ -28,7 +28,7 @@ function resultOf(words: DrfWords, moment: Moment): string | null {
   return words.t(isAsInPaper ? 'result.paper' : 'result.other', { parts: told })
 }
 
-export function PaperNote({ moment }: { readonly moment: Moment }): ReactNode {
+export function PaperNote({ moment }: { readonly moment: WhyContext }): ReactNode {
   const words = useDrfWords()
   if (useSession(({ base }) => base) !== 'two-frameworks') return null
   const result = resultOf(words, moment)

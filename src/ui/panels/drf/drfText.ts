@@ -3,7 +3,7 @@ import type { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
 import type { DRF_TEXTS } from '#content/locales/features/drf.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import { parseAmounts } from '#derive/cluster/amounts.ts'
-import { compare, type Contender, type GrantOrder, type Place } from '#derive/drf/order.ts'
+import { compare, type Contender, type GrantOrder, type RankedFramework } from '#derive/drf/order.ts'
 import { frameworkName } from '../../widgets/names.ts'
 import { isMeasure, offerText } from '../cluster/clusterText.ts'
 
@@ -40,7 +40,7 @@ function nameAt(words: DrfWords, order: GrantOrder, contender: Contender): strin
   return members.length === 1 ? frameworkName(members[0]?.framework ?? '') : words.t('role', { role: contender.name })
 }
 
-function comparisonText(words: DrfWords, order: GrantOrder, winner: Place, next: Place): string {
+function comparisonText(words: DrfWords, order: GrantOrder, winner: RankedFramework, next: RankedFramework): string {
   const { t } = words
   const { by, first, second } = compare(winner, next)
   const names = { first: nameAt(words, order, first), second: nameAt(words, order, second) }

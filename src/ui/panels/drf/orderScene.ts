@@ -1,6 +1,6 @@
 /** Layout of the allocator's order: a card for each framework with its part of each resource. */
 import type { Amounts } from '#derive/cluster/amounts.ts'
-import type { Amount, GrantOrder, Place } from '#derive/drf/order.ts'
+import type { Amount, GrantOrder, RankedFramework } from '#derive/drf/order.ts'
 import type { QuotaPoint } from '#model/trace/series.ts'
 import { scaleLinear } from 'd3'
 import { frameworkName } from '../../widgets/names.ts'
@@ -28,7 +28,7 @@ const LEFT = 64
 const FIGURES = 122
 const BAR = 14
 
-function offeredOf({ offered }: OrderView, place: Place, { resource, held, granted }: Amount): number {
+function offeredOf({ offered }: OrderView, place: RankedFramework, { resource, held, granted }: Amount): number {
   return Math.min(held, granted + (isMeasure(resource) ? (offered.get(place.framework)?.[resource] ?? 0) : 0))
 }
 
@@ -40,7 +40,7 @@ function partText(words: DrfWords, { resource, held, total }: Amount): string {
   return words.t('part', { held: words.number(held / unit, held / unit < 10 ? 2 : 0), total: whole })
 }
 
-function resourceRow(view: OrderView, place: Place, amount: Amount, y: number): Scene {
+function resourceRow(view: OrderView, place: RankedFramework, amount: Amount, y: number): Scene {
   const { words, width } = view
   const { resource, held, total } = amount
   const key = `${place.role} ${place.framework} ${resource}`
@@ -95,7 +95,7 @@ function quotaLines({ words, quotaOf }: OrderView, role: string): string[] {
 }
 
 /** The dominant resource, the roles that count for the place, and their quota. */
-function linesOf(view: OrderView, place: Place): string[] {
+function linesOf(view: OrderView, place: RankedFramework): string[] {
   const { words, order } = view
   const { t } = words
   const roles = place.levels.filter((level, depth) => {
@@ -119,7 +119,7 @@ function linesOf(view: OrderView, place: Place): string[] {
   ]
 }
 
-function placeCard(view: OrderView, place: Place, index: number, top: number): Scene {
+function placeCard(view: OrderView, place: RankedFramework, index: number, top: number): Scene {
   const { words, width, order } = view
   const key = `${place.role} ${place.framework}`
   const owner = { framework: place.framework, app: null }

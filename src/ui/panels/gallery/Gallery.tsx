@@ -1,6 +1,6 @@
 /** Gallery of real incidents: each with its story, and links to a run that shows it and to a run with the fix. */
 import { GALLERY_TEXTS } from '#content/locales/features/gallery.ts'
-import type { Both, Incident, Moment } from '#content/gallery/incident.ts'
+import type { Both, Incident, RecordSelector } from '#content/gallery/incident.ts'
 import { INCIDENT_GROUPS, INCIDENTS } from '#content/gallery/index.ts'
 import { findRecord } from '#derive/search/findRecord.ts'
 import { applyPatch } from '#model/patch.ts'
@@ -24,7 +24,7 @@ interface Prepared {
   readonly cures: string | null
 }
 
-async function linkTo(document: ScenarioDocument, trace: TraceStore, moment: Moment): Promise<string | null> {
+async function linkTo(document: ScenarioDocument, trace: TraceStore, moment: RecordSelector): Promise<string | null> {
   const ordinal = findRecord(trace, moment)
   const position = ordinal < 0 ? null : positionOf(trace, ordinal)
   const link = await encodeLink({ document, base: null, position }, deflate)

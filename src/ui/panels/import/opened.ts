@@ -22,7 +22,7 @@ import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { openLogs } from '../logs/openLogs.ts'
 import { notifyOfWarnings } from './warnings.ts'
-import { submitAll, wishesOf, type Wish, type Wishes } from './submitting.ts'
+import { submitAll, wishesOf, type Submission, type Wishes } from './submitting.ts'
 import { perform } from '../../acting/perform.ts'
 
 /** `alone`: the reader has not opened anything yet, so imported apps get a cluster of their own. */
@@ -211,7 +211,7 @@ const OFFERS: ReadonlySet<string> = new Set(['notice.import.submitted', 'notice.
 function openInDcos(app: App, files: readonly ReadFile[], strange: readonly StrangeFile[]): void {
   if (openAnything(app.opener, DCOS_CLUSTER).length > 0) return
   const wishes = wishesOf(app.store.getState(), 'marathon', files)
-  const submits = wishes.all.map(({ submit }: Wish) => submit)
+  const submits = wishes.all.map(({ submit }: Submission) => submit)
   if (submits.length > 0) openAnything(app.opener, withSubmits(DCOS_CLUSTER, submits))
   markImported(app.opener.writer)
   app.intents.setPlaying(submits.length > 0)

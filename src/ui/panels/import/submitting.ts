@@ -17,7 +17,7 @@ import { currentBranch, type Session } from '#store/session/session.ts'
 import { actionBranch } from '../../acting/branchName.ts'
 import { clusterOf } from '../submit/judge.ts'
 
-export interface Wish {
+export interface Submission {
   /** Id of the app or group. */
   readonly id: string
   readonly ids: readonly string[]
@@ -27,7 +27,7 @@ export interface Wish {
 }
 
 export interface Wishes {
-  readonly all: readonly Wish[]
+  readonly all: readonly Submission[]
   readonly refused: readonly RefusedApp[]
 }
 
@@ -42,7 +42,7 @@ function printed(app: ForeignDocument): string {
 /** Requests for imported files, validated one after the other in the order in which Marathon would receive them. */
 export function wishesOf(session: Session, framework: string, files: readonly ReadFile[]): Wishes {
   const cluster = clusterOf(session, framework)
-  const all: Wish[] = []
+  const all: Submission[] = []
   const refused: RefusedApp[] = []
   for (const file of files) {
     const { found } = file
@@ -66,7 +66,7 @@ function takeApp(
   app: ForeignDocument,
   isWhole: boolean,
   cluster: ClusterView,
-  all: Wish[],
+  all: Submission[],
   refused: RefusedApp[],
 ): void {
   const id = idOf(app)
@@ -89,7 +89,7 @@ function takeGroup(
   { name, text }: ReadFile,
   group: ForeignDocument,
   cluster: ClusterView,
-  all: Wish[],
+  all: Submission[],
   refused: RefusedApp[],
 ): void {
   const wrong = judgeText(text, cluster).apps.filter(({ mistakes }) => mistakes.length > 0)
@@ -110,7 +110,7 @@ function takeGroup(
     all.push({ id: idOf(app), ids: [idOf(app)], submit: { do: 'submitApp', app: asWritten(app) }, isChange: false })
 }
 
-function actionOf({ submit, isChange }: Wish, framework: string): Omit<Action, 'atMs'> {
+function actionOf({ submit, isChange }: Submission, framework: string): Omit<Action, 'atMs'> {
   if (submit.do === 'submitApp' && isChange) return { ...submit, do: 'updateApp', framework } as Omit<Action, 'atMs'>
   return { ...submit, framework } as unknown as Omit<Action, 'atMs'>
 }

@@ -131,12 +131,12 @@ interface StageProps {
 }
 
 /** Run and step for which a note was shown; the note disappears when either changes. */
-interface Place {
+interface NoteScope {
   readonly epoch: number
   readonly step: number
 }
 
-function placeNow(app: App, lesson: Lesson): Place {
+function placeNow(app: App, lesson: Lesson): NoteScope {
   return { epoch: currentBranch(app.store.getState()).epoch, step: progressNow(app, lesson).step }
 }
 
@@ -146,11 +146,11 @@ function Running({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const progress = useProgress(lesson)
   usePresenterKeys(lesson)
   useSubject(lesson, progress.step)
-  const [over, setOver] = useState<Place | null>(null)
-  const [held, setHeld] = useState<Place | null>(null)
+  const [over, setOver] = useState<NoteScope | null>(null)
+  const [held, setHeld] = useState<NoteScope | null>(null)
   const step = lesson.steps[progress.step] as LessonStep
   const document = useSession((session) => session.branches[session.current]?.document)
-  const isHere = (place: Place | null): boolean => {
+  const isHere = (place: NoteScope | null): boolean => {
     const { epoch } = currentBranch(app.store.getState())
     return place?.epoch === epoch && place.step === progress.step
   }

@@ -15,9 +15,9 @@ import { PanelFrameworks } from '../decide/PanelFrameworks.tsx'
 import { PanelOffer, usePanelChoice } from '../decide/PanelOffer.tsx'
 import styles from './predict.module.css'
 
-type Told = Decision['question']
+type QuestionText = Decision['question']
 
-function said(words: FeatureWords<typeof PREDICT_TEXTS.en>, { key, params }: Told): string {
+function said(words: FeatureWords<typeof PREDICT_TEXTS.en>, { key, params }: QuestionText): string {
   const shown = Object.fromEntries(
     Object.entries(params).map(([name, value]) => {
       if (typeof value === 'object') return [name, words.list(value.map((one) => nameIn(words, name, one)))]

@@ -25,7 +25,7 @@ const PresentedCaption = lazily(async () => ({
   default: (await import('../../overview/PresentedCaption.tsx')).PresentedCaption,
 }))
 
-export interface Told {
+export interface NarratedStep {
   /** The last step at the cursor, or 0 before the first. */
   readonly step: Step | 0
   /** Key of the texts that explain the step. */
@@ -41,7 +41,7 @@ export interface Told {
 }
 
 /** The step that the narration explains at the cursor. */
-export function useTold(): Told {
+export function useTold(): NarratedStep {
   const { playback, store } = useApp()
   const moment = useMoment('atOnce')
   useSession((session) => currentBranch(session).revision)
@@ -62,7 +62,7 @@ export function useTold(): Told {
   }
 }
 
-export function Dots({ told }: { readonly told: Told }): ReactNode {
+export function Dots({ told }: { readonly told: NarratedStep }): ReactNode {
   const { t } = useWords()
   return (
     <span className={telling.dots}>
@@ -77,7 +77,7 @@ export function Dots({ told }: { readonly told: Told }): ReactNode {
 }
 
 export interface Telling {
-  readonly told: Told
+  readonly told: NarratedStep
   readonly short?: boolean
 }
 

@@ -6,7 +6,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { useWords } from '../../widgets/context.ts'
 import styles from './presentation.module.css'
 import type { ShownMoments } from './useMoments.ts'
-import { type Told, useLessonTold, useMomentTold, useStepsTold } from './usePresented.ts'
+import { type SlideTexts, useLessonTold, useMomentTold, useStepsTold } from './usePresented.ts'
 
 function two(n: number): string {
   return String(n).padStart(2, '0')
@@ -39,7 +39,7 @@ function Clock({ since }: { readonly since: number }): ReactNode {
   )
 }
 
-function Page({ told, since }: { readonly told: Told; readonly since: number }): ReactNode {
+function Page({ told, since }: { readonly told: SlideTexts; readonly since: number }): ReactNode {
   const { t, colon } = useWords(PRESENTATION_TEXTS)
   const lessonWords = useWords(LESSON_TEXTS)
   const { here, note, next, acts } = told

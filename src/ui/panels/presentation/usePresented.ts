@@ -36,7 +36,7 @@ export function usePresentedLesson(): Lesson | null {
   return useLesson(useOpenPanels((s) => s.lesson) ?? '')
 }
 
-export interface Told {
+export interface SlideTexts {
   readonly here: string
   readonly note: string | null
   /** Headline of the next part; null at the end. */
@@ -58,7 +58,7 @@ function useNotes(id: string): readonly BothWords[] {
 }
 
 /** Notes for the current step of a lesson. */
-export function useLessonTold(lesson: Lesson): Told {
+export function useLessonTold(lesson: Lesson): SlideTexts {
   const { documentLang: lang } = useWords()
   const { step, goal } = useProgress(lesson)
   const note = useNotes(lesson.id)[step]
@@ -71,7 +71,7 @@ export function useLessonTold(lesson: Lesson): Told {
 }
 
 /** Notes for a storyboard frame: the text of the step that it shows. */
-export function useMomentTold({ n, headline }: ShownMoments): Told {
+export function useMomentTold({ n, headline }: ShownMoments): SlideTexts {
   const { t } = useWords()
   const { cause } = useTold()
   return { here: headline(n) ?? '', note: t(`step.${cause}.text`), next: headline(n + 1), acts: false }
@@ -80,7 +80,7 @@ export function useMomentTold({ n, headline }: ShownMoments): Told {
 const STEPS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
 
 /** Notes for the twelve steps: only their headlines. */
-export function useStepsTold(): Told {
+export function useStepsTold(): SlideTexts {
   const { t } = useWords()
   const { playback } = useApp()
   const { cause } = useTold()

@@ -15,16 +15,16 @@ import { useFieldsDraft } from '../../widgets/useDraft.ts'
 /** Upper limit, above the capacity of any scenario. */
 const MAX_INSTANCES = 10_000
 
-interface Wish {
+interface ScaleForm {
   readonly id: string
   readonly count: string
   readonly force: boolean
 }
 
-interface Scaling extends Wish {
+interface Scaling extends ScaleForm {
   readonly apps: readonly AppAt[]
   readonly chosen: AppAt | undefined
-  readonly change: (part: Partial<Wish>) => void
+  readonly change: (part: Partial<ScaleForm>) => void
   readonly send: (event: FormEvent) => void
 }
 

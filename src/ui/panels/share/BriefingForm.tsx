@@ -11,7 +11,7 @@ import { stepCaption } from '../storyboard/captions.ts'
 import styles from './share.module.css'
 import type { BriefingForm } from './useBriefing.ts'
 
-interface Moment {
+interface StopPoint {
   readonly ordinal: number
   readonly at: number
   readonly name: string
@@ -21,9 +21,9 @@ interface Moment {
 const MAX_STEPS = 12
 
 /** Moments after the cursor up to which a link can play: storyboard frames, markers, and the next steps. */
-function momentsAhead(words: Words, session: Session): readonly Moment[] {
+function momentsAhead(words: Words, session: Session): readonly StopPoint[] {
   const { trace, frames = [], markers } = currentBranch(session)
-  const found = new Map<number, Moment>()
+  const found = new Map<number, StopPoint>()
   const beats = beatsIn(trace)
   let ordinal = beats.next(session.cursor.ordinal, () => true)
   while (ordinal >= 0 && found.size < MAX_STEPS) {

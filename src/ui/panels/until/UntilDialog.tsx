@@ -19,7 +19,7 @@ import { useFieldsDraft } from '../../widgets/useDraft.ts'
 import own from './until.module.css'
 import { useUntil, type Until } from './useUntil.ts'
 
-interface Wish {
+interface ConditionForm {
   readonly kind: Condition['kind']
   /** Id of an app, task or framework; empty: any. */
   readonly of: string
@@ -29,9 +29,9 @@ interface Wish {
   readonly messages: MessageKind | ''
 }
 
-const FIRST: Wish = { kind: 'running', of: '', above: '30', text: '', messages: '' }
+const FIRST: ConditionForm = { kind: 'running', of: '', above: '30', text: '', messages: '' }
 
-function conditionOf({ kind, of, above, text, messages }: Wish): Condition | null {
+function conditionOf({ kind, of, above, text, messages }: ConditionForm): Condition | null {
   switch (kind) {
     case 'running':
       return { kind, what: of === '' ? null : of }
@@ -64,7 +64,7 @@ export function UntilDialog(): ReactNode {
   const wish = fitting(draft.fields, scenario)
   const until = useUntil()
   const condition = conditionOf(wish)
-  const change = (part: Partial<Wish>): void => {
+  const change = (part: Partial<ConditionForm>): void => {
     until.stop()
     until.forget()
     draft.change({ ...wish, ...part })
@@ -104,21 +104,21 @@ export function UntilDialog(): ReactNode {
 }
 
 /** The stored condition, adapted if its app or framework does not exist in this branch. */
-function fitting(wish: Wish, scenario: Scenario): Wish {
+function fitting(wish: ConditionForm, scenario: Scenario): ConditionForm {
   if (!CONDITIONS.includes(wish.kind)) return FIRST
   const ids = wish.kind === 'running' ? launchables(scenario) : scenario.frameworks.map(({ id }) => id)
   return wish.of === '' || ids.includes(wish.of) ? wish : { ...wish, ...chosen(wish.kind, scenario) }
 }
 
 /** Changes the kind of the condition. A share needs a framework, so the first one is selected. */
-function chosen(value: string, { frameworks }: Scenario): Partial<Wish> {
+function chosen(value: string, { frameworks }: Scenario): Partial<ConditionForm> {
   const kind = CONDITIONS.find((other) => other === value) ?? 'running'
   return { kind, of: kind === 'share' ? (frameworks[0]?.id ?? '') : '' }
 }
 
 interface FieldsProps {
-  readonly wish: Wish
-  readonly change: (part: Partial<Wish>) => void
+  readonly wish: ConditionForm
+  readonly change: (part: Partial<ConditionForm>) => void
   readonly scenario: Scenario
 }
 
