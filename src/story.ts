@@ -5,7 +5,7 @@ import { giveSimulator, takeSimulator } from './simulator.ts'
 import { onFirstEdit } from '#store/cluster/firstEdit.ts'
 import { isStoryAddress, readAddress, writeAddress } from '#store/links/storyAddress.ts'
 import { currentLang } from './ui/story/choices.ts'
-import { fetchBehind } from './ui/story/behind.ts'
+import { prefetchLab } from './ui/story/behind.ts'
 import { startRun } from './ui/story/engine.ts'
 import { follow, listen } from './ui/story/hands.ts'
 import { storyApi } from './ui/story/storyApi.ts'
@@ -59,7 +59,7 @@ export function openStory(): Page {
   void run.whole.then(() => {
     story.know()
     if (story.state.phase === 'opening' && readAddress(location.hash).is !== 'opening') follow(story, hands)
-    setTimeout(fetchBehind, LAB_AFTER_MS)
+    setTimeout(prefetchLab, LAB_AFTER_MS)
   })
   return page
 }

@@ -11,9 +11,9 @@ import { PLAYGROUND } from './links/builtIn.ts'
 import { preferredFigure, saveLabVisit, savePlaygroundVisit } from './links/preferredView.ts'
 import { isStoryAddress } from './links/storyAddress.ts'
 import { makePage, type Page } from './api/pageApi.ts'
-import { makeKeeping } from './persistence/keeping.ts'
+import { makePersistence } from './persistence/keeping.ts'
 import { readSettings, writeSettings, type Store } from './persistence/persist.ts'
-import type { Shelf } from './persistence/shelf.ts'
+import type { KeyValueStorage } from './persistence/shelf.ts'
 import { makeSession, type Session, type SessionStore } from './session/session.ts'
 import { startLang } from './persistence/settings.ts'
 import { reportRests } from './simulator/rests.ts'
@@ -41,7 +41,7 @@ export interface AppWorld {
   readonly makeWorker: () => Worker
   readonly storage: Store
   /** Absent: the browser's IndexedDB. */
-  readonly shelf?: Shelf
+  readonly entryStorage?: KeyValueStorage
   readonly window: Window
 }
 
@@ -79,8 +79,8 @@ export function makeApp(world: AppWorld): App {
   const client: SimClient = new SimClient(world.makeWorker, makeHandlers(writer))
   const intents = makeIntents(writer)
   const playback = new Playback(store, intents)
-  const keeping = makeKeeping(writer, panels, world)
-  const opener: Opener = { writer, intents, storage: world.storage, keeping }
+  const persistence = makePersistence(writer, panels, world)
+  const opener: Opener = { writer, intents, storage: world.storage, persistence }
   const page = makePage(opener, playback)
   const system = world.window.matchMedia('(prefers-reduced-motion: reduce)')
   const reducedMotion = (): boolean => store.getState().settings.reducedMotion ?? system.matches
@@ -114,20 +114,20 @@ export async function startApp(app: App, world: AppWorld, arrive: (() => Promise
   store.subscribe((session, before) => {
     if (session.settings === before.settings) return
     const trouble = writeSettings(world.storage, session.settings)
-    if (trouble) opener.keeping.tell(trouble)
+    if (trouble) opener.persistence.tell(trouble)
   })
   // Loaded after the first records: nothing has to be stored before the reader does something.
   await app.page.ready
-  const [{ AddressBar }, { keepWork }, keeper] = await Promise.all([
+  const [{ AddressBar }, { startAutosave }, workspaceStore] = await Promise.all([
     import('./links/addressBar.ts'),
     import('./persistence/keepWork.ts'),
-    opener.keeping.keeper(),
+    opener.persistence.workspaceStore(),
   ])
-  keepWork(store, keeper, world.window)
+  startAutosave(store, workspaceStore, world.window)
   const follow = (fragment: string, workspace: string | null): void => {
     // The reader went back to the story, which is a separate page.
     if (isStoryAddress(fragment)) return world.window.location.reload()
-    const visit = { restore: true, workspace: workspace && keeper.nowOf(workspace) }
+    const visit = { restore: true, workspace: workspace && workspaceStore.nowOf(workspace) }
     void openLink(opener, fragment, visit).finally(() => bar.settle())
   }
   const { history, location } = world.window

@@ -4,7 +4,7 @@ import { CLUSTER } from '#sim/components/index.ts'
 import { RunManager } from '#worker/runManager.ts'
 import { onTestFinished } from 'vitest'
 import { makeApp, type App, type AppWorld } from './app.ts'
-import { memoryShelf } from './persistence/shelf.fixture.ts'
+import { memoryStorage } from './persistence/shelf.fixture.ts'
 
 export interface NearApp {
   readonly app: App
@@ -20,11 +20,11 @@ const WINDOW = {
 }
 
 /** Contents of the browser's storage; empty by default. */
-export type Browser = Pick<AppWorld, 'storage' | 'shelf'>
+export type Browser = Pick<AppWorld, 'storage' | 'entryStorage'>
 
 const FORGETFUL: Browser = {
   storage: { getItem: () => null, setItem: () => undefined, removeItem: () => undefined },
-  shelf: memoryShelf(),
+  entryStorage: memoryStorage(),
 }
 
 export function nearApp(browser: Browser = FORGETFUL): NearApp {

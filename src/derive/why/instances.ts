@@ -16,7 +16,7 @@ export interface Placed {
   readonly stage: 'launching' | 'running' | 'lost'
   readonly lacks?: 'health' | 'readiness'
   /** Set if a health check failed; absent if it passed or has no result. */
-  readonly isSick?: true
+  readonly failedHealthCheck?: true
   /** Set if the scheduler knows that the task is ending. */
   readonly isKilled?: true
   /** Set if the instance is UnreachableInactive: it is replaced, but still counts for constraints. */
@@ -60,7 +60,7 @@ function placedOf({ tasks }: AppPoint): readonly Placed[] {
     const { lacks } = task
     const more = {
       ...(lacks === undefined ? {} : { lacks }),
-      ...(task.healthy === false ? ({ isSick: true } as const) : {}),
+      ...(task.healthy === false ? ({ failedHealthCheck: true } as const) : {}),
       ...(task.condition === 'UnreachableInactive' ? ({ isInactive: true } as const) : {}),
       ...(task.condition === 'Killing' ? ({ isKilled: true } as const) : {}),
     }
@@ -70,10 +70,10 @@ function placedOf({ tasks }: AppPoint): readonly Placed[] {
 }
 
 /** Returns the master's view of a task, or null if it has none. */
-type Word = (task: string) => TaskPoint | null
+type TaskLookup = (task: string) => TaskPoint | null
 
 /** The master's view of a framework's tasks. Tasks of an earlier registration may have the same ids and are ignored. */
-function wordsOn({ trace, ordinal }: WhyContext, framework: string): Word {
+function masterTaskLookup({ trace, ordinal }: WhyContext, framework: string): TaskLookup {
   const registration = registrationAt(trace, 'framework', framework, ordinal)
   if (!registration) return () => null
   const begin = beginOf(trace, registration)
@@ -96,7 +96,7 @@ export function instancesOf(moment: WhyContext, { framework, point }: AppAt): In
   const all = placedOf(point)
   // Tasks that ended while their scheduler was disconnected count as ended.
   const isDeaf = schedulerTrouble(moment, framework) !== null
-  const seen = wordsOn(moment, framework)
+  const seen = masterTaskLookup(moment, framework)
   const hasEnded = (task: string): boolean => isTerminal(seen(task)?.state ?? '')
   const ended = new Set(all.flatMap(({ task }) => (isDeaf && hasEnded(task) ? [task] : [])))
   const agents = [...new Set(all.map(({ agent }) => agent))]
@@ -134,7 +134,7 @@ export function troubleOf(moment: WhyContext, framework: string, { placed }: Ins
   if (counts.some(({ stage, agent }) => stage === 'lost' || unreachableSince(moment, agent) !== null))
     return 'unreachable'
   const unproved = counts.filter(({ lacks }) => lacks === 'health')
-  if (unproved.some(({ isSick }) => isSick)) return 'unhealthy'
+  if (unproved.some(({ failedHealthCheck }) => failedHealthCheck)) return 'unhealthy'
   if (unproved.length > 0) return 'unchecked'
   return counts.some(({ lacks }) => lacks === 'readiness') ? 'notReady' : null
 }
@@ -189,7 +189,7 @@ export interface Tasks extends Instances {
 
 /** Tasks of a plain framework that are due and have not ended. */
 export function tasksOf(moment: WhyContext, spec: BatchSpec): Tasks {
-  const seen = wordsOn(moment, spec.id)
+  const seen = masterTaskLookup(moment, spec.id)
   const due = dueTasks(moment, spec).map((task) => ({ task, points: idsOf(task).map(seen) }))
   const missing = due.flatMap(({ task, points }) => {
     const count = points.filter((point) => point === null).length

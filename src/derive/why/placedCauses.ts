@@ -75,7 +75,7 @@ function unhealthy(moment: WhyContext, { placed, framework }: Waiter): Cause | n
   if (!found) return null
   const isCutOff = unreachableSince(moment, found.agent) !== null
   const isUnseen = linkIndex(moment.trace).isCut([framework], [found.agent], moment.ordinal)
-  const check = isCutOff ? 'cutOff' : isUnseen ? 'unseen' : found.isSick ? 'fails' : 'silent'
+  const check = isCutOff ? 'cutOff' : isUnseen ? 'unseen' : found.failedHealthCheck ? 'fails' : 'silent'
   return { why: 'Unhealthy', facts: { framework, agent: found.agent, task: found.task, check } }
 }
 

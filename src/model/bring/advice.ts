@@ -3,7 +3,7 @@
  * `parts/bring.ts`.
  */
 import { isPlainObject } from '#base/json.ts'
-import { findNear } from './near.ts'
+import { findJsonDeviations } from './near.ts'
 
 export type AdviceKey =
   | 'placeholder'
@@ -49,7 +49,7 @@ export function nearestId(id: string): string {
 }
 
 function ofText(value: string, path: string, error: string): Advice | null {
-  const [placeholder] = findNear(JSON.stringify(value)).placeholders
+  const [placeholder] = findJsonDeviations(JSON.stringify(value)).placeholders
   if (placeholder) return advice('placeholder', { name: placeholder.text })
   const number = value.trim() !== '' && Number.isFinite(Number(value))
   if (error.startsWith('error.expected.') && !error.endsWith('jsstring')) {

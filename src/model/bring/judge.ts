@@ -10,7 +10,7 @@ import { type UnknownKey, unknownKeysOf } from '../marathon/unknownKeys.ts'
 import type { ForeignDocument } from '../scenario/document.ts'
 import { type Advice, adviceFor } from './advice.ts'
 import { asWritten } from './apps.ts'
-import { findNear, mended, type Near } from './near.ts'
+import { findJsonDeviations, repairJson, type Near } from './near.ts'
 import { lineOf, offsetsIn, pathParts, valueAt } from './places.ts'
 import { type Recognised, recogniseText } from './recognise.ts'
 
@@ -91,7 +91,7 @@ function judgeNear(text: string, found: Extract<Recognised, { kind: 'notJson' }>
     causes.length === 0
       ? [{ line: lineOf(text, offset), offset, path: '', words, advice: null }]
       : causes.map(({ at, advice }) => ({ line: lineOf(text, at), offset: at, path: '', words, advice }))
-  const readable = mended(text)
+  const readable = repairJson(text)
   const inner = recogniseText(readable)
   const hasApps = inner.kind === 'apps' || inner.kind === 'group'
   return { found, mistakes, apps: hasApps ? judgeApps(readable, cluster) : [] }
@@ -192,6 +192,6 @@ function fewest(app: ForeignDocument, cluster: ClusterView, role: string): reado
 
 /** Whether the text is valid JSON without its comments and stray commas. */
 export function isMendable(text: string): boolean {
-  const { commas, comments } = findNear(text)
-  return commas.length + comments.length > 0 && parseJson(mended(text)).ok
+  const { commas, comments } = findJsonDeviations(text)
+  return commas.length + comments.length > 0 && parseJson(repairJson(text)).ok
 }

@@ -28,7 +28,7 @@ function named({ 0: text, 1: a, 2: b, 3: c }: RegExpMatchArray): { readonly text
   return { text, name: (a ?? b ?? c ?? '').trim() }
 }
 
-export function findNear(text: string): Near {
+export function findJsonDeviations(text: string): Near {
   const commas: number[] = []
   const comments: { from: number; to: number }[] = []
   const placeholders: Placeholder[] = []
@@ -63,8 +63,8 @@ function blanked(text: string, ranges: readonly { readonly from: number; readonl
 }
 
 /** Text without comments and without commas before a closing bracket. */
-export function mended(text: string): string {
-  const { commas, comments } = findNear(text)
+export function repairJson(text: string): string {
+  const { commas, comments } = findJsonDeviations(text)
   const plain = blanked(text, [...comments, ...commas.map((from) => ({ from, to: from + 1 }))])
   return plain.replace(/[^\S\n]+$/gm, '')
 }
@@ -75,8 +75,8 @@ export function placeholderNames({ placeholders }: Near): readonly string[] {
 }
 
 /** Replaces the placeholders by values: as text inside a string, elsewhere as JSON if the value is valid JSON. */
-export function filled(text: string, values: Readonly<Record<string, string>>): string {
-  const { placeholders } = findNear(text)
+export function fillPlaceholders(text: string, values: Readonly<Record<string, string>>): string {
+  const { placeholders } = findJsonDeviations(text)
   let at = 0
   let out = ''
   for (const { from, text: written, name, isQuoted } of placeholders) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { filled, findNear, mended, placeholderNames } from './near.ts'
+import { fillPlaceholders, findJsonDeviations, repairJson, placeholderNames } from './near.ts'
 import { recogniseText } from './recognise.ts'
 
 const APP = { id: '/web', cmd: 'sleep 1' }
@@ -50,20 +50,20 @@ describe('text that is nearly JSON', () => {
     '{\n  // the cart\n  "id": "/${STAGE}/cart", /* two\n lines */\n  "instances": {{ count }},\n  "cmd": "echo // no comment",\n}\n'
 
   it('is valid without its comments and stray commas, with unchanged lines', () => {
-    const plain = filled(mended(text), { STAGE: 'prod', count: '3' })
+    const plain = fillPlaceholders(repairJson(text), { STAGE: 'prod', count: '3' })
     expect(JSON.parse(plain)).toEqual({ id: '/prod/cart', instances: 3, cmd: 'echo // no comment' })
-    expect(mended(text).split('\n')).toHaveLength(text.split('\n').length)
+    expect(repairJson(text).split('\n')).toHaveLength(text.split('\n').length)
   })
 
   it('lists its placeholders once each, and replaces them by text or JSON values', () => {
-    expect(placeholderNames(findNear(text))).toEqual(['STAGE', 'count'])
-    expect(filled('{"a": ${A}, "b": "${A}"}', { A: 'x "y"' })).toBe('{"a": "x \\"y\\"", "b": "x \\"y\\""}')
-    expect(filled('{"a": ${A}}', {})).toBe('{"a": ${A}}')
+    expect(placeholderNames(findJsonDeviations(text))).toEqual(['STAGE', 'count'])
+    expect(fillPlaceholders('{"a": ${A}, "b": "${A}"}', { A: 'x "y"' })).toBe('{"a": "x \\"y\\"", "b": "x \\"y\\""}')
+    expect(fillPlaceholders('{"a": ${A}}', {})).toBe('{"a": ${A}}')
   })
 
   it('leaves JSON unchanged', () => {
     const json = '{"url": "http://a/#b", "list": [1, 2], "o": {"p": ","}}'
-    expect(mended(json)).toBe(json)
-    expect(findNear(json)).toEqual({ commas: [], comments: [], placeholders: [] })
+    expect(repairJson(json)).toBe(json)
+    expect(findJsonDeviations(json)).toEqual({ commas: [], comments: [], placeholders: [] })
   })
 })

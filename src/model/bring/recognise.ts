@@ -4,7 +4,7 @@
  */
 import { isPlainObject, jsonMistake } from '#base/json.ts'
 import type { ForeignDocument } from '../scenario/document.ts'
-import { findNear, type Near } from './near.ts'
+import { findJsonDeviations, type Near } from './near.ts'
 
 /** Answers of a Mesos master, and of Marathon's queue and info endpoints. */
 export type ClusterPart = 'state' | 'summary' | 'slaves' | 'frameworks' | 'roles' | 'getState' | 'queue' | 'info'
@@ -40,7 +40,7 @@ function notJson(text: string): Recognised {
   const yaml = yamlOf(text)
   if (yaml) return { kind: 'foreign', what: yaml }
   if (!/[{[]/.test(text.slice(0, 2000))) return { kind: 'unknown' }
-  return { kind: 'notJson', fault: jsonMistake(text) ?? 'not JSON', near: findNear(text) }
+  return { kind: 'notJson', fault: jsonMistake(text) ?? 'not JSON', near: findJsonDeviations(text) }
 }
 
 function isRun(text: string): boolean {

@@ -2,7 +2,7 @@
 import { type Result, err, ok } from '#base/result.ts'
 import { isPlainObject as isObject, jsonSyntaxError } from '#base/json.ts'
 import { type CodedError, coded } from '../errors/coded.ts'
-import { ACTION, unfolded } from './action.ts'
+import { ACTION, expandAddAgent } from './action.ts'
 import { agentSpecs } from './agent.ts'
 import { canonical } from './canonical.ts'
 import { crossChecks } from './checks.ts'
@@ -89,7 +89,7 @@ function scenarioOf(raw: ScenarioRead, written: readonly Action[]): Scenario {
     role,
     { weight, quota: quota && quota.guarantees.length + quota.limits.length > 0 ? quota : null },
   ])
-  const actions = written.flatMap((action) => unfolded(actionOf(action)))
+  const actions = written.flatMap((action) => expandAddAgent(actionOf(action)))
   const links = raw.network.links.map(({ between, latencyMs }) => ({
     between: between as readonly [string, string],
     latencyMs,

@@ -149,8 +149,8 @@ const KNOWN = new WeakMap<App, LearningStore>()
 export function learningOf(app: App): LearningStore {
   const known = KNOWN.get(app)
   if (known) return known
-  const { storage, keeping } = app.opener
-  const { store, follow } = keepLearning(storage, keeping.tell)
+  const { storage, persistence } = app.opener
+  const { store, follow } = keepLearning(storage, persistence.tell)
   KNOWN.set(app, store)
   globalThis.addEventListener?.('storage', (event: StorageEvent) => {
     if (event.key?.startsWith(KEY)) follow()

@@ -15,7 +15,7 @@ import { compareWith } from '../compare/comparing.ts'
 import { addBranch, openDocument, switchBranch, travelTo } from '../session/edits.ts'
 import type { Intents } from '../session/intents.ts'
 import { joined, markersIn } from '../session/markers.ts'
-import type { Keeping } from '../persistence/keeping.ts'
+import type { Persistence } from '../persistence/keeping.ts'
 import type { Store } from '../persistence/persist.ts'
 import { openWorkspace } from '../persistence/restore.ts'
 import type { Workspace } from '../persistence/workspace.ts'
@@ -27,7 +27,7 @@ export interface Opener {
   readonly writer: SessionWriter
   readonly intents: Intents
   readonly storage: Store
-  readonly keeping: Keeping
+  readonly persistence: Persistence
 }
 
 /** Context of a fragment to open. */
@@ -113,8 +113,12 @@ async function openFirst(opener: Opener): Promise<void> {
 }
 
 /** The newest stored workspace that has a branch with this document. */
-async function keptOf({ keeping }: Opener, document: ScenarioDocument, base: string | null): Promise<Workspace | null> {
-  return keeping.mayHold() ? (await keeping.keeper()).find(document, base) : null
+async function keptOf(
+  { persistence }: Opener,
+  document: ScenarioDocument,
+  base: string | null,
+): Promise<Workspace | null> {
+  return persistence.mayHold() ? (await persistence.workspaceStore()).find(document, base) : null
 }
 
 /** Opens a workspace whose scenario is private or too large for a link: its address has its id in this browser. */
@@ -122,7 +126,7 @@ async function openOwn(opener: Opener, id: string, fragment: string, visit: Visi
   const { writer, intents } = opener
   const [{ ownMomentIn }] = await Promise.all([loadCodec(), loadBuiltIn()])
   // Another tab may have changed the workspace, which then has a new id in this one.
-  const now = visit.isReload ? id : (await opener.keeping.keeper()).nowOf(id)
+  const now = visit.isReload ? id : (await opener.persistence.workspaceStore()).nowOf(id)
   if (!(await openKept(opener, now))) {
     writer.notify({ key: 'notice.keep.elsewhere', params: {}, tone: 'error' })
     if (writer.session.order.length === 0) await openFirst(opener)
@@ -145,10 +149,10 @@ async function openOwn(opener: Opener, id: string, fragment: string, visit: Visi
 }
 
 /** Opens a stored workspace as it was left; returns false if this browser does not have it. */
-export async function openKept({ writer, keeping }: Opener, id: string): Promise<boolean> {
-  const keeper = await keeping.keeper()
+export async function openKept({ writer, persistence }: Opener, id: string): Promise<boolean> {
+  const workspaceStore = await persistence.workspaceStore()
   if (writer.session.order.length > 0 && writer.session.workspace === id) return true
-  const kept = await keeper.open(id)
+  const kept = await workspaceStore.open(id)
   return kept !== null && openWorkspace(writer, kept, null)
 }
 
@@ -200,9 +204,9 @@ interface Fresh {
 }
 
 async function openFresh(opener: Opener, { document, base, at, visit }: Fresh): Promise<void> {
-  const { writer, keeping } = opener
+  const { writer, persistence } = opener
   const { workspace, restore, isReload = false } = visit
-  const left = workspace ? await (await keeping.keeper()).open(workspace) : null
+  const left = workspace ? await (await persistence.workspaceStore()).open(workspace) : null
   if (left && openWorkspace(writer, left, null)) {
     const isNewer = isReload && !sameDocument(currentBranch(writer.session).document, document)
     if (isNewer || stand(opener, document, at)) return

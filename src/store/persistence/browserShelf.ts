@@ -1,5 +1,5 @@
 /** The storage of workspaces in the browser's IndexedDB. */
-import type { Puts, Shelf } from './shelf.ts'
+import type { Puts, KeyValueStorage } from './shelf.ts'
 
 const DATABASE = 'mesoscope'
 const STORE = 'kept'
@@ -80,7 +80,7 @@ function transactionsOf(page: Window): Transact {
   return transact
 }
 
-export function browserShelf(page: Window): Shelf {
+export function indexedDbStorage(page: Window): KeyValueStorage {
   const transact = transactionsOf(page)
   return {
     get: (key) => transact('readonly', (store) => settled<unknown>(store.get(key))),

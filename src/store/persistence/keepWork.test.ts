@@ -1,7 +1,7 @@
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { expect, it, vi } from 'vitest'
 import { nearApp } from '../nearApp.fixture.ts'
-import { keepWork } from './keepWork.ts'
+import { startAutosave } from './keepWork.ts'
 
 it('asks for persistent storage once, when there is work to keep', async () => {
   const { app } = nearApp()
@@ -9,10 +9,10 @@ it('asks for persistent storage once, when there is work to keep', async () => {
   const events = { addEventListener: () => undefined, removeEventListener: () => undefined }
   const page = { ...events, document: events, navigator: { storage: { persist } } }
   app.intents.openDocument(FIRST_APP, { name: '', base: 'first-app' })
-  const keeping = keepWork(app.store, await app.opener.keeping.keeper(), page)
+  const persistence = startAutosave(app.store, await app.opener.persistence.workspaceStore(), page)
   app.intents.seek({ ordinal: 5, at: 0 })
   expect(persist).not.toHaveBeenCalled()
   for (const name of ['one', 'two']) app.intents.renameBranch('b0', name)
   expect(persist).toHaveBeenCalledOnce()
-  keeping.stop()
+  persistence.stop()
 })

@@ -1,6 +1,6 @@
-/** Triggers the keeper: changes are stored immediately, the cursor's position after a delay. */
+/** Triggers the workspace store: changes are stored immediately, the cursor's position after a delay. */
 import type { Session, SessionStore } from '../session/session.ts'
-import type { Keeper } from './keeper.ts'
+import type { WorkspaceStore } from './keeper.ts'
 import { isSameWork, isWorthKeeping, madeWork } from './madeWork.ts'
 
 const REST_MS = 500
@@ -11,7 +11,7 @@ const SHARE = 10
 /** The parts of a session in which the user's work can change. */
 const WORK = ['branches', 'drafts', 'branchSteps', 'isImported'] as const
 
-export interface WorkKeeping {
+export interface Autosave {
   /** Resolves when all previous changes are stored. */
   readonly flush: () => Promise<void>
   readonly stop: () => void
@@ -44,17 +44,17 @@ function persistenceRequest(page: Window): (session: Session) => void {
   }
 }
 
-export function keepWork(store: SessionStore, keeper: Keeper, page: Window): WorkKeeping {
+export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStore, page: Window): Autosave {
   let timer: ReturnType<typeof setTimeout> | null = null
   let dueMs = Infinity
   let busyUntilMs = 0
   const askToPersist = persistenceRequest(page)
   const save = async (session: Session): Promise<void> => {
     const startMs = Date.now()
-    await keeper.save(session)
+    await workspaceStore.save(session)
     busyUntilMs = Date.now() + (Date.now() - startMs) * SHARE
     const { workspace } = store.getState()
-    const now = keeper.nowOf(workspace)
+    const now = workspaceStore.nowOf(workspace)
     if (now !== workspace) store.setState({ workspace: now })
   }
   const flush = (): Promise<void> => {
@@ -73,9 +73,9 @@ export function keepWork(store: SessionStore, keeper: Keeper, page: Window): Wor
   const hear = (session: Session, before: Session): void => {
     if (session.order.length === 0) return
     if (session.workspace !== before.workspace) {
-      if (keeper.nowOf(before.workspace) === session.workspace) return
+      if (workspaceStore.nowOf(before.workspace) === session.workspace) return
       if (before.order.length > 0) void save(before)
-      keeper.adopt(session)
+      workspaceStore.adopt(session)
       schedule(0)
       return
     }
@@ -85,13 +85,13 @@ export function keepWork(store: SessionStore, keeper: Keeper, page: Window): Wor
       schedule(0)
     } else if (session.cursor !== before.cursor) schedule(session.playing ? PLAYING_MS : REST_MS)
   }
-  keeper.adopt(store.getState())
+  workspaceStore.adopt(store.getState())
   if (store.getState().order.length > 0) schedule(0)
   if (store.getState().isImported) askToPersist(store.getState())
   const unwatch = store.subscribe(hear)
-  keeper.readsAfter(flush)
+  workspaceStore.readsAfter(flush)
   const deaf = listen(page, () => {
-    keeper.leave(store.getState())
+    workspaceStore.leave(store.getState())
     void flush()
   })
   return {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { Keeper } from './keeper.ts'
-import { memoryShelf } from './shelf.fixture.ts'
+import { WorkspaceStore } from './keeper.ts'
+import { memoryStorage } from './shelf.fixture.ts'
 
 const DOCUMENT = { version: 1, agents: [{ id: 'a' }], frameworks: [] } as const
 
@@ -13,8 +13,8 @@ function branch(id: string, document: unknown) {
 function aKeeper(released: string) {
   const quick = new Map([['mesoscope.branches', released]])
   const told: string[] = []
-  const keeper = new Keeper({
-    shelf: memoryShelf(),
+  const workspaceStore = new WorkspaceStore({
+    entryStorage: memoryStorage(),
     storage: {
       getItem: (key) => quick.get(key) ?? null,
       setItem: (key, text) => void quick.set(key, text),
@@ -24,15 +24,15 @@ function aKeeper(released: string) {
     freshId: () => 'fresh',
     tell: (trouble) => void told.push(trouble),
   })
-  return { keeper, quick, told }
+  return { workspaceStore, quick, told }
 }
 
 describe('branches stored by the released version', () => {
   it('are opened completely, and their storage entry stays unchanged', async () => {
     const branches = [branch('b0', DOCUMENT), branch('b1', { ...DOCUMENT, seed: 7 })]
     const text = JSON.stringify({ version: 1, base: null, current: 'b1', branches })
-    const { keeper, quick } = aKeeper(text)
-    const found = await keeper.find(DOCUMENT, null)
+    const { workspaceStore, quick } = aKeeper(text)
+    const found = await workspaceStore.find(DOCUMENT, null)
     expect(found).toMatchObject({ current: 'b0', branches })
     expect(quick.get('mesoscope.branches')).toBe(text)
   })
@@ -40,14 +40,14 @@ describe('branches stored by the released version', () => {
   it('are stored except unreadable ones, which are preserved and reported', async () => {
     const bad = branch('b1', { version: 1, agents: 3 })
     const text = JSON.stringify({ version: 1, base: null, current: 'b1', branches: [branch('b0', DOCUMENT), bad] })
-    const { keeper, told } = aKeeper(text)
-    expect(await keeper.find(DOCUMENT, null)).toMatchObject({ branches: [{ id: 'b0' }], unread: [bad] })
+    const { workspaceStore, told } = aKeeper(text)
+    expect(await workspaceStore.find(DOCUMENT, null)).toMatchObject({ branches: [{ id: 'b0' }], unread: [bad] })
     expect(told).toEqual(['unread'])
   })
 
   it('are backed up if the stored text is truncated', async () => {
-    const { keeper, quick, told } = aKeeper('{"version":1,"bran')
-    expect(await keeper.list()).toEqual([])
+    const { workspaceStore, quick, told } = aKeeper('{"version":1,"bran')
+    expect(await workspaceStore.list()).toEqual([])
     expect([...quick.values()]).toEqual(['{"version":1,"bran', '{"version":1,"bran'])
     expect(told).toEqual(['aside'])
   })

@@ -12,7 +12,7 @@ import { HINT_KEY, RELEASED_KEY } from './keeping.ts'
 import { isSameWork, isWorthKeeping, type MadeWork, madeWork } from './madeWork.ts'
 import { type Failure, failureOf } from './failure.ts'
 import { withReleasedBoards } from './releasedBoards.ts'
-import type { Shelf } from './shelf.ts'
+import type { KeyValueStorage } from './shelf.ts'
 import { setAside, type Store } from './versioned.ts'
 import {
   hashOf,
@@ -45,15 +45,15 @@ interface Write {
   readonly made: MadeWork
 }
 
-export interface KeeperWorld {
-  readonly shelf: Shelf
+export interface WorkspaceStoreOptions {
+  readonly entryStorage: KeyValueStorage
   readonly storage: Store
   readonly nowMs: () => number
   readonly freshId: () => string
   readonly tell: (trouble: Trouble, count: number) => void
 }
 
-export class Keeper {
+export class WorkspaceStore {
   private readonly known = new Map<string, Known>()
   /** New ids of workspaces that were stored separately because another tab had changed them, by former id. */
   private readonly moved = new Map<string, string>()
@@ -61,12 +61,12 @@ export class Keeper {
   private readonly waiting = new Map<string, Write>()
   private writing: Promise<unknown> = Promise.resolve()
   private flush: () => Promise<void> = async () => undefined
-  private readonly world: KeeperWorld
+  private readonly world: WorkspaceStoreOptions
   private readonly imported: Promise<void>
   /** Random id that distinguishes writes of this page from those of other tabs. */
   private readonly tab: string
 
-  constructor(world: KeeperWorld) {
+  constructor(world: WorkspaceStoreOptions) {
     this.world = world
     this.tab = world.freshId()
     this.imported = this.importReleased()
@@ -154,8 +154,8 @@ export class Keeper {
   }
 
   private putLeft(workspace: Workspace, tab: unknown): Promise<void> {
-    const { shelf, freshId } = this.world
-    return shelf.change([`workspace/${workspace.id}`], ([stored]) => {
+    const { entryStorage, freshId } = this.world
+    return entryStorage.change([`workspace/${workspace.id}`], ([stored]) => {
       const isOwn = stored === undefined || editionOf(stored) === workspace.edition || tabOf(stored) === tab
       const id = isOwn ? workspace.id : freshId()
       const kept = { ...workspace, id, edition: (isOwn ? editionOf(stored) : 0) + 1 }
@@ -207,7 +207,7 @@ export class Keeper {
     await this.flush()
     return this.next(async () => {
       await this.takeLeft().catch(() => undefined)
-      const kept = (await this.world.shelf.list('summary/').catch(() => [])) as readonly Summary[]
+      const kept = (await this.world.entryStorage.list('summary/').catch(() => [])) as readonly Summary[]
       const held = [...this.waiting.values()].map(({ workspace }) => summaryOf(workspace))
       const others = kept.filter(({ id }) => !this.waiting.has(id))
       return [...held, ...others].toSorted((a, b) => b.savedAtMs - a.savedAtMs)
@@ -221,7 +221,7 @@ export class Keeper {
       const gone = { [`workspace/${id}`]: undefined, [`summary/${id}`]: undefined }
       // The released version's entry stays and must not be imported again.
       const isReleased = id.startsWith(RELEASED_ID)
-      await this.world.shelf.change([], () => (isReleased ? { ...gone, [`forgotten/${id}`]: true } : gone))
+      await this.world.entryStorage.change([], () => (isReleased ? { ...gone, [`forgotten/${id}`]: true } : gone))
     })
   }
 
@@ -234,7 +234,7 @@ export class Keeper {
 
   private async read(key: string): Promise<unknown> {
     try {
-      return await this.world.shelf.get(key)
+      return await this.world.entryStorage.get(key)
     } catch (error) {
       this.world.tell(failureOf(error), 0)
       return undefined
@@ -274,7 +274,7 @@ export class Keeper {
     const known = this.known.get(id)
     const isChanged = !known?.made || !isSameWork(known.made, made)
     let kept: Workspace | null = null
-    await this.world.shelf.change([`workspace/${id}`], ([stored]) => {
+    await this.world.entryStorage.change([`workspace/${id}`], ([stored]) => {
       const isOthers = stored !== undefined && (isNewer(stored) || editionOf(stored) !== (known?.edition ?? 0))
       kept = null
       // If only the cursor has moved, no separate workspace is created.
@@ -294,7 +294,7 @@ export class Keeper {
 
   /** Imports the workspace of the released version once; its entry stays, in case the host returns to that version. */
   private async importReleased(): Promise<void> {
-    const { storage, shelf, nowMs, tell } = this.world
+    const { storage, entryStorage, nowMs, tell } = this.world
     const text = textOf(storage, RELEASED_KEY)
     if (text === null) return
     const id = `${RELEASED_ID}${hashText(text).toString(36)}`
@@ -306,7 +306,7 @@ export class Keeper {
       return
     }
     const entry = { version: WORKSPACE_VERSION, ...workspace, savedAtMs: nowMs() }
-    await shelf
+    await entryStorage
       .change([`workspace/${id}`, `forgotten/${id}`], ([known, forgotten]) =>
         known || forgotten ? {} : { [`workspace/${id}`]: entry, [`summary/${id}`]: summaryOf(entry) },
       )

@@ -1,10 +1,10 @@
-/** Loads the keeper on demand and notifies the reader of storage problems. */
+/** Loads the workspace store on demand and notifies the reader of storage problems. */
 import { freshId } from '../session/edits.ts'
 import { openDialog, type OpenPanelsStore } from '../session/openPanels.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
 import type { Notice } from '../session/session.ts'
-import type { Keeper, Trouble } from './keeper.ts'
-import type { Shelf } from './shelf.ts'
+import type { WorkspaceStore, Trouble } from './keeper.ts'
+import type { KeyValueStorage } from './shelf.ts'
 import type { Store } from './versioned.ts'
 
 /** Key in `localStorage` that is set if there are stored workspaces. */
@@ -12,18 +12,18 @@ export const HINT_KEY = 'mesoscope.kept'
 /** Key of the single workspace of the released version. It is read, never written. */
 export const RELEASED_KEY = 'mesoscope.branches'
 
-export interface Keeping {
-  readonly keeper: () => Promise<Keeper>
+export interface Persistence {
+  readonly workspaceStore: () => Promise<WorkspaceStore>
   /** Whether there may be stored workspaces; a first visit does not wait for storage. */
   readonly mayHold: () => boolean
   /** Notifies the reader, once for each kind of problem. */
   readonly tell: (trouble: Trouble, count?: number) => void
 }
 
-export interface KeepingWorld {
+export interface PersistenceOptions {
   readonly storage: Store
   /** Absent: the browser's IndexedDB. */
-  readonly shelf?: Shelf
+  readonly entryStorage?: KeyValueStorage
 }
 
 function has(storage: Store, key: string): boolean {
@@ -40,7 +40,11 @@ function actOf(trouble: Trouble, panels: OpenPanelsStore): Pick<Notice, 'act'> {
   return {}
 }
 
-export function makeKeeping(writer: SessionWriter, panels: OpenPanelsStore, world: KeepingWorld): Keeping {
+export function makePersistence(
+  writer: SessionWriter,
+  panels: OpenPanelsStore,
+  world: PersistenceOptions,
+): Persistence {
   const { storage } = world
   const told = new Set<Trouble>()
   const tell = (trouble: Trouble, count = 0): void => {
@@ -50,14 +54,17 @@ export function makeKeeping(writer: SessionWriter, panels: OpenPanelsStore, worl
     const notice = { key: `notice.keep.${trouble}`, params: { count }, tone, ...actOf(trouble, panels) } as const
     queueMicrotask(() => writer.notify(notice))
   }
-  const make = async (): Promise<Keeper> => {
-    const [{ Keeper }, { browserShelf }] = await Promise.all([import('./keeper.ts'), import('./browserShelf.ts')])
-    const shelf = world.shelf ?? browserShelf(window)
-    return new Keeper({ shelf, storage, nowMs: Date.now, freshId, tell })
+  const make = async (): Promise<WorkspaceStore> => {
+    const [{ WorkspaceStore }, { indexedDbStorage }] = await Promise.all([
+      import('./keeper.ts'),
+      import('./browserShelf.ts'),
+    ])
+    const entryStorage = world.entryStorage ?? indexedDbStorage(window)
+    return new WorkspaceStore({ entryStorage, storage, nowMs: Date.now, freshId, tell })
   }
-  let keeper: Promise<Keeper> | null = null
+  let workspaceStore: Promise<WorkspaceStore> | null = null
   return {
-    keeper: () => (keeper ??= make()),
+    workspaceStore: () => (workspaceStore ??= make()),
     mayHold: () => has(storage, HINT_KEY) || has(storage, RELEASED_KEY),
     tell,
   }

@@ -10,10 +10,10 @@ import { openKept } from '../links/opening.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { withMarker } from '../session/markers.ts'
 import { currentBranch, type SavedFrame } from '../session/session.ts'
-import { Keeper } from './keeper.ts'
-import { keepWork, type WorkKeeping } from './keepWork.ts'
-import { memoryShelf } from './shelf.fixture.ts'
-import type { Shelf } from './shelf.ts'
+import { WorkspaceStore } from './keeper.ts'
+import { startAutosave, type Autosave } from './keepWork.ts'
+import { memoryStorage } from './shelf.fixture.ts'
+import type { KeyValueStorage } from './shelf.ts'
 
 const MAX_TABS = 3
 
@@ -32,8 +32,8 @@ const WINDOW = {
 
 interface Tab {
   readonly app: App
-  readonly keeper: Keeper
-  readonly keeping: WorkKeeping
+  readonly workspaceStore: WorkspaceStore
+  readonly persistence: Autosave
 }
 
 function wordsIn(value: unknown): readonly string[] {
@@ -85,8 +85,8 @@ export class RandomReader {
   }
 
   /** Storage that fails randomly, before reading or after `change` was called, like a full disk. */
-  private shelf(): Shelf {
-    const memory = memoryShelf(this.entries)
+  private entryStorage(): KeyValueStorage {
+    const memory = memoryStorage(this.entries)
     const fail = (): void => {
       if (this.isFailing && this.any(2) === 0) throw new DOMException('no room', 'QuotaExceededError')
     }
@@ -105,12 +105,12 @@ export class RandomReader {
   }
 
   private async open(workspace: string | null): Promise<Tab> {
-    const { app } = nearApp({ storage: this.storage, shelf: this.shelf() })
+    const { app } = nearApp({ storage: this.storage, entryStorage: this.entryStorage() })
     app.client.stop()
-    const keeper = await app.opener.keeping.keeper()
+    const workspaceStore = await app.opener.persistence.workspaceStore()
     const isThere = workspace !== null && (await openKept(app.opener, workspace))
     if (!isThere) this.fresh(app)
-    return { app, keeper, keeping: keepWork(app.store, keeper, WINDOW) }
+    return { app, workspaceStore, persistence: startAutosave(app.store, workspaceStore, WINDOW) }
   }
 
   private fresh({ intents }: App): void {
@@ -119,8 +119,8 @@ export class RandomReader {
 
   private async confirm(tab: Tab): Promise<void> {
     const made = madeIn(tab)
-    await tab.keeping.flush()
-    if (tab.keeper.hasKeptAll) for (const word of made) this.confirmed.add(word)
+    await tab.persistence.flush()
+    if (tab.workspaceStore.hasKeptAll) for (const word of made) this.confirmed.add(word)
   }
 
   /** Items that disappear through the reader's own action count as deleted on purpose. */
@@ -166,20 +166,20 @@ export class RandomReader {
   private async reload(n: number): Promise<void> {
     const tab = this.tabs[n] as Tab
     const made = madeIn(tab)
-    tab.keeper.leave(tab.app.store.getState())
-    tab.keeping.stop()
-    if (!this.isFailing && tab.keeper.hasKeptAll) for (const word of made) this.confirmed.add(word)
+    tab.workspaceStore.leave(tab.app.store.getState())
+    tab.persistence.stop()
+    if (!this.isFailing && tab.workspaceStore.hasKeptAll) for (const word of made) this.confirmed.add(word)
     this.tabs[n] = await this.open(tab.app.store.getState().workspace)
   }
 
   private async another(tab: Tab): Promise<void> {
-    const runs = await tab.keeper.list()
+    const runs = await tab.workspaceStore.list()
     const run = runs[this.any(Math.min(runs.length, 5) || 1)]
     if (run) await openKept(tab.app.opener, run.id)
   }
 
   private async duplicate({ app }: Tab): Promise<void> {
-    if (this.tabs.length === MAX_TABS) (this.tabs.shift() as Tab).keeping.stop()
+    if (this.tabs.length === MAX_TABS) (this.tabs.shift() as Tab).persistence.stop()
     this.tabs.push(await this.open(app.store.getState().workspace))
   }
 
@@ -201,20 +201,21 @@ export class RandomReader {
 
   /** Confirmed words that a new tab finds in none of the stored workspaces. */
   async missing(): Promise<readonly string[]> {
-    const keeper = new Keeper({
-      shelf: memoryShelf(this.entries),
+    const workspaceStore = new WorkspaceStore({
+      entryStorage: memoryStorage(this.entries),
       storage: this.storage,
       nowMs: () => 0,
       freshId: () => this.word(),
       tell: () => undefined,
     })
     const found = new Set<string>()
-    for (const { id } of await keeper.list()) for (const word of wordsIn(await keeper.open(id))) found.add(word)
+    for (const { id } of await workspaceStore.list())
+      for (const word of wordsIn(await workspaceStore.open(id))) found.add(word)
     return [...this.confirmed].filter((word) => !found.has(word) && !this.thrownAway.has(word))
   }
 
   stop(): void {
-    for (const { keeping } of this.tabs) keeping.stop()
+    for (const { persistence } of this.tabs) persistence.stop()
   }
 }
 

@@ -4,7 +4,7 @@ import { openLink } from '../links/opening.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { makeLearning } from '../learning/learning.ts'
 import RELEASED from './released.fixture.json' with { type: 'json' }
-import { memoryShelf } from './shelf.fixture.ts'
+import { memoryStorage } from './shelf.fixture.ts'
 
 function releasedBrowser() {
   const kept = new Map<string, string>(Object.entries(RELEASED))
@@ -13,7 +13,7 @@ function releasedBrowser() {
     setItem: (key: string, text: string) => void kept.set(key, text),
     removeItem: (key: string) => void kept.delete(key),
   }
-  return { kept, storage, shelf: memoryShelf() }
+  return { kept, storage, entryStorage: memoryStorage() }
 }
 
 it('branches, markers, the storyboard and settings of the released version are restored', async () => {

@@ -6,7 +6,7 @@ import { freshBranch } from '../session/edits.ts'
 import type { Branch, Cursor } from '../session/session.ts'
 import type { SavedBranch, Workspace } from './workspace.ts'
 
-function opened(saved: SavedBranch): Branch[] {
+function restoreBranch(saved: SavedBranch): Branch[] {
   const {
     id,
     name,
@@ -32,7 +32,7 @@ function opened(saved: SavedBranch): Branch[] {
 /** Replaces the open workspace. `at`: cursor instead of the stored one. Returns false if no branch can be opened. */
 export function openWorkspace(writer: SessionWriter, workspace: Workspace, at: Cursor | null): boolean {
   const { id, base, drafts, isImported = false, closed = [] } = workspace
-  const branches = workspace.branches.flatMap(opened)
+  const branches = workspace.branches.flatMap(restoreBranch)
   const current = branches.find((branch) => branch.id === workspace.current) ?? branches[0]
   if (!current) return false
   for (const one of writer.session.order) writer.close(one)
@@ -47,7 +47,9 @@ export function openWorkspace(writer: SessionWriter, workspace: Workspace, at: C
     base,
     workspace: id,
     isImported,
-    branchSteps: closed.flatMap((step) => opened(step.branch).map((branch) => ({ ...step, does: 'reopen', branch }))),
+    branchSteps: closed.flatMap((step) =>
+      restoreBranch(step.branch).map((branch) => ({ ...step, does: 'reopen', branch })),
+    ),
     drafts,
     playing: false,
     playUntil: null,

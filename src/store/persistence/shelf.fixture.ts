@@ -1,7 +1,7 @@
 /** Storage of workspaces in memory, for tests. */
-import type { Shelf } from './shelf.ts'
+import type { KeyValueStorage } from './shelf.ts'
 
-export function memoryShelf(entries = new Map<string, unknown>()): Shelf {
+export function memoryStorage(entries = new Map<string, unknown>()): KeyValueStorage {
   return {
     get: async (key) => entries.get(key),
     list: async (prefix) => {

@@ -3,7 +3,7 @@
 /** Entries to write; `undefined` deletes an entry. */
 export type Puts = Readonly<Record<string, unknown>>
 
-export interface Shelf {
+export interface KeyValueStorage {
   readonly get: (key: string) => Promise<unknown>
   /** Entries whose keys have a prefix, ascending by key. */
   readonly list: (prefix: string) => Promise<readonly unknown[]>

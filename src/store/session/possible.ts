@@ -13,7 +13,7 @@ import { addedAgents } from './scenarioFacts.ts'
 /** An action without its time. */
 export type ActionDraft = { [A in ActionName]: { readonly do: A } & ActionKeys[A] }[ActionName]
 
-export interface Standing {
+export interface ClusterStatus {
   readonly scenario: Scenario
   /** Components that were crashed by an action and not restarted. */
   readonly down: ReadonlySet<string>
@@ -93,7 +93,7 @@ function applyOther(action: Action, { down, cut }: Sets): void {
 }
 
 /** State of the cluster at a virtual time, as far as the actions before it determine it. */
-export function standingAt(scenario: Scenario, at: number): Standing {
+export function clusterStatusAt(scenario: Scenario, at: number): ClusterStatus {
   const sets: Sets = { down: new Set(), draining: new Set(), deactivated: new Set(), gone: new Set(), cut: new Set() }
   for (const action of scenario.actions) {
     if (action.atMs > at) break
@@ -106,7 +106,7 @@ export function standingAt(scenario: Scenario, at: number): Standing {
 
 export type Refusal = 'isUp' | 'isDown' | 'isGone' | 'isCut' | 'isWhole' | 'isDraining' | 'isInactive' | 'isActive'
 
-function agentRefusal(draft: ActionDraft, standing: Standing): Refusal | null {
+function agentRefusal(draft: ActionDraft, standing: ClusterStatus): Refusal | null {
   if (!('agent' in draft) || typeof draft.agent !== 'string') return null
   const { down, gone, draining, deactivated } = standing
   const { agent } = draft
@@ -120,7 +120,7 @@ function agentRefusal(draft: ActionDraft, standing: Standing): Refusal | null {
 }
 
 /** Reason why an action would have no effect now, or null. */
-export function refusalOf(draft: ActionDraft, standing: Standing): Refusal | null {
+export function refusalOf(draft: ActionDraft, standing: ClusterStatus): Refusal | null {
   const { down, cut } = standing
   switch (draft.do) {
     case 'crashMaster':

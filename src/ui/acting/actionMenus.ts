@@ -5,7 +5,13 @@ import type { MenuSection } from '#model/actions/description.ts'
 import { menuActions } from '#model/actions/menuActions.ts'
 import { roleOf } from '#model/roles.ts'
 import { RECORD } from '#model/trace/records.ts'
-import { executorsAt, refusalOf, standingAt, type Standing, type ActionDraft } from '#store/session/possible.ts'
+import {
+  executorsAt,
+  refusalOf,
+  clusterStatusAt,
+  type ClusterStatus,
+  type ActionDraft,
+} from '#store/session/possible.ts'
 import { deliveryOf } from '#store/session/delivery.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { openDialog } from '#store/session/openPanels.ts'
@@ -21,18 +27,18 @@ import { subjectsOf } from './subjects.ts'
 /** Upper limit of agents in a menu; the others are reachable through the menus of their lanes. */
 const MAX_AGENTS = 12
 
-export function standingOf(app: App): Standing {
+export function clusterStatusOf(app: App): ClusterStatus {
   const session = app.store.getState()
-  return standingAt(currentBranch(session).scenario, session.cursor.at)
+  return clusterStatusAt(currentBranch(session).scenario, session.cursor.at)
 }
 
-export function entry(app: App, words: Words, standing: Standing, draft: ActionDraft): MenuAction {
+export function entry(app: App, words: Words, standing: ClusterStatus, draft: ActionDraft): MenuAction {
   const refusal = refusalOf(draft, standing)
   const refused = refusal === null ? null : words.t(`refusal.${refusal}` satisfies PlainKey)
   return { label: actionLabel(words, draft), refused, run: () => void perform(app, words, draft) }
 }
 
-function pairs({ scenario, agents }: Standing): readonly (readonly [string, string])[] {
+function pairs({ scenario, agents }: ClusterStatus): readonly (readonly [string, string])[] {
   return [
     ...scenario.frameworks.map(({ id }) => [id, 'master'] as const),
     ...agents.slice(0, MAX_AGENTS).map((agent) => ['master', agent] as const),
@@ -40,7 +46,7 @@ function pairs({ scenario, agents }: Standing): readonly (readonly [string, stri
 }
 
 export function crashGroups(app: App, words: Words): readonly MenuGroup[] {
-  const standing = standingOf(app)
+  const standing = clusterStatusOf(app)
   const { scenario, agents } = standing
   const of = (draft: ActionDraft): MenuAction => entry(app, words, standing, draft)
   const { store } = app
@@ -68,7 +74,7 @@ export function crashGroups(app: App, words: Words): readonly MenuGroup[] {
 }
 
 export function cutGroups(app: App, words: Words): readonly MenuGroup[] {
-  const standing = standingOf(app)
+  const standing = clusterStatusOf(app)
   const items = pairs(standing).map((between) => {
     const draft = { do: 'cutLink', between } as const
     const cut = refusalOf(draft, standing) === 'isCut'
@@ -79,7 +85,7 @@ export function cutGroups(app: App, words: Words): readonly MenuGroup[] {
 
 /** One group for each direction of a link that carries messages. */
 export function loseGroups(app: App, words: Words): readonly MenuGroup[] {
-  const standing = standingOf(app)
+  const standing = clusterStatusOf(app)
   const { scenario, agents } = standing
   const ways = [
     ...scenario.frameworks.flatMap(({ id }) => [
@@ -100,14 +106,19 @@ export function loseGroups(app: App, words: Words): readonly MenuGroup[] {
 }
 
 export function drainGroups(app: App, words: Words): readonly MenuGroup[] {
-  const standing = standingOf(app)
+  const standing = clusterStatusOf(app)
   return standing.agents.slice(0, MAX_AGENTS).map((agent) => agentGroup(app, words, standing, agent))
 }
 
-type Of = (draft: ActionDraft) => MenuAction
+type MenuItemFactory = (draft: ActionDraft) => MenuAction
 
 /** Menu entries of the actions in a section. Each action gets those of `values` that match its keys. */
-function sectionOf(section: MenuSection, values: object, of: Of, kind?: FrameworkKind): readonly MenuAction[] {
+function sectionOf(
+  section: MenuSection,
+  values: object,
+  of: MenuItemFactory,
+  kind?: FrameworkKind,
+): readonly MenuAction[] {
   return menuActions(section)
     .filter((name) => fitsKind(name, kind))
     .map((name) => {
@@ -117,7 +128,7 @@ function sectionOf(section: MenuSection, values: object, of: Of, kind?: Framewor
 }
 
 /** Entries of a link. An action that affects a single direction has one entry for each direction. */
-function linkSection(a: string, b: string, of: Of): readonly MenuAction[] {
+function linkSection(a: string, b: string, of: MenuItemFactory): readonly MenuAction[] {
   const there = sectionOf('link', { between: [a, b], from: a, to: b }, of)
   const back = sectionOf('link', { between: [a, b], from: b, to: a }, of)
   return there.flatMap((item, i) => {
@@ -126,12 +137,12 @@ function linkSection(a: string, b: string, of: Of): readonly MenuAction[] {
   })
 }
 
-function agentGroup(app: App, words: Words, standing: Standing, agent: string): MenuGroup {
-  const of: Of = (draft) => entry(app, words, standing, draft)
+function agentGroup(app: App, words: Words, standing: ClusterStatus, agent: string): MenuGroup {
+  const of: MenuItemFactory = (draft) => entry(app, words, standing, draft)
   return { label: agentName(words, agent), items: sectionOf('agentService', { agent }, of) }
 }
 
-function schedulerGroups(framework: string, kind: FrameworkKind, of: Of): readonly MenuGroup[] {
+function schedulerGroups(framework: string, kind: FrameworkKind, of: MenuItemFactory): readonly MenuGroup[] {
   const own = sectionOf('scheduler', { framework }, of, kind)
   const takeover = fitsKind('restartScheduler', kind) ? [of({ do: 'restartScheduler', framework, takeover: true })] : []
   return [
@@ -141,7 +152,7 @@ function schedulerGroups(framework: string, kind: FrameworkKind, of: Of): readon
 }
 
 /** Crashes or restarts the process-daemon of each agent. */
-function daemonActions({ store }: App, of: Of): readonly MenuAction[] {
+function daemonActions({ store }: App, of: MenuItemFactory): readonly MenuAction[] {
   const cluster = clusterAt({ ...currentBranch(store.getState()), ...store.getState().cursor })
   return (['restartDaemon', 'crashDaemon'] as const)
     .flatMap((name) => subjectsOf(name, cluster).map(({ agent }) => of({ do: name, agent: String(agent) })))
@@ -150,8 +161,8 @@ function daemonActions({ store }: App, of: Of): readonly MenuAction[] {
 
 /** Menu of a lane: actions on its component. */
 export function laneGroups(app: App, words: Words, id: string): readonly MenuGroup[] {
-  const standing = standingOf(app)
-  const of: Of = (draft) => entry(app, words, standing, draft)
+  const standing = clusterStatusOf(app)
+  const of: MenuItemFactory = (draft) => entry(app, words, standing, draft)
   const component = id.replace(/^(driver|updates):/, '')
   const role = roleOf(component, (name) => standing.agents.includes(name))
   const kind = role === 'scheduler' ? kindOf(standing.scenario, component) : undefined
@@ -173,7 +184,7 @@ export function laneGroups(app: App, words: Words, id: string): readonly MenuGro
 /** Menu of a message: actions on the message in flight, or on the next one of its kind. */
 export function messageGroups(app: App, words: Words, ordinal: number): readonly MenuGroup[] {
   const { trace } = currentBranch(app.store.getState())
-  const standing = standingOf(app)
+  const standing = clusterStatusOf(app)
   const sent = trace.type[ordinal] === RECORD.sent ? ordinal : (trace.link[ordinal] as number)
   const [from, to, name] = [trace.from, trace.to, trace.name].map((column) => trace.text(column[sent] as number))
   if (!from || !to || !name) return []

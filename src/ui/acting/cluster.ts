@@ -3,11 +3,11 @@ import { agentsAt, type AgentAt, type AppAt, appsAt, tasksAt } from '#derive/pan
 import { type WhyContext, stateOf } from '#derive/why/moment.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { TaskPoint } from '#model/trace/series.ts'
-import { executorsAt, type Standing, standingAt } from '#store/session/possible.ts'
+import { executorsAt, type ClusterStatus, clusterStatusAt } from '#store/session/possible.ts'
 
 const MAX_LISTED = 200
 
-export interface Cluster extends Standing {
+export interface Cluster extends ClusterStatus {
   /** Virtual ms. */
   readonly at: number
   /** Marathon's apps and the processes of BCS. */
@@ -32,7 +32,7 @@ export function clusterAt(moment: WhyContext): Cluster {
   const { trace, scenario, ordinal, at } = moment
   const isConnected = (id: string) => stateOf(moment, `master/framework:${id}`).state?.startsWith('connected')
   return {
-    ...standingAt(scenario, at),
+    ...clusterStatusAt(scenario, at),
     at,
     apps: appsAt(trace, ordinal).filter(({ point }) => point.gone !== true),
     tasks: tasksAt(trace, ordinal, MAX_LISTED).filter(({ state }) => !isTerminal(state)),

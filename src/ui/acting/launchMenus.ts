@@ -5,7 +5,7 @@ import { appsAt } from '#derive/panels/seriesIndex.ts'
 import { LAUNCH_STEPS, type LaunchStep } from '#model/launchFailures.ts'
 import { covers, launchFaultsAt } from '#model/launchFaults.ts'
 import type { App } from '#store/app.ts'
-import { standingAt } from '#store/session/possible.ts'
+import { clusterStatusAt } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
 import { agentName } from '../widgets/names.ts'
@@ -61,7 +61,7 @@ export function launchGroups(app: App, words: Words): readonly MenuGroup[] {
     .filter(({ framework, point }) => point.gone !== true && isMarathon(framework))
     .slice(0, MAX_TARGETS)
     .map(({ point }) => target(point.id, { app: point.id }, point.app ?? {}))
-  const agents = standingAt(scenario, session.cursor.at)
+  const agents = clusterStatusAt(scenario, session.cursor.at)
     .agents.slice(0, MAX_TARGETS)
     .map((agent) => target(agentName(words, agent), { agent }, null))
   return [

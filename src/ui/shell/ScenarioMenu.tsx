@@ -22,10 +22,10 @@ function useRecentRuns(): readonly [readonly Summary[], () => void] {
   const { opener, store } = useApp()
   const [runs, setRuns] = useState<readonly Summary[]>([])
   const read = (): void => {
-    if (!opener.keeping.mayHold()) return
-    void opener.keeping
-      .keeper()
-      .then((keeper) => keeper.list())
+    if (!opener.persistence.mayHold()) return
+    void opener.persistence
+      .workspaceStore()
+      .then((workspaceStore) => workspaceStore.list())
       .then((all) => setRuns(all.filter(({ id }) => id !== store.getState().workspace).slice(0, MAX_RECENT)))
   }
   return [runs, read]

@@ -4,7 +4,7 @@ import type { Lang } from '#content/locales/words.ts'
 /** Same format as in `store/persistence/persist.ts`; the lab's other settings are left unchanged. */
 const SETTINGS_KEY = 'mesoscope.settings'
 
-export function keepChoice(choice: { readonly lang: Lang } | { readonly theme: 'light' | 'dark' }): void {
+export function saveSetting(choice: { readonly lang: Lang } | { readonly theme: 'light' | 'dark' }): void {
   try {
     const kept: unknown = JSON.parse(localStorage.getItem(SETTINGS_KEY) ?? '{}')
     const before = typeof kept === 'object' && kept !== null ? kept : {}
@@ -28,10 +28,10 @@ export function currentLang(): Lang {
   return document.documentElement.lang.startsWith('zh') ? 'zh' : 'en'
 }
 
-export function turnTheme(): void {
+export function toggleTheme(): void {
   const { dataset } = document.documentElement
   const isDark = dataset['theme'] ? dataset['theme'] === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches
   const theme = isDark ? 'light' : 'dark'
   dataset['theme'] = theme
-  keepChoice({ theme })
+  saveSetting({ theme })
 }

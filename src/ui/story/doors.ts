@@ -15,7 +15,7 @@ export interface ToldRun {
   readonly told: readonly StoryMessage[]
 }
 
-export interface Door {
+export interface LabLink {
   readonly id: 'big' | 'crash' | 'decide'
   readonly title: StoryKey
   readonly about: StoryKey
@@ -48,7 +48,7 @@ function sentAt({ trace, told }: ToldRun, test: (message: StoryMessage) => boole
   return trace.at[told.find(test)?.sent ?? 0] as number
 }
 
-export const DOORS: readonly Door[] = [
+export const LAB_LINKS: readonly LabLink[] = [
   {
     id: 'big',
     title: 'door.big',

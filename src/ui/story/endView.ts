@@ -1,5 +1,5 @@
 /** The closing thought and the links, next to the whole run. */
-import { DOORS, type Door } from './doors.ts'
+import { LAB_LINKS, type LabLink } from './doors.ts'
 import { inHalves } from './halves.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
 import type { StoryWords } from './storyWords.ts'
@@ -13,7 +13,7 @@ function element(tag: string, className: string, text = ''): HTMLElement {
 
 const CHEVRON = '<svg viewBox="0 0 20 20" aria-hidden="true"><path d="M8 5l5 5-5 5"/></svg>'
 
-function doorOf(door: Door, index: number, { say }: StoryWords): HTMLElement {
+function labLinkOf(door: LabLink, index: number, { say }: StoryWords): HTMLElement {
   const made = element('button', 'door')
   made.setAttribute('type', 'button')
   made.dataset['do'] = `door.${door.id}`
@@ -24,10 +24,10 @@ function doorOf(door: Door, index: number, { say }: StoryWords): HTMLElement {
   return made
 }
 
-function link(doing: string, text: string): HTMLElement {
+function link(action: string, text: string): HTMLElement {
   const made = element('button', 'quiet', text)
   made.setAttribute('type', 'button')
-  made.dataset['do'] = doing
+  made.dataset['do'] = action
   return made
 }
 
@@ -47,7 +47,7 @@ export function writeEnd(host: HTMLElement, messages: readonly StoryMessage[], w
   const thought = element('h1', 'thought', say('thought'))
   thought.tabIndex = -1
   const doors = element('nav', 'doors')
-  doors.append(...DOORS.map((door, i) => doorOf(door, i, words)))
+  doors.append(...LAB_LINKS.map((door, i) => labLinkOf(door, i, words)))
   const again = element('div', 'again')
   again.append(link('again', say('again')), link('share', say('share')))
   host.replaceChildren(thought, element('p', 'levels', say('levels')), listOf(messages, words), doors, again)

@@ -4,13 +4,13 @@ import type { Arrival } from '#store/session/arrival.ts'
 import { copyText } from '#store/session/clipboard.ts'
 import { hold } from '#store/links/held.ts'
 import { isStoryAddress, readAddress, writeAddress } from '#store/links/storyAddress.ts'
-import { hasSingleKeys, keepChoice, turnTheme } from './choices.ts'
+import { hasSingleKeys, saveSetting, toggleTheme } from './choices.ts'
 import { find } from './controls.ts'
-import { DOORS } from './doors.ts'
+import { LAB_LINKS } from './doors.ts'
 import type { StoryEvent } from './player.ts'
 import type { StoryPage } from './storyPage.ts'
 
-export interface Hands {
+export interface InputHandlers {
   /** Opens the lab. */
   readonly openLab: (arrival: Arrival) => void
 }
@@ -42,14 +42,14 @@ function act(story: StoryPage, event: StoryEvent): void {
   if (state.phase === 'end' && !state.isMoving) find(host, '.thought').focus({ preventScroll: true })
 }
 
-async function share(button: HTMLElement, story: StoryPage, { openLab }: Hands): Promise<void> {
+async function share(button: HTMLElement, story: StoryPage, { openLab }: InputHandlers): Promise<void> {
   if (!(await copyText(new URL('#/s/first-app', location.href).href)))
     return openLab({ dialog: { name: 'share', about: null } })
   button.textContent = story.words.say('shared')
   setTimeout(() => (button.textContent = story.words.say('share')), 2000)
 }
 
-function doing(story: StoryPage, hands: Hands): Readonly<Record<string, (button: HTMLElement) => void>> {
+function doing(story: StoryPage, hands: InputHandlers): Readonly<Record<string, (button: HTMLElement) => void>> {
   const event = (event: StoryEvent) => () => act(story, event)
   return {
     follow: event({ do: 'next' }),
@@ -63,21 +63,24 @@ function doing(story: StoryPage, hands: Hands): Readonly<Record<string, (button:
     lab: () => hands.openLab(story.state.phase === 'told' ? story.place() : { isPlayground: true }),
     submit: () => hands.openLab({ isPlayground: true, opensForm: true }),
     share: (button) => void share(button, story, hands),
-    theme: turnTheme,
+    theme: toggleTheme,
     language: () => {
       const lang: Lang = story.words.lang === 'en' ? 'zh' : 'en'
       document.documentElement.lang = lang === 'zh' ? 'zh-CN' : 'en'
-      keepChoice({ lang })
+      saveSetting({ lang })
       story.setLang(lang)
     },
     ...Object.fromEntries(
-      DOORS.map((door) => [`door.${door.id}`, () => hands.openLab(door.leadsTo({ ...story.run, told: story.told }))]),
+      LAB_LINKS.map((door) => [
+        `door.${door.id}`,
+        () => hands.openLab(door.leadsTo({ ...story.run, told: story.told })),
+      ]),
     ),
   }
 }
 
 /** Opens the story page in the address; returns false if the address does not belong to the story. */
-export function follow(story: StoryPage, { openLab }: Hands): boolean {
+export function follow(story: StoryPage, { openLab }: InputHandlers): boolean {
   const address = readAddress(location.hash)
   if (location.hash !== '' && !isStoryAddress(location.hash)) return false
   if (address.is === 'submit') openLab({ isPlayground: true, opensForm: true })
@@ -88,7 +91,7 @@ export function follow(story: StoryPage, { openLab }: Hands): boolean {
 }
 
 /** Adds listeners for buttons and keys; returns a function that removes them. */
-export function listen(story: StoryPage, hands: Hands): () => void {
+export function listen(story: StoryPage, hands: InputHandlers): () => void {
   const { host } = story
   const acts = doing(story, hands)
   const stop = new AbortController()

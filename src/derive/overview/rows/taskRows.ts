@@ -113,11 +113,11 @@ function status(context: RowContext): Draft {
 /** An update that repeats a state: resent, confirmed by the master, or with the result of a health check. */
 function again(context: RowContext): Draft {
   const { phrases, first, plan, ledger } = context
-  const isSick = plan.kind === 'health' && ledger.trace.bodyText(first.at).includes('"healthy":false')
-  const kind = plan.kind === 'health' ? (isSick ? 'unhealthy' : 'healthy') : plan.kind
+  const failedHealthCheck = plan.kind === 'health' && ledger.trace.bodyText(first.at).includes('"healthy":false')
+  const kind = plan.kind === 'health' ? (failedHealthCheck ? 'unhealthy' : 'healthy') : plan.kind
   const places = { ...placesOf(context), state: stateText(context, (first.status as Status).state) }
   const label = phrases.say(`row.${kind}`, places)
-  return { label, caption: phrases.caption(label, phrases.say(`tell.${kind}`, places)), isTrouble: isSick }
+  return { label, caption: phrases.caption(label, phrases.say(`tell.${kind}`, places)), isTrouble: failedHealthCheck }
 }
 
 function failedAgain(context: RowContext): Draft {

@@ -71,7 +71,7 @@ function hold(api: HoarderApi, { body }: Received<'scheduler', 'resourceOffers'>
   for (const { id } of body.offers) api.books.held.add(id)
 }
 
-function letGo(api: HoarderApi, { body }: Received<'scheduler', 'offerRescinded'>): void {
+function onOfferRescinded(api: HoarderApi, { body }: Received<'scheduler', 'offerRescinded'>): void {
   api.books.held.delete(body.offerId)
 }
 
@@ -90,7 +90,7 @@ export const HOARDER: Definition = defineComponent<HoarderApi>({
   effects: {
     start: on('start', start),
     hold: on('resourceOffers', hold),
-    letGo: on('offerRescinded', letGo),
+    letGo: on('offerRescinded', onOfferRescinded),
     letAllGo: (api) => api.books.held.clear(),
     suppress: (api, event) => api.send(driverOf(api), 'suppressOffers', { roles: rolesOf(event) }),
     revive: (api, event) => api.send(driverOf(api), 'reviveOffers', { roles: rolesOf(event) }),

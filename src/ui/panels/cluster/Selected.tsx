@@ -5,7 +5,7 @@ import { marksOf, tasksOn } from '#derive/cluster/tasks.ts'
 import type { WhyContext } from '#derive/why/moment.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
-import { type ActionDraft, refusalOf, standingAt } from '#store/session/possible.ts'
+import { type ActionDraft, refusalOf, clusterStatusAt } from '#store/session/possible.ts'
 import { type CSSProperties, type ReactNode, useEffect, useRef } from 'react'
 import { laneGroups } from '../../acting/actionMenus.ts'
 import { fitsKind, kindOf } from '../../acting/fitting.ts'
@@ -51,7 +51,7 @@ function Head({ title, isSelected }: { readonly title: string; readonly isSelect
 function AgentActions({ moment, agent }: { readonly moment: WhyContext; readonly agent: string }): ReactNode {
   const app = useApp()
   const { words } = useStyle()
-  const standing = standingAt(moment.scenario, moment.at)
+  const standing = clusterStatusAt(moment.scenario, moment.at)
   const between = ['master', agent] as const
   const drafts = [
     { do: 'drainAgent', agent },

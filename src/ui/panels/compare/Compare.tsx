@@ -15,8 +15,8 @@ import { Diagrams } from './Diagrams.tsx'
 import { Head } from './Head.tsx'
 import { activeSide, makeSides, sideApp, focusLeft, type SidesStore } from './sides.ts'
 import { Placements, Shares } from './Standing.tsx'
-import type { Telling } from './differenceText.ts'
-import { useDifferences, type Going } from './useDifferences.ts'
+import type { Labels } from './differenceText.ts'
+import { useDifferences, type Navigation } from './useDifferences.ts'
 import { usePair, type Pair } from './usePair.ts'
 
 /** Keeps the other branch simulated as far as this one, and makes playback use the common layout. */
@@ -43,8 +43,8 @@ interface PanelsProps extends ShownProps {
 
 interface ShownProps {
   readonly pair: Pair
-  readonly telling: Telling
-  readonly going: Going
+  readonly labels: Labels
+  readonly navigation: Navigation
   readonly sides: SidesStore
   readonly other: string
 }
@@ -56,12 +56,12 @@ type Tab = (typeof NARROW_TABS)[number]
 /** Shows the panels next to each other, or as tabs if there is not enough room. */
 function Panels({ tab, setTab, ...shown }: PanelsProps): ReactNode {
   const room = useRoom()
-  const { pair, telling, going, sides, other } = shown
-  const { say } = telling
+  const { pair, labels, navigation, sides, other } = shown
+  const { say } = labels
   const panels = {
-    list: <DifferenceList key="list" pair={pair} telling={telling} going={going} />,
-    shares: <Shares key="shares" pair={pair} telling={telling} />,
-    placements: <Placements key="placements" pair={pair} telling={telling} />,
+    list: <DifferenceList key="list" pair={pair} labels={labels} navigation={navigation} />,
+    shares: <Shares key="shares" pair={pair} labels={labels} />,
+    placements: <Placements key="placements" pair={pair} labels={labels} />,
   }
   if (room === 'desktop') return <div className={styles.panels}>{TABS.map((name) => panels[name])}</div>
   return (
@@ -72,33 +72,33 @@ function Panels({ tab, setTab, ...shown }: PanelsProps): ReactNode {
         tabs={NARROW_TABS.map((value) => ({ value, label: say(value) }))}
         onChange={setTab}
       >
-        {tab === 'details' ? <Details pair={pair} telling={telling} sides={sides} other={other} /> : panels[tab]}
+        {tab === 'details' ? <Details pair={pair} labels={labels} sides={sides} other={other} /> : panels[tab]}
       </Tabs>
     </div>
   )
 }
 
 /** Shows details on the right side if there is enough room, as for a single run. */
-function Aside({ pair, telling, sides, other }: ShownProps): ReactNode {
+function Aside({ pair, labels, sides, other }: ShownProps): ReactNode {
   // Comparing runs means comparing their messages, so the details are open unless the reader closed them.
   const inspector = useSession((session) => session.settings.panels.inspector !== false)
   const room = useRoom()
   if (room !== 'desktop' || !inspector) return null
   return (
-    <aside className={styles.inspector} aria-label={telling.say('details')}>
-      <Details pair={pair} telling={telling} sides={sides} other={other} />
+    <aside className={styles.inspector} aria-label={labels.say('details')}>
+      <Details pair={pair} labels={labels} sides={sides} other={other} />
     </aside>
   )
 }
 
 /** Translations of the comparison, and the names of both branches. */
-function useTelling(current: string, other: string): Telling {
+function useTelling(current: string, other: string): Labels {
   const words = useWords()
   const say = useWords(COMPARE_TEXTS).t
   const nameOf = useBranchName()
   const left = nameOf(current)
   const right = nameOf(other)
-  return useMemo<Telling>(() => ({ words, say, names: { left, right } }), [words, say, left, right])
+  return useMemo<Labels>(() => ({ words, say, names: { left, right } }), [words, say, left, right])
 }
 
 /** Store of the selections on both sides; commands and Esc act on the focused side. */
@@ -128,23 +128,23 @@ function useSides(pair: Pair | null, other: string): SidesStore {
 
 function Compared({ other }: { readonly other: string }): ReactNode {
   const current = useSession((session) => session.current)
-  const telling = useTelling(current, other)
+  const labels = useTelling(current, other)
   const [open, setOpen] = useState<readonly number[]>([])
   const [tab, setTab] = useState<Tab>('list')
   const { pair, part } = usePair(current, other, open)
   const sides = useSides(pair, other)
-  const going = useDifferences(pair, sides)
+  const navigation = useDifferences(pair, sides)
   useTogether(other, pair)
-  const shown = pair ? { pair, telling, going, sides, other } : null
+  const shown = pair ? { pair, labels, navigation, sides, other } : null
   return (
-    <section className={styles.compare} aria-label={telling.say('title')}>
-      <Head pair={pair} telling={telling} going={going} other={other} sides={sides} />
+    <section className={styles.compare} aria-label={labels.say('title')}>
+      <Head pair={pair} labels={labels} navigation={navigation} other={other} sides={sides} />
       <div className={styles.body}>
         <div className={styles.both}>
           <Diagrams
             pair={pair}
             part={part}
-            telling={telling}
+            labels={labels}
             setOpen={setOpen}
             sides={sides}
             onChosen={() => setTab('details')}

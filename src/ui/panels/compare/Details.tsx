@@ -9,14 +9,14 @@ import { fieldsOf, shortIds } from '../inspector/Fields.tsx'
 import { Inspector } from '../inspector/Inspector.tsx'
 import styles from './details.module.css'
 import { activeSide, rightSelection, sideApp, focusLeft, focusRight, type SidesStore } from './sides.ts'
-import type { Telling } from './differenceText.ts'
+import type { Labels } from './differenceText.ts'
 import type { Pair } from './usePair.ts'
 
 const MAX_ROWS = 12
 
 interface DetailsProps {
   readonly pair: Pair
-  readonly telling: Telling
+  readonly labels: Labels
   readonly sides: SidesStore
   readonly other: string
 }
@@ -43,8 +43,8 @@ export function differingFields(left: TraceStore, l: number, right: TraceStore, 
 }
 
 /** Fields of a message that differ between the two runs. */
-function Differing({ pair, telling, left, right }: Omit<DetailsProps, 'sides' | 'other'> & Mates): ReactNode {
-  const { say } = telling
+function Differing({ pair, labels, left, right }: Omit<DetailsProps, 'sides' | 'other'> & Mates): ReactNode {
+  const { say } = labels
   const { trace } = pair.left
   const rows = differingFields(trace, left, pair.right.trace, right)
   if (rows.length === 0) return null
@@ -89,9 +89,9 @@ function useMates(sides: SidesStore): Mates | null {
     : null
 }
 
-export function Details({ pair, telling, sides, other }: DetailsProps): ReactNode {
+export function Details({ pair, labels, sides, other }: DetailsProps): ReactNode {
   const app = useApp()
-  const { say, names } = telling
+  const { say, names } = labels
   const now = useStore(sides)
   const active = useSession((session) => activeSide(now, session))
   const beside = useMemo(() => sideApp(app, other, sides), [app, other, sides])
@@ -117,7 +117,7 @@ export function Details({ pair, telling, sides, other }: DetailsProps): ReactNod
         />
         <span>{names[active]}</span>
       </div>
-      {mates ? <Differing pair={pair} telling={telling} {...mates} /> : null}
+      {mates ? <Differing pair={pair} labels={labels} {...mates} /> : null}
       <AppContext.Provider value={active === 'right' ? beside : app}>
         <Inspector key={active} />
       </AppContext.Provider>

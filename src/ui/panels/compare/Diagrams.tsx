@@ -28,14 +28,14 @@ import { DeliveryDrag } from '../delivery/DeliveryDrag.tsx'
 import styles from './compare.module.css'
 import { Linked, type SideName } from './linked.ts'
 import { sideApp, focusLeft, focusRight, workIn, type SidesStore } from './sides.ts'
-import type { Telling } from './differenceText.ts'
+import type { Labels } from './differenceText.ts'
 import { besideCursor, leftCursor, type Pair } from './usePair.ts'
 
 interface DiagramsProps {
   readonly pair: Pair | null
   /** Progress of the first pairing, 0..1. */
   readonly part: number
-  readonly telling: Telling
+  readonly labels: Labels
   readonly setOpen: Dispatch<SetStateAction<readonly number[]>>
   readonly sides: SidesStore
   /** Called when an element was selected in a diagram. */
@@ -43,7 +43,7 @@ interface DiagramsProps {
 }
 
 /** Labels of one diagram; its accessible name contains the branch. */
-function useSideWords(pair: Pair | null, { say, names }: Telling, side: SideName): DiagramProps['words'] | null {
+function useSideWords(pair: Pair | null, { say, names }: Labels, side: SideName): DiagramProps['words'] | null {
   const words = useWords()
   const scenario = pair?.[side].scenario
   return useMemo(() => {
@@ -149,11 +149,11 @@ type Point = { readonly x: number; readonly y: number }
 type About = { readonly kind: 'lane'; readonly id: string } | { readonly kind: 'message'; readonly ordinal: number }
 
 /** Menu of a message or lane of the other run: its actions first make that run the current one. */
-function useRightMenu({ telling, sides, other }: BothProps & { readonly other: string }, beside: App) {
+function useRightMenu({ labels, sides, other }: BothProps & { readonly other: string }, beside: App) {
   const app = useApp()
   const words = useWords()
   const [menu, setMenu] = useState<(Point & { readonly about: About }) | null>(null)
-  const work = { label: telling.say('work'), icon: 'branch' as const, run: () => workIn(app, other, sides) }
+  const work = { label: labels.say('work'), icon: 'branch' as const, run: () => workIn(app, other, sides) }
   const deliver = { label: words.t('act.deliver'), run: () => runCommand(beside, 'deliver') }
   const groupsOf = (about: About): readonly MenuGroup[] => {
     if (about.kind === 'lane') return [...viewGroups(beside, words, about.id), { items: [work] }]
@@ -166,7 +166,7 @@ function useRightMenu({ telling, sides, other }: BothProps & { readonly other: s
     <MenuAt
       x={menu.x}
       y={menu.y}
-      label={telling.names.right}
+      label={labels.names.right}
       groups={groupsOf(menu.about)}
       onClose={() => setMenu(null)}
     />
@@ -224,14 +224,14 @@ function Right(props: BothProps & { readonly other: string }): ReactNode {
 interface HalfProps {
   readonly side: SideName
   readonly linked: Linked
-  readonly telling: Telling
+  readonly labels: Labels
   readonly children: ReactNode
 }
 
 /** A diagram with the name of its branch. The diagram under the pointer controls the scrolling of the other one. */
-function Half({ side, linked, telling, children }: HalfProps): ReactNode {
+function Half({ side, linked, labels, children }: HalfProps): ReactNode {
   const box = useRef<HTMLElement>(null)
-  const { say, names } = telling
+  const { say, names } = labels
   useEffect(() => linked.watch(side, box.current), [linked, side])
   return (
     <figure className={styles.half} ref={box}>
@@ -254,16 +254,16 @@ function Both(props: Omit<BothProps, 'linked'> & { readonly other: string }): Re
     return () => playback.lookThrough(null)
   }, [playback, linked])
   useEffect(() => linked.lead(phone ? side : 'left'), [linked, phone, side])
-  const { telling } = props
+  const { labels } = props
   return (
     <div className={styles.diagrams} data-side={phone ? side : undefined}>
       {phone && side === 'right' ? null : (
-        <Half side="left" linked={linked} telling={telling}>
+        <Half side="left" linked={linked} labels={labels}>
           <Left {...props} linked={linked} />
         </Half>
       )}
       {phone && side === 'left' ? null : (
-        <Half side="right" linked={linked} telling={telling}>
+        <Half side="right" linked={linked} labels={labels}>
           <Right {...props} linked={linked} />
         </Half>
       )}
@@ -272,15 +272,15 @@ function Both(props: Omit<BothProps, 'linked'> & { readonly other: string }): Re
 }
 
 export function Diagrams({ part, ...props }: DiagramsProps): ReactNode {
-  const left = useSideWords(props.pair, props.telling, 'left')
-  const right = useSideWords(props.pair, props.telling, 'right')
-  const { pair, telling } = props
+  const left = useSideWords(props.pair, props.labels, 'left')
+  const right = useSideWords(props.pair, props.labels, 'right')
+  const { pair, labels } = props
   if (!pair || !left || !right) {
     return (
       <div className={styles.diagrams} aria-busy="true">
         <p className={styles.working}>
-          {telling.say('working')}
-          <progress value={part} aria-label={telling.say('working')} />
+          {labels.say('working')}
+          <progress value={part} aria-label={labels.say('working')} />
         </p>
       </div>
     )

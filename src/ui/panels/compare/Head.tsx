@@ -13,22 +13,22 @@ import { useRoom } from '../../widgets/media.ts'
 import { Segmented } from '../../widgets/Segmented.tsx'
 import styles from './compare.module.css'
 import { workIn, type SidesStore } from './sides.ts'
-import { differenceText, editText, isOneEdit, joined, type Telling, whyText } from './differenceText.ts'
-import type { Going } from './useDifferences.ts'
+import { differenceText, editText, isOneEdit, joined, type Labels, whyText } from './differenceText.ts'
+import type { Navigation } from './useDifferences.ts'
 import type { Pair } from './usePair.ts'
 
 interface HeadProps {
   readonly pair: Pair | null
-  readonly telling: Telling
-  readonly going: Going
+  readonly labels: Labels
+  readonly navigation: Navigation
   readonly other: string
   readonly sides: SidesStore
 }
 
 /** Selects the second branch, swaps the two, and on a phone selects the visible one. */
-function Choice({ telling, other, sides }: Pick<HeadProps, 'telling' | 'other' | 'sides'>): ReactNode {
+function Choice({ labels, other, sides }: Pick<HeadProps, 'labels' | 'other' | 'sides'>): ReactNode {
   const app = useApp()
-  const { say, names } = telling
+  const { say, names } = labels
   const nameOf = useBranchName()
   const current = useSession((session) => session.current)
   const order = useSessionShallow((session) => session.order)
@@ -67,13 +67,13 @@ function Choice({ telling, other, sides }: Pick<HeadProps, 'telling' | 'other' |
   )
 }
 
-function Counts({ pair, telling, going }: Omit<HeadProps, 'other' | 'sides'> & { readonly pair: Pair }): ReactNode {
-  const { say } = telling
+function Counts({ pair, labels, navigation }: Omit<HeadProps, 'other' | 'sides'> & { readonly pair: Pair }): ReactNode {
+  const { say } = labels
   const { counts, list } = pair.differences
   const kinds = (['left', 'right', 'moved', 'changed'] as const).filter((kind) => counts[kind] > 0)
   const next = useChord('nextDifference')
   const previous = useChord('previousDifference')
-  const place = going.chosen === null ? null : say('place', { n: going.chosen + 1, count: list.length })
+  const place = navigation.chosen === null ? null : say('place', { n: navigation.chosen + 1, count: list.length })
   return (
     <div className={styles.counts}>
       <span className={styles.total}>{list.length === 0 ? say('none') : say('count', { count: list.length })}</span>
@@ -84,15 +84,15 @@ function Counts({ pair, telling, going }: Omit<HeadProps, 'other' | 'sides'> & {
       ))}
       <span className={styles.space} />
       <output className={styles.place}>{place}</output>
-      <IconButton icon="left" label={say('previous')} chord={previous} onClick={() => going.go(-1)} />
-      <IconButton icon="right" label={say('next')} chord={next} onClick={() => going.go(1)} />
+      <IconButton icon="left" label={say('previous')} chord={previous} onClick={() => navigation.go(-1)} />
+      <IconButton icon="right" label={say('next')} chord={next} onClick={() => navigation.go(1)} />
     </div>
   )
 }
 
 /** Describes where the runs diverge: the edit, the first differing message, and the reason. */
-function Story({ pair, telling, going }: Omit<HeadProps, 'other' | 'sides'> & { readonly pair: Pair }): ReactNode {
-  const { say, words } = telling
+function Story({ pair, labels, navigation }: Omit<HeadProps, 'other' | 'sides'> & { readonly pair: Pair }): ReactNode {
+  const { say, words } = labels
   const { alignment, differences, left, right, isFinal } = pair
   const isMessage = ({ left: l, right: r }: (typeof differences.list)[number]): boolean =>
     (l >= 0 ? alignment.left.trace.type[l] : alignment.right.trace.type[r]) === 0
@@ -100,19 +100,19 @@ function Story({ pair, telling, going }: Omit<HeadProps, 'other' | 'sides'> & { 
   const k = first >= 0 ? first : differences.list.length > 0 ? 0 : null
   const difference = k === null ? undefined : differences.list[k]
   const edits = editsBetween(left.document, right.document)
-  const reason = difference ? whyText(telling, pair, difference, isOneEdit(edits)) : null
+  const reason = difference ? whyText(labels, pair, difference, isOneEdit(edits)) : null
   const isSame = differences.list.length === 0 && differences.hidden === 0
-  const told = difference ? joined(telling, differenceText(telling, pair, difference), reason) : null
+  const told = difference ? joined(labels, differenceText(labels, pair, difference), reason) : null
   const sentences = [
     isSame && isFinal ? say('same', { count: differences.equalAfter }) : '',
-    editText(telling, pair, edits),
+    editText(labels, pair, edits),
     told === null ? '' : say(first >= 0 ? 'first.message' : 'first.record', { told }),
   ]
   return (
     <p className={styles.story}>
       {sentences.filter((sentence) => sentence !== '').join(words.gap)}{' '}
       {k === null ? null : (
-        <Button look="bare" onClick={() => going.choose(k)}>
+        <Button look="bare" onClick={() => navigation.choose(k)}>
           {say('goFirst')}
         </Button>
       )}
@@ -131,17 +131,17 @@ function Story({ pair, telling, going }: Omit<HeadProps, 'other' | 'sides'> & { 
   )
 }
 
-export function Head({ pair, telling, going, other, sides }: HeadProps): ReactNode {
-  const { say } = telling
+export function Head({ pair, labels, navigation, other, sides }: HeadProps): ReactNode {
+  const { say } = labels
   const chord = useChord('compare')
   return (
     <header className={styles.head}>
       <div className={styles.top}>
-        <Choice telling={telling} other={other} sides={sides} />
-        {pair ? <Counts pair={pair} telling={telling} going={going} /> : <output>{say('working')}</output>}
+        <Choice labels={labels} other={other} sides={sides} />
+        {pair ? <Counts pair={pair} labels={labels} navigation={navigation} /> : <output>{say('working')}</output>}
         <IconButton icon="cross" label={say('close')} chord={chord} onClick={() => compareWith(null)} />
       </div>
-      {pair ? <Story pair={pair} telling={telling} going={going} /> : null}
+      {pair ? <Story pair={pair} labels={labels} navigation={navigation} /> : null}
     </header>
   )
 }

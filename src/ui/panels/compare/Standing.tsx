@@ -4,18 +4,18 @@ import type { ReactNode } from 'react'
 import { useMoment } from '../../widgets/moment.ts'
 import { agentName, frameworkName, shortTask } from '../../widgets/names.ts'
 import styles from './compare.module.css'
-import type { Telling } from './differenceText.ts'
+import type { Labels } from './differenceText.ts'
 import type { Pair } from './usePair.ts'
 
 const MAX_ROWS = 100
 
 interface StandingProps {
   readonly pair: Pair
-  readonly telling: Telling
+  readonly labels: Labels
 }
 
-export function Shares({ pair, telling }: StandingProps): ReactNode {
-  const { say, words } = telling
+export function Shares({ pair, labels }: StandingProps): ReactNode {
+  const { say, words } = labels
   const moment = useMoment()
   const shares = sharesBeside(pair.left.trace, pair.right.trace, moment.at)
   const ofFrameworks = shares.filter((share) => share.framework !== null)
@@ -58,8 +58,8 @@ export function Shares({ pair, telling }: StandingProps): ReactNode {
   )
 }
 
-export function Placements({ pair, telling }: StandingProps): ReactNode {
-  const { say, words } = telling
+export function Placements({ pair, labels }: StandingProps): ReactNode {
+  const { say, words } = labels
   const moment = useMoment()
   const all = placementsBeside(pair.left.trace, pair.right.trace, moment.at)
   const differing = all.filter(({ left, right }) => left !== right)

@@ -9,9 +9,9 @@ import { editsBetween } from '#derive/compare/edits.ts'
 import { SharedModel } from '#derive/compare/sharedAxis.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { describe, expect, it } from 'vitest'
-import { differenceText, editText, joined, type Telling, whyText } from './differenceText.ts'
+import { differenceText, editText, joined, type Labels, whyText } from './differenceText.ts'
 
-function tellingIn(lang: Lang): Telling {
+function tellingIn(lang: Lang): Labels {
   const words = makeWords(lang, { en, zh }[lang] as Dictionary)
   const say: Say<(typeof COMPARE_TEXTS)['en']> = (key, ...[params]) => words.say(COMPARE_TEXTS[lang][key], params ?? {})
   return { words, say, names: { left: 'main', right: 'other' } }
@@ -25,13 +25,13 @@ function story(left: Ran, right: Ran, lang: Lang = 'en', depth: 1 | 2 | 3 = 1): 
   )
   if (!one || !two) return []
   const pair = { models: { left: one, right: two }, alignment }
-  const telling = tellingIn(lang)
+  const labels = tellingIn(lang)
   const edits = editsBetween(left.document, right.document)
   const { list } = shownDifferences(alignment, one, two)
   const told = list.map((difference) =>
-    joined(telling, differenceText(telling, pair, difference), whyText(telling, pair, difference, false)),
+    joined(labels, differenceText(labels, pair, difference), whyText(labels, pair, difference, false)),
   )
-  return [editText(telling, pair, edits), ...told]
+  return [editText(labels, pair, edits), ...told]
 }
 
 const MAIN = marathonRun()

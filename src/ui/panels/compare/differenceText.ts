@@ -16,7 +16,7 @@ import { titleOf } from '../../wording/sentence.ts'
 import type { Pair } from './usePair.ts'
 import { timerName } from '../../wording/timerName.ts'
 
-export interface Telling {
+export interface Labels {
   readonly words: Words
   readonly say: Say<(typeof COMPARE_TEXTS)['en']>
   /** Names of the branches. */
@@ -24,12 +24,12 @@ export interface Telling {
 }
 
 /** Name of a record: a message with sender and receiver, an action by its name, others by their title. */
-export function recordName(telling: Telling, model: DiagramModel, ordinal: number): string {
-  const { words } = telling
+export function recordName(labels: Labels, model: DiagramModel, ordinal: number): string {
+  const { words } = labels
   const { trace, looks } = model
   const head = headOf(trace, ordinal)
   const record = recordAt(trace, head)
-  if (record.type === 'action') return actName(telling, model, record)
+  if (record.type === 'action') return actName(labels, model, record)
   const look = record.type === 'sent' ? looks.at(head) : null
   const message = titleOf({ words, record, look, body: null, standsFor: (id) => id })
   if (record.type === 'timer') return `${componentName(words, record.of)}: ${timerName(words, record.name)}`
@@ -41,15 +41,15 @@ export function recordName(telling: Telling, model: DiagramModel, ordinal: numbe
 
 /** Name of an action; that of a moved delivery contains the message. */
 function actName(
-  telling: Telling,
+  labels: Labels,
   model: DiagramModel,
   action: { readonly do: string; readonly message?: unknown },
 ): string {
-  const { words } = telling
+  const { words } = labels
   const sent = action.do === 'deliverAt' ? sentOf(model, String(action.message)) : -1
   if (sent >= 0) {
     const { deliverMs } = action as { readonly deliverMs?: number }
-    return labelWith(words, 'deliverAt', { name: recordName(telling, model, sent), s: words.seconds(deliverMs ?? 0) })
+    return labelWith(words, 'deliverAt', { name: recordName(labels, model, sent), s: words.seconds(deliverMs ?? 0) })
   }
   return actionLabel(words, action as ActionDraft)
 }
@@ -81,11 +81,11 @@ export function timesOf({ models }: Pick<Pair, 'models'>, { left, right }: Diffe
  * Describes a difference without a final full stop: `Run task, Master to Agent 1 arrives at 3.4 s in A and at 8.4 s in
  * B`.
  */
-export function differenceText(telling: Telling, pair: Pick<Pair, 'models'>, difference: Difference): string {
-  const { say, words } = telling
+export function differenceText(labels: Labels, pair: Pick<Pair, 'models'>, difference: Difference): string {
+  const { say, words } = labels
   const { models } = pair
   const { kind, left, right } = difference
-  const what = recordName(telling, left >= 0 ? models.left : models.right, left >= 0 ? left : right)
+  const what = recordName(labels, left >= 0 ? models.left : models.right, left >= 0 ? left : right)
   const s = words.seconds(difference.at)
   if (kind === 'left') return say('told.left', { what, s })
   if (kind === 'right') return say('told.right', { what, s })
@@ -107,52 +107,52 @@ function isOwn(difference: Difference, side: SideName, head: number): boolean {
 }
 
 /** Reason of a lost message, such as `the link is cut`, with the action that caused it if there is one. */
-function lostText(telling: Telling, model: DiagramModel, why: Extract<Why, { kind: 'lost' }>): string {
-  const { say, words } = telling
+function lostText(labels: Labels, model: DiagramModel, why: Extract<Why, { kind: 'lost' }>): string {
+  const { say, words } = labels
   const reason = words.maybe(`lost.${why.why}`, {}, why.why)
   if (why.act < 0) return reason
   const s = words.seconds(model.trace.at[why.act] as number)
-  return say('why.since', { why: reason, what: recordName(telling, model, why.act), s })
+  return say('why.since', { why: reason, what: recordName(labels, model, why.act), s })
 }
 
 /**
  * Reason of a difference, or null if it is unknown. `isOnlyEdit`: the action that separates the runs was already named.
  */
 export function whyText(
-  telling: Telling,
+  labels: Labels,
   { models, alignment }: Pick<Pair, 'models' | 'alignment'>,
   difference: Difference,
   isOnlyEdit: boolean,
 ): string | null {
   const why = whyDiffers(alignment, difference)
-  const { say, words } = telling
+  const { say, words } = labels
   const side = (name: SideName): string => say(name)
   switch (why.kind) {
     case 'action': {
       if (isOnlyEdit) return say('why.this')
       const { trace } = models[why.side]
-      const what = recordName(telling, models[why.side], why.ordinal)
+      const what = recordName(labels, models[why.side], why.ordinal)
       return say('why.action', { side: side(why.side), what, s: words.seconds(trace.at[why.ordinal] as number) })
     }
     case 'lost': {
-      const reason = lostText(telling, models[why.side], why)
+      const reason = lostText(labels, models[why.side], why)
       const { trace } = models[why.side]
       if (isOwn(difference, why.side, headOf(trace, why.ordinal))) return say('why.own', { why: reason })
       return say('why.lost', {
-        what: recordName(telling, models[why.side], why.ordinal),
+        what: recordName(labels, models[why.side], why.ordinal),
         side: side(why.side),
         why: reason,
       })
     }
     case 'moved': {
       const [a, b] = timesOf({ models }, { ...why, kind: 'moved', at: 0, equalBefore: 0 })
-      const what = recordName(telling, models.right, why.right)
+      const what = recordName(labels, models.right, why.right)
       return say(b >= a ? 'why.later' : 'why.earlier', { what, span: words.duration(Math.abs(b - a)) })
     }
     case 'changed':
-      return say('why.changed', { what: recordName(telling, models.right, why.right) })
+      return say('why.changed', { what: recordName(labels, models.right, why.right) })
     case 'state': {
-      const what = recordName(telling, models[why.side], why.ordinal)
+      const what = recordName(labels, models[why.side], why.ordinal)
       const s = words.seconds(models[why.side].trace.at[why.ordinal] as number)
       return say('why.state', { of: componentName(words, why.of), s, what, side: side(why.side) })
     }
@@ -161,7 +161,7 @@ export function whyText(
   }
 }
 
-export function joined({ say }: Telling, told: string, why: string | null): string {
+export function joined({ say }: Labels, told: string, why: string | null): string {
   return why === null ? say('alone', { told }) : say('joined', { told, why })
 }
 
@@ -177,20 +177,20 @@ export function isOneEdit({ left, right, keys }: Edits): boolean {
 }
 
 /** Describes the edit by which the documents differ. */
-export function editText(telling: Telling, { models }: Pick<Pair, 'models'>, edits: Edits): string {
-  const { say, words } = telling
+export function editText(labels: Labels, { models }: Pick<Pair, 'models'>, edits: Edits): string {
+  const { say, words } = labels
   const { left, right, keys } = edits
   if (keys.length > 0) return say('edit.keys', { keys: words.list(keys) })
   const of = (side: SideName, actions: readonly Action[]): string => {
     const [first] = actions
     if (!first) return ''
-    const params = { branch: say(side), what: actName(telling, models[side], first), s: words.seconds(first.atMs ?? 0) }
+    const params = { branch: say(side), what: actName(labels, models[side], first), s: words.seconds(first.atMs ?? 0) }
     return actions.length === 1 ? say('edit.action', params) : say('edit.actions', { ...params, count: actions.length })
   }
   const [same] = left
   if (isOneEdit(edits) && same && right.length === 1)
     return say('edit.other', {
-      what: actName(telling, models.left, same as Action),
+      what: actName(labels, models.left, same as Action),
       s: words.seconds(same.atMs ?? 0),
     })
   const told = [of('right', right as readonly Action[]), of('left', left as readonly Action[])].filter(Boolean)

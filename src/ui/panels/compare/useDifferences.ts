@@ -35,14 +35,14 @@ export function landingOf({ models }: Pick<Pair, 'models'>, { left, right }: Dif
   return models.left.axis.cursorAt(y + 0.01)
 }
 
-export interface Going {
+export interface Navigation {
   /** Index of the selected difference, or null. */
   readonly chosen: number | null
   readonly choose: (k: number) => void
   readonly go: (by: 1 | -1) => void
 }
 
-export function useDifferences(pair: Pair | null, sides: SidesStore): Going {
+export function useDifferences(pair: Pair | null, sides: SidesStore): Navigation {
   const app = useApp()
   const { intents, store } = app
   const [choice, setChosen] = useState<{ readonly k: number; readonly cursor: Cursor } | null>(null)

@@ -23,7 +23,7 @@ import { Layer } from './Layer.tsx'
 import { OfferFigure } from './OfferFigure.tsx'
 import { OfferQuestion, scaleOf } from './OfferQuestion.tsx'
 import { isSame, OfferResult } from './OfferResult.tsx'
-import { LATER_MS, useFirst, useLater } from './useRoomRun.ts'
+import { LATER_MS, useFirstDecision, useOutcome } from './useRoomRun.ts'
 import { WeightButton } from './WeightButton.tsx'
 
 interface Answered {
@@ -69,7 +69,7 @@ function Scheduler({ onAnswered }: { readonly onAnswered: (answered: Answered) =
   const app = useApp()
   const words = useDecideWords()
   const { tell } = words
-  const decision = useFirst(
+  const decision = useFirstDecision(
     ({ kind, question }) => kind === 'answer' && question.params['framework'] === 'marathon',
     'offer',
   )
@@ -101,7 +101,7 @@ function Scheduler({ onAnswered }: { readonly onAnswered: (answered: Answered) =
 /** Describes the effect of the reader's answer in the run, and the scheduler's own launches afterwards. */
 function laterText(
   { tell, list }: DecideWords,
-  { running, waiting }: NonNullable<ReturnType<typeof useLater>>,
+  { running, waiting }: NonNullable<ReturnType<typeof useOutcome>>,
   own: Answer,
 ) {
   const s = LATER_MS / 1000
@@ -145,7 +145,7 @@ function GoesOn({ answered, onNext }: { readonly answered: Answered; readonly on
   const words = useDecideWords()
   const { tell } = words
   const { choice, own, atMs } = answered
-  const later = useLater(choice.framework, atMs)
+  const later = useOutcome(choice.framework, atMs)
   return (
     <div className={styles.told} aria-live="polite">
       <Lead title={tell(isSame(own, answered.theirs) ? 'agrees.title' : 'differs.title')}>
@@ -181,7 +181,7 @@ interface Asked {
  */
 function useAllocation(): Asked | null | undefined {
   const app = useApp()
-  const decision = useFirst(
+  const decision = useFirstDecision(
     ({ kind, question }) => kind === 'framework' && question.params['agent'] === NEW_AGENT,
     'framework',
   )

@@ -11,7 +11,7 @@ import { useApp, useBranch } from '../../widgets/context.ts'
  * Moves the run to the first decision for which `wanted` is true. Returns undefined while it is searched, and null if
  * there is none.
  */
-export function useFirst(wanted: (decision: Decision) => boolean, key: string): Decision | null | undefined {
+export function useFirstDecision(wanted: (decision: Decision) => boolean, key: string): Decision | null | undefined {
   const app = useApp()
   const [found, setFound] = useState<{ readonly key: string; readonly decision: Decision | null } | null>(null)
   useEffect(() => {
@@ -52,7 +52,7 @@ export interface Later {
 }
 
 /** Running and waiting apps of a framework some time after a decision; null until the run has reached that time. */
-export function useLater(framework: string, atMs: number): Later | null {
+export function useOutcome(framework: string, atMs: number): Later | null {
   useBranch((branch) => branch.revision)
   const isThere = useBranch(({ aheadMs, halted }) => halted !== null || aheadMs > atMs + LATER_MS)
   const trace: TraceStore = useBranch((branch) => branch.trace)

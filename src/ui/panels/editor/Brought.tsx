@@ -3,7 +3,7 @@ import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
 import { gathered } from '#model/bring/gather.ts'
 import { isMendable } from '#model/bring/judge.ts'
-import { mended } from '#model/bring/near.ts'
+import { repairJson } from '#model/bring/near.ts'
 import { type Recognised, recogniseText } from '#model/bring/recognise.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { markImported } from '#store/session/edits.ts'
@@ -46,5 +46,5 @@ export function MakeScenario({ found, write }: { found: Brought; write: (text: s
 /** Button that removes comments and trailing commas. */
 export function Clean({ text, write }: { text: string; write: (text: string) => void }): ReactNode {
   const bring = useWords(IMPORT_TEXTS).t
-  return isMendable(text) ? <Button onClick={() => write(mended(text))}>{bring('mend.clean')}</Button> : null
+  return isMendable(text) ? <Button onClick={() => write(repairJson(text))}>{bring('mend.clean')}</Button> : null
 }

@@ -4,7 +4,7 @@ import { appsInGroup, asWritten } from '#model/bring/apps.ts'
 import type { ReadFile } from '#model/bring/files.ts'
 import { groupSubmits, type Submit, withRoomForDeployments, withWrittenApps } from '#model/bring/gather.ts'
 import { judgeText } from '#model/bring/judge.ts'
-import { mended } from '#model/bring/near.ts'
+import { repairJson } from '#model/bring/near.ts'
 import { recogniseText } from '#model/bring/recognise.ts'
 import { mergeAppUpdate, type ClusterView } from '#model/marathon/answer.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
@@ -56,7 +56,7 @@ export function wishesOf(session: Session, framework: string, files: readonly Re
 
 /** A refused app with its original text, including comments and trailing commas, which can be removed in the dialog. */
 function unreadable({ name, text }: ReadFile, cluster: ClusterView): RefusedApp {
-  const inner = recogniseText(mended(text))
+  const inner = recogniseText(repairJson(text))
   const id = inner.kind === 'apps' && inner.apps[0] ? idOf(inner.apps[0]) : name
   return { id, name, text, mistakes: judgeText(text, cluster).mistakes }
 }

@@ -1,12 +1,12 @@
 /** A separate window for the presenter's screen. The page renders the notes into it. */
 import { useEffect, useState } from 'react'
 
-const LOOKS = 'popup,width=640,height=520'
+const WINDOW_FEATURES = 'popup,width=640,height=520'
 
 /**
  * Copies the page's styles into the window. Its address is blank, so it inherits the page's origin and content policy.
  */
-function furnish(other: Window, title: string): void {
+function copyStyles(other: Window, title: string): void {
   const { document: its } = other
   its.title = title
   its.documentElement.lang = document.documentElement.lang
@@ -44,9 +44,9 @@ export function useNotesWindow(): NotesWindow {
     }
   }, [other])
   const open = (title: string): void => {
-    const opened = window.open('', 'mesoscope-notes', LOOKS)
+    const opened = window.open('', 'mesoscope-notes', WINDOW_FEATURES)
     setBlocked(opened === null)
-    if (opened) furnish(opened, title)
+    if (opened) copyStyles(opened, title)
     setOther(opened)
   }
   return { other, blocked, open, close: () => setOther(null) }

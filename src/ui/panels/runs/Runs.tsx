@@ -15,11 +15,11 @@ function useRuns(): readonly [readonly Summary[] | null, (id: string) => void] {
   const { opener } = useApp()
   const [runs, setRuns] = useState<readonly Summary[] | null>(null)
   useEffect(() => {
-    void opener.keeping.keeper().then(async (keeper) => setRuns(await keeper.list()))
+    void opener.persistence.workspaceStore().then(async (workspaceStore) => setRuns(await workspaceStore.list()))
   }, [opener])
   const forget = (id: string): void => {
     setRuns((before) => before?.filter((run) => run.id !== id) ?? null)
-    void opener.keeping.keeper().then((keeper) => keeper.forget(id))
+    void opener.persistence.workspaceStore().then((workspaceStore) => workspaceStore.forget(id))
   }
   return [runs, forget]
 }

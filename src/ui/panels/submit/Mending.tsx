@@ -1,7 +1,7 @@
 /** Mistakes of an app document by line, with suggestions, and buttons for automatic corrections. */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { isMendable, judgeText, type Mistake, settingFor } from '#model/bring/judge.ts'
-import { filled, findNear, mended, placeholderNames } from '#model/bring/near.ts'
+import { fillPlaceholders, findJsonDeviations, repairJson, placeholderNames } from '#model/bring/near.ts'
 import type { ClusterView } from '#model/marathon/answer.ts'
 import { withMarathonSettings } from '#model/scenario/edit.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -30,7 +30,7 @@ function Line({ mistake: { line, path, words, advice } }: { readonly mistake: Mi
 function Placeholders({ text, setText }: { text: string; setText: (text: string) => void }): ReactNode {
   const say = useWords(IMPORT_TEXTS).t
   const id = useId()
-  const names = placeholderNames(findNear(text))
+  const names = placeholderNames(findJsonDeviations(text))
   const [values, setValues] = useState<Readonly<Record<string, string>>>({})
   const given = Object.fromEntries(names.flatMap((name) => (values[name] ? [[name, values[name]]] : [])))
   return (
@@ -45,7 +45,7 @@ function Placeholders({ text, setText }: { text: string; setText: (text: string)
           />
         </label>
       ))}
-      <Button disabled={Object.keys(given).length === 0} onClick={() => setText(filled(text, given))}>
+      <Button disabled={Object.keys(given).length === 0} onClick={() => setText(fillPlaceholders(text, given))}>
         {say('mend.fill')}
       </Button>
     </p>
@@ -89,7 +89,7 @@ export function Mending({ text, setText, cluster, framework, lines }: MendingPro
           ))}
         </ul>
       ) : null}
-      {isMendable(text) ? <Button onClick={() => setText(mended(text))}>{say('mend.clean')}</Button> : null}
+      {isMendable(text) ? <Button onClick={() => setText(repairJson(text))}>{say('mend.clean')}</Button> : null}
       {isTemplate ? <Placeholders text={text} setText={setText} /> : null}
       {setting === null ? null : <Button onClick={change}>{say('mend.settings')}</Button>}
     </div>
