@@ -11,9 +11,9 @@ import { PLAYGROUND } from './links/builtIn.ts'
 import { preferredFigure, saveLabVisit, savePlaygroundVisit } from './links/preferredView.ts'
 import { isStoryAddress } from './links/storyAddress.ts'
 import { makePage, type Page } from './api/pageApi.ts'
-import { makePersistence } from './persistence/keeping.ts'
+import { makePersistence } from './persistence/persistence.ts'
 import { readSettings, writeSettings, type Store } from './persistence/persist.ts'
-import type { KeyValueStorage } from './persistence/shelf.ts'
+import type { KeyValueStorage } from './persistence/storage.ts'
 import { makeSession, type Session, type SessionStore } from './session/session.ts'
 import { startLang } from './persistence/settings.ts'
 import { reportRests } from './simulator/rests.ts'
@@ -120,7 +120,7 @@ export async function startApp(app: App, world: AppWorld, arrive: (() => Promise
   await app.page.ready
   const [{ AddressBar }, { startAutosave }, workspaceStore] = await Promise.all([
     import('./links/addressBar.ts'),
-    import('./persistence/keepWork.ts'),
+    import('./persistence/autosave.ts'),
     opener.persistence.workspaceStore(),
   ])
   startAutosave(store, workspaceStore, world.window)

@@ -4,7 +4,7 @@ import { CLUSTER } from '#sim/components/index.ts'
 import { RunManager } from '#worker/runManager.ts'
 import { onTestFinished } from 'vitest'
 import { makeApp, type App, type AppWorld } from './app.ts'
-import { memoryStorage } from './persistence/shelf.fixture.ts'
+import { memoryStorage } from './persistence/storage.fixture.ts'
 
 export interface NearApp {
   readonly app: App

@@ -1,7 +1,7 @@
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { expect, it, vi } from 'vitest'
 import { nearApp } from '../nearApp.fixture.ts'
-import { startAutosave } from './keepWork.ts'
+import { startAutosave } from './autosave.ts'
 
 it('asks for persistent storage once, when there is work to keep', async () => {
   const { app } = nearApp()

@@ -10,10 +10,10 @@ import { openKept } from '../links/opening.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { withMarker } from '../session/markers.ts'
 import { currentBranch, type SavedFrame } from '../session/session.ts'
-import { WorkspaceStore } from './keeper.ts'
-import { startAutosave, type Autosave } from './keepWork.ts'
-import { memoryStorage } from './shelf.fixture.ts'
-import type { KeyValueStorage } from './shelf.ts'
+import { WorkspaceStore } from './workspaceStore.ts'
+import { startAutosave, type Autosave } from './autosave.ts'
+import { memoryStorage } from './storage.fixture.ts'
+import type { KeyValueStorage } from './storage.ts'
 
 const MAX_TABS = 3
 

@@ -4,7 +4,7 @@ import { openLink } from '../links/opening.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { makeLearning } from '../learning/learning.ts'
 import RELEASED from './released.fixture.json' with { type: 'json' }
-import { memoryStorage } from './shelf.fixture.ts'
+import { memoryStorage } from './storage.fixture.ts'
 
 function releasedBrowser() {
   const kept = new Map<string, string>(Object.entries(RELEASED))

@@ -1,5 +1,5 @@
 /** The closing thought and the links, next to the whole run. */
-import { LAB_LINKS, type LabLink } from './doors.ts'
+import { LAB_LINKS, type LabLink } from './labLinks.ts'
 import { inHalves } from './halves.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
 import type { StoryWords } from './storyWords.ts'

@@ -6,7 +6,7 @@ import { hold } from '#store/links/held.ts'
 import { isStoryAddress, readAddress, writeAddress } from '#store/links/storyAddress.ts'
 import { hasSingleKeys, saveSetting, toggleTheme } from './choices.ts'
 import { find } from './controls.ts'
-import { LAB_LINKS } from './doors.ts'
+import { LAB_LINKS } from './labLinks.ts'
 import type { StoryEvent } from './player.ts'
 import type { StoryPage } from './storyPage.ts'
 

@@ -8,11 +8,11 @@ import { hashText } from '#base/rng.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { Session } from '../session/session.ts'
-import { HINT_KEY, RELEASED_KEY } from './keeping.ts'
+import { HINT_KEY, RELEASED_KEY } from './persistence.ts'
 import { isSameWork, isWorthKeeping, type MadeWork, madeWork } from './madeWork.ts'
 import { type Failure, failureOf } from './failure.ts'
 import { withReleasedBoards } from './releasedBoards.ts'
-import type { KeyValueStorage } from './shelf.ts'
+import type { KeyValueStorage } from './storage.ts'
 import { setAside, type Store } from './versioned.ts'
 import {
   hashOf,

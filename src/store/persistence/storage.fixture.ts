@@ -1,5 +1,5 @@
 /** Storage of workspaces in memory, for tests. */
-import type { KeyValueStorage } from './shelf.ts'
+import type { KeyValueStorage } from './storage.ts'
 
 export function memoryStorage(entries = new Map<string, unknown>()): KeyValueStorage {
   return {

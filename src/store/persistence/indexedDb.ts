@@ -1,5 +1,5 @@
 /** The storage of workspaces in the browser's IndexedDB. */
-import type { Puts, KeyValueStorage } from './shelf.ts'
+import type { Puts, KeyValueStorage } from './storage.ts'
 
 const DATABASE = 'mesoscope'
 const STORE = 'kept'

@@ -3,8 +3,8 @@ import { freshId } from '../session/edits.ts'
 import { openDialog, type OpenPanelsStore } from '../session/openPanels.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
 import type { Notice } from '../session/session.ts'
-import type { WorkspaceStore, Trouble } from './keeper.ts'
-import type { KeyValueStorage } from './shelf.ts'
+import type { WorkspaceStore, Trouble } from './workspaceStore.ts'
+import type { KeyValueStorage } from './storage.ts'
 import type { Store } from './versioned.ts'
 
 /** Key in `localStorage` that is set if there are stored workspaces. */
@@ -56,8 +56,8 @@ export function makePersistence(
   }
   const make = async (): Promise<WorkspaceStore> => {
     const [{ WorkspaceStore }, { indexedDbStorage }] = await Promise.all([
-      import('./keeper.ts'),
-      import('./browserShelf.ts'),
+      import('./workspaceStore.ts'),
+      import('./indexedDb.ts'),
     ])
     const entryStorage = world.entryStorage ?? indexedDbStorage(window)
     return new WorkspaceStore({ entryStorage, storage, nowMs: Date.now, freshId, tell })

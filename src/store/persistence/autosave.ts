@@ -1,6 +1,6 @@
 /** Triggers the workspace store: changes are stored immediately, the cursor's position after a delay. */
 import type { Session, SessionStore } from '../session/session.ts'
-import type { WorkspaceStore } from './keeper.ts'
+import type { WorkspaceStore } from './workspaceStore.ts'
 import { isSameWork, isWorthKeeping, madeWork } from './madeWork.ts'
 
 const REST_MS = 500

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { WorkspaceStore } from './keeper.ts'
-import { memoryStorage } from './shelf.fixture.ts'
+import { WorkspaceStore } from './workspaceStore.ts'
+import { memoryStorage } from './storage.fixture.ts'
 
 const DOCUMENT = { version: 1, agents: [{ id: 'a' }], frameworks: [] } as const
 
