@@ -4,7 +4,7 @@
  */
 import { Cluster } from '#live/cluster.ts'
 import type { Query, Reply } from '#live/http.ts'
-import { DCOS_CLUSTER } from '#model/bring/dcos.ts'
+import { DCOS_CLUSTER } from '#model/import/dcos.ts'
 import { calibration } from '#sim/allocator/bench.ts'
 import type { BenchRow } from './bench.ts'
 import { Problem } from './problem.ts'

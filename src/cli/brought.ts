@@ -1,8 +1,8 @@
 /** Reads the files, folders and archives that a command names. */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { wordsFor } from '#content/locales/words.ts'
-import { readFiles, type ReadFiles, type UnreadFile } from '#model/bring/files.ts'
-import { type Input, isHiddenPath } from '#model/bring/input.ts'
+import { readFiles, type ReadFiles, type UnreadFile } from '#model/import/files.ts'
+import { type Input, isHiddenPath } from '#model/import/input.ts'
 import { closeSync, openSync, readSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { Problem } from './problem.ts'

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'nod
 import path from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { AGENT_LOG, MASTER_LOG } from '#model/logs/logs.fixture.ts'
-import { archive } from '#model/bring/zip.fixture.ts'
+import { archive } from '#model/import/zip.fixture.ts'
 
 const root = path.resolve(import.meta.dirname, '../..')
 const pages = readdirSync(path.join(root, 'docs')).filter((name) => name.endsWith('.md'))

@@ -4,9 +4,9 @@
  */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { wordsFor } from '#content/locales/words.ts'
-import type { ReadFiles } from '#model/bring/files.ts'
-import { gathered, type Named } from '#model/bring/gather.ts'
-import { Notes } from '#model/bring/note.ts'
+import type { ReadFiles } from '#model/import/files.ts'
+import { gathered, type Named } from '#model/import/gather.ts'
+import { Notes } from '#model/import/note.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { unreadLine } from './brought.ts'
 import { printNote, Problem } from './problem.ts'

@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { MARKER, SECRET_APP, SECRET_DOCKER_APP, SECRET_STATE } from '#model/secrets/secrets.fixture.ts'
-import { archive } from '#model/bring/zip.fixture.ts'
+import { archive } from '#model/import/zip.fixture.ts'
 import { describe, expect, it } from 'vitest'
 import { shellForEach } from './shell.fixture.ts'
 

@@ -1,6 +1,6 @@
 import { mkdirSync, truncateSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { STATE_1_11 } from '#model/bring/dumps.fixture.ts'
+import { STATE_1_11 } from '#model/import/dumps.fixture.ts'
 import { describe, expect, it } from 'vitest'
 import { shellForEach } from './shell.fixture.ts'
 

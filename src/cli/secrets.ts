@@ -2,7 +2,7 @@
 import { likelySecretsIn, redactForSharing } from '#content/scenarios/redaction.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Replacement } from '#model/secrets/redact.ts'
-import { listed } from '#model/bring/note.ts'
+import { listed } from '#model/import/note.ts'
 import type { Args } from './args.ts'
 import type { CommandOption } from './command.ts'
 import { printNote } from './problem.ts'

@@ -2,7 +2,7 @@
 import { type Stats, closeSync, openSync, readSync, readdirSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { escapeControlsInLines } from '#base/controls.ts'
-import { type Refused, textOfBytes } from '#model/bring/bytes.ts'
+import { type Refused, textOfBytes } from '#model/import/bytes.ts'
 import { Problem } from './problem.ts'
 
 export interface CliContext {

@@ -1,4 +1,4 @@
-import { archive } from '#model/bring/zip.fixture.ts'
+import { archive } from '#model/import/zip.fixture.ts'
 import { AGENT_LOG, MASTER_LOG, T } from '#model/logs/logs.fixture.ts'
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'

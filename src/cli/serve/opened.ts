@@ -1,7 +1,7 @@
 /** Document of the cluster that `serve` and `mesoscope FILE` open, and the fragment that shows it on the page. */
 import { BUILT_IN } from '#content/scenarios/index.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
-import { DCOS_CLUSTER } from '#model/bring/dcos.ts'
+import { DCOS_CLUSTER } from '#model/import/dcos.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { deflate } from '../deflate.ts'

@@ -1,6 +1,6 @@
-/** Evidence that a real Marathon reported, which an import keeps in the app's document (`model/bring/evidence.ts`). */
-import { appsInGroup } from '#model/bring/apps.ts'
-import { type Doc, docAt, listAt, textAt, textsAt } from '#model/bring/dump/values.ts'
+/** Evidence that a real Marathon reported, which an import keeps in the app's document (`model/import/evidence.ts`). */
+import { appsInGroup } from '#model/import/apps.ts'
+import { type Doc, docAt, listAt, textAt, textsAt } from '#model/import/dump/values.ts'
 import { failureKind } from '#model/failureKind.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { WhyFacts } from '#model/questions.ts'

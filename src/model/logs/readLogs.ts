@@ -1,8 +1,8 @@
 /** Reads log files piece by piece: plain, gzipped or in a zip archive, in UTF-8 or UTF-16. */
-import { textOfBytes } from '../bring/bytes.ts'
-import type { UnreadFile } from '../bring/files.ts'
-import { gunzipped } from '../bring/gzip.ts'
-import { type Input, UnreadableFile } from '../bring/input.ts'
+import { textOfBytes } from '../import/bytes.ts'
+import type { UnreadFile } from '../import/files.ts'
+import { gunzipped } from '../import/gzip.ts'
+import { type Input, UnreadableFile } from '../import/input.ts'
 import { LogCollector } from './collector.ts'
 import { looksLikeLog } from './patterns.ts'
 import type { LogReport } from './report.ts'
@@ -92,7 +92,7 @@ async function logInputs(
     await attempt(input, async () => {
       const [a, b, c] = await input.bytes(0, Math.min(4, input.size))
       if (a !== 0x50 || b !== 0x4b || (c !== 3 && c !== 5)) all.push(input)
-      else all.push(...(await (await import('../bring/archives.ts')).filesInZip(input)).map(unzipped))
+      else all.push(...(await (await import('../import/archives.ts')).filesInZip(input)).map(unzipped))
     })
   const logs = all.filter(({ isInside, name }) => !isInside || isLogName(name))
   return { logs, skipped: all.length - logs.length }

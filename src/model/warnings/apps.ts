@@ -1,7 +1,7 @@
 /** Warnings about the apps in a scenario: Marathon refuses them, ignores a key, or a `MESOSCOPE_*` variable is wrong. */
 import { isPlainObject } from '#base/json.ts'
-import { appsInGroup, asWritten } from '../bring/apps.ts'
-import { mistakesOf } from '../bring/judge.ts'
+import { appsInGroup, asWritten } from '../import/apps.ts'
+import { mistakesOf } from '../import/judge.ts'
 import { CONTAINER_STEPS, FAILURE_VARIABLES, failuresIn } from '../launchFailures.ts'
 import { type ClusterView, EMPTY_CLUSTER, parseApp } from '../marathon/answer.ts'
 import { prepareConstraints } from '../marathon/constraints.ts'

@@ -7,8 +7,8 @@ import type { ParseIssue } from '#model/scenario/types.ts'
 import { openAnything, type Opener } from '../links/opening.ts'
 import { markImported } from '../session/edits.ts'
 import { currentBranch } from '../session/session.ts'
-import { gathered } from '#model/bring/gather.ts'
-import { recognise, recogniseText } from '#model/bring/recognise.ts'
+import { gathered } from '#model/import/gather.ts'
+import { recognise, recogniseText } from '#model/import/recognise.ts'
 
 /** Returns any other input unchanged; the scenario parser reports its errors. @internal */
 export function documentOf(given: unknown): unknown {

@@ -1,5 +1,5 @@
 /** Apps that were imported together; the plan view shows the outcome of each. */
-import type { Mistake } from '#model/bring/judge.ts'
+import type { Mistake } from '#model/import/judge.ts'
 import { createStore } from 'zustand/vanilla'
 
 export interface RefusedApp {

@@ -2,7 +2,7 @@
  * Files of a drop or a file field, including the contents of folders. Everything that the browser provides only during
  * the event is read at once.
  */
-import { type Input, isHiddenPath } from '#model/bring/input.ts'
+import { type Input, isHiddenPath } from '#model/import/input.ts'
 
 /** A worker cannot be given `bytes`, but it can be given the `blob`. */
 export type Source = Input & { readonly blob: Blob }

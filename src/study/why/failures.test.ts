@@ -1,7 +1,7 @@
 // @module-tag long
 import { describe, expect, it } from 'vitest'
 import { explain } from '#derive/why/explain.ts'
-import { DCOS_CLUSTER } from '#model/bring/dcos.ts'
+import { DCOS_CLUSTER } from '#model/import/dcos.ts'
 import { applyPatch } from '#model/patch.ts'
 import { cluster, explainAt, momentOf, submit } from './incidents.fixture.ts'
 

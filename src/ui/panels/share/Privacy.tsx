@@ -1,6 +1,6 @@
 /** Lists what sharing replaces and what remains, and offers the original values. */
 import { PRIVACY_TEXTS } from '#content/locales/features/privacy.ts'
-import { listed } from '#model/bring/note.ts'
+import { listed } from '#model/import/note.ts'
 import type { Redacted, Replacement } from '#model/secrets/redact.ts'
 import { SECRET_KINDS } from '#model/secrets/rules.ts'
 import type { ReactNode } from 'react'

@@ -1,7 +1,7 @@
 /** Mistakes of an app document by line, with suggestions, and buttons for automatic corrections. */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
-import { isMendable, judgeText, type Mistake, settingFor } from '#model/bring/judge.ts'
-import { fillPlaceholders, findJsonDeviations, repairJson, placeholderNames } from '#model/bring/near.ts'
+import { isMendable, judgeText, type Mistake, settingFor } from '#model/import/judge.ts'
+import { fillPlaceholders, findJsonDeviations, repairJson, placeholderNames } from '#model/import/near.ts'
 import type { ClusterView } from '#model/marathon/answer.ts'
 import { withMarathonSettings } from '#model/scenario/edit.ts'
 import { currentBranch } from '#store/session/session.ts'

@@ -1,8 +1,8 @@
 /** Import of apps and clusters. */
 import type { Page } from '@playwright/test'
 import { IMPORT_TEXTS } from '../src/content/locales/features/import.ts'
-import { STATE_1_11 } from '../src/model/bring/dumps.fixture.ts'
-import { FORTY } from '../src/model/bring/fortyApps.fixture.ts'
+import { STATE_1_11 } from '../src/model/import/dumps.fixture.ts'
+import { FORTY } from '../src/model/import/fortyApps.fixture.ts'
 import { expect, test } from './test.ts'
 
 /** Drops several files on the diagram at once. */
