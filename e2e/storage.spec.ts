@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { FIND_TEXTS } from '#content/locales/features/find.ts'
+import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { Overview } from './pages/overview.ts'
 import { Storyboard } from './pages/storyboard.ts'
@@ -107,7 +107,7 @@ test.describe('unsubmitted text', () => {
     ] as const
     const fieldOf = (name: (typeof forms)[number]['field']) =>
       name === null
-        ? mesoscope.dialog.getByRole('textbox', { name: FIND_TEXTS.en.to, exact: true }).first()
+        ? mesoscope.dialog.getByRole('textbox', { name: SWEEP_TEXTS.en.to, exact: true }).first()
         : mesoscope.dialog.getByLabel(mesoscope.word(name))
     for (const { open, field, text } of forms) {
       await open()

@@ -30,7 +30,7 @@ async function run(app: App, world: AppWorld, arrival: Arrival | null): Promise<
   if (root) createRoot(root).render(<Root app={app} first={{ lang, dictionary }} />)
   await started
   if (document.querySelector('meta[name="mesoscope-live"]') && !embed)
-    void import('#store/cluster/liveLink.ts').then(({ LiveLink }) => new LiveLink(app).connect())
+    void import('#store/live/liveLink.ts').then(({ LiveLink }) => new LiveLink(app).connect())
   if (embed) void import('#store/api/embed.ts').then((it) => it.speakToParent(window, app.page))
   else if (import.meta.env.PROD)
     void import('#store/persistence/offline.ts').then((it) =>

@@ -2,7 +2,7 @@
 import type { Page } from '#store/api/pageApi.ts'
 import type { Arrival } from '#store/session/arrival.ts'
 import { giveSimulator, takeSimulator } from './simulator.ts'
-import { onFirstEdit } from '#store/cluster/firstEdit.ts'
+import { onFirstEdit } from '#store/live/firstEdit.ts'
 import { isStoryAddress, readAddress, writeAddress } from '#store/links/storyAddress.ts'
 import { currentLang } from './ui/story/choices.ts'
 import { prefetchLab } from './ui/story/prefetch.ts'

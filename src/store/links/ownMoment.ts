@@ -6,7 +6,7 @@ import { DEFAULT_VIEW, FIGURES, TIME_SCALES, type ViewOptions } from '#derive/vi
 import { positionKeys, readPosition, readView, viewKeys } from '#model/link/keys.ts'
 import type { LinkPosition } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { isLive } from '../cluster/live.ts'
+import { isLive } from '../live/live.ts'
 import { comparedBranch, comparing } from '../compare/comparing.ts'
 import { hashOf } from '../persistence/workspace.ts'
 import { currentBranch, type Selection, type Session } from '../session/session.ts'

@@ -1,7 +1,7 @@
 /** Decides whether the address may contain the open scenario. Described in docs/privacy.md. */
 import { likelySecretsIn } from '#content/scenarios/redaction.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { live } from '../cluster/live.ts'
+import { live } from '../live/live.ts'
 import { comparedBranch, comparing } from '../compare/comparing.ts'
 import { currentBranch, type Session } from '../session/session.ts'
 import { builtIn } from './builtIn.ts'

@@ -3,7 +3,7 @@ import { loadDictionary } from '#content/locales/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import type { Overview } from '#derive/overview/chapter.ts'
 import type { App } from '../app.ts'
-import { isLive, live } from '../cluster/live.ts'
+import { isLive, live } from '../live/live.ts'
 import { currentBranch, type Session } from '../session/session.ts'
 
 /** Id of the first chapter that begins at or after a time; null if it is not simulated yet. */

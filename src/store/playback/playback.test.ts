@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { live } from '../cluster/live.ts'
+import { live } from '../live/live.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { currentBranch } from '../session/session.ts'
 

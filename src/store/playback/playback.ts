@@ -6,7 +6,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { type Beats, beatsIn } from './beats.ts'
 import { makePace } from './pace.ts'
 import type { Intents } from '../session/intents.ts'
-import { isLive, live } from '../cluster/live.ts'
+import { isLive, live } from '../live/live.ts'
 import { currentBranch, type Cursor, type Session, type SessionStore } from '../session/session.ts'
 
 export interface Timeline {

@@ -1,7 +1,7 @@
 /** Plays and steps through a run by the rows of the Overview. */
 import type { Overview, Stop } from '#derive/overview/chapter.ts'
 import type { App } from '../app.ts'
-import { isLive } from '../cluster/live.ts'
+import { isLive } from '../live/live.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 import { isFollowed, type RowSteps } from './playback.ts'
 

@@ -17,7 +17,7 @@ import {
   type Selection,
 } from './session.ts'
 import { closeBranch, travelOneStep } from './undo.ts'
-import { isAtPresent, live } from '../cluster/live.ts'
+import { isAtPresent, live } from '../live/live.ts'
 import type { Settings } from '../persistence/settings.ts'
 
 export interface Intents {

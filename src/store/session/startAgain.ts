@@ -1,6 +1,6 @@
 /** "Start again": returns to the scenario as it was opened, at its start. Undo brings the user's actions back. */
 import type { App } from '../app.ts'
-import { isLive } from '../cluster/live.ts'
+import { isLive } from '../live/live.ts'
 import { builtIn, startOf } from '../links/builtIn.ts'
 import { currentBranch } from './session.ts'
 

@@ -3,8 +3,8 @@
  * to the present.
  */
 import { LIVE_TEXTS } from '#content/locales/features/live.ts'
-import { delayMs } from '#store/cluster/delay.ts'
-import { live } from '#store/cluster/live.ts'
+import { delayMs } from '#store/live/delay.ts'
+import { live } from '#store/live/live.ts'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { Button } from '../widgets/Button.tsx'

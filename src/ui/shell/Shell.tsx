@@ -4,7 +4,7 @@
  */
 import { LANGUAGES } from '#content/locales/languages.ts'
 import { comparedBranch, comparing } from '#store/compare/comparing.ts'
-import { isLive, live } from '#store/cluster/live.ts'
+import { isLive, live } from '#store/live/live.ts'
 import { briefings } from '#store/links/briefing.ts'
 import { chordText } from '#store/commands/keys.ts'
 import { isOverviewShown } from '#store/session/overviewShown.ts'

@@ -1,5 +1,5 @@
 /** Whether the cursor is at the end of a run that can be extended. */
-import { isLive } from '#store/cluster/live.ts'
+import { isLive } from '#store/live/live.ts'
 import { runEnded } from '#store/commands/playCommands.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { useApp, useSession } from './context.ts'

@@ -3,7 +3,7 @@ import { DRF_TEXTS } from '#content/locales/features/drf.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'
-import { isLive } from '#store/cluster/live.ts'
+import { isLive } from '#store/live/live.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { partBranch } from '../../acting/branchName.ts'
 

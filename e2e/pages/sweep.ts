@@ -1,12 +1,12 @@
 /** Page object of “Find me a run where…”. */
 import type { Locator } from '@playwright/test'
-import { FIND_TEXTS } from '#content/locales/features/find.ts'
+import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
 import type { Mesoscope } from './mesoscope.ts'
 import { written } from './words.ts'
 
-type Key = keyof typeof FIND_TEXTS.en
+type Key = keyof typeof SWEEP_TEXTS.en
 
-export class FindDialog {
+export class SweepDialog {
   private readonly mesoscope: Mesoscope
 
   constructor(mesoscope: Mesoscope) {
@@ -14,7 +14,7 @@ export class FindDialog {
   }
 
   say(key: Key, params: Readonly<Record<string, string | number>> = {}): string {
-    return written(this.mesoscope.lang, FIND_TEXTS[this.mesoscope.lang][key], params)
+    return written(this.mesoscope.lang, SWEEP_TEXTS[this.mesoscope.lang][key], params)
   }
 
   get dialog(): Locator {

@@ -2,7 +2,7 @@
  * “Find me a run where…”: runs many seeds in workers and lists the matching runs, which can be opened, shrunk and
  * shared.
  */
-import { FIND_TEXTS } from '#content/locales/features/find.ts'
+import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { poolSize } from '#store/simulator/workerPool.ts'
 import { type ReactNode, useEffect, useRef } from 'react'
@@ -14,14 +14,14 @@ import { Copy } from '../share/Copy.tsx'
 import { choicesOf, type Draft, draftIn, firstDraft } from './draft.ts'
 import { commandOf } from './commandLine.ts'
 import { finding, isGood, mistakesOf, setDraft, startFinding, stopFinding } from './sweepSearch.ts'
-import styles from './find.module.css'
+import styles from './sweep.module.css'
 import { Stories } from './Stories.tsx'
 import { What } from './What.tsx'
 import { Where } from './Where.tsx'
 
 function Progress(): ReactNode {
   const { number } = useWords()
-  const say = useWords(FIND_TEXTS).t
+  const say = useWords(SWEEP_TEXTS).t
   const { found, running, stopped } = useStore(finding)
   const place = useRef<HTMLDivElement>(null)
   useEffect(() => {
@@ -50,7 +50,7 @@ function Progress(): ReactNode {
 }
 
 function Command({ draft, base }: { readonly draft: Draft; readonly base: string | null }): ReactNode {
-  const say = useWords(FIND_TEXTS).t
+  const say = useWords(SWEEP_TEXTS).t
   const text = commandOf(draft, base)
   return (
     <details className={styles.measures}>
@@ -98,9 +98,9 @@ function useSearchDraft(): SearchDraft {
   return { draft, choices, change }
 }
 
-export function Find(): ReactNode {
+export function SweepDialog(): ReactNode {
   const app = useApp()
-  const say = useWords(FIND_TEXTS).t
+  const say = useWords(SWEEP_TEXTS).t
   const running = useStore(finding, (now) => now.running)
   const { draft, choices, change } = useSearchDraft()
   const session = app.store.getState()

@@ -1,16 +1,16 @@
 // @vitest-environment happy-dom
-import { FIND_TEXTS } from '#content/locales/features/find.ts'
+import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
 import { screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { fill, renderInApp } from '../../render.fixture.tsx'
-import { Find } from './Find.tsx'
+import { SweepDialog } from './SweepDialog.tsx'
 
-const { en } = FIND_TEXTS
+const { en } = SWEEP_TEXTS
 const field = (name: string) => screen.getByRole('textbox', { name })
 const start = () => screen.getByRole<HTMLButtonElement>('button', { name: en.start })
 
 it('reports an error in the expression or in a path as plain text, and cannot start', async () => {
-  const { user } = await renderInApp(<Find about={null} />, { link: '#/s/docker-app?v=1' })
+  const { user } = await renderInApp(<SweepDialog about={null} />, { link: '#/s/docker-app?v=1' })
   fill(field(en.expression), 'waits(/web) > <img src=x onerror=alert(1)>')
   expect(screen.getByRole('alert').textContent).toContain('At character 15')
   expect(field(en.expression).getAttribute('aria-invalid')).toBe('true')

@@ -1,4 +1,4 @@
-import type en from '../en/find.ts'
+import type en from '../en/sweep.ts'
 import type { Translation } from '../words.ts'
 
 export default {

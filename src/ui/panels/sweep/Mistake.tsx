@@ -1,9 +1,9 @@
 /** A syntax error in a field of the form, with a translated message and a marker at its position. */
-import { FIND_TEXTS } from '#content/locales/features/find.ts'
+import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
 import type { SyntaxIssue } from '#model/sweep/grammar.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../../widgets/context.ts'
-import styles from './find.module.css'
+import styles from './sweep.module.css'
 
 /** Number of characters shown before the position. */
 const BEFORE = 24
@@ -15,7 +15,7 @@ interface MistakeProps {
 }
 
 export function Mistake({ id, text, issue }: MistakeProps): ReactNode {
-  const say = useWords(FIND_TEXTS).t
+  const say = useWords(SWEEP_TEXTS).t
   const { at, code, about } = issue
   const key = code === 'missing' && about === '' ? 'mistake.missingValue' : (`mistake.${code}` as const)
   const what = key === 'mistake.missingValue' ? say(key) : say(key, { about })

@@ -1,4 +1,4 @@
-import { FindDialog } from './pages/find.ts'
+import { SweepDialog } from './pages/sweep.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { axeOn } from './pages/axe.ts'
 import { expect, test } from './test.ts'
@@ -6,7 +6,7 @@ import { expect, test } from './test.ts'
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 /** Searches twelve runs with lost messages for one in which the app waits longer than five seconds. */
-async function searched(find: FindDialog): Promise<void> {
+async function searched(find: SweepDialog): Promise<void> {
   await find.open()
   await find.box('seconds').fill('5')
   await find.box('to').fill('12')
@@ -22,7 +22,7 @@ for (const lang of ['en', 'zh'] as const) {
   }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write'])
     const mesoscope = new Mesoscope(page, lang)
-    const find = new FindDialog(mesoscope)
+    const find = new SweepDialog(mesoscope)
     await mesoscope.open(`#/s/docker-app?v=1&lang=${lang}`)
     await searched(find)
     await expect(find.hits.first()).toBeVisible()
@@ -66,7 +66,7 @@ for (const lang of ['en', 'zh'] as const) {
 }
 
 test('a long search does not block the page, and stops immediately', async ({ mesoscope, page }) => {
-  const find = new FindDialog(mesoscope)
+  const find = new SweepDialog(mesoscope)
   await mesoscope.open('#/s/docker-app?v=1')
   await find.open()
   await find.box('to').fill('9000')
@@ -86,7 +86,7 @@ test('a long search does not block the page, and stops immediately', async ({ me
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 } })
   test('the search is in the menu and fits the screen', async ({ mesoscope, page }) => {
-    const find = new FindDialog(mesoscope)
+    const find = new SweepDialog(mesoscope)
     await mesoscope.open('#/s/docker-app?v=1')
     await mesoscope.button('scenario.menu', { title: 'An app from a Docker image' }).click()
     await mesoscope.menuItem(mesoscope.word('command.find')).click()

@@ -1,5 +1,5 @@
 /** Results of a search: each kind of run once, with its moment, a thumbnail, and links to open it. */
-import { FIND_TEXTS } from '#content/locales/features/find.ts'
+import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -18,7 +18,7 @@ import { useApp, useWords } from '../../widgets/context.ts'
 import { Small as Picture } from '../gallery/Small.tsx'
 import { sentenceOf } from '../../wording/sentence.ts'
 import { finding, makeSmaller, shownOf, type Small } from './sweepSearch.ts'
-import styles from './find.module.css'
+import styles from './sweep.module.css'
 import { useThumbnails } from './useThumbnails.ts'
 
 /** Upper limit of stories in the list. */
@@ -32,7 +32,7 @@ interface Shown {
 /** Button that creates and copies the link of a run. */
 function CopyLink({ shown, seed }: { readonly shown: Shown; readonly seed: number }): ReactNode {
   const { t } = useWords()
-  const say = useWords(FIND_TEXTS).t
+  const say = useWords(SWEEP_TEXTS).t
   const { intents } = useApp()
   const [said, setSaid] = useState<string | null>(null)
   const copy = async (): Promise<void> => {
@@ -54,7 +54,7 @@ function CopyLink({ shown, seed }: { readonly shown: Shown; readonly seed: numbe
 
 function SmallText({ small }: { readonly small: Small | undefined }): ReactNode {
   const { seconds } = useWords()
-  const say = useWords(FIND_TEXTS).t
+  const say = useWords(SWEEP_TEXTS).t
   if (!small) return null
   if (small.state === 'working') return <output className={styles.note}>{say('shrinking')}</output>
   if (small.state === 'failed')
@@ -67,7 +67,7 @@ function SmallText({ small }: { readonly small: Small | undefined }): ReactNode 
 function Item({ story, shown }: { readonly story: Story; readonly shown: Shown }): ReactNode {
   const app = useApp()
   const words = useWords()
-  const say = useWords(FIND_TEXTS).t
+  const say = useWords(SWEEP_TEXTS).t
   const small = useStore(finding, (now) => now.small.get(story.hit.seed))
   const find = useStore(finding, (now) => now.sweep?.find ?? '')
   const { seed } = story.hit
@@ -75,7 +75,9 @@ function Item({ story, shown }: { readonly story: Story; readonly shown: Shown }
   const lost = record.type === 'lost' ? record.why : null
   const open = (): void => {
     closeDialog(app.panels)
-    openBranch(app, shown.document, partBranch(words, FIND_TEXTS, 'branch', { seed: String(seed), find }), { position })
+    openBranch(app, shown.document, partBranch(words, SWEEP_TEXTS, 'branch', { seed: String(seed), find }), {
+      position,
+    })
   }
   return (
     <div className={styles.words}>
@@ -102,7 +104,7 @@ function Item({ story, shown }: { readonly story: Story; readonly shown: Shown }
 }
 
 export function Stories(): ReactNode {
-  const say = useWords(FIND_TEXTS).t
+  const say = useWords(SWEEP_TEXTS).t
   const now = useStore(finding)
   const stories = now.found?.stories ?? []
   const shown = stories.slice(0, MAX_SHOWN).flatMap((story) => {

@@ -1,11 +1,11 @@
 /** Form for the condition that a run must satisfy, with the resulting expression. */
-import { FIND_TEXTS } from '#content/locales/features/find.ts'
+import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
 import { MEASURE_SHAPES } from '#model/sweep/measures.ts'
 import type { SyntaxIssue } from '#model/sweep/grammar.ts'
 import { type ReactNode, useId } from 'react'
 import { useWords } from '../../widgets/context.ts'
 import { type Choices, type Draft, expressionOf, KINDS } from './draft.ts'
-import styles from './find.module.css'
+import styles from './sweep.module.css'
 import { Mistake } from './Mistake.tsx'
 
 const STATES = [
@@ -78,7 +78,7 @@ function same(values: readonly string[]): readonly (readonly [string, string])[]
 }
 
 function Amounts({ draft, choices, change }: Omit<WhatProps, 'issue'>): ReactNode {
-  const say = useWords(FIND_TEXTS).t
+  const say = useWords(SWEEP_TEXTS).t
   const { kind, app, seconds, role, framework, percent, state } = draft
   switch (kind) {
     case 'waits':
@@ -127,7 +127,7 @@ function Amounts({ draft, choices, change }: Omit<WhatProps, 'issue'>): ReactNod
 }
 
 export function What({ draft, choices, issue, change }: WhatProps): ReactNode {
-  const say = useWords(FIND_TEXTS).t
+  const say = useWords(SWEEP_TEXTS).t
   const id = useId()
   const expression = expressionOf(draft)
   const kinds = KINDS.filter((kind) => kind !== 'waits' || choices.apps.length > 0)

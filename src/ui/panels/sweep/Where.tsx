@@ -1,5 +1,5 @@
 /** Form for the runs to search: the seeds, and the scenario values that vary. */
-import { FIND_TEXTS } from '#content/locales/features/find.ts'
+import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
 import { MAX_KNOBS } from '#model/sweep/knobs.ts'
 import type { SyntaxIssue } from '#model/sweep/grammar.ts'
 import type { Say } from '#content/locales/words.ts'
@@ -8,7 +8,7 @@ import { Button, IconButton } from '../../widgets/Button.tsx'
 import { useWords } from '../../widgets/context.ts'
 import { type Choices, type Draft, type KnobDraft, knobNamed, nextKnob, varyOf } from './draft.ts'
 import { MAX_RUNS } from './sweepSearch.ts'
-import styles from './find.module.css'
+import styles from './sweep.module.css'
 import { Mistake } from './Mistake.tsx'
 import { Choose, Type } from './What.tsx'
 
@@ -21,7 +21,7 @@ interface WhereProps {
 }
 
 /** Translates the name of a varied value such as `refuseMs(marathon)`. */
-export function knobText(say: Say<typeof FIND_TEXTS.en>, knob: string): string {
+export function knobText(say: Say<typeof SWEEP_TEXTS.en>, knob: string): string {
   const [, word, name] = /^([A-Za-z]+)(?:\((.+)\))?$/.exec(knob) ?? []
   switch (word) {
     case 'latencyMs':
@@ -46,7 +46,7 @@ interface RowProps {
 const PATH = ' path'
 
 function Row({ knob, names, change }: RowProps): ReactNode {
-  const say = useWords(FIND_TEXTS).t
+  const say = useWords(SWEEP_TEXTS).t
   const options = [...names.map((name) => [name, knobText(say, name)] as const), [PATH, say('knob.path')] as const]
   const called = knob.path ? knob.name || say('knob.path') : knobText(say, knob.name)
   return (
@@ -68,7 +68,7 @@ function Row({ knob, names, change }: RowProps): ReactNode {
 }
 
 export function Where({ draft, choices, issue, badSeeds, change }: WhereProps): ReactNode {
-  const say = useWords(FIND_TEXTS).t
+  const say = useWords(SWEEP_TEXTS).t
   const id = useId()
   const { knobs } = draft
   const setKnob = (n: number, knob: KnobDraft | null): void =>
