@@ -4,7 +4,7 @@
  */
 import { SCENARIOS } from '#content/scenarios/index.ts'
 import { benchCharts } from '#sim/charts/bench.ts'
-import { replayCases } from '#study/replay/lives.ts'
+import { replayCases } from '#verification/replay/lives.ts'
 import type { BenchRow } from './bench.ts'
 import { benchPage } from './benchPage.ts'
 import type { CliContext } from './world.ts'

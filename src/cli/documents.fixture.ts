@@ -61,8 +61,8 @@ export function writeInputs(folder: string): void {
   mkdirSync(at('apps'), { recursive: true })
   for (const name of ['my.json', 'scenario.json', 'cluster.json']) writeFileSync(at(name), JSON.stringify(SCENARIO))
   for (const name of ['web.json', 'apps/web.json']) writeFileSync(at(name), JSON.stringify(APP))
-  cpSync(path.join(root, 'src/study/compare/__recordings__/decline-then-launch.jsonl'), at('recording.jsonl'))
-  cpSync(path.join(root, 'src/study/conform/__cases__/allocatable.json'), at('cases/allocatable.json'))
+  cpSync(path.join(root, 'src/verification/recordings/__recordings__/decline-then-launch.jsonl'), at('recording.jsonl'))
+  cpSync(path.join(root, 'src/verification/conform/__cases__/allocatable.json'), at('cases/allocatable.json'))
 }
 
 /** Writes a master's `/state` as a file and as a diagnostics bundle, and logs. */

@@ -44,9 +44,11 @@ const PLANTED: readonly (readonly [file: string, text: string, refused: boolean]
   ['derive/module.ts', "import { x } from 'd3-scale'\nexport const y = x\n", true],
   ['derive/allowed.ts', "import { x } from 'd3'\nexport const y = x\n", false],
   ['content/sim.ts', "import { x } from '#sim/x.ts'\nexport const y = x\n", true],
-  ['study/page.ts', "import { x } from '#store/x.ts'\nexport const y = x\n", true],
+  ['analysis/page.ts', "import { x } from '#store/x.ts'\nexport const y = x\n", true],
+  ['analysis/upward.ts', "import { x } from '#verification/x.ts'\nexport const y = x\n", true],
+  ['verification/allowed.ts', "import { x } from '#analysis/x.ts'\nexport const y = x\n", false],
   ['live/node.ts', "import { x } from 'node:http'\nexport const y = x\n", true],
-  ['live/study.ts', "import { x } from '#study/x.ts'\nexport const y = x\n", true],
+  ['live/analysis.ts', "import { x } from '#analysis/x.ts'\nexport const y = x\n", true],
   ['live/clock.ts', 'export const y = Date.now()\n', true],
   ['live/allowed.ts', "import { x } from '#sim/x.ts'\nexport const y = x\n", false],
   ['worker/page.ts', "import { x } from '#store/x.ts'\nexport const y = x\n", true],
@@ -58,17 +60,19 @@ const PLANTED: readonly (readonly [file: string, text: string, refused: boolean]
   ['cli/allowed.ts', "import { x } from 'node:fs'\nexport const y = x\n", false],
   ['base/any.ts', 'export const y: any = 1\n', true],
   ['base/default.ts', 'export default 1\n', true],
-  ...['base', 'model', 'sim', 'derive', 'content', 'study'].flatMap((layer) =>
+  ...['base', 'model', 'sim', 'derive', 'content', 'analysis', 'verification'].flatMap((layer) =>
     WORLD.map((use, i) => [`${layer}/world${i}.ts`, `export const y = ${use}\n`, true] as const),
   ),
   ...['worker', 'store', 'ui', 'cli'].map(
     (layer) => [`${layer}/timer.ts`, 'setTimeout(() => {}, 1)\n', false] as const,
   ),
-  ...['base', 'model', 'sim', 'derive', 'content', 'study', 'worker', 'store', 'ui', 'cli'].flatMap((layer) => [
-    [`${layer}/crossing.ts`, "import { x } from '../model/x.ts'\nexport const y = x\n", true] as const,
-    [`${layer}/stranger.ts`, "import { x } from 'left-pad'\nexport const y = x\n", true] as const,
-    [`${layer}/stranger.test.ts`, "import { x } from 'left-pad'\nexport const y = x\n", false] as const,
-  ]),
+  ...['base', 'model', 'sim', 'derive', 'content', 'analysis', 'verification', 'worker', 'store', 'ui', 'cli'].flatMap(
+    (layer) => [
+      [`${layer}/crossing.ts`, "import { x } from '../model/x.ts'\nexport const y = x\n", true] as const,
+      [`${layer}/stranger.ts`, "import { x } from 'left-pad'\nexport const y = x\n", true] as const,
+      [`${layer}/stranger.test.ts`, "import { x } from 'left-pad'\nexport const y = x\n", false] as const,
+    ],
+  ),
 ]
 
 describe('the import rules between the layers', () => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { explain } from '#derive/why/explain.ts'
-import { searchFixes } from '#study/why/fixes.ts'
-import { cluster, momentOf, submit } from '#study/why/incidents.fixture.ts'
+import { searchFixes } from '#analysis/why/fixes.ts'
+import { cluster, momentOf, submit } from '#analysis/why/incidents.fixture.ts'
 import { searchUntil } from './findFixes.ts'
 
 it('a search reports its progress, and keeps the fixes found when it is cancelled', async () => {

@@ -3,9 +3,9 @@
  */
 import type { Explanation, Remedies, Subject } from '#model/questions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { withFixes } from '#study/why/explainWithFixes.ts'
-import { searchFixes } from '#study/why/fixes.ts'
-import type { Paused } from '#study/why/forks.ts'
+import { withFixes } from '#analysis/why/explainWithFixes.ts'
+import { searchFixes } from '#analysis/why/fixes.ts'
+import type { Paused } from '#analysis/why/forks.ts'
 
 /** Runs a search until it ends or `signal` aborts it. The changes that were left then count as skipped. */
 export async function searchUntil(

@@ -1,5 +1,5 @@
 /**
- * Questions of the page that the worker answers by running a scenario (layer `study`). `QuestionMap` maps the kind
+ * Questions of the page that the worker answers by running a scenario (layer `analysis`). `QuestionMap` maps the kind
  * of a question to its keys and its answer. To add one: an entry here, a function in `worker/questions.ts`.
  */
 import type { Chart, ChartQuestion } from './chart.ts'

@@ -1,5 +1,5 @@
 // @module-tag long
-/** Laws that hold for whole runs of the cluster: here for the built-in scenarios, in `study/fuzz` for random ones. */
+/** Laws that hold for whole runs of the cluster: here for the built-in scenarios, in `verification/fuzz` for random ones. */
 import { SCENARIOS } from '#content/scenarios/index.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'

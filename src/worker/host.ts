@@ -16,7 +16,7 @@ const SLICE_MS = 10
 
 let questions: Questions | null = null
 
-/** Loads the study layer with the first question, so that the first run does not wait for it. */
+/** Loads the analysis layer with the first question, so that the first run does not wait for it. */
 const loadQuestions = async (): Promise<Questions> => {
   const { Questions: Loaded } = await import('./questions.ts')
   questions ??= new Loaded(

@@ -1,8 +1,8 @@
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
-import { asRecorded } from '#study/compare/recorder.fixture.ts'
-import { asText } from '#study/compare/recording.fixture.ts'
+import { asRecorded } from '#verification/recordings/recorder.fixture.ts'
+import { asText } from '#verification/recordings/recording.fixture.ts'
 import { describe, expect, it } from 'vitest'
 import { shellForEach } from '../shell.fixture.ts'
 

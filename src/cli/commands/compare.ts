@@ -1,6 +1,6 @@
 /** `compare`: compares a scenario's run with a recording of a real cluster. */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { compareRecording, OTHER_SEEDS, recordingEnd } from '#study/compare/compare.ts'
+import { compareRecording, OTHER_SEEDS, recordingEnd } from '#verification/recordings/compare.ts'
 import { simulate } from '#sim/simulate.ts'
 import type { Args } from '../args.ts'
 import type { Command } from '../command.ts'

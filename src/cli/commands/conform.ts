@@ -4,8 +4,8 @@
  */
 import path from 'node:path'
 import { jsonMistake } from '#base/json.ts'
-import { runAllocatorCase } from '#study/conform/allocatorCase.ts'
-import { EXPECT_FILE, runMarathonFolder } from '#study/conform/marathonCase.ts'
+import { runAllocatorCase } from '#verification/conform/allocatorCase.ts'
+import { EXPECT_FILE, runMarathonFolder } from '#verification/conform/marathonCase.ts'
 import type { Args } from '../args.ts'
 import type { Command } from '../command.ts'
 import { Problem } from '../problem.ts'

@@ -2,7 +2,7 @@
 import { TWO_FRAMEWORKS } from '#content/scenarios/two-frameworks.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
-import { fuzzRun } from '#study/fuzz/fuzz.ts'
+import { fuzzRun } from '#verification/fuzz/fuzz.ts'
 import { describe, expect, it } from 'vitest'
 import { ADDED_KINDS, nextAgent, withFramework } from './additions.ts'
 import { agentViews } from './agents.ts'

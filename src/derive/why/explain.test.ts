@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Subject } from '#model/questions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { cluster, momentOf, submit } from '#study/why/incidents.fixture.ts'
+import { cluster, momentOf, submit } from '#analysis/why/incidents.fixture.ts'
 import { explain } from './explain.ts'
 
 const ONE = [{ id: 'a', resources: 'cpus:4;mem:4096' }]

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { EMPTY_CLUSTER, parseApp } from '#model/marathon/answer.ts'
 import { normalisedApp } from '#model/marathon/write.ts'
-import { cluster, momentOf, submit } from '#study/why/incidents.fixture.ts'
+import { cluster, momentOf, submit } from '#analysis/why/incidents.fixture.ts'
 import { explain } from './explain.ts'
 import { forecast, forecastRooms } from './forecast.ts'
 

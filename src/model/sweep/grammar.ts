@@ -1,6 +1,6 @@
 /**
  * Parser for the predicates of "find me a run where…": comparisons of measures of a run, joined by `and`, `or`, `not`.
- * The language has no side effects and no loops. `measures.ts` lists the measures; `study/sweep` computes them.
+ * The language has no side effects and no loops. `measures.ts` lists the measures; `analysis/sweep` computes them.
  *
  * ```
  * expression = term { "or" term }          term = factor { "and" factor }

@@ -1,4 +1,4 @@
-/** Measures that a predicate may use, and the check of their arguments. `study/sweep` computes them. */
+/** Measures that a predicate may use, and the check of their arguments. `analysis/sweep` computes them. */
 import { err, type Result } from '#base/result.ts'
 import { parsePredicate, type Expression, type SyntaxIssue, type Value } from './grammar.ts'
 

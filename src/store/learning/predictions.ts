@@ -1,6 +1,6 @@
 /**
  * Questions to a learner about decisions of the current run. The worker finds the decisions and their answers
- * (study/grade); this module schedules them: each is asked once, similar ones are limited, and wrongly answered ones
+ * (analysis/grade); this module schedules them: each is asked once, similar ones are limited, and wrongly answered ones
  * are repeated after a few others.
  */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
