@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { appsAt } from '#derive/panels/seriesIndex.ts'
 import { simulate } from '#sim/simulate.ts'
-import { outcomeOf } from '#ui/panels/plan/outcome.ts'
+import { outcomeOf } from '#ui/panels/edit/plan/outcome.ts'
 import { EMPTY_CLUSTER } from '../marathon/answer.ts'
 import { parseScenario } from '../scenario/parse.ts'
 import { DCOS_CLUSTER, DCOS_FLAGS, DCOS_ROLE } from './dcos.ts'

@@ -11,7 +11,7 @@ import styles from './caption.module.css'
 import { WithTerms } from './Term.tsx'
 import type { OpenChapter, Shown } from './useOverview.ts'
 
-const Fixes = lazily(async () => ({ default: (await import('../panels/why/Fixes.tsx')).Fixes }))
+const Fixes = lazily(async () => ({ default: (await import('../panels/explain/why/Fixes.tsx')).Fixes }))
 
 /** The app or framework whose trouble a chapter tells; null if there is nothing to fix. */
 function troubleOf({ outcome, owner }: Chapter): Subject | null {

@@ -11,8 +11,8 @@ export interface DialogProps {
   readonly about: string | null
 }
 
-const loadSubmit = async () => ({ default: (await import('../panels/submit/SubmitDialog.tsx')).SubmitDialog })
-const loadPalette = async () => ({ default: (await import('../panels/palette/Palette.tsx')).Palette })
+const loadSubmit = async () => ({ default: (await import('../panels/act/submit/SubmitDialog.tsx')).SubmitDialog })
+const loadPalette = async () => ({ default: (await import('../panels/navigate/palette/Palette.tsx')).Palette })
 
 const loadViews = () => [import('./DetailedDiagram.tsx'), import('../overview/Overview.tsx')]
 
@@ -23,28 +23,32 @@ const FETCH_AFTER_MS = 1000
 
 const DIALOGS: Readonly<Record<DialogName, Lazy<DialogProps>>> = {
   submit: lazily(loadSubmit),
-  newApp: lazily(async () => ({ default: (await import('../panels/submit/NewApp.tsx')).NewAppDialog })),
-  logs: lazily(async () => ({ default: (await import('../panels/logs/Logs.tsx')).Logs })),
+  newApp: lazily(async () => ({ default: (await import('../panels/act/submit/NewApp.tsx')).NewAppDialog })),
+  logs: lazily(async () => ({ default: (await import('../panels/explain/logs/Logs.tsx')).Logs })),
   palette: lazily(loadPalette),
-  help: lazily(async () => ({ default: (await import('../panels/help/Help.tsx')).Help })),
-  share: lazily(async () => ({ default: (await import('../panels/share/Share.tsx')).Share })),
-  settings: lazily(async () => ({ default: (await import('../panels/settings/SettingsDialog.tsx')).SettingsDialog })),
-  learn: lazily(async () => ({ default: (await import('../panels/learn/Learn.tsx')).Learn })),
-  scale: lazily(async () => ({ default: (await import('../panels/scale/ScaleDialog.tsx')).ScaleDialog })),
-  kill: lazily(async () => ({ default: (await import('../panels/scale/KillDialog.tsx')).KillDialog })),
-  why: lazily(async () => ({ default: (await import('../panels/why/Why.tsx')).Why })),
-  editor: lazily(async () => ({ default: (await import('../panels/editor/Editor.tsx')).Editor })),
-  until: lazily(async () => ({ default: (await import('../panels/until/UntilDialog.tsx')).UntilDialog })),
-  markers: lazily(async () => ({ default: (await import('../panels/markers/Markers.tsx')).Markers })),
-  gallery: lazily(async () => ({ default: (await import('../panels/gallery/Gallery.tsx')).Gallery })),
-  deliver: lazily(async () => ({ default: (await import('../panels/delivery/DeliverDialog.tsx')).DeliverDialog })),
-  operate: lazily(async () => ({ default: (await import('../panels/operate/OperateDialog.tsx')).OperateDialog })),
-  find: lazily(async () => ({ default: (await import('../panels/sweep/SweepDialog.tsx')).SweepDialog })),
-  handout: lazily(async () => ({ default: (await import('../panels/handout/Handout.tsx')).Handout })),
-  runs: lazily(async () => ({ default: (await import('../panels/runs/Runs.tsx')).Runs })),
-  plan: lazily(async () => ({ default: (await import('../panels/plan/Plan.tsx')).Plan })),
-  decide: lazily(async () => ({ default: (await import('../panels/decide/DecideRoom.tsx')).DecideRoom })),
-  scenario: lazily(async () => ({ default: (await import('../panels/scenario/ScenarioDialog.tsx')).ScenarioDialog })),
+  help: lazily(async () => ({ default: (await import('../panels/configure/help/Help.tsx')).Help })),
+  share: lazily(async () => ({ default: (await import('../panels/share/dialog/Share.tsx')).Share })),
+  settings: lazily(async () => ({
+    default: (await import('../panels/configure/settings/SettingsDialog.tsx')).SettingsDialog,
+  })),
+  learn: lazily(async () => ({ default: (await import('../panels/learn/lessons/Learn.tsx')).Learn })),
+  scale: lazily(async () => ({ default: (await import('../panels/act/scale/ScaleDialog.tsx')).ScaleDialog })),
+  kill: lazily(async () => ({ default: (await import('../panels/act/scale/KillDialog.tsx')).KillDialog })),
+  why: lazily(async () => ({ default: (await import('../panels/explain/why/Why.tsx')).Why })),
+  editor: lazily(async () => ({ default: (await import('../panels/edit/editor/Editor.tsx')).Editor })),
+  until: lazily(async () => ({ default: (await import('../panels/navigate/until/UntilDialog.tsx')).UntilDialog })),
+  markers: lazily(async () => ({ default: (await import('../panels/navigate/markers/Markers.tsx')).Markers })),
+  gallery: lazily(async () => ({ default: (await import('../panels/learn/gallery/Gallery.tsx')).Gallery })),
+  deliver: lazily(async () => ({ default: (await import('../panels/act/delivery/DeliverDialog.tsx')).DeliverDialog })),
+  operate: lazily(async () => ({ default: (await import('../panels/act/operate/OperateDialog.tsx')).OperateDialog })),
+  find: lazily(async () => ({ default: (await import('../panels/explain/sweep/SweepDialog.tsx')).SweepDialog })),
+  handout: lazily(async () => ({ default: (await import('../panels/share/handout/Handout.tsx')).Handout })),
+  runs: lazily(async () => ({ default: (await import('../panels/navigate/runs/Runs.tsx')).Runs })),
+  plan: lazily(async () => ({ default: (await import('../panels/edit/plan/Plan.tsx')).Plan })),
+  decide: lazily(async () => ({ default: (await import('../panels/learn/decide/DecideRoom.tsx')).DecideRoom })),
+  scenario: lazily(async () => ({
+    default: (await import('../panels/edit/scenario/ScenarioDialog.tsx')).ScenarioDialog,
+  })),
 }
 
 function Loading(): ReactNode {

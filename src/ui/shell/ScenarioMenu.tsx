@@ -11,7 +11,7 @@ import { Button } from '../widgets/Button.tsx'
 import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
 import { MenuButton, type MenuGroup } from '../widgets/Menu.tsx'
-import { runNote, runTitle } from '../panels/runs/runText.ts'
+import { runNote, runTitle } from '../panels/navigate/runs/runText.ts'
 import styles from './topbar.module.css'
 
 /** Number of recent runs in the menu, without the open one. */

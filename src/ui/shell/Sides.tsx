@@ -1,9 +1,9 @@
 /** What stands around the diagram: two columns in a wide window, else a sheet or a card below it. */
 import { isOverviewShown } from '#store/session/overviewShown.ts'
 import type { ReactNode } from 'react'
-import { Act } from '../panels/act/Act.tsx'
-import { SubmitButton, useWork } from '../panels/act/SubmitButton.tsx'
-import { Narration } from '../panels/narration/Narration.tsx'
+import { Act } from '../panels/act/buttons/Act.tsx'
+import { SubmitButton, useWork } from '../panels/act/buttons/SubmitButton.tsx'
+import { Narration } from '../panels/inspect/narration/Narration.tsx'
 import { useOpenPanels, usePanel, useSession, useWords } from '../widgets/context.ts'
 import type { Room } from '../widgets/media.ts'
 import { Broken } from './Broken.tsx'

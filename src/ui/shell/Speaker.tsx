@@ -12,7 +12,7 @@ import { isOverviewShown } from '#store/session/overviewShown.ts'
 import { modelOf } from '#store/commands/playCommands.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
-import { headlineOf } from '../panels/narration/Narration.tsx'
+import { headlineOf } from '../panels/inspect/narration/Narration.tsx'
 import { eventText } from './momentText.ts'
 
 const EVERY_MS = 2500

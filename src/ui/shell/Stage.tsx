@@ -1,7 +1,7 @@
 /** The middle of the page: the Overview, the detailed diagram or the concept figure, and the panel below it. */
 import type { ReactNode } from 'react'
-import { BesidePlace } from '../panels/beside/Place.tsx'
-import { useBeside } from '../panels/beside/useBeside.ts'
+import { BesidePlace } from '../panels/inspect/dock/Place.tsx'
+import { useBeside } from '../panels/inspect/dock/useBeside.ts'
 import { CommandButton } from '../widgets/Button.tsx'
 import { useSession, useWords } from '../widgets/context.ts'
 import { Concept, DetailedDiagram, Overview, Replaying } from './later.tsx'

@@ -10,5 +10,5 @@ export const Signs = lazily<{ readonly pointed: SignInPage | 'all'; readonly con
   default: (await import('./Signs.tsx')).Signs,
 }))
 export const DeliveryDrag = onceReady<{ readonly controller: Controller }>(async () => ({
-  default: (await import('../panels/delivery/DeliveryDrag.tsx')).DeliveryDrag,
+  default: (await import('../panels/act/delivery/DeliveryDrag.tsx')).DeliveryDrag,
 }))

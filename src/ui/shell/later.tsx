@@ -4,44 +4,50 @@ import type { Closing } from '../widgets/PanelHead.tsx'
 import { onceReady } from './onceReady.tsx'
 
 export const Inspector = lazily<Closing>(async () => ({
-  default: (await import('../panels/inspector/Inspector.tsx')).Inspector,
+  default: (await import('../panels/inspect/inspector/Inspector.tsx')).Inspector,
 }))
-export const Apps = lazily(async () => ({ default: (await import('../panels/apps/Apps.tsx')).Apps }))
+export const Apps = lazily(async () => ({ default: (await import('../panels/inspect/apps/Apps.tsx')).Apps }))
 export const DetailedDiagram = lazily(async () => ({
   default: (await import('./DetailedDiagram.tsx')).DetailedDiagram,
 }))
 export const ClusterColumn = lazily(async () => ({
-  default: (await import('../panels/cluster/ClusterColumn.tsx')).ClusterColumn,
+  default: (await import('../panels/inspect/cluster/ClusterColumn.tsx')).ClusterColumn,
 }))
 export const ClusterStrip = lazily(async () => ({
-  default: (await import('../panels/cluster/ClusterStrip.tsx')).ClusterStrip,
+  default: (await import('../panels/inspect/cluster/ClusterStrip.tsx')).ClusterStrip,
 }))
 export const Overview = lazily(async () => ({ default: (await import('../overview/Overview.tsx')).Overview }))
 export const Timeline = lazily<{ readonly className: string | undefined }>(async () => ({
   default: (await import('../overview/Timeline.tsx')).Timeline,
 }))
-export const NewApp = lazily(async () => ({ default: (await import('../panels/submit/NewApp.tsx')).NewApp }))
-export const BreakMenu = lazily(async () => ({ default: (await import('../panels/act/BreakMenu.tsx')).BreakMenu }))
+export const NewApp = lazily(async () => ({ default: (await import('../panels/act/submit/NewApp.tsx')).NewApp }))
+export const BreakMenu = lazily(async () => ({
+  default: (await import('../panels/act/buttons/BreakMenu.tsx')).BreakMenu,
+}))
 export const Openers = lazily(async () => ({ default: (await import('./Openers.tsx')).Openers }))
 export const PlaceMenu = lazily(async () => ({ default: (await import('../acting/PlaceMenu.tsx')).PlaceMenu }))
 export const Sheet = lazily(async () => ({ default: (await import('./Sheet.tsx')).Sheet }))
 export const DropPlace = onceReady(async () => ({ default: (await import('./DropPlace.tsx')).DropPlace }))
 export const Replaying = lazily(async () => ({ default: (await import('./Replaying.tsx')).Replaying }))
 export const SearchBar = lazily(async () => ({ default: (await import('./SearchBar.tsx')).SearchBar }))
-export const Concept = lazily(async () => ({ default: (await import('../panels/concept/Concept.tsx')).Concept }))
+export const Concept = lazily(async () => ({
+  default: (await import('../panels/inspect/concept/Concept.tsx')).Concept,
+}))
 export const Compare = lazily<{ readonly other: string }>(async () => ({
-  default: (await import('../panels/compare/Compare.tsx')).Compare,
+  default: (await import('../panels/explain/compare/Compare.tsx')).Compare,
 }))
 export const LiveBar = lazily(async () => ({ default: (await import('./LiveBar.tsx')).LiveBar }))
 export const Speaker = onceReady(async () => ({ default: (await import('./Speaker.tsx')).Speaker }))
 export const Tips = onceReady<{ readonly chordText: (chord: string) => string }>(async () => ({
   default: (await import('../widgets/Tip.tsx')).Tips,
 }))
-export const Tour = onceReady(async () => ({ default: (await import('../panels/tour/Tour.tsx')).Tour }))
-export const Briefing = lazily(async () => ({ default: (await import('../panels/briefing/Briefing.tsx')).Briefing }))
+export const Tour = onceReady(async () => ({ default: (await import('../panels/learn/tour/Tour.tsx')).Tour }))
+export const Briefing = lazily(async () => ({
+  default: (await import('../panels/share/briefing/Briefing.tsx')).Briefing,
+}))
 export const StoryboardStrip = lazily(async () => ({
-  default: (await import('../panels/storyboard/Strip.tsx')).StoryboardStrip,
+  default: (await import('../panels/share/storyboard/Strip.tsx')).StoryboardStrip,
 }))
 export const Presentation = lazily(async () => ({
-  default: (await import('../panels/presentation/Presentation.tsx')).Presentation,
+  default: (await import('../panels/share/presentation/Presentation.tsx')).Presentation,
 }))

@@ -4,7 +4,7 @@ import type { Origin } from '#store/session/branchName.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { actionLabel } from '../acting/actionLabel.ts'
 import { sentenceName } from '../acting/branchName.ts'
-import { fixText } from '../panels/why/whyText.ts'
+import { fixText } from '../panels/explain/why/whyText.ts'
 
 /** Returns an empty text if a stored cause is damaged; the branch then keeps its name. */
 export function madeName(words: Words, from: Origin): string {

@@ -3,7 +3,7 @@ import { type Held, heldIn, takeHeld } from '#store/links/held.ts'
 import { type RefObject, useEffect, useRef } from 'react'
 import { useApp, useWords } from '../widgets/context.ts'
 
-const load = () => import('../panels/import/opened.ts')
+const load = () => import('../panels/edit/import/opened.ts')
 
 const FIELDS = 'input, textarea, select, [contenteditable], .cm-editor'
 

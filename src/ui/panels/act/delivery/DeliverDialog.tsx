@@ -1,0 +1,110 @@
+/** Dialog for the arrival of a message, entered as a time or as a delay; both fields stay in sync. */
+import { DELIVERY_TEXTS } from '#content/locales/features/delivery.ts'
+import { deliveryOf, type Delivery } from '#store/session/delivery.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { closeDialog } from '#store/session/openPanels.ts'
+import { type FormEvent, type ReactNode, useState } from 'react'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
+import styles from '../../../widgets/form.module.css'
+import { useFieldsDraft } from '../../../widgets/useDraft.ts'
+import { deliver, messageNameOf } from './deliver.ts'
+
+/** Converts typed seconds to whole virtual ms; null if the text is not a time. */
+function msOf(text: string): number | null {
+  const plain = text.trim().replace(',', '.')
+  return /^\d{1,9}(\.\d{1,3})?$/.test(plain) ? Math.round(Number(plain) * 1000) : null
+}
+
+interface Typed {
+  readonly at: string
+  readonly delay: string
+}
+
+function useTyped(sent: number, sentAt: number, first: number) {
+  const { seconds } = useWords()
+  const draft = useFieldsDraft(`deliver ${sent}`, (): Typed => ({ at: seconds(first), delay: String(first - sentAt) }))
+  const { fields: typed, change: setTyped, clear } = draft
+  const setAt = (at: string): void => {
+    const ms = msOf(at)
+    setTyped({ at, delay: ms === null || ms < sentAt ? '' : String(ms - sentAt) })
+  }
+  const setDelay = (delay: string): void => {
+    const ms = /^\d{1,9}$/.test(delay.trim()) ? sentAt + Number(delay) : null
+    setTyped({ at: ms === null ? '' : seconds(ms), delay })
+  }
+  return { typed, setAt, setDelay, clear, deliverMs: msOf(typed.at) }
+}
+
+function Known({ delivery, arrivesAt }: { readonly delivery: Delivery; readonly arrivesAt: number }): ReactNode {
+  const app = useApp()
+  const words = useWords()
+  const say = useWords(DELIVERY_TEXTS).t
+  const { seconds, duration } = words
+  const { sentAt, sent } = delivery
+  const { typed, setAt, setDelay, clear, deliverMs } = useTyped(sent, sentAt, arrivesAt)
+  const early = deliverMs !== null && deliverMs < sentAt
+  const wrong =
+    deliverMs === null
+      ? say('number', { s: seconds(arrivesAt) })
+      : early
+        ? say('early', { s: seconds(sentAt) })
+        : deliverMs === arrivesAt
+          ? say('same')
+          : null
+  const send = (event: FormEvent): void => {
+    event.preventDefault()
+    if (wrong !== null || deliverMs === null) return
+    if (!deliver(app, words, delivery, deliverMs)) return
+    clear()
+    closeDialog(app.panels)
+  }
+  const actions = (
+    <>
+      <Button onClick={() => closeDialog(app.panels)}>{words.t('dialog.cancel')}</Button>
+      <Button look="primary" type="submit" form="deliver-at" disabled={wrong !== null}>
+        {say('do')}
+      </Button>
+    </>
+  )
+  return (
+    <DialogFrame title={say('title')} size="small" actions={actions}>
+      <form id="deliver-at" className={styles.form} onSubmit={send}>
+        <p className={styles.note}>
+          {say('message', { name: messageNameOf(app, words, sent), s: seconds(sentAt) })}
+          {words.gap + say('now', { s: seconds(arrivesAt), span: duration(arrivesAt - sentAt) })}
+        </p>
+        <label>
+          {say('at')}
+          <input
+            data-first
+            inputMode="decimal"
+            value={typed.at}
+            aria-invalid={deliverMs === null || early}
+            onChange={(event) => setAt(event.target.value)}
+          />
+        </label>
+        <label>
+          {say('delay')}
+          <input inputMode="numeric" value={typed.delay} onChange={(event) => setDelay(event.target.value)} />
+        </label>
+        <output className={styles.note}>{wrong ?? say('hint')}</output>
+      </form>
+    </DialogFrame>
+  )
+}
+
+/** `about`: the ordinal of a record of the message. */
+export function DeliverDialog({ about }: { readonly about: string | null }): ReactNode {
+  const { store } = useApp()
+  const say = useWords(DELIVERY_TEXTS).t
+  // Read once when the dialog opens, as the typed values refer to this message.
+  const [delivery] = useState(() => deliveryOf(currentBranch(store.getState()).trace, Number(about ?? -1)))
+  if (delivery && delivery.arrivesAt !== null) return <Known delivery={delivery} arrivesAt={delivery.arrivesAt} />
+  return (
+    <DialogFrame title={say('title')} size="small">
+      {say(delivery ? 'lost' : 'gone')}
+    </DialogFrame>
+  )
+}

@@ -1,0 +1,20 @@
+// @vitest-environment happy-dom
+import { screen } from '@testing-library/react'
+import { expect, it } from 'vitest'
+import { fill, renderInApp } from '../../../render.fixture.tsx'
+import { OperateDialog } from './OperateDialog.tsx'
+
+it('reports an invalid value at its field, and performs no action', async () => {
+  const { user, branch } = await renderInApp(<OperateDialog about={null} />, { link: '#/s/two-frameworks?v=1&at=60' })
+  const before = branch().document
+  await user.selectOptions(screen.getAllByRole('combobox')[0], 'setWeight')
+  for (const [value, error] of [
+    ['two', 'this is not valid JSON'],
+    ['-2', '“Weight”: expected a number above 0'],
+  ]) {
+    fill(screen.getByRole('textbox', { name: 'Weight' }), value)
+    await user.click(screen.getByRole('button', { name: 'Run' }))
+    expect(screen.getByRole('alert').textContent).toContain(error)
+  }
+  expect(branch().document).toBe(before)
+})

@@ -1,0 +1,238 @@
+/**
+ * Dialog for all actions of the scenario format that have no menu entry, such as weights, quota, further agents or
+ * tasks.
+ */
+import { OPERATE_TEXTS } from '#content/locales/features/operate.ts'
+import type { Words } from '#content/locales/words.ts'
+import { ACTION_NAMES, type ActionName } from '#model/actions/actions.ts'
+import { parseProcess } from '#model/bcs/process.ts'
+import type { ParseIssue } from '#model/scenario/types.ts'
+import type { ActionDraft } from '#store/session/possible.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { closeDialog } from '#store/session/openPanels.ts'
+import { type FormEvent, type ReactNode, useId, useMemo, useState } from 'react'
+import { type Cluster, clusterAt } from '../../../acting/cluster.ts'
+import { tryAction } from '../../../acting/perform.ts'
+import { subjectsOf } from '../../../acting/subjects.ts'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
+import { useIssueText } from '../../../widgets/issueText.ts'
+import styles from '../../../widgets/form.module.css'
+import { useDraft } from '../../../widgets/useDraft.ts'
+import { actionName } from '../../../wording/actionName.ts'
+import { type ActField, actGroups, actOf, draftOf, SUBJECT_KEYS } from './draft.ts'
+import { WorkDialog } from './WorkDialog.tsx'
+
+function fieldName(words: Words, key: string): string {
+  return words.with(OPERATE_TEXTS).maybe(`key.${key}`, {}, key)
+}
+
+interface FieldProps {
+  readonly field: ActField
+  readonly text: string
+  readonly onText: (text: string) => void
+}
+
+function Named({ field, text, onText }: FieldProps): ReactNode {
+  const { key, type, needed, choices } = field
+  const words = useWords(OPERATE_TEXTS)
+  const list = useId()
+  const plain = fieldName(words, key)
+  const label = needed ? plain : words.t('optional', { key: plain })
+  const onChange = (event: { target: { value: string } }): void => onText(event.target.value)
+  if (type === 'boolean') {
+    return (
+      <label className={styles.check}>
+        <input type="checkbox" checked={text === 'true'} onChange={(event) => onText(String(event.target.checked))} />
+        {plain}
+      </label>
+    )
+  }
+  if (type === 'json' && text.includes('\n')) {
+    return (
+      <label>
+        {label}
+        <textarea rows={Math.min(10, text.split('\n').length)} spellCheck={false} value={text} onChange={onChange} />
+      </label>
+    )
+  }
+  if (choices.length > 0 && SUBJECT_KEYS.has(key)) {
+    return (
+      <label>
+        {label}
+        <select value={text} onChange={onChange}>
+          {needed && choices.includes(text) ? null : <option value="">–</option>}
+          {choices.map((choice) => (
+            <option key={choice}>{choice}</option>
+          ))}
+        </select>
+      </label>
+    )
+  }
+  return (
+    <label>
+      {label}
+      <input
+        value={text}
+        spellCheck={false}
+        inputMode={type === 'whole' ? 'numeric' : undefined}
+        list={choices.length > 0 ? list : undefined}
+        onChange={onChange}
+      />
+      {choices.length > 0 ? (
+        <datalist id={list}>
+          {choices.map((choice) => (
+            <option key={choice}>{choice}</option>
+          ))}
+        </datalist>
+      ) : null}
+    </label>
+  )
+}
+
+/** Each error as a sentence that names its field, and the place within the field's JSON. */
+function Errors({ issues }: { readonly issues: readonly ParseIssue[] }): ReactNode {
+  const words = useWords(OPERATE_TEXTS)
+  const issueText = useIssueText()
+  if (issues.length === 0) return null
+  return (
+    <ul className={styles.mistakes} role="alert">
+      {issues.map(({ path, message, cause }) => {
+        const [key = '', ...inside] = path.replace(/^\/actions\/\d+\/?/, '').split('/')
+        const field = [key === '' ? words.t('what') : fieldName(words, key), ...inside].join(' › ')
+        return <li key={`${path} ${message}`}>{words.t('invalid', { field, why: issueText({ message, cause }) })}</li>
+      })}
+    </ul>
+  )
+}
+
+/** Errors in a process's document, which BCS would refuse. */
+function processErrors(action: ActionDraft): readonly ParseIssue[] {
+  const parsed = action.do === 'submitProcess' ? parseProcess(action.process) : null
+  return parsed?.ok === false
+    ? parsed.error.map(({ path, message, cause }) => ({ path: `process${path}`, message, ...(cause ? { cause } : {}) }))
+    : []
+}
+
+/** Parses the texts of a stored draft, by key. */
+function writtenIn(draft: string): Readonly<Record<string, string>> {
+  const value = JSON.parse(draft) as Readonly<Record<string, unknown>>
+  return Object.fromEntries(Object.entries(value).map(([key, text]) => [key, String(text)]))
+}
+
+interface Operating {
+  readonly name: ActionName
+  readonly choose: (name: ActionName) => void
+  readonly fields: readonly ActField[]
+  readonly texts: Readonly<Record<string, string>>
+  readonly write: (key: string, text: string) => void
+  readonly issues: readonly ParseIssue[]
+  readonly send: (event: FormEvent) => void
+}
+
+function useOperating(first: ActionName, cluster: Cluster): Operating {
+  const app = useApp()
+  const words = useWords()
+  const say = useWords(OPERATE_TEXTS).t
+  const session = app.store.getState()
+  const { document } = currentBranch(session)
+  const [name, setName] = useState<ActionName>(first)
+  const { text: kept, setText, clear } = useDraft(`operate ${name}`, () => '{}')
+  const written = useMemo(() => writtenIn(kept), [kept])
+  const [issues, setIssues] = useState<readonly ParseIssue[]>([])
+  const draft = useMemo(() => draftOf(document, name, cluster, written), [document, name, cluster, written])
+  const texts = draft?.texts ?? {}
+  const send = (event: FormEvent): void => {
+    event.preventDefault()
+    const read = actOf(name, draft?.fields ?? [], texts)
+    if (!read.ok) return setIssues([{ path: read.key, message: say('notJson') }])
+    const action = read.act as ActionDraft
+    const invalid = processErrors(action)
+    const found = invalid.length > 0 ? invalid : tryAction(app, words, action)
+    if (found.length > 0) return setIssues(found)
+    clear()
+    closeDialog(app.panels)
+  }
+  return {
+    name,
+    choose: (next) => {
+      setName(next)
+      setIssues([])
+    },
+    fields: draft?.fields ?? [],
+    texts,
+    write: (key, text) => {
+      setText((before) => JSON.stringify({ ...writtenIn(before), [key]: text }))
+      setIssues([])
+    },
+    issues,
+    send,
+  }
+}
+
+interface Props {
+  /** `job` or `process` for the short form; else the action that is chosen first. */
+  readonly about: string | null
+}
+
+export function OperateDialog({ about }: Props): ReactNode {
+  return about === 'job' || about === 'process' ? <WorkDialog kind={about} /> : <AllActions about={about} />
+}
+
+function AllActions({ about }: Props): ReactNode {
+  const { store, panels } = useApp()
+  const words = useWords()
+  const { t } = words
+  const say = useWords(OPERATE_TEXTS).t
+  // Read once, so that the choices stay the same while the dialog is open.
+  const [cluster] = useState(() => clusterAt({ ...currentBranch(store.getState()), ...store.getState().cursor }))
+  const groups = actGroups(cluster.scenario)
+  const possible = groups.flatMap(({ names }) => names).filter((one) => subjectsOf(one, cluster).length > 0)
+  const first = possible.find((one) => one === about) ?? possible[0] ?? 'setWeight'
+  const { name, choose, fields, texts, write, issues, send } = useOperating(first, cluster)
+  const actions = (
+    <>
+      <Button onClick={() => closeDialog(panels)}>{t('dialog.cancel')}</Button>
+      <Button look="primary" type="submit" form="operate">
+        {say('do')}
+      </Button>
+    </>
+  )
+  return (
+    <DialogFrame title={say('title')} size="small" actions={actions}>
+      <form id="operate" className={styles.form} onSubmit={send}>
+        <label>
+          {say('what')}
+          <select
+            value={name}
+            onChange={(event) => {
+              const next = ACTION_NAMES.find((one) => one === event.target.value)
+              if (next) choose(next)
+            }}
+          >
+            {groups.map(({ id, names }) => (
+              <optgroup key={id} label={say(`group.${id}`)}>
+                {names.map((one) => (
+                  <option key={one} value={one} disabled={!possible.includes(one)}>
+                    {possible.includes(one) ? actionName(words, one) : say('notNow', { name: actionName(words, one) })}
+                  </option>
+                ))}
+              </optgroup>
+            ))}
+          </select>
+        </label>
+        {fields.map((field) => (
+          <Named
+            key={`${name} ${field.key}`}
+            field={field}
+            text={texts[field.key] ?? ''}
+            onText={(text) => write(field.key, text)}
+          />
+        ))}
+        <Errors issues={issues} />
+        <p className={styles.note}>{say('note')}</p>
+      </form>
+    </DialogFrame>
+  )
+}

@@ -1,0 +1,128 @@
+/** The short form that submits a job to a batch framework, or a process to BCS. */
+import { WORK_TEXTS } from '#content/locales/features/work.ts'
+import type { Words } from '#content/locales/words.ts'
+import type { App } from '#store/app.ts'
+import { playToOutcome } from '#store/playback/outcome.ts'
+import { closeDialog, openDialog } from '#store/session/openPanels.ts'
+import type { ActionDraft } from '#store/session/possible.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { type FormEvent, type ReactNode, useState } from 'react'
+import { actionBranch } from '../../../acting/branchName.ts'
+import { perform } from '../../../acting/perform.ts'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
+import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
+import styles from '../../../widgets/form.module.css'
+import { useFieldsDraft } from '../../../widgets/useDraft.ts'
+import { firstFields, takersOf, workAction, type WorkError, workErrors } from './workForm.ts'
+import type { WorkFields, WorkKind } from './workForm.ts'
+
+/** A run with an end lasts at least this long after a new framework starts. */
+const RUN_ON_MS = 30_000
+
+/** Adds a batch framework with the job; it starts right after the cursor. */
+function addFramework(app: App, words: Words, draft: Extract<ActionDraft, { readonly do: 'submitTasks' }>): void {
+  const session = app.store.getState()
+  const { document } = currentBranch(session)
+  const startAtMs = Math.floor(session.cursor.at) + 1
+  const frameworks = [
+    ...document.frameworks,
+    { id: draft.framework, kind: 'batch', startAtMs, tasks: draft.tasks } as const,
+  ]
+  const end = typeof document.untilMs === 'number' ? { untilMs: Math.max(document.untilMs, startAtMs + RUN_ON_MS) } : {}
+  app.intents.edit({ ...document, frameworks, ...end }, actionBranch(words, draft))
+  playToOutcome(app, startAtMs)
+}
+
+interface FieldsProps {
+  readonly kind: WorkKind
+  readonly fields: WorkFields
+  readonly errors: readonly WorkError[]
+  readonly change: (part: Partial<WorkFields>) => void
+}
+
+function Fields({ kind, fields, errors, change }: FieldsProps): ReactNode {
+  const { t } = useWords(WORK_TEXTS)
+  const takers = takersOf(
+    useBranch((branch) => branch.scenario),
+    kind,
+  )
+  const input = (key: Exclude<WorkError, 'taken'>, label: string): ReactNode => (
+    <label>
+      {label}
+      <input
+        value={fields[key]}
+        spellCheck={false}
+        inputMode={key === 'name' ? undefined : 'decimal'}
+        aria-invalid={errors.includes(key) || (key === 'name' && errors.includes('taken'))}
+        onChange={(event) => change({ [key]: event.target.value })}
+      />
+    </label>
+  )
+  return (
+    <>
+      {input('name', t('name'))}
+      {input('cpus', t('cpus'))}
+      {input('mem', t('mem'))}
+      {input('count', t(`count.${kind}`))}
+      {kind === 'job' ? input('seconds', t('seconds')) : null}
+      {takers.length > 1 ? (
+        <label>
+          {t('framework')}
+          <select value={fields.framework} onChange={(event) => change({ framework: event.target.value })}>
+            {takers.map((id) => (
+              <option key={id}>{id}</option>
+            ))}
+          </select>
+        </label>
+      ) : null}
+      <p className={styles.note}>
+        {takers.length === 0 ? t('newFramework', { name: fields.framework }) : t(`about.${kind}`)}
+      </p>
+    </>
+  )
+}
+
+export function WorkDialog({ kind }: { readonly kind: WorkKind }): ReactNode {
+  const app = useApp()
+  const words = useWords(WORK_TEXTS)
+  const { t } = words
+  const scenario = useBranch((branch) => branch.scenario)
+  const { fields, change, clear } = useFieldsDraft(`work ${kind}`, () => firstFields(scenario, kind))
+  const [errors, setErrors] = useState<readonly WorkError[]>([])
+  const hasTaker = takersOf(scenario, kind).length > 0
+  const submit = (event: FormEvent): void => {
+    event.preventDefault()
+    const found = workErrors(scenario, fields)
+    setErrors(found)
+    if (found.length > 0) return
+    const draft = workAction(kind, fields)
+    if (!hasTaker && draft.do === 'submitTasks') addFramework(app, words, draft)
+    else if (!perform(app, words, draft)) return
+    clear()
+    closeDialog(app.panels)
+  }
+  const more = (): void => openDialog(app.panels, 'operate', kind === 'job' ? 'submitTasks' : 'submitProcess')
+  const actions = (
+    <>
+      {hasTaker ? <Button onClick={more}>{t('more')}</Button> : null}
+      <Button look="primary" type="submit" form="work">
+        {t(`act.submit.${kind}`)}
+      </Button>
+    </>
+  )
+  return (
+    <DialogFrame title={t(`title.${kind}`)} size="small" actions={actions}>
+      <form id="work" className={styles.form} onSubmit={submit}>
+        <Fields kind={kind} fields={fields} errors={errors} change={change} />
+        {errors.length > 0 ? (
+          <ul className={styles.mistakes} role="alert">
+            {errors.map((error) => (
+              <li key={error}>{t(`error.${error}`)}</li>
+            ))}
+          </ul>
+        ) : null}
+      </form>
+    </DialogFrame>
+  )
+}

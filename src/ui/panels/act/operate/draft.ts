@@ -1,0 +1,135 @@
+/** Converts any action of the scenario format to a form with its keys and possible values, and back. Pure functions. */
+import { DESCRIPTIONS } from '#model/actions/descriptions.ts'
+import type { ActionGroup } from '#model/actions/description.ts'
+import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
+import { LAUNCH_STEPS } from '#model/launchFailures.ts'
+import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import type { Cluster } from '../../../acting/cluster.ts'
+import { fitsScenario } from '../../../acting/fitting.ts'
+import { type Subject, subjectsOf } from '../../../acting/subjects.ts'
+import { type ActionKey, actionKeys, newAction } from '../../edit/editor/actionEdits.ts'
+
+const GROUPS: readonly ActionGroup[] = ['operator', 'work', 'agents', 'frameworks', 'network']
+
+export interface ActGroup {
+  readonly id: ActionGroup
+  readonly names: readonly ActionName[]
+}
+
+/** Actions that exist for the frameworks of a scenario, in groups. */
+export function actGroups(scenario: Scenario): readonly ActGroup[] {
+  const names = (Object.keys(DESCRIPTIONS) as ActionName[]).filter((name) => fitsScenario(name, scenario))
+  return GROUPS.map((id) => ({ id, names: names.filter((name) => DESCRIPTIONS[name].group === id) })).filter(
+    (group) => group.names.length > 0,
+  )
+}
+
+function rolesOf({ roles = {}, frameworks }: ScenarioDocument): readonly string[] {
+  const own = frameworks.flatMap((framework) => [framework.role, ...(framework.roles ?? [])])
+  return [...new Set([...own, ...Object.keys(roles)])].filter((role) => role !== undefined && role !== '*') as string[]
+}
+
+/** Suggestions for a key that is no subject of its action; empty if any text is allowed. */
+function suggestionsOf(document: ScenarioDocument, key: string, { agents, apps }: Cluster): readonly string[] {
+  if (key === 'app') return apps.map(({ point }) => point.id)
+  if (key === 'agent') return agents
+  if (key === 'role') return rolesOf(document)
+  if (!['from', 'to', 'of', 'peer'].includes(key)) return []
+  return ['master', ...document.frameworks.flatMap(({ id }) => [`driver:${id}`, id]), ...agents]
+}
+
+const OPTIONS: Readonly<Record<string, readonly string[]>> = {
+  step: LAUNCH_STEPS,
+  method: ['POST', 'PUT', 'PATCH', 'DELETE'],
+}
+
+/** Keys whose value must be an existing object. Other keys also accept new names. */
+export const SUBJECT_KEYS: ReadonlySet<string> = new Set([
+  'framework',
+  'agent',
+  'app',
+  'task',
+  'executor',
+  'process',
+  'step',
+])
+
+export interface ActField extends ActionKey {
+  readonly choices: readonly string[]
+}
+
+/** The keys of an action and their texts; null if the action is not possible now. */
+export interface Draft {
+  readonly fields: readonly ActField[]
+  readonly texts: Readonly<Record<string, string>>
+}
+
+function textOf(value: unknown, type: ActionKey['type']): string {
+  if (value === undefined) return ''
+  return type === 'json' ? JSON.stringify(value, null, typeof value === 'object' ? 1 : 0) : String(value)
+}
+
+/** `chosen`: the texts that the user has entered. The values of the other keys follow the chosen subject. */
+export function draftOf(
+  document: ScenarioDocument,
+  name: ActionName,
+  cluster: Cluster,
+  chosen: Readonly<Record<string, string>> = {},
+): Draft | null {
+  const sample = newAction(document, name, 0)
+  const all = subjectsOf(name, cluster)
+  const narrowed = (subjects: readonly Subject[], key: string): readonly Subject[] => {
+    const matching = subjects.filter((subject) => subject[key] === chosen[key])
+    return matching.length > 0 ? matching : subjects
+  }
+  const ofFramework = 'framework' in ACTIONS[name].keys ? narrowed(all, 'framework') : all
+  const [subject] = [...SUBJECT_KEYS].reduce(narrowed, ofFramework)
+  if (!sample || !subject) return null
+  const before = document.actions ?? []
+  const fields = actionKeys({ ...document, actions: [...before, sample] }, before.length).map((field): ActField => {
+    const { key, type } = field
+    const options = OPTIONS[key]
+    if (options) return { ...field, type: 'text', choices: options }
+    if (type !== 'text') return { ...field, choices: [] }
+    if (!SUBJECT_KEYS.has(key) || !(key in subject)) return { ...field, choices: suggestionsOf(document, key, cluster) }
+    return { ...field, choices: [...new Set((key === 'framework' ? all : ofFramework).map((one) => String(one[key])))] }
+  })
+  const values: Subject = { ...sample, ...subject }
+  const texts = fields.map(({ key, type, choices }) => {
+    // A stored choice may name an app or a task that no longer exists.
+    const isStale = SUBJECT_KEYS.has(key) && choices.length > 0 && !choices.includes(chosen[key] ?? '')
+    return [key, (isStale ? undefined : chosen[key]) ?? textOf(values[key], type)] as const
+  })
+  return { fields, texts: Object.fromEntries(texts) }
+}
+
+/** Creates the action from the typed texts, without its time; or returns the key whose text is not valid JSON. */
+export function actOf(
+  name: ActionName,
+  fields: readonly ActField[],
+  texts: Readonly<Record<string, string>>,
+): { readonly ok: true; readonly act: Omit<Action, 'atMs'> } | { readonly ok: false; readonly key: string } {
+  const act: Record<string, unknown> = { do: name }
+  for (const { key, type, needed } of fields) {
+    const text = texts[key] ?? ''
+    if (type === 'boolean') {
+      if (text === 'true' || needed) act[key] = text === 'true'
+    } else if (text.trim() !== '' || (needed && type === 'text')) {
+      const read = valueOf(text, type)
+      if (!read.ok) return { ok: false, key }
+      act[key] = read.value
+    }
+  }
+  return { ok: true, act: act as unknown as Omit<Action, 'atMs'> }
+}
+
+function valueOf(text: string, type: ActionKey['type']): { readonly ok: boolean; readonly value?: unknown } {
+  if (type === 'text') return { ok: true, value: text }
+  if (type === 'whole') return { ok: true, value: Number(text) }
+  try {
+    return { ok: true, value: JSON.parse(text) as unknown }
+  } catch {
+    return { ok: false }
+  }
+}

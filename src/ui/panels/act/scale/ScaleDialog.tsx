@@ -1,0 +1,107 @@
+/** Dialog for the number of an app's instances. */
+import { SCALE_TEXTS } from '#content/locales/features/scale.ts'
+import { appsAt, type AppAt } from '#derive/panels/seriesIndex.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { closeDialog } from '#store/session/openPanels.ts'
+import type { FormEvent, ReactNode } from 'react'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
+import { kindOf } from '../../../acting/fitting.ts'
+import { perform } from '../../../acting/perform.ts'
+import styles from '../../../widgets/form.module.css'
+import { useFieldsDraft } from '../../../widgets/useDraft.ts'
+
+/** Upper limit, above the capacity of any scenario. */
+const MAX_INSTANCES = 10_000
+
+interface ScaleForm {
+  readonly id: string
+  readonly count: string
+  readonly force: boolean
+}
+
+interface Scaling extends ScaleForm {
+  readonly apps: readonly AppAt[]
+  readonly chosen: AppAt | undefined
+  readonly change: (part: Partial<ScaleForm>) => void
+  readonly send: (event: FormEvent) => void
+}
+
+function useScaling(about: string | null): Scaling {
+  const app = useApp()
+  const words = useWords()
+  const session = app.store.getState()
+  const { trace, scenario } = currentBranch(session)
+  const apps = appsAt(trace, session.cursor.ordinal).filter(
+    ({ framework }) => kindOf(scenario, framework) === 'marathon',
+  )
+  const { fields, change, clear } = useFieldsDraft(`scale ${about ?? ''}`, () => {
+    const first = apps.find(({ point }) => point.id === about) ?? apps[0]
+    return { id: about ?? first?.point.id ?? '', count: String((first?.point.wanted ?? 0) + 1), force: false }
+  })
+  const { id, count, force } = fields
+  const chosen = apps.find(({ point }) => point.id === id)
+  const send = (event: FormEvent): void => {
+    event.preventDefault()
+    if (!chosen) return
+    const more = force ? { force: true } : {}
+    const wish = { do: 'scaleApp', framework: chosen.framework, app: id, instances: Number(count), ...more } as const
+    if (!perform(app, words, wish)) return
+    clear()
+    closeDialog(app.panels)
+    app.intents.setPlaying(true)
+  }
+  return { apps, chosen, id, count, force, change, send }
+}
+
+export function ScaleDialog({ about }: { readonly about: string | null }): ReactNode {
+  const { panels } = useApp()
+  const { t } = useWords(SCALE_TEXTS)
+  const { apps, chosen, id, count, force, change, send } = useScaling(about)
+  if (!chosen) {
+    return (
+      <DialogFrame title={t('scale.title')} size="small">
+        {t('scale.none')}
+      </DialogFrame>
+    )
+  }
+  const valid = /^\d+$/.test(count) && Number(count) <= MAX_INSTANCES
+  const actions = (
+    <>
+      <Button onClick={() => closeDialog(panels)}>{t('dialog.cancel')}</Button>
+      <Button look="primary" type="submit" form="scale-app" disabled={!valid}>
+        {t('scale.do')}
+      </Button>
+    </>
+  )
+  return (
+    <DialogFrame title={t('scale.title')} size="small" actions={actions}>
+      <form id="scale-app" className={styles.form} onSubmit={send}>
+        <label>
+          {t('scale.app')}
+          <select value={id} onChange={(event) => change({ id: event.target.value })}>
+            {apps.map(({ point }) => (
+              <option key={point.id}>{point.id}</option>
+            ))}
+          </select>
+        </label>
+        <label>
+          {t('scale.instances')}
+          <input
+            type="number"
+            min={0}
+            max={MAX_INSTANCES}
+            data-first
+            value={count}
+            onChange={(event) => change({ count: event.target.value })}
+          />
+        </label>
+        <label className={styles.check}>
+          <input type="checkbox" checked={force} onChange={(event) => change({ force: event.target.checked })} />
+          {t('scale.force')}
+        </label>
+      </form>
+    </DialogFrame>
+  )
+}

@@ -1,0 +1,97 @@
+/** Mistakes of an app document by line, with suggestions, and buttons for automatic corrections. */
+import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
+import { isMendable, judgeText, type Mistake, settingFor } from '#model/import/judge.ts'
+import { fillPlaceholders, findJsonDeviations, repairJson, placeholderNames } from '#model/import/near.ts'
+import type { ClusterView } from '#model/marathon/answer.ts'
+import { withMarathonSettings } from '#model/scenario/edit.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { type ReactNode, useId, useState } from 'react'
+import { partBranch } from '../../../acting/branchName.ts'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { readText } from './judge.ts'
+import styles from './submit.module.css'
+
+const MAX_SHOWN = 12
+
+function Line({ mistake: { line, path, words, advice } }: { readonly mistake: Mistake }): ReactNode {
+  const say = useWords(IMPORT_TEXTS).t
+  const tell = say as (key: string, params: object) => string
+  return (
+    <li>
+      {say('mend.line', { line })}: {path === '' ? '' : `${path}: `}
+      {words}
+      {advice ? <strong> {tell(`advice.${advice.key}`, advice.params)}</strong> : null}
+    </li>
+  )
+}
+
+/** Input fields for the placeholders of a template. */
+function Placeholders({ text, setText }: { text: string; setText: (text: string) => void }): ReactNode {
+  const say = useWords(IMPORT_TEXTS).t
+  const id = useId()
+  const names = placeholderNames(findJsonDeviations(text))
+  const [values, setValues] = useState<Readonly<Record<string, string>>>({})
+  const given = Object.fromEntries(names.flatMap((name) => (values[name] ? [[name, values[name]]] : [])))
+  return (
+    <p className={styles.fill}>
+      {names.map((name) => (
+        <label key={name} htmlFor={`${id}${name}`}>
+          {name}
+          <input
+            id={`${id}${name}`}
+            value={values[name] ?? ''}
+            onChange={(event) => setValues({ ...values, [name]: event.target.value })}
+          />
+        </label>
+      ))}
+      <Button disabled={Object.keys(given).length === 0} onClick={() => setText(fillPlaceholders(text, given))}>
+        {say('mend.fill')}
+      </Button>
+    </p>
+  )
+}
+
+interface MendingProps {
+  readonly text: string
+  readonly setText: (text: string) => void
+  readonly cluster: ClusterView
+  readonly framework: string
+  /** Whether mistakes are listed; false if each field shows its own. */
+  readonly lines: boolean
+}
+
+function mistakesIn(text: string, cluster: ClusterView): readonly Mistake[] {
+  const { mistakes, apps } = judgeText(text, cluster)
+  return [...mistakes, ...apps.flatMap((app) => app.mistakes)]
+}
+
+export function Mending({ text, setText, cluster, framework, lines }: MendingProps): ReactNode {
+  const { store, intents } = useApp()
+  const words = useWords()
+  const say = useWords(IMPORT_TEXTS).t
+  const { doc } = readText(text)
+  const mistakes = mistakesIn(text, cluster)
+  if (mistakes.length === 0) return null
+  const setting = doc === null ? null : settingFor(doc, cluster)
+  const isTemplate = mistakes.some(({ advice }) => advice?.key === 'placeholder')
+  const change = (): void => {
+    if (setting === null) return
+    const document = withMarathonSettings(currentBranch(store.getState()).document, framework, setting)
+    intents.editFrom(document, 0, partBranch(words, IMPORT_TEXTS, 'mend.settings'))
+  }
+  return (
+    <div className={styles.mending}>
+      {lines || doc === null ? (
+        <ul className={styles.told}>
+          {mistakes.slice(0, MAX_SHOWN).map((mistake) => (
+            <Line key={`${mistake.offset} ${mistake.path} ${mistake.words}`} mistake={mistake} />
+          ))}
+        </ul>
+      ) : null}
+      {isMendable(text) ? <Button onClick={() => setText(repairJson(text))}>{say('mend.clean')}</Button> : null}
+      {isTemplate ? <Placeholders text={text} setText={setText} /> : null}
+      {setting === null ? null : <Button onClick={change}>{say('mend.settings')}</Button>}
+    </div>
+  )
+}

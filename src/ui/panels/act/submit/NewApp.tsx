@@ -1,0 +1,146 @@
+/** The short form for a new app: four fields, a forecast, and examples that are submitted with one click. */
+import { NEW_APP_TEXTS } from '#content/locales/features/newApp.ts'
+import { type FormEvent, type ReactNode, useId } from 'react'
+import { Button } from '../../../widgets/Button.tsx'
+import { useWords } from '../../../widgets/context.ts'
+import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
+import { Icon } from '../../../widgets/Icon.tsx'
+import { whyText } from '../../explain/why/whyText.ts'
+import styles from './newApp.module.css'
+import { type Amount, AMOUNTS, EXAMPLES, stepped } from './shortForm.ts'
+import { type NewAppForm, useNewApp } from './useNewApp.ts'
+
+interface FieldProps {
+  readonly form: NewAppForm
+  /** Id of the line that has the error or the forecast. */
+  readonly note: string
+}
+
+function AmountField({ form, note, field }: FieldProps & { readonly field: Amount }): ReactNode {
+  const say = useWords(NEW_APP_TEXTS).t
+  const id = useId()
+  const text = form.fields[field]
+  const step = (by: 1 | -1): void => form.change({ [field]: stepped(field, text, by) })
+  const isWrong = form.error?.field === field
+  return (
+    <>
+      <label htmlFor={id}>{say(field)}</label>
+      <div className={styles.stepper} data-invalid={isWrong || undefined}>
+        <button type="button" tabIndex={-1} aria-label={say(`less.${field}`)} onClick={() => step(-1)}>
+          −
+        </button>
+        <input
+          id={id}
+          inputMode="decimal"
+          autoComplete="off"
+          value={text}
+          aria-invalid={isWrong}
+          aria-describedby={isWrong ? note : undefined}
+          onChange={(event) => form.change({ [field]: event.target.value })}
+          onKeyDown={(event) => {
+            if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return
+            event.preventDefault()
+            step(event.key === 'ArrowUp' ? 1 : -1)
+          }}
+        />
+        {field === 'mem' && !/[a-z]/i.test(text) ? <span>{say('unit')}</span> : null}
+        <button type="button" tabIndex={-1} aria-label={say(`more.${field}`)} onClick={() => step(1)}>
+          +
+        </button>
+      </div>
+    </>
+  )
+}
+
+function Outlook({ form: { error, forecast, framework }, note }: FieldProps): ReactNode {
+  const words = useWords()
+  const say = useWords(NEW_APP_TEXTS).t
+  const text = (): string => {
+    if (error || !forecast) return error?.text ?? ''
+    const { fit, wanted, cause } = forecast
+    if (wanted === 0) return say('nothing')
+    if (fit >= wanted) return say('fits', { count: wanted })
+    return cause
+      ? say('waits', { why: whyText(words, cause.why, cause.facts, framework) })
+      : say('fitsPart', { fit, wanted })
+  }
+  const isGood = !error && (!forecast || forecast.fit >= forecast.wanted)
+  return (
+    <p id={note} className={styles.outlook} role={error ? 'alert' : undefined} data-error={!!error || undefined}>
+      {text() === '' ? null : <Icon name={isGood ? 'check' : 'warning'} />}
+      {text()}
+    </p>
+  )
+}
+
+function Form(): ReactNode {
+  const say = useWords(NEW_APP_TEXTS).t
+  const form = useNewApp()
+  const [name, note] = [useId(), useId()]
+  const submit = (event: FormEvent<HTMLFormElement>): void => {
+    event.preventDefault()
+    if (form.error) event.currentTarget.querySelector<HTMLElement>('[aria-invalid=true]')?.focus()
+    else form.submit()
+  }
+  return (
+    <form className={styles.form} onSubmit={submit} noValidate>
+      <label htmlFor={name}>{say('name')}</label>
+      <div className={styles.stepper} data-invalid={form.error?.field === 'name' || undefined}>
+        <input
+          id={name}
+          autoComplete="off"
+          autoCapitalize="off"
+          spellCheck={false}
+          value={form.fields.name}
+          aria-invalid={form.error?.field === 'name'}
+          aria-describedby={form.error?.field === 'name' ? note : undefined}
+          onChange={(event) => form.change({ name: event.target.value, isNamed: true })}
+        />
+      </div>
+      {AMOUNTS.map((field) => (
+        <AmountField key={field} form={form} note={note} field={field} />
+      ))}
+      <Outlook form={form} note={note} />
+      <div className={styles.buttons}>
+        <Button look="primary" type="submit" data-tour="submit" data-first>
+          {say('submit')}
+        </Button>
+        <Button onClick={form.showMore}>{say('more')}</Button>
+      </div>
+      <p className={styles.examples}>
+        {say('try')}
+        {EXAMPLES.map((example) => (
+          <button
+            key={example}
+            type="button"
+            title={say('example', { name: say(`example.${example}`) })}
+            onClick={() => form.submitExample(example)}
+          >
+            {say(`example.${example}`)}
+          </button>
+        ))}
+      </p>
+    </form>
+  )
+}
+
+/** In the left column. */
+export function NewApp(): ReactNode {
+  const say = useWords(NEW_APP_TEXTS).t
+  return (
+    <section className={styles.panel} aria-label={say('title')}>
+      <h2>{say('title')}</h2>
+      <Form />
+    </section>
+  )
+}
+
+/** On a phone or a tablet. */
+export function NewAppDialog(): ReactNode {
+  const say = useWords(NEW_APP_TEXTS).t
+  return (
+    <DialogFrame title={say('title')} size="small">
+      <Form />
+    </DialogFrame>
+  )
+}

@@ -1,0 +1,73 @@
+/**
+ * Checks before an app is submitted whether it would fit on an agent. If not, shows why, with a picture and a suitable
+ * new agent.
+ */
+import { WHY_TEXTS } from '#content/locales/features/why.ts'
+import { type Forecast, forecast, forecastRooms } from '#derive/why/forecast.ts'
+import type { App } from '#model/marathon/shape.ts'
+import { normalisedApp } from '#model/marathon/write.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { type ReactNode, useMemo } from 'react'
+import { perform } from '../../../acting/perform.ts'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
+import { Icon } from '../../../widgets/Icon.tsx'
+import { useMoment } from '../../../widgets/moment.ts'
+import { FitPicture } from '../../inspect/cluster/FitPicture.tsx'
+import { useShownMoment } from '../../inspect/cluster/useCluster.ts'
+import { fixText, whyText } from '../../explain/why/whyText.ts'
+import styles from './submit.module.css'
+
+/** Forecast for an app at the cursor; null if Marathon refuses it anyway. */
+export function useForecast(app: App | null, framework: string): Forecast | null {
+  const { store } = useApp()
+  const cursor = useMoment()
+  const revision = useBranch((branch) => branch.revision)
+  const now = useMemo(() => {
+    const { trace, scenario, document } = currentBranch(store.getState())
+    const moment = { trace, scenario, ordinal: Math.min(cursor.ordinal, trace.count - 1), at: cursor.at }
+    // The trace grows in place, so its revision is the dependency.
+    return revision < 0 ? null : { moment, document, rooms: forecastRooms(moment, framework) }
+  }, [store, cursor, revision, framework])
+  return useMemo(() => {
+    if (app === null || now === null) return null
+    const asked = { framework, app: normalisedApp(app), rooms: now.rooms }
+    return forecast(now.moment, asked, now.document)
+  }, [app, framework, now])
+}
+
+interface RoomProps {
+  readonly found: Forecast
+  readonly framework: string
+}
+
+/** Note that the app would wait, with the reason and a solution. */
+export function NoRoom({ found, framework }: RoomProps): ReactNode {
+  const page = useApp()
+  const words = useWords()
+  const say = useWords(WHY_TEXTS).t
+  const { fit, fitAtBest: most, wanted, cause, rest, newAgent } = found
+  if (newAgent === null) return null
+  const why = rest ? whyText(words, rest.why, rest.facts, framework) : ''
+  const part = [
+    say(most > fit ? 'forecast.between' : 'forecast.part', { fit, most, wanted }),
+    ...(rest ? [say('forecast.rest', { why })] : []),
+  ]
+  return (
+    <div className={styles.room} aria-live="polite">
+      <p>
+        <Icon name="warning" />
+        {cause ? say('forecast.waits', { why }) : part.join(words.gap)}
+      </p>
+      <Button onClick={() => void perform(page, words, { do: 'addAgent', agent: newAgent.agent })}>
+        {fixText(words, newAgent.does, newAgent.facts)}
+      </Button>
+    </div>
+  )
+}
+
+export function RoomPicture({ found, framework, name }: RoomProps & { readonly name: string }): ReactNode {
+  const moment = useShownMoment()
+  if (!found.cause) return null
+  return <FitPicture moment={moment} owner={{ framework, app: name }} asks={found.asks} rooms={found.agents} />
+}

@@ -1,0 +1,42 @@
+// @vitest-environment happy-dom
+import { screen } from '@testing-library/react'
+import { describe, expect, it } from 'vitest'
+import { descriptionOf, fill, renderInApp } from '../../../render.fixture.tsx'
+import { SubmitDialog } from './SubmitDialog.tsx'
+
+const field = (name: string) => screen.getByRole<HTMLInputElement>('textbox', { name })
+const tab = (name: string) => screen.getByRole('tab', { name })
+const dialogText = () => screen.getByRole('dialog').textContent
+
+describe('the submit dialog', () => {
+  it('keeps text that is not valid JSON, and shows the position of the error in the form', async () => {
+    const { user } = await renderInApp(<SubmitDialog about={null} />)
+    await user.click(tab('JSON'))
+    fill(field('JSON'), '{"id":"/x",')
+    await user.click(tab('Form'))
+    expect(dialogText()).toContain('line 1, column 12')
+    await user.click(tab('JSON'))
+    expect(field('JSON').value).toBe('{"id":"/x",')
+  })
+
+  it('shows Marathon’s own error at the field, and can send the app all the same', async () => {
+    const { user, work, branch } = await renderInApp(<SubmitDialog about={null} />, {
+      link: '#/s/first-app?v=1&at=240',
+    })
+    fill(field('CPUs'), 'much')
+    expect(descriptionOf(field('CPUs'))).toMatch(/^error\.expected\.jsnumber/)
+    fill(field('CPUs'), '-1')
+    expect(descriptionOf(field('CPUs'))).toMatch(/^error\.min/)
+    expect(dialogText()).toContain('422')
+    await user.click(screen.getByRole('button', { name: 'Submit anyway' }))
+    work()
+    const { trace } = branch()
+    expect(trace.name.includes(trace.numberOf('422'))).toBe(true)
+  })
+
+  it('reports an error of the whole app', async () => {
+    await renderInApp(<SubmitDialog about={null} />)
+    fill(field('Command'), '')
+    expect(dialogText()).toContain("AppDefinition must either contain one of 'cmd' or 'args'")
+  })
+})

@@ -1,0 +1,96 @@
+/** State of the short form: its fields, their errors, the forecast, and submitting. */
+import { NEW_APP_TEXTS } from '#content/locales/features/newApp.ts'
+import { appsAt } from '#derive/panels/seriesIndex.ts'
+import type { Forecast } from '#derive/why/forecast.ts'
+import { closeDialog, openDialog } from '#store/session/openPanels.ts'
+import { frameworksOf } from '#store/session/scenarioFacts.ts'
+import { currentBranch, type Session } from '#store/session/session.ts'
+import { perform } from '../../../acting/perform.ts'
+import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
+import { useMoment, usePast } from '../../../widgets/moment.ts'
+import { useFieldsDraft } from '../../../widgets/useDraft.ts'
+import { clusterOf, judged } from './judge.ts'
+import { useForecast } from './Room.tsx'
+import {
+  type Amount,
+  AMOUNTS,
+  amountOf,
+  appOf,
+  type Example,
+  exampleApp,
+  FIRST_FIELDS,
+  proposedName,
+  type ShortFields,
+  unusedName,
+} from './shortForm.ts'
+
+/** Virtual ms within which a submitted app has reached Marathon. */
+const ON_ITS_WAY_MS = 1000
+
+/** Ids of the apps at the cursor, and of those that are on their way to Marathon. */
+function takenNames(session: Session): ReadonlySet<string> {
+  const { trace, document } = currentBranch(session)
+  const { ordinal, at } = session.cursor
+  const coming = (document.actions ?? []).flatMap((action) =>
+    action.do === 'submitApp' && (action.atMs ?? 0) > at - ON_ITS_WAY_MS ? [String(action.app['id'])] : [],
+  )
+  return new Set([...appsAt(trace, Math.min(ordinal, trace.count - 1)).map(({ point }) => point.id), ...coming])
+}
+
+export interface NewAppForm {
+  readonly fields: ShortFields
+  readonly change: (part: Partial<ShortFields>) => void
+  readonly error: { readonly field: Amount | 'name'; readonly text: string } | null
+  readonly forecast: Forecast | null
+  readonly framework: string
+  readonly submit: () => void
+  readonly submitExample: (example: Example) => void
+  /** Opens the full dialog with the form's values. */
+  readonly showMore: () => void
+}
+
+export function useNewApp(): NewAppForm {
+  const app = useApp()
+  const words = useWords()
+  const say = useWords(NEW_APP_TEXTS).t
+  const { fields: typed, change } = useFieldsDraft('newApp', () => FIRST_FIELDS)
+  const scenario = useBranch((branch) => branch.scenario)
+  usePast(useMoment().ordinal)
+  const framework = frameworksOf(scenario, 'marathon')[0] ?? ''
+  const taken = takenNames(app.store.getState())
+  const fields = { ...typed, name: typed.isNamed ? typed.name : proposedName(taken) }
+  const doc = appOf(fields, fields.name)
+  const text = JSON.stringify(doc, null, 2)
+  const judgement = judged(text, { ...clusterOf(app.store.getState(), framework), apps: [] }, null)
+  const errorOf = (): NewAppForm['error'] => {
+    const wrong = AMOUNTS.find((field) => amountOf(field, fields[field]) === null)
+    if (wrong) return { field: wrong, text: say(`error.${wrong}`) }
+    if (taken.has(String(doc['id']))) return { field: 'name', text: say('error.taken', { name: String(doc['id']) }) }
+    if (judgement.app) return null
+    const field = AMOUNTS.find((one) => judgement.errors.has(one))
+    return field ? { field, text: judgement.told.join(words.gap) } : { field: 'name', text: say('error.name') }
+  }
+  const error = errorOf()
+  const send = (document: Readonly<Record<string, unknown>>): boolean => {
+    if (!perform(app, words, { do: 'submitApp', framework, app: document })) return false
+    app.intents.setSettings({ invited: true })
+    closeDialog(app.panels)
+    return true
+  }
+  return {
+    fields,
+    change,
+    error,
+    framework,
+    forecast: useForecast(error ? null : judgement.app, framework),
+    submit: () => (!error && send(doc) ? change({ name: '', isNamed: false }) : undefined),
+    submitExample: (example) => {
+      const document = exampleApp(example, scenario)
+      send({ ...document, id: unusedName(document.id, takenNames(app.store.getState())) })
+    },
+    showMore: () => {
+      if (app.store.getState().drafts['submit'] === undefined) app.intents.setDraft('submit', text)
+      openDialog(app.panels, 'submit')
+    },
+  }
+}

@@ -1,0 +1,121 @@
+/** Dialog with the keyboard shortcuts, which can be switched off, changed and reset here. */
+import { HELP_TEXTS } from '#content/locales/features/help.ts'
+import { SIGN_TEXTS } from '#content/locales/features/signs.ts'
+import type { Command } from '#store/commands/command.ts'
+import { COMMAND_GROUPS } from '#store/commands/command.ts'
+import { COMMANDS, keysOf } from '#store/commands/commands.ts'
+import { chordsOf } from '#store/commands/keys.ts'
+import { type KeyboardEvent, type ReactNode, useState } from 'react'
+import { Button, Kbd } from '../../../widgets/Button.tsx'
+import { useApp, useSession, useWords } from '../../../widgets/context.ts'
+import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
+import styles from './help.module.css'
+import { Legend } from './Legend.tsx'
+
+const MODIFIERS = new Set(['Shift', 'Control', 'Alt', 'Meta', 'Tab'])
+
+function KeyOf({ command }: { readonly command: Command }): ReactNode {
+  const { intents, store } = useApp()
+  const { t } = useWords(HELP_TEXTS)
+  const settings = useSession((session) => session.settings)
+  const [listening, setListening] = useState(false)
+  const keys = keysOf(command, settings)
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (!listening || MODIFIERS.has(event.key)) return
+    event.preventDefault()
+    event.stopPropagation()
+    setListening(false)
+    const chord = chordsOf(event).at(-1)
+    if (event.key === 'Escape' || chord === undefined) return
+    intents.setSettings({ keys: { ...store.getState().settings.keys, [command.id]: [chord] } })
+  }
+  return (
+    <Button
+      look="bare"
+      className={styles.key}
+      aria-label={t('help.change', { name: t(command.name) })}
+      onClick={() => setListening(true)}
+      onKeyDown={onKeyDown}
+      onBlur={() => setListening(false)}
+    >
+      {listening
+        ? t('help.press')
+        : keys.length === 0
+          ? t('help.none')
+          : keys.map((chord) => <Kbd key={chord} chord={chord} />)}
+    </Button>
+  )
+}
+
+/** Commands for lanes 1 to 9: only the first is listed, and others only if the reader has changed their keys. */
+const OF_LANE = /^(lane|solo|goLane)(\d)$/
+
+function Keys(): ReactNode {
+  const { t } = useWords(HELP_TEXTS)
+  const changed = useSession((session) => session.settings.keys)
+  const isListed = ({ id }: Command): boolean =>
+    !/[2-9]$/.test(OF_LANE.exec(id)?.[0] ?? '') || changed[id] !== undefined
+  const nameOf = ({ id, name }: Command): string =>
+    OF_LANE.test(id) && id.endsWith('1') ? t('help.lanes', { name: t(name) }) : t(name)
+  return COMMAND_GROUPS.map((group) => (
+    <section key={group} className={styles.group} aria-label={t(`group.${group}`)}>
+      <h3>{t(`group.${group}`)}</h3>
+      <ul>
+        {COMMANDS.filter((command) => command.group === group && isListed(command)).map((command) => (
+          <li key={command.id}>
+            <span>{nameOf(command)}</span>
+            <KeyOf command={command} />
+          </li>
+        ))}
+      </ul>
+    </section>
+  ))
+}
+
+export function Help(): ReactNode {
+  const { intents } = useApp()
+  const { t } = useWords(HELP_TEXTS)
+  const say = useWords(SIGN_TEXTS).t
+  const { shortcuts, keys } = useSession((session) => session.settings)
+  return (
+    <DialogFrame title={t('help.title')} size="wide">
+      <label className={styles.check}>
+        <input
+          type="checkbox"
+          data-first
+          checked={shortcuts}
+          onChange={(event) => intents.setSettings({ shortcuts: event.target.checked })}
+        />
+        {t('help.shortcuts')}
+      </label>
+      <p className={styles.note}>
+        {t('help.shortcutsNote')} {t('help.remap')}
+        {Object.keys(keys).length > 0 ? (
+          <Button look="bare" onClick={() => intents.setSettings({ keys: {} })}>
+            {t('help.reset')}
+          </Button>
+        ) : null}
+      </p>
+      <div className={styles.groups}>
+        <section className={styles.group} aria-label={say('title')}>
+          <h3>{say('title')}</h3>
+          <Legend />
+        </section>
+        <Keys />
+        <section className={styles.group} aria-label={t('help.mouse')}>
+          <h3>{t('help.mouse')}</h3>
+          <ul>
+            {(['click', 'wheel', 'area', 'lane', 'scrub'] as const).map((what) => (
+              <li key={what}>{t(`help.mouse.${what}`)}</li>
+            ))}
+          </ul>
+          <h3>{t('help.about')}</h3>
+          <p>{t('help.aboutText')}</p>
+          <a href="./third-party-licenses.txt" target="_blank" rel="license noreferrer">
+            {t('help.licenses')}
+          </a>
+        </section>
+      </div>
+    </DialogFrame>
+  )
+}

@@ -1,0 +1,132 @@
+/** Editor of the scenario as JSON and as a form, next to the resulting diagram. Changes run immediately. */
+import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
+import { closeDialog } from '#store/session/openPanels.ts'
+import { Dialog } from '@base-ui/react/dialog'
+import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react'
+import { Button, IconButton } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { focusDiagram, useOpener } from '../../../widgets/focus.ts'
+import { type IssueText, useIssueText } from '../../../widgets/issueText.ts'
+import { Segmented } from '../../../widgets/Segmented.tsx'
+import { type CodeView, openCode } from './codeView.ts'
+import { Warnings } from './Warnings.tsx'
+import { BroughtText, broughtIn, Clean, MakeScenario } from './Brought.tsx'
+import styles from './editor.module.css'
+import { Form } from './Form.tsx'
+import { useAbove } from './useAbove.ts'
+import { type Editing, useEditing } from './useEditing.ts'
+
+function Code({ text, write }: Pick<Editing, 'text' | 'write'>): ReactNode {
+  const { t } = useWords(EDITOR_TEXTS)
+  const place = useRef<HTMLDivElement>(null)
+  const code = useRef<CodeView>(null)
+  const heard = useRef(write)
+  const issueText = useIssueText()
+  const told = useRef<IssueText>(issueText)
+  const first = useRef(text)
+  const label = t('editor.label')
+  useEffect(() => {
+    heard.current = write
+    told.current = issueText
+  })
+  useEffect(() => {
+    if (!place.current) return
+    const made = openCode(place.current, first.current, label, {
+      onText: (next) => heard.current(next),
+      issueText: (issue) => told.current(issue),
+    })
+    code.current = made
+    return () => {
+      made.close()
+      code.current = null
+    }
+  }, [label])
+  useEffect(() => code.current?.setText(text), [text])
+  return <div className={styles.code} ref={place} />
+}
+
+interface StatusProps extends Pick<Editing, 'text' | 'document' | 'issues' | 'write' | 'discard'> {
+  readonly isCode: boolean
+}
+
+function Status({ text, document, issues, write, discard, isCode }: StatusProps): ReactNode {
+  const { t } = useWords(EDITOR_TEXTS)
+  const say = useWords(EDITOR_TEXTS).t
+  const issueText = useIssueText()
+  const brought = issues.length === 0 ? null : broughtIn(text)
+  return (
+    <div className={styles.status}>
+      <output>
+        {brought ? (
+          <BroughtText found={brought} />
+        ) : issues.length === 0 ? (
+          t('editor.good')
+        ) : (
+          t('editor.bad', { count: issues.length })
+        )}
+      </output>
+      {issues.length > 0 && !brought ? (
+        <ul>
+          {issues.slice(0, 5).map(({ path, message, cause }) => (
+            <li key={`${path} ${message}`}>
+              {path === '' || path === '/' ? null : <code>{path} </code>}
+              {issueText({ message, cause })}
+            </li>
+          ))}
+        </ul>
+      ) : null}
+      {document ? <Warnings document={document} /> : null}
+      {isCode && issues.length === 0 ? <p className={styles.keys}>{say('keys')}</p> : null}
+      {issues.length > 0 ? (
+        <div className={styles.ways}>
+          {brought ? <MakeScenario found={brought} write={write} /> : null}
+          <Clean text={text} write={write} />
+          <Button look="bare" onClick={discard}>
+            {say('discard')}
+          </Button>
+        </div>
+      ) : null}
+    </div>
+  )
+}
+
+/** Moves the focus from the editor's last element to the diagram on Tab. */
+function leaveAtEnd(event: KeyboardEvent<HTMLElement>): void {
+  if (event.key !== 'Tab' || event.shiftKey || event.defaultPrevented) return
+  const stops = event.currentTarget.querySelectorAll(
+    'button:enabled, a[href], input, select, textarea, summary, [contenteditable=true]',
+  )
+  if (stops[stops.length - 1] !== event.target) return
+  event.preventDefault()
+  focusDiagram()
+}
+
+export function Editor(): ReactNode {
+  const { panels } = useApp()
+  const { t } = useWords(EDITOR_TEXTS)
+  const editing = useEditing()
+  const bottom = useAbove('footer')
+  const [side, setSide] = useState<'json' | 'form'>('json')
+  const close = (): void => closeDialog(panels)
+  const opener = useOpener()
+  return (
+    <Dialog.Root open modal={false} disablePointerDismissal onOpenChange={(open) => (open ? undefined : close())}>
+      <Dialog.Portal>
+        <Dialog.Popup className={styles.editor} style={{ bottom }} finalFocus={opener} onKeyDown={leaveAtEnd}>
+          <div className={styles.head}>
+            <Dialog.Title className={styles.title}>{t('editor.title')}</Dialog.Title>
+            <Segmented
+              label={t('editor.title')}
+              value={side}
+              choices={(['json', 'form'] as const).map((value) => ({ value, label: t(`editor.${value}`) }))}
+              onChange={(value) => setSide(value === 'form' ? 'form' : 'json')}
+            />
+            <IconButton icon="cross" label={t('dialog.close')} onClick={close} />
+          </div>
+          {side === 'json' ? <Code text={editing.text} write={editing.write} /> : <Form editing={editing} />}
+          <Status {...editing} isCode={side === 'json'} />
+        </Dialog.Popup>
+      </Dialog.Portal>
+    </Dialog.Root>
+  )
+}

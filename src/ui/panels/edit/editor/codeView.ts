@@ -1,0 +1,157 @@
+/** The code editor: JSON with completion from the schema, and mistakes marked in the text. */
+import {
+  autocompletion,
+  type Completion,
+  type CompletionContext,
+  type CompletionResult,
+} from '@codemirror/autocomplete'
+import { json } from '@codemirror/lang-json'
+import { defaultHighlightStyle, HighlightStyle, syntaxHighlighting } from '@codemirror/language'
+import { lintGutter, setDiagnostics, type Diagnostic } from '@codemirror/lint'
+import { EditorState, type Text } from '@codemirror/state'
+import { basicSetup, EditorView } from 'codemirror'
+import type { ParseIssue } from '#model/scenario/types.ts'
+import { placeAt, rangeOf } from './jsonPlaces.ts'
+import type { IssueText } from '../../../widgets/issueText.ts'
+import { readOnce } from './reading.ts'
+import { keyProposals, type Proposal, valueProposals } from './schemaAt.ts'
+
+/** Longer texts are parsed only when the reader pauses, so that typing stays fast. */
+const LONG_TEXT = 100_000
+const REST_MS = 300
+
+/** Syntax is highlighted by weight instead of colour, so that every theme keeps its contrast. */
+const LOOKS = HighlightStyle.define(defaultHighlightStyle.specs.map(({ tag }) => ({ tag, color: 'var(--text-1)' })))
+
+const THEME = EditorView.theme({
+  '&': { height: '100%', backgroundColor: 'var(--canvas)', color: 'var(--text-1)', font: 'var(--text-payload)' },
+  '.cm-scroller': { font: 'var(--text-payload)', overflow: 'auto' },
+  '.cm-gutters': { backgroundColor: 'var(--panel)', color: 'var(--text-3)', border: 'none' },
+  '.cm-content': { caretColor: 'var(--text-1)' },
+  '.cm-cursor': { borderLeftColor: 'var(--text-1)' },
+  '.cm-activeLine, .cm-activeLineGutter': { backgroundColor: 'transparent' },
+  '.cm-tooltip': { backgroundColor: 'var(--panel)', color: 'var(--text-1)', border: '1px solid var(--line)' },
+  '.cm-tooltip.cm-tooltip-autocomplete > ul > li[aria-selected]': {
+    backgroundColor: 'var(--text-1)',
+    color: 'var(--panel)',
+  },
+})
+
+/** The last valid value, which determines the variants of the schema for completion. */
+class LastRead {
+  private value: unknown = null
+
+  of(doc: Text): unknown {
+    try {
+      this.value = JSON.parse(doc.toString())
+    } catch {
+      // The text is incomplete: the last valid value is used.
+    }
+    return this.value
+  }
+}
+
+function option({ label, text, detail, info }: Proposal): Completion {
+  return { label, apply: text, detail: detail.slice(0, 40), ...(info === '' ? {} : { info }) }
+}
+
+function complete(last: LastRead) {
+  return ({ state, pos, explicit }: CompletionContext): CompletionResult | null => {
+    const place = placeAt(state, pos)
+    if (!place || (!explicit && place.from === pos)) return null
+    const document = last.of(state.doc)
+    const proposals =
+      place.what === 'key' ? keyProposals(place.path, place.present, document) : valueProposals(place.path, document)
+    if (proposals.length === 0) return null
+    const quoted = state.sliceDoc(place.from, place.from + 1) === '"'
+    const options = proposals.map((one) => ({
+      ...option(one),
+      ...(quoted ? { label: `"${one.label}"`, displayLabel: one.label } : {}),
+    }))
+    return { from: place.from, to: place.to, options }
+  }
+}
+
+/** Mistakes with their ranges in the text; one that is not valid JSON has a mistake at its start. */
+function diagnosticsOf(state: EditorState, issues: readonly ParseIssue[], issueText: IssueText): readonly Diagnostic[] {
+  return issues.slice(0, 100).map(({ path, message, cause }) => {
+    const { from, to } = rangeOf(state, path)
+    return { from, to, severity: 'error', message: `${path}: ${issueText({ message, cause })}` }
+  })
+}
+
+export interface CodeView {
+  readonly setText: (text: string) => void
+  /** Reports a pending change and removes the editor. */
+  readonly close: () => void
+}
+
+interface Heard {
+  /**
+   * Called when the reader changes the text; for long texts after a pause, and before the editor or the page closes.
+   */
+  readonly onText: (text: string) => void
+  readonly issueText: IssueText
+}
+
+export function openCode(parent: HTMLElement, text: string, label: string, { onText, issueText }: Heard): CodeView {
+  const last = new LastRead()
+  let told = false
+  let timer: ReturnType<typeof setTimeout> | null = null
+  const check = (): void => {
+    const read = readOnce(view.state.doc.toString())
+    const diagnostics = diagnosticsOf(view.state, read.ok ? [] : read.error, issueText)
+    view.dispatch(setDiagnostics(view.state, diagnostics))
+  }
+  const finish = (): void => {
+    if (timer === null) return
+    clearTimeout(timer)
+    timer = null
+    onText(view.state.doc.toString())
+    check()
+  }
+  const hear = (doc: Text): void => {
+    if (timer !== null) clearTimeout(timer)
+    timer = null
+    if (!told && doc.length > LONG_TEXT) {
+      timer = setTimeout(finish, REST_MS)
+      return
+    }
+    queueMicrotask(check)
+    if (!told) onText(doc.toString())
+  }
+  const view: EditorView = new EditorView({
+    parent,
+    doc: text,
+    extensions: [
+      basicSetup,
+      json(),
+      syntaxHighlighting(LOOKS),
+      lintGutter(),
+      autocompletion({ override: [complete(last)] }),
+      EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
+      EditorView.lineWrapping,
+      EditorView.updateListener.of((update) => {
+        if (update.docChanged) hear(update.state.doc)
+      }),
+      THEME,
+    ],
+  })
+  last.of(view.state.doc)
+  check()
+  // Runs before the session's own listener, so that the last change is still stored.
+  window.addEventListener('pagehide', finish, { capture: true })
+  const setText = (next: string): void => {
+    // The reader is typing: the pending text takes precedence.
+    if (timer !== null || next === view.state.doc.toString()) return
+    told = true
+    view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: next } })
+    told = false
+  }
+  const close = (): void => {
+    finish()
+    window.removeEventListener('pagehide', finish, { capture: true })
+    view.destroy()
+  }
+  return { setText, close }
+}

@@ -1,0 +1,120 @@
+/** State of the edited text: valid text runs immediately, invalid text is kept as a draft. */
+import { readScenario } from '#model/scenario/parse.ts'
+import { printScenario } from '#model/scenario/print.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import type { ParseIssue } from '#model/scenario/types.ts'
+import { useCallback, useEffect, useRef, useState } from 'react'
+import { keyBranch } from '../../../acting/branchName.ts'
+import { useApp, useBranch, useSession, useWords } from '../../../widgets/context.ts'
+import { useIssueText } from '../../../widgets/issueText.ts'
+import { readOnce } from './reading.ts'
+
+/** Pause in typing, ms, after which the scenario runs again. */
+const REST_MS = 250
+
+export interface Editing {
+  readonly text: string
+  readonly issues: readonly ParseIssue[]
+  /** The parsed document, or null while the text has mistakes. */
+  readonly document: ScenarioDocument | null
+  readonly write: (text: string) => void
+  /** Restores the text of the current scenario. */
+  readonly discard: () => void
+  /** Replaces the document. Returns the reason if it is invalid; then nothing changes. */
+  readonly change: (document: ScenarioDocument) => string | null
+}
+
+/** Props of a section of the form. */
+export interface Part {
+  readonly document: ScenarioDocument
+  readonly change: Editing['change']
+}
+
+/** Returns a function that delays its latest argument until a pause; it runs immediately if the editor closes. */
+function useLater(): (work: (() => void) | null) => void {
+  const waiting = useRef<(() => void) | null>(null)
+  const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
+  const work = useRef((): void => {
+    clearTimeout(timer.current)
+    const now = waiting.current
+    waiting.current = null
+    now?.()
+  })
+  useEffect(() => {
+    const finish = work.current
+    return () => finish()
+  }, [])
+  return (next) => {
+    clearTimeout(timer.current)
+    waiting.current = next
+    if (next) timer.current = setTimeout(work.current, REST_MS)
+  }
+}
+
+interface Following {
+  readonly shown: ScenarioDocument
+  readonly form: string
+  /** Called after changes from outside the editor: an action in the diagram, undo, or another branch. */
+  readonly follow: (document: ScenarioDocument) => void
+}
+
+/** Returns a function that runs a document as an edit of this editor, which may modify its own branch. */
+function useRun({ shown, form, follow }: Following): (document: ScenarioDocument) => void {
+  const { intents, store } = useApp()
+  const words = useWords()
+  const known = useRef(shown)
+  const own = useRef<string | null>(null)
+  useEffect(() => {
+    if (shown === known.current) return
+    known.current = shown
+    follow(shown)
+  }, [shown, follow])
+  return (document) => {
+    known.current = document
+    if (intents.edit(document, keyBranch(words, 'editor.branch'), own.current).length > 0) return
+    own.current = store.getState().current
+    intents.setDraft(form, null)
+  }
+}
+
+export function useEditing(): Editing {
+  const { intents, store } = useApp()
+  const issueText = useIssueText()
+  const shown = useBranch((branch) => branch.document)
+  const form = `editor ${useSession((session) => session.current)}`
+  const [text, setText] = useState(() => store.getState().drafts[form] ?? printScenario(shown, 2))
+  const read = readOnce(text)
+  // An invalid text is kept.
+  const follow = useCallback(
+    (next: ScenarioDocument) => setText((before) => (readOnce(before).ok ? printScenario(next, 2) : before)),
+    [],
+  )
+  const run = useRun({ shown, form, follow })
+  const later = useLater()
+
+  const write = (next: string): void => {
+    setText(next)
+    // Stored until it runs, so that an invalid text, or one interrupted by a reload, is restored when the editor opens.
+    intents.setDraft(form, next)
+    const now = readOnce(next)
+    later(now.ok ? () => run(now.value.document) : null)
+  }
+  return {
+    text,
+    issues: read.ok ? [] : read.error,
+    document: read.ok ? read.value.document : null,
+    write,
+    discard: () => {
+      later(null)
+      intents.setDraft(form, null)
+      setText(printScenario(shown, 2))
+    },
+    change: (document) => {
+      const now = readScenario(document)
+      if (!now.ok)
+        return now.error.map(({ path, message, cause }) => `${path}: ${issueText({ message, cause })}`).join('; ')
+      write(printScenario(document, 2))
+      return null
+    },
+  }
+}

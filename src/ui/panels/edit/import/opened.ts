@@ -1,0 +1,243 @@
+/**
+ * Opens dropped, pasted or selected files by their type. Notices report unknown files, and refused apps open in a
+ * dialog to be corrected.
+ */
+import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
+import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
+import type { Words } from '#content/locales/words.ts'
+import { gathered, type Named, podSubmits, submitsOf, withSubmits } from '#model/import/gather.ts'
+import { DCOS_CLUSTER } from '#model/import/dcos.ts'
+import { type ReadFile, type ReadFiles, readFiles, readPasted } from '#model/import/files.ts'
+import { Notes } from '#model/import/note.ts'
+import { looksLikeLog } from '#model/logs/patterns.ts'
+import { isLogFile, isLogName } from '#model/logs/readLogs.ts'
+import type { Source } from '#store/links/sources.ts'
+import type { App } from '#store/app.ts'
+import { titleOf } from '#store/links/builtIn.ts'
+import { fragmentOf } from '#model/link/linkText.ts'
+import { openAnything, openLink, until } from '#store/links/opening.ts'
+import { planned, type StrangeFile } from '#store/links/planned.ts'
+import { markImported } from '#store/session/edits.ts'
+import { openDialog } from '#store/session/openPanels.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { openLogs } from '../../explain/logs/openLogs.ts'
+import { notifyOfWarnings } from './warnings.ts'
+import { submitAll, wishesOf, type Submission, type Wishes } from './submitting.ts'
+import { perform } from '../../../acting/perform.ts'
+
+/** `alone`: the reader has not opened anything yet, so imported apps get a cluster of their own. */
+export interface Arrival {
+  readonly alone: boolean
+}
+
+/** Limit for all files that are read, together. */
+const MAX_MB = 64
+/** Limit of the names in one note of a notice. */
+const MAX_NAMES = 20
+
+export async function openSources(app: App, words: Words, sources: readonly Source[], arrival: Arrival): Promise<void> {
+  const isLog = await Promise.all(sources.map(async (one) => !one.isInside && (await isLogFile(one))))
+  const read = await readFiles(
+    sources.filter((_, k) => !isLog[k]),
+    MAX_MB,
+  )
+  const isLogInside = ({ found }: ReadFile): boolean => found.kind === 'foreign' && found.what === 'log'
+  if (!isLog.includes(true) && !read.unneeded.some(isLogName) && !read.files.some(isLogInside))
+    return openRead(app, words, read, arrival)
+  const run = (): void =>
+    openLogs(
+      app,
+      sources.map(({ name, isInside, blob }) => ({ name, isInside, blob })),
+    )
+  if (read.files.every((file) => file.found.kind === 'unknown' || isLogInside(file))) return run()
+  openRead(app, words, { ...read, files: read.files.filter((file) => !isLogInside(file)) }, arrival)
+  const params = { text: words.with(LOGS_TEXTS).t('offer') }
+  app.intents.notify({ key: 'notice.import.said', params, tone: 'info', act: { label: 'notice.import.logs', run } })
+}
+
+export async function openText(app: App, words: Words, text: string, arrival: Arrival): Promise<void> {
+  const fragment = fragmentOf(text)
+  if (fragment !== null) return void openLink(app.opener, fragment, { restore: false })
+  if (looksLikeLog(text))
+    return openLogs(app, [{ name: words.t('import.pasted'), isInside: false, blob: new Blob([text]) }])
+  openRead(app, words, await readPasted(words.t('import.pasted'), text), arrival)
+}
+
+function openRead(app: App, words: Words, { files, unreadable, unneeded }: ReadFiles, arrival: Arrival): void {
+  // The notices of the previous import would be taken for those of this one.
+  for (const { n, key } of app.store.getState().notices) if (key.startsWith('notice.import.')) app.intents.dismiss(n)
+  const notes = new Notes()
+  const link = files.find(({ text }) => text.length < 200_000 && fragmentOf(text) !== null)
+  const alone = link ?? files.find(({ found }) => found.kind === 'scenario')
+  if (link) void openLink(app.opener, fragmentOf(link.text) ?? '', { restore: false })
+  else if (alone) openScenario(app, alone)
+  else if (files.some(({ found }) => found.kind === 'cluster')) openCluster(app, files, notes)
+  else if (files.length > 0 && files.every((file) => podSubmits([file]).length > 0))
+    openPods(app, words, files, arrival)
+  else if (files.length > 0) openApps(app, words, files, { ...arrival, notes })
+  for (const file of alone ? files : []) if (file !== alone) notes.add('besideScenario', file.name)
+  for (const name of unneeded) notes.add('unneeded', name)
+  const { maybe, gap } = words.with(IMPORT_TEXTS)
+  const said = notes.all(MAX_NAMES)
+  const isHarmless = files.length > 0 && said.every(({ key }) => key === 'unneeded')
+  if (said.length > 0)
+    tell(
+      app,
+      said.map(({ key, params }) => maybe(`note.${key}`, params, key)).join(gap),
+      isHarmless ? 'info' : 'warning',
+    )
+  const errors = unreadable.map(({ name, reason }) => maybe(`unread.${reason.why}`, { name, ...reason }, name))
+  if (errors.length > 0) tell(app, firstSentences(errors, gap), 'error')
+}
+
+function firstSentences(sentences: readonly string[], gap: string): string {
+  const more = sentences.length > MAX_NAMES ? [`… (+${sentences.length - MAX_NAMES})`] : []
+  return [...sentences.slice(0, MAX_NAMES), ...more].join(gap)
+}
+
+function openScenario(app: App, { name, text }: ReadFile): void {
+  const details = openAnything(app.opener, text)
+  if (details.length > 0)
+    return app.intents.notify({ key: 'notice.import.mistakes', params: { name }, tone: 'error', details })
+  tellOpened(app, name)
+}
+
+function tellOpened(app: App, name: string): void {
+  markImported(app.opener.writer)
+  const { document } = currentBranch(app.store.getState())
+  const title = titleOf(document, app.store.getState().lang) || name
+  app.intents.notify({ key: 'notice.import.opened', params: { name: title }, tone: 'info' })
+  notifyOfWarnings(app)
+}
+
+/** Shows a notice with a sentence that is already translated. */
+function tell(app: App, text: string, tone: 'info' | 'warning' | 'error'): void {
+  app.intents.notify({ key: 'notice.import.said', params: { text }, tone })
+}
+
+/** Virtual ms after which agents and frameworks have registered with the new master, with all running tasks. */
+const SETTLED_MS = 5000
+
+/** Moves the cursor to a time at which a dumped cluster is running, instead of showing how it starts. */
+async function standOn({ opener, intents, store }: App, atMs: number): Promise<void> {
+  const { current } = store.getState()
+  const isThere = (): boolean => {
+    const branch = store.getState().branches[current]
+    return !branch || branch.halted !== null || branch.aheadMs >= atMs
+  }
+  opener.writer.reach(0)
+  await until(opener.writer, isThere)
+  const { current: now, cursor } = store.getState()
+  if (now !== current || cursor.ordinal >= 0) return
+  const ordinal = currentBranch(store.getState()).trace.ordinalAt(atMs)
+  intents.seek({ ordinal, at: atMs })
+}
+
+function openCluster(app: App, files: readonly Named[], notes: Notes): void {
+  const all = gathered(files, notes)
+  if (!all) return
+  const details = openAnything(app.opener, all.document)
+  if (details.length > 0) {
+    const params = { name: files[0]?.name ?? '' }
+    return app.intents.notify({ key: 'notice.import.mistakes', params, tone: 'error', details })
+  }
+  void standOn(app, SETTLED_MS)
+  tellOpened(app, files[0]?.name ?? '')
+}
+
+/** Submits pods to the open cluster's Marathon, or else to a standard DC/OS cluster. */
+function openPods(app: App, words: Words, files: readonly ReadFile[], { alone }: Arrival): void {
+  const submits = podSubmits(files)
+  const marathon = currentBranch(app.store.getState()).scenario.frameworks.find(({ kind }) => kind === 'marathon')
+  if (marathon && !alone) {
+    markImported(app.opener.writer)
+    for (const submit of submits) perform(app, words, { ...submit, framework: marathon.id })
+  } else if (openAnything(app.opener, withSubmits(DCOS_CLUSTER, submits)).length === 0) {
+    markImported(app.opener.writer)
+    app.intents.setPlaying(true)
+  }
+  notifyOfWarnings(app)
+}
+
+/** Reports a file that is not an app, with its recognized type. */
+function tellStrange(app: App, { say, lang }: Words, { name, found }: ReadFile): void {
+  if (found.kind === 'foreign') tell(app, `${name}: ${say(IMPORT_TEXTS[lang][`foreign.${found.what}`], {})}`, 'error')
+  else if (found.kind === 'run') app.intents.notify({ key: 'notice.import.trace', params: { name }, tone: 'error' })
+  else app.intents.notify({ key: 'notice.import.unknown', params: { name }, tone: 'error' })
+}
+
+const APPS: ReadonlySet<string> = new Set(['apps', 'group', 'notJson'])
+
+function strangeFile({ name, found }: ReadFile): StrangeFile {
+  return { name, what: found.kind === 'foreign' ? found.what : found.kind === 'run' ? 'run' : 'unknown' }
+}
+
+function openApps(
+  app: App,
+  words: Words,
+  files: readonly ReadFile[],
+  { alone, notes }: Arrival & { readonly notes: Notes },
+): void {
+  // Only for its notes about empty lists and pods: the apps are checked one by one below.
+  submitsOf(files, notes)
+  const others = files.filter(({ found }) => !APPS.has(found.kind))
+  const apps = files.filter(({ found }) => APPS.has(found.kind))
+  if (apps.length === 0) {
+    if (others.length > 3) for (const { name } of others) notes.add('foreign', name)
+    else for (const file of others) tellStrange(app, words, file)
+    return
+  }
+  const strange = others.map(strangeFile)
+  const marathon = currentBranch(app.store.getState()).scenario.frameworks.find(({ kind }) => kind === 'marathon')
+  if (alone) return openInDcos(app, apps, strange)
+  const act = { label: 'notice.import.dcos', run: () => openInDcos(app, apps, strange) } as const
+  if (!marathon) return app.intents.notify({ key: 'notice.import.noMarathon', params: {}, tone: 'error', act })
+  const wishes = wishesOf(app.store.getState(), marathon.id, apps)
+  const { at } = app.store.getState().cursor
+  markImported(app.opener.writer)
+  if (!submitAll(app, words, marathon.id, wishes)) return
+  notifyOfWarnings(app)
+  show(app, wishes, { elsewhere: act.run, atMs: at, strange })
+  const [only] = wishes.all
+  // An app that was already running is described in the plan instead.
+  if (only && !only.isChange && wishes.all.length + wishes.refused.length + strange.length === 1)
+    app.intents.notify({ key: 'notice.import.submitted', params: { name: only.id }, tone: 'info', act })
+}
+
+/** Notices whose button opened the cluster. */
+const OFFERS: ReadonlySet<string> = new Set(['notice.import.submitted', 'notice.import.noMarathon'])
+
+/** Opens a standard DC/OS cluster and submits the apps one after the other. */
+function openInDcos(app: App, files: readonly ReadFile[], strange: readonly StrangeFile[]): void {
+  if (openAnything(app.opener, DCOS_CLUSTER).length > 0) return
+  const wishes = wishesOf(app.store.getState(), 'marathon', files)
+  const submits = wishes.all.map(({ submit }: Submission) => submit)
+  if (submits.length > 0) openAnything(app.opener, withSubmits(DCOS_CLUSTER, submits))
+  markImported(app.opener.writer)
+  app.intents.setPlaying(submits.length > 0)
+  for (const { n, key } of app.store.getState().notices) if (OFFERS.has(key)) app.intents.dismiss(n)
+  notifyOfWarnings(app)
+  show(app, wishes, { elsewhere: null, atMs: 0, strange })
+}
+
+interface Submitted {
+  readonly elsewhere: (() => void) | null
+  readonly atMs: number
+  readonly strange: readonly StrangeFile[]
+}
+
+/**
+ * Shows the outcome of an import: a single refused app opens in a dialog; several apps, and updated ones, are listed in
+ * the plan.
+ */
+function show({ intents, panels }: App, { all, refused }: Wishes, { elsewhere, atMs, strange }: Submitted): void {
+  const changed = new Set(all.flatMap(({ ids, isChange }) => (isChange ? ids : [])))
+  planned.setState({ apps: all.flatMap(({ ids }) => ids), refused, strange, changed, changedAtMs: atMs, elsewhere })
+  const count = planned.getState().apps.length + refused.length + strange.length
+  const [first] = refused
+  if (count > 1 || changed.size > 0) openDialog(panels, 'plan')
+  else if (first) {
+    intents.setDraft('submit', first.text)
+    openDialog(panels, 'submit')
+  }
+}

@@ -1,0 +1,177 @@
+/** Outcome of imported apps, one line each: where it runs, why it waits, or why it is refused. */
+import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
+import { appsAt } from '#derive/panels/seriesIndex.ts'
+import { type Upgrade, upgradeOf } from '#derive/panels/upgrade.ts'
+import type { AppPoint } from '#model/trace/series.ts'
+import { planned, type RefusedApp, type StrangeFile } from '#store/links/planned.ts'
+import { openDialog } from '#store/session/openPanels.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { type ReactNode, useEffect } from 'react'
+import { useStore } from 'zustand'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useBranch, useSession, useWords } from '../../../widgets/context.ts'
+import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
+import { Icon } from '../../../widgets/Icon.tsx'
+import { agentName } from '../../../widgets/names.ts'
+import { outcomeOf } from './outcome.ts'
+import styles from './plan.module.css'
+
+/**
+ * Virtual ms after the last submit within which the outcome is known: images are pulled, and health checks have passed.
+ */
+const HORIZON_MS = 60_000
+/** Limit for rolling upgrades, which replace one instance after the other. */
+const UPGRADE_HORIZON_MS = 900_000
+const RECORDS_AT_ONCE = 20_000
+const MAX_AGENTS = 4
+
+/** Simulates the run up to the virtual ms `horizon`; returns false until then. */
+function useSettled(horizon: number): boolean {
+  const { opener, store } = useApp()
+  const revision = useBranch((branch) => branch.revision)
+  const branch = currentBranch(store.getState())
+  const settled = branch.halted !== null || (branch.trace.at[branch.trace.count - 1] ?? 0) >= horizon
+  // Each move of the cursor replaces the worker's target with a nearer one, so the request is repeated.
+  const cursor = useSession((session) => (settled ? null : session.cursor))
+  useEffect(() => {
+    if (!settled) opener.writer.reach(currentBranch(store.getState()).trace.count + RECORDS_AT_ONCE)
+  }, [opener, store, settled, revision, cursor])
+  return settled
+}
+
+interface RowProps {
+  readonly id: string
+  readonly point: AppPoint | undefined
+  /** The upgrade of an app that was already running, else null. */
+  readonly upgrade: Upgrade | null
+  readonly settled: boolean
+}
+
+function Row({ id, point, upgrade, settled }: RowProps): ReactNode {
+  const { panels } = useApp()
+  const words = useWords()
+  const say = useWords(IMPORT_TEXTS).t
+  const outcome = outcomeOf(point)
+  const wanted = point?.wanted ?? 0
+  const state = outcome.kind === 'runs' ? 'runs' : settled ? 'waits' : 'busy'
+  const text = (): string => {
+    switch (outcome.kind) {
+      case 'runs': {
+        const names = outcome.agents.slice(0, MAX_AGENTS).map((agent) => agentName(words, agent))
+        const more = outcome.agents.length > MAX_AGENTS ? [`+${outcome.agents.length - MAX_AGENTS}`] : []
+        return names.length === 0 ? say('plan.stopped') : say('plan.runs', { where: words.series([...names, ...more]) })
+      }
+      case 'waits': {
+        const reasons = outcome.reasons.slice(0, 2).map((reason) => words.maybe(`reason.${reason}`, {}, reason))
+        return say('plan.waits', { running: outcome.running, wanted, why: words.series(reasons) })
+      }
+      case 'starts':
+        return say(settled ? 'plan.stuck' : 'plan.starts', { running: outcome.running, wanted })
+      case 'ends':
+        return say('plan.ends')
+      case 'none':
+        return say(settled ? 'plan.none' : 'plan.soon')
+    }
+  }
+  const upgraded = (): string => {
+    if (!upgrade) return ''
+    const { tookMs, least, most } = upgrade
+    if (tookMs !== null) return say('plan.upgraded', { seconds: Math.ceil(tookMs / 1000), least, most })
+    return say(settled ? 'plan.upgradeStuck' : 'plan.upgrades', { fresh: point?.serving ?? 0, wanted })
+  }
+  return (
+    <li className={styles.row} data-state={state}>
+      <Icon name={state === 'runs' ? 'check' : state === 'waits' ? 'warning' : 'info'} />
+      <b>{id}</b>
+      <span>{[upgraded(), text()].filter(Boolean).join(' ')}</span>
+      {state === 'waits' ? <Button onClick={() => openDialog(panels, 'why', id)}>{words.t('apps.why')}</Button> : null}
+    </li>
+  )
+}
+
+function Refused({ app: { id, text, mistakes } }: { readonly app: RefusedApp }): ReactNode {
+  const { panels, intents } = useApp()
+  const say = useWords(IMPORT_TEXTS).t
+  const mend = (): void => {
+    intents.setDraft('submit', text)
+    openDialog(panels, 'submit')
+  }
+  const [first] = mistakes
+  const { path = '', words = '', advice = null } = first ?? {}
+  const verdict = [path === '/' ? '' : path, words].filter(Boolean).join(': ')
+  const plain = advice && (say as (key: string, params: object) => string)(`advice.${advice.key}`, advice.params)
+  return (
+    <li className={styles.row} data-state="refused">
+      <Icon name="warning" />
+      <b>{id}</b>
+      <span>
+        {say('plan.refused', { words: plain ?? verdict })}
+        {plain ? <small lang="en">{verdict}</small> : null}
+      </span>
+      <Button onClick={mend}>{say('plan.mend')}</Button>
+    </li>
+  )
+}
+
+function Strange({ file: { name, what } }: { readonly file: StrangeFile }): ReactNode {
+  const say = useWords(IMPORT_TEXTS).t
+  return (
+    <li className={styles.row} data-state="refused">
+      <Icon name="warning" />
+      <b>{name}</b>
+      <span>{(say as (key: string) => string)(`foreign.${what}`)}</span>
+    </li>
+  )
+}
+
+/** Whether an app runs; apps with problems are listed first. */
+function isFine({ point }: Pick<RowProps, 'point'>): boolean {
+  return outcomeOf(point).kind === 'runs'
+}
+
+export function Plan(): ReactNode {
+  const { store } = useApp()
+  const { t } = useWords()
+  const say = useWords(IMPORT_TEXTS).t
+  const { apps, refused, strange, changed, changedAtMs, elsewhere } = useStore(planned)
+  useBranch((branch) => branch.revision)
+  const { trace, document } = currentBranch(store.getState())
+  const upgrades = new Map(
+    appsAt(trace, trace.count - 1)
+      .filter(({ point }) => changed.has(point.id))
+      .map(({ framework, point: { id } }) => [id, upgradeOf(trace, framework, id, changedAtMs)]),
+  )
+  const last = document.actions?.at(-1)?.atMs ?? 0
+  const ends = [...upgrades.values()].map((upgrade) =>
+    upgrade?.tookMs === null ? last + UPGRADE_HORIZON_MS : changedAtMs + (upgrade?.tookMs ?? 0),
+  )
+  const horizon = Math.max(last + HORIZON_MS, ...ends)
+  // The worker may be far beyond the horizon; the outcome must not depend on its speed.
+  const points = new Map(appsAt(trace, trace.ordinalAt(horizon)).map(({ point }) => [point.id, point]))
+  const rows = apps.map((id) => ({ id, point: points.get(id), upgrade: upgrades.get(id) ?? null }))
+  const settled = useSettled(horizon)
+  const running = rows.filter(isFine).length
+  const inOrder = settled ? rows.toSorted((a, b) => Number(isFine(a)) - Number(isFine(b))) : rows
+  return (
+    <DialogFrame
+      title={say('plan.title')}
+      size="wide"
+      actions={elsewhere === null ? null : <Button onClick={elsewhere}>{t('notice.import.dcos')}</Button>}
+    >
+      <p className={styles.sum} aria-live="polite">
+        {say('plan.sum', { running, count: rows.length, refused: refused.length })}
+      </p>
+      <ul className={styles.rows} aria-label={say('plan.title')} aria-busy={!settled}>
+        {refused.map((app) => (
+          <Refused key={`${app.name} ${app.id}`} app={app} />
+        ))}
+        {strange.map((file) => (
+          <Strange key={file.name} file={file} />
+        ))}
+        {inOrder.map((row) => (
+          <Row key={row.id} {...row} settled={settled} />
+        ))}
+      </ul>
+    </DialogFrame>
+  )
+}

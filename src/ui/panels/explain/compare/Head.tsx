@@ -1,0 +1,147 @@
+/**
+ * Head of the comparison: the two branches, where and why they diverge, the number of differences, and buttons to step
+ * through them.
+ */
+import { editsBetween } from '#derive/compare/edits.ts'
+import { compareWith, comparing } from '#store/compare/comparing.ts'
+import type { ReactNode } from 'react'
+import { useStore } from 'zustand'
+import { useBranchName } from '../../../shell/BranchMenu.tsx'
+import { Button, CommandButton, IconButton, useChord } from '../../../widgets/Button.tsx'
+import { useApp, useSession, useSessionShallow } from '../../../widgets/context.ts'
+import { useRoom } from '../../../widgets/media.ts'
+import { Segmented } from '../../../widgets/Segmented.tsx'
+import styles from './compare.module.css'
+import { workIn, type SidesStore } from './sides.ts'
+import { differenceText, editText, isOneEdit, joined, type Labels, whyText } from './differenceText.ts'
+import type { Navigation } from './useDifferences.ts'
+import type { Pair } from './usePair.ts'
+
+interface HeadProps {
+  readonly pair: Pair | null
+  readonly labels: Labels
+  readonly navigation: Navigation
+  readonly other: string
+  readonly sides: SidesStore
+}
+
+/** Selects the second branch, swaps the two, and on a phone selects the visible one. */
+function Choice({ labels, other, sides }: Pick<HeadProps, 'labels' | 'other' | 'sides'>): ReactNode {
+  const app = useApp()
+  const { say, names } = labels
+  const nameOf = useBranchName()
+  const current = useSession((session) => session.current)
+  const order = useSessionShallow((session) => session.order)
+  const phone = useRoom() === 'phone'
+  const side = useStore(comparing, (state) => state.side)
+  return (
+    <div className={styles.choice}>
+      <span className={styles.a}>{say('name.left', { name: names.left })}</span>
+      <Button look="bare" onClick={() => workIn(app, other, sides)} aria-label={say('swap')} data-tip={say('swap')}>
+        ⇄
+      </Button>
+      <label className={styles.b}>
+        <span>{say('right')}</span>
+        <select aria-label={say('with')} value={other} onChange={(event) => compareWith(event.target.value)}>
+          {order
+            .filter((id) => id !== current)
+            .map((id) => (
+              <option key={id} value={id}>
+                {nameOf(id)}
+              </option>
+            ))}
+        </select>
+      </label>
+      {phone ? (
+        <Segmented
+          label={say('side')}
+          value={side}
+          choices={[
+            { value: 'left', label: say('left') },
+            { value: 'right', label: say('right') },
+          ]}
+          onChange={(value) => comparing.setState({ side: value })}
+        />
+      ) : null}
+    </div>
+  )
+}
+
+function Counts({ pair, labels, navigation }: Omit<HeadProps, 'other' | 'sides'> & { readonly pair: Pair }): ReactNode {
+  const { say } = labels
+  const { counts, list } = pair.differences
+  const kinds = (['left', 'right', 'moved', 'changed'] as const).filter((kind) => counts[kind] > 0)
+  const next = useChord('nextDifference')
+  const previous = useChord('previousDifference')
+  const place = navigation.chosen === null ? null : say('place', { n: navigation.chosen + 1, count: list.length })
+  return (
+    <div className={styles.counts}>
+      <span className={styles.total}>{list.length === 0 ? say('none') : say('count', { count: list.length })}</span>
+      {kinds.map((kind) => (
+        <span key={kind} className={styles.count} data-kind={kind}>
+          {say(`count.${kind}`, { count: counts[kind] })}
+        </span>
+      ))}
+      <span className={styles.space} />
+      <output className={styles.place}>{place}</output>
+      <IconButton icon="left" label={say('previous')} chord={previous} onClick={() => navigation.go(-1)} />
+      <IconButton icon="right" label={say('next')} chord={next} onClick={() => navigation.go(1)} />
+    </div>
+  )
+}
+
+/** Describes where the runs diverge: the edit, the first differing message, and the reason. */
+function Story({ pair, labels, navigation }: Omit<HeadProps, 'other' | 'sides'> & { readonly pair: Pair }): ReactNode {
+  const { say, words } = labels
+  const { alignment, differences, left, right, isFinal } = pair
+  const isMessage = ({ left: l, right: r }: (typeof differences.list)[number]): boolean =>
+    (l >= 0 ? alignment.left.trace.type[l] : alignment.right.trace.type[r]) === 0
+  const first = differences.list.findIndex(isMessage)
+  const k = first >= 0 ? first : differences.list.length > 0 ? 0 : null
+  const difference = k === null ? undefined : differences.list[k]
+  const edits = editsBetween(left.document, right.document)
+  const reason = difference ? whyText(labels, pair, difference, isOneEdit(edits)) : null
+  const isSame = differences.list.length === 0 && differences.hidden === 0
+  const told = difference ? joined(labels, differenceText(labels, pair, difference), reason) : null
+  const sentences = [
+    isSame && isFinal ? say('same', { count: differences.equalAfter }) : '',
+    editText(labels, pair, edits),
+    told === null ? '' : say(first >= 0 ? 'first.message' : 'first.record', { told }),
+  ]
+  return (
+    <p className={styles.story}>
+      {sentences.filter((sentence) => sentence !== '').join(words.gap)}{' '}
+      {k === null ? null : (
+        <Button look="bare" onClick={() => navigation.choose(k)}>
+          {say('goFirst')}
+        </Button>
+      )}
+      {differences.hidden > 0 ? (
+        <span className={styles.aside}>
+          {say('hidden', { count: differences.hidden })}{' '}
+          <CommandButton id="deeper" look="bare">
+            {say('deeper')}
+          </CommandButton>
+        </span>
+      ) : null}
+      {isFinal && alignment.untilMs === Infinity ? null : (
+        <span className={styles.aside}> {say('until', { s: words.seconds(alignment.untilMs) })}</span>
+      )}
+    </p>
+  )
+}
+
+export function Head({ pair, labels, navigation, other, sides }: HeadProps): ReactNode {
+  const { say } = labels
+  const chord = useChord('compare')
+  return (
+    <header className={styles.head}>
+      <div className={styles.top}>
+        <Choice labels={labels} other={other} sides={sides} />
+        {pair ? <Counts pair={pair} labels={labels} navigation={navigation} /> : <output>{say('working')}</output>}
+        <IconButton icon="cross" label={say('close')} chord={chord} onClick={() => compareWith(null)} />
+      </div>
+      {pair ? <Story pair={pair} labels={labels} navigation={navigation} /> : null}
+    </header>
+  )
+}

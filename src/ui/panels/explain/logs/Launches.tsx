@@ -1,0 +1,117 @@
+/** The launches of logs as the Overview's chapters, with the lines behind each arrow beside them. */
+import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
+import { simulatedFailure } from '#content/scenarios/simulatedFailures.ts'
+import { captionOf, type LogCase, type LogChapter, logChapters, mainChapter, printedTime } from '#derive/logs/cases.ts'
+import { logRows } from '#derive/logs/rows.ts'
+import type { LaneId } from '#derive/overview/chapter.ts'
+import type { LogReport, Program } from '#model/logs/report.ts'
+import { arrive } from '#store/session/arrival.ts'
+import { closeDialog } from '#store/session/openPanels.ts'
+import { type ReactNode, useMemo, useRef, useState } from 'react'
+import card from '../../../overview/caption.module.css'
+import { Chapters } from '../../../overview/Chapters.tsx'
+import { Heads } from '../../../overview/LaneHeads.tsx'
+import { lanesOf } from '../../../overview/lanes.ts'
+import overview from '../../../overview/overview.module.css'
+import { Sequence } from '../../../overview/Sequence.tsx'
+import { useInnerSize, useScrolled } from '../../../overview/useArea.ts'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { LogLines } from './LogLines.tsx'
+import styles from './logs.module.css'
+
+const ONE_SCHEDULER = { frameworks: [{ id: 'scheduler', kind: 'marathon' }] } as const
+const PROGRAMS: Partial<Record<LaneId, Program>> = {
+  client: 'events',
+  master: 'master',
+  agents: 'agent',
+  executors: 'executor',
+}
+const NEVER = (): boolean => false
+
+function Verdict({ report, one }: { readonly report: LogReport; readonly one: LogCase }): ReactNode {
+  const app = useApp()
+  const { t } = useWords(LOGS_TEXTS)
+  const { headline, sentences } = captionOf(t, report, one)
+  const failure = one.finding && simulatedFailure(one.finding.cause)
+  const simulate = (): void => {
+    closeDialog(app.panels)
+    app.intents.setView({ figure: 'overview' })
+    void arrive(app, failure ?? {})
+  }
+  return (
+    <div className={card.card} data-trouble={one.finding !== null || undefined}>
+      <div aria-live="polite">
+        <h2>{headline}</h2>
+        {sentences.map((sentence) => (
+          <p key={sentence}>{sentence}</p>
+        ))}
+      </div>
+      {failure ? (
+        <Button look="primary" className={styles.simulate} onClick={simulate}>
+          {t('simulate')}
+        </Button>
+      ) : null}
+    </div>
+  )
+}
+
+function Shown({
+  report,
+  chapters,
+}: {
+  readonly report: LogReport
+  readonly chapters: readonly LogChapter[]
+}): ReactNode {
+  const { t } = useWords(LOGS_TEXTS)
+  const [choice, setChoice] = useState({ id: mainChapter(chapters)?.id, task: 0, row: 'cause' })
+  const chapter = chapters.find(({ id }) => id === choice.id) as LogChapter
+  const one = chapter.cases[choice.task] ?? chapter.cases[0]
+  const rows = logRows(t, one)
+  const area = useRef<HTMLDivElement>(null)
+  const { width, height } = useInnerSize(area)
+  useScrolled(area, chapter.id, height)
+  const lanes = lanesOf(ONE_SCHEDULER, rows, width)
+  const fileOf = (lane: LaneId): string =>
+    report.files
+      .find(({ programs }) => programs.includes(PROGRAMS[lane] ?? 'scheduler'))
+      ?.name.split('/')
+      .at(-1) ?? t('noLog')
+  return (
+    <div className={styles.launches}>
+      <div className={styles.figure}>
+        <div className={overview.overview}>
+          <div className={overview.headRoom} style={{ width }}>
+            <Heads lanes={lanes} detailOf={fileOf} />
+          </div>
+          <div className={overview.area} ref={area}>
+            <Chapters
+              chapters={chapters}
+              open={chapter.id}
+              isDimmed={NEVER}
+              timeOf={({ cases }) => printedTime(cases[0].first).slice(0, 8)}
+              onOpen={({ id }) => setChoice({ id, task: 0, row: 'cause' })}
+            >
+              <Sequence
+                {...{ rows, lanes, width, title: chapter.title, flight: null, current: null, isDimmed: NEVER }}
+                selected={choice.row}
+                onSelect={({ id }) => setChoice({ ...choice, row: id })}
+              />
+            </Chapters>
+          </div>
+          <Verdict report={report} one={one} />
+        </div>
+      </div>
+      <LogLines
+        {...{ report, rows, cases: chapter.cases, task: choice.task, selected: choice.row }}
+        onTask={(task) => setChoice({ ...choice, task })}
+      />
+    </div>
+  )
+}
+
+export function Launches({ report }: { readonly report: LogReport }): ReactNode {
+  const { t } = useWords(LOGS_TEXTS)
+  const chapters = useMemo(() => logChapters(t, report), [t, report])
+  return chapters.length === 0 ? <p>{t('nothing')}</p> : <Shown report={report} chapters={chapters} />
+}

@@ -1,0 +1,70 @@
+/** Reads the opened logs in a worker, and shows what they tell. */
+import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
+import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
+import { readingSummary } from '#derive/logs/summary.ts'
+import type { LogAnswer, LogFileRef } from '#model/logs/request.ts'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { useStore } from 'zustand'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
+import { Launches } from './Launches.tsx'
+import styles from './logs.module.css'
+import { openedLogs, openLogs } from './openLogs.ts'
+
+function useAnswer(files: readonly LogFileRef[]): LogAnswer {
+  const [known, setKnown] = useState<{ readonly files: unknown; readonly answer: LogAnswer } | null>(null)
+  useEffect(() => {
+    const worker = new Worker(new URL('../../../../worker/logs.ts', import.meta.url), { type: 'module', name: 'logs' })
+    worker.onmessage = ({ data }: MessageEvent<LogAnswer>) => setKnown({ files, answer: data })
+    worker.onerror = ({ message }) => setKnown({ files, answer: { state: 'failed', why: message } })
+    worker.postMessage(files)
+    return () => worker.terminate()
+  }, [files])
+  return known?.files === files ? known.answer : { state: 'reading', part: 0 }
+}
+
+function AddLog(): ReactNode {
+  const app = useApp()
+  const { t } = useWords(LOGS_TEXTS)
+  const field = useRef<HTMLInputElement>(null)
+  const add = (files: FileList | null): void =>
+    openLogs(
+      app,
+      [...(files ?? [])].map((blob) => ({ name: blob.name, isInside: false, blob })),
+    )
+  return (
+    <>
+      <input ref={field} type="file" multiple hidden onChange={({ target }) => add(target.files)} />
+      <Button title={t('addHow')} onClick={() => field.current?.click()}>
+        {t('add')}
+      </Button>
+    </>
+  )
+}
+
+export function Logs(): ReactNode {
+  const words = useWords(LOGS_TEXTS)
+  const { t } = words
+  const { maybe } = words.with(IMPORT_TEXTS)
+  const files = useStore(openedLogs, (opened) => opened.files)
+  const answer = useAnswer(files)
+  const read = answer.state === 'read' ? answer.read : null
+  const errors = (read?.unreadable ?? []).map(({ name, reason }) =>
+    maybe(`unread.${reason.why}`, { name, ...reason }, name),
+  )
+  const notes = [...errors, ...(read ? readingSummary(t, read) : []), t('pale'), t('private')]
+  const actions = (
+    <>
+      <output className={styles.summary}>{notes.join(words.gap)}</output>
+      <AddLog />
+    </>
+  )
+  return (
+    <DialogFrame title={t('title')} size="page" actions={actions}>
+      {answer.state === 'reading' ? <progress aria-label={t('reading')} value={answer.part} /> : null}
+      {answer.state === 'failed' ? <p role="alert">{t('failed', { why: answer.why })}</p> : null}
+      {read ? <Launches report={read.report} /> : null}
+    </DialogFrame>
+  )
+}

@@ -1,0 +1,34 @@
+/** A syntax error in a field of the form, with a translated message and a marker at its position. */
+import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
+import type { SyntaxIssue } from '#model/sweep/grammar.ts'
+import type { ReactNode } from 'react'
+import { useWords } from '../../../widgets/context.ts'
+import styles from './sweep.module.css'
+
+/** Number of characters shown before the position. */
+const BEFORE = 24
+
+interface MistakeProps {
+  readonly id: string
+  readonly text: string
+  readonly issue: SyntaxIssue
+}
+
+export function Mistake({ id, text, issue }: MistakeProps): ReactNode {
+  const say = useWords(SWEEP_TEXTS).t
+  const { at, code, about } = issue
+  const key = code === 'missing' && about === '' ? 'mistake.missingValue' : (`mistake.${code}` as const)
+  const what = key === 'mistake.missingValue' ? say(key) : say(key, { about })
+  const before = text.slice(Math.max(0, at - BEFORE), at)
+  const rest = text.slice(at, at + BEFORE)
+  return (
+    <p className={styles.mistake} id={id} role="alert">
+      {say('place', { at: String(at + 1), what })}
+      <code aria-hidden="true">
+        {at > BEFORE ? '…' : ''}
+        {before}
+        <mark>{rest === '' ? ' ' : rest}</mark>
+      </code>
+    </p>
+  )
+}

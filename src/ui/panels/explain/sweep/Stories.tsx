@@ -1,0 +1,132 @@
+/** Results of a search: each kind of run once, with its moment, a thumbnail, and links to open it. */
+import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
+import { redactForSharing } from '#content/scenarios/redaction.ts'
+import { encodeLink } from '#model/link/encode.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import type { HitFound } from '#model/sweep/answers.ts'
+import { builtIn } from '#store/links/builtIn.ts'
+import { deflate } from '#store/links/deflate.ts'
+import { copyText } from '#store/session/clipboard.ts'
+import { openBranch } from '#store/session/openBranch.ts'
+import { closeDialog } from '#store/session/openPanels.ts'
+import type { Story } from '#store/simulator/sweeping.ts'
+import { type ReactNode, useState } from 'react'
+import { useStore } from 'zustand'
+import { partBranch } from '../../../acting/branchName.ts'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { Small as Picture } from '../../learn/gallery/Small.tsx'
+import { sentenceOf } from '../../../wording/sentence.ts'
+import { finding, makeSmaller, shownOf, type Small } from './sweepSearch.ts'
+import styles from './sweep.module.css'
+import { useThumbnails } from './useThumbnails.ts'
+
+/** Upper limit of stories in the list. */
+export const MAX_SHOWN = 40
+
+interface Shown {
+  readonly document: ScenarioDocument
+  readonly hit: HitFound
+}
+
+/** Button that creates and copies the link of a run. */
+function CopyLink({ shown, seed }: { readonly shown: Shown; readonly seed: number }): ReactNode {
+  const { t } = useWords()
+  const say = useWords(SWEEP_TEXTS).t
+  const { intents } = useApp()
+  const [said, setSaid] = useState<string | null>(null)
+  const copy = async (): Promise<void> => {
+    const { base: id } = finding.getState()
+    const original = id === null ? undefined : builtIn(id)
+    const base = original && id !== null ? { id, document: original } : null
+    const { document } = redactForSharing(shown.document)
+    const link = await encodeLink({ document, base, position: shown.hit.position }, deflate)
+    const isCopied = link.ok && (await copyText(`${location.origin}${location.pathname}${link.value}`))
+    if (link.ok && !isCopied) intents.notify({ key: 'notice.notCopied', params: {}, tone: 'warning' })
+    else setSaid(isCopied ? t('share.copied') : say('noLink'))
+  }
+  return (
+    <Button onClick={() => void copy()} aria-label={said ?? say('linkOf', { seed: String(seed) })}>
+      {said ?? say('link')}
+    </Button>
+  )
+}
+
+function SmallText({ small }: { readonly small: Small | undefined }): ReactNode {
+  const { seconds } = useWords()
+  const say = useWords(SWEEP_TEXTS).t
+  if (!small) return null
+  if (small.state === 'working') return <output className={styles.note}>{say('shrinking')}</output>
+  if (small.state === 'failed')
+    return <output className={styles.note}>{say('shrinkFailed', { why: small.why })}</output>
+  const { agents, frameworks, actions = [], untilMs } = small.document
+  const params = { agents: agents.length, frameworks: frameworks.length, actions: actions.length }
+  return <output className={styles.note}>{say('shrunk', { ...params, s: seconds(untilMs ?? 0) })}</output>
+}
+
+function Item({ story, shown }: { readonly story: Story; readonly shown: Shown }): ReactNode {
+  const app = useApp()
+  const words = useWords()
+  const say = useWords(SWEEP_TEXTS).t
+  const small = useStore(finding, (now) => now.small.get(story.hit.seed))
+  const find = useStore(finding, (now) => now.sweep?.find ?? '')
+  const { seed } = story.hit
+  const { record, body, records, position } = shown.hit
+  const lost = record.type === 'lost' ? record.why : null
+  const open = (): void => {
+    closeDialog(app.panels)
+    openBranch(app, shown.document, partBranch(words, SWEEP_TEXTS, 'branch', { seed: String(seed), find }), {
+      position,
+    })
+  }
+  return (
+    <div className={styles.words}>
+      <h3>{say('seed', { seed: String(seed) })}</h3>
+      <p>{sentenceOf({ words, record, look: null, body, lost })}</p>
+      <p className={styles.note}>
+        {say('moment', { n: position.ordinal + 1, count: records, s: words.seconds(position.at) })}
+        {story.runs > 1 ? ` · ${say('others', { count: story.runs - 1 })}` : ''}
+      </p>
+      <p className={styles.row}>
+        <Button onClick={open} aria-label={say('openOf', { seed: String(seed) })}>
+          {say('open')}
+        </Button>
+        {small && small.state !== 'failed' ? null : (
+          <Button onClick={() => void makeSmaller(app, seed)} aria-label={say('shrinkOf', { seed: String(seed) })}>
+            {say('shrink')}
+          </Button>
+        )}
+        <CopyLink key={small?.state} shown={shown} seed={seed} />
+      </p>
+      <SmallText small={small} />
+    </div>
+  )
+}
+
+export function Stories(): ReactNode {
+  const say = useWords(SWEEP_TEXTS).t
+  const now = useStore(finding)
+  const stories = now.found?.stories ?? []
+  const shown = stories.slice(0, MAX_SHOWN).flatMap((story) => {
+    const what = shownOf(now, story)
+    return what ? [{ story, what }] : []
+  })
+  const pictures = useThumbnails(shown.map(({ what }) => what))
+  if (shown.length === 0) return null
+  return (
+    <section aria-label={say('list')}>
+      <h3 className={styles.heading}>{say('list')}</h3>
+      <ul className={styles.list}>
+        {shown.map(({ story, what }) => (
+          <li key={story.hit.seed} className={styles.card}>
+            <Picture picture={pictures.get(what.hit)} />
+            <Item story={story} shown={what} />
+          </li>
+        ))}
+      </ul>
+      {stories.length > MAX_SHOWN ? (
+        <p className={styles.note}>{say('more', { count: stories.length - MAX_SHOWN })}</p>
+      ) : null}
+    </section>
+  )
+}

@@ -1,0 +1,27 @@
+// @vitest-environment happy-dom
+import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
+import { screen } from '@testing-library/react'
+import { expect, it } from 'vitest'
+import { fill, renderInApp } from '../../../render.fixture.tsx'
+import { SweepDialog } from './SweepDialog.tsx'
+
+const { en } = SWEEP_TEXTS
+const field = (name: string) => screen.getByRole('textbox', { name })
+const start = () => screen.getByRole<HTMLButtonElement>('button', { name: en.start })
+
+it('reports an error in the expression or in a path as plain text, and cannot start', async () => {
+  const { user } = await renderInApp(<SweepDialog about={null} />, { link: '#/s/docker-app?v=1' })
+  fill(field(en.expression), 'waits(/web) > <img src=x onerror=alert(1)>')
+  expect(screen.getByRole('alert').textContent).toContain('At character 15')
+  expect(field(en.expression).getAttribute('aria-invalid')).toBe('true')
+  expect(start().disabled).toBe(true)
+  expect(screen.getByRole('dialog').querySelector('img')).toBe(null)
+
+  fill(field(en.expression), 'lost')
+  expect(start().disabled).toBe(false)
+  await user.click(screen.getByRole('button', { name: en.addKnob }))
+  await user.selectOptions(screen.getByRole('combobox', { name: en.knob }), en['knob.path'])
+  fill(field(en.path), '/nowhere/at/all')
+  expect(screen.getByRole('alert').textContent).toContain('/nowhere/at/all')
+  expect(start().disabled).toBe(true)
+})

@@ -1,0 +1,139 @@
+/**
+ * “Find me a run where…”: runs many seeds in workers and lists the matching runs, which can be opened, shrunk and
+ * shared.
+ */
+import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { poolSize } from '#store/simulator/workerPool.ts'
+import { type ReactNode, useEffect, useRef } from 'react'
+import { useStore } from 'zustand'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
+import { Copy } from '../../share/dialog/Copy.tsx'
+import { choicesOf, type Draft, draftIn, firstDraft } from './draft.ts'
+import { commandOf } from './commandLine.ts'
+import { finding, isGood, mistakesOf, setDraft, startFinding, stopFinding } from './sweepSearch.ts'
+import styles from './sweep.module.css'
+import { Stories } from './Stories.tsx'
+import { What } from './What.tsx'
+import { Where } from './Where.tsx'
+
+function Progress(): ReactNode {
+  const { number } = useWords()
+  const say = useWords(SWEEP_TEXTS).t
+  const { found, running, stopped } = useStore(finding)
+  const place = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    if (running) place.current?.scrollIntoView({ block: 'nearest' })
+  }, [running])
+  if (!found) return null
+  const { tried, total, hits, stories, impossible, failed } = found
+  const parts = [
+    say('tried', { tried: number(tried), count: total }),
+    say('hits', { count: hits }),
+    say('stories', { count: stories.length }),
+    ...(impossible > 0 ? [say('impossible', { count: impossible })] : []),
+    ...(failed > 0 ? [say('failed', { count: failed })] : []),
+  ]
+  const none = !running && !stopped && hits === 0
+  return (
+    <div className={styles.progress} ref={place}>
+      <progress aria-label={say('progress')} max={total} value={tried} />
+      <output aria-live={running ? 'off' : 'polite'}>
+        {parts.join(' · ')}
+        {stopped ? ` · ${say('stopped')}` : ''}
+        {none ? ` · ${say('nothing')}` : ''}
+      </output>
+    </div>
+  )
+}
+
+function Command({ draft, base }: { readonly draft: Draft; readonly base: string | null }): ReactNode {
+  const say = useWords(SWEEP_TEXTS).t
+  const text = commandOf(draft, base)
+  return (
+    <details className={styles.measures}>
+      <summary>{say('command')}</summary>
+      <p>
+        <code className={styles.command}>{text}</code>
+      </p>
+      <Copy text={text} label={say('copyCommand')} />
+    </details>
+  )
+}
+
+interface SearchDraft {
+  readonly draft: Draft
+  readonly choices: ReturnType<typeof choicesOf>
+  readonly change: (part: Partial<Draft>) => void
+}
+
+/**
+ * The draft of the search. If it refers to apps or roles that this scenario lacks, a new one replaces it and keeps the
+ * seeds.
+ */
+function useSearchDraft(): SearchDraft {
+  const { store, intents } = useApp()
+  const { document } = currentBranch(store.getState())
+  const open = useStore(finding, (now) => now.draft)
+  const choices = choicesOf(document)
+  // Draft that was stored for this scenario before a reload.
+  const kept = open ?? draftIn(store.getState().drafts['find'], firstDraft(choices))
+  const fits =
+    kept !== null &&
+    (kept.app === '' ? choices.apps.length === 0 : choices.apps.includes(kept.app)) &&
+    choices.roles.includes(kept.role) &&
+    kept.knobs.every(({ path, name }) => path || choices.knobs.includes(name))
+  const draft = fits
+    ? kept
+    : { ...firstDraft(choices), ...(kept ? { from: kept.from, to: kept.to, own: kept.own } : {}) }
+  useEffect(() => {
+    if (draft !== open) finding.setState({ draft })
+  })
+  const change = (part: Partial<Draft>): void => {
+    setDraft(part)
+    intents.setDraft('find', JSON.stringify({ ...draft, ...part }))
+  }
+  return { draft, choices, change }
+}
+
+export function SweepDialog(): ReactNode {
+  const app = useApp()
+  const say = useWords(SWEEP_TEXTS).t
+  const running = useStore(finding, (now) => now.running)
+  const { draft, choices, change } = useSearchDraft()
+  const session = app.store.getState()
+  const { document } = currentBranch(session)
+  const mistakes = mistakesOf(draft, document)
+  const start = (): void => startFinding(app, draft, document, session.base)
+  return (
+    <DialogFrame title={say('title')} size="wide">
+      <form
+        onSubmit={(event) => {
+          event.preventDefault()
+          if (isGood(mistakes)) start()
+        }}
+      >
+        <What draft={draft} choices={choices} issue={mistakes.find} change={change} />
+        <Where draft={draft} choices={choices} issue={mistakes.vary} badSeeds={mistakes.seeds} change={change} />
+        <p className={styles.row}>
+          {/* Separate keys: a button that became a submit button during the click would submit the form. */}
+          {running ? (
+            <Button key="stop" look="primary" onClick={stopFinding}>
+              {say('stop')}
+            </Button>
+          ) : (
+            <Button key="start" look="primary" type="submit" disabled={!isGood(mistakes)}>
+              {say('start')}
+            </Button>
+          )}
+          <span className={styles.note}>{say('workers', { count: poolSize(navigator.hardwareConcurrency) })}</span>
+        </p>
+      </form>
+      <Progress />
+      <Stories />
+      <Command draft={draft} base={session.base} />
+    </DialogFrame>
+  )
+}

@@ -1,0 +1,150 @@
+/**
+ * Changes that would help, each with a button that opens the changed run as a branch; or the time at which the app runs
+ * without a change.
+ */
+import type { Fix, Remedies, Subject } from '#model/questions.ts'
+import { WHY_TEXTS } from '#content/locales/features/why.ts'
+import { applyPatch } from '#model/patch.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { printScenario } from '#model/scenario/print.ts'
+import { openBranch } from '#store/session/openBranch.ts'
+import type { Cursor } from '#store/session/session.ts'
+import { closeDialog } from '#store/session/openPanels.ts'
+import { type ReactNode, useMemo, useState } from 'react'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { useAsked } from './useAsked.ts'
+import { fixText } from './whyText.ts'
+import styles from './why.module.css'
+
+/** Virtual ms that a new branch continues after the launch. */
+const AFTER_MS = 30_000
+
+function longEnough(document: ScenarioDocument, launchesAtMs: number): ScenarioDocument {
+  const { untilMs } = document
+  if (typeof untilMs !== 'number' || untilMs > launchesAtMs) return document
+  return { ...document, untilMs: launchesAtMs + AFTER_MS }
+}
+
+function One({ document, fix }: { readonly document: ScenarioDocument; readonly fix: Fix }): ReactNode {
+  const app = useApp()
+  const words = useWords()
+  const say = useWords(WHY_TEXTS).t
+  const text = fixText(words, fix.does, fix.facts)
+  const open = (): void => {
+    const patched = applyPatch(document, fix.change)
+    if (!patched.ok) return
+    closeDialog(app.panels)
+    const changed = longEnough(patched.value as ScenarioDocument, fix.launchesAtMs)
+    openBranch(
+      app,
+      changed,
+      { text, lang: words.lang, from: { is: 'fix', does: fix.does, facts: fix.facts } },
+      { atMs: fix.launchesAtMs },
+    )
+  }
+  return (
+    <li>
+      <button type="button" className={styles.fix} onClick={open} aria-label={say('openOf', { fix: text })}>
+        <b>{text}</b>
+        <span>{say('at', { s: words.number(fix.launchesAtMs / 1000, 1) })}</span>
+      </button>
+    </li>
+  )
+}
+
+/** Whether the app will be launched anyway, so that no changes were tried. */
+function isComing({ fixes, launchesAnywayAtMs, changesTried }: Remedies): boolean {
+  return fixes.length === 0 && changesTried === 0 && launchesAnywayAtMs !== null
+}
+
+function List({ fixes, document }: { readonly fixes: readonly Fix[]; readonly document: ScenarioDocument }): ReactNode {
+  const say = useWords(WHY_TEXTS).t
+  if (fixes.length === 0) return null
+  return (
+    <section className={styles.part} aria-label={say('fixes')}>
+      <h3 className={styles.sub}>
+        {say('fixes')} <small>{say('fixesNote')}</small>
+      </h3>
+      <ul className={styles.fixes}>
+        {fixes.map((fix) => (
+          <One key={JSON.stringify(fix.change)} document={document} fix={fix} />
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+function Note({ remedies }: { readonly remedies: Remedies }): ReactNode {
+  const say = useWords(WHY_TEXTS).t
+  const { number, gap } = useWords()
+  const { fixes, launchesAnywayAtMs, changesTried, changesSkipped = 0, failsAnyway } = remedies
+  const anyway = launchesAnywayAtMs === null ? null : number(launchesAnywayAtMs / 1000, 1)
+  if (anyway !== null)
+    return (
+      <output className={styles.note}>{say(isComing(remedies) ? 'byItself' : 'byItselfLate', { s: anyway })}</output>
+    )
+  const none =
+    failsAnyway === undefined ? say('none', { count: changesTried }) : say('noneLasts', { message: failsAnyway })
+  const notes = [
+    ...(fixes.length === 0 && changesTried > 0 ? [none] : []),
+    ...(changesSkipped > 0 ? [say('skipped', { count: changesSkipped })] : []),
+  ]
+  return notes.length === 0 ? null : <output className={styles.note}>{notes.join(gap)}</output>
+}
+
+/** Progress of the search, with a button that ends it. */
+function Progress({ part, onStop }: { readonly part: Remedies | undefined; readonly onStop: () => void }): ReactNode {
+  const say = useWords(WHY_TEXTS).t
+  const { changesTried = 0, changesPlanned = 0 } = part ?? {}
+  return (
+    <p className={styles.note}>
+      <output>
+        {changesTried < changesPlanned
+          ? say('searchingOn', { n: changesTried + 1, count: changesPlanned })
+          : say('searching')}
+      </output>{' '}
+      <Button look="bare" onClick={onStop}>
+        {say('stop')}
+      </Button>
+    </p>
+  )
+}
+
+export function Fixes({
+  subject,
+  cursor,
+  document,
+}: {
+  readonly subject: Subject
+  readonly cursor: Cursor
+  readonly document: ScenarioDocument
+}): ReactNode {
+  const say = useWords(WHY_TEXTS).t
+  const text = useMemo(() => printScenario(document), [document])
+  const record = cursor.ordinal < 0 ? {} : { record: cursor.ordinal }
+  const question = { kind: 'fixes', text, subject, at: Math.floor(cursor.at), ...record } as const
+  const key = JSON.stringify([subject, cursor])
+  const [stopped, setStopped] = useState<{ key: string; text: string; fixes: readonly Fix[] } | null>(null)
+  const isStopped = stopped?.key === key && stopped.text === text
+  const [asked] = useAsked(isStopped ? [] : [question])
+  if (isStopped)
+    return (
+      <>
+        <List fixes={stopped.fixes} document={document} />
+        <output className={styles.note}>{say('stopped')}</output>
+      </>
+    )
+  if (asked?.state === 'failed') return <output className={styles.note}>{say('failed', { why: asked.why })}</output>
+  const remedies = asked?.state === 'answered' ? asked.answer : asked?.part
+  return (
+    <>
+      {remedies ? <List fixes={remedies.fixes} document={document} /> : null}
+      {asked?.state === 'answered' ? (
+        <Note remedies={asked.answer} />
+      ) : (
+        <Progress part={remedies} onStop={() => setStopped({ key, text, fixes: remedies?.fixes ?? [] })} />
+      )}
+    </>
+  )
+}

@@ -1,0 +1,207 @@
+/**
+ * Dialog that explains why an app or framework waits: the main cause, a picture, changes that help, the failed checks;
+ * or how an offer was allocated.
+ */
+import { WHY_TEXTS } from '#content/locales/features/why.ts'
+import { appsAt } from '#derive/panels/seriesIndex.ts'
+import { explain } from '#derive/why/explain.ts'
+import type { Explanation, Subject, WhyFacts } from '#model/questions.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { currentBranch, type Cursor, type Session } from '#store/session/session.ts'
+import { type ReactNode, useMemo, useState } from 'react'
+import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
+import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
+import { useMoment } from '../../../widgets/moment.ts'
+import { frameworkName } from '../../../widgets/names.ts'
+import { Segmented } from '../../../widgets/Segmented.tsx'
+import { FitPicture } from '../../inspect/cluster/FitPicture.tsx'
+import { Checks } from './Checks.tsx'
+import { Failures } from './Failures.tsx'
+import { Fixes } from './Fixes.tsx'
+import { Limit } from './Limit.tsx'
+import { OfferWhy } from './OfferWhy.tsx'
+import { whyText } from './whyText.ts'
+import styles from './why.module.css'
+
+/**
+ * The moment at which the dialog was opened, even if the cursor moves on; for a run that is still loading, its first
+ * available moment.
+ */
+function useAskedMoment(): Cursor {
+  const { store } = useApp()
+  const live = useMoment()
+  useBranch((branch) => branch.revision)
+  const [kept, setKept] = useState<Cursor | null>(null)
+  const isThere = live.ordinal >= 0 && live.ordinal < currentBranch(store.getState()).trace.count
+  if (kept === null && isThere) setKept(live)
+  return kept ?? live
+}
+
+function nameOf(subject: Subject): string {
+  return 'app' in subject ? subject.app : frameworkName(subject.framework)
+}
+
+/** The failures show Mesos' message themselves. */
+function withoutMessage({ message: _message, ...facts }: WhyFacts): WhyFacts {
+  return facts
+}
+
+function Waits({
+  told,
+  name,
+  framework,
+}: {
+  readonly told: Explanation
+  readonly name: string
+  readonly framework: string
+}): ReactNode {
+  const words = useWords()
+  const say = useWords(WHY_TEXTS).t
+  const { wanted, running, unready = 0, old = 0 } = told.instances
+  const counts = { running, wanted, old, all: running + unready }
+  const isFailing = told.failures?.looping === true
+  if (!told.waiting || told.why === null)
+    return isFailing ? (
+      <h3 className={styles.head}>{say('failing', { name })}</h3>
+    ) : (
+      <p className={styles.first}>{say('isWell', { name, ...counts })}</p>
+    )
+  return (
+    <div aria-live="polite">
+      <h3 className={styles.head}>{say(isFailing ? 'failing' : 'waits', { name })}</h3>
+      <p className={styles.first}>
+        {whyText(words, told.why, told.failures ? withoutMessage(told.facts) : told.facts, framework)}
+      </p>
+      {told.since === null ? null : (
+        <p className={styles.note}>
+          {say(`since${unready === 0 ? '' : 'Unready'}${old === 0 ? '' : 'Old'}`, {
+            s: words.number(told.since / 1000, 1),
+            ...counts,
+          })}
+        </p>
+      )}
+    </div>
+  )
+}
+
+interface Choice {
+  readonly subject: Subject
+  readonly framework: string
+}
+
+function About({ choice, cursor }: { readonly choice: Choice; readonly cursor: Cursor }): ReactNode {
+  const { store } = useApp()
+  const { trace, scenario, document } = currentBranch(store.getState())
+  const { subject, framework } = choice
+  const name = nameOf(subject)
+  const told = useMemo(
+    () => explain({ trace, scenario, ordinal: cursor.ordinal, at: cursor.at }, subject),
+    [trace, scenario, cursor, subject],
+  )
+  const owner = { framework, app: 'app' in subject ? subject.app : null }
+  return (
+    <>
+      <div className={styles.about}>
+        <div>
+          <Waits told={told} name={name} framework={framework} />
+          <Failures told={told} />
+          {(told.waiting || told.failures) && told.why !== 'NotDeployed' ? (
+            <Fixes key={name} subject={subject} cursor={cursor} document={document} />
+          ) : null}
+        </div>
+        {told.why === 'QuotaLimit' ? (
+          <Limit facts={told.facts} />
+        ) : (
+          <FitPicture moment={{ trace, scenario, ...cursor }} owner={owner} asks={told.asks} rooms={told.agents} />
+        )}
+      </div>
+      <Checks told={told} />
+    </>
+  )
+}
+
+function choicesOf(session: Session, cursor: Cursor, kind: 'app' | 'framework'): readonly Choice[] {
+  const { trace, scenario } = currentBranch(session)
+  if (kind === 'framework') return scenario.frameworks.map(({ id }) => ({ subject: { framework: id }, framework: id }))
+  return appsAt(trace, cursor.ordinal).map(({ framework, point }) => ({ subject: { app: point.id }, framework }))
+}
+
+/** Index of the requested app or framework, else of the first that waits. */
+function firstChoice(session: Session, cursor: Cursor, choices: readonly Choice[], about: string | null): number {
+  const asked = choices.findIndex(({ subject }) => about === ('app' in subject ? subject.app : subject.framework))
+  if (asked >= 0) return asked
+  const { trace, scenario } = currentBranch(session)
+  const moment = { trace, scenario, ordinal: cursor.ordinal, at: cursor.at }
+  return Math.max(
+    0,
+    choices.findIndex(({ subject }) => explain(moment, subject).waiting),
+  )
+}
+
+function Waiting({ about, kind }: { readonly about: string | null; readonly kind: 'app' | 'framework' }): ReactNode {
+  const { store } = useApp()
+  const say = useWords(WHY_TEXTS).t
+  const cursor = useAskedMoment()
+  const session = store.getState()
+  const choices = useMemo(() => choicesOf(session, cursor, kind), [session, cursor, kind])
+  const [chosen, setChosen] = useState<string | null>(null)
+  const names = choices.map(({ subject }) => nameOf(subject))
+  const index = chosen === null ? firstChoice(session, cursor, choices, about) : names.indexOf(chosen)
+  const choice = choices[index]
+  if (!choice) return <p>{say('nobodyWaits')}</p>
+  return (
+    <>
+      {choices.length > 1 ? (
+        <label className={styles.app}>
+          <select
+            aria-label={say(`subject.${kind}`)}
+            value={names[index]}
+            onChange={(event) => setChosen(event.target.value)}
+          >
+            {names.map((name) => (
+              <option key={name}>{name}</option>
+            ))}
+          </select>
+        </label>
+      ) : null}
+      <About choice={choice} cursor={cursor} />
+    </>
+  )
+}
+
+const SUBJECTS = ['app', 'framework', 'offer'] as const
+type Kind = (typeof SUBJECTS)[number]
+
+/** Initial tab: the offer if one is selected, else apps if there are any. */
+function firstKind({ selection, cursor }: Session, trace: TraceStore): Kind {
+  const chosen = selection?.kind === 'record' ? trace.body(selection.ordinal) : null
+  const isOffer = typeof chosen === 'object' && chosen !== null && ('offers' in chosen || 'offerIds' in chosen)
+  if (isOffer) return 'offer'
+  return appsAt(trace, cursor.ordinal).length === 0 ? 'framework' : 'app'
+}
+
+/** `about`: the id of an app or of a framework. */
+export function Why({ about }: { readonly about: string | null }): ReactNode {
+  const { store } = useApp()
+  const { t } = useWords(WHY_TEXTS)
+  const say = useWords(WHY_TEXTS).t
+  const session = store.getState()
+  const { trace, scenario } = currentBranch(session)
+  const isFramework = scenario.frameworks.some(({ id }) => id === about)
+  const [kind, setKind] = useState<Kind>(() =>
+    isFramework ? 'framework' : about === null ? firstKind(session, trace) : 'app',
+  )
+  return (
+    <DialogFrame title={t('why.title')} size="page">
+      <div className={styles.subject}>
+        <Segmented
+          label={say('subject')}
+          value={kind}
+          choices={SUBJECTS.map((value) => ({ value, label: say(`subject.${value}`) }))}
+          onChange={setKind}
+        />
+      </div>
+      {kind === 'offer' ? <OfferWhy /> : <Waiting key={kind} about={about} kind={kind} />}
+    </DialogFrame>
+  )
+}

@@ -1,0 +1,20 @@
+/** Texts of causes and changes, with the page's names of agents and components. */
+import type { Words } from '#content/locales/words.ts'
+import * as texts from '#derive/text/whyText.ts'
+import type { Deed, Why, WhyFacts } from '#model/questions.ts'
+import { agentName, componentName } from '../../../widgets/names.ts'
+
+export { roomText } from '#derive/text/whyText.ts'
+
+function named(words: Words) {
+  const names = { agent: (id: string) => agentName(words, id), component: (id: string) => componentName(words, id) }
+  return { ...words, names }
+}
+
+export function whyText(words: Words, why: Why, facts: WhyFacts, framework: string): string {
+  return texts.whyText(named(words), why, facts, framework)
+}
+
+export function fixText(words: Words, does: Deed, facts: WhyFacts): string {
+  return texts.fixText(named(words), does, facts)
+}

@@ -1,0 +1,81 @@
+/** Tasks of an app: condition, agent, and actions. */
+import { APP_TEXTS } from '#content/locales/features/apps.ts'
+import type { AppTask } from '#model/trace/series.ts'
+import type { ReactNode } from 'react'
+import { taskActions } from '../../../acting/workMenus.ts'
+import { IconButton } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
+import { shortTask } from '../../../widgets/names.ts'
+import styles from './apps.module.css'
+
+const MAX_TASKS = 40
+
+/** Length of the part at the end of a task's name that distinguishes it from other tasks of the app. */
+const TELLING = 6
+
+/** The task's name, truncated in the middle if there is not enough room. */
+function TaskName({ id }: { readonly id: string }): ReactNode {
+  const name = shortTask(id)
+  return (
+    <span className={styles.taskName} title={id}>
+      <span>{name.slice(0, -TELLING)}</span>
+      <span>{name.slice(-TELLING)}</span>
+    </span>
+  )
+}
+
+function TaskRow({
+  id,
+  agent,
+  condition,
+  keptMb,
+  framework,
+}: {
+  id: string
+  agent: string | null
+  condition: string
+  keptMb?: number
+  framework: string
+}): ReactNode {
+  const app = useApp()
+  const words = useWords(APP_TEXTS)
+  const { t, maybe } = words
+  const state = maybe(`condition.${condition}`, {}, condition)
+  const isRunning = condition.toLowerCase() === 'running'
+  const groups = (): readonly MenuGroup[] => [{ items: taskActions(app, words, { id, framework, isRunning }) }]
+  return (
+    <li className={styles.task}>
+      <span className={styles.taskText}>
+        <TaskName id={id} />
+        <span className={styles.taskState}>
+          {state}
+          {agent ? ` · ${agent}` : ''}
+          {keptMb === undefined ? null : <span className={styles.kept}>{t('apps.keeps', { mb: keptMb })}</span>}
+        </span>
+      </span>
+      {agent === null ? null : (
+        <MenuButton
+          trigger={<IconButton icon="more" label={t('apps.taskMenu', { name: shortTask(id) })} />}
+          groups={groups}
+        />
+      )}
+    </li>
+  )
+}
+
+export function Tasks({
+  tasks,
+  framework,
+}: {
+  readonly tasks: readonly AppTask[]
+  readonly framework: string
+}): ReactNode {
+  return (
+    <ul className={styles.tasks}>
+      {tasks.slice(0, MAX_TASKS).map((task) => (
+        <TaskRow key={task.id} {...task} framework={framework} />
+      ))}
+    </ul>
+  )
+}

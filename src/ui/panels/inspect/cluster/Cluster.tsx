@@ -1,0 +1,98 @@
+/** The cluster at the cursor: agents with their tasks as blocks, free and offered room, waiting instances. */
+import type { Owner } from '#derive/overview/chapter.ts'
+import { ownerKey } from '#derive/overview/owners.ts'
+import { stateOf } from '#derive/why/moment.ts'
+import { isHighlighted } from '#store/session/highlight.ts'
+import { rollups, sum } from 'd3'
+import { type CSSProperties, type ReactNode, useState } from 'react'
+import { useApp } from '../../../widgets/context.ts'
+import { cardsScene } from './cards.ts'
+import styles from './cluster.module.css'
+import { amountText, ownerName } from './clusterText.ts'
+import { type ClusterModel, clusterModel, GROUPS_FROM, TILES_FROM } from './model.ts'
+import type { Target } from './scene.ts'
+import { SceneView } from './SceneView.tsx'
+import { tilesScene } from './tiles.ts'
+import { selectTarget, useShownMoment, useStyle } from './useCluster.ts'
+
+const MAX_LEGEND = 12
+/** Below this part of the largest agent's CPUs, a block may be too narrow for its name. */
+const NARROW = 0.2
+
+/** Owners whose blocks may lack a name, those with the most tasks first. */
+function unnamedOwners({ moment, agents, tasksOf }: ClusterModel): readonly Owner[] {
+  if (agents.length >= GROUPS_FROM) return moment.scenario.frameworks.map(({ id }) => ({ framework: id, app: null }))
+  const largest = Math.max(...agents.map(({ total }) => total.cpus))
+  const isUnnamed = (cpus: number, owner: Owner): boolean =>
+    agents.length >= TILES_FROM || cpus / largest < NARROW * Math.max(1, ownerName(owner).length / 5)
+  const tasks = agents.flatMap(tasksOf).filter(({ amounts, owner }) => isUnnamed(amounts.cpus, owner))
+  return rollups(
+    tasks,
+    (same) => same,
+    ({ owner }) => ownerKey(owner),
+  )
+    .sort(([, a], [, b]) => b.length - a.length)
+    .flatMap(([, same]) => same[0]?.owner ?? [])
+}
+
+function Legend({ model }: { readonly model: ClusterModel }): ReactNode {
+  const { highlight: store } = useApp()
+  const { words, color, highlight } = useStyle()
+  const owners = unnamedOwners(model)
+  const shown = owners.slice(0, MAX_LEGEND).toSorted((a, b) => (ownerKey(a) < ownerKey(b) ? -1 : 1))
+  if (owners.length === 0) return null
+  return (
+    <p className={styles.legend}>
+      {shown.map((owner) => (
+        <button
+          key={ownerKey(owner)}
+          type="button"
+          style={{ '--color': color(owner) } as CSSProperties}
+          aria-pressed={isHighlighted(highlight.owner, owner)}
+          onClick={() => store.toggleOwner(owner)}
+        >
+          {ownerName(owner)}
+        </button>
+      ))}
+      {owners.length > MAX_LEGEND ? words.t('legend.more', { count: owners.length - MAX_LEGEND }) : null}
+    </p>
+  )
+}
+
+export function Cluster(): ReactNode {
+  const { highlight } = useApp()
+  const style = useStyle()
+  const { words } = style
+  const { t } = words
+  const moment = useShownMoment()
+  const [open, setOpen] = useState<string | null>(null)
+  const model = clusterModel(moment, style.highlight.owner)
+  const { agents } = model
+  const present = agents.filter(({ status }) => status !== 'gone')
+  const [used, total] = [sum(present, (agent) => agent.used.cpus), sum(present, (agent) => agent.total.cpus)]
+  const onSelect = (target: Target): void => {
+    if (target.kind === 'group') setOpen(target.key === open ? null : target.key)
+    else selectTarget(highlight, target)
+  }
+  return (
+    <section className={styles.section} aria-label={t('title')}>
+      <header>
+        <h2>{t('title')}</h2>
+        <p>{t('inUse', { used: words.number(used, 1), total: amountText(words, 'cpus', total) })}</p>
+      </header>
+      {stateOf(moment, 'master').state === '' ? <p data-trouble>{t('masterDown')}</p> : null}
+      {agents.length === 0 ? <p>{t('noAgents')}</p> : null}
+      {agents.length >= TILES_FROM ? <p>{t('tiles.key')}</p> : null}
+      <SceneView
+        label={t('agents', { count: agents.length })}
+        layout={(width) =>
+          agents.length < TILES_FROM
+            ? cardsScene(model, { ...style, width })
+            : tilesScene(model, { ...style, width }, open)
+        }
+        onSelect={onSelect}
+      />
+      <Legend model={model} />
+    </section>
+  )
+}

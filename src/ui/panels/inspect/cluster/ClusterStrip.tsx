@@ -1,0 +1,29 @@
+/** The cluster on a phone. A tap selects a task or an agent and opens the whole picture in the sheet. */
+import type { ReactNode } from 'react'
+import { useApp } from '../../../widgets/context.ts'
+import styles from './cluster.module.css'
+import { clusterModel } from './model.ts'
+import type { Target } from './scene.ts'
+import { SceneView } from './SceneView.tsx'
+import { stripScene } from './strip.ts'
+import { selectTarget, useShownMoment, useStyle } from './useCluster.ts'
+
+export function ClusterStrip(): ReactNode {
+  const { highlight, panels } = useApp()
+  const style = useStyle()
+  const model = clusterModel(useShownMoment(), style.highlight.owner)
+  const onSelect = (target: Target): void => {
+    highlight.clear()
+    selectTarget(highlight, target)
+    panels.setState({ sheet: { tab: 'cluster', size: 'high' } })
+  }
+  return (
+    <div className={styles.strip}>
+      <SceneView
+        label={style.words.t('strip.title')}
+        layout={(width) => stripScene(model, { ...style, width })}
+        onSelect={onSelect}
+      />
+    </div>
+  )
+}

@@ -1,0 +1,79 @@
+/** Shows a scene at the width of its container, and reports clicks and keys on its boxes. */
+import { select } from 'd3'
+import { type KeyboardEvent, type ReactNode, useId, useLayoutEffect, useRef } from 'react'
+import { useSize } from '../../../diagram/useSize.ts'
+import { useApp } from '../../../widgets/context.ts'
+import { drawScene } from './drawScene.ts'
+import styles from './scene.module.css'
+import type { Box, Scene, Target } from './scene.ts'
+
+const MOVE_MS = 450
+const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }
+
+interface SceneViewProps {
+  readonly label: string
+  readonly layout: (width: number) => Scene
+  readonly onSelect?: ((target: Target) => void) | undefined
+}
+
+function targetOf(element: EventTarget): Target | undefined {
+  const node = (element as Element).closest('[data-kind]')
+  return node ? select<Element, Box>(node).datum().target : undefined
+}
+
+function moveFocus(event: KeyboardEvent<SVGSVGElement>, step: number): void {
+  const buttons = [...event.currentTarget.querySelectorAll<SVGGElement>('[role=button]')]
+  const next = buttons.at((buttons.indexOf(event.target as SVGGElement) + step) % buttons.length)
+  for (const button of buttons) button.tabIndex = button === next ? 0 : -1
+  next?.focus()
+}
+
+export function SceneView({ label, layout, onSelect }: SceneViewProps): ReactNode {
+  const { reducedMotion, panels } = useApp()
+  const frame = useRef<HTMLDivElement>(null)
+  const svg = useRef<SVGSVGElement>(null)
+  const drawnWidth = useRef(0)
+  const id = useId().replaceAll(/\W/g, '')
+  const { width } = useSize(frame)
+  const scene = width > 0 ? layout(width) : null
+  useLayoutEffect(() => {
+    if (!svg.current || !scene) return
+    const isInstant = reducedMotion() || panels.getState().scrubbing || drawnWidth.current !== width
+    drawnWidth.current = width
+    drawScene(svg.current, scene, { id, durationMs: isInstant ? 0 : MOVE_MS })
+  })
+  const choose = (element: EventTarget): void => {
+    const target = targetOf(element)
+    if (target) onSelect?.(target)
+  }
+  const onKeyDown = (event: KeyboardEvent<SVGSVGElement>): void => {
+    const step = STEPS[event.key]
+    if (event.altKey || event.ctrlKey || event.metaKey) return
+    if (event.key === 'Enter' || event.key === ' ') choose(event.target)
+    else if (step !== undefined) moveFocus(event, step)
+    else return
+    event.preventDefault()
+  }
+  return (
+    <div ref={frame} className={styles.frame}>
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- delegated from the buttons that D3 draws */}
+      <svg
+        ref={svg}
+        className={styles.scene}
+        height={scene?.height ?? 0}
+        // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- SVG has no such tag
+        role="group"
+        aria-label={label}
+        onClick={(event) => choose(event.target)}
+        // A click does not move the focus here, so the arrow keys still step through the run.
+        onMouseDown={(event) => event.preventDefault()}
+        onKeyDown={onKeyDown}
+      >
+        <defs />
+        <g data-layer="ground" />
+        <g data-layer="boxes" />
+        <g data-layer="labels" aria-hidden="true" />
+      </svg>
+    </div>
+  )
+}

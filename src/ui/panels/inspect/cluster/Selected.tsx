@@ -1,0 +1,192 @@
+/** The selected agent or instance with its actions; without a selection, the newest instance of an app. */
+import { agentViews } from '#derive/cluster/agents.ts'
+import { type Launch, launchOfTask, newestLaunch } from '#derive/cluster/launch.ts'
+import { marksOf, tasksOn } from '#derive/cluster/tasks.ts'
+import type { WhyContext } from '#derive/why/moment.ts'
+import { isTerminal } from '#model/taskState.ts'
+import { isHighlighted } from '#store/session/highlight.ts'
+import { type ActionDraft, refusalOf, clusterStatusAt } from '#store/session/possible.ts'
+import { type CSSProperties, type ReactNode, useEffect, useRef } from 'react'
+import { laneGroups } from '../../../acting/actionMenus.ts'
+import { fitsKind, kindOf } from '../../../acting/fitting.ts'
+import { perform } from '../../../acting/perform.ts'
+import { taskActions } from '../../../acting/workMenus.ts'
+import { Button, IconButton } from '../../../widgets/Button.tsx'
+import { useApp, useBranch } from '../../../widgets/context.ts'
+import { MenuButton } from '../../../widgets/Menu.tsx'
+import { shortTask } from '../../../widgets/names.ts'
+import styles from './cluster.module.css'
+import { needText, ownerName, stateText } from './clusterText.ts'
+import { phasesScene } from './phases.ts'
+import { SceneView } from './SceneView.tsx'
+import { useShownMoment, useStyle } from './useCluster.ts'
+
+const USUAL_STATES = ['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING']
+const MAX_LISTED = 60
+
+function Action({ draft, children }: { readonly draft: ActionDraft; readonly children: string }): ReactNode {
+  const app = useApp()
+  const { words } = useStyle()
+  return <Button onClick={() => void perform(app, words, draft)}>{children}</Button>
+}
+
+function Head({ title, isSelected }: { readonly title: string; readonly isSelected: boolean }): ReactNode {
+  const { highlight } = useApp()
+  const { t } = useStyle().words
+  const head = useRef<HTMLElement>(null)
+  useEffect(() => {
+    if (!isSelected) return
+    // The pictures above get their height only after they are measured.
+    const frame = requestAnimationFrame(() => head.current?.parentElement?.scrollIntoView({ block: 'nearest' }))
+    return () => cancelAnimationFrame(frame)
+  }, [title, isSelected])
+  return (
+    <header ref={head}>
+      <h2>{title}</h2>
+      {isSelected ? <IconButton icon="cross" label={t('selected.clear')} onClick={highlight.clear} /> : null}
+    </header>
+  )
+}
+
+function AgentActions({ moment, agent }: { readonly moment: WhyContext; readonly agent: string }): ReactNode {
+  const app = useApp()
+  const { words } = useStyle()
+  const standing = clusterStatusAt(moment.scenario, moment.at)
+  const between = ['master', agent] as const
+  const drafts = [
+    { do: 'drainAgent', agent },
+    { do: 'reactivateAgent', agent },
+    { do: 'crashAgent', agent },
+    { do: 'restartAgent', agent },
+    { do: 'cutLink', between },
+    { do: 'healLink', between },
+  ] as const
+  return (
+    <div className={styles.actions}>
+      {drafts
+        .filter((draft) => refusalOf(draft, standing) === null)
+        .map((draft) => (
+          <Action key={draft.do} draft={draft}>
+            {words.t(`do.${draft.do}`)}
+          </Action>
+        ))}
+      <MenuButton
+        trigger={<IconButton icon="more" label={words.t('do.more')} />}
+        groups={() => laneGroups(app, words, agent)}
+      />
+    </div>
+  )
+}
+
+function SelectedAgent({ moment, id }: { readonly moment: WhyContext; readonly id: string }): ReactNode {
+  const { highlight } = useApp()
+  const { words, color } = useStyle()
+  const agent = agentViews(moment).find((one) => one.id === id)
+  if (!agent) return null
+  const tasks = tasksOn(moment, agent)
+  return (
+    <section className={styles.section} aria-label={words.t('selected.title')}>
+      <Head title={id} isSelected />
+      <p>{`${words.t(`status.${agent.status}`)} · ${needText(words, agent.total)}`}</p>
+      <AgentActions moment={moment} agent={id} />
+      <p className={styles.legend}>
+        {tasks.slice(0, MAX_LISTED).map((task) => (
+          <button
+            key={`${task.owner.framework} ${task.id}`}
+            type="button"
+            style={{ '--color': color(task.owner) } as CSSProperties}
+            onClick={() => highlight.toggleTask(task.id, task.owner)}
+          >
+            {shortTask(task.id)}
+          </button>
+        ))}
+        {tasks.length > MAX_LISTED ? words.t('legend.more', { count: tasks.length - MAX_LISTED }) : null}
+      </p>
+    </section>
+  )
+}
+
+function States({ launch: { states, progress } }: { readonly launch: Launch }): ReactNode {
+  const { words } = useStyle()
+  const now = states.at(-1) ?? ''
+  const ahead =
+    progress === 'underWay' && USUAL_STATES.includes(now) ? USUAL_STATES.slice(USUAL_STATES.indexOf(now) + 1) : []
+  return (
+    <ol className={styles.states} aria-label={words.t('selected.states')}>
+      {[...states, ...ahead].map((state, n) => (
+        <li
+          key={`${n} ${state}`}
+          aria-current={n === states.length - 1 ? 'step' : undefined}
+          data-ahead={n >= states.length || undefined}
+        >
+          <span>{stateText(words, state)}</span>
+        </li>
+      ))}
+    </ol>
+  )
+}
+
+function TaskActions({ launch: { id: task, owner, states } }: { readonly launch: Launch }): ReactNode {
+  const app = useApp()
+  const { words } = useStyle()
+  const { framework } = owner
+  const kind = useBranch(({ scenario }) => kindOf(scenario, framework))
+  const isRunning = states.at(-1) === 'TASK_RUNNING'
+  const items = taskActions(app, words, { id: task, framework, isRunning })
+  return (
+    <div className={styles.actions}>
+      {fitsKind('killTask', kind) ? (
+        <Action draft={{ do: 'killTask', framework, task }}>{words.t('do.killTask')}</Action>
+      ) : null}
+      {isRunning && fitsKind('failTask', kind) ? (
+        <Action draft={{ do: 'failTask', task }}>{words.t('do.failTask')}</Action>
+      ) : null}
+      {items.length > 2 ? (
+        <MenuButton trigger={<IconButton icon="more" label={words.t('do.more')} />} groups={() => [{ items }]} />
+      ) : null}
+    </div>
+  )
+}
+
+function Instance({ moment, launch }: { readonly moment: WhyContext; readonly launch: Launch }): ReactNode {
+  const style = useStyle()
+  const { words, highlight } = style
+  const { t } = words
+  const { id: task, owner, phases, progress, reason } = launch
+  const isSelected = highlight.task === task
+  const { health, version } = marksOf(moment, launch)
+  const hasEnded = isTerminal(launch.states.at(-1) ?? '')
+  const facts = [
+    t('selected.where', { task: shortTask(task), agent: launch.agent }),
+    ...(hasEnded ? [reason] : [health && t(`health.${health}`), version && t(`version.${version}`)]),
+  ]
+  const time = words.duration((phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0))
+  const name = ownerName(owner)
+  const title =
+    owner.app === null
+      ? t('selected.task', { name })
+      : t(isSelected ? 'selected.instance' : 'selected.newest', { name })
+  return (
+    <section className={styles.section} aria-label={t('selected.title')}>
+      <Head title={title} isSelected={isSelected} />
+      <p>{facts.filter(Boolean).join(' · ')}</p>
+      <States launch={launch} />
+      {isSelected && !hasEnded ? <TaskActions launch={launch} /> : null}
+      {phases.length > 0 ? <h3>{t(`launch.${progress}`, { time })}</h3> : null}
+      {phases.length > 0 ? (
+        <SceneView label={t('launch.title')} layout={(width) => phasesScene(launch, { ...style, width })} />
+      ) : null}
+    </section>
+  )
+}
+
+export function Selected(): ReactNode {
+  const moment = useShownMoment()
+  const { owner, task, agent } = useStyle().highlight
+  if (agent !== null) return <SelectedAgent moment={moment} id={agent} />
+  const launch =
+    owner && task !== null
+      ? launchOfTask(moment, owner.framework, task)
+      : newestLaunch(moment, (one) => (owner ? isHighlighted(owner, one) : one.app !== null))
+  return launch ? <Instance moment={moment} launch={launch} /> : null
+}

@@ -1,0 +1,199 @@
+/** One resource of one agent as a bar: tasks, executors, then unused room with its offers and reservations. */
+import type { AgentView, Parts, Usage } from '#derive/cluster/agents.ts'
+import type { Measure } from '#derive/cluster/amounts.ts'
+import { marksOf, type TaskView } from '#derive/cluster/tasks.ts'
+import type { Owner } from '#derive/overview/chapter.ts'
+import { ownerKey } from '#derive/overview/owners.ts'
+import { isHighlighted } from '#store/session/highlight.ts'
+import { group, range, type ScaleLinear, sum } from 'd3'
+import { frameworkName } from '../../../widgets/names.ts'
+import { amountText, needText, ownerName, remarksOf, stateText } from './clusterText.ts'
+import type { ClusterModel, Style } from './model.ts'
+import type { Box } from './scene.ts'
+import { textWidth } from './text.ts'
+
+export interface Bar {
+  readonly key: string
+  readonly measure: Measure
+  /** From an amount to x. */
+  readonly scale: ScaleLinear<number, number>
+  readonly y: number
+  readonly height: number
+}
+
+/** Lower bars have no labels, and their blocks are no buttons. */
+const LABELLED_HEIGHT = 20
+/** Narrower tasks of one owner are drawn as one block. */
+const MIN_BLOCK = 4
+/** Width of a bold text relative to a normal one. */
+const BOLD = 1.1
+const MAX_ABBREVIATION = 16
+const GAP = 1.5
+
+export function span(
+  { scale, y, height }: Bar,
+  from: number,
+  amount: number,
+): Pick<Box, 'x' | 'y' | 'width' | 'height'> {
+  const width = scale(from + amount) - scale(from)
+  return { x: scale(from), y, width: Math.max(1, width - (width > MIN_BLOCK ? GAP : 0)), height }
+}
+
+/** The first of the texts that fits into a block. */
+export function fitting(
+  texts: readonly string[],
+  { width, height }: Pick<Box, 'width' | 'height'>,
+): string | undefined {
+  return height < LABELLED_HEIGHT ? undefined : texts.find((text) => textWidth(text) * BOLD + 4 <= width)
+}
+
+/** Ever shorter forms of a name: `/shop/cart`, `cart`, `car…`. */
+function shortForms(name: string): string[] {
+  const last = name.slice(name.lastIndexOf('/') + 1)
+  const lengths = range(Math.min(last.length - 1, MAX_ABBREVIATION), 2, -1)
+  return [name, last, ...lengths.map((length) => `${last.slice(0, length)}…`)]
+}
+
+export function isDimmed({ highlight }: Style, owner: Owner): boolean {
+  return highlight.owner !== null && !isHighlighted(highlight.owner, owner)
+}
+
+export function waitingKey(owner: Owner, measure: Measure): string {
+  return `waiting ${ownerKey(owner)} ${measure}`
+}
+
+function lookOf(state: string, isOld: boolean): Box['look'] {
+  if (state === 'TASK_STAGING' || state === 'TASK_STARTING') return 'pending'
+  return state === 'TASK_RUNNING' && !isOld ? 'solid' : 'faded'
+}
+
+function taskBox(model: ClusterModel, style: Style, bar: Bar, task: TaskView, from: number): Box {
+  const { words, highlight } = style
+  const { id, owner, state, amounts } = task
+  const marks = marksOf(model.moment, task)
+  const [name, remarks] = [ownerName(owner), remarksOf(words, state, marks)]
+  const rect = span(bar, from, amounts[bar.measure])
+  const described = words.series([
+    name,
+    ...(state === 'TASK_RUNNING' ? [stateText(words, state)] : []),
+    ...remarks,
+    needText(words, amounts),
+  ])
+  return {
+    key: `${bar.key} ${ownerKey(owner)} ${id}`,
+    ...rect,
+    look: lookOf(state, marks.version === 'old'),
+    color: style.color(owner),
+    label: fitting(
+      [words.series([name, ...remarks]), words.series([name, ...remarks.slice(0, 1)]), ...shortForms(name)],
+      rect,
+    ),
+    tip: described,
+    name: bar.height < LABELLED_HEIGHT ? undefined : described,
+    target: { kind: 'task', task: id, owner },
+    isSelected: highlight.task === id,
+    isDimmed: isDimmed(style, owner),
+    isTrouble: marks.health === 'unhealthy' || state === 'TASK_UNREACHABLE',
+    origin: waitingKey(owner, bar.measure),
+  }
+}
+
+/** The tasks of one owner and version side by side. If none has room for a label, one label lies across them. */
+function ownerBoxes(model: ClusterModel, style: Style, bar: Bar, tasks: readonly TaskView[], from: number): Box[] {
+  const { owner } = tasks[0] as TaskView
+  const whole = span(
+    bar,
+    from,
+    sum(tasks, ({ amounts }) => amounts[bar.measure]),
+  )
+  const { version } = marksOf(model.moment, tasks[0] as TaskView)
+  const text = `${ownerName(owner)} × ${tasks.length}`
+  const look = lookOf((tasks.find(({ state }) => state === 'TASK_RUNNING') ?? tasks[0])?.state ?? '', version === 'old')
+  const marked = version ? [style.words.series([text, style.words.t(`version.${version}`)])] : []
+  const label = fitting([...marked, text, ownerName(owner)], whole)
+  const all = {
+    key: `${bar.key} ${ownerKey(owner)} ${version}`,
+    look,
+    color: style.color(owner),
+    label,
+    isDimmed: isDimmed(style, owner),
+  }
+  if (tasks.length > 1 && whole.width < tasks.length * MIN_BLOCK)
+    return [{ ...all, ...whole, tip: text, target: { kind: 'owner', owner } }]
+  let next = from
+  const boxes = tasks.map((task) => {
+    next += task.amounts[bar.measure]
+    return taskBox(model, style, bar, task, next - task.amounts[bar.measure])
+  })
+  const wanted = version ? style.words.t(`version.${version}`) : ''
+  const isNamed = boxes.some((box) => box.label?.includes(wanted) && !box.label.endsWith('…'))
+  if (label === undefined || isNamed) return boxes
+  const width = textWidth(label) * BOLD + 4
+  const middle = { x: whole.x + (whole.width - width) / 2, y: bar.y + bar.height / 2 - 8, width, height: 16 }
+  return [...boxes.map((box) => ({ ...box, label: undefined })), { ...all, ...middle, isOverlay: true }]
+}
+
+function present(parts: Parts, measure: Measure): (readonly [string, number])[] {
+  return parts.map(([name, amounts]) => [name, amounts[measure]] as const).filter(([, amount]) => amount > 0)
+}
+
+/** Offers from the left of the unused room, reservations from its right. */
+function unusedBoxes({ words, color }: Style, bar: Bar, usage: Usage): Box[] {
+  const { measure } = bar
+  let [left, right] = [usage.used[measure], usage.total[measure]]
+  const offers = present(usage.offeredTo, measure).map(([framework, amount]): Box => {
+    left += amount
+    const tip = words.t('offered', { amount: amountText(words, measure, amount), framework: frameworkName(framework) })
+    const rect = span(bar, left - amount, amount)
+    return {
+      key: `${bar.key} offer ${framework}`,
+      ...rect,
+      look: 'hatched',
+      color: color({ framework, app: null }),
+      tip,
+    }
+  })
+  const reservations = present(usage.reservedFor, measure).map(([role, amount]): Box => {
+    right -= amount
+    const rect = span(bar, right, amount)
+    const tip = words.t('reserved', { amount: amountText(words, measure, amount), role })
+    const label = fitting([words.t('reservedFor', { role }), role], rect)
+    return { key: `${bar.key} reserved ${role}`, ...rect, look: 'outline', label, tip }
+  })
+  return [...offers, ...reservations]
+}
+
+function track(bar: Bar, usage: Usage): Box[] {
+  const total = usage.total[bar.measure]
+  return total > 0 ? [{ key: `${bar.key} track`, ...span(bar, 0, total), look: 'track' }] : []
+}
+
+export function agentBar(model: ClusterModel, style: Style, bar: Bar, agent: AgentView): Box[] {
+  const tasks = model.tasksOf(agent).filter(({ amounts }) => amounts[bar.measure] > 0)
+  let from = 0
+  const blocks = [
+    ...group(tasks, (task) => `${ownerKey(task.owner)} ${marksOf(model.moment, task).version}`).values(),
+  ].flatMap((same) => {
+    const boxes = ownerBoxes(model, style, bar, same, from)
+    from += sum(same, ({ amounts }) => amounts[bar.measure])
+    return boxes
+  })
+  const rest = agent.used[bar.measure] - from
+  if (rest > 0.0005) {
+    const tip = style.words.t('executors', { amount: amountText(style.words, bar.measure, rest) })
+    blocks.push({ key: `${bar.key} executors`, ...span(bar, from, rest), look: 'faded', color: style.color(null), tip })
+  }
+  return [...track(bar, agent), ...blocks, ...unusedBoxes(style, bar, agent)]
+}
+
+/** A bar of many agents together: one block for each framework. */
+export function summedBar(style: Style, bar: Bar, usage: Usage): Box[] {
+  let from = 0
+  const blocks = present(usage.usedBy, bar.measure).map(([framework, amount]): Box => {
+    from += amount
+    const tip = `${frameworkName(framework)}${style.words.colon}${amountText(style.words, bar.measure, amount)}`
+    const color = style.color({ framework, app: null })
+    return { key: `${bar.key} ${framework}`, ...span(bar, from - amount, amount), look: 'solid', color, tip }
+  })
+  return [...track(bar, usage), ...blocks, ...unusedBoxes(style, bar, usage)]
+}

@@ -1,0 +1,66 @@
+/** Words for amounts, owners and tasks in the cluster picture. */
+import type { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
+import type { FeatureWords } from '#content/locales/words.ts'
+import { type Amounts, type Measure, MEASURES } from '#derive/cluster/amounts.ts'
+import type { TaskMarks } from '#derive/cluster/tasks.ts'
+import type { Owner } from '#derive/overview/chapter.ts'
+import { frameworkName } from '../../../widgets/names.ts'
+
+export type ClusterWords = FeatureWords<typeof CLUSTER_TEXTS.en>
+
+const MB_PER_GB = 1024
+
+export function isMeasure(name: string): name is Measure {
+  return (MEASURES as readonly string[]).includes(name)
+}
+
+function sizeText({ t, number }: ClusterWords, mb: number): string {
+  if (mb < MB_PER_GB) return t('size.mb', { n: number(mb, 0) })
+  if (mb < MB_PER_GB ** 2) return t('size.gb', { n: number(mb / MB_PER_GB, mb < 100 * MB_PER_GB ? 1 : 0) })
+  return t('size.tb', { n: number(mb / MB_PER_GB ** 2, 1) })
+}
+
+/** `2 CPUs`, `512 MB`; a custom resource with its name. */
+export function amountText(words: ClusterWords, resource: string, amount: number): string {
+  if (!isMeasure(resource)) return `${words.number(amount)} ${resource}`
+  if (resource === 'mem') return sizeText(words, amount)
+  if (resource === 'disk') return words.t('size.disk', { size: sizeText(words, amount) })
+  return words.t(`count.${resource}`, { count: amount < 100 ? amount : Math.round(amount) })
+}
+
+export function amountsText(words: ClusterWords, amounts: Amounts, measures: readonly Measure[]): string {
+  return words.series(measures.map((measure) => amountText(words, measure, amounts[measure])))
+}
+
+/** Only the measures that are not zero. */
+export function needText(words: ClusterWords, amounts: Amounts): string {
+  return amountsText(
+    words,
+    amounts,
+    MEASURES.filter((measure) => amounts[measure] > 0),
+  )
+}
+
+/** The CPUs and the memory of an offer, if it has them. */
+export function offerText(words: ClusterWords, amounts: Amounts): string {
+  const main = (['cpus', 'mem'] as const).filter((measure) => amounts[measure] > 0)
+  return main.length > 0 ? amountsText(words, amounts, main) : needText(words, amounts)
+}
+
+export function ownerName({ framework, app }: Owner): string {
+  return app ?? frameworkName(framework)
+}
+
+export function stateText({ maybe }: ClusterWords, state: string): string {
+  return maybe(`task.${state}`, {}, state)
+}
+
+/** What is worth saying about a task besides that it runs, the most important first. */
+export function remarksOf(words: ClusterWords, state: string, { version, health }: TaskMarks): string[] {
+  const isRunning = state === 'TASK_RUNNING'
+  return [
+    ...(isRunning ? [] : [stateText(words, state)]),
+    ...(isRunning && health !== null && health !== 'healthy' ? [words.t(`health.${health}`)] : []),
+    ...(version ? [words.t(`version.${version}`)] : []),
+  ]
+}

@@ -1,0 +1,75 @@
+/** What the layouts of the cluster picture draw. */
+import { type AgentView, agentViews } from '#derive/cluster/agents.ts'
+import { type Measure, MEASURES } from '#derive/cluster/amounts.ts'
+import { type TaskView, tasksOn } from '#derive/cluster/tasks.ts'
+import { type Waiting, waitingAt } from '#derive/cluster/waiting.ts'
+import type { Owner } from '#derive/overview/chapter.ts'
+import { explain } from '#derive/why/explain.ts'
+import type { WhyContext } from '#derive/why/moment.ts'
+import type { AgentRoom } from '#model/questions.ts'
+import { type Highlight, isHighlighted } from '#store/session/highlight.ts'
+import type { OwnerColor } from '../../../widgets/useOwnerColor.ts'
+import type { ClusterWords } from './clusterText.ts'
+
+export const TILES_FROM = 12
+export const GROUPS_FROM = 200
+const MAX_WAITING = 3
+
+/** How one more instance of an owner would fit on each agent. */
+export interface Fit {
+  readonly owner: Owner
+  readonly rooms: readonly AgentRoom[]
+}
+
+export interface ClusterModel {
+  readonly moment: WhyContext
+  readonly agents: readonly AgentView[]
+  readonly tasksOf: (agent: AgentView) => readonly TaskView[]
+  readonly waiting: readonly Waiting[]
+  readonly moreWaiting: number
+  readonly fit: Fit | null
+}
+
+/** What a layout needs besides the model. */
+export interface Style {
+  readonly words: ClusterWords
+  readonly color: OwnerColor
+  readonly highlight: Highlight
+  readonly width: number
+}
+
+function fitOf(moment: WhyContext, waiting: readonly Waiting[], selected: Owner | null): Fit | null {
+  const { owner } = waiting.find((one) => isHighlighted(selected, one.owner)) ?? waiting[0] ?? {}
+  if (!owner) return null
+  return {
+    owner,
+    rooms: explain(moment, owner.app === null ? { framework: owner.framework } : { app: owner.app }).agents,
+  }
+}
+
+export function clusterModel(moment: WhyContext, selected: Owner | null): ClusterModel {
+  const agents = agentViews(moment)
+  const { shown: waiting, more: moreWaiting } = waitingAt(moment, MAX_WAITING)
+  const tasks = new Map<AgentView, readonly TaskView[]>()
+  const tasksOf = (agent: AgentView): readonly TaskView[] => {
+    const found = tasks.get(agent) ?? tasksOn(moment, agent)
+    tasks.set(agent, found)
+    return found
+  }
+  const fit = agents.length < TILES_FROM ? fitOf(moment, waiting, selected) : null
+  return { moment, agents, tasksOf, waiting, moreWaiting, fit }
+}
+
+/** Disk and ports matter from this part of an agent's total on. */
+const SCARCE = 0.25
+
+/** CPUs and memory; GPUs if an agent has some; disk and ports if they are, or are about to be, scarce. */
+export function measuresOf({ agents, waiting, fit }: ClusterModel): readonly Measure[] {
+  const lacksPorts = fit?.rooms.some(({ misfits }) => misfits.some(({ reason }) => reason === 'InsufficientPorts'))
+  return MEASURES.filter((measure) => {
+    if (measure === 'cpus' || measure === 'mem' || (measure === 'ports' && lacksPorts)) return true
+    const need = Math.max(0, ...waiting.map((one) => one.need[measure]))
+    if (measure === 'gpus') return need > 0 || agents.some(({ total }) => total.gpus > 0)
+    return agents.some(({ used, total }) => used[measure] + need > total[measure] * SCARCE)
+  })
+}

@@ -1,0 +1,97 @@
+/** The notes on an agent's card: its trouble, its offers, its downloads, and why a waiting instance does not fit. */
+import type { AgentStatus, AgentView } from '#derive/cluster/agents.ts'
+import { imageOf } from '#derive/cluster/apps.ts'
+import { declinedBy } from '#derive/cluster/declines.ts'
+import { downloadOn } from '#derive/cluster/tasks.ts'
+import type { AgentRoom, Misfit } from '#model/questions.ts'
+import { frameworkName } from '../../../widgets/names.ts'
+import { amountText, type ClusterWords, offerText, ownerName } from './clusterText.ts'
+import type { ClusterModel, Fit } from './model.ts'
+
+export interface Note {
+  readonly text: string
+  readonly isTrouble: boolean
+}
+
+const TROUBLE: ReadonlySet<AgentStatus> = new Set(['cutOff', 'down', 'unreachable', 'gone'])
+
+export function isTrouble(status: AgentStatus): boolean {
+  return TROUBLE.has(status)
+}
+
+const SHORT_OF: Readonly<Record<string, string>> = {
+  InsufficientCpus: 'cpus',
+  InsufficientMemory: 'mem',
+  InsufficientDisk: 'disk',
+  InsufficientGpus: 'gpus',
+}
+
+function misfitText(words: ClusterWords, name: string, { reason, needed = '' }: Misfit): string {
+  const { t } = words
+  if (reason === 'InsufficientPorts') {
+    const port = needed
+      .split(', ')
+      .filter((part) => /^\d+$/.test(part))
+      .join(', ')
+    return port === '' ? t('fit.ports', { name }) : t('fit.port', { name, port })
+  }
+  if (reason === 'UnfulfilledConstraint') return t('fit.constraint', { name, constraint: needed })
+  if (reason === 'UnfulfilledRole') return t('fit.role', { name })
+  if (reason === 'DeclinedScarceResources') return t('fit.gpus')
+  if (reason === 'Region') return t('fit.region', { name })
+  return t('fit.refused', { name, reason: words.maybe(`check.${reason}`, {}, reason) })
+}
+
+function fitText(words: ClusterWords, name: string, { standing, misfits }: AgentRoom): string {
+  if (standing === 'unlisted') return words.t('fit.unlisted')
+  if (standing === 'maintenance') return words.t('fit.maintenance', { name })
+  const other = misfits.find(({ reason }) => !(reason in SHORT_OF))
+  const lacks = misfits.flatMap(({ reason, needed, offered }) => {
+    const resource = SHORT_OF[reason]
+    return resource ? [amountText(words, resource, Math.round((Number(needed) - Number(offered)) * 1000) / 1000)] : []
+  })
+  // The allocator's refusals and Marathon's checks of role and constraints come before amounts.
+  if (other && (other === misfits[0] || lacks.length === 0)) return misfitText(words, name, other)
+  return lacks.length > 0 ? words.t('fit.short', { amounts: words.list(lacks), name }) : words.t('fit.room', { name })
+}
+
+/** Red only if the instance fits nowhere. A batch framework that fits somewhere gets no note: it always wants more. */
+export function fitNote(words: ClusterWords, fit: Fit | null, agent: AgentView): Note | null {
+  const room = fit?.rooms.find((one) => one.agent === agent.id)
+  if (!fit || !room || agent.status !== 'active') return null
+  const fitsNowhere = fit.rooms.every(({ standing, misfits }) => standing !== 'active' || misfits.length > 0)
+  if (fit.owner.app === null && !fitsNowhere) return null
+  return { text: fitText(words, ownerName(fit.owner), room), isTrouble: fitsNowhere && fit.owner.app !== null }
+}
+
+function downloadText(words: ClusterWords, model: ClusterModel, agent: AgentView): string | null {
+  const { moment } = model
+  const download = downloadOn(moment, agent.id, model.tasksOf(agent))
+  if (!download) return null
+  const time = words.duration(moment.at - download.sinceMs)
+  const name = ownerName(download.owner)
+  if (download.kind === 'fetching') return words.t('note.fetching', { name, time })
+  return words.t('note.pulling', { image: imageOf(moment, download.owner) ?? words.t('note.imageOf', { name }), time })
+}
+
+export function notesOf(words: ClusterWords, model: ClusterModel, agent: AgentView): readonly Note[] {
+  const { t } = words
+  if (agent.status !== 'active') return [{ text: t(`status.${agent.status}.note`), isTrouble: isTrouble(agent.status) }]
+  const fit = fitNote(words, model.fit, agent)
+  const offers = agent.offeredTo.map(([framework, amounts]) =>
+    t('note.offered', { amount: offerText(words, amounts), framework: frameworkName(framework) }),
+  )
+  const download = downloadText(words, model, agent)
+  const hasRoom = model.fit?.rooms.some((room) => room.agent === agent.id && room.misfits.length === 0)
+  const isQuiet = offers.length === 0 && download === null && !fit?.isTrouble && !hasRoom
+  const declined = isQuiet ? declinedBy(model.moment, agent.id) : null
+  const reserved = agent.reservedFor.length > 0 ? words.list(agent.reservedFor.map(([role]) => role)) : null
+  const texts = [
+    ...(download === null ? offers : [download]),
+    ...(declined === null ? [] : [t('note.declined', { framework: frameworkName(declined) })]),
+  ]
+  if (reserved !== null && texts.length === 0 && !fit) texts.push(t('note.reserved', { role: reserved }))
+  // An offer says more than that there is room.
+  const isRedundant = fit?.isTrouble === false && (offers.length > 0 || download !== null)
+  return [...(fit && !isRedundant ? [fit] : []), ...texts.map((text) => ({ text, isTrouble: false }))]
+}

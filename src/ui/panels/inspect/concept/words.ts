@@ -1,0 +1,115 @@
+/** Names of the concept figure's boxes: generic ones, or those of the example if the scenario has its components. */
+import type { CONCEPT_TEXTS } from '#content/locales/features/concept.ts'
+import type { FeatureWords } from '#content/locales/words.ts'
+import type { Box } from '#derive/concept/cast.ts'
+import type { BoxState } from '#derive/concept/moment.ts'
+import { appsAt } from '#derive/panels/seriesIndex.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { agentName, componentName, frameworkName, shortTask, stateText } from '../../../widgets/names.ts'
+
+/** Ids of tasks that run in a container from a Docker image, at a record. */
+export function dockerTasks(trace: TraceStore, ordinal: number): ReadonlySet<string> {
+  const found = new Set<string>()
+  for (const { point } of appsAt(trace, ordinal)) {
+    if (!isDocker(point.app)) continue
+    for (const { id } of point.tasks) found.add(id)
+  }
+  return found
+}
+
+function isDocker(app: unknown): boolean {
+  const container = (app as { readonly container?: { readonly type?: unknown } } | undefined)?.container
+  return container?.type === 'DOCKER'
+}
+
+export interface Naming {
+  readonly words: FeatureWords<typeof CONCEPT_TEXTS.en>
+  readonly scenario: Scenario
+  readonly docker: ReadonlySet<string>
+}
+
+function isBcs({ scenario }: Naming): boolean {
+  return scenario.frameworks.every(({ kind }) => kind === 'bcs')
+}
+
+/**
+ * Minimum width of a box with two names. In a narrower one, several schedulers are named by their ids instead of their
+ * role.
+ */
+export const DETAIL_PX = 124
+
+export function boxName(naming: Naming, { box, newest }: BoxState): string {
+  const { words, docker } = naming
+  const { t } = words
+  switch (box.role) {
+    case 'client':
+      return t('concept.user')
+    case 'schedulers':
+      return t('concept.schedulers', { count: box.members })
+    case 'agents':
+      return t('lane.agents', { count: box.members })
+    case 'agent':
+      return agentName(words, box.id)
+    case 'task':
+      if (newest !== null && docker.has(newest)) return t('concept.container')
+      return t(isBcs(naming) ? 'lane.process' : 'lane.task')
+    default:
+      return t(`lane.${box.role}`)
+  }
+}
+
+/** Paler detail after or below the name: the scheduler's or the task's id. */
+export function boxDetail(naming: Naming, { box, newest, alive }: BoxState): string {
+  const { t } = naming.words
+  if (box.role === 'scheduler') return frameworkName(box.id)
+  if (newest === null) return ''
+  if (box.role === 'task') return alive > 1 ? t('concept.tasks', { count: alive }) : shortTask(newest)
+  if (box.role !== 'executor') return ''
+  if (newest.startsWith('daemon:')) return t('lane.daemon')
+  const task = newest.slice(newest.indexOf(':') + 1, newest.lastIndexOf('@'))
+  if (naming.docker.has(task)) return t('concept.dockerExecutor')
+  if (isBcs(naming)) return t('concept.processExecutor')
+  return task === 'custom' ? t('concept.customExecutor') : t('concept.commandExecutor')
+}
+
+/** Text of the state pill in a box. */
+export function boxText({ words }: Naming, state: BoxState): string {
+  const { t, number } = words
+  const { box, cpus, taskState, alive } = state
+  if (box.members > 0) return ''
+  if (state.state === null) return t('state.notStarted')
+  if (taskState !== null && (box.role === 'task' || state.state !== ''))
+    return words.maybe(`task.${taskState}`, {}, taskState)
+  if (state.state === '') return t('state.gone')
+  if (cpus) return t('state.cpus', { used: number(cpus.used, 1), total: number(cpus.total, 1) })
+  return alive > 1 ? t('state.alive', { count: alive }) : stateText(words, state.state)
+}
+
+/** Accessible name of a box: name, detail and state. */
+export function boxLabel(naming: Naming, state: BoxState): string {
+  const { box, waiting, offers } = state
+  const { words } = naming
+  const on = box.agent !== null && box.role !== 'agent' ? agentName(words, box.agent) : ''
+  const parts = [
+    [boxName(naming, state), boxDetail(naming, state)].filter(Boolean).join(' '),
+    on,
+    boxText(naming, state),
+    offers > 0 ? words.t('concept.offers', { count: offers }) : '',
+    waiting > 0 ? words.t('diagram.waiting', { count: waiting }) : '',
+  ]
+  return words.series(parts.filter(Boolean))
+}
+
+/** Name of a box as sender or receiver of a message. */
+export function nameOfEnd(naming: Naming, box: Box): string {
+  const { words } = naming
+  if (box.role === 'client') return words.t('concept.user')
+  if (box.component !== null) return componentName(words, box.component)
+  if (box.agent !== null) {
+    const part = words.t(box.role === 'task' ? 'lane.task' : 'lane.executor')
+    return words.t('concept.partOn', { part, agent: agentName(words, box.agent) })
+  }
+  const size = { count: box.members }
+  return box.role === 'schedulers' ? words.t('concept.schedulers', size) : words.t('lane.agents', size)
+}

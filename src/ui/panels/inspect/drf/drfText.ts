@@ -1,0 +1,77 @@
+/** Sentences of the DRF picture. */
+import type { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
+import type { DRF_TEXTS } from '#content/locales/features/drf.ts'
+import type { FeatureWords } from '#content/locales/words.ts'
+import { parseAmounts } from '#derive/cluster/amounts.ts'
+import { compare, type Contender, type GrantOrder, type RankedFramework } from '#derive/drf/order.ts'
+import { frameworkName } from '../../../widgets/names.ts'
+import { isMeasure, offerText } from '../cluster/clusterText.ts'
+
+export type DrfWords = FeatureWords<typeof CLUSTER_TEXTS.en> & FeatureWords<typeof DRF_TEXTS.en>
+
+export function percent({ t, number }: DrfWords, share: number, digits = share < 0.1 ? 1 : 0): string {
+  return t('percent', { n: number(share * 100, digits) })
+}
+
+export function resourceName({ t }: DrfWords, resource: string): string {
+  return isMeasure(resource) ? t(`name.${resource}`) : resource
+}
+
+/** `44 %`, or with a weight `44 % ÷ 2 = 22 %`. */
+export function weightedText(
+  words: DrfWords,
+  { share, weight }: Pick<Contender, 'share' | 'weight'>,
+  digits?: number,
+): string {
+  const plain = percent(words, share, digits)
+  return weight === 1 ? plain : `${plain} ÷ ${words.number(weight)} = ${percent(words, share / weight, digits)}`
+}
+
+const OWN_REASONS = ['Filtered', 'Suppressed', 'Served', 'NoGuarantee', 'Unrecorded'] as const
+
+export function skipText({ t, maybe }: DrfWords, reason: string): string {
+  const own = OWN_REASONS.find((one) => one === reason)
+  return own ? t(`skip.${own}`) : t('skip.other', { reason: maybe(`check.${reason}`, {}, reason) })
+}
+
+/** A role stands for its framework if it has no other. */
+function nameAt(words: DrfWords, order: GrantOrder, contender: Contender): string {
+  const members = order.entries.filter(({ levels }) => levels.includes(contender))
+  return members.length === 1 ? frameworkName(members[0]?.framework ?? '') : words.t('role', { role: contender.name })
+}
+
+function comparisonText(words: DrfWords, order: GrantOrder, winner: RankedFramework, next: RankedFramework): string {
+  const { t } = words
+  const { by, first, second } = compare(winner, next)
+  const names = { first: nameAt(words, order, first), second: nameAt(words, order, second) }
+  if (by === 'count') return t('why.count', { ...names, a: first.count, b: second.count })
+  if (by === 'name')
+    return first.kind === 'role' ? t('why.name', { a: first.name, b: second.name }) : t('why.id', names)
+  // Shares that round to the same figure get more digits.
+  const digits =
+    percent(words, first.share / first.weight) === percent(words, second.share / second.weight) ? 3 : undefined
+  const shares = { ...names, a: weightedText(words, first, digits), b: weightedText(words, second, digits) }
+  return t(first.weight === 1 && second.weight === 1 ? 'why.share' : 'why.weighted', shares)
+}
+
+/** Who gets which resources, and why. */
+export function verdictOf(words: DrfWords, order: GrantOrder): readonly [headline: string, reason: string] {
+  const { t } = words
+  const { grant, entries, winner } = order
+  const amount = offerText(words, parseAmounts(grant.resources))
+  const headline = t('gets', {
+    framework: frameworkName(grant.framework),
+    amount,
+    agent: grant.agent,
+  })
+  const next = entries.slice(winner + 1).find(({ skipped }) => skipped === null)
+  const [place] = entries.slice(winner)
+  if (grant.stage === 1) return [headline, t('why.guarantee', { role: grant.role })]
+  const served = entries.filter(({ skipped }) => skipped === 'Served').length
+  const reasons = [
+    ...(served > 0 ? [t('why.served')] : []),
+    ...(winner > served ? [t('why.skipped', { count: winner - served })] : []),
+    ...(place && next ? [comparisonText(words, order, place, next)] : []),
+  ]
+  return [headline, reasons.join(words.gap) || t('why.alone')]
+}

@@ -1,0 +1,23 @@
+/** Applies an edit of the DRF controls to the open scenario. */
+import { DRF_TEXTS } from '#content/locales/features/drf.ts'
+import type { Words } from '#content/locales/words.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import type { App } from '#store/app.ts'
+import { isLive } from '#store/live/live.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { partBranch } from '../../../acting/branchName.ts'
+
+/** The document after the last edit: further edits of it stay in its branch, so that each click does not add one. */
+let edited: ScenarioDocument | null = null
+
+/** Returns false if the scenario refuses the edit; a notice then shows the reason. */
+export function editScenario({ store, intents }: App, words: Words, document: ScenarioDocument): boolean {
+  const name = partBranch(words, DRF_TEXTS, 'branch')
+  // The frameworks of a live cluster are fixed, so the edit continues in a copy.
+  if (isLive(store.getState())) intents.branchHere(name)
+  const branch = currentBranch(store.getState())
+  const issues = intents.edit(document, name, branch.document === edited ? branch.id : null)
+  if (issues.length > 0) intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
+  else edited = document
+  return issues.length === 0
+}

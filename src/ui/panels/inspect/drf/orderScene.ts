@@ -1,0 +1,180 @@
+/** Layout of the allocator's order: a card for each framework with its part of each resource. */
+import type { Amounts } from '#derive/cluster/amounts.ts'
+import type { Amount, GrantOrder, RankedFramework } from '#derive/drf/order.ts'
+import type { QuotaPoint } from '#model/trace/series.ts'
+import { scaleLinear } from 'd3'
+import { frameworkName } from '../../../widgets/names.ts'
+import type { OwnerColor } from '../../../widgets/useOwnerColor.ts'
+import { PAD } from '../cluster/cards.ts'
+import { amountText, isMeasure } from '../cluster/clusterText.ts'
+import { type Box, type Label, type Scene, stack } from '../cluster/scene.ts'
+import { paragraph, textWidth, truncate } from '../cluster/text.ts'
+import { type DrfWords, percent, resourceName, skipText, weightedText } from './drfText.ts'
+
+export interface OrderView {
+  readonly order: GrantOrder
+  /** Unanswered offers of earlier allocation runs, by framework. */
+  readonly offered: ReadonlyMap<string, Amounts>
+  readonly quotaOf: (role: string) => QuotaPoint | null
+  readonly words: DrfWords
+  readonly color: OwnerColor
+  readonly width: number
+}
+
+/** Cards before and after the winner's; a longer order is cut. */
+const MAX_AHEAD = 3
+const MAX_CARDS = 5
+const LEFT = 64
+const FIGURES = 122
+const BAR = 14
+
+function offeredOf({ offered }: OrderView, place: RankedFramework, { resource, held, granted }: Amount): number {
+  return Math.min(held, granted + (isMeasure(resource) ? (offered.get(place.framework)?.[resource] ?? 0) : 0))
+}
+
+/** `3 of 9`, `8 of 18 GB`. */
+function partText(words: DrfWords, { resource, held, total }: Amount): string {
+  const isSize = resource === 'mem' || resource === 'disk'
+  const unit = !isSize || total < 1024 ? 1 : total < 1024 ** 2 ? 1024 : 1024 ** 2
+  const whole = isSize ? amountText(words, 'mem', total) : words.number(total, 1)
+  return words.t('part', { held: words.number(held / unit, held / unit < 10 ? 2 : 0), total: whole })
+}
+
+function resourceRow(view: OrderView, place: RankedFramework, amount: Amount, y: number): Scene {
+  const { words, width } = view
+  const { resource, held, total } = amount
+  const key = `${place.role} ${place.framework} ${resource}`
+  const x = scaleLinear([0, total], [LEFT, width - PAD - FIGURES]).clamp(true)
+  const color = view.color({ framework: place.framework, app: null })
+  const isDominant = resource === place.dominant
+  const used = held - offeredOf(view, place, amount)
+  const box = (name: string, look: Box['look'], from: number, to: number): Box => ({
+    key: `${key} ${name}`,
+    x: x(from),
+    y,
+    width: x(to) - x(from),
+    height: BAR,
+    look,
+    color,
+  })
+  const quota = view.quotaOf(place.role)
+  const marks = (['guarantees', 'limits'] as const).flatMap((part): Box[] => {
+    const milli = quota?.[part][resource]
+    if (milli === undefined) return []
+    const mark = { x: x(milli / 1000) - 1, y: y - 2, width: 2, height: BAR + 4 }
+    return [
+      { key: `${key} ${part}`, ...mark, look: 'solid', color: part === 'limits' ? 'var(--trouble)' : 'var(--text-1)' },
+    ]
+  })
+  const line = { y: y + BAR / 2, tone: isDominant ? ('strong' as const) : undefined }
+  const labels: Label[] = [
+    { key, x: PAD, text: truncate(resourceName(words, resource), LEFT - PAD - 2), ...line },
+    {
+      key: `${key} part`,
+      x: width - PAD,
+      text: `${partText(words, amount)} = ${percent(words, held / total)}`,
+      anchor: 'end',
+      ...line,
+    },
+  ]
+  const boxes = [
+    box('track', 'track', 0, total),
+    box('used', isDominant ? 'solid' : 'faded', 0, used),
+    box('offered', 'hatched', used, held),
+  ]
+  return { height: BAR, boxes: [...boxes, ...marks], labels }
+}
+
+function quotaLines({ words, quotaOf }: OrderView, role: string): string[] {
+  return (['guarantees', 'limits'] as const).flatMap((part) => {
+    const amounts = Object.entries(quotaOf(role)?.[part] ?? {}).map(([name, milli]) =>
+      amountText(words, name, milli / 1000),
+    )
+    return amounts.length === 0 ? [] : [words.t(`quota.${part}`, { role, amount: words.series(amounts) })]
+  })
+}
+
+/** The dominant resource, the roles that count for the place, and their quota. */
+function linesOf(view: OrderView, place: RankedFramework): string[] {
+  const { words, order } = view
+  const { t } = words
+  const roles = place.levels.filter((level, depth) => {
+    const isShared = order.entries.some((other) => other !== place && other.levels[depth] === level)
+    return level.kind === 'role' && (level.weight !== 1 || isShared || place.levels.length > 2)
+  })
+  const hasOffers = place.amounts.some((amount) => offeredOf(view, place, amount) > 0)
+  const dominant =
+    place.dominant === null ? t('holdsNothing') : t('dominant', { resource: resourceName(words, place.dominant) })
+  return [
+    dominant,
+    ...(hasOffers ? [t('hatched')] : []),
+    ...roles.map((role) =>
+      t(role.weight === 1 ? 'roleShare' : 'roleWeight', {
+        role: role.name,
+        weight: role.weight,
+        share: weightedText(words, role),
+      }),
+    ),
+    ...quotaLines(view, place.role),
+  ]
+}
+
+function placeCard(view: OrderView, place: RankedFramework, index: number, top: number): Scene {
+  const { words, width, order } = view
+  const key = `${place.role} ${place.framework}`
+  const owner = { framework: place.framework, app: null }
+  const [color, isWinner] = [view.color(owner), index === order.winner]
+  const shown = place.amounts.filter(
+    ({ resource }, column) =>
+      resource === 'cpus' ||
+      resource === 'mem' ||
+      order.entries.some(
+        (other) => other.dominant === resource || (resource === 'gpus' && (other.amounts[column]?.held ?? 0) > 0),
+      ),
+  )
+  const skipped = place.skipped === null ? [] : [skipText(words, place.skipped)]
+  const lines = [...linesOf(view, place), ...skipped]
+  const texts = lines.map(
+    (text, n) => (y: number) =>
+      paragraph(
+        { key: `${key} line ${n}`, x: PAD, text, tone: skipped.includes(text) ? 'strong' : undefined },
+        width - 2 * PAD,
+        y,
+      ),
+  )
+  const rows = shown.map((amount) => (y: number) => resourceRow(view, place, amount, y))
+  const body = stack([...rows, (y) => stack(texts, 0, y)], 4, top + 30)
+  const rect = { key, x: 0, y: top, width, height: 30 + body.height + 6 }
+  const title = `${index + 1}. ${frameworkName(place.framework)}`
+  // The figure that decides: divided by the weight if the framework has its role to itself.
+  const isAlone =
+    place.levels.length === 2 && order.entries.every((other) => other === place || other.role !== place.role)
+  const share = percent(words, isAlone ? place.share / place.weight : place.share)
+  const badge = isWinner ? words.t('winner') : ''
+  const parts = shown.map((amount) => `${resourceName(words, amount.resource)} ${partText(words, amount)}`)
+  const name = `${title}${words.colon}${[share, badge, ...parts, ...lines].filter(Boolean).join('; ')}`
+  const badgeEnd = width - PAD - textWidth(share) * 1.3 - 8
+  const head: Label[] = [
+    { key, x: PAD, y: top + 16, text: truncate(title, (badgeEnd - textWidth(badge) - 2 * PAD) / 1.2), tone: 'title' },
+    { key: `${key} badge`, x: badgeEnd, y: top + 16, text: badge, anchor: 'end', color },
+    { key: `${key} share`, x: width - PAD, y: top + 16, text: share, anchor: 'end', tone: 'figure', color },
+  ]
+  const frame: Box[] = [
+    { ...rect, look: 'card', color: isWinner ? color : undefined, isSelected: isWinner },
+    { ...rect, look: 'area', name, share: place.framework },
+  ]
+  return { height: rect.height, boxes: [...frame, ...body.boxes], labels: [...head, ...body.labels] }
+}
+
+export function orderScene(view: OrderView): Scene {
+  const { entries, winner } = view.order
+  const first = Math.max(0, winner - MAX_AHEAD)
+  const shown = entries.slice(first, first + MAX_CARDS)
+  const omitted = (key: 'more.ahead' | 'more.behind', count: number): ((top: number) => Scene)[] =>
+    count > 0 ? [(top) => paragraph({ key, x: 0, text: view.words.t(key, { count }) }, view.width, top)] : []
+  const cards = shown.map((place, n) => (top: number) => placeCard(view, place, first + n, top))
+  return stack(
+    [...omitted('more.ahead', first), ...cards, ...omitted('more.behind', entries.length - first - shown.length)],
+    6,
+  )
+}

@@ -1,0 +1,105 @@
+/** The body of a message as a list of fields, and completely as JSON. */
+import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
+import type { TraceRecord } from '#model/trace/records.ts'
+import { Fragment, type ReactNode } from 'react'
+import { Button } from '../../../widgets/Button.tsx'
+import { useWords } from '../../../widgets/context.ts'
+import { useCopy } from '../../../widgets/useCopy.ts'
+import styles from './inspector.module.css'
+
+const MAX_FIELDS = 24
+/** Maximum length of the JSON text: the JSON of a thousand offers would slow down the page. */
+const MAX_LETTERS = 20_000
+
+type Field = readonly [name: string, value: string]
+
+function plain(value: unknown): string | null {
+  if (value === null) return null
+  if (typeof value !== 'object') return String(value)
+  if (Array.isArray(value) && value.every((item) => typeof item !== 'object')) return value.join(', ') || null
+  return null
+}
+
+/** Fields with dotted names; of long lists only the first elements, and no empty values. */
+export function fieldsOf(body: unknown): readonly Field[] {
+  const fields: Field[] = []
+  const walk = (value: unknown, path: string, deep: number): void => {
+    if (fields.length >= MAX_FIELDS || value === undefined || deep > 4) return
+    const text = plain(value)
+    if (text !== null) fields.push([path, text])
+    else if (Array.isArray(value)) {
+      for (const [i, item] of value.slice(0, 4).entries()) walk(item, `${path} ${i + 1}`, deep + 1)
+    } else if (typeof value === 'object' && value !== null) {
+      for (const [name, item] of Object.entries(value)) walk(item, path === '' ? name : `${path}.${name}`, deep + 1)
+    }
+  }
+  walk(body, '', 0)
+  return fields
+}
+
+/**
+ * The last two parts of a dotted name, with possible line breaks between words. The complete name is in the JSON below.
+ */
+function ShortName({ name }: { readonly name: string }): ReactNode {
+  const words = name
+    .split('.')
+    .slice(-2)
+    .join('.')
+    .split(/(?<=[._])|(?=[A-Z][a-z])/)
+  return words.map((word, k) => (
+    // The index is a stable key, as the words of a name never change their order.
+    <Fragment key={`${k} ${word}`}>
+      {k > 0 ? <wbr /> : null}
+      {word}
+    </Fragment>
+  ))
+}
+
+/**
+ * Shortens ids: the master's uuid at the start of Mesos' ids becomes `…-O0`, and other uuids keep only their first
+ * part.
+ */
+export function shortIds(value: string): string {
+  return value
+    .replace(/\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}-([OS]?\d+)\b/g, '…-$1')
+    .replace(/\b([0-9a-f]{8})-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/g, '$1…')
+}
+
+export function Fields({ body }: { readonly body: unknown }): ReactNode {
+  const { t } = useWords(INSPECTOR_TEXTS)
+  const fields = fieldsOf(body)
+  if (fields.length === 0) return null
+  return (
+    <section className={styles.section}>
+      <h3 className={styles.sub}>{t('inspector.fields')}</h3>
+      <dl className={styles.fields}>
+        {fields.map(([name, value]) => (
+          <div key={name}>
+            <dt title={name}>
+              <ShortName name={name} />
+            </dt>
+            <dd title={value}>{shortIds(value)}</dd>
+          </div>
+        ))}
+      </dl>
+    </section>
+  )
+}
+
+export function Json({ record }: { readonly record: TraceRecord }): ReactNode {
+  const { t } = useWords(INSPECTOR_TEXTS)
+  const [copied, copy] = useCopy<number>()
+  const text = JSON.stringify(record, null, 2)
+  return (
+    <section className={styles.section}>
+      <h3 className={styles.sub}>
+        JSON
+        <span className={styles.space} />
+        <Button look="bare" className={styles.copy} onClick={() => copy(record.i, JSON.stringify(record))}>
+          {copied === record.i ? t('inspector.copied') : t('inspector.copy')}
+        </Button>
+      </h3>
+      <pre className={styles.json}>{text.length > MAX_LETTERS ? `${text.slice(0, MAX_LETTERS)}…` : text}</pre>
+    </section>
+  )
+}

@@ -1,0 +1,35 @@
+/** Source of the selected record in Mesos, Marathon or BCS, as a link, and whether the simulation simplifies it. */
+import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
+import { SIMPLIFICATIONS_TEXTS } from '#content/locales/features/simplifications.ts'
+import type { Receipt as ReceiptOf } from '#model/messages/catalogue.ts'
+import { sourceOf } from '#model/sources.ts'
+import type { ReactNode } from 'react'
+import { useWords } from '../../../widgets/context.ts'
+import { Icon } from '../../../widgets/Icon.tsx'
+import styles from './inspector.module.css'
+
+/** A receipt holds the English text, which the command line prints. */
+const KEYS = new Map<string, string>(Object.entries(SIMPLIFICATIONS_TEXTS.en).map(([key, text]) => [text, key]))
+
+export function Receipt({ receipt }: { readonly receipt: ReceiptOf }): ReactNode {
+  const { t } = useWords(INSPECTOR_TEXTS)
+  const { maybe } = useWords(SIMPLIFICATIONS_TEXTS)
+  const { source, simplified } = receipt
+  const { file, place, url } = sourceOf(source)
+  return (
+    <section className={styles.receipt} aria-label={t('receipt.title')}>
+      <Icon name="file" />
+      <div>
+        <a href={url} target="_blank" rel="noreferrer">
+          {place}
+        </a>
+        <small>{file}</small>
+        {simplified ? <p>{maybe(KEYS.get(simplified) ?? '', {}, simplified)}</p> : null}
+      </div>
+      <span className={styles.badge} data-simplified={simplified !== undefined || undefined}>
+        {simplified === undefined ? <Icon name="check" small /> : null}
+        {t(simplified === undefined ? 'receipt.exact' : 'receipt.simplified')}
+      </span>
+    </section>
+  )
+}

@@ -1,0 +1,41 @@
+/** Loads the state chart of a component from the worker, with a cache. */
+import { stateIndex } from '#derive/panels/stateIndex.ts'
+import type { Chart, ChartQuestion } from '#model/chart.ts'
+import { ownerOf, roleOf } from '#model/roles.ts'
+import { currentBranch, type Session } from '#store/session/session.ts'
+import { useEffect, useState } from 'react'
+import { useApp } from '../../../widgets/context.ts'
+
+/** Number of transitions sent with the question: the newest suffice to identify the kind of machine. */
+const MAX_SEEN = 60
+
+function questionOf(session: Session, of: string): ChartQuestion {
+  const { trace, scenario } = currentBranch(session)
+  const owner = ownerOf(of) ?? of
+  const role = roleOf(owner, (id) => scenario.agents.some((agent) => agent.id === id))
+  const framework = scenario.frameworks.find(({ id }) => id === owner.split('~')[0])?.kind ?? null
+  const seen = stateIndex(trace).history(of, trace.count, MAX_SEEN)
+  const states = [...new Set(seen.map(({ state }) => state))].sort()
+  const events = [...new Set(seen.map(({ event }) => event))].sort()
+  return { kind: 'chart', of, role, framework, states, events }
+}
+
+/** Cache of charts by question. */
+const KNOWN = new Map<string, Chart | null>()
+
+/** The chart of a component; undefined while it is loading, null if there is none. */
+export function useChart(of: string): Chart | null | undefined {
+  const { store, client } = useApp()
+  const key = JSON.stringify(questionOf(store.getState(), of))
+  const [last, setLast] = useState<{ readonly of: string; readonly chart: Chart | null } | null>(null)
+  useEffect(() => {
+    if (KNOWN.has(key)) return
+    void client.ask(JSON.parse(key) as ChartQuestion).then((reply) => {
+      const chart = reply.ok ? reply.answer : null
+      KNOWN.set(key, chart)
+      setLast({ of, chart })
+    })
+  }, [client, key, of])
+  // A machine's question changes as its run grows; its chart stays in view until the new answer is there.
+  return KNOWN.has(key) ? KNOWN.get(key) : last?.of === of ? last.chart : undefined
+}

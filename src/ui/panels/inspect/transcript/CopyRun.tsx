@@ -1,0 +1,76 @@
+/** Copies the run as shown in the view: as a Markdown table, text, or a Mermaid diagram. */
+import { TRANSCRIPT_TEXTS } from '#content/locales/features/transcript.ts'
+import { redactForSharing } from '#content/scenarios/redaction.ts'
+import { castOf } from '#derive/diagram/lanes.ts'
+import { mermaid } from '#derive/text/mermaid.ts'
+import { traceText } from '#derive/text/text.ts'
+import { markdownTable, type Transcript } from '#derive/panels/transcript.ts'
+import type { FeatureWords } from '#content/locales/words.ts'
+import { currentBranch, type Session } from '#store/session/session.ts'
+import type { ReactNode } from 'react'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { laneDetail, laneName } from '../../../widgets/names.ts'
+import { useCopy } from '../../../widgets/useCopy.ts'
+import { COLUMNS, cellsOf } from './cells.ts'
+import styles from './transcript.module.css'
+
+const FORMATS = ['markdown', 'text', 'mermaid'] as const
+type Format = (typeof FORMATS)[number]
+
+/** Upper limit of copied rows, for documents and tickets; the command line prints all. */
+export const MAX_ROWS = 5000
+
+function textOf(
+  format: Format,
+  words: FeatureWords<typeof TRANSCRIPT_TEXTS.en>,
+  session: Session,
+  table: Transcript,
+): string {
+  const { trace, scenario, document } = currentBranch(session)
+  const { depth, dialect } = session.view
+  const cast = castOf(scenario)
+  const rows = Math.min(table.length, MAX_ROWS)
+  const to = rows < table.length ? table.ordinals.at(rows) : trace.count
+  if (format === 'text') {
+    const text = traceText(trace, { depth, cast, ordinals: true, to })
+    // Only the lines of actions contain documents.
+    return redactForSharing(document).document === document ? text : text.replace(/( ms {2}action .*?=)[[{].*/g, '$1…')
+  }
+  if (format === 'mermaid') {
+    return mermaid(trace, {
+      cast,
+      depth,
+      dialect,
+      to,
+      words: (figure) => words.maybe(`message.${figure}`, {}, figure),
+      laneName: (lane) => `${laneName(words, lane)} ${laneDetail(lane)}`.trim(),
+    })
+  }
+  const cells = Array.from({ length: rows }, (_, k) => {
+    const row = cellsOf(words, session, table.row(k))
+    return COLUMNS.map((column) => row[column])
+  })
+  return markdownTable(
+    COLUMNS.map((column) => words.t(`transcript.${column}`)),
+    cells,
+  )
+}
+
+export function CopyRun({ table }: { readonly table: Transcript }): ReactNode {
+  const { store } = useApp()
+  const words = useWords(TRANSCRIPT_TEXTS)
+  const { t } = words
+  const [copied, copy] = useCopy<Format>()
+  return (
+    <p className={styles.copy}>
+      <span>{t('transcript.count', { count: table.length })}</span>
+      {FORMATS.map((format) => (
+        <Button key={format} look="bare" onClick={() => copy(format, textOf(format, words, store.getState(), table))}>
+          {copied === format ? t('transcript.copied') : t(`transcript.copy.${format}`)}
+        </Button>
+      ))}
+      <output className="unseen">{copied === null ? '' : t('transcript.copied')}</output>
+    </p>
+  )
+}

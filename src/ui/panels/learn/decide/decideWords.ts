@@ -1,0 +1,40 @@
+/** Texts of “Now you decide”, filled with amounts and names. */
+import { DECIDE_TEXTS } from '#content/locales/features/decide.ts'
+import type { Say, Words } from '#content/locales/words.ts'
+import type { Amount } from '#derive/story/amount.ts'
+import type { BranchName } from '#store/session/branchName.ts'
+import { partBranch } from '../../../acting/branchName.ts'
+import { useWords } from '../../../widgets/context.ts'
+
+const GB = 1024
+
+export interface DecideWords extends Words {
+  readonly say: Words['say']
+  readonly tell: Say<(typeof DECIDE_TEXTS)['en']>
+  /** `2 CPUs, 5 GB` */
+  readonly amount: (amount: Amount) => string
+  readonly cpus: (count: number) => string
+  readonly memory: (memMb: number) => string
+}
+
+/** Name of the branch that continues with the reader's answer to an offer. */
+export function answerBranch(words: Words, launch: readonly string[]): BranchName {
+  return launch.length > 0
+    ? partBranch(words, DECIDE_TEXTS, 'branch', { apps: launch })
+    : partBranch(words, DECIDE_TEXTS, 'branch.declined')
+}
+
+export function useDecideWords(): DecideWords {
+  const words = useWords()
+  const tell = useWords(DECIDE_TEXTS).t
+  const cpus = (count: number): string => tell('cpus', { count })
+  const memory = (memMb: number): string =>
+    memMb >= GB ? `${words.number(memMb / GB, 1)} GB` : `${words.number(memMb, 0)} MB`
+  return {
+    ...words,
+    tell,
+    cpus,
+    memory,
+    amount: (amount) => tell('amount', { cpus: cpus(amount.cpus), memory: memory(amount.memMb) }),
+  }
+}

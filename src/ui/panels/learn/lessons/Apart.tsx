@@ -1,0 +1,47 @@
+/** Shown when the reader's own actions have changed the lesson's run: lists them and offers the way back. */
+import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
+import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
+import type { Lesson } from '#model/lesson.ts'
+import { recordAt } from '#model/trace/decode.ts'
+import { isOfLesson, takeBack } from '#store/learning/lessonPlay.ts'
+import type { ActionDraft } from '#store/session/possible.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { type ReactNode, useEffect, useMemo, useRef } from 'react'
+import { partBranch } from '../../../acting/branchName.ts'
+import { actionLabel } from '../../../acting/actionLabel.ts'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
+import styles from './lesson.module.css'
+
+interface ApartProps {
+  readonly lesson: Lesson
+  readonly progress: LessonProgress
+  /** Whether Next was pressed and no further step was found. */
+  readonly isOver: boolean
+}
+
+export function Apart({ lesson, progress: { apart }, isOver }: ApartProps): ReactNode {
+  const app = useApp()
+  const words = useWords()
+  const say = useWords(LESSON_TEXTS).t
+  const document = useBranch((branch) => branch.document)
+  const isOther = useMemo(() => !isOfLesson(lesson, document), [lesson, document])
+  const isShown = apart.length > 0 || isOver || isOther
+  const box = useRef<HTMLOutputElement>(null)
+  useEffect(() => {
+    box.current?.scrollIntoView({ block: 'nearest' })
+  }, [isShown, isOver])
+  if (!isShown) return null
+  const { trace } = currentBranch(app.store.getState())
+  const list = words.list(apart.map((i) => actionLabel(words, recordAt(trace, i) as unknown as ActionDraft)))
+  return (
+    <output ref={box} className={styles.apart}>
+      {isOther ? <p>{say('other')}</p> : null}
+      {apart.length > 0 && !isOther ? <p>{say('apart', { list })}</p> : null}
+      {isOver && !isOther ? <p>{say('over')}</p> : null}
+      <Button onClick={() => takeBack(app, lesson, partBranch(words, LESSON_TEXTS, 'back'))}>
+        {say(isOther ? 'toLesson' : 'takeBack')}
+      </Button>
+    </output>
+  )
+}

@@ -1,0 +1,159 @@
+/** The list of lessons, followed by the incidents, and the progress, which can be cleared, exported and imported. */
+import { loadLessons } from '#content/lessons/index.ts'
+import { lessonMinutes } from '#derive/lessons/lessonMinutes.ts'
+import type { Lesson } from '#model/lesson.ts'
+import { withProgress } from '#store/learning/learningMerge.ts'
+import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
+import { learningOf, type LessonRecord, parseLearning, printLearning } from '#store/learning/learning.ts'
+import { clearLearning } from '#store/learning/learningNotes.ts'
+import { beginLesson, continueLesson } from '#store/learning/lessonOpening.ts'
+import { openDialog } from '#store/session/openPanels.ts'
+import { type ChangeEvent, type ReactNode, use, useRef, useState } from 'react'
+import { useStore } from 'zustand'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { Icon } from '../../../widgets/Icon.tsx'
+import styles from './learn.module.css'
+import { LessonPicture } from './LessonPicture.tsx'
+
+let all: Promise<readonly Lesson[]> | null = null
+
+/** Loads all lessons when the list is first opened. */
+export function allLessons(): Promise<readonly Lesson[]> {
+  all ??= loadLessons()
+  return all
+}
+
+const LONGEST_FILE = 200_000
+
+function Progress(): ReactNode {
+  const learning = learningOf(useApp())
+  const { t } = useWords(LESSON_TEXTS)
+  const file = useRef<HTMLInputElement>(null)
+  const [refused, setRefused] = useState(false)
+  const take = (): void => {
+    const url = URL.createObjectURL(new Blob([printLearning(learning.getState())], { type: 'application/json' }))
+    const link = document.createElement('a')
+    link.href = url
+    link.download = 'mesoscope-progress.json'
+    link.click()
+    URL.revokeObjectURL(url)
+  }
+  const bring = async (event: ChangeEvent<HTMLInputElement>): Promise<void> => {
+    const [chosen] = event.target.files ?? []
+    event.target.value = ''
+    if (!chosen) return
+    const read = chosen.size > LONGEST_FILE ? null : parseLearning(await chosen.text())
+    setRefused(read === null)
+    if (read) learning.setState((own) => withProgress(own, read))
+  }
+  return (
+    <section className={styles.progress} aria-label={t('learn.progress')}>
+      <p className={styles.note}>{t('learn.progress.text')}</p>
+      <Button onClick={() => clearLearning(learning)}>{t('learn.progress.clear')}</Button>
+      <Button onClick={take}>{t('learn.progress.export')}</Button>
+      <Button onClick={() => file.current?.click()}>{t('learn.progress.import')}</Button>
+      <input ref={file} type="file" accept=".json,application/json" hidden onChange={(event) => void bring(event)} />
+      {refused ? <p role="alert">{t('learn.progress.refused')}</p> : null}
+    </section>
+  )
+}
+
+interface StopProps {
+  readonly lesson: Lesson
+  readonly n: number
+  readonly record: LessonRecord | undefined
+  /** Whether this is the recommended lesson: one in progress, else the first unfinished one. */
+  readonly isNext: boolean
+}
+
+/** A lesson in the list: its question, length, progress, and a button to start it. */
+function Stop({ lesson, n, record, isNext }: StopProps): ReactNode {
+  const app = useApp()
+  const { t, documentLang: lang, colon } = useWords(LESSON_TEXTS)
+  const say = useWords(LESSON_TEXTS).t
+  const title = t('lesson.name', { n, title: lesson.title[lang] })
+  const isBegun = record !== undefined && !record.done
+  const named = (name: string): string => `${name}${colon}${title}`
+  const again = t(record ? 'lesson.again' : 'lesson.begin')
+  const state = record?.done ? 'done' : isNext ? 'next' : 'ahead'
+  const reached = isBegun ? t('lesson.reached', { n: record.reached, of: lesson.steps.length }) : null
+  return (
+    <li className={styles.stop} data-state={state}>
+      <span className={styles.place} aria-hidden="true">
+        {record?.done ? <Icon name="check" /> : n}
+      </span>
+      <LessonPicture id={lesson.id} />
+      <div className={styles.about}>
+        <h3>{lesson.question[lang]}</h3>
+        <p>{title}</p>
+        <p className={styles.note}>
+          {[say('minutes', { count: lessonMinutes(lesson) }), record?.done ? t('lesson.done') : reached]
+            .filter((part) => part !== null)
+            .join(' · ')}
+        </p>
+      </div>
+      <div className={styles.lessonActions}>
+        {isBegun ? (
+          <Button
+            look={isNext ? 'primary' : 'outline'}
+            {...(isNext ? { 'data-first': '' } : {})}
+            aria-label={named(say('goOn'))}
+            onClick={() => void continueLesson(app, lesson)}
+          >
+            {say('goOn')}
+          </Button>
+        ) : null}
+        <Button
+          look={isBegun ? 'bare' : isNext ? 'primary' : 'outline'}
+          {...(isNext && !isBegun ? { 'data-first': '' } : {})}
+          aria-label={named(again)}
+          onClick={() => beginLesson(app, lesson)}
+        >
+          {again}
+        </Button>
+        <Button
+          look="bare"
+          aria-label={named(t('handout'))}
+          onClick={() => openDialog(app.panels, 'handout', lesson.id)}
+        >
+          {t('handout')}
+        </Button>
+      </div>
+    </li>
+  )
+}
+
+/** Link to the gallery of real incidents, after the lessons. */
+function Real(): ReactNode {
+  const { panels } = useApp()
+  const say = useWords(LESSON_TEXTS).t
+  return (
+    <section className={styles.real} aria-label={say('real')}>
+      <div>
+        <h3>{say('real')}</h3>
+        <p>{say('realText')}</p>
+      </div>
+      <Button onClick={() => openDialog(panels, 'gallery')}>{say('realOpen')}</Button>
+    </section>
+  )
+}
+
+export function Lessons(): ReactNode {
+  const learning = learningOf(useApp())
+  const records = useStore(learning, (state) => state.lessons)
+  const lessons = use(allLessons())
+  const isOpen = ({ id }: Lesson): boolean => records[id]?.done !== true
+  const next = lessons.find((lesson) => isOpen(lesson) && records[lesson.id]) ?? lessons.find(isOpen)
+  return (
+    <>
+      <ol className={styles.path}>
+        {lessons.map((lesson, k) => (
+          <Stop key={lesson.id} lesson={lesson} n={k + 1} record={records[lesson.id]} isNext={lesson.id === next?.id} />
+        ))}
+      </ol>
+      <Real />
+      <Progress />
+    </>
+  )
+}

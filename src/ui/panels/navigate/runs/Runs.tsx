@@ -1,0 +1,62 @@
+/** List of the runs stored in this browser, the newest first; each can be opened or deleted. */
+import { RUNS_TEXTS } from '#content/locales/features/runs.ts'
+import { openKept } from '#store/links/opening.ts'
+import type { Summary } from '#store/persistence/workspace.ts'
+import { closeDialog } from '#store/session/openPanels.ts'
+import { type ReactNode, useEffect, useState } from 'react'
+import { Button, IconButton } from '../../../widgets/Button.tsx'
+import { useApp, useSession, useWords } from '../../../widgets/context.ts'
+import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
+import { runNote, runTitle } from './runText.ts'
+import styles from './runs.module.css'
+
+/** Stored runs, null until they are loaded, and a function that deletes one. */
+function useRuns(): readonly [readonly Summary[] | null, (id: string) => void] {
+  const { opener } = useApp()
+  const [runs, setRuns] = useState<readonly Summary[] | null>(null)
+  useEffect(() => {
+    void opener.persistence.workspaceStore().then(async (workspaceStore) => setRuns(await workspaceStore.list()))
+  }, [opener])
+  const forget = (id: string): void => {
+    setRuns((before) => before?.filter((run) => run.id !== id) ?? null)
+    void opener.persistence.workspaceStore().then((workspaceStore) => workspaceStore.forget(id))
+  }
+  return [runs, forget]
+}
+
+function Row({ run, forget }: { readonly run: Summary; readonly forget: (id: string) => void }): ReactNode {
+  const { opener, panels } = useApp()
+  const words = useWords(RUNS_TEXTS)
+  const isOpen = useSession((session) => session.workspace === run.id)
+  const name = runTitle(words, run)
+  const open = (): void => {
+    void openKept(opener, run.id)
+    closeDialog(panels)
+  }
+  return (
+    <li className={styles.row}>
+      <Button look="bare" className={styles.open} onClick={open}>
+        <span>{name}</span>
+        <small>{runNote(words, run, isOpen)}</small>
+      </Button>
+      {isOpen ? null : (
+        <IconButton icon="trash" label={words.t('runs.delete', { name })} onClick={() => forget(run.id)} />
+      )}
+    </li>
+  )
+}
+
+export function Runs(): ReactNode {
+  const { t } = useWords(RUNS_TEXTS)
+  const [runs, forget] = useRuns()
+  return (
+    <DialogFrame title={t('command.runs')}>
+      <p className={styles.note}>{t(runs?.length === 0 ? 'runs.none' : 'runs.note')}</p>
+      <ol className={styles.list} aria-label={t('command.runs')} aria-busy={runs === null}>
+        {(runs ?? []).map((run) => (
+          <Row key={run.id} run={run} forget={forget} />
+        ))}
+      </ol>
+    </DialogFrame>
+  )
+}

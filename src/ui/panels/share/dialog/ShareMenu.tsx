@@ -1,0 +1,43 @@
+/** Menu with all ways to share a run: presentation, pictures, print, link. */
+import { commandOf, runCommand } from '#store/commands/commands.ts'
+import type { ReactNode } from 'react'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { Icon, type IconName } from '../../../widgets/Icon.tsx'
+import { MenuButton, type MenuAction, type MenuGroup } from '../../../widgets/Menu.tsx'
+
+const GROUPS: readonly (readonly (readonly [id: string, icon: IconName])[])[] = [
+  [
+    ['share', 'share'],
+    ['copyLink', 'file'],
+  ],
+  [
+    ['present', 'play'],
+    ['presentMoments', 'play'],
+    ['storyboard', 'plus'],
+    ['handout', 'file'],
+  ],
+]
+
+/** `compact`: shows only the icon. */
+export function ShareMenu({ compact = false }: { readonly compact?: boolean }): ReactNode {
+  const app = useApp()
+  const { t } = useWords()
+  const entry = ([id, icon]: readonly [string, IconName]): MenuAction[] => {
+    const command = commandOf(id)
+    if (command.when && !command.when(app)) return []
+    return [{ label: t(command.name), icon, run: () => runCommand(app, id) }]
+  }
+  const groups = (): readonly MenuGroup[] => GROUPS.map((ids) => ({ items: ids.flatMap(entry) }))
+  return (
+    <MenuButton
+      groups={groups}
+      trigger={
+        <Button look={compact ? 'icon' : 'outline'} data-command="share" aria-label={t('top.share')}>
+          <Icon name="share" />
+          {compact ? null : t('top.share')}
+        </Button>
+      }
+    />
+  )
+}

@@ -1,0 +1,79 @@
+/** The presenter's notes: text for the current step, the next headline, a clock. */
+import { PRESENTATION_TEXTS } from '#content/locales/features/presentation.ts'
+import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
+import type { Lesson } from '#model/lesson.ts'
+import { type ReactNode, useEffect, useState } from 'react'
+import { useWords } from '../../../widgets/context.ts'
+import styles from './presentation.module.css'
+import type { ShownMoments } from './useMoments.ts'
+import { type SlideTexts, useLessonTold, useMomentTold, useStepsTold } from './usePresented.ts'
+
+function two(n: number): string {
+  return String(n).padStart(2, '0')
+}
+
+/** Elapsed time as `1:02:03` or `02:03`. */
+export function elapsedText(ms: number): string {
+  const s = Math.floor(Math.max(0, ms) / 1000)
+  const hours = Math.floor(s / 3600)
+  return `${hours > 0 ? `${hours}:` : ''}${two(Math.floor(s / 60) % 60)}:${two(s % 60)}`
+}
+
+function Clock({ since }: { readonly since: number }): ReactNode {
+  const { t } = useWords(PRESENTATION_TEXTS)
+  const [now, setNow] = useState(() => Date.now())
+  useEffect(() => {
+    const timer = setInterval(() => setNow(Date.now()), 1000)
+    return () => clearInterval(timer)
+  }, [])
+  const date = new Date(now)
+  return (
+    <p className={styles.clock}>
+      <span>
+        <b>{elapsedText(now - since)}</b> {t('elapsed')}
+      </span>
+      <span>
+        <b>{`${two(date.getHours())}:${two(date.getMinutes())}`}</b> {t('clock')}
+      </span>
+    </p>
+  )
+}
+
+function Page({ told, since }: { readonly told: SlideTexts; readonly since: number }): ReactNode {
+  const { t, colon } = useWords(PRESENTATION_TEXTS)
+  const lessonWords = useWords(LESSON_TEXTS)
+  const { here, note, next, acts } = told
+  return (
+    <section className={styles.notes} aria-label={lessonWords.t('lesson.notes')}>
+      <h2>{here}</h2>
+      <p className={styles.note}>{note ?? t('none')}</p>
+      <p className={styles.next}>{acts ? t('goal') : next === null ? t('last') : `${t('next')}${colon}${next}`}</p>
+      <Clock since={since} />
+    </section>
+  )
+}
+
+function OfLesson({ lesson, since }: { readonly lesson: Lesson; readonly since: number }): ReactNode {
+  return <Page told={useLessonTold(lesson)} since={since} />
+}
+
+function OfSteps({ since }: { readonly since: number }): ReactNode {
+  return <Page told={useStepsTold()} since={since} />
+}
+
+function OfMoments({ moments, since }: { readonly moments: ShownMoments; readonly since: number }): ReactNode {
+  return <Page told={useMomentTold(moments)} since={since} />
+}
+
+interface NotesProps {
+  readonly lesson: Lesson | null
+  /** Null: the presentation shows a lesson or the twelve steps. */
+  readonly moments: ShownMoments | null
+  /** Start of the presentation, ms of real time. */
+  readonly since: number
+}
+
+export function Notes({ lesson, moments, since }: NotesProps): ReactNode {
+  if (moments) return <OfMoments moments={moments} since={since} />
+  return lesson ? <OfLesson lesson={lesson} since={since} /> : <OfSteps since={since} />
+}

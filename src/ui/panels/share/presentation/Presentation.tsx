@@ -1,0 +1,137 @@
+/**
+ * Presentation mode: the diagram and its explanation in large type; each key press plays one beat. Notes are shown on
+ * the page or in a separate window; B blanks the screen; Esc ends the presentation and restores the page.
+ */
+import { PRESENTATION_TEXTS } from '#content/locales/features/presentation.ts'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { createPortal } from 'react-dom'
+import { Button, IconButton, useChord } from '../../../widgets/Button.tsx'
+import { useApp, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
+import { Narration } from '../../inspect/narration/Narration.tsx'
+import { Moments } from './Moments.tsx'
+import { Notes } from './Notes.tsx'
+import { type NotesWindow, useNotesWindow } from './notesWindow.ts'
+import styles from './presentation.module.css'
+import { useEnlarged } from './useEnlarged.ts'
+import { useMoments } from './useMoments.ts'
+import { beatsOf, usePresentedLesson } from './usePresented.ts'
+import { type Press, usePresenterKeys } from './usePresenterKeys.ts'
+
+/** Moves the focus away from the diagram, as its focus ring would be projected. */
+function useFocus() {
+  const told = useRef<HTMLElement>(null)
+  useEffect(() => told.current?.focus({ preventScroll: true }), [])
+  return told
+}
+
+/**
+ * Ends the presentation when the reader leaves full screen. Opening the notes window may also leave full screen and
+ * must not end it.
+ */
+function useFullScreenEnd(end: () => void, keeps: () => boolean): void {
+  const told = useRef({ end, keeps })
+  useEffect(() => {
+    told.current = { end, keeps }
+  })
+  useEffect(() => {
+    const onChange = (): void => {
+      if (!document.fullscreenElement && !told.current.keeps()) told.current.end()
+    }
+    document.addEventListener('fullscreenchange', onChange)
+    return () => document.removeEventListener('fullscreenchange', onChange)
+  }, [])
+}
+
+/** Time within which a browser leaves full screen after it opened a window, ms. */
+const LEAVES_MS = 1500
+
+interface BarProps {
+  readonly notes: NotesWindow
+  readonly noted: boolean
+  readonly onPress: (press: Press) => void
+  readonly onWindow: () => void
+}
+
+function Bar({ notes, noted, onPress, onWindow }: BarProps): ReactNode {
+  const { t } = useWords(PRESENTATION_TEXTS)
+  const { intents, playback } = useApp()
+  const playing = useSession((session) => session.playing)
+  const play = (): void => {
+    if (!playing) playback.rewindAtEnd()
+    intents.setPlaying(!playing)
+  }
+  return (
+    <div className={styles.bar} role="toolbar" aria-label={t('name')}>
+      <IconButton
+        icon={playing ? 'pause' : 'play'}
+        label={t(playing ? 'transport.pause' : 'transport.play')}
+        chord={useChord('play')}
+        onClick={play}
+      />
+      <Button look="bare" aria-pressed={noted} data-chord="s" onClick={() => onPress('notes')}>
+        {t('notes')}
+      </Button>
+      {notes.other ? null : (
+        <Button look="bare" onClick={onWindow}>
+          {t('window')}
+        </Button>
+      )}
+      <Button look="bare" data-chord="b" onClick={() => onPress('blank')}>
+        {t('blank')}
+      </Button>
+      <IconButton icon="cross" label={t('end')} chord="Escape" onClick={() => onPress('end')} />
+    </div>
+  )
+}
+
+function endOf(panels: ReturnType<typeof useApp>['panels']): () => void {
+  return () => {
+    panels.setState({ presenting: false })
+    if (document.fullscreenElement) void document.exitFullscreen().catch(() => undefined)
+  }
+}
+
+export function Presentation(): ReactNode {
+  const app = useApp()
+  const { t } = useWords(PRESENTATION_TEXTS)
+  const lesson = usePresentedLesson()
+  const showsMoments = useOpenPanels((s) => s.showsMoments)
+  const shown = useMoments(showsMoments)
+  const moments = showsMoments && shown.count > 0 ? shown : null
+  const beats = moments ?? beatsOf(app, lesson)
+  const [blank, setBlank] = useState(false)
+  const [noted, setNoted] = useState(false)
+  const [since] = useState(() => Date.now())
+  const notes = useNotesWindow()
+  const openedAt = useRef(0)
+  const end = endOf(app.panels)
+  useEnlarged()
+  const told = useFocus()
+  useFullScreenEnd(end, () => Date.now() - openedAt.current < LEAVES_MS)
+  const onPress = (press: Press): void => {
+    if (press === 'end') end()
+    else if (press === 'blank' || blank) setBlank(!blank)
+    else if (press === 'notes') setNoted(!noted)
+    else beats[press]()
+  }
+  usePresenterKeys(notes.other, onPress)
+  const onWindow = (): void => {
+    openedAt.current = Date.now()
+    notes.open(t('notes'))
+    setNoted(false)
+  }
+  const page = <Notes lesson={lesson} moments={moments} since={since} />
+  return (
+    <>
+      <aside ref={told} tabIndex={-1} className={styles.told} aria-label={t('name')}>
+        <h1 className="unseen">Mesoscope</h1>
+        <div className={styles.scroll}>{moments ? <Moments moments={moments} /> : <Narration />}</div>
+        <Bar notes={notes} noted={noted} onPress={onPress} onWindow={onWindow} />
+      </aside>
+      {notes.blocked ? <output className={styles.blocked}>{t('blocked')}</output> : null}
+      {noted || notes.blocked ? <div className={styles.over}>{page}</div> : null}
+      {notes.other ? createPortal(page, notes.other.document.body) : null}
+      {blank ? <output className={styles.blank} aria-label={t('blanked')} /> : null}
+    </>
+  )
+}

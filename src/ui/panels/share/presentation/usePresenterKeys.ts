@@ -1,0 +1,56 @@
+/** Keys for presenting, in the page and in the notes window. Remote controls send Page Down and Page Up, or arrows. */
+import { useEffect, useRef } from 'react'
+import { useApp } from '../../../widgets/context.ts'
+
+export type Press = 'forward' | 'backward' | 'blank' | 'notes' | 'end'
+
+const PRESSES: Readonly<Record<string, Press>> = {
+  PageDown: 'forward',
+  ArrowRight: 'forward',
+  ArrowDown: 'forward',
+  n: 'forward',
+  PageUp: 'backward',
+  ArrowLeft: 'backward',
+  ArrowUp: 'backward',
+  p: 'backward',
+  b: 'blank',
+  B: 'blank',
+  s: 'notes',
+  S: 'notes',
+  Escape: 'end',
+}
+
+/** Elements that use letters and arrows themselves. */
+const OWN = 'input, textarea, select, [role=menu], [role=dialog], [role=tab], [role=listbox]'
+
+export function pressOf(
+  event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'altKey' | 'shiftKey'>,
+): Press | null {
+  if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return null
+  return PRESSES[event.key] ?? null
+}
+
+/** Listens in the page and in `other`, the notes window. */
+export function usePresenterKeys(other: Window | null, heard: (press: Press) => void): void {
+  const { panels } = useApp()
+  const tell = useRef(heard)
+  useEffect(() => {
+    tell.current = heard
+  })
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent): void => {
+      const press = pressOf(event)
+      const target = event.target as Element | null
+      if (press === null || event.isComposing || panels.getState().dialog !== null) return
+      if (target?.closest?.(OWN)) return
+      event.preventDefault()
+      event.stopPropagation()
+      tell.current(press)
+    }
+    const windows = other ? [window, other] : [window]
+    for (const each of windows) each.addEventListener('keydown', onKeyDown, true)
+    return () => {
+      for (const each of windows) each.removeEventListener('keydown', onKeyDown, true)
+    }
+  }, [panels, other])
+}

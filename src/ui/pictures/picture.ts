@@ -1,0 +1,292 @@
+/**
+ * Exports the visible diagram as a self-contained picture: the drawing with its computed styles as attributes, and the
+ * lane heads as rectangles and texts.
+ */
+import { enlargementOf } from '../diagram/enlargement.ts'
+
+const SVG = 'http://www.w3.org/2000/svg'
+/** Width of an ellipsis, in em. */
+const ELLIPSIS_EM = 0.8
+/** Inherited CSS properties of shapes and texts that are written as attributes. */
+const LOOKS = [
+  'fill',
+  'fill-opacity',
+  'stroke',
+  'stroke-width',
+  'stroke-opacity',
+  'stroke-dasharray',
+  'stroke-linecap',
+  'stroke-linejoin',
+  'font-family',
+  'font-size',
+  'font-weight',
+  'font-style',
+  'text-anchor',
+  'dominant-baseline',
+  'letter-spacing',
+  'paint-order',
+  'visibility',
+] as const
+
+export interface Picture {
+  readonly svg: string
+  readonly width: number
+  readonly height: number
+}
+
+/** The diagram's root element, which contains the lane heads and the drawing. */
+function diagramElement(): HTMLElement | null {
+  return document.querySelector<HTMLElement>('[role=application]')?.parentElement ?? null
+}
+
+function made(name: string, attributes: Readonly<Record<string, string | number>>): SVGElement {
+  const element = document.createElementNS(SVG, name)
+  for (const [key, value] of Object.entries(attributes)) element.setAttribute(key, String(value))
+  return element
+}
+
+/** Copies an SVG element with those styles that it does not inherit; null if it is hidden. */
+function copied(source: Element, parent: CSSStyleDeclaration | null): Element | null {
+  const looks = getComputedStyle(source)
+  if (looks.display === 'none') return null
+  const copy = source.cloneNode(false) as Element
+  copy.removeAttribute('class')
+  copy.removeAttribute('style')
+  for (const name of LOOKS) {
+    const value = looks.getPropertyValue(name)
+    if (value !== '' && value !== parent?.getPropertyValue(name)) copy.setAttribute(name, value.replaceAll('"', "'"))
+  }
+  if (looks.opacity !== '1') copy.setAttribute('opacity', looks.opacity)
+  else copy.removeAttribute('opacity')
+  const moved = source instanceof SVGGraphicsElement && !(source instanceof SVGSVGElement)
+  if (moved && looks.transform !== 'none') copy.setAttribute('transform', looks.transform)
+  for (const child of source.childNodes) {
+    const inner = child instanceof Element ? copied(child, looks) : child.cloneNode()
+    if (inner) copy.append(inner)
+  }
+  return copy
+}
+
+function isClear(colour: string): boolean {
+  return colour === 'transparent' || /[,/] ?0\)$/.test(colour)
+}
+
+/** Position of the exported element on the screen, and its scale there (a presentation is enlarged). */
+interface Origin {
+  readonly left: number
+  readonly top: number
+  readonly scale: number
+}
+
+interface Box {
+  readonly x: number
+  readonly y: number
+  readonly width: number
+  readonly height: number
+}
+
+function originOf(root: HTMLElement): Origin {
+  const { left, top } = root.getBoundingClientRect()
+  return { left, top, scale: enlargementOf(root) }
+}
+
+/** Converts a rectangle on the screen to px of the picture. */
+function boxIn({ left, top, scale }: Origin, of: DOMRect): Box {
+  const [x, y] = [(of.left - left) / scale, (of.top - top) / scale]
+  return { x, y, width: of.width / scale, height: of.height / scale }
+}
+
+/** Finishes the animations of lane heads, so that they are exported at their final position. */
+function settle(root: HTMLElement): void {
+  for (const animation of root.getAnimations({ subtree: true })) {
+    if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish()
+  }
+}
+
+function addDrawing(drawing: SVGSVGElement, origin: Origin, into: SVGElement): void {
+  const copy = copied(drawing, null)
+  if (!copy) return
+  for (const [key, value] of Object.entries(boxIn(origin, drawing.getBoundingClientRect())))
+    copy.setAttribute(key, String(value))
+  into.append(copy)
+}
+
+/** Adds the backgrounds and texts of an HTML element and its descendants to the picture. */
+function painted(element: Element, origin: Origin, into: SVGElement): void {
+  const looks = getComputedStyle(element)
+  if (looks.display === 'none' || looks.visibility === 'hidden') return
+  const box = boxIn(origin, element.getBoundingClientRect())
+  if (!isClear(looks.backgroundColor) && box.width > 0) {
+    const rx = Math.min(Number.parseFloat(looks.borderTopLeftRadius) || 0, box.height / 2)
+    into.append(made('rect', { ...box, rx, fill: looks.backgroundColor }))
+  }
+  for (const child of element.childNodes) {
+    if (child instanceof Text) writeText(child, looks, origin, into)
+    else if (child instanceof SVGSVGElement && child.role === 'group') addDrawing(child, origin, into)
+    else if (child instanceof Element && !(child instanceof SVGElement)) painted(child, origin, into)
+  }
+}
+
+/** Right edge at which the parent elements clip a text, in px of the window. */
+function edgeOf(node: Text): number {
+  let edge = Number.POSITIVE_INFINITY
+  for (let at = node.parentElement; at; at = at.parentElement) {
+    if (getComputedStyle(at).overflowX !== 'visible') edge = Math.min(edge, at.getBoundingClientRect().right)
+  }
+  return edge
+}
+
+/** The text of the range, truncated with an ellipsis if it is clipped; the range is shortened accordingly. */
+function fitting(range: Range, looks: CSSStyleDeclaration, edge: number): string {
+  const whole = range.toString()
+  if (range.getBoundingClientRect().right <= edge + 1) return whole
+  const last = edge - Number.parseFloat(looks.fontSize) * ELLIPSIS_EM
+  const { startOffset, endContainer } = range
+  let { endOffset } = range
+  while (endOffset > startOffset && range.getBoundingClientRect().right > last) {
+    endOffset -= 1
+    range.setEnd(endContainer, endOffset)
+  }
+  const kept = range.toString().trimEnd()
+  return kept === '' ? '' : `${kept}…`
+}
+
+/** Offsets at which the lines of a text begin. */
+function lineStarts(node: Text): readonly number[] {
+  const range = document.createRange()
+  range.selectNodeContents(node)
+  const starts = [0]
+  if (range.getClientRects().length < 2) return starts
+  let bottom = Number.POSITIVE_INFINITY
+  for (let k = 0; k < node.length; k += 1) {
+    if (node.data[k] === ' ') continue
+    range.setStart(node, k)
+    range.setEnd(node, k + 1)
+    const box = range.getBoundingClientRect()
+    if (box.top + box.height / 2 > bottom) starts.push(k)
+    bottom = box.bottom
+  }
+  return starts
+}
+
+function writeText(node: Text, looks: CSSStyleDeclaration, origin: Origin, into: SVGElement): void {
+  lineStarts(node).forEach((start, k, starts) => {
+    const line = node.data.slice(start, starts[k + 1])
+    if (line.trim() === '') return
+    const range = document.createRange()
+    // Surrounding blanks have a width of their own and are excluded from the range.
+    range.setStart(node, start + line.length - line.trimStart().length)
+    range.setEnd(node, start + line.trimEnd().length)
+    writeLine(range, edgeOf(node), looks, { origin, into })
+  })
+}
+
+function writeLine(
+  range: Range,
+  edge: number,
+  looks: CSSStyleDeclaration,
+  { origin, into }: { origin: Origin; into: SVGElement },
+): void {
+  const text = fitting(range, looks, edge)
+  const box = boxIn(origin, range.getBoundingClientRect())
+  if (text === '' || box.width === 0) return
+  const element = made('text', {
+    x: box.x,
+    y: box.y + box.height / 2,
+    fill: looks.color,
+    'font-family': looks.fontFamily.replaceAll('"', "'"),
+    'font-size': looks.fontSize,
+    'font-weight': looks.fontWeight,
+    'dominant-baseline': 'central',
+  })
+  element.textContent = text
+  into.append(element)
+}
+
+/** The first opaque background behind an element. */
+function groundOf(element: Element): string {
+  for (let at: Element | null = element; at; at = at.parentElement) {
+    const { backgroundColor } = getComputedStyle(at)
+    if (!isClear(backgroundColor)) return backgroundColor
+  }
+  return 'white'
+}
+
+/** Exports the Overview with all listed chapters and rows, also those that are scrolled out of view. */
+export function pictureOfOverview(root: HTMLElement): Picture {
+  const scrolled = [...root.children].map((child) => [child, child.scrollTop] as const)
+  root.dataset['export'] = ''
+  const [width, height] = [root.offsetWidth, root.offsetHeight]
+  const picture = made('svg', { xmlns: SVG, width, height, viewBox: `0 0 ${width} ${height}` })
+  picture.append(made('rect', { width, height, fill: groundOf(root) }))
+  const origin = originOf(root)
+  for (const child of root.children) painted(child, origin, picture)
+  delete root.dataset['export']
+  for (const [child, top] of scrolled) child.scrollTop = top
+  return { svg: new XMLSerializer().serializeToString(picture), width, height }
+}
+
+/** Exports the current diagram at its visible size; null if there is none. */
+export function pictureOfDiagram(cut: Cut | null = null): Picture | null {
+  const overview = document.querySelector<HTMLElement>('main [data-overview]')
+  if (overview) return pictureOfOverview(overview)
+  const root = diagramElement()
+  return root ? pictureOf(root, cut) : null
+}
+
+/** Calls `read` while the light theme is active. The browser does not repaint in between. */
+export function inLight<T>(read: () => T): T {
+  const { dataset } = document.documentElement
+  const before = dataset['theme']
+  dataset['theme'] = 'light'
+  try {
+    return read()
+  } finally {
+    if (before === undefined) delete dataset['theme']
+    else dataset['theme'] = before
+  }
+}
+
+/** Cuts the picture off at a distance below the now rule, px. */
+interface Cut {
+  readonly belowNow: number
+}
+
+function heightOf(root: HTMLElement, origin: Origin, cut: Cut | null): number {
+  const ahead = cut === null ? null : root.querySelector('[data-ahead]')
+  if (cut === null || ahead === null) return root.offsetHeight
+  return Math.round(Math.min(root.offsetHeight, boxIn(origin, ahead.getBoundingClientRect()).y + cut.belowNow))
+}
+
+/** Exports a diagram, given by its root element, with heads and drawing. */
+export function pictureOf(root: HTMLElement, cut: Cut | null = null): Picture | null {
+  const drawing = root.querySelector<SVGSVGElement>('[role=application] > svg')
+  if (!drawing) return null
+  settle(root)
+  const origin = originOf(root)
+  const [width, height] = [root.offsetWidth, heightOf(root, origin, cut)]
+  const picture = made('svg', { xmlns: SVG, width, height, viewBox: `0 0 ${width} ${height}` })
+  picture.append(made('rect', { width, height, fill: groundOf(root) }))
+  addDrawing(drawing, origin, picture)
+  for (const child of root.children) if (child.getAttribute('role') !== 'application') painted(child, origin, picture)
+  return { svg: new XMLSerializer().serializeToString(picture), width, height }
+}
+
+/** Resolution of the PNG relative to the screen, reduced if the canvas would become too large. */
+const FINENESS = 2
+const LONGEST_SIDE = 16_000
+
+/** Converts the picture to a PNG; rejects if the browser cannot draw it. */
+export async function pngOf({ svg, width, height }: Picture): Promise<Blob> {
+  const image = new Image()
+  image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`
+  await image.decode()
+  const canvas = document.createElement('canvas')
+  const fineness = Math.min(FINENESS, LONGEST_SIDE / width, LONGEST_SIDE / height)
+  canvas.width = Math.round(width * fineness)
+  canvas.height = Math.round(height * fineness)
+  canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height)
+  return new Promise((resolve, reject) => {
+    canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error('the picture cannot be drawn'))), 'image/png')
+  })
+}
