@@ -44,7 +44,7 @@ test('by keyboard, with different decisions: the run continues from the answer',
   await keyboard.use(deciding.button('weight', { framework: 'analytics', weight: 2 }))
   await expect(page.getByText(deciding.word('weight.done', { framework: 'analytics', weight: 2 }))).toBeVisible()
   await keyboard.use(deciding.button('lab'))
-  await expect(page.getByRole('application')).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Overview', exact: true })).toBeVisible()
 })
 
 test('after a crash of the master, the narration offers to restart it', async ({ mesoscope, page }) => {

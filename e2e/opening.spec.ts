@@ -141,7 +141,7 @@ test.describe('from the opening into the lab', () => {
   })
 
   for (const [door, conclusion] of [
-    ['big', /\/my-app cannot start/],
+    ['big', /\/my-app is waiting: no agent has 4 CPUs/],
     ['crash', /master/i],
   ] as const) {
     test(`the button “${door}” plays to its conclusion`, async ({ page }) => {

@@ -187,7 +187,7 @@ describe('offers to a plain framework', () => {
     const records = one({ offerConstraints: { r: [[behind]] } }, api)
     expect(sentOf(records, name).map(({ body }) => body)[0]).toEqual({
       message:
-        "Offer constraints are not valid: A role r has an invalid 'AttributeConstraint': Failed to construct regex from pattern '(?<=x)y': a construct that is not known here",
+        "Offer constraints are not valid: A role r has an invalid 'AttributeConstraint': Failed to construct regex from pattern '(?<=x)y': an unknown kind of group",
     })
     expect(grantsOf(records)).toEqual([])
   })

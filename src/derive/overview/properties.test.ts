@@ -69,7 +69,9 @@ describe.each(SEEDS)('the Overview of random cluster %i', (seed) => {
         expect(sorted(row.tasks), row.id).toEqual(sorted(sent.flatMap(({ body }) => launchedBy(body))))
         expect(sorted(row.agents), row.id).toEqual(sorted(sent.map(({ to }) => to)))
         const times = /× (\d+) on/.exec(row.label)?.[1]
-        if (times && !row.label.includes(',')) expect(Number(times), row.label).toBe(row.tasks.length)
+        // An instance of a pod is one launch of several tasks.
+        const instances = sorted(sent.map(({ body }) => launchedBy(body)[0])).length
+        if (times && !row.label.includes(',')) expect(Number(times), row.label).toBe(instances)
       }
       if (!row.label.startsWith('offers')) continue
       const offers = sent.flatMap(({ body }) => body.offers).filter(({ hostname }) => row.agents.includes(hostname))

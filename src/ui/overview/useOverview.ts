@@ -91,7 +91,8 @@ export function useShown(): Shown {
   const cursor = useSession((session) => session.cursor)
   const record = useSession(({ selection }) => (selection?.kind === 'record' ? selection.ordinal : -1))
   const { flight, pause: paused } = useStore(playback.pace)
-  const wanted = flight?.stop.ordinal ?? cursor.ordinal
+  const isReplaying = useSession(({ replaying }) => typeof replaying === 'number')
+  const wanted = isReplaying ? -1 : (flight?.stop.ordinal ?? cursor.ordinal)
   usePast(wanted)
   const ordinal = Math.min(wanted, currentBranch(store.getState()).trace.count - 1)
   const chapters = overview.chaptersAt(ordinal)

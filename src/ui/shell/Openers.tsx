@@ -1,6 +1,7 @@
 /** Opens each panel when it first has content at the cursor; resets with another scenario. */
 import { appWithoutRoom } from '#derive/panels/room.ts'
 import { actedMoment, aftermathAt } from '#derive/narration/aftermath.ts'
+import { beatsIn } from '#store/playback/beats.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { openItself, type SidePanel } from '#store/session/sidePanels.ts'
 import { type ReactNode, useEffect, useRef } from 'react'
@@ -10,11 +11,11 @@ import { useMoment } from '../widgets/moment.ts'
 
 /** Whether a panel has content at the cursor. The inspector is not included: it follows the selection. */
 const SPEAKS: Readonly<Record<Exclude<SidePanel, 'inspector'>, (app: App, ordinal: number) => boolean>> = {
-  narration: ({ store, playback }, ordinal) => {
+  narration: ({ store }, ordinal) => {
     const session = store.getState()
     const { trace, scenario } = currentBranch(session)
     if (scenario.actions.every(({ do: name }) => name === 'submitApp')) return false
-    const step = playback.timeline().beats.at(ordinal)
+    const step = beatsIn(trace).at(ordinal)
     return aftermathAt({ trace, scenario, ...actedMoment(trace, ordinal, session.cursor.at) }, step) !== null
   },
   capacity: ({ store }, ordinal) => appWithoutRoom(currentBranch(store.getState()).trace, ordinal) !== null,

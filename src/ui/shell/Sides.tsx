@@ -41,10 +41,12 @@ function Right(): ReactNode {
   const { t } = useWords()
   const inspector = usePanel('inspector')
   const cluster = usePanel('capacity')
+  // The run up to a link's moment arrives in many chunks; drawing the cluster for each would block the page.
+  const isReplaying = useSession(({ replaying }) => typeof replaying === 'number')
   if (!inspector && !cluster) return null
   return (
     <aside className={styles.right} aria-label={t(inspector ? 'inspector.title' : 'shell.right')}>
-      <Broken key={String(inspector)}>{inspector ? <Inspector closes /> : <ClusterColumn />}</Broken>
+      <Broken key={String(inspector)}>{inspector ? <Inspector closes /> : isReplaying ? null : <ClusterColumn />}</Broken>
     </aside>
   )
 }
