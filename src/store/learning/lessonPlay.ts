@@ -76,8 +76,11 @@ async function lookedFor(app: App, lesson: Lesson): Promise<Onward> {
   opener.writer.reach(cursor.ordinal + MAX_RECORDS + 1)
   await until(opener.writer, () => isLeft() || isOver() || progressNow(app, lesson).next !== null)
   if (isLeft()) return 'led'
-  const { next } = progressNow(app, lesson)
-  if (next === null) return 'over'
+  // An action of the user's may have made the next step impossible: the lesson says so at that action.
+  const { trace } = currentBranch(store.getState())
+  const { apart } = lessonProgress(lesson, trace, trace.count - 1)
+  const next = progressNow(app, lesson).next ?? apart.find((action) => action > cursor.ordinal)
+  if (next === undefined) return 'over'
   go(app, next)
   return 'led'
 }
