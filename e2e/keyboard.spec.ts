@@ -63,7 +63,7 @@ test.describe('by keyboard alone', () => {
   test('finds a command in the palette', async ({ mesoscope, page }) => {
     await mesoscope.open()
     await page.keyboard.press('ControlOrMeta+k')
-    await page.getByRole('searchbox', { name: mesoscope.word('palette.label') }).fill('depth more')
+    await page.getByRole('searchbox', { name: mesoscope.word('palette.label') }).fill('detail more')
     await page.keyboard.press('Enter')
     await expect.poll(async () => (await mesoscope.state()).depth).toBe(2)
   })

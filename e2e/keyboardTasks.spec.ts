@@ -60,7 +60,7 @@ test.describe('by keyboard alone', () => {
     await expect(page.getByRole('menu')).toBeHidden()
     await keyboard.keepsFocus()
     await keyboard.press('x')
-    await keyboard.choose(page.getByRole('menuitem', { name: /^Lose/ }).first())
+    await keyboard.choose(page.getByRole('menuitem', { name: /^Drop/ }).first())
     await keyboard.keepsFocus()
     await expect.poll(async () => JSON.stringify((await mesoscope.state()).scenario)).toContain('loseNext')
   })

@@ -135,7 +135,10 @@ test.describe('without motion', () => {
     const overview = new Overview(mesoscope)
     await overview.open()
     await overview.example('plain')
-    const texts = [await overview.rows.first().locator('text').first().textContent(), await overview.caption.getByRole('heading').textContent()]
+    const texts = [
+      await overview.rows.first().locator('text').first().textContent(),
+      await overview.caption.getByRole('heading').textContent(),
+    ]
     await mesoscope.run('command.share')
     const download = page.waitForEvent('download')
     await mesoscope.dialog.getByRole('button', { name: /SVG/ }).click()

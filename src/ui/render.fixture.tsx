@@ -7,7 +7,7 @@ import { currentBranch } from '#store/session/session.ts'
 import { act, cleanup, configure, fireEvent, render } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
 import type { ReactNode } from 'react'
-import { onTestFinished } from 'vitest'
+import { onTestFinished, vi } from 'vitest'
 import { AppContext, WordsContext } from './widgets/context.ts'
 
 // A bound for what hangs, not a measure of speed.
@@ -20,6 +20,8 @@ export async function renderInApp(ui: ReactNode, { link = '#/s/first-app?v=1', l
   work()
   const words = makeWords(lang, await loadDictionary(lang))
   onTestFinished(cleanup)
+  // An action loads further modules, which must not outlive the test's environment.
+  onTestFinished(() => vi.dynamicImportSettled())
   const page = (
     <AppContext value={app}>
       <WordsContext value={words}>{ui}</WordsContext>

@@ -47,7 +47,15 @@ async function printLogs(args: Args, place: CliContext): Promise<number> {
   const hasLog = read.report.files.some(({ isLog }) => isLog)
   if (read.unreadable.some(({ isInside }) => !isInside)) throw new Problem(errors)
   if (!hasLog) throw new Problem([...errors, say('notLog', { name: args.values.join(', ') })])
-  for (const line of [...errors, ...(format === 'json' ? readingSummary(say, read).slice(1) : [])]) printNote(line)
+  for (const line of [
+    ...errors,
+    ...(format === 'json'
+      ? readingSummary(say, read)
+          .slice(1)
+          .map((line) => `note: ${line}`)
+      : []),
+  ])
+    printNote(line)
   await print(`${format === 'json' ? JSON.stringify(jsonOf(read.report), null, 2) : textOf(say, read)}\n`)
   return 0
 }

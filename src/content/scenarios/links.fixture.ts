@@ -5,6 +5,7 @@
 export const PRESET_LINKS: readonly string[] = [
   '#/s/first-app?v=1&at=60&t=15&n=attached&k=e86cef64',
   '#/s/docker-app?v=1&at=60&t=18&n=attached&k=e492bfc3',
+  '#/s/playground?v=1&at=60&t=3&n=addFramework&r=allocation&k=7a614cda',
   '#/s/you-decide?v=1',
   '#/s/two-frameworks?v=1&at=60&t=4&n=registered&k=e6f5c8a5',
   '#/s/decline-then-launch?v=1&at=60&t=2000&n=allocationInterval&k=c8ade9c8',

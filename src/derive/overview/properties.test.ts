@@ -69,8 +69,8 @@ describe.each(SEEDS)('the Overview of random cluster %i', (seed) => {
         expect(sorted(row.tasks), row.id).toEqual(sorted(sent.flatMap(({ body }) => launchedBy(body))))
         expect(sorted(row.agents), row.id).toEqual(sorted(sent.map(({ to }) => to)))
         const times = /× (\d+) on/.exec(row.label)?.[1]
-        // An instance of a pod is one launch of several tasks.
-        const instances = sorted(sent.map(({ body }) => launchedBy(body)[0])).length
+        // Marathon's rows count instances, and an instance of a pod is one launch of several tasks.
+        const instances = (row.owner?.app ? sorted(sent.map(({ body }) => launchedBy(body)[0])) : row.tasks).length
         if (times && !row.label.includes(',')) expect(Number(times), row.label).toBe(instances)
       }
       if (!row.label.startsWith('offers')) continue

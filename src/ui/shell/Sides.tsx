@@ -46,7 +46,9 @@ function Right(): ReactNode {
   if (!inspector && !cluster) return null
   return (
     <aside className={styles.right} aria-label={t(inspector ? 'inspector.title' : 'shell.right')}>
-      <Broken key={String(inspector)}>{inspector ? <Inspector closes /> : isReplaying ? null : <ClusterColumn />}</Broken>
+      <Broken key={String(inspector)}>
+        {inspector ? <Inspector closes /> : isReplaying ? null : <ClusterColumn />}
+      </Broken>
     </aside>
   )
 }
