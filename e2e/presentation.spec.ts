@@ -6,6 +6,7 @@ import { PRESENTATION_TEXTS } from '#content/locales/features/presentation.ts'
 import { LessonPage } from './pages/lesson.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { axeOn } from './pages/axe.ts'
+import { settled } from './pages/settled.ts'
 import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -130,6 +131,8 @@ test('a message is selected at its visible position, although the page is enlarg
   await mesoscope.open('#/s/first-app?v=1&at=240')
   await mesoscope.run('command.present')
   await expect(bar(mesoscope)).toBeVisible()
+  // The diagram is laid out again once it has noticed the enlargement.
+  await settled(page)
   await mesoscope.drawn()
   const offer = page.getByRole('option', { name: new RegExp(`^${mesoscope.word('message.acceptOffer')}`) }).last()
   const box = await offer.boundingBox()

@@ -3,7 +3,7 @@
 // its hash to the content policy. A missing file causes an `error` event of the script, or `vite:preloadError` for lazy parts.
 const WORDS = {
   en: {
-    fresh: 'There is a new version: reload. Your moment stays.',
+    fresh: 'A new version is available. Reload to continue at the same moment.',
     away: 'There is no network, and this part of the page is not loaded yet. Reload when the network is back: your moment stays.',
     file: 'Browsers do not run this page from a file. Serve its folder, for instance with: npx mesoscope',
     slow: 'This page takes unusually long to load. Reload it, or wait on.',
