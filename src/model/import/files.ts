@@ -2,7 +2,7 @@
  * Reads the files of an import, for the page and the command alike: opens archives, decodes texts, converts YAML, and
  * recognises each text. Every file ends up in exactly one list of the result.
  */
-import { looksLikeLog } from '../logs/patterns.ts'
+import { looksLikeLog } from '../logs/matchLine.ts'
 import { textOfBytes } from './bytes.ts'
 import { gunzip } from './gzip.ts'
 import { type Input, type Unreadable, UnreadableFile } from './input.ts'

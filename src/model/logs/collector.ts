@@ -1,15 +1,8 @@
 /** Collects tasks and troubles from the entries of logs. Memory grows with the number of tasks, not of lines. */
 import { EntryReader } from './entries.ts'
 import { Findings } from './findings.ts'
-import {
-  BROKEN_SOCKET,
-  CAUSE_PATTERNS,
-  type LinePattern,
-  looksLikeLog,
-  MAY_BE_TROUBLE,
-  MAY_MATCH,
-  STEP_PATTERNS,
-} from './patterns.ts'
+import { looksLikeLog, matchLine } from './matchLine.ts'
+import type { LinePattern } from './patterns.ts'
 import {
   FAILED_STATES,
   type LogFile,
@@ -29,14 +22,6 @@ type Groups = Readonly<Partial<Record<string, string>>>
 
 /** A copy that does not keep the chunk alive of which the text is a part. */
 const detached = (text: string): string => ` ${text}`.slice(1)
-
-function firstMatch(patterns: readonly LinePattern[], text: string) {
-  for (const rule of patterns) {
-    const match = rule.pattern.exec(text)
-    if (match) return { rule, index: match.index, groups: (match.groups ?? {}) as Groups }
-  }
-  return null
-}
 
 /** An event's keys come in any order. */
 function eventGroups(text: string, state: string | undefined): Groups {
@@ -63,7 +48,7 @@ export class LogCollector {
     this.recent = {}
     this.started = null
     const reader = new EntryReader((text, line, count) => {
-      if (MAY_MATCH.test(text) && this.read(text, index, line)) file.understood += count
+      if (this.read(text, index, line)) file.understood += count
     })
     return (chunk, isLast) => {
       if (reader.lines === 0) file.isLog ||= looksLikeLog(chunk)
@@ -83,9 +68,10 @@ export class LogCollector {
   }
 
   private read(text: string, file: number, number: number): boolean {
-    const step = firstMatch(STEP_PATTERNS, text)
-    const cause = MAY_BE_TROUBLE.test(text) ? firstMatch(CAUSE_PATTERNS, text) : null
-    if (!step && !cause) return BROKEN_SOCKET.test(text) && this.findings.confirm('scheduler-not-registered')
+    const found = matchLine(text)
+    if (!found) return false
+    const { step, cause } = found
+    if (step?.rule.confirms) return this.findings.confirm(step.rule.confirms)
     let kept: LogLine | null = null
     const line = (): LogLine => (kept ??= { file, line: number, text: detached(text.trim().slice(0, MAX_KEPT)) })
     const { programs } = this.files[file] as LogFile

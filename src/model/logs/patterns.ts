@@ -1,6 +1,6 @@
 /**
  * The lines that Mesos 0.20 to 1.11, Marathon 0.8 to 1.11 and the kernel print about a launch (docs/logs.md). A pattern
- * is searched anywhere in a line, so prefixes do not matter, and it begins with fixed words.
+ * is searched anywhere in a line, so prefixes do not matter, and it begins with four fixed characters, or a choice of such.
  */
 import type { LogCause, Program } from './report.ts'
 
@@ -14,6 +14,8 @@ export interface LinePattern {
   readonly isGuess?: true
   /** Causes that this line shows to be over. */
   readonly ends?: readonly LogCause[]
+  /** A guessed cause that this line makes likely; without such a guess the line means nothing. */
+  readonly confirms?: LogCause
 }
 
 const PLACEHOLDERS: Readonly<Record<string, string>> = {
@@ -29,7 +31,7 @@ type More = Omit<LinePattern, 'pattern' | 'program'>
 
 function line(program: Program | null, source: string, more: More = {}): LinePattern {
   const filled = source.replace(/<[A-Z]+>/g, (name) => PLACEHOLDERS[name] as string)
-  return { pattern: new RegExp(filled), program, ...more }
+  return { pattern: new RegExp(filled, 'y'), program, ...more }
 }
 
 const CONNECTED = ['no-leader', 'scheduler-not-registered', 'scheduler-refused'] as const
@@ -80,6 +82,7 @@ export const STEP_PATTERNS: readonly LinePattern[] = [
   line('master', 'egistered (?:agent|slave) \\S', { ends: ['no-agents'] }),
   line('agent', 'Finished recovery', { ends: ['agent-start-failed'] }),
   line('events', '"eventType": ?"'),
+  line(null, 'Failed to shutdown socket', { confirms: 'scheduler-not-registered' }),
 ]
 
 const trouble = (cause: LogCause, program: Program | null, ...sources: string[]): readonly LinePattern[] =>
@@ -178,7 +181,7 @@ export const CAUSE_PATTERNS: readonly LinePattern[] = [
     'scheduler',
     'Not all basic resources satisfied',
     ' NOT SATISFIED',
-    '(?:cpus?|mem|disk|gpus) not in offer',
+    '(?:cpus|cpu|mem|disk|gpus) not in offer',
   ),
   ...guess(
     'insufficient-resources',
@@ -191,36 +194,3 @@ export const CAUSE_PATTERNS: readonly LinePattern[] = [
   ...guess('scheduler-not-registered', 'scheduler', 'Attempting to register without authentication'),
   ...guess('no-agents', 'master', 'Recovered 0 (?:agents|slaves) from the [Rr]egistry'),
 ]
-
-/** Shows that a driver's registration gets no answer. */
-export const BROKEN_SOCKET = /Failed to shutdown socket|Transport endpoint is not connected/
-
-/** The fixed words with which a pattern begins, or its first choice of words. */
-function beginning({ pattern }: LinePattern): string {
-  const start =
-    /^(?:\(\?:[\w' |?]+\))?[\w' ",/:-]*(?:\(\?:[\w' |]+\)(?!\?))?/.exec(pattern.source.replaceAll('\\/', '/'))?.[0] ??
-    ''
-  // A last character that is optional belongs to the variable part.
-  return /[?*{]/.test(pattern.source.replaceAll('\\/', '/')[start.length] ?? '') ? start.slice(0, -1) : start
-}
-
-const ALL = [...STEP_PATTERNS, ...CAUSE_PATTERNS]
-const union = (patterns: readonly LinePattern[]): string => [...new Set(patterns.map(beginning))].join('|')
-
-/** Quick tests that most lines fail. */
-export const MAY_MATCH = new RegExp(`${union(ALL)}|${BROKEN_SOCKET.source}`)
-export const MAY_BE_TROUBLE = new RegExp(union(CAUSE_PATTERNS))
-
-const OWN_LINE =
-  /\b(?:master|slave|sched|exec|executor|hierarchical|containerizer|fetcher)\.[ch]pp:\d+\]|mesosphere\.(?:marathon|chaos)\.|akka:\/\/marathon/
-
-/** Whether the beginning of a text has lines of Mesos, Marathon or the kernel's OOM killer. A document has none. */
-export function looksLikeLog(text: string): boolean {
-  const head = text.slice(0, 65_536)
-  if (/^\s*(?:\[\s*)?\{/.test(head) && !/^.{0,4000}"eventType"/.test(head.trimStart())) return false
-  if (/^[ -]{0,20}(?:id|agents|apps): /m.test(head.slice(0, 2000)) && !head.includes('"eventType"')) return false
-  if (OWN_LINE.test(head)) return true
-  return head
-    .split('\n')
-    .some((one) => MAY_MATCH.test(one) && ALL.some(({ pattern }) => pattern.test(one.slice(0, 4000))))
-}

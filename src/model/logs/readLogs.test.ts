@@ -7,7 +7,7 @@ import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { LogCollector } from './collector.ts'
 import { AGENT_LOG, F, glog, marathon, MASTER_LOG, status, T } from './logs.fixture.ts'
-import { looksLikeLog } from './patterns.ts'
+import { looksLikeLog } from './matchLine.ts'
 import { readLogs } from './readLogs.ts'
 
 const say = wordsFor('en', LOGS_TEXTS).t

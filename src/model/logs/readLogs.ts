@@ -4,7 +4,7 @@ import type { UnreadFile } from '../import/files.ts'
 import { gunzipped } from '../import/gzip.ts'
 import { type Input, UnreadableFile } from '../import/input.ts'
 import { LogCollector } from './collector.ts'
-import { looksLikeLog } from './patterns.ts'
+import { looksLikeLog } from './matchLine.ts'
 import type { LogReport } from './report.ts'
 
 const MB = 1024 * 1024

@@ -9,7 +9,7 @@ import { gathered, type Named, podSubmits, submitsOf, withSubmits } from '#model
 import { DCOS_CLUSTER } from '#model/import/dcos.ts'
 import { type ReadFile, type ReadFiles, readFiles, readPasted } from '#model/import/files.ts'
 import { Notes } from '#model/import/note.ts'
-import { looksLikeLog } from '#model/logs/patterns.ts'
+import { looksLikeLog } from '#model/logs/matchLine.ts'
 import { isLogFile, isLogName } from '#model/logs/readLogs.ts'
 import type { Source } from '#store/links/sources.ts'
 import type { App } from '#store/app.ts'
