@@ -31,6 +31,8 @@ export class Names {
   constructor(parent: HTMLElement, prefix: string) {
     this.list = parent.ownerDocument.createElement('div')
     this.list.setAttribute('role', 'listbox')
+    // Empty and unnamed until the first draw.
+    this.list.hidden = true
     this.prefix = prefix
     parent.append(this.list)
   }
