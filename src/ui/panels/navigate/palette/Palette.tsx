@@ -10,8 +10,8 @@ import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import styles from './palette.module.css'
 
 /**
- * Rank of a name for a query, or 0. All letters must occur in order; names that start with the query rank first, then
- * matches at the start of a word.
+ * Rank of a name for a query, or 0. All words must occur, or all letters in order; names that start with the query rank
+ * first, then matches at the start of a word.
  */
 function matches(name: string, query: string): number {
   const text = name.toLowerCase()
@@ -20,6 +20,7 @@ function matches(name: string, query: string): number {
   const at = text.indexOf(wanted)
   if (at === 0) return 4
   if (at > 0) return text[at - 1] === ' ' ? 3 : 2
+  if (wanted.split(/\s+/).every((word) => text.includes(word))) return 2
   let from = 0
   for (const letter of wanted) {
     from = text.indexOf(letter, from) + 1
