@@ -45,7 +45,7 @@ for (const lang of ['en', 'zh'] as const) {
       const mesoscope = new Mesoscope(page, lang)
       const lesson = new LessonPage(mesoscope, TWELVE_STEPS, 1)
       await present(mesoscope, lesson)
-      expect(await isFullScreen(page)).toBe(true)
+      await expect.poll(() => isFullScreen(page)).toBe(true)
       await expect(page.getByRole('banner')).toHaveCount(0)
       await expect(mesoscope.inspector).toHaveCount(0)
       await page.keyboard.press('s')
