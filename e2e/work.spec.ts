@@ -49,7 +49,7 @@ test('without a framework that takes work, a job brings its own', async ({ mesos
     agents,
     frameworks: [{ id: 'mine', kind: 'external' }],
     untilMs: 5000,
-  } as never)
+  })
   await mesoscope.button('act.submit.job').click()
   await mesoscope.dialog.getByRole('button', { name: mesoscope.word('act.submit.job') }).click()
   await expect
