@@ -1,0 +1,155 @@
+/** A lesson as plain JSON: a scenario, and parts that each stop at a moment of its run. See docs/lesson-format.md. */
+import type { ActionKeys, ActionName } from '../actions/actions.ts'
+import type { PatchOperation } from '../patch.ts'
+import type { ScenarioDocument } from '../scenario/document.ts'
+import type { Depth, RecordType } from '../trace/records.ts'
+import type { LessonText } from './text.ts'
+
+/**
+ * The first matching record after the previous part and its task. `where` has values at dotted paths of the record. A
+ * text that ends in `*` matches any text with that beginning; a `*` in a path matches any entry of a list.
+ */
+export interface RecordPattern {
+  readonly type: RecordType
+  readonly where?: Readonly<Record<string, string | number | boolean | null>>
+  /** Records before this virtual time do not count. */
+  readonly fromMs?: number
+  /** Number of the match, from 1. */
+  readonly nth?: number
+}
+
+/** The last record at or before a virtual time. */
+export interface TimeMoment {
+  readonly atMs: number
+}
+
+/** Virtual time after the previous part, or after its task was done. */
+export interface DelayMoment {
+  readonly afterMs: number
+}
+
+/** A record by its ordinal; -1 is the start. With `atMs` and `name`, it is also found if the run replays differently. */
+export interface OrdinalMoment {
+  readonly ordinal: number
+  readonly atMs?: number
+  readonly name?: string
+}
+
+export type Moment = RecordPattern | TimeMoment | DelayMoment | OrdinalMoment
+
+/**
+ * What a part points at. An id that ends in `*` matches any id with that beginning.
+ * - `row`: the row or arrow of the record `ordinal`; without one, of the part's moment.
+ * - `share`: a framework's dominant share. `lane`: a lane's head. `state`: the state of a component's state machine.
+ */
+export type Subject =
+  | { readonly kind: 'row'; readonly ordinal?: number }
+  | { readonly kind: 'task' | 'agent' | 'app' | 'share' | 'lane' | 'state'; readonly id: string }
+
+/** A part inherits each absent key from the part before it, and the first part from the lesson. */
+export interface LessonView {
+  /** Default: `overview`. */
+  readonly figure?: 'overview' | 'sequence' | 'concept'
+  readonly depth?: Depth
+  /** Labels of the arrows; default: the user's setting. */
+  readonly dialect?: 'figure' | 'driver' | 'http'
+  readonly scale?: 'gaps' | 'true' | 'order'
+  /** Ids of hidden lanes. */
+  readonly hidden?: readonly string[]
+  /** By group: whether it is folded into one lane. */
+  readonly folded?: Readonly<Record<string, boolean>>
+}
+
+/** A scenario's action without its time: it is added at the cursor, or `afterMs` later. */
+export type LessonAction = {
+  [A in ActionName]: { readonly do: A; readonly afterMs?: number } & ActionKeys[A]
+}[ActionName]
+
+export interface Answer {
+  readonly text: LessonText
+  /** If no answer of a question has this key, the answers are options, none right or wrong. */
+  readonly correct?: boolean
+  /** Shown as soon as the answer is chosen. */
+  readonly explanation?: LessonText
+  /** Performed on a new branch when the answer is chosen. */
+  readonly actions?: readonly LessonAction[]
+  /** Where the run then stops, and what is pointed at there. */
+  readonly moment?: RecordPattern | DelayMoment
+  readonly subject?: Subject
+}
+
+export interface Question {
+  readonly text: LessonText
+  /** Absent for an open question. */
+  readonly answers?: readonly Answer[]
+  /** Shown after any answer; for an open question, on request. */
+  readonly explanation?: LessonText
+}
+
+export interface Solution {
+  readonly text?: LessonText
+  readonly actions?: readonly LessonAction[]
+  /** Changes to the scenario, such as a flag of the master. */
+  readonly patch?: readonly PatchOperation[]
+}
+
+/** Something for the learner to do. It has either `event` or `goal`. */
+export interface Task {
+  readonly text: LessonText
+  /** The task is done when an action of the learner causes this record. The lesson waits for it. */
+  readonly event?: RecordPattern
+  /** Shown one at a time. `{act}` is replaced by the menu label of the solution's first action. */
+  readonly hints?: readonly LessonText[]
+  readonly rootCause?: LessonText
+  readonly solution?: Solution
+}
+
+/** A picture that a storyboard stored: SVG, deflated and base64url-encoded. */
+export interface StoredPicture {
+  readonly z: string
+  readonly width: number
+  readonly height: number
+}
+
+export interface Part {
+  /** Default: the moment of the previous part, or the start of the run. */
+  readonly moment?: Moment
+  readonly view?: LessonView
+  /** Default: the row of the moment. */
+  readonly subject?: Subject
+  readonly title?: LessonText
+  /** May contain placeholders for values of the run, such as `{time}` or `{share:dev}`. */
+  readonly text: LessonText
+  readonly question?: Question
+  readonly task?: Task
+  /** For the presenter. */
+  readonly notes?: LessonText
+  /** Printed instead of a new picture of the moment. */
+  readonly picture?: StoredPicture
+}
+
+export interface LessonDocument {
+  readonly version: 1
+  /** Marks the JSON as a lesson, and not a scenario. */
+  readonly kind: 'lesson'
+  /** Progress is saved only for built-in ids. */
+  readonly id?: string
+  readonly title: LessonText
+  /** The question that the lesson answers, or the symptom of a challenge. */
+  readonly subtitle?: LessonText
+  readonly summary?: LessonText
+  /** A scenario, or the id of a built-in one. */
+  readonly scenario: ScenarioDocument | string
+  readonly view?: LessonView
+  readonly parts: readonly Part[]
+  /** Questions for the handout. */
+  readonly review?: readonly Question[]
+  readonly difficulty?: 'easy' | 'medium' | 'hard'
+  /** Public reports that the lesson is based on, as text. */
+  readonly sources?: readonly string[]
+}
+
+/** A lesson whose scenario is loaded. */
+export interface Lesson extends LessonDocument {
+  readonly scenario: ScenarioDocument
+}
