@@ -1,8 +1,8 @@
 /** A lesson as plain JSON: a scenario, and parts that each stop at a moment of its run. See docs/lesson-format.md. */
 import type { ActionKeys, ActionName } from '../actions/actions.ts'
-import type { PatchOperation } from '../patch.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import type { Depth, RecordType } from '../trace/records.ts'
+import type { Goal } from './goal.ts'
 import type { LessonText } from './text.ts'
 
 /**
@@ -48,7 +48,7 @@ export type Subject =
 
 /** A part inherits each absent key from the part before it, and the first part from the lesson. */
 export interface LessonView {
-  /** Default: `overview`. */
+  /** If no part up to this one names a figure, the page keeps its own. */
   readonly figure?: 'overview' | 'sequence' | 'concept'
   readonly depth?: Depth
   /** Labels of the arrows; default: the user's setting. */
@@ -60,10 +60,8 @@ export interface LessonView {
   readonly folded?: Readonly<Record<string, boolean>>
 }
 
-/** A scenario's action without its time: it is added at the cursor, or `afterMs` later. */
-export type LessonAction = {
-  [A in ActionName]: { readonly do: A; readonly afterMs?: number } & ActionKeys[A]
-}[ActionName]
+/** A scenario's action without its time: it is added at the cursor. */
+export type LessonAction = { [A in ActionName]: { readonly do: A } & ActionKeys[A] }[ActionName]
 
 export interface Answer {
   readonly text: LessonText
@@ -86,22 +84,15 @@ export interface Question {
   readonly explanation?: LessonText
 }
 
-export interface Solution {
-  readonly text?: LessonText
-  readonly actions?: readonly LessonAction[]
-  /** Changes to the scenario, such as a flag of the master. */
-  readonly patch?: readonly PatchOperation[]
-}
-
-/** Something for the learner to do. It has either `event` or `goal`. */
+/** One action for the learner to perform. The lesson waits for it. */
 export interface Task {
   readonly text: LessonText
-  /** The task is done when an action of the learner causes this record. The lesson waits for it. */
-  readonly event?: RecordPattern
-  /** Shown one at a time. `{act}` is replaced by the menu label of the solution's first action. */
-  readonly hints?: readonly LessonText[]
-  readonly rootCause?: LessonText
-  readonly solution?: Solution
+  /** Where to find the action on the page; `{act}` is replaced by the action's menu label. */
+  readonly hint?: LessonText
+  /** The task is done when an action of the same kind as the solution causes this record. */
+  readonly event: RecordPattern
+  /** Performed by "Do it for me". */
+  readonly solution: LessonAction
 }
 
 /** A picture that a storyboard stored: SVG, deflated and base64url-encoded. */
@@ -119,9 +110,11 @@ export interface Part {
   readonly subject?: Subject
   readonly title?: LessonText
   /** May contain placeholders for values of the run, such as `{time}` or `{share:dev}`. */
-  readonly text: LessonText
+  readonly text?: LessonText
   readonly question?: Question
   readonly task?: Task
+  /** An outcome that the simulator judges, however the learner reaches it. It does not block Next. */
+  readonly goal?: Goal
   /** For the presenter. */
   readonly notes?: LessonText
   /** Printed instead of a new picture of the moment. */
