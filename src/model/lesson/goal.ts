@@ -1,11 +1,15 @@
 /**
- * A goal of a lesson as plain JSON: conditions on the simulated result, rules for what the learner may change, and
- * the help that the page reveals step by step. Times are virtual milliseconds since the start of the run.
+ * The goal of a lesson's task as plain JSON: conditions on the simulated result, and rules for what the learner may
+ * change. Times are virtual milliseconds since the start of the run. `analysis/goal` judges a run against it.
  */
-import type { PatchOperation } from '../patch.ts'
-import type { LocalText } from '../scenario/settings.ts'
+import type { ActionName } from '../actions/actions.ts'
 
-/** A state that the run must reach and then keep. Without `byMs` it may be reached at any time. */
+/** A state must last until this long after it was reached, and after the last event of the scenario. */
+export const HOLD_MS = 180_000
+/** Without a deadline, a state must be reached this long after the last event at the latest. */
+export const SETTLE_MS = 300_000
+
+/** A state that the run must reach and then keep. */
 interface Deadline {
   readonly byMs?: number
 }
@@ -29,7 +33,7 @@ export type GoalCondition =
     } & Deadline)
   /** No task runs on the agent. */
   | ({ readonly kind: 'drained'; readonly agent: string } & Deadline)
-  /** The app never has fewer than `count` running instances, of any version. */
+  /** The app never has fewer than `count` instances, of any version, that run and pass their checks. */
   | ({ readonly kind: 'available'; readonly app: string; readonly count: number } & Period)
   /** No task of the app, or of the whole cluster, fails or is lost. */
   | ({ readonly kind: 'noFailures'; readonly app?: string } & Period)
@@ -38,40 +42,59 @@ export type GoalCondition =
   /** All frameworks together decline at most `count` offers in any minute. */
   | ({ readonly kind: 'declines'; readonly count: number } & Period)
 
-/** Groups of an app's settings that a rule can protect. `size`: CPUs, memory, disk and GPUs may grow but not shrink. */
-export const APP_SETTINGS = ['size', 'healthChecks', 'readinessChecks', 'constraints', 'container'] as const
+/**
+ * Settings of an app that a rule can protect. `size`: CPUs, memory, disk and GPUs may grow but not shrink.
+ * `healthChecks` and `readinessChecks` may be tuned but not removed; `exactHealthChecks` and `constraints` stay the same.
+ */
+export const APP_SETTINGS = ['size', 'healthChecks', 'exactHealthChecks', 'readinessChecks', 'constraints'] as const
 export type AppSetting = (typeof APP_SETTINGS)[number]
 
 export type GoalRule =
-  /** No agent is added or given more resources. */
+  /** No agent is added or given more CPUs, memory, disk or GPUs. */
   | { readonly kind: 'noNewAgents' }
-  /** The app keeps this group of settings. Checks may be tuned but not removed. */
   | { readonly kind: 'keepSetting'; readonly app: string; readonly setting: AppSetting }
   /** No quota is changed. */
   | { readonly kind: 'keepQuotas' }
+  /** The learner adds no action of this kind. */
+  | { readonly kind: 'noAction'; readonly action: ActionName }
 
 /**
  * Shortcuts that never count unless the goal allows them. `editEvents`: removing or changing the scenario's own
- * events, or the conditions of its network and agents. `removeWork`: deleting or scaling down an app, or removing a
+ * events, its delays, or the programs of its apps. `removeWork`: deleting or scaling down an app, or removing a
  * framework or its tasks.
  */
 export const SHORTCUTS = ['editEvents', 'removeWork'] as const
 export type Shortcut = (typeof SHORTCUTS)[number]
-
-export interface GoalSolution {
-  readonly text: LocalText
-  /** JSON Patch on the lesson's scenario. */
-  readonly change: readonly PatchOperation[]
-}
 
 export interface Goal {
   /** At least one. */
   readonly conditions: readonly GoalCondition[]
   readonly rules?: readonly GoalRule[]
   readonly allow?: readonly Shortcut[]
-  /** Revealed one at a time, then `cause`, then `solution`. */
-  readonly hints?: readonly LocalText[]
-  /** The root cause. */
-  readonly cause?: LocalText
-  readonly solution?: GoalSolution
+}
+
+/** One line of a goal's checklist. */
+export type GoalItem = GoalCondition | GoalRule | { readonly kind: Shortcut }
+
+/** Everything that is judged: the conditions, then the rules, then the shortcuts that are not allowed. */
+export function itemsOf({ conditions, rules = [], allow = [] }: Goal): readonly GoalItem[] {
+  return [...conditions, ...rules, ...SHORTCUTS.filter((kind) => !allow.includes(kind)).map((kind) => ({ kind }))]
+}
+
+/** What the judge found about an item; each kind has a sentence on the page. */
+export type Finding =
+  | { readonly is: 'reached' | 'late' | 'relapsed' | 'failed' | 'killed' | 'event' | 'used'; readonly atMs: number }
+  | { readonly is: 'count'; readonly count: number }
+  | { readonly is: 'dropped' | 'declined'; readonly count: number; readonly atMs: number }
+  | { readonly is: 'missing' | 'added' | 'changed' | 'removed' | 'program'; readonly name: string }
+
+export interface ItemVerdict {
+  readonly met: boolean
+  readonly finding?: Finding
+}
+
+export interface Verdict {
+  readonly solved: boolean
+  /** In the order of `itemsOf`. */
+  readonly items: readonly ItemVerdict[]
 }

@@ -1,0 +1,64 @@
+/** Shape of a goal, for the lesson's parser and its JSON Schema. */
+import { ACTION_NAMES } from '../actions/actions.ts'
+import { someText } from '../scenario/leaves.ts'
+import {
+  boolean,
+  choice,
+  constant,
+  type Key,
+  list,
+  may,
+  ms,
+  must,
+  object,
+  type ObjectSpec,
+  type Shape,
+  variants,
+  whole,
+} from '../scenario/shape.ts'
+import { APP_SETTINGS, type Goal, type GoalCondition, type GoalRule, SHORTCUTS } from './goal.ts'
+
+/** Maximum number of conditions, and of rules. */
+const MAX_ITEMS = 10
+
+type KeysByKind<T extends { readonly kind: string }> = {
+  readonly [One in T as One['kind']]: { readonly [K in Exclude<keyof One, 'kind'>]-?: Key<One[K]> }
+}
+
+function byKind<T extends { readonly kind: string }>(table: KeysByKind<T>): Shape<T> {
+  const entries = Object.entries<Readonly<Record<string, Key<unknown>>>>(table)
+  const specs = entries.map(([kind, keys]): [string, ObjectSpec] => [
+    kind,
+    object({ kind: must(constant(kind)), ...keys }),
+  ])
+  return variants<T>('kind', Object.fromEntries(specs))
+}
+
+const app = someText('appId')
+const count = must(whole(0, 1_000_000))
+const byMs = may(ms())
+const fromMs = may(ms())
+
+const CONDITION = byKind<GoalCondition>({
+  instances: { app: must(app), count, byMs },
+  deployed: { app: must(app), byMs },
+  tasks: { framework: must(someText('frameworkId')), count, exactly: may(boolean()), byMs },
+  drained: { agent: must(someText('agentId')), byMs },
+  available: { app: must(app), count, fromMs },
+  noFailures: { app: may(app), fromMs },
+  noKills: { app: may(app), fromMs },
+  declines: { count, fromMs },
+})
+
+const RULE = byKind<GoalRule>({
+  noNewAgents: {},
+  keepSetting: { app: must(app), setting: must(choice(...APP_SETTINGS)) },
+  keepQuotas: {},
+  noAction: { action: must(choice(...ACTION_NAMES)) },
+})
+
+export const GOAL = object({
+  conditions: must(list(CONDITION, MAX_ITEMS, 1)),
+  rules: may(list(RULE, MAX_ITEMS)),
+  allow: may(list(choice(...SHORTCUTS), SHORTCUTS.length)),
+}) as Shape<Goal>
