@@ -1,8 +1,10 @@
 /**
- * The goal of a lesson's task as plain JSON: conditions on the simulated result, and rules for what the learner may
+ * The goal of a lesson's part as plain JSON: conditions on the simulated result, and rules for what the learner may
  * change. Times are virtual milliseconds since the start of the run. `analysis/goal` judges a run against it.
  */
 import type { ActionName } from '../actions/actions.ts'
+import type { PatchOperation } from '../patch.ts'
+import type { LessonText } from './text.ts'
 
 /** A state must last until this long after it was reached, and after the last event of the scenario. */
 export const HOLD_MS = 180_000
@@ -66,11 +68,22 @@ export type GoalRule =
 export const SHORTCUTS = ['editEvents', 'removeWork'] as const
 export type Shortcut = (typeof SHORTCUTS)[number]
 
+export interface GoalSolution {
+  readonly text: LessonText
+  /** JSON Patch on the lesson's scenario. */
+  readonly change: readonly PatchOperation[]
+}
+
 export interface Goal {
   /** At least one. */
   readonly conditions: readonly GoalCondition[]
   readonly rules?: readonly GoalRule[]
   readonly allow?: readonly Shortcut[]
+  /** Revealed one at a time, then `cause`, then `solution`. */
+  readonly hints?: readonly LessonText[]
+  /** The root cause. */
+  readonly cause?: LessonText
+  readonly solution?: GoalSolution
 }
 
 /** One line of a goal's checklist. */

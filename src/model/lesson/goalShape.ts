@@ -5,6 +5,8 @@ import {
   boolean,
   choice,
   constant,
+  document,
+  either,
   type Key,
   list,
   may,
@@ -13,6 +15,7 @@ import {
   object,
   type ObjectSpec,
   type Shape,
+  text,
   variants,
   whole,
 } from '../scenario/shape.ts'
@@ -20,6 +23,9 @@ import { APP_SETTINGS, type Goal, type GoalCondition, type GoalRule, SHORTCUTS }
 
 /** Maximum number of conditions, and of rules. */
 const MAX_ITEMS = 10
+const MAX_HINTS = 5
+const MAX_TEXT = 600
+const MAX_OPERATIONS = 100
 
 type KeysByKind<T extends { readonly kind: string }> = {
   readonly [One in T as One['kind']]: { readonly [K in Exclude<keyof One, 'kind'>]-?: Key<One[K]> }
@@ -57,8 +63,14 @@ const RULE = byKind<GoalRule>({
   noAction: { action: must(choice(...ACTION_NAMES)) },
 })
 
+const sentence = text('text', MAX_TEXT)
+const TEXT = either(sentence, object({ en: must(sentence), zh: must(sentence) }))
+
 export const GOAL = object({
   conditions: must(list(CONDITION, MAX_ITEMS, 1)),
   rules: may(list(RULE, MAX_ITEMS)),
   allow: may(list(choice(...SHORTCUTS), SHORTCUTS.length)),
+  hints: may(list(TEXT, MAX_HINTS)),
+  cause: may(TEXT),
+  solution: may(object({ text: must(TEXT), change: must(list(document('op', 'path'), MAX_OPERATIONS, 1)) })),
 }) as Shape<Goal>
