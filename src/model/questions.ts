@@ -3,6 +3,7 @@
  * of a question to its keys and its answer. To add one: an entry here, a function in `worker/questions.ts`.
  */
 import type { Chart, ChartQuestion } from './chart.ts'
+import type { Goal, Verdict } from './lesson/goal.ts'
 import type { PatchOperation } from './patch.ts'
 import type { ShrinkAnswer, TrialsAnswer } from './sweep/answers.ts'
 import type { AppFailures, FunnelStep, NoMatchReason } from './trace/series.ts'
@@ -37,6 +38,11 @@ export interface QuestionMap {
   decisions: {
     readonly question: { readonly text: string; readonly at?: number; readonly from?: number; readonly to?: number }
     readonly answer: readonly Decision[]
+  }
+  /** `original`: the lesson's own scenario as JSON. Null if a run is too large to be judged. */
+  goal: {
+    readonly question: { readonly text: string; readonly original: string; readonly goal: Goal }
+    readonly answer: Verdict | null
   }
   /** Null if no chart explains the states and events of the question. */
   chart: { readonly question: Omit<ChartQuestion, 'kind'>; readonly answer: Chart | null }

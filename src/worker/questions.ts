@@ -3,6 +3,8 @@
  * handles the page's messages between two of them.
  */
 import type { Question, QuestionKind, QuestionMap, Reply, Subject } from '#model/questions.ts'
+import { GOAL } from '#model/lesson/goalShape.ts'
+import { type Issues, read } from '#model/scenario/read.ts'
 import type { Role } from '#model/roles.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
@@ -15,6 +17,7 @@ import { TraceStore } from '#model/trace/store.ts'
 import { chartOf } from '#sim/components/chartOf.ts'
 import { CLUSTER } from '#sim/components/index.ts'
 import { startRun } from '#sim/simulate.ts'
+import { judge } from '#analysis/goal/judge.ts'
 import { decisions } from '#analysis/grade/decisions.ts'
 import { makePredicate, type Predicate } from '#analysis/sweep/predicate.ts'
 import { positionOfHit, shrinkingHit, trying, type Hit } from '#analysis/sweep/sweep.ts'
@@ -183,6 +186,14 @@ function* predictions(question: Unread): Work<Answered<'decisions'>> {
   return decisions(trace, wholeOf(question, 'from', 0), wholeOf(question, 'to', trace.count))
 }
 
+function* verdict(question: Unread): Work<Answered<'goal'>> {
+  const issues: Issues = []
+  const goal = read(GOAL, question['goal'], '/goal', issues)
+  if (issues[0]) throw new Refused(`${issues[0].path}: ${issues[0].message}`)
+  const original = readable(textOf(question, 'original'))
+  return yield* judge(goal, original.scenario, readable(textOf(question, 'text')).scenario)
+}
+
 function* chart(question: Unread): Work<Answered<'chart'>> {
   const { states, events } = question
   if (!Array.isArray(states) || !Array.isArray(events)) throw new Refused('states, events: lists are needed')
@@ -199,6 +210,7 @@ const ANSWERS: { readonly [Kind in QuestionKind]: (question: Unread) => Work<Ans
   trials,
   shrink,
   decisions: predictions,
+  goal: verdict,
   chart,
 }
 

@@ -16,7 +16,7 @@ interface Deadline {
   readonly byMs?: number
 }
 
-/** Something that must hold all the time from `fromMs` on; without it, from the start of the run. */
+/** Something that must hold from `fromMs` on. Default: the start, or for `available` the time when it first holds. */
 interface Period {
   readonly fromMs?: number
 }
@@ -99,7 +99,7 @@ export type Finding =
   | { readonly is: 'reached' | 'late' | 'relapsed' | 'failed' | 'killed' | 'event' | 'used'; readonly atMs: number }
   | { readonly is: 'count'; readonly count: number }
   | { readonly is: 'dropped' | 'declined'; readonly count: number; readonly atMs: number }
-  | { readonly is: 'missing' | 'added' | 'changed' | 'removed' | 'program'; readonly name: string }
+  | { readonly is: 'missing' | 'added' | 'changed' | 'removed' | 'shrunk' | 'program'; readonly name: string }
 
 export interface ItemVerdict {
   readonly met: boolean

@@ -1,5 +1,6 @@
 /** Shape of a goal, for the lesson's parser and its JSON Schema. */
 import { ACTION_NAMES } from '../actions/actions.ts'
+import type { PatchOperation } from '../patch.ts'
 import { someText } from '../scenario/leaves.ts'
 import {
   boolean,
@@ -66,11 +67,14 @@ const RULE = byKind<GoalRule>({
 const sentence = text('text', MAX_TEXT)
 const TEXT = either(sentence, object({ en: must(sentence), zh: must(sentence) }))
 
+/** An operation that does not apply is reported when the solution is shown. */
+const OPERATION = document('op', 'path') as Shape<PatchOperation>
+
 export const GOAL = object({
   conditions: must(list(CONDITION, MAX_ITEMS, 1)),
   rules: may(list(RULE, MAX_ITEMS)),
   allow: may(list(choice(...SHORTCUTS), SHORTCUTS.length)),
   hints: may(list(TEXT, MAX_HINTS)),
   cause: may(TEXT),
-  solution: may(object({ text: must(TEXT), change: must(list(document('op', 'path'), MAX_OPERATIONS, 1)) })),
+  solution: may(object({ text: must(TEXT), change: must(list(OPERATION, MAX_OPERATIONS, 1)) })),
 }) as Shape<Goal>

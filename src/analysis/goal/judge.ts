@@ -1,0 +1,50 @@
+/**
+ * Judges a learner's scenario against a goal. It simulates the scenario beyond its last event, so that every change
+ * with the wanted result counts, and one that helps only briefly does not.
+ */
+import {
+  type Finding,
+  type Goal,
+  HOLD_MS,
+  type ItemVerdict,
+  SETTLE_MS,
+  SHORTCUTS,
+  type Verdict,
+} from '#model/lesson/goal.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import { type JudgedRun, lastEventOf, runTo } from './judgedRun.ts'
+import { judgePeriod } from './periods.ts'
+import { breachOf } from './rules.ts'
+import { editedEvent, removedWork } from './shortcuts.ts'
+import { isState, judgeState } from './states.ts'
+
+const SHORTCUT_FINDERS = { editEvents: editedEvent, removeWork: removedWork }
+
+function judgeConditions({ conditions }: Goal, run: JudgedRun): readonly ItemVerdict[] {
+  const states = conditions.map((condition) => (isState(condition) ? judgeState(condition, run) : null))
+  // Periods end when all states have lasted long enough.
+  const reached = states.map((state) => (state?.finding?.is === 'reached' ? state.finding.atMs : 0))
+  return conditions.map((condition, i) => {
+    if (isState(condition)) return states[i] as ItemVerdict
+    return judgePeriod(condition, run, Math.max(run.lastEventMs, condition.fromMs ?? 0, ...reached) + HOLD_MS)
+  })
+}
+
+function unless(finding: Finding | null): ItemVerdict {
+  return finding ? { met: false, finding } : { met: true }
+}
+
+/** `original`: the lesson's own scenario. Null if a run is too large to be judged. */
+export function* judge(goal: Goal, original: Scenario, scenario: Scenario): Generator<void, Verdict | null> {
+  const { conditions, rules = [], allow = [] } = goal
+  const named = conditions.map((condition) => (isState(condition) ? condition.byMs : condition.fromMs) ?? 0)
+  const run = yield* runTo(scenario, Math.max(lastEventOf(scenario) + SETTLE_MS, ...named) + HOLD_MS)
+  const before = run && (yield* runTo(original, lastEventOf(original) + HOLD_MS))
+  if (!run || !before) return null
+  const items = [
+    ...judgeConditions(goal, run),
+    ...rules.map((rule) => unless(breachOf(rule, run, before))),
+    ...SHORTCUTS.filter((kind) => !allow.includes(kind)).map((kind) => unless(SHORTCUT_FINDERS[kind](run, before))),
+  ]
+  return { solved: items.every(({ met }) => met), items }
+}

@@ -1,0 +1,61 @@
+/** A run that is simulated far enough to be judged. */
+import { appsAt } from '#derive/panels/seriesIndex.ts'
+import { submittedTasks } from '#model/scenario/action.ts'
+import type { Scenario, TaskSpec } from '#model/scenario/types.ts'
+import { type AppPoint, appSeries } from '#model/trace/series.ts'
+import { type Series, TraceStore } from '#model/trace/store.ts'
+import { startRun } from '#sim/simulate.ts'
+
+export interface JudgedRun {
+  readonly scenario: Scenario
+  readonly trace: TraceStore
+  /** Time of the last thing that the scenario schedules. */
+  readonly lastEventMs: number
+  readonly endMs: number
+}
+
+const MAX_RECORDS = 1_000_000
+const EVENTS_PER_STEP = 2000
+
+/** Tasks that a batch framework has from the start or is given later. */
+export function tasksOf({ frameworks, actions }: Scenario, id: string): readonly TaskSpec[] {
+  return [
+    ...frameworks.flatMap((one) => (one.id === id && one.kind === 'batch' ? one.tasks : [])),
+    ...actions.flatMap((one) => (one.do === 'submitTasks' && one.framework === id ? submittedTasks(one) : [])),
+  ]
+}
+
+export function lastEventOf(scenario: Scenario): number {
+  const { actions, agents, frameworks } = scenario
+  return [
+    ...actions.map((action) => (action.do === 'scheduleMaintenance' ? action.startMs : 0)),
+    ...actions.map(({ atMs }) => atMs),
+    ...agents.map(({ startAtMs }) => startAtMs),
+    ...frameworks.flatMap(({ startAtMs, stopAtMs }) => [startAtMs, stopAtMs ?? 0]),
+    ...frameworks.flatMap(({ id }) => tasksOf(scenario, id).map(({ atMs }) => atMs)),
+  ].reduce((last, atMs) => Math.max(last, atMs), 0)
+}
+
+/** Runs a scenario to `endMs`, whatever its own end, and yields between slices. Null if it has too many records. */
+export function* runTo(scenario: Scenario, endMs: number): Generator<void, JudgedRun | null> {
+  const run = startRun({ ...scenario, untilMs: endMs }, { bodies: false })
+  const trace = new TraceStore()
+  for (let goesOn = true; goesOn; yield) {
+    const before = run.events
+    goesOn = run.advance({ untilMs: endMs, events: EVENTS_PER_STEP }) && run.events - before === EVENTS_PER_STEP
+    trace.append(run.takeChunk())
+    if (trace.count > MAX_RECORDS) return null
+  }
+  return { scenario, trace, lastEventMs: lastEventOf(scenario), endMs }
+}
+
+/** Timeline of an app, in whichever framework it is. */
+export function appTimeline({ trace, scenario }: JudgedRun, app: string): Series | undefined {
+  return scenario.frameworks.map(({ id }) => trace.series.get(appSeries(id, app))).find(Boolean)
+}
+
+/** Apps that exist at the end of the run, with their documents, by id. */
+export function finalApps({ trace }: JudgedRun): ReadonlyMap<string, AppPoint> {
+  const points = appsAt(trace, trace.count - 1).map(({ point }) => point)
+  return new Map(points.filter(({ gone }) => gone !== true).map((point) => [point.id, point]))
+}

@@ -1,0 +1,100 @@
+/** Rules of a goal: the learner's run is compared with the run of the lesson's own scenario. */
+import { assertNever } from '#base/assert.ts'
+import { sameJson } from '#base/json.ts'
+import type { AppSetting, Finding, GoalRule } from '#model/lesson/goal.ts'
+import { quantities, type Resources, resourcesOf } from '#model/resources.ts'
+import { addedAgent } from '#model/scenario/action.ts'
+import type { ForeignDocument } from '#model/scenario/document.ts'
+import type { Action, Scenario } from '#model/scenario/types.ts'
+import type { AppPoint } from '#model/trace/series.ts'
+import { appTimeline, type JudgedRun } from './judgedRun.ts'
+
+const SCALARS = ['cpus', 'mem', 'disk', 'gpus']
+
+/** Actions of `scenario` that `original` does not have. */
+export function addedActions(scenario: Scenario, original: Scenario): readonly Action[] {
+  return scenario.actions.filter((action) => !original.actions.some((own) => sameJson(own, action)))
+}
+
+/** Each size that an agent has at some time. */
+function agentSizes({ agents, actions }: Scenario): readonly { id: string; resources: Resources }[] {
+  const later = actions.flatMap((action) => {
+    if (action.do === 'addAgent') return [addedAgent(action)]
+    const isResized = action.do === 'restartAgent' && action.resources !== undefined
+    return isResized ? [{ id: action.agent, resources: resourcesOf(action.resources) }] : []
+  })
+  return [...agents, ...later]
+}
+
+function newAgent(scenario: Scenario, original: Scenario): Finding | null {
+  const allowed = new Map<string, Resources[]>()
+  for (const { id, resources } of agentSizes(original)) allowed.set(id, [...(allowed.get(id) ?? []), resources])
+  const grown = agentSizes(scenario).find(({ id, resources }) => {
+    const has = quantities(resources)
+    const fits = (size: Resources): boolean =>
+      SCALARS.every((name) => (has.get(name) ?? 0) <= (quantities(size).get(name) ?? 0))
+    return !allowed.get(id)?.some(fits)
+  })
+  return grown ? { is: allowed.has(grown.id) ? 'changed' : 'added', name: grown.id } : null
+}
+
+/** The app's documents in the order in which Marathon stored them. */
+function versionsOf(run: JudgedRun, app: string): readonly ForeignDocument[] {
+  const series = appTimeline(run, app)
+  if (!series) return []
+  const documents = series.ats.map((_, k) => (run.trace.pointBody(series, k) as AppPoint | null)?.app)
+  return documents.filter((document) => document !== undefined) as ForeignDocument[]
+}
+
+function countOf(list: unknown): number {
+  return Array.isArray(list) ? list.length : 0
+}
+
+/** Constraints are a set. */
+function sorted(list: unknown): readonly string[] {
+  return Array.isArray(list) ? list.map((entry) => JSON.stringify(entry)).sort() : []
+}
+
+const KEEPS: Readonly<Record<AppSetting, (app: ForeignDocument, original: ForeignDocument) => boolean>> = {
+  size: (app, original) => SCALARS.every((name) => Number(app[name] ?? 0) >= Number(original[name] ?? 0)),
+  healthChecks: (app, original) => countOf(app['healthChecks']) >= countOf(original['healthChecks']),
+  exactHealthChecks: (app, original) => sameJson(app['healthChecks'], original['healthChecks']),
+  readinessChecks: (app, original) => countOf(app['readinessChecks']) >= countOf(original['readinessChecks']),
+  constraints: (app, original) => sameJson(sorted(app['constraints']), sorted(original['constraints'])),
+}
+
+/** Every version must keep the setting of some original version, and the last one that of the last. */
+function changedSetting(app: string, setting: AppSetting, run: JudgedRun, original: JudgedRun): Finding | null {
+  const [versions, originals] = [versionsOf(run, app), versionsOf(original, app)]
+  const [last, lastOriginal] = [versions.at(-1), originals.at(-1)]
+  if (!last || !lastOriginal) return { is: 'missing', name: app }
+  const keeps = KEEPS[setting]
+  const isKept = keeps(last, lastOriginal) && versions.every((one) => originals.some((own) => keeps(one, own)))
+  return isKept ? null : { is: 'changed', name: app }
+}
+
+function changedQuota(scenario: Scenario, original: Scenario): Finding | null {
+  const set = addedActions(scenario, original).find((action) => action.do === 'setQuota')
+  const differs = (role: string): boolean =>
+    !sameJson(scenario.roles[role]?.quota ?? null, original.roles[role]?.quota ?? null)
+  const name = set?.role ?? Object.keys({ ...scenario.roles, ...original.roles }).find(differs)
+  return name === undefined ? null : { is: 'changed', name }
+}
+
+/** How a rule is broken, or null. */
+export function breachOf(rule: GoalRule, run: JudgedRun, original: JudgedRun): Finding | null {
+  switch (rule.kind) {
+    case 'noNewAgents':
+      return newAgent(run.scenario, original.scenario)
+    case 'keepSetting':
+      return changedSetting(rule.app, rule.setting, run, original)
+    case 'keepQuotas':
+      return changedQuota(run.scenario, original.scenario)
+    case 'noAction': {
+      const used = addedActions(run.scenario, original.scenario).find((action) => action.do === rule.action)
+      return used ? { is: 'used', atMs: used.atMs } : null
+    }
+    default:
+      return assertNever(rule)
+  }
+}

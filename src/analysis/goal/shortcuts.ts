@@ -1,0 +1,87 @@
+/** Changes that make a problem disappear without solving it. */
+import { isPlainObject, sameJson } from '#base/json.ts'
+import type { Finding } from '#model/lesson/goal.ts'
+import type { Action, FrameworkSpec, Scenario, TaskSpec } from '#model/scenario/types.ts'
+import type { AppPoint } from '#model/trace/series.ts'
+import { finalApps, type JudgedRun, tasksOf } from './judgedRun.ts'
+import { addedActions } from './rules.ts'
+
+/** Whether an action is still the scenario's event. What it submits may be edited: the rules judge the result. */
+function isSameEvent(own: Action, action: Action): boolean {
+  if (own.do !== action.do || own.atMs !== action.atMs) return false
+  if (own.do === 'submitApp' && action.do === own.do) return own.app['id'] === action.app['id']
+  if (own.do === 'updateApp' && action.do === own.do)
+    return own.app['id'] === action.app['id'] && Object.keys(own.app).every((key) => key in action.app)
+  if (own.do === 'submitGroup' && action.do === own.do) return own.group['id'] === action.group['id']
+  if (own.do === 'submitTasks') return own.framework === action['framework']
+  return sameJson(own, action)
+}
+
+/** What no operator can set, by the name under which the page reports a change. */
+function factsOf({ seed, network, agents, frameworks }: Scenario): ReadonlyMap<string, unknown> {
+  return new Map<string, unknown>([
+    ['seed', seed],
+    ['network', network],
+    ...agents.map(({ id, startAtMs, containerLaunchMs, imagePullMs, fetchMs, tasks }): [string, unknown] => [
+      id,
+      [startAtMs, containerLaunchMs, imagePullMs, fetchMs, tasks],
+    ]),
+    ...frameworks.map(({ id, kind, startAtMs }): [string, unknown] => [id, [kind, startAtMs]]),
+  ])
+}
+
+/** What an app runs, and the variables that tell the simulator how its process behaves. */
+function programOf({ app }: AppPoint): unknown {
+  const { cmd = null, args = [], container, env } = isPlainObject(app) ? app : {}
+  const { docker } = isPlainObject(container) ? container : {}
+  const variables = Object.entries(isPlainObject(env) ? env : {}).filter(([name]) => name.startsWith('MESOSCOPE_'))
+  return [cmd, args, isPlainObject(docker) ? docker['image'] : null, Object.fromEntries(variables)]
+}
+
+export function editedEvent(run: JudgedRun, original: JudgedRun): Finding | null {
+  const event = original.scenario.actions.find((own) => !run.scenario.actions.some((one) => isSameEvent(own, one)))
+  if (event) return { is: 'event', atMs: event.atMs }
+  const facts = factsOf(run.scenario)
+  for (const [name, fact] of factsOf(original.scenario)) {
+    if (facts.has(name) && !sameJson(facts.get(name), fact)) return { is: 'changed', name }
+  }
+  const agent = original.scenario.agents.find(({ id }) => !facts.has(id))
+  if (agent) return { is: 'removed', name: agent.id }
+  const apps = finalApps(run)
+  for (const [name, own] of finalApps(original)) {
+    const app = apps.get(name)
+    if (app && !sameJson(programOf(app), programOf(own))) return { is: 'program', name }
+  }
+  return null
+}
+
+function isAsLarge(task: TaskSpec, own: TaskSpec): boolean {
+  const isSame = task.id === own.id && task.runMs === own.runMs && task.atMs === own.atMs
+  return isSame && (task.count ?? 1) >= (own.count ?? 1) && task.cpus >= own.cpus && task.mem >= own.mem
+}
+
+/** A scheduler that is crashed and restarted is still there. */
+function isStopped({ id, stopAtMs }: FrameworkSpec, scenario: Scenario, original: Scenario): boolean {
+  const added = addedActions(scenario, original).filter((action) => action['framework'] === id)
+  const last = scenario.actions.findLast(
+    (action) => action['framework'] === id && (action.do === 'crashScheduler' || action.do === 'restartScheduler'),
+  )
+  const isLeftDown = last?.do === 'crashScheduler' && added.includes(last)
+  const now = scenario.frameworks.find((one) => one.id === id)
+  return now?.stopAtMs !== stopAtMs || isLeftDown || added.some((action) => action.do === 'teardown')
+}
+
+export function removedWork(run: JudgedRun, original: JudgedRun): Finding | null {
+  for (const framework of original.scenario.frameworks) {
+    if (isStopped(framework, run.scenario, original.scenario)) return { is: 'removed', name: framework.id }
+    const tasks = tasksOf(run.scenario, framework.id)
+    const lost = tasksOf(original.scenario, framework.id).find((own) => !tasks.some((task) => isAsLarge(task, own)))
+    if (lost) return { is: 'changed', name: lost.id }
+  }
+  const apps = finalApps(run)
+  for (const [name, { wanted }] of finalApps(original)) {
+    const app = apps.get(name)
+    if (!app || app.wanted < wanted) return { is: app ? 'shrunk' : 'removed', name }
+  }
+  return null
+}

@@ -1,0 +1,60 @@
+/** The lines of a goal's checklist, and what the judge found about each. */
+import { assertNever } from '#base/assert.ts'
+import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
+import type { Words } from '#content/locales/words.ts'
+import type { Finding, GoalItem } from '#model/lesson/goal.ts'
+
+/** Seconds, as on the page's clock. */
+function timeText(ms: number, words: Words): string {
+  return words.t('unit.s', { n: words.number(ms / 1000, 1) })
+}
+
+function untimedText(item: GoalItem, words: Words): string {
+  const { t } = words.with(CHALLENGE_TEXTS)
+  switch (item.kind) {
+    case 'instances':
+    case 'available':
+      return t(`item.${item.kind}`, { app: item.app, count: item.count })
+    case 'deployed':
+      return t('item.deployed', { app: item.app })
+    case 'tasks':
+      return t(item.exactly ? 'item.tasksExactly' : 'item.tasks', { framework: item.framework, count: item.count })
+    case 'drained':
+      return t('item.drained', { agent: item.agent })
+    case 'noFailures':
+    case 'noKills':
+      return item.app === undefined ? t(`item.${item.kind}`) : t(`item.${item.kind}Of`, { app: item.app })
+    case 'declines':
+      return t('item.declines', { count: item.count })
+    case 'keepSetting':
+      return t(`item.${item.setting}`, { app: item.app })
+    case 'noAction':
+      return t('item.noAction', { action: words.maybe(`action.${item.action}`, {}, item.action) })
+    case 'noNewAgents':
+    case 'keepQuotas':
+    case 'editEvents':
+    case 'removeWork':
+      return t(`item.${item.kind}`)
+    default:
+      return assertNever(item)
+  }
+}
+
+export function itemText(item: GoalItem, words: Words): string {
+  const { t } = words.with(CHALLENGE_TEXTS)
+  const text = untimedText(item, words)
+  if ('byMs' in item && item.byMs !== undefined) return t('item.by', { item: text, time: timeText(item.byMs, words) })
+  if ('fromMs' in item && item.fromMs) return t('item.from', { item: text, time: timeText(item.fromMs, words) })
+  return text
+}
+
+export function findingText(item: GoalItem, finding: Finding, words: Words): string {
+  const { t } = words.with(CHALLENGE_TEXTS)
+  if ('name' in finding) return t(`found.${finding.is}`, { name: finding.name })
+  if (finding.is === 'count')
+    return item.kind === 'deployed' ? t('found.deploying') : t('found.count', { count: finding.count })
+  const time = timeText(finding.atMs, words)
+  return 'count' in finding
+    ? t(`found.${finding.is}`, { count: finding.count, time })
+    : t(`found.${finding.is}`, { time })
+}
