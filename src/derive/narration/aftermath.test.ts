@@ -177,7 +177,11 @@ it('includes an action in the next millisecond, but no later one', () => {
 
 it('reports why an action was not possible, until the next step', () => {
   const ran = run({ atMs: FAULT_AT, do: 'restartMaster' })
-  expect(toldAt(ran, FAULT_AT)).toMatchObject({ fault: 'restartMaster', impossible: expect.any(String), next: null })
+  expect(toldAt(ran, FAULT_AT)).toMatchObject({
+    fault: 'restartMaster',
+    impossible: { code: 'masterRunning' },
+    next: null,
+  })
   expect(toldAt(ran, FAULT_AT, ran.trace.count)).toBeNull()
 })
 

@@ -2,6 +2,7 @@
  * Effects of the newest fault up to a record: failed components, waiting updates, the next automatic event, and the
  * action that repairs it. All are read from the trace.
  */
+import { type ActionRefusal, refusalAt } from '#model/errors/refusal.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import type { Action } from '#model/scenario/document.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -19,7 +20,7 @@ export interface Aftermath {
   readonly fault: FaultName
   readonly action: ActionDone
   /** Reason from the run why the action had no effect, or null if it had one. */
-  readonly impossible: string | null
+  readonly impossible: ActionRefusal | null
   /** Whether the fault continues until an action ends it. */
   readonly lasts: boolean
   /** Number of waiting status updates, and the agents that store them. */
@@ -131,7 +132,7 @@ function told(
       : Math.min(timerDue ?? Infinity, nextPingAt(trace, record, silent) + patienceMs(scenario))
   const state = agent === null ? null : stateIndex(trace).at(`master/agent:${agent}`, ordinal)
   const isGivenUp = /unreachable|removed|gone/i.test(state?.state ?? '')
-  const impossible = action.impossible ?? null
+  const impossible = refusalAt(trace, record)
   return {
     ordinal: record,
     fault: action.do as FaultName,

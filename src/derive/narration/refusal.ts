@@ -1,4 +1,5 @@
 /** Finds out whether the cluster refused an action: it was not possible, or its request got an error response. */
+import { type ActionRefusal, refusalAt } from '#model/errors/refusal.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { actionIndex } from '../actionIndex.ts'
@@ -6,8 +7,8 @@ import { actionIndex } from '../actionIndex.ts'
 export interface Refusal {
   /** HTTP status of the response; null if the action was not possible. */
   readonly status: number | null
-  /** The reasons in English, as the simulator or the scheduler gives them. */
-  readonly reasons: readonly string[]
+  /** The simulator's refusal, or the messages in the scheduler's response. */
+  readonly reasons: readonly (ActionRefusal | string)[]
 }
 
 /** Virtual ms within which a scheduler responds. */
@@ -45,6 +46,6 @@ export function refusalOfAction(trace: TraceStore, name: string, atMs: number): 
     .until(trace.ordinalAt(atMs), 20)
     .find((i) => trace.at[i] === atMs && index.actionAt(i).do === name)
   if (ordinal === undefined) return null
-  const { impossible } = index.actionAt(ordinal)
-  return impossible === undefined ? errorResponse(trace, ordinal) : { status: null, reasons: [impossible] }
+  const impossible = refusalAt(trace, ordinal)
+  return impossible === null ? errorResponse(trace, ordinal) : { status: null, reasons: [impossible] }
 }

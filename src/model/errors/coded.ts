@@ -3,7 +3,7 @@ import type { ENGLISH_ERRORS } from './english.ts'
 
 type English = typeof ENGLISH_ERRORS
 type After<Prefix extends string, K> = K extends `${Prefix}${infer Rest}` ? Rest : never
-type Placeholders<S> = S extends `${string}{${infer Name}}${infer Rest}` ? Name | Placeholders<Rest> : never
+export type Placeholders<S> = S extends `${string}{${infer Name}}${infer Rest}` ? Name | Placeholders<Rest> : never
 
 export type ErrorCode = After<'error.', keyof English>
 /** What a value is, such as `agentId` for "the id of an agent". */

@@ -14,7 +14,7 @@
  * | exited | of | peer | -1 | -1 | NaN | |
  * | timer | of | -1 | timer's name | -1 | dueAt or NaN | what |
  * | task | framework | task | state | agent (string) | NaN | |
- * | action | -1 | -1 | do | -1 | NaN | |
+ * | action | -1 | -1 | do | `ActionRefusal` as JSON (string), or -1 | NaN | |
  * | broken, halted | -1 | -1 | invariant, why | -1 | NaN | |
  *
  * A body is JSON in UTF-8: the message's body, or the keys that have no column (task: seenBy, reason;

@@ -1,5 +1,6 @@
 /** Finds the actions of a run that did nothing: they were impossible at their time, or their request was refused. */
 import { sameJson } from '#base/json.ts'
+import { type ActionRefusal, refusalAt } from '../errors/refusal.ts'
 import type { Action, ScenarioDocument } from '../scenario/document.ts'
 import type { TraceChunk } from '../trace/chunk.ts'
 import { TracePiece } from '../trace/piece.ts'
@@ -50,8 +51,9 @@ export class RunWarnings {
 
   #performed(trace: Records, i: number, ordinal: number): void {
     const performed = { atMs: trace.at[i] ?? 0, body: trace.bodyText(i) }
-    const { impossible, framework } = JSON.parse(performed.body) as { impossible?: string; framework?: string }
-    if (impossible !== undefined) this.#report('didNothing', performed, { reason: impossible })
+    const { framework } = JSON.parse(performed.body) as { framework?: string }
+    const refusal = refusalAt(trace, i)
+    if (refusal) this.#report('didNothing', performed, {}, refusal)
     else if (framework !== undefined) this.#requests.set(ordinal, performed)
   }
 
@@ -67,7 +69,7 @@ export class RunWarnings {
     else if (isAnswer && Number(name) >= 400) this.#report('requestRefused', performed, { status: name })
   }
 
-  #report(code: Warning['code'], { atMs, body }: Performed, params: Warning['params']): void {
+  #report(code: Warning['code'], { atMs, body }: Performed, params: Warning['params'], refusal?: ActionRefusal): void {
     const record = JSON.parse(body) as Readonly<Record<string, unknown>>
     // A record omits the keys that have their default.
     const index = this.#actions.findIndex(
@@ -78,7 +80,8 @@ export class RunWarnings {
     )
     this.#reported.add(index)
     const path = index < 0 ? '/actions' : `/actions/${index}`
-    this.found.push(warning(code, path, { action: String(record['do']), at: atMs / 1000, ...params }))
+    const found = warning(code, path, { action: String(record['do']), at: atMs / 1000, ...params })
+    this.found.push(refusal ? { ...found, refusal } : found)
   }
 }
 

@@ -1,4 +1,6 @@
 /** A valid part of a scenario that does not do what it says. The texts are `warning.CODE` in `locales/en/warnings.ts`. */
+import type { ActionRefusal } from '../errors/refusal.ts'
+
 export type WarningCode =
   | 'notSimulated'
   | 'needs'
@@ -23,6 +25,8 @@ export interface Warning {
   readonly path: string
   /** `meant`: a known name that is similar to the given one. */
   readonly params: Readonly<Record<string, string | number>>
+  /** Why an action did nothing. */
+  readonly refusal?: ActionRefusal
 }
 
 export function warning(code: WarningCode, path: string, params: Warning['params'] = {}): Warning {

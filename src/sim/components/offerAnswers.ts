@@ -1,4 +1,5 @@
 /** The action `answerOffer`: the user decides on the next offer of an agent instead of the scheduler. */
+import { refuse } from '#model/errors/refusal.ts'
 import type { Filters } from '#model/messages/objects.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionDefinition, SimEvent } from '../kernel/definition.ts'
@@ -33,8 +34,8 @@ export function filtersOf(answer: OfferAnswer | null, own: Filters): Filters {
 export const ANSWER_OFFER: ActionDefinition<ActionOf<'answerOffer'>> = {
   possible: (api, { framework }) => {
     const spec = api.scenario.frameworks.find(({ id }) => id === framework)
-    if (spec?.kind !== 'marathon' && spec?.kind !== 'batch') return `${framework} answers its offers itself`
-    return api.stateOf(instanceOf(api, framework)) === null ? `${framework} does not run` : null
+    if (spec?.kind !== 'marathon' && spec?.kind !== 'batch') return refuse('answersOffersItself', { framework })
+    return api.stateOf(instanceOf(api, framework)) === null ? refuse('notRunning', { id: framework }) : null
   },
   perform: (api, { framework, do: type, atMs: _atMs, ...keys }) =>
     void api.step(instanceOf(api, framework), { ...keys, type }),

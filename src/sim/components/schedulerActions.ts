@@ -1,15 +1,16 @@
 /** Users' actions on the scheduler of any framework: crash it, restart it, start a second instance. */
 import { cloneData } from '#base/platform.ts'
+import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionTable } from '../kernel/definition.ts'
 import { frameworkProcess } from './frameworkProcess.ts'
 import { instanceOf, otherInstance, runningInstances } from './schedulerInstances.ts'
 
-function restartRefusal(api: ActionApi, { framework, takeover }: ActionOf<'restartScheduler'>): string | null {
+function restartRefusal(api: ActionApi, { framework, takeover }: ActionOf<'restartScheduler'>): ActionRefusal | null {
   const up = runningInstances(api, framework)
-  if (takeover !== true) return up.length === 0 ? null : `${framework} already runs`
-  if (up.length === 2) return `two instances of ${framework} run already`
-  return up.length === 1 ? null : `${framework} does not run: there is nothing to take over from`
+  if (takeover !== true) return up.length === 0 ? null : refuse('alreadyRunning', { id: framework })
+  if (up.length === 2) return refuse('twoSchedulers', { framework })
+  return up.length === 1 ? null : refuse('noSchedulerToReplace', { framework })
 }
 
 function restart(api: ActionApi, { framework, takeover, forgets }: ActionOf<'restartScheduler'>): void {
@@ -26,7 +27,7 @@ function restart(api: ActionApi, { framework, takeover, forgets }: ActionOf<'res
 export const SCHEDULER_ACTIONS: ActionTable<'crashScheduler' | 'restartScheduler'> = {
   crashScheduler: {
     possible: (api, { framework }) =>
-      runningInstances(api, framework).length > 0 ? null : `${framework} does not run`,
+      runningInstances(api, framework).length > 0 ? null : refuse('notRunning', { id: framework }),
     perform: (api, { framework }) => api.endProcess(instanceOf(api, framework)),
   },
   restartScheduler: { possible: restartRefusal, perform: restart },

@@ -1,4 +1,5 @@
 /** Performs the timed actions of a scenario: writes a record for each, then applies its definition. */
+import { type ActionRefusal, englishRefusal, refuse } from '#model/errors/refusal.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition } from './definition.ts'
 import { stepInstance } from './machines.ts'
@@ -25,7 +26,7 @@ function actionApi(sim: Sim): ActionApi {
 
 /** An action's definition, bound to its target: network actions get the whole simulation, all others an `ActionApi`. */
 interface Bound {
-  readonly possible: () => string | null
+  readonly possible: () => ActionRefusal | null
   readonly perform: () => void
 }
 
@@ -40,15 +41,16 @@ function definitionOf(sim: Sim, action: Action): Bound | null {
   return components ? bound(components as ActionDefinition, actionApi(sim), action) : null
 }
 
-/** Returns a sentence that explains why an action is not possible now, or null. Changes nothing. */
-export function whyNot(sim: Sim, action: Action): string | null {
+/** Returns why an action is not possible now, or null. Changes nothing. */
+export function whyNot(sim: Sim, action: Action): ActionRefusal | null {
   const definition = definitionOf(sim, action)
-  return definition ? definition.possible() : `nothing in this cluster carries out ${action.do}`
+  return definition ? definition.possible() : refuse('unsupported', { action: action.do })
 }
 
 /**
  * Performs an action. Its record is written first, because it is the cause of all that follows. If the action is not
- * possible now, the record contains the reason (`impossible`) and nothing else happens.
+ * possible now, the record contains the reason (`impossible`) and nothing else happens. The reason's code and
+ * parameters are stored beside the body, so that they are not part of an exported trace.
  */
 export function act(sim: Sim, action: Action): void {
   const { atMs: _atMs, ...keys } = action
@@ -60,7 +62,8 @@ export function act(sim: Sim, action: Action): void {
     type: 'action',
     name: action.do,
     cause: -1,
-    body: why === null ? keys : { ...keys, impossible: why },
+    link: why === null ? -1 : recorder.number(JSON.stringify(why)),
+    body: why === null ? keys : { ...keys, impossible: englishRefusal(why) },
   })
   if (why === null) definitionOf(sim, action)?.perform()
 }

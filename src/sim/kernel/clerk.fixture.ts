@@ -1,4 +1,5 @@
 /** A cluster whose state changes without a record: a clerk counts jobs when its service time is over. */
+import { refuseVerbatim } from '#model/errors/refusal.ts'
 import { setup } from 'xstate'
 import type { Api, ClusterDefinition, Definition } from './definition.ts'
 
@@ -55,7 +56,7 @@ export const CLERKS: ClusterDefinition = {
   ],
   actions: {
     crashAgent: {
-      possible: (api) => `${(api.booksOf('clerk') as ClerkBooks).done} jobs are done`,
+      possible: (api) => refuseVerbatim(`${(api.booksOf('clerk') as ClerkBooks).done} jobs are done`),
       perform: () => {},
     },
   },

@@ -2,6 +2,7 @@
  * The interface between kernel and components. A component is an XState machine, which decides, and a table of effects, which
  * carry out the decision on the component's books (ADR 0002). The kernel imports no component: `ClusterDefinition` lists them.
  */
+import type { ActionRefusal } from '#model/errors/refusal.ts'
 import type { RngState } from '#base/rng.ts'
 import type { SimTime } from '#base/units.ts'
 import type { MessageEntry } from '#model/messages/catalogue.ts'
@@ -185,8 +186,8 @@ export interface ActionApi {
 
 /** An action of a scenario: whether it is possible, and its effect. */
 export interface ActionDefinition<A = Action, On = ActionApi> {
-  /** Returns a sentence that explains why the action is not possible now, or null. Changes nothing. */
-  readonly possible: (on: On, action: A) => string | null
+  /** Returns why the action is not possible now, or null. Changes nothing. */
+  readonly possible: (on: On, action: A) => ActionRefusal | null
   /** Performs the action. Called only if it is possible. */
   readonly perform: (on: On, action: A) => void
 }

@@ -1,4 +1,5 @@
 /** Faults of the network: when each is possible, and its effect on later messages. */
+import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import type { NetworkAction } from '#model/actions/networkDescriptions.ts'
 import type { ActionOf, Span } from '#model/scenario/types.ts'
 import type { ActionDefinition, ActionTable } from './definition.ts'
@@ -13,8 +14,7 @@ type OnNext = ActionOf<'loseNext' | 'duplicateNext' | 'delayNext'>
 /** Definition of an action that adds a rule for the next messages from one component to another. */
 function next(what: NextRule['what']): ActionDefinition<OnNext, Sim> {
   return {
-    possible: (sim, action) =>
-      withinOneProcess(sim, action) ? 'they are one process: what they call reaches the other at once' : null,
+    possible: (sim, action) => (withinOneProcess(sim, action) ? refuse('sameProcess') : null),
     perform: (sim, { from, to, name = null, count, byMs }) => {
       sim.world.faults.next.push({
         what,
@@ -39,11 +39,11 @@ function waysOf({ between: [a, b] }: ActionOf<'cutLink' | 'healLink'>): readonly
 }
 
 /** `deliverAt` may name a message that is not sent yet; one that was sent must still be in flight. */
-function whyNotAt(sim: Sim, { message, deliverMs }: ActionOf<'deliverAt'>): string | null {
-  if (deliverMs < sim.world.now) return 'it cannot arrive before now'
+function whyNotAt(sim: Sim, { message, deliverMs }: ActionOf<'deliverAt'>): ActionRefusal | null {
+  if (deliverMs < sim.world.now) return refuse('arrivalInPast')
   const hash = message.lastIndexOf('#')
   const wasSent = Number(message.slice(hash + 1)) <= (sim.world.sentBy.get(message.slice(0, hash))?.n ?? 0)
-  return wasSent && !hasEntry(sim.world.queue, isFlight(message)) ? 'this message is not under way any more' : null
+  return wasSent && !hasEntry(sim.world.queue, isFlight(message)) ? refuse('messageNotInFlight') : null
 }
 
 function isFlight(id: string): (queued: QueueEntry) => boolean {
@@ -61,26 +61,25 @@ function connectionOf({ world }: Sim, { of, peer }: ActionOf<'closeConnection'>)
 export const NETWORK_ACTIONS: ActionTable<NetworkAction, Sim> = {
   cutLink: {
     possible: ({ world }, action) =>
-      waysOf(action).every((way) => world.faults.cuts.has(way)) ? 'this link is cut already' : null,
+      waysOf(action).every((way) => world.faults.cuts.has(way)) ? refuse('linkCut') : null,
     perform: ({ world }, action) => {
       for (const way of waysOf(action)) world.faults.cuts.add(way)
     },
   },
   cutOneWay: {
-    possible: ({ world }, { from, to }) =>
-      world.faults.cuts.has(wayKey(from, to)) ? 'this direction is cut already' : null,
+    possible: ({ world }, { from, to }) => (world.faults.cuts.has(wayKey(from, to)) ? refuse('directionCut') : null),
     perform: ({ world }, { from, to }) => void world.faults.cuts.add(wayKey(from, to)),
   },
   healLink: {
     possible: ({ world }, action) =>
-      waysOf(action).some((way) => world.faults.cuts.has(way)) ? null : 'this link is not cut',
+      waysOf(action).some((way) => world.faults.cuts.has(way)) ? null : refuse('linkNotCut'),
     perform: ({ world }, action) => {
       for (const way of waysOf(action)) world.faults.cuts.delete(way)
     },
   },
   closeConnection: {
     possible: (sim, action) =>
-      connectionOf(sim, action) ? null : `${action.of} has no connection to ${action.peer} whose end it would notice`,
+      connectionOf(sim, action) ? null : refuse('noConnection', { of: action.of, peer: action.peer }),
     perform: (sim, action) => {
       const [watched, watcher] = connectionOf(sim, action) ?? []
       if (watched !== undefined && watcher !== undefined) hangUp(sim, watched, watcher)

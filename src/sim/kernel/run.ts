@@ -5,6 +5,7 @@
 import { cloneData } from '#base/platform.ts'
 import { lazyCopy } from '#base/lazyCopy.ts'
 import { assert } from '#base/assert.ts'
+import { englishRefusal } from '#model/errors/refusal.ts'
 import type { Action, FrameworkSpec, Scenario } from '#model/scenario/types.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
 import { compiledStepper } from '../charts/compile.ts'
@@ -177,7 +178,8 @@ export class Run {
 
   /** Returns a sentence that explains why an action is not possible now, or null. Changes nothing. */
   whyNot(action: Action): string | null {
-    return whyNot(this.sim, action)
+    const refusal = whyNot(this.sim, action)
+    return refusal && englishRefusal(refusal)
   }
 
   /** Ends the run at once, with a record that contains the reason. */

@@ -1,4 +1,5 @@
 /** A tiny cluster for the kernel's own tests: a player pings a wall, which answers; the player has a timeout. */
+import { refuseVerbatim } from '#model/errors/refusal.ts'
 import type { MessageEntry } from '#model/messages/catalogue.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { TraceStore } from '#model/trace/store.ts'
@@ -84,7 +85,7 @@ export const TOY: ClusterDefinition = {
   ],
   actions: {
     crashAgent: {
-      possible: (api, { agent }) => (api.processUp(agent) ? null : 'it is not up'),
+      possible: (api, { agent }) => (api.processUp(agent) ? null : refuseVerbatim('it is not up')),
       perform: (api, { agent }) => api.endProcess(agent),
     },
   },

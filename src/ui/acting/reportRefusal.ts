@@ -19,8 +19,9 @@ export async function reportRefusal(app: App, words: Words, draft: ActionDraft, 
   const refusal = isLeft() ? null : refusalOfAction(currentBranch(writer.session).trace, draft.do, atMs)
   if (!refusal) return
   const { status, reasons } = refusal
-  const { reasonText } = await import('../wording/reasonText.ts')
-  const why = words.series(reasons.map((reason) => reasonText(words, reason))).replace(/\.$/, '')
+  const { translatedRefusal } = await import('#content/locales/refusalText.ts')
+  const texts = reasons.map((reason) => (typeof reason === 'string' ? reason : translatedRefusal(words, reason)))
+  const why = words.series(texts).replace(/\.$/, '')
   const params = { action: actionLabel(words, draft), why }
   if (status === null) app.intents.notify({ key: 'notice.actionImpossible', params, tone: 'warning' })
   else app.intents.notify({ key: 'notice.actionRefused', params: { ...params, status }, tone: 'warning' })

@@ -1,4 +1,6 @@
 /** The line of a chapter about a fault, an operator's action, a refused request or several apps. */
+import { translatedRefusal } from '#content/locales/refusalText.ts'
+import { refusalAt } from '#model/errors/refusal.ts'
 import type { Outcome } from '../chapter.ts'
 import { type Context, eventsUntil } from '../context.ts'
 import { countBy, instancesOf, unique } from '../phrases.ts'
@@ -28,16 +30,16 @@ const OUTCOMES: Readonly<Record<string, Outcome>> = {
 /** The line of an action that had no effect or was refused; null for any other. */
 export function refusedLine(context: Context, thread: Thread): Line | null {
   const { phrases, cursor, ledger } = context
-  const impossible = thread.action?.impossible
+  const impossible = thread.action ? refusalAt(ledger.trace, thread.first) : null
   const events = eventsUntil(thread.events.slice(0, 3), cursor)
   const answer = events.find(({ kind }) => kind === 'refusal')?.at
   const end =
     ledger.trace.fate[events.find(({ kind, messages }) => kind === 'action' && messages.length > 0)?.at ?? -1] ?? -1
   const isLost = end >= 0 && end <= cursor && ledger.trace.typeOf(end) === 'lost'
-  if (impossible === undefined && answer === undefined && !isLost) return null
+  if (impossible === null && answer === undefined && !isLost) return null
   const deed = deedText(context, thread)
   const scheduler = phrases.framework(String(thread.action?.['framework']))
-  const reason = impossible ?? phrases.t('requestLost')
+  const reason = impossible ? translatedRefusal(phrases.words, impossible) : phrases.t('requestLost')
   const result =
     answer === undefined
       ? phrases.t('line.impossible', { reason })

@@ -1,4 +1,6 @@
 /** Texts of the rows about actions, requests, agents, frameworks and the master. */
+import { translatedRefusal } from '#content/locales/refusalText.ts'
+import { refusalAt } from '#model/errors/refusal.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 import type { HttpAnswer } from '#model/messages/marathonBodies.ts'
 import type { LaneId } from '../chapter.ts'
@@ -33,8 +35,10 @@ function action(context: RowContext): Draft {
   const body = thread.action as ActionBody
   const deed = deedText(context, thread)
   const lane = actionLane(context, body)
-  if (body.impossible !== undefined) {
-    const caption = phrases.caption(deed, phrases.t('tell.impossible', { reason: body.impossible }))
+  const refusal = refusalAt(ledger.trace, thread.first)
+  if (refusal) {
+    const reason = translatedRefusal(phrases.words, refusal)
+    const caption = phrases.caption(deed, phrases.t('tell.impossible', { reason }))
     return { label: phrases.t('row.impossible', { deed }), caption, lane, isTrouble: true }
   }
   const asked = askedText(context, thread)

@@ -1,4 +1,5 @@
 /** Users' actions on agents, executors and tasks: when each is possible, and its effect. */
+import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import { addedAgent } from '#model/scenario/action.ts'
 import type { ActionOf, AgentSpec } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
@@ -39,18 +40,18 @@ const LAUNCHING: Readonly<Record<string, string>> = {
 const addAgent: ActionDefinition<ActionOf<'addAgent'>> = {
   possible: (api, action) => {
     const { id } = addedAgent(action)
-    return api.processUp(id) ? `${id} is there already` : null
+    return api.processUp(id) ? refuse('agentExists', { agent: id }) : null
   },
   perform: (api, action) => api.startProcess(agentProcess(addedAgent(action))),
 }
 
 const restartAgent: ActionDefinition<ActionOf<'restartAgent'>> = {
   possible: (api, { agent, resources, rebooted, newId }) => {
-    if (!specOf(api, agent)) return `there is no agent ${agent}`
-    if (api.processUp(agent)) return `${agent} already runs`
+    if (!specOf(api, agent)) return refuse('noAgent', { agent })
+    if (api.processUp(agent)) return refuse('alreadyRunning', { id: agent })
     return resources === undefined || rebooted === true || newId === true
       ? null
-      : `${agent} would not start: with other resources it must be new, or its host rebooted`
+      : refuse('agentResourcesChanged', { agent })
   },
   /** Starts the agent again. Other resources after a reboot make it a new agent. Source: slave.cpp, recover. */
   perform: (api, { agent, resources, rebooted, newId }) => {
@@ -63,9 +64,9 @@ const restartAgent: ActionDefinition<ActionOf<'restartAgent'>> = {
 const unregisterAgent: ActionDefinition<ActionOf<'unregisterAgent'>> = {
   possible: (api, { agent }) => {
     const state = api.stateOf(agent)
-    if (state === null) return `${agent} does not run`
-    if (state.startsWith('recovering')) return `${agent} is still recovering`
-    return state === 'terminating' ? `${agent} is ending already` : null
+    if (state === null) return refuse('notRunning', { id: agent })
+    if (state.startsWith('recovering')) return refuse('agentRecovering', { agent })
+    return state === 'terminating' ? refuse('agentTerminating', { agent }) : null
   },
   perform: (api, { agent }) => void api.step(agent, { type: 'SIGUSR1' }),
 }
@@ -74,7 +75,7 @@ const unregisterAgent: ActionDefinition<ActionOf<'unregisterAgent'>> = {
 const crashExecutor: ActionDefinition<ActionOf<'crashExecutor'>> = {
   possible: (api, { executor }) => {
     const isComing = LAUNCHING[api.stateOf(machineOf(executor)) ?? ''] !== undefined
-    return api.processUp(containerOf(executor)) || isComing ? null : `executor ${executor} does not run`
+    return api.processUp(containerOf(executor)) || isComing ? null : refuse('executorNotRunning', { executor })
   },
   perform: (api, { executor }) => {
     if (api.processUp(containerOf(executor))) api.endProcess(containerOf(executor))
@@ -85,8 +86,8 @@ const crashExecutor: ActionDefinition<ActionOf<'crashExecutor'>> = {
   },
 }
 
-function notRunning(api: ActionApi, { task }: { readonly task: string }): string | null {
-  return api.stateOf(`task:${task}`) === 'running' ? null : `task ${task} does not run`
+function notRunning(api: ActionApi, { task }: { readonly task: string }): ActionRefusal | null {
+  return api.stateOf(`task:${task}`) === 'running' ? null : refuse('taskNotRunning', { task })
 }
 
 function endTask(usualCode: number): ActionDefinition<ActionOf<'finishTask' | 'failTask'>> {
@@ -112,7 +113,7 @@ export const AGENT_ACTIONS: ActionTable<
 > = {
   addAgent,
   crashAgent: {
-    possible: (api, { agent }) => (api.processUp(agent) ? null : `${agent} does not run`),
+    possible: (api, { agent }) => (api.processUp(agent) ? null : refuse('notRunning', { id: agent })),
     perform: (api, { agent }) => api.endProcess(agent),
   },
   restartAgent,

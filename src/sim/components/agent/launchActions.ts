@@ -1,4 +1,5 @@
 /** Actions that make launches fail: all launches of an app or on an agent, or the one launch of a task. */
+import { refuse } from '#model/errors/refusal.ts'
 import { covers, launchFaultsAt } from '#model/launchFaults.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
@@ -30,7 +31,7 @@ export const LAUNCH_ACTIONS: ActionTable<'failLaunches' | 'repairLaunches'> = {
     possible: (api, action) =>
       launchFaultsAt(api.scenario.actions, api.now, action).some((fault) => covers(action, fault))
         ? null
-        : 'no failLaunches action is in force there',
+        : refuse('noLaunchFault'),
     perform: updateLaunches,
   },
 }

@@ -2,6 +2,7 @@
  * Containers that exceed their memory limit. Source: slave/containerizer/mesos/isolators/cgroups/subsystems/memory.cpp,
  * oomWaited; slave.cpp, sendExecutorTerminatedStatusUpdate.
  */
+import { refuse } from '#model/errors/refusal.ts'
 import { scalarMilli } from '#model/resources.ts'
 import type { TaskInfo } from '#model/messages/objects.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
@@ -65,9 +66,9 @@ function placeOf(api: ActionApi, task: string): ContainerHost | null {
  */
 export const exceedMemory: ActionDefinition<ActionOf<'exceedMemory'>> = {
   possible: (api, { task }) => {
-    if (api.stateOf(`task:${task}`) !== 'running') return `task ${task} does not run`
+    if (api.stateOf(`task:${task}`) !== 'running') return refuse('taskNotRunning', { task })
     const place = placeOf(api, task)
-    return place && api.stateOf(place.machine) === 'running' ? null : `no agent watches the container of ${task} now`
+    return place && api.stateOf(place.machine) === 'running' ? null : refuse('containerNotWatched', { task })
   },
   perform: (api, { task }) => {
     const place = placeOf(api, task)

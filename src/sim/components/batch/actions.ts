@@ -1,4 +1,5 @@
 /** Users' actions on a plain framework, a batch or a hoarder: when each is possible, and its effect. */
+import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import { submittedTasks } from '#model/scenario/action.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
@@ -7,18 +8,18 @@ import type { BatchBooks } from './books.ts'
 
 type Call = ActionOf<'killTask' | 'suppress' | 'revive' | 'reconcile'>
 
-function notRegistered(api: ActionApi, { framework }: Call): string | null {
+function notRegistered(api: ActionApi, { framework }: Call): ActionRefusal | null {
   const state = api.stateOf(instanceOf(api, framework))
-  if (state === null) return `${framework} does not run`
-  return state === 'running.registered' || state === 'hoarding' ? null : `${framework} is not registered`
+  if (state === null) return refuse('notRunning', { id: framework })
+  return state === 'running.registered' || state === 'hoarding' ? null : refuse('notRegistered', { framework })
 }
 
 /** Returns the reason why a task cannot be killed: it is not launched yet. Ids unknown to the framework are allowed. */
-function notLaunched(api: ActionApi, { framework, task }: ActionOf<'killTask'>): string | null {
+function notLaunched(api: ActionApi, { framework, task }: ActionOf<'killTask'>): ActionRefusal | null {
   const { store } = api.booksOf(instanceOf(api, framework)) as BatchBooks
   if (store.tasks.has(task)) return null
   const [, name = task] = /^(.*)-\d+$/.exec(task) ?? []
-  return store.batches.some(({ spec }) => spec.id === name) ? `${task} is not launched yet` : null
+  return store.batches.some(({ spec }) => spec.id === name) ? refuse('taskNotLaunched', { task }) : null
 }
 
 /** Makes the scheduler send the call of that name. */
@@ -29,8 +30,8 @@ function call(api: ActionApi, { framework, do: type, atMs: _atMs, ...keys }: Cal
 const submitTasks: ActionDefinition<ActionOf<'submitTasks'>> = {
   possible: (api, { framework }) => {
     const state = api.stateOf(instanceOf(api, framework))
-    if (state === null) return `${framework} does not run`
-    return state.startsWith('running') ? null : `${framework} is leaving`
+    if (state === null) return refuse('notRunning', { id: framework })
+    return state.startsWith('running') ? null : refuse('frameworkLeaving', { framework })
   },
   perform: (api, action) =>
     void api.step(instanceOf(api, action.framework), { tasks: submittedTasks(action), type: 'submitTasks' }),

@@ -1,4 +1,5 @@
 /** Users' actions on BCS: submit, stop, reload and restart a process; crash and restart daemons; end processes. */
+import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import type { Action, ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
 import { instanceOf, runningInstances } from '../schedulerInstances.ts'
@@ -16,9 +17,11 @@ function booksOf(api: ActionApi, framework: string): BcsBooks | null {
   return api.booksOf(instanceOf(api, framework)) as BcsBooks | null
 }
 
-function notRegistered(api: ActionApi, { framework }: OnFramework): string | null {
-  if (runningInstances(api, framework).length === 0) return `${framework} does not run`
-  return api.stateOf(instanceOf(api, framework)) === 'running.registered' ? null : `${framework} is not registered`
+function notRegistered(api: ActionApi, { framework }: OnFramework): ActionRefusal | null {
+  if (runningInstances(api, framework).length === 0) return refuse('notRunning', { id: framework })
+  return api.stateOf(instanceOf(api, framework)) === 'running.registered'
+    ? null
+    : refuse('notRegistered', { framework })
 }
 
 /** Makes the client send the request of that name. */
@@ -30,20 +33,20 @@ const ON_PROCESS: ActionDefinition<ActionOf<'stopProcess' | 'reloadProcess' | 'r
   possible: (api, action) => {
     const { framework, process } = action
     const app = booksOf(api, framework)?.store.apps.get(process)
-    if (!app) return `${framework} has no process ${process}`
-    return app.stopping ? `${process} is being stopped` : notRegistered(api, action)
+    if (!app) return refuse('noProcess', { framework, process })
+    return app.stopping ? refuse('processStopping', { process }) : notRegistered(api, action)
   },
   perform: request,
 }
 
-const WITHOUT_BCS = 'no BCS scheduler is here: hosts have no process-daemon'
+const WITHOUT_BCS = refuse('noBcs')
 
 export const BCS_ACTIONS: ActionTable<
   'submitProcess' | 'stopProcess' | 'reloadProcess' | 'restartProcess' | 'crashDaemon' | 'restartDaemon'
 > = {
   submitProcess: {
     possible: (api, { framework }) =>
-      runningInstances(api, framework).length === 0 ? `${framework} does not run: nobody answers` : null,
+      runningInstances(api, framework).length === 0 ? refuse('schedulerDown', { framework }) : null,
     perform: request,
   },
   stopProcess: ON_PROCESS,
@@ -52,14 +55,14 @@ export const BCS_ACTIONS: ActionTable<
   crashDaemon: {
     possible: (api, { agent }) => {
       if (!usesBcs(api)) return WITHOUT_BCS
-      return api.processUp(daemonId(agent)) ? null : `the daemon of ${agent} does not run`
+      return api.processUp(daemonId(agent)) ? null : refuse('daemonNotRunning', { agent })
     },
     perform: (api, { agent }) => api.endProcess(daemonId(agent)),
   },
   restartDaemon: {
     possible: (api, { agent }) => {
       if (!usesBcs(api)) return WITHOUT_BCS
-      return api.processUp(daemonId(agent)) ? `the daemon of ${agent} already runs` : null
+      return api.processUp(daemonId(agent)) ? refuse('daemonRunning', { agent }) : null
     },
     perform: (api, { agent }) => api.startProcess(daemonProcess(agent)),
   },
@@ -70,9 +73,9 @@ function call(api: ActionApi, { do: type, atMs: _atMs, framework, ...keys }: OnF
   api.step(instanceOf(api, framework), { ...keys, type })
 }
 
-function unknownTask(api: ActionApi, { framework, task }: ActionOf<'killTask'>): string | null {
+function unknownTask(api: ActionApi, { framework, task }: ActionOf<'killTask'>): ActionRefusal | null {
   const groups = [...(booksOf(api, framework)?.store.groups.values() ?? [])]
-  return groups.some(({ tasks }) => tasks.has(task)) ? null : `${framework} has no task ${task}`
+  return groups.some(({ tasks }) => tasks.has(task)) ? null : refuse('noTask', { framework, task })
 }
 
 export const BCS_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'reconcile'> = {
@@ -82,9 +85,9 @@ export const BCS_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'reconc
   reconcile: { possible: notRegistered, perform: call },
 }
 
-function notRunning(api: ActionApi, { task }: { readonly task: string }): string | null {
+function notRunning(api: ActionApi, { task }: { readonly task: string }): ActionRefusal | null {
   const state = api.stateOf(processId(task))
-  return state === 'running' || state === 'foreground' ? null : `the process of ${task} does not run`
+  return state === 'running' || state === 'foreground' ? null : refuse('processNotRunning', { task })
 }
 
 function endProcess(usualCode: number): ActionDefinition<ActionOf<'finishTask' | 'failTask'>> {
@@ -99,7 +102,7 @@ export const BCS_TASK_ACTIONS: ActionTable<'finishTask' | 'failTask' | 'exceedMe
   finishTask: endProcess(0),
   failTask: endProcess(1),
   exceedMemory: {
-    possible: (_api, { task }) => `the process of ${task} runs outside a container: nothing limits its memory`,
+    possible: (_api, { task }) => refuse('noMemoryLimit', { task }),
     perform: () => undefined,
   },
   setHealth: {

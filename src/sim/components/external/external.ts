@@ -1,4 +1,5 @@
 /** Frameworks whose scheduler is an external program: each of its calls is an action. */
+import { type ActionRefusal, refuse, refuseVerbatim } from '#model/errors/refusal.ts'
 import type { SentBy } from '#model/messages/channels.ts'
 import { readCall } from '#model/scheduler/calls.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
@@ -69,14 +70,14 @@ function plan(framework: string, instance: string): ProcessPlan {
   return { process: instance, host: instance, members }
 }
 
-function callRefusal(api: ActionApi, { framework, call }: ActionOf<'call'>): string | null {
+function callRefusal(api: ActionApi, { framework, call }: ActionOf<'call'>): ActionRefusal | null {
   const read = readCall(call)
-  if (!read.ok) return read.error
+  if (!read.ok) return refuseVerbatim(read.error)
   if (read.value?.type === 'SUBSCRIBE')
     return nextInstance((instance) => api.processUp(instance), framework) === null
-      ? `two connections of ${framework} are open`
+      ? refuse('twoConnections', { framework })
       : null
-  return openConnection(api, framework) === null ? `${framework} is not connected` : null
+  return openConnection(api, framework) === null ? refuse('notConnected', { framework }) : null
 }
 
 function performCall(api: ActionApi, { framework, call }: ActionOf<'call'>): void {

@@ -1,6 +1,7 @@
 /**
  * Users' actions on a Marathon, which the client sends as requests, and reconciliation, which Marathon starts itself.
  */
+import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import { parsePodTaskId, parseTaskId } from '#model/marathon/ids.ts'
 import type { Action, ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
@@ -14,9 +15,9 @@ import { podSpec } from './store.ts'
 
 type OnMarathon = Action & { readonly framework: string }
 
-function notLeading(api: ActionApi, { framework }: OnMarathon): string | null {
+function notLeading(api: ActionApi, { framework }: OnMarathon): ActionRefusal | null {
   const state = api.stateOf(instanceOf(api, framework))
-  return state?.startsWith('leading') ? null : `${framework} does not run: nobody answers`
+  return state?.startsWith('leading') ? null : refuse('schedulerDown', { framework })
 }
 
 /** Makes the client send the request of that name (`../client/requests.ts`). */
@@ -73,7 +74,7 @@ function deploymentAt(api: ActionApi, { framework, app }: ActionOf<'cancelDeploy
 const cancelDeployment: ActionDefinition<ActionOf<'cancelDeployment'>> = {
   possible: (api, action) =>
     notLeading(api, action) ??
-    (deploymentAt(api, action) === undefined ? `no deployment is at ${canonicalPath(action.app)}` : null),
+    (deploymentAt(api, action) === undefined ? refuse('noDeployment', { app: canonicalPath(action.app) }) : null),
   perform: (api, action) => {
     const { do: type, force } = action
     api.step('client', { type, framework: action.framework, force, deployment: deploymentAt(api, action) })
@@ -84,7 +85,11 @@ const cancelDeployment: ActionDefinition<ActionOf<'cancelDeployment'>> = {
  * Finds the task that an action names: by its id or, if the name begins with a slash, by the id of an app that has
  * exactly one task.
  */
-export function taskNamed(api: ActionApi, name: string, framework?: string): { task: string } | { problem: string } {
+export function taskNamed(
+  api: ActionApi,
+  name: string,
+  framework?: string,
+): { task: string } | { problem: ActionRefusal } {
   if (!name.startsWith('/')) return { task: name }
   const app = canonicalPath(name)
   const marathons = api.scenario.frameworks.filter(({ id, kind }) => kind === 'marathon' && id === (framework ?? id))
@@ -95,8 +100,8 @@ export function taskNamed(api: ActionApi, name: string, framework?: string): { t
       : []
   })
   const [task] = tasks
-  if (task === undefined) return { problem: `${app} has no task now` }
-  return tasks.length === 1 ? { task } : { problem: `${app} has ${tasks.length} tasks: name one of them by its id` }
+  if (task === undefined) return { problem: refuse('appHasNoTask', { app }) }
+  return tasks.length === 1 ? { task } : { problem: refuse('appHasManyTasks', { app, count: String(tasks.length) }) }
 }
 
 /** Wraps an action's definition so that it always gets the task's own id. */
@@ -136,16 +141,16 @@ export const MARATHON_ACTIONS: ActionTable<
   request: REQUEST,
 }
 
-function unknownTask(api: ActionApi, { framework, task, scale }: ActionOf<'killTask'>): string | null {
+function unknownTask(api: ActionApi, { framework, task, scale }: ActionOf<'killTask'>): ActionRefusal | null {
   const name = parseTaskId(task) ?? parsePodTaskId(task)
   const instance = name ? booksOf(api, framework)?.store.instances.get(name.instance) : undefined
   if (instance?.task?.containers?.some(({ id }) => id === task))
-    return scale === true ? `${task} belongs to a pod, which cannot be killed and scaled in one request` : null
-  return instance?.task?.id === task ? null : `${framework} has no task ${task}`
+    return scale === true ? refuse('killAndScalePod', { task }) : null
+  return instance?.task?.id === task ? null : refuse('noTask', { framework, task })
 }
 
 const NEVER: ActionDefinition<OnMarathon> = {
-  possible: (_, { framework }) => `${framework} is a Marathon: it suppresses and revives its roles by itself`,
+  possible: (_, { framework }) => refuse('marathonManagesRoles', { framework }),
   perform: () => undefined,
 }
 
@@ -156,7 +161,7 @@ export const MARATHON_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'r
   reconcile: {
     possible: (api, action) => {
       const isRegistered = api.stateOf(instanceOf(api, action.framework)) === 'leading.registered'
-      return notLeading(api, action) ?? (isRegistered ? null : `${action.framework} is not registered`)
+      return notLeading(api, action) ?? (isRegistered ? null : refuse('notRegistered', { framework: action.framework }))
     },
     perform: (api, { framework }) => void api.step(instanceOf(api, framework), { type: 'reconcile' }),
   },

@@ -1,5 +1,6 @@
 /** Users' actions on the master, also through its operator endpoints: when each is possible, and its effect. */
 import { errorText } from '#model/errors/text.ts'
+import { type ActionRefusal, refuse, refuseVerbatim } from '#model/errors/refusal.ts'
 import { containsResources, parseResources } from '#model/resources.ts'
 import type { ActionName, ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
@@ -13,61 +14,61 @@ import { quotaFault } from './quota.ts'
 import { staticFault } from './reservations.ts'
 import { roleFault } from './roleNames.ts'
 
-type Refusal<A extends ActionName> = (books: MasterBooks, action: ActionOf<A>) => string | null
+type Check<A extends ActionName> = (books: MasterBooks, action: ActionOf<A>) => ActionRefusal | null
 
 /** A request to an operator endpoint of the leading master. `refusal` returns the reason for refusing it, or null. */
-function operator<A extends (typeof OPERATOR)[number]>(refusal: Refusal<A>): ActionDefinition<ActionOf<A>> {
+function operator<A extends (typeof OPERATOR)[number]>(refusal: Check<A>): ActionDefinition<ActionOf<A>> {
   return {
     possible: (api, action) => {
-      if (!api.processUp('master')) return 'the master is down'
+      if (!api.processUp('master')) return refuse('masterDown')
       const state = api.stateOf('master')
-      if (state === 'contending') return 'the master does not lead yet: ZooKeeper still knows the one before'
-      if (state !== 'leading') return 'the master is still reading its registry'
+      if (state === 'contending') return refuse('masterNotElected')
+      if (state !== 'leading') return refuse('masterRecovering')
       return refusal(api.booksOf('master') as MasterBooks, action)
     },
     perform: (api, { atMs: _atMs, do: type, ...keys }) => void api.step('master', { type, ...keys }),
   }
 }
 
-function unknownAgent(books: MasterBooks, { agent }: { readonly agent: string }): string | null {
-  return slaveIdBy(books, agent) === undefined ? `the master does not know the agent ${agent}` : null
+function unknownAgent(books: MasterBooks, { agent }: { readonly agent: string }): ActionRefusal | null {
+  return slaveIdBy(books, agent) === undefined ? refuse('unknownAgent', { agent }) : null
 }
 
 /** Possible also while the agent is disconnected: it is deactivated when it returns. */
-function deactivationRefusal(books: MasterBooks, action: ActionOf<'deactivateAgent'>): string | null {
+function deactivationRefusal(books: MasterBooks, action: ActionOf<'deactivateAgent'>): ActionRefusal | null {
   const isOff = books.deactivated.has(slaveIdBy(books, action.agent) ?? '')
-  return unknownAgent(books, action) ?? (isOff ? `the agent ${action.agent} is deactivated already` : null)
+  return unknownAgent(books, action) ?? (isOff ? refuse('agentDeactivated', { agent: action.agent }) : null)
 }
 
-function reactivationRefusal(books: MasterBooks, action: ActionOf<'reactivateAgent'>): string | null {
+function reactivationRefusal(books: MasterBooks, action: ActionOf<'reactivateAgent'>): ActionRefusal | null {
   const slaveId = slaveIdBy(books, action.agent)
   if (slaveId === undefined) return unknownAgent(books, action)
-  if (books.draining.get(slaveId)?.state === 'DRAINING') return `the agent ${action.agent} is draining`
-  return books.deactivated.has(slaveId) ? null : `the agent ${action.agent} is not deactivated`
+  if (books.draining.get(slaveId)?.state === 'DRAINING') return refuse('agentDraining', { agent: action.agent })
+  return books.deactivated.has(slaveId) ? null : refuse('agentNotDeactivated', { agent: action.agent })
 }
 
-function reservationRefusal(books: MasterBooks, action: ActionOf<'reserve' | 'unreserve'>): string | null {
+function reservationRefusal(books: MasterBooks, action: ActionOf<'reserve' | 'unreserve'>): ActionRefusal | null {
   const agent = books.agentAt.get(action.agent)
-  if (!agent) return `the agent ${action.agent} is not registered`
-  if (action.role === '*') return "nothing can be reserved for the role '*'"
+  if (!agent) return refuse('agentNotRegistered', { agent: action.agent })
+  if (action.role === '*') return refuse('reserveForStar')
   const fault = roleFault(action.role)
-  if (fault !== null) return fault
+  if (fault !== null) return refuseVerbatim(fault)
   const parsed = parseResources(action.resources)
-  if (!parsed.ok) return errorText(parsed.error)
+  if (!parsed.ok) return refuseVerbatim(errorText(parsed.error))
   const type = action.do === 'reserve' ? 'RESERVE' : 'UNRESERVE'
   const operation: Reservation = { type, role: action.role, resources: action.resources }
   if (!containsResources(unusedOf(agent), bothSides(operation).from))
-    return `the agent ${action.agent} has not so much that no task uses`
-  return staticFault(agent, operation)
+    return refuse('tooFewUnusedResources', { agent: action.agent })
+  return refuseVerbatim(staticFault(agent, operation))
 }
 
-function teardownRefusal(books: MasterBooks, { framework, frameworkId }: ActionOf<'teardown'>): string | null {
+function teardownRefusal(books: MasterBooks, { framework, frameworkId }: ActionOf<'teardown'>): ActionRefusal | null {
   const isKnown = tornDown(books, { framework, frameworkId }).length > 0
-  return isKnown ? null : `the master does not know the framework ${frameworkId ?? framework}`
+  return isKnown ? null : refuse('unknownFramework', { framework: frameworkId ?? framework })
 }
 
-function notScheduled(agent: string): string {
-  return `no maintenance of the machine of ${agent} is scheduled`
+function notScheduled(agent: string): ActionRefusal {
+  return refuse('noMaintenance', { agent })
 }
 
 /**
@@ -91,11 +92,11 @@ function crash(api: ActionApi): void {
 
 export const MASTER_ACTIONS: ActionTable<(typeof OPERATOR)[number] | 'crashMaster' | 'restartMaster'> = {
   crashMaster: {
-    possible: (api) => (api.processUp('master') ? null : 'the master is down'),
+    possible: (api) => (api.processUp('master') ? null : refuse('masterDown')),
     perform: crash,
   },
   restartMaster: {
-    possible: (api) => (api.processUp('master') ? 'the master runs already' : null),
+    possible: (api) => (api.processUp('master') ? refuse('masterRunning') : null),
     perform: restart,
   },
   teardown: operator(teardownRefusal),
@@ -108,17 +109,19 @@ export const MASTER_ACTIONS: ActionTable<(typeof OPERATOR)[number] | 'crashMaste
   cancelMaintenance: operator(({ machines }, { agent }) => {
     const mode = machines.get(agent)?.mode
     if (mode === undefined) return notScheduled(agent)
-    return mode === 'DOWN' ? `the machine of ${agent} is down and cannot be removed from the schedule` : null
+    return mode === 'DOWN' ? refuse('machineDownInSchedule', { agent }) : null
   }),
   startMaintenance: operator(({ machines }, { agent }) => {
     const mode = machines.get(agent)?.mode
-    return mode === undefined ? notScheduled(agent) : mode === 'DOWN' ? `the machine of ${agent} is down already` : null
+    return mode === undefined ? notScheduled(agent) : mode === 'DOWN' ? refuse('machineDown', { agent }) : null
   }),
   stopMaintenance: operator(({ machines }, { agent }) =>
-    machines.get(agent)?.mode === 'DOWN' ? null : `the machine of ${agent} is not down`,
+    machines.get(agent)?.mode === 'DOWN' ? null : refuse('machineNotDown', { agent }),
   ),
   reserve: operator(reservationRefusal),
   unreserve: operator(reservationRefusal),
-  setWeight: operator((_, { role, weight }) => roleFault(role) ?? (weight > 0 ? null : 'a weight must be above 0')),
-  setQuota: operator(quotaFault),
+  setWeight: operator(
+    (_, { role, weight }) => refuseVerbatim(roleFault(role)) ?? (weight > 0 ? null : refuse('badWeight')),
+  ),
+  setQuota: operator((books, action) => refuseVerbatim(quotaFault(books, action))),
 }

@@ -152,11 +152,16 @@ describe('a refusal', () => {
   it.each([
     [CLUSTERS.marathon, { do: 'restartApp', framework: 'f', app: '/big' }, 409, /locked by one or more deployments/],
     [CLUSTERS.bcs, { do: 'submitProcess', framework: 'f', process: {} }, 400, /\/kind: this key is missing/],
-    [CLUSTERS.bcs, { do: 'reloadProcess', framework: 'f', process: 'x' }, null, /f has no process x/],
+    [
+      CLUSTERS.bcs,
+      { do: 'reloadProcess', framework: 'f', process: 'x' },
+      null,
+      /"noProcess".*"framework":"f","process":"x"/,
+    ],
   ])('is found with its reason: %#', (document, action, status, reason) => {
     const { trace } = run(withAction(document, { ...action, atMs: NOW } as Action), NOW + 500)
     const refusal = refusalOfAction(trace, action.do, NOW)
     expect(refusal?.status).toBe(status)
-    expect(refusal?.reasons.join('; ')).toMatch(reason)
+    expect(JSON.stringify(refusal?.reasons)).toMatch(reason)
   })
 })

@@ -1,4 +1,5 @@
 /** Creates the sentences that describe the effects of a fault. */
+import { translatedRefusal } from '#content/locales/refusalText.ts'
 import type { AFTER_TEXTS } from '#content/locales/features/aftermath.ts'
 import type { Params, Words } from '#content/locales/words.ts'
 import type { Aftermath } from '#derive/narration/aftermath.ts'
@@ -76,7 +77,8 @@ export function aftermathText(words: Words, texts: Texts, aftermath: Aftermath, 
     dueInMs !== null && dueInMs >= 2 * DAY_MS
       ? say('days', { n: Math.round(dueInMs / DAY_MS) })
       : words.duration(Math.ceil((dueInMs ?? 0) / 1000) * 1000)
-  const head = impossible === null ? say(`head.${fault}`) : say('impossible', { why: impossible })
+  const head =
+    impossible === null ? say(`head.${fault}`) : say('impossible', { why: translatedRefusal(words, impossible) })
   return {
     head,
     facts: [
