@@ -23,7 +23,8 @@ test('forty files dropped together are listed one by one and run in a DC/OS clus
 }) => {
   await mesoscope.open()
   const others = {
-    'pod.json': '{"id": "/pod", "containers": [{"name": "a", "resources": {"cpus": 0.1, "mem": 32}}]}',
+    'pod.json':
+      '{"id": "/pod", "containers": [{"name": "a", "exec": {"command": {"shell": "sleep 999"}}, "resources": {"cpus": 0.1, "mem": 32}}]}',
     'short.json': '{"id": "/short", "cmd": "sleep 5", "cpus": 0.1, "mem": 32}',
   }
   await drop(page, { ...FORTY.run, ...FORTY.wait, ...FORTY.refused, ...others })
@@ -34,7 +35,7 @@ test('forty files dropped together are listed one by one and run in a DC/OS clus
   await expect(list).toHaveAttribute('aria-busy', 'false', { timeout: 40_000 })
   await expect(rows.filter({ hasText: '/edge' })).toContainText('Running on public')
   await expect(rows.filter({ hasText: '/huge' })).toContainText('Not met: CPU')
-  await expect(rows.filter({ hasText: 'pod.json' })).toContainText(en['foreign.pod'])
+  await expect(rows.filter({ hasText: '/pod' })).toContainText('Running on')
   await expect(rows.filter({ hasText: '/short' })).toContainText(en['plan.ends'])
   await expect(mesoscope.notices.getByRole('listitem')).toHaveCount(0)
   expect(await rows.count()).toBeGreaterThan(40)

@@ -40,7 +40,7 @@ export function* explainLarge<S extends Subject>(
 /** The actions of a document. Its running tasks and stored apps, which take most of the time to parse, are left out. */
 function actionsOf(document: ScenarioDocument): Scenario['actions'] | null {
   const agents = document.agents.map(({ id, count }) => (count === undefined ? { id } : { id, count }))
-  const frameworks = document.frameworks.map((one) => (one.kind === 'marathon' ? { ...one, apps: [] } : one))
+  const frameworks = document.frameworks.map((one) => (one.kind === 'marathon' ? { ...one, apps: [], pods: [] } : one))
   const parsed = parseScenario({ ...document, agents, frameworks })
   return parsed.ok ? parsed.value.actions : null
 }

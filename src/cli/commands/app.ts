@@ -58,7 +58,7 @@ function mistakeLine(
 
 /** Description of a document that contains no app. */
 function strangeness(file: string, found: Judged['found']): readonly string[] {
-  if (found.kind === 'foreign') return [`${file}:1: ${say(`foreign.${found.what}`)}`]
+  if (found.kind === 'foreign' && !found.pods) return [`${file}:1: ${say(`foreign.${found.what}`)}`]
   return found.kind === 'unknown' ? [`${file}:1: this is no app, group or list of apps`] : []
 }
 
@@ -97,7 +97,7 @@ export const APP: Command = {
   purpose: 'prints Marathon’s answer to each app document, as if it were posted to an empty cluster',
   values: 'FILE…',
   options: {
-    check: { about: 'one line per error, with its correction; also reads groups, lists and folders' },
+    check: { about: 'one line per error, with its correction; also reads pods, groups, lists and folders' },
     dcos: { about: 'answer like the Marathon of a DC/OS cluster' },
     role: { value: 'R', about: 'the role of this Marathon; default: *, with --dcos slave_public' },
     features: { value: 'F,…', about: 'its enabled features, such as gpu_resources,secrets' },

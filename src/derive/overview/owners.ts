@@ -61,7 +61,7 @@ interface Arrival extends Owner {
 function arrivals(scenario: Scenario): Arrival[] {
   const frameworks = scenario.frameworks.flatMap((spec): Arrival[] => {
     const own = { framework: spec.id, atMs: spec.startAtMs }
-    const stored = spec.kind === 'marathon' ? spec.apps.flatMap((app) => pathOf(app, '/')) : []
+    const stored = spec.kind === 'marathon' ? [...spec.apps, ...spec.pods].flatMap((app) => pathOf(app, '/')) : []
     const fromEnd = spec.kind === 'marathon' || spec.kind === 'bcs'
     return [{ ...own, app: null, fromEnd }, ...stored.map((app) => ({ ...own, app, fromEnd: false }))]
   })

@@ -3,6 +3,7 @@ import { appsInGroup } from '#model/import/apps.ts'
 import { type Doc, docAt, listAt, textAt, textsAt } from '#model/import/dump/values.ts'
 import { failureKind } from '#model/failureKind.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
+import { podOfAction } from '#model/marathon/podDocument.ts'
 import type { WhyFacts } from '#model/questions.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { AppFailures } from '#model/trace/series.ts'
@@ -26,9 +27,12 @@ function documentsOf(scenario: Scenario): Documents {
     if (hasEvidence && !documents.has(id)) documents.set(id, [])
     documents.get(id)?.push([atMs, app])
   }
-  for (const spec of frameworks) for (const app of spec.kind === 'marathon' ? spec.apps : []) add(0, app)
+  for (const spec of frameworks)
+    for (const app of spec.kind === 'marathon' ? [...spec.apps, ...spec.pods] : []) add(0, app)
   for (const action of actions) {
     if (action.do === 'submitApp' || action.do === 'updateApp') add(action.atMs, action.app)
+    const pod = podOfAction(action)
+    if (pod) add(action.atMs, pod)
     if (action.do === 'submitGroup') for (const app of appsInGroup(action.group)) add(action.atMs, app)
   }
   DOCUMENTS.set(scenario, { actions: actions.length, documents })

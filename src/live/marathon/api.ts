@@ -50,11 +50,16 @@ function metrics(session: Session): Reply {
   }
 }
 
+function takesBody({ method, path }: Asked): boolean {
+  return method !== 'DELETE' || path.endsWith('::instances')
+}
+
 type Parsed = { readonly body: unknown } | { readonly fault: Reply }
 
 /** Parses the body. Invalid JSON is answered immediately with the parser's error and never becomes an action. */
-function parsed({ body, method }: Asked): Parsed {
-  if (method === 'DELETE' || body === '') return { body: undefined }
+function parsed(asked: Asked): Parsed {
+  const { body } = asked
+  if (!takesBody(asked) || body === '') return { body: undefined }
   try {
     return { body: JSON.parse(body.replace(/^\uFEFF/, '')) as unknown }
   } catch {
@@ -66,7 +71,7 @@ function parsed({ body, method }: Asked): Parsed {
 }
 
 function noBody(asked: Asked): Reply | null {
-  if (asked.body !== '' || asked.method === 'DELETE' || asked.path.endsWith('/restart')) return null
+  if (asked.body !== '' || !takesBody(asked) || asked.path.endsWith('/restart')) return null
   const answer = parseApp('')
   return answer.ok ? null : { status: answer.error.status, json: answer.error.body }
 }
@@ -90,7 +95,6 @@ function change(session: Session, framework: string, view: MarathonView, asked: 
   if ('fault' in given) return given.fault
   const answered = aboutGroup(view, asked, given.body)
   if (answered) return answered
-  if (asked.path.endsWith('::instances')) return message(501, 'Killing a list of pod instances is not simulated')
   const wish = changeOf(asked, given.body, view)
   if (!wish)
     return hasRoute(asked.path) || READS.some(([path]) => path.test(asked.path))

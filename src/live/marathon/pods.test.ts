@@ -47,6 +47,16 @@ describe('/v2/pods', () => {
     })
   })
 
+  it('kills a list of instances', () => {
+    wait()
+    const [{ id }] = get('/v2/pods/pair::status').instances
+    const kill = (body) => live.ask('DELETE', '/v2/pods/pair::instances', body)
+    expect(kill([id, 'pair.instance-other']).json).toMatchObject([{ instanceId: id }])
+    wait()
+    expect(get('/v2/pods/pair::status').instances[0].containers[0].containerId).toBe(`${id}.one.2`)
+    expect([kill(['no id']), kill({}), kill(undefined)].map(({ status }) => status)).toEqual([422, 422, 400])
+  })
+
   it('refuses a second pod with the id, another id in the body, and a deletion during a deployment', () => {
     expect(live.ask('POST', '/v2/pods', POD).status).toBe(409)
     expect(live.ask('PUT', '/v2/pods/other', POD).status).toBe(400)

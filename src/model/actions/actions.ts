@@ -16,6 +16,7 @@ import {
   boolean,
   choice,
   document,
+  either,
   list,
   map,
   MAX_MS,
@@ -75,7 +76,7 @@ export interface ActionKeys {
     readonly path: string
     readonly query?: Readonly<Record<string, string>>
     readonly body?: ForeignDocument
-    readonly list?: readonly ForeignDocument[]
+    readonly list?: readonly (ForeignDocument | string)[]
   }
   /** A call of an external scheduler, in the JSON of the scheduler API. */
   call: OnFramework & { readonly call: ForeignDocument; readonly repeats?: readonly Repeat[] }
@@ -216,7 +217,7 @@ export const ACTIONS: { readonly [A in ActionName]: ActionEntry<A> } = {
       path: must(text('path', 1000, (path) => (path.startsWith('/v2/') ? null : coded('badPath')))),
       query: may(map(someText('name'), text('value', 1000), 100)),
       body: may(document()),
-      list: may(list(document(), 10_000)),
+      list: may(list(either(text(), document()), 10_000)),
     },
     frameworks: ['marathon'],
   },

@@ -4,6 +4,7 @@
  */
 import { isPlainObject } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
+import { isPodDocument } from '../marathon/podDocument.ts'
 import type { ForeignDocument } from '../scenario/document.ts'
 
 /** Members of an answer that describe the app's state, not its definition. Source: app.raml, AppInfo. */
@@ -58,6 +59,17 @@ export function appsInGroup(
   return [...own, ...listOf(group['groups']).flatMap((inner) => appsInGroup(inner, id, waitsFor))]
 }
 
-export function podsInGroup(group: ForeignDocument): number {
-  return listOf(group['pods']).length + listOf(group['groups']).reduce((sum, inner) => sum + podsInGroup(inner), 0)
+/** The pod of a pod's document or status, if it has containers. */
+export function podIn(value: ForeignDocument): readonly ForeignDocument[] {
+  const pod = isPlainObject(value['spec']) && !('apiVersion' in value) ? value['spec'] : value
+  return isPodDocument(pod) && listOf(pod['containers']).length > 0 ? [pod] : []
+}
+
+/** Pods of a group and its subgroups, with full ids. */
+export function podsInGroup(group: ForeignDocument, base = '/'): readonly ForeignDocument[] {
+  const id = canonicalPath(typeof group['id'] === 'string' ? group['id'] : '', base)
+  const own = listOf(group['pods'])
+    .map((entry) => podIn(entry)[0] ?? { containers: [], ...entry })
+    .map((pod) => (typeof pod['id'] === 'string' ? { ...pod, id: canonicalPath(pod['id'], id) } : pod))
+  return [...own, ...listOf(group['groups']).flatMap((inner) => podsInGroup(inner, id))]
 }

@@ -4,6 +4,7 @@
  */
 import { isPlainObject } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
+import { podOfAction } from '../marathon/podDocument.ts'
 import { formatResources, mergeRanges, normalise, type Range, type Resource, toMilli } from '../resources.ts'
 import type { AgentDocument, ForeignDocument, ScenarioDocument } from '../scenario/document.ts'
 import { appsInGroup } from './apps.ts'
@@ -14,6 +15,11 @@ import type { Recognised } from './recognise.ts'
 
 function queueOf(found: readonly Recognised[]): readonly Doc[] {
   return found.flatMap((one) => (one.kind === 'cluster' && one.part === 'queue' ? listAt(one.value, 'queue') : []))
+}
+
+/** The app or pod of an entry of the queue. */
+export function queuedIn(entry: Doc): Doc {
+  return docAt(entry, 'pod' in entry ? 'pod' : 'app')
 }
 
 /** Source: offer.raml, OfferResource. */
@@ -86,8 +92,7 @@ function evidenceIn(found: readonly Recognised[], notes: Notes): ReadonlyMap<str
     if (Object.keys(keys).length > 0) evidence.set(id, { ...evidence.get(id), ...keys })
   }
   for (const app of apps) add(app, failureOf(app))
-  for (const entry of queueOf(found))
-    add(docAt(entry, 'app'), { ...failureOf(docAt(entry, 'app')), ...reasonsOf(entry) })
+  for (const entry of queueOf(found)) add(queuedIn(entry), { ...failureOf(queuedIn(entry)), ...reasonsOf(entry) })
   for (const [id, keys] of evidence)
     if ('lastTaskFailure' in keys) notes.add('failed', `${id} (${textAt(docAt(keys, 'lastTaskFailure'), 'state')})`)
   return evidence
@@ -107,11 +112,13 @@ export function withEvidence(document: ScenarioDocument, found: readonly Recogni
       Array.isArray(own[key]) ? { [key]: own[key].filter(isPlainObject).map((one) => add(one, id)) } : {}
     return { ...own, ...within('apps', app), ...within('groups', group) }
   }
-  const frameworks = document.frameworks.map((one) =>
-    one.kind === 'marathon' && one.apps ? { ...one, apps: one.apps.map((own) => app(own)) } : one,
-  )
+  const frameworks = document.frameworks.map((one) => {
+    if (one.kind !== 'marathon' || !one.apps) return one
+    return { ...one, apps: one.apps.map((own) => app(own)), ...(one.pods && { pods: one.pods.map((own) => app(own)) }) }
+  })
   const actions = document.actions?.map((action) => {
     if (action.do === 'submitApp') return { ...action, app: app(action.app) }
+    if (action.do === 'request' && action.body && podOfAction(action)) return { ...action, body: app(action.body) }
     return action.do === 'submitGroup' ? { ...action, group: group(action.group) } : action
   })
   return { ...document, frameworks, ...(actions ? { actions } : {}) }

@@ -4,6 +4,7 @@
  */
 import { isPlainObject, sameJson } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
+import { isPodDocument, podRequest } from '../marathon/podDocument.ts'
 import type { Action, ForeignDocument, RoleDocument, ScenarioDocument } from '../scenario/document.ts'
 import { appsInGroup, asWritten, podsInGroup } from './apps.ts'
 import { DCOS_CLUSTER } from './dcos.ts'
@@ -12,7 +13,7 @@ import { readAnswer } from './dump/read.ts'
 import type { SavedApps } from './dump/savedApps.ts'
 import type { DumpedAgent, DumpedCluster } from './dump/types.ts'
 import { docAt, listAt, numberOf, textAt } from './dump/values.ts'
-import { offeredAgents, withEvidence } from './evidence.ts'
+import { offeredAgents, queuedIn, withEvidence } from './evidence.ts'
 import { Notes } from './note.ts'
 import type { ClusterPart, Recognised } from './recognise.ts'
 
@@ -50,7 +51,7 @@ function noteUnused({ name, found }: Named, notes: Notes): void {
   else if (found.kind === 'notJson') notes.add('notJson', `${name} (${found.fault})`)
 }
 
-/** Combined scenario, or null if no document is a cluster, an app or a group. */
+/** Combined scenario, or null if no document is a cluster, an app, a pod or a group. */
 export function gathered(files: readonly Named[], notes = new Notes()): Gathered | null {
   const document = combined(files, notes)
   return (
@@ -67,8 +68,7 @@ export function gathered(files: readonly Named[], notes = new Notes()): Gathered
 
 function combined(files: readonly Named[], notes: Notes): ScenarioDocument | null {
   const cluster = clusterIn(files, notes)
-  // The pods of a dumped cluster run already; submitting them would start them a second time.
-  for (const file of files) if (cluster || podSubmits([file]).length === 0) noteUnused(file, notes)
+  for (const file of files) if (podsOf(file.found).length === 0) noteUnused(file, notes)
   const waiting = waitingApps(partsOf(files, 'queue'), notes)
   if (cluster) {
     if (cluster.agents.length === 0)
@@ -82,15 +82,15 @@ function combined(files: readonly Named[], notes: Notes): ScenarioDocument | nul
     if (found.kind === 'cluster' && found.part !== 'queue') notes.add('noState', name)
   const submits = submitsOf(files, notes)
   const submitted = new Set(submits.flatMap(appsOfSubmit).map((app) => canonicalPath(textAt(app, 'id'))))
-  const queued = [...waiting].filter(([id]) => !submitted.has(id)).map(([, app]): Submit => ({ do: 'submitApp', app }))
-  const all = [...submits, ...queued, ...podSubmits(files)]
+  const queued = [...waiting].filter(([id]) => !submitted.has(id)).map(([, app]) => submitOf(app))
+  const all = [...submits, ...queued]
   if (all.length === 0) return null
   const agents = offeredAgents(files.map(({ found }) => found))
   if (agents.length === 0) return withSubmits(DCOS_CLUSTER, all)
   for (const { id } of agents) notes.add('offeredAgents', id)
   // The offers were made to the waiting apps, so these come first.
-  const waits = (submit: Submit | PodSubmit): number =>
-    Number(submit.do !== 'request' && appsOfSubmit(submit).some((app) => waiting.has(canonicalPath(textAt(app, 'id')))))
+  const waits = (submit: Submit): number =>
+    Number(appsOfSubmit(submit).some((app) => waiting.has(canonicalPath(textAt(app, 'id')))))
   return withSubmits(
     { ...DCOS_CLUSTER, agents },
     all.toSorted((a, b) => waits(b) - waits(a)),
@@ -143,11 +143,13 @@ function joined(one: DumpedCluster, other: DumpedCluster): DumpedCluster {
   }
 }
 
-function appsOfSubmit(submit: Submit): readonly ForeignDocument[] {
+/** The apps or the pod that a request submits. */
+export function appsOfSubmit(submit: Submit): readonly ForeignDocument[] {
+  if (submit.do === 'request') return [submit.body]
   return submit.do === 'submitApp' ? [submit.app] : appsInGroup(submit.group)
 }
 
-/** The apps of one file, which run or wait in the cluster. */
+/** The apps and pods of one file, which run or wait in the cluster. */
 function savedApps(file: Named, notes: Notes): SavedApps {
   const apps = new Map<string, ForeignDocument>()
   for (const app of submitsOf([file], notes).flatMap(appsOfSubmit)) {
@@ -163,7 +165,7 @@ function savedApps(file: Named, notes: Notes): SavedApps {
 function waitingApps(answers: readonly ForeignDocument[], notes: Notes): ReadonlyMap<string, ForeignDocument> {
   const apps = new Map<string, ForeignDocument>()
   for (const entry of answers.flatMap((answer) => listAt(answer, 'queue'))) {
-    const app = docAt(entry, 'app')
+    const app = queuedIn(entry)
     const id = textAt(app, 'id')
     if (id === '') continue
     apps.set(canonicalPath(id), asWritten(app))
@@ -193,31 +195,29 @@ function quantities(amounts: Readonly<Record<string, unknown>>): string {
   return entries.map(([name, amount]) => `${name}:${String(amount)}`).join(';')
 }
 
-interface PodSubmit {
-  readonly do: 'request'
-  readonly method: 'POST'
-  readonly path: '/v2/pods'
-  readonly body: ForeignDocument
+/** The pods of a file of pods, or of a group. */
+export function podsOf(found: Recognised): readonly ForeignDocument[] {
+  const pods = found.kind === 'group' ? podsInGroup(found.group) : found.kind === 'foreign' ? found.pods : []
+  return pods?.map(asWritten) ?? []
 }
 
-/** Requests that submit the pods of the files. */
-export function podSubmits(files: readonly Named[]): readonly PodSubmit[] {
-  const pods = files.flatMap(({ found }) => (found.kind === 'foreign' ? (found.pods ?? []) : []))
-  return pods.map((body) => ({ do: 'request', method: 'POST', path: '/v2/pods', body }))
+export function submitOf(document: ForeignDocument): Submit {
+  return isPodDocument(document) ? podRequest(document) : { do: 'submitApp', app: document }
 }
 
 export type Submit =
+  | ReturnType<typeof podRequest>
   | { readonly do: 'submitApp'; readonly app: ForeignDocument }
   | { readonly do: 'submitGroup'; readonly group: ForeignDocument }
 
-/** Requests to Marathon that submit the imported apps and groups, in the order of the documents. */
+/** Requests to Marathon that submit the imported apps, groups and pods, in the order of the documents. */
 export function submitsOf(files: readonly Named[], notes: Notes): readonly Submit[] {
   return files.flatMap(({ name, found }): readonly Submit[] => {
     if (found.kind === 'apps' && found.apps.length === 0) notes.add('noApps', name)
     if (found.kind === 'apps') return found.apps.map((app) => ({ do: 'submitApp', app: asWritten(app) }))
-    if (found.kind !== 'group') return []
-    if (podsInGroup(found.group) > 0) notes.add('pods', name)
-    return groupSubmits(withWrittenApps(found.group))
+    // Marathon ignores the pods in a group's document, so each gets a request of its own.
+    const pods = podsOf(found).map(submitOf)
+    return found.kind === 'group' ? [...groupSubmits(withWrittenApps(found.group)), ...pods] : pods
   })
 }
 
@@ -260,7 +260,7 @@ export function withRoomForDeployments(document: ScenarioDocument, id: string): 
 }
 
 /** Adds the submits to the scenario, shortly one after the other, to the first Marathon. */
-export function withSubmits(document: ScenarioDocument, submits: readonly (Submit | PodSubmit)[]): ScenarioDocument {
+export function withSubmits(document: ScenarioDocument, submits: readonly Submit[]): ScenarioDocument {
   const framework = document.frameworks.find(({ kind }) => kind === 'marathon')?.id ?? 'marathon'
   const gapMs = Math.min(BETWEEN_SUBMITS_MS, ALL_SUBMITS_MS / submits.length)
   const actions = submits.map(

@@ -2,9 +2,11 @@
  * Checks documents by Marathon's rules and reports each mistake with its line and advice. Used for pull requests and
  * by the page.
  */
-import { type ClusterView, EMPTY_CLUSTER, parseApp } from '../marathon/answer.ts'
+import { type ClusterView, EMPTY_CLUSTER } from '../marathon/answer.ts'
 import type { MarathonError } from '../marathon/errors.ts'
 import { describeFault, parseJson } from '../marathon/jsonText.ts'
+import { parseRunSpec } from '../marathon/pod.ts'
+import { isPodDocument } from '../marathon/podDocument.ts'
 import type { App } from '../marathon/shape.ts'
 import { type UnknownKey, unknownKeysOf } from '../marathon/unknownKeys.ts'
 import type { ForeignDocument } from '../scenario/document.ts'
@@ -49,17 +51,27 @@ interface Placed {
 const isDoc = (value: unknown): value is ForeignDocument =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** All apps in a value: in lists, saved answers and nested groups. */
+/** The status of a pod has its document in `spec`. */
+function placed(app: ForeignDocument, at: readonly string[]): Placed {
+  return isPodDocument(app['spec']) ? { app: app['spec'], at: [...at, 'spec'] } : { app, at }
+}
+
+function hasRunSpecs(found: Recognised): boolean {
+  return found.kind === 'apps' || found.kind === 'group' || 'pods' in found
+}
+
+/** All apps and pods in a value: in lists, saved answers and nested groups. */
 function appsIn(value: unknown, at: readonly string[], base: string): readonly Placed[] {
-  if (Array.isArray(value))
-    return value.flatMap((item, i) => (isDoc(item) ? [{ app: item, at: [...at, String(i)] }] : []))
+  if (Array.isArray(value)) return value.flatMap((item, i) => (isDoc(item) ? [placed(item, [...at, String(i)])] : []))
   if (!isDoc(value)) return []
   if (isDoc(value['app']) && !('id' in value)) return [{ app: value['app'], at: [...at, 'app'] }]
-  const isGroup = Array.isArray(value['groups']) || Array.isArray(value['apps'])
-  if (!isGroup) return [{ app: value, at }]
+  const isGroup = ['groups', 'apps', 'pods'].some((key) => Array.isArray(value[key]))
+  if (!isGroup) return [placed(value, at)]
   const id = joined(base, typeof value['id'] === 'string' ? value['id'] : '')
-  const own = appsIn(value['apps'], [...at, 'apps'], id).map(({ app, at: path }) => ({
-    app: typeof app['id'] === 'string' && id !== '/' ? { ...app, id: joined(id, app['id']) } : app,
+  const members = ['apps', 'pods'].flatMap((key) => appsIn(value[key], [...at, key], id))
+  const own = members.map(({ app, at: path }) => ({
+    app:
+      typeof app['id'] === 'string' && (id !== '/' || isPodDocument(app)) ? { ...app, id: joined(id, app['id']) } : app,
     at: path,
   }))
   const groups = Array.isArray(value['groups']) ? (value['groups'] as readonly unknown[]) : []
@@ -76,8 +88,7 @@ export function judgeText(given: string, cluster: ClusterView = EMPTY_CLUSTER): 
   const text = given.startsWith('\uFEFF') ? given.slice(1) : given
   const found = recogniseText(text)
   if (found.kind === 'notJson') return judgeNear(text, found, cluster)
-  const hasApps = found.kind === 'apps' || found.kind === 'group'
-  return { found, mistakes: [], apps: hasApps ? judgeApps(text, cluster) : [] }
+  return { found, mistakes: [], apps: hasRunSpecs(found) ? judgeApps(text, cluster) : [] }
 }
 
 /** Checks a text that is nearly JSON: reports comments and stray commas, then checks the apps without them. */
@@ -92,9 +103,7 @@ function judgeNear(text: string, found: Extract<Recognised, { kind: 'notJson' }>
       ? [{ line: lineOf(text, offset), offset, path: '', words, advice: null }]
       : causes.map(({ at, advice }) => ({ line: lineOf(text, at), offset: at, path: '', words, advice }))
   const readable = repairJson(text)
-  const inner = recogniseText(readable)
-  const hasApps = inner.kind === 'apps' || inner.kind === 'group'
-  return { found, mistakes, apps: hasApps ? judgeApps(readable, cluster) : [] }
+  return { found, mistakes, apps: hasRunSpecs(recogniseText(readable)) ? judgeApps(readable, cluster) : [] }
 }
 
 interface Cause {
@@ -113,12 +122,14 @@ function causesOf({ commas, comments, placeholders }: Near): readonly Cause[] {
 
 function judgeApps(text: string, cluster: ClusterView): readonly JudgedApp[] {
   const taken: App[] = [...cluster.apps]
+  const pods = [...cluster.pods]
   const offsetOf = offsetsIn(text)
   return appsIn(JSON.parse(text), [], '/').map(({ app, at }): JudgedApp => {
-    const read = parseApp(asWritten(app), { ...cluster, apps: taken })
-    if (read.ok) taken.push(read.value)
+    const read = parseRunSpec(asWritten(app), { ...cluster, apps: taken, pods })
+    if (read.ok && read.value.pod) pods.push(read.value.id)
+    else if (read.ok) taken.push(read.value)
     const id = typeof app['id'] === 'string' ? app['id'] : ''
-    const unknown = unknownKeysOf(asWritten(app), 'app')
+    const unknown = unknownKeysOf(asWritten(app), isPodDocument(app) ? 'pod' : 'app')
     const unknownKeys = unknown.map((key) => ({ ...key, offset: offsetOf([...at, ...key.path]) }))
     if (read.ok) return { id: read.value.id, app: read.value, mistakes: [], unknownKeys }
     const mistakes = mistakesOf(read.error, app, cluster).map(({ parts, ...mistake }) => {
@@ -166,7 +177,7 @@ export interface Setting {
 const FEATURES = ['external_volumes', 'gpu_resources', 'secrets', 'task_killing', 'vips'] as const
 
 function takes(app: ForeignDocument, cluster: ClusterView, role: string, features: Iterable<string>): boolean {
-  return parseApp(app, { ...cluster, defaultRole: role, features: new Set(features) }).ok
+  return parseRunSpec(app, { ...cluster, defaultRole: role, features: new Set(features) }).ok
 }
 
 /** Smallest change of settings with which a refused app is accepted, or null if there is none. */

@@ -17,8 +17,6 @@ export type NoteKey =
   | 'waits'
   | 'failed'
   | 'offeredAgents'
-  | 'pods'
-  | 'podTasks'
   | 'foreign'
   | 'run'
   | 'notJson'
@@ -45,7 +43,6 @@ const COUNTED: ReadonlySet<NoteKey> = new Set([
   'taskWithoutAgent',
   'unreachable',
   'usedWithoutTasks',
-  'podTasks',
 ])
 const FIRST_FEW = 3
 /** A diagnostics bundle has thousands of logs. */

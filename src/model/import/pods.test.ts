@@ -4,6 +4,7 @@ import { parsePod } from '../marathon/pod.ts'
 import { parseScenario } from '../scenario/parse.ts'
 import { appWarnings } from '../warnings/apps.ts'
 import { gathered } from './gather.ts'
+import { judgeText } from './judge.ts'
 import { recognise } from './recognise.ts'
 
 const MAIN = {
@@ -25,6 +26,39 @@ describe('an imported pod', () => {
     const { document, notes } = bring(value)
     expect(document.actions).toMatchObject([{ do: 'request', method: 'POST', path: '/v2/pods', body: POD }])
     expect(notes.all()).toEqual([])
+  })
+
+  it('is submitted after its group, with its full id', () => {
+    const status = { id: '/shop/pod', spec: { ...POD, id: 'pod', version: '2020-01-01T00:00:00Z' } }
+    const { document, notes } = bring({ id: '/', apps: [], groups: [{ id: '/shop', apps: [], pods: [status] }] })
+    expect(document.actions.map((action) => action.do)).toEqual(['submitGroup', 'request'])
+    expect(document.actions[1].body).toEqual({ ...POD, id: '/shop/pod' })
+    expect(notes.all()).toEqual([])
+  })
+
+  it('is submitted from the launch queue, with the reasons for which it waits', () => {
+    const { document } = bring({ queue: [{ pod: POD, lastUnusedOffers: [{ reason: ['InsufficientMemory'] }] }] })
+    expect(document.actions).toMatchObject([
+      { body: { ...POD, lastUnusedOffers: [{ reason: ['InsufficientMemory'] }] } },
+    ])
+  })
+
+  it('is checked with the line of each error', () => {
+    const text = JSON.stringify([{ spec: { ...POD, containers: [{ ...MAIN, name: 'Main' }] } }], null, 2)
+    const [{ line, path }] = judgeText(text).apps[0].mistakes
+    expect([path, text.split('\n')[line - 1].trim()]).toEqual(['/containers(0)/name', '"name": "Main",'])
+  })
+
+  it('causes a warning for each key that has no effect', () => {
+    const container = { ...MAIN, check: { exec: MAIN.exec }, healthChek: {}, environment: { MESOSCOPE_FETCH: 'fail' } }
+    const { document } = bring({ ...POD, containers: [container], legacySharedCgroups: true })
+    const warnings = [...appWarnings(document, parseScenario(document).value)]
+    expect(warnings.map(({ code, path }) => `${code} ${path.replace('/actions/0/body', '')}`)).toEqual([
+      'unknownKey /containers/0/healthChek',
+      'notSimulated /legacySharedCgroups',
+      'notSimulated /containers/0/check',
+      'needs /containers/0/environment/MESOSCOPE_FETCH',
+    ])
   })
 
   it('causes a warning with the error if Marathon refuses it', () => {

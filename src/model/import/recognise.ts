@@ -4,6 +4,7 @@
  */
 import { isPlainObject, jsonMistake } from '#base/json.ts'
 import type { ForeignDocument } from '../scenario/document.ts'
+import { podIn } from './apps.ts'
 import { findJsonDeviations, type Near } from './near.ts'
 
 /** Answers of a Mesos master, and of Marathon's queue and info endpoints. */
@@ -127,12 +128,6 @@ function partOf(value: ForeignDocument): ClusterPart | null {
   return roles && roles.every((role) => 'weight' in role) ? 'roles' : null
 }
 
-/** The pod of a pod's document or status, if it has containers. */
-function podIn(value: ForeignDocument): readonly ForeignDocument[] {
-  const pod = isPlainObject(value['spec']) && !('apiVersion' in value) ? value['spec'] : value
-  return isList(pod['containers']) && pod['containers'].length > 0 ? [pod] : []
-}
-
 function foreignIn(value: ForeignDocument): Recognised | null {
   const what = foreignOf(value)
   const pods = what === 'pod' ? podIn(value) : []
@@ -156,7 +151,8 @@ const APP_KEYS = ['id', 'cmd', 'args', 'container', 'cpus', 'mem', 'instances', 
 function marathonIn(value: ForeignDocument): Recognised {
   if (isPlainObject(value['app']) && !('id' in value)) return { kind: 'apps', apps: [value['app']], single: false }
   const apps = objectsIn(value['apps'])
-  if (apps && !('id' in value) && !('groups' in value)) return { kind: 'apps', apps, single: false }
-  if (apps || objectsIn(value['groups'])) return { kind: 'group', group: value }
+  if (apps && !('id' in value) && !('groups' in value) && !('pods' in value))
+    return { kind: 'apps', apps, single: false }
+  if (apps || objectsIn(value['groups']) || objectsIn(value['pods'])) return { kind: 'group', group: value }
   return APP_KEYS.some((key) => key in value) ? { kind: 'apps', apps: [value], single: true } : { kind: 'unknown' }
 }

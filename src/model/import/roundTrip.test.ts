@@ -173,9 +173,9 @@ describe('a cluster from its dump', () => {
     }
     const tasks = [...listAt(marathon, 'tasks'), part('web'), part('log')]
     const dump = { ...STATE_1_11, frameworks: [{ ...marathon, tasks, executors: [executor] }, ...others] }
-    const { document, notes } = importOf(dump)
+    const { document } = importOf(dump)
     expect(document.frameworks.find(({ id }) => id === 'marathon')?.kind).toBe('marathon')
-    expect(notes.map(({ key }) => key)).toContain('podTasks')
+    expect(document.frameworks.find(({ id }) => id === 'marathon').pods).toMatchObject([{ id: '/shop/pod' }])
     const state = stateOf(document)
     expect(facts(state).frameworks).toEqual(facts(dump).frameworks)
     const again = listAt(state, 'frameworks').find(({ name }) => name === 'marathon')

@@ -117,20 +117,18 @@ export function parseTaskId(id: string): TaskName | null {
 
 const POD_TASK = /\.instance-[0-9a-f-]{36}\.[a-z0-9-]+(?:\.\d+)?$/
 
-/** Whether an id is that of a pod's container: `<instance id>.<container>.<incarnation>`. Source: Task.scala. */
-export function isPodTask(id: string): boolean {
-  return POD_TASK.test(id)
-}
-
+/** Task id of a pod's container: `<instance id>.<container>.<incarnation>`. Source: Task.scala. */
 export function podTaskId(instance: string, container: string, incarnation: number): string {
   return `${instance}.${container}.${incarnation}`
 }
 
-/** Pod and instance of a container's task id; null for any other id. */
-export function parsePodTaskId(id: string): Omit<TaskName, 'incarnation'> | null {
+/** Pod, instance and container of a container's task id; null for any other id. */
+export function parsePodTaskId(id: string): (TaskName & { readonly container: string }) | null {
   const at = id.search(POD_TASK)
   if (at < 0) return null
-  return { app: appOf(id.slice(0, at)), instance: id.slice(0, id.indexOf('.', at + 1)) }
+  const instance = id.slice(0, id.indexOf('.', at + 1))
+  const [container = '', incarnation = 1] = id.slice(instance.length + 1).split('.')
+  return { app: appOf(id.slice(0, at)), instance, container, incarnation: Number(incarnation) }
 }
 
 /** Executor id of a pod's instance: `instance-<safe path>.<uuid>`. */

@@ -8,6 +8,11 @@ import { normalisedApp } from './write.ts'
 const container = (name, more = {}) => ({ name, resources: { cpus: 0.2, mem: 64 }, ...more })
 const pod = (more = {}) => ({ id: '/shop/pair', containers: [container('a'), container('b')], ...more })
 const one = (more) => pod({ containers: [container('a', more)] })
+const resident = (more = {}) => ({
+  ...one({ volumeMounts: [{ name: 'v', mountPath: 'v' }] }),
+  volumes: [{ name: 'v', persistent: { size: 1 } }],
+  ...more,
+})
 const errors = (document, cluster?) =>
   parsePod(document, cluster).error.body.details.map(({ path, errors: texts }) => `${path}: ${texts.join()}`)
 
@@ -16,11 +21,43 @@ describe('a pod', () => {
     expect(parsePod(pod()).value).toMatchObject({ cpus: 0.5, mem: 160, disk: 10, instances: 1, role: '*' })
   })
 
-  it('needs a host port only for endpoints that ask for one, except in bridge mode', () => {
+  it('needs a host port for each endpoint; in a container network only for those that ask for one', () => {
     const endpoints = [{ name: 'x', hostPort: 0 }, { name: 'y', hostPort: 31_005 }, { name: 'z' }]
-    expect(hostPorts(parsePod(one({ endpoints })).value)).toEqual([0, 31_005, null])
+    expect(hostPorts(parsePod(one({ endpoints })).value)).toEqual([0, 31_005, 0])
     const bridged = { ...one({ endpoints }), networks: [{ mode: 'container/bridge' }] }
     expect(hostPorts(parsePod(bridged).value)).toEqual([0, 31_005, 0])
+    const inner = endpoints.map((endpoint, k) => ({ ...endpoint, containerPort: 80 + k }))
+    const overlay = { ...one({ endpoints: inner }), networks: [{ mode: 'container', name: 'dcos' }] }
+    expect(hostPorts(parsePod(overlay).value)).toEqual([0, 31_005, null])
+  })
+
+  it('keeps the keys that the simulation does not use', () => {
+    const linuxInfo = { ipcInfo: { mode: 'PRIVATE', shmSize: 16 } }
+    const document = {
+      ...one({
+        linuxInfo,
+        tty: true,
+        check: { exec: { command: { shell: 'true' } } },
+        image: { kind: 'DOCKER', id: 'nginx', pullConfig: { secret: 'hub' } },
+        endpoints: [{ name: 'x', containerPort: 80, networkNames: ['dcos'] }],
+      }),
+      linuxInfo,
+      legacySharedCgroups: true,
+      secrets: { hub: { source: '/hub' } },
+      networks: [{ mode: 'container', name: 'dcos' }],
+    }
+    const cluster = { ...EMPTY_CLUSTER, features: new Set(['secrets']) }
+    expect(podJson(parsePod(document, cluster).value)).toMatchObject(document)
+  })
+
+  it('with a persistent volume is replaced without extra instances, and cannot change its resources', () => {
+    const { value } = parsePod(resident({ role: 'shop' }))
+    expect(value).toMatchObject({ upgradeStrategy: { maximumOverCapacity: 0 }, unreachableStrategy: 'disabled' })
+    expect(parsePod({ ...podJson(value), labels: { a: 'b' } }, EMPTY_CLUSTER, value).ok).toBe(true)
+    const larger = { ...podJson(value), executorResources: { mem: 64 } }
+    expect(parsePod(larger, EMPTY_CLUSTER, value).error.body.details).toEqual([
+      { path: '/pod(0)', errors: ['mem cannot be updated if a pod has persistent volumes'] },
+    ])
   })
 
   it('is the same after it was printed and parsed, and has the same needs when read as an app', () => {
@@ -39,9 +76,23 @@ describe('a pod', () => {
     [pod({ containers: [container('A')] }), '/containers(0)/name: error.pattern'],
     [pod({ role: 'other' }), '/role: got other, expected one of: [*, shop]'],
     [pod({ volumes: [{ name: 'v' }] }), '/volumes(0): volume must be referenced by at least one container'],
+    [resident(), '/role: Resident pods cannot have the role *'],
+    [resident({ scheduling: { upgrade: {} } }), '/upgrade/maximumOverCapacity: got 1.0, expected 0.0'],
     [
-      { ...one({ volumeMounts: [{ name: 'v', mountPath: 'v' }] }), volumes: [{ name: 'v', persistent: { size: 1 } }] },
-      '/volumes(0): Mesoscope does not simulate persistent volumes of pods',
+      resident({ scheduling: { unreachableStrategy: { expungeAfterSeconds: 9 } } }),
+      '/: unreachableStrategy must be disabled for pods with persistent volumes',
+    ],
+    [
+      { ...one({ resourceLimits: { mem: 100 } }), legacySharedCgroups: true },
+      '/containers(0)/resourceLimits: resourceLimits cannot be defined if legacySharedCgroups is enabled',
+    ],
+    [
+      one({ resourceLimits: { mem: 10 } }),
+      '/containers(0)/resourceLimits/mem: resource limit must be greater than or equal to requested resource (64.0)',
+    ],
+    [
+      pod({ linuxInfo: { seccomp: { unconfined: true } } }),
+      '/linuxInfo/seccomp: Seccomp configuration on executor level is not supported',
     ],
     [
       one({ endpoints: [{ name: 'x', containerPort: 80 }] }),
@@ -63,7 +114,12 @@ describe('a pod', () => {
   it('has task and executor ids that name the instance', () => {
     const uuid = '5c1e7f3a-90ab-4c2d-8e1f-012345678999'
     const instance = `shop_v1.2.instance-${uuid}`
-    expect(parsePodTaskId(`${instance}.main.3`)).toEqual({ app: '/shop/v1.2', instance })
+    expect(parsePodTaskId(`${instance}.main.3`)).toEqual({
+      app: '/shop/v1.2',
+      instance,
+      container: 'main',
+      incarnation: 3,
+    })
     expect(parsePodTaskId(`${instance}._app.3`)).toBe(null)
     expect(podExecutorId(instance)).toBe(`instance-shop_v1.2.${uuid}`)
   })

@@ -5,24 +5,48 @@
  */
 import { err, ok, type Result } from '#base/result.ts'
 import { formatIso, type SimTime } from '#base/units.ts'
-import { type ClusterView, EMPTY_CLUSTER, finish, parseBody } from './answer.ts'
+import { type ClusterView, EMPTY_CLUSTER, finish, parseApp, parseBody } from './answer.ts'
 import { Findings, invalidJson, type MarathonError, notValid } from './errors.ts'
 import type { Json, JsonObject } from './jsonText.ts'
+import { isPodDocument } from './podDocument.ts'
 import type { Pod, PodContainer, PodResources } from './podShape.ts'
 import { readApp } from './read.ts'
 import { podDocument } from './readPod.ts'
-import { checkPod, checkPodInTree } from './rulesPod.ts'
-import type { App, Command, Container, HealthCheck } from './shape.ts'
+import { checkPod, checkPodInTree, checkPodUpdate, isResidentPod } from './rulesPod.ts'
+import type { App, Command, Container, HealthCheck, Volume } from './shape.ts'
 import { withoutNulls } from './write.ts'
 
-function normalised(pod: Pod): Pod {
-  if (pod.networks.length === 0) return { ...pod, networks: [{ mode: 'host', name: null, labels: {} }] }
-  if (pod.networks.every(({ mode }) => mode !== 'container/bridge')) return pod
+/** Outside container networks every endpoint gets a host port. */
+function withHostPorts(pod: Pod): Pod {
+  if (pod.networks.some(({ mode }) => mode === 'container')) return pod
   const containers = pod.containers.map((container) => ({
     ...container,
     endpoints: container.endpoints.map((endpoint) => ({ ...endpoint, hostPort: endpoint.hostPort ?? 0 })),
   }))
   return { ...pod, containers }
+}
+
+const RESIDENT_DEFAULTS = {
+  upgrade: { minimumHealthCapacity: 0.5, maximumOverCapacity: 0 },
+  unreachableStrategy: 'disabled',
+} as const
+const OTHER_DEFAULTS = {
+  upgrade: { minimumHealthCapacity: 1, maximumOverCapacity: 1 },
+  unreachableStrategy: { inactiveAfterSeconds: 0, expungeAfterSeconds: 0 },
+} as const
+
+function normalised(pod: Pod): Pod {
+  const defaults = isResidentPod(pod) ? RESIDENT_DEFAULTS : OTHER_DEFAULTS
+  const { networks, scheduling } = pod
+  return {
+    ...withHostPorts(pod),
+    networks: networks.length > 0 ? networks : [{ mode: 'host', name: null, labels: {} }],
+    scheduling: {
+      ...scheduling,
+      upgrade: scheduling.upgrade ?? defaults.upgrade,
+      unreachableStrategy: scheduling.unreachableStrategy ?? defaults.unreachableStrategy,
+    },
+  }
 }
 
 /** Sum of one resource over executor and containers. */
@@ -93,6 +117,13 @@ export function healthCheckOf({ healthCheck }: PodContainer, pod: Pod): HealthCh
   }
 }
 
+/** The executor holds a pod's persistent volumes, under their names. */
+function persistentVolumes({ volumes }: Pod): readonly Volume[] {
+  return volumes.flatMap(({ name, persistent }) =>
+    persistent === null ? [] : [{ kind: 'persistent', containerPath: name, persistent, mode: 'RW' }],
+  )
+}
+
 /** Endpoints as port mappings, the only form of an app's ports that can mix fixed, dynamic and no host ports. */
 function portMembers(pod: Pod): Pick<App, 'container' | 'networks' | 'portDefinitions'> {
   const portMappings = pod.containers
@@ -106,7 +137,13 @@ function portMembers(pod: Pod): Pick<App, 'container' | 'networks' | 'portDefini
       labels: {},
       networkNames: [],
     }))
-  const container: Container = { type: 'MESOS', docker: null, portMappings, volumes: [], linuxInfo: null }
+  const volumes = persistentVolumes(pod)
+  // The first image stands for all, where the time or failure of a pull matters.
+  const image = pod.containers.find((one) => one.image)?.image
+  const docker = image
+    ? { image: image.id, forcePullImage: image.forcePull ?? false, privileged: false, parameters: [], pullConfig: null }
+    : null
+  const container: Container = { type: 'MESOS', docker, portMappings, volumes, linuxInfo: null }
   return { container, networks: [{ mode: 'container', name: 'pod', labels: {} }], portDefinitions: [] }
 }
 
@@ -118,6 +155,7 @@ function runSpecOf(shared: App, pod: Pod): App {
     cpus: total(pod, 'cpus'),
     mem: total(pod, 'mem'),
     disk: total(pod, 'disk'),
+    fetch: pod.containers.flatMap(({ artifacts }) => artifacts),
     backoffSeconds: backoff,
     backoffFactor,
     maxLaunchDelaySeconds: maxLaunchDelay,
@@ -139,13 +177,23 @@ export function parsePod(
   const read = podDocument(json.value, '', findings)
   if (read === undefined) return err(invalidJson(findings))
   const pod = normalised(read.pod)
-  checkPod(pod, findings)
+  checkPod(pod, cluster, findings)
   if (findings.any) return err(notValid(findings))
   const raw = readApp(sharedMembers(pod, read.instances))
-  const shared = raw.ok ? finish(raw.value, old, { ...cluster, apps: [], groups: [], pods: [] }) : raw
+  // Only the old role counts here: the rules for updates of a resident pod are not those of an app.
+  const before = old && { ...old, container: null }
+  const shared = raw.ok ? finish(raw.value, before, { ...cluster, apps: [], groups: [], pods: [] }) : raw
   if (!shared.ok) return err(withPodPaths(shared.error))
-  checkPodInTree(shared.value.id, cluster, findings)
-  return findings.any ? err(notValid(findings)) : ok(runSpecOf(shared.value, pod))
+  const spec = runSpecOf(shared.value, pod)
+  findings.demand(!isResidentPod(pod) || spec.role !== '*', '/role', 'Resident pods cannot have the role *')
+  checkPodInTree(spec.id, cluster, findings)
+  if (old && !findings.any) checkPodUpdate(old, spec, findings)
+  return findings.any ? err(notValid(findings)) : ok(spec)
+}
+
+/** Parses a new pod or app, whichever the document is. */
+export function parseRunSpec(document: unknown, cluster: ClusterView): Result<App, MarathonError> {
+  return isPodDocument(document) ? parsePod(document, cluster) : parseApp(document, cluster)
 }
 
 /** Id, size and scale of a pod document under the names that an app has for them; null if it is malformed. */

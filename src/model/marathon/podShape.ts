@@ -1,6 +1,5 @@
 /** A pod document with its defaults. Source: pod.raml, podContainer.raml. */
-import type { Json } from './jsonText.ts'
-import type { App, Artifact, Command, Labels, Network, ResourceLimits } from './shape.ts'
+import type { App, Artifact, Command, Labels, LinuxInfo, Network, PersistentVolume, ResourceLimits } from './shape.ts'
 
 export interface PodResources {
   readonly cpus: number
@@ -16,17 +15,30 @@ export interface Endpoint {
   readonly hostPort: number | null
   readonly protocol: readonly string[]
   readonly labels: Labels | null
+  readonly networkNames: readonly string[] | null
 }
 
-export interface PodHealthCheck {
+/** A check whose result Marathon only reports. */
+export interface PodCheck {
   readonly http: { readonly endpoint: string; readonly path: string | null; readonly scheme: string | null } | null
   readonly tcp: { readonly endpoint: string } | null
   readonly exec: { readonly command: Command } | null
-  readonly gracePeriodSeconds: number
   readonly intervalSeconds: number
-  readonly maxConsecutiveFailures: number
   readonly timeoutSeconds: number
   readonly delaySeconds: number
+}
+
+export interface PodHealthCheck extends PodCheck {
+  readonly gracePeriodSeconds: number
+  readonly maxConsecutiveFailures: number
+}
+
+export interface PodImage {
+  readonly kind: string
+  readonly id: string
+  readonly forcePull: boolean | null
+  readonly pullConfig: { readonly secret: string } | null
+  readonly labels: Labels | null
 }
 
 export interface PodContainer {
@@ -35,10 +47,13 @@ export interface PodContainer {
   readonly resources: PodResources
   readonly resourceLimits: ResourceLimits | null
   readonly endpoints: readonly Endpoint[]
-  readonly image: { readonly kind: string; readonly id: string; readonly forcePull: boolean | null } | null
+  readonly image: PodImage | null
   readonly environment: App['env']
   readonly user: string | null
   readonly healthCheck: PodHealthCheck | null
+  readonly check: PodCheck | null
+  readonly linuxInfo: LinuxInfo | null
+  readonly tty: boolean | null
   readonly volumeMounts: readonly {
     readonly name: string
     readonly mountPath: string
@@ -53,7 +68,7 @@ export interface PodVolume {
   readonly name: string
   readonly host: string | null
   readonly secret: string | null
-  readonly persistent: Json
+  readonly persistent: PersistentVolume | null
 }
 
 export interface PodConstraint {
@@ -64,13 +79,14 @@ export interface PodConstraint {
 
 export interface PodScheduling {
   readonly backoff: { readonly backoff: number; readonly backoffFactor: number; readonly maxLaunchDelay: number }
-  readonly upgrade: App['upgradeStrategy']
+  /** Null, like `unreachableStrategy`, until the default is set, which depends on the volumes. */
+  readonly upgrade: App['upgradeStrategy'] | null
   readonly placement: {
     readonly constraints: readonly PodConstraint[]
     readonly acceptedResourceRoles: readonly string[]
   }
   readonly killSelection: App['killSelection']
-  readonly unreachableStrategy: App['unreachableStrategy']
+  readonly unreachableStrategy: App['unreachableStrategy'] | null
 }
 
 /** A pod without its number of instances, so that two pods are equal if only their scale differs. */
@@ -86,4 +102,6 @@ export interface Pod {
   readonly scheduling: PodScheduling
   readonly executorResources: Omit<PodResources, 'gpus'>
   readonly role: string | null
+  readonly linuxInfo: LinuxInfo | null
+  readonly legacySharedCgroups: boolean | null
 }

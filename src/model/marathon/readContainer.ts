@@ -104,7 +104,7 @@ const docker: Reader<RawDocker> = object((m) => ({
 const size = long({ min: 0 })
 const mode = word<ReadMode>('RO', 'RW')
 
-const persistent: Reader<PersistentVolume> = object((m) => ({
+export const persistent: Reader<PersistentVolume> = object((m) => ({
   type: m.or('type', word('root', 'path', 'mount'), 'root'),
   size: m.required('size', size, 0),
   maxSize: m.optional('maxSize', size),
@@ -191,7 +191,7 @@ const volume: Reader<Volume> = either<Volume>(
   })),
 )
 
-const linuxInfo: Reader<LinuxInfo> = object((m) => ({
+export const linuxInfo: Reader<LinuxInfo> = object((m) => ({
   seccomp: m.optional(
     'seccomp',
     object((c) => ({

@@ -1,8 +1,8 @@
 /** JSON types of a pod. Source: pod.raml, podContainer.raml, podScheduling.raml. */
 import { isName, isPathText } from './ids.ts'
-import type { Endpoint, Pod, PodContainer, PodHealthCheck, PodScheduling, PodVolume } from './podShape.ts'
+import type { Endpoint, Pod, PodCheck, PodContainer, PodHealthCheck, PodScheduling, PodVolume } from './podShape.ts'
 import { artifact, command, envValue, executorResources, resourceLimits, secret, unreachableStrategy } from './read.ts'
-import { network } from './readContainer.ts'
+import { linuxInfo, network, persistent } from './readContainer.ts'
 import { anyText, bool, double, int, list, object, type Reader, record, set, text, word } from './reader.ts'
 
 const name = text({ min: 1, max: 63, pattern: isName })
@@ -26,6 +26,7 @@ const endpoint: Reader<Endpoint> = object((m) => ({
   hostPort: m.optional('hostPort', port),
   protocol: m.or('protocol', list(anyText), ['tcp']),
   labels: m.optional('labels', labels),
+  networkNames: m.optional('networkNames', list(anyText)),
 }))
 
 const httpCheck = object((m) => ({
@@ -47,15 +48,28 @@ const healthCheck: Reader<PodHealthCheck> = object((m) => ({
   delaySeconds: m.or('delaySeconds', count, 15),
 }))
 
+const check: Reader<PodCheck> = object((m) => ({
+  http: m.optional('http', httpCheck),
+  tcp: m.optional('tcp', tcpCheck),
+  exec: m.optional('exec', commandCheck),
+  intervalSeconds: m.or('intervalSeconds', count, 60),
+  timeoutSeconds: m.or('timeoutSeconds', count, 20),
+  delaySeconds: m.or('delaySeconds', count, 15),
+}))
+
 const exec = object((m) => ({
   command: m.required('command', command, { shell: '' }),
   overrideEntrypoint: m.optional('overrideEntrypoint', bool),
 }))
 
+const pullConfig = object((m) => ({ secret: m.required('secret', anyText, '') }))
+
 const image = object((m) => ({
   kind: m.required('kind', word('DOCKER'), 'DOCKER'),
   id: m.required('id', text({ min: 1 }), ''),
   forcePull: m.optional('forcePull', bool),
+  pullConfig: m.optional('pullConfig', pullConfig),
+  labels: m.optional('labels', labels),
 }))
 
 const volumeMount = object((m) => ({
@@ -76,6 +90,9 @@ const container: Reader<PodContainer> = object((m) => ({
   environment: m.or('environment', record(envValue), {}),
   user: m.optional('user', anyText),
   healthCheck: m.optional('healthCheck', healthCheck),
+  check: m.optional('check', check),
+  linuxInfo: m.optional('linuxInfo', linuxInfo),
+  tty: m.optional('tty', bool),
   volumeMounts: m.or('volumeMounts', list(volumeMount), []),
   artifacts: m.or('artifacts', list(artifact), []),
   labels: m.or('labels', labels, {}),
@@ -86,15 +103,15 @@ const volume: Reader<PodVolume> = object((m) => ({
   name: m.required('name', name, ''),
   host: m.optional('host', anyText),
   secret: m.optional('secret', anyText),
-  persistent: m.optional('persistent', (value) => value),
+  persistent: m.optional('persistent', persistent),
 }))
 
 const DEFAULT_SCHEDULING: PodScheduling = {
   backoff: { backoff: 1, backoffFactor: 1.15, maxLaunchDelay: 300 },
-  upgrade: { minimumHealthCapacity: 1, maximumOverCapacity: 1 },
+  upgrade: null,
   placement: { constraints: [], acceptedResourceRoles: [] },
   killSelection: 'YOUNGEST_FIRST',
-  unreachableStrategy: { inactiveAfterSeconds: 0, expungeAfterSeconds: 0 },
+  unreachableStrategy: null,
 }
 
 const backoff = object((m) => ({
@@ -121,10 +138,10 @@ const placement = object((m) => ({
 
 const scheduling: Reader<PodScheduling> = object((m) => ({
   backoff: m.or('backoff', backoff, DEFAULT_SCHEDULING.backoff),
-  upgrade: m.or('upgrade', upgrade, DEFAULT_SCHEDULING.upgrade),
+  upgrade: m.optional('upgrade', upgrade),
   placement: m.or('placement', placement, DEFAULT_SCHEDULING.placement),
   killSelection: m.or('killSelection', word('YOUNGEST_FIRST', 'OLDEST_FIRST'), DEFAULT_SCHEDULING.killSelection),
-  unreachableStrategy: m.or('unreachableStrategy', unreachableStrategy, DEFAULT_SCHEDULING.unreachableStrategy),
+  unreachableStrategy: m.optional('unreachableStrategy', unreachableStrategy),
 }))
 
 const scaling = object((m) => {
@@ -145,6 +162,8 @@ export const podDocument: Reader<{ readonly pod: Pod; readonly instances: number
     scheduling: m.or('scheduling', scheduling, DEFAULT_SCHEDULING),
     executorResources: m.or('executorResources', executorResources, { cpus: 0.1, mem: 32, disk: 10 }),
     role: m.optional('role', anyText),
+    linuxInfo: m.optional('linuxInfo', linuxInfo),
+    legacySharedCgroups: m.optional('legacySharedCgroups', bool),
   },
   instances: m.or('scaling', scaling, 1),
 }))

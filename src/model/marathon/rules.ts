@@ -33,7 +33,7 @@ export function checkCanonical(
   checkUpgrade(app, findings)
   checkResident(app, findings)
   checkDvdiApp(app, findings)
-  checkLimits(app, findings)
+  checkLimits(app, '', findings)
   app.constraints.forEach((constraint, index) => {
     const error = constraintError(constraint)
     if (error !== null) findings.add(`/constraints(${index})`, error)
@@ -194,10 +194,11 @@ function checkResident(app: CanonicalApp, findings: Findings): void {
   findings.demand(!bad, '/', 'unreachableStrategy must be disabled for resident tasks')
 }
 
-function checkLimits(app: CanonicalApp, findings: Findings): void {
+/** `at`: path of the app, or of a pod's container. */
+export function checkLimits(app: Pick<App, 'cpus' | 'mem' | 'resourceLimits'>, at: string, findings: Findings): void {
   for (const name of ['cpus', 'mem'] as const) {
     const limit = app.resourceLimits?.[name] ?? null
-    const path = `/resourceLimits/${name}`
+    const path = `${at}/resourceLimits/${name}`
     if (typeof limit === 'string') {
       const message = `'${limit}' is an invalid resource limit. It must be 'unlimited' or a number`
       findings.demand(limit === 'unlimited', path, message)

@@ -12,15 +12,14 @@ export function checkContainer(app: CanonicalApp, settings: Settings, findings: 
   checkVolumes(container, app.secrets, settings, findings)
   if (container.type === 'DOCKER') findings.demand(container.docker !== null, '/container/docker', 'not defined')
   checkPullConfig(app, container, settings, findings)
-  if (container.linuxInfo !== null) checkLinux(container.linuxInfo, findings)
+  if (container.linuxInfo !== null) checkLinux(container.linuxInfo, '/container/linuxInfo', findings)
 }
 
 /**
  * Checks that exactly one of seccomp profile and `unconfined` is set, and that shared memory has no size of its own
  * if it is the parent's.
  */
-function checkLinux({ seccomp, ipcInfo }: LinuxInfo, findings: Findings): void {
-  const path = '/container/linuxInfo'
+export function checkLinux({ seccomp, ipcInfo }: LinuxInfo, path: string, findings: Findings): void {
   if (seccomp !== null) {
     const { profileName, unconfined } = seccomp
     const error =

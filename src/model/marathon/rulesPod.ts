@@ -1,22 +1,33 @@
 /** Rules that only pods have. Messages are Marathon's. Source: PodsValidation.scala, Group.scala. */
-import type { Findings } from './errors.ts'
+import { sameJson } from '#base/json.ts'
+import { type Findings, javaDouble } from './errors.ts'
 import { groupsAbove } from './ids.ts'
 import type { Pod, PodContainer } from './podShape.ts'
-import type { Neighbours } from './rules.ts'
+import { checkLimits, type Neighbours } from './rules.ts'
+import { checkLinux } from './rulesContainer.ts'
+import { areUnique, demandFeature, type Settings } from './rulesFeatures.ts'
+import { checkPersistent } from './rulesVolumes.ts'
+import type { App } from './shape.ts'
 
-function isUnique(values: readonly unknown[]): boolean {
-  return new Set(values).size === values.length
-}
+const ONE_NETWORK_NAME =
+  'networkNames must be a single item list when hostPort is specified and more than 1 container network is defined'
 
 function checkEndpoints({ networks }: Pod, { endpoints }: PodContainer, path: string, findings: Findings): void {
   const has = (mode: string) => networks.some((network) => network.mode === mode)
-  endpoints.forEach(({ containerPort, protocol }, index) => {
+  const known = networks.flatMap(({ name }) => name ?? [])
+  const hasSeveral = networks.filter(({ mode }) => mode === 'container').length > 1
+  endpoints.forEach(({ containerPort, hostPort, protocol, networkNames }, index) => {
     const at = `${path}/endpoints(${index})`
+    networkNames?.forEach((name, k) => {
+      const error = `got ${name}, expected one of: [${known.join(', ')}]`
+      findings.demand(known.includes(name), `${at}/networkNames(${k})`, error)
+    })
+    findings.demand(!hasSeveral || hostPort === null || networkNames?.length === 1, at, ONE_NETWORK_NAME)
     if (containerPort === null)
       findings.demand(!has('container'), `${at}/containerPort`, 'is required when using container-mode networking')
     else findings.demand(!has('host'), `${at}/containerPort`, 'is not allowed when using host-mode networking')
     findings.demand(
-      isUnique(protocol),
+      areUnique(protocol),
       `${at}/protocol`,
       'Duplicate protocols within the same endpoint are not allowed',
     )
@@ -36,7 +47,24 @@ function checkHealth({ healthCheck: check, endpoints }: PodContainer, path: stri
   findings.demand(kinds.length === 1, path, 'Only one of http, tcp, or command may be specified')
 }
 
+function checkPullConfig(pod: Pod, { image }: PodContainer, at: string, settings: Settings, findings: Findings): void {
+  if (!image?.pullConfig) return
+  const path = `${at}/image/pullConfig`
+  findings.demand(settings.features.has('secrets'), path, 'must be empty')
+  demandFeature('secrets', settings, path, findings)
+  const isKnown = Object.hasOwn(pod.secrets, image.pullConfig.secret)
+  findings.demand(isKnown, path, 'pullConfig.secret must refer to an existing secret')
+}
+
 function checkContainer(pod: Pod, container: PodContainer, path: string, findings: Findings): void {
+  const { resources, resourceLimits, linuxInfo } = container
+  checkLimits({ ...resources, resourceLimits }, path, findings)
+  findings.demand(
+    pod.legacySharedCgroups !== true || resourceLimits === null,
+    `${path}/resourceLimits`,
+    'resourceLimits cannot be defined if legacySharedCgroups is enabled',
+  )
+  if (linuxInfo !== null) checkLinux(linuxInfo, `${path}/linuxInfo`, findings)
   checkEndpoints(pod, container, path, findings)
   checkHealth(container, `${path}/healthCheck`, findings)
   container.volumeMounts.forEach((mount, index) => {
@@ -49,35 +77,86 @@ function checkContainer(pod: Pod, container: PodContainer, path: string, finding
   }
 }
 
-function checkVolumes({ volumes, containers }: Pod, findings: Findings): void {
+function checkVolumes({ volumes, containers, secrets }: Pod, findings: Findings): void {
   const mounted = new Set(containers.flatMap(({ volumeMounts }) => volumeMounts.map(({ name }) => name)))
-  volumes.forEach(({ name, persistent }, index) => {
+  volumes.forEach(({ name, persistent, secret }, index) => {
     const path = `/volumes(${index})`
     findings.demand(mounted.has(name), path, 'volume must be referenced by at least one container')
-    findings.demand(persistent === null, path, 'Mesoscope does not simulate persistent volumes of pods')
+    const isKnown = secret === null || Object.hasOwn(secrets, secret)
+    findings.demand(isKnown, `${path}/secret`, 'volume.secret must refer to an existing secret')
+    if (persistent !== null) checkPersistent(persistent, `${path}/persistent`, findings)
   })
-  findings.demand(isUnique(volumes.map(({ name }) => name)), '/volumes', 'volume names must be unique')
+  findings.demand(areUnique(volumes.map(({ name }) => name)), '/volumes', 'volume names must be unique')
 }
 
-export function checkPod(pod: Pod, findings: Findings): void {
-  const { containers } = pod
+export function isResidentPod({ volumes }: Pod): boolean {
+  return volumes.some(({ persistent }) => persistent !== null)
+}
+
+function checkResident({ scheduling }: Pod, findings: Findings): void {
+  const { upgrade, unreachableStrategy, placement } = scheduling
+  const over = upgrade?.maximumOverCapacity ?? 0
+  findings.demand(over === 0, '/upgrade/maximumOverCapacity', `got ${javaDouble(over)}, expected 0.0`)
+  findings.demand(
+    unreachableStrategy === null || unreachableStrategy === 'disabled',
+    '/',
+    'unreachableStrategy must be disabled for pods with persistent volumes',
+  )
+  findings.demand(
+    placement.acceptedResourceRoles.every((role) => role === '*'),
+    '/acceptedResourceRoles',
+    'A resident pod must have `acceptedResourceRoles = ["*"]`.',
+  )
+}
+
+export function checkPod(pod: Pod, settings: Settings, findings: Findings): void {
+  const { containers, linuxInfo } = pod
   findings.demand(pod.id.startsWith('/'), '/id', 'Path needs to be absolute')
   findings.demand(pod.user !== '', '/user', 'must not be empty')
   checkVolumes(pod, findings)
   findings.demand(containers.length > 0, '/containers', 'must not be empty')
-  containers.forEach((container, index) => checkContainer(pod, container, `/containers(${index})`, findings))
-  findings.demand(isUnique(containers.map(({ name }) => name)), '/containers', 'container names must be unique')
+  containers.forEach((container, index) => {
+    checkContainer(pod, container, `/containers(${index})`, findings)
+    checkPullConfig(pod, container, `/containers(${index})`, settings, findings)
+  })
+  findings.demand(areUnique(containers.map(({ name }) => name)), '/containers', 'container names must be unique')
   const endpoints = containers.flatMap((container) => container.endpoints)
   // "nust" is Marathon's spelling.
   findings.demand(
-    isUnique(endpoints.map(({ name }) => name)),
+    areUnique(endpoints.map(({ name }) => name)),
     '/',
     'endpoint names nust be unique across all containers',
   )
   for (const kind of ['container', 'host'] as const) {
     const ports = endpoints.map((endpoint) => endpoint[`${kind}Port`]).filter((port) => port !== null && port !== 0)
-    findings.demand(isUnique(ports), '/', `${kind} ports must be unique across all containers`)
+    findings.demand(areUnique(ports), '/', `${kind} ports must be unique across all containers`)
   }
+  if (isResidentPod(pod)) checkResident(pod, findings)
+  if (linuxInfo === null) return
+  const error = 'Seccomp configuration on executor level is not supported'
+  findings.demand(linuxInfo.seccomp === null, '/linuxInfo/seccomp', error)
+  checkLinux({ ...linuxInfo, seccomp: null }, '/linuxInfo', findings)
+}
+
+function hostPortsOf({ containers }: Pod): readonly number[] {
+  const ports = containers.flatMap(({ endpoints }) => endpoints.flatMap(({ hostPort }) => hostPort ?? []))
+  return [...new Set(ports)].sort((a, b) => a - b)
+}
+
+function persistentVolumesOf({ volumes }: Pod): object {
+  return Object.fromEntries(volumes.flatMap(({ name, persistent }) => (persistent ? [[name, persistent]] : [])))
+}
+
+/** Checks that what a resident pod has reserved does not change. The path is that of a plan's first pod. */
+export function checkPodUpdate(from: App, to: App, findings: Findings): void {
+  if (!from.pod || !to.pod || (!isResidentPod(from.pod) && !isResidentPod(to.pod))) return
+  const path = '/pod(0)'
+  const hasSameVolumes = sameJson(persistentVolumesOf(from.pod), persistentVolumesOf(to.pod))
+  findings.demand(hasSameVolumes, path, 'persistent volumes cannot be updated')
+  const locked = (what: string) => `${what} cannot be updated if a pod has persistent volumes`
+  for (const name of ['cpus', 'mem', 'disk', 'gpus'] as const)
+    findings.demand(from[name] === to[name], path, locked(name))
+  findings.demand(sameJson(hostPortsOf(from.pod), hostPortsOf(to.pod)), path, locked('host ports'))
 }
 
 /** Checks that no app or group has the pod's id, and that the pod is not inside an app or another pod. */

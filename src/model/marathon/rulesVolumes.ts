@@ -55,7 +55,7 @@ function checkVolume(volume: InnerVolume, secrets: CanonicalApp['secrets'], path
   }
 }
 
-function checkPersistent(info: PersistentVolume, path: string, findings: Findings): void {
+export function checkPersistent(info: PersistentVolume, path: string, findings: Findings): void {
   findings.demand(info.size > 0, `${path}/size`, `got ${info.size}, expected more than 0`)
   findings.demand(info.type === 'mount' || info.maxSize === null, path, 'Only mount volumes can have maxSize')
   findings.demand(

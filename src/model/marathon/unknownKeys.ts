@@ -1,10 +1,12 @@
 /**
- * Finds the keys of an app or group that Marathon ignores. The known keys are those that the readers ask for, so there
+ * Finds the keys of an app, group or pod that Marathon ignores. The known keys are those that the readers ask for, so there
  * is no second list to maintain.
  */
 import { closest } from '../scenario/closest.ts'
+import { Findings } from './errors.ts'
 import type { Json } from './jsonText.ts'
 import { readGroup, readUpdate } from './read.ts'
+import { podDocument } from './readPod.ts'
 
 export interface UnknownKey {
   /** Keys and indexes from the document to the unknown key, which is the last. */
@@ -43,10 +45,11 @@ function observed(value: unknown, path: readonly string[], accesses: Map<object,
   })
 }
 
-export function unknownKeysOf(document: unknown, kind: 'app' | 'group'): readonly UnknownKey[] {
+const READERS = { app: readUpdate, group: readGroup, pod: (json: Json) => podDocument(json, '', new Findings()) }
+
+export function unknownKeysOf(document: unknown, kind: keyof typeof READERS): readonly UnknownKey[] {
   const accesses = new Map<object, Access>()
-  const read = kind === 'app' ? readUpdate : readGroup
-  read(observed(document, [], accesses) as Json)
+  READERS[kind](observed(document, [], accesses) as Json)
   return [...accesses].flatMap(([value, { path, asked, isListed }]) => {
     if (isListed || asked.size === 0) return []
     const unknown = Object.keys(value).filter((key) => !asked.has(key))

@@ -72,6 +72,7 @@ const REQUESTS = [
   ['PUT /v2/pods/{id}', 'control', 'PodsResource.scala: update'],
   ['DELETE /v2/pods/{id}', 'control', 'PodsResource.scala: remove'],
   ['DELETE /v2/pods/{id}::instances/{instanceId}', 'control', 'PodsResource.scala: killInstance'],
+  ['DELETE /v2/pods/{id}::instances', 'control', 'PodsResource.scala: killInstances'],
   ['DELETE /v2/leader', 'control', 'LeaderResource.scala: delete'],
 ] as const satisfies readonly (readonly [name: string, kind: MessageKind, source: Source])[]
 

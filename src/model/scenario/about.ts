@@ -122,6 +122,7 @@ export const ABOUT: Readonly<Record<string, string>> = {
     'Framework id from an earlier master; null: a generated id if an agent starts with its tasks or executors, otherwise none.',
   'framework.name': "Name in the answers of the master; null: the framework's id.",
   'framework.apps': 'App documents that Marathon had stored before the scenario.',
+  'framework.pods': 'Pod documents that Marathon had stored before the scenario.',
   'framework.api': 'The driver of v0, or the HTTP API of v1.',
   'framework.checkpoint': 'Whether its executors survive a restart of the agent.',
   'framework.failoverTimeoutMs': 'Time for which the master keeps the tasks of a disconnected framework.',

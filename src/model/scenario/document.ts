@@ -103,6 +103,7 @@ export interface MarathonDocument extends CommonDocument {
     readonly mesosRole?: string
   }
   readonly apps?: readonly ForeignDocument[]
+  readonly pods?: readonly ForeignDocument[]
 }
 
 export interface BatchDocument extends CommonDocument {

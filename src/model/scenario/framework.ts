@@ -127,6 +127,7 @@ const MARATHON = object({
   asImplemented: or(boolean(), false),
   flags: or(MARATHON_FLAGS, {}),
   apps: or(list(document('id'), 10_000), []),
+  pods: or(list(document('id'), 10_000), []),
 })
 
 /** Source: scheduler.proto, AttributeConstraint; `@hostname`, `@region` and `@zone` are written as in Marathon's constraints. */

@@ -90,6 +90,8 @@ export interface MarathonSpec extends FrameworkBase, Returning {
   readonly asImplemented: boolean
   /** Documents of apps that Marathon had stored before the scenario began. */
   readonly apps: readonly ForeignDocument[]
+  /** Likewise, of pods. */
+  readonly pods: readonly ForeignDocument[]
   readonly flags: MarathonFlags
 }
 

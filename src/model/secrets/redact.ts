@@ -1,5 +1,6 @@
 /** Replaces the values of a scenario that can hold secrets and do not affect its run. Described in docs/privacy.md. */
 import { isPlainObject } from '#base/json.ts'
+import { podOfAction } from '../marathon/podDocument.ts'
 import { unknownKeysOf } from '../marathon/unknownKeys.ts'
 import { pointer } from '../pointer.ts'
 import type { Action, ScenarioDocument } from '../scenario/document.ts'
@@ -61,7 +62,7 @@ class Redactor {
   }
 
   /** Redacts a document for Marathon. */
-  marathon(value: unknown, kind: 'app' | 'group', path: string): unknown {
+  marathon(value: unknown, kind: 'app' | 'group' | 'pod', path: string): unknown {
     for (const unknown of unknownKeysOf(value, kind)) this.#ignored.add(path + pointer(...unknown.path))
     const redacted = this.at(value, 'plain', path)
     this.#ignored.clear()
@@ -170,8 +171,9 @@ function withImages(redactor: Redactor, holder: Members, path: string): Members 
 }
 
 /** What the documents of an action are to Marathon; null for other documents. */
-function marathonKind(action: Action): 'app' | 'group' | null {
+function marathonKind(action: Action): 'app' | 'group' | 'pod' | null {
   const path = action.do === 'request' ? action.path : ''
+  if (podOfAction(action)) return 'pod'
   if (action.do === 'submitApp' || action.do === 'updateApp' || path.startsWith('/v2/apps')) return 'app'
   return action.do === 'submitGroup' || path.startsWith('/v2/groups') ? 'group' : null
 }
@@ -193,8 +195,8 @@ function redactFramework(redactor: Redactor, framework: Members, path: string): 
   return mapMembers(withImages(redactor, framework, path), (member, key) => {
     const at = below(path, key)
     if (key === 'messageToExecutor') return redactor.at(member, 'other', at)
-    if (key !== 'apps' || !Array.isArray(member)) return member
-    return member.map((app, i) => redactor.marathon(app, 'app', below(at, i)))
+    if ((key !== 'apps' && key !== 'pods') || !Array.isArray(member)) return member
+    return member.map((app, i) => redactor.marathon(app, key === 'apps' ? 'app' : 'pod', below(at, i)))
   })
 }
 

@@ -1,12 +1,15 @@
 /** Warnings about the apps in a scenario: Marathon refuses them, ignores a key, or a `MESOSCOPE_*` variable is wrong. */
 import { isPlainObject } from '#base/json.ts'
 import { appsInGroup, asWritten } from '../import/apps.ts'
+import { docAt, listAt } from '../import/dump/values.ts'
 import { mistakesOf } from '../import/judge.ts'
 import { CONTAINER_STEPS, FAILURE_VARIABLES, failuresIn } from '../launchFailures.ts'
-import { type ClusterView, EMPTY_CLUSTER, parseApp } from '../marathon/answer.ts'
+import { type ClusterView, EMPTY_CLUSTER } from '../marathon/answer.ts'
 import { prepareConstraints } from '../marathon/constraints.ts'
 import { type Hosts, hostsAt, namedId } from '../marathon/hosts.ts'
 import { canonicalPath } from '../marathon/ids.ts'
+import { parseRunSpec } from '../marathon/pod.ts'
+import { podOfAction } from '../marathon/podDocument.ts'
 import { unknownKeysOf } from '../marathon/unknownKeys.ts'
 import { pointer } from '../pointer.ts'
 import { MANNER_VARIABLES } from '../process.ts'
@@ -14,7 +17,6 @@ import { closest } from '../scenario/closest.ts'
 import type { ForeignDocument, ScenarioDocument } from '../scenario/document.ts'
 import type { MarathonSpec, Scenario } from '../scenario/types.ts'
 import { meant, warning, type Warning } from './warning.ts'
-import { parsePod } from '../marathon/pod.ts'
 
 const NUMBER = /^\s*\d+(?:\.\d+)?\s*$/
 
@@ -66,7 +68,7 @@ function* hostWarnings({ constraints }: ForeignDocument, path: string, hosts: Ho
 }
 
 function* refusal(app: ForeignDocument, path: string, settings: ClusterView): Generator<Warning> {
-  const read = parseApp(app, settings)
+  const read = parseRunSpec(app, settings)
   if (read.ok) return
   const errors = mistakesOf(read.error, app, settings).map((error) =>
     [error.path, error.words].filter(Boolean).join(': '),
@@ -74,12 +76,35 @@ function* refusal(app: ForeignDocument, path: string, settings: ClusterView): Ge
   yield warning('appRefused', path, { id: typeof app['id'] === 'string' ? app['id'] : '', errors: errors.join('; ') })
 }
 
-function* podRefusal(pod: ForeignDocument, path: string, settings: ClusterView): Generator<Warning> {
-  const read = parsePod(pod, settings)
-  if (read.ok) return
-  const { message, details } = read.error.body
-  const errors = typeof details === 'object' ? details.map((one) => `${one.path}: ${one.errors.join(', ')}`) : [message]
-  yield warning('appRefused', path, { id: typeof pod['id'] === 'string' ? pod['id'] : '', errors: errors.join('; ') })
+/** Keys of a pod that Marathon validates and stores, but that change nothing in the simulation. */
+function* unsimulatedKeys(pod: ForeignDocument): Generator<readonly (string | number)[]> {
+  for (const key of ['linuxInfo', 'legacySharedCgroups']) if (pod[key]) yield [key]
+  for (const [k, container] of listAt(pod, 'containers').entries()) {
+    for (const key of ['linuxInfo', 'check', 'tty']) if (container[key]) yield ['containers', k, key]
+    if (docAt(container, 'image')['pullConfig']) yield ['containers', k, 'image', 'pullConfig']
+    for (const [n, { networkNames }] of listAt(container, 'endpoints').entries())
+      if (Array.isArray(networkNames) && networkNames.length > 0)
+        yield ['containers', k, 'endpoints', n, 'networkNames']
+  }
+}
+
+function* podWarnings(pod: ForeignDocument, path: string, settings: ClusterView, hosts: Hosts): Generator<Warning> {
+  yield* refusal({ containers: [], ...pod }, path, settings)
+  for (const key of unknownKeysOf(asWritten(pod), 'pod'))
+    yield warning('unknownKey', path + pointer(...key.path), meant(key.meant))
+  for (const keys of unsimulatedKeys(pod)) yield warning('notSimulated', path + pointer(...keys))
+  yield* variableWarnings({ env: pod['environment'] }, (name) => path + pointer('environment', name))
+  for (const [k, { environment: env, image, artifacts }] of listAt(pod, 'containers').entries()) {
+    const at = (name: string): string => path + pointer('containers', k, 'environment', name)
+    yield* variableWarnings({ env }, at)
+    const { steps } = failuresIn(isPlainObject(env) ? env : {})
+    if (steps.includes('pull') && !image) yield warning('needs', at(FAILURE_VARIABLES.pull), { key: 'image' })
+    if (steps.includes('fetch') && !artifacts) yield warning('needs', at(FAILURE_VARIABLES.fetch), { key: 'artifacts' })
+  }
+  const constraints = listAt(docAt(pod['scheduling'], 'placement'), 'constraints').map(
+    ({ fieldName, operator, value = '' }) => [fieldName, operator, value],
+  )
+  yield* hostWarnings({ constraints }, `${path}/scheduling/placement/constraints`, hosts)
 }
 
 function* keyWarnings(document: ForeignDocument, kind: 'app' | 'group', path: string): Generator<Warning> {
@@ -111,12 +136,18 @@ export function* appWarnings(document: ScenarioDocument, scenario: Scenario): Ge
       yield* stepWarnings(app, path)
       yield* hostWarnings(app, `${path}/constraints`, hosts)
     }
+    for (const [n, pod] of spec.pods.entries()) {
+      const [path, id] = [`/frameworks/${i}/pods/${n}`, canonicalPath(String(pod['id']))]
+      if (ids.has(id)) yield warning('appRepeated', path, { id })
+      ids.add(id)
+      yield* podWarnings(pod, path, settingsOf(spec), hosts)
+    }
   }
   for (const [i, action] of (document.actions ?? []).entries()) {
     const own = settings.get(action['framework'])
     if (!own) continue
-    if (action.do === 'request' && action.path === '/v2/pods' && action.body)
-      yield* podRefusal(action.body, `/actions/${i}/body`, own)
+    const pod = podOfAction(action)
+    if (pod) yield* podWarnings(pod, `/actions/${i}/body`, own, hosts)
     if (action.do === 'submitApp') yield* refusal(action.app, `/actions/${i}/app`, own)
     if (action.do === 'submitApp') yield* stepWarnings(action.app, `/actions/${i}/app`)
     if (action.do === 'submitApp' || action.do === 'updateApp') {

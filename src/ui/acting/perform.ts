@@ -4,6 +4,7 @@
  */
 import { translatedError } from '#content/locales/errorText.ts'
 import type { Words } from '#content/locales/words.ts'
+import { podOfAction } from '#model/marathon/podDocument.ts'
 import type { Action, ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '#store/app.ts'
 import { playToOutcome } from '#store/playback/outcome.ts'
@@ -17,7 +18,7 @@ export function tryAction(app: App, words: Words, draft: ActionDraft): readonly 
   const atMs = Math.floor(app.store.getState().cursor.at) + 1
   const issues = app.intents.act(draft as Omit<Action, 'atMs'>, actionBranch(words, draft))
   // The form of an app predicts Marathon's response and reports it itself.
-  const isReported = draft.do === 'submitApp' || draft.do === 'updateApp'
+  const isReported = draft.do === 'submitApp' || draft.do === 'updateApp' || podOfAction(draft) !== null
   if (issues.length === 0 && !(isReported && app.panels.getState().dialog?.name === 'submit'))
     void reportRefusal(app, words, draft, atMs)
   if (issues.length === 0) playToOutcome(app, atMs)

@@ -2,6 +2,7 @@
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { AppAt } from '#derive/panels/seriesIndex.ts'
+import { podBehind } from '#model/marathon/podDocument.ts'
 import type { App } from '#store/app.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
@@ -31,7 +32,8 @@ export function appActions(app: App, words: Words, { framework, point }: AppAt):
   return [
     { label: t('apps.scale'), run: () => openDialog(app.panels, 'scale', id) },
     { label: t('apps.edit'), run: () => openDialog(app.panels, 'submit', id) },
-    of({ do: 'restartApp', ...onApp }),
+    // Marathon has no request that restarts a pod.
+    ...(podBehind(point.app) ? [] : [of({ do: 'restartApp', ...onApp })]),
     ...(point.queued > 0 && point.delayUntilMs !== null ? [of({ do: 'resetDelay', ...onApp })] : []),
     ...(point.deployments.length > 0 ? [of({ do: 'cancelDeployment', ...onApp })] : []),
     of({ do: 'destroyApp', ...onApp }),

@@ -8,15 +8,28 @@ import { step, type Step } from './story.ts'
 const COMMANDS = ['sleep 600', 'sleep 600', 'sleep 600', 'sleep 2', 'sleep 3; exit 1']
 const CHECK = { exec: { command: { shell: 'true' } }, intervalSeconds: 2, timeoutSeconds: 1, delaySeconds: 1 }
 
-function randomPod(rng: RngState) {
+const FAILURES = [
+  { environment: { MESOSCOPE_PULL: 'fail' }, image: { kind: 'DOCKER', id: 'nginx' } },
+  { environment: { MESOSCOPE_FETCH: 'fail' }, artifacts: [{ uri: 'https://files.example/app.tgz' }] },
+  { environment: { MESOSCOPE_START: 'fail' } },
+  { environment: { MESOSCOPE_REGISTER: 'fail' } },
+  { environment: { MESOSCOPE_EXIT: '127' } },
+  { environment: { MESOSCOPE_MEMORY: '900' } },
+]
+const VOLUME = { name: 'data', persistent: { size: 10 } }
+
+function randomPod(rng: RngState, isResident: boolean) {
   const containers = ['main', 'sidecar', 'init'].slice(0, nextInt(rng, 1, 3)).map((name) => ({
     name,
     resources: { cpus: 0.1, mem: 32 },
     exec: { command: { shell: pick(rng, COMMANDS) } },
     ...(chance(rng, 30) ? { endpoints: [{ name, hostPort: 0 }] } : {}),
     ...(chance(rng, 30) ? { healthCheck: CHECK } : {}),
+    ...(chance(rng, 15) ? pick(rng, FAILURES) : {}),
+    ...(isResident ? { volumeMounts: [{ name: VOLUME.name, mountPath: 'data' }] } : {}),
   }))
-  return { id: '/pod', containers, scaling: { kind: 'fixed', instances: nextInt(rng, 1, 2) } }
+  const volumes = isResident ? [VOLUME] : []
+  return { id: '/pod', containers, volumes, scaling: { kind: 'fixed', instances: nextInt(rng, 1, 2) } }
 }
 
 /** Steps with their times, for a fifth of the clusters with a Marathon. They use a random stream of their own. */
@@ -27,13 +40,17 @@ export function podSteps(document: ScenarioDocument): readonly (Step & { readonl
   const framework = pick(rng, ids)
   const request = (method: string, path: string, body: object = {}) =>
     step(rng, [2000, 6000], 'request', { framework, method, path, body, query: { force: 'true' } })
+  const killList = { framework, method: 'DELETE', path: '/v2/pods/pod::instances', list: ['pod.instance-unknown'] }
+  const hasRole = document.frameworks.some((one) => one.id === framework && one.role !== '*')
+  const isResident = hasRole && chance(rng, 70)
   const steps = [
-    request('POST', '/v2/pods', randomPod(rng)),
+    request('POST', '/v2/pods', randomPod(rng, isResident)),
+    ...(chance(rng, 30) ? [step(rng, [500, 2000], 'request', killList)] : []),
     chance(rng, 50)
       ? step(rng, [2000, 6000], 'killTask', { framework, task: '/pod' })
       : request('DELETE', '/v2/pods/pod::instances/unknown'),
     chance(rng, 50)
-      ? request('PUT', '/v2/pods/pod', randomPod(rng))
+      ? request('PUT', '/v2/pods/pod', randomPod(rng, isResident))
       : step(rng, [2000, 6000], 'scaleApp', { framework, app: '/pod', force: true }),
     ...(chance(rng, 70) ? [request('DELETE', '/v2/pods/pod')] : []),
   ]

@@ -26,8 +26,6 @@ export default {
   'note.offeredAgents':
     'The agents have only what they last offered to the waiting apps. Add the answer of GET /state for the whole cluster: {names}',
   'note.waits': 'Waiting for offers in the dump: {names}',
-  'note.pods': 'Pods in a group are not imported and were left out of {names}.',
-  'note.podTasks': 'Running pods continue, but the simulated Marathon does not manage them: {names}',
   'note.noAgents': 'No agent is listed in {names}. The answers of GET /state and GET_AGENTS list them.',
   'note.noMarathon': 'The dump lists no Marathon, so these apps were left out: {names}',
   'note.foreign': 'Neither an app nor a cluster: {names}',
@@ -55,7 +53,7 @@ export default {
   'unread.password': '{name} is encrypted with a password and was not read. Unpack the archive first.',
   'unread.method':
     '{name} uses an unsupported compression method ({method}) and was not read. Unpack the archive first.',
-  'foreign.pod': 'This is a Marathon pod, not an app. To run it, open it by itself; it needs at least one container.',
+  'foreign.pod': 'This is a Marathon pod without containers; it needs at least one.',
   'foreign.job':
     'This is a Metronome job. Jobs are not simulated; an app with the same command shows where it would run.',
   'foreign.chronos':

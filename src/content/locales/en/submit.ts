@@ -75,4 +75,7 @@ export default {
   'submit.example.sleep': 'sleep 60',
   'submit.example.docker': 'a Docker image',
   'submit.example.crash': 'one that crashes',
+  'submit.example.pod': 'a pod',
+  'submit.doPod': 'Submit pod',
+  'submit.podInJson': 'This is a pod: several containers that start together on one agent. Edit it as JSON.',
 } as const

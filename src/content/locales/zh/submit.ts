@@ -77,4 +77,7 @@ export default {
   'submit.example.sleep': 'sleep 60',
   'submit.example.docker': 'Docker 镜像',
   'submit.example.crash': '会崩溃的应用',
+  'submit.example.pod': 'pod',
+  'submit.doPod': '提交 pod',
+  'submit.podInJson': '这是一个 pod：几个容器在同一个代理节点上一起启动。请用 JSON 编辑。',
 } satisfies Translation<typeof en>

@@ -2,11 +2,14 @@
  * Converts a dumped cluster to a scenario with the same agents, frameworks and running tasks. Linear in the number
  * of agents and tasks.
  */
+import { parsePodTaskId } from '../../marathon/ids.ts'
+import { isPodDocument } from '../../marathon/podDocument.ts'
 import {
   addResources,
   formatResources,
   NO_RESOURCES,
   type Resources,
+  resourcesOf,
   scalarMilli,
   subtractResources,
   withRole,
@@ -26,11 +29,11 @@ import { isTerminal } from '../../taskState.ts'
 import { DCOS_FEATURES, DCOS_FLAGS, DCOS_ROLE } from '../dcos.ts'
 import type { Notes } from '../note.ts'
 import { masterOf } from './flags.ts'
-import { appsOf, type HeldTask, needFeatures } from './marathon.ts'
+import { appsOf, needFeatures } from './marathon.ts'
 import { Names } from './names.ts'
 import { Room } from './room.ts'
 import { appsByMarathon, type SavedApps, type SavedByMarathon } from './savedApps.ts'
-import type { DumpedAgent, DumpedCluster, DumpedExecutor, DumpedFramework, DumpedTask } from './types.ts'
+import type { DumpedAgent, DumpedCluster, DumpedExecutor, DumpedFramework, DumpedTask, HeldTask } from './types.ts'
 
 /** Data about the cluster from other documents. */
 export interface Beside extends SavedByMarathon {
@@ -90,7 +93,12 @@ export function scenarioOf(cluster: DumpedCluster, beside: Beside, notes: Notes)
 }
 
 function putAll(owner: Owner, places: ReadonlyMap<string, AgentSlot>, notes: Notes): void {
-  for (const executor of owner.framework.executors) putExecutor(owner, executor, places.get(executor.agentId), notes)
+  // Not all versions of the master name an executor's type.
+  const ofPods = new Set(owner.framework.tasks.flatMap(({ id, executorId }) => (parsePodTaskId(id) ? executorId : [])))
+  for (const executor of owner.framework.executors) {
+    const isDefault = executor.isDefault || ofPods.has(executor.id)
+    putExecutor(owner, { ...executor, isDefault }, places.get(executor.agentId), notes)
+  }
   for (const id of owner.framework.unreachable) notes.add('unreachable', id)
   const seen = new Set<string>()
   for (const task of owner.framework.tasks) {
@@ -137,7 +145,8 @@ function putTask(owner: Owner, task: DumpedTask, place: AgentSlot, notes: Notes)
     ...(task.image === '' ? {} : { image: task.image }),
   })
   if (isTerminal(state)) return
-  owner.tasks.push({ task, held })
+  const executor = place.executors.find(({ id, framework }) => id === task.executorId && framework === owner.id)
+  owner.tasks.push({ task, held, executor: executor?.resources ? resourcesOf(executor.resources) : NO_RESOURCES })
   place.held = addResources(place.held, withRole(held, '*'))
 }
 
@@ -215,11 +224,13 @@ function frameworkDocument(owner: Owner, saved: SavedApps | undefined, notes: No
   if (!saved) return { ...common, kind: 'batch', checkpoint: framework.checkpoint, failoverTimeoutMs }
   const apps = appsOf(tasks, saved, role, notes)
   const flags = role === DCOS_ROLE ? DCOS_FLAGS : needFeatures(apps, role) ? { enableFeatures: DCOS_FEATURES } : {}
+  const pods = apps.filter(isPodDocument)
   return {
     ...common,
     kind: 'marathon',
     flags: { ...flags, failoverTimeoutMs },
-    apps,
+    apps: apps.filter((app) => !isPodDocument(app)),
+    ...(pods.length > 0 ? { pods } : {}),
   }
 }
 

@@ -1,22 +1,18 @@
 /**
- * App documents for the Marathon tasks of a dump: the saved documents if there are any, else minimal ones with the
+ * Documents of apps and pods for the Marathon tasks of a dump: the saved documents if there are any, else minimal ones with the
  * tasks' resources.
  */
-import { EMPTY_CLUSTER, parseApp } from '../../marathon/answer.ts'
-import { canonicalPath, isPodTask, parseTaskId } from '../../marathon/ids.ts'
+import { EMPTY_CLUSTER } from '../../marathon/answer.ts'
+import { canonicalPath, parsePodTaskId, parseTaskId } from '../../marathon/ids.ts'
+import { parseRunSpec } from '../../marathon/pod.ts'
 import { countRanges, scalarMilli, type Resources, portRanges } from '../../resources.ts'
 import type { ForeignDocument } from '../../scenario/document.ts'
 import { UNKNOWN_COMMAND } from '../../secrets/placeholders.ts'
 import { DCOS_FEATURES } from '../dcos.ts'
 import { mistakesOf } from '../judge.ts'
 import type { Notes } from '../note.ts'
-import type { DumpedTask } from './types.ts'
-
-export interface HeldTask {
-  readonly task: DumpedTask
-  /** Resources of the task with the roles of their reservations. */
-  readonly held: Resources
-}
+import { guessedPod } from './guessedPod.ts'
+import type { HeldTask } from './types.ts'
 
 function amount(resources: Resources, name: string): number {
   return scalarMilli(resources, name) / 1000
@@ -45,10 +41,10 @@ function guessed(id: string, tasks: readonly HeldTask[], role: string): ForeignD
 
 /** Whether Marathon accepts some of the apps only with the features that DC/OS enables. */
 export function needFeatures(apps: readonly ForeignDocument[], role: string): boolean {
-  return apps.some((app) => !parseApp(app, { ...EMPTY_CLUSTER, defaultRole: role }).ok)
+  return apps.some((app) => !parseRunSpec(app, { ...EMPTY_CLUSTER, defaultRole: role }).ok)
 }
 
-/** Documents for the apps of all tasks, and for saved apps without tasks. */
+/** Documents for the apps and pods of all tasks, and for saved ones without tasks. */
 export function appsOf(
   tasks: readonly HeldTask[],
   saved: ReadonlyMap<string, ForeignDocument>,
@@ -57,8 +53,7 @@ export function appsOf(
 ): readonly ForeignDocument[] {
   const running = new Map<string, HeldTask[]>()
   for (const held of tasks) {
-    if (isPodTask(held.task.id)) notes.add('podTasks', held.task.id)
-    const id = parseTaskId(held.task.id)?.app
+    const id = (parseTaskId(held.task.id) ?? parsePodTaskId(held.task.id))?.app
     const known = running.get(id ?? '')
     if (known) known.push(held)
     else if (id !== undefined) running.set(id, [held])
@@ -66,7 +61,7 @@ export function appsOf(
   const apps: ForeignDocument[] = []
   const view = { ...EMPTY_CLUSTER, defaultRole: role, features: new Set(DCOS_FEATURES) }
   for (const [id, app] of saved) {
-    const read = parseApp(app, view)
+    const read = parseRunSpec(app, view)
     if (read.ok) apps.push(app)
     else {
       const [error] = mistakesOf(read.error, app, view)
@@ -79,7 +74,8 @@ export function appsOf(
   const told = new Set(apps.map(({ id }) => canonicalPath(String(id))))
   for (const [id, own] of running) {
     if (told.has(id)) continue
-    apps.push(guessed(id, own, role))
+    const ofPod = own.filter(({ task }) => parsePodTaskId(task.id) !== null)
+    apps.push(ofPod.length > 0 ? guessedPod(id, ofPod, role) : guessed(id, own, role))
     if (saved.size > 0) notes.add('appGuessed', id)
   }
   return apps

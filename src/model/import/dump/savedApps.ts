@@ -1,15 +1,15 @@
 /** Finds the Marathons of a dump, whatever their names, and the one to which each saved app belongs. */
 import { sameJson } from '#base/json.ts'
-import { isPathText, isPodTask, parseTaskId } from '../../marathon/ids.ts'
+import { isPathText, parsePodTaskId, parseTaskId } from '../../marathon/ids.ts'
 import type { ForeignDocument } from '../../scenario/document.ts'
 import type { Notes } from '../note.ts'
 import type { DumpedFramework } from './types.ts'
 
-/** App documents by id. */
+/** Documents of apps and pods by id. */
 export type SavedApps = ReadonlyMap<string, ForeignDocument>
 
 export interface SavedByMarathon {
-  /** One entry for each file, from `/v2/apps`, `/v2/groups` or `/v2/queue`. Later files take precedence. */
+  /** One entry for each file, from `/v2/apps`, `/v2/pods`, `/v2/groups` or `/v2/queue`. Later files take precedence. */
   readonly apps: readonly SavedApps[]
   /** Framework ids from `/v2/info`. */
   readonly frameworkIds: readonly string[]
@@ -23,14 +23,14 @@ interface Marathon {
 }
 
 function appOf(taskId: string): string | null {
-  const app = parseTaskId(taskId)?.app
+  const app = (parseTaskId(taskId) ?? parsePodTaskId(taskId))?.app
   return app !== undefined && isPathText(app) ? app : null
 }
 
 /** A Marathon has task ids in its format, and is known by its name, its id or the tasks of saved apps. */
 function asMarathon(framework: DumpedFramework, saved: SavedByMarathon): Marathon | null {
   const { id, name, tasks } = framework
-  if (!tasks.every((task) => appOf(task.id) !== null || isPodTask(task.id))) return null
+  if (!tasks.every((task) => appOf(task.id) !== null)) return null
   const running = new Set(tasks.flatMap((task) => appOf(task.id) ?? []))
   const hasSaved = (): boolean => saved.apps.some((apps) => [...apps.keys()].some((app) => running.has(app)))
   const isKnown = /marathon/i.test(name) || saved.frameworkIds.includes(id) || hasSaved()

@@ -33,6 +33,14 @@ export interface DumpedTask {
   readonly image: string
 }
 
+export interface HeldTask {
+  readonly task: DumpedTask
+  /** Resources of the task with the roles of their reservations. */
+  readonly held: Resources
+  /** Likewise, of its executor if the dump lists one. */
+  readonly executor: Resources
+}
+
 export interface DumpedExecutor {
   readonly id: string
   /** Whether the executor is Mesos' own for task groups. */

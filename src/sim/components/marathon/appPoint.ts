@@ -2,6 +2,7 @@
  * State of an app at one time, for the page and for `explain`, as Marathon's own page and queue would show it. Source:
  * docs/reference/marathon.md#appinfo, #queue-and-statistics.
  */
+import { podJson } from '#model/marathon/pod.ts'
 import { normalisedApp } from '#model/marathon/write.ts'
 import { appSeries, MAX_OFFERS_SHOWN, MAX_TASKS_SHOWN, type AppPoint, type AppTask } from '#model/trace/series.ts'
 import { delayedUntil } from './backoff.ts'
@@ -13,7 +14,7 @@ import {
   instancesOf,
   isInDeployment,
 } from './books.ts'
-import type { InstanceRecord } from './store.ts'
+import type { InstanceRecord, RunSpec } from './store.ts'
 import { isHealthy, isOutOfTheWay } from './conditions.ts'
 import { failuresOf } from './failures.ts'
 import { funnelSteps, lastOffersFunnel } from './funnel.ts'
@@ -213,6 +214,11 @@ function isInFocus({ focus, books }: MarathonApi, id: string): boolean {
   return focus === null || focus.app === id || (focus.serving < 0 && isInDeployment(books, id))
 }
 
+function documentOf(spec: RunSpec): object {
+  const document = normalisedApp(spec.app, { ...spec, lastConfigChangeAt: spec.configVersion })
+  return spec.app.pod ? { ...document, pod: podJson(spec.app) } : document
+}
+
 /** Writes the timelines of changed apps. A point contains the app's document if that is new. */
 export function writePoints(api: MarathonApi): void {
   const { books } = api
@@ -227,7 +233,7 @@ export function writePoints(api: MarathonApi): void {
     if (shown?.text === text && shown.version === version) continue
     books.shown.set(id, { text, version })
     const isNew = spec && shown?.version !== version
-    const app = isNew ? normalisedApp(spec.app, { ...spec, lastConfigChangeAt: spec.configVersion }) : null
+    const app = isNew ? documentOf(spec) : null
     const json = app === null ? text : `${text.slice(0, -1)},"app":${JSON.stringify(app)}}`
     api.pointOfJson(appSeries(books.framework, id), point.wanted, json)
   }

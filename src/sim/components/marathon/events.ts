@@ -3,7 +3,7 @@ import type { EventType } from '#model/messages/marathon.ts'
 import { formatIso } from '#base/units.ts'
 import type { MarathonApi } from './books.ts'
 import type { InstanceRecord } from './store.ts'
-import { deploymentBody } from './plan.ts'
+import { deploymentBody, stepBody } from './plan.ts'
 import type { DeploymentRecord, DeploymentAction } from './store.ts'
 
 type Fields = Readonly<Record<string, unknown>>
@@ -74,7 +74,7 @@ export function publishStep(
   plan: DeploymentRecord,
   actions: readonly DeploymentAction[],
 ): void {
-  publish(api, event, { plan: deploymentBody(plan), currentStep: { actions } })
+  publish(api, event, { plan: deploymentBody(plan), currentStep: stepBody(plan, actions) })
 }
 
 export function publishDeployment(

@@ -41,6 +41,7 @@ const marathon = setup({
     'putPod',
     'deletePod',
     'deletePodInstance',
+    'deletePodInstances',
     'snapshotLoaded',
     'settle',
     'reviveRepeat',
@@ -78,6 +79,7 @@ const REQUESTS = {
   'PUT /v2/pods/{id}': { actions: 'putPod' },
   'DELETE /v2/pods/{id}': { actions: 'deletePod' },
   'DELETE /v2/pods/{id}::instances/{instanceId}': { actions: 'deletePodInstance' },
+  'DELETE /v2/pods/{id}::instances': { actions: 'deletePodInstances' },
   'DELETE /v2/leader': { actions: 'deleteLeader' },
 } as const
 

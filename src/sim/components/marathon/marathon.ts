@@ -191,6 +191,7 @@ const OWN_EFFECTS: MarathonEffects = {
   putPod: on('PUT /v2/pods/{id}', pods.putPod),
   deletePod: on('DELETE /v2/pods/{id}', pods.deletePod),
   deletePodInstance: on('DELETE /v2/pods/{id}::instances/{instanceId}', pods.deletePodInstance),
+  deletePodInstances: on('DELETE /v2/pods/{id}::instances', pods.deletePodInstances),
   deleteLeader: on('DELETE /v2/leader', bulk.deleteLeader),
   snapshotLoaded,
   reviveRepeat,

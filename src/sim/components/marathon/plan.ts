@@ -96,6 +96,20 @@ export function makePlan(id: string, version: SimTime, change: Change): Deployme
 }
 
 /** The plan as in events. Source: DeploymentPlanConversion.scala. */
-export function deploymentBody({ id, version, steps }: DeploymentRecord): object {
-  return { id, steps: steps.map((actions) => ({ actions })), version: formatIso(version) }
+export function deploymentBody(plan: DeploymentRecord): object {
+  const { id, version, steps } = plan
+  return { id, steps: steps.map((actions) => stepBody(plan, actions)), version: formatIso(version) }
+}
+
+export function isPodIn({ targets, originals }: DeploymentRecord, id: string): boolean {
+  return (targets.get(id) ?? originals.get(id))?.app.pod !== undefined
+}
+
+/** Source: DeploymentPlanConversion.scala. */
+export function actionBody(plan: DeploymentRecord, { action, app }: DeploymentAction): object {
+  return isPodIn(plan, app) ? { action: action.replace('Application', 'Pod'), pod: app } : { action, app }
+}
+
+export function stepBody(plan: DeploymentRecord, step: readonly DeploymentAction[]): object {
+  return { actions: step.map((action) => actionBody(plan, action)) }
 }

@@ -5,7 +5,7 @@ import { podExecutorId, podTaskId } from '#model/marathon/ids.ts'
 import { healthCheckOf } from '#model/marathon/pod.ts'
 import type { Pod, PodContainer, PodResources } from '#model/marathon/podShape.ts'
 import type { CommandInfo, Operation, TaskInfo } from '#model/messages/objects.ts'
-import { type Resource, type Resources, scalar, subtractResources, toMilli } from '#model/resources.ts'
+import { type Resource, type Resources, subtractResources, toMilli } from '#model/resources.ts'
 import { resourceText } from '../resourceText.ts'
 import type { InstanceRecord, TaskRecord } from './store.ts'
 import { healthCheckInfo, limitMembers } from './taskInfo.ts'
@@ -33,9 +33,10 @@ function take(from: Resources, amounts: PodResources): Resources {
   const taken: Resource[] = []
   for (const name of ['cpus', 'mem', 'disk', 'gpus'] as const) {
     let left = toMilli(amounts[name])
-    for (const { role, milli } of from.filter((resource) => resource.name === name)) {
-      const part = Math.min(left, milli)
-      if (part > 0) taken.push(scalar(name, part, role))
+    for (const resource of from) {
+      if (resource.name !== name || resource.volume !== undefined) continue
+      const part = Math.min(left, resource.milli)
+      if (part > 0) taken.push({ ...resource, milli: part })
       left -= part
     }
   }
@@ -111,7 +112,7 @@ function containerTask(launch: PodLaunch, container: PodContainer, taskId: strin
   }
 }
 
-/** Divides the matched resources: the executor gets what the containers leave, which includes all ports. */
+/** Divides the matched resources: the executor gets what the containers leave, which includes all ports and volumes. */
 export function launchGroup(launch: PodLaunch, matched: Resources): Operation {
   const { pod, instance, task, frameworkId } = launch
   let rest = matched

@@ -77,6 +77,11 @@ describe('a pod', () => {
     expect(states(result)).toEqual(['one.1 TASK_KILLED', 'two.1 TASK_KILLED', 'new.1 TASK_RUNNING'])
   })
 
+  it('names its steps in events as those of a pod', () => {
+    const { currentStep } = run(PAIR).sent('deployment_info').at(-1).body
+    expect(currentStep.actions).toEqual([{ action: 'ScalePod', pod: '/pair' }])
+  })
+
   it('survives a restart of Marathon and a change of the root group, and keeps its id from apps', () => {
     const result = run(PAIR, [
       { atMs: 10_000, do: 'crashScheduler', framework },
@@ -86,5 +91,30 @@ describe('a pod', () => {
     ])
     expect(states(result)).toEqual(['one.1 TASK_RUNNING', 'two.1 TASK_RUNNING'])
     expect(JSON.stringify(result.sent('422')[0].body)).toContain('Applications and Pods may not share the same id')
+  })
+})
+
+describe('a pod with a persistent volume', () => {
+  const volumeMounts = [{ name: 'data', mountPath: 'db' }]
+  const DB = {
+    ...pod(container('one', 'sleep 9999', { volumeMounts }), container('two', 'sleep 15; exit 1')),
+    volumes: [{ name: 'data', persistent: { size: 100 } }],
+  }
+  const operations = (result) => result.sent('acceptOffers').flatMap(({ body }) => body.operations)
+
+  it('reserves once, is launched on its volume again after a failure, and releases it when deleted', () => {
+    const result = told({
+      agents: [...agents, { ...agents[0], id: 'agent-2' }],
+      role: 'prod',
+      actions: [request(2000, 'POST', '/v2/pods', DB), { atMs: 33_000, do: 'destroyApp', framework, app: '/pair' }],
+      untilMs: 60_000,
+    })
+    expect(result.broken).toEqual([])
+    const all = operations(result)
+    const launches = ['LAUNCH_GROUP', 'LAUNCH_GROUP']
+    expect(all.map(({ type }) => type)).toEqual(['RESERVE', 'CREATE', ...launches, 'DESTROY', 'UNRESERVE'])
+    expect(all[0].resources).toBe('cpus:1.1;mem:160;disk:110')
+    expect(all[3].executor.resources).toContain('pair#data#')
+    expect(result.app('/pair', 32_000).running).toBe(1)
   })
 })

@@ -1,7 +1,9 @@
 /** Requests that change pods. Source: PodsResource.scala, PodManagerImpl.scala. */
-import { refusal } from '#model/marathon/errors.ts'
+import { Findings, invalidJson, notValid, refusal } from '#model/marathon/errors.ts'
 import { canonicalPath, parentGroup } from '#model/marathon/ids.ts'
+import type { Json } from '#model/marathon/jsonText.ts'
 import { parsePod, podJson } from '#model/marathon/pod.ts'
+import { anyText, set } from '#model/marathon/reader.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { killedInstanceJson } from './answers/pods.ts'
 import { tellError } from './apps.ts'
@@ -12,7 +14,7 @@ import { startDeployment } from './deployment.ts'
 import { publish } from './events.ts'
 import { answer, appInPath, type HttpEvent, isForced, refuse, type Request, requestOf } from './http.ts'
 import { wipeOut } from './instances.ts'
-import { podSpec } from './store.ts'
+import { type InstanceRecord, podSpec } from './store.ts'
 import { terminate } from './terminate.ts'
 
 function podInPath(request: Request): string {
@@ -72,6 +74,11 @@ export function deletePod(api: MarathonApi, event: HttpEvent): void {
   startDeployment(api, record)
 }
 
+function kill(api: MarathonApi, request: Request, victim: InstanceRecord): void {
+  if (request.query?.['wipe'] === 'true') wipeOut(api, victim)
+  else terminate(api, victim)
+}
+
 /** Kills all containers of an instance, which is then launched again. */
 export function deletePodInstance(api: MarathonApi, event: HttpEvent): void {
   const { books } = api
@@ -82,7 +89,27 @@ export function deletePodInstance(api: MarathonApi, event: HttpEvent): void {
   const victim = instancesOf(books, id).find((instance) => instance.id === wanted)
   if (!victim) return refuse(api, request, 404, `Task '${wanted}' does not exist`)
   const body = killedInstanceJson(victim)
-  if (request.query?.['wipe'] === 'true') wipeOut(api, victim)
-  else terminate(api, victim)
+  kill(api, request, victim)
+  answer(api, request, 200, body)
+}
+
+const INSTANCE_ID = /^.+\.(?:instance-|marathon-)[^.]+$/
+const BAD_INSTANCE_ID = String.raw`must fully match regular expression '^(.+)\.(instance-|marathon-)([^\.]+)$'`
+
+/** Kills the listed instances and answers with them. Ids of no instance of this pod are skipped. */
+export function deletePodInstances(api: MarathonApi, event: HttpEvent): void {
+  const { books } = api
+  const request = requestOf(event)
+  const ids: unknown = request.body
+  const findings = new Findings()
+  const wanted = set(anyText)((ids ?? null) as Json, '', findings)
+  if (wanted === undefined) return tellError(api, request, invalidJson(findings))
+  wanted.forEach((one, index) => findings.demand(INSTANCE_ID.test(one), `/(${index})`, BAD_INSTANCE_ID))
+  if (findings.any) return tellError(api, request, notValid(findings))
+  const id = podInPath(request)
+  if (!podSpec(books.store, id)) return refuse(api, request, 404, `Pod '${id}' does not exist`)
+  const victims = instancesOf(books, id).filter((instance) => wanted.includes(instance.id))
+  const body = victims.map(killedInstanceJson)
+  for (const victim of victims) kill(api, request, victim)
   answer(api, request, 200, body)
 }

@@ -1,14 +1,25 @@
-/** Marathon's store at the start of the scenario: its apps, and the instances whose tasks run on agents. */
+/** Marathon's store at the start of the scenario: its apps and pods, and the instances whose tasks run on agents. */
 import { parseApp } from '#model/marathon/answer.ts'
-import { parseTaskId } from '#model/marathon/ids.ts'
+import { parsePodTaskId, parseTaskId, podTaskId, type TaskName } from '#model/marathon/ids.ts'
 import { servicePorts } from '#model/marathon/normalise.ts'
+import { parsePod } from '#model/marathon/pod.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { needs } from '#model/marathon/task.ts'
-import { portRanges, type Resources } from '#model/resources.ts'
+import { normalise, portRanges, type Resources } from '#model/resources.ts'
 import type { AgentSpec, MarathonSpec, RunningTask, Scenario } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
-import { type InstanceRecord, makeStore, type MarathonStore, type Placement, type RunSpec } from './store.ts'
+import {
+  appSpec,
+  podSpec,
+  type InstanceRecord,
+  makeStore,
+  type MarathonStore,
+  type Placement,
+  type RunSpec,
+  type TaskRecord,
+} from './store.ts'
 import { clusterOf } from './cluster.ts'
+import { combinedStatus } from './podState.ts'
 
 /**
  * Apps of the initial store. They were validated together when they were submitted, so each is parsed by itself, in
@@ -25,21 +36,27 @@ function* storedApps(spec: MarathonSpec): Generator<App> {
     next = last < high ? last + 1 : low
     yield app.value
   }
+  for (const document of spec.pods) {
+    const pod = parsePod(document, alone)
+    if (pod.ok) yield pod.value
+  }
 }
 
 export function storedBefore(spec: MarathonSpec, scenario: Scenario): MarathonStore {
   const store = makeStore()
   store.frameworkId = spec.frameworkId
-  if (spec.apps.length === 0) return store
+  if (spec.apps.length + spec.pods.length === 0) return store
   store.lastVersion = 0
   for (const app of storedApps(spec))
     if (!store.apps.has(app.id)) store.apps.set(app.id, { app, version: 0, lastScalingAt: 0, configVersion: 0 })
-  for (const agent of scenario.agents)
-    for (const task of agent.tasks) {
-      if (task.framework !== spec.id || isTerminal(task.state)) continue
-      const instance = instanceBefore(store, agent, task)
+  for (const [id, { app }] of store.apps) if (app.pod) store.podIds.add(id)
+  for (const agent of scenario.agents) {
+    const tasks = agent.tasks.filter((task) => task.framework === spec.id && !isTerminal(task.state))
+    for (const task of tasks) {
+      const instance = appInstance(store, agent, task) ?? podInstance(store, agent, task, tasks)
       if (instance) store.instances.set(instance.id, instance)
     }
+  }
   return store
 }
 
@@ -67,26 +84,28 @@ function conditionOf(state: string): string {
   return word.charAt(0).toUpperCase() + word.slice(1)
 }
 
-/** Returns null if Marathon does not know the app; it then kills the task at its first status update. */
-function instanceBefore(store: MarathonStore, agent: AgentSpec, task: RunningTask): InstanceRecord | null {
-  const name = parseTaskId(task.id)
-  const spec = name && store.apps.get(name.app)
-  if (!name || !spec) return null
+type TaskFacts = Pick<RunningTask, 'id' | 'resources'> & { readonly state: string }
+
+function taskBefore(spec: RunSpec, agent: AgentSpec, { id, state, resources }: TaskFacts): TaskRecord {
+  return {
+    id,
+    placement: placementOn(agent),
+    hostPorts: hostPortsOf(spec, resources),
+    stagedAt: 0,
+    startedAt: state === 'TASK_RUNNING' ? 0 : null,
+    state,
+    mesosHealthy: null,
+  }
+}
+
+function instanceBefore(spec: RunSpec, name: TaskName, task: TaskRecord): InstanceRecord {
   return {
     id: name.instance,
     spec,
     goal: 'Running',
-    condition: conditionOf(task.state),
+    condition: conditionOf(task.state ?? ''),
     incarnation: name.incarnation,
-    task: {
-      id: task.id,
-      placement: placementOn(agent),
-      hostPorts: hostPortsOf(spec, task.resources),
-      stagedAt: 0,
-      startedAt: task.state === 'TASK_RUNNING' ? 0 : null,
-      state: task.state,
-      mesosHealthy: null,
-    },
+    task,
     reservation: null,
     since: 0,
     lostSince: null,
@@ -94,4 +113,40 @@ function instanceBefore(store: MarathonStore, agent: AgentSpec, task: RunningTas
     activeSince: 0,
     healthy: null,
   }
+}
+
+/** Returns null if Marathon does not know the app; it then kills the task at its first status update. */
+function appInstance(store: MarathonStore, agent: AgentSpec, task: RunningTask): InstanceRecord | null {
+  const name = parseTaskId(task.id)
+  const spec = name && appSpec(store, name.app)
+  return name && spec ? instanceBefore(spec, name, taskBefore(spec, agent, task)) : null
+}
+
+/**
+ * The instance of which `task` is a container; null if the pod is unknown or the instance is already stored. A container
+ * without a task has finished, and one that the pod's document lacks belongs to an earlier version.
+ */
+function podInstance(
+  store: MarathonStore,
+  agent: AgentSpec,
+  task: RunningTask,
+  all: readonly RunningTask[],
+): InstanceRecord | null {
+  const name = parsePodTaskId(task.id)
+  const spec = name && podSpec(store, name.app)
+  if (!name || !spec?.app.pod || store.instances.has(name.instance)) return null
+  const own = all.filter(({ id }) => id.startsWith(`${name.instance}.`))
+  const declared = spec.app.pod.containers.map(
+    (container) =>
+      own.find(({ id }) => parsePodTaskId(id)?.container === container.name)?.id ??
+      podTaskId(name.instance, container.name, name.incarnation),
+  )
+  const containers = [...new Set([...declared, ...own.map(({ id }) => id)])].map((id) => {
+    const state = own.find((one) => one.id === id)?.state ?? 'TASK_FINISHED'
+    return { id, status: { taskId: id, state, source: 'SOURCE_EXECUTOR', timestamp: 0 } as const }
+  })
+  const executor = agent.executors.find(({ id }) => id === task.executor)
+  const resources = normalise([executor?.resources ?? [], ...own.map((one) => one.resources)].flat())
+  const facts = { id: declared[0] ?? task.id, state: combinedStatus(containers)?.state ?? task.state, resources }
+  return instanceBefore(spec, name, { ...taskBefore(spec, agent, facts), containers })
 }

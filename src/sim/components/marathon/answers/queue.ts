@@ -3,9 +3,10 @@ import { formatIso, type SimTime } from '#base/units.ts'
 import { queuedOf } from '../appPoint.ts'
 import { delayedUntil } from '../backoff.ts'
 import type { LauncherBook, MarathonBooks } from '../books.ts'
-import type { DeploymentAction, DeploymentRecord } from '../store.ts'
+import type { DeploymentRecord } from '../store.ts'
 import { funnelSteps, lastOffersFunnel, makeFunnel } from '../funnel.ts'
 import { readinessOf, specJson } from './apps.ts'
+import { actionBody, isPodIn, stepBody } from '../plan.ts'
 import type { MarathonView } from './view.ts'
 
 function offersSummary(book: LauncherBook | undefined): object {
@@ -64,17 +65,15 @@ export function queueAnswer(view: MarathonView, embeds: readonly string[]): obje
 function deploymentJson(books: MarathonBooks, plan: DeploymentRecord): object {
   const { id, version, affectedApps, steps } = plan
   const at = books.progress.get(id)?.step ?? 0
-  const isPod = (one: string) => (plan.targets.get(one) ?? plan.originals.get(one))?.app.pod !== undefined
-  const actionJson = ({ action, app }: DeploymentAction) =>
-    isPod(app) ? { action: action.replace('Application', 'Pod'), pod: app } : { action, app }
+  const isPod = (one: string) => isPodIn(plan, one)
   return {
     id,
     version: formatIso(version),
     affectedApps: affectedApps.filter((one) => !isPod(one)),
     affectedPods: affectedApps.filter(isPod),
-    steps: steps.map((actions) => ({ actions: actions.map(actionJson) })),
+    steps: steps.map((actions) => stepBody(plan, actions)),
     currentActions: (steps[at] ?? []).map((action) => ({
-      ...actionJson(action),
+      ...actionBody(plan, action),
       readinessCheckResults: readinessOf(books, action.app),
     })),
     currentStep: Math.min(at + 1, steps.length),

@@ -34,6 +34,19 @@ describe('the submit dialog', () => {
     expect(trace.name.includes(trace.numberOf('422'))).toBe(true)
   })
 
+  it('submits the example of a pod, and shows the errors of a pod with their lines', async () => {
+    const { user, branch } = await renderInApp(<SubmitDialog about={null} />, { link: '#/s/first-app?v=1&at=240' })
+    await user.click(screen.getByRole('button', { name: 'a pod' }))
+    const example = field('JSON').value
+    fill(field('JSON'), example.replace('"sidecar"', '"web"'))
+    expect(dialogText()).toMatch(/7: \/containers: container names must be unique/)
+    fill(field('JSON'), example)
+    await user.click(screen.getByRole('button', { name: 'Submit pod' }))
+    expect(branch().document.actions).toContainEqual(
+      expect.objectContaining({ method: 'POST', path: '/v2/pods', body: JSON.parse(example) }),
+    )
+  })
+
   it('reports an error of the whole app', async () => {
     await renderInApp(<SubmitDialog about={null} />)
     fill(field('Command'), '')

@@ -1,12 +1,12 @@
 /**
- * Dialog to submit or update an app: a form and JSON for the same text, validated by Marathon's own rules while typing.
+ * Dialog to submit or update an app or pod: a form and JSON for the same text, validated by Marathon's own rules while typing.
  */
 import { SUBMIT_TEXTS } from '#content/locales/features/submit.ts'
 import { type ClusterView, EMPTY_CLUSTER } from '#model/marathon/answer.ts'
-import { appsAt } from '#derive/panels/seriesIndex.ts'
+import { isPodDocument, podRequest } from '#model/marathon/podDocument.ts'
 import { planned } from '#store/links/planned.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
-import { currentBranch, type Session } from '#store/session/session.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { isOverviewShown } from '#store/session/overviewShown.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type Dispatch, type FormEvent, type ReactNode, type SetStateAction, useMemo, useRef, useState } from 'react'
@@ -20,55 +20,13 @@ import { type Draft, useDraft } from '../../../widgets/useDraft.ts'
 import { perform } from '../../../acting/perform.ts'
 import { type Doc, unshown } from './appForm.ts'
 import { AppFields } from './AppFields.tsx'
+import { changeText, EXAMPLES, freshText, printed } from './documents.ts'
 import { Mending } from './Mending.tsx'
 import { ReleaseNotes } from './ReleaseNotes.tsx'
 import { NoRoom, RoomPicture, useForecast } from './Room.tsx'
 import { clusterOf, judged, readText, type Judgement } from './judge.ts'
 import { showRefusal } from './refusal.ts'
 import styles from './submit.module.css'
-
-const EXAMPLES = {
-  sleep: { id: '/sleep', cmd: 'sleep 60', cpus: 0.5, mem: 64, instances: 1 },
-  docker: {
-    id: '/web',
-    container: { type: 'DOCKER', docker: { image: 'nginx' } },
-    cpus: 0.5,
-    mem: 128,
-    instances: 2,
-    portDefinitions: [{ port: 0, protocol: 'tcp', name: 'http' }],
-    healthChecks: [{ protocol: 'MESOS_HTTP', path: '/', portIndex: 0 }],
-  },
-  crash: {
-    id: '/crash',
-    cmd: 'sleep 2; exit 1',
-    cpus: 0.1,
-    mem: 32,
-    instances: 1,
-    backoffSeconds: 1,
-    backoffFactor: 2,
-  },
-} as const
-
-function printed(doc: unknown): string {
-  return JSON.stringify(doc, null, 2)
-}
-
-/** Initial document for a new app, with an unused id. */
-function freshText(session: Session): string {
-  const { trace } = currentBranch(session)
-  const taken = new Set(appsAt(trace, session.cursor.ordinal).map(({ point }) => point.id))
-  let id = '/hello'
-  for (let n = 2; taken.has(id); n += 1) id = `/hello-${n}`
-  return printed({ id, cmd: 'sleep infinity', cpus: 0.5, mem: 64, instances: 1 })
-}
-
-/** Initial document for an update: the app's id and the most frequently changed fields. */
-function changeText(session: Session, id: string): string {
-  const { trace } = currentBranch(session)
-  const app = appsAt(trace, session.cursor.ordinal).find(({ point }) => point.id === id)?.point.app
-  const { cmd, args, cpus, mem, instances, container } = (app ?? {}) as Readonly<Record<string, unknown>>
-  return printed({ id, cmd, args, cpus, mem, instances, container })
-}
 
 function Verdict({ judgement }: { readonly judgement: Judgement }): ReactNode {
   const { t } = useWords(SUBMIT_TEXTS)
@@ -120,6 +78,14 @@ function FormTab({
       </div>
     )
   }
+  if (isPodDocument(read.doc)) {
+    return (
+      <div className={styles.unreadable}>
+        <p>{t('submit.podInJson')}</p>
+        <Button onClick={toJson}>{t('submit.showJson')}</Button>
+      </div>
+    )
+  }
   const others = unshown(read.doc)
   return (
     <>
@@ -138,7 +104,7 @@ function Examples({ choose }: { readonly choose: (text: string) => void }): Reac
   return (
     <p className={styles.examples}>
       {t('submit.example')}
-      {(['sleep', 'docker', 'crash'] as const).map((name) => (
+      {(['sleep', 'docker', 'crash', 'pod'] as const).map((name) => (
         <Button key={name} look="bare" onClick={() => choose(printed(EXAMPLES[name]))}>
           {t(`submit.example.${name}`)}
         </Button>
@@ -212,7 +178,10 @@ function useWriting(about: string | null): Writing {
     const { status } = judgement
     const atMs = app.store.getState().cursor.at
     const more = force ? { force: true } : {}
-    const wish = { do: about === null ? 'submitApp' : 'updateApp', framework, app: doc, ...more } as const
+    const isPod = about === null ? isPodDocument(doc) : cluster.pods.includes(about)
+    const wish = isPod
+      ? { ...podRequest(doc, about, force), framework }
+      : ({ do: about === null ? 'submitApp' : 'updateApp', framework, app: doc, ...more } as const)
     if (!perform(app, words, wish)) return
     // A refused text is kept as a draft, so that it can be corrected.
     if (status < 300) draft.clear()
@@ -240,6 +209,16 @@ function focusWrong(form: HTMLFormElement | null): void {
   field?.focus()
 }
 
+/** Whether the form cannot show a text. */
+function needsJson(text: string): boolean {
+  const { doc } = readText(text)
+  return doc === null || isPodDocument(doc)
+}
+
+function submitLabel(text: string): 'submit.do' | 'submit.doPod' {
+  return isPodDocument(readText(text).doc) ? 'submit.doPod' : 'submit.do'
+}
+
 interface ContentProps {
   readonly tab: 'form' | 'json'
   readonly about: string | null
@@ -250,10 +229,14 @@ interface ContentProps {
 function Content({ tab, about, writing, toJson }: ContentProps): ReactNode {
   const { text, setText, judgement, cluster, framework } = writing
   const isNew = about === null
-  const lines = tab === 'json'
+  const lines = tab === 'json' || needsJson(text)
+  const choose = (example: string): void => {
+    setText(example)
+    if (needsJson(example)) toJson()
+  }
   return (
     <>
-      {tab === 'form' && isNew ? <Examples choose={setText} /> : null}
+      {isNew ? <Examples choose={choose} /> : null}
       {isNew ? <Mending text={text} setText={setText} cluster={cluster} framework={framework} lines={lines} /> : null}
       {tab === 'form' ? (
         <FormTab text={text} setText={setText} judgement={judgement} toJson={toJson} />
@@ -270,7 +253,7 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
   const { t } = useWords(SUBMIT_TEXTS)
   const writing = useWriting(about)
   const { text, judgement, force, setForce } = writing
-  const [tab, setTab] = useState<'form' | 'json'>(() => (readText(text).doc === null ? 'json' : 'form'))
+  const [tab, setTab] = useState<'form' | 'json'>(() => (needsJson(text) ? 'json' : 'form'))
   const say = useWords(SUBMIT_TEXTS).t
   const form = useRef<HTMLFormElement>(null)
   const isRefused = judgement.status >= 300
@@ -289,7 +272,7 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
       {isRefused && readText(text).doc !== null ? <Button onClick={writing.send}>{say('sendAnyway')}</Button> : null}
       <Button onClick={() => closeDialog(panels)}>{t('dialog.cancel')}</Button>
       <Button look="primary" type="submit" form="submit-app" disabled={readText(text).doc === null}>
-        {t(about === null ? 'submit.do' : 'submit.update')}
+        {t(about === null ? submitLabel(text) : 'submit.update')}
       </Button>
     </>
   )

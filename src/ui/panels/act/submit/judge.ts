@@ -1,8 +1,11 @@
-/** Predicts Marathon's response to an app document at the cursor, by its own rules and against the existing apps. */
+/** Predicts Marathon's response to the document of an app or pod at the cursor, by its own rules and against the existing apps. */
+import { err, type Result } from '#base/result.ts'
 import { appsAt } from '#derive/panels/seriesIndex.ts'
 import { EMPTY_CLUSTER, mergeAppUpdate, parseApp, type ClusterView } from '#model/marathon/answer.ts'
-import type { MarathonError } from '#model/marathon/errors.ts'
+import { type MarathonError, refusal } from '#model/marathon/errors.ts'
 import { describeFault, isObject, parseJson } from '#model/marathon/jsonText.ts'
+import { parsePod } from '#model/marathon/pod.ts'
+import { isPodDocument, podBehind } from '#model/marathon/podDocument.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { type Doc, fieldOfPath, type ReadText } from './appForm.ts'
@@ -27,20 +30,26 @@ export function readText(text: string): ReadText {
     : { doc: null, fault: `${text.trim().slice(0, 40)} is not an object` }
 }
 
+export interface Cluster extends ClusterView {
+  readonly podSpecs?: readonly App[]
+}
+
 /** The cluster as seen by a Marathon at the cursor. */
-export function clusterOf(session: Session, framework: string): ClusterView {
+export function clusterOf(session: Session, framework: string): Cluster {
   const { trace, scenario } = currentBranch(session)
   const spec = scenario.frameworks.find(({ id }) => id === framework)
   const features = spec?.kind === 'marathon' ? spec.flags.enableFeatures : []
   // The apps were validated with the same settings: Marathon in DC/OS has another default role.
   const settings = { ...EMPTY_CLUSTER, defaultRole: spec?.roles[0] ?? '*', features: new Set(features) }
-  const apps = appsAt(trace, session.cursor.ordinal)
+  const specs = appsAt(trace, session.cursor.ordinal)
     .filter((app) => app.framework === framework)
     .flatMap(({ point }): App[] => {
-      const read = point.app === undefined ? null : parseApp(point.app, settings)
+      const pod = podBehind(point.app)
+      const read = pod ? parsePod(pod, settings) : point.app === undefined ? null : parseApp(point.app, settings)
       return read?.ok ? [read.value] : []
     })
-  return { ...settings, apps }
+  const podSpecs = specs.filter(({ pod }) => pod)
+  return { ...settings, apps: specs.filter(({ pod }) => !pod), pods: podSpecs.map(({ id }) => id), podSpecs }
 }
 
 function errorsOf(error: MarathonError): ReadonlyMap<string, readonly string[]> {
@@ -67,15 +76,30 @@ function toldOf({ body: { details, message } }: MarathonError): readonly string[
   return found.flatMap(({ path, errors }) => errors.map((error) => `${path}: ${error}`))
 }
 
-/** `update`: id of the app that the document updates, or null for a new one. */
-export function judged(text: string, cluster: ClusterView, update: string | null): Judgement {
-  const old = update === null ? undefined : cluster.apps.find(({ id }) => id === update)
-  const read = old ? mergeAppUpdate(old, text, cluster) : parseApp(text, cluster)
+/** Source: PodsResource.scala, create and update. */
+function readPod(text: string, cluster: ClusterView, old: App | null): Result<App, MarathonError> {
+  const read = parsePod(text, cluster, old)
+  if (!read.ok) return read
+  const { id } = read.value
+  if (old) return id === old.id ? read : err(refusal(400, `'${old.id}' does not match definition's id ('${id}')`))
+  return cluster.pods.includes(id) ? err(refusal(409, `A pod with id [${id}] already exists.`)) : read
+}
+
+/** `update`: id of the app or pod that the document updates, or null for a new one. */
+export function judged(text: string, cluster: Cluster, update: string | null): Judgement {
+  const old = [...cluster.apps, ...(cluster.podSpecs ?? [])].find(({ id }) => id === update)
+  const isPod = old ? old.pod !== undefined : isPodDocument(readText(text).doc)
+  const read = isPod
+    ? readPod(text, cluster, old ?? null)
+    : old
+      ? mergeAppUpdate(old, text, cluster)
+      : parseApp(text, cluster)
   if (read.ok) return { status: old ? 200 : 201, message: '', errors: new Map(), told: [], app: read.value }
   return {
     status: read.error.status,
     message: read.error.body.message,
-    errors: errorsOf(read.error),
+    // The form has no fields for a pod.
+    errors: isPod ? new Map() : errorsOf(read.error),
     told: toldOf(read.error),
     app: null,
   }

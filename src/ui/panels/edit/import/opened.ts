@@ -5,7 +5,7 @@
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import type { Words } from '#content/locales/words.ts'
-import { gathered, type Named, podSubmits, submitsOf, withSubmits } from '#model/import/gather.ts'
+import { gathered, type Named, submitsOf, withSubmits } from '#model/import/gather.ts'
 import { DCOS_CLUSTER } from '#model/import/dcos.ts'
 import { type ReadFile, type ReadFiles, readFiles, readPasted } from '#model/import/files.ts'
 import { Notes } from '#model/import/note.ts'
@@ -23,7 +23,6 @@ import { currentBranch } from '#store/session/session.ts'
 import { openLogs } from '../../explain/logs/openLogs.ts'
 import { notifyOfWarnings } from './warnings.ts'
 import { submitAll, wishesOf, type Submission, type Wishes } from './submitting.ts'
-import { perform } from '../../../acting/perform.ts'
 
 /** `alone`: the reader has not opened anything yet, so imported apps get a cluster of their own. */
 export interface Arrival {
@@ -72,8 +71,6 @@ function openRead(app: App, words: Words, { files, unreadable, unneeded }: ReadF
   if (link) void openLink(app.opener, fragmentOf(link.text) ?? '', { restore: false })
   else if (alone) openScenario(app, alone)
   else if (files.some(({ found }) => found.kind === 'cluster')) openCluster(app, files, notes)
-  else if (files.length > 0 && files.every((file) => podSubmits([file]).length > 0))
-    openPods(app, words, files, arrival)
   else if (files.length > 0) openApps(app, words, files, { ...arrival, notes })
   for (const file of alone ? files : []) if (file !== alone) notes.add('besideScenario', file.name)
   for (const name of unneeded) notes.add('unneeded', name)
@@ -145,20 +142,6 @@ function openCluster(app: App, files: readonly Named[], notes: Notes): void {
   tellOpened(app, files[0]?.name ?? '')
 }
 
-/** Submits pods to the open cluster's Marathon, or else to a standard DC/OS cluster. */
-function openPods(app: App, words: Words, files: readonly ReadFile[], { alone }: Arrival): void {
-  const submits = podSubmits(files)
-  const marathon = currentBranch(app.store.getState()).scenario.frameworks.find(({ kind }) => kind === 'marathon')
-  if (marathon && !alone) {
-    markImported(app.opener.writer)
-    for (const submit of submits) perform(app, words, { ...submit, framework: marathon.id })
-  } else if (openAnything(app.opener, withSubmits(DCOS_CLUSTER, submits)).length === 0) {
-    markImported(app.opener.writer)
-    app.intents.setPlaying(true)
-  }
-  notifyOfWarnings(app)
-}
-
 /** Reports a file that is not an app, with its recognized type. */
 function tellStrange(app: App, { say, lang }: Words, { name, found }: ReadFile): void {
   if (found.kind === 'foreign') tell(app, `${name}: ${say(IMPORT_TEXTS[lang][`foreign.${found.what}`], {})}`, 'error')
@@ -166,7 +149,9 @@ function tellStrange(app: App, { say, lang }: Words, { name, found }: ReadFile):
   else app.intents.notify({ key: 'notice.import.unknown', params: { name }, tone: 'error' })
 }
 
-const APPS: ReadonlySet<string> = new Set(['apps', 'group', 'notJson'])
+function hasApps({ found }: ReadFile): boolean {
+  return ['apps', 'group', 'notJson'].includes(found.kind) || 'pods' in found
+}
 
 function strangeFile({ name, found }: ReadFile): StrangeFile {
   return { name, what: found.kind === 'foreign' ? found.what : found.kind === 'run' ? 'run' : 'unknown' }
@@ -178,10 +163,10 @@ function openApps(
   files: readonly ReadFile[],
   { alone, notes }: Arrival & { readonly notes: Notes },
 ): void {
-  // Only for its notes about empty lists and pods: the apps are checked one by one below.
+  // Only for its notes about empty lists: the apps are checked one by one below.
   submitsOf(files, notes)
-  const others = files.filter(({ found }) => !APPS.has(found.kind))
-  const apps = files.filter(({ found }) => APPS.has(found.kind))
+  const others = files.filter((file) => !hasApps(file))
+  const apps = files.filter(hasApps)
   if (apps.length === 0) {
     if (others.length > 3) for (const { name } of others) notes.add('foreign', name)
     else for (const file of others) tellStrange(app, words, file)

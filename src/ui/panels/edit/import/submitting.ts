@@ -1,13 +1,21 @@
 /** Creates the Marathon requests for imported apps: new apps are submitted, existing ones are updated. */
 import type { Words } from '#content/locales/words.ts'
-import { appsInGroup, asWritten } from '#model/import/apps.ts'
+import { appsInGroup, asWritten, podsInGroup } from '#model/import/apps.ts'
 import type { ReadFile } from '#model/import/files.ts'
-import { groupSubmits, type Submit, withRoomForDeployments, withWrittenApps } from '#model/import/gather.ts'
+import {
+  appsOfSubmit,
+  groupSubmits,
+  podsOf,
+  type Submit,
+  withRoomForDeployments,
+  withWrittenApps,
+} from '#model/import/gather.ts'
 import { judgeText } from '#model/import/judge.ts'
 import { repairJson } from '#model/import/near.ts'
 import { recogniseText } from '#model/import/recognise.ts'
 import { mergeAppUpdate, type ClusterView } from '#model/marathon/answer.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
+import { podRequest } from '#model/marathon/podDocument.ts'
 import type { Action, ForeignDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'
 import type { RefusedApp } from '#store/links/planned.ts'
@@ -50,6 +58,7 @@ export function wishesOf(session: Session, framework: string, files: readonly Re
     else if (found.kind === 'group') takeGroup(file, found.group, cluster, all, refused)
     else if (found.kind === 'apps')
       for (const app of found.apps) takeApp(file, asWritten(app), found.single, cluster, all, refused)
+    for (const pod of podsOf(found)) takePod(file, pod, cluster, all, refused)
   }
   return { all, refused }
 }
@@ -81,6 +90,20 @@ function takeApp(
   else all.push({ id, ids: [id], submit: { do: 'submitApp', app }, isChange: false })
 }
 
+function takePod(
+  { name }: ReadFile,
+  pod: ForeignDocument,
+  cluster: ClusterView,
+  all: Submission[],
+  refused: RefusedApp[],
+): void {
+  const [id, text] = [idOf(pod), printed(pod)]
+  const mistakes = judgeText(text, cluster).apps.flatMap((one) => one.mistakes)
+  const isChange = cluster.pods.includes(id)
+  if (mistakes.length > 0) refused.push({ id: id || name, name, text, mistakes })
+  else all.push({ id, ids: [id], submit: podRequest(pod, isChange ? id : null), isChange })
+}
+
 /**
  * Submits a group as a whole if Marathon accepts all its apps and has none of them yet; else submits the valid apps
  * separately.
@@ -92,7 +115,8 @@ function takeGroup(
   all: Submission[],
   refused: RefusedApp[],
 ): void {
-  const wrong = judgeText(text, cluster).apps.filter(({ mistakes }) => mistakes.length > 0)
+  const pods = new Set(podsInGroup(group).map(idOf))
+  const wrong = judgeText(text, cluster).apps.filter(({ id, mistakes }) => mistakes.length > 0 && !pods.has(id))
   const apps = appsInGroup(group)
   for (const { id, mistakes } of wrong) {
     const app = apps.find((one) => idOf(one) === canonicalPath(id)) ?? { id }
@@ -100,7 +124,7 @@ function takeGroup(
   }
   if (wrong.length === 0) {
     for (const submit of groupSubmits(withWrittenApps(group))) {
-      const ids = (submit.do === 'submitGroup' ? appsInGroup(submit.group) : [submit.app]).map(idOf)
+      const ids = appsOfSubmit(submit).map(idOf)
       all.push({ id: ids[0] ?? '/', ids, submit, isChange: false })
     }
     return

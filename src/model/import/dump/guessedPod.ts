@@ -1,0 +1,43 @@
+/** A minimal document for a pod of which a dump has only the tasks. */
+import { parsePodTaskId } from '../../marathon/ids.ts'
+import { countRanges, portRanges, type Resources, scalarMilli } from '../../resources.ts'
+import type { ForeignDocument } from '../../scenario/document.ts'
+import { UNKNOWN_COMMAND } from '../../secrets/placeholders.ts'
+import type { HeldTask } from './types.ts'
+
+function amountsOf(resources: Resources) {
+  const [cpus = 0, mem = 0, disk = 0, gpus = 0] = ['cpus', 'mem', 'disk', 'gpus'].map(
+    (name) => scalarMilli(resources, name) / 1000,
+  )
+  return { cpus, mem, disk, gpus }
+}
+
+/** Containers and executor are those of the instance with the most running containers. */
+export function guessedPod(id: string, tasks: readonly HeldTask[], role: string): ForeignDocument {
+  const instances = new Map<string, HeldTask[]>()
+  for (const held of tasks) {
+    const instance = parsePodTaskId(held.task.id)?.instance ?? ''
+    instances.set(instance, [...(instances.get(instance) ?? []), held])
+  }
+  const fullest = [...instances.values()].reduce((most, own) => (own.length >= most.length ? own : most))
+  const executor = fullest[0]?.executor ?? []
+  const all = [...executor, ...fullest.flatMap(({ held }) => held)]
+  const endpoints = Array.from({ length: countRanges(portRanges(all)) }, (_, k) => ({ name: `port${k}`, hostPort: 0 }))
+  const containers = fullest.map(({ task, held }, k) => ({
+    name: parsePodTaskId(task.id)?.container,
+    ...(task.image === ''
+      ? { exec: { command: { shell: UNKNOWN_COMMAND } } }
+      : { image: { kind: 'DOCKER', id: task.image } }),
+    resources: amountsOf(held),
+    ...(k === 0 && endpoints.length > 0 ? { endpoints } : {}),
+  }))
+  const { gpus: _gpus, ...executorResources } = amountsOf(executor)
+  const roles = [...new Set(all.map((resource) => resource.role))]
+  return {
+    id,
+    containers,
+    scaling: { kind: 'fixed', instances: instances.size },
+    ...(executorResources.cpus > 0 ? { executorResources } : {}),
+    ...(roles.includes(role) && role !== '*' ? { scheduling: { placement: { acceptedResourceRoles: roles } } } : {}),
+  }
+}

@@ -1,0 +1,31 @@
+/** Tells pods from apps in documents that are not validated yet. */
+import { isPlainObject } from '#base/json.ts'
+
+type Document = Readonly<Record<string, unknown>>
+
+export function isPodDocument(document: unknown): document is Document {
+  return isPlainObject(document) && Array.isArray(document['containers'])
+}
+
+/** The pod's own document, which a timeline keeps inside that of the app with the same needs; null for an app. */
+export function podBehind(app: unknown): Document | null {
+  return isPlainObject(app) && isPodDocument(app['pod']) ? app['pod'] : null
+}
+
+/** Keys of the action `request` that creates a pod or, with its id, replaces it. */
+export function podRequest(body: Document, id: string | null = null, force = false) {
+  return {
+    do: 'request',
+    method: id === null ? 'POST' : 'PUT',
+    path: `/v2/pods${id ?? ''}`,
+    ...(force ? { query: { force: 'true' } } : {}),
+    body,
+  } as const
+}
+
+/** The pod that an action creates or replaces, or null. */
+export function podOfAction(action: object): Document | null {
+  const { do: name, method, path, body } = action as Document
+  const isAboutPod = name === 'request' && method !== 'DELETE' && /^\/v2\/pods(?:\/|$)/.test(String(path))
+  return isAboutPod && isPlainObject(body) ? body : null
+}
