@@ -70,4 +70,4 @@ export default {
   'found.removed': '{name} 被移除',
   'found.shrunk': '{name} 被缩容',
   'found.program': '{name} 运行的不是提交的命令或镜像',
-} as const satisfies Translation<typeof en>
+} satisfies Translation<typeof en>

@@ -7,6 +7,7 @@ import { useWords } from '../../../widgets/context.ts'
 import { Actions } from './Actions.tsx'
 import styles from './editor.module.css'
 import { Field } from './Field.tsx'
+import { AgentSettings, BatchSettings, MasterFlags } from './Flags.tsx'
 import {
   withAgent,
   withFramework,
@@ -46,6 +47,7 @@ function AgentRow({ document, change, agent, n }: Part & { readonly agent: Agent
         label={t('editor.remove', { name: agent.id })}
         onClick={() => void change(withoutAgent(document, n))}
       />
+      <AgentSettings {...{ document, change, agent, n }} />
     </li>
   )
 }
@@ -85,14 +87,7 @@ function FrameworkRow({
         value={framework.role ?? framework.roles?.join(', ') ?? '*'}
         onChange={(role) => change(withFramework(document, n, { role, roles: undefined }))}
       />
-      {framework.kind === 'batch' ? (
-        <Field
-          label={t('editor.refuseMs')}
-          value={String(framework.refuseMs ?? 5000)}
-          whole
-          onChange={(ms) => change(withFramework(document, n, { refuseMs: Number(ms) }))}
-        />
-      ) : null}
+      {framework.kind === 'batch' ? <BatchSettings {...{ document, change, framework, n }} /> : null}
       <IconButton
         icon="cross"
         label={t('editor.remove', { name: framework.id })}
@@ -165,6 +160,7 @@ export function Form({ editing }: { readonly editing: Editing }): ReactNode {
         ))}
       </ul>
       <Button onClick={() => void change(withNewFramework(document))}>{t('editor.addFramework')}</Button>
+      <MasterFlags {...part} />
       <h3>{t('editor.network')}</h3>
       <Network {...part} />
       <Links {...part} />

@@ -3,9 +3,12 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import {
   withAgent,
+  withAgentFlags,
+  withAttributes,
   withFramework,
   withKind,
   withLatency,
+  withMasterFlags,
   withNewAgent,
   withNewFramework,
   withoutAgent,
@@ -21,6 +24,23 @@ const DOCUMENT: ScenarioDocument = {
 }
 
 describe('the form', () => {
+  it('sets flags, and leaves no empty object when they are cleared', () => {
+    const timed = withAgentFlags(withMasterFlags(DOCUMENT, { offerTimeoutMs: 9 }), 1, {
+      executorRegistrationTimeoutMs: 8,
+    })
+    expect(timed).toMatchObject({
+      master: { offerTimeoutMs: 9 },
+      agents: [{}, { flags: { executorRegistrationTimeoutMs: 8 } }],
+    })
+    const cleared = withMasterFlags(timed, { offerTimeoutMs: undefined })
+    expect(withAgentFlags(cleared, 1, { executorRegistrationTimeoutMs: undefined })).toStrictEqual(DOCUMENT)
+  })
+
+  it('reads attributes as Mesos writes them', () => {
+    expect(withAttributes(DOCUMENT, 0, ' rack : b; url:a:80;').agents[0].attributes).toEqual({ rack: 'b', url: 'a:80' })
+    expect(withAttributes(DOCUMENT, 0, '').agents[0]).not.toHaveProperty('attributes')
+  })
+
   it('keeps keys that it does not show', () => {
     expect(withAgent(DOCUMENT, 0, { resources: 'cpus:8' }).agents[0]).toEqual({
       id: 'node',

@@ -69,6 +69,26 @@ export function withoutFramework(document: ScenarioDocument, n: number): Scenari
   return { ...document, frameworks: document.frameworks.filter((_, i) => i !== n) }
 }
 
+export function withMasterFlags(document: ScenarioDocument, change: Change): ScenarioDocument {
+  const master = changed(document.master ?? {}, change)
+  return changed(document, { master: Object.keys(master).length > 0 ? master : undefined })
+}
+
+export function withAgentFlags(document: ScenarioDocument, n: number, change: Change): ScenarioDocument {
+  const flags = changed(document.agents[n]?.flags ?? {}, change)
+  return withAgent(document, n, { flags: Object.keys(flags).length > 0 ? flags : undefined })
+}
+
+/** Sets attributes from the text of Mesos' `--attributes`: `rack:a;zone:west`. */
+export function withAttributes(document: ScenarioDocument, n: number, text: string): ScenarioDocument {
+  const pairs = text.split(';').filter((pair) => pair.trim() !== '')
+  const entries = pairs.map((pair) => {
+    const [name = '', ...value] = pair.split(':')
+    return [name.trim(), value.join(':').trim()] as const
+  })
+  return withAgent(document, n, { attributes: entries.length > 0 ? Object.fromEntries(entries) : undefined })
+}
+
 export function withLatency(document: ScenarioDocument, latencyMs: readonly [number, number]): ScenarioDocument {
   return { ...document, network: { ...document.network, latencyMs } }
 }

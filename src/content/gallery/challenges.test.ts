@@ -1,0 +1,193 @@
+// @module-tag long
+import { describe, expect, it } from 'vitest'
+import { act, addAgent, onApp, remove, replace, set, unmet, update } from '#analysis/goal/judge.fixture.ts'
+import type { PatchOperation } from '#model/patch.ts'
+import { CHALLENGES } from './lessons.ts'
+
+type Move = readonly [name: string, unmet: string, ...change: PatchOperation[]]
+const SOLVED = ''
+const check = { protocol: 'HTTP', gracePeriodSeconds: 5, intervalSeconds: 5, timeoutSeconds: 2 }
+const idle = Array.from({ length: 12 }, (_, n) => `ci-${String(n + 1).padStart(2, '0')}`)
+
+/** Moves besides the sample solution, with the items that stay unmet. */
+const MOVES: Readonly<Record<string, readonly Move[]>> = {
+  'half-the-cluster-free': [
+    ['edit /big in the running cluster', SOLVED, update(20_001, { id: '/big', cpus: 1 })],
+    ['add an agent', 'noNewAgents:added', addAgent(20_001)],
+    ['enlarge the agents', 'noNewAgents:changed', replace('/agents/0/resources', 'cpus:4;mem:2048')],
+    [
+      'scale /small down',
+      'instances:relapsed removeWork:shrunk',
+      onApp(20_001, 'scaleApp', '/small', { instances: 2 }),
+    ],
+    ['destroy /big', 'instances:missing removeWork:removed', onApp(20_001, 'destroyApp', '/big')],
+  ],
+  'quota-is-a-limit': [
+    ['set the quota now', SOLVED, act(20_001, 'setQuota', { role: 'dev', guarantees: '', limits: 'cpus:4' })],
+    ['add an agent', 'instances:count', addAgent(20_001)],
+    ['halve the CPUs', 'keepSetting:changed', replace('/actions/0/app/cpus', 0.5)],
+  ],
+  'port-10000': [
+    ['require a port that is offered', SOLVED, update(15_001, { id: '/lb', portDefinitions: [{ port: 31_000 }] })],
+    ['let the agent offer the port', SOLVED, replace('/agents/0/resources', 'cpus:4;mem:4096;ports:[10000-10010]')],
+    ['add an agent', 'instances:count', addAgent(15_001)],
+  ],
+  'wrong-role': [
+    [
+      'reserve resources',
+      SOLVED,
+      act(15_001, 'reserve', {
+        agent: 'agent-1',
+        role: 'slave_public',
+        resources: 'cpus:1;mem:128;ports:[31000-31009]',
+      }),
+    ],
+    ['add an agent', 'instances:count', addAgent(15_001)],
+  ],
+  'two-of-the-same': [
+    ['kill the new task', SOLVED, act(190_001, 'killTask', { framework: 'jobs', task: 'j1-again' })],
+    ['cut the agent off again', 'tasks:count', act(190_001, 'cutLink', { between: ['agent-1', 'master'] })],
+    ['reconcile', 'tasks:count', act(190_001, 'reconcile', { framework: 'jobs' })],
+  ],
+  'early-revive': [
+    ['decline for 5 s', SOLVED, replace('/frameworks/0/refuseMs', 5000)],
+    ['reconcile', 'tasks:late', act(15_001, 'reconcile', { framework: 'late' })],
+    ['remove the delay', 'editEvents:event', remove('/actions/0')],
+  ],
+  'endless-no': [
+    [
+      'decline for 120 s',
+      SOLVED,
+      replace('/frameworks/0/refuseMs', 120_000),
+      replace('/frameworks/1/refuseMs', 120_000),
+    ],
+    ['suppress only one', 'declines:declined', act(30_001, 'suppress', { framework: 'idle' })],
+    [
+      'deactivate the agents',
+      'instances:count',
+      ...[1, 2, 3, 4].map((n) => act(30_001, 'deactivateAgent', { agent: `node-${n}` })),
+    ],
+    [
+      'tear both down',
+      'removeWork:removed',
+      ...['idle', 'chronos'].map((framework) => act(30_001, 'teardown', { framework })),
+    ],
+  ],
+  'impossible-spread': [
+    ['enlarge the small agent', SOLVED, replace('/agents/0/resources', 'cpus:2;mem:1024')],
+    ['add an agent to the wrong rack', 'instances:count', addAgent(20_001, { attributes: { rack: 'b' } })],
+    ['drop the constraint', 'keepSetting:changed', update(20_001, { id: '/spread', constraints: [] })],
+  ],
+  'never-ready': [
+    [
+      'roll back',
+      'deployed:count available:dropped editEvents:program',
+      onApp(45_001, 'cancelDeployment', '/web', { force: false }),
+    ],
+    ['drop the check', 'available:dropped keepSetting:changed', update(45_001, { id: '/web', readinessChecks: [] })],
+    ['remove the cut', 'editEvents:event', remove('/actions/2')],
+  ],
+  'second-seat': [
+    [
+      'change the strategy now',
+      SOLVED,
+      update(30_001, { id: '/one', upgradeStrategy: { minimumHealthCapacity: 0, maximumOverCapacity: 0 } }),
+    ],
+    [
+      'scale to 0 and back',
+      SOLVED,
+      onApp(30_001, 'scaleApp', '/one', { instances: 0 }),
+      onApp(40_000, 'scaleApp', '/one', { instances: 1 }),
+    ],
+    ['force a restart', 'deployed:count instances:count', onApp(30_001, 'restartApp', '/one')],
+    [
+      'go back to the old command',
+      'editEvents:program',
+      update(30_001, {
+        id: '/one',
+        cmd: './serve',
+        upgradeStrategy: { minimumHealthCapacity: 0, maximumOverCapacity: 0 },
+      }),
+    ],
+  ],
+  'public-agents': [
+    ['remove the reservation', SOLVED, replace('/agents/1/resources', 'cpus:4;mem:4096')],
+    ['revive', 'instances:count', act(15_001, 'revive', { framework: 'marathon' })],
+    ['request 1 CPU', 'keepSetting:changed', update(15_001, { id: '/proxy', cpus: 1 })],
+  ],
+  'hoarded-offers': [
+    [
+      'limit the hoarder by a quota',
+      SOLVED,
+      set('/frameworks/0/role', 'other'),
+      set('/roles', { other: { quota: { limits: 'cpus:4;mem:4096' } } }),
+    ],
+    ['revive', 'instances:count', act(20_001, 'revive', { framework: 'marathon' })],
+    ['crash the hoarder', 'removeWork:removed', act(20_001, 'crashScheduler', { framework: 'hoarder' })],
+    ['start the hoarder later', 'editEvents:changed', set('/frameworks/0/startAtMs', 30_000)],
+  ],
+  'zero-seconds': [
+    ['wait a minute', SOLVED, replace('/frameworks/0/failoverTimeoutMs', 60_000)],
+    ['wait 3 s', 'tasks:count noKills:killed', replace('/frameworks/0/failoverTimeoutMs', 3000)],
+    ['remove the crash', 'editEvents:event', remove('/actions/1'), remove('/actions/0')],
+  ],
+  'one-minute-pull': [
+    ['wait 80 s', 'noFailures:failed', set('/agents/0/flags', { executorRegistrationTimeoutMs: 80_000 })],
+    ['speed up the pull', 'editEvents:changed', replace('/agents/0/imagePullMs', 1000)],
+    ['drop the image', 'editEvents:program', remove('/actions/0/app/container')],
+  ],
+  'dead-node': [
+    ['mark the agent gone', SOLVED, act(40_001, 'markAgentGone', { agent: 'agent-1' })],
+    ['add an agent', 'instances:late', addAgent(40_001)],
+    [
+      'repair the link',
+      'instances:late noAction:used',
+      ...['master', 'marathon'].map((to) => act(40_001, 'healLink', { between: ['agent-1', to] })),
+    ],
+  ],
+  'sick-watchman': [
+    [
+      'allow ten failures',
+      SOLVED,
+      update(20_000, { id: '/shop', healthChecks: [{ ...check, maxConsecutiveFailures: 10 }] }),
+    ],
+    ['allow five failures', 'noKills:killed', replace('/actions/0/app/healthChecks/0/maxConsecutiveFailures', 5)],
+    ['drop the check', 'keepSetting:changed', remove('/actions/0/app/healthChecks')],
+  ],
+  'many-idle-one-hungry': [
+    ['suppress the idle ones', SOLVED, ...idle.map((framework) => act(35_001, 'suppress', { framework }))],
+    [
+      'guarantee a quota',
+      SOLVED,
+      set('/frameworks/0/role', 'build'),
+      set('/roles', { build: { quota: { guarantees: 'cpus:6;mem:1024' } } }),
+    ],
+    ['raise the weight', 'tasks:count', set('/frameworks/0/role', 'build'), set('/roles', { build: { weight: 100 } })],
+  ],
+}
+
+it('orders the challenges from easy to hard', () => {
+  expect([...new Set(CHALLENGES.map(({ difficulty }) => difficulty))]).toEqual(['easy', 'medium', 'hard'])
+  expect(CHALLENGES.map(({ id }) => id)).toEqual(Object.keys(MOVES))
+})
+
+describe.each(CHALLENGES)('$id', ({ id, scenario, parts }) => {
+  const goal = parts[0]!.goal!
+
+  it('begins unsolved, with no rule broken', () => {
+    const kinds = unmet(goal, scenario).replaceAll(/:\w+/g, '').split(' ')
+    expect(goal.conditions.map(({ kind }) => kind)).toEqual(expect.arrayContaining([...new Set(kinds)]))
+  })
+
+  it('is solved by its sample solution', () => {
+    expect(unmet(goal, scenario, goal.solution!.change)).toBe(SOLVED)
+  })
+
+  it('has a tempting move', () => {
+    expect(MOVES[id]!.some(([, left]) => left !== SOLVED)).toBe(true)
+  })
+
+  it.each(MOVES[id]!)('%s: "%s"', (_, left, ...change) => {
+    expect(unmet(goal, scenario, change)).toBe(left)
+  })
+})

@@ -1,0 +1,72 @@
+/** Makes a challenge from an incident. The incident's own document is released, so the challenge has a variant of it. */
+import type { Lesson, Subject } from '#model/lesson/document.ts'
+import type { Goal, GoalRule } from '#model/lesson/goal.ts'
+import type { Bilingual } from '#model/lesson/text.ts'
+import type { PatchOperation } from '#model/patch.ts'
+import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
+import type { Incident } from '../incident.ts'
+import { INCIDENTS } from '../index.ts'
+
+export interface IncidentLesson extends Lesson {
+  readonly id: string
+  readonly title: Bilingual
+  /** The symptom in a sentence, for the list. */
+  readonly subtitle: Bilingual
+  readonly sources: readonly string[]
+}
+
+interface ChallengeSource {
+  /** Id of the incident. */
+  readonly id: string
+  /** Names the symptom, never the cause. */
+  readonly title: Bilingual
+  /** What the run shows at `atMs`, and the task. */
+  readonly text: Bilingual
+  readonly atMs: number
+  readonly subject: Subject
+  /** Replaces keys of the incident's document. */
+  readonly variant?: (document: ScenarioDocument) => Partial<ScenarioDocument>
+  /** Without `cause` and `solution`, those of the incident. */
+  readonly goal: Goal
+}
+
+export function incidentOf(id: string): Incident {
+  const found = INCIDENTS.find((incident) => incident.id === id)
+  if (!found) throw new Error(`there is no incident ${id}`)
+  return found
+}
+
+/** The run has no end and its apps never exit, however long the learner takes. */
+function endless({ untilMs: _untilMs, actions = [], ...document }: ScenarioDocument): ScenarioDocument {
+  const serving = (action: Action): Action =>
+    action.do === 'submitApp' ? { ...action, app: { ...action.app, cmd: './serve' } } : action
+  return { ...document, actions: actions.map(serving) }
+}
+
+export function challenge(difficulty: NonNullable<Lesson['difficulty']>, source: ChallengeSource): IncidentLesson {
+  const { id, title, text, atMs, subject, variant, goal } = source
+  const { document, story, look, cure, cureText, sources } = incidentOf(id)
+  const own = { cause: look, solution: { text: cureText, change: cure } }
+  return {
+    version: 1,
+    kind: 'lesson',
+    id,
+    title,
+    subtitle: story,
+    difficulty,
+    sources,
+    scenario: endless({ ...document, ...variant?.(document), title }),
+    view: { figure: 'overview' },
+    parts: [{ moment: { atMs }, subject, text, goal: { ...own, ...goal } }],
+  }
+}
+
+export const NO_NEW_AGENTS: GoalRule = { kind: 'noNewAgents' }
+
+export function keepSize(app: string): GoalRule {
+  return { kind: 'keepSetting', app, setting: 'size' }
+}
+
+export function addAction(action: Action): PatchOperation {
+  return { op: 'add', path: '/actions/-', value: action }
+}

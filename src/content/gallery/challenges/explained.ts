@@ -1,0 +1,86 @@
+/** Incidents without a goal: the symptom, the root cause and the fix, as parts of a lesson. */
+import type { Part } from '#model/lesson/document.ts'
+import type { Bilingual } from '#model/lesson/text.ts'
+import { type IncidentLesson, incidentOf } from './challenge.ts'
+
+const SYMPTOM = { en: 'Symptom', zh: '现象' }
+const CAUSE = { en: 'Root cause', zh: '根因' }
+const FIX = { en: 'Fix', zh: '解决办法' }
+
+function explained(id: string, title: Bilingual, parts: readonly Part[]): IncidentLesson {
+  const { document, story, sources } = incidentOf(id)
+  const scenario = { ...document, title }
+  return {
+    version: 1,
+    kind: 'lesson',
+    id,
+    title,
+    subtitle: story,
+    sources,
+    scenario,
+    view: { figure: 'overview' },
+    parts,
+  }
+}
+
+const BLOCKED = explained('blocked-callback', { en: 'Offered, but never used', zh: '资源已邀约，却无人使用' }, [
+  {
+    moment: { atMs: 20_000 },
+    subject: { kind: 'agent', id: 'agent-2' },
+    title: SYMPTOM,
+    text: {
+      en: 'The framework “other” has been waiting since 2 s to run one small task. Half of the cluster runs nothing, but the master counts it as offered to “build”.',
+      zh: '框架 other 从第 2 秒起就在等待运行一个小任务。集群有一半没有运行任何任务，管理节点却把它记为已提供给 build。',
+    },
+  },
+  {
+    moment: { type: 'delivered', where: { name: 'DECLINE', from: 'driver:build' } },
+    title: CAUSE,
+    text: {
+      en: 'The DECLINE of “build” arrives only now, at {time}. The scheduler made the call inside a callback that was busy with its build. Callbacks and driver calls share one actor, so the call had to wait for the callback to return.',
+      zh: 'build 的 DECLINE 直到 {time} 才到达。调度器是在一个忙于构建的回调里发起这个调用的。回调与驱动调用共用一个 actor，所以调用只能等回调返回后才发出。',
+    },
+  },
+  {
+    moment: { type: 'task', where: { task: 'job', state: 'TASK_RUNNING', seenBy: 'scheduler' } },
+    subject: { kind: 'task', id: 'job' },
+    title: FIX,
+    text: {
+      en: 'As soon as the offer is back, “other” gets its turn. So return from callbacks at once, and do long work on another thread.',
+      zh: '邀约一退回，就轮到了 other。所以回调应当立即返回，耗时的工作放到别的线程去做。',
+    },
+  },
+])
+
+const LONG_BACKOFF = explained('long-backoff', { en: 'Ever longer between retries', zh: '重试的间隔越来越长' }, [
+  {
+    moment: { atMs: 100_000 },
+    subject: { kind: 'app', id: '/job' },
+    title: SYMPTOM,
+    text: {
+      en: '/job has failed four times. The agent is free, but Marathon does not try again. In the reported incident the cause had been fixed, and the next launch was nearly an hour away.',
+      zh: '/job 已经失败四次。代理节点空闲，Marathon 却不再重试。在原始报告中，故障原因已经修复，下一次启动却还要等将近一小时。',
+    },
+  },
+  {
+    subject: { kind: 'app', id: '/job' },
+    title: CAUSE,
+    text: incidentOf('long-backoff').look,
+    task: {
+      text: { en: 'Make Marathon try again now.', zh: '让 Marathon 立即重试。' },
+      hint: { en: 'Choose “{act}” in the app’s menu.', zh: '在应用的菜单中选择“{act}”。' },
+      event: { type: 'action', where: { do: 'resetDelay' } },
+      solution: { do: 'resetDelay', framework: 'marathon', app: '/job' },
+    },
+  },
+  {
+    moment: { type: 'sent', where: { name: 'ACCEPT' } },
+    title: FIX,
+    text: {
+      en: 'DELETE /v2/queue/job/delay clears the backoff, and Marathon launches the app on the next offer. Deploying a new version clears it too.',
+      zh: 'DELETE /v2/queue/job/delay 会清除退避延迟，Marathon 在下一份邀约上就启动应用。部署新版本同样会清除它。',
+    },
+  },
+])
+
+export const EXPLAINED: readonly IncidentLesson[] = [BLOCKED, LONG_BACKOFF]

@@ -1,0 +1,81 @@
+/** Fields for the flags that operators change most often. An empty field restores the default. */
+import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
+import type { AgentDocument, BatchDocument } from '#model/scenario/document.ts'
+import type { ReactNode } from 'react'
+import { useWords } from '../../../widgets/context.ts'
+import styles from './editor.module.css'
+import { Field } from './Field.tsx'
+import { withAgentFlags, withAttributes, withFramework, withMasterFlags } from './formEdits.ts'
+import type { Part } from './useEditing.ts'
+
+const MASTER_DEFAULTS = [
+  ['offerTimeoutMs', ''],
+  ['agentPingTimeoutMs', 15_000],
+  ['maxAgentPingTimeouts', 5],
+] as const
+const BATCH_DEFAULTS = [
+  ['refuseMs', 5000],
+  ['failoverTimeoutMs', 0],
+] as const
+const DEFAULT_EXECUTOR_TIMEOUT_MS = 60_000
+
+function numberOf(text: string): number | undefined {
+  return text === '' ? undefined : Number(text)
+}
+
+export function MasterFlags({ document, change }: Part): ReactNode {
+  const { t } = useWords(EDITOR_TEXTS)
+  return (
+    <>
+      <h3>{t('editor.master')}</h3>
+      <div className={styles.row}>
+        {MASTER_DEFAULTS.map(([key, preset]) => (
+          <Field
+            key={key}
+            label={t(`editor.${key}`)}
+            value={String(document.master?.[key] ?? preset)}
+            whole
+            onChange={(text) => change(withMasterFlags(document, { [key]: numberOf(text) }))}
+          />
+        ))}
+      </div>
+    </>
+  )
+}
+
+export function AgentSettings(props: Part & { readonly agent: AgentDocument; readonly n: number }): ReactNode {
+  const { document, change, agent, n } = props
+  const { t } = useWords(EDITOR_TEXTS)
+  const attributes = Object.entries(agent.attributes ?? {}).map((pair) => pair.join(':'))
+  return (
+    <>
+      <Field
+        label={t('editor.attributes')}
+        value={attributes.join(';')}
+        wide
+        onChange={(text) => change(withAttributes(document, n, text))}
+      />
+      <Field
+        label={t('editor.executorTimeoutMs')}
+        value={String(agent.flags?.executorRegistrationTimeoutMs ?? DEFAULT_EXECUTOR_TIMEOUT_MS)}
+        wide
+        whole
+        onChange={(text) => change(withAgentFlags(document, n, { executorRegistrationTimeoutMs: numberOf(text) }))}
+      />
+    </>
+  )
+}
+
+export function BatchSettings(props: Part & { readonly framework: BatchDocument; readonly n: number }): ReactNode {
+  const { document, change, framework, n } = props
+  const { t } = useWords(EDITOR_TEXTS)
+  return BATCH_DEFAULTS.map(([key, preset]) => (
+    <Field
+      key={key}
+      label={t(`editor.${key}`)}
+      value={String(framework[key] ?? preset)}
+      whole
+      onChange={(text) => change(withFramework(document, n, { [key]: numberOf(text) }))}
+    />
+  ))
+}
