@@ -45,6 +45,14 @@ describe('a field', () => {
     })
   })
 
+  it('turns requirePorts off explicitly, because an update keeps absent keys', () => {
+    expect(field('requirePorts').write({ requirePorts: true }, 'false')).toEqual({ requirePorts: false })
+  })
+
+  it('writes accepted resource roles as a list', () => {
+    expect(field('acceptedRoles').write({}, '*, prod')).toEqual({ acceptedResourceRoles: ['*', 'prod'] })
+  })
+
   it('keeps the other properties of a port definition', () => {
     const document: Doc = { portDefinitions: [{ port: 0, name: 'http', protocol: 'tcp' }] }
     expect(field('ports').write(document, '8080, 0')).toEqual({

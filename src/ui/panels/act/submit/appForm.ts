@@ -168,6 +168,26 @@ const PORTS: Field = {
   },
 }
 
+const REQUIRE_PORTS: Field = {
+  id: 'requirePorts',
+  paths: ['/requirePorts'],
+  kind: 'choice',
+  choices: ['false', 'true'],
+  read: (doc) => (doc['requirePorts'] === true ? 'true' : ''),
+  write: (doc, text) => withValue(doc, ['requirePorts'], text === 'true'),
+}
+
+const ACCEPTED_ROLES: Field = {
+  id: 'acceptedRoles',
+  paths: ['/acceptedResourceRoles'],
+  kind: 'line',
+  read: (doc) => linesOf(doc['acceptedResourceRoles'], textOf).replaceAll('\n', ', '),
+  write: (doc, text) => {
+    const roles = text.split(/[\s,]+/).filter((role) => role !== '')
+    return withValue(doc, ['acceptedResourceRoles'], roles.length > 0 ? roles : undefined)
+  },
+}
+
 /** An image creates a Docker container. Clearing it removes the container unless it has other properties. */
 const IMAGE: Field = {
   ...line('image', ['container', 'docker', 'image']),
@@ -237,7 +257,7 @@ export const SECTIONS: readonly Section[] = [
       number('instances', ['instances']),
     ],
   },
-  { id: 'network', fields: [PORTS, line('role', ['role']), CONSTRAINTS] },
+  { id: 'network', fields: [PORTS, REQUIRE_PORTS, line('role', ['role']), ACCEPTED_ROLES, CONSTRAINTS] },
   {
     id: 'behavior',
     fields: [
