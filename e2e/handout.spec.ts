@@ -1,4 +1,3 @@
-import { QUESTIONS } from '#content/lessons/questions.ts'
 import { SAYING_NO } from '#content/lessons/saying-no.ts'
 import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
@@ -26,16 +25,16 @@ for (const lang of ['en', 'zh'] as const) {
       const handout = page.getByRole('dialog', { name: HANDOUT_TEXTS[lang].title })
       const print = handout.getByRole('button', { name: HANDOUT_TEXTS[lang].print, exact: true })
       await expect(print).toBeEnabled({ timeout: 60_000 })
-      for (const { headline, text } of SAYING_NO.steps) {
-        await expect(handout.getByRole('heading', { name: headline[lang], exact: true })).toBeVisible()
+      for (const { title, text } of SAYING_NO.parts) {
+        await expect(handout.getByRole('heading', { name: title[lang], exact: true })).toBeVisible()
         await expect(handout.getByText(text[lang])).toBeVisible()
       }
-      await expect(handout.getByRole('img')).toHaveCount(SAYING_NO.steps.length - 1)
-      const questions = QUESTIONS[SAYING_NO.id] ?? []
-      for (const { ask } of questions) await expect(handout.getByText(ask[lang])).toBeVisible()
-      await expect(handout.getByText(questions[0]?.answer[lang] ?? '')).toHaveCount(0)
+      await expect(handout.getByRole('img')).toHaveCount(SAYING_NO.parts.length - 1)
+      const questions = SAYING_NO.review
+      for (const { text: ask } of questions) await expect(handout.getByText(ask[lang])).toBeVisible()
+      await expect(handout.getByText(questions[0]?.explanation[lang] ?? '')).toHaveCount(0)
       await handout.getByRole('checkbox', { name: HANDOUT_TEXTS[lang].answers }).check()
-      await expect(handout.getByText(questions[0]?.answer[lang] ?? '')).toBeVisible()
+      await expect(handout.getByText(questions[0]?.explanation[lang] ?? '')).toBeVisible()
       await expect(handout.getByRole('link')).toHaveAttribute('href', new RegExp(`\\?lesson=${SAYING_NO.id}$`))
       const { violations } = await axeOn(page).analyze()
       expect(violations.map(({ id }) => id)).toEqual([])
@@ -55,7 +54,7 @@ test('a handout is available in the list for a lesson that is not open', async (
   await mesoscope.button('top.learn').click()
   const name = `${LESSON_TEXTS.en.handout}: ${mesoscope.word('lesson.name', { n: 2, title: SAYING_NO.title.en })}`
   await mesoscope.dialog.getByRole('button', { name, exact: true }).click()
-  await expect(mesoscope.dialog.getByRole('heading', { name: SAYING_NO.steps[0]?.headline.en ?? '' })).toBeVisible()
+  await expect(mesoscope.dialog.getByRole('heading', { name: SAYING_NO.parts[0]?.title.en ?? '' })).toBeVisible()
   await mesoscope.page.keyboard.press('Escape')
   await expect(mesoscope.dialog).toHaveCount(0)
 })

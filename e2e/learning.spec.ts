@@ -32,8 +32,8 @@ for (const [lang, colorScheme] of [
         await expect(lesson.headline(step)).toBeVisible()
         await lesson.next.click()
       }
-      await expect(lesson.region).toContainText(SAYING_NO.steps[5]?.goal?.text[lang] ?? '')
-      expect(await findings(), 'goal').toEqual([])
+      await expect(lesson.region).toContainText(SAYING_NO.parts[5]?.task?.text[lang] ?? '')
+      expect(await findings(), 'task').toEqual([])
     })
   })
 }

@@ -1,15 +1,13 @@
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
-import { DECISIONS } from '#content/lessons/decisions.ts'
 import { LOST_AND_FOUND } from '#content/lessons/lost-and-found.ts'
 import { TWELVE_STEPS } from '#content/lessons/twelve-steps.ts'
 import { SAYING_NO } from '#content/lessons/saying-no.ts'
-import type { LessonDecision } from '#model/lesson.ts'
 import { LessonPage } from './pages/lesson.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { expect, test } from './test.ts'
 
-const LAST = TWELVE_STEPS.steps.length - 1
-const GOAL = TWELVE_STEPS.steps.findIndex(({ goal }) => goal !== undefined)
+const LAST = TWELVE_STEPS.parts.length - 1
+const GOAL = TWELVE_STEPS.parts.findIndex(({ task }) => task !== undefined)
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -22,7 +20,7 @@ test.describe('lesson 1', () => {
     for (let step = 0; step < LAST; step += 1) {
       await expect(lesson.headline(step)).toBeVisible()
       if (step === GOAL) {
-        await expect(lesson.region).toContainText(TWELVE_STEPS.steps[GOAL]?.goal?.hint.en ?? '')
+        await expect(lesson.region).toContainText(TWELVE_STEPS.parts[GOAL]?.task?.hint.en ?? '')
         await lesson.region.getByRole('button', { name: LESSON_TEXTS.en.form, exact: true }).click()
         await submit.field('submit.cpus').fill('0.5')
         await submit.field('submit.mem').fill('64')
@@ -124,17 +122,18 @@ test('the reader makes a decision at the end, sees its outcome, and tries the ot
   page,
 }) => {
   const lesson = new LessonPage(mesoscope, LOST_AND_FOUND, 7)
-  const { choices } = DECISIONS[LOST_AND_FOUND.id] as LessonDecision
+  const { answers } = LOST_AND_FOUND.parts.at(-1).question
   await mesoscope.open('', `?lesson=${LOST_AND_FOUND.id}`)
-  for (const [step, { goal }] of LOST_AND_FOUND.steps.slice(0, -1).entries()) {
+  for (const [step, { task }] of LOST_AND_FOUND.parts.slice(0, -1).entries()) {
     await expect(lesson.headline(step)).toBeVisible()
-    await (goal ? lesson.doIt : lesson.next).click()
+    await (task ? lesson.doIt : lesson.next).click()
   }
-  for (const { text, outcome } of choices.toReversed()) {
+  for (const { text, explanation } of answers.toReversed()) {
     await lesson.region.getByRole('button', { name: text.en, exact: true }).click()
-    await expect(lesson.region).toContainText(outcome.en)
+    await expect(lesson.region).toContainText(explanation.en)
   }
   const saved = page.waitForEvent('download')
-  await lesson.region.getByRole('button', { name: LESSON_TEXTS.en.keep, exact: true }).click()
+  await lesson.region.getByRole('button', { name: LESSON_TEXTS.en.menu, exact: true }).click()
+  await mesoscope.menuItem(LESSON_TEXTS.en.keep).click()
   expect((await saved).suggestedFilename()).toMatch(/^lesson-7.*\.png$/)
 })

@@ -29,11 +29,11 @@ for (const [parity, lang] of (['en', 'zh'] as const).entries()) {
         const mesoscope = new Mesoscope(page, lang)
         const shown = new LessonPage(mesoscope, lesson, n + 1)
         await mesoscope.open('', `?lesson=${id}`)
-        for (const [step, { text, goal }] of lesson.steps.entries()) {
+        for (const [step, { text, task }] of lesson.parts.entries()) {
           await expect(shown.headline(step)).toBeVisible({ timeout: 20_000 })
           await expect(shown.region.getByText(text[lang])).toBeVisible()
           await expect(page.locator('[data-subject]'), `subject of part ${step + 1}`).toBeInViewport()
-          if (step < lesson.steps.length - 1) await (goal ? shown.doIt : shown.next).click()
+          if (step < lesson.parts.length - 1) await (task ? shown.doIt : shown.next).click()
         }
         const name =
           n === LESSONS.length - 1 ? written(lang, LESSON_TEXTS[lang].real) : mesoscope.word('lesson.following')

@@ -8,7 +8,7 @@ import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-const WEIGHT = WHO_IS_NEXT.steps.findIndex(({ goal }) => goal !== undefined)
+const WEIGHT = WHO_IS_NEXT.parts.findIndex(({ task }) => task !== undefined)
 
 for (const lang of ['en', 'zh'] as const) {
   const say = (key: keyof typeof OPERATE_TEXTS.en): string => String(OPERATE_TEXTS[lang][key])

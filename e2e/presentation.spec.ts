@@ -1,5 +1,4 @@
 import type { Page } from '@playwright/test'
-import { TWELVE_STEPS_NOTES } from '#content/lessons/notes/twelve-steps.ts'
 import { TWELVE_STEPS } from '#content/lessons/twelve-steps.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { PRESENTATION_TEXTS } from '#content/locales/features/presentation.ts'
@@ -11,8 +10,8 @@ import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-const LAST = TWELVE_STEPS.steps.length - 1
-const GOAL = TWELVE_STEPS.steps.findIndex(({ goal }) => goal !== undefined)
+const LAST = TWELVE_STEPS.parts.length - 1
+const GOAL = TWELVE_STEPS.parts.findIndex(({ task }) => task !== undefined)
 
 function isFullScreen(page: Page): Promise<boolean> {
   return page.evaluate(() => document.fullscreenElement !== null)
@@ -51,8 +50,8 @@ for (const lang of ['en', 'zh'] as const) {
       await page.keyboard.press('s')
       for (let step = 0; step <= LAST; step += 1) {
         await expect(lesson.headline(step)).toBeVisible()
-        await expect(notes(mesoscope)).toContainText(TWELVE_STEPS_NOTES[step]?.[lang] ?? '')
-        if (step === GOAL) await expect(notes(mesoscope)).toContainText(PRESENTATION_TEXTS[lang].goal)
+        await expect(notes(mesoscope)).toContainText(TWELVE_STEPS.parts[step]?.notes?.[lang] ?? '')
+        if (step === GOAL) await expect(notes(mesoscope)).toContainText(PRESENTATION_TEXTS[lang].task)
         if (step < LAST) await page.keyboard.press(step % 2 ? 'ArrowRight' : 'PageDown')
       }
       await expect(notes(mesoscope)).toContainText(PRESENTATION_TEXTS[lang].last)
@@ -88,10 +87,10 @@ test('the notes open in a separate window that controls the page @smoke @everywh
   const opened = page.waitForEvent('popup')
   await bar(mesoscope).getByRole('button', { name: PRESENTATION_TEXTS.en.window, exact: true }).click()
   const other = await opened
-  await expect(notes(mesoscope, other)).toContainText(TWELVE_STEPS_NOTES[0]?.en ?? '')
+  await expect(notes(mesoscope, other)).toContainText(TWELVE_STEPS.parts[0]?.notes?.en ?? '')
   await other.keyboard.press('PageDown')
   await expect(lesson.headline(1)).toBeVisible()
-  await expect(notes(mesoscope, other)).toContainText(TWELVE_STEPS_NOTES[1]?.en ?? '')
+  await expect(notes(mesoscope, other)).toContainText(TWELVE_STEPS.parts[1]?.notes?.en ?? '')
   const closed = other.waitForEvent('close')
   await page.bringToFront()
   await bar(mesoscope).getByRole('button', { name: PRESENTATION_TEXTS.en.end, exact: true }).click()

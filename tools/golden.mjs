@@ -1,5 +1,5 @@
-// `npm run golden`: regenerates the golden texts of the built-in scenarios, the list of a scenario's keys, and
-// docs/cli.md. Review the changes before committing them.
+// `npm run golden`: regenerates the golden texts of the built-in scenarios, the list of a scenario's keys, the
+// lesson's schema and docs/cli.md. Review the changes before committing them.
 import { ensureDeps, run } from './ensure.mjs'
 
 ensureDeps()
@@ -8,6 +8,7 @@ const args = [
   'src/content/scenarios/golden.test.ts',
   'src/content/scenarios/large.fuzz.test.ts',
   'src/model/scenario/keys.test.ts',
+  'src/model/lesson/parse.test.ts',
   'src/cli/manual.test.ts',
   '--update',
 ]

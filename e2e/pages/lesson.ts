@@ -1,6 +1,6 @@
 /** Page object of a lesson, in the list and in the narration panel. */
 import type { Locator } from '@playwright/test'
-import type { Lesson } from '#model/lesson.ts'
+import type { Lesson } from '#model/lesson/document.ts'
 import type { Mesoscope } from './mesoscope.ts'
 
 export class LessonPage {
@@ -37,7 +37,7 @@ export class LessonPage {
   }
 
   headline(step: number): Locator {
-    const name = this.lesson.steps[step]?.headline[this.mesoscope.lang] ?? ''
+    const name = this.lesson.parts[step]?.title[this.mesoscope.lang] ?? ''
     return this.region.getByRole('heading', { name, exact: true })
   }
 }

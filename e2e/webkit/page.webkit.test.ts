@@ -114,7 +114,7 @@ describe.skipIf(!isInstalled)('the page in Safari’s engine', () => {
 
   it('steps through a lesson', async () => {
     await browser.open(`${server.url}?lesson=saying-no`)
-    const of = (await loadLessons()).find(({ id }) => id === 'saying-no')?.steps.length ?? 0
+    const of = (await loadLessons()).find(({ id }) => id === 'saying-no')?.parts.length ?? 0
     for (const n of [1, 2, 3]) {
       await browser.says(written('en', sentenceOf('en', 'lesson.step'), { n, of }))
       await browser.press('PageDown')

@@ -1,5 +1,7 @@
 /** List of the lessons in order. Each lesson is loaded when it is opened; the data shown in the list is here. */
-import type { Lesson } from '#model/lesson.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+
+export type BuiltInLesson = Lesson & { readonly id: string }
 
 export interface LessonEntry {
   readonly id: string
@@ -24,6 +26,6 @@ export const LESSONS: readonly LessonEntry[] = [
   { id: 'bcs-process', load: async () => (await import('./bcs-process.ts')).BCS_PROCESS },
 ]
 
-export function loadLessons(): Promise<readonly Lesson[]> {
-  return Promise.all(LESSONS.map(({ load }) => load()))
+export function loadLessons(): Promise<readonly BuiltInLesson[]> {
+  return Promise.all(LESSONS.map(({ load }) => load() as Promise<BuiltInLesson>))
 }

@@ -1,164 +1,118 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { castOf, LaneBook } from '#derive/diagram/lanes.ts'
-import { lessonPlaces, lessonProgress } from '#derive/lessons/lessonProgress.ts'
 import { diagramModel } from '#derive/diagram/model.ts'
-import { shownSubject, stopOf } from '#derive/lessons/lessonSubject.ts'
-import { termsOfSteps } from '#derive/lessons/lessonTerms.ts'
+import { shownSubject } from '#derive/lessons/lessonSubject.ts'
+import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
+import { viewOfPart } from '#derive/lessons/lessonView.ts'
+import { searchMoment } from '#derive/lessons/momentSearch.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
-import type { Lesson } from '#model/lesson.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import { parseLesson } from '#model/lesson/parse.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { withAction } from '#model/scenario/edit.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { recordAt } from '#model/trace/decode.ts'
-import { TraceStore } from '#model/trace/store.ts'
+import type { TraceStore } from '#model/trace/store.ts'
 import { simulate } from '#sim/simulate.ts'
+import { lessonRun, type LessonRun } from '#store/learning/lessonRun.ts'
 import { TERMS } from '../glossary/terms.ts'
 import { LESSONS, loadLessons } from './index.ts'
-import { NOTES } from './notes/index.ts'
-import { QUESTIONS } from './questions.ts'
 
 const lessons = await loadLessons()
 
-/**
- * Time limits, tried in order, between the last action and a lesson's next event: a partition is detected after 90
- * s.
- */
-const PATIENCE_MS = [12_000, 45_000, 100_000]
+/** Virtual times in which an answer's outcome is searched, tried in order. */
+const PATIENCE_MS = [12_000, 200_000]
 
-function traceOf(document: ScenarioDocument, untilMs: number): TraceStore {
+function scenarioOf(document: ScenarioDocument) {
   const parsed = parseScenario(document)
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
-  return simulate(parsed.value, { untilMs }).trace
+  return parsed.value
 }
 
-/** Runs a document until a step begins, or up to the last time limit if it never does. */
-function traceTo(lesson: Lesson, document: ScenarioDocument, step: number, from: number): TraceStore {
-  let trace = new TraceStore()
-  for (const patience of PATIENCE_MS) {
-    trace = traceOf(document, from + patience)
-    if (lessonPlaces(lesson, trace)[step]?.begins !== null) break
-  }
-  return trace
+const traceOf = (document: ScenarioDocument): TraceStore => simulate(scenarioOf(document), {}).trace
+
+async function played(lesson: Lesson): Promise<LessonRun> {
+  const run = await lessonRun(lesson, (document) => Promise.resolve(traceOf(document)))
+  if (!run) throw new Error(`a part of ${lesson.id} is never reached`)
+  return run
 }
 
-function modelOf(lesson: Lesson, trace: TraceStore, step = 0) {
-  const depth = lesson.steps.slice(0, step + 1).findLast((one) => one.depth)?.depth ?? 1
-  const parsed = parseScenario(lesson.scenario)
-  if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
-  return diagramModel(trace, parsed.value, { ...DEFAULT_VIEW, depth, ...lesson.view })
+function modelOf(lesson: Lesson, trace: TraceStore, part = 0) {
+  return diagramModel(trace, scenarioOf(lesson.scenario), { ...DEFAULT_VIEW, ...viewOfPart(lesson, part) })
 }
 
-interface Played {
-  readonly trace: TraceStore
-  /** Steps whose goal was reached by the learner's action, and not before it. */
-  readonly acted: readonly number[]
-}
-
-/** Plays a lesson as a learner does: moves to the step's record, performs the solution, and continues. */
-function played(lesson: Lesson): Played {
-  let document = lesson.scenario
-  let [from, trace] = [0, new TraceStore()]
-  const acted: number[] = []
-  lesson.steps.forEach(({ goal }, step) => {
-    const known = lessonPlaces(lesson, trace)[step]?.begins ?? null
-    if (known === null || trace.count === 0) trace = traceTo(lesson, document, step, from)
-    const place = lessonPlaces(lesson, trace)[step]
-    const begins = place?.begins ?? null
-    if (begins === null || place === undefined) throw new Error(`step ${step} never begins`)
-    from = begins < 0 ? 0 : (trace.at[begins] as number)
-    if (!goal) return
-    if (place.reached !== null) throw new Error(`the goal of step ${step} is reached by itself`)
-    document = withAction(document, { ...goal.solution, atMs: Math.floor(from) + 1 } as Action)
-    trace = traceTo(lesson, document, step + 1, from)
-    acted.push(step)
-  })
-  return { trace, acted }
+function textsOf({ title, subtitle, summary, parts, review = [] }: Lesson) {
+  const questions = [...parts.flatMap(({ question }) => question ?? []), ...review]
+  return [
+    title,
+    subtitle,
+    summary,
+    ...parts.flatMap((part) => [
+      part.title,
+      part.text,
+      part.notes,
+      ...(part.task ? [part.task.text, part.task.hint] : []),
+    ]),
+    ...questions.flatMap(({ text, answers, explanation }) =>
+      answers ? [text, ...answers.flatMap((answer) => [answer.text, answer.explanation])] : [text, explanation],
+    ),
+  ]
 }
 
 describe.each(lessons)('lesson $id', (lesson) => {
-  let { trace, acted }: Played = { trace: new TraceStore(), acted: [] }
-  beforeAll(() => {
-    ;({ trace, acted } = played(lesson))
+  let run: LessonRun
+  beforeAll(async () => {
+    run = await played(lesson)
   })
 
-  it('plays to its end: each step begins after the previous one, and each solution reaches its goal', () => {
-    const order = lessonPlaces(lesson, trace).flatMap(({ begins, reached }, step) =>
-      lesson.steps[step]?.goal ? [begins, reached] : [begins],
-    )
-    expect(order).not.toContain(null)
-    expect(order).toEqual([...order].sort((a, b) => (a as number) - (b as number)))
-    expect(new Set(order).size).toBe(order.length)
-    expect(acted).toEqual(lesson.steps.flatMap(({ goal }, step) => (goal ? [step] : [])))
+  it('is a valid lesson document in plain JSON', () => {
+    expect(parseLesson(JSON.stringify(lesson))).toEqual({ ok: true, value: lesson })
   })
 
-  it('can be finished with Next alone once the goals are reached', () => {
-    let ordinal = -1
-    for (let presses = 0; ; presses += 1) {
-      const { step, next } = lessonProgress(lesson, trace, ordinal)
-      if (next === null) {
-        expect(step).toBe(lesson.steps.length - 1)
-        break
-      }
-      expect(presses).toBeLessThan(2 * lesson.steps.length)
-      expect(next).toBeGreaterThan(ordinal)
-      ordinal = next
-    }
+  it('plays to its end: the parts stop in order, and each solution completes its task', () => {
+    const order = run.places.flatMap(({ stop, done }, n) => [stop?.ordinal, ...(lesson.parts[n].task ? [done] : [])])
+    expect(order.every((ordinal) => typeof ordinal === 'number')).toBe(true)
+    expect(order).toEqual(order.toSorted((a, b) => a - b))
   })
 
-  it('has all texts in both languages, and begins at the start', () => {
-    const words = [lesson.title, lesson.summary].concat(
-      lesson.steps.flatMap(({ headline, text, goal }) => [headline, text, ...(goal ? [goal.text, goal.hint] : [])]),
-    )
-    for (const { en, zh } of words) {
-      expect(en).toMatch(/[A-Za-z]{2}/)
-      expect(en).not.toMatch(/\p{Script=Han}/u)
-      expect(zh).toMatch(/\p{Script=Han}/u)
-    }
-    expect(lesson.steps.map(({ on }) => on === null).indexOf(true)).toBe(0)
-    expect(lesson.steps.slice(1).every(({ on }) => on !== null)).toBe(true)
-  })
-
-  it("has a presenter's note for every step, and questions with answers, in both languages", async () => {
-    const notes = (await NOTES[lesson.id]?.()) ?? []
-    expect(notes, 'a note for each step, in lessons/notes').toHaveLength(lesson.steps.length)
-    const questions = QUESTIONS[lesson.id] ?? []
-    expect(questions.length, 'three questions, in lessons/questions.ts').toBeGreaterThanOrEqual(3)
-    for (const { en, zh } of [...notes, ...questions.flatMap(({ ask, answer }) => [ask, answer])]) {
+  it("has all texts in both languages, a presenter's note for every part, and three questions to review", () => {
+    expect(lesson.review.length).toBeGreaterThanOrEqual(3)
+    for (const { en, zh } of textsOf(lesson)) {
       expect(en).toMatch(/[A-Za-z]{2}/)
       expect(en).not.toMatch(/\p{Script=Han}/u)
       expect(zh).toMatch(/\p{Script=Han}/u)
     }
   })
 
-  it('hides and folds only existing lanes, and none that its events need', () => {
-    const { hidden = [], folded = {} } = lesson.view ?? {}
-    const parsed = parseScenario(lesson.scenario)
-    if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
-    const depth = lesson.steps[0]?.depth ?? 1
-    const unfolded = new LaneBook(castOf(parsed.value), { ...DEFAULT_VIEW, depth })
-    expect(unfolded.lanes.map(({ id }) => id)).toEqual(expect.arrayContaining([...hidden]))
-    expect(unfolded.lanes.map(({ group }) => group)).toEqual(expect.arrayContaining(Object.keys(folded)))
-    const book = new LaneBook(castOf(parsed.value), { ...DEFAULT_VIEW, depth, hidden, folded })
-    for (const { begins } of lessonPlaces(lesson, trace)) {
-      if (begins === null || begins < 0 || !['sent', 'delivered', 'lost'].includes(trace.typeOf(begins))) continue
-      const { from, to } = recordAt(trace, begins) as { readonly from: string; readonly to: string }
-      const [one, other] = [book.laneOf(from), book.laneOf(to)]
-      expect([one.hidden, other.hidden, one.id === other.id], `${from} to ${to}`).toEqual([false, false, false])
+  it('hides and folds only existing lanes, and draws the message at which a part stops', () => {
+    const { trace, places } = run
+    for (const [n, { subject, title }] of lesson.parts.entries()) {
+      const { figure, hidden = [], folded = {}, depth = 1 } = viewOfPart(lesson, n)
+      if (figure === 'overview') continue
+      const cast = castOf(scenarioOf(lesson.scenario))
+      const { lanes } = new LaneBook(cast, { ...DEFAULT_VIEW, depth })
+      expect(lanes.map(({ id }) => id)).toEqual(expect.arrayContaining([...hidden]))
+      expect(lanes.map(({ group }) => group)).toEqual(expect.arrayContaining(Object.keys(folded)))
+      const { ordinal } = places[n].stop
+      if (subject || ordinal < 0 || !['sent', 'delivered', 'lost'].includes(trace.typeOf(ordinal))) continue
+      const book = new LaneBook(cast, { ...DEFAULT_VIEW, depth, hidden, folded })
+      const { from, to } = recordAt(trace, ordinal) as { readonly from: string; readonly to: string }
+      expect([book.laneOf(from).hidden, book.laneOf(to).hidden], title.en).toEqual([false, false])
+      expect(shownSubject(modelOf(lesson, trace, n), ordinal), title.en).toHaveProperty('sent')
     }
   })
 
-  it('opens before its second step, and draws the message at which a step begins, or its cause', () => {
-    expect(stopOf(lesson, trace, 0) ?? Infinity).toBeLessThan(stopOf(lesson, trace, 1) ?? -1)
-    for (const [step, { headline, subject }] of lesson.steps.entries()) {
-      const stop = stopOf(lesson, trace, step) ?? -1
-      if (subject || stop < 0 || !['sent', 'delivered', 'lost'].includes(trace.typeOf(stop))) continue
-      expect.soft(shownSubject(modelOf(lesson, trace, step), stop), headline.en).toHaveProperty('sent')
+  it('ends with a decision, whose answers each have their outcome in the run', () => {
+    const { task, question } = lesson.parts.at(-1)
+    const { stop } = run.places.at(-1)
+    expect(task).toBeUndefined()
+    expect(question.answers.length).toBeGreaterThan(1)
+    for (const { text, actions, moment } of question.answers) {
+      let { document } = run
+      for (const action of actions) document = withAction(document, { ...action, atMs: stop.at + 1 } as Action)
+      const occursIn = (ms: number) => searchMoment(traceOf({ ...document, untilMs: stop.at + ms }), moment, stop)()
+      expect(PATIENCE_MS.some(occursIn), text.en).toBe(true)
     }
-  })
-
-  it('ends in free play', () => {
-    expect(lesson.steps.at(-1)).not.toHaveProperty('goal')
-    expect(lesson.steps.at(-1)?.text.en).toMatch(/free play|play freely/i)
   })
 })
 
@@ -190,15 +144,14 @@ describe('the lessons', () => {
     [8, 'messages are reliable', 'two-acknowledgements'],
     [9, 'lost means dead', 'lost-and-found'],
     [10, 'a crash of the master or of the scheduler kills the apps', 'crashes'],
-  ])('correct misconception %i, that %s, in %s, and its notes name the step', async (n, _, id) => {
-    expect(lessons.filter(({ faces }) => faces.includes(n)).map((lesson) => lesson.id)).toEqual([id])
-    const notes = (await NOTES[id]?.()) ?? []
+  ])('correct misconception %i, that %s, in %s, and its notes name the step', (n, _, id) => {
+    const notes = lessons.find((lesson) => lesson.id === id).parts.map((part) => part.notes)
     expect(notes.filter(({ en }) => en.startsWith(`Wrong idea ${n}:`))).toHaveLength(1)
     expect(notes.filter(({ zh }) => zh.startsWith(`错误想法 ${n}：`))).toHaveLength(1)
   })
 
   it('explain terms at their first use', () => {
-    const [first, no, drf, quota, acks, executors] = lessons.map((lesson) => termsOfSteps(lesson, TERMS, 'en'))
+    const [first, no, drf, quota, acks, executors] = lessons.map((lesson) => termsOfParts(lesson, TERMS, 'en'))
     const ids = (steps: typeof first): readonly string[] => (steps ?? []).flat().map(({ id }) => id)
     expect(ids(first).slice(0, 8)).toEqual(
       expect.arrayContaining(['agent', 'client', 'executor', 'master', 'scheduler']),
@@ -210,18 +163,18 @@ describe('the lessons', () => {
     expect(ids(quota)).toEqual(expect.arrayContaining(['drf', 'quota', 'role']))
     expect(ids(acks)).toEqual(expect.arrayContaining(['acknowledgement']))
     expect(ids(executors)).toEqual(expect.arrayContaining(['group', 'grace']))
-    for (const lesson of lessons) expect(ids(termsOfSteps(lesson, TERMS, 'zh')).length).toBeGreaterThan(4)
+    for (const lesson of lessons) expect(ids(termsOfParts(lesson, TERMS, 'zh')).length).toBeGreaterThan(4)
   })
 })
 
 describe('lesson bcs-process', () => {
-  it('stops at every method of the interfaces Executor and Manager, and the arrow has its name', () => {
+  it('stops at every method of the interfaces Executor and Manager, and the arrow has its name', async () => {
     const lesson = lessons.find(({ id }) => id === 'bcs-process') as Lesson
-    const { trace } = played(lesson)
+    const { trace, places } = await played(lesson)
     const model = modelOf(lesson, trace)
-    const calls = lesson.steps.flatMap(({ headline }, step) => {
-      const shown = shownSubject(model, stopOf(lesson, trace, step) ?? -1)
-      return 'sent' in shown && model.looks.withState(shown.sent).call === headline.en ? [headline.en] : []
+    const calls = lesson.parts.flatMap(({ title }, n) => {
+      const shown = shownSubject(model, places[n].stop.ordinal)
+      return 'sent' in shown && model.looks.withState(shown.sent).call === title.en ? [title.en] : []
     })
     expect(calls.join(' ')).toBe(
       'LaunchTaskgroup CreateProcess InspectProcessStatus AckTaskStatusMessage HeartBeat ReloadTasks RestartTasks Shutdown StopProcess DeleteProcess',
@@ -231,8 +184,8 @@ describe('lesson bcs-process', () => {
 
 describe('lesson 1', () => {
   const said = (lang: 'en' | 'zh') =>
-    (lessons[0] as Lesson).steps
-      .flatMap(({ headline, text, goal }) => [headline, text, ...(goal ? [goal.text, goal.hint] : [])])
+    (lessons[0] as Lesson).parts
+      .flatMap(({ title, text, task }) => [title, text, ...(task ? [task.text, task.hint] : [])])
       .map((words) => words[lang])
       .join(' ')
 

@@ -1,5 +1,5 @@
 /** The built-in scenarios, in the order of the gallery. */
-import type { BothWords } from '#model/lesson.ts'
+import type { Bilingual } from '#model/lesson/text.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { AGENT_UNREACHABLE } from './agent-unreachable.ts'
 import { BCS_CRASH } from './bcs-crash.ts'
@@ -34,7 +34,7 @@ import { YOU_DECIDE } from './you-decide.ts'
 export interface BuiltInScenario {
   readonly id: string
   /** Question that the scenario answers; menus are grouped by it. */
-  readonly asks: BothWords
+  readonly asks: Bilingual
   readonly document: ScenarioDocument
 }
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { EXECUTORS } from '#content/lessons/executors.ts'
 import { SAYING_NO } from '#content/lessons/saying-no.ts'
 import { TWELVE_STEPS } from '#content/lessons/twelve-steps.ts'
-import type { Lesson } from '#model/lesson.ts'
+import type { Lesson } from '#model/lesson/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { castOf } from '../diagram/lanes.ts'
@@ -13,7 +13,7 @@ function at(lesson: Lesson, step: number, depth: 1 | 2, most: number): readonly 
   const parsed = parseScenario({ ...lesson.scenario, untilMs: 8000 })
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
   const { trace } = simulate(parsed.value)
-  const ordinal = lessonPlaces(lesson, trace)[step]?.begins ?? -1
+  const ordinal = lessonPlaces(lesson, trace)[step]?.stop?.ordinal ?? -1
   return quietLanes(trace, { cast: castOf(parsed.value), depth, ordinal }, most)
 }
 

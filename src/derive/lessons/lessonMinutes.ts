@@ -1,5 +1,6 @@
 /** Duration of a lesson: reading time at a learner's pace, plus time for its messages and tasks. */
-import type { Lesson } from '#model/lesson.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import { lessonText } from '#model/lesson/text.ts'
 
 const WORDS_A_MINUTE = 160
 /** Time to watch one message. */
@@ -12,10 +13,10 @@ function wordsIn(text: string): number {
 }
 
 /** Whole minutes, at least one. Computed from the English text; the Chinese one is equivalent. */
-export function lessonMinutes({ steps }: Lesson): number {
-  const minutes = steps.map(({ headline, text, goal }) => {
-    const words = [headline, text, ...(goal ? [goal.text, goal.hint] : [])].map(({ en }) => wordsIn(en))
-    return words.reduce((sum, count) => sum + count, 0) / WORDS_A_MINUTE + PART_MINUTES + (goal ? TASK_MINUTES : 0)
+export function lessonMinutes({ parts }: Lesson): number {
+  const minutes = parts.map(({ title, text, task }) => {
+    const words = [title, text, task?.text, task?.hint].map((one) => wordsIn(lessonText(one, 'en')))
+    return words.reduce((sum, count) => sum + count, 0) / WORDS_A_MINUTE + PART_MINUTES + (task ? TASK_MINUTES : 0)
   })
   return Math.max(1, Math.round(minutes.reduce((sum, one) => sum + one, 0)))
 }

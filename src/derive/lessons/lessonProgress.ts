@@ -1,78 +1,28 @@
-/**
- * Progress of a run in a lesson: the record that begins each step, and the one that reaches each goal. Extended with
- * the trace.
- */
-import type { Lesson, LessonEvent } from '#model/lesson.ts'
-import type { Action } from '#model/scenario/document.ts'
+/** Where each part of a lesson stops in a run, and which part a cursor is in. Extended as the trace grows. */
+import type { Lesson, Task } from '#model/lesson/document.ts'
 import { recordAt } from '#model/trace/decode.ts'
-import { type ActionRecord, RECORD_TYPES } from '#model/trace/records.ts'
+import type { ActionRecord } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import type { Cursor } from '../view.ts'
+import { type MomentSearch, searchMoment, searchPattern, START } from './momentSearch.ts'
 
-export interface StepPlace {
-  /**
-   * Ordinal of the record that begins the step; -1 for the start of the run; null if it has not occurred in the
-   * computed run.
-   */
-  readonly begins: number | null
-  /** Ordinal of the record that reaches the goal; null if there is no goal or the record has not occurred. */
-  readonly reached: number | null
+export interface PartPlace {
+  /** Null if the simulated run does not contain the part's moment. */
+  readonly stop: Cursor | null
+  /** Ordinal of the record that completes the part's task; null without a task, or while it is open. */
+  readonly done: number | null
 }
 
 export interface LessonProgress {
-  /** Index of the step at the cursor. */
-  readonly step: number
-  readonly places: readonly StepPlace[]
-  /** `none`: the step has no goal; `ahead`: a record after the cursor reaches it. */
-  readonly goal: 'none' | 'open' | 'ahead' | 'reached'
-  /** Ordinal at which the next step begins; null if it is not computed or the goal is open. */
-  readonly next: number | null
-  /**
-   * Ordinals of actions before the last step that are neither the lesson's own nor reached a goal: the reader's own
-   * experiments.
-   */
-  readonly apart: readonly number[]
-}
-
-function fits(wanted: unknown, value: unknown): boolean {
-  if (typeof wanted === 'string' && wanted.endsWith('*'))
-    return typeof value === 'string' && value.startsWith(wanted.slice(0, -1))
-  return wanted === value
-}
-
-/** Whether the value at the path equals `wanted`; a `*` in the path matches any entry of a list. */
-function holds(value: unknown, [key, ...rest]: readonly string[], wanted: unknown): boolean {
-  if (key === undefined) return fits(wanted, value)
-  if (key === '*') return Array.isArray(value) && value.some((entry) => holds(entry, rest, wanted))
-  if (typeof value !== 'object' || value === null) return false
-  return holds((value as Readonly<Record<string, unknown>>)[key], rest, wanted)
-}
-
-/** Types whose `name` column holds the record's `name`. */
-const NAMED = new Set(['sent', 'delivered', 'lost', 'timer'])
-
-/** Whether a record matches the pattern. Decodes the body only if type and name match. */
-export function isEvent(trace: TraceStore, i: number, { type, where = {} }: LessonEvent): boolean {
-  if (RECORD_TYPES[trace.type[i] as number] !== type) return false
-  const name = where['name']
-  if (typeof name === 'string' && NAMED.has(type) && !fits(name, trace.text(trace.name[i] as number))) return false
-  const record = recordAt(trace, i)
-  return Object.entries(where).every(([path, wanted]) => holds(record, path.split('.'), wanted))
-}
-
-interface Waited {
-  readonly step: number
-  readonly what: 'begins' | 'reached'
-  readonly event: LessonEvent
-  /** Name of the action that must have caused the record; absent if any record counts. */
-  readonly does?: string
-}
-
-/** Patterns of the steps' begins and goals, in order. */
-function waitedIn(lesson: Lesson): readonly Waited[] {
-  return lesson.steps.flatMap(({ on, goal }, step): Waited[] => [
-    ...(on ? [{ step, what: 'begins', event: on } as const] : []),
-    ...(goal ? [{ step, what: 'reached', event: goal.event, does: goal.solution.do } as const] : []),
-  ])
+  /** Index of the part to show. */
+  readonly part: number
+  readonly places: readonly PartPlace[]
+  /** `none`: the part has no task; `ahead`: a record after the cursor completes it. */
+  readonly task: 'none' | 'open' | 'ahead' | 'done'
+  /** Where the next part stops; null if that is not simulated yet, or the task is open. */
+  readonly next: Cursor | null
+  /** Ordinals of the user's actions that completed no task. Empty where the lesson leaves the user free. */
+  readonly strayActions: readonly number[]
 }
 
 /** The action that caused a record, or -1. */
@@ -82,90 +32,129 @@ function actionBehind(trace: TraceStore, ordinal: number): number {
   return i
 }
 
-class Walk {
-  readonly places: { begins: number | null; reached: number | null }[]
-  readonly trace: TraceStore
+class Places {
+  readonly places: { stop: Cursor | null; done: number | null }[]
+  readonly lesson: Lesson
   readonly cuts: number
-  /** Ordinals of actions so far that are neither the scenario's own nor reached a goal. */
-  readonly apart: number[] = []
-  private readonly scripted: readonly Action[]
-  private readonly waited: readonly Waited[]
-  private next = 0
-  private read = 0
+  /** Whether no part stops before the one that precedes it. */
+  isOrdered = true
+  private readonly trace: TraceStore
+  private readonly userActions: number[] = []
+  private readonly taskActions = new Set<number>()
+  private scanned = 0
+  private part = 0
+  private search: MomentSearch
 
   constructor(lesson: Lesson, trace: TraceStore) {
+    this.lesson = lesson
     this.trace = trace
     this.cuts = trace.cuts
-    this.scripted = lesson.scenario.actions ?? []
-    this.waited = waitedIn(lesson)
-    this.places = lesson.steps.map(({ on }) => ({ begins: on ? null : -1, reached: null }))
+    this.places = lesson.parts.map(() => ({ stop: null, done: null }))
+    this.search = searchMoment(trace, lesson.parts[0]?.moment, START)
+  }
+
+  get strayActions(): readonly number[] {
+    return this.userActions.filter((action) => !this.taskActions.has(action))
   }
 
   grow(): void {
     const { trace } = this
-    for (; this.read < trace.count && this.next < this.waited.length; this.read += 1) {
-      if (trace.typeOf(this.read) === 'action' && !this.isScripted(this.read)) this.apart.push(this.read)
-      const { step, what, event, does } = this.waited[this.next] as Waited
-      if (!isEvent(trace, this.read, event)) continue
-      const action = does === undefined ? -1 : actionBehind(trace, this.read)
-      if (does !== undefined && (action < 0 || this.nameOf(action) !== does)) continue
-      const place = this.places[step]
-      if (place) place[what] = this.read
-      this.asked(action)
-      this.next += 1
+    for (; this.scanned < trace.count; this.scanned += 1)
+      if (trace.typeOf(this.scanned) === 'action' && !this.isScripted(this.scanned)) this.userActions.push(this.scanned)
+    while (this.part < this.places.length) {
+      const found = this.search()
+      if (!found) return
+      this.advance(found)
     }
   }
 
-  private nameOf(action: number): string {
-    return (recordAt(this.trace, action) as ActionRecord).do
+  private advance(found: Cursor): void {
+    const { lesson, trace, part } = this
+    const place = this.places[part] as Places['places'][number]
+    const task = lesson.parts[part]?.task
+    if (place.stop) {
+      place.done = found.ordinal
+      this.taskActions.add(actionBehind(trace, found.ordinal))
+    } else {
+      place.stop = found
+      if (found.ordinal < (this.places[part - 1]?.stop?.ordinal ?? -1)) this.isOrdered = false
+    }
+    if (task && place.done === null) {
+      this.search = searchPattern(trace, task.event, found, (ordinal) => this.isCausedFor(task, ordinal))
+      return
+    }
+    this.part += 1
+    this.search = searchMoment(trace, lesson.parts[this.part]?.moment, found)
+  }
+
+  private isCausedFor({ solution }: Task, ordinal: number): boolean {
+    const action = actionBehind(this.trace, ordinal)
+    return action >= 0 && (recordAt(this.trace, action) as ActionRecord).do === solution.do
   }
 
   private isScripted(ordinal: number): boolean {
     const record = recordAt(this.trace, ordinal) as ActionRecord
-    return this.scripted.some((action) => action.atMs === record.at && action.do === record.do)
-  }
-
-  private asked(action: number): void {
-    const k = this.apart.indexOf(action)
-    if (k >= 0) this.apart.splice(k, 1)
+    return (this.lesson.scenario.actions ?? []).some((action) => action.atMs === record.at && action.do === record.do)
   }
 }
 
-const KNOWN = new WeakMap<TraceStore, { readonly lesson: Lesson; readonly walk: Walk }>()
+const KNOWN = new WeakMap<TraceStore, Places>()
 
-function walkOf(lesson: Lesson, trace: TraceStore): Walk {
+function placesIn(lesson: Lesson, trace: TraceStore): Places {
   const known = KNOWN.get(trace)
-  const walk = known?.lesson === lesson && known.walk.cuts === trace.cuts ? known.walk : new Walk(lesson, trace)
-  if (walk !== known?.walk) KNOWN.set(trace, { lesson, walk })
-  walk.grow()
-  return walk
+  const places = known?.lesson === lesson && known.cuts === trace.cuts ? known : new Places(lesson, trace)
+  KNOWN.set(trace, places)
+  places.grow()
+  return places
 }
 
-/** Begin of each step in a run, and the record that reaches its goal. */
-export function lessonPlaces(lesson: Lesson, trace: TraceStore): readonly StepPlace[] {
-  return walkOf(lesson, trace).places
+export function lessonPlaces(lesson: Lesson, trace: TraceStore): readonly PartPlace[] {
+  return placesIn(lesson, trace).places
 }
 
-/** Maximum time between an action and the goal that it reaches, virtual ms. */
-export const SHOWS_MS = 1000
+/** Maximum time between an action and the record that completes its task, virtual ms. */
+export const EFFECT_MS = 1000
 
-/**
- * Whether an action counts: it is before the cursor, or it is the next record and no goal was reached within
- * `SHOWS_MS`.
- */
-function isTold(trace: TraceStore, action: number, ordinal: number): boolean {
+/** Whether an action is before the cursor, or is the next record and has completed no task within `EFFECT_MS`. */
+function hasHappened(trace: TraceStore, action: number, ordinal: number): boolean {
   const knownMs = trace.at[trace.count - 1] as number
-  return action <= ordinal || (action === ordinal + 1 && knownMs - (trace.at[action] as number) > SHOWS_MS)
+  return action <= ordinal || (action === ordinal + 1 && knownMs - (trace.at[action] as number) > EFFECT_MS)
 }
 
-/** Progress of the lesson with the cursor at a record (-1: before the first). */
-export function lessonProgress(lesson: Lesson, trace: TraceStore, ordinal: number): LessonProgress {
-  const { places, apart } = walkOf(lesson, trace)
-  const step = places.findLastIndex(({ begins }) => begins !== null && begins <= ordinal)
-  const { reached } = places[step] as StepPlace
-  const has = lesson.steps[step]?.goal !== undefined
-  const goal = !has ? 'none' : reached === null ? 'open' : reached <= ordinal ? 'reached' : 'ahead'
-  const next = goal === 'open' ? null : (places[step + 1]?.begins ?? null)
-  const isLast = step === lesson.steps.length - 1
-  return { step, places, goal, next, apart: isLast ? [] : apart.filter((action) => isTold(trace, action, ordinal)) }
+/** The last part that stops at or before a record. Of several at the same record: the shown one, else the first. */
+function partAt(places: readonly PartPlace[], ordinal: number, shown: number): number {
+  const last = places.findLast(({ stop }) => stop !== null && stop.ordinal <= ordinal)?.stop?.ordinal
+  if (last === undefined) return 0
+  return places[shown]?.stop?.ordinal === last ? shown : places.findIndex(({ stop }) => stop?.ordinal === last)
+}
+
+/** Whether the user may change the run at a part: at the last one, and from the first goal on. */
+export function isFreePlay({ parts }: Lesson, part: number): boolean {
+  return part === parts.length - 1 || parts.slice(0, part + 1).some(({ goal }) => goal)
+}
+
+export interface LessonPosition {
+  /** Of the cursor; -1 before the first record. */
+  readonly ordinal: number
+  /** The part that is on the screen. */
+  readonly shown: number
+  /** Whether that part stays, wherever the cursor is. So does a part with a goal. */
+  readonly isPinned?: boolean
+}
+
+export function lessonProgress(lesson: Lesson, trace: TraceStore, position: LessonPosition): LessonProgress {
+  const { ordinal, shown, isPinned = false } = position
+  const { places, isOrdered, strayActions } = placesIn(lesson, trace)
+  const stays = isPinned || !isOrdered || lesson.parts[shown]?.goal !== undefined
+  const part = stays ? shown : partAt(places, ordinal, shown)
+  const done = places[part]?.done ?? null
+  const task = !lesson.parts[part]?.task ? 'none' : done === null ? 'open' : done <= ordinal ? 'done' : 'ahead'
+  const isFree = isPinned || isFreePlay(lesson, part)
+  return {
+    part,
+    places,
+    task,
+    next: places[part + 1]?.stop ?? null,
+    strayActions: isFree ? [] : strayActions.filter((action) => hasHappened(trace, action, ordinal)),
+  }
 }

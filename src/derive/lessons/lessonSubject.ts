@@ -1,20 +1,11 @@
-/** Finds the record at which a part of a lesson stops, and what the diagram shows of it. */
-import type { Lesson } from '#model/lesson.ts'
+/** Finds the arrow or row that shows a record. */
 import type { TraceStore } from '#model/trace/store.ts'
 import type { DiagramModel } from '../diagram/model.ts'
 import { SENT } from '../diagram/marks.ts'
-import { isEvent, lessonPlaces } from './lessonProgress.ts'
+import type { Overview, Row } from '../overview/chapter.ts'
 
 /** A message that ended more marks ago than this may have scrolled out of view. */
 const NEAR_MARKS = 10
-
-/** The record at which a part stops: -1 for the start of the run, null if the run has not reached it. */
-export function stopOf(lesson: Lesson, trace: TraceStore, step: number): number | null {
-  const { opensAt } = lesson
-  if (step > 0 || !opensAt) return lessonPlaces(lesson, trace)[step]?.begins ?? null
-  for (let i = 0; i < trace.count; i += 1) if (isEvent(trace, i, opensAt)) return i
-  return null
-}
 
 /** Whether the diagram draws a message close to a record. */
 function isDrawnNear({ marks, axis }: DiagramModel, sent: number, ordinal: number): boolean {
@@ -40,4 +31,19 @@ export function shownSubject(model: DiagramModel, ordinal: number): ShownSubject
   const hasComponent = type !== null && ['sent', 'delivered', 'lost', 'state', 'timer', 'exited'].includes(type)
   const lane = hasComponent ? lanes.laneOfNumber(trace, component as number) : lanes.laneOf('allocator')
   return { lane: lane.hidden ? 'master' : lane.id }
+}
+
+/** The row of the open chapter that a record belongs to or follows from; else the newest row. */
+export function shownRow(overview: Overview, trace: TraceStore, cursor: number, ordinal: number): Row | undefined {
+  const chapter = overview.openAt(cursor)
+  const all = chapter === null ? [] : overview.bodyAt(chapter, cursor).rows
+  // At a stop, the Overview leaves out the messages that are still under way.
+  const isAtStop = overview.previousStop(cursor + 1)?.ordinal === cursor
+  const rows = isAtStop ? all.filter(({ stop }) => stop <= cursor) : all
+  const sent = ['delivered', 'lost'].includes(ordinal < 0 ? '' : trace.typeOf(ordinal)) ? trace.link[ordinal] : ordinal
+  return (
+    rows.findLast(({ stop }) => stop === ordinal) ??
+    rows.findLast(({ records }) => records.some((record) => record === ordinal || record === sent)) ??
+    rows.at(-1)
+  )
 }

@@ -1,5 +1,6 @@
-/** Glossary terms that each step of a lesson uses for the first time. Their definitions are shown at that step. */
-import type { BothWords, Lesson, LessonStep } from '#model/lesson.ts'
+/** Glossary terms that each part of a lesson uses for the first time. Their definitions are shown at that part. */
+import type { Lesson, Part } from '#model/lesson/document.ts'
+import { type Bilingual, lessonText } from '#model/lesson/text.ts'
 
 export interface TermWords {
   readonly id: string
@@ -7,7 +8,7 @@ export interface TermWords {
   readonly zh: string
 }
 
-type Lang = keyof BothWords
+type Lang = keyof Bilingual
 
 /** The term without parentheses and without the part after a comma. */
 function bare(term: TermWords, lang: Lang): string {
@@ -19,15 +20,15 @@ function pattern(term: TermWords, lang: Lang): RegExp {
   return lang === 'zh' ? new RegExp(word, 'u') : new RegExp(`\\b${word.replace(/e$/, 'e?')}(s|es|d|ed|ing)?\\b`, 'iu')
 }
 
-function textOf({ headline, text, goal }: LessonStep, lang: Lang): string {
-  return [headline, text, ...(goal ? [goal.text, goal.hint] : [])].map((words) => words[lang]).join(' ')
+function textOf({ title, text, task }: Part, lang: Lang): string {
+  return [title, text, task?.text, task?.hint].map((one) => lessonText(one, lang)).join(' ')
 }
 
-/** For each step, the terms that no earlier step used, in the glossary's order. */
-export function termsOfSteps<T extends TermWords>(lesson: Lesson, terms: readonly T[], lang: Lang): readonly T[][] {
+/** For each part, the terms that no earlier part used, in the glossary's order. */
+export function termsOfParts<T extends TermWords>(lesson: Lesson, terms: readonly T[], lang: Lang): readonly T[][] {
   const waiting = new Map(terms.map((term) => [term, pattern(term, lang)]))
-  return lesson.steps.map((step) => {
-    const text = textOf(step, lang)
+  return lesson.parts.map((part) => {
+    const text = textOf(part, lang)
     const found = [...waiting].flatMap(([term, wanted]) => (wanted.test(text) ? [term] : []))
     for (const term of found) waiting.delete(term)
     return found

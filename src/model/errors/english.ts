@@ -19,6 +19,12 @@ export const ENGLISH_ERRORS = {
   'error.notPlain': 'the document holds something that is neither a list nor a plain object',
   'error.newerVersion': 'this is version {version} of the format; this program reads version 1',
   'error.moreErrors': '{n} more mistakes',
+  'error.notLesson': 'expected a lesson: an object with "kind": "lesson"',
+  'error.badMoment':
+    'a moment has exactly one of "type", "ordinal", "atMs" and "afterMs", and only the keys of that form',
+  'error.notScalar': 'expected a text, a number, true, false or null',
+  'error.taskAndGoal': 'a part has either a task or a goal',
+  'error.unknownBuiltIn': 'there is no built-in scenario "{id}"',
   'error.notScenario': 'expected an object: a scenario',
   'error.unknownKey': 'there is no such key here',
   'error.missingKey': 'this key is missing',

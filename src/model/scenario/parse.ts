@@ -35,7 +35,7 @@ export function parseScenario(input: unknown): Result<Scenario, readonly ParseIs
 
 /** Like `parseScenario`, but also returns the document, for callers that edit it. */
 export function readScenario(input: unknown): Result<ReadScenario, readonly ParseIssue[]> {
-  const value = typeof input === 'string' ? valueOf(input) : checkedValue(input)
+  const value = parseJson(input)
   if (!value.ok) return err([issueAt('/', value.error)])
   const given = value.value
   if (!isObject(given)) return err([issueAt('/', coded('notScenario'))])
@@ -50,16 +50,21 @@ export function readScenario(input: unknown): Result<ReadScenario, readonly Pars
   return ok({ document, scenario: scenarioOf(raw, document.actions ?? []) })
 }
 
-function bounded(issues: Issues): Issues {
+export function bounded(issues: Issues): Issues {
   if (issues.length <= MAX_ISSUES) return issues
   return [...issues.slice(0, MAX_ISSUES), issueAt('/', coded('moreErrors', { n: issues.length - MAX_ISSUES }))]
 }
 
 /** Error for a document of a newer format, in place of a list of unknown keys. */
-function newerVersion(version: unknown): CodedError | null {
+export function newerVersion(version: unknown): CodedError | null {
   return typeof version === 'number' && Number.isInteger(version) && version > 1
     ? coded('newerVersion', { version })
     : null
+}
+
+/** The value of a JSON text; any other input is checked to be plain JSON. */
+export function parseJson(input: unknown): Result<unknown, CodedError> {
+  return typeof input === 'string' ? valueOf(input) : checkedValue(input)
 }
 
 function valueOf(text: string): Result<unknown, CodedError> {

@@ -15,7 +15,9 @@ import { SCENARIO } from './table.ts'
 export type JsonSchema = Readonly<Record<string, unknown>>
 
 /** Shapes that are written once, under `$defs`, and referenced. */
-const PARTS: ReadonlyMap<Spec, string> = new Map<Spec, string>([
+type Parts = ReadonlyMap<Spec, string>
+
+const PARTS: Parts = new Map<Spec, string>([
   [AGENT, 'agent'],
   [TASK, 'task'],
   [MARATHON_FLAGS, 'flags'],
@@ -25,17 +27,22 @@ const PARTS: ReadonlyMap<Spec, string> = new Map<Spec, string>([
 
 /** Schema that accepts every document that `parseScenario` accepts. It does not express the checks across entries. */
 export function scenarioSchema(): JsonSchema {
-  const parts = [...PARTS].map(([spec, name]) => [name, schemaOf(spec, name, true)] as const)
+  return documentSchema('Mesoscope scenario', SCENARIO, PARTS, '')
+}
+
+/** `root` is the document's path among the descriptions of `ABOUT`. */
+export function documentSchema(title: string, shape: Spec, parts: Parts, root: string): JsonSchema {
+  const defs = [...parts].map(([spec, name]) => [name, schemaOf(parts, spec, name, true)] as const)
   return {
     $schema: 'https://json-schema.org/draft/2020-12/schema',
-    title: 'Mesoscope scenario',
-    ...schemaOf(SCENARIO, '', true),
-    $defs: Object.fromEntries(parts),
+    title,
+    ...schemaOf(parts, shape, root, true),
+    $defs: Object.fromEntries(defs),
   }
 }
 
-function schemaOf(spec: Spec, path: string, whole = false): JsonSchema {
-  const part = PARTS.get(spec)
+function schemaOf(parts: Parts, spec: Spec, path: string, whole = false): JsonSchema {
+  const part = parts.get(spec)
   if (part !== undefined && !whole) return { $ref: `#/$defs/${part}` }
   switch (spec.kind) {
     case 'whole':
@@ -51,9 +58,9 @@ function schemaOf(spec: Spec, path: string, whole = false): JsonSchema {
     case 'choice':
       return { enum: spec.of }
     case 'nullable':
-      return { anyOf: [schemaOf(spec.of, path), { type: 'null' }] }
+      return { anyOf: [schemaOf(parts, spec.of, path), { type: 'null' }] }
     case 'list':
-      return { type: 'array', items: schemaOf(spec.of, path), minItems: spec.min, maxItems: spec.max }
+      return { type: 'array', items: schemaOf(parts, spec.of, path), minItems: spec.min, maxItems: spec.max }
     case 'span': {
       const end = { type: 'integer', minimum: 0, maximum: spec.max }
       return { anyOf: [{ type: 'array', prefixItems: [end, end], items: false, minItems: 2 }, end] }
@@ -61,38 +68,40 @@ function schemaOf(spec: Spec, path: string, whole = false): JsonSchema {
     case 'map':
       return {
         type: 'object',
-        propertyNames: schemaOf(spec.key, path),
-        additionalProperties: schemaOf(spec.of, path),
+        propertyNames: schemaOf(parts, spec.key, path),
+        additionalProperties: schemaOf(parts, spec.of, path),
         maxProperties: spec.max,
       }
     case 'object':
-      return objectSchema(spec, path)
+      return objectSchema(parts, spec, path)
     case 'variants':
-      return { oneOf: Object.entries(spec.of).map(([name, one]) => ({ title: name, ...variant(one, name, path) })) }
+      return {
+        oneOf: Object.entries(spec.of).map(([name, one]) => ({ title: name, ...variant(parts, one, name, path) })),
+      }
     case 'written':
       return { type: 'string', description: errorText(noun(spec.what)) }
     case 'document':
       return { type: 'object', required: spec.must }
     case 'either':
-      return { anyOf: [schemaOf(spec.text, path), schemaOf(spec.other, path)] }
+      return { anyOf: [schemaOf(parts, spec.text, path), schemaOf(parts, spec.other, path)] }
     default:
       return assertNever(spec)
   }
 }
 
-function variant(spec: ObjectSpec, name: string, path: string): JsonSchema {
+function variant(parts: Parts, spec: ObjectSpec, name: string, path: string): JsonSchema {
   const about = path === 'action' ? { description: DESCRIPTIONS[name as ActionName].about } : {}
-  return { ...about, ...objectSchema(spec, path) }
+  return { ...about, ...objectSchema(parts, spec, path) }
 }
 
-function objectSchema(spec: ObjectSpec, path: string): JsonSchema {
+function objectSchema(parts: Parts, spec: ObjectSpec, path: string): JsonSchema {
   const properties = Object.entries(spec.keys).map(([name, key]) => {
     const at = path === '' ? name : `${path}.${name}`
     const about = ABOUT[at]
     return [
       name,
       {
-        ...schemaOf(key.shape, at),
+        ...schemaOf(parts, key.shape, at),
         ...(about === undefined ? {} : { description: about }),
         ...(key.default === undefined ? {} : { default: canonical(key.shape, key.default) }),
       },

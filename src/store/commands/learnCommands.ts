@@ -48,7 +48,7 @@ export const LEARN_COMMANDS: readonly Command[] = [
     name: 'command.handout',
     group: 'page',
     keys: [],
-    run: ({ panels }) => openDialog(panels, 'handout', panels.getState().lesson),
+    run: ({ panels }) => openDialog(panels, 'handout', panels.getState().lesson?.id ?? null),
   },
   {
     id: 'present',

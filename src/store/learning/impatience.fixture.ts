@@ -1,5 +1,5 @@
 /** An impatient reader of a lesson, simulated on the page's store with the real simulation code. */
-import type { Lesson } from '#model/lesson.ts'
+import type { Lesson } from '#model/lesson/document.ts'
 import type { Action } from '#model/scenario/document.ts'
 import { expect, onTestFinished, vi } from 'vitest'
 import type { App } from '../app.ts'
@@ -8,7 +8,7 @@ import { nearApp } from '../nearApp.fixture.ts'
 import { currentBranch } from '../session/session.ts'
 import { beginLesson } from './lessonOpening.ts'
 import { keepPace } from './lessonPace.ts'
-import { lead, type Onward, progressNow } from './lessonPlay.ts'
+import { lead, type NextResult, progressNow } from './lessonPlay.ts'
 
 /** One frame of playing, ms: long, so that a skipped part of the lesson is noticed. */
 const FRAME_MS = 250
@@ -43,7 +43,7 @@ export class Reader {
 
   /** Records each shown step: no step may be skipped. */
   private hear(): void {
-    const { step } = this.stand
+    const { part: step } = this.stand
     if (step !== this.told.at(-1)) this.told.push(step)
   }
 
@@ -55,8 +55,8 @@ export class Reader {
   }
 
   /** Presses the Next button without waiting for its effect. */
-  press(): Promise<Onward> {
-    return lead(this.app, this.lesson)
+  press(): Promise<NextResult> {
+    return lead(this.app)
   }
 
   /** Plays frames until playing stops. */
@@ -69,7 +69,7 @@ export class Reader {
       if (this.app.reducedMotion()) this.app.playback.advanceDiscrete(DISCRETE_MS)
       else this.app.playback.advance(FRAME_MS)
     }
-    if (frames === MAX_FRAMES) expect.fail(`part ${this.stand.step} of ${this.lesson.id} plays on and on`)
+    if (frames === MAX_FRAMES) expect.fail(`part ${this.stand.part} of ${this.lesson.id} plays on and on`)
   }
 
   /** Performs an action as the page's forms and menus do; some of them start playing afterwards. */

@@ -8,7 +8,7 @@ it('starting a lesson closes the list of lessons, but no other dialog', () => {
   const { app } = nearApp()
   openDialog(app.panels, 'learn')
   beginLesson(app, SAYING_NO)
-  expect(app.panels.getState()).toMatchObject({ lesson: SAYING_NO.id, dialog: null })
+  expect(app.panels.getState()).toMatchObject({ lesson: SAYING_NO, dialog: null })
   openDialog(app.panels, 'palette')
   beginLesson(app, SAYING_NO)
   expect(app.panels.getState().dialog?.name).toBe('palette')

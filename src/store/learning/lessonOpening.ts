@@ -1,18 +1,24 @@
-/** Opens a lesson on the page, at its start or where the reader left it. */
-import { documentLang } from '#content/locales/languages.ts'
+/** Opens a lesson on the page: any lesson document, or a built-in lesson where the user left it. */
+import { sameJson } from '#base/json.ts'
 import { LESSONS } from '#content/lessons/index.ts'
-import { stopOf } from '#derive/lessons/lessonSubject.ts'
-import type { Lesson } from '#model/lesson.ts'
-import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { documentLang } from '#content/locales/languages.ts'
+import { viewOfPart } from '#derive/lessons/lessonView.ts'
+import { coded } from '#model/errors/coded.ts'
+import type { Lesson, LessonDocument } from '#model/lesson/document.ts'
+import { lessonText } from '#model/lesson/text.ts'
+import { issueAt } from '#model/scenario/read.ts'
+import type { ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '../app.ts'
-import { openKept, until } from '../links/opening.ts'
-import { currentBranch, type Cursor } from '../session/session.ts'
-import { SideRuns } from '../simulator/sideRuns.ts'
+import { builtIn, loadBuiltIn } from '../links/builtIn.ts'
+import { openKept } from '../links/opening.ts'
+import { currentBranch } from '../session/session.ts'
 import { learningOf } from './learning.ts'
 import { noteRun } from './learningNotes.ts'
-import { lessonRun } from './lessonRun.ts'
+import { goToPart } from './lessonPlay.ts'
 
 const LOADED = new Map<string, Lesson>()
+/** Stops the subscription that ends the open lesson when another run is opened. */
+const UNWATCH = new WeakMap<App, () => void>()
 
 export function loadedLesson(id: string): Lesson | null {
   return LOADED.get(id) ?? null
@@ -27,81 +33,104 @@ export async function loadLesson(id: string): Promise<Lesson | null> {
   return lesson
 }
 
-/** Whether the current branch runs the lesson's cluster; its branches keep the title. */
-export function isOpen(app: App, lesson: Lesson): boolean {
-  const { title } = currentBranch(app.store.getState()).document
-  const wanted = lesson.scenario.title
-  return typeof title === 'object' && typeof wanted === 'object' && title.en === wanted.en
+/**
+ * The lesson with its scenario; null if no built-in scenario has that id. Only a built-in lesson keeps its id, so that
+ * an edited copy does not count as its progress.
+ */
+export async function resolveLesson(document: LessonDocument): Promise<Lesson | null> {
+  const { id, scenario: named, ...rest } = document
+  if (typeof named !== 'string') {
+    const isIntact = id === undefined || sameJson(await loadLesson(id), document)
+    return isIntact ? (document as Lesson) : { ...rest, scenario: named }
+  }
+  if (!builtIn(named)) await loadBuiltIn()
+  const scenario = builtIn(named)
+  return scenario ? { ...rest, scenario } : null
 }
 
-/** Starts the lesson's text for the current run. */
-function tell(app: App, { id }: Lesson): void {
-  const { intents, panels, store } = app
-  intents.setSettings({ invited: true })
-  learningOf(app).setState({ current: id })
-  noteRun(learningOf(app), id, store.getState().workspace)
-  // A lesson from the address may finish loading after the reader has opened a dialog, which then stays open.
-  panels.setState(({ sheet, dialog }) => ({
-    lesson: id,
-    sheet: { tab: 'explain', size: sheet.size },
+/** Whether the current branch runs the lesson's cluster; its branches keep the title. */
+function isOpen(app: App, lesson: Lesson): boolean {
+  return sameJson(currentBranch(app.store.getState()).document.title, lesson.scenario.title)
+}
+
+/** Shows the lesson's text beside the current run. */
+function attach(app: App, lesson: Lesson, part: number, isSeekingPart: boolean): void {
+  const { panels, store } = app
+  const { workspace } = store.getState()
+  learningOf(app).setState({ current: lesson.id ?? null })
+  if (lesson.id !== undefined) noteRun(learningOf(app), lesson.id, workspace)
+  // A lesson from the address may finish loading after the user has opened a dialog, which then stays open.
+  panels.setState(({ dialog, sheet }) => ({
+    lesson,
+    part,
+    isSeekingPart,
+    answer: null,
+    sheet: { ...sheet, size: 'closed' },
     dialog: dialog?.name === 'learn' ? null : dialog,
   }))
+  UNWATCH.get(app)?.()
+  UNWATCH.set(
+    app,
+    store.subscribe((session) => (session.workspace === workspace ? undefined : endLesson(app))),
+  )
 }
 
-function open(app: App, lesson: Lesson, document: ScenarioDocument, at?: Cursor): void {
+export interface PlayOptions {
+  /** Index of the part to open; the tasks before it are performed by their solutions. */
+  readonly part?: number
+  /** Plays on the open run instead of opening the lesson's scenario. */
+  readonly keepRun?: boolean
+}
+
+/** Returns the errors of the lesson's scenario, in which case nothing changes. */
+export function beginLesson(app: App, lesson: Lesson, options: PlayOptions = {}): readonly ParseIssue[] {
   const { intents, store } = app
+  const part = Math.max(0, Math.min(options.part ?? 0, lesson.parts.length - 1))
+  const { lang, view, settings } = store.getState()
   intents.setPlaying(false)
-  const name = lesson.title[documentLang(store.getState().lang)]
-  if (intents.openDocument(document, { name, base: null, ...(at ? { at } : {}) }).length > 0) return
-  const { dialect } = store.getState().settings
-  intents.setView({
-    figure: 'sequence',
-    depth: lesson.steps[0]?.depth ?? 1,
-    dialect,
-    folded: {},
-    hidden: [],
-    open: [],
-    ...lesson.view,
-  })
-  intents.select(null)
-  tell(app, lesson)
-}
-
-/** Opens a lesson at its start, replacing the open scenario. */
-export function beginLesson(app: App, lesson: Lesson): void {
-  open(app, lesson, lesson.scenario)
-  if (lesson.opensAt) void showOpening(app, lesson)
-}
-
-/** Moves to the first step's record once the run has reached it, unless the user has moved on. */
-async function showOpening({ store, opener, playback }: App, lesson: Lesson): Promise<void> {
-  const { workspace } = store.getState()
-  const isLeft = (): boolean => {
-    const session = store.getState()
-    return session.workspace !== workspace || session.playing || session.cursor.ordinal >= 0
+  if (!options.keepRun) {
+    const name = lessonText(lesson.title, documentLang(lang))
+    const issues = intents.openDocument(lesson.scenario, { name, base: null })
+    if (issues.length > 0) return issues
+    intents.setView({ depth: 1, dialect: settings.dialect, folded: {}, hidden: [], open: [] })
+    intents.setSettings({ invited: true })
   }
-  const stop = (): number | null => stopOf(lesson, currentBranch(store.getState()).trace, 0)
-  await until(opener.writer, () => isLeft() || stop() !== null)
-  if (!isLeft()) playback.land(stop() ?? -1)
+  intents.setView({ figure: view.figure, ...viewOfPart(lesson, part) })
+  intents.select(null)
+  attach(app, lesson, part, true)
+  void goToPart(app, part)
+  return []
 }
 
-/**
- * Reopens the reader's own run of a lesson. If the browser no longer has it, simulates a new run with the same
- * progress.
- */
+/** Plays any lesson that `parseLesson` accepts. Returns the errors that prevent it. */
+export async function playLesson(
+  app: App,
+  document: LessonDocument,
+  options: PlayOptions = {},
+): Promise<readonly ParseIssue[]> {
+  const lesson = await resolveLesson(document)
+  if (lesson) return beginLesson(app, lesson, options)
+  return [issueAt('/scenario', coded('unknownBuiltIn', { id: document.scenario as string }))]
+}
+
+/** Shows the lesson that was open before a reload, if its run is the open one. */
+export async function resumeLesson(app: App): Promise<void> {
+  const { current } = learningOf(app).getState()
+  const lesson = current === null ? null : await loadLesson(current)
+  if (current === null || app.panels.getState().lesson) return
+  if (lesson && isOpen(app, lesson)) attach(app, lesson, 0, false)
+  else endLesson(app)
+}
+
+/** Reopens the user's own run of a lesson. If the browser no longer has it, opens a new run at the same part. */
 export async function continueLesson(app: App, lesson: Lesson): Promise<void> {
-  const { run, reached = 1 } = learningOf(app).getState().lessons[lesson.id] ?? {}
-  if (run !== undefined && (await openKept(app.opener, run)) && isOpen(app, lesson)) return tell(app, lesson)
-  const runs = new SideRuns(app.makeWorker)
-  const played = await lessonRun(lesson, (document) => runs.run(document), reached - 1)
-  runs.stop()
-  const begins = played?.places[reached - 1]?.begins ?? -1
-  if (!played || begins < 0) return beginLesson(app, lesson)
-  const { untilMs: _, ...document } = played.document
-  open(app, lesson, document, { ordinal: begins, at: played.trace.at[begins] as number })
+  const { run, reached = 1 } = learningOf(app).getState().lessons[lesson.id ?? ''] ?? {}
+  const keepRun = run !== undefined && (await openKept(app.opener, run)) && isOpen(app, lesson)
+  beginLesson(app, lesson, { part: reached - 1, keepRun })
 }
 
 export function endLesson(app: App): void {
-  app.panels.setState({ lesson: null })
+  UNWATCH.get(app)?.()
+  app.panels.setState({ lesson: null, part: 0, answer: null, isSeekingPart: false })
   learningOf(app).setState({ current: null })
 }

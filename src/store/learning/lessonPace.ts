@@ -1,44 +1,39 @@
 /**
- * Synchronizes playing with the lesson: playing pauses at each step, and at a task until the task is done; then it
- * continues to the next step.
+ * Synchronizes playing with the lesson: the part follows the cursor, playing pauses at each part, and at a task until
+ * it is done; then it continues to the next part.
  */
-import type { Lesson } from '#model/lesson.ts'
+import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
-import { currentBranch } from '../session/session.ts'
-import { isSettled, onward, progressNow } from './lessonPlay.ts'
+import { isSettled, onward, progressNow, showPart } from './lessonPlay.ts'
 
-interface Stand {
-  readonly branch: string
-  readonly step: number
-  readonly goal: string
-}
-
-/**
- * `onHeld` is called when the reader tries to play past an open task. Returns a function that stops the
- * synchronization.
- */
+/** `onHeld` is called when the user tries to play past an open task. Returns a function that stops synchronizing. */
 export function keepPace(app: App, lesson: Lesson, onHeld: () => void): () => void {
-  const { store, intents } = app
-  const last = lesson.steps.length - 1
-  let before: Stand | null = null
-  const look = (): void => {
-    const session = store.getState()
-    const { id } = currentBranch(session)
-    const { step, goal, next, apart } = progressNow(app, lesson)
-    const wasOpen = before?.branch === id && before.step === step && before.goal === 'open'
-    before = { branch: id, step, goal }
-    if (wasOpen && goal !== 'open') return void onward(app, lesson)
-    if (!session.playing || session.playUntil !== null) return
-    if (next !== null) return intents.playUntil(next)
-    if (goal !== 'open' && apart.length === 0 && step < last) {
-      intents.setPlaying(false)
-      return void onward(app, lesson)
-    }
-    // The newest action is not simulated yet, or the reader has deviated from the lesson.
-    if (goal !== 'open' || apart.length > 0 || !isSettled(app)) return
+  const { store, intents, panels } = app
+  let openTask: { readonly branch: string; readonly part: number } | null = null
+  const update = (): void => {
+    const { lesson: open, part: shown, answer, isSeekingPart } = panels.getState()
+    if (open !== lesson || isSeekingPart || answer?.from) return void (openTask = null)
+    const { current, cursor, playing, playUntil } = store.getState()
+    const { part, places, task, next, strayActions } = progressNow(app, lesson)
+    const wasOpen = openTask?.branch === current && openTask.part === part
+    openTask = task === 'open' ? { branch: current, part } : null
+    showPart(app, lesson, part)
+    const stop = places[part]?.stop
+    // Playing stops at records; a part may stop at a later time.
+    if (part !== shown && stop?.ordinal === cursor.ordinal && cursor.at < stop.at) return intents.seek(stop)
+    if (wasOpen && task !== 'open') return void onward(app)
+    if (!playing || playUntil !== null || lesson.parts[part]?.goal || part === lesson.parts.length - 1) return
+    if (next && next.ordinal > cursor.ordinal) return intents.playUntil(next.ordinal)
+    if (strayActions.length > 0) return
+    if (task !== 'open') return void onward(app)
+    // The newest action may not be simulated yet.
+    if (!isSettled(app)) return
     intents.setPlaying(false)
     onHeld()
   }
-  look()
-  return store.subscribe(look)
+  update()
+  const stops = [store.subscribe(update), panels.subscribe(update)]
+  return () => {
+    for (const stop of stops) stop()
+  }
 }

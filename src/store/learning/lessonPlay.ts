@@ -1,158 +1,148 @@
-/**
- * Controls a lesson on the current run: next and previous step, tasks, and the return from the reader's own actions.
- */
+/** Steps through the open lesson: Next, Back, and its tasks. */
 import { documentLang } from '#content/locales/languages.ts'
 import { sameJson } from '#base/json.ts'
-import { lessonProgress, type LessonProgress, SHOWS_MS } from '#derive/lessons/lessonProgress.ts'
-import { stopOf } from '#derive/lessons/lessonSubject.ts'
-import type { Lesson } from '#model/lesson.ts'
-import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
-import { minimalDocument } from '#model/scenario/print.ts'
+import { EFFECT_MS, lessonPlaces, lessonProgress, type LessonProgress } from '#derive/lessons/lessonProgress.ts'
+import { viewOfPart } from '#derive/lessons/lessonView.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import { lessonText } from '#model/lesson/text.ts'
+import type { Action } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
-import { until } from '../links/opening.ts'
-import { currentBranch, type Lang } from '../session/session.ts'
 import type { BranchName } from '../session/branchName.ts'
+import { currentBranch } from '../session/session.ts'
+import { undoAnswer } from './lessonAnswer.ts'
+import { jumpTo, playTo, type SearchResult, simulateUntil } from './lessonSearch.ts'
 
-/**
- * Virtual ms after the cursor that are searched for the next step of a lesson: a lost agent is replaced within minutes.
- */
-const PATIENCE_MS = 300_000
-/** Number of records after the cursor that are searched for the next step. */
-const MAX_RECORDS = 20_000
-
-/** Real time after which the rest of the way to the next step is skipped. */
-const MAX_TRAVEL_MS = 3500
-
-export function progressNow(app: App, lesson: Lesson): LessonProgress {
-  const session = app.store.getState()
-  return lessonProgress(lesson, currentBranch(session).trace, session.cursor.ordinal)
+export function progressNow({ store, panels }: App, lesson: Lesson): LessonProgress {
+  const session = store.getState()
+  const { part: shown, answer, isSeekingPart } = panels.getState()
+  const isPinned = isSeekingPart || Boolean(answer?.from)
+  return lessonProgress(lesson, currentBranch(session).trace, { ordinal: session.cursor.ordinal, shown, isPinned })
 }
 
-function go(app: App, to: number): void {
-  if (app.reducedMotion()) return app.playback.land(to)
-  app.intents.playUntil(to)
-  setTimeout(() => {
-    const { playing, playUntil } = app.store.getState()
-    if (playing && playUntil === to) app.playback.land(to)
-  }, MAX_TRAVEL_MS)
+/** Shows a part's text. The view changes only if the lesson changes it, so that the user's own choice holds. */
+export function showPart({ panels, intents, store }: App, lesson: Lesson, part: number): void {
+  const before = panels.getState().part
+  if (before === part) return
+  panels.setState({ part, answer: null })
+  const view = viewOfPart(lesson, part)
+  if (!sameJson(view, viewOfPart(lesson, before))) intents.setView({ figure: store.getState().view.figure, ...view })
 }
 
-/**
- * Result of the Next button. `led`: the run continues, or the reader has moved elsewhere in the meantime. `waits`: the
- * reader's task is open. `over`: the run has no further step.
- */
-export type Onward = 'led' | 'waits' | 'over'
+function findPart(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
+  const stop = () => lessonPlaces(lesson, currentBranch(app.store.getState()).trace)[part]?.stop ?? null
+  return simulateUntil(app, lesson.parts[part]?.moment, stop)
+}
 
-/** Plays to the start of the lesson's next step; a second call on the way jumps there. */
-export async function onward(app: App, lesson: Lesson): Promise<Onward> {
+/** Performs the solution of a part's task at the cursor. */
+function doTask({ intents, store }: App, lesson: Lesson, part: number): void {
+  const task = lesson.parts[part]?.task
+  if (!task) return
+  const { lang } = store.getState()
+  const names = {
+    en: lessonText(task.text, 'en').replace(/\.$/, ''),
+    zh: lessonText(task.text, 'zh').replace(/。$/, ''),
+  }
+  const name: BranchName = { text: names[documentLang(lang)], lang, from: { is: 'sentence', ...names } }
+  intents.setPlaying(false)
+  const details = intents.act(task.solution as Omit<Action, 'atMs'>, name)
+  if (details.length > 0) intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
+}
+
+/** Performs the open tasks before a part by their solutions, and returns where that part stops. */
+async function reachPart(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
+  for (const [n, { task }] of lesson.parts.slice(0, part).entries()) {
+    if (!task) continue
+    const stop = await findPart(app, lesson, n)
+    if (typeof stop === 'string') return stop
+    if (lessonPlaces(lesson, currentBranch(app.store.getState()).trace)[n]?.done !== null) continue
+    // The run that was simulated ahead may contain the task's action, but not yet its effect.
+    const next = currentBranch(app.store.getState()).document.actions?.find(({ atMs }) => atMs > stop.at)
+    if (next?.do === task.solution.do) continue
+    jumpTo(app, stop)
+    doTask(app, lesson, n)
+  }
+  return findPart(app, lesson, part)
+}
+
+/** Jumps to a part of the open lesson. If the run lacks its moment, the cursor stays. */
+export async function goToPart(app: App, part: number): Promise<void> {
+  const { panels, intents } = app
+  const { lesson } = panels.getState()
+  if (!lesson?.parts[part]) return
+  undoAnswer(app)
+  intents.setPlaying(false)
+  panels.setState({ isSeekingPart: true })
+  showPart(app, lesson, part)
+  const stop = await reachPart(app, lesson, part)
+  const now = panels.getState()
+  if (now.lesson !== lesson || now.part !== part) return
+  if (typeof stop !== 'string') jumpTo(app, stop)
+  panels.setState({ isSeekingPart: false })
+}
+
+/** `moved`: also if the user has moved elsewhere in the meantime. `task`: a task is open. `missing`: no next part. */
+export type NextResult = 'moved' | 'task' | 'missing'
+
+/** Plays to the next part; a second call on the way jumps there. */
+export async function onward(app: App): Promise<NextResult> {
+  const { lesson, isSeekingPart } = app.panels.getState()
   const { playing, playUntil } = app.store.getState()
+  if (!lesson || isSeekingPart) return 'moved'
   if (playing && playUntil !== null) {
     app.playback.land(playUntil)
-    return 'led'
+    return 'moved'
   }
-  const { step, next, goal } = progressNow(app, lesson)
-  if (goal === 'open') return 'waits'
-  if (step === lesson.steps.length - 1) return 'led'
-  if (next !== null) {
-    go(app, next)
-    return 'led'
-  }
-  return lookedFor(app, lesson)
-}
-
-/** Simulates the run until the next step begins, and plays to it. */
-async function lookedFor(app: App, lesson: Lesson): Promise<Onward> {
-  const { store, opener } = app
-  const { cursor, current } = store.getState()
-  const { epoch } = currentBranch(store.getState())
-  const isLeft = (): boolean => {
-    const session = store.getState()
-    return session.current !== current || session.cursor !== cursor || currentBranch(session).epoch !== epoch
-  }
-  const isOver = (): boolean => {
-    const { halted, trace, aheadMs } = currentBranch(store.getState())
-    return halted !== null || trace.count - cursor.ordinal > MAX_RECORDS || aheadMs - cursor.at > PATIENCE_MS
-  }
-  opener.writer.reach(cursor.ordinal + MAX_RECORDS + 1)
-  await until(opener.writer, () => isLeft() || isOver() || progressNow(app, lesson).next !== null)
-  if (isLeft()) return 'led'
-  // An action of the user's may have made the next step impossible: the lesson says so at that action.
-  const { trace } = currentBranch(store.getState())
-  const { apart } = lessonProgress(lesson, trace, trace.count - 1)
-  const next = progressNow(app, lesson).next ?? apart.find((action) => action > cursor.ordinal)
-  if (next === undefined) return 'over'
-  go(app, next)
-  return 'led'
-}
-
-/** Jumps to the start of the current step, or of the previous one if the cursor is already there. */
-export function backward(app: App, lesson: Lesson): void {
-  const { step } = progressNow(app, lesson)
-  const session = app.store.getState()
-  const stop = (of: number): number => stopOf(lesson, currentBranch(session).trace, of) ?? -1
-  app.playback.land(session.cursor.ordinal > stop(step) ? stop(step) : stop(Math.max(0, step - 1)))
-}
-
-/** Performs the solution of a step's task at the cursor. */
-export function doGoal(app: App, lesson: Lesson, step: number, lang: Lang): void {
-  const goal = lesson.steps[step]?.goal
-  if (!goal) return
+  const { part, task } = progressNow(app, lesson)
+  if (task === 'open') return 'task'
+  if (part === lesson.parts.length - 1) return 'moved'
+  undoAnswer(app)
   app.intents.setPlaying(false)
-  const named = { en: goal.text.en.replace(/\.$/, ''), zh: goal.text.zh.replace(/。$/, '') }
-  const name: BranchName = { text: named[documentLang(lang)], lang, from: { is: 'sentence', ...named } }
-  const issues = app.intents.act(goal.solution as Omit<Action, 'atMs'>, name)
-  if (issues.length > 0) refused(app, issues)
+  const stop = progressNow(app, lesson).next ?? (await findPart(app, lesson, part + 1))
+  if (stop === 'left') return 'moved'
+  if (stop === 'missing') return showStrayAction(app, lesson)
+  const { trace } = currentBranch(app.store.getState())
+  const follows = lessonProgress(lesson, trace, { ordinal: stop.ordinal, shown: part }).part === part + 1
+  if (follows) playTo(app, stop)
+  else await goToPart(app, part + 1)
+  return 'moved'
+}
+
+/** An action of the user's may have made the next part impossible: the lesson says so at that action. */
+function showStrayAction(app: App, lesson: Lesson): NextResult {
+  const session = app.store.getState()
+  const { trace } = currentBranch(session)
+  const { strayActions } = lessonProgress(lesson, trace, {
+    ordinal: trace.count - 1,
+    shown: app.panels.getState().part,
+  })
+  const ordinal = strayActions.find((action) => action > session.cursor.ordinal)
+  if (ordinal === undefined) return 'missing'
+  playTo(app, { ordinal, at: trace.at[ordinal] as number })
+  return 'moved'
+}
+
+/** Returns to the moment of the current part, or goes to the previous part if the cursor is already there. */
+export function backward(app: App): void {
+  const { lesson } = app.panels.getState()
+  if (!lesson) return
+  const { part, places } = progressNow(app, lesson)
+  const isPast = app.store.getState().cursor.ordinal > (places[part]?.stop?.ordinal ?? Infinity)
+  void goToPart(app, isPast ? part : Math.max(0, part - 1))
 }
 
 /** Whether the run is simulated far enough to show the effect of an action at the cursor. */
 export function isSettled({ store }: App): boolean {
   const session = store.getState()
   const { aheadMs, halted } = currentBranch(session)
-  return halted !== null || aheadMs - session.cursor.at > SHOWS_MS
+  return halted !== null || aheadMs - session.cursor.at > EFFECT_MS
 }
 
-/** Runs the Next button and its key. At an open task, the page performs the solution. */
-export async function lead(app: App, lesson: Lesson): Promise<Onward> {
-  const led = await onward(app, lesson)
-  if (led === 'waits' && isSettled(app)) doGoal(app, lesson, progressNow(app, lesson).step, app.store.getState().lang)
-  return led
-}
-
-function refused(app: App, details: ReturnType<App['intents']['edit']>): void {
-  app.intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
-}
-
-function isScripted({ scenario }: Lesson, { atMs, do: name }: Action): boolean {
-  return (scenario.actions ?? []).some((one) => one.atMs === atMs && one.do === name)
-}
-
-/** Whether a run uses the lesson's cluster, regardless of the reader's actions. An edited cluster does not count. */
-export function isOfLesson(lesson: Lesson, document: ScenarioDocument): boolean {
-  const actions = (document.actions ?? []).filter((action) => isScripted(lesson, action))
-  // The run may last longer than the lesson's.
-  const untilMs = null
-  return sameJson(minimalDocument({ ...lesson.scenario, untilMs }), minimalDocument({ ...document, actions, untilMs }))
-}
-
-/**
- * Returns to the step at which the reader deviated from the lesson: undoes the reader's own actions, or else the last
- * task. The run with these actions stays as a branch.
- */
-export function takeBack(app: App, lesson: Lesson, name: BranchName): void {
-  const session = app.store.getState()
-  const { trace, document } = currentBranch(session)
-  if (!isOfLesson(lesson, document)) {
-    const own = session.order.find((id) => isOfLesson(lesson, session.branches[id]?.document as ScenarioDocument))
-    if (own !== undefined) return app.intents.switchBranch(own)
-  }
-  const { apart, places } = progressNow(app, lesson)
-  const [first] = apart
-  const begun = places.flatMap(({ begins }) => (begins !== null && begins < (first ?? 0) ? [begins] : []))
-  const tasks = places.flatMap(({ begins, reached }) => (begins !== null && reached !== null ? [begins] : []))
-  const to = (first === undefined ? tasks : begun).at(-1) ?? -1
-  const sinceMs = first === undefined ? (to < 0 ? 0 : (trace.at[to] as number) + 1) : (trace.at[first] as number)
-  const actions = (document.actions ?? []).filter((one) => one.atMs < sinceMs || isScripted(lesson, one))
-  app.playback.land(to)
-  const issues = app.intents.edit({ ...lesson.scenario, actions }, name)
-  if (issues.length > 0) refused(app, issues)
+/** The Next button and its key. At an open task, it performs the solution. */
+export async function lead(app: App): Promise<NextResult> {
+  const result = await onward(app)
+  const { lesson } = app.panels.getState()
+  if (!lesson || result !== 'task' || !isSettled(app)) return result
+  const { part, task } = progressNow(app, lesson)
+  if (task === 'open') doTask(app, lesson, part)
+  return result
 }

@@ -15,24 +15,24 @@ function run(document: ScenarioDocument): Promise<TraceStore | null> {
 describe('a lesson simulated in the background', () => {
   it.each([SAYING_NO, CRASHES])('reaches every step and completes every task: $id', async (lesson) => {
     const played = await lessonRun(lesson, run)
-    expect(played?.places.map(({ begins }) => begins)).not.toContain(null)
-    const goals = lesson.steps.flatMap(({ goal }, step) => (goal ? [played?.places[step]?.reached ?? null] : []))
-    expect(goals.length).toBeGreaterThan(1)
-    expect(goals).not.toContain(null)
-    expect(played?.document.actions).toHaveLength((lesson.scenario.actions?.length ?? 0) + goals.length)
+    expect(played?.places.map(({ stop }) => stop)).not.toContain(null)
+    const tasks = lesson.parts.flatMap(({ task }, step) => (task ? [played?.places[step]?.done ?? null] : []))
+    expect(tasks.length).toBeGreaterThan(1)
+    expect(tasks).not.toContain(null)
+    expect(played?.document.actions).toHaveLength((lesson.scenario.actions?.length ?? 0) + tasks.length)
   })
 
   it('stops at a given step with its task open, so that the reader can continue there', async () => {
-    const step = SAYING_NO.steps.findLastIndex(({ goal }) => goal)
+    const step = SAYING_NO.parts.findLastIndex(({ task }) => task)
     const played = await lessonRun(SAYING_NO, run, step)
-    expect(played?.places[step]).toMatchObject({ begins: expect.any(Number), reached: null })
-    expect(played?.places[step - 1]?.begins).not.toBeNull()
+    expect(played?.places[step]).toMatchObject({ stop: expect.any(Object), done: null })
+    expect(played?.places[step - 1]?.stop).not.toBeNull()
   })
 
   it('is null if a step never begins', async () => {
-    const [first, second] = SAYING_NO.steps
+    const [first, second] = SAYING_NO.parts
     const never = { type: 'broken' } as const
-    const lesson = { ...SAYING_NO, steps: [first, { ...second, on: never }] } as typeof SAYING_NO
+    const lesson = { ...SAYING_NO, parts: [first, { ...second, moment: never }] } as typeof SAYING_NO
     expect(await lessonRun(lesson, run)).toBe(null)
   })
 })

@@ -55,7 +55,8 @@ function watch(app: App, overviewNow: () => Overview, atMs: number, epoch: numbe
 export function playToOutcome(app: App, atMs = Math.floor(app.store.getState().cursor.at) + 1): void {
   const { store, intents, panels } = app
   // A lesson waits for Next.
-  if (panels.getState().lesson !== null) return
+  const { lesson, part } = panels.getState()
+  if (lesson !== null && !lesson.parts[part]?.goal) return
   intents.setPlaying(true)
   // The clock of a live cluster does not pause.
   if (isLive(store.getState())) return live.setState({ follows: true })

@@ -84,7 +84,7 @@ describe('an action plays to its outcome', () => {
 
   it('does not play in a lesson', async () => {
     const { app, add } = await playground()
-    app.panels.setState({ lesson: 'saying-no' })
+    app.panels.setState({ lesson: { parts: [{}] } })
     add({})
     playToOutcome(app)
     expect(app.store.getState().playing).toBe(false)

@@ -1,4 +1,6 @@
 /** State of the panels around the diagram: the open dialog, the side panels, the search. */
+import type { Cursor } from '#derive/view.ts'
+import type { Lesson } from '#model/lesson/document.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { SidePanel } from './sidePanels.ts'
 
@@ -39,8 +41,12 @@ export interface OpenPanels {
   readonly find: { readonly open: boolean; readonly text: string }
   /** Position of the open context menu (of a lane, a message or the faults), or null. */
   readonly menu: MenuPlace | null
-  /** Id of the lesson that is shown instead of the narration, or null. */
-  readonly lesson: string | null
+  /** The lesson that is playing, and the index of its part on the screen. */
+  readonly lesson: Lesson | null
+  readonly part: number
+  /** Whether the run is being simulated up to that part. */
+  readonly isSeekingPart: boolean
+  readonly answer: ChosenAnswer | null
   /**
    * Stop of the page tour, from 0. `welcome`: first visit at the plain address; `offer`: first visit by a link. Null:
    * no tour.
@@ -56,6 +62,15 @@ export interface OpenPanels {
   readonly signs: boolean
   /** Whether the reader holds the timeline slider. */
   readonly scrubbing: boolean
+}
+
+/** The learner's answer to the question of a lesson's part. */
+export interface ChosenAnswer {
+  readonly index: number
+  /** Where the question was asked, if the answer has moved the run on. */
+  readonly from: { readonly branch: string; readonly cursor: Cursor } | null
+  /** Where the run shows the answer's outcome; null until that is simulated. */
+  readonly stop: Cursor | null
 }
 
 export interface MenuPlace {
@@ -79,6 +94,9 @@ export function makeOpenPanels(sheet: 'closed' | 'low'): OpenPanelsStore {
     find: { open: false, text: '' },
     menu: null,
     lesson: null,
+    part: 0,
+    isSeekingPart: false,
+    answer: null,
     tour: null,
     presenting: false,
     showsMoments: false,

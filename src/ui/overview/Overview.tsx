@@ -31,8 +31,9 @@ export function Overview(): ReactNode {
   const scenario = useBranch((branch) => branch.scenario)
   const isBusy = useSession(({ opening, replaying }) => opening || typeof replaying === 'number')
   const isResting = useSession(({ playing, embed }) => !playing && !embed)
-  const isHeld = useOpenPanels(({ scrubbing, presenting, lesson }) => scrubbing || presenting || lesson !== null)
-  const presenting = useOpenPanels((panels) => panels.presenting)
+  const isHeld = useOpenPanels(({ scrubbing }) => scrubbing)
+  // A presentation and a lesson have their own text.
+  const hasCaption = useOpenPanels(({ presenting, lesson }) => !presenting && lesson === null)
   const area = useRef<HTMLDivElement>(null)
   const { width, height } = useInnerSize(area)
   useScrolled(area, `${open?.chapter.id} ${open?.rows.length} ${open?.current?.id}`, height)
@@ -62,7 +63,7 @@ export function Overview(): ReactNode {
           ) : null}
         </Chapters>
       </div>
-      {isBusy || presenting ? null : (
+      {isBusy || !hasCaption ? null : (
         <CaptionCard open={open} pause={pause} offersFixes={isResting && !isHeld && !flight} />
       )}
       <Legend />

@@ -32,7 +32,6 @@ export function Sheet(): ReactNode {
   const { panels } = useApp()
   const { t } = useWords()
   const { tab, size } = useOpenPanels((s) => s.sheet)
-  const inLesson = useOpenPanels((s) => s.lesson !== null)
   const next = size === 'closed' ? 'low' : size === 'low' ? 'high' : 'closed'
   const choose = (value: SheetTab): void =>
     panels.setState({ sheet: { tab: value, size: size === 'closed' ? 'low' : size } })
@@ -46,7 +45,7 @@ export function Sheet(): ReactNode {
     />
   )
   return (
-    <aside className={styles.sheet} data-size={size} data-lesson={inLesson || undefined} aria-label={t('sheet.title')}>
+    <aside className={styles.sheet} data-size={size} aria-label={t('sheet.title')}>
       <Tabs
         label={t('sheet.title')}
         value={tab}

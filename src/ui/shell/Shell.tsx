@@ -10,6 +10,7 @@ import { chordText } from '#store/commands/keys.ts'
 import { isOverviewShown } from '#store/session/overviewShown.ts'
 import { type ReactNode, useEffect } from 'react'
 import { useStore } from 'zustand'
+import { LessonSlot } from '../panels/learn/lessons/LessonSlot.tsx'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { useRoom } from '../widgets/media.ts'
 import { isMac } from '../widgets/Button.tsx'
@@ -92,6 +93,7 @@ export function Shell(): ReactNode {
               {compared === null ? <Stage key={presenting ? 'presented' : 'seen'} /> : <Compare other={compared} />}
             </Broken>
           </div>
+          <LessonSlot />
           {isShownLive ? <LiveBar /> : null}
           {hasStoryboard && !presenting && !embed ? <StoryboardStrip /> : null}
           {placed ? <PlaceMenu /> : null}

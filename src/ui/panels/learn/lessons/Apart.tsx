@@ -1,16 +1,16 @@
-/** Shown when the reader's own actions have changed the lesson's run: lists them and offers the way back. */
+/** Shown when the user's own actions have changed the lesson's run: lists them and offers the way back. */
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
-import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
-import type { Lesson } from '#model/lesson.ts'
+import { isFreePlay, type LessonProgress } from '#derive/lessons/lessonProgress.ts'
+import type { Lesson } from '#model/lesson/document.ts'
 import { recordAt } from '#model/trace/decode.ts'
-import { isOfLesson, takeBack } from '#store/learning/lessonPlay.ts'
+import { isOfLesson, takeBack } from '#store/learning/lessonUndo.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import { partBranch } from '../../../acting/branchName.ts'
 import { actionLabel } from '../../../acting/actionLabel.ts'
 import { Button } from '../../../widgets/Button.tsx'
-import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
+import { useApp, useBranch, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import styles from './lesson.module.css'
 
 interface ApartProps {
@@ -20,12 +20,13 @@ interface ApartProps {
   readonly isOver: boolean
 }
 
-export function Apart({ lesson, progress: { apart }, isOver }: ApartProps): ReactNode {
+export function Apart({ lesson, progress: { part, strayActions: apart }, isOver }: ApartProps): ReactNode {
   const app = useApp()
   const words = useWords()
   const say = useWords(LESSON_TEXTS).t
   const document = useBranch((branch) => branch.document)
-  const isOther = useMemo(() => !isOfLesson(lesson, document), [lesson, document])
+  const isFree = useOpenPanels(({ answer }) => Boolean(answer?.from)) || isFreePlay(lesson, part)
+  const isOther = useMemo(() => !isFree && !isOfLesson(lesson, document), [isFree, lesson, document])
   const isShown = apart.length > 0 || isOver || isOther
   const box = useRef<HTMLOutputElement>(null)
   useEffect(() => {

@@ -1,7 +1,7 @@
 /** The list of lessons, followed by the incidents, and the progress, which can be cleared, exported and imported. */
-import { loadLessons } from '#content/lessons/index.ts'
+import { type BuiltInLesson, loadLessons } from '#content/lessons/index.ts'
 import { lessonMinutes } from '#derive/lessons/lessonMinutes.ts'
-import type { Lesson } from '#model/lesson.ts'
+import { lessonText } from '#model/lesson/text.ts'
 import { withProgress } from '#store/learning/learningMerge.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { learningOf, type LessonRecord, parseLearning, printLearning } from '#store/learning/learning.ts'
@@ -16,10 +16,10 @@ import { Icon } from '../../../widgets/Icon.tsx'
 import styles from './learn.module.css'
 import { LessonPicture } from './LessonPicture.tsx'
 
-let all: Promise<readonly Lesson[]> | null = null
+let all: Promise<readonly BuiltInLesson[]> | null = null
 
 /** Loads all lessons when the list is first opened. */
-export function allLessons(): Promise<readonly Lesson[]> {
+export function allLessons(): Promise<readonly BuiltInLesson[]> {
   all ??= loadLessons()
   return all
 }
@@ -60,7 +60,7 @@ function Progress(): ReactNode {
 }
 
 interface StopProps {
-  readonly lesson: Lesson
+  readonly lesson: BuiltInLesson
   readonly n: number
   readonly record: LessonRecord | undefined
   /** Whether this is the recommended lesson: one in progress, else the first unfinished one. */
@@ -72,12 +72,12 @@ function Stop({ lesson, n, record, isNext }: StopProps): ReactNode {
   const app = useApp()
   const { t, documentLang: lang, colon } = useWords(LESSON_TEXTS)
   const say = useWords(LESSON_TEXTS).t
-  const title = t('lesson.name', { n, title: lesson.title[lang] })
+  const title = t('lesson.name', { n, title: lessonText(lesson.title, lang) })
   const isBegun = record !== undefined && !record.done
   const named = (name: string): string => `${name}${colon}${title}`
   const again = t(record ? 'lesson.again' : 'lesson.begin')
   const state = record?.done ? 'done' : isNext ? 'next' : 'ahead'
-  const reached = isBegun ? t('lesson.reached', { n: record.reached, of: lesson.steps.length }) : null
+  const reached = isBegun ? t('lesson.reached', { n: record.reached, of: lesson.parts.length }) : null
   return (
     <li className={styles.stop} data-state={state}>
       <span className={styles.place} aria-hidden="true">
@@ -85,7 +85,7 @@ function Stop({ lesson, n, record, isNext }: StopProps): ReactNode {
       </span>
       <LessonPicture id={lesson.id} />
       <div className={styles.about}>
-        <h3>{lesson.question[lang]}</h3>
+        <h3>{lessonText(lesson.subtitle, lang)}</h3>
         <p>{title}</p>
         <p className={styles.note}>
           {[say('minutes', { count: lessonMinutes(lesson) }), record?.done ? t('lesson.done') : reached]
@@ -108,7 +108,7 @@ function Stop({ lesson, n, record, isNext }: StopProps): ReactNode {
           look={isBegun ? 'bare' : isNext ? 'primary' : 'outline'}
           {...(isNext && !isBegun ? { 'data-first': '' } : {})}
           aria-label={named(again)}
-          onClick={() => beginLesson(app, lesson)}
+          onClick={() => void beginLesson(app, lesson)}
         >
           {again}
         </Button>
@@ -143,7 +143,7 @@ export function Lessons(): ReactNode {
   const learning = learningOf(useApp())
   const records = useStore(learning, (state) => state.lessons)
   const lessons = use(allLessons())
-  const isOpen = ({ id }: Lesson): boolean => records[id]?.done !== true
+  const isOpen = ({ id }: BuiltInLesson): boolean => records[id]?.done !== true
   const next = lessons.find((lesson) => isOpen(lesson) && records[lesson.id]) ?? lessons.find(isOpen)
   return (
     <>

@@ -1,15 +1,16 @@
-/** Hooks for the open lesson: its content and its progress. */
-import { lessonProgress, type LessonProgress } from '#derive/lessons/lessonProgress.ts'
-import type { Lesson } from '#model/lesson.ts'
+/** Hooks for a lesson: its content, its progress and its texts. */
+import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
+import { partTexts } from '#derive/lessons/placeholders.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import type { LessonText } from '#model/lesson/text.ts'
 import { loadedLesson, loadLesson } from '#store/learning/lessonOpening.ts'
+import { progressNow } from '#store/learning/lessonPlay.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { useEffect, useState } from 'react'
-import { useApp, useSession } from '../../../widgets/context.ts'
+import { useApp, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
 import { useMoment } from '../../../widgets/moment.ts'
 
-export { backward, doGoal, onward, progressNow } from '#store/learning/lessonPlay.ts'
-
-/** Returns the lesson with an id; null until it is loaded. */
+/** Returns the built-in lesson with an id; null until it is loaded. */
 export function useLesson(id: string): Lesson | null {
   const [lesson, setLesson] = useState(() => loadedLesson(id))
   useEffect(() => {
@@ -24,12 +25,16 @@ export function useLesson(id: string): Lesson | null {
   return lesson?.id === id ? lesson : null
 }
 
-/** Progress of the lesson at the cursor; updated as the run grows. */
+/** Progress of the open lesson at the cursor; updated as the run grows. */
 export function useProgress(lesson: Lesson): LessonProgress {
-  const { store } = useApp()
-  const moment = useMoment()
+  useMoment()
   useSession((session) => currentBranch(session).revision)
-  const session = store.getState()
-  const { trace } = currentBranch(session)
-  return lessonProgress(lesson, trace, Math.min(moment.ordinal, session.cursor.ordinal))
+  useOpenPanels((panels) => panels)
+  return progressNow(useApp(), lesson)
+}
+
+/** Gives a text of a part in the user's language, with the values of the current run. */
+export function usePartTexts(lesson: Lesson, part: number): (text: LessonText | undefined) => string {
+  useSession((session) => currentBranch(session).revision)
+  return partTexts(useWords(), lesson, currentBranch(useApp().store.getState()).trace, part)
 }

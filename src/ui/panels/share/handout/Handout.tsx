@@ -1,6 +1,6 @@
 /** Print preview of a lesson or of the open run, for A4 and Letter. */
 import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
-import type { Lesson } from '#model/lesson.ts'
+import type { Lesson } from '#model/lesson/document.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { Dialog } from '@base-ui/react/dialog'
 import { type ReactNode, useEffect, useState } from 'react'
@@ -34,7 +34,7 @@ function Paper({ lesson }: { readonly lesson: Lesson }): ReactNode {
     <>
       <Bar
         progress={
-          done ? (failed ? t('none') : '') : t('drawingOf', { n: pictures.length + 1, of: lesson.steps.length })
+          done ? (failed ? t('none') : '') : t('drawingOf', { n: pictures.length + 1, of: lesson.parts.length })
         }
         option={t('answers')}
         isChosen={answers}

@@ -7,10 +7,11 @@ import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { TERMS } from '#content/glossary/terms.ts'
 import { LESSONS } from '#content/lessons/index.ts'
-import { QUESTIONS } from '#content/lessons/questions.ts'
-import { termsOfSteps } from '#derive/lessons/lessonTerms.ts'
-import type { Lesson } from '#model/lesson.ts'
-import type { TraceStore } from '#model/trace/store.ts'
+import { partTexts } from '#derive/lessons/placeholders.ts'
+import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import { lessonText } from '#model/lesson/text.ts'
+import { TraceStore } from '#model/trace/store.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { Qr } from '../../../widgets/Qr.tsx'
@@ -24,12 +25,12 @@ function Head({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const { t, documentLang: lang, colon } = useWords(HANDOUT_TEXTS)
   const lessonWords = useWords(LESSON_TEXTS)
   const number = LESSONS.findIndex(({ id }) => id === lesson.id) + 1
-  const link = lessonLink(lesson.id, location)
+  const link = lessonLink(lesson.id ?? '', location)
   return (
     <header className={styles.head}>
       <div>
-        <h1>{lessonWords.t('lesson.name', { n: number, title: lesson.title[lang] })}</h1>
-        <p>{lesson.summary[lang]}</p>
+        <h1>{lessonWords.t('lesson.name', { n: number, title: lessonText(lesson.title, lang) })}</h1>
+        <p>{lessonText(lesson.summary, lang)}</p>
         <p className={styles.who}>
           {t('name')} <i /> {t('date')} <i />
         </p>
@@ -55,18 +56,20 @@ interface StepProps {
 }
 
 function Step({ lesson, n, picture, shot, trace }: StepProps): ReactNode {
-  const { t, documentLang: lang, seconds } = useWords(HANDOUT_TEXTS)
-  const step = lesson.steps[n]
+  const words = useWords(HANDOUT_TEXTS)
+  const { t, seconds } = words
+  const say = partTexts(words, lesson, trace ?? new TraceStore(), n)
+  const step = lesson.parts[n]
   if (!step) return null
   const at =
     shot && trace ? t('moment', { s: seconds(trace.at[shot.ordinal] as number), event: shot.ordinal + 1 }) : null
   return (
     <section className={styles.step}>
-      <h2>{step.headline[lang]}</h2>
+      <h2>{say(step.title)}</h2>
       {picture ? (
         <figure>
           <img
-            alt={step.headline[lang]}
+            alt={say(step.title)}
             width={picture.width}
             height={picture.height}
             src={`data:image/svg+xml;charset=utf-8,${encodeURIComponent(picture.svg)}`}
@@ -74,11 +77,11 @@ function Step({ lesson, n, picture, shot, trace }: StepProps): ReactNode {
           {at === null ? null : <figcaption>{at}</figcaption>}
         </figure>
       ) : null}
-      <p>{step.text[lang]}</p>
-      {step.goal ? (
+      <p>{say(step.text)}</p>
+      {step.task ? (
         <div className={styles.turn}>
           <p>
-            <strong>{t('turn')}</strong> {step.goal.text[lang]} {t('saw')}
+            <strong>{t('turn')}</strong> {say(step.task.text)} {t('saw')}
           </p>
           <Lines count={2} />
         </div>
@@ -93,9 +96,9 @@ function Questions({ lesson }: { readonly lesson: Lesson }): ReactNode {
     <section>
       <h2>{t('questions')}</h2>
       <ol className={styles.questions}>
-        {(QUESTIONS[lesson.id] ?? []).map(({ ask }) => (
-          <li key={ask.en}>
-            <p>{ask[lang]}</p>
+        {(lesson.review ?? []).map(({ text: ask }) => (
+          <li key={lessonText(ask, 'en')}>
+            <p>{lessonText(ask, lang)}</p>
             <Lines count={3} />
           </li>
         ))}
@@ -111,7 +114,7 @@ function Terms({ lesson }: { readonly lesson: Lesson }): ReactNode {
     <section className={styles.words}>
       <h2>{t('words')}</h2>
       <dl>
-        {termsOfSteps(lesson, TERMS, lang)
+        {termsOfParts(lesson, TERMS, lang)
           .flat()
           .map((term) => (
             <div key={term.id}>
@@ -132,8 +135,8 @@ function Answers({ lesson }: { readonly lesson: Lesson }): ReactNode {
     <section className={styles.answers}>
       <h2>{t('answersTitle')}</h2>
       <ol>
-        {(QUESTIONS[lesson.id] ?? []).map(({ answer }) => (
-          <li key={answer.en}>{answer[lang]}</li>
+        {(lesson.review ?? []).map(({ explanation: answer }) => (
+          <li key={lessonText(answer, 'en')}>{lessonText(answer, lang)}</li>
         ))}
       </ol>
     </section>
@@ -152,9 +155,9 @@ export function Sheets({ lesson, pictures, shots, trace, answers }: SheetsProps)
   return (
     <article className={styles.paper} lang={LANGUAGES[useWords().documentLang].tag}>
       <Head lesson={lesson} />
-      {lesson.steps.map(({ headline }, n) => (
+      {lesson.parts.map(({ title }, n) => (
         <Step
-          key={headline.en}
+          key={lessonText(title, 'en')}
           lesson={lesson}
           n={n}
           picture={pictures[n] ?? null}

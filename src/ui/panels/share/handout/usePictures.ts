@@ -1,5 +1,5 @@
 /** Simulates a lesson in a worker when its handout opens, and draws the pictures of its steps in a hidden diagram. */
-import type { Lesson } from '#model/lesson.ts'
+import type { Lesson } from '#model/lesson/document.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { lessonRun, type LessonRun } from '#store/learning/lessonRun.ts'
@@ -36,9 +36,9 @@ function usePlayed(lesson: Lesson): Played | 'failed' | null {
 /** Moment and depth of each step's picture; null for steps before the run's first record. */
 function shotsOf(lesson: Lesson, { places }: LessonRun): readonly (Shot | null)[] {
   let depth: Shot['depth'] = 1
-  return lesson.steps.map((step, k) => {
-    depth = step.depth ?? depth
-    const ordinal = places[k]?.begins ?? -1
+  return lesson.parts.map((step, k) => {
+    depth = step.view?.depth ?? depth
+    const ordinal = places[k]?.stop?.ordinal ?? -1
     return ordinal < 0 ? null : { ordinal, depth }
   })
 }

@@ -1,7 +1,7 @@
 /** The presenter's notes: text for the current step, the next headline, a clock. */
 import { PRESENTATION_TEXTS } from '#content/locales/features/presentation.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
-import type { Lesson } from '#model/lesson.ts'
+import type { Lesson } from '#model/lesson/document.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import styles from './presentation.module.css'

@@ -1,12 +1,11 @@
 /**
  * Subject of a presentation, with steps forwards and backwards: the open lesson, the storyboard, or the twelve steps.
  */
-import { NOTES } from '#content/lessons/notes/index.ts'
-import type { BothWords, Lesson } from '#model/lesson.ts'
+import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
-import { useEffect, useState } from 'react'
+import { backward, lead } from '#store/learning/lessonPlay.ts'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
-import { backward, doGoal, onward, progressNow, useLesson, useProgress } from '../../learn/lessons/useLesson.ts'
+import { usePartTexts, useProgress } from '../../learn/lessons/useLesson.ts'
 import { useTold } from '../../inspect/narration/Narration.tsx'
 import type { ShownMoments } from './useMoments.ts'
 
@@ -15,25 +14,17 @@ export interface Beats {
   readonly backward: () => void
 }
 
-/** Performs one step for each key press: the current task, or else the next part of the lesson. */
-async function lessonForward(app: App, lesson: Lesson): Promise<void> {
-  const { step, goal } = progressNow(app, lesson)
-  const { playing } = app.store.getState()
-  if (goal === 'open' && !playing) doGoal(app, lesson, step, app.store.getState().lang)
-  else await onward(app, lesson)
-}
-
 export function beatsOf(app: App, lesson: Lesson | null): Beats {
   if (!lesson) {
     const { playback } = app
     return { forward: () => playback.playBeat(app.reducedMotion()), backward: () => playback.previousBeat() }
   }
-  return { forward: () => void lessonForward(app, lesson), backward: () => backward(app, lesson) }
+  return { forward: () => void lead(app), backward: () => backward(app) }
 }
 
-/** The open lesson; null until it is loaded. */
+/** The open lesson, or null. */
 export function usePresentedLesson(): Lesson | null {
-  return useLesson(useOpenPanels((s) => s.lesson) ?? '')
+  return useOpenPanels((s) => s.lesson)
 }
 
 export interface SlideTexts {
@@ -45,28 +36,16 @@ export interface SlideTexts {
   readonly acts: boolean
 }
 
-function useNotes(id: string): readonly BothWords[] {
-  const [notes, setNotes] = useState<readonly BothWords[]>([])
-  useEffect(() => {
-    let wanted = true
-    void NOTES[id]?.().then((loaded) => (wanted ? setNotes(loaded) : undefined))
-    return () => {
-      wanted = false
-    }
-  }, [id])
-  return notes
-}
-
 /** Notes for the current step of a lesson. */
 export function useLessonTold(lesson: Lesson): SlideTexts {
-  const { documentLang: lang } = useWords()
-  const { step, goal } = useProgress(lesson)
-  const note = useNotes(lesson.id)[step]
+  const { part, task } = useProgress(lesson)
+  const [say, sayNext] = [usePartTexts(lesson, part), usePartTexts(lesson, part + 1)]
+  const [here, next] = lesson.parts.slice(part)
   return {
-    here: lesson.steps[step]?.headline[lang] ?? '',
-    note: note?.[lang] ?? null,
-    next: lesson.steps[step + 1]?.headline[lang] ?? null,
-    acts: goal === 'open',
+    here: say(here?.title),
+    note: say(here?.notes) || null,
+    next: next ? sayNext(next.title) : null,
+    acts: task === 'open',
   }
 }
 

@@ -1,7 +1,8 @@
-/** The reader's task in a lesson, with a button that opens the required form. */
+/** The learner's task in a lesson, with a button that opens the required form. */
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
-import type { LessonAction, LessonGoal } from '#model/lesson.ts'
+import type { LessonAction, Task } from '#model/lesson/document.ts'
+import type { LessonText } from '#model/lesson/text.ts'
 import { type DialogName, openDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { actionLabel } from '../../../acting/actionLabel.ts'
@@ -31,33 +32,36 @@ function formOf(action: LessonAction): readonly [DialogName, string | null] | nu
   }
 }
 
-interface GoalProps {
-  readonly goal: LessonGoal
-  readonly state: LessonProgress['goal']
-  /** Whether the reader pressed Play while the task is open. */
+interface TaskProps {
+  readonly task: Task
+  readonly state: LessonProgress['task']
+  /** Whether the learner pressed Play while the task is open. */
   readonly isHeld: boolean
+  readonly say: (text: LessonText | undefined) => string
 }
 
-export function Goal({ goal, state, isHeld }: GoalProps): ReactNode {
+export function TaskBox({ task, state, isHeld, say }: TaskProps): ReactNode {
   const { panels } = useApp()
   const words = useWords(LESSON_TEXTS)
-  const { t, documentLang: lang } = words
-  const say = useWords(LESSON_TEXTS).t
+  const { t } = words
   const isOpen = state === 'open'
   const box = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    box.current?.scrollIntoView({ block: 'nearest' })
-  }, [goal, isOpen])
-  const form = formOf(goal.solution)
-  const hint = words.say(goal.hint[lang], { act: actionLabel(words, goal.solution) })
+    if (isHeld) box.current?.scrollIntoView({ block: 'nearest' })
+  }, [isHeld])
+  const form = formOf(task.solution)
   return (
-    <div ref={box} className={styles.goal} data-state={state} data-held={(isOpen && isHeld) || undefined}>
-      <p className={styles.goalText}>
-        <strong>{t('lesson.goal')}</strong> {goal.text[lang]} {isOpen ? '' : <span>{say('done')}</span>}
-      </p>
-      {isOpen ? <p className={styles.hint}>{hint}</p> : null}
-      {isOpen && isHeld ? <p className={styles.hint}>{say('held')}</p> : null}
-      {isOpen && form ? <Button onClick={() => openDialog(panels, ...form)}>{say('form')}</Button> : null}
+    <div ref={box} className={styles.task} data-state={state}>
+      <div>
+        <p>
+          <strong>{t('lesson.goal')}</strong> {say(task.text)} {isOpen ? '' : <span>{t('done')}</span>}
+        </p>
+        {isOpen ? (
+          <p className={styles.hint}>{words.say(say(task.hint), { act: actionLabel(words, task.solution) })}</p>
+        ) : null}
+        {isOpen && isHeld ? <p className={styles.hint}>{t('held')}</p> : null}
+      </div>
+      {isOpen && form ? <Button onClick={() => openDialog(panels, ...form)}>{t('form')}</Button> : null}
     </div>
   )
 }

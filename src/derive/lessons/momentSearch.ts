@@ -1,0 +1,61 @@
+/** Finds a moment of a lesson in a trace that may still grow. */
+import type { Moment, OrdinalMoment, RecordPattern } from '#model/lesson/document.ts'
+import { foundMoment } from '#model/link/moment.ts'
+import { UNTIMED } from '#model/link/types.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import type { Cursor } from '../view.ts'
+import { matchesRecord } from './recordPattern.ts'
+
+export const START: Cursor = { ordinal: -1, at: 0 }
+
+/** Returns the moment, or null while the trace does not contain it. Each call continues the previous one. */
+export type MomentSearch = () => Cursor | null
+
+function cursorAt(trace: TraceStore, ordinal: number): Cursor {
+  return ordinal < 0 ? START : { ordinal, at: trace.at[ordinal] as number }
+}
+
+function hasEnded(trace: TraceStore): boolean {
+  return trace.count > 0 && trace.typeOf(trace.count - 1) === 'halted'
+}
+
+function isPast(trace: TraceStore, atMs: number): boolean {
+  return hasEnded(trace) || (trace.count > 0 && (trace.at[trace.count - 1] as number) > atMs)
+}
+
+function byTime(trace: TraceStore, at: number): Cursor | null {
+  return isPast(trace, at) ? { ordinal: trace.ordinalAt(at), at } : null
+}
+
+function byOrdinal(trace: TraceStore, { ordinal, atMs, name = '' }: OrdinalMoment): Cursor | null {
+  if (ordinal < 0) return START
+  if (atMs === undefined ? trace.count <= ordinal && !hasEnded(trace) : !isPast(trace, atMs)) return null
+  const found = foundMoment(trace, { ordinal, at: atMs ?? UNTIMED, name, checksum: null })
+  // A cursor between two records has the ordinal of the first and a later time.
+  if (atMs !== undefined && trace.ordinalAt(atMs) === ordinal && name === '') return { ordinal, at: atMs }
+  return cursorAt(trace, found.ordinal)
+}
+
+/** `counts`: a further condition on the matching record. */
+export function searchPattern(
+  trace: TraceStore,
+  pattern: RecordPattern,
+  after: Cursor,
+  counts: (ordinal: number) => boolean = () => true,
+): MomentSearch {
+  let next = after.ordinal + 1
+  let left = pattern.nth ?? 1
+  return () => {
+    for (; left > 0 && next < trace.count; next += 1) if (matchesRecord(trace, next, pattern) && counts(next)) left -= 1
+    return left === 0 ? cursorAt(trace, next - 1) : null
+  }
+}
+
+/** `after`: where the previous part stopped, or its task was done. */
+export function searchMoment(trace: TraceStore, moment: Moment | undefined, after: Cursor): MomentSearch {
+  if (!moment) return () => after
+  if ('type' in moment) return searchPattern(trace, moment, after)
+  if ('ordinal' in moment) return () => byOrdinal(trace, moment)
+  const at = 'afterMs' in moment ? after.at + moment.afterMs : moment.atMs
+  return () => byTime(trace, at)
+}

@@ -1,0 +1,78 @@
+/** Fills the placeholders of a lesson's texts with values of the run. See docs/lesson-format.md#placeholders. */
+import type { Words } from '#content/locales/words.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import { type LessonText, lessonText } from '#model/lesson/text.ts'
+import { recordAt } from '#model/trace/decode.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { parseAmounts, sumAmounts } from '../cluster/amounts.ts'
+import { latestOffer } from '../drf/latest.ts'
+import { orderAt } from '../drf/order.ts'
+import { agentsAt, appsAt, tasksAt } from '../panels/seriesIndex.ts'
+import type { Cursor } from '../view.ts'
+import { lessonPlaces, type PartPlace } from './lessonProgress.ts'
+
+interface Context {
+  readonly words: Words
+  readonly trace: TraceStore
+  readonly places: readonly PartPlace[]
+  readonly part: number
+  readonly stop: Cursor
+}
+
+/** A key of the moment's record, or of the nearest record that caused it. */
+function recordKey({ trace, stop }: Context, key: 'agent' | 'task'): string | undefined {
+  for (let i = stop.ordinal; i >= 0; i = trace.cause[i] as number) {
+    const value = (recordAt(trace, i) as unknown as Readonly<Record<string, unknown>>)[key]
+    if (typeof value === 'string') return value
+  }
+  return undefined
+}
+
+function used({ trace, stop }: Context, framework: string) {
+  const texts = agentsAt(trace, stop.ordinal, Infinity).map(({ point }) => new Map(Object.entries(point.used)))
+  return sumAmounts(texts.map((byFramework) => parseAmounts(byFramework.get(framework) ?? '')))
+}
+
+/** The share as the DRF picture shows it: before the latest offer. */
+function share({ words, trace, stop }: Context, framework: string, isWeighted: boolean): string | undefined {
+  const latest = latestOffer(trace, stop.ordinal)
+  const order = latest && orderAt(trace, latest.allocation, latest.grants[latest.turn] ?? 0)
+  const entry = order?.entries.find((one) => one.framework === framework)
+  if (!entry) return undefined
+  const percent = words.number((entry.share * 100) / (isWeighted ? entry.weight : 1), 0)
+  return words.documentLang === 'en' ? `${percent}\u00a0%` : `${percent}%`
+}
+
+function elapsed({ words, places, part, stop }: Context, since: string): string | undefined {
+  const from = places[since === '' ? part - 1 : Number(since) - 1]?.stop
+  return from ? words.duration(Math.abs(stop.at - from.at)) : undefined
+}
+
+const VALUES = new Map<string, (context: Context, of: string) => string | number | undefined>([
+  ['time', ({ words, stop }) => words.t('time.s', { s: words.number(stop.at / 1000, 1) })],
+  ['elapsed', elapsed],
+  ['app', ({ trace, stop }) => appsAt(trace, stop.ordinal).at(-1)?.point.id],
+  ['agent', (context) => recordKey(context, 'agent')],
+  ['task', (context) => recordKey(context, 'task')],
+  ['running', ({ trace, stop }, id) => appsAt(trace, stop.ordinal).find(({ point }) => point.id === id)?.point.running],
+  [
+    'tasks',
+    ({ trace, stop }, id) => tasksAt(trace, stop.ordinal, Infinity).filter(({ framework }) => framework === id).length,
+  ],
+  ['cpus', (context, id) => used(context, id).cpus],
+  ['mem', (context, id) => Math.round(used(context, id).mem / 102.4) / 10],
+  ['share', (context, id) => share(context, id, false)],
+  ['weighted', (context, id) => share(context, id, true)],
+])
+
+/** Returns a function that gives a text of a part in the user's language. A value that the run lacks reads `…`. */
+export function partTexts(words: Words, lesson: Lesson, trace: TraceStore, part: number) {
+  const places = lessonPlaces(lesson, trace)
+  const stop = places[part]?.stop
+  return (text: LessonText | undefined): string =>
+    lessonText(text, words.documentLang).replace(/\{(\w+)(?::([^{}\s]+))?\}/g, (whole, name: string, of?: string) => {
+      const valueOf = VALUES.get(name)
+      if (!valueOf) return whole
+      return String((stop ? valueOf({ words, trace, places, part, stop }, of ?? '') : undefined) ?? '…')
+    })
+}

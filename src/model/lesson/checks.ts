@@ -1,0 +1,57 @@
+/** Rules of a lesson that its shape cannot express. They assume a document that has the shape. */
+import { coded } from '../errors/coded.ts'
+import { ACTION } from '../scenario/action.ts'
+import { readScenario } from '../scenario/parse.ts'
+import { below, type Issues, issueAt, read } from '../scenario/read.ts'
+import type { LessonAction, LessonDocument, Moment, Part, Question } from './document.ts'
+import { LESSON_LIMITS } from './limits.ts'
+
+/** The forms of a moment: the key that marks each, then the others that it may have. */
+const MOMENT_FORMS = [['type', 'where', 'fromMs', 'nth'], ['ordinal', 'atMs', 'name'], ['atMs'], ['afterMs']] as const
+
+function checkMoment(moment: Moment, path: string, issues: Issues): void {
+  const form: readonly string[] | undefined = MOMENT_FORMS.find(([key]) => key in moment)
+  if (!form || Object.keys(moment).some((key) => !form.includes(key))) issues.push(issueAt(path, coded('badMoment')))
+  const where: readonly (readonly [string, unknown])[] = Object.entries(('where' in moment && moment.where) || {})
+  const max = LESSON_LIMITS.conditions
+  if (where.length > max) {
+    issues.push(issueAt(`${path}/where`, coded('tooManyEntries', { max, found: where.length })))
+    return
+  }
+  for (const [key, value] of where)
+    if (typeof value === 'object' && value !== null)
+      issues.push(issueAt(below(`${path}/where`, key), coded('notScalar')))
+}
+
+function checkAction(action: LessonAction, path: string, issues: Issues): void {
+  if ('atMs' in action) issues.push(issueAt(`${path}/atMs`, coded('unknownKey')))
+  read(ACTION, { ...action, atMs: 0 }, path, issues)
+}
+
+function checkQuestion({ answers = [] }: Question, path: string, issues: Issues): void {
+  for (const [n, { moment, actions = [] }] of answers.entries()) {
+    if (moment) checkMoment(moment, `${path}/answers/${n}/moment`, issues)
+    for (const [k, action] of actions.entries()) checkAction(action, `${path}/answers/${n}/actions/${k}`, issues)
+  }
+}
+
+function checkPart({ moment, question, task, goal }: Part, path: string, issues: Issues): void {
+  if (moment) checkMoment(moment, `${path}/moment`, issues)
+  if (question) checkQuestion(question, `${path}/question`, issues)
+  if (!task) return
+  if (goal) issues.push(issueAt(`${path}/goal`, coded('taskAndGoal')))
+  checkMoment(task.event, `${path}/task/event`, issues)
+  checkAction(task.solution, `${path}/task/solution`, issues)
+}
+
+export function checkLesson({ scenario, parts, review = [] }: LessonDocument, issues: Issues): void {
+  for (const [n, part] of parts.entries()) checkPart(part, `/parts/${n}`, issues)
+  for (const [n, question] of review.entries()) checkQuestion(question, `/review/${n}`, issues)
+  if (typeof scenario === 'string') return
+  const parsed = readScenario(scenario)
+  if (parsed.ok) return
+  for (const { path, message, cause } of parsed.error) {
+    const inLesson = `/scenario${path === '/' ? '' : path}`
+    issues.push(cause ? issueAt(inLesson, cause) : { path: inLesson, message })
+  }
+}

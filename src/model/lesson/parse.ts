@@ -1,0 +1,32 @@
+/** Validates a lesson document. */
+import { isPlainObject } from '#base/json.ts'
+import { err, ok, type Result } from '#base/result.ts'
+import { coded } from '../errors/coded.ts'
+import { bounded, newerVersion, parseJson } from '../scenario/parse.ts'
+import { type Issues, issueAt, read } from '../scenario/read.ts'
+import type { ParseIssue } from '../scenario/types.ts'
+import { checkLesson } from './checks.ts'
+import type { LessonDocument } from './document.ts'
+import { LESSON_LIMITS } from './limits.ts'
+import { LESSON } from './shape.ts'
+
+/**
+ * Parses JSON text or a JSON value, and returns it unchanged or with its errors. Paths are JSON pointers. The id of a
+ * built-in scenario is checked when the lesson is opened.
+ */
+export function parseLesson(input: unknown): Result<LessonDocument, readonly ParseIssue[]> {
+  const max = LESSON_LIMITS.megabytes
+  if (typeof input === 'string' && input.length > max * 2 ** 20)
+    return err([issueAt('/', coded('textTooLong', { max }))])
+  const json = parseJson(input)
+  if (!json.ok) return err([issueAt('/', json.error)])
+  const { value } = json
+  if (!isPlainObject(value) || value['kind'] !== 'lesson') return err([issueAt('/', coded('notLesson'))])
+  const newer = newerVersion(value['version'])
+  if (newer) return err([issueAt('/version', newer)])
+  const issues: Issues = []
+  read(LESSON, value, '', issues)
+  const lesson = value as unknown as LessonDocument
+  if (issues.length === 0) checkLesson(lesson, issues)
+  return issues.length === 0 ? ok(lesson) : err(bounded(issues))
+}

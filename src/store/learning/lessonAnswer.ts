@@ -1,0 +1,63 @@
+/** The learner's answer to a part's question. An answer with actions is tried on a new branch. */
+import { type MomentSearch, searchMoment } from '#derive/lessons/momentSearch.ts'
+import type { Answer } from '#model/lesson/document.ts'
+import { lessonText } from '#model/lesson/text.ts'
+import type { Action } from '#model/scenario/document.ts'
+import type { App } from '../app.ts'
+import { currentBranch, type Cursor } from '../session/session.ts'
+import { jumpTo, playTo, simulateUntil } from './lessonSearch.ts'
+
+/** Returns to the branch and the moment at which the question was asked. */
+export function undoAnswer(app: App): void {
+  const from = app.panels.getState().answer?.from
+  if (from && from.branch in app.store.getState().branches) {
+    app.intents.switchBranch(from.branch)
+    jumpTo(app, from.cursor)
+  }
+  app.panels.setState({ answer: null })
+}
+
+/** Returns false if an action was refused. */
+function perform({ intents, store }: App, { text, actions = [] }: Answer): boolean {
+  if (actions.length === 0) return true
+  const { lang } = store.getState()
+  const names = { en: lessonText(text, 'en'), zh: lessonText(text, 'zh') }
+  const name = { text: names[lang === 'zh' ? 'zh' : 'en'], lang, from: { is: 'sentence', ...names } } as const
+  intents.branchHere(name)
+  // The other answers already lead back to the former run, so the notice about the new branch is redundant.
+  for (const { n, key } of store.getState().notices) if (key === 'notice.branched') intents.dismiss(n)
+  for (const action of actions) {
+    const details = intents.act(action as Omit<Action, 'atMs'>, name)
+    if (details.length === 0) continue
+    intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
+    return false
+  }
+  return true
+}
+
+/** Records the answer at once, then plays to its outcome. */
+export async function chooseAnswer(app: App, index: number): Promise<void> {
+  const { panels, store, intents } = app
+  const { lesson, part } = panels.getState()
+  const answer = lesson?.parts[part]?.question?.answers?.[index]
+  undoAnswer(app)
+  if (!answer?.actions && !answer?.moment) return panels.setState({ answer: { index, from: null, stop: null } })
+  intents.setPlaying(false)
+  const { current: branch, cursor } = store.getState()
+  const chosen = { index, from: { branch, cursor }, stop: null }
+  panels.setState({ answer: chosen })
+  if (!perform(app, answer)) return
+  if (!answer.moment) return intents.setPlaying(true)
+  let search: MomentSearch | undefined
+  const find = (): Cursor | null => {
+    const { trace, aheadMs } = currentBranch(store.getState())
+    // Until the actions are simulated, the records after the cursor belong to the former run.
+    if (aheadMs <= cursor.at) return null
+    search ??= searchMoment(trace, answer.moment, cursor)
+    return search()
+  }
+  const stop = await simulateUntil(app, answer.moment, find)
+  if (typeof stop === 'string' || panels.getState().answer !== chosen) return
+  panels.setState({ answer: { ...chosen, stop } })
+  playTo(app, stop)
+}

@@ -1,0 +1,56 @@
+/** Simulates the current run until it contains a moment of a lesson, and moves there. */
+import type { Moment } from '#model/lesson/document.ts'
+import type { App } from '../app.ts'
+import { until } from '../links/opening.ts'
+import { currentBranch, type Cursor } from '../session/session.ts'
+
+/** Virtual ms in which a pattern is searched: longer than the master's timeouts for an agent. */
+const PATIENCE_MS = 1_200_000
+const MAX_RECORDS = 500_000
+/** Records that are requested at a time. */
+const BATCH = 5000
+/** Real time after which the rest of the way to a moment is skipped. */
+const MAX_TRAVEL_MS = 3000
+
+/** `left`: the user has moved, edited or opened something else in the meantime. `missing`: the run lacks the moment. */
+export type SearchResult = Cursor | 'left' | 'missing'
+
+export async function simulateUntil(
+  { store, opener, panels }: App,
+  moment: Moment | undefined,
+  find: () => Cursor | null,
+): Promise<SearchResult> {
+  const { cursor, current, workspace } = store.getState()
+  const { epoch } = currentBranch(store.getState())
+  const { lesson } = panels.getState()
+  const endMs = moment && 'type' in moment ? Math.max(cursor.at, moment.fromMs ?? 0) + PATIENCE_MS : Infinity
+  const result = (): SearchResult | null => {
+    const session = store.getState()
+    const branch = currentBranch(session)
+    const isSameRun = session.workspace === workspace && session.current === current && branch.epoch === epoch
+    if (!isSameRun || session.cursor !== cursor || panels.getState().lesson !== lesson) return 'left'
+    const isOver = branch.halted !== null || branch.aheadMs > endMs || branch.trace.count - cursor.ordinal > MAX_RECORDS
+    return find() ?? (isOver ? 'missing' : null)
+  }
+  await until(opener.writer, () => {
+    if (result() !== null) return true
+    opener.writer.reach(currentBranch(store.getState()).trace.count + BATCH)
+    return false
+  })
+  return result() ?? 'left'
+}
+
+export function jumpTo({ intents }: App, stop: Cursor): void {
+  intents.setPlaying(false)
+  intents.seek(stop)
+}
+
+/** Plays up to a later moment. */
+export function playTo(app: App, stop: Cursor): void {
+  if (app.reducedMotion() || stop.ordinal <= app.store.getState().cursor.ordinal) return jumpTo(app, stop)
+  app.intents.playUntil(stop.ordinal)
+  setTimeout(() => {
+    const { playing, playUntil } = app.store.getState()
+    if (playing && playUntil === stop.ordinal) jumpTo(app, stop)
+  }, MAX_TRAVEL_MS)
+}

@@ -1,0 +1,47 @@
+/** The way back to a lesson after the user's own actions or edits. */
+import { sameJson } from '#base/json.ts'
+import { START } from '#derive/lessons/momentSearch.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
+import { minimalDocument } from '#model/scenario/print.ts'
+import type { App } from '../app.ts'
+import type { BranchName } from '../session/branchName.ts'
+import { currentBranch } from '../session/session.ts'
+import { progressNow } from './lessonPlay.ts'
+import { jumpTo } from './lessonSearch.ts'
+
+function isScripted({ scenario }: Lesson, { atMs, do: name }: Action): boolean {
+  return (scenario.actions ?? []).some((one) => one.atMs === atMs && one.do === name)
+}
+
+/** Whether a run uses the lesson's cluster, regardless of the user's actions. An edited cluster does not count. */
+export function isOfLesson(lesson: Lesson, document: ScenarioDocument): boolean {
+  const actions = (document.actions ?? []).filter((action) => isScripted(lesson, action))
+  // The run may last longer than the lesson's.
+  const untilMs = null
+  return sameJson(minimalDocument({ ...lesson.scenario, untilMs }), minimalDocument({ ...document, actions, untilMs }))
+}
+
+/**
+ * Returns to the part at which the user deviated from the lesson: undoes the user's own actions, or else the last task.
+ * The run with these actions stays as a branch.
+ */
+export function takeBack(app: App, lesson: Lesson, name: BranchName): void {
+  const session = app.store.getState()
+  const { trace, document } = currentBranch(session)
+  if (!isOfLesson(lesson, document)) {
+    const own = session.order.find((id) => isOfLesson(lesson, session.branches[id]?.document as ScenarioDocument))
+    if (own !== undefined) return app.intents.switchBranch(own)
+  }
+  const { strayActions, places } = progressNow(app, lesson)
+  const [first] = strayActions
+  const place = places.findLast(
+    ({ stop, done }) => stop && (first === undefined ? done !== null : stop.ordinal < first),
+  )
+  const to = place?.stop ?? START
+  const sinceMs = first === undefined ? (to.ordinal < 0 ? 0 : to.at + 1) : (trace.at[first] as number)
+  const actions = (document.actions ?? []).filter((one) => one.atMs < sinceMs || isScripted(lesson, one))
+  jumpTo(app, to)
+  const details = app.intents.edit({ ...lesson.scenario, actions }, name)
+  if (details.length > 0) app.intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
+}

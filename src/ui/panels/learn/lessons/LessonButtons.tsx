@@ -1,0 +1,78 @@
+/** Back and Next of a lesson. At a task, Next performs it; at the end, it opens the next built-in lesson. */
+import { LESSONS } from '#content/lessons/index.ts'
+import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
+import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import { beginLesson, endLesson, loadLesson } from '#store/learning/lessonOpening.ts'
+import { backward, lead, onward } from '#store/learning/lessonPlay.ts'
+import { openDialog } from '#store/session/openPanels.ts'
+import { type ReactNode, useEffect, useRef } from 'react'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import styles from './lesson.module.css'
+
+/** Time after reaching the last part during which Next is ignored, so that the part is not skipped. */
+const LEAVES_MS = 800
+
+/** Page Down and Page Up step through the lesson regardless of the focus, unless a dialog is open. */
+function usePresenterKeys(): void {
+  const app = useApp()
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent): void => {
+      const { dialog, presenting } = app.panels.getState()
+      // The presentation handles these keys itself.
+      if ((event.key !== 'PageDown' && event.key !== 'PageUp') || dialog !== null || presenting) return
+      event.preventDefault()
+      event.stopPropagation()
+      if (event.key === 'PageUp') backward(app)
+      else void lead(app)
+    }
+    window.addEventListener('keydown', onKeyDown, true)
+    return () => window.removeEventListener('keydown', onKeyDown, true)
+  }, [app])
+}
+
+interface ButtonsProps {
+  readonly lesson: Lesson
+  readonly progress: LessonProgress
+  /** Called if the run does not contain the next part. */
+  readonly onMissing: () => void
+}
+
+export function LessonButtons({ lesson, progress: { part, task }, onMissing }: ButtonsProps): ReactNode {
+  const app = useApp()
+  const { t } = useWords(LESSON_TEXTS)
+  usePresenterKeys()
+  const next = useRef<HTMLButtonElement>(null)
+  useEffect(() => {
+    // An embedded lesson must not take the focus from its host page.
+    if (!app.store.getState().embed) next.current?.focus({ preventScroll: true })
+  }, [app, lesson])
+  const isEnd = part === lesson.parts.length - 1 && task !== 'open'
+  const since = useRef(0)
+  useEffect(() => {
+    since.current = performance.now()
+  }, [isEnd])
+  const index = LESSONS.findIndex(({ id }) => id === lesson.id)
+  const following = index < 0 ? undefined : LESSONS[index + 1]
+  const leave = (): void => {
+    if (performance.now() - since.current < LEAVES_MS) return
+    if (following) void loadLesson(following.id).then((other) => other && beginLesson(app, other))
+    else if (index >= 0) openDialog(app.panels, 'gallery')
+    else endLesson(app)
+  }
+  // The second click of a double click belongs to the former part, so it must not perform a task.
+  const advance = ({ detail }: { readonly detail: number }): void =>
+    void (detail > 1 ? onward : lead)(app).then((result) => (result === 'missing' ? onMissing() : undefined))
+  const last = t(following ? 'lesson.following' : index >= 0 ? 'real' : 'finish')
+  const forward = task === 'open' ? t('lesson.do') : t('narration.next')
+  if (lesson.parts.length === 1 && isEnd) return null
+  return (
+    <div className={styles.actions}>
+      <Button onClick={() => backward(app)}>{t('narration.back')}</Button>
+      <Button look={task === 'open' ? 'outline' : 'primary'} ref={next} onClick={isEnd ? leave : advance}>
+        {isEnd ? last : forward}
+      </Button>
+    </div>
+  )
+}

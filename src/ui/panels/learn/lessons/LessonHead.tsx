@@ -1,0 +1,69 @@
+/** The head of a lesson's card: title, progress, menu. */
+import { LESSONS } from '#content/lessons/index.ts'
+import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import { lessonText } from '#model/lesson/text.ts'
+import type { App } from '#store/app.ts'
+import { commandOf, runCommand } from '#store/commands/commands.ts'
+import { beginLesson, endLesson } from '#store/learning/lessonOpening.ts'
+import { titleOf } from '#store/links/builtIn.ts'
+import { openDialog } from '#store/session/openPanels.ts'
+import { currentBranch } from '#store/session/session.ts'
+import type { ReactNode } from 'react'
+import { IconButton } from '../../../widgets/Button.tsx'
+import { useApp, useSession, useWords } from '../../../widgets/context.ts'
+import { type MenuAction, MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
+import styles from './lesson.module.css'
+import telling from './telling.module.css'
+
+async function saveImage(app: App): Promise<void> {
+  const [{ pictureOfRun }, { pngOf }, { fileName, saveBlob }] = await Promise.all([
+    import('./runPicture.ts'),
+    import('../../../pictures/picture.ts'),
+    import('../../share/dialog/files.ts'),
+  ])
+  const name = titleOf(currentBranch(app.store.getState()).document, 'en')
+  const picture = await pictureOfRun(app)
+  if (picture) saveBlob(`${fileName(name)}.png`, await pngOf(picture))
+}
+
+function LessonMenu({ lesson }: { readonly lesson: Lesson }): ReactNode {
+  const app = useApp()
+  const { t } = useWords(LESSON_TEXTS)
+  const entry = (id: string): MenuAction => ({ label: t(commandOf(id).name), run: () => runCommand(app, id) })
+  const groups = (): readonly MenuGroup[] => [
+    { items: [entry('handout'), entry('present')] },
+    {
+      items: [
+        { label: t('keep'), run: () => void saveImage(app) },
+        { label: t('share'), run: () => openDialog(app.panels, 'share') },
+      ],
+    },
+    { items: [{ label: t('lesson.again'), run: () => void beginLesson(app, lesson) }] },
+  ]
+  return <MenuButton groups={groups} trigger={<IconButton icon="more" label={t('menu')} />} />
+}
+
+export function LessonHead({ lesson, part }: { readonly lesson: Lesson; readonly part: number }): ReactNode {
+  const app = useApp()
+  const { t, documentLang } = useWords(LESSON_TEXTS)
+  const isEmbedded = useSession((session) => session.embed)
+  const n = LESSONS.findIndex(({ id }) => id === lesson.id) + 1
+  const title = lessonText(lesson.title, documentLang)
+  const parts = [...lesson.parts.keys()]
+  return (
+    <div className={styles.head}>
+      <h2 className={styles.title}>{n > 0 ? t('lesson.name', { n, title }) : title || t('lesson.title')}</h2>
+      {parts.length > 1 ? (
+        <p className={`${telling.dots} ${styles.dots}`}>
+          <span className="unseen">{t('lesson.step', { n: part + 1, of: parts.length })}</span>
+          {parts.map((k) => (
+            <i key={k} aria-hidden="true" data-state={k === part ? 'current' : k < part ? 'done' : 'ahead'} />
+          ))}
+        </p>
+      ) : null}
+      {isEmbedded ? null : <LessonMenu lesson={lesson} />}
+      <IconButton icon="cross" label={t('lesson.close')} onClick={() => endLesson(app)} />
+    </div>
+  )
+}

@@ -1,0 +1,31 @@
+/** The place of the open lesson below the diagram. Also opens the lesson of the address, or of the last visit. */
+import type { App } from '#store/app.ts'
+import { learningOf } from '#store/learning/learning.ts'
+import { type ReactNode, useEffect } from 'react'
+import { useApp, useOpenPanels } from '../../../widgets/context.ts'
+import { LessonRunner } from './Telling.tsx'
+
+async function openAtStart(app: App): Promise<void> {
+  // A link with a moment of its own takes precedence over the lesson's start.
+  const asked = location.hash.length < 2 ? /[?&]lesson=([\w-]+)/.exec(location.search)?.[1] : undefined
+  if (asked === undefined && learningOf(app).getState().current === null) return
+  const { beginLesson, loadLesson, resumeLesson } = await import('#store/learning/lessonOpening.ts')
+  const [lesson] = await Promise.all([asked === undefined ? null : loadLesson(asked), app.page.ready])
+  if (!lesson) return resumeLesson(app)
+  // Starting a lesson marks the invitation as answered; that is undone here, so that the tour is still offered.
+  const { invited } = app.store.getState().settings
+  beginLesson(app, lesson)
+  app.intents.setSettings({ invited })
+}
+
+const STARTED = new WeakSet<App>()
+
+export function LessonSlot(): ReactNode {
+  const app = useApp()
+  const lesson = useOpenPanels(({ lesson: open, presenting }) => (presenting ? null : open))
+  useEffect(() => {
+    if (!STARTED.has(app)) void openAtStart(app)
+    STARTED.add(app)
+  }, [app])
+  return lesson ? <LessonRunner lesson={lesson} /> : null
+}

@@ -1,0 +1,51 @@
+/** The question of a lesson's part. Each answer gets its verdict at once. */
+import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
+import type { Question } from '#model/lesson/document.ts'
+import type { LessonText } from '#model/lesson/text.ts'
+import { chooseAnswer } from '#store/learning/lessonAnswer.ts'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
+import styles from './lesson.module.css'
+
+interface QuestionProps {
+  readonly question: Question
+  readonly say: (text: LessonText | undefined) => string
+}
+
+export function QuestionBox({ question: { text, answers = [], explanation }, say }: QuestionProps): ReactNode {
+  const app = useApp()
+  const { t, gap } = useWords(LESSON_TEXTS)
+  const index = useOpenPanels(({ answer }) => answer?.index ?? -1)
+  const [isRevealed, setRevealed] = useState(false)
+  const chosen = answers[index]
+  const isJudged = chosen !== undefined && answers.some(({ correct }) => correct)
+  const verdict = isJudged ? (chosen.correct ? 'right' : 'wrong') : undefined
+  const reasons = [say(chosen?.explanation), chosen || isRevealed ? say(explanation) : ''].filter(Boolean).join(gap)
+  const box = useRef<HTMLParagraphElement>(null)
+  useEffect(() => {
+    if (index >= 0 || isRevealed) box.current?.scrollIntoView({ block: 'nearest' })
+  }, [index, isRevealed])
+  return (
+    <fieldset className={styles.question}>
+      <legend>{say(text)}</legend>
+      <div className={styles.answers}>
+        {answers.map((answer, n) => (
+          // oxlint-disable-next-line react/no-array-index-key -- answers have no ids, and their texts may repeat
+          <Button key={n} aria-pressed={n === index} onClick={() => void chooseAnswer(app, n)}>
+            {say(answer.text)}
+          </Button>
+        ))}
+        {answers.length === 0 && say(explanation) !== '' ? (
+          <Button aria-expanded={isRevealed} onClick={() => setRevealed(!isRevealed)}>
+            {t('showAnswer')}
+          </Button>
+        ) : null}
+      </div>
+      <p ref={box} className={styles.verdict} data-verdict={verdict} aria-live="polite">
+        {verdict ? <strong>{`${t(verdict)}${gap}`}</strong> : null}
+        {reasons}
+      </p>
+    </fieldset>
+  )
+}

@@ -1,0 +1,30 @@
+/** Shows the panel that contains a part's subject where the page has no room for it beside the diagram. */
+import type { Subject } from '#model/lesson/document.ts'
+import { isOverviewShown } from '#store/session/overviewShown.ts'
+import type { ReactNode } from 'react'
+import { useOpenPanels, usePanel, useSession } from '../../../widgets/context.ts'
+import { lazily } from '../../../widgets/lazily.tsx'
+import { useRoom } from '../../../widgets/media.ts'
+import styles from './lesson.module.css'
+
+const Apps = lazily(async () => ({ default: (await import('../../inspect/apps/Apps.tsx')).Apps }))
+const Order = lazily(async () => ({ default: (await import('../../inspect/drf/Order.tsx')).Order }))
+const Strip = lazily(async () => ({ default: (await import('../../inspect/cluster/ClusterStrip.tsx')).ClusterStrip }))
+
+export function SubjectPanel({ subject }: { readonly subject: Subject | undefined }): ReactNode {
+  const isDesktop = useRoom() === 'desktop'
+  const isEmbedded = useSession((session) => session.embed)
+  const presenting = useOpenPanels((panels) => panels.presenting)
+  const isSheetOpen = useOpenPanels(({ sheet }) => sheet.size !== 'closed') && !isDesktop
+  const hasStrip = useSession(isOverviewShown) && !isDesktop && !presenting
+  const hasSides = isDesktop && !isEmbedded && !presenting
+  const hasCluster = usePanel('capacity') && hasSides
+  const isMissing = { app: !hasSides, share: !hasCluster, agent: !hasCluster && !hasStrip }
+  const kind = subject?.kind === 'task' ? 'agent' : subject?.kind
+  if ((kind !== 'app' && kind !== 'share' && kind !== 'agent') || !isMissing[kind] || isSheetOpen) return null
+  return (
+    <div className={styles.subjectPanel} data-kind={kind}>
+      {kind === 'app' ? <Apps /> : kind === 'share' ? <Order /> : <Strip />}
+    </div>
+  )
+}

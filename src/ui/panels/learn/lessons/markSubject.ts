@@ -1,0 +1,77 @@
+/** Highlights the subject of a lesson's part: its element gets `data-subject`, and `subject.css` dims the rest. */
+import type { Words } from '#content/locales/words.ts'
+import { shownRow, shownSubject } from '#derive/lessons/lessonSubject.ts'
+import { overviewOf } from '#derive/overview/overview.ts'
+import type { Subject } from '#model/lesson/document.ts'
+import type { App } from '#store/app.ts'
+import { modelOf } from '#store/commands/playCommands.ts'
+import { subjectMessage } from '#store/learning/subjectMessage.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { openItself } from '#store/session/sidePanels.ts'
+import './subject.css'
+
+/** The first visible element with an attribute such as `data-agent`; a value that ends in `*` is a prefix. */
+function elementOf(kind: string, id: string): Element | undefined {
+  const selector = `[data-${kind}${id.endsWith('*') ? '^' : ''}="${CSS.escape(id.replace(/\*$/, ''))}"]`
+  return [...document.querySelectorAll(selector)].find((element) => element.getClientRects().length > 0)
+}
+
+function namedElement({ kind, id }: Exclude<Subject, { kind: 'row' }>): Element | undefined {
+  if (kind !== 'state') return elementOf(kind, id)
+  // The state follows the name in a lane's head; a narrow lane has no room for it.
+  const lane = elementOf('lane', id)
+  return lane?.querySelector(':scope > span + span') ?? lane
+}
+
+/** An element, or the `sent` record of an arrow, which the detailed diagram marks itself. */
+function find({ store }: App, words: Words, subject: Subject): Element | number | undefined {
+  const named = subject.kind === 'row' ? undefined : namedElement(subject)
+  if (named) return named
+  const session = store.getState()
+  const { trace, scenario } = currentBranch(session)
+  const cursor = Math.min(session.cursor.ordinal, trace.count - 1)
+  const ordinal = Math.min(cursor, (subject.kind === 'row' ? subject.ordinal : undefined) ?? cursor)
+  if (session.view.figure === 'overview') {
+    const row = shownRow(overviewOf(trace, scenario, words), trace, cursor, ordinal)
+    const chapter = document.querySelector('[data-chapter] > [aria-expanded=true]')
+    return (row && elementOf('row', row.id)) ?? chapter ?? elementOf('lane', 'master')
+  }
+  const shown = shownSubject(modelOf(session), ordinal)
+  return 'sent' in shown ? shown.sent : elementOf('lane', shown.lane)
+}
+
+/**
+ * Marks the subject at the cursor. If the page does not show it, marks the row, arrow or lane of the cursor's record.
+ * Returns a function that removes the mark.
+ */
+export function markSubject(app: App, words: Words, subject: Subject = { kind: 'row' }): () => void {
+  const { dataset } = document.documentElement
+  let marked: Element | undefined
+  if (['agent', 'task', 'share'].includes(subject.kind)) openItself(app, 'capacity')
+  // Lanes scroll with the diagram's camera, not with the browser.
+  const reveal = (): void => (marked?.closest('[data-lane]') ? undefined : marked?.scrollIntoView({ block: 'nearest' }))
+  const update = (): void => {
+    const found = find(app, words, subject)
+    const [sent, element] = typeof found === 'number' ? [found, undefined] : [null, found]
+    if (subjectMessage.getState().sent !== sent) subjectMessage.setState({ sent })
+    if (element === marked) return
+    marked?.removeAttribute('data-subject')
+    marked = element
+    element?.setAttribute('data-subject', '')
+    reveal()
+  }
+  // Panels load on demand and draw after the cursor has arrived; the lesson's card changes the diagram's height.
+  const changes = new MutationObserver(update)
+  changes.observe(document.body, { childList: true, subtree: true })
+  const sizes = new ResizeObserver(reveal)
+  for (const area of document.querySelectorAll('main > *')) sizes.observe(area)
+  dataset['pointsAt'] = subject.kind
+  update()
+  return () => {
+    changes.disconnect()
+    sizes.disconnect()
+    marked?.removeAttribute('data-subject')
+    delete dataset['pointsAt']
+    subjectMessage.setState({ sent: null })
+  }
+}
