@@ -12,7 +12,7 @@ const LAB = /\/src\/main\.tsx$/
 const LINK = /\/src\/(store\/links\/link|content\/scenarios\/index)\.ts$/
 /** The two views of the lab; a link needs only one of them. */
 const OVERVIEW = /\/src\/ui\/overview\/(Overview|Timeline)\.tsx$/
-const DETAILED = /\/src\/ui\/shell\/DetailedDiagram\.tsx$/
+const DETAILED = /\/src\/ui\/shell\/(DetailedDiagram|Scrubber|StepCard)\.tsx$/
 /** Modules used by start.ts, which are kept separate from the page's chunks. */
 const BEFORE = /\/src\/simulator\.ts$|preload-helper/
 /**
@@ -27,15 +27,19 @@ const D3 = /\/node_modules\/(d3|d3-[\w-]+|internmap|delaunator|robust-predicates
  */
 const chunkOf = (name, entry) => (id, build) => (!D3.test(id) && isPartOf(entry, id, build, new Set()) ? name : null)
 
-/**
- * Groups for `codeSplitting`: groups with a higher priority take their modules first. The lab reuses the modules of the
- * story.
- */
+/** The modules that two entries both import, so that neither loads the rest of the other. */
+const chunkOfBoth = (name, one, other) => (id, build) =>
+  chunkOf(name, one)(id, build) && chunkOf(name, other)(id, build)
+const either = (...entries) => new RegExp(entries.map(({ source }) => source).join('|'))
+
+/** Groups for `codeSplitting`: groups with a higher priority take their modules first. */
 export const CHUNKS = [
-  { name: 'start', test: BEFORE, priority: 5 },
-  { name: chunkOf('story', STORY), priority: 4 },
-  { name: chunkOf('first', LAB), priority: 3 },
-  { name: chunkOf('link', LINK), priority: 2 },
+  { name: 'start', test: BEFORE, priority: 7 },
+  { name: chunkOfBoth('common', STORY, either(LAB, LINK, OVERVIEW, DETAILED)), priority: 6 },
+  { name: chunkOf('story', STORY), priority: 5 },
+  { name: chunkOf('first', LAB), priority: 4 },
+  { name: chunkOf('link', LINK), priority: 3 },
+  { name: chunkOfBoth('views', OVERVIEW, DETAILED), priority: 2 },
   { name: chunkOf('detailed', DETAILED), priority: 1 },
   { name: chunkOf('overview', OVERVIEW), priority: 0 },
 ]
@@ -84,13 +88,17 @@ function filesOf(bundle) {
   const files = Object.keys(bundle ?? {})
   const named = (rel, pattern) => files.filter((file) => pattern.test(file)).map((file) => [rel, `./${file}`])
   // The bundler's runtime is a file of its own, which every other file imports.
-  const story = named('modulepreload', /\/(story|rolldown-runtime)-[^/]*\.js$/)
-  const lab = [...named('modulepreload', /\/(first|link)-[^/]*\.js$/), ...named('preload', /\/first-[^/]*\.css$/)]
-  const view = (name) => [
-    ...named('modulepreload', new RegExp(`/${name}-[^/]*\\.js$`)),
-    ...named('preload', new RegExp(`/${name}-[^/]*\\.css$`)),
+  const common = 'common|rolldown-runtime'
+  const chunks = (names) => [
+    ...named('modulepreload', new RegExp(`/(${names})-[^/]*\\.js$`)),
+    ...named('preload', new RegExp(`/(${names})-[^/]*\\.css$`)),
   ]
-  return { story, lab: [...story, ...lab], overview: view('overview'), detailed: view('detailed') }
+  return {
+    story: chunks(`${common}|story`),
+    lab: chunks(`${common}|first|link`),
+    overview: chunks('views|overview'),
+    detailed: chunks('views|detailed'),
+  }
 }
 
 /**

@@ -21,11 +21,11 @@ export interface Leaf {
   readonly value: string
   /** Whether the leaf is a top-level final state, which takes no more events. */
   readonly over: boolean
-  /** Candidates by event type, in the order in which XState tries them: leaf first, wildcards after exact names. */
+  /** Cached candidates by event type, in the order in which XState tries them: leaf first, wildcards after exact names. */
   readonly rows: Map<string, readonly Candidate[]>
   readonly always: readonly Candidate[]
   readonly node: AnyStateNode
-  /** Events of each state from leaf to root. Wildcards are matched against unknown events here. */
+  /** Events of each state from leaf to root. Events that are not in `rows` yet are matched against these. */
   readonly listeners: readonly (readonly (readonly [string, readonly Candidate[]])[])[]
 }
 
@@ -35,7 +35,7 @@ export interface Tables {
 }
 
 type MutableLeaf = { -readonly [K in keyof Leaf]: Leaf[K] }
-/** Maximum number of unknown event types cached per leaf; further types are matched each time. */
+/** Maximum number of event types cached per leaf; further types are matched each time. */
 const ROW_LIMIT = 512
 
 export function compileTables(machine: AnyStateMachine): Tables {
@@ -51,8 +51,6 @@ export function compileTables(machine: AnyStateMachine): Tables {
     )
   }
   for (const node of nodes) checkActions(machine, node)
-  const types = new Set(nodes.flatMap((node) => [...node.transitions.keys()]).filter((type) => !type.endsWith('*')))
-  for (const leaf of byNode.values()) for (const type of types) leaf.rows.set(type, matchRow(leaf, type))
   return {
     leaves: new Map([...byNode.values()].map((leaf) => [leaf.value, leaf])),
     start: compileStart(machine, leafOf),
@@ -113,7 +111,7 @@ function compileStart(machine: AnyStateMachine, leafOf: (node: AnyStateNode) => 
   return { program, leaf: leafOf(leaf) }
 }
 
-/** Candidates of a leaf for an event type. Unknown types are matched against the wildcards and cached. */
+/** Candidates of a leaf for an event type. They are matched at the first event of the type, and cached. */
 export function rowOf(leaf: Leaf, type: string): readonly Candidate[] {
   const known = leaf.rows.get(type)
   if (known !== undefined) return known

@@ -12,7 +12,7 @@ import styles from './diagram.module.css'
 import { listen } from './gestures.ts'
 import { LaneHeads } from './LaneHeads.tsx'
 import type { DiagramProps } from './types.ts'
-import { useSize } from './useSize.ts'
+import { useSize } from '../widgets/useSize.ts'
 
 export function Diagram(props: DiagramProps) {
   const { trace, scenario, view, cursor, words } = props

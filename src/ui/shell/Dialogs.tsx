@@ -1,7 +1,7 @@
 /** Renders the open dialog, if there is one. Each dialog is loaded on demand. */
 import { closeDialog, type DialogName } from '#store/session/openPanels.ts'
 import { type ReactNode, Suspense, useEffect } from 'react'
-import { useApp, useOpenPanels, useWords } from '../widgets/context.ts'
+import { useApp, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { type Lazy, lazily } from '../widgets/lazily.tsx'
 import { Broken } from './Broken.tsx'
 import styles from './shell.module.css'
@@ -16,9 +16,7 @@ const loadPalette = async () => ({ default: (await import('../panels/navigate/pa
 
 const loadViews = () => [import('./DetailedDiagram.tsx'), import('../overview/Overview.tsx')]
 
-/**
- * Delay before the other view and the most used dialogs are preloaded, so that they do not slow down the first picture and the first run.
- */
+/** Time from the first records until the other view and the most used dialogs are preloaded. */
 const FETCH_AFTER_MS = 1000
 
 const DIALOGS: Readonly<Record<DialogName, Lazy<DialogProps>>> = {
@@ -58,14 +56,14 @@ function Loading(): ReactNode {
 
 /** Preloads dialogs early: the network may fail before the page is stored for offline use, 5 s after it was opened. */
 function useFetched(): void {
-  const { store } = useApp()
+  const isWanted = useSession(({ embed, opening }) => !embed && !opening)
   useEffect(() => {
-    if (store.getState().embed) return
+    if (!isWanted) return
     const timer = setTimeout(() => {
       if (navigator.onLine) void Promise.allSettled([loadSubmit(), loadPalette(), ...loadViews()])
     }, FETCH_AFTER_MS)
     return () => clearTimeout(timer)
-  }, [store])
+  }, [isWanted])
 }
 
 export function Dialogs(): ReactNode {

@@ -13,8 +13,7 @@ import type { Room } from '../widgets/media.ts'
 import { MenuButton, type MenuGroup } from '../widgets/Menu.tsx'
 import { useMoment } from '../widgets/moment.ts'
 import { useChord } from '../widgets/Button.tsx'
-import { Timeline } from './later.tsx'
-import { Scrubber } from './Scrubber.tsx'
+import { Scrubber, Timeline } from './later.tsx'
 import styles from './transport.module.css'
 
 const SPEEDS = [1 / 16, 1 / 8, 1 / 4, 1 / 2, 1, 2, 4, 8, 16] as const
@@ -198,7 +197,7 @@ export function Transport({ room }: { readonly room: Room }): ReactNode {
         {room !== 'desktop' && !embed ? null : <CommandButton id="toEnd" icon="toEnd" className={styles.button} />}
       </div>
       <Speed />
-      <Scrubber />
+      <Scrubber fallback={<div className={styles.scrub} />} />
       {room === 'phone' ? null : <WholeRun />}
       <GoOn room={room} />
       <Clock />

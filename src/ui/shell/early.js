@@ -32,8 +32,11 @@ dataset.opens = opens
 const isDetailed =
   /[?&](at|depth|view)=/.test(location.hash) || asked.has('embed') || kept('mesoscope.view') === 'sequence'
 const view = isDetailed && !location.hash.includes('view=overview') ? 'detailed' : 'overview'
-for (const [rel, href] of [...FILES[opens], ...(opens === 'lab' ? FILES[view] : [])]) {
+const preload = ([rel, href]) => {
   const link = Object.assign(document.createElement('link'), { rel, href, crossOrigin: '' })
   if (rel === 'preload') link.as = 'style'
   document.head.append(link)
+  return new Promise((resolve) => link.addEventListener('load', resolve))
 }
+// The view's files come second: on a slow network the lab and the worker then start while those are still loading.
+void Promise.all(FILES[opens].map(preload)).then(() => opens === 'lab' && FILES[view].map(preload))

@@ -10,6 +10,8 @@ export const Apps = lazily(async () => ({ default: (await import('../panels/insp
 export const DetailedDiagram = lazily(async () => ({
   default: (await import('./DetailedDiagram.tsx')).DetailedDiagram,
 }))
+export const Scrubber = lazily(async () => ({ default: (await import('./Scrubber.tsx')).Scrubber }))
+export const StepCard = lazily(async () => ({ default: (await import('./StepCard.tsx')).StepCard }))
 export const ClusterColumn = lazily(async () => ({
   default: (await import('../panels/inspect/cluster/ClusterColumn.tsx')).ClusterColumn,
 }))

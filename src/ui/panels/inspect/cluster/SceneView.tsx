@@ -1,7 +1,7 @@
 /** Shows a scene at the width of its container, and reports clicks and keys on its boxes. */
 import { select } from 'd3'
 import { type KeyboardEvent, type ReactNode, useId, useLayoutEffect, useRef } from 'react'
-import { useSize } from '../../../diagram/useSize.ts'
+import { useSize } from '../../../widgets/useSize.ts'
 import { useApp } from '../../../widgets/context.ts'
 import { drawScene } from './drawScene.ts'
 import styles from './scene.module.css'

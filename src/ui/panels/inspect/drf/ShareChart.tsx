@@ -1,7 +1,7 @@
 /** Chart of the frameworks' dominant shares up to the cursor. */
 import { shareHistories } from '#derive/drf/history.ts'
 import { type ReactNode, useLayoutEffect, useRef } from 'react'
-import { useSize } from '../../../diagram/useSize.ts'
+import { useSize } from '../../../widgets/useSize.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import styles from '../cluster/cluster.module.css'
