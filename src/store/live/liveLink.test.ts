@@ -13,8 +13,8 @@ const CLUSTER: ScenarioDocument = {
 const submitted = (atMs: number, id: string) =>
   ({ atMs, do: 'submitApp', framework: 'marathon', app: { id, cmd: 'sleep 100', cpus: 0.1, mem: 32 } }) as const
 
-/** A page connected to a server whose cluster has one app, 3 s after the start of the cluster. */
-async function beside() {
+/** A page connected to a server whose cluster has one app, `now` ms after the start of the cluster. */
+async function beside(now = 3000) {
   const near = nearApp()
   const heard = new Map<string, (event: { data: string }) => void>()
   const addEventListener = (name: string, hear: (event: { data: string }) => void): void => void heard.set(name, hear)
@@ -26,14 +26,14 @@ async function beside() {
   )
   vi.stubGlobal('document', { hidden: false, querySelector: () => null })
   vi.stubGlobal('window', { addEventListener: () => undefined })
-  const document = { ...CLUSTER, actions: [submitted(2000, '/first')], untilMs: 3000 }
+  const document = { ...CLUSTER, actions: [submitted(2000, '/first')], untilMs: now }
   vi.stubGlobal('fetch', async () => ({ ok: true, json: async () => document }))
   const opened = vi.spyOn(near.app.client, 'open')
   near.app.intents.openDocument(CLUSTER, { name: '', base: 'first-app' })
   near.work()
   new LiveLink(near.app).connect()
   const tell = (name: string, data: unknown): void => heard.get(name)?.({ data: JSON.stringify(data) })
-  tell('session', { now: 3000, speed: 1, paused: false, edits: 1, talks: [] })
+  tell('session', { now, speed: 1, paused: false, edits: 1, talks: [] })
   await vi.waitFor(() => expect(live.getState().shownIn).not.toBeNull())
   opened.mockClear()
   const branch = () => currentBranch(near.app.store.getState())
@@ -62,6 +62,14 @@ describe('a page that follows a live cluster', () => {
     expect(branch().document.actions).toHaveLength(2)
     vi.advanceTimersByTime(3000)
     expect(opened).toHaveBeenCalledTimes(1)
+  })
+
+  it('starts playing a long session only when the run has reached its present', async () => {
+    const { app, work, branch } = await beside(1_800_000)
+    expect(app.store.getState().playing).toBe(false)
+    work()
+    const cursor = { at: 1_800_000, ordinal: branch().trace.ordinalAt(1_800_000) }
+    expect([app.store.getState(), live.getState()]).toMatchObject([{ playing: true, cursor }, { follows: true }])
   })
 
   it('extends its document every second while the simulation keeps up', async () => {

@@ -57,6 +57,8 @@ export class LiveLink {
   private editsInLoad: Action[] | null = null
   /** Whether the run has not reached the document's end; the document is extended as soon as it has. */
   private isBehind = false
+  /** Cancels the wait for the moment from which playing starts. */
+  private stopWaiting: (() => void) | null = null
 
   constructor(app: App) {
     this.app = app
@@ -170,10 +172,24 @@ export class LiveLink {
   /** Moves the cursor to a moment and plays from there once the run has reached it. */
   private follow(atMs: number): void {
     const { intents, store } = this.app
+    this.stopWaiting?.()
+    const isReached = (): boolean => {
+      const { halted, aheadMs } = currentBranch(store.getState())
+      return halted !== null || aheadMs >= atMs
+    }
+    const seek = () => intents.seek({ ordinal: currentBranch(store.getState()).trace.ordinalAt(atMs), at: atMs })
+    // Playing would move the cursor back to the last simulated record, and the run would stop short of the moment.
+    if (!isReached()) intents.setPlaying(false)
     live.setState({ follows: true })
-    const { trace } = currentBranch(store.getState())
-    intents.seek({ ordinal: trace.ordinalAt(atMs), at: atMs })
-    intents.setPlaying(true)
+    seek()
+    if (isReached()) return intents.setPlaying(true)
+    this.stopWaiting = store.subscribe((session) => {
+      if (isLive(session) && session.cursor.at === atMs && !isReached()) return
+      this.stopWaiting?.()
+      if (!isLive(session) || !isReached()) return live.setState({ follows: false })
+      seek()
+      intents.setPlaying(true)
+    })
   }
 
   /**
