@@ -111,3 +111,14 @@ describe('the guard', () => {
     expect(guard(asked({ host: 'evil.example' }), new Set(['*']))).toMatchObject({ status: 403 })
   })
 })
+
+it('Marathon leads again if it is restarted right after its crash', () => {
+  const live = new TestCluster()
+  const actions = ['crashScheduler', 'restartScheduler'].map((name) => ({ do: name, framework: 'marathon' }))
+  expect(live.ask('POST', '/live/actions', actions).status).toBe(200)
+  const events = live.listen('GET', '/v2/events')
+  live.ask('POST', '/v2/apps', { id: '/a', cmd: 'sleep 99', cpus: 0.1, mem: 32 })
+  live.wait(30_000)
+  expect(events.text()).toContain('TASK_RUNNING')
+  expect([events.isClosed(), live.ask('GET', '/live/ready').status]).toEqual([false, 200])
+})

@@ -10,6 +10,8 @@ const FASTEST = 1000
 /** Maximum jump: one day. */
 const LONGEST_JUMP_MS = 86_400_000
 const EVENTS_A_STEP = 20_000
+/** Minimum virtual time between the crash of a scheduler and its restart. */
+const RESTART_MS = 100
 
 function message(status: number, text: string, more: object = {}): Reply {
   return { status, json: { message: text, ...more } }
@@ -40,6 +42,12 @@ function isWish(value: unknown): value is ActionRequest {
   return isPlainObject(value) && typeof value['do'] === 'string' && !Object.hasOwn(value, 'atMs')
 }
 
+/** Lets the master's last message to a crashed scheduler pass: it would abort the new one, which has the same address. */
+function awaitCrash(session: Session, { framework }: ActionRequest): void {
+  const crash = session.actions.findLast((action) => action.do === 'crashScheduler' && action.framework === framework)
+  if (crash) session.advance(Math.max(session.now, crash.atMs + RESTART_MS))
+}
+
 /** Performs a list of actions in order. The first refused action ends it; the earlier ones stay done. */
 function perform(cluster: Cluster, value: unknown): Reply {
   const { session } = cluster
@@ -51,6 +59,7 @@ function perform(cluster: Cluster, value: unknown): Reply {
     )
   const done: { readonly atMs: number; readonly record: number }[] = []
   for (const wish of wishes) {
+    if (wish.do === 'restartScheduler') awaitCrash(session, wish)
     const result = session.perform(wish)
     if (!result.ok) {
       const reply = refusal(result.error)

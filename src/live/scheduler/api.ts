@@ -26,6 +26,7 @@ export class SchedulerApi {
   private readonly session: Session
   private readonly open = new Set<Connection>()
   private readonly ids: RngState
+  private isMasterUp = true
 
   constructor(session: Session) {
     this.session = session
@@ -49,12 +50,22 @@ export class SchedulerApi {
 
   /** Closes the streams of connections that ended in the simulated cluster. */
   sweep(): void {
+    this.noticeCrash()
     const view = this.session.view()
     for (const connection of this.open) {
       if (view.stateOf(connection.component) !== null) continue
       this.open.delete(connection)
       connection.close()
     }
+  }
+
+  /** The schedulers detect the end of the master at once, even if the clock is paused. */
+  private noticeCrash(): void {
+    const { session, isMasterUp: wasUp } = this
+    this.isMasterUp = session.view().stateOf('master') !== null
+    if (!wasUp || this.isMasterUp) return
+    const isEnded = ({ component }: Connection) => session.view().stateOf(component) === null
+    session.advanceUntil(() => [...this.open].every(isEnded), NOTICE_MS)
   }
 
   /** Closes every stream, because the cluster restarts. */

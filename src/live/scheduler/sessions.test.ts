@@ -49,6 +49,15 @@ describe('two frameworks with one name', () => {
   })
 })
 
+it("a scheduler's stream ends with the master while the clock is paused", () => {
+  const live = new TestCluster(BARE)
+  const scheduler = new Scheduler(live)
+  live.ask('POST', '/live/clock', { paused: true })
+  live.ask('POST', '/live/actions', { do: 'crashMaster' })
+  live.wait(25)
+  expect(scheduler.isClosed).toBe(true)
+})
+
 describe('a session with an idle scheduler', () => {
   it('grows by a few characters per call, and its document has every call', () => {
     const live = new TestCluster(BARE)
