@@ -61,14 +61,26 @@ export class TestCluster {
     url: string,
     body?: unknown,
     headers?: Readonly<Record<string, string>>,
-  ): { text: () => string; stop: () => void; isClosed: () => boolean; stream: Stream } {
+  ): {
+    text: (fromPart?: number) => string
+    parts: () => number
+    stop: () => void
+    isClosed: () => boolean
+    stream: Stream
+  } {
     const stream = this.raw(method, url, body, headers)
     if (!('open' in stream)) throw new Error(`${url} is no stream: ${JSON.stringify(stream)}`)
     const parts: string[] = []
     let isClosed = false
     const sink: Sink = { write: (text) => void parts.push(text), close: () => void (isClosed = true) }
     const stop = stream.open(sink)
-    return { text: () => parts.join(''), stop, isClosed: () => isClosed, stream }
+    return {
+      text: (fromPart) => parts.slice(fromPart).join(''),
+      parts: () => parts.length,
+      stop,
+      isClosed: () => isClosed,
+      stream,
+    }
   }
 }
 

@@ -85,6 +85,8 @@ async function resumed(name: string, names: readonly string[], place: CliContext
   const { first, start } = saved.value
   if (names.length > 0 && printScenario((await openedWith(names, place)).document) !== printScenario(first))
     throw new Problem(`${name} holds a session of another scenario: leave out ${names.join(' ')} to resume it`)
+  const hours = saved.value.now / 3_600_000
+  if (hours >= 1) console.error(`Replaying ${hours.toFixed(1)} hours of ${name}…`)
   const made = Cluster.resume({ ...saved.value, speed: speed ?? saved.value.speed })
   const cluster = clusterOf(made, [`${name} holds an invalid session, and was left unchanged:`])
   return { cluster, opened: { document: start, fragment: '', isLiveShown: true }, isResumed: true }

@@ -37,8 +37,8 @@ export class Scheduler {
 
   /** Events since the last call. */
   newEvents(type: string): Loose[] {
-    const text = this.stream.text().slice(this.read)
-    this.read += text.length
+    const text = this.stream.text(this.read)
+    this.read = this.stream.parts()
     return eventsIn(text).filter((event) => event.type === type)
   }
 

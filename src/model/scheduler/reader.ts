@@ -12,8 +12,13 @@ export class Reader {
   }
 }
 
-/** Removes null members recursively. */
+function hasNull(value: unknown): boolean {
+  return typeof value === 'object' && (value === null || Object.values(value).some(hasNull))
+}
+
+/** Removes null members recursively. A value without any is not copied. */
 export function withoutNulls(value: unknown): unknown {
+  if (!hasNull(value)) return value
   if (Array.isArray(value)) return value.map(withoutNulls)
   if (!isPlainObject(value)) return value
   return Object.fromEntries(

@@ -1,0 +1,34 @@
+// @module-tag long
+import { expect, it } from 'vitest'
+import { DCOS_CLUSTER } from '#model/import/dcos.ts'
+import { type Loose, TestCluster } from '../cluster.fixture.ts'
+import { MAX_GROWTH } from '../growth.ts'
+import { Session } from '../session.ts'
+import { Scheduler } from './scheduler.fixture.ts'
+
+const DAY_MS = 86_400_000
+
+it('a day with an idle scheduler fits into a session, and is replayed', { timeout: 1_200_000 }, () => {
+  const live = new TestCluster(DCOS_CLUSTER)
+  const { session } = live.cluster
+  const scheduler = new Scheduler(live)
+  const statuses = []
+  while (session.now < DAY_MS) {
+    session.advance(session.now + 1000)
+    for (const { id } of scheduler.newEvents('OFFERS').flatMap(({ offers }) => offers.offers))
+      statuses.push(scheduler.call('DECLINE', { offer_ids: [id] }).status)
+  }
+  expect(statuses.length).toBeGreaterThan(68_000)
+  expect(new Set(statuses)).toEqual(new Set([202]))
+  expect(live.ask('GET', '/live/ready').status).toBe(200)
+  const text = JSON.stringify(live.json('GET', '/live'))
+  expect(text.length).toBeLessThan(MAX_GROWTH / 2)
+
+  const replay = (Session.of(JSON.parse(text)) as Loose).value as Session
+  replay.advance(session.now)
+  expect(replay.records).toBe(session.records)
+  // A resumed session runs the document that its changes give, so it need not be replayed as well.
+  const { start, changes } = JSON.parse(JSON.stringify(live.cluster.saved))
+  const resumed = (Session.of(start, changes) as Loose).value as Session
+  expect(JSON.stringify({ ...resumed.document(), untilMs: session.now })).toBe(text)
+})
