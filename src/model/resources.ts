@@ -17,8 +17,8 @@ export interface Resource {
   /** Sorted, disjoint, not adjacent; null for a scalar. */
   readonly ranges: readonly Range[] | null
   /**
-   * Labels of the reservation, as `labelsText` prints them; absent if it has none. Source: mesos.proto,
-   * ReservationInfo.
+   * Labels of the reservation, as `labelsText` prints them; empty for a reservation over HTTP without labels, absent
+   * for other resources without them. Source: mesos.proto, ReservationInfo.
    */
   readonly labels?: string
   /** Persistent volume on this disk, `ID:PATH`; absent for a plain disk. Source: mesos.proto, DiskInfo. */
@@ -208,16 +208,30 @@ export function withoutVolumes(resources: Resources): Resources {
   )
 }
 
+/** Percent-encodes the characters that have a meaning in the text of resources. */
+const escaped = (text: string, special: RegExp): string =>
+  text.replaceAll(special, (character) => `%${character.charCodeAt(0).toString(16)}`)
+
 /** Prints labels as `key:value` joined by commas, sorted by key; Mesos prints the same between braces. */
 export function labelsText(labels: Readonly<Record<string, string>>): string {
-  const entries = Object.entries(labels).map(([key, value]) => `${key}:${value}`)
+  const entries = Object.entries(labels).map(
+    ([key, value]) => `${escaped(key, /[%,;(){}[\]:]/g)}:${escaped(value, /[%,;(){}[\]]/g)}`,
+  )
   return entries.sort(compareText).join(',')
+}
+
+/** The inverse of `labelsText`. */
+export function labelsOf(text: string): Readonly<Record<string, string>> {
+  const unescaped = (part: string) =>
+    part.replaceAll(/%([\da-f]{2})/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16)))
+  const pairs = text === '' ? [] : text.split(',').map((pair) => pair.split(/:(.*)/s))
+  return Object.fromEntries(pairs.map(([key = '', value = '']) => [unescaped(key), unescaped(value)]))
 }
 
 /** Value of a label in the output of `labelsText`, or null. */
 export function labelIn(labels: string, key: string): string | null {
-  const entry = labels.split(',').find((each) => each.startsWith(`${key}:`))
-  return entry === undefined ? null : entry.slice(key.length + 1)
+  const all = labelsOf(labels)
+  return Object.hasOwn(all, key) ? (all[key] ?? null) : null
 }
 
 /** Amounts by name over all roles: thousandths; for a set the number of its elements × 1000. */

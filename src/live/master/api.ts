@@ -41,9 +41,11 @@ const withJson =
     return json ? change(master, withoutNulls(json.value)) : plain(400, 'Failed to parse body into JSON: syntax error')
   }
 
+type Form = NonNullable<ReturnType<typeof formOf>>
+
 /** Handler of a form with these required fields. */
 const withForm =
-  (names: readonly string[], change: (master: Master, values: readonly string[]) => Reply): Handler =>
+  (names: readonly string[], change: (master: Master, values: readonly string[], form: Form) => Reply): Handler =>
   (master, asked) => {
     const form = formOf(asked)
     if (!form) return plain(400, 'Unable to decode query string: invalid percent-encoding')
@@ -52,14 +54,15 @@ const withForm =
     return change(
       master,
       names.map((name) => form.get(name) ?? ''),
+      form,
     )
   }
 
 const reservation = (action: 'reserve' | 'unreserve'): Handler =>
-  withForm(['slaveId', 'resources'], (master, [id = '', body = '']) => {
+  withForm(['slaveId', 'resources'], (master, [id = '', body = ''], form) => {
     const json = jsonOf({ body })
     if (!json) return plain(400, "Error in parsing 'resources' query parameter in the request body")
-    return changeReservation(master, action, id, withoutNulls(json.value))
+    return changeReservation(master, action, id, { resources: withoutNulls(json.value), source: form.get('source') })
   })
 
 const tasks = read(({ view }, query) =>

@@ -67,7 +67,26 @@ describe('quota', () => {
     expect(update(config('a', 1), config('b', 7))).toBe(200)
     expect(update(config('a', 7), config('b', 1))).toBe(200)
     expect(configs()).toEqual([config('a', 7), config('b', 1)])
-    expect(call('UPDATE_QUOTA', { force: true, quota_configs: [config('a', 99)] }).status).toBe(501)
+  })
+
+  it('may exceed the cluster with force; further changes then need force too, but a removal does not', () => {
+    const update = (force: boolean, one: object) => call('UPDATE_QUOTA', { force, quota_configs: [one] }).status
+    expect([update(false, config('a', 99)), update(true, config('a', 99))]).toEqual([400, 200])
+    expect(role('a').quota.guarantee).toMatchObject({ cpus: 99 })
+    expect(update(false, { role: 'b', limits: { mem: { value: 1 } } })).toBe(400)
+    expect(update(true, { ...config('b', 2), limits: { cpus: { value: 1 } } })).toBe(400)
+    expect(live.ask('POST', '/quota', { role: 'b', guarantee: [cpus(1)] }).status).toBe(409)
+    expect(live.ask('POST', '/quota', { role: 'b', guarantee: [cpus(1)], force: true }).status).toBe(200)
+    expect(live.ask('DELETE', '/quota/b').status).toBe(200)
+  })
+
+  it('may be below what the role consumes with force, or by the older endpoint', () => {
+    const resources = [cpus(2, { role: 'a', reservation: {} })]
+    call('RESERVE_RESOURCES', { agent_id: { value: get('/slaves').slaves[0].id }, resources })
+    const quota_configs = [{ role: 'a', limits: { cpus: { value: 1 } } }]
+    expect([false, true].map((force) => call('UPDATE_QUOTA', { force, quota_configs }).status)).toEqual([400, 200])
+    live.ask('DELETE', '/quota/a')
+    expect(live.ask('POST', '/quota', { role: 'a', guarantee: [cpus(1)] }).status).toBe(200)
   })
 })
 
@@ -110,7 +129,6 @@ describe('reservations', () => {
       expect(role(name)).toMatchObject({ reserved: { cpus: 3 }, quota: { consumed: { cpus: 3 } } })
     expect(send('/reserve', reserved(2))).toBe(409)
     expect(send('/reserve', [cpus(1)])).toBe(400)
-    expect(send('/reserve', reserved(1, { labels: { labels: [{ key: 'k', value: 'v' }] } }))).toBe(501)
     expect(call('UNRESERVE_RESOURCES', { agent_id: { value: slaveId }, resources: reserved(3) }).status).toBe(202)
     expect(get('/slaves').slaves[0].reserved_resources).toEqual({})
   })

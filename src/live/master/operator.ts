@@ -1,5 +1,5 @@
 /** The master's operator API, version 1, in JSON. Source: master/http.cpp, api; master/validation.cpp, validate. */
-import { type Fields, fieldsOf, idOf, textOf, withoutNulls } from '#model/scheduler/reader.ts'
+import { type Fields, fieldsOf, idOf, listOf, textOf, withoutNulls } from '#model/scheduler/reader.ts'
 import { VERSION } from '#sim/components/master/answers/agents.ts'
 import { flagsAnswer } from '#sim/components/master/answers/flags.ts'
 import { metricsAnswer } from '#sim/components/master/answers/metrics.ts'
@@ -57,7 +57,10 @@ type Change = (master: Master, own: Fields) => Reply
 const reservation =
   (action: 'reserve' | 'unreserve'): Change =>
   (master, own) =>
-    changeReservation(master, action, idOf(own['agent_id']) ?? '', own['resources'])
+    changeReservation(master, action, idOf(own['agent_id']) ?? '', {
+      resources: own['resources'],
+      source: listOf(own['source'])[0],
+    })
 
 /** Calls that change the cluster. Each gets its own member of the call: `drain_agent` for DRAIN_AGENT. */
 const CHANGES = new Map<string, Change>([

@@ -7,7 +7,7 @@ import type { MasterView } from '#sim/components/master/answers/view.ts'
 import { quotaFault } from '#sim/components/master/quota.ts'
 import type { Reply } from '../http.ts'
 import { plain } from '../v1.ts'
-import { type Master, performChecked } from './perform.ts'
+import { type Master, performChecked, refusalReply } from './perform.ts'
 
 interface Config {
   readonly role: string
@@ -33,24 +33,34 @@ export function quotaStatus(view: MasterView): object {
   }
 }
 
-const setQuota = (config: Config) => ({ do: 'setQuota', ...config })
+const invalidConfig = (error: string) => plain(400, `Invalid QuotaConfig: ${error}`)
+const USE_FORCE = "(use 'force' flag to bypass this check)"
 
-/** `overcommitted`: status for guarantees that exceed the cluster. */
-function applyConfigs(master: Master, configs: readonly Config[], isForced: boolean, overcommitted = 400): Reply {
+/** Why the guarantees of all roles, with these configs, exceed the cluster; or null. */
+function overcommitment({ books }: MasterView, configs: readonly Config[]): string | null {
+  const quotas = new Map([...books.quotas, ...configs.map((config) => [config.role, config] as const)])
+  const errors = [...quotas].map(([role, { guarantees }]) =>
+    quotaFault({ ...books, quotas }, { role, guarantees, limits: '' }),
+  )
+  return errors.find((error) => error !== null) ?? null
+}
+
+/** Sets all quotas, unless one is invalid or `check` refuses them. */
+function applyConfigs(master: Master, configs: readonly Config[], check: () => Reply | null): Reply {
   const { session, view } = master
   if (new Set(configs.map(({ role }) => role)).size < configs.length)
-    return plain(400, 'Invalid QuotaConfig: a role appears more than once')
-  if (session.whyInvalid(configs.map(setQuota))) return performChecked(master, configs.map(setQuota))
-  const quotas = new Map([...view.books.quotas, ...configs.map((config) => [config.role, config] as const)])
-  for (const config of configs) {
-    const error = quotaFault({ ...view.books, quotas }, config)
-    if (error === null) continue
-    if (isForced) return plain(501, `The simulated master does not support 'force', and without it: ${error}`)
-    return plain(error.startsWith('all guarantees') ? overcommitted : 400, `Invalid QuotaConfig: ${error}`)
-  }
-  // Each action is checked against the cluster's size, so old guarantees of later roles are given up first.
-  const old = configs.slice(1).filter(({ role }) => (view.books.quotas.get(role)?.guarantees ?? '') !== '')
-  return performChecked(master, [...old.map((config) => ({ ...config, guarantees: '' })), ...configs].map(setQuota))
+    return invalidConfig('a role appears more than once')
+  const invalid = session.whyInvalid(configs.map((config) => ({ do: 'setQuota', ...config })))
+  if (invalid) return refusalReply(invalid)
+  const error = configs.map((config) => quotaFault(view.books, { ...config, force: true })).find((one) => one !== null)
+  const refusal = error === undefined ? check() : invalidConfig(error)
+  if (refusal) return refusal
+  // Mesos checks a request as a whole; on its own, an action of an accepted request may need `force`.
+  const wishes = configs.map((config) => {
+    const isForced = configs.length > 1 || quotaFault(view.books, config) !== null
+    return { do: 'setQuota', ...config, ...(isForced ? { force: true } : {}) }
+  })
+  return performChecked(master, wishes)
 }
 
 /** Converts a protobuf map of scalars to text: `cpus:2;mem:512`. */
@@ -65,7 +75,12 @@ export function updateQuota(master: Master, { force, quota_configs }: Fields): R
     guarantees: amountsText(guarantees),
     limits: amountsText(limits),
   }))
-  return applyConfigs(master, configs, force === true)
+  return applyConfigs(master, configs, () => {
+    if (force === true) return null
+    const tooLow = configs.map((config) => quotaFault(master.view.books, { ...config, guarantees: '' }))
+    const error = tooLow.find((one) => one !== null) ?? overcommitment(master.view, configs)
+    return error === null ? null : invalidConfig(`${error} ${USE_FORCE}`)
+  })
 }
 
 /** The older `QuotaRequest`, whose guarantee is also the limit. */
@@ -80,10 +95,14 @@ export function requestQuota(master: Master, request: unknown): Reply {
     return invalid("'guarantee' must be a list of unreserved, non-revocable scalar resources")
   if (quotasOf(master.view).has(role)) return invalid(`Cannot set quota for role '${role}' which already has quota`)
   const amounts = [...quantities(resources)].map(([name, milli]) => `${name}:${formatMilli(milli)}`).join(';')
-  return applyConfigs(master, [{ role, guarantees: amounts, limits: amounts }], force === true, 409)
+  const configs = [{ role, guarantees: amounts, limits: amounts }]
+  return applyConfigs(master, configs, () => {
+    const error = force === true ? null : overcommitment(master.view, configs)
+    return error === null ? null : plain(409, `Quota guarantees overcommit the cluster ${USE_FORCE}: ${error}`)
+  })
 }
 
 export function removeQuota(master: Master, role: string): Reply {
   if (!quotasOf(master.view).has(role)) return plain(400, `Failed to remove quota: Role '${role}' has no quota set`)
-  return applyConfigs(master, [{ role, guarantees: '', limits: '' }], false)
+  return applyConfigs(master, [{ role, guarantees: '', limits: '' }], () => null)
 }

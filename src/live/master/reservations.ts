@@ -1,25 +1,57 @@
-/** An operator's dynamic reservations. Source: master/http.cpp, _reserve, _unreserve, _operation. */
-import { formatResources, resourcesOf } from '#model/resources.ts'
-import { Reader } from '#model/scheduler/reader.ts'
+/** An operator's dynamic reservations. Source: master/http.cpp, _reserve, _unreserve, _operation; validation.cpp. */
+import { byReservation } from '#model/reservations.ts'
+import { containsResources, formatResources, resourcesOf, subtractResources } from '#model/resources.ts'
+import { listOf, Reader } from '#model/scheduler/reader.ts'
 import { readResources } from '#model/scheduler/resources.ts'
+import { unusedOf } from '#sim/components/master/operator.ts'
 import type { Reply } from '../http.ts'
 import { plain } from '../v1.ts'
 import { type Master, performChecked, refusalReply } from './perform.ts'
 
-export function changeReservation(master: Master, action: 'reserve' | 'unreserve', id: string, list: unknown): Reply {
-  const agent = master.view.books.agents.get(id)?.name
-  if (agent === undefined) return plain(400, 'No agent found with specified ID')
+export interface ReservationRequest {
+  readonly resources: unknown
+  /** Existing reservations that a RESERVE replaces. */
+  readonly source?: unknown
+}
+
+export function changeReservation(
+  master: Master,
+  action: 'reserve' | 'unreserve',
+  id: string,
+  request: ReservationRequest,
+): Reply {
+  const agent = master.view.books.agents.get(id)
+  if (!agent) return plain(400, 'No agent found with specified ID')
   const reader = new Reader()
-  const resources = resourcesOf(readResources(reader, list))
+  const entries = listOf(request.resources)
+  const resources = resourcesOf(readResources(reader, entries))
   const invalid = (why: string) => plain(400, `Invalid ${action.toUpperCase()} operation: ${why}`)
-  const [first] = resources
   if (reader.faults[0] !== undefined) return invalid(reader.faults[0])
-  if (!first || resources.some(({ role, labels }) => role === '*' || labels === undefined))
+  if (resources.length === 0 || resources.some(({ role, labels }) => role === '*' || labels === undefined))
     return invalid('Expecting a list of dynamically reserved resources')
-  if (resources.some(({ role, labels, volume }) => role !== first.role || labels !== '' || volume !== undefined))
-    return plain(501, "The simulated master takes an operator's reservation for one role, without labels and volumes")
-  const amounts = resources.map(({ labels: _labels, ...resource }) => ({ ...resource, role: '*' }))
-  const wish = { do: action, agent, role: first.role, resources: formatResources(amounts) }
-  const refusal = master.session.whyRefused(wish)
-  return refusal ? refusalReply(refusal, 409) : performChecked(master, [wish], 202)
+  if (resources.some(({ volume }) => volume !== undefined))
+    return invalid('A persistent volume cannot be reserved or unreserved')
+  if (action === 'reserve' && entries.some((entry) => entry['allocation_info'] !== undefined))
+    return invalid('the operator API only allows reservations to be made to unallocated resources')
+  if (request.source !== undefined || entries.some((entry) => listOf(entry['reservations']).length > 1))
+    return plain(501, "The simulated master supports neither refined reservations nor 'source'")
+
+  const parts = byReservation(resources)
+  const wishes = parts.map(({ role, labels, amounts }) => ({
+    do: action,
+    agent: agent.name,
+    role,
+    resources: formatResources(amounts),
+    labels,
+  }))
+  for (const wish of wishes) {
+    const refusal = master.session.whyRefused(wish)
+    if (refusal) return refusalReply(refusal, 409)
+  }
+  let free = unusedOf(agent)
+  for (const { amounts } of action === 'reserve' ? parts : []) {
+    if (!containsResources(free, amounts)) return plain(409, `The agent ${agent.name} has too few unused resources`)
+    free = subtractResources(free, amounts)
+  }
+  return performChecked(master, wishes, 202)
 }

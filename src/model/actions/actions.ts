@@ -47,6 +47,7 @@ interface OnRoles extends OnFramework {
 interface OnReservation extends OnAgent {
   readonly role: string
   readonly resources: string
+  readonly labels?: Readonly<Record<string, string>>
 }
 interface OnNext {
   readonly from: string
@@ -138,7 +139,7 @@ export interface ActionKeys {
   reserve: OnReservation
   unreserve: OnReservation
   setWeight: { readonly role: string; readonly weight: number }
-  setQuota: { readonly role: string; readonly guarantees: string; readonly limits: string }
+  setQuota: { readonly role: string; readonly guarantees: string; readonly limits: string; readonly force?: boolean }
   cutLink: { readonly between: readonly [string, string] }
   /** Cuts messages from one component, or from all components of its host, to another. */
   cutOneWay: { readonly from: string; readonly to: string }
@@ -174,6 +175,8 @@ const name = may(someText('messageName'))
 const exitCode = may(whole(0, 255))
 const repeats = list(list(whole(-MAX_MS, MAX_MS), MAX_REPEAT_NUMBERS, 1), MAX_REPEAT_NUMBERS)
 const launches = { agent: may(someText('agentId')), app: may(someText('appId')) }
+const labels = may(map(someText('name'), text('value', 1000), 100))
+const reservation = { agent, role: must(ownRole()), resources: must(unreserved()), labels }
 
 /** An executor as `ID@AGENT`. */
 const executor = must(text('executor', 400, (id) => (/^.+@[^@]+$/.test(id) ? null : coded('badExecutor'))))
@@ -286,10 +289,12 @@ export const ACTIONS: { readonly [A in ActionName]: ActionEntry<A> } = {
   crashExecutor: { keys: { executor } },
   crashDaemon: { keys: { agent } },
   restartDaemon: { keys: { agent } },
-  reserve: { keys: { agent, role: must(ownRole()), resources: must(unreserved()) } },
-  unreserve: { keys: { agent, role: must(ownRole()), resources: must(unreserved()) } },
+  reserve: { keys: reservation },
+  unreserve: { keys: reservation },
   setWeight: { keys: { role: must(role()), weight: must(weight()) } },
-  setQuota: { keys: { role: must(role()), guarantees: must(quantities()), limits: must(quantities()) } },
+  setQuota: {
+    keys: { role: must(role()), guarantees: must(quantities()), limits: must(quantities()), force: may(boolean()) },
+  },
   cutLink: { keys: { between: must(between()) } },
   cutOneWay: { keys: { from: component, to: component } },
   healLink: { keys: { between: must(between()) } },

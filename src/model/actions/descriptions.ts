@@ -199,7 +199,8 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
     draw: (c) => ({ role: c.pick(['prod', 'dev']), weight: c.pick([0.5, 1, 3]) }),
   },
   setQuota: {
-    about: "Sets a role's quota.",
+    about:
+      "Sets a role's quota. With force, its guarantees may exceed the cluster, and its limits may be below what it uses.",
     group: 'operator',
     draw: (c) => ({
       role: c.pick(['prod', 'dev']),
@@ -208,12 +209,12 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
     }),
   },
   reserve: {
-    about: 'Reserves resources of an agent for a role.',
+    about: 'Reserves resources of an agent for a role. Reservations with different labels are kept apart.',
     group: 'operator',
     draw: (c) => ({ ...c.agent(), role: 'prod', resources: 'cpus:0.5' }),
   },
   unreserve: {
-    about: 'Removes a reservation.',
+    about: 'Removes the reservation with these labels.',
     group: 'operator',
     draw: (c) => ({ ...c.agent(), role: 'prod', resources: 'cpus:0.5' }),
   },

@@ -183,6 +183,7 @@ const VALUES: Values = {
   role: fc.constantFrom('prod', 'eng/web'),
   roles: fc.subarray(['*', 'prod', 'dev']),
   resources: fc.constantFrom('cpus:1', 'mem(*):64; cpus:1'),
+  labels: fc.constantFrom({}, { owner: 'a,b' }),
   weight: fc.constantFrom(0.5, 1, 3),
   guarantees: quantities(['cpus']),
   limits: quantities(['mem', 'disk']),

@@ -1,15 +1,17 @@
 /** Resources in the form of the HTTP API. Source: include/mesos/v1/mesos.proto, Resource. */
 import { sourceIn, sourceJson } from '../diskJson.ts'
+import { reservationJson } from '../reservations.ts'
 import {
   formatMilli,
   formatResources,
+  labelsText,
   normalise,
   type Range,
   type Resource,
   resourcesOf,
   toMilli,
 } from '../resources.ts'
-import { type Fields, listOf, type Reader, textOf } from './reader.ts'
+import { type Fields, fieldsOf, listOf, type Reader, textOf } from './reader.ts'
 
 const NAME = /^[A-Za-z][\w.-]*$/
 /** Role names that the text form of resources can represent. */
@@ -26,13 +28,13 @@ function roleIn(entry: Fields): string {
   return textOf(last?.['role']) ?? textOf(entry['role']) ?? '*'
 }
 
-function labelsIn(entry: Fields): string | undefined {
-  const reservation = (listOf(entry['reservations']).at(-1) ?? entry['reservation']) as Fields | undefined
+function labelsIn(reader: Reader, entry: Fields): string | undefined {
+  const reservation = fieldsOf(listOf(entry['reservations']).at(-1) ?? entry['reservation'])
   if (!reservation || reservation['type'] === 'STATIC') return undefined
-  const { labels } = (reservation['labels'] ?? {}) as Fields
-  return listOf(labels)
-    .map(({ key, value }) => `${String(key)}:${String(value ?? '')}`)
-    .join(',')
+  const list = listOf(fieldsOf(reservation['labels'])?.['labels'])
+  const labels = new Map(list.map(({ key, value }) => [String(key), String(value ?? '')]))
+  if (labels.size < list.length) reader.fault('Labels of a reservation with the same key are not simulated')
+  return labelsText(Object.fromEntries(labels))
 }
 
 function volumeIn(entry: Fields): string | undefined {
@@ -54,8 +56,8 @@ function resource(reader: Reader, entry: Fields): Resource | [] {
     value >= 0 &&
     Number.isFinite(value) &&
     (ranges ?? []).every(([a, b]) => a <= b)
-  const [labels, volume, source] = [labelsIn(entry), volumeIn(entry), sourceIn(entry['disk'])]
-  if (!isSound || /[{}]/.test(labels ?? '') || /[[\]]/.test(volume ?? '')) {
+  const [labels, volume, source] = [labelsIn(reader, entry), volumeIn(entry), sourceIn(entry['disk'])]
+  if (!isSound || /[[\]]/.test(volume ?? '')) {
     reader.fault(`Invalid resource: ${JSON.stringify(entry).slice(0, 200)}`)
     return []
   }
@@ -77,14 +79,6 @@ function resource(reader: Reader, entry: Fields): Resource | [] {
  */
 export function readResources(reader: Reader, list: unknown): string {
   return formatResources(normalise(listOf(list).flatMap((entry) => resource(reader, entry))))
-}
-
-function reservationJson({ role, labels }: Resource): object {
-  if (role === '*') return {}
-  if (labels === undefined) return { reservations: [{ role, type: 'STATIC' }] }
-  const pairs = labels === '' ? [] : labels.split(',').map((pair) => pair.split(/:(.*)/s))
-  const written = pairs.map(([key = '', value = '']) => ({ key, value }))
-  return { reservations: [{ role, type: 'DYNAMIC', labels: { labels: written } }] }
 }
 
 /** Disk information of a volume `ID:PATH`. */

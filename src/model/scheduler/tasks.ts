@@ -11,6 +11,8 @@ import type {
   Operation,
   TaskInfo,
 } from '../messages/objects.ts'
+import { byReservation } from '../reservations.ts'
+import { formatResources, resourcesOf } from '../resources.ts'
 import { type Fields, fieldsOf, idOf, listOf, numberOf, present, type Reader, textOf, textsOf } from './reader.ts'
 import { readResources } from './resources.ts'
 
@@ -100,15 +102,15 @@ function task(reader: Reader, fields: Fields): Evolved<TaskInfo> {
   }) as Evolved<TaskInfo>
 }
 
-/** Parses a reservation. The amounts have no role, because the operation names it. */
-function reservation(reader: Reader, type: 'RESERVE' | 'UNRESERVE', fields: Fields): Evolved<Operation> {
-  const resources = readResources(reader, fields['resources'])
-  const role = /\(([^)]*)\)/.exec(resources)?.[1] ?? '*'
-  return { type, role, resources: resources.replaceAll(/\([^)]*\)|\{[^}]*\}/g, '') }
+/** Parses a reservation to one operation for each role and labels. The amounts have neither. */
+function reservation(reader: Reader, type: 'RESERVE' | 'UNRESERVE', fields: Fields): Evolved<Operation>[] {
+  const parts = byReservation(resourcesOf(readResources(reader, fields['resources'])))
+  if (parts.length === 0) return [{ type, role: '*', resources: '' }]
+  return parts.map(({ amounts, ...owner }) => ({ type, ...owner, resources: formatResources(amounts) }))
 }
 
 /** Parses an operation; empty if the simulated master does not support its type. */
-function operation(reader: Reader, fields: Fields): Evolved<Operation> | [] {
+function operation(reader: Reader, fields: Fields): Evolved<Operation> | Evolved<Operation>[] {
   const type = textOf(fields['type']) ?? ''
   const own = fieldsOf(fields[type.toLowerCase()]) ?? {}
   switch (type) {

@@ -18,5 +18,5 @@ function entryText(entry: Resource, role: string, dynamic: Resources): string {
 function reservationText({ name, role, labels }: Resource, dynamic: Resources): string {
   if (role === '*') return ''
   const type = dynamic.some((entry) => entry.name === name && entry.role === role) ? 'DYNAMIC' : 'STATIC'
-  return `(reservations: [(${type},${role}${labels === undefined ? '' : `,{${labels}}`})])`
+  return `(reservations: [(${type},${role}${labels ? `,{${labels}}` : ''})])`
 }

@@ -2,7 +2,7 @@
 import type { AppAt } from '#derive/panels/seriesIndex.ts'
 import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
-import { resourcesOf, scalarMilli } from '#model/resources.ts'
+import { labelsText, resourcesOf, scalarMilli } from '#model/resources.ts'
 import { type ActionDraft, refusalOf } from '#store/session/possible.ts'
 import type { Cluster } from './cluster.ts'
 import { fitsKind, kindOf } from './fitting.ts'
@@ -69,9 +69,10 @@ const reservations: Finder = ({ scenario, at }) => {
   const held = new Map<string, Subject>()
   for (const action of scenario.actions) {
     if (action.atMs > at || (action.do !== 'reserve' && action.do !== 'unreserve')) continue
-    const { agent, role, resources } = action
-    if (action.do === 'reserve') held.set(`${agent} ${role}`, { agent, role, resources })
-    else held.delete(`${agent} ${role}`)
+    const { agent, role, resources, labels } = action
+    const key = `${agent} ${role} ${labelsText(labels ?? {})}`
+    if (action.do === 'reserve') held.set(key, { agent, role, resources, ...(labels ? { labels } : {}) })
+    else held.delete(key)
   }
   return [...held.values()]
 }

@@ -1,4 +1,5 @@
 /** First fit of waiting tasks in one offer. */
+import { asOffered, forAnyTask, withoutLabels } from '#model/reservations.ts'
 import {
   type Range,
   type Resource,
@@ -76,7 +77,9 @@ function takePorts(offered: Resources, count: number): Resources | null {
 }
 
 /** Takes a task's resources out of an offer. Returns null if they do not suffice. */
-export function take(offered: Resources, spec: TaskSpec): Resources | null {
+export function take(all: Resources, spec: TaskSpec): Resources | null {
+  const own = forAnyTask(all)
+  const offered = withoutLabels(own)
   let taken: Resources = []
   for (const [name, amount] of needOf(spec)) {
     const part = takeScalar(offered, name, amount)
@@ -84,7 +87,7 @@ export function take(offered: Resources, spec: TaskSpec): Resources | null {
     taken = addResources(taken, part)
   }
   const numbers = takePorts(offered, spec.ports)
-  return numbers === null ? null : addResources(taken, numbers)
+  return numbers === null ? null : asOffered(addResources(taken, numbers), own)
 }
 
 interface Fitted {

@@ -5,6 +5,7 @@
 import { shuffle } from '#base/rng.ts'
 import { taskId } from '#model/marathon/ids.ts'
 import type { Offer } from '#model/messages/objects.ts'
+import { asOffered, forAnyTask, withoutLabels } from '#model/reservations.ts'
 import { subtractResources } from '#model/resources.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { filtersOf, type OfferAnswer, takeAnswer } from '../offerAnswers.ts'
@@ -21,15 +22,7 @@ import type { InstanceRecord, TaskRecord } from './store.ts'
 import { type Fit, placementOf, type Round, tryFit } from './fit.ts'
 import { noteUnused, noteUsed } from './funnel.ts'
 import { forceExpunge } from './instances.ts'
-import {
-  appsWithReservations,
-  isResident,
-  releases,
-  reserve,
-  residentTurn,
-  type Turn,
-  withoutReservations,
-} from './resident.ts'
+import { appsWithReservations, isResident, releases, reserve, residentTurn, type Turn } from './resident.ts'
 import { taskInfo } from './taskInfo.ts'
 import { launchGroup, podTasks } from './podLaunch.ts'
 
@@ -79,11 +72,12 @@ function askLauncher(api: MarathonApi, round: Round, book: LauncherBook): boolea
 function turnOf(api: MarathonApi, round: Round, waiting: readonly InstanceRecord[]): Turn | null {
   const [first] = waiting
   if (first && isResident(first.spec.app)) return residentTurn(api, round, waiting)
-  const offered = withoutReservations(round.rest)
+  const usable = forAnyTask(round.rest)
+  const offered = withoutLabels(usable)
   let turn: Turn | null = null
   for (const instance of waiting) {
     const result = tryFit(api, round, instance, { offered })
-    if (result.fits) return { kind: 'launch', instance, fit: result }
+    if (result.fits) return { kind: 'launch', instance, fit: { ...result, taken: asOffered(result.taken, usable) } }
     turn = { kind: 'none', result }
   }
   return turn

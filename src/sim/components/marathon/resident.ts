@@ -10,6 +10,7 @@ import { hasVolumes } from '#model/marathon/migrate.ts'
 import type { App, Volume } from '#model/marathon/shape.ts'
 import { needs } from '#model/marathon/task.ts'
 import type { Operation } from '#model/messages/objects.ts'
+import { FRAMEWORK_LABEL, INSTANCE_LABEL } from '#model/reservations.ts'
 import {
   formatResources,
   labelIn,
@@ -31,10 +32,6 @@ import { prepare, type Fit, type Round, tryFit } from './fit.ts'
 import type { MatchResult } from './match.ts'
 import { noteChange } from './revive.ts'
 
-const FRAMEWORK_LABEL = 'marathon_framework_id'
-/** Label with the instance's id; its name dates from when tasks had reservations. */
-const INSTANCE_LABEL = 'marathon_task_id'
-
 export function isResident(app: App): boolean {
   return hasVolumes(app, 'persistent')
 }
@@ -47,16 +44,6 @@ function labelsOf(books: MarathonBooks, instance: string): Readonly<Record<strin
 export function reservedFor(books: MarathonBooks, { labels }: Resource): string | null {
   if (labels === undefined || labelIn(labels, FRAMEWORK_LABEL) !== books.store.frameworkId) return null
   return labelIn(labels, INSTANCE_LABEL)
-}
-
-/**
- * Resources without those reserved for instances, which only the named instance may use. Source: ResourceMatcher.scala,
- * ResourceSelector.
- */
-export function withoutReservations(offered: Resources): Resources {
-  return offered.some(({ labels }) => labels !== undefined)
-    ? offered.filter(({ labels }) => labels === undefined)
-    : offered
 }
 
 type Persistent = Extract<Volume, { readonly kind: 'persistent' }>

@@ -4,12 +4,12 @@ import { type ActionRefusal, refuse, refuseVerbatim } from '#model/errors/refusa
 import { containsResources, parseResources } from '#model/resources.ts'
 import type { ActionName, ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
-import { bothSides, type Reservation } from '../operations.ts'
+import { bothSides } from '../operations.ts'
 import { agentIds, driverIds } from './addresses.ts'
 import type { MasterBooks } from './books.ts'
 import { masterProcess } from './definitions.ts'
 import type { OPERATOR } from './machines/master.ts'
-import { slaveIdBy, tornDown, unusedOf } from './operator.ts'
+import { operatorReservation, slaveIdBy, tornDown, unusedOf } from './operator.ts'
 import { quotaFault } from './quota.ts'
 import { staticFault } from './reservations.ts'
 import { roleFault } from './roleNames.ts'
@@ -56,7 +56,7 @@ function reservationRefusal(books: MasterBooks, action: ActionOf<'reserve' | 'un
   const parsed = parseResources(action.resources)
   if (!parsed.ok) return refuseVerbatim(errorText(parsed.error))
   const type = action.do === 'reserve' ? 'RESERVE' : 'UNRESERVE'
-  const operation: Reservation = { type, role: action.role, resources: action.resources }
+  const operation = operatorReservation(agent, type, action)
   if (!containsResources(unusedOf(agent), bothSides(operation).from))
     return refuse('tooFewUnusedResources', { agent: action.agent })
   return refuseVerbatim(staticFault(agent, operation))

@@ -180,6 +180,21 @@ export function unusedOf(agent: AgentRecord): Resources {
 }
 
 /**
+ * The operation of an operator's action. Absent and empty labels are the same to Mesos, so an UNRESERVE without labels
+ * uses the form that the agent's reservation has.
+ */
+export function operatorReservation(
+  agent: AgentRecord,
+  type: Reservation['type'],
+  { role, resources, labels }: Omit<Reservation, 'type'>,
+): Reservation {
+  const plain = { type, role, resources }
+  if (type === 'RESERVE' || Object.keys(labels ?? {}).length > 0) return labels ? { ...plain, labels } : plain
+  const empty = { ...plain, labels: {} }
+  return containsResources(unusedOf(agent), bothSides(empty).from) ? empty : plain
+}
+
+/**
  * Converts free resources for an operator. They may be offered at the same moment, so offers that contain requested
  * resources are rescinded, whether or not their resources are needed, until the rescinded ones suffice. Source:
  * http.cpp, _operation; master.cpp, apply.
@@ -188,7 +203,7 @@ function convertFree(api: MasterApi, event: SimEvent, type: Reservation['type'])
   const { books } = api
   const agent = books.agentAt.get(event['agent'] as string)
   if (!agent) return
-  const operation: Reservation = { type, role: event['role'] as string, resources: event['resources'] as string }
+  const operation = operatorReservation(agent, type, event as unknown as Omit<Reservation, 'type'>)
   const { from, to } = bothSides(operation)
   if (!containsResources(unusedOf(agent), from) || staticFault(agent, operation) !== null) return
   let wanted = from

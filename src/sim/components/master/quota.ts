@@ -10,9 +10,10 @@ interface QuotaRequest {
   readonly role: string
   readonly guarantees: string
   readonly limits: string
+  readonly force?: boolean
 }
 
-/** Returns the reason why a quota cannot be set, or null. The action does not support Mesos' `force`. */
+/** Returns the reason why a quota cannot be set, or null. `force` skips the checks against the cluster. */
 export function quotaFault(books: MasterBooks, wish: QuotaRequest): string | null {
   const fault = roleFault(wish.role)
   if (fault !== null) return fault
@@ -21,11 +22,9 @@ export function quotaFault(books: MasterBooks, wish: QuotaRequest): string | nul
   if (!guarantees.ok) return guarantees.error
   const limits = parseQuantities(wish.limits)
   if (!limits.ok) return limits.error
-  return (
-    aboveFault(guarantees.value, limits.value) ??
-    capacityFault(books, wish.role, guarantees.value) ??
-    consumptionFault(books, wish.role, limits.value)
-  )
+  const invalid = aboveFault(guarantees.value, limits.value)
+  if (invalid !== null || wish.force === true) return invalid
+  return capacityFault(books, wish.role, guarantees.value) ?? consumptionFault(books, wish.role, limits.value)
 }
 
 function aboveFault(guarantees: Quantities, limits: Quantities): string | null {

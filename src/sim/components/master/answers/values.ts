@@ -1,6 +1,7 @@
 /** Values of Mesos in the format of its endpoints. Source: common/http.cpp, json. */
 import { EPOCH_MS, type SimTime } from '#base/units.ts'
 import { sourceJson } from '#model/diskJson.ts'
+import { reservationJson } from '#model/reservations.ts'
 import { formatMilli, mergeRanges, type Range, type Resources } from '#model/resources.ts'
 
 export type Json = string | number | boolean | null | readonly Json[] | { readonly [key: string]: Json }
@@ -63,22 +64,12 @@ export function resourcesProtobuf(resources: Resources): readonly Json[] {
       ? { type: 'RANGES', ranges: { range: ranges.map(([begin, end]) => ({ begin, end })) } }
       : { type: 'SCALAR', scalar: { value: Number(formatMilli(milli)) } }),
     role,
-    ...(role === '*' ? {} : { reservations: [reservationJson(role, labels)] }),
+    ...(reservationJson(labels === undefined ? { role } : { role, labels }) as JsonObject),
     ...(revocable ? { revocable: {} } : {}),
     ...((volume ?? source) === undefined
       ? {}
       : { disk: { ...(volume === undefined ? {} : volumeJson(volume)), ...sourceJson(source) } }),
   }))
-}
-
-function reservationJson(role: string, labels: string | undefined): JsonObject {
-  if (labels === undefined) return { role, type: 'STATIC' }
-  const pairs = labels === '' ? [] : labels.split(',').map((pair) => pair.split(/:(.*)/s))
-  return {
-    role,
-    type: 'DYNAMIC',
-    labels: { labels: pairs.map(([key = '', value = '']) => ({ key, value })) },
-  }
 }
 
 /** Parses a volume of the form `ID:PATH`. */

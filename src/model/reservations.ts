@@ -1,0 +1,63 @@
+/** Dynamic reservations, whose labels make otherwise equal resources differ. Source: mesos.proto, ReservationInfo. */
+import { labelIn, labelsOf, normalise, type Resource, type Resources, subtractResources } from './resources.ts'
+
+/** Labels of Marathon's reservations. The second has an instance's id; its name dates from when tasks had reservations. */
+export const FRAMEWORK_LABEL = 'marathon_framework_id'
+export const INSTANCE_LABEL = 'marathon_task_id'
+
+function isOwned({ labels, volume }: Resource): boolean {
+  if (volume !== undefined) return true
+  return labels !== undefined && (labelIn(labels, FRAMEWORK_LABEL) ?? labelIn(labels, INSTANCE_LABEL)) !== null
+}
+
+/**
+ * Resources that any task of their role may use: no volumes, and nothing that a Marathon has reserved for an instance.
+ * Source: ResourceMatcher.scala, WithoutReservationLabels.
+ */
+export function forAnyTask(offered: Resources): Resources {
+  return offered.some(isOwned) ? offered.filter((entry) => !isOwned(entry)) : offered
+}
+
+export function withoutLabels(resources: Resources): Resources {
+  if (resources.every(({ labels }) => labels === undefined)) return resources
+  return normalise(resources.map(({ labels: _labels, ...entry }) => entry))
+}
+
+/** The parts of an offer that make up `taken`, which was matched against the offer without its labels. */
+export function asOffered(taken: Resources, offered: Resources): Resources {
+  if (offered.every(({ labels }) => labels === undefined)) return taken
+  let wanted = taken
+  return offered.flatMap(({ labels, ...entry }) => {
+    const part = subtractResources([entry], subtractResources([entry], wanted))
+    wanted = subtractResources(wanted, part)
+    return labels === undefined ? part : part.map((one) => ({ ...one, labels }))
+  })
+}
+
+export interface ReservedAmounts {
+  readonly role: string
+  /** Absent for resources that are not dynamically reserved. */
+  readonly labels?: Readonly<Record<string, string>>
+  /** Without role and labels. */
+  readonly amounts: Resources
+}
+
+/** Splits resources into one part for each combination of role and labels. */
+export function byReservation(resources: Resources): readonly ReservedAmounts[] {
+  const parts = new Map<string, ReservedAmounts>()
+  for (const { labels, ...entry } of resources) {
+    const key = JSON.stringify([entry.role, labels])
+    const amounts = [...(parts.get(key)?.amounts ?? []), { ...entry, role: '*' }]
+    parts.set(key, { role: entry.role, ...(labels === undefined ? {} : { labels: labelsOf(labels) }), amounts })
+  }
+  return [...parts.values()]
+}
+
+/** A resource's reservation as JSON, in the older and the newer form. Source: resources_utils.cpp, convertResourceFormat. */
+export function reservationJson({ role, labels }: Pick<Resource, 'role' | 'labels'>) {
+  if (role === '*') return {}
+  if (labels === undefined) return { reservations: [{ role, type: 'STATIC' }] }
+  const list = Object.entries(labelsOf(labels)).map(([key, value]) => ({ key, value }))
+  const reservation = list.length === 0 ? {} : { labels: { labels: list } }
+  return { reservation, reservations: [{ role, type: 'DYNAMIC', ...reservation }] }
+}
