@@ -128,6 +128,22 @@ describe('the cluster', () => {
     expect(phases[0].toMs - phases[0].fromMs).toBeGreaterThan(9000)
   })
 
+  it('starts the launch of a retry at the end of the attempt before it', () => {
+    const app = { ...web, instances: 1, env: { MESOSCOPE_EXIT: '1' } }
+    const { id, phases } = newestLaunch(run({ ...CLUSTER, actions: [submit(3000, app)] })(69_000), () => true)
+    expect(Number(id.split('.').at(-1))).toBeGreaterThan(5)
+    expect(phases.at(-1).toMs - phases[0].fromMs).toBeLessThan(15_000)
+  })
+
+  it('counts the wait for the first health check as a phase of the launch', () => {
+    const healthChecks = [{ protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 15 }]
+    const at = run({ ...CLUSTER, actions: [submit(3000, { ...web, instances: 1, healthChecks })] })
+    const [during, after] = [15_000, 60_000].map((ms) => newestLaunch(at(ms), () => true))
+    expect([during.progress, during.phases.at(-1).kind]).toEqual(['underWay', 'health'])
+    expect([after.progress, after.phases.at(-1).kind]).toEqual(['done', 'health'])
+    expect(after.phases.at(-1).toMs - after.phases.at(-1).fromMs).toBeCloseTo(15_000, -3)
+  })
+
   it('shows unused reservations by role', () => {
     const at = run({ ...CLUSTER, agents: [{ id: 'a', resources: 'cpus:2;mem:1024;cpus(prod):1' }], untilMs: 5000 })
     expect(agentViews(at(4000))[0]).toMatchObject({ total: { cpus: 3 }, reservedFor: [['prod', { cpus: 1 }]] })

@@ -6,10 +6,20 @@ import type { Owner } from '../overview/chapter.ts'
 import { stateIndex } from '../panels/stateIndex.ts'
 import type { WhyContext } from '../why/moment.ts'
 import { appPointOf } from './apps.ts'
+import { checkWait } from './checks.ts'
 import { masterView, ownerOfTask, type TaskEntry, taskIndex } from './taskIndex.ts'
 import { executorMachine } from './tasks.ts'
 
-export type PhaseKind = 'backoff' | 'offer' | 'sending' | 'pulling' | 'fetching' | 'starting' | 'reporting'
+export type PhaseKind =
+  | 'backoff'
+  | 'offer'
+  | 'sending'
+  | 'pulling'
+  | 'fetching'
+  | 'starting'
+  | 'reporting'
+  | 'health'
+  | 'readiness'
 
 export interface Phase {
   readonly kind: PhaseKind
@@ -26,7 +36,7 @@ export interface Launch {
   readonly reason: string | null
   /** Consecutive, without gaps. */
   readonly phases: readonly Phase[]
-  /** `done`: its scheduler knows that it runs. `failed`: it ended before that. */
+  /** `done`: its scheduler knows that it runs and has passed its checks. `failed`: it ended before that. */
   readonly progress: 'underWay' | 'done' | 'failed'
 }
 
@@ -53,8 +63,16 @@ function sightingsOf({ trace, ordinal }: WhyContext, { records }: TaskEntry): Si
   return all.slice(Math.max(0, all.findLastIndex(isLaunch)))
 }
 
+/** When the task before this one of the same instance ended: Marathon counts them in the last part of the id. */
+function previousEnd({ trace }: WhyContext, { framework, id }: TaskEntry, launched: number): number {
+  const previous = id.replace(/(?<=\.)\d+$/, (count) => String(Number(count) - 1))
+  const records = previous === id ? [] : (taskIndex(trace).find(framework, previous)?.records ?? [])
+  return trace.at[records.findLast((i) => i < launched) ?? -1] ?? 0
+}
+
 /** Since when the scheduler wanted to launch the task; null if it does not tell. */
-function wantedSince(moment: WhyContext, { framework, id }: TaskEntry, owner: Owner, launched: number): number | null {
+function wantedSince(moment: WhyContext, entry: TaskEntry, owner: Owner, launched: number): number | null {
+  const { framework, id } = entry
   const { trace, scenario } = moment
   const spec = scenario.frameworks.find((one) => one.id === framework)
   if (spec?.kind === 'batch') {
@@ -64,9 +82,10 @@ function wantedSince(moment: WhyContext, { framework, id }: TaskEntry, owner: Ow
   const instance = /^.+\.instance-[0-9a-f-]{36}/.exec(id)?.[0]
   const history = stateIndex(trace).history(`${framework}/instance:${instance}`, launched, MAX_HISTORY)
   const scheduled = history.find(({ state }) => state === 'Scheduled')
-  return scheduled
+  const since = scheduled
     ? (trace.at[scheduled.ordinal] as number)
     : (appPointOf({ ...moment, ordinal: launched }, owner)?.since ?? null)
+  return since === null ? null : Math.max(since, previousEnd(moment, entry, launched))
 }
 
 type Start = readonly [kind: PhaseKind, atMs: number]
@@ -108,7 +127,8 @@ function launchOf(moment: WhyContext, entry: TaskEntry): Launch | null {
   const running = sightings.find(({ state }) => state === 'TASK_RUNNING')
   const known = sightings.find(({ state, seenBy }) => state === 'TASK_RUNNING' && seenBy === 'scheduler')
   const end = known ?? sightings.find(({ state }) => isTerminal(state))
-  const endMs = end?.at ?? moment.at
+  const checks = known && checkWait(moment, task.owner, entry.id, known.ordinal)
+  const endMs = checks?.endMs ?? end?.at ?? moment.at
   const wanted = wantedSince(moment, entry, task.owner, first.ordinal)
   const onAgent = startsOnAgent(moment, executorMachine(moment, agent, task), first.ordinal)
   const arrived = sightings.find(({ seenBy }) => seenBy === 'agent')
@@ -117,11 +137,13 @@ function launchOf(moment: WhyContext, entry: TaskEntry): Launch | null {
     ['sending', first.at],
     ...(onAgent.length === 0 && arrived ? [['starting', arrived.at] as const] : onAgent),
     ...(running ? [['reporting', running.at] as const] : []),
+    ...(checks?.starts ?? []),
   ]
   const phases = starts
     .filter(([, atMs]) => atMs <= endMs)
     .map(([kind, fromMs], k, all) => ({ kind, fromMs, toMs: all[k + 1]?.[1] ?? endMs }))
-  return { ...task, agent, states, reason, phases, progress: known ? 'done' : end ? 'failed' : 'underWay' }
+  const progress = checks?.progress ?? (known ? 'done' : end ? 'failed' : 'underWay')
+  return { ...task, agent, states, reason, phases, progress }
 }
 
 export function launchOfTask(moment: WhyContext, framework: string, task: string): Launch | null {

@@ -1,11 +1,12 @@
 /** What the lines and rows of a chapter are computed from, and look-ups at a record. */
 import { firstNot, lastAtMost } from '#base/search.ts'
-import type { Explanation } from '#model/questions.ts'
+import type { Explanation, Subject } from '#model/questions.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { appSeries } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
 import { servedAt } from '../panels/seriesIndex.ts'
-import { explain } from '../why/explain.ts'
+import { diagnose, explain } from '../why/explain.ts'
+import type { WhyContext } from '../why/moment.ts'
 import type { Phrases } from './phrases.ts'
 import { type Ledger, taskCount } from './scan/ledger.ts'
 import type { Event, Task, Thread, Workload } from './scan/types.ts'
@@ -69,21 +70,26 @@ export function tallyAt(ledger: Ledger, workload: Workload, cursor: number): Tal
   return { ...lists, wanted: served?.wanted ?? null, serving: Math.min(served?.serving ?? 0, running.length) }
 }
 
-/** The newest answers for each workload: on a large cluster, one costs as much as reading 10,000 records. */
-const EXPLANATIONS = new WeakMap<Workload, Map<number, Explanation>>()
-const MAX_EXPLANATIONS = 8
+const MAX_ANSWERS = 8
 
-export function explainAt({ trace, scenario }: Ledger, workload: Workload, ordinal: number): Explanation {
-  const known = EXPLANATIONS.get(workload) ?? new Map<number, Explanation>()
-  EXPLANATIONS.set(workload, known)
-  const { id, framework } = workload
-  const moment = { trace, scenario, ordinal, at: trace.at[ordinal] as number }
-  const found = known.get(ordinal) ?? explain(moment, id === '' ? { framework } : { app: id })
-  known.delete(ordinal)
-  known.set(ordinal, found)
-  if (known.size > MAX_EXPLANATIONS) known.delete(known.keys().next().value as number)
-  return found
+/** Caches the newest answers for each workload: on a large cluster, one costs as much as reading 10,000 records. */
+function perWorkload<T>(ask: (moment: WhyContext, subject: Subject) => T) {
+  const answers = new WeakMap<Workload, Map<number, T>>()
+  return ({ trace, scenario }: Ledger, workload: Workload, ordinal: number): T => {
+    const known = answers.get(workload) ?? new Map<number, T>()
+    answers.set(workload, known)
+    const { id, framework } = workload
+    const moment = { trace, scenario, ordinal, at: trace.at[ordinal] as number }
+    const found = known.get(ordinal) ?? ask(moment, id === '' ? { framework } : { app: id })
+    known.delete(ordinal)
+    known.set(ordinal, found)
+    if (known.size > MAX_ANSWERS) known.delete(known.keys().next().value as number)
+    return found
+  }
 }
+
+export const explainAt = perWorkload<Explanation>(explain)
+export const diagnoseAt = perWorkload(diagnose)
 
 /** The first record at or after a time; the trace's length if it has none. */
 export function firstAt({ trace }: Ledger, ms: number): number {

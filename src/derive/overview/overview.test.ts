@@ -36,6 +36,24 @@ function read(document, lang) {
   return { ...run, of, body, settled }
 }
 
+describe('an app with a slow health check, and a later one that waits', () => {
+  const healthChecks = [{ protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 15 }]
+  const apps = [submit(10_000, { id: '/shop', healthChecks }), submit(20_000, { id: '/reports', cpus: 6 })]
+  const { of, body, overview, trace } = read(cluster(apps))
+  const [[shop], [reports]] = [of('/shop'), of('/reports')]
+
+  it('names the check as the longest part of the launch, and shows its result once', () => {
+    expect(shop.remark).toMatch(/^took 16[.\d]* s, mostly waiting for the health check$/)
+    expect(body(shop).rows.filter(({ label }) => label.includes('passes its health check'))).toHaveLength(1)
+  })
+
+  it('opens the latest action again after the earlier chapter has ended', () => {
+    const end = body(shop).rows.at(-1).stop
+    expect(trace.at[end]).toBeGreaterThan(reports.fromMs)
+    expect([end, trace.ordinalAt(30_000)].map(overview.openAt)).toEqual([shop.id, reports.id])
+  })
+})
+
 describe('the chapters of three apps', () => {
   const { chapters, of, body, overview, trace, settled, scenario, end } = read(THREE_APPS)
 

@@ -11,6 +11,9 @@ import { Stops } from './stops.ts'
 
 const NO_BODY: ChapterBody = { rows: [], caption: { headline: '', sentences: [] } }
 
+/** Virtual ms for which an earlier chapter stays open after its outcome, before that of the latest action returns. */
+const LINGER_MS = 1000
+
 /** What is known of a trace in any language. */
 interface Index {
   readonly cuts: number
@@ -74,7 +77,11 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
       const action = ledger.threads.findLast(
         ({ origin, born }) => born <= at && (origin === 'action' || origin === 'start'),
       )
-      return (action && action.first > (stop?.ordinal ?? -1) ? action.id : stop?.chapter) ?? null
+      const stopped = stop && ledger.byId.get(stop.chapter)
+      if (!action || !stop || !stopped) return action?.id ?? stop?.chapter ?? null
+      const isPast = action.first > stopped.first && ledger.ms(at) - ledger.ms(stop.ordinal) >= LINGER_MS
+      const isOver = isPast && (stops.settledAt(stopped) ?? Infinity) <= at
+      return isOver || action.first > stop.ordinal ? action.id : stopped.id
     },
     nextStop: (cursor) => now().stops.next(within(cursor)),
     previousStop: (cursor) => now().stops.previous(Math.min(cursor, trace.count)),

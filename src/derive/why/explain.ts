@@ -116,10 +116,23 @@ function begin(short: number | null, cause: Cause | null): number | null {
   return isHeardLate ? Math.min(short, since) : short
 }
 
+/** The cause of a wait without its evidence. */
+export type Diagnosis = Pick<Findings, 'why' | 'facts'>
+
+function diagnosisOf(moment: WhyContext, { framework, point }: Waiter, reading: Reading | null): Diagnosis {
+  const facts = {
+    ...reading?.cause.facts,
+    ...(reading?.search ? leftoverFacts(reading.search) : {}),
+    ...(point ? failureFacts(moment, { framework, point }) : {}),
+  }
+  return { why: reading?.cause.why ?? null, facts }
+}
+
 function explained<S extends Subject>(moment: WhyContext, subject: S, waiter: Waiter): Explanation<S> {
   const { wanted, serving, current, old, framework, roles, point } = waiter
   const waiting = isWaiting(moment, framework, waiter)
-  const { cause, search } = waiting ? readingOf(moment, waiter) : { cause: null, search: null }
+  const reading = waiting ? readingOf(moment, waiter) : null
+  const { cause = null, search = null } = reading ?? {}
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
   const short = point ? shortSince(moment, waiter) : dueSince(moment, spec, waiter)
   const agents = agentsOf(moment).map(({ id }) => id)
@@ -133,12 +146,7 @@ function explained<S extends Subject>(moment: WhyContext, subject: S, waiter: Wa
       ...(current > serving ? { unready: current - serving } : {}),
       ...(old > 0 ? { old } : {}),
     },
-    why: cause?.why ?? null,
-    facts: {
-      ...cause?.facts,
-      ...(search ? leftoverFacts(search) : {}),
-      ...(point ? failureFacts(moment, { framework, point }) : {}),
-    },
+    ...diagnosisOf(moment, waiter, reading),
     failures: point ? failuresAt(moment, { framework, point }) : null,
     funnel: point?.funnel ?? EMPTY_FUNNEL,
     funnelLastOffers: point?.funnelLastOffers ?? EMPTY_FUNNEL,
@@ -211,4 +219,11 @@ export function waiterOf(moment: WhyContext, subject: Subject): Waiter | null {
 export function explain<S extends Subject>(moment: WhyContext, subject: S): Explanation<S> {
   const waiter = waiterOf(moment, subject)
   return waiter ? explained(moment, subject, waiter) : missing(moment, subject)
+}
+
+/** `why` and `facts` of `explain`, without the work of listing agents and filters. */
+export function diagnose(moment: WhyContext, subject: Subject): Diagnosis {
+  const waiter = waiterOf(moment, subject)
+  if (!waiter) return missing(moment, subject)
+  return diagnosisOf(moment, waiter, isWaiting(moment, waiter.framework, waiter) ? readingOf(moment, waiter) : null)
 }

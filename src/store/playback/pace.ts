@@ -1,5 +1,5 @@
-/** What the Overview is animating, and why playing has paused by itself. */
-import type { Stop } from '#derive/overview/chapter.ts'
+/** What the Overview is showing and animating, and why playing has paused by itself. */
+import type { Owner, Stop } from '#derive/overview/chapter.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { Cursor } from '../session/session.ts'
 
@@ -13,10 +13,12 @@ export interface Pace {
   readonly flight: Flight | null
   /** Holds as long as the session has this cursor. */
   readonly pause: { readonly reason: 'outcome' | 'quiet'; readonly cursor: Cursor } | null
+  /** The app or framework of the open chapter. */
+  readonly owner: Owner | null
 }
 
 export type PaceStore = StoreApi<Pace>
 
 export function makePace(): PaceStore {
-  return createStore<Pace>(() => ({ flight: null, pause: null }))
+  return createStore<Pace>(() => ({ flight: null, pause: null, owner: null }))
 }

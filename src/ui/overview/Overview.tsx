@@ -23,11 +23,22 @@ function useRowPlayer(): void {
   useEffect(() => new RowPlayer(app, overview).start(), [app, overview])
 }
 
+/** Tells the cluster beside the Overview whose chapter is open. */
+function useSharedOwner(owner: Owner | null): void {
+  const { pace } = useApp().playback
+  const { framework, app = null } = owner ?? {}
+  useEffect(() => {
+    pace.setState({ owner: framework === undefined ? null : { framework, app } })
+    return () => pace.setState({ owner: null })
+  }, [pace, framework, app])
+}
+
 export function Overview(): ReactNode {
   useRowPlayer()
   const { intents, store } = useApp()
   const say = useWords(OVERVIEW_TEXTS).t
   const { chapters, open, flight, pause, choose } = useShown()
+  useSharedOwner(open?.chapter.owner ?? null)
   const scenario = useBranch((branch) => branch.scenario)
   const isBusy = useSession(({ opening, replaying }) => opening || typeof replaying === 'number')
   const isResting = useSession(({ playing, embed }) => !playing && !embed)

@@ -118,6 +118,8 @@ export default {
   'phase.pulling': 'pulling {image}',
   'phase.fetching': 'fetching files',
   'phase.starting': 'starting the container',
+  'phase.health': 'waiting for the health check',
+  'phase.readiness': 'waiting for the readiness check',
   'phase.process': 'installing and starting the process',
   'remark.running': '{running} of {wanted} running',
   'remark.share': 'its share: {before} → {after}',

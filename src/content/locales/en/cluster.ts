@@ -95,6 +95,8 @@ export default {
   'phase.pulling': 'Pulling the image',
   'phase.fetching': 'Fetching files',
   'phase.starting': 'Starting the container',
+  'phase.health': 'Health check',
+  'phase.readiness': 'Readiness check',
   'phase.reporting': 'Reporting back',
   'do.killTask': 'Kill',
   'do.failTask': 'Crash',

@@ -97,6 +97,8 @@ export default {
   'phase.pulling': '拉取镜像',
   'phase.fetching': '下载文件',
   'phase.starting': '启动容器',
+  'phase.health': '健康检查',
+  'phase.readiness': '就绪检查',
   'phase.reporting': '回报状态',
   'do.killTask': '终止',
   'do.failTask': '使其崩溃',

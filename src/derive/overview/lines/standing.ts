@@ -1,6 +1,6 @@
 /** How a workload stands in a chapter at a record: the outcome, without its texts. */
-import type { Explanation } from '#model/questions.ts'
-import { eventsUntil, explainAt, seriesOf, stateAt, type Tally, tallyAt, until } from '../context.ts'
+import type { Diagnosis } from '../../why/explain.ts'
+import { eventsUntil, diagnoseAt, seriesOf, stateAt, type Tally, tallyAt, until } from '../context.ts'
 import { instancesOf } from '../phrases.ts'
 import { WAIT_MS } from '../rows/plan.ts'
 import type { Ledger } from '../scan/ledger.ts'
@@ -23,7 +23,7 @@ type State = 'asked' | 'launching' | 'stopping' | 'running' | 'waiting' | 'faili
 export interface Standing {
   readonly state: State
   readonly tally: Tally
-  readonly found: Explanation | null
+  readonly found: Diagnosis | null
   /** Whether time alone cannot change it. */
   readonly isStable: boolean
 }
@@ -63,11 +63,11 @@ function hasEffect(ledger: Ledger, thread: Thread, cursor: number): boolean {
   return (series.ordinals[ledger.trace.pointAt(series, cursor)] ?? -1) >= (effect ?? Infinity)
 }
 
-function waitOf(ledger: Ledger, thread: Thread, cursor: number, idleMs: number): Explanation | null {
+function waitOf(ledger: Ledger, thread: Thread, cursor: number, idleMs: number): Diagnosis | null {
   const isEnd = ledger.trace.typeOf(cursor) === 'halted'
   const isLong = idleMs >= WAIT_MS
   if (!isEnd && !isLong && !hasDeclined(ledger, thread, cursor)) return null
-  const found = explainAt(ledger, thread.workload as Workload, cursor)
+  const found = diagnoseAt(ledger, thread.workload as Workload, cursor)
   if (found.why === null) return null
   const lasts = PLACED.test(found.why) ? idleMs >= PLACED_WAIT_MS : isLong || !PASSING.test(found.why)
   return isEnd || lasts ? found : null
@@ -76,7 +76,7 @@ function waitOf(ledger: Ledger, thread: Thread, cursor: number, idleMs: number):
 export function standingAt(ledger: Ledger, thread: Thread, cursor: number): Standing {
   const workload = thread.workload as Workload
   const tally = tallyAt(ledger, workload, cursor)
-  const is = (state: State, isStable: boolean, found: Explanation | null = null): Standing => ({
+  const is = (state: State, isStable: boolean, found: Diagnosis | null = null): Standing => ({
     state,
     tally,
     found,
@@ -92,7 +92,7 @@ export function standingAt(ledger: Ledger, thread: Thread, cursor: number): Stan
   if (!wanted) {
     const isAway = ended.some((task) => stateAt(task, cursor) === 'TASK_UNREACHABLE')
     return isAway
-      ? is('waiting', false, explainAt(ledger, workload, cursor))
+      ? is('waiting', false, diagnoseAt(ledger, workload, cursor))
       : is(ended.length > 0 ? 'ended' : 'asked', true)
   }
   if (workload.id !== '' && isFailing(ledger, thread, tally, cursor)) return is('failing', false)

@@ -1,16 +1,16 @@
 /** The cause of a wait in a few words, and as a caption. */
-import type { Explanation } from '#model/questions.ts'
 import { quantities, resourcesOf } from '#model/resources.ts'
 import { agentsAt } from '../../panels/seriesIndex.ts'
 import { portsText, whyText } from '../../text/whyText.ts'
+import type { Diagnosis } from '../../why/explain.ts'
 import type { Caption } from '../chapter.ts'
-import type { Context } from '../context.ts'
+import { type Context, explainAt } from '../context.ts'
 import type { Phrases } from '../phrases.ts'
 import { SHORT_OF } from '../rows/declines.ts'
 import type { Workload } from '../scan/types.ts'
 
 /** `no agent has 3 CPUs free` */
-export function shortWhy(phrases: Phrases, { why, facts }: Explanation, workload: Workload): string {
+export function shortWhy(phrases: Phrases, { why, facts }: Diagnosis, workload: Workload): string {
   const cause = String(why === 'UnfulfilledConstraint' ? why : (facts['near'] ?? why ?? 'NoOffers'))
   const resource = SHORT_OF[cause] ?? (cause === 'ClusterFull' ? String(facts['resource']) : undefined)
   const needed = String(facts['needed'] ?? '')
@@ -39,8 +39,9 @@ function freeOf({ ledger, cursor }: Context, resource: string): number {
   return free.reduce((sum, milli) => sum + milli, 0) / 1000
 }
 
-export function waitCaption(context: Context, found: Explanation, workload: Workload): Caption {
-  const { phrases } = context
+export function waitCaption(context: Context, workload: Workload): Caption {
+  const { phrases, ledger, cursor } = context
+  const found = explainAt(ledger, workload, cursor)
   const { why, facts, filters, instances } = found
   const name = phrases.name(workload)
   const sentence = why !== null && whyText(phrases.words, why, facts, workload.framework)

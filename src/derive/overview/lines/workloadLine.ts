@@ -4,7 +4,7 @@ import { launchOfTask } from '../../cluster/launch.ts'
 import { failureSentences } from '../../text/failureText.ts'
 import { whyText } from '../../text/whyText.ts'
 import type { Outcome } from '../chapter.ts'
-import { type Context, eventsUntil, explainAt, firstAt, stateAt, until } from '../context.ts'
+import { type Context, diagnoseAt, eventsUntil, explainAt, firstAt, stateAt, until } from '../context.ts'
 import { countBy } from '../phrases.ts'
 import { causeText, quoted, stateText } from '../rows/endings.ts'
 import { WAIT_MS } from '../rows/plan.ts'
@@ -60,7 +60,7 @@ function pastWait(own: Own): string | false {
   }
   // Marathon's usual pause before it asks for offers is not worth telling.
   if (longest.since < 0 || (workload.kind === 'app' && longest.ms < WAIT_MS)) return false
-  const { why, facts } = explainAt(ledger, workload, firstAt(ledger, ledger.ms(longest.since) + longest.ms / 2))
+  const { why, facts } = diagnoseAt(ledger, workload, firstAt(ledger, ledger.ms(longest.since) + longest.ms / 2))
   return (
     why !== null &&
     phrases.t('tell.waited', {
@@ -187,7 +187,7 @@ function running(own: Own): Parts {
 
 function failing(own: Own): Parts {
   const { phrases, thread, cursor, workload, ledger, tally } = own
-  const cause = () => (tally.serving < (tally.wanted ?? 0) ? explainAt(ledger, workload, cursor) : null)
+  const cause = () => (tally.serving < (tally.wanted ?? 0) ? diagnoseAt(ledger, workload, cursor) : null)
   const failures = eventsUntil(thread.failures, cursor)
   const last = failures.at(-1) as Event
   const next = (): string | false => {
@@ -299,10 +299,9 @@ export function workloadLine(context: Context, thread: Thread, isClosed: boolean
       ? statement
       : phrases.paragraph([before, phrases.say(`line.${key}`, { ...params, name: phrases.t('it') })])
   const title = before !== null && standing.state === 'asked' ? before : joined
-  const { found } = standing
   const caption = () =>
-    key === 'waiting' && found
-      ? waitCaption(context, found, workload)
+    key === 'waiting'
+      ? waitCaption(context, workload)
       : phrases.caption(standing.state === 'asked' ? title : statement, ...sentences())
   return { ...rest, title, caption, isMoving: !standing.isStable }
 }

@@ -2,7 +2,7 @@
 
 import { amountOf } from '../../story/amount.ts'
 import { whyText } from '../../text/whyText.ts'
-import { explainAt, firstAt, until } from '../context.ts'
+import { diagnoseAt, firstAt, until } from '../context.ts'
 import { shortWhy } from '../lines/why.ts'
 import { offersOf } from '../scan/offers.ts'
 import type { Offered, Round, Workload } from '../scan/types.ts'
@@ -139,7 +139,7 @@ function wait(context: RowContext): Draft {
     }
   }
   const ordinal = plan.kind === 'wait' ? first.at : Math.min(first.at, firstAt(ledger, ledger.ms(first.at) - ms / 2))
-  const found = explainAt(ledger, workload, ordinal)
+  const found = diagnoseAt(ledger, workload, ordinal)
   const why = shortWhy(phrases, found, workload)
   const label =
     plan.kind === 'wait' ? phrases.t('row.wait', { why }) : phrases.t('row.waited', { why, time: phrases.time(ms) })

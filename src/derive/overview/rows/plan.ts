@@ -62,8 +62,12 @@ function longWait(ledger: Ledger, thread: Thread, last: Event, before: number): 
 function expanded(ledger: Ledger, thread: Thread, cursor: number): readonly Event[] {
   const all: Event[] = []
   let last: Event | null = null
+  const checkedByMesos = new Set<Task | undefined>()
   for (const event of eventsUntil(thread.events, cursor)) {
     const { kind, at, round } = event
+    if (kind === 'health') checkedByMesos.add(event.task)
+    // The status update with the result has a row already.
+    if (kind === 'healthy' && checkedByMesos.has(event.task)) continue
     const pause = last ? ledger.ms(at) - ledger.ms(last.at) : 0
     const wait = last && pause >= WAIT_MS ? longWait(ledger, thread, last, at - 1) : null
     if (wait) all.push(wait)

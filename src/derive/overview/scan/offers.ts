@@ -66,8 +66,8 @@ export class OfferScan {
   }
 
   allocated(i: number): void {
-    const { trace } = this.ledger
-    const series = trace.series.get(sortersSeries())
+    const { trace, frameworks } = this.ledger
+    const series = frameworks.size > 1 ? trace.series.get(sortersSeries()) : undefined
     const k = series ? trace.pointAt(series, i) : -1
     const roles = series?.ordinals[k] === i ? (trace.pointBody(series, k) as SortersPoint).roles : []
     this.allocation = new Set(roles.flatMap(contendersIn)).size > 1 ? i : -1

@@ -28,13 +28,15 @@ function rowsAt(moment: WhyContext, apps: readonly AppAt[]): readonly Row[] {
   const free = apps.some(({ point }) => point.queued > 0) ? unusedAt(moment.trace, moment.ordinal) : []
   const rows = apps.map((row): Row => {
     const instances = instancesOf(moment, row)
-    // An app in a crash loop must not look healthy while an instance briefly runs.
-    const isDoomed = instances.serving >= instances.wanted && isLooping(moment, row)
+    const [status, obstacle] = [statusOf(row.point), obstacleOf(moment, row, free)]
+    // An app in a crash loop must not look healthy while an instance starts or briefly runs.
+    const isHeldBack = instances.serving < instances.wanted && (status === 'Delayed' || obstacle !== null)
+    const isDoomed = !isHeldBack && isLooping(moment, row)
     const state: AppState = {
-      status: statusOf(row.point),
+      status,
       instances,
       trouble: troubleOf(moment, row.framework, instances) ?? (isDoomed ? 'failing' : null),
-      obstacle: obstacleOf(moment, row, free),
+      obstacle,
     }
     const waits = isWaiting(moment, row.framework, instances) && standingOf(state) !== 'starts'
     return { row, state, waits }

@@ -1,4 +1,5 @@
 /** The cluster at the cursor: agents with their tasks as blocks, free and offered room, waiting instances. */
+import type { AgentStatus } from '#derive/cluster/agents.ts'
 import type { Owner } from '#derive/overview/chapter.ts'
 import { ownerKey } from '#derive/overview/owners.ts'
 import { stateOf } from '#derive/why/moment.ts'
@@ -59,6 +60,9 @@ function Legend({ model }: { readonly model: ClusterModel }): ReactNode {
   )
 }
 
+/** Agents whose resources are not available. */
+const ABSENT: readonly AgentStatus[] = ['gone', 'down', 'unreachable', 'maintenance']
+
 export function Cluster(): ReactNode {
   const { highlight } = useApp()
   const style = useStyle()
@@ -68,7 +72,7 @@ export function Cluster(): ReactNode {
   const [open, setOpen] = useState<string | null>(null)
   const model = clusterModel(moment, style.highlight.owner)
   const { agents } = model
-  const present = agents.filter(({ status }) => status !== 'gone')
+  const present = agents.filter(({ status }) => !ABSENT.includes(status))
   const [used, total] = [sum(present, (agent) => agent.used.cpus), sum(present, (agent) => agent.total.cpus)]
   const onSelect = (target: Target): void => {
     if (target.kind === 'group') setOpen(target.key === open ? null : target.key)

@@ -1,4 +1,4 @@
-/** The selected agent or instance with its actions; without a selection, the newest instance of an app. */
+/** The selected agent or instance with its actions; without a selection, the newest instance of the open chapter's app. */
 import { agentViews } from '#derive/cluster/agents.ts'
 import { type Launch, launchOfTask, newestLaunch } from '#derive/cluster/launch.ts'
 import { marksOf, tasksOn } from '#derive/cluster/tasks.ts'
@@ -7,6 +7,7 @@ import { isTerminal } from '#model/taskState.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { type ActionDraft, refusalOf, clusterStatusAt } from '#store/session/possible.ts'
 import { type CSSProperties, type ReactNode, useEffect, useRef } from 'react'
+import { useStore } from 'zustand'
 import { laneGroups } from '../../../acting/actionMenus.ts'
 import { fitsKind, kindOf } from '../../../acting/fitting.ts'
 import { perform } from '../../../acting/perform.ts'
@@ -183,10 +184,12 @@ function Instance({ moment, launch }: { readonly moment: WhyContext; readonly la
 export function Selected(): ReactNode {
   const moment = useShownMoment()
   const { owner, task, agent } = useStyle().highlight
+  const ofChapter = useStore(useApp().playback.pace, (pace) => pace.owner)
+  const shown = owner ?? (ofChapter?.app ? ofChapter : null)
   if (agent !== null) return <SelectedAgent moment={moment} id={agent} />
   const launch =
     owner && task !== null
       ? launchOfTask(moment, owner.framework, task)
-      : newestLaunch(moment, (one) => (owner ? isHighlighted(owner, one) : one.app !== null))
+      : newestLaunch(moment, (one) => (shown ? isHighlighted(shown, one) : one.app !== null))
   return launch ? <Instance moment={moment} launch={launch} /> : null
 }

@@ -1,0 +1,46 @@
+/** The time that a running task takes to pass its health and readiness checks for the first time. */
+import { appSeries, type AppTask } from '#model/trace/series.ts'
+import type { Owner } from '../overview/chapter.ts'
+import type { WhyContext } from '../why/moment.ts'
+
+export interface CheckWait {
+  /** The checks that the task waited for, each with the begin of its wait. */
+  readonly starts: readonly (readonly [check: NonNullable<AppTask['lacks']>, atMs: number])[]
+  readonly endMs: number
+  readonly progress: 'underWay' | 'done' | 'failed'
+}
+
+/** Maximum number of changes of the app that are read. */
+const MAX_POINTS = 500
+
+/** Reads one task from the text of an app's point, which may list hundreds. */
+function taskIn(text: string, id: string): AppTask | null {
+  const at = text.indexOf(`"id":${JSON.stringify(id)}`, text.indexOf('"tasks":'))
+  if (at < 0) return null
+  return JSON.parse(text.slice(text.lastIndexOf('{', at), text.indexOf('}', at) + 1)) as AppTask
+}
+
+/** `running`: the record at which the scheduler learns that the task runs. Null if it had no check to wait for. */
+export function checkWait(
+  moment: WhyContext,
+  { framework, app }: Owner,
+  id: string,
+  running: number,
+): CheckWait | null {
+  const { trace } = moment
+  const series = app === null ? undefined : trace.series.get(appSeries(framework, app))
+  if (!series) return null
+  const first = Math.max(0, trace.pointAt(series, running))
+  const last = Math.min(trace.pointAt(series, moment.ordinal), first + MAX_POINTS)
+  const starts: CheckWait['starts'][number][] = []
+  for (let k = first; k <= last; k += 1) {
+    const task = taskIn(trace.pointText(series, k), id)
+    const atMs = series.ats[k] as number
+    const isRunning = task?.condition === 'Running'
+    if (isRunning && task.lacks) {
+      if (starts.at(-1)?.[0] !== task.lacks) starts.push([task.lacks, atMs])
+    } else if (starts.length > 0) return { starts, endMs: atMs, progress: isRunning ? 'done' : 'failed' }
+    else if (isRunning || !task) return null
+  }
+  return starts.length > 0 ? { starts, endMs: moment.at, progress: 'underWay' } : null
+}
