@@ -55,12 +55,7 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
     ['remove the delay', 'editEvents:event', remove('/actions/0')],
   ],
   'endless-no': [
-    [
-      'decline for 120 s',
-      SOLVED,
-      replace('/frameworks/0/refuseMs', 120_000),
-      replace('/frameworks/1/refuseMs', 120_000),
-    ],
+    ['suppress both', SOLVED, ...['idle', 'chronos'].map((framework) => act(30_001, 'suppress', { framework }))],
     ['suppress only one', 'declines:declined', act(30_001, 'suppress', { framework: 'idle' })],
     [
       'deactivate the agents',
@@ -151,6 +146,7 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
       SOLVED,
       update(20_000, { id: '/shop', healthChecks: [{ ...check, maxConsecutiveFailures: 10 }] }),
     ],
+    ['check on the agent', SOLVED, replace('/actions/0/app/healthChecks/0/protocol', 'MESOS_HTTP')],
     ['allow five failures', 'noKills:killed', replace('/actions/0/app/healthChecks/0/maxConsecutiveFailures', 5)],
     ['drop the check', 'keepSetting:changed', remove('/actions/0/app/healthChecks')],
   ],

@@ -43,12 +43,12 @@ const BLOCKED = incident({
     zh: '十六个 CPU 中有七个、几乎全部内存都显示为“已邀约”，别人什么也启动不了，而某个调度器正忙于自己的构建。',
   },
   look: {
-    en: 'The DECLINE is stuck for 55 s. Callbacks and driver calls share one actor, so a call made during a callback is only sent when the callback returns. Until then the master counts the offer as outstanding.',
-    zh: 'DECLINE 过了 55 秒才发出。回调与驱动调用属于同一个 actor：回调期间发起的调用要等回调返回后才发出。在此之前，管理节点认为邀约已在对方手中。',
+    en: 'The DECLINE of “build” arrives only now, at {time}. The scheduler made the call inside a callback that was busy with its build. Callbacks and driver calls share one actor, so the call had to wait for the callback to return.',
+    zh: 'build 的 DECLINE 直到 {time} 才到达。调度器是在一个忙于构建的回调里发起这个调用的。回调与驱动调用共用一个 actor，所以调用只能等回调返回后才发出。',
   },
   cureText: {
-    en: 'Return from the callback immediately: the decline arrives, and the other framework is offered the rest in the next allocation runs, at about 6 s.',
-    zh: '让回调立即返回：拒绝及时到达，另一个框架约在第 6 秒得到剩余资源。',
+    en: 'As soon as the offer is back, “other” gets its turn. So return from callbacks at once, and do long work on another thread.',
+    zh: '邀约一退回，就轮到了 other。所以回调应当立即返回，耗时的工作放到别的线程去做。',
   },
   sources: ['mesos/mesos-distcc#3 (2016-08-31)'],
   document: {

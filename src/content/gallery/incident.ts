@@ -17,16 +17,16 @@ export interface RecordSelector {
 export interface Incident {
   readonly id: string
   readonly title: Both
-  /** The observed problem. */
+  /** The problem as it was reported. */
   readonly story: Both
-  /** Explanation of the incident, with the messages that show it. */
+  /** The root cause. */
   readonly look: Both
   readonly cureText: Both
   /** Public threads, as `owner/repo#N (date)`. */
   readonly sources: readonly string[]
   readonly document: ScenarioDocument
   readonly cure: readonly PatchOperation[]
-  /** Moments at which the links of the run and of the cured run open. */
+  /** Records that show the problem in the run, and the cure in the cured run. */
   readonly opens: RecordSelector
   readonly opensCure: RecordSelector
 }

@@ -54,8 +54,8 @@ const LONG_BACKOFF = incident({
     zh: '每次失败后启动间隔加倍：10、20、40、80 秒，直到 maxLaunchDelaySeconds，当时默认 3600，如今 300。退避延迟绑定在应用及其版本上，修复故障原因并不会重置它。',
   },
   cureText: {
-    en: 'Reset the delay at 100 s (DELETE /v2/queue/{id}/delay): the next launch comes within seconds instead of at 165 s.',
-    zh: '第 100 秒重置退避延迟（DELETE /v2/queue/{id}/delay）：几秒内就再次启动，而不是等到第 165 秒。',
+    en: 'DELETE /v2/queue/job/delay clears the backoff, and Marathon launches the app on the next offer. Deploying a new version clears it too.',
+    zh: 'DELETE /v2/queue/job/delay 会清除退避延迟，Marathon 在下一份邀约上就启动应用。部署新版本同样会清除它。',
   },
   sources: ['d2iq-archive/marathon#1681 (2015-06-17)', 'd2iq-archive/marathon#1456 (2015-05-04)'],
   document: {

@@ -10,8 +10,8 @@ const PULL = incident({
     zh: '必须先手动拉取镜像，否则任务失败。第二次就成功了：那时镜像层已有缓存。',
   },
   look: {
-    en: 'Nothing happens on the scheduler’s lane for a minute, then a timer fires on the agent: the executor did not register in time, because the image was still downloading. The agent, not the executor, reports TASK_FAILED. Marathon retries, and by then the image is there.',
-    zh: '调度器的泳道上一分钟毫无动静，然后代理节点的定时器触发：镜像还在路上，执行器没有及时注册。报告 TASK_FAILED 的是代理节点而不是执行器。Marathon 再试一次，那时镜像已经在了。',
+    en: 'The agent gives an executor one minute to register, and the image pull counts towards that minute. The pull takes 90 s, so the agent fails the task. On the retry the image is already there.',
+    zh: '代理节点只给执行器一分钟来注册，拉取镜像的时间也算在内。拉取需要 90 秒，于是代理节点判定任务失败。重试时镜像已经在本地了。',
   },
   cureText: {
     en: 'Set the agent’s executor registration timeout to ten minutes: the first attempt succeeds.',

@@ -140,8 +140,8 @@ const ROLE = incident({
     zh: '负载均衡器要求角色 slave_public，而所有代理节点都未预留：虽然一切空闲，却显示“不足”。',
   },
   look: {
-    en: 'Every offer is declined because of its role until 30 s, when part of the agent is reserved. The reserved resources were never declined, so they are offered despite the 120 s filter.',
-    zh: '直到第 30 秒预留了代理节点的一部分资源之前，每份邀约都因角色被拒。预留的资源从未被拒绝过，所以不受 120 秒过滤器影响。',
+    en: '/lb sets acceptedResourceRoles to slave_public, so it takes only resources that are reserved for that role. The agent has none: all of its resources are unreserved.',
+    zh: '/lb 把 acceptedResourceRoles 设为 slave_public，因此只接受预留给该角色的资源。而代理节点上没有这样的资源：它的资源全部未预留。',
   },
   cureText: {
     en: 'Remove acceptedResourceRoles: the app launches on the first offer, on unreserved resources.',
@@ -180,8 +180,8 @@ const SECOND_SEAT = incident({
     zh: '第一次部署正常；重启却永远停在 RestartApplication。',
   },
   look: {
-    en: 'By default the new instance starts before the old one is killed, but there is room for only one. The old one keeps running, the new one waits for CPUs, and a second restart gets 409: locked.',
-    zh: '默认先启动新实例再结束旧实例，而空间只够一个。旧的在跑，新的等 CPU，第二次重启得到 409：已锁定。',
+    en: 'By default Marathon starts the new instance before it kills the old one (minimumHealthCapacity is 1). The agent has room for only one, so each waits for the other.',
+    zh: 'Marathon 默认先启动新实例，再终止旧实例（minimumHealthCapacity 为 1）。而代理节点只容得下一个实例，于是两者互相等待。',
   },
   cureText: {
     en: 'Set minimumHealthCapacity and maximumOverCapacity to 0: the old instance is killed first, and the new one takes its place.',

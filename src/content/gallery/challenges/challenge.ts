@@ -10,8 +10,6 @@ import { INCIDENTS } from '../index.ts'
 export interface IncidentLesson extends Lesson {
   readonly id: string
   readonly title: Bilingual
-  /** The symptom in a sentence, for the list. */
-  readonly subtitle: Bilingual
   readonly sources: readonly string[]
 }
 
@@ -26,8 +24,10 @@ interface ChallengeSource {
   readonly subject: Subject
   /** Replaces keys of the incident's document. */
   readonly variant?: (document: ScenarioDocument) => Partial<ScenarioDocument>
-  /** Without `cause` and `solution`, those of the incident. */
-  readonly goal: Goal
+  /** The root cause and the solution are the incident's. */
+  readonly goal: Omit<Goal, 'cause' | 'solution'>
+  /** Replaces the incident's cure if that breaks a rule. */
+  readonly change?: readonly PatchOperation[]
 }
 
 export function incidentOf(id: string): Incident {
@@ -45,14 +45,13 @@ function endless({ untilMs: _untilMs, actions = [], ...document }: ScenarioDocum
 
 export function challenge(difficulty: NonNullable<Lesson['difficulty']>, source: ChallengeSource): IncidentLesson {
   const { id, title, text, atMs, subject, variant, goal } = source
-  const { document, story, look, cure, cureText, sources } = incidentOf(id)
-  const own = { cause: look, solution: { text: cureText, change: cure } }
+  const { document, look, cure, cureText, sources } = incidentOf(id)
+  const own = { cause: look, solution: { text: cureText, change: source.change ?? cure } }
   return {
     version: 1,
     kind: 'lesson',
     id,
     title,
-    subtitle: story,
     difficulty,
     sources,
     scenario: endless({ ...document, ...variant?.(document), title }),
@@ -65,8 +64,4 @@ export const NO_NEW_AGENTS: GoalRule = { kind: 'noNewAgents' }
 
 export function keepSize(app: string): GoalRule {
   return { kind: 'keepSetting', app, setting: 'size' }
-}
-
-export function addAction(action: Action): PatchOperation {
-  return { op: 'add', path: '/actions/-', value: action }
 }

@@ -1,6 +1,6 @@
 /** Challenges that one change of an app, or one action, solves. */
 import { submitApp } from '../../appActions.ts'
-import { addAction, challenge, type IncidentLesson, keepSize, NO_NEW_AGENTS } from './challenge.ts'
+import { challenge, type IncidentLesson, keepSize, NO_NEW_AGENTS } from './challenge.ts'
 
 const HALF_FREE = challenge('easy', {
   id: 'half-the-cluster-free',
@@ -101,10 +101,6 @@ const ROLE = challenge('easy', {
         zh: '改哪一边都可以：/lb 接受的资源角色，或者代理节点上的预留（“制造故障 › 更多…”）。',
       },
     ],
-    cause: {
-      en: '/lb sets acceptedResourceRoles to slave_public, so it takes only resources that are reserved for that role. The agent has none: all of its resources are unreserved.',
-      zh: '/lb 把 acceptedResourceRoles 设为 slave_public，因此只接受预留给该角色的资源。而代理节点上没有这样的资源：它的资源全部未预留。',
-    },
   },
 })
 
@@ -182,13 +178,6 @@ const ENDLESS = challenge('easy', {
         zh: '没有任务的框架可以延长拒绝时间（“编辑场景”），也可以直接暂停接收邀约（“制造故障 › 更多…”）。',
       },
     ],
-    solution: {
-      text: {
-        en: 'Both idle frameworks suppress offers. The master sends them none until they revive.',
-        zh: '两个空闲框架都暂停接收邀约。在它们恢复之前，管理节点不再向它们发送邀约。',
-      },
-      change: ['chronos', 'idle'].map((framework) => addAction({ atMs: 31_000, do: 'suppress', framework })),
-    },
   },
 })
 

@@ -8,14 +8,13 @@ const CAUSE = { en: 'Root cause', zh: '根因' }
 const FIX = { en: 'Fix', zh: '解决办法' }
 
 function explained(id: string, title: Bilingual, parts: readonly Part[]): IncidentLesson {
-  const { document, story, sources } = incidentOf(id)
+  const { document, sources } = incidentOf(id)
   const scenario = { ...document, title }
   return {
     version: 1,
     kind: 'lesson',
     id,
     title,
-    subtitle: story,
     sources,
     scenario,
     view: { figure: 'overview' },
@@ -36,19 +35,13 @@ const BLOCKED = explained('blocked-callback', { en: 'Offered, but never used', z
   {
     moment: { type: 'delivered', where: { name: 'DECLINE', from: 'driver:build' } },
     title: CAUSE,
-    text: {
-      en: 'The DECLINE of “build” arrives only now, at {time}. The scheduler made the call inside a callback that was busy with its build. Callbacks and driver calls share one actor, so the call had to wait for the callback to return.',
-      zh: 'build 的 DECLINE 直到 {time} 才到达。调度器是在一个忙于构建的回调里发起这个调用的。回调与驱动调用共用一个 actor，所以调用只能等回调返回后才发出。',
-    },
+    text: incidentOf('blocked-callback').look,
   },
   {
     moment: { type: 'task', where: { task: 'job', state: 'TASK_RUNNING', seenBy: 'scheduler' } },
     subject: { kind: 'task', id: 'job' },
     title: FIX,
-    text: {
-      en: 'As soon as the offer is back, “other” gets its turn. So return from callbacks at once, and do long work on another thread.',
-      zh: '邀约一退回，就轮到了 other。所以回调应当立即返回，耗时的工作放到别的线程去做。',
-    },
+    text: incidentOf('blocked-callback').cureText,
   },
 ])
 
@@ -76,10 +69,7 @@ const LONG_BACKOFF = explained('long-backoff', { en: 'Ever longer between retrie
   {
     moment: { type: 'sent', where: { name: 'ACCEPT' } },
     title: FIX,
-    text: {
-      en: 'DELETE /v2/queue/job/delay clears the backoff, and Marathon launches the app on the next offer. Deploying a new version clears it too.',
-      zh: 'DELETE /v2/queue/job/delay 会清除退避延迟，Marathon 在下一份邀约上就启动应用。部署新版本同样会清除它。',
-    },
+    text: incidentOf('long-backoff').cureText,
   },
 ])
 

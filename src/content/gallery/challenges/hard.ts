@@ -26,10 +26,6 @@ const PULL = challenge('hard', {
         zh: '拉取镜像需要 90 秒，而且无法加快。代理节点的超时设置在“编辑场景”中。',
       },
     ],
-    cause: {
-      en: 'The agent gives an executor one minute to register, and the image pull counts towards that minute. The pull takes 90 s, so the agent fails the task. On the retry the image is already there.',
-      zh: '代理节点只给执行器一分钟来注册，拉取镜像的时间也算在内。拉取需要 90 秒，于是代理节点判定任务失败。重试时镜像已经在本地了。',
-    },
   },
 })
 
@@ -89,13 +85,6 @@ const WATCHMAN = challenge('hard', {
         zh: 'HTTP 健康检查由谁执行？允许连续失败几次？这两点都可以修改。',
       },
     ],
-    solution: {
-      text: {
-        en: 'Use a MESOS_HTTP check. The executor runs it on the agent, so it does not depend on Marathon’s network.',
-        zh: '改用 MESOS_HTTP 检查。它由代理节点上的执行器执行，不依赖 Marathon 的网络。',
-      },
-      change: [{ op: 'replace', path: '/actions/0/app/healthChecks/0/protocol', value: 'MESOS_HTTP' }],
-    },
   },
 })
 

@@ -1,6 +1,6 @@
 /** Challenges in which the obvious move does not help, or is not allowed. */
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
-import { addAction, challenge, type IncidentLesson, keepSize, NO_NEW_AGENTS } from './challenge.ts'
+import { challenge, type IncidentLesson, keepSize, NO_NEW_AGENTS } from './challenge.ts'
 
 /** Upgrades an app where the incident first restarts it: a rollback then does not pass for a finished deployment. */
 function upgraded({ actions = [] }: ScenarioDocument): Partial<ScenarioDocument> {
@@ -64,14 +64,10 @@ const NEVER_READY = challenge('medium', {
         zh: '就绪检查由 Marathon 直接发往代理节点，不经过管理节点。它们到达了吗？',
       },
     ],
-    solution: {
-      text: {
-        en: 'Repair the link between Marathon and the agent: the check passes, and the old instance is stopped.',
-        zh: '修复 Marathon 与代理节点之间的链路：检查通过，旧实例随之停止。',
-      },
-      change: [addAction({ atMs: 46_000, do: 'healLink', between: ['marathon', 'agent-1'] })],
-    },
   },
+  change: [
+    { op: 'add', path: '/actions/-', value: { atMs: 46_000, do: 'healLink', between: ['marathon', 'agent-1'] } },
+  ],
 })
 
 const SECOND_SEAT = challenge('medium', {
@@ -100,10 +96,6 @@ const SECOND_SEAT = challenge('medium', {
         zh: '应用的升级策略规定了升级期间必须保留多少旧实例。',
       },
     ],
-    cause: {
-      en: 'By default Marathon starts the new instance before it kills the old one (minimumHealthCapacity is 1). The agent has room for only one, so each waits for the other.',
-      zh: 'Marathon 默认先启动新实例，再终止旧实例（minimumHealthCapacity 为 1）。而代理节点只容得下一个实例，于是两者互相等待。',
-    },
   },
 })
 

@@ -1,7 +1,6 @@
 /** The goal of a lesson: its checklist, the verdict, hints and the solution. */
 export default {
   'goal.title': 'Goal',
-  'goal.rules': 'Rules',
   'goal.lasts': 'A result must last for {time}. The simulator looks ahead.',
   'goal.met': 'Met',
   'goal.unmet': 'Not met',
@@ -24,6 +23,7 @@ export default {
   'goal.watch': 'Watch a solution',
   'goal.solution': 'Sample solution',
   'goal.badSolution': 'The sample solution does not apply to this scenario.',
+  'goal.result': 'Play to the result',
   'goal.copy': 'Copy link to solution',
   'goal.next': 'Next challenge',
 

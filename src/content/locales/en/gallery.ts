@@ -1,11 +1,14 @@
 /** The gallery of incidents. */
 export default {
-  'gallery.title': 'Incident gallery',
-  'gallery.note': 'Real Mesos and Marathon incidents, each reduced to the smallest run that reproduces it.',
-  'gallery.shows': 'See what happens',
-  'gallery.cures': 'See the fix',
-  'gallery.look': 'Root cause and fix',
-  'gallery.cure': 'Fix',
+  'gallery.title': 'Challenges',
+  'gallery.note':
+    'Real Mesos and Marathon incidents. Change anything the rules allow; the simulator judges the result.',
+  'gallery.progress': '{solved} of {total} solved',
+  'gallery.easy': 'Easy',
+  'gallery.medium': 'Medium',
+  'gallery.hard': 'Hard',
+  'gallery.explained': 'More incidents, explained',
+  'gallery.solved': 'Solved',
+  'gallery.report': 'The original report (may reveal the cause)',
   'gallery.source': 'Source',
-  'gallery.preparing': 'Preparing this run…',
 } as const

@@ -3,7 +3,6 @@ import type { Translation } from '../words.ts'
 
 export default {
   'goal.title': '目标',
-  'goal.rules': '规则',
   'goal.lasts': '结果必须保持 {time}，模拟器会提前推演。',
   'goal.met': '已达成',
   'goal.unmet': '未达成',
@@ -26,6 +25,7 @@ export default {
   'goal.watch': '观看参考解法',
   'goal.solution': '参考解法',
   'goal.badSolution': '参考解法不适用于这个场景。',
+  'goal.result': '播放到结果',
   'goal.copy': '复制解法链接',
   'goal.next': '下一个挑战',
 

@@ -2,12 +2,14 @@ import type en from '../en/gallery.ts'
 import type { Translation } from '../words.ts'
 
 export default {
-  'gallery.title': '事故案例',
-  'gallery.note': 'Mesos 和 Marathon 的真实事故，每个都精简为能复现它的最小运行。',
-  'gallery.shows': '看看发生了什么',
-  'gallery.cures': '看看如何解决',
-  'gallery.look': '根因与解决办法',
-  'gallery.cure': '解决办法',
+  'gallery.title': '挑战',
+  'gallery.note': '这些都是 Mesos 和 Marathon 的真实事故。规则允许的都可以改，结果由模拟器判定。',
+  'gallery.progress': '已解决 {solved}/{total}',
+  'gallery.easy': '简单',
+  'gallery.medium': '中等',
+  'gallery.hard': '困难',
+  'gallery.explained': '更多事故讲解',
+  'gallery.solved': '已解决',
+  'gallery.report': '原始报告（可能透露原因）',
   'gallery.source': '来源',
-  'gallery.preparing': '正在准备此运行…',
 } satisfies Translation<typeof en>

@@ -4,7 +4,7 @@ import type { HitFound } from '#model/sweep/answers.ts'
 import { SideRuns } from '#store/simulator/sideRuns.ts'
 import { useEffect, useRef, useState } from 'react'
 import { useApp } from '../../../widgets/context.ts'
-import { thumbnail, type Thumbnail } from '../../learn/gallery/thumbnail.ts'
+import { thumbnail, type Thumbnail } from './thumbnail.ts'
 
 /** Number of thumbnails; later entries of the list have none. */
 const MAX_THUMBNAILS = 12

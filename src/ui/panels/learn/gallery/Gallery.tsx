@@ -1,128 +1,66 @@
-/** Gallery of real incidents: each with its story, and links to a run that shows it and to a run with the fix. */
+/** The list of challenges from easy to hard, with the solved ones marked, and the incidents without a goal. */
+import { type IncidentLesson, incidentOf } from '#content/gallery/challenges/challenge.ts'
+import { CHALLENGES, INCIDENT_LESSONS } from '#content/gallery/lessons.ts'
 import { GALLERY_TEXTS } from '#content/locales/features/gallery.ts'
-import type { Both, Incident, RecordSelector } from '#content/gallery/incident.ts'
-import { INCIDENT_GROUPS, INCIDENTS } from '#content/gallery/index.ts'
-import { findRecord } from '#derive/search/findRecord.ts'
-import { applyPatch } from '#model/patch.ts'
-import { encodeLink } from '#model/link/encode.ts'
-import { positionOf } from '#model/link/moment.ts'
-import type { ScenarioDocument } from '#model/scenario/document.ts'
-import type { TraceStore } from '#model/trace/store.ts'
-import { deflate } from '#store/links/deflate.ts'
-import { SideRuns } from '#store/simulator/sideRuns.ts'
+import { lessonText } from '#model/lesson/text.ts'
+import { learningOf } from '#store/learning/learning.ts'
+import { beginLesson } from '#store/learning/lessonOpening.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
-import { type ReactNode, useEffect, useState } from 'react'
+import type { ReactNode } from 'react'
+import { useStore } from 'zustand'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
+import { Icon } from '../../../widgets/Icon.tsx'
 import styles from './gallery.module.css'
-import { Small } from './Small.tsx'
-import { thumbnail, type Thumbnail } from './thumbnail.ts'
 
-interface Prepared {
-  readonly picture: Thumbnail
-  readonly shows: string | null
-  readonly cures: string | null
-}
+const GROUPS = ['easy', 'medium', 'hard', 'explained'] as const
 
-async function linkTo(document: ScenarioDocument, trace: TraceStore, moment: RecordSelector): Promise<string | null> {
-  const ordinal = findRecord(trace, moment)
-  const position = ordinal < 0 ? null : positionOf(trace, ordinal)
-  const link = await encodeLink({ document, base: null, position }, deflate)
-  return link.ok ? link.value : null
-}
-
-async function prepared(runs: SideRuns, { document, cure, opens, opensCure }: Incident): Promise<Prepared | null> {
-  const patched = applyPatch(document, cure)
-  const trace = await runs.run(document)
-  if (!trace || !patched.ok) return null
-  const cured = patched.value as ScenarioDocument
-  const cureTrace = await runs.run(cured)
-  return {
-    picture: thumbnail(trace, document, findRecord(trace, opens)),
-    shows: await linkTo(document, trace, opens),
-    cures: cureTrace ? await linkTo(cured, cureTrace, opensCure) : null,
-  }
-}
-
-/** Simulates the incidents one after the other while the gallery is open; each appears when it is ready. */
-function usePrepared(): ReadonlyMap<string, Prepared> {
-  const { makeWorker } = useApp()
-  const [done, setDone] = useState<ReadonlyMap<string, Prepared>>(new Map())
-  useEffect(() => {
-    const runs = new SideRuns(makeWorker)
-    let wanted = true
-    const work = async (): Promise<void> => {
-      for (const incident of INCIDENTS) {
-        const one = await prepared(runs, incident)
-        if (!wanted) return
-        if (one) setDone((before) => new Map(before).set(incident.id, one))
-      }
-    }
-    void work()
-    return () => {
-      wanted = false
-      runs.stop()
-    }
-  }, [makeWorker])
-  return done
-}
-
-function Card({ incident, one }: { readonly incident: Incident; readonly one: Prepared | undefined }): ReactNode {
-  const { panels } = useApp()
+function Card({ lesson, isSolved }: { readonly lesson: IncidentLesson; readonly isSolved: boolean }): ReactNode {
+  const app = useApp()
   const { t, colon, documentLang: lang } = useWords(GALLERY_TEXTS)
-  const said = (text: Both): string => text[lang]
-  const close = (): void => closeDialog(panels)
-  const title = said(incident.title)
+  const open = (): void => {
+    closeDialog(app.panels)
+    beginLesson(app, lesson)
+  }
+  const number = CHALLENGES.indexOf(lesson) + 1
   return (
     <li className={styles.card}>
-      <Small picture={one?.picture} />
-      <div className={styles.words}>
-        <h3>{title}</h3>
-        <p>{said(incident.story)}</p>
-        {one ? null : <p className={styles.source}>{t('gallery.preparing')}</p>}
-        {one?.shows ? (
-          <p className={styles.links}>
-            <a href={one.shows} onClick={close} aria-label={`${t('gallery.shows')}${colon}${title}`}>
-              {t('gallery.shows')}
-            </a>
-          </p>
+      <button type="button" className={styles.open} onClick={open}>
+        <b>{`${number > 0 ? `${number}. ` : ''}${lesson.title[lang]}`}</b>
+        {isSolved ? (
+          <em>
+            <Icon name="check" />
+            {t('gallery.solved')}
+          </em>
         ) : null}
-        <details>
-          <summary>{t('gallery.look')}</summary>
-          <p>{said(incident.look)}</p>
-          <p>
-            <b>{t('gallery.cure')}</b> {said(incident.cureText)}
-          </p>
-          {one?.cures ? (
-            <p className={styles.links}>
-              <a href={one.cures} onClick={close} aria-label={`${t('gallery.cures')}${colon}${title}`}>
-                {t('gallery.cures')}
-              </a>
-            </p>
-          ) : null}
-          <p className={styles.source}>
-            {t('gallery.source')}
-            {colon}
-            {incident.sources.join(', ')}
-          </p>
-        </details>
-      </div>
+        <span>{lessonText(lesson.parts[0]?.text, lang)}</span>
+      </button>
+      <details className={styles.report}>
+        <summary>{t('gallery.report')}</summary>
+        <p>{incidentOf(lesson.id).story[lang]}</p>
+        <p>{`${t('gallery.source')}${colon}${lesson.sources.join(', ')}`}</p>
+      </details>
     </li>
   )
 }
 
 export function Gallery(): ReactNode {
-  const { t, documentLang: lang } = useWords(GALLERY_TEXTS)
-  const done = usePrepared()
+  const { t, gap } = useWords(GALLERY_TEXTS)
+  const progress = useStore(learningOf(useApp()), ({ lessons }) => lessons)
+  const solved = CHALLENGES.filter(({ id }) => progress[id]?.done)
   return (
     <DialogFrame title={t('gallery.title')} size="wide">
-      <p className={styles.source}>{t('gallery.note')}</p>
-      {INCIDENT_GROUPS.map(({ asks, incidents }) => (
-        <section key={asks.en} aria-label={asks[lang]}>
-          <h2 className={styles.asks}>{asks[lang]}</h2>
-          <ul className={styles.list} aria-busy={incidents.some(({ id }) => !done.has(id))}>
-            {incidents.map((incident) => (
-              <Card key={incident.id} incident={incident} one={done.get(incident.id)} />
+      <p className={styles.note}>
+        {t('gallery.note')}
+        {gap}
+        <b>{t('gallery.progress', { solved: solved.length, total: CHALLENGES.length })}</b>
+      </p>
+      {GROUPS.map((group) => (
+        <section key={group} aria-label={t(`gallery.${group}`)}>
+          <h3 className={styles.group}>{t(`gallery.${group}`)}</h3>
+          <ul className={styles.list}>
+            {INCIDENT_LESSONS.filter(({ difficulty = 'explained' }) => difficulty === group).map((lesson) => (
+              <Card key={lesson.id} lesson={lesson} isSolved={solved.includes(lesson)} />
             ))}
           </ul>
         </section>

@@ -1,9 +1,9 @@
 /** A run's thumbnail. Decorative: the adjacent text has the same content. */
 import type { ReactNode } from 'react'
-import styles from './gallery.module.css'
+import styles from './picture.module.css'
 import { HEIGHT, type Thumbnail, WIDTH } from './thumbnail.ts'
 
-export function Small({ picture }: { readonly picture: Thumbnail | undefined }): ReactNode {
+export function Picture({ picture }: { readonly picture: Thumbnail | undefined }): ReactNode {
   return (
     <svg className={styles.picture} viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">
       {picture?.lanes.map((x) => (

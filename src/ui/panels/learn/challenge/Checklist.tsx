@@ -1,0 +1,42 @@
+/** Everything that the judge checks, each line marked as met or not. */
+import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
+import { type Goal, type GoalItem, itemsOf, type ItemVerdict, type Verdict } from '#model/lesson/goal.ts'
+import type { ReactNode } from 'react'
+import { useWords } from '../../../widgets/context.ts'
+import { Icon } from '../../../widgets/Icon.tsx'
+import styles from './challenge.module.css'
+import { findingText, itemText } from './goalText.ts'
+
+interface LineProps {
+  readonly item: GoalItem
+  readonly isRule: boolean
+  readonly verdict: ItemVerdict | undefined
+}
+
+function Line({ item, isRule, verdict }: LineProps): ReactNode {
+  const words = useWords(CHALLENGE_TEXTS)
+  const [yes, no] = isRule ? (['goal.kept', 'goal.broken'] as const) : (['goal.met', 'goal.unmet'] as const)
+  const state = verdict ? words.t(verdict.met ? yes : no) : words.t('goal.checking')
+  return (
+    <li data-met={verdict?.met} data-rule={isRule || undefined}>
+      <Icon name={verdict ? (verdict.met ? 'check' : 'cross') : 'more'} />
+      <span>
+        <span className="unseen">{`${state}${words.colon}`}</span>
+        {itemText(item, words)}
+        {verdict?.finding ? <small> · {findingText(item, verdict.finding, words)}</small> : null}
+      </span>
+    </li>
+  )
+}
+
+/** `verdict`: null while it is not known. */
+export function Checklist({ goal, verdict }: { readonly goal: Goal; readonly verdict: Verdict | null }): ReactNode {
+  const { t } = useWords(CHALLENGE_TEXTS)
+  return (
+    <ul className={styles.checklist} aria-label={t('goal.title')} aria-busy={verdict === null}>
+      {itemsOf(goal).map((item, i) => (
+        <Line key={i} item={item} isRule={i >= goal.conditions.length} verdict={verdict?.items[i]} />
+      ))}
+    </ul>
+  )
+}

@@ -1,0 +1,140 @@
+/** The goal of a lesson's part: its checklist and verdict, the help, and the buttons of an attempt. */
+import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import { type Goal, HOLD_MS, type Verdict } from '#model/lesson/goal.ts'
+import { lessonText } from '#model/lesson/text.ts'
+import { openNextChallenge, openSample, playToTime, retry } from '#store/learning/challenge.ts'
+import { canTravel } from '#store/session/undo.ts'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { Button, CommandButton } from '../../../widgets/Button.tsx'
+import { useApp, useSession, useWords } from '../../../widgets/context.ts'
+import styles from './challenge.module.css'
+import { Checklist } from './Checklist.tsx'
+import { type Help, helpOf } from './help.ts'
+import { type Attempt, useAttempt } from './useAttempt.ts'
+
+interface GoalProps {
+  readonly lesson: Lesson
+  readonly goal: Goal
+}
+
+/** Time by which all states are reached and the scenario's own events are over. */
+function resultMs({ scenario }: Lesson, { items }: Verdict): number {
+  const reached = items.map(({ finding }) => (finding?.is === 'reached' ? finding.atMs : 0))
+  return [...reached, ...(scenario.actions ?? []).map(({ atMs = 0 }) => atMs)].reduce((a, b) => Math.max(a, b), 0)
+}
+
+function Status({ outcome, why }: Attempt): ReactNode {
+  const { t, duration } = useWords(CHALLENGE_TEXTS)
+  return (
+    <p className={styles.status} data-outcome={outcome}>
+      <output>{outcome === 'error' ? t('goal.error', { why }) : t(`goal.${outcome}`)}</output>
+      {outcome === 'open' ? <small>{t('goal.lasts', { time: duration(HOLD_MS) })}</small> : null}
+    </p>
+  )
+}
+
+/** The newest help is at the end, and is scrolled into view. */
+function HelpList({ shown }: { readonly shown: readonly Help[] }): ReactNode {
+  const { t, colon, documentLang } = useWords(CHALLENGE_TEXTS)
+  const last = useRef<HTMLParagraphElement>(null)
+  const count = shown.length
+  useEffect(() => {
+    if (count > 0) last.current?.scrollIntoView({ block: 'nearest' })
+  }, [count])
+  return shown.map(({ kind, text }, i) => (
+    <p key={i} ref={i === count - 1 ? last : null} className={styles.help}>
+      <b>{`${kind === 'hint' ? t('goal.hintLabel', { n: i + 1 }) : t(`goal.${kind}`)}${colon}`}</b>
+      {lessonText(text, documentLang)}
+    </p>
+  ))
+}
+
+function SolvedButtons({ lesson, atMs }: { readonly lesson: Lesson; readonly atMs: number }): ReactNode {
+  const app = useApp()
+  const { t } = useWords(CHALLENGE_TEXTS)
+  const isAhead = useSession(({ cursor, playing }) => !playing && cursor.at < atMs)
+  const { id, difficulty } = lesson
+  return (
+    <>
+      {isAhead ? <Button onClick={() => void playToTime(app, atMs)}>{t('goal.result')}</Button> : null}
+      <CommandButton id="copyLink" look="outline">
+        {t('goal.copy')}
+      </CommandButton>
+      {id !== undefined && difficulty ? (
+        <Button look="primary" onClick={() => void openNextChallenge(app, id)}>
+          {t('goal.next')}
+        </Button>
+      ) : null}
+    </>
+  )
+}
+
+/** Opens the sample solution, and plays it to its result as soon as the judge has found that. */
+function useSample({ lesson, goal }: GoalProps, { outcome, verdict }: Attempt): () => boolean {
+  const app = useApp()
+  const isWanted = useRef(false)
+  useEffect(() => {
+    if (!isWanted.current || outcome !== 'watched' || !verdict) return
+    isWanted.current = false
+    void playToTime(app, resultMs(lesson, verdict))
+  }, [app, lesson, outcome, verdict])
+  return () => {
+    isWanted.current = goal.solution !== undefined && openSample(app, lesson, goal.solution)
+    return isWanted.current
+  }
+}
+
+/** `children`: the part's own text. */
+export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly children: ReactNode }): ReactNode {
+  const app = useApp()
+  const { t } = useWords(CHALLENGE_TEXTS)
+  const attempt = useAttempt(lesson, goal)
+  const watch = useSample({ lesson, goal }, attempt)
+  const canUndo = useSession((session) => canTravel(session, 'undo'))
+  const [revealed, setRevealed] = useState(0)
+  const [isBroken, setBroken] = useState(false)
+  const { outcome, verdict } = attempt
+  const help = helpOf(goal)
+  // The solution can be watched again.
+  const next = help[revealed] ?? help.find(({ kind }) => kind === 'solution')
+  const reveal = (): void => {
+    setRevealed(Math.min(revealed + 1, help.length))
+    if (next?.kind === 'solution') setBroken(!watch())
+  }
+  const labels = { cause: t('goal.showCause'), solution: t('goal.watch') }
+  const hint = t('goal.hint', { n: revealed + 1, total: goal.hints?.length ?? 0 })
+  return (
+    <div className={styles.goal}>
+      <div className={styles.story}>
+        {children}
+        <HelpList
+          shown={outcome === 'solved' ? help.filter(({ kind }) => kind === 'cause') : help.slice(0, revealed)}
+        />
+        {isBroken ? <p role="alert">{t('goal.badSolution')}</p> : null}
+      </div>
+      <div className={styles.judged}>
+        <Status {...attempt} />
+        <Checklist goal={goal} verdict={verdict} />
+      </div>
+      <div className={styles.buttons}>
+        <CommandButton id="undo" look="outline" isOff={!canUndo}>
+          {t('goal.undo')}
+        </CommandButton>
+        <Button onClick={() => void retry(app, lesson)}>{t('goal.again')}</Button>
+        {outcome === 'solved' && verdict ? (
+          <SolvedButtons lesson={lesson} atMs={resultMs(lesson, verdict)} />
+        ) : (
+          <>
+            <CommandButton id="editor" look="outline">
+              {t('goal.edit')}
+            </CommandButton>
+            {next && outcome !== 'watched' ? (
+              <Button onClick={reveal}>{next.kind === 'hint' ? hint : labels[next.kind]}</Button>
+            ) : null}
+          </>
+        )}
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,41 @@
+import type { Lesson } from '#model/lesson/document.ts'
+import type { Goal, Verdict } from '#model/lesson/goal.ts'
+import { isSample, saveSolved } from '#store/learning/challenge.ts'
+import { useEffect, useState } from 'react'
+import { useApp, useBranch, useSession } from '../../../widgets/context.ts'
+import { useVerdict } from './useVerdict.ts'
+
+export type Outcome = 'checking' | 'open' | 'ruleBroken' | 'solved' | 'watched' | 'tooLarge' | 'error'
+
+export interface Attempt {
+  readonly outcome: Outcome
+  readonly verdict: Verdict | null
+  /** Why the goal could not be checked. */
+  readonly why: string
+}
+
+function outcomeOf(verdict: Verdict | null, goal: Goal, isWatched: boolean): Outcome {
+  if (!verdict) return 'tooLarge'
+  if (verdict.solved) return isWatched ? 'watched' : 'solved'
+  return verdict.items.slice(goal.conditions.length).every(({ met }) => met) ? 'open' : 'ruleBroken'
+}
+
+/**
+ * Judges the current branch, and saves a challenge as solved. A run that is solved when it opens is someone's link, and
+ * no progress of this user.
+ */
+export function useAttempt(lesson: Lesson, goal: Goal): Attempt {
+  const app = useApp()
+  const asked = useVerdict(goal, lesson.scenario)
+  const isWatched = useSession(isSample)
+  const verdict = asked.state === 'answered' ? asked.answer : null
+  const pending = asked.state === 'failed' ? 'error' : 'checking'
+  const outcome = asked.state === 'answered' ? outcomeOf(verdict, goal, isWatched) : pending
+  const document = useBranch((branch) => branch.document)
+  const [opened] = useState(document)
+  const isEdited = document !== opened
+  useEffect(() => {
+    if (outcome === 'solved' && isEdited && lesson.id !== undefined && lesson.difficulty) saveSolved(app, lesson.id)
+  }, [app, lesson, outcome, isEdited])
+  return { outcome, verdict, why: asked.state === 'failed' ? asked.why : '' }
+}
