@@ -24,10 +24,14 @@ export function loadedLesson(id: string): Lesson | null {
   return LOADED.get(id) ?? null
 }
 
+async function loadIncident(id: string): Promise<Lesson | undefined> {
+  return (await import('#content/gallery/lessons.ts')).INCIDENT_LESSONS.find((lesson) => lesson.id === id)
+}
+
 export async function loadLesson(id: string): Promise<Lesson | null> {
   const known = LOADED.get(id)
   if (known) return known
-  const lesson = await LESSONS.find((entry) => entry.id === id)?.load()
+  const lesson = await (LESSONS.find((entry) => entry.id === id)?.load() ?? loadIncident(id))
   if (!lesson) return null
   LOADED.set(id, lesson)
   return lesson

@@ -1,6 +1,7 @@
 /**
  * State with which a reader comes from the story into the lab: the run, the moment, and a dialog or command to open.
  */
+import type { Lesson } from '#model/lesson/document.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
 import { openAnything, until } from '../links/opening.ts'
@@ -15,6 +16,8 @@ export interface Arrival {
   readonly record?: number
   /** Virtual ms of an action in `document`, which is played to its outcome. */
   readonly actionAtMs?: number
+  /** Loads a lesson to play. */
+  readonly lesson?: () => Promise<Lesson>
   readonly isPlayground?: boolean
   /** Whether the user came to submit an app. */
   readonly opensForm?: boolean
@@ -42,6 +45,10 @@ export async function arrive(app: App, arrival: Arrival): Promise<void> {
   if (actionAtMs !== undefined) {
     await goTo(app, actionAtMs - 1)
     playToOutcome(app, actionAtMs)
+  }
+  if (arrival.lesson) {
+    const [lesson, { beginLesson }] = await Promise.all([arrival.lesson(), import('../learning/lessonOpening.ts')])
+    beginLesson(app, lesson)
   }
   // A wide window has the form in view.
   if (opensForm && !matchMedia('(min-width: 1101px)').matches) openDialog(app.panels, 'newApp')

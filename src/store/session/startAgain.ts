@@ -4,7 +4,11 @@ import { isLive } from '../live/live.ts'
 import { builtIn, startOf } from '../links/builtIn.ts'
 import { currentBranch } from './session.ts'
 
-export function startAgain({ store, intents, opener }: App): void {
+export function startAgain(app: App): void {
+  const { store, intents, opener, panels } = app
+  const { lesson, part } = panels.getState()
+  // A goal starts again at its symptom.
+  if (lesson?.parts[part]?.goal) return void import('../learning/challenge.ts').then(({ retry }) => retry(app, lesson))
   const session = store.getState()
   const { id, name, document, undo } = currentBranch(session)
   const root = session.branches[session.order[0] ?? id]

@@ -71,10 +71,7 @@ function doing(story: StoryPage, hands: InputHandlers): Readonly<Record<string, 
       story.setLang(lang)
     },
     ...Object.fromEntries(
-      LAB_LINKS.map((door) => [
-        `door.${door.id}`,
-        () => hands.openLab(door.leadsTo({ ...story.run, told: story.told })),
-      ]),
+      LAB_LINKS.map((door) => [`door.${door.id}`, () => hands.openLab(door.leadsTo(story.run.document))]),
     ),
   }
 }

@@ -3,17 +3,9 @@
  * state in which the lab opens.
  */
 import { YOU_DECIDE } from '#content/scenarios/you-decide.ts'
-import type { StoryMessage } from '#derive/story/messages.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import type { TraceStore } from '#model/trace/store.ts'
 import type { Arrival } from '#store/session/arrival.ts'
 import type { StoryKey } from './storyWords.ts'
-
-export interface ToldRun {
-  readonly document: ScenarioDocument
-  readonly trace: TraceStore
-  readonly told: readonly StoryMessage[]
-}
 
 export interface LabLink {
   readonly id: 'big' | 'crash' | 'decide'
@@ -21,7 +13,7 @@ export interface LabLink {
   readonly about: StoryKey
   /** Content of an SVG of 72 by 48. */
   readonly picture: string
-  readonly leadsTo: (run: ToldRun) => Arrival
+  readonly leadsTo: (document: ScenarioDocument) => Arrival
 }
 
 const TOO_MANY_CPUS = 4
@@ -39,15 +31,6 @@ function madeTooBig(document: ScenarioDocument): ScenarioDocument {
   return { ...endless(document), actions }
 }
 
-function withCrash(document: ScenarioDocument, atMs: number): ScenarioDocument {
-  return { ...endless(document), actions: [...(document.actions ?? []), { atMs, do: 'crashMaster' }] }
-}
-
-/** Virtual ms at which the first message that satisfies `test` was sent. */
-function sentAt({ trace, told }: ToldRun, test: (message: StoryMessage) => boolean): number {
-  return trace.at[told.find(test)?.sent ?? 0] as number
-}
-
 export const LAB_LINKS: readonly LabLink[] = [
   {
     id: 'big',
@@ -55,7 +38,7 @@ export const LAB_LINKS: readonly LabLink[] = [
     about: 'door.big.about',
     picture:
       '<rect class="free" x="2" y="6" width="18" height="36" rx="2"/><rect class="want" x="2" y="24" width="18" height="18" rx="2"/><rect class="lack" x="20" y="24" width="50" height="18" rx="2"/>',
-    leadsTo: ({ document }) => ({ document: madeTooBig(document), actionAtMs: document.actions?.[0]?.atMs ?? 0 }),
+    leadsTo: (document) => ({ document: madeTooBig(document), actionAtMs: document.actions?.[0]?.atMs ?? 0 }),
   },
   {
     id: 'crash',
@@ -63,10 +46,7 @@ export const LAB_LINKS: readonly LabLink[] = [
     about: 'door.crash.about',
     picture:
       '<rect class="crashed" x="2" y="8" width="68" height="32" rx="5"/><circle class="dot master" cx="20" cy="24" r="4.5"/><path class="cross" d="M34 17l14 14M48 17L34 31"/>',
-    leadsTo: (run) => {
-      const atMs = sentAt(run, ({ meaning, to }) => meaning.is === 'reports' && to === 'master') + 1
-      return { document: withCrash(run.document, atMs), actionAtMs: atMs }
-    },
+    leadsTo: () => ({ lesson: async () => (await import('#content/lessons/lost-report.ts')).LOST_REPORT }),
   },
   {
     id: 'decide',

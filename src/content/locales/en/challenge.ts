@@ -13,8 +13,6 @@ export default {
   'goal.watched': 'This is the sample solution, so it does not count as solved',
   'goal.tooLarge': 'This run is too large to check.',
   'goal.error': 'The goal could not be checked: {why}',
-  'goal.undo': 'Undo',
-  'goal.again': 'Start again',
   'goal.edit': 'Edit scenario',
   'goal.hint': 'Hint {n} of {total}',
   'goal.hintLabel': 'Hint {n}',

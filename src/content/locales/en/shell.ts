@@ -48,7 +48,7 @@ export default {
   'scenario.open': 'Open or edit a scenario…',
   'scenario.untitled': 'Untitled scenario',
   'scenario.edit': 'Edit this scenario…',
-  'scenario.gallery': 'Incident gallery…',
+  'scenario.gallery': 'Challenges…',
   'scenarioDialog.seedName': 'seed {n}',
   'search.placeholder': 'Search messages',
   'share.copied': 'Copied',

@@ -135,6 +135,7 @@ export default {
   'room.diskGb': '{n} GB of disk',
   'room.diskMb': '{n} MB of disk',
   fixes: 'What would help',
+  fixesHidden: 'Suggested fixes are hidden during a challenge.',
   fixesNote: 'each tested on this run',
   searching: 'Trying changes on this run…',
   searchingOn: 'Trying change {n} of {count}…',

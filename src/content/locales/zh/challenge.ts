@@ -15,8 +15,6 @@ export default {
   'goal.watched': '这是参考解法，不计为已解决',
   'goal.tooLarge': '这次运行规模太大，无法检查。',
   'goal.error': '无法检查目标：{why}',
-  'goal.undo': '撤销',
-  'goal.again': '重新开始',
   'goal.edit': '编辑场景',
   'goal.hint': '提示 {n}/{total}',
   'goal.hintLabel': '提示 {n}',

@@ -50,7 +50,7 @@ export default {
   'scenario.open': '打开或编辑场景…',
   'scenario.untitled': '未命名的场景',
   'scenario.edit': '编辑此场景…',
-  'scenario.gallery': '事故案例…',
+  'scenario.gallery': '挑战…',
   'scenarioDialog.seedName': '种子 {n}',
   'search.placeholder': '搜索消息',
   'share.copied': '已复制',

@@ -12,7 +12,7 @@ import type { Cursor } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useMemo, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
-import { useApp, useWords } from '../../../widgets/context.ts'
+import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { useAsked } from './useAsked.ts'
 import { fixText } from './whyText.ts'
 import styles from './why.module.css'
@@ -111,15 +111,13 @@ function Progress({ part, onStop }: { readonly part: Remedies | undefined; reado
   )
 }
 
-export function Fixes({
-  subject,
-  cursor,
-  document,
-}: {
+interface FixesProps {
   readonly subject: Subject
   readonly cursor: Cursor
   readonly document: ScenarioDocument
-}): ReactNode {
+}
+
+function Search({ subject, cursor, document }: FixesProps): ReactNode {
   const say = useWords(WHY_TEXTS).t
   const text = useMemo(() => printScenario(document), [document])
   const record = cursor.ordinal < 0 ? {} : { record: cursor.ordinal }
@@ -147,4 +145,10 @@ export function Fixes({
       )}
     </>
   )
+}
+
+export function Fixes(props: FixesProps): ReactNode {
+  const say = useWords(WHY_TEXTS).t
+  const hasGoal = useOpenPanels(({ lesson, part }) => lesson?.parts[part]?.goal !== undefined)
+  return hasGoal ? <p className={styles.note}>{say('fixesHidden')}</p> : <Search {...props} />
 }

@@ -3,7 +3,7 @@ import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { type Goal, HOLD_MS, type Verdict } from '#model/lesson/goal.ts'
 import { lessonText } from '#model/lesson/text.ts'
-import { openNextChallenge, openSample, playToTime, retry } from '#store/learning/challenge.ts'
+import { openNextChallenge, openSample, playToTime } from '#store/learning/challenge.ts'
 import { canTravel } from '#store/session/undo.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Button, CommandButton } from '../../../widgets/Button.tsx'
@@ -87,7 +87,6 @@ function useSample({ lesson, goal }: GoalProps, { outcome, verdict }: Attempt): 
 
 /** `children`: the part's own text. */
 export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly children: ReactNode }): ReactNode {
-  const app = useApp()
   const { t } = useWords(CHALLENGE_TEXTS)
   const attempt = useAttempt(lesson, goal)
   const watch = useSample({ lesson, goal }, attempt)
@@ -118,10 +117,8 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
         <Checklist goal={goal} verdict={verdict} />
       </div>
       <div className={styles.buttons}>
-        <CommandButton id="undo" look="outline" isOff={!canUndo}>
-          {t('goal.undo')}
-        </CommandButton>
-        <Button onClick={() => void retry(app, lesson)}>{t('goal.again')}</Button>
+        <CommandButton id="undo" look="outline" isOff={!canUndo} />
+        <CommandButton id="startAgain" look="outline" />
         {outcome === 'solved' && verdict ? (
           <SolvedButtons lesson={lesson} atMs={resultMs(lesson, verdict)} />
         ) : (

@@ -11,6 +11,7 @@ import { keepPace } from '#store/learning/lessonPace.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { memo, type ReactNode, useEffect, useMemo, useState } from 'react'
 import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
+import { lazily } from '../../../widgets/lazily.tsx'
 import { Apart } from './Apart.tsx'
 import styles from './lesson.module.css'
 import { LessonButtons } from './LessonButtons.tsx'
@@ -20,6 +21,8 @@ import { QuestionBox } from './QuestionBox.tsx'
 import { SubjectPanel } from './SubjectPanel.tsx'
 import { TaskBox } from './TaskBox.tsx'
 import { usePartTexts, useProgress } from './useLesson.ts'
+
+const GoalPanel = lazily(async () => ({ default: (await import('../challenge/GoalPanel.tsx')).GoalPanel }))
 
 const Terms = memo(function Terms({ lesson, part }: { readonly lesson: Lesson; readonly part: number }): ReactNode {
   const { t, documentLang: lang, series, colon } = useWords(LESSON_TEXTS)
@@ -76,7 +79,7 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
   const { t } = useWords(LESSON_TEXTS)
   const progress = useProgress(lesson)
   const { part } = progress
-  const { title, text, task, question } = lesson.parts[part] as Part
+  const { title, text, task, question, goal } = lesson.parts[part] as Part
   const say = usePartTexts(lesson, part)
   const subject = useSubject(lesson, progress)
   const [isMissing, onMissing] = useFlag()
@@ -86,22 +89,33 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
     const entry = LESSONS.find(({ id }) => id === lesson.id)
     if (entry) noteStep(learningOf(app), entry.id, part, lesson.parts.length)
   }, [app, lesson, part])
+  const content = (
+    <>
+      {say(title) === '' ? null : <h3 className={styles.headline}>{say(title)}</h3>}
+      {say(text) === '' ? null : <p className={styles.text}>{say(text)}</p>}
+      {task ? <TaskBox task={task} state={progress.task} isHeld={isHeld} say={say} /> : null}
+      {question ? <QuestionBox question={question} say={say} /> : null}
+    </>
+  )
   return (
     <>
       <SubjectPanel subject={subject} />
       <section className={styles.lesson} aria-label={t('lesson.title')}>
         <LessonHead lesson={lesson} part={part} />
         <div className={styles.body} aria-live="polite">
-          <div key={part} className={styles.part}>
-            {say(title) === '' ? null : <h3 className={styles.headline}>{say(title)}</h3>}
-            {say(text) === '' ? null : <p className={styles.text}>{say(text)}</p>}
-            {task ? <TaskBox task={task} state={progress.task} isHeld={isHeld} say={say} /> : null}
-            {question ? <QuestionBox question={question} say={say} /> : null}
+          <div key={`${lesson.id} ${part}`} className={styles.part}>
+            {goal ? (
+              <GoalPanel lesson={lesson} goal={goal}>
+                {content}
+              </GoalPanel>
+            ) : (
+              content
+            )}
             <Apart lesson={lesson} progress={progress} isOver={isMissing && progress.next === null} />
           </div>
         </div>
         <div className={styles.foot}>
-          <Terms key={part} lesson={lesson} part={part} />
+          {goal ? null : <Terms key={part} lesson={lesson} part={part} />}
           <LessonButtons lesson={lesson} progress={progress} onMissing={onMissing} />
         </div>
       </section>

@@ -1,0 +1,44 @@
+/** Opened by the story's "Crash the master": its run, with a crash while the first status update is on its way. */
+import type { Lesson } from '#model/lesson/document.ts'
+import { FIRST_APP } from '../scenarios/first-app.ts'
+
+const { untilMs: _untilMs, actions = [], ...cluster } = FIRST_APP
+
+export const LOST_REPORT: Lesson = {
+  version: 1,
+  kind: 'lesson',
+  title: { en: 'Crash the master', zh: '让管理节点崩溃' },
+  scenario: {
+    ...cluster,
+    actions: [...actions, { atMs: 9050, do: 'crashMaster' }, { atMs: 14_050, do: 'restartMaster' }],
+  },
+  view: { figure: 'overview' },
+  parts: [
+    {
+      moment: { type: 'lost', where: { name: 'StatusUpdateMessage', to: 'master' } },
+      subject: { kind: 'lane', id: 'master' },
+      title: { en: 'The report is lost', zh: '报告丢了' },
+      text: {
+        en: 'The master crashes just as the agent reports on /my-app. The process is running, but Marathon does not know it. The agent keeps the report until it is acknowledged.',
+        zh: '代理节点正在报告 /my-app 的状态时，管理节点崩溃了。进程已经在运行，Marathon 却不知道。代理节点会保留这份报告，直到收到确认。',
+      },
+    },
+    {
+      moment: { type: 'delivered', where: { name: 'SlaveReregisteredMessage' } },
+      title: { en: 'A new master takes over', zh: '新的管理节点接手' },
+      text: {
+        en: 'The new master knows no tasks. It learns about /my-app from the agent, which registers again.',
+        zh: '新的管理节点不知道任何任务。代理节点重新注册，它才得知 /my-app 的存在。',
+      },
+    },
+    {
+      moment: { type: 'task', where: { state: 'TASK_RUNNING', seenBy: 'client' } },
+      subject: { kind: 'app', id: '/my-app' },
+      title: { en: 'Late, but not lost', zh: '报告迟到了，但没有丢' },
+      text: {
+        en: 'The agent sent its reports again, and at {time} Marathon knows that /my-app is running. The process never stopped: a master crash delays reports, but does not touch running tasks.',
+        zh: '代理节点重发了报告，到 {time}，Marathon 得知 /my-app 正在运行。进程从未中断：管理节点崩溃只会推迟报告，不会影响正在运行的任务。',
+      },
+    },
+  ],
+}
