@@ -140,21 +140,32 @@ test.describe('from the opening into the lab', () => {
     expect((await mesoscope.state()).scenario).toBe('playground')
   })
 
-  for (const [door, conclusion] of [
-    ['big', /\/my-app is waiting: no agent has 4 CPUs/],
-    ['crash', /master/i],
-  ] as const) {
-    test(`the button “${door}” plays to its conclusion`, async ({ page }) => {
-      const [opening, overview] = [new Opening(page), new Overview(new Mesoscope(page))]
-      await opening.open('#/story/end')
-      await page.getByRole('button', { name: opening.word(`door.${door}`) }).click()
-      await overview.paused()
-      await expect(overview.caption).toContainText(conclusion)
-      await expect(page).toHaveURL(/at=\d/)
-      await page.goBack()
-      await expect(opening.thought).toBeVisible({ timeout: 20_000 })
-    })
-  }
+  test('the button “big” plays to its conclusion', async ({ page }) => {
+    const [opening, overview] = [new Opening(page), new Overview(new Mesoscope(page))]
+    await opening.open('#/story/end')
+    await page.getByRole('button', { name: opening.word('door.big') }).click()
+    await overview.paused()
+    await expect(overview.caption).toContainText(/\/my-app is waiting: no agent has 4 CPUs/)
+    await expect(page).toHaveURL(/at=\d/)
+    await page.goBack()
+    await expect(opening.thought).toBeVisible({ timeout: 20_000 })
+  })
+
+  test('the button “crash” leads from the lost report to its arrival', async ({ page }) => {
+    const [opening, mesoscope] = [new Opening(page), new Mesoscope(page)]
+    await opening.open('#/story/end')
+    await page.getByRole('button', { name: opening.word('door.crash') }).click()
+    const card = page.getByRole('region', { name: mesoscope.word('lesson.title'), exact: true })
+    for (const title of ['The report is lost', 'A new master takes over']) {
+      await expect(card.getByRole('heading', { name: title })).toBeVisible({ timeout: 20_000 })
+      await expect(page.locator('[data-subject]')).toBeVisible()
+      await card.getByRole('button', { name: mesoscope.word('narration.next'), exact: true }).click()
+    }
+    await expect(card).toContainText('The process never stopped')
+    await expect(mesoscope.apps).toContainText('1 of 1 running')
+    await page.goBack()
+    await expect(opening.thought).toBeVisible({ timeout: 20_000 })
+  })
 
   test('programs can read the run without leaving the story, and change it in the lab', async ({ page }) => {
     const opening = new Opening(page)

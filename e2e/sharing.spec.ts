@@ -161,27 +161,6 @@ test('the editor completes keys of the schema', async ({ mesoscope, page }) => {
   await expect(page.getByRole('option', { name: /network/ })).toBeVisible()
 })
 
-test('an incident of the gallery opens at its moment, and so does its fix', async ({ mesoscope }) => {
-  await mesoscope.open()
-  const open = async (key: 'gallery.shows' | 'gallery.cures') => {
-    await run(mesoscope, 'command.gallery')
-    const card = mesoscope.dialog.getByRole('listitem').filter({ hasText: 'Port 0 that became 10000' })
-    if (key === 'gallery.cures') await card.getByText(mesoscope.word('gallery.look')).click()
-    await card.getByRole('link', { name: mesoscope.word(key) }).click()
-    await expect(mesoscope.dialog).toHaveCount(0)
-  }
-  const asked = async () => {
-    const { scenario, at } = await mesoscope.state()
-    return at > 2000 ? JSON.stringify(scenario).includes('"requirePorts":true') : null
-  }
-  await open('gallery.shows')
-  await expect.poll(asked).toBe(true)
-  await expect(mesoscope.button('scenario.menu', { title: 'Port 0 that became 10000' })).toBeVisible()
-  await expect(mesoscope.apps).toContainText('/lb')
-  await open('gallery.cures')
-  await expect.poll(asked).toBe(false)
-})
-
 test('an embedded page is controlled by its parent @smoke', async ({ page }) => {
   await page.goto('/embed-example.html')
   const state = page.getByRole('status')

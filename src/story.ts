@@ -15,9 +15,9 @@ import { StoryPage } from './ui/story/storyPage.ts'
 const LAB_AFTER_MS = 4000
 
 /** A moment of the story opens in the detailed diagram, which has the same arrows; what the user starts, in the Overview. */
-function labAddress({ isPlayground, record, actionAtMs }: Arrival): string {
+function labAddress({ isPlayground, record, actionAtMs, lesson }: Arrival): string {
   if (isPlayground) return '#/s/playground?v=1&view=overview'
-  const view = record !== undefined ? '&view=sequence' : actionAtMs !== undefined ? '&view=overview' : ''
+  const view = record !== undefined ? '&view=sequence' : actionAtMs !== undefined || lesson ? '&view=overview' : ''
   return `#/s/first-app?v=1${view}`
 }
 

@@ -3,6 +3,7 @@ import { en } from '#content/locales/en/index.ts'
 import { ALLOCATION_TEXTS } from '#content/locales/features/allocation.ts'
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import { BESIDE_TEXTS } from '#content/locales/features/beside.ts'
+import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
 import { CONCEPT_TEXTS } from '#content/locales/features/concept.ts'
 import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
 import { GALLERY_TEXTS } from '#content/locales/features/gallery.ts'
@@ -31,6 +32,7 @@ const FEATURES = [
   ALLOCATION_TEXTS,
   APP_TEXTS,
   BESIDE_TEXTS,
+  CHALLENGE_TEXTS,
   CONCEPT_TEXTS,
   EDITOR_TEXTS,
   GALLERY_TEXTS,

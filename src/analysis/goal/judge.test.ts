@@ -33,7 +33,7 @@ describe('a state', () => {
   })
 
   it('must survive the last event, however late it is', () => {
-    expect(unmet(only(RUNS), CLUSTER, [act(400_000, 'drainAgent', { agent: 'node-1' })])).toBe('instances:relapsed')
+    expect(unmet(only(RUNS), CLUSTER, [act(400_000, 'drainAgent', { agent: 'node-1' })])).toBe('instances:count')
   })
 
   it('must be reached by its deadline', () => {
@@ -44,7 +44,7 @@ describe('a state', () => {
     const goal: Goal = { conditions: [{ kind: 'drained', agent: 'node-1' }, RUNS] }
     const drain = act(30_000, 'drainAgent', { agent: 'node-1' })
     expect(unmet(goal, CLUSTER, [act(30_000, 'deactivateAgent', { agent: 'node-1' })])).toBe('drained:count')
-    expect(unmet(goal, CLUSTER, [drain])).toBe('instances:relapsed')
+    expect(unmet(goal, CLUSTER, [drain])).toBe('instances:count')
     expect(unmet(goal, CLUSTER, [addAgent(20_000), drain])).toBe('')
   })
 })

@@ -7,6 +7,9 @@ import type { JudgedRun } from './judgedRun.ts'
 
 export type StateCondition = Extract<GoalCondition, { kind: 'instances' | 'deployed' | 'tasks' | 'drained' }>
 
+/** A state that ends this soon after the last event was ended by it, and is no relapse. */
+const EFFECT_MS = 5000
+
 export function isState(condition: GoalCondition): condition is StateCondition {
   return ['instances', 'deployed', 'tasks', 'drained'].includes(condition.kind)
 }
@@ -73,7 +76,7 @@ export function judgeState(condition: StateCondition, run: JudgedRun): ItemVerdi
     const met = lasting.fromMs <= (condition.byMs ?? run.lastEventMs + SETTLE_MS)
     return { met, finding: { is: met ? 'reached' : 'late', atMs: lasting.fromMs } }
   }
-  const brief = spans.find(({ untilMs }) => untilMs > run.lastEventMs)
+  const brief = spans.find(({ fromMs, untilMs }) => fromMs > run.lastEventMs || untilMs > run.lastEventMs + EFFECT_MS)
   if (!brief) return { met: false, finding: { is: 'count', count } }
   const isOpen = brief.untilMs === Infinity
   return { met: false, finding: isOpen ? { is: 'late', atMs: brief.fromMs } : { is: 'relapsed', atMs: brief.untilMs } }

@@ -15,11 +15,7 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
     ['edit /big in the running cluster', SOLVED, update(20_001, { id: '/big', cpus: 1 })],
     ['add an agent', 'noNewAgents:added', addAgent(20_001)],
     ['enlarge the agents', 'noNewAgents:changed', replace('/agents/0/resources', 'cpus:4;mem:2048')],
-    [
-      'scale /small down',
-      'instances:relapsed removeWork:shrunk',
-      onApp(20_001, 'scaleApp', '/small', { instances: 2 }),
-    ],
+    ['scale /small down', 'instances:count removeWork:shrunk', onApp(20_001, 'scaleApp', '/small', { instances: 2 })],
     ['destroy /big', 'instances:missing removeWork:removed', onApp(20_001, 'destroyApp', '/big')],
   ],
   'quota-is-a-limit': [

@@ -1,7 +1,7 @@
 /** The goal of a lesson: its checklist, the verdict, hints and the solution. */
 export default {
   'goal.title': 'Goal',
-  'goal.lasts': 'A result must last for {time}. The simulator looks ahead.',
+  'goal.lasts': 'The result must last {time}',
   'goal.met': 'Met',
   'goal.unmet': 'Not met',
   'goal.kept': 'Followed',
@@ -13,12 +13,13 @@ export default {
   'goal.watched': 'This is the sample solution, so it does not count as solved',
   'goal.tooLarge': 'This run is too large to check.',
   'goal.error': 'The goal could not be checked: {why}',
+  'goal.undo': 'Undo',
   'goal.edit': 'Edit scenario',
   'goal.hint': 'Hint {n} of {total}',
   'goal.hintLabel': 'Hint {n}',
-  'goal.showCause': 'Show the root cause',
+  'goal.showCause': 'Show cause',
   'goal.cause': 'Root cause',
-  'goal.watch': 'Watch a solution',
+  'goal.watch': 'Watch solution',
   'goal.solution': 'Sample solution',
   'goal.badSolution': 'The sample solution does not apply to this scenario.',
   'goal.result': 'Play to the result',
@@ -49,6 +50,8 @@ export default {
   'item.constraints': 'Don’t change the constraints of {app}',
   'item.keepQuotas': 'Don’t change quotas',
   'item.noAction': 'Don’t add the action “{action}”',
+  'item.no.healLink': 'Don’t repair cut links',
+  'item.no.submitTasks': 'Don’t submit more tasks',
   'item.editEvents': 'Don’t edit away events, delays or commands',
   'item.removeWork': 'Don’t remove or scale down apps, jobs or frameworks',
 

@@ -19,8 +19,8 @@ export default {
   share: 'Share your run',
   real: 'Now solve a real one',
   realText:
-    'Users of Mesos and Marathon reported these. Each opens where the problem shows: find the cause, then check your answer.',
-  realOpen: 'Open the incidents',
+    'Challenges from incidents that Mesos and Marathon users reported. Find the cause and fix it; the simulator judges the result.',
+  realOpen: 'Open the challenges',
   'learn.title': 'Learn',
   'learn.steps': 'The 12 steps',
   'learn.lessons': 'Lessons',

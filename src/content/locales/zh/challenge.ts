@@ -3,7 +3,7 @@ import type { Translation } from '../words.ts'
 
 export default {
   'goal.title': '目标',
-  'goal.lasts': '结果必须保持 {time}，模拟器会提前推演。',
+  'goal.lasts': '结果必须保持 {time}',
   'goal.met': '已达成',
   'goal.unmet': '未达成',
   'goal.kept': '已遵守',
@@ -15,6 +15,7 @@ export default {
   'goal.watched': '这是参考解法，不计为已解决',
   'goal.tooLarge': '这次运行规模太大，无法检查。',
   'goal.error': '无法检查目标：{why}',
+  'goal.undo': '撤销',
   'goal.edit': '编辑场景',
   'goal.hint': '提示 {n}/{total}',
   'goal.hintLabel': '提示 {n}',
@@ -48,6 +49,8 @@ export default {
   'item.constraints': '不得修改 {app} 的约束',
   'item.keepQuotas': '不得修改配额',
   'item.noAction': '不得添加操作“{action}”',
+  'item.no.healLink': '不得修复断开的链路',
+  'item.no.submitTasks': '不得提交更多任务',
   'item.editEvents': '不得删改原有的事件、延迟或命令',
   'item.removeWork': '不得删除或缩减应用、作业或框架',
 

@@ -117,7 +117,9 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
         <Checklist goal={goal} verdict={verdict} />
       </div>
       <div className={styles.buttons}>
-        <CommandButton id="undo" look="outline" isOff={!canUndo} />
+        <CommandButton id="undo" look="outline" isOff={!canUndo}>
+          {t('goal.undo')}
+        </CommandButton>
         <CommandButton id="startAgain" look="outline" />
         {outcome === 'solved' && verdict ? (
           <SolvedButtons lesson={lesson} atMs={resultMs(lesson, verdict)} />

@@ -6,7 +6,7 @@ import type { Finding, GoalItem } from '#model/lesson/goal.ts'
 
 /** Seconds, as on the page's clock. */
 function timeText(ms: number, words: Words): string {
-  return words.t('unit.s', { n: words.number(ms / 1000, 1) })
+  return words.t('unit.s', { n: words.number(ms / 1000, 1) }).replace(' ', '\u00a0')
 }
 
 function untimedText(item: GoalItem, words: Words): string {
@@ -29,6 +29,7 @@ function untimedText(item: GoalItem, words: Words): string {
     case 'keepSetting':
       return t(`item.${item.setting}`, { app: item.app })
     case 'noAction':
+      if (item.action === 'healLink' || item.action === 'submitTasks') return t(`item.no.${item.action}`)
       return t('item.noAction', { action: words.maybe(`action.${item.action}`, {}, item.action) })
     case 'noNewAgents':
     case 'keepQuotas':

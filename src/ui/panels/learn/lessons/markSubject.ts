@@ -65,7 +65,9 @@ export function markSubject(app: App, words: Words, subject: Subject = { kind: '
   changes.observe(document.body, { childList: true, subtree: true })
   const sizes = new ResizeObserver(reveal)
   for (const area of document.querySelectorAll('main > *')) sizes.observe(area)
-  dataset['pointsAt'] = subject.kind
+  // A goal dims nothing: the whole page is evidence.
+  const { lesson, part } = app.panels.getState()
+  if (!lesson?.parts[part]?.goal) dataset['pointsAt'] = subject.kind
   update()
   return () => {
     changes.disconnect()

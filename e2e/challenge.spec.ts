@@ -1,0 +1,69 @@
+import type { Locator } from '@playwright/test'
+import type { Mesoscope } from './pages/mesoscope.ts'
+import { expect, test } from './test.ts'
+
+const TITLE = /Waiting with half the cluster free/
+
+function cardOf(mesoscope: Mesoscope): Locator {
+  return mesoscope.page.getByRole('region', { name: mesoscope.word('lesson.title'), exact: true })
+}
+
+async function open(mesoscope: Mesoscope, id: string): Promise<Locator> {
+  await mesoscope.page.goto(`/?lesson=${id}`)
+  await mesoscope.ready()
+  await expect(cardOf(mesoscope).getByRole('status')).toHaveText(mesoscope.word('goal.open'))
+  return cardOf(mesoscope)
+}
+
+test('a challenge is solved with the page’s controls, and stays marked in the list', async ({ mesoscope, page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await mesoscope.open()
+  await mesoscope.run('command.gallery')
+  await mesoscope.dialog.getByRole('button', { name: TITLE }).click()
+  const card = cardOf(mesoscope)
+  const status = card.getByRole('status')
+  await expect(status).toHaveText(mesoscope.word('goal.open'))
+  await expect(card.getByRole('listitem').first()).toContainText('Not met: /big has a healthy instance')
+  await expect(card.getByRole('listitem').last()).toBeInViewport({ ratio: 1 })
+
+  await mesoscope.apps.getByRole('button', { name: /Why/ }).click()
+  await expect(mesoscope.dialog).toContainText(mesoscope.word('fixesHidden'))
+  await page.keyboard.press('Escape')
+
+  await page.getByRole('button', { name: 'Add agent', exact: true }).click()
+  await expect(status).toHaveText(mesoscope.word('goal.ruleBroken'))
+  await card.getByRole('button', { name: mesoscope.word('goal.undo') }).click()
+  await expect(status).toHaveText(mesoscope.word('goal.open'))
+
+  await page.locator('[data-app="/big"] [aria-haspopup=menu]').click()
+  await mesoscope.menuItem(mesoscope.word('apps.edit')).click()
+  await mesoscope.dialog.getByLabel(mesoscope.word('submit.cpus'), { exact: true }).fill('1')
+  await mesoscope.dialog.getByRole('checkbox').check()
+  await mesoscope.dialog.getByRole('button', { name: mesoscope.word('submit.update') }).click()
+  await expect(status).toHaveText(mesoscope.word('goal.solved'))
+
+  await page.reload()
+  await expect(status).toHaveText(mesoscope.word('goal.solved'))
+  await mesoscope.run('command.gallery')
+  await expect(mesoscope.dialog.getByRole('button', { name: TITLE })).toContainText(mesoscope.word('gallery.solved'))
+})
+
+test('on a phone, help comes step by step, and the sample solution does not count', async ({ mesoscope, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  const card = await open(mesoscope, 'quota-is-a-limit')
+  const press = (name: string) => card.getByRole('button', { name, exact: true }).click()
+  await expect(card).not.toContainText(/limit|quota/i)
+  for (const n of [1, 2]) await press(mesoscope.word('goal.hint', { n, total: 2 }))
+  await press(mesoscope.word('goal.showCause'))
+  await expect(card.getByText('Role dev is limited')).toBeInViewport()
+  for (const line of await card.getByRole('listitem').all()) await expect(line).toBeInViewport({ ratio: 1 })
+  await press(mesoscope.word('goal.watch'))
+  await expect(card.getByRole('status')).toHaveText(mesoscope.word('goal.watched'))
+  await expect(page.locator('[data-app="/web"]')).toContainText('4 of 4 running')
+
+  await press(mesoscope.word('command.startAgain'))
+  await expect(card.getByRole('status')).toHaveText(mesoscope.word('goal.open'))
+  await expect(page.locator('[data-app="/web"]')).not.toContainText('4 of 4 running')
+  await mesoscope.run('command.gallery')
+  await expect(mesoscope.dialog).toContainText(mesoscope.word('gallery.progress', { solved: 0, total: 17 }))
+})
