@@ -1,6 +1,7 @@
 import { SAYING_NO } from '#content/lessons/saying-no.ts'
 import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
+import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import { LessonPage } from './pages/lesson.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { axeOn } from './pages/axe.ts'
@@ -8,11 +9,19 @@ import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
+/** Matches a text of a lesson whatever the run fills in for its placeholders. */
+function withValues(text: string): RegExp {
+  const pieces = text
+    .split(/\{[^}]+\}/)
+    .map((piece) => piece.replace(/[$()*+.?[\\\]^|]/g, '\\$&').replace(/\s/g, '\\s'))
+  return new RegExp(pieces.join('[^…]+'))
+}
+
 for (const lang of ['en', 'zh'] as const) {
   test.describe(`the handout, ${lang}`, () => {
     test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US', colorScheme: lang === 'zh' ? 'dark' : 'light' })
 
-    test('is opened from the menu of the lesson, has a picture of each step, and prints on A4 and Letter', async ({
+    test('is opened from the menu of the lesson, shows each part in its own view, and prints on A4 and Letter', async ({
       page,
     }) => {
       test.setTimeout(120_000)
@@ -25,11 +34,16 @@ for (const lang of ['en', 'zh'] as const) {
       const handout = page.getByRole('dialog', { name: HANDOUT_TEXTS[lang].title })
       const print = handout.getByRole('button', { name: HANDOUT_TEXTS[lang].print, exact: true })
       await expect(print).toBeEnabled({ timeout: 60_000 })
-      for (const { title, text } of SAYING_NO.parts) {
-        await expect(handout.getByRole('heading', { name: title[lang], exact: true })).toBeVisible()
-        await expect(handout.getByText(text[lang])).toBeVisible()
+      for (const [n, { title, text }] of SAYING_NO.parts.entries()) {
+        await expect(handout.getByRole('heading', { name: withValues(`${n + 1}. ${title[lang]}`) })).toBeVisible()
+        await expect(handout.getByText(withValues(text[lang]))).toBeVisible()
       }
-      await expect(handout.getByRole('img')).toHaveCount(SAYING_NO.parts.length - 1)
+      // A part at the very start has nothing to show.
+      const drawn = [...SAYING_NO.parts.keys()].filter((n) => n > 0 || SAYING_NO.parts[0].moment)
+      const sources = await handout.getByRole('img').evaluateAll((all) => all.map((one) => one.getAttribute('src')))
+      expect(sources.map((source) => source?.includes('data-row'))).toEqual(
+        drawn.map((n) => viewOfPart(SAYING_NO, n).figure === 'overview'),
+      )
       const questions = SAYING_NO.review
       for (const { text: ask } of questions) await expect(handout.getByText(ask[lang])).toBeVisible()
       await expect(handout.getByText(questions[0]?.explanation[lang] ?? '')).toHaveCount(0)
@@ -54,7 +68,7 @@ test('a handout is available in the list for a lesson that is not open', async (
   await mesoscope.button('top.learn').click()
   const name = `${LESSON_TEXTS.en.handout}: ${mesoscope.word('lesson.name', { n: 2, title: SAYING_NO.title.en })}`
   await mesoscope.dialog.getByRole('button', { name, exact: true }).click()
-  await expect(mesoscope.dialog.getByRole('heading', { name: SAYING_NO.parts[0]?.title.en ?? '' })).toBeVisible()
+  await expect(mesoscope.dialog.getByRole('heading', { name: withValues(SAYING_NO.parts[0].title.en) })).toBeVisible()
   await mesoscope.page.keyboard.press('Escape')
   await expect(mesoscope.dialog).toHaveCount(0)
 })
@@ -67,7 +81,8 @@ test('lane heads are printed above their lanes, even if the lanes were moving on
   for (const reducedMotion of ['reduce', 'no-preference'] as const) {
     const page = await browser.newPage({ baseURL: baseURL ?? '', locale: 'en-US', reducedMotion })
     const mesoscope = new Mesoscope(page)
-    await mesoscope.open('', `?lesson=${SAYING_NO.id}`)
+    await mesoscope.open('#/s/first-app?v=1')
+    await expect.poll(async () => (await mesoscope.state()).records).toBeGreaterThan(300)
     await mesoscope.run('command.handout')
     const pictures = mesoscope.dialog.getByRole('img')
     await expect.poll(() => pictures.count(), { timeout: 40_000 }).toBeGreaterThan(3)

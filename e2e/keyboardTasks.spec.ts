@@ -1,8 +1,8 @@
 import { LAB_TEXTS } from '#content/locales/features/lab.ts'
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { Keyboard, type Stop } from './pages/keyboard.ts'
+import { LessonEditor } from './pages/lessonEditor.ts'
 import type { Mesoscope } from './pages/mesoscope.ts'
-import { Storyboard } from './pages/storyboard.ts'
 import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -117,21 +117,26 @@ test.describe('by keyboard alone', () => {
     await keyboard.keepsFocus()
   })
 
-  test('a storyboard is created, reordered and printed', async ({ mesoscope }) => {
+  test('a lesson is written, reordered and printed', async ({ mesoscope }) => {
     const keyboard = await opened(mesoscope)
-    const board = new Storyboard(mesoscope)
+    const editor = new LessonEditor(mesoscope)
     await keyboard.use(mesoscope.button('top.share'))
     await keyboard.choose(mesoscope.menuItem(mesoscope.word('command.storyboard')))
-    await keyboard.use(board.button('add'))
-    await expect(board.captions).toHaveCount(1)
+    await keyboard.use(editor.add)
+    await expect(editor.field('part.text')).toBeFocused()
+    await keyboard.tabTo(editor.subject)
+    await keyboard.press('ArrowDown')
+    await expect(editor.subject).toHaveValue(/^row/)
+    await keyboard.tabTo(editor.add)
     await keyboard.press('ArrowRight')
+    await keyboard.press('Shift+A')
+    await expect(editor.parts).toHaveCount(2)
+    await expect(editor.field('part.text')).toBeFocused()
+    await keyboard.tabTo(editor.button('part.up', 2), 'Shift+Tab')
     await keyboard.press('Enter')
-    await expect(board.captions).toHaveCount(2)
-    await keyboard.tabTo(board.button('earlier', 2), 'Shift+Tab')
-    await keyboard.press('Enter')
-    await keyboard.keepsFocus()
-    await keyboard.tabTo(board.button('handout'), 'Shift+Tab')
-    await keyboard.press('Enter')
+    await expect(editor.parts.first()).toBeFocused()
+    await keyboard.use(editor.button('share'))
+    await keyboard.use(mesoscope.button('command.handout'))
     await expect(mesoscope.dialog.getByRole('article')).toBeVisible()
     await keyboard.press('Escape')
     await expect(mesoscope.dialog).toHaveCount(0)

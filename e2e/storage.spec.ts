@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
+import { LessonEditor } from './pages/lessonEditor.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { Overview } from './pages/overview.ts'
-import { Storyboard } from './pages/storyboard.ts'
 import { expect, test } from './test.ts'
 
 /** Storage of a browser after a reader used the build of dd6b857. */
@@ -233,16 +233,16 @@ test('a browser with data of the released version opens with everything that the
   await expect.poll(async () => (await mesoscope.state()).record).toBe(170)
   await expect(page.getByText('After the crash').first()).toBeVisible()
   await expect(page.getByRole('region', { name: mesoscope.word('predict.title'), exact: true })).toContainText('1')
-  const board = new Storyboard(mesoscope)
-  await board.choose('command.storyboard')
-  const caption = board.caption(1)
+  const editor = new LessonEditor(mesoscope)
+  await editor.open()
+  await editor.parts.click()
+  const caption = editor.field('part.title')
   await expect(caption).toHaveValue('The agent is gone')
-  const picture = board.button('goTo', 1).locator('img')
+  const picture = editor.region.getByRole('img')
   await expect.poll(() => picture.evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(868)
   await caption.fill('Still here')
   await page.reload()
   await mesoscope.ready()
-  await board.choose('command.storyboard')
   await expect(caption).toHaveValue('Still here')
   await page.close()
 })

@@ -2,8 +2,8 @@
 import { expect } from '@playwright/test'
 import type { Key } from './dictionary.ts'
 import { SIDE_PANELS, type SidePanel } from '#store/session/sidePanels.ts'
+import { LessonEditor } from './lessonEditor.ts'
 import type { Mesoscope } from './mesoscope.ts'
-import { Storyboard } from './storyboard.ts'
 
 export interface View {
   readonly name: string
@@ -107,10 +107,10 @@ const PAGE: readonly View[] = [
 /** Views for teaching. */
 const TEACHING: readonly View[] = [
   {
-    name: 'a storyboard',
+    name: 'the lesson editor',
     open: async (mesoscope) => {
       await mesoscope.run('command.addMoment')
-      await expect(new Storyboard(mesoscope).captions).toHaveCount(1)
+      await expect(new LessonEditor(mesoscope).parts).toHaveCount(1)
     },
   },
   dialog('command.handout'),

@@ -80,12 +80,17 @@ export function makeApp(world: AppWorld): App {
   const intents = makeIntents(writer)
   const playback = new Playback(store, intents)
   const persistence = makePersistence(writer, panels, world)
-  const opener: Opener = { writer, intents, storage: world.storage, persistence }
+  const openLesson: Opener['openLesson'] = (link, settled) => {
+    if (link.lesson ?? link.briefing ?? panels.getState().lesson)
+      void import('./links/lessonLink.ts').then((it) => it.playLinkedLesson(app, link, settled))
+  }
+  const opener: Opener = { writer, intents, storage: world.storage, persistence, openLesson }
   const page = makePage(opener, playback)
   const system = world.window.matchMedia('(prefers-reduced-motion: reduce)')
   const reducedMotion = (): boolean => store.getState().settings.reducedMotion ?? system.matches
   const [highlight, { makeWorker }] = [makeHighlight(store), world]
-  return { store, panels, highlight, intents, playback, client, opener, page, makeWorker, reducedMotion }
+  const app = { store, panels, highlight, intents, playback, client, opener, page, makeWorker, reducedMotion }
+  return app
 }
 
 /**
@@ -118,12 +123,14 @@ export async function startApp(app: App, world: AppWorld, arrive: (() => Promise
   })
   // Loaded after the first records: nothing has to be stored before the reader does something.
   await app.page.ready
-  const [{ AddressBar }, { startAutosave }, workspaceStore] = await Promise.all([
+  const [{ AddressBar }, { startAutosave }, { keepThroughReload }, workspaceStore] = await Promise.all([
     import('./links/addressBar.ts'),
     import('./persistence/autosave.ts'),
+    import('./authoring/leaving.ts'),
     opener.persistence.workspaceStore(),
   ])
   startAutosave(store, workspaceStore, world.window)
+  keepThroughReload(app, world.window)
   const follow = (fragment: string, workspace: string | null): void => {
     // The reader went back to the story, which is a separate page.
     if (isStoryAddress(fragment)) return world.window.location.reload()
@@ -132,7 +139,7 @@ export async function startApp(app: App, world: AppWorld, arrive: (() => Promise
   }
   const { history, location } = world.window
   const missed = location.hash === hash ? null : { to: location.hash, workspace: workspaceIn(history.state) }
-  const bar = new AddressBar(store, world.window, follow, opened)
+  const bar = new AddressBar(app, world.window, follow, opened)
   // The reader went back or forward while the page was loading, before anything listened to the address.
   if (missed) follow(missed.to, missed.workspace)
   else if (arrive) bar.rewrite()

@@ -22,10 +22,8 @@ import {
 } from '../scenario/shape.ts'
 import { APP_SETTINGS, type Goal, type GoalCondition, type GoalRule, SHORTCUTS } from './goal.ts'
 
-/** Maximum number of conditions, and of rules. */
-const MAX_ITEMS = 10
-const MAX_HINTS = 5
-const MAX_TEXT = 600
+/** `items`: conditions, and rules. `text`: characters. */
+export const GOAL_LIMITS = { items: 10, hints: 5, text: 600 } as const
 const MAX_OPERATIONS = 100
 
 type KeysByKind<T extends { readonly kind: string }> = {
@@ -64,17 +62,17 @@ const RULE = byKind<GoalRule>({
   noAction: { action: must(choice(...ACTION_NAMES)) },
 })
 
-const sentence = text('text', MAX_TEXT)
+const sentence = text('text', GOAL_LIMITS.text)
 const TEXT = either(sentence, object({ en: must(sentence), zh: must(sentence) }))
 
 /** An operation that does not apply is reported when the solution is shown. */
 const OPERATION = document('op', 'path') as Shape<PatchOperation>
 
 export const GOAL = object({
-  conditions: must(list(CONDITION, MAX_ITEMS, 1)),
-  rules: may(list(RULE, MAX_ITEMS)),
+  conditions: must(list(CONDITION, GOAL_LIMITS.items, 1)),
+  rules: may(list(RULE, GOAL_LIMITS.items)),
   allow: may(list(choice(...SHORTCUTS), SHORTCUTS.length)),
-  hints: may(list(TEXT, MAX_HINTS)),
+  hints: may(list(TEXT, GOAL_LIMITS.hints)),
   cause: may(TEXT),
   solution: may(object({ text: must(TEXT), change: must(list(OPERATION, MAX_OPERATIONS, 1)) })),
 }) as Shape<Goal>

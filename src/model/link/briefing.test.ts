@@ -1,10 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { briefingKeys, LONGEST_WORDS, readBriefing, readWords } from './briefing.ts'
+import { parseLesson } from '../lesson/parse.ts'
+import { LONGEST_WORDS, readBriefing, readWords } from './briefing.ts'
+import { briefingLesson } from './briefingLesson.ts'
 import { decodeLink } from './decode.ts'
-import { encodeLink } from './encode.ts'
 import { FIRST_APP_THEN } from './links.fixture.ts'
-import { deflate, inflate } from './platform.fixture.ts'
+import { inflate } from './platform.fixture.ts'
 import type { LinkBriefing, OpenedLink } from './types.ts'
 
 const BRIEFING: LinkBriefing = {
@@ -18,18 +19,10 @@ function open(link: string): Promise<OpenedLink> {
   return decodeLink(link, inflate, () => FIRST_APP_THEN)
 }
 
-async function linkOf(briefing: LinkBriefing): Promise<string> {
-  const link = await encodeLink(
-    { document: FIRST_APP_THEN, base: { id: 'first-app', document: FIRST_APP_THEN }, briefing },
-    deflate,
-  )
-  return link.ok ? link.value : ''
-}
-
 describe('the briefing in a link', () => {
-  it('has readable keys in the address and is restored unchanged', async () => {
-    const link = await linkOf(BRIEFING)
-    expect(link).toMatch(/^#\/s\/first-app\?v=1&title=Who%20decides%3F&note=.*&ask=.*&to=240@9004:OFFERS$/)
+  it('is read from readable keys', async () => {
+    const { title, note, question } = BRIEFING
+    const link = encodeURI(`#/s/first-app?v=1&title=${title}&note=${note}&ask=${question}&to=240@9004:OFFERS`)
     expect(await open(link)).toMatchObject({ briefing: BRIEFING, more: {}, problems: [] })
   })
 
@@ -54,12 +47,12 @@ describe('the briefing in a link', () => {
     expect(readBriefing({ note: 'x'.repeat(9999) })?.note).toHaveLength(LONGEST_WORDS.note)
   })
 
-  it('stays the same after any number of encodings', () => {
+  it('is a valid lesson, whatever its texts', () => {
     const words = fc.string({ unit: 'binary', maxLength: 400 })
     fc.assert(
       fc.property(words, words, words, (title, note, ask) => {
-        const once = readBriefing({ title, note, ask })
-        expect(once === null ? null : readBriefing(briefingKeys(once))).toEqual(once)
+        const briefing = readBriefing({ title, note, ask, to: '9' })
+        expect(parseLesson(briefingLesson(briefing, null, FIRST_APP_THEN)).ok).toBe(true)
       }),
     )
   })

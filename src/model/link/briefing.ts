@@ -18,25 +18,12 @@ export function readWords(text: string, longest: number, hasLines = false): stri
   return whole.length <= longest ? whole : [...whole].slice(0, longest).join('').trimEnd()
 }
 
-function untilText({ ordinal, at, name }: LinkPosition): string {
-  return at === UNTIMED ? String(ordinal) : `${ordinal}@${at}:${name}`
-}
-
 /** Parses `240@9004:OFFERS`, or a plain ordinal written by hand. */
 function readUntil(text: string | undefined): LinkPosition | null {
   const match = /^(\d{1,9})(?:@(\d{1,12}):(.{0,200}))?$/.exec(text ?? '')
   if (!match) return null
   const [, ordinal, at, name = ''] = match
   return { ordinal: Number(ordinal), at: at === undefined ? UNTIMED : Number(at), name, checksum: null }
-}
-
-export function briefingKeys({ title, note, question, until }: LinkBriefing): Params {
-  return {
-    ...(title === '' ? {} : { title }),
-    ...(note === '' ? {} : { note }),
-    ...(question === '' ? {} : { ask: question }),
-    ...(until === null ? {} : { to: untilText(until) }),
-  }
 }
 
 /** Briefing of a link, or null if it has none of these keys. */
@@ -50,6 +37,6 @@ export function readBriefing({ title = '', note = '', ask = '', to }: Params): L
   return isEmptyBriefing(briefing) ? null : briefing
 }
 
-export function isEmptyBriefing({ title, note, question, until }: LinkBriefing): boolean {
+function isEmptyBriefing({ title, note, question, until }: LinkBriefing): boolean {
   return title === '' && note === '' && question === '' && until === null
 }

@@ -8,6 +8,7 @@ import { readBriefing } from './briefing.ts'
 import { readCompared } from './compared.ts'
 import { type RawLink, parseFragment } from './fragment.ts'
 import { readPosition, readView, unknownKeys } from './keys.ts'
+import { readLesson } from './lesson.ts'
 import { unpackedOperations } from './operations.ts'
 import { problem, unpack } from './pack.ts'
 import type { Inflate, LinkProblem, OpenedLink } from './types.ts'
@@ -49,8 +50,11 @@ async function opened(link: RawLink, inflate: Inflate, builtIn: BuiltIn): Promis
   const briefing = readBriefing(link.params)
   const beside = scenario.scenario && c ? await readCompared(scenario.scenario.document, c, inflate) : null
   if (beside && !beside.ok) problems.push(beside.error)
+  const lesson = scenario.scenario ? await readLesson(scenario.scenario.document, link.params, inflate) : null
+  if (lesson && !lesson.ok) problems.push(lesson.error)
   return {
     ...scenario,
+    ...(lesson?.ok ? { lesson: lesson.value } : {}),
     ...(beside?.ok ? { compared: beside.value } : {}),
     ...(briefing ? { briefing } : {}),
     ...(position && 'ordinal' in position ? { position } : {}),

@@ -3,10 +3,10 @@ import { type Result, err, ok } from '#base/result.ts'
 import { makePatch } from '../patch.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { minimalDocument } from '../scenario/print.ts'
-import { briefingKeys } from './briefing.ts'
 import { packedCompared } from './compared.ts'
 import { type RawLink, formatFragment } from './fragment.ts'
 import { positionKeys, unknownKeys, viewKeys } from './keys.ts'
+import { lessonKeys } from './lesson.ts'
 import { packedOperations } from './operations.ts'
 import { pack } from './pack.ts'
 import type { Deflate, LinkParts, LinkProblem } from './types.ts'
@@ -81,7 +81,7 @@ async function encodedSource({ document, base }: LinkParts, deflate: Deflate): P
 }
 
 /**
- * Fragment with its `#`. Fails only if the scenario is too large for a link. The content of the link does not depend
+ * Fragment with its `#`. Fails only if the scenario or the lesson is too large for a link. The content of the link does not depend
  * on the `deflate` implementation, only its length.
  */
 export async function encodeLink(parts: LinkParts, deflate: Deflate): Promise<Result<string, LinkProblem>> {
@@ -90,15 +90,17 @@ export async function encodeLink(parts: LinkParts, deflate: Deflate): Promise<Re
   const { source, params } = found.value
   const { seed, x } = params
   const c = parts.compared ? await packedCompared(parts.document, parts.compared, deflate) : ''
+  const lesson = parts.lesson ? await lessonKeys(parts.document, parts.lesson, deflate) : ok({})
+  if (!lesson.ok) return lesson
   const all = {
     v: String(LINK_VERSION),
     ...(seed === undefined ? {} : { seed }),
     ...(parts.position ? positionKeys(parts.position) : {}),
     ...viewKeys(parts.view ?? {}),
-    ...(parts.briefing ? briefingKeys(parts.briefing) : {}),
     ...unknownKeys(parts.more ?? {}),
     ...(x === undefined ? {} : { x }),
     ...(c === '' ? {} : { c }),
+    ...lesson.value,
   }
   return ok(formatFragment({ source, params: all }))
 }

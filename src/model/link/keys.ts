@@ -24,6 +24,9 @@ export const KNOWN_KEYS = [
   'to',
   'x',
   'c',
+  'lesson',
+  'p',
+  'l',
 ] as const
 const KNOWN = new Set<string>(KNOWN_KEYS)
 

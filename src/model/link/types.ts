@@ -1,4 +1,5 @@
 /** Contents of a link: a scenario, a moment in its run, and the view. */
+import type { Lesson } from '../lesson/document.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import type { ParseIssue, Scenario } from '../scenario/types.ts'
 
@@ -46,6 +47,14 @@ export interface LinkBriefing {
   readonly until: LinkPosition | null
 }
 
+/** The lesson that plays on the link's run. */
+export interface LinkLesson<L extends object> {
+  /** A lesson, or the id of a built-in one. */
+  readonly source: L | string
+  /** Index of the part. */
+  readonly part: number
+}
+
 export interface LinkParts {
   readonly document: ScenarioDocument
   /** Built-in scenario on which the document is based: the link then contains only the differences. */
@@ -53,7 +62,7 @@ export interface LinkParts {
   readonly position?: LinkPosition | null
   readonly view?: LinkView
   readonly compared?: LinkCompared | null
-  readonly briefing?: LinkBriefing | null
+  readonly lesson?: LinkLesson<Lesson> | null
   /** Unknown keys of a decoded link, unchanged; also additional keys of a caller. */
   readonly more?: Readonly<Record<string, string>>
 }
@@ -71,6 +80,8 @@ export type LinkProblemCode =
   | 'position'
   | 'view'
   | 'compared'
+  | 'lessonDamaged'
+  | 'lessonTooLarge'
 
 /** A mistake in a link. `code` and `about` are for translations, `message` is the English sentence. */
 export interface LinkProblem {
@@ -96,6 +107,8 @@ export interface OpenedLink {
   readonly position?: LinkPosition
   readonly compared?: LinkCompared
   readonly briefing?: LinkBriefing
+  /** Not yet validated. */
+  readonly lesson?: LinkLesson<object>
   readonly view: LinkView
   readonly more: Readonly<Record<string, string>>
   readonly problems: readonly LinkProblem[]

@@ -1,21 +1,22 @@
-/** Commands for learning and teaching: tour, questions, presentation. */
+/** Commands for learning and teaching: tour, questions, presentation, the lesson editor. */
 import type { App } from '../app.ts'
 import type { Command } from './command.ts'
 import { learningOf } from '../learning/learning.ts'
 import { openDialog } from '../session/openPanels.ts'
-import { currentBranch, type SavedFrame } from '../session/session.ts'
+import { currentBranch } from '../session/session.ts'
 
-/** Storyboard frames of the current branch. */
-function framesOf({ store }: App): readonly SavedFrame[] {
-  const session = store.getState()
-  return session.order.length === 0 ? [] : (currentBranch(session).frames ?? [])
+const loadEditor = () => import('../authoring/editorOpening.ts')
+
+function canEdit({ store, panels }: App): boolean {
+  const { order, embed } = store.getState()
+  return order.length > 0 && !embed && !panels.getState().presenting
 }
 
 /** Toggles presentation mode, in full screen if the browser supports it. */
-function present({ panels, intents }: App, showsMoments: boolean): void {
+function present({ panels, intents }: App): void {
   const { presenting } = panels.getState()
   intents.setPlaying(false)
-  panels.setState({ presenting: !presenting, showsMoments, dialog: null, menu: null, tour: null })
+  panels.setState({ presenting: !presenting, dialog: null, menu: null, tour: null })
   const { fullscreenElement, documentElement } = document
   // If the browser refuses full screen, the presentation stays in the window.
   if (presenting && fullscreenElement) void document.exitFullscreen().catch(() => undefined)
@@ -55,30 +56,47 @@ export const LEARN_COMMANDS: readonly Command[] = [
     name: 'command.present',
     group: 'page',
     keys: [],
-    run: (app) => present(app, false),
+    run: present,
   },
+  // The ids of the next three commands date from the storyboard; users' own keys are stored under them.
   {
     id: 'presentMoments',
     name: 'command.presentMoments',
     group: 'page',
     keys: [],
-    when: (app) => framesOf(app).length > 0,
-    run: (app) => present(app, true),
+    when: ({ panels, store }) =>
+      panels.getState().editor === 'writing' || Boolean(currentBranch(store.getState())?.frames?.length),
+    run: (app) => {
+      // Browsers grant full screen only right after a click or a key.
+      present(app)
+      void loadEditor().then((it) => it.presentDraft(app))
+    },
   },
   {
     id: 'storyboard',
     name: 'command.storyboard',
     group: 'page',
     keys: [],
-    run: ({ panels }) =>
-      panels.setState(({ storyboard }) => ({ storyboard: { open: !storyboard.open, adds: false }, dialog: null })),
+    when: canEdit,
+    run: (app) =>
+      void loadEditor().then((it) =>
+        app.panels.getState().editor === 'writing' ? it.closeEditor(app) : it.writeLesson(app),
+      ),
   },
   {
     id: 'addMoment',
     name: 'command.addMoment',
     group: 'page',
     keys: ['A'],
-    when: ({ store }) => store.getState().order.length > 0,
-    run: ({ panels }) => panels.setState({ storyboard: { open: true, adds: true }, dialog: null }),
+    when: (app) => canEdit(app) && app.panels.getState().editor !== 'preview',
+    run: (app) => void loadEditor().then((it) => it.addPartSoon(app)),
+  },
+  {
+    id: 'editLesson',
+    name: 'command.editLesson',
+    group: 'page',
+    keys: [],
+    when: (app) => canEdit(app) && app.panels.getState().lesson !== null,
+    run: (app) => void loadEditor().then((it) => it.editPlayingLesson(app)),
   },
 ]

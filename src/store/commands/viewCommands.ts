@@ -60,13 +60,18 @@ function goToLane({ store, intents }: App, n: number): void {
 }
 
 /** Copies a link to the current moment and shows a notice. */
-async function copyLink({ store, intents }: App): Promise<void> {
-  const { isRedacted, linkOf } = await import('../links/writeLink.ts')
+async function copyLink({ store, intents, panels, opener }: App): Promise<void> {
+  const [{ isRedacted, linkOf }, { playingLesson }, { readPublicAddress, sharedAddress }] = await Promise.all([
+    import('../links/writeLink.ts'),
+    import('../links/playingLesson.ts'),
+    import('../links/publicAddress.ts'),
+  ])
+  const lesson = playingLesson(panels.getState())
   const session = store.getState()
-  const fragment = await linkOf(session)
-  const { origin, pathname } = globalThis.location
-  const copied = fragment !== null && (await copyText(`${origin}${pathname}${fragment}`))
-  const done = isRedacted(session) ? 'notice.copiedRedacted' : 'notice.copied'
+  const fragment = await linkOf(session, lesson)
+  const page = sharedAddress(readPublicAddress(opener.storage), globalThis.location)
+  const copied = fragment !== null && (await copyText(`${page}${fragment}`))
+  const done = isRedacted(session, lesson) ? 'notice.copiedRedacted' : 'notice.copied'
   intents.notify({ key: copied ? done : 'notice.notCopied', params: {}, tone: copied ? 'info' : 'warning' })
 }
 

@@ -33,7 +33,7 @@ it('adds a history entry for another scenario, even if a notice appears before i
   app.intents.openDocument(scenario('First'), { name: '', base: null })
   work()
   const first = app.store.getState().workspace
-  const bar = new AddressBar(app.store, windowOf(entries), () => undefined)
+  const bar = new AddressBar(app, windowOf(entries), () => undefined)
   app.intents.openDocument(scenario('Second'), { name: '', base: null })
   app.intents.notify({ key: 'notice.restarting', params: {}, tone: 'info' })
   work()
@@ -51,7 +51,7 @@ async function watched() {
   }
   app.intents.openDocument(scenario('Mine'), { name: '', base: null })
   work()
-  const bar = new AddressBar(app.store, { ...windowOf([]), history }, () => undefined)
+  const bar = new AddressBar(app, { ...windowOf([]), history }, () => undefined)
   onTestFinished(() => bar.stop())
   const shows = (address: RegExp) => vi.waitFor(() => expect(entries.at(-1)).toMatch(address), { timeout: 30_000 })
   bar.rewrite()

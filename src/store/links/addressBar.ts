@@ -3,14 +3,14 @@
  * history entry is added when the scenario, the branch or the view changed. Back and Forward return to
  * these entries.
  */
-import type { LinkBriefing } from '#model/link/types.ts'
-import { briefingOf, briefings } from './briefing.ts'
+import { ownLesson } from './playingLesson.ts'
 import { isPrivate } from './privacy.ts'
-import { addressOf } from './writeLink.ts'
+import { addressOf, type PlayingLesson } from './writeLink.ts'
 import { keptIn, workspaceIn } from './ownAddress.ts'
 import { isLive } from '../live/live.ts'
 import { comparedBranch, comparing } from '../compare/comparing.ts'
 import { markersOf } from '../session/markers.ts'
+import type { OpenPanelsStore } from '../session/openPanels.ts'
 import { currentBranch, type Session, type SessionStore } from '../session/session.ts'
 
 /** Safari refuses more than 100 changes of the history in 30 s. */
@@ -56,6 +56,11 @@ function watch(store: SessionStore, heard: (session: Session, before: Session) =
 /** Opens the fragment of a history entry, and the workspace that was open there, if known. */
 type Follow = (fragment: string, workspace: string | null) => void
 
+interface Stores {
+  readonly store: SessionStore
+  readonly panels: OpenPanelsStore
+}
+
 /** Writes the session's links into the address bar and the history. */
 export class AddressBar {
   private place: readonly unknown[]
@@ -76,9 +81,11 @@ export class AddressBar {
    */
   private left: {
     readonly session: Session
-    readonly briefing: LinkBriefing | null
+    readonly lesson: PlayingLesson
     readonly push: boolean
   } | null = null
+  /** The lesson in the address, with its workspace: the player ends it before this class hears of another scenario. */
+  private played: { readonly workspace: string; readonly lesson: PlayingLesson } | null = null
   private turn = 0
   private readonly stops: readonly (() => void)[]
   private readonly store: SessionStore
@@ -86,14 +93,17 @@ export class AddressBar {
   private readonly follow: Follow
 
   /** `since`: the session that the address describes; it may have changed before this class was loaded. */
-  constructor(store: SessionStore, page: Window, follow: Follow, since: Session = store.getState()) {
+  constructor({ store, panels }: Stores, page: Window, follow: Follow, since: Session = store.getState()) {
     this.store = store
     this.page = page
     this.follow = follow
     this.place = placeOf(store.getState())
+    this.played = { workspace: store.getState().workspace, lesson: ownLesson(panels.getState()) }
     this.stops = [
       watch(store, (session, before) => this.hear(session, before)),
-      briefings.subscribe(() => (this.following ? undefined : this.schedule())),
+      panels.subscribe((now, before) => {
+        if (now.lesson !== before.lesson || now.part !== before.part) this.hearLesson(ownLesson(now))
+      }),
       listen(page, () => this.onPop()),
     ]
     // The workspace id is stored at once, so that a reload finds the workspace.
@@ -129,11 +139,22 @@ export class AddressBar {
     this.schedule()
   }
 
+  private hearLesson(lesson: PlayingLesson): void {
+    const { workspace } = this.store.getState()
+    if (lesson === null && this.lessonOf(workspace) === null) return
+    this.played = { workspace, lesson }
+    if (!this.following) this.schedule()
+  }
+
+  private lessonOf(workspace: string): PlayingLesson {
+    return this.played?.workspace === workspace ? this.played.lesson : null
+  }
+
   private hear(session: Session, before: Session): void {
     if (session.order.length === 0) return
     const isLeft = session.workspace !== before.workspace && before.order.length > 0
     if (isLeft && this.timer !== null && !this.following)
-      this.left ??= { session: before, briefing: briefingOf(before), push: this.push }
+      this.left ??= { session: before, lesson: this.lessonOf(before.workspace), push: this.push }
     const next = placeOf(session)
     // If only the id of the workspace changed, its branches are the same objects.
     this.isOther ||= next[0] !== this.place[0] && session.branches !== before.branches
@@ -168,13 +189,13 @@ export class AddressBar {
     this.left = null
     if (left) {
       const { workspace } = left.session
-      const last = await addressOf(left.session, left.briefing)
+      const last = await addressOf(left.session, left.lesson)
       if (mine !== this.turn) return
       this.push = left.push
       if (last !== null) this.put(last, workspace)
       this.push = true
     }
-    const link = await addressOf(session)
+    const link = await addressOf(session, this.lessonOf(session.workspace))
     const isNew = link !== this.written || this.workspace !== session.workspace
     if (mine === this.turn && isNew && link !== null) this.put(link, session.workspace)
   }

@@ -1,4 +1,5 @@
 /** Built-in scenarios by id, for links and menus. All except the first and the playground are loaded on demand. */
+import { sameJson } from '#base/json.ts'
 import { documentLang, type Lang } from '#content/locales/languages.ts'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import type { BuiltInScenario } from '#content/scenarios/index.ts'
@@ -33,6 +34,11 @@ export async function loadBuiltIn(): Promise<readonly BuiltInScenario[]> {
 /** Document of a loaded scenario. The scenario that the open document is based on is always loaded. */
 export function builtIn(id: string): ScenarioDocument | undefined {
   return known.find((scenario) => scenario.id === id)?.document
+}
+
+/** The built-in scenario that a document came from: edits keep the title. */
+export async function baseOf({ title }: ScenarioDocument): Promise<BuiltInScenario | null> {
+  return (await loadBuiltIn()).find(({ document }) => sameJson(document.title, title)) ?? null
 }
 
 /** Title of a document in a language. */

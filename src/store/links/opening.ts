@@ -7,7 +7,6 @@ import { readScenario } from '#model/scenario/parse.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import { keptIn } from './ownAddress.ts'
-import { showBriefing } from './briefing.ts'
 import { builtIn, FIRST, loadBuiltIn, PLAYGROUND, startOf, titleOf } from './builtIn.ts'
 import { loadCodec } from './codec.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
@@ -28,6 +27,8 @@ export interface Opener {
   readonly intents: Intents
   readonly storage: Store
   readonly persistence: Persistence
+  /** Plays the lesson of a link whose run is open, or ends the one that plays. `settled`: the link's moment is shown. */
+  readonly openLesson: (link: OpenedLink, settled: Promise<void> | null) => void
 }
 
 /** Context of a fragment to open. */
@@ -75,12 +76,12 @@ export function openAnything({ writer }: Opener, input: unknown, at?: Cursor): r
   return openDocument(writer, document, { name, base: null, ...(at ? { at } : {}) })
 }
 
-function sameDocument(a: ScenarioDocument, b: ScenarioDocument): boolean {
+export function sameDocument(a: ScenarioDocument, b: ScenarioDocument): boolean {
   return a === b || sameJson(minimalDocument(a), minimalDocument(b))
 }
 
 /** Id of the branch with an equal document, or null. */
-function branchWith(session: Session, document: ScenarioDocument): string | null {
+export function branchWith(session: Session, document: ScenarioDocument): string | null {
   if (sameDocument(currentBranch(session).document, document)) return session.current
   return session.order.find((id) => sameDocument(session.branches[id]?.document as typeof document, document)) ?? null
 }
@@ -174,8 +175,7 @@ async function goTo(opener: Opener, link: OpenedLink, { document, base }: Opened
   if (lang) intents.setLang(lang)
   intents.select(selectionOf(view.selection))
   compareWith(link.compared ? besideOf(opener, link.compared) : null)
-  showBriefing(writer.session, link.briefing ?? null)
-  if (position) void settle(opener, position)
+  opener.openLesson(link, position ? settle(opener, position) : null)
 }
 
 /** Id of the branch that a link compares with: an existing one or a new one. Null if it is the current branch. */

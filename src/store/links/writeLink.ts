@@ -1,15 +1,18 @@
 /** Encodes a moment of the session as a link for others, or as the page's own address. Loaded after the first picture. */
-import { redactForSharing, redactTogether } from '#content/scenarios/redaction.ts'
+import { likelySecretsIn, redactForSharing, redactTogether } from '#content/scenarios/redaction.ts'
+import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import { TraceChecksums } from '#model/link/checksum.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import { positionOf } from '#model/link/moment.ts'
-import type { LinkBriefing, LinkCompared, LinkParts } from '#model/link/types.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import type { LinkCompared, LinkLesson, LinkParts } from '#model/link/types.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { comparedBranch, comparing } from '../compare/comparing.ts'
 import { currentBranch, type Branch, type Session } from '../session/session.ts'
-import { briefingOf } from './briefing.ts'
-import { builtIn } from './builtIn.ts'
+import { baseOf, builtIn } from './builtIn.ts'
 import { deflate } from './deflate.ts'
+import { lessonDocuments, redactLesson } from './lessonSecrets.ts'
 import { linkViewOf } from './linkView.ts'
 import { ownAddressOf } from './ownMoment.ts'
 import { isPrivate, linkedDocuments } from './privacy.ts'
@@ -24,8 +27,10 @@ function sumsOf(trace: TraceStore): TraceChecksums {
   return sums
 }
 
-/** All parts of the session that a link contains. `briefing`: replaces the briefing that the page shows. */
-function partsOf(session: Session, briefing: LinkBriefing | null = briefingOf(session)): LinkParts {
+export type PlayingLesson = LinkLesson<Lesson> | null
+
+/** All parts of the session that a link contains. */
+function partsOf(session: Session, lesson: PlayingLesson): LinkParts {
   const branch = currentBranch(session)
   const { trace, document } = branch
   const { ordinal } = session.cursor
@@ -36,7 +41,7 @@ function partsOf(session: Session, briefing: LinkBriefing | null = briefingOf(se
     position: ordinal >= 0 && ordinal < trace.count ? positionOf(trace, ordinal, sumsOf(trace)) : null,
     view: linkViewOf(session),
     compared: comparedOf(session),
-    briefing,
+    lesson,
   }
 }
 
@@ -63,15 +68,40 @@ async function prepared(session: Session): Promise<void> {
 
 /** The parts with placeholders for values that can hold secrets. The run is the same, so the position stays. */
 function redactedParts(parts: LinkParts): LinkParts {
-  const { document, compared } = parts
+  const { document, compared, lesson } = parts
+  if (typeof lesson?.source === 'object') {
+    const { lesson: source, runs } = redactLesson(lesson.source, [document, ...(compared ? [compared.document] : [])])
+    const [own = document, other = document] = runs
+    return {
+      ...parts,
+      document: own,
+      compared: compared ? { ...compared, document: other } : null,
+      lesson: { ...lesson, source },
+    }
+  }
   if (!compared) return { ...parts, document: redactForSharing(document).document }
   const [own = document, other = document] = redactTogether([document, compared.document])
   return { ...parts, document: own, compared: { ...compared, document: other } }
 }
 
 /** Whether the default link to the session has placeholders. */
-export function isRedacted(session: Session): boolean {
-  return linkedDocuments(session).some((document) => redactForSharing(document).replaced.length > 0)
+export function isRedacted(session: Session, lesson: PlayingLesson): boolean {
+  return sharedDocuments(session, lesson).some((document) => redactForSharing(document).replaced.length > 0)
+}
+
+/** Every document whose values a link to the session contains. */
+export function sharedDocuments(session: Session, lesson: PlayingLesson): readonly ScenarioDocument[] {
+  return [...linkedDocuments(session), ...(typeof lesson?.source === 'object' ? lessonDocuments(lesson.source) : [])]
+}
+
+/** The fragment that opens a lesson at its start, or null if it is too large. Redacted unless `isOriginal`. */
+export async function linkOfLesson(lesson: Lesson, isOriginal: boolean): Promise<string | null> {
+  const { scenario: document } = lesson
+  const base = await baseOf(document)
+  const { figure } = viewOfPart(lesson, 0)
+  const parts = { document, base, view: figure ? { view: figure } : {}, lesson: { source: lesson, part: 0 } }
+  const link = await encodeLink(isOriginal ? parts : redactedParts(parts), deflate)
+  return link.ok ? link.value : null
 }
 
 /**
@@ -80,17 +110,18 @@ export function isRedacted(session: Session): boolean {
  */
 export async function linkOf(
   session: Session,
-  briefing?: LinkBriefing | null,
+  lesson: PlayingLesson = null,
   isOriginal = false,
 ): Promise<string | null> {
   await prepared(session)
-  const parts = partsOf(session, briefing)
+  const parts = partsOf(session, lesson)
   const link = await encodeLink(isOriginal ? parts : redactedParts(parts), deflate)
   return link.ok ? link.value : null
 }
 
 /** The fragment for the address bar. Null: an embedded page stores nothing, so it keeps its address. */
-export async function addressOf(session: Session, briefing?: LinkBriefing | null): Promise<string | null> {
-  if (isPrivate(session)) return session.embed ? null : ownAddressOf(session)
-  return (await linkOf(session, briefing, true)) ?? ownAddressOf(session)
+export async function addressOf(session: Session, lesson: PlayingLesson = null): Promise<string | null> {
+  const hasSecrets = lesson !== null && sharedDocuments(session, lesson).some((one) => likelySecretsIn(one).length > 0)
+  if (hasSecrets || isPrivate(session)) return session.embed ? null : ownAddressOf(session)
+  return (await linkOf(session, lesson, true)) ?? ownAddressOf(session)
 }

@@ -14,6 +14,8 @@ export const RELEASED_KEY = 'mesoscope.branches'
 
 export interface Persistence {
   readonly workspaceStore: () => Promise<WorkspaceStore>
+  /** The storage itself, for the user's own lessons. */
+  readonly entries: () => Promise<KeyValueStorage>
   /** Whether there may be stored workspaces; a first visit does not wait for storage. */
   readonly mayHold: () => boolean
   /** Notifies the reader, once for each kind of problem. */
@@ -54,17 +56,17 @@ export function makePersistence(
     const notice = { key: `notice.keep.${trouble}`, params: { count }, tone, ...actOf(trouble, panels) } as const
     queueMicrotask(() => writer.notify(notice))
   }
+  let opened: Promise<KeyValueStorage> | null = null
+  const entries = (): Promise<KeyValueStorage> =>
+    (opened ??= import('./indexedDb.ts').then((it) => world.entryStorage ?? it.indexedDbStorage(window)))
   const make = async (): Promise<WorkspaceStore> => {
-    const [{ WorkspaceStore }, { indexedDbStorage }] = await Promise.all([
-      import('./workspaceStore.ts'),
-      import('./indexedDb.ts'),
-    ])
-    const entryStorage = world.entryStorage ?? indexedDbStorage(window)
+    const [{ WorkspaceStore }, entryStorage] = await Promise.all([import('./workspaceStore.ts'), entries()])
     return new WorkspaceStore({ entryStorage, storage, nowMs: Date.now, freshId, tell })
   }
   let workspaceStore: Promise<WorkspaceStore> | null = null
   return {
     workspaceStore: () => (workspaceStore ??= make()),
+    entries,
     mayHold: () => has(storage, HINT_KEY) || has(storage, RELEASED_KEY),
     tell,
   }

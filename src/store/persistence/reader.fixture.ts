@@ -148,7 +148,10 @@ export class RandomReader {
     const { current, cursor } = store.getState()
     const acts = [
       () => intents.setMarkers(withMarker(currentBranch(store.getState()), cursor, word)),
-      () => intents.setFrames([...(currentBranch(store.getState()).frames ?? []).slice(-5), frameWith(word)]),
+      () =>
+        opener.writer.setBranch(store.getState().current, {
+          frames: [...(currentBranch(store.getState()).frames ?? []).slice(-5), frameWith(word)],
+        }),
       () => intents.renameBranch(current, word),
       () => intents.setDraft(`form${this.any(3)}`, word),
       () => intents.branchHere(word),

@@ -7,15 +7,7 @@ import type { Action, ParseIssue } from '#model/scenario/types.ts'
 import type { BranchName } from './branchName.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 import { actedDocument, branchHere, edit, editFrom, goOn, openDocument, switchBranch, type Opening } from './edits.ts'
-import {
-  currentBranch,
-  type Cursor,
-  type Lang,
-  type Marker,
-  type Notice,
-  type SavedFrame,
-  type Selection,
-} from './session.ts'
+import { currentBranch, type Cursor, type Lang, type Marker, type Notice, type Selection } from './session.ts'
 import { closeBranch, travelOneStep } from './undo.ts'
 import { isAtPresent, live } from '../live/live.ts'
 import type { Settings } from '../persistence/settings.ts'
@@ -55,8 +47,6 @@ export interface Intents {
   readonly setView: (change: Partial<ViewOptions>) => void
   readonly select: (selection: Selection | null) => void
   readonly setMarkers: (markers: readonly Marker[]) => void
-  /** Replaces the storyboard of the current branch. */
-  readonly setFrames: (frames: readonly SavedFrame[]) => void
   /** Stores the unsubmitted text of a form; null removes it after it was submitted or discarded. */
   readonly setDraft: (form: string, text: string | null) => void
   readonly setLang: (lang: Lang) => void
@@ -132,7 +122,6 @@ export function makeIntents(writer: SessionWriter): Intents {
     setView: (change) => setView(writer, change),
     select: (selection) => writer.set({ selection }),
     setMarkers: (markers) => writer.setBranch(writer.session.current, { markers }),
-    setFrames: (frames) => writer.setBranch(writer.session.current, { frames }),
     setDraft: (form, text) => setDraft(writer, form, text),
     setLang: (lang) => writer.set({ lang, settings: { ...writer.session.settings, lang } }),
     setSettings: (change) => writer.set({ settings: { ...writer.session.settings, ...change } }),

@@ -12,6 +12,7 @@ export type DialogName =
   | 'palette'
   | 'help'
   | 'share'
+  | 'shareLesson'
   | 'settings'
   | 'learn'
   | 'scale'
@@ -54,10 +55,10 @@ export interface OpenPanels {
   readonly tour: number | 'welcome' | 'offer' | null
   /** Presentation mode: only the diagram and the narration, in large type; each key press plays one beat. */
   readonly presenting: boolean
-  /** Whether the presentation steps through the storyboard instead of the twelve steps. */
-  readonly showsMoments: boolean
-  /** The storyboard strip. `adds`: the moment at the cursor is about to be added. */
-  readonly storyboard: { readonly open: boolean; readonly adds: boolean }
+  /** The lesson editor; null: closed. During a preview, the player stands in for it. */
+  readonly editor: 'writing' | 'preview' | null
+  /** Whether the editor is about to add a part at the cursor. */
+  readonly addsPart: boolean
   /** Whether the diagram labels each of its symbols. */
   readonly signs: boolean
   /** Whether the reader holds the timeline slider. */
@@ -99,8 +100,8 @@ export function makeOpenPanels(sheet: 'closed' | 'low'): OpenPanelsStore {
     answer: null,
     tour: null,
     presenting: false,
-    showsMoments: false,
-    storyboard: { open: false, adds: false },
+    editor: null,
+    addsPart: false,
     signs: false,
     scrubbing: false,
   }))

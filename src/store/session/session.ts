@@ -66,7 +66,7 @@ export interface Branch {
   readonly seen: number
   /** Ascending by moment. */
   readonly markers: readonly Marker[]
-  /** The storyboard; absent if none was created. */
+  /** The storyboard that an earlier version stored. It opens as a lesson (`authoring/storyboardLesson.ts`). */
   readonly frames?: readonly SavedFrame[]
   /** The reader's last position in this branch. */
   readonly cursor: Cursor

@@ -19,7 +19,7 @@ function branched() {
   for (const ordinal of [60, 20]) intents.seek({ ordinal, at: currentBranch(store.getState()).trace.at[ordinal] })
   intents.act({ do: 'crashMaster' }, 'crash')
   intents.setMarkers(MARKERS)
-  intents.setFrames(FRAMES)
+  app.opener.writer.setBranch(app.store.getState().current, { frames: FRAMES })
   work()
   const state = () => `${store.getState().order.join(' ')} at ${store.getState().current}`
   return { app, work, intents, store, state, branch: () => currentBranch(store.getState()) }

@@ -1,24 +1,17 @@
-/** Draws moments of a run one after the other in a hidden diagram, and returns each as a picture. */
+/** Draws a moment of a run off the screen, as the Overview or the detailed diagram, and returns it as a picture. */
 import { castOf } from '#derive/diagram/lanes.ts'
 import { quietLanes } from '#derive/lessons/lessonLanes.ts'
 import { DEFAULT_VIEW, type Cursor, type ViewOptions } from '#derive/view.ts'
-import type { Scenario } from '#model/scenario/types.ts'
-import type { TraceStore } from '#model/trace/store.ts'
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import { Diagram } from '../diagram/Diagram.tsx'
 import { diagramWords } from '../shell/diagramWords.ts'
 import { useWords } from '../widgets/context.ts'
-import { inLight, type Picture, pictureOf } from './picture.ts'
-import styles from '../panels/share/handout/handout.module.css'
-
-export interface Shot {
-  readonly ordinal: number
-  readonly depth: ViewOptions['depth']
-}
+import styles from './drawer.module.css'
+import { OverviewShot } from './OverviewShot.tsx'
+import { inLight, type Picture, pictureOf, pictureOfOverview, withFrame } from './picture.ts'
+import type { Shot } from './shot.ts'
 
 interface DrawerProps {
-  readonly trace: TraceStore
-  readonly scenario: Scenario
   readonly shot: Shot
   readonly onDrawn: (picture: Picture | null) => void
 }
@@ -40,7 +33,7 @@ function useDrawn(shot: Shot, drawn: (root: HTMLElement | null) => void) {
       frames += 1
       const root = place.current?.firstElementChild
       const rests = root instanceof HTMLElement && root.querySelector('[aria-busy=true]') === null
-      if (frames > 1 && rests && root.getAttribute('aria-busy') !== 'true') tell.current(root)
+      if (frames > 2 && rests && root.getAttribute('aria-busy') !== 'true') tell.current(root)
       else if (frames > PATIENCE) tell.current(null)
       else frame = requestAnimationFrame(look)
     })
@@ -55,38 +48,50 @@ const BELOW_NOW_PX = 52
 /** Maximum number of lanes that fit on paper. */
 const MAX_LANES = 6
 
-function viewOfShot(trace: TraceStore, scenario: Scenario, { ordinal, depth }: Shot): ViewOptions {
-  const hidden = quietLanes(trace, { cast: castOf(scenario), depth, ordinal }, MAX_LANES)
-  return { ...DEFAULT_VIEW, depth, hidden }
+function viewOfShot({ trace, scenario, ordinal, view }: Shot): ViewOptions {
+  const { depth = 1, hidden = [] } = view
+  const quiet = quietLanes(trace, { cast: castOf(scenario), depth, ordinal }, MAX_LANES)
+  return { ...DEFAULT_VIEW, ...view, hidden: [...hidden, ...quiet] }
 }
 
-export function Drawer({ trace, scenario, shot, onDrawn }: DrawerProps): ReactNode {
+function DiagramShot({ shot }: { readonly shot: Shot }): ReactNode {
+  const { trace, scenario, ordinal, record } = shot
   const words = useWords()
   const texts = useMemo(() => diagramWords(words, scenario), [words, scenario])
-  const place = useDrawn(shot, (root) =>
-    onDrawn(root ? inLight(() => pictureOf(root, { belowNow: BELOW_NOW_PX })) : null),
+  const view = useMemo(() => viewOfShot(shot), [shot])
+  const cursor: Cursor = { ordinal, at: trace.at[ordinal] ?? 0 }
+  return (
+    <Diagram
+      trace={trace}
+      revision={0}
+      scenario={scenario}
+      cursor={cursor}
+      view={view}
+      selection={record ?? null}
+      playing={false}
+      reducedMotion
+      words={texts}
+      onSelect={NOTHING}
+      onSeek={NOTHING}
+      onZoom={NOTHING}
+      onOpenFold={NOTHING}
+      onLaneMenu={NOTHING}
+      onMessageMenu={NOTHING}
+    />
   )
-  const view = useMemo(() => viewOfShot(trace, scenario, shot), [trace, scenario, shot])
-  const cursor: Cursor = { ordinal: shot.ordinal, at: trace.at[shot.ordinal] as number }
+}
+
+export function Drawer({ shot, onDrawn }: DrawerProps): ReactNode {
+  const isOverview = shot.view.figure === 'overview'
+  const pictureIn = (root: HTMLElement): Picture | null => {
+    const picture = isOverview ? pictureOfOverview(root) : pictureOf(root, { belowNow: BELOW_NOW_PX })
+    const framed = shot.framed === undefined ? null : root.querySelector(shot.framed)
+    return picture && framed ? withFrame(picture, root, framed) : picture
+  }
+  const place = useDrawn(shot, (root) => onDrawn(root && inLight(() => pictureIn(root))))
   return (
     <div className={styles.drawer} ref={place} inert>
-      <Diagram
-        trace={trace}
-        revision={0}
-        scenario={scenario}
-        cursor={cursor}
-        view={view}
-        selection={null}
-        playing={false}
-        reducedMotion
-        words={texts}
-        onSelect={NOTHING}
-        onSeek={NOTHING}
-        onZoom={NOTHING}
-        onOpenFold={NOTHING}
-        onLaneMenu={NOTHING}
-        onMessageMenu={NOTHING}
-      />
+      {isOverview ? <OverviewShot shot={shot} /> : <DiagramShot shot={shot} />}
     </div>
   )
 }

@@ -226,6 +226,16 @@ export function pictureOfOverview(root: HTMLElement): Picture {
   return { svg: new XMLSerializer().serializeToString(picture), width, height }
 }
 
+/** Adds a frame around one element to the picture of `root`. */
+export function withFrame(picture: Picture, root: HTMLElement, element: Element): Picture {
+  const { x, y, width, height } = boxIn(originOf(root), element.getBoundingClientRect())
+  const stroke = getComputedStyle(root).getPropertyValue('--focus')
+  const box = { x: Math.max(2, x - 2), y: y - 2, width: Math.min(width + 4, picture.width - 4), height: height + 4 }
+  const frame = made('rect', { ...box, rx: 6, fill: 'none', stroke, 'stroke-width': 2.5, 'data-subject': '' })
+  const end = picture.svg.lastIndexOf('</svg>')
+  return { ...picture, svg: `${picture.svg.slice(0, end)}${new XMLSerializer().serializeToString(frame)}</svg>` }
+}
+
 /** Exports the current diagram at its visible size; null if there is none. */
 export function pictureOfDiagram(cut: Cut | null = null): Picture | null {
   const overview = document.querySelector<HTMLElement>('main [data-overview]')

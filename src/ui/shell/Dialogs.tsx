@@ -26,6 +26,9 @@ const DIALOGS: Readonly<Record<DialogName, Lazy<DialogProps>>> = {
   palette: lazily(loadPalette),
   help: lazily(async () => ({ default: (await import('../panels/configure/help/Help.tsx')).Help })),
   share: lazily(async () => ({ default: (await import('../panels/share/dialog/Share.tsx')).Share })),
+  shareLesson: lazily(async () => ({
+    default: (await import('../panels/share/lessonEditor/ShareLesson.tsx')).ShareLesson,
+  })),
   settings: lazily(async () => ({
     default: (await import('../panels/configure/settings/SettingsDialog.tsx')).SettingsDialog,
   })),

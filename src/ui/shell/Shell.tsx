@@ -5,7 +5,6 @@
 import { LANGUAGES } from '#content/locales/languages.ts'
 import { comparedBranch, comparing } from '#store/compare/comparing.ts'
 import { isLive, live } from '#store/live/live.ts'
-import { briefings } from '#store/links/briefing.ts'
 import { chordText } from '#store/commands/keys.ts'
 import { isOverviewShown } from '#store/session/overviewShown.ts'
 import { type ReactNode, useEffect } from 'react'
@@ -17,15 +16,14 @@ import { isMac } from '../widgets/Button.tsx'
 import { Broken } from './Broken.tsx'
 import { Dialogs } from './Dialogs.tsx'
 import {
-  Briefing,
   ClusterStrip,
   Compare,
   DropPlace,
   LiveBar,
   PlaceMenu,
   Presentation,
+  PreviewBar,
   Speaker,
-  StoryboardStrip,
   Tips,
   Tour,
 } from './later.tsx'
@@ -69,8 +67,7 @@ export function Shell(): ReactNode {
   const compared = useSession((session) => comparedBranch(session, wanted))
   const shownIn = useStore(live, (state) => state.shownIn)
   const isShownLive = useSession((session) => shownIn !== null && isLive(session))
-  const isBriefed = useStore(briefings, ({ briefing }) => briefing !== null)
-  const hasStoryboard = useOpenPanels((s) => s.storyboard.open)
+  const isPreview = useOpenPanels((s) => s.editor === 'preview')
   const hasStrip = useSession(isOverviewShown) && room !== 'desktop' && !presenting
   const { t } = useWords()
   if (empty) return <Opening />
@@ -86,7 +83,7 @@ export function Shell(): ReactNode {
         {embed || presenting ? null : <TopBar room={room} />}
         <main className={styles.main} aria-label={t('diagram.title')}>
           {touring && !presenting ? <Tour /> : null}
-          {isBriefed && !presenting ? <Briefing /> : null}
+          {isPreview && !presenting ? <PreviewBar /> : null}
           {hasStrip ? <ClusterStrip /> : null}
           <div className={styles.view}>
             <Broken>
@@ -95,7 +92,6 @@ export function Shell(): ReactNode {
           </div>
           <LessonSlot />
           {isShownLive ? <LiveBar /> : null}
-          {hasStoryboard && !presenting && !embed ? <StoryboardStrip /> : null}
           {placed ? <PlaceMenu /> : null}
         </main>
         {embed || presenting || compared !== null ? null : <Sides room={room} />}

@@ -8,7 +8,7 @@ import { useOpenPanels, usePanel, useSession, useWords } from '../widgets/contex
 import type { Room } from '../widgets/media.ts'
 import { Broken } from './Broken.tsx'
 import { Caption } from './Caption.tsx'
-import { Apps, BreakMenu, ClusterColumn, Inspector, NewApp, Openers, Sheet } from './later.tsx'
+import { Apps, BreakMenu, ClusterColumn, Inspector, LessonEditor, NewApp, Openers, Sheet } from './later.tsx'
 import styles from './shell.module.css'
 
 function Left(): ReactNode {
@@ -43,9 +43,15 @@ function Right(): ReactNode {
   const cluster = usePanel('capacity')
   // The run up to a link's moment arrives in many chunks; drawing the cluster for each would block the page.
   const isReplaying = useSession(({ replaying }) => typeof replaying === 'number')
+  const isWriting = useOpenPanels(({ editor }) => editor === 'writing')
   if (!inspector && !cluster) return null
   return (
     <aside className={styles.right} aria-label={t(inspector ? 'inspector.title' : 'shell.right')}>
+      {isWriting && !inspector ? (
+        <div data-editor-apps>
+          <Apps />
+        </div>
+      ) : null}
       <Broken key={String(inspector)}>
         {inspector ? <Inspector closes /> : isReplaying ? null : <ClusterColumn />}
       </Broken>
@@ -55,10 +61,23 @@ function Right(): ReactNode {
 
 export function Sides({ room }: { readonly room: Room }): ReactNode {
   const size = useOpenPanels((s) => s.sheet.size)
+  const isWriting = useOpenPanels((s) => s.editor === 'writing')
+  if (room !== 'desktop' && isWriting)
+    return (
+      <LessonEditor>
+        <Sheet />
+      </LessonEditor>
+    )
   if (room !== 'desktop') return room === 'phone' && size === 'closed' ? <Caption /> : <Sheet />
   return (
     <>
-      <Left />
+      {isWriting ? (
+        <LessonEditor fallback={<Left />}>
+          <Left />
+        </LessonEditor>
+      ) : (
+        <Left />
+      )}
       <Right />
       <Openers />
     </>

@@ -1,4 +1,5 @@
 /** Components that are loaded when they are first shown. */
+import type { ReactNode } from 'react'
 import { lazily } from '../widgets/lazily.tsx'
 import type { Closing } from '../widgets/PanelHead.tsx'
 import { onceReady } from './onceReady.tsx'
@@ -44,11 +45,11 @@ export const Tips = onceReady<{ readonly chordText: (chord: string) => string }>
   default: (await import('../widgets/Tip.tsx')).Tips,
 }))
 export const Tour = onceReady(async () => ({ default: (await import('../panels/learn/tour/Tour.tsx')).Tour }))
-export const Briefing = lazily(async () => ({
-  default: (await import('../panels/share/briefing/Briefing.tsx')).Briefing,
+export const LessonEditor = lazily<{ readonly children: ReactNode }>(async () => ({
+  default: (await import('../panels/share/lessonEditor/LessonEditor.tsx')).LessonEditor,
 }))
-export const StoryboardStrip = lazily(async () => ({
-  default: (await import('../panels/share/storyboard/Strip.tsx')).StoryboardStrip,
+export const PreviewBar = lazily(async () => ({
+  default: (await import('../panels/share/lessonEditor/PreviewBar.tsx')).PreviewBar,
 }))
 export const Presentation = lazily(async () => ({
   default: (await import('../panels/share/presentation/Presentation.tsx')).Presentation,

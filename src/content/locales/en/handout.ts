@@ -1,4 +1,4 @@
-/** The printed handout of a lesson or a storyboard. */
+/** The printed handout of a lesson. */
 export default {
   title: 'Handout',
   print: 'Print',
@@ -9,9 +9,12 @@ export default {
   open: 'Open the lesson',
   openRun: 'Open this run',
   lines: 'Lines for notes',
-  drawing: 'Drawing the pictures…',
   turn: 'Your turn.',
   saw: 'What did you see?',
+  local: 'This link works only on the computer that printed it.',
+  part: 'Part {n}',
+  question: 'Question {n}',
+  goal: 'Goal',
   questions: 'Questions',
   answersTitle: 'Answers',
   words: 'Glossary',

@@ -23,6 +23,12 @@ export default {
   'notice.link.scenario': 'The scenario in this link has errors ({about}):',
   'notice.link.position': 'The position in this link cannot be read, so the run opens at its start.',
   'notice.link.compared': 'The branch that this link compares with cannot be read: {about}',
+  'notice.link.lesson': 'The lesson in this link has errors, so only its scenario was opened:',
+  'notice.link.lessonDamaged':
+    'The lesson in this link is damaged or cut off, so only its scenario was opened. Ask for the whole link, or for the lesson file.',
+  'notice.link.lessonTooLarge':
+    'The lesson in this link is too large (over 64 KiB packed or 2 MiB unpacked), so only its scenario was opened. Ask for the lesson file.',
+  'notice.link.unknownLesson': 'There is no built-in lesson “{about}”.',
   'notice.link.view': 'Some view settings in this link cannot be read: {about}.',
   'notice.stuck':
     'The simulator hung at event {event}, after {seconds} s, and was stopped. Undo your last change, or open another scenario.',
@@ -35,6 +41,8 @@ export default {
   'notice.noRoom': 'This scenario is too large for a link. Save it as a file.',
   'notice.import.unknown': '{name} is neither a scenario, an app document, nor a link of Mesoscope.',
   'notice.import.mistakes': 'The scenario {name} has errors and was not opened:',
+  'notice.import.lesson': 'The lesson {name} has errors and was not opened:',
+  'notice.import.lessonTooLarge': '{name} is too large: a lesson file has at most {max} MB.',
   'notice.import.noMarathon': 'This scenario has no Marathon to launch the app.',
   'notice.import.trace': '{name} is a recorded run. Open its scenario instead.',
   'notice.import.opened': 'Opened: {name}.',

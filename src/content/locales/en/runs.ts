@@ -2,7 +2,7 @@
 export default {
   'runs.none':
     'No runs yet. A run is saved here when you change something, mark a moment, or open a scenario of your own.',
-  'runs.note': 'These runs are saved in this browser, each with its branches, markers, storyboards and drafts.',
+  'runs.note': 'These runs are saved in this browser, each with its branches, markers and drafts.',
   'runs.size': { one: '{count} branch', other: '{count} branches' },
   'runs.markers': { one: '{count} marker', other: '{count} markers' },
   'runs.open': 'currently open',

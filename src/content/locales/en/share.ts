@@ -7,6 +7,15 @@ export default {
   'share.length': { one: '{count} character', other: '{count} characters' },
   'share.holds':
     'The link contains the scenario with your changes, this moment and your view. Nothing is sent to a server.',
+  'share.holdsLesson':
+    'The link contains the lesson at this part, and the run with your changes. Nothing is sent to a server.',
+  'share.bare': 'Only the diagram, without panels',
+  'share.explain': 'Add a note or a question to this moment',
+  'address.label': 'Public address of Mesoscope',
+  'address.local':
+    'Other people cannot open this link: {host} is your own computer. Enter the address at which they reach Mesoscope.',
+  'address.public': 'Links point to {host}.',
+  'address.invalid': 'This is not a web address. It should look like https://example.org/mesoscope/.',
   'share.copy': 'Copy link',
   'share.embed': 'Embed',
   'share.copyEmbed': 'Copy embed code',

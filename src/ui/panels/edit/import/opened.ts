@@ -14,6 +14,7 @@ import { isLogFile, isLogName } from '#model/logs/readLogs.ts'
 import type { Source } from '#store/links/sources.ts'
 import type { App } from '#store/app.ts'
 import { titleOf } from '#store/links/builtIn.ts'
+import { isLessonText, playLessonFile } from '#store/links/lessonLink.ts'
 import { fragmentOf } from '#model/link/linkText.ts'
 import { openAnything, openLink, until } from '#store/links/opening.ts'
 import { planned, type StrangeFile } from '#store/links/planned.ts'
@@ -67,8 +68,10 @@ function openRead(app: App, words: Words, { files, unreadable, unneeded }: ReadF
   for (const { n, key } of app.store.getState().notices) if (key.startsWith('notice.import.')) app.intents.dismiss(n)
   const notes = new Notes()
   const link = files.find(({ text }) => text.length < 200_000 && fragmentOf(text) !== null)
-  const alone = link ?? files.find(({ found }) => found.kind === 'scenario')
+  const lesson = files.find(({ text }) => isLessonText(text))
+  const alone = link ?? lesson ?? files.find(({ found }) => found.kind === 'scenario')
   if (link) void openLink(app.opener, fragmentOf(link.text) ?? '', { restore: false })
+  else if (lesson) void playLessonFile(app, lesson.text, lesson.name)
   else if (alone) openScenario(app, alone)
   else if (files.some(({ found }) => found.kind === 'cluster')) openCluster(app, files, notes)
   else if (files.length > 0) openApps(app, words, files, { ...arrival, notes })

@@ -32,7 +32,7 @@ function LessonMenu({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const { t } = useWords(LESSON_TEXTS)
   const entry = (id: string): MenuAction => ({ label: t(commandOf(id).name), run: () => runCommand(app, id) })
   const groups = (): readonly MenuGroup[] => [
-    { items: [entry('handout'), entry('present')] },
+    { items: [entry('handout'), entry('present'), entry('editLesson')] },
     {
       items: [
         { label: t('keep'), run: () => void saveImage(app) },

@@ -104,10 +104,10 @@ function Stops({ at }: { readonly at: number }): ReactNode {
 
 export function Tour(): ReactNode {
   const tour = useOpenPanels((s) => s.tour)
-  // The line would cover a lesson, a storyboard, the differences of a comparison, or a figure's caption.
+  // The line would cover a lesson, its editor, the differences of a comparison, or a figure's caption.
   const hasCaption = useSession((s) => s.view.figure !== 'sequence')
   const compares = useStore(comparing, (s) => s.with !== null)
-  const isBusy = useOpenPanels((s) => s.lesson !== null || s.storyboard.open)
+  const isBusy = useOpenPanels((s) => s.lesson !== null || s.editor !== null)
   const idle = useSession((s) => !s.settings.invited && !s.playing && !s.opening)
   const atStart = useSession((s) => s.cursor.ordinal < 0)
   if (typeof tour === 'number') return <Stops at={tour} />

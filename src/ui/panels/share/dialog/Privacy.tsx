@@ -51,7 +51,7 @@ function Remaining({ redacted }: Pick<PrivacyProps, 'redacted'>): ReactNode {
 export function Privacy({ redacted, isOriginal, onOriginal }: PrivacyProps): ReactNode {
   const { t } = useWords(PRIVACY_TEXTS)
   const replaced = redacted.flatMap((one) => one.replaced)
-  const count = new Set(replaced.map(({ path }) => path)).size
+  const count = new Set(replaced.map(({ path, owner, name }) => `${path} ${owner} ${name}`)).size
   const namesOf = (kind: string): readonly string[] => replaced.filter((one) => one.kind === kind).map(placeName)
   return (
     <section className={styles.privacy} data-original={isOriginal} aria-label={t('title')}>

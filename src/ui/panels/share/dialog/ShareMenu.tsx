@@ -12,9 +12,10 @@ const GROUPS: readonly (readonly (readonly [id: string, icon: IconName])[])[] = 
     ['copyLink', 'file'],
   ],
   [
+    ['storyboard', 'plus'],
+    ['editLesson', 'plus'],
     ['present', 'play'],
     ['presentMoments', 'play'],
-    ['storyboard', 'plus'],
     ['handout', 'file'],
   ],
 ]

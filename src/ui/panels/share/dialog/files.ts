@@ -17,10 +17,10 @@ export function saveText(name: string, type: string, text: string): void {
 }
 
 /** Creates a file name from a title: letters and digits, separated by `-`. */
-export function fileName(title: string): string {
+export function fileName(title: string, fallback = 'scenario'): string {
   const plain = title
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')
     .replace(/^-|-$/g, '')
-  return plain.slice(0, 60) || 'scenario'
+  return plain.slice(0, 60) || fallback
 }

@@ -1,8 +1,7 @@
 /** The user's choice between redacted and original values, which holds until the dialog is closed. */
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import type { Redacted } from '#model/secrets/redact.ts'
-import { isPrivate, linkedDocuments } from '#store/links/privacy.ts'
-import type { Session } from '#store/session/session.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { useState } from 'react'
 
 export interface Sharing {
@@ -14,9 +13,10 @@ export interface Sharing {
   readonly onOriginal: (isOriginal: boolean) => void
 }
 
-export function useSharing(session: Session): Sharing {
+/** `isPrivate`: whether the documents were imported, and so name real hosts and apps. */
+export function useSharing(documents: readonly ScenarioDocument[], isPrivate: boolean): Sharing {
   const [isOriginal, onOriginal] = useState(false)
-  const redacted = linkedDocuments(session).map(redactForSharing)
-  const isSensitive = redacted.some(({ replaced }) => replaced.length > 0) || isPrivate(session)
+  const redacted = documents.map(redactForSharing)
+  const isSensitive = redacted.some(({ replaced }) => replaced.length > 0) || isPrivate
   return { redacted, isSensitive, isOriginal, onOriginal }
 }

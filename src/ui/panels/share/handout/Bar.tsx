@@ -1,4 +1,4 @@
-/** The bar above a handout: progress of the drawing, one option, print, close. */
+/** The bar above a handout: progress of the drawing, options, print, close. */
 import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { Dialog } from '@base-ui/react/dialog'
@@ -9,24 +9,23 @@ import styles from './handout.module.css'
 
 interface BarProps {
   readonly progress: string
-  /** Label of the option. */
-  readonly option: string
-  readonly isChosen: boolean
-  readonly onChoose: (isChosen: boolean) => void
+  readonly options: readonly (readonly [label: string, isChosen: boolean, onChoose: (isChosen: boolean) => void])[]
   readonly isReady: boolean
 }
 
-export function Bar({ progress, option, isChosen, onChoose, isReady }: BarProps): ReactNode {
+export function Bar({ progress, options, isReady }: BarProps): ReactNode {
   const { panels } = useApp()
   const { t } = useWords(HANDOUT_TEXTS)
   return (
     <div className={styles.bar}>
       <Dialog.Title className={styles.title}>{t('title')}</Dialog.Title>
       <output className={styles.progress}>{progress}</output>
-      <label className={styles.check}>
-        <input type="checkbox" checked={isChosen} onChange={(event) => onChoose(event.target.checked)} />
-        {option}
-      </label>
+      {options.map(([label, isChosen, onChoose]) => (
+        <label key={label} className={styles.check}>
+          <input type="checkbox" checked={isChosen} onChange={(event) => onChoose(event.target.checked)} />
+          {label}
+        </label>
+      ))}
       <Button look="primary" disabled={!isReady} onClick={() => window.print()}>
         {t('print')}
       </Button>

@@ -1,17 +1,28 @@
-/** Print preview of a lesson or of the open run, for A4 and Letter. */
+/** Print preview of a lesson, for A4 and Letter. */
 import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import type { Lesson } from '#model/lesson/document.ts'
+import type { App } from '#store/app.ts'
+import { editorOf } from '#store/authoring/editorState.ts'
+import { storyboardLesson } from '#store/authoring/storyboardLesson.ts'
+import { finishedLesson } from '#store/authoring/lessonEdits.ts'
+import { titleOf } from '#store/links/builtIn.ts'
+import { lessonDocuments } from '#store/links/lessonSecrets.ts'
+import { isPrivate } from '#store/links/privacy.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { Dialog } from '@base-ui/react/dialog'
 import { type ReactNode, useEffect, useState } from 'react'
-import { useApp, useWords } from '../../../widgets/context.ts'
+import { useApp, useSession, useWords } from '../../../widgets/context.ts'
 import { useLesson } from '../../learn/lessons/useLesson.ts'
+import { Privacy } from '../dialog/Privacy.tsx'
+import { PublicAddress, useAddress } from '../dialog/PublicAddress.tsx'
+import { useSharing } from '../dialog/useSharing.ts'
+import { stepParts } from '../lessonEditor/newParts.ts'
+import { type EditorWords, useEditorWords } from '../lessonEditor/useEditor.ts'
 import { Bar } from './Bar.tsx'
-import { BoardPaper } from './BoardPaper.tsx'
-import { Drawer } from '../../../pictures/Drawer.tsx'
 import styles from './handout.module.css'
 import { Sheets } from './Sheets.tsx'
-import { usePictures } from './usePictures.ts'
+import { usePictures } from './usePictures.tsx'
 
 /** Switches to the light theme while the handout is open. */
 function useLight(): void {
@@ -26,48 +37,71 @@ function useLight(): void {
   }, [])
 }
 
+/** The lesson that plays or is being written; else the run's storyboard, or its twelve steps. */
+function lessonOnPage(app: App, words: EditorWords): Lesson {
+  const playing = app.panels.getState().lesson
+  if (playing) return playing
+  const draft = editorOf(app).getState().draft?.lesson
+  if (draft?.parts.length) return finishedLesson(draft)
+  const session = app.store.getState()
+  const { document: scenario, trace } = currentBranch(session)
+  const title = titleOf(scenario, words.lang) || 'Mesoscope'
+  const board = storyboardLesson(session, app.opener.storage)?.lesson
+  if (board) return { ...board, title: board.title || title }
+  const steps = stepParts(words, trace)
+  return {
+    version: 1,
+    kind: 'lesson',
+    title,
+    scenario,
+    parts: steps.length > 0 ? steps : [{ moment: { ordinal: session.cursor.ordinal } }],
+  }
+}
+
 function Paper({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const { t } = useWords(HANDOUT_TEXTS)
-  const [answers, setAnswers] = useState(false)
-  const { failed, pictures, shots, played, now, done, drawn } = usePictures(lesson)
+  const [hasAnswers, setAnswers] = useState(false)
+  const [isLined, setLined] = useState(lesson.id === undefined)
+  const { played, pictures, isDone, drawer } = usePictures(lesson)
+  const address = useAddress()
+  const sharing = useSharing(lessonDocuments(lesson), useSession(isPrivate))
+  const asks = Boolean(lesson.review?.length) || lesson.parts.some(({ question, goal }) => question ?? goal)
+  const drawing = t('drawingOf', { n: pictures.length + 1, of: lesson.parts.length })
   return (
     <>
       <Bar
-        progress={
-          done ? (failed ? t('none') : '') : t('drawingOf', { n: pictures.length + 1, of: lesson.parts.length })
-        }
-        option={t('answers')}
-        isChosen={answers}
-        onChoose={setAnswers}
-        isReady={done}
+        progress={isDone ? (played ? '' : t('none')) : drawing}
+        options={[[t('lines'), isLined, setLined], ...(asks ? [[t('answers'), hasAnswers, setAnswers] as const] : [])]}
+        isReady={isDone}
       />
-      <div className={styles.desk} aria-busy={!done}>
-        <Sheets lesson={lesson} pictures={pictures} shots={shots} trace={played?.trace ?? null} answers={answers} />
+      <div className={styles.desk} aria-busy={!isDone}>
+        <div className={styles.form}>
+          <PublicAddress {...address} />
+          {sharing.isSensitive && lesson.id === undefined ? <Privacy {...sharing} /> : null}
+        </div>
+        <Sheets
+          {...{ lesson, played, pictures, hasAnswers, isLined }}
+          page={address.page}
+          isOriginal={sharing.isOriginal}
+        />
       </div>
-      {played && now ? (
-        <Drawer key={now.ordinal} trace={played.trace} scenario={played.scenario} shot={now} onDrawn={drawn} />
-      ) : null}
+      {drawer}
     </>
   )
 }
 
-/** `about`: id of the lesson; null: the open run. */
+/** `about`: id of a built-in lesson; null: the lesson on the page. */
 export function Handout({ about }: { readonly about: string | null }): ReactNode {
-  const { panels } = useApp()
-  const { t } = useWords()
-  const lesson = useLesson(about ?? '')
+  const app = useApp()
+  const words = useEditorWords()
+  const [own] = useState(() => (about === null ? lessonOnPage(app, words) : null))
+  const lesson = useLesson(about ?? '') ?? own
   useLight()
   return (
-    <Dialog.Root open onOpenChange={(open) => (open ? undefined : closeDialog(panels))}>
+    <Dialog.Root open onOpenChange={(open) => (open ? undefined : closeDialog(app.panels))}>
       <Dialog.Portal>
         <Dialog.Popup className={styles.handout}>
-          {about === null ? (
-            <BoardPaper />
-          ) : lesson ? (
-            <Paper lesson={lesson} />
-          ) : (
-            <output>{t('dialog.loading')}</output>
-          )}
+          {lesson ? <Paper lesson={lesson} /> : <output>{words.t('dialog.loading')}</output>}
         </Dialog.Popup>
       </Dialog.Portal>
     </Dialog.Root>

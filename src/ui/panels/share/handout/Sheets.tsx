@@ -1,108 +1,77 @@
-/**
- * Content of a lesson's handout: head with link, steps with pictures, questions with room for answers, glossary,
- * answers.
- */
-import { LANGUAGES } from '#content/locales/languages.ts'
-import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
-import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
+/** Content of a handout: head with link, parts with pictures, questions with room for answers, glossary, answers. */
 import { TERMS } from '#content/glossary/terms.ts'
-import { LESSONS } from '#content/lessons/index.ts'
-import { partTexts } from '#derive/lessons/placeholders.ts'
+import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
+import { LANGUAGES } from '#content/locales/languages.ts'
 import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
-import type { Lesson } from '#model/lesson/document.ts'
-import { lessonText } from '#model/lesson/text.ts'
+import { partTexts } from '#derive/lessons/placeholders.ts'
+import type { Lesson, Part } from '#model/lesson/document.ts'
+import { itemsOf } from '#model/lesson/goal.ts'
 import { TraceStore } from '#model/trace/store.ts'
-import type { ReactNode } from 'react'
-import { useWords } from '../../../widgets/context.ts'
-import { Qr } from '../../../widgets/Qr.tsx'
+import { stopOfPart } from '#store/authoring/editorRun.ts'
+import type { Cursor } from '#store/session/session.ts'
+import { type ReactNode, useMemo } from 'react'
 import type { Picture } from '../../../pictures/picture.ts'
-import type { Shot } from '../../../pictures/Drawer.tsx'
+import { useWords } from '../../../widgets/context.ts'
+import { itemText } from '../../learn/challenge/goalText.ts'
 import styles from './handout.module.css'
-import { lessonLink } from './lessonLink.ts'
+import { Head, type HeadProps } from './Head.tsx'
 import { Lines } from './Lines.tsx'
+import { Answers, Asked, type Say } from './Questions.tsx'
+import { imageUrl } from './sheetPicture.ts'
+import type { Pictures } from './usePictures.tsx'
 
-function Head({ lesson }: { readonly lesson: Lesson }): ReactNode {
-  const { t, documentLang: lang, colon } = useWords(HANDOUT_TEXTS)
-  const lessonWords = useWords(LESSON_TEXTS)
-  const number = LESSONS.findIndex(({ id }) => id === lesson.id) + 1
-  const link = lessonLink(lesson.id ?? '', location)
+function Exercise({ part: { task, goal, question }, say }: { readonly part: Part; readonly say: Say }): ReactNode {
+  const words = useWords(HANDOUT_TEXTS)
+  const { t } = words
+  if (!task && !goal && !question) return null
   return (
-    <header className={styles.head}>
-      <div>
-        <h1>{lessonWords.t('lesson.name', { n: number, title: lessonText(lesson.title, lang) })}</h1>
-        <p>{lessonText(lesson.summary, lang)}</p>
-        <p className={styles.who}>
-          {t('name')} <i /> {t('date')} <i />
+    <div className={styles.turn}>
+      {question ? <Asked question={question} say={say} /> : null}
+      {task ? (
+        <p>
+          <strong>{t('turn')}</strong> {say(task.text)} {t('saw')}
         </p>
-      </div>
-      <figure className={styles.qr}>
-        <Qr text={link} />
-        <figcaption>
-          {t('open')}
-          {colon}
-          <a href={link}>{link}</a>
-        </figcaption>
-      </figure>
-    </header>
+      ) : null}
+      {goal ? (
+        <>
+          <strong>{t('goal')}</strong>
+          <ul className={styles.goal}>
+            {itemsOf(goal).map((item, k) => (
+              <li key={k}>{itemText(item, words)}</li>
+            ))}
+          </ul>
+        </>
+      ) : null}
+      {(task ?? goal) ? <Lines count={2} /> : null}
+    </div>
   )
 }
 
-interface StepProps {
-  readonly lesson: Lesson
+interface PartProps {
+  readonly part: Part
   readonly n: number
   readonly picture: Picture | null
-  readonly shot: Shot | null
-  readonly trace: TraceStore | null
+  readonly stop: Cursor | null
+  readonly say: Say
+  readonly isLined: boolean
 }
 
-function Step({ lesson, n, picture, shot, trace }: StepProps): ReactNode {
-  const words = useWords(HANDOUT_TEXTS)
-  const { t, seconds } = words
-  const say = partTexts(words, lesson, trace ?? new TraceStore(), n)
-  const step = lesson.parts[n]
-  if (!step) return null
-  const at =
-    shot && trace ? t('moment', { s: seconds(trace.at[shot.ordinal] as number), event: shot.ordinal + 1 }) : null
+function PartSheet({ part, n, picture, stop, say, isLined }: PartProps): ReactNode {
+  const { t, seconds } = useWords(HANDOUT_TEXTS)
+  const title = say(part.title)
+  const name = t('part', { n: n + 1 })
   return (
     <section className={styles.step}>
-      <h2>{say(step.title)}</h2>
+      <h2>{title === '' ? name : `${n + 1}. ${title}`}</h2>
       {picture ? (
         <figure>
-          <img
-            alt={say(step.title)}
-            width={picture.width}
-            height={picture.height}
-            src={`data:image/svg+xml;charset=utf-8,${encodeURIComponent(picture.svg)}`}
-          />
-          {at === null ? null : <figcaption>{at}</figcaption>}
+          <img alt={title || name} width={picture.width} height={picture.height} src={imageUrl(picture)} />
+          {stop ? <figcaption>{t('moment', { s: seconds(stop.at), event: stop.ordinal + 1 })}</figcaption> : null}
         </figure>
       ) : null}
-      <p>{say(step.text)}</p>
-      {step.task ? (
-        <div className={styles.turn}>
-          <p>
-            <strong>{t('turn')}</strong> {say(step.task.text)} {t('saw')}
-          </p>
-          <Lines count={2} />
-        </div>
-      ) : null}
-    </section>
-  )
-}
-
-function Questions({ lesson }: { readonly lesson: Lesson }): ReactNode {
-  const { t, documentLang: lang } = useWords(HANDOUT_TEXTS)
-  return (
-    <section>
-      <h2>{t('questions')}</h2>
-      <ol className={styles.questions}>
-        {(lesson.review ?? []).map(({ text: ask }) => (
-          <li key={lessonText(ask, 'en')}>
-            <p>{lessonText(ask, lang)}</p>
-            <Lines count={3} />
-          </li>
-        ))}
-      </ol>
+      <p className={styles.written}>{say(part.text)}</p>
+      <Exercise part={part} say={say} />
+      {isLined ? <Lines count={2} /> : null}
     </section>
   )
 }
@@ -110,64 +79,61 @@ function Questions({ lesson }: { readonly lesson: Lesson }): ReactNode {
 function Terms({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const { t, documentLang: lang } = useWords(HANDOUT_TEXTS)
   const other = lang === 'en' ? 'zh' : 'en'
+  const terms = useMemo(() => termsOfParts(lesson, TERMS, lang).flat(), [lesson, lang])
+  if (terms.length === 0) return null
   return (
     <section className={styles.words}>
       <h2>{t('words')}</h2>
       <dl>
-        {termsOfParts(lesson, TERMS, lang)
-          .flat()
-          .map((term) => (
-            <div key={term.id}>
-              <dt>
-                {term[lang]} <span lang={LANGUAGES[other].tag}>{term[other]}</span>
-              </dt>
-              <dd>{term.meaning[lang]}</dd>
-            </div>
-          ))}
+        {terms.map((term) => (
+          <div key={term.id}>
+            <dt>
+              {term[lang]} <span lang={LANGUAGES[other].tag}>{term[other]}</span>
+            </dt>
+            <dd>{term.meaning[lang]}</dd>
+          </div>
+        ))}
       </dl>
     </section>
   )
 }
 
-function Answers({ lesson }: { readonly lesson: Lesson }): ReactNode {
-  const { t, documentLang: lang } = useWords(HANDOUT_TEXTS)
-  return (
-    <section className={styles.answers}>
-      <h2>{t('answersTitle')}</h2>
-      <ol>
-        {(lesson.review ?? []).map(({ explanation: answer }) => (
-          <li key={lessonText(answer, 'en')}>{lessonText(answer, lang)}</li>
-        ))}
-      </ol>
-    </section>
-  )
+interface SheetsProps extends HeadProps, Pick<Pictures, 'played' | 'pictures'> {
+  readonly hasAnswers: boolean
+  readonly isLined: boolean
 }
 
-export interface SheetsProps {
-  readonly lesson: Lesson
-  readonly pictures: readonly (Picture | null)[]
-  readonly shots: readonly (Shot | null)[]
-  readonly trace: TraceStore | null
-  readonly answers: boolean
-}
-
-export function Sheets({ lesson, pictures, shots, trace, answers }: SheetsProps): ReactNode {
+export function Sheets({ played, pictures, hasAnswers, isLined, ...head }: SheetsProps): ReactNode {
+  const words = useWords(HANDOUT_TEXTS)
+  const { lesson } = head
+  const trace = useMemo(() => played?.trace ?? new TraceStore(), [played])
+  const sayOf = (n: number): Say => partTexts(words, lesson, trace, n)
   return (
-    <article className={styles.paper} lang={LANGUAGES[useWords().documentLang].tag}>
-      <Head lesson={lesson} />
-      {lesson.parts.map(({ title }, n) => (
-        <Step
-          key={lessonText(title, 'en')}
-          lesson={lesson}
-          n={n}
+    <article className={styles.paper} lang={LANGUAGES[words.documentLang].tag}>
+      <Head {...head} />
+      {lesson.parts.map((part, n) => (
+        <PartSheet
+          key={n}
+          {...{ part, n, isLined }}
           picture={pictures[n] ?? null}
-          shot={shots[n] ?? null}
-          trace={trace}
+          stop={stopOfPart(lesson, trace, n)}
+          say={sayOf(n)}
         />
       ))}
-      <Questions lesson={lesson} />
+      {lesson.review?.length ? (
+        <section>
+          <h2>{words.t('questions')}</h2>
+          <ol className={styles.questions}>
+            {lesson.review.map((question, n) => (
+              <li key={n}>
+                <Asked question={question} say={sayOf(0)} />
+              </li>
+            ))}
+          </ol>
+        </section>
+      ) : null}
       <Terms lesson={lesson} />
-      {answers ? <Answers lesson={lesson} /> : null}
+      {hasAnswers ? <Answers lesson={lesson} sayOf={sayOf} /> : null}
     </article>
   )
 }

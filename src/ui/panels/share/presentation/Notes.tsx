@@ -5,8 +5,7 @@ import type { Lesson } from '#model/lesson/document.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import styles from './presentation.module.css'
-import type { ShownMoments } from './useMoments.ts'
-import { type SlideTexts, useLessonTold, useMomentTold, useStepsTold } from './usePresented.ts'
+import { type SlideTexts, useLessonTold, useStepsTold } from './usePresented.ts'
 
 function two(n: number): string {
   return String(n).padStart(2, '0')
@@ -61,19 +60,12 @@ function OfSteps({ since }: { readonly since: number }): ReactNode {
   return <Page told={useStepsTold()} since={since} />
 }
 
-function OfMoments({ moments, since }: { readonly moments: ShownMoments; readonly since: number }): ReactNode {
-  return <Page told={useMomentTold(moments)} since={since} />
-}
-
 interface NotesProps {
   readonly lesson: Lesson | null
-  /** Null: the presentation shows a lesson or the twelve steps. */
-  readonly moments: ShownMoments | null
   /** Start of the presentation, ms of real time. */
   readonly since: number
 }
 
-export function Notes({ lesson, moments, since }: NotesProps): ReactNode {
-  if (moments) return <OfMoments moments={moments} since={since} />
+export function Notes({ lesson, since }: NotesProps): ReactNode {
   return lesson ? <OfLesson lesson={lesson} since={since} /> : <OfSteps since={since} />
 }

@@ -6,14 +6,12 @@ import { PRESENTATION_TEXTS } from '#content/locales/features/presentation.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { Button, IconButton, useChord } from '../../../widgets/Button.tsx'
-import { useApp, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
+import { useApp, useSession, useWords } from '../../../widgets/context.ts'
 import { Narration } from '../../inspect/narration/Narration.tsx'
-import { Moments } from './Moments.tsx'
 import { Notes } from './Notes.tsx'
 import { type NotesWindow, useNotesWindow } from './notesWindow.ts'
 import styles from './presentation.module.css'
 import { useEnlarged } from './useEnlarged.ts'
-import { useMoments } from './useMoments.ts'
 import { beatsOf, usePresentedLesson } from './usePresented.ts'
 import { type Press, usePresenterKeys } from './usePresenterKeys.ts'
 
@@ -95,10 +93,7 @@ export function Presentation(): ReactNode {
   const app = useApp()
   const { t } = useWords(PRESENTATION_TEXTS)
   const lesson = usePresentedLesson()
-  const showsMoments = useOpenPanels((s) => s.showsMoments)
-  const shown = useMoments(showsMoments)
-  const moments = showsMoments && shown.count > 0 ? shown : null
-  const beats = moments ?? beatsOf(app, lesson)
+  const beats = beatsOf(app, lesson)
   const [blank, setBlank] = useState(false)
   const [noted, setNoted] = useState(false)
   const [since] = useState(() => Date.now())
@@ -120,12 +115,14 @@ export function Presentation(): ReactNode {
     notes.open(t('notes'))
     setNoted(false)
   }
-  const page = <Notes lesson={lesson} moments={moments} since={since} />
+  const page = <Notes lesson={lesson} since={since} />
   return (
     <>
       <aside ref={told} tabIndex={-1} className={styles.told} aria-label={t('name')}>
         <h1 className="unseen">Mesoscope</h1>
-        <div className={styles.scroll}>{moments ? <Moments moments={moments} /> : <Narration />}</div>
+        <div className={styles.scroll}>
+          <Narration />
+        </div>
         <Bar notes={notes} noted={noted} onPress={onPress} onWindow={onWindow} />
       </aside>
       {notes.blocked ? <output className={styles.blocked}>{t('blocked')}</output> : null}

@@ -1,5 +1,5 @@
 /**
- * Subject of a presentation, with steps forwards and backwards: the open lesson, the storyboard, or the twelve steps.
+ * Subject of a presentation, with steps forwards and backwards: the open lesson, or the twelve steps.
  */
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
@@ -7,7 +7,6 @@ import { backward, lead } from '#store/learning/lessonPlay.ts'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { usePartTexts, useProgress } from '../../learn/lessons/useLesson.ts'
 import { useTold } from '../../inspect/narration/Narration.tsx'
-import type { ShownMoments } from './useMoments.ts'
 
 export interface Beats {
   readonly forward: () => void
@@ -42,18 +41,11 @@ export function useLessonTold(lesson: Lesson): SlideTexts {
   const [say, sayNext] = [usePartTexts(lesson, part), usePartTexts(lesson, part + 1)]
   const [here, next] = lesson.parts.slice(part)
   return {
-    here: say(here?.title),
+    here: say(here?.title ?? here?.text),
     note: say(here?.notes) || null,
-    next: next ? sayNext(next.title) : null,
+    next: next ? sayNext(next.title ?? next.text ?? next.question?.text) : null,
     acts: task === 'open',
   }
-}
-
-/** Notes for a storyboard frame: the text of the step that it shows. */
-export function useMomentTold({ n, headline }: ShownMoments): SlideTexts {
-  const { t } = useWords()
-  const { cause } = useTold()
-  return { here: headline(n) ?? '', note: t(`step.${cause}.text`), next: headline(n + 1), acts: false }
 }
 
 const STEPS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const

@@ -1,0 +1,30 @@
+/** Converts the title, note and question of a link to a lesson. */
+import type { Lesson, OrdinalMoment, Part } from '../lesson/document.ts'
+import { LESSON_LIMITS } from '../lesson/limits.ts'
+import type { ScenarioDocument } from '../scenario/document.ts'
+import { type LinkBriefing, type LinkPosition, UNTIMED } from './types.ts'
+
+export function momentOfPosition({ ordinal, at, name }: Omit<LinkPosition, 'checksum'>): OrdinalMoment {
+  const named = name === '' || name.length > LESSON_LIMITS.title ? {} : { name }
+  return at === UNTIMED ? { ordinal } : { ordinal, atMs: at, ...named }
+}
+
+/** The note is shown at the link's moment; the question there too, or in a second part where playing stops. */
+export function briefingLesson(
+  { title, note, question, until }: LinkBriefing,
+  position: LinkPosition | null,
+  scenario: ScenarioDocument,
+): Lesson {
+  const asks: Part = question === '' ? {} : { question: { text: question } }
+  const first: Part = {
+    moment: position ? momentOfPosition(position) : { ordinal: -1 },
+    ...(note === '' ? {} : { text: note }),
+  }
+  return {
+    version: 1,
+    kind: 'lesson',
+    title: title || { en: 'Note from this link', zh: '链接中的说明' },
+    scenario,
+    parts: until ? [first, { moment: momentOfPosition(until), ...asks }] : [{ ...first, ...asks }],
+  }
+}

@@ -1,0 +1,51 @@
+/** The keys of a link that carry a lesson: `l` (packed), or `lesson` (a built-in id), and `p` (the part, from 1). */
+import { isPlainObject } from '#base/json.ts'
+import { err, ok, type Result } from '#base/result.ts'
+import type { Lesson } from '../lesson/document.ts'
+import { applyPatch, makePatch, parsePatch } from '../patch.ts'
+import type { ScenarioDocument } from '../scenario/document.ts'
+import { minimalDocument } from '../scenario/print.ts'
+import { packedOperations, unpackedOperations } from './operations.ts'
+import { pack, problem, unpack } from './pack.ts'
+import type { Deflate, Inflate, LinkLesson, LinkProblem } from './types.ts'
+
+type Params = Readonly<Record<string, string>>
+
+/** The lesson's scenario is written as its difference from the link's run, which is usually none. */
+function packedLesson(run: ScenarioDocument, { id: _id, kind: _kind, scenario, parts, ...rest }: Lesson): object {
+  const changes = packedOperations(makePatch(minimalDocument(run), scenario))
+  const withoutPictures = parts.map(({ picture: _picture, ...part }) => part)
+  return { ...rest, parts: withoutPictures, ...(changes.length > 0 ? { scenario: changes } : {}) }
+}
+
+export async function lessonKeys(
+  run: ScenarioDocument,
+  { source, part }: LinkLesson<Lesson>,
+  deflate: Deflate,
+): Promise<Result<Params, LinkProblem>> {
+  const place = part > 0 ? { p: String(part + 1) } : {}
+  if (typeof source === 'string') return ok({ lesson: source, ...place })
+  const packed = await pack(packedLesson(run, source), deflate)
+  if (!packed.ok) return err(problem('lessonTooLarge', '', 'this lesson is too large for a link; save it as a file'))
+  return ok({ ...place, l: packed.value })
+}
+
+/** The lesson of a link, not yet validated; null if it has none. */
+export async function readLesson(
+  run: ScenarioDocument,
+  { l, lesson, p = '' }: Params,
+  inflate: Inflate,
+): Promise<Result<LinkLesson<object>, LinkProblem> | null> {
+  const part = /^[1-9]\d{0,2}$/.test(p) ? Number(p) - 1 : 0
+  if (l === undefined) return lesson ? ok({ source: lesson.slice(0, 100), part }) : null
+  const damaged = err(problem('lessonDamaged', '', 'the lesson in this link is damaged or cut off'))
+  const unpacked = await unpack(l, 'changes', inflate)
+  if (!unpacked.ok && unpacked.error.code === 'tooLarge')
+    return err(problem('lessonTooLarge', '', 'the lesson in this link exceeds 64 KiB packed or 2 MiB unpacked'))
+  if (!unpacked.ok || !isPlainObject(unpacked.value)) return damaged
+  // Without its id, a changed copy cannot pass for a built-in lesson.
+  const { id: _id, scenario = [], ...rest } = unpacked.value
+  const changes = parsePatch(unpackedOperations(scenario))
+  const patched = changes.ok ? applyPatch(minimalDocument(run), changes.value) : changes
+  return patched.ok ? ok({ source: { ...rest, kind: 'lesson', scenario: patched.value }, part }) : damaged
+}

@@ -1,0 +1,146 @@
+/** Opens and closes the lesson editor, and previews its draft in the player. */
+import type { Lesson } from '#model/lesson/document.ts'
+import type { App } from '../app.ts'
+import { compareWith } from '../compare/comparing.ts'
+import { beginLesson, endLesson } from '../learning/lessonOpening.ts'
+import { sameDocument } from '../links/opening.ts'
+import { isLive } from '../live/live.ts'
+import { freshId, markImported } from '../session/edits.ts'
+import { currentBranch, type Session } from '../session/session.ts'
+import { type Draft, listDrafts, loadDraft } from './draftStorage.ts'
+import { openPart, openScenario, showRun } from './editorRun.ts'
+import { changeLesson, CLOSED, editorOf, saveOpenDraft } from './editorState.ts'
+import { finishedLesson } from './lessonEdits.ts'
+import { storyboardLesson } from './storyboardLesson.ts'
+
+const WATCHING = new WeakMap<App['store'], () => void>()
+
+/** What the user does to the run while writing becomes part of the lesson's scenario. */
+function follow(app: App, session: Session, before: Session): void {
+  const { draft, run } = editorOf(app).getState()
+  if (!draft || session.branches === before.branches) return
+  if (session.workspace !== before.workspace && draft.lesson.parts.length > 0) return closeEditor(app)
+  const { document } = currentBranch(session)
+  if (run !== 'scenario' || document === currentBranch(before).document) return
+  // A live cluster changes its document every second.
+  const options = isLive(session) ? { field: 'scenario' } : {}
+  // An empty draft is not worth storing yet.
+  if (draft.lesson.parts.length > 0) changeLesson(app, (lesson) => ({ ...lesson, scenario: document }), options)
+  else editorOf(app).setState({ draft: { ...draft, lesson: { ...draft.lesson, scenario: document } } })
+}
+
+function watch(app: App): () => void {
+  const stops = [
+    app.store.subscribe((session, before) => follow(app, session, before)),
+    app.panels.subscribe(({ lesson, editor }, before) => {
+      if (lesson === before.lesson) return
+      if (lesson !== null && (editor === 'writing' || before.lesson !== null)) closeEditor(app)
+      else if (lesson === null) leavePreview(app, before.part)
+    }),
+  ]
+  return () => {
+    for (const stop of stops) stop()
+  }
+}
+
+export function closeEditor(app: App): void {
+  WATCHING.get(app.store)?.()
+  WATCHING.delete(app.store)
+  app.panels.setState({ editor: null })
+  editorOf(app).setState(CLOSED)
+}
+
+/** `part`: opened and shown; null leaves the cursor where it is. */
+export async function openDraft(app: App, draft: Draft, part: number | null): Promise<void> {
+  closeEditor(app)
+  endLesson(app)
+  await openScenario(app, draft.lesson.scenario)
+  if (draft.isImported) markImported(app.opener.writer)
+  const saving = draft.edition > 0 ? 'saved' : 'new'
+  editorOf(app).setState({ ...CLOSED, draft, part, saving, run: 'scenario' })
+  compareWith(null)
+  app.panels.setState({ editor: 'writing', dialog: null, tour: null })
+  WATCHING.set(app.store, watch(app))
+  if (part !== null) openPart(app, part)
+}
+
+function newDraft({ store }: App, lesson: Lesson, id = freshId()): Draft {
+  const isImported = store.getState().isImported === true
+  return { id, edition: 0, savedAtMs: 0, lesson, isImported }
+}
+
+interface CopyOptions {
+  readonly part?: number
+  readonly isImported?: boolean
+}
+
+/** Opens a copy of any lesson. It is stored at its first change. */
+export function editLesson(app: App, { id: _id, ...lesson }: Lesson, options: CopyOptions): Promise<void> {
+  const draft = newDraft(app, lesson)
+  return openDraft(app, { ...draft, isImported: options.isImported ?? draft.isImported }, options.part ?? 0)
+}
+
+export function startLesson(app: App): Promise<void> {
+  const { document: scenario } = currentBranch(app.store.getState())
+  return openDraft(app, newDraft(app, { version: 1, kind: 'lesson', title: '', scenario, parts: [] }), null)
+}
+
+/** Opens the lesson that belongs to the open run: its storyboard, or else its newest draft, or else a new one. */
+export async function writeLesson(app: App): Promise<void> {
+  if (app.panels.getState().editor === 'preview') return endLesson(app)
+  await editorOf(app).saves
+  const entries = await app.opener.persistence.entries()
+  const session = app.store.getState()
+  const board = storyboardLesson(session, app.opener.storage)
+  const migrated = board && (await loadDraft(entries, board.id).catch(() => null))
+  if (board && migrated === null) {
+    await openDraft(app, newDraft(app, board.lesson, board.id), null)
+    return saveOpenDraft(app)
+  }
+  const drafts = await listDrafts(entries).catch(() => [])
+  const { document } = currentBranch(session)
+  const own = drafts.find(({ id, lesson }) => id === board?.id || sameDocument(lesson.scenario, document))
+  return own ? openDraft(app, own, null) : startLesson(app)
+}
+
+/** Edits a copy of the lesson that plays; in a preview, the draft itself. */
+export async function editPlayingLesson(app: App): Promise<void> {
+  const { lesson, part, editor } = app.panels.getState()
+  if (editor === 'preview') endLesson(app)
+  else if (lesson) await editLesson(app, lesson, { part })
+}
+
+/** Opens the editor if necessary, which then adds a part at the cursor. */
+export async function addPartSoon(app: App): Promise<void> {
+  if (app.panels.getState().editor === null) await writeLesson(app)
+  app.panels.setState({ addsPart: true, dialog: null })
+}
+
+/** Plays the draft from its start in the presentation that has just begun, and returns to the editor after it. */
+export async function presentDraft(app: App): Promise<void> {
+  if (app.panels.getState().editor === null) await writeLesson(app)
+  const lesson = editorOf(app).getState().draft?.lesson
+  if (!lesson?.parts.length || !app.panels.getState().presenting) return
+  previewLesson(app, finishedLesson(lesson), 0)
+  const stop = app.panels.subscribe(({ presenting, editor }) => {
+    if (presenting) return
+    stop()
+    if (editor === 'preview') endLesson(app)
+  })
+}
+
+/** Plays the finished draft from a part on. What is done to the run meanwhile does not change the draft. */
+export function previewLesson(app: App, lesson: Lesson, part: number): void {
+  showRun(app, lesson.scenario, 'other')
+  app.panels.setState({ editor: 'preview', dialog: null })
+  beginLesson(app, lesson, { part, keepRun: true })
+}
+
+/** The player also ends a lesson when another scenario opens, so this waits until the session has told everyone. */
+function leavePreview(app: App, part: number): void {
+  queueMicrotask(() => {
+    if (app.panels.getState().editor !== 'preview') return
+    app.panels.setState({ editor: 'writing' })
+    openPart(app, part)
+  })
+}

@@ -1,0 +1,104 @@
+/** Shows a part of the draft on the page: its run, its view and its moment. */
+import { documentLang } from '#content/locales/languages.ts'
+import { lessonPlaces } from '#derive/lessons/lessonProgress.ts'
+import { viewOfPart } from '#derive/lessons/lessonView.ts'
+import { searchMoment, START } from '#derive/lessons/momentSearch.ts'
+import type { Lesson, Part } from '#model/lesson/document.ts'
+import { lessonText } from '#model/lesson/text.ts'
+import { momentOfPosition } from '#model/link/briefingLesson.ts'
+import { recordName } from '#model/link/moment.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import type { App } from '../app.ts'
+import { lessonRun } from '../learning/lessonRun.ts'
+import { jumpTo, simulateUntil } from '../learning/lessonSearch.ts'
+import { baseOf, titleOf } from '../links/builtIn.ts'
+import { branchWith, sameDocument } from '../links/opening.ts'
+import { addBranch, switchBranch, travelTo } from '../session/edits.ts'
+import { currentBranch, type Cursor, type Session } from '../session/session.ts'
+import { SideRuns } from '../simulator/sideRuns.ts'
+import { editorOf, type EditorState } from './editorState.ts'
+
+/** Switches to a document in the open workspace, by its branch or by undo and redo; false if it has none. */
+function switchTo({ opener: { writer } }: App, document: ScenarioDocument): boolean {
+  const known = branchWith(writer.session, document)
+  if (known === null) return travelTo(writer, (other) => sameDocument(other, document))
+  switchBranch(writer, known)
+  return true
+}
+
+/** Opens a lesson's scenario, unless the open workspace has it. */
+export async function openScenario(app: App, document: ScenarioDocument): Promise<void> {
+  if (switchTo(app, document)) return
+  const base = (await baseOf(document))?.id ?? null
+  app.intents.openDocument(document, { name: titleOf(document, app.store.getState().lang), base })
+}
+
+export function showRun(app: App, document: ScenarioDocument, run: EditorState['run']): void {
+  const editor = editorOf(app)
+  const { writer } = app.opener
+  editor.setState({ run: 'other' })
+  if (!switchTo(app, document)) {
+    const name = lessonText(editor.getState().draft?.lesson.title, documentLang(writer.session.lang))
+    switchBranch(writer, addBranch(writer, document, name || null) ?? writer.session.current)
+  }
+  editor.setState({ run })
+}
+
+/** Where a part stops in a run. A part with a fixed moment is found even if an earlier one is not. */
+export function stopOfPart(lesson: Lesson, trace: TraceStore, n: number): Cursor | null {
+  const moment = lesson.parts[n]?.moment
+  const isFixed = moment && ('ordinal' in moment || 'atMs' in moment)
+  return isFixed ? searchMoment(trace, moment, START)() : (lessonPlaces(lesson, trace)[n]?.stop ?? null)
+}
+
+async function runOfPart({ makeWorker }: App, lesson: Lesson, n: number): Promise<ScenarioDocument | null> {
+  const runs = new SideRuns(makeWorker)
+  const played = await lessonRun(lesson, (document) => runs.run(document), n).finally(() => runs.stop())
+  return played?.document ?? null
+}
+
+async function showPart(app: App, lesson: Lesson, n: number): Promise<void> {
+  const { store, intents } = app
+  const editor = editorOf(app)
+  const isLeft = (): boolean => editor.getState().part !== n || app.panels.getState().editor !== 'writing'
+  const solved = lesson.parts.slice(0, n).some(({ task }) => task) ? await runOfPart(app, lesson, n) : null
+  if (isLeft()) return
+  showRun(app, solved ?? lesson.scenario, solved ? 'afterTask' : 'scenario')
+  intents.setPlaying(false)
+  intents.setView({ figure: store.getState().view.figure, ...viewOfPart(lesson, n) })
+  const find = (): Cursor | null => stopOfPart(lesson, currentBranch(store.getState()).trace, n)
+  const stop = await simulateUntil(app, lesson.parts[n]?.moment, find)
+  if (isLeft()) return
+  if (stop === 'missing') editor.setState({ isLost: true })
+  else if (stop !== 'left') jumpTo(app, stop)
+}
+
+/** Opens a part's form and goes to its moment; null closes the form and leaves the cursor. */
+export function openPart(app: App, n: number | null): void {
+  const editor = editorOf(app)
+  const lesson = editor.getState().draft?.lesson
+  if (!lesson) return
+  const part = n !== null && lesson.parts[n] ? n : null
+  editor.setState({ part, picked: null, isLost: false })
+  if (part === null) showRun(app, lesson.scenario, 'scenario')
+  else void showPart(app, lesson, part)
+}
+
+/** A record as a moment that is also found if the run replays differently. */
+export function momentAt(trace: TraceStore, ordinal: number): NonNullable<Part['moment']> {
+  return momentOfPosition({ ordinal, at: trace.at[ordinal] as number, name: recordName(trace, ordinal) })
+}
+
+/** The cursor and the view as the place of a part. */
+export function placeNow(session: Session): Required<Pick<Part, 'moment' | 'view'>> {
+  const { trace } = currentBranch(session)
+  const { figure, depth, scale, hidden, folded } = session.view
+  const ordinal = Math.min(session.cursor.ordinal, trace.count - 1)
+  const atMs = Math.floor(session.cursor.at)
+  const isBetween = atMs > (trace.at[ordinal] ?? 0) && trace.ordinalAt(atMs) === ordinal
+  return {
+    moment: ordinal < 0 ? { ordinal: -1 } : isBetween ? { ordinal, atMs } : momentAt(trace, ordinal),
+    view: figure === 'sequence' ? { figure, depth, scale, hidden, folded } : { figure },
+  }
+}

@@ -1,0 +1,136 @@
+/** State of the lesson editor: the draft, its open part, undo and redo. Every change is stored at once. */
+import type { Lesson, Subject } from '#model/lesson/document.ts'
+import { createStore, type StoreApi } from 'zustand/vanilla'
+import type { App } from '../app.ts'
+import { failureOf } from '../persistence/failure.ts'
+import { freshId } from '../session/edits.ts'
+import { type Draft, saveDraft } from './draftStorage.ts'
+
+const MAX_UNDO = 200
+
+interface Snapshot {
+  readonly lesson: Lesson
+  readonly part: number | null
+}
+
+export interface EditorState {
+  /** Null while the editor is closed. */
+  readonly draft: Draft | null
+  /** Index of the part whose form is open. */
+  readonly part: number | null
+  readonly undo: readonly Snapshot[]
+  readonly redo: readonly Snapshot[]
+  /** The field that was changed last: typing on in it is one step of undo. */
+  readonly field: string | null
+  /**
+   * What the run on the screen is. `scenario`: the lesson's own, so changes to it change the lesson. `afterTask`: it
+   * includes the solutions of earlier tasks. `solution`: changes are recorded for the open part's goal. `other`: the
+   * editor is switching runs, or a preview plays.
+   */
+  readonly run: 'scenario' | 'afterTask' | 'solution' | 'other'
+  /** What the user clicked away from the open part's moment; the next new part points at it. */
+  readonly picked: Subject | null
+  /** Whether the run lacks the moment of the open part. */
+  readonly isLost: boolean
+  readonly saving: 'new' | 'pending' | 'saved' | 'failed'
+}
+
+export const CLOSED: EditorState = {
+  draft: null,
+  part: null,
+  undo: [],
+  redo: [],
+  field: null,
+  run: 'other',
+  picked: null,
+  isLost: false,
+  saving: 'new',
+}
+
+interface Editor extends StoreApi<EditorState> {
+  /** Resolves when all changes so far are stored. */
+  saves: Promise<void>
+}
+
+const EDITORS = new WeakMap<App['store'], Editor>()
+
+export function editorOf({ store }: Pick<App, 'store'>): Editor {
+  const editor = EDITORS.get(store) ?? { ...createStore<EditorState>(() => CLOSED), saves: Promise.resolve() }
+  EDITORS.set(store, editor)
+  return editor
+}
+
+/** The last stored edition of each draft that this tab opened, by the id that it had then. */
+const STORED = new WeakMap<Editor, Map<string, Draft>>()
+
+/** The draft with the id and edition under which this tab stored it last. */
+export function asStored(app: App, draft: Draft): Draft {
+  const last = STORED.get(editorOf(app))?.get(draft.id)
+  return last && last.edition > draft.edition ? { ...draft, id: last.id, edition: last.edition } : draft
+}
+
+/** Queues the open draft for storage. A newer change of the same draft replaces a waiting one. */
+export function saveOpenDraft(app: App): void {
+  const editor = editorOf(app)
+  const { draft } = editor.getState()
+  if (!draft) return
+  const stored = STORED.get(editor) ?? new Map<string, Draft>()
+  STORED.set(editor, stored)
+  const report = (saving: EditorState['saving']): void => {
+    if (editor.getState().draft === draft) editor.setState({ saving })
+  }
+  const save = async (): Promise<void> => {
+    const now = editor.getState().draft
+    if (now !== draft && now?.id === draft.id) return
+    stored.set(draft.id, await saveDraft(await app.opener.persistence.entries(), asStored(app, draft), freshId()))
+    report('saved')
+  }
+  report('pending')
+  editor.saves = editor.saves.then(save).catch((error: unknown) => {
+    report('failed')
+    app.opener.persistence.tell(failureOf(error))
+  })
+}
+
+interface ChangeOptions {
+  /** Name of the text field that is being typed in. */
+  readonly field?: string
+  /** The part that is open afterwards. */
+  readonly part?: number | null
+}
+
+export function changeLesson(app: App, change: (lesson: Lesson) => Lesson, options: ChangeOptions = {}): void {
+  const editor = editorOf(app)
+  const { draft, part, undo, field: lastField } = editor.getState()
+  if (!draft) return
+  const lesson = change(draft.lesson)
+  if (lesson === draft.lesson) return
+  const field = options.field === undefined ? null : `${part} ${options.field}`
+  editor.setState({
+    draft: { ...draft, lesson, isImported: draft.isImported || app.store.getState().isImported === true },
+    part: options.part === undefined ? part : options.part,
+    undo: field !== null && field === lastField ? undo : [...undo, { lesson: draft.lesson, part }].slice(-MAX_UNDO),
+    redo: [],
+    field,
+  })
+  saveOpenDraft(app)
+}
+
+/** Undoes or redoes one change; returns false if there is none. */
+export function travelLesson(app: App, way: 'undo' | 'redo'): boolean {
+  const editor = editorOf(app)
+  const state = editor.getState()
+  const { draft } = state
+  const target = state[way].at(-1)
+  if (!draft || !target) return false
+  const other = way === 'undo' ? 'redo' : 'undo'
+  editor.setState({
+    draft: { ...draft, lesson: target.lesson },
+    part: target.part,
+    field: null,
+    [way]: state[way].slice(0, -1),
+    [other]: [...state[other], { lesson: draft.lesson, part: state.part }],
+  })
+  saveOpenDraft(app)
+  return true
+}

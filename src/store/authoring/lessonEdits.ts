@@ -1,0 +1,105 @@
+/** Changes to a lesson that is being written, as pure functions. */
+import type { Lesson, Part, Question } from '#model/lesson/document.ts'
+import type { Goal } from '#model/lesson/goal.ts'
+import type { Bilingual, LessonText } from '#model/lesson/text.ts'
+
+/** Stand in for required texts that were left blank. */
+export const UNTITLED: Bilingual = { en: 'Untitled lesson', zh: '未命名课程' }
+const SOLUTION: Bilingual = { en: 'One way to reach the goal.', zh: '达成目标的一种方法。' }
+
+/** A change of some keys; `undefined` removes a key. */
+export type Changes<T> = { readonly [K in keyof T]?: T[K] | undefined }
+
+export function changed<T extends object>(value: T, changes: Changes<T>): T {
+  return Object.fromEntries(Object.entries({ ...value, ...changes }).filter(([, one]) => one !== undefined)) as T
+}
+
+/** A text in two languages changes only in the given one. */
+export function withText(before: LessonText | undefined, lang: keyof Bilingual, text: string): LessonText {
+  return typeof before === 'object' ? { ...before, [lang]: text } : text
+}
+
+export function withPart(lesson: Lesson, n: number, changes: Changes<Part>): Lesson {
+  return { ...lesson, parts: lesson.parts.map((part, k) => (k === n ? changed(part, changes) : part)) }
+}
+
+/** The parts with their inherited views and moments written out, so that they keep them in another order. */
+function independentParts({ view: first, parts }: Lesson): readonly Part[] {
+  let [view, moment]: [Part['view'], Part['moment']] = [first, { ordinal: -1 }]
+  return parts.map((part) => {
+    view = part.view ? { ...view, ...part.view } : view
+    // A pattern or a delay, repeated, would lead to a later record.
+    const isFixed = moment !== undefined && ('ordinal' in moment || 'atMs' in moment)
+    moment = part.moment ?? (isFixed ? moment : undefined)
+    return changed(part, { view, moment })
+  })
+}
+
+export function insertParts(lesson: Lesson, n: number, parts: readonly Part[]): Lesson {
+  return { ...lesson, parts: independentParts(lesson).toSpliced(n, 0, ...parts) }
+}
+
+export function removePart(lesson: Lesson, n: number): Lesson {
+  return { ...lesson, parts: independentParts(lesson).toSpliced(n, 1) }
+}
+
+export function movePart(lesson: Lesson, n: number, by: 1 | -1): Lesson {
+  const parts = independentParts(lesson)
+  const [one, other] = [parts[n], parts[n + by]]
+  return one && other ? { ...lesson, parts: parts.with(n, other).with(n + by, one) } : lesson
+}
+
+/** Sets a part to another moment and view. Its stored picture shows the old one, so it is removed. */
+export function withPlace(lesson: Lesson, n: number, place: Pick<Part, 'moment' | 'view'>): Lesson {
+  return withPart({ ...lesson, parts: independentParts(lesson) }, n, { ...place, picture: undefined })
+}
+
+/** Undefined for a blank text; a blank translation is replaced by the other one. */
+export function filled(text: LessonText | undefined): LessonText | undefined {
+  if (typeof text !== 'object') return text?.trim() ? text : undefined
+  const [en, zh] = [text.en.trim() !== '', text.zh.trim() !== '']
+  return en && zh ? text : en ? text.en : zh ? text.zh : undefined
+}
+
+function finishedQuestion(question: Question): Question {
+  const answers = (question.answers ?? []).flatMap((answer) => {
+    const text = filled(answer.text)
+    return text ? [changed(answer, { text, explanation: filled(answer.explanation) })] : []
+  })
+  return changed(question, {
+    text: filled(question.text) ?? '',
+    answers: answers.length > 0 ? answers : undefined,
+    explanation: filled(question.explanation),
+  })
+}
+
+function finishedGoal(goal: Goal): Goal {
+  const { solution } = goal
+  const hints = (goal.hints ?? []).flatMap((hint) => filled(hint) ?? [])
+  return changed(goal, {
+    hints: hints.length > 0 ? hints : undefined,
+    cause: filled(goal.cause),
+    solution: solution && { ...solution, text: filled(solution.text) ?? SOLUTION },
+  })
+}
+
+function finishedPart(part: Part): Part {
+  return changed(part, {
+    title: filled(part.title),
+    text: filled(part.text),
+    notes: filled(part.notes),
+    question: part.question && finishedQuestion(part.question),
+    task: part.task && changed(part.task, { hint: filled(part.task.hint) }),
+    goal: part.goal && finishedGoal(part.goal),
+  })
+}
+
+/** The draft without its blank optional fields, as it is played and shared. */
+export function finishedLesson(lesson: Lesson): Lesson {
+  return changed(lesson, {
+    title: filled(lesson.title) ?? UNTITLED,
+    subtitle: filled(lesson.subtitle),
+    summary: filled(lesson.summary),
+    parts: lesson.parts.map(finishedPart),
+  })
+}

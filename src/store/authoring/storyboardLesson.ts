@@ -1,0 +1,40 @@
+/** Converts a stored storyboard, with the title, note and question that were typed for its link, to a lesson. */
+import { isPlainObject } from '#base/json.ts'
+import { hashText } from '#base/rng.ts'
+import type { Lesson, Part } from '#model/lesson/document.ts'
+import { releasedFrames } from '../persistence/releasedBoards.ts'
+import type { Store } from '../persistence/versioned.ts'
+import { currentBranch, type SavedFrame, type Session } from '../session/session.ts'
+
+/** The fields of the link's form, which a workspace stored as its draft `briefing`. */
+function briefingFields(text = '{}'): Readonly<Record<'title' | 'note' | 'question' | 'until', string>> {
+  let value: unknown
+  try {
+    value = JSON.parse(text)
+  } catch {
+    value = null
+  }
+  const field = (key: string): string => (isPlainObject(value) && typeof value[key] === 'string' ? value[key] : '')
+  return { title: field('title'), note: field('note'), question: field('question'), until: field('until') }
+}
+
+function partOf({ caption, ordinal, at, z, width, height }: SavedFrame): Part {
+  return { moment: { ordinal, atMs: Math.floor(at) }, title: caption, picture: { z, width, height } }
+}
+
+/** The lesson of the current branch's storyboard, with an id that is the same each time; null if there is none. */
+export function storyboardLesson(session: Session, storage: Store): { id: string; lesson: Lesson } | null {
+  const { id, document, parent, frames: own } = currentBranch(session)
+  // Storyboards of the first release belong to original branches; later branches may reuse their ids.
+  const frames = own ?? (parent === null ? releasedFrames(storage, { id, document, base: session.base }) : null) ?? []
+  const { title, note, question, until } = briefingFields(session.drafts['briefing'])
+  if (frames.length === 0 && `${title}${note}${question}`.trim() === '') return null
+  const parts = frames.length > 0 ? frames.map(partOf) : [{ moment: { ordinal: -1 } }]
+  if (note.trim() !== '') parts[0] = { ...parts[0], text: note }
+  const moment = /^\d{1,9}$/.test(until) ? { moment: { ordinal: Number(until) } } : {}
+  if (question.trim() !== '') parts.push({ ...moment, question: { text: question } })
+  return {
+    id: `storyboard-${hashText(JSON.stringify([title, parts])).toString(36)}`,
+    lesson: { version: 1, kind: 'lesson', title, scenario: document, view: { figure: session.view.figure }, parts },
+  }
+}

@@ -1,0 +1,83 @@
+/** Plays the lesson of a link or a file, or says why it cannot be played. */
+import { sameJson } from '#base/json.ts'
+import type { Result } from '#base/result.ts'
+import { coded } from '#model/errors/coded.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import { parseLesson } from '#model/lesson/parse.ts'
+import { briefingLesson } from '#model/link/briefingLesson.ts'
+import type { OpenedLink } from '#model/link/types.ts'
+import { issueAt } from '#model/scenario/read.ts'
+import type { ParseIssue } from '#model/scenario/types.ts'
+import type { App } from '../app.ts'
+import { goToPart } from '../learning/lessonPlay.ts'
+import { beginLesson, endLesson, loadLesson, resolveLesson } from '../learning/lessonOpening.ts'
+import { markImported } from '../session/edits.ts'
+import { ownLesson } from './playingLesson.ts'
+
+/** Validates JSON text or a JSON value, and loads the built-in scenario that it may name. */
+export async function readLessonInput(input: unknown): Promise<Result<Lesson, readonly ParseIssue[]>> {
+  const parsed = parseLesson(input)
+  if (!parsed.ok) return parsed
+  const lesson = await resolveLesson(parsed.value)
+  if (lesson) return { ok: true, value: lesson }
+  return { ok: false, error: [issueAt('/scenario', coded('unknownBuiltIn', { id: parsed.value.scenario as string }))] }
+}
+
+/** Null if the input has errors, which a notice lists. `name`: of the file; null for a link. */
+export async function readOrReport({ intents }: App, input: unknown, name: string | null): Promise<Lesson | null> {
+  const read = await readLessonInput(input)
+  if (read.ok) return read.value
+  const key = name === null ? 'notice.link.lesson' : 'notice.import.lesson'
+  intents.notify({ key, params: { name: name ?? '' }, tone: 'error', details: read.error })
+  return null
+}
+
+/** Also true for a lesson file that was cut off, so that its error is reported as that of a lesson. */
+export function isLessonText(text: string): boolean {
+  if (!/"kind"\s*:\s*"lesson"/.test(text)) return false
+  try {
+    return (JSON.parse(text) as { readonly kind?: unknown }).kind === 'lesson'
+  } catch {
+    return !/"labels"|"env"/.test(text.slice(0, text.indexOf('"lesson"')))
+  }
+}
+
+export async function playLessonFile(app: App, text: string, name: string): Promise<void> {
+  const lesson = await readOrReport(app, text, name)
+  if (lesson && beginLesson(app, lesson).length === 0) markImported(app.opener.writer)
+}
+
+async function lessonIn(app: App, { lesson, briefing, position, scenario }: OpenedLink): Promise<Lesson | null> {
+  if (!lesson) return briefing && scenario ? briefingLesson(briefing, position ?? null, scenario.document) : null
+  const { source } = lesson
+  if (typeof source !== 'string') return readOrReport(app, source, null)
+  const builtIn = await loadLesson(source)
+  if (!builtIn) app.intents.notify({ key: 'notice.link.unknownLesson', params: { about: source }, tone: 'error' })
+  return builtIn
+}
+
+/** Plays a lesson on the open run without moving the cursor. */
+export async function playHere(app: App, lesson: Lesson, part: number): Promise<void> {
+  const { store, panels, intents } = app
+  const { cursor, selection, view } = store.getState()
+  beginLesson(app, lesson, { part, keepRun: true })
+  await goToPart(app, panels.getState().part)
+  if (panels.getState().lesson !== lesson) return
+  intents.setView(view)
+  intents.seek(cursor)
+  intents.select(selection)
+}
+
+/** `settled`: resolves when the cursor is at the link's own moment; null if it has none. */
+export async function playLinkedLesson(app: App, link: OpenedLink, settled: Promise<void> | null): Promise<void> {
+  if (!link.lesson && !link.briefing) return ownLesson(app.panels.getState()) ? endLesson(app) : undefined
+  const { workspace } = app.store.getState()
+  const [lesson] = await Promise.all([lessonIn(app, link), settled])
+  if (!lesson || app.store.getState().workspace !== workspace) return
+  // Back and Forward within a lesson keep it, and with it what the learner has revealed.
+  const playing = app.panels.getState().lesson
+  const same = playing && sameJson(playing, lesson) ? playing : lesson
+  const part = link.lesson?.part ?? 0
+  if (settled) await playHere(app, same, part)
+  else beginLesson(app, same, { part, keepRun: true })
+}

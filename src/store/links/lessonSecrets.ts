@@ -1,0 +1,64 @@
+/** Redaction of a lesson. Beside its scenario, its solutions and answers can contain apps with secrets. */
+import { redactTogether } from '#content/scenarios/redaction.ts'
+import type { Lesson, LessonAction, Part, Question } from '#model/lesson/document.ts'
+import { applyPatch, makePatch } from '#model/patch.ts'
+import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
+import { parseScenario } from '#model/scenario/parse.ts'
+
+type Replace = (document: ScenarioDocument) => ScenarioDocument
+
+/** Rebuilds a lesson from its scenario, and from one variant of the scenario for each solution and answer. */
+function mapDocuments(lesson: Lesson, replace: Replace): Lesson {
+  const scenario = replace(lesson.scenario)
+  const actionsOf = (actions: readonly LessonAction[]): readonly LessonAction[] => {
+    const timed = actions.map((action) => ({ ...action, atMs: 0 }) as Action)
+    const replaced = replace({ ...lesson.scenario, actions: timed }).actions ?? []
+    return replaced.map(({ atMs: _atMs, ...action }) => action as LessonAction)
+  }
+  const questionOf = (question: Question): Question => {
+    const answers = question.answers?.map((one) => (one.actions ? { ...one, actions: actionsOf(one.actions) } : one))
+    return answers ? { ...question, answers } : question
+  }
+  const goalOf = ({ goal }: Part): Pick<Part, 'goal'> => {
+    if (!goal?.solution) return {}
+    const patched = applyPatch(lesson.scenario, goal.solution.change)
+    const { solution, ...unsolved } = goal
+    // A solution that no longer applies cannot be played, and cannot be searched for secrets either.
+    if (!patched.ok || !parseScenario(patched.value).ok) return { goal: unsolved }
+    const solved = replace(patched.value as ScenarioDocument)
+    const isSame = solved === patched.value && scenario === lesson.scenario
+    return isSame ? {} : { goal: { ...goal, solution: { ...solution, change: makePatch(scenario, solved) } } }
+  }
+  const parts = lesson.parts.map((part) => ({
+    ...part,
+    ...(part.question ? { question: questionOf(part.question) } : {}),
+    ...(part.task ? { task: { ...part.task, solution: actionsOf([part.task.solution])[0] as LessonAction } } : {}),
+    ...goalOf(part),
+  }))
+  return { ...lesson, scenario, parts, ...(lesson.review ? { review: lesson.review.map(questionOf) } : {}) }
+}
+
+/** The page asks again for every position of its cursor. */
+const DOCUMENTS = new WeakMap<Lesson, readonly ScenarioDocument[]>()
+
+/** Every document whose values a lesson contains, its scenario first. */
+export function lessonDocuments(lesson: Lesson): readonly ScenarioDocument[] {
+  const known = DOCUMENTS.get(lesson)
+  if (known) return known
+  const documents: ScenarioDocument[] = []
+  mapDocuments(lesson, (document) => (documents.push(document), document))
+  DOCUMENTS.set(lesson, documents)
+  return documents
+}
+
+/** Redacts a lesson and the runs that are shared with it, all with the same placeholders. */
+export function redactLesson(
+  lesson: Lesson,
+  runs: readonly ScenarioDocument[],
+): { readonly lesson: Lesson; readonly runs: readonly ScenarioDocument[] } {
+  const documents = [...runs, ...lessonDocuments(lesson)]
+  const redacted = redactTogether(documents)
+  const queue = redacted.slice(runs.length)
+  const replace: Replace = (document) => (redacted === documents ? document : (queue.shift() as ScenarioDocument))
+  return { lesson: mapDocuments(lesson, replace), runs: redacted.slice(0, runs.length) }
+}

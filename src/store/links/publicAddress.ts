@@ -1,0 +1,41 @@
+/** The address of the page in links for other people. A trainer who works on localhost sets the public one. */
+import { readVersioned, type Store, writeVersioned } from '../persistence/versioned.ts'
+
+const KEY = 'mesoscope.address'
+const VERSION = 1
+const MAX_LENGTH = 200
+
+/** Whether only the machine itself can open this address. */
+export function isLocalAddress(address: string): boolean {
+  const { protocol, hostname } = new URL(address)
+  return protocol === 'file:' || /^(?:(?:.+\.)?localhost\.?|127(?:\.\d+){3}|0\.0\.0\.0|\[::1?\])$/.test(hostname)
+}
+
+/** The page's address in a typed text, without credentials, query and fragment; null unless it is http or https. */
+export function parseAddress(text: string): string | null {
+  const typed = text.trim()
+  if (typed === '' || typed.length > MAX_LENGTH || /\s/.test(typed)) return null
+  const hasScheme = /^[a-z][a-z\d+-]*:(?!\d+(?:\/|$))/i.test(typed)
+  try {
+    const { protocol, origin, pathname } = new URL(hasScheme ? typed : `https://${typed}`)
+    return protocol === 'http:' || protocol === 'https:' ? `${origin}${pathname}` : null
+  } catch {
+    return null
+  }
+}
+
+/** The text that the user typed, or empty. */
+export function readPublicAddress(storage: Store): string {
+  const address = readVersioned(storage, KEY, VERSION)?.['address']
+  return typeof address === 'string' ? address : ''
+}
+
+export function savePublicAddress(storage: Store, address: string): void {
+  writeVersioned(storage, KEY, VERSION, { address: address.slice(0, MAX_LENGTH) })
+}
+
+/** What a shared link begins with. Only a local page uses the public address. */
+export function sharedAddress(typed: string, { origin, pathname }: Pick<Location, 'origin' | 'pathname'>): string {
+  const own = `${origin}${pathname}`
+  return (isLocalAddress(own) ? parseAddress(typed) : null) ?? own
+}

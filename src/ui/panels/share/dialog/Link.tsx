@@ -1,0 +1,72 @@
+/** A link to copy, with its QR code and its code for embedding. */
+import { SHARE_TEXTS } from '#content/locales/features/share.ts'
+import { type ReactNode, useEffect, useState } from 'react'
+import { useWords } from '../../../widgets/context.ts'
+import { LONGEST_QR, Qr } from '../../../widgets/Qr.tsx'
+import { Copy } from './Copy.tsx'
+import { PublicAddress, useAddress } from './PublicAddress.tsx'
+import styles from './share.module.css'
+
+type MakeFragment = () => Promise<string | null>
+
+/** The result of `make`: undefined while it is being made, null if it is too large for a link. */
+export function useFragment(make: MakeFragment): string | null | undefined {
+  const [made, setMade] = useState<{ readonly fragment: string | null; readonly by: MakeFragment } | null>(null)
+  useEffect(() => {
+    let isWanted = true
+    void make().then((fragment) => isWanted && setMade({ fragment, by: make }))
+    return () => {
+      isWanted = false
+    }
+  }, [make])
+  // The original link must not stay on the screen while the redacted one is being made.
+  return made?.by === make ? made.fragment : undefined
+}
+
+interface LinkProps {
+  readonly label: string
+  readonly fragment: string | undefined
+  /** What the link contains. */
+  readonly note: string
+}
+
+export function Link({ label, fragment, note }: LinkProps): ReactNode {
+  const { t } = useWords(SHARE_TEXTS)
+  const address = useAddress()
+  const [isBare, setBare] = useState(false)
+  const bare = `${address.page}?embed=1${fragment}`
+  const link = fragment === undefined ? '' : isBare ? bare : `${address.page}${fragment}`
+  const embed = link && `<iframe src="${bare}" width="800" height="600" title="Mesoscope"></iframe>`
+  return (
+    <>
+      <label className={styles.field}>
+        <span>
+          {label} <small>{link ? t('share.length', { count: link.length }) : t('share.none')}</small>
+        </span>
+        <textarea data-first readOnly rows={3} value={link} onFocus={(event) => event.target.select()} />
+      </label>
+      <p className={styles.files}>
+        <Copy text={link} label={t('share.copy')} look="primary" />
+        <label className={styles.check}>
+          <input type="checkbox" checked={isBare} onChange={(event) => setBare(event.target.checked)} />
+          {t('share.bare')}
+        </label>
+      </p>
+      <PublicAddress {...address} />
+      <p className={styles.note}>{note}</p>
+      {link && link.length <= LONGEST_QR ? (
+        <figure className={styles.qr}>
+          <Qr text={link} />
+          <figcaption>{t('share.qr')}</figcaption>
+        </figure>
+      ) : null}
+      <label className={styles.field}>
+        <span>{t('share.embed')}</span>
+        <textarea readOnly rows={3} value={embed} onFocus={(event) => event.target.select()} />
+      </label>
+      <p className={styles.files}>
+        <Copy text={embed} label={t('share.copyEmbed')} />
+      </p>
+    </>
+  )
+}

@@ -1,0 +1,73 @@
+/** The head of a handout: title, summary, lines for name and date, and the link to the lesson. */
+import { LESSONS } from '#content/lessons/index.ts'
+import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
+import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import { lessonText } from '#model/lesson/text.ts'
+import { isLocalAddress } from '#store/links/publicAddress.ts'
+import { linkOfLesson } from '#store/links/writeLink.ts'
+import { type ReactNode, useCallback } from 'react'
+import { useWords } from '../../../widgets/context.ts'
+import { LONGEST_QR, Qr } from '../../../widgets/Qr.tsx'
+import { useFragment } from '../dialog/Link.tsx'
+import styles from './handout.module.css'
+import { typedLink } from './typedLink.ts'
+
+export interface HeadProps {
+  readonly lesson: Lesson
+  /** The address of the page. */
+  readonly page: string
+  /** Whether the link includes values that can hold secrets. */
+  readonly isOriginal: boolean
+}
+
+/** A built-in lesson has a link that is short enough to be typed; of another one, at most its run has. */
+function Link({ lesson, page, isOriginal }: HeadProps): ReactNode {
+  const { t, colon } = useWords(HANDOUT_TEXTS)
+  const { id } = lesson
+  const make = useCallback(
+    async () => (id === undefined ? linkOfLesson(lesson, isOriginal) : `?lesson=${encodeURIComponent(id)}`),
+    [id, lesson, isOriginal],
+  )
+  const tail = useFragment(make)
+  if (!tail) return null
+  const link = `${page}${tail}`
+  const typed = typedLink(link)
+  return (
+    <figure className={styles.qr} data-long={id === undefined || undefined}>
+      {link.length <= LONGEST_QR ? <Qr text={link} /> : null}
+      <figcaption>
+        {id === undefined ? (
+          <a href={link}>{t('open')}</a>
+        ) : (
+          <>
+            {`${t('open')}${colon}`}
+            <a href={link}>{link}</a>
+          </>
+        )}
+        {typed === null ? null : <p>{`${t('openRun')}${colon}${typed}`}</p>}
+        {isLocalAddress(page) ? <p>{t('local')}</p> : null}
+      </figcaption>
+    </figure>
+  )
+}
+
+export function Head(props: HeadProps): ReactNode {
+  const { t, documentLang: lang } = useWords(HANDOUT_TEXTS)
+  const lessonWords = useWords(LESSON_TEXTS)
+  const { id, title: own, summary, subtitle } = props.lesson
+  const n = LESSONS.findIndex((entry) => entry.id === id) + 1
+  const title = lessonText(own, lang)
+  return (
+    <header className={styles.head}>
+      <div>
+        <h1>{n > 0 ? lessonWords.t('lesson.name', { n, title }) : title}</h1>
+        <p className={styles.written}>{lessonText(summary ?? subtitle, lang)}</p>
+        <p className={styles.who}>
+          {t('name')} <i /> {t('date')} <i />
+        </p>
+      </div>
+      <Link {...props} />
+    </header>
+  )
+}

@@ -1,0 +1,66 @@
+/** Questions on paper, and the sheet of answers. */
+import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
+import type { Lesson, Question } from '#model/lesson/document.ts'
+import type { LessonText } from '#model/lesson/text.ts'
+import type { ReactNode } from 'react'
+import { useWords } from '../../../widgets/context.ts'
+import styles from './handout.module.css'
+import { Lines } from './Lines.tsx'
+
+export type Say = (text: LessonText | undefined) => string
+
+export function Asked({ question, say }: { readonly question: Question; readonly say: Say }): ReactNode {
+  const { text, answers = [] } = question
+  return (
+    <>
+      <p className={styles.written}>{say(text)}</p>
+      {answers.length === 0 ? (
+        <Lines count={3} />
+      ) : (
+        <ol className={styles.options}>
+          {answers.map((answer, k) => (
+            <li key={k}>{say(answer.text)}</li>
+          ))}
+        </ol>
+      )}
+    </>
+  )
+}
+
+/** The correct answers by their letters, or all of them if they are options, and the explanations. */
+function solutionOf({ answers = [], explanation }: Question, say: Say): readonly string[] {
+  const hasCorrect = answers.some(({ correct }) => correct)
+  const lines = answers.map((answer, k) =>
+    (hasCorrect ? answer.correct : answer.explanation)
+      ? [`${String.fromCodePoint(65 + k)}. ${say(answer.text)}`, say(answer.explanation)]
+      : [],
+  )
+  return [...lines.flat(), say(explanation)]
+}
+
+/** `sayOf`: gives the texts of a part. */
+export function Answers({ lesson, sayOf }: { readonly lesson: Lesson; readonly sayOf: (n: number) => Say }): ReactNode {
+  const { t } = useWords(HANDOUT_TEXTS)
+  const ofParts = lesson.parts.map(({ question, goal }, n) => {
+    const say = sayOf(n)
+    const lines = [...(question ? solutionOf(question, say) : []), say(goal?.cause), say(goal?.solution?.text)]
+    return { label: t('part', { n: n + 1 }), lines }
+  })
+  const ofReview = (lesson.review ?? []).map((question, n) => ({
+    label: t('question', { n: n + 1 }),
+    lines: solutionOf(question, sayOf(0)),
+  }))
+  return (
+    <section className={styles.answers}>
+      <h2>{t('answersTitle')}</h2>
+      {[...ofParts, ...ofReview].map(({ label, lines }) =>
+        lines.some(Boolean) ? (
+          <p key={label} className={styles.written}>
+            <strong>{label}</strong>
+            {`\n${lines.filter(Boolean).join('\n')}`}
+          </p>
+        ) : null,
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,68 @@
+/** The pictures of a lesson's parts, each in the part's own view. They are drawn one after the other off the screen. */
+import type { Lesson } from '#model/lesson/document.ts'
+import { SideRuns } from '#store/simulator/sideRuns.ts'
+import { type ReactNode, useEffect, useState } from 'react'
+import { Drawer } from '../../../pictures/Drawer.tsx'
+import type { Picture } from '../../../pictures/picture.ts'
+import type { Shot } from '../../../pictures/shot.ts'
+import { useApp } from '../../../widgets/context.ts'
+import { type Played, playedLesson, shotOf } from './partShots.ts'
+import { unpackPicture } from './storedPicture.ts'
+
+const MAX_RECORDS = 200_000
+
+interface Prepared {
+  readonly played: Played | null
+  /** By part: its stored picture, what to draw, or nothing. */
+  readonly sources: readonly (Picture | Shot | null)[]
+}
+
+function usePrepared(lesson: Lesson): Prepared | null {
+  const { makeWorker, store } = useApp()
+  const [prepared, setPrepared] = useState<Prepared | null>(null)
+  useEffect(() => {
+    const runs = new SideRuns(makeWorker)
+    const session = store.getState()
+    let isWanted = true
+    const prepare = async (): Promise<void> => {
+      const played = await playedLesson(lesson, session, (document) => runs.run(document, MAX_RECORDS))
+      runs.stop()
+      const stored = await Promise.all(lesson.parts.map(async ({ picture }) => picture && unpackPicture(picture)))
+      const sources = stored.map((picture, n) => picture ?? (played && shotOf(lesson, n, played, session.view.figure)))
+      if (isWanted) setPrepared({ played, sources })
+    }
+    void prepare()
+    return () => {
+      isWanted = false
+      runs.stop()
+    }
+  }, [lesson, makeWorker, store])
+  return prepared
+}
+
+export interface Pictures {
+  /** Null until the lesson is simulated, and if that fails. */
+  readonly played: Played | null
+  /** The finished pictures, by part. */
+  readonly pictures: readonly (Picture | null)[]
+  readonly isDone: boolean
+  /** Must be rendered. */
+  readonly drawer: ReactNode
+}
+
+export function usePictures(lesson: Lesson): Pictures {
+  const prepared = usePrepared(lesson)
+  const [drawn, setDrawn] = useState<readonly (Picture | null)[]>([])
+  const rest = prepared?.sources.slice(drawn.length) ?? []
+  const next = rest.findIndex((source) => source !== null && 'trace' in source)
+  const pictures = [...drawn, ...(rest.slice(0, next < 0 ? undefined : next) as readonly (Picture | null)[])]
+  const shot = rest[next] as Shot | undefined
+  return {
+    played: prepared?.played ?? null,
+    pictures,
+    isDone: prepared !== null && !shot,
+    drawer: shot ? (
+      <Drawer key={pictures.length} shot={shot} onDrawn={(picture) => setDrawn([...pictures, picture])} />
+    ) : null,
+  }
+}

@@ -1,0 +1,103 @@
+/** The editor's main buttons, which stay in view: add a part, preview, share. */
+import type { Lesson } from '#model/lesson/document.ts'
+import { LESSON_LIMITS } from '#model/lesson/limits.ts'
+import { previewLesson } from '#store/authoring/editorOpening.ts'
+import { openPart } from '#store/authoring/editorRun.ts'
+import { finishedLesson } from '#store/authoring/lessonEdits.ts'
+import { openDialog } from '#store/session/openPanels.ts'
+import { type ReactNode, useEffect, useState } from 'react'
+import { Button, useChord } from '../../../widgets/Button.tsx'
+import { useApp, useOpenPanels } from '../../../widgets/context.ts'
+import { Icon } from '../../../widgets/Icon.tsx'
+import { useShownMoment } from '../../inspect/cluster/useCluster.ts'
+import styles from './editor.module.css'
+import { addPartHere } from './newParts.ts'
+import { problemsOf } from './problems.ts'
+import { subjectName, subjectOptions } from './subjects.ts'
+import { focusSoon, useEditor, useEditorWords } from './useEditor.ts'
+
+function AddPart({
+  isFull,
+  isFirst,
+  onAdded,
+}: {
+  readonly isFull: boolean
+  readonly isFirst: boolean
+  readonly onAdded: () => void
+}): ReactNode {
+  const app = useApp()
+  const words = useEditorWords()
+  const { t } = words
+  const moment = useShownMoment()
+  const picked = useEditor((state) => state.picked)
+  const add = (): void => {
+    addPartHere(app, words)
+    onAdded()
+    focusSoon('[name=text]')
+  }
+  const isAsked = useOpenPanels(({ addsPart }) => addsPart)
+  useEffect(() => {
+    if (!isAsked || !app.panels.getState().addsPart) return
+    app.panels.setState({ addsPart: false })
+    add()
+  })
+  return (
+    <>
+      {picked ? <p>{t('addAbout', { subject: subjectName(words, picked, subjectOptions(words, moment)) })}</p> : null}
+      <Button
+        name="addPart"
+        look={isFirst ? 'primary' : 'outline'}
+        className={styles.addPart}
+        data-chord={useChord('addMoment')}
+        disabled={isFull}
+        onClick={add}
+      >
+        <Icon name="plus" small />
+        {isFull ? t('full', { max: LESSON_LIMITS.parts }) : t('add', { s: words.number(moment.at / 1000, 1) })}
+      </Button>
+    </>
+  )
+}
+
+/** `onForm`: brings the form of the open part into view. */
+export function Footer({ lesson, onForm }: { readonly lesson: Lesson; readonly onForm: () => void }): ReactNode {
+  const app = useApp()
+  const words = useEditorWords()
+  const { t } = words
+  const [isChecked, setChecked] = useState(false)
+  const part = useEditor((state) => state.part)
+  const problems = isChecked ? problemsOf(words, lesson) : []
+  const isEmpty = lesson.parts.length === 0
+  const ifSound = (run: () => void) => (): void => {
+    const [first] = problemsOf(words, lesson)
+    setChecked(first !== undefined)
+    if (!first) return run()
+    openPart(app, first.part)
+    onForm()
+  }
+  return (
+    <div className={styles.footer}>
+      {problems.length > 0 ? (
+        <div role="alert" className={styles.problems}>
+          {t('problems')} {problems.map(({ text }) => text).join(words.gap)}
+        </div>
+      ) : null}
+      <AddPart isFull={lesson.parts.length >= LESSON_LIMITS.parts} isFirst={isEmpty} onAdded={onForm} />
+      <Button
+        name="preview"
+        disabled={isEmpty}
+        data-tip={t('previewHere', { n: (part ?? 0) + 1 })}
+        onClick={ifSound(() => previewLesson(app, finishedLesson(lesson), part ?? 0))}
+      >
+        {t('preview')}
+      </Button>
+      <Button
+        look={isEmpty ? 'outline' : 'primary'}
+        disabled={isEmpty}
+        onClick={ifSound(() => openDialog(app.panels, 'shareLesson'))}
+      >
+        {t('share')}
+      </Button>
+    </div>
+  )
+}

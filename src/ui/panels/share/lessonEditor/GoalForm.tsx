@@ -1,0 +1,125 @@
+/** A part's goal: conditions, rules, and what the judge says about the run as it is. */
+import type { Lesson } from '#model/lesson/document.ts'
+import { type Goal, type GoalCondition, type GoalItem, type GoalRule, SHORTCUTS } from '#model/lesson/goal.ts'
+import { GOAL_LIMITS } from '#model/lesson/goalShape.ts'
+import { changed } from '#store/authoring/lessonEdits.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { type ReactNode, useState } from 'react'
+import { useApp } from '../../../widgets/context.ts'
+import { itemText } from '../../learn/challenge/goalText.ts'
+import { useVerdict } from '../../learn/challenge/useVerdict.ts'
+import { ConditionForm } from './ConditionForm.tsx'
+import { isComplete, namesIn, newCondition } from './conditions.ts'
+import { AddButton, Section } from './fields.tsx'
+import styles from './form.module.css'
+import { GoalHelp } from './GoalHelp.tsx'
+import { focusSoon, type OnChange, useEditorWords } from './useEditor.ts'
+
+interface GoalProps {
+  readonly goal: Goal
+  readonly onChange: OnChange<Goal>
+}
+
+const keyOf = (item: GoalItem): string => JSON.stringify(Object.entries(item).toSorted())
+
+/** The rules that make sense for a goal's apps, and those that it had when its form opened. */
+function offeredRules({ conditions, rules = [] }: Goal, first: readonly GoalRule[]): readonly GoalRule[] {
+  const apps = conditions.flatMap((condition) => ('app' in condition && condition.app ? [condition.app] : []))
+  const settings = apps.flatMap((app) =>
+    (['size', 'healthChecks', 'constraints'] as const).map((setting): GoalRule => ({
+      kind: 'keepSetting',
+      app,
+      setting,
+    })),
+  )
+  const all: readonly GoalRule[] = [{ kind: 'noNewAgents' }, ...settings, { kind: 'keepQuotas' }, ...first, ...rules]
+  return [...new Map(all.map((rule) => [keyOf(rule), rule])).values()]
+}
+
+function Rules({ goal, onChange }: GoalProps): ReactNode {
+  const words = useEditorWords()
+  const { rules = [], allow = [] } = goal
+  const [first] = useState(rules)
+  const orNone = <T,>(list: readonly T[]): readonly T[] | undefined => (list.length > 0 ? list : undefined)
+  const box = (item: GoalItem, isOn: boolean, toggle: () => void): ReactNode => (
+    <label key={keyOf(item)} className={styles.check}>
+      <input type="checkbox" checked={isOn} onChange={toggle} />
+      {itemText(item, words)}
+    </label>
+  )
+  return (
+    <details className={styles.more}>
+      <summary>{words.t('rules')}</summary>
+      {offeredRules(goal, first).map((rule) => {
+        const others = rules.filter((one) => keyOf(one) !== keyOf(rule))
+        const isOn = others.length < rules.length
+        return box(rule, isOn, () => onChange(changed(goal, { rules: orNone(isOn ? others : [...rules, rule]) })))
+      })}
+      {SHORTCUTS.map((kind) => {
+        const others = allow.filter((one) => one !== kind)
+        const isOn = others.length === allow.length
+        return box({ kind }, isOn, () => onChange(changed(goal, { allow: orNone(isOn ? [...allow, kind] : others) })))
+      })}
+    </details>
+  )
+}
+
+/** Warns of a goal that needs no change of the run. */
+function Trivial({ goal, lesson }: { readonly goal: Goal; readonly lesson: Lesson }): ReactNode {
+  const { t } = useEditorWords()
+  const verdict = useVerdict(goal, lesson.scenario)
+  const isSolved = verdict.state === 'answered' && verdict.answer?.solved === true
+  return <output className={styles.warning}>{isSolved ? t('verdict.trivial') : ''}</output>
+}
+
+interface GoalFormProps {
+  readonly lesson: Lesson
+  readonly goal: Goal
+  readonly onChange: OnChange<Goal | undefined>
+}
+
+export function GoalForm({ lesson, goal, onChange }: GoalFormProps): ReactNode {
+  const { t } = useEditorWords()
+  const names = namesIn(currentBranch(useApp().store.getState()))
+  const { conditions } = goal
+  const change: OnChange<readonly GoalCondition[]> = (next, field) => onChange({ ...goal, conditions: next }, field)
+  const add = (): void => {
+    change([...conditions, newCondition('noFailures', names)])
+    focusSoon(`[name=condition${conditions.length + 1}]`)
+  }
+  const removeCondition = (k: number): void => {
+    change(conditions.toSpliced(k, 1))
+    focusSoon('[name=addCondition]')
+  }
+  const remove = (): void => {
+    onChange(undefined)
+    focusSoon('[name=addGoal]')
+  }
+  return (
+    <Section title={t('goal')} removeLabel={t('goal.remove')} onRemove={remove}>
+      <p className={styles.note}>{t('goal.hint')}</p>
+      <ul className={styles.list}>
+        {conditions.map((condition, k) => (
+          <ConditionForm
+            key={k}
+            {...{ condition, names }}
+            n={k + 1}
+            onChange={(next, field) => change(conditions.with(k, next), field)}
+            onRemove={conditions.length > 1 ? () => removeCondition(k) : null}
+          />
+        ))}
+      </ul>
+      {conditions.length < GOAL_LIMITS.items ? (
+        <AddButton name="addCondition" label={t('condition.add')} onClick={add} />
+      ) : null}
+      {conditions.every(isComplete) ? <Trivial goal={judged(goal)} lesson={lesson} /> : null}
+      <Rules goal={goal} onChange={onChange} />
+      <GoalHelp goal={goal} onChange={onChange} />
+    </Section>
+  )
+}
+
+/** Without the texts, so that typing a hint does not ask the judge again. */
+export function judged({ conditions, rules = [], allow = [] }: Goal): Goal {
+  return { conditions, rules, allow }
+}

@@ -1,0 +1,69 @@
+/** The help that a goal reveals step by step: hints, the root cause, and a solution that the author records. */
+import type { Goal } from '#model/lesson/goal.ts'
+import { GOAL_LIMITS } from '#model/lesson/goalShape.ts'
+import { editorOf } from '#store/authoring/editorState.ts'
+import { changed } from '#store/authoring/lessonEdits.ts'
+import type { ReactNode } from 'react'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp } from '../../../widgets/context.ts'
+import { isComplete } from './conditions.ts'
+import { AddButton, TextField } from './fields.tsx'
+import styles from './form.module.css'
+import { focusSoon, type OnChange, useEditorWords } from './useEditor.ts'
+
+export function GoalHelp({ goal, onChange }: { readonly goal: Goal; readonly onChange: OnChange<Goal> }): ReactNode {
+  const app = useApp()
+  const { t } = useEditorWords()
+  const { hints = [], solution } = goal
+  const long = { isLong: true, maxLength: GOAL_LIMITS.text }
+  const addHint = (): void => {
+    onChange({ ...goal, hints: [...hints, ''] })
+    focusSoon(`[name=hint${hints.length}]`)
+  }
+  const record = (): void => {
+    editorOf(app).setState({ run: 'solution' })
+    focusSoon('[name=cancelSolution]')
+  }
+  return (
+    <details className={styles.more} open={solution ? true : undefined}>
+      <summary>{t('goal.help')}</summary>
+      {hints.map((hint, k) => (
+        <TextField
+          key={k}
+          {...long}
+          name={`hint${k}`}
+          label={t('hint', { n: k + 1 })}
+          value={hint}
+          onChange={(text, field) => onChange({ ...goal, hints: hints.with(k, text) }, field)}
+        />
+      ))}
+      {hints.length < GOAL_LIMITS.hints ? <AddButton name="addHint" label={t('hint.add')} onClick={addHint} /> : null}
+      <TextField
+        {...long}
+        name="cause"
+        label={t('goal.cause')}
+        value={goal.cause}
+        onChange={(cause, field) => onChange({ ...goal, cause }, field)}
+      />
+      {solution ? (
+        <TextField
+          {...long}
+          name="solution"
+          label={t('solution')}
+          value={solution.text}
+          onChange={(text, field) => onChange({ ...goal, solution: { ...solution, text } }, field)}
+        />
+      ) : null}
+      <div className={styles.buttons}>
+        <Button disabled={!goal.conditions.every(isComplete)} onClick={record}>
+          {t('solution.record')}
+        </Button>
+        {solution ? (
+          <Button look="bare" onClick={() => onChange(changed(goal, { solution: undefined }))}>
+            {t('solution.remove')}
+          </Button>
+        ) : null}
+      </div>
+    </details>
+  )
+}

@@ -1,0 +1,120 @@
+/** The lesson editor. It takes the place of the left column or the sheet, which stays available as its second tab. */
+import type { Lesson } from '#model/lesson/document.ts'
+import { changeLesson } from '#store/authoring/editorState.ts'
+import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react'
+import { useApp } from '../../../widgets/context.ts'
+import { Tabs } from '../../../widgets/Tabs.tsx'
+import styles from './editor.module.css'
+import { TextField } from './fields.tsx'
+import { Footer } from './Footer.tsx'
+import form from './form.module.css'
+import { Parts } from './Parts.tsx'
+import { Recording } from './Recording.tsx'
+import { Toolbar, travel } from './Toolbar.tsx'
+import { focusSoon, type OnChange, useEditor, useEditorWords } from './useEditor.ts'
+import { useMarkedSubject } from './useMarkedSubject.ts'
+import { usePicking } from './usePicking.ts'
+
+function Form({ lesson }: { readonly lesson: Lesson }): ReactNode {
+  const app = useApp()
+  const { t } = useEditorWords()
+  const saving = useEditor((state) => state.saving)
+  const change: OnChange<Partial<Lesson>> = (part, field = '') =>
+    changeLesson(app, (now) => ({ ...now, ...part }), { field })
+  return (
+    <>
+      <div className={styles.title}>
+        <TextField
+          name="lessonTitle"
+          label={t('title')}
+          isBare
+          value={lesson.title}
+          onChange={(title, field) => change({ title }, field)}
+        />
+        <small data-saving={saving}>{saving === 'new' ? '' : t(`saving.${saving}`)}</small>
+      </div>
+      {lesson.parts.some(({ text }) => typeof text === 'object') ? <p className={form.note}>{t('bilingual')}</p> : null}
+      {lesson.parts.length === 0 ? (
+        <ol className={styles.start}>
+          <li>{t('start.1')}</li>
+          <li>{t('start.2')}</li>
+          <li>{t('start.3')}</li>
+        </ol>
+      ) : (
+        <>
+          <Parts lesson={lesson} />
+          <details className={form.more}>
+            <summary>{t('details')}</summary>
+            <TextField
+              name="subtitle"
+              label={t('subtitle')}
+              value={lesson.subtitle}
+              onChange={(subtitle, field) => change({ subtitle }, field)}
+            />
+            <TextField
+              name="summary"
+              label={t('summary')}
+              isLong
+              value={lesson.summary}
+              onChange={(summary, field) => change({ summary }, field)}
+            />
+          </details>
+        </>
+      )}
+    </>
+  )
+}
+
+export interface LessonEditorProps {
+  /** The page's own controls for the run. */
+  readonly children: ReactNode
+}
+
+function Editor({ lesson, children }: LessonEditorProps & { readonly lesson: Lesson }): ReactNode {
+  const app = useApp()
+  const { t } = useEditorWords()
+  const [chosen, setTab] = useState<'lesson' | 'run'>('lesson')
+  const [run, part] = [useEditor((state) => state.run), useEditor((state) => state.part)]
+  const recorded = run === 'solution' && part !== null ? lesson.parts[part]?.goal : undefined
+  const tab = recorded ? 'run' : chosen
+  usePicking()
+  useMarkedSubject(lesson, part)
+  useEffect(() => focusSoon('[data-part][aria-expanded=true]', '[name=addPart]'), [])
+  // The browser's own undo would not know of added, moved or deleted parts.
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (tab !== 'lesson' || !(event.ctrlKey || event.metaKey) || event.key.toLowerCase() !== 'z') return
+    event.preventDefault()
+    travel(app, event.shiftKey ? 'redo' : 'undo')
+  }
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- delegated from the fields and buttons
+    <section className={styles.editor} aria-label={t('name')} data-lesson-editor onKeyDown={onKeyDown}>
+      <Tabs
+        label={t('name')}
+        value={tab}
+        tabs={(['lesson', 'run'] as const).map((value) => ({ value, label: t(`tab.${value}`) }))}
+        onChange={setTab}
+        aside={<Toolbar lesson={lesson} />}
+      >
+        <div className={styles.body} data-tab={tab}>
+          {tab === 'run' && run === 'afterTask' ? <p className={form.warning}>{t('afterTask')}</p> : null}
+          {tab === 'run' ? children : <Form lesson={lesson} />}
+        </div>
+      </Tabs>
+      {recorded && part !== null ? (
+        <Recording lesson={lesson} n={part} goal={recorded} />
+      ) : (
+        <Footer lesson={lesson} onForm={() => setTab('lesson')} />
+      )}
+    </section>
+  )
+}
+
+export function LessonEditor({ children }: LessonEditorProps): ReactNode {
+  const draft = useEditor((state) => state.draft)
+  return draft ? (
+    <Editor key={draft.id} lesson={draft.lesson}>
+      {children}
+    </Editor>
+  ) : null
+}

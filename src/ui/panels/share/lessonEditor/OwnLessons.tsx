@@ -1,0 +1,87 @@
+/** The user's own lessons in the Learn dialog, with buttons to write a new one or open a file. */
+import { lessonText } from '#model/lesson/text.ts'
+import { deleteDraft, type Draft, listDrafts, saveDraft } from '#store/authoring/draftStorage.ts'
+import { closeEditor, openDraft, startLesson } from '#store/authoring/editorOpening.ts'
+import { editorOf } from '#store/authoring/editorState.ts'
+import { UNTITLED } from '#store/authoring/lessonEdits.ts'
+import { freshId } from '#store/session/edits.ts'
+import { type ReactNode, useCallback, useEffect, useState } from 'react'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp } from '../../../widgets/context.ts'
+import { chooseLessonFile } from './lessonFiles.ts'
+import styles from './own.module.css'
+import { useEditorWords } from './useEditor.ts'
+
+function useDrafts() {
+  const app = useApp()
+  const [drafts, setDrafts] = useState<readonly Draft[]>([])
+  const [deleted, setDeleted] = useState<Draft | null>(null)
+  const { entries } = app.opener.persistence
+  const read = useCallback(async (): Promise<readonly Draft[]> => {
+    await editorOf(app).saves
+    // A browser that stores nothing has no drafts; the editor says so at the first change.
+    return listDrafts(await entries()).catch(() => [])
+  }, [app, entries])
+  useEffect(() => void read().then(setDrafts), [read])
+  const remove = async (draft: Draft): Promise<void> => {
+    if (editorOf(app).getState().draft?.id === draft.id) closeEditor(app)
+    await deleteDraft(await entries(), draft.id)
+    setDrafts(await read())
+    setDeleted(draft)
+  }
+  const restore = async (draft: Draft): Promise<void> => {
+    await saveDraft(await entries(), draft, freshId())
+    setDrafts(await read())
+    setDeleted(null)
+  }
+  return { drafts, deleted, remove, restore }
+}
+
+export function OwnLessons(): ReactNode {
+  const app = useApp()
+  const { t, colon, documentLang: lang } = useEditorWords()
+  const { drafts, deleted, remove, restore } = useDrafts()
+  const titleOf = ({ lesson }: Draft): string => lessonText(lesson.title, lang).trim() || UNTITLED[lang]
+  return (
+    <section className={styles.own} aria-label={t('own')}>
+      <h3>{t('own')}</h3>
+      <p>{t('own.text')}</p>
+      <ul>
+        {drafts.map((draft) => (
+          <li key={draft.id}>
+            <b dir="auto">{titleOf(draft)}</b>
+            <small>{t('own.parts', { count: draft.lesson.parts.length })}</small>
+            <Button
+              aria-label={`${t('own.edit')}${colon}${titleOf(draft)}`}
+              onClick={() => void openDraft(app, draft, draft.lesson.parts.length > 0 ? 0 : null)}
+            >
+              {t('own.edit')}
+            </Button>
+            <Button
+              look="bare"
+              aria-label={`${t('own.delete')}${colon}${titleOf(draft)}`}
+              onClick={() => void remove(draft)}
+            >
+              {t('own.delete')}
+            </Button>
+          </li>
+        ))}
+      </ul>
+      {deleted ? (
+        <div role="alert">
+          {t('own.deleted', { title: titleOf(deleted) })}
+          {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- the button that had the focus has left with its lesson */}
+          <Button autoFocus look="bare" onClick={() => void restore(deleted)}>
+            {t('own.restore')}
+          </Button>
+        </div>
+      ) : null}
+      <div>
+        <Button onClick={() => void startLesson(app)}>{t('own.write')}</Button>
+        <Button look="bare" onClick={() => chooseLessonFile(app)}>
+          {t('openFile')}
+        </Button>
+      </div>
+    </section>
+  )
+}

@@ -1,0 +1,153 @@
+/** The form of the open part: its texts, its subject and moment, and its question, task or goal. */
+import { viewOfPart } from '#derive/lessons/lessonView.ts'
+import type { Lesson, Part, Task } from '#model/lesson/document.ts'
+import { openPart, placeNow } from '#store/authoring/editorRun.ts'
+import { changeLesson, editorOf } from '#store/authoring/editorState.ts'
+import { withPlace } from '#store/authoring/lessonEdits.ts'
+import { currentBranch, type Cursor } from '#store/session/session.ts'
+import { type ReactNode, useMemo } from 'react'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useBranch, useSession } from '../../../widgets/context.ts'
+import { newGoal } from './conditions.ts'
+import { AddButton, Section, TextField } from './fields.tsx'
+import styles from './form.module.css'
+import { GoalForm } from './GoalForm.tsx'
+import { NEW_QUESTION, QuestionForm } from './QuestionForm.tsx'
+import { SubjectField } from './SubjectField.tsx'
+import { focusSoon, type OnChange, useEditor, useEditorWords, usePartChange } from './useEditor.ts'
+
+interface PartFormProps {
+  readonly lesson: Lesson
+  readonly n: number
+  /** Null if the run does not contain the part's moment. */
+  readonly stop: Cursor | null
+}
+
+/** Offers to move the part to the cursor, or the cursor back to the part, once the two differ. */
+function Place({ lesson, n, stop }: PartFormProps): ReactNode {
+  const app = useApp()
+  const { t } = useEditorWords()
+  const isLost = useEditor((state) => state.isLost)
+  const { figure, depth } = viewOfPart(lesson, n)
+  const isThere = useSession(({ cursor, view }) => {
+    const isSameView =
+      (figure ?? view.figure) === view.figure && (view.figure !== 'sequence' || (depth ?? view.depth) === view.depth)
+    return cursor.ordinal === stop?.ordinal && isSameView
+  })
+  const move = (): void => {
+    app.intents.setPlaying(false)
+    changeLesson(app, (now) => withPlace(now, n, placeNow(app.store.getState())))
+    editorOf(app).setState({ isLost: false })
+    focusSoon('[name=subject]')
+  }
+  if (isThere) return <p className={styles.note}>{t('subject.hint')}</p>
+  return (
+    <>
+      {isLost ? <p className={styles.warning}>{t('part.lost')}</p> : null}
+      <div className={styles.buttons}>
+        {isLost ? null : <Button onClick={() => openPart(app, n)}>{t('part.show')}</Button>}
+        <Button onClick={move}>{t('part.move')}</Button>
+      </div>
+    </>
+  )
+}
+
+function TaskForm({
+  task,
+  onChange,
+}: {
+  readonly task: Task
+  readonly onChange: OnChange<Task | undefined>
+}): ReactNode {
+  const { t } = useEditorWords()
+  return (
+    <Section title={t('task')} removeLabel={t('task.remove')} onRemove={() => onChange(undefined)}>
+      <TextField
+        name="task"
+        label={t('task')}
+        isBare
+        value={task.text}
+        onChange={(text, field) => onChange({ ...task, text }, field)}
+      />
+      <TextField
+        name="taskHint"
+        label={t('task.hint')}
+        isLong
+        value={task.hint}
+        onChange={(hint, field) => onChange({ ...task, hint }, field)}
+      />
+    </Section>
+  )
+}
+
+function Exercises({ lesson, n }: Omit<PartFormProps, 'stop'>): ReactNode {
+  const { store } = useApp()
+  const { t } = useEditorWords()
+  const change = usePartChange(n)
+  const { question, task, goal, subject } = lesson.parts[n] as Part
+  const addQuestion = (): void => {
+    change({ question: NEW_QUESTION })
+    focusSoon('[name=question]')
+  }
+  const addGoal = (): void => {
+    change({ goal: newGoal(currentBranch(store.getState()), subject) })
+    focusSoon('[name=condition1]')
+  }
+  return (
+    <>
+      {question ? (
+        <QuestionForm question={question} onChange={(next, field) => change({ question: next }, field)} />
+      ) : null}
+      {task ? <TaskForm task={task} onChange={(next, field) => change({ task: next }, field)} /> : null}
+      {goal ? <GoalForm lesson={lesson} goal={goal} onChange={(next, field) => change({ goal: next }, field)} /> : null}
+      <div className={styles.buttons}>
+        {question ? null : <AddButton name="addQuestion" label={t('question.add')} onClick={addQuestion} />}
+        {goal || task ? null : <AddButton name="addGoal" label={t('goal.add')} onClick={addGoal} />}
+      </div>
+    </>
+  )
+}
+
+export function PartForm({ lesson, n, stop }: PartFormProps): ReactNode {
+  const { t } = useEditorWords()
+  const change = usePartChange(n)
+  const part = lesson.parts[n] as Part
+  const [trace, scenario] = [useBranch((branch) => branch.trace), useBranch((branch) => branch.scenario)]
+  const { ordinal, at = 0 } = stop ?? {}
+  const moment = useMemo(
+    () => (ordinal === undefined ? null : { trace, scenario, ordinal, at }),
+    [trace, scenario, ordinal, at],
+  )
+  return (
+    <div className={styles.form}>
+      <TextField
+        name="title"
+        label={t('part.title')}
+        value={part.title}
+        onChange={(title, field) => change({ title }, field)}
+      />
+      <TextField
+        name="text"
+        label={t('part.text')}
+        placeholder={t('part.textHint')}
+        isLong
+        value={part.text}
+        onChange={(text, field) => change({ text }, field)}
+      />
+      <SubjectField subject={part.subject} moment={moment} onChange={(subject, field) => change({ subject }, field)} />
+      <Place lesson={lesson} n={n} stop={stop} />
+      <Exercises lesson={lesson} n={n} />
+      <details className={styles.more}>
+        <summary>{t('part.notes')}</summary>
+        <TextField
+          name="notes"
+          label={t('part.notes')}
+          isBare
+          isLong
+          value={part.notes}
+          onChange={(notes, field) => change({ notes }, field)}
+        />
+      </details>
+    </div>
+  )
+}

@@ -1,0 +1,104 @@
+/** The parts of the draft as a list, of which one is open. */
+import type { Lesson, Part, StoredPicture } from '#model/lesson/document.ts'
+import { lessonText } from '#model/lesson/text.ts'
+import { openPart, stopOfPart } from '#store/authoring/editorRun.ts'
+import { changeLesson } from '#store/authoring/editorState.ts'
+import { movePart, removePart } from '#store/authoring/lessonEdits.ts'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { IconButton } from '../../../widgets/Button.tsx'
+import { useApp, useBranch } from '../../../widgets/context.ts'
+import { Icon } from '../../../widgets/Icon.tsx'
+import { imageUrl } from '../handout/sheetPicture.ts'
+import { unpackPicture } from '../handout/storedPicture.ts'
+import styles from './editor.module.css'
+import { PartForm } from './PartForm.tsx'
+import { focusSoon, useEditor, useEditorWords } from './useEditor.ts'
+
+interface PartProps {
+  readonly lesson: Lesson
+  readonly n: number
+}
+
+function Thumbnail({ picture, alt }: { readonly picture: StoredPicture; readonly alt: string }): ReactNode {
+  const [url, setUrl] = useState('')
+  useEffect(() => {
+    let isWanted = true
+    void unpackPicture(picture).then((read) => isWanted && setUrl(read ? imageUrl(read) : ''))
+    return () => {
+      isWanted = false
+    }
+  }, [picture])
+  return url === '' ? null : <img className={styles.picture} src={url} alt={alt} />
+}
+
+function Order({ lesson, n }: PartProps): ReactNode {
+  const app = useApp()
+  const { t } = useEditorWords()
+  const place = { n: n + 1 }
+  const move = (by: 1 | -1): void => {
+    changeLesson(app, (now) => movePart(now, n, by), { part: n + by })
+    focusSoon(`[name=${by < 0 ? 'up' : 'down'}]:enabled`, '[data-part][aria-expanded=true]')
+  }
+  const remove = (): void => {
+    changeLesson(app, (now) => removePart(now, n), { part: null })
+    openPart(app, null)
+    focusSoon(`[data-part="${Math.min(n, lesson.parts.length - 2)}"]`, '[name=addPart]')
+  }
+  return (
+    <span className={styles.order}>
+      <IconButton icon="up" name="up" label={t('part.up', place)} disabled={n === 0} onClick={() => move(-1)} />
+      <IconButton
+        icon="down"
+        name="down"
+        label={t('part.down', place)}
+        disabled={n === lesson.parts.length - 1}
+        onClick={() => move(1)}
+      />
+      <IconButton icon="trash" label={t('part.remove', place)} onClick={remove} />
+    </span>
+  )
+}
+
+function PartItem({ lesson, n }: PartProps): ReactNode {
+  const app = useApp()
+  const { t, number, documentLang: lang } = useEditorWords()
+  const isOpen = useEditor((state) => state.part === n)
+  const { title, text, question, task, goal, picture } = lesson.parts[n] as Part
+  const trace = useBranch((branch) => branch.trace)
+  // Renders again when the growing run reaches the part.
+  useBranch((branch) => stopOfPart(lesson, branch.trace, n)?.ordinal)
+  const stop = stopOfPart(lesson, trace, n)
+  const item = useRef<HTMLLIElement>(null)
+  useEffect(() => {
+    if (isOpen) item.current?.scrollIntoView({ block: 'nearest' })
+  }, [isOpen])
+  const summary = [title, text, question?.text].map((one) => lessonText(one, lang).trim()).find(Boolean)
+  return (
+    <li ref={item} className={styles.part} data-open={isOpen || undefined}>
+      <div className={styles.partHead}>
+        <button type="button" data-part={n} aria-expanded={isOpen} onClick={() => openPart(app, isOpen ? null : n)}>
+          <b aria-hidden="true">{n + 1}</b>
+          <span className={isOpen ? undefined : 'unseen'}>{t('part', { n: n + 1 })} </span>
+          {isOpen ? null : <span dir="auto">{summary ?? t('part.empty')}</span>}
+          {question && !isOpen ? <Icon name="help" small /> : null}
+          {(goal ?? task) && !isOpen ? <Icon name="flag" small /> : null}
+          {stop ? <time>{t('time.s', { s: number(stop.at / 1000, 1) })}</time> : null}
+        </button>
+        {isOpen ? <Order lesson={lesson} n={n} /> : null}
+      </div>
+      {picture ? <Thumbnail picture={picture} alt={t('part.picture', { n: n + 1 })} /> : null}
+      {isOpen ? <PartForm lesson={lesson} n={n} stop={stop} /> : null}
+    </li>
+  )
+}
+
+export function Parts({ lesson }: Pick<PartProps, 'lesson'>): ReactNode {
+  const { t } = useEditorWords()
+  return (
+    <ol className={styles.parts} aria-label={t('parts')}>
+      {lesson.parts.map((_, n) => (
+        <PartItem key={n} lesson={lesson} n={n} />
+      ))}
+    </ol>
+  )
+}

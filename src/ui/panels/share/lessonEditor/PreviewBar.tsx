@@ -1,0 +1,21 @@
+/** Above the diagram while a draft is previewed. */
+import { endLesson } from '#store/learning/lessonOpening.ts'
+import type { ReactNode } from 'react'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp } from '../../../widgets/context.ts'
+import styles from './editor.module.css'
+import { useEditorWords } from './useEditor.ts'
+
+export function PreviewBar(): ReactNode {
+  const app = useApp()
+  const { t } = useEditorWords()
+  return (
+    <div className={styles.preview}>
+      <p>{t('previewing')}</p>
+      {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- the button that had the focus has left with the editor */}
+      <Button autoFocus onClick={() => endLesson(app)}>
+        {t('back')}
+      </Button>
+    </div>
+  )
+}

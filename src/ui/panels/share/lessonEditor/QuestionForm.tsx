@@ -1,0 +1,103 @@
+/** A part's question: its text, the answers with the correct one marked, and the explanation. */
+import type { Answer, Question } from '#model/lesson/document.ts'
+import { LESSON_LIMITS } from '#model/lesson/limits.ts'
+import { changed } from '#store/authoring/lessonEdits.ts'
+import type { ReactNode } from 'react'
+import { IconButton } from '../../../widgets/Button.tsx'
+import { AddButton, Section, TextField } from './fields.tsx'
+import styles from './form.module.css'
+import { focusSoon, type OnChange, useEditorWords } from './useEditor.ts'
+
+export const NEW_QUESTION: Question = { text: '', answers: [{ text: '', correct: true }, { text: '' }] }
+
+interface AnswersProps {
+  readonly answers: readonly Answer[]
+  readonly onChange: OnChange<readonly Answer[]>
+}
+
+function AnswerRow({ answers, k, onChange }: AnswersProps & { readonly k: number }): ReactNode {
+  const { t } = useEditorWords()
+  const answer = answers[k] as Answer
+  const n = k + 1
+  const change: OnChange<Partial<Answer>> = (part, field) => onChange(answers.with(k, { ...answer, ...part }), field)
+  const remove = (): void => {
+    onChange(answers.toSpliced(k, 1))
+    focusSoon('[name=addAnswer]')
+  }
+  return (
+    <li className={styles.answer}>
+      <input
+        type="checkbox"
+        aria-label={t('answer.correct', { n })}
+        data-tip={t('answer.correct', { n })}
+        checked={answer.correct === true}
+        onChange={({ target }) => onChange(answers.with(k, changed(answer, { correct: target.checked || undefined })))}
+      />
+      <TextField
+        name={`answer${k}`}
+        label={t('answer', { n })}
+        isBare
+        value={answer.text}
+        onChange={(text, field) => change({ text }, field)}
+      />
+      <IconButton icon="trash" label={t('answer.remove', { n })} onClick={remove} />
+      {answer.explanation === undefined ? null : (
+        <TextField
+          name={`explanation${k}`}
+          label={t('answer.explanation', { n })}
+          isBare
+          isLong
+          value={answer.explanation}
+          onChange={(explanation, field) => change({ explanation }, field)}
+        />
+      )}
+    </li>
+  )
+}
+
+interface QuestionFormProps {
+  readonly question: Question
+  readonly onChange: OnChange<Question | undefined>
+}
+
+export function QuestionForm({ question, onChange }: QuestionFormProps): ReactNode {
+  const { t } = useEditorWords()
+  const { answers = [] } = question
+  const change: OnChange<Partial<Question>> = (part, field) => onChange({ ...question, ...part }, field)
+  const add = (): void => {
+    change({ answers: [...answers, { text: '' }] })
+    focusSoon(`[name=answer${answers.length}]`)
+  }
+  const remove = (): void => {
+    onChange(undefined)
+    focusSoon('[name=addQuestion]')
+  }
+  return (
+    <Section title={t('question')} removeLabel={t('question.remove')} onRemove={remove}>
+      <TextField
+        name="question"
+        label={t('question')}
+        isBare
+        isLong
+        value={question.text}
+        onChange={(text, field) => change({ text }, field)}
+      />
+      <p className={styles.note}>{t('question.hint')}</p>
+      <ul className={styles.list}>
+        {answers.map((_, k) => (
+          <AnswerRow key={k} answers={answers} k={k} onChange={(next, field) => change({ answers: next }, field)} />
+        ))}
+      </ul>
+      {answers.length < LESSON_LIMITS.answers ? (
+        <AddButton name="addAnswer" label={t('answer.add')} onClick={add} />
+      ) : null}
+      <TextField
+        name="explanation"
+        label={t('question.explanation')}
+        isLong
+        value={question.explanation}
+        onChange={(explanation, field) => change({ explanation }, field)}
+      />
+    </Section>
+  )
+}

@@ -1,0 +1,50 @@
+/** Shown while the author solves a goal: the judge's verdict, and buttons to save the changes as its solution or drop them. */
+import type { Lesson } from '#model/lesson/document.ts'
+import type { Goal } from '#model/lesson/goal.ts'
+import { makePatch } from '#model/patch.ts'
+import { openPart } from '#store/authoring/editorRun.ts'
+import type { ReactNode } from 'react'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useBranch } from '../../../widgets/context.ts'
+import { useVerdict } from '../../learn/challenge/useVerdict.ts'
+import styles from './editor.module.css'
+import { judged } from './GoalForm.tsx'
+import { focusSoon, useEditorWords, usePartChange } from './useEditor.ts'
+
+interface RecordingProps {
+  readonly lesson: Lesson
+  readonly n: number
+  readonly goal: Goal
+}
+
+export function Recording({ lesson, n, goal }: RecordingProps): ReactNode {
+  const app = useApp()
+  const { t } = useEditorWords()
+  const change = usePartChange(n)
+  const document = useBranch((branch) => branch.document)
+  const verdict = useVerdict(judged(goal), lesson.scenario)
+  const isSolved = verdict.state === 'answered' && verdict.answer?.solved === true
+  const end = (): void => {
+    openPart(app, n)
+    focusSoon('[name=solution]', '[name=text]')
+  }
+  const save = (): void => {
+    const solution = { text: goal.solution?.text ?? '', change: makePatch(lesson.scenario, document) }
+    if (solution.change.length > 0) change({ goal: { ...goal, solution } })
+    end()
+  }
+  return (
+    <div className={styles.recording}>
+      <p>{t('solution.recording')}</p>
+      <output data-solved={isSolved}>{t(isSolved ? 'verdict.solved' : 'verdict.unsolved')}</output>
+      <div>
+        <Button look="primary" disabled={!isSolved} onClick={save}>
+          {t('solution.save')}
+        </Button>
+        <Button name="cancelSolution" onClick={end}>
+          {t('solution.cancel')}
+        </Button>
+      </div>
+    </div>
+  )
+}

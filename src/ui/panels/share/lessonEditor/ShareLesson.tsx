@@ -1,0 +1,111 @@
+/** Dialog for sharing the draft: as a link, an embed, a file, a presentation, a handout or a picture. */
+import { partTexts } from '#derive/lessons/placeholders.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import { TraceStore } from '#model/trace/store.ts'
+import { editorOf } from '#store/authoring/editorState.ts'
+import { finishedLesson } from '#store/authoring/lessonEdits.ts'
+import { lessonDocuments } from '#store/links/lessonSecrets.ts'
+import { isPrivate } from '#store/links/privacy.ts'
+import { linkOfLesson } from '#store/links/writeLink.ts'
+import { type ReactNode, useCallback, useEffect, useEffectEvent, useState } from 'react'
+import { createPortal } from 'react-dom'
+import { pngOf } from '../../../pictures/picture.ts'
+import { Button, CommandButton } from '../../../widgets/Button.tsx'
+import { useApp, useSession } from '../../../widgets/context.ts'
+import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
+import { saveBlob, saveText } from '../dialog/files.ts'
+import { Link, useFragment } from '../dialog/Link.tsx'
+import { Privacy } from '../dialog/Privacy.tsx'
+import styles from '../dialog/share.module.css'
+import { useSharing } from '../dialog/useSharing.ts'
+import { sheetPicture } from '../handout/sheetPicture.ts'
+import { usePictures } from '../handout/usePictures.tsx'
+import { lessonFileName, saveLessonFile } from './lessonFiles.ts'
+import { useEditorWords } from './useEditor.ts'
+
+type Format = 'svg' | 'png'
+
+/** Draws the parts, and saves them as one picture. */
+function SavePicture({
+  lesson,
+  format,
+  onDone,
+}: {
+  readonly lesson: Lesson
+  readonly format: Format
+  readonly onDone: () => void
+}): ReactNode {
+  const words = useEditorWords()
+  const { played, pictures, isDone, drawer } = usePictures(lesson)
+  const save = useEffectEvent(async () => {
+    const frames = lesson.parts.map(({ title, text, picture: stored }, n) => {
+      const say = partTexts(words, lesson, played?.trace ?? new TraceStore(), n)
+      const caption = [say(title), say(text)].filter(Boolean).join(' — ')
+      return {
+        caption,
+        picture: pictures[n] ?? { svg: '', width: 860, height: 0 },
+        isStored: Boolean(stored && pictures[n]),
+      }
+    })
+    const [picture, name] = [sheetPicture(frames), `${lessonFileName(lesson)}.${format}`]
+    if (format === 'svg') saveText(name, 'image/svg+xml', picture.svg)
+    else saveBlob(name, await pngOf(picture))
+  })
+  const done = useEffectEvent(onDone)
+  useEffect(() => {
+    if (isDone) void save().finally(() => done())
+  }, [isDone])
+  return drawer
+}
+
+function Shared({ lesson }: { readonly lesson: Lesson }): ReactNode {
+  const { t } = useEditorWords()
+  const sharing = useSharing(lessonDocuments(lesson), useSession(isPrivate))
+  const { isOriginal } = sharing
+  const fragment = useFragment(useCallback(() => linkOfLesson(lesson, isOriginal), [lesson, isOriginal]))
+  const [format, setFormat] = useState<Format | null>(null)
+  const pictureButton = (one: Format): ReactNode => (
+    <Button aria-disabled={format !== null} onClick={() => setFormat(format ?? one)}>
+      {t(one)}
+    </Button>
+  )
+  return (
+    <DialogFrame
+      title={t('share.title')}
+      actions={
+        <>
+          <Button onClick={() => void saveLessonFile(lesson)}>{t('saveFile')}</Button>
+          <CommandButton id="handout" look="outline" />
+          <CommandButton id="presentMoments" look="outline">
+            {t('share.present')}
+          </CommandButton>
+        </>
+      }
+    >
+      {sharing.isSensitive ? <Privacy {...sharing} /> : null}
+      {fragment === null ? (
+        <p role="alert">{t('share.tooLarge')}</p>
+      ) : (
+        <Link label={t('share.link')} fragment={fragment} note={t('share.holds')} />
+      )}
+      {lesson.parts.some(({ picture }) => picture) ? <p className={styles.note}>{t('share.pictures')}</p> : null}
+      {sharing.redacted.some(({ replaced }) => replaced.length > 0) ? <p>{t('share.fileWarning')}</p> : null}
+      <p className={styles.files}>
+        {pictureButton('png')}
+        {pictureButton('svg')}
+      </p>
+      {format
+        ? createPortal(<SavePicture lesson={lesson} format={format} onDone={() => setFormat(null)} />, document.body)
+        : null}
+    </DialogFrame>
+  )
+}
+
+export function ShareLesson(): ReactNode {
+  const app = useApp()
+  const [lesson] = useState(() => {
+    const draft = editorOf(app).getState().draft
+    return draft && finishedLesson(draft.lesson)
+  })
+  return lesson ? <Shared lesson={lesson} /> : null
+}

@@ -1,0 +1,53 @@
+/** Undo, redo, the menu and the close button of the editor. */
+import type { Lesson } from '#model/lesson/document.ts'
+import type { App } from '#store/app.ts'
+import { closeEditor, startLesson } from '#store/authoring/editorOpening.ts'
+import { openPart } from '#store/authoring/editorRun.ts'
+import { editorOf, travelLesson } from '#store/authoring/editorState.ts'
+import { currentBranch } from '#store/session/session.ts'
+import type { ReactNode } from 'react'
+import { IconButton } from '../../../widgets/Button.tsx'
+import { useApp } from '../../../widgets/context.ts'
+import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
+import styles from './editor.module.css'
+import { chooseLessonFile } from './lessonFiles.ts'
+import { addParts, stepParts } from './newParts.ts'
+import { useEditor, useEditorWords } from './useEditor.ts'
+
+export function travel(app: App, way: 'undo' | 'redo'): void {
+  const before = editorOf(app).getState()
+  if (!travelLesson(app, way)) return
+  const { draft, part } = editorOf(app).getState()
+  const isSamePlace = part === before.part && draft?.lesson.scenario === before.draft?.lesson.scenario
+  if (!isSamePlace || before.run === 'solution') openPart(app, part)
+}
+
+export function Toolbar({ lesson }: { readonly lesson: Lesson }): ReactNode {
+  const app = useApp()
+  const words = useEditorWords()
+  const { t } = words
+  const [canUndo, canRedo] = [useEditor(({ undo }) => undo.length > 0), useEditor(({ redo }) => redo.length > 0)]
+  const groups = (): readonly MenuGroup[] => {
+    const steps = stepParts(words, currentBranch(app.store.getState()).trace).filter(({ moment }) =>
+      lesson.parts.every((part) => JSON.stringify(part.moment) !== JSON.stringify(moment)),
+    )
+    const addSteps = { label: t('addSteps', { count: steps.length }), run: () => addParts(app, steps, false) }
+    const items = [
+      { label: t('new'), run: () => void startLesson(app) },
+      { label: t('openFile'), run: () => chooseLessonFile(app) },
+    ]
+    return steps.length > 0 ? [{ items: [addSteps] }, { items }] : [{ items }]
+  }
+  const close = (): void => {
+    closeEditor(app)
+    requestAnimationFrame(() => document.querySelector<HTMLElement>('[data-command=share]')?.focus())
+  }
+  return (
+    <span className={styles.toolbar}>
+      <IconButton icon="undo" label={t('undo')} aria-disabled={!canUndo} onClick={() => travel(app, 'undo')} />
+      <IconButton icon="redo" label={t('redo')} aria-disabled={!canRedo} onClick={() => travel(app, 'redo')} />
+      <MenuButton groups={groups} trigger={<IconButton icon="more" label={t('menu')} />} />
+      <IconButton icon="cross" label={t('close')} onClick={close} />
+    </span>
+  )
+}

@@ -1,0 +1,67 @@
+/** The fields of each kind of condition, and what a new goal starts with. */
+import { appsAt } from '#derive/panels/seriesIndex.ts'
+import type { Subject } from '#model/lesson/document.ts'
+import type { Goal, GoalCondition } from '#model/lesson/goal.ts'
+import type { Branch } from '#store/session/session.ts'
+
+export type ConditionKind = GoalCondition['kind']
+
+/** The ids in a run that a condition can name. */
+export type RunNames = Readonly<Record<'app' | 'framework' | 'agent', readonly string[]>>
+
+interface ConditionFields {
+  readonly about: keyof RunNames | null
+  readonly isOptional?: true
+  readonly hasCount?: true
+  readonly time: 'byMs' | 'fromMs'
+}
+
+export const CONDITION_FIELDS: Readonly<Record<ConditionKind, ConditionFields>> = {
+  instances: { about: 'app', hasCount: true, time: 'byMs' },
+  deployed: { about: 'app', time: 'byMs' },
+  tasks: { about: 'framework', hasCount: true, time: 'byMs' },
+  drained: { about: 'agent', time: 'byMs' },
+  available: { about: 'app', hasCount: true, time: 'fromMs' },
+  noFailures: { about: 'app', isOptional: true, time: 'fromMs' },
+  noKills: { about: 'app', isOptional: true, time: 'fromMs' },
+  declines: { about: null, hasCount: true, time: 'fromMs' },
+}
+
+type Run = Pick<Branch, 'trace' | 'scenario'>
+
+export function namesIn({ trace, scenario }: Run): RunNames {
+  return {
+    app: appsAt(trace, trace.count - 1).map(({ point }) => point.id),
+    framework: scenario.frameworks.map(({ id }) => id),
+    agent: scenario.agents.map(({ id }) => id),
+  }
+}
+
+/** A condition of a kind, with those values of `before` that apply to it. */
+export function newCondition(kind: ConditionKind, names: RunNames, before: object = {}): GoalCondition {
+  const { about, isOptional, hasCount } = CONDITION_FIELDS[kind]
+  const values: Partial<Record<string, unknown>> = before
+  const name = about && (values[about] ?? (isOptional ? null : (names[about][0] ?? '')))
+  return {
+    kind,
+    ...(about && name !== null ? { [about]: name } : {}),
+    ...(hasCount ? { count: values['count'] ?? 1 } : {}),
+  } as GoalCondition
+}
+
+/** A goal about the part's subject if possible, or else about the newest app or the first framework. */
+export function newGoal(run: Run, subject: Subject | undefined): Goal {
+  const names = namesIn(run)
+  if (subject?.kind === 'agent') return { conditions: [newCondition('drained', names, { agent: subject.id })] }
+  if (subject?.kind === 'share') return { conditions: [newCondition('tasks', names, { framework: subject.id })] }
+  const apps = appsAt(run.trace, run.trace.count - 1).map(({ point }) => point)
+  const app = apps.find(({ id }) => subject?.kind === 'app' && subject.id === id) ?? apps.at(-1)
+  if (!app) return { conditions: [newCondition('tasks', names)] }
+  return { conditions: [newCondition('instances', names, { app: app.id, count: Math.max(1, app.wanted) })] }
+}
+
+export function isComplete(condition: GoalCondition): boolean {
+  const { about, isOptional, hasCount } = CONDITION_FIELDS[condition.kind]
+  const values: Partial<Record<string, unknown>> = { ...condition }
+  return (about === null || isOptional === true || Boolean(values[about])) && (!hasCount || 'count' in values)
+}

@@ -1,0 +1,76 @@
+/** The editor's text field, and the frame of a question, a task or a goal. */
+import { LESSON_LIMITS } from '#model/lesson/limits.ts'
+import type { LessonText } from '#model/lesson/text.ts'
+import { withText } from '#store/authoring/lessonEdits.ts'
+import type { ChangeEvent, ReactNode } from 'react'
+import { Button, IconButton } from '../../../widgets/Button.tsx'
+import { useWords } from '../../../widgets/context.ts'
+import { Icon } from '../../../widgets/Icon.tsx'
+import styles from './form.module.css'
+import type { OnChange } from './useEditor.ts'
+
+interface TextFieldProps {
+  /** Unique within a part. */
+  readonly name: string
+  readonly label: string
+  /** Shows the label only as the placeholder. */
+  readonly isBare?: boolean
+  readonly isLong?: boolean
+  readonly maxLength?: number
+  readonly placeholder?: string
+  readonly value: LessonText | undefined
+  readonly onChange: OnChange<LessonText>
+}
+
+export function TextField(field: TextFieldProps): ReactNode {
+  const { name, label, isBare, isLong, maxLength, placeholder, value, onChange } = field
+  const lang = useWords().documentLang
+  const props = {
+    name,
+    dir: 'auto',
+    autoComplete: 'off',
+    placeholder: placeholder ?? (isBare ? label : undefined),
+    value: typeof value === 'object' ? value[lang] : (value ?? ''),
+    maxLength: maxLength ?? (isLong ? LESSON_LIMITS.text : LESSON_LIMITS.title),
+    onChange: ({ target }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) =>
+      onChange(withText(value, lang, target.value), name),
+  }
+  return (
+    <label className={styles.field}>
+      <span className={isBare ? 'unseen' : undefined}>{label}</span>
+      {isLong ? <textarea rows={2} {...props} /> : <input {...props} />}
+    </label>
+  )
+}
+
+interface SectionProps {
+  readonly title: string
+  readonly removeLabel: string
+  readonly onRemove: () => void
+  readonly children: ReactNode
+}
+
+export function Section({ title, removeLabel, onRemove, children }: SectionProps): ReactNode {
+  return (
+    <fieldset className={styles.section}>
+      <legend>{title}</legend>
+      <IconButton className={styles.remove} icon="cross" label={removeLabel} onClick={onRemove} />
+      {children}
+    </fieldset>
+  )
+}
+
+interface AddButtonProps {
+  readonly label: string
+  readonly name: string
+  readonly onClick: () => void
+}
+
+export function AddButton({ label, name, onClick }: AddButtonProps): ReactNode {
+  return (
+    <Button look="bare" className={styles.add} name={name} onClick={onClick}>
+      <Icon name="plus" small />
+      {label}
+    </Button>
+  )
+}

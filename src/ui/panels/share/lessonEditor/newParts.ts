@@ -1,0 +1,68 @@
+/** Parts that the editor makes: one at the cursor, or one for each of the twelve steps. */
+import type { Words } from '#content/locales/words.ts'
+import { shownRow } from '#derive/lessons/lessonSubject.ts'
+import { overviewOf } from '#derive/overview/overview.ts'
+import type { Part, Subject } from '#model/lesson/document.ts'
+import { LESSON_LIMITS } from '#model/lesson/limits.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import type { App } from '#store/app.ts'
+import { momentAt, placeNow } from '#store/authoring/editorRun.ts'
+import { changeLesson, editorOf } from '#store/authoring/editorState.ts'
+import { insertParts } from '#store/authoring/lessonEdits.ts'
+import { beatsIn } from '#store/playback/beats.ts'
+import { currentBranch, type Session } from '#store/session/session.ts'
+import { openChapter } from '../../../overview/useOverview.ts'
+import { captionOf, stepCaption } from './captions.ts'
+
+const STEPS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
+
+/** Ordinals at which each of the twelve steps first arrives, as far as the run is simulated. */
+export function stepRecords(trace: TraceStore): readonly number[] {
+  const beats = beatsIn(trace)
+  return STEPS.map((step) => beats.firstOf(step))
+    .filter((ordinal) => ordinal >= 0)
+    .toSorted((a, b) => a - b)
+}
+
+/** The steps are numbered arrows of the detailed diagram. */
+export function stepParts(words: Words, trace: TraceStore): readonly Part[] {
+  return stepRecords(trace).map((ordinal) => ({
+    moment: momentAt(trace, ordinal),
+    view: { figure: 'sequence', depth: 1 },
+    title: stepCaption(words, trace, ordinal),
+  }))
+}
+
+function headlineNow(words: Words, session: Session, subject: Subject | null): string {
+  const branch = currentBranch(session)
+  if (session.view.figure !== 'overview') return captionOf(words, branch, session.cursor)
+  const ordinal = Math.min(session.cursor.ordinal, branch.trace.count - 1)
+  const overview = overviewOf(branch.trace, branch.scenario, words)
+  const row = subject?.kind === 'row' ? shownRow(overview, branch.trace, ordinal, subject.ordinal ?? ordinal) : null
+  if (row) return row.caption.headline
+  const chapter = overview.chaptersAt(ordinal).find(({ id }) => id === overview.openAt(ordinal))
+  const position = { ordinal, record: -1, isFlying: false, isPaused: false }
+  return chapter ? openChapter(overview, chapter, position).caption.headline : ''
+}
+
+/** Adds parts after the open one, or at the end, as far as there is room. `opens`: whether the last one is opened. */
+export function addParts(app: App, parts: readonly Part[], opens: boolean): void {
+  const editor = editorOf(app)
+  const { draft, part } = editor.getState()
+  const count = draft?.lesson.parts.length ?? 0
+  const added = parts.slice(0, LESSON_LIMITS.parts - count)
+  if (added.length === 0) return
+  const at = part === null ? count : part + 1
+  changeLesson(app, (lesson) => insertParts(lesson, at, added), { part: opens ? at + added.length - 1 : null })
+  editor.setState({ picked: null, isLost: false })
+}
+
+export function addPartHere(app: App, words: Words): void {
+  app.intents.setPlaying(false)
+  const session = app.store.getState()
+  const { picked } = editorOf(app).getState()
+  const title = headlineNow(words, session, picked).slice(0, LESSON_LIMITS.title)
+  addParts(app, [{ ...placeNow(session), ...(picked ? { subject: picked } : {}), title }], true)
+  app.intents.select(null)
+  app.highlight.clear()
+}

@@ -1,0 +1,38 @@
+/** What keeps a draft from being played or shared. */
+import { translatedError } from '#content/locales/errorText.ts'
+import type { Lesson, Part } from '#model/lesson/document.ts'
+import { parseLesson } from '#model/lesson/parse.ts'
+import { filled, finishedLesson } from '#store/authoring/lessonEdits.ts'
+import { isComplete } from './conditions.ts'
+import type { EditorWords } from './useEditor.ts'
+
+export interface Problem {
+  /** Index of the part; null for the lesson as a whole. */
+  readonly part: number | null
+  readonly text: string
+}
+
+function gapOf({ question, goal }: Part): 'question' | 'correct' | 'name' | null {
+  if (question && !filled(question.text)) return 'question'
+  const answers = question?.answers ?? []
+  // With all answers blank, it is an open question.
+  if (answers.some(({ text }) => filled(text)) && answers.some(({ text, correct }) => correct && !filled(text)))
+    return 'correct'
+  return goal && !goal.conditions.every(isComplete) ? 'name' : null
+}
+
+export function problemsOf(words: EditorWords, lesson: Lesson): readonly Problem[] {
+  const { t } = words
+  const gaps = lesson.parts.flatMap((one, part) => {
+    const gap = gapOf(one)
+    return gap ? [{ part, text: t(`problem.${gap}`, { n: part + 1 }) }] : []
+  })
+  const parsed = parseLesson(finishedLesson(lesson))
+  if (gaps.length > 0 || parsed.ok) return gaps
+  return parsed.error.map((issue) => {
+    const [, index, path = issue.path] = /^\/parts\/(\d+)\/?(.*)$/.exec(issue.path) ?? []
+    const message = `${path} ${translatedError(words, issue)}`
+    const part = index === undefined ? null : Number(index)
+    return { part, text: part === null ? message : t('problem.other', { n: part + 1, message }) }
+  })
+}

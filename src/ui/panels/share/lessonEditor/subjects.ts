@@ -1,0 +1,83 @@
+/** What a part can point at in a moment of the run, with names for people. */
+import { agentViews } from '#derive/cluster/agents.ts'
+import { tasksOn } from '#derive/cluster/tasks.ts'
+import type { Row } from '#derive/overview/chapter.ts'
+import { overviewOf } from '#derive/overview/overview.ts'
+import { appsAt } from '#derive/panels/seriesIndex.ts'
+import type { WhyContext } from '#derive/why/moment.ts'
+import type { Subject } from '#model/lesson/document.ts'
+import { componentName, frameworkName, shortTask } from '../../../widgets/names.ts'
+import type { EditorWords } from './useEditor.ts'
+
+/** Of each kind; in a larger cluster the others are selected by a click. */
+const MAX_OPTIONS = 60
+
+export const LISTED_KINDS = ['row', 'app', 'agent', 'task', 'share'] as const
+
+export interface SubjectOption {
+  readonly subject: Subject
+  readonly label: string
+}
+
+export function subjectKey(subject: Subject | undefined): string {
+  if (!subject) return ''
+  return subject.kind === 'row'
+    ? subject.ordinal === undefined
+      ? ''
+      : `row ${subject.ordinal}`
+    : `${subject.kind} ${subject.id}`
+}
+
+/** A row is named by the record at which it stops: its other records can belong to several rows. */
+export function rowSubject({ stop, records }: Row): Subject & { readonly kind: 'row' } {
+  return { kind: 'row', ordinal: Number.isFinite(stop) ? stop : (records[0] ?? 0) }
+}
+
+function rowOptions(words: EditorWords, { trace, scenario, ordinal }: WhyContext): readonly SubjectOption[] {
+  const overview = overviewOf(trace, scenario, words)
+  const chapter = overview.openAt(ordinal)
+  const rows = chapter === null ? [] : overview.bodyAt(chapter, ordinal).rows.slice(-MAX_OPTIONS)
+  // Of rows that stop at the same record, the player shows the last.
+  const options = rows.map((row) => ({ subject: rowSubject(row), label: row.label }))
+  return [...new Map(options.map((option) => [option.subject.ordinal, option])).values()]
+}
+
+function plainName(words: EditorWords, subject: Subject): string {
+  const { t } = words
+  if (subject.kind === 'row')
+    return subject.ordinal === undefined ? t('subject.default') : t('subject.row', { n: subject.ordinal + 1 })
+  const { kind, id } = subject
+  if (kind === 'app' || kind === 'agent') return id
+  if (kind === 'task') return shortTask(id)
+  return t(`subject.${kind}`, { name: kind === 'share' ? frameworkName(id) : componentName(words, id) })
+}
+
+export function subjectOptions(words: EditorWords, moment: WhyContext): readonly SubjectOption[] {
+  const { trace, scenario, ordinal } = moment
+  const agents = agentViews(moment).slice(0, MAX_OPTIONS)
+  const named = (kind: 'app' | 'agent' | 'share', ids: readonly string[]): readonly SubjectOption[] =>
+    ids.slice(0, MAX_OPTIONS).map((id) => ({ subject: { kind, id }, label: plainName(words, { kind, id }) }))
+  const tasks = agents.flatMap((agent) =>
+    tasksOn(moment, agent).map(({ id }): SubjectOption => {
+      const label = words.t('subject.task', { task: shortTask(id), agent: agent.id })
+      return { subject: { kind: 'task', id }, label }
+    }),
+  )
+  const apps = appsAt(trace, ordinal).map(({ point }) => point.id)
+  const competing = scenario.frameworks.length > 1 ? scenario.frameworks.map(({ id }) => id) : []
+  return [
+    ...rowOptions(words, moment),
+    ...named('app', apps),
+    ...named(
+      'agent',
+      agents.map(({ id }) => id),
+    ),
+    ...tasks.slice(0, MAX_OPTIONS),
+    ...named('share', competing),
+  ]
+}
+
+export function subjectName(words: EditorWords, subject: Subject, options: readonly SubjectOption[]): string {
+  const key = subjectKey(subject)
+  return options.find((option) => subjectKey(option.subject) === key)?.label ?? plainName(words, subject)
+}

@@ -1,0 +1,34 @@
+/** Hooks of the lesson editor's components. */
+import { LESSON_EDITOR_TEXTS } from '#content/locales/features/lessonEditor.ts'
+import type { Part } from '#model/lesson/document.ts'
+import { changeLesson, editorOf, type EditorState } from '#store/authoring/editorState.ts'
+import { type Changes, withPart } from '#store/authoring/lessonEdits.ts'
+import { useStore } from 'zustand'
+import { useApp, useWords } from '../../../widgets/context.ts'
+
+export function useEditorWords() {
+  return useWords(LESSON_EDITOR_TEXTS)
+}
+
+export type EditorWords = ReturnType<typeof useEditorWords>
+
+export function useEditor<T>(select: (state: EditorState) => T): T {
+  return useStore(editorOf(useApp()), select)
+}
+
+/** `field` names the text field that is being typed in, so that undo takes the typing back as a whole. */
+export type OnChange<T> = (value: T, field?: string) => void
+
+export function usePartChange(n: number): OnChange<Changes<Part>> {
+  const app = useApp()
+  return (changes, field) =>
+    changeLesson(app, (lesson) => withPart(lesson, n, changes), field === undefined ? {} : { field })
+}
+
+/** Moves the focus to an element of the editor once it is rendered. */
+export function focusSoon(...selectors: readonly string[]): void {
+  requestAnimationFrame(() => {
+    const found = selectors.map((one) => document.querySelector<HTMLElement>(`[data-lesson-editor] ${one}`))
+    found.find((element) => element !== null)?.focus()
+  })
+}

@@ -1,0 +1,85 @@
+/** What the user selects on the page becomes the subject of the open part, or away from its moment, of the next part. */
+import type { Words } from '#content/locales/words.ts'
+import { overviewOf } from '#derive/overview/overview.ts'
+import type { Subject } from '#model/lesson/document.ts'
+import type { App } from '#store/app.ts'
+import { stopOfPart } from '#store/authoring/editorRun.ts'
+import { changeLesson, editorOf } from '#store/authoring/editorState.ts'
+import { withPart } from '#store/authoring/lessonEdits.ts'
+import type { Highlight } from '#store/session/highlight.ts'
+import { currentBranch, type Selection } from '#store/session/session.ts'
+import { useEffect } from 'react'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { rowSubject } from './subjects.ts'
+
+function ofHighlight({ task, agent, owner }: Highlight): Subject | null {
+  if (task !== null) return { kind: 'task', id: task }
+  if (agent !== null) return { kind: 'agent', id: agent }
+  return owner && (owner.app === null ? { kind: 'share', id: owner.framework } : { kind: 'app', id: owner.app })
+}
+
+function ofSelection(selection: Selection | null): Subject | null {
+  return (
+    selection &&
+    (selection.kind === 'record' ? { kind: 'row', ordinal: selection.ordinal } : { kind: 'lane', id: selection.id })
+  )
+}
+
+function pick(app: App, subject: Subject | null): void {
+  const editor = editorOf(app)
+  const { draft, part, run } = editor.getState()
+  if (!draft || run === 'solution' || run === 'other') return
+  const session = app.store.getState()
+  const stop = part === null ? null : stopOfPart(draft.lesson, currentBranch(session).trace, part)
+  if (!subject || part === null || stop?.ordinal !== session.cursor.ordinal) return editor.setState({ picked: subject })
+  changeLesson(app, (lesson) => withPart(lesson, part, { subject }))
+  // The subject's own frame takes over, and the inspector does not cover the cluster.
+  queueMicrotask(() => {
+    app.intents.select(null)
+    app.highlight.clear()
+  })
+}
+
+/** The player shows the chapter of its cursor, so a row of another chapter takes the cursor with it. */
+function pickRow(app: App, words: Words, element: Element): void {
+  const { cursor } = app.store.getState()
+  const { trace, scenario } = currentBranch(app.store.getState())
+  const overview = overviewOf(trace, scenario, words)
+  const chapter = element.closest('[data-chapter]')?.getAttribute('data-chapter') ?? ''
+  const row = overview.bodyAt(chapter, cursor.ordinal).rows.find(({ id }) => id === element.getAttribute('data-row'))
+  if (!row) return
+  const subject = rowSubject(row)
+  const { ordinal = 0 } = subject
+  if (chapter !== overview.openAt(cursor.ordinal)) app.intents.seek({ ordinal, at: trace.at[ordinal] as number })
+  pick(app, subject)
+}
+
+export function usePicking(): void {
+  const app = useApp()
+  const words = useWords()
+  useEffect(() => {
+    const { store, highlight } = app
+    editorOf(app).setState({ picked: ofSelection(store.getState().selection) ?? ofHighlight(highlight.getState()) })
+    // The page's own selection has no shares, and does not tell apart rows that have records in common.
+    const onPress = (event: Event): void => {
+      if (event instanceof KeyboardEvent && event.key !== 'Enter' && event.key !== ' ') return
+      const element = (event.target as Element).closest?.('[data-share], main [data-chapter] [data-row]')
+      const id = element?.getAttribute('data-share')
+      if (id) pick(app, { kind: 'share', id })
+      else if (element) pickRow(app, words, element)
+    }
+    const listening = new AbortController()
+    for (const type of ['click', 'keydown']) document.addEventListener(type, onPress, { signal: listening.signal })
+    const stops = [
+      highlight.subscribe((now) => pick(app, ofHighlight(now))),
+      store.subscribe(({ selection, view }, before) => {
+        const isRow = view.figure === 'overview' && selection?.kind === 'record'
+        if (selection !== before.selection && !isRow) pick(app, ofSelection(selection))
+      }),
+      () => listening.abort(),
+    ]
+    return () => {
+      for (const stop of stops) stop()
+    }
+  }, [app, words])
+}

@@ -1,0 +1,18 @@
+import type { ViewOptions } from '#derive/view.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+
+/** A moment of a run to be drawn off the screen. */
+export interface Shot {
+  readonly trace: TraceStore
+  readonly scenario: Scenario
+  readonly ordinal: number
+  /** The concept figure is drawn as the detailed diagram. */
+  readonly view: Partial<ViewOptions>
+  /** The record whose row or arrow is emphasized. */
+  readonly record?: number
+  /** Drawn beside the Overview. */
+  readonly panel?: 'cluster' | 'order'
+  /** Selector of an element that gets a frame. */
+  readonly framed?: string
+}
