@@ -10,7 +10,13 @@ export function pointerParts(path: string): readonly string[] | null {
     .map((part) => part.replaceAll('~1', '/').replaceAll('~0', '~'))
 }
 
+/** One step of a pointer, with its slash. Parsers call it for every key, and few keys need escaping. */
+export function pointerStep(part: string | number): string {
+  const key = String(part)
+  return key.includes('~') || key.includes('/') ? `/${key.replaceAll('~', '~0').replaceAll('/', '~1')}` : `/${key}`
+}
+
 /** JSON pointer made of keys and indices. */
 export function pointer(...parts: readonly (string | number)[]): string {
-  return parts.map((part) => `/${String(part).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('')
+  return parts.map(pointerStep).join('')
 }

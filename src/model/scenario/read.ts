@@ -4,7 +4,7 @@ import { isPlainObject as isObject } from '#base/json.ts'
 import { err } from '#base/result.ts'
 import { type CodedError, type ErrorParam, coded, noun } from '../errors/coded.ts'
 import { errorText, withError } from '../errors/text.ts'
-import { pointer } from '../pointer.ts'
+import { pointerStep } from '../pointer.ts'
 import { closest } from './closest.ts'
 import type { Key, ObjectSpec, Shape, Spec } from './shape.ts'
 import type { ParseIssue } from './types.ts'
@@ -24,7 +24,7 @@ const MAX_WRITTEN = 4000
 
 /** JSON pointer of a key or index below `path`; the document itself is the empty path. */
 export function below(path: string, key: string | number): string {
-  return path + pointer(key)
+  return path + pointerStep(key)
 }
 
 /** An issue with the English text of `error`. */
@@ -196,19 +196,21 @@ function readObject(spec: ObjectSpec, value: unknown, path: string, issues: Issu
     return undefined
   }
   refuseUnknown(spec, value, path, issues)
-  const entries: (readonly [string, unknown])[] = []
-  for (const [name, key] of Object.entries(spec.keys)) {
-    const part = readKey(key, Object.hasOwn(value, name) ? value[name] : undefined, below(path, name), issues)
-    if (part !== undefined) entries.push([name, part])
+  const result: Record<string, unknown> = {}
+  for (const name in spec.keys) {
+    const key = spec.keys[name] as Key<unknown>
+    const given = Object.hasOwn(value, name) ? value[name] : undefined
+    if (given === undefined && key.need === 'may' && key.default === undefined) continue
+    const part = readKey(key, given, below(path, name), issues)
+    if (part !== undefined) result[name] = part
   }
-  return Object.fromEntries(entries)
+  return result
 }
 
 function refuseUnknown(spec: ObjectSpec, value: object, path: string, issues: Issues): void {
-  const known = Object.keys(spec.keys)
   for (const name of Object.keys(value)) {
     if (Object.hasOwn(spec.keys, name)) continue
-    const near = issues.length < HINTED ? closest(name, known) : null
+    const near = issues.length < HINTED ? closest(name, Object.keys(spec.keys)) : null
     issues.push(issueAt(below(path, name), withHint(coded('unknownKey'), near)))
   }
 }
