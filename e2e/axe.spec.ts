@@ -12,15 +12,16 @@ const OTHERS = {
   forced: { colorScheme: 'light', forcedColors: 'active' },
 } as const
 
-/**
- * Checks all rules in the light theme. With `themes`, also checks those that depend on colours in the other themes:
- * once is enough, as the colours of a view do not depend on its language.
- */
-async function check(page: Page, { name, within: own }: Pick<View, 'name' | 'within'>, themes: boolean): Promise<void> {
+/** The themes in which contrast is checked. The colours of a view do not depend on its language, so English has all. */
+type Themes = 'all' | 'light' | 'none'
+
+/** Checks all other rules in the light theme. */
+async function check(page: Page, { name, within: own }: Pick<View, 'name' | 'within'>, themes: Themes): Promise<void> {
   const within = own ?? 'body'
   await page.emulateMedia(LIGHT)
-  expect(await violationsOf(axeOn(page).include(within)), name).toEqual([])
-  if (!themes) return
+  const run = axeOn(page).include(within)
+  expect(await violationsOf(themes === 'none' ? run.withoutContrast() : run), name).toEqual([])
+  if (themes !== 'all') return
   for (const [theme, media] of Object.entries(OTHERS)) {
     await page.emulateMedia(media)
     const contrast = axeOn(page).include(within).withRules(['color-contrast', 'link-in-text-block'])
@@ -28,7 +29,7 @@ async function check(page: Page, { name, within: own }: Pick<View, 'name' | 'wit
   }
 }
 
-async function checkAll(mesoscope: Mesoscope, views: readonly View[], themes: boolean): Promise<void> {
+async function checkAll(mesoscope: Mesoscope, views: readonly View[], themes: Themes): Promise<void> {
   for (const view of views) {
     await mesoscope.alone()
     await view.open(mesoscope)
@@ -43,7 +44,7 @@ for (const lang of ['en', 'zh'] as const) {
 
     test('finds nothing on the first visit @smoke', async ({ page }) => {
       await new Mesoscope(page, lang).open()
-      await check(page, { name: 'first visit' }, lang === 'en')
+      await check(page, { name: 'first visit' }, lang === 'en' ? 'all' : 'light')
     })
 
     for (const [group, views] of Object.entries(VIEWS)) {
@@ -51,13 +52,13 @@ for (const lang of ['en', 'zh'] as const) {
         const mesoscope = new Mesoscope(page, lang)
         await mesoscope.open()
         await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 5 }))
-        await checkAll(mesoscope, views, lang === 'en')
+        await checkAll(mesoscope, views, lang === 'en' ? 'all' : 'none')
       })
     }
 
     test('finds nothing in the embed', async ({ page }) => {
       await new Mesoscope(page, lang).open('', '?embed=1')
-      await check(page, { name: 'embed' }, lang === 'en')
+      await check(page, { name: 'embed' }, lang === 'en' ? 'all' : 'light')
     })
   })
 }
@@ -73,15 +74,15 @@ for (const [name, viewport] of Object.entries({
     test('finds nothing', async ({ mesoscope, page }) => {
       await mesoscope.open()
       await mesoscope.goto(240)
-      await check(page, { name: 'page' }, true)
-      await checkAll(mesoscope, VIEWS.beside, false)
+      await check(page, { name: 'page' }, 'all')
+      await checkAll(mesoscope, VIEWS.beside, 'light')
       await mesoscope.alone()
       await page
         .getByRole('banner')
         .getByRole('button', { name: mesoscope.word('top.more'), exact: true })
         .click()
       await page.getByRole('menu').waitFor()
-      await check(page, { name: 'menu', within: '[role=menu]' }, true)
+      await check(page, { name: 'menu', within: '[role=menu]' }, 'all')
     })
   })
 }

@@ -209,7 +209,7 @@ test.describe('comparing two branches', () => {
       // Axe checks every row of both diagrams, three times.
       test.setTimeout(180_000)
 
-      test('has no axe violations in the light, dark and forced-colours themes', async ({ page }) => {
+      test('has no axe violations', async ({ page }) => {
         const mesoscope = new Mesoscope(page, lang)
         const compare = new ComparePage(mesoscope)
         await crashedBranch(mesoscope)
@@ -218,6 +218,8 @@ test.describe('comparing two branches', () => {
         await page.keyboard.press('J')
         if (lang === 'zh') await expect(compare.region).toContainText('A 多一个操作')
         expect(await violations(page)).toEqual([])
+        // The colours do not depend on the language.
+        if (lang === 'zh') return
         for (const media of [{ colorScheme: 'dark' }, { forcedColors: 'active' }] as const) {
           await page.emulateMedia(media)
           expect(await violations(page, ['color-contrast', 'link-in-text-block']), JSON.stringify(media)).toEqual([])

@@ -66,7 +66,7 @@ export default defineConfig({
       : []),
   ],
   webServer: {
-    command: `node node_modules/vite/bin/vite.js preview --port ${port} --strictPort --outDir ${dist}`,
+    command: `node node_modules/vite/bin/vite.js preview --config e2e/preview.config.ts --port ${port} --strictPort --outDir ${dist}`,
     cwd: '..',
     url: `http://localhost:${port}`,
     reuseExistingServer: false,

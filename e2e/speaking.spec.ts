@@ -26,7 +26,16 @@ async function listen(page: Page): Promise<() => Promise<readonly Said[]>> {
   return () => page.evaluate(() => (window as unknown as { said: readonly Said[] }).said)
 }
 
-test('a step that the reader takes before the live region is loaded is announced', async ({ page, mesoscope }) => {
+/** Installs a clock that the test moves. It gives 10 frames a second instead of 60, as each of them is drawn. */
+async function installClock(page: Page): Promise<void> {
+  await page.clock.install()
+  await page.addInitScript(() => {
+    window.requestAnimationFrame = (draw) => window.setTimeout(() => draw(performance.now()), 100)
+    window.cancelAnimationFrame = (id) => window.clearTimeout(id)
+  })
+}
+
+test('a step that the user takes before the live region is loaded is announced', async ({ page, mesoscope }) => {
   let release = (): void => undefined
   const stepped = new Promise<void>((resolve) => (release = resolve))
   await page.route('**/Speaker-*.js', (route) => stepped.then(() => route.continue()))
@@ -38,7 +47,7 @@ test('a step that the reader takes before the live region is loaded is announced
 
 test('the messages in view are listed while a run plays', async ({ page, mesoscope }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' })
-  await page.clock.install()
+  await installClock(page)
   await mesoscope.open()
   await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 5 }))
   await page.clock.pauseAt(Date.now() + 60_000)
@@ -56,7 +65,7 @@ for (const lang of ['en', 'zh'] as const) {
     test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US' })
 
     test('playing is announced at a pace that can be followed, and a single step immediately', async ({ page }) => {
-      await page.clock.install()
+      await installClock(page)
       const mesoscope = new Mesoscope(page, lang)
       await mesoscope.open()
       await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 1 }))
@@ -95,6 +104,7 @@ for (const lang of ['en', 'zh'] as const) {
 
     test('transport bar, table and diagram have accessible names', async ({ page }) => {
       const mesoscope = new Mesoscope(page, lang)
+      await page.emulateMedia({ reducedMotion: 'reduce' })
       await mesoscope.open()
       await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 5 }))
       await mesoscope.drawn()

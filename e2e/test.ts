@@ -1,4 +1,4 @@
-/** Test fixtures with the page objects. Motion is reduced, so that tests do not wait for animations. */
+/** Test fixtures with the page objects. */
 import { test as base } from '@playwright/test'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { SubmitDialog } from './pages/submit.ts'

@@ -61,8 +61,10 @@ rmSync(out, { recursive: true, force: true })
 mkdirSync(out, { recursive: true })
 const tally = new Tally(started)
 
-const build = step('build', all ? 'tools/pack.mjs' : 'tools/build.mjs', [], { show: 'failed' })
+const build = step('build', 'tools/build.mjs', [], { show: 'failed' })
 for (const passed of await Promise.all([...statics(), build])) tally.addStep(passed)
+// The library's declarations are the output of the type check, so the package is built after it.
+if (all && tally.failed === 0) tally.addStep(await step('package', 'tools/pack.mjs', [], { show: 'failed' }))
 if (tally.failed > 0) tally.exit(['all tests, because a step above failed'])
 
 tally.addSuite(await nodeTests(), () => vitestReport('test-results/vitest.json'))

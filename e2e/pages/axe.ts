@@ -1,6 +1,10 @@
 /** Runs axe on a page. Its source is injected only once into each document. */
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import type { Page } from '@playwright/test'
-import axe from 'axe-core'
+import type axe from 'axe-core'
+
+const SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
 interface Violation {
   readonly id: string
@@ -10,46 +14,51 @@ interface Violation {
 class AxeRun {
   private readonly page: Page
   private readonly within: string | null
-  private readonly rules: readonly string[] | null
+  private readonly options: axe.RunOptions
 
-  constructor(page: Page, within: string | null, rules: readonly string[] | null) {
+  constructor(page: Page, within: string | null, options: axe.RunOptions) {
     this.page = page
     this.within = within
-    this.rules = rules
+    this.options = options
   }
 
   /** Limits the check to an element. */
   include(selector: string): AxeRun {
-    return new AxeRun(this.page, selector, this.rules)
+    return new AxeRun(this.page, selector, this.options)
   }
 
   /** Limits the check to some rules. */
   withRules(rules: readonly string[]): AxeRun {
-    return new AxeRun(this.page, this.within, rules)
+    return new AxeRun(this.page, this.within, { runOnly: [...rules] })
+  }
+
+  /** Leaves out the rule for contrast, which takes two thirds of the time. For colours that another test checks. */
+  withoutContrast(): AxeRun {
+    return new AxeRun(this.page, this.within, { rules: { 'color-contrast': { enabled: false } } })
   }
 
   async analyze(): Promise<{ readonly violations: readonly Violation[] }> {
-    const { page, within, rules } = this
-    if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source)
+    const { page, within, options } = this
+    if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(`${SOURCE};undefined`)
     const violations = await page.evaluate(
-      async ([selector, runOnly]) => {
+      async ([selector, chosen]) => {
         const { run } = (window as unknown as { readonly axe: typeof axe }).axe
         // Only violations are reported in full: describing the passing elements takes a third of the time.
         const found = await run(selector ?? document, {
           resultTypes: ['violations'],
           iframes: false,
-          ...(runOnly ? { runOnly: [...runOnly] } : {}),
+          ...chosen,
         })
         return found.violations.map(({ id, nodes }) => ({ id, nodes: nodes.map(({ html }) => ({ html })) }))
       },
-      [within, rules] as const,
+      [within, options] as const,
     )
     return { violations }
   }
 }
 
 export function axeOn(page: Page): AxeRun {
-  return new AxeRun(page, null, null)
+  return new AxeRun(page, null, {})
 }
 
 /** `id: element` of each violation, for messages of failed tests. */

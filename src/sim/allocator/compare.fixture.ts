@@ -9,22 +9,29 @@ function heldTexts(rows: readonly { framework: string; role: string; agent: stri
   return rows.map((h) => `${h.agent} ${h.role} ${h.framework} ${formatResources(h.resources)}`).sort()
 }
 
+function filterText(filter: { agent: string; role: string; framework: string }, resources: Resources): string {
+  return `${filter.agent} ${filter.role} ${filter.framework} ${formatResources(resources)}`
+}
+
 /** Expects equal held and free resources, filters and orders in both allocators. */
-export function compare(pair: Pair): void {
-  const { fast, slow } = pair
-  expect(heldTexts(heldRows(fast))).toEqual(heldTexts(slow.held))
-  for (const agent of slow.agents) {
-    expect(formatResources(agentUsage(fast, agent.id).free)).toBe(formatResources(slowFree(slow, agent)))
+export function compare({ fast, slow }: Pair): void {
+  const roles = [...slow.tracked.keys()]
+  const found = {
+    held: heldTexts(heldRows(fast)),
+    free: slow.agents.map(({ id }) => formatResources(agentUsage(fast, id).free)),
+    filters: filtersInForce(fast)
+      .map((filter) => filterText(filter, filter.resources))
+      .sort(),
+    roles: roleOrder(fast).flatMap(({ leaf, name }) => (leaf ? [name.replace(/\/\.$/, '')] : [])),
+    frameworks: roles.map((role) => frameworkOrder(fast, role).map(({ name }) => name)),
   }
-  const filterText = (f: { agent: string; role: string; framework: string }, resources: Resources) =>
-    `${f.agent} ${f.role} ${f.framework} ${formatResources(resources)}`
-  const inForce = filtersInForce(fast).map((f) => filterText(f, f.resources))
-  expect(inForce.sort()).toEqual(slow.filters.map((f) => filterText(f, f.refused)).sort())
-  const leaves = roleOrder(fast).filter(({ leaf }) => leaf)
-  expect(leaves.map(({ name }) => name.replace(/\/\.$/, ''))).toEqual(slowRoleOrder(slow))
-  for (const role of slow.tracked.keys()) {
-    expect(frameworkOrder(fast, role).map(({ name }) => name)).toEqual(
-      slowFrameworkOrder(slow, role).map(({ id }) => id),
-    )
+  const wanted = {
+    held: heldTexts(slow.held),
+    free: slow.agents.map((agent) => formatResources(slowFree(slow, agent))),
+    filters: slow.filters.map((filter) => filterText(filter, filter.refused)).sort(),
+    roles: slowRoleOrder(slow),
+    frameworks: roles.map((role) => slowFrameworkOrder(slow, role).map(({ id }) => id)),
   }
+  // This runs after every operation, and `expect` costs more than both allocators together.
+  if (JSON.stringify(found) !== JSON.stringify(wanted)) expect(found).toEqual(wanted)
 }

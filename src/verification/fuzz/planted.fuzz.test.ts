@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { fuzzRun } from './fuzz.ts'
 import { forgotten, planted, withBody, withSend } from './plant.fixture.ts'
 
+/** random.fuzz.test.ts shows that the shipped model has no failure with these seeds. */
 const MAX_RUNS = 30
 
 /** Failure and seed of the first failing run. */
@@ -79,11 +80,5 @@ describe('a fault planted into the model is caught:', () => {
   it.each(PLANTS)('%s', (_, cluster, words) => {
     const found = caught(cluster)
     expect(found?.what).toMatch(words)
-  })
-})
-
-describe('the shipped model', () => {
-  it('has no failure in the same runs', () => {
-    for (let seed = 1; seed <= MAX_RUNS; seed += 1) expect(fuzzRun(seed).failure).toBe(null)
   })
 })

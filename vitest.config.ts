@@ -1,0 +1,51 @@
+import react from '@vitejs/plugin-react'
+import { defineConfig } from 'vitest/config'
+import { BaseSequencer, type TestSpecification } from 'vitest/node'
+
+const isComponentTest = ({ moduleId }: TestSpecification): boolean => moduleId.endsWith('.tsx')
+
+/**
+ * Runs the component tests last. Vitest replaces a worker whenever the next file needs another environment, and a new
+ * worker loads and optimises the simulator again.
+ */
+class ByEnvironment extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const sorted = await super.sort(files)
+    return [...sorted.filter((file) => !isComponentTest(file)), ...sorted.filter(isComponentTest)]
+  }
+}
+
+export default defineConfig({
+  plugins: [react()],
+  test: {
+    coverage: { provider: 'v8', include: ['src/**'] },
+    // A bound for what hangs, not a measure of speed: the machines are noisy.
+    testTimeout: 120_000,
+    // Simulations make many short-lived objects; a larger young generation halves the time of garbage collection.
+    execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
+    sequence: { sequencer: ByEnvironment },
+    tags: [{ name: 'long', description: 'runs many or large clusters; only `npm test -- --all` includes it' }],
+    projects: [
+      {
+        extends: true,
+        test: {
+          name: 'unit',
+          include: ['src/**/*.test.{ts,tsx}'],
+          exclude: ['src/**/*.fuzz.test.*', 'src/**/*.package.test.*'],
+          isolate: false,
+        },
+      },
+      { extends: true, test: { name: 'fuzz', include: ['src/**/*.fuzz.test.ts'], isolate: false } },
+      {
+        extends: true,
+        test: {
+          name: 'package',
+          include: ['src/**/*.package.test.ts'],
+          globalSetup: 'tools/packageSetup.mjs',
+          hookTimeout: 300_000,
+        },
+      },
+      { extends: true, test: { name: 'webkit', include: ['e2e/webkit/*.test.ts'], hookTimeout: 120_000 } },
+    ],
+  },
+})
