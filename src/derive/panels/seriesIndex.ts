@@ -45,11 +45,15 @@ export interface AppAt {
 }
 
 /** Caches the position of an app's newest document, at which the next search continues. */
-const DOCUMENTS = new WeakMap<Series, { readonly from: number; readonly to: number; readonly app: unknown }>()
+const DOCUMENTS = new WeakMap<
+  Series,
+  { readonly cuts: number; readonly from: number; readonly to: number; readonly app: unknown }
+>()
 
 /** Document of the app at a point. Only points at which it changed contain it. */
 function documentAt(trace: TraceStore, series: Series, k: number): unknown {
-  const known = DOCUMENTS.get(series)
+  const cached = DOCUMENTS.get(series)
+  const known = cached?.cuts === trace.cuts ? cached : undefined
   if (known && known.from <= k && k <= known.to) return known.app
   for (let i = k; i >= 0; i -= 1) {
     if (known && i === known.to) {
@@ -60,14 +64,25 @@ function documentAt(trace: TraceStore, series: Series, k: number): unknown {
     // Skips the parsing of points without a document, of which there may be hundreds.
     const { app } = text.includes('"app":') ? (JSON.parse(text) as AppPoint) : {}
     if (app === undefined) continue
-    DOCUMENTS.set(series, { from: i, to: k, app })
+    DOCUMENTS.set(series, { cuts: trace.cuts, from: i, to: k, app })
     return app
   }
   return undefined
 }
 
+/** Caches each app at the point that was read last: several panels list all apps at every step. */
+const APPS = new WeakMap<Series, { readonly k: number; readonly cuts: number; readonly app: AppAt | null }>()
+
 function appIn(trace: TraceStore, series: Series, ordinal: number): AppAt | null {
   const k = trace.pointAt(series, ordinal)
+  const known = APPS.get(series)
+  if (known?.k === k && known.cuts === trace.cuts) return known.app
+  const app = decodeApp(trace, series, k)
+  APPS.set(series, { k, cuts: trace.cuts, app })
+  return app
+}
+
+function decodeApp(trace: TraceStore, series: Series, k: number): AppAt | null {
   const body = k < 0 ? null : (trace.pointBody(series, k) as AppPoint | null)
   if (!body) return null
   const app = documentAt(trace, series, k)

@@ -47,7 +47,8 @@ export function Timeline({ className }: { readonly className: string | undefined
   const percent = (ordinal: number): string => `${(100 * place(ordinal)) / last}%`
   const ordinal = Math.min(cursor.ordinal, trace.count - 1)
   const chapters = overview.chaptersAt(ordinal)
-  const open = chapters.find(({ id }) => id === overview.openAt(ordinal))
+  const openId = overview.openAt(ordinal)
+  const open = chapters.find(({ id }) => id === openId)
   const dotted = chapters.length > MAX_CHAPTERS ? [] : chapters.filter(({ kind }) => kind !== 'start')
   const hold = (scrubbing: boolean): void => panels.setState({ scrubbing })
   return (

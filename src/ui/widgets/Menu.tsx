@@ -69,7 +69,7 @@ export function MenuButton({ trigger, groups, columns = false }: MenuButtonProps
         tabIndex={0}
         className={styles.popup}
         data-columns={columns || undefined}
-        aria-label={String(trigger.props['aria-label'] ?? button()?.textContent ?? '')}
+        aria-label={open ? String(trigger.props['aria-label'] ?? button()?.textContent ?? '') : undefined}
         onBeforeToggle={(event) => setOpen(event.newState === 'open')}
         onToggle={(event) => (event.newState === 'open' ? shown() : menu.current?.removeAttribute('data-placed'))}
         onKeyDown={onMenuKey}

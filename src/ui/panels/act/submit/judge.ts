@@ -34,13 +34,18 @@ export interface Cluster extends ClusterView {
   readonly podSpecs?: readonly App[]
 }
 
-/** The cluster as seen by a Marathon at the cursor. */
-export function clusterOf(session: Session, framework: string): Cluster {
-  const { trace, scenario } = currentBranch(session)
-  const spec = scenario.frameworks.find(({ id }) => id === framework)
+/** A Marathon with its settings and without apps. */
+export function emptyClusterOf(session: Session, framework: string): Cluster {
+  const spec = currentBranch(session).scenario.frameworks.find(({ id }) => id === framework)
   const features = spec?.kind === 'marathon' ? spec.flags.enableFeatures : []
   // The apps were validated with the same settings: Marathon in DC/OS has another default role.
-  const settings = { ...EMPTY_CLUSTER, defaultRole: spec?.roles[0] ?? '*', features: new Set(features) }
+  return { ...EMPTY_CLUSTER, defaultRole: spec?.roles[0] ?? '*', features: new Set(features) }
+}
+
+/** The cluster as seen by a Marathon at the cursor. */
+export function clusterOf(session: Session, framework: string): Cluster {
+  const { trace } = currentBranch(session)
+  const settings = emptyClusterOf(session, framework)
   const specs = appsAt(trace, session.cursor.ordinal)
     .filter((app) => app.framework === framework)
     .flatMap(({ point }): App[] => {

@@ -9,7 +9,7 @@ import { perform } from '../../../acting/perform.ts'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { useMoment, usePast } from '../../../widgets/moment.ts'
 import { useFieldsDraft } from '../../../widgets/useDraft.ts'
-import { clusterOf, judged } from './judge.ts'
+import { emptyClusterOf, judged } from './judge.ts'
 import { useForecast } from './Room.tsx'
 import {
   type Amount,
@@ -61,7 +61,7 @@ export function useNewApp(): NewAppForm {
   const fields = { ...typed, name: typed.isNamed ? typed.name : proposedName(taken) }
   const doc = appOf(fields, fields.name)
   const text = JSON.stringify(doc, null, 2)
-  const judgement = judged(text, { ...clusterOf(app.store.getState(), framework), apps: [] }, null)
+  const judgement = judged(text, emptyClusterOf(app.store.getState(), framework), null)
   const errorOf = (): NewAppForm['error'] => {
     const wrong = AMOUNTS.find((field) => amountOf(field, fields[field]) === null)
     if (wrong) return { field: wrong, text: say(`error.${wrong}`) }
