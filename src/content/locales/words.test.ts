@@ -128,3 +128,8 @@ describe('placeholders of a Chinese sentence', () => {
     expect(filledChinese(sentence, params)).toBe(text)
   })
 })
+
+it.each([0, 1, 2, 3, 4])('joins %i English items like Intl', (count) => {
+  const items = ['a', 'b', 'c', 'd'].slice(0, count)
+  expect(makeWords('en', en).list(items)).toBe(new Intl.ListFormat('en').format(items))
+})

@@ -135,6 +135,11 @@ function grouped(value: number): string {
   return Math.abs(value) < 1000 ? text : text.replace(/\B(?=(?:\d{3})+$)/g, ',')
 }
 
+/** Equals `Intl.ListFormat` in English, without its delay at the first use. */
+function englishList(items: readonly string[]): string {
+  return items.length < 3 ? items.join(' and ') : `${items.slice(0, -1).join(', ')}, and ${items.at(-1)}`
+}
+
 /** The texts of one feature, for code outside the page's components. It has no shared texts. */
 export function wordsFor<D extends Texts>(
   lang: Lang,
@@ -183,6 +188,7 @@ export function makeWords(lang: Lang, dictionary: Dictionary): Words {
     seconds: (ms) => (Math.floor(ms) / 1000).toFixed(3),
     duration: (ms) => durationText(ms, number, dictionary),
     list: (texts) => {
+      if (lang === 'en') return englishList(texts)
       items ??= new Intl.ListFormat(locale, { type: 'conjunction' })
       const pieces = items.formatToParts(texts).map(({ value }) => value)
       return isWide ? pieces.reduce(joinedChinese, '') : pieces.join('')

@@ -1,4 +1,5 @@
 /** The words of the Overview: sentences by key, and names, amounts and lists for their placeholders. */
+import { naturalOrder } from '#base/naturalOrder.ts'
 import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
 import type { Params, Say, Sentence } from '#content/locales/words.ts'
 import { quantities, resourcesOf } from '#model/resources.ts'
@@ -38,8 +39,6 @@ export function instancesOf(tasks: readonly Task[]): readonly Task[] {
     ...new Map(tasks.map((task) => [`${task.workload.framework} ${task.instance} ${task.accepted}`, task])).values(),
   ]
 }
-
-const collator = new Intl.Collator('en', { numeric: true })
 
 export class Phrases {
   readonly words: Formats
@@ -124,7 +123,7 @@ export class Phrases {
   names(ids: readonly string[], kind: 'agents' | 'frameworks'): string {
     const all = unique(ids)
     if (all.length > 2) return this.t(kind, { count: all.length })
-    return this.words.list(all.sort(collator.compare).map((id) => (kind === 'agents' ? id : frameworkName(id))))
+    return this.words.list(all.sort(naturalOrder).map((id) => (kind === 'agents' ? id : frameworkName(id))))
   }
 
   agents(ids: readonly string[]): string {
@@ -134,7 +133,7 @@ export class Phrases {
   /** `2 on agent-2, 1 on agent-3` */
   places(all: readonly Task[]): string {
     const tasks = instancesOf(all)
-    const counts = [...countBy(tasks, ({ agent }) => agent)].sort(([a], [b]) => collator.compare(a, b))
+    const counts = [...countBy(tasks, ({ agent }) => agent)].sort(([a], [b]) => naturalOrder(a, b))
     const unit = tasks[0]?.workload.id ? 'instances' : 'tasks'
     if (counts.length > 1 && counts.length <= MAX_NAMES)
       return this.words.series(counts.map(([where, count]) => this.t('onEach', { count, where })))

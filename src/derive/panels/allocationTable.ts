@@ -2,6 +2,7 @@
  * One allocation run as a table of agents and frameworks: the grant, or the check that refused; and the next
  * framework.
  */
+import { naturalOrder } from '#base/naturalOrder.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import { RECORD, type AllocationRecord } from '#model/trace/records.ts'
 import { orderSeries, shareSeries } from '#model/trace/series.ts'
@@ -34,10 +35,6 @@ export interface AllocationTable {
   readonly at: (agent: string, framework: string) => readonly Decision[]
 }
 
-function byName(a: string, b: string): number {
-  return a.localeCompare(b, 'en', { numeric: true })
-}
-
 export function allocationTable(trace: TraceStore, ordinal: number): AllocationTable | null {
   if (ordinal < 0 || ordinal >= trace.count || trace.type[ordinal] !== RECORD.allocation) return null
   const record = recordAt(trace, ordinal) as AllocationRecord
@@ -55,8 +52,8 @@ export function allocationTable(trace: TraceStore, ordinal: number): AllocationT
   const both = [...record.grants, ...record.refusals]
   return {
     record,
-    agents: [...new Set(both.map(({ agent }) => agent))].sort(byName),
-    frameworks: [...new Set(both.map(({ framework }) => framework))].sort(byName),
+    agents: [...new Set(both.map(({ agent }) => agent))].sort(naturalOrder),
+    frameworks: [...new Set(both.map(({ framework }) => framework))].sort(naturalOrder),
     at: (agent, framework) => cells.get(JSON.stringify([agent, framework])) ?? [],
   }
 }

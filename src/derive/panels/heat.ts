@@ -1,4 +1,5 @@
 /** Heat map of agents: the used share of each agent's cpus, in columns of equal duration up to a record. */
+import { naturalOrder } from '#base/naturalOrder.ts'
 import { cpusAtPoint } from './agentCpus.ts'
 import { seriesIndex } from './seriesIndex.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
@@ -15,8 +16,6 @@ export interface Heat {
    */
   readonly used: Float32Array
 }
-
-const BY_NAME = new Intl.Collator('en', { numeric: true })
 
 /** Smallest duration of the form 1, 2 or 5 times a power of ten with which the run fits into `mostColumns`. */
 export function stepFor(spanMs: number, mostColumns: number): number {
@@ -44,7 +43,7 @@ function shareAt(trace: TraceStore, series: Series, k: number): number {
 
 export function heatOf(trace: TraceStore, ordinal: number, mostAgents: number, mostColumns: number): Heat {
   const all = seriesIndex(trace).of('agent').slice(0, mostAgents)
-  const series = [...all].sort((a, b) => BY_NAME.compare(a.name, b.name))
+  const series = [...all].sort((a, b) => naturalOrder(a.name, b.name))
   const now = trace.at[Math.max(0, ordinal)] ?? 0
   const stepMs = stepFor(now + 1, mostColumns)
   const columns = Math.max(1, Math.ceil((now + 1) / stepMs))

@@ -196,15 +196,6 @@ export function parseRunSpec(document: unknown, cluster: ClusterView): Result<Ap
   return isPodDocument(document) ? parsePod(document, cluster) : parseApp(document, cluster)
 }
 
-/** Id, size and scale of a pod document under the names that an app has for them; null if it is malformed. */
-export function podSummary(document: unknown): Pick<App, 'id' | 'cpus' | 'mem' | 'instances'> | null {
-  const json = parseBody(document)
-  const read = json.ok ? podDocument(json.value, '', new Findings()) : undefined
-  if (read === undefined) return null
-  const { pod, instances } = read
-  return { id: pod.id, cpus: total(pod, 'cpus'), mem: total(pod, 'mem'), instances }
-}
-
 /** The pod as Marathon prints it. */
 export function podJson({ pod, instances }: App, version?: SimTime): JsonObject {
   const stamp = version === undefined ? null : formatIso(version)

@@ -29,3 +29,23 @@ export function podOfAction(action: object): Document | null {
   const isAboutPod = name === 'request' && method !== 'DELETE' && /^\/v2\/pods(?:\/|$)/.test(String(path))
   return isAboutPod && isPlainObject(body) ? body : null
 }
+
+export const DEFAULT_EXECUTOR_RESOURCES = { cpus: 0.1, mem: 32, disk: 10 } as const
+
+function numberIn(holder: unknown, key: string, otherwise: number): number {
+  const value = isPlainObject(holder) ? holder[key] : undefined
+  return typeof value === 'number' ? value : otherwise
+}
+
+/** Id, size and scale of a pod under the names that an app has for them; null for another document. */
+export function podSummary(document: unknown): Document | null {
+  if (!isPodDocument(document)) return null
+  const total = (name: 'cpus' | 'mem'): number => {
+    const containers = (document['containers'] as readonly unknown[]).filter(isPlainObject)
+    const executor = numberIn(document['executorResources'], name, DEFAULT_EXECUTOR_RESOURCES[name])
+    const parts = [executor, ...containers.map(({ resources }) => numberIn(resources, name, 0))]
+    return parts.reduce((sum, part) => sum + Math.round(part * 1000), 0) / 1000
+  }
+  const instances = numberIn(document['scaling'], 'instances', 1)
+  return { id: document['id'], cpus: total('cpus'), mem: total('mem'), instances }
+}

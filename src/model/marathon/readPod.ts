@@ -1,6 +1,7 @@
 /** JSON types of a pod. Source: pod.raml, podContainer.raml, podScheduling.raml. */
 import { isName, isPathText } from './ids.ts'
 import type { Endpoint, Pod, PodCheck, PodContainer, PodHealthCheck, PodScheduling, PodVolume } from './podShape.ts'
+import { DEFAULT_EXECUTOR_RESOURCES } from './podDocument.ts'
 import { artifact, command, envValue, executorResources, resourceLimits, secret, unreachableStrategy } from './read.ts'
 import { linuxInfo, network, persistent } from './readContainer.ts'
 import { anyText, bool, double, int, list, object, type Reader, record, set, text, word } from './reader.ts'
@@ -160,7 +161,7 @@ export const podDocument: Reader<{ readonly pod: Pod; readonly instances: number
     volumes: m.or('volumes', list(volume), []),
     networks: m.or('networks', list(network), []),
     scheduling: m.or('scheduling', scheduling, DEFAULT_SCHEDULING),
-    executorResources: m.or('executorResources', executorResources, { cpus: 0.1, mem: 32, disk: 10 }),
+    executorResources: m.or('executorResources', executorResources, DEFAULT_EXECUTOR_RESOURCES),
     role: m.optional('role', anyText),
     linuxInfo: m.optional('linuxInfo', linuxInfo),
     legacySharedCgroups: m.optional('legacySharedCgroups', bool),

@@ -1,5 +1,6 @@
 /** Texts of the rows about offers: the wait for them, the allocator's order, the offers, and declines. */
 
+import { naturalOrder } from '#base/naturalOrder.ts'
 import { amountOf } from '../../story/amount.ts'
 import { whyText } from '../../text/whyText.ts'
 import { diagnoseAt, firstAt, until } from '../context.ts'
@@ -29,8 +30,7 @@ function offerDraft(context: RowContext, framework: string, offers: readonly Off
     amount,
     count: offers.length,
   }
-  const sorted =
-    offers.length > MAX_LISTED ? [] : offers.toSorted((a, b) => a.agent.localeCompare(b.agent, 'en', { numeric: true }))
+  const sorted = offers.length > MAX_LISTED ? [] : offers.toSorted((a, b) => naturalOrder(a.agent, b.agent))
   const each = sorted.map(({ agent, resources }) =>
     phrases.t('offer.each', { agent, amount: phrases.room([resources]) }),
   )

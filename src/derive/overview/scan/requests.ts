@@ -1,7 +1,7 @@
 /** Which apps a request to Marathon or BCS is about. */
 import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
 import type { ActionBody } from './types.ts'
-import { podSummary } from '#model/marathon/pod.ts'
+import { podSummary } from '#model/marathon/podDocument.ts'
 
 export function fieldOf(document: unknown, key: string): unknown {
   return typeof document === 'object' && document !== null ? Reflect.get(document, key) : undefined

@@ -1,0 +1,12 @@
+/** Sorts names as people do. `Intl.Collator` does the same, but takes a tenth of a second to start on a phone. */
+
+/** Longer numbers are sorted by their first digits. */
+const DIGITS = 20
+
+const keyOf = (name: string): string => name.toLowerCase().replace(/\d+/g, (digits) => digits.padStart(DIGITS, '0'))
+const compare = (a: string, b: string): number => Number(a > b) - Number(a < b)
+
+/** Numbers are compared by value (`agent-2` before `agent-10`), and case decides last. */
+export function naturalOrder(a: string, b: string): number {
+  return compare(keyOf(a), keyOf(b)) || compare(b, a)
+}
