@@ -186,8 +186,8 @@ export const BCS_PROCESS: Lesson = {
       moment: arrived('DELETE /process/{id}'),
       title: both('DeleteProcess', 'DeleteProcess：删除进程'),
       text: both(
-        'The process has ended. The daemon forgets it, the executor exits, and the scheduler deletes its entry. Free play: submit another process, or crash process-daemon from the menu of its lane.',
-        '进程已经结束。process-daemon 删除它的记录，执行器退出，调度器也将它删除。自由操作：再提交一个进程，或在 process-daemon 那一列的菜单中让它崩溃。',
+        'The process has ended. The daemon forgets it, the executor exits, and the scheduler deletes its entry.',
+        '进程已结束。常驻进程删除它的记录，执行器退出，调度器也删除对应条目。',
       ),
       question: {
         text: both(

@@ -1,6 +1,6 @@
 import { submitApp } from '../appActions.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import { acted, arrived, both, task } from './events.ts'
+import { acted, arrived, both } from './events.ts'
 
 /**
  * Crashes of master and schedulers, and the components that survive them. Source: docs/reference/mesos.md#sequences,
@@ -30,15 +30,14 @@ export const CRASHES: Lesson = {
     ],
     actions: [submitApp(3000, { id: '/web', cmd: 'sleep infinity', cpus: 1, mem: 128 })],
   },
-  view: { figure: 'sequence', folded: { marathon: true, batch: true, master: true, executor: true } },
+  view: { figure: 'overview' },
   parts: [
     {
-      moment: arrived('POST /v2/apps'),
-      view: { depth: 2 },
+      moment: arrived('201'),
       title: both('An app and a job', '一个应用和一个作业'),
       text: both(
-        'A small framework called batch runs a job, and Marathon is getting an app. Once both run, you will crash the master and the schedulers.',
-        '名为 batch 的小框架在运行一个作业，Marathon 正收到一个应用。等两者都运行起来，你将让管理节点和调度器崩溃。',
+        'A small framework called batch is running a job, and Marathon has just been given {app}. Once both are running, you will crash the master and the schedulers.',
+        '小框架 batch 正在运行一个作业，Marathon 刚收到 {app}。等两者都运行起来，你将让管理节点和调度器崩溃。',
       ),
       notes: both(
         'Ask which crash would be the worst: master, scheduler or agent. Most say the master.',
@@ -46,7 +45,7 @@ export const CRASHES: Lesson = {
       ),
     },
     {
-      moment: task('TASK_RUNNING', 'scheduler', { framework: 'marathon' }),
+      moment: { atMs: 10_000 },
       subject: { kind: 'agent', id: 'agent-1' },
       title: both('Both are running', '两者都在运行'),
       text: both(
@@ -55,26 +54,23 @@ export const CRASHES: Lesson = {
       ),
       task: {
         text: both('Crash the master.', '让管理节点崩溃。'),
-        hint: both("The menu of the master's column has “{act}”.", '在管理节点那一列的菜单中选择“{act}”。'),
+        hint: both('Use the form, or the “Break it” menu.', '使用表单，或“制造故障”菜单。'),
         event: acted('crashMaster'),
         solution: { do: 'crashMaster' },
       },
-      notes: both(
-        'Let somebody from the audience crash the master: the menu of its column.',
-        '请一位听众让管理节点崩溃：在那一列的菜单里。',
-      ),
+      notes: both('Let someone from the audience crash the master.', '请一位学员让管理节点崩溃。'),
     },
     {
       moment: { type: 'state', where: { of: 'agent-1' } },
-      subject: { kind: 'lane', id: 'agent-1' },
+      subject: { kind: 'agent', id: 'agent-1' },
       title: both('The tasks keep running', '任务继续运行'),
       text: both(
-        "ZooKeeper kept the dead master's session for ten seconds. Only now do the agent and the schedulers look for a new leader. Executors and tasks notice nothing, but no new task can start.",
-        'ZooKeeper 把宕机管理节点的会话保留了十秒，代理节点和调度器现在才开始寻找新的领导者。执行器和任务不受影响，只是无法启动新任务。',
+        '{elapsed} after the crash, the master’s ZooKeeper session expires, and the agent starts looking for a new leader. Both tasks are still running, but nothing new can start.',
+        '崩溃 {elapsed}后，管理节点的 ZooKeeper 会话过期，代理节点开始寻找新的领导者。两个任务仍在运行，但无法启动新任务。',
       ),
       task: {
         text: both('Start the master again.', '重新启动管理节点。'),
-        hint: both('The same menu has “{act}”.', '同一个菜单中有“{act}”。'),
+        hint: both('Use the form to send “{act}”.', '在表单中执行“{act}”。'),
         event: acted('restartMaster'),
         solution: { do: 'restartMaster' },
       },
@@ -84,109 +80,110 @@ export const CRASHES: Lesson = {
       ),
     },
     {
-      moment: arrived('ReregisterSlaveMessage'),
-      view: { depth: 3 },
+      moment: arrived('SlaveReregisteredMessage'),
       title: both('The agent reports its tasks', '代理节点上报任务'),
       text: both(
-        'The new master knows only a list of agents. Frameworks subscribe again, and the agent reports what runs on it: that is how the master learns of the tasks.',
-        '新的管理节点只知道代理节点的名单。框架重新订阅，代理节点报告上面运行着什么：管理节点就是这样得知各个任务的。',
+        'The new master has only stored a list of agents. It learns about tasks when each agent registers again and reports what it is running.',
+        '新的管理节点只保存了代理节点列表。各代理节点重新注册并报告自己运行的任务后，它才知道有哪些任务。',
       ),
       notes: both(
-        'The registry holds agents, not tasks. The rest is told by those who know it.',
+        'The registry holds agents, not tasks. Everything else is reported by whoever knows it.',
         '登记库里只有代理节点，没有任务。其余由知道的人来告诉它。',
       ),
     },
     {
-      moment: { type: 'state', where: { of: 'agent-1', to: 'running' } },
-      title: both('The agent is back', '代理节点已恢复'),
+      moment: { afterMs: 3000 },
+      subject: { kind: 'app', id: '/web' },
+      title: both('The app never stopped', '应用从未中断'),
       text: both(
-        'The agent is registered again and its tasks never stopped. Now a scheduler: Marathon asks for a failover timeout of one week.',
-        '代理节点重新注册，它的任务从未停止。现在轮到调度器：Marathon 要求的故障转移时限是一周。',
+        '{app} kept running the whole time. Now try a scheduler. Marathon registers with a failover timeout of one week.',
+        '{app} 自始至终都在运行。下面试试调度器。Marathon 注册时设置的故障转移超时是一周。',
       ),
       task: {
         text: both('Crash Marathon.', '让 Marathon 崩溃。'),
-        hint: both("The menu of the scheduler's column has “{act}”.", '在调度器那一列的菜单中选择“{act}”。'),
+        hint: both('Use the form, or the “Break it” menu.', '使用表单，或“制造故障”菜单。'),
         event: acted('crashScheduler', { framework: 'marathon' }),
         solution: { do: 'crashScheduler', framework: 'marathon' },
       },
       notes: both(
-        'How long was it away? Ask what would have been noticed outside: no new launches, nothing else.',
+        'Ask what users would have noticed: no new launches, and nothing else.',
         '它离开了多久？提问：外面会察觉什么？不能启动新任务，仅此而已。',
       ),
     },
     {
-      moment: { type: 'timer', where: { of: 'master/framework:marathon', name: 'failoverTimeout', what: 'armed' } },
-      view: { depth: 2 },
-      subject: { kind: 'lane', id: 'marathon' },
+      moment: { afterMs: 5000 },
+      subject: { kind: 'agent', id: 'agent-1' },
       title: both('A one-week timeout', '一周的超时时间'),
       text: both(
-        'The master keeps the framework and its tasks for 604,800 seconds. A Marathon that comes back in time finds its app running.',
-        '管理节点把框架和它的任务保留 604,800 秒。及时回来的 Marathon 会发现它的应用仍在运行。',
+        'The master has lost its connection to Marathon, but keeps the framework and its tasks for 604,800 seconds. If Marathon comes back in time, its app is still there.',
+        '管理节点与 Marathon 的连接断了，但会把框架及其任务保留 604,800 秒。只要 Marathon 及时回来，它的应用就还在。',
       ),
       task: {
         text: both('Start Marathon again.', '重新启动 Marathon。'),
-        hint: both('The same menu has “{act}”.', '同一个菜单中有“{act}”。'),
+        hint: both('Use the form to send “{act}”.', '在表单中执行“{act}”。'),
         event: acted('restartScheduler', { framework: 'marathon' }),
         solution: { do: 'restartScheduler', framework: 'marathon' },
       },
       notes: both(
-        'The clock runs in the master, which is alive; the scheduler that it waits for is not.',
+        'The timer runs in the master, which is alive, and waits for the scheduler, which is not.',
         '计时器在管理节点里运行，它还活着；它等待的调度器却不在了。',
       ),
     },
     {
-      moment: { type: 'timer', where: { of: 'master/framework:marathon', name: 'failoverTimeout', what: 'cancelled' } },
+      moment: { afterMs: 3000 },
+      subject: { kind: 'app', id: '/web' },
       title: both('Marathon is back in time', 'Marathon 及时恢复'),
       text: both(
-        "It subscribed with its stored framework id, which cancels the timeout. The framework batch never set a failover timeout, and Mesos' default is 0 seconds.",
-        '它用保存的框架 id 重新订阅，超时随即取消。框架 batch 从未设置故障转移超时，而 Mesos 的默认值是 0 秒。',
+        'Marathon subscribed with its stored framework id, which cancels the timeout, and found {app} running. batch never set a failover timeout, and the default is 0 seconds.',
+        'Marathon 用保存的框架 ID 重新订阅，超时随之取消，{app} 仍在运行。batch 没有设置故障转移超时，而默认值是 0 秒。',
       ),
       task: {
         text: both('Crash the scheduler of batch.', '让 batch 的调度器崩溃。'),
-        hint: both("The same as before, in batch's column.", '和刚才一样，在 batch 那一列操作。'),
+        hint: both('Use the form, or the “Break it” menu.', '使用表单，或“制造故障”菜单。'),
         event: acted('crashScheduler', { framework: 'batch' }),
         solution: { do: 'crashScheduler', framework: 'batch' },
       },
       notes: both(
-        "The id is what counts: with another id it would be a stranger, and its tasks would be nobody's.",
+        'The id is what counts: with a different id it would be a new framework, and the old tasks would be orphans.',
         '关键在于 id：换一个 id 就成了陌生人，任务也就无人认领。',
       ),
     },
     {
-      moment: task('TASK_KILLED', 'executor', { task: 'job' }),
+      moment: { afterMs: 1000 },
       title: both('A zero timeout expires immediately', '零秒的超时立即到期'),
       text: both(
-        'The master removes the framework and tells the agent to shut down its executors, which ends the healthy job. The default killed it, not the crash. Free play: crash them in another order, or start a second scheduler while the first still runs.',
-        '管理节点移除该框架，并通知代理节点关闭它的执行器，健康的作业也随之结束。终止作业的是这个默认值，而不是崩溃本身。自由操作：换个顺序让它们崩溃，或在第一个调度器仍在运行时启动第二个。',
+        'The master removes batch and tells the agent to shut down its executors, which kills a perfectly healthy job. The default killed it, not the crash.',
+        '管理节点移除了 batch，并让代理节点关闭它的执行器，一个完全正常的作业就这样被终止了。终止它的是默认值，而不是崩溃。',
       ),
       question: {
         text: both(
-          'Mesos and Marathon need an upgrade while /web serves. What do you dare?',
-          'Mesos 和 Marathon 都要升级，而 /web 正在服务。你敢做哪一步？',
+          'Mesos and Marathon need an upgrade while /web is serving. Which is safe?',
+          '/web 正在提供服务，而 Mesos 和 Marathon 需要升级。哪种做法是安全的？',
         ),
         answers: [
           {
             text: both('Restart the master', '重启管理节点'),
+            correct: true,
             explanation: both(
-              '/web serves on. Some seconds later the agent registers again and tells the new master of its tasks.',
+              '/web keeps serving. A few seconds later the agent registers again and reports its tasks to the new master.',
               '/web 继续服务。几秒后代理节点重新注册，并把自己的任务告诉新的管理节点。',
             ),
             actions: [{ do: 'crashMaster' }, { do: 'restartMaster' }],
             moment: { type: 'state', where: { of: 'agent-1', to: 'running' } },
           },
           {
-            text: both('Tear Marathon down, then install it anew', '关闭框架 Marathon，再重新安装'),
+            text: both('Tear Marathon down and reinstall it', '关闭框架 Marathon，再重新安装'),
             explanation: both(
-              '/web is dead. A crash leaves its tasks running for a week; a teardown ends them at once.',
+              '/web is killed. A crash leaves a framework’s tasks running for a week; a teardown ends them immediately.',
               '/web 已经结束。崩溃会让任务再运行一周，而关闭框架会立即终止它们。',
             ),
             actions: [{ do: 'teardown', framework: 'marathon' }],
-            moment: task('TASK_KILLED', 'executor'),
+            moment: { afterMs: 1000 },
           },
         ],
       },
       notes: both(
-        'A default of 0 is the real killer. Ask who in the room has set it for their own framework.',
+        'The default of 0 does the damage. Ask who has set it for their own framework.',
         '默认值 0 才是真正的凶手。提问：在座谁为自己的框架设置过它？',
       ),
     },
@@ -194,16 +191,19 @@ export const CRASHES: Lesson = {
   review: [
     {
       text: both(
-        'The only master crashes. Name one thing that goes on, and one that cannot happen until it is back.',
+        'The only master crashes. Name one thing that continues, and one that cannot happen until it is back.',
         '唯一的管理节点崩溃了。举出一件照常进行的事，和一件在它恢复之前不可能发生的事。',
       ),
       explanation: both(
-        'Tasks and executors run on. Nothing new can be launched: there is nobody to offer resources.',
+        'Tasks and executors keep running. Nothing new can be launched, because nobody offers resources.',
         '任务和执行器照常运行。不能启动任何新任务：没有谁来发邀约。',
       ),
     },
     {
-      text: both('From whom does the new master learn which tasks run?', '新的管理节点从谁那里得知有哪些任务在运行？'),
+      text: both(
+        'How does the new master learn which tasks are running?',
+        '新的管理节点从谁那里得知有哪些任务在运行？',
+      ),
       explanation: both(
         'From the agents, as they register again. It stores a list of agents, not of tasks.',
         '从重新注册的代理节点。它只保存代理节点的名单，不保存任务。',

@@ -1,6 +1,6 @@
 import { submitApp } from '../appActions.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import { acted, arrived, both, task } from './events.ts'
+import { acted, arrived, both, sent, task } from './events.ts'
 
 /** A machine is drained for repair, and with it both copies of an app. Source: docs/reference/mesos.md#agent-states. */
 export const DRAINING: Lesson = {
@@ -9,7 +9,7 @@ export const DRAINING: Lesson = {
   id: 'draining',
   title: both('Taking a machine down', '让一台机器下线'),
   subtitle: both('How do I repair a machine that is in use?', '机器正在使用，怎样下线维修？'),
-  summary: both('Draining, and why two copies are not enough.', '排空节点，以及为什么两个副本还不够。'),
+  summary: both('Draining, and why two instances are not enough.', '排空节点，以及为什么两个实例还不够。'),
   scenario: {
     version: 1,
     title: both('Lesson 12: taking a machine down', '第 12 课：让一台机器下线'),
@@ -18,14 +18,15 @@ export const DRAINING: Lesson = {
     frameworks: [{ id: 'marathon', kind: 'marathon' }],
     actions: [submitApp(2000, { id: '/shop', cmd: 'sleep infinity', cpus: 1, mem: 256, instances: 2 })],
   },
-  view: { figure: 'sequence', folded: { executor: true } },
+  view: { figure: 'overview' },
   parts: [
     {
-      moment: arrived('DECLINE'),
-      title: both('A machine needs repair.', '一台机器需要维修。'),
+      moment: { atMs: 1500 },
+      subject: { kind: 'agent', id: 'node-1' },
+      title: both('A machine needs maintenance', '一台机器需要维护'),
       text: both(
-        'node-1 must be switched off today. A shop is about to start, in two copies, so that one may fail.',
-        'node-1 今天必须关机。一个商店应用即将启动，有两个副本，这样坏掉一个也没关系。',
+        'node-1 has to be shut down today. A shop is about to start with two instances, so that it survives the loss of one.',
+        'node-1 今天必须关机。一个商店应用即将启动，它有两个实例，以便坏掉一个也能继续服务。',
       ),
       notes: both(
         'Ask who has switched off a server that was in use, and what happened.',
@@ -33,52 +34,53 @@ export const DRAINING: Lesson = {
       ),
     },
     {
-      moment: task('TASK_RUNNING', 'client', { task: 'shop*' }),
-      title: both('The shop is open.', '商店开张了。'),
+      moment: { atMs: 10_000 },
+      subject: { kind: 'agent', id: 'node-1' },
+      title: both('Both instances are on one agent', '两个实例在同一个代理节点上'),
       text: both(
-        'Look where the copies run: one offer had room for both, so both are on node-1.',
-        '看看副本在哪里：一份邀约容得下两个，于是都在 node-1 上。',
+        '{app} is up. The first offer had room for both instances, so Marathon put both on node-1.',
+        '{app} 已上线。第一份邀约放得下两个实例，所以 Marathon 把它们都放在了 node-1 上。',
       ),
       task: {
         text: both('Drain node-1.', '排空 node-1。'),
-        hint: both('The menu of node-1 has it: {act}.', '在 node-1 的菜单中：{act}。'),
+        hint: both('Use the form, or the “Break it” menu.', '使用表单，或“制造故障”菜单。'),
         event: acted('drainAgent', { agent: 'node-1' }),
         solution: { do: 'drainAgent', agent: 'node-1' },
       },
       notes: both(
-        'Let the audience find the machine of each copy before you tell it.',
+        'Let the audience find each instance’s machine before you tell them.',
         '先让听众自己找出每个副本所在的机器。',
       ),
     },
     {
-      moment: arrived('DrainSlaveMessage', { to: 'node-1' }),
-      view: { depth: 3 },
-      title: both('The agent ends its tasks.', '代理节点结束自己的任务。'),
+      moment: { ...sent('KillTaskMessage'), nth: 2 },
+      title: both('The agent kills its tasks', '代理节点终止自己的任务'),
       text: both(
-        'The master offers nothing of node-1 any more, and the agent kills each task. Nobody starts a new copy first.',
-        '管理节点不再发出 node-1 的邀约，代理节点逐个终止任务。没有人会先启动新的副本。',
+        'The master stops offering node-1 and tells it to kill every task. Nobody starts a replacement first.',
+        '管理节点不再邀约 node-1 的资源，并让它终止所有任务。没有人会先启动替代实例。',
       ),
       notes: both(
-        'Draining is an order to the agent. Marathon is not asked.',
+        'Draining is a command to the agent. Marathon is not consulted.',
         '排空是给代理节点的命令，没有人问过 Marathon。',
       ),
     },
     {
-      moment: task('TASK_KILLED', 'scheduler', { task: 'shop*' }),
-      view: { depth: 1 },
-      title: both('The shop is closed.', '商店关门了。'),
+      moment: { ...task('TASK_KILLED', 'client'), nth: 2 },
+      subject: { kind: 'app', id: '/shop' },
+      title: both('The shop is down', '商店中断服务'),
       text: both(
-        'Both copies end at the same time. Two copies help against a lost machine only where they run on two machines.',
-        '两个副本同时结束。只有在两台机器上运行，两个副本才能防止机器故障。',
+        'Both instances were killed together, so {running:/shop} of 2 are running. Two instances only protect you if they run on different machines.',
+        '两个实例同时被终止，2 个中有 {running:/shop} 个在运行。两个实例只有分布在不同机器上才有保护作用。',
       ),
-      notes: both('Count the seconds until the shop is open again.', '数一数过了几秒商店才重新开张。'),
+      notes: both('Count the seconds until the shop is back.', '数一数过了几秒商店才重新开张。'),
     },
     {
-      moment: arrived('ACCEPT', { from: 'driver:marathon' }),
-      title: both('It opens again elsewhere.', '它在别处重新开张。'),
+      moment: { ...task('TASK_RUNNING', 'client'), nth: 2 },
+      subject: { kind: 'agent', id: 'node-2' },
+      title: both('It comes back on the other agent', '在另一个代理节点上恢复'),
       text: both(
-        'Marathon replaces both on node-2. node-1 is empty now and may be switched off. Free play: let node-1 be offered again, and place the copies on two machines.',
-        'Marathon 在 node-2 上补齐了两个副本。node-1 已经空了，可以关机。自由操作：恢复 node-1 的邀约，把副本放到两台机器上。',
+        'After {elapsed} of downtime, both instances are running on {agent}. node-1 is empty and can be shut down.',
+        '中断 {elapsed}后，两个实例都已在 {agent} 上运行。node-1 已排空，可以关机了。',
       ),
       question: {
         text: both(
@@ -87,22 +89,24 @@ export const DRAINING: Lesson = {
         ),
         answers: [
           {
-            text: both('Swap them: drain node-2', '互换：排空 node-2'),
+            text: both('Drain node-2 right away', '直接排空 node-2'),
             explanation: both(
-              'The shop is closed again for some seconds: both copies were on node-2.',
-              '商店又关了几秒：两个副本都在 node-2 上。',
+              'The shop goes down again, because both instances were on node-2.',
+              '商店再次中断，因为两个实例都在 node-2 上。',
             ),
             actions: [
               { do: 'reactivateAgent', agent: 'node-1' },
               { do: 'drainAgent', agent: 'node-2' },
             ],
-            moment: task('TASK_KILLED', 'scheduler', { task: 'shop*' }),
+            moment: { ...task('TASK_KILLED', 'client'), nth: 2 },
+            subject: { kind: 'app', id: '/shop' },
           },
           {
-            text: both('First one copy on each machine', '先让每台机器各放一个副本'),
+            text: both('First put one instance on each machine', '先让每台机器各运行一个实例'),
+            correct: true,
             explanation: both(
-              'The upgrade has moved one copy at a time. Drain node-2 now, and the other copy keeps the shop open.',
-              '升级时每次只移动一个副本。现在再排空 node-2，另一个副本会让商店继续营业。',
+              'A hostname:UNIQUE constraint spreads the instances. If you drain node-2 now, the other one keeps serving.',
+              'hostname:UNIQUE 约束让实例分散开来。此时排空 node-2，另一个实例仍能提供服务。',
             ),
             actions: [
               { do: 'reactivateAgent', agent: 'node-1' },
@@ -118,11 +122,12 @@ export const DRAINING: Lesson = {
               },
             ],
             moment: arrived('deployment_success'),
+            subject: { kind: 'app', id: '/shop' },
           },
         ],
       },
       notes: both(
-        'A constraint on hostname, UNIQUE, would have kept one copy alive.',
+        'A hostname:UNIQUE constraint would have kept one instance alive.',
         '如果有 hostname UNIQUE 约束，就会留下一个副本。',
       ),
     },
@@ -130,7 +135,7 @@ export const DRAINING: Lesson = {
   review: [
     {
       text: both(
-        'An agent is drained. Who starts the replacements of its tasks, and when?',
+        'An agent is drained. Who starts replacements for its tasks, and when?',
         '一个代理节点被排空。谁来启动替代的任务？什么时候？',
       ),
       explanation: both(
@@ -140,17 +145,17 @@ export const DRAINING: Lesson = {
     },
     {
       text: both(
-        'An app has two copies, and a drained machine takes it down. How is that possible?',
-        '一个应用有两个副本，却因一台机器排空而中断。这怎么可能？',
+        'An app has two instances, and draining one machine takes it down. How is that possible?',
+        '应用有两个实例，排空一台机器却让它中断了。这是为什么？',
       ),
       explanation: both(
-        'Both copies ran on that machine: an offer is filled as far as it reaches, unless a constraint spreads the copies.',
-        '两个副本都在那台机器上：没有约束来分散副本时，一份邀约能放多少就放多少。',
+        'Both ran on that machine. Marathon fills an offer as far as it can, unless a constraint spreads the instances.',
+        '两个实例都在那台机器上。除非有约束要求分散，Marathon 会尽量把一份邀约用满。',
       ),
     },
     {
       text: both(
-        'The repaired machine is up again, and no offer names it. Why?',
+        'The repaired machine is up again, but is never offered. Why?',
         '修好的机器已经启动，却没有它的邀约。为什么？',
       ),
       explanation: both(

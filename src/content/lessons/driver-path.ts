@@ -122,8 +122,8 @@ export const DRIVER_PATH: Lesson = {
       moment: arrived('launchTask'),
       title: both('8. The ExecutorProcess calls launchTask()', '8. ExecutorProcess 调用 launchTask()'),
       text: both(
-        "The framework's own executor starts the task. Its status updates return through agent and master. Free play: search for SchedulerProcess or ExecutorProcess, or switch the labels to HTTP in the View menu.",
-        '框架自带的执行器启动任务，状态更新经代理节点和管理节点返回。自由操作：搜索 SchedulerProcess 或 ExecutorProcess，或在“视图”菜单中把标签切换为 HTTP。',
+        'The framework’s own executor starts the task. Its status updates return through the agent and the master. To see today’s names, switch the labels to HTTP in the View menu.',
+        '框架自己的执行器启动任务，状态更新经代理节点和管理节点返回。想看如今的名称，可在“视图”菜单中把标签切换为 HTTP。',
       ),
       question: {
         text: both('The framework gets a second task. How large is it?', '框架又有了第二个任务。它有多大？'),

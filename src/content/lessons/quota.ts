@@ -1,5 +1,5 @@
 import type { Lesson } from '#model/lesson/document.ts'
-import { acted, arrived, both, sent } from './events.ts'
+import { acted, arrived, both, sent, task } from './events.ts'
 
 /**
  * Quota: guarantees are served first, resources are held back for them, and limits are enforced. Source:
@@ -35,27 +35,28 @@ export const QUOTA: Lesson = {
       },
     ],
   },
-  view: { figure: 'overview', hidden: ['client'], folded: { dev: true, prod: true, executor: true } },
+  view: { figure: 'overview' },
   parts: [
     {
-      moment: arrived('addSlave'),
-      view: { depth: 2 },
+      moment: { ...arrived('addSlave'), nth: 2 },
+      subject: { kind: 'agent', id: 'node-1' },
       title: both('Two roles share two agents', '两个角色共享两个代理节点'),
       text: both(
         'Mesos shares resources among roles. The role dev has an endless queue of four-second tasks. The role prod will have a few important tasks later.',
         'Mesos 在角色之间分配资源。角色 dev 有源源不断的任务，每个运行四秒。角色 prod 稍后才会有几个重要的任务。',
       ),
       notes: both(
-        'Roles share, frameworks belong to roles. Name two teams of the audience instead of dev and prod.',
+        'Resources are shared between roles, and frameworks belong to roles. Use two of the audience’s teams instead of dev and prod.',
         '共享发生在角色之间，框架属于角色。可以用听众中的两个团队代替 dev 与 prod。',
       ),
     },
     {
-      moment: arrived('ACCEPT', { from: 'driver:dev' }),
+      moment: { atMs: 950 },
+      subject: { kind: 'agent', id: 'node-1' },
       title: both('First come, first served', '先到先得'),
       text: both(
-        'No other framework has registered yet, so dev gets the offer and accepts it for two tasks of 2 CPUs: all the CPUs of that agent.',
-        '还没有其他框架注册，所以 dev 得到邀约，并用它启动两个各需 2 个 CPU 的任务，占满了该节点的 CPU。',
+        'No other framework has registered yet, so dev gets every offer. It starts {tasks:dev} tasks, which take all {cpus:dev} CPUs.',
+        '还没有其他框架注册，所有邀约都归 dev。它启动了 {tasks:dev} 个任务，占满全部 {cpus:dev} 个 CPU。',
       ),
       notes: both(
         'Nothing unfair has happened: nobody else was there. Keep that in mind for the next part.',
@@ -63,37 +64,35 @@ export const QUOTA: Lesson = {
       ),
     },
     {
-      moment: arrived('FrameworkRegisteredMessage', { to: 'driver:prod' }),
+      moment: sent('resourceOffers', { to: 'prod' }),
+      subject: { kind: 'row' },
       title: both('prod comes too late', 'prod 来晚了'),
       text: both(
-        'prod registers, but dev takes the CPUs first, and takes them again whenever its tasks end. An operator can set resources aside for prod with a quota.',
-        'prod 注册了，但 dev 先拿到了 CPU，而且每当任务结束又会再次拿走。运维人员可以用配额为 prod 留出资源。',
+        'prod has the lower share, but its offers contain no CPUs: dev is using all {cpus:dev}. An operator can set resources aside for prod with a quota.',
+        'prod 的份额更低，但它收到的邀约里没有 CPU：{cpus:dev} 个全被 dev 占用。运维人员可以用配额为 prod 留出资源。',
       ),
       task: {
         text: both('Guarantee role prod 4 CPUs, and limit it to them.', '为角色 prod 保证 4 个 CPU，并以此为上限。'),
-        hint: both(
-          'An operator sets quota at the master: write cpus:4;mem:2048 for guarantees and for limits.',
-          '配额由运维人员在管理节点上设置：保证量和上限都写 cpus:4;mem:2048。',
-        ),
+        hint: both('Enter cpus:4;mem:2048 as both guarantee and limit.', '保证量和上限都填 cpus:4;mem:2048。'),
         event: acted('setQuota', { role: 'prod', guarantees: 'cpus:4*', limits: 'cpus:4*' }),
         solution: { do: 'setQuota', role: 'prod', guarantees: 'cpus:4;mem:2048', limits: 'cpus:4;mem:2048' },
       },
       notes: both(
-        'Ask: what would help prod? A weight? Try it in free play; it comes too late as well.',
+        'Ask what would help prod. A weight? It would come too late as well.',
         '提问：什么能帮到 prod？权重？可在自由操作中尝试，它同样来得太晚。',
       ),
     },
     {
-      moment: sent('ResourceOffersMessage', { to: 'driver:prod', 'body.offers.*.resources': 'cpus*' }),
+      moment: { ...sent('resourceOffers', { to: 'prod' }), fromMs: 4500 },
       subject: { kind: 'share', id: 'prod' },
       title: both('Guarantees are served first', '先满足保证量'),
       text: both(
-        'An allocation has two stages. The first serves only roles whose guarantee is not met, and offers them just what is missing. The second shares the rest by DRF.',
-        '每次分配有两个阶段。第一阶段只面向保证量尚未满足的角色，只给它们缺少的部分；第二阶段再按 DRF 分配其余资源。',
+        'dev’s tasks have ended. An allocation has two stages: first prod is offered the 4 CPUs that its guarantee lacks, and only then is the rest shared by DRF.',
+        'dev 的任务结束了。每次分配有两个阶段：先把保证量所缺的 4 个 CPU 邀约给 prod，然后才按 DRF 分配其余资源。',
       ),
       notes: both(
-        'Select the allocation: the grants name their stage. One for the guarantee, two for everybody.',
-        '选中分配记录：每项授予都注明阶段。第一阶段为保证量，第二阶段为所有人。',
+        'The DRF order names the stage: the first is for guarantees, the second for everyone.',
+        'DRF 排序会注明阶段：第一阶段为保证量，第二阶段面向所有角色。',
       ),
     },
     {
@@ -101,20 +100,21 @@ export const QUOTA: Lesson = {
       subject: { kind: 'agent', id: 'node-1' },
       title: both('Guaranteed resources are held back', '保证的资源会被留出来'),
       text: both(
-        'prod has no tasks yet and declines its offers. Even so, dev does not get these CPUs: the allocator keeps enough free to meet the guarantee. This is called headroom, and it can look like waste.',
-        'prod 还没有任务，拒绝了邀约。即便如此，这些 CPU 也不会分给其他角色：分配器会留出足够的空闲资源来满足保证量。这叫余量（headroom），看起来可能像浪费。',
+        'prod has no tasks yet and declines. Even so, dev only gets {cpus:dev} of the 8 CPUs: the allocator keeps enough free to meet the guarantee. This is called headroom, and it can look like waste.',
+        'prod 还没有任务，拒绝了邀约。即便如此，dev 也只能用 8 个 CPU 中的 {cpus:dev} 个：分配器会留出足够的空闲资源来满足保证量。这叫余量（headroom），看起来可能像浪费。',
       ),
       notes: both(
-        'Idle CPUs and a waiting role at the same time: here people open tickets. The reason is Headroom.',
+        'Idle CPUs and a waiting role at the same time: this is when people open tickets. The reason is headroom.',
         'CPU 空闲，角色却在等待：这正是有人报障的地方。原因是 Headroom（余量）。',
       ),
     },
     {
-      moment: arrived('ACCEPT', { from: 'driver:prod' }),
-      title: both('prod launches without a wait', 'prod 无需等待即可启动'),
+      moment: { ...task('TASK_RUNNING', 'scheduler', { framework: 'prod' }), nth: 2 },
+      subject: { kind: 'row' },
+      title: both('prod launches without waiting', 'prod 无需等待即可启动'),
       text: both(
-        "prod's tasks have arrived, and its next offer fits. No task was killed for it: Mesos does not preempt for quota, but waits until resources are free and holds them back.",
-        'prod 的任务来了，下一份邀约正好放得下。没有任务因此被终止：Mesos 不会为配额抢占资源，而是等资源空出来再留住。',
+        'prod’s tasks have arrived, and {tasks:prod} of them start right away. No task was killed for them: Mesos does not preempt for quota. It waits until resources are free, then holds them back.',
+        'prod 的任务来了，其中 {tasks:prod} 个立即启动。没有任务因此被终止：Mesos 不会为配额抢占资源，而是等资源空出来再留住。',
       ),
       notes: both(
         'Count how long prod had to wait, and what was killed for it: nothing.',
@@ -122,41 +122,43 @@ export const QUOTA: Lesson = {
       ),
     },
     {
-      moment: { type: 'allocation', where: { 'refusals.*.reason': 'QuotaLimit', 'refusals.*.framework': 'prod' } },
-      subject: { kind: 'share', id: 'prod' },
-      title: both('The limit caps it', '上限起作用了'),
+      moment: { ...arrived('DECLINE', { from: 'driver:prod' }), fromMs: 21_000 },
+      subject: { kind: 'row' },
+      title: both('The limit caps the role', '上限封住了角色的用量'),
       text: both(
-        'prod has a third task, but with 4 CPUs it has reached its limit, and is offered no more even if some are idle. Free play: raise the limit or remove the guarantee, and see who gets the CPUs.',
-        'prod 还有第三个任务，但 4 个 CPU 已达上限：即使有空闲 CPU，也不会再邀约给它。自由操作：提高上限或取消保证量，看看 CPU 归谁。',
+        'prod has a third task, but with {cpus:prod} CPUs it has reached its limit. Its offers contain no more CPUs, even when some become free.',
+        'prod 还有第三个任务，但 {cpus:prod} 个 CPU 已达上限。即使有 CPU 空出来，它的邀约里也不会再有。',
       ),
       question: {
         text: both(
-          "prod's third task still waits at the limit. What do you change?",
+          'prod’s third task is still waiting. What do you change?',
           'prod 的第三个任务仍因上限而等待。你改什么？',
         ),
         answers: [
           {
-            text: both('Only the limit: 6 CPUs', '只改上限：6 个 CPU'),
+            text: both('Raise only the limit to 6 CPUs', '只把上限提高到 6 个 CPU'),
             explanation: both(
-              'It runs, once it was prod’s turn: above its guarantee, prod shares with everybody.',
-              '它运行了，但要等轮到 prod：超出保证量的部分，prod 与所有人一起分。',
+              'It runs, but only once it is prod’s turn: above its guarantee, prod competes with everyone else.',
+              '它会运行，但要等轮到 prod：超出保证量的部分，prod 要和其他角色竞争。',
             ),
             actions: [{ do: 'setQuota', role: 'prod', guarantees: 'cpus:4;mem:2048', limits: 'cpus:6;mem:4096' }],
-            moment: arrived('ACCEPT', { from: 'driver:prod' }),
+            moment: task('TASK_RUNNING', 'scheduler', { task: 'p-2' }),
+            subject: { kind: 'row' },
           },
           {
-            text: both('Guarantee and limit: 6 CPUs', '保证量和上限：都是 6 个 CPU'),
+            text: both('Raise guarantee and limit to 6 CPUs', '把保证量和上限都提高到 6 个 CPU'),
             explanation: both(
-              'It runs sooner: the CPUs that tasks of dev free are kept for prod until the promise is met.',
-              '它更早运行：dev 的任务释放的 CPU 会留给 prod，直到承诺兑现。',
+              'It runs sooner: CPUs that dev’s tasks free up are held for prod until its guarantee is met.',
+              '它会更早运行：dev 的任务释放的 CPU 会留给 prod，直到满足保证量。',
             ),
             actions: [{ do: 'setQuota', role: 'prod', guarantees: 'cpus:6;mem:4096', limits: 'cpus:6;mem:4096' }],
-            moment: arrived('ACCEPT', { from: 'driver:prod' }),
+            moment: task('TASK_RUNNING', 'scheduler', { task: 'p-2' }),
+            subject: { kind: 'row' },
           },
         ],
       },
       notes: both(
-        'Guarantee and limit are two things: one is a promise, the other a lid. Raise the limit and play on.',
+        'A guarantee is a floor and a limit is a ceiling. Raise the limit and keep playing.',
         '保证与上限是两回事：一个是承诺，一个是封顶。提高上限，继续播放。',
       ),
     },
@@ -164,11 +166,11 @@ export const QUOTA: Lesson = {
   review: [
     {
       text: both(
-        'prod declines an offer that was made for its guarantee. May dev have these resources now?',
+        'prod declines an offer that was made for its guarantee. Can dev have these resources now?',
         'prod 拒绝了为满足保证量而发出的邀约。dev 现在可以得到这些资源吗？',
       ),
       explanation: both(
-        'Only what is not needed to keep the promise: the second stage leaves the headroom free.',
+        'Only what is not needed for the guarantee: the second stage leaves the headroom free.',
         '只能得到履行承诺之外的部分：第二阶段会留出余量。',
       ),
     },
@@ -178,17 +180,17 @@ export const QUOTA: Lesson = {
         '分配周期的第一阶段有哪些角色参加？得到多少？',
       ),
       explanation: both(
-        'Only those whose guarantee is not met, and only what is missing of it.',
+        'Only those whose guarantee is not met, and only the missing amount.',
         '只有保证量尚未满足的角色，而且只得到缺少的部分。',
       ),
     },
     {
       text: both(
-        'A guarantee is set while all CPUs are in use by others. When is it kept?',
+        'A guarantee is set while other roles use all CPUs. When is it met?',
         '设置保证量时，所有 CPU 都被别人占用。保证何时兑现？',
       ),
       explanation: both(
-        'When the tasks of the others end: Mesos does not kill anything for a quota, it keeps back what becomes free.',
+        'When their tasks end. Mesos kills nothing for a quota; it holds back what becomes free.',
         '等其他任务结束时：Mesos 不会为配额终止任何任务，只会把空出的资源留住。',
       ),
     },

@@ -8,9 +8,9 @@ export const ROLLING_UPGRADES: Lesson = {
   kind: 'lesson',
   id: 'rolling-upgrades',
   title: both('Upgrades, health and backoff', '升级、健康与退避'),
-  subtitle: both('How is an app replaced without a gap?', '怎样更换版本而不中断服务？'),
+  subtitle: both('How is an app upgraded without downtime?', '怎样更换版本而不中断服务？'),
   summary: both(
-    'How Marathon replaces what runs, and slows down what fails.',
+    'How Marathon replaces running instances and slows down failing ones.',
     'Marathon 如何替换运行中的实例，又如何放慢失败者。',
   ),
   scenario: {
@@ -40,27 +40,27 @@ export const ROLLING_UPGRADES: Lesson = {
       }),
     ],
   },
-  view: { figure: 'overview', folded: { master: true, executor: true } },
+  view: { figure: 'overview' },
   parts: [
     {
-      moment: arrived('POST /v2/apps'),
-      view: { depth: 2 },
+      moment: arrived('201'),
       title: both('An app with two instances', '一个有两个实例的应用'),
       text: both(
-        'The client submits an app with two instances and a health check. Marathon turns every change into a deployment: a plan that leads to the new state.',
-        '客户端提交了一个有两个实例并带健康检查的应用。Marathon 把每次变更都变成一次部署，即通向新状态的执行计划。',
+        'You submit {app} with two instances and a health check. Marathon turns every change into a deployment: a plan for reaching the new state.',
+        '你提交了 {app}，它有两个实例和一项健康检查。Marathon 把每次变更都变成一次部署，即达到新状态的计划。',
       ),
       notes: both(
-        'An app document says what should be, not what to do. The deployment is the way there.',
+        'An app definition describes the desired state. The deployment is how Marathon gets there.',
         '应用文档描述应有的状态，而不是要做的事。部署是通往它的路。',
       ),
     },
     {
-      moment: arrived('deployment_info'),
-      title: both('A deployment begins.', '部署开始。'),
+      moment: { afterMs: 1000 },
+      subject: { kind: 'app', id: '/web' },
+      title: both('The deployment begins', '部署开始'),
       text: both(
-        'It has a plan, one step: scale the app from none to two. Until it ends, a second change of this app is refused unless forced.',
-        '它有一个计划，只有一步：把应用从零扩到两个实例。在它结束之前，对该应用的其他变更会被拒绝，除非强制执行。',
+        'The plan has one step: scale from zero instances to two. Until it is done, Marathon rejects any other change to this app unless you force it.',
+        '计划只有一步：从零个实例扩到两个。完成之前，Marathon 会拒绝对这个应用的其他变更，除非强制执行。',
       ),
       notes: both(
         'Ask what a second change would get now: 409, the app is locked by one or more deployments.',
@@ -68,20 +68,21 @@ export const ROLLING_UPGRADES: Lesson = {
       ),
     },
     {
-      moment: task('TASK_RUNNING', 'scheduler'),
+      moment: { ...task('TASK_RUNNING', 'client'), nth: 2 },
       subject: { kind: 'app', id: '/web' },
-      title: both('Running is not healthy.', '运行中不等于健康。'),
+      title: both('Running is not the same as healthy', '运行中不等于健康'),
       text: both(
-        'The task runs, but its check has not succeeded yet, so the deployment does not count it.',
-        '任务在运行，但它的健康检查还没有成功，所以部署不把它算作完成。',
+        'Both tasks are running, but neither has passed its health check yet, so the deployment keeps waiting.',
+        '两个任务都在运行，但都还没通过健康检查，所以部署继续等待。',
       ),
       notes: both(
-        'Running is what Mesos knows, healthy what Marathon asks for. Keep them apart.',
+        'Running is what Mesos reports; healthy is what Marathon requires. Keep the two apart.',
         '运行中是 Mesos 知道的，健康是 Marathon 要求的。不要混淆。',
       ),
     },
     {
       moment: arrived('deployment_success'),
+      subject: { kind: 'app', id: '/web' },
       title: both('Both are healthy', '两个实例都健康'),
       text: both(
         'Both health checks have passed, and the deployment is complete. Now roll out a new release without downtime.',
@@ -90,8 +91,8 @@ export const ROLLING_UPGRADES: Lesson = {
       task: {
         text: both('Update the app /web: set the variable RELEASE to 2.', '更新应用 /web：把变量 RELEASE 设为 2。'),
         hint: both(
-          'That is a PUT to /v2/apps/web. Add "env": { "RELEASE": "2" } to its JSON.',
-          '即对 /v2/apps/web 发 PUT 请求。在 JSON 中加上 "env": { "RELEASE": "2" }。',
+          'Add "env": { "RELEASE": "2" } to the app’s JSON.',
+          '在应用的 JSON 中加入 "env": { "RELEASE": "2" }。',
         ),
         event: sent('200', { from: 'marathon' }),
         solution: { do: 'updateApp', framework: 'marathon', app: { id: '/web', env: { RELEASE: '2' } } },
@@ -102,54 +103,52 @@ export const ROLLING_UPGRADES: Lesson = {
       ),
     },
     {
-      moment: task('TASK_RUNNING', 'scheduler'),
+      moment: { afterMs: 2000 },
       subject: { kind: 'agent', id: 'agent-1' },
-      title: both('Old and new side by side.', '新旧并存。'),
+      title: both('Old and new side by side', '新旧版本并存'),
       text: both(
-        'By default Marathon keeps all old instances until new ones are healthy, and may run twice as many meanwhile. That needs room: without it the upgrade would wait for ever.',
-        '默认情况下，Marathon 会保留所有旧实例，直到新实例健康，期间最多可运行两倍的数量。这需要空间：没有空间，升级就会一直等下去。',
+        '{running:/web} instances are running now. By default Marathon keeps all old ones until the new ones are healthy. That takes spare capacity: on a full cluster, the upgrade would wait forever.',
+        '现在有 {running:/web} 个实例在运行。默认情况下，新实例健康之前 Marathon 会保留全部旧实例。这需要空闲容量：集群满载时，升级会一直等下去。',
       ),
       notes: both(
-        'Four at the most. On a full cluster this is where an upgrade waits for ever: minimumHealthCapacity.',
+        'Four at most. On a full cluster, this is where an upgrade gets stuck: see minimumHealthCapacity.',
         '最多四个。在满载的集群上，升级会在这里一直等待：minimumHealthCapacity。',
       ),
     },
     {
-      moment: sent('KILL'),
-      title: both('One in, one out.', '一个进，一个出。'),
+      moment: { ...sent('killTask', { to: 'executor:*' }), nth: 2 },
+      title: both('The old instances are killed', '终止旧实例'),
       text: both(
-        'A new instance is healthy, so an old one may go: Marathon asks the master to kill it.',
-        '一个新实例健康了，于是一个旧实例可以退出：Marathon 请求管理节点终止它。',
+        'For each new instance that becomes healthy, Marathon kills an old one. Like everything else, the kill goes through the master.',
+        '每有一个新实例变为健康，Marathon 就终止一个旧实例。和其他操作一样，终止指令也要经过管理节点。',
       ),
-      notes: both(
-        'The kill goes through the master, like everything else, and the old task has its grace period.',
-        '终止命令和其他一切一样经过管理节点，旧任务也有宽限期。',
-      ),
+      notes: both('The old task gets its grace period.', '旧任务仍有自己的宽限期。'),
     },
     {
       moment: arrived('deployment_success'),
-      title: both('Upgraded.', '升级完成。'),
+      subject: { kind: 'agent', id: 'agent-1' },
+      title: both('Upgrade complete', '升级完成'),
       text: both(
         'Both new instances are healthy, and the old ones are gone. What if the next release is broken?',
         '两个新实例都健康，旧实例已全部退出。如果下一个版本有问题呢？',
       ),
       task: {
-        text: both('Update /web to the command exit 1.', '把 /web 的命令更新为 exit 1。'),
-        hint: both('The same form has the command.', '命令也在同一个表单中。'),
+        text: both('Change the command of /web to exit 1.', '把 /web 的命令更新为 exit 1。'),
+        hint: both('The command is a field of the same form.', '命令就在同一个表单里。'),
         event: sent('200', { from: 'marathon' }),
         solution: { do: 'updateApp', framework: 'marathon', app: { id: '/web', cmd: 'exit 1' } },
       },
       notes: both(
-        'Nobody was unserved: show both health states on the way. Now break it on purpose.',
+        'There was no downtime. Now break it on purpose.',
         '服务没有中断：回看途中的健康状态。现在故意弄坏它。',
       ),
     },
     {
-      moment: task('TASK_FAILED', 'scheduler'),
-      title: both('It fails at once.', '立即失败。'),
+      moment: { ...task('TASK_FAILED', 'client'), nth: 2 },
+      title: both('The new release fails', '新版本启动失败'),
       text: both(
-        'The new process exited with code 1. The old instances keep serving, because no new one has become healthy.',
-        '新进程以退出码 1 结束。由于没有新实例变为健康，旧实例继续提供服务。',
+        'Both new processes exited with code 1. The old instances keep serving, because no new one has become healthy.',
+        '两个新进程都以退出码 1 结束。由于没有新实例变为健康，旧实例继续提供服务。',
       ),
       notes: both(
         'The safety net is the old release: it stays until a new instance is healthy.',
@@ -157,11 +156,11 @@ export const ROLLING_UPGRADES: Lesson = {
       ),
     },
     {
-      moment: { type: 'timer', where: { name: 'backoff', what: 'armed' } },
+      moment: arrived('instance_changed_event'),
       title: both('Marathon backs off', 'Marathon 开始退避'),
       text: both(
-        'After a failure, Marathon waits one second before it launches again. Each further failure makes the delay 1.15 times as long, up to 300 seconds.',
-        '失败之后，Marathon 会等一秒再重新启动实例。此后每失败一次，延迟就变为 1.15 倍，最长 300 秒。',
+        'After a failure, Marathon delays the next launch. The delay starts at 1 second and grows by a factor of 1.15 with every failure, up to 300 seconds.',
+        '失败之后，Marathon 会推迟下一次启动。延迟从 1 秒开始，每失败一次变为 1.15 倍，最长 300 秒。',
       ),
       notes: both(
         'One second, then times 1.15. Ask after how many failures it reaches a minute: about thirty.',
@@ -169,14 +168,14 @@ export const ROLLING_UPGRADES: Lesson = {
       ),
     },
     {
-      moment: arrived('ACCEPT'),
-      title: both('The next attempt', '下一次尝试'),
+      moment: task('TASK_FAILED', 'client'),
+      title: both('It fails again', '再次失败'),
       text: both(
-        'The delay is over, and Marathon accepts an offer for the same broken release. This repeats until someone steps in. Free play: force an update with a working command, or cancel the deployment.',
-        '延迟结束，Marathon 为同一个有问题的版本再次接受邀约。如果没有人干预，这会一直重复。自由操作：强制更新为可用的命令，或取消部署。',
+        '{elapsed} later, Marathon has launched the same broken release again, with the same result. This repeats until someone steps in.',
+        '{elapsed}后，Marathon 再次启动了同一个有问题的版本，结果一样。没有人干预的话，这会一直重复。',
       ),
       question: {
-        text: both('The new version fails again and again. What do you do?', '新版本一再失败。你怎么做？'),
+        text: both('The new version keeps failing. What do you do?', '新版本一再失败。你怎么做？'),
         answers: [
           {
             text: both('Reset the delay', '取消延迟'),
@@ -185,23 +184,26 @@ export const ROLLING_UPGRADES: Lesson = {
               '它又失败了，只是更早。延迟从来不是原因。',
             ),
             actions: [{ do: 'resetDelay', framework: 'marathon', app: '/web' }],
-            moment: task('TASK_FAILED', 'scheduler'),
+            moment: { ...task('TASK_FAILED', 'client'), nth: 2 },
+            subject: { kind: 'row' },
           },
           {
-            text: both('Force the command that worked', '强制换回可用的命令'),
+            text: both('Force an update to the working command', '强制换回可用的命令'),
+            correct: true,
             explanation: both(
-              'Two healthy instances have taken over. Until then the old ones served: nobody noticed.',
-              '两个健康的实例已经接手。在此之前旧实例一直在服务，没有人察觉。',
+              'Two healthy instances take over. The old ones keep serving until then, so there is no downtime.',
+              '两个健康的实例接替上来。在此之前旧实例一直在提供服务，没有中断。',
             ),
             actions: [
               { do: 'updateApp', framework: 'marathon', force: true, app: { id: '/web', cmd: 'sleep infinity' } },
             ],
             moment: arrived('deployment_success'),
+            subject: { kind: 'app', id: '/web' },
           },
         ],
       },
       notes: both(
-        'In free play force a working command: watch the delay vanish and the deployment end.',
+        'Force a working command, and watch the delay disappear and the deployment finish.',
         '自由操作时强制更新为可用的命令：延迟消失，部署结束。',
       ),
     },
@@ -219,17 +221,17 @@ export const ROLLING_UPGRADES: Lesson = {
     },
     {
       text: both(
-        'The task says TASK_RUNNING, and the deployment still waits. For what?',
+        'A task is in TASK_RUNNING, but the deployment is still waiting. For what?',
         '任务已是 TASK_RUNNING，部署仍在等待。等什么？',
       ),
       explanation: both(
-        'For its health check to succeed: running is not healthy.',
+        'For its health check to pass: running is not the same as healthy.',
         '等健康检查通过：运行中不等于健康。',
       ),
     },
     {
       text: both(
-        'A task fails again and again. How long are the first three delays before its next launch?',
+        'A task keeps failing. How long are the first three delays before its next launch?',
         '任务反复失败。前三次重新启动之前的延迟各是多长？',
       ),
       explanation: both(

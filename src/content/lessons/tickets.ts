@@ -18,9 +18,9 @@ export const TICKETS: Lesson = {
   kind: 'lesson',
   id: 'tickets',
   title: both('Three tickets', '三张工单'),
-  subtitle: both('Why does nothing move, with everything up?', '一切都在运行，为什么没有进展？'),
+  subtitle: both('Why is it stuck when everything is up?', '一切都在运行，为什么没有进展？'),
   summary: both(
-    'Public agents, a dead node under a health check, an upgrade that is never ready.',
+    'Public agents, a dead node with a health check, and an upgrade that never becomes ready.',
     '公共代理节点、健康检查下的宕机节点、永不就绪的升级。',
   ),
   scenario: {
@@ -56,43 +56,45 @@ export const TICKETS: Lesson = {
       { atMs: FIREWALL_MS + 1000, do: 'restartApp', framework: 'marathon', app: '/api' },
     ],
   },
-  view: { figure: 'sequence', folded: { executor: true } },
+  view: { figure: 'overview' },
   parts: [
     {
-      moment: arrived('DECLINE'),
-      title: both('A morning with three tickets.', '一个早上，三张工单。'),
+      moment: { atMs: 1500 },
+      subject: { kind: 'agent', id: 'public-1' },
+      title: both('Three tickets in one morning', '一上午的三张工单'),
       text: both(
-        'One private agent, and two for public traffic: all that they have is reserved for the role slave_public. Users of Marathon reported each of these tickets. Find the cause before you read on.',
-        '一个私有代理节点，两个面向公网的代理节点，后者的全部资源都预留给角色 slave_public。每张工单都来自 Marathon 用户的报告。先自己想想原因，再往下读。',
+        'This cluster has a private agent and public ones, whose resources are all reserved for the role slave_public. Marathon users reported each of these tickets. Try to find the cause before you read it.',
+        '这个集群有一个私有代理节点，还有公共代理节点，后者的资源全部预留给角色 slave_public。这些工单都来自 Marathon 用户。试着先自己找出原因。',
       ),
       notes: both(
-        'Read each ticket aloud and let the class guess before you press on.',
+        'Read each ticket aloud, and let the class guess before you continue.',
         '先读出工单，让大家猜原因，再继续。',
       ),
     },
     {
-      moment: acted('submitApp', { 'app.id': '/proxy' }),
-      title: both('Two apps for a start.', '先有两个应用。'),
+      moment: { ...arrived('201'), fromMs: 3000 },
+      title: both('Two apps are submitted', '提交两个应用'),
       text: both(
-        '/api is small and serves inside. /proxy needs 2 CPUs and shall face the public.',
-        '/api 很小，只在内部提供服务。/proxy 需要 2 个 CPU，面向公网。',
+        '/api is small and internal. /proxy needs 2 CPUs and is meant to take public traffic.',
+        '/api 很小，只对内服务。/proxy 需要 2 个 CPU，用来接收公网流量。',
       ),
       notes: both(
-        'In most clusters somebody else submitted both. Nobody in the room needs to know the documents.',
+        'In most clusters, someone else would have submitted both. Nobody needs to know their definitions yet.',
         '多数集群里，这两个应用都是别人提交的。在座的人不必看过它们的文档。',
       ),
     },
     {
       moment: filtered('marathon', 'slave_public/public-1'),
-      title: both('“/proxy waits, and four CPUs are free.”', '“有四个 CPU 空闲，/proxy 却在等待。”'),
+      subject: { kind: 'row' },
+      title: both('“/proxy is waiting, but 4 CPUs are free”', '“/proxy 在等待，可明明有 4 个 CPU 空闲”'),
       text: both(
-        'They were offered, and Marathon refused them: the app takes unreserved resources only, and these belong to slave_public. The private agent, which has unreserved ones, is too small.',
-        '这些 CPU 出现在邀约里，但 Marathon 拒绝了：应用只接受未预留的资源，而它们属于 slave_public。私有代理节点有未预留的资源，却太小。',
+        'They were offered, and Marathon declined: the app only accepts unreserved resources, and these are reserved for slave_public. The private agent is too small.',
+        '这些 CPU 邀约过，但被 Marathon 拒绝了：应用只接受未预留的资源，而它们预留给了 slave_public。私有代理节点又太小。',
       ),
       task: {
         text: both('Let /proxy accept the role slave_public.', '让 /proxy 接受角色 slave_public。'),
         hint: both(
-          'Add "acceptedResourceRoles": ["slave_public"] to its JSON. It is still being deployed: force the change.',
+          'Set "acceptedResourceRoles": ["slave_public"] in its JSON. It is still deploying, so force the change.',
           '在它的 JSON 中加上 "acceptedResourceRoles": ["slave_public"]。部署还在进行，需要强制执行。',
         ),
         event: sent('200', { from: 'marathon' }),
@@ -104,16 +106,17 @@ export const TICKETS: Lesson = {
         },
       },
       notes: both(
-        'Open Why: the check that refused is the role. Ask who would have blamed the CPUs.',
+        'Open “Why?”: the check that failed is the role. Ask who would have blamed the CPUs.',
         '打开“为什么”：拒绝的检查项是角色。问问有多少人会以为是 CPU 不够。',
       ),
     },
     {
-      moment: task('TASK_RUNNING', 'scheduler', { task: 'proxy*' }),
-      title: both('Closed: it asked for the wrong role.', '已解决：原来是角色不对。'),
+      moment: { afterMs: 12_000 },
+      subject: { kind: 'agent', id: 'public-1' },
+      title: both('Resolved: it accepted the wrong role', '已解决：接受的角色不对'),
       text: both(
-        'It runs on the first public agent, and Marathon checks its health every five seconds. That node is about to lose its power.',
-        '它在第一个公共代理节点上运行，Marathon 每五秒检查一次健康状态。这个节点马上就要断电。',
+        '/proxy is now running on public-1, and Marathon checks its health every 5 seconds. That node is about to lose power.',
+        '/proxy 已在 public-1 上运行，Marathon 每 5 秒检查一次它的健康状况。这个节点马上就要断电。',
       ),
       notes: both(
         'Public agents carry ports 80 and 443 in DC/OS. That is why apps must ask for them by role.',
@@ -121,12 +124,11 @@ export const TICKETS: Lesson = {
       ),
     },
     {
-      moment: sent('KILL', { from: 'driver:marathon' }),
-      view: { depth: 2 },
-      title: both('“The node is dead, and nothing replaces the app.”', '“节点宕机了，应用却没有被替换。”'),
+      moment: { type: 'lost', where: { name: 'KillTaskMessage' } },
+      title: both('“The node is dead, but the app is not replaced”', '“节点宕机了，应用却没有被替换”'),
       text: both(
-        'Its health checks fail, so Marathon kills the task and waits until it has ended. That word would have to come from the dead node.',
-        '健康检查接连失败，于是 Marathon 终止该任务，并等待它结束的消息。而这条消息本应由宕机的节点发出。',
+        'The health checks fail, so Marathon kills the task and waits for confirmation. That would have to come from the dead node, which never even gets the kill.',
+        '健康检查失败，于是 Marathon 终止任务并等待确认。可确认只能由宕机的节点发出，而它连终止指令都收不到。',
       ),
       notes: both(
         'Stop here. Who could tell Marathon that the task has ended?',
@@ -134,24 +136,24 @@ export const TICKETS: Lesson = {
       ),
     },
     {
-      moment: task('TASK_UNREACHABLE', 'scheduler'),
-      view: { depth: 1 },
-      title: both('The master gives the node up.', '管理节点放弃了这个节点。'),
+      moment: sent('LostSlaveMessage'),
+      title: both('The master gives up on the node', '管理节点放弃这个节点'),
       text: both(
-        'Five pings, 15 seconds each, went without an answer. Only now does Marathon know that it may start another instance. A health check finds a fault quickly; it does not tell who is dead.',
-        '连续五次 ping，每次 15 秒，都没有回应。到这时 Marathon 才知道可以另启动一个实例。健康检查能很快发现故障，却说不出是谁宕机了。',
+        'Five pings have gone unanswered. Only now, {elapsed} after the kill, can Marathon start a replacement. A health check detects a failure quickly, but cannot prove that a task is dead.',
+        '连续五次 ping 没有回应。直到现在，即发出终止指令 {elapsed}后，Marathon 才能启动替代实例。健康检查能很快发现故障，却不能证明任务已经结束。',
       ),
       notes: both(
-        'Compare the times: the check failed within seconds, the master needed more than a minute.',
+        'Compare the times: the check failed within seconds, but the master took more than a minute.',
         '比较时间：健康检查几秒内就失败了，管理节点却用了一分多钟。',
       ),
     },
     {
-      moment: task('TASK_RUNNING', 'scheduler', { task: 'proxy*', agent: 'public-2' }),
-      title: both('Closed: replaced on the other public agent.', '已解决：在另一个公共代理节点上被替换。'),
+      moment: { afterMs: 3000 },
+      subject: { kind: 'agent', id: 'public-2' },
+      title: both('Resolved: replaced on public-2', '已解决：在 public-2 上替换'),
       text: both(
-        'To be faster, the master would have to give up sooner, and would take a short cut of the network for a death. Meanwhile somebody restarts /api.',
-        '想更快，就得让管理节点更早放弃，但短暂的断网也会被当成宕机。与此同时，有人重启了 /api。',
+        'A shorter ping timeout would be faster, but would mistake brief network outages for dead nodes. Next, someone restarts /api.',
+        '缩短 ping 超时会更快，但也会把短暂的网络中断误判为宕机。接下来，有人重启了 /api。',
       ),
       notes: both(
         'There is no right number: ask what a false alarm would cost the class.',
@@ -159,77 +161,77 @@ export const TICKETS: Lesson = {
       ),
     },
     {
-      moment: { type: 'lost', where: { name: 'GET {path}', to: 'task:api*' } },
-      title: both('“The upgrade never ends.”', '“升级一直不结束。”'),
+      moment: { atMs: 175_000 },
+      subject: { kind: 'app', id: '/api' },
+      title: both('“The deployment never finishes”', '“部署一直完成不了”'),
       text: both(
-        'The new instance runs. Every five seconds Marathon asks whether it is ready, and a firewall swallows the question. Until it hears a yes, the old instance stays.',
-        '新实例在运行。Marathon 每五秒询问它是否就绪，而防火墙拦下了请求。在得到肯定答复之前，旧实例一直保留。',
+        'The new instance of /api is running, but a firewall drops Marathon’s readiness checks. Until one succeeds, the old instance has to stay.',
+        '/api 的新实例已在运行，但防火墙丢弃了 Marathon 的就绪检查。检查成功之前，旧实例必须保留。',
       ),
       task: {
         text: both('Let Marathon reach the private agent.', '让 Marathon 能够访问私有代理节点。'),
-        hint: both('Heal the link between the two.', '恢复两者之间的链路。'),
+        hint: both('Repair the link between marathon and private.', '修复 marathon 与 private 之间的连接。'),
         event: acted('healLink', { 'between.*': 'private' }),
         solution: { do: 'healLink', between: ['marathon', 'private'] },
       },
       notes: both(
-        'Two instances run, one is wanted, and nothing is wrong with either. Where would you look?',
+        'Two instances are running where one is wanted, and nothing is wrong with either. Where would you look?',
         '需要一个实例，却有两个在运行，而且都没有毛病。你会去哪里查？',
       ),
     },
     {
       moment: arrived('deployment_success'),
-      title: both('Closed: ready, and the old one has ended.', '已解决：新实例就绪，旧实例已结束。'),
+      subject: { kind: 'app', id: '/api' },
+      title: both('Resolved: the deployment has finished', '已解决：部署完成'),
       text: both(
-        'In all three cases every process was up, and something waited for an answer that could not come. Ask first who waits for whom. Free play: take a cure back, and see what Why says.',
-        '三个案例中所有进程都在运行，只是某一方在等待不可能到来的答复。先问清楚：谁在等谁？自由操作：撤回某个解决办法，看看“为什么”怎么说。',
+        'The check passed, and the old instance was killed. Each time, something was waiting for an answer that could not come. So first ask who is waiting for whom.',
+        '检查通过，旧实例已被终止。三次故障都是在等一个不会到来的答复。所以先问：谁在等谁？',
       ),
       question: {
-        text: both(
-          'The node that lost its power is up again. What do you do with it?',
-          '断电的节点恢复了。你怎么处理它？',
-        ),
+        text: both('The node that lost power is up again. What do you do with it?', '断电的节点恢复了。你怎么处理它？'),
         answers: [
           {
-            text: both('Connect it to the master', '让它重新连上管理节点'),
+            text: both('Reconnect it to the master', '让它重新连上管理节点'),
             explanation: both(
-              'The old instance is back, and one is too many: Marathon kills it, and this time the word arrives.',
+              'The old instance comes back, which is one too many. Marathon kills it, and this time the kill arrives.',
               '旧实例回来了，多出一个：Marathon 终止它，这一次结束的消息送到了。',
             ),
             actions: [{ do: 'healLink', between: ['public-1', 'master'] }],
             moment: task('TASK_KILLED', 'scheduler'),
+            subject: { kind: 'row' },
           },
           {
-            text: both('Declare it gone', '宣布它已消失'),
+            text: both('Mark it as gone', '宣布它已消失'),
             explanation: both(
-              'Nobody waits for it any more. If it registers again, the master turns it away.',
+              'Nobody waits for it any longer. If it registers again, the master rejects it.',
               '不再有人等它。它再来注册时，管理节点会拒绝。',
             ),
             actions: [{ do: 'markAgentGone', agent: 'public-1' }],
-            moment: task('TASK_GONE_BY_OPERATOR', 'scheduler'),
+            moment: { afterMs: 1000 },
           },
         ],
       },
-      notes: both('Let the class name who waited for whom in each ticket.', '让大家说出每张工单里是谁在等谁。'),
+      notes: both('Let the class say who was waiting for whom in each ticket.', '让大家说出每张工单里是谁在等谁。'),
     },
   ],
   review: [
     {
       text: both(
-        'An app waits, and an agent with the role slave_public has room. What do you look at first?',
+        'An app is waiting, and an agent with the role slave_public has room. What do you check first?',
         '应用在等待，而角色为 slave_public 的代理节点有空间。你先看什么？',
       ),
       explanation: both(
-        'At acceptedResourceRoles of the app, and at the role of the framework: reserved resources go to their own role only.',
+        'The app’s acceptedResourceRoles and the framework’s role: reserved resources are only offered to their own role.',
         '先看应用的 acceptedResourceRoles 和框架的角色：预留的资源只给自己的角色。',
       ),
     },
     {
       text: both(
-        'A node loses its power. Its health check fails after ten seconds. Why is the app replaced more than a minute later?',
+        'A node loses power, and its health check fails after ten seconds. Why does it take over a minute to replace the app?',
         '节点断电，健康检查十秒后失败。为什么应用一分多钟后才被替换？',
       ),
       explanation: both(
-        'Marathon has killed the task and waits for its end. The dead node cannot report it; the master gives the node up after five pings.',
+        'Marathon has killed the task and waits for confirmation. The dead node cannot send it, and the master only gives up after five pings.',
         'Marathon 已终止任务，正在等它结束。宕机的节点无法上报，管理节点要等五次 ping 无回应才会放弃它。',
       ),
     },
@@ -239,7 +241,7 @@ export const TICKETS: Lesson = {
         '就绪检查不通过时，旧实例为什么还在？',
       ),
       explanation: both(
-        'The deployment: it ends an old instance only when a new one is ready, so that somebody always serves.',
+        'The deployment: it kills an old instance only when a new one is ready, so that the app stays available.',
         '因为部署要等新实例就绪，才会结束旧实例，保证始终有实例在服务。',
       ),
     },

@@ -10,22 +10,17 @@ export const WHO_IS_NEXT: Lesson = {
   kind: 'lesson',
   id: 'who-is-next',
   title: both('Who is next', '轮到谁'),
-  subtitle: both('Who is offered the free resources?', '空闲资源先向谁发出邀约？'),
+  subtitle: both('Who gets offered the free resources?', '空闲资源先向谁发出邀约？'),
   summary: both("DRF with the paper's example, ties and weights.", 'DRF：论文中的例子、平局与权重。'),
   scenario: { ...paper, title: both('Lesson 3: who is next', '第 3 课：轮到谁') },
-  view: {
-    figure: 'overview',
-    hidden: ['client'],
-    folded: { 'memory-hungry': true, 'cpu-hungry': true, executor: true },
-  },
+  view: { figure: 'overview' },
   parts: [
     {
       moment: arrived('addSlave'),
-      view: { depth: 2 },
       subject: { kind: 'agent', id: 'agent-1' },
       title: both('9 CPUs, 18 GB, two frameworks', '9 个 CPU、18 GB、两个框架'),
       text: both(
-        'This is the example of the paper that introduced Dominant Resource Fairness (DRF). memory-hungry, in role A, runs tasks of 1 CPU and 4 GB; cpu-hungry, in role B, tasks of 3 CPUs and 1 GB. Both have more tasks than fit. How would you share the agent?',
+        'The example from the paper that introduced Dominant Resource Fairness (DRF). memory-hungry (role A) runs tasks of 1 CPU and 4 GB, cpu-hungry (role B) tasks of 3 CPUs and 1 GB. Both have more tasks than fit. How would you split the agent?',
         '这是提出主导资源公平（DRF）的论文中的例子。角色 A 的 memory-hungry 每个任务需要 1 个 CPU 和 4 GB 内存；角色 B 的 cpu-hungry 每个任务需要 3 个 CPU 和 1 GB。两者的任务都多得放不下。你会怎么分？',
       ),
       notes: both(
@@ -34,51 +29,51 @@ export const WHO_IS_NEXT: Lesson = {
       ),
     },
     {
-      moment: arrived('ResourceOffersMessage', { to: 'driver:memory-hungry' }),
+      moment: sent('resourceOffers', { to: 'memory-hungry' }),
       subject: { kind: 'share', id: 'memory-hungry' },
       title: both('The name breaks the tie', '平局由名字决定'),
       text: both(
-        "Neither holds anything, so both have a dominant share of 0\u00a0%, and neither has had an offer yet. The role's name decides: A comes before B. The offer is the whole agent, not a slice for one task; fairness emerges over many offers.",
-        '双方都还没有资源，主导份额都是 0%，也都没有收到过邀约。于是由角色名决定：A 排在 B 之前。邀约包含整个代理节点，而不是一个任务的量；公平是在多次邀约中逐渐形成的。',
+        'Both have a dominant share of {share:memory-hungry}, and neither has had an offer yet, so the role’s name decides: A before B. The offer is the whole agent, not one task’s worth. Fairness emerges over many offers.',
+        '双方的主导份额都是 {share:memory-hungry}，也都没收到过邀约，于是由角色名决定：A 在 B 之前。邀约包含整个代理节点，而不是一个任务的量；公平是在多次邀约中形成的。',
       ),
       notes: both(
-        'Wrong idea 5: “DRF hands out slices for tasks”. The whole agent is offered; the framework takes one task of it.',
+        'Wrong idea 5: “DRF hands out task-sized slices”. The whole agent is offered, and the framework uses it for one task.',
         '错误想法 5：“DRF 按任务切分”。邀约的是整个代理节点，框架只取其中一个任务的量。',
       ),
     },
     {
-      moment: arrived('ResourceOffersMessage', { to: 'driver:cpu-hungry' }),
+      moment: sent('resourceOffers', { to: 'cpu-hungry' }),
       subject: { kind: 'share', id: 'cpu-hungry' },
       title: both('The lower share goes next', '份额低的先得到邀约'),
       text: both(
-        'memory-hungry now uses 4 of 18 GB (22\u00a0%) and 1 of 9 CPUs (11\u00a0%), so memory is its dominant resource. cpu-hungry uses nothing, and gets this offer.',
-        'memory-hungry 现在用了 18 GB 中的 4 GB（22%）和 9 个 CPU 中的 1 个（11%），所以内存是它的主导资源。cpu-hungry 还没有使用资源，这份邀约归它。',
+        'memory-hungry now uses {mem:memory-hungry} of 18 GB but only {cpus:memory-hungry} of 9 CPUs. Memory is its dominant resource, and its share is {share:memory-hungry}. cpu-hungry is at {share:cpu-hungry}, so it gets this offer.',
+        'memory-hungry 现在用了 18 GB 中的 {mem:memory-hungry} GB，而 9 个 CPU 只用了 {cpus:memory-hungry} 个。内存是它的主导资源，份额为 {share:memory-hungry}。cpu-hungry 是 {share:cpu-hungry}，所以这份邀约归它。',
       ),
       notes: both(
-        'Do the sum on the board: 4/18 against 1/9. The larger of the two is the dominant share.',
+        'Work it out on the board: 4/18 against 1/9. The larger one is the dominant share.',
         '在黑板上计算：4/18 与 1/9。较大的就是主导份额。',
       ),
     },
     {
-      moment: arrived('ResourceOffersMessage', { to: 'driver:memory-hungry' }),
+      moment: sent('resourceOffers', { to: 'memory-hungry' }),
       subject: { kind: 'share', id: 'memory-hungry' },
       title: both('3 CPUs outweigh 4 GB', '3 个 CPU 比 4 GB 占比更大'),
       text: both(
-        'cpu-hungry uses 3 of 9 CPUs: 33\u00a0%. That is more than the 22\u00a0% of memory-hungry, which therefore gets this offer.',
-        'cpu-hungry 用了 9 个 CPU 中的 3 个，即 33%，高于 memory-hungry 的 22%，所以这份邀约归 memory-hungry。',
+        'cpu-hungry uses {cpus:cpu-hungry} of 9 CPUs, which is {share:cpu-hungry}. That is more than memory-hungry’s {share:memory-hungry}, so memory-hungry gets this offer.',
+        'cpu-hungry 用了 9 个 CPU 中的 {cpus:cpu-hungry} 个，即 {share:cpu-hungry}，高于 memory-hungry 的 {share:memory-hungry}，所以这份邀约归 memory-hungry。',
       ),
       notes: both(
-        'Ask who is next before you press. Then compare with the fair shares beside the diagram.',
+        'Ask who is next before you press Next. Then compare with the shares beside the diagram.',
         '按键之前先问：下一个是谁？然后对照旁边的公平份额图。',
       ),
     },
     {
-      moment: arrived('ResourceOffersMessage', { to: 'driver:cpu-hungry' }),
+      moment: sent('resourceOffers', { to: 'cpu-hungry' }),
       subject: { kind: 'share', id: 'cpu-hungry' },
       title: both('They take turns', '双方轮流'),
       text: both(
-        'Two tasks of 4 GB are 44\u00a0% of the memory, so cpu-hungry is lower again with 33\u00a0%. Only the shares at the moment of the allocation decide.',
-        '两个 4 GB 的任务占内存的 44%，于是 33% 的 cpu-hungry 又成了较低的一方。起决定作用的只是分配那一刻的份额。',
+        'With {mem:memory-hungry} GB, memory-hungry is at {share:memory-hungry}, so cpu-hungry is lower again at {share:cpu-hungry}. Only the shares at the moment of the allocation count.',
+        'memory-hungry 用了 {mem:memory-hungry} GB，份额达到 {share:memory-hungry}，于是 {share:cpu-hungry} 的 cpu-hungry 又成了较低的一方。起决定作用的只是分配那一刻的份额。',
       ),
       notes: both(
         'Again ask first: 8/18 against 3/9. Most get it right from here on.',
@@ -90,8 +85,8 @@ export const WHO_IS_NEXT: Lesson = {
       subject: { kind: 'agent', id: 'agent-1' },
       title: both('Three tasks and two', '三个任务对两个任务'),
       text: both(
-        "Three tasks of memory-hungry, two of cpu-hungry: 12 of 18 GB and 6 of 9 CPUs, two thirds each. That is the paper's answer. All nine CPUs are used; what is left, 4 GB, is still offered in turn, and declined.",
-        'memory-hungry 三个任务，cpu-hungry 两个：18 GB 中的 12 GB，9 个 CPU 中的 6 个，各占三分之二。这正是论文的答案。九个 CPU 都用完了；剩下的 4 GB 仍轮流出现在发给双方的邀约里，又都被拒绝。',
+        'memory-hungry ends up with {tasks:memory-hungry} tasks and {mem:memory-hungry} of 18 GB, cpu-hungry with {tasks:cpu-hungry} tasks and {cpus:cpu-hungry} of 9 CPUs: two thirds each, as in the paper. No CPU is left, so offers of the remaining memory are declined.',
+        '最终 memory-hungry 有 {tasks:memory-hungry} 个任务，占 18 GB 中的 {mem:memory-hungry} GB；cpu-hungry 有 {tasks:cpu-hungry} 个任务，占 9 个 CPU 中的 {cpus:cpu-hungry} 个：各占三分之二，与论文一致。CPU 已用完，剩余内存的邀约都会被拒绝。',
       ),
       notes: both(
         'Three and two: compare with what was written down. Nobody can get more without the other getting less.',
@@ -125,27 +120,27 @@ export const WHO_IS_NEXT: Lesson = {
       subject: { kind: 'share', id: 'cpu-hungry' },
       title: both('A weight takes nothing away', '权重不会收回资源'),
       text: both(
-        "B's 67\u00a0% now count as 33\u00a0%, but A keeps its tasks: Mesos only shares what is free. The weight shows its effect once there is more room.",
-        'B 的 67% 现在按 33% 计算，但 A 的任务照常运行：Mesos 只分配空闲资源。有了新的空间，权重才会起作用。',
+        'cpu-hungry’s {share:cpu-hungry} now counts as {weighted:cpu-hungry}, but memory-hungry keeps its tasks: Mesos only shares out what is free. The weight matters once there is more room.',
+        'cpu-hungry 的 {share:cpu-hungry} 现在按 {weighted:cpu-hungry} 计算，但 memory-hungry 的任务照常运行：Mesos 只分配空闲资源。有了新的空间，权重才起作用。',
       ),
       task: {
         text: both('Add a second agent like the first.', '再增加一个同样的代理节点。'),
-        hint: both('The form has the 9 CPUs and 18 GB already.', '表单中已填好 9 个 CPU 和 18 GB 内存。'),
+        hint: both('The form is already filled in with 9 CPUs and 18 GB.', '表单中已填好 9 个 CPU 和 18 GB 内存。'),
         event: acted('addAgent', { 'agent.resources': 'cpus:9;mem:18432*' }),
         solution: { do: 'addAgent', agent: { id: 'agent-2', resources: 'cpus:9;mem:18432' } },
       },
       notes: both(
-        'A pause is worth it here: nothing happens, and that is the point. Mesos does not take back.',
+        'Pause here: nothing happens, and that is the point. Mesos does not preempt.',
         '这里值得停顿：什么都没有发生，这正是要点。Mesos 不会收回资源。',
       ),
     },
     {
       moment: sent('ResourceOffersMessage', { to: 'driver:cpu-hungry', 'body.offers.*.resources': 'cpus:9*' }),
       subject: { kind: 'share', id: 'cpu-hungry' },
-      title: both('B goes first', 'B 排在前面'),
+      title: both('Role B goes first', '角色 B 排在前面'),
       text: both(
-        'The cluster has doubled, so each uses 33\u00a0%. Divided by its weight, B has 17\u00a0%, and is offered the whole new agent. Free play: change weights, add agents, and predict who gets the next offer.',
-        '集群扩大了一倍，双方各占 33%。除以权重后 B 只有 17%，于是整个新代理节点的邀约都归它。自由操作：修改权重、增加代理节点，并预测下一份邀约归谁。',
+        'The cluster has doubled, so both shares drop to {share:cpu-hungry}. Divided by its weight, cpu-hungry is at {weighted:cpu-hungry} and is offered the whole new agent.',
+        '集群扩大了一倍，双方的份额都降到 {share:cpu-hungry}。除以权重后，cpu-hungry 只有 {weighted:cpu-hungry}，于是整个新代理节点都邀约给了它。',
       ),
       question: {
         text: both(
@@ -156,34 +151,30 @@ export const WHO_IS_NEXT: Lesson = {
           {
             text: both('No, leave them', '不，保持不变'),
             explanation: both(
-              'Both get part of it. B came first; with its next task its share weighed more than that of A, and A had its turn.',
-              '双方各得一部分。先轮到 B；再启动一个任务后，它的份额超过了 A，于是轮到 A。',
+              'Both get some of it. B goes first, until its weighted share passes A’s. Then it is A’s turn.',
+              '双方各得一部分。B 先得到邀约，直到它的加权份额超过 A，然后轮到 A。',
             ),
             actions: [{ do: 'addAgent', agent: { id: 'agent-3', resources: 'cpus:9;mem:18432' } }],
-            moment: {
-              type: 'allocation',
-              where: { 'grants.*.framework': 'memory-hungry', 'grants.*.agent': 'agent-3' },
-            },
+            moment: { afterMs: 8000 },
+            subject: { kind: 'agent', id: 'agent-3' },
           },
           {
             text: both('Yes: role B gets the weight 4', '是的：角色 B 的权重改为 4'),
             explanation: both(
-              'B gets all of it, task by task. Its share counts a quarter now, so A is never the poorer one.',
-              'B 逐个任务地得到了全部。它的份额现在只按四分之一计算，所以 A 始终不是较穷的一方。',
+              'B gets all of its CPUs, task by task. Its share now counts only a quarter, so it stays below A’s.',
+              'B 一个任务接一个任务地得到了它的全部 CPU。B 的份额现在只按四分之一计算，始终低于 A。',
             ),
             actions: [
               { do: 'setWeight', role: 'B', weight: 4 },
               { do: 'addAgent', agent: { id: 'agent-3', resources: 'cpus:9;mem:18432' } },
             ],
-            moment: {
-              type: 'allocation',
-              where: { 'grants.*.framework': 'cpu-hungry', 'grants.*.resources': 'cpus:3;*' },
-            },
+            moment: { afterMs: 8000 },
+            subject: { kind: 'agent', id: 'agent-3' },
           },
         ],
       },
       notes: both(
-        'One sixth against one third. In free play give A the weight 4 and ask again.',
+        'One sixth against one third. Afterwards, give A the weight 4 and ask again.',
         '六分之一对三分之一。自由操作时把 A 的权重改为 4，再问一次。',
       ),
     },
@@ -191,7 +182,7 @@ export const WHO_IS_NEXT: Lesson = {
   review: [
     {
       text: both(
-        'Of 9 CPUs and 18 GB a framework holds 2 CPUs and 6 GB. What is its dominant resource, and its dominant share?',
+        'A framework uses 2 of 9 CPUs and 6 of 18 GB. What are its dominant resource and its dominant share?',
         '总量为 9 个 CPU 和 18 GB，一个框架持有 2 个 CPU 和 6 GB。它的主导资源是什么？主导份额是多少？',
       ),
       explanation: both(
@@ -201,21 +192,21 @@ export const WHO_IS_NEXT: Lesson = {
     },
     {
       text: both(
-        'How much is offered to the framework that is next: what one task needs, or what?',
+        'How much is offered to the framework that is next: just what one task needs?',
         '轮到的框架会得到多少邀约：一个任务所需的量，还是别的？',
       ),
       explanation: both(
-        'All that is free on the agent. Fairness emerges over many offers, not in slices for tasks.',
+        'No, everything that is free on the agent. Fairness emerges over many offers.',
         '代理节点上全部空闲资源。公平是在许多邀约中逐步形成的，不是按任务切分。',
       ),
     },
     {
       text: both(
-        'Role B gets the weight 2 while everything is taken. What changes at once, and what later?',
+        'Role B gets the weight 2 while the cluster is full. What changes right away, and what later?',
         '资源全部占用时，角色 B 的权重改为 2。什么立即改变？什么以后才改变？',
       ),
       explanation: both(
-        'At once only the comparison: its share counts half. Nothing is taken from A; B goes first when something becomes free.',
+        'Right away, only the comparison: its share counts half. Nothing is taken from A, but B goes first when resources become free.',
         '立即改变的只有比较方式：它的份额按一半计算。A 不会失去任何东西；等有资源空闲时，B 优先。',
       ),
     },

@@ -1,4 +1,5 @@
 /** Finds the arrow or row that shows a record. */
+import type { Subject } from '#model/lesson/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { DiagramModel } from '../diagram/model.ts'
 import { SENT } from '../diagram/marks.ts'
@@ -33,17 +34,47 @@ export function shownSubject(model: DiagramModel, ordinal: number): ShownSubject
   return { lane: lane.hidden ? 'master' : lane.id }
 }
 
-/** The row of the open chapter that a record belongs to or follows from; else the newest row. */
-export function shownRow(overview: Overview, trace: TraceStore, cursor: number, ordinal: number): Row | undefined {
-  const chapter = overview.openAt(cursor)
-  const all = chapter === null ? [] : overview.bodyAt(chapter, cursor).rows
+/** Number of the newest chapters in which a record's row is searched. */
+const MAX_CHAPTERS = 50
+/** A record stands for the messages that caused it within this virtual time. */
+const CAUSE_MS = 20
+
+export interface ShownRow {
+  readonly chapter: string
+  readonly row: Row
+}
+
+function rowsOf(overview: Overview, chapter: string, cursor: number): readonly ShownRow[] {
   // At a stop, the Overview leaves out the messages that are still under way.
   const isAtStop = overview.previousStop(cursor + 1)?.ordinal === cursor
-  const rows = isAtStop ? all.filter(({ stop }) => stop <= cursor) : all
-  const sent = ['delivered', 'lost'].includes(ordinal < 0 ? '' : trace.typeOf(ordinal)) ? trace.link[ordinal] : ordinal
-  return (
-    rows.findLast(({ stop }) => stop === ordinal) ??
-    rows.findLast(({ records }) => records.some((record) => record === ordinal || record === sent)) ??
-    rows.at(-1)
-  )
+  const { rows } = overview.bodyAt(chapter, cursor)
+  return rows.filter(({ stop }) => !isAtStop || stop <= cursor).map((row) => ({ chapter, row }))
+}
+
+function rowOf(rows: readonly ShownRow[], trace: TraceStore, ordinal: number): ShownRow | undefined {
+  const fromMs = (trace.at[ordinal] ?? 0) - CAUSE_MS
+  for (let i = ordinal; i >= 0 && (trace.at[i] as number) >= fromMs; i = trace.cause[i] as number) {
+    const sent = ['delivered', 'lost'].includes(trace.typeOf(i)) ? (trace.link[i] as number) : i
+    const found = rows.findLast(({ row }) => row.stop === i || row.records.includes(i) || row.records.includes(sent))
+    if (found) return found
+  }
+  return undefined
+}
+
+/**
+ * The row for a subject at a cursor. A `row` subject is searched in all chapters; otherwise it is the row of the
+ * cursor's record in the open chapter, or else its newest row.
+ */
+export function shownRow(
+  overview: Overview,
+  trace: TraceStore,
+  cursor: number,
+  subject?: Subject,
+): ShownRow | undefined {
+  const open = overview.openAt(cursor)
+  const rows = open === null ? [] : rowsOf(overview, open, cursor)
+  if (subject?.kind !== 'row') return rowOf(rows, trace, cursor) ?? rows.at(-1)
+  const others = overview.chaptersAt(cursor).slice(-MAX_CHAPTERS)
+  const all = [...others.flatMap(({ id }) => (id === open ? [] : rowsOf(overview, id, cursor))), ...rows]
+  return rowOf(all, trace, Math.min(cursor, subject.ordinal ?? cursor)) ?? rows.at(-1)
 }

@@ -1,4 +1,11 @@
 import { createStore } from 'zustand/vanilla'
 
-/** The message that the open lesson points at, by its `sent` record. Global: the page has only one lesson. */
-export const subjectMessage = createStore<{ readonly sent: number | null }>(() => ({ sent: null }))
+interface SubjectMessage {
+  /** The arrow of the detailed diagram, by its `sent` record. */
+  readonly sent: number | null
+  /** The chapter of the Overview that has the row. */
+  readonly chapter: string | null
+}
+
+/** The message that the open lesson points at. Global: the page has only one lesson. */
+export const subjectMessage = createStore<SubjectMessage>(() => ({ sent: null, chapter: null }))

@@ -2,6 +2,7 @@
 import type { Caption, Chapter, Overview, Row } from '#derive/overview/chapter.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
 import { ownerKey } from '#derive/overview/owners.ts'
+import { subjectMessage } from '#store/learning/subjectMessage.ts'
 import type { Flight, Pace } from '#store/playback/pace.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { useCallback, useState } from 'react'
@@ -98,7 +99,7 @@ export function useShown(): Shown {
   const ordinal = Math.min(wanted, currentBranch(store.getState()).trace.count - 1)
   const chapters = overview.chaptersAt(ordinal)
   const [chosen, choose] = useChoice(chapters, ordinal)
-  const id = openId(overview, chapters, ordinal)
+  const id = useStore(subjectMessage, (subject) => subject.chapter) ?? openId(overview, chapters, ordinal)
   const chapter = chosen ?? chapters.find((one) => one.id === id)
   const pause = paused?.cursor === cursor && !flight ? paused.reason : null
   const position = { ordinal, record, isFlying: flight !== null, isPaused: pause !== null }

@@ -67,7 +67,12 @@ function Row({ spec, list, moment, competes }: RowProps): ReactNode {
   const role = competes ? [drf.t('role', { role: drf.series(spec.roles) })] : []
   const hasControls = isSelected || (competes && !isInLesson && moment.scenario.frameworks.length <= MAX_CONTROLLED)
   return (
-    <li className={styles.app} style={{ '--owner': color } as CSSProperties} data-selected={isSelected || undefined}>
+    <li
+      data-framework={spec.id}
+      className={styles.app}
+      style={{ '--owner': color } as CSSProperties}
+      data-selected={isSelected || undefined}
+    >
       <Mark standing={trouble ? 'sick' : waits ? 'waits' : standingOfTasks(list.map(({ state }) => state))} />
       <button
         type="button"

@@ -10,7 +10,7 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import styles from './lesson.module.css'
 
-/** The dialog for the task and its subject; null if the task is done through a menu. */
+/** The dialog for the task and its subject; null where its form would not help. */
 function formOf(action: LessonAction): readonly [DialogName, string | null] | null {
   switch (action.do) {
     case 'submitApp':
@@ -19,16 +19,11 @@ function formOf(action: LessonAction): readonly [DialogName, string | null] | nu
       return ['submit', String(action.app['id'])]
     case 'scaleApp':
       return ['scale', action.app]
-    case 'setQuota':
-    case 'setWeight':
-    case 'addAgent':
-    case 'stopProcess':
-      return ['operate', action.do]
-    case 'healLink':
-      // The menus contain only the master's links.
-      return action.between.includes('master') ? null : ['operate', action.do]
-    default:
+    case 'submitProcess':
+    case 'loseNext':
       return null
+    default:
+      return ['operate', action.do]
   }
 }
 

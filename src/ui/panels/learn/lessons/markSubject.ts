@@ -17,41 +17,50 @@ function elementOf(kind: string, id: string): Element | undefined {
 }
 
 function namedElement({ kind, id }: Exclude<Subject, { kind: 'row' }>): Element | undefined {
+  if (kind === 'app') return elementOf('app', id) ?? elementOf('framework', id)
   if (kind !== 'state') return elementOf(kind, id)
   // The state follows the name in a lane's head; a narrow lane has no room for it.
   const lane = elementOf('lane', id)
   return lane?.querySelector(':scope > span + span') ?? lane
 }
 
-/** An element, or the `sent` record of an arrow, which the detailed diagram marks itself. */
-function find({ store }: App, words: Words, subject: Subject): Element | number | undefined {
-  const named = subject.kind === 'row' ? undefined : namedElement(subject)
-  if (named) return named
+/** Finds an element, or the `sent` record of an arrow, which the detailed diagram marks itself. */
+type Finder = () => Element | number | undefined
+
+/** The row, arrow or lane of the subject's record, or of the cursor's. Opens the chapter that has a `row` subject. */
+function recordFinder({ store }: App, words: Words, subject: Subject | undefined): Finder {
   const session = store.getState()
   const { trace, scenario } = currentBranch(session)
   const cursor = Math.min(session.cursor.ordinal, trace.count - 1)
-  const ordinal = Math.min(cursor, (subject.kind === 'row' ? subject.ordinal : undefined) ?? cursor)
   if (session.view.figure === 'overview') {
-    const row = shownRow(overviewOf(trace, scenario, words), trace, cursor, ordinal)
-    const chapter = document.querySelector('[data-chapter] > [aria-expanded=true]')
-    return (row && elementOf('row', row.id)) ?? chapter ?? elementOf('lane', 'master')
+    const shown = shownRow(overviewOf(trace, scenario, words), trace, cursor, subject)
+    if (shown && subject?.kind === 'row') subjectMessage.setState({ chapter: shown.chapter })
+    return () =>
+      (shown && elementOf('row', shown.row.id)) ??
+      document.querySelector('[data-chapter] > [aria-expanded=true]') ??
+      elementOf('lane', 'master')
   }
-  const shown = shownSubject(modelOf(session), ordinal)
-  return 'sent' in shown ? shown.sent : elementOf('lane', shown.lane)
+  const ordinal = Math.min(cursor, (subject?.kind === 'row' ? subject.ordinal : undefined) ?? cursor)
+  return () => {
+    const shown = shownSubject(modelOf(store.getState()), ordinal)
+    return 'sent' in shown ? shown.sent : elementOf('lane', shown.lane)
+  }
 }
 
 /**
  * Marks the subject at the cursor. If the page does not show it, marks the row, arrow or lane of the cursor's record.
  * Returns a function that removes the mark.
  */
-export function markSubject(app: App, words: Words, subject: Subject = { kind: 'row' }): () => void {
+export function markSubject(app: App, words: Words, subject?: Subject): () => void {
   const { dataset } = document.documentElement
   let marked: Element | undefined
-  if (['agent', 'task', 'share'].includes(subject.kind)) openItself(app, 'capacity')
+  const kind = subject?.kind ?? 'row'
+  const findRecord = recordFinder(app, words, subject)
+  if (['agent', 'task', 'share'].includes(kind)) openItself(app, 'capacity')
   // Lanes scroll with the diagram's camera, not with the browser.
   const reveal = (): void => (marked?.closest('[data-lane]') ? undefined : marked?.scrollIntoView({ block: 'nearest' }))
   const update = (): void => {
-    const found = find(app, words, subject)
+    const found = (subject && subject.kind !== 'row' ? namedElement(subject) : undefined) ?? findRecord()
     const [sent, element] = typeof found === 'number' ? [found, undefined] : [null, found]
     if (subjectMessage.getState().sent !== sent) subjectMessage.setState({ sent })
     if (element === marked) return
@@ -67,13 +76,13 @@ export function markSubject(app: App, words: Words, subject: Subject = { kind: '
   for (const area of document.querySelectorAll('main > *')) sizes.observe(area)
   // A goal dims nothing: the whole page is evidence.
   const { lesson, part } = app.panels.getState()
-  if (!lesson?.parts[part]?.goal) dataset['pointsAt'] = subject.kind
+  if (!lesson?.parts[part]?.goal) dataset['pointsAt'] = kind
   update()
   return () => {
     changes.disconnect()
     sizes.disconnect()
     marked?.removeAttribute('data-subject')
     delete dataset['pointsAt']
-    subjectMessage.setState({ sent: null })
+    subjectMessage.setState({ sent: null, chapter: null })
   }
 }
