@@ -1,42 +1,65 @@
-import { LESSONS, loadLessons } from '#content/lessons/index.ts'
+import { loadLessons } from '#content/lessons/index.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
-import { LessonPage } from './pages/lesson.ts'
-import { written } from './pages/words.ts'
+import type { Subject } from '#model/lesson/document.ts'
+import type { Page } from '@playwright/test'
+import { LessonPage, withAnyValues } from './pages/lesson.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
+import { written } from './pages/words.ts'
 import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-/**
- * Plays each lesson from its link to its last step with the Next button, which also performs the tasks. Each part has
- * its subject in view. The lessons alternate between English on a desktop and Chinese on a phone; their
- * unit tests check the texts of both languages.
- */
-for (const [parity, lang] of (['en', 'zh'] as const).entries()) {
-  test.describe(`a lesson is played to its end, ${lang}`, () => {
-    test.use(
-      lang === 'zh'
-        ? { locale: 'zh-CN', viewport: { width: 390, height: 844 }, hasTouch: true }
-        : { locale: 'en-US', viewport: { width: 1366, height: 768 } },
-    )
+const lessons = await loadLessons()
 
-    for (const [n, { id }] of LESSONS.entries()) {
-      if (n % 2 !== parity) continue
-      test(id, async ({ page }) => {
+/** The selector of a named subject, so that the row that stands in for a missing one does not pass. */
+function selectorOf(subject: Subject | undefined): string {
+  if (!subject || subject.kind === 'row') return '[data-subject]'
+  const kinds = subject.kind === 'app' ? ['app', 'framework'] : [subject.kind]
+  return kinds.map((kind) => `[data-subject][data-${kind}="${subject.id}"]`).join(',')
+}
+
+/** Whether the element on top of the subject's centre belongs to it, or to the drawing that it is part of. */
+function isUncovered(element: Element): boolean {
+  const { x, y, width, height } = element.getBoundingClientRect()
+  const top = document.elementFromPoint(x + width / 2, y + height / 2)
+  return (element.closest('svg')?.parentElement ?? element).contains(top)
+}
+
+async function expectSubject(page: Page, subject: Subject | undefined, name: string): Promise<void> {
+  const element = page.locator(selectorOf(subject))
+  await expect(element, name).toBeInViewport({ ratio: 0.8 })
+  await expect.poll(() => element.evaluate(isUncovered), name).toBe(true)
+}
+
+const SCREENS = {
+  en: { locale: 'en-US', viewport: { width: 1366, height: 768 } },
+  zh: { locale: 'zh-CN', viewport: { width: 390, height: 844 }, hasTouch: true },
+}
+
+for (const lang of ['en', 'zh'] as const) {
+  test.describe(`each part shows its subject, ${lang}, ${SCREENS[lang].viewport.width} px`, () => {
+    test.use(SCREENS[lang])
+
+    for (const [index, lesson] of lessons.entries()) {
+      test(lesson.id, async ({ page }) => {
         test.setTimeout(120_000)
-        const [lesson] = (await loadLessons()).filter((one) => one.id === id)
-        if (!lesson) throw new Error(`there is a lesson ${id}`)
         const mesoscope = new Mesoscope(page, lang)
-        const shown = new LessonPage(mesoscope, lesson, n + 1)
-        await mesoscope.open('', `?lesson=${id}`)
-        for (const [step, { text, task }] of lesson.parts.entries()) {
-          await expect(shown.headline(step)).toBeVisible({ timeout: 20_000 })
-          await expect(shown.region.getByText(text[lang])).toBeVisible()
-          await expect(page.locator('[data-subject]'), `subject of part ${step + 1}`).toBeInViewport()
-          if (step < lesson.parts.length - 1) await (task ? shown.doIt : shown.next).click()
+        const shown = new LessonPage(mesoscope, lesson, index + 1)
+        await mesoscope.open('', `?lesson=${lesson.id}`)
+        for (const [n, { text, subject, task }] of lesson.parts.entries()) {
+          await expect(shown.headline(n)).toBeVisible({ timeout: 20_000 })
+          await expect(shown.region.getByText(withAnyValues(text[lang]))).toBeInViewport({ ratio: 0.99 })
+          await expectSubject(page, subject, `subject of part ${n + 1}`)
+          if (n < lesson.parts.length - 1) await (task ? shown.doIt : shown.next).click()
         }
-        const name =
-          n === LESSONS.length - 1 ? written(lang, LESSON_TEXTS[lang].real) : mesoscope.word('lesson.following')
+        const [answer] = lesson.parts.at(-1).question.answers
+        const button = shown.region.getByRole('button', { name: answer.text[lang], exact: true })
+        await expect(button).toBeInViewport()
+        await button.click()
+        await expect(shown.region.getByText(answer.explanation[lang])).toBeInViewport()
+        await expectSubject(page, answer.subject, 'subject of the answer')
+        const isLast = index === lessons.length - 1
+        const name = isLast ? written(lang, LESSON_TEXTS[lang].real) : mesoscope.word('lesson.following')
         await expect(shown.region.getByRole('button', { name, exact: true })).toBeVisible()
       })
     }

@@ -3,6 +3,12 @@ import type { Locator } from '@playwright/test'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { Mesoscope } from './mesoscope.ts'
 
+/** Matches a lesson's text with any values in its placeholders. */
+export function withAnyValues(text: string): RegExp {
+  const pieces = text.split(/\{\w[^{}]*\}/).map((piece) => piece.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'))
+  return new RegExp(`^${pieces.join('[^{}…]+').replace(/\s/g, '\\s')}$`)
+}
+
 export class LessonPage {
   readonly mesoscope: Mesoscope
   readonly lesson: Lesson
@@ -37,7 +43,7 @@ export class LessonPage {
   }
 
   headline(step: number): Locator {
-    const name = this.lesson.parts[step]?.title[this.mesoscope.lang] ?? ''
-    return this.region.getByRole('heading', { name, exact: true })
+    const name = withAnyValues(this.lesson.parts[step]?.title[this.mesoscope.lang] ?? '')
+    return this.region.getByRole('heading', { name })
   }
 }

@@ -1,10 +1,12 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { castOf, LaneBook } from '#derive/diagram/lanes.ts'
 import { diagramModel } from '#derive/diagram/model.ts'
-import { shownSubject } from '#derive/lessons/lessonSubject.ts'
+import { shownRow, shownSubject } from '#derive/lessons/lessonSubject.ts'
 import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import { searchMoment } from '#derive/lessons/momentSearch.ts'
+import { partTexts } from '#derive/lessons/placeholders.ts'
+import { overviewOf } from '#derive/overview/overview.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
@@ -16,6 +18,8 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { simulate } from '#sim/simulate.ts'
 import { lessonRun, type LessonRun } from '#store/learning/lessonRun.ts'
 import { TERMS } from '../glossary/terms.ts'
+import { loadDictionary } from '../locales/index.ts'
+import { makeWords } from '../locales/words.ts'
 import { LESSONS, loadLessons } from './index.ts'
 
 const lessons = await loadLessons()
@@ -99,6 +103,21 @@ describe.each(lessons)('lesson $id', (lesson) => {
       const { from, to } = recordAt(trace, ordinal) as { readonly from: string; readonly to: string }
       expect([book.laneOf(from).hidden, book.laneOf(to).hidden], title.en).toEqual([false, false])
       expect(shownSubject(modelOf(lesson, trace, n), ordinal), title.en).toHaveProperty('sent')
+    }
+  })
+
+  it('opens on a picture, has a row in the Overview at each part, and a value for each placeholder', async () => {
+    const { trace, places, document } = run
+    expect(places[0].stop.ordinal).toBeGreaterThanOrEqual(0)
+    for (const lang of ['en', 'zh'] as const) {
+      const words = makeWords(lang, await loadDictionary(lang))
+      const overview = overviewOf(trace, scenarioOf(document), words)
+      for (const [n, { title, text, subject }] of lesson.parts.entries()) {
+        const say = partTexts(words, lesson, trace, n)
+        expect(`${say(title)} ${say(text)}`).not.toMatch(/…|\{\w/)
+        if (viewOfPart(lesson, n).figure !== 'overview') continue
+        expect(shownRow(overview, trace, places[n].stop.ordinal, subject), title.en).toBeDefined()
+      }
     }
   })
 

@@ -89,10 +89,12 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
     const entry = LESSONS.find(({ id }) => id === lesson.id)
     if (entry) noteStep(learningOf(app), entry.id, part, lesson.parts.length)
   }, [app, lesson, part])
+  // Once an answer has moved the run on, the part's text no longer describes the picture.
+  const isAnswered = useOpenPanels(({ answer }) => Boolean(answer?.from))
   const content = (
     <>
-      {say(title) === '' ? null : <h3 className={styles.headline}>{say(title)}</h3>}
-      {say(text) === '' ? null : <p className={styles.text}>{say(text)}</p>}
+      {isAnswered || say(title) === '' ? null : <h3 className={styles.headline}>{say(title)}</h3>}
+      {isAnswered || say(text) === '' ? null : <p className={styles.text}>{say(text)}</p>}
       {task ? <TaskBox task={task} state={progress.task} isHeld={isHeld} say={say} /> : null}
       {question ? <QuestionBox question={question} say={say} /> : null}
     </>
