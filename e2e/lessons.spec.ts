@@ -28,6 +28,8 @@ function isUncovered(element: Element): boolean {
 async function expectSubject(page: Page, subject: Subject | undefined, name: string): Promise<void> {
   const element = page.locator(selectorOf(subject))
   await expect(element, name).toBeInViewport({ ratio: 0.8 })
+  // The detailed diagram highlights an arrow by a band.
+  if (!(await element.getAttribute('data-phase'))) await expect(element, name).toHaveCSS('outline-style', 'solid')
   await expect.poll(() => element.evaluate(isUncovered), name).toBe(true)
 }
 

@@ -12,7 +12,7 @@ export const CRASHES: Lesson = {
   id: 'crashes',
   title: both('Crash the master, crash the scheduler', '让管理节点崩溃，让调度器崩溃'),
   subtitle: both('What dies when the master crashes?', '管理节点崩溃，什么会随之结束？'),
-  summary: both('What survives, and for how long.', '什么能幸存，能幸存多久。'),
+  summary: both('What survives, and for how long.', '崩溃后什么还在运行，能维持多久。'),
   scenario: {
     version: 1,
     title: both('Lesson 8: crashes', '第 8 课：崩溃'),
@@ -70,7 +70,7 @@ export const CRASHES: Lesson = {
       ),
       task: {
         text: both('Start the master again.', '重新启动管理节点。'),
-        hint: both('Use the form to send “{act}”.', '在表单中执行“{act}”。'),
+        hint: both('Use the form, or the “Break it” menu.', '使用表单，或“制造故障”菜单。'),
         event: acted('restartMaster'),
         solution: { do: 'restartMaster' },
       },
@@ -120,7 +120,7 @@ export const CRASHES: Lesson = {
       ),
       task: {
         text: both('Start Marathon again.', '重新启动 Marathon。'),
-        hint: both('Use the form to send “{act}”.', '在表单中执行“{act}”。'),
+        hint: both('Use the form, or the “Break it” menu.', '使用表单，或“制造故障”菜单。'),
         event: acted('restartScheduler', { framework: 'marathon' }),
         solution: { do: 'restartScheduler', framework: 'marathon' },
       },
@@ -172,10 +172,10 @@ export const CRASHES: Lesson = {
             moment: { type: 'state', where: { of: 'agent-1', to: 'running' } },
           },
           {
-            text: both('Tear Marathon down and reinstall it', '关闭框架 Marathon，再重新安装'),
+            text: both('Tear Marathon down and reinstall it', '拆除 Marathon 框架，再重新安装'),
             explanation: both(
               '/web is killed. A crash leaves a framework’s tasks running for a week; a teardown ends them immediately.',
-              '/web 已经结束。崩溃会让任务再运行一周，而关闭框架会立即终止它们。',
+              '/web 被终止了。崩溃后框架的任务还能运行一周，而拆除框架会立即终止它们。',
             ),
             actions: [{ do: 'teardown', framework: 'marathon' }],
             moment: { afterMs: 1000 },

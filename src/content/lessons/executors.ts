@@ -213,7 +213,7 @@ export const EXECUTORS: Lesson = {
       ),
       task: {
         text: both('Stop the process.', '停止进程。'),
-        hint: both('Its name in BCS is game.', 'BCS 按名称 game 识别它。'),
+        hint: both('Its name in BCS is game.', '它在 BCS 中的名称是 game。'),
         event: acted('stopProcess'),
         solution: { do: 'stopProcess', framework: 'bcs', process: 'game' },
       },
@@ -251,7 +251,10 @@ export const EXECUTORS: Lesson = {
           {
             text: both('The command executor', '命令执行器'),
             correct: true,
-            explanation: both('One task fails: the one it was started for.', '一个任务失败：就是它为之启动的那个。'),
+            explanation: both(
+              'One task fails: the one it was started for.',
+              '只有一个任务失败，即这个执行器负责的那个。',
+            ),
             actions: [{ do: 'crashExecutor', executor: 'job@agent-1' }],
             moment: task('TASK_FAILED', 'scheduler', { task: 'job' }),
             subject: { kind: 'row' },

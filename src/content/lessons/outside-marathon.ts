@@ -129,10 +129,10 @@ export const OUTSIDE_MARATHON: Lesson = {
             subject: { kind: 'row' },
           },
           {
-            text: both('Mark it as gone', '宣布它已消失'),
+            text: both('Mark it as gone', '把它标记为永久消失'),
             explanation: both(
               'Its tasks are now gone for good, on your authority. If the agent registers again, the master rejects it.',
-              '它的任务就此确定消失，这是你的决定。节点再来注册时，管理节点会拒绝它。',
+              '你已确认它的任务永久消失。节点再来注册时，管理节点会拒绝它。',
             ),
             actions: [{ do: 'markAgentGone', agent: 'agent-1' }],
             moment: { afterMs: 1000 },

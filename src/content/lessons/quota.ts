@@ -132,7 +132,7 @@ export const QUOTA: Lesson = {
       question: {
         text: both(
           'prod’s third task is still waiting. What do you change?',
-          'prod 的第三个任务仍因上限而等待。你改什么？',
+          'prod 的第三个任务还在等待。你会怎么调整？',
         ),
         answers: [
           {

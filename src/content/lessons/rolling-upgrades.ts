@@ -11,7 +11,7 @@ export const ROLLING_UPGRADES: Lesson = {
   subtitle: both('How is an app upgraded without downtime?', '怎样更换版本而不中断服务？'),
   summary: both(
     'How Marathon replaces running instances and slows down failing ones.',
-    'Marathon 如何替换运行中的实例，又如何放慢失败者。',
+    'Marathon 如何替换运行中的实例，又如何对反复失败的应用退避。',
   ),
   scenario: {
     version: 1,
@@ -181,7 +181,7 @@ export const ROLLING_UPGRADES: Lesson = {
             text: both('Reset the delay', '取消延迟'),
             explanation: both(
               'It fails again, only sooner. The delay was never the cause.',
-              '它又失败了，只是更早。延迟从来不是原因。',
+              '它又失败了，只是失败得更早。问题不在延迟。',
             ),
             actions: [{ do: 'resetDelay', framework: 'marathon', app: '/web' }],
             moment: { ...task('TASK_FAILED', 'client'), nth: 2 },

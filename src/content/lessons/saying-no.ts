@@ -93,8 +93,8 @@ export const SAYING_NO: Lesson = {
         'batch 仍然没有任务，又拒绝了 5 秒。在此期间有了任务的调度器不必干等：它可以重新接收邀约，从而清除自己的过滤器。',
       ),
       task: {
-        text: both('Make batch revive its offers.', '在过滤器到期之前，让 batch 重新接收邀约。'),
-        hint: both('Use the form to send “{act}”.', '在表单中执行“{act}”。'),
+        text: both('Make batch revive its offers.', '让 batch 重新接收邀约。'),
+        hint: both('Open the form and choose the framework batch.', '打开表单，选择框架 batch。'),
         event: arrived('REVIVE', { from: 'driver:batch' }),
         solution: { do: 'revive', framework: 'batch' },
       },
@@ -112,7 +112,7 @@ export const SAYING_NO: Lesson = {
       ),
       task: {
         text: both('Make batch suppress its offers.', '让 batch 暂停接收邀约。'),
-        hint: both('Use the form to send “{act}”.', '在表单中执行“{act}”。'),
+        hint: both('Open the form and choose the framework batch.', '打开表单，选择框架 batch。'),
         event: arrived('SUPPRESS', { from: 'driver:batch' }),
         solution: { do: 'suppress', framework: 'batch' },
       },

@@ -194,14 +194,14 @@ export const TICKETS: Lesson = {
             text: both('Reconnect it to the master', '让它重新连上管理节点'),
             explanation: both(
               'The old instance comes back, which is one too many. Marathon kills it, and this time the kill arrives.',
-              '旧实例回来了，多出一个：Marathon 终止它，这一次结束的消息送到了。',
+              '旧实例回来了，于是多出一个。Marathon 终止它，这次终止指令能送达了。',
             ),
             actions: [{ do: 'healLink', between: ['public-1', 'master'] }],
             moment: task('TASK_KILLED', 'scheduler'),
             subject: { kind: 'row' },
           },
           {
-            text: both('Mark it as gone', '宣布它已消失'),
+            text: both('Mark it as gone', '把它标记为永久消失'),
             explanation: both(
               'Nobody waits for it any longer. If it registers again, the master rejects it.',
               '不再有人等它。它再来注册时，管理节点会拒绝。',

@@ -109,7 +109,7 @@ export const TWO_ACKNOWLEDGEMENTS: Lesson = {
         '终止状态得到确认后，管理节点删除任务记录，代理节点关闭它的更新流。那么，如果更新丢了会怎样？',
       ),
       task: {
-        text: both('Drop the next update from the agent to the master.', '让代理节点发给管理节点的下一个更新丢失。'),
+        text: both('Drop the next update from the agent to the master.', '丢弃代理节点发给管理节点的下一条更新。'),
         hint: both(
           'Open the menu of an earlier StatusUpdateMessage from the agent, and choose “{act}”.',
           '打开代理节点之前发出的某条 StatusUpdateMessage 的菜单，选择“{act}”。',
@@ -139,10 +139,7 @@ export const TWO_ACKNOWLEDGEMENTS: Lesson = {
         '{elapsed}后，代理节点重发了这条更新。它会一直重试，间隔逐渐增大，最长 10 分钟。启动消息却没有人重试，试试看。',
       ),
       task: {
-        text: both(
-          'Drop the next launch from the master to the agent.',
-          '让管理节点发给代理节点的下一个启动消息丢失。',
-        ),
+        text: both('Drop the next launch from the master to the agent.', '丢弃管理节点发给代理节点的下一条启动消息。'),
         hint: both(
           'Open the menu of an earlier RunTaskMessage from the master, and choose “{act}”.',
           '打开管理节点之前发出的某条 RunTaskMessage 的菜单，选择“{act}”。',
@@ -164,7 +161,7 @@ export const TWO_ACKNOWLEDGEMENTS: Lesson = {
       ),
       task: {
         text: both('Make the scheduler reconcile its tasks.', '让调度器核对任务状态。'),
-        hint: both('Use the form to send “{act}”.', '在表单中执行“{act}”。'),
+        hint: both('Open the form and choose the framework batch.', '打开表单，选择框架 batch。'),
         event: arrived('RECONCILE', { from: 'driver:batch' }),
         solution: { do: 'reconcile', framework: 'batch' },
       },

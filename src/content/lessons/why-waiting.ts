@@ -16,7 +16,7 @@ export const WHY_WAITING: Lesson = {
   subtitle: both('Why is my app waiting while CPUs are free?', 'CPU 明明空闲，应用为什么还在等？'),
   summary: both(
     'An app that fits no offer, and offers that are never returned.',
-    '没有邀约合适的应用，以及无人归还的邀约。',
+    '任何邀约都放不下的应用，以及一直不归还的邀约。',
   ),
   scenario: {
     version: 1,
@@ -120,8 +120,8 @@ export const WHY_WAITING: Lesson = {
         '{elapsed}过去了，3 个实例中只有 {running:/web} 个在运行。CPU 闲着，分配器却无资源可分。邀约默认永不过期，所以这种状况可能一直持续。',
       ),
       task: {
-        text: both('Tear down hoarder.', '关闭囤积者。'),
-        hint: both('Use the form to send “{act}”.', '在表单中执行“{act}”。'),
+        text: both('Tear down hoarder.', '拆除框架 hoarder。'),
+        hint: both('Open the form and choose the framework hoarder.', '打开表单，选择框架 hoarder。'),
         event: acted('teardown', { framework: 'hoarder' }),
         solution: { do: 'teardown', framework: 'hoarder' },
       },
@@ -158,7 +158,7 @@ export const WHY_WAITING: Lesson = {
             correct: true,
             explanation: both(
               'All five run. The new agent took what did not fit elsewhere.',
-              '五个都在运行。新的代理节点接下了别处放不下的。',
+              '五个实例都在运行，别处放不下的都放到了新的代理节点上。',
             ),
             actions: [
               { do: 'addAgent', agent: { id: 'agent-3', resources: 'cpus:4;mem:4096;ports:[31000-32000]' } },

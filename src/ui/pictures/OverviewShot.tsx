@@ -24,9 +24,10 @@ function Rows({ shot, width }: { readonly shot: Shot; readonly width: number }):
   const { trace, ordinal, record } = shot
   const overview = useOverview()()
   const scenario = useBranch((branch) => branch.scenario)
-  const chapter = overview.chaptersAt(ordinal).find(({ id }) => id === overview.openAt(ordinal))
+  const shown = record === undefined ? undefined : shownRow(overview, trace, ordinal, { kind: 'row', ordinal: record })
+  const chapter = overview.chaptersAt(ordinal).find(({ id }) => id === (shown?.chapter ?? overview.openAt(ordinal)))
   const open = chapter && openChapter(overview, chapter, { ordinal, record: -1, isFlying: false, isPaused: false })
-  const current = record === undefined ? undefined : shownRow(overview, trace, ordinal, record)?.id
+  const current = shown?.row.id
   const all = open?.rows ?? []
   const end = current === undefined ? all.length : Math.max(MAX_ROWS, all.findIndex(({ id }) => id === current) + 2)
   const rows = all.slice(0, end).slice(-MAX_ROWS)

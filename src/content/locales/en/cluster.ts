@@ -22,7 +22,7 @@ export default {
   'status.joining': 'joining',
   'status.joining.note': 'Registering with the master',
   'status.deactivated': 'deactivated',
-  'status.deactivated.note': 'Its tasks run on, but it is not offered',
+  'status.deactivated.note': 'Its tasks keep running, but it is not offered',
   'status.draining': 'draining',
   'status.draining.note': 'Its tasks are being killed, and it is not offered',
   'status.drained': 'drained',

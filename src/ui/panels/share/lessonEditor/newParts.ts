@@ -38,7 +38,7 @@ function headlineNow(words: Words, session: Session, subject: Subject | null): s
   if (session.view.figure !== 'overview') return captionOf(words, branch, session.cursor)
   const ordinal = Math.min(session.cursor.ordinal, branch.trace.count - 1)
   const overview = overviewOf(branch.trace, branch.scenario, words)
-  const row = subject?.kind === 'row' ? shownRow(overview, branch.trace, ordinal, subject.ordinal ?? ordinal) : null
+  const row = subject?.kind === 'row' ? shownRow(overview, branch.trace, ordinal, subject)?.row : null
   if (row) return row.caption.headline
   const chapter = overview.chaptersAt(ordinal).find(({ id }) => id === overview.openAt(ordinal))
   const position = { ordinal, record: -1, isFlying: false, isPaused: false }
