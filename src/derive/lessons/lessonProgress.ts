@@ -145,7 +145,9 @@ export interface LessonPosition {
 export function lessonProgress(lesson: Lesson, trace: TraceStore, position: LessonPosition): LessonProgress {
   const { ordinal, shown, isPinned = false } = position
   const { places, isOrdered, strayActions } = placesIn(lesson, trace)
-  const stays = isPinned || !isOrdered || lesson.parts[shown]?.goal !== undefined
+  // An action cuts the trace at the cursor; a moment given as a time is unknown until the run has passed it again.
+  const isCut = !places[shown]?.stop && ordinal >= trace.count - 1
+  const stays = isPinned || isCut || !isOrdered || lesson.parts[shown]?.goal !== undefined
   const part = stays ? shown : partAt(places, ordinal, shown)
   const done = places[part]?.done ?? null
   const task = !lesson.parts[part]?.task ? 'none' : done === null ? 'open' : done <= ordinal ? 'done' : 'ahead'

@@ -63,6 +63,14 @@ it('changes the view only where a part does', async () => {
   expect(view().depth).toBe(3)
 })
 
+it('continues by itself after a task at a part that stops at a time', async () => {
+  const task = { text: 'Crash it.', event: { type: 'action' }, solution: { do: 'crashMaster' } } as const
+  const reader = await opened(lessonOf({}, { moment: { atMs: 1500 }, task }, { moment: { afterMs: 2000 } }))
+  await next(reader)
+  expect(await next(reader)).toMatchObject({ part: 2, at: 3501 })
+  expect(reader.told).toEqual([0, 1, 2])
+})
+
 it('says so if the run lacks the next moment', async () => {
   const reader = await opened(lessonOf({}, { moment: { type: 'broken' } }))
   const result = reader.press()
