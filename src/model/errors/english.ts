@@ -74,6 +74,7 @@ export const ENGLISH_ERRORS = {
   'error.badRange': "'{text}' is not a range like 31000-32000",
   'error.invertedRange': 'the range {low}-{high} is inverted',
   'error.overlappingRange': 'the range {low}-{high} overlaps another',
+  'error.badQuantity': "'{text}' is not an amount of the form name:value",
   'error.badResource': "'{text}' is not of the form name:value",
   'error.badNumber': "{name}: '{text}' is not a number of 0 or more",
   'error.duplicateName': '{name} is named twice',

@@ -3,6 +3,7 @@
  * resources.
  */
 import { type Result, err, ok } from '#base/result.ts'
+import { type CodedError, coded } from '#model/errors/coded.ts'
 import { errorText } from '#model/errors/text.ts'
 import { type Resources, countRanges, parseResources } from '#model/resources.ts'
 
@@ -12,14 +13,14 @@ import { type Resources, countRanges, parseResources } from '#model/resources.ts
 export type Quantities = ReadonlyMap<string, number>
 
 /** Parses `cpus:0.01;mem:32`. Zeros are kept: a limit of 0 is a limit. */
-export function parseQuantities(text: string): Result<Quantities, string> {
+export function parseQuantities(text: string): Result<Quantities, CodedError> {
   const amounts = new Map<string, number>()
   for (const part of text.split(';')) {
     if (part.trim() === '') continue
     const name = part.slice(0, Math.max(0, part.indexOf(':'))).trim()
-    if (!/^[A-Za-z][\w.-]*$/.test(name)) return err(`'${part.trim()}' is not an amount of the form name:value`)
+    if (!/^[A-Za-z][\w.-]*$/.test(name)) return err(coded('badQuantity', { text: part.trim() }))
     const parsed = parseResources(part)
-    if (!parsed.ok) return err(errorText(parsed.error))
+    if (!parsed.ok) return parsed
     const entry = parsed.value[0]
     const amount = entry?.ranges ? countRanges(entry.ranges) * 1000 : (entry?.milli ?? 0)
     amounts.set(name, (amounts.get(name) ?? 0) + amount)
@@ -30,7 +31,7 @@ export function parseQuantities(text: string): Result<Quantities, string> {
 /** Parses text that our own code wrote. Throws if it is invalid. */
 export function quantitiesOf(text: string): Quantities {
   const parsed = parseQuantities(text)
-  if (!parsed.ok) throw new Error(`Broken assumption: amounts '${text}': ${parsed.error}`)
+  if (!parsed.ok) throw new Error(`Broken assumption: amounts '${text}': ${errorText(parsed.error)}`)
   return parsed.value
 }
 

@@ -1,4 +1,5 @@
 /** Runs a case of kind `sorter`: only the DRF sorter, without allocation runs and time. */
+import { isPlainObject } from '#base/json.ts'
 import {
   type Resources,
   addResources,
@@ -7,6 +8,7 @@ import {
   formatResources,
   subtractResources,
 } from '#model/resources.ts'
+import { boolean, may, must, or } from '#model/scenario/shape.ts'
 import { allocated, reallocated, setWeight, shareOf, sortedTags, unallocated } from '#sim/allocator/sorter.ts'
 import {
   type Sorter,
@@ -18,18 +20,7 @@ import {
   removeClient,
 } from '#sim/allocator/sorterTree.ts'
 import { type CaseResult, atStep, isNear, listed } from './caseResult.ts'
-import {
-  type Reader,
-  has,
-  issueOf,
-  makeReader,
-  readFlag,
-  readMap,
-  readNumber,
-  readResources,
-  readText,
-  readTexts,
-} from './reader.ts'
+import { NUMBER, RESOURCES, type Step, TEXT, TEXTS, mapOf, splitStep, step } from './caseShapes.ts'
 
 interface Play {
   readonly sorter: Sorter
@@ -42,7 +33,7 @@ interface Play {
   readonly held: Map<string, Map<string, Resources>>
 }
 
-type Step = (play: Play) => string | null | void
+const NAME = must(TEXT)
 
 /** Scalars by column; a new name gets a new column. */
 function columns(play: Play, resources: Resources): number[] {
@@ -70,9 +61,12 @@ function addTotal(play: Play, resources: Resources, factor: 1 | -1): void {
   totals.version += 1
 }
 
-function onClient(client: string, act: Step): Step {
-  return (play) => (play.sorter.leaves.has(client) ? act(play) : `there is no client ${client}`)
+function unknownClient(play: Play, client: string): string | null {
+  return play.sorter.leaves.has(client) ? null : `there is no client ${client}`
 }
+
+const clientStep = (act: (play: Play, client: string) => void) =>
+  step({ client: NAME }, (play: Play, { client }) => unknownClient(play, client) ?? act(play, client))
 
 function heldOn(play: Play, client: string, agent: string): Resources {
   return play.held.get(client)?.get(agent) ?? []
@@ -83,49 +77,33 @@ function setHeld(play: Play, client: string, agent: string, resources: Resources
   play.held.set(client, byAgent.set(agent, resources))
 }
 
-function doAddAgent(reader: Reader): Step {
-  const agent = readText(reader, 'agent')
-  const resources = readResources(reader, 'resources')
-  return (play) => {
-    play.agents.set(agent, addResources(play.agents.get(agent) ?? [], resources))
-    addTotal(play, resources, 1)
-  }
-}
+const doAddAgent = step({ agent: NAME, resources: must(RESOURCES) }, (play: Play, { agent, resources }) => {
+  play.agents.set(agent, addResources(play.agents.get(agent) ?? [], resources))
+  addTotal(play, resources, 1)
+})
 
-function doRemoveAgent(reader: Reader): Step {
-  const agent = readText(reader, 'agent')
-  return (play) => {
-    const resources = play.agents.get(agent)
-    if (resources === undefined) return `there is no agent ${agent}`
-    play.agents.delete(agent)
-    addTotal(play, resources, -1)
-  }
-}
+const doRemoveAgent = step({ agent: NAME }, (play: Play, { agent }) => {
+  const resources = play.agents.get(agent)
+  if (resources === undefined) return `there is no agent ${agent}`
+  play.agents.delete(agent)
+  addTotal(play, resources, -1)
+})
 
-function doAddClient(reader: Reader): Step {
-  const client = readText(reader, 'client')
-  const isActive = readFlag(reader, 'active', true)
-  return (play) => {
-    if (play.sorter.leaves.has(client)) return `${client} is there already`
-    addClient(play.sorter, client, play.clients.push(client) - 1)
-    if (isActive) activate(play.sorter, client)
-  }
-}
+const doAddClient = step({ client: NAME, active: or(boolean(), true) }, (play: Play, { client, active: isActive }) => {
+  if (play.sorter.leaves.has(client)) return `${client} is there already`
+  addClient(play.sorter, client, play.clients.push(client) - 1)
+  if (isActive) activate(play.sorter, client)
+})
 
-function doRemoveClient(reader: Reader): Step {
-  const client = readText(reader, 'client')
-  return onClient(client, (play) => {
-    removeClient(play.sorter, client)
-    play.held.delete(client)
-  })
-}
+const doRemoveClient = clientStep((play, client) => {
+  removeClient(play.sorter, client)
+  play.held.delete(client)
+})
 
 /** The steps `allocated` and `unallocated`. */
-function doMove(reader: Reader, gives: boolean): Step {
-  const client = readText(reader, 'client')
-  const agent = readText(reader, 'agent')
-  const resources = readResources(reader, 'resources')
-  return onClient(client, (play) => {
+const doMove = (gives: boolean) =>
+  step({ client: NAME, agent: NAME, resources: must(RESOURCES) }, (play: Play, { client, agent, resources }) => {
+    if (!play.sorter.leaves.has(client)) return unknownClient(play, client)
     const before = heldOn(play, client, agent)
     if (!gives && !containsResources(before, resources)) return `${client} holds only '${formatResources(before)}'`
     setHeld(play, client, agent, gives ? addResources(before, resources) : subtractResources(before, resources))
@@ -133,42 +111,35 @@ function doMove(reader: Reader, gives: boolean): Step {
     else unallocated(play.sorter, client, columns(play, resources))
     return null
   })
-}
 
-function doUpdateAllocation(reader: Reader): Step {
-  const client = readText(reader, 'client')
-  const agent = readText(reader, 'agent')
-  const from = readResources(reader, 'from')
-  const to = readResources(reader, 'to')
-  return onClient(client, (play) => {
+const doUpdateAllocation = step(
+  { client: NAME, agent: NAME, from: must(RESOURCES), to: must(RESOURCES) },
+  (play: Play, { client, agent, from, to }) => {
+    if (!play.sorter.leaves.has(client)) return unknownClient(play, client)
     const before = heldOn(play, client, agent)
     if (!containsResources(before, from)) return `${client} holds only '${formatResources(before)}'`
     setHeld(play, client, agent, addResources(subtractResources(before, from), to))
     reallocated(play.sorter, client, columns(play, from), columns(play, to))
     return null
-  })
-}
+  },
+)
 
-function doUpdateWeight(reader: Reader): Step {
-  const client = readText(reader, 'client')
-  const weight = readNumber(reader, 'weight')
-  return (play) => (weight > 0 ? setWeight(play.sorter, client, weight) : 'the weight is not above 0')
-}
+const doUpdateWeight = step({ client: NAME, weight: must(NUMBER) }, (play: Play, { client, weight }) =>
+  weight > 0 ? setWeight(play.sorter, client, weight) : 'the weight is not above 0',
+)
 
-function expectOrder(reader: Reader): Step {
-  const wanted = readTexts(reader, 'clients')
-  const anyOrder = readFlag(reader, 'anyOrder', false)
-  return (play) => {
+const expectOrder = step(
+  { clients: must(TEXTS), anyOrder: or(boolean(), false) },
+  (play: Play, { clients: wanted, anyOrder }) => {
     const order = sortedTags(play.sorter).map((tag) => play.clients[tag] ?? '')
     const text = (names: readonly string[]) => (anyOrder ? listed(names) : names.join(', '))
     return text(order) === text(wanted) ? null : `the order is ${order.join(', ')}; expected ${wanted.join(', ')}`
-  }
-}
+  },
+)
 
-function expectShares(reader: Reader): Step {
-  const wanted = readMap(reader, 'shares', readNumber)
-  const tolerance = readNumber(reader, 'tolerance')
-  return (play) => {
+const expectShares = step(
+  { shares: must(mapOf(NUMBER)), tolerance: must(NUMBER) },
+  (play: Play, { shares: wanted, tolerance }) => {
     for (const [client, share] of Object.entries(wanted)) {
       const leaf = play.sorter.leaves.get(client)
       if (leaf === undefined) return `there is no client ${client}`
@@ -176,27 +147,25 @@ function expectShares(reader: Reader): Step {
       if (!isNear(actual, share, tolerance)) return `the share of ${client} is ${actual}; expected ${share}`
     }
     return null
-  }
-}
+  },
+)
 
-function expectClients(reader: Reader): Step {
-  const present = readTexts(reader, 'has', [])
-  const lacking = readTexts(reader, 'lacks', [])
-  const count = has(reader, 'count') ? readNumber(reader, 'count') : null
-  return ({ sorter }) => {
+const expectClients = step(
+  { has: or(TEXTS, []), lacks: or(TEXTS, []), count: may(NUMBER) },
+  ({ sorter }: Play, { has: present, lacks: lacking, count }) => {
     const missing = present.find((client) => !sorter.leaves.has(client))
     if (missing !== undefined) return `${missing} is not a client`
     const extra = lacking.find((client) => sorter.leaves.has(client))
     if (extra !== undefined) return `${extra} is a client`
-    return count === null || count === sorter.leaves.size ? null : `${sorter.leaves.size} clients; expected ${count}`
-  }
-}
+    return count === undefined || count === sorter.leaves.size
+      ? null
+      : `${sorter.leaves.size} clients; expected ${count}`
+  },
+)
 
-function expectAllocation(reader: Reader): Step {
-  const client = has(reader, 'client') ? readText(reader, 'client') : null
-  const agent = has(reader, 'agent') ? readText(reader, 'agent') : null
-  const wanted = readResources(reader, 'resources')
-  return (play) => {
+const expectAllocation = step(
+  { client: may(TEXT), agent: may(TEXT), resources: must(RESOURCES) },
+  (play: Play, { client, agent, resources: wanted }) => {
     let sum: Resources = []
     for (const [name, byAgent] of play.held) {
       for (const [on, resources] of byAgent) {
@@ -204,24 +173,18 @@ function expectAllocation(reader: Reader): Step {
       }
     }
     return equalResources(sum, wanted) ? null : `'${formatResources(sum)}'; expected '${formatResources(wanted)}'`
-  }
-}
+  },
+)
 
-const STEPS: Readonly<Record<string, (reader: Reader) => Step>> = {
+const STEPS: Readonly<Record<string, Step<Play>>> = {
   'do addAgent': doAddAgent,
   'do removeAgent': doRemoveAgent,
   'do addClient': doAddClient,
   'do removeClient': doRemoveClient,
-  'do activate': (reader) => {
-    const client = readText(reader, 'client')
-    return onClient(client, ({ sorter }) => activate(sorter, client))
-  },
-  'do deactivate': (reader) => {
-    const client = readText(reader, 'client')
-    return onClient(client, ({ sorter }) => deactivate(sorter, client))
-  },
-  'do allocated': (reader) => doMove(reader, true),
-  'do unallocated': (reader) => doMove(reader, false),
+  'do activate': clientStep(({ sorter }, client) => activate(sorter, client)),
+  'do deactivate': clientStep(({ sorter }, client) => deactivate(sorter, client)),
+  'do allocated': doMove(true),
+  'do unallocated': doMove(false),
   'do updateAllocation': doUpdateAllocation,
   'do updateWeight': doUpdateWeight,
   'expect order': expectOrder,
@@ -234,14 +197,11 @@ export function runSorterCase(json: Readonly<Record<string, unknown>>): CaseResu
   if (!Array.isArray(json.steps)) return { ok: false, difference: `'steps' is not a list` }
   const sorter = makeSorter(makeTotals(), false)
   const play: Play = { sorter, names: [], clients: [], agents: new Map(), held: new Map() }
-  for (const [index, step] of json.steps.entries()) {
-    const reader = makeReader(step)
-    const key = has(reader, 'do') ? 'do' : 'expect'
-    const name = readText(reader, key)
-    const read = Object.hasOwn(STEPS, `${key} ${name}`) ? STEPS[`${key} ${name}`] : undefined
-    if (read === undefined) return atStep(index, name, 'is not a step of a sorter')
-    const act = read(reader)
-    const difference = issueOf(reader) ?? act(play) ?? null
+  for (const [index, record] of json.steps.entries()) {
+    const key = isPlainObject(record) && record.do !== undefined ? 'do' : 'expect'
+    const { name, keys } = splitStep(record, key)
+    const perform = Object.hasOwn(STEPS, `${key} ${name}`) ? STEPS[`${key} ${name}`] : undefined
+    const difference = perform ? perform(play, keys) : 'is not a step of a sorter'
     if (difference !== null) return atStep(index, name, difference)
   }
   return { ok: true }

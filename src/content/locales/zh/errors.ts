@@ -70,6 +70,7 @@ export default {
   'error.badRange': '“{text}”不是有效的区间（例如 31000-32000）',
   'error.invertedRange': '区间 {low}-{high} 的起点大于终点',
   'error.overlappingRange': '区间 {low}-{high} 与其他区间重叠',
+  'error.badQuantity': '“{text}”不是“名称:数值”形式的数量',
   'error.badResource': '“{text}”不符合“名称:值”的格式',
   'error.badNumber': '{name}：“{text}”不是非负数',
   'error.duplicateName': '{name} 重复了',

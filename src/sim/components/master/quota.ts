@@ -1,4 +1,5 @@
 /** Validates quotas. Source: quota.cpp, validate; quota_handler.cpp, QuotaTree, _update. */
+import { errorText } from '#model/errors/text.ts'
 import { formatMilli, quantities } from '#model/resources.ts'
 import { parseQuantities, type Quantities } from '../../allocator/quantities.ts'
 import { resourcesIn } from '../resourceText.ts'
@@ -19,9 +20,9 @@ export function quotaFault(books: MasterBooks, wish: QuotaRequest): string | nul
   if (fault !== null) return fault
   if (wish.role.includes('/')) return 'quota is for top-level roles only'
   const guarantees = parseQuantities(wish.guarantees)
-  if (!guarantees.ok) return guarantees.error
+  if (!guarantees.ok) return errorText(guarantees.error)
   const limits = parseQuantities(wish.limits)
-  if (!limits.ok) return limits.error
+  if (!limits.ok) return errorText(limits.error)
   const invalid = aboveFault(guarantees.value, limits.value)
   if (invalid !== null || wish.force === true) return invalid
   return capacityFault(books, wish.role, guarantees.value) ?? consumptionFault(books, wish.role, limits.value)

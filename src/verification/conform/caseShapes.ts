@@ -1,0 +1,97 @@
+/** Shapes of the records in a case file, read by the parser of scenarios. Only the wording of errors differs. */
+import { isPlainObject } from '#base/json.ts'
+import { type Result, err, ok } from '#base/result.ts'
+import type { ErrorParam } from '#model/errors/coded.ts'
+import { pointerParts } from '#model/pointer.ts'
+import { parseResources } from '#model/resources.ts'
+import { type Issues, read } from '#model/scenario/read.ts'
+import {
+  type Key,
+  type KeysOut,
+  type Shape,
+  type Spec,
+  list,
+  map,
+  number,
+  object,
+  text,
+  written,
+} from '#model/scenario/shape.ts'
+import { parseQuantities } from '#sim/allocator/quantities.ts'
+
+export const listOf = <T>(of: Shape<T>) => list(of, Infinity)
+export const TEXT = text('text', Infinity)
+export const TEXTS = listOf(TEXT)
+export const NUMBER = number(-Infinity, Infinity)
+export const RESOURCES = written('resources', parseResources)
+export const QUANTITIES = written('quantities', parseQuantities)
+export const mapOf = <T>(of: Shape<T>) => map(TEXT, of, Infinity)
+
+type Keys = Readonly<Record<string, Key<unknown>>>
+/** The parser leaves out optional keys that are absent. */
+type Present<T> = { [P in keyof T as undefined extends T[P] ? never : P]: T[P] } & {
+  [P in keyof T as undefined extends T[P] ? P : never]?: Exclude<T[P], undefined>
+}
+type Parsed<K extends Keys> = Present<KeysOut<K>>
+
+/** Words the error at `path` below `value`. Programs match these texts, so they must not change. */
+function errorAt(spec: Spec, value: unknown, path: readonly string[], message: string): string {
+  const [name, ...rest] = path
+  const below = (inner: Spec): string => errorAt(inner, (value as Record<string, unknown>)[name ?? ''], rest, message)
+  switch (spec.kind) {
+    case 'nullable':
+      return errorAt(spec.of, value, path, message)
+    case 'map':
+      return name === undefined ? 'is not an object' : `'${name}' ${below(spec.of)}`
+    case 'object': {
+      if (name === undefined) return 'is not an object'
+      const key = Object.hasOwn(spec.keys, name) ? spec.keys[name] : undefined
+      return key ? `'${name}' ${below(key.shape)}` : `has a key '${name}' that means nothing here`
+    }
+    case 'list':
+      if (spec.of.kind === 'object' || spec.of.kind === 'list')
+        return name === undefined ? 'is not a list' : `has an entry that is wrong: ${below(spec.of)}`
+      return Array.isArray(value) && value.every((each) => typeof each === 'string')
+        ? below(spec.of)
+        : 'is not a list of texts'
+    case 'choice':
+      return `names ${String(value)}, which is none`
+    case 'written':
+      return typeof value === 'string' ? `'${value}': ${message}` : 'is not a text'
+    default:
+      return spec.kind === 'boolean' ? 'is not true or false' : `is not a ${spec.kind}`
+  }
+}
+
+function isUnknownKey(error: ErrorParam | undefined): boolean {
+  if (typeof error !== 'object') return false
+  return error.code === 'unknownKey' || (error.code === 'didYouMean' && isUnknownKey(error.params['error']))
+}
+
+/** Parses a record, which may also have a `note`. An invalid value is reported before an unknown key. */
+export function parseRecord<K extends Keys>(keys: K, value: unknown): Result<Parsed<K>, string> {
+  const shape = object(keys)
+  const issues: Issues = []
+  const parsed: unknown = read(shape, value, '', issues)
+  const issue = issues.find((one) => !isUnknownKey(one.cause)) ?? issues.find(({ path }) => !path.endsWith('/note'))
+  return issue ? err(errorAt(shape, value, pointerParts(issue.path) ?? [], issue.message)) : ok(parsed as Parsed<K>)
+}
+
+/** Parses the keys of a step and performs it. Returns the difference, or the error in the step, or null. */
+export type Step<Play> = (play: Play, keys: Readonly<Record<string, unknown>>) => string | null
+
+export function step<Play, K extends Keys>(
+  keys: K,
+  act: (play: Play, parsed: Parsed<K>) => string | null | void,
+): Step<Play> {
+  return (play, record) => {
+    const parsed = parseRecord(keys, record)
+    return parsed.ok ? (act(play, parsed.value) ?? null) : parsed.error
+  }
+}
+
+/** Splits a step into the text under `key`, which names it, and its other keys. */
+export function splitStep(record: unknown, key: 'do' | 'expect') {
+  const { [key]: name, ...keys } = isPlainObject(record) ? record : {}
+  return { name: typeof name === 'string' ? name : '', keys }
+}
