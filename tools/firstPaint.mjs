@@ -102,13 +102,11 @@ function filesOf(bundle) {
 }
 
 /**
- * Adds the opening to the page in English, with a short script that inserts the Chinese texts if needed and removes the
+ * Adds the opening to the page in English, with a short script that translates it if needed and removes the
  * opening if the lab opens.
  */
-async function withOpening(html) {
-  const { module } = await runnerImport(path.join(root, 'src/ui/story/firstPicture.ts'), { configFile: false, root })
-  const { html: opening, zh } = module.firstPicture()
-  const words = `<script>{const ZH = ${JSON.stringify(zh)}\n${inlined('src/ui/story/otherWords.js')}}</script>`
+function withOpening(html, { html: opening, translations }) {
+  const words = `<script>{const TRANSLATIONS = ${JSON.stringify(translations)}\n${inlined('src/ui/story/otherWords.js')}}</script>`
   return html
     .replace('<div id="root">', () => `${opening}\n    <div id="root">`)
     .replace('  </body>', () => `    ${words}\n  </body>`)
@@ -125,9 +123,14 @@ export function firstPaint() {
       handler: async (html, { bundle, path: served }) => {
         // The development server also serves other pages, which the opening would hide.
         if (served !== '/index.html') return html
-        const early = `{const FILES = ${JSON.stringify(filesOf(bundle))}\n${inlined('src/ui/shell/early.js')}}`
-        const gone = `{${inlined('src/ui/shell/gone.js')}}`
-        const page = await withOpening(bundle ? withoutStyles(html) : html)
+        const { module } = await runnerImport(path.join(root, 'src/ui/story/firstPicture.ts'), {
+          configFile: false,
+          root,
+        })
+        const picture = module.firstPicture()
+        const early = `{const TAGS = ${JSON.stringify(picture.tags)}, FILES = ${JSON.stringify(filesOf(bundle))}\n${inlined('src/ui/shell/early.js')}}`
+        const gone = `{const WORDS = ${JSON.stringify(picture.loadErrors)}\n${inlined('src/ui/shell/gone.js')}}`
+        const page = withOpening(bundle ? withoutStyles(html) : html, picture)
         return page.replace(
           '</title>',
           () =>

@@ -18,7 +18,12 @@ export type Lang = keyof typeof TABLE
 export const LANGUAGES: Readonly<Record<Lang, Language>> = TABLE
 export const LANGS = Object.keys(TABLE) as readonly Lang[]
 
-/** Lessons, incidents, glossary terms and titles of scenarios hold their texts in these languages. */
+/** The language that the language button switches to. */
+export function nextLang(lang: Lang): Lang {
+  return LANGS[LANGS.indexOf(lang) + 1] ?? 'en'
+}
+
+/** Lessons, incidents and titles of scenarios hold their texts in these languages. */
 export type DocumentLang = 'en' | 'zh'
 
 /** The language in which a user of `lang` gets such documents. */

@@ -2,6 +2,7 @@
  * Live region that announces events at a pace that can be followed by ear. While playing: each of the twelve steps, and
  * other events only if no step is pending. When paused: the current event, with an explanation if it is a step.
  */
+import { LANGUAGES } from '#content/locales/languages.ts'
 import { newerState, stepCause } from '#derive/narration/stepCause.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -52,7 +53,7 @@ function EventSpeaker(): ReactNode {
     const say = (ordinal: number, isLong: boolean): void => {
       const branch = currentBranch(store.getState())
       const texts = [eventText(words, branch, ordinal), meaningOf(words, branch.trace, ordinal, isLong)]
-      setSaid(texts.filter((text) => text !== '').join(words.lang === 'zh' ? '。' : '. '))
+      setSaid(texts.filter((text) => text !== '').join(LANGUAGES[words.lang].isWide ? '。' : '. '))
     }
     const rest = (): void => say(newest(store.getState()), true)
     if (playing) {

@@ -18,8 +18,9 @@ try {
 const { theme, lang, reducedMotion, invited } = settings
 if (theme === 'dark' || theme === 'light') dataset.theme = theme
 if (reducedMotion === true) dataset.still = ''
-const spoken = [lang, ...navigator.languages].find((tag) => /^(en|zh)\b/i.test(tag ?? '')) ?? 'en'
-document.documentElement.lang = /^zh/i.test(spoken) ? 'zh-CN' : 'en'
+// The build defines TAGS: the tag of each language of the page, by its code.
+const codes = [lang, ...navigator.languages].map((tag) => String(tag).toLowerCase().split('-')[0])
+document.documentElement.lang = TAGS[codes.find((code) => Object.keys(TAGS).includes(code)) ?? 'en']
 const asked = new URLSearchParams(location.search)
 if (asked.get('embed') === '1') dataset.embed = ''
 // Links, embedded pages and lessons open the lab, and so do later visits of readers who used it before.

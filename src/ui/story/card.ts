@@ -1,4 +1,5 @@
 /** The card with the sentence at the arrow. Screen readers announce the same text at each step. */
+import { LANGUAGES } from '#content/locales/languages.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
 import { inHalves } from './halves.ts'
 import type { Bounds } from './places.ts'
@@ -32,7 +33,7 @@ export function writeCard(card: HTMLElement, sentence: Sentence | null, words: S
   card.dataset['key'] = key
   const { say, term, tell } = words
   const ends = { from: say(message.from), to: say(message.to) }
-  const step = `${say('step', { n, count })}${words.lang === 'zh' ? '。' : '. '}`
+  const step = `${say('step', { n, count })}${LANGUAGES[words.lang].isWide ? '。' : '. '}`
   card.replaceChildren(
     part('span', 'unseen', `${step}${say('from', ends)}`),
     part('small', 'term', term(message)),

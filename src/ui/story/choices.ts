@@ -1,5 +1,5 @@
 /** Language, theme and single keys on the opening: stored in the same entry as the lab's settings. */
-import type { Lang } from '#content/locales/words.ts'
+import { type Lang, LANGS, LANGUAGES } from '#content/locales/languages.ts'
 
 /** Same format as in `store/persistence/persist.ts`; the lab's other settings are left unchanged. */
 const SETTINGS_KEY = 'mesoscope.settings'
@@ -25,7 +25,7 @@ export function hasSingleKeys(): boolean {
 
 /** Language set by the script in the page's head: the stored one, else the browser's. */
 export function currentLang(): Lang {
-  return document.documentElement.lang.startsWith('zh') ? 'zh' : 'en'
+  return LANGS.find((lang) => LANGUAGES[lang].tag === document.documentElement.lang) ?? 'en'
 }
 
 export function toggleTheme(): void {

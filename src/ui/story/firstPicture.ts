@@ -1,11 +1,12 @@
 /**
- * Creates the opening's HTML, which the build writes into index.html in English, together with the Chinese texts, so
- * that it is visible before any script runs.
+ * Creates the opening's HTML, which the build writes into index.html in English, so that it is visible before any
+ * script runs, and the texts of all languages for the scripts in that file.
  */
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { STORY_TEXTS } from '#content/locales/features/story.ts'
 import { amountOf } from '#derive/story/amount.ts'
-import type { Lang } from '#content/locales/words.ts'
+import { LOAD_ERRORS_TEXTS } from '#content/locales/features/loadErrors.ts'
+import { type Lang, LANGS, LANGUAGES } from '#content/locales/languages.ts'
 import template from './story.html?raw'
 import { type StoryKey, storyWords } from './storyWords.ts'
 
@@ -14,18 +15,26 @@ function textOf(lang: Lang): (key: string) => string {
   const [agent] = FIRST_APP.agents ?? []
   const params = { app: 'my-app', amount: amount(amountOf(agent?.resources ?? '')) }
   return (key) => {
-    if (!(key in STORY_TEXTS.en)) throw new Error(`story.html has a word that nobody wrote: ${key}`)
+    if (key !== 'language' && !(key in STORY_TEXTS.en))
+      throw new Error(`story.html has a word that nobody wrote: ${key}`)
     return say(key as StoryKey, params)
   }
 }
 
 const PLACE = /\{\{([\w.]+)\}\}/g
 
-export function firstPicture(): { readonly html: string; readonly zh: Readonly<Record<string, string>> } {
-  const [en, zh] = [textOf('en'), textOf('zh')]
+function byTag<T>(langs: readonly Lang[], of: (lang: Lang) => T): Readonly<Record<string, T>> {
+  return Object.fromEntries(langs.map((lang) => [LANGUAGES[lang].tag, of(lang)]))
+}
+
+export function firstPicture() {
+  const en = textOf('en')
   const keys = [...template.matchAll(PLACE)].map(([, key]) => key as string)
+  const others = LANGS.filter((lang) => lang !== 'en')
   return {
     html: template.replace(PLACE, (_, key: string) => en(key)).replace(/>\s+</g, '><'),
-    zh: Object.fromEntries(keys.map((key) => [key, zh(key)])),
+    translations: byTag(others, (lang) => Object.fromEntries(keys.map((key) => [key, textOf(lang)(key)]))),
+    loadErrors: byTag(LANGS, (lang) => LOAD_ERRORS_TEXTS[lang]),
+    tags: Object.fromEntries(LANGS.map((lang) => [lang, LANGUAGES[lang].tag])),
   }
 }

@@ -1,5 +1,5 @@
 /** Input on the opening and in the story: buttons, keys, and the browser's Back. */
-import type { Lang } from '#content/locales/words.ts'
+import { LANGUAGES, nextLang } from '#content/locales/languages.ts'
 import type { Arrival } from '#store/session/arrival.ts'
 import { copyText } from '#store/session/clipboard.ts'
 import { hold } from '#store/links/held.ts'
@@ -65,8 +65,8 @@ function doing(story: StoryPage, hands: InputHandlers): Readonly<Record<string, 
     share: (button) => void share(button, story, hands),
     theme: toggleTheme,
     language: () => {
-      const lang: Lang = story.words.lang === 'en' ? 'zh' : 'en'
-      document.documentElement.lang = lang === 'zh' ? 'zh-CN' : 'en'
+      const lang = nextLang(story.words.lang)
+      document.documentElement.lang = LANGUAGES[lang].tag
       saveSetting({ lang })
       story.setLang(lang)
     },

@@ -1,10 +1,12 @@
 /** Translated texts of the story's messages: sentence, quote, short meaning, technical term. */
 import { STORY_TEXTS } from '#content/locales/features/story.ts'
+import { LANGUAGES, nextLang } from '#content/locales/languages.ts'
 import { filled, type Lang, type Params, type Sentence } from '#content/locales/words.ts'
 import type { Amount } from '#derive/story/amount.ts'
 import type { Meaning, StoryMessage } from '#derive/story/messages.ts'
 
-export type StoryKey = keyof typeof STORY_TEXTS.en
+/** `language` is the label of the language button: the name of the next language. */
+export type StoryKey = keyof typeof STORY_TEXTS.en | 'language'
 
 export interface StoryWords {
   readonly lang: Lang
@@ -39,6 +41,7 @@ function tellKey({ meaning, from }: StoryMessage): StoryKey {
 
 export function storyWords(lang: Lang): StoryWords {
   const say = (key: StoryKey, params: Params = {}): string => {
+    if (key === 'language') return LANGUAGES[nextLang(lang)].name
     const sentence: Sentence = STORY_TEXTS[lang][key]
     if (typeof sentence === 'string') return filled(sentence, params)
     return filled((Number(params['count']) === 1 ? sentence.one : undefined) ?? sentence.other, params)

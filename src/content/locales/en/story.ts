@@ -14,7 +14,6 @@ export default {
   back: 'Back',
   next: 'Next',
   more: 'Tell me more',
-  language: '中文',
   theme: 'Light or dark',
   title: 'The launch of my-app, step by step',
   map: 'Map of the cluster',

@@ -13,7 +13,6 @@ export default {
   back: '上一步',
   next: '下一步',
   more: '详细讲讲',
-  language: 'English',
   theme: '浅色或深色',
   title: 'my-app 的启动，一步一步看',
   map: '集群地图',

@@ -44,11 +44,13 @@ function Steps(): ReactNode {
 }
 
 function Glossary(): ReactNode {
-  const { t, documentLang: lang } = useWords(LESSON_TEXTS)
+  const { t, lang } = useWords(LESSON_TEXTS)
   const [query, setQuery] = useState('')
   const wanted = query.trim().toLowerCase()
   const other = lang === 'en' ? 'zh' : 'en'
-  const found = TERMS.filter(({ en, zh, meaning }) => `${en} ${zh} ${meaning[lang]}`.toLowerCase().includes(wanted))
+  const found = TERMS.filter((term) =>
+    `${term[lang]} ${term[other]} ${term.meaning[lang]}`.toLowerCase().includes(wanted),
+  )
   return (
     <>
       <input
