@@ -106,7 +106,7 @@ function filesOf(bundle) {
  * opening if the lab opens.
  */
 function withOpening(html, { html: opening, translations }) {
-  const words = `<script>{const TRANSLATIONS = ${JSON.stringify(translations)}\n${inlined('src/ui/story/otherWords.js')}}</script>`
+  const words = `<script>{const TRANSLATIONS = ${JSON.stringify(translations)}\n${inlined('src/ui/story/translateOpening.js')}}</script>`
   return html
     .replace('<div id="root">', () => `${opening}\n    <div id="root">`)
     .replace('  </body>', () => `    ${words}\n  </body>`)

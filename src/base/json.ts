@@ -47,7 +47,7 @@ interface Reader {
 }
 
 /** Syntax error, thrown and caught only in this file. */
-class Mistake {
+class ScanError {
   readonly at: number
   readonly expected: Token
   constructor(at: number, expected: Token) {
@@ -70,15 +70,15 @@ export function jsonSyntaxError(text: string): JsonSyntaxError | null {
   try {
     skipValue(reader, 0)
     skipBlanks(reader)
-    if (reader.at < text.length) throw new Mistake(reader.at, 'end')
+    if (reader.at < text.length) throw new ScanError(reader.at, 'end')
     return null
   } catch (caught) {
-    if (!(caught instanceof Mistake)) throw caught
+    if (!(caught instanceof ScanError)) throw caught
     return located(text, caught)
   }
 }
 
-function located(text: string, { at, expected }: Mistake): JsonSyntaxError {
+function located(text: string, { at, expected }: ScanError): JsonSyntaxError {
   const before = text.slice(0, at).split('\n')
   const column = (before.at(-1) ?? '').length + 1
   const found = at >= text.length ? null : JSON.stringify(String.fromCodePoint(text.codePointAt(at) ?? 0))
@@ -92,7 +92,7 @@ function skipBlanks(reader: Reader): void {
 function take(reader: Reader, pattern: RegExp, expected: Token): string {
   pattern.lastIndex = reader.at
   const match = pattern.exec(reader.text)
-  if (!match) throw new Mistake(reader.at, expected)
+  if (!match) throw new ScanError(reader.at, expected)
   reader.at = pattern.lastIndex
   return match[0]
 }
@@ -118,7 +118,7 @@ function skipValue(reader: Reader, depth: number): void {
 }
 
 function skipMembers(reader: Reader, depth: number, close: '}' | ']'): void {
-  if (depth >= 1000) throw new Mistake(reader.at, 'depth')
+  if (depth >= 1000) throw new ScanError(reader.at, 'depth')
   reader.at += 1
   skipBlanks(reader)
   if (reader.text[reader.at] === close) {
@@ -135,7 +135,7 @@ function skipMembers(reader: Reader, depth: number, close: '}' | ']'): void {
     skipValue(reader, depth + 1)
     skipBlanks(reader)
     const next = reader.text[reader.at]
-    if (next !== ',' && next !== close) throw new Mistake(reader.at, close === '}' ? 'objectEnd' : 'listEnd')
+    if (next !== ',' && next !== close) throw new ScanError(reader.at, close === '}' ? 'objectEnd' : 'listEnd')
     reader.at += 1
     if (next === close) return
   }

@@ -37,7 +37,7 @@ interface Kept {
   goal: { untilMs: number; records: number }
 }
 
-export interface KeeperWorld {
+export interface RunManagerHost {
   readonly nowMs: () => number
   readonly post: (message: FromWorker, transfer: ArrayBuffer[]) => void
 }
@@ -82,9 +82,9 @@ export class RunManager {
   private resting: RestingPoint | null = null
 
   private readonly cluster: ClusterDefinition
-  private readonly world: KeeperWorld
+  private readonly world: RunManagerHost
 
-  constructor(cluster: ClusterDefinition, world: KeeperWorld) {
+  constructor(cluster: ClusterDefinition, world: RunManagerHost) {
     this.cluster = cluster
     this.world = world
   }

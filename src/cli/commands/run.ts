@@ -16,7 +16,7 @@ import { chunksOf } from '../chunks.ts'
 import type { Command } from '../command.ts'
 import { DEFAULT_END_MS } from '../runChunks.ts'
 import { givenScenario, parsedScenario } from '../scenario.ts'
-import { speechOf, type Speech } from '../speech.ts'
+import { translatedLabels, type TranslatedLabels } from '../translatedLabels.ts'
 import { type OverviewFormat, overviewText } from '../overviewText.ts'
 import { Problem } from '../problem.ts'
 import { Progress } from '../progress.ts'
@@ -54,7 +54,7 @@ async function printRun(args: Args, place: CliContext): Promise<number> {
   const ofOverview = overviewFormat(args, format)
   const depth = Number(choiceOption(args, 'depth', ['1', '2', '3'], '3')) as Depth
   const lang = choiceOption(args, 'lang', LANGS, 'en')
-  const speech = args.options.has('lang') ? await speechOf(lang) : null
+  const speech = args.options.has('lang') ? await translatedLabels(lang) : null
   const scenario = parsedScenario(optionsIn(given.document, args))
   const refused = new RunWarnings(given.document)
   const run = chunksOf(scenario, { timelines: ofOverview !== null, bodies: format !== 'text', strings: false })
@@ -87,7 +87,7 @@ interface Shown {
   readonly cast: Cast
 }
 
-async function printText(chunks: Chunks, shown: Shown, speech: Speech | null): Promise<void> {
+async function printText(chunks: Chunks, shown: Shown, speech: TranslatedLabels | null): Promise<void> {
   const log = new TextLog({ ...shown, ordinals: true, ...(speech ? { stepText: speech.step } : {}) })
   for await (const chunk of chunks) for (const block of log.add(chunk)) await print(block)
   for (const block of log.end()) await print(block)
@@ -125,7 +125,12 @@ async function printFitting(text: string, format: string, shorter: string): Prom
     )
 }
 
-async function printFigure(chunks: Chunks, format: string, shown: Shown, speech: Speech | null): Promise<void> {
+async function printFigure(
+  chunks: Chunks,
+  format: string,
+  shown: Shown,
+  speech: TranslatedLabels | null,
+): Promise<void> {
   const spoken = speech ? ({ dialect: 'figure', words: speech.words, laneName: speech.laneName } as const) : {}
   const draw = format === 'mermaid' ? mermaid : plantuml
   await printFitting(draw(await whole(chunks), { ...shown, ...spoken }), format, 'a lower --depth')

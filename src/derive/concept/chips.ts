@@ -4,7 +4,7 @@
  */
 import type { Rect } from './layout.ts'
 
-export interface ChipWish {
+export interface ChipRequest {
   readonly key: number
   /** Position of the message. */
   readonly x: number
@@ -37,7 +37,7 @@ interface Room {
 }
 
 /** Places labels in order of importance; a later label without room is omitted. */
-export function placedChips(wishes: readonly ChipWish[], room: Room): Chip[] {
+export function placedChips(wishes: readonly ChipRequest[], room: Room): Chip[] {
   const taken: Rect[] = []
   const chips: Chip[] = []
   for (const wish of wishes) {
@@ -54,7 +54,7 @@ export function placedChips(wishes: readonly ChipWish[], room: Room): Chip[] {
 }
 
 /** Candidate positions: first to the right of the direction, then to the left, then further away. */
-function candidates({ x, y, ux, uy, width }: ChipWish, room: Room, steps: readonly number[]): Rect[] {
+function candidates({ x, y, ux, uy, width }: ChipRequest, room: Room, steps: readonly number[]): Rect[] {
   const upright = Math.abs(uy) > Math.abs(ux)
   const away = (side: number, more: number): Rect => {
     const distance = AWAY + (upright ? width : CHIP_PX) / 2

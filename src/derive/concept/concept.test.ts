@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { CHIP_PX, meets, placedChips, type ChipWish } from './chips.ts'
+import { CHIP_PX, meets, placedChips, type ChipRequest } from './chips.ts'
 import { ConceptCast, type Box } from './cast.ts'
 import { alongWay, beside, columnsThatFit, conceptLayout, wayBetween, type ConceptLayout } from './layout.ts'
 import { boxStates, flightsOf } from './moment.ts'
@@ -152,7 +152,7 @@ describe('the path of a message', () => {
 
 describe('labels of messages', () => {
   const room = { width: 600, height: 400, boxes: [{ x: 200, y: 100, width: 200, height: 80 }] }
-  const wish = (key: number, x: number, y: number, modest = false): ChipWish => ({
+  const wish = (key: number, x: number, y: number, modest = false): ChipRequest => ({
     key,
     x,
     y,

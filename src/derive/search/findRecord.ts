@@ -2,7 +2,7 @@
 import { recordAt } from '#model/trace/decode.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
-export interface RecordWish {
+export interface RecordQuery {
   /** Values of a record's own keys. */
   readonly where: Readonly<Record<string, string | number | boolean>>
   /** Virtual ms from which records count. */
@@ -12,7 +12,7 @@ export interface RecordWish {
 }
 
 /** Ordinal of the requested record, or -1. Reads each record once. */
-export function findRecord(trace: TraceStore, { where, afterMs = 0, nth = 1 }: RecordWish): number {
+export function findRecord(trace: TraceStore, { where, afterMs = 0, nth = 1 }: RecordQuery): number {
   const wanted = Object.entries(where)
   let found = -1
   let count = 0

@@ -14,7 +14,7 @@ export function boundsOf({ height, model }: Input): Bounds {
 }
 
 /** Position of the cursor at the last update, and whether its record had arrived. */
-interface Standing {
+interface ScrollPosition {
   readonly nowY: number
   readonly isThere: boolean
 }
@@ -22,7 +22,7 @@ interface Standing {
 export class Following {
   private readonly camera: Camera
   private lastSeek = -Infinity
-  private standing: Standing = { nowY: 0, isThere: false }
+  private standing: ScrollPosition = { nowY: 0, isThere: false }
 
   constructor(camera: Camera) {
     this.camera = camera
@@ -56,7 +56,7 @@ export class Following {
    * Keeps a resting cursor in view. In a run opened in its middle, the cursor's record arrives later, and further
    * records may fold the part before it; a panel below the diagram may halve the height.
    */
-  private keepInSight(before: Input, input: Input, was: Standing): void {
+  private keepInSight(before: Input, input: Input, was: ScrollPosition): void {
     const { height } = input
     const { nowY, isThere } = this.standing
     if (!this.camera.follows || this.camera.gliding) return

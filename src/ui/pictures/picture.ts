@@ -8,7 +8,7 @@ const SVG = 'http://www.w3.org/2000/svg'
 /** Width of an ellipsis, in em. */
 const ELLIPSIS_EM = 0.8
 /** Inherited CSS properties of shapes and texts that are written as attributes. */
-const LOOKS = [
+const STYLE_PROPERTIES = [
   'fill',
   'fill-opacity',
   'stroke',
@@ -52,7 +52,7 @@ function copied(source: Element, parent: CSSStyleDeclaration | null): Element | 
   const copy = source.cloneNode(false) as Element
   copy.removeAttribute('class')
   copy.removeAttribute('style')
-  for (const name of LOOKS) {
+  for (const name of STYLE_PROPERTIES) {
     const value = looks.getPropertyValue(name)
     if (value !== '' && value !== parent?.getPropertyValue(name)) copy.setAttribute(name, value.replaceAll('"', "'"))
   }

@@ -5,10 +5,10 @@
  */
 import { containsResources, parseResources, type Resources } from '#model/resources.ts'
 import { agentAt } from './names.ts'
-import { isUpdate, type Item, type Tale, type ToldOffer } from './tale.ts'
+import { isUpdate, type Item, type EventLog, type LoggedOffer } from './eventLog.ts'
 
 interface Held {
-  readonly offer: ToldOffer
+  readonly offer: LoggedOffer
   readonly framework: string
 }
 
@@ -88,7 +88,7 @@ function without(whole: Resources, part: Resources): Resources {
     .filter(({ milli, ranges }) => ranges !== null || milli > 0)
 }
 
-export function openingsOf({ items }: Tale, homes: ReadonlyMap<string, string>, intervalMs: number): Openings {
+export function openingsOf({ items }: EventLog, homes: ReadonlyMap<string, string>, intervalMs: number): Openings {
   const held = new Map<string, Held>()
   const filters: Filter[] = []
   const releases: Release[] = []
@@ -115,7 +115,7 @@ export function openingsOf({ items }: Tale, homes: ReadonlyMap<string, string>, 
 }
 
 /** Earliest time at which the offer was possible, or null if unknown. */
-export function openSince({ filters, releases }: Openings, item: Item, offer: ToldOffer): number | null {
+export function openSince({ filters, releases }: Openings, item: Item, offer: LoggedOffer): number | null {
   const { framework, at } = item
   const offered = resources(offer.resources)
   let since: number | null = null

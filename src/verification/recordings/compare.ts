@@ -13,7 +13,7 @@ import { matched, type Difference, type Sides } from './matching.ts'
 import { castOf, type Chances, OWN_NAMES, translate, withOwners } from './names.ts'
 import { recordedTale } from './recorded.ts'
 import { simulatedTale } from './simulated.ts'
-import type { Tale } from './tale.ts'
+import type { EventLog } from './eventLog.ts'
 import { timeDifferences } from './times.ts'
 import { firstOffersDifference } from './firstOffers.ts'
 
@@ -55,7 +55,7 @@ function fewest(
   return least
 }
 
-function sidesOf(theirs: Tale, ours: Tale, chances: Chances): Sides {
+function sidesOf(theirs: EventLog, ours: EventLog, chances: Chances): Sides {
   const theirCast = castOf(theirs)
   const ourCast = castOf(ours)
   const translated = translate(theirCast, ourCast, chances)

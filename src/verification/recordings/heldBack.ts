@@ -3,10 +3,10 @@
  * one leaves when its executor sends it, or with the acknowledgement of the previous one. Source:
  * task_status_update_manager.cpp, update, acknowledgement.
  */
-import { isAcknowledgement, isUpdate, type Item, type Tale } from './tale.ts'
+import { isAcknowledgement, isUpdate, type Item, type EventLog } from './eventLog.ts'
 
 /** Positions of the updates that were forwarded because of an acknowledgement. */
-export function heldBack({ items }: Tale): ReadonlySet<number> {
+export function heldBack({ items }: EventLog): ReadonlySet<number> {
   const reported = new Map<string, number>()
   const acknowledged = new Map<string, number>()
   const held = new Set<number>()

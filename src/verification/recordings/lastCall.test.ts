@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { withoutLastCall, withoutLateShutdowns } from './lastCall.ts'
-import { anItem, type Actor, type Item } from './tale.ts'
+import { anItem, type Actor, type Item } from './eventLog.ts'
 
 const MASTER: Actor = { role: 'master', id: 'master' }
 const F: Actor = { role: 'framework', id: 'f' }

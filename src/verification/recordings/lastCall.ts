@@ -4,10 +4,10 @@
  * scheduler.
  */
 import { isTerminal } from '#model/taskState.ts'
-import { isAcknowledgement, isUpdate, type Item, type Tale } from './tale.ts'
+import { isAcknowledgement, isUpdate, type Item, type EventLog } from './eventLog.ts'
 
 /** The tale without the effects of a last acknowledgement before `untilMs`, the end of the other tale. */
-export function withoutLastCall({ items, endMs }: Tale, untilMs = endMs): Tale {
+export function withoutLastCall({ items, endMs }: EventLog, untilMs = endMs): EventLog {
   const streams = new Set<string>()
   const last = new Map<string, Item>()
   for (const item of items) {
@@ -32,7 +32,7 @@ const SHUTDOWNS: ReadonlySet<string> = new Set(['ShutdownExecutorMessage', 'SHUT
  * The tale without shutdown orders to executors that end by themselves at that time: it is random whether they still
  * receive them.
  */
-export function withoutLateShutdowns({ items, endMs }: Tale): Tale {
+export function withoutLateShutdowns({ items, endMs }: EventLog): EventLog {
   const ended = new Map<string, number>()
   const isLate = ({ from, to, name, state, at }: Item): boolean => {
     if (from.role === 'executor' && isUpdate({ name }) && isTerminal(state ?? '')) ended.set(`${from.id}@${to.id}`, at)

@@ -1,6 +1,6 @@
 /** Reads the lines of a recording, their ends and their names. README.md describes the format. */
 import { err, ok, type Result } from '#base/result.ts'
-import type { Actor } from './tale.ts'
+import type { Actor } from './eventLog.ts'
 
 export type Line = Readonly<Record<string, unknown>>
 

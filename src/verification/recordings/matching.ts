@@ -4,11 +4,11 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { align } from './align.ts'
 import { BATCH_TIMER, causeOf } from './causes.ts'
 import type { Cast, Names } from './names.ts'
-import type { Item, Tale } from './tale.ts'
+import type { Item, EventLog } from './eventLog.ts'
 import { breaksOf, strandsOf, type TopicItem } from './topics.ts'
 
 export interface Side {
-  readonly tale: Tale
+  readonly tale: EventLog
   readonly cast: Cast
   readonly names: Names
 }

@@ -4,7 +4,7 @@
  * appearance.
  */
 import { isTerminal } from '#model/taskState.ts'
-import { isOffers, isUpdate, type Item, type Tale } from './tale.ts'
+import { isOffers, isUpdate, type Item, type EventLog } from './eventLog.ts'
 
 /** Names in a tale, in order of appearance. */
 export interface Cast {
@@ -89,7 +89,7 @@ function sortByTask(executors: Lists['map'], tasks: Lists['map'], items: readonl
   for (const list of executors.values()) list.sort((a, b) => rank(a) - rank(b))
 }
 
-export function castOf({ items }: Tale): Cast {
+export function castOf({ items }: EventLog): Cast {
   const [instances, agents, tasks, executors] = [new Lists(), new Lists(), new Lists(), new Lists()]
   const owners = new Map<string, string>()
   for (const item of items) {
@@ -118,7 +118,7 @@ export function castOf({ items }: Tale): Cast {
  * Adds the framework to messages that an executor receives over HTTP, which name only the task. Source:
  * executor.proto, Event.
  */
-export function withOwners(tale: Tale): Tale {
+export function withOwners(tale: EventLog): EventLog {
   const { owners } = castOf(tale)
   const items = tale.items.map((item) => {
     if (item.framework !== null || item.task === null) return item

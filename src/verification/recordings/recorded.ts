@@ -6,7 +6,15 @@ import { err, ok, type Result } from '#base/result.ts'
 import { formatResources, parseResources } from '#model/resources.ts'
 import { type Labels, labelsOf, withEnds } from './httpEnds.ts'
 import { actorOf, type Line, list, nameOf, number, readLines, text } from './lines.ts'
-import { anItem, errorKind, isAcknowledgement, type Actor, type Item, type Tale, type ToldOffer } from './tale.ts'
+import {
+  anItem,
+  errorKind,
+  isAcknowledgement,
+  type Actor,
+  type Item,
+  type EventLog,
+  type LoggedOffer,
+} from './eventLog.ts'
 
 /** Resources in canonical form; invalid ones stay unchanged. */
 function canonical(resources: unknown): string | null {
@@ -22,7 +30,7 @@ function isOfCluster(line: Line): boolean {
   return !path.includes('/') || path.includes('/scheduler') || path.includes('/executor')
 }
 
-function offersOf(line: Line, { agents }: Labels): readonly ToldOffer[] {
+function offersOf(line: Line, { agents }: Labels): readonly LoggedOffer[] {
   return list(line['offers']).flatMap((offer) => {
     const id = text(offer['offer'])
     const agent = text(offer['agent']) ?? ''
@@ -134,7 +142,7 @@ function isCleanup(line: Line): boolean {
 }
 
 /** Parses a recording. The story ends where the test begins its clean-up, or with the last line. */
-export function recordedTale(source: string): Result<Tale, string> {
+export function recordedTale(source: string): Result<EventLog, string> {
   const read = readLines(source)
   if (!read.ok) return read
   const all = withEnds(read.value)

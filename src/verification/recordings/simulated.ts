@@ -15,7 +15,7 @@ import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { agentIds } from '#sim/kernel/sim.ts'
-import { anItem, errorKind, isAcknowledgement, isUpdate, type Actor, type Item, type Tale } from './tale.ts'
+import { anItem, errorKind, isAcknowledgement, isUpdate, type Actor, type Item, type EventLog } from './eventLog.ts'
 
 /** Fields of all compared messages; all are optional, because one function reads every body. */
 interface AnyBody {
@@ -203,7 +203,7 @@ function brokenItem(teller: Teller, i: number): Item | null {
 }
 
 /** Creates the tale; `n` of an item is the ordinal of its record. */
-export function simulatedTale(trace: TraceStore, scenario: Scenario): Tale {
+export function simulatedTale(trace: TraceStore, scenario: Scenario): EventLog {
   const agents = agentIds(scenario)
   const teller: Teller = {
     trace,

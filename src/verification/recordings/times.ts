@@ -5,7 +5,7 @@ import { openingsOf, openSince, type Openings } from './batches.ts'
 import { BATCH_TIMER, canBeTold, causeOf, randomWaitMs, type Cause } from './causes.ts'
 import { heldBack } from './heldBack.ts'
 import type { Difference, Matching, Pair, Sides } from './matching.ts'
-import type { Item, Tale } from './tale.ts'
+import type { Item, EventLog } from './eventLog.ts'
 
 /**
  * Maximum additional latency of a message, or delay of a timer, in the recorded cluster: a slow build on a busy
@@ -129,7 +129,7 @@ function topicOf(words: string): string {
  * Differences in the order of an actor's messages about one subject with one cause, such as forwarding an update
  * before acknowledging it.
  */
-function orderDifferences(trace: TraceStore, known: Counterparts, theirs: Tale): readonly Difference[] {
+function orderDifferences(trace: TraceStore, known: Counterparts, theirs: EventLog): readonly Difference[] {
   const last = new Map<string, DescribedItem>()
   const held = heldBack(theirs)
   return known.ordinals.flatMap((ordinal): readonly Difference[] => {

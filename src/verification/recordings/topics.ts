@@ -4,12 +4,12 @@
  * order across strands is random.
  */
 import { agentAt, executorKey, type Cast, type Names } from './names.ts'
-import { isOffers, type Actor, type Item, type Tale, type ToldOffer } from './tale.ts'
+import { isOffers, type Actor, type Item, type EventLog, type LoggedOffer } from './eventLog.ts'
 
 /** An item, or one offer of a message with several. */
 export interface TopicItem {
   readonly item: Item
-  readonly offer: ToldOffer | null
+  readonly offer: LoggedOffer | null
   readonly strand: string
   /** Equal in both tales for corresponding items. */
   readonly key: string
@@ -145,7 +145,7 @@ function settled(list: readonly TopicItem[]): readonly TopicItem[] {
 }
 
 /** Messages of a tale by strand, each sorted by time of sending. */
-export function strandsOf(tale: Tale, cast: Cast, names: Names): ReadonlyMap<string, readonly TopicItem[]> {
+export function strandsOf(tale: EventLog, cast: Cast, names: Names): ReadonlyMap<string, readonly TopicItem[]> {
   const teller = { cast, names }
   const strands = new Map<string, TopicItem[]>()
   for (const item of tale.items) {
@@ -160,7 +160,7 @@ export function strandsOf(tale: Tale, cast: Cast, names: Names): ReadonlyMap<str
 }
 
 /** Broken links by their two ends. */
-export function breaksOf(tale: Tale, cast: Cast, names: Names): ReadonlyMap<string, readonly Item[]> {
+export function breaksOf(tale: EventLog, cast: Cast, names: Names): ReadonlyMap<string, readonly Item[]> {
   const teller = { cast, names }
   const strands = new Map<string, Item[]>()
   const idOf = ({ role, id }: Actor, other: Actor): string => {

@@ -28,13 +28,13 @@ export function publishInstanceChanged(api: MarathonApi, instance: InstanceRecor
   })
 }
 
-export interface ToldStatus {
+export interface ReportedStatus {
   readonly taskId?: string
   readonly state: string
   readonly message?: string
 }
 
-export function publishStatusUpdate(api: MarathonApi, instance: InstanceRecord, status: ToldStatus): void {
+export function publishStatusUpdate(api: MarathonApi, instance: InstanceRecord, status: ReportedStatus): void {
   const { task, spec } = instance
   if (!task) return
   publish(api, 'status_update_event', {

@@ -114,7 +114,7 @@ function step(
 }
 
 /** Returns the first error in a subscription as a message for the scheduler, or null. */
-function subscribeFault(api: MasterApi, body: Wishes): string | null {
+function subscribeFault(api: MasterApi, body: SubscribeOptions): string | null {
   return infoFault(api, body.frameworkInfo) ?? wishesFault(body) ?? principalFault(api, body.frameworkInfo)
 }
 
@@ -137,10 +137,14 @@ function setText(words: Iterable<string>): string {
   return `{ ${[...new Set(words)].sort().join(', ')} }`
 }
 
-type Wishes = Pick<MessageBodies['SUBSCRIBE'], 'frameworkInfo' | 'suppressedRoles' | 'offerConstraints'>
+type SubscribeOptions = Pick<MessageBodies['SUBSCRIBE'], 'frameworkInfo' | 'suppressedRoles' | 'offerConstraints'>
 
 /** Source: master.cpp, createAllocatorFrameworkOptions. */
-export function wishesFault({ frameworkInfo, suppressedRoles, offerConstraints = {} }: Wishes): string | null {
+export function wishesFault({
+  frameworkInfo,
+  suppressedRoles,
+  offerConstraints = {},
+}: SubscribeOptions): string | null {
   const { roles } = frameworkInfo
   const strange = suppressedRoles.filter((role) => !roles.includes(role))
   if (strange.length > 0) return `Suppressed roles ${setText(strange)} are not contained in the set of roles`

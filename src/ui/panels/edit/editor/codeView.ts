@@ -21,7 +21,9 @@ const LONG_TEXT = 100_000
 const REST_MS = 300
 
 /** Syntax is highlighted by weight instead of colour, so that every theme keeps its contrast. */
-const LOOKS = HighlightStyle.define(defaultHighlightStyle.specs.map(({ tag }) => ({ tag, color: 'var(--text-1)' })))
+const HIGHLIGHT_STYLE = HighlightStyle.define(
+  defaultHighlightStyle.specs.map(({ tag }) => ({ tag, color: 'var(--text-1)' })),
+)
 
 const THEME = EditorView.theme({
   '&': { height: '100%', backgroundColor: 'var(--canvas)', color: 'var(--text-1)', font: 'var(--text-payload)' },
@@ -126,7 +128,7 @@ export function openCode(parent: HTMLElement, text: string, label: string, { onT
     extensions: [
       basicSetup,
       json(),
-      syntaxHighlighting(LOOKS),
+      syntaxHighlighting(HIGHLIGHT_STYLE),
       lintGutter(),
       autocompletion({ override: [complete(last)] }),
       EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),

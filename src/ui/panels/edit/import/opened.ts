@@ -23,7 +23,7 @@ import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { openLogs } from '../../explain/logs/openLogs.ts'
 import { notifyOfWarnings } from './warnings.ts'
-import { submitAll, wishesOf, type Submission, type Wishes } from './submitting.ts'
+import { submitAll, submitOptionsOf, type Submission, type SubmitOptions } from './submitting.ts'
 
 /** `alone`: the reader has not opened anything yet, so imported apps get a cluster of their own. */
 export interface Arrival {
@@ -180,7 +180,7 @@ function openApps(
   if (alone) return openInDcos(app, apps, strange)
   const act = { label: 'notice.import.dcos', run: () => openInDcos(app, apps, strange) } as const
   if (!marathon) return app.intents.notify({ key: 'notice.import.noMarathon', params: {}, tone: 'error', act })
-  const wishes = wishesOf(app.store.getState(), marathon.id, apps)
+  const wishes = submitOptionsOf(app.store.getState(), marathon.id, apps)
   const { at } = app.store.getState().cursor
   markImported(app.opener.writer)
   if (!submitAll(app, words, marathon.id, wishes)) return
@@ -198,7 +198,7 @@ const OFFERS: ReadonlySet<string> = new Set(['notice.import.submitted', 'notice.
 /** Opens a standard DC/OS cluster and submits the apps one after the other. */
 function openInDcos(app: App, files: readonly ReadFile[], strange: readonly StrangeFile[]): void {
   if (openAnything(app.opener, DCOS_CLUSTER).length > 0) return
-  const wishes = wishesOf(app.store.getState(), 'marathon', files)
+  const wishes = submitOptionsOf(app.store.getState(), 'marathon', files)
   const submits = wishes.all.map(({ submit }: Submission) => submit)
   if (submits.length > 0) openAnything(app.opener, withSubmits(DCOS_CLUSTER, submits))
   markImported(app.opener.writer)
@@ -218,7 +218,11 @@ interface Submitted {
  * Shows the outcome of an import: a single refused app opens in a dialog; several apps, and updated ones, are listed in
  * the plan.
  */
-function show({ intents, panels }: App, { all, refused }: Wishes, { elsewhere, atMs, strange }: Submitted): void {
+function show(
+  { intents, panels }: App,
+  { all, refused }: SubmitOptions,
+  { elsewhere, atMs, strange }: Submitted,
+): void {
   const changed = new Set(all.flatMap(({ ids, isChange }) => (isChange ? ids : [])))
   planned.setState({ apps: all.flatMap(({ ids }) => ids), refused, strange, changed, changedAtMs: atMs, elsewhere })
   const count = planned.getState().apps.length + refused.length + strange.length

@@ -34,7 +34,7 @@ export interface Submission {
   readonly isChange: boolean
 }
 
-export interface Wishes {
+export interface SubmitOptions {
   readonly all: readonly Submission[]
   readonly refused: readonly RefusedApp[]
 }
@@ -48,7 +48,7 @@ function printed(app: ForeignDocument): string {
 }
 
 /** Requests for imported files, validated one after the other in the order in which Marathon would receive them. */
-export function wishesOf(session: Session, framework: string, files: readonly ReadFile[]): Wishes {
+export function submitOptionsOf(session: Session, framework: string, files: readonly ReadFile[]): SubmitOptions {
   const cluster = clusterOf(session, framework)
   const all: Submission[] = []
   const refused: RefusedApp[] = []
@@ -140,7 +140,7 @@ function actionOf({ submit, isChange }: Submission, framework: string): Omit<Act
 }
 
 /** Adds all requests in one edit, one millisecond after the cursor; returns false if the scenario refuses it. */
-export function submitAll(app: App, words: Words, framework: string, { all }: Wishes): boolean {
+export function submitAll(app: App, words: Words, framework: string, { all }: SubmitOptions): boolean {
   if (all.length === 0) return true
   const { store, intents } = app
   const { cursor } = store.getState()

@@ -6,7 +6,7 @@ import { type ReactNode, useId } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { type Choices, type Draft, expressionOf, KINDS } from './draft.ts'
 import styles from './sweep.module.css'
-import { Mistake } from './Mistake.tsx'
+import { FieldError } from './FieldError.tsx'
 
 const STATES = [
   'TASK_STAGING',
@@ -165,7 +165,7 @@ export function What({ draft, choices, issue, change }: WhatProps): ReactNode {
           onChange={(event) => change({ kind: 'own', own: event.target.value })}
         />
       </label>
-      {issue ? <Mistake id={id} text={expression} issue={issue} /> : null}
+      {issue ? <FieldError id={id} text={expression} issue={issue} /> : null}
       <details className={styles.measures}>
         <summary>{say('measures')}</summary>
         <ul>

@@ -9,7 +9,7 @@ import { useWords } from '../../../widgets/context.ts'
 import { type Choices, type Draft, type KnobDraft, knobNamed, nextKnob, varyOf } from './draft.ts'
 import { MAX_RUNS } from './sweepSearch.ts'
 import styles from './sweep.module.css'
-import { Mistake } from './Mistake.tsx'
+import { FieldError } from './FieldError.tsx'
 import { Choose, Type } from './What.tsx'
 
 interface WhereProps {
@@ -95,7 +95,7 @@ export function Where({ draft, choices, issue, badSeeds, change }: WhereProps): 
             <Row key={n} knob={knob} names={choices.knobs} change={(next) => setKnob(n, next)} />
           ))}
         </ul>
-        {issue ? <Mistake id={id} text={varyOf(draft)} issue={issue} /> : null}
+        {issue ? <FieldError id={id} text={varyOf(draft)} issue={issue} /> : null}
         {knobs.length < MAX_KNOBS ? (
           <Button onClick={() => change({ knobs: [...knobs, nextKnob(choices.knobs, knobs)] })}>
             {say('addKnob')}

@@ -47,7 +47,7 @@ export function setDraft(change: Partial<Draft>): void {
 
 export const MAX_RUNS = 10_000
 
-export interface Mistakes {
+export interface FieldErrors {
   readonly find: SyntaxIssue | null
   readonly vary: SyntaxIssue | null
   readonly seeds: boolean
@@ -57,8 +57,8 @@ function seedOf(text: string): number {
   return /^\d{1,10}$/.test(text.trim()) ? Number(text) : Number.NaN
 }
 
-/** Mistakes that prevent a search. */
-export function mistakesOf(draft: Draft, document: ScenarioDocument): Mistakes {
+/** FieldErrors that prevent a search. */
+export function mistakesOf(draft: Draft, document: ScenarioDocument): FieldErrors {
   const find = readPredicate(expressionOf(draft))
   const vary = readKnobs(varyOf(draft), document)
   const [from, to] = [seedOf(draft.from), seedOf(draft.to)]
@@ -69,7 +69,7 @@ export function mistakesOf(draft: Draft, document: ScenarioDocument): Mistakes {
   }
 }
 
-export function isGood({ find, vary, seeds }: Mistakes): boolean {
+export function isGood({ find, vary, seeds }: FieldErrors): boolean {
   return find === null && vary === null && !seeds
 }
 

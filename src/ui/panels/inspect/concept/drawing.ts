@@ -2,7 +2,7 @@
  * Draws the moving parts of the concept figure: lines in one SVG group and their labels in one element, both owned only
  * by this class (ADR 0004). Drawing the same moment twice changes nothing.
  */
-import { placedChips, type Chip, type ChipWish } from '#derive/concept/chips.ts'
+import { placedChips, type Chip, type ChipRequest } from '#derive/concept/chips.ts'
 import { alongWay, obstacles, wayBetween, type Along, type ConceptLayout, type XY } from '#derive/concept/layout.ts'
 import type { Flight } from '#derive/concept/moment.ts'
 import { makeWidthOf, type WidthOf } from '../../../diagram/draw/measure.ts'
@@ -100,7 +100,7 @@ export class ConceptDrawing {
     for (const chip of placed) this.putChip(chip, byKey.get(chip.key) as Flight, picture)
   }
 
-  private wishOf({ flight, way, at }: Drawn, { label }: Picture): ChipWish {
+  private wishOf({ flight, way, at }: Drawn, { label }: Picture): ChipRequest {
     // Keeps a distance from both ends, so that labels do not cover the boxes.
     const { x, y, ux, uy } = alongWay(way, 0.2 + 0.6 * flight.part)
     const step = flight.step > 0 ? this.widthOf(String(flight.step)) + 5 : 0

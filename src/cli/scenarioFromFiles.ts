@@ -8,7 +8,7 @@ import type { ReadFiles } from '#model/import/files.ts'
 import { gathered, type Named } from '#model/import/gather.ts'
 import { Notes } from '#model/import/note.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { unreadLine } from './brought.ts'
+import { unreadLine } from './namedFiles.ts'
 import { printNote, Problem } from './problem.ts'
 
 const { t: say, maybe } = wordsFor('en', IMPORT_TEXTS)

@@ -10,7 +10,7 @@ export interface Actor {
   readonly id: string
 }
 
-export interface ToldOffer {
+export interface LoggedOffer {
   readonly id: string
   readonly role: string
   readonly resources: string
@@ -18,7 +18,7 @@ export interface ToldOffer {
   readonly agent: string
 }
 
-export interface ToldTask {
+export interface LoggedTask {
   readonly task: string
   readonly resources: string
 }
@@ -46,17 +46,17 @@ export interface Item {
   /** State of the acknowledged update. */
   readonly acknowledges: string | null
   readonly latestState: string | null
-  readonly offers: readonly ToldOffer[]
+  readonly offers: readonly LoggedOffer[]
   /** Ids of the answered or rescinded offers. */
   readonly offerIds: readonly string[]
   readonly refuseMs: number | null
-  readonly launches: readonly ToldTask[]
+  readonly launches: readonly LoggedTask[]
   readonly resources: string | null
   /** Further values that must be equal, as text. */
   readonly detail: string
 }
 
-export interface Tale {
+export interface EventLog {
   readonly items: readonly Item[]
   /** End of the story in ms; later events are not compared. */
   readonly endMs: number

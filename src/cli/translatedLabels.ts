@@ -3,7 +3,7 @@ import { loadDictionary } from '#content/locales/index.ts'
 import { makeWords, type Lang } from '#content/locales/words.ts'
 import type { Lane } from '#derive/diagram/lanes.ts'
 
-export interface Speech {
+export interface TranslatedLabels {
   /** Label of a step, such as `step 3: decline offer`. */
   readonly step: (step: number) => string
   /** The figure's label of a message by its key; the key itself if there is none. */
@@ -27,7 +27,7 @@ const LABELS = [
   'statusUpdate',
 ] as const
 
-export async function speechOf(lang: Lang): Promise<Speech> {
+export async function translatedLabels(lang: Lang): Promise<TranslatedLabels> {
   const { t, maybe } = makeWords(lang, await loadDictionary(lang))
   return {
     step: (step) => t('message.withStep', { n: step, name: t(`message.${LABELS[step - 1] ?? 'init'}`) }),

@@ -8,13 +8,13 @@ import styles from './sweep.module.css'
 /** Number of characters shown before the position. */
 const BEFORE = 24
 
-interface MistakeProps {
+interface FieldErrorProps {
   readonly id: string
   readonly text: string
   readonly issue: SyntaxIssue
 }
 
-export function Mistake({ id, text, issue }: MistakeProps): ReactNode {
+export function FieldError({ id, text, issue }: FieldErrorProps): ReactNode {
   const say = useWords(SWEEP_TEXTS).t
   const { at, code, about } = issue
   const key = code === 'missing' && about === '' ? 'mistake.missingValue' : (`mistake.${code}` as const)

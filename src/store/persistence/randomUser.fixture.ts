@@ -54,7 +54,7 @@ function madeIn({ app }: Tab): ReadonlySet<string> {
   return new Set(wordsIn([parts, drafts]))
 }
 
-export class RandomReader {
+export class RandomUser {
   /** Words of all items that were confirmed as stored. */
   readonly confirmed = new Set<string>()
   /** Words of items that the reader deleted in one tab; other tabs may still show them. */
@@ -226,7 +226,7 @@ export class RandomReader {
 export async function firstLoss(acts: number, seed: number): Promise<string | null> {
   const each = 500
   for (let done = 0; done < acts; done += each) {
-    const reader = new RandomReader(seed + done)
+    const reader = new RandomUser(seed + done)
     for (let n = 0; n < each; n += 1) {
       await reader.act()
       if (n % 50 < 49) continue

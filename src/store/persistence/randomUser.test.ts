@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { firstLoss } from './reader.fixture.ts'
+import { firstLoss } from './randomUser.fixture.ts'
 
 it('a random reader loses no confirmed item', async () => {
   expect(await firstLoss(3000, 1)).toBeNull()
