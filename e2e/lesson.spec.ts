@@ -99,7 +99,7 @@ test('a lesson is controlled by the presenter keys, open again after a reload, a
   await expect(second.region).toHaveCount(0)
 })
 
-test('a lesson continues where it was left, with the reader’s own app', async ({ mesoscope, submit }) => {
+test('a lesson continues where it was left, with the user’s own app', async ({ mesoscope, submit }) => {
   const lesson = new LessonPage(mesoscope, TWELVE_STEPS, 1)
   await mesoscope.open('', `?lesson=${TWELVE_STEPS.id}`)
   for (let step = 0; step < GOAL; step += 1) {
@@ -117,7 +117,7 @@ test('a lesson continues where it was left, with the reader’s own app', async 
   await expect.poll(async () => JSON.stringify((await mesoscope.state()).scenario)).toContain('"/hello"')
 })
 
-test('the reader makes a decision at the end, sees its outcome, and tries the other option', async ({
+test('the user makes a decision at the end, sees its outcome, and tries the other option', async ({
   mesoscope,
   page,
 }) => {

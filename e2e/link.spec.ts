@@ -39,7 +39,7 @@ test.describe('a link', () => {
     await expect(mesoscope.notices).not.toContainText('240')
   })
 
-  test('with a mistake reports it and opens the remaining parts', async ({ mesoscope }) => {
+  test('with an error reports it and opens the remaining parts', async ({ mesoscope }) => {
     await mesoscope.open('#/s/no-such-scenario?v=1')
     await expect(mesoscope.notices).toContainText('no built-in scenario “no-such-scenario”')
     expect((await mesoscope.state()).scenario).toBe('first-app')

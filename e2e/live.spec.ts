@@ -125,7 +125,7 @@ test.describe('a live cluster', () => {
     await session
   }
 
-  test('shows a launch requested by a client, immediately if the reader has not touched the page @smoke', async ({
+  test('shows a launch requested by a client, immediately if the user has not touched the page @smoke', async ({
     page,
   }) => {
     const events = page.waitForResponse((response) => response.url().endsWith('/live/events'))
@@ -137,7 +137,7 @@ test.describe('a live cluster', () => {
     await expect(page.getByText('/web', { exact: true }).first()).toBeVisible()
   })
 
-  test('is offered to a reader who is busy, continues while the reader looks back, and returns to the present', async ({
+  test('is offered to a user who is busy, continues while the user looks back, and returns to the present', async ({
     page,
   }) => {
     const events = page.waitForResponse((response) => response.url().endsWith('/live/events'))

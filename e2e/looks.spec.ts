@@ -12,7 +12,7 @@ async function firstPaint(page: Page, search = ''): Promise<void> {
 
 test.describe('before the script is loaded', () => {
   for (const theme of ['dark', 'light'] as const) {
-    test(`the page is ${theme} if the reader chose that, regardless of the system`, async ({ page }) => {
+    test(`the page is ${theme} if the user chose that, regardless of the system`, async ({ page }) => {
       await page.emulateMedia({ colorScheme: theme === 'dark' ? 'light' : 'dark' })
       await page.addInitScript((chosen) => {
         localStorage.setItem('mesoscope.settings', JSON.stringify({ version: 1, theme: chosen }))

@@ -33,7 +33,7 @@ for (const lang of ['en', 'zh'] as const) {
   })
 }
 
-test.describe('an impatient reader', () => {
+test.describe('an impatient user', () => {
   test('reaches the end whenever Next is pressed: before the run is ready, twice, during a flight, after the end', async ({
     page,
   }) => {

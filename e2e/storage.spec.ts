@@ -6,7 +6,7 @@ import { Mesoscope } from './pages/mesoscope.ts'
 import { Overview } from './pages/overview.ts'
 import { expect, test } from './test.ts'
 
-/** Storage of a browser after a reader used the build of dd6b857. */
+/** Storage of a browser after a user used the build of dd6b857. */
 const PROFILE = path.join(import.meta.dirname, '../src/store/persistence/released.fixture.json')
 const RELEASED = JSON.parse(readFileSync(PROFILE, 'utf8')) as Readonly<Record<string, string>>
 
@@ -34,7 +34,7 @@ test('a run that is reloaded while it plays keeps its position', async ({ mesosc
 })
 
 test.describe('unsubmitted text', () => {
-  test('of the editor survives Escape and a reload, with or without mistakes', async ({ mesoscope, page }) => {
+  test('of the editor survives Escape and a reload, with or without errors', async ({ mesoscope, page }) => {
     await mesoscope.open()
     const editor = page.locator('.cm-content')
     const edit = async (): Promise<void> => {
@@ -212,11 +212,11 @@ test.describe('a run', () => {
   })
 })
 
-test('a browser with data of the released version opens with everything that the reader created @smoke', async ({
+test('a browser with data of the released version opens with everything that the user created @smoke', async ({
   browser,
   baseURL,
 }) => {
-  // The page contains no English text although the browser prefers English: the reader chose Chinese.
+  // The page contains no English text although the browser prefers English: the user chose Chinese.
   const page = await browser.newPage({ baseURL: baseURL ?? '', locale: 'en-US', reducedMotion: 'reduce' })
   const mesoscope = new Mesoscope(page, 'zh')
   await page.addInitScript((kept) => {

@@ -2,7 +2,7 @@ import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test.describe('a reader', () => {
+test.describe('a user', () => {
   test('follows an offer’s life: made, accepted, its rest filtered, its task launched and reported', async ({
     mesoscope,
     page,

@@ -71,7 +71,7 @@ test('the page is usable during the tour: its stop explains Play, and Play plays
   await expect(tour.heading(1)).toBeVisible()
 })
 
-test('a reader who plays immediately is not interrupted again', async ({ mesoscope, page }) => {
+test('a user who plays immediately is not interrupted again', async ({ mesoscope, page }) => {
   const tour = new TourPage(mesoscope)
   await mesoscope.open()
   await tour.button('play').click()

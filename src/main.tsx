@@ -41,7 +41,7 @@ async function run(app: App, world: AppWorld, arrival: Arrival | null): Promise<
     )
 }
 
-/** Opens the lab. `arrival` is set if the reader comes from the story. Loading this file has no effect. */
+/** Opens the lab. `arrival` is set if the user comes from the story. Loading this file has no effect. */
 export function openLab(arrival: Arrival | null = null): Page {
   const world: AppWorld = { makeWorker: takeSimulator, storage: storage(), window }
   const app = makeApp(world)

@@ -1,5 +1,5 @@
 // Makes the page installable and usable without a network: a service worker stores all built files. A new version waits
-// until the reader reloads (registerType prompt); the page reports it (src/store/persistence/offline.ts).
+// until the user reloads (registerType prompt); the page reports it (src/store/persistence/offline.ts).
 import { VitePWA } from 'vite-plugin-pwa'
 
 /**

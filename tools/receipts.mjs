@@ -11,7 +11,7 @@ const linked = new Set(
   pages.flatMap((text) => [...text.matchAll(/https:\/\/github\.com\/[^)#]+/g)].map(([url]) => url)),
 )
 
-/** The mistake in a receipt, or null. */
+/** The error in a receipt, or null. */
 function fault(source, url) {
   const [file, line] = url.split('#')
   if (file === '') return `${source} is no known file`

@@ -1,10 +1,10 @@
-/** Page object for a reader without a mouse, who moves with Tab and must see the focused element. */
+/** Page object for a user without a mouse, who moves with Tab and must see the focused element. */
 import { expect, type Locator, type Page } from '@playwright/test'
 
 /** Upper limit of key presses, above the number of tab stops: an element not reached by then is unreachable. */
 const MAX_STOPS = 160
 
-/** The focused element as a sighted reader perceives it. */
+/** The focused element as a sighted user perceives it. */
 export interface Stop {
   readonly name: string
   /** Name of the landmark that contains the element. */

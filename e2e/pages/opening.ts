@@ -44,7 +44,7 @@ export class Opening {
   async hears(n: number): Promise<string> {
     const story = this.page.getByRole('region', { name: this.word('title') })
     const spoken = story.getByText(this.word('step', { n, count: 12 }))
-    // The page reloads when the reader returns from the lab.
+    // The page reloads when the user returns from the lab.
     await expect(spoken).toBeAttached({ timeout: 20_000 })
     return (await spoken.locator('..').textContent()) ?? ''
   }

@@ -71,7 +71,7 @@ function beside(tab: 'transcript' | 'machine' | 'allocation'): View {
   }
 }
 
-/** A panel opened by the reader. */
+/** A panel opened by the user. */
 function panel(name: SidePanel): View {
   return { name: `panel ${name}`, open: (mesoscope) => mesoscope.show(name) }
 }

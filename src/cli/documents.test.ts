@@ -36,7 +36,7 @@ describe('a command in a document', () => {
     writeDumps(shell.folder, await outputOf('state', 'my.json'))
     const output = await outputOf(...argumentsOf(line).map(fewer))
     expect(shell.problems.filter((problem) => !problem.includes(': '))).toEqual([])
-    // `--check` prints only mistakes, and there are none.
+    // `--check` prints only errors, and there are none.
     expect(output === '').toBe(line.includes('--check'))
   })
 

@@ -188,7 +188,7 @@ describe('the package, installed in an empty folder', () => {
           for (const { line, shown } of requests.filter(({ document }) => document === name)) {
             const request = `${line.replace('localhost:4173', url.host)} --fail --noproxy localhost`
             expect(start('sh', ['-c', request])).toMatch(abridged(shown || '{…}'))
-            // A reader needs some seconds to type the next request.
+            // A user needs some seconds to type the next request.
             const headers = { 'content-type': 'application/json' }
             await fetch(new URL('live/clock', url), { method: 'POST', headers, body: '{"advanceMs":10000}' })
           }
@@ -231,7 +231,7 @@ describe('the package, installed in an empty folder', () => {
     expect(told).toEqual({ waiting: true, why: 'InsufficientCpus', running: 0, last: 'halted' })
   })
 
-  it('has types: a strict program with one mistake has exactly one type error', () => {
+  it('has types: a strict program with one error has exactly one type error', () => {
     writeFileSync(path.join(folder, 'typed.ts'), TYPED)
     const tsc = path.join(root, 'node_modules/typescript/bin/tsc')
     expect(existsSync(tsc)).toBe(true)

@@ -153,7 +153,7 @@ describe('bad input', () => {
     expect(shell.problems.join('\n')).toMatch(sentence)
   })
 
-  it('reports each mistake of a scenario with its path', async () => {
+  it('reports each error of a scenario with its path', async () => {
     const bad = { ...SMALL, sede: 4, agents: [{ id: 'a', resources: 'cpus:two' }] }
     expect(await shell.run('run', shell.file('bad.json', bad))).toBe(2)
     expect(shell.problems).toHaveLength(2)
@@ -213,7 +213,7 @@ describe('conform', () => {
     expect(shell.out).toBe('ok one\n1 passed, 0 failed\n')
   })
 
-  it('reports a file that is not JSON with the position of its mistake', async () => {
+  it('reports a file that is not JSON with the position of its error', async () => {
     shell.file('torn.json', '{ "kind": "sorter",\n}')
     expect(await shell.run('conform', '.')).toBe(1)
     expect(shell.out).toMatch(/^FAIL torn: [^\n]*line 2, column 1/)

@@ -51,7 +51,7 @@ async function dispatch(words: readonly string[], place: CliContext): Promise<nu
 }
 
 /**
- * Prints a bug of the program, as opposed to a mistake of the user, in one line; MESOSCOPE_DEBUG=1 adds the stack
+ * Prints a bug of the program, as opposed to an error of the user, in one line; MESOSCOPE_DEBUG=1 adds the stack
  * trace.
  */
 function ownFault(error: unknown): number {

@@ -1,4 +1,4 @@
-/** View settings of the reader: depth, dialect, time scale, lanes. They never affect the trace. */
+/** View settings of the user: depth, dialect, time scale, lanes. They never affect the trace. */
 import type { Depth } from '#model/trace/records.ts'
 import type { Owner } from './overview/chapter.ts'
 
@@ -30,7 +30,7 @@ export interface ViewOptions {
   readonly hidden: readonly string[]
   /** By group: true folds it into one lane, false shows all its lanes; absent for the depth's default. */
   readonly folded: Readonly<Record<string, boolean>>
-  /** Repetitions that the reader opened, by the ordinal of their first record. */
+  /** Repetitions that the user opened, by the ordinal of their first record. */
   readonly open: readonly number[]
   /** The app or framework whose messages the detailed diagram shows alone. */
   readonly only?: Owner | null
@@ -48,7 +48,7 @@ export const DEFAULT_VIEW: ViewOptions = {
   open: [],
 }
 
-/** Position of the reader: the last past record, and the virtual time. */
+/** Position of the user: the last past record, and the virtual time. */
 export interface Cursor {
   readonly ordinal: number
   /** Virtual ms; between the times of two records while playing. */

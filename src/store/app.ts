@@ -121,7 +121,7 @@ export async function startApp(app: App, world: AppWorld, arrive: (() => Promise
     const trouble = writeSettings(world.storage, session.settings)
     if (trouble) opener.persistence.tell(trouble)
   })
-  // Loaded after the first records: nothing has to be stored before the reader does something.
+  // Loaded after the first records: nothing has to be stored before the user does something.
   await app.page.ready
   const [{ AddressBar }, { startAutosave }, { keepThroughReload }, workspaceStore] = await Promise.all([
     import('./links/addressBar.ts'),
@@ -132,7 +132,7 @@ export async function startApp(app: App, world: AppWorld, arrive: (() => Promise
   startAutosave(store, workspaceStore, world.window)
   keepThroughReload(app, world.window)
   const follow = (fragment: string, workspace: string | null): void => {
-    // The reader went back to the story, which is a separate page.
+    // The user went back to the story, which is a separate page.
     if (isStoryAddress(fragment)) return world.window.location.reload()
     const visit = { restore: true, workspace: workspace && workspaceStore.nowOf(workspace) }
     void openLink(opener, fragment, visit).finally(() => bar.settle())
@@ -140,7 +140,7 @@ export async function startApp(app: App, world: AppWorld, arrive: (() => Promise
   const { history, location } = world.window
   const missed = location.hash === hash ? null : { to: location.hash, workspace: workspaceIn(history.state) }
   const bar = new AddressBar(app, world.window, follow, opened)
-  // The reader went back or forward while the page was loading, before anything listened to the address.
+  // The user went back or forward while the page was loading, before anything listened to the address.
   if (missed) follow(missed.to, missed.workspace)
   else if (arrive) bar.rewrite()
 }

@@ -13,7 +13,7 @@ const DOCUMENT = {
 const text = JSON.stringify(DOCUMENT)
 const TRIALS = { kind: 'trials', text, find: 'waits(/big) > 10s', vary: '', seeds: [1, 2, 3] }
 
-/** Questions as the page may send them, mistakes included. */
+/** Questions as the page may send them, errors included. */
 type Asked = Readonly<Record<string, unknown>>
 
 /** Sends all questions, works on them in slices of one step, and counts the slices. */
@@ -63,7 +63,7 @@ describe('a question of the page', () => {
     expect(small.hit).toMatchObject({ seed: 2 })
   })
 
-  it('lists the decisions that a reader can predict', () => {
+  it('lists the decisions that a user can predict', () => {
     const asked = one({ kind: 'decisions', text }) as { kind: string }[]
     expect(asked.map(({ kind }) => kind)).toContain('answer')
   })

@@ -45,10 +45,10 @@ export interface RunManagerHost {
 /** Wall time of one slice, ms, and the number of events between two reads of the clock. */
 const SLICE_MS = 10
 const EVENTS_PER_LOOK = 400
-/** Number of events after which the first records that follow an edit are sent: the reader is waiting for them. */
+/** Number of events after which the first records that follow an edit are sent: the user is waiting for them. */
 const EVENTS_AFTER_EDIT = 16
 /**
- * Minimum interval between two chunks sent to the page, ms: short for the first chunks of a run, which the reader waits
+ * Minimum interval between two chunks sent to the page, ms: short for the first chunks of a run, which the user waits
  * for, then long, because each chunk causes a redraw.
  */
 const TELL_EVERY_MS = 32

@@ -40,11 +40,11 @@ export const busyCluster = (untilMs) => ({
 })
 
 /**
- * Opens the detailed diagram in a new browser context, as for a returning reader. `height`: px of a window 1440 wide; `settings`:
- * the reader's settings.
+ * Opens the detailed diagram in a new browser context, as for a returning user. `height`: px of a window 1440 wide; `settings`:
+ * the user's settings.
  */
 export async function open(browser, url, height = 900, settings = {}) {
-  // A returning reader's browser does not store the whole page for offline use in the middle of a measurement.
+  // A returning user's browser does not store the whole page for offline use in the middle of a measurement.
   const context = await browser.newContext({ viewport: { width: 1440, height }, locale: 'en', serviceWorkers: 'block' })
   const page = await context.newPage()
   await page.addInitScript(

@@ -26,7 +26,7 @@ async function once(browser, url) {
   const found = await page.evaluate(async () => {
     const ready = performance.now()
     const at = (name) => performance.getEntriesByName(name)[0]?.startTime
-    // The lab has no animated opening: its first message moves when the reader plays.
+    // The lab has no animated opening: its first message moves when the user plays.
     while (document.getElementById('story') && !at('first message'))
       await new Promise((resolve) => setTimeout(resolve, 10))
     return { paint: at('first-contentful-paint') ?? Number.NaN, message: at('first message') ?? Number.NaN, ready }

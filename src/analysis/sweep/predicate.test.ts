@@ -92,7 +92,7 @@ describe('the record that satisfies a predicate', () => {
   })
 })
 
-describe('a mistake in a predicate', () => {
+describe('an error in a predicate', () => {
   it.each([
     ['count(ping', 10, "')'"],
     ['count(ping) >', 13, 'missing'],

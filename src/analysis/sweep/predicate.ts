@@ -55,7 +55,7 @@ function judge(expression: Expression, trace: TraceStore): Verdict {
   }
 }
 
-/** Parses a predicate, or returns the position and the mistake. */
+/** Parses a predicate, or returns the position and the error. */
 export function makePredicate(text: string): Result<Predicate, SyntaxIssue> {
   const parsed = readPredicate(text)
   if (!parsed.ok) return parsed

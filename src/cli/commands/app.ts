@@ -1,4 +1,4 @@
-/** `app`: prints Marathon's answer to each document on an empty cluster; with `--check`, mistakes by line. */
+/** `app`: prints Marathon's answer to each document on an empty cluster; with `--check`, errors by line. */
 import { escapeControls } from '#base/controls.ts'
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { wordsFor } from '#content/locales/words.ts'

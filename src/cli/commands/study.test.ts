@@ -112,7 +112,7 @@ describe('sweep', () => {
     expect([shell.problems, shell.out]).toEqual([[problem], ''])
   })
 
-  it('reports the position of a mistake in a predicate', async () => {
+  it('reports the position of an error in a predicate', async () => {
     const words = ['sweep', 'full.json', '--seeds', '1..2', '--find', 'waits(/big) >> 3']
     expect(await shell.run(...words)).toBe(2)
     expect([shell.problems, shell.out]).toEqual([["--find: at 14: '>' stands where a measure is due"], ''])

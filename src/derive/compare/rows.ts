@@ -38,7 +38,7 @@ const LEAST_FOLDED = 4
 /** Number of rows processed per step. */
 const PER_BREATH = 3000
 
-/** `open`: first ordinals (of the left run) of the folds that the reader opened. Cost: O(marks). @internal */
+/** `open`: first ordinals (of the left run) of the folds that the user opened. Cost: O(marks). @internal */
 export function commonRows(
   alignment: Alignment,
   left: DiagramModel,

@@ -43,7 +43,7 @@ export const SHOWN_COLUMNS = 5
 export interface ConceptOptions {
   /** Number of columns that fit, for both sides together. */
   readonly columns: number
-  /** Groups that the reader unfolded. */
+  /** Groups that the user unfolded. */
   readonly unfolded: readonly ('schedulers' | 'agents')[]
 }
 

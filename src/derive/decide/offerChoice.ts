@@ -61,7 +61,7 @@ function waitingTasks(trace: TraceStore, ordinal: number, at: number, framework:
 }
 
 /**
- * `question`: parameters of the decision (`analysis/grade`); `ordinal`: arrival of the offer. Null if the reader cannot
+ * `question`: parameters of the decision (`analysis/grade`); `ordinal`: arrival of the offer. Null if the user cannot
  * answer this offer.
  */
 export function offerChoice(

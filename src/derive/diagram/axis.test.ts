@@ -101,7 +101,7 @@ describe('the time axis of the diagram', () => {
     expect(axis.y(last) / axis.y(4)).toBeCloseTo(marks.at(last) / marks.at(4), 0)
   })
 
-  it('folds repetitions after the first one, and unfolds those that the reader opened', () => {
+  it('folds repetitions after the first one, and unfolds those that the user opened', () => {
     const closed = modelOf(firstApp(6)).axis
     expect(closed.folds).toMatchObject([{ times: 4, marksPerTime: 4 }])
     const fold = closed.folds[0]

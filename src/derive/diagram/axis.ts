@@ -66,7 +66,7 @@ export class Axis {
   readonly wall = new FloatColumn()
   readonly segment = new ByteColumn()
   readonly folds: Fold[] = []
-  /** Repetitions that the reader opened: laid out in full, and can be folded again. */
+  /** Repetitions that the user opened: laid out in full, and can be folded again. */
   readonly opened: Fold[] = []
   readonly stretches: Stretches
   private stretched = 1

@@ -85,7 +85,7 @@ export interface FoldCard {
   readonly equal?: number | undefined
 }
 
-/** A repetition that the reader opened. A bracket beside it folds it again. */
+/** A repetition that the user opened. A bracket beside it folds it again. */
 export interface OpenedFold {
   readonly ordinal: number
   readonly x: number
@@ -170,7 +170,7 @@ export interface Waiting {
   readonly count: number
 }
 
-/** A moment that the reader marked. */
+/** A moment that the user marked. */
 export interface Mark {
   readonly ordinal: number
   /** Virtual ms. */

@@ -45,7 +45,7 @@ export function momentOf(
   }
 }
 
-/** `marks`: the reader's markers, anywhere in the run. */
+/** `marks`: the user's markers, anywhere in the run. */
 export function sceneOf(moment: SceneContext, marks: readonly Mark[] = []): Scene {
   if (isDense(moment)) return denseScene(moment, marks)
   const arrows = arrowsOf(moment)

@@ -148,7 +148,7 @@ function told(
 }
 
 /**
- * The moment that includes a reader's newest action, which is one millisecond after the cursor, so that the
+ * The moment that includes a user's newest action, which is one millisecond after the cursor, so that the
  * narration mentions it before the run continues.
  */
 export function actedMoment(trace: TraceStore, ordinal: number, at: number): { ordinal: number; at: number } {

@@ -7,7 +7,7 @@ import { cutWaysOf } from '#model/actions/cutWays.ts'
 import { covers } from '#model/launchFaults.ts'
 import type { Action, ActionOf } from '#model/scenario/document.ts'
 
-/** An action that the reader can take now. */
+/** An action that the user can take now. */
 export type Offered = { [A in ActionName]: Omit<ActionOf<A>, 'atMs'> }[ActionName]
 
 /** A timer of the trace that continues the run automatically: its name, and the beginning of its owner's id. */

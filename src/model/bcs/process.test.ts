@@ -92,7 +92,7 @@ describe('a Process document', () => {
     expect(parsed.ok && parsed.value.processes[0]?.behaviour).toMatchObject({ startMs: 2500, startExitCode: 3 })
   })
 
-  it('reports every mistake with its path', () => {
+  it('reports every error with its path', () => {
     const process = { procName: 'p', startCmd: 7, startGracePeriod: -1, stopComd: 'x' }
     const document = {
       kind: 'application',

@@ -130,7 +130,7 @@ function sameTwice(spec: ProcessSpec): Issues {
   })
 }
 
-/** Parses the user's document. Returns the spec with defaults, or all mistakes with their paths. */
+/** Parses the user's document. Returns the spec with defaults, or all errors with their paths. */
 export function parseProcess(input: unknown): Result<ProcessSpec, readonly ParseIssue[]> {
   const issues: Issues = []
   const spec = bodyOf(input)

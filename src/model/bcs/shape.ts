@@ -30,7 +30,7 @@ function badName(name: string): CodedError | null {
 }
 const named = () => text('name', 100, badName)
 
-/** Mistake in an amount that is written as text, such as `"0.5"`, or null. */
+/** Error in an amount that is written as text, such as `"0.5"`, or null. */
 function badAmount(value: string): CodedError | null {
   return /^\d+(\.\d+)?$/.test(value) ? null : coded('badAmountText')
 }

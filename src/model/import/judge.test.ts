@@ -3,7 +3,7 @@ import { EMPTY_CLUSTER } from '../marathon/answer.ts'
 import { DCOS_FLAGS, DCOS_ROLE } from './dcos.ts'
 import { judgeText, settingFor } from './judge.ts'
 
-/** Mistakes as `line path: key of the advice`. */
+/** Errors as `line path: key of the advice`. */
 function told(text: string): readonly string[] {
   const { mistakes, apps } = judgeText(text)
   return [...mistakes, ...apps.flatMap((app) => app.mistakes)].map(
@@ -12,7 +12,7 @@ function told(text: string): readonly string[] {
   )
 }
 
-describe('a mistake in an app', () => {
+describe('an error in an app', () => {
   it.each([
     ['{"id": "/Shop/Cart_Service", "cmd": "run"}', ['1 /id: id /shop/cart-service']],
     ['{"id": "/a", "cmd": "run",\n"cpus": "0.5"}', ['2 /cpus: unquote 0.5']],

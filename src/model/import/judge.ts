@@ -1,5 +1,5 @@
 /**
- * Checks documents by Marathon's rules and reports each mistake with its line and advice. Used for pull requests and
+ * Checks documents by Marathon's rules and reports each error with its line and advice. Used for pull requests and
  * by the page.
  */
 import { type ClusterView, EMPTY_CLUSTER } from '../marathon/answer.ts'
@@ -37,7 +37,7 @@ export interface JudgedApp {
 
 export interface Judged {
   readonly found: Recognised
-  /** Mistakes of the text itself if it is not JSON. */
+  /** Errors of the text itself if it is not JSON. */
   readonly mistakes: readonly Mistake[]
   readonly apps: readonly JudgedApp[]
 }

@@ -1,4 +1,4 @@
-/** Keys of a link with texts for its readers: title, note, question, and the record up to which the run plays. */
+/** Keys of a link with texts for its users: title, note, question, and the record up to which the run plays. */
 import { type LinkBriefing, type LinkPosition, UNTIMED } from './types.ts'
 
 /** Maximum length of each text in characters; the rest is cut off. */
@@ -7,7 +7,7 @@ export const LONGEST_WORDS = { title: 120, note: 600, question: 300 } as const
 type Params = Readonly<Record<string, string>>
 
 /**
- * Invisible characters that could mislead a reader: control characters, and marks that change the direction of text.
+ * Invisible characters that could mislead a user: control characters, and marks that change the direction of text.
  */
 const UNSEEN = /[\p{Cc}\u202A-\u202E\u2066-\u2069]/gu
 

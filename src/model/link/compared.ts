@@ -27,7 +27,7 @@ function nameIn(value: unknown): string | null {
   return typeof value === 'string' ? value.slice(0, LONGEST_NAME) : null
 }
 
-/** Decodes the compared branch, or returns the mistake in the link's key. */
+/** Decodes the compared branch, or returns the error in the link's key. */
 export async function readCompared(
   document: ScenarioDocument,
   packed: string,

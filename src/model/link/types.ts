@@ -19,7 +19,7 @@ export interface LinkPosition {
   readonly checksum: string | null
 }
 
-/** View settings of the reader. Absent keys have the page's default; only differences are part of the link. */
+/** View settings of the user. Absent keys have the page's default; only differences are part of the link. */
 export interface LinkView {
   readonly depth?: 1 | 2 | 3
   readonly lang?: string
@@ -27,7 +27,7 @@ export interface LinkView {
   readonly timeScale?: string
   readonly selection?: string
   readonly hidden?: readonly string[]
-  /** Markers of the reader: `37@12104:name`, joined by `~`. */
+  /** Markers of the user: `37@12104:name`, joined by `~`. */
   readonly markers?: string
 }
 
@@ -38,7 +38,7 @@ export interface LinkCompared {
   readonly names: readonly [own: string | null, other: string | null]
 }
 
-/** Texts of the link's author for its readers. All may be empty. */
+/** Texts of the link's author for its users. All may be empty. */
 export interface LinkBriefing {
   readonly title: string
   readonly note: string
@@ -83,18 +83,18 @@ export type LinkProblemCode =
   | 'lessonDamaged'
   | 'lessonTooLarge'
 
-/** A mistake in a link. `code` and `about` are for translations, `message` is the English sentence. */
+/** An error in a link. `code` and `about` are for translations, `message` is the English sentence. */
 export interface LinkProblem {
   readonly code: LinkProblemCode
   readonly about: string
   readonly message: string
-  /** Mistakes of the document, for the code `scenario`. */
+  /** Errors of the document, for the code `scenario`. */
   readonly issues?: readonly ParseIssue[]
   /** Code of the error in `about`, if the changes of the link cannot be applied. */
   readonly cause?: ParseIssue['cause']
 }
 
-/** Decoded parts of a link, and the mistakes in the rest. */
+/** Decoded parts of a link, and the errors in the rest. */
 export interface OpenedLink {
   readonly scenario?: {
     readonly document: ScenarioDocument

@@ -23,7 +23,7 @@ const after = (...actions: readonly unknown[]): readonly string[] => issues({ ..
 const agents = (...entries: readonly unknown[]): readonly string[] => issues({ ...CLUSTER, agents: entries })
 const frameworks = (...entries: readonly unknown[]): readonly string[] => issues({ ...CLUSTER, frameworks: entries })
 
-describe('a mistake in one key', () => {
+describe('an error in one key', () => {
   it.each([
     [{ seed: -1 }, '/seed: expected a whole number from 0 to 4294967295, found -1'],
     [{ seed: 1.5 }, '/seed: expected a whole number from 0 to 4294967295, found 1.5'],
@@ -72,7 +72,7 @@ describe('a mistake in one key', () => {
   })
 })
 
-describe('a mistake in an agent', () => {
+describe('an error in an agent', () => {
   it.each([
     [{}, '/agents/0/id: this key is missing'],
     [{ id: 'master' }, '/agents/0/id: "master" names a component of its own; choose another id'],
@@ -106,7 +106,7 @@ describe('a mistake in an agent', () => {
   })
 })
 
-describe('a mistake in a framework', () => {
+describe('an error in a framework', () => {
   it.each([
     [{ id: 'f' }, '/frameworks/0/kind: this key is missing'],
     [
@@ -161,7 +161,7 @@ describe('a mistake in a framework', () => {
   })
 })
 
-describe('a mistake in an action', () => {
+describe('an error in an action', () => {
   it.each([
     [{ atMs: 1 }, '/actions/0/do: this key is missing'],
     [{ atMs: 1, do: 'crashagent' }, '/actions/0/do: "crashagent" is not known here; did you mean "crashAgent"?'],
@@ -222,14 +222,14 @@ describe('a mistake in an action', () => {
     ])
   })
 
-  it('is not reported twice if another mistake caused it', () => {
+  it('is not reported twice if another error caused it', () => {
     expect(issues({ ...CLUSTER, agents: [{ id: 7 }], actions: [{ atMs: 1, do: 'crashAgent', agent: '7' }] })).toEqual([
       '/agents/0/id: expected an id, found 7',
     ])
   })
 })
 
-describe('the mistakes of a document', () => {
+describe('the errors of a document', () => {
   it('are all reported, each with its path', () => {
     const found = parseScenario({
       ...CLUSTER,

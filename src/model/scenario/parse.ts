@@ -1,4 +1,4 @@
-/** Parses a scenario: converts the user's JSON to the kernel's form, or returns every mistake in it. */
+/** Parses a scenario: converts the user's JSON to the kernel's form, or returns every error in it. */
 import { type Result, err, ok } from '#base/result.ts'
 import { isPlainObject as isObject, jsonSyntaxError } from '#base/json.ts'
 import { type CodedError, coded } from '../errors/coded.ts'
@@ -18,14 +18,14 @@ import { innerChecks } from './within.ts'
 /** Maximum number of reported issues; the last one then gives the number of the omitted ones. */
 export const MAX_ISSUES = 1000
 
-/** A document without mistakes, and its parsed form. */
+/** A document without errors, and its parsed form. */
 export interface ReadScenario {
   readonly document: ScenarioDocument
   readonly scenario: Scenario
 }
 
 /**
- * Parses JSON text or a JSON value. All mistakes are returned, one issue each: first those within single entries,
+ * Parses JSON text or a JSON value. All errors are returned, one issue each: first those within single entries,
  * then those between entries. Paths are JSON pointers, the whole document is `/`.
  */
 export function parseScenario(input: unknown): Result<Scenario, readonly ParseIssue[]> {

@@ -1,4 +1,4 @@
-/** Parses an unknown value by its shape. Every mistake becomes one issue with its path, and parsing continues. */
+/** Parses an unknown value by its shape. Every error becomes one issue with its path, and parsing continues. */
 import { assertNever } from '#base/assert.ts'
 import { isPlainObject as isObject } from '#base/json.ts'
 import { err } from '#base/result.ts'

@@ -42,7 +42,7 @@ export interface WrittenSpec {
   readonly write: (text: string) => string
 }
 
-/** Returns the mistake in a text, or null. */
+/** Returns the error in a text, or null. */
 export type BadText = (text: string) => CodedError | null
 
 /** A shape that parses to a `T`. `out` exists only for the type checker. */

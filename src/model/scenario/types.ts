@@ -149,7 +149,7 @@ export interface Scenario {
   readonly untilMs: number | null
 }
 
-/** A mistake in the user's document: its path, such as `/agents/0/resources`, and a message. */
+/** An error in the user's document: its path, such as `/agents/0/resources`, and a message. */
 export interface ParseIssue {
   readonly path: string
   /** In English. */

@@ -3,7 +3,7 @@ import { isPlainObject } from '#base/json.ts'
 
 export type Fields = Readonly<Record<string, unknown>>
 
-/** Collects mistakes; the first one is reported. */
+/** Collects errors; the first one is reported. */
 export class Reader {
   readonly faults: string[] = []
 

@@ -23,15 +23,15 @@ export type Expression =
   | { readonly kind: 'not'; readonly of: Expression }
   | { readonly kind: 'compare'; readonly left: Value; readonly operator: Operator; readonly right: Value }
 
-/** Kind of the mistake, for translations. */
+/** Kind of the error, for translations. */
 export type SyntaxCode = 'letter' | 'missing' | 'value' | 'many' | 'long' | 'measure' | 'words' | 'knob' | 'range'
 
-/** Offset in the text, from 0, and the mistake. */
+/** Offset in the text, from 0, and the error. */
 export interface SyntaxIssue {
   readonly at: number
   readonly message: string
   readonly code: SyntaxCode
-  /** Subject of the mistake: the letter, the word or the missing part. */
+  /** Subject of the error: the letter, the word or the missing part. */
   readonly about: string
 }
 

@@ -94,7 +94,7 @@ describe('a knob', () => {
   })
 })
 
-describe('a mistake in a knob', () => {
+describe('an error in a knob', () => {
   it.each([
     ['latency', 0, 'not a knob'],
     ['speed=1..2', 0, 'no knob'],

@@ -56,7 +56,7 @@ function valueIssue(value: Value): SyntaxIssue | null {
   return words.length < fewest || words.length > most ? { at, message: about, code: 'words', about } : null
 }
 
-/** Parses a predicate and checks its measures, or returns the position and the mistake. */
+/** Parses a predicate and checks its measures, or returns the position and the error. */
 export function readPredicate(text: string): Result<Expression, SyntaxIssue> {
   const parsed = parsePredicate(text)
   if (!parsed.ok) return parsed

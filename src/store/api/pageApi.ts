@@ -38,7 +38,7 @@ export interface Page {
   readonly goto: (record: number) => Promise<void>
   readonly play: () => void
   readonly pause: () => void
-  /** Opens a link, the id of a built-in scenario, a document or its JSON text. Rejects with the mistakes found. */
+  /** Opens a link, the id of a built-in scenario, a document or its JSON text. Rejects with the errors found. */
   readonly load: (scenario: unknown) => Promise<void>
   /** JSON lines of the records `from` to `to`, inclusive; waits until they are simulated or the run ends. */
   readonly lines: (from: number, to: number) => Promise<string>

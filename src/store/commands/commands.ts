@@ -26,7 +26,7 @@ export function commandOf(id: string): Command {
   return command
 }
 
-/** Keys of a command under the reader's settings: remapped keys, and no single keys if those are off. */
+/** Keys of a command under the user's settings: remapped keys, and no single keys if those are off. */
 export function keysOf(
   command: Command,
   settings: { shortcuts: boolean; keys: Readonly<Record<string, readonly string[]>> },

@@ -53,7 +53,7 @@ export function chordsAfter(before: string | null, chords: readonly string[]): r
   return before === null ? chords : chords.map((chord) => `${before} ${chord}`)
 }
 
-/** Single printable keys: a reader can switch them off (WCAG 2.1.4). */
+/** Single printable keys: a user can switch them off (WCAG 2.1.4). */
 export function isSingle(chord: string): boolean {
   return chord.includes('code:') || (chord.length === 1 && chord !== ' ')
 }

@@ -121,7 +121,7 @@ export const PLAY_COMMANDS: readonly Command[] = [
     keys: ['Shift+ArrowRight', 'PageDown'],
     when: canStart,
     run: (app) => {
-      // A reader who plays step by step needs the narration.
+      // A user who plays step by step needs the narration.
       openItself(app, 'narration')
       app.playback.playBeat(app.reducedMotion())
     },

@@ -1,4 +1,4 @@
-/** An impatient reader of a lesson, simulated on the page's store with the real simulation code. */
+/** An impatient user of a lesson, simulated on the page's store with the real simulation code. */
 import type { Lesson } from '#model/lesson/document.ts'
 import type { Action } from '#model/scenario/document.ts'
 import { expect, onTestFinished, vi } from 'vitest'

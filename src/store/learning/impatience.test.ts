@@ -54,7 +54,7 @@ describe.each(lessons)('lesson $id', (lesson) => {
     }
   })
 
-  it('pauses at each step for a reader who presses Play, and at a task until it is done by hand', async () => {
+  it('pauses at each step for a user who presses Play, and at a task until it is done by hand', async () => {
     const reader = new Reader(lesson)
     for (const step of upTo(last - 1)) {
       await reader.watch()

@@ -10,7 +10,7 @@ export function noteStep(store: LearningStore, lesson: string, step: number, ste
   store.setState({ lessons: { ...lessons, [lesson]: after } })
 }
 
-/** Records the workspace of a lesson's run, so that the reader can continue there. */
+/** Records the workspace of a lesson's run, so that the user can continue there. */
 export function noteRun(store: LearningStore, lesson: string, run: string): void {
   const { lessons } = store.getState()
   const before = lessons[lesson] ?? { reached: 0, done: false }

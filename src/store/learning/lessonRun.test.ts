@@ -22,7 +22,7 @@ describe('a lesson simulated in the background', () => {
     expect(played?.document.actions).toHaveLength((lesson.scenario.actions?.length ?? 0) + tasks.length)
   })
 
-  it('stops at a given step with its task open, so that the reader can continue there', async () => {
+  it('stops at a given step with its task open, so that the user can continue there', async () => {
     const step = SAYING_NO.parts.findLastIndex(({ task }) => task)
     const played = await lessonRun(SAYING_NO, run, step)
     expect(played?.places[step]).toMatchObject({ stop: expect.any(Object), done: null })

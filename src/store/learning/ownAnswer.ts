@@ -1,4 +1,4 @@
-/** Continues the run with the reader's own decision, as a branch with the corresponding action. */
+/** Continues the run with the user's own decision, as a branch with the corresponding action. */
 import { withAction } from '#model/scenario/edit.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { App } from '../app.ts'

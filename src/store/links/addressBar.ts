@@ -72,11 +72,11 @@ export class AddressBar {
   private push = false
   /** Whether another scenario was opened whose first records have not arrived. */
   private isOther = false
-  /** The reader went back or forward in the history; the entry is being opened. */
+  /** The user went back or forward in the history; the entry is being opened. */
   private following = false
   private timer: ReturnType<typeof setTimeout> | null = null
   /**
-   * The session of a scenario that the reader left before its last position was written; written first, so that Back
+   * The session of a scenario that the user left before its last position was written; written first, so that Back
    * leads there.
    */
   private left: {

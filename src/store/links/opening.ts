@@ -49,7 +49,7 @@ export async function openBuiltIn(opener: Opener, id: string): Promise<boolean> 
   return openKnown(opener, id)
 }
 
-/** Opens a built-in scenario at its start, together with the reader's stored branches of it. */
+/** Opens a built-in scenario at its start, together with the user's stored branches of it. */
 export async function chooseBuiltIn(opener: Opener, id: string): Promise<void> {
   await loadBuiltIn()
   const document = builtIn(id)

@@ -2,7 +2,7 @@
  * Waits on the opening page for the first change of the live cluster, if a server runs one. Loads no part of the lab.
  */
 
-/** Calls `changed` at most once, and only before the reader's first click or key press. */
+/** Calls `changed` at most once, and only before the user's first click or key press. */
 export function onFirstEdit(changed: () => void): void {
   const mark = document.querySelector<HTMLMetaElement>('meta[name="mesoscope-live"]')
   if (!mark) return

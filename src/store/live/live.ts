@@ -1,4 +1,4 @@
-/** State of the live cluster that serves the page, if there is one, and whether the reader follows it. */
+/** State of the live cluster that serves the page, if there is one, and whether the user follows it. */
 import type { Action } from '#model/scenario/types.ts'
 import { createStore } from 'zustand/vanilla'
 import { currentBranch, type Session } from '../session/session.ts'
@@ -47,7 +47,7 @@ export function isLive({ workspace, current }: Session, { shownIn }: Live = live
   return shownIn !== null && shownIn.workspace === workspace && shownIn.branch === current
 }
 
-/** Whether the cursor is at the cluster's present, so that the reader's actions are sent to the cluster. */
+/** Whether the cursor is at the cluster's present, so that the user's actions are sent to the cluster. */
 export function isAtPresent(session: Session): boolean {
   const { follows } = live.getState()
   return isLive(session) && (follows || session.cursor.ordinal >= currentBranch(session).trace.count - 1)

@@ -121,7 +121,7 @@ export class LiveLink {
     else this.announce()
   }
 
-  /** Shows the cluster at once if the reader has not touched the page yet; else offers it in a notice. */
+  /** Shows the cluster at once if the user has not touched the page yet; else offers it in a notice. */
   private announce(): void {
     if (this.isAnnounced) return
     this.isAnnounced = true
@@ -194,7 +194,7 @@ export class LiveLink {
 
   /**
    * Extends the document to the cluster's present. A longer document restarts the run at its last checkpoint, and a
-   * large cluster may have none; so the run must first reach the known end. `isAsked`: the reader asked for the
+   * large cluster may have none; so the run must first reach the known end. `isAsked`: the user asked for the
    * present, so the document is extended immediately.
    */
   private grow(isAsked = false): void {

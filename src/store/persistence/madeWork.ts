@@ -1,4 +1,4 @@
-/** Parts of a session that the reader created, compared by reference. The other parts change many times a second. */
+/** Parts of a session that the user created, compared by reference. The other parts change many times a second. */
 import { sameJson } from '#base/json.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import { builtIn } from '../links/builtIn.ts'

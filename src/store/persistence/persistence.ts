@@ -1,4 +1,4 @@
-/** Loads the workspace store on demand and notifies the reader of storage problems. */
+/** Loads the workspace store on demand and notifies the user of storage problems. */
 import { freshId } from '../session/edits.ts'
 import { openDialog, type OpenPanelsStore } from '../session/openPanels.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
@@ -18,7 +18,7 @@ export interface Persistence {
   readonly entries: () => Promise<KeyValueStorage>
   /** Whether there may be stored workspaces; a first visit does not wait for storage. */
   readonly mayHold: () => boolean
-  /** Notifies the reader, once for each kind of problem. */
+  /** Notifies the user, once for each kind of problem. */
   readonly tell: (trouble: Trouble, count?: number) => void
 }
 

@@ -1,5 +1,5 @@
 /**
- * A reader that performs random actions: opens scenarios, edits, branches, marks, types, undoes and reloads, in several
+ * A user that performs random actions: opens scenarios, edits, branches, marks, types, undoes and reloads, in several
  * tabs of one browser whose storage sometimes fails. Each created item contains a unique word, so that it can be found
  * in storage.
  */
@@ -57,7 +57,7 @@ function madeIn({ app }: Tab): ReadonlySet<string> {
 export class RandomUser {
   /** Words of all items that were confirmed as stored. */
   readonly confirmed = new Set<string>()
-  /** Words of items that the reader deleted in one tab; other tabs may still show them. */
+  /** Words of items that the user deleted in one tab; other tabs may still show them. */
   private readonly thrownAway = new Set<string>()
   private readonly entries = new Map<string, unknown>()
   private readonly quick = new Map<string, string>()
@@ -123,7 +123,7 @@ export class RandomUser {
     if (tab.workspaceStore.hasKeptAll) for (const word of made) this.confirmed.add(word)
   }
 
-  /** Items that disappear through the reader's own action count as deleted on purpose. */
+  /** Items that disappear through the user's own action count as deleted on purpose. */
   private within(tab: Tab, act: (app: App) => void): void {
     const before = madeIn(tab)
     act(tab.app)
@@ -222,7 +222,7 @@ export class RandomUser {
   }
 }
 
-/** Runs random readers, each in its own browser. Returns a sentence about the first lost item, or null. */
+/** Runs random users, each in its own browser. Returns a sentence about the first lost item, or null. */
 export async function firstLoss(acts: number, seed: number): Promise<string | null> {
   const each = 500
   for (let done = 0; done < acts; done += each) {

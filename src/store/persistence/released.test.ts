@@ -1,4 +1,4 @@
-/** `released.fixture.json` is the storage of a browser after a reader used the build of dd6b857. */
+/** `released.fixture.json` is the storage of a browser after a user used the build of dd6b857. */
 import { expect, it } from 'vitest'
 import { openLink } from '../links/opening.ts'
 import { nearApp } from '../nearApp.fixture.ts'

@@ -17,9 +17,9 @@ export interface Settings {
   readonly density: Density
   /** Whether animations are off; null: as in the system's settings. */
   readonly reducedMotion: boolean | null
-  /** Whether the reader has answered the invitation of the first visit. */
+  /** Whether the user has answered the invitation of the first visit. */
   readonly invited: boolean
-  /** Panels of the lab that the reader opened or closed. */
+  /** Panels of the lab that the user opened or closed. */
   readonly panels: PanelChoices
 }
 

@@ -1,5 +1,5 @@
 /**
- * A workspace: an open scenario with everything that the reader created in it. Stored as one entry with a version;
+ * A workspace: an open scenario with everything that the user created in it. Stored as one entry with a version;
  * branches that this version cannot read are preserved unchanged.
  */
 import { isPlainObject } from '#base/json.ts'
@@ -23,7 +23,7 @@ const MAX_UNDONE = 50
 export interface SavedBranch {
   readonly id: string
   readonly name: string
-  /** Whether the reader named the branch. */
+  /** Whether the user named the branch. */
   readonly isNamed: boolean
   /** Cause of a name that the page made; absent in entries of dd6b857, whose names stay as they are. */
   readonly made?: Made
@@ -31,7 +31,7 @@ export interface SavedBranch {
   readonly forkedAtMs: number | null
   readonly document: ScenarioDocument
   readonly cursor: Cursor
-  /** Ordinal of the last record that the reader has seen; absent in entries of dd6b857, where the cursor's is used. */
+  /** Ordinal of the last record that the user has seen; absent in entries of dd6b857, where the cursor's is used. */
   readonly seen?: number
   readonly markers: readonly Marker[]
   readonly frames?: readonly SavedFrame[]
@@ -46,7 +46,7 @@ export interface ClosedBranch extends Pick<BranchStep, 'to' | 'index' | 'edits'>
 
 export interface Workspace {
   readonly id: string
-  /** Increases with each change by the reader. A tab overwrites an entry only if it knows the entry's edition. */
+  /** Increases with each change by the user. A tab overwrites an entry only if it knows the entry's edition. */
   readonly edition: number
   readonly base: string | null
   readonly savedAtMs: number

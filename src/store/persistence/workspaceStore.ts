@@ -214,7 +214,7 @@ export class WorkspaceStore {
     })
   }
 
-  /** Deletes a workspace at the reader's request. */
+  /** Deletes a workspace at the user's request. */
   forget(id: string): Promise<void> {
     return this.next(async () => {
       this.waiting.delete(id)

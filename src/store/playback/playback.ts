@@ -258,7 +258,7 @@ export class Playback {
   }
 }
 
-/** Whether the reader follows a live run: its end moves on, so playing waits there instead of stopping. */
+/** Whether the user follows a live run: its end moves on, so playing waits there instead of stopping. */
 export function isFollowed(session: Session): boolean {
   return live.getState().follows && isLive(session)
 }

@@ -5,7 +5,7 @@ import type { App } from '../app.ts'
 import { modelOf } from '../commands/playCommands.ts'
 import { currentBranch } from '../session/session.ts'
 
-/** Upper limit of the records that one search checks; the reader can continue it. */
+/** Upper limit of the records that one search checks; the user can continue it. */
 export const BOUND = 200_000
 const SLICE = 2000
 /** Length of a search slice, ms: the page can draw between two slices. */
@@ -24,7 +24,7 @@ export type Ended =
   /** The run ended; `until`: at the end time of its scenario. */
   | { readonly how: 'halted'; readonly why: Halt }
   | { readonly how: 'bound' }
-  /** The reader stopped the search or switched to another branch. */
+  /** The user stopped the search or switched to another branch. */
   | { readonly how: 'stopped' }
 
 export interface Search {

@@ -11,7 +11,7 @@ export interface Found {
 }
 
 export interface FoundFor extends Found {
-  /** The searched text, which lags behind the field while the reader types. */
+  /** The searched text, which lags behind the field while the user types. */
   readonly text: string
 }
 

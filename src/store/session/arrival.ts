@@ -1,5 +1,5 @@
 /**
- * State with which a reader comes from the story into the lab: the run, the moment, and a dialog or command to open.
+ * State with which a user comes from the story into the lab: the run, the moment, and a dialog or command to open.
  */
 import type { Lesson } from '#model/lesson/document.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'

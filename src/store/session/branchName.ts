@@ -1,6 +1,6 @@
 /**
  * Names of branches that the page made. A branch stores the cause of its name, so that the name follows the language of
- * the reader; a name that the reader typed stays as typed.
+ * the user; a name that the user typed stays as typed.
  */
 import type { DocumentLang } from '#content/locales/languages.ts'
 import { isPlainObject } from '#base/json.ts'

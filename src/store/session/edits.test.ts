@@ -77,7 +77,7 @@ describe('an action at the cursor', () => {
 })
 
 describe('a branch whose run the worker has dropped for newer ones', () => {
-  /** The first branch, simulated to its end after the reader has made other branches. */
+  /** The first branch, simulated to its end after the user has made other branches. */
   function linesAfter(branches: number): string[] {
     const near = nearApp()
     const { intents } = near.app
@@ -91,7 +91,7 @@ describe('a branch whose run the worker has dropped for newer ones', () => {
     return linesOf(near)
   }
 
-  it('continues with the same records when the reader returns', () => {
+  it('continues with the same records when the user returns', () => {
     const lines = linesAfter(MAX_RUNS)
     expect(lines.at(-1)).toContain('"halted"')
     expect(lines).toEqual(linesAfter(1))

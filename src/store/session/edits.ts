@@ -1,5 +1,5 @@
 /**
- * Edits of the scenario document. The current branch is edited in place if the reader has not seen records after the
+ * Edits of the scenario document. The current branch is edited in place if the user has not seen records after the
  * cursor; else the edit creates a branch named after the action, and the original stays unchanged.
  */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -114,7 +114,7 @@ export function edit(
 
 /**
  * Replaces the document by one that differs from `atMs` on, which may be before the cursor. The branch is edited in
- * place if the reader has seen no record from that time on; else a new branch is created.
+ * place if the user has seen no record from that time on; else a new branch is created.
  */
 export function editFrom(
   writer: SessionWriter,
@@ -197,7 +197,7 @@ function makeBranch(writer: SessionWriter, parent: Branch, parsed: Parsed, name:
 }
 
 /**
- * Adds a branch in the background; it is simulated once the reader opens it. Returns its id, or null if the document is
+ * Adds a branch in the background; it is simulated once the user opens it. Returns its id, or null if the document is
  * invalid.
  */
 export function addBranch(writer: SessionWriter, document: ScenarioDocument, name: string | null): string | null {

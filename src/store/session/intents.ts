@@ -21,7 +21,7 @@ export interface Intents {
   readonly edit: (document: ScenarioDocument, name: BranchName, own?: string | null) => readonly ParseIssue[]
   /**
    * Replaces the document by one that differs from `atMs` on, which may be before the cursor. Creates a branch if the
-   * reader has seen records from then on.
+   * user has seen records from then on.
    */
   readonly editFrom: (document: ScenarioDocument, atMs: number, name: BranchName) => readonly ParseIssue[]
   /** Copies the current branch at the cursor; edits of the copy leave the original unchanged. */
@@ -35,7 +35,7 @@ export interface Intents {
   /** Renames branches after a change of the language, by their ids. The causes of the names stay. */
   readonly translateBranches: (names: Readonly<Record<string, string>>, lang: Lang) => void
   readonly closeBranch: (id: string) => void
-  /** `glides`: the diagram scrolls smoothly, so that the reader can follow a single step. */
+  /** `glides`: the diagram scrolls smoothly, so that the user can follow a single step. */
   readonly seek: (cursor: Cursor, glides?: boolean) => void
   /** Ends the replay up to a link's moment and stays at the last simulated record. */
   readonly stopReplaying: () => void

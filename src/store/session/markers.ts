@@ -1,4 +1,4 @@
-/** Markers of a branch: moments that the reader named. If the run's past has changed, a marker is found by its time. */
+/** Markers of a branch: moments that the user named. If the run's past has changed, a marker is found by its time. */
 import type { TraceStore } from '#model/trace/store.ts'
 import { currentBranch, type Branch, type Cursor, type Marker, type Session } from './session.ts'
 

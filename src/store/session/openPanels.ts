@@ -61,7 +61,7 @@ export interface OpenPanels {
   readonly addsPart: boolean
   /** Whether the diagram labels each of its symbols. */
   readonly signs: boolean
-  /** Whether the reader holds the timeline slider. */
+  /** Whether the user holds the timeline slider. */
   readonly scrubbing: boolean
 }
 

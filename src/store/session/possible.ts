@@ -1,6 +1,6 @@
 /**
  * Faults that have an effect at the cursor, and why the others have none, derived from the scenario and the earlier
- * actions. The kernel decides in the end; this check only spares the reader actions without effect.
+ * actions. The kernel decides in the end; this check only spares the user actions without effect.
  */
 import { cutWaysOf } from '#model/actions/cutWays.ts'
 import { agentOf } from '#model/roles.ts'

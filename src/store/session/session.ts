@@ -16,7 +16,7 @@ import type { Settings } from '../persistence/settings.ts'
 export type { Lang } from '#content/locales/words.ts'
 export type { Cursor } from '#derive/view.ts'
 
-/** A moment that the reader marked. */
+/** A moment that the user marked. */
 export interface Marker {
   /** Ordinal of the record; -1: the start. */
   readonly ordinal: number
@@ -29,7 +29,7 @@ export interface Marker {
 /** A moment of a storyboard with its stored picture. */
 export interface SavedFrame {
   readonly caption: string
-  /** Record and virtual ms that the picture shows; the reader can return there. */
+  /** Record and virtual ms that the picture shows; the user can return there. */
   readonly ordinal: number
   readonly at: number
   readonly width: number
@@ -43,10 +43,10 @@ export interface Branch {
   /** Name of the action that created the branch; the first branch is named after the scenario. */
   readonly name: string
   /**
-   * Whether the reader named the branch. Otherwise the first branch is shown as the main one, in the reader's language.
+   * Whether the user named the branch. Otherwise the first branch is shown as the main one, in the user's language.
    */
   readonly isNamed?: boolean
-  /** Cause of a name that the page made; absent if the reader typed the name. */
+  /** Cause of a name that the page made; absent if the user typed the name. */
   readonly made?: Made | undefined
   readonly parent: string | null
   /** Virtual ms at which the branch diverges from its parent. */
@@ -62,13 +62,13 @@ export interface Branch {
   /** Virtual ms up to which the worker has simulated the run. */
   readonly aheadMs: number
   readonly halted: Halt | null
-  /** Ordinal of the last record that the reader has seen. */
+  /** Ordinal of the last record that the user has seen. */
   readonly seen: number
   /** Ascending by moment. */
   readonly markers: readonly Marker[]
   /** The storyboard that an earlier version stored. It opens as a lesson (`authoring/storyboardLesson.ts`). */
   readonly frames?: readonly SavedFrame[]
-  /** The reader's last position in this branch. */
+  /** The user's last position in this branch. */
   readonly cursor: Cursor
 }
 
@@ -92,7 +92,7 @@ export interface Notice {
   readonly details?: readonly ParseIssue[]
   /** Code of the error whose English text is the parameter `about`. */
   readonly cause?: CodedError | undefined
-  /** Action offered with the notice; the notice stays until the reader uses it or dismisses it. */
+  /** Action offered with the notice; the notice stays until the user uses it or dismisses it. */
   readonly act?: { readonly label: Key & `notice.${string}`; readonly run: () => void }
 }
 

@@ -18,7 +18,7 @@ describe('a panel of the lab', () => {
     expect(isOpen('shares')).toBe(false)
   })
 
-  it('stays closed after the reader closed it', () => {
+  it('stays closed after the user closed it', () => {
     const { app, isOpen } = lab()
     openItself(app, 'capacity')
     togglePanel(app, 'capacity')
@@ -65,7 +65,7 @@ describe('the inspector', () => {
     expect(isOpen('inspector')).toBe(true)
   })
 
-  it('stays closed for new selections after the reader closed it while a record was selected', () => {
+  it('stays closed for new selections after the user closed it while a record was selected', () => {
     const { app, isOpen } = lab()
     app.store.setState({ selection: { kind: 'component', id: 'master' } })
     togglePanel(app, 'inspector')

@@ -1,6 +1,6 @@
 /**
  * Panels of the lab that open automatically when they have content. Each opens automatically once in a scenario; a
- * panel that the reader opened or closed stays that way.
+ * panel that the user opened or closed stays that way.
  */
 import type { App } from '../app.ts'
 import type { OpenPanels } from './openPanels.ts'
@@ -15,7 +15,7 @@ const IN_OVERVIEW = { capacity: 'cluster', shares: 'drf' } as const
 export const CHOICE_KEYS = [...SIDE_PANELS, ...Object.values(IN_OVERVIEW)]
 type ChoiceKey = (typeof CHOICE_KEYS)[number]
 
-/** The reader's choice by panel; a panel without a choice opens automatically. */
+/** The user's choice by panel; a panel without a choice opens automatically. */
 export type PanelChoices = Readonly<Partial<Record<ChoiceKey, boolean>>>
 
 type Chosen = Pick<Session, 'selection' | 'settings' | 'view'>
@@ -40,14 +40,14 @@ export function isPanelOpen(name: SidePanel, session: Chosen, panels: Pick<OpenP
   return panelChoice(name, session) ?? opensItself(name, session, panels)
 }
 
-/** Opens a panel that has new content, unless the reader closed it. */
+/** Opens a panel that has new content, unless the user closed it. */
 export function openItself({ panels }: App, name: SidePanel): void {
   const { opened } = panels.getState()
   if (!opened.includes(name)) panels.setState({ opened: [...opened, name] })
 }
 
 /**
- * Opens or closes a panel at the reader's request. Closing an inspector that was opened without a selection does not
+ * Opens or closes a panel at the user's request. Closing an inspector that was opened without a selection does not
  * count as a choice: it still opens automatically for the next selection.
  */
 export function togglePanel({ store, panels, intents }: App, name: SidePanel): void {

@@ -1,4 +1,4 @@
-/** Tells the worker where the cursor rests: the reader's next edit will be there. */
+/** Tells the worker where the cursor rests: the user's next edit will be there. */
 import type { SessionStore } from '../session/session.ts'
 import type { SimClient } from './simClient.ts'
 

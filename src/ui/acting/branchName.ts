@@ -1,4 +1,4 @@
-/** Names for the branches of the reader's actions, with their causes, so that they follow the language. */
+/** Names for the branches of the user's actions, with their causes, so that they follow the language. */
 import type { Key, Params, FeatureTexts, Sentence, Texts, Words } from '#content/locales/words.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { BranchName, Origin, Part } from '#store/session/branchName.ts'

@@ -38,7 +38,7 @@ describe('the camera', () => {
     expect(camera.y).toBe(-36)
   })
 
-  it('stops following after the reader has scrolled', () => {
+  it('stops following after the user has scrolled', () => {
     const camera = new Camera()
     camera.go(2000, bounds, 0, false)
     camera.move(10, bounds)

@@ -1,6 +1,6 @@
 /**
  * Scroll position of the diagram: follows the cursor, scrolls smoothly to a position, and stops following when the
- * reader scrolls. Times in ms of real time.
+ * user scrolls. Times in ms of real time.
  */
 export const FOLLOW_AT = 0.75
 const GLIDE_NEAR_MS = 240
@@ -23,7 +23,7 @@ export interface Bounds {
 export class Camera {
   y = -HEAD_ROOM
   x = 0
-  /** Whether the view follows the cursor; false after the reader has scrolled away. */
+  /** Whether the view follows the cursor; false after the user has scrolled away. */
   follows = true
   private glide: Glide | null = null
 
@@ -37,7 +37,7 @@ export class Camera {
     this.y = clamped(y, bounds)
   }
 
-  /** Scrolls at the reader's request and stops following the cursor. */
+  /** Scrolls at the user's request and stops following the cursor. */
   move(dy: number, bounds: Bounds): void {
     this.follows = false
     this.set(this.y + dy, bounds)

@@ -150,7 +150,7 @@ export class Controller {
     this.keepPlace(before.model, input)
   }
 
-  /** Keeps the reader's position on the screen when zoom, depth or folds change. */
+  /** Keeps the user's position on the screen when zoom, depth or folds change. */
   private keepPlace(before: DiagramModel, input: Input): void {
     const { axis } = input.model
     const anchor = this.anchor ?? this.cursorAnchor(before, input)
@@ -339,7 +339,7 @@ export class Controller {
     return (this.scene?.density ?? null) !== null
   }
 
-  /** Sets the area that the reader drags, as heights on the screen; null removes it. */
+  /** Sets the area that the user drags, as heights on the screen; null removes it. */
   pick(area: readonly [number, number] | null): void {
     this.picked = area
     this.redraw()

@@ -115,7 +115,7 @@ describe('a finished run', () => {
     for (const share of shares) expect(share).toBeCloseTo(FOLLOW_AT)
   })
 
-  it('stays where the reader scrolled to while it plays, and returns to the cursor with the next step', () => {
+  it('stays where the user scrolled to while it plays, and returns to the cursor with the next step', () => {
     const camera = new Camera()
     const following = new Following(camera)
     const [one, two, three] = [0.5, 0.51, 0.52].map((share) => cursors[Math.floor(share * cursors.length)] as Cursor)

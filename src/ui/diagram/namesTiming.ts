@@ -5,7 +5,7 @@ const PAUSE_MS = 120
 /** Interval of the updates during playback; each one takes time from a frame. */
 export const PLAYING_MS = 500
 
-/** The cause of a drawing: a single step, playback, a gliding camera, or a gesture of the reader. */
+/** The cause of a drawing: a single step, playback, a gliding camera, or a gesture of the user. */
 export type Motion = 'step' | 'playback' | 'glide' | 'gesture'
 
 export class NamesTiming {
@@ -19,7 +19,7 @@ export class NamesTiming {
     this.update = update
   }
 
-  /** Records a move of the cursor by the reader, not by playback. */
+  /** Records a move of the cursor by the user, not by playback. */
   sought(isDragged: boolean): void {
     const now = performance.now()
     this.scrubs = isDragged || now - this.lastSeek < SCRUB_MS

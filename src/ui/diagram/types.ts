@@ -111,7 +111,7 @@ export interface DiagramProps {
    * the diagram.
    */
   readonly onController?: ((controller: Controller | null) => void) | undefined
-  /** The reader's markers. */
+  /** The user's markers. */
   readonly marks?: readonly Mark[] | undefined
   /** Whether the cursor moved by a single step, which the view follows smoothly; any other seek jumps. */
   readonly glides?: boolean | undefined
@@ -125,9 +125,9 @@ export interface DiagramProps {
   readonly onSelect: (ordinal: number | null) => void
   readonly onSeek: (cursor: Cursor) => void
   readonly onZoom: (zoom: number) => void
-  /** Called when the reader opens a folded repetition; see `ViewOptions.open`. */
+  /** Called when the user opens a folded repetition; see `ViewOptions.open`. */
   readonly onOpenFold: (ordinal: number) => void
-  /** Called when the reader closes an opened repetition. */
+  /** Called when the user closes an opened repetition. */
   readonly onCloseFold?: ((ordinal: number) => void) | undefined
   readonly onSelectLane?: ((lane: Lane, add: boolean) => void) | undefined
   readonly onLaneMenu: (lane: Lane, place: PagePosition) => void

@@ -8,7 +8,7 @@ import { Icon } from '../widgets/Icon.tsx'
 import { MenuButton, type MenuAction, type MenuGroup } from '../widgets/Menu.tsx'
 import styles from './topbar.module.css'
 
-/** Returns the display name of a branch; the first branch is called the main one until the reader renames it. */
+/** Returns the display name of a branch; the first branch is called the main one until the user renames it. */
 export function useBranchName(): (id: string) => string {
   const { store } = useApp()
   const { t } = useWords()

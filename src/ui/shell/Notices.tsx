@@ -8,7 +8,7 @@ import { Icon } from '../widgets/Icon.tsx'
 import { useIssueText } from '../widgets/issueText.ts'
 import styles from './shell.module.css'
 
-/** Time after which information disappears; errors stay until the reader closes them. */
+/** Time after which information disappears; errors stay until the user closes them. */
 const NEWS_MS = 8000
 
 export function noticeText({ maybe }: Words, { key, params }: Notice): string {

@@ -1,4 +1,4 @@
-/** Menu with the reader's stored runs, files, and the built-in scenarios with the question that each answers. */
+/** Menu with the user's stored runs, files, and the built-in scenarios with the question that each answers. */
 import type { BuiltInScenario } from '#content/scenarios/index.ts'
 import { loadBuiltIn, titleOf } from '#store/links/builtIn.ts'
 import type { Words } from '#content/locales/words.ts'

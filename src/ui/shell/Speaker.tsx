@@ -68,7 +68,7 @@ function EventSpeaker(): ReactNode {
       }, EVERY_MS)
       return () => clearInterval(timer)
     }
-    // This component is loaded late: the reader may have moved the cursor before.
+    // This component is loaded late: the user may have moved the cursor before.
     const isAtStart = told.current === null && newest(store.getState()) < 0
     let timer = isAtStart ? null : setTimeout(rest, REST_MS)
     const stop = store.subscribe((session, before) => {

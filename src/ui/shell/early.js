@@ -1,4 +1,4 @@
-// Runs before the first paint: applies the reader's theme and language, and decides whether the page is embedded and whether the
+// Runs before the first paint: applies the user's theme and language, and decides whether the page is embedded and whether the
 // story or the lab opens. Inlined by the build, which adds its hash to the content policy. Keep in line with persist.ts, app.ts
 // and start.ts.
 const { dataset } = document.documentElement
@@ -23,7 +23,7 @@ const codes = [lang, ...navigator.languages].map((tag) => String(tag).toLowerCas
 document.documentElement.lang = TAGS[codes.find((code) => Object.keys(TAGS).includes(code)) ?? 'en']
 const asked = new URLSearchParams(location.search)
 if (asked.get('embed') === '1') dataset.embed = ''
-// Links, embedded pages and lessons open the lab, and so do later visits of readers who used it before.
+// Links, embedded pages and lessons open the lab, and so do later visits of users who used it before.
 const returns = kept('mesoscope.lab') ?? kept('mesoscope.branches') ?? invited
 const isStory = /^#\/story(\/|$)/.test(location.hash)
 const isPlain = /^#?\/?$/.test(location.hash)

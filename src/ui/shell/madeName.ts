@@ -1,4 +1,4 @@
-/** Derives the name of a branch from its cause, in the reader's language. Loaded after a change of the language. */
+/** Derives the name of a branch from its cause, in the user's language. Loaded after a change of the language. */
 import type { Words } from '#content/locales/words.ts'
 import type { Origin } from '#store/session/branchName.ts'
 import type { ActionDraft } from '#store/session/possible.ts'

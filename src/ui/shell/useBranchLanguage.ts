@@ -1,4 +1,4 @@
-/** Translates the names that the page gave to branches, after the reader changed the language. */
+/** Translates the names that the page gave to branches, after the user changed the language. */
 import { useEffect } from 'react'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
 

@@ -9,7 +9,7 @@ export interface Sentence {
   readonly message: StoryMessage
   readonly n: number
   readonly count: number
-  /** The explanation, if the reader requested it; else empty. */
+  /** The explanation, if the user requested it; else empty. */
   readonly more: string
 }
 

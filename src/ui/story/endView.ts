@@ -18,7 +18,7 @@ function labLinkOf(door: LabLink, index: number, { say }: StoryWords): HTMLEleme
   made.setAttribute('type', 'button')
   made.dataset['do'] = `door.${door.id}`
   made.style.setProperty('--turn', String(index))
-  // The markup contains only the project's own drawings, no text of a run or reader.
+  // The markup contains only the project's own drawings, no text of a run or user.
   made.innerHTML = `<svg class="sketch" viewBox="0 0 72 48" aria-hidden="true">${door.picture}</svg>${CHEVRON}`
   made.firstElementChild?.after(element('b', '', say(door.title)), inHalves(element('span', ''), say(door.about)))
   return made

@@ -1,5 +1,5 @@
 /**
- * The animated launch in the opening: shows one message after the other in a loop, until the reader opens the story.
+ * The animated launch in the opening: shows one message after the other in a loop, until the user opens the story.
  */
 /** Delay of the first message after the first paint, or after the end of a round. */
 export const FIRST_MS = 600

@@ -1,6 +1,6 @@
 /**
- * The state of the story as data. Each message is animated; then time stops until the reader continues. Pressing Next
- * during a flight ends the flight. Source: the story waits for its reader.
+ * The state of the story as data. Each message is animated; then time stops until the user continues. Pressing Next
+ * during a flight ends the flight. Source: the story waits for its user.
  */
 export interface StoryState {
   readonly phase: 'opening' | 'told' | 'end'

@@ -14,7 +14,7 @@ export function saveSetting(choice: { readonly lang: Lang } | { readonly theme: 
   }
 }
 
-/** False if the reader has switched single keys off in the lab (WCAG 2.1.4). */
+/** False if the user has switched single keys off in the lab (WCAG 2.1.4). */
 export function hasSingleKeys(): boolean {
   try {
     return (JSON.parse(localStorage.getItem(SETTINGS_KEY) ?? '{}') as { shortcuts?: unknown }).shortcuts !== false

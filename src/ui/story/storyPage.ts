@@ -111,7 +111,7 @@ export class StoryPage {
     this.isGliding = before.phase === 'opening' && this.state.isMoving && event.do === 'next'
     if (this.state.phase === 'opening' && before.phase !== 'opening' && !this.isStill) this.loop.start()
     if (this.state.phase !== 'opening') this.loop.reset()
-    // Skips the rest of the end's entrance animation if the reader continues during it.
+    // Skips the rest of the end's entrance animation if the user continues during it.
     host.toggleAttribute('data-settled', before.phase === 'end' && this.state.phase === 'end' && !before.isMoving)
     this.render()
     this.wait()
@@ -211,7 +211,7 @@ export class StoryPage {
     if (this.timer !== null) clearTimeout(this.timer)
   }
 
-  /** The reader's position for the lab; empty on the opening. */
+  /** The user's position for the lab; empty on the opening. */
   place(): Arrival {
     const message = this.state.phase === 'opening' ? undefined : this.told[this.state.n - 1]
     return message && message.delivered >= 0 ? { record: message.delivered } : {}

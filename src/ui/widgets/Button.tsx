@@ -41,7 +41,7 @@ export function isMac(): boolean {
   return /Mac|iPhone|iPad/.test(navigator.userAgent)
 }
 
-/** First key of a command under the reader's settings, or undefined. */
+/** First key of a command under the user's settings, or undefined. */
 export function useChord(id: string): string | undefined {
   const settings = useSession((session) => session.settings)
   return keysOf(commandOf(id), settings)[0]

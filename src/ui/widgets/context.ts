@@ -45,7 +45,7 @@ export function useBranch<T>(select: (branch: Branch) => T): T {
   return useStore(useApp().store, (session) => select(currentBranch(session)))
 }
 
-/** Whether a panel of the lab is open, by the reader's choice or automatically. */
+/** Whether a panel of the lab is open, by the user's choice or automatically. */
 export function usePanel(name: SidePanel): boolean {
   const opened = useOpenPanels((panels) => panels.opened)
   return useSession((session) => isPanelOpen(name, session, { opened }))

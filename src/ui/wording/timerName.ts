@@ -1,4 +1,4 @@
-/** Name of a timer for readers: `agent ping timeout` instead of `agentPingTimeout`. */
+/** Name of a timer for users: `agent ping timeout` instead of `agentPingTimeout`. */
 import type { Words } from '#content/locales/words.ts'
 
 export function timerName({ maybe }: Pick<Words, 'maybe'>, name: string): string {

@@ -168,7 +168,7 @@ const oneWay: Story = (rng, document) => {
   return [step(rng, NOW, 'cutOneWay', { from, to }), ...(chance(rng, 80) ? [heal] : [])]
 }
 
-/** The reader answers an offer in place of the scheduler. */
+/** The user answers an offer in place of the scheduler. */
 const answered: Story = (rng) => [step(rng, NOW, 'answerOffer'), step(rng, [500, 5000], 'answerOffer')]
 
 /** Maintenance of a machine is scheduled, and sometimes cancelled. */

@@ -1,4 +1,4 @@
-/** Texts of “Now you decide”: the reader answers an offer, then chooses between frameworks. */
+/** Texts of “Now you decide”: the user answers an offer, then chooses between frameworks. */
 export default {
   title: 'Now you decide',
   'scheduler.title': 'You are the scheduler.',

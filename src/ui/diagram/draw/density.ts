@@ -51,7 +51,7 @@ export class DensityLayer {
       .attr('text-anchor', 'middle')
   }
 
-  /** Draws the area that the reader drags. */
+  /** Draws the area that the user drags. */
   private drawBand({ picked, left, top, origin, width }: Frame): void {
     this.band.shown(picked !== null)
     if (!picked) return

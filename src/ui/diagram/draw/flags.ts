@@ -1,4 +1,4 @@
-/** Draws the reader's markers: a dotted rule with the name on a flag next to the time axis. */
+/** Draws the user's markers: a dotted rule with the name on a flag next to the time axis. */
 import type { Frame } from './frame.ts'
 import styles from './flags.module.css'
 import type { WidthOf } from './measure.ts'

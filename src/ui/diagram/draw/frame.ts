@@ -23,7 +23,7 @@ export interface Frame {
   readonly left: number
   readonly width: number
   readonly height: number
-  /** Area that the reader drags, as heights on the screen, or null. */
+  /** Area that the user drags, as heights on the screen, or null. */
   readonly picked: readonly [top: number, bottom: number] | null
   readonly selection: number | null
   readonly hovered: number | null

@@ -1,4 +1,4 @@
-/** Mistakes of an app document by line, with suggestions, and buttons for automatic corrections. */
+/** Errors of an app document by line, with suggestions, and buttons for automatic corrections. */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { isMendable, judgeText, type Mistake, settingFor } from '#model/import/judge.ts'
 import { fillPlaceholders, findJsonDeviations, repairJson, placeholderNames } from '#model/import/near.ts'
@@ -57,7 +57,7 @@ interface MendingProps {
   readonly setText: (text: string) => void
   readonly cluster: ClusterView
   readonly framework: string
-  /** Whether mistakes are listed; false if each field shows its own. */
+  /** Whether errors are listed; false if each field shows its own. */
   readonly lines: boolean
 }
 

@@ -47,7 +47,7 @@ function KeyOf({ command }: { readonly command: Command }): ReactNode {
   )
 }
 
-/** Commands for lanes 1 to 9: only the first is listed, and others only if the reader has changed their keys. */
+/** Commands for lanes 1 to 9: only the first is listed, and others only if the user has changed their keys. */
 const OF_LANE = /^(lane|solo|goLane)(\d)$/
 
 function Keys(): ReactNode {

@@ -149,7 +149,7 @@ export function Actions(part: Part): ReactNode {
   const [chosen, setChosen] = useState<ActionName>('crashMaster')
   const name = names.includes(chosen) ? chosen : (names[0] ?? 'crashMaster')
   const actions = document.actions ?? []
-  /** The new action is placed one millisecond after the cursor, so that the reader sees its effect. */
+  /** The new action is placed one millisecond after the cursor, so that the user sees its effect. */
   const add = (): void => {
     const atMs = Math.floor(store.getState().cursor.at) + 1
     void change(withNewAction(document, name, atMs))

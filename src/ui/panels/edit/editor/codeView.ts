@@ -1,4 +1,4 @@
-/** The code editor: JSON with completion from the schema, and mistakes marked in the text. */
+/** The code editor: JSON with completion from the schema, and errors marked in the text. */
 import {
   autocompletion,
   type Completion,
@@ -16,7 +16,7 @@ import type { IssueText } from '../../../widgets/issueText.ts'
 import { readOnce } from './reading.ts'
 import { keyProposals, type Proposal, valueProposals } from './schemaAt.ts'
 
-/** Longer texts are parsed only when the reader pauses, so that typing stays fast. */
+/** Longer texts are parsed only when the user pauses, so that typing stays fast. */
 const LONG_TEXT = 100_000
 const REST_MS = 300
 
@@ -74,7 +74,7 @@ function complete(last: LastRead) {
   }
 }
 
-/** Mistakes with their ranges in the text; one that is not valid JSON has a mistake at its start. */
+/** Errors with their ranges in the text; one that is not valid JSON has an error at its start. */
 function diagnosticsOf(state: EditorState, issues: readonly ParseIssue[], issueText: IssueText): readonly Diagnostic[] {
   return issues.slice(0, 100).map(({ path, message, cause }) => {
     const { from, to } = rangeOf(state, path)
@@ -90,7 +90,7 @@ export interface CodeView {
 
 interface Heard {
   /**
-   * Called when the reader changes the text; for long texts after a pause, and before the editor or the page closes.
+   * Called when the user changes the text; for long texts after a pause, and before the editor or the page closes.
    */
   readonly onText: (text: string) => void
   readonly issueText: IssueText
@@ -144,7 +144,7 @@ export function openCode(parent: HTMLElement, text: string, label: string, { onT
   // Runs before the session's own listener, so that the last change is still stored.
   window.addEventListener('pagehide', finish, { capture: true })
   const setText = (next: string): void => {
-    // The reader is typing: the pending text takes precedence.
+    // The user is typing: the pending text takes precedence.
     if (timer !== null || next === view.state.doc.toString()) return
     told = true
     view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: next } })

@@ -1,5 +1,5 @@
 /**
- * Parses a scenario text once for the code view, the list of mistakes and the run, as a text of 2 MB takes a quarter of
+ * Parses a scenario text once for the code view, the list of errors and the run, as a text of 2 MB takes a quarter of
  * a second.
  */
 import { readScenario } from '#model/scenario/parse.ts'

@@ -15,7 +15,7 @@ const REST_MS = 250
 export interface Editing {
   readonly text: string
   readonly issues: readonly ParseIssue[]
-  /** The parsed document, or null while the text has mistakes. */
+  /** The parsed document, or null while the text has errors. */
   readonly document: ScenarioDocument | null
   readonly write: (text: string) => void
   /** Restores the text of the current scenario. */

@@ -25,7 +25,7 @@ import { openLogs } from '../../explain/logs/openLogs.ts'
 import { notifyOfWarnings } from './warnings.ts'
 import { submitAll, submitOptionsOf, type Submission, type SubmitOptions } from './submitting.ts'
 
-/** `alone`: the reader has not opened anything yet, so imported apps get a cluster of their own. */
+/** `alone`: the user has not opened anything yet, so imported apps get a cluster of their own. */
 export interface Arrival {
   readonly alone: boolean
 }

@@ -80,7 +80,7 @@ function Panels({ tab, setTab, ...shown }: PanelsProps): ReactNode {
 
 /** Shows details on the right side if there is enough room, as for a single run. */
 function Aside({ pair, labels, sides, other }: ShownProps): ReactNode {
-  // Comparing runs means comparing their messages, so the details are open unless the reader closed them.
+  // Comparing runs means comparing their messages, so the details are open unless the user closed them.
   const inspector = useSession((session) => session.settings.panels.inspector !== false)
   const room = useRoom()
   if (room !== 'desktop' || !inspector) return null

@@ -57,7 +57,7 @@ describe('the compared run, presented as the current one', () => {
     expect(beside.store.getState()).toBe(side)
   })
 
-  it('selects the counterpart of the current selection, until the reader focuses this side', () => {
+  it('selects the counterpart of the current selection, until the user focuses this side', () => {
     const { beside, store, sides, alignment } = page()
     const shared = alignment.shared - 1
     store.setState({ selection: record(shared) })

@@ -46,7 +46,7 @@ export function useDifferences(pair: Pair | null, sides: SidesStore): Navigation
   const app = useApp()
   const { intents, store } = app
   const [choice, setChosen] = useState<{ readonly k: number; readonly cursor: Cursor } | null>(null)
-  // The selection is valid until the reader moves the cursor.
+  // The selection is valid until the user moves the cursor.
   const holds = useSession((session) => session.cursor === choice?.cursor)
   const chosen = holds ? choice : null
   const choose = (k: number): void => {

@@ -13,7 +13,7 @@ export interface Pair extends Laid {
   readonly laid: Laid
 }
 
-/** The reader's view, adapted to compared runs: a common clock, and no folding of repetitions. */
+/** The user's view, adapted to compared runs: a common clock, and no folding of repetitions. */
 function useComparedView(): ViewOptions {
   const depth = useSession((session) => session.view.depth)
   const hidden = useSession((session) => session.view.hidden)

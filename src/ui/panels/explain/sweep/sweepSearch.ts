@@ -1,4 +1,4 @@
-/** State of the search. It is kept while the page is open, so that the reader can open a hit and return to the list. */
+/** State of the search. It is kept while the page is open, so that the user can open a hit and return to the list. */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { boundedDocument, type HitFound } from '#model/sweep/answers.ts'
 import { readKnobs, variantOf } from '#model/sweep/knobs.ts'

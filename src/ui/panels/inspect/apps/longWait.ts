@@ -1,4 +1,4 @@
-/** Finds the app that the reader is most likely to ask about. */
+/** Finds the app that the user is most likely to ask about. */
 import { appsAt } from '#derive/panels/seriesIndex.ts'
 import { isLooping } from '#derive/why/failures.ts'
 import { instancesOf, troubleOf } from '#derive/why/instances.ts'

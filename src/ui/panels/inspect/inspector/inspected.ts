@@ -26,7 +26,7 @@ export interface Inspected {
   readonly standsFor: (id: string) => string
   /** Sources of the behaviour in Mesos, Marathon or BCS. */
   readonly receipts: readonly Receipt[]
-  /** Whether the reader selected the record; false if it is the one at the cursor. */
+  /** Whether the user selected the record; false if it is the one at the cursor. */
   readonly chosen: boolean
 }
 

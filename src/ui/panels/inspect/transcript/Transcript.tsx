@@ -23,7 +23,7 @@ interface Scroller {
   readonly viewPx: number
 }
 
-/** Scroll position and visible height of the list without its head. Scrolls to the reader's row when that changes. */
+/** Scroll position and visible height of the list without its head. Scrolls to the user's row when that changes. */
 function useScroller(list: RefObject<HTMLDivElement | null>, here: number, count: number): Scroller {
   const [scroller, setScroller] = useState<Scroller>({ scrollPx: 0, viewPx: 400 })
   const shown = useRef(-1)

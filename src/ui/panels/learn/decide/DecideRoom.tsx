@@ -1,5 +1,5 @@
 /**
- * The page “Now you decide”: the reader first answers an offer as the scheduler, then chooses between two frameworks as
+ * The page “Now you decide”: the user first answers an offer as the scheduler, then chooses between two frameworks as
  * the allocator.
  */
 import { contendersAt, type Contenders, grantedTo } from '#derive/decide/contenders.ts'
@@ -98,7 +98,7 @@ function Scheduler({ onAnswered }: { readonly onAnswered: (answered: Answered) =
   )
 }
 
-/** Describes the effect of the reader's answer in the run, and the scheduler's own launches afterwards. */
+/** Describes the effect of the user's answer in the run, and the scheduler's own launches afterwards. */
 function laterText(
   { tell, list }: DecideWords,
   { running, waiting }: NonNullable<ReturnType<typeof useOutcome>>,
@@ -124,7 +124,7 @@ interface OnAgentProps {
   readonly own: Answer
 }
 
-/** The agent after the launches: the reader's apps first, then those added by the scheduler. */
+/** The agent after the launches: the user's apps first, then those added by the scheduler. */
 function OnAgent({ choice, running, own }: OnAgentProps): ReactNode {
   const words = useDecideWords()
   const { tell } = words
@@ -176,7 +176,7 @@ interface Asked {
 }
 
 /**
- * The allocation to decide; undefined while it is searched, null if there is none. Kept when the reader's answer
+ * The allocation to decide; undefined while it is searched, null if there is none. Kept when the user's answer
  * changes the run.
  */
 function useAllocation(): Asked | null | undefined {
@@ -195,7 +195,7 @@ function useAllocation(): Asked | null | undefined {
   return next
 }
 
-/** Result of the run with the reader's weight: the framework that gets the first offer. */
+/** Result of the run with the user's weight: the framework that gets the first offer. */
 function Weighted({ atMs, weight }: { readonly atMs: number; readonly weight: number }): ReactNode {
   const { tell } = useDecideWords()
   useBranch((branch) => branch.revision)

@@ -1,4 +1,4 @@
-/** Resources held by each framework, which the reader compares to choose the next one. */
+/** Resources held by each framework, which the user compares to choose the next one. */
 import type { Contender, Contenders } from '#derive/decide/contenders.ts'
 import type { CSSProperties, ReactNode } from 'react'
 import { frameworkName } from '../../../widgets/names.ts'

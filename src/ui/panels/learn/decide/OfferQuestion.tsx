@@ -1,4 +1,4 @@
-/** The reader answers an offer as the scheduler: launches apps, or declines the offer for some time. */
+/** The user answers an offer as the scheduler: launches apps, or declines the offer for some time. */
 import { type Answer, type OfferChoice, restOf } from '#derive/decide/offerChoice.ts'
 import { type CSSProperties, type ReactNode, useRef, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'

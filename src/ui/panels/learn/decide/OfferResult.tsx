@@ -1,4 +1,4 @@
-/** Compares the reader's answer with that of the run's scheduler, and explains the difference. */
+/** Compares the user's answer with that of the run's scheduler, and explains the difference. */
 import type { Answer, OfferChoice } from '#derive/decide/offerChoice.ts'
 import type { ReactNode } from 'react'
 import { frameworkName } from '../../../widgets/names.ts'

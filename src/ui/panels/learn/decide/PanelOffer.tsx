@@ -1,6 +1,6 @@
 /**
  * Question for the answer to an offer of the current run, as a panel. Waiting apps are blocks, and the run can continue
- * from the reader's answer.
+ * from the user's answer.
  */
 import { type Answer, answerIn, offerChoice, type OfferChoice } from '#derive/decide/offerChoice.ts'
 import { decideBranch } from '#store/learning/ownAnswer.ts'

@@ -1,6 +1,6 @@
 /**
- * Button shown after the reader chose another framework than the allocator: reruns the cluster with a weight that leads
- * to the reader's choice.
+ * Button shown after the user chose another framework than the allocator: reruns the cluster with a weight that leads
+ * to the user's choice.
  */
 import { DECIDE_TEXTS } from '#content/locales/features/decide.ts'
 import { type Contenders, WEIGHT_AHEAD_MS, weightFor } from '#derive/decide/contenders.ts'

@@ -17,7 +17,7 @@ export interface DecideWords extends Words {
   readonly memory: (memMb: number) => string
 }
 
-/** Name of the branch that continues with the reader's answer to an offer. */
+/** Name of the branch that continues with the user's answer to an offer. */
 export function answerBranch(words: Words, launch: readonly string[]): BranchName {
   return launch.length > 0
     ? partBranch(words, DECIDE_TEXTS, 'branch', { apps: launch })

@@ -23,7 +23,7 @@ function useFocus() {
 }
 
 /**
- * Ends the presentation when the reader leaves full screen. Opening the notes window may also leave full screen and
+ * Ends the presentation when the user leaves full screen. Opening the notes window may also leave full screen and
  * must not end it.
  */
 function useFullScreenEnd(end: () => void, keeps: () => boolean): void {
