@@ -1,5 +1,6 @@
 /** The words of the Overview: sentences by key, and names, amounts and lists for their placeholders. */
 import { naturalOrder } from '#base/naturalOrder.ts'
+import { CHAPTER_ROWS_TEXTS } from '#content/locales/features/chapterRows.ts'
 import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
 import type { Params, Say, Sentence } from '#content/locales/words.ts'
 import { quantities, resourcesOf } from '#model/resources.ts'
@@ -42,18 +43,20 @@ export function instancesOf(tasks: readonly Task[]): readonly Task[] {
 
 export class Phrases {
   readonly words: Formats
-  readonly t: Say<Counted<typeof CHAPTERS_TEXTS.en>>
-  private readonly texts: Readonly<Record<string, Sentence | undefined>>
+  readonly t: Say<Counted<typeof CHAPTERS_TEXTS.en & typeof CHAPTER_ROWS_TEXTS.en>>
+  private readonly lines: Readonly<Record<string, Sentence | undefined>>
+  private readonly rows: Readonly<Record<string, Sentence | undefined>>
 
   constructor(words: Formats) {
     this.words = words
-    this.texts = CHAPTERS_TEXTS[words.lang]
+    this.lines = CHAPTERS_TEXTS[words.lang]
+    this.rows = CHAPTER_ROWS_TEXTS[words.lang]
     this.t = (key, ...[params]) => this.say(key, params ?? {})
   }
 
   /** For keys that are made from data; empty if there is no such text. The Overview is shared as a picture. */
   say(key: string, params: Params = {}): string {
-    const sentence = this.texts[key]
+    const sentence = this.lines[key] ?? this.rows[key]
     return sentence === undefined ? '' : maskCredentials(this.words.say(sentence, params))
   }
 
