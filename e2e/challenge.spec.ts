@@ -1,5 +1,5 @@
 import type { Locator } from '@playwright/test'
-import type { Mesoscope } from './pages/mesoscope.ts'
+import { Mesoscope } from './pages/mesoscope.ts'
 import { expect, test } from './test.ts'
 
 const TITLE = /Waiting with half the cluster free/
@@ -15,7 +15,11 @@ async function open(mesoscope: Mesoscope, id: string): Promise<Locator> {
   return cardOf(mesoscope)
 }
 
-test('a challenge is solved with the page’s controls, and stays marked in the list', async ({ mesoscope, page }) => {
+test('a challenge is solved with the page’s controls, and stays marked in the list', async ({
+  mesoscope,
+  page,
+  browser,
+}) => {
   await page.setViewportSize({ width: 1366, height: 768 })
   await mesoscope.open()
   await mesoscope.run('command.gallery')
@@ -38,9 +42,19 @@ test('a challenge is solved with the page’s controls, and stays marked in the 
   await page.locator('[data-app="/big"] [aria-haspopup=menu]').click()
   await mesoscope.menuItem(mesoscope.word('apps.edit')).click()
   await mesoscope.dialog.getByLabel(mesoscope.word('submit.cpus'), { exact: true }).fill('1')
-  await mesoscope.dialog.getByRole('checkbox').check()
   await mesoscope.dialog.getByRole('button', { name: mesoscope.word('submit.update') }).click()
   await expect(status).toHaveText(mesoscope.word('goal.solved'))
+
+  // The address is the solution's link: another user sees it judged, but has not solved anything.
+  await expect(page).toHaveURL(/[?&]l=/)
+  await expect(async () => {
+    const other = new Mesoscope(await browser.newPage({ locale: 'en-US', serviceWorkers: 'block' }))
+    await other.page.goto(page.url())
+    await expect(cardOf(other).getByRole('status')).toHaveText(other.word('goal.solved'))
+    await other.run('command.gallery')
+    await expect(other.dialog).toContainText(other.word('gallery.progress', { solved: 0, total: 17 }))
+    await other.page.close()
+  }).toPass()
 
   await page.reload()
   await expect(status).toHaveText(mesoscope.word('goal.solved'))

@@ -72,8 +72,8 @@ const PORT = challenge('easy', {
         zh: '/lb 需要哪个端口？代理节点提供的又是哪些端口？',
       },
       {
-        en: 'Edit /lb and look at its network settings. One of them demands exactly the listed port on the host.',
-        zh: '编辑 /lb，查看它的网络设置：其中有一项要求主机上必须使用所列的端口。',
+        en: 'Edit /lb and look at its port settings. One of them demands exactly the listed port on the host.',
+        zh: '编辑 /lb，查看它的端口设置：其中有一项要求主机上必须使用所列的端口。',
       },
     ],
   },

@@ -60,8 +60,8 @@ const NEVER_READY = challenge('medium', {
         zh: '只有新实例就绪后，Marathon 才会停止旧实例。它是怎么知道新实例是否就绪的？',
       },
       {
-        en: 'Marathon sends readiness checks straight to the agent, not through the master. Do they arrive?',
-        zh: '就绪检查由 Marathon 直接发往代理节点，不经过管理节点。它们到达了吗？',
+        en: 'Marathon sends readiness checks straight to the agent, not through the master. Do they arrive? Break it › Cut link… lists the links.',
+        zh: '就绪检查由 Marathon 直接发往代理节点，不经过管理节点。它们到达了吗？“制造故障 › 断开链路…”中列出了各条链路。',
       },
     ],
   },

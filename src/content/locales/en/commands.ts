@@ -84,7 +84,7 @@ export default {
   'command.previousDifference': 'Previous difference',
   'command.restartWorker': 'Restart the simulator',
   'command.editor': 'Edit the scenario',
-  'command.gallery': 'Incident gallery',
+  'command.gallery': 'Challenges: the incident gallery',
   'command.find': 'Find me a run where…',
   'command.predict': 'Predict: pause at decisions and quiz me',
   'command.tour': 'Take the tour',

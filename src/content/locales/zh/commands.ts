@@ -86,7 +86,7 @@ export default {
   'command.previousDifference': '上一处差异',
   'command.restartWorker': '重启模拟器',
   'command.editor': '编辑场景',
-  'command.gallery': '事故案例',
+  'command.gallery': '挑战：事故案例',
   'command.find': '按条件查找运行…',
   'command.predict': '预测：在决策处停下来提问',
   'command.tour': '页面导览',

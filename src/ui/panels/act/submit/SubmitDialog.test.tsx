@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 import { screen } from '@testing-library/react'
 import { describe, expect, it } from 'vitest'
+import { GALLERY_LINKS } from '#content/gallery/links.fixture.ts'
 import { descriptionOf, fill, renderInApp } from '../../../render.fixture.tsx'
 import { SubmitDialog } from './SubmitDialog.tsx'
 
@@ -52,4 +53,14 @@ describe('the submit dialog', () => {
     fill(field('Command'), '')
     expect(dialogText()).toContain("AppDefinition must either contain one of 'cmd' or 'args'")
   })
+})
+
+it('shows an app’s own settings for an update, clears a removed list, and overrides its deployment', async () => {
+  const { link } = GALLERY_LINKS.find(({ id, run }) => id === 'impossible-spread' && run === 'shows')!
+  const { user, branch } = await renderInApp(<SubmitDialog about="/spread" />, { link })
+  const constraints = screen.getByRole<HTMLInputElement>('textbox', { name: /^Constraints/ })
+  expect(constraints.value).toBe('rack, GROUP_BY, 2')
+  fill(constraints, '')
+  await user.click(screen.getByRole('button', { name: 'Update app' }))
+  expect(branch().document.actions.at(-1)).toMatchObject({ do: 'updateApp', force: true, app: { constraints: [] } })
 })

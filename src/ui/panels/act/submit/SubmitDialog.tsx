@@ -20,7 +20,7 @@ import { type Draft, useDraft } from '../../../widgets/useDraft.ts'
 import { perform } from '../../../acting/perform.ts'
 import { type Doc, unshown } from './appForm.ts'
 import { AppFields } from './AppFields.tsx'
-import { changeText, EXAMPLES, freshText, printed } from './documents.ts'
+import { changeText, EXAMPLES, freshText, isDeploying, printed, withClearedLists } from './documents.ts'
 import { Mending } from './Mending.tsx'
 import { ReleaseNotes } from './ReleaseNotes.tsx'
 import { NoRoom, RoomPicture, useForecast } from './Room.tsx'
@@ -164,7 +164,7 @@ function useWriting(about: string | null): Writing {
     about === null ? freshText(session) : changeText(session, about),
   )
   const { text, setText } = draft
-  const [force, setForce] = useState(false)
+  const [force, setForce] = useState(() => about !== null && isDeploying(session, about))
   const document = useBranch((branch) => branch.document)
   // Depends on the document, as this dialog can change the cluster's settings.
   const cluster = useMemo(
@@ -179,9 +179,10 @@ function useWriting(about: string | null): Writing {
     const atMs = app.store.getState().cursor.at
     const more = force ? { force: true } : {}
     const isPod = about === null ? isPodDocument(doc) : cluster.pods.includes(about)
+    const body = about === null || isPod ? doc : withClearedLists(app.store.getState(), about, doc)
     const wish = isPod
       ? { ...podRequest(doc, about, force), framework }
-      : ({ do: about === null ? 'submitApp' : 'updateApp', framework, app: doc, ...more } as const)
+      : ({ do: about === null ? 'submitApp' : 'updateApp', framework, app: body, ...more } as const)
     if (!perform(app, words, wish)) return
     // A refused text is kept as a draft, so that it can be corrected.
     if (status < 300) draft.clear()

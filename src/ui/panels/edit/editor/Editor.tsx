@@ -106,7 +106,7 @@ export function Editor(): ReactNode {
   const { t } = useWords(EDITOR_TEXTS)
   const editing = useEditing()
   const bottom = useAbove('footer')
-  const [side, setSide] = useState<'json' | 'form'>('json')
+  const [side, setSide] = useState<'json' | 'form'>(panels.getState().lesson ? 'form' : 'json')
   const close = (): void => closeDialog(panels)
   const opener = useOpener()
   return (

@@ -28,7 +28,7 @@ const DEFAULT_LATENCY = [1, 5] as const
 function AgentRow({ document, change, agent, n }: Part & { readonly agent: AgentDocument; readonly n: number }) {
   const { t } = useWords(EDITOR_TEXTS)
   return (
-    <li className={styles.row}>
+    <li className={styles.row} data-agent-row>
       <Field label={t('editor.id')} value={agent.id} onChange={(id) => change(withAgent(document, n, { id }))} />
       <Field
         label={t('editor.resources')}

@@ -7,7 +7,7 @@ import { openNextChallenge, openSample, playToTime } from '#store/learning/chall
 import { canTravel } from '#store/session/undo.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Button, CommandButton } from '../../../widgets/Button.tsx'
-import { useApp, useSession, useWords } from '../../../widgets/context.ts'
+import { useApp, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
 import styles from './challenge.module.css'
 import { Checklist } from './Checklist.tsx'
 import { type Help, helpOf } from './help.ts'
@@ -91,6 +91,7 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
   const attempt = useAttempt(lesson, goal)
   const watch = useSample({ lesson, goal }, attempt)
   const canUndo = useSession((session) => canTravel(session, 'undo'))
+  const isEditing = useOpenPanels(({ dialog }) => dialog?.name === 'editor')
   const [revealed, setRevealed] = useState(0)
   const [isBroken, setBroken] = useState(false)
   const { outcome, verdict } = attempt
@@ -104,7 +105,7 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
   const labels = { cause: t('goal.showCause'), solution: t('goal.watch') }
   const hint = t('goal.hint', { n: revealed + 1, total: goal.hints?.length ?? 0 })
   return (
-    <div className={styles.goal}>
+    <div className={styles.goal} data-beside-editor={isEditing || undefined}>
       <div className={styles.story}>
         {children}
         <HelpList
