@@ -101,6 +101,7 @@ test('a trainer writes a lesson, and its link plays in a fresh browser', async (
   await expect(student.page).toHaveURL(/&p=3&l=/)
   await student.page.reload()
   await expect(lesson.player).toContainText(TEXTS[2])
+  await expect(subject).toHaveAttribute('data-task', /hello/)
   await lesson.next()
   await expect(lesson.player).toContainText(TEXTS[3])
   await lesson.next()
@@ -190,6 +191,7 @@ test('a lesson is presented, embedded, saved as a file, and found in the Learn l
 
   await page.goto(`/?embed=1${hash}`)
   await expect(editor.player).toContainText(MARKUP)
+  await expect.poll(async () => (await mesoscope.state()).record).toBe(120)
   await editor.next()
   await expect.poll(() => mesoscope.state()).toMatchObject({ record: 240, view: 'overview' })
 

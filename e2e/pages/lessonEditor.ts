@@ -61,9 +61,8 @@ export class LessonEditor {
 
   /** Adds a part at the cursor, and types its text where the focus is. */
   async addPart(text: string): Promise<void> {
-    const count = await this.parts.count()
     await this.add.click()
-    await expect(this.parts).toHaveCount(count + 1)
+    await expect(this.field('part.text')).toHaveValue('')
     await expect(this.field('part.text')).toBeFocused()
     await this.mesoscope.page.keyboard.insertText(text)
   }

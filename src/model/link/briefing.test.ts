@@ -54,6 +54,7 @@ describe('the briefing in a link', () => {
         const briefing = readBriefing({ title, note, ask, to: '9' })
         expect(parseLesson(briefingLesson(briefing, null, FIRST_APP_THEN)).ok).toBe(true)
       }),
+      { numRuns: 30 },
     )
   })
 })

@@ -61,11 +61,12 @@ function goToLane({ store, intents }: App, n: number): void {
 
 /** Copies a link to the current moment and shows a notice. */
 async function copyLink({ store, intents, panels, opener }: App): Promise<void> {
-  const [{ isRedacted, linkOf }, { playingLesson }, { readPublicAddress, sharedAddress }] = await Promise.all([
-    import('../links/writeLink.ts'),
-    import('../links/playingLesson.ts'),
-    import('../links/publicAddress.ts'),
-  ])
+  const [{ isRedacted, linkOf }, { playingLesson }, { isLocalAddress, readPublicAddress, sharedAddress }] =
+    await Promise.all([
+      import('../links/writeLink.ts'),
+      import('../links/playingLesson.ts'),
+      import('../links/publicAddress.ts'),
+    ])
   const lesson = playingLesson(panels.getState())
   const session = store.getState()
   const fragment = await linkOf(session, lesson)
@@ -73,6 +74,7 @@ async function copyLink({ store, intents, panels, opener }: App): Promise<void> 
   const copied = fragment !== null && (await copyText(`${page}${fragment}`))
   const done = isRedacted(session, lesson) ? 'notice.copiedRedacted' : 'notice.copied'
   intents.notify({ key: copied ? done : 'notice.notCopied', params: {}, tone: copied ? 'info' : 'warning' })
+  if (copied && isLocalAddress(page)) intents.notify({ key: 'notice.copiedLocal', params: {}, tone: 'info' })
 }
 
 /** Closes the topmost dialog, menu or search; else clears the selection; else ends the comparison. */

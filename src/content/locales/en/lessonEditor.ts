@@ -120,7 +120,8 @@ export default {
   problems: 'Fix this before you preview or share:',
   'problem.question': 'Part {n}: the question has no text.',
   'problem.correct': 'Part {n}: the correct answer has no text.',
-  'problem.name': 'Part {n}: a condition of the goal names no app, framework or agent.',
+  'problem.name': 'Part {n}: a condition of the goal lacks a name or a number.',
+  'problem.solution': 'Part {n}: the solution no longer fits the scenario. Record it again, or remove it.',
   'problem.other': 'Part {n}: {message}',
 
   'share.title': 'Share this lesson',

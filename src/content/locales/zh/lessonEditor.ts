@@ -122,7 +122,8 @@ export default {
   problems: '预览或分享前，请先修正：',
   'problem.question': '第 {n} 部分：问题没有内容。',
   'problem.correct': '第 {n} 部分：正确答案没有内容。',
-  'problem.name': '第 {n} 部分：目标的某个条件没有指定应用、框架或代理节点。',
+  'problem.name': '第 {n} 部分：目标的某个条件缺少名称或数量。',
+  'problem.solution': '第 {n} 部分：解法已不适用于当前场景。请重新录制或将其删除。',
   'problem.other': '第 {n} 部分：{message}',
 
   'share.title': '分享这门课程',

@@ -2,6 +2,9 @@
 import { translatedError } from '#content/locales/errorText.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
+import { applyPatch, type PatchOperation } from '#model/patch.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { parseScenario } from '#model/scenario/parse.ts'
 import { filled, finishedLesson } from '#store/authoring/lessonEdits.ts'
 import { isComplete } from './conditions.ts'
 import type { EditorWords } from './useEditor.ts'
@@ -12,19 +15,28 @@ export interface Problem {
   readonly text: string
 }
 
-function gapOf({ question, goal }: Part): 'question' | 'correct' | 'name' | null {
+function applies(change: readonly PatchOperation[], scenario: ScenarioDocument): boolean {
+  const patched = applyPatch(scenario, change)
+  return patched.ok && parseScenario(patched.value).ok
+}
+
+function gapOf(
+  { question, goal }: Part,
+  scenario: ScenarioDocument,
+): 'question' | 'correct' | 'name' | 'solution' | null {
   if (question && !filled(question.text)) return 'question'
   const answers = question?.answers ?? []
   // With all answers blank, it is an open question.
   if (answers.some(({ text }) => filled(text)) && answers.some(({ text, correct }) => correct && !filled(text)))
     return 'correct'
+  if (goal?.solution && !applies(goal.solution.change, scenario)) return 'solution'
   return goal && !goal.conditions.every(isComplete) ? 'name' : null
 }
 
 export function problemsOf(words: EditorWords, lesson: Lesson): readonly Problem[] {
   const { t } = words
   const gaps = lesson.parts.flatMap((one, part) => {
-    const gap = gapOf(one)
+    const gap = gapOf(one, lesson.scenario)
     return gap ? [{ part, text: t(`problem.${gap}`, { n: part + 1 }) }] : []
   })
   const parsed = parseLesson(finishedLesson(lesson))
