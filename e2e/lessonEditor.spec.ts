@@ -195,7 +195,7 @@ test('a lesson is presented, embedded, saved as a file, and found in the Learn l
   await editor.next()
   await expect.poll(() => mesoscope.state()).toMatchObject({ record: 240, view: 'overview' })
 
-  await mesoscope.open('#/s/two-frameworks?v=1')
+  await new Overview(mesoscope).open('#/s/two-frameworks?v=1&view=overview')
   await mesoscope.button('top.learn').click()
   await mesoscope.dialog.getByRole('button', { name: 'Delete: Mine' }).click()
   await editor.button('own.restore').click()
