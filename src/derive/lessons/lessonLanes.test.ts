@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { arrived } from '#content/lessons/events.ts'
 import { EXECUTORS } from '#content/lessons/executors.ts'
 import { SAYING_NO } from '#content/lessons/saying-no.ts'
 import { TWELVE_STEPS } from '#content/lessons/twelve-steps.ts'
@@ -29,7 +30,9 @@ describe('lanes of a moment', () => {
   })
 
   it('include the components that the record itself names', () => {
-    expect(at(EXECUTORS, 1, 2, 6)).not.toContain('agent-1')
-    expect(at(EXECUTORS, 3, 2, 2)).not.toContain('agent-1')
+    const registers = { moment: arrived('RegisterExecutorMessage') }
+    const lesson = { ...EXECUTORS, parts: [registers, registers] }
+    expect(at(lesson, 0, 2, 6)).not.toContain('agent-1')
+    expect(at(lesson, 1, 2, 2)).not.toContain('agent-1')
   })
 })

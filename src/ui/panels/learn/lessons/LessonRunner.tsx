@@ -30,7 +30,10 @@ const Terms = memo(function Terms({ lesson, part }: { readonly lesson: Lesson; r
   if (terms.length === 0) return null
   return (
     <details className={styles.terms}>
-      <summary>{`${t('lesson.terms')}${colon}${series(terms.map((term) => term[lang]))}`}</summary>
+      <summary>
+        {t('lesson.terms')}
+        <span>{`${colon}${series(terms.map((term) => term[lang]))}`}</span>
+      </summary>
       <dl>
         {terms.map((term) => (
           <div key={term.id}>
