@@ -159,8 +159,8 @@ export const ROLLING_UPGRADES: Lesson = {
       moment: arrived('instance_changed_event'),
       title: both('Marathon backs off', 'Marathon 开始退避'),
       text: both(
-        'After a failure, Marathon delays the next launch. The delay starts at 1 second and grows by a factor of 1.15 with every failure, up to 300 seconds.',
-        '失败之后，Marathon 会推迟下一次启动。延迟从 1 秒开始，每失败一次变为 1.15 倍，最长 300 秒。',
+        'After a failure, Marathon delays the next launch by 1 second. Each further failure makes the delay 1.15 times as long, up to 300 seconds. Here two instances have failed.',
+        '失败之后，Marathon 把下一次启动推迟 1 秒。之后每失败一次，延迟变为 1.15 倍，最长 300 秒。这里已有两个实例失败。',
       ),
       notes: both(
         'One second, then times 1.15. Ask after how many failures it reaches a minute: about thirty.',

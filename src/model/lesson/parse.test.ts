@@ -2,9 +2,10 @@ import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { fits } from '../scenario/schema.fixture.ts'
+import { documentSchema } from '../scenario/schema.ts'
 import { aLesson } from './lesson.fixture.ts'
 import { parseLesson } from './parse.ts'
-import { lessonSchema } from './schema.ts'
+import { LESSON, SHARED_SHAPES } from './shape.ts'
 import { lessonText } from './text.ts'
 
 const RUNS = { seed: 32, numRuns: 200 }
@@ -13,6 +14,12 @@ const TASK = { text: 'Crash it.', event: { type: 'action' }, solution: { do: 'cr
 const GOAL = { conditions: [{ kind: 'drained', agent: 'agent-1' }] }
 const withPart = (part: object) => ({ ...BASE, parts: [part] })
 const docs = (name: string) => readFileSync(new URL(`../../../docs/${name}`, import.meta.url), 'utf8')
+
+/** The published docs/lesson.schema.json. */
+function lessonSchema() {
+  const shared = new Map(Object.entries(SHARED_SHAPES).map(([name, shape]) => [shape, name]))
+  return documentSchema('Mesoscope lesson', LESSON, shared, 'lesson')
+}
 
 /** Replaces the value at a path that `turns` selects. */
 function damaged(value: unknown, [turn, ...turns]: readonly number[], other: unknown): unknown {

@@ -92,5 +92,8 @@ export const LESSON = object({
   sources: may(list(NAME, MAX.sources)),
 })
 
-/** Shapes that the schema writes once, by their names there. */
+/**
+ * Shapes that the schema writes once, by their names there.
+ * @internal
+ */
 export const SHARED_SHAPES = { title: TITLE, text: TEXT, view: VIEW, subject: SUBJECT, question: QUESTION, goal: GOAL }

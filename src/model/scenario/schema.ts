@@ -30,7 +30,10 @@ export function scenarioSchema(): JsonSchema {
   return documentSchema('Mesoscope scenario', SCENARIO, PARTS, '')
 }
 
-/** `root` is the document's path among the descriptions of `ABOUT`. */
+/**
+ * `root` is the document's path among the descriptions of `ABOUT`.
+ * @internal
+ */
 export function documentSchema(title: string, shape: Spec, parts: Parts, root: string): JsonSchema {
   const defs = [...parts].map(([spec, name]) => [name, schemaOf(parts, spec, name, true)] as const)
   return {

@@ -3,10 +3,8 @@ import { sameJson } from '#base/json.ts'
 import { LESSONS } from '#content/lessons/index.ts'
 import { documentLang } from '#content/locales/languages.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
-import { coded } from '#model/errors/coded.ts'
 import type { Lesson, LessonDocument } from '#model/lesson/document.ts'
 import { lessonText } from '#model/lesson/text.ts'
-import { issueAt } from '#model/scenario/read.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '../app.ts'
 import { builtIn, loadBuiltIn } from '../links/builtIn.ts'
@@ -104,17 +102,6 @@ export function beginLesson(app: App, lesson: Lesson, options: PlayOptions = {})
   attach(app, lesson, part, true)
   void goToPart(app, part)
   return []
-}
-
-/** Plays any lesson that `parseLesson` accepts. Returns the errors that prevent it. */
-export async function playLesson(
-  app: App,
-  document: LessonDocument,
-  options: PlayOptions = {},
-): Promise<readonly ParseIssue[]> {
-  const lesson = await resolveLesson(document)
-  if (lesson) return beginLesson(app, lesson, options)
-  return [issueAt('/scenario', coded('unknownBuiltIn', { id: document.scenario as string }))]
 }
 
 /** Shows the lesson that was open before a reload, if its run is the open one. */

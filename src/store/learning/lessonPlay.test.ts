@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { Reader } from './impatience.fixture.ts'
 import { learningOf } from './learning.ts'
 import { chooseAnswer } from './lessonAnswer.ts'
-import { beginLesson, playLesson } from './lessonOpening.ts'
+import { beginLesson, resolveLesson } from './lessonOpening.ts'
 import { backward, goToPart } from './lessonPlay.ts'
 
 const lessonOf = (...parts: Part[]): Lesson => ({ version: 1, kind: 'lesson', title: 'T', scenario: FIRST_APP, parts })
@@ -112,11 +112,10 @@ it('opens at a later part by performing the tasks before it, once', async () => 
 
 it('plays a document with a built-in scenario, saves no progress for a copy, and ends with another run', async () => {
   const { app } = await opened(SAYING_NO)
-  expect(await playLesson(app, { ...lessonOf({}), scenario: 'nope' })).toMatchObject([{ path: '/scenario' }])
-  expect(app.panels.getState().lesson).toBe(SAYING_NO)
-  expect(await playLesson(app, { ...lessonOf({}), scenario: 'first-app' })).toEqual([])
+  expect(await resolveLesson({ ...lessonOf({}), scenario: 'nope' })).toBeNull()
+  expect(beginLesson(app, await resolveLesson({ ...lessonOf({}), scenario: 'first-app' }))).toEqual([])
   expect(app.panels.getState().lesson?.scenario).toBe(FIRST_APP)
-  await playLesson(app, { ...SAYING_NO, title: 'Mine' })
+  beginLesson(app, await resolveLesson({ ...SAYING_NO, title: 'Mine' }))
   expect([app.panels.getState().lesson?.title, learningOf(app).getState().current]).toEqual(['Mine', null])
   app.intents.openDocument(FIRST_APP, { name: 'other', base: null })
   expect(app.panels.getState().lesson).toBeNull()

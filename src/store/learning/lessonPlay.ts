@@ -141,8 +141,11 @@ export function isSettled({ store }: App): boolean {
 export async function lead(app: App): Promise<NextResult> {
   const result = await onward(app)
   const { lesson } = app.panels.getState()
-  if (!lesson || result !== 'task' || !isSettled(app)) return result
+  if (!lesson || result !== 'task') return result
+  // An action that completes the task may be on its way, so the run must first be simulated past the cursor.
+  const { cursor } = app.store.getState()
+  if ((await simulateUntil(app, undefined, () => (isSettled(app) ? cursor : null))) !== cursor) return result
   const { part, task } = progressNow(app, lesson)
-  if (task === 'open') doTask(app, lesson, part)
+  if (task === 'open' && isSettled(app)) doTask(app, lesson, part)
   return result
 }
