@@ -148,7 +148,7 @@ interface Writing {
   readonly marathons: readonly string[]
   readonly draft: Draft
   /**
-   * Submits the app and plays the run. A document that Marathon refuses is only sent if the reader wants to see the
+   * Submits the app and plays the run. A document that Marathon refuses is only sent if the user wants to see the
    * refusal.
    */
   readonly send: () => void
