@@ -144,8 +144,8 @@ export const BCS_PROCESS: Lesson = {
       moment: task('TASK_RUNNING', 'scheduler'),
       title: both('Running again', '再次运行'),
       text: both(
-        'The executor has seen the new process and reported TASK_RUNNING.',
-        '执行器查询到了新进程，并上报 TASK_RUNNING。',
+        'The executor has seen the new process. Its TASK_RUNNING is just reaching the scheduler, which will update the list of apps next.',
+        '执行器已发现新进程。它的 TASK_RUNNING 刚刚到达调度器，应用列表随后就会更新。',
       ),
       task: {
         text: both('Stop the process game.', '停止进程 game。'),

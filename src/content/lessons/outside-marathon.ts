@@ -29,7 +29,7 @@ export const OUTSIDE_MARATHON: Lesson = {
     {
       moment: { atMs: 2000 },
       subject: { kind: 'agent', id: 'agent-1' },
-      title: both('Four CPUs are free, three are needed', '四个 CPU 空闲，需要三个'),
+      title: both('Eight CPUs are free, three are needed', '八个 CPU 空闲，需要三个'),
       text: both(
         'Marathon runs in the role dev, and an operator has given that role a quota. An app with three instances of 1 CPU is coming. Will they all run?',
         'Marathon 以角色 dev 运行，运维人员给这个角色设了配额。一个应用即将提交，有三个实例，每个 1 个 CPU。它们都能运行吗？',
@@ -56,8 +56,8 @@ export const OUTSIDE_MARATHON: Lesson = {
       moment: filtered('marathon', 'dev/agent-1'),
       title: both('An offer without CPUs', '没有 CPU 的邀约'),
       text: both(
-        'Two CPUs are idle, yet the offer has none: the allocator trims offers to what the role’s limit allows. All Marathon can report is “insufficient CPUs”.',
-        '有两个 CPU 空闲，邀约里却一个也没有：分配器会按角色的上限削减邀约。Marathon 只能报告“CPU 不足”。',
+        'Six CPUs are idle, yet the offer has none: the allocator trims offers to what the role’s limit allows. All Marathon can report is “insufficient CPUs”.',
+        '有六个 CPU 空闲，邀约里却一个也没有：分配器会按角色的上限削减邀约。Marathon 只能报告“CPU 不足”。',
       ),
       task: {
         text: both('Raise the limit of role dev to 4 CPUs.', '把角色 dev 的上限提高到 4 个 CPU。'),

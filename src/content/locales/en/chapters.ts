@@ -276,7 +276,8 @@ export default {
   'about.suppress': 'The master makes it no offers until it asks again.',
   'about.revive': 'This also clears the filters of its earlier declines.',
   'about.teardown': 'The master removes the framework and kills all its tasks.',
-  'about.crashScheduler': 'Its tasks run on until the framework’s failover timeout ends; then the master kills them.',
+  'about.crashScheduler':
+    'Its tasks keep running until the framework’s failover timeout ends; then the master kills them.',
   'about.crashMaster': 'Running tasks are not affected. Nothing is offered or launched until a master leads again.',
   'about.restartMaster':
     'The new master knows only the list of agents. It learns the rest as agents and schedulers register again.',
