@@ -19,7 +19,7 @@ const PATTERNS: readonly (readonly [FailureKind, RegExp])[] = [
   ['memory', /LIMITATION_MEMORY|Memory limit exceeded|Container exited with status 137|\bOOM\b/i],
   ['register', /EXECUTOR_REGISTRATION_TIMEOUT|Executor did not register/i],
   ['fetch', /Failed to fetch|during fetching|while fetching/i],
-  ['pull', /Failed to launch container.*(?:\bpull|manifest|\bimage\b|provisioning)/is],
+  ['pull', /Failed to launch container.*(?:\bpull|manifest|\bimage\b|provisioning)|when trying to get the manifest/is],
   ['start', /CONTAINER_LAUNCH_FAILED|Failed to launch container/i],
   ['health', /health check failed/i],
   ['exit', /exited with status|terminated with signal/i],

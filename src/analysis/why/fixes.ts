@@ -6,12 +6,14 @@ import { explain, waiterOf } from '#derive/why/explain.ts'
 import type { WhyContext } from '#derive/why/moment.ts'
 import { idleWaiter, type Waiter } from '#derive/why/waiter.ts'
 import type { Explanation, Fix, Remedies, Subject, Why } from '#model/questions.ts'
+import { podBehind } from '#model/marathon/podDocument.ts'
 import { applyPatch } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { candidates } from './changes/candidates.ts'
 import type { Case, Change } from './changes/case.ts'
 import { lockedOut } from './changes/locked.ts'
 import { placeOfApp, placeOfTasks } from './changes/place.ts'
+import { placeOfPod } from './changes/pod.ts'
 import { inOrder } from './changes/order.ts'
 import { asActions } from './changes/update.ts'
 import { type Budget, budgetOf, MAX_EVENTS, MAX_EVENTS_OF_ONE } from './budget.ts'
@@ -69,8 +71,10 @@ function caseOf(document: ScenarioDocument, moment: WhyContext, explanation: Exp
   const { framework, firstTask } = waiter
   const { at } = moment
   const app = 'app' in explanation ? explanation.app : waiter.point?.id
+  const refused = app ? lockedOut(document, moment) : []
+  const ofPod = app && (!waiter.point || podBehind(waiter.point.app)) ? placeOfPod(document, app, at, refused) : null
   const place = app
-    ? placeOfApp(document, app, at, lockedOut(document, moment))
+    ? (ofPod ?? placeOfApp(document, app, at, refused))
     : firstTask === null
       ? null
       : placeOfTasks(document, framework, firstTask)

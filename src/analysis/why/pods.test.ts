@@ -1,14 +1,95 @@
 import { describe, expect, it } from 'vitest'
-import { cluster, explainAt } from './incidents.fixture.ts'
+import { FULL_BUDGET } from './budget.ts'
+import { explainWithFixes } from './explainWithFixes.ts'
+import { cluster, explainAt, momentOf } from './incidents.fixture.ts'
+
+const container = (name, more = {}) => ({
+  name,
+  resources: { cpus: 0.5, mem: 64 },
+  exec: { command: { shell: 'sleep 600' } },
+  ...more,
+})
+
+function withPod(second, more = {}, role = '*') {
+  const body = { id: '/pair', containers: [container('one'), container('two', second)], ...more }
+  const post = { atMs: 2000, do: 'request', framework: 'marathon', method: 'POST', path: '/v2/pods', body }
+  const frameworks = [{ id: 'marathon', kind: 'marathon', role }]
+  return cluster([{ id: 'a', resources: 'cpus:4;mem:4096;disk:10000' }], [post], { frameworks, untilMs: 40_000 })
+}
+
+const explained = (...pod) => explainAt(withPod(...pod), '/pair', 40_000)
+const changesOf = ({ fixes }, does) =>
+  fixes.find((fix) => fix.does === does)?.change.map(({ path, value }) => [path.replace('/actions/0/body', ''), value])
 
 describe('a waiting pod', () => {
-  it('is explained by the sum of its containers and its executor', () => {
-    const exec = { command: { shell: 'sleep 600' } }
-    const containers = ['one', 'two'].map((name) => ({ name, resources: { cpus: 2, mem: 64 }, exec }))
-    const body = { id: '/pair', containers }
-    const post = { atMs: 2000, do: 'request', framework: 'marathon', method: 'POST', path: '/v2/pods', body }
-    const document = cluster([{ id: 'a', resources: 'cpus:4;mem:4096;disk:10000' }], [post])
-    const { agents } = explainAt({ ...document, untilMs: 30_000 }, '/pair', 30_000)
-    expect(agents[0].misfits).toMatchObject([{ reason: 'InsufficientCpus', needed: '4.1' }])
+  it('is explained by the sum of its containers and its executor, and helped by smaller containers', () => {
+    const answer = explained({ resources: { cpus: 4.5, mem: 64 } })
+    expect(answer.agents[0].misfits).toMatchObject([{ reason: 'InsufficientCpus', needed: '5.1' }])
+    expect(changesOf(answer, 'ask')).toEqual([
+      ['/containers/0/resources/cpus', 0.39],
+      ['/containers/1/resources/cpus', 3.51],
+    ])
+  })
+
+  it('is helped by a dynamic port', () => {
+    const answer = explained({ endpoints: [{ name: 'http', hostPort: 80 }] })
+    expect(changesOf(answer, 'anyPort')).toEqual([['/containers/1/endpoints/0/hostPort', 0]])
+  })
+
+  it('is helped by dropping a constraint', () => {
+    const constraints = [{ fieldName: 'rack', operator: 'IS', value: 'r9' }]
+    const answer = explained({}, { scheduling: { placement: { constraints } } })
+    expect(answer.fixes[0]).toMatchObject({ does: 'dropConstraint', facts: { constraint: 'rack IS r9' } })
+  })
+
+  it('is helped by a volume on the root disk', () => {
+    const volumes = [{ name: 'data', persistent: { type: 'mount', size: 100 } }]
+    const answer = explained({ volumeMounts: [{ name: 'data', mountPath: 'data' }] }, { volumes }, 'prod')
+    expect(answer.why).toBe('InsufficientDisk')
+    expect(changesOf(answer, 'rootVolume')).toEqual([['/volumes/0/persistent', { type: 'root', size: 100 }]])
+  })
+
+  it('that Marathon refused is explained by the refusal', () => {
+    const answer = explained({ name: 'one' })
+    expect([answer.why, answer.facts.how]).toEqual(['NotDeployed', 'refused'])
+  })
+})
+
+describe('a failing pod', () => {
+  const HUNGRY = { environment: { MESOSCOPE_MEMORY: '900' } }
+
+  it('gets more memory for the container that needs it', () => {
+    const answer = explained(HUNGRY)
+    expect([answer.failures.kind, answer.fixes[0].does]).toEqual(['memory', 'moreMemory'])
+    expect(changesOf(answer, 'moreMemory')).toEqual([['/containers/1/resources/mem', 1024]])
+  })
+
+  it('is replaced by a request where only actions are tried', () => {
+    const document = withPod(HUNGRY)
+    const budget = { ...FULL_BUDGET, fromMoment: true }
+    const { fixes } = explainWithFixes(document, momentOf(document, 40_000), { app: '/pair' }, budget)
+    expect(fixes[0].change[0].value).toMatchObject({ method: 'PUT', path: '/v2/pods/pair', query: { force: 'true' } })
+  })
+
+  it('gets a longer grace period for the container that starts slowly', () => {
+    const healthCheck = {
+      exec: { command: { shell: 'true' } },
+      gracePeriodSeconds: 1,
+      intervalSeconds: 2,
+      timeoutSeconds: 1,
+      delaySeconds: 1,
+    }
+    const answer = explained({ healthCheck, environment: { MESOSCOPE_HEALTHY_AFTER: '60' } })
+    expect([answer.failures.kind, answer.fixes[0].does]).toEqual(['health', 'longerGrace'])
+  })
+
+  it.each([
+    ['exit', { exec: { command: { shell: 'sleep 2; exit 3' } } }],
+    ['pull', { image: { kind: 'DOCKER', id: 'nginx' }, environment: { MESOSCOPE_PULL: 'fail' } }],
+    ['fetch', { artifacts: [{ uri: 'https://files.example/a.tgz' }], environment: { MESOSCOPE_FETCH: 'fail' } }],
+    ['start', { environment: { MESOSCOPE_START: 'fail' } }],
+  ])('whose second container is broken (%s) gets no false cure', (kind, second) => {
+    const { failures, fixes } = explained(second)
+    expect([failures, fixes]).toMatchObject([{ kind, broken: true, looping: true }, []])
   })
 })

@@ -2,6 +2,7 @@
 import type { FailureKind } from '#model/failureKind.ts'
 import { type LaunchFailures, MEMORY_GROWTH_MS } from '#model/launchFailures.ts'
 import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
+import { podBehind } from '#model/marathon/podDocument.ts'
 import { mannerOf, processOf } from '#model/process.ts'
 import type { Failures, WhyFacts } from '#model/questions.ts'
 import { type AppFailures, type AppPoint, appSeries } from '#model/trace/series.ts'
@@ -25,8 +26,42 @@ export interface Behavior extends LaunchFailures {
   readonly fragileMs: number
 }
 
-export function behaviorOf({ scenario, at }: Pick<WhyContext, 'scenario' | 'at'>, { id, app }: AppPoint): Behavior {
-  const { cmd, args = [], env = {} } = (app ?? {}) as AppDocument
+type Moment = Pick<WhyContext, 'scenario' | 'at'>
+
+interface PodDocument {
+  readonly environment?: AppDocument['env']
+  readonly containers: readonly {
+    readonly environment?: AppDocument['env']
+    readonly exec?: { readonly command: { readonly shell?: string; readonly argv?: readonly string[] } }
+  }[]
+}
+
+/** One for each process: that of an app, or those of a pod's containers. */
+export function behaviorsOf(moment: Moment, { id, app }: AppPoint): readonly Behavior[] {
+  const pod = podBehind(app) as PodDocument | null
+  if (!pod) return [processBehavior(moment, id, app ?? {})]
+  return pod.containers.map(({ environment, exec }) => {
+    const { shell = null, argv = [] } = exec?.command ?? {}
+    return processBehavior(moment, id, { cmd: shell, args: argv, env: { ...pod.environment, ...environment } })
+  })
+}
+
+/** A pod fails with the first container that fails, and finishes with the last. */
+export function behaviorOf(moment: Moment, point: AppPoint): Behavior {
+  const all = behaviorsOf(moment, point)
+  const exits = all.flatMap(({ exit }) => exit ?? []).sort((a, b) => a.afterMs - b.afterMs)
+  const memory = all.flatMap(({ memoryMb }) => memoryMb ?? [])
+  const startups = all.flatMap(({ startupMs }) => startupMs ?? [])
+  return {
+    steps: [...new Set(all.flatMap(({ steps }) => steps))],
+    exit: exits.find(({ exitCode }) => exitCode !== 0) ?? (exits.length === all.length ? exits.at(-1) : null) ?? null,
+    memoryMb: memory.length > 0 ? Math.max(...memory) : null,
+    startupMs: startups.length === all.length ? Math.max(...startups) : null,
+    fragileMs: Math.max(...all.map(({ fragileMs }) => fragileMs)),
+  }
+}
+
+function processBehavior({ scenario, at }: Moment, id: string, { cmd, args = [], env = {} }: AppDocument): Behavior {
   const texts = Object.entries(env).filter((entry): entry is [string, string] => typeof entry[1] === 'string')
   const environment = { MARATHON_APP_ID: id, ...Object.fromEntries(texts) }
   const faults = launchFaultsAt(scenario.actions, at).filter((fault) => fault.app !== undefined)

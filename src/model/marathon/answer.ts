@@ -10,8 +10,8 @@ import { Findings, type MarathonError, notValid, refusal } from './errors.ts'
 import type { GroupDependencies } from './dependencies.ts'
 import { canonicalPath, segments } from './ids.ts'
 import { type Json, type JsonObject, describeFault, parseJson } from './jsonText.ts'
-import { migrate } from './migrate.ts'
-import { assignServicePorts, normalise, servicePorts } from './normalise.ts'
+import { hasVolumes, migrate } from './migrate.ts'
+import { assignServicePorts, normalise } from './normalise.ts'
 import { readApp, readUpdate, withDefaults } from './read.ts'
 import { checkCanonical, checkDefinition, checkTree } from './rules.ts'
 import { checkDeprecated } from './rulesDeprecated.ts'
@@ -149,11 +149,10 @@ function admit(app: App, old: App | null, cluster: ClusterView): Result<App, Mar
   if (definition.any) return err(notValid(definition))
   const tree = new Findings()
   checkTree(app, cluster, tree)
-  checkSharing([...cluster.apps.filter(({ id }) => id !== app.id), app], tree)
+  if (hasVolumes(app, 'external') || hasVolumes(app, 'csi'))
+    checkSharing([...cluster.apps.filter(({ id }) => id !== app.id), app], tree)
   if (tree.any) return err(notValid(tree))
-  const taken = new Set<number>()
-  for (const other of cluster.apps) for (const port of servicePorts(other)) taken.add(port)
-  const assigned = assignServicePorts(app, old, taken, cluster.servicePorts)
+  const assigned = assignServicePorts(app, old, cluster.apps, cluster.servicePorts)
   if (!assigned.ok || old === null) return assigned
   const change = new Findings()
   checkResidentUpdate(old, assigned.value, change)

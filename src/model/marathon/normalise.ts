@@ -128,26 +128,29 @@ export function servicePorts(app: App): readonly number[] {
 
 /**
  * Replaces each service port 0 by one of the old app's ports, else by the lowest unused port.
- * @param taken service ports of every app in the cluster, the old version of this one included
+ * @param others every app in the cluster, the old version of this one included
  */
 export function assignServicePorts(
   app: App,
   old: App | null,
-  taken: ReadonlySet<number>,
+  others: readonly App[],
   range: NonNullable<Settings['servicePorts']> = SERVICE_PORTS,
 ): Result<App, MarathonError> {
   const given = servicePorts(app)
   const { low, high } = range
   const reuse = (old === null ? [] : servicePorts(old)).filter((p) => p >= low && p <= high && !given.includes(p))
-  const used = new Set([...taken, ...given, ...(old === null ? [] : servicePorts(old))])
+  // Flags by port: with thousands of apps, a set for each request would take most of a run's time.
+  const used = new Uint8Array(high + 1)
+  for (const each of given.includes(0) ? [...others, app, old ?? app] : [])
+    for (const port of servicePorts(each)) used[port] = 1
   const assigned: number[] = []
   let next = low
   for (const port of given) {
-    while (used.has(next)) next += 1
+    while (used[next] === 1) next += 1
     const found = port !== 0 ? port : (reuse.shift() ?? next)
     if (found > high && port === 0)
       return err(refusal(500, `All ports in the range [${low}-${high}] are already in use`))
-    used.add(found)
+    used[found] = 1
     assigned.push(found)
   }
   return ok(withServicePorts(app, assigned))

@@ -251,12 +251,11 @@ export interface Neighbours {
 
 /** Stage 6: rules for the root group. Source: Group.scala, RootGroup.scala. */
 export function checkTree(app: App, around: Neighbours, findings: Findings): void {
-  const others = around.apps.map(({ id }) => id)
   const prefix = `${app.id}/`
   const isBelow = (id: string): boolean => id.startsWith(prefix)
-  const isGroup = around.groups.includes(app.id) || others.some(isBelow) || around.pods.some(isBelow)
+  const isGroup = around.groups.includes(app.id) || around.pods.some(isBelow)
   const above = groupsAbove(app.id)
-  const clash = isGroup || others.some((id) => above.includes(id))
+  const clash = isGroup || around.apps.some(({ id }) => isBelow(id) || above.includes(id))
   findings.demand(!clash, '/', 'Groups and Applications may not have the same identifier.')
   findings.demand(
     !around.pods.some((id) => above.includes(id)),
@@ -264,6 +263,7 @@ export function checkTree(app: App, around: Neighbours, findings: Findings): voi
     'Groups and Pods may not have the same identifier.',
   )
   findings.demand(!around.pods.includes(app.id), '/', 'Applications and Pods may not share the same id')
+  if (app.dependencies.length === 0 && (around.groupDependencies?.size ?? 0) === 0) return
   const all = [...around.apps.filter(({ id }) => id !== app.id), app]
   findings.demand(!hasCycle(all, around.groupDependencies), '/', 'Dependency graph has cyclic dependencies.')
 }

@@ -2,6 +2,7 @@
 import { isPlainObject } from '#base/json.ts'
 import type { Params, Words } from '#content/locales/words.ts'
 import type { ActionName } from '#model/actions/actions.ts'
+import { podOfAction } from '#model/marathon/podDocument.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { agentName, componentName, frameworkName } from '../widgets/names.ts'
 import { actionName } from '../wording/actionName.ts'
@@ -37,6 +38,9 @@ export function labelWith(words: Words, name: ActionName, params: Params): strin
 }
 
 export function actionLabel(words: Words, draft: ActionDraft): string {
+  const pod = podOfAction(draft)
+  if (pod && draft.do === 'request')
+    return labelWith(words, draft.method === 'POST' ? 'submitApp' : 'updateApp', { name: String(pod['id'] ?? '') })
   const name = subjectOf(words, draft)
   if (draft.do === 'restartScheduler' && draft.takeover === true) return words.t('act.takeover', { name })
   return labelWith(words, draft.do, {

@@ -2,6 +2,7 @@
 import type { AppAt } from '#derive/panels/seriesIndex.ts'
 import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
+import { podBehind } from '#model/marathon/podDocument.ts'
 import { labelsText, resourcesOf, scalarMilli } from '#model/resources.ts'
 import { type ActionDraft, refusalOf } from '#store/session/possible.ts'
 import type { Cluster } from './cluster.ts'
@@ -78,9 +79,11 @@ const reservations: Finder = ({ scenario, at }) => {
 }
 
 const FINDERS: Readonly<Partial<Record<ActionName, Finder>>> = {
-  updateApp: apps((app) => ({ app: { id: app.id, instances: app.wanted + 1 }, ...forced(app) })),
+  updateApp: apps((app) =>
+    podBehind(app.app) ? null : { app: { id: app.id, instances: app.wanted + 1 }, ...forced(app) },
+  ),
   scaleApp: apps((app) => ({ app: app.id, instances: app.wanted + 1, ...forced(app) })),
-  restartApp: apps((app) => ({ app: app.id, ...forced(app) })),
+  restartApp: apps((app) => (podBehind(app.app) ? null : { app: app.id, ...forced(app) })),
   destroyApp: apps(({ id }) => ({ app: id, force: true })),
   resetDelay: apps(({ id, queued }) => (queued > 0 ? { app: id } : null)),
   cancelDeployment: apps(({ id, deployments }) => (deployments.length > 0 ? { app: id } : null)),

@@ -1,9 +1,11 @@
 /** Proposes changes of an instance's demand: fewer resources, other ports, other constraints. */
 import { SCALARS, type ScalarName } from '#derive/why/demand.ts'
+import { listAt } from '#model/import/dump/values.ts'
 import type { DiskNeed } from '#model/marathon/disks.ts'
 import { formatMilli, quantities, resourcesOf } from '#model/resources.ts'
-import { type Case, type Change, setting } from './case.ts'
+import { type Case, type Change, type Path, setting } from './case.ts'
 import type { AppSource } from './place.ts'
+import { containersOf, shrunk } from './pod.ts'
 
 /** Minimum share of each resource that a program needs: it is slow with few CPUs, and killed with too little memory. */
 const LEAST_SHARES: Readonly<Record<ScalarName, number>> = { cpus: 0.25, gpus: 0.25, mem: 0.5, disk: 0.5 }
@@ -15,15 +17,20 @@ const SHORTAGES: ReadonlySet<string> = new Set([
 ])
 
 interface KeptVolume {
-  /** Index among the container's volumes. */
-  readonly index: number
+  /** Path of its key `persistent`. */
+  readonly path: Path
   readonly size: number
+  readonly type: DiskNeed['type'] | undefined
 }
 
 /** Persistent volumes of a resident app, which take disk in addition to the app's own. */
-function volumesOf({ values }: AppSource): readonly KeptVolume[] {
-  const { volumes = [] } = (values['container'] ?? {}) as { volumes?: { persistent?: { size?: number } }[] }
-  return volumes.flatMap(({ persistent }, index) => (persistent ? [{ index, size: persistent.size ?? 0 }] : []))
+function volumesOf({ values, pathOf, podPath }: AppSource): readonly KeptVolume[] {
+  const holder = podPath ? values : (values['container'] ?? {})
+  const { volumes = [] } = holder as { volumes?: { persistent?: Partial<DiskNeed> }[] }
+  return volumes.flatMap(({ persistent }, index) => {
+    const path = [...(podPath ?? pathOf('container')), 'volumes', index, 'persistent']
+    return persistent ? [{ path, size: persistent.size ?? 0, type: persistent.type }] : []
+  })
 }
 
 /** Shrinks the largest volume until all fit; null if that is not enough. */
@@ -31,7 +38,7 @@ function smallerVolume({ document }: Case, place: AppSource, missingMb: number):
   const [largest] = volumesOf(place).toSorted((a, b) => b.size - a.size)
   const value = Math.floor((largest?.size ?? 0) - missingMb)
   if (!largest || value < largest.size * LEAST_SHARES.disk) return null
-  const path = [...place.pathOf('container'), 'volumes', largest.index, 'persistent', 'size']
+  const path = [...largest.path, 'size']
   const size = (largest.size - value) / largest.size
   return { operations: [setting(document, path, value)], size, does: 'smallerVolume', facts: { mb: value } }
 }
@@ -45,7 +52,11 @@ function less(of: Case, place: AppSource, free: ReadonlyMap<string, number>): Ch
   if (short.length === 1 && short[0] === 'disk' && volumesOf(place).length > 0)
     return smallerVolume(of, place, (demand.scalars.disk - there('disk')) / 1000)
   if (short.length === 0 || short.some((name) => there(name) < demand.scalars[name] * LEAST_SHARES[name])) return null
-  const operations = short.map((name) => setting(of.document, place.pathOf(name), there(name) / 1000))
+  const operations = short.flatMap((name) =>
+    place.podPath
+      ? shrunk(of.document, place, name, (demand.scalars[name] - there(name)) / 1000)
+      : [setting(of.document, place.pathOf(name), there(name) / 1000)],
+  )
   const size = short.reduce((sum, name) => sum + 1 - there(name) / demand.scalars[name], 0)
   const resources = short.map((name) => `${name}:${formatMilli(there(name))}`).join(';')
   return { operations, size, does: 'ask', facts: { resources } }
@@ -65,12 +76,9 @@ export function lowered(of: Case): readonly Change[] {
 
 /** Moves volumes from path and mount disks to the root disk, without the keys that only those disks have. */
 function onRootDisk({ document, waiter }: Case, place: AppSource): readonly Change[] {
-  const { volumes = [] } = (place.values['container'] ?? {}) as { volumes?: { persistent?: Partial<DiskNeed> }[] }
-  const operations = volumes.flatMap(({ persistent }, k) => {
-    if (persistent?.type !== 'path' && persistent?.type !== 'mount') return []
-    const path = [...place.pathOf('container'), 'volumes', k, 'persistent']
-    return [setting(document, path, { type: 'root', size: persistent.size })]
-  })
+  const operations = volumesOf(place).flatMap(({ path, type, size }) =>
+    type === 'path' || type === 'mount' ? [setting(document, path, { type: 'root', size })] : [],
+  )
   return operations.length === 0
     ? []
     : [{ operations, size: 1, does: 'rootVolume', facts: { app: waiter.point?.id ?? '' } }]
@@ -80,18 +88,26 @@ interface PortDocument {
   readonly hostPort?: number | null
 }
 
-/** Replaces static host ports of a container by dynamic ones. */
-function freeHostPorts({ document }: Case, place: AppSource): readonly Change[] {
+/** Port mappings of an app, or endpoints of a pod. */
+function mappingsOf(place: AppSource): readonly (PortDocument & { readonly path: Path })[] {
+  if (place.podPath)
+    return containersOf(place).flatMap(({ values, path }) =>
+      listAt(values, 'endpoints').map((endpoint, k) => ({ ...endpoint, path: [...path, 'endpoints', k] })),
+    )
   const container = (place.values['container'] ?? {}) as {
     readonly portMappings?: readonly PortDocument[]
     readonly docker?: { readonly portMappings?: readonly PortDocument[] }
   }
   const inside = container.portMappings ? ['portMappings'] : ['docker', 'portMappings']
   const mappings = container.portMappings ?? container.docker?.portMappings ?? []
-  const fixed = mappings.flatMap(({ hostPort }, k) => (hostPort ? [{ k, hostPort }] : []))
+  return mappings.map((mapping, k) => ({ ...mapping, path: [...place.pathOf('container'), ...inside, k] }))
+}
+
+/** Replaces static host ports by dynamic ones. */
+function freeHostPorts({ document }: Case, place: AppSource): readonly Change[] {
+  const fixed = mappingsOf(place).filter(({ hostPort }) => hostPort)
   if (fixed.length === 0) return []
-  const path = [...place.pathOf('container'), ...inside]
-  const operations = fixed.map(({ k }) => setting(document, [...path, k, 'hostPort'], 0))
+  const operations = fixed.map(({ path }) => setting(document, [...path, 'hostPort'], 0))
   return [{ operations, size: 1, does: 'anyPort', facts: { port: fixed.map((one) => one.hostPort).join(', ') } }]
 }
 
@@ -103,7 +119,7 @@ const drop = (of: Case, place: AppSource, key: string, does: Change['does']): re
 
 /** Removes the port that an app gets by default. */
 function withoutPorts({ document }: Case, place: AppSource): readonly Change[] {
-  const says = ['ports', 'portDefinitions', 'container', 'networks'].some((key) => key in place.values)
+  const says = ['ports', 'portDefinitions', 'container', 'containers', 'networks'].some((key) => key in place.values)
   if (says) return []
   const operations = [setting(document, place.pathOf('portDefinitions'), [])]
   return [{ operations, size: 1, does: 'noPorts', facts: {} }]
@@ -145,8 +161,12 @@ function onGpuAgents({ document, waiter }: Case, place: AppSource): readonly Cha
 function otherRegion({ document, explanation }: Case, place: AppSource): readonly Change[] {
   const region = String(explanation.facts['region'] ?? '')
   if (region === '') return []
-  const constraints = (place.values['constraints'] ?? []) as readonly unknown[]
-  const operations = [setting(document, place.pathOf('constraints'), [...constraints, ['@region', 'IS', region]])]
+  const constraints = (place.values['constraints'] ?? []) as readonly (readonly string[])[]
+  const all = [...constraints, ['@region', 'IS', region]]
+  const written = place.podPath
+    ? all.map(([fieldName, operator, value]) => ({ fieldName, operator, ...(value && { value }) }))
+    : all
+  const operations = [setting(document, place.pathOf('constraints'), written)]
   return [{ operations, size: 1, does: 'allowRegion', facts: { region } }]
 }
 

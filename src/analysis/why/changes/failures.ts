@@ -1,5 +1,5 @@
 /** Proposes cures for launches that fail: more memory, longer timeouts, the repair of an agent. */
-import { behaviorOf } from '#derive/why/failures.ts'
+import { behaviorsOf } from '#derive/why/failures.ts'
 import { agentsOf } from '#derive/why/rooms.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
 import { unfoldedIds } from '#model/scenario/agent.ts'
@@ -7,35 +7,77 @@ import type { AgentDocument } from '#model/scenario/document.ts'
 import { containerMs } from '../goal.ts'
 import { acting, type Case, type Change, frameworkIn, type Path, setting, settings } from './case.ts'
 import { anotherAgent } from './cluster.ts'
+import { amountOf, containersOf } from './pod.ts'
 
 const MINUTE_MS = 60_000
 /** The registration timeout that Marathon's documentation recommends for Docker images. */
 const USUAL_TIMEOUT_MS = 5 * MINUTE_MS
 const MEMORY_STEP_MB = 128
 
+/** A process that uses more memory than it may. `requestedMb`: what it asks of an offer, unless only its limit grows. */
+interface Overuse {
+  readonly path: Path
+  readonly usedMb: number
+  readonly requestedMb: number | null
+}
+
+function overuse(
+  usedMb: number | null,
+  requestedMb: number,
+  limits: unknown,
+  paths: readonly [Path, Path],
+): Overuse | [] {
+  const limit = (limits as { readonly mem?: unknown } | undefined)?.mem
+  if (usedMb === null || usedMb === Infinity || limit === 'unlimited') return []
+  if (usedMb <= (typeof limit === 'number' ? limit : requestedMb)) return []
+  const [request, limitPath] = paths
+  return typeof limit === 'number'
+    ? { path: [...limitPath, 'mem'], usedMb, requestedMb: null }
+    : { path: request, usedMb, requestedMb }
+}
+
+function overuses({ moment, place, waiter: { point, demand } }: Case): readonly Overuse[] {
+  if (!place || !point || !demand) return []
+  const used = behaviorsOf(moment, point).map(({ memoryMb }) => memoryMb)
+  if (place.podPath)
+    return containersOf(place).flatMap((container, k) => {
+      const { values, path } = container
+      const paths = [
+        [...path, 'resources', 'mem'],
+        [...path, 'resourceLimits'],
+      ] as const
+      return overuse(used[k] ?? null, amountOf(container, 'mem'), values['resourceLimits'], paths)
+    })
+  const paths = [place.pathOf('mem'), place.pathOf('resourceLimits')] as const
+  return [overuse(used[0] ?? null, demand.scalars.mem / 1000, place.values['resourceLimits'], paths)].flat()
+}
+
+const withMargin = (mb: number): number => Math.ceil((mb * 1.1) / MEMORY_STEP_MB) * MEMORY_STEP_MB
+
 /** Raises the memory above what the process uses: with a margin, else exactly, else with another agent. */
 export function moreMemory(of: Case): readonly Change[] {
-  const { document, moment, place, waiter } = of
-  const { point, demand } = waiter
-  const used = point ? behaviorOf(moment, point).memoryMb : null
-  if (!place || !demand || used === null || used === Infinity) return []
-  const limit = (place.values['resourceLimits'] as { readonly mem?: unknown } | undefined)?.mem
-  if (limit === 'unlimited' || used <= (typeof limit === 'number' ? limit : demand.scalars.mem / 1000)) return []
-  const path = typeof limit === 'number' ? [...place.pathOf('resourceLimits'), 'mem'] : place.pathOf('mem')
-  const raise = (mb: number): Change => ({
-    operations: [setting(document, path, mb)],
+  const { document, waiter } = of
+  const { demand } = waiter
+  const found = overuses(of)
+  if (!demand || found.length === 0) return []
+  const raise = (round: (mb: number) => number): Change => ({
+    operations: found.map(({ path, usedMb }) => setting(document, path, round(usedMb))),
     size: 1,
     does: 'moreMemory',
-    facts: { mb },
+    facts: { mb: round(Math.max(...found.map(({ usedMb }) => usedMb))) },
   })
-  const roomy = Math.ceil((used * 1.1) / MEMORY_STEP_MB) * MEMORY_STEP_MB
-  const larger = { ...demand, scalars: { ...demand.scalars, mem: roomy * 1000 } }
+  const roomy = raise(withMargin)
+  const addedMb = found.reduce(
+    (sum, one) => sum + withMargin(one.usedMb) - (one.requestedMb ?? withMargin(one.usedMb)),
+    0,
+  )
+  const larger = { ...demand, scalars: { ...demand.scalars, mem: demand.scalars.mem + addedMb * 1000 } }
   const all = { ...waiter, demand: larger, unmatched: waiter.wanted, serving: 0, placed: [] }
   const withAgent = anotherAgent({ ...of, waiter: all }).map((added): Change => {
-    const operations = [...raise(roomy).operations, ...added.operations]
-    return { operations, size: 3, does: 'moreMemoryAndAdd', facts: { mb: roomy }, unless: 'moreMemory' }
+    const operations = [...roomy.operations, ...added.operations]
+    return { operations, size: 3, does: 'moreMemoryAndAdd', facts: roomy.facts, unless: 'moreMemory' }
   })
-  return [raise(roomy), { ...raise(Math.ceil(used)), size: 2, unless: 'moreMemory' }, ...withAgent]
+  return [roomy, { ...raise(Math.ceil), size: 2, unless: 'moreMemory' }, ...withAgent]
 }
 
 function agentEntries({ document }: Case): readonly (readonly [Path, AgentDocument])[] {

@@ -1,5 +1,6 @@
 /** Proposes to force changes that Marathon refused because a deployment had locked the app. */
 import type { WhyContext } from '#derive/why/moment.ts'
+import { podOfAction } from '#model/marathon/podDocument.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { type Case, type Change, setting } from './case.ts'
@@ -28,9 +29,14 @@ export function lockedOut({ actions = [] }: ScenarioDocument, moment: WhyContext
 export function forced({ document, moment, waiter }: Case): readonly Change[] {
   const app = waiter.point?.id
   const index = lockedOut(document, moment).findLast((k) => {
-    const { app: own } = (document.actions?.[k] ?? {}) as { readonly app?: string | { readonly id?: string } }
+    const action = document.actions?.[k] ?? {}
+    const { app: own = podOfAction(action) ?? '' } = action as { readonly app?: string | { readonly id?: string } }
     return (typeof own === 'object' ? own.id : own) === app
   })
   if (index === undefined) return []
-  return [{ operations: [setting(document, ['actions', index, 'force'], true)], size: 0.1, does: 'force', facts: {} }]
+  const operation =
+    document.actions?.[index]?.do === 'request'
+      ? setting(document, ['actions', index, 'query', 'force'], 'true')
+      : setting(document, ['actions', index, 'force'], true)
+  return [{ operations: [operation], size: 0.1, does: 'force', facts: {} }]
 }

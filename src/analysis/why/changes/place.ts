@@ -11,6 +11,8 @@ export interface AppSource {
   readonly values: Values
   /** Path at which a key was last set, or would be set. */
   readonly pathOf: (key: string) => Path
+  /** Path of the whole document, only for a pod (`pod.ts`). */
+  readonly podPath?: Path
 }
 
 interface Given {

@@ -4,7 +4,7 @@ import { acting, type Case, type Change, frameworkIn, setting } from './case.ts'
 import { gpuSupport } from './scheduler.ts'
 
 /** Keys that an app cannot do without. */
-const NEEDED: ReadonlySet<string> = new Set(['', 'id', 'cmd', 'args', 'container', 'instances'])
+const NEEDED: ReadonlySet<string> = new Set(['', 'id', 'cmd', 'args', 'container', 'containers', 'instances'])
 
 /** Repeats the newest submission to a running scheduler. */
 export function submitAgain(of: Case): readonly Change[] {

@@ -1,7 +1,9 @@
 /** Proposes changes of the waiting framework: its flags, role and capabilities. */
 import { behaviorOf } from '#derive/why/failures.ts'
 import { pointer } from '#model/pointer.ts'
-import { acting, type Case, type Change, flagSetting, frameworkIn, setting } from './case.ts'
+import { acting, type Case, type Change, flagSetting, frameworkIn, type Path, setting } from './case.ts'
+import type { AppSource } from './place.ts'
+import { containersOf } from './pod.ts'
 
 const SHORT_FILTER_MS = 5000
 
@@ -134,20 +136,34 @@ export function cancelUpgrade(of: Case): readonly Change[] {
 /** Minimum grace period for a program that starts slowly and would be killed for its health checks. */
 const LONG_GRACE_S = 300
 
+interface CheckDocument {
+  readonly gracePeriodSeconds?: number
+}
+
+/** Health checks of an app, or of a pod's containers. */
+function checksOf(place: AppSource): readonly (CheckDocument & { readonly path: Path })[] {
+  const own = (place.values['healthChecks'] ?? []) as readonly CheckDocument[]
+  if (!place.podPath) return own.map((check, k) => ({ ...check, path: [...place.pathOf('healthChecks'), k] }))
+  return containersOf(place).flatMap(({ values: { healthCheck }, path }) =>
+    healthCheck ? [{ ...(healthCheck as CheckDocument), path: [...path, 'healthCheck'] }] : [],
+  )
+}
+
 export function otherChecks({ document, moment, place, waiter }: Case): readonly Change[] {
-  const checks = (place?.values['healthChecks'] ?? []) as readonly { readonly gracePeriodSeconds?: number }[]
+  const checks = place ? checksOf(place) : []
   if (!place || checks.length === 0) return []
-  const path = place.pathOf('healthChecks')
+  const paths = place.podPath ? checks.map(({ path }) => path) : [place.pathOf('healthChecks')]
+  const removals = paths.map((path) => ({ op: 'remove', path: pointer(...path) }) as const)
   const app = waiter.point?.id ?? ''
   const startupMs = waiter.point ? (behaviorOf(moment, waiter.point).startupMs ?? 0) : 0
   // Half as much again as the start takes, in whole minutes.
   const seconds = Math.max(LONG_GRACE_S, Math.ceil((1.5 * startupMs) / 60_000) * 60)
-  const patient = checks.flatMap(({ gracePeriodSeconds = LONG_GRACE_S }, k) =>
-    gracePeriodSeconds < seconds ? [setting(document, [...path, k, 'gracePeriodSeconds'], seconds)] : [],
+  const patient = checks.flatMap(({ gracePeriodSeconds = LONG_GRACE_S, path }) =>
+    gracePeriodSeconds < seconds ? [setting(document, [...path, 'gracePeriodSeconds'], seconds)] : [],
   )
   return [
     ...(patient.length > 0 ? [change(patient, 'longerGrace', { app, ms: seconds * 1000 })] : []),
-    { ...change([{ op: 'remove', path: pointer(...path) }], 'dropHealthChecks', { app }, 2), isLastResort: true },
+    { ...change(removals, 'dropHealthChecks', { app }, 2), isLastResort: true },
   ]
 }
 
@@ -160,8 +176,11 @@ export function withoutReadiness({ place, waiter }: Case): readonly Change[] {
 
 function shorterShutdown({ document, place, explanation }: Case): readonly Change[] {
   if (!place || explanation.facts['how'] !== 'slow') return []
-  const path = place.pathOf('taskKillGracePeriodSeconds')
-  return [change([setting(document, path, 3)], 'shorterShutdown', { ms: 3000 })]
+  const paths = place.podPath
+    ? containersOf(place).map(({ path }) => [...path, 'lifecycle', 'killGracePeriodSeconds'])
+    : [place.pathOf('taskKillGracePeriodSeconds')]
+  const operations = paths.map((path) => setting(document, path, 3))
+  return [change(operations, 'shorterShutdown', { ms: 3000 })]
 }
 
 /** Replaces lost instances at once. Not possible with a volume, which binds the instance to its agent. */

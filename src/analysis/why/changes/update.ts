@@ -1,9 +1,11 @@
 /** Rewrites changes of the scenario's past as actions just after the moment of the question, as an operator would make them. */
 import { sameJson } from '#base/json.ts'
+import { valueAt } from '#model/import/places.ts'
+import { podRequest } from '#model/marathon/podDocument.ts'
 import { applyPatch, type PatchOperation } from '#model/patch.ts'
 import { pointer } from '#model/pointer.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { acting, type Case, type Change } from './case.ts'
+import { acting, type Case, type Change, type Path } from './case.ts'
 import { placeOfApp } from './place.ts'
 
 type Values = Readonly<Record<string, unknown>>
@@ -19,10 +21,22 @@ function actionOf(of: Case, operation: PatchOperation): Values | null {
   return operation.path === '/actions/-' ? (operation.value as Values) : null
 }
 
+/** A forced replacement of the pod by its changed document; null if the operations change anything else. */
+function replacementOf({ document, moment, waiter }: Case, podPath: Path, operations: readonly PatchOperation[]) {
+  const isOwn = operations.every(({ path }) => path.startsWith(`${pointer(...podPath)}/`))
+  const patched = isOwn ? applyPatch(document, operations) : null
+  if (!patched?.ok) return null
+  const pod = valueAt(patched.value, podPath.map(String)) as Values
+  const body = { ...pod, scaling: { kind: 'fixed', instances: waiter.wanted } }
+  return { atMs: Math.ceil(moment.at), framework: waiter.framework, ...podRequest(body, waiter.point?.id, true) }
+}
+
 /** A forced update with the effect of operations on the app's document; null if they change anything else. */
-function updateOf({ document, moment, waiter, place }: Case, operations: readonly PatchOperation[]): Values | null {
+function updateOf(of: Case, operations: readonly PatchOperation[]): Values | null {
+  const { document, moment, waiter, place } = of
   const id = waiter.point?.id
   if (!place || id === undefined || waiter.kind !== 'marathon') return null
+  if (place.podPath) return replacementOf(of, place.podPath, operations)
   const patched = applyPatch(document, operations)
   const after = patched.ok ? placeOfApp(patched.value as ScenarioDocument, id, moment.at)?.values : undefined
   const keys = Object.keys({ ...place.values, ...after }).filter((key) => !sameJson(place.values[key], after?.[key]))

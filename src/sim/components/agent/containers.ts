@@ -3,9 +3,10 @@
  * getExecutorInfo.
  */
 import { nextInt } from '#base/rng.ts'
+import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
 import type { CommandInfo, ContainerInfo, ExecutorInfo, TaskInfo } from '#model/messages/objects.ts'
 import type { ProcessPlan } from '../../kernel/definition.ts'
-import type { ExecutorInput } from '../executor/input.ts'
+import type { ExecutorInput, NestedPull } from '../executor/input.ts'
 import {
   type AgentApi,
   agentId,
@@ -52,6 +53,10 @@ export function withApi(info: ExecutorInfo): ExecutorInfo {
   return { ...info, api: info.type === 'DEFAULT' ? 'v1' : (info.api ?? 'v0') }
 }
 
+function isReused({ books }: AgentApi, container: ContainerInfo | undefined, failing: FailingSteps): boolean {
+  return books.images.has(container?.image ?? '') && container?.forcePullImage !== true && !failing.isImageBroken
+}
+
 /**
  * Time to pull an image, or null if none is needed. An image is pulled once: later containers wait for the same pull,
  * unless a new pull is forced. A pull that fails takes as long as one request.
@@ -60,15 +65,26 @@ function pullMs(api: AgentApi, container: ContainerInfo | undefined, failing: Fa
   const image = container?.image
   if (image === undefined) return null
   const { images, spec } = api.books
-  const there = images.get(image)
-  const isReused = there !== undefined && container?.forcePullImage !== true && !failing.isImageBroken
-  if (isReused) return there > api.now ? there - api.now : null
+  const there = images.get(image) ?? 0
+  if (isReused(api, container, failing)) return there > api.now ? there - api.now : null
   if (failing.steps.includes('pull')) return nextInt(api.rng, spec.fetchMs[0], spec.fetchMs[1])
   const [low, high] = spec.imagePullMs
   const duration = nextInt(api.rng, low, high)
   images.set(image, api.now + duration)
   agentDisk(api).images[image] = api.now + duration
   return duration
+}
+
+/** Begins to pull the images of the task groups that wait for a default executor. */
+function nestedPulls(api: AgentApi, { info, queued }: ExecutorBook): readonly NestedPull[] {
+  if (info.type !== 'DEFAULT') return []
+  const faults = launchFaultsAt(api.scenario.actions, api.now)
+  return [...queued.values()].flatMap(({ taskId, container, command }) => {
+    const failing = failuresOfLaunch(faults, agentId(api), command?.environment)
+    const fails = failing.steps.includes('pull') && !isReused(api, container, failing)
+    const ms = pullMs(api, container, failing)
+    return ms === null ? [] : [{ taskId, image: container?.image ?? '', endsAt: api.now + ms, fails }]
+  })
 }
 
 /**
@@ -132,7 +148,7 @@ function codeKind({ generated, info }: ExecutorBook): string {
   return info.type === 'DEFAULT' ? 'default-executor' : 'custom-executor'
 }
 
-export function containerPlan(api: AgentApi, executor: ExecutorBook): ProcessPlan {
+export function containerPlan(api: AgentApi, executor: ExecutorBook, pulls: readonly NestedPull[] = []): ProcessPlan {
   const { key, executorId, frameworkId, checkpoint, info } = executor
   const { spec } = api.books
   const { info: frameworkInfo } = frameworkOf(api, executor)
@@ -151,6 +167,8 @@ export function containerPlan(api: AgentApi, executor: ExecutorBook): ProcessPla
     recoveryTimeoutMs: spec.flags.recoveryTimeoutMs,
     shutdownGraceMs: graceMs(api, executor),
     containerLaunchMs: spec.containerLaunchMs,
+    fetchMs: spec.fetchMs,
+    ...(pulls.length > 0 ? { pulls } : {}),
     reconnectBackoffMs: spec.flags.executorReregistrationTimeoutMs,
   }
   return {
@@ -166,7 +184,7 @@ export function containerPlan(api: AgentApi, executor: ExecutorBook): ProcessPla
 /** Starts the process of the executor and subscribes to its end. */
 export function startContainer(api: AgentApi, executor: ExecutorBook): void {
   agentDisk(api).containers[executor.key] = true
-  api.startProcess(containerPlan(api, executor))
+  api.startProcess(containerPlan(api, executor, nestedPulls(api, executor)))
   api.link(driverId(executor.key, agentId(api)))
 }
 

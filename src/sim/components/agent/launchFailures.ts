@@ -32,15 +32,21 @@ function tagged(image: string): string {
   return image.split('/').at(-1)?.includes(':') === true ? image : `${image}:latest`
 }
 
+export const MANIFEST_ERROR = "Unexpected HTTP response '404 Not Found' when trying to get the manifest"
+
+export function fetchError(containerId: string): string {
+  return `Failed to fetch all URIs for container '${containerId}': exited with status 1`
+}
+
 /** The scenario does not say why a step fails, so each message has a common cause. */
 function causeOf(step: string, { info, containerId }: ExecutorBook): string {
   const isDocker = info.container?.type === 'DOCKER'
   const image = tagged(info.container?.image ?? '')
-  if (step === 'fetch') return `Failed to fetch all URIs for container '${containerId}': exited with status 1`
+  if (step === 'fetch') return fetchError(containerId)
   if (step === 'pull')
     return isDocker
       ? `Failed to run 'docker -H unix:///var/run/docker.sock pull ${image}': exited with status 1; stderr='Error: image ${image} not found'`
-      : "Unexpected HTTP response '404 Not Found' when trying to get the manifest"
+      : MANIFEST_ERROR
   return isDocker
     ? 'Failed to fork executor: Failed to clone: Resource temporarily unavailable'
     : 'Failed to fork: Failed to clone child process: Failed to clone: Resource temporarily unavailable'

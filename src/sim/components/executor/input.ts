@@ -2,6 +2,15 @@
 import type { FrameworkInfo, TaskInfo } from '#model/messages/objects.ts'
 import type { Span } from '#model/scenario/types.ts'
 
+/** The pull of a nested container's image, which the agent begins when it starts the default executor. */
+export interface NestedPull {
+  readonly taskId: string
+  readonly image: string
+  /** Virtual time, ms. */
+  readonly endsAt: number
+  readonly fails: boolean
+}
+
 export interface ExecutorInput {
   readonly agent: string
   readonly slaveId: string
@@ -23,6 +32,9 @@ export interface ExecutorInput {
   readonly shutdownGraceMs: number
   /** Minimum and maximum time until the agent has launched a nested container. */
   readonly containerLaunchMs: Span
+  /** Likewise, to fetch one of its uris. */
+  readonly fetchMs: Span
+  readonly pulls?: readonly NestedPull[]
   /** Upper limit of a v1 executor's random wait before it reconnects. */
   readonly reconnectBackoffMs: number
   /** Tasks that run since before the scenario began, with the ids of their processes. */

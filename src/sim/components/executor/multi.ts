@@ -3,7 +3,6 @@
  * default_executor.cpp.
  */
 import { setup } from 'xstate'
-import { nextInt } from '#base/rng.ts'
 import type { TaskInfo } from '#model/messages/objects.ts'
 import type { Definition, Effect, SimEvent } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
@@ -11,6 +10,7 @@ import { defineComponent, effectNames } from '../define.ts'
 import { executorBooks, type ExecutorApi, type ExecutorTraits, type SupervisedTask } from './books.ts'
 import { resumeChecks } from './health.ts'
 import type { ExecutorInput } from './input.ts'
+import { nestedLaunch } from './nested.ts'
 import * as watch from './supervise.ts'
 import { checkHealth } from './verdict.ts'
 
@@ -114,13 +114,15 @@ function withTask(act: (api: ExecutorApi, task: SupervisedTask, event: SimEvent)
 function launchGroup(api: ExecutorApi, event: Received<'executor', 'launchTaskGroup'>): void {
   const { tasks } = event.body.taskGroup
   for (const { taskId } of tasks) watch.say(api, taskId, 'TASK_STARTING')
-  const launches = tasks.map(() => nextInt(api.rng, ...api.books.input.containerLaunchMs))
+  const launches = tasks.map((task) => nestedLaunch(api, task))
+  const errors = launches.map(({ error }) => error)
+  const slowest = Math.max(...launches.map(({ ms }) => ms))
   api.books.launching += tasks.length
-  api.arm(`containerLaunch ${tasks[0]?.taskId}`, Math.max(...launches), { type: 'containerLaunch', tasks })
+  api.arm(`containerLaunch ${tasks[0]?.taskId}`, slowest, { type: 'containerLaunch', tasks, errors })
 }
 
 /**
- * Called when all containers of a group are launched: runs its tasks. If the agent is down, the containers cannot be
+ * Called when all containers of a group are launched: runs its tasks, or kills them if a launch failed. If the agent is down, the containers cannot be
  * launched, and the executor ends. Simplified: nested containers are forks. Source: default_executor.cpp, __launchGroup.
  */
 function runGroup(api: ExecutorApi, event: SimEvent): void {
@@ -128,8 +130,14 @@ function runGroup(api: ExecutorApi, event: SimEvent): void {
   if (!api.isUp(api.books.input.agent)) return void api.step(api.id, { type: 'lastEnded' })
   api.books.launching -= tasks.length
   const ids = tasks.map(({ taskId }) => taskId)
-  const started = tasks.map((info) => watch.start(api, info, ids))
+  const errors = event['errors'] as readonly (string | null)[]
+  const started = tasks.flatMap((info, k) => (errors[k] === null ? [watch.start(api, info, ids)] : []))
   for (const task of started) watch.sayRunning(api, task)
+  if (started.length === tasks.length) return
+  for (const [k, message] of errors.entries())
+    if (message !== null) watch.say(api, ids[k] ?? '', 'TASK_FAILED', { message })
+  for (const task of started) watch.kill(api, task, watch.ownGrace(api, task))
+  goWithLast(api)
 }
 
 function goWithLast(api: ExecutorApi): void {

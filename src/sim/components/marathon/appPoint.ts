@@ -48,9 +48,7 @@ export function countsOf(books: MarathonBooks, app: string): Counts {
 }
 
 export function deploymentsOf(books: MarathonBooks, app: string): readonly string[] {
-  return [...books.store.deployments.values()].flatMap(({ id, affectedApps }) =>
-    affectedApps.includes(app) ? [id] : [],
-  )
+  return books.store.locks.get(app) ?? []
 }
 
 /** Instances in the launch queue: scheduled or provisioned. */

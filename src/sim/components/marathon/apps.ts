@@ -11,7 +11,7 @@ import type { Result } from '#base/result.ts'
 import { delayedUntil, dropDelay } from './backoff.ts'
 import { type MarathonApi, type MarathonBooks, instancesOf, nextVersion } from './books.ts'
 import { appSpec, type InstanceRecord, type RunSpec } from './store.ts'
-import { type Apps, newSpec, planChange, refuseChange, updatedSpec } from './change.ts'
+import { newSpec, onlyApp, planChange, refuseChange, updatedSpec } from './change.ts'
 import { clusterOf } from './cluster.ts'
 import { isActive } from './conditions.ts'
 import { startDeployment } from './deployment.ts'
@@ -44,10 +44,6 @@ function tellPost(api: MarathonApi, { from, path }: Request, app: App): void {
   publish(api, 'api_post_event', { clientIp: from, uri: path, appDefinition: normalisedApp(app) })
 }
 
-function withApp(apps: Apps, spec: RunSpec): Apps {
-  return new Map([...apps, [spec.app.id, spec]])
-}
-
 /** `POST /v2/apps`: answers 201, then deploys. */
 export function postApp(api: MarathonApi, event: HttpEvent): void {
   const request = requestOf(event)
@@ -63,9 +59,9 @@ function idIn(body: unknown): string {
 
 function createApp(api: MarathonApi, request: Request, app: App, isPost: boolean): void {
   const version = nextVersion(api)
-  const target = withApp(api.books.store.apps, newSpec(app, version))
+  const changed = onlyApp(newSpec(app, version))
   const group = parentGroup(app.id)
-  const record = planChange(api, { request, group, target, version, force: isForced(request, false) })
+  const record = planChange(api, { request, group, ...changed, version, force: isForced(request, false) })
   if (!record) return
   tellPost(api, request, app)
   if (isPost) {
@@ -136,9 +132,8 @@ interface Change {
 }
 
 function changeApp(api: MarathonApi, request: Request, spec: RunSpec, { isPut, ...change }: Change): void {
-  const target = withApp(api.books.store.apps, spec)
   const group = parentGroup(spec.app.id)
-  const record = planChange(api, { request, group, target, force: isForced(request, false), ...change })
+  const record = planChange(api, { request, group, ...onlyApp(spec), force: isForced(request, false), ...change })
   if (!record) return
   if (isPut) tellPost(api, request, spec.app)
   answerDeployment(api, request, record)
@@ -161,10 +156,15 @@ export function deleteApp(api: MarathonApi, event: HttpEvent): void {
   const request = requestOf(event)
   const id = canonicalPath(appInPath(request, '/v2/apps'))
   if (!appSpec(books.store, id)) return missing(api, request, id)
-  const target = new Map(books.store.apps)
-  target.delete(id)
   const [version, group] = [nextVersion(api), parentGroup(id)]
-  const record = planChange(api, { request, group, target, version, force: isForced(request, true) })
+  const record = planChange(api, {
+    request,
+    group,
+    target: new Map(),
+    only: id,
+    version,
+    force: isForced(request, true),
+  })
   if (!record) return
   answerDeployment(api, request, record)
   startDeployment(api, record)

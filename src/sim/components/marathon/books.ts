@@ -45,6 +45,8 @@ export interface WaitingVersion {
 
 /** An app's launcher. Source: TaskLauncherActor.scala, OfferMatchStatistics.scala. */
 export interface LauncherBook {
+  /** Launchers are numbered as they are created. */
+  readonly order: number
   readonly app: string
   /** Waiting instances, oldest first, with the version of their run spec. */
   readonly scheduled: Map<string, SimTime>
@@ -168,6 +170,9 @@ export interface MarathonBooks {
   /** Clients with an open event stream. */
   readonly streams: string[]
   readonly launchers: Map<string, LauncherBook>
+  launchersMade: number
+  /** Ids of the apps with a launchable instance, so that an offer need not look at all apps. */
+  readonly launchableApps: Set<string>
   /** Answers to offers that actions have set, by agent. */
   readonly answers: OfferAnswers
   readonly delays: Map<string, Delay>
@@ -253,8 +258,7 @@ export function noteVersion({ store }: MarathonBooks, app: string): void {
 
 /** Whether a running deployment affects the app. */
 export function isInDeployment({ store }: MarathonBooks, app: string): boolean {
-  for (const { affectedApps } of store.deployments.values()) if (affectedApps.includes(app)) return true
-  return false
+  return store.locks.has(app)
 }
 
 export function touch(books: MarathonBooks, app: string): void {

@@ -7,7 +7,7 @@ import type { StatusCode } from '#model/messages/marathon.ts'
 import { isConfigChange } from '#model/marathon/update.ts'
 import { deploymentsOf } from './appPoint.ts'
 import { type MarathonApi, type MarathonBooks, noteVersion, touch } from './books.ts'
-import type { DeploymentRecord, RunSpec } from './store.ts'
+import { addDeployment, type DeploymentRecord, type RunSpec } from './store.ts'
 import { cancelDeployment, startDeployment } from './deployment.ts'
 import { publishGroupChange } from './events.ts'
 import { answerDeployment, refuse, type Request } from './http.ts'
@@ -19,7 +19,10 @@ export interface AppsChange {
   readonly request: Request
   /** The innermost group that contains all changed apps. */
   readonly group: string
+  /** All apps after the change or, with `only`, just that app; empty if it is deleted. */
   readonly target: Apps
+  /** Id of the one app that changes, which saves copying and comparing all others. */
+  readonly only?: string
   readonly version: number
   readonly force: boolean
   /** New dependencies of groups; absent: unchanged. */
@@ -85,18 +88,21 @@ function clearTheWay(api: MarathonApi, change: AppsChange, apps: readonly string
 export function planChange(api: MarathonApi, change: AppsChange): DeploymentRecord | null {
   const { books } = api
   const { store } = books
-  const { target, version, groups = store.groups, sentenced = [] } = change
-  const steps = { original: new Map(store.apps), target, groups, sentenced }
+  const { target, only, version, groups = store.groups, sentenced = [] } = change
+  const before = only === undefined ? undefined : store.apps.get(only)
+  const original = new Map(only === undefined ? store.apps : before ? [[only, before]] : [])
+  const steps = { original, target, groups, sentenced }
   const affected = affectedApps(steps)
   if (!clearTheWay(api, change, affected)) return null
   const record = makePlan(api.uuid(), version, steps)
-  store.apps.clear()
+  if (only === undefined) store.apps.clear()
+  else if (!target.has(only)) store.apps.delete(only)
   for (const [id, spec] of target) store.apps.set(id, spec)
   if (change.groups) {
     store.groups.clear()
     for (const [id, dependencies] of groups) store.groups.set(id, dependencies)
   }
-  store.deployments.set(record.id, record)
+  addDeployment(store, record)
   for (const id of affected) {
     noteVersion(books, id)
     touch(books, id)
@@ -116,6 +122,11 @@ export function deploy(
   if (!record) return
   answerDeployment(api, change.request, record, status, headers)
   startDeployment(api, record)
+}
+
+/** The members of a change that creates or replaces one app. */
+export function onlyApp(spec: RunSpec): Pick<AppsChange, 'target' | 'only'> {
+  return { target: new Map([[spec.app.id, spec]]), only: spec.app.id }
 }
 
 export function newSpec(app: App, version: number): RunSpec {

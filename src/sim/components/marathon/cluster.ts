@@ -1,12 +1,15 @@
 /** Context in which documents are validated: the apps of the store, and Marathon's flags. */
 import type { ClusterView } from '#model/marathon/answer.ts'
+import type { App } from '#model/marathon/shape.ts'
 import type { MarathonSpec } from '#model/scenario/types.ts'
-import { appSpecs, type MarathonStore } from './store.ts'
+import type { MarathonStore } from './store.ts'
 
 export function clusterOf({ roles, flags }: MarathonSpec, store: MarathonStore): ClusterView {
   const { apps, groups } = store
+  const plain: App[] = []
+  for (const { app } of apps.values()) if (!app.pod) plain.push(app)
   return {
-    apps: appSpecs(store).map(({ app }) => app),
+    apps: plain,
     groups: [...groups.keys()],
     groupDependencies: groups,
     pods: [...store.podIds].filter((id) => apps.get(id)?.app.pod),

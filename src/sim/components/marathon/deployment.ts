@@ -6,7 +6,7 @@ import { setup } from 'xstate'
 import type { SimEvent } from '../../kernel/definition.ts'
 import { type ChartInput, effectNames } from '../define.ts'
 import { type MarathonApi, deploymentMachine, endMachine, ownName, touch } from './books.ts'
-import type { DeploymentAction, DeploymentRecord } from './store.ts'
+import { type DeploymentAction, type DeploymentRecord, removeDeployment } from './store.ts'
 import { publishDeployment, publishStep } from './events.ts'
 import { addChecks } from './health.ts'
 import { actionMachine, type ActionMachine } from './progress.ts'
@@ -127,7 +127,7 @@ function drop(api: MarathonApi): DeploymentRecord | undefined {
   const { books } = api
   const plan = planOf(api)
   if (!plan) return undefined
-  books.store.deployments.delete(plan.id)
+  removeDeployment(books.store, plan)
   books.progress.delete(plan.id)
   forgetResults(books, plan.affectedApps)
   for (const [id, action] of books.actions) {

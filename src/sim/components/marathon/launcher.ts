@@ -49,9 +49,10 @@ export const launcherChart = launcher.createMachine({
   },
 })
 
-function makeLauncher(app: string): LauncherBook {
+function makeLauncher(app: string, order: number): LauncherBook {
   return {
     app,
+    order,
     scheduled: new Map(),
     versions: new Map(),
     launchable: new Set(),
@@ -66,7 +67,7 @@ function launcherOf(api: MarathonApi, app: string): LauncherBook {
   const { books } = api
   let book = books.launchers.get(app)
   if (!book) {
-    book = makeLauncher(app)
+    book = makeLauncher(app, (books.launchersMade += 1))
     books.launchers.set(app, book)
     api.spawn('marathon/launcher', launcherMachine(books, app), null)
   }
@@ -140,6 +141,8 @@ function noteWanted(books: MarathonBooks, book: LauncherBook, id: string, wants:
   books.pending += wants ? 1 : -1
   if (wants) book.launchable.add(id)
   else book.launchable.delete(id)
+  if (book.launchable.size > 0) books.launchableApps.add(book.app)
+  else books.launchableApps.delete(book.app)
 }
 
 /**

@@ -49,6 +49,8 @@ function marathonBooks({ framework, store }: MarathonInput, scenario: Scenario):
     pending: 0,
     streams: [],
     launchers: new Map(),
+    launchersMade: 0,
+    launchableApps: new Set(),
     answers: new Map(),
     delays: new Map(),
     revive: makeReviveBook(spec.roles),

@@ -10,14 +10,7 @@ import { subtractResources } from '#model/resources.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { filtersOf, type OfferAnswer, takeAnswer } from '../offerAnswers.ts'
 import { resourcesIn, resourceText } from '../resourceText.ts'
-import {
-  type LauncherBook,
-  type MarathonApi,
-  type MarathonBooks,
-  instanceMachine,
-  launcherMachine,
-  touch,
-} from './books.ts'
+import { type LauncherBook, type MarathonApi, type MarathonBooks, instanceMachine, touch } from './books.ts'
 import type { InstanceRecord, TaskRecord } from './store.ts'
 import { type Fit, placementOf, type Round, tryFit } from './fit.ts'
 import { noteUnused, noteUsed } from './funnel.ts'
@@ -108,8 +101,8 @@ function launch(api: MarathonApi, round: Round, instance: InstanceRecord, { take
 
 function matchers(api: MarathonApi): LauncherBook[] {
   const { books } = api
-  const books_ = [...books.launchers.values()]
-  return books_.filter(({ app }) => api.stateOf(launcherMachine(books, app)) === 'matching')
+  const found = [...books.launchableApps].flatMap((app) => books.launchers.get(app) ?? [])
+  return found.sort((a, b) => a.order - b.order)
 }
 
 /** Launchers in random order, but apps with a reservation in the offer come first. */
@@ -170,7 +163,7 @@ function processOffer(api: MarathonApi, offer: Offer): void {
   const rest = resourcesIn(offer.resources)
   const round: Round = { offer, placement: placementOf(offer), rest, operations: [], decisions: 0, reserved: new Set() }
   const isReleased = released(api, round)
-  const wanted = !isReleased && matchers(api).length > 0
+  const wanted = !isReleased && books.launchableApps.size > 0
   const exhausted = wanted && books.tokens <= 0
   const answer = takeAnswer(books.answers, offer.hostname)
   if (answer && !isReleased) askChosen(api, round, answer)

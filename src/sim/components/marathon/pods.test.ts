@@ -59,6 +59,30 @@ describe('a pod', () => {
     expect(result.app('/pair', 30_000).failures).toMatchObject({ count: 1, kind: 'exit' })
   })
 
+  it('fails as a whole when the image of one container cannot be pulled', () => {
+    const broken = { image: { kind: 'DOCKER', id: 'ngnix' }, environment: { MESOSCOPE_PULL: 'fail' } }
+    const result = run(pod(container('one'), container('two', 'sleep 9999', broken)), [], 10_000)
+    expect(states(result).slice(0, 2)).toEqual(['one.1 TASK_KILLED', 'two.1 TASK_FAILED'])
+    expect(result.app('/pair', 10_000).failures).toMatchObject({ state: 'TASK_FAILED', kind: 'pull' })
+  })
+
+  it('waits for the pull of an image only once on an agent', () => {
+    const result = told({
+      agents: [{ ...agents[0], imagePullMs: 20_000 }],
+      actions: [
+        request(
+          2000,
+          'POST',
+          '/v2/pods',
+          pod(container('one', 'sleep 9999', { image: { kind: 'DOCKER', id: 'nginx' } })),
+        ),
+        { atMs: 30_000, do: 'scaleApp', framework, app: '/pair', instances: 2 },
+      ],
+      untilMs: 40_000,
+    })
+    expect([20_000, 29_000, 40_000].map((at) => result.app('/pair', at).running)).toEqual([0, 1, 2])
+  })
+
   it('keeps running when one container finishes', () => {
     const result = run(pod(container('init', 'sleep 1'), container('main')))
     expect(states(result)).toEqual(['init.1 TASK_FINISHED', 'main.1 TASK_RUNNING'])

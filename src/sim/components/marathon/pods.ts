@@ -8,7 +8,7 @@ import type { App } from '#model/marathon/shape.ts'
 import { killedInstanceJson } from './answers/pods.ts'
 import { tellError } from './apps.ts'
 import { instancesOf, type MarathonApi, nextVersion } from './books.ts'
-import { newSpec, planChange, updatedSpec } from './change.ts'
+import { newSpec, onlyApp, planChange, updatedSpec } from './change.ts'
 import { clusterOf } from './cluster.ts'
 import { startDeployment } from './deployment.ts'
 import { publish } from './events.ts'
@@ -26,9 +26,8 @@ function deployPod(api: MarathonApi, request: Request, pod: App, isPost: boolean
   const version = nextVersion(api)
   const before = podSpec(store, pod.id)
   const spec = before ? updatedSpec(before, pod, version) : newSpec(pod, version)
-  const target = new Map([...store.apps, [pod.id, spec]])
   const group = parentGroup(pod.id)
-  const record = planChange(api, { request, group, target, version, force: isForced(request, false) })
+  const record = planChange(api, { request, group, ...onlyApp(spec), version, force: isForced(request, false) })
   if (!record) return
   store.podIds.add(pod.id)
   publish(api, isPost ? 'pod_created_event' : 'pod_updated_event', { clientIp: request.from, uri: request.path })
@@ -65,9 +64,15 @@ export function deletePod(api: MarathonApi, event: HttpEvent): void {
   const request = requestOf(event)
   const id = podInPath(request)
   if (!podSpec(store, id)) return refuse(api, request, 404, `Pod '${id}' does not exist`)
-  const target = new Map([...store.apps].filter(([other]) => other !== id))
   const [version, group] = [nextVersion(api), parentGroup(id)]
-  const record = planChange(api, { request, group, target, version, force: isForced(request, false) })
+  const record = planChange(api, {
+    request,
+    group,
+    target: new Map(),
+    only: id,
+    version,
+    force: isForced(request, false),
+  })
   if (!record) return
   publish(api, 'pod_deleted_event', { clientIp: request.from, uri: request.path })
   answer(api, request, 202, undefined, { Location: record.id, 'Marathon-Deployment-Id': record.id })

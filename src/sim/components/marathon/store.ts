@@ -134,6 +134,8 @@ export interface MarathonStore {
   readonly groups: Map<string, readonly string[]>
   readonly instances: Map<string, InstanceRecord>
   readonly deployments: Map<string, DeploymentRecord>
+  /** Ids of the deployments that change each app; only `addDeployment` and `removeDeployment` write both maps. */
+  readonly locks: Map<string, readonly string[]>
   /** Newest versions of each existing app, oldest first. */
   readonly versions: Map<string, readonly RunSpec[]>
   readonly failures: Map<string, TaskFailure>
@@ -151,10 +153,25 @@ export function makeStore(): MarathonStore {
     groups: new Map(),
     instances: new Map(),
     deployments: new Map(),
+    locks: new Map(),
     versions: new Map(),
     failures: new Map(),
     histories: new Map(),
     lastVersion: -1,
+  }
+}
+
+export function addDeployment({ deployments, locks }: MarathonStore, plan: DeploymentRecord): void {
+  deployments.set(plan.id, plan)
+  for (const app of plan.affectedApps) locks.set(app, [...(locks.get(app) ?? []), plan.id])
+}
+
+export function removeDeployment({ deployments, locks }: MarathonStore, plan: DeploymentRecord): void {
+  deployments.delete(plan.id)
+  for (const app of plan.affectedApps) {
+    const others = locks.get(app)?.filter((id) => id !== plan.id) ?? []
+    if (others.length > 0) locks.set(app, others)
+    else locks.delete(app)
   }
 }
 

@@ -28,7 +28,7 @@ export function broughtIn(text: string): Brought | null {
 export function BroughtText({ found }: { readonly found: Brought }): ReactNode {
   const say = useWords(EDITOR_TEXTS).t
   const bring = useWords(IMPORT_TEXTS).t
-  if (found.kind === 'foreign') return bring(`foreign.${found.what}`)
+  if (found.kind === 'foreign' && !found.pods) return bring(`foreign.${found.what}`)
   return say(found.kind === 'cluster' ? 'isCluster' : 'isApps')
 }
 
@@ -40,7 +40,7 @@ export function MakeScenario({ found, write }: { found: Brought; write: (text: s
     const document = gathered([{ name: '', found }])?.document
     if (document) write(printScenario(document, 2))
   }
-  return found.kind === 'foreign' ? null : <Button onClick={change}>{say('makeScenario')}</Button>
+  return found.kind === 'foreign' && !found.pods ? null : <Button onClick={change}>{say('makeScenario')}</Button>
 }
 
 /** Button that removes comments and trailing commas. */

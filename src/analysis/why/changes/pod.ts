@@ -1,0 +1,78 @@
+/** Where a pod's document has what changes need: most of it is in its containers. */
+import type { ScalarName } from '#derive/why/demand.ts'
+import { type Doc, docAt, listAt, numberOf, textAt } from '#model/import/dump/values.ts'
+import { canonicalPath } from '#model/marathon/ids.ts'
+import { podOfAction } from '#model/marathon/podDocument.ts'
+import type { PatchOperation } from '#model/patch.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { type Path, setting } from './case.ts'
+import type { AppSource } from './place.ts'
+
+/** Keys of an app that a pod has in another place. */
+const POD_KEYS: Readonly<Record<string, Path>> = {
+  acceptedResourceRoles: ['scheduling', 'placement', 'acceptedResourceRoles'],
+  constraints: ['scheduling', 'placement', 'constraints'],
+  upgradeStrategy: ['scheduling', 'upgrade'],
+  unreachableStrategy: ['scheduling', 'unreachableStrategy'],
+  backoffSeconds: ['scheduling', 'backoff', 'backoff'],
+}
+
+function sourceOf(pod: Doc, path: Path): AppSource {
+  const placement = docAt(pod['scheduling'], 'placement')
+  const constraints = listAt(placement, 'constraints').map((one) =>
+    ['fieldName', 'operator', 'value'].flatMap((key) => textAt(one, key) || []),
+  )
+  const values = { ...pod, ...placement, constraints }
+  return { values, pathOf: (key) => [...path, ...(POD_KEYS[key] ?? [key])], podPath: path }
+}
+
+/** The newest document of a pod, up to a moment. `refused`: indexes of actions without effect. */
+export function placeOfPod(
+  { frameworks, actions = [] }: ScenarioDocument,
+  id: string,
+  at: number,
+  refused: readonly number[] = [],
+): AppSource | null {
+  const stored = frameworks.flatMap((framework, index) =>
+    listAt(framework, 'pods').map((pod, k) => ({ pod, path: ['frameworks', index, 'pods', k] })),
+  )
+  const sent = actions.flatMap((action, index) => {
+    const pod = action.atMs <= at && !refused.includes(index) ? podOfAction(action) : null
+    return pod ? [{ pod, path: ['actions', index, 'body'] }] : []
+  })
+  const last = [...stored, ...sent].findLast(({ pod }) => canonicalPath(textAt(pod, 'id')) === id)
+  return last ? sourceOf(last.pod, last.path) : null
+}
+
+export interface ContainerSource {
+  readonly values: Doc
+  readonly path: Path
+}
+
+/** Empty for an app. */
+export function containersOf({ values, pathOf, podPath }: AppSource): readonly ContainerSource[] {
+  const containers = podPath ? listAt(values, 'containers') : []
+  return containers.map((own, k) => ({ values: own, path: [...pathOf('containers'), k] }))
+}
+
+const DEFAULT_AMOUNTS: Readonly<Record<ScalarName, number>> = { cpus: 1, mem: 128, disk: 0, gpus: 0 }
+
+export function amountOf({ values }: ContainerSource, name: ScalarName): number {
+  return numberOf(docAt(values, 'resources')[name]) ?? DEFAULT_AMOUNTS[name]
+}
+
+/** Takes `missing` from the containers, from each by its share. */
+export function shrunk(
+  document: ScenarioDocument,
+  place: AppSource,
+  name: ScalarName,
+  missing: number,
+): readonly PatchOperation[] {
+  const containers = containersOf(place).filter((container) => amountOf(container, name) > 0)
+  const total = containers.reduce((sum, container) => sum + amountOf(container, name), 0)
+  const unit = name === 'cpus' ? 1000 : 1
+  return containers.map((container) => {
+    const exact = (amountOf(container, name) * (total - missing)) / total
+    return setting(document, [...container.path, 'resources', name], Math.floor(exact * unit + 1e-6) / unit)
+  })
+}
