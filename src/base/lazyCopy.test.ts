@@ -1,3 +1,4 @@
+import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { lazyCopy } from './lazyCopy.ts'
 
@@ -42,4 +43,21 @@ it('does not read the values of a map that nobody asks for', () => {
   copy.set('own', mine)
   expect(copy.get('own')).toBe(mine)
   expect([...copy.keys()]).toEqual(['trap', 'own'])
+})
+
+it('a copied map behaves like a map under any sequence of operations, and leaves its original alone', () => {
+  const key = fc.integer({ min: 0, max: 7 })
+  const operation = fc.tuple(fc.constantFrom('get', 'has', 'set', 'set', 'delete', 'delete', 'keys', 'values'), key)
+  const entries = () => new Map([1, 2, 3, 4].map((k) => [k, { k }]))
+  const apply = (map, [name, k]) => {
+    const result = map[name](k, { set: k })
+    return [name === 'keys' || name === 'values' ? [...result] : name === 'set' ? null : result, map.size]
+  }
+  const property = fc.property(fc.array(operation, { maxLength: 20 }), (operations) => {
+    const [original, plain] = [entries(), entries()]
+    const copy = lazyCopy(original)
+    for (const one of operations) expect(apply(copy, one)).toEqual(apply(plain, one))
+    expect([[...copy], [...original]]).toEqual([[...plain], [...entries()]])
+  })
+  fc.assert(property, { seed: 1, numRuns: 300 })
 })

@@ -9,6 +9,11 @@ export function lazyCopy<T>(root: T): T {
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
 
+function hasObjectKeys(map: ReadonlyMap<unknown, unknown>): boolean {
+  for (const key of map.keys()) if (isObject(key)) return true
+  return false
+}
+
 class Copier {
   readonly #copies = new Map<object, object>()
   /** Copies that have no members yet. A list instead of recursion, because linked data is deep. */
@@ -41,6 +46,8 @@ class Copier {
   #fill(original: object, copy: object): void {
     if (Array.isArray(original)) for (const item of original) (copy as unknown[]).push(this.#shell(item))
     else if (original instanceof Set) for (const item of original) (copy as Set<unknown>).add(this.#shell(item))
+    else if (original instanceof Map && original.size > 0 && !hasObjectKeys(original))
+      (copy as LazyMap).overlay(original)
     else if (original instanceof Map)
       for (const [key, value] of original) (copy as LazyMap).borrow(this.#shell(key), value)
     else
@@ -56,9 +63,14 @@ class Copier {
   }
 }
 
+/** Until it is iterated, the map holds only the entries that were used, and looks up the others in its original. */
 class LazyMap extends Map<unknown, unknown> {
   readonly #copier: Copier
-  /** Keys whose values still belong to the original. */
+  #original: ReadonlyMap<unknown, unknown> | null = null
+  /** Keys of the original that were deleted, even if they were set again. */
+  readonly #deleted = new Set<unknown>()
+  #size = 0
+  /** Once the map holds all entries: keys whose values still belong to the original. */
   readonly #borrowed = new Set<unknown>()
 
   constructor(copier: Copier) {
@@ -66,33 +78,74 @@ class LazyMap extends Map<unknown, unknown> {
     this.#copier = copier
   }
 
+  /** `original` must have no objects as keys. */
+  overlay(original: ReadonlyMap<unknown, unknown>): void {
+    this.#original = original
+    this.#size = original.size
+  }
+
   borrow(key: unknown, value: unknown): void {
     super.set(key, value)
     if (isObject(value)) this.#borrowed.add(key)
   }
 
+  #isInherited(key: unknown): boolean {
+    return this.#original !== null && this.#original.has(key) && !this.#deleted.has(key)
+  }
+
+  /** Takes over all keys, in their order. */
+  #flatten(): void {
+    if (this.#original === null) return
+    const own = new Map(super.entries())
+    super.clear()
+    for (const [key, value] of this.#original) if (!this.#deleted.has(key)) this.borrow(key, value)
+    this.#original = null
+    for (const [key, value] of own) this.set(key, value)
+  }
+
   #ownAll(): void {
+    this.#flatten()
     for (const key of this.#borrowed) this.get(key)
+  }
+
+  override get size(): number {
+    return this.#original === null ? super.size : this.#size
+  }
+
+  override has(key: unknown): boolean {
+    return super.has(key) || this.#isInherited(key)
   }
 
   override get(key: unknown): unknown {
     if (this.#borrowed.delete(key)) super.set(key, this.#copier.copy(super.get(key)))
+    else if (!super.has(key) && this.#isInherited(key)) super.set(key, this.#copier.copy(this.#original?.get(key)))
     return super.get(key)
   }
 
   override set(key: unknown, value: unknown): this {
+    if (!this.has(key)) this.#size += 1
     this.#borrowed.delete(key)
     return super.set(key, value)
   }
 
   override delete(key: unknown): boolean {
+    if (!this.has(key)) return false
+    this.#size -= 1
+    if (this.#isInherited(key)) this.#deleted.add(key)
     this.#borrowed.delete(key)
-    return super.delete(key)
+    super.delete(key)
+    return true
   }
 
   override clear(): void {
+    this.#original = null
     this.#borrowed.clear()
     super.clear()
+  }
+
+  override keys(): MapIterator<unknown> {
+    this.#flatten()
+    return super.keys()
   }
 
   override values(): MapIterator<unknown> {
