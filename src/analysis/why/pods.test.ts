@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { explain } from '#derive/why/explain.ts'
 import { FULL_BUDGET } from './budget.ts'
 import { explainWithFixes } from './explainWithFixes.ts'
 import { cluster, explainAt, momentOf } from './incidents.fixture.ts'
@@ -47,6 +48,12 @@ describe('a waiting pod', () => {
     const answer = explained({ volumeMounts: [{ name: 'data', mountPath: 'data' }] }, { volumes }, 'prod')
     expect(answer.why).toBe('InsufficientDisk')
     expect(changesOf(answer, 'rootVolume')).toEqual([['/volumes/0/persistent', { type: 'root', size: 100 }]])
+  })
+
+  it('is said to pull while its executor waits for an image', () => {
+    const document = withPod({ image: { kind: 'DOCKER', id: 'nginx' } })
+    const slow = { ...document, agents: [{ ...document.agents[0], imagePullMs: 20_000 }], untilMs: 10_000 }
+    expect(explain(momentOf(slow, 10_000), { app: '/pair' }).why).toBe('Pulling')
   })
 
   it('that Marathon refused is explained by the refusal', () => {

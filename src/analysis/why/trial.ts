@@ -83,7 +83,8 @@ export class Trial {
 
 /** Number of requests up to a time that Marathon refused as invalid. */
 export function refusalsIn(trace: TraceStore, untilMs: number): number {
-  const invalid = trace.numberOf('422')
+  // `numberOf` would index all strings of each test run for this one look-up.
+  const invalid = trace.strings.indexOf('422')
   let count = 0
   for (let i = invalid < 0 ? -1 : trace.ordinalAt(untilMs); i >= 0; i -= 1)
     if (trace.name[i] === invalid && trace.type[i] === RECORD.sent) count += 1

@@ -1,4 +1,5 @@
 /** Finds causes for instances that have an agent but do not serve. */
+import { parsePodTaskId, podExecutorId } from '#model/marathon/ids.ts'
 import type { WhyFacts } from '#model/questions.ts'
 import { appSeries, taskSeries } from '#model/trace/series.ts'
 import { stateIndex } from '../panels/stateIndex.ts'
@@ -15,7 +16,7 @@ import type { Waiter } from './waiter.ts'
  */
 function executorState({ trace, ordinal }: WhyContext, { agent, task, instance = task }: Placed): string {
   const index = stateIndex(trace)
-  for (const executor of [task, instance, 'custom']) {
+  for (const executor of [task, instance, podExecutorId(instance), 'custom']) {
     const own = index.at(`${agent}/executor:${executor}`, ordinal)
     if (own) return own.state
   }
@@ -27,6 +28,17 @@ function isFetched(moment: WhyContext, placed: Placed): boolean {
   const { agent, task } = placed
   const daemon = stateOf(moment, `daemon:${agent}/process:${task}`).state ?? ''
   return /pulling|fetching/.test(executorState(moment, placed)) || /download|unpack/.test(daemon)
+}
+
+/** Whether a pod's executor waits for its containers, of which one has an image or an artifact. */
+function isPodFetched(moment: WhyContext, { point }: Waiter, placed: Placed): boolean {
+  const { container, fetch = [] } = (point?.app ?? {}) as { container?: { docker?: unknown }; fetch?: unknown[] }
+  return (
+    parsePodTaskId(placed.task) !== null &&
+    (container?.docker !== undefined || fetch.length > 0) &&
+    executorState(moment, placed) === 'running' &&
+    stateOf(moment, `task:${placed.task}`).state === null
+  )
 }
 
 /** Maximum time for the messages of a launch. */
@@ -57,7 +69,7 @@ function launching(moment: WhyContext, waiter: Waiter): Cause | null {
   const coming = placed.filter(({ stage, leaves, agent }) => {
     return stage === 'launching' && !leaves && unreachableSince(moment, agent) === null
   })
-  const pulling = coming.find((one) => isFetched(moment, one))
+  const pulling = coming.find((one) => isFetched(moment, one) || isPodFetched(moment, waiter, one))
   if (pulling) return { why: 'Pulling', facts: { agent: pulling.agent, task: pulling.task } }
   const [first] = coming
   if (!first) return null

@@ -143,6 +143,8 @@ export class Recorder {
   /** Number of strings dropped with earlier chunks. */
   private forgotten = 0
   private readonly numbers = new Map<string, number>()
+  /** Numbers of the run that this one was forked from. */
+  private inherited: ReadonlyMap<string, number> | null = null
   private columns = new Columns()
   private points = new PointColumns()
   /** Cache of the last change of state: consecutive changes are mostly equal. */
@@ -170,6 +172,16 @@ export class Recorder {
     return recorder
   }
 
+  /** The recorder of a fork, which shares the numbers of this one. This one must not record while the fork is in use. */
+  fork(): Recorder {
+    if (this.inherited) return Recorder.resumed(this.next, this.strings)
+    const recorder = Recorder.resumed(this.next, [])
+    recorder.strings = [...this.strings]
+    recorder.stringsFirst = this.strings.length
+    recorder.inherited = this.numbers
+    return recorder
+  }
+
   /** Frees all buffers once nothing is recorded any more. Only `strings` remains readable. */
   close(): void {
     this.numbers.clear()
@@ -178,7 +190,7 @@ export class Recorder {
   }
 
   number(text: string): number {
-    let n = this.numbers.get(text)
+    let n = this.numbers.get(text) ?? this.inherited?.get(text)
     if (n === undefined) {
       n = this.fresh(text)
       this.numbers.set(text, n)

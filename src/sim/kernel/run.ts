@@ -119,8 +119,7 @@ export class Run {
    */
   fork(scenario: Scenario, options: RunOptions = {}): Run {
     const { cluster, world, recorder } = this.sim
-    const resumed = Recorder.resumed(recorder.next, recorder.strings)
-    return new Run(makeSim(scenario, cluster, options, lazyCopy(world), resumed), options)
+    return new Run(makeSim(scenario, cluster, options, lazyCopy(world), recorder.fork()), options)
   }
 
   get now(): number {

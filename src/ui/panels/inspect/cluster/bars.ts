@@ -4,6 +4,7 @@ import type { Measure } from '#derive/cluster/amounts.ts'
 import { marksOf, type TaskView } from '#derive/cluster/tasks.ts'
 import type { Owner } from '#derive/overview/chapter.ts'
 import { ownerKey } from '#derive/overview/owners.ts'
+import { parsePodTaskId } from '#model/marathon/ids.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { group, range, type ScaleLinear, sum } from 'd3'
 import { frameworkName } from '../../../widgets/names.ts'
@@ -107,7 +108,8 @@ function ownerBoxes(model: ClusterModel, style: Style, bar: Bar, tasks: readonly
     sum(tasks, ({ amounts }) => amounts[bar.measure]),
   )
   const { version } = marksOf(model.moment, tasks[0] as TaskView)
-  const text = `${ownerName(owner)} × ${tasks.length}`
+  const instances = new Set(tasks.map(({ id }) => parsePodTaskId(id)?.instance ?? id)).size
+  const text = `${ownerName(owner)} × ${instances}`
   const look = lookOf((tasks.find(({ state }) => state === 'TASK_RUNNING') ?? tasks[0])?.state ?? '', version === 'old')
   const marked = version ? [style.words.series([text, style.words.t(`version.${version}`)])] : []
   const label = fitting([...marked, text, ownerName(owner)], whole)
