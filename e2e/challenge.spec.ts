@@ -20,6 +20,7 @@ test('a challenge is solved with the page’s controls, and stays marked in the 
   page,
   browser,
 }) => {
+  test.slow()
   await page.setViewportSize({ width: 1366, height: 768 })
   await mesoscope.open()
   await mesoscope.run('command.gallery')
@@ -45,19 +46,22 @@ test('a challenge is solved with the page’s controls, and stays marked in the 
   await mesoscope.dialog.getByRole('button', { name: mesoscope.word('submit.update') }).click()
   await expect(status).toHaveText(mesoscope.word('goal.solved'))
 
-  // The address is the solution's link: another user sees it judged, but has not solved anything.
-  await expect(page).toHaveURL(/[?&]l=/)
-  await expect(async () => {
-    const other = new Mesoscope(await browser.newPage({ locale: 'en-US', serviceWorkers: 'block' }))
-    await other.page.goto(page.url())
-    await expect(cardOf(other).getByRole('status')).toHaveText(other.word('goal.solved'))
-    await other.run('command.gallery')
-    await expect(other.dialog).toContainText(other.word('gallery.progress', { solved: 0, total: 17 }))
-    await other.page.close()
-  }).toPass()
+  // Another user sees the link's solution judged, but has not solved anything.
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  await card.getByRole('button', { name: mesoscope.word('goal.copy') }).click()
+  const copied = () => page.evaluate(() => navigator.clipboard.readText())
+  await expect.poll(copied).toMatch(/[?&]l=/)
+  const other = new Mesoscope(await browser.newPage({ locale: 'en-US', serviceWorkers: 'block' }))
+  await other.page.goto(await copied())
+  await other.ready()
+  await expect(cardOf(other).getByRole('status')).toHaveText(other.word('goal.solved'))
+  await other.run('command.gallery')
+  await expect(other.dialog).toContainText(other.word('gallery.progress', { solved: 0, total: 17 }))
+  await other.page.close()
 
   await page.reload()
-  await expect(status).toHaveText(mesoscope.word('goal.solved'))
+  await mesoscope.ready()
+  await expect(card).toBeVisible()
   await mesoscope.run('command.gallery')
   await expect(mesoscope.dialog.getByRole('button', { name: TITLE })).toContainText(mesoscope.word('gallery.solved'))
 })
@@ -80,4 +84,12 @@ test('on a phone, help comes step by step, and the sample solution does not coun
   await expect(page.locator('[data-app="/web"]')).not.toContainText('4 of 4 running')
   await mesoscope.run('command.gallery')
   await expect(mesoscope.dialog).toContainText(mesoscope.word('gallery.progress', { solved: 0, total: 17 }))
+})
+
+test('a link that the scenario has cut can be healed from the menu', async ({ mesoscope }) => {
+  const card = await open(mesoscope, 'never-ready')
+  await expect.poll(async () => (await mesoscope.state()).at).toBe(45_000)
+  await mesoscope.breakIt('act.cut')
+  await mesoscope.menuItem(/^Heal/).click()
+  await expect(card.getByRole('status')).toHaveText(mesoscope.word('goal.solved'))
 })

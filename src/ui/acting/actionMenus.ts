@@ -73,9 +73,18 @@ export function crashGroups(app: App, words: Words): readonly MenuGroup[] {
   ]
 }
 
+/** The usual links, and all others that are cut now, so that each can be healed. */
+function links(standing: ClusterStatus): readonly (readonly [string, string])[] {
+  const cut = standing.scenario.actions
+    .flatMap((action) => (action.do === 'cutLink' ? [action.between] : []))
+    .filter((between) => refusalOf({ do: 'cutLink', between }, standing) === 'isCut')
+  const all = [...pairs(standing), ...cut]
+  return all.filter(([a, b], i) => all.findIndex((pair) => pair.includes(a) && pair.includes(b)) === i)
+}
+
 export function cutGroups(app: App, words: Words): readonly MenuGroup[] {
   const standing = clusterStatusOf(app)
-  const items = pairs(standing).map((between) => {
+  const items = links(standing).map((between) => {
     const draft = { do: 'cutLink', between } as const
     const cut = refusalOf(draft, standing) === 'isCut'
     return entry(app, words, standing, cut ? { do: 'healLink', between } : draft)

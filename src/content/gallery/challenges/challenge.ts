@@ -1,5 +1,5 @@
 /** Makes a challenge from an incident. The incident's own document is released, so the challenge has a variant of it. */
-import type { Lesson, Subject } from '#model/lesson/document.ts'
+import type { Lesson, Moment, Subject } from '#model/lesson/document.ts'
 import type { Goal, GoalRule } from '#model/lesson/goal.ts'
 import type { Bilingual } from '#model/lesson/text.ts'
 import type { PatchOperation } from '#model/patch.ts'
@@ -18,9 +18,9 @@ interface ChallengeSource {
   readonly id: string
   /** Names the symptom, never the cause. */
   readonly title: Bilingual
-  /** What the run shows at `atMs`, and the task. */
+  /** What the run shows at `moment`, and the task. */
   readonly text: Bilingual
-  readonly atMs: number
+  readonly moment: Moment
   readonly subject: Subject
   /** Replaces keys of the incident's document. */
   readonly variant?: (document: ScenarioDocument) => Partial<ScenarioDocument>
@@ -44,7 +44,7 @@ function endless({ untilMs: _untilMs, actions = [], ...document }: ScenarioDocum
 }
 
 export function challenge(difficulty: NonNullable<Lesson['difficulty']>, source: ChallengeSource): IncidentLesson {
-  const { id, title, text, atMs, subject, variant, goal } = source
+  const { id, title, text, moment, subject, variant, goal } = source
   const { document, look, cure, cureText, sources } = incidentOf(id)
   const own = { cause: look, solution: { text: cureText, change: source.change ?? cure } }
   return {
@@ -56,7 +56,7 @@ export function challenge(difficulty: NonNullable<Lesson['difficulty']>, source:
     sources,
     scenario: endless({ ...document, ...variant?.(document), title }),
     view: { figure: 'overview' },
-    parts: [{ moment: { atMs }, subject, text, goal: { ...own, ...goal } }],
+    parts: [{ moment, subject, text, goal: { ...own, ...goal } }],
   }
 }
 

@@ -9,7 +9,7 @@ const HALF_FREE = challenge('easy', {
     en: '/big is waiting, although 3 of the cluster’s 6 CPUs are free. Get it running on the agents you have.',
     zh: '集群的 6 个 CPU 还空着 3 个，/big 却一直在等。请用现有的代理节点让它运行起来。',
   },
-  atMs: 20_000,
+  moment: { atMs: 20_000 },
   subject: { kind: 'app', id: '/big' },
   goal: {
     conditions: [
@@ -37,7 +37,7 @@ const QUOTA = challenge('easy', {
     en: '/web has 2 of 4 instances running, and 6 CPUs are idle. Get all four running at their full size.',
     zh: '/web 的 4 个实例只有 2 个在运行，而集群还空着 6 个 CPU。请让 4 个实例都按原规格运行。',
   },
-  atMs: 20_000,
+  moment: { atMs: 20_000 },
   subject: { kind: 'app', id: '/web' },
   goal: {
     conditions: [{ kind: 'instances', app: '/web', count: 4 }],
@@ -62,7 +62,7 @@ const PORT = challenge('easy', {
     en: '/lb asks for half a CPU and any port. The agent is empty, yet Marathon declines its offer. Get /lb running.',
     zh: '/lb 只申请半个 CPU 和任意一个端口。代理节点完全空闲，Marathon 却拒绝了邀约。请让 /lb 运行起来。',
   },
-  atMs: 15_000,
+  moment: { atMs: 15_000 },
   subject: { kind: 'app', id: '/lb' },
   goal: {
     conditions: [{ kind: 'instances', app: '/lb', count: 1 }],
@@ -86,7 +86,7 @@ const ROLE = challenge('easy', {
     en: 'The agent has 4 CPUs free, and /lb needs one. Marathon declines the offer anyway. Get /lb running.',
     zh: '代理节点空着 4 个 CPU，/lb 只需要 1 个，Marathon 却仍然拒绝邀约。请让 /lb 运行起来。',
   },
-  atMs: 15_000,
+  moment: { atMs: 15_000 },
   subject: { kind: 'app', id: '/lb' },
   variant: ({ actions = [] }) => ({ actions: actions.filter((action) => action.do !== 'reserve') }),
   goal: {
@@ -111,7 +111,7 @@ const EARLY_REVIVE = challenge('easy', {
     en: 'The framework “late” got a task at 3 s. The agent is idle, but no offer arrives. Get the task running without the long wait.',
     zh: '框架 late 在第 3 秒收到一个任务。代理节点空闲，却没有邀约到来。请让任务尽快运行，不要久等。',
   },
-  atMs: 15_000,
+  moment: { atMs: 15_000 },
   subject: { kind: 'agent', id: 'agent-1' },
   goal: {
     conditions: [{ kind: 'tasks', framework: 'late', count: 1, byMs: 60_000 }],
@@ -136,7 +136,7 @@ const TWINS = challenge('easy', {
     en: 'The task j1 was reported lost, so its framework started j1-again. Now both are running and write the same output. Leave exactly one.',
     zh: '任务 j1 被报告丢失，于是框架启动了 j1-again。现在两个任务都在运行，写同一份输出。请只保留一个。',
   },
-  atMs: 190_000,
+  moment: { atMs: 190_000 },
   subject: { kind: 'task', id: 'j1' },
   goal: {
     conditions: [{ kind: 'tasks', framework: 'jobs', count: 1, exactly: true }],
@@ -157,7 +157,7 @@ const ENDLESS = challenge('easy', {
     en: 'Two idle frameworks fill the master’s log with declines. Quiet them down. Marathon must still get offers: it deploys /web at 90 s.',
     zh: '两个空闲框架不停拒绝邀约，刷满了管理节点的日志。请让它们安静下来。Marathon 仍须收到邀约：它将在第 90 秒部署 /web。',
   },
-  atMs: 30_000,
+  moment: { type: 'sent', where: { name: 'DECLINE', from: 'driver:chronos' }, fromMs: 25_000 },
   subject: { kind: 'row' },
   variant: ({ frameworks }) => ({
     frameworks: [...frameworks, { id: 'marathon', kind: 'marathon' }],

@@ -8,7 +8,7 @@ const PULL = challenge('hard', {
     en: 'The first task of /img failed after a minute, without ever running. A retry will work. Change the setup so that the first attempt succeeds.',
     zh: '/img 的第一个任务还没运行，就在一分钟后失败了，重试则会成功。请修改配置，让第一次启动就成功。',
   },
-  atMs: 68_000,
+  moment: { atMs: 68_000 },
   subject: { kind: 'app', id: '/img' },
   goal: {
     conditions: [
@@ -36,7 +36,7 @@ const DEAD_NODE = challenge('hard', {
     en: 'agent-1 dropped off the network at 20 s and will not come back. Marathon noticed within seconds, but starts no replacement for /web. Shorten the outage.',
     zh: 'agent-1 在第 20 秒掉线，而且不会恢复。Marathon 几秒内就发现了，却没有为 /web 启动替代实例。请缩短服务中断的时间。',
   },
-  atMs: 40_000,
+  moment: { atMs: 40_000 },
   subject: { kind: 'app', id: '/web' },
   goal: {
     conditions: [{ kind: 'instances', app: '/web', count: 1, byMs: 60_000 }],
@@ -64,7 +64,7 @@ const WATCHMAN = challenge('hard', {
     en: 'From 60 s to 100 s Marathon cannot reach the agents. Every process of /shop is fine, yet Marathon kills them all. Make /shop survive this outage.',
     zh: '第 60 到 100 秒，Marathon 无法访问各代理节点。/shop 的进程全都正常，却被 Marathon 全部终止。请让 /shop 挺过这次中断。',
   },
-  atMs: 79_120,
+  moment: { atMs: 79_120 },
   subject: { kind: 'app', id: '/shop' },
   goal: {
     conditions: [
@@ -95,7 +95,7 @@ const HUNGRY = challenge('hard', {
     en: '“builder” has needed 2 more CPUs since 20 s. Four are idle and the other twelve frameworks want nothing, but it gets no offer. Get its second task running.',
     zh: 'builder 从第 20 秒起还需要 2 个 CPU。集群空着 4 个，另外十二个框架什么都不要，它却收不到邀约。请让它的第二个任务运行起来。',
   },
-  atMs: 35_000,
+  moment: { atMs: 35_000 },
   subject: { kind: 'agent', id: 'agent-1' },
   goal: {
     conditions: [{ kind: 'tasks', framework: 'builder', count: 2 }],

@@ -20,7 +20,7 @@ const SPREAD = challenge('medium', {
     en: '/spread has 3 of 4 instances running, while the agent “large” has 6 CPUs free. Get all four running, still spread across the racks.',
     zh: '/spread 的 4 个实例只有 3 个在运行，而代理节点 large 还空着 6 个 CPU。请让 4 个实例都运行，并且仍按机架分散。',
   },
-  atMs: 20_000,
+  moment: { atMs: 20_000 },
   subject: { kind: 'app', id: '/spread' },
   goal: {
     conditions: [{ kind: 'instances', app: '/spread', count: 4 }],
@@ -45,7 +45,7 @@ const NEVER_READY = challenge('medium', {
     en: 'The upgrade of /web began at 25 s. The new instance is running beside the old one, but the deployment does not finish. Finish it without downtime.',
     zh: '/web 从第 25 秒开始升级。新实例已经和旧实例一起运行，部署却迟迟不结束。请在不中断服务的前提下完成升级。',
   },
-  atMs: 45_000,
+  moment: { atMs: 45_000 },
   subject: { kind: 'app', id: '/web' },
   variant: upgraded,
   goal: {
@@ -77,7 +77,7 @@ const SECOND_SEAT = challenge('medium', {
     en: '/one deployed without trouble, but its upgrade at 15 s is stuck. Get the new version running. A short outage is acceptable.',
     zh: '/one 首次部署一切正常，第 15 秒开始的升级却卡住了。请让新版本运行起来，允许短暂中断服务。',
   },
-  atMs: 30_000,
+  moment: { atMs: 30_000 },
   subject: { kind: 'app', id: '/one' },
   variant: upgraded,
   goal: {
@@ -106,7 +106,7 @@ const PUBLIC = challenge('medium', {
     en: '/proxy needs 2 CPUs. The agent “public” has 4 and runs nothing, but /proxy keeps waiting. Get it running.',
     zh: '/proxy 需要 2 个 CPU。代理节点 public 有 4 个 CPU，上面没有任何任务，/proxy 却一直在等。请让它运行起来。',
   },
-  atMs: 15_000,
+  moment: { atMs: 15_000 },
   subject: { kind: 'app', id: '/proxy' },
   goal: {
     conditions: [{ kind: 'instances', app: '/proxy', count: 1 }],
@@ -131,7 +131,7 @@ const HOARDED = challenge('medium', {
     en: 'No task runs on either agent, but Marathon gets no offers for /web. The other framework belongs to another team and has to stay. Get /web running.',
     zh: '两个代理节点上都没有任务，Marathon 却收不到用于 /web 的邀约。另一个框架属于别的团队，必须保留。请让 /web 运行起来。',
   },
-  atMs: 20_000,
+  moment: { atMs: 20_000 },
   subject: { kind: 'app', id: '/web' },
   goal: {
     conditions: [{ kind: 'instances', app: '/web', count: 1 }],
@@ -156,7 +156,7 @@ const FAILOVER = challenge('medium', {
     en: 'The scheduler of “app” was down from 10 s to 15 s, and both of its tasks are gone. Change the setup so that they survive the same crash.',
     zh: '框架 app 的调度器在第 10 到 15 秒宕机，它的两个任务都没了。请修改配置，让任务在同样的崩溃中存活下来。',
   },
-  atMs: 17_000,
+  moment: { atMs: 17_000 },
   subject: { kind: 'agent', id: 'agent-1' },
   goal: {
     conditions: [{ kind: 'tasks', framework: 'app', count: 2 }, { kind: 'noKills' }],

@@ -74,6 +74,7 @@ export function BatchSettings(props: Part & { readonly framework: BatchDocument;
       key={key}
       label={t(`editor.${key}`)}
       value={String(framework[key] ?? preset)}
+      wide
       whole
       onChange={(text) => change(withFramework(document, n, { [key]: numberOf(text) }))}
     />

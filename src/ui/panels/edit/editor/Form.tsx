@@ -87,12 +87,12 @@ function FrameworkRow({
         value={framework.role ?? framework.roles?.join(', ') ?? '*'}
         onChange={(role) => change(withFramework(document, n, { role, roles: undefined }))}
       />
-      {framework.kind === 'batch' ? <BatchSettings {...{ document, change, framework, n }} /> : null}
       <IconButton
         icon="cross"
         label={t('editor.remove', { name: framework.id })}
         onClick={() => void change(withoutFramework(document, n))}
       />
+      {framework.kind === 'batch' ? <BatchSettings {...{ document, change, framework, n }} /> : null}
     </li>
   )
 }
