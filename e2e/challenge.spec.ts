@@ -50,7 +50,7 @@ test('a challenge is solved with the page’s controls, and stays marked in the 
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
   await card.getByRole('button', { name: mesoscope.word('goal.copy') }).click()
   const copied = () => page.evaluate(() => navigator.clipboard.readText())
-  await expect.poll(copied).toMatch(/[?&]l=/)
+  await expect.poll(copied).toContain('lesson=half-the-cluster-free')
   const other = new Mesoscope(await browser.newPage({ locale: 'en-US', serviceWorkers: 'block' }))
   await other.page.goto(await copied())
   await other.ready()

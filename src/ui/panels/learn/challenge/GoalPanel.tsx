@@ -5,7 +5,7 @@ import { type Goal, HOLD_MS, type Verdict } from '#model/lesson/goal.ts'
 import { lessonText } from '#model/lesson/text.ts'
 import { openNextChallenge, openSample, playToTime } from '#store/learning/challenge.ts'
 import { canTravel } from '#store/session/undo.ts'
-import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { type ReactNode, type Ref, useEffect, useRef, useState } from 'react'
 import { Button, CommandButton } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
 import styles from './challenge.module.css'
@@ -85,11 +85,23 @@ function useSample({ lesson, goal }: GoalProps, { outcome, verdict }: Attempt): 
   }
 }
 
+/** A challenge has no Next button to take the focus. An embedded page leaves it with its host. */
+function useOpeningFocus(lesson: Lesson): Ref<HTMLDivElement> {
+  const { store, panels } = useApp()
+  const panel = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    const isFree = !store.getState().embed && panels.getState().dialog === null
+    if (isFree && lesson.difficulty) panel.current?.focus({ preventScroll: true })
+  }, [store, panels, lesson])
+  return panel
+}
+
 /** `children`: the part's own text. */
 export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly children: ReactNode }): ReactNode {
   const { t } = useWords(CHALLENGE_TEXTS)
   const attempt = useAttempt(lesson, goal)
   const watch = useSample({ lesson, goal }, attempt)
+  const panel = useOpeningFocus(lesson)
   const canUndo = useSession((session) => canTravel(session, 'undo'))
   const isEditing = useOpenPanels(({ dialog }) => dialog?.name === 'editor')
   const [revealed, setRevealed] = useState(0)
@@ -105,7 +117,7 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
   const labels = { cause: t('goal.showCause'), solution: t('goal.watch') }
   const hint = t('goal.hint', { n: revealed + 1, total: goal.hints?.length ?? 0 })
   return (
-    <div className={styles.goal} data-beside-editor={isEditing || undefined}>
+    <div ref={panel} tabIndex={-1} className={styles.goal} data-beside-editor={isEditing || undefined}>
       <div className={styles.story}>
         {children}
         <HelpList
