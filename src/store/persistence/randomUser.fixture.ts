@@ -226,14 +226,14 @@ export class RandomUser {
 export async function firstLoss(acts: number, seed: number): Promise<string | null> {
   const each = 500
   for (let done = 0; done < acts; done += each) {
-    const reader = new RandomUser(seed + done)
+    const user = new RandomUser(seed + done)
     for (let n = 0; n < each; n += 1) {
-      await reader.act()
+      await user.act()
       if (n % 50 < 49) continue
-      const missing = await reader.missing()
+      const missing = await user.missing()
       if (missing.length > 0) return `seed ${seed + done}, act ${n}: ${missing.join(' ')} is gone`
     }
-    reader.stop()
+    user.stop()
   }
   return null
 }
