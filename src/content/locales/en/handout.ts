@@ -11,6 +11,7 @@ export default {
   lines: 'Lines for notes',
   turn: 'Your turn.',
   saw: 'What did you see?',
+  noQr: 'Too long for a QR code. Ask your trainer for the link.',
   local: 'This link works only on the computer that printed it.',
   part: 'Part {n}',
   question: 'Question {n}',

@@ -13,6 +13,7 @@ export default {
   lines: '附笔记横线',
   turn: '轮到你了。',
   saw: '你看到了什么？',
+  noQr: '链接太长，无法生成二维码。请向讲师索取链接。',
   local: '此链接只能在打印它的电脑上打开。',
   part: '第 {n} 部分',
   question: '问题 {n}',

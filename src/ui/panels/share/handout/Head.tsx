@@ -46,6 +46,7 @@ function Link({ lesson, page, isOriginal }: HeadProps): ReactNode {
           </>
         )}
         {typed === null ? null : <p>{`${t('openRun')}${colon}${typed}`}</p>}
+        {link.length > LONGEST_QR ? <p>{t('noQr')}</p> : null}
         {isLocalAddress(page) ? <p>{t('local')}</p> : null}
       </figcaption>
     </figure>

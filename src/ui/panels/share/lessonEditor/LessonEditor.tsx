@@ -79,7 +79,12 @@ function Editor({ lesson, children }: LessonEditorProps & { readonly lesson: Les
   const tab = recorded ? 'run' : chosen
   usePicking()
   useMarkedSubject(lesson, part)
-  useEffect(() => focusSoon('[data-part][aria-expanded=true]', '[name=addPart]'), [])
+  // A part that was added as the editor opened has the focus already.
+  useEffect(() => focusSoon(':focus', '[data-part][aria-expanded=true]', '[name=addPart]'), [])
+  useEffect(() => {
+    if (tab === 'run') app.panels.setState({ sheet: { tab: 'act', size: 'low' } })
+    return () => app.panels.setState(({ sheet }) => (tab === 'run' ? { sheet: { ...sheet, size: 'closed' } } : {}))
+  }, [app, tab])
   // The browser's own undo would not know of added, moved or deleted parts.
   const onKeyDown = (event: KeyboardEvent): void => {
     if (tab !== 'lesson' || !(event.ctrlKey || event.metaKey) || event.key.toLowerCase() !== 'z') return
