@@ -144,7 +144,7 @@ export class RandomUser {
 
   private small(tab: Tab): void {
     const word = this.word()
-    const { store, intents } = tab.app
+    const { store, intents, opener } = tab.app
     const { current, cursor } = store.getState()
     const acts = [
       () => intents.setMarkers(withMarker(currentBranch(store.getState()), cursor, word)),
