@@ -5,7 +5,8 @@ import { type AppAt, appsAt, tasksAt } from '#derive/panels/seriesIndex.ts'
 import { isLooping } from '#derive/why/failures.ts'
 import { instancesOf, isWaiting, troubleOf } from '#derive/why/instances.ts'
 import type { WhyContext } from '#derive/why/moment.ts'
-import type { Scenario } from '#model/scenario/types.ts'
+import { refusalOf } from '#derive/why/refused.ts'
+import { canonicalPath } from '#model/marathon/ids.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
@@ -48,11 +49,13 @@ function rowsAt(moment: WhyContext, apps: readonly AppAt[]): readonly Row[] {
 /** Longest time from a submission to its app in the list, virtual ms: Marathon may still be starting. */
 const STORED_WITHIN_MS = 10_000
 
-/** Whether an app was submitted a moment ago that Marathon has not stored yet. */
-function isOnWay({ actions }: Scenario, atMs: number): boolean {
-  return actions.some((action) => {
-    const ago = atMs - (action.atMs ?? 0)
-    return action.do === 'submitApp' && ago >= 0 && ago < STORED_WITHIN_MS
+/** Whether an app was submitted a moment ago that Marathon has neither stored nor refused yet. */
+function isOnWay(moment: WhyContext): boolean {
+  return moment.scenario.actions.some((action) => {
+    const ago = moment.at - (action.atMs ?? 0)
+    if (action.do !== 'submitApp' || ago < 0 || ago >= STORED_WITHIN_MS) return false
+    const { id } = action.app
+    return typeof id === 'string' && refusalOf(moment, canonicalPath(id)) === null
   })
 }
 
@@ -80,7 +83,7 @@ export function Apps(): ReactNode {
         <Frameworks tasks={tasks} apps={apps} moment={now} />
       </ul>
       <p className={styles.empty}>
-        {apps.length === 0 && moment.ordinal >= 0 && isOnWay(scenario, moment.at)
+        {apps.length === 0 && moment.ordinal >= 0 && isOnWay(now)
           ? say('onWay')
           : t(marathon ? 'apps.none' : 'apps.noTasks')}
       </p>
