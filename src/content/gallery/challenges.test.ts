@@ -96,7 +96,7 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
       'editEvents:program',
       update(30_001, {
         id: '/one',
-        cmd: './serve',
+        cmd: 'sleep infinity',
         upgradeStrategy: { minimumHealthCapacity: 0, maximumOverCapacity: 0 },
       }),
     ],

@@ -6,6 +6,7 @@ import { simulate } from '#sim/simulate.ts'
 import { lessonRun } from '#store/learning/lessonRun.ts'
 import { LESSONS } from '../lessons/index.ts'
 import { LOST_REPORT } from '../lessons/lost-report.ts'
+import { redactForSharing } from '../scenarios/redaction.ts'
 import { INCIDENTS } from './index.ts'
 import { CHALLENGES, INCIDENT_LESSONS } from './lessons.ts'
 
@@ -31,3 +32,8 @@ it.each([...INCIDENT_LESSONS.filter((lesson) => !CHALLENGES.includes(lesson)), L
     expect(played?.places.filter(({ stop }) => stop !== null)).toHaveLength(lesson.parts.length)
   },
 )
+
+// A placeholder in a solution's link would be judged as an edit of the app's command.
+it.each(CHALLENGES)('$id has nothing that a link redacts', ({ scenario }) => {
+  expect(redactForSharing(scenario).replaced).toEqual([])
+})

@@ -39,7 +39,7 @@ export function incidentOf(id: string): Incident {
 /** The run has no end and its apps never exit, however long the learner takes. */
 function endless({ untilMs: _untilMs, actions = [], ...document }: ScenarioDocument): ScenarioDocument {
   const serving = (action: Action): Action =>
-    action.do === 'submitApp' ? { ...action, app: { ...action.app, cmd: './serve' } } : action
+    action.do === 'submitApp' ? { ...action, app: { ...action.app, cmd: 'sleep infinity' } } : action
   return { ...document, actions: actions.map(serving) }
 }
 

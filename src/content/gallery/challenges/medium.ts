@@ -8,7 +8,7 @@ function upgraded({ actions = [] }: ScenarioDocument): Partial<ScenarioDocument>
   const upgrade = (action: Action): readonly Action[] => {
     if (action.do !== 'restartApp') return [action]
     const { atMs, framework, app: id } = action
-    return action === first ? [{ atMs, do: 'updateApp', framework, app: { id, cmd: './serve-v2' } }] : []
+    return action === first ? [{ atMs, do: 'updateApp', framework, app: { id, cmd: 'sleep 86400' } }] : []
   }
   return { actions: actions.flatMap(upgrade) }
 }
