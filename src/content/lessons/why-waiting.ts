@@ -112,7 +112,7 @@ export const WHY_WAITING: Lesson = {
       ),
     },
     {
-      moment: { afterMs: 10_000 },
+      moment: { afterMs: 6000 },
       subject: { kind: 'app', id: '/web' },
       title: both('Nothing left to offer', '没有资源可以邀约'),
       text: both(

@@ -23,8 +23,11 @@ function isPast(trace: TraceStore, atMs: number): boolean {
   return hasEnded(trace) || (trace.count > 0 && (trace.at[trace.count - 1] as number) > atMs)
 }
 
+/** A time after the end of the run stands for its end. */
 function byTime(trace: TraceStore, at: number): Cursor | null {
-  return isPast(trace, at) ? { ordinal: trace.ordinalAt(at), at } : null
+  if (!isPast(trace, at)) return null
+  const ordinal = trace.ordinalAt(at)
+  return ordinal === trace.count - 1 ? cursorAt(trace, ordinal) : { ordinal, at }
 }
 
 function byOrdinal(trace: TraceStore, { ordinal, atMs, name = '' }: OrdinalMoment): Cursor | null {

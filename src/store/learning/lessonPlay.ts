@@ -69,8 +69,8 @@ export async function goToPart(app: App, part: number): Promise<void> {
   const { panels, intents } = app
   const { lesson } = panels.getState()
   if (!lesson?.parts[part]) return
-  undoAnswer(app)
   intents.setPlaying(false)
+  undoAnswer(app)
   panels.setState({ isSeekingPart: true })
   showPart(app, lesson, part)
   const stop = await reachPart(app, lesson, part)
@@ -95,8 +95,9 @@ export async function onward(app: App): Promise<NextResult> {
   const { part, task } = progressNow(app, lesson)
   if (task === 'open') return 'task'
   if (part === lesson.parts.length - 1) return 'moved'
-  undoAnswer(app)
+  // Pausing comes first: `keepPace` calls this function on every change while the run is playing.
   app.intents.setPlaying(false)
+  undoAnswer(app)
   const stop = progressNow(app, lesson).next ?? (await findPart(app, lesson, part + 1))
   if (stop === 'left') return 'moved'
   if (stop === 'missing') return showStrayAction(app, lesson)
