@@ -13,6 +13,10 @@ const LINK = /\/src\/(store\/links\/link|content\/scenarios\/index)\.ts$/
 /** The two views of the lab; a link needs only one of them. */
 const OVERVIEW = /\/src\/ui\/overview\/(Overview|Timeline)\.tsx$/
 const DETAILED = /\/src\/ui\/shell\/(DetailedDiagram|Scrubber|StepCard)\.tsx$/
+/** What follows the view at every visit: the cluster on a phone, the panels in a wide window, and saving. */
+const STRIP = /\/ClusterStrip\.tsx$/
+const PANELS = /\/src\/ui\/.*\/(Apps|NewApp|ClusterColumn|BreakMenu|Openers)\.tsx$/
+const SAVING = /\/src\/store\/.*\/(addressBar|autosave|workspaceStore|indexedDb|offline)\.ts$/
 /** Modules used by start.ts, which are kept separate from the page's chunks. */
 const BEFORE = /\/src\/simulator\.ts$|preload-helper/
 /**
@@ -32,17 +36,20 @@ const chunkOfBoth = (name, one, other) => (id, build) =>
   chunkOf(name, one)(id, build) && chunkOf(name, other)(id, build)
 const either = (...entries) => new RegExp(entries.map(({ source }) => source).join('|'))
 
-/** Groups for `codeSplitting`: groups with a higher priority take their modules first. */
+/** Groups for `codeSplitting`: earlier ones take their modules first. */
 export const CHUNKS = [
-  { name: 'start', test: BEFORE, priority: 7 },
-  { name: chunkOfBoth('common', STORY, either(LAB, LINK, OVERVIEW, DETAILED)), priority: 6 },
-  { name: chunkOf('story', STORY), priority: 5 },
-  { name: chunkOf('first', LAB), priority: 4 },
-  { name: chunkOf('link', LINK), priority: 3 },
-  { name: chunkOfBoth('views', OVERVIEW, DETAILED), priority: 2 },
-  { name: chunkOf('detailed', DETAILED), priority: 1 },
-  { name: chunkOf('overview', OVERVIEW), priority: 0 },
-]
+  { name: 'start', test: BEFORE },
+  { name: chunkOfBoth('common', STORY, either(LAB, LINK, OVERVIEW, DETAILED, PANELS, SAVING)) },
+  { name: chunkOf('story', STORY) },
+  { name: chunkOf('first', LAB) },
+  { name: chunkOf('link', LINK) },
+  { name: chunkOfBoth('views', OVERVIEW, DETAILED) },
+  { name: chunkOf('detailed', DETAILED) },
+  { name: chunkOf('overview', OVERVIEW) },
+  { name: chunkOf('saving', SAVING) },
+  { name: chunkOf('strip', STRIP) },
+  { name: chunkOf('panels', PANELS) },
+].map((group, place, all) => ({ ...group, priority: all.length - place }))
 
 /** Whether an entry imports a module statically, directly or indirectly. */
 function isPartOf(entry, id, build, seen) {
