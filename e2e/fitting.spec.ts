@@ -91,7 +91,7 @@ for (const lang of ['en', 'zh'] as const) {
         await measure('a selected message')
         await page.keyboard.press('P')
         await measure('depth 2')
-        await mesoscope.open('', '?lesson=saying-no')
+        await mesoscope.open('', '?lesson=two-acknowledgements')
         await mesoscope.goto(90)
         await measure('a lesson')
         expect(Object.entries(faults).filter(([, found]) => found.length > 0)).toEqual([])

@@ -51,7 +51,7 @@ for (const lang of ['en', 'zh'] as const) {
       for (let step = 0; step <= LAST; step += 1) {
         await expect(lesson.headline(step)).toBeVisible()
         await expect(notes(mesoscope)).toContainText(TWELVE_STEPS.parts[step]?.notes?.[lang] ?? '')
-        if (step === GOAL) await expect(notes(mesoscope)).toContainText(PRESENTATION_TEXTS[lang].task)
+        if (step === GOAL) await expect(notes(mesoscope)).toContainText(PRESENTATION_TEXTS[lang].goal)
         if (step < LAST) await page.keyboard.press(step % 2 ? 'ArrowRight' : 'PageDown')
       }
       await expect(notes(mesoscope)).toContainText(PRESENTATION_TEXTS[lang].last)
