@@ -64,7 +64,7 @@ export const SOURCE_LINES: Readonly<Record<string, Readonly<Record<string, numbe
   },
   'OfferMatcherManagerConfig.scala': { offerMatchingTimeout: 14 },
   'OverdueInstancesActor.scala': { check: 34 },
-  'PodsResource.scala': { create: 87, killInstance: 308, remove: 199, update: 121 },
+  'PodsResource.scala': { create: 87, killInstance: 308, killInstances: 342, remove: 199, update: 121 },
   'QueueResource.scala': { resetDelay: 58 },
   'RateLimiter.scala': { addDelay: 48 },
   'RateLimiterActor.scala': { CleanupOverdueDelays: 25 },
