@@ -81,6 +81,13 @@ test('an embedded page shows only the diagram and the transport bar', async ({ m
 })
 
 test('a link to a late moment shows the progress of the replay, which can be stopped', async ({ mesoscope, page }) => {
+  // The worker is asked for only a part of the run, so that the replay cannot end before the click.
+  await page.addInitScript(() => {
+    const post = Worker.prototype.postMessage
+    Worker.prototype.postMessage = function (message) {
+      post.call(this, message.type === 'goal' ? { ...message, records: Math.min(message.records, 100_000) } : message)
+    }
+  })
   await page.goto('/#/s/large?v=1&at=600000')
   await mesoscope.ready()
   await expect(page.getByText(/^Replaying the run: event [\d,]+ of 600,001$/)).toBeVisible()
