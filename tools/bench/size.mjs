@@ -20,7 +20,7 @@ function firstScripts(dist, opens) {
     }
   }
   for (const match of html.matchAll(/(?:src|href)="\.\/([^"]+\.js)"/g)) visit(path.join(dist, match[1]))
-  const files = JSON.parse(/const FILES = (\{.*\})/.exec(html)?.[1] ?? '{}')
+  const files = JSON.parse(/\bFILES = (\{.*\})/.exec(html)?.[1] ?? '{}')
   for (const [, href] of files[opens]) if (href.endsWith('.js')) visit(path.join(dist, href))
   return [...found]
 }
