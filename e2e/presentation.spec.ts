@@ -1,4 +1,6 @@
 import type { Page } from '@playwright/test'
+import { LESSONS } from '#content/lessons/index.ts'
+import { TWO_ACKNOWLEDGEMENTS } from '#content/lessons/two-acknowledgements.ts'
 import { TWELVE_STEPS } from '#content/lessons/twelve-steps.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { PRESENTATION_TEXTS } from '#content/locales/features/presentation.ts'
@@ -110,7 +112,12 @@ test('text, lanes and buttons have the same size on the wall at every resolution
   ]) {
     const page = await browser.newPage({ viewport, baseURL: baseURL ?? '', locale: 'en-US', reducedMotion: 'reduce' })
     const mesoscope = new Mesoscope(page)
-    const lesson = new LessonPage(mesoscope, TWELVE_STEPS, 1)
+    // A lesson in the detailed diagram, whose lanes have menus.
+    const lesson = new LessonPage(
+      mesoscope,
+      TWO_ACKNOWLEDGEMENTS,
+      LESSONS.findIndex(({ id }) => id === TWO_ACKNOWLEDGEMENTS.id) + 1,
+    )
     await present(mesoscope, lesson)
     const menu = mesoscope.word('lane.menu', { name: mesoscope.word('lane.master') })
     const read = [
