@@ -95,6 +95,21 @@ describe('an app as a command', () => {
     expect(sharedApps({ ...SCENARIO, actions })[0]?.command).toContain("/v2/apps/web?force=true'")
   })
 
+  it('sends a pod to /v2/pods, and omits its deletion', () => {
+    const body = { id: '/pair', containers: [{ name: 'one' }] }
+    const request = { atMs: 1, do: 'request', framework: 'marathon', body }
+    const actions = [
+      { ...request, method: 'POST', path: '/v2/pods' },
+      { ...request, method: 'PUT', path: '/v2/pods/pair', query: { force: 'true' } },
+      { ...request, method: 'DELETE', path: '/v2/pods/pair' },
+    ]
+    const words = sharedApps({ ...SCENARIO, actions }).map(({ windows }) => argumentsIn(afterPrompt(windows)))
+    expect(words.map((one) => [one[2], one[5], JSON.parse(one[7])])).toEqual([
+      ['POST', 'http://marathon.mesos:8080/v2/pods', body],
+      ['PUT', 'http://marathon.mesos:8080/v2/pods/pair?force=true', body],
+    ])
+  })
+
   it('quotes a word that starts and ends with quotes', () => {
     expect(execFileSync('sh', ['-c', `printf %s ${shellWord("'a'")}`], { encoding: 'utf8' })).toBe("'a'")
   })

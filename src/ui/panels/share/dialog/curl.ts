@@ -1,4 +1,5 @@
-/** Creates the command that submits an app of the scenario to a real Marathon. */
+/** Creates the command that submits an app or a pod of the scenario to a real Marathon. */
+import { podOfAction } from '#model/marathon/podDocument.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 
 export interface SharedApp {
@@ -35,9 +36,15 @@ function commandsOf(method: string, path: string, document: unknown): Omit<Share
   return { command: words(shellWord, 2), windows: words(windowsWord, 0) }
 }
 
-/** Commands for all `submitApp` and `updateApp` actions, in the document's order. */
+/** Commands for all actions that submit or change an app or a pod, in the document's order. */
 export function sharedApps(scenario: ScenarioDocument): readonly SharedApp[] {
   return (scenario.actions ?? []).flatMap((action) => {
+    const pod = podOfAction(action)
+    if (pod && action.do === 'request') {
+      const query = new URLSearchParams(action.query ?? {}).toString()
+      const id = typeof pod['id'] === 'string' ? pod['id'] : ''
+      return [{ id, ...commandsOf(action.method, action.path + (query && `?${query}`), pod) }]
+    }
     if (action.do !== 'submitApp' && action.do !== 'updateApp') return []
     const { app } = action
     const query = action.force === true ? '?force=true' : ''
