@@ -139,5 +139,5 @@ function causeText(words: Naming, why: Why, facts: WhyFacts, framework: string):
 }
 
 export function fixText(words: Naming, does: Deed, facts: WhyFacts): string {
-  return sayer(words)(`fix.${does}`, placesOf(words, facts))
+  return sayer(words)(facts['how'] === 'volumes' ? `fix.${does}.volumes` : `fix.${does}`, placesOf(words, facts))
 }

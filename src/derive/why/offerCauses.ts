@@ -3,7 +3,8 @@
  * `WHYS`. Each function checks one kind of cause.
  */
 import type { WhyFacts } from '#model/questions.ts'
-import { addResources, formatMilli, quantities, type Resources } from '#model/resources.ts'
+import { withoutLabels } from '#model/reservations.ts'
+import { withoutVolumes, addResources, formatMilli, quantities, type Resources } from '#model/resources.ts'
 import { backoff } from './backoff.ts'
 import { SCALARS, shortScalars } from './demand.ts'
 import { declined } from './declined.ts'
@@ -70,7 +71,10 @@ function otherRole({ trials, demand, waiter, fit }: Search): Cause | null {
   const anyRole = { ...demand, accepted: null, sparesGpus: false, staysInRegion: false }
   const found = trials.find(({ room, free }) => {
     // Offered resources are included, because their owners may return them.
-    const all = addResources(room.unused, room.held).filter(({ revocable, labels }) => !revocable && !labels)
+    const unused = addResources(room.unused, room.held).filter(({ revocable }) => !revocable)
+    // Labelled reservations of the waiter's own roles are held for its other instances.
+    const own = openTo(waiter.roles, unused, true)
+    const all = withoutVolumes(withoutLabels(unused.filter((entry) => !entry.labels || !own.includes(entry))))
     const isRoomy = shortScalars(demand, free).length === 0
     return room.standing === 'active' && !isRoomy && fit(room, all, anyRole).length === 0
   })

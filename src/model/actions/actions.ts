@@ -137,7 +137,7 @@ export interface ActionKeys {
   crashDaemon: OnAgent
   restartDaemon: OnAgent
   reserve: OnReservation
-  unreserve: OnReservation
+  unreserve: OnReservation & { readonly destroyVolumes?: boolean }
   setWeight: { readonly role: string; readonly weight: number }
   setQuota: { readonly role: string; readonly guarantees: string; readonly limits: string; readonly force?: boolean }
   cutLink: { readonly between: readonly [string, string] }
@@ -290,7 +290,7 @@ export const ACTIONS: { readonly [A in ActionName]: ActionEntry<A> } = {
   crashDaemon: { keys: { agent } },
   restartDaemon: { keys: { agent } },
   reserve: { keys: reservation },
-  unreserve: { keys: reservation },
+  unreserve: { keys: { ...reservation, destroyVolumes: may(boolean()) } },
   setWeight: { keys: { role: must(role()), weight: must(weight()) } },
   setQuota: {
     keys: { role: must(role()), guarantees: must(quantities()), limits: must(quantities()), force: may(boolean()) },

@@ -214,7 +214,7 @@ export const DESCRIPTIONS: { readonly [A in ActionName]: ActionDescription } = {
     draw: (c) => ({ ...c.agent(), role: 'prod', resources: 'cpus:0.5' }),
   },
   unreserve: {
-    about: 'Removes the reservation with these labels.',
+    about: 'Removes the reservation with these labels. `destroyVolumes` first destroys its unused persistent volumes.',
     group: 'operator',
     draw: (c) => ({ ...c.agent(), role: 'prod', resources: 'cpus:0.5' }),
   },

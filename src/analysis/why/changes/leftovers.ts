@@ -1,25 +1,35 @@
 /** Proposes to release what a service has left behind: its reservations, and the tasks of its dead scheduler. */
 import { type Leftover, leftoversOf } from '#derive/why/leftovers.ts'
 import { searchOf } from '#derive/why/search.ts'
-import { formatResources, withRole } from '#model/resources.ts'
+import { byReservation } from '#model/reservations.ts'
+import { formatResources, type Resources, withRole } from '#model/resources.ts'
 import { acting, type Case, type Change } from './case.ts'
 
 /** Time for the tasks of a removed framework to end, after which their reservations can be released. */
 const TEARDOWN_MS = 10_000
 const MAX_AGENTS = 10
 
+const hasVolumes = (resources: Resources): boolean => resources.some(({ volume }) => volume !== undefined)
+
+/** Marks a change that destroys data, so that its label says so. */
+function lossOf(leftovers: readonly Leftover[]): Change['facts'] {
+  return leftovers.some(({ reserved }) => hasVolumes(reserved)) ? { how: 'volumes' } : {}
+}
+
 function unreserving(of: Case, leftovers: readonly Leftover[], afterMs: number): Change['operations'] {
   const atMs = Math.ceil(of.moment.at) + afterMs
   return leftovers.flatMap(({ agent, reserved }) =>
-    [...new Set(reserved.map(({ role }) => role))].map((role) => {
-      const resources = formatResources(
-        withRole(
-          reserved.filter((entry) => entry.role === role),
-          '*',
-        ),
-      )
-      return acting(of, { do: 'unreserve', agent, role, resources, atMs })
-    }),
+    byReservation(reserved).map(({ role, labels = {}, amounts }) =>
+      acting(of, {
+        do: 'unreserve',
+        agent,
+        role,
+        resources: formatResources(withRole(amounts, '*')),
+        ...(Object.keys(labels).length > 0 ? { labels } : {}),
+        ...(hasVolumes(amounts) ? { destroyVolumes: true } : {}),
+        atMs,
+      }),
+    ),
   )
 }
 
@@ -31,11 +41,13 @@ export function releaseLeftovers(of: Case): readonly Change[] {
   const idle = all.filter(({ frameworks }) => frameworks.length === 0).slice(0, count)
   if (idle.length > 0) {
     const role = [...new Set(idle.flatMap(({ reserved }) => reserved.map((entry) => entry.role)))].join(', ')
-    return [{ operations: unreserving(of, idle, 0), size: 1, does: 'unreserve', facts: { role } }]
+    return [{ operations: unreserving(of, idle, 0), size: 1, does: 'unreserve', facts: { role, ...lossOf(idle) } }]
   }
   const used = all.slice(0, count)
   const frameworks = [...new Set(used.flatMap((one) => one.frameworks))]
   const teardowns = frameworks.map((framework) => acting(of, { do: 'teardown', framework }))
   const operations = [...teardowns, ...unreserving(of, used, TEARDOWN_MS)]
-  return [{ operations, size: 2, does: 'removeAbandoned', facts: { framework: frameworks.join(', ') } }]
+  return [
+    { operations, size: 2, does: 'removeAbandoned', facts: { framework: frameworks.join(', '), ...lossOf(used) } },
+  ]
 }

@@ -31,6 +31,7 @@ export default {
   'key.healthy': 'Healthy',
   'key.exitCode': 'Exit code',
   'key.maxGraceMs': 'Maximum grace period, ms',
+  'key.destroyVolumes': 'Destroy its unused volumes first',
   'key.markGone': 'Mark as gone afterwards',
   'key.takeover': 'While the first one is still running',
   'key.forgets': 'Without its stored data',

@@ -225,6 +225,9 @@ export default {
   'fix.repairAgent': 'Repair {agent}',
   'fix.repairLaunches': 'Repair what makes launches fail on all agents',
   'fix.avoidAgent': 'Deactivate {agent}',
+  'fix.removeAbandoned.volumes':
+    'Remove {framework}, destroy its volumes with their data, and release its reservations',
+  'fix.unreserve.volumes': 'Destroy the orphaned volumes of role {role}, with their data, and release its reservations',
   'fix.unreserve': 'Release the orphaned reservations of role {role}',
   'fix.removeAbandoned': 'Tear down {framework} and release what it holds',
   'fix.rootVolume': 'Put the volume of {app} on the root disk',

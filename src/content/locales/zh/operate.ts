@@ -33,6 +33,7 @@ export default {
   'key.healthy': '健康',
   'key.exitCode': '退出码',
   'key.maxGraceMs': '最长宽限期（毫秒）',
+  'key.destroyVolumes': '先销毁其中未使用的卷',
   'key.markGone': '完成后标记为永久下线',
   'key.takeover': '在前一个仍存活时接管',
   'key.forgets': '不保留已存储的数据',

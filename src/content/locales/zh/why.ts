@@ -204,6 +204,8 @@ export default {
   'fix.repairAgent': '修复 {agent}',
   'fix.repairLaunches': '修复导致所有代理节点启动失败的故障',
   'fix.avoidAgent': '停用 {agent}',
+  'fix.removeAbandoned.volumes': '移除 {framework}，销毁它的卷（连同其中的数据），并释放其预留',
+  'fix.unreserve.volumes': '销毁角色 {role} 遗留的卷（连同其中的数据），并释放其预留',
   'fix.unreserve': '释放角色 {role} 遗留的预留',
   'fix.removeAbandoned': '关闭框架 {framework} 并释放它占用的资源',
   'fix.rootVolume': '把 {app} 的卷放到根磁盘上',

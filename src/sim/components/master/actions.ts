@@ -1,7 +1,7 @@
 /** Users' actions on the master, also through its operator endpoints: when each is possible, and its effect. */
 import { errorText } from '#model/errors/text.ts'
 import { type ActionRefusal, refuse, refuseVerbatim } from '#model/errors/refusal.ts'
-import { containsResources, parseResources } from '#model/resources.ts'
+import { addResources, containsResources, parseResources, subtractResources, withoutVolumes } from '#model/resources.ts'
 import type { ActionName, ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
 import { bothSides } from '../operations.ts'
@@ -9,7 +9,7 @@ import { agentIds, driverIds } from './addresses.ts'
 import type { MasterBooks } from './books.ts'
 import { masterProcess } from './definitions.ts'
 import type { OPERATOR } from './machines/master.ts'
-import { operatorReservation, slaveIdBy, tornDown, unusedOf } from './operator.ts'
+import { operatorReservation, slaveIdBy, tornDown, unusedOf, volumesToDestroy } from './operator.ts'
 import { quotaFault } from './quota.ts'
 import { staticFault } from './reservations.ts'
 import { roleFault } from './roleNames.ts'
@@ -57,9 +57,12 @@ function reservationRefusal(books: MasterBooks, action: ActionOf<'reserve' | 'un
   if (!parsed.ok) return refuseVerbatim(errorText(parsed.error))
   const type = action.do === 'reserve' ? 'RESERVE' : 'UNRESERVE'
   const operation = operatorReservation(agent, type, action)
-  if (!containsResources(unusedOf(agent), bothSides(operation).from))
+  const volumes = volumesToDestroy(agent, action)
+  const unused = addResources(subtractResources(unusedOf(agent), volumes), withoutVolumes(volumes))
+  if (!containsResources(unused, bothSides(operation).from))
     return refuse('tooFewUnusedResources', { agent: action.agent })
-  return refuseVerbatim(staticFault(agent, operation))
+  const reserved = addResources(agent.reserved, withoutVolumes(volumes))
+  return refuseVerbatim(staticFault({ name: agent.name, reserved }, operation))
 }
 
 function teardownRefusal(books: MasterBooks, { framework, frameworkId }: ActionOf<'teardown'>): ActionRefusal | null {

@@ -3,9 +3,16 @@
  * reserveResources; weights_handler.cpp; quota_handler.cpp.
  */
 import { valuesIn } from '#base/window.ts'
-import { addResources, containsResources, NO_RESOURCES, type Resources, subtractResources } from '#model/resources.ts'
+import {
+  addResources,
+  containsResources,
+  labelsText,
+  NO_RESOURCES,
+  type Resources,
+  subtractResources,
+} from '#model/resources.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
-import { bothSides, type Reservation } from '../operations.ts'
+import { bothSides, type Conversion, type Reservation } from '../operations.ts'
 import { resourceText } from '../resourceText.ts'
 import { type AgentRecord, type FrameworkRecord, type MasterApi } from './books.ts'
 import { frameworkMachine, offersOn } from './lookUp.ts'
@@ -166,12 +173,32 @@ function quotaSet(api: MasterApi, { role, quota }: Extract<RegistryOperation, { 
   rescindForQuota(api, role, quota)
 }
 
+type ReservationKeys = Omit<Reservation, 'type'> & { readonly destroyVolumes?: boolean }
+
 export function reserve(api: MasterApi, event: SimEvent): void {
-  convertFree(api, event, 'RESERVE')
+  changeReservation(api, event, 'RESERVE')
 }
 
 export function unreserve(api: MasterApi, event: SimEvent): void {
-  convertFree(api, event, 'UNRESERVE')
+  changeReservation(api, event, 'UNRESERVE')
+}
+
+function changeReservation(api: MasterApi, event: SimEvent, type: Reservation['type']): void {
+  const agent = api.books.agentAt.get(event['agent'] as string)
+  if (!agent) return
+  const keys = event as unknown as ReservationKeys
+  const volumes = volumesToDestroy(agent, keys)
+  if (volumes.length > 0) convertFree(api, agent, { type: 'DESTROY', volumes: resourceText(volumes) })
+  const operation = operatorReservation(agent, type, keys)
+  if (containsResources(unusedOf(agent), bothSides(operation).from) && staticFault(agent, operation) === null)
+    convertFree(api, agent, operation)
+}
+
+/** Unused persistent volumes of a reservation, if the action destroys them. Source: http.cpp, _destroyVolumes. */
+export function volumesToDestroy(agent: AgentRecord, { role, labels, destroyVolumes }: ReservationKeys): Resources {
+  if (destroyVolumes !== true) return NO_RESOURCES
+  const text = labelsText(labels ?? {})
+  return unusedOf(agent).filter((one) => one.volume !== undefined && one.role === role && (one.labels ?? '') === text)
 }
 
 /** Resources that an operator may convert: the agent's total minus those used by tasks and executors. */
@@ -199,13 +226,8 @@ export function operatorReservation(
  * resources are rescinded, whether or not their resources are needed, until the rescinded ones suffice. Source:
  * http.cpp, _operation; master.cpp, apply.
  */
-function convertFree(api: MasterApi, event: SimEvent, type: Reservation['type']): void {
-  const { books } = api
-  const agent = books.agentAt.get(event['agent'] as string)
-  if (!agent) return
-  const operation = operatorReservation(agent, type, event as unknown as Omit<Reservation, 'type'>)
+function convertFree(api: MasterApi, agent: AgentRecord, operation: Conversion): void {
   const { from, to } = bothSides(operation)
-  if (!containsResources(unusedOf(agent), from) || staticFault(agent, operation) !== null) return
   let wanted = from
   let rescinded: Resources = NO_RESOURCES
   for (const offer of offersOn(agent)) {

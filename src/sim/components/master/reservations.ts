@@ -70,7 +70,7 @@ function reservationFault({ framework, agent, role, remaining }: Site, operation
  * Static reservations of an agent, which it was started with, cannot be changed. Source: validation.cpp,
  * operation::validate.
  */
-export function staticFault(agent: AgentRecord, operation: Reservation): string | null {
+export function staticFault(agent: Pick<AgentRecord, 'name' | 'reserved'>, operation: Reservation): string | null {
   if (operation.type === 'RESERVE' || containsResources(agent.reserved, bothSides(operation).from)) return null
   return `${agent.name} was started with this reservation: it is static`
 }
