@@ -131,6 +131,15 @@ describe('the first fix', () => {
   })
 })
 
+describe('a pull that outlasts the failed attempts', () => {
+  it('gets a longer timeout, although the app would start as early without', () => {
+    const app = web({ container: { type: 'MESOS', docker: { image: 'shop/web' } } })
+    const answer = ask(cluster([{ ...AGENT, imagePullMs: 200_000 }], [app]), 100)
+    expect([answer.failures.kind, deeds(answer)]).toEqual(['register', ['longerRegistration']])
+    expect(answer.launchesAnywayAtMs).toBeLessThan(answer.fixes[0].launchesAtMs + 1000)
+  })
+})
+
 describe('what a service has left behind', () => {
   const tasks = [{ id: 'node', count: 2, cpus: 3, mem: 1024, reserve: true }]
   const frameworks = [
@@ -145,6 +154,20 @@ describe('what a service has left behind', () => {
   it('is released first if it is a reservation', () => {
     const told = ask(after('teardown'), 80)
     expect([told.why, told.facts.orphaned, deeds(told)[0]]).toEqual(['OtherRole', 'store', 'unreserve'])
+  })
+
+  it.each([
+    ['teardown', 'unreserve'],
+    ['crashScheduler', 'removeAbandoned'],
+  ])('includes the labelled reservations and volumes of a Marathon after its %s', (end, does) => {
+    const volumes = [{ containerPath: 'data', mode: 'RW', persistent: { size: 100 } }]
+    const db = { ...web({ id: '/db', cpus: 3, container: { type: 'MESOS', volumes } }), framework: 'old' }
+    const actions = [db, { atMs: 20_000, do: end, framework: 'old' }, web({ cpus: 2 }, 30_000)]
+    const both = [frameworks[0], { id: 'old', kind: 'marathon', role: 'old' }]
+    const { why, fixes } = ask(cluster([AGENT], actions, { frameworks: both }), 80)
+    expect(why).toBe(end === 'teardown' ? 'OtherRole' : 'InsufficientCpus')
+    expect(fixes[0]).toMatchObject({ does, facts: { how: 'volumes' } })
+    expect(fixes[0].change.at(-1).value).toMatchObject({ do: 'unreserve', role: 'old', destroyVolumes: true })
   })
 
   it('is named if the scheduler was only killed', () => {

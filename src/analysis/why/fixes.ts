@@ -151,7 +151,7 @@ function* tryAll({ of, goal, tries, skipped }: Plan, runs: TestRuns): Generator<
     changesTried += 1
     failsAnyway = trial.relapse?.message ?? failsAnyway
     if (launchesAtMs === null || isRefused(of, trial)) continue
-    const worth = worthFrom(launchesAtMs, goal)
+    const worth = change.endsFailures ? 0 : worthFrom(launchesAtMs, goal)
     if (((yield* anyway.lookTo(worth, () => anyway.replay.events > MAX_EVENTS)) ?? Infinity) < worth) continue
     fixes.push({ change: change.operations, launchesAtMs, does: change.does, facts: change.facts })
   }

@@ -16,6 +16,8 @@ export interface Change {
   readonly facts: WhyFacts
   /** Set if the change is omitted when the app starts by itself after a while. */
   readonly isLastResort?: true
+  /** Set if the change is worth making without an earlier launch, because the attempts before it no longer fail. */
+  readonly endsFailures?: boolean
   /** Kind of change that makes this one unnecessary if it helps. */
   readonly unless?: Deed
 }

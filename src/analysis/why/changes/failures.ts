@@ -2,6 +2,7 @@
 import { behaviorsOf } from '#derive/why/failures.ts'
 import { agentsOf } from '#derive/why/rooms.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
+import { podBehind } from '#model/marathon/podDocument.ts'
 import { unfoldedIds } from '#model/scenario/agent.ts'
 import type { AgentDocument } from '#model/scenario/document.ts'
 import { containerMs } from '../goal.ts'
@@ -98,9 +99,11 @@ export function longerTimeouts(of: Case): readonly Change[] {
   const agents = agentsOf(moment)
   const longest = agents.reduce((most, agent) => Math.max(most, containerMs(point, agent)), 0)
   const ms = Math.max(USUAL_TIMEOUT_MS, Math.ceil((2 * longest) / MINUTE_MS) * MINUTE_MS)
+  // The executor of a pod registers before its images are pulled.
+  const isPod = podBehind(point.app) !== null
   const hasty = new Set(
     agents
-      .filter((agent) => containerMs(point, agent) >= agent.flags.executorRegistrationTimeoutMs)
+      .filter((agent) => !isPod && containerMs(point, agent) >= agent.flags.executorRegistrationTimeoutMs)
       .map(({ id }) => id),
   )
   const ofAgents = agentEntries(of)
@@ -112,7 +115,8 @@ export function longerTimeouts(of: Case): readonly Change[] {
   const operations = settings(document, [...ofAgents, ...ofMarathon], ms)
   if (operations.length === 0) return []
   const does = ofAgents.length > 0 ? 'longerRegistration' : 'longerLaunch'
-  return [{ operations, size: 1, does, facts: { ms, framework: waiter.framework } }]
+  const endsFailures = point.failures?.kind === 'register' || point.failures?.kind === 'overdue'
+  return [{ operations, size: 1, does, facts: { ms, framework: waiter.framework }, endsFailures }]
 }
 
 /** Repairs the agents on which launches fail, or takes them out of service. A fault of one app is the app's own. */
