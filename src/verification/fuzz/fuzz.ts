@@ -15,7 +15,7 @@ import { randomCluster } from './cluster.ts'
 import { brokenLaw } from './laws/laws.ts'
 import { seenIn } from './seen.ts'
 import { randomTimeline } from './stories.ts'
-import type { Step } from './story.ts'
+import type { TimedStep } from './story.ts'
 
 /** Maximum number of records of one run. Reaching it is not a failure. */
 const BUDGET = 60_000
@@ -69,7 +69,7 @@ interface Growing {
 }
 
 /** Advances the run to `at` and adds an action there; invalid documents are skipped. */
-function grow(growing: Growing, rng: RngState, step: Step & { atMs: number }, cluster: ClusterDefinition): void {
+function grow(growing: Growing, rng: RngState, step: TimedStep, cluster: ClusterDefinition): void {
   const { atMs: at, name, keys } = step
   growing.run.advance({ untilMs: at - 1 })
   growing.trace.append(growing.run.takeChunk())

@@ -3,14 +3,16 @@ import { makeRng, nextInt, type RngState } from '#base/rng.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { idsOf } from './actions.ts'
 import { chance, pick } from './cluster.ts'
-import { step, type Step } from './story.ts'
+import { step, timed, type TimedStep } from './story.ts'
 
 const COMMANDS = ['sleep 600', 'sleep 600', 'sleep 600', 'sleep 2', 'sleep 3; exit 1']
 const CHECK = { exec: { command: { shell: 'true' } }, intervalSeconds: 2, timeoutSeconds: 1, delaySeconds: 1 }
 
-const FAILURES = [
+/** Slow or failing launches. */
+const LAUNCHES = [
   { environment: { MESOSCOPE_PULL: 'fail' }, image: { kind: 'DOCKER', id: 'nginx' } },
   { environment: { MESOSCOPE_FETCH: 'fail' }, artifacts: [{ uri: 'https://files.example/app.tgz' }] },
+  { image: { kind: 'DOCKER', id: 'redis' }, artifacts: [{ uri: 'https://files.example/app.tgz' }] },
   { environment: { MESOSCOPE_START: 'fail' } },
   { environment: { MESOSCOPE_REGISTER: 'fail' } },
   { environment: { MESOSCOPE_EXIT: '127' } },
@@ -25,15 +27,16 @@ function randomPod(rng: RngState, isResident: boolean) {
     exec: { command: { shell: pick(rng, COMMANDS) } },
     ...(chance(rng, 30) ? { endpoints: [{ name, hostPort: 0 }] } : {}),
     ...(chance(rng, 30) ? { healthCheck: CHECK } : {}),
-    ...(chance(rng, 15) ? pick(rng, FAILURES) : {}),
+    ...(chance(rng, 25) ? pick(rng, LAUNCHES) : {}),
     ...(isResident ? { volumeMounts: [{ name: VOLUME.name, mountPath: 'data' }] } : {}),
   }))
   const volumes = isResident ? [VOLUME] : []
-  return { id: '/pod', containers, volumes, scaling: { kind: 'fixed', instances: nextInt(rng, 1, 2) } }
+  const cgroups = chance(rng, 25) ? { legacySharedCgroups: true } : {}
+  return { id: '/pod', containers, volumes, ...cgroups, scaling: { kind: 'fixed', instances: nextInt(rng, 1, 2) } }
 }
 
 /** Steps with their times, for a fifth of the clusters with a Marathon. They use a random stream of their own. */
-export function podSteps(document: ScenarioDocument): readonly (Step & { readonly atMs: number })[] {
+export function podSteps(document: ScenarioDocument): readonly TimedStep[] {
   const rng = makeRng(document.seed ?? 0, 'pods')
   const ids = idsOf(document, 'marathon')
   if (ids.length === 0 || !chance(rng, 20)) return []
@@ -54,6 +57,5 @@ export function podSteps(document: ScenarioDocument): readonly (Step & { readonl
       : step(rng, [2000, 6000], 'scaleApp', { framework, app: '/pod', force: true }),
     ...(chance(rng, 70) ? [request('DELETE', '/v2/pods/pod')] : []),
   ]
-  let atMs = 0
-  return steps.map((one) => ({ ...one, atMs: (atMs += one.afterMs) }))
+  return timed(steps)
 }

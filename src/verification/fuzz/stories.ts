@@ -9,8 +9,9 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Keys } from '#model/actions/chooser.ts'
 import { idsOf } from './actions.ts'
 import { chance, pick } from './cluster.ts'
+import { extraSteps } from './extraStories.ts'
 import { RARE_STORIES } from './rareStories.ts'
-import { step, type Step, type Story } from './story.ts'
+import { step, type Step, type Story, type TimedStep } from './story.ts'
 import { podSteps } from './podStory.ts'
 
 const NOW = [0, 0] as const
@@ -191,13 +192,9 @@ const STORIES: readonly Story[] = [
 ]
 
 /** Steps of some random stories with their times, in order. */
-export function randomTimeline(
-  rng: RngState,
-  document: ScenarioDocument,
-  most: number,
-): readonly (Step & { readonly atMs: number })[] {
+export function randomTimeline(rng: RngState, document: ScenarioDocument, most: number): readonly TimedStep[] {
   const untilMs = document.untilMs ?? 30_000
-  const found: (Step & { readonly atMs: number })[] = []
+  const found: TimedStep[] = []
   let begin = nextInt(rng, 500, 4000)
   for (let k = nextInt(rng, 2, most); k > 0; k -= 1) {
     let atMs = begin
@@ -207,6 +204,6 @@ export function randomTimeline(
     }
     begin = Math.min(begin + nextInt(rng, 1, Math.floor(untilMs / 3)), untilMs - 1)
   }
-  found.push(...podSteps(document).filter(({ atMs }) => atMs < untilMs))
+  found.push(...[...podSteps(document), ...extraSteps(document)].filter(({ atMs }) => atMs < untilMs))
   return found.sort((a, b) => a.atMs - b.atMs)
 }
