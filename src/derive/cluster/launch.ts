@@ -8,7 +8,7 @@ import type { WhyContext } from '../why/moment.ts'
 import { appPointOf } from './apps.ts'
 import { checkWait } from './checks.ts'
 import { masterView, ownerOfTask, type TaskEntry, taskIndex } from './taskIndex.ts'
-import { executorMachine } from './tasks.ts'
+import { awaitedTask, launchMachines } from './tasks.ts'
 
 export type PhaseKind =
   | 'backoff'
@@ -31,6 +31,8 @@ export interface Launch {
   readonly id: string
   readonly owner: Owner
   readonly agent: string
+  /** Id of the task whose pull or fetch the phases show: in a pod, that of the slowest container. */
+  readonly awaited: string
   /** The master's states so far; the last one is the present one. */
   readonly states: readonly string[]
   readonly reason: string | null
@@ -108,7 +110,7 @@ function startsOfWait({ trace }: WhyContext, { framework, app }: Owner, wantedMs
 function startsOnAgent(moment: WhyContext, machine: string, launched: number): Start[] {
   return stateIndex(moment.trace)
     .history(machine, moment.ordinal, MAX_HISTORY)
-    .filter(({ ordinal, state }) => ordinal > launched && /\.(?:pulling|fetching|starting)$/.test(state))
+    .filter(({ ordinal, state }) => ordinal > launched && /(?:^|\.)(?:pulling|fetching|starting)$/.test(state))
     .map(({ ordinal, state }): Start => [state.split('.').at(-1) as PhaseKind, moment.trace.at[ordinal] as number])
     .toReversed()
 }
@@ -119,7 +121,8 @@ function launchOf(moment: WhyContext, entry: TaskEntry): Launch | null {
   const [first] = sightings
   if (!seen || !first) return null
   const { agent, reason } = seen.point
-  const task = { id: entry.id, owner: ownerOfTask(moment.scenario, entry) }
+  const own = { id: entry.id, owner: ownerOfTask(moment.scenario, entry) }
+  const task = { ...own, awaited: awaitedTask(moment, agent, own) }
   const byMaster = sightings.filter(({ seenBy }) => seenBy === 'master').map(({ state }) => state)
   const states = byMaster.filter((state, k) => state !== byMaster[k - 1])
   // A task that ran before the scenario began has no launch.
@@ -130,7 +133,9 @@ function launchOf(moment: WhyContext, entry: TaskEntry): Launch | null {
   const checks = known && checkWait(moment, task.owner, entry.id, known.ordinal)
   const endMs = checks?.endMs ?? end?.at ?? moment.at
   const wanted = wantedSince(moment, entry, task.owner, first.ordinal)
-  const onAgent = startsOnAgent(moment, executorMachine(moment, agent, task), first.ordinal)
+  const onAgent = launchMachines(moment, agent, task).flatMap((machine) =>
+    startsOnAgent(moment, machine, first.ordinal),
+  )
   const arrived = sightings.find(({ seenBy }) => seenBy === 'agent')
   const starts: Start[] = [
     ...(wanted === null ? [] : startsOfWait(moment, task.owner, Math.min(wanted, first.at), first)),
@@ -151,13 +156,15 @@ export function launchOfTask(moment: WhyContext, framework: string, task: string
   return entry ? launchOf(moment, entry) : null
 }
 
-/** The newest launch of an owner that satisfies `matches`. */
+/** The newest launch of an owner that satisfies `matches`; of a pod, that of its slowest container. */
 export function newestLaunch(moment: WhyContext, matches: (owner: Owner) => boolean): Launch | null {
   const { all } = taskIndex(moment.trace)
   const begun = firstNot(0, all.length, (k) => (all[k]?.records[0] as number) <= moment.ordinal)
   for (let k = begun - 1; k >= 0; k -= 1) {
     const entry = all[k] as TaskEntry
-    if (matches(ownerOfTask(moment.scenario, entry))) return launchOf(moment, entry)
+    if (!matches(ownerOfTask(moment.scenario, entry))) continue
+    const launch = launchOf(moment, entry)
+    return launch && launch.awaited !== entry.id ? launchOfTask(moment, entry.framework, launch.awaited) : launch
   }
   return null
 }

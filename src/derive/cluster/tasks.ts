@@ -4,6 +4,7 @@ import { stateIndex } from '../panels/stateIndex.ts'
 import { type WhyContext, stateOf } from '../why/moment.ts'
 import type { AgentView } from './agents.ts'
 import { type Amounts, parseAmounts } from './amounts.ts'
+import { type NestedDownload, slowestContainer } from '../why/nested.ts'
 import { appPointOf } from './apps.ts'
 import { masterView, ownerOfTask, taskIndex } from './taskIndex.ts'
 import { parsePodTaskId, podExecutorId } from '#model/marathon/ids.ts'
@@ -53,13 +54,30 @@ export function marksOf(moment: WhyContext, { id, owner }: Pick<TaskView, 'id' |
 }
 
 /** Id of the agent's state machine for the executor of a task. The tasks of a pod share their instance's. */
-export function executorMachine(moment: WhyContext, agent: string, task: Pick<TaskView, 'id' | 'owner'>): string {
+function executorMachine(moment: WhyContext, agent: string, task: Pick<TaskView, 'id' | 'owner'>): string {
   const own = `${agent}/executor:${task.id}`
   if (stateIndex(moment.trace).at(own, moment.ordinal)) return own
   const ofPod = parsePodTaskId(task.id)
   if (ofPod) return `${agent}/executor:${podExecutorId(ofPod.instance)}`
   const instance = appPointOf(moment, task.owner)?.tasks.find(({ id }) => id === task.id)?.instance ?? task.id
   return `${agent}/executor:${instance.replace(/^.+\.(?=instance-)/, '')}`
+}
+
+function nestedOf(moment: WhyContext, agent: string, task: Pick<TaskView, 'id' | 'owner'>): NestedDownload | null {
+  const executor = executorMachine(moment, agent, task).slice(`${agent}/executor:`.length)
+  return slowestContainer(moment, agent, executor, task.id)
+}
+
+/** Ids of the state machines of a task's launch: its executor's and, in a task group, the slowest container's. */
+export function launchMachines(moment: WhyContext, agent: string, task: Pick<TaskView, 'id' | 'owner'>): string[] {
+  const executor = executorMachine(moment, agent, task)
+  const nested = nestedOf(moment, agent, task)
+  return nested ? [executor, nested.machine] : [executor]
+}
+
+/** The task whose download holds up this one's launch: itself, or another container of its pod. */
+export function awaitedTask(moment: WhyContext, agent: string, task: Pick<TaskView, 'id' | 'owner'>): string {
+  return nestedOf(moment, agent, task)?.task ?? task.id
 }
 
 export interface Download {
@@ -71,10 +89,12 @@ export interface Download {
 /** The first image or file that the agent is downloading for one of its tasks. */
 export function downloadOn(moment: WhyContext, agent: string, tasks: readonly TaskView[]): Download | null {
   for (const task of tasks) {
-    if (task.state !== 'TASK_STAGING') continue
-    const { state, since } = stateOf(moment, executorMachine(moment, agent, task))
-    const kind = (['pulling', 'fetching'] as const).find((one) => state?.endsWith(one))
-    if (kind) return { kind, owner: task.owner, sinceMs: since }
+    if (task.state !== 'TASK_STAGING' && task.state !== 'TASK_STARTING') continue
+    for (const machine of launchMachines(moment, agent, task)) {
+      const { state, since } = stateOf(moment, machine)
+      const kind = (['pulling', 'fetching'] as const).find((one) => state?.endsWith(one))
+      if (kind) return { kind, owner: task.owner, sinceMs: since }
+    }
   }
   return null
 }

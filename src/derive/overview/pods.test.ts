@@ -3,6 +3,7 @@ import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
 import { wordsFor } from '#content/locales/words.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
+import { newestLaunch } from '../cluster/launch.ts'
 import { overviewOf } from './overview.ts'
 
 const framework = 'marathon'
@@ -29,5 +30,42 @@ describe('a pod', () => {
     expect(own.map(({ outcome }) => outcome)).toEqual(['running', 'running', 'stopped'])
     expect(JSON.stringify(overview.bodyAt(own[0].id, trace.count - 1).rows[0])).toContain('2.1 CPUs, 160 MB')
     for (const { id } of own) expect(overview.settledAt(id)).not.toBe(null)
+  })
+})
+
+describe('a pod with an image', () => {
+  function launched(environment, untilMs) {
+    const image = { kind: 'DOCKER', id: 'nginx' }
+    const body = { id: '/pair', containers: [{ ...containers[0], image, environment }, containers[1]] }
+    const { value: scenario } = parseScenario({
+      version: 1,
+      agents: [{ id: 'a', resources: 'cpus:8;mem:4096;disk:1000', imagePullMs: 20_000, fetchMs: 2000 }],
+      frameworks: [{ id: framework, kind: 'marathon' }],
+      actions: [{ atMs: 2000, do: 'request', framework, method: 'POST', path: '/v2/pods', body }],
+      untilMs,
+    })
+    const { trace } = simulate(scenario)
+    const ordinal = trace.count - 1
+    const overview = overviewOf(trace, scenario, wordsFor('en', CHAPTERS_TEXTS))
+    const chapter = overview.chaptersAt(ordinal).find(({ title }) => title.includes('/pair'))
+    const { phases, progress } = newestLaunch({ trace, scenario, ordinal, at: untilMs }, () => true)
+    const longest = phases
+      .filter(({ kind }) => kind !== 'offer')
+      .sort((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs))
+    const rows = overview.bodyAt(chapter.id, ordinal).rows.map(({ label }) => label)
+    return { rows: rows.join('\n'), longest: longest[0].kind, progress }
+  }
+
+  it('shows a slow pull as a pull, also for the container that only waits for it', () => {
+    expect(launched({}, 15_000)).toMatchObject({ longest: 'pulling', progress: 'underWay' })
+    const done = launched({}, 40_000)
+    expect(done).toMatchObject({ longest: 'pulling', progress: 'done' })
+    expect(done.rows).toMatch(/nginx.*: (?:19|20)/)
+  })
+
+  it('shows a failed pull as a pull', () => {
+    const failed = launched({ MESOSCOPE_PULL: 'fail' }, 9500)
+    expect(failed).toMatchObject({ longest: 'pulling', progress: 'failed' })
+    expect(failed.rows).toMatch(/pull.*nginx/i)
   })
 })

@@ -6,6 +6,7 @@ import { stateIndex } from '../panels/stateIndex.ts'
 import { linkIndex } from './links.ts'
 import { type Cause, type WhyContext, stateOf, unreachableSince } from './moment.ts'
 import type { Placed } from './instances.ts'
+import { slowestContainer } from './nested.ts'
 import { registrationAt } from './registrations.ts'
 import { slowScheduler } from './slow.ts'
 import type { Waiter } from './waiter.ts'
@@ -30,15 +31,11 @@ function isFetched(moment: WhyContext, placed: Placed): boolean {
   return /pulling|fetching/.test(executorState(moment, placed)) || /download|unpack/.test(daemon)
 }
 
-/** Whether a pod's executor waits for its containers, of which one has an image or an artifact. */
-function isPodFetched(moment: WhyContext, { point }: Waiter, placed: Placed): boolean {
-  const { container, fetch = [] } = (point?.app ?? {}) as { container?: { docker?: unknown }; fetch?: unknown[] }
-  return (
-    parsePodTaskId(placed.task) !== null &&
-    (container?.docker !== undefined || fetch.length > 0) &&
-    executorState(moment, placed) === 'running' &&
-    stateOf(moment, `task:${placed.task}`).state === null
-  )
+/** Whether the agent pulls an image or fetches a file for one of a pod's containers. */
+function isPodFetched(moment: WhyContext, { agent, task }: Placed): boolean {
+  const pod = parsePodTaskId(task)
+  const slowest = pod && slowestContainer(moment, agent, podExecutorId(pod.instance), task)
+  return slowest !== null && /pulling|fetching/.test(stateOf(moment, slowest.machine).state ?? '')
 }
 
 /** Maximum time for the messages of a launch. */
@@ -69,7 +66,7 @@ function launching(moment: WhyContext, waiter: Waiter): Cause | null {
   const coming = placed.filter(({ stage, leaves, agent }) => {
     return stage === 'launching' && !leaves && unreachableSince(moment, agent) === null
   })
-  const pulling = coming.find((one) => isFetched(moment, one) || isPodFetched(moment, waiter, one))
+  const pulling = coming.find((one) => isFetched(moment, one) || isPodFetched(moment, one))
   if (pulling) return { why: 'Pulling', facts: { agent: pulling.agent, task: pulling.task } }
   const [first] = coming
   if (!first) return null

@@ -51,11 +51,11 @@ describe('an imported pod', () => {
 
   it('causes a warning for each key that has no effect', () => {
     const container = { ...MAIN, check: { exec: MAIN.exec }, healthChek: {}, environment: { MESOSCOPE_FETCH: 'fail' } }
-    const { document } = bring({ ...POD, containers: [container], legacySharedCgroups: true })
+    const { document } = bring({ ...POD, containers: [container], linuxInfo: { ipcInfo: { mode: 'PRIVATE' } } })
     const warnings = [...appWarnings(document, parseScenario(document).value)]
     expect(warnings.map(({ code, path }) => `${code} ${path.replace('/actions/0/body', '')}`)).toEqual([
       'unknownKey /containers/0/healthChek',
-      'notSimulated /legacySharedCgroups',
+      'notSimulated /linuxInfo',
       'notSimulated /containers/0/check',
       'needs /containers/0/environment/MESOSCOPE_FETCH',
     ])

@@ -78,6 +78,8 @@ export interface TaskExit {
   readonly taskId: string
   readonly exitCode: number | null
   readonly signal: string | null
+  /** Set if the process exceeded the memory limit of its own cgroup. */
+  readonly outOfMemory?: true
 }
 
 /** Calls between an agent and its status-update manager. */

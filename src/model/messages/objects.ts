@@ -66,6 +66,8 @@ export interface ContainerInfo {
   readonly type: 'MESOS' | 'DOCKER'
   readonly image?: string
   readonly forcePullImage?: boolean
+  /** `shareCgroups`: whether a nested container uses the cgroup of its executor, which is the default. */
+  readonly linuxInfo?: { readonly shareCgroups: boolean }
 }
 
 export interface ExecutorInfo {

@@ -78,7 +78,7 @@ function* refusal(app: ForeignDocument, path: string, settings: ClusterView): Ge
 
 /** Keys of a pod that Marathon validates and stores, but that change nothing in the simulation. */
 function* unsimulatedKeys(pod: ForeignDocument): Generator<readonly (string | number)[]> {
-  for (const key of ['linuxInfo', 'legacySharedCgroups']) if (pod[key]) yield [key]
+  if (pod['linuxInfo']) yield ['linuxInfo']
   for (const [k, container] of listAt(pod, 'containers').entries()) {
     for (const key of ['linuxInfo', 'check', 'tty']) if (container[key]) yield ['containers', k, key]
     if (docAt(container, 'image')['pullConfig']) yield ['containers', k, 'image', 'pullConfig']

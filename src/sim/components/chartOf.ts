@@ -23,9 +23,6 @@ const KINDS: Readonly<Record<Role, readonly string[]>> = {
   process: ['process'],
 }
 
-/** Prefix of the kinds of machines on the books of a component, if it differs from the role. */
-const BOOKS: Readonly<Partial<Record<Role, string>>> = { daemon: 'daemon', executor: 'process-executor' }
-
 /** Matches executors of BCS: `INDEX.APP.NAMESPACE.CLUSTER.NANOSECONDS@AGENT`. Source: docs/reference/bcs.md#ids. */
 const BCS_ID = /:\d+\.[^.]+\.[^.]+\.[^.]+\.\d{16,}@/
 
@@ -37,7 +34,8 @@ function candidates(cluster: ClusterDefinition, { of, role, framework }: ChartQu
       (a, b) => Number(b.startsWith('process-') === isProcess) - Number(a.startsWith('process-') === isProcess),
     )
   }
-  const owner = role === 'scheduler' ? framework : (BOOKS[role] ?? role)
+  const executor = BCS_ID.test(of) ? 'process-executor' : 'default-executor'
+  const owner = role === 'scheduler' ? framework : role === 'executor' ? executor : role
   const own = [...cluster.definitions.keys()].filter((kind) => kind.startsWith(`${owner}/`))
   const named = of.slice(of.indexOf('/') + 1).split(':')[0]
   const exact = own.filter((kind) => kind === `${owner}/${named}`)

@@ -43,10 +43,15 @@ function accept(context: RowContext): Draft {
   })
 }
 
+/** Events without those of TASK_STARTING, which the tasks of a group report before their images are there. */
+function progressUntil({ events }: Thread, cursor: number): Thread['events'] {
+  return eventsUntil(events, cursor).filter(({ status }) => status?.state !== 'TASK_STARTING')
+}
+
 /** An agent pulls an image or fetches files: with the time that it took, once the tasks have moved on. */
 function pull(context: RowContext): Draft {
   const { phrases, ledger, thread, tasks, first, cursor, plan } = context
-  const next = eventsUntil(thread.events, cursor).filter(
+  const next = progressUntil(thread, cursor).filter(
     ({ at, task, kind }) => at > first.at && task && kind !== plan.kind && kind !== 'launch' && tasks.includes(task),
   )
   const places = {
@@ -74,10 +79,10 @@ function pull(context: RowContext): Draft {
 export function stillPulling({ phrases, cursor }: Context, thread: Thread): string | false {
   if (!thread.events.some(({ kind }) => kind === 'pull')) return false
   const newest = new Map(
-    eventsUntil(thread.events, cursor).flatMap(({ task, kind }) => (task ? [[task, kind] as const] : [])),
+    progressUntil(thread, cursor).flatMap(({ task, kind }) => (task ? [[task, kind] as const] : [])),
   )
   const tasks = [...newest].flatMap(([task, kind]) =>
-    kind === 'pull' && stateAt(task, cursor) === 'TASK_STAGING' ? [task] : [],
+    kind === 'pull' && /^TASK_(?:STAGING|STARTING)$/.test(stateAt(task, cursor) ?? '') ? [task] : [],
   )
   const agents = tasks.map(({ agent }) => agent)
   const params = { agents: phrases.agents(agents), image: tasks[0]?.image ?? '', count: new Set(agents).size }

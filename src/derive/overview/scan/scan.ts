@@ -11,7 +11,7 @@ import { Ledger } from './ledger.ts'
 import { OfferScan } from './offers.ts'
 import { JobQueue, scanBackoff, scanDeployed, scanHealth, scanLauncher, scanReschedule } from './schedulers.ts'
 import { StatusScan } from './statuses.ts'
-import { scanPull, scanRun } from './tasks.ts'
+import { scanNestedPull, scanPull, scanRun } from './tasks.ts'
 
 type Handler = (i: number) => void
 type Rule = readonly [names: readonly string[], handler: Handler]
@@ -80,6 +80,7 @@ function stateTable(ledger: Ledger, offers: OfferScan, statuses: StatusScan): Ta
     [['terminating.destroyed'], (i) => statuses.destroyed(i)],
     [['fail'], (i) => scanReschedule(ledger, i)],
     [['registering.pulling', 'registering.fetching'], (i) => scanPull(ledger, i)],
+    [['pulling', 'fetching'], (i) => scanNestedPull(ledger, i)],
   ])
 }
 

@@ -180,6 +180,13 @@ export function scanPull(ledger: Ledger, i: number): void {
   for (const task of tasksOfMachine(ledger, i)) addLaunchEvent(ledger, task, { at: i, kind, task })
 }
 
+/** An agent pulls the image or fetches the files of one container of a task group. */
+export function scanNestedPull(ledger: Ledger, i: number): void {
+  const [, agent = '', id] = /@([^@/]+)\/container:(.+)$/.exec(ledger.from(i)) ?? []
+  const task = ledger.tasks.get(id ?? '')?.findLast((one) => one.agent === agent)
+  if (task) addLaunchEvent(ledger, task, { at: i, kind: ledger.to(i) === 'pulling' ? 'pull' : 'fetch', task })
+}
+
 /** The tasks of a KILL or a SHUTDOWN on any part of its way. */
 export function killedTasks(ledger: Ledger, i: number): readonly Task[] {
   const text = ledger.trace.bodyText(i)

@@ -3,42 +3,33 @@
  * oomWaited; slave.cpp, sendExecutorTerminatedStatusUpdate.
  */
 import { refuse } from '#model/errors/refusal.ts'
-import { scalarMilli } from '#model/resources.ts'
-import type { TaskInfo } from '#model/messages/objects.ts'
+import type { ContainerInfo, TaskInfo } from '#model/messages/objects.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, SimEvent } from '../../kernel/definition.ts'
-import { KILLED_STATUS, memoryKillMs } from '../executor/ending.ts'
-import { resourcesIn } from '../resourceText.ts'
+import { hasOwnCgroup, KILLED_STATUS, memoryKillMs, memoryLimitationAt, memoryMb } from '../executor/ending.ts'
 import { type AgentApi, agentId, type ExecutorBook, executorMachine, ownExecutor, type Termination } from './books.ts'
 import { allExecutors } from './lookUp.ts'
 
-const MILLI = 1000
-const UNIT = 1024
-
-/** Formats an amount of memory as Mesos does: in the largest unit without a fraction. Source: stout/bytes.hpp. */
-function bytesText(mb: number): string {
-  if (!Number.isInteger(mb)) return `${Math.floor(mb * UNIT)}KB`
-  return mb % UNIT === 0 ? `${mb / UNIT}GB` : `${mb}MB`
+export function memoryLimitation({ info, launched }: ExecutorBook): Termination {
+  const parts = [info, ...launched.values()].map(({ resources }) => Math.round(memoryMb(resources) * 1000))
+  return memoryLimitationAt(parts.reduce((sum, part) => sum + part) / 1000)
 }
 
-function memoryText({ info, launched }: ExecutorBook): string {
-  const texts = [info.resources, ...[...launched.values()].map(({ resources }) => resources)]
-  return bytesText(texts.reduce((sum, text) => sum + scalarMilli(resourcesIn(text), 'mem'), 0) / MILLI)
+/** Memory of the other tasks of a default executor, which a task can use if they share the cgroup. */
+function sharedMb({ info, launched, queued }: ExecutorBook, { taskId }: TaskInfo): number {
+  if (info.type !== 'DEFAULT') return 0
+  const tasks = new Map<string, { readonly resources: string }>([...launched, ...queued])
+  tasks.delete(taskId)
+  return [...tasks.values()].reduce((sum, { resources }) => sum + memoryMb(resources), 0)
 }
 
-/** Simplified: the message omits the statistics of the cgroup. */
-export function memoryLimitation(executor: ExecutorBook): Termination {
-  const limit = memoryText(executor)
-  return {
-    state: 'TASK_FAILED',
-    reason: 'REASON_CONTAINER_LIMITATION_MEMORY',
-    message: `Memory limit exceeded: Requested: ${limit} Maximum Used: ${limit}`,
-  }
-}
-
-/** Starts the timer at which a growing task exceeds its limit. Docker containers are not watched by the agent. */
-export function watchMemory(api: AgentApi, { info }: ExecutorBook, task: TaskInfo): void {
-  const ms = info.container?.type === 'DOCKER' ? null : memoryKillMs(api, agentId(api), task)
+/**
+ * Starts the timer at which a growing task exceeds the limit of its executor's container. In a Docker container or a
+ * cgroup of its own, only the task's process ends (`../executor/supervise.ts`).
+ */
+export function watchMemory(api: AgentApi, executor: ExecutorBook, task: TaskInfo): void {
+  if (executor.info.container?.type === 'DOCKER' || hasOwnCgroup(task.container)) return
+  const ms = memoryKillMs(api, agentId(api), task, sharedMb(executor, task))
   const timer = `memoryGrowth ${task.taskId}`
   if (ms !== null && api.dueAt(timer) === null) api.arm(timer, ms, { type: 'memoryGrowth', taskId: task.taskId })
 }
@@ -49,20 +40,20 @@ export function memoryGrown(api: AgentApi, { taskId }: SimEvent): void {
 
 interface ContainerHost {
   readonly machine: string
-  readonly isDocker: boolean
+  readonly container: ContainerInfo | undefined
 }
 
 /** Container of a task, from the books of the task's agent; null if that agent is down. */
 function placeOf(api: ActionApi, task: string): ContainerHost | null {
   for (const { agent, executor } of allExecutors(api))
     if (executor.launched.has(task))
-      return { machine: executorMachine(executor.key, agent), isDocker: executor.info.container?.type === 'DOCKER' }
+      return { machine: executorMachine(executor.key, agent), container: executor.info.container }
   return null
 }
 
 /**
- * Mesos destroys its own container with all tasks in it. In a Docker container the kernel kills the task, and its
- * executor receives the exit status.
+ * Mesos destroys the container that has the cgroup: a nested one, or the executor's with all its tasks. In a Docker
+ * container the kernel kills the task, and its executor receives the exit status.
  */
 export const exceedMemory: ActionDefinition<ActionOf<'exceedMemory'>> = {
   possible: (api, { task }) => {
@@ -72,7 +63,8 @@ export const exceedMemory: ActionDefinition<ActionOf<'exceedMemory'>> = {
   },
   perform: (api, { task }) => {
     const place = placeOf(api, task)
-    if (place?.isDocker === true) api.step(`task:${task}`, { type: 'end', exitCode: KILLED_STATUS })
+    if (place?.container?.type === 'DOCKER') api.step(`task:${task}`, { type: 'end', exitCode: KILLED_STATUS })
+    else if (hasOwnCgroup(place?.container)) api.step(`task:${task}`, { type: 'memoryLimit' })
     else if (place) api.step(place.machine, { type: 'memoryLimit' })
   },
 }

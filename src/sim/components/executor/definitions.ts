@@ -4,6 +4,7 @@ import { DOCKER_EXECUTOR } from './docker.ts'
 import { EXEC_DRIVER } from './driver.ts'
 import { EXEC_LIBRARY } from './library.ts'
 import { CUSTOM_EXECUTOR, DEFAULT_EXECUTOR } from './multi.ts'
+import { NESTED_CONTAINER } from './nested.ts'
 import { COMMAND_EXECUTOR } from './single.ts'
 import { TASK } from './task.ts'
 
@@ -14,5 +15,6 @@ export const EXECUTOR_DEFINITIONS: readonly Definition[] = [
   DOCKER_EXECUTOR,
   CUSTOM_EXECUTOR,
   DEFAULT_EXECUTOR,
+  NESTED_CONTAINER,
   TASK,
 ]

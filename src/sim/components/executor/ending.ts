@@ -1,13 +1,15 @@
 /** Ends of a task's process that its environment or a fault causes: an exit code, or the memory limit. */
 import { outOfMemoryMs, type ProcessExit } from '#model/launchFailures.ts'
 import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
-import type { TaskInfo } from '#model/messages/objects.ts'
+import type { ContainerInfo, TaskInfo, TaskStatus } from '#model/messages/objects.ts'
 import { scalarMilli } from '#model/resources.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { resourcesIn } from '../resourceText.ts'
 
 /** Exit status of a process killed by the kernel: 128 plus SIGKILL. */
 export const KILLED_STATUS = 137
+
+const UNIT = 1024
 
 interface Now {
   readonly scenario: Scenario
@@ -16,22 +18,47 @@ interface Now {
 
 /** The task's limit in MB. The memory that the agent adds for the executor is assumed to be used by the executor. */
 export function memoryLimitMb({ limits, resources }: TaskInfo): number {
-  return limits ? Number(limits.mem) : scalarMilli(resourcesIn(resources), 'mem') / 1000
+  return limits ? Number(limits.mem) : memoryMb(resources)
+}
+
+export function memoryMb(resources: string): number {
+  return scalarMilli(resourcesIn(resources), 'mem') / 1000
+}
+
+/** Whether a nested container has a memory limit of its own. Source: cgroups.cpp, prepare. */
+export function hasOwnCgroup(container: ContainerInfo | undefined): boolean {
+  return container?.linuxInfo?.shareCgroups === false
+}
+
+/** Formats an amount of memory as Mesos does: in the largest unit without a fraction. Source: stout/bytes.hpp. */
+function bytesText(mb: number): string {
+  if (!Number.isInteger(mb)) return `${Math.floor(mb * UNIT)}KB`
+  return mb % UNIT === 0 ? `${mb / UNIT}GB` : `${mb}MB`
+}
+
+/** Simplified: the message omits the statistics of the cgroup. Source: memory.cpp, oomWaited. */
+export function memoryLimitationAt(limitMb: number): Required<Pick<TaskStatus, 'state' | 'reason' | 'message'>> {
+  const limit = bytesText(limitMb)
+  return {
+    state: 'TASK_FAILED',
+    reason: 'REASON_CONTAINER_LIMITATION_MEMORY',
+    message: `Memory limit exceeded: Requested: ${limit} Maximum Used: ${limit}`,
+  }
 }
 
 function failuresOf({ scenario, now }: Now, agent: string, task: TaskInfo) {
   return failuresOfLaunch(launchFaultsAt(scenario.actions, now), agent, task.command?.environment)
 }
 
-/** Time from a task's start until it exceeds its memory limit, or null if it never does. */
-export function memoryKillMs(api: Now, agent: string, task: TaskInfo): number | null {
+/** Time from a task's start until it exceeds its memory limit and `sharedMb` more, or null if it never does. */
+export function memoryKillMs(api: Now, agent: string, task: TaskInfo, sharedMb = 0): number | null {
   const failures = failuresOf(api, agent, task)
-  return failures.memoryMb === null ? null : outOfMemoryMs(failures, memoryLimitMb(task))
+  return failures.memoryMb === null ? null : outOfMemoryMs(failures, memoryLimitMb(task) + sharedMb)
 }
 
 /**
  * The first end of a process that its command does not describe. Only Docker reports a memory kill as an exit; the
- * agent watches the memory of Mesos' own containers (`../agent/memory.ts`).
+ * agent watches the memory of executors' containers (`../agent/memory.ts`).
  */
 export function forcedExit(api: Now, agent: string, task: TaskInfo, isDocker: boolean): ProcessExit | null {
   const { exit } = failuresOf(api, agent, task)

@@ -10,7 +10,7 @@ import { defineComponent, effectNames } from '../define.ts'
 import { executorBooks, type ExecutorApi, type ExecutorTraits, type SupervisedTask } from './books.ts'
 import { resumeChecks } from './health.ts'
 import type { ExecutorInput } from './input.ts'
-import { nestedLaunch } from './nested.ts'
+import { beginNestedLaunch, endNestedLaunch } from './nested.ts'
 import * as watch from './supervise.ts'
 import { checkHealth } from './verdict.ts'
 
@@ -114,7 +114,7 @@ function withTask(act: (api: ExecutorApi, task: SupervisedTask, event: SimEvent)
 function launchGroup(api: ExecutorApi, event: Received<'executor', 'launchTaskGroup'>): void {
   const { tasks } = event.body.taskGroup
   for (const { taskId } of tasks) watch.say(api, taskId, 'TASK_STARTING')
-  const launches = tasks.map((task) => nestedLaunch(api, task))
+  const launches = tasks.map((task) => beginNestedLaunch(api, task))
   const errors = launches.map(({ error }) => error)
   const slowest = Math.max(...launches.map(({ ms }) => ms))
   api.books.launching += tasks.length
@@ -127,6 +127,7 @@ function launchGroup(api: ExecutorApi, event: Received<'executor', 'launchTaskGr
  */
 function runGroup(api: ExecutorApi, event: SimEvent): void {
   const tasks = event['tasks'] as readonly TaskInfo[]
+  for (const { taskId } of tasks) endNestedLaunch(api, taskId)
   if (!api.isUp(api.books.input.agent)) return void api.step(api.id, { type: 'lastEnded' })
   api.books.launching -= tasks.length
   const ids = tasks.map(({ taskId }) => taskId)

@@ -2,11 +2,21 @@
  * The launch of a nested container, which the agent performs for the default executor: pull, fetch, start. Source:
  * default_executor.cpp, __launchGroup.
  */
+import { setup } from 'xstate'
 import { nextInt } from '#base/rng.ts'
 import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
 import type { TaskInfo } from '#model/messages/objects.ts'
+import type { Definition, SimEvent } from '../../kernel/definition.ts'
 import { fetchError, MANIFEST_ERROR } from '../agent/launchFailures.ts'
+import { defineComponent } from '../define.ts'
 import type { ExecutorApi } from './books.ts'
+
+interface Downloads {
+  /** Null without a pull; likewise `fetchMs`. */
+  readonly pullMs: number | null
+  readonly fetchMs: number | null
+  readonly failing: 'pull' | 'fetch' | null
+}
 
 export interface NestedLaunch {
   readonly ms: number
@@ -14,16 +24,76 @@ export interface NestedLaunch {
   readonly error: string | null
 }
 
-export function nestedLaunch(api: ExecutorApi, { taskId, container, command }: TaskInfo): NestedLaunch {
-  const { agent, containerLaunchMs, fetchMs, pulls = [] } = api.books.input
-  const launchMs = nextInt(api.rng, ...containerLaunchMs)
+const nestedMachine = setup({
+  types: { context: {} as Downloads, events: {} as SimEvent, input: {} as Downloads },
+  guards: {
+    hasImage: ({ context }) => context.pullMs !== null,
+    hasUris: ({ context }) => context.fetchMs !== null,
+    pullFails: ({ context }) => context.failing === 'pull',
+    fetchFails: ({ context }) => context.failing === 'fetch',
+  },
+  delays: {
+    imagePull: ({ context }) => context.pullMs ?? 0,
+    fetch: ({ context }) => context.fetchMs ?? 0,
+  },
+}).createMachine({
+  id: 'nestedContainer',
+  context: ({ input }) => input,
+  initial: 'preparing',
+  states: {
+    preparing: { always: [{ guard: 'hasImage', target: 'pulling' }, { target: 'fetching' }] },
+    pulling: {
+      after: {
+        imagePull: [
+          { guard: 'pullFails', target: 'failed' },
+          { guard: 'hasUris', target: 'fetching' },
+          { target: 'starting' },
+        ],
+      },
+    },
+    fetching: { after: { fetch: [{ guard: 'fetchFails', target: 'failed' }, { target: 'starting' }] } },
+    starting: {},
+    failed: {},
+  },
+})
+
+/** Exists for a container that has something to download, until all containers of its group are launched. */
+export const NESTED_CONTAINER: Definition = defineComponent<ExecutorApi>({
+  kind: 'default-executor/container',
+  machine: nestedMachine,
+  effects: {},
+})
+
+function machineOf(api: ExecutorApi, taskId: string): string {
+  return `${api.id}/container:${taskId}`
+}
+
+function downloadsOf(api: ExecutorApi, { taskId, container, command }: TaskInfo): Downloads {
+  const { agent, fetchMs, pulls = [] } = api.books.input
   // A group that is sent to a running executor shares the outcome of its first pulls.
   const isFirst = pulls.some((one) => one.taskId === taskId)
   const pull = pulls.find((one) => (isFirst ? one.taskId === taskId : one.image === container?.image))
-  const pullMs = Math.max(0, (pull?.endsAt ?? 0) - api.now)
-  if (pull?.fails === true) return { ms: pullMs, error: MANIFEST_ERROR }
+  const leftMs = Math.max(0, (pull?.endsAt ?? 0) - api.now)
+  if (pull?.fails === true) return { pullMs: leftMs, fetchMs: null, failing: 'pull' }
+  const pullMs = isFirst || leftMs > 0 ? leftMs : null
   const uris = command?.uris ?? []
-  const ms = uris.reduce((sum) => sum + nextInt(api.rng, ...fetchMs), launchMs + pullMs)
+  if (uris.length === 0) return { pullMs, fetchMs: null, failing: null }
   const { steps } = failuresOfLaunch(launchFaultsAt(api.scenario.actions, api.now), agent, command?.environment)
-  return { ms, error: uris.length > 0 && steps.includes('fetch') ? fetchError(api.uuid()) : null }
+  const totalMs = uris.reduce((sum) => sum + nextInt(api.rng, ...fetchMs), 0)
+  return { pullMs, fetchMs: totalMs, failing: steps.includes('fetch') ? 'fetch' : null }
+}
+
+export function beginNestedLaunch(api: ExecutorApi, task: TaskInfo): NestedLaunch {
+  const launchMs = nextInt(api.rng, ...api.books.input.containerLaunchMs)
+  const downloads = downloadsOf(api, task)
+  const { pullMs, fetchMs, failing } = downloads
+  endNestedLaunch(api, task.taskId)
+  if (pullMs !== null || fetchMs !== null) api.spawn(NESTED_CONTAINER.kind, machineOf(api, task.taskId), downloads)
+  const downloadMs = (pullMs ?? 0) + (fetchMs ?? 0)
+  if (failing === 'pull') return { ms: downloadMs, error: MANIFEST_ERROR }
+  return failing ? { ms: downloadMs, error: fetchError(api.uuid()) } : { ms: downloadMs + launchMs, error: null }
+}
+
+export function endNestedLaunch(api: ExecutorApi, taskId: string): void {
+  if (api.has(machineOf(api, taskId))) api.remove(machineOf(api, taskId))
 }

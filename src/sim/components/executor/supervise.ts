@@ -8,7 +8,7 @@ import type { KillPolicy, TaskExit } from '#model/messages/executorBodies.ts'
 import { mannerIn, processOf } from '#model/process.ts'
 import { textFromBytes } from '#model/scheduler/bytes.ts'
 import { type ExecutorApi, supervised, type SupervisedTask, timerOf } from './books.ts'
-import { forcedExit } from './ending.ts'
+import { forcedExit, hasOwnCgroup, memoryKillMs, memoryLimitationAt, memoryLimitMb, memoryMb } from './ending.ts'
 import { startChecks, stopChecks } from './health.ts'
 import type { TaskProcessInput } from './task.ts'
 
@@ -63,7 +63,9 @@ export function start(api: ExecutorApi, info: TaskInfo, group: readonly string[]
   const task = supervised(info, process, group)
   api.books.tasks.set(info.taskId, task)
   const exit = forcedExit(api, api.books.input.agent, info, api.books.traits.docker)
-  const input: TaskProcessInput = { taskId: info.taskId, parent: api.id, ...(exit ? { exit } : {}) }
+  const killMs = hasOwnCgroup(info.container) ? memoryKillMs(api, api.books.input.agent, info) : null
+  const ends = { ...(exit ? { exit } : {}), ...(killMs === null ? {} : { memoryKillMs: killMs }) }
+  const input: TaskProcessInput = { taskId: info.taskId, parent: api.id, ...ends }
   api.spawn('task', process, input)
   const environment = mannerIn(info.command?.environment)
   api.send(process, 'fork', { command: commandOf(info), ...(environment === undefined ? {} : { environment }) })
@@ -187,6 +189,14 @@ function containerText({ exitCode, signal }: TaskExit): string {
   return `Container exited with status ${signal === null ? exitCode : SIGNAL_STATUS[signal]}`
 }
 
+/** The agent's state and reason win over the executor's, and its message is appended. Source: default_executor.cpp, waited. */
+function limitationOf({ info }: SupervisedTask, end: TaskExit): StatusDetails & { readonly state?: string } {
+  if (!end.outOfMemory) return {}
+  const limitMb = memoryLimitMb(info)
+  const limitation = memoryLimitationAt(limitMb === Infinity ? memoryMb(info.resources) : limitMb)
+  return { ...limitation, message: `${commandText(end)}: ${limitation.message}` }
+}
+
 /**
  * Called when the task's process was reaped: reports the final state and returns it. Source: launcher/executor.cpp,
  * reaped.
@@ -198,11 +208,12 @@ export function sayEnded(api: ExecutorApi, task: SupervisedTask, end: TaskExit):
   api.cancel(timerOf(api, task, 'maxCompletionTime'))
   api.books.tasks.delete(taskId)
   api.remove(task.process)
-  const state = stateAtEnd(task, end.exitCode)
+  const { state = stateAtEnd(task, end.exitCode), ...limitation } = limitationOf(task, end)
   say(api, taskId, state, {
     message: api.books.traits.docker ? containerText(end) : commandText(end),
     ...(task.overdue ? { reason: 'REASON_MAX_COMPLETION_TIME_REACHED' } : {}),
     ...(task.unhealthy || (api.books.unhealthy && api.books.traits.groups) ? { healthy: false } : {}),
+    ...limitation,
   })
   return state
 }

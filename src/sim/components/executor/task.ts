@@ -14,6 +14,8 @@ export interface TaskProcessInput {
   readonly parent: string
   /** End of the process, unless its command ends earlier. */
   readonly exit?: ProcessExit
+  /** Time until the process exceeds the limit of its own cgroup, ms. */
+  readonly memoryKillMs?: number
 }
 
 /** State of the process, read by its executor's health checks and by actions. */
@@ -29,6 +31,7 @@ export interface TaskProcess extends TaskProcessInput {
   readonly healthyAfterMs: number | null
   readonly readyAfterMs: number | null
   readonly shutdownMs: number
+  readonly outOfMemory?: true
 }
 
 /** Maximum time until an ended child process is detected. Source: reap.cpp. */
@@ -50,6 +53,7 @@ const task = setup({
     endWith: assign({ exitCode: ({ event }) => event['exitCode'] as number, signal: null }),
     terminate: assign({ exitCode: null, signal: 'Terminated' }),
     kill: assign({ exitCode: null, signal: 'Killed' }),
+    noteMemoryLimit: assign({ exitCode: null, signal: 'Killed', outOfMemory: true }),
     noteHealth: assign(({ event }) => {
       const healthy = event['healthy'] === true
       return { healthy, ready: healthy }
@@ -93,6 +97,7 @@ export const taskMachine = task.createMachine({
         ],
         shutDown: { target: 'ended', actions: 'terminate' },
         SIGKILL: { target: 'ended', actions: 'kill' },
+        memoryLimit: { target: 'ended', actions: 'noteMemoryLimit' },
         setHealth: { actions: ['noteHealth', 'forgetManner'] },
         healthy: { actions: 'becomeHealthy' },
         ready: { actions: 'becomeReady' },
@@ -109,8 +114,9 @@ type TaskApi = Api<Record<string, never>, SentBy['task']>
 
 /** Starts the timers of the process. Without a duration it runs until it is killed. */
 function startClock(api: TaskApi): void {
-  const { runMs, healthyAfterMs, readyAfterMs } = api.context as TaskProcess
+  const { runMs, memoryKillMs, healthyAfterMs, readyAfterMs } = api.context as TaskProcess
   if (runMs !== null) api.arm('run', runMs, { type: 'run' })
+  if (memoryKillMs !== undefined) api.arm('memoryGrowth', memoryKillMs, { type: 'memoryLimit' })
   if (healthyAfterMs) api.arm('run healthy', healthyAfterMs, { type: 'healthy' })
   if (readyAfterMs) api.arm('run ready', readyAfterMs, { type: 'ready' })
 }
@@ -132,8 +138,9 @@ function reap(api: TaskApi): void {
 }
 
 function tellParent(api: TaskApi): void {
-  const { taskId, parent, exitCode, signal } = api.context as TaskProcess
-  api.send(parent, 'exit', { taskId, exitCode: signal === null ? (exitCode ?? 0) : null, signal })
+  const { taskId, parent, exitCode, signal, outOfMemory } = api.context as TaskProcess
+  const cause = outOfMemory ? { outOfMemory } : {}
+  api.send(parent, 'exit', { taskId, exitCode: signal === null ? (exitCode ?? 0) : null, signal, ...cause })
 }
 
 /** Answers a scheduler's health or readiness check, which arrives over the network. */
@@ -152,7 +159,7 @@ export const TASK: Definition = defineComponent<TaskApi>({
   effects: {
     startClock,
     stopClock: (api) => {
-      for (const name of ['run', 'run shutdown']) api.cancel(name)
+      for (const name of ['run', 'run shutdown', 'memoryGrowth']) api.cancel(name)
       forgetManner(api)
     },
     shutDown,

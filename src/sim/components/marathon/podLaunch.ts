@@ -4,7 +4,7 @@ import { javaDouble } from '#model/marathon/errors.ts'
 import { podExecutorId, podTaskId } from '#model/marathon/ids.ts'
 import { healthCheckOf } from '#model/marathon/pod.ts'
 import type { Pod, PodContainer, PodResources } from '#model/marathon/podShape.ts'
-import type { CommandInfo, Operation, TaskInfo } from '#model/messages/objects.ts'
+import type { CommandInfo, ContainerInfo, Operation, TaskInfo } from '#model/messages/objects.ts'
 import { type Resource, type Resources, subtractResources, toMilli } from '#model/resources.ts'
 import { resourceText } from '../resourceText.ts'
 import type { InstanceRecord, TaskRecord } from './store.ts'
@@ -87,6 +87,14 @@ function commandLine({ exec }: PodContainer): Pick<CommandInfo, 'shell' | 'value
   return { shell: false, ...(exec.overrideEntrypoint === true ? { value: argv[0] ?? '' } : {}), arguments: argv }
 }
 
+function containerInfo({ legacySharedCgroups }: Pod, image: PodContainer['image'] = null): ContainerInfo {
+  return {
+    type: 'MESOS',
+    ...(image ? { image: image.id, forcePullImage: image.forcePull ?? false } : {}),
+    linuxInfo: { shareCgroups: legacySharedCgroups ?? false },
+  }
+}
+
 function containerTask(launch: PodLaunch, container: PodContainer, taskId: string, resources: Resources): TaskInfo {
   const { pod, task } = launch
   const { name, image, labels, artifacts, endpoints, lifecycle, resourceLimits } = container
@@ -104,7 +112,7 @@ function containerTask(launch: PodLaunch, container: PodContainer, taskId: strin
       ...(artifacts.length > 0 ? { uris: artifacts.map(({ uri }) => uri) } : {}),
       ...(user === null ? {} : { user }),
     },
-    ...(image ? { container: { type: 'MESOS', image: image.id, forcePullImage: image.forcePull ?? false } } : {}),
+    container: containerInfo(pod, image),
     ...(healthCheck === null ? {} : { healthCheck }),
     ...limitMembers(lifecycle?.killGracePeriodSeconds ?? null, resourceLimits),
     ...(Object.keys(labels).length > 0 ? { labels } : {}),
@@ -127,6 +135,7 @@ export function launchGroup(launch: PodLaunch, matched: Resources): Operation {
       type: 'DEFAULT',
       executorId: podExecutorId(instance.id),
       ...(frameworkId === null ? {} : { frameworkId }),
+      container: containerInfo(pod),
       resources: resourceText(rest),
       api: 'v1',
     },

@@ -83,6 +83,32 @@ describe('a pod', () => {
     expect([20_000, 29_000, 40_000].map((at) => result.app('/pair', at).running)).toEqual([0, 1, 2])
   })
 
+  describe('out of memory', () => {
+    const hungry = (mb) => container('two', 'sleep 9999', { environment: { MESOSCOPE_MEMORY: String(mb) } })
+    const OWN = 'Command terminated with signal Killed: Memory limit exceeded: Requested: 64MB Maximum Used: 64MB'
+
+    it.each([
+      ['by growing', pod(container('one'), hungry(100)), []],
+      ['by a fault', pod(container('two'), container('one')), [{ atMs: 9000, do: 'exceedMemory', task: '/pair' }]],
+    ])('%s, fails in that container with its own limit, and the executor kills the other', (_, document, actions) => {
+      const result = run(document, actions, 15_000)
+      expect(states(result).slice(0, 2).toSorted()).toEqual(['one.1 TASK_KILLED', 'two.1 TASK_FAILED'])
+      expect(result.app('/pair', 15_000).failures).toMatchObject({
+        kind: 'memory',
+        reason: 'REASON_CONTAINER_LIMITATION_MEMORY',
+        message: OWN,
+      })
+    })
+
+    it('with a shared cgroup, uses the memory of all containers, and then fails as a whole', () => {
+      const shared = (mb) => run({ ...pod(container('one'), hungry(mb)), legacySharedCgroups: true }, [], 20_000)
+      expect(states(shared(100))).toEqual(['one.1 TASK_RUNNING', 'two.1 TASK_RUNNING'])
+      const result = shared(200)
+      expect(states(result).slice(0, 2)).toEqual(['one.1 TASK_FAILED', 'two.1 TASK_FAILED'])
+      expect(result.app('/pair', 20_000).failures.message).toMatch(/^Memory limit exceeded: Requested: 160MB/)
+    })
+  })
+
   it('keeps running when one container finishes', () => {
     const result = run(pod(container('init', 'sleep 1'), container('main')))
     expect(states(result)).toEqual(['init.1 TASK_FINISHED', 'main.1 TASK_RUNNING'])

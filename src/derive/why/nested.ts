@@ -1,0 +1,40 @@
+/** Finds the state machines of containers that a default executor launches with a pull or a fetch. */
+import { parsePodTaskId } from '#model/marathon/ids.ts'
+import { taskIndex } from '../cluster/taskIndex.ts'
+import { stateIndex } from '../panels/stateIndex.ts'
+import type { WhyContext } from './moment.ts'
+
+/** Tasks that are launched together with this one, if it belongs to a pod. */
+function groupOf({ trace }: WhyContext, agent: string, task: string): readonly string[] {
+  const own = parsePodTaskId(task)
+  if (!own) return [task]
+  return [...(taskIndex(trace).byAgent.get(agent) ?? [])].flatMap(({ id }) =>
+    id.startsWith(own.instance) && parsePodTaskId(id)?.incarnation === own.incarnation ? id : [],
+  )
+}
+
+export interface NestedDownload {
+  readonly machine: string
+  readonly task: string
+}
+
+/**
+ * The container that holds up the launch of a task's group: one that still downloads, else one that has failed, else the
+ * last to finish. Null if none had anything to download. `executor`: the key of its executor on the agent.
+ */
+export function slowestContainer(
+  moment: WhyContext,
+  agent: string,
+  executor: string,
+  task: string,
+): NestedDownload | null {
+  const ranked = groupOf(moment, agent, task).flatMap((id) => {
+    const machine = `executor:${executor}@${agent}/container:${id}`
+    const last = stateIndex(moment.trace)
+      .history(machine, moment.ordinal, 2)
+      .find(({ state }) => state !== '')
+    if (!last) return []
+    return { machine, task: id, rank: ['starting', 'failed', 'fetching', 'pulling'].indexOf(last.state), last }
+  })
+  return ranked.sort((a, b) => b.rank - a.rank || b.last.ordinal - a.last.ordinal)[0] ?? null
+}
