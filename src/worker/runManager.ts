@@ -238,8 +238,10 @@ export class RunManager {
       run.advance({ events, untilMs: Math.max(goal.untilMs, run.now + 1000) })
       if (isEdited && run.records > before) this.postChunk(kept)
     } else if (this.mayReplay(kept)) {
-      run.advance({ events: EVENTS_PER_LOOK, records: have })
-      run.takeChunk()
+      const before = { records: run.records, strings: run.strings.length }
+      // A run that has lost its last action can go quiet before the page's last record. The page gets its end.
+      if (run.advance({ events: EVENTS_PER_LOOK, records: have })) run.takeChunk()
+      else this.tellCut(kept, before)
     } else this.tellCut(kept)
   }
 
@@ -247,11 +249,9 @@ export class RunManager {
     return have !== null && run.halted === null && run.records < have
   }
 
-  private tellCut(kept: Kept): void {
-    const { id: run, epoch } = kept
-    const { records, strings } = kept.run
+  private tellCut(kept: Kept, at = { records: kept.run.records, strings: kept.run.strings.length }): void {
     kept.have = null
-    this.world.post({ type: 'reset', run, epoch, records, strings: strings.length }, [])
+    this.world.post({ type: 'reset', run: kept.id, epoch: kept.epoch, ...at }, [])
   }
 
   /** Posts the chunk if the run has no more work or the last message was sent long enough ago. */

@@ -25,6 +25,39 @@ function linesOf({ app }: NearApp): string[] {
   return Array.from({ length: trace.count }, (_, i) => jsonLine(trace, i))
 }
 
+function freshLines(near: NearApp): string[] {
+  const fresh = nearApp()
+  fresh.app.intents.openDocument(currentBranch(near.app.store.getState()).document, { name: 'again', base: null })
+  fresh.work()
+  return linesOf(fresh)
+}
+
+describe('an action after a run without an end time has gone quiet', () => {
+  it.each([0, 5000])(
+    'gives the trace of a run from the start, %i ms after the end, and so does its undo',
+    (laterMs) => {
+      const near = nearApp()
+      const { untilMs: _, ...endless } = TWO_FRAMEWORKS
+      near.app.intents.openDocument({ ...endless, frameworks: [] }, { name: 'quiet', base: null })
+      near.work()
+      const { trace, halted } = currentBranch(near.app.store.getState())
+      expect(halted).toBe('quiet')
+      const before = linesOf(near)
+      near.app.intents.seek({ ordinal: trace.count - 1, at: (trace.at[trace.count - 1] as number) + laterMs })
+      near.app.intents.act({ do: 'unregisterAgent', agent: 'agent-1' }, 'agent')
+      // The page asks for the rest once the run has reached the cursor.
+      near.work()
+      near.work()
+      expect(linesOf(near).join()).toContain('"do":"unregisterAgent"')
+      expect(linesOf(near)).toEqual(freshLines(near))
+      near.app.intents.undo()
+      near.work()
+      expect(linesOf(near)).toEqual(before)
+      expect(near.app.store.getState().notices.filter(({ tone }) => tone === 'error')).toEqual([])
+    },
+  )
+})
+
 describe('an action at the cursor', () => {
   it('keeps the records before it, and cuts no record before the new run has arrived', () => {
     const near = inTheMiddle()
@@ -42,11 +75,7 @@ describe('an action at the cursor', () => {
     const near = inTheMiddle()
     near.app.intents.act(CRASH, 'crash')
     near.work()
-    const { document } = currentBranch(near.app.store.getState())
-    const fresh = nearApp()
-    fresh.app.intents.openDocument(document, { name: 'again', base: null })
-    fresh.work()
-    expect(linesOf(near)).toEqual(linesOf(fresh))
+    expect(linesOf(near)).toEqual(freshLines(near))
   })
 
   it('gives the same trace if another action follows before the worker has answered', () => {
@@ -55,11 +84,7 @@ describe('an action at the cursor', () => {
     near.app.intents.undo()
     near.app.intents.act({ do: 'crashAgent', agent: 'agent-1' }, 'agent')
     near.work()
-    const { document } = currentBranch(near.app.store.getState())
-    const fresh = nearApp()
-    fresh.app.intents.openDocument(document, { name: 'again', base: null })
-    fresh.work()
-    expect(linesOf(near)).toEqual(linesOf(fresh))
+    expect(linesOf(near)).toEqual(freshLines(near))
   })
 
   it('pauses playing until the new run has arrived', () => {

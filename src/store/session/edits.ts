@@ -136,6 +136,12 @@ function recordsBefore(trace: TraceStore, ms: number): number {
   return trace.ordinalAt(ms - 1) + 1
 }
 
+/** Number of records that two runs share up to a time. The end of one is not shared: a later action moves it. */
+function sharedRecords(trace: TraceStore, ms: number): number {
+  const count = recordsBefore(trace, ms)
+  return count > 0 && trace.typeOf(count - 1) === 'halted' ? count - 1 : count
+}
+
 function replaceDocument(writer: SessionWriter, branch: Branch, parsed: Parsed, undoable: boolean): void {
   const same = samePrefix(branch.document, parsed.document)
   const changed: Branch = {
@@ -149,7 +155,7 @@ function replaceDocument(writer: SessionWriter, branch: Branch, parsed: Parsed, 
     aheadMs: Math.min(branch.aheadMs, Math.max(0, same - 1)),
   }
   writer.setBranch(branch.id, changed)
-  writer.send(changed, branch.id, recordsBefore(branch.trace, same))
+  writer.send(changed, branch.id, sharedRecords(branch.trace, same))
 }
 
 /** Random id for a workspace: unique across browser tabs. */
@@ -174,7 +180,7 @@ function makeBranch(writer: SessionWriter, parent: Branch, parsed: Parsed, name:
   const { cursor, order, branches } = writer.session
   const id = freeId(writer)
   const same = samePrefix(parent.document, parsed.document)
-  const have = recordsBefore(parent.trace, same)
+  const have = sharedRecords(parent.trace, same)
   // Outdated records before the cursor stay on the screen until the worker replaces them.
   const copy = parent.trace.fork(have > cursor.ordinal ? have : parent.trace.count)
   const branch: Branch = {
