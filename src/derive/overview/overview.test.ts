@@ -232,6 +232,45 @@ describe('changes and faults', () => {
   })
 })
 
+describe('incidents and updates', () => {
+  const incident = (id) => read(INCIDENTS.find((one) => one.id === id).document)
+  const titlesAt = ({ overview, trace }, ms) => overview.chaptersAt(trace.ordinalAt(ms)).map(({ title }) => title)
+
+  it('tell a readiness check from a health check', () => {
+    expect(titlesAt(incident('never-ready'), 59_000).at(-1)).toMatch(/The readiness checks do not reach agent-1/)
+  })
+
+  it('do not call an app launching while it is unhealthy, or while its kill is unanswered', () => {
+    const run = incident('dead-node')
+    const kill = run.body(run.of('/web').at(-1)).rows.find(({ label }) => label.includes('kill'))
+    const killMs = run.trace.at[kill.records[0]]
+    expect(titlesAt(run, 25_000).at(-1)).toBe('/web fails its health check on agent-1')
+    expect(titlesAt(run, killMs + 1000).at(-1)).toMatch(/It is waiting for a killed instance to end\.$/)
+  })
+
+  it('say that an offer is too small for the old version only', () => {
+    const update = act(20_000, 'updateApp', { force: true, app: { id: '/web', cpus: 2 } })
+    const { of, body } = read(cluster([submit(8000, { id: '/web', cpus: 6 }), update], 30_000))
+    const [before, after] = of('/web').map((chapter) => body(chapter).rows.find(({ shape }) => shape === 'decline'))
+    expect(before.label).toMatch(/4 CPUs, \/web needs 6 CPUs$/)
+    expect(after.label).toMatch(/4 CPUs, the old version of \/web needs 6 CPUs$/)
+  })
+
+  it('show a subscription before its offers, although another framework starts much later', () => {
+    const frameworks = [
+      { id: 'early', kind: 'batch' },
+      { id: 'late', kind: 'batch', startAtMs: 30_000 },
+    ]
+    const { chapters, body } = read({ ...cluster([], 35_000), frameworks })
+    const labels = body(chapters[0]).rows.map(({ label }) => label)
+    expect(labels.filter((label) => /subscribes|^offers/.test(label)).slice(0, 2)).toEqual([
+      'early subscribes',
+      expect.stringMatching(/^offers/),
+    ])
+    expect(labels).toContain('late subscribes')
+  })
+})
+
 describe('offers among competing frameworks', () => {
   const { chapters, body } = read('two-frameworks')
   const offers = chapters.filter(({ kind }) => kind === 'offer')

@@ -37,6 +37,7 @@ export default {
   'head.decline': '{scheduler} declines {agents}: {reason}',
   'tell.filter': 'The master will not offer these resources to {scheduler} for {time}, unless it asks again.',
   'tell.noFilter': 'The resources can be offered again in the next round.',
+  'no.oldVersion': 'the old version of {name}',
   'no.short': {
     one: 'it offers {offered}, {name} needs {needed}',
     other: 'they offer at most {offered}, {name} needs {needed}',
@@ -208,6 +209,7 @@ export default {
   'row.masterLeads': 'the master leads after {time}',
   'row.ping': '{who} does not answer a ping',
   'row.probe': 'the health checks do not reach {who}',
+  'row.readinessProbe': 'the readiness checks do not reach {who}',
   'row.lost': '{who} is lost',
   'row.late': '{who} takes {time}',
   'row.doubled': '{who} arrives twice',

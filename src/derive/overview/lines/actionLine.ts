@@ -17,7 +17,7 @@ const RESULTS = [
   /^(?:masterLeads)$/,
   /^agent(?:Disconnected|Unreachable|Gone|Removed|Drained|Back)$/,
   /^framework(?:Disconnected|Back|Removed|Error)$/,
-  /^(?:lost|late|doubled|probe|inverseDecline|sigkill)$/,
+  /^(?:lost|late|doubled|probe|readinessProbe|inverseDecline|sigkill)$/,
 ]
 /** A result that follows after this time is told with its delay. */
 const LATER_MS = 1000

@@ -5,7 +5,7 @@ import { failureSentences } from '../../text/failureText.ts'
 import { whyText } from '../../text/whyText.ts'
 import type { Outcome } from '../chapter.ts'
 import { type Context, diagnoseAt, eventsUntil, explainAt, firstAt, stateAt, until } from '../context.ts'
-import { countBy } from '../phrases.ts'
+import { countBy, instancesOf } from '../phrases.ts'
 import { causeText, quoted, stateText } from '../rows/endings.ts'
 import { WAIT_MS } from '../rows/plan.ts'
 import { stillPulling } from '../rows/taskRows.ts'
@@ -31,6 +31,11 @@ function endOf(context: Context, { task, status, kind }: Event): string {
   return causeText(context, task as Task, status) || stateText(context, status.state)
 }
 
+/** Whether health checks have failed, and nothing has been killed for it yet. */
+function isOnlyUnhealthy({ thread, events }: Own): boolean {
+  return thread.origin === 'loss' && events.every(({ kind }) => /^(?:unhealthy|health|healthy)$/.test(kind))
+}
+
 /** What began a chapter other than a launch: the action, or the loss. */
 function beginning(own: Own): string | null {
   const { phrases, thread, events, workload } = own
@@ -45,7 +50,7 @@ function beginning(own: Own): string | null {
       kind === first.kind && task && task.accepted < thread.first ? [task.agent] : [],
     ),
   )
-  return phrases.t('line.loss', { name, agents, cause })
+  return phrases.t(isOnlyUnhealthy(own) ? 'line.unhealthy' : 'line.loss', { name, agents, cause })
 }
 
 /** The longest wait for an offer, with its cause at the time. */
@@ -248,10 +253,18 @@ function ended(own: Own): Parts {
   }
 }
 
+/** Whether nothing launches, because the instances that are being killed still fill the app's count. */
+function awaitsKill({ tally: { running: up, changing, wanted }, events }: Own): boolean {
+  const killed = new Set(events.flatMap(({ kind, task }) => (kind === 'kill' ? [task] : [])))
+  const isKilled = (task: Task): boolean => killed.has(task)
+  const all = [...up, ...changing]
+  return all.some(isKilled) && changing.every(isKilled) && instancesOf(all).length === wanted
+}
+
 function launching(own: Own): Parts {
   const { phrases, tally, thread } = own
   const part = tally.running.length > 0 && phrases.t('tell.sofar', { places: phrases.places(tally.running) })
-  const key = own.isClosed ? 'unfinished' : 'launching'
+  const key = own.isClosed ? 'unfinished' : awaitsKill(own) ? 'awaitsKill' : 'launching'
   return { key, remark: countText(own), sentences: () => [part, stillPulling(own, thread)] }
 }
 
@@ -298,10 +311,9 @@ export function workloadLine(context: Context, thread: Thread, isClosed: boolean
     before === null
       ? statement
       : phrases.paragraph([before, phrases.say(`line.${key}`, { ...params, name: phrases.t('it') })])
-  const title = before !== null && standing.state === 'asked' ? before : joined
+  const isEarly = standing.state === 'asked' || (standing.state === 'launching' && isOnlyUnhealthy(own))
+  const title = before !== null && isEarly ? before : joined
   const caption = () =>
-    key === 'waiting'
-      ? waitCaption(context, workload)
-      : phrases.caption(standing.state === 'asked' ? title : statement, ...sentences())
+    key === 'waiting' ? waitCaption(context, workload) : phrases.caption(isEarly ? title : statement, ...sentences())
   return { ...rest, title, caption, isMoving: !standing.isStable }
 }

@@ -102,7 +102,7 @@ function wants(context: RowContext): Draft {
 const OF_FRAMEWORKS =
   /^(?:find|subscribe|teardown|framework\w+|reconcile|revive|request|suppress|inverse\w+|agentLost|rescind)$/
 const TROUBLE =
-  /^(?:agentDisconnected|agentUnreachable|agentGone|agentLost|frameworkDisconnected|frameworkError|lost|ping|probe|late|shutdown)$/
+  /^(?:agentDisconnected|agentUnreachable|agentGone|agentLost|frameworkDisconnected|frameworkError|lost|ping|probe|readinessProbe|late|shutdown)$/
 
 /** The names in a row about agents or frameworks. */
 export function subjectsOf({ phrases }: Context, kind: string, subjects: readonly string[]): string {

@@ -24,6 +24,8 @@ export interface Declined extends Omit<Misfit, 'reason'> {
   readonly agent: string
   /** One of Marathon's reasons, `placed`, `idle` or `other`. */
   readonly reason: string
+  /** Whether it is too small for an instance that was queued before the app was updated. */
+  readonly isOldVersion?: boolean
 }
 
 function bodyOf({ ledger }: Context, decline: number): MessageBodies['DECLINE'] {
@@ -70,6 +72,11 @@ function misfitFinder(demand: Demand | null): (offer: Offered) => Misfit | undef
   }
 }
 
+function asksOtherAmount({ reason, needed }: Misfit, demand: Demand | null): boolean {
+  const [, milli] = Object.entries(demand?.scalars ?? {}).find(([name]) => name === SHORT_OF[reason]) ?? []
+  return milli !== undefined && milli / 1000 !== Number(needed)
+}
+
 /** The reason for each declined offer: Marathon's own where its queue still has it, else the first that the amounts show. */
 export function reasonsOf(
   context: Context,
@@ -95,21 +102,23 @@ export function reasonsOf(
     (demand?.constraints.length ?? 0) > 0 && (declines.at(-1) as number) < (launched?.accepted ?? -1)
   const other = isConstrained ? 'UnfulfilledConstraint' : isPlaced ? 'placed' : 'other'
   const misfitOf = misfitFinder(demand)
-  return offers.map((offer) => ({
-    agent: offer.agent,
-    ...(said.get(offer.id) ?? misfitOf(offer) ?? { reason: other }),
-  }))
+  const hasOld = point?.tasks.some(({ leaves, condition }) => leaves && condition === 'Scheduled') ?? false
+  return offers.map((offer) => {
+    const misfit = said.get(offer.id) ?? misfitOf(offer)
+    const isOldVersion = hasOld && misfit !== undefined && asksOtherAmount(misfit, demand)
+    return { agent: offer.agent, ...(misfit ?? { reason: other }), isOldVersion }
+  })
 }
 
 /** `it offers 1 CPU, /api needs 2`, for offers with the same reason. */
 export function reasonText({ phrases }: Context, name: string, all: readonly Declined[]): string {
-  const { reason = 'other', needed = '' } = all[0] ?? {}
+  const { reason = 'other', needed = '', isOldVersion } = all[0] ?? {}
   const resource = SHORT_OF[reason]
   const count = all.length
   if (resource === undefined) return phrases.say(`no.${reason}`, { name, count }) || phrases.t('no.other', { name })
   const most = all.reduce((best, { offered }) => Math.max(best, Number(offered ?? 0)), 0)
   return phrases.t('no.short', {
-    name,
+    name: isOldVersion ? phrases.t('no.oldVersion', { name }) : name,
     count,
     offered: phrases.amount(resource, most),
     needed: phrases.amount(resource, Number(needed)),

@@ -32,7 +32,8 @@ export interface Plan {
 /** Kinds whose events merge into one row however far apart they are. */
 const ALWAYS_MERGED = /^(?:action|find|register|reregister|subscribe|agentBack|frameworkBack|confirm|reconcile)$/
 /** Kinds that have one row, into which later events fold. */
-const ONCE = /^(?:resend|ping|probe|lost|killAgain|unhealthy|health|backoff|suppress|rescind|inverse\w+)$/
+const ONCE =
+  /^(?:resend|ping|probe|readinessProbe|lost|killAgain|unhealthy|health|backoff|suppress|rescind|inverse\w+)$/
 /** Kinds after which a pause needs no note of its own. */
 const EXPLAINED = /^(?:backoff|pull|fetch|download|unhealthy|refusal|killAgain|resend)$/
 
@@ -169,9 +170,19 @@ class Planner {
     return agents.size < known + round.size
   }
 
+  private isNewSubject({ kind, subject }: Event): boolean {
+    return subject === undefined || !this.named.has(`${kind} ${subject}`)
+  }
+
+  /** Whether a component starts long after those of a row: that row must not wait for it. */
+  private joinsLate(plan: Plan, event: Event): boolean {
+    const pause = this.ledger.ms(event.at) - this.ledger.ms((plan.events.at(-1) as Event).at)
+    return this.thread.kind === 'start' && pause > WAIT_MS && this.isNewSubject(event)
+  }
+
   private merges(plan: Plan, event: Event): boolean {
     const { kind, round } = event
-    if (ALWAYS_MERGED.test(kind)) return event.subject === undefined || !this.named.has(`${kind} ${event.subject}`)
+    if (ALWAYS_MERGED.test(kind)) return this.isNewSubject(event) && !this.joinsLate(plan, event)
     if (/^(?:round|wait|compare)$/.test(kind) || (kind === 'offer' && round && round.allocation >= 0)) return false
     const offerOf = (one: Round | undefined) => one && this.ofRound.get(one)?.get('offer')
     if (kind === 'decline' && offerOf(round) !== offerOf(plan.events[0]?.round)) return false
@@ -187,7 +198,7 @@ class Planner {
     const isRetry = this.isRetry(event)
     const repeated = isRetry ? undefined : this.repeated(event)
     const isMerged = last !== undefined && !repeated && this.merges(last, event)
-    const isOnce = ONCE.test(event.kind) || ALWAYS_MERGED.test(event.kind)
+    const isOnce = ONCE.test(event.kind) || (ALWAYS_MERGED.test(event.kind) && !(last && this.joinsLate(last, event)))
     const limit = isOnce || (event.kind === 'compare' && this.thread.origin === 'idle') ? 1 : MAX_ALIKE
     const isMore = alike.length >= limit && this.thread.origin !== 'contest'
     let plan = repeated ?? last

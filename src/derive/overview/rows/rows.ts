@@ -153,7 +153,7 @@ function rowsOfPlan(
     isTrouble: isTrouble || isLost,
     agents: unique(agents ?? tasks.map(({ agent }) => agent)),
     caption:
-      isLost && !/^(?:lost|ping|probe)$/.test(plan.kind)
+      isLost && !/^(?:lost|ping|probe|readinessProbe)$/.test(plan.kind)
         ? { ...caption, sentences: [phrases.t('tell.neverArrives'), ...caption.sentences] }
         : caption,
   }))

@@ -196,6 +196,10 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   DECLINE_INVERSE_OFFERS: inverseAnswer('inverseDecline'),
 }
 
+function probeKind({ trace }: Ledger, sent: number): string {
+  return String(fieldOf(trace.body(sent), 'check')).includes('/readiness:') ? 'readinessProbe' : 'probe'
+}
+
 /** A message that a cut link swallows, or a ping that finds no agent. */
 export function scanLost(ledger: Ledger, i: number): void {
   const sent = ledger.trace.link[i] as number
@@ -209,7 +213,7 @@ export function scanLost(ledger: Ledger, i: number): void {
   const thread = isPing ? ledger.watcher(`agent:${agent}`) : ledger.watcher(linkKey(ledger, [from, host ?? to]))
   // Registrations have rows of their own.
   if (thread?.kind !== 'fault' || /^(?:Reregister|Register)Slave|^SUBSCRIBE$/.test(ledger.name(i))) return
-  const kind = isPing ? 'ping' : host === to ? 'lost' : 'probe'
+  const kind = isPing ? 'ping' : host === to ? 'lost' : probeKind(ledger, sent)
   ledger.add(thread, {
     at: i,
     kind,
