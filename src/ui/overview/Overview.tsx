@@ -1,9 +1,8 @@
 /** The Overview: a run as chapters, the open one as a sequence diagram, and a caption. */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
-import type { Owner, Row } from '#derive/overview/chapter.ts'
+import type { Owner } from '#derive/overview/chapter.ts'
 import { RowPlayer } from '#store/playback/rowPlayer.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
-import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { useHighlight } from '../widgets/useHighlight.ts'
@@ -35,9 +34,8 @@ function useSharedOwner(owner: Owner | null): void {
 
 export function Overview(): ReactNode {
   useRowPlayer()
-  const { intents, store } = useApp()
   const say = useWords(OVERVIEW_TEXTS).t
-  const { chapters, open, flight, pause, choose } = useShown()
+  const { chapters, open, flight, pause, choose, select } = useShown()
   useSharedOwner(open?.chapter.owner ?? null)
   const scenario = useBranch((branch) => branch.scenario)
   const isBusy = useSession(({ opening, replaying }) => opening || typeof replaying === 'number')
@@ -51,11 +49,6 @@ export function Overview(): ReactNode {
   const lanes = lanesOf(scenario, open?.rows ?? [], width)
   const selectedOwner = useHighlight().owner
   const isDimmed = (owner: Owner | null): boolean => !!owner && !!selectedOwner && !isHighlighted(selectedOwner, owner)
-  const select = (row: Row): void => {
-    const { trace } = currentBranch(store.getState())
-    const ordinal = row.records.find((record) => trace.typeOf(record) === 'sent') ?? row.records[0]
-    intents.select(row === open?.selected || ordinal === undefined ? null : { kind: 'record', ordinal })
-  }
   return (
     <section className={styles.overview} aria-label={say('title')} aria-busy={isBusy || width === 0} data-overview>
       <div className={styles.headRoom} style={{ width }}>

@@ -37,6 +37,7 @@ export interface Shown {
   /** Why playing has paused by itself at the cursor. */
   readonly pause: NonNullable<Pace['pause']>['reason'] | null
   readonly choose: (chapter: Chapter) => void
+  readonly select: (row: Row) => void
 }
 
 interface Position {
@@ -45,15 +46,22 @@ interface Position {
   readonly isPaused: boolean
   /** The selected record, or -1. */
   readonly record: number
+  /** Id of the row that the user chose last: several rows can cite one record. */
+  readonly row?: string | null
+}
+
+function selectedRow(rows: readonly Row[], { record, row }: Position): Row | null {
+  const citing = rows.filter(({ records }) => records.includes(record))
+  return citing.find(({ id }) => id === row) ?? citing.find(({ shape }) => shape !== 'note') ?? citing[0] ?? null
 }
 
 export function openChapter(overview: Overview, chapter: Chapter, position: Position): OpenChapter {
-  const { ordinal, isFlying, isPaused, record } = position
+  const { ordinal, isFlying, isPaused } = position
   const body = overview.bodyAt(chapter.id, ordinal)
   // At a stop, messages that are still under way are the next steps.
   const isAtStop = overview.previousStop(ordinal + 1)?.ordinal === ordinal
   const rows = isAtStop ? body.rows.filter(({ stop }) => stop <= ordinal) : body.rows
-  const selected = rows.find(({ records }) => records.includes(record)) ?? null
+  const selected = selectedRow(rows, position)
   const newest = rows.findLast(({ stop }) => stop === ordinal || stop === Infinity) ?? null
   const tellsRow = isFlying || (chapter.outcome === null && !isPaused)
   const current = (isFlying ? null : selected) ?? (tellsRow ? newest : null)
@@ -87,7 +95,7 @@ function openId(overview: Overview, chapters: readonly Chapter[], ordinal: numbe
 }
 
 export function useShown(): Shown {
-  const { store, playback } = useApp()
+  const { store, playback, intents } = useApp()
   const overview = useOverview()()
   const cursor = useSession((session) => session.cursor)
   const record = useSession(({ selection }) => (selection?.kind === 'record' ? selection.ordinal : -1))
@@ -102,6 +110,14 @@ export function useShown(): Shown {
   const id = useStore(subjectMessage, (subject) => subject.chapter) ?? openId(overview, chapters, ordinal)
   const chapter = chosen ?? chapters.find((one) => one.id === id)
   const pause = paused?.cursor === cursor && !flight ? paused.reason : null
-  const position = { ordinal, record, isFlying: flight !== null, isPaused: pause !== null }
-  return { chapters, open: chapter ? openChapter(overview, chapter, position) : null, flight, pause, choose }
+  const [row, setRow] = useState<string | null>(null)
+  const position = { ordinal, record, row, isFlying: flight !== null, isPaused: pause !== null }
+  const open = chapter ? openChapter(overview, chapter, position) : null
+  const select = (clicked: Row): void => {
+    const { trace } = currentBranch(store.getState())
+    const sent = clicked.records.find((one) => trace.typeOf(one) === 'sent') ?? clicked.records[0]
+    setRow(clicked.id)
+    intents.select(clicked === open?.selected || sent === undefined ? null : { kind: 'record', ordinal: sent })
+  }
+  return { chapters, open, flight, pause, choose, select }
 }
