@@ -3,9 +3,9 @@ import { firstNot } from '#base/search.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { appSeries } from '#model/trace/series.ts'
 import type { Owner } from '../overview/chapter.ts'
+import { pointHead } from '../panels/seriesIndex.ts'
 import { stateIndex } from '../panels/stateIndex.ts'
 import type { WhyContext } from '../why/moment.ts'
-import { appPointOf } from './apps.ts'
 import { checkWait } from './checks.ts'
 import { masterView, ownerOfTask, type TaskEntry, taskIndex } from './taskIndex.ts'
 import { awaitedTask, launchMachines } from './tasks.ts'
@@ -72,6 +72,13 @@ function previousEnd({ trace }: WhyContext, { framework, id }: TaskEntry, launch
   return trace.at[records.findLast((i) => i < launched) ?? -1] ?? 0
 }
 
+function queuedSince({ trace }: WhyContext, { framework, app }: Owner, ordinal: number): number | null {
+  const series = app === null ? undefined : trace.series.get(appSeries(framework, app))
+  const k = series ? trace.pointAt(series, ordinal) : -1
+  const since = series && k >= 0 ? /"since":([\d.]+)/.exec(pointHead(trace, series, k))?.[1] : undefined
+  return since === undefined ? null : Number(since)
+}
+
 /** Since when the scheduler wanted to launch the task; null if it does not tell. */
 function wantedSince(moment: WhyContext, entry: TaskEntry, owner: Owner, launched: number): number | null {
   const { framework, id } = entry
@@ -84,9 +91,7 @@ function wantedSince(moment: WhyContext, entry: TaskEntry, owner: Owner, launche
   const instance = /^.+\.instance-[0-9a-f-]{36}/.exec(id)?.[0]
   const history = stateIndex(trace).history(`${framework}/instance:${instance}`, launched, MAX_HISTORY)
   const scheduled = history.find(({ state }) => state === 'Scheduled')
-  const since = scheduled
-    ? (trace.at[scheduled.ordinal] as number)
-    : (appPointOf({ ...moment, ordinal: launched }, owner)?.since ?? null)
+  const since = scheduled ? (trace.at[scheduled.ordinal] as number) : queuedSince(moment, owner, launched)
   return since === null ? null : Math.max(since, previousEnd(moment, entry, launched))
 }
 

@@ -103,6 +103,12 @@ const WANTED = /"wanted":(\d+),/
 const RUNNING = /"running":(\d+),/
 const SERVING = /"serving":(\d+),/
 
+/** The text of an app's point before its lists. Empty if the point has no body. */
+export function pointHead(trace: TraceStore, series: Series, k: number): string {
+  const text = trace.pointText(series, k)
+  return text.slice(0, Math.max(0, text.search(/"(?:funnel|offers|tasks)":/)))
+}
+
 /** Wanted and serving instances at a point of an app; null if the app does not exist. */
 export function servedAt(trace: TraceStore, series: Series, k: number): Served | null {
   const text = trace.pointText(series, k)

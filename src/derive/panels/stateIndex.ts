@@ -32,6 +32,8 @@ export class StateIndex {
   /** Ids of all components and machines, in order of first appearance. */
   readonly ids: string[] = []
   private readonly byComponent = new Map<string, number[]>()
+  /** The same lists by the number of the id among the trace's strings, which is quicker to look up. */
+  private readonly byNumber = new Map<number, number[]>()
   private read = 0
   readonly trace: TraceStore
 
@@ -43,15 +45,20 @@ export class StateIndex {
     const { trace } = this
     for (let i = this.read; i < trace.count; i += 1) {
       if (trace.type[i] !== RECORD.state) continue
-      const id = trace.text(trace.from[i] as number)
-      const line = this.byComponent.get(id)
-      if (line) line.push(i)
-      else {
-        this.byComponent.set(id, [i])
-        this.ids.push(id)
-      }
+      const number = trace.from[i] as number
+      const line = this.byNumber.get(number) ?? this.begin(number)
+      line.push(i)
     }
     this.read = trace.count
+  }
+
+  private begin(number: number): number[] {
+    const id = this.trace.text(number)
+    const line = this.byComponent.get(id) ?? []
+    if (line.length === 0) this.ids.push(id)
+    this.byComponent.set(id, line)
+    this.byNumber.set(number, line)
+    return line
   }
 
   /** Last transition at or before a record, or null. */

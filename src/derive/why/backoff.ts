@@ -1,8 +1,9 @@
 /** Cause `backoff`: Marathon's delay after a failure, with the last message about the failed task. */
 import type { WhyFacts } from '#model/questions.ts'
 import { RECORD } from '#model/trace/records.ts'
-import { type AppPoint, appSeries } from '#model/trace/series.ts'
+import { appSeries } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
+import { pointHead } from '../panels/seriesIndex.ts'
 import type { Cause, WhyContext } from './moment.ts'
 import type { Waiter } from './waiter.ts'
 
@@ -41,9 +42,10 @@ function delayEnd(moment: WhyContext, waiter: Waiter): number | null {
   const { trace, ordinal } = moment
   const series = seriesOf(moment, waiter)
   for (let k = series ? trace.pointAt(series, ordinal) : -1; series && k >= 0; k -= 1) {
-    const { delayUntilMs = null, unmatched } = (trace.pointBody(series, k) ?? {}) as Partial<AppPoint>
-    if (delayUntilMs !== null) return delayUntilMs
-    if (unmatched === 0) return null
+    const head = pointHead(trace, series, k)
+    const delay = /"delayUntilMs":([\d.]+)/.exec(head)?.[1]
+    if (delay !== undefined) return Number(delay)
+    if (head.includes('"unmatched":0,')) return null
   }
   return null
 }

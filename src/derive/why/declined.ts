@@ -2,6 +2,7 @@
 import type { Misfit, WhyFacts } from '#model/questions.ts'
 import { portRanges, quantities, resourcesOf } from '#model/resources.ts'
 import { NO_MATCH_REASONS, type NoMatchReason, type UnusedOffer } from '#model/trace/series.ts'
+import { shortScalars } from './demand.ts'
 import type { Cause } from './moment.ts'
 import { openTo } from './rooms.ts'
 import { fits, isActive, lackOf, type Search, type Trial } from './search.ts'
@@ -20,9 +21,9 @@ function isUsedUp({ resources }: UnusedOffer): boolean {
 }
 
 /** Whether an agent on which the instance fits now has more free resources than in its last offer. */
-function isOutdated({ agent, resources }: UnusedOffer, trials: readonly Trial[]): boolean {
-  const now = trials.find(({ room }) => room.agent === agent)
-  if (!now || !isActive(now) || !fits(now)) return false
+function isOutdated({ agent, resources }: UnusedOffer, ready: ReadonlyMap<string, Trial>): boolean {
+  const now = ready.get(agent)
+  if (!now) return false
   const [free, offered] = [quantities(now.free), quantities(resourcesOf(resources))]
   return [...free].some(([name, amount]) => amount > (offered.get(name) ?? 0))
 }
@@ -127,7 +128,9 @@ const SHORT: ReadonlySet<string> = new Set([
 function busyAgent({ trials, waiter, demand, fit }: Search): WhyFacts {
   const found = trials.find(
     ({ room }) =>
-      room.standing === 'active' && fit(room, openTo(waiter.roles, room.total, demand.resident)).length === 0,
+      room.standing === 'active' &&
+      shortScalars(demand, room.total).length === 0 &&
+      fit(room, openTo(waiter.roles, room.total, demand.resident)).length === 0,
   )
   return found ? { busy: found.room.agent } : {}
 }
@@ -138,8 +141,9 @@ function busyAgent({ trials, waiter, demand, fit }: Search): WhyFacts {
  */
 export function declined(search: Search): Cause | null {
   const { waiter, trials } = search
+  const ready = new Map(trials.filter((one) => isActive(one) && fits(one)).map((one) => [one.room.agent, one]))
   const offers = (waiter.point?.offers ?? []).filter(
-    (offer) => !isUsedUp(offer) && !isOutdated(offer, trials) && !isForMaintenance(offer),
+    (offer) => !isUsedUp(offer) && !isOutdated(offer, ready) && !isForMaintenance(offer),
   )
   const said = offers.flatMap(({ agent, reasons }) => reasons.map((misfit) => ({ agent, misfit })))
   const available = trials.filter(isActive)

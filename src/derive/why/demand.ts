@@ -143,17 +143,28 @@ export function asksOf({ scalars: own, disks }: Demand): string {
 
 /** Insufficient scalars, as Marathon's reasons. */
 export function shortScalars({ scalars, disks }: Demand, offered: Resources): readonly Misfit[] {
-  const held = quantities(offered.filter(({ revocable, source }) => !revocable && source === undefined))
-  const match = matchDisks(disks, offered)
-  return SCALARS.flatMap((name): readonly Misfit[] => {
-    const there = held.get(name) ?? 0
-    if (name === 'disk' && !match.fits)
-      return [
-        { reason: 'InsufficientDisk', needed: String(match.needed), offered: String(match.offered), disk: match.type },
-      ]
-    if (there >= scalars[name]) return []
-    return [{ reason: INSUFFICIENT[name], needed: formatMilli(scalars[name]), offered: formatMilli(there) }]
-  })
+  const match = disks.length === 0 ? null : matchDisks(disks, offered)
+  const found: Misfit[] = []
+  for (const name of SCALARS) {
+    const there = plainAmount(offered, name)
+    if (name === 'disk' && match?.fits === false)
+      found.push({
+        reason: 'InsufficientDisk',
+        needed: `${match.needed}`,
+        offered: `${match.offered}`,
+        disk: match.type,
+      })
+    else if (there < scalars[name])
+      found.push({ reason: INSUFFICIENT[name], needed: formatMilli(scalars[name]), offered: formatMilli(there) })
+  }
+  return found
+}
+
+/** The amount of a scalar without revocable resources and special disks, in thousandths. */
+function plainAmount(resources: Resources, name: string): number {
+  let milli = 0
+  for (const one of resources) if (one.name === name && !one.revocable && one.source === undefined) milli += one.milli
+  return milli
 }
 
 function holds(ranges: readonly Range[], port: number): boolean {
@@ -161,6 +172,7 @@ function holds(ranges: readonly Range[], port: number): boolean {
 }
 
 function shortPorts({ fixedPorts, anyPorts }: Demand, offered: Resources): readonly Misfit[] {
+  if (fixedPorts.length + anyPorts === 0) return []
   const ranges = portRanges(offered)
   const enough = countRanges(ranges) >= fixedPorts.length + anyPorts
   if (enough && fixedPorts.every((port) => holds(ranges, port))) return []
@@ -201,7 +213,7 @@ export function misfitsOf(demand: Demand, free: Resources, place: PlacementSite)
   const { accepted, sparesGpus, constraints, staysInRegion } = demand
   const usable = usableOf(demand, free)
   const isRefused = accepted !== null && free.length > 0 && usable.length === 0
-  const roles = [...new Set(free.map(({ role }) => role))].join(', ')
+  const roles = isRefused ? [...new Set(free.map(({ role }) => role))].join(', ') : ''
   const gpus = sparesGpus ? (quantities(free).get('gpus') ?? 0) : 0
   const isAbroad = staysInRegion && !regionAllowed(constraints, site.region, mastersRegion)
   const found: readonly Misfit[] = [
@@ -212,5 +224,5 @@ export function misfitsOf(demand: Demand, free: Resources, place: PlacementSite)
     ...(gpus > 0 ? [{ reason: 'DeclinedScarceResources', needed: '0', offered: formatMilli(gpus) } as const] : []),
     ...(isAbroad ? [{ reason: 'Region', needed: mastersRegion ?? '', offered: site.region ?? '' } as const] : []),
   ]
-  return found.toSorted((a, b) => rankOf(a.reason) - rankOf(b.reason))
+  return found.length < 2 ? found : found.toSorted((a, b) => rankOf(a.reason) - rankOf(b.reason))
 }

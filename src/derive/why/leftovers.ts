@@ -1,6 +1,13 @@
 /** Resources that nobody looks after: reservations of roles without a framework, and tasks of a scheduler that is down. */
 import type { WhyFacts } from '#model/questions.ts'
-import { addResources, type Resources, resourcesOf, subtractResources, withRole } from '#model/resources.ts'
+import {
+  addResources,
+  type Resource,
+  type Resources,
+  resourcesOf,
+  subtractResources,
+  withRole,
+} from '#model/resources.ts'
 import { hasStarted, isSchedulerGone } from './moment.ts'
 import { agentsOf, type Room } from './rooms.ts'
 import { fits, isActive, type Search } from './search.ts'
@@ -23,9 +30,10 @@ export function leftoversOf(search: Search): readonly Leftover[] {
   )
   const roles = frameworks.flatMap((spec) => (down.includes(spec) ? [] : spec.roles))
   const isOrphaned = (role: string): boolean => !roles.some((own) => own === role || own.startsWith(`${role}/`))
+  const isLeft = ({ role }: Resource): boolean => role !== '*' && isOrphaned(role)
   const configured = new Map(agentsOf(moment).map(({ id, resources }) => [id, resources]))
   const orphaned = (room: Room, unused: Resources): Resources =>
-    subtractResources(unused, configured.get(room.agent) ?? []).filter(({ role }) => role !== '*' && isOrphaned(role))
+    unused.some(isLeft) ? subtractResources(unused, configured.get(room.agent) ?? []).filter(isLeft) : []
   return trials.filter(isActive).flatMap(({ room, returned: { free } }): readonly Leftover[] => {
     const { agent } = room
     const reserved = orphaned(room, room.unused)

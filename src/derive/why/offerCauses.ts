@@ -70,6 +70,7 @@ function otherRole({ trials, demand, waiter, fit }: Search): Cause | null {
   if (trials.some((trial) => isActive(trial) && fits(trial))) return null
   const anyRole = { ...demand, accepted: null, sparesGpus: false, staysInRegion: false }
   const found = trials.find(({ room, free }) => {
+    if (room.held.length === 0 && free.length === room.unused.length) return false
     // Offered resources are included, because their owners may return them.
     const unused = addResources(room.unused, room.held).filter(({ revocable }) => !revocable)
     // Labelled reservations of the waiter's own roles are held for its other instances.
