@@ -5,9 +5,11 @@ export function makeSimulator(): Worker {
 
 let waiting: Worker | null = null
 
-/** Starts the first worker. Called once, by the first script. */
+/** Starts the first worker, unless early.js has. Called once, by the first script. */
 export function startFirst(): void {
-  waiting = makeSimulator()
+  const page: Window & { earlySimulator?: Worker } = window
+  waiting = page.earlySimulator ?? makeSimulator()
+  delete page.earlySimulator
 }
 
 /** Returns a worker that is no longer used, for the next call of `takeSimulator`. */

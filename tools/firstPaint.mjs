@@ -44,6 +44,7 @@ export const CHUNKS = [
   { name: chunkOf('first', LAB) },
   { name: chunkOf('link', LINK) },
   { name: chunkOfBoth('views', OVERVIEW, DETAILED) },
+  { name: chunkOfBoth('widgets', either(STRIP, PANELS), DETAILED) },
   { name: chunkOf('detailed', DETAILED) },
   { name: chunkOf('overview', OVERVIEW) },
   { name: chunkOf('saving', SAVING) },
@@ -104,7 +105,8 @@ function filesOf(bundle) {
     story: chunks(`${common}|story`),
     lab: chunks(`${common}|first|link`),
     overview: chunks('views|overview'),
-    detailed: chunks('views|detailed'),
+    detailed: chunks('views|widgets|detailed'),
+    worker: named('', /\/host-[^/]*\.js$/)[0]?.[1],
   }
 }
 
