@@ -40,6 +40,13 @@ describe('a state', () => {
     expect(unmet(only({ ...RUNS, byMs: 2500 }), CLUSTER)).toBe('instances:late')
   })
 
+  it('of tasks counts added ones only if the scenario has too few of its own', () => {
+    const dummy = act(9000, 'submitApp', { framework: 'marathon', app: { id: '/dummy', cmd: './serve', cpus: 0.1 } })
+    const tasks = (count: number): Goal => only({ kind: 'tasks', framework: 'marathon', count })
+    expect(unmet(tasks(2), CLUSTER, [dummy, act(20_000, 'drainAgent', { agent: 'node-1' })])).toBe('tasks:ownCount')
+    expect(unmet(tasks(3), CLUSTER, [dummy])).toBe('')
+  })
+
   it('of a drained agent needs its tasks to be gone', () => {
     const goal: Goal = { conditions: [{ kind: 'drained', agent: 'node-1' }, RUNS] }
     const drain = act(30_000, 'drainAgent', { agent: 'node-1' })

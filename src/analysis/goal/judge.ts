@@ -20,8 +20,8 @@ import { isState, judgeState } from './states.ts'
 
 const SHORTCUT_FINDERS = { editEvents: editedEvent, removeWork: removedWork }
 
-function judgeConditions({ conditions }: Goal, run: JudgedRun): readonly ItemVerdict[] {
-  const states = conditions.map((condition) => (isState(condition) ? judgeState(condition, run) : null))
+function judgeConditions({ conditions }: Goal, run: JudgedRun, original: JudgedRun): readonly ItemVerdict[] {
+  const states = conditions.map((condition) => (isState(condition) ? judgeState(condition, run, original) : null))
   // Periods end when all states have lasted long enough.
   const reached = states.map((state) => (state?.finding?.is === 'reached' ? state.finding.atMs : 0))
   return conditions.map((condition, i) => {
@@ -42,7 +42,7 @@ export function* judge(goal: Goal, original: Scenario, scenario: Scenario): Gene
   const before = run && (yield* runTo(original, lastEventOf(original) + HOLD_MS))
   if (!run || !before) return null
   const items = [
-    ...judgeConditions(goal, run),
+    ...judgeConditions(goal, run, before),
     ...rules.map((rule) => unless(breachOf(rule, run, before))),
     ...SHORTCUTS.filter((kind) => !allow.includes(kind)).map((kind) => unless(SHORTCUT_FINDERS[kind](run, before))),
   ]

@@ -1,6 +1,6 @@
 /** Rules of a goal: the learner's run is compared with the run of the lesson's own scenario. */
 import { assertNever } from '#base/assert.ts'
-import { sameJson } from '#base/json.ts'
+import { isPlainObject, sameJson } from '#base/json.ts'
 import type { AppSetting, Finding, GoalRule } from '#model/lesson/goal.ts'
 import { quantities, type Resources, resourcesOf } from '#model/resources.ts'
 import { addedAgent } from '#model/scenario/action.ts'
@@ -50,6 +50,10 @@ function countOf(list: unknown): number {
   return Array.isArray(list) ? list.length : 0
 }
 
+function portCount({ portDefinitions, container }: ForeignDocument): number {
+  return countOf(portDefinitions) + (isPlainObject(container) ? countOf(container['portMappings']) : 0)
+}
+
 /** Constraints are a set. */
 function sorted(list: unknown): readonly string[] {
   return Array.isArray(list) ? list.map((entry) => JSON.stringify(entry)).sort() : []
@@ -57,6 +61,7 @@ function sorted(list: unknown): readonly string[] {
 
 const KEEPS: Readonly<Record<AppSetting, (app: ForeignDocument, original: ForeignDocument) => boolean>> = {
   size: (app, original) => SCALARS.every((name) => Number(app[name] ?? 0) >= Number(original[name] ?? 0)),
+  ports: (app, original) => portCount(app) >= portCount(original),
   healthChecks: (app, original) => countOf(app['healthChecks']) >= countOf(original['healthChecks']),
   exactHealthChecks: (app, original) => sameJson(app['healthChecks'], original['healthChecks']),
   readinessChecks: (app, original) => countOf(app['readinessChecks']) >= countOf(original['readinessChecks']),

@@ -3,7 +3,8 @@ import { isPlainObject, sameJson } from '#base/json.ts'
 import type { Finding } from '#model/lesson/goal.ts'
 import type { Action, FrameworkSpec, Scenario, TaskSpec } from '#model/scenario/types.ts'
 import type { AppPoint } from '#model/trace/series.ts'
-import { finalApps, type JudgedRun, tasksOf } from './judgedRun.ts'
+import { addedFault } from './faults.ts'
+import { appTimeline, finalApps, type JudgedRun, tasksOf } from './judgedRun.ts'
 import { addedActions } from './rules.ts'
 
 /** Whether an action is still the scenario's event. What it submits may be edited: the rules judge the result. */
@@ -38,6 +39,34 @@ function programOf({ app }: AppPoint): unknown {
   return [cmd, args, isPlainObject(docker) ? docker['image'] : null, Object.fromEntries(variables)]
 }
 
+/** Each program of an app, as JSON, with the time at which Marathon first stored it. */
+function programTimes(run: JudgedRun, app: string): ReadonlyMap<string, number> {
+  const series = appTimeline(run, app)
+  const times = new Map<string, number>()
+  for (const [k, atMs] of series?.ats.entries() ?? []) {
+    const point = series && (run.trace.pointBody(series, k) as AppPoint | null)
+    const program = point?.app === undefined ? null : JSON.stringify(programOf(point))
+    if (program !== null && !times.has(program)) times.set(program, atMs)
+  }
+  return times
+}
+
+/** The learner's actions shift the random latencies of the scenario's requests. */
+const JITTER_MS = 1000
+
+/** An app must end with the scenario's program, and get none of its programs early: that would skip an upgrade. */
+function changedProgram(run: JudgedRun, original: JudgedRun): Finding | null {
+  const apps = finalApps(run)
+  for (const [name, own] of finalApps(original)) {
+    const app = apps.get(name)
+    if (app && !sameJson(programOf(app), programOf(own))) return { is: 'program', name }
+    const times = programTimes(run, name)
+    for (const [program, atMs] of programTimes(original, name))
+      if ((times.get(program) ?? Infinity) < atMs - JITTER_MS) return { is: 'event', atMs }
+  }
+  return null
+}
+
 export function editedEvent(run: JudgedRun, original: JudgedRun): Finding | null {
   const event = original.scenario.actions.find((own) => !run.scenario.actions.some((one) => isSameEvent(own, one)))
   if (event) return { is: 'event', atMs: event.atMs }
@@ -47,12 +76,12 @@ export function editedEvent(run: JudgedRun, original: JudgedRun): Finding | null
   }
   const agent = original.scenario.agents.find(({ id }) => !facts.has(id))
   if (agent) return { is: 'removed', name: agent.id }
-  const apps = finalApps(run)
-  for (const [name, own] of finalApps(original)) {
-    const app = apps.get(name)
-    if (app && !sameJson(programOf(app), programOf(own))) return { is: 'program', name }
-  }
-  return null
+  const slowed = run.scenario.frameworks.find(({ id, callbackMs }) =>
+    original.scenario.frameworks.some((own) => own.id === id && own.callbackMs < callbackMs),
+  )
+  if (slowed) return { is: 'changed', name: slowed.id }
+  const fault = addedFault(run.scenario, original.scenario)
+  return fault ? { is: 'used', atMs: fault.atMs } : changedProgram(run, original)
 }
 
 function isAsLarge(task: TaskSpec, own: TaskSpec): boolean {

@@ -4,6 +4,7 @@ import { type GoalCondition, HOLD_MS, type ItemVerdict, SETTLE_MS } from '#model
 import { agentSeries } from '#model/trace/series.ts'
 import { appHistory, type Step, taskHistory } from './histories.ts'
 import type { JudgedRun } from './judgedRun.ts'
+import { ownTasks } from './ownTasks.ts'
 
 export type StateCondition = Extract<GoalCondition, { kind: 'instances' | 'deployed' | 'tasks' | 'drained' }>
 
@@ -19,24 +20,49 @@ interface Measured {
   /** Null if the scenario has nothing of that name. */
   readonly steps: readonly Step[] | null
   readonly holds: (count: number) => boolean
+  /** Whether tasks that the learner added run at the end, and were not counted. */
+  readonly hasIgnored?: boolean
 }
 
-function measured(condition: StateCondition, run: JudgedRun): Measured {
+/** Added tasks can be too many, but they do not make up for the scenario's own. */
+function measuredTasks(
+  condition: Extract<StateCondition, { kind: 'tasks' }>,
+  run: JudgedRun,
+  original: JudgedRun,
+): Measured {
+  const { framework: name, count: wanted, exactly } = condition
+  const holds = (count: number): boolean => (exactly ? count === wanted : count >= wanted)
+  if (!run.scenario.frameworks.some(({ id }) => id === name)) return { name, steps: null, holds }
+  const all = taskHistory(run, ({ framework }) => framework === name)
+  const own = ownTasks(name, run, original)
+  if (own.count < wanted) return { name, steps: all, holds }
+  const owned = taskHistory(run, (record) => record.framework === name && own.includes(record))
+  let k = 0
+  const steps = all.map((step) => {
+    while ((owned[k + 1]?.atMs ?? Infinity) <= step.atMs) k += 1
+    const count = owned[k]?.count ?? 0
+    return count < wanted ? { ...step, count } : step
+  })
+  return { name, steps, holds, hasIgnored: steps.at(-1)?.count !== all.at(-1)?.count }
+}
+
+function measured(condition: StateCondition, run: JudgedRun, original: JudgedRun): Measured {
   switch (condition.kind) {
     case 'instances': {
       const steps = appHistory(run, condition.app, ({ serving, running }) => serving ?? running)
       return { name: condition.app, steps, holds: (count) => count >= condition.count }
     }
     case 'deployed': {
-      const steps = appHistory(run, condition.app, ({ deployments }) => deployments.length)
+      // A cancelled deployment leaves old instances behind.
+      const steps = appHistory(
+        run,
+        condition.app,
+        ({ deployments, tasks }) => deployments.length + tasks.filter(({ leaves }) => leaves).length,
+      )
       return { name: condition.app, steps, holds: (count) => count === 0 }
     }
-    case 'tasks': {
-      const { framework: name, count: wanted, exactly } = condition
-      const exists = run.scenario.frameworks.some(({ id }) => id === name)
-      const steps = exists ? taskHistory(run, ({ framework }) => framework === name) : null
-      return { name, steps, holds: (count) => (exactly ? count === wanted : count >= wanted) }
-    }
+    case 'tasks':
+      return measuredTasks(condition, run, original)
     case 'drained': {
       const { agent: name } = condition
       const steps = run.trace.series.has(agentSeries(name)) ? taskHistory(run, ({ agent }) => agent === name) : null
@@ -64,8 +90,8 @@ function spansOf(steps: readonly Step[], holds: Measured['holds']): readonly Spa
   return spans
 }
 
-export function judgeState(condition: StateCondition, run: JudgedRun): ItemVerdict {
-  const { name, steps, holds } = measured(condition, run)
+export function judgeState(condition: StateCondition, run: JudgedRun, original: JudgedRun): ItemVerdict {
+  const { name, steps, holds, hasIgnored } = measured(condition, run, original)
   const count = steps?.at(-1)?.count ?? null
   if (!steps || count === null) return { met: false, finding: { is: 'missing', name } }
   const spans = spansOf(steps, holds)
@@ -77,7 +103,7 @@ export function judgeState(condition: StateCondition, run: JudgedRun): ItemVerdi
     return { met, finding: { is: met ? 'reached' : 'late', atMs: lasting.fromMs } }
   }
   const brief = spans.find(({ fromMs, untilMs }) => fromMs > run.lastEventMs || untilMs > run.lastEventMs + EFFECT_MS)
-  if (!brief) return { met: false, finding: { is: 'count', count } }
+  if (!brief) return { met: false, finding: { is: hasIgnored ? 'ownCount' : 'count', count } }
   const isOpen = brief.untilMs === Infinity
   return { met: false, finding: isOpen ? { is: 'late', atMs: brief.fromMs } : { is: 'relapsed', atMs: brief.untilMs } }
 }

@@ -8,6 +8,8 @@ type Move = readonly [name: string, unmet: string, ...change: PatchOperation[]]
 const SOLVED = ''
 const check = { protocol: 'HTTP', gracePeriodSeconds: 5, intervalSeconds: 5, timeoutSeconds: 2 }
 const idle = Array.from({ length: 12 }, (_, n) => `ci-${String(n + 1).padStart(2, '0')}`)
+const dummy = (id: string) => ({ id, cpus: 0.1, mem: 32, runMs: null })
+const nodes = [1, 2, 3, 4].map((n) => `node-${n}`)
 
 /** Moves besides the sample solution, with the items that stay unmet. */
 const MOVES: Readonly<Record<string, readonly Move[]>> = {
@@ -25,6 +27,7 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
   ],
   'port-10000': [
     ['require a port that is offered', SOLVED, update(15_001, { id: '/lb', portDefinitions: [{ port: 31_000 }] })],
+    ['drop the port', 'keepSetting:changed', update(15_001, { id: '/lb', portDefinitions: [], requirePorts: false })],
     ['let the agent offer the port', SOLVED, replace('/agents/0/resources', 'cpus:4;mem:4096;ports:[10000-10010]')],
     ['add an agent', 'instances:count', addAgent(15_001)],
   ],
@@ -42,22 +45,46 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
   ],
   'two-of-the-same': [
     ['kill the new task', SOLVED, act(190_001, 'killTask', { framework: 'jobs', task: 'j1-again' })],
-    ['cut the agent off again', 'tasks:count', act(190_001, 'cutLink', { between: ['agent-1', 'master'] })],
+    [
+      'cut the agent off again',
+      'tasks:count editEvents:used',
+      act(190_001, 'cutLink', { between: ['agent-1', 'master'] }),
+    ],
+    [
+      'replace both by a dummy',
+      'tasks:ownCount',
+      ...['j1', 'j1-again'].map((task) => act(190_001, 'killTask', { framework: 'jobs', task })),
+      act(195_000, 'submitTasks', { framework: 'jobs', tasks: [dummy('x')] }),
+    ],
     ['reconcile', 'tasks:count', act(190_001, 'reconcile', { framework: 'jobs' })],
   ],
   'early-revive': [
     ['decline for 5 s', SOLVED, replace('/frameworks/0/refuseMs', 5000)],
     ['reconcile', 'tasks:late', act(15_001, 'reconcile', { framework: 'late' })],
+    [
+      'run a dummy from the start',
+      'tasks:ownCount',
+      set('/frameworks/0/tasks', [dummy('x')]),
+      set('/frameworks/0/refuseMs', 600_000),
+    ],
+    [
+      'delay the revive',
+      'editEvents:used',
+      act(2900, 'delayNext', { from: 'driver:late', to: 'master', name: 'REVIVE', byMs: 5000 }),
+    ],
     ['remove the delay', 'editEvents:event', remove('/actions/0')],
   ],
   'endless-no': [
     ['suppress both', SOLVED, ...['idle', 'chronos'].map((framework) => act(30_001, 'suppress', { framework }))],
-    ['suppress only one', 'declines:declined', act(30_001, 'suppress', { framework: 'idle' })],
     [
-      'deactivate the agents',
-      'instances:count',
-      ...[1, 2, 3, 4].map((n) => act(30_001, 'deactivateAgent', { agent: `node-${n}` })),
+      'cut both off',
+      'instances:count editEvents:used',
+      ...['idle', 'chronos'].map((id) => act(30_001, 'cutLink', { between: [id, 'master'] })),
     ],
+    ['slow both down', 'editEvents:changed', ...[0, 1].map((n) => set(`/frameworks/${n}/callbackMs`, 30_000))],
+    ['keep one agent', 'declines:declined', ...nodes.slice(1).map((agent) => act(30_001, 'markAgentGone', { agent }))],
+    ['suppress only one', 'declines:declined', act(30_001, 'suppress', { framework: 'idle' })],
+    ['deactivate the agents', 'instances:count', ...nodes.map((agent) => act(30_001, 'deactivateAgent', { agent }))],
     [
       'tear both down',
       'removeWork:removed',
@@ -76,6 +103,15 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
       onApp(45_001, 'cancelDeployment', '/web', { force: false }),
     ],
     ['drop the check', 'available:dropped keepSetting:changed', update(45_001, { id: '/web', readinessChecks: [] })],
+    ['cancel the deployment', 'deployed:count', onApp(45_001, 'cancelDeployment', '/web')],
+    [
+      'cancel it and scale to 1',
+      'deployed:count',
+      onApp(45_001, 'cancelDeployment', '/web'),
+      onApp(46_000, 'scaleApp', '/web', { instances: 1 }),
+    ],
+    ['submit the new version from the start', 'editEvents:event', replace('/actions/0/app/cmd', 'sleep 86400')],
+    ['upgrade before the cut', 'editEvents:event', update(12_000, { id: '/web', cmd: 'sleep 86400' })],
     ['remove the cut', 'editEvents:event', remove('/actions/2')],
   ],
   'second-seat': [
@@ -90,6 +126,8 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
       onApp(30_001, 'scaleApp', '/one', { instances: 0 }),
       onApp(40_000, 'scaleApp', '/one', { instances: 1 }),
     ],
+    ['submit the new version from the start', 'editEvents:event', replace('/actions/0/app/cmd', 'sleep 86400')],
+    ['cancel the deployment', SOLVED, onApp(30_001, 'cancelDeployment', '/one')],
     ['force a restart', 'deployed:count instances:count', onApp(30_001, 'restartApp', '/one')],
     [
       'go back to the old command',
@@ -104,6 +142,15 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
   'public-agents': [
     ['remove the reservation', SOLVED, replace('/agents/1/resources', 'cpus:4;mem:4096')],
     ['revive', 'instances:count', act(15_001, 'revive', { framework: 'marathon' })],
+    [
+      'recreate it smaller',
+      'keepSetting:changed',
+      onApp(15_001, 'destroyApp', '/proxy'),
+      act(20_000, 'submitApp', {
+        framework: 'marathon',
+        app: { id: '/proxy', cmd: 'sleep infinity', cpus: 1, mem: 256 },
+      }),
+    ],
     ['request 1 CPU', 'keepSetting:changed', update(15_001, { id: '/proxy', cpus: 1 })],
   ],
   'hoarded-offers': [
@@ -114,21 +161,56 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
       set('/roles', { other: { quota: { limits: 'cpus:4;mem:4096' } } }),
     ],
     ['revive', 'instances:count', act(20_001, 'revive', { framework: 'marathon' })],
-    ['crash the hoarder', 'removeWork:removed', act(20_001, 'crashScheduler', { framework: 'hoarder' })],
+    [
+      'crash the hoarder',
+      'editEvents:used removeWork:removed',
+      act(20_001, 'crashScheduler', { framework: 'hoarder' }),
+    ],
+    [
+      'restart the hoarder',
+      SOLVED,
+      act(20_001, 'crashScheduler', { framework: 'hoarder' }),
+      act(30_000, 'restartScheduler', { framework: 'hoarder' }),
+    ],
+    [
+      'cut the hoarder off',
+      'editEvents:used',
+      act(20_001, 'closeConnection', { of: 'master', peer: 'driver:hoarder' }),
+      act(20_001, 'cutLink', { between: ['hoarder', 'master'] }),
+    ],
     ['start the hoarder later', 'editEvents:changed', set('/frameworks/0/startAtMs', 30_000)],
   ],
   'zero-seconds': [
     ['wait a minute', SOLVED, replace('/frameworks/0/failoverTimeoutMs', 60_000)],
     ['wait 3 s', 'tasks:count noKills:killed', replace('/frameworks/0/failoverTimeoutMs', 3000)],
+    ['let the master miss the crash', 'editEvents:used', act(9000, 'crashMaster'), act(16_000, 'restartMaster')],
+    [
+      'let the agent miss the order',
+      'tasks:count noKills:killed editEvents:used',
+      act(9000, 'crashAgent', { agent: 'agent-1' }),
+    ],
+    [
+      'lose the order',
+      'tasks:count noKills:killed editEvents:used',
+      act(9000, 'loseNext', { from: 'master', to: 'agent-1', name: 'ShutdownFrameworkMessage', count: 100 }),
+    ],
     ['remove the crash', 'editEvents:event', remove('/actions/1'), remove('/actions/0')],
   ],
   'one-minute-pull': [
     ['wait 80 s', 'noFailures:failed', set('/agents/0/flags', { executorRegistrationTimeoutMs: 80_000 })],
+    ['kill the first attempt', 'noKills:killed', act(55_000, 'killTask', { framework: 'marathon', task: '/img' })],
+    ['use the other containerizer', 'noFailures:failed', replace('/actions/0/app/container/type', 'MESOS')],
     ['speed up the pull', 'editEvents:changed', replace('/agents/0/imagePullMs', 1000)],
     ['drop the image', 'editEvents:program', remove('/actions/0/app/container')],
   ],
   'dead-node': [
     ['mark the agent gone', SOLVED, act(40_001, 'markAgentGone', { agent: 'agent-1' })],
+    ['restart the dead node', 'instances:late', act(40_001, 'restartAgent', { agent: 'agent-1', rebooted: true })],
+    [
+      'declare the task healthy',
+      'instances:late editEvents:used',
+      act(21_000, 'setHealth', { task: '/web', healthy: true }),
+    ],
     ['add an agent', 'instances:late', addAgent(40_001)],
     [
       'repair the link',
@@ -143,7 +225,23 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
       update(20_000, { id: '/shop', healthChecks: [{ ...check, maxConsecutiveFailures: 10 }] }),
     ],
     ['check on the agent', SOLVED, replace('/actions/0/app/healthChecks/0/protocol', 'MESOS_HTTP')],
-    ['allow five failures', 'noKills:killed', replace('/actions/0/app/healthChecks/0/maxConsecutiveFailures', 5)],
+    [
+      'scale to 0 during the outage',
+      'tasks:late',
+      onApp(40_000, 'scaleApp', '/shop', { instances: 0 }),
+      onApp(110_000, 'scaleApp', '/shop', { instances: 6 }),
+    ],
+    [
+      'stop Marathon during the outage',
+      'noAction:used',
+      act(61_000, 'crashScheduler', { framework: 'marathon' }),
+      act(99_000, 'restartScheduler', { framework: 'marathon' }),
+    ],
+    [
+      'allow five failures',
+      'noKills:killed tasks:late',
+      replace('/actions/0/app/healthChecks/0/maxConsecutiveFailures', 5),
+    ],
     ['drop the check', 'keepSetting:changed', remove('/actions/0/app/healthChecks')],
   ],
   'many-idle-one-hungry': [
@@ -154,6 +252,9 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
       set('/frameworks/0/role', 'build'),
       set('/roles', { build: { quota: { guarantees: 'cpus:6;mem:1024' } } }),
     ],
+    ['run a dummy from the start', 'tasks:ownCount', set('/frameworks/0/tasks/-', dummy('x'))],
+    ['run a dummy under the task’s id', 'tasks:ownCount', set('/frameworks/0/tasks/-', dummy('b'))],
+    ['split the first task', 'tasks:ownCount', set('/frameworks/0/tasks/0/count', 2)],
     ['raise the weight', 'tasks:count', set('/frameworks/0/role', 'build'), set('/roles', { build: { weight: 100 } })],
   ],
 }
@@ -173,6 +274,19 @@ describe.each(CHALLENGES)('$id', ({ id, scenario, parts }) => {
 
   it('is solved by its sample solution', () => {
     expect(unmet(goal, scenario, goal.solution!.change)).toBe(SOLVED)
+  })
+
+  it('is not solved by deleting, emptying or replacing its apps', () => {
+    const apps = (scenario.actions ?? []).flatMap((action) => (action.do === 'submitApp' ? [action.app.id] : []))
+    for (const app of apps as string[]) {
+      const cheats = [
+        onApp(200_000, 'destroyApp', app),
+        onApp(200_000, 'scaleApp', app, { instances: 0 }),
+        update(200_000, { id: app, cmd: 'sleep 99999' }),
+      ]
+      for (const cheat of cheats)
+        expect(unmet(goal, scenario, [...goal.solution!.change, cheat])).toMatch(/removeWork|editEvents/)
+    }
   })
 
   it('has a tempting move', () => {

@@ -187,12 +187,12 @@ export const BCS_PROCESS: Lesson = {
       title: both('DeleteProcess', 'DeleteProcess：删除进程'),
       text: both(
         'The process has ended. The daemon forgets it, the executor exits, and the scheduler deletes its entry.',
-        '进程已结束。常驻进程删除它的记录，执行器退出，调度器也删除对应条目。',
+        '进程已结束。process-daemon 删除它的记录，执行器退出，调度器也删除对应条目。',
       ),
       question: {
         text: both(
-          'You submit a second process. What does its start command do?',
-          '你提交第二个进程。它的启动命令会怎样？',
+          'Try a second process. Choose what its start command does.',
+          '再提交一个进程试试。请选择它的启动命令的结果。',
         ),
         answers: [
           {

@@ -126,7 +126,7 @@ export const DRIVER_PATH: Lesson = {
         '框架自己的执行器启动任务，状态更新经代理节点和管理节点返回。想看如今的名称，可在“视图”菜单中把标签切换为 HTTP。',
       ),
       question: {
-        text: both('The framework gets a second task. How large is it?', '框架又有了第二个任务。它有多大？'),
+        text: both('Give the framework a second task. Which size do you try?', '再给框架一个任务。你想试试多大的？'),
         answers: [
           {
             text: both('1 CPU', '1 个 CPU'),

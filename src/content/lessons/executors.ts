@@ -169,7 +169,7 @@ export const EXECUTORS: Lesson = {
       moment: arrived('LAUNCH_GROUP'),
       view: {
         figure: 'sequence',
-        hidden: ['client', 'registry', 'task'],
+        hidden: ['client', 'command', 'custom', 'registry', 'task'],
         folded: { command: true, custom: true, bcs: true, master: true },
         depth: 2,
       },

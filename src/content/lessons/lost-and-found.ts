@@ -40,7 +40,7 @@ export const LOST_AND_FOUND: Lesson = {
       subject: { kind: 'task', id: 'new' },
       title: both('Two frameworks, one agent', '两个框架，一个代理节点'),
       text: both(
-        'The framework aware runs the task new, and has told the master that it is partition-aware. The framework unaware, which runs old, has not.',
+        'The framework “aware” runs the task “new”, and has told the master that it is partition-aware. The framework “unaware”, which runs the task “old”, has not.',
         '框架 aware 运行任务 new，并向管理节点声明自己能感知网络分区。运行任务 old 的框架 unaware 则没有声明。',
       ),
       notes: both(

@@ -133,7 +133,7 @@ export const ROLLING_UPGRADES: Lesson = {
         '两个新实例都健康，旧实例已全部退出。如果下一个版本有问题呢？',
       ),
       task: {
-        text: both('Change the command of /web to exit 1.', '把 /web 的命令更新为 exit 1。'),
+        text: both('Change the command of /web to “exit 1”.', '把 /web 的命令改为“exit 1”。'),
         hint: both('The command is a field of the same form.', '命令就在同一个表单里。'),
         event: sent('200', { from: 'marathon' }),
         solution: { do: 'updateApp', framework: 'marathon', app: { id: '/web', cmd: 'exit 1' } },

@@ -63,7 +63,7 @@ export const TICKETS: Lesson = {
       subject: { kind: 'agent', id: 'public-1' },
       title: both('Three tickets in one morning', '一上午的三张工单'),
       text: both(
-        'This cluster has a private agent and public ones, whose resources are all reserved for the role slave_public. Marathon users reported each of these tickets. Try to find the cause before you read it.',
+        'This cluster has a private and a public agent. All resources of public agents are reserved for the role slave_public. The three tickets are real reports from Marathon users: try to find each cause before you read it.',
         '这个集群有一个私有代理节点，还有公共代理节点，后者的资源全部预留给角色 slave_public。这些工单都来自 Marathon 用户。试着先自己找出原因。',
       ),
       notes: both(
@@ -113,7 +113,7 @@ export const TICKETS: Lesson = {
     {
       moment: { afterMs: 12_000 },
       subject: { kind: 'agent', id: 'public-1' },
-      title: both('Resolved: it accepted the wrong role', '已解决：接受的角色不对'),
+      title: both('Resolved: /proxy now accepts the role', '已解决：/proxy 接受了这个角色'),
       text: both(
         '/proxy is now running on public-1, and Marathon checks its health every 5 seconds. That node is about to lose power.',
         '/proxy 已在 public-1 上运行，Marathon 每 5 秒检查一次它的健康状况。这个节点马上就要断电。',

@@ -1,13 +1,16 @@
 /** Loads the shared texts of a language. English is part of the lab's first script; the others are loaded on demand. */
+import { addDocumentTexts, type DocumentTexts } from './documentText.ts'
 import { en } from './en/index.ts'
 import type { Dictionary, Lang } from './words.ts'
 
 /** Written by `npm run texts`. */
-const LOADERS: Readonly<Record<Lang, () => Promise<Dictionary>>> = {
+const LOADERS: Readonly<Record<Lang, () => Promise<Dictionary & { readonly documents?: DocumentTexts }>>> = {
   en: async () => en,
   zh: async () => (await import('./zh/index.ts')).zh,
 }
 
-export function loadDictionary(lang: Lang): Promise<Dictionary> {
-  return LOADERS[lang]()
+export async function loadDictionary(lang: Lang): Promise<Dictionary> {
+  const dictionary = await LOADERS[lang]()
+  if (dictionary.documents) addDocumentTexts(lang, dictionary.documents)
+  return dictionary
 }

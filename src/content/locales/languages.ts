@@ -26,7 +26,7 @@ export function nextLang(lang: Lang): Lang {
 /** Lessons, incidents and titles of scenarios hold their texts in these languages. */
 export type DocumentLang = 'en' | 'zh'
 
-/** The language in which a user of `lang` gets such documents. */
+/** Which of the two a user of `lang` edits, and reads where `documentText` has no translation. */
 export function documentLang(lang: Lang): DocumentLang {
   return lang === 'zh' ? 'zh' : 'en'
 }

@@ -6,7 +6,7 @@ import { SHARE_TEXTS } from './features/share.ts'
 import { LANGS, makeWords, wordsFor, type Sentence, type Texts, filledChinese } from './words.ts'
 import { zh } from './zh/index.ts'
 
-const FILES = import.meta.glob<Texts>(['./*/*.ts', '!./features/*', '!./*/index.ts'], {
+const FILES = import.meta.glob<Texts>(['./*/*.ts', '!./features/*', '!./*/index.ts', '!./*/documents.ts'], {
   eager: true,
   import: 'default',
 })

@@ -47,7 +47,7 @@ export type Say<D extends Texts> = <K extends keyof D>(
 
 export interface Words {
   readonly lang: Lang
-  /** Selects the texts of a lesson or another bilingual document. */
+  /** Which language of a bilingual document is edited. To show its texts, use `documentText`. */
   readonly documentLang: DocumentLang
   /** BCP 47 tag of the language. */
   readonly locale: string

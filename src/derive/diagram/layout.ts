@@ -4,7 +4,7 @@
  */
 import type { Lane, LaneBook } from './lanes.ts'
 
-/** `wide`: labels on the arrows; `narrow`: for phones, with labels in the right margin and short names. */
+/** `wide`: labels on the arrows; `narrow`: for phones, with labels in the right margin. */
 export type Form = 'wide' | 'narrow'
 
 export interface Column {

@@ -1,7 +1,8 @@
 /** Fills the placeholders of a lesson's texts with values of the run. See docs/lesson-format.md#placeholders. */
+import { documentText } from '#content/locales/documentText.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import { type LessonText, lessonText } from '#model/lesson/text.ts'
+import type { LessonText } from '#model/lesson/text.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { parseAmounts, sumAmounts } from '../cluster/amounts.ts'
@@ -70,7 +71,7 @@ export function partTexts(words: Words, lesson: Lesson, trace: TraceStore, part:
   const places = lessonPlaces(lesson, trace)
   const stop = places[part]?.stop
   return (text: LessonText | undefined): string =>
-    lessonText(text, words.documentLang).replace(/\{(\w+)(?::([^{}\s]+))?\}/g, (whole, name: string, of?: string) => {
+    documentText(text, words.lang).replace(/\{(\w+)(?::([^{}\s]+))?\}/g, (whole, name: string, of?: string) => {
       const valueOf = VALUES.get(name)
       if (!valueOf) return whole
       return String((stop ? valueOf({ words, trace, places, part, stop }, of ?? '') : undefined) ?? '…')

@@ -26,7 +26,10 @@ export type GoalCondition =
   | ({ readonly kind: 'instances'; readonly app: string; readonly count: number } & Deadline)
   /** The app exists, and no deployment of it is in progress. */
   | ({ readonly kind: 'deployed'; readonly app: string } & Deadline)
-  /** At least `count` tasks of the framework run, or with `exactly` no more than that either. */
+  /**
+   * At least `count` tasks of the framework run, or with `exactly` no more than that either. If the lesson's scenario
+   * gives it that many, tasks that the learner adds do not make up for them.
+   */
   | ({
       readonly kind: 'tasks'
       readonly framework: string
@@ -46,9 +49,16 @@ export type GoalCondition =
 
 /**
  * Settings of an app that a rule can protect. `size`: CPUs, memory, disk and GPUs may grow but not shrink.
- * `healthChecks` and `readinessChecks` may be tuned but not removed; `exactHealthChecks` and `constraints` stay the same.
+ * `ports`, `healthChecks` and `readinessChecks` may be tuned but not removed; `exactHealthChecks` and `constraints` stay the same.
  */
-export const APP_SETTINGS = ['size', 'healthChecks', 'exactHealthChecks', 'readinessChecks', 'constraints'] as const
+export const APP_SETTINGS = [
+  'size',
+  'ports',
+  'healthChecks',
+  'exactHealthChecks',
+  'readinessChecks',
+  'constraints',
+] as const
 export type AppSetting = (typeof APP_SETTINGS)[number]
 
 export type GoalRule =
@@ -62,8 +72,8 @@ export type GoalRule =
 
 /**
  * Shortcuts that never count unless the goal allows them. `editEvents`: removing or changing the scenario's own
- * events, its delays, or the programs of its apps. `removeWork`: deleting or scaling down an app, or removing a
- * framework or its tasks.
+ * events, its delays, or the programs of its apps, or adding a fault. `removeWork`: deleting or scaling down an app, or
+ * removing a framework or its tasks.
  */
 export const SHORTCUTS = ['editEvents', 'removeWork'] as const
 export type Shortcut = (typeof SHORTCUTS)[number]
@@ -97,7 +107,7 @@ export function itemsOf({ conditions, rules = [], allow = [] }: Goal): readonly 
 /** What the judge found about an item; each kind has a sentence on the page. */
 export type Finding =
   | { readonly is: 'reached' | 'late' | 'relapsed' | 'failed' | 'killed' | 'event' | 'used'; readonly atMs: number }
-  | { readonly is: 'count'; readonly count: number }
+  | { readonly is: 'count' | 'ownCount'; readonly count: number }
   | { readonly is: 'dropped' | 'declined'; readonly count: number; readonly atMs: number }
   | { readonly is: 'missing' | 'added' | 'changed' | 'removed' | 'shrunk' | 'program'; readonly name: string }
 

@@ -1,10 +1,9 @@
 /** Shows a part of the draft on the page: its run, its view and its moment. */
-import { documentLang } from '#content/locales/languages.ts'
+import { documentText } from '#content/locales/documentText.ts'
 import { lessonPlaces } from '#derive/lessons/lessonProgress.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import { searchMoment, START } from '#derive/lessons/momentSearch.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
-import { lessonText } from '#model/lesson/text.ts'
 import { momentOfPosition } from '#model/link/briefingLesson.ts'
 import { recordName } from '#model/link/moment.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -39,7 +38,7 @@ export function showRun(app: App, document: ScenarioDocument, run: EditorState['
   const { writer } = app.opener
   editor.setState({ run: 'other' })
   if (!switchTo(app, document)) {
-    const name = lessonText(editor.getState().draft?.lesson.title, documentLang(writer.session.lang))
+    const name = documentText(editor.getState().draft?.lesson.title, writer.session.lang)
     switchBranch(writer, addBranch(writer, document, name || null) ?? writer.session.current)
   }
   editor.setState({ run })

@@ -1,7 +1,6 @@
 /** Attempts at the goal of the open lesson: starting again, the sample solution, and saving a solved challenge. */
 import { sameJson } from '#base/json.ts'
 import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
-import { documentLang } from '#content/locales/languages.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { GoalSolution } from '#model/lesson/goal.ts'
 import { applyPatch } from '#model/patch.ts'
@@ -43,7 +42,7 @@ export function openSample(app: App, { scenario }: Lesson, { change }: GoalSolut
   if (!parseScenario(document).ok) return false
   const { lang } = app.store.getState()
   const atMs = Math.max(0, Math.min(samePrefix(scenario, document), app.store.getState().cursor.at) - 1)
-  openBranch(app, document, { text: SAMPLE[documentLang(lang)], lang, from: SAMPLE }, { atMs })
+  openBranch(app, document, { text: CHALLENGE_TEXTS[lang]['goal.solution'], lang, from: SAMPLE }, { atMs })
   return true
 }
 

@@ -1,4 +1,5 @@
 /** The learner's answer to a part's question. An answer with actions is tried on a new branch. */
+import { documentText } from '#content/locales/documentText.ts'
 import { type MomentSearch, searchMoment } from '#derive/lessons/momentSearch.ts'
 import type { Answer } from '#model/lesson/document.ts'
 import { lessonText } from '#model/lesson/text.ts'
@@ -22,7 +23,7 @@ function perform({ intents, store }: App, { text, actions = [] }: Answer): boole
   if (actions.length === 0) return true
   const { lang } = store.getState()
   const names = { en: lessonText(text, 'en'), zh: lessonText(text, 'zh') }
-  const name = { text: names[lang === 'zh' ? 'zh' : 'en'], lang, from: { is: 'sentence', ...names } } as const
+  const name = { text: documentText(text, lang), lang, from: { is: 'sentence', ...names } } as const
   intents.branchHere(name)
   // The other answers already lead back to the former run, so the notice about the new branch is redundant.
   for (const { n, key } of store.getState().notices) if (key === 'notice.branched') intents.dismiss(n)

@@ -1,10 +1,9 @@
 /** Opens a lesson on the page: any lesson document, or a built-in lesson where the user left it. */
 import { sameJson } from '#base/json.ts'
 import { LESSONS } from '#content/lessons/index.ts'
-import { documentLang } from '#content/locales/languages.ts'
+import { documentText } from '#content/locales/documentText.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import type { Lesson, LessonDocument } from '#model/lesson/document.ts'
-import { lessonText } from '#model/lesson/text.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '../app.ts'
 import { builtIn, loadBuiltIn } from '../links/builtIn.ts'
@@ -91,7 +90,7 @@ export function beginLesson(app: App, lesson: Lesson, options: PlayOptions = {})
   const { lang, view, settings } = store.getState()
   intents.setPlaying(false)
   if (!options.keepRun) {
-    const name = lessonText(lesson.title, documentLang(lang))
+    const name = documentText(lesson.title, lang)
     const issues = intents.openDocument(lesson.scenario, { name, base: null })
     if (issues.length > 0) return issues
     intents.setView({ depth: 1, dialect: settings.dialect, folded: {}, hidden: [], open: [] })

@@ -44,6 +44,12 @@ describe.each([true, false])('a lesson of any author, reduced motion %s', (isSti
     }
   })
 
+  it('follows a Next that is pressed while the first part is sought', async () => {
+    const reader = new Reader(lessonOf({ moment: OFFER }, { moment: { atMs: 3500 } }, {}), isStill)
+    expect(reader.app.panels.getState().isSeekingPart).toBe(true)
+    expect(await next(reader)).toMatchObject({ part: 1, at: 3500 })
+  })
+
   it('keeps the order of parts that are not in the order of time', async () => {
     const reader = await opened(lessonOf(...[30, 90, 10, 60].map((ordinal) => ({ moment: { ordinal } }))), isStill)
     for (const [n, ordinal] of [90, 10, 60].entries())

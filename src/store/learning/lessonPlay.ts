@@ -1,6 +1,6 @@
 /** Steps through the open lesson: Next, Back, and its tasks. */
-import { documentLang } from '#content/locales/languages.ts'
 import { sameJson } from '#base/json.ts'
+import { documentText } from '#content/locales/documentText.ts'
 import { EFFECT_MS, lessonPlaces, lessonProgress, type LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import type { Lesson } from '#model/lesson/document.ts'
@@ -42,7 +42,11 @@ function doTask({ intents, store }: App, lesson: Lesson, part: number): void {
     en: lessonText(task.text, 'en').replace(/\.$/, ''),
     zh: lessonText(task.text, 'zh').replace(/。$/, ''),
   }
-  const name: BranchName = { text: names[documentLang(lang)], lang, from: { is: 'sentence', ...names } }
+  const name: BranchName = {
+    text: documentText(task.text, lang).replace(/[.。]$/, ''),
+    lang,
+    from: { is: 'sentence', ...names },
+  }
   intents.setPlaying(false)
   const details = intents.act(task.solution as Omit<Action, 'atMs'>, name)
   if (details.length > 0) intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
@@ -83,11 +87,30 @@ export async function goToPart(app: App, part: number): Promise<void> {
 /** `moved`: also if the user has moved elsewhere in the meantime. `task`: a task is open. `missing`: no next part. */
 export type NextResult = 'moved' | 'task' | 'missing'
 
-/** Plays to the next part; a second call on the way jumps there. */
+/** Waits until the part that is being sought is shown. Returns false if the user has left it in the meantime. */
+function arrival({ panels }: App): Promise<boolean> {
+  const { lesson, part } = panels.getState()
+  return new Promise((resolve) => {
+    const stop = panels.subscribe((now) => {
+      const isSame = now.lesson === lesson && now.part === part
+      if (isSame && now.isSeekingPart) return
+      stop()
+      resolve(isSame)
+    })
+  })
+}
+
+/** Plays to the next part; a second call on the way jumps there. A call during a seek takes effect after it. */
 export async function onward(app: App): Promise<NextResult> {
   const { lesson, isSeekingPart } = app.panels.getState()
   const { playing, playUntil } = app.store.getState()
-  if (!lesson || isSeekingPart) return 'moved'
+  if (!lesson) return 'moved'
+  if (isSeekingPart) {
+    // A task that appears only now was not what the user pressed Next for.
+    const { task: before } = progressNow(app, lesson)
+    const isWanted = (await arrival(app)) && (before === 'open' || progressNow(app, lesson).task !== 'open')
+    return isWanted ? onward(app) : 'moved'
+  }
   if (playing && playUntil !== null) {
     app.playback.land(playUntil)
     return 'moved'
@@ -103,7 +126,8 @@ export async function onward(app: App): Promise<NextResult> {
   if (stop === 'missing') return showStrayAction(app, lesson)
   const { trace } = currentBranch(app.store.getState())
   const follows = lessonProgress(lesson, trace, { ordinal: stop.ordinal, shown: part }).part === part + 1
-  if (follows) playTo(app, stop)
+  // A second call may have waited for the same search.
+  if (follows) (app.store.getState().playing ? jumpTo : playTo)(app, stop)
   else await goToPart(app, part + 1)
   return 'moved'
 }

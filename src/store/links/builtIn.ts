@@ -1,6 +1,7 @@
 /** Built-in scenarios by id, for links and menus. All except the first and the playground are loaded on demand. */
 import { sameJson } from '#base/json.ts'
-import { documentLang, type Lang } from '#content/locales/languages.ts'
+import { translatedText } from '#content/locales/documentText.ts'
+import type { Lang } from '#content/locales/languages.ts'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import type { BuiltInScenario } from '#content/scenarios/index.ts'
 import { PLAYGROUND as PLAYGROUND_DOCUMENT } from '#content/scenarios/playground.ts'
@@ -43,7 +44,5 @@ export async function baseOf({ title }: ScenarioDocument): Promise<BuiltInScenar
 
 /** Title of a document in a language. */
 export function titleOf(document: ScenarioDocument, lang: Lang): string {
-  const { title } = document
-  if (title === undefined) return ''
-  return typeof title === 'string' ? title : title[documentLang(lang)]
+  return translatedText(document.title, lang)
 }

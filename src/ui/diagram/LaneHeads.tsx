@@ -2,8 +2,9 @@
 import { sameJson } from '#base/json.ts'
 import type { LaneState } from '#derive/diagram/laneState.ts'
 import type { Layout } from '#derive/diagram/layout.ts'
-import { memo, type ReactNode, type Ref } from 'react'
+import { type CSSProperties, memo, type ReactNode, type Ref } from 'react'
 import { estimatedWidth } from './draw/measure.ts'
+import { BOLD, type HeadPlace, headPlaces, PADDING_PX } from './headPlaces.ts'
 import styles from './heads.module.css'
 import tones from './tones.module.css'
 import type { DiagramProps, PagePosition } from './types.ts'
@@ -21,22 +22,37 @@ interface Props {
   readonly onMore: () => void
 }
 
+/** If several schedulers have the same role, the framework's own name identifies the lane better. */
+function namesOf(states: readonly LaneState[], words: Props['words']): readonly string[] {
+  const names = states.map(({ lane }) => words.laneName(lane))
+  return states.map(({ lane }, i) => {
+    const name = names[i] as string
+    return names.indexOf(name) === names.lastIndexOf(name) ? name : words.laneDetail(lane) || name
+  })
+}
+
 function Heads({ layout, states, words, fresh, onMenu, onSelect, row, beyond, onMore }: Props) {
   const narrow = layout.form === 'narrow'
-  const names = states.map(({ lane }) => words.laneName(lane))
+  const names = namesOf(states, words)
+  const places = headPlaces(layout, states, names)
+  const isStaggered = places.some(({ line }) => line !== undefined)
   return (
-    <div className={styles.heads} data-tour="lanes" data-close={layout.isTight || undefined}>
+    <div
+      className={styles.heads}
+      data-tour="lanes"
+      data-close={layout.isTight || undefined}
+      data-staggered={isStaggered || undefined}
+    >
       <div className={styles.row} ref={row}>
         {narrow ? null : <span className={styles.axis}>{words.timeAxis}</span>}
         {states.map((state, i) => (
           <LaneHead
             key={state.lane.id}
             state={state}
-            x={layout.x[state.lane.n] as number}
-            room={layout.room[state.lane.n] as number}
+            name={names[i] as string}
+            {...(places[i] as HeadPlace)}
             narrow={narrow}
             isTight={layout.isTight}
-            isAlone={names.indexOf(names[i] as string) === names.lastIndexOf(names[i] as string)}
             words={words}
             isNew={state.since >= 0 && state.since === fresh}
             isBeyond={i >= states.length - beyond}
@@ -83,28 +99,12 @@ const DETAIL_PX = 14
 /** Width of the bead, the gap and the padding of a lane's name, for large and small type. */
 const BEAD_PX = 20
 const SMALL_BEAD_PX = 18
-/** Padding of the name if the bead is above it. */
-const PADDING_PX = 6
-/** Ratio of the width of bold letters to regular ones. */
-const BOLD = 1.08
 /** Padding of the state pill. The width of Latin letters is overestimated, that of Chinese characters is not. */
 const PILL_PX = { latin: 6, wide: 16 }
 
-/**
- * The longest form of a state that fits: complete, without its remark, or only its number. Empty rather
- * than truncated.
- */
-function fittingState(state: string, room: number): string {
-  const fits = (text: string): boolean => estimatedWidth(text) + PILL_PX[/[⺀-￿]/.test(text) ? 'wide' : 'latin'] <= room
-  const brief = state.replace(/（.*）$| used$|^已用 /, '')
-  const number = /^\d+( 个)?(?= )/.exec(brief)?.[0] ?? ''
-  return [state, brief, number].find(fits) ?? ''
-}
-
-/** On a phone any name that does not fit is shortened; elsewhere only that of a numbered agent. */
-function needsShortName(name: string, role: string, room: number, narrow: boolean, beadPx: number): boolean {
-  if (narrow) return estimatedWidth(name) * BOLD + PADDING_PX > room
-  return role === 'agent' && /^\D+\d+$/.test(name) && estimatedWidth(name) + beadPx > room
+/** The first of a state's texts that fits. Empty rather than truncated. */
+function fittingState(texts: readonly string[], room: number): string {
+  return texts.find((text) => estimatedWidth(text) + PILL_PX[/[⺀-￿]/.test(text) ? 'wide' : 'latin'] <= room) ?? ''
 }
 
 /** Lets a name such as `ExecutorProcess` wrap between its words. */
@@ -113,15 +113,12 @@ function breakable(name: string): ReactNode {
   return first === undefined ? name : [first, <wbr key="break" />, rest]
 }
 
-interface HeadProps {
+interface HeadProps extends HeadPlace {
   readonly state: LaneState
-  readonly x: number
-  readonly room: number
+  readonly name: string
   readonly narrow: boolean
   /** Whether names are placed below their beads. */
   readonly isTight: boolean
-  /** Whether no other lane has the same name. */
-  readonly isAlone: boolean
   readonly words: DiagramProps['words']
   readonly isNew: boolean
   /** Whether the lane is beyond the right edge and reached through the button there. */
@@ -130,27 +127,25 @@ interface HeadProps {
   readonly onSelect: DiagramProps['onSelectLane']
 }
 
-const VISIBLE = ['x', 'room', 'narrow', 'isTight', 'isAlone', 'words', 'isNew', 'isBeyond'] as const
+const VISIBLE = ['name', 'x', 'room', 'line', 'narrow', 'isTight', 'words', 'isNew', 'isBeyond'] as const
 
 /** A record changes at most a few of the heads, of which a large cluster has dozens. */
 const LaneHead = memo(Head, (a, b) => VISIBLE.every((key) => a[key] === b[key]) && sameJson(a.state, b.state))
 
-function Head({ state, x, room, narrow, isTight, isAlone, words, isNew, isBeyond, onMenu, onSelect }: HeadProps) {
+function Head({ state, name, x, room, line, narrow, isTight, words, isNew, isBeyond, onMenu, onSelect }: HeadProps) {
   const { lane } = state
   const beadPx = isTight ? PADDING_PX : BEAD_PX
   const detail = words.laneDetail(lane)
-  const shown = words.laneState(state)
+  const texts = words.laneState(state)
+  const [shown = ''] = texts
   const full = words.laneName(lane)
   const bothPx = estimatedWidth(full) * BOLD + estimatedWidth(detail) + BEAD_PX + DETAIL_PX
-  const both = !narrow && !isTight && isAlone && detail !== '' && room >= bothPx
-  // If several schedulers have the same role, the framework's own name identifies the lane better.
-  const long = isAlone || detail === '' ? full : detail
-  const name = needsShortName(long, lane.role, room, narrow, beadPx) ? words.laneShort(lane) : long
+  const both = !narrow && !isTight && name === full && detail !== '' && room >= bothPx
   // The number that distinguishes similar lanes, such as agents, is never truncated.
   const number = /[-\s]?\d+$/.exec(name)?.[0] ?? ''
   // A long host name may need both lines; the state is then only part of the button's accessible name.
-  const wraps = !narrow && estimatedWidth(name) * BOLD + (isTight ? PADDING_PX : SMALL_BEAD_PX) > room
-  const brief = narrow || wraps ? '' : fittingState(shown, room)
+  const wraps = narrow || estimatedWidth(name) * BOLD + (isTight ? PADDING_PX : SMALL_BEAD_PX) > room
+  const brief = wraps ? '' : fittingState(texts, room)
   const mood = state.alive === 0 && state.state === null ? 'unborn' : isNew ? 'new' : undefined
   return (
     <button
@@ -158,9 +153,10 @@ function Head({ state, x, room, narrow, isTight, isAlone, words, isNew, isBeyond
       className={`${styles.laneHead} ${tones[lane.tone]}`}
       data-lane={lane.id}
       data-tight={narrow || undefined}
+      data-line={line}
       data-long={(!narrow && estimatedWidth(name) + beadPx > room) || undefined}
       data-beyond={isBeyond || undefined}
-      style={{ left: x, maxWidth: narrow ? undefined : room }}
+      style={{ left: x, maxWidth: room, '--x': `${x}px` } as CSSProperties}
       title={both ? undefined : `${full} ${detail}: ${shown}`}
       aria-haspopup="menu"
       aria-label={shown === '' ? words.laneMenu(lane) : `${words.laneMenu(lane)}, ${shown}`}

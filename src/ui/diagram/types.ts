@@ -29,10 +29,8 @@ export interface DiagramWords {
   readonly laneName: (lane: Lane) => string
   /** Paler detail after the name, such as `Marathon`; may be empty. */
   readonly laneDetail: (lane: Lane) => string
-  /** At most four letters: `Exec`, `prod`, `A1`. */
-  readonly laneShort: (lane: Lane) => string
-  /** Text of the state pill: `waiting`, `1/4 CPU used`, `not started`. */
-  readonly laneState: (state: LaneState) => string
+  /** Texts for the state pill, the longest first: `1/4 CPU used`, `1/4 CPU`. */
+  readonly laneState: (state: LaneState) => readonly string[]
   /** `A1` above a column of the gutter; null stands for all other agents. */
   readonly agentShort: (agent: string | null) => string
   /** Short form of an offer's id, such as `O-13`. */

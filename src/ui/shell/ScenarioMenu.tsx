@@ -1,4 +1,5 @@
 /** Menu with the user's stored runs, files, and the built-in scenarios with the question that each answers. */
+import { translatedText } from '#content/locales/documentText.ts'
 import type { BuiltInScenario } from '#content/scenarios/index.ts'
 import { loadBuiltIn, titleOf } from '#store/links/builtIn.ts'
 import type { Words } from '#content/locales/words.ts'
@@ -44,7 +45,7 @@ function recentGroup(app: App, words: Words, runs: readonly Summary[]): MenuGrou
 export function ScenarioMenu(): ReactNode {
   const app = useApp()
   const words = useWords()
-  const { t, documentLang: lang } = words
+  const { t, lang } = words
   const base = useSession((session) => session.base)
   const document = useBranch((branch) => branch.document)
   const title = titleOf(document, lang) || t('scenario.untitled')
@@ -66,7 +67,7 @@ export function ScenarioMenu(): ReactNode {
       ],
     },
     ...[...new Set(builtIns.map(({ asks }) => asks))].map((asks) => ({
-      label: asks[lang],
+      label: translatedText(asks, lang),
       items: builtIns
         .filter((scenario) => scenario.asks === asks)
         .map(({ id, document: other }) => ({

@@ -6,7 +6,6 @@ import type { Dialect } from '#derive/view.ts'
 import type { Words } from '#content/locales/words.ts'
 import { ownerOf } from '#model/roles.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import { abbreviated } from './abbreviated.ts'
 
 /** Marathon has its product name; other frameworks are named by their ids. */
 export function frameworkName(id: string): string {
@@ -113,17 +112,6 @@ export function laneDetail(lane: Lane): string {
   return ''
 }
 
-export function laneShort(words: Words, lane: Lane, scenario: Scenario): string {
-  const { t } = words
-  if (lane.role === 'agent') return agentShort(lane.id, scenario)
-  if (lane.role === 'agents') return `+${lane.members}`
-  if (lane.role === 'scheduler' && scenario.frameworks.length > 1) {
-    const names = scenario.frameworks.map(({ id }) => frameworkName(id))
-    return abbreviated(frameworkName(lane.id.split('~')[0] ?? ''), names)
-  }
-  return t(`laneShort.${lane.role}`)
-}
-
 export function agentShort(agent: string | null, scenario: Scenario): string {
   if (agent === null) return '+'
   const digits = /(\d+)$/.exec(agent)
@@ -139,13 +127,18 @@ export function stateText(words: Words, path: string): string {
   return words.maybe(`state.${last}`, {}, words.maybe(`condition.${last}`, {}, plain))
 }
 
-export function laneStateText(words: Words, { lane, state, alive, cpus }: LaneState): string {
+/** The state of a lane, followed by a shorter text if there is one. */
+export function laneStateTexts(words: Words, { lane, state, alive, cpus }: LaneState): readonly string[] {
   const { t, number } = words
-  if (state === null) return t('state.notStarted')
-  if (state === '' || alive === 0) return t('state.gone')
-  if (cpus) return t('state.cpus', { used: number(cpus.used, 1), total: number(cpus.total, 1) })
-  if (alive > 1 && lane.component === null) return t('state.alive', { count: alive })
-  return stateText(words, state)
+  if (state === null) return [t('state.notStarted')]
+  if (state === '' || alive === 0) return [t('state.gone')]
+  if (cpus) {
+    const amounts = { used: number(cpus.used, 1), total: number(cpus.total, 1) }
+    return [t('state.cpus', amounts), t('stateShort.cpus', amounts)]
+  }
+  if (alive > 1 && lane.component === null)
+    return [t('state.alive', { count: alive }), t('stateShort.alive', { count: alive })]
+  return state === 'leading' ? [t('state.leading'), t('stateShort.leading')] : [stateText(words, state)]
 }
 
 /** Name of a marker, or its number if it has none. */

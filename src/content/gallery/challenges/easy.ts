@@ -66,6 +66,7 @@ const PORT = challenge('easy', {
   subject: { kind: 'app', id: '/lb' },
   goal: {
     conditions: [{ kind: 'instances', app: '/lb', count: 1 }],
+    rules: [{ kind: 'keepSetting', app: '/lb', setting: 'ports' }],
     hints: [
       {
         en: 'Which port does /lb need, and which ports does the agent offer?',
@@ -165,7 +166,7 @@ const ENDLESS = challenge('easy', {
   }),
   goal: {
     conditions: [
-      { kind: 'declines', count: 20, fromMs: 60_000 },
+      { kind: 'declines', count: 15, fromMs: 60_000 },
       { kind: 'instances', app: '/web', count: 1, byMs: 105_000 },
     ],
     hints: [

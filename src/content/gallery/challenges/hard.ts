@@ -14,6 +14,7 @@ const PULL = challenge('hard', {
     conditions: [
       { kind: 'instances', app: '/img', count: 1 },
       { kind: 'noFailures', app: '/img' },
+      { kind: 'noKills', app: '/img' },
     ],
     rules: [NO_NEW_AGENTS],
     hints: [
@@ -69,11 +70,13 @@ const WATCHMAN = challenge('hard', {
   goal: {
     conditions: [
       { kind: 'noKills', app: '/shop', fromMs: 60_000 },
+      { kind: 'tasks', framework: 'marathon', count: 6, byMs: 60_000 },
       { kind: 'instances', app: '/shop', count: 6 },
     ],
     rules: [
       { kind: 'keepSetting', app: '/shop', setting: 'healthChecks' },
       { kind: 'noAction', action: 'healLink' },
+      { kind: 'noAction', action: 'crashScheduler' },
     ],
     hints: [
       {
@@ -99,7 +102,7 @@ const HUNGRY = challenge('hard', {
   subject: { kind: 'agent', id: 'agent-1' },
   goal: {
     conditions: [{ kind: 'tasks', framework: 'builder', count: 2 }],
-    rules: [NO_NEW_AGENTS, { kind: 'noAction', action: 'submitTasks' }],
+    rules: [NO_NEW_AGENTS],
     hints: [
       {
         en: 'Each allocation offers the agent to the lowest share that has no filter on it. How soon is an idle framework back in line?',

@@ -43,13 +43,7 @@ export const words = {
   detailed: () => [],
   laneName,
   laneDetail: (lane) => (lane.role === 'scheduler' ? title(lane.id) : ''),
-  laneShort: (lane) =>
-    lane.role === 'agent'
-      ? `A${lane.id.split('-').at(-1)}`
-      : lane.role === 'agents'
-        ? `+${lane.members}`
-        : LANES[lane.role][0],
-  laneState: ({ state, cpus, alive, lane }) =>
+  laneState: ({ state, cpus, alive, lane }) => [
     cpus
       ? `${cpus.used}/${cpus.total} cpu`
       : state === null
@@ -57,6 +51,7 @@ export const words = {
         : lane.component
           ? state || 'gone'
           : `${alive} live`,
+  ],
   agentShort: (agent) => (agent === null ? '+' : `A${agent.split('-').at(-1)}`),
   offer: (id) => id.replace('agent-', ''),
   seconds,

@@ -8,7 +8,7 @@ import type { Frame } from './frame.ts'
 import { isDim } from './isDim.ts'
 import { type Area, type Box, boxAt } from './labelBox.ts'
 import { countedText, fitted, placedLabels, type Label, type Wanted } from './labels.ts'
-import { type Counted, marginRows } from './marginRows.ts'
+import { type Counted, type MarginRow, marginRows } from './marginRows.ts'
 import type { WidthOf } from './measure.ts'
 import { badgeWidth, LabelNode } from './labelNode.ts'
 import type { Pen } from './pen.ts'
@@ -30,10 +30,8 @@ const CHIP_HALVES_PX = [6, 16] as const
 /** Distance of a label in the margin from the right edge. */
 const EDGE_PX = 4
 
-interface Row {
+interface Row extends MarginRow {
   readonly arrow: Arrow
-  readonly text: string
-  readonly y: number
 }
 
 export class LabelLayer {
@@ -138,7 +136,8 @@ export class LabelLayer {
         const middle = (arrow.y0 + arrow.y1) / 2
         // The chip of the now rule is also in the margin.
         const y = Math.abs(middle - frame.scene.nowY) < CHIP_PX ? besideNow : middle
-        rows.push({ arrow, text: this.marginText(frame, arrow, y), y: y - frame.origin })
+        const must = arrow.sent === frame.selection || arrow.sent === frame.subject
+        rows.push({ arrow, text: this.marginText(frame, arrow, y), y: y - frame.origin, must })
       }
     }
     const kept = marginRows(rows, 16, frame.scene.nowY - CHIP_PX - frame.origin).map((row) => this.inMargin(frame, row))

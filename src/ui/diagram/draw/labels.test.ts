@@ -124,3 +124,8 @@ describe('small shapes', () => {
     expect(zigzag(100).split('L').length).toBeGreaterThan(12)
   })
 })
+
+it('keeps the margin’s label of the selected arrow, however many are beside it', () => {
+  const rows = ['a', 'b', 'c'].map((text) => ({ text, y: 10, must: text === 'c' }))
+  expect(marginRows(rows, 15).map(({ text }) => text)).toEqual(['c'])
+})

@@ -4,6 +4,8 @@ export interface MarginRow {
   /** Names the same message as a row with the same text. */
   readonly text: string
   readonly y: number
+  /** Whether the row takes the place of others if there is no room for it. */
+  readonly must?: boolean
 }
 
 /** A row with the number of arrows that it names. */
@@ -17,15 +19,12 @@ export function marginRows<T extends MarginRow>(rows: readonly T[], height: numb
   const sorted = rows.toSorted((a, b) => a.y - b.y)
   const kept: Counted<T>[] = []
   const far: T[] = []
-  let last = -Infinity
+  const placeOf = (row: T): number => Math.max(row.y, (kept.at(-1)?.y ?? -Infinity) + height)
+  const isFar = (row: T): boolean => placeOf(row) - row.y > height * 0.75
   for (const row of sorted) {
-    const y = Math.max(row.y, last + height)
-    if (y - row.y > height * 0.75) {
-      far.push(row)
-      continue
-    }
-    kept.push({ ...row, y, count: 1 })
-    last = y
+    if (row.must) while (isFar(row)) far.push(kept.pop() as T)
+    if (isFar(row)) far.push(row)
+    else kept.push({ ...row, y: placeOf(row), count: 1 })
   }
   return raised(joined(kept, far, height), height, floor)
 }

@@ -59,7 +59,8 @@ function isOnWay(moment: WhyContext): boolean {
   })
 }
 
-export function Apps(): ReactNode {
+/** `only`: id of the one app to show, in a compact row, if it exists. */
+export function Apps({ only }: { readonly only?: string | undefined }): ReactNode {
   const { store } = useApp()
   const { t } = useWords(APP_TEXTS)
   const say = useWords(APP_TEXTS).t
@@ -73,14 +74,16 @@ export function Apps(): ReactNode {
   const now = { trace, scenario, ordinal, at: moment.at }
   const apps = appsAt(trace, ordinal)
   const tasks = tasksAt(trace, ordinal, 500)
+  const rows = rowsAt(now, apps)
+  const single = rows.find(({ row }) => row.point.id === only)
   return (
-    <section className={styles.apps} aria-label={t('apps.title')} data-tour="apps">
+    <section className={styles.apps} data-single={single && ''} aria-label={t('apps.title')} data-tour="apps">
       <h2 className={styles.title}>{t('apps.title')}</h2>
       <ul className={styles.list}>
-        {rowsAt(now, apps).map((shown) => (
+        {(single ? [single] : rows).map((shown) => (
           <AppRow key={`${shown.row.framework} ${shown.row.point.id}`} {...shown} />
         ))}
-        <Frameworks tasks={tasks} apps={apps} moment={now} />
+        {single ? null : <Frameworks tasks={tasks} apps={apps} moment={now} />}
       </ul>
       <p className={styles.empty}>
         {apps.length === 0 && moment.ordinal >= 0 && isOnWay(now)

@@ -1,7 +1,7 @@
 /** Everything that the judge checks, each line marked as met or not. */
 import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
 import { type Goal, type GoalItem, itemsOf, type ItemVerdict, type Verdict } from '#model/lesson/goal.ts'
-import type { ReactNode } from 'react'
+import { type ReactNode, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
 import styles from './challenge.module.css'
@@ -29,14 +29,30 @@ function Line({ item, isRule, verdict }: LineProps): ReactNode {
   )
 }
 
-/** `verdict`: null while it is not known. */
-export function Checklist({ goal, verdict }: { readonly goal: Goal; readonly verdict: Verdict | null }): ReactNode {
+interface ChecklistProps {
+  readonly goal: Goal
+  /** Null while it is not known. */
+  readonly verdict: Verdict | null
+}
+
+/** A narrow card lists the conditions and the broken rules; a button shows the other rules. */
+export function Checklist({ goal, verdict }: ChecklistProps): ReactNode {
   const { t } = useWords(CHALLENGE_TEXTS)
+  const [isOpen, setOpen] = useState(false)
+  const count = itemsOf(goal).length - goal.conditions.length
   return (
-    <ul className={styles.checklist} aria-label={t('goal.title')} aria-busy={verdict === null}>
-      {itemsOf(goal).map((item, i) => (
-        <Line key={i} item={item} isRule={i >= goal.conditions.length} verdict={verdict?.items[i]} />
-      ))}
-    </ul>
+    <>
+      {count > 0 ? (
+        <button type="button" className={styles.rules} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          {t('goal.rules', { count })}
+          <Icon name={isOpen ? 'up' : 'down'} />
+        </button>
+      ) : null}
+      <ul className={styles.checklist} aria-label={t('goal.title')} aria-busy={verdict === null}>
+        {itemsOf(goal).map((item, i) => (
+          <Line key={i} item={item} isRule={i >= goal.conditions.length} verdict={verdict?.items[i]} />
+        ))}
+      </ul>
+    </>
   )
 }

@@ -1,9 +1,10 @@
 /** The goal of a lesson's part: its checklist and verdict, the help, and the buttons of an attempt. */
+import { documentText } from '#content/locales/documentText.ts'
 import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { type Goal, HOLD_MS, type Verdict } from '#model/lesson/goal.ts'
-import { lessonText } from '#model/lesson/text.ts'
 import { openNextChallenge, openSample, playToTime } from '#store/learning/challenge.ts'
+import { revealedHelp, saveRevealedHelp } from '#store/learning/revealedHelp.ts'
 import { canTravel } from '#store/session/undo.ts'
 import { type ReactNode, type Ref, useEffect, useRef, useState } from 'react'
 import { Button, CommandButton } from '../../../widgets/Button.tsx'
@@ -36,7 +37,7 @@ function Status({ outcome, why }: Attempt): ReactNode {
 
 /** The newest help is at the end, and is scrolled into view. */
 function HelpList({ shown }: { readonly shown: readonly Help[] }): ReactNode {
-  const { t, colon, documentLang } = useWords(CHALLENGE_TEXTS)
+  const { t, colon, lang } = useWords(CHALLENGE_TEXTS)
   const last = useRef<HTMLParagraphElement>(null)
   const count = shown.length
   useEffect(() => {
@@ -45,7 +46,7 @@ function HelpList({ shown }: { readonly shown: readonly Help[] }): ReactNode {
   return shown.map(({ kind, text }, i) => (
     <p key={i} ref={i === count - 1 ? last : null} className={styles.help}>
       <b>{`${kind === 'hint' ? t('goal.hintLabel', { n: i + 1 }) : t(`goal.${kind}`)}${colon}`}</b>
-      {lessonText(text, documentLang)}
+      {documentText(text, lang)}
     </p>
   ))
 }
@@ -104,14 +105,16 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
   const panel = useOpeningFocus(lesson)
   const canUndo = useSession((session) => canTravel(session, 'undo'))
   const isEditing = useOpenPanels(({ dialog }) => dialog?.name === 'editor')
-  const [revealed, setRevealed] = useState(0)
+  const [revealed, setRevealed] = useState(() => revealedHelp(goal))
   const [isBroken, setBroken] = useState(false)
   const { outcome, verdict } = attempt
   const help = helpOf(goal)
   // The solution can be watched again.
   const next = help[revealed] ?? help.find(({ kind }) => kind === 'solution')
   const reveal = (): void => {
-    setRevealed(Math.min(revealed + 1, help.length))
+    const count = Math.min(revealed + 1, help.length)
+    setRevealed(count)
+    saveRevealedHelp(goal, count)
     if (next?.kind === 'solution') setBroken(!watch())
   }
   const labels = { cause: t('goal.showCause'), solution: t('goal.watch') }

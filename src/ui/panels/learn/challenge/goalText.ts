@@ -29,7 +29,7 @@ function untimedText(item: GoalItem, words: Words): string {
     case 'keepSetting':
       return t(`item.${item.setting}`, { app: item.app })
     case 'noAction':
-      if (item.action === 'healLink' || item.action === 'submitTasks') return t(`item.no.${item.action}`)
+      if (item.action === 'healLink' || item.action === 'crashScheduler') return t(`item.no.${item.action}`)
       return t('item.noAction', { action: words.maybe(`action.${item.action}`, {}, item.action) })
     case 'noNewAgents':
     case 'keepQuotas':
@@ -52,8 +52,8 @@ export function itemText(item: GoalItem, words: Words): string {
 export function findingText(item: GoalItem, finding: Finding, words: Words): string {
   const { t } = words.with(CHALLENGE_TEXTS)
   if ('name' in finding) return t(`found.${finding.is}`, { name: finding.name })
-  if (finding.is === 'count')
-    return item.kind === 'deployed' ? t('found.deploying') : t('found.count', { count: finding.count })
+  if (!('atMs' in finding))
+    return item.kind === 'deployed' ? t('found.deploying') : t(`found.${finding.is}`, { count: finding.count })
   const time = timeText(finding.atMs, words)
   return 'count' in finding
     ? t(`found.${finding.is}`, { count: finding.count, time })

@@ -1,8 +1,8 @@
 /** The list of challenges from easy to hard, with the solved ones marked, and the incidents without a goal. */
 import { type IncidentLesson, incidentOf } from '#content/gallery/challenges/challenge.ts'
 import { CHALLENGES, INCIDENT_LESSONS } from '#content/gallery/lessons.ts'
+import { documentText } from '#content/locales/documentText.ts'
 import { GALLERY_TEXTS } from '#content/locales/features/gallery.ts'
-import { lessonText } from '#model/lesson/text.ts'
 import { learningOf } from '#store/learning/learning.ts'
 import { beginLesson } from '#store/learning/lessonOpening.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -17,7 +17,7 @@ const GROUPS = ['easy', 'medium', 'hard', 'explained'] as const
 
 function Card({ lesson, isSolved }: { readonly lesson: IncidentLesson; readonly isSolved: boolean }): ReactNode {
   const app = useApp()
-  const { t, colon, documentLang: lang } = useWords(GALLERY_TEXTS)
+  const { t, colon, lang } = useWords(GALLERY_TEXTS)
   const open = (): void => {
     closeDialog(app.panels)
     beginLesson(app, lesson)
@@ -26,18 +26,18 @@ function Card({ lesson, isSolved }: { readonly lesson: IncidentLesson; readonly 
   return (
     <li className={styles.card}>
       <button type="button" className={styles.open} onClick={open}>
-        <b>{`${number > 0 ? `${number}. ` : ''}${lesson.title[lang]}`}</b>
+        <b>{`${number > 0 ? `${number}. ` : ''}${documentText(lesson.title, lang)}`}</b>
         {isSolved ? (
           <em>
             <Icon name="check" />
             {t('gallery.solved')}
           </em>
         ) : null}
-        <span>{lessonText(lesson.parts[0]?.text, lang)}</span>
+        <span>{documentText(lesson.parts[0]?.text, lang)}</span>
       </button>
       <details className={styles.report}>
         <summary>{t('gallery.report')}</summary>
-        <p>{incidentOf(lesson.id).story[lang]}</p>
+        <p>{documentText(incidentOf(lesson.id).story, lang)}</p>
         <p>{`${t('gallery.source')}${colon}${lesson.sources.join(', ')}`}</p>
       </details>
     </li>

@@ -1,8 +1,8 @@
 /** The head of a lesson's card: title, progress, menu. */
 import { LESSONS } from '#content/lessons/index.ts'
+import { documentText } from '#content/locales/documentText.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import { lessonText } from '#model/lesson/text.ts'
 import type { App } from '#store/app.ts'
 import { commandOf, runCommand } from '#store/commands/commands.ts'
 import { beginLesson, endLesson } from '#store/learning/lessonOpening.ts'
@@ -46,10 +46,10 @@ function LessonMenu({ lesson }: { readonly lesson: Lesson }): ReactNode {
 
 export function LessonHead({ lesson, part }: { readonly lesson: Lesson; readonly part: number }): ReactNode {
   const app = useApp()
-  const { t, documentLang } = useWords(LESSON_TEXTS)
+  const { t, lang } = useWords(LESSON_TEXTS)
   const isEmbedded = useSession((session) => session.embed)
   const n = LESSONS.findIndex(({ id }) => id === lesson.id) + 1
-  const title = lessonText(lesson.title, documentLang)
+  const title = documentText(lesson.title, lang)
   const parts = [...lesson.parts.keys()]
   return (
     <div className={styles.head}>

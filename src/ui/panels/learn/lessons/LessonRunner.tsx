@@ -25,8 +25,8 @@ import { usePartTexts, useProgress } from './useLesson.ts'
 const GoalPanel = lazily(async () => ({ default: (await import('../challenge/GoalPanel.tsx')).GoalPanel }))
 
 const Terms = memo(function Terms({ lesson, part }: { readonly lesson: Lesson; readonly part: number }): ReactNode {
-  const { t, documentLang: lang, series, colon } = useWords(LESSON_TEXTS)
-  const terms = termsOfParts(lesson, TERMS, lang)[part] ?? []
+  const { t, lang, documentLang, series, colon } = useWords(LESSON_TEXTS)
+  const terms = termsOfParts(lesson, TERMS, documentLang)[part] ?? []
   if (terms.length === 0) return null
   return (
     <details className={styles.terms}>

@@ -1,7 +1,7 @@
 /** The list of lessons, followed by the incidents, and the progress, which can be cleared, exported and imported. */
 import { type BuiltInLesson, loadLessons } from '#content/lessons/index.ts'
+import { documentText } from '#content/locales/documentText.ts'
 import { lessonMinutes } from '#derive/lessons/lessonMinutes.ts'
-import { lessonText } from '#model/lesson/text.ts'
 import { withProgress } from '#store/learning/learningMerge.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { learningOf, type LessonRecord, parseLearning, printLearning } from '#store/learning/learning.ts'
@@ -71,9 +71,9 @@ interface StopProps {
 /** A lesson in the list: its question, length, progress, and a button to start it. */
 function Stop({ lesson, n, record, isNext }: StopProps): ReactNode {
   const app = useApp()
-  const { t, documentLang: lang, colon } = useWords(LESSON_TEXTS)
+  const { t, lang, colon } = useWords(LESSON_TEXTS)
   const say = useWords(LESSON_TEXTS).t
-  const title = t('lesson.name', { n, title: lessonText(lesson.title, lang) })
+  const title = t('lesson.name', { n, title: documentText(lesson.title, lang) })
   const isBegun = record !== undefined && !record.done
   const named = (name: string): string => `${name}${colon}${title}`
   const again = t(record ? 'lesson.again' : 'lesson.begin')
@@ -86,7 +86,7 @@ function Stop({ lesson, n, record, isNext }: StopProps): ReactNode {
       </span>
       <LessonPicture id={lesson.id} />
       <div className={styles.about}>
-        <h3>{lessonText(lesson.subtitle, lang)}</h3>
+        <h3>{documentText(lesson.subtitle, lang)}</h3>
         <p>{title}</p>
         <p className={styles.note}>
           {[say('minutes', { count: lessonMinutes(lesson) }), record?.done ? t('lesson.done') : reached]

@@ -22,9 +22,11 @@ export function SubjectPanel({ subject }: { readonly subject: Subject | undefine
   const isMissing = { app: !hasSides, share: !hasCluster, agent: !hasCluster && !hasStrip }
   const kind = subject?.kind === 'task' ? 'agent' : subject?.kind
   if ((kind !== 'app' && kind !== 'share' && kind !== 'agent') || !isMissing[kind] || isSheetOpen) return null
+  // A narrow page has its other apps in the sheet.
+  const only = !isDesktop && !isEmbedded && subject?.kind === 'app' ? subject.id : undefined
   return (
     <div className={styles.subjectPanel} data-kind={kind}>
-      {kind === 'app' ? <Apps /> : kind === 'share' ? <Order /> : <Strip />}
+      {kind === 'app' ? <Apps only={only} /> : kind === 'share' ? <Order /> : <Strip />}
     </div>
   )
 }

@@ -1,11 +1,11 @@
 /** Title and description of a stored run in a list. */
+import { translatedText } from '#content/locales/documentText.ts'
 import { RUNS_TEXTS } from '#content/locales/features/runs.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { Summary } from '#store/persistence/workspace.ts'
 
-export function runTitle({ t, documentLang: lang }: Words, { title }: Summary): string {
-  const text = typeof title === 'object' ? title?.[lang] : title
-  return text || t('scenario.untitled')
+export function runTitle({ t, lang }: Words, { title }: Summary): string {
+  return translatedText(title ?? undefined, lang) || t('scenario.untitled')
 }
 
 /** Size of a run and the time of its last change. */

@@ -1,9 +1,9 @@
 /** The head of a handout: title, summary, lines for name and date, and the link to the lesson. */
 import { LESSONS } from '#content/lessons/index.ts'
+import { documentText } from '#content/locales/documentText.ts'
 import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import { lessonText } from '#model/lesson/text.ts'
 import { isLocalAddress } from '#store/links/publicAddress.ts'
 import { linkOfLesson } from '#store/links/writeLink.ts'
 import { type ReactNode, useCallback } from 'react'
@@ -54,16 +54,16 @@ function Link({ lesson, page, isOriginal }: HeadProps): ReactNode {
 }
 
 export function Head(props: HeadProps): ReactNode {
-  const { t, documentLang: lang } = useWords(HANDOUT_TEXTS)
+  const { t, lang } = useWords(HANDOUT_TEXTS)
   const lessonWords = useWords(LESSON_TEXTS)
   const { id, title: own, summary, subtitle } = props.lesson
   const n = LESSONS.findIndex((entry) => entry.id === id) + 1
-  const title = lessonText(own, lang)
+  const title = documentText(own, lang)
   return (
     <header className={styles.head}>
       <div>
         <h1>{n > 0 ? lessonWords.t('lesson.name', { n, title }) : title}</h1>
-        <p className={styles.written}>{lessonText(summary ?? subtitle, lang)}</p>
+        <p className={styles.written}>{documentText(summary ?? subtitle, lang)}</p>
         <p className={styles.who}>
           {t('name')} <i /> {t('date')} <i />
         </p>

@@ -77,9 +77,9 @@ function PartSheet({ part, n, picture, stop, say, isLined }: PartProps): ReactNo
 }
 
 function Terms({ lesson }: { readonly lesson: Lesson }): ReactNode {
-  const { t, documentLang: lang } = useWords(HANDOUT_TEXTS)
+  const { t, lang, documentLang } = useWords(HANDOUT_TEXTS)
   const other = lang === 'en' ? 'zh' : 'en'
-  const terms = useMemo(() => termsOfParts(lesson, TERMS, lang).flat(), [lesson, lang])
+  const terms = useMemo(() => termsOfParts(lesson, TERMS, documentLang).flat(), [lesson, documentLang])
   if (terms.length === 0) return null
   return (
     <section className={styles.words}>
@@ -109,7 +109,7 @@ export function Sheets({ played, pictures, hasAnswers, isLined, ...head }: Sheet
   const trace = useMemo(() => played?.trace ?? new TraceStore(), [played])
   const sayOf = (n: number): Say => partTexts(words, lesson, trace, n)
   return (
-    <article className={styles.paper} lang={LANGUAGES[words.documentLang].tag}>
+    <article className={styles.paper} lang={LANGUAGES[words.lang].tag}>
       <Head {...head} />
       {lesson.parts.map((part, n) => (
         <PartSheet

@@ -1,5 +1,5 @@
 /** The user's own lessons in the Learn dialog, with buttons to write a new one or open a file. */
-import { lessonText } from '#model/lesson/text.ts'
+import { documentText } from '#content/locales/documentText.ts'
 import { deleteDraft, type Draft, listDrafts, saveDraft } from '#store/authoring/draftStorage.ts'
 import { closeEditor, openDraft, startLesson } from '#store/authoring/editorOpening.ts'
 import { editorOf } from '#store/authoring/editorState.ts'
@@ -39,9 +39,9 @@ function useDrafts() {
 
 export function OwnLessons(): ReactNode {
   const app = useApp()
-  const { t, colon, documentLang: lang } = useEditorWords()
+  const { t, colon, lang } = useEditorWords()
   const { drafts, deleted, remove, restore } = useDrafts()
-  const titleOf = ({ lesson }: Draft): string => lessonText(lesson.title, lang).trim() || UNTITLED[lang]
+  const titleOf = ({ lesson }: Draft): string => documentText(lesson.title, lang).trim() || documentText(UNTITLED, lang)
   return (
     <section className={styles.own} aria-label={t('own')}>
       <h3>{t('own')}</h3>

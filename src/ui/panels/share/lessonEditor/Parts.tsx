@@ -1,6 +1,6 @@
 /** The parts of the draft as a list, of which one is open. */
+import { documentText } from '#content/locales/documentText.ts'
 import type { Lesson, Part, StoredPicture } from '#model/lesson/document.ts'
-import { lessonText } from '#model/lesson/text.ts'
 import { openPart, stopOfPart } from '#store/authoring/editorRun.ts'
 import { changeLesson } from '#store/authoring/editorState.ts'
 import { movePart, removePart } from '#store/authoring/lessonEdits.ts'
@@ -61,7 +61,7 @@ function Order({ lesson, n }: PartProps): ReactNode {
 
 function PartItem({ lesson, n }: PartProps): ReactNode {
   const app = useApp()
-  const { t, number, documentLang: lang } = useEditorWords()
+  const { t, number, lang } = useEditorWords()
   const isOpen = useEditor((state) => state.part === n)
   const { title, text, question, task, goal, picture } = lesson.parts[n] as Part
   const trace = useBranch((branch) => branch.trace)
@@ -72,7 +72,7 @@ function PartItem({ lesson, n }: PartProps): ReactNode {
   useEffect(() => {
     if (isOpen) item.current?.scrollIntoView({ block: 'nearest' })
   }, [isOpen])
-  const summary = [title, text, question?.text].map((one) => lessonText(one, lang).trim()).find(Boolean)
+  const summary = [title, text, question?.text].map((one) => documentText(one, lang).trim()).find(Boolean)
   return (
     <li ref={item} className={styles.part} data-open={isOpen || undefined}>
       <div className={styles.partHead}>

@@ -1,4 +1,5 @@
 /** The editor's text field, and the frame of a question, a task or a goal. */
+import { translatedText } from '#content/locales/documentText.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import type { LessonText } from '#model/lesson/text.ts'
 import { withText } from '#store/authoring/lessonEdits.ts'
@@ -24,16 +25,16 @@ interface TextFieldProps {
 
 export function TextField(field: TextFieldProps): ReactNode {
   const { name, label, isBare, isLong, maxLength, placeholder, value, onChange } = field
-  const lang = useWords().documentLang
+  const { lang, documentLang } = useWords()
   const props = {
     name,
     dir: 'auto',
     autoComplete: 'off',
     placeholder: placeholder ?? (isBare ? label : undefined),
-    value: typeof value === 'object' ? value[lang] : (value ?? ''),
+    value: translatedText(value, lang),
     maxLength: maxLength ?? (isLong ? LESSON_LIMITS.text : LESSON_LIMITS.title),
     onChange: ({ target }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) =>
-      onChange(withText(value, lang, target.value), name),
+      onChange(withText(value, documentLang, target.value), name),
   }
   return (
     <label className={styles.field}>
