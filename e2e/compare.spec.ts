@@ -148,7 +148,7 @@ test.describe('comparing two branches', () => {
     await page.mouse.move(head.x, head.y - 12, { steps: 3 })
     await page.mouse.up()
     await expect(page.getByRole('button', { name: /^Branch: Deliver launch task at/ })).toBeVisible()
-    expect(await delivery.wishes()).toHaveLength(1)
+    expect(await delivery.requests()).toHaveLength(1)
     await expect(compare.region).toBeVisible()
     await expect(compare.region).toContainText('A: Deliver launch task')
   })

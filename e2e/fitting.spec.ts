@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test'
 import { TOUR_TEXTS } from '#content/locales/features/tour.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { settled } from './pages/settled.ts'
-import { textFaults } from './pages/texts.ts'
+import { textProblems } from './pages/texts.ts'
 import { PATIENCE } from './slow.ts'
 import { expect, test } from './test.ts'
 
@@ -59,7 +59,7 @@ for (const lang of ['en', 'zh'] as const) {
           await mesoscope.drawn()
           // A panel may still be loading on a slow machine: only a fault that stays counts.
           await expect(async () => {
-            faults[state] = await textFaults(page)
+            faults[state] = await textProblems(page)
             expect(faults[state]).toEqual([])
           })
             .toPass({ timeout: 3000 * PATIENCE })

@@ -222,17 +222,17 @@ test.describe('a live cluster', () => {
     await server.post('live/clock', { advanceMs: 10_000 })
     const session = await (await fetch(new URL('live', server.url))).text()
     await server.stop()
-    const [told, link] = [
+    const [output, link] = [
       ['run', '-', '--format', 'jsonl'],
       ['link', '-'],
     ].map((words) => headless(words, session))
-    expect(told).toContain('"task":"hello","agent":"private-')
-    expect(told).toContain('"state":"TASK_FINISHED"')
-    expect(told).toContain('"name":"POST /v2/apps"')
+    expect(output).toContain('"task":"hello","agent":"private-')
+    expect(output).toContain('"state":"TASK_FINISHED"')
+    expect(output).toContain('"name":"POST /v2/apps"')
     await page.goto(`/${link?.trim() ?? ''}`)
     await page.evaluate(() => window.mesoscope.ready)
     const lines = await page.evaluate(() => window.mesoscope.lines(0, 1_000_000))
-    expect(lines.trimEnd() === told?.trimEnd()).toBe(true)
+    expect(lines.trimEnd() === output?.trimEnd()).toBe(true)
   })
 })
 

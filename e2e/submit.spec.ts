@@ -12,8 +12,10 @@ test.describe('submitting an app', () => {
     await submit.type('submit.mem', '32')
     await submit.send()
     const text = await mesoscope.page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))
-    const told = text.split('\n').filter((line) => line.includes('"type":"task"') && line.includes('"seenBy":"client"'))
-    expect(told.some((line) => line.includes('by-form') && line.includes('TASK_RUNNING'))).toBe(true)
+    const reported = text
+      .split('\n')
+      .filter((line) => line.includes('"type":"task"') && line.includes('"seenBy":"client"'))
+    expect(reported.some((line) => line.includes('by-form') && line.includes('TASK_RUNNING'))).toBe(true)
     await mesoscope.button('command.toEnd').click()
     await expect(mesoscope.apps).toContainText('/by-form')
   })

@@ -40,7 +40,7 @@ export class DeliveryPage {
   }
 
   /** The `deliverAt` actions of the scenario. */
-  async wishes(): Promise<readonly { readonly atMs: number; readonly deliverMs: number }[]> {
+  async requests(): Promise<readonly { readonly atMs: number; readonly deliverMs: number }[]> {
     const { scenario } = await this.mesoscope.state()
     const actions = typeof scenario === 'string' ? [] : (scenario.actions ?? [])
     return actions.flatMap((action) =>

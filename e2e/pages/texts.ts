@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test'
 
 /** Returns one line for each fault, for example `stacked: "Marathon" on "Master"`. */
-export function textFaults(page: Page): Promise<readonly string[]> {
+export function textProblems(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     type Point = readonly [x: number, y: number]
     type Quad = readonly [Point, Point, Point, Point]

@@ -63,14 +63,14 @@ describe.skipIf(!isInstalled)('the page in Safari’s engine', () => {
     await browser.open(server.url)
     await browser.click(STORY_TEXTS.en.follow)
     const steps = Array.from({ length: 12 }, (_, k) => written('en', STORY_TEXTS.en.step, { n: k + 1, count: 12 }))
-    const told = new Set<string>()
+    const result = new Set<string>()
     // Each press finishes a message in flight, or continues to the next one.
-    for (let presses = 0; presses < 40 && told.size < steps.length; presses += 1) {
+    for (let presses = 0; presses < 40 && result.size < steps.length; presses += 1) {
       const text = await browser.run(() => document.querySelector('#story')?.textContent ?? '')
-      for (const step of steps) if (new RegExp(`${step}(?!\\d)`).test(text)) told.add(step)
+      for (const step of steps) if (new RegExp(`${step}(?!\\d)`).test(text)) result.add(step)
       await browser.press('ArrowRight')
     }
-    expect([...told]).toEqual(steps)
+    expect([...result]).toEqual(steps)
     await browser.press('End')
     await browser.says(STORY_TEXTS.en['door.decide'])
   })

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { jsonMistake, sameJson } from './json.ts'
+import { jsonError, sameJson } from './json.ts'
 
 describe('jsonMistake', () => {
   it.each([
@@ -16,7 +16,7 @@ describe('jsonMistake', () => {
     ['01', 'line 1, column 2: expected the end of the text, found "1"'],
     ['nul', 'line 1, column 1: expected a value, found "n"'],
   ])('reports the position at which %j stops being JSON', (text, sentence) => {
-    expect(jsonMistake(text)).toBe(`not JSON at ${sentence}`)
+    expect(jsonError(text)).toBe(`not JSON at ${sentence}`)
   })
 
   it('accepts the same texts as JSON.parse', () => {
@@ -34,7 +34,7 @@ describe('jsonMistake', () => {
         const place = at % (text.length + 1)
         return text.slice(0, place) + put + text.slice(place + 1)
       })
-    fc.assert(fc.property(fc.oneof(fc.json(), broken), (text) => (jsonMistake(text) === null) === isJson(text)))
+    fc.assert(fc.property(fc.oneof(fc.json(), broken), (text) => (jsonError(text) === null) === isJson(text)))
   })
 })
 

@@ -57,7 +57,7 @@ class ScanError {
 }
 
 /** The first syntax error as an English sentence, or null if the text is JSON. */
-export function jsonMistake(text: string): string | null {
+export function jsonError(text: string): string | null {
   const error = jsonSyntaxError(text)
   if (error === null) return null
   const { line, column, expected, found } = error

@@ -19,6 +19,6 @@ const STEPS = 400_000
 export function benchMachines(place: CliContext, nowMs: () => number): readonly BenchRow[] {
   const inNode = benchCharts(replayCases(documents()), nowMs, { steps: STEPS })
   const inWorker = benchPage(place, 'machines', JSON.stringify({ documents: documents(), steps: STEPS }))
-  const told = (where: string) => (row: BenchRow) => ({ ...row, case: `${where}: ${row.case}` })
-  return [...inNode.map(told('Node')), ...inWorker.map(told("Chromium's worker"))]
+  const labelled = (where: string) => (row: BenchRow) => ({ ...row, case: `${where}: ${row.case}` })
+  return [...inNode.map(labelled('Node')), ...inWorker.map(labelled("Chromium's worker"))]
 }

@@ -208,10 +208,10 @@ describe('the package, installed in an empty folder', () => {
     try {
       const line = await new Promise<string>((resolve) => server.stdout.once('data', (text) => resolve(String(text))))
       const env = { ...clean(), MARATHON: /http:\/\/[^/]+/.exec(line)?.[0] ?? '' }
-      const told = (name: string) =>
+      const described = (name: string) =>
         spawnSync(process.execPath, [name], { cwd: folder, env, encoding: 'utf8', timeout: 60_000 }).stdout
-      expect(told('balancer.mjs')).toBe('backends: 2\n')
-      expect(told('scheduler.mjs')).toBe('hello-1 TASK_STARTING\nhello-1 TASK_RUNNING\nhello-1 TASK_FINISHED\n')
+      expect(described('balancer.mjs')).toBe('backends: 2\n')
+      expect(described('scheduler.mjs')).toBe('hello-1 TASK_STARTING\nhello-1 TASK_RUNNING\nhello-1 TASK_FINISHED\n')
     } finally {
       server.kill()
     }
@@ -227,8 +227,8 @@ describe('the package, installed in an empty folder', () => {
 
   it('can be imported by a test suite', () => {
     writeFileSync(path.join(folder, 'theirs.js'), THEIRS)
-    const told = JSON.parse(start(process.execPath, ['theirs.js'])) as unknown
-    expect(told).toEqual({ waiting: true, why: 'InsufficientCpus', running: 0, last: 'halted' })
+    const described = JSON.parse(start(process.execPath, ['theirs.js'])) as unknown
+    expect(described).toEqual({ waiting: true, why: 'InsufficientCpus', running: 0, last: 'halted' })
   })
 
   it('has types: a strict program with one error has exactly one type error', () => {

@@ -54,7 +54,7 @@ async function dispatch(words: readonly string[], place: CliContext): Promise<nu
  * Prints a bug of the program, as opposed to an error of the user, in one line; MESOSCOPE_DEBUG=1 adds the stack
  * trace.
  */
-function ownFault(error: unknown): number {
+function internalError(error: unknown): number {
   const message = error instanceof Error ? error.message : String(error)
   printNote(`mesoscope failed: ${message.split('\n')[0]?.slice(0, 300)}`)
   if (process.env['MESOSCOPE_DEBUG']) console.error(error)
@@ -70,7 +70,7 @@ export async function main(words: readonly string[], place: CliContext): Promise
   try {
     return await dispatch(words, place)
   } catch (error) {
-    if (!(error instanceof Problem)) return ownFault(error)
+    if (!(error instanceof Problem)) return internalError(error)
     for (const line of error.lines) printNote(line)
     return error.exit
   }

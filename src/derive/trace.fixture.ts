@@ -24,11 +24,11 @@ export class Story {
     return this
   }
 
-  send(from: string, to: string, name: string, latency: number | null, told: RecordOptions = {}): number {
+  send(from: string, to: string, name: string, latency: number | null, options: RecordOptions = {}): number {
     const n = (this.counts.get(from) ?? 0) + 1
     this.counts.set(from, n)
     const due = latency === null ? null : this.now + latency
-    const { depth = 1, step = 0, cause = -1, body = {} } = told
+    const { depth = 1, step = 0, cause = -1, body = {} } = options
     const row = { at: this.now, from, to, name, depth, step }
     return this.recorder.add({ ...row, type: 'sent', cause, link: n, due, body })
   }
@@ -44,15 +44,15 @@ export class Story {
   }
 
   /** Sends a message, waits for its latency and delivers it; returns the ordinal of the delivery. */
-  pass(from: string, to: string, name: string, latency: number, told: RecordOptions = {}): number {
-    const sent = this.send(from, to, name, latency, told)
+  pass(from: string, to: string, name: string, latency: number, options: RecordOptions = {}): number {
+    const sent = this.send(from, to, name, latency, options)
     this.now += latency
-    return this.end(sent, 'delivered', { from, to, name, ...told })
+    return this.end(sent, 'delivered', { from, to, name, ...options })
   }
 
-  lose(from: string, to: string, name: string, told: RecordOptions = {}): number {
-    const sent = this.send(from, to, name, null, told)
-    return this.end(sent, 'lost', { from, to, name, ...told })
+  lose(from: string, to: string, name: string, options: RecordOptions = {}): number {
+    const sent = this.send(from, to, name, null, options)
+    return this.end(sent, 'lost', { from, to, name, ...options })
   }
 
   state(of: string, to: string, event = 'start', cause = -1): number {
@@ -149,8 +149,8 @@ function begin(story: Story): void {
 /** Adds a status update on its way from the executor to the client. */
 function update(story: Story, state: string, cause: number): void {
   const d = 'driver:marathon'
-  const told = { step: 9, cause }
-  const at = story.pass('execdriver:t1@agent-1', 'agent-1', 'StatusUpdateMessage', 2, told)
+  const options = { step: 9, cause }
+  const at = story.pass('execdriver:t1@agent-1', 'agent-1', 'StatusUpdateMessage', 2, options)
   story.waiting('agent-1', 't1', 1)
   const on = story.pass('agent-1', 'master', 'StatusUpdateMessage', 3, { step: 10, cause: at })
   const up = story.pass('master', d, 'StatusUpdateMessage', 4, { step: 11, cause: on })

@@ -70,10 +70,10 @@ class Follower {
 }
 
 /** Performs an action that is a request, and advances the session until the answer arrives. */
-export function ask(session: Session, wish: ActionRequest, requester = 'client'): Result<Outcome, Refusal> {
+export function ask(session: Session, actionRequest: ActionRequest, requester = 'client'): Result<Outcome, Refusal> {
   const follower = new Follower(requester)
   const watch = follower.watch(session.records)
-  const done = session.perform(wish, watch)
+  const done = session.perform(actionRequest, watch)
   if (!done.ok) return done
   session.advanceUntil(() => follower.answer !== null || follower.isLost, PATIENCE_MS, watch)
   const { answer } = follower

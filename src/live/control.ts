@@ -22,7 +22,7 @@ function issuesText(issues: readonly ParseIssue[]): string {
 }
 
 function refusal(error: Refusal): Reply {
-  if (error.why === 'mistaken') return message(422, issuesText(error.issues), { issues: error.issues })
+  if (error.why === 'invalid') return message(422, issuesText(error.issues), { issues: error.issues })
   return message(error.why === 'full' ? 507 : 422, error.message)
 }
 
@@ -38,7 +38,7 @@ function jsonOf({ body }: Asked): Json | null {
   }
 }
 
-function isWish(value: unknown): value is ActionRequest {
+function isActionRequest(value: unknown): value is ActionRequest {
   return isPlainObject(value) && typeof value['do'] === 'string' && !Object.hasOwn(value, 'atMs')
 }
 
@@ -51,16 +51,16 @@ function awaitCrash(session: Session, { framework }: ActionRequest): void {
 /** Performs a list of actions in order. The first refused action ends it; the earlier ones stay done. */
 function perform(cluster: Cluster, value: unknown): Reply {
   const { session } = cluster
-  const wishes = Array.isArray(value) ? (value as readonly unknown[]) : [value]
-  if (wishes.length === 0 || !wishes.every(isWish))
+  const requests = Array.isArray(value) ? (value as readonly unknown[]) : [value]
+  if (requests.length === 0 || !requests.every(isActionRequest))
     return message(
       422,
       'expected an action of a scenario without atMs, or a list of them: { "do": "crashAgent", "agent": "private-1" }',
     )
   const done: { readonly atMs: number; readonly record: number }[] = []
-  for (const wish of wishes) {
-    if (wish.do === 'restartScheduler') awaitCrash(session, wish)
-    const result = session.perform(wish)
+  for (const request of requests) {
+    if (request.do === 'restartScheduler') awaitCrash(session, request)
+    const result = session.perform(request)
     if (!result.ok) {
       const reply = refusal(result.error)
       return { ...reply, json: { ...(reply.json as object), ...(Array.isArray(value) ? { done } : {}) } }
@@ -83,14 +83,14 @@ function* advancing(cluster: Cluster, session: Session, byMs: number, setClock: 
 }
 
 function setClock(cluster: Cluster, value: unknown, wallMs: number): Response {
-  const wish = isPlainObject(value) ? value : {}
-  const { speed, paused, advanceMs, ...rest } = wish
+  const request = isPlainObject(value) ? value : {}
+  const { speed, paused, advanceMs, ...rest } = request
   const isSpeed = speed === undefined || (typeof speed === 'number' && speed > 0 && speed <= FASTEST)
   const isJump =
     advanceMs === undefined ||
     (Number.isInteger(advanceMs) && Number(advanceMs) >= 0 && Number(advanceMs) <= LONGEST_JUMP_MS)
   const isPaused = paused === undefined || typeof paused === 'boolean'
-  if (!isSpeed || !isJump || !isPaused || Object.keys(rest).length > 0 || Object.keys(wish).length === 0)
+  if (!isSpeed || !isJump || !isPaused || Object.keys(rest).length > 0 || Object.keys(request).length === 0)
     return message(
       422,
       `expected { "speed": above 0 to ${FASTEST} }, { "paused": true or false } or { "advanceMs": 0 to ${LONGEST_JUMP_MS} }`,

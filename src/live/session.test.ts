@@ -65,7 +65,7 @@ describe('a session', () => {
     const live = session()
     live.advance(3000)
     expect(live.perform({ do: 'crashAgent', agent: 'nobody' })).toMatchObject({
-      error: { why: 'mistaken', issues: [{ path: '/agent' }] },
+      error: { why: 'invalid', issues: [{ path: '/agent' }] },
     })
     expect(live.perform({ do: 'restartAgent', agent: 'node-1' })).toMatchObject({ error: { why: 'impossible' } })
     expect(live.document().actions).toBe(undefined)

@@ -30,11 +30,11 @@ export interface Done {
 }
 
 export type Refusal =
-  | { readonly why: 'mistaken'; readonly issues: readonly ParseIssue[] }
+  | { readonly why: 'invalid'; readonly issues: readonly ParseIssue[] }
   | { readonly why: 'impossible' | 'full'; readonly message: string }
 
 export function refusalText(refusal: Refusal): string {
-  if (refusal.why !== 'mistaken') return refusal.message
+  if (refusal.why !== 'invalid') return refusal.message
   return refusal.issues.map(({ message }) => message).join('; ')
 }
 
@@ -89,8 +89,8 @@ export class Session extends LiveRun {
    * Performs an action in the next millisecond. `watch` is called for its record and all later ones of that
    * millisecond.
    */
-  perform(wish: ActionRequest, watch?: RecordWatcher): Result<Done, Refusal> {
-    const action = this.timed(wish)
+  perform(request: ActionRequest, watch?: RecordWatcher): Result<Done, Refusal> {
+    const action = this.timed(request)
     const entry = this.plannedAt.has(action.atMs) ? { action } : this.growth.log.entryFor(action)
     // A repetition is valid, because the call that it repeats was.
     const read = 'repeat' in entry ? ok([action]) : this.read(action)
@@ -102,8 +102,8 @@ export class Session extends LiveRun {
   }
 
   /** Why a list of actions is invalid or does not fit, or null. Performs none of them. */
-  whyInvalid(wishes: readonly ActionRequest[]): Refusal | null {
-    const actions = wishes.map((wish) => this.timed(wish))
+  whyInvalid(requests: readonly ActionRequest[]): Refusal | null {
+    const actions = requests.map((request) => this.timed(request))
     for (const action of actions) {
       const read = this.read(action)
       if (!read.ok) return read.error
@@ -112,8 +112,8 @@ export class Session extends LiveRun {
   }
 
   /** Why an action would be refused now, or null. */
-  whyRefused(wish: ActionRequest): Refusal | null {
-    const read = this.read(this.timed(wish))
+  whyRefused(request: ActionRequest): Refusal | null {
+    const read = this.read(this.timed(request))
     return read.ok ? this.whyNotAll(read.value) : read.error
   }
 
@@ -139,9 +139,9 @@ export class Session extends LiveRun {
   }
 
   /** Completes the current millisecond, and returns the action for the next one. */
-  private timed(wish: ActionRequest): Action {
+  private timed(request: ActionRequest): Action {
     this.advance(this.now)
-    return { atMs: this.now + 1, ...wish } as unknown as Action
+    return { atMs: this.now + 1, ...request } as unknown as Action
   }
 
   private roomFor(entries: readonly LogEntry[]): Refusal | null {
@@ -156,9 +156,9 @@ export class Session extends LiveRun {
     return message === undefined ? null : { why: 'impossible', message }
   }
 
-  private commit(entry: LogEntry, action: Action, unfolded: readonly Action[], watch?: RecordWatcher): Done {
+  private commit(entry: LogEntry, action: Action, expanded: readonly Action[], watch?: RecordWatcher): Done {
     this.growth.add(entry)
-    for (const one of unfolded) this.run.append(one)
+    for (const one of expanded) this.run.append(one)
     const record = this.records
     this.advance(action.atMs, undefined, watch)
     this.onAction(action)
@@ -169,7 +169,7 @@ export class Session extends LiveRun {
   private read(action: Action): Result<readonly Action[], Refusal> {
     if ('repeats' in action)
       return err({
-        why: 'mistaken',
+        why: 'invalid',
         issues: [{ path: '/repeats', message: 'a live cluster takes one call at a time' }],
       })
     const { frameworks, addedAgents } = this.growth
@@ -178,6 +178,6 @@ export class Session extends LiveRun {
     if (read.ok) return ok(read.value.scenario.actions.filter(({ atMs }) => atMs === action.atMs))
     const own = `/actions/${earlier.length}`
     const issues = read.error.map(({ path, message }) => ({ path: path.replace(own, '') || '/', message }))
-    return err({ why: 'mistaken', issues })
+    return err({ why: 'invalid', issues })
   }
 }

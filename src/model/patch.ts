@@ -113,13 +113,13 @@ export function applyPatch(root: unknown, operations: readonly PatchOperation[])
 export function parsePatch(value: unknown): Result<readonly PatchOperation[], PatchIssue> {
   if (!Array.isArray(value)) return err(withError({ operation: 0 }, coded('patchNoList')))
   for (const [operation, one] of value.entries()) {
-    const error = operationMistake(one)
+    const error = operationError(one)
     if (error !== null) return err(withError({ operation }, error))
   }
   return ok(value as readonly PatchOperation[])
 }
 
-function operationMistake(one: unknown): CodedError | null {
+function operationError(one: unknown): CodedError | null {
   if (!isPlainObject(one) || typeof one['path'] !== 'string') return coded('patchBadOperation')
   const op = one['op']
   if (op === 'remove') return null

@@ -68,8 +68,8 @@ export function mannerOf(environment: Environment = {}): ProcessManner {
 
 /** The subset of the environment that sets the behaviour, or undefined if there is none. */
 export function mannerIn(environment: Environment = {}): Environment | undefined {
-  const told = Object.values(MANNER_VARIABLES).filter((name) => name in environment)
-  return told.length === 0 ? undefined : Object.fromEntries(told.map((name) => [name, environment[name] ?? '']))
+  const present = Object.values(MANNER_VARIABLES).filter((name) => name in environment)
+  return present.length === 0 ? undefined : Object.fromEntries(present.map((name) => [name, environment[name] ?? '']))
 }
 
 /** Command for a task of a plain framework. `processOf` parses it back to the same script. */

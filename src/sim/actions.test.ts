@@ -337,8 +337,8 @@ describe('an action', () => {
     [BCS, 'restartDaemon', { agent: 'node-1' }],
   ] as const)('that cannot be says why: %#', (document, name, keys) => {
     const lines = linesOf(document, [actionOf(AT, name, keys)])
-    const told = lines.filter((line) => line.includes(' action ') && line.startsWith(String(AT)))
-    expect(told.map((line) => / impossible=(.+)/.exec(line)?.[1] ?? line)).toEqual([
+    const result = lines.filter((line) => line.includes(' action ') && line.startsWith(String(AT)))
+    expect(result.map((line) => / impossible=(.+)/.exec(line)?.[1] ?? line)).toEqual([
       expect.not.stringMatching(/ action /),
     ])
     const rest = (all: readonly string[]) =>

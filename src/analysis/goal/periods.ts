@@ -6,7 +6,7 @@ import { appTimeline, type JudgedRun } from './judgedRun.ts'
 import type { StateCondition } from './states.ts'
 
 type PeriodCondition = Exclude<GoalCondition, StateCondition>
-type Of<Kind> = Extract<PeriodCondition, { kind: Kind }>
+type ConditionOf<Kind> = Extract<PeriodCondition, { kind: Kind }>
 
 const MET: ItemVerdict = { met: true }
 const MINUTE_MS = 60_000
@@ -18,7 +18,7 @@ function availableIn({ tasks, tasksOmitted, running, unhealthy }: AppPoint): num
   return tasks.filter(({ condition, healthy, lacks }) => condition === 'Running' && healthy !== false && !lacks).length
 }
 
-function available({ app, count, fromMs }: Of<'available'>, run: JudgedRun, untilMs: number): ItemVerdict {
+function available({ app, count, fromMs }: ConditionOf<'available'>, run: JudgedRun, untilMs: number): ItemVerdict {
   const steps = appHistory(run, app, availableIn) ?? []
   // Without a time, the period begins when the app first has that many instances.
   const start = fromMs ?? steps.find((step) => (step.count ?? 0) >= count)?.atMs ?? untilMs
@@ -27,7 +27,11 @@ function available({ app, count, fromMs }: Of<'available'>, run: JudgedRun, unti
   return low ? { met: false, finding: { is: 'dropped', count: low.count ?? 0, atMs: Math.max(low.atMs, start) } } : MET
 }
 
-function noEnds({ kind, app, fromMs = 0 }: Of<'noFailures' | 'noKills'>, run: JudgedRun, untilMs: number): ItemVerdict {
+function noEnds(
+  { kind, app, fromMs = 0 }: ConditionOf<'noFailures' | 'noKills'>,
+  run: JudgedRun,
+  untilMs: number,
+): ItemVerdict {
   const states = kind === 'noKills' ? KILLED : FAILED
   const end = taskRecords(run).find((record) => {
     const isInPeriod = record.at >= fromMs && record.at <= untilMs
@@ -36,7 +40,7 @@ function noEnds({ kind, app, fromMs = 0 }: Of<'noFailures' | 'noKills'>, run: Ju
   return end ? { met: false, finding: { is: kind === 'noKills' ? 'killed' : 'failed', atMs: end.at } } : MET
 }
 
-function declines({ count, fromMs = 0 }: Of<'declines'>, run: JudgedRun, untilMs: number): ItemVerdict {
+function declines({ count, fromMs = 0 }: ConditionOf<'declines'>, run: JudgedRun, untilMs: number): ItemVerdict {
   const times = declineTimes(run).filter((atMs) => atMs >= fromMs && atMs <= untilMs)
   const atMs = times.find((first, i) => (times[i + count] ?? Infinity) < first + MINUTE_MS)
   if (atMs === undefined) return MET

@@ -10,7 +10,7 @@ function imported(...documents) {
   const { document, notes } = gathered(documents.map((one) => ({ name: 'file', found: recognise(one) })))
   const scenario = { ...document, untilMs: 30_000 }
   expect(scenarioWarnings(scenario, parseScenario(scenario).value, 30_000)).toEqual([])
-  return { scenario, notes: notes.all().map(({ key }) => key), told: explainAt(scenario, '/web', 30_000) }
+  return { scenario, notes: notes.all().map(({ key }) => key), result: explainAt(scenario, '/web', 30_000) }
 }
 
 const WEB = { id: '/web', cmd: 'serve', cpus: 1, mem: 2048 }
@@ -32,8 +32,8 @@ const unused = (mem, timestamp, reason = 'InsufficientMemory') => ({
 describe('the unused offers of an imported queue', () => {
   it('become the agents, so that the app waits for the reported reason', () => {
     const lastUnusedOffers = [unused(500, '2020-01-01T00:01:00Z'), unused(9000, '2020-01-01T00:00:00Z')]
-    const { told, notes } = imported({ queue: [{ app: WEB, lastUnusedOffers }] })
-    expect(told).toMatchObject({
+    const { result, notes } = imported({ queue: [{ app: WEB, lastUnusedOffers }] })
+    expect(result).toMatchObject({
       waiting: true,
       why: 'InsufficientMemory',
       facts: { agent: 'node1.example', offered: '500', reported: 'InsufficientMemory' },
@@ -44,8 +44,8 @@ describe('the unused offers of an imported queue', () => {
   it('keep their attributes, and go to the waiting apps before the others', () => {
     const app = { ...WEB, constraints: [['rack', 'IS', 'b']] }
     const queue = [{ app, lastUnusedOffers: [unused(4096, '', 'UnfulfilledConstraint')] }]
-    const { told, scenario } = imported({ apps: [{ id: '/db', cmd: 'serve' }, app] }, { queue })
-    expect(told.why).toBe('UnfulfilledConstraint')
+    const { result, scenario } = imported({ apps: [{ id: '/db', cmd: 'serve' }, app] }, { queue })
+    expect(result.why).toBe('UnfulfilledConstraint')
     expect(scenario.actions.map((action) => action.app.id)).toEqual(['/web', '/db'])
   })
 })
@@ -56,14 +56,14 @@ describe('an imported lastTaskFailure', () => {
   const app = { ...WEB, lastTaskFailure }
 
   it.each([{ app }, { id: '/', apps: [app], groups: [] }])('is shown as reported: %#', (document) => {
-    const { told, notes } = imported(document)
-    expect(told.failures).toMatchObject({ count: 1, state: 'TASK_FAILED', message, kind: 'pull', reported: true })
-    expect([told.fixes, notes]).toEqual([[], ['failed']])
+    const { result, notes } = imported(document)
+    expect(result.failures).toMatchObject({ count: 1, state: 'TASK_FAILED', message, kind: 'pull', reported: true })
+    expect([result.fixes, notes]).toEqual([[], ['failed']])
   })
 
   it('is ignored if the app has changed since', () => {
     const versionInfo = { lastConfigChangeAt: '2020-02-01T00:00:00.000Z' }
-    expect(imported({ app: { ...app, versionInfo } }).told.failures).toBeNull()
+    expect(imported({ app: { ...app, versionInfo } }).result.failures).toBeNull()
   })
 
   it('loses its message when the scenario is shared', () => {
@@ -81,7 +81,7 @@ it('an unused mount disk of a dump takes a volume', () => {
     frameworks: [{ id: 'f1', name: 'marathon', role: 'prod', tasks: [] }],
   }
   const volumes = [{ containerPath: 'data', mode: 'RW', persistent: { type: 'mount', size: 1000 } }]
-  const { scenario, told } = imported(state, { ...WEB, container: { type: 'MESOS', volumes } })
+  const { scenario, result } = imported(state, { ...WEB, container: { type: 'MESOS', volumes } })
   expect(scenario.agents[0].resources).toContain('disk:100;disk[MOUNT:/dcos/volume0]:5000')
-  expect(told.instances.running).toBe(1)
+  expect(result.instances.running).toBe(1)
 })

@@ -7,8 +7,8 @@ import type { Budget } from './budget.ts'
 import { findFixes } from './fixes.ts'
 
 export function withFixes<S extends Subject>(explanation: Explanation<S>, remedies: Remedies) {
-  const { facts, asks, agents, ...told } = explanation
-  return { ...told, ...remedies, facts, asks, agents }
+  const { facts, asks, agents, ...rest } = explanation
+  return { ...rest, ...remedies, facts, asks, agents }
 }
 
 export function explainWithFixes<S extends Subject>(

@@ -13,14 +13,14 @@ const deeds = ({ fixes }) => fixes.map(({ does }) => does)
 /** Explains /web, and checks in a separate run that with each fix all instances stay up without a new failure. */
 function ask(given, seconds) {
   const document = { ...given, untilMs: seconds * 1000 }
-  const told = explainAt(document, '/web', seconds * 1000)
-  for (const { change, launchesAtMs, does } of told.fixes) {
+  const result = explainAt(document, '/web', seconds * 1000)
+  for (const { change, launchesAtMs, does } of result.fixes) {
     const untilMs = Math.max(launchesAtMs, seconds * 1000) + 90_000
     const later = explain(momentOf({ ...applyPatch(document, change).value, untilMs }, untilMs), { app: '/web' })
     expect(later.instances.running, does).toBeGreaterThan(0)
     expect(later.failures?.atMs ?? 0, does).toBeLessThanOrEqual(launchesAtMs)
   }
-  return told
+  return result
 }
 
 describe('an app in a crash loop', () => {
@@ -41,9 +41,9 @@ describe('an app in a crash loop', () => {
   })
 
   it.each([200, 290])('is called broken at %i s, and gets no false cure', (seconds) => {
-    const told = ask(document, seconds)
-    expect(told).toMatchObject({ failures: { broken: true, reason: null }, fixes: [], launchesAnywayAtMs: null })
-    expect(told.failures.count).toBeGreaterThan(10)
+    const result = ask(document, seconds)
+    expect(result).toMatchObject({ failures: { broken: true, reason: null }, fixes: [], launchesAnywayAtMs: null })
+    expect(result.failures.count).toBeGreaterThan(10)
   })
 
   it.each([
@@ -55,8 +55,8 @@ describe('an app in a crash loop', () => {
   })
 
   it('gets no room that it would only crash in', () => {
-    const told = ask(cluster([AGENT], [web({ cpus: 8, cmd: 'sleep 2; exit 3' })]), 30)
-    expect(told).toMatchObject({ why: 'InsufficientCpus', fixes: [], failsAnyway: 'Command exited with status 3' })
+    const result = ask(cluster([AGENT], [web({ cpus: 8, cmd: 'sleep 2; exit 3' })]), 30)
+    expect(result).toMatchObject({ why: 'InsufficientCpus', fixes: [], failsAnyway: 'Command exited with status 3' })
   })
 
   it('has no failures after an update, and recovers after a single one', () => {
@@ -84,9 +84,9 @@ describe('the first fix', () => {
     [{ container: DOCKER }, 90],
     [{ instances: 3 }, 45],
   ])('of a process that outgrows its limit is more memory: %j at %i s', (app, seconds) => {
-    const told = ask(cluster([AGENT], [web({ env: { MESOSCOPE_MEMORY: '900' }, ...app })]), seconds)
-    expect(told.failures).toMatchObject({ kind: 'memory', broken: false })
-    expect(told.fixes).toMatchObject([{ does: 'moreMemory', facts: { mb: 1024 } }])
+    const result = ask(cluster([AGENT], [web({ env: { MESOSCOPE_MEMORY: '900' }, ...app })]), seconds)
+    expect(result.failures).toMatchObject({ kind: 'memory', broken: false })
+    expect(result.fixes).toMatchObject([{ does: 'moreMemory', facts: { mb: 1024 } }])
   })
 
   it('adds an agent if none has that much memory', () => {
@@ -94,19 +94,19 @@ describe('the first fix', () => {
   })
 
   it.each([100_000, 400_000])('of a pull of %i ms is a longer timeout, which the facts name', (imagePullMs) => {
-    const told = ask(cluster([{ ...AGENT, imagePullMs }], [web({ container: DOCKER })]), 300)
-    expect(told).toMatchObject({
+    const result = ask(cluster([{ ...AGENT, imagePullMs }], [web({ container: DOCKER })]), 300)
+    expect(result).toMatchObject({
       why: 'Pulling',
       facts: { timeout: 'executorRegistrationTimeoutMs', timeoutMs: 60_000 },
       failures: { reason: 'REASON_EXECUTOR_REGISTRATION_TIMEOUT', count: 4 },
     })
-    expect(deeds(told)).toEqual(['longerRegistration'])
+    expect(deeds(result)).toEqual(['longerRegistration'])
   })
 
   it('is a longer launch timeout if Marathon gives up first', () => {
     const agent = { ...AGENT, imagePullMs: 400_000, flags: { executorRegistrationTimeoutMs: 900_000 } }
-    const told = ask(cluster([agent], [web({ container: DOCKER })]), 360)
-    expect([told.failures.kind, deeds(told)[0]]).toEqual(['overdue', 'longerLaunch'])
+    const result = ask(cluster([agent], [web({ container: DOCKER })]), 360)
+    expect([result.failures.kind, deeds(result)[0]]).toEqual(['overdue', 'longerLaunch'])
   })
 
   it.each([
@@ -116,18 +116,18 @@ describe('the first fix', () => {
     ['MESOS_HTTP', 360, 200],
   ])('of a slow start (%s, %i s) is a longer grace period, at %i s', (protocol, start, seconds) => {
     const check = { protocol, path: '/', gracePeriodSeconds: 120, intervalSeconds: 5, timeoutSeconds: 3 }
-    const told = ask(
+    const result = ask(
       cluster([AGENT], [web({ env: { MESOSCOPE_HEALTHY_AFTER: `${start}` }, healthChecks: [check] })]),
       seconds,
     )
-    expect(told.why).toBe('Unhealthy')
-    expect(told.failures?.kind).toBe(seconds > 140 ? 'health' : undefined)
-    expect(deeds(told)).toEqual(['longerGrace', 'dropHealthChecks'])
+    expect(result.why).toBe('Unhealthy')
+    expect(result.failures?.kind).toBe(seconds > 140 ? 'health' : undefined)
+    expect(deeds(result)).toEqual(['longerGrace', 'dropHealthChecks'])
   })
 
   it('of a broken agent is its repair', () => {
-    const told = ask(cluster([AGENT], [{ atMs: 0, do: 'failLaunches', step: 'start', agent: 'a' }, web({})]), 60)
-    expect([told.failures.broken, deeds(told)]).toEqual([false, ['repairAgent']])
+    const result = ask(cluster([AGENT], [{ atMs: 0, do: 'failLaunches', step: 'start', agent: 'a' }, web({})]), 60)
+    expect([result.failures.broken, deeds(result)]).toEqual([false, ['repairAgent']])
   })
 })
 
@@ -152,8 +152,8 @@ describe('what a service has left behind', () => {
     })
 
   it('is released first if it is a reservation', () => {
-    const told = ask(after('teardown'), 80)
-    expect([told.why, told.facts.orphaned, deeds(told)[0]]).toEqual(['OtherRole', 'store', 'unreserve'])
+    const result = ask(after('teardown'), 80)
+    expect([result.why, result.facts.orphaned, deeds(result)[0]]).toEqual(['OtherRole', 'store', 'unreserve'])
   })
 
   it.each([
@@ -171,8 +171,12 @@ describe('what a service has left behind', () => {
   })
 
   it('is named if the scheduler was only killed', () => {
-    const told = ask(after('crashScheduler'), 80)
-    expect([told.why, told.facts.abandoned, deeds(told)[0]]).toEqual(['InsufficientCpus', 'store', 'removeAbandoned'])
+    const result = ask(after('crashScheduler'), 80)
+    expect([result.why, result.facts.abandoned, deeds(result)[0]]).toEqual([
+      'InsufficientCpus',
+      'store',
+      'removeAbandoned',
+    ])
   })
 })
 
@@ -202,9 +206,9 @@ describe('a volume of type mount or path', () => {
   }
 
   it.each(['mount', 'path'])('waits for a %s disk, and fits on the root disk or a new agent', (type) => {
-    const told = ask(withDisks('', { type, size: 5000 }), 60)
-    expect(told).toMatchObject({ why: 'InsufficientDisk', facts: { disk: type, needed: '5000' } })
-    expect(deeds(told)).toEqual(['rootVolume', 'addAgentWithDisk'])
+    const result = ask(withDisks('', { type, size: 5000 }), 60)
+    expect(result).toMatchObject({ why: 'InsufficientDisk', facts: { disk: type, needed: '5000' } })
+    expect(deeds(result)).toEqual(['rootVolume', 'addAgentWithDisk'])
   })
 
   it.each([
@@ -219,8 +223,8 @@ describe('a volume of type mount or path', () => {
     ],
     ['disk[PATH:/mnt/a]:90000', { type: 'root', size: 6000 }, 1],
   ])('with %s, %j runs %i of 3 instances', (disks, persistent, running) => {
-    const told = explain(momentOf(withDisks(disks, persistent, 3), 60_000), { app: '/web' })
-    expect(told).toMatchObject({ why: 'InsufficientDisk', instances: { running } })
+    const result = explain(momentOf(withDisks(disks, persistent, 3), 60_000), { app: '/web' })
+    expect(result).toMatchObject({ why: 'InsufficientDisk', instances: { running } })
   })
 })
 
@@ -244,7 +248,7 @@ describe('a constraint on hostname', () => {
   })
 
   it('that no agent meets is cured by an agent with that host name', () => {
-    const told = ask(cluster(agents, [web({ constraints: [['hostname', 'CLUSTER', 'db1.example']] })]), 30)
-    expect([told.why, ...deeds(told)]).toEqual(['UnfulfilledConstraint', 'dropConstraint', 'addAgentNamed'])
+    const result = ask(cluster(agents, [web({ constraints: [['hostname', 'CLUSTER', 'db1.example']] })]), 30)
+    expect([result.why, ...deeds(result)]).toEqual(['UnfulfilledConstraint', 'dropConstraint', 'addAgentNamed'])
   })
 })

@@ -18,7 +18,7 @@ function done<T>(steps: Generator<void, T>): T {
   }
 }
 
-function told(replay: Replay | null): { lines: string[]; series: string } {
+function described(replay: Replay | null): { lines: string[]; series: string } {
   if (!replay) throw new Error('it cannot be run')
   done(replay.advance(60_000))
   const { trace } = replay
@@ -54,14 +54,14 @@ describe('a replay of a changed document', () => {
   ])('has the same records as a separate run: %s', (_, n) => {
     const document = changed[n] as ScenarioDocument
     const alone = done(Replays.of(document, [], 0, 60_000))?.unchanged() ?? null
-    expect(told(from(changed)?.changed(document) ?? null)).toEqual(told(alone))
+    expect(described(from(changed)?.changed(document) ?? null)).toEqual(described(alone))
   })
 
   it('does not affect the original run', () => {
     const replays = from(changed)
-    for (const document of changed) told(replays?.changed(document) ?? null)
+    for (const document of changed) described(replays?.changed(document) ?? null)
     const alone = done(Replays.of(DOCUMENT, [], 0, 60_000))?.unchanged() ?? null
-    expect(told(replays?.unchanged() ?? null)).toEqual(told(alone))
+    expect(described(replays?.unchanged() ?? null)).toEqual(described(alone))
   })
 
   it('shares the beginning if the change is late', () => {
@@ -77,7 +77,7 @@ describe('a replay of a changed document', () => {
   it('has timelines of the app in focus only, with its instances where more of them serve', () => {
     const steps = Replays.of(DOCUMENT, [], 0, 60_000, null, { app: '/one', serving: 0 })
     const replay = done(steps)?.unchanged() ?? null
-    told(replay)
+    described(replay)
     const { trace } = replay as Replay
     expect([...trace.series.keys()].filter((name) => name.startsWith('app/'))).toEqual(['app/marathon//one'])
     const series = trace.series.get('app/marathon//one')

@@ -27,16 +27,16 @@ describe.each(REPORTS)('%s', (file, { ask, waiting, why, fix }) => {
   const document = read(file) as ScenarioDocument
   const { at, ...subject } = ask
   const atMs = at * 1000
-  const told = explainWithFixes(document, momentOf(document, atMs), subject as Subject)
+  const result = explainWithFixes(document, momentOf(document, atMs), subject as Subject)
 
   it(`waits because of ${why.join(' or ')}, with the begin of the wait`, () => {
-    expect(told.waiting).toBe(waiting)
-    expect(why).toContain(told.why)
-    expect(told.since).toBeLessThanOrEqual(atMs)
+    expect(result.waiting).toBe(waiting)
+    expect(why).toContain(result.why)
+    expect(result.since).toBeLessThanOrEqual(atMs)
   })
 
   it.runIf(fix)('has more running instances with the first change', () => {
-    const running = runningWith(document, subject as Subject, atMs, told.fixes[0])
-    expect(running).toBeGreaterThan(told.instances.running)
+    const running = runningWith(document, subject as Subject, atMs, result.fixes[0])
+    expect(running).toBeGreaterThan(result.instances.running)
   })
 })

@@ -16,16 +16,16 @@ describe.each([...ROOM, ...OFFERS, ...LIFE, ...AWAY, ...SHAPES, ...MIXED])(
     const atMs = at * 1000
     const document = { ...said, untilMs: atMs + 1000 }
     const moment = momentOf(document, atMs)
-    const told = explain(moment, subject)
+    const result = explain(moment, subject)
 
     it(why === null ? 'waits for nothing' : `waits because of ${why}`, () => {
-      expect(told).toMatchObject({ waiting: why !== null, why, facts })
+      expect(result).toMatchObject({ waiting: why !== null, why, facts })
     })
 
     it.runIf(does !== undefined)(`runs more instances with the change ${does}`, () => {
-      const [first] = findFixes(document, moment, told).fixes
+      const [first] = findFixes(document, moment, result).fixes
       expect(first?.does).toBe(does)
-      expect(runningWith(document, subject, atMs, first)).toBeGreaterThan(told.instances.running)
+      expect(runningWith(document, subject, atMs, first)).toBeGreaterThan(result.instances.running)
     })
   },
 )

@@ -5,9 +5,9 @@ import { wordsFor } from '#content/locales/words.ts'
 import { textOfBytes } from '#model/import/bytes.ts'
 import { DCOS_FLAGS, DCOS_ROLE } from '#model/import/dcos.ts'
 import { type ReadFile, readPasted } from '#model/import/files.ts'
-import { type Judged, type JudgedApp, judgeText, type Mistake } from '#model/import/judge.ts'
+import { type Judged, type JudgedApp, judgeText, type AppError } from '#model/import/judge.ts'
 import { lineOf } from '#model/import/places.ts'
-import { releaseFaults } from '#model/marathon/releaseFaults.ts'
+import { releaseBugs } from '#model/marathon/releaseBugs.ts'
 import { answerPostApp, type ClusterView, EMPTY_CLUSTER } from '#model/marathon/answer.ts'
 import type { Args } from '../args.ts'
 import { readNamedFiles, unreadLine } from '../namedFiles.ts'
@@ -47,17 +47,14 @@ async function answerApps(args: Args, place: CliContext): Promise<number> {
 
 const { t: say, maybe } = wordsFor('en', IMPORT_TEXTS)
 
-function mistakeLine(
-  { name: file, lineAt }: ReadFile,
-  { line: ownLine, offset, path, words, advice }: Mistake,
-): string {
+function errorLine({ name: file, lineAt }: ReadFile, { line: ownLine, offset, path, words, advice }: AppError): string {
   const line = lineAt?.(offset) ?? ownLine
   const where = path === '' ? '' : `${path}: `
   return `${file}:${line}: ${where}${words}${advice ? `; ${maybe(`advice.${advice.key}`, advice.params, advice.key)}` : ''}`
 }
 
 /** Description of a document that contains no app. */
-function strangeness(file: string, found: Judged['found']): readonly string[] {
+function unknownDocumentErrors(file: string, found: Judged['found']): readonly string[] {
   if (found.kind === 'foreign' && !found.pods) return [`${file}:1: ${say(`foreign.${found.what}`)}`]
   return found.kind === 'unknown' ? [`${file}:1: this is no app, group or list of apps`] : []
 }
@@ -69,7 +66,7 @@ function printWarnings({ name, text, lineAt }: ReadFile, { id, app, unknownKeys 
     const line = lineAt?.(offset) ?? lineOf(text, offset)
     printNote(`${name}:${line}: warning: /${path.join('/')}: Marathon ignores this key${hint}`)
   }
-  for (const fault of app ? releaseFaults(app) : []) printNote(`${name}: note: ${id}: ${say(`release.${fault}`)}`)
+  for (const fault of app ? releaseBugs(app) : []) printNote(`${name}: note: ${id}: ${say(`release.${fault}`)}`)
 }
 
 async function checkApps(args: Args, cluster: ClusterView, place: CliContext): Promise<number> {
@@ -78,9 +75,9 @@ async function checkApps(args: Args, cluster: ClusterView, place: CliContext): P
   let checked = 0
   for (const file of read.files) {
     const { name, text, found } = file
-    const { apps, mistakes: own } = found.kind === 'unknown' ? { apps: [], mistakes: [] } : judgeText(text, cluster)
-    const mistakes = [...own, ...apps.flatMap((app) => app.mistakes)].sort((a, b) => a.line - b.line)
-    for (const line of new Set([...strangeness(name, found), ...mistakes.map((one) => mistakeLine(file, one))]))
+    const { apps, problems: own } = found.kind === 'unknown' ? { apps: [], problems: [] } : judgeText(text, cluster)
+    const problems = [...own, ...apps.flatMap((app) => app.problems)].sort((a, b) => a.line - b.line)
+    for (const line of new Set([...unknownDocumentErrors(name, found), ...problems.map((one) => errorLine(file, one))]))
       errors.push(line)
     for (const app of apps) printWarnings(file, app)
     if (['scenario', 'cluster', 'run'].includes(found.kind))

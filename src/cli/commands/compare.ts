@@ -31,9 +31,9 @@ async function compare(args: Args, place: CliContext): Promise<number> {
   const whole = withEnd(asLongAs(document, text))
   const { seed } = parsedScenario(whole)
   const differences = differencesOf(whole, text)
-  if (differences.length === 0) return toldAlike()
+  if (differences.length === 0) return printAlike()
   for (const other of OTHER_SEEDS)
-    if (other !== seed && differencesOf({ ...whole, seed: other }, text).length === 0) return toldAlike(other)
+    if (other !== seed && differencesOf({ ...whole, seed: other }, text).length === 0) return printAlike(other)
   for (const difference of differences.slice(0, SHOWN)) await print(`${difference}\n`)
   if (differences.length > SHOWN) await print(`… and ${differences.length - SHOWN} more\n`)
   return 1
@@ -44,7 +44,7 @@ function differencesOf(document: ScenarioDocument, recording: string): readonly 
   return compareRecording(simulate(scenario).trace, scenario, recording)
 }
 
-async function toldAlike(seed?: number): Promise<number> {
+async function printAlike(seed?: number): Promise<number> {
   await print(seed === undefined ? 'told alike\n' : `told alike\nwith seed ${seed}\n`)
   return 0
 }

@@ -3,7 +3,7 @@
  * case.
  */
 import path from 'node:path'
-import { jsonMistake } from '#base/json.ts'
+import { jsonError } from '#base/json.ts'
 import { runAllocatorCase } from '#verification/conform/allocatorCase.ts'
 import { EXPECT_FILE, runMarathonFolder } from '#verification/conform/marathonCase.ts'
 import type { Args } from '../args.ts'
@@ -24,7 +24,7 @@ function allocatorOutcome(place: CliContext, file: string): Outcome | null {
     text = readText(place, file)
     json = JSON.parse(text)
   } catch (error) {
-    const difference = error instanceof Problem ? error.message : (jsonMistake(text) ?? 'not JSON')
+    const difference = error instanceof Problem ? error.message : (jsonError(text) ?? 'not JSON')
     return { name: path.basename(file, '.json'), difference }
   }
   const kind = (json as { kind?: unknown } | null)?.kind
@@ -87,13 +87,13 @@ async function conform(args: Args, place: CliContext): Promise<number> {
   const missing = [...(only ?? [])]
     .filter((name) => !known.has(name))
     .map((name) => ({ name, difference: 'not found under the paths' }))
-  const told: readonly Outcome[] = [...chosen, ...missing]
+  const results: readonly Outcome[] = [...chosen, ...missing]
   let failed = 0
-  for (const { name, difference } of told) {
+  for (const { name, difference } of results) {
     if (difference !== null) failed += 1
     await print(difference === null ? `ok ${name}\n` : `FAIL ${name}: ${difference}\n`)
   }
-  await print(`${told.length - failed} passed, ${failed} failed\n`)
+  await print(`${results.length - failed} passed, ${failed} failed\n`)
   return failed === 0 ? 0 : 1
 }
 

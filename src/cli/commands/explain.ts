@@ -62,9 +62,9 @@ async function explain(args: Args, place: CliContext): Promise<number> {
   const format = choiceOption(args, 'format', ['json', 'text'], 'json')
   const words = wordsFor(choiceOption(args, 'lang', LANGS, 'en'), CHAPTERS_TEXTS)
   const subject = subjectOf(args)
-  const told = await answerOf(args, withEnd(given.document), subject)
-  if (format === 'json') await print(`${JSON.stringify(told, null, 2)}\n`)
-  else await print(plainLines(explanationLines(words, parsedScenario(given.document), subject, told)))
+  const answer = await answerOf(args, withEnd(given.document), subject)
+  if (format === 'json') await print(`${JSON.stringify(answer, null, 2)}\n`)
+  else await print(plainLines(explanationLines(words, parsedScenario(given.document), subject, answer)))
   return 0
 }
 

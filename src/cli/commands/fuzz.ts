@@ -7,7 +7,7 @@ import { MESSAGE_ENTRIES } from '#model/messages/index.ts'
 import { ACTION_NAMES } from '#model/actions/actions.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { cover, fuzzRun, makeCoverage, whatBreaks, type Failure } from '#verification/fuzz/fuzz.ts'
-import { isRare, untold, UNREACHED } from '#verification/fuzz/coverage.ts'
+import { isRare, coverageGaps, UNREACHED } from '#verification/fuzz/coverage.ts'
 import { shrink } from '#analysis/shrink/shrink.ts'
 import { noValue, wholeOption, type Args } from '../args.ts'
 import { deflate } from '../deflate.ts'
@@ -81,7 +81,7 @@ async function fuzz(args: Args): Promise<number> {
   if (cutOff.asked()) await print(`cut off after ${coverage.runs} of ${runs} runs\n`)
   await table('messages', MESSAGES, coverage.messages, coverage.runs)
   await table('actions', ACTION_NAMES, coverage.actions, coverage.runs)
-  const faults = untold(coverage, MESSAGES, ACTION_NAMES)
+  const faults = coverageGaps(coverage, MESSAGES, ACTION_NAMES)
   await print(`\n${faults.map((fault) => `FAIL ${fault}\n`).join('')}`)
   await print(`${coverage.runs} runs, ${failures} broke an invariant\n`)
   return failures === 0 && faults.length === 0 ? 0 : 1

@@ -10,7 +10,7 @@ import { Problem } from '../problem.ts'
 import { isScenario } from '../scenario.ts'
 import { openBrowser } from '../serve/browser.ts'
 import { serveFiles } from '../serve/files.ts'
-import { type Kept, keptInFile, keptInMemory } from '../serve/keeper.ts'
+import { type ServedSession, sessionInFile, sessionInMemory } from '../serve/servedSession.ts'
 import { listen, type Listening, type ListenOptions } from '../serve/listen.ts'
 import { LiveServer } from '../serve/live.ts'
 import type { Opened } from '../serve/opened.ts'
@@ -42,8 +42,8 @@ function builtPage(place: CliContext): string {
   return page
 }
 
-async function serverOf(page: string, wish: Served, { cluster, opened, save }: Kept): Promise<Listening> {
-  const { host, jsonp = null } = wish
+async function serverOf(page: string, wanted: Served, { cluster, opened, save }: ServedSession): Promise<Listening> {
+  const { host, jsonp = null } = wanted
   const live = new LiveServer(cluster, { names: hostNames(host, hostname()), host, jsonp, save, warn: console.error })
   const files = serveFiles(page, liveMark(opened))
   const listening = await listen((request, response) => {
@@ -52,7 +52,7 @@ async function serverOf(page: string, wish: Served, { cluster, opened, save }: K
       console.error(error)
       response.destroy()
     })
-  }, wish).catch((error: unknown) => {
+  }, wanted).catch((error: unknown) => {
     live.close()
     throw error
   })
@@ -82,17 +82,19 @@ function resumeCommand({ program = 'npm run mesoscope --' }: CliContext, file: s
   return `${program} serve --state ${word}`
 }
 
-async function serveUntilStopped(names: readonly string[], place: CliContext, wish: Served): Promise<number> {
-  const { state, speed } = wish
-  const kept = await (state === undefined ? keptInMemory(names, place, speed) : keptInFile(state, names, place, speed))
+async function serveUntilStopped(names: readonly string[], place: CliContext, wanted: Served): Promise<number> {
+  const { state, speed } = wanted
+  const kept = await (state === undefined
+    ? sessionInMemory(names, place, speed)
+    : sessionInFile(state, names, place, speed))
   let file: string | null
   try {
-    const { url, close } = await serverOf(builtPage(place), wish, kept)
+    const { url, close } = await serverOf(builtPage(place), wanted, kept)
     const stop = stopped()
     const address = `${url}${kept.opened.fragment}`
     const resumed = kept.isResumed ? `Resumed ${state} at ${(kept.cluster.session.now / 1000).toFixed(3)} s.\n` : ''
     await print(`Mesoscope is ready${readyAfter(place)}: ${address}  (Ctrl+C stops)\n${resumed}`)
-    if (wish.isShown) openBrowser(address)
+    if (wanted.isShown) openBrowser(address)
     await stop
     await close()
   } finally {
@@ -121,13 +123,13 @@ async function serve(args: Args, place: CliContext): Promise<number> {
   if (values.length > 1 && !isScenario(values, place)) throw new Problem(`${values[1]}: one word too many`)
   const port = wholeOption(args, 'port', 0, null)
   if (port !== null && port > 65_535) throw new Problem(`--port: '${port}' is no port; the last is 65535`)
-  const wish = { host: options.get('host') ?? 'localhost', port: port ?? DEFAULT_PORT, isFixed: port !== null }
+  const wanted = { host: options.get('host') ?? 'localhost', port: port ?? DEFAULT_PORT, isFixed: port !== null }
   const speed = options.has('speed') ? Number(options.get('speed')) : undefined
   if (speed !== undefined && !(speed > 0 && speed <= 1000))
     throw new Problem(`--speed: '${options.get('speed')}' must be above 0 and at most 1000`)
   const [state, jsonp] = [options.get('state'), originOf(options.get('jsonp'))]
   if (state === '' || state === '-') throw new Problem('--state: expected the name of a file')
-  return serveUntilStopped(values, place, { ...wish, speed, state, jsonp, isShown: false })
+  return serveUntilStopped(values, place, { ...wanted, speed, state, jsonp, isShown: false })
 }
 
 export const SERVE: Command = {

@@ -27,18 +27,18 @@ async function mesoscope(...words: string[]): Promise<unknown[]> {
 describe('explain', () => {
   it('prints the documented keys in their order', async () => {
     expect(await shell.run('explain', 'full.json', '--app', '/big', '--at', '15')).toBe(0)
-    const told = JSON.parse(shell.out) as Record<string, unknown>
+    const result = JSON.parse(shell.out) as Record<string, unknown>
     const keys =
       'app at waiting since instances why failures funnel funnelLastOffers offers refusals filters fixes launchesAnywayAtMs changesTried facts asks agents'
-    expect(Object.keys(told)).toEqual(keys.split(' '))
-    expect(told).toMatchObject({ app: '/big', at: 15_000, why: 'InsufficientCpus' })
+    expect(Object.keys(result)).toEqual(keys.split(' '))
+    expect(result).toMatchObject({ app: '/big', at: 15_000, why: 'InsufficientCpus' })
   })
 
   it('accepts a framework', async () => {
     expect(await shell.run('explain', 'full.json', '--framework', 'marathon', '--at', '15')).toBe(0)
-    const told = JSON.parse(shell.out) as Record<string, unknown>
-    expect(Object.keys(told)[0]).toBe('framework')
-    expect(told).toMatchObject({ framework: 'marathon', waiting: true, why: 'InsufficientCpus' })
+    const result = JSON.parse(shell.out) as Record<string, unknown>
+    expect(Object.keys(result)[0]).toBe('framework')
+    expect(result).toMatchObject({ framework: 'marathon', waiting: true, why: 'InsufficientCpus' })
   })
 
   it('finds an app that was submitted while its scheduler was gone', async () => {

@@ -6,7 +6,7 @@ import path from 'node:path'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { makeRng, nextInt } from '#base/rng.ts'
 import { type Loose, SMALL, TestCluster } from '#live/cluster.fixture.ts'
-import { keptInFile, keptInMemory } from './keeper.ts'
+import { sessionInFile, sessionInMemory } from './servedSession.ts'
 
 /** After this number of further writes the process "dies": the next one writes only a part, and all later ones fail. */
 const death = { writesLeft: Number.POSITIVE_INFINITY, part: 0 }
@@ -37,7 +37,7 @@ const app = (id: string) => ({ id, cmd: 'sleep 9999', cpus: 0.01, mem: 32 })
 const appIds = (live: TestCluster) => live.json<Loose>('GET', '/v2/apps').apps.map(({ id }: Loose) => id)
 
 async function open(names = ['small.json']) {
-  const kept = await keptInFile('state', names, place)
+  const kept = await sessionInFile('state', names, place)
   return { ...kept, now: kept.cluster.session.now, live: new TestCluster(kept.cluster) }
 }
 
@@ -124,7 +124,7 @@ describe('a state file', () => {
   it('is refused with another scenario, in a missing folder, and while another process has it', async () => {
     ;(await open()).close()
     await expect(open(['first-app'])).rejects.toThrow('holds a session of another scenario')
-    await expect(keptInFile('no/state', [], place)).rejects.toThrow('its folder does not exist')
+    await expect(sessionInFile('no/state', [], place)).rejects.toThrow('its folder does not exist')
     writeFileSync(`${file}.lock`, String(process.ppid))
     await expect(open()).rejects.toThrow(`in use by process ${process.ppid}`)
   })
@@ -133,13 +133,13 @@ describe('a state file', () => {
 describe('a session without a state file', () => {
   it('is saved at the end if it was changed', async () => {
     vi.stubEnv('XDG_STATE_HOME', place.cwd)
-    const { cluster, close } = await keptInMemory(['small.json'], place)
+    const { cluster, close } = await sessionInMemory(['small.json'], place)
     const live = new TestCluster(cluster)
     expect([appIds(live), close()]).toEqual([[], null])
     live.ask('POST', '/v2/apps', app('/a'))
     const saved = close() ?? ''
     expect(path.dirname(saved)).toBe(path.join(place.cwd, 'mesoscope'))
     if (process.platform !== 'win32') expect(statSync(saved).mode & 0o777).toBe(0o600)
-    expect(appIds(new TestCluster((await keptInFile(saved, [], place)).cluster))).toEqual(['/a'])
+    expect(appIds(new TestCluster((await sessionInFile(saved, [], place)).cluster))).toEqual(['/a'])
   })
 })

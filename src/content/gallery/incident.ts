@@ -36,6 +36,6 @@ interface IncidentSource extends Omit<Incident, 'document'> {
   readonly document: Omit<ScenarioDocument, 'version' | 'title'>
 }
 
-export function incident(told: IncidentSource): Incident {
-  return { ...told, document: { version: 1, title: told.title, ...told.document } }
+export function incident(source: IncidentSource): Incident {
+  return { ...source, document: { version: 1, title: source.title, ...source.document } }
 }

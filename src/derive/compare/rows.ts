@@ -33,7 +33,7 @@ export interface Rows {
 }
 
 /** Minimum number of rows in a fold. */
-const LEAST_FOLDED = 4
+const MIN_FOLDED = 4
 
 /** Number of rows processed per step. */
 const PER_BREATH = 3000
@@ -148,7 +148,7 @@ function* foldsOf(side: Side, rows: readonly Row[], left: Marks, open: readonly 
     const first = Math.max(1, (stretches[s] as Stretch).first)
     const { end } = stretches[last] as Stretch
     s = last
-    if (end - first < LEAST_FOLDED) continue
+    if (end - first < MIN_FOLDED) continue
     const from = left.ord.at((rows[first] as Row).left)
     const to = left.ord.at((rows[end - 1] as Row).left)
     folds.push({ first, end, equal: (sums[to + 1] as number) - (sums[from] as number), isOpen: open.includes(from) })

@@ -186,8 +186,8 @@ export class SharedAxis extends Axis {
     const last = k + 1 >= this.length
     const [low, high] = this.rows.heightsOf(cursor.at)
     const within = cursor.within !== undefined && !last ? y + cursor.within * (this.y(k + 1) - y) : null
-    const wished = within ?? (cursor.at <= this.ownMarks.at(k) ? y : high)
-    const there = Math.max(y, Math.min(high, Math.max(low, wished)))
+    const preferred = within ?? (cursor.at <= this.ownMarks.at(k) ? y : high)
+    const there = Math.max(y, Math.min(high, Math.max(low, preferred)))
     // A mark of this millisecond that is not reached yet must stay below the cursor.
     return last ? there : Math.min(there, y + 0.999_999 * (this.y(k + 1) - y))
   }

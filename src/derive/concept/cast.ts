@@ -44,7 +44,7 @@ export interface ConceptOptions {
   /** Number of columns that fit, for both sides together. */
   readonly columns: number
   /** Groups that the user unfolded. */
-  readonly unfolded: readonly ('schedulers' | 'agents')[]
+  readonly expanded: readonly ('schedulers' | 'agents')[]
 }
 
 /** Maximum number of columns on an unfolded side; beyond it, a group remains. */
@@ -57,13 +57,13 @@ export class ConceptCast {
   private readonly byId: ReadonlyMap<string, Box>
   private readonly agents: ReadonlySet<string>
 
-  constructor(cast: Cast, { columns, unfolded }: ConceptOptions) {
+  constructor(cast: Cast, { columns, expanded }: ConceptOptions) {
     this.agents = new Set(cast.agents)
     const frameworks = cast.frameworks.map(({ id }) => id)
     const registry = cast.frameworks.some(({ kind }) => kind === 'bcs')
     const shares = sharesOf(frameworks.length, cast.agents.length, columns - (registry ? 1 : 0))
-    const schedulers = columnsOf(frameworks, unfolded.includes('schedulers') ? MAX_COLUMNS : shares.control)
-    const agents = columnsOf(cast.agents, unfolded.includes('agents') ? MAX_COLUMNS : shares.execution)
+    const schedulers = columnsOf(frameworks, expanded.includes('schedulers') ? MAX_COLUMNS : shares.control)
+    const agents = columnsOf(cast.agents, expanded.includes('agents') ? MAX_COLUMNS : shares.execution)
     this.controlColumns = Math.max(1, schedulers.length)
     this.executionColumns = Math.max(1, agents.length) + (registry ? 1 : 0)
     this.boxes = [

@@ -37,18 +37,18 @@ interface Room {
 }
 
 /** Places labels in order of importance; a later label without room is omitted. */
-export function placedChips(wishes: readonly ChipRequest[], room: Room): Chip[] {
+export function placedChips(requests: readonly ChipRequest[], room: Room): Chip[] {
   const taken: Rect[] = []
   const chips: Chip[] = []
-  for (const wish of wishes) {
-    const free = candidates(wish, room, wish.modest ? NEAR : FAR).filter((rect) =>
+  for (const request of requests) {
+    const free = candidates(request, room, request.modest ? NEAR : FAR).filter((rect) =>
       taken.every((other) => !meets(rect, other)),
     )
     const clear = free.find((rect) => room.boxes.every((box) => !meets(rect, box)))
-    const found = clear ?? (wish.modest ? undefined : free[0])
+    const found = clear ?? (request.modest ? undefined : free[0])
     if (!found) continue
     taken.push(found)
-    chips.push({ key: wish.key, left: found.x, top: found.y })
+    chips.push({ key: request.key, left: found.x, top: found.y })
   }
   return chips
 }

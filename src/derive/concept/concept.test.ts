@@ -20,7 +20,7 @@ const nobody = (): null => null
 
 describe('the boxes of the concept figure', () => {
   it('are six for one framework and one agent, as in the documentation', () => {
-    const cast = new ConceptCast(aCast(1, 1), { columns: 8, unfolded: [] })
+    const cast = new ConceptCast(aCast(1, 1), { columns: 8, expanded: [] })
     expect(ids(cast)).toEqual(['client', 'f1', 'master', 'task@agent-1', 'executor@agent-1', 'agent-1'])
     expect(cast.boxes.map(({ layer }) => layer).toSorted()).toEqual([
       'application',
@@ -34,22 +34,22 @@ describe('the boxes of the concept figure', () => {
 
   it('show the first four of many and a group for the rest, until it is unfolded', () => {
     const cast = aCast(7, 6)
-    const folded = new ConceptCast(cast, { columns: 10, unfolded: [] })
+    const folded = new ConceptCast(cast, { columns: 10, expanded: [] })
     expect(ids(folded).filter((id) => /^f\d$|schedulers/.test(id))).toEqual(['f1', 'f2', 'f3', 'f4', 'schedulers'])
     expect(folded.box('schedulers')?.members).toBe(3)
     expect(folded.box('agents')?.members).toBe(2)
-    const open = new ConceptCast(cast, { columns: 10, unfolded: ['schedulers'] })
+    const open = new ConceptCast(cast, { columns: 10, expanded: ['schedulers'] })
     expect(open.box('f7')).toBeDefined()
     expect(open.box('schedulers')).toBeUndefined()
   })
 
   it('keep at least one of each side if there is little room', () => {
-    const cast = new ConceptCast(aCast(9, 9), { columns: 4, unfolded: [] })
+    const cast = new ConceptCast(aCast(9, 9), { columns: 4, expanded: [] })
     expect([cast.controlColumns, cast.executionColumns]).toEqual([2, 2])
   })
 
   it('represent every component of a run', () => {
-    const cast = new ConceptCast(aCast(1, 6), { columns: 12, unfolded: [] })
+    const cast = new ConceptCast(aCast(1, 6), { columns: 12, expanded: [] })
     const box = (component: string, other = 'master'): string | undefined => cast.boxOf(component, other, nobody)?.id
     expect(box('client')).toBe('client')
     expect(box('driver:f1')).toBe('f1')
@@ -66,8 +66,8 @@ describe('the boxes of the concept figure', () => {
   })
 
   it('include a registry if BCS takes part', () => {
-    expect(new ConceptCast(aCast(1, 1, 'bcs'), { columns: 8, unfolded: [] }).box('registry')).toBeDefined()
-    expect(new ConceptCast(aCast(1, 1), { columns: 8, unfolded: [] }).box('registry')).toBeUndefined()
+    expect(new ConceptCast(aCast(1, 1, 'bcs'), { columns: 8, expanded: [] }).box('registry')).toBeDefined()
+    expect(new ConceptCast(aCast(1, 1), { columns: 8, expanded: [] }).box('registry')).toBeUndefined()
   })
 })
 
@@ -78,7 +78,7 @@ const SIZES = [
 ] as const
 
 function laidOut(cast: Cast, [width, height]: readonly [number, number]): { cast: ConceptCast; layout: ConceptLayout } {
-  const boxes = new ConceptCast(cast, { columns: columnsThatFit(width), unfolded: [] })
+  const boxes = new ConceptCast(cast, { columns: columnsThatFit(width), expanded: [] })
   return { cast: boxes, layout: conceptLayout(boxes, width, height) }
 }
 
@@ -181,7 +181,7 @@ describe('labels of messages', () => {
 describe('the figure at a moment', () => {
   const story = firstApp(0)
   const model = new DiagramModel(story.into(), CAST, DEFAULT_VIEW)
-  const cast = new ConceptCast(CAST, { columns: 10, unfolded: [] })
+  const cast = new ConceptCast(CAST, { columns: 10, expanded: [] })
   const { trace } = model
   const step = (n: number, type: string): number => {
     for (let i = 0; i < trace.count; i += 1) if (trace.stepOf(i) === n && trace.typeOf(i) === type) return i

@@ -102,8 +102,8 @@ export function conceptLayout(cast: ConceptCast, widthPx: number, heightPx: numb
   const sizes = narrow ? NARROW : WIDE
   const columns = cast.controlColumns + cast.executionColumns
   const fixed = sizes.names + 2 * sizes.edge
-  const wish = Math.min(sizes.mostGap, (widthPx - fixed) * 0.22, widthPx - fixed - columns * sizes.least)
-  const gap = Math.max(sizes.leastGap, wish)
+  const preferred = Math.min(sizes.mostGap, (widthPx - fixed) * 0.22, widthPx - fixed - columns * sizes.least)
+  const gap = Math.max(sizes.leastGap, preferred)
   const column = Math.min(sizes.most, Math.max(sizes.least, (widthPx - fixed - gap) / columns))
   const used = fixed + columns * column + gap
   const width = Math.max(widthPx, used)

@@ -34,7 +34,7 @@ export const GAP = 1
 export const FOLDED = 2
 
 /** Bounds of the bisection for the stretch factor; its steps agree in the sixth digit. */
-const LEAST_STRETCH = 1e-7
+const MIN_STRETCH = 1e-7
 const MAX_STRETCH = 100
 const BISECTIONS = 46
 
@@ -207,7 +207,7 @@ export class Axis {
 
   private stretchWhere(fits: () => boolean): number {
     const before = this.stretch
-    let [low, high] = [LEAST_STRETCH, MAX_STRETCH]
+    let [low, high] = [MIN_STRETCH, MAX_STRETCH]
     for (let n = 0; n < BISECTIONS; n += 1) {
       const middle = Math.sqrt(low * high)
       this.stretch = middle

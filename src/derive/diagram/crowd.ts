@@ -7,7 +7,7 @@ import type { Arrow } from './geometry.ts'
 /** Minimum distance in px, perpendicular to the lines, at which they can be distinguished. */
 const CLOSE_PX = 3
 /** Minimum number of arrows in a beam. */
-const LEAST = 8
+const MIN_CROWD = 8
 
 /** A group of parallel messages, drawn as one shape. */
 export interface Beam {
@@ -51,8 +51,8 @@ export function crowdOf(
   const lines: Arrow[] = []
   const beamed: Arrow[] = []
   const close = (run: readonly Arrow[]): void => {
-    for (const part of run.length < LEAST ? [run] : byArrival(run)) {
-      if (part.length < LEAST) lines.push(...part)
+    for (const part of run.length < MIN_CROWD ? [run] : byArrival(run)) {
+      if (part.length < MIN_CROWD) lines.push(...part)
       else {
         beams.push(beamOf(part))
         beamed.push(...part)
@@ -102,7 +102,7 @@ function throughWindow(lines: readonly Arrow[], { top, bottom }: Span, isAlone: 
       else runs.push([arrow])
       last = x
     }
-    return runs.filter(({ length }) => length >= LEAST)
+    return runs.filter(({ length }) => length >= MIN_CROWD)
   })
 }
 

@@ -12,7 +12,7 @@ import type { DiagramModel } from './model.ts'
 import type { SceneContext } from './scene.ts'
 
 /** Minimum number of marks for density; fewer are drawn individually. */
-const LEAST_MARKS = 800
+const MIN_MARKS = 800
 /** Marks per px of height from which rows cannot be told apart. */
 const DENSE_PER_PX = 2.5
 /** Minimum height at which a folded repetition is readable and counts as one mark. */
@@ -29,7 +29,7 @@ export function isDense(moment: SceneContext): boolean {
   const { first, last, top, bottom, nowMark } = moment
   const until = Math.min(last, nowMark)
   const marks = until - first
-  const least = Math.max(LEAST_MARKS, DENSE_PER_PX * (bottom - top))
+  const least = Math.max(MIN_MARKS, DENSE_PER_PX * (bottom - top))
   return marks > least && marks - folded(moment.model, first, until) > least
 }
 

@@ -13,8 +13,8 @@ function endOrdinal(series: Series): number {
 
 /** End of a filter: its timeout, also if no record reports it. */
 function filterEnd(trace: TraceStore, series: Series): number {
-  const told = endOrdinal(series)
-  if (told < Infinity || trace.count === 0) return told
+  const endedAt = endOrdinal(series)
+  if (endedAt < Infinity || trace.count === 0) return endedAt
   const until = series.values.at(-1) as number
   return until < (trace.at[trace.count - 1] as number) ? trace.ordinalAt(until) : Infinity
 }

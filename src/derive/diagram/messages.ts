@@ -99,9 +99,9 @@ export class MessageLooks {
     const known = this.updates.get(sent)
     if (known) return known
     const state = /"(?:state|taskStatus)":"(TASK_\w+)"/.exec(this.trace.bodyText(sent))?.[1]
-    const told = state === undefined ? look : { ...look, state }
-    this.updates.set(sent, told)
-    return told
+    const shown = state === undefined ? look : { ...look, state }
+    this.updates.set(sent, shown)
+    return shown
   }
 
   private withCall(look: MessageLook, call: string | undefined): MessageLook {

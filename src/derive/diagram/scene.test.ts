@@ -16,12 +16,12 @@ const named = ({ look, from, to }: Arrow): string => `${look.name} ${from.id}>${
 
 describe('a message', () => {
   const story = (): Story => {
-    const told = new Story()
-    told.wait(10)
-    const sent = told.send('client', 'marathon', 'GET /v2/info', 8, { step: 1 })
-    told.wait(8)
-    told.end(sent, 'delivered', { from: 'client', to: 'marathon', name: 'GET /v2/info', step: 1 })
-    return told
+    const result = new Story()
+    result.wait(10)
+    const sent = result.send('client', 'marathon', 'GET /v2/info', 8, { step: 1 })
+    result.wait(8)
+    result.end(sent, 'delivered', { from: 'client', to: 'marathon', name: 'GET /v2/info', step: 1 })
+    return result
   }
 
   it('is absent before it is sent', () => {
@@ -46,51 +46,51 @@ describe('a message', () => {
   })
 
   it('ends on the way if the network lost it, and near the receiver if nobody accepted it', () => {
-    const told = new Story()
-    told.lose('client', 'marathon', 'M')
-    const sent = told.send('master', 'agent-1', 'N', 4)
-    told.wait(4).end(sent, 'lost', { from: 'master', to: 'agent-1', name: 'N' })
-    const [cut, refused] = drawn(told, { ordinal: 3, at: 4 }).arrows as [Arrow, Arrow]
+    const result = new Story()
+    result.lose('client', 'marathon', 'M')
+    const sent = result.send('master', 'agent-1', 'N', 4)
+    result.wait(4).end(sent, 'lost', { from: 'master', to: 'agent-1', name: 'N' })
+    const [cut, refused] = drawn(result, { ordinal: 3, at: 4 }).arrows as [Arrow, Arrow]
     expect([cut.phase, refused.phase]).toEqual(['lost', 'lost'])
     expect(cut.head).toBeLessThan(refused.head)
     expect(refused.head).toBeLessThan(1)
   })
 
   it('does not show a future loss while it is in flight', () => {
-    const told = new Story()
-    const sent = told.send('master', 'agent-1', 'N', 4)
-    told.wait(4).end(sent, 'lost', { from: 'master', to: 'agent-1', name: 'N' })
-    expect(drawn(told, { ordinal: 0, at: 2 }).arrows).toMatchObject([{ phase: 'flying' }])
+    const result = new Story()
+    const sent = result.send('master', 'agent-1', 'N', 4)
+    result.wait(4).end(sent, 'lost', { from: 'master', to: 'agent-1', name: 'N' })
+    expect(drawn(result, { ordinal: 0, at: 2 }).arrows).toMatchObject([{ phase: 'flying' }])
   })
 
   it('has a second arrow if it was delivered twice', () => {
-    const told = new Story()
-    const sent = told.send('master', 'agent-1', 'N', 3)
+    const result = new Story()
+    const sent = result.send('master', 'agent-1', 'N', 3)
     const row = { from: 'master', to: 'agent-1', name: 'N' }
-    told.wait(3).end(sent, 'delivered', row)
-    told.wait(2).end(sent, 'delivered', row)
-    expect(drawn(told, { ordinal: 2, at: 5 }).arrows).toMatchObject([
+    result.wait(3).end(sent, 'delivered', row)
+    result.wait(2).end(sent, 'delivered', row)
+    expect(drawn(result, { ordinal: 2, at: 5 }).arrows).toMatchObject([
       { copy: false, phase: 'delivered' },
       { copy: true, phase: 'delivered' },
     ])
   })
 
   it('in flight at the end of the computed run is drawn towards its planned arrival', () => {
-    const told = new Story()
-    told.send('master', 'agent-1', 'N', 10)
-    expect(drawn(told, { ordinal: 0, at: 0 }).arrows).toMatchObject([{ phase: 'flying', arrivesAt: 10 }])
+    const result = new Story()
+    result.send('master', 'agent-1', 'N', 10)
+    expect(drawn(result, { ordinal: 0, at: 0 }).arrows).toMatchObject([{ phase: 'flying', arrivesAt: 10 }])
   })
 
   it('is drawn if it only crosses the window', () => {
-    const told = new Story()
-    const long = told.send('master', 'agent-1', 'LONG', 400)
-    for (let i = 0; i < 600; i += 1) told.pass('client', 'marathon', `M${i % 7}`, i % 3)
-    told.now = Math.max(told.now, 400)
-    told.end(long, 'delivered', { from: 'master', to: 'agent-1', name: 'LONG' })
-    const model = new DiagramModel(told.into(), CAST, DEFAULT_VIEW)
+    const result = new Story()
+    const long = result.send('master', 'agent-1', 'LONG', 400)
+    for (let i = 0; i < 600; i += 1) result.pass('client', 'marathon', `M${i % 7}`, i % 3)
+    result.now = Math.max(result.now, 400)
+    result.end(long, 'delivered', { from: 'master', to: 'agent-1', name: 'LONG' })
+    const model = new DiagramModel(result.into(), CAST, DEFAULT_VIEW)
     const middle = model.axis.y(500)
     const window = [middle, middle + 200] as const
-    const cursor = { ordinal: model.trace.count - 1, at: told.now }
+    const cursor = { ordinal: model.trace.count - 1, at: result.now }
     const scene = sceneOf(momentOf(model, layoutOf(model.lanes, 900), cursor, window))
     expect(scene.arrows.filter(({ look }) => look.name === 'LONG')).toHaveLength(1)
     expect(scene.arrows.length).toBeLessThan(20)
@@ -99,11 +99,11 @@ describe('a message', () => {
 
 describe('a hidden lane', () => {
   it('is replaced by transitive arrows between its peers, and by stubs', () => {
-    const told = new Story()
-    const up = told.pass('agent-1', 'master', 'StatusUpdateMessage', 3)
-    told.pass('master', 'driver:marathon', 'StatusUpdateMessage', 3, { cause: up })
-    told.pass('agent-2', 'master', 'PongSlaveMessage', 2)
-    const { arrows } = drawn(told, { ordinal: 5, at: 8 }, { hidden: ['master'] })
+    const result = new Story()
+    const up = result.pass('agent-1', 'master', 'StatusUpdateMessage', 3)
+    result.pass('master', 'driver:marathon', 'StatusUpdateMessage', 3, { cause: up })
+    result.pass('agent-2', 'master', 'PongSlaveMessage', 2)
+    const { arrows } = drawn(result, { ordinal: 5, at: 8 }, { hidden: ['master'] })
     expect(arrows.map((arrow) => [named(arrow), arrow.transitive, arrow.stub])).toEqual([
       ['StatusUpdateMessage agent-1>marathon', true, false],
       ['PongSlaveMessage agent-2>master', false, true],
@@ -258,12 +258,12 @@ describe('a queue', () => {
 describe('timers', () => {
   it('are drawn as pies while they run, from depth 2 on', () => {
     const story = (): Story => {
-      const told = new Story()
-      told.timer('master', 'ping', 'armed', 1000)
-      told.timer('driver:marathon', 'registration', 'armed', 500)
-      told.wait(250)
-      told.timer('driver:marathon', 'registration', 'cancelled', 500)
-      return told
+      const result = new Story()
+      result.timer('master', 'ping', 'armed', 1000)
+      result.timer('driver:marathon', 'registration', 'armed', 500)
+      result.wait(250)
+      result.timer('driver:marathon', 'registration', 'cancelled', 500)
+      return result
     }
     const at = (ordinal: number, depth: 1 | 2) => drawn(story(), { ordinal, at: 250 }, { depth }).timers
     expect(at(1, 2).map(({ name, left }) => [name, left])).toEqual([

@@ -8,7 +8,7 @@ import type { SceneContext } from './scene.ts'
 /** Maximum number of bars of one column in a window; later ones are omitted. */
 const MAX_BARS = 80
 /** Minimum height of a drawn bar. */
-const LEAST_PX = 1.5
+const MIN_PX = 1.5
 /** Height below an accepted offer in which its remaining resources are shown. */
 const AFTER_PX = 46
 
@@ -93,7 +93,7 @@ export function offerBars(moment: SceneContext): OfferBar[] {
     if (isFolded(moment, start, end)) return
     const offer = holdings.offer(series, moment.cursor.ordinal)
     const bar = offerBar(moment, { series, start, end, offer, x })
-    if (bar.y1 - bar.y0 < LEAST_PX) return
+    if (bar.y1 - bar.y0 < MIN_PX) return
     const slot = slots.take(bar.y0, bar.y1)
     if (!slots.covers(slot, bar.y0, bar.y1)) bars.push({ ...bar, slot })
   })

@@ -83,10 +83,10 @@ const cluster = fc.record({
 describe('orderAt', () => {
   it('gives the shares before the grant in the example of the DRF paper', () => {
     const orders = ordersOf(run(TWO_FRAMEWORKS))
-    const told = orders
+    const result = orders
       .slice(0, 4)
       .map(({ entries }) => entries.map((e) => `${e.framework} ${Math.round(100 * e.share)}`))
-    expect(told).toEqual([
+    expect(result).toEqual([
       ['memory-hungry 0', 'cpu-hungry 0'],
       ['cpu-hungry 0', 'memory-hungry 22'],
       ['memory-hungry 22', 'cpu-hungry 33'],

@@ -84,9 +84,9 @@ function toldAt({ scenario, trace }: ReturnType<typeof run>, at: number, step = 
   return aftermathAt({ scenario, trace, at, ordinal: trace.ordinalAt(at) }, step)
 }
 
-const line = (told: Aftermath | null): string => {
-  if (!told) return 'nothing'
-  const { lasts, reports, tasks, isGivenUp, dueInMs, next } = told
+const line = (described: Aftermath | null): string => {
+  if (!described) return 'nothing'
+  const { lasts, reports, tasks, isGivenUp, dueInMs, next } = described
   return [
     lasts ? 'lasts' : 'passes',
     reports.count > 0 ? `${reports.count} reports at ${reports.agents.join(' ')}` : '',
@@ -103,11 +103,11 @@ const faults = Object.entries(KEYS).filter((entry): entry is [keyof typeof FAULT
 
 describe('the aftermath of a fault', () => {
   it('is computed from the trace 100 ms later', () => {
-    const told = faults.map(([name, keys]) => {
+    const described = faults.map(([name, keys]) => {
       const ran = run({ atMs: FAULT_AT, do: name, ...keys })
       return `${name}: ${line(toldAt(ran, FAULT_AT + 100))}`
     })
-    expect(told).toMatchInlineSnapshot(`
+    expect(described).toMatchInlineSnapshot(`
       [
         "crashMaster: lasts, next: restartMaster",
         "crashScheduler: lasts, due in 604799903 ms, next: restartScheduler",

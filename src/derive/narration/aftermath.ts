@@ -114,7 +114,7 @@ interface AftermathContext {
   readonly at: number
 }
 
-function told(
+function describe(
   { trace, scenario, ordinal, at }: AftermathContext,
   record: number,
   action: ActionDone,
@@ -169,7 +169,7 @@ export function aftermathAt(moment: AftermathContext, step: number): Aftermath |
     const fault = faultOf(action)
     const isPossible = action.impossible === undefined
     const stands = fault?.endedBy && isPossible ? !later.some((one) => fault.endedBy?.(action, one)) : false
-    if (fault && (stands || (later.length === 0 && step < record))) return told(moment, record, action, fault)
+    if (fault && (stands || (later.length === 0 && step < record))) return describe(moment, record, action, fault)
     if (isPossible) later.push(action)
   }
   return null

@@ -31,8 +31,8 @@ const submitting = (atMs: number, cpus: number, agentCpus = 1): ScenarioDocument
 
 describe('the cause of a step', () => {
   it('is its number in the first launch', () => {
-    const told = new Set(causes(FIRST_APP))
-    expect([...told]).toEqual(Array.from({ length: 12 }, (_, i) => `${i + 1} ${i + 1}`))
+    const result = new Set(causes(FIRST_APP))
+    expect([...result]).toEqual(Array.from({ length: 12 }, (_, i) => `${i + 1} ${i + 1}`))
   })
 
   it('is an offer that is too small if an app still waits', () => {

@@ -7,7 +7,7 @@ import { messageEntry } from '#model/messages/index.ts'
 import { roleOf } from '#model/roles.ts'
 import { KIND_OF, storyOf, type StoryMessage } from './messages.ts'
 
-function told(document: ScenarioDocument): ReturnType<typeof storyOf> {
+function narrated(document: ScenarioDocument): ReturnType<typeof storyOf> {
   const parsed = parseScenario(document)
   if (!parsed.ok) throw new Error('the scenario is valid')
   return storyOf(runOf(parsed.value))
@@ -19,7 +19,7 @@ const line = ({ step, from, to, meaning }: StoryMessage): string =>
     .join(' ')}`
 
 describe('the story of the first app', () => {
-  const { told: steps, echo } = told(FIRST_APP)
+  const { narrated: steps, echo } = narrated(FIRST_APP)
 
   it('consists of the twelve steps, each with sender, receiver and meaning', () => {
     expect(steps.map(line)).toMatchInlineSnapshot(`
@@ -58,7 +58,7 @@ describe('a declined offer', () => {
   if (action) action.app.cpus = 4
 
   it('is explained as too small if the waiting app needs more', () => {
-    const { told: steps } = told(tooBig as unknown as ScenarioDocument)
+    const { narrated: steps } = narrated(tooBig as unknown as ScenarioDocument)
     const declines = steps.filter(({ meaning }) => meaning.is === 'declines')
     expect(declines.map(({ meaning }) => 'because' in meaning && meaning.because)).toEqual(['nothingWaits', 'tooSmall'])
     expect(steps.some(({ meaning }) => meaning.is === 'accepts')).toBe(false)
@@ -70,7 +70,7 @@ it('draws each message as the lab does', () => {
   if (!parsed.ok) throw new Error('the scenario is valid')
   const trace = runOf(parsed.value)
   const role = (n: number) => roleOf(trace.text(n), (id) => id === 'agent-1')
-  for (const { sent, meaning } of storyOf(trace).told) {
+  for (const { sent, meaning } of storyOf(trace).narrated) {
     const name = trace.text(trace.name[sent] as number)
     const entry = messageEntry(name, role(trace.from[sent] as number), role(trace.to[sent] as number))
     expect([name, entry?.kind]).toEqual([name, KIND_OF[meaning.is]])

@@ -101,7 +101,7 @@ export function refusal(trace: TraceStore, ordinal: number, offers: readonly str
   return { is: 'declines', because: app ? 'tooSmall' : 'declines', app: shortName(id) }
 }
 
-class Teller {
+class Narrator {
   private app = ''
   private hasOffered = false
   private readonly trace: TraceStore
@@ -134,26 +134,26 @@ class Teller {
 
 /** Delivered messages of the twelve steps, in the order of sending. */
 export function storyMessages(trace: TraceStore): readonly StoryMessage[] {
-  const teller = new Teller(trace)
+  const narrator = new Narrator(trace)
   const found: StoryMessage[] = []
   for (let i = 0; i < trace.count; i += 1) {
     const step = trace.type[i] === RECORD.sent ? trace.stepOf(i) : 0
     const delivered = trace.fate[i] as number
     if (step === 0 || delivered < 0) continue
     const [from, to] = ENDS[step - 1] as (typeof ENDS)[number]
-    found.push({ sent: i, delivered, step, from, to, meaning: teller.meaningOf(i, step) })
+    found.push({ sent: i, delivered, step, from, to, meaning: narrator.meaningOf(i, step) })
   }
   return found
 }
 
 /** Messages that are narrated individually, and the later ones that repeat them: the reports of further states. */
 export function storyOf(trace: TraceStore): {
-  readonly told: readonly StoryMessage[]
+  readonly narrated: readonly StoryMessage[]
   readonly echo: readonly StoryMessage[]
 } {
   const messages = storyMessages(trace)
   const first = messages.find(({ meaning }) => meaning.is === 'reports')?.meaning
   const isEcho = ({ meaning }: StoryMessage): boolean =>
     meaning.is === 'reports' && first?.is === 'reports' && meaning.state !== first.state
-  return { told: messages.filter((one) => !isEcho(one)), echo: messages.filter(isEcho) }
+  return { narrated: messages.filter((one) => !isEcho(one)), echo: messages.filter(isEcho) }
 }

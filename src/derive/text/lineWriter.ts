@@ -5,7 +5,7 @@ import type { Readable } from '#model/trace/readable.ts'
 import { RECORD, TIMER_WHATS } from '#model/trace/records.ts'
 import { ByteNames } from './byteNames.ts'
 import { Phrase } from './utf8Fragments.ts'
-import { NONE, told, type Widths } from './recordText.ts'
+import { NONE, recordLine, type Widths } from './recordText.ts'
 
 export interface LineOptions {
   /** Text for the number of a step; the default is `step 3`. */
@@ -59,7 +59,7 @@ export class LineWriter {
     }
     out.number(trace.at[i] as number, widths.at)
     TIME.put(out)
-    if (!this.hot(trace, i)) out.text(escapeControls(told(trace, i, widths, this.stepText).trimEnd()))
+    if (!this.hot(trace, i)) out.text(escapeControls(recordLine(trace, i, widths, this.stepText).trimEnd()))
     out.reserve(1)
     out.byte(LINE_END)
   }

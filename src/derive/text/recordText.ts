@@ -14,7 +14,7 @@ export interface Widths {
 /** Printed in place of a missing state. */
 export const NONE = '·'
 
-export function told(trace: Readable, i: number, widths: Widths, stepText: (step: number) => string): string {
+export function recordLine(trace: Readable, i: number, widths: Widths, stepText: (step: number) => string): string {
   const from = trace.text(trace.from[i] as number)
   const to = trace.text(trace.to[i] as number)
   const name = trace.text(trace.name[i] as number)

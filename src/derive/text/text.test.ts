@@ -7,7 +7,7 @@ import { plantuml } from './plantuml.ts'
 import { FITTED, TextLog, traceText } from './text.ts'
 import { CAST, declinedOffers, Story } from '../trace.fixture.ts'
 
-function told(): Story {
+function described(): Story {
   const story = new Story()
   story.state('master', 'leading')
   story.wait(3)
@@ -26,7 +26,7 @@ function lines(blocks: Iterable<Uint8Array>): string {
 
 describe('a trace as text', () => {
   it('has a line per record, in columns', () => {
-    expect(traceText(told().into())).toMatchInlineSnapshot(`
+    expect(traceText(described().into())).toMatchInlineSnapshot(`
       " 0 ms  master: · -> leading  on start
        3 ms  allocation 1, batch: nothing granted
        3 ms  master          -> driver:marathon  ResourceOffersMessage  step 2
@@ -40,7 +40,7 @@ describe('a trace as text', () => {
   })
 
   it('is printed chunk by chunk, with the same text for a short run', () => {
-    const story = told()
+    const story = described()
     const log = new TextLog()
     const trace = new TraceStore()
     let text = ''
@@ -55,7 +55,7 @@ describe('a trace as text', () => {
   })
 
   it('of a long run gets its column widths from the first records', () => {
-    const story = told()
+    const story = described()
     const log = new TextLog({ ordinals: true })
     const trace = new TraceStore()
     let text = ''
@@ -90,18 +90,18 @@ describe('a trace as text', () => {
   })
 
   it('has only the messages of a name if one is given', () => {
-    expect(traceText(told().into(), 'DECLINE')).toBe('6 ms  driver:marathon -> master  DECLINE  step 3')
+    expect(traceText(described().into(), 'DECLINE')).toBe('6 ms  driver:marathon -> master  DECLINE  step 3')
   })
 
   it('omits deeper records and keeps the ordinals', () => {
-    const text = traceText(told().into(), { depth: 1, ordinals: true, cast: CAST })
+    const text = traceText(described().into(), { depth: 1, ordinals: true, cast: CAST })
     expect(text.split('\n').map((line) => line.trim().split(' ')[0])).toEqual(['0', '2', '3', '4', '5', '6', '7'])
   })
 })
 
 describe('a trace as a diagram', () => {
   it('is a Mermaid sequence diagram with the lanes of the depth', () => {
-    expect(mermaid(told().into(), { cast: CAST, depth: 1 })).toMatchInlineSnapshot(`
+    expect(mermaid(described().into(), { cast: CAST, depth: 1 })).toMatchInlineSnapshot(`
       "sequenceDiagram
         participant p0 as marathon
         participant p1 as master
@@ -120,7 +120,7 @@ describe('a trace as a diagram', () => {
   })
 
   it('is a PlantUML sequence diagram', () => {
-    const lines = plantuml(told().into(), { cast: CAST, depth: 1, laneName: ({ id }) => `the ${id}` })
+    const lines = plantuml(described().into(), { cast: CAST, depth: 1, laneName: ({ id }) => `the ${id}` })
       .trimEnd()
       .split('\n')
     expect(lines).toContain('participant "the marathon" as p0')

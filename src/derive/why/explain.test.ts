@@ -285,8 +285,8 @@ describe('waits', () => {
     facts,
   }))
   it.each(rows)('because $title', ({ document, subject, at, why, facts }) => {
-    const told = explain(momentOf(document, at * 1000), subject)
-    expect(told).toMatchObject({ ...subject, waiting: true, why, facts })
+    const result = explain(momentOf(document, at * 1000), subject)
+    expect(result).toMatchObject({ ...subject, waiting: true, why, facts })
   })
 })
 
@@ -333,7 +333,11 @@ describe('an app that runs', () => {
 describe('a framework with apps', () => {
   it('waits with the cause of its first waiting app, and the instances of all', () => {
     const document = cluster(ONE, [submit(2000, { id: '/small', cpus: 1 }), submit(3000, { id: '/web', cpus: 9 })])
-    const told = explain(momentOf(document, 30_000), { framework: 'marathon' })
-    expect(told).toMatchObject({ framework: 'marathon', why: 'InsufficientCpus', instances: { wanted: 2, running: 1 } })
+    const result = explain(momentOf(document, 30_000), { framework: 'marathon' })
+    expect(result).toMatchObject({
+      framework: 'marathon',
+      why: 'InsufficientCpus',
+      instances: { wanted: 2, running: 1 },
+    })
   })
 })

@@ -26,7 +26,7 @@ export interface Behavior extends LaunchFailures {
   readonly fragileMs: number
 }
 
-type Moment = Pick<WhyContext, 'scenario' | 'at'>
+type ScenarioTime = Pick<WhyContext, 'scenario' | 'at'>
 
 interface PodDocument {
   readonly environment?: AppDocument['env']
@@ -37,7 +37,7 @@ interface PodDocument {
 }
 
 /** One for each process: that of an app, or those of a pod's containers. */
-export function behaviorsOf(moment: Moment, { id, app }: AppPoint): readonly Behavior[] {
+export function behaviorsOf(moment: ScenarioTime, { id, app }: AppPoint): readonly Behavior[] {
   const pod = podBehind(app) as PodDocument | null
   if (!pod) return [processBehavior(moment, id, app ?? {})]
   return pod.containers.map(({ environment, exec }) => {
@@ -47,7 +47,7 @@ export function behaviorsOf(moment: Moment, { id, app }: AppPoint): readonly Beh
 }
 
 /** A pod fails with the first container that fails, and finishes with the last. */
-export function behaviorOf(moment: Moment, point: AppPoint): Behavior {
+export function behaviorOf(moment: ScenarioTime, point: AppPoint): Behavior {
   const all = behaviorsOf(moment, point)
   const exits = all.flatMap(({ exit }) => exit ?? []).sort((a, b) => a.afterMs - b.afterMs)
   const memory = all.flatMap(({ memoryMb }) => memoryMb ?? [])
@@ -61,7 +61,11 @@ export function behaviorOf(moment: Moment, point: AppPoint): Behavior {
   }
 }
 
-function processBehavior({ scenario, at }: Moment, id: string, { cmd, args = [], env = {} }: AppDocument): Behavior {
+function processBehavior(
+  { scenario, at }: ScenarioTime,
+  id: string,
+  { cmd, args = [], env = {} }: AppDocument,
+): Behavior {
   const texts = Object.entries(env).filter((entry): entry is [string, string] => typeof entry[1] === 'string')
   const environment = { MARATHON_APP_ID: id, ...Object.fromEntries(texts) }
   const faults = launchFaultsAt(scenario.actions, at).filter((fault) => fault.app !== undefined)

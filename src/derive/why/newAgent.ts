@@ -183,8 +183,8 @@ function nameOf({ demand }: Shortage, { scalars, traits, role }: Made, count: nu
     if (field === '@region') return [`region ${domain?.region ?? ''}`]
     return field === '@zone' ? [`zone ${domain?.zone ?? ''}`] : []
   })
-  const told = [...Object.entries(attributes).map(([key, value]) => `${key} ${value}`), ...places]
-  if (told.length > 0) return { does: 'addAgentWith', facts: { what: told.join(', '), count } }
+  const parts = [...Object.entries(attributes).map(([key, value]) => `${key} ${value}`), ...places]
+  if (parts.length > 0) return { does: 'addAgentWith', facts: { what: parts.join(', '), count } }
   const [disk] = demand.disks
   if (disk) return { does: 'addAgentWithDisk', facts: { disk: disk.type, mb: disk.size, count } }
   if (role !== null) return { does: 'addAgentFor', facts: { role, resources, count } }

@@ -55,12 +55,12 @@ export function quotaView(moment: WhyContext, rooms: readonly Room[], offeredToI
         if (need <= 0) continue
         const limit = quota?.limits[name]
         const used = Math.max(0, (quota?.consumed[name] ?? 0) - (own.get(name) ?? 0))
-        const told = { role, resource: name, needed: formatMilli(scalars[name]) }
+        const common = { role, resource: name, needed: formatMilli(scalars[name]) }
         if (limit !== undefined && limit - used < need)
           return {
             why: 'QuotaLimit',
             facts: {
-              ...told,
+              ...common,
               limit: formatMilli(limit),
               used: formatMilli(used),
               // The instance exceeds the whole limit, regardless of its use.
@@ -72,7 +72,7 @@ export function quotaView(moment: WhyContext, rooms: readonly Room[], offeredToI
         if (kept > 0 && spare(name) - kept < need)
           return {
             why: 'Headroom',
-            facts: { ...told, kept: formatMilli(kept), others: others.map(([other]) => other).join(', ') },
+            facts: { ...common, kept: formatMilli(kept), others: others.map(([other]) => other).join(', ') },
           }
       }
       return null

@@ -47,9 +47,9 @@ export function filtersOn(moment: WhyContext, framework: string, role: string, a
 }
 
 export function isSuppressed({ trace, ordinal }: WhyContext, framework: string, roles: readonly string[]): boolean {
-  const told = roles.map((role) => {
+  const perRole = roles.map((role) => {
     const series = trace.series.get(suppressedSeries(framework, role))
     return series ? series.values[lastAtMost(series.ordinals, ordinal)] === 1 : false
   })
-  return told.length > 0 && told.every(Boolean)
+  return perRole.length > 0 && perRole.every(Boolean)
 }

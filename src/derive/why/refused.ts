@@ -14,12 +14,12 @@ interface Apps {
 }
 
 /** Whether a document contains an app: as the app itself or within a group. */
-function brings(document: Apps, app: string, base = '/'): boolean {
+function containsApp(document: Apps, app: string, base = '/'): boolean {
   const own = canonicalPath(document.id ?? '/', base)
   if (own === app) return true
   return (
     (document.apps ?? []).some(({ id = '' }) => canonicalPath(id, own) === app) ||
-    (document.groups ?? []).some((group) => brings(group, app, own))
+    (document.groups ?? []).some((group) => containsApp(group, app, own))
   )
 }
 
@@ -34,9 +34,9 @@ function wordsOf({ body }: Answer): { readonly message: string; readonly paths: 
   const details = (body?.details ?? []).flatMap(({ path = '/', errors = [] }) =>
     errors.map((error) => ({ path, error })),
   )
-  const told = details.map(({ path, error }) => (path === '/' ? error : `${path}: ${error}`))
+  const messages = details.map(({ path, error }) => (path === '/' ? error : `${path}: ${error}`))
   return {
-    message: told.length > 0 ? told.join('; ') : (body?.message ?? ''),
+    message: messages.length > 0 ? messages.join('; ') : (body?.message ?? ''),
     paths: [...new Set(details.map(({ path }) => path))].join(' '),
   }
 }
@@ -48,7 +48,7 @@ function refusedAt({ trace }: WhyContext, i: number, app: string): WhyFacts | nu
   const asked = heard < 0 ? -1 : (trace.link[heard] as number)
   if (asked < 0 || trace.type[asked] !== RECORD.sent) return null
   const { body } = trace.body(asked) as { readonly body?: Apps }
-  if (typeof body !== 'object' || body === null || !brings(body, app)) return null
+  if (typeof body !== 'object' || body === null || !containsApp(body, app)) return null
   const framework = trace.strings[trace.from[i] as number] ?? ''
   return { framework, how: 'refused', ...wordsOf(trace.body(i) as Answer) }
 }
@@ -64,7 +64,7 @@ interface Submission {
 function unheardAt({ trace }: WhyContext, i: number, app: string): WhyFacts | null {
   const { framework = '', app: own, group, impossible } = JSON.parse(trace.bodyText(i)) as Submission
   const document = group ?? own
-  if (impossible === undefined || typeof document !== 'object' || !brings(document, app)) return null
+  if (impossible === undefined || typeof document !== 'object' || !containsApp(document, app)) return null
   return { framework, how: 'unheard' }
 }
 

@@ -95,17 +95,17 @@ function change(session: Session, framework: string, view: MarathonView, asked: 
   if ('fault' in given) return given.fault
   const answered = aboutGroup(view, asked, given.body)
   if (answered) return answered
-  const wish = changeOf(asked, given.body, view)
-  if (!wish)
+  const request = changeOf(asked, given.body, view)
+  if (!request)
     return hasRoute(asked.path) || READS.some(([path]) => path.test(asked.path))
       ? message(405, 'Method Not Allowed')
       : noRoute()
   const missing = noBody(asked)
   if (missing) return missing
-  const outcome = ask(session, { ...wish, framework })
+  const outcome = ask(session, { ...request, framework })
   if (!outcome.ok) {
     const { error } = outcome
-    if (error.why === 'mistaken')
+    if (error.why === 'invalid')
       return message(422, error.issues.map((issue) => `${issue.path}: ${issue.message}`).join('; '))
     return message(error.why === 'full' ? 507 : 503, error.message)
   }

@@ -49,8 +49,8 @@ function killOne(
   const name = parseTaskId(task)
   const isCurrent = name !== null && books.store.instances.get(name.instance)?.task?.id === task
   if (!isCurrent || name.app !== canonicalPath(path) || !hasOnly(asked, 'scale', 'wipe')) return null
-  const told = ['scale', 'wipe'].filter((name) => flag(asked.query, name) === true)
-  return { do: 'killTask', task, ...Object.fromEntries(told.map((name) => [name, true])) }
+  const setFlags = ['scale', 'wipe'].filter((name) => flag(asked.query, name) === true)
+  return { do: 'killTask', task, ...Object.fromEntries(setFlags.map((name) => [name, true])) }
 }
 
 const onApp =

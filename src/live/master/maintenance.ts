@@ -79,7 +79,7 @@ export function updateSchedule(master: Master, schedule: unknown): Reply {
   const { windows = [] } = fieldsOf(schedule) ?? { windows: null }
   if (!Array.isArray(windows)) return plain(400, "Expecting a schedule with a list of 'windows'")
   const seen = new Set<string>()
-  const wishes: ActionRequest[] = []
+  const requests: ActionRequest[] = []
   for (const window of listOf(windows)) {
     const agents = agentsOn(master.view, window['machine_ids'], seen)
     if (!agents.ok) return plain(400, agents.error)
@@ -88,11 +88,11 @@ export function updateSchedule(master: Master, schedule: unknown): Reply {
     const { startMs, durationMs } = times.value
     for (const agent of agents.value) {
       if (machines.get(agent)?.startMs === startMs && machines.get(agent)?.durationMs === durationMs) continue
-      wishes.push({ do: 'scheduleMaintenance', agent, startMs, ...(durationMs === null ? {} : { durationMs }) })
+      requests.push({ do: 'scheduleMaintenance', agent, startMs, ...(durationMs === null ? {} : { durationMs }) })
     }
   }
-  for (const agent of machines.keys()) if (!seen.has(agent)) wishes.push({ do: 'cancelMaintenance', agent })
-  return performAll(master, wishes)
+  for (const agent of machines.keys()) if (!seen.has(agent)) requests.push({ do: 'cancelMaintenance', agent })
+  return performAll(master, requests)
 }
 
 export function changeMachines(master: Master, action: 'startMaintenance' | 'stopMaintenance', ids: unknown): Reply {

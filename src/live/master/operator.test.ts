@@ -19,11 +19,14 @@ describe("the master's operator API", () => {
     const { get_state: state } = call('GET_STATE').json as {
       get_state: Record<string, Record<string, readonly object[]>>
     }
-    const told = live.json<Record<string, readonly { id: string; tasks: readonly { id: string }[] }[]>>('GET', '/state')
-    expect(state['get_agents']?.['agents']).toMatchObject(
-      (told['slaves'] ?? []).map(({ id }) => ({ agent_info: { id: { value: id } }, active: true })),
+    const result = live.json<Record<string, readonly { id: string; tasks: readonly { id: string }[] }[]>>(
+      'GET',
+      '/state',
     )
-    const [framework] = told['frameworks'] ?? []
+    expect(state['get_agents']?.['agents']).toMatchObject(
+      (result['slaves'] ?? []).map(({ id }) => ({ agent_info: { id: { value: id } }, active: true })),
+    )
+    const [framework] = result['frameworks'] ?? []
     expect(state['get_frameworks']?.['frameworks']).toMatchObject([
       { framework_info: { id: { value: framework?.id }, name: 'marathon' }, connected: true },
     ])
@@ -41,9 +44,9 @@ describe("the master's operator API", () => {
     ['GET_ROLES', { get_roles: { roles: [{ name: '*', weight: 1, frameworks: [{}] }] } }],
     ['GET_MASTER', { get_master: { master_info: { port: 4173, pid: 'master@127.0.0.1:4173' } } }],
     ['GET_EXECUTORS', { get_executors: {} }],
-  ])('answers %s', (type, told) => {
+  ])('answers %s', (type, result) => {
     const own = { [type.toLowerCase()]: {} }
-    expect(call(type, own)).toMatchObject({ status: 200, json: { type, ...told } })
+    expect(call(type, own)).toMatchObject({ status: 200, json: { type, ...result } })
     expect(call(type, own, '/mesos/master/api/v1/operator').status).toBe(200)
   })
 

@@ -14,20 +14,20 @@ export interface Master {
 }
 
 export function refusalReply(refusal: Refusal, impossible = 400): Reply {
-  const status = { full: 507, mistaken: 400, impossible }[refusal.why]
+  const status = { full: 507, invalid: 400, impossible }[refusal.why]
   return plain(status, refusalText(refusal))
 }
 
 /** Performs actions whose order and preconditions the caller has checked. */
-export function performChecked({ session, view }: Master, wishes: readonly ActionRequest[], status = 200): Reply {
-  const invalid = session.whyInvalid(wishes)
+export function performChecked({ session, view }: Master, requests: readonly ActionRequest[], status = 200): Reply {
+  const invalid = session.whyInvalid(requests)
   if (invalid) return refusalReply(invalid)
   const isWritten = () => view.books.registrar.storing.length + view.books.registrar.queue.length === 0
-  for (const wish of wishes) {
-    const done = session.perform(wish)
+  for (const request of requests) {
+    const done = session.perform(request)
     if (!done.ok) return refusalReply(done.error)
     // A later action may depend on this one, as a quota does on the others.
-    if (wish.do === 'setQuota' || wish === wishes.at(-1)) {
+    if (request.do === 'setQuota' || request === requests.at(-1)) {
       if (!session.advanceUntil(isWritten, MAX_WAIT_MS)) return plain(503, 'The master could not write its registry')
     }
   }
@@ -35,10 +35,10 @@ export function performChecked({ session, view }: Master, wishes: readonly Actio
 }
 
 /** Performs actions that do not depend on each other, unless one of them is refused. */
-export function performAll(master: Master, wishes: readonly ActionRequest[]): Reply {
-  for (const wish of wishes) {
-    const refusal = master.session.whyRefused(wish)
+export function performAll(master: Master, requests: readonly ActionRequest[]): Reply {
+  for (const request of requests) {
+    const refusal = master.session.whyRefused(request)
     if (refusal) return refusalReply(refusal)
   }
-  return performChecked(master, wishes)
+  return performChecked(master, requests)
 }

@@ -4,7 +4,7 @@ import { type Fields, fieldsOf, listOf, Reader, textOf } from '#model/scheduler/
 import { readResources } from '#model/scheduler/resources.ts'
 import { amountsJson, quotasOf } from '#sim/components/master/answers/roles.ts'
 import type { MasterView } from '#sim/components/master/answers/view.ts'
-import { quotaFault } from '#sim/components/master/quota.ts'
+import { quotaError } from '#sim/components/master/quota.ts'
 import type { Reply } from '../http.ts'
 import { plain } from '../v1.ts'
 import { type Master, performChecked, refusalReply } from './perform.ts'
@@ -40,7 +40,7 @@ const USE_FORCE = "(use 'force' flag to bypass this check)"
 function overcommitment({ books }: MasterView, configs: readonly Config[]): string | null {
   const quotas = new Map([...books.quotas, ...configs.map((config) => [config.role, config] as const)])
   const errors = [...quotas].map(([role, { guarantees }]) =>
-    quotaFault({ ...books, quotas }, { role, guarantees, limits: '' }),
+    quotaError({ ...books, quotas }, { role, guarantees, limits: '' }),
   )
   return errors.find((error) => error !== null) ?? null
 }
@@ -52,15 +52,15 @@ function applyConfigs(master: Master, configs: readonly Config[], check: () => R
     return invalidConfig('a role appears more than once')
   const invalid = session.whyInvalid(configs.map((config) => ({ do: 'setQuota', ...config })))
   if (invalid) return refusalReply(invalid)
-  const error = configs.map((config) => quotaFault(view.books, { ...config, force: true })).find((one) => one !== null)
+  const error = configs.map((config) => quotaError(view.books, { ...config, force: true })).find((one) => one !== null)
   const refusal = error === undefined ? check() : invalidConfig(error)
   if (refusal) return refusal
   // Mesos checks a request as a whole; on its own, an action of an accepted request may need `force`.
-  const wishes = configs.map((config) => {
-    const isForced = configs.length > 1 || quotaFault(view.books, config) !== null
+  const requests = configs.map((config) => {
+    const isForced = configs.length > 1 || quotaError(view.books, config) !== null
     return { do: 'setQuota', ...config, ...(isForced ? { force: true } : {}) }
   })
-  return performChecked(master, wishes)
+  return performChecked(master, requests)
 }
 
 /** Converts a protobuf map of scalars to text: `cpus:2;mem:512`. */
@@ -77,7 +77,7 @@ export function updateQuota(master: Master, { force, quota_configs }: Fields): R
   }))
   return applyConfigs(master, configs, () => {
     if (force === true) return null
-    const tooLow = configs.map((config) => quotaFault(master.view.books, { ...config, guarantees: '' }))
+    const tooLow = configs.map((config) => quotaError(master.view.books, { ...config, guarantees: '' }))
     const error = tooLow.find((one) => one !== null) ?? overcommitment(master.view, configs)
     return error === null ? null : invalidConfig(`${error} ${USE_FORCE}`)
   })

@@ -37,15 +37,15 @@ export function changeReservation(
     return plain(501, "The simulated master supports neither refined reservations nor 'source'")
 
   const parts = byReservation(resources)
-  const wishes = parts.map(({ role, labels, amounts }) => ({
+  const requests = parts.map(({ role, labels, amounts }) => ({
     do: action,
     agent: agent.name,
     role,
     resources: formatResources(amounts),
     labels,
   }))
-  for (const wish of wishes) {
-    const refusal = master.session.whyRefused(wish)
+  for (const actionRequest of requests) {
+    const refusal = master.session.whyRefused(actionRequest)
     if (refusal) return refusalReply(refusal, 409)
   }
   let free = unusedOf(agent)
@@ -53,5 +53,5 @@ export function changeReservation(
     if (!containsResources(free, amounts)) return plain(409, `The agent ${agent.name} has too few unused resources`)
     free = subtractResources(free, amounts)
   }
-  return performChecked(master, wishes, 202)
+  return performChecked(master, requests, 202)
 }

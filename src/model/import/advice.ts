@@ -3,7 +3,7 @@
  * `parts/bring.ts`.
  */
 import { isPlainObject } from '#base/json.ts'
-import { findJsonDeviations } from './near.ts'
+import { findJsonDeviations } from './jsonDeviations.ts'
 
 export type AdviceKey =
   | 'placeholder'

@@ -34,7 +34,7 @@ it('forty files of apps run in the DC/OS cluster, wait for a reason, or are refu
 
   const cluster = { ...EMPTY_CLUSTER, defaultRole: DCOS_ROLE, features: new Set(DCOS_FLAGS.enableFeatures as string[]) }
   for (const text of Object.values(refused)) {
-    const { mistakes, apps } = judgeText(text, cluster)
-    expect([...mistakes, ...apps.flatMap((app) => app.mistakes)][0]?.advice).toBeTruthy()
+    const { problems, apps } = judgeText(text, cluster)
+    expect([...problems, ...apps.flatMap((app) => app.problems)][0]?.advice).toBeTruthy()
   }
 }, 20_000)

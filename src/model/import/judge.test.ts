@@ -4,9 +4,9 @@ import { DCOS_FLAGS, DCOS_ROLE } from './dcos.ts'
 import { judgeText, settingFor } from './judge.ts'
 
 /** Errors as `line path: key of the advice`. */
-function told(text: string): readonly string[] {
-  const { mistakes, apps } = judgeText(text)
-  return [...mistakes, ...apps.flatMap((app) => app.mistakes)].map(
+function described(text: string): readonly string[] {
+  const { problems, apps } = judgeText(text)
+  return [...problems, ...apps.flatMap((app) => app.problems)].map(
     ({ line, path, advice }) =>
       `${line} ${path}: ${advice ? [advice.key, ...Object.values(advice.params)].join(' ') : ''}`,
   )
@@ -31,19 +31,19 @@ describe('an error in an app', () => {
       ['1 /readinessChecks(0)/timeoutSeconds: checkTimeout'],
     ],
   ])('%s', (text, expected) => {
-    expect(told(text)).toEqual(expected)
+    expect(described(text)).toEqual(expected)
   })
 
   it('is reported at its line in a group, and after a comment', () => {
     const group =
       '{"id": "/shop",\n"groups": [{"id": "a",\n"apps": [{"id": "ok", "cmd": "run"},\n{"id": "b", "cmd": "run",\n"mem": "1"}]}]}'
-    expect(told(group)).toEqual(['5 /mem: unquote 1'])
-    expect(told(`// c\n${group}`)).toEqual(['1 : comment', '6 /mem: unquote 1'])
+    expect(described(group)).toEqual(['5 /mem: unquote 1'])
+    expect(described(`// c\n${group}`)).toEqual(['1 : comment', '6 /mem: unquote 1'])
   })
 
   it('is an id that another app of the document has', () => {
     const { apps } = judgeText('[{"id": "/a", "cmd": "run"}, {"id": "/a", "cmd": "run"}]')
-    expect(apps.map(({ mistakes }) => mistakes.length)).toEqual([0, 1])
+    expect(apps.map(({ problems }) => problems.length)).toEqual([0, 1])
   })
 })
 
@@ -60,6 +60,6 @@ describe('a refusal that depends only on settings', () => {
   it('does not occur with the settings of DC/OS', () => {
     const features = new Set(DCOS_FLAGS.enableFeatures as readonly string[])
     const dcos = { ...EMPTY_CLUSTER, defaultRole: DCOS_ROLE, features }
-    for (const app of [edge, gpu]) expect(judgeText(JSON.stringify(app), dcos).apps[0]?.mistakes).toEqual([])
+    for (const app of [edge, gpu]) expect(judgeText(JSON.stringify(app), dcos).apps[0]?.problems).toEqual([])
   })
 })

@@ -4,7 +4,7 @@
  */
 import { type ClusterView, EMPTY_CLUSTER } from '../marathon/answer.ts'
 import type { MarathonError } from '../marathon/errors.ts'
-import { describeFault, parseJson } from '../marathon/jsonText.ts'
+import { describeJsonError, parseJson } from '../marathon/jsonText.ts'
 import { parseRunSpec } from '../marathon/pod.ts'
 import { isPodDocument } from '../marathon/podDocument.ts'
 import type { App } from '../marathon/shape.ts'
@@ -12,11 +12,11 @@ import { type UnknownKey, unknownKeysOf } from '../marathon/unknownKeys.ts'
 import type { ForeignDocument } from '../scenario/document.ts'
 import { type Advice, adviceFor } from './advice.ts'
 import { asWritten } from './apps.ts'
-import { findJsonDeviations, repairJson, type Near } from './near.ts'
+import { findJsonDeviations, repairJson, type Near } from './jsonDeviations.ts'
 import { lineOf, offsetsIn, pathParts, valueAt } from './places.ts'
 import { type Recognised, recogniseText } from './recognise.ts'
 
-export interface Mistake {
+export interface AppError {
   /** Line number, from 1. */
   readonly line: number
   readonly offset: number
@@ -30,7 +30,7 @@ export interface JudgedApp {
   readonly id: string
   /** The parsed app, or null if it is refused. */
   readonly app: App | null
-  readonly mistakes: readonly Mistake[]
+  readonly problems: readonly AppError[]
   /** Keys that Marathon ignores, with the offset of their values. */
   readonly unknownKeys: readonly (UnknownKey & { readonly offset: number })[]
 }
@@ -38,7 +38,7 @@ export interface JudgedApp {
 export interface Judged {
   readonly found: Recognised
   /** Errors of the text itself if it is not JSON. */
-  readonly mistakes: readonly Mistake[]
+  readonly problems: readonly AppError[]
   readonly apps: readonly JudgedApp[]
 }
 
@@ -88,22 +88,22 @@ export function judgeText(given: string, cluster: ClusterView = EMPTY_CLUSTER): 
   const text = given.startsWith('\uFEFF') ? given.slice(1) : given
   const found = recogniseText(text)
   if (found.kind === 'notJson') return judgeNear(text, found, cluster)
-  return { found, mistakes: [], apps: hasRunSpecs(found) ? judgeApps(text, cluster) : [] }
+  return { found, problems: [], apps: hasRunSpecs(found) ? judgeApps(text, cluster) : [] }
 }
 
 /** Checks a text that is nearly JSON: reports comments and stray commas, then checks the apps without them. */
 function judgeNear(text: string, found: Extract<Recognised, { kind: 'notJson' }>, cluster: ClusterView): Judged {
   const parsed = parseJson(text)
   const fault = parsed.ok ? null : parsed.error
-  const words = fault ? `Invalid JSON: ${describeFault(fault)}` : found.fault
+  const words = fault ? `Invalid JSON: ${describeJsonError(fault)}` : found.fault
   const causes = causesOf(found.near)
   const offset = fault?.offset ?? 0
-  const mistakes =
+  const problems =
     causes.length === 0
       ? [{ line: lineOf(text, offset), offset, path: '', words, advice: null }]
       : causes.map(({ at, advice }) => ({ line: lineOf(text, at), offset: at, path: '', words, advice }))
   const readable = repairJson(text)
-  return { found, mistakes, apps: hasRunSpecs(recogniseText(readable)) ? judgeApps(readable, cluster) : [] }
+  return { found, problems, apps: hasRunSpecs(recogniseText(readable)) ? judgeApps(readable, cluster) : [] }
 }
 
 interface Cause {
@@ -131,16 +131,16 @@ function judgeApps(text: string, cluster: ClusterView): readonly JudgedApp[] {
     const id = typeof app['id'] === 'string' ? app['id'] : ''
     const unknown = unknownKeysOf(asWritten(app), isPodDocument(app) ? 'pod' : 'app')
     const unknownKeys = unknown.map((key) => ({ ...key, offset: offsetOf([...at, ...key.path]) }))
-    if (read.ok) return { id: read.value.id, app: read.value, mistakes: [], unknownKeys }
-    const mistakes = mistakesOf(read.error, app, cluster).map(({ parts, ...mistake }) => {
+    if (read.ok) return { id: read.value.id, app: read.value, problems: [], unknownKeys }
+    const problems = appErrorsOf(read.error, app, cluster).map(({ parts, ...problem }) => {
       const offset = offsetOf([...at, ...parts])
-      return { ...mistake, offset, line: lineOf(text, offset) }
+      return { ...problem, offset, line: lineOf(text, offset) }
     })
-    return { id, app: null, mistakes, unknownKeys }
+    return { id, app: null, problems, unknownKeys }
   })
 }
 
-type Unplaced = Omit<Mistake, 'line' | 'offset'> & { readonly parts: readonly string[] }
+type Unplaced = Omit<AppError, 'line' | 'offset'> & { readonly parts: readonly string[] }
 
 /** Marathon quotes the whole object in which a key is missing, with any passwords in it. */
 function withoutQuotedObject(error: string): string {
@@ -148,7 +148,7 @@ function withoutQuotedObject(error: string): string {
 }
 
 /** Marathon's errors about an app, one by one, with advice. A refusal that depends only on settings is marked. */
-export function mistakesOf(error: MarathonError, app: ForeignDocument, cluster: ClusterView): readonly Unplaced[] {
+export function appErrorsOf(error: MarathonError, app: ForeignDocument, cluster: ClusterView): readonly Unplaced[] {
   const { details, message } = error.body
   const setting = settingFor(app, cluster) === null ? null : ({ key: 'setting', params: {} } as const)
   if (!Array.isArray(details)) {
@@ -202,7 +202,7 @@ function fewest(app: ForeignDocument, cluster: ClusterView, role: string): reado
 }
 
 /** Whether the text is valid JSON without its comments and stray commas. */
-export function isMendable(text: string): boolean {
+export function isRepairable(text: string): boolean {
   const { commas, comments } = findJsonDeviations(text)
   return commas.length + comments.length > 0 && parseJson(repairJson(text)).ok
 }

@@ -45,7 +45,7 @@ describe('an imported pod', () => {
 
   it('is checked with the line of each error', () => {
     const text = JSON.stringify([{ spec: { ...POD, containers: [{ ...MAIN, name: 'Main' }] } }], null, 2)
-    const [{ line, path }] = judgeText(text).apps[0].mistakes
+    const [{ line, path }] = judgeText(text).apps[0].problems
     expect([path, text.split('\n')[line - 1].trim()]).toEqual(['/containers(0)/name', '"name": "Main",'])
   })
 

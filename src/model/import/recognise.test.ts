@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { fillPlaceholders, findJsonDeviations, repairJson, placeholderNames } from './near.ts'
+import { fillPlaceholders, findJsonDeviations, repairJson, placeholderNames } from './jsonDeviations.ts'
 import { recogniseText } from './recognise.ts'
 
 const APP = { id: '/web', cmd: 'sleep 1' }

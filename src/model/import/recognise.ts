@@ -2,10 +2,10 @@
  * Recognises the type of a document by its content alone. Page, command and editor all use this function, so that a
  * file means the same everywhere. Validity is not checked here: apps and scenarios have their own parsers.
  */
-import { isPlainObject, jsonMistake } from '#base/json.ts'
+import { isPlainObject, jsonError } from '#base/json.ts'
 import type { ForeignDocument } from '../scenario/document.ts'
 import { podIn } from './apps.ts'
-import { findJsonDeviations, type Near } from './near.ts'
+import { findJsonDeviations, type Near } from './jsonDeviations.ts'
 
 /** Answers of a Mesos master, and of Marathon's queue and info endpoints. */
 export type ClusterPart = 'state' | 'summary' | 'slaves' | 'frameworks' | 'roles' | 'getState' | 'queue' | 'info'
@@ -41,7 +41,7 @@ function notJson(text: string): Recognised {
   const yaml = yamlOf(text)
   if (yaml) return { kind: 'foreign', what: yaml }
   if (!/[{[]/.test(text.slice(0, 2000))) return { kind: 'unknown' }
-  return { kind: 'notJson', fault: jsonMistake(text) ?? 'not JSON', near: findJsonDeviations(text) }
+  return { kind: 'notJson', fault: jsonError(text) ?? 'not JSON', near: findJsonDeviations(text) }
 }
 
 function isRun(text: string): boolean {

@@ -52,12 +52,12 @@ describe('a cluster from its dump', () => {
   it('has the same agents, frameworks and tasks, in the form of Mesos 1.11', () => {
     const { document } = importOf(STATE_1_11)
     const found = facts(stateOf(document))
-    const told = facts(STATE_1_11)
+    const result = facts(STATE_1_11)
     // The deactivated agent of the dump was deactivated only a moment ago, so that the answers differ in `active`.
     expect(found.agents.map(({ active: _active, ...agent }) => agent)).toEqual(
-      told.agents.map(({ active: _active, ...agent }) => agent),
+      result.agents.map(({ active: _active, ...agent }) => agent),
     )
-    expect(found.frameworks).toEqual(told.frameworks)
+    expect(found.frameworks).toEqual(result.frameworks)
   })
 
   it('keeps task ids with every character that Mesos allows, and such tasks can be killed', () => {

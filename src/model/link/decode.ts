@@ -69,7 +69,7 @@ async function scenarioOf(
   inflate: Inflate,
   builtIn: BuiltIn,
   problems: LinkProblem[],
-): Promise<Pick<OpenedLink, 'scenario' | 'mistaken'>> {
+): Promise<Pick<OpenedLink, 'scenario' | 'invalid'>> {
   const { source } = link
   const base = source.kind === 'builtIn' ? source.id : null
   const document =
@@ -86,7 +86,7 @@ async function scenarioOf(
   const message = `the scenario in this link has ${read.error.length === 1 ? 'a mistake' : `${read.error.length} mistakes`}`
   problems.push({ ...problem('scenario', String(read.error.length), message), issues: read.error })
   const unchanged = base === null ? null : readScenario(document.value)
-  return { mistaken: given, ...(unchanged?.ok ? { scenario: { ...unchanged.value, base } } : {}) }
+  return { invalid: given, ...(unchanged?.ok ? { scenario: { ...unchanged.value, base } } : {}) }
 }
 
 function ofBuiltIn(id: string, builtIn: BuiltIn): Result<unknown, LinkProblem> {

@@ -200,7 +200,7 @@ describe('a broken link', () => {
     const document = { version: 1, agents: [{ id: 'a', foo: 1 }], frameworks: [] } as unknown as ScenarioDocument
     const opened = await open(await linkOf({ document, position: POSITION }))
     expect(opened.scenario).toBeUndefined()
-    expect(opened.mistaken).toEqual(document)
+    expect(opened.invalid).toEqual(document)
     expect(opened.position).toEqual(POSITION)
     expect(opened.problems).toMatchObject([{ code: 'scenario', issues: [{ path: '/agents/0/foo' }] }])
   })

@@ -103,7 +103,7 @@ export interface OpenedLink {
     readonly base: string | null
   }
   /** A document that was unpacked but is invalid. The editor opens it, so that nothing is lost. */
-  readonly mistaken?: unknown
+  readonly invalid?: unknown
   readonly position?: LinkPosition
   readonly compared?: LinkCompared
   readonly briefing?: LinkBriefing

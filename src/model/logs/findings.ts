@@ -144,14 +144,14 @@ export class Findings {
     const lines = new Map(
       all.filter((one) => one.cause === cause).map((one) => [`${one.line.file} ${one.line.line}`, one]),
     )
-    const told = new Set(ofTasks.map((one) => one.cause))
+    const explained = new Set(ofTasks.map((one) => one.cause))
     const isFirst = (one: Finding, k: number): boolean =>
       loose.findIndex(
         (other) =>
           other.cause === one.cause || (one.isGuess && WAITS.includes(one.cause) && WAITS.includes(other.cause)),
       ) === k
     const findings = loose.filter(
-      (one, k) => !told.has(one.cause) && isFirst(one, k) && (one.cause !== 'backoff' || told.size === 0),
+      (one, k) => !explained.has(one.cause) && isFirst(one, k) && (one.cause !== 'backoff' || explained.size === 0),
     )
     return { findings, cause, evidence: [...lines.values()].slice(0, MAX_EVIDENCE) }
   }

@@ -27,7 +27,7 @@ const input = (bytes, name = 'a.log') => ({
   isInside: false,
   bytes: async (from, to) => bytes.subarray(from, to),
 })
-const told = (state, message) => marathon(`Received status update for task ${T}: ${state} (${message})`)
+const described = (state, message) => marathon(`Received status update for task ${T}: ${state} (${message})`)
 
 describe('a line alone names its trouble', () => {
   it.each([
@@ -98,10 +98,10 @@ describe('a line alone names its trouble', () => {
 it.each([
   [
     'an offer that was too small before the launch',
-    [marathon('Offer [O1]. Not all basic resources satisfied: cpus NOT SATISFIED'), told('TASK_RUNNING', '')],
+    [marathon('Offer [O1]. Not all basic resources satisfied: cpus NOT SATISFIED'), described('TASK_RUNNING', '')],
   ],
-  ['a kill', [told('TASK_KILLED', 'Container exited with status 137')]],
-  ['a command that exits with 0', [told('TASK_FINISHED', 'Command exited with status 0')]],
+  ['a kill', [described('TASK_KILLED', 'Container exited with status 137')]],
+  ['a command that exits with 0', [described('TASK_FINISHED', 'Command exited with status 0')]],
   [
     'an executor that is killed after its task',
     [`Handling status update ${status('FINISHED')}`, `Executor '${T}' of framework ${F} exited with status 1`],

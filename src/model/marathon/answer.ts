@@ -9,7 +9,7 @@ import type { SimTime } from '#base/units.ts'
 import { Findings, type MarathonError, notValid, refusal } from './errors.ts'
 import type { GroupDependencies } from './dependencies.ts'
 import { canonicalPath, segments } from './ids.ts'
-import { type Json, type JsonObject, describeFault, parseJson } from './jsonText.ts'
+import { type Json, type JsonObject, describeJsonError, parseJson } from './jsonText.ts'
 import { hasVolumes, migrate } from './migrate.ts'
 import { assignServicePorts, normalise } from './normalise.ts'
 import { readApp, readUpdate, withDefaults } from './read.ts'
@@ -126,7 +126,7 @@ export function parseBody(document: unknown): Result<Json, MarathonError> {
   }
   const parsed = parseJson(text)
   if (parsed.ok) return parsed
-  return err({ status: 400, body: { message: 'Invalid JSON', details: describeFault(parsed.error) } })
+  return err({ status: 400, body: { message: 'Invalid JSON', details: describeJsonError(parsed.error) } })
 }
 
 /** Stages 3 to 6. `old`: the app that is replaced. */

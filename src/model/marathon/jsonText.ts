@@ -13,7 +13,7 @@ export interface JsonObject {
 /** Maximum nesting depth of a document, so that parsing cannot exhaust the stack. */
 export const MAX_DEPTH = 200
 
-export interface JsonFault {
+export interface JsonParseError {
   /** Offset in the text, from 0. */
   readonly offset: number
   /** Line number from 1, like `column`. */
@@ -26,7 +26,7 @@ export function isObject(value: Json | undefined): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-export function parseJson(text: string): Result<Json, JsonFault> {
+export function parseJson(text: string): Result<Json, JsonParseError> {
   const deep = firstTooDeep(text)
   if (deep !== null) return err(faultAt(text, deep, `nested deeper than ${MAX_DEPTH} levels`))
   try {
@@ -38,11 +38,11 @@ export function parseJson(text: string): Result<Json, JsonFault> {
 }
 
 /** `Unexpected character ('}' (code 125)): expected … (line 3, column 9)`. */
-export function describeFault(fault: JsonFault): string {
+export function describeJsonError(fault: JsonParseError): string {
   return `${fault.what} (line ${fault.line}, column ${fault.column})`
 }
 
-function faultAt(text: string, offset: number, what: string): JsonFault {
+function faultAt(text: string, offset: number, what: string): JsonParseError {
   const before = text.slice(0, offset)
   return { offset, line: before.split('\n').length, column: offset - before.lastIndexOf('\n'), what }
 }

@@ -1,7 +1,7 @@
 /** Shape of the document's actions, and functions that parse the agents and tasks within them. */
 import { must as present } from '#base/assert.ts'
 import { ACTION_NAMES, ACTIONS, type ActionName } from '../actions/actions.ts'
-import { AGENT, type AgentRead, agentSpecs, unfoldedIds } from './agent.ts'
+import { AGENT, type AgentRead, agentSpecs, expandedIds } from './agent.ts'
 import { TASKS } from './framework.ts'
 import { read } from './read.ts'
 import { repetitions } from './repeats.ts'
@@ -27,7 +27,7 @@ export function expandAddAgent(action: Action): readonly Action[] {
   }
   if (action.do !== 'addAgent' || action.agent.count === undefined) return [action]
   const { count, ...agent } = action.agent
-  return unfoldedIds(agent.id, count).map((id) => ({ ...action, agent: { ...agent, id } }))
+  return expandedIds(agent.id, count).map((id) => ({ ...action, agent: { ...agent, id } }))
 }
 
 /** Agent of an `addAgent`, with defaults. Only for actions of a parsed scenario. */

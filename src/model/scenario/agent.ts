@@ -89,10 +89,10 @@ export const AGENT = object({
 export type AgentRead = KeysOut<typeof AGENT.keys>
 
 /** Ids of the agents for which one entry of `agents` stands: `node` with count 3 gives `node-1`, `node-2`, `node-3`. */
-export function unfoldedIds(id: string, count: number | undefined): readonly string[] {
+export function expandedIds(id: string, count: number | undefined): readonly string[] {
   return count === undefined ? [id] : Array.from({ length: count }, (_, i) => `${id}-${i + 1}`)
 }
 
 export function agentSpecs({ count, ...agent }: AgentRead): readonly AgentSpec[] {
-  return unfoldedIds(agent.id, count).map((id) => ({ ...agent, id }))
+  return expandedIds(agent.id, count).map((id) => ({ ...agent, id }))
 }

@@ -5,7 +5,7 @@
 import { isPlainObject as isObject } from '#base/json.ts'
 import { type CodedError, coded } from '../errors/coded.ts'
 import { ACTIONS, type ActionName } from '../actions/actions.ts'
-import { MAX_AGENTS, unfoldedIds } from './agent.ts'
+import { MAX_AGENTS, expandedIds } from './agent.ts'
 import { FRAMEWORK } from './framework.ts'
 import { OWN_IDS } from './leaves.ts'
 import { type Issues, below, issueAt } from './read.ts'
@@ -83,7 +83,7 @@ function knownIds(document: Plain, issues: Issues): Known {
       issues.push(issueAt(path, coded('tooManyAgents', { total, max: MAX_AGENTS })))
     }
     if (id === undefined || total > MAX_AGENTS) continue
-    const ids = unfoldedIds(id, countOf(entry))
+    const ids = expandedIds(id, countOf(entry))
     const taken = ids.find((one) => owners.has(one))
     if (taken !== undefined) claim(taken, path)
     for (const one of ids) {

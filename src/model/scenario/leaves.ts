@@ -85,21 +85,21 @@ const DEFAULT_PORTS = 'ports:[31000-32000]'
 const NO_PORTS = 'ports:[]'
 
 /** Parses resources after removing an empty `ports:[]`, which Mesos' grammar refuses. */
-function toldResources(written_: string): Result<Resources, CodedError> {
+function parseResourceText(written_: string): Result<Resources, CodedError> {
   return boundedResources(written_.replace(/(?:^|;)\s*ports\s*:\s*\[\s*\]\s*(?=;|$)/, ''))
 }
 
 export function filledResources(written_: string): Result<Resources, CodedError> {
-  const told = toldResources(written_)
-  if (!told.ok || written_.includes('ports')) return told
-  return boundedResources(`${formatResources(told.value)};${DEFAULT_PORTS}`)
+  const result = parseResourceText(written_)
+  if (!result.ok || written_.includes('ports')) return result
+  return boundedResources(`${formatResources(result.value)};${DEFAULT_PORTS}`)
 }
 
 /** Canonical text of an agent's resources; an explicit `ports:[]` is kept. */
 function canonicalOfAgent(written_: string): string {
-  const told = toldResources(written_)
-  if (!told.ok) return written_
-  const text = formatResources(told.value)
+  const result = parseResourceText(written_)
+  if (!result.ok) return written_
+  const text = formatResources(result.value)
   if (!written_.includes('ports') || text.includes('ports')) return text
   return text === '' ? NO_PORTS : `${text};${NO_PORTS}`
 }

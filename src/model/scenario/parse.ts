@@ -10,7 +10,7 @@ import type { Action, ScenarioDocument } from './document.ts'
 import { withEarlierIds } from './earlier.ts'
 import { frameworkSpec } from './framework.ts'
 import { type Issues, issueAt, read } from './read.ts'
-import { MAX_TEXT, MAX_TEXT_MB, plainMistake } from './plain.ts'
+import { MAX_TEXT, MAX_TEXT_MB, plainDataError } from './plain.ts'
 import { SCENARIO, type ScenarioRead } from './table.ts'
 import type { ParseIssue, RoleRules, Scenario } from './types.ts'
 import { innerChecks } from './within.ts'
@@ -84,8 +84,8 @@ function syntaxError(text: string): CodedError {
 }
 
 function checkedValue(value: unknown): Result<unknown, CodedError> {
-  const mistake = plainMistake(value)
-  return mistake === null ? ok(value) : err(mistake)
+  const problem = plainDataError(value)
+  return problem === null ? ok(value) : err(problem)
 }
 
 /** Creates the scenario. Actions keep the document's form, all other parts are the parsed values. */

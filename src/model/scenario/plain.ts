@@ -17,10 +17,10 @@ export const MAX_TEXT_MB = 64
 export const MAX_TEXT = MAX_TEXT_MB * 1024 * 1024
 
 /** Description of the first part that JSON cannot represent, or null. */
-export function plainMistake(root: unknown): CodedError | null {
+export function plainDataError(root: unknown): CodedError | null {
   let left = MAX_VALUES
   let room = MAX_TEXT
-  const mistake = (value: unknown, depth: number): CodedError | null => {
+  const problem = (value: unknown, depth: number): CodedError | null => {
     left -= 1
     if (left < 0) return coded('tooManyValues', { max: MAX_VALUES })
     if (typeof value === 'string') room -= value.length
@@ -33,10 +33,10 @@ export function plainMistake(root: unknown): CodedError | null {
     if (!Array.isArray(value) && kind !== null && Object.getPrototypeOf(kind) !== null) return coded('notPlain')
     for (const [key, part] of Object.entries(value)) {
       if (!Array.isArray(value)) room -= key.length
-      const found = mistake(part, depth + 1)
+      const found = problem(part, depth + 1)
       if (found !== null) return found
     }
     return null
   }
-  return mistake(root, 0)
+  return problem(root, 0)
 }

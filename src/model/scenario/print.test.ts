@@ -34,8 +34,8 @@ describe('printScenario', () => {
   })
 
   it('keeps everything in an invalid document', () => {
-    const mistaken = { version: 1, agents: 'none', frameworks: [{ kind: 'x', foo: [1] }], bar: { a: 1 }, seed: -1 }
-    expect(JSON.parse(printScenario(mistaken as never))).toEqual(mistaken)
+    const invalid = { version: 1, agents: 'none', frameworks: [{ kind: 'x', foo: [1] }], bar: { a: 1 }, seed: -1 }
+    expect(JSON.parse(printScenario(invalid as never))).toEqual(invalid)
   })
 
   it('prints the same bytes for the same scenario', () => {

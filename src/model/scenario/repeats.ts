@@ -1,7 +1,7 @@
 /** The compact form of a scheduler's repeated calls: the key `repeats` of the action `call` (docs/live.md). */
 import { isPlainObject } from '#base/json.ts'
 import { coded, type CodedError } from '../errors/coded.ts'
-import { plainMistake } from './plain.ts'
+import { plainDataError } from './plain.ts'
 
 type Plain = Readonly<Record<string, unknown>>
 
@@ -41,7 +41,7 @@ function splitOfferId(id: unknown): RegExpExecArray | null {
 
 /** Splits a call into its constant part and the numbers of its offers. Null if it cannot be repeated. */
 export function patternOf(call: Plain): CallPattern | null {
-  if (typeof call['type'] !== 'string' || plainMistake(call) !== null) return null
+  if (typeof call['type'] !== 'string' || plainDataError(call) !== null) return null
   const own = call[memberOf(call)]
   const ids = isPlainObject(own) ? own['offer_ids'] : undefined
   const parts = Array.isArray(ids) ? ids.map(splitOfferId) : []

@@ -180,8 +180,8 @@ export function readCall(json: unknown): Result<SchedulerCall | null, string> {
   const body = BODIES[name]({ reader, frameworkId: frameworkId ?? '', own: own ?? {} })
   const [fault] = reader.faults
   if (fault !== undefined) return err(fault)
-  const told = name === 'SUBSCRIBE' ? (body as MessageBodies['SUBSCRIBE']).frameworkInfo.id : frameworkId
-  if ((told ?? '') !== (frameworkId ?? ''))
+  const claimedId = name === 'SUBSCRIBE' ? (body as MessageBodies['SUBSCRIBE']).frameworkInfo.id : frameworkId
+  if ((claimedId ?? '') !== (frameworkId ?? ''))
     return err(`${INVALID}'framework_id' differs from 'subscribe.framework_info.id'`)
   return ok({ type: name, body } as SchedulerCall)
 }

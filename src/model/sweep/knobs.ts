@@ -170,7 +170,7 @@ export function variantOf(document: ScenarioDocument, seed: number, knobs: reado
   return variant
 }
 
-function wordMistake(document: ScenarioDocument, { word, of }: Name): boolean {
+function isWrongWord(document: ScenarioDocument, { word, of }: Name): boolean {
   switch (word) {
     case 'latencyMs':
     case 'losses':
@@ -197,7 +197,7 @@ function readKnob(text: string, at: number, document: ScenarioDocument): Result<
   const name = written.trim()
   const knob: Knob = { name, from: Number(low), to: Number(high) }
   const called = nameOf(name)
-  if (!name.startsWith('/') && wordMistake(document, called))
+  if (!name.startsWith('/') && isWrongWord(document, called))
     return issue(place, 'knob', name, `this scenario has no knob '${name}'`)
   const most = Object.hasOwn(KNOB_LIMITS, called.word) ? KNOB_LIMITS[called.word as keyof typeof KNOB_LIMITS] : Infinity
   const isWhole = Number.isInteger(knob.from) && Number.isInteger(knob.to)

@@ -2,7 +2,7 @@
 import { isPlainObject } from '#base/json.ts'
 import { appsInGroup, asWritten } from '../import/apps.ts'
 import { docAt, listAt } from '../import/dump/values.ts'
-import { mistakesOf } from '../import/judge.ts'
+import { appErrorsOf } from '../import/judge.ts'
 import { CONTAINER_STEPS, FAILURE_VARIABLES, failuresIn } from '../launchFailures.ts'
 import { type ClusterView, EMPTY_CLUSTER } from '../marathon/answer.ts'
 import { prepareConstraints } from '../marathon/constraints.ts'
@@ -70,7 +70,7 @@ function* hostWarnings({ constraints }: ForeignDocument, path: string, hosts: Ho
 function* refusal(app: ForeignDocument, path: string, settings: ClusterView): Generator<Warning> {
   const read = parseRunSpec(app, settings)
   if (read.ok) return
-  const errors = mistakesOf(read.error, app, settings).map((error) =>
+  const errors = appErrorsOf(read.error, app, settings).map((error) =>
     [error.path, error.words].filter(Boolean).join(': '),
   )
   yield warning('appRefused', path, { id: typeof app['id'] === 'string' ? app['id'] : '', errors: errors.join('; ') })

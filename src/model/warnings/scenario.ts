@@ -1,6 +1,6 @@
 /** Finds the keys of a valid scenario that have no effect, without running it. docs/scenarios.md lists the cases. */
 import { MESSAGE_ENTRIES } from '../messages/index.ts'
-import { unfoldedIds } from '../scenario/agent.ts'
+import { expandedIds } from '../scenario/agent.ts'
 import { closest } from '../scenario/closest.ts'
 import type { Action, AgentDocument, FrameworkDocument, ScenarioDocument, TaskDocument } from '../scenario/document.ts'
 import { MAX_MS } from '../scenario/shape.ts'
@@ -149,7 +149,7 @@ function* whitelistWarnings({ document, scenario }: Context): Generator<Warning>
   const added = (document.actions ?? []).flatMap((action) => (action.do === 'addAgent' ? [action.agent] : []))
   const ids = new Set([
     ...scenario.agents.map(({ id }) => id),
-    ...added.flatMap(({ id, count }) => unfoldedIds(id, count)),
+    ...added.flatMap(({ id, count }) => expandedIds(id, count)),
   ])
   for (const [n, id] of (scenario.master.whitelist ?? []).entries())
     if (!ids.has(id)) yield warning('unknownAgent', `/master/whitelist/${n}`, { id })

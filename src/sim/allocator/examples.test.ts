@@ -22,7 +22,7 @@ function batch(state: AllocatorState): AllocationPlan {
   return plan as AllocationPlan
 }
 
-function told(plan: AllocationPlan): string[] {
+function described(plan: AllocationPlan): string[] {
   return plan.grants.map(({ framework, agent, resources }) => `${framework} ${agent} ${formatResources(resources)}`)
 }
 
@@ -86,11 +86,11 @@ describe('example 3, filters', () => {
     addAgent(state, { agent: 'm1', resources: resourcesOf('cpus:4;mem:4096') })
     addFramework(state, { framework: 'F1', roles: ['r1'] })
     addFramework(state, { framework: 'F2', roles: ['r2'] })
-    expect(told(batch(state))).toEqual(['F1 m1 cpus:4;mem:4096'])
+    expect(described(batch(state))).toEqual(['F1 m1 cpus:4;mem:4096'])
     const whole = { role: 'r1', agent: 'm1', resources: resourcesOf('cpus:4;mem:4096'), refuseMs: 5000 }
     const first = recoverResources(state, 200, { framework: 'F1', ...whole }).filter
     expect(first?.untilMs).toBe(5200)
-    expect(told(batch(state))).toEqual(['F2 m1 cpus:4;mem:4096'])
+    expect(described(batch(state))).toEqual(['F2 m1 cpus:4;mem:4096'])
     const rest = { role: 'r2', agent: 'm1', resources: resourcesOf('cpus:3;mem:3072'), refuseMs: 5000 }
     expect(recoverResources(state, 1300, { framework: 'F2', ...rest }).filter?.untilMs).toBe(6300)
     return { state, firstId: first?.id ?? -1 }
@@ -105,7 +105,7 @@ describe('example 3, filters', () => {
       'F2 Filtered',
     ])
     expect(expireFilter(state, firstId)).toBe(true)
-    expect(told(batch(state))).toEqual(['F1 m1 cpus:3;mem:3072'])
+    expect(described(batch(state))).toEqual(['F1 m1 cpus:3;mem:3072'])
   })
 
   it('hides only the refused resources: when the task ends, F2 gets the whole agent in spite of its filter', () => {
@@ -116,7 +116,7 @@ describe('example 3, filters', () => {
       agent: 'm1',
       resources: resourcesOf('cpus:1;mem:1024'),
     })
-    expect(told(batch(state))).toEqual(['F2 m1 cpus:4;mem:4096'])
+    expect(described(batch(state))).toEqual(['F2 m1 cpus:4;mem:4096'])
   })
 })
 

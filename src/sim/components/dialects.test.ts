@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { knownTo, sent, told } from './told.fixture.ts'
+import { knownTo, sent, runCluster } from './records.fixture.ts'
 
 const EVENTS = [
   'OFFERS',
@@ -27,7 +27,7 @@ function words(api: 'v0' | 'v1'): string {
     { id: 'g', cpus: 0.5, mem: 32, runMs: null, group: true },
   ]
   const framework = { id: 'f', kind: 'batch', api, tasks, capabilities: ['PARTITION_AWARE'] }
-  const records = told({ frameworks: [framework], actions: AWAY, untilMs: 120_000 })
+  const records = runCluster({ frameworks: [framework], actions: AWAY, untilMs: 120_000 })
   expect(knownTo(records, 'scheduler')).toContain(
     `TASK_RUNNING REASON_${api === 'v1' ? 'AGENT' : 'SLAVE'}_REREGISTERED`,
   )

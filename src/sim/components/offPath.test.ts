@@ -1,13 +1,13 @@
 /** Special cases in the life of tasks, agents and frameworks in Mesos, with whole clusters. */
 import { describe, expect, it } from 'vitest'
-import { knownTo, sent, textsOf, told } from './told.fixture.ts'
+import { knownTo, sent, textsOf, runCluster } from './records.fixture.ts'
 
 const F = { id: 'f', kind: 'batch', startAtMs: 1500 }
 const T = { id: 't', cpus: 1, mem: 64 }
 
 describe("the master's record of a task", () => {
   it('follows launch, updates and teardown, but not statuses that the master creates itself', () => {
-    const records = told({
+    const records = runCluster({
       frameworks: [{ ...F, refuseMs: 1000, tasks: [T] }],
       actions: [
         { atMs: 5000, do: 'submitTasks', framework: 'f', tasks: [T] },
@@ -23,7 +23,7 @@ describe("the master's record of a task", () => {
   })
 
   it('is kept until the last update is acknowledged, and only then is the agent drained', () => {
-    const records = told({
+    const records = runCluster({
       frameworks: [{ ...F, checkpoint: true, failoverTimeoutMs: 60_000, tasks: [{ ...T, runMs: 500 }] }],
       actions: [
         { atMs: 1510, do: 'crashScheduler', framework: 'f' },
@@ -43,7 +43,7 @@ describe("the master's record of a task", () => {
   it('contains the task’s health for reconciliation, also if only the agent stored it', () => {
     const check = { protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 1, intervalSeconds: 1 }
     const app = { id: '/a', cmd: 'sleep 100', cpus: 1, mem: 64, healthChecks: [check] }
-    const records = told({
+    const records = runCluster({
       master: { registry: 'in_memory', zkSessionTimeoutMs: 1000 },
       frameworks: [{ id: 'marathon', kind: 'marathon', apps: [], flags: { reconciliationInitialDelayMs: 10_000 } }],
       actions: [
@@ -61,7 +61,7 @@ describe("the master's record of a task", () => {
   })
 
   it('distinguishes a reused id of an unreachable task from that of a running one', () => {
-    const records = told({
+    const records = runCluster({
       master: { agentPingTimeoutMs: 1000 },
       agents: [
         { id: 'a1', resources: 'cpus:4;mem:4096' },
@@ -82,14 +82,16 @@ describe('an agent with a domain', () => {
   const agents = [{ id: 'a1', resources: 'cpus:4;mem:4096', domain: { region: 'eu', zone: 'a' } }]
 
   it('is ignored by a master without a domain, and keeps trying to register', () => {
-    const records = told({ agents, frameworks: [], untilMs: 30_000 })
+    const records = runCluster({ agents, frameworks: [], untilMs: 30_000 })
     expect(sent(records, 'RegisterSlaveMessage').length).toBeGreaterThan(2)
     expect(sent(records, 'SlaveRegisteredMessage')).toEqual([])
   })
 
   it('registers with a master that has a domain', () => {
     const master = { domain: { region: 'eu', zone: 'b' } }
-    expect(sent(told({ agents, master, frameworks: [], untilMs: 5000 }), 'SlaveRegisteredMessage')).toHaveLength(1)
+    expect(sent(runCluster({ agents, master, frameworks: [], untilMs: 5000 }), 'SlaveRegisteredMessage')).toHaveLength(
+      1,
+    )
   })
 })
 
@@ -98,7 +100,7 @@ describe('the docker executor', () => {
   const docker = { ...T, image: 'busybox' }
 
   it('reports TASK_RUNNING when docker inspect finds the container, and ends when the last update is acknowledged', () => {
-    const records = told({ agents, frameworks: [{ ...F, tasks: [{ ...docker, runMs: 2000 }] }], untilMs: 6000 })
+    const records = runCluster({ agents, frameworks: [{ ...F, tasks: [{ ...docker, runMs: 2000 }] }], untilMs: 6000 })
     const [starting, running, finished] = sent(records, 'StatusUpdateMessage', 'execdriver:t@a1')
     expect((running?.at ?? 0) - (starting?.at ?? 0)).toBe(500)
     const gone = records.find((record) => record.type === 'exited' && record.peer === 'execdriver:t@a1')
@@ -107,13 +109,13 @@ describe('the docker executor', () => {
   })
 
   it('reports both states of a container that ends before it is inspected', () => {
-    const records = told({ agents, frameworks: [{ ...F, tasks: [{ ...docker, runMs: 10 }] }], untilMs: 6000 })
+    const records = runCluster({ agents, frameworks: [{ ...F, tasks: [{ ...docker, runMs: 10 }] }], untilMs: 6000 })
     expect(knownTo(records, 'executor')).toEqual(['TASK_STARTING', 'TASK_RUNNING', 'TASK_FINISHED'])
   })
 
   it('reports the exit status of docker run: 143 after SIGTERM', () => {
     const actions = [{ atMs: 6000, do: 'killTask', framework: 'f', task: 't' }]
-    const records = told({ agents, frameworks: [{ ...F, tasks: [docker] }], actions, untilMs: 8000 })
+    const records = runCluster({ agents, frameworks: [{ ...F, tasks: [docker] }], actions, untilMs: 8000 })
     expect(textsOf(records).at(-1)).toBe('Container exited with status 143')
   })
 
@@ -122,7 +124,7 @@ describe('the docker executor', () => {
     const patient = { ...agent, flags: { executorShutdownGracePeriodMs: 20_000 } }
     const actions = [{ atMs: 5000, do: 'killTask', framework: 'f', task: 't' }]
     const frameworks = [{ ...F, tasks: [{ ...docker, ignoreSigterm: true }] }]
-    const records = told({ agents: [patient], frameworks, actions, untilMs: 30_000 })
+    const records = runCluster({ agents: [patient], frameworks, actions, untilMs: 30_000 })
     const [term] = sent(records, 'SIGTERM')
     expect((sent(records, 'SIGKILL')[0]?.at ?? 0) - (term?.at ?? 0)).toBe(20_000)
     expect(textsOf(records).at(-1)).toBe('Container exited with status 137')
@@ -130,7 +132,7 @@ describe('the docker executor', () => {
 
   it('runs until the end of the shutdown grace period in a teardown, because the last update is not acknowledged', () => {
     const actions = [{ atMs: 6000, do: 'teardown', framework: 'f' }]
-    const records = told({ agents, frameworks: [{ ...F, tasks: [docker] }], actions, untilMs: 13_000 })
+    const records = runCluster({ agents, frameworks: [{ ...F, tasks: [docker] }], actions, untilMs: 13_000 })
     const gone = records.find((record) => record.type === 'exited' && record.peer === 'execdriver:t@a1')
     expect(gone?.at).toBeGreaterThan(11_000)
     expect(gone?.at).toBeLessThan(11_020)
@@ -140,7 +142,7 @@ describe('the docker executor', () => {
 describe('a draining agent with markGone', () => {
   it('reports TASK_KILLING as the end already, and is gone before the task has ended', () => {
     const capabilities = ['PARTITION_AWARE', 'TASK_KILLING_STATE']
-    const records = told({
+    const records = runCluster({
       frameworks: [{ ...F, checkpoint: true, capabilities, tasks: [{ ...T, ignoreSigterm: true }] }],
       actions: [{ atMs: 5000, do: 'drainAgent', agent: 'a1', markGone: true }],
       untilMs: 12_000,
@@ -161,7 +163,7 @@ describe('a new master', () => {
   const master = { zkSessionTimeoutMs: 1000 }
 
   it('leads, and is detected, only when the ZooKeeper session of the old one has expired', () => {
-    const records = told({ agents, frameworks: [F, { ...F, id: 'g', api: 'v1' }], actions, untilMs: 17_000 })
+    const records = runCluster({ agents, frameworks: [F, { ...F, id: 'g', api: 'v1' }], actions, untilMs: 17_000 })
     const moves = records.flatMap((one) =>
       one.type === 'state' && one.at > 4000 ? [`${one.at} ${one.of} ${one.to}`] : [],
     )
@@ -176,7 +178,7 @@ describe('a new master', () => {
 
   it('notifies registered agents of a re-registered framework, also if it has no tasks there', () => {
     const frameworks = [{ ...F, api: 'v1', failoverTimeoutMs: 600_000 }]
-    const records = told({ master, agents, frameworks, actions, untilMs: 8000 })
+    const records = runCluster({ master, agents, frameworks, actions, untilMs: 8000 })
     const [update] = sent(records, 'UpdateFrameworkMessage')
     expect(update?.at).toBeGreaterThan(6000)
   })
@@ -185,13 +187,13 @@ describe('a new master', () => {
   const reregistered = 'TASK_RUNNING REASON_SLAVE_REREGISTERED'
 
   it('knows its agents from the registry, and sends no updates of surviving tasks', () => {
-    const records = told({ master, agents, frameworks: survivors, actions, untilMs: 9000 })
+    const records = runCluster({ master, agents, frameworks: survivors, actions, untilMs: 9000 })
     expect(knownTo(records, 'master').at(-1)).toBe('TASK_RUNNING')
   })
 
   it('without a registry on disk knows no agents, and sends updates of surviving tasks', () => {
     const slow = [{ ...agents[0], flags: { registrationBackoffFactorMs: 2000 } }]
-    const records = told({
+    const records = runCluster({
       master: { ...master, registry: 'in_memory' },
       agents: slow,
       frameworks: survivors,
@@ -208,7 +210,7 @@ describe('a new master', () => {
 describe('the default executor without its agent', () => {
   it('sends no signals and reports no task as killed', () => {
     const group = { id: 'g', cpus: 1, mem: 64, group: true, count: 2 }
-    const records = told({
+    const records = runCluster({
       frameworks: [{ ...F, failoverTimeoutMs: 60_000, tasks: [group] }],
       actions: [{ atMs: 5000, do: 'crashAgent', agent: 'a1' }],
       untilMs: 12_000,
@@ -221,7 +223,7 @@ describe('the default executor without its agent', () => {
 
 describe('a task that is killed during its launch, or starts too late', () => {
   it('ends with the messages of Mesos', () => {
-    const records = told({
+    const records = runCluster({
       agents: [{ id: 'a1', resources: 'cpus:4;mem:4096', imagePullMs: 70_000, containerLaunchMs: 1000 }],
       frameworks: [{ ...F, tasks: [T, { id: 'slow', cpus: 1, mem: 64, image: 'big' }] }],
       actions: [{ atMs: 1700, do: 'killTask', framework: 'f', task: 't' }],
@@ -236,7 +238,7 @@ describe('a task that is killed during its launch, or starts too late', () => {
 
 describe('operations on resources', () => {
   it('are reported repeatedly until the master has acknowledged the result', () => {
-    const records = told({
+    const records = runCluster({
       frameworks: [{ ...F, role: 'prod', tasks: [{ ...T, reserve: true }] }],
       actions: [
         { atMs: 1, do: 'loseNext', from: 'master', to: 'a1', name: 'AcknowledgeOperationStatusMessage', count: 1 },
@@ -252,7 +254,7 @@ describe('operations on resources', () => {
   })
 
   it('that never arrived are reconciled when the agent re-registers, and dropped', () => {
-    const records = told({
+    const records = runCluster({
       frameworks: [{ ...F, role: 'prod', tasks: [{ ...T, reserve: true }] }],
       actions: [
         { atMs: 1, do: 'loseNext', from: 'master', to: 'a1', name: 'ApplyOperationMessage', count: 1 },
@@ -275,7 +277,7 @@ describe('operations on resources', () => {
 describe('after a restart with changes', () => {
   const LONG = { ...F, checkpoint: true, failoverTimeoutMs: 600_000, tasks: [T] }
   const restarted = (how: object) =>
-    told({
+    runCluster({
       frameworks: [LONG],
       actions: [
         { atMs: 5000, do: 'crashAgent', agent: 'a1' },
@@ -302,7 +304,7 @@ describe('after a restart with changes', () => {
   })
 
   it('a scheduler without its id is a new framework; the tasks of the old one continue', () => {
-    const records = told({
+    const records = runCluster({
       frameworks: [LONG],
       actions: [
         { atMs: 5000, do: 'crashScheduler', framework: 'f' },
@@ -320,7 +322,7 @@ describe('after a restart with changes', () => {
 describe('a v1 framework that an operator removes', () => {
   it('is disconnected, and gets the reason when it subscribes again', () => {
     const actions = [{ atMs: 5000, do: 'teardown', framework: 'f' }]
-    const records = told({ frameworks: [{ ...F, api: 'v1', tasks: [T] }], actions, untilMs: 8000 })
+    const records = runCluster({ frameworks: [{ ...F, api: 'v1', tasks: [T] }], actions, untilMs: 8000 })
     expect(sent(records, 'disconnected').map(({ at }) => at)).toEqual([5001])
     expect(sent(records, 'ERROR').map(({ body }) => body['message'])).toEqual(['Framework has been removed'])
   })
@@ -329,7 +331,7 @@ describe('a v1 framework that an operator removes', () => {
 describe('the v1 scheduler library', () => {
   it('drops a second SUBSCRIBE of a scheduler that has not processed SUBSCRIBED yet', () => {
     const slow = { ...F, api: 'v1', callbackMs: 4000 }
-    expect(sent(told({ frameworks: [slow], untilMs: 12_000 }), 'SUBSCRIBE')).toHaveLength(1)
+    expect(sent(runCluster({ frameworks: [slow], untilMs: 12_000 }), 'SUBSCRIBE')).toHaveLength(1)
   })
 
   it('reports to its scheduler which call the master refused', () => {
@@ -338,7 +340,7 @@ describe('the v1 scheduler library', () => {
       { atMs: 5000, do: 'closeConnection', of: 'master', peer: 'f' },
       { atMs: 6000, do: 'killTask', framework: 'f', task: 't' },
     ]
-    const events = sent(told({ frameworks, actions, untilMs: 8000 }), 'received')
+    const events = sent(runCluster({ frameworks, actions, untilMs: 8000 }), 'received')
     expect(JSON.stringify(events.at(-1)?.body)).toContain(
       "Received unexpected '403 Forbidden' (Framework is not subscribed) for KILL",
     )
@@ -348,7 +350,7 @@ describe('the v1 scheduler library', () => {
 describe('a half-open connection', () => {
   it('is ignored by an agent and a v0 driver while the master still leads', () => {
     const actions = ['a1', 'f'].map((of) => ({ atMs: 4000, do: 'closeConnection', of, peer: 'master' }))
-    const records = told({ frameworks: [F], actions, untilMs: 20_000 })
+    const records = runCluster({ frameworks: [F], actions, untilMs: 20_000 })
     expect(records.filter(({ type, at }) => type === 'exited' && at >= 4000)).toHaveLength(2)
     expect(sent(records, 'SUBSCRIBE')).toHaveLength(1)
     expect(sent(records, 'ReregisterSlaveMessage')).toEqual([])
@@ -362,7 +364,7 @@ describe('a half-open connection', () => {
       { atMs: 8000, do: 'healLink', between: ['master', 'f'] },
       { atMs: 9000, do: 'reconcile', framework: 'f' },
     ]
-    const records = told({ frameworks: [framework], actions, untilMs: 12_000 })
+    const records = runCluster({ frameworks: [framework], actions, untilMs: 12_000 })
     const errors = sent(records, 'FrameworkErrorMessage')
     expect(errors.map(({ at }) => at > 9000)).toEqual([false, true])
     expect(sent(records, 'error', 'driver:f')).toHaveLength(1)

@@ -92,8 +92,10 @@ export function endProcess(sim: Sim, name: string): void {
   if (!process) return
   const cause = sim.cause
   const members = new Set(process.members)
-  const told = [...members].flatMap((id) => [...(world.links.get(id) ?? [])].map((watcher) => ({ watcher, peer: id })))
-  const arrivals = told.map(({ watcher, peer }) => ({ watcher, peer, at: noticedAt(sim, peer, watcher) }))
+  const watchers = [...members].flatMap((id) =>
+    [...(world.links.get(id) ?? [])].map((watcher) => ({ watcher, peer: id })),
+  )
+  const arrivals = watchers.map(({ watcher, peer }) => ({ watcher, peer, at: noticedAt(sim, peer, watcher) }))
   for (const id of members) {
     const instance = world.instances.get(id)
     if (instance) forget(sim, instance)

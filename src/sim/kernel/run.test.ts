@@ -134,7 +134,7 @@ describe('the end of a process', () => {
   })
 })
 
-describe('laws of the kernel', () => {
+describe('properties of the kernel', () => {
   const someActions = fc.array(
     fc.record({ atMs: fc.nat(400), what: fc.constantFrom('loseNext', 'duplicateNext', 'cutLink', 'healLink') }),
     { maxLength: 6 },

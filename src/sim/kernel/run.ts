@@ -18,7 +18,7 @@ import { startProcess } from './processes.ts'
 import { Recorder } from './recorder.ts'
 import { dropFirst, peekEntry } from './queue.ts'
 import { agentIds, enqueue, instanceOf, viewOf, type MakeStepper, type Sim } from './sim.ts'
-import { letGo, makeWorld, type Chore, type Kind, type QueueEntry, type Timer, type World } from './world.ts'
+import { releaseWorld, makeWorld, type Chore, type Kind, type QueueEntry, type Timer, type World } from './world.ts'
 
 export interface RunOptions {
   /** Interval between two checks of the invariants, in events: 1 in tests, 0 for none. Default 0. */
@@ -218,7 +218,7 @@ export class Run {
   release(): void {
     const { world, recorder } = this.sim
     if (world.halted === null) return
-    letGo(world)
+    releaseWorld(world)
     recorder.close()
   }
 

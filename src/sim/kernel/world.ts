@@ -222,7 +222,7 @@ export interface World {
 }
 
 /** Empties all collections that only a continuing run needs. */
-export function letGo({ queue, ...world }: World): void {
+export function releaseWorld({ queue, ...world }: World): void {
   const { instances, processes, disks, sentBy, pairs, links, watching, streamLinks, streams, families } = world
   const all = [instances, processes, disks, sentBy, pairs, links, watching, streamLinks, streams, families]
   for (const held of all) held.clear()

@@ -13,8 +13,8 @@ import { recognise, recogniseText } from '#model/import/recognise.ts'
 /** Returns any other input unchanged; the scenario parser reports its errors. @internal */
 export function documentOf(given: unknown): unknown {
   const found = typeof given === 'string' ? recogniseText(given) : recognise(given)
-  const isBrought = found.kind === 'apps' || found.kind === 'group' || found.kind === 'cluster' || 'pods' in found
-  return isBrought ? (gathered([{ name: 'document', found }])?.document ?? given) : given
+  const isImported = found.kind === 'apps' || found.kind === 'group' || found.kind === 'cluster' || 'pods' in found
+  return isImported ? (gathered([{ name: 'document', found }])?.document ?? given) : given
 }
 
 /** Opens a program's input. It stays out of the address, unless it is a scenario without values that can hold secrets. */

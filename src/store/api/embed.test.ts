@@ -93,7 +93,7 @@ describe('a message to the embedded page', () => {
 describe('the embedded page', () => {
   it('accepts messages only from its parent, and answers to the origin of the message', async () => {
     const posted: unknown[][] = []
-    const parent = { postMessage: (...told: unknown[]) => void posted.push(told) }
+    const parent = { postMessage: (...result: unknown[]) => void posted.push(result) }
     let heard: (event: unknown) => void = () => undefined
     const own = { parent, addEventListener: (_: string, listener: typeof heard) => void (heard = listener) }
     const asked: unknown[] = []

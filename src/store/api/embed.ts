@@ -4,7 +4,7 @@
  */
 import { isPlainObject } from '#base/json.ts'
 import { errorText } from '#model/errors/text.ts'
-import { plainMistake } from '#model/scenario/plain.ts'
+import { plainDataError } from '#model/scenario/plain.ts'
 import type { Page } from './pageApi.ts'
 
 /** Longest text or document that is accepted, in characters. */
@@ -39,8 +39,8 @@ function ordinal(value: unknown): number {
 
 /** Checks a scenario argument. Unlike JSON, a message can contain cycles and dates. */
 function scenario(value: unknown): unknown {
-  const mistake = plainMistake(value)
-  if (mistake !== null) throw new Error(`/: ${errorText(mistake)}`)
+  const problem = plainDataError(value)
+  if (problem !== null) throw new Error(`/: ${errorText(problem)}`)
   const text = typeof value === 'string' ? value : JSON.stringify(value ?? null)
   if (text.length > LARGEST) throw new Error('too large')
   return value

@@ -11,7 +11,7 @@ const SLACK_MS = 2000
 export function keepBeside(app: App, id: string): () => void {
   const { store, client, opener } = app
   const { writer } = opener
-  let told: { readonly epoch: number; readonly untilMs: number } | null = null
+  let requested: { readonly epoch: number; readonly untilMs: number } | null = null
   const look = (): void => {
     const session = store.getState()
     const branch = session.branches[id]
@@ -23,8 +23,8 @@ export function keepBeside(app: App, id: string): () => void {
       return
     }
     const untilMs = Math.max(session.cursor.at + AHEAD_MS, currentBranch(session).aheadMs)
-    if (told?.epoch === branch.epoch && Math.abs(told.untilMs - untilMs) < SLACK_MS) return
-    told = { epoch: branch.epoch, untilMs }
+    if (requested?.epoch === branch.epoch && Math.abs(requested.untilMs - untilMs) < SLACK_MS) return
+    requested = { epoch: branch.epoch, untilMs }
     const here = branch.trace.ordinalAt(session.cursor.at)
     client.goal(id, untilMs, Math.max(currentBranch(session).trace.count, here + AHEAD_RECORDS), true)
   }

@@ -131,9 +131,9 @@ describe('unreadable progress', () => {
   it('is backed up before the first write, and reported', () => {
     const storage = memory()
     storage.setItem('mesoscope.learning', '{"version":1,"less')
-    const told: string[] = []
-    noteStep(keepLearning(storage, (trouble) => void told.push(trouble)).store, 'b', 0, 9)
+    const result: string[] = []
+    noteStep(keepLearning(storage, (trouble) => void result.push(trouble)).store, 'b', 0, 9)
     expect([...storage.kept.values()]).toContain('{"version":1,"less')
-    expect(told).toEqual(['aside'])
+    expect(result).toEqual(['aside'])
   })
 })

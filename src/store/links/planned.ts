@@ -1,5 +1,5 @@
 /** Apps that were imported together; the plan view shows the outcome of each. */
-import type { Mistake } from '#model/import/judge.ts'
+import type { AppError } from '#model/import/judge.ts'
 import { createStore } from 'zustand/vanilla'
 
 export interface RefusedApp {
@@ -8,11 +8,11 @@ export interface RefusedApp {
   readonly name: string
   /** JSON text of the app, for the Submit dialog. */
   readonly text: string
-  readonly mistakes: readonly Mistake[]
+  readonly problems: readonly AppError[]
 }
 
 /** A file that is neither an app nor a group of apps. */
-export interface StrangeFile {
+export interface UnknownFile {
   readonly name: string
   /** Translation key of the file's description, `foreign.…`. */
   readonly what: string
@@ -22,7 +22,7 @@ export interface Planned {
   /** Ids of apps that were submitted. */
   readonly apps: readonly string[]
   readonly refused: readonly RefusedApp[]
-  readonly strange: readonly StrangeFile[]
+  readonly unknownFiles: readonly UnknownFile[]
   /** Apps of `apps` that were already running and were updated, and the time of the update. */
   readonly changed: ReadonlySet<string>
   readonly changedAtMs: number
@@ -33,7 +33,7 @@ export interface Planned {
 export const planned = createStore<Planned>(() => ({
   apps: [],
   refused: [],
-  strange: [],
+  unknownFiles: [],
   changed: new Set(),
   changedAtMs: 0,
   elsewhere: null,

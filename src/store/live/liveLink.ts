@@ -49,7 +49,7 @@ export class LiveLink {
   private document: ScenarioDocument | null = null
   private isAnnounced = false
   private isTouched = false
-  private toldAt = 0
+  private sentAt = 0
   private grownTo = 0
   private nextGrowAt = 0
   private editsSinceLoad = 0
@@ -85,7 +85,7 @@ export class LiveLink {
 
   private begin({ now, speed, paused, full, edits, talks }: State): void {
     live.setState({ now, speed, paused, full, talks: talks.slice(-TALKS_KEPT) })
-    this.toldAt = performance.now()
+    this.sentAt = performance.now()
     // The document may have grown during a reload or a lost connection.
     this.document = null
     if (isLive(this.app.store.getState())) void this.load()
@@ -99,13 +99,13 @@ export class LiveLink {
 
   private tick(state: Pick<State, 'now' | 'speed' | 'paused' | 'full'>): void {
     live.setState(state)
-    this.toldAt = performance.now()
+    this.sentAt = performance.now()
   }
 
   /** Current virtual ms of the cluster, extrapolated from the server's last message. */
   private get now(): number {
     const { now, speed, paused } = live.getState()
-    return paused ? now : Math.floor(now + (performance.now() - this.toldAt) * speed)
+    return paused ? now : Math.floor(now + (performance.now() - this.sentAt) * speed)
   }
 
   private edited(action: Action): void {

@@ -1,7 +1,7 @@
 /** Triggers the workspace store: changes are stored immediately, the cursor's position after a delay. */
 import type { Session, SessionStore } from '../session/session.ts'
 import type { WorkspaceStore } from './workspaceStore.ts'
-import { isSameWork, isWorthKeeping, madeWork } from './madeWork.ts'
+import { isSameWork, isWorthKeeping, userWork } from './userWork.ts'
 
 const REST_MS = 500
 /** Interval while the run plays, as the cursor then moves with every frame. */
@@ -80,7 +80,7 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
       return
     }
     const isTouched = WORK.some((part) => session[part] !== before[part])
-    if (isTouched && !isSameWork(madeWork(session), madeWork(before))) {
+    if (isTouched && !isSameWork(userWork(session), userWork(before))) {
       askToPersist(session)
       schedule(0)
     } else if (session.cursor !== before.cursor) schedule(session.playing ? PLAYING_MS : REST_MS)

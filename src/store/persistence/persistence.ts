@@ -48,10 +48,10 @@ export function makePersistence(
   world: PersistenceOptions,
 ): Persistence {
   const { storage } = world
-  const told = new Set<Trouble>()
+  const reported = new Set<Trouble>()
   const tell = (trouble: Trouble, count = 0): void => {
-    if (told.has(trouble) || writer.session.embed) return
-    told.add(trouble)
+    if (reported.has(trouble) || writer.session.embed) return
+    reported.add(trouble)
     const tone = trouble === 'unread' || trouble === 'aside' ? 'info' : 'warning'
     const notice = { key: `notice.keep.${trouble}`, params: { count }, tone, ...actOf(trouble, panels) } as const
     queueMicrotask(() => writer.notify(notice))

@@ -10,9 +10,9 @@ function branch(id: string, document: unknown) {
   return { id, name: id, parent: null, forkedAtMs: null, document, cursor: { ordinal: 3, at: 5 }, markers: [marker] }
 }
 
-function aKeeper(released: string) {
+function storeWith(released: string) {
   const quick = new Map([['mesoscope.branches', released]])
-  const told: string[] = []
+  const troubles: string[] = []
   const workspaceStore = new WorkspaceStore({
     entryStorage: memoryStorage(),
     storage: {
@@ -22,16 +22,16 @@ function aKeeper(released: string) {
     },
     nowMs: () => 1,
     freshId: () => 'fresh',
-    tell: (trouble) => void told.push(trouble),
+    tell: (trouble) => void troubles.push(trouble),
   })
-  return { workspaceStore, quick, told }
+  return { workspaceStore, quick, troubles }
 }
 
 describe('branches stored by the released version', () => {
   it('are opened completely, and their storage entry stays unchanged', async () => {
     const branches = [branch('b0', DOCUMENT), branch('b1', { ...DOCUMENT, seed: 7 })]
     const text = JSON.stringify({ version: 1, base: null, current: 'b1', branches })
-    const { workspaceStore, quick } = aKeeper(text)
+    const { workspaceStore, quick } = storeWith(text)
     const found = await workspaceStore.find(DOCUMENT, null)
     expect(found).toMatchObject({ current: 'b0', branches })
     expect(quick.get('mesoscope.branches')).toBe(text)
@@ -40,15 +40,15 @@ describe('branches stored by the released version', () => {
   it('are stored except unreadable ones, which are preserved and reported', async () => {
     const bad = branch('b1', { version: 1, agents: 3 })
     const text = JSON.stringify({ version: 1, base: null, current: 'b1', branches: [branch('b0', DOCUMENT), bad] })
-    const { workspaceStore, told } = aKeeper(text)
+    const { workspaceStore, troubles } = storeWith(text)
     expect(await workspaceStore.find(DOCUMENT, null)).toMatchObject({ branches: [{ id: 'b0' }], unread: [bad] })
-    expect(told).toEqual(['unread'])
+    expect(troubles).toEqual(['unread'])
   })
 
   it('are backed up if the stored text is truncated', async () => {
-    const { workspaceStore, quick, told } = aKeeper('{"version":1,"bran')
+    const { workspaceStore, quick, troubles } = storeWith('{"version":1,"bran')
     expect(await workspaceStore.list()).toEqual([])
     expect([...quick.values()]).toEqual(['{"version":1,"bran', '{"version":1,"bran'])
-    expect(told).toEqual(['aside'])
+    expect(troubles).toEqual(['aside'])
   })
 })

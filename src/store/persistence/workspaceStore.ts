@@ -9,7 +9,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { Session } from '../session/session.ts'
 import { HINT_KEY, RELEASED_KEY } from './persistence.ts'
-import { isSameWork, isWorthKeeping, type MadeWork, madeWork } from './madeWork.ts'
+import { isSameWork, isWorthKeeping, type UserWork, userWork } from './userWork.ts'
 import { type Failure, failureOf } from './failure.ts'
 import { withReleasedBoards } from './releasedBoards.ts'
 import type { KeyValueStorage } from './storage.ts'
@@ -37,12 +37,12 @@ interface Known {
   readonly edition: number
   readonly unread: readonly unknown[]
   /** Null until the workspace is open. */
-  readonly made: MadeWork | null
+  readonly made: UserWork | null
 }
 
 interface Write {
   readonly workspace: Workspace
-  readonly made: MadeWork
+  readonly made: UserWork
 }
 
 export interface WorkspaceStoreOptions {
@@ -90,12 +90,12 @@ export class WorkspaceStore {
   /** Records the state of a workspace that was just opened; later changes are compared with it. */
   adopt(session: Session): void {
     const known = this.known.get(session.workspace)
-    if (known?.made === null) this.known.set(session.workspace, { ...known, made: madeWork(session) })
+    if (known?.made === null) this.known.set(session.workspace, { ...known, made: userWork(session) })
   }
 
   /** Resolves when the session is stored or storing has failed. */
   save(session: Session): Promise<void> {
-    const made = madeWork(session)
+    const made = userWork(session)
     return this.next(async () => {
       const id = this.nowOf(session.workspace)
       if (!this.known.has(id) && !isWorthKeeping(session)) return
@@ -112,7 +112,7 @@ export class WorkspaceStore {
   leave(session: Session): void {
     const id = this.nowOf(session.workspace)
     const { made = null, edition = 0, unread = [] } = this.known.get(id) ?? {}
-    const isWritten = made !== null && isSameWork(made, madeWork(session))
+    const isWritten = made !== null && isSameWork(made, userWork(session))
     if (isWritten || !isWorthKeeping(session)) return
     const savedAtMs = this.world.nowMs()
     const workspace = { id, edition, savedAtMs, unread, ...savedWork(session) }
@@ -287,7 +287,7 @@ export class WorkspaceStore {
     if (kept) this.note(id, kept, made)
   }
 
-  private note(before: string, { id, edition, unread }: Workspace, made: MadeWork): void {
+  private note(before: string, { id, edition, unread }: Workspace, made: UserWork): void {
     this.known.set(id, { edition, unread, made })
     if (id !== before) this.moved.set(before, id)
   }

@@ -58,7 +58,7 @@ export class Beats {
   }
 
   /** Steps that were sent at or before a record, as bits 1 to 12. */
-  told(ordinal: number): number {
+  stepsDone(ordinal: number): number {
     let bits = 0
     for (let k = this.sent.lastAtMost(ordinal); k >= 0 && bits !== 0b1_1111_1111_1110; k -= 1) {
       bits |= 1 << this.trace.stepOf(this.sent.at(k))

@@ -14,7 +14,7 @@ export const START: Cursor = { ordinal: -1, at: 0 }
 
 export class SessionWriter {
   private epochs = 0
-  private told: {
+  private lastSent: {
     readonly current: string
     readonly epoch: number | undefined
     readonly at: number
@@ -70,7 +70,7 @@ export class SessionWriter {
   reach(ordinal: number): void {
     const { cursor, current } = this.session
     const records = Math.max(ordinal + 1, cursor.ordinal + AHEAD_RECORDS)
-    this.told = null
+    this.lastSent = null
     this.client().goal(current, Number.MAX_SAFE_INTEGER, records)
   }
 
@@ -81,13 +81,14 @@ export class SessionWriter {
   lookAhead(): void {
     const { cursor, current, branches, replaying } = this.session
     const ordinal = Math.max(cursor.ordinal, replaying ?? -1)
-    const told = this.told
+    const lastSent = this.lastSent
     const branch = branches[current]
     const epoch = branch?.epoch
     const isShort = branch !== undefined && branch.halted === null && branch.aheadMs < cursor.at
-    const same = told?.current === current && told.epoch === epoch && told.isShort === isShort
-    if (same && Math.abs(told.at - cursor.at) < SLACK_MS && Math.abs(told.ordinal - ordinal) < SLACK_RECORDS) return
-    this.told = { current, epoch, at: cursor.at, ordinal, isShort }
+    const same = lastSent?.current === current && lastSent.epoch === epoch && lastSent.isShort === isShort
+    if (same && Math.abs(lastSent.at - cursor.at) < SLACK_MS && Math.abs(lastSent.ordinal - ordinal) < SLACK_RECORDS)
+      return
+    this.lastSent = { current, epoch, at: cursor.at, ordinal, isShort }
     // The number of records before that time is unknown and may be very large in a big cluster, so it is not limited.
     if (isShort) this.client().goal(current, cursor.at + SLACK_MS, Number.MAX_SAFE_INTEGER)
     else this.client().goal(current, cursor.at + AHEAD_MS, Math.max(0, ordinal) + AHEAD_RECORDS)
@@ -97,7 +98,7 @@ export class SessionWriter {
    * Called when the worker has advanced: sends the usual look-ahead target once the run has reached the cursor's time.
    */
   goneOn(): void {
-    if (this.told?.isShort) this.lookAhead()
+    if (this.lastSent?.isShort) this.lookAhead()
   }
 
   notify(notice: Omit<Notice, 'n'>): void {

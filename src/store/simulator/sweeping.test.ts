@@ -82,14 +82,14 @@ describe('a sweep in the page', () => {
     expect(found.hits).toBeLessThan(12)
     expect(found.stories.reduce((sum, { runs }) => sum + runs, 0)).toBe(found.hits)
     const knobs = readKnobs(SWEEP.vary, DOCUMENT)
-    const told = await Promise.all(
+    const result = await Promise.all(
       found.stories.map(async ({ hit: { seed, position } }) => {
         const document = variantOf(boundedDocument(DOCUMENT), seed, knobs.ok ? knobs.value : [])
         const link = await encodeLink({ document, base: null, position }, deflate)
         return { seed, at: position.at, link: link.ok ? link.value : '', record: position.ordinal }
       }),
     )
-    expect(told).toEqual(lines)
+    expect(result).toEqual(lines)
     expect(await inPage(1)).toEqual(found)
   })
 

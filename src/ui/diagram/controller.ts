@@ -80,7 +80,7 @@ export class Controller {
   hovered: number | null = null
   /** Called after a draw that scrolled the diagram, to synchronize a second diagram. */
   onCamera: ((y: number) => void) | null = null
-  private toldY = Number.NaN
+  private reportedY = Number.NaN
   private readonly elements: Elements
   private readonly layers: DiagramLayers
   private readonly names: Names
@@ -189,8 +189,8 @@ export class Controller {
     this.lastMoment = { y: input.height / 2, cursor: input.model.axis.cursorAt(y + input.height / 2) }
     const motion = input.props.playing ? 'playback' : this.camera.gliding ? 'glide' : 'step'
     this.namesTiming.drawn(byHand ? 'gesture' : motion)
-    if (y === this.toldY) return
-    this.toldY = y
+    if (y === this.reportedY) return
+    this.reportedY = y
     this.onCamera?.(y)
   }
 

@@ -80,13 +80,13 @@ export class Following {
 
   private followPlaying(nowY: number, input: Input, started: boolean, nowMs: number): void {
     const bounds = boundsOf(input)
-    const wish = followTop(nowY, input.height)
+    const preferred = followTop(nowY, input.height)
     const onScreen = nowY - this.camera.y
     if (started && (onScreen < 0 || onScreen > input.height)) {
-      return this.camera.go(wish, bounds, nowMs, input.props.reducedMotion)
+      return this.camera.go(preferred, bounds, nowMs, input.props.reducedMotion)
     }
     if (this.camera.gliding) return
-    if (wish > this.camera.y || onScreen < 0) this.camera.set(wish, bounds)
+    if (preferred > this.camera.y || onScreen < 0) this.camera.set(preferred, bounds)
   }
 
   /** A single step scrolls, smoothly, only if the cursor would leave the middle of the view; any other seek jumps. */

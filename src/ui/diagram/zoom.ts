@@ -3,7 +3,7 @@ import type { Axis } from '#derive/diagram/axis.ts'
 import { DENSITY_FACTOR, type Cursor, type ViewOptions } from '#derive/view.ts'
 
 /** Minimum zoom that is available even for a short run. */
-const LEAST_ZOOM = 0.08
+const MIN_ZOOM = 0.08
 export const MAX_ZOOM = 16
 /** Space around a whole run. */
 const AROUND_PX = 60
@@ -20,5 +20,5 @@ export function spanZoom(axis: Axis, view: ViewOptions, span: readonly [Cursor, 
 }
 
 export function clampZoom(zoom: number, whole: number): number {
-  return Math.min(MAX_ZOOM, Math.max(Math.min(LEAST_ZOOM, whole), zoom))
+  return Math.min(MAX_ZOOM, Math.max(Math.min(MIN_ZOOM, whole), zoom))
 }

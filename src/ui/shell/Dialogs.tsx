@@ -3,7 +3,7 @@ import { closeDialog, type DialogName } from '#store/session/openPanels.ts'
 import { type ReactNode, Suspense, useEffect } from 'react'
 import { useApp, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { type Lazy, lazily } from '../widgets/lazily.tsx'
-import { Broken } from './Broken.tsx'
+import { ErrorBoundary } from './ErrorBoundary.tsx'
 import styles from './shell.module.css'
 
 export interface DialogProps {
@@ -76,10 +76,10 @@ export function Dialogs(): ReactNode {
   if (!open) return null
   const Shown = DIALOGS[open.name]
   return (
-    <Broken key={`${open.name} ${open.about ?? ''}`} onLeave={() => closeDialog(panels)}>
+    <ErrorBoundary key={`${open.name} ${open.about ?? ''}`} onLeave={() => closeDialog(panels)}>
       <Suspense fallback={<Loading />}>
         <Shown about={open.about} fallback={<Loading />} />
       </Suspense>
-    </Broken>
+    </ErrorBoundary>
   )
 }

@@ -21,7 +21,7 @@ function Card({ notice }: { readonly notice: Notice }): ReactNode {
   const issueText = useIssueText()
   const { n, tone, details, params, act } = notice
   const about = notice.cause && issueText({ message: String(params['about']), cause: notice.cause })
-  const told = about ? { ...notice, params: { ...params, about } } : notice
+  const shown = about ? { ...notice, params: { ...params, about } } : notice
   useEffect(() => {
     if (tone !== 'info' || act) return
     const timer = setTimeout(() => intents.dismiss(n), NEWS_MS)
@@ -31,7 +31,7 @@ function Card({ notice }: { readonly notice: Notice }): ReactNode {
     <li className={styles.notice} data-tone={tone}>
       <Icon name={tone === 'info' ? 'info' : 'warning'} />
       <div>
-        <p>{noticeText(words, told)}</p>
+        <p>{noticeText(words, shown)}</p>
         {details ? (
           <ul>
             {details.slice(0, 8).map(({ path, message, cause }) => (

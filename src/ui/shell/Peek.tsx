@@ -26,7 +26,7 @@ export function Peek({ peeked }: { readonly peeked: Peeked }): ReactNode {
   const head = headOf(trace, ordinal)
   const record = recordAt(trace, head)
   const look = record.type === 'sent' ? modelOf(session).looks.at(head) : null
-  const told = {
+  const context = {
     words,
     record,
     look,
@@ -38,8 +38,8 @@ export function Peek({ peeked }: { readonly peeked: Peeked }): ReactNode {
   const style = above ? { left, bottom: innerHeight - place.top + 12 } : { left, top: place.top + place.height + 12 }
   return (
     <div className={styles.peek} style={style} aria-hidden="true">
-      <b>{titleOf(told)}</b>
-      <p>{sentenceOf(told)}</p>
+      <b>{titleOf(context)}</b>
+      <p>{sentenceOf(context)}</p>
       <small>
         {record.type === 'sent' && record.arrivesAt !== null
           ? words.t('inspector.span', { from: words.seconds(record.at), to: words.seconds(record.arrivesAt) })

@@ -13,7 +13,7 @@ import { LessonSlot } from '../panels/learn/lessons/LessonSlot.tsx'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { useRoom } from '../widgets/media.ts'
 import { isMac } from '../widgets/Button.tsx'
-import { Broken } from './Broken.tsx'
+import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { Dialogs } from './Dialogs.tsx'
 import {
   ClusterStrip,
@@ -86,9 +86,9 @@ export function Shell(): ReactNode {
           {isPreview && !presenting ? <PreviewBar /> : null}
           {hasStrip ? <ClusterStrip /> : null}
           <div className={styles.view}>
-            <Broken>
+            <ErrorBoundary>
               {compared === null ? <Stage key={presenting ? 'presented' : 'seen'} /> : <Compare other={compared} />}
-            </Broken>
+            </ErrorBoundary>
           </div>
           <LessonSlot />
           {isShownLive ? <LiveBar /> : null}

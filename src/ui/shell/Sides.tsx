@@ -6,7 +6,7 @@ import { SubmitButton, useWork } from '../panels/act/buttons/SubmitButton.tsx'
 import { Narration } from '../panels/inspect/narration/Narration.tsx'
 import { useOpenPanels, usePanel, useSession, useWords } from '../widgets/context.ts'
 import type { Room } from '../widgets/media.ts'
-import { Broken } from './Broken.tsx'
+import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { Caption } from './Caption.tsx'
 import { Apps, BreakMenu, ClusterColumn, Inspector, LessonEditor, NewApp, Openers, Sheet } from './later.tsx'
 import styles from './shell.module.css'
@@ -52,9 +52,9 @@ function Right(): ReactNode {
           <Apps />
         </div>
       ) : null}
-      <Broken key={String(inspector)}>
+      <ErrorBoundary key={String(inspector)}>
         {inspector ? <Inspector closes /> : isReplaying ? null : <ClusterColumn />}
-      </Broken>
+      </ErrorBoundary>
     </aside>
   )
 }

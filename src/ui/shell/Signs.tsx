@@ -53,11 +53,11 @@ function All({ controller }: { readonly controller: Controller }): ReactNode {
   if (!drawn) return null
   const { body } = drawn
   const widthOf = makeWidthOf(labelFont(body))
-  const wishes = signsInView(drawn).map(({ kind, places }) => {
+  const requests = signsInView(drawn).map(({ kind, places }) => {
     const text = countedText(say(`short.${kind}`), places.length)
     return { text, places, width: Math.ceil(widthOf(text)) + PADDING_PX }
   })
-  const names = placedNames(wishes, {
+  const names = placedNames(requests, {
     within: body.getBoundingClientRect(),
     taken: textsOn(body),
     lines: linesInView(drawn),

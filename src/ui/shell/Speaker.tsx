@@ -24,7 +24,7 @@ const REST_MS = 250
 function meaningOf(words: Words, trace: TraceStore, ordinal: number, isLong: boolean): string {
   const head = ordinal < trace.count ? headOf(trace, ordinal) : -1
   if (head < 0 || trace.stepOf(head) === 0) return ''
-  const before = beatsIn(trace).told(head - 1)
+  const before = beatsIn(trace).stepsDone(head - 1)
   const cause = stepCause(trace, head, before)
   const headline = headlineOf(words, cause, newerState(trace, head, before))
   return isLong ? `${headline}${words.gap}${words.t(`step.${cause}.text`)}` : headline
@@ -48,7 +48,7 @@ function EventSpeaker(): ReactNode {
   const playing = useSession((session) => session.playing)
   const [said, setSaid] = useState('')
   /** Ordinal up to which steps were announced; null before anything was played. */
-  const told = useRef<number | null>(null)
+  const announced = useRef<number | null>(null)
   useEffect(() => {
     const say = (ordinal: number, isLong: boolean): void => {
       const branch = currentBranch(store.getState())
@@ -57,19 +57,19 @@ function EventSpeaker(): ReactNode {
     }
     const rest = (): void => say(newest(store.getState()), true)
     if (playing) {
-      told.current = store.getState().cursor.ordinal
+      announced.current = store.getState().cursor.ordinal
       const timer = setInterval(() => {
         const session = store.getState()
         const until = session.cursor.ordinal
-        const step = beatsIn(currentBranch(session).trace).next(told.current ?? -1, () => true)
+        const step = beatsIn(currentBranch(session).trace).next(announced.current ?? -1, () => true)
         const isDue = step >= 0 && step <= until
-        told.current = isDue ? step : until
+        announced.current = isDue ? step : until
         say(isDue ? step : newest(session), false)
       }, EVERY_MS)
       return () => clearInterval(timer)
     }
     // This component is loaded late: the user may have moved the cursor before.
-    const isAtStart = told.current === null && newest(store.getState()) < 0
+    const isAtStart = announced.current === null && newest(store.getState()) < 0
     let timer = isAtStart ? null : setTimeout(rest, REST_MS)
     const stop = store.subscribe((session, before) => {
       if (session.cursor === before.cursor) return

@@ -3,7 +3,7 @@ import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { longWait } from '../panels/inspect/apps/longWait.ts'
-import { Dots, NowText, useTold } from '../panels/inspect/narration/Narration.tsx'
+import { Dots, NowText, useNarratedStep } from '../panels/inspect/narration/Narration.tsx'
 import { useAtEnd } from '../widgets/atEnd.ts'
 import { Button, CommandButton } from '../widgets/Button.tsx'
 import { useApp, useWords } from '../widgets/context.ts'
@@ -22,16 +22,16 @@ export function StepCard(): ReactNode {
   const { panels } = useApp()
   const waits = useLongWait()
   const { t } = useWords()
-  const told = useTold()
+  const narrated = useNarratedStep()
   const atEnd = useAtEnd()
-  const title = told.step === 0 ? t('narration.title') : t('narration.step', { n: told.step })
+  const title = narrated.step === 0 ? t('narration.title') : t('narration.step', { n: narrated.step })
   return (
     <section aria-label={t('narration.title')}>
       <div className={styles.captionHead}>
         <h2>{title}</h2>
-        <Dots told={told} />
+        <Dots narrated={narrated} />
       </div>
-      <NowText told={told} short />
+      <NowText narrated={narrated} short />
       <div className={styles.captionActions}>
         <Button data-tour="more" onClick={() => panels.setState({ sheet: { tab: 'explain', size: 'high' } })}>
           {t('caption.more')}

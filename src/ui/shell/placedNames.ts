@@ -130,20 +130,20 @@ function* candidates({ places, width }: NameRequest): Generator<PagePosition> {
 }
 
 /** Places names one after the other: the first symbol of each kind before any second one. Omits names without room. */
-export function placedNames(wishes: readonly NameRequest[], room: Room): readonly PlacedName[] {
+export function placedNames(requests: readonly NameRequest[], room: Room): readonly PlacedName[] {
   const seen = new Set<string>()
-  const first = wishes.filter(({ text }) => !seen.has(text) && seen.add(text))
+  const first = requests.filter(({ text }) => !seen.has(text) && seen.add(text))
   const placed: PlacedName[] = []
-  for (const wish of [...first, ...wishes.filter((each) => !first.includes(each))]) {
-    const others = wishes.flatMap((each) => (each === wish ? [] : each.places))
-    const found = best(wish, room, placed, others)
+  for (const request of [...first, ...requests.filter((each) => !first.includes(each))]) {
+    const others = requests.flatMap((each) => (each === request ? [] : each.places))
+    const found = best(request, room, placed, others)
     if (found) placed.push(found)
   }
   return placed
 }
 
 function best(
-  wish: NameRequest,
+  request: NameRequest,
   { within, taken, lines = [], isCovered = () => false }: Room,
   placed: readonly PlacedName[],
   signs: readonly PagePosition[],
@@ -155,10 +155,10 @@ function best(
     right(name) <= right(within) - AIR_PX &&
     name.top >= within.top &&
     bottom(name) <= bottom(within)
-  const bounds = boundsOf(wish.places)
-  for (const name of candidates(wish)) {
+  const bounds = boundsOf(request.places)
+  for (const name of candidates(request)) {
     if (!isInside(name)) continue
-    const leaders = wish.places.map((place) => leaderTo(name, place))
+    const leaders = request.places.map((place) => leaderTo(name, place))
     const leader = leaders.reduce((a, b) => (lengthOf(b) < lengthOf(a) ? b : a))
     const isWide = bounds.width > WIDE_PX
     const off = Math.abs(name.top + name.height / 2 - bounds.top - bounds.height / 2)
@@ -171,12 +171,12 @@ function best(
     // The end of a leader on another symbol would seem to name that one.
     cost += ON_SIGN * signs.filter((sign) => isAt(leader[1], sign)).length
     cost += ON_SIGN * signs.filter((sign) => sign.width < WIDE_PX && overlap(name, sign)).length
-    cost += ON_OWN * wish.places.filter((sign) => sign.width < WIDE_PX && overlap(name, sign)).length
+    cost += ON_OWN * request.places.filter((sign) => sign.width < WIDE_PX && overlap(name, sign)).length
     cost += ON_LINE * lines.filter((line) => runsThrough(line, name)).length
     cost += ACROSS_TEXT * [...taken, ...placed].filter((text) => runsThrough(leader, text)).length
     if (cost >= least || isCovered(name)) continue
     least = cost
-    found = { ...name, text: wish.text, leader: lengthOf(leader) > 1 ? leader : null }
+    found = { ...name, text: request.text, leader: lengthOf(leader) > 1 ? leader : null }
   }
   return found
 }

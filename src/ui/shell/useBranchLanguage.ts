@@ -13,10 +13,10 @@ export function useBranchLanguage(): void {
     if (!isForeign) return
     let isOver = false
     const translate = async (): Promise<void> => {
-      const { madeName } = await import('./madeName.ts')
+      const { derivedBranchName } = await import('./derivedBranchName.ts')
       if (isOver) return
       const names = Object.values(store.getState().branches).flatMap(({ id, made }) =>
-        made && made.lang !== lang ? [[id, madeName(words, made.from)] as const] : [],
+        made && made.lang !== lang ? [[id, derivedBranchName(words, made.from)] as const] : [],
       )
       intents.translateBranches(Object.fromEntries(names), lang)
     }

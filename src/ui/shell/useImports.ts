@@ -1,5 +1,5 @@
 /** Handles files and texts that are dropped or pasted on the page. The code that reads them is loaded on demand. */
-import { type Held, heldIn, takeHeld } from '#store/links/held.ts'
+import { type Held, heldIn, takeHeld } from '#store/links/pendingFiles.ts'
 import { type RefObject, useEffect, useRef } from 'react'
 import { useApp, useWords } from '../widgets/context.ts'
 
@@ -44,8 +44,8 @@ export function useImports(): RefObject<HTMLDivElement | null> {
       event.preventDefault()
       void take(heldIn(event.clipboardData))
     }
-    const brought = takeHeld()
-    if (brought) void app.page.ready.then(() => take(brought, true))
+    const files = takeHeld()
+    if (files) void app.page.ready.then(() => take(files, true))
     // Tests wait for this attribute.
     if (over.current) over.current.dataset['listens'] = ''
     const stop = new AbortController()

@@ -24,13 +24,13 @@ export function isCovered(message: StoryMessage, n: number, grid: Grid, card: Bo
 }
 
 export function cardPlace(
-  told: readonly StoryMessage[],
+  narrated: readonly StoryMessage[],
   n: number,
   { room, isStacked }: Places,
   grid: Grid,
   { width, height }: { readonly width: number; readonly height: number },
 ): CardPlace {
-  const { from, to } = told[n - 1] as StoryMessage
+  const { from, to } = narrated[n - 1] as StoryMessage
   const middle = (grid.lane(from) + grid.lane(to)) / 2
   const gap = grid.isTight ? 20 : 26
   const isAbove = grid.row(n) + gap + height > room.bottom + (isStacked ? 12 : 32)
@@ -40,7 +40,7 @@ export function cardPlace(
     Math.max(room.left, middle + CORNER - width, Math.min(room.right - width, middle - CORNER, left))
   const cost = (left: number): number =>
     Math.abs(left - (middle - width / 2)) +
-    WORTH * told.filter((message, i) => i >= n && isCovered(message, i + 1, grid, at(left))).length
+    WORTH * narrated.filter((message, i) => i >= n && isCovered(message, i + 1, grid, at(left))).length
   let best = within(middle - width / 2)
   for (let by = -WORTH * 2; by <= WORTH * 2; by += 4) {
     const left = within(middle - width / 2 + by)

@@ -2,7 +2,7 @@
 import { LANGUAGES, nextLang } from '#content/locales/languages.ts'
 import type { Arrival } from '#store/session/arrival.ts'
 import { copyText } from '#store/session/clipboard.ts'
-import { hold } from '#store/links/held.ts'
+import { hold } from '#store/links/pendingFiles.ts'
 import { isStoryAddress, readAddress, writeAddress } from '#store/links/storyAddress.ts'
 import { hasSingleKeys, saveSetting, toggleTheme } from './settings.ts'
 import { find } from './controls.ts'
@@ -114,14 +114,14 @@ export function listen(story: StoryPage, hands: InputHandlers): () => void {
     else return
     event.preventDefault()
   }
-  const onBrought = (event: DragEvent | ClipboardEvent): void => {
+  const onFiles = (event: DragEvent | ClipboardEvent): void => {
     event.preventDefault()
     if (hold('dataTransfer' in event ? event.dataTransfer : event.clipboardData)) hands.openLab({})
   }
   host.addEventListener('click', onClick, { signal })
   document.addEventListener('dragover', (event) => event.preventDefault(), { signal })
-  document.addEventListener('drop', onBrought, { signal })
-  document.addEventListener('paste', onBrought, { signal })
+  document.addEventListener('drop', onFiles, { signal })
+  document.addEventListener('paste', onFiles, { signal })
   document.addEventListener('keydown', onKey, { signal })
   window.addEventListener('popstate', () => follow(story, hands) || location.reload(), { signal })
   window.addEventListener('resize', () => story.render(), { signal })

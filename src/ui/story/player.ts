@@ -20,7 +20,7 @@ export type StoryEvent =
   | { readonly do: 'next' | 'back' | 'arrive' | 'play' | 'pause' | 'more' | 'whole' | 'leave' }
   | { readonly do: 'go'; readonly n: number }
 
-function told(state: StoryState, n: number, isMoving: boolean): StoryState {
+function narrated(state: StoryState, n: number, isMoving: boolean): StoryState {
   return { ...state, phase: 'told', n, isMoving, isOpen: false }
 }
 
@@ -31,12 +31,12 @@ function ended(isMoving: boolean, n: number): StoryState {
 function next(state: StoryState, count: number): StoryState {
   if (state.isMoving) return { ...state, isMoving: false }
   if (state.phase === 'end') return state
-  return state.n < count ? told(state, state.n + 1, true) : ended(true, count)
+  return state.n < count ? narrated(state, state.n + 1, true) : ended(true, count)
 }
 
 function back(state: StoryState, count: number): StoryState {
-  if (state.phase === 'end') return told({ ...state, isPlaying: false }, count, false)
-  return state.n > 1 ? told({ ...state, isPlaying: false }, state.n - 1, false) : OPENING
+  if (state.phase === 'end') return narrated({ ...state, isPlaying: false }, count, false)
+  return state.n > 1 ? narrated({ ...state, isPlaying: false }, state.n - 1, false) : OPENING
 }
 
 /** Returns the state after an event, in a story with `count` messages. */
@@ -61,7 +61,7 @@ export function after(state: StoryState, event: StoryEvent, count: number): Stor
     case 'leave':
       return OPENING
     case 'go':
-      return told(
+      return narrated(
         { ...state, isPlaying: false },
         Math.max(1, Math.min(count, event.n)),
         event.n === 1 || event.n === state.n + 1,

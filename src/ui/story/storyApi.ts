@@ -5,8 +5,8 @@ import { jsonLine } from '#model/trace/decode.ts'
 import type { Page, PageState } from '#store/api/pageApi.ts'
 import type { StoryPage } from './storyPage.ts'
 
-function stateOf({ run, state, told, words }: StoryPage): PageState {
-  const message = told[state.n - 1]
+function stateOf({ run, state, narrated, words }: StoryPage): PageState {
+  const message = narrated[state.n - 1]
   const record = message && !state.isMoving ? message.delivered : (message?.sent ?? -1)
   return {
     scenario: 'first-app',

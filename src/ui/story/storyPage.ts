@@ -13,7 +13,7 @@ import { openingPicture } from './openingView.ts'
 import { type Places, readPlaces } from './places.ts'
 import { after, ECHO_MS, FLIGHT_MS, holdMs, OPENING, type StoryEvent, type StoryState } from './player.ts'
 import { type StoryWords, storyWords } from './storyWords.ts'
-import { sentencePlace, type Telling, toldPicture } from './toldView.ts'
+import { sentencePlace, type StepView, stepPicture } from './stepView.ts'
 import { wholePicture } from './wholeView.ts'
 import type { Lang } from '#content/locales/words.ts'
 
@@ -37,7 +37,7 @@ const GLIDE_MS = 700
 export class StoryPage {
   state: StoryState = OPENING
   words: StoryWords
-  told: readonly StoryMessage[] = [FIRST_MESSAGE]
+  narrated: readonly StoryMessage[] = [FIRST_MESSAGE]
   private echo: readonly StoryMessage[] = []
   private loopView: LoopView = { at: -1, isDone: false }
   private timer: ReturnType<typeof setTimeout> | null = null
@@ -54,7 +54,7 @@ export class StoryPage {
     this.isStill = isStill
     this.words = storyWords(lang)
     this.loop = new Loop(
-      () => this.told.length,
+      () => this.narrated.length,
       (view) => {
         if (this.loopView.at < 0) performance.mark('first message')
         this.loopView = view
@@ -65,12 +65,12 @@ export class StoryPage {
 
   /** Number of messages; before the run is known, that of the figure's twelve steps. */
   get count(): number {
-    return Math.max(this.told.length, this.isKnown ? 0 : STEPS)
+    return Math.max(this.narrated.length, this.isKnown ? 0 : STEPS)
   }
 
   /** Whether the run has ended, so that all its messages are known. */
   get isKnown(): boolean {
-    return this.told.length > 1
+    return this.narrated.length > 1
   }
 
   /** Shows the opening, or the layout of the phase in the address until the run is known. */
@@ -85,10 +85,10 @@ export class StoryPage {
 
   /** Called when the run has ended: the story continues with the run's messages. */
   know(): void {
-    const { told, echo } = storyOf(this.run.trace)
-    this.told = told
+    const { narrated, echo } = storyOf(this.run.trace)
+    this.narrated = narrated
     this.echo = echo
-    if (this.isStill) this.loopView = { at: Math.min(5, told.length - 1), isDone: false }
+    if (this.isStill) this.loopView = { at: Math.min(5, narrated.length - 1), isDone: false }
     this.render()
   }
 
@@ -127,7 +127,7 @@ export class StoryPage {
     const after = (ms: number, event: StoryEvent): void => {
       this.timer = setTimeout(() => this.send(event), ms)
     }
-    const message = this.told[n - 1]
+    const message = this.narrated[n - 1]
     if (this.isGliding) this.timer = setTimeout(() => this.arrive(), GLIDE_MS)
     else if (isMoving) after(phase === 'end' ? ECHO_MS : FLIGHT_MS, { do: 'arrive' })
     else if (isPlaying && message) after(holdMs(this.words.tell(message)), { do: 'next' })
@@ -152,12 +152,12 @@ export class StoryPage {
     setDots(find(host, '.loop .dots'), this.count, this.loopView.at + 1)
     setPausable(find(host, '[data-do="loop"]'), this.loop.isRunning, words)
     this.writeBoxes()
-    if (phase === 'end') writeEnd(find(host, '.end'), [...this.told, ...this.echo], words)
+    if (phase === 'end') writeEnd(find(host, '.end'), [...this.narrated, ...this.echo], words)
     this.drawPicture(phase, isEcho)
   }
 
   private drawPicture(phase: StoryState['phase'], isEcho: boolean): void {
-    const { host, words, told } = this
+    const { host, words, narrated } = this
     const picture = host.querySelector('.picture') as SVGSVGElement
     const places = readPlaces(host)
     const card = find(host, '.say')
@@ -166,35 +166,35 @@ export class StoryPage {
       draw(picture, [])
     } else if (phase === 'opening') {
       writeCard(card, null, words)
-      draw(picture, openingPicture(told, this.loopView, places, words))
+      draw(picture, openingPicture(narrated, this.loopView, places, words))
     } else if (phase === 'end') {
       writeCard(card, null, words)
-      draw(picture, wholePicture(told, this.echo, places, words))
-    } else this.drawTold(picture, places, isEcho ? this.echo : [])
+      draw(picture, wholePicture(narrated, this.echo, places, words))
+    } else this.drawStep(picture, places, isEcho ? this.echo : [])
   }
 
-  private drawTold(picture: SVGSVGElement, places: Places, echo: readonly StoryMessage[]): void {
-    const { host, words, told, state } = this
-    const message = told[state.n - 1]
+  private drawStep(picture: SVGSVGElement, places: Places, echo: readonly StoryMessage[]): void {
+    const { host, words, narrated, state } = this
+    const message = narrated[state.n - 1]
     if (!message) return
-    const telling: Telling = { told, n: state.n, isMoving: state.isMoving, echo }
+    const stepView: StepView = { narrated, n: state.n, isMoving: state.isMoving, echo }
     const card = find(host, '.say')
     const isSaid = !state.isMoving
     const more = state.isOpen ? explained(message, words) : ''
-    writeCard(card, isSaid ? { message, n: state.n, count: told.length, more } : null, words)
-    const place = isSaid ? sentencePlace(telling, places, words, fitCard(card)) : null
+    writeCard(card, isSaid ? { message, n: state.n, count: narrated.length, more } : null, words)
+    const place = isSaid ? sentencePlace(stepView, places, words, fitCard(card)) : null
     if (place) placeCard(card, place)
-    draw(picture, toldPicture(telling, places, words, place))
+    draw(picture, stepPicture(stepView, places, words, place))
   }
 
   private writeBoxes(): void {
-    const { host, state, told, echo } = this
+    const { host, state, narrated, echo } = this
     const isOpening = state.phase === 'opening'
     const arrived = isOpening ? this.loopView.at + (this.loopView.isDone ? 1 : 0) : state.n - (state.isMoving ? 1 : 0)
     const isOver = state.phase === 'end' ? !state.isMoving : isOpening && this.loopView.isDone
-    const past = [...told.slice(0, Math.max(0, arrived)), ...(isOver ? echo : [])]
+    const past = [...narrated.slice(0, Math.max(0, arrived)), ...(isOver ? echo : [])]
     const texts = boxTexts({ trace: this.run.trace, agent: 'agent-1', past, isOpening }, this.words)
-    const now = told[isOpening ? this.loopView.at : state.n - 1]
+    const now = narrated[isOpening ? this.loopView.at : state.n - 1]
     for (const box of host.querySelectorAll<HTMLElement>('.box')) {
       const text = find(box, 'small')
       const role = text.dataset['at'] as keyof typeof texts
@@ -213,7 +213,7 @@ export class StoryPage {
 
   /** The user's position for the lab; empty on the opening. */
   place(): Arrival {
-    const message = this.state.phase === 'opening' ? undefined : this.told[this.state.n - 1]
+    const message = this.state.phase === 'opening' ? undefined : this.narrated[this.state.n - 1]
     return message && message.delivered >= 0 ? { record: message.delivered } : {}
   }
 }

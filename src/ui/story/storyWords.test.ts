@@ -8,21 +8,21 @@ import { storyWords } from './storyWords.ts'
 
 const parsed = parseScenario(FIRST_APP)
 if (!parsed.ok) throw new Error('the scenario is valid')
-const { told } = storyOf(runOf(parsed.value))
+const { narrated } = storyOf(runOf(parsed.value))
 
 it('starts with the message that is animated while the simulator starts', () => {
   const { sent: _, delivered: __, ...first } = FIRST_MESSAGE
-  expect(told[0]).toMatchObject(first)
+  expect(narrated[0]).toMatchObject(first)
 })
 
 describe('the sentences of the story', () => {
   it('have at most 15 words', () => {
     const { tell } = storyWords('en')
-    expect(told.map(tell).filter((sentence) => sentence.split(' ').length > 15)).toEqual([])
+    expect(narrated.map(tell).filter((sentence) => sentence.split(' ').length > 15)).toEqual([])
   })
 
   it('contain the numbers of the run, in both languages', () => {
-    const [, offer] = told
+    const [, offer] = narrated
     if (!offer) throw new Error('the run has an offer')
     expect(storyWords('en').tell(offer)).toBe('The master offers the scheduler what is free: 1 CPU, 128 MB.')
     expect(storyWords('zh').tell(offer)).toBe('管理节点给调度器发邀约：空着 1 个 CPU、128 MB 内存。')
@@ -31,7 +31,7 @@ describe('the sentences of the story', () => {
   it('have no empty placeholder', () => {
     for (const lang of ['en', 'zh'] as const) {
       const { tell, said, means, term } = storyWords(lang)
-      const texts = told.flatMap((one) => [tell(one), said(one), means(one), means(one, true), term(one)])
+      const texts = narrated.flatMap((one) => [tell(one), said(one), means(one), means(one, true), term(one)])
       expect(texts.filter((text) => /[{}]/.test(text) || text === '')).toEqual([])
     }
   })

@@ -127,16 +127,16 @@ function bracket({ kind, first, last }: Bracket, index: number, sheet: Sheet, wo
 }
 
 export function wholePicture(
-  told: readonly StoryMessage[],
+  narrated: readonly StoryMessage[],
   echo: readonly StoryMessage[],
   places: Places,
   words: StoryWords,
 ): readonly Drawn[] {
-  const messages = [...told, ...echo].sort((a, b) => a.sent - b.sent)
+  const messages = [...narrated, ...echo].sort((a, b) => a.sent - b.sent)
   const sheet = sheetOf(places.room, messages, words)
   const keyOf = (message: StoryMessage): string =>
-    echo.includes(message) ? `echo ${echo.indexOf(message)}` : `told ${told.indexOf(message)}`
-  const numberOf = ({ step }: StoryMessage): number => told.findIndex((one) => one.step === step) + 1
+    echo.includes(message) ? `echo ${echo.indexOf(message)}` : `told ${narrated.indexOf(message)}`
+  const numberOf = ({ step }: StoryMessage): number => narrated.findIndex((one) => one.step === step) + 1
   return [
     ...LANES.map((role) => laneOf(role, sheet, words, { until: sheet.lifeEnd, isDimmed: false })),
     ...messages.map((message, i) => {
@@ -144,7 +144,7 @@ export function wholePicture(
       const row = rowOf({ key: keyOf(message), message, y: sheet.rowAt(i), look, label: '', number: 0 }, sheet)
       const label = labelOf(
         message,
-        told.includes(message) ? told.indexOf(message) + 1 : numberOf(message),
+        narrated.includes(message) ? narrated.indexOf(message) + 1 : numberOf(message),
         sheet,
         words,
       )

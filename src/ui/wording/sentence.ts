@@ -148,14 +148,14 @@ function lostWhy({ maybe }: Words, why: string): string {
   return maybe(`lost.${why}`, {}, why)
 }
 
-export function sentenceOf(told: SentenceContext): string {
-  const { words, record } = told
+export function sentenceOf(context: SentenceContext): string {
+  const { words, record } = context
   const { t } = words
   switch (record.type) {
     case 'sent':
     case 'delivered':
     case 'lost':
-      return messageSentence(told)
+      return messageSentence(context)
     case 'state':
       return record.to === ''
         ? t('sentence.ended', { of: componentName(words, record.of) })

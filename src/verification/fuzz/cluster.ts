@@ -53,7 +53,7 @@ function tasks(rng: RngState): TaskDocument[] {
 }
 
 /** Sometimes a framework wants only large offers, or only agents of one rack. */
-function wishes(rng: RngState) {
+function offerSettings(rng: RngState) {
   const role = pick(rng, ROLES)
   const value = pick(rng, ['a', 'b', 'a|b'])
   const predicate = pick(rng, ['textEquals', 'textNotEquals', 'textMatches'] as const)
@@ -84,7 +84,7 @@ function batch(rng: RngState, k: number): FrameworkDocument {
     callbackMs: pick(rng, [0, 0, 0, 300]),
     requestResources: chance(rng, 15) ? `cpus:${nextInt(rng, 1, 4)};mem:128` : null,
     messageToExecutor: chance(rng, 40) ? 'hello' : null,
-    ...wishes(rng),
+    ...offerSettings(rng),
     tasks: tasks(rng),
   } as FrameworkDocument
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { MESSAGE_ENTRIES } from '#model/messages/index.ts'
-import { UNREACHED, untold } from './coverage.ts'
+import { UNREACHED, coverageGaps } from './coverage.ts'
 
 const coverage = (runs: number, messages: Record<string, number>, actions: Record<string, number>) => ({
   runs,
@@ -11,7 +11,7 @@ const coverage = (runs: number, messages: Record<string, number>, actions: Recor
 describe('the coverage of random runs', () => {
   it('is too small if a name occurs in less than one run of a hundred', () => {
     const seen = coverage(1000, { OFFERS: 9, UPDATE: 10 }, { cutLink: 9, healLink: 10 })
-    expect(untold(seen, ['OFFERS', 'UPDATE', 'KILL'], ['cutLink', 'healLink', 'revive'])).toEqual([
+    expect(coverageGaps(seen, ['OFFERS', 'UPDATE', 'KILL'], ['cutLink', 'healLink', 'revive'])).toEqual([
       'OFFERS: sent in 9 of 1000 runs',
       'KILL: sent in 0 of 1000 runs',
       'cutLink: done in 9 of 1000 runs',
@@ -20,12 +20,12 @@ describe('the coverage of random runs', () => {
   })
 
   it('is not judged for few runs', () => {
-    expect(untold(coverage(999, {}, {}), ['OFFERS'], ['revive'])).toEqual([])
+    expect(coverageGaps(coverage(999, {}, {}), ['OFFERS'], ['revive'])).toEqual([])
   })
 
   it('excludes names that no scenario can produce, and these must not occur', () => {
-    expect(untold(coverage(1000, {}, {}), ['abort'], [])).toEqual([])
-    expect(untold(coverage(1000, { abort: 1 }, {}), ['abort'], [])).toEqual([
+    expect(coverageGaps(coverage(1000, {}, {}), ['abort'], [])).toEqual([])
+    expect(coverageGaps(coverage(1000, { abort: 1 }, {}), ['abort'], [])).toEqual([
       'abort: occurs in 1 runs, and is listed as left out',
     ])
   })

@@ -15,16 +15,20 @@ export const UNREACHED: Readonly<Record<string, string>> = {
 const FROM_OUTSIDE: ReadonlySet<string> = new Set(['call'])
 
 /** Minimum share of runs in which a name must occur. */
-const LEAST_SHARE = 0.01
+const MIN_SHARE = 0.01
 /** Minimum number of runs for a judgement. */
 const ENOUGH_RUNS = 1000
 
 export function isRare(count: number, runs: number): boolean {
-  return count < LEAST_SHARE * runs
+  return count < MIN_SHARE * runs
 }
 
 /** One line for each message or action seen in less than 1 % of runs; empty below 1,000 runs. */
-export function untold(coverage: Coverage, messages: readonly string[], actions: readonly string[]): readonly string[] {
+export function coverageGaps(
+  coverage: Coverage,
+  messages: readonly string[],
+  actions: readonly string[],
+): readonly string[] {
   const { runs } = coverage
   if (runs < ENOUGH_RUNS) return []
   const faults: string[] = []

@@ -12,7 +12,7 @@ import type { ClusterDefinition } from '#sim/kernel/definition.ts'
 import { Run } from '#sim/kernel/run.ts'
 import { drawn } from './actions.ts'
 import { randomCluster } from './cluster.ts'
-import { brokenLaw } from './laws/laws.ts'
+import { brokenTraceInvariant } from './invariants/index.ts'
 import { seenIn } from './seen.ts'
 import { randomTimeline } from './stories.ts'
 import type { TimedStep } from './story.ts'
@@ -44,7 +44,7 @@ export function brokenIn(trace: TraceStore): string | null {
     if (trace.typeOf(i) !== 'broken') continue
     return `${trace.text(trace.name[i] as number)}: ${(trace.body(i) as { detail: string }).detail}`
   }
-  return brokenLaw(trace)
+  return brokenTraceInvariant(trace)
 }
 
 /** Runs a document from the start and returns its first failure, or null. For replay and shrinking. */

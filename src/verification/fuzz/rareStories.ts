@@ -59,7 +59,7 @@ function patienceMs({ master }: ScenarioDocument): number {
 }
 
 /** Agents are removed and their instances forgotten; when they return, Marathon does not know their tasks. */
-const strangers: Story = (rng, document) => {
+const unknownTasks: Story = (rng, document) => {
   const ids = idsOf(document, 'marathon')
   const patience = patienceMs(document)
   if (ids.length === 0 || patience > 20_000) return []
@@ -87,7 +87,7 @@ const crowded: Story = (rng, document) => {
 }
 
 /** Health checks over the network fail. */
-const unwell: Story = (rng, document) => {
+const failingChecks: Story = (rng, document) => {
   const ids = idsOf(document, 'marathon')
   if (ids.length === 0) return []
   const framework = pick(rng, ids)
@@ -95,11 +95,11 @@ const unwell: Story = (rng, document) => {
   const protocol = pick(rng, ['HTTP', 'TCP'])
   const healthChecks = [{ protocol, portIndex: 0, ...often, maxConsecutiveFailures: pick(rng, [0, 2]) }]
   const app = { id: '/unwell', cmd: 'sleep 600', cpus: 0.1, mem: 32, healthChecks }
-  const sick = Array.from({ length: 3 }, () => step(rng, [500, 3000], 'setHealth', { healthy: false }))
+  const failures = Array.from({ length: 3 }, () => step(rng, [500, 3000], 'setHealth', { healthy: false }))
   return [
     step(rng, NOW, 'submitApp', { framework, app }),
-    { ...sick[0], afterMs: nextInt(rng, 4000, 7000) } as Step,
-    ...sick,
+    { ...failures[0], afterMs: nextInt(rng, 4000, 7000) } as Step,
+    ...failures,
   ]
 }
 
@@ -109,7 +109,7 @@ const RESIDENT = {
 }
 
 /** Three changes of one app, with or without waiting in between. */
-const manyWishes: Story = (rng, document) => {
+const manyChanges: Story = (rng, document) => {
   const ids = idsOf(document, 'marathon')
   if (ids.length === 0) return []
   const framework = pick(rng, ids)
@@ -122,7 +122,7 @@ const manyWishes: Story = (rng, document) => {
     instances: nextInt(rng, 1, 3),
     ...(chance(rng, 40) ? RESIDENT : {}),
   }
-  const wish = (): Step => {
+  const change = (): Step => {
     const name = pick(rng, ['updateApp', 'scaleApp', 'scaleApp', 'restartApp', 'killTask'] as const)
     if (name === 'killTask')
       return step(rng, [1000, 4000], name, { framework, [pick(rng, ['scale', 'wipe'])]: chance(rng, 40) })
@@ -131,9 +131,9 @@ const manyWishes: Story = (rng, document) => {
   }
   return [
     step(rng, NOW, 'submitApp', { framework, app }),
-    { ...wish(), afterMs: nextInt(rng, 3000, 6000) },
-    wish(),
-    wish(),
+    { ...change(), afterMs: nextInt(rng, 3000, 6000) },
+    change(),
+    change(),
   ]
 }
 
@@ -210,13 +210,13 @@ export const RARE_STORIES: readonly Story[] = [
   lostWelcome,
   takenOver,
   forgottenReservation,
-  strangers,
-  strangers,
-  strangers,
+  unknownTasks,
+  unknownTasks,
+  unknownTasks,
   crowded,
-  unwell,
-  unwell,
-  manyWishes,
-  manyWishes,
-  manyWishes,
+  failingChecks,
+  failingChecks,
+  manyChanges,
+  manyChanges,
+  manyChanges,
 ]

@@ -87,7 +87,7 @@ const app: Story = (rng, document) => {
 }
 
 /** Marathon checks an app over the network, and cannot reach the agents or finds the task unhealthy. */
-const sick: Story = (rng, document) => {
+const unhealthy: Story = (rng, document) => {
   const ids = idsOf(document, 'marathon')
   if (ids.length === 0) return []
   const framework = pick(rng, ids)
@@ -110,10 +110,10 @@ const processes: Story = (rng, document) => {
   if (ids.length === 0) return []
   const framework = pick(rng, ids)
   const faults = ['crashDaemon', 'restartDaemon', 'crashExecutor', 'killTask', 'finishTask'] as const
-  const wishes = ['reloadProcess', 'restartProcess'] as const
+  const commands = ['reloadProcess', 'restartProcess'] as const
   return [
     step(rng, NOW, 'submitProcess', { framework }),
-    ...(chance(rng, 80) ? [step(rng, [5000, 12_000], pick(rng, wishes), { framework })] : []),
+    ...(chance(rng, 80) ? [step(rng, [5000, 12_000], pick(rng, commands), { framework })] : []),
     ...(chance(rng, 30) ? [step(rng, LATER, pick(rng, faults))] : []),
     step(rng, LATER, 'stopProcess', { framework }),
   ]
@@ -147,7 +147,7 @@ const tasks = oneOf(
   'crashExecutor',
   'submitTasks',
 )
-const wishes = oneOf('suppress', 'revive', 'reconcile', 'setQuota', 'setWeight', 'teardown')
+const commands = oneOf('suppress', 'revive', 'reconcile', 'setQuota', 'setWeight', 'teardown')
 const agents = oneOf('addAgent', 'unregisterAgent', 'markAgentGone', 'drainAgent')
 
 const STORIES: readonly Story[] = [
@@ -159,8 +159,8 @@ const STORIES: readonly Story[] = [
   tasks,
   tasks,
   tasks,
-  wishes,
-  wishes,
+  commands,
+  commands,
   agents,
   agents,
   twoSteps('crashMaster', 'restartMaster', () => ({})),
@@ -179,8 +179,8 @@ const STORIES: readonly Story[] = [
   silence,
   app,
   app,
-  sick,
-  sick,
+  unhealthy,
+  unhealthy,
   processes,
   processes,
   processes,

@@ -20,8 +20,8 @@ export interface Cause {
   readonly timers: readonly string[]
 }
 
-/** Follows the causes of record `i` to the nearest record for which `isTold` is true. */
-export function causeOf(trace: TraceStore, i: number, isTold: (ordinal: number) => boolean): Cause {
+/** Follows the causes of record `i` to the nearest record for which `isCompared` is true. */
+export function causeOf(trace: TraceStore, i: number, isCompared: (ordinal: number) => boolean): Cause {
   const timers: string[] = []
   let at = i
   let next = trace.cause[i] as number
@@ -29,9 +29,9 @@ export function causeOf(trace: TraceStore, i: number, isTold: (ordinal: number) 
     at = next
     const type = trace.type[at]
     const time = trace.at[at] as number
-    if (type === RECORD.delivered && isTold(trace.link[at] as number))
+    if (type === RECORD.delivered && isCompared(trace.link[at] as number))
       return { trigger: trace.link[at] as number, at: time, root: '', timers }
-    if (type === RECORD.exited && isTold(at)) return { trigger: at, at: time, root: '', timers }
+    if (type === RECORD.exited && isCompared(at)) return { trigger: at, at: time, root: '', timers }
     if (trace.typeOf(at) === 'timer' && trace.whatOf(at) === 'fired') timers.push(nameAt(trace, at))
     if (timers.at(-1) === BATCH_TIMER) return { trigger: null, at: time, root: BATCH_TIMER, timers }
     next = trace.cause[at] as number
@@ -45,7 +45,7 @@ function nameAt(trace: TraceStore, i: number): string {
 }
 
 /** Whether a record can occur in a recording, that is whether it is a message or a broken link. */
-export function canBeTold(trace: TraceStore, i: number): boolean {
+export function isComparable(trace: TraceStore, i: number): boolean {
   const type = trace.type[i]
   return type === RECORD.sent || type === RECORD.exited
 }

@@ -13,7 +13,7 @@ import {
   PLACE,
   subscribes,
   tearsDown,
-  told,
+  differencesOf,
   updates,
   type RecordedLine,
 } from './recording.fixture.ts'
@@ -93,13 +93,13 @@ function laterFrom(from: number, byMs: number): readonly RecordedLine[] {
 
 describe('the comparison of a run with a recording', () => {
   it('finds no difference if only names and latencies differ', () => {
-    expect(told(SCENARIO, STORY)).toEqual([])
-    expect(told({ ...SCENARIO, seed: 8, network: { latencyMs: [2, 9] } }, STORY)).toEqual([])
+    expect(differencesOf(SCENARIO, STORY)).toEqual([])
+    expect(differencesOf({ ...SCENARIO, seed: 8, network: { latencyMs: [2, 9] } }, STORY)).toEqual([])
   })
 
   it('finds no difference if a busy machine begins a batch late, which delays the later ones', () => {
-    expect(told(SCENARIO, laterFrom(10_043, 120))).toEqual([])
-    expect(told(SCENARIO, laterFrom(10_043, -120)).join()).toMatch(/no whole number of intervals/)
+    expect(differencesOf(SCENARIO, laterFrom(10_043, 120))).toEqual([])
+    expect(differencesOf(SCENARIO, laterFrom(10_043, -120)).join()).toMatch(/no whole number of intervals/)
   })
 
   it('ends where the test begins its clean-up', () => {
@@ -203,19 +203,19 @@ describe('a planted difference', () => {
   ]
 
   it.each(planted)('is found: %s', (_what, lines, sentence) => {
-    const differences = told(SCENARIO, lines)
+    const differences = differencesOf(SCENARIO, lines)
     expect(differences.join('\n')).toMatch(sentence)
   })
 
   it('is found with every seed that the command tries', () => {
     const draws = OTHER_SEEDS.map((seed): ScenarioDocument => ({ ...SCENARIO, seed }))
-    const hidden = planted.filter(([, lines]) => draws.some((document) => told(document, lines).length === 0))
+    const hidden = planted.filter(([, lines]) => draws.some((document) => differencesOf(document, lines).length === 0))
     expect(hidden.map(([what]) => what)).toEqual([])
   })
 
   const messages = STORY.filter(({ kind }) => kind === 'msg')
   const others = (line: RecordedLine): readonly RecordedLine[] => STORY.filter((other) => other !== line)
-  const passed = (lines: readonly RecordedLine[]): boolean => told(SCENARIO, lines).length === 0
+  const passed = (lines: readonly RecordedLine[]): boolean => differencesOf(SCENARIO, lines).length === 0
 
   it('is found for every omitted message', () => {
     expect(messages.filter((line) => passed(others(line)))).toEqual([])
@@ -235,8 +235,8 @@ describe('a planted difference', () => {
       ...SCENARIO,
       actions: [{ atMs: 5000, do: 'loseNext', from: 'node', to: 'master', name: 'StatusUpdateMessage' }],
     }
-    expect(told(lossy as ScenarioDocument, STORY)).not.toEqual([])
+    expect(differencesOf(lossy as ScenarioDocument, STORY)).not.toEqual([])
     const slow = { ...SCENARIO, master: { agentPingTimeoutMs: 3000 } }
-    expect(told(slow, STORY).join('\n')).toMatch(/PingSlaveMessage connected true: ours at .* not recorded/)
+    expect(differencesOf(slow, STORY).join('\n')).toMatch(/PingSlaveMessage connected true: ours at .* not recorded/)
   })
 })

@@ -11,7 +11,7 @@ import {
   overHttp,
   PLACE,
   subscribes,
-  told,
+  differencesOf,
   updates,
   type RecordedLine,
 } from './recording.fixture.ts'
@@ -68,7 +68,7 @@ describe('a kill with grace', () => {
       { actions: [{ atMs: 5000, do: 'killTask', framework: 'plain', task: 't' }], untilMs: 12_500 },
       { capabilities: ['TASK_KILLING_STATE'] },
     )
-    expect(told(document, lines)).toEqual([])
+    expect(differencesOf(document, lines)).toEqual([])
   })
 })
 
@@ -100,12 +100,12 @@ describe('a scheduler that is killed and returns with its id', () => {
   })
 
   it('matches its recording', () => {
-    expect(told(document, lines)).toEqual([])
+    expect(differencesOf(document, lines)).toEqual([])
   })
 
   it('shows planted differences', () => {
-    const untold = lines.filter((line) => line['msg'] !== 'UpdateFrameworkMessage')
-    expect(told(document, untold).join()).toMatch(/UpdateFrameworkMessage: ours at .* not recorded/)
+    const coverageGaps = lines.filter((line) => line['msg'] !== 'UpdateFrameworkMessage')
+    expect(differencesOf(document, coverageGaps).join()).toMatch(/UpdateFrameworkMessage: ours at .* not recorded/)
   })
 })
 
@@ -148,6 +148,6 @@ describe('a master without a registry that is restarted', () => {
       },
       { api: 'v1' },
     )
-    expect(told(document, lines)).toEqual([])
+    expect(differencesOf(document, lines)).toEqual([])
   })
 })

@@ -104,32 +104,32 @@ function compareStrand(
 /** One difference for each message without a counterpart; two with the same name count as one difference. */
 function strandDifferences({ theirs, ours }: Loose): readonly Difference[] {
   const rest = [...ours]
-  const differences = theirs.map((told): Difference => {
-    const same = rest.findIndex(({ key }) => key === told.key)
-    const alike = same >= 0 ? same : rest.findIndex(({ item }) => item.name === told.item.name)
+  const differences = theirs.map((described): Difference => {
+    const same = rest.findIndex(({ key }) => key === described.key)
+    const alike = same >= 0 ? same : rest.findIndex(({ item }) => item.name === described.item.name)
     const [mine] = alike >= 0 ? rest.splice(alike, 1) : []
-    const at = told.item.at
+    const at = described.item.at
     const when = `recorded at ${seconds(at)}`
-    if (!mine) return { at, text: `${words(told)}: ${when}, missing in ours` }
-    if (mine.key === told.key)
-      return { at, text: `${words(told)}: in another order (${when}, ours at ${seconds(mine.item.at)})` }
-    return { at, text: `${words(told)}: ${when}, ours is ${mine.key} at ${seconds(mine.item.at)}` }
+    if (!mine) return { at, text: `${words(described)}: ${when}, missing in ours` }
+    if (mine.key === described.key)
+      return { at, text: `${words(described)}: in another order (${when}, ours at ${seconds(mine.item.at)})` }
+    return { at, text: `${words(described)}: ${when}, ours is ${mine.key} at ${seconds(mine.item.at)}` }
   })
-  const extra = rest.map((told) => ({
-    at: told.item.at,
-    text: `${words(told)}: ours at ${seconds(told.item.at)}, not recorded`,
+  const extra = rest.map((described) => ({
+    at: described.item.at,
+    text: `${words(described)}: ours at ${seconds(described.item.at)}, not recorded`,
   }))
   return [...differences, ...extra]
 }
 
 /** Removes simulated messages at the end of a strand that are later than the recording's end. */
-function withoutTail(loose: Loose, strand: readonly TopicItem[], isLate: (told: TopicItem) => boolean): Loose {
+function withoutTail(loose: Loose, strand: readonly TopicItem[], isLate: (described: TopicItem) => boolean): Loose {
   const late = new Set<TopicItem>()
-  for (const told of [...strand].reverse()) {
-    if (!loose.ours.includes(told) || !isLate(told)) break
-    late.add(told)
+  for (const described of [...strand].reverse()) {
+    if (!loose.ours.includes(described) || !isLate(described)) break
+    late.add(described)
   }
-  return { theirs: loose.theirs, ours: loose.ours.filter((told) => !late.has(told)) }
+  return { theirs: loose.theirs, ours: loose.ours.filter((described) => !late.has(described)) }
 }
 
 function receptionDifferences(pairs: readonly Pair[], endMs: number, ourEndMs: number): readonly Difference[] {
@@ -146,7 +146,7 @@ function receptionDifferences(pairs: readonly Pair[], endMs: number, ourEndMs: n
  * Returns whether a message may be later than the recording's end. A batch may be up to an interval later in the
  * real cluster, and so may all its effects.
  */
-function lateness(trace: TraceStore, scenario: Scenario, endMs: number): (told: TopicItem) => boolean {
+function lateness(trace: TraceStore, scenario: Scenario, endMs: number): (described: TopicItem) => boolean {
   const batchMs = endMs - scenario.master.allocationIntervalMs
   return ({ item }) => {
     if (item.at > endMs - TAIL_MS) return true

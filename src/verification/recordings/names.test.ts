@@ -1,6 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { agentRegisters, call, mark, msg, PLACE, subscribes, told, type RecordedLine } from './recording.fixture.ts'
+import {
+  agentRegisters,
+  call,
+  mark,
+  msg,
+  PLACE,
+  subscribes,
+  differencesOf,
+  type RecordedLine,
+} from './recording.fixture.ts'
 
 const V1: ScenarioDocument = {
   version: 1,
@@ -42,23 +51,23 @@ const V1_STORY: readonly RecordedLine[] = [
 
 describe('a recording over HTTP', () => {
   it("matches although calls have no sender, events have no sending time, and operators' requests are missing", () => {
-    expect(told(V1, V1_STORY)).toEqual([])
+    expect(differencesOf(V1, V1_STORY)).toEqual([])
   })
 
   it('matches if neither calls nor events name the scheduler', () => {
     const nameless = V1_STORY.map((line) => (line['kind'] === 'http_event' ? { ...line, to: 'http-client' } : line))
-    expect(told(V1, nameless)).toEqual([])
+    expect(differencesOf(V1, nameless)).toEqual([])
   })
 
   it('shows planted differences', () => {
     expect(
-      told(
+      differencesOf(
         V1,
         V1_STORY.filter((line) => line['event'] !== 'OFFERS'),
       ).join(),
     ).toMatch(/OFFERS .* not recorded/)
     const revived = [...V1_STORY, handled(3000, 'REVIVE', { framework: 'F0000' })]
-    expect(told(V1, revived).join()).toMatch(/REVIVE: recorded at 3.000 s, missing in ours/)
+    expect(differencesOf(V1, revived).join()).toMatch(/REVIVE: recorded at 3.000 s, missing in ours/)
   })
 })
 
@@ -81,21 +90,21 @@ const TAKE_OVER_STORY: readonly RecordedLine[] = [
 
 describe('two schedulers of one framework', () => {
   it('are distinguished', () => {
-    expect(told(TAKEN_OVER, TAKE_OVER_STORY)).toEqual([])
+    expect(differencesOf(TAKEN_OVER, TAKE_OVER_STORY)).toEqual([])
   })
 
   it('are not confused', () => {
     const wrong = TAKE_OVER_STORY.map((line) =>
       line['msg'] === 'FrameworkErrorMessage' ? { ...line, to: 'fw:test.2' } : line,
     )
-    expect(told(TAKEN_OVER, wrong)).not.toEqual([])
+    expect(differencesOf(TAKEN_OVER, wrong)).not.toEqual([])
   })
 
   it('receive an error whose kind is compared', () => {
     const wrong = TAKE_OVER_STORY.map((line) =>
       line['msg'] === 'FrameworkErrorMessage' ? { ...line, message: 'Framework disconnected' } : line,
     )
-    expect(told(TAKEN_OVER, wrong).join()).toMatch(/FrameworkErrorMessage disconnected: .*failed over/)
+    expect(differencesOf(TAKEN_OVER, wrong).join()).toMatch(/FrameworkErrorMessage disconnected: .*failed over/)
   })
 })
 
@@ -148,11 +157,11 @@ function pairStory(first: string, second: string): readonly RecordedLine[] {
 
 describe('a shortened recording', () => {
   it('is compared in the kinds that it contains; agents are matched by resources, tasks by order', () => {
-    expect(told(PAIR, pairStory('S0', 'S1'))).toEqual([])
+    expect(differencesOf(PAIR, pairStory('S0', 'S1'))).toEqual([])
   })
 
   it('shows missing messages of the kinds that it contains', () => {
     const lacking = pairStory('S0', 'S1').filter((line) => line['t'] !== 2007)
-    expect(told(PAIR, lacking).join()).toMatch(/ACCEPT .* not recorded/)
+    expect(differencesOf(PAIR, lacking).join()).toMatch(/ACCEPT .* not recorded/)
   })
 })

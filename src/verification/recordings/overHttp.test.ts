@@ -9,7 +9,7 @@ import {
   overHttp,
   PLACE,
   subscribes,
-  told,
+  differencesOf,
   updates,
   type RecordedLine,
 } from './recording.fixture.ts'
@@ -53,9 +53,9 @@ describe('a client that runs one command', () => {
   it('matches whether its last acknowledgement is in time or not', () => {
     const isLast = ({ msg: name, to, uuid }: RecordedLine) =>
       name === 'StatusUpdateAcknowledgementMessage' && to === 'agent1' && uuid === 'cc'
-    expect(told(SCENARIO, EXECUTE)).toEqual([])
+    expect(differencesOf(SCENARIO, EXECUTE)).toEqual([])
     expect(
-      told(
+      differencesOf(
         SCENARIO,
         EXECUTE.filter((line) => !isLast(line)),
       ),
@@ -64,7 +64,7 @@ describe('a client that runs one command', () => {
 
   it('does not match if its framework continues', () => {
     const rest = EXECUTE.filter(({ msg: name }) => name !== 'ShutdownFrameworkMessage')
-    expect(told(SCENARIO, rest).join()).toMatch(/ShutdownFrameworkMessage: ours at .* not recorded/)
+    expect(differencesOf(SCENARIO, rest).join()).toMatch(/ShutdownFrameworkMessage: ours at .* not recorded/)
   })
 })
 
@@ -148,6 +148,6 @@ describe('a task group', () => {
     const tasks = [{ id: 't', count: 2, group: true, cpus: 1, mem: 64, runMs: 2000 }]
     const agents = [{ id: 'node', resources: WHOLE }]
     const document = { ...SCENARIO, agents, frameworks: [{ ...framework, onDone: null, tasks }] } as ScenarioDocument
-    expect(told(document, GROUP)).toEqual([])
+    expect(differencesOf(document, GROUP)).toEqual([])
   })
 })

@@ -152,8 +152,8 @@ export function recordedTale(source: string): Result<EventLog, string> {
   const last = number((cleanup < 0 ? all.at(-1) : all[cleanup])?.['t']) ?? 0
   const items = lines.flatMap((line, n): readonly Item[] => {
     const { kind } = line
-    const isTold = kind === 'msg' || ((kind === 'http_call' || kind === 'http_event') && isOfCluster(line))
-    const item = isTold ? itemOf(line, n, labels) : kind === 'link_broken' ? brokenOf(line, n) : null
+    const isCompared = kind === 'msg' || ((kind === 'http_call' || kind === 'http_event') && isOfCluster(line))
+    const item = isCompared ? itemOf(line, n, labels) : kind === 'link_broken' ? brokenOf(line, n) : null
     return item ? [item] : []
   })
   if (items.length === 0) return err('the recording tells of no message')

@@ -75,23 +75,23 @@ interface Body extends Status {
 function offersOf({ offers, offerIds, offerId }: Body): RecordedLine {
   if (offerId !== undefined) return { offer: short(offerId) }
   if (offerIds) return { offers: offerIds.map(short) }
-  const told = offers?.map((offer) => ({
+  const result = offers?.map((offer) => ({
     offer: short(offer.id),
     agent: short(offer.slaveId ?? offer.agentId),
     role: offer.allocationInfo.role,
     resources: offer.resources,
   }))
-  return told ? { offers: told } : {}
+  return result ? { offers: result } : {}
 }
 
 function operationsOf({ operations }: Body): RecordedLine {
   if (!operations) return {}
   const tasksOf = ({ taskInfos, taskGroup }: Operation) => taskInfos ?? taskGroup?.tasks ?? []
-  const told = operations.map((operation) => ({
+  const result = operations.map((operation) => ({
     op: operation.type,
     tasks: tasksOf(operation).map(({ taskId, resources }) => ({ task: taskId, resources })),
   }))
-  return { operations: told }
+  return { operations: result }
 }
 
 function payloadOf(name: string, body: Body): RecordedLine {

@@ -143,7 +143,7 @@ function runOf(document: ScenarioDocument): readonly [TraceStore, Scenario] {
   return run
 }
 
-export function told(document: ScenarioDocument, lines: readonly RecordedLine[]): readonly string[] {
+export function differencesOf(document: ScenarioDocument, lines: readonly RecordedLine[]): readonly string[] {
   const [trace, scenario] = runOf(document)
   return compareRecording(trace, scenario, asText(lines))
 }

@@ -40,7 +40,7 @@ interface AnyBody {
   readonly message?: string
 }
 
-interface Teller {
+interface Knowledge {
   readonly trace: TraceStore
   readonly isAgent: (id: string) => boolean
   /** Ids of the scenario by framework id, of agents by agent id, and states by uuid; collected while reading. */
@@ -49,7 +49,7 @@ interface Teller {
   readonly states: Map<string, string>
 }
 
-function actorOf({ isAgent }: Teller, id: string): Actor | null {
+function actorOf({ isAgent }: Knowledge, id: string): Actor | null {
   switch (roleOf(id, isAgent)) {
     case 'driver':
       return { role: 'framework', id: id.slice('driver:'.length) }
@@ -71,17 +71,17 @@ function frameworkOf(actor: Actor): string {
   return actor.id.replace(/~2$/, '')
 }
 
-function learn(teller: Teller, to: Actor, name: string, body: AnyBody): void {
+function learn(knowledge: Knowledge, to: Actor, name: string, body: AnyBody): void {
   const { frameworkId, slaveId, update, status } = body
   const registers = name === 'FrameworkRegisteredMessage' || name === 'SUBSCRIBED'
   if (registers && frameworkId !== undefined && to.role === 'framework')
-    teller.frameworks.set(frameworkId, frameworkOf(to))
+    knowledge.frameworks.set(frameworkId, frameworkOf(to))
   const admits = name === 'SlaveRegisteredMessage' || name === 'SlaveReregisteredMessage'
-  if (admits && slaveId !== undefined) teller.agents.set(slaveId, to.id)
-  for (const { slaveId: agent, hostname } of body.offers ?? []) teller.agents.set(agent, hostname)
-  const told = update?.status ?? status
-  const uuid = update?.uuid ?? told?.uuid
-  if (told && uuid !== undefined) teller.states.set(uuid, told.state)
+  if (admits && slaveId !== undefined) knowledge.agents.set(slaveId, to.id)
+  for (const { slaveId: agent, hostname } of body.offers ?? []) knowledge.agents.set(agent, hostname)
+  const reported = update?.status ?? status
+  const uuid = update?.uuid ?? reported?.uuid
+  if (reported && uuid !== undefined) knowledge.states.set(uuid, reported.state)
 }
 
 function launchesOf(operations: readonly Operation[] | undefined): Item['launches'] {
@@ -136,29 +136,29 @@ function answersOf(name: string, body: AnyBody): Partial<Item> {
   }
 }
 
-function updateOf(teller: Teller, name: string, body: AnyBody): Partial<Item> {
+function updateOf(knowledge: Knowledge, name: string, body: AnyBody): Partial<Item> {
   const { update, status, uuid } = body
-  const told = isUpdate({ name }) ? (update?.status ?? status) : undefined
+  const reported = isUpdate({ name }) ? (update?.status ?? status) : undefined
   return {
-    state: told?.state ?? null,
-    reason: told?.reason ?? null,
-    source: told?.source ?? null,
+    state: reported?.state ?? null,
+    reason: reported?.reason ?? null,
+    source: reported?.source ?? null,
     latestState: update?.latestState ?? null,
-    acknowledges: isAcknowledgement({ name }) && uuid !== undefined ? (teller.states.get(uuid) ?? null) : null,
+    acknowledges: isAcknowledgement({ name }) && uuid !== undefined ? (knowledge.states.get(uuid) ?? null) : null,
   }
 }
 
-function subjectsOf(teller: Teller, from: Actor, to: Actor, body: AnyBody): Partial<Item> {
+function subjectsOf(knowledge: Knowledge, from: Actor, to: Actor, body: AnyBody): Partial<Item> {
   const { update, status, task } = body
   const end = [from, to].find(({ role }) => role === 'framework')
   const frameworkId = body.frameworkId ?? update?.frameworkId ?? body.frameworkInfo?.id
-  const named = frameworkId === undefined ? undefined : teller.frameworks.get(frameworkId)
+  const named = frameworkId === undefined ? undefined : knowledge.frameworks.get(frameworkId)
   const agentId = body.slaveId ?? update?.slaveId ?? status?.slaveId ?? body.slave?.id
   return {
     framework: end ? frameworkOf(end) : (named ?? null),
     task: body.taskId ?? update?.status.taskId ?? status?.taskId ?? task?.taskId ?? null,
     executor: [from, to].find(({ role }) => role === 'executor')?.id ?? body.executorId ?? null,
-    agent: agentId === undefined ? null : (teller.agents.get(agentId) ?? agentId),
+    agent: agentId === undefined ? null : (knowledge.agents.get(agentId) ?? agentId),
     resources: task?.resources ?? body.slave?.resources ?? null,
   }
 }
@@ -169,14 +169,14 @@ function isMasters({ role }: Actor): boolean {
 }
 
 /** Item for a message between two processes; null for others, and for HTTP answers, which recordings lack. */
-function sentItem(teller: Teller, i: number): Item | null {
-  const { trace } = teller
-  const from = actorOf(teller, trace.text(trace.from[i] as number))
-  const to = actorOf(teller, trace.text(trace.to[i] as number))
+function sentItem(knowledge: Knowledge, i: number): Item | null {
+  const { trace } = knowledge
+  const from = actorOf(knowledge, trace.text(trace.from[i] as number))
+  const to = actorOf(knowledge, trace.text(trace.to[i] as number))
   const name = trace.text(trace.name[i] as number)
   if (!from || !to || /^\d{3}$/.test(name) || (isMasters(from) && isMasters(to))) return null
   const body = devolve<AnyBody>((trace.body(i) ?? {}) as AnyBody)
-  learn(teller, to, name, body)
+  learn(knowledge, to, name, body)
   const fate = trace.fate[i] as number
   const delivered = fate >= 0 && trace.type[fate] === RECORD.delivered
   return anItem({
@@ -187,17 +187,17 @@ function sentItem(teller: Teller, i: number): Item | null {
     from,
     to,
     name,
-    ...subjectsOf(teller, from, to, body),
-    ...updateOf(teller, name, body),
+    ...subjectsOf(knowledge, from, to, body),
+    ...updateOf(knowledge, name, body),
     ...answersOf(name, body),
     detail: detailOf(name, body),
   })
 }
 
-function brokenItem(teller: Teller, i: number): Item | null {
-  const { trace } = teller
-  const from = actorOf(teller, trace.text(trace.to[i] as number))
-  const to = actorOf(teller, trace.text(trace.from[i] as number))
+function brokenItem(knowledge: Knowledge, i: number): Item | null {
+  const { trace } = knowledge
+  const from = actorOf(knowledge, trace.text(trace.to[i] as number))
+  const to = actorOf(knowledge, trace.text(trace.from[i] as number))
   const at = trace.at[i] as number
   return from && to ? anItem({ n: i, kind: 'broken', at, receivedAt: at, from, to, name: 'link broken' }) : null
 }
@@ -205,7 +205,7 @@ function brokenItem(teller: Teller, i: number): Item | null {
 /** Creates the tale; `n` of an item is the ordinal of its record. */
 export function simulatedTale(trace: TraceStore, scenario: Scenario): EventLog {
   const agents = agentIds(scenario)
-  const teller: Teller = {
+  const knowledge: Knowledge = {
     trace,
     isAgent: (id) => agents.has(id),
     frameworks: new Map(),
@@ -216,9 +216,9 @@ export function simulatedTale(trace: TraceStore, scenario: Scenario): EventLog {
   for (let i = 0; i < trace.count; i += 1) {
     const item =
       trace.type[i] === RECORD.sent
-        ? sentItem(teller, i)
+        ? sentItem(knowledge, i)
         : trace.type[i] === RECORD.exited
-          ? brokenItem(teller, i)
+          ? brokenItem(knowledge, i)
           : null
     if (item) items.push(item)
   }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { asRecorded } from './recorder.fixture.ts'
-import { told } from './recording.fixture.ts'
+import { differencesOf } from './recording.fixture.ts'
 import { STORIES } from './stories.fixture.ts'
 
 describe('a run with other random draws, written as a recording', () => {
@@ -12,7 +12,7 @@ describe('a run with other random draws, written as a recording', () => {
       if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
       const recording = asRecorded(simulate(parsed.value).trace)
       expect(recording.length).toBeGreaterThan(30)
-      expect(told(document, recording)).toEqual([])
+      expect(differencesOf(document, recording)).toEqual([])
     }
   })
 })

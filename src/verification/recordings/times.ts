@@ -2,7 +2,7 @@
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { openingsOf, openSince, type Openings } from './batches.ts'
-import { BATCH_TIMER, canBeTold, causeOf, randomWaitMs, type Cause } from './causes.ts'
+import { BATCH_TIMER, isComparable, causeOf, randomWaitMs, type Cause } from './causes.ts'
 import { heldBack } from './heldBack.ts'
 import type { Difference, Matching, Pair, Sides } from './matching.ts'
 import type { Item, EventLog } from './eventLog.ts'
@@ -72,12 +72,12 @@ interface Wait {
 function waitOf(
   cause: Cause,
   at: number,
-  told: DescribedItem,
+  described: DescribedItem,
   known: Counterparts,
   first: Map<string, Wait>,
   spreadMs: number,
 ): Wait | null {
-  const own = told.item.at
+  const own = described.item.at
   if (cause.trigger !== null) {
     const before = known.of(cause.trigger)
     if (!before) return null
@@ -91,32 +91,32 @@ function waitOf(
   const begun = first.get(cause.root)
   if (begun)
     return { theirs: own - begun.theirs, ours: at - begun.ours, what: begun.what, spreadMs: begun.spreadMs + spreadMs }
-  first.set(cause.root, { theirs: own, ours: at, what: told.words, spreadMs })
+  first.set(cause.root, { theirs: own, ours: at, what: described.words, spreadMs })
   return null
 }
 
-function waitDifference(wait: Wait, cause: Cause, told: DescribedItem): Difference | null {
+function waitDifference(wait: Wait, cause: Cause, described: DescribedItem): Difference | null {
   const { theirs, ours, what, spreadMs } = wait
-  const at = told.item.at
+  const at = described.item.at
   if (cause.trigger !== null && theirs < 0)
-    return { at, text: `${told.words}: recorded at ${seconds(at)}, before what leads to it (${what})` }
+    return { at, text: `${described.words}: recorded at ${seconds(at)}, before what leads to it (${what})` }
   const script = cause.timers.some((timer) => SCRIPT_TIMERS.has(timer)) ? SCRIPT_MS : 0
   if (Math.abs(theirs - ours) <= LATENCY_MS + spreadMs + script) return null
   const by = cause.timers.length > 0 ? `by ${[...new Set(cause.timers)].join(', ')}: ` : ''
-  return { at, text: `${told.words}: ${by}recorded ${seconds(theirs)} after ${what}, ours ${seconds(ours)}` }
+  return { at, text: `${described.words}: ${by}recorded ${seconds(theirs)} after ${what}, ours ${seconds(ours)}` }
 }
 
 /** Differences in times that messages and timers determine; offers of batches are compared separately. */
 function waitDifferences(trace: TraceStore, scenario: Scenario, known: Counterparts): readonly Difference[] {
   const first = new Map<string, Wait>()
   return known.ordinals.flatMap((ordinal) => {
-    const told = known.of(ordinal) as DescribedItem
-    if (!canBeTold(trace, ordinal)) return []
+    const described = known.of(ordinal) as DescribedItem
+    if (!isComparable(trace, ordinal)) return []
     const cause = causeOf(trace, ordinal, (other) => known.has(other))
     if (cause.timers.includes(BATCH_TIMER)) return []
     const spreadMs = cause.timers.reduce((sum, timer) => sum + randomWaitMs(timer, scenario), 0)
-    const wait = waitOf(cause, trace.at[ordinal] as number, told, known, first, spreadMs)
-    const difference = wait && waitDifference(wait, cause, told)
+    const wait = waitOf(cause, trace.at[ordinal] as number, described, known, first, spreadMs)
+    const difference = wait && waitDifference(wait, cause, described)
     return difference ? [difference] : []
   })
 }
@@ -133,20 +133,20 @@ function orderDifferences(trace: TraceStore, known: Counterparts, theirs: EventL
   const last = new Map<string, DescribedItem>()
   const held = heldBack(theirs)
   return known.ordinals.flatMap((ordinal): readonly Difference[] => {
-    const told = known.of(ordinal) as DescribedItem
-    if (told.item.kind === 'broken' || held.has(told.item.n)) return []
+    const described = known.of(ordinal) as DescribedItem
+    if (described.item.kind === 'broken' || held.has(described.item.n)) return []
     const { trigger } = causeOf(trace, ordinal, (other) => known.has(other))
     if (trigger === null) return []
-    const { at: sentAt, receivedAt, to } = told.item
+    const { at: sentAt, receivedAt, to } = described.item
     // For HTTP events only the reception is recorded, and two connections may swap them.
     const connection = sentAt === receivedAt ? ` ${to.id}` : ''
     const moment = `${trigger} ${trace.from[ordinal] as number} ${trace.at[ordinal] as number}`
-    const key = `${moment}${topicOf(told.words)}${connection}`
+    const key = `${moment}${topicOf(described.words)}${connection}`
     const before = last.get(key)
-    last.set(key, told)
-    if (!before || before.item.at <= told.item.at) return []
-    const { at } = told.item
-    return [{ at, text: `${told.words}: recorded at ${seconds(at)}, before ${before.words}` }]
+    last.set(key, described)
+    if (!before || before.item.at <= described.item.at) return []
+    const { at } = described.item
+    return [{ at, text: `${described.words}: recorded at ${seconds(at)}, before ${before.words}` }]
   })
 }
 
@@ -184,15 +184,15 @@ function phaseDifferences(batches: readonly Batch[], intervalMs: number): readon
     .filter(({ theirs }) => theirs === null || theirs > PHASE_MS)
     .map(({ pair }) => pair.theirs)
     .sort((a, b) => a.item.at - b.item.at)
-  return times.flatMap((told, at): readonly Difference[] => {
+  return times.flatMap((described, at): readonly Difference[] => {
     const before = times[at - 1]
     if (!before) return []
-    const gap = told.item.at - before.item.at
+    const gap = described.item.at - before.item.at
     const off = gap - Math.round(gap / intervalMs) * intervalMs
     const drift = (DRIFT_PER_BATCH_MS * gap) / intervalMs
     if (off >= -PHASE_MS - drift && off <= LATE_BATCH_MS + drift) return []
-    const text = `${told.strand}: ${told.key}: recorded at ${seconds(told.item.at)}, ${seconds(gap)} after the batch before: no whole number of intervals`
-    return [{ at: told.item.at, text }]
+    const text = `${described.strand}: ${described.key}: recorded at ${seconds(described.item.at)}, ${seconds(gap)} after the batch before: no whole number of intervals`
+    return [{ at: described.item.at, text }]
   })
 }
 
@@ -207,7 +207,8 @@ function offerDifferences(
   const here = openingsOf(ours.tale, ours.cast.homes, intervalMs)
   const batches = pairs
     .filter(
-      ({ ours: told }) => told.offer !== null && causeOf(trace, told.item.n, () => false).timers.includes(BATCH_TIMER),
+      ({ ours: described }) =>
+        described.offer !== null && causeOf(trace, described.item.n, () => false).timers.includes(BATCH_TIMER),
     )
     .map((pair) => ({ pair, theirs: waitedFor(there, pair.theirs), ours: waitedFor(here, pair.ours) }))
   const late = batches.flatMap((batch) => batchDifference(batch, intervalMs) ?? [])

@@ -17,77 +17,77 @@ export interface TopicItem {
   readonly sort: string
 }
 
-interface Teller {
+interface Knowledge {
   readonly cast: Cast
   readonly names: Names
 }
 
 /** Number of a framework's process, if both tales have several. */
-function instance({ cast, names }: Teller, { role, id }: Actor, framework: string | null): string {
+function instance({ cast, names }: Knowledge, { role, id }: Actor, framework: string | null): string {
   if (role !== 'framework' || !names.tellsInstances || framework === null) return ''
   const at = cast.instances.get(framework)?.indexOf(id) ?? 0
   return at > 0 ? `(${at + 1})` : ''
 }
 
-function route(teller: Teller, item: Item): string {
+function route(knowledge: Knowledge, item: Item): string {
   const { from, to, framework } = item
-  const end = (actor: Actor): string => `${actor.role}${instance(teller, actor, framework)}`
+  const end = (actor: Actor): string => `${actor.role}${instance(knowledge, actor, framework)}`
   return `${end(from)} → ${end(to)}`
 }
 
-function taskTopic({ names }: Teller, framework: string | null, task: string): string {
+function taskTopic({ names }: Knowledge, framework: string | null, task: string): string {
   const own = framework === null ? '' : names.framework(framework)
   return `task ${own}/${framework === null ? task : names.task(framework, task)}`
 }
 
-function executorTopic(teller: Teller, item: Item): string | null {
+function executorTopic(knowledge: Knowledge, item: Item): string | null {
   const key = executorKey(item)
   if (key === null) return null
-  const owner = item.framework ?? teller.cast.owners.get(key) ?? null
+  const owner = item.framework ?? knowledge.cast.owners.get(key) ?? null
   const id = item.executor ?? ''
-  if (owner !== null && teller.cast.tasks.get(owner)?.includes(id)) return taskTopic(teller, owner, id)
-  const at = owner === null ? -1 : (teller.cast.executors.get(owner)?.indexOf(key) ?? -1)
-  return `executor ${owner === null ? '' : teller.names.framework(owner)}/${at + 1}`
+  if (owner !== null && knowledge.cast.tasks.get(owner)?.includes(id)) return taskTopic(knowledge, owner, id)
+  const at = owner === null ? -1 : (knowledge.cast.executors.get(owner)?.indexOf(key) ?? -1)
+  return `executor ${owner === null ? '' : knowledge.names.framework(owner)}/${at + 1}`
 }
 
-function agentTopic({ names }: Teller, { from, to }: Item): string | null {
+function agentTopic({ names }: Knowledge, { from, to }: Item): string | null {
   const agent = [from, to].find(({ role }) => role === 'agent')
   if (!agent) return null
   const observed = [from, to].some(({ role }) => role === 'observer')
   return `${observed ? 'ping' : 'agent'} ${names.agent(agent.id)}`
 }
 
-function topicOf(teller: Teller, item: Item): string {
+function topicOf(knowledge: Knowledge, item: Item): string {
   const { framework, task } = item
-  if (task !== null) return taskTopic(teller, framework, task)
-  const executor = executorTopic(teller, item)
+  if (task !== null) return taskTopic(knowledge, framework, task)
+  const executor = executorTopic(knowledge, item)
   if (executor !== null) return executor
-  const agent = agentTopic(teller, item)
+  const agent = agentTopic(knowledge, item)
   if (framework === null) return agent ?? 'cluster'
-  const own = `${item.name === 'HEARTBEAT' ? 'heartbeats of ' : ''}framework ${teller.names.framework(framework)}`
+  const own = `${item.name === 'HEARTBEAT' ? 'heartbeats of ' : ''}framework ${knowledge.names.framework(framework)}`
   return agent === null ? own : `${own} on ${agent}`
 }
 
 /** Name of the agent in a message about a task: where it was launched, or as given. */
-function agentMark(teller: Teller, item: Item): string {
+function agentMark(knowledge: Knowledge, item: Item): string {
   const agent = agentAt(item)
   const id = item.task ?? item.executor
   if (agent === null || id === null) return ''
-  const home = teller.cast.homes.get(`${item.framework ?? ''}/${id}`)
-  return home === undefined || home === agent ? '' : `on ${teller.names.agent(agent)}`
+  const home = knowledge.cast.homes.get(`${item.framework ?? ''}/${id}`)
+  return home === undefined || home === agent ? '' : `on ${knowledge.names.agent(agent)}`
 }
 
 const NAMED_RESOURCES: ReadonlySet<string> = new Set(['RegisterSlaveMessage', 'RunTaskMessage'])
 
-function launchText(teller: Teller, { framework, launches }: Item): string {
+function launchText(knowledge: Knowledge, { framework, launches }: Item): string {
   const texts = launches.map(({ task, resources }) => {
-    const own = framework === null ? task : teller.names.task(framework, task)
+    const own = framework === null ? task : knowledge.names.task(framework, task)
     return `${own} ${resources}`
   })
   return texts.sort().join(', ')
 }
 
-function keyOf(teller: Teller, item: Item): string {
+function keyOf(knowledge: Knowledge, item: Item): string {
   const { name, state, reason, source, acknowledges, refuseMs, resources, detail } = item
   const parts = [
     name,
@@ -97,19 +97,19 @@ function keyOf(teller: Teller, item: Item): string {
     acknowledges === null ? null : `of ${acknowledges}`,
     refuseMs === null ? null : `refuse ${refuseMs} ms`,
     NAMED_RESOURCES.has(name) ? resources : null,
-    launchText(teller, item),
-    name === 'LostSlaveMessage' && item.agent !== null ? teller.names.agent(item.agent) : null,
+    launchText(knowledge, item),
+    name === 'LostSlaveMessage' && item.agent !== null ? knowledge.names.agent(item.agent) : null,
     detail,
-    agentMark(teller, item),
+    agentMark(knowledge, item),
   ]
   return parts.filter((part) => part !== null && part !== '').join(' ')
 }
 
-function tell(teller: Teller, item: Item): readonly TopicItem[] {
-  const strand = `${route(teller, item)} about ${topicOf(teller, item)}`
+function tell(knowledge: Knowledge, item: Item): readonly TopicItem[] {
+  const strand = `${route(knowledge, item)} about ${topicOf(knowledge, item)}`
   const { name, from, to, state, acknowledges } = item
   const sort = [name, from.role, to.role, state ?? '', acknowledges ?? ''].join('|')
-  const key = keyOf(teller, item)
+  const key = keyOf(knowledge, item)
   if (isOffers(item))
     return item.offers.map((offer) => ({
       item,
@@ -136,24 +136,24 @@ function inBreath(before: TopicItem | undefined, next: TopicItem): boolean {
 
 function settled(list: readonly TopicItem[]): readonly TopicItem[] {
   const breaths: TopicItem[][] = []
-  for (const told of list) {
+  for (const described of list) {
     const breath = breaths.at(-1)
-    if (breath && inBreath(breath.at(-1), told)) breath.push(told)
-    else breaths.push([told])
+    if (breath && inBreath(breath.at(-1), described)) breath.push(described)
+    else breaths.push([described])
   }
   return breaths.flatMap((breath) => breath.sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0)))
 }
 
 /** Messages of a tale by strand, each sorted by time of sending. */
 export function strandsOf(tale: EventLog, cast: Cast, names: Names): ReadonlyMap<string, readonly TopicItem[]> {
-  const teller = { cast, names }
+  const knowledge = { cast, names }
   const strands = new Map<string, TopicItem[]>()
   for (const item of tale.items) {
     if (item.kind !== 'message') continue
-    for (const told of tell(teller, item)) {
-      const list = strands.get(told.strand)
-      if (list) list.push(told)
-      else strands.set(told.strand, [told])
+    for (const described of tell(knowledge, item)) {
+      const list = strands.get(described.strand)
+      if (list) list.push(described)
+      else strands.set(described.strand, [described])
     }
   }
   return new Map([...strands].map(([strand, list]) => [strand, settled(list)]))
@@ -161,12 +161,12 @@ export function strandsOf(tale: EventLog, cast: Cast, names: Names): ReadonlyMap
 
 /** Broken links by their two ends. */
 export function breaksOf(tale: EventLog, cast: Cast, names: Names): ReadonlyMap<string, readonly Item[]> {
-  const teller = { cast, names }
+  const knowledge = { cast, names }
   const strands = new Map<string, Item[]>()
   const idOf = ({ role, id }: Actor, other: Actor): string => {
     if (role === 'agent') return names.agent(id)
     if (role === 'framework') return names.framework(frameworkOf(cast, id))
-    const executor = executorNamed(teller, id, other)
+    const executor = executorNamed(knowledge, id, other)
     return role === 'executor' ? executor : role
   }
   for (const item of tale.items) {
@@ -183,7 +183,7 @@ function frameworkOf({ instances }: Cast, process: string): string {
   return [...instances].find(([, list]) => list.includes(process))?.[0] ?? process
 }
 
-function executorNamed({ cast, names }: Teller, id: string, other: Actor): string {
+function executorNamed({ cast, names }: Knowledge, id: string, other: Actor): string {
   const key = `${id}@${other.id}`
   const owner = cast.owners.get(key)
   if (owner === undefined) return `executor ${id}`

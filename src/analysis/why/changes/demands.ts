@@ -8,7 +8,7 @@ import type { AppSource } from './place.ts'
 import { containersOf, shrunk } from './pod.ts'
 
 /** Minimum share of each resource that a program needs: it is slow with few CPUs, and killed with too little memory. */
-const LEAST_SHARES: Readonly<Record<ScalarName, number>> = { cpus: 0.25, gpus: 0.25, mem: 0.5, disk: 0.5 }
+const MIN_SHARES: Readonly<Record<ScalarName, number>> = { cpus: 0.25, gpus: 0.25, mem: 0.5, disk: 0.5 }
 const SHORTAGES: ReadonlySet<string> = new Set([
   'InsufficientCpus',
   'InsufficientMemory',
@@ -37,7 +37,7 @@ function volumesOf({ values, pathOf, podPath }: AppSource): readonly KeptVolume[
 function smallerVolume({ document }: Case, place: AppSource, missingMb: number): Change | null {
   const [largest] = volumesOf(place).toSorted((a, b) => b.size - a.size)
   const value = Math.floor((largest?.size ?? 0) - missingMb)
-  if (!largest || value < largest.size * LEAST_SHARES.disk) return null
+  if (!largest || value < largest.size * MIN_SHARES.disk) return null
   const path = [...largest.path, 'size']
   const size = (largest.size - value) / largest.size
   return { operations: [setting(document, path, value)], size, does: 'smallerVolume', facts: { mb: value } }
@@ -51,7 +51,7 @@ function less(of: Case, place: AppSource, free: ReadonlyMap<string, number>): Ch
   const there = (name: ScalarName): number => free.get(name) ?? 0
   if (short.length === 1 && short[0] === 'disk' && volumesOf(place).length > 0)
     return smallerVolume(of, place, (demand.scalars.disk - there('disk')) / 1000)
-  if (short.length === 0 || short.some((name) => there(name) < demand.scalars[name] * LEAST_SHARES[name])) return null
+  if (short.length === 0 || short.some((name) => there(name) < demand.scalars[name] * MIN_SHARES[name])) return null
   const operations = short.flatMap((name) =>
     place.podPath
       ? shrunk(of.document, place, name, (demand.scalars[name] - there(name)) / 1000)

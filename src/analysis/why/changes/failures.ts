@@ -3,7 +3,7 @@ import { behaviorsOf } from '#derive/why/failures.ts'
 import { agentsOf } from '#derive/why/rooms.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
 import { podBehind } from '#model/marathon/podDocument.ts'
-import { unfoldedIds } from '#model/scenario/agent.ts'
+import { expandedIds } from '#model/scenario/agent.ts'
 import type { AgentDocument } from '#model/scenario/document.ts'
 import { containerMs } from '../goal.ts'
 import { acting, type Case, type Change, frameworkIn, type Path, setting, settings } from './case.ts'
@@ -107,7 +107,7 @@ export function longerTimeouts(of: Case): readonly Change[] {
       .map(({ id }) => id),
   )
   const ofAgents = agentEntries(of)
-    .filter(([, { id, count }]) => hasty.has(unfoldedIds(id, count)[0] ?? id))
+    .filter(([, { id, count }]) => hasty.has(expandedIds(id, count)[0] ?? id))
     .map(([path]) => [...path, 'flags', 'executorRegistrationTimeoutMs'])
   const ofMarathon = (['taskLaunchConfirmTimeoutMs', 'taskLaunchTimeoutMs'] as const)
     .filter((flag) => spec.flags[flag] <= longest)

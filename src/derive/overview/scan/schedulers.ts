@@ -62,12 +62,12 @@ export function scanHealth(ledger: Ledger, i: number): void {
   const fault = ledger.watcher(`link:agent:${task.agent} framework:${framework}`)
   const thread = isHealthy
     ? ledger.current(workload, i)
-    : disrupted(ledger, workload, i, fault?.kind === 'fault' ? fault : null, hasSickened(workload, task.id))
+    : disrupted(ledger, workload, i, fault?.kind === 'fault' ? fault : null, failedHealthCheck(workload, task.id))
   if (thread) ledger.add(thread, { at: i, kind: isHealthy ? 'healthy' : 'unhealthy', task })
 }
 
 /** Whether the current chapter tells of failed checks of this task already, or of earlier failures. */
-function hasSickened({ thread }: Workload, id: string): boolean {
+function failedHealthCheck({ thread }: Workload, id: string): boolean {
   if (thread && thread.failures.length > 0) return true
   return thread?.events.some(({ kind, task }) => kind === 'unhealthy' && task?.id === id) ?? false
 }

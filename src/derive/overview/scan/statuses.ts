@@ -111,7 +111,7 @@ export class StatusScan {
     if (step < 12) this.underWay.set(i, [task, status])
     status.messages.push(i)
     status.step = step
-    if (step === 11) task.told = status.state
+    if (step === 11) task.reportedState = status.state
     for (const thread of status.threads) this.ledger.mark(thread, i)
   }
 
@@ -122,7 +122,7 @@ export class StatusScan {
     const isNews =
       !isResent &&
       (step === 11
-        ? state !== task.told && state !== 'TASK_STAGING'
+        ? state !== task.reportedState && state !== 'TASK_STAGING'
         : !task.statuses.some((one) => one.state === state))
     const isLaunch = STARTS.has(state) && step !== 11
     const fault = isLaunch || isOwn || (task.kill && step !== 11) ? null : faultOf(ledger, task, i)
@@ -164,7 +164,7 @@ export class StatusScan {
     const [framework, id] = [ledger.idOf(frameworkOf(ledger.from(i))), ledger.to(i)]
     const known = taskOf(ledger, framework, id)
     if (!known && seenBy !== 'master') return
-    const task = known ?? addTask(ledger, framework, id, trace.text(trace.link[i] as number), { told: state })
+    const task = known ?? addTask(ledger, framework, id, trace.text(trace.link[i] as number), { reportedState: state })
     const last = task.states.at(-1) ?? ''
     if (last === state || (seenBy !== 'master' && isTerminal(last))) return
     task.ordinals.push(i)

@@ -30,10 +30,10 @@ function workloadOf(ledger: Ledger, framework: string, task: string): Workload {
   return ledger.jobs.get(framework)?.findLast(hasIt) ?? ledger.app(framework, app ?? '')
 }
 
-type Known = Partial<Pick<Task, 'frameworkId' | 'resources' | 'image' | 'accepted' | 'told'>>
+type Known = Partial<Pick<Task, 'frameworkId' | 'resources' | 'image' | 'accepted' | 'reportedState'>>
 
 export function addTask(ledger: Ledger, framework: string, id: string, agent: string, known: Known): Task {
-  const { frameworkId = '', resources = '', image = null, accepted = -1, told = '' } = known
+  const { frameworkId = '', resources = '', image = null, accepted = -1, reportedState = '' } = known
   const workload = workloadOf(ledger, framework, id)
   const task: Task = {
     id,
@@ -47,7 +47,7 @@ export function addTask(ledger: Ledger, framework: string, id: string, agent: st
     ordinals: [],
     states: [],
     statuses: [],
-    told,
+    reportedState,
     contest: null,
     target: null,
     kill: null,

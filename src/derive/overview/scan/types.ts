@@ -46,7 +46,7 @@ export interface Task {
   readonly states: string[]
   readonly statuses: Status[]
   /** The newest state that was sent to the scheduler. */
-  told: string
+  reportedState: string
   /** The chapter of the offer among competing frameworks that launched it. */
   contest: Thread | null
   /** The chapter of an action that is aimed at it. */

@@ -9,7 +9,7 @@ import { countRanges, scalarMilli, type Resources, portRanges } from '../../reso
 import type { ForeignDocument } from '../../scenario/document.ts'
 import { UNKNOWN_COMMAND } from '../../secrets/placeholders.ts'
 import { DCOS_FEATURES } from '../dcos.ts'
-import { mistakesOf } from '../judge.ts'
+import { appErrorsOf } from '../judge.ts'
 import type { Notes } from '../note.ts'
 import { guessedPod } from './guessedPod.ts'
 import type { HeldTask } from './types.ts'
@@ -64,16 +64,16 @@ export function appsOf(
     const read = parseRunSpec(app, view)
     if (read.ok) apps.push(app)
     else {
-      const [error] = mistakesOf(read.error, app, view)
+      const [error] = appErrorsOf(read.error, app, view)
       notes.add(
         running.has(id) ? 'appRefused' : 'appLeftOut',
         `${id} (${[error?.path, error?.words].filter(Boolean).join(': ')})`,
       )
     }
   }
-  const told = new Set(apps.map(({ id }) => canonicalPath(String(id))))
+  const listed = new Set(apps.map(({ id }) => canonicalPath(String(id))))
   for (const [id, own] of running) {
-    if (told.has(id)) continue
+    if (listed.has(id)) continue
     const ofPod = own.filter(({ task }) => parsePodTaskId(task.id) !== null)
     apps.push(ofPod.length > 0 ? guessedPod(id, ofPod, role) : guessed(id, own, role))
     if (saved.size > 0) notes.add('appGuessed', id)

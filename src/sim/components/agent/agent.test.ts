@@ -5,10 +5,10 @@ import { aTask, anAgent, killTask, messages, path, runTask, statuses, tell } fro
 const onTheWire = (line: string): boolean => !/updates:|task:|(^| )executor:/.test(line)
 
 describe('an agent with one command task', () => {
-  const told = tell(anAgent(), { cues: [runTask(3000, aTask('t0'))] })
+  const result = tell(anAgent(), { cues: [runTask(3000, aTask('t0'))] })
 
   it('exchanges the messages of a recorded run: each update waits for the acknowledgement of the previous one', () => {
-    const story = messages(told, onTheWire).map((line) => line.replaceAll('execdriver:t0@agent-1', 'exec'))
+    const story = messages(result, onTheWire).map((line) => line.replaceAll('execdriver:t0@agent-1', 'exec'))
     expect(story).toEqual([
       'agent-1 -> master RegisterSlaveMessage',
       'master -> agent-1 SlaveRegisteredMessage',
@@ -34,18 +34,18 @@ describe('an agent with one command task', () => {
 
   it('records each task state once as seen by the executor and once by the agent', () => {
     const all = ['t0 TASK_STARTING', 't0 TASK_RUNNING', 't0 TASK_FINISHED']
-    expect(statuses(told, 'executor')).toEqual(all)
-    expect(statuses(told)).toEqual(all)
+    expect(statuses(result, 'executor')).toEqual(all)
+    expect(statuses(result)).toEqual(all)
   })
 
   it('records the states of agent and executor', () => {
-    expect(path(told, 'agent-1')).toEqual([
+    expect(path(result, 'agent-1')).toEqual([
       'recovering.containers',
       'disconnected.noMaster',
       'disconnected.registering',
       'running',
     ])
-    expect(path(told, 'agent-1/executor:t0')).toEqual([
+    expect(path(result, 'agent-1/executor:t0')).toEqual([
       'registering.starting',
       'registering.waiting',
       'running',
@@ -55,10 +55,10 @@ describe('an agent with one command task', () => {
   })
 
   it('ends the executor one second after its task', () => {
-    const finished = told.records.find(({ type, at }) => type === 'task' && at > 4000)
-    const stopped = told.records.find((record) => record.type === 'sent' && record.name === 'stop')
+    const finished = result.records.find(({ type, at }) => type === 'task' && at > 4000)
+    const stopped = result.records.find((record) => record.type === 'sent' && record.name === 'stop')
     expect((stopped?.at ?? 0) - (finished?.at ?? 0)).toBe(1000)
-    expect(told.records.some((record) => record.type === 'exited' && record.peer === 'execdriver:t0@agent-1')).toBe(
+    expect(result.records.some((record) => record.type === 'exited' && record.peer === 'execdriver:t0@agent-1')).toBe(
       true,
     )
   })

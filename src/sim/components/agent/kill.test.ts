@@ -12,28 +12,28 @@ const timeOf = (records: readonly TraceRecord[], name: string, nth = 0): number 
 
 describe('a kill', () => {
   it('of a task of an unknown framework is ignored', () => {
-    const told = tell(anAgent(), { cues: [killTask(3000, 't0')] })
-    expect(statuses(told)).toEqual([])
+    const result = tell(anAgent(), { cues: [killTask(3000, 't0')] })
+    expect(statuses(result)).toEqual([])
   })
 
   it('of a pending task ends it before its launch', () => {
-    const told = tell(anAgent(LOCAL), { cues: [runTask(3000, aTask('t0')), killTask(3000, 't0')] })
-    expect(statuses(told)).toEqual(['t0 TASK_KILLED REASON_TASK_KILLED_DURING_LAUNCH'])
-    expect(path(told, 'agent-1/executor:t0')).toEqual([])
+    const result = tell(anAgent(LOCAL), { cues: [runTask(3000, aTask('t0')), killTask(3000, 't0')] })
+    expect(statuses(result)).toEqual(['t0 TASK_KILLED REASON_TASK_KILLED_DURING_LAUNCH'])
+    expect(path(result, 'agent-1/executor:t0')).toEqual([])
   })
 
   it('of a pending task with an expected executor notifies the master that the executor will not start', () => {
     const executor = { type: 'CUSTOM', executorId: 'custom', resources: '' } as const
     const { command: _command, ...task } = aTask('t0')
     const custom: TaskInfo = { ...task, executor, data: 'sleep 1' }
-    const told = tell(anAgent(LOCAL), { cues: [runTask(3000, custom), killTask(3000, 't0')] })
-    expect(messages(told, (line) => line.includes('ExitedExecutorMessage'))).toHaveLength(1)
+    const result = tell(anAgent(LOCAL), { cues: [runTask(3000, custom), killTask(3000, 't0')] })
+    expect(messages(result, (line) => line.includes('ExitedExecutorMessage'))).toHaveLength(1)
   })
 
   it('of a pending task has its update repeated, also if nothing else of its framework is on the agent', () => {
     const cues = [runTask(3000, aTask('t0')), killTask(3000, 't0')]
-    const told = tell(anAgent({ ...LOCAL, untilMs: 40_000 }), { cues, acknowledges: () => false })
-    const sent = messages(told, (line) => line.includes('StatusUpdateMessage'), true)
+    const result = tell(anAgent({ ...LOCAL, untilMs: 40_000 }), { cues, acknowledges: () => false })
+    const sent = messages(result, (line) => line.includes('StatusUpdateMessage'), true)
     expect(sent.map((line) => line.replace(/^\d+ /, ''))).toEqual(
       Array.from({ length: 3 }, () => 'agent-1 -> master StatusUpdateMessage TASK_KILLED'),
     )
@@ -42,8 +42,8 @@ describe('a kill', () => {
   })
 
   it('of a pending command task also reports that its executor will not start, as the agent always does', () => {
-    const told = tell(anAgent(LOCAL), { cues: [runTask(3000, aTask('t0')), killTask(3000, 't0')] })
-    const exited = told.records.find((record) => record.type === 'sent' && record.name === 'ExitedExecutorMessage')
+    const result = tell(anAgent(LOCAL), { cues: [runTask(3000, aTask('t0')), killTask(3000, 't0')] })
+    const exited = result.records.find((record) => record.type === 'sent' && record.name === 'ExitedExecutorMessage')
     expect(exited).toMatchObject({ body: { executorId: 't0', status: -1 } })
   })
 
@@ -52,17 +52,17 @@ describe('a kill', () => {
     [PARTITION_AWARE, 'TASK_DROPPED'],
   ])('of a task without an executor is answered, and no state of the task is recorded', (framework, state) => {
     const cues = [runTask(3000, aTask('t0', 'sleep 100'), framework), killTask(4000, 't9')]
-    const told = tell(anAgent(), { cues })
-    expect(messages(told, (line) => line.startsWith('agent-1 -> master StatusUpdateMessage')).at(-1)).toContain(state)
-    expect(statuses(told).filter((line) => line.startsWith('t9'))).toEqual([])
+    const result = tell(anAgent(), { cues })
+    expect(messages(result, (line) => line.startsWith('agent-1 -> master StatusUpdateMessage')).at(-1)).toContain(state)
+    expect(statuses(result).filter((line) => line.startsWith('t9'))).toEqual([])
   })
 
   it('of a task with an unregistered executor ends it, and the executor when it registers', () => {
-    const told = tell(anAgent({ ...LOCAL, agents: [slow] }), {
+    const result = tell(anAgent({ ...LOCAL, agents: [slow] }), {
       cues: [runTask(3000, aTask('t0')), killTask(3100, 't0')],
     })
-    expect(statuses(told)).toEqual(['t0 TASK_KILLED REASON_TASK_KILLED_DURING_LAUNCH'])
-    expect(path(told, 'agent-1/executor:t0')).toEqual([
+    expect(statuses(result)).toEqual(['t0 TASK_KILLED REASON_TASK_KILLED_DURING_LAUNCH'])
+    expect(path(result, 'agent-1/executor:t0')).toEqual([
       'registering.starting',
       'registering.waiting',
       'terminating.asked',
@@ -75,8 +75,8 @@ describe('a kill', () => {
 
   it('of a task that waits for its container ends it before delivery', () => {
     const cues = [runTask(3000, aTask('t0')), killTask(3503, 't0')]
-    const told = tell(anAgent({ ...LOCAL, agents: [slow] }), { cues })
-    expect(path(told, 'agent-1/executor:t0')).toEqual([
+    const result = tell(anAgent({ ...LOCAL, agents: [slow] }), { cues })
+    expect(path(result, 'agent-1/executor:t0')).toEqual([
       'registering.starting',
       'registering.waiting',
       'running',
@@ -84,13 +84,13 @@ describe('a kill', () => {
       'terminated',
       'removed',
     ])
-    expect(statuses(told)).toEqual(['t0 TASK_KILLED REASON_TASK_KILLED_DURING_LAUNCH'])
+    expect(statuses(result)).toEqual(['t0 TASK_KILLED REASON_TASK_KILLED_DURING_LAUNCH'])
   })
 
   it('of a running task is sent to its executor: SIGTERM, and TASK_KILLED without a reason', () => {
-    const told = tell(anAgent(), { cues: [runTask(3000, aTask('t0', 'sleep 100')), killTask(5000, 't0')] })
-    expect(statuses(told)).toEqual(['t0 TASK_STARTING', 't0 TASK_RUNNING', 't0 TASK_KILLED'])
-    expect(messages(told, (line) => /SIGKILL/.test(line))).toEqual([])
+    const result = tell(anAgent(), { cues: [runTask(3000, aTask('t0', 'sleep 100')), killTask(5000, 't0')] })
+    expect(statuses(result)).toEqual(['t0 TASK_STARTING', 't0 TASK_RUNNING', 't0 TASK_KILLED'])
+    expect(messages(result, (line) => /SIGKILL/.test(line))).toEqual([])
   })
 
   it('reports TASK_KILLING first to a framework that supports it', () => {
@@ -150,56 +150,56 @@ describe('the end of an executor', () => {
   }
 
   it('with its framework ignores later updates', () => {
-    const told = tell(anAgent(), { cues: [runTask(3000, aTask('t0', 'sleep 100')), shutdownFramework] })
-    expect(statuses(told, 'executor').at(-1)).toBe('t0 TASK_KILLED')
-    expect(statuses(told).at(-1)).toBe('t0 TASK_RUNNING')
-    expect(path(told, 'agent-1/executor:t0').slice(-3)).toEqual(['terminating.asked', 'terminated', 'removed'])
+    const result = tell(anAgent(), { cues: [runTask(3000, aTask('t0', 'sleep 100')), shutdownFramework] })
+    expect(statuses(result, 'executor').at(-1)).toBe('t0 TASK_KILLED')
+    expect(statuses(result).at(-1)).toBe('t0 TASK_RUNNING')
+    expect(path(result, 'agent-1/executor:t0').slice(-3)).toEqual(['terminating.asked', 'terminated', 'removed'])
   })
 
   it('alone has its tasks killed within 5 s minus 2 s', () => {
     const cues = [runTask(3000, aTask('t0', "trap '' TERM; sleep 100")), shutdownExecutor]
-    const told = tell(anAgent(LOCAL), { cues })
-    expect(timeOf(told.records, 'SIGKILL') - timeOf(told.records, 'SIGTERM')).toBe(3000)
-    expect(statuses(told).at(-1)).toBe('t0 TASK_KILLED')
-    expect(path(told, 'agent-1/executor:t0')).not.toContain('terminating.destroyed')
+    const result = tell(anAgent(LOCAL), { cues })
+    expect(timeOf(result.records, 'SIGKILL') - timeOf(result.records, 'SIGTERM')).toBe(3000)
+    expect(statuses(result).at(-1)).toBe('t0 TASK_KILLED')
+    expect(path(result, 'agent-1/executor:t0')).not.toContain('terminating.destroyed')
   })
 
   it('is forced after the grace period', () => {
     const executor = { type: 'CUSTOM', executorId: 't0', resources: '', shutdownGracePeriod: 1_000_000_000 } as const
     const { command: _command, ...task } = aTask('t0')
     const custom = { ...task, executor, data: "trap '' TERM; sleep 100" }
-    const told = tell(anAgent(), { cues: [runTask(3000, custom), shutdownExecutor] })
-    expect(path(told, 'agent-1/executor:t0').slice(2, 5)).toEqual([
+    const result = tell(anAgent(), { cues: [runTask(3000, custom), shutdownExecutor] })
+    expect(path(result, 'agent-1/executor:t0').slice(2, 5)).toEqual([
       'running',
       'terminating.asked',
       'terminating.destroyed',
     ])
-    expect(statuses(told).at(-1)).toBe('t0 TASK_FAILED REASON_EXECUTOR_TERMINATED')
-    expect(messages(told, (line) => line.includes('ExitedExecutorMessage'))).toHaveLength(1)
+    expect(statuses(result).at(-1)).toBe('t0 TASK_FAILED REASON_EXECUTOR_TERMINATED')
+    expect(messages(result, (line) => line.includes('ExitedExecutorMessage'))).toHaveLength(1)
   })
 
   it('by a crash fails its tasks', () => {
     const actions = [{ atMs: 5000, do: 'crashExecutor', executor: 't0@agent-1' }]
-    const told = tell(anAgent({ actions }), { cues: [runTask(3000, aTask('t0', 'sleep 100'))] })
-    expect(statuses(told).at(-1)).toBe('t0 TASK_FAILED REASON_EXECUTOR_TERMINATED')
-    expect(path(told, 'agent-1/executor:t0').at(-1)).toBe('removed')
+    const result = tell(anAgent({ actions }), { cues: [runTask(3000, aTask('t0', 'sleep 100'))] })
+    expect(statuses(result).at(-1)).toBe('t0 TASK_FAILED REASON_EXECUTOR_TERMINATED')
+    expect(path(result, 'agent-1/executor:t0').at(-1)).toBe('removed')
   })
 
   it('before its container is running fails its launch', () => {
     const actions = [{ atMs: 3020, do: 'crashExecutor', executor: 't0@agent-1' }]
-    const told = tell(anAgent({ actions }), { cues: [runTask(3000, aTask('t0'))] })
-    expect(statuses(told)).toEqual(['t0 TASK_FAILED REASON_CONTAINER_LAUNCH_FAILED'])
+    const result = tell(anAgent({ actions }), { cues: [runTask(3000, aTask('t0'))] })
+    expect(statuses(result)).toEqual(['t0 TASK_FAILED REASON_CONTAINER_LAUNCH_FAILED'])
   })
 
   it('that never registers follows after a minute', () => {
     const agents = [{ id: 'agent-1', resources: 'cpus:4;mem:4096', imagePullMs: [70_000, 70_000] }]
     const pulled = aTask('t0', 'sleep 1', { container: { type: 'DOCKER', image: 'big' } })
-    const told = tell(anAgent({ agents, untilMs: 80_000 }), { cues: [runTask(3000, pulled)] })
-    expect(statuses(told)).toEqual(['t0 TASK_FAILED REASON_EXECUTOR_REGISTRATION_TIMEOUT'])
-    const armed = told.records.find(
+    const result = tell(anAgent({ agents, untilMs: 80_000 }), { cues: [runTask(3000, pulled)] })
+    expect(statuses(result)).toEqual(['t0 TASK_FAILED REASON_EXECUTOR_REGISTRATION_TIMEOUT'])
+    const armed = result.records.find(
       (record) => record.type === 'timer' && record.name === 'executorRegistrationTimeout',
     )
-    const state = told.records.find((record) => record.type === 'state' && record.to === 'terminating.destroyed')
+    const state = result.records.find((record) => record.type === 'state' && record.to === 'terminating.destroyed')
     expect((state?.at ?? 0) - (armed?.at ?? 0)).toBe(60_000)
   })
 })

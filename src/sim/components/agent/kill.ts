@@ -39,14 +39,14 @@ const GROUP_UNDELIVERED = 'A task within the task group was killed before delive
 
 function undelivered(
   api: AgentApi,
-  told: {
+  details: {
     readonly frameworkId: string
     readonly executorId: string
     readonly taskId: string
     readonly message: string
   },
 ): StatusUpdate {
-  return makeUpdate(api, { ...told, state: 'TASK_KILLED', reason: 'REASON_TASK_KILLED_DURING_LAUNCH' })
+  return makeUpdate(api, { ...details, state: 'TASK_KILLED', reason: 'REASON_TASK_KILLED_DURING_LAUNCH' })
 }
 
 /**

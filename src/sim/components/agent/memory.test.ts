@@ -11,20 +11,20 @@ const messageOf = ({ records }: ReturnType<typeof tell>): unknown =>
 
 describe('a task that exceeds the memory limit of its container', () => {
   it('fails with its container, and the message contains the memory of task and executor', () => {
-    const told = tell(anAgent({ actions: exceed, untilMs: 40_000 }), {
+    const result = tell(anAgent({ actions: exceed, untilMs: 40_000 }), {
       cues: [runTask(3000, aTask('t0', 'sleep 100'))],
     })
-    expect(statuses(told).at(-1)).toBe('t0 TASK_FAILED REASON_CONTAINER_LIMITATION_MEMORY')
-    expect(path(told, 'agent-1/executor:t0')).toContain('terminating.destroyed')
-    expect(JSON.stringify(messageOf(told))).toMatch(/Memory limit exceeded: Requested: (\d+)MB Maximum Used: \1MB/)
+    expect(statuses(result).at(-1)).toBe('t0 TASK_FAILED REASON_CONTAINER_LIMITATION_MEMORY')
+    expect(path(result, 'agent-1/executor:t0')).toContain('terminating.destroyed')
+    expect(JSON.stringify(messageOf(result))).toMatch(/Memory limit exceeded: Requested: (\d+)MB Maximum Used: \1MB/)
   })
 
   it('is killed by the kernel in a Docker container, whose executor reports the exit status', () => {
-    const told = tell(anAgent({ actions: exceed, untilMs: 40_000 }), {
+    const result = tell(anAgent({ actions: exceed, untilMs: 40_000 }), {
       cues: [runTask(3000, aTask('t0', 'sleep 100', docker))],
     })
-    expect(statuses(told).at(-1)).toMatch(/^t0 TASK_FAILED/)
-    expect(JSON.stringify(messageOf(told))).toContain('Container exited with status 137')
+    expect(statuses(result).at(-1)).toMatch(/^t0 TASK_FAILED/)
+    expect(JSON.stringify(messageOf(result))).toContain('Container exited with status 137')
   })
 
   it('cannot be limited while its agent is down', () => {

@@ -14,10 +14,10 @@ describe('a restarted agent', () => {
   const long = runTask(3000, aTask('t0', 'sleep 100'))
 
   it('reconnects to its executors, and the task continues', () => {
-    const told = tell(anAgent({ actions: [crash, restart] }), { cues: [long] })
-    const story = messages(told, (line) => /Reconnect|egister(Slave|Executor)|SlaveRe|ExecutorRere/.test(line)).filter(
-      (line) => !/ RegisterExecutor/.test(line),
-    )
+    const result = tell(anAgent({ actions: [crash, restart] }), { cues: [long] })
+    const story = messages(result, (line) =>
+      /Reconnect|egister(Slave|Executor)|SlaveRe|ExecutorRere/.test(line),
+    ).filter((line) => !/ RegisterExecutor/.test(line))
     expect(story).toEqual([
       'agent-1 -> master RegisterSlaveMessage',
       'master -> agent-1 SlaveRegisteredMessage',
@@ -27,7 +27,7 @@ describe('a restarted agent', () => {
       'agent-1 -> master ReregisterSlaveMessage',
       'master -> agent-1 SlaveReregisteredMessage',
     ])
-    expect(reregistration(told.records)).toMatchObject({
+    expect(reregistration(result.records)).toMatchObject({
       body: {
         slave: { id: 'M-S0' },
         tasks: [{ taskId: 't0', state: 'TASK_RUNNING' }],
@@ -35,8 +35,8 @@ describe('a restarted agent', () => {
         frameworks: [{ name: 'batch' }],
       },
     })
-    expect(statuses(told)).toEqual(['t0 TASK_STARTING', 't0 TASK_RUNNING'])
-    expect(path(told, 'execdriver:t0@agent-1')).toEqual(['registering', 'connected', 'disconnected', 'connected'])
+    expect(statuses(result)).toEqual(['t0 TASK_STARTING', 't0 TASK_RUNNING'])
+    expect(path(result, 'execdriver:t0@agent-1')).toEqual(['registering', 'connected', 'disconnected', 'connected'])
   })
 
   it.each([
@@ -51,9 +51,9 @@ describe('a restarted agent', () => {
       to: 'agent-1',
       name: 'ReregisterExecutorMessage',
     }
-    const told = tell(anAgent({ agents, actions: [crash, twice, restart] }), { cues: [long] })
-    expect(messages(told, (line) => line.includes(' ReregisterExecutorMessage'))).not.toEqual([])
-    expect(messages(told, (line) => line.includes('ShutdownExecutorMessage'))).toHaveLength(shutdowns)
+    const result = tell(anAgent({ agents, actions: [crash, twice, restart] }), { cues: [long] })
+    expect(messages(result, (line) => line.includes(' ReregisterExecutorMessage'))).not.toEqual([])
+    expect(messages(result, (line) => line.includes('ShutdownExecutorMessage'))).toHaveLength(shutdowns)
   })
 
   it('registers after exactly 2 s and a random wait below 1 s', () => {
@@ -66,8 +66,8 @@ describe('a restarted agent', () => {
   })
 
   it('restores an unacknowledged update and sends it again', () => {
-    const told = tell(anAgent({ actions: [crash, restart] }), { cues: [long], acknowledges: () => false })
-    const sent = messages(told, (line) => line.startsWith('agent-1 -> master StatusUpdateMessage'))
+    const result = tell(anAgent({ actions: [crash, restart] }), { cues: [long], acknowledges: () => false })
+    const sent = messages(result, (line) => line.startsWith('agent-1 -> master StatusUpdateMessage'))
     expect(sent[0]).toBe('agent-1 -> master StatusUpdateMessage TASK_STARTING')
     expect(new Set(sent).size).toBe(1)
     expect(sent.length).toBeGreaterThanOrEqual(2)
@@ -75,9 +75,9 @@ describe('a restarted agent', () => {
 
   it('receives updates that its executor could not deliver', () => {
     const cues = [runTask(3000, aTask('t0', 'sleep 2.5'))]
-    const told = tell(anAgent({ actions: [crash, restart] }), { cues })
-    expect(statuses(told)).toEqual(['t0 TASK_STARTING', 't0 TASK_RUNNING', 't0 TASK_FINISHED'])
-    expect(messages(told, (line) => line.includes('master StatusUpdateMessage')).at(-1)).toMatch(/TASK_FINISHED/)
+    const result = tell(anAgent({ actions: [crash, restart] }), { cues })
+    expect(statuses(result)).toEqual(['t0 TASK_STARTING', 't0 TASK_RUNNING', 't0 TASK_FINISHED'])
+    expect(messages(result, (line) => line.includes('master StatusUpdateMessage')).at(-1)).toMatch(/TASK_FINISHED/)
   })
 
   it.each([
@@ -85,11 +85,11 @@ describe('a restarted agent', () => {
     [FRAMEWORK, 't0 TASK_LOST REASON_EXECUTOR_REREGISTRATION_TIMEOUT'],
   ])('kills an executor that does not re-register within 2 s', (framework, status) => {
     const lose = { atMs: 5500, do: 'loseNext', from: 'execdriver:t0@agent-1', to: 'agent-1' }
-    const told = tell(anAgent({ actions: [crash, lose, restart] }), {
+    const result = tell(anAgent({ actions: [crash, lose, restart] }), {
       cues: [runTask(3000, aTask('t0', 'sleep 100'), framework)],
     })
-    expect(statuses(told).at(-1)).toBe(status)
-    expect(path(told, 'task:t0').at(-1)).toBe('')
+    expect(statuses(result).at(-1)).toBe(status)
+    expect(path(result, 'task:t0').at(-1)).toBe('')
   })
 
   it('detects an executor that ended meanwhile', () => {
@@ -105,11 +105,11 @@ describe('a restarted agent', () => {
   ])('drops a task that its executor never received', (framework, status) => {
     const agents = [{ id: 'agent-1', resources: 'cpus:4;mem:4096', containerLaunchMs: [50, 50] }]
     const lose = { atMs: 3000, do: 'loseNext', from: 'agent-1', to: 'execdriver:t0@agent-1', name: 'RunTaskMessage' }
-    const told = tell(anAgent({ agents, actions: [lose, crash, restart] }), {
+    const result = tell(anAgent({ agents, actions: [lose, crash, restart] }), {
       cues: [runTask(3000, aTask('t0', 'sleep 100'), framework)],
     })
-    expect(statuses(told)).toEqual([status])
-    expect(path(told, 'agent-1/executor:t0').slice(-4)).toEqual([
+    expect(statuses(result)).toEqual([status])
+    expect(path(result, 'agent-1/executor:t0').slice(-4)).toEqual([
       'running',
       'terminating.asked',
       'terminated',
@@ -118,31 +118,31 @@ describe('a restarted agent', () => {
   })
 
   it('does not restore executors without checkpoints, which end when their agent ends', () => {
-    const told = tell(anAgent({ actions: [crash, restart] }), {
+    const result = tell(anAgent({ actions: [crash, restart] }), {
       cues: [runTask(3000, aTask('t0', 'sleep 100'), FORGETFUL)],
     })
-    expect(path(told, 'execdriver:t0@agent-1').slice(1, 3)).toEqual(['connected', 'shuttingDown'])
-    expect(statuses(told, 'executor').at(-1)).toBe('t0 TASK_KILLED')
-    expect(reregistration(told.records)).toMatchObject({ body: { tasks: [], frameworks: [] } })
+    expect(path(result, 'execdriver:t0@agent-1').slice(1, 3)).toEqual(['connected', 'shuttingDown'])
+    expect(statuses(result, 'executor').at(-1)).toBe('t0 TASK_KILLED')
+    expect(reregistration(result.records)).toMatchObject({ body: { tasks: [], frameworks: [] } })
   })
 
   it('asks executors repeatedly if it is configured to', () => {
     const flags = { executorReregistrationRetryIntervalMs: 500 }
     const agents = [{ id: 'agent-1', resources: 'cpus:4;mem:4096', flags }]
     const lose = { atMs: 5500, do: 'loseNext', from: 'agent-1', to: 'execdriver:t0@agent-1', count: 2 }
-    const told = tell(anAgent({ agents, actions: [crash, lose, restart] }), { cues: [long] })
-    expect(messages(told, (line) => line.includes('ReconnectExecutorMessage'))).toHaveLength(3)
-    expect(statuses(told)).toEqual(['t0 TASK_STARTING', 't0 TASK_RUNNING'])
+    const result = tell(anAgent({ agents, actions: [crash, lose, restart] }), { cues: [long] })
+    expect(messages(result, (line) => line.includes('ReconnectExecutorMessage'))).toHaveLength(3)
+    expect(statuses(result)).toEqual(['t0 TASK_STARTING', 't0 TASK_RUNNING'])
   })
 
   it('has executors wait for it for 15 minutes', () => {
-    const told = tell(anAgent({ actions: [crash], untilMs: 1_000_000 }), {
+    const result = tell(anAgent({ actions: [crash], untilMs: 1_000_000 }), {
       cues: [runTask(3000, aTask('t0', 'sleep 2000'))],
     })
-    const [, , alone] = told.records
+    const [, , alone] = result.records
       .filter(({ type }) => type === 'state')
       .filter((record) => record.type === 'state' && record.of === 'execdriver:t0@agent-1')
-    const end = told.records.find((record) => record.type === 'state' && record.to === 'shuttingDown')
+    const end = result.records.find((record) => record.type === 'state' && record.to === 'shuttingDown')
     expect((end?.at ?? 0) - (alone?.at ?? 0)).toBe(900_000)
   })
 
@@ -151,24 +151,24 @@ describe('a restarted agent', () => {
     const fast = { ...restart, atMs: 3055 }
     const actions = [{ ...crash, atMs: 3054 }, fast]
     const latency = { network: { latencyMs: [3, 3] } }
-    const told = tell(anAgent({ agents, actions, ...latency }), { cues: [runTask(2999, aTask('t0', 'sleep 100'))] })
-    expect(messages(told, (line) => /RegisterExecutor|ShutdownExecutor/.test(line))).toEqual([
+    const result = tell(anAgent({ agents, actions, ...latency }), { cues: [runTask(2999, aTask('t0', 'sleep 100'))] })
+    expect(messages(result, (line) => /RegisterExecutor|ShutdownExecutor/.test(line))).toEqual([
       'execdriver:t0@agent-1 -> agent-1 RegisterExecutorMessage',
     ])
-    expect(statuses(told)).toEqual(['t0 TASK_FAILED REASON_EXECUTOR_TERMINATED'])
+    expect(statuses(result)).toEqual(['t0 TASK_FAILED REASON_EXECUTOR_TERMINATED'])
   })
 })
 
 describe('an agent and its master', () => {
   it('registers again after 75 s without a ping', () => {
-    const told = tell(anAgent({ untilMs: 80_000 }))
-    expect(messages(told, registered)).toEqual([
+    const result = tell(anAgent({ untilMs: 80_000 }))
+    expect(messages(result, registered)).toEqual([
       'agent-1 -> master RegisterSlaveMessage',
       'master -> agent-1 SlaveRegisteredMessage',
       'agent-1 -> master ReregisterSlaveMessage',
       'master -> agent-1 SlaveReregisteredMessage',
     ])
-    const watchdog = told.records.filter((record) => record.type === 'timer' && record.name === 'pingWatchdog')
+    const watchdog = result.records.filter((record) => record.type === 'timer' && record.name === 'pingWatchdog')
     expect((watchdog[1]?.at ?? 0) - (watchdog[0]?.at ?? 0)).toBe(75_000)
   })
 
@@ -179,21 +179,21 @@ describe('an agent and its master', () => {
       body: { connected: true },
       from: 'observer:agent-1',
     })
-    const told = tell(anAgent({ untilMs: 140_000 }), { cues: [ping(15_000), ping(30_000), ping(75_000)] })
-    expect(messages(told, registered)).toHaveLength(2)
-    expect(messages(told, (line) => line.includes('PongSlaveMessage'))).toHaveLength(3)
+    const result = tell(anAgent({ untilMs: 140_000 }), { cues: [ping(15_000), ping(30_000), ping(75_000)] })
+    expect(messages(result, registered)).toHaveLength(2)
+    expect(messages(result, (line) => line.includes('PongSlaveMessage'))).toHaveLength(3)
   })
 
   it('registers again when the master considers it disconnected', () => {
-    const told = tell(anAgent(), {
+    const result = tell(anAgent(), {
       cues: [{ atMs: 9000, name: 'PingSlaveMessage', body: { connected: false }, from: 'observer:agent-1' }],
     })
-    expect(messages(told, registered)).toHaveLength(4)
+    expect(messages(result, registered)).toHaveLength(4)
   })
 
   it('repeats its registration at growing random intervals until it is accepted', () => {
-    const told = tell(anAgent({ untilMs: 400_000 }), { admits: false })
-    const times = messages(told, registered, true).map((line) => Number(line.split(' ')[0]))
+    const result = tell(anAgent({ untilMs: 400_000 }), { admits: false })
+    const times = messages(result, registered, true).map((line) => Number(line.split(' ')[0]))
     const waits = times.slice(1).map((time, i) => time - (times[i] ?? 0))
     expect(times[0]).toBeLessThanOrEqual(1000)
     expect(waits.every((wait, i) => wait <= Math.min(2000 * 2 ** i, 60_000))).toBe(true)
@@ -206,22 +206,22 @@ describe('an agent and its master', () => {
       { atMs: 9000, do: 'restartMaster' },
     ]
     const master = { zkSessionTimeoutMs: 1000 }
-    const told = tell(anAgent({ actions, master }), { cues: [runTask(3000, aTask('t0', 'sleep 5'))] })
-    expect(path(told, 'agent-1').slice(3)).toEqual([
+    const result = tell(anAgent({ actions, master }), { cues: [runTask(3000, aTask('t0', 'sleep 5'))] })
+    expect(path(result, 'agent-1').slice(3)).toEqual([
       'running',
       'disconnected.noMaster',
       'disconnected.registering',
       'running',
     ])
-    const updates = messages(told, (line) => line.startsWith('agent-1 -> master StatusUpdateMessage'), true)
+    const updates = messages(result, (line) => line.startsWith('agent-1 -> master StatusUpdateMessage'), true)
     expect(updates.at(-1)).toMatch(/TASK_FINISHED/)
     expect(Number(updates.at(-1)?.split(' ')[0])).toBeGreaterThan(9000)
   })
 
   it('is not notified of a new master by a standalone detector: it relies on its watchdog', () => {
     const actions = [{ atMs: 5000, do: 'crashMaster' }]
-    const told = tell(anAgent({ actions, master: { detector: 'standalone' }, untilMs: 70_000 }))
-    expect(path(told, 'agent-1').at(-1)).toBe('running')
+    const result = tell(anAgent({ actions, master: { detector: 'standalone' }, untilMs: 70_000 }))
+    expect(path(result, 'agent-1').at(-1)).toBe('running')
   })
 
   it.each([
@@ -229,9 +229,9 @@ describe('an agent and its master', () => {
     [FRAMEWORK, 'TASK_LOST'],
   ])('reports tasks that it never received as dropped', (framework, state) => {
     const reconciliations = [{ frameworkId: FRAMEWORK.id ?? '', taskIds: ['t9'], framework }]
-    const told = tell(anAgent({ actions: [crash, restart] }), { reconciliations })
-    expect(statuses(told)).toEqual([])
-    const update = told.records.find((record) => record.type === 'sent' && record.name === 'StatusUpdateMessage')
+    const result = tell(anAgent({ actions: [crash, restart] }), { reconciliations })
+    expect(statuses(result)).toEqual([])
+    const update = result.records.find((record) => record.type === 'sent' && record.name === 'StatusUpdateMessage')
     expect(update).toMatchObject({
       body: { update: { status: { state, reason: 'REASON_RECONCILIATION', source: 'SOURCE_SLAVE' } }, pid: 'agent-1' },
     })
@@ -243,18 +243,18 @@ describe('an agent and its master', () => {
       { atMs: 5000, do: 'unregisterAgent', agent: 'agent-1' },
       { ...restart, atMs: 15_000 },
     ]
-    const told = tell(anAgent({ actions }), { cues: [runTask(3000, aTask('t0', 'sleep 100'))] })
-    expect(messages(told, (line) => /UnregisterSlave|ShutdownExec|RegisterSlave/.test(line))).toEqual([
+    const result = tell(anAgent({ actions }), { cues: [runTask(3000, aTask('t0', 'sleep 100'))] })
+    expect(messages(result, (line) => /UnregisterSlave|ShutdownExec|RegisterSlave/.test(line))).toEqual([
       'agent-1 -> master RegisterSlaveMessage',
       'agent-1 -> master UnregisterSlaveMessage',
       'agent-1 -> execdriver:t0@agent-1 ShutdownExecutorMessage',
       'agent-1 -> master RegisterSlaveMessage',
     ])
-    expect(path(told, 'agent-1').slice(4, 7)).toEqual(['terminating', 'ended', ''])
+    expect(path(result, 'agent-1').slice(4, 7)).toEqual(['terminating', 'ended', ''])
   })
 
   it('ends on ShutdownMessage', () => {
-    const told = tell(anAgent(), { cues: [{ atMs: 5000, name: 'ShutdownMessage', body: { message: 'gone' } }] })
-    expect(path(told, 'agent-1').slice(-3)).toEqual(['terminating', 'ended', ''])
+    const result = tell(anAgent(), { cues: [{ atMs: 5000, name: 'ShutdownMessage', body: { message: 'gone' } }] })
+    expect(path(result, 'agent-1').slice(-3)).toEqual(['terminating', 'ended', ''])
   })
 })

@@ -157,9 +157,9 @@ export function tellTotals(
 /** Drops tasks that the master knows but this agent never received. Source: slave.cpp, reregistered. */
 export function reconcileTasks(api: AgentApi, event: Received<'agent', 'SlaveReregisteredMessage'>): void {
   const { reconciliations } = event.body
-  for (const { frameworkId, taskIds, framework: told } of reconciliations) {
+  for (const { frameworkId, taskIds, framework: frameworkInfo } of reconciliations) {
     const framework = api.books.frameworks.get(frameworkId)
-    const info = framework?.info ?? told
+    const info = framework?.info ?? frameworkInfo
     const state = info ? stateFor(info, 'TASK_DROPPED') : 'TASK_LOST'
     for (const taskId of taskIds) {
       if (framework && isKnownTask(framework, taskId)) continue

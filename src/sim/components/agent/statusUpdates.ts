@@ -72,8 +72,8 @@ export function drained(api: AgentApi, framework: FrameworkBook, update: StatusU
   const { state } = update.status
   if (draining === null || (state !== 'TASK_KILLING' && state !== 'TASK_KILLED')) return update
   const gone = draining.markGone && isPartitionAware(framework.info)
-  const told = gone ? 'TASK_GONE_BY_OPERATOR' : state
-  return { ...update, status: { ...update.status, state: told, reason: 'REASON_SLAVE_DRAINING' } }
+  const reported = gone ? 'TASK_GONE_BY_OPERATOR' : state
+  return { ...update, status: { ...update.status, state: reported, reason: 'REASON_SLAVE_DRAINING' } }
 }
 
 /**

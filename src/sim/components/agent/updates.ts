@@ -50,7 +50,7 @@ function openStream(
   return book
 }
 
-function bringStream(api: UpdatesApi, book: StreamBook): void {
+function restoreStream(api: UpdatesApi, book: StreamBook): void {
   const input: StreamInput = { key: book.key, pending: book.pending.length > 0 }
   api.spawn('updates/task', book.machine, input)
 }
@@ -76,7 +76,7 @@ function replay(api: UpdatesApi): void {
         book.acknowledged.add(record.uuid)
       }
     }
-    bringStream(api, book)
+    restoreStream(api, book)
     point(api, book)
   }
 }
@@ -89,7 +89,7 @@ function store(api: UpdatesApi, event: Received<'updates', 'update'>): void {
   if (!book) {
     book = openStream(api, { frameworkId, taskId: status.taskId, checkpoint }, framework)
     if (checkpoint) streamFiles(api.disk)[book.key] = { frameworkId, framework, taskId: status.taskId, records: [] }
-    bringStream(api, book)
+    restoreStream(api, book)
   }
   const known = book.received.has(uuid) || book.acknowledged.has(uuid)
   api.step(book.machine, { type: 'update', update, known, paused: isPaused(api) })

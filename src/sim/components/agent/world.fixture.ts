@@ -106,7 +106,7 @@ const machine = setup({
 type MasterApi = Api<Record<string, never>>
 
 function hear(script: MasterScript, api: MasterApi, { type, from = '', body, ...event }: SimEvent): void {
-  const answer = (name: string, told: object): void => api.send(from, name, told)
+  const answer = (name: string, fields: object): void => api.send(from, name, fields)
   if (type === 'ping') {
     api.send('agent-1', 'PingSlaveMessage', { connected: true })
     api.arm('agentPingTimeout', 15_000, { type: 'ping' }, { periodic: true })

@@ -79,9 +79,9 @@ function constraintOf({ attribute, predicate, value = '' }: OfferConstraint): Co
   }
 }
 
-function constraintsOf(told: OfferConstraints): Record<string, ConstraintGroup[]> {
+function constraintsOf(given: OfferConstraints): Record<string, ConstraintGroup[]> {
   return Object.fromEntries(
-    Object.entries(told).map(([role, groups]) => [role, groups.map((group) => group.map(constraintOf))]),
+    Object.entries(given).map(([role, groups]) => [role, groups.map((group) => group.map(constraintOf))]),
   )
 }
 

@@ -14,7 +14,7 @@ function plan(grants: AllocationPlan['grants'], refusals: AllocationPlan['refusa
 }
 
 /** The body of the record, built key by key. */
-function told({ run, trigger, grants, refusals, refusalsOmitted }: AllocationPlan): string {
+function described({ run, trigger, grants, refusals, refusalsOmitted }: AllocationPlan): string {
   return JSON.stringify({
     run,
     trigger,
@@ -49,6 +49,6 @@ describe('the record of an allocation', () => {
       ),
     ],
   ])('is the JSON of its keys: %s', (_what, made) => {
-    expect(allocationJson(made, (framework) => framework.slice(1)).join('')).toBe(told(made))
+    expect(allocationJson(made, (framework) => framework.slice(1)).join('')).toBe(described(made))
   })
 })

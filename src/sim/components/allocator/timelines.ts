@@ -86,8 +86,10 @@ export function writeOrder(api: AllocatorApi, run: number): void {
   api.point(orderSeries(), run, order)
 }
 
-function amountsOf(names: readonly string[], milli: readonly number[], isTold: (amount: number) => boolean) {
-  return Object.fromEntries(names.flatMap((name, s) => (isTold(milli[s] ?? 0) ? [[name, milli[s] ?? 0] as const] : [])))
+function amountsOf(names: readonly string[], milli: readonly number[], isListed: (amount: number) => boolean) {
+  return Object.fromEntries(
+    names.flatMap((name, s) => (isListed(milli[s] ?? 0) ? [[name, milli[s] ?? 0] as const] : [])),
+  )
 }
 
 /** Writes the quotas of the roles and their consumed part, if they changed. */

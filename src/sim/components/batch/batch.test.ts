@@ -77,9 +77,9 @@ describe('a plain framework', () => {
 
   it('acknowledges late if its callbacks take time', () => {
     const records = recordsOf({ framework: { tasks: [SHORT], callbackMs: 300 } })
-    const told = records.find((record) => record.type === 'delivered' && record.name === 'statusUpdate')
+    const run = records.find((record) => record.type === 'delivered' && record.name === 'statusUpdate')
     const acknowledged = records.find((record) => record.type === 'sent' && record.name === 'ACKNOWLEDGE')
-    expect((acknowledged?.at ?? 0) - (told?.at ?? 0)).toBe(300)
+    expect((acknowledged?.at ?? 0) - (run?.at ?? 0)).toBe(300)
   })
 
   it('stops its driver in the callback of the last update, which is not acknowledged then', () => {

@@ -28,7 +28,7 @@ type HoarderApi = Api<HoarderBooks, SentBy['scheduler']>
 
 export const hoarderMachine = setup({
   types: { context: {} as object, events: {} as SimEvent, input: {} as HoarderInput },
-  actions: effectNames('start', 'hold', 'letGo', 'letAllGo', 'suppress', 'revive', 'teardown', 'exitSoon', 'exit'),
+  actions: effectNames('start', 'hold', 'forget', 'forgetAll', 'suppress', 'revive', 'teardown', 'exitSoon', 'exit'),
 }).createMachine({
   id: 'hoarder',
   context: {},
@@ -38,8 +38,8 @@ export const hoarderMachine = setup({
     hoarding: {
       on: {
         resourceOffers: { actions: 'hold' },
-        offerRescinded: { actions: 'letGo' },
-        disconnected: { actions: 'letAllGo' },
+        offerRescinded: { actions: 'forget' },
+        disconnected: { actions: 'forgetAll' },
         suppress: { actions: 'suppress' },
         revive: { actions: 'revive' },
         stopAt: { target: 'leaving', actions: 'teardown' },
@@ -90,8 +90,8 @@ export const HOARDER: Definition = defineComponent<HoarderApi>({
   effects: {
     start: on('start', start),
     hold: on('resourceOffers', hold),
-    letGo: on('offerRescinded', onOfferRescinded),
-    letAllGo: (api) => api.books.held.clear(),
+    forget: on('offerRescinded', onOfferRescinded),
+    forgetAll: (api) => api.books.held.clear(),
     suppress: (api, event) => api.send(driverOf(api), 'suppressOffers', { roles: rolesOf(event) }),
     revive: (api, event) => api.send(driverOf(api), 'reviveOffers', { roles: rolesOf(event) }),
     teardown: (api) => api.send(driverOf(api), 'stop', { failover: false }),

@@ -114,12 +114,12 @@ describe('the design and the code', () => {
     const actions: World['actions'] = [{ atMs: 16_000, do: 'setHealth', task, healthy: false }]
     const wish = { process: { healthChecks }, restartPolicy: { policy: 'Never' }, actions, untilMs: 30_000 }
     const designed = run(wish)
-    const told = designed.records.flatMap((record) =>
+    const result = designed.records.flatMap((record) =>
       record.type === 'sent' && record.name === 'sendStatusUpdate'
         ? [(record.body as { readonly status: { readonly healthy?: boolean } }).status.healthy]
         : [],
     )
-    expect(told).toEqual([undefined, undefined, true, false, false])
+    expect(result).toEqual([undefined, undefined, true, false, false])
     expect(states(designed).slice(-2)).toEqual(['TASK_RUNNING', 'TASK_FAILED'])
     const implemented = run({ ...wish, asImplemented: true })
     expect(implemented.delivered('healthCheck')).toEqual([])

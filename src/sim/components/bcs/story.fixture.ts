@@ -19,7 +19,7 @@ function isOf(id: string, wanted: string | RegExp): boolean {
   return typeof wanted === 'string' ? id.startsWith(wanted) : wanted.test(id)
 }
 
-function told(records: readonly TraceRecord[], origin: number): BcsRun {
+function runOf(records: readonly TraceRecord[], origin: number): BcsRun {
   const seconds = ({ at }: TraceRecord): number => (at - origin) / 1000
   return {
     records,
@@ -48,10 +48,10 @@ export function tell(document: ScenarioDocument, origin = 0): BcsRun {
   const records = Array.from({ length: trace.count }, (_, i) => recordAt(trace, i))
   const broken = records.filter(({ type }) => type === 'broken')
   if (broken.length > 0) throw new Error(JSON.stringify(broken))
-  return told(records, origin)
+  return runOf(records, origin)
 }
 
 /** The same run with another second 0. */
 export function since({ records }: BcsRun, seconds: number): BcsRun {
-  return told(records, Math.round(seconds * 1000))
+  return runOf(records, Math.round(seconds * 1000))
 }

@@ -9,7 +9,7 @@ describe('the data of a task for a custom executor', () => {
   ])('is read as a command in %s', (_form, data, state) => {
     const { command: _command, ...task } = aTask('t0')
     const executor = { type: 'CUSTOM', executorId: 'custom', resources: '' } as const
-    const told = tell(anAgent(), { cues: [runTask(3000, { ...task, executor, data })] })
-    expect(statuses(told).at(-1)).toContain(state)
+    const result = tell(anAgent(), { cues: [runTask(3000, { ...task, executor, data })] })
+    expect(statuses(result).at(-1)).toContain(state)
   })
 })

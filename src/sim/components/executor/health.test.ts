@@ -14,36 +14,36 @@ describe('a health check', () => {
   const checked = (more: Partial<HealthCheckInfo> = {}) =>
     runTask(3000, aTask('t0', 'sleep 100', { healthCheck: { ...CHECK, ...more } }))
   const HEALTH = 'TASK_RUNNING REASON_TASK_HEALTH_CHECK_STATUS_UPDATED'
-  const healths = (told: AgentRun): (boolean | undefined)[] =>
-    told.records.flatMap((record) => {
+  const healths = (result: AgentRun): (boolean | undefined)[] =>
+    result.records.flatMap((record) => {
       if (record.type !== 'sent' || record.name !== 'sendStatusUpdate') return []
       return [(record.body as { status: { healthy?: boolean } }).status.healthy]
     })
 
   it('is reported at its first success, and not while nothing changes', () => {
-    const told = tell(anAgent(), { cues: [checked()] })
-    expect(healths(told)).toEqual([undefined, undefined, true])
+    const result = tell(anAgent(), { cues: [checked()] })
+    expect(healths(result)).toEqual([undefined, undefined, true])
   })
 
   it('kills after the maximum number of consecutive failures', () => {
     const actions = [{ atMs: 5000, do: 'setHealth', task: 't0', healthy: false }]
-    const told = tell(anAgent({ actions }), { cues: [checked()] })
-    expect(statuses(told).slice(2)).toEqual([
+    const result = tell(anAgent({ actions }), { cues: [checked()] })
+    expect(statuses(result).slice(2)).toEqual([
       `t0 ${HEALTH}`,
       `t0 ${HEALTH}`,
       `t0 ${HEALTH}`,
       `t0 ${HEALTH}`,
       't0 TASK_KILLED',
     ])
-    expect(healths(told)).toEqual([undefined, undefined, true, false, false, false, false])
+    expect(healths(result)).toEqual([undefined, undefined, true, false, false, false, false])
   })
 
   it('marks the end of every task of the default executor once one was killed as unhealthy', () => {
     const healthCheck = { ...CHECK, consecutiveFailures: 1 }
     const actions = [{ atMs: 5000, do: 'setHealth', task: 'a', healthy: false }]
     const cues = [runGroup(3000, [aTask('a', 'sleep 100', { healthCheck }), aTask('b', 'sleep 100')])]
-    const told = tell(anAgent({ actions }), { cues })
-    const ends = told.records.flatMap((record) => {
+    const result = tell(anAgent({ actions }), { cues })
+    const ends = result.records.flatMap((record) => {
       if (record.type !== 'sent' || record.name !== 'sendStatusUpdate') return []
       const { status } = record.body as { status: { taskId: string; state: string; healthy?: boolean } }
       return status.state === 'TASK_KILLED' ? [[status.taskId, status.healthy]] : []
@@ -122,12 +122,12 @@ describe('a health check', () => {
 
   it('does not count failures in the grace period before the first success', () => {
     const actions = [{ atMs: 3500, do: 'setHealth', task: 't0', healthy: false }]
-    const told = tell(anAgent({ actions }), { cues: [checked({ gracePeriodSeconds: 8 })] })
+    const result = tell(anAgent({ actions }), { cues: [checked({ gracePeriodSeconds: 8 })] })
     const told0 = tell(anAgent({ actions }), { cues: [checked()] })
     expect(told0.records.find((record) => record.type === 'task' && record.state === 'TASK_KILLED')?.at).toBeLessThan(
       9000,
     )
-    const first = told.records.find((record) => record.type === 'task' && record.reason !== null)
+    const first = result.records.find((record) => record.type === 'task' && record.reason !== null)
     expect(first?.at).toBeGreaterThan(11_000)
   })
 })

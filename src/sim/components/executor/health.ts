@@ -68,10 +68,10 @@ function isPaused(api: ExecutorApi): boolean {
 
 /** The first success is reported, and the first one after failures. */
 function succeeded(task: SupervisedTask): Verdict {
-  const told = task.untested || task.failures > 0
+  const isNews = task.untested || task.failures > 0
   task.untested = false
   task.failures = 0
-  return told ? 'healthy' : 'silent'
+  return isNews ? 'healthy' : 'silent'
 }
 
 type Limits = { readonly gracePeriodSeconds: number; readonly consecutiveFailures: number }

@@ -3,7 +3,7 @@ import { parseApp } from '#model/marathon/answer.ts'
 import { addDelay, cleanDelays, delayedUntil, isDelayed } from './backoff.ts'
 import type { MarathonBooks } from './books.ts'
 import type { RunSpec } from './store.ts'
-import { submit, told } from './marathon.fixture.ts'
+import { submit, runMarathon } from './marathon.fixture.ts'
 
 function aSpec(keys: object = {}): RunSpec {
   const app = parseApp({ id: '/a', cmd: 'exit 1', ...keys })
@@ -70,7 +70,7 @@ describe('an app that fails immediately', () => {
   const crash = { id: '/crash', cmd: 'exit 1', cpus: 1, mem: 128 }
 
   it('is launched again with the next incarnation, after backoff and the 5 s until REVIVE', () => {
-    const run = told({ actions: [submit(7000, crash)], untilMs: 30_000 })
+    const run = runMarathon({ actions: [submit(7000, crash)], untilMs: 30_000 })
     const launches = run.changes('marathon/instance:crash').filter(({ to }) => to === 'Provisioned')
     const [first = 0, ...others] = launches.map(({ at }) => at)
     const waits = others.map((at, n) => at - (n === 0 ? first : (others[n - 1] ?? 0)))
@@ -83,7 +83,7 @@ describe('an app that fails immediately', () => {
   })
 
   it('has a backoff also if it ends successfully', () => {
-    const run = told({ actions: [submit(7000, { ...crash, cmd: 'exit 0' })], untilMs: 12_000 })
+    const run = runMarathon({ actions: [submit(7000, { ...crash, cmd: 'exit 0' })], untilMs: 12_000 })
     expect(run.changes('marathon/launcher:/crash').map(({ to }) => to)).toContain('backingOff')
     const ended = run.changes('marathon/instance:crash').find(({ to }) => to === 'Finished')
     expect(run.app('/crash', ended?.at ?? 0)).toMatchObject({
@@ -93,7 +93,7 @@ describe('an app that fails immediately', () => {
   })
 
   it('has one backoff for all instances', () => {
-    const run = told({
+    const run = runMarathon({
       actions: [
         submit(7000, { ...crash, backoffSeconds: 40 }),
         { atMs: 12_000, do: 'scaleApp', framework: 'marathon', app: '/crash', instances: 2 },
@@ -105,7 +105,7 @@ describe('an app that fails immediately', () => {
 
   it('is launched at once after its delay is deleted with 204; 404 if nothing is queued', () => {
     const reset = (atMs: number, app: string) => ({ atMs, do: 'resetDelay', framework: 'marathon', app }) as const
-    const run = told({
+    const run = runMarathon({
       actions: [submit(7000, { ...crash, backoffSeconds: 300 }), reset(16_000, '/crash'), reset(16_500, '/nobody')],
       untilMs: 20_000,
     })

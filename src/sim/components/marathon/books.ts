@@ -40,7 +40,7 @@ export interface WaitingVersion {
   /** Whether the version had no backoff at the last count. */
   isLaunchable: boolean
   /** Number of the newest request for offers for one of these instances. */
-  wish: number
+  requestNumber: number
 }
 
 /** An app's launcher. Source: TaskLauncherActor.scala, OfferMatchStatistics.scala. */
@@ -82,13 +82,13 @@ export interface ReviveBook {
   takesAt: SimTime
   /** Whether a change waits for the limiter. */
   isWaiting: boolean
-  /** Changes taken by the limiter that are not yet compared with `told`. */
+  /** Changes taken by the limiter that are not yet compared with `announced`. */
   readonly taken: OffersWanted[]
-  told: OffersWanted
+  announced: OffersWanted
   /** All roles that any instance ever had. */
   readonly roles: Set<string>
   /** Number of requests for offers so far. */
-  wishes: number
+  requestCount: number
   /** Number of the newest request to release a reservation, by role. */
   readonly releases: Map<string, number>
   /** Ticks until a revive is repeated, by role. */

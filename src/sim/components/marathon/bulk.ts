@@ -25,7 +25,7 @@ type Fields = Readonly<Record<string, unknown>>
 function withDocument(
   api: MarathonApi,
   target: Apps,
-  { id, document, isPartial, version }: Wished,
+  { id, document, isPartial, version }: AppChange,
 ): Result<Apps, MarathonError> {
   const { spec } = api.books
   const before = target.get(id)
@@ -37,7 +37,7 @@ function withDocument(
   return { ok: true, value: new Map([...target, [id, changed]]) }
 }
 
-interface Wished {
+interface AppChange {
   readonly id: string
   readonly document: Fields
   readonly isPartial: boolean

@@ -1,6 +1,6 @@
 // @module-tag long
 import { describe, expect, it } from 'vitest'
-import { FOREVER, submit, told } from './marathon.fixture.ts'
+import { FOREVER, submit, runMarathon } from './marathon.fixture.ts'
 
 const WIDE = { id: 'a1', resources: 'cpus:8;mem:8192;ports:[31000-32000]' }
 const LATE = { ...WIDE, id: 'a2', startAtMs: 20_000 }
@@ -9,7 +9,7 @@ const WEB = { id: '/web', ...FOREVER }
 describe('an unreachable instance', () => {
   it('becomes inactive only when Mesos reports it again, at the next reconciliation', () => {
     const strategy = { inactiveAfterSeconds: 60, expungeAfterSeconds: 3600 }
-    const run = told({
+    const run = runMarathon({
       agents: [WIDE, LATE],
       actions: [
         submit(3000, { ...WEB, unreachableStrategy: strategy }),
@@ -24,7 +24,7 @@ describe('an unreachable instance', () => {
   })
 
   it('with the default strategy is reported as inactive and expunged at once', () => {
-    const run = told({
+    const run = runMarathon({
       agents: [{ ...WIDE, resources: 'cpus:1;mem:4096;ports:[31000-32000]' }, LATE],
       actions: [submit(3000, WEB), { atMs: 30_000, do: 'cutLink', between: ['a1', 'master'] }],
       untilMs: 140_000,
@@ -36,7 +36,7 @@ describe('an unreachable instance', () => {
 
 describe('a lost launch', () => {
   it('is not part of reconciliation, and is given up after the confirmation timeout', () => {
-    const run = told({
+    const run = runMarathon({
       agents: [WIDE, LATE],
       actions: [
         { atMs: 3000, do: 'loseNext', from: 'driver:marathon', to: 'master', name: 'ACCEPT' },
@@ -55,7 +55,7 @@ describe('a lost launch', () => {
 describe('the limiter of suppress and revive', () => {
   const calls = ['UPDATE_FRAMEWORK', 'REVIVE', 'ACCEPT', 'DECLINE']
   const callsFrom = (from: number, app: object) => {
-    const run = told({ agents: [WIDE], actions: [submit(60_000, app)], untilMs: 80_000 })
+    const run = runMarathon({ agents: [WIDE], actions: [submit(60_000, app)], untilMs: 80_000 })
     return run.records.flatMap((record) =>
       record.type === 'sent' && record.at >= from && record.to === 'master' && calls.includes(record.name)
         ? [`${Math.floor(record.at / 1000)} ${record.name}`]
@@ -70,7 +70,7 @@ describe('the limiter of suppress and revive', () => {
   it('counts every change of an instance in Marathon’s last release, so that another app waits longer', () => {
     const launched = (asImplemented: boolean) => {
       const actions = [submit(60_000, WEB), submit(66_000, { ...WEB, id: '/next' })]
-      const run = told({ agents: [WIDE], asImplemented, actions, untilMs: 80_000 })
+      const run = runMarathon({ agents: [WIDE], asImplemented, actions, untilMs: 80_000 })
       const provisioned = run.changes('marathon/instance:next').find(({ to }) => to === 'Provisioned')
       return (provisioned?.at ?? 0) - 66_000
     }
@@ -78,9 +78,9 @@ describe('the limiter of suppress and revive', () => {
   })
 
   it('takes a REVIVE as the second change if two instances are needed', () => {
-    const told = callsFrom(60_000, { ...WEB, instances: 2 })
-    expect(told.slice(0, 2)).toEqual(['60 UPDATE_FRAMEWORK', '60 REVIVE'])
-    expect(told.filter((call) => call.endsWith('UPDATE_FRAMEWORK'))).toEqual([
+    const runMarathon = callsFrom(60_000, { ...WEB, instances: 2 })
+    expect(runMarathon.slice(0, 2)).toEqual(['60 UPDATE_FRAMEWORK', '60 REVIVE'])
+    expect(runMarathon.filter((call) => call.endsWith('UPDATE_FRAMEWORK'))).toEqual([
       '60 UPDATE_FRAMEWORK',
       '65 UPDATE_FRAMEWORK',
     ])
@@ -90,7 +90,7 @@ describe('the limiter of suppress and revive', () => {
 describe('launch tokens', () => {
   it('returned after a refresh raise the number above the flag', () => {
     const image = { type: 'DOCKER', docker: { image: 'example/large' } }
-    const run = told({
+    const run = runMarathon({
       agents: [{ id: 'a1', resources: 'cpus:16;mem:16384;ports:[31000-32000]', imagePullMs: 40_000 }],
       flags: { launchTokens: 2 },
       actions: [
@@ -107,7 +107,7 @@ describe('launch tokens', () => {
 
 describe('an agent without a region', () => {
   it('counts as local to a master that has one', () => {
-    const run = told({
+    const run = runMarathon({
       master: { domain: { region: 'eu', zone: 'a' } },
       actions: [submit(3000, WEB)],
       untilMs: 30_000,
@@ -121,7 +121,7 @@ describe('GROUP_BY in Marathon’s last release', () => {
   const running = (asImplemented: boolean, constraint: readonly string[]) => {
     const app = { ...WEB, instances: 2, constraints: [constraint] }
     const scale = { atMs: 20_000, do: 'scaleApp', framework: 'marathon', app: '/web', instances: 4 } as const
-    const run = told({ agents, asImplemented, actions: [submit(3000, app), scale], untilMs: 50_000 })
+    const run = runMarathon({ agents, asImplemented, actions: [submit(3000, app), scale], untilMs: 50_000 })
     return [run.app('/web', 19_000).running, run.app('/web', 50_000).running]
   }
 

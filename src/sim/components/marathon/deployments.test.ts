@@ -1,7 +1,7 @@
 // @module-tag long
 import { describe, expect, it } from 'vitest'
 import type { Action } from '#model/scenario/document.ts'
-import { FOREVER, submit, told } from './marathon.fixture.ts'
+import { FOREVER, submit, runMarathon } from './marathon.fixture.ts'
 
 const WIDE = [{ id: 'a1', resources: 'cpus:8;mem:8192;ports:[31000-32000]' }]
 const WEB = { id: '/web', cmd: 'sleep 600000' }
@@ -19,7 +19,7 @@ describe('the start of an upgrade', () => {
     [1, 0],
   ])('counts instances that wait for an offer as healthy: minimum %d, over-capacity %d', (minimum, over) => {
     const upgradeStrategy = { minimumHealthCapacity: minimum, maximumOverCapacity: over }
-    const run = told({
+    const run = runMarathon({
       agents: WIDE,
       actions: [
         submit(3000, { ...WEB, instances: 4, cpus: 40, upgradeStrategy }),
@@ -35,7 +35,7 @@ describe('the start of an upgrade', () => {
     const upgradeStrategy = { minimumHealthCapacity: 0.5, maximumOverCapacity: 0 }
     const healthChecks = [{ ...CHECK, intervalSeconds: 10 }]
     const ran = (asImplemented: boolean) =>
-      told({
+      runMarathon({
         agents: WIDE,
         asImplemented,
         actions: [
@@ -51,7 +51,7 @@ describe('the start of an upgrade', () => {
   it('kills in the order of the list, regardless of killSelection', () => {
     const killed = (killSelection: string) => {
       const upgradeStrategy = { minimumHealthCapacity: 0.5, maximumOverCapacity: 0 }
-      const run = told({
+      const run = runMarathon({
         agents: WIDE,
         actions: [
           submit(3000, { ...WEB, killSelection, upgradeStrategy }),
@@ -70,7 +70,7 @@ describe('the start of an upgrade', () => {
 
 describe('scaling', () => {
   it('starts new health checks, whose first round comes 5 s after the step', () => {
-    const run = told({
+    const run = runMarathon({
       agents: WIDE,
       actions: [
         submit(3000, { ...WEB, healthChecks: [CHECK] }),
@@ -85,7 +85,7 @@ describe('scaling', () => {
   })
 
   it('waits for the instances that it starts, not for one that crashes in a loop', () => {
-    const run = told({
+    const run = runMarathon({
       agents: WIDE,
       actions: [
         submit(3000, { id: '/web', cmd: 'sleep 5 && exit 1', backoffSeconds: 10, backoffFactor: 1 }),
@@ -99,7 +99,7 @@ describe('scaling', () => {
   })
 
   it('ends at once after a failover if all instances are waiting already', () => {
-    const run = told({
+    const run = runMarathon({
       actions: [
         submit(3000, { id: '/big', ...FOREVER, cpus: 8 }),
         at(30_000, { do: 'crashScheduler' }),
@@ -117,7 +117,7 @@ describe('scaling', () => {
       resources: 'cpus:2;mem:8192;ports:[31000-32000]',
       attributes: { rack },
     }))
-    const run = told({
+    const run = runMarathon({
       agents,
       actions: [
         submit(3000, { ...WEB, instances: 4, constraints: [['rack', 'GROUP_BY', '2']] }),
@@ -136,7 +136,7 @@ describe('a cancelled deployment', () => {
   ]
 
   it('is rolled back', () => {
-    const run = told({
+    const run = runMarathon({
       actions: [...actions, at(30_000, { do: 'cancelDeployment', app: '/web' })],
       untilMs: 50_000,
     })
@@ -152,7 +152,7 @@ describe('a cancelled deployment', () => {
   })
 
   it('with force leaves everything unchanged', () => {
-    const run = told({
+    const run = runMarathon({
       actions: [...actions, at(30_000, { do: 'cancelDeployment', app: '/web', force: true })],
       untilMs: 50_000,
     })
@@ -162,7 +162,7 @@ describe('a cancelled deployment', () => {
   })
 
   it('deletes the app that it had created', () => {
-    const run = told({
+    const run = runMarathon({
       actions: [submit(3000, { id: '/big', ...FOREVER, cpus: 64 }), at(9000, { do: 'cancelDeployment', app: '/big' })],
       untilMs: 20_000,
     })
@@ -174,7 +174,7 @@ describe('a group', () => {
   const db = { id: 'db', cmd: 'sleep 1000', cpus: 0.1, mem: 32 }
   const cart = { id: 'cart', cmd: 'sleep 1000', cpus: 0.1, mem: 32, dependencies: ['db'] }
   const order = (group: object, untilMs = 30_000) =>
-    told({ agents: WIDE, actions: [at(7000, { do: 'submitGroup', group })], untilMs })
+    runMarathon({ agents: WIDE, actions: [at(7000, { do: 'submitGroup', group })], untilMs })
 
   it('is deployed in one deployment, in the order of its apps’ dependencies', () => {
     const run = order({ id: '/shop', apps: [cart, db] })
@@ -212,7 +212,7 @@ describe('a group', () => {
   })
 
   it('is updated if it exists: apps missing in the document are deleted', () => {
-    const run = told({
+    const run = runMarathon({
       agents: WIDE,
       actions: [
         at(7000, { do: 'submitGroup', group: { id: '/shop', apps: [cart, db] } }),

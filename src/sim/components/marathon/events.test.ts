@@ -1,7 +1,7 @@
 // @module-tag long
 import { describe, expect, it } from 'vitest'
 import type { Action } from '#model/scenario/document.ts'
-import { FOREVER, submit, told } from './marathon.fixture.ts'
+import { FOREVER, submit, runMarathon } from './marathon.fixture.ts'
 
 const WIDE = [{ id: 'a1', resources: 'cpus:8;mem:8192;ports:[31000-32000]' }]
 const CHECK = {
@@ -17,13 +17,13 @@ function at(atMs: number, action: object): Action {
   return { atMs, framework: 'marathon', ...action } as unknown as Action
 }
 
-function bodies(run: ReturnType<typeof told>, name: string): readonly Record<string, unknown>[] {
+function bodies(run: ReturnType<typeof runMarathon>, name: string): readonly Record<string, unknown>[] {
   return run.sent(name).map(({ body }) => body as Record<string, unknown>)
 }
 
 describe('the event stream', () => {
   it('reports a forced change as a failed deployment, without a failed step', () => {
-    const run = told({
+    const run = runMarathon({
       agents: WIDE,
       actions: [
         submit(3000, { id: '/big', ...FOREVER, cpus: 40 }),
@@ -40,7 +40,7 @@ describe('the event stream', () => {
   })
 
   it('contains the innermost group of a change, and post events only for posted apps', () => {
-    const run = told({
+    const run = runMarathon({
       agents: WIDE,
       actions: [
         submit(3000, { id: '/shop/cart', ...FOREVER }),
@@ -65,7 +65,7 @@ describe('the event stream', () => {
   })
 
   it('reports the end of each health check before the app is killed', () => {
-    const run = told({
+    const run = runMarathon({
       agents: WIDE,
       actions: [
         submit(3000, { id: '/web', ...FOREVER, healthChecks: [CHECK, { ...CHECK, path: '/more' }] }),
@@ -85,7 +85,7 @@ describe('the event stream', () => {
   })
 
   it('contains the reason of the failure before the last one', () => {
-    const run = told({
+    const run = runMarathon({
       agents: WIDE,
       actions: [
         submit(3000, { id: '/web', ...FOREVER, healthChecks: [{ ...CHECK, maxConsecutiveFailures: 1 }] }),
@@ -100,7 +100,7 @@ describe('the event stream', () => {
 describe("an app's process", () => {
   const healthChecks = [{ ...CHECK, maxConsecutiveFailures: 2 }]
   const ran = (env: Record<string, string>, more: object = {}, actions: readonly Action[] = []) =>
-    told({
+    runMarathon({
       agents: WIDE,
       actions: [submit(7000, { id: '/web', ...FOREVER, env, ...more }), ...actions],
       untilMs: 60_000,
@@ -109,8 +109,8 @@ describe("an app's process", () => {
   it('is healthy from the time in its environment', () => {
     const run = ran({ MESOSCOPE_HEALTHY_AFTER: '12' }, { healthChecks: [{ ...CHECK, gracePeriodSeconds: 60 }] })
     const up = run.changes('marathon/instance:web').find(({ to }) => to === 'Running')?.at ?? 0
-    const told = run.sent('instance_health_changed_event')
-    const healthy = told.find(({ body }) => (body as { healthy: boolean }).healthy)?.at ?? 0
+    const runMarathon = run.sent('instance_health_changed_event')
+    const healthy = runMarathon.find(({ body }) => (body as { healthy: boolean }).healthy)?.at ?? 0
     expect(healthy - up).toBeGreaterThan(11_000)
     expect(run.times('deployment_success')[0]).toBe(healthy)
   })
@@ -140,12 +140,12 @@ describe("an app's process", () => {
 
 describe('an action on a task', () => {
   const story = (task: string, instances = 1) =>
-    told({
+    runMarathon({
       agents: WIDE,
       actions: [submit(3000, { id: '/web', ...FOREVER, instances }), { atMs: 20_000, do: 'failTask', task }],
       untilMs: 22_000,
     })
-  const impossible = (run: ReturnType<typeof told>) =>
+  const impossible = (run: ReturnType<typeof runMarathon>) =>
     run.records.flatMap((record) => (record.type === 'action' && 'impossible' in record ? [record['impossible']] : []))
 
   it('accepts the id of an app with one task', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { FOREVER, submit, told, type Story } from './marathon.fixture.ts'
+import { FOREVER, submit, runMarathon, type Story } from './marathon.fixture.ts'
 
 const TWO = [1, 2].map((n) => ({ id: `agent-${n}`, resources: 'cpus:4;mem:4096;ports:[31000-31100]' }))
 /** An agent is unreachable after 4 s of silence. */
@@ -22,7 +22,7 @@ describe('a lost agent', () => {
   }
 
   it('by default loses its instances at once; new ones replace them, and a returning task is killed', () => {
-    const run = told(story)
+    const run = runMarathon(story)
     expect(run.broken).toEqual([])
     const [lost, other] = run.lives('web')
     expect(lost).toBe('Scheduled Provisioned Starting Running UnreachableInactive Expunged')
@@ -35,7 +35,7 @@ describe('a lost agent', () => {
 
   it('has a returning task killed once, even if a new leader receives its update during the kill', () => {
     const web = { id: '/web', ...FOREVER, cmd: "trap '' TERM; sleep 100", taskKillGracePeriodSeconds: 60 }
-    const run = told({
+    const run = runMarathon({
       ...story,
       flags: { enableFeatures: ['task_killing'], reconciliationInitialDelayMs: 1000 },
       actions: [
@@ -62,7 +62,7 @@ describe('a lost agent', () => {
       reconciliationInitialDelayMs: 2000,
       reconciliationIntervalMs: 10_000,
     }
-    const run = told({
+    const run = runMarathon({
       agents: TWO,
       master: SHORT,
       flags,
@@ -91,7 +91,7 @@ describe('a lost agent', () => {
   it('has its instances replaced at once if they become inactive after 0 s, and expunged only later', () => {
     const [app, ...faults] = story.actions
     const strategy = { inactiveAfterSeconds: 0, expungeAfterSeconds: 600 }
-    const run = told({
+    const run = runMarathon({
       ...story,
       agents: TWO,
       actions: [
@@ -107,7 +107,7 @@ describe('a lost agent', () => {
   it('has its inactive instances counted by constraints until they are expunged', () => {
     const unreachableStrategy = { inactiveAfterSeconds: 0, expungeAfterSeconds: 60 }
     const livesAt = (untilMs: number) =>
-      told({
+      runMarathon({
         agents: TWO.map((agent) => ({ ...agent, attributes: { rack: 'r1' } })),
         master: SHORT,
         flags: { taskLostExpungeInitialDelayMs: 1000 },
@@ -124,7 +124,7 @@ describe('a lost agent', () => {
   it('that returns in time has its instances Running again', () => {
     const strategy = { inactiveAfterSeconds: 100, expungeAfterSeconds: 200 }
     const [app, ...faults] = story.actions
-    const run = told({
+    const run = runMarathon({
       ...story,
       actions: [
         { ...(app as object), app: { id: '/web', ...FOREVER, unreachableStrategy: strategy } } as never,
@@ -137,7 +137,7 @@ describe('a lost agent', () => {
   it('keeps a decommissioned instance until its task returns and is killed', () => {
     const strategy = { inactiveAfterSeconds: 100, expungeAfterSeconds: 200 }
     const [, ...faults] = story.actions
-    const run = told({
+    const run = runMarathon({
       ...story,
       actions: [
         submit(7000, { id: '/web', ...FOREVER, unreachableStrategy: strategy }),
@@ -151,7 +151,7 @@ describe('a lost agent', () => {
   })
 
   it('has been unreachable since Mesos lost it, not since Marathon heard of it', () => {
-    const run = told({
+    const run = runMarathon({
       ...story,
       flags: { reconciliationInitialDelayMs: 1000 },
       actions: [
@@ -178,7 +178,7 @@ describe('a scheduler that crashes', () => {
   ]
 
   it('restores its store under the same framework id, and starts no instance twice', () => {
-    const run = told({
+    const run = runMarathon({
       actions: [...actions, { atMs: 20_000, do: 'restartScheduler', framework: 'marathon' }],
       untilMs: 40_000,
     })
@@ -190,7 +190,7 @@ describe('a scheduler that crashes', () => {
   })
 
   it('continues with the waiting app; the deployment has nothing left to start', () => {
-    const run = told({
+    const run = runMarathon({
       actions: [
         submit(7000, { id: '/big', cmd: 'sleep infinity', cpus: 6 }),
         { atMs: 9000, do: 'crashScheduler', framework: 'marathon' },
@@ -204,7 +204,7 @@ describe('a scheduler that crashes', () => {
   })
 
   it('learns by reconciliation which tasks ended meanwhile', () => {
-    const run = told({
+    const run = runMarathon({
       agents: TWO,
       actions: [
         submit(7000, { id: '/web', ...FOREVER, instances: 2, constraints: ONE_EACH }),
@@ -222,7 +222,7 @@ describe('a scheduler that crashes', () => {
 
   it('after a teardown ends again at every start, because its framework id stays in its store', () => {
     const restart = (atMs: number) => ({ atMs, do: 'restartScheduler', framework: 'marathon' }) as const
-    const run = told({
+    const run = runMarathon({
       actions: [
         submit(7000, { id: '/web', ...FOREVER }),
         { atMs: 12_000, do: 'teardown', framework: 'marathon' },
@@ -239,7 +239,7 @@ describe('a scheduler that crashes', () => {
   })
 
   it('is replaced by a second instance, which the client then uses', () => {
-    const run = told({
+    const run = runMarathon({
       actions: [
         ...actions.slice(0, 1),
         { atMs: 14_000, do: 'restartScheduler', framework: 'marathon', takeover: true },
@@ -267,14 +267,14 @@ describe('a launch that Mesos never received', () => {
   }
 
   it('stays Provisioned: reconciliation does not include it', () => {
-    const run = told({ ...lost, flags: { reconciliationIntervalMs: 5000 } })
+    const run = runMarathon({ ...lost, flags: { reconciliationIntervalMs: 5000 } })
     expect(run.lives('web')).toEqual(['Scheduled Provisioned'])
   })
 
   /** The lost offer stays outstanding at the master: the next launch is on the other agent. */
   it('is killed after taskLaunchConfirmTimeout, which is checked every 5 s', () => {
     const flags = { reconciliationInitialDelayMs: 500_000, taskLaunchConfirmTimeoutMs: 20_000 }
-    const run = told({ ...lost, flags, untilMs: 40_000 })
+    const run = runMarathon({ ...lost, flags, untilMs: 40_000 })
     const provisioned = run.changes('marathon/instance:web').find(({ to }) => to === 'Provisioned')?.at ?? 0
     const [kill] = run.times('KILL')
     expect(kill).toBe(Math.ceil((provisioned + 20_001) / 5000) * 5000)
@@ -284,7 +284,7 @@ describe('a launch that Mesos never received', () => {
 
 describe('a client', () => {
   it('looks up its scheduler again when the connection breaks', () => {
-    const run = told({
+    const run = runMarathon({
       actions: [
         { atMs: 5000, do: 'crashScheduler', framework: 'marathon' },
         { atMs: 9500, do: 'restartScheduler', framework: 'marathon' },
@@ -304,7 +304,7 @@ describe('a client', () => {
   })
 
   it('has its requests lost on a cut link', () => {
-    const run = told({
+    const run = runMarathon({
       actions: [
         { atMs: 5000, do: 'cutLink', between: ['client', 'marathon'] },
         submit(7000, { id: '/web', ...FOREVER }),

@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest'
 import type { Action } from '#model/scenario/document.ts'
-import { FOREVER, submit, told, type Story } from './marathon.fixture.ts'
+import { FOREVER, submit, runMarathon, type Story } from './marathon.fixture.ts'
 
 const CHECK = { protocol: 'HTTP', path: '/', gracePeriodSeconds: 8, intervalSeconds: 20, maxConsecutiveFailures: 3 }
 const APP = { id: '/web', ...FOREVER, healthChecks: [CHECK] }
 
 /** Runs a story in which the first task is unhealthy from a given time on. */
 function unhealthyFrom(atMs: number, story: Story) {
-  const [task = ''] = told(story).tasks('web')
-  return told({ ...story, actions: [...story.actions, { atMs, do: 'setHealth', task, healthy: false }] })
+  const [task = ''] = runMarathon(story).tasks('web')
+  return runMarathon({ ...story, actions: [...story.actions, { atMs, do: 'setHealth', task, healthy: false }] })
 }
 
 /** Worked timeline T5 of docs/reference/marathon.md#timelines. */
 describe('health checks of Marathon', () => {
   it('begin 5 s after the deployment, repeat every interval, and kill at the fourth failure that counts', () => {
     const story: Story = { actions: [submit(7000, APP)], untilMs: 100_000 }
-    const healthy = told({ ...story, untilMs: 30_000 })
+    const healthy = runMarathon({ ...story, untilMs: 30_000 })
     const running = healthy.changes('marathon/instance:web').find(({ to }) => to === 'Running')
     const run = unhealthyFrom((running?.at ?? 0) + 1, story)
     const posted = run.records.find(({ type, at }) => type === 'delivered' && at >= 7000)?.at ?? 0
@@ -30,7 +30,7 @@ describe('health checks of Marathon', () => {
   })
 
   it('make the instance healthy, which ends the deployment', () => {
-    const run = told({ actions: [submit(7000, APP)], untilMs: 15_000 })
+    const run = runMarathon({ actions: [submit(7000, APP)], untilMs: 15_000 })
     const [done] = run.times('deployment_success')
     expect(run.events(9000).filter((name) => name.includes('health'))).toEqual([
       'health_status_changed_event',
@@ -53,7 +53,7 @@ describe('health checks of Marathon', () => {
 
   it('fail by timeout over a cut link, and a success resets the count', () => {
     const app = { ...APP, healthChecks: [{ ...CHECK, intervalSeconds: 5, timeoutSeconds: 2 }] }
-    const run = told({
+    const run = runMarathon({
       actions: [
         submit(7000, app),
         { atMs: 20_000, do: 'cutLink', between: ['marathon', 'agent-1'] },
@@ -71,7 +71,7 @@ describe('health checks of Marathon', () => {
   })
 
   it('end with the app', () => {
-    const run = told({
+    const run = runMarathon({
       actions: [submit(7000, APP), { atMs: 15_000, do: 'destroyApp', framework: 'marathon', app: '/web' }],
       untilMs: 60_000,
     })
@@ -84,7 +84,7 @@ describe('health checks of Marathon', () => {
 describe('health checks of the executor', () => {
   it('arrive with status updates: no probe is sent over the network', () => {
     const check = { protocol: 'MESOS_HTTP', path: '/', portIndex: 0, delaySeconds: 2, intervalSeconds: 5 }
-    const run = told({ actions: [submit(7000, { ...APP, healthChecks: [check] })], untilMs: 20_000 })
+    const run = runMarathon({ actions: [submit(7000, { ...APP, healthChecks: [check] })], untilMs: 20_000 })
     expect(run.sent('GET {path}')).toEqual([])
     expect(run.sent('ACCEPT')[0]?.body).toMatchObject({
       operations: [{ taskInfos: [{ healthCheck: { type: 'HTTP', delaySeconds: 2, consecutiveFailures: 3 } }] }],
@@ -98,7 +98,7 @@ describe('readiness checks', () => {
   const app = { id: '/web', ...FOREVER, portDefinitions: [{ port: 0, name: 'http-api' }], readinessChecks: [check] }
 
   it('start at once when the instance runs; the deployment waits for them', () => {
-    const run = told({ actions: [submit(7000, app)], untilMs: 12_000 })
+    const run = runMarathon({ actions: [submit(7000, app)], untilMs: 12_000 })
     const running = run.changes('marathon/instance:web').find(({ to }) => to === 'Running')
     expect(run.times('GET {path}')).toEqual([running?.at])
     expect(run.times('deployment_success')[0]).toBeGreaterThan(running?.at ?? 0)
@@ -106,13 +106,16 @@ describe('readiness checks', () => {
 
   it('repeat every interval until one succeeds, and stop with the deployment', () => {
     const story: Story = { actions: [submit(7000, app)], untilMs: 30_000 }
-    const [task = ''] = told(story).tasks('web')
+    const [task = ''] = runMarathon(story).tasks('web')
     const running =
-      told(story)
+      runMarathon(story)
         .changes('marathon/instance:web')
         .find(({ to }) => to === 'Running')?.at ?? 0
     const health = (atMs: number, healthy: boolean) => ({ atMs, do: 'setHealth', task, healthy }) as const
-    const run = told({ ...story, actions: [...story.actions, health(running, false), health(running + 7000, true)] })
+    const run = runMarathon({
+      ...story,
+      actions: [...story.actions, health(running, false), health(running + 7000, true)],
+    })
     const [first = 0, second = 0] = run.times('503')
     expect(run.times('GET {path}')).toHaveLength(3)
     const [, again = 0, last = 0] = run.times('GET {path}')
@@ -122,9 +125,9 @@ describe('readiness checks', () => {
 
   it('without a response repeat after timeout and interval', () => {
     const story: Story = { actions: [submit(7000, app)], untilMs: 30_000 }
-    const [running = 0] = told(story).times('GET {path}')
+    const [running = 0] = runMarathon(story).times('GET {path}')
     const cut: Action = { atMs: running - 1, do: 'cutLink', between: ['marathon', 'agent-1'] }
-    const run = told({ ...story, actions: [...story.actions, cut] })
+    const run = runMarathon({ ...story, actions: [...story.actions, cut] })
     expect(run.times('GET {path}').slice(0, 3)).toEqual([running, running + 7000, running + 14_000])
   })
 
@@ -139,7 +142,7 @@ describe('readiness checks', () => {
       networks: [{ mode: 'container/bridge' }],
       container: { type: 'MESOS', portMappings },
     }
-    const run = told({ actions: [submit(3000, bridged)], untilMs: 12_000 })
+    const run = runMarathon({ actions: [submit(3000, bridged)], untilMs: 12_000 })
     const [probe] = run.sent('GET {path}')
     const [first, second] = run.app('/web', 12_000).tasks[0]?.ports ?? []
     expect(second).not.toBe(first)

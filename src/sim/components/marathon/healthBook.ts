@@ -111,8 +111,13 @@ export function noteHealth(api: MarathonApi, instance: InstanceRecord): boolean 
 }
 
 /** Updates the health after a stored status update; the executor's own check in it counts as a result. */
-export function noteHealthOfTask(api: MarathonApi, instance: InstanceRecord, toldHealthy: boolean | undefined): void {
+export function noteHealthOfTask(
+  api: MarathonApi,
+  instance: InstanceRecord,
+  reportedHealthy: boolean | undefined,
+): void {
   const index = instance.spec.app.healthChecks.findIndex(isMesosLevel)
-  if (toldHealthy !== undefined && index >= 0) noteResult(api, instance, { index, cause: toldHealthy ? null : '' })
+  if (reportedHealthy !== undefined && index >= 0)
+    noteResult(api, instance, { index, cause: reportedHealthy ? null : '' })
   noteHealth(api, instance)
 }

@@ -62,9 +62,10 @@ describe('an instance', () => {
   })
 
   it('is inactive before it is expunged, when Mesos reports it as unreachable again', () => {
-    const told = (isInactive: boolean) => step(instanceMachine, 'Unreachable', { type: 'TASK_UNREACHABLE', isInactive })
-    expect(told(true)).toEqual(['UnreachableInactive', 'changed'])
-    expect(told(false)).toEqual(['Unreachable', 'changed'])
+    const described = (isInactive: boolean) =>
+      step(instanceMachine, 'Unreachable', { type: 'TASK_UNREACHABLE', isInactive })
+    expect(described(true)).toEqual(['UnreachableInactive', 'changed'])
+    expect(described(false)).toEqual(['Unreachable', 'changed'])
   })
 
   it.each([

@@ -152,7 +152,7 @@ function noteReservation(books: MarathonBooks, instance: InstanceRecord): void {
   if (!isLeftover(instance, isActive(instance))) books.leftovers.delete(id)
   else if (!books.leftovers.has(id)) {
     books.leftovers.set(id, spec.app.role)
-    books.revive.releases.set(spec.app.role, (books.revive.wishes += 1))
+    books.revive.releases.set(spec.app.role, (books.revive.requestCount += 1))
   }
 }
 

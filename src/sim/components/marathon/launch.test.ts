@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import type { Offer } from '#model/messages/objects.ts'
-import { FOREVER, submit, told } from './marathon.fixture.ts'
+import { FOREVER, submit, runMarathon } from './marathon.fixture.ts'
 import { inOrderOfMatching } from './offers.ts'
 
 const EXACT = [{ id: 'agent-1', resources: 'cpus(*):1;mem(*):128;ports(*):[21452-21452]' }]
 
 /** Worked timelines T0 to T2 of docs/reference/marathon.md#timelines. */
 describe('Marathon without anything to launch', () => {
-  const run = told({ actions: [], untilMs: 14_000 })
+  const run = runMarathon({ actions: [], untilMs: 14_000 })
 
   it('registers without suppressed roles, with its name, store and capabilities', () => {
     expect(run.sent('SUBSCRIBE').map(({ body }) => body)).toMatchObject([
@@ -33,13 +33,17 @@ describe('Marathon without anything to launch', () => {
 
   it('keeps declining if suppression is disabled, and suppresses no role', () => {
     const flags = { disableSuppressOffers: true, declineOfferDurationMs: 3000 }
-    const busy = told({ flags, actions: [], untilMs: 14_000 })
+    const busy = runMarathon({ flags, actions: [], untilMs: 14_000 })
     expect(busy.sent('DECLINE').length).toBeGreaterThan(2)
     expect(busy.sent('UPDATE_FRAMEWORK').map(({ body }) => body)).toMatchObject([{ suppressedRoles: [] }])
   })
 
   it('adds capabilities for enabled features', () => {
-    const featured = told({ flags: { enableFeatures: ['task_killing', 'gpu_resources'] }, actions: [], untilMs: 100 })
+    const featured = runMarathon({
+      flags: { enableFeatures: ['task_killing', 'gpu_resources'] },
+      actions: [],
+      untilMs: 100,
+    })
     expect(featured.sent('SUBSCRIBE')[0]?.body).toMatchObject({
       frameworkInfo: {
         capabilities: ['PARTITION_AWARE', 'REGION_AWARE', 'MULTI_ROLE', 'TASK_KILLING_STATE', 'GPU_RESOURCES'],
@@ -49,7 +53,7 @@ describe('Marathon without anything to launch', () => {
 })
 
 describe('the default app on an agent of the same size', () => {
-  const run = told({
+  const run = runMarathon({
     agents: EXACT,
     actions: [submit(8400, { id: '/my-app', cmd: 'sleep infinity' })],
     untilMs: 16_000,
@@ -129,7 +133,10 @@ describe('the default app on an agent of the same size', () => {
 })
 
 describe('an app that does not fit', () => {
-  const run = told({ actions: [submit(8400, { id: '/big', cmd: 'sleep 1', cpus: 6, mem: 128 })], untilMs: 60_000 })
+  const run = runMarathon({
+    actions: [submit(8400, { id: '/big', cmd: 'sleep 1', cpus: 6, mem: 128 })],
+    untilMs: 60_000,
+  })
 
   it('gets all offers twice, then none for the 120 s of its declines', () => {
     const offers = run.times('ResourceOffersMessage').filter((at) => at > 8400)
@@ -161,7 +168,7 @@ describe('an app that does not fit', () => {
   })
 
   it('revives at most every 5 s if more offers are needed for a role that is not suppressed', () => {
-    const more = told({
+    const more = runMarathon({
       actions: [
         submit(8400, { id: '/big', cmd: 'sleep 1', cpus: 6 }),
         submit(9000, { id: '/huge', cmd: 'sleep 1', cpus: 7 }),
@@ -183,7 +190,7 @@ describe('offer matching', () => {
   })
 
   it('launches at most five instances of an app per offer, and releases the rest for the next run', () => {
-    const run = told({
+    const run = runMarathon({
       agents: [{ id: 'agent-1', resources: 'cpus:8;mem:4096;ports:[31000-31100]' }],
       actions: [submit(8400, { id: '/web', ...FOREVER, instances: 7 })],
       untilMs: 14_000,
@@ -197,7 +204,7 @@ describe('offer matching', () => {
   })
 
   it('lets several apps use an offer in turn', () => {
-    const run = told({
+    const run = runMarathon({
       agents: [{ id: 'agent-1', resources: 'cpus:3;mem:4096;ports:[31000-31100]' }],
       actions: [
         submit(8400, { id: '/a', ...FOREVER, instances: 3 }),
@@ -213,7 +220,7 @@ describe('offer matching', () => {
   })
 
   it('without tokens declines offers for 5 s, and continues after the token refresh', () => {
-    const run = told({
+    const run = runMarathon({
       flags: { launchTokens: 1 },
       agents: [{ id: 'agent-1', resources: 'cpus:4;mem:4096;ports:[31000-31100]' }],
       actions: [submit(8400, { id: '/a', cmd: 'sleep infinity', cpus: 1, mem: 128, instances: 3 })],
@@ -225,7 +232,7 @@ describe('offer matching', () => {
   })
 
   it('returns a token when the instance runs; until then offers are declined with a short filter', () => {
-    const run = told({
+    const run = runMarathon({
       flags: { launchTokens: 1 },
       agents: [
         { id: 'slow', resources: 'cpus:1;mem:512;ports:[1-9]', containerLaunchMs: [9000, 9000] },

@@ -91,10 +91,10 @@ export function requeue(api: MarathonApi, instance: InstanceRecord, gone = false
 function enqueue({ books, now }: MarathonApi, book: LauncherBook, { id, spec }: InstanceRecord): void {
   if (book.scheduled.has(id)) return
   const known = book.versions.get(spec.version)
-  const version = known ?? { spec, count: 0, isLaunchable: !isDelayed(books, spec, now), wish: 0 }
+  const version = known ?? { spec, count: 0, isLaunchable: !isDelayed(books, spec, now), requestNumber: 0 }
   if (!known) book.versions.set(spec.version, version)
   version.count += 1
-  version.wish = books.revive.wishes += 1
+  version.requestNumber = books.revive.requestCount += 1
   book.scheduled.set(id, spec.version)
   noteWanted(books, book, id, version.isLaunchable)
 }
@@ -119,7 +119,7 @@ export function recount(api: MarathonApi, app: string): void {
     if (isLaunchable === version.isLaunchable) continue
     isChanged = true
     version.isLaunchable = isLaunchable
-    if (isLaunchable) version.wish = books.revive.wishes += 1
+    if (isLaunchable) version.requestNumber = books.revive.requestCount += 1
     for (const [id, waitsWith] of book.scheduled) if (waitsWith === key) noteWanted(books, book, id, isLaunchable)
   }
   const event = { type: 'count', scheduled: book.scheduled.size, launchable: book.launchable.size }
@@ -154,7 +154,7 @@ export function askAgain(api: MarathonApi, { spec }: InstanceRecord): void {
   const { books } = api
   if (!books.spec.asImplemented || isDelayed(books, spec, api.now)) return
   for (const version of books.launchers.get(spec.app.id)?.versions.values() ?? [])
-    if (version.spec.configVersion === spec.configVersion) version.wish = books.revive.wishes += 1
+    if (version.spec.configVersion === spec.configVersion) version.requestNumber = books.revive.requestCount += 1
   noteElement(api)
 }
 

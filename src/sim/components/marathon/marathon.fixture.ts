@@ -90,7 +90,7 @@ export class MarathonRun {
 }
 
 /** Runs a story to its end and checks every invariant after every event. */
-export function told({
+export function runMarathon({
   agents = [AGENT],
   flags = {},
   role = '*',

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Action } from '#model/scenario/document.ts'
-import { FOREVER, submit, told, type Story } from './marathon.fixture.ts'
+import { FOREVER, submit, runMarathon, type Story } from './marathon.fixture.ts'
 
 const LARGE = [{ id: 'agent-1', resources: 'cpus:8;mem:8192;ports:[31000-31100]' }]
 
@@ -15,13 +15,13 @@ const destroy = (atMs: number, app: string, force?: boolean): Action =>
 
 /** Runs a story once to find the ids of its tasks, then again with actions that name them. */
 function toldWith(story: Story, app: string, actions: (tasks: readonly string[]) => readonly Action[]) {
-  const tasks = told(story).tasks(app)
-  return told({ ...story, actions: [...story.actions, ...actions(tasks)] })
+  const tasks = runMarathon(story).tasks(app)
+  return runMarathon({ ...story, actions: [...story.actions, ...actions(tasks)] })
 }
 
 describe('scaling', () => {
   it('up adds instances, keeps the running ones, and ends when the new ones run', () => {
-    const run = told({
+    const run = runMarathon({
       agents: LARGE,
       actions: [submit(7000, { id: '/web', ...FOREVER }), scale(14_000, '/web', 3)],
       untilMs: 20_000,
@@ -43,12 +43,12 @@ describe('scaling', () => {
 
   it('down decommissions the youngest instances, and ends when they have ended', () => {
     const actions = [submit(7000, { id: '/web', ...FOREVER }), scale(14_000, '/web', 2), scale(30_000, '/web', 1)]
-    const run = told({ agents: LARGE, actions, untilMs: 34_000 })
+    const run = runMarathon({ agents: LARGE, actions, untilMs: 34_000 })
     expect(run.lives('web')).toEqual([
       'Scheduled Provisioned Starting Running',
       'Scheduled Provisioned Starting Running Killed Expunged',
     ])
-    const oldest = told({
+    const oldest = runMarathon({
       agents: LARGE,
       actions: [submit(7000, { id: '/web', ...FOREVER, killSelection: 'OLDEST_FIRST' }), ...actions.slice(1)],
       untilMs: 34_000,
@@ -61,13 +61,13 @@ describe('scaling', () => {
       actions: [submit(7000, { id: '/big', cmd: 'sleep 1', cpus: 64 }), scale(9000, '/big', 2)],
       untilMs: 12_000,
     }
-    const refused = told(story)
+    const refused = runMarathon(story)
     const [deployment] = refused.app('/big', 12_000).deployments
     expect(refused.sent('409').map(({ body }) => body)).toMatchObject([
       { body: { message: expect.stringMatching(/^App is locked/) as string, deployments: [{ id: deployment }] } },
     ])
     const forced: Action = onMarathon({ atMs: 10_000, do: 'scaleApp', app: '/big', instances: 2, force: true })
-    const run = told({ ...story, actions: [...story.actions, forced] })
+    const run = runMarathon({ ...story, actions: [...story.actions, forced] })
     expect(run.events(10_000).slice(0, 4)).toEqual([
       'deployment_failed',
       'group_change_success',
@@ -78,7 +78,7 @@ describe('scaling', () => {
   })
 
   it('counts again every 5 s, and replaces instances lost meanwhile', () => {
-    const run = told({
+    const run = runMarathon({
       agents: [1, 2].map((n) => ({ id: `agent-${n}`, resources: 'cpus:1;mem:512;ports:[31000-31100]' })),
       master: { agentPingTimeoutMs: 2000, maxAgentPingTimeouts: 2 },
       actions: [
@@ -103,7 +103,7 @@ describe('scaling', () => {
 
 describe('destroying an app', () => {
   it('kills its tasks, expunges its instances, then publishes its end', () => {
-    const run = told({
+    const run = runMarathon({
       actions: [submit(7000, { id: '/web', ...FOREVER, instances: 2 }), destroy(14_000, '/web')],
       untilMs: 20_000,
     })
@@ -117,15 +117,15 @@ describe('destroying an app', () => {
 
   it('overrides a running deployment unless force is false', () => {
     const waiting = submit(7000, { id: '/big', cmd: 'sleep 1', cpus: 64 })
-    const run = told({ actions: [waiting, destroy(9000, '/big')], untilMs: 12_000 })
+    const run = runMarathon({ actions: [waiting, destroy(9000, '/big')], untilMs: 12_000 })
     expect(run.events(9000)).toContain('deployment_failed')
     expect(run.lives('big')).toEqual(['Scheduled Expunged'])
-    const refused = told({ actions: [waiting, destroy(9000, '/big', false)], untilMs: 12_000 })
+    const refused = runMarathon({ actions: [waiting, destroy(9000, '/big', false)], untilMs: 12_000 })
     expect(refused.sent('409')).toHaveLength(1)
   })
 
   it('answers 404 for a missing app', () => {
-    const run = told({ actions: [destroy(7000, '/web')], untilMs: 8000 })
+    const run = runMarathon({ actions: [destroy(7000, '/web')], untilMs: 8000 })
     expect(run.sent('404').map(({ body }) => body)).toEqual([
       { request: 'DELETE /v2/apps/web', body: { message: "App '/web' does not exist" } },
     ])
@@ -171,14 +171,14 @@ describe('killing a task', () => {
 
   it('is repeated every 30 s until the task has ended', () => {
     const stuck = { id: '/web', cmd: "trap '' TERM; sleep infinity", cpus: 1, mem: 128, taskKillGracePeriodSeconds: 70 }
-    const run = told({ actions: [submit(7000, stuck), destroy(14_000, '/web')], untilMs: 100_000 })
+    const run = runMarathon({ actions: [submit(7000, stuck), destroy(14_000, '/web')], untilMs: 100_000 })
     const kills = run.times('KILL')
     expect(kills.slice(1).map((at, n) => at - (kills[n] ?? 0))).toEqual([30_000, 30_000])
     expect(run.app('/web', 100_000).gone).toBe(true)
   })
 
   it('is limited to killChunkSize kills in flight', () => {
-    const run = told({
+    const run = runMarathon({
       agents: LARGE,
       flags: { killChunkSize: 1 },
       actions: [submit(7000, { id: '/web', ...FOREVER, instances: 3 }), destroy(14_000, '/web')],
@@ -191,7 +191,7 @@ describe('killing a task', () => {
 
 describe('responses to documents', () => {
   it('are 422 with the errors and their paths, or 409 for an id in use', () => {
-    const run = told({
+    const run = runMarathon({
       actions: [
         submit(7000, { id: '/Web', cmd: 'sleep 1' }),
         submit(7100, { id: '/web' }),
@@ -222,13 +222,13 @@ describe('responses to documents', () => {
   it('to PUT: 201 if the app is new, 200 and an empty deployment if nothing changed', () => {
     const put = (atMs: number): Action =>
       onMarathon({ atMs, do: 'updateApp', app: { id: '/web', cmd: 'sleep 1000', cpus: 1, mem: 128 } })
-    const run = told({ actions: [put(7000), put(14_000)], untilMs: 16_000 })
+    const run = runMarathon({ actions: [put(7000), put(14_000)], untilMs: 16_000 })
     expect(run.sent('201')).toHaveLength(1)
     expect(run.events(14_000)).toEqual(['group_change_success', 'api_post_event', '200', 'deployment_success'])
   })
 
   it('are 500 if the service ports are exhausted', () => {
-    const run = told({
+    const run = runMarathon({
       flags: { localPortMin: 10_500, localPortMax: 10_500 },
       actions: [submit(7000, { id: '/a', cmd: 'sleep 1000' }), submit(7100, { id: '/b', cmd: 'sleep 1' })],
       untilMs: 8000,
@@ -244,7 +244,7 @@ describe('responses to documents', () => {
 
   it('are 403 at the limit of deployments, even if the id is in use or the app is missing', () => {
     const app = { id: '/a', cmd: 'sleep 1', cpus: 64 }
-    const run = told({
+    const run = runMarathon({
       flags: { maxRunningDeployments: 1 },
       actions: [submit(7000, app), submit(7100, app), onMarathon({ atMs: 7200, do: 'restartApp', app: '/b' })],
       untilMs: 8000,
@@ -253,7 +253,7 @@ describe('responses to documents', () => {
   })
 
   it('are 403 if too many deployments run', () => {
-    const run = told({
+    const run = runMarathon({
       flags: { maxRunningDeployments: 1 },
       actions: [submit(7000, { id: '/a', cmd: 'sleep 1', cpus: 64 }), submit(7100, { id: '/b', cmd: 'sleep 1' })],
       untilMs: 8000,
@@ -265,7 +265,7 @@ describe('responses to documents', () => {
 
 describe('actions on a Marathon', () => {
   it('are impossible for suppress and revive, for unknown tasks, and while it is down', () => {
-    const run = told({
+    const run = runMarathon({
       actions: [
         onMarathon({ atMs: 7000, do: 'suppress' }),
         onMarathon({ atMs: 7000, do: 'killTask', task: 'web.nothing' }),
@@ -284,7 +284,7 @@ describe('actions on a Marathon', () => {
   })
 
   it('reconcile known tasks by id, then all tasks', () => {
-    const run = told({
+    const run = runMarathon({
       actions: [submit(7000, { id: '/web', ...FOREVER }), onMarathon({ atMs: 12_000, do: 'reconcile' })],
       untilMs: 13_000,
     })

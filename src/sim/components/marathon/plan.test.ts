@@ -14,7 +14,7 @@ function spec(id: string, version: number, configVersion = version, keys: object
   return [id, { app: anApp(id, keys), version, lastScalingAt: version, configVersion }]
 }
 
-function told(original: readonly (readonly [string, RunSpec])[], target: readonly (readonly [string, RunSpec])[]) {
+function described(original: readonly (readonly [string, RunSpec])[], target: readonly (readonly [string, RunSpec])[]) {
   const steps = planSteps({ original: new Map(original), target: new Map(target) })
   return steps.map((actions) => actions.map(({ action, app }) => `${action.replace('Application', '')} ${app}`))
 }
@@ -22,33 +22,33 @@ function told(original: readonly (readonly [string, RunSpec])[], target: readonl
 /** docs/reference/marathon.md#deployment-plan */
 describe('a deployment plan', () => {
   it('starts and scales a new app', () => {
-    expect(told([], [spec('/a', 1)])).toEqual([['Start /a'], ['Scale /a']])
+    expect(described([], [spec('/a', 1)])).toEqual([['Start /a'], ['Scale /a']])
   })
 
   it('only scales if only the number of instances changed', () => {
-    expect(told([spec('/a', 1)], [spec('/a', 2, 1)])).toEqual([['Scale /a']])
+    expect(described([spec('/a', 1)], [spec('/a', 2, 1)])).toEqual([['Scale /a']])
   })
 
   it('restarts if the configuration changed', () => {
-    expect(told([spec('/a', 1)], [spec('/a', 2)])).toEqual([['Restart /a']])
+    expect(described([spec('/a', 1)], [spec('/a', 2)])).toEqual([['Restart /a']])
   })
 
   it('scales to 0 instances regardless of other changes', () => {
-    expect(told([spec('/a', 1)], [spec('/a', 2, 2, { instances: 0 })])).toEqual([['Scale /a']])
+    expect(described([spec('/a', 1)], [spec('/a', 2, 2, { instances: 0 })])).toEqual([['Scale /a']])
   })
 
   it('stops deleted apps first', () => {
-    expect(told([spec('/a', 1)], [])).toEqual([['Stop /a']])
-    expect(told([spec('/a', 1)], [spec('/b', 2)])).toEqual([['Stop /a'], ['Start /b'], ['Scale /b']])
+    expect(described([spec('/a', 1)], [])).toEqual([['Stop /a']])
+    expect(described([spec('/a', 1)], [spec('/b', 2)])).toEqual([['Stop /a'], ['Start /b'], ['Scale /b']])
   })
 
   it('omits unchanged apps', () => {
-    expect(told([spec('/a', 1)], [spec('/a', 1)])).toEqual([])
+    expect(described([spec('/a', 1)], [spec('/a', 1)])).toEqual([])
   })
 
   it('scales an app before those that depend on it', () => {
     const web = spec('/web', 1, 1, { dependencies: ['/db'] })
-    expect(told([], [web, spec('/db', 1)])).toEqual([['Start /db', 'Start /web'], ['Scale /db'], ['Scale /web']])
+    expect(described([], [web, spec('/db', 1)])).toEqual([['Start /db', 'Start /web'], ['Scale /db'], ['Scale /web']])
   })
 
   it('follows dependencies on groups, and over several levels', () => {
@@ -57,13 +57,13 @@ describe('a deployment plan', () => {
       spec('/shop/cart', 1, 1, { dependencies: ['/shop/db'] }),
       spec('/shop/db', 1),
     ]
-    expect(told([], target).slice(1)).toEqual([['Scale /shop/db'], ['Scale /shop/cart'], ['Scale /front']])
+    expect(described([], target).slice(1)).toEqual([['Scale /shop/db'], ['Scale /shop/cart'], ['Scale /front']])
   })
 
   it('follows dependencies through unchanged apps', () => {
     const web = (version: number) => spec('/web', version, version, { dependencies: ['/mid'] })
     const mid = spec('/mid', 1, 1, { dependencies: ['/db'] })
-    expect(told([web(1), mid, spec('/db', 1)], [web(2), mid, spec('/db', 2)])).toEqual([
+    expect(described([web(1), mid, spec('/db', 1)], [web(2), mid, spec('/db', 2)])).toEqual([
       ['Restart /db'],
       ['Restart /web'],
     ])

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { FOREVER, submit, told } from './marathon.fixture.ts'
+import { FOREVER, submit, runMarathon } from './marathon.fixture.ts'
 
 const agents = [{ id: 'agent-1', resources: 'cpus:4;mem:4096;disk:1000;ports:[31000-31100]' }]
 const framework = 'marathon'
@@ -14,7 +14,7 @@ const PAIR = pod(container('one', 'sleep 9999', { endpoints: [{ name: 'web', hos
 const request = (atMs, method, path, body?) => ({ atMs, do: 'request', framework, method, path, ...(body && { body }) })
 
 function run(document, actions = [], untilMs = 40_000) {
-  const result = told({ agents, actions: [request(2000, 'POST', '/v2/pods', document), ...actions], untilMs })
+  const result = runMarathon({ agents, actions: [request(2000, 'POST', '/v2/pods', document), ...actions], untilMs })
   expect(result.broken).toEqual([])
   return result
 }
@@ -67,7 +67,7 @@ describe('a pod', () => {
   })
 
   it('waits for the pull of an image only once on an agent', () => {
-    const result = told({
+    const result = runMarathon({
       agents: [{ ...agents[0], imagePullMs: 20_000 }],
       actions: [
         request(
@@ -153,7 +153,7 @@ describe('a pod with a persistent volume', () => {
   const operations = (result) => result.sent('acceptOffers').flatMap(({ body }) => body.operations)
 
   it('reserves once, is launched on its volume again after a failure, and releases it when deleted', () => {
-    const result = told({
+    const result = runMarathon({
       agents: [...agents, { ...agents[0], id: 'agent-2' }],
       role: 'prod',
       actions: [request(2000, 'POST', '/v2/pods', DB), { atMs: 33_000, do: 'destroyApp', framework, app: '/pair' }],

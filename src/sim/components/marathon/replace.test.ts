@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { parseApp } from '#model/marathon/answer.ts'
 import { ignitionOf, startNow } from './replace.ts'
-import { FOREVER, submit, told } from './marathon.fixture.ts'
+import { FOREVER, submit, runMarathon } from './marathon.fixture.ts'
 
 function anApp(instances: number, minimumHealthCapacity: number, maximumOverCapacity: number) {
   const upgradeStrategy = { minimumHealthCapacity, maximumOverCapacity }
@@ -50,7 +50,7 @@ const AGENT = [{ id: 'agent-1', resources: 'cpus:8;mem:8192;ports:[31000-31100]'
 
 describe('a rolling upgrade', () => {
   it('starts all new instances next to the old ones, then kills one old instance for each that runs', () => {
-    const run = told({
+    const run = runMarathon({
       agents: AGENT,
       actions: [
         submit(7000, { id: '/web', ...FOREVER, instances: 2 }),
@@ -76,7 +76,7 @@ describe('a rolling upgrade', () => {
   })
 
   it('kills first if no extra instance is allowed, and starts when the old one has ended', () => {
-    const run = told({
+    const run = runMarathon({
       agents: [{ id: 'agent-1', resources: 'cpus:1;mem:128;ports:[31000-31000]' }],
       actions: [
         submit(7000, {
@@ -97,7 +97,7 @@ describe('a rolling upgrade', () => {
   })
 
   it('does not restart an old instance that ends by itself', () => {
-    const run = told({
+    const run = runMarathon({
       actions: [
         submit(7000, { id: '/web', cmd: 'sleep 9', cpus: 1, mem: 128 }),
         { atMs: 15_000, do: 'updateApp', framework: 'marathon', app: { id: '/web', cpus: 64 } },
@@ -108,7 +108,7 @@ describe('a rolling upgrade', () => {
   })
 
   it('starts with a new backoff', () => {
-    const run = told({
+    const run = runMarathon({
       actions: [
         submit(7000, { id: '/web', cmd: 'exit 1', cpus: 1, mem: 128, backoffSeconds: 300 }),
         { atMs: 15_000, do: 'updateApp', framework: 'marathon', app: { id: '/web', cmd: 'sleep 1000' } },

@@ -4,7 +4,7 @@ import type { Action, AgentDocument } from '#model/scenario/document.ts'
 import type { AgentPoint } from '#model/trace/series.ts'
 import { formatResources, resourcesOf, withRole } from '#model/resources.ts'
 import { describe, expect, it } from 'vitest'
-import { submit, told, type MarathonRun } from './marathon.fixture.ts'
+import { submit, runMarathon, type MarathonRun } from './marathon.fixture.ts'
 
 const TOTAL = 'cpus:4;mem:4096;disk:1000;ports:[31000-31100]'
 const AGENTS: readonly AgentDocument[] = [
@@ -25,7 +25,7 @@ const on = (atMs: number, name: string, keys: object): Action =>
   ({ atMs, do: name, framework: 'marathon', ...keys }) as Action
 
 function story(actions: readonly Action[], untilMs: number, app: object = DB): MarathonRun {
-  return told({ agents: AGENTS, role: 'prod', actions: [submit(3000, app), ...actions], untilMs })
+  return runMarathon({ agents: AGENTS, role: 'prod', actions: [submit(3000, app), ...actions], untilMs })
 }
 
 type Given = readonly [Operation, ...Operation[]]
@@ -229,7 +229,7 @@ describe('the reservation of a resident app', () => {
     const other = { id: '/web', cmd: 'sleep infinity', cpus: 3.5, mem: 32, portDefinitions: [] }
     const agents: readonly AgentDocument[] = [{ id: 'a', resources: TOTAL }]
     const stop = on(20_000, 'scaleApp', { app: '/db', instances: 0 })
-    const run = told({
+    const run = runMarathon({
       agents,
       role: 'prod',
       actions: [submit(3000, DB), stop, submit(25_000, other)],

@@ -27,9 +27,9 @@ export function makeReviveBook(roles: readonly string[]): ReviveBook {
     takesAt: 0,
     isWaiting: false,
     taken: [],
-    told: new Map(),
+    announced: new Map(),
     roles: new Set(roles),
-    wishes: 0,
+    requestCount: 0,
     releases: new Map(),
     repeatIn: new Map(),
   }
@@ -46,11 +46,12 @@ export function frameworkInfo(books: MarathonBooks, roles = books.spec.roles): F
 /** Roles that need offers: those of launchable instances and of reservations to be released. */
 function offersWanted({ launchers, leftovers, revive }: MarathonBooks): OffersWanted {
   const wanted = new Map<string, number | null>([...revive.roles].map((role) => [role, null]))
-  const note = (role: string, wish: number): void => {
-    wanted.set(role, Math.max(wanted.get(role) ?? 0, wish))
+  const note = (role: string, requestNumber: number): void => {
+    wanted.set(role, Math.max(wanted.get(role) ?? 0, requestNumber))
   }
   for (const { versions } of launchers.values())
-    for (const { spec, isLaunchable, wish } of versions.values()) if (isLaunchable) note(spec.app.role, wish)
+    for (const { spec, isLaunchable, requestNumber } of versions.values())
+      if (isLaunchable) note(spec.app.role, requestNumber)
   for (const role of leftovers.values()) note(role, revive.releases.get(role) ?? 0)
   return wanted
 }
@@ -63,7 +64,7 @@ function take({ books, now }: MarathonApi, next: OffersWanted): void {
 }
 
 function isSame(a: OffersWanted, b: OffersWanted): boolean {
-  return a.size === b.size && [...a].every(([role, wish]) => b.get(role) === wish)
+  return a.size === b.size && [...a].every(([role, requestNumber]) => b.get(role) === requestNumber)
 }
 
 /**
@@ -75,7 +76,7 @@ export function noteElement(api: MarathonApi): void {
   const { revive } = books
   if (revive.loadedAt === null || revive.isWaiting) return
   const next = offersWanted(books)
-  if (!books.spec.asImplemented && isSame(next, revive.taken.at(-1) ?? revive.told)) return
+  if (!books.spec.asImplemented && isSame(next, revive.taken.at(-1) ?? revive.announced)) return
   if (api.now >= revive.takesAt) take(api, next)
   else revive.isWaiting = true
 }
@@ -94,15 +95,15 @@ interface Directives {
 }
 
 /** Calls to Mesos that follow from a change. Source: ReviveDirectiveFlowLogic. */
-function directives(told: OffersWanted, next: OffersWanted, suppresses: boolean): Directives {
+function directives(announced: OffersWanted, next: OffersWanted, suppresses: boolean): Directives {
   const roles = [...next.keys()].sort()
-  const isNew = roles.length !== told.size || roles.some((role) => !told.has(role))
+  const isNew = roles.length !== announced.size || roles.some((role) => !announced.has(role))
   const isWanted = (role: string): boolean => (next.get(role) ?? null) !== null
-  const wasWanted = (role: string): boolean => (told.get(role) ?? null) !== null
-  const isMore = (role: string): boolean => isWanted(role) && wasWanted(role) && next.get(role) !== told.get(role)
+  const wasWanted = (role: string): boolean => (announced.get(role) ?? null) !== null
+  const isMore = (role: string): boolean => isWanted(role) && wasWanted(role) && next.get(role) !== announced.get(role)
   if (!suppresses) {
     const revive = roles.filter((role) => isMore(role) || (isWanted(role) && !wasWanted(role)))
-    const added = roles.filter((role) => !told.has(role))
+    const added = roles.filter((role) => !announced.has(role))
     return { update: isNew, suppressed: [], revive, repeat: [...revive, ...added] }
   }
   const update = isNew || roles.some((role) => isWanted(role) !== wasWanted(role))
@@ -111,12 +112,12 @@ function directives(told: OffersWanted, next: OffersWanted, suppresses: boolean)
   return { update, suppressed: roles.filter((role) => !isWanted(role)), revive, repeat: [...newly, ...revive] }
 }
 
-/** Sends the calls for a change and stores it as `told`. */
+/** Sends the calls for a change and stores it as `announced`. */
 function direct(api: MarathonApi, next: OffersWanted): void {
   const { books } = api
   const { revive: book, driver, spec } = books
-  const { update, suppressed, revive, repeat } = directives(book.told, next, !spec.flags.disableSuppressOffers)
-  book.told = next
+  const { update, suppressed, revive, repeat } = directives(book.announced, next, !spec.flags.disableSuppressOffers)
+  book.announced = next
   const info = frameworkInfo(books, [...next.keys()])
   if (update) api.send(driver, 'updateFramework', { frameworkInfo: info, suppressedRoles: suppressed })
   if (revive.length > 0) api.send(driver, 'reviveOffers', { roles: revive })
@@ -151,10 +152,10 @@ function armRepeat(api: MarathonApi): void {
 /** Repeats due revives, except for roles that were suppressed meanwhile. */
 export function reviveRepeat(api: MarathonApi): void {
   const { books } = api
-  const { repeatIn, told } = books.revive
+  const { repeatIn, announced } = books.revive
   const due: string[] = []
   for (const [role, ticks] of repeatIn) {
-    const isSuppressed = (told.get(role) ?? null) === null && !books.spec.flags.disableSuppressOffers
+    const isSuppressed = (announced.get(role) ?? null) === null && !books.spec.flags.disableSuppressOffers
     if (isSuppressed) repeatIn.delete(role)
     else if (ticks > 1) repeatIn.set(role, ticks - 1)
     else {

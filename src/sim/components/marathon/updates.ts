@@ -35,7 +35,7 @@ function conditionOf({ state, reason }: TaskStatus): string {
 }
 
 /** Handles the update of a task without an instance. Source: UnknownInstanceTerminated. */
-function updateOfStranger(api: MarathonApi, status: TaskStatus): void {
+function updateOfUnknownTask(api: MarathonApi, status: TaskStatus): void {
   const { taskId, state } = status
   const ofPod = parsePodTaskId(taskId)
   // Simplified: the pods of an imported cluster continue to run, although Marathon does not know them.
@@ -112,6 +112,6 @@ export function statusUpdate(api: MarathonApi, event: Received<'scheduler', 'sta
   const instance = instanceOf(api, status.taskId)
   tellTrace(api, status, instance?.task?.placement.agent ?? '')
   if (instance) updateOfInstance(api, instance, status)
-  else updateOfStranger(api, status)
+  else updateOfUnknownTask(api, status)
   if (status.uuid !== undefined) api.send(api.books.driver, 'acknowledgeStatusUpdate', { status })
 }

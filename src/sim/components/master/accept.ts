@@ -11,10 +11,10 @@ import { isPartitionAware, offerNamed } from './lookUp.ts'
 import { call } from './calls.ts'
 import { type Call, callerOf } from './callers.ts'
 import { endOffer, writeAccepted } from './offers.ts'
-import { conversionFault, convert } from './reservations.ts'
+import { conversionError, convert } from './reservations.ts'
 import { addExecutor, addTask } from './tasks.ts'
 import { tellMade } from './updates.ts'
-import { executorNeeds, groupFault, type LaunchGround, taskFault } from './validate.ts'
+import { executorNeeds, groupError, type LaunchGround, taskError } from './validate.ts'
 
 /** State of an ACCEPT while its operations are performed. */
 interface Launching {
@@ -30,8 +30,8 @@ export function ACCEPT(api: MasterApi, event: Call<'ACCEPT'>): void {
   const framework = callerOf(api, event)
   if (!framework) return
   const body = event.body
-  const fault = offersFault(api, framework, body.offerIds)
-  if (fault !== null) return refuseOffers(api, framework, body, fault)
+  const error = offersError(api, framework, body.offerIds)
+  if (error !== null) return refuseOffers(api, framework, body, error)
   const offers = body.offerIds.flatMap((id) => offerNamed(api.books, id) ?? [])
   const [first] = offers
   const agent = first?.agent
@@ -60,7 +60,7 @@ function tasksOf(operation: Operation): readonly TaskInfo[] {
 }
 
 /** Reason for refusing the list of offers, or null. Source: validation.cpp, offer::validate. */
-function offersFault(api: MasterApi, framework: FrameworkRecord, ids: readonly string[]): string | null {
+function offersError(api: MasterApi, framework: FrameworkRecord, ids: readonly string[]): string | null {
   if (ids.length === 0) return 'No offers specified'
   const repeated = ids.find((id, at) => ids.indexOf(id) < at)
   if (repeated !== undefined) return `Duplicate offer ${repeated} in offer list`
@@ -88,13 +88,13 @@ function offersFault(api: MasterApi, framework: FrameworkRecord, ids: readonly s
  * Discards all offers of the list that still exist, whichever framework has them, and reports every task as dropped or
  * lost.
  */
-function refuseOffers(api: MasterApi, framework: FrameworkRecord, body: MessageBodies['ACCEPT'], fault: string): void {
+function refuseOffers(api: MasterApi, framework: FrameworkRecord, body: MessageBodies['ACCEPT'], error: string): void {
   for (const id of body.offerIds) {
     const offer = offerNamed(api.books, id)
     if (offer) endOffer(api, offer, { type: 'discard' })
   }
   const state = isPartitionAware(framework) ? 'TASK_DROPPED' : 'TASK_LOST'
-  const message = `Task launched with invalid offers: ${fault}`
+  const message = `Task launched with invalid offers: ${error}`
   for (const task of body.operations.flatMap(tasksOf))
     tellMade(api, framework, {
       taskId: task.taskId,
@@ -116,7 +116,7 @@ function perform(api: MasterApi, launching: Launching, operation: Operation): vo
     case 'UNRESERVE':
     case 'CREATE':
     case 'DESTROY':
-      if (conversionFault(launching, operation) === null) launching.remaining = convert(api, launching, operation)
+      if (conversionError(launching, operation) === null) launching.remaining = convert(api, launching, operation)
   }
 }
 
@@ -154,13 +154,13 @@ function enterExecutor(api: MasterApi, launching: Launching, executor: ExecutorI
   return true
 }
 
-function launchTask(api: MasterApi, launching: Launching, wish: TaskInfo): void {
+function launchTask(api: MasterApi, launching: Launching, requested: TaskInfo): void {
   const { framework, agent, role } = launching
   const ground: LaunchGround = launching
-  const fault = taskFault(ground, wish)
-  if (fault !== null) return refuseTask(api, launching, wish, 'REASON_TASK_INVALID', fault)
-  const executor = wish.executor && completed(framework, wish.executor, role)
-  const task: TaskInfo = { ...wish, ...(executor ? { executor } : {}), allocationInfo: { role } }
+  const error = taskError(ground, requested)
+  if (error !== null) return refuseTask(api, launching, requested, 'REASON_TASK_INVALID', error)
+  const executor = requested.executor && completed(framework, requested.executor, role)
+  const task: TaskInfo = { ...requested, ...(executor ? { executor } : {}), allocationInfo: { role } }
   take(launching, addResources(resourcesIn(task.resources), executorNeeds(ground, executor)))
   enter(api, launching, task, executor)
   api.send(agent.name, 'RunTaskMessage', {
@@ -183,14 +183,14 @@ function launchGroup(
   operation: Extract<Operation, { readonly type: 'LAUNCH_GROUP' }>,
 ): void {
   const { framework, agent, role } = launching
-  const wishes = operation.taskGroup.tasks
-  const fault = groupFault(launching, operation.executor, wishes)
-  if (fault !== null) {
-    for (const task of wishes) refuseTask(api, launching, task, 'REASON_TASK_GROUP_INVALID', fault)
+  const requestedTasks = operation.taskGroup.tasks
+  const error = groupError(launching, operation.executor, requestedTasks)
+  if (error !== null) {
+    for (const task of requestedTasks) refuseTask(api, launching, task, 'REASON_TASK_GROUP_INVALID', error)
     return
   }
   const executor = completed(framework, operation.executor, role)
-  const tasks = wishes.map((task): TaskInfo => ({ ...task, executor, allocationInfo: { role } }))
+  const tasks = requestedTasks.map((task): TaskInfo => ({ ...task, executor, allocationInfo: { role } }))
   take(launching, executorNeeds(launching, executor))
   for (const task of tasks) take(launching, resourcesIn(task.resources))
   const launchExecutor = enterExecutor(api, launching, executor)

@@ -10,9 +10,9 @@ import type { MasterBooks } from './books.ts'
 import { masterProcess } from './definitions.ts'
 import type { OPERATOR } from './machines/master.ts'
 import { operatorReservation, slaveIdBy, tornDown, unusedOf, volumesToDestroy } from './operator.ts'
-import { quotaFault } from './quota.ts'
-import { staticFault } from './reservations.ts'
-import { roleFault } from './roleNames.ts'
+import { quotaError } from './quota.ts'
+import { staticError } from './reservations.ts'
+import { roleError } from './roleNames.ts'
 
 type Check<A extends ActionName> = (books: MasterBooks, action: ActionOf<A>) => ActionRefusal | null
 
@@ -51,8 +51,8 @@ function reservationRefusal(books: MasterBooks, action: ActionOf<'reserve' | 'un
   const agent = books.agentAt.get(action.agent)
   if (!agent) return refuse('agentNotRegistered', { agent: action.agent })
   if (action.role === '*') return refuse('reserveForStar')
-  const fault = roleFault(action.role)
-  if (fault !== null) return refuseVerbatim(fault)
+  const error = roleError(action.role)
+  if (error !== null) return refuseVerbatim(error)
   const parsed = parseResources(action.resources)
   if (!parsed.ok) return refuseVerbatim(errorText(parsed.error))
   const type = action.do === 'reserve' ? 'RESERVE' : 'UNRESERVE'
@@ -62,7 +62,7 @@ function reservationRefusal(books: MasterBooks, action: ActionOf<'reserve' | 'un
   if (!containsResources(unused, bothSides(operation).from))
     return refuse('tooFewUnusedResources', { agent: action.agent })
   const reserved = addResources(agent.reserved, withoutVolumes(volumes))
-  return refuseVerbatim(staticFault({ name: agent.name, reserved }, operation))
+  return refuseVerbatim(staticError({ name: agent.name, reserved }, operation))
 }
 
 function teardownRefusal(books: MasterBooks, { framework, frameworkId }: ActionOf<'teardown'>): ActionRefusal | null {
@@ -124,7 +124,7 @@ export const MASTER_ACTIONS: ActionTable<(typeof OPERATOR)[number] | 'crashMaste
   reserve: operator(reservationRefusal),
   unreserve: operator(reservationRefusal),
   setWeight: operator(
-    (_, { role, weight }) => refuseVerbatim(roleFault(role)) ?? (weight > 0 ? null : refuse('badWeight')),
+    (_, { role, weight }) => refuseVerbatim(roleError(role)) ?? (weight > 0 ? null : refuse('badWeight')),
   ),
-  setQuota: operator((books, action) => refuseVerbatim(quotaFault(books, action))),
+  setQuota: operator((books, action) => refuseVerbatim(quotaError(books, action))),
 }

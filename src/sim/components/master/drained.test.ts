@@ -133,10 +133,10 @@ describe('a draining agent', () => {
       { atMs: 2000, do: 'drainAgent', agent: 'a1', maxGraceMs: 1000, markGone: true },
     ]
     const { records } = play({ says: launch, actions, untilMs: 3000 })
-    const told = records.flatMap((record) =>
+    const result = records.flatMap((record) =>
       record.type === 'sent' && record.name === 'DrainSlaveMessage' ? [record.body] : [],
     )
-    expect(told).toEqual([
+    expect(result).toEqual([
       { config: { maxGracePeriod: 3_000_000_000, markGone: false } },
       { config: { maxGracePeriod: 1_000_000_000, markGone: true } },
     ])

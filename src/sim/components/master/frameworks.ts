@@ -67,8 +67,8 @@ function addToAllocator(api: MasterApi, framework: FrameworkRecord, active: bool
     if (!agent.used.has(id)) continue
     for (const { role, resources } of usedParts(agent, id)) used.push({ agent: agent.name, role, resources })
   }
-  const wishes = { suppressedRoles: suppressed, ...constrained(constraints) }
-  call(api, 'addFramework', { frameworkId: id, frameworkInfo: info, used, active, ...wishes })
+  const offerSettings = { suppressedRoles: suppressed, ...constrained(constraints) }
+  call(api, 'addFramework', { frameworkId: id, frameworkInfo: info, used, active, ...offerSettings })
 }
 
 /** The framework's constraints for the allocator, omitted if there are none. */
@@ -88,8 +88,8 @@ export function update(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>): 
  */
 export function tellAllocator(api: MasterApi, framework: FrameworkRecord): void {
   const { id, info, suppressed, constraints } = framework
-  const wishes = { suppressedRoles: suppressed, ...constrained(constraints) }
-  call(api, 'updateFramework', { frameworkId: id, frameworkInfo: info, ...wishes })
+  const offerSettings = { suppressedRoles: suppressed, ...constrained(constraints) }
+  call(api, 'updateFramework', { frameworkId: id, frameworkInfo: info, ...offerSettings })
   for (const offer of offersOf(api.books, framework))
     if (!info.roles.includes(offer.role)) endOffer(api, offer, { type: 'rescind' })
 }

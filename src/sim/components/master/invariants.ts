@@ -29,13 +29,13 @@ function usedOn(agent: AgentRecord): Resources {
 }
 
 /** Checks that offers, tasks and executors together hold at most the agent's total. */
-function heldFault(agent: AgentRecord): string | null {
+function heldError(agent: AgentRecord): string | null {
   const held = addResources(offeredOn(agent), usedOn(agent))
   const isRight = containsResources(agent.total, held)
   return isRight ? null : `${agent.name} has ${resourceText(agent.total)}, of which ${resourceText(held)} is held`
 }
 
-function usedFault(agent: AgentRecord): string | null {
+function usedError(agent: AgentRecord): string | null {
   let sum = NO_RESOURCES
   for (const task of agent.tasks.values()) if (task.held) sum = addResources(sum, task.resources)
   for (const executors of agent.executors.values())
@@ -50,8 +50,8 @@ const RESOURCES: Invariant = {
     const books = booksOf(view)
     if (!books) return null
     for (const agent of books.agents.values()) {
-      const fault = heldFault(agent) ?? usedFault(agent)
-      if (fault !== null) return fault
+      const error = heldError(agent) ?? usedError(agent)
+      if (error !== null) return error
     }
     return null
   },
@@ -62,7 +62,7 @@ function isSettled(master: MasterBooks, allocator: AllocatorBooks): boolean {
   return master.callsToAllocator === allocator.callsHandled && allocator.callbacksToMaster === master.callbacksHandled
 }
 
-function allocatorFault(allocator: AllocatorBooks, agent: AgentRecord): string | null {
+function allocatorError(allocator: AllocatorBooks, agent: AgentRecord): string | null {
   const usage = agentUsage(allocator.state, agent.name)
   const launched = usage.held.reduce((sum, row) => addResources(sum, row.launched), NO_RESOURCES)
   const offered = usage.held.reduce((sum, row) => addResources(sum, row.offered), NO_RESOURCES)
@@ -84,8 +84,8 @@ const SAME_SUMS: Invariant = {
     const allocator = view.booksOf('allocator') as AllocatorBooks | null
     if (!master || !allocator || !isSettled(master, allocator)) return null
     for (const agent of master.agents.values()) {
-      const fault = allocatorFault(allocator, agent)
-      if (fault !== null) return fault
+      const error = allocatorError(allocator, agent)
+      if (error !== null) return error
     }
     return null
   },
@@ -122,14 +122,14 @@ const FILTERS: Invariant = {
     const books = view.booksOf('allocator') as AllocatorBooks | null
     if (!books || books.last.at !== view.now) return null
     for (const grant of books.last.grants) {
-      const fault = filterFault(books, grant)
-      if (fault !== null) return fault
+      const error = filterError(books, grant)
+      if (error !== null) return error
     }
     return null
   },
 }
 
-function filterFault(books: AllocatorBooks, { framework, role, agent, resources }: Grant): string | null {
+function filterError(books: AllocatorBooks, { framework, role, agent, resources }: Grant): string | null {
   const own = books.filters.get(framework)
   if (!own) return null
   for (const filter of valuesIn(own)) {

@@ -217,7 +217,7 @@ describe('a task group', () => {
         },
       ],
     }))
-  const told = (executor: object, tasks: readonly object[]) => {
+  const described = (executor: object, tasks: readonly object[]) => {
     const says = [registerAgent(10, 'a1', WITH_DISK), subscribe(100), group(executor, tasks)]
     const { lines, records } = play({ says, untilMs: 200 })
     return [...messagesOf(records), ...after(lines, 110).filter((line) => line.includes('> a1 '))]
@@ -225,10 +225,10 @@ describe('a task group', () => {
 
   it('is launched completely or not at all', () => {
     expect([
-      ...told({}, [{ taskId: 'p' }, { taskId: 'q' }]),
-      ...told({}, [{ taskId: 'p' }, { taskId: 'q', resources: 'cpus:3;mem:64' }]),
-      ...told({ resources: 'cpus:0.1;mem:32' }, [{ taskId: 'p' }]),
-      ...told({}, [{ taskId: 'p', container: { type: 'DOCKER', image: 'i' } }]),
+      ...described({}, [{ taskId: 'p' }, { taskId: 'q' }]),
+      ...described({}, [{ taskId: 'p' }, { taskId: 'q', resources: 'cpus:3;mem:64' }]),
+      ...described({ resources: 'cpus:0.1;mem:32' }, [{ taskId: 'p' }]),
+      ...described({}, [{ taskId: 'p', container: { type: 'DOCKER', image: 'i' } }]),
     ]).toMatchInlineSnapshot(`
       [
         "111 master > a1 RunTaskGroupMessage",

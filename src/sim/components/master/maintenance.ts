@@ -97,11 +97,11 @@ function remove(api: MasterApi, record: InverseOfferRecord): void {
   api.cancel(timerOf(record))
 }
 
-function rescind(api: MasterApi, record: InverseOfferRecord, told: boolean): void {
+function rescind(api: MasterApi, record: InverseOfferRecord, notify: boolean): void {
   const { framework, agent } = record
   if (agent.registered) call(api, 'updateInverseOffer', { frameworkId: framework.id, agent: agent.name })
   remove(api, record)
-  if (told && framework.pid !== '') tellInverseRescind(api, framework, record.id)
+  if (notify && framework.pid !== '') tellInverseRescind(api, framework, record.id)
 }
 
 export function inverseOfferTimeout(api: MasterApi, event: SimEvent): void {
@@ -113,9 +113,10 @@ export function rescindInverseOn(api: MasterApi, agent: AgentRecord): void {
   for (const record of api.books.inverseOffers.values()) if (record.agent === agent) rescind(api, record, true)
 }
 
-/** `told`: whether the framework is notified. */
-export function removeInverseOf(api: MasterApi, framework: FrameworkRecord, told: boolean): void {
-  for (const record of api.books.inverseOffers.values()) if (record.framework === framework) rescind(api, record, told)
+/** `notify`: whether the framework is notified. */
+export function removeInverseOf(api: MasterApi, framework: FrameworkRecord, notify: boolean): void {
+  for (const record of api.books.inverseOffers.values())
+    if (record.framework === framework) rescind(api, record, notify)
 }
 
 type Answer = Received<'master', 'ACCEPT_INVERSE_OFFERS' | 'DECLINE_INVERSE_OFFERS'>

@@ -24,7 +24,7 @@ import { endOffer } from './offers.ts'
 import { rescindForQuota } from './quotaOffers.ts'
 import { apply } from './registrar.ts'
 import type { RegistryOperation } from './registry.ts'
-import { reserveOn, staticFault } from './reservations.ts'
+import { reserveOn, staticError } from './reservations.ts'
 import { drainConfig } from './reregister.ts'
 import { checkDrained, forgetUnreachable } from './tasks.ts'
 
@@ -127,9 +127,12 @@ function stepBy(api: MasterApi, slaveId: string, event: SimEvent): void {
   stepAgent(api, api.books.names.get(slaveId) ?? '', slaveId, event)
 }
 
-function drain(api: MasterApi, { slaveId, drain: wish }: Extract<RegistryOperation, { readonly kind: 'drain' }>): void {
+function drain(
+  api: MasterApi,
+  { slaveId, drain: request }: Extract<RegistryOperation, { readonly kind: 'drain' }>,
+): void {
   const { books } = api
-  books.draining.set(slaveId, { name: books.names.get(slaveId) ?? '', ...wish })
+  books.draining.set(slaveId, { name: books.names.get(slaveId) ?? '', ...request })
   stepBy(api, slaveId, { type: 'drain' })
 }
 
@@ -142,18 +145,18 @@ export function deactivate(api: MasterApi): void {
 
 export function startDraining(api: MasterApi): void {
   const agent = recordOf(api)
-  const wish = api.books.draining.get(agent.id)
-  if (!wish) return
-  api.send(agent.name, 'DrainSlaveMessage', { config: drainConfig(wish) })
+  const request = api.books.draining.get(agent.id)
+  if (!request) return
+  api.send(agent.name, 'DrainSlaveMessage', { config: drainConfig(request) })
   checkDrained(api, agent)
 }
 
 export function finishDraining(api: MasterApi): void {
   const agent = recordOf(api)
-  const wish = api.books.draining.get(agent.id)
-  if (!wish) return
-  wish.state = 'DRAINED'
-  const { maxGraceMs, markGone } = wish
+  const request = api.books.draining.get(agent.id)
+  if (!request) return
+  request.state = 'DRAINED'
+  const { maxGraceMs, markGone } = request
   const drained = { maxGraceMs, markGone, state: 'DRAINED' as const }
   if (!markGone) apply(api, { kind: 'drain', key: keyOf(api), slaveId: agent.id, drain: drained })
 }
@@ -190,7 +193,7 @@ function changeReservation(api: MasterApi, event: SimEvent, type: Reservation['t
   const volumes = volumesToDestroy(agent, keys)
   if (volumes.length > 0) convertFree(api, agent, { type: 'DESTROY', volumes: resourceText(volumes) })
   const operation = operatorReservation(agent, type, keys)
-  if (containsResources(unusedOf(agent), bothSides(operation).from) && staticFault(agent, operation) === null)
+  if (containsResources(unusedOf(agent), bothSides(operation).from) && staticError(agent, operation) === null)
     convertFree(api, agent, operation)
 }
 

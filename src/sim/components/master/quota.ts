@@ -5,7 +5,7 @@ import { parseQuantities, type Quantities } from '../../allocator/quantities.ts'
 import { resourcesIn } from '../resourceText.ts'
 import type { MasterBooks } from './books.ts'
 import { usedParts } from './holdings.ts'
-import { roleFault } from './roleNames.ts'
+import { roleError } from './roleNames.ts'
 
 interface QuotaRequest {
   readonly role: string
@@ -15,20 +15,20 @@ interface QuotaRequest {
 }
 
 /** Returns the reason why a quota cannot be set, or null. `force` skips the checks against the cluster. */
-export function quotaFault(books: MasterBooks, wish: QuotaRequest): string | null {
-  const fault = roleFault(wish.role)
-  if (fault !== null) return fault
-  if (wish.role.includes('/')) return 'quota is for top-level roles only'
-  const guarantees = parseQuantities(wish.guarantees)
+export function quotaError(books: MasterBooks, request: QuotaRequest): string | null {
+  const error = roleError(request.role)
+  if (error !== null) return error
+  if (request.role.includes('/')) return 'quota is for top-level roles only'
+  const guarantees = parseQuantities(request.guarantees)
   if (!guarantees.ok) return errorText(guarantees.error)
-  const limits = parseQuantities(wish.limits)
+  const limits = parseQuantities(request.limits)
   if (!limits.ok) return errorText(limits.error)
-  const invalid = aboveFault(guarantees.value, limits.value)
-  if (invalid !== null || wish.force === true) return invalid
-  return capacityFault(books, wish.role, guarantees.value) ?? consumptionFault(books, wish.role, limits.value)
+  const invalid = aboveError(guarantees.value, limits.value)
+  if (invalid !== null || request.force === true) return invalid
+  return capacityError(books, request.role, guarantees.value) ?? consumptionError(books, request.role, limits.value)
 }
 
-function aboveFault(guarantees: Quantities, limits: Quantities): string | null {
+function aboveError(guarantees: Quantities, limits: Quantities): string | null {
   for (const [name, amount] of guarantees)
     if (amount > (limits.get(name) ?? Number.POSITIVE_INFINITY)) return `the guarantee of ${name} is above its limit`
   return null
@@ -39,7 +39,7 @@ function add(sums: Map<string, number>, amounts: Iterable<readonly [string, numb
 }
 
 /** Checks that all guarantees together fit the registered agents. */
-function capacityFault(books: MasterBooks, role: string, guarantees: Quantities): string | null {
+function capacityError(books: MasterBooks, role: string, guarantees: Quantities): string | null {
   const total = new Map<string, number>()
   for (const agent of books.agents.values()) add(total, quantities(agent.total))
   const wanted = new Map(guarantees)
@@ -72,7 +72,7 @@ export function consumedQuota(books: MasterBooks, role: string): Map<string, num
   return consumed
 }
 
-function consumptionFault(books: MasterBooks, role: string, limits: Quantities): string | null {
+function consumptionError(books: MasterBooks, role: string, limits: Quantities): string | null {
   const consumed = consumedQuota(books, role)
   for (const [name, limit] of limits)
     if ((consumed.get(name) ?? 0) > limit)

@@ -52,7 +52,7 @@ export interface Registry {
  * `key`: short name of the agent's machine, which gets the event `written` when the operation is written. Absent: the
  * master gets `settled`.
  */
-interface Of<K extends string> {
+interface OfKind<K extends string> {
   readonly kind: K
   readonly key?: string
   /** Additional properties of the event `written`. */
@@ -60,18 +60,22 @@ interface Of<K extends string> {
 }
 
 type AgentOperation =
-  | (Of<'admit' | 'markReachable' | 'updateSlave'> & { readonly slaveId: string; readonly agent: RegistryAgent })
-  | (Of<'markUnreachable' | 'markGone'> & { readonly slaveId: string; readonly name: string; readonly atMs: number })
-  | (Of<'remove'> & { readonly slaveId: string })
+  | (OfKind<'admit' | 'markReachable' | 'updateSlave'> & { readonly slaveId: string; readonly agent: RegistryAgent })
+  | (OfKind<'markUnreachable' | 'markGone'> & {
+      readonly slaveId: string
+      readonly name: string
+      readonly atMs: number
+    })
+  | (OfKind<'remove'> & { readonly slaveId: string })
 
 type SettingOperation =
-  | (Of<'deactivate' | 'reactivate'> & { readonly slaveId: string })
-  | (Of<'drain'> & { readonly slaveId: string; readonly drain: RegistryDrain })
+  | (OfKind<'deactivate' | 'reactivate'> & { readonly slaveId: string })
+  | (OfKind<'drain'> & { readonly slaveId: string; readonly drain: RegistryDrain })
   /** Null removes the machine from the schedule. */
-  | (Of<'machine'> & { readonly agent: string; readonly machine: MachineRecord | null })
-  | (Of<'weight'> & { readonly role: string; readonly weight: number })
-  | (Of<'quota'> & { readonly role: string; readonly quota: QuotaRecord })
-  | (Of<'prune'> & { readonly slaveIds: readonly string[] })
+  | (OfKind<'machine'> & { readonly agent: string; readonly machine: MachineRecord | null })
+  | (OfKind<'weight'> & { readonly role: string; readonly weight: number })
+  | (OfKind<'quota'> & { readonly role: string; readonly quota: QuotaRecord })
+  | (OfKind<'prune'> & { readonly slaveIds: readonly string[] })
 
 export type RegistryOperation = AgentOperation | SettingOperation
 

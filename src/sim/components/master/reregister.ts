@@ -94,28 +94,28 @@ export function readmit(
   books.removed.delete(slaveId)
   const agent = register(api, name, body)
   agent.reregisteredAt = api.now
-  const strange = strangersOf(api, body)
+  const unknown = unknownFrameworksOf(api, body)
   takeOver(api, agent, body, reason)
   forgetUnreachable(api, slaveId)
   tellAllocator(api, agent)
   tellDrain(api, agent)
   tellReregistered(api, agent, [])
   for (const { id } of body.frameworks) endFinished(api, agent, id)
-  tellFrameworksOf(api, agent, body, strange)
+  tellFrameworksOf(api, agent, body, unknown)
   watchAgent(api, agent)
 }
 
-type Strangers = ReadonlyMap<string, FrameworkRecord>
+type UnknownFrameworks = ReadonlyMap<string, FrameworkRecord>
 
 /** Creates records of reported frameworks that are neither known nor completed. */
-function strangersOf(api: MasterApi, body: Reregister): Strangers {
+function unknownFrameworksOf(api: MasterApi, body: Reregister): UnknownFrameworks {
   const { books } = api
-  const strange = new Map<string, FrameworkRecord>()
+  const unknown = new Map<string, FrameworkRecord>()
   for (const info of body.frameworks) {
     const id = info.id ?? ''
-    if (!books.frameworks.has(id) && !books.completedFrameworks.has(id)) strange.set(id, addRecord(api, id, info))
+    if (!books.frameworks.has(id) && !books.completedFrameworks.has(id)) unknown.set(id, addRecord(api, id, info))
   }
-  return strange
+  return unknown
 }
 
 /**
@@ -164,8 +164,8 @@ function tellReturned(api: MasterApi, { tasks }: Reregister, wasUnreachable: boo
   for (const { taskId, slaveId, executorId, state, frameworkId, statuses } of tasks) {
     const framework = api.books.frameworks.get(frameworkId)
     const message = wasUnreachable ? 'Unreachable agent re-reregistered' : 'Unknown agent reregistered'
-    const told = { taskId, slaveId, executorId, state, reason: REREGISTERED, message, ...healthIn(statuses) }
-    if (framework) tellMade(api, framework, told)
+    const fields = { taskId, slaveId, executorId, state, reason: REREGISTERED, message, ...healthIn(statuses) }
+    if (framework) tellMade(api, framework, fields)
   }
 }
 
@@ -200,12 +200,12 @@ export function drainConfig(drain: { readonly maxGraceMs: number | null; readonl
  * Sends the frameworks' data to the agent, which answers with its pending updates. Frameworks that only the agent knew
  * are omitted.
  */
-function tellFrameworksOf(api: MasterApi, agent: AgentRecord, body: Reregister, strange: Strangers): void {
+function tellFrameworksOf(api: MasterApi, agent: AgentRecord, body: Reregister, unknown: UnknownFrameworks): void {
   for (const { id = '' } of body.frameworks) {
-    const stranger = strange.get(id)
-    if (stranger) api.step(frameworkMachine(stranger), { type: 'recover' })
+    const unknownFramework = unknown.get(id)
+    if (unknownFramework) api.step(frameworkMachine(unknownFramework), { type: 'recover' })
     const framework = api.books.frameworks.get(id)
-    if (!framework || stranger) continue
+    if (!framework || unknownFramework) continue
     const pid = framework.v1 ? '' : framework.pid
     api.send(agent.name, 'UpdateFrameworkMessage', { frameworkId: id, pid, frameworkInfo: framework.info })
   }
@@ -231,7 +231,7 @@ export function tellBack(api: MasterApi, event: Received<'master', 'ReregisterSl
   const { body } = event
   const agent = recordOf(api)
   tellDrain(api, agent)
-  tellFrameworksOf(api, agent, body, strangersOf(api, body))
+  tellFrameworksOf(api, agent, body, unknownFrameworksOf(api, body))
 }
 
 /** Applies a changed SlaveInfo: writes it to the registry and updates the allocator. */

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import type { VolumeOperation } from '../operations.ts'
 import { resourcesIn } from '../resourceText.ts'
-import { conversionFault } from './reservations.ts'
+import { conversionError } from './reservations.ts'
 
 const RESERVED = 'disk(prod):200;disk(prod)[data:path]:100;disk(dev):300'
 
 function faultOf(type: VolumeOperation['type'], volumes: string, remaining = RESERVED): string | null {
   const site = { agent: { name: 'a1', reserved: resourcesIn(RESERVED) }, remaining: resourcesIn(remaining) }
-  return conversionFault(site as unknown as Parameters<typeof conversionFault>[0], { type, volumes })
+  return conversionError(site as unknown as Parameters<typeof conversionError>[0], { type, volumes })
 }
 
 describe('a persistent volume', () => {
@@ -22,9 +22,9 @@ describe('a persistent volume', () => {
   })
 
   it('has a unique id for its role and agent, offered or not', () => {
-    const fault = 'A persistence id is not unique'
-    expect(faultOf('CREATE', 'disk(prod)[data:other]:10')).toBe(fault)
-    expect(faultOf('CREATE', 'disk(prod)[data:path]:10', 'disk(prod):200')).toBe(fault)
+    const error = 'A persistence id is not unique'
+    expect(faultOf('CREATE', 'disk(prod)[data:other]:10')).toBe(error)
+    expect(faultOf('CREATE', 'disk(prod)[data:path]:10', 'disk(prod):200')).toBe(error)
     expect(faultOf('CREATE', 'disk(dev)[data:path]:10')).toBe(null)
   })
 

@@ -9,7 +9,7 @@ import type { AgentRecord, FrameworkRecord, MasterApi } from './books.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { call } from './calls.ts'
 import { reporterOf } from './callers.ts'
-import { roleFault } from './roleNames.ts'
+import { roleError } from './roleNames.ts'
 
 /** Framework, agent and remaining resources for an operation of an ACCEPT. */
 interface Site {
@@ -22,12 +22,12 @@ interface Site {
 /**
  * Returns the reason why a framework's operation is invalid, or null. An invalid operation is ignored without an error.
  */
-export function conversionFault(at: Site, operation: Conversion): string | null {
-  return 'volumes' in operation ? volumeFault(at, operation) : reservationFault(at, operation)
+export function conversionError(at: Site, operation: Conversion): string | null {
+  return 'volumes' in operation ? volumeError(at, operation) : reservationError(at, operation)
 }
 
 /** Source: validation.cpp, resource::validatePersistentVolume, operation::validate. */
-function volumeFault({ agent, remaining }: Site, operation: VolumeOperation): string | null {
+function volumeError({ agent, remaining }: Site, operation: VolumeOperation): string | null {
   const volumes = resourcesIn(operation.volumes)
   if (volumes.length === 0) return 'No volumes are named'
   if (volumes.some(({ volume }) => volume === undefined)) return 'A volume must be a disk with a persistence id'
@@ -53,24 +53,24 @@ function persistenceId(volume: string): string {
   return volume.slice(0, volume.indexOf(':'))
 }
 
-function reservationFault({ framework, agent, role, remaining }: Site, operation: Reservation): string | null {
+function reservationError({ framework, agent, role, remaining }: Site, operation: Reservation): string | null {
   if (operation.role === '*') return "A reservation must not be for role '*'"
-  const fault = roleFault(operation.role)
-  if (fault !== null) return fault
+  const error = roleError(operation.role)
+  if (error !== null) return error
   if (operation.type === 'RESERVE' && operation.role !== role)
     return `The resources are allocated to role '${role}', not to '${operation.role}'`
   if (operation.type === 'RESERVE' && !framework.info.roles.includes(role))
     return `The framework is not subscribed to role '${role}'`
   const { from } = bothSides(operation)
   if (!containsResources(remaining, from)) return 'The offer does not contain the resources'
-  return staticFault(agent, operation)
+  return staticError(agent, operation)
 }
 
 /**
  * Static reservations of an agent, which it was started with, cannot be changed. Source: validation.cpp,
  * operation::validate.
  */
-export function staticFault(agent: Pick<AgentRecord, 'name' | 'reserved'>, operation: Reservation): string | null {
+export function staticError(agent: Pick<AgentRecord, 'name' | 'reserved'>, operation: Reservation): string | null {
   if (operation.type === 'RESERVE' || containsResources(agent.reserved, bothSides(operation).from)) return null
   return `${agent.name} was started with this reservation: it is static`
 }

@@ -92,12 +92,12 @@ describe('an agent unknown to this master', () => {
       reregisterAgent(3000, 'a1', reports()),
     ]
     const { records } = play({ says, untilMs: 4000 })
-    const told = records.flatMap((record) =>
+    const result = records.flatMap((record) =>
       record.type === 'sent' && record.name === 'StatusUpdateMessage'
         ? [(record.body as { update: { status: { message: string } } }).update.status.message]
         : [],
     )
-    expect(told).toEqual(['Agent a1 removed: the agent unregistered', 'Unknown agent reregistered'])
+    expect(result).toEqual(['Agent a1 removed: the agent unregistered', 'Unknown agent reregistered'])
   })
 })
 
@@ -246,12 +246,12 @@ describe('an agent that does not re-register after its link broke', () => {
       record.type === 'state' && record.to === 'unreachable' ? [`${record.of} ${Math.round(record.at / 1000)} s`] : [],
     )
     expect(lost).toEqual(['master/agent:a2 602 s', 'master/agent:a1 612 s'])
-    const told = records.flatMap((record) =>
+    const result = records.flatMap((record) =>
       record.type === 'sent' && record.name === 'StatusUpdateMessage'
         ? [(record.body as { update: { status: { message: string } } }).update.status.message]
         : [],
     )
-    expect(told).toEqual(['agent did not reregister within 10mins after disconnecting'])
+    expect(result).toEqual(['agent did not reregister within 10mins after disconnecting'])
   })
 })
 

@@ -1,7 +1,7 @@
 /** Validates role names. Source: roles.cpp, validate. */
 
 /** Returns the error in a role's name, or null. */
-export function roleFault(role: string): string | null {
+export function roleError(role: string): string | null {
   if (role === '*') return null
   if (role === '') return 'Role names cannot be the empty string'
   if (role.startsWith('/')) return `Role '${role}' cannot start with a slash`

@@ -13,7 +13,7 @@ import { isAgentConnected, isPartitionAware } from './lookUp.ts'
 import { call } from './calls.ts'
 import { type Call, callerOf } from './callers.ts'
 import { tellAllocator } from './frameworks.ts'
-import { infoFault, principalFault, wishesFault } from './subscribe.ts'
+import { infoError, principalError, offerSettingsError } from './subscribe.ts'
 import { tellError } from './tell.ts'
 import { type MadeStatus, tellMade } from './updates.ts'
 
@@ -162,14 +162,14 @@ export function UPDATE_FRAMEWORK(api: MasterApi, event: Received<'master', 'UPDA
   const framework = callerOf(api, event)
   if (!framework) return
   const body = event.body
-  const { frameworkInfo: wished, suppressedRoles, offerConstraints = null } = body
-  const fault = updateFault(api, framework, body)
-  if (fault !== null)
+  const { frameworkInfo: requested, suppressedRoles, offerConstraints = null } = body
+  const error = updateError(api, framework, body)
+  if (error !== null)
     return framework.v1
-      ? api.send(framework.pid, '400', { message: fault })
-      : tellError(api, framework.pid, false, fault)
-  const changed = !sameJson({ ...wished, id: framework.id }, framework.info)
-  framework.info = { ...wished, id: framework.id }
+      ? api.send(framework.pid, '400', { message: error })
+      : tellError(api, framework.pid, false, error)
+  const changed = !sameJson({ ...requested, id: framework.id }, framework.info)
+  framework.info = { ...requested, id: framework.id }
   framework.suppressed = suppressedRoles
   framework.constraints = offerConstraints
   tellAllocator(api, framework)
@@ -177,26 +177,26 @@ export function UPDATE_FRAMEWORK(api: MasterApi, event: Received<'master', 'UPDA
   if (framework.v1) api.send(framework.pid, '200', {})
 }
 
-function updateFault(
+function updateError(
   api: MasterApi,
   framework: FrameworkRecord,
   body: Pick<MessageBodies['SUBSCRIBE'], 'frameworkInfo' | 'suppressedRoles' | 'offerConstraints'>,
 ): string | null {
-  const wished = { ...body.frameworkInfo, id: framework.id }
-  const invalid = infoFault(api, wished)
+  const requested = { ...body.frameworkInfo, id: framework.id }
+  const invalid = infoError(api, requested)
   if (invalid !== null) return `Supplied FrameworkInfo is not valid: ${invalid}`
-  const changed = principalFault(api, wished) ?? immutableFault(framework.info, wished)
+  const changed = principalError(api, requested) ?? immutableError(framework.info, requested)
   if (changed !== null) return `FrameworkInfo update is not valid: ${changed}`
-  const wish = wishesFault(body)
-  return wish === null ? null : `'UpdateFramework' call is not valid: ${wish}`
+  const settingsError = offerSettingsError(body)
+  return settingsError === null ? null : `'UpdateFramework' call is not valid: ${settingsError}`
 }
 
 /** Source: validation.cpp, framework::validateUpdate. */
-function immutableFault(info: FrameworkInfo, wished: FrameworkInfo): string | null {
-  if (wished.user !== info.user)
-    return `Updating 'FrameworkInfo.user' is unsupported; attempted to update from '${info.user}' to '${wished.user}'`
-  if (wished.checkpoint !== info.checkpoint)
-    return `Updating 'FrameworkInfo.checkpoint' is unsupported; attempted to update from '${info.checkpoint}' to '${wished.checkpoint}'`
+function immutableError(info: FrameworkInfo, requested: FrameworkInfo): string | null {
+  if (requested.user !== info.user)
+    return `Updating 'FrameworkInfo.user' is unsupported; attempted to update from '${info.user}' to '${requested.user}'`
+  if (requested.checkpoint !== info.checkpoint)
+    return `Updating 'FrameworkInfo.checkpoint' is unsupported; attempted to update from '${info.checkpoint}' to '${requested.checkpoint}'`
   return null
 }
 

@@ -10,9 +10,9 @@ import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { type FrameworkRecord, type MasterApi } from './books.ts'
 import { frameworkMachine, freeKey, isConnected } from './lookUp.ts'
-import { roleFault } from './roleNames.ts'
+import { roleError } from './roleNames.ts'
 import { tellError, tellRegistered } from './tell.ts'
-import { idFault } from './validate.ts'
+import { idError } from './validate.ts'
 
 /** Largest int64 in nanoseconds, in seconds. */
 const LONGEST_TIMEOUT_S = 9_223_372_036.85
@@ -21,10 +21,10 @@ export function SUBSCRIBE(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>
   const body = event.body
   const from = event.from ?? ''
   const v1 = body.force === undefined
-  const fault = subscribeFault(api, body)
+  const error = subscribeError(api, body)
   // The error is found after parsing, so the stream is opened, gets the error and is closed.
-  if (fault !== null && v1) api.send(from, '200', {})
-  if (fault !== null) return tellError(api, from, v1, fault)
+  if (error !== null && v1) api.send(from, '200', {})
+  if (error !== null) return tellError(api, from, v1, error)
   const id = body.frameworkInfo.id ?? ''
   if (id === '') subscribeNew(api, event, body, v1)
   else subscribeAgain(api, id, event, body, v1)
@@ -53,8 +53,8 @@ function recover(api: MasterApi, id: string, info: FrameworkInfo): FrameworkReco
 }
 
 /** Keeps the old user and checkpoint, which cannot be changed. Source: validation.cpp, preserveImmutableFields. */
-function preserved(before: FrameworkInfo, wished: FrameworkInfo): FrameworkInfo {
-  return { ...wished, user: before.user, checkpoint: before.checkpoint }
+function preserved(before: FrameworkInfo, requested: FrameworkInfo): FrameworkInfo {
+  return { ...requested, user: before.user, checkpoint: before.checkpoint }
 }
 
 /** Subscribes a framework without an id: a new one, or one that repeats SUBSCRIBE because the answer was lost. */
@@ -114,20 +114,20 @@ function step(
 }
 
 /** Returns the first error in a subscription as a message for the scheduler, or null. */
-function subscribeFault(api: MasterApi, body: SubscribeOptions): string | null {
-  return infoFault(api, body.frameworkInfo) ?? wishesFault(body) ?? principalFault(api, body.frameworkInfo)
+function subscribeError(api: MasterApi, body: SubscribeOptions): string | null {
+  return infoError(api, body.frameworkInfo) ?? offerSettingsError(body) ?? principalError(api, body.frameworkInfo)
 }
 
 /** Source: master.cpp, validateFramework; validation.cpp, framework::validate. */
-export function infoFault(api: MasterApi, { id = '', roles, failoverTimeout }: FrameworkInfo): string | null {
+export function infoError(api: MasterApi, { id = '', roles, failoverTimeout }: FrameworkInfo): string | null {
   const repeated = roles.filter((role, at) => roles.indexOf(role) < at)
   if (repeated.length > 0) return `'FrameworkInfo.roles' contains duplicate items: ${setText(repeated)}`
   for (const role of roles) {
-    const fault = roleFault(role)
-    if (fault !== null) return `'FrameworkInfo.roles' contains invalid role: ${fault}`
+    const error = roleError(role)
+    if (error !== null) return `'FrameworkInfo.roles' contains invalid role: ${error}`
   }
-  const fault = id === '' ? null : idFault(id)
-  if (fault !== null) return fault
+  const error = id === '' ? null : idError(id)
+  if (error !== null) return error
   if (!(failoverTimeout <= LONGEST_TIMEOUT_S)) return `The framework failover_timeout (${failoverTimeout}) is invalid`
   return api.books.completedFrameworks.has(id) ? 'Framework has been removed' : null
 }
@@ -140,30 +140,30 @@ function setText(words: Iterable<string>): string {
 type SubscribeOptions = Pick<MessageBodies['SUBSCRIBE'], 'frameworkInfo' | 'suppressedRoles' | 'offerConstraints'>
 
 /** Source: master.cpp, createAllocatorFrameworkOptions. */
-export function wishesFault({
+export function offerSettingsError({
   frameworkInfo,
   suppressedRoles,
   offerConstraints = {},
 }: SubscribeOptions): string | null {
   const { roles } = frameworkInfo
-  const strange = suppressedRoles.filter((role) => !roles.includes(role))
-  if (strange.length > 0) return `Suppressed roles ${setText(strange)} are not contained in the set of roles`
+  const unknown = suppressedRoles.filter((role) => !roles.includes(role))
+  if (unknown.length > 0) return `Suppressed roles ${setText(unknown)} are not contained in the set of roles`
   const other = Object.keys(offerConstraints).find((role) => !roles.includes(role))
   if (other !== undefined)
     return `Offer constraints specify \`role_constraints\` for a role '${other}'not contained in the set of roles`
-  const fault = constraintFault(offerConstraints)
-  return fault === null ? null : `Offer constraints are not valid: ${fault}`
+  const error = constraintError(offerConstraints)
+  return error === null ? null : `Offer constraints are not valid: ${error}`
 }
 
 /** Source: validation.cpp, framework::validateUpdate. */
-export function principalFault({ books }: MasterApi, { id = '', principal }: FrameworkInfo): string | null {
+export function principalError({ books }: MasterApi, { id = '', principal }: FrameworkInfo): string | null {
   const before = books.frameworks.get(id)
   return before && before.info.principal !== principal ? "Changing framework's principal is not allowed." : null
 }
 
 /** The message about the expression itself is ours; Mesos quotes RE2. Source: offer_constraints_filter.cpp, create. */
-function constraintFault(told: OfferConstraints): string | null {
-  for (const [role, groups] of Object.entries(told))
+function constraintError(given: OfferConstraints): string | null {
+  for (const [role, groups] of Object.entries(given))
     for (const { predicate, value = '' } of groups.flat()) {
       if (predicate !== 'textMatches' && predicate !== 'textNotMatches') continue
       const pattern = compilePattern(value)

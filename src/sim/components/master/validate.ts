@@ -32,16 +32,16 @@ const LONGEST_ID = 255
 
 type Check = () => string | null
 
-function firstFault(checks: readonly Check[]): string | null {
+function firstError(checks: readonly Check[]): string | null {
   for (const check of checks) {
-    const fault = check()
-    if (fault !== null) return fault
+    const error = check()
+    if (error !== null) return error
   }
   return null
 }
 
 /** Source: common/validation.cpp, validateID. */
-export function idFault(id: string): string | null {
+export function idError(id: string): string | null {
   if (id === '') return 'ID must not be empty'
   if (id.length > LONGEST_ID) return `ID must not be greater than ${LONGEST_ID} characters`
   if (id === '.' || id === '..') return `'${id}' is disallowed`
@@ -50,36 +50,36 @@ export function idFault(id: string): string | null {
 }
 
 /** Returns the error in a task of a LAUNCH, or null. */
-export function taskFault(ground: LaunchGround, task: TaskInfo): string | null {
-  return firstFault([
+export function taskError(ground: LaunchGround, task: TaskInfo): string | null {
+  return firstError([
     ...commonChecks(ground, task),
-    () => kindFault(task),
-    () => (task.executor ? customFault(ground, task.executor) : null),
-    () => roomFault(ground, task),
+    () => kindError(task),
+    () => (task.executor ? customError(ground, task.executor) : null),
+    () => roomError(ground, task),
   ])
 }
 
 function commonChecks({ framework, agent }: LaunchGround, task: TaskInfo): readonly Check[] {
   return [
-    () => idFault(task.taskId),
+    () => idError(task.taskId),
     () => (framework.tasks.has(task.taskId) ? `Task has duplicate ID: ${task.taskId}` : null),
     () => (framework.unreachable.has(task.taskId) ? `Task reuses the ID of an unreachable task: ${task.taskId}` : null),
     () =>
       task.slaveId === agent.id ? null : `Task uses invalid agent ${task.slaveId} while agent ${agent.id} is expected`,
     () => ((task.killPolicy?.gracePeriod ?? 0) < 0 ? "Task's 'kill_policy.grace_period' must be non-negative" : null),
     () => ((task.maxCompletionTime ?? 0) < 0 ? "Task's `max_completion_time` must be non-negative" : null),
-    () => prefixed('Task uses invalid health check: ', task.healthCheck && healthFault(task.healthCheck)),
-    () => resourcesFault(resourcesIn(task.resources)),
-    () => prefixed("Task's `ContainerInfo` is invalid: ", task.container && containerFault(task.container)),
+    () => prefixed('Task uses invalid health check: ', task.healthCheck && healthError(task.healthCheck)),
+    () => resourcesError(resourcesIn(task.resources)),
+    () => prefixed("Task's `ContainerInfo` is invalid: ", task.container && containerError(task.container)),
   ]
 }
 
-function prefixed(prefix: string, fault: string | null | undefined): string | null {
-  return fault ? prefix + fault : null
+function prefixed(prefix: string, error: string | null | undefined): string | null {
+  return error ? prefix + error : null
 }
 
 /** Source: common/validation.cpp, validateHealthCheck. */
-function healthFault(check: HealthCheckInfo): string | null {
+function healthError(check: HealthCheckInfo): string | null {
   const { delaySeconds, gracePeriodSeconds, intervalSeconds, timeoutSeconds } = check
   const times = [
     ['delay_seconds', delaySeconds],
@@ -91,7 +91,7 @@ function healthFault(check: HealthCheckInfo): string | null {
   return wrong ? `Expecting '${wrong[0]}' to be non-negative` : null
 }
 
-function resourcesFault(resources: Resources): string | null {
+function resourcesError(resources: Resources): string | null {
   if (resources.length === 0) return 'Task uses no resources'
   const mixed = resources.find((entry) =>
     resources.some((other) => other.name === entry.name && other.revocable !== entry.revocable),
@@ -102,35 +102,35 @@ function resourcesFault(resources: Resources): string | null {
 }
 
 /** Source: common/validation.cpp, validateContainerInfo. */
-function containerFault(container: ContainerInfo): string | null {
+function containerError(container: ContainerInfo): string | null {
   const isBad = container.type === 'DOCKER' && (container.image === undefined || container.image === '')
   return isBad ? "DockerInfo 'docker' is not set for DOCKER typed ContainerInfo" : null
 }
 
-function kindFault(task: TaskInfo): string | null {
+function kindError(task: TaskInfo): string | null {
   const both = task.executor !== undefined && task.command !== undefined
   const none = task.executor === undefined && task.command === undefined
   return both || none ? 'Task should have at least one (but not both) of CommandInfo or ExecutorInfo present' : null
 }
 
 /** Returns the error in the executor of a task, or null. */
-function customFault(ground: LaunchGround, executor: ExecutorInfo): string | null {
-  return firstFault([
-    () => executorFault(ground, executor),
+function customError(ground: LaunchGround, executor: ExecutorInfo): string | null {
+  return firstError([
+    () => executorError(ground, executor),
     () => (executor.type === 'DEFAULT' ? "'ExecutorInfo.type' must be 'CUSTOM'" : null),
     () => (executor.command ? null : "'ExecutorInfo.command' must be set"),
   ])
 }
 
 /** Source: validation.cpp, executor::internal::validate. */
-function executorFault({ framework, agent }: LaunchGround, executor: ExecutorInfo): string | null {
+function executorError({ framework, agent }: LaunchGround, executor: ExecutorInfo): string | null {
   const known = agent.executors.get(framework.id)?.get(executor.executorId)?.info
-  return firstFault([
-    () => typeFault(executor),
-    () => idFault(executor.executorId),
+  return firstError([
+    () => typeError(executor),
+    () => idError(executor.executorId),
     () =>
       (executor.shutdownGracePeriod ?? 0) < 0 ? "ExecutorInfo's 'shutdown_grace_period' must be non-negative" : null,
-    () => frameworkFault(framework, executor),
+    () => frameworkError(framework, executor),
     () =>
       known && !sameExecutor(known, executor)
         ? 'ExecutorInfo is not compatible with existing ExecutorInfo with same ExecutorID.'
@@ -138,12 +138,12 @@ function executorFault({ framework, agent }: LaunchGround, executor: ExecutorInf
   ])
 }
 
-function typeFault({ type, command }: ExecutorInfo): string | null {
+function typeError({ type, command }: ExecutorInfo): string | null {
   if (type === 'DEFAULT' && command) return "'ExecutorInfo.command' must not be set for 'DEFAULT' executor"
   return type === 'CUSTOM' && !command ? "'ExecutorInfo.command' must be set for 'CUSTOM' executor" : null
 }
 
-function frameworkFault(framework: FrameworkRecord, executor: ExecutorInfo): string | null {
+function frameworkError(framework: FrameworkRecord, executor: ExecutorInfo): string | null {
   const { frameworkId } = executor
   return frameworkId === undefined || frameworkId === framework.id
     ? null
@@ -163,12 +163,12 @@ export function executorNeeds({ framework, agent }: LaunchGround, executor: Exec
   return resourcesIn(executor.resources)
 }
 
-function roomFault(ground: LaunchGround, task: TaskInfo): string | null {
+function roomError(ground: LaunchGround, task: TaskInfo): string | null {
   const needs = addResources(resourcesIn(task.resources), executorNeeds(ground, task.executor))
-  return needsFault(ground, needs, 'task and its executor is')
+  return needsError(ground, needs, 'task and its executor is')
 }
 
-function needsFault({ agent, role, remaining }: LaunchGround, needs: Resources, whose: string): string | null {
+function needsError({ agent, role, remaining }: LaunchGround, needs: Resources, whose: string): string | null {
   const text = (resources: Resources): string => allocatedText(resources, role, agent.reserved)
   return containsResources(remaining, needs)
     ? null
@@ -176,32 +176,32 @@ function needsFault({ agent, role, remaining }: LaunchGround, needs: Resources, 
 }
 
 /** Returns the error in a task group, or null. An error refuses the whole group. */
-export function groupFault(ground: LaunchGround, executor: ExecutorInfo, tasks: readonly TaskInfo[]): string | null {
+export function groupError(ground: LaunchGround, executor: ExecutorInfo, tasks: readonly TaskInfo[]): string | null {
   const ids = new Set<string>()
   for (const task of tasks) {
     if (ids.has(task.taskId)) return `Task has duplicate ID: ${task.taskId}`
     ids.add(task.taskId)
-    const fault = firstFault([
+    const error = firstError([
       ...commonChecks(ground, task),
       () => (task.container?.type === 'DOCKER' ? 'Docker ContainerInfo is not supported on the task' : null),
     ])
-    if (fault !== null) return `Task '${task.taskId}' is invalid: ${fault}`
+    if (error !== null) return `Task '${task.taskId}' is invalid: ${error}`
   }
   const sum = tasks.reduce((all, task) => addResources(all, resourcesIn(task.resources)), NO_RESOURCES)
-  return firstFault([
-    () => groupExecutorFault(ground, executor, tasks),
-    () => needsFault(ground, addResources(sum, executorNeeds(ground, executor)), 'task group and its executor are'),
+  return firstError([
+    () => groupExecutorError(ground, executor, tasks),
+    () => needsError(ground, addResources(sum, executorNeeds(ground, executor)), 'task group and its executor are'),
   ])
 }
 
-function groupExecutorFault(ground: LaunchGround, executor: ExecutorInfo, tasks: readonly TaskInfo[]): string | null {
+function groupExecutorError(ground: LaunchGround, executor: ExecutorInfo, tasks: readonly TaskInfo[]): string | null {
   const { executorId } = executor
   const resources = resourcesIn(executor.resources)
   const cpus = scalarMilli(resources, 'cpus')
   const mem = scalarMilli(resources, 'mem')
   const other = tasks.find((task) => task.executor && !sameExecutor(task.executor, executor))
-  return firstFault([
-    () => executorFault(ground, executor),
+  return firstError([
+    () => executorError(ground, executor),
     () => (executor.type === undefined ? "'ExecutorInfo.type' must be set" : null),
     () => (other ? `The \`ExecutorInfo\` of task '${other.taskId}' is different from executor '${executorId}'` : null),
     () => tooLittle(executorId, 'less CPUs', cpus, MIN_CPUS_MILLI, ''),

@@ -182,9 +182,9 @@ function detail(body: unknown): string {
   const { offers, update, status, message, offerId, taskId, task } = body as Record<string, unknown>
   if (Array.isArray(offers))
     return ` ${(offers as Offer[]).map(({ id, hostname, resources }) => `${id.slice(id.lastIndexOf('-') + 1)} ${hostname} ${resources}`).join(' | ')}`
-  const told = (update as { status: MessageBodies['UPDATE']['status'] } | undefined)?.status ?? status
-  if (typeof told === 'object' && told !== null) {
-    const { taskId: id, state, reason, uuid } = told as MessageBodies['UPDATE']['status']
+  const reported = (update as { status: MessageBodies['UPDATE']['status'] } | undefined)?.status ?? status
+  if (typeof reported === 'object' && reported !== null) {
+    const { taskId: id, state, reason, uuid } = reported as MessageBodies['UPDATE']['status']
     return ` ${id} ${state}${reason === undefined ? '' : ` ${reason}`}${uuid === undefined ? '' : ' uuid'}`
   }
   if (typeof offerId === 'string') return ` ${offerId.slice(offerId.lastIndexOf('-') + 1)}`

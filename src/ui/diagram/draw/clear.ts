@@ -24,12 +24,12 @@ function crosses({ x0, y0, x1, y1 }: Line, { left, width, top, bottom }: Strip):
 }
 
 /** Left edge of the text; the requested one if no position is free. */
-export function clearLeft(wish: Strip, arrows: readonly Line[]): number {
-  const near = arrows.filter(({ y0, y1 }) => Math.max(y0, y1) > wish.top && Math.min(y0, y1) < wish.bottom)
-  if (near.length === 0) return wish.left
+export function clearLeft(request: Strip, arrows: readonly Line[]): number {
+  const near = arrows.filter(({ y0, y1 }) => Math.max(y0, y1) > request.top && Math.min(y0, y1) < request.bottom)
+  if (near.length === 0) return request.left
   for (let by = 0; by <= FURTHEST; by += STEP) {
-    const strip = { ...wish, left: wish.left + by }
+    const strip = { ...request, left: request.left + by }
     if (!near.some((arrow) => crosses(arrow, strip))) return strip.left
   }
-  return wish.left
+  return request.left
 }

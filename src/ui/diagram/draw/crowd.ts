@@ -128,8 +128,8 @@ function beamRides(beams: readonly Beam[], { scene, origin, top, left, width, he
     .flatMap((beam): Ride[] => {
       const heights = beam.corners.map(([, at]) => at)
       const [first, last] = [Math.min(...heights), Math.max(...heights)]
-      const wish = beam.flying && nowSeen ? scene.nowY : top + height * SAID_AT
-      const y = Math.min(last, Math.max(first, wish))
+      const preferred = beam.flying && nowSeen ? scene.nowY : top + height * SAID_AT
+      const y = Math.min(last, Math.max(first, preferred))
       const x = beamMiddle(beam, y)
       if (x < left || x > left + width || y < top || y > top + height) return []
       return [{ arrow: beam.arrow, count: beam.count, x, y: y - origin }]

@@ -39,10 +39,10 @@ interface QueueRequest {
 }
 
 /** Position of a chip: `kept` while it is free, else the first free position, else the first one inside the view. */
-export function queuePlace(wish: QueueRequest, around: Around, kept: number): number {
-  if (kept >= 0 && isFree(boxOf(wish, kept), around)) return kept
-  const inside = PLACES.map((_, place) => place).filter((place) => isInside(boxOf(wish, place), around))
-  return inside.find((place) => isFree(boxOf(wish, place), around)) ?? inside[0] ?? 0
+export function queuePlace(request: QueueRequest, around: Around, kept: number): number {
+  if (kept >= 0 && isFree(boxOf(request, kept), around)) return kept
+  const inside = PLACES.map((_, place) => place).filter((place) => isInside(boxOf(request, place), around))
+  return inside.find((place) => isFree(boxOf(request, place), around)) ?? inside[0] ?? 0
 }
 
 export function boxOf({ x, y, width }: QueueRequest, place: number): RiderBox {
@@ -128,10 +128,10 @@ export class Queues {
       ({ lane, kind }) => `${lane.n} ${kind}`,
       (node, waiting, fresh) => {
         const text = textOf(waiting, frame)
-        const wish = { x: waiting.x, y, width: ICON_PX + this.widthOf(text) + 8 }
+        const request = { x: waiting.x, y, width: ICON_PX + this.widthOf(text) + 8 }
         const around = { boxes: [...boxes, ...this.boxes], lines, left: left + timesPx, right: left + width - 4 }
-        node.place = queuePlace(wish, around, fresh ? -1 : node.place)
-        const box = boxOf(wish, node.place)
+        node.place = queuePlace(request, around, fresh ? -1 : node.place)
+        const box = boxOf(request, node.place)
         this.boxes.push({ ...box, waiting })
         putQueue(node, box, text, waiting)
       },

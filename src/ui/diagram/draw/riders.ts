@@ -154,17 +154,17 @@ export class Riders {
     return this.widthOf(frame.words.due(arrow.arrivesAt)) + 10
   }
 
-  private riding(wished: readonly Ride[], frame: Frame, crowd: Crowd): Riding[] {
+  private riding(requested: readonly Ride[], frame: Frame, crowd: Crowd): Riding[] {
     const limits = { left: frame.left + frame.layout.timeRight + 12, right: frame.left + frame.width - 4 }
     const riding: Riding[] = []
-    for (const { arrow, count, x, y } of wished) {
+    for (const { arrow, count, x, y } of requested) {
       const name = frame.words.message(arrow.look, frame.view.dialect)
       const detailed = count === 1 && frame.meanings.labelsOf(arrow).find((one) => this.widthOf(one) <= MAX_TEXT_PX)
       const text = count === 1 ? detailed || name : `${name} × ${count}`
       const width = this.widthOf(text) + badgeWidth(arrow.step) + 2 * PADDING_PX
       const taken = [...crowd.taken, ...riding.map(({ box }) => box)]
-      const wish = { x, y, rightward: arrow.x1 >= arrow.x0, width, isLow: isAcrossOffers(arrow, frame) }
-      const box = riderBox(wish, taken, limits)
+      const request = { x, y, rightward: arrow.x1 >= arrow.x0, width, isLow: isAcrossOffers(arrow, frame) }
+      const box = riderBox(request, taken, limits)
       if (box) riding.push({ arrow, box, text })
     }
     return riding

@@ -45,8 +45,8 @@ export function submitProcess(api: BcsApi, event: HttpEvent): void {
 
 function answer(api: BcsApi, event: HttpEvent, status: AnswerStatus, body: unknown): void {
   const { path } = event.body
-  const told: HttpAnswer = { request: `${event.type.split(' ')[0] ?? ''} ${path}`, body }
-  if (event.from !== undefined) api.send(event.from, status, told)
+  const response: HttpAnswer = { request: `${event.type.split(' ')[0] ?? ''} ${path}`, body }
+  if (event.from !== undefined) api.send(event.from, status, response)
 }
 
 /** The application in the request's path. Answers the request and returns null if it is unknown or being stopped. */

@@ -37,15 +37,15 @@ function isEven(union: Union, app: string, value: string, placed: readonly Place
   return wanted(union).includes(value) && sameValue(union, app, value, placed) <= Math.min(...counts)
 }
 
-function hasLabel({ labels }: Placed, wish: string): boolean {
-  const colon = wish.indexOf(':')
-  return colon > 0 && labels[wish.slice(0, colon)] === wish.slice(colon + 1)
+function hasLabel({ labels }: Placed, label: string): boolean {
+  const colon = label.indexOf(':')
+  return colon > 0 && labels[label.slice(0, colon)] === label.slice(colon + 1)
 }
 
 function holds(union: Union, { name: app }: ProcessSpec, place: AgentPlace, placed: readonly Placed[]): boolean {
   if (union.operate === 'EXCLUDE')
     return !placed.some(
-      (group) => group.hostname === place.hostname && wanted(union).some((wish) => hasLabel(group, wish)),
+      (group) => group.hostname === place.hostname && wanted(union).some((label) => hasLabel(group, label)),
     )
   const value = valueOf(place, union.name)
   if (value === null) return false

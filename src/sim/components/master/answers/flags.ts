@@ -24,11 +24,11 @@ function flagText(name: string, value: unknown): string | null {
 
 /** `GET /flags`. */
 export function flagsAnswer(flags: MasterFlags): { readonly flags: JsonObject } {
-  const told = Object.entries(flags).flatMap(([name, value]): [string, string][] => {
+  const entries = Object.entries(flags).flatMap(([name, value]): [string, string][] => {
     const text = flagText(name, value)
     return text === null ? [] : [[snake(name), text]]
   })
   const { agentRemovalRateLimit: rate } = flags
-  if (rate) told.push(['agent_removal_rate_limit', `${rate.count}/${durationText(rate.perMs)}`])
-  return { flags: Object.fromEntries(told) }
+  if (rate) entries.push(['agent_removal_rate_limit', `${rate.count}/${durationText(rate.perMs)}`])
+  return { flags: Object.fromEntries(entries) }
 }

@@ -85,13 +85,13 @@ export function frameworkJson(view: MasterView, framework: FrameworkRecord): Jso
 /** `GET /frameworks`. `only`: id of a single framework. */
 export function frameworksAnswer(view: MasterView, only?: string): JsonObject {
   const { frameworks, completedFrameworks } = view.books
-  const told = (all: ReadonlyMap<string, FrameworkRecord>) =>
+  const render = (all: ReadonlyMap<string, FrameworkRecord>) =>
     [...all.values()]
       .filter(({ id }) => only === undefined || id === only)
       .map((framework) => frameworkJson(view, framework))
   return {
-    frameworks: told(frameworks),
-    completed_frameworks: told(completedFrameworks),
+    frameworks: render(frameworks),
+    completed_frameworks: render(completedFrameworks),
     unregistered_frameworks: [],
   }
 }

@@ -54,16 +54,16 @@ export function summaryAnswer(world: WorldView, served: Served | null = null): J
       count(tallyIn(onAgents, task.slaveId), task, framework.id)
       count(tallyIn(ofFrameworks, framework.id), task, task.slaveId)
     }
-  const told = ({ counts, others }: Tally, key: string) => ({ ...counts, [key]: [...others] })
+  const render = ({ counts, others }: Tally, key: string) => ({ ...counts, [key]: [...others] })
   return {
     hostname: masterInfoOf(view).hostname,
     slaves: [...agents.values()].map((agent) => ({
       ...agentJson(view, agent),
-      ...told(tallyIn(onAgents, agent.id), 'framework_ids'),
+      ...render(tallyIn(onAgents, agent.id), 'framework_ids'),
     })),
     frameworks: [...frameworks.values()].map((framework) => ({
       ...frameworkSummary(view, framework),
-      ...told(tallyIn(ofFrameworks, framework.id), 'slave_ids'),
+      ...render(tallyIn(ofFrameworks, framework.id), 'slave_ids'),
     })),
   }
 }

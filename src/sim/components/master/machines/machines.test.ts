@@ -26,8 +26,8 @@ function walk(machine: AnyStateMachine, context: object, rows: readonly Row[]): 
     const event = typeof given === 'string' ? { type: given } : given
     for (const stepper of [compiledStepper(machine), oracleStepper(machine)]) {
       const step = stepper.step({ value: from, context }, event)
-      const told = { from, event, to: step.taken ? step.state.value : null, effects: effectsOf(step.effects) }
-      expect(told).toEqual({ from, event, to, effects })
+      const result = { from, event, to: step.taken ? step.state.value : null, effects: effectsOf(step.effects) }
+      expect(result).toEqual({ from, event, to, effects })
     }
   }
 }

@@ -33,17 +33,17 @@ export function DeliveryDrag({ controller }: { readonly controller: Controller }
       },
     })
   }, [app, words, controller])
-  const told = grip
+  const label = grip
     ? say('drag', { s: words.seconds(grip.atMs), span: words.duration(grip.atMs - grip.arrow.sentAt) })
     : ''
   return (
     <div ref={cover} className={styles.cover} data-dragging={grip !== null || undefined}>
-      {grip ? <Ghost grip={grip} told={told} /> : null}
+      {grip ? <Ghost grip={grip} label={label} /> : null}
     </div>
   )
 }
 
-function Ghost({ grip, told }: { readonly grip: Grip; readonly told: string }): ReactNode {
+function Ghost({ grip, label }: { readonly grip: Grip; readonly label: string }): ReactNode {
   const words = useWords()
   const say = useWords(DELIVERY_TEXTS).t
   const { x0, y0, x1, y, atMs, arrow } = grip
@@ -57,8 +57,8 @@ function Ghost({ grip, told }: { readonly grip: Grip; readonly told: string }): 
         <path className={styles.way} d={`M${x0} ${y0}L${x1} ${y}`} />
         <circle className={styles.tip} cx={x1} cy={y} r="7" />
       </svg>
-      <p className={styles.told} style={{ left: Math.max(4, left), top: y + 14, maxWidth: LABEL_PX }}>
-        {told} {shift === '' ? null : <b>{shift}</b>}
+      <p className={styles.caption} style={{ left: Math.max(4, left), top: y + 14, maxWidth: LABEL_PX }}>
+        {label} {shift === '' ? null : <b>{shift}</b>}
       </p>
     </>
   )

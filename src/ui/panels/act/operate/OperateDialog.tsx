@@ -97,7 +97,7 @@ function Errors({ issues }: { readonly issues: readonly ParseIssue[] }): ReactNo
   const issueText = useIssueText()
   if (issues.length === 0) return null
   return (
-    <ul className={styles.mistakes} role="alert">
+    <ul className={styles.errorList} role="alert">
       {issues.map(({ path, message, cause }) => {
         const [key = '', ...inside] = path.replace(/^\/actions\/\d+\/?/, '').split('/')
         const field = [key === '' ? words.t('what') : fieldName(words, key), ...inside].join(' › ')

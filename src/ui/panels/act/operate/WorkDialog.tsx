@@ -116,7 +116,7 @@ export function WorkDialog({ kind }: { readonly kind: WorkKind }): ReactNode {
       <form id="work" className={styles.form} onSubmit={submit}>
         <Fields kind={kind} fields={fields} errors={errors} change={change} />
         {errors.length > 0 ? (
-          <ul className={styles.mistakes} role="alert">
+          <ul className={styles.errorList} role="alert">
             {errors.map((error) => (
               <li key={error}>{t(`error.${error}`)}</li>
             ))}

@@ -88,11 +88,11 @@ export function KillDialog(): ReactNode {
       </DialogFrame>
     )
   const end = (what: 'killTask' | 'failTask' | 'finishTask'): void => {
-    const wish =
+    const request =
       what === 'killTask'
         ? ({ do: what, framework: chosen.framework, task: id, ...(chosen.ofApp ? AFTER_KEYS[after] : {}) } as const)
         : ({ do: what, task: id } as const)
-    if (!perform(app, words, wish)) return
+    if (!perform(app, words, request)) return
     closeDialog(app.panels)
     app.intents.setPlaying(true)
   }

@@ -46,8 +46,8 @@ function useScaling(about: string | null): Scaling {
     event.preventDefault()
     if (!chosen) return
     const more = force ? { force: true } : {}
-    const wish = { do: 'scaleApp', framework: chosen.framework, app: id, instances: Number(count), ...more } as const
-    if (!perform(app, words, wish)) return
+    const request = { do: 'scaleApp', framework: chosen.framework, app: id, instances: Number(count), ...more } as const
+    if (!perform(app, words, request)) return
     clear()
     closeDialog(app.panels)
     app.intents.setPlaying(true)

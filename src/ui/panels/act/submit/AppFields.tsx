@@ -35,13 +35,13 @@ function One(props: OneProps): ReactNode {
   const say = useWords(SUBMIT_TEXTS).t
   const id = useId()
   const [text, type] = useTyped(props)
-  const told = errors.get(field.id) ?? []
+  const fieldErrors = errors.get(field.id) ?? []
   const hint = maybe(`submit.hint.${field.id}`, {}, '')
-  const described = [told.length > 0 ? `${id}e` : '', hint === '' ? '' : `${id}h`].filter(Boolean).join(' ')
+  const described = [fieldErrors.length > 0 ? `${id}e` : '', hint === '' ? '' : `${id}h`].filter(Boolean).join(' ')
   const common = {
     id,
     value: text,
-    'aria-invalid': told.length > 0,
+    'aria-invalid': fieldErrors.length > 0,
     ...(described === '' ? {} : { 'aria-describedby': described }),
   }
   return (
@@ -72,9 +72,9 @@ function One(props: OneProps): ReactNode {
           {hint}
         </small>
       )}
-      {told.length > 0 ? (
+      {fieldErrors.length > 0 ? (
         <ul id={`${id}e`} className={styles.error}>
-          {told.map((error) => (
+          {fieldErrors.map((error) => (
             <li key={error}>{error}</li>
           ))}
           <li>{say(adviceOf(field.id))}</li>

@@ -1,7 +1,7 @@
 /** Warns that an accepted app is affected by a bug in Marathon's last release, and suggests a workaround. */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import type { App } from '#model/marathon/shape.ts'
-import { releaseFaults } from '#model/marathon/releaseFaults.ts'
+import { releaseBugs } from '#model/marathon/releaseBugs.ts'
 import type { ReactNode } from 'react'
 import { Icon } from '../../../widgets/Icon.tsx'
 import { useWords } from '../../../widgets/context.ts'
@@ -9,7 +9,7 @@ import styles from './submit.module.css'
 
 export function ReleaseNotes({ app }: { readonly app: App }): ReactNode {
   const say = useWords(IMPORT_TEXTS).t
-  return releaseFaults(app).map((fault) => (
+  return releaseBugs(app).map((fault) => (
     <div key={fault} className={styles.room}>
       <p>
         <Icon name="warning" />

@@ -21,7 +21,7 @@ import { perform } from '../../../acting/perform.ts'
 import { type Doc, unshown } from './appForm.ts'
 import { AppFields } from './AppFields.tsx'
 import { changeText, EXAMPLES, freshText, isDeploying, printed, withClearedLists } from './documents.ts'
-import { Mending } from './Mending.tsx'
+import { Corrections } from './Corrections.tsx'
 import { ReleaseNotes } from './ReleaseNotes.tsx'
 import { NoRoom, RoomPicture, useForecast } from './Room.tsx'
 import { clusterOf, judged, readText, type Judgement } from './judge.ts'
@@ -180,10 +180,10 @@ function useWriting(about: string | null): Writing {
     const more = force ? { force: true } : {}
     const isPod = about === null ? isPodDocument(doc) : cluster.pods.includes(about)
     const body = about === null || isPod ? doc : withClearedLists(app.store.getState(), about, doc)
-    const wish = isPod
+    const request = isPod
       ? { ...podRequest(doc, about, force), framework }
       : ({ do: about === null ? 'submitApp' : 'updateApp', framework, app: body, ...more } as const)
-    if (!perform(app, words, wish)) return
+    if (!perform(app, words, request)) return
     // A refused text is kept as a draft, so that it can be corrected.
     if (status < 300) draft.clear()
     app.intents.setSettings({ invited: true })
@@ -238,11 +238,13 @@ function Content({ tab, about, writing, toJson }: ContentProps): ReactNode {
   return (
     <>
       {isNew ? <Examples choose={choose} /> : null}
-      {isNew ? <Mending text={text} setText={setText} cluster={cluster} framework={framework} lines={lines} /> : null}
+      {isNew ? (
+        <Corrections text={text} setText={setText} cluster={cluster} framework={framework} lines={lines} />
+      ) : null}
       {tab === 'form' ? (
         <FormTab text={text} setText={setText} judgement={judgement} toJson={toJson} />
       ) : (
-        <JsonTab text={text} setText={setText} judgement={judgement} told={isNew ? [] : judgement.told} />
+        <JsonTab text={text} setText={setText} judgement={judgement} errorTexts={isNew ? [] : judgement.errorTexts} />
       )}
     </>
   )
@@ -258,7 +260,7 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
   const say = useWords(SUBMIT_TEXTS).t
   const form = useRef<HTMLFormElement>(null)
   const isRefused = judgement.status >= 300
-  const isBrought = planned.getState().refused.some((one) => one.text === text)
+  const isImported = planned.getState().refused.some((one) => one.text === text)
   const room = useForecast(about === null ? judgement.app : null, writing.framework)
   const submit = (event: FormEvent): void => {
     event.preventDefault()
@@ -283,7 +285,7 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
       actions={actions}
     >
       <form id="submit-app" ref={form} onSubmit={submit}>
-        {isBrought ? null : <DraftNote draft={writing.draft} />}
+        {isImported ? null : <DraftNote draft={writing.draft} />}
         <Tabs
           label={t('submit.title')}
           value={tab}
@@ -308,17 +310,17 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
   )
 }
 
-/** `told`: errors that `Mending` does not list with their lines. */
+/** `errorTexts`: errors that `Corrections` does not list with their lines. */
 function JsonTab({
   text,
   setText,
   judgement,
-  told,
+  errorTexts,
 }: {
   text: string
   setText: Dispatch<SetStateAction<string>>
   judgement: Judgement
-  told: readonly string[]
+  errorTexts: readonly string[]
 }): ReactNode {
   const { t } = useWords(SUBMIT_TEXTS)
   return (
@@ -334,9 +336,9 @@ function JsonTab({
         rows={20}
         onChange={(event) => setText(event.target.value)}
       />
-      {told.length > 0 ? (
-        <ul className={styles.told}>
-          {told.map((error) => (
+      {errorTexts.length > 0 ? (
+        <ul className={styles.errorTexts}>
+          {errorTexts.map((error) => (
             <li key={error}>{error}</li>
           ))}
         </ul>

@@ -3,7 +3,7 @@ import { err, type Result } from '#base/result.ts'
 import { appsAt } from '#derive/panels/seriesIndex.ts'
 import { EMPTY_CLUSTER, mergeAppUpdate, parseApp, type ClusterView } from '#model/marathon/answer.ts'
 import { type MarathonError, refusal } from '#model/marathon/errors.ts'
-import { describeFault, isObject, parseJson } from '#model/marathon/jsonText.ts'
+import { describeJsonError, isObject, parseJson } from '#model/marathon/jsonText.ts'
 import { parsePod } from '#model/marathon/pod.ts'
 import { isPodDocument, podBehind } from '#model/marathon/podDocument.ts'
 import type { App } from '#model/marathon/shape.ts'
@@ -17,14 +17,14 @@ export interface Judgement {
   /** Errors by field id; errors of the whole app have an empty id. */
   readonly errors: ReadonlyMap<string, readonly string[]>
   /** Errors with Marathon's own paths: `/env/PORT: error`. */
-  readonly told: readonly string[]
+  readonly errorTexts: readonly string[]
   /** The app as stored by Marathon; null if it is refused. */
   readonly app: App | null
 }
 
 export function readText(text: string): ReadText {
   const parsed = parseJson(text)
-  if (!parsed.ok) return { doc: null, fault: describeFault(parsed.error) }
+  if (!parsed.ok) return { doc: null, fault: describeJsonError(parsed.error) }
   return isObject(parsed.value)
     ? { doc: parsed.value as Doc, fault: null }
     : { doc: null, fault: `${text.trim().slice(0, 40)} is not an object` }
@@ -67,15 +67,15 @@ function errorsOf(error: MarathonError): ReadonlyMap<string, readonly string[]> 
   for (const { path, errors: texts } of details as readonly { path: string; errors: readonly string[] }[]) {
     const field = fieldOfPath(path)
     const key = field?.id ?? ''
-    const told = texts.map((text) =>
+    const errorTexts = texts.map((text) =>
       field && path.includes('(') ? `${path}: ${text}` : field ? text : `${path} ${text}`,
     )
-    errors.set(key, [...(errors.get(key) ?? []), ...told])
+    errors.set(key, [...(errors.get(key) ?? []), ...errorTexts])
   }
   return errors
 }
 
-function toldOf({ body: { details, message } }: MarathonError): readonly string[] {
+function errorTextsOf({ body: { details, message } }: MarathonError): readonly string[] {
   if (!Array.isArray(details)) return [typeof details === 'string' ? details : message]
   const found = details as readonly { path: string; errors: readonly string[] }[]
   return found.flatMap(({ path, errors }) => errors.map((error) => `${path}: ${error}`))
@@ -99,13 +99,13 @@ export function judged(text: string, cluster: Cluster, update: string | null): J
     : old
       ? mergeAppUpdate(old, text, cluster)
       : parseApp(text, cluster)
-  if (read.ok) return { status: old ? 200 : 201, message: '', errors: new Map(), told: [], app: read.value }
+  if (read.ok) return { status: old ? 200 : 201, message: '', errors: new Map(), errorTexts: [], app: read.value }
   return {
     status: read.error.status,
     message: read.error.body.message,
     // The form has no fields for a pod.
     errors: isPod ? new Map() : errorsOf(read.error),
-    told: toldOf(read.error),
+    errorTexts: errorTextsOf(read.error),
     app: null,
   }
 }

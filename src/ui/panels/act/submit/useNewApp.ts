@@ -68,7 +68,7 @@ export function useNewApp(): NewAppForm {
     if (taken.has(String(doc['id']))) return { field: 'name', text: say('error.taken', { name: String(doc['id']) }) }
     if (judgement.app) return null
     const field = AMOUNTS.find((one) => judgement.errors.has(one))
-    return field ? { field, text: judgement.told.join(words.gap) } : { field: 'name', text: say('error.name') }
+    return field ? { field, text: judgement.errorTexts.join(words.gap) } : { field: 'name', text: say('error.name') }
   }
   const error = errorOf()
   const send = (document: Readonly<Record<string, unknown>>): boolean => {

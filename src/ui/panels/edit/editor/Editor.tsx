@@ -10,7 +10,7 @@ import { type IssueText, useIssueText } from '../../../widgets/issueText.ts'
 import { Segmented } from '../../../widgets/Segmented.tsx'
 import { type CodeView, openCode } from './codeView.ts'
 import { Warnings } from './Warnings.tsx'
-import { BroughtText, broughtIn, Clean, MakeScenario } from './Brought.tsx'
+import { ImportHint, importableIn, Clean, MakeScenario } from './ImportHint.tsx'
 import styles from './editor.module.css'
 import { Form } from './Form.tsx'
 import { useAbove } from './useAbove.ts'
@@ -22,18 +22,18 @@ function Code({ text, write }: Pick<Editing, 'text' | 'write'>): ReactNode {
   const code = useRef<CodeView>(null)
   const heard = useRef(write)
   const issueText = useIssueText()
-  const told = useRef<IssueText>(issueText)
+  const issueTextRef = useRef<IssueText>(issueText)
   const first = useRef(text)
   const label = t('editor.label')
   useEffect(() => {
     heard.current = write
-    told.current = issueText
+    issueTextRef.current = issueText
   })
   useEffect(() => {
     if (!place.current) return
     const made = openCode(place.current, first.current, label, {
       onText: (next) => heard.current(next),
-      issueText: (issue) => told.current(issue),
+      issueText: (issue) => issueTextRef.current(issue),
     })
     code.current = made
     return () => {
@@ -53,19 +53,19 @@ function Status({ text, document, issues, write, discard, isCode }: StatusProps)
   const { t } = useWords(EDITOR_TEXTS)
   const say = useWords(EDITOR_TEXTS).t
   const issueText = useIssueText()
-  const brought = issues.length === 0 ? null : broughtIn(text)
+  const importable = issues.length === 0 ? null : importableIn(text)
   return (
     <div className={styles.status}>
       <output>
-        {brought ? (
-          <BroughtText found={brought} />
+        {importable ? (
+          <ImportHint found={importable} />
         ) : issues.length === 0 ? (
           t('editor.good')
         ) : (
           t('editor.bad', { count: issues.length })
         )}
       </output>
-      {issues.length > 0 && !brought ? (
+      {issues.length > 0 && !importable ? (
         <ul>
           {issues.slice(0, 5).map(({ path, message, cause }) => (
             <li key={`${path} ${message}`}>
@@ -79,7 +79,7 @@ function Status({ text, document, issues, write, discard, isCode }: StatusProps)
       {isCode && issues.length === 0 ? <p className={styles.keys}>{say('keys')}</p> : null}
       {issues.length > 0 ? (
         <div className={styles.ways}>
-          {brought ? <MakeScenario found={brought} write={write} /> : null}
+          {importable ? <MakeScenario found={importable} write={write} /> : null}
           <Clean text={text} write={write} />
           <Button look="bare" onClick={discard}>
             {say('discard')}

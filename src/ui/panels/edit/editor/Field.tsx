@@ -20,13 +20,13 @@ interface FieldProps {
 export function Field({ label, value, wide = false, code = false, whole = false, onChange }: FieldProps): ReactNode {
   const id = useId()
   const [typed, setTyped] = useState<string | null>(null)
-  const [mistake, setMistake] = useState<string | null>(null)
+  const [error, setError] = useState<string | null>(null)
   const shown = typed ?? value
   const isWhole = !whole || /^\d{0,15}$/.test(shown)
   const take = (): void => {
     if (typed === null || !isWhole) return
     const why = typed === value ? null : onChange(typed)
-    setMistake(why)
+    setError(why)
     if (why === null) setTyped(null)
   }
   const last = useRef(take)
@@ -37,12 +37,12 @@ export function Field({ label, value, wide = false, code = false, whole = false,
   useEffect(() => () => last.current(), [])
   const input = {
     value: shown,
-    'aria-invalid': !isWhole || mistake !== null,
-    'aria-describedby': mistake === null ? undefined : id,
+    'aria-invalid': !isWhole || error !== null,
+    'aria-describedby': error === null ? undefined : id,
     spellCheck: false,
     onChange: (event: { target: { value: string } }) => {
       setTyped(event.target.value)
-      setMistake(null)
+      setError(null)
     },
     onBlur: take,
   }
@@ -62,9 +62,9 @@ export function Field({ label, value, wide = false, code = false, whole = false,
           />
         )}
       </label>
-      {mistake === null ? null : (
-        <p className={styles.mistake} id={id} role="alert">
-          {mistake}
+      {error === null ? null : (
+        <p className={styles.fieldError} id={id} role="alert">
+          {error}
         </p>
       )}
     </div>

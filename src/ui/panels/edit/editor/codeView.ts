@@ -98,7 +98,7 @@ interface Heard {
 
 export function openCode(parent: HTMLElement, text: string, label: string, { onText, issueText }: Heard): CodeView {
   const last = new LastRead()
-  let told = false
+  let isExternal = false
   let timer: ReturnType<typeof setTimeout> | null = null
   const check = (): void => {
     const read = readOnce(view.state.doc.toString())
@@ -115,12 +115,12 @@ export function openCode(parent: HTMLElement, text: string, label: string, { onT
   const hear = (doc: Text): void => {
     if (timer !== null) clearTimeout(timer)
     timer = null
-    if (!told && doc.length > LONG_TEXT) {
+    if (!isExternal && doc.length > LONG_TEXT) {
       timer = setTimeout(finish, REST_MS)
       return
     }
     queueMicrotask(check)
-    if (!told) onText(doc.toString())
+    if (!isExternal) onText(doc.toString())
   }
   const view: EditorView = new EditorView({
     parent,
@@ -146,9 +146,9 @@ export function openCode(parent: HTMLElement, text: string, label: string, { onT
   const setText = (next: string): void => {
     // The user is typing: the pending text takes precedence.
     if (timer !== null || next === view.state.doc.toString()) return
-    told = true
+    isExternal = true
     view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: next } })
-    told = false
+    isExternal = false
   }
   const close = (): void => {
     finish()

@@ -31,7 +31,7 @@ export interface Part {
 }
 
 /** Returns a function that delays its latest argument until a pause; it runs immediately if the editor closes. */
-function useLater(): (work: (() => void) | null) => void {
+function useDeferredWork(): (work: (() => void) | null) => void {
   const waiting = useRef<(() => void) | null>(null)
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
   const work = useRef((): void => {
@@ -90,7 +90,7 @@ export function useEditing(): Editing {
     [],
   )
   const run = useRun({ shown, form, follow })
-  const later = useLater()
+  const later = useDeferredWork()
 
   const write = (next: string): void => {
     setText(next)

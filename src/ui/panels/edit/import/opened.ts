@@ -17,7 +17,7 @@ import { titleOf } from '#store/links/builtIn.ts'
 import { isLessonText, playLessonFile } from '#store/links/lessonLink.ts'
 import { fragmentOf } from '#model/link/linkText.ts'
 import { openAnything, openLink, until } from '#store/links/opening.ts'
-import { planned, type StrangeFile } from '#store/links/planned.ts'
+import { planned, type UnknownFile } from '#store/links/planned.ts'
 import { markImported } from '#store/session/edits.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -146,7 +146,7 @@ function openCluster(app: App, files: readonly Named[], notes: Notes): void {
 }
 
 /** Reports a file that is not an app, with its recognized type. */
-function tellStrange(app: App, { say, lang }: Words, { name, found }: ReadFile): void {
+function reportUnknownFile(app: App, { say, lang }: Words, { name, found }: ReadFile): void {
   if (found.kind === 'foreign') tell(app, `${name}: ${say(IMPORT_TEXTS[lang][`foreign.${found.what}`], {})}`, 'error')
   else if (found.kind === 'run') app.intents.notify({ key: 'notice.import.trace', params: { name }, tone: 'error' })
   else app.intents.notify({ key: 'notice.import.unknown', params: { name }, tone: 'error' })
@@ -156,7 +156,7 @@ function hasApps({ found }: ReadFile): boolean {
   return ['apps', 'group', 'notJson'].includes(found.kind) || 'pods' in found
 }
 
-function strangeFile({ name, found }: ReadFile): StrangeFile {
+function unknownFile({ name, found }: ReadFile): UnknownFile {
   return { name, what: found.kind === 'foreign' ? found.what : found.kind === 'run' ? 'run' : 'unknown' }
 }
 
@@ -172,23 +172,23 @@ function openApps(
   const apps = files.filter(hasApps)
   if (apps.length === 0) {
     if (others.length > 3) for (const { name } of others) notes.add('foreign', name)
-    else for (const file of others) tellStrange(app, words, file)
+    else for (const file of others) reportUnknownFile(app, words, file)
     return
   }
-  const strange = others.map(strangeFile)
+  const unknownFiles = others.map(unknownFile)
   const marathon = currentBranch(app.store.getState()).scenario.frameworks.find(({ kind }) => kind === 'marathon')
-  if (alone) return openInDcos(app, apps, strange)
-  const act = { label: 'notice.import.dcos', run: () => openInDcos(app, apps, strange) } as const
+  if (alone) return openInDcos(app, apps, unknownFiles)
+  const act = { label: 'notice.import.dcos', run: () => openInDcos(app, apps, unknownFiles) } as const
   if (!marathon) return app.intents.notify({ key: 'notice.import.noMarathon', params: {}, tone: 'error', act })
-  const wishes = submitOptionsOf(app.store.getState(), marathon.id, apps)
+  const submissions = submitOptionsOf(app.store.getState(), marathon.id, apps)
   const { at } = app.store.getState().cursor
   markImported(app.opener.writer)
-  if (!submitAll(app, words, marathon.id, wishes)) return
+  if (!submitAll(app, words, marathon.id, submissions)) return
   notifyOfWarnings(app)
-  show(app, wishes, { elsewhere: act.run, atMs: at, strange })
-  const [only] = wishes.all
+  show(app, submissions, { elsewhere: act.run, atMs: at, unknownFiles })
+  const [only] = submissions.all
   // An app that was already running is described in the plan instead.
-  if (only && !only.isChange && wishes.all.length + wishes.refused.length + strange.length === 1)
+  if (only && !only.isChange && submissions.all.length + submissions.refused.length + unknownFiles.length === 1)
     app.intents.notify({ key: 'notice.import.submitted', params: { name: only.id }, tone: 'info', act })
 }
 
@@ -196,22 +196,22 @@ function openApps(
 const OFFERS: ReadonlySet<string> = new Set(['notice.import.submitted', 'notice.import.noMarathon'])
 
 /** Opens a standard DC/OS cluster and submits the apps one after the other. */
-function openInDcos(app: App, files: readonly ReadFile[], strange: readonly StrangeFile[]): void {
+function openInDcos(app: App, files: readonly ReadFile[], unknownFiles: readonly UnknownFile[]): void {
   if (openAnything(app.opener, DCOS_CLUSTER).length > 0) return
-  const wishes = submitOptionsOf(app.store.getState(), 'marathon', files)
-  const submits = wishes.all.map(({ submit }: Submission) => submit)
+  const submissions = submitOptionsOf(app.store.getState(), 'marathon', files)
+  const submits = submissions.all.map(({ submit }: Submission) => submit)
   if (submits.length > 0) openAnything(app.opener, withSubmits(DCOS_CLUSTER, submits))
   markImported(app.opener.writer)
   app.intents.setPlaying(submits.length > 0)
   for (const { n, key } of app.store.getState().notices) if (OFFERS.has(key)) app.intents.dismiss(n)
   notifyOfWarnings(app)
-  show(app, wishes, { elsewhere: null, atMs: 0, strange })
+  show(app, submissions, { elsewhere: null, atMs: 0, unknownFiles })
 }
 
 interface Submitted {
   readonly elsewhere: (() => void) | null
   readonly atMs: number
-  readonly strange: readonly StrangeFile[]
+  readonly unknownFiles: readonly UnknownFile[]
 }
 
 /**
@@ -221,11 +221,18 @@ interface Submitted {
 function show(
   { intents, panels }: App,
   { all, refused }: SubmitOptions,
-  { elsewhere, atMs, strange }: Submitted,
+  { elsewhere, atMs, unknownFiles }: Submitted,
 ): void {
   const changed = new Set(all.flatMap(({ ids, isChange }) => (isChange ? ids : [])))
-  planned.setState({ apps: all.flatMap(({ ids }) => ids), refused, strange, changed, changedAtMs: atMs, elsewhere })
-  const count = planned.getState().apps.length + refused.length + strange.length
+  planned.setState({
+    apps: all.flatMap(({ ids }) => ids),
+    refused,
+    unknownFiles,
+    changed,
+    changedAtMs: atMs,
+    elsewhere,
+  })
+  const count = planned.getState().apps.length + refused.length + unknownFiles.length
   const [first] = refused
   if (count > 1 || changed.size > 0) openDialog(panels, 'plan')
   else if (first) {

@@ -11,7 +11,7 @@ import {
   withWrittenApps,
 } from '#model/import/gather.ts'
 import { judgeText } from '#model/import/judge.ts'
-import { repairJson } from '#model/import/near.ts'
+import { repairJson } from '#model/import/jsonDeviations.ts'
 import { recogniseText } from '#model/import/recognise.ts'
 import { mergeAppUpdate, type ClusterView } from '#model/marathon/answer.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
@@ -67,7 +67,7 @@ export function submitOptionsOf(session: Session, framework: string, files: read
 function unreadable({ name, text }: ReadFile, cluster: ClusterView): RefusedApp {
   const inner = recogniseText(repairJson(text))
   const id = inner.kind === 'apps' && inner.apps[0] ? idOf(inner.apps[0]) : name
-  return { id, name, text, mistakes: judgeText(text, cluster).mistakes }
+  return { id, name, text, problems: judgeText(text, cluster).problems }
 }
 
 function takeApp(
@@ -85,8 +85,8 @@ function takeApp(
     if (mergeAppUpdate(before, app, cluster).ok)
       return void all.push({ id, ids: [id], submit: { do: 'submitApp', app }, isChange: true })
   }
-  const mistakes = judgeText(own, cluster).apps.flatMap((one) => one.mistakes)
-  if (mistakes.length > 0) refused.push({ id: id || name, name, text: own, mistakes })
+  const problems = judgeText(own, cluster).apps.flatMap((one) => one.problems)
+  if (problems.length > 0) refused.push({ id: id || name, name, text: own, problems })
   else all.push({ id, ids: [id], submit: { do: 'submitApp', app }, isChange: false })
 }
 
@@ -98,9 +98,9 @@ function takePod(
   refused: RefusedApp[],
 ): void {
   const [id, text] = [idOf(pod), printed(pod)]
-  const mistakes = judgeText(text, cluster).apps.flatMap((one) => one.mistakes)
+  const problems = judgeText(text, cluster).apps.flatMap((one) => one.problems)
   const isChange = cluster.pods.includes(id)
-  if (mistakes.length > 0) refused.push({ id: id || name, name, text, mistakes })
+  if (problems.length > 0) refused.push({ id: id || name, name, text, problems })
   else all.push({ id, ids: [id], submit: podRequest(pod, isChange ? id : null), isChange })
 }
 
@@ -116,11 +116,11 @@ function takeGroup(
   refused: RefusedApp[],
 ): void {
   const pods = new Set(podsInGroup(group).map(idOf))
-  const wrong = judgeText(text, cluster).apps.filter(({ id, mistakes }) => mistakes.length > 0 && !pods.has(id))
+  const wrong = judgeText(text, cluster).apps.filter(({ id, problems }) => problems.length > 0 && !pods.has(id))
   const apps = appsInGroup(group)
-  for (const { id, mistakes } of wrong) {
+  for (const { id, problems } of wrong) {
     const app = apps.find((one) => idOf(one) === canonicalPath(id)) ?? { id }
-    refused.push({ id: canonicalPath(id), name, text: printed(asWritten(app)), mistakes })
+    refused.push({ id: canonicalPath(id), name, text: printed(asWritten(app)), problems })
   }
   if (wrong.length === 0) {
     for (const submit of groupSubmits(withWrittenApps(group))) {
@@ -145,7 +145,7 @@ export function submitAll(app: App, words: Words, framework: string, { all }: Su
   const { store, intents } = app
   const { cursor } = store.getState()
   const document = all.reduce(
-    (before, wish) => actedDocument(before, actionOf(wish, framework), cursor.at),
+    (before, submission) => actedDocument(before, actionOf(submission, framework), cursor.at),
     currentBranch(store.getState()).document,
   )
   const details = intents.edit(

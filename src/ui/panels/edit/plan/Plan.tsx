@@ -3,7 +3,7 @@ import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { appsAt } from '#derive/panels/seriesIndex.ts'
 import { type Upgrade, upgradeOf } from '#derive/panels/upgrade.ts'
 import type { AppPoint } from '#model/trace/series.ts'
-import { planned, type RefusedApp, type StrangeFile } from '#store/links/planned.ts'
+import { planned, type RefusedApp, type UnknownFile } from '#store/links/planned.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useEffect } from 'react'
@@ -89,14 +89,14 @@ function Row({ id, point, upgrade, settled }: RowProps): ReactNode {
   )
 }
 
-function Refused({ app: { id, text, mistakes } }: { readonly app: RefusedApp }): ReactNode {
+function Refused({ app: { id, text, problems } }: { readonly app: RefusedApp }): ReactNode {
   const { panels, intents } = useApp()
   const say = useWords(IMPORT_TEXTS).t
   const mend = (): void => {
     intents.setDraft('submit', text)
     openDialog(panels, 'submit')
   }
-  const [first] = mistakes
+  const [first] = problems
   const { path = '', words = '', advice = null } = first ?? {}
   const verdict = [path === '/' ? '' : path, words].filter(Boolean).join(': ')
   const plain = advice && (say as (key: string, params: object) => string)(`advice.${advice.key}`, advice.params)
@@ -113,7 +113,7 @@ function Refused({ app: { id, text, mistakes } }: { readonly app: RefusedApp }):
   )
 }
 
-function Strange({ file: { name, what } }: { readonly file: StrangeFile }): ReactNode {
+function UnknownFileRow({ file: { name, what } }: { readonly file: UnknownFile }): ReactNode {
   const say = useWords(IMPORT_TEXTS).t
   return (
     <li className={styles.row} data-state="refused">
@@ -133,7 +133,7 @@ export function Plan(): ReactNode {
   const { store } = useApp()
   const { t } = useWords()
   const say = useWords(IMPORT_TEXTS).t
-  const { apps, refused, strange, changed, changedAtMs, elsewhere } = useStore(planned)
+  const { apps, refused, unknownFiles, changed, changedAtMs, elsewhere } = useStore(planned)
   useBranch((branch) => branch.revision)
   const { trace, document } = currentBranch(store.getState())
   const upgrades = new Map(
@@ -165,8 +165,8 @@ export function Plan(): ReactNode {
         {refused.map((app) => (
           <Refused key={`${app.name} ${app.id}`} app={app} />
         ))}
-        {strange.map((file) => (
-          <Strange key={file.name} file={file} />
+        {unknownFiles.map((file) => (
+          <UnknownFileRow key={file.name} file={file} />
         ))}
         {inOrder.map((row) => (
           <Row key={row.id} {...row} settled={settled} />

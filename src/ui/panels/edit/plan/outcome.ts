@@ -31,7 +31,7 @@ export function outcomeOf(point: AppPoint | undefined): Outcome {
   if (queued === 0 || declined.length === 0) return { kind: 'starts', running }
   // Agents with another role are given as a reason only if there is no other.
   const meant = declined.filter(({ reason }) => reason !== 'UnfulfilledRole')
-  const told = meant.length > 0 ? meant : declined
-  const reasons = told.toSorted((a, b) => b.declined - a.declined).map(({ reason }) => reason)
+  const relevant = meant.length > 0 ? meant : declined
+  const reasons = relevant.toSorted((a, b) => b.declined - a.declined).map(({ reason }) => reason)
   return { kind: 'waits', running, reasons }
 }

@@ -22,11 +22,11 @@ import styles from '../../../widgets/form.module.css'
 
 const LARGEST_SEED = 2 ** 32 - 1
 
-function Mistakes({ issues }: { readonly issues: readonly ParseIssue[] }): ReactNode {
+function ErrorList({ issues }: { readonly issues: readonly ParseIssue[] }): ReactNode {
   const issueText = useIssueText()
   if (issues.length === 0) return null
   return (
-    <ul className={styles.mistakes}>
+    <ul className={styles.errorList}>
       {issues.slice(0, 50).map(({ path, message, cause }) => (
         <li key={`${path} ${message}`}>
           <code>{path || '/'}</code> {issueText({ message, cause })}
@@ -148,7 +148,7 @@ function Whole(): ReactNode {
           />
         </label>
         <output>{issues.length === 0 ? '' : t('scenarioDialog.mistakes', { count: issues.length })}</output>
-        <Mistakes issues={issues} />
+        <ErrorList issues={issues} />
       </div>
     </DialogFrame>
   )

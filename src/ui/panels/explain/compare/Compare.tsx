@@ -92,7 +92,7 @@ function Aside({ pair, labels, sides, other }: ShownProps): ReactNode {
 }
 
 /** Translations of the comparison, and the names of both branches. */
-function useTelling(current: string, other: string): Labels {
+function useLabels(current: string, other: string): Labels {
   const words = useWords()
   const say = useWords(COMPARE_TEXTS).t
   const nameOf = useBranchName()
@@ -128,7 +128,7 @@ function useSides(pair: Pair | null, other: string): SidesStore {
 
 function Compared({ other }: { readonly other: string }): ReactNode {
   const current = useSession((session) => session.current)
-  const labels = useTelling(current, other)
+  const labels = useLabels(current, other)
   const [open, setOpen] = useState<readonly number[]>([])
   const [tab, setTab] = useState<Tab>('list')
   const { pair, part } = usePair(current, other, open)

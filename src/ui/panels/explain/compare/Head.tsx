@@ -102,11 +102,11 @@ function Story({ pair, labels, navigation }: Omit<HeadProps, 'other' | 'sides'> 
   const edits = editsBetween(left.document, right.document)
   const reason = difference ? whyText(labels, pair, difference, isOneEdit(edits)) : null
   const isSame = differences.list.length === 0 && differences.hidden === 0
-  const told = difference ? joined(labels, differenceText(labels, pair, difference), reason) : null
+  const summary = difference ? joined(labels, differenceText(labels, pair, difference), reason) : null
   const sentences = [
     isSame && isFinal ? say('same', { count: differences.equalAfter }) : '',
     editText(labels, pair, edits),
-    told === null ? '' : say(first >= 0 ? 'first.message' : 'first.record', { told }),
+    summary === null ? '' : say(first >= 0 ? 'first.message' : 'first.record', { description: summary }),
   ]
   return (
     <p className={styles.story}>

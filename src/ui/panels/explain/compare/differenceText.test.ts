@@ -11,7 +11,7 @@ import { DEFAULT_VIEW } from '#derive/view.ts'
 import { describe, expect, it } from 'vitest'
 import { differenceText, editText, joined, type Labels, whyText } from './differenceText.ts'
 
-function tellingIn(lang: Lang): Labels {
+function labelsIn(lang: Lang): Labels {
   const words = makeWords(lang, { en, zh }[lang] as Dictionary)
   const say: Say<(typeof COMPARE_TEXTS)['en']> = (key, ...[params]) => words.say(COMPARE_TEXTS[lang][key], params ?? {})
   return { words, say, names: { left: 'main', right: 'other' } }
@@ -25,13 +25,13 @@ function story(left: Ran, right: Ran, lang: Lang = 'en', depth: 1 | 2 | 3 = 1): 
   )
   if (!one || !two) return []
   const pair = { models: { left: one, right: two }, alignment }
-  const labels = tellingIn(lang)
+  const labels = labelsIn(lang)
   const edits = editsBetween(left.document, right.document)
   const { list } = shownDifferences(alignment, one, two)
-  const told = list.map((difference) =>
+  const result = list.map((difference) =>
     joined(labels, differenceText(labels, pair, difference), whyText(labels, pair, difference, false)),
   )
-  return [editText(labels, pair, edits), ...told]
+  return [editText(labels, pair, edits), ...result]
 }
 
 const MAIN = marathonRun()
@@ -58,8 +58,8 @@ describe('the description of two runs', () => {
   })
 
   it('names a lost message and its consequences', () => {
-    const told = story(MAIN, marathonRun([LOSE]))
-    expect(told[2]).toMatch(
+    const result = story(MAIN, marathonRun([LOSE]))
+    expect(result[2]).toMatch(
       /^task status update, Master to driver of Marathon arrives in A and is lost in B at [\d.]+ s, because your action dropped it\.$/,
     )
   })
@@ -72,9 +72,9 @@ describe('the description of two runs', () => {
   it('has no empty placeholder, in both languages and at every depth', () => {
     for (const lang of ['en', 'zh'] as const) {
       for (const other of [marathonRun([CRASH]), marathonRun([LOSE]), marathonRun([], { seed: 7 })]) {
-        const told = story(MAIN, other, lang, 3)
-        expect(told.length).toBeGreaterThan(2)
-        expect(told.filter((sentence) => /[{}]|undefined|NaN/.test(sentence))).toEqual([])
+        const result = story(MAIN, other, lang, 3)
+        expect(result.length).toBeGreaterThan(2)
+        expect(result.filter((sentence) => /[{}]|undefined|NaN/.test(sentence))).toEqual([])
       }
     }
   })

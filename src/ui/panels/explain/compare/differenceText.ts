@@ -161,8 +161,8 @@ export function whyText(
   }
 }
 
-export function joined({ say }: Labels, told: string, why: string | null): string {
-  return why === null ? say('alone', { told }) : say('joined', { told, why })
+export function joined({ say }: Labels, description: string, why: string | null): string {
+  return why === null ? say('alone', { description }) : say('joined', { description, why })
 }
 
 /**
@@ -193,6 +193,6 @@ export function editText(labels: Labels, { models }: Pick<Pair, 'models'>, edits
       what: actName(labels, models.left, same as Action),
       s: words.seconds(same.atMs ?? 0),
     })
-  const told = [of('right', right as readonly Action[]), of('left', left as readonly Action[])].filter(Boolean)
-  return told.length === 0 ? say('edit.none') : told.join(' ')
+  const description = [of('right', right as readonly Action[]), of('left', left as readonly Action[])].filter(Boolean)
+  return description.length === 0 ? say('edit.none') : description.join(' ')
 }

@@ -129,8 +129,8 @@ describe('differing fields of a message', () => {
       ([l]) => (verdict[l] === SAME || verdict[l] === MOVED) && MAIN.trace.type[l] === 0,
     )
     expect(pairs.some(([l]) => verdict[l] === MOVED)).toBe(true)
-    const told = pairs.flatMap(([l, r]) => differingFields(MAIN.trace, l, LOST.trace, r))
-    expect(told).toEqual([])
+    const result = pairs.flatMap(([l, r]) => differingFields(MAIN.trace, l, LOST.trace, r))
+    expect(result).toEqual([])
     const offers = (trace: typeof MAIN.trace): number =>
       Array.from({ length: trace.count }, (_, i) => i).find((i) => trace.text(trace.name[i] as number) === 'DECLINE') ??
       -1

@@ -37,8 +37,8 @@ function useLaid(leftId: string, rightId: string, open: readonly number[]): { la
   const wanted = useMemo(() => ({ view, open }), [view, open])
   const first = useRef(wanted)
   useEffect(() => {
-    const told = { found: setLaid, progress: (to: number) => setPart(Math.round(to * 20) / 20) }
-    const made = new Pairing(app, [leftId, rightId], first.current, told)
+    const listeners = { found: setLaid, progress: (to: number) => setPart(Math.round(to * 20) / 20) }
+    const made = new Pairing(app, [leftId, rightId], first.current, listeners)
     pairing.current = made
     made.look()
     const stop = app.store.subscribe(() => made.look())

@@ -22,7 +22,7 @@ export function FieldError({ id, text, issue }: FieldErrorProps): ReactNode {
   const before = text.slice(Math.max(0, at - BEFORE), at)
   const rest = text.slice(at, at + BEFORE)
   return (
-    <p className={styles.mistake} id={id} role="alert">
+    <p className={styles.fieldError} id={id} role="alert">
       {say('place', { at: String(at + 1), what })}
       <code aria-hidden="true">
         {at > BEFORE ? '…' : ''}

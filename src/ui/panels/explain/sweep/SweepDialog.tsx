@@ -13,7 +13,7 @@ import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { Copy } from '../../share/dialog/Copy.tsx'
 import { choicesOf, type Draft, draftIn, firstDraft } from './draft.ts'
 import { commandOf } from './commandLine.ts'
-import { finding, isGood, mistakesOf, setDraft, startFinding, stopFinding } from './sweepSearch.ts'
+import { finding, isGood, fieldErrorsOf, setDraft, startFinding, stopFinding } from './sweepSearch.ts'
 import styles from './sweep.module.css'
 import { Stories } from './Stories.tsx'
 import { What } from './What.tsx'
@@ -105,18 +105,18 @@ export function SweepDialog(): ReactNode {
   const { draft, choices, change } = useSearchDraft()
   const session = app.store.getState()
   const { document } = currentBranch(session)
-  const mistakes = mistakesOf(draft, document)
+  const fieldErrors = fieldErrorsOf(draft, document)
   const start = (): void => startFinding(app, draft, document, session.base)
   return (
     <DialogFrame title={say('title')} size="wide">
       <form
         onSubmit={(event) => {
           event.preventDefault()
-          if (isGood(mistakes)) start()
+          if (isGood(fieldErrors)) start()
         }}
       >
-        <What draft={draft} choices={choices} issue={mistakes.find} change={change} />
-        <Where draft={draft} choices={choices} issue={mistakes.vary} badSeeds={mistakes.seeds} change={change} />
+        <What draft={draft} choices={choices} issue={fieldErrors.find} change={change} />
+        <Where draft={draft} choices={choices} issue={fieldErrors.vary} badSeeds={fieldErrors.seeds} change={change} />
         <p className={styles.row}>
           {/* Separate keys: a button that became a submit button during the click would submit the form. */}
           {running ? (
@@ -124,7 +124,7 @@ export function SweepDialog(): ReactNode {
               {say('stop')}
             </Button>
           ) : (
-            <Button key="start" look="primary" type="submit" disabled={!isGood(mistakes)}>
+            <Button key="start" look="primary" type="submit" disabled={!isGood(fieldErrors)}>
               {say('start')}
             </Button>
           )}

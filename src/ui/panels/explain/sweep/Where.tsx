@@ -82,7 +82,7 @@ export function Where({ draft, choices, issue, badSeeds, change }: WhereProps): 
           <Type label={say('to')} value={draft.to} numeric onChange={(to) => change({ to })} />
         </div>
         {badSeeds ? (
-          <p className={styles.mistake} role="alert">
+          <p className={styles.fieldError} role="alert">
             {say('mistake.seeds', { most: MAX_RUNS })}
           </p>
         ) : null}

@@ -13,7 +13,7 @@ import {
   varyOf,
   type Draft,
 } from './draft.ts'
-import { isGood, mistakesOf } from './sweepSearch.ts'
+import { isGood, fieldErrorsOf } from './sweepSearch.ts'
 
 const SMALL = BUILT_IN.filter(({ id }) => id !== 'large')
 
@@ -24,11 +24,11 @@ describe('the form of a search', () => {
     const kinds = KINDS.filter((kind) => kind !== 'waits' || choices.apps.length > 0)
     for (const kind of kinds) {
       const draft: Draft = { ...first, kind }
-      expect(isGood(mistakesOf(draft, document)), `${kind}: ${expressionOf(draft)}`).toBe(true)
+      expect(isGood(fieldErrorsOf(draft, document)), `${kind}: ${expressionOf(draft)}`).toBe(true)
     }
     for (const name of choices.knobs) {
       const draft: Draft = { ...first, knobs: [knobNamed(name)] }
-      expect(mistakesOf(draft, document).vary, varyOf(draft)).toBeNull()
+      expect(fieldErrorsOf(draft, document).vary, varyOf(draft)).toBeNull()
     }
   })
 
@@ -49,8 +49,8 @@ describe('the form of a search', () => {
       ['-1', '3'],
       ['0', '5000000000'],
     ] as const
-    for (const [from, to] of bad) expect(mistakesOf({ ...draft, from, to }, document).seeds).toBe(true)
-    expect(mistakesOf({ ...draft, from: '0', to: '9999' }, document).seeds).toBe(false)
+    for (const [from, to] of bad) expect(fieldErrorsOf({ ...draft, from, to }, document).seeds).toBe(true)
+    expect(fieldErrorsOf({ ...draft, from: '0', to: '9999' }, document).seeds).toBe(false)
   })
 
   it('is converted to an equivalent command, with any characters quoted', () => {

@@ -58,7 +58,7 @@ function seedOf(text: string): number {
 }
 
 /** FieldErrors that prevent a search. */
-export function mistakesOf(draft: Draft, document: ScenarioDocument): FieldErrors {
+export function fieldErrorsOf(draft: Draft, document: ScenarioDocument): FieldErrors {
   const find = readPredicate(expressionOf(draft))
   const vary = readKnobs(varyOf(draft), document)
   const [from, to] = [seedOf(draft.from), seedOf(draft.to)]

@@ -88,9 +88,9 @@ function Filters({ filters, at }: Pick<Explanation, 'filters' | 'at'>): ReactNod
   )
 }
 
-export function Checks({ told }: { readonly told: Explanation }): ReactNode {
+export function Checks({ explanation }: { readonly explanation: Explanation }): ReactNode {
   const say = useWords(WHY_TEXTS).t
-  const { funnel, offers, refusals, filters, at } = told
+  const { funnel, offers, refusals, filters, at } = explanation
   const looked = funnel[0]?.processed ?? 0
   if (looked === 0 && refusals.length === 0 && filters.length === 0) return null
   return (

@@ -5,7 +5,7 @@ import type { ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import styles from './why.module.css'
 
-export function Failures({ told: { failures, facts } }: { readonly told: Explanation }): ReactNode {
+export function Failures({ explanation: { failures, facts } }: { readonly explanation: Explanation }): ReactNode {
   const words = useWords()
   if (failures === null) return null
   const [history, message, verdict] = failureSentences(words, failures, facts)

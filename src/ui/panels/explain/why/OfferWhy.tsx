@@ -113,11 +113,12 @@ function Answer({ answer }: { readonly answer: QuestionMap['offer']['answer'] })
   const framework = frameworkName(why.framework)
   const agent = agentName(words, why.agent)
   const what = amounts(words, why.resources)
-  const told = words.maybe(`trigger.${trigger}`, {}, trigger)
+  const triggerText = words.maybe(`trigger.${trigger}`, {}, trigger)
   return (
     <div className={styles.reasons}>
       <p>
-        {say('granted', { run: String(run), trigger: told, what, agent, framework, role })} {say(`stage${stage}`)}
+        {say('granted', { run: String(run), trigger: triggerText, what, agent, framework, role })}{' '}
+        {say(`stage${stage}`)}
       </p>
       <h3 className={styles.sub}>{say('whyFramework', { framework })}</h3>
       <Order why={why} />

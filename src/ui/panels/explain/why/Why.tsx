@@ -47,20 +47,20 @@ function withoutMessage({ message: _message, ...facts }: WhyFacts): WhyFacts {
 }
 
 function Waits({
-  told,
+  explanation,
   name,
   framework,
 }: {
-  readonly told: Explanation
+  readonly explanation: Explanation
   readonly name: string
   readonly framework: string
 }): ReactNode {
   const words = useWords()
   const say = useWords(WHY_TEXTS).t
-  const { wanted, running, unready = 0, old = 0 } = told.instances
+  const { wanted, running, unready = 0, old = 0 } = explanation.instances
   const counts = { running, wanted, old, all: running + unready }
-  const isFailing = told.failures?.looping === true
-  if (!told.waiting || told.why === null)
+  const isFailing = explanation.failures?.looping === true
+  if (!explanation.waiting || explanation.why === null)
     return isFailing ? (
       <h3 className={styles.head}>{say('failing', { name })}</h3>
     ) : (
@@ -70,12 +70,17 @@ function Waits({
     <div aria-live="polite">
       <h3 className={styles.head}>{say(isFailing ? 'failing' : 'waits', { name })}</h3>
       <p className={styles.first}>
-        {whyText(words, told.why, told.failures ? withoutMessage(told.facts) : told.facts, framework)}
+        {whyText(
+          words,
+          explanation.why,
+          explanation.failures ? withoutMessage(explanation.facts) : explanation.facts,
+          framework,
+        )}
       </p>
-      {told.since === null ? null : (
+      {explanation.since === null ? null : (
         <p className={styles.note}>
           {say(`since${unready === 0 ? '' : 'Unready'}${old === 0 ? '' : 'Old'}`, {
-            s: words.number(told.since / 1000, 1),
+            s: words.number(explanation.since / 1000, 1),
             ...counts,
           })}
         </p>
@@ -94,7 +99,7 @@ function About({ choice, cursor }: { readonly choice: Choice; readonly cursor: C
   const { trace, scenario, document } = currentBranch(store.getState())
   const { subject, framework } = choice
   const name = nameOf(subject)
-  const told = useMemo(
+  const explanation = useMemo(
     () => explain({ trace, scenario, ordinal: cursor.ordinal, at: cursor.at }, subject),
     [trace, scenario, cursor, subject],
   )
@@ -103,19 +108,24 @@ function About({ choice, cursor }: { readonly choice: Choice; readonly cursor: C
     <>
       <div className={styles.about}>
         <div>
-          <Waits told={told} name={name} framework={framework} />
-          <Failures told={told} />
-          {(told.waiting || told.failures) && told.why !== 'NotDeployed' ? (
+          <Waits explanation={explanation} name={name} framework={framework} />
+          <Failures explanation={explanation} />
+          {(explanation.waiting || explanation.failures) && explanation.why !== 'NotDeployed' ? (
             <Fixes key={name} subject={subject} cursor={cursor} document={document} />
           ) : null}
         </div>
-        {told.why === 'QuotaLimit' ? (
-          <Limit facts={told.facts} />
+        {explanation.why === 'QuotaLimit' ? (
+          <Limit facts={explanation.facts} />
         ) : (
-          <FitPicture moment={{ trace, scenario, ...cursor }} owner={owner} asks={told.asks} rooms={told.agents} />
+          <FitPicture
+            moment={{ trace, scenario, ...cursor }}
+            owner={owner}
+            asks={explanation.asks}
+            rooms={explanation.agents}
+          />
         )}
       </div>
-      <Checks told={told} />
+      <Checks explanation={explanation} />
     </>
   )
 }

@@ -31,18 +31,18 @@ const MAX_POINTS = 12
 function nextText({ t, number }: FeatureWords<typeof ALLOCATION_TEXTS.en>, next: Next | null): string {
   if (!next) return t('allocation.nobody')
   const { role, framework, because } = next
-  const told = { name: frameworkName(framework.framework), share: number(framework.share, 3), role: role.role }
+  const params = { name: frameworkName(framework.framework), share: number(framework.share, 3), role: role.role }
   switch (because) {
     case 'alone':
-      return t('allocation.nextAlone', { name: told.name })
+      return t('allocation.nextAlone', { name: params.name })
     case 'role':
-      return t('allocation.nextRole', { ...told, roleShare: number(role.share, 3) })
+      return t('allocation.nextRole', { ...params, roleShare: number(role.share, 3) })
     case 'share':
-      return t('allocation.next', told)
+      return t('allocation.next', params)
     case 'count':
-      return t('allocation.nextTie', told)
+      return t('allocation.nextTie', params)
     case 'name':
-      return t('allocation.nextName', told)
+      return t('allocation.nextName', params)
   }
 }
 

@@ -2,13 +2,13 @@
 import { Fragment, type ReactNode } from 'react'
 import styles from './apps.module.css'
 import { breakable } from './appName.ts'
-import type { Standing } from './clause.ts'
+import type { AppStanding } from './clause.ts'
 
 /**
  * Symbol of an app's state: dashed ring if it waits, triangle if in trouble, disc if it runs, ring if it starts or is
  * stopped.
  */
-export function Mark({ standing }: { readonly standing: Standing }): ReactNode {
+export function Mark({ standing }: { readonly standing: AppStanding }): ReactNode {
   return (
     <svg className={styles.mark} data-standing={standing} viewBox="0 0 20 20" aria-hidden="true">
       {standing === 'sick' ? (

@@ -21,37 +21,37 @@ function state(wanted: number, placed: readonly Placed[], more: Partial<AppState
 
 const NO_ROOM = { obstacle: { kind: 'room', amounts: [['InsufficientCpus', 3]] } } as const
 
-const told = (of: AppState): readonly [string, string] => [standingOf(of), clauseOf(words, 'Marathon', of)]
+const described = (of: AppState): readonly [string, string] => [standingOf(of), clauseOf(words, 'Marathon', of)]
 
 describe("an app's state in a clause", () => {
   it('names the agents on which the app runs', () => {
-    expect(told(state(1, [on('agent-1', 'running')]))).toEqual(['runs', '1 of 1 running on agent-1'])
-    expect(told(state(2, [on('agent-1', 'running'), on('agent-1', 'running')]))).toEqual([
+    expect(described(state(1, [on('agent-1', 'running')]))).toEqual(['runs', '1 of 1 running on agent-1'])
+    expect(described(state(2, [on('agent-1', 'running'), on('agent-1', 'running')]))).toEqual([
       'runs',
       '2 of 2 running on agent-1',
     ])
-    expect(told(state(2, [on('agent-1', 'running'), on('agent-2', 'running')]))).toEqual([
+    expect(described(state(2, [on('agent-1', 'running'), on('agent-2', 'running')]))).toEqual([
       'runs',
       '2 of 2 running on 2 agents',
     ])
   })
 
   it('gives the reason why the app does not run', () => {
-    expect(told(state(1, []))).toEqual(['waits', 'waiting for an offer'])
-    expect(told(state(1, [], NO_ROOM))).toEqual(['waits', 'waits: no agent has 3 CPUs free'])
-    expect(told(state(1, [], { obstacle: { kind: 'declined', reason: 'InsufficientPorts' } }))[1]).toBe(
+    expect(described(state(1, []))).toEqual(['waits', 'waiting for an offer'])
+    expect(described(state(1, [], NO_ROOM))).toEqual(['waits', 'waits: no agent has 3 CPUs free'])
+    expect(described(state(1, [], { obstacle: { kind: 'declined', reason: 'InsufficientPorts' } }))[1]).toBe(
       'waits: offers declined, no free port',
     )
-    expect(told(state(1, [], { status: 'Delayed' }))[1]).toBe('waits: backoff after failed launches')
-    expect(told(state(1, [on('agent-1', 'launching')]))).toEqual(['starts', 'starting on agent-1'])
-    expect(told(state(0, []))[0]).toBe('stopped')
+    expect(described(state(1, [], { status: 'Delayed' }))[1]).toBe('waits: backoff after failed launches')
+    expect(described(state(1, [on('agent-1', 'launching')]))).toEqual(['starts', 'starting on agent-1'])
+    expect(described(state(0, []))[0]).toBe('stopped')
   })
 
   it('contains both parts if only some instances run, and names trouble first', () => {
-    expect(told(state(2, [on('agent-1', 'running')], NO_ROOM))[1]).toBe(
+    expect(described(state(2, [on('agent-1', 'running')], NO_ROOM))[1]).toBe(
       '1 of 2 running; waits: no agent has 3 CPUs free',
     )
-    expect(told(state(1, [on('agent-1', 'running')], { trouble: 'unhealthy' }))).toEqual([
+    expect(described(state(1, [on('agent-1', 'running')], { trouble: 'unhealthy' }))).toEqual([
       'sick',
       'running, but failing its health check',
     ])

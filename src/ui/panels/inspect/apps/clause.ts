@@ -10,7 +10,7 @@ import type { AppStatus } from './status.ts'
 
 /** Order of the list: waiting apps, apps in trouble, all others. */
 export const STANDINGS = ['waits', 'sick', 'starts', 'runs', 'stopped'] as const
-export type Standing = (typeof STANDINGS)[number]
+export type AppStanding = (typeof STANDINGS)[number]
 
 export interface AppState {
   readonly status: AppStatus
@@ -23,7 +23,7 @@ function isStarting({ placed }: Instances): boolean {
   return placed.some(({ stage, leaves }) => stage === 'launching' && !leaves)
 }
 
-export function standingOf({ instances, trouble }: AppState): Standing {
+export function standingOf({ instances, trouble }: AppState): AppStanding {
   const { wanted, current: running } = instances
   if (trouble !== null) return 'sick'
   if (wanted === 0) return 'stopped'
@@ -79,7 +79,7 @@ export function clauseOf(words: Words, framework: string, state: AppState): stri
  * State of a framework without apps after it has launched all its tasks: running, ended normally, or in trouble if a
  * task was lost or failed.
  */
-export function standingOfTasks(states: readonly string[]): Standing {
+export function standingOfTasks(states: readonly string[]): AppStanding {
   if (states.some((state) => !isTerminal(state))) return 'runs'
   return states.every((state) => state === 'TASK_FINISHED' || state === 'TASK_KILLED') ? 'stopped' : 'sick'
 }

@@ -27,10 +27,10 @@ export function BoxButton({ state, rect, naming, narrow, selected, onChoose }: B
   const { box, cpus, waiting, offers } = state
   const { t } = naming.words
   const text = boxText(naming, state)
-  const told = boxDetail(naming, state)
+  const detailText = boxDetail(naming, state)
   const tight = rect.width < DETAIL_PX
   const own = tight && box.role === 'scheduler'
-  const detail = tight && !narrow ? '' : told
+  const detail = tight && !narrow ? '' : detailText
   const place: CSSProperties = { left: rect.x, top: rect.y, width: rect.width, height: rect.height }
   const group = box.role === 'schedulers' || box.role === 'agents'
   if (box.members > 0 && !group) return <li className={styles.stack} style={place} aria-hidden="true" />
@@ -48,7 +48,7 @@ export function BoxButton({ state, rect, naming, narrow, selected, onChoose }: B
         onClick={() => onChoose(box)}
       >
         <span className={styles.name}>
-          <b>{own ? told : boxName(naming, state)}</b>
+          <b>{own ? detailText : boxName(naming, state)}</b>
           {detail === '' || own || (narrow && box.role === 'executor') ? null : <span>{detail}</span>}
         </span>
         {text === '' ? null : (

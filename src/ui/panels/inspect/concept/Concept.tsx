@@ -29,11 +29,11 @@ type Group = 'schedulers' | 'agents'
 /** The figure's layout for a size, and the state of its groups. */
 function useFigure(width: number, height: number) {
   const scenario = useBranch((branch) => branch.scenario)
-  const [unfolded, setUnfolded] = useState<readonly Group[]>([])
+  const [expanded, setExpanded] = useState<readonly Group[]>([])
   const columns = columnsThatFit(width)
-  const cast = useMemo(() => new ConceptCast(castOf(scenario), { columns, unfolded }), [scenario, columns, unfolded])
+  const cast = useMemo(() => new ConceptCast(castOf(scenario), { columns, expanded }), [scenario, columns, expanded])
   const layout = useMemo(() => conceptLayout(cast, width, height), [cast, width, height])
-  return { scenario, cast, layout, unfolded, setUnfolded }
+  return { scenario, cast, layout, expanded, setExpanded }
 }
 
 export function Concept(): ReactNode {
@@ -42,7 +42,7 @@ export function Concept(): ReactNode {
   const { t } = words
   const body = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(body)
-  const { scenario, cast, layout, unfolded, setUnfolded } = useFigure(width, height)
+  const { scenario, cast, layout, expanded, setExpanded } = useFigure(width, height)
   const moment = useMoment('atOnce')
   useBranch((branch) => branch.revision)
   const view = useSession((session) => session.view)
@@ -55,7 +55,7 @@ export function Concept(): ReactNode {
   const states = boxStates(modelOf(session), cast, ordinal)
   const { group, chips } = useMoving({ cast, layout, naming })
   const choose = ({ role, component, agent }: Box): void => {
-    if (role === 'schedulers' || role === 'agents') setUnfolded([...unfolded, role])
+    if (role === 'schedulers' || role === 'agents') setExpanded([...expanded, role])
     else app.intents.select({ kind: 'component', id: idOf(states, role, component, agent) })
   }
   return (
@@ -87,8 +87,8 @@ export function Concept(): ReactNode {
         </div>
       </div>
       <Now naming={naming} cast={cast} view={view} />
-      {unfolded.length > 0 ? (
-        <Button className={styles.fold} onClick={() => setUnfolded([])}>
+      {expanded.length > 0 ? (
+        <Button className={styles.fold} onClick={() => setExpanded([])}>
           {t('concept.fold')}
         </Button>
       ) : null}
@@ -161,8 +161,8 @@ function paint(drawing: ConceptDrawing | null, { cast, layout, naming }: Moving,
   const name = (flight: Flight): string => {
     const from = nameOfEnd(naming, flight.from)
     const to = nameOfEnd(naming, flight.to)
-    const told = naming.words.t('message.name', { message: label(flight), from, to })
-    return flight.phase === 'delivered' ? told : `${told}, ${naming.words.t(`phase.${flight.phase}`)}`
+    const description = naming.words.t('message.name', { message: label(flight), from, to })
+    return flight.phase === 'delivered' ? description : `${description}, ${naming.words.t(`phase.${flight.phase}`)}`
   }
   drawing.draw({ layout, flights, selected: chosen, label, name })
 }

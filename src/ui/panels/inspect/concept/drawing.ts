@@ -84,9 +84,9 @@ export class ConceptDrawing {
     const rank = ({ flight }: Drawn): number =>
       flight.sent === selected ? -1 : flight.phase === 'flying' ? 0 : flight.age + 1
     const byRank = drawn.toSorted((a, b) => rank(a) - rank(b))
-    const told = layout.narrow ? byRank.filter(({ flight }) => flight.age === 0) : byRank
-    const wishes = told.map((item) => this.wishOf(item, picture))
-    const placed = placedChips(wishes, {
+    const labelled = layout.narrow ? byRank.filter(({ flight }) => flight.age === 0) : byRank
+    const requests = labelled.map((item) => this.requestOf(item, picture))
+    const placed = placedChips(requests, {
       width: layout.width,
       height: layout.height,
       boxes: obstacles(layout),
@@ -100,7 +100,7 @@ export class ConceptDrawing {
     for (const chip of placed) this.putChip(chip, byKey.get(chip.key) as Flight, picture)
   }
 
-  private wishOf({ flight, way, at }: Drawn, { label }: Picture): ChipRequest {
+  private requestOf({ flight, way, at }: Drawn, { label }: Picture): ChipRequest {
     // Keeps a distance from both ends, so that labels do not cover the boxes.
     const { x, y, ux, uy } = alongWay(way, 0.2 + 0.6 * flight.part)
     const step = flight.step > 0 ? this.widthOf(String(flight.step)) + 5 : 0

@@ -22,10 +22,12 @@ function resultOf(words: DrfWords, moment: WhyContext): string | null {
     const share = used ? Math.max(used.cpus / total.cpus, used.mem / total.mem) : 0
     return { name: frameworkName(id), count: tasks.filter(({ owner }) => owner.framework === id).length, share }
   })
-  const told = words.list(parts.map((part) => words.t('result.part', { ...part, share: percent(words, part.share) })))
+  const partsText = words.list(
+    parts.map((part) => words.t('result.part', { ...part, share: percent(words, part.share) })),
+  )
   const isAsInPaper =
     parts.map(({ count }) => count).join() === '3,2' && parts.every(({ share }) => Math.abs(share - 2 / 3) < 1e-9)
-  return words.t(isAsInPaper ? 'result.paper' : 'result.other', { parts: told })
+  return words.t(isAsInPaper ? 'result.paper' : 'result.other', { parts: partsText })
 }
 
 export function PaperNote({ moment }: { readonly moment: WhyContext }): ReactNode {

@@ -3,7 +3,7 @@
  * there is no fault to describe.
  */
 import { AFTER_TEXTS } from '#content/locales/features/aftermath.ts'
-import { actedMoment, type Aftermath as Told, aftermathAt } from '#derive/narration/aftermath.ts'
+import { actedMoment, type Aftermath as AftermathData, aftermathAt } from '#derive/narration/aftermath.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
@@ -13,10 +13,10 @@ import { useMoment } from '../../../widgets/moment.ts'
 import telling from '../../learn/lessons/telling.module.css'
 import { aftermathText } from './aftermathText.ts'
 import styles from './narration.module.css'
-import type { Telling } from './Narration.tsx'
+import type { NarrationProps } from './Narration.tsx'
 
 /** Computed again when the trace grows, as later timers may have been added. */
-function useAftermath(step: number): Told | null {
+function useAftermath(step: number): AftermathData | null {
   const { store } = useApp()
   const { ordinal, at } = useMoment('atOnce')
   useBranch((branch) => branch.revision)
@@ -38,7 +38,11 @@ function WithButton({ text, onClick }: { readonly text: string; readonly onClick
   )
 }
 
-export function Aftermath({ told: { sent }, short = false, step }: Telling & { readonly step: ReactNode }): ReactNode {
+export function Aftermath({
+  narrated: { sent },
+  short = false,
+  step,
+}: NarrationProps & { readonly step: ReactNode }): ReactNode {
   const app = useApp()
   const words = useWords()
   const isOnlyAgent = useBranch(({ scenario }) => scenario.agents.length === 1)

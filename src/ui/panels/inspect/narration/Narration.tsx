@@ -41,7 +41,7 @@ export interface NarratedStep {
 }
 
 /** The step that the narration explains at the cursor. */
-export function useTold(): NarratedStep {
+export function useNarratedStep(): NarratedStep {
   const { playback, store } = useApp()
   const moment = useMoment('atOnce')
   useSession((session) => currentBranch(session).revision)
@@ -54,30 +54,30 @@ export function useTold(): NarratedStep {
   if (sent < 0 || sent >= trace.count) return { step: 0, cause: 0, newer: null, sent: -1, at: 0, done: 0 }
   return {
     step: trace.stepOf(sent) as Step,
-    cause: stepCause(trace, sent, beats.told(sent - 1)),
-    newer: newerState(trace, sent, beats.told(sent - 1)),
+    cause: stepCause(trace, sent, beats.stepsDone(sent - 1)),
+    newer: newerState(trace, sent, beats.stepsDone(sent - 1)),
     sent,
     at: trace.at[sent] as number,
-    done: beats.told(ordinal),
+    done: beats.stepsDone(ordinal),
   }
 }
 
-export function Dots({ told }: { readonly told: NarratedStep }): ReactNode {
+export function Dots({ narrated }: { readonly narrated: NarratedStep }): ReactNode {
   const { t } = useWords()
   return (
     <span className={telling.dots}>
       {/* From step 1 on, the heading next to the dots has the same content. */}
-      {told.step === 0 ? <span className="unseen">{t('narration.before')}</span> : null}
+      {narrated.step === 0 ? <span className="unseen">{t('narration.before')}</span> : null}
       {STEPS.map((step) => {
-        const state = step === told.step ? 'current' : (told.done >> step) & 1 ? 'done' : 'ahead'
+        const state = step === narrated.step ? 'current' : (narrated.done >> step) & 1 ? 'done' : 'ahead'
         return <i key={step} data-state={state} aria-hidden="true" />
       })}
     </span>
   )
 }
 
-export interface Telling {
-  readonly told: NarratedStep
+export interface NarrationProps {
+  readonly narrated: NarratedStep
   readonly short?: boolean
 }
 
@@ -87,7 +87,7 @@ export function headlineOf({ t, maybe }: Words, cause: StepCause | 0, newer: str
 }
 
 /** Headline and explanation of a step. */
-function StepText({ told: { cause, newer }, short = false }: Telling): ReactNode {
+function StepText({ narrated: { cause, newer }, short = false }: NarrationProps): ReactNode {
   const words = useWords()
   const { t } = words
   return (
@@ -101,7 +101,7 @@ function StepText({ told: { cause, newer }, short = false }: Telling): ReactNode
 }
 
 /** Explains the current moment: the last step, or after a fault its effects and the next action. */
-export function NowText(now: Telling): ReactNode {
+export function NowText(now: NarrationProps): ReactNode {
   const { t } = useWords()
   const isComputed = useSession((session) => session.cursor.ordinal < currentBranch(session).trace.count)
   const isAlone = useBranch(({ scenario }) => scenario.actions.every(({ do: name }) => name === 'submitApp'))
@@ -125,20 +125,20 @@ function TwelveSteps(): ReactNode {
 function StepPanel({ closes }: { readonly closes: boolean }): ReactNode {
   const app = useApp()
   const back = (): void => runCommand(app, 'previousBeat')
-  const told = useTold()
+  const narrated = useNarratedStep()
   const atEnd = useAtEnd()
   const { t, seconds } = useWords()
   return (
     <section className={styles.narration} aria-label={t('narration.title')}>
       <div className={styles.head}>
         <h2 className={styles.title}>
-          {told.step === 0 ? t('narration.title') : t('narration.step', { n: told.step })}
+          {narrated.step === 0 ? t('narration.title') : t('narration.step', { n: narrated.step })}
         </h2>
-        {told.step === 0 ? null : <span className={styles.time}>{t('time.s', { s: seconds(told.at) })}</span>}
+        {narrated.step === 0 ? null : <span className={styles.time}>{t('time.s', { s: seconds(narrated.at) })}</span>}
         {closes ? <CloseButton panel="narration" /> : null}
       </div>
-      <Dots told={told} />
-      <NowText told={told} />
+      <Dots narrated={narrated} />
+      <NowText narrated={narrated} />
       <div className={styles.actions}>
         <IconButton icon="left" label={t('narration.back')} chord={useChord('previousBeat')} onClick={back} />
         <CommandButton id="predict" look="outline">

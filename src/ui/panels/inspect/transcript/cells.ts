@@ -19,8 +19,8 @@ export function cellsOf(words: Words, session: Session, row: TranscriptRow): Rea
   const look = row.isMessage ? model.looks.at(row.ordinal) : null
   const body = record.type === 'sent' ? record.body : null
   const standsFor = (id: string): string => model.lanes.laneOf(id).component ?? id
-  const told = { words, record, look, body, standsFor }
-  const title = look ? messageText(words, look, session.view.dialect) : titleOf(told)
+  const context = { words, record, look, body, standsFor }
+  const title = look ? messageText(words, look, session.view.dialect) : titleOf(context)
   const nameOf = (id: string): string => (id === '' ? '' : componentName(words, id))
   const ended = row.endedAt === null ? '' : t('time.s', { s: seconds(row.endedAt) })
   return {
@@ -30,6 +30,6 @@ export function cellsOf(words: Words, session: Session, row: TranscriptRow): Rea
     to: nameOf(row.to),
     message: row.step > 0 ? `${row.step} ${title}` : title,
     arrives: row.isLost ? words.with(TRANSCRIPT_TEXTS).t('transcript.lost', { when: ended }) : ended,
-    sentence: sentenceOf(told),
+    sentence: sentenceOf(context),
   }
 }

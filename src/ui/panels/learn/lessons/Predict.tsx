@@ -46,8 +46,8 @@ function explained(
 ): string {
   const { reason, passedOver } = why.params
   const more: string[] = []
-  const told = kind === 'reason' || (kind === 'answer' && right === 'decline' && !asksWhy)
-  if (told) {
+  const isExplained = kind === 'reason' || (kind === 'answer' && right === 'decline' && !asksWhy)
+  if (isExplained) {
     const name = words.maybe(`reason.${String(reason)}`, {}, String(reason))
     more.push(reason ? words.t('predict.reason', { reason: name }) : words.t('predict.noReason'))
   }

@@ -61,13 +61,13 @@ export function UntilDialog(): ReactNode {
   const { t } = useWords(UNTIL_TEXTS)
   const scenario = useBranch((branch) => branch.scenario)
   const draft = useFieldsDraft('until', () => FIRST)
-  const wish = fitting(draft.fields, scenario)
+  const conditionForm = fitting(draft.fields, scenario)
   const until = useUntil()
-  const condition = conditionOf(wish)
+  const condition = conditionOf(conditionForm)
   const change = (part: Partial<ConditionForm>): void => {
     until.stop()
     until.forget()
-    draft.change({ ...wish, ...part })
+    draft.change({ ...conditionForm, ...part })
   }
   const run = (event: FormEvent): void => {
     event.preventDefault()
@@ -88,7 +88,11 @@ export function UntilDialog(): ReactNode {
       <form id="run-until" className={styles.form} onSubmit={run}>
         <label>
           {t('until.what')}
-          <select data-first value={wish.kind} onChange={(event) => change(chosen(event.target.value, scenario))}>
+          <select
+            data-first
+            value={conditionForm.kind}
+            onChange={(event) => change(chosen(event.target.value, scenario))}
+          >
             {CONDITIONS.map((kind) => (
               <option key={kind} value={kind}>
                 {t(`until.${kind}`)}
@@ -96,7 +100,7 @@ export function UntilDialog(): ReactNode {
             ))}
           </select>
         </label>
-        <Fields wish={wish} change={change} scenario={scenario} />
+        <Fields conditionForm={conditionForm} change={change} scenario={scenario} />
         <Outcome until={until} condition={condition} />
       </form>
     </DialogFrame>
@@ -104,10 +108,12 @@ export function UntilDialog(): ReactNode {
 }
 
 /** The stored condition, adapted if its app or framework does not exist in this branch. */
-function fitting(wish: ConditionForm, scenario: Scenario): ConditionForm {
-  if (!CONDITIONS.includes(wish.kind)) return FIRST
-  const ids = wish.kind === 'running' ? launchables(scenario) : scenario.frameworks.map(({ id }) => id)
-  return wish.of === '' || ids.includes(wish.of) ? wish : { ...wish, ...chosen(wish.kind, scenario) }
+function fitting(conditionForm: ConditionForm, scenario: Scenario): ConditionForm {
+  if (!CONDITIONS.includes(conditionForm.kind)) return FIRST
+  const ids = conditionForm.kind === 'running' ? launchables(scenario) : scenario.frameworks.map(({ id }) => id)
+  return conditionForm.of === '' || ids.includes(conditionForm.of)
+    ? conditionForm
+    : { ...conditionForm, ...chosen(conditionForm.kind, scenario) }
 }
 
 /** Changes the kind of the condition. A share needs a framework, so the first one is selected. */
@@ -117,23 +123,23 @@ function chosen(value: string, { frameworks }: Scenario): Partial<ConditionForm>
 }
 
 interface FieldsProps {
-  readonly wish: ConditionForm
+  readonly conditionForm: ConditionForm
   readonly change: (part: Partial<ConditionForm>) => void
   readonly scenario: Scenario
 }
 
-function Fields({ wish, change, scenario }: FieldsProps): ReactNode {
+function Fields({ conditionForm, change, scenario }: FieldsProps): ReactNode {
   const words = useWords(UNTIL_TEXTS)
   const { t } = words
-  const { kind } = wish
-  if (kind === 'message') return <MessageFields wish={wish} change={change} words={words} />
+  const { kind } = conditionForm
+  if (kind === 'message') return <MessageFields conditionForm={conditionForm} change={change} words={words} />
   if (kind === 'broken') return <p className={styles.note}>{t('until.brokenHint')}</p>
   const ids = kind === 'running' ? launchables(scenario) : scenario.frameworks.map(({ id }) => id)
   return (
     <>
       <label>
         {t(kind === 'running' ? 'until.task' : 'until.framework')}
-        <select value={wish.of} onChange={(event) => change({ of: event.target.value })}>
+        <select value={conditionForm.of} onChange={(event) => change({ of: event.target.value })}>
           {kind === 'share' ? null : <option value="">{t('until.any')}</option>}
           {ids.map((id) => (
             <option key={id} value={id}>
@@ -149,7 +155,7 @@ function Fields({ wish, change, scenario }: FieldsProps): ReactNode {
             type="number"
             min={0}
             max={99}
-            value={wish.above}
+            value={conditionForm.above}
             onChange={(event) => change({ above: event.target.value })}
           />
         </label>
@@ -159,7 +165,7 @@ function Fields({ wish, change, scenario }: FieldsProps): ReactNode {
 }
 
 function MessageFields({
-  wish,
+  conditionForm,
   change,
   words,
 }: Omit<FieldsProps, 'scenario'> & { readonly words: FeatureWords<typeof UNTIL_TEXTS.en> }): ReactNode {
@@ -168,12 +174,16 @@ function MessageFields({
     <>
       <label>
         {t('until.text')}
-        <input value={wish.text} autoComplete="off" onChange={(event) => change({ text: event.target.value })} />
+        <input
+          value={conditionForm.text}
+          autoComplete="off"
+          onChange={(event) => change({ text: event.target.value })}
+        />
       </label>
       <label>
         {t('until.kind')}
         <select
-          value={wish.messages}
+          value={conditionForm.messages}
           onChange={(event) => change({ messages: MESSAGE_KINDS.find((kind) => kind === event.target.value) ?? '' })}
         >
           <option value="">{t('until.any')}</option>

@@ -12,7 +12,7 @@ import { aftermathText } from '../../inspect/narration/aftermathText.ts'
 /** Headline of the step that a record belongs to, as its sending or arrival. */
 export function stepCaption({ t }: Words, trace: TraceStore, ordinal: number): string {
   const sent = headOf(trace, ordinal)
-  return t(`step.${stepCause(trace, sent, beatsIn(trace).told(sent - 1))}.headline`)
+  return t(`step.${stepCause(trace, sent, beatsIn(trace).stepsDone(sent - 1))}.headline`)
 }
 
 /** Caption of a moment: the headline of the last step, or of a later fault. */

@@ -5,7 +5,7 @@ import type { Lesson } from '#model/lesson/document.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import styles from './presentation.module.css'
-import { type SlideTexts, useLessonTold, useStepsTold } from './usePresented.ts'
+import { type SlideTexts, useLessonTexts, useStepTexts } from './usePresented.ts'
 
 function two(n: number): string {
   return String(n).padStart(2, '0')
@@ -38,10 +38,10 @@ function Clock({ since }: { readonly since: number }): ReactNode {
   )
 }
 
-function Page({ told, since }: { readonly told: SlideTexts; readonly since: number }): ReactNode {
+function Page({ texts, since }: { readonly texts: SlideTexts; readonly since: number }): ReactNode {
   const { t, colon } = useWords(PRESENTATION_TEXTS)
   const lessonWords = useWords(LESSON_TEXTS)
-  const { here, note, next, acts } = told
+  const { here, note, next, acts } = texts
   return (
     <section className={styles.notes} aria-label={lessonWords.t('lesson.notes')}>
       <h2>{here}</h2>
@@ -53,11 +53,11 @@ function Page({ told, since }: { readonly told: SlideTexts; readonly since: numb
 }
 
 function OfLesson({ lesson, since }: { readonly lesson: Lesson; readonly since: number }): ReactNode {
-  return <Page told={useLessonTold(lesson)} since={since} />
+  return <Page texts={useLessonTexts(lesson)} since={since} />
 }
 
 function OfSteps({ since }: { readonly since: number }): ReactNode {
-  return <Page told={useStepsTold()} since={since} />
+  return <Page texts={useStepTexts()} since={since} />
 }
 
 interface NotesProps {

@@ -17,9 +17,9 @@ import { type Press, usePresenterKeys } from './usePresenterKeys.ts'
 
 /** Moves the focus away from the diagram, as its focus ring would be projected. */
 function useFocus() {
-  const told = useRef<HTMLElement>(null)
-  useEffect(() => told.current?.focus({ preventScroll: true }), [])
-  return told
+  const ref = useRef<HTMLElement>(null)
+  useEffect(() => ref.current?.focus({ preventScroll: true }), [])
+  return ref
 }
 
 /**
@@ -27,13 +27,13 @@ function useFocus() {
  * must not end it.
  */
 function useFullScreenEnd(end: () => void, keeps: () => boolean): void {
-  const told = useRef({ end, keeps })
+  const ref = useRef({ end, keeps })
   useEffect(() => {
-    told.current = { end, keeps }
+    ref.current = { end, keeps }
   })
   useEffect(() => {
     const onChange = (): void => {
-      if (!document.fullscreenElement && !told.current.keeps()) told.current.end()
+      if (!document.fullscreenElement && !ref.current.keeps()) ref.current.end()
     }
     document.addEventListener('fullscreenchange', onChange)
     return () => document.removeEventListener('fullscreenchange', onChange)
@@ -101,7 +101,7 @@ export function Presentation(): ReactNode {
   const openedAt = useRef(0)
   const end = endOf(app.panels)
   useEnlarged()
-  const told = useFocus()
+  const ref = useFocus()
   useFullScreenEnd(end, () => Date.now() - openedAt.current < LEAVES_MS)
   const onPress = (press: Press): void => {
     if (press === 'end') end()
@@ -118,7 +118,7 @@ export function Presentation(): ReactNode {
   const page = <Notes lesson={lesson} since={since} />
   return (
     <>
-      <aside ref={told} tabIndex={-1} className={styles.told} aria-label={t('name')}>
+      <aside ref={ref} tabIndex={-1} className={styles.told} aria-label={t('name')}>
         <h1 className="unseen">Mesoscope</h1>
         <div className={styles.scroll}>
           <Narration />

@@ -12,7 +12,7 @@ import { useApp, useSession } from '../../../widgets/context.ts'
 const WIDTH_PX = 960
 /** Share of the width that the diagram has next to the text. */
 const DIAGRAM_PART = 0.7
-const LEAST_HEIGHT_PX = 520
+const MIN_HEIGHT_PX = 520
 /** In portrait windows, the text is below the diagram. */
 const UPRIGHT_WIDTH_PX = 780
 /** Same limit as in `media.ts`. */
@@ -22,7 +22,7 @@ const UPRIGHT_BELOW_PX = 1100
 export function enlargementFor(width: number, height: number, lanesPx = 0): number {
   const isUpright = width <= UPRIGHT_BELOW_PX
   const layout = isUpright ? Math.max(UPRIGHT_WIDTH_PX, lanesPx) : Math.max(WIDTH_PX, lanesPx / DIAGRAM_PART)
-  return Math.max(1, Math.min(width / layout, height / LEAST_HEIGHT_PX))
+  return Math.max(1, Math.min(width / layout, height / MIN_HEIGHT_PX))
 }
 
 /** Maximum number of iterations: lanes with more room also use more width. */

@@ -6,7 +6,7 @@ import type { App } from '#store/app.ts'
 import { backward, lead } from '#store/learning/lessonPlay.ts'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { usePartTexts, useProgress } from '../../learn/lessons/useLesson.ts'
-import { useTold } from '../../inspect/narration/Narration.tsx'
+import { useNarratedStep } from '../../inspect/narration/Narration.tsx'
 
 export interface Beats {
   readonly forward: () => void
@@ -36,7 +36,7 @@ export interface SlideTexts {
 }
 
 /** Notes for the current step of a lesson. */
-export function useLessonTold(lesson: Lesson): SlideTexts {
+export function useLessonTexts(lesson: Lesson): SlideTexts {
   const { part, task } = useProgress(lesson)
   const [say, sayNext] = [usePartTexts(lesson, part), usePartTexts(lesson, part + 1)]
   const [here, next] = lesson.parts.slice(part)
@@ -51,10 +51,10 @@ export function useLessonTold(lesson: Lesson): SlideTexts {
 const STEPS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
 
 /** Notes for the twelve steps: only their headlines. */
-export function useStepsTold(): SlideTexts {
+export function useStepTexts(): SlideTexts {
   const { t } = useWords()
   const { playback } = useApp()
-  const { cause } = useTold()
+  const { cause } = useNarratedStep()
   const to = playback.nextBeat()
   const { trace } = playback.timeline()
   const following = to === null ? undefined : STEPS[trace.stepOf(to)]

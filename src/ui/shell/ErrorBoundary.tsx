@@ -9,12 +9,12 @@ import styles from './shell.module.css'
 /** The browsers' error messages for a module that could not be loaded. */
 const GONE = /dynamically imported module|Importing a module script|Unable to preload/
 
-interface BrokenProps {
+interface ErrorBoundaryProps {
   readonly children: ReactNode
   readonly onLeave?: () => void
 }
 
-export class Broken extends Component<BrokenProps, { readonly message: string | null }> {
+export class ErrorBoundary extends Component<ErrorBoundaryProps, { readonly message: string | null }> {
   static override contextType = WordsContext
   declare context: ContextType<typeof WordsContext>
   override state = { message: null }

@@ -7,7 +7,7 @@ import { simulate } from '../simulate.ts'
 const AGENT = { id: 'a1', resources: 'cpus:4;mem:4096;disk:1000' }
 
 /** Runs a document with one agent and latencies of 1 ms. Throws if an invariant is broken. */
-export function told(document: object): readonly TraceRecord[] {
+export function runCluster(document: object): readonly TraceRecord[] {
   const parsed = parseScenario({ version: 1, seed: 1, network: { latencyMs: [1, 1] }, agents: [AGENT], ...document })
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
   const { trace } = simulate(parsed.value, { checkEvery: 1 })

@@ -1,7 +1,7 @@
-/** Type of a law: an invariant over a whole run, checked on its trace, that no single moment can show. */
+/** An invariant over a whole run, checked on its trace, that no single moment can show. */
 import type { TraceStore } from '#model/trace/store.ts'
 
-export interface Law {
+export interface TraceInvariant {
   readonly name: string
   /** Returns a sentence with the position of the violation, or null. */
   readonly check: (trace: TraceStore) => string | null

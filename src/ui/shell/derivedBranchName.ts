@@ -7,7 +7,7 @@ import { sentenceName } from '../acting/branchName.ts'
 import { fixText } from '../panels/explain/why/whyText.ts'
 
 /** Returns an empty text if a stored cause is damaged; the branch then keeps its name. */
-export function madeName(words: Words, from: Origin): string {
+export function derivedBranchName(words: Words, from: Origin): string {
   try {
     return nameOf(words, from)
   } catch {

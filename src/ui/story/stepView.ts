@@ -9,8 +9,8 @@ import type { Places } from './places.ts'
 import { ghostOf, gridOf, type Grid, laneOf, LANES, rowOf } from './sequence.ts'
 import type { StoryWords } from './storyWords.ts'
 
-export interface Telling {
-  readonly told: readonly StoryMessage[]
+export interface StepView {
+  readonly narrated: readonly StoryMessage[]
   /** Number of the explained message, from 1. */
   readonly n: number
   readonly isMoving: boolean
@@ -20,21 +20,21 @@ export interface Telling {
 
 /** Position of a card with the given size. */
 export function sentencePlace(
-  { told, n }: Telling,
+  { narrated, n }: StepView,
   places: Places,
   words: StoryWords,
   size: { readonly width: number; readonly height: number },
 ): CardPlace {
-  return cardPlace(told, n, places, gridOf(places.room, told.length, words), size)
+  return cardPlace(narrated, n, places, gridOf(places.room, narrated.length, words), size)
 }
 
 function rows(
-  { told, n, isMoving, echo }: Telling,
+  { narrated, n, isMoving, echo }: StepView,
   grid: Grid,
   words: StoryWords,
   card: CardPlace | null,
 ): readonly Drawn[] {
-  return told.slice(0, n).flatMap((message, i) => {
+  return narrated.slice(0, n).flatMap((message, i) => {
     // Rows whose number is partly covered by the card are hidden.
     if (card && i < n - 1 && isCovered(message, i + 1, grid, card)) return []
     const isNow = i === n - 1 && echo.length === 0
@@ -45,36 +45,36 @@ function rows(
 }
 
 /** The later reports, animated over the arrows of the first ones. */
-function echoRows({ told, echo }: Telling, grid: Grid): readonly Drawn[] {
+function echoRows({ narrated, echo }: StepView, grid: Grid): readonly Drawn[] {
   return echo.map((message, i) => {
-    const n = told.findIndex(({ step }) => step === message.step) + 1
+    const n = narrated.findIndex(({ step }) => step === message.step) + 1
     return rowOf({ key: `echo ${i}`, message, y: grid.row(n), look: 'flying', label: '', number: n, turn: i }, grid)
   })
 }
 
-export function toldPicture(
-  telling: Telling,
+export function stepPicture(
+  stepView: StepView,
   places: Places,
   words: StoryWords,
   card: CardPlace | null,
 ): readonly Drawn[] {
-  const { told, n, isMoving, echo } = telling
-  const grid = gridOf(places.room, told.length, words)
-  const now = told[n - 1] as StoryMessage
+  const { narrated, n, isMoving, echo } = stepView
+  const grid = gridOf(places.room, narrated.length, words)
+  const now = narrated[n - 1] as StoryMessage
   const isNow = (role: string): boolean => echo.length > 0 || role === now.from || role === now.to
   const until = grid.row(n) + 16
-  const ahead = told.flatMap((message, i) =>
+  const ahead = narrated.flatMap((message, i) =>
     i < n || (card && isCovered(message, i + 1, grid, card)) ? [] : [{ message, n: i + 1 }],
   )
   return [
-    ...told.slice(0, n).map((message, i) => {
-      const isTold = i === n - 1 && echo.length === 0
-      return onMap(message, places, isTold ? (isMoving ? 'flying' : 'lit') : 'past', String(i))
+    ...narrated.slice(0, n).map((message, i) => {
+      const isCurrent = i === n - 1 && echo.length === 0
+      return onMap(message, places, isCurrent ? (isMoving ? 'flying' : 'lit') : 'past', String(i))
     }),
     ...echo.map((message, i) => onMap(message, places, 'flying', `echo ${i}`, i)),
     ...LANES.map((role) => laneOf(role, grid, words, { until, isDimmed: !isNow(role) })),
     ...ahead.map(({ message, n: number }) => ghostOf(message, number, grid)),
-    ...rows(telling, grid, words, card),
-    ...echoRows(telling, grid),
+    ...rows(stepView, grid, words, card),
+    ...echoRows(stepView, grid),
   ]
 }

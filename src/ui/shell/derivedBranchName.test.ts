@@ -5,7 +5,7 @@ import { makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
 import { type BranchName, madeOf } from '#store/session/branchName.ts'
 import { actionBranch, keyBranch, partBranch, textBranch } from '../acting/branchName.ts'
-import { madeName } from './madeName.ts'
+import { derivedBranchName } from './derivedBranchName.ts'
 
 const english = makeWords('en', en)
 const chinese = makeWords('zh', zh)
@@ -13,7 +13,7 @@ const chinese = makeWords('zh', zh)
 /** The name after storing the branch and opening it in Chinese. */
 function inChinese(name: BranchName): string {
   const made = madeOf(JSON.parse(JSON.stringify(name)))
-  return made ? madeName(chinese, made.from) : ''
+  return made ? derivedBranchName(chinese, made.from) : ''
 }
 
 describe('the name of a branch that the page made', () => {
@@ -35,6 +35,6 @@ describe('the name of a branch that the page made', () => {
     expect(madeOf({ lang: 'en', from: { is: 'other' } })).toBeUndefined()
     expect(madeOf({ lang: 'xx', from: { is: 'fix' } })).toBeUndefined()
     // The type is bypassed because stored data can contain anything.
-    expect(madeName(chinese, { is: 'action', action: null } as never)).toBe('')
+    expect(derivedBranchName(chinese, { is: 'action', action: null } as never)).toBe('')
   })
 })

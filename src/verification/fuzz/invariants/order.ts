@@ -1,6 +1,6 @@
 /** Checks that messages arrive after they were sent, and in the order of sending between two components. */
 import type { TraceStore } from '#model/trace/store.ts'
-import { fromAt, nameAt, toAt, type Law } from './law.ts'
+import { fromAt, nameAt, toAt, type TraceInvariant } from './types.ts'
 
 /** Ids of messages whose delivery an action has moved. */
 function movedBy(trace: TraceStore): ReadonlySet<string> {
@@ -30,4 +30,4 @@ function check(trace: TraceStore): string | null {
   return null
 }
 
-export const ORDER: Law = { name: 'messages of a pair keep their order', check }
+export const ORDER: TraceInvariant = { name: 'messages of a pair keep their order', check }

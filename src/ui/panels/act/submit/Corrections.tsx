@@ -1,7 +1,7 @@
 /** Errors of an app document by line, with suggestions, and buttons for automatic corrections. */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
-import { isMendable, judgeText, type Mistake, settingFor } from '#model/import/judge.ts'
-import { fillPlaceholders, findJsonDeviations, repairJson, placeholderNames } from '#model/import/near.ts'
+import { isRepairable, judgeText, type AppError, settingFor } from '#model/import/judge.ts'
+import { fillPlaceholders, findJsonDeviations, repairJson, placeholderNames } from '#model/import/jsonDeviations.ts'
 import type { ClusterView } from '#model/marathon/answer.ts'
 import { withMarathonSettings } from '#model/scenario/edit.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -14,7 +14,7 @@ import styles from './submit.module.css'
 
 const MAX_SHOWN = 12
 
-function Line({ mistake: { line, path, words, advice } }: { readonly mistake: Mistake }): ReactNode {
+function Line({ problem: { line, path, words, advice } }: { readonly problem: AppError }): ReactNode {
   const say = useWords(IMPORT_TEXTS).t
   const tell = say as (key: string, params: object) => string
   return (
@@ -52,7 +52,7 @@ function Placeholders({ text, setText }: { text: string; setText: (text: string)
   )
 }
 
-interface MendingProps {
+interface CorrectionsProps {
   readonly text: string
   readonly setText: (text: string) => void
   readonly cluster: ClusterView
@@ -61,35 +61,35 @@ interface MendingProps {
   readonly lines: boolean
 }
 
-function mistakesIn(text: string, cluster: ClusterView): readonly Mistake[] {
-  const { mistakes, apps } = judgeText(text, cluster)
-  return [...mistakes, ...apps.flatMap((app) => app.mistakes)]
+function errorsIn(text: string, cluster: ClusterView): readonly AppError[] {
+  const { problems, apps } = judgeText(text, cluster)
+  return [...problems, ...apps.flatMap((app) => app.problems)]
 }
 
-export function Mending({ text, setText, cluster, framework, lines }: MendingProps): ReactNode {
+export function Corrections({ text, setText, cluster, framework, lines }: CorrectionsProps): ReactNode {
   const { store, intents } = useApp()
   const words = useWords()
   const say = useWords(IMPORT_TEXTS).t
   const { doc } = readText(text)
-  const mistakes = mistakesIn(text, cluster)
-  if (mistakes.length === 0) return null
+  const problems = errorsIn(text, cluster)
+  if (problems.length === 0) return null
   const setting = doc === null ? null : settingFor(doc, cluster)
-  const isTemplate = mistakes.some(({ advice }) => advice?.key === 'placeholder')
+  const isTemplate = problems.some(({ advice }) => advice?.key === 'placeholder')
   const change = (): void => {
     if (setting === null) return
     const document = withMarathonSettings(currentBranch(store.getState()).document, framework, setting)
     intents.editFrom(document, 0, partBranch(words, IMPORT_TEXTS, 'mend.settings'))
   }
   return (
-    <div className={styles.mending}>
+    <div className={styles.corrections}>
       {lines || doc === null ? (
-        <ul className={styles.told}>
-          {mistakes.slice(0, MAX_SHOWN).map((mistake) => (
-            <Line key={`${mistake.offset} ${mistake.path} ${mistake.words}`} mistake={mistake} />
+        <ul className={styles.errorTexts}>
+          {problems.slice(0, MAX_SHOWN).map((problem) => (
+            <Line key={`${problem.offset} ${problem.path} ${problem.words}`} problem={problem} />
           ))}
         </ul>
       ) : null}
-      {isMendable(text) ? <Button onClick={() => setText(repairJson(text))}>{say('mend.clean')}</Button> : null}
+      {isRepairable(text) ? <Button onClick={() => setText(repairJson(text))}>{say('mend.clean')}</Button> : null}
       {isTemplate ? <Placeholders text={text} setText={setText} /> : null}
       {setting === null ? null : <Button onClick={change}>{say('mend.settings')}</Button>}
     </div>

@@ -13,7 +13,7 @@ import { type Opened, openedWith } from './opened.ts'
 import { StateFile } from './stateFile.ts'
 import { parseState } from './stateFormat.ts'
 
-export interface Kept {
+export interface ServedSession {
   readonly cluster: Cluster
   readonly opened: Opened
   readonly isResumed: boolean
@@ -67,7 +67,7 @@ function saveToNewFile(saved: SavedCluster): string {
 }
 
 /** A new cluster that is saved only when it is closed, and only if it was changed. */
-export async function keptInMemory(names: readonly string[], place: CliContext, speed = 1): Promise<Kept> {
+export async function sessionInMemory(names: readonly string[], place: CliContext, speed = 1): Promise<ServedSession> {
   const opened = await openedWith(names, place)
   const cluster = clusterOf(Cluster.of(opened.document, speed))
   const close = () => {
@@ -77,7 +77,7 @@ export async function keptInMemory(names: readonly string[], place: CliContext, 
   return { cluster, opened, isResumed: false, save: () => null, close }
 }
 
-type Found = Pick<Kept, 'cluster' | 'opened' | 'isResumed'>
+type Found = Pick<ServedSession, 'cluster' | 'opened' | 'isResumed'>
 
 async function resumed(name: string, names: readonly string[], place: CliContext, speed?: number): Promise<Found> {
   const saved = parseState(Buffer.from(readBytes(place, name)))
@@ -93,12 +93,12 @@ async function resumed(name: string, names: readonly string[], place: CliContext
 }
 
 /** The cluster of a state file, or a new one if the file is missing or empty. `speed` overrides the saved one. */
-export async function keptInFile(
+export async function sessionInFile(
   name: string,
   names: readonly string[],
   place: CliContext,
   speed?: number,
-): Promise<Kept> {
+): Promise<ServedSession> {
   const given = path.resolve(place.cwd, name)
   const found = existsSync(given) ? statSync(given) : null
   if (found && !found.isFile()) throw new Problem(`--state: ${name} is not a regular file`)
@@ -110,7 +110,7 @@ export async function keptInFile(
   if (typeof unlock === 'number')
     throw new Problem(`${name} is in use by process ${unlock}. If that is no Mesoscope server, delete ${lock}`)
   try {
-    const opening = found && found.size > 0 ? resumed(name, names, place, speed) : keptInMemory(names, place, speed)
+    const opening = found && found.size > 0 ? resumed(name, names, place, speed) : sessionInMemory(names, place, speed)
     const { cluster, opened, isResumed } = await opening
     const save = () => {
       try {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { EMPTY_CLUSTER, parseApp } from './answer.ts'
-import { releaseFaults } from './releaseFaults.ts'
+import { releaseBugs } from './releaseBugs.ts'
 
 function faultsOf(more: object): readonly string[] {
   const read = parseApp({ id: '/web', cmd: 'sleep 60', ...more }, { ...EMPTY_CLUSTER, defaultRole: 'prod' })
   if (!read.ok) throw new Error(JSON.stringify(read.error))
-  return releaseFaults(read.value)
+  return releaseBugs(read.value)
 }
 
 describe('faults of the last Marathon', () => {

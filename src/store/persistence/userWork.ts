@@ -5,7 +5,7 @@ import { builtIn } from '../links/builtIn.ts'
 import { currentBranch, type Branch, type Session } from '../session/session.ts'
 
 /** The parts of the whole workspace, followed by the id and the parts of each branch. */
-export type MadeWork = readonly unknown[]
+export type UserWork = readonly unknown[]
 
 function partsOf(branch: Branch | undefined): readonly unknown[] {
   if (!branch) return []
@@ -13,11 +13,11 @@ function partsOf(branch: Branch | undefined): readonly unknown[] {
   return [document, name, isNamed, markers, frames, undo, redo]
 }
 
-export function madeWork({ order, branches, drafts, branchSteps, isImported }: Session): MadeWork {
+export function userWork({ order, branches, drafts, branchSteps, isImported }: Session): UserWork {
   return [drafts, branchSteps, isImported, ...order.flatMap((id) => [id, ...partsOf(branches[id])])]
 }
 
-export function isSameWork(a: MadeWork, b: MadeWork): boolean {
+export function isSameWork(a: UserWork, b: UserWork): boolean {
   return a.length === b.length && a.every((part, i) => part === b[i])
 }
 

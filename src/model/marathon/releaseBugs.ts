@@ -6,7 +6,7 @@ import { hasVolumes } from './migrate.ts'
 import type { App } from './shape.ts'
 
 /** `upgradeHangsAlone`: the hanging upgrade of an app that may not have additional instances. */
-export type ReleaseFault = 'groupBy' | 'groupByScaled' | 'upgradeHangs' | 'upgradeHangsAlone'
+export type ReleaseBug = 'groupBy' | 'groupByScaled' | 'upgradeHangs' | 'upgradeHangsAlone'
 
 const MESOS_CHECKS = /^(?:COMMAND|MESOS_)/
 
@@ -27,13 +27,13 @@ function forbidsOverCapacity(app: App): boolean {
   return isSingle || hasVolumes(app, 'persistent') || hasVolumes(app, 'external')
 }
 
-export function releaseFaults(app: App): readonly ReleaseFault[] {
+export function releaseBugs(app: App): readonly ReleaseBug[] {
   const grouped = app.constraints.filter(([, operator]) => operator === 'GROUP_BY')
-  const found: Readonly<Record<ReleaseFault, boolean>> = {
+  const found: Readonly<Record<ReleaseBug, boolean>> = {
     groupBy: grouped.some(([, , value]) => value === undefined),
     groupByScaled: grouped.some(([, , value]) => value !== undefined),
     upgradeHangs: upgradeHangs(app) && !forbidsOverCapacity(app),
     upgradeHangsAlone: upgradeHangs(app) && forbidsOverCapacity(app),
   }
-  return (Object.keys(found) as ReleaseFault[]).filter((fault) => found[fault])
+  return (Object.keys(found) as ReleaseBug[]).filter((fault) => found[fault])
 }

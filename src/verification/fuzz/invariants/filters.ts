@@ -5,7 +5,7 @@
 import { containsResources, resourcesOf, type Resources } from '#model/resources.ts'
 import type { Grant } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { deliveredBody, nameAt, toAt, type Law } from './law.ts'
+import { deliveredBody, nameAt, toAt, type TraceInvariant } from './types.ts'
 
 interface Refused {
   readonly framework: string
@@ -104,4 +104,4 @@ function check(trace: TraceStore): string | null {
   return null
 }
 
-export const FILTERS: Law = { name: 'nobody is offered what it refused', check }
+export const FILTERS: TraceInvariant = { name: 'nobody is offered what it refused', check }

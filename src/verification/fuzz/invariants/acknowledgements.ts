@@ -4,7 +4,7 @@
  * #acknowledgements.
  */
 import type { TraceStore } from '#model/trace/store.ts'
-import { deliveredBody, fromAt, nameAt, toAt, type Law } from './law.ts'
+import { deliveredBody, fromAt, nameAt, toAt, type TraceInvariant } from './types.ts'
 
 /** Maximum time in virtual ms that a scheduler needs besides its callback: Marathon stores the update first. */
 const PATIENCE_MS = 2000
@@ -127,4 +127,4 @@ function check(trace: TraceStore): string | null {
   return dropped === undefined ? null : `${toAt(trace, dropped)} did not pass on an acknowledgement (record ${dropped})`
 }
 
-export const ACKNOWLEDGEMENTS: Law = { name: 'no acknowledgement is forgotten', check }
+export const ACKNOWLEDGEMENTS: TraceInvariant = { name: 'no acknowledgement is forgotten', check }

@@ -1,5 +1,5 @@
 // @module-tag long
-/** Laws that hold for whole runs of the cluster: here for the built-in scenarios, in `verification/fuzz` for random ones. */
+/** Properties of whole runs of the cluster: here for the built-in scenarios, in `verification/fuzz` for random ones. */
 import { SCENARIOS } from '#content/scenarios/index.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -11,7 +11,7 @@ import { CLUSTER } from './components/index.ts'
 import { Run } from './kernel/run.ts'
 import { simulate } from './simulate.ts'
 
-/** End of the checked runs: the laws need not be checked to the end of the longest scenarios. */
+/** End of the checked runs: the properties need not be checked to the end of the longest scenarios. */
 const LONGEST_MS = 30_000
 const MAX_RECORDS = 12_000
 
