@@ -1,4 +1,5 @@
 /** Entry point of the Web Worker: handles the page's messages, and between them runs simulations and questions in slices. */
+import { compiledStepper } from '#sim/charts/compile.ts'
 import { CLUSTER } from '#sim/components/index.ts'
 import type { FromWorker, ToWorker } from '#model/protocol.ts'
 import type { Question } from '#model/questions.ts'
@@ -11,6 +12,9 @@ const runManager = new RunManager(CLUSTER, {
   nowMs: () => performance.now(),
   post: (message: FromWorker, transfer: ArrayBuffer[]) => scope.postMessage(message, transfer),
 })
+
+// The first run would do this; the page is still starting, so the time is free.
+for (const { machine } of CLUSTER.definitions.values()) compiledStepper(machine)
 
 const SLICE_MS = 10
 
