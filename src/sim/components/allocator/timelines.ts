@@ -29,12 +29,9 @@ export function touch(api: AllocatorApi, role: string, frameworkId: string): voi
 /** Marks all shares as possibly changed: after changes of the cluster's total, a weight, or the frameworks. */
 export function touchAll(api: AllocatorApi): void {
   if (!api.timelines) return
-  const { state } = api.books
-  for (const { name, leaf } of roleOrder(state)) {
-    if (!leaf) continue
-    const role = roleNameOf(name)
-    for (const framework of frameworkOrder(state, role)) touch(api, role, framework.name)
-  }
+  // The order would leave out frameworks that want no offers; their shares change too.
+  for (const { name: role, sorter } of api.books.state.roles)
+    for (const framework of sorter?.leaves.keys() ?? []) touch(api, role, framework)
 }
 
 /** Role name of a path: the virtual leaf `a/.` is the role `a` itself. */
