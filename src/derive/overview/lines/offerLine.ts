@@ -32,7 +32,13 @@ function shareText(
   })
 }
 
-function contestLine(context: Context, thread: Thread, rounds: readonly Round[]): Omit<Line, 'order'> {
+/** `first`: the order for the allocation's first grant, which may go to another framework for its quota. */
+function contestLine(
+  context: Context,
+  thread: Thread,
+  rounds: readonly Round[],
+  first: GrantOrder | null,
+): Omit<Line, 'order'> {
   const { phrases, cursor } = context
   const tasks = eventsUntil(thread.events, cursor).flatMap(({ kind, task }) =>
     kind === 'accept' && task ? [task] : [],
@@ -59,7 +65,9 @@ function contestLine(context: Context, thread: Thread, rounds: readonly Round[])
     what: phrases.tasks(own),
     agents: phrases.agents(own.map(({ agent }) => agent)),
   })
-  const title = phrases.paragraph(also ? [statement, also] : [statement])
+  const isGuaranteed = first?.grant.stage === 1 && first.entries[first.winner]?.framework !== round.framework
+  const guarantee = isGuaranteed && verdictOf(context, first).clause
+  const title = phrases.paragraph([guarantee, statement, also].filter((part) => part !== false))
   const remark = order && own.length > 0 ? shareText(context, order, own) : ''
   return {
     title,
@@ -103,6 +111,6 @@ export function offerLine(context: Context, thread: Thread): Line {
     kind === 'offer' && round ? [round] : [],
   )
   const first = orderFor(context, thread.first, firstGrant(trace, thread.first))
-  const line = thread.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, thread, rounds)
+  const line = thread.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, thread, rounds, first)
   return { ...line, ...(first ? { order: entriesOf(first) } : {}) }
 }

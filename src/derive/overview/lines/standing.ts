@@ -4,7 +4,7 @@ import { eventsUntil, diagnoseAt, seriesOf, stateAt, type Tally, tallyAt, until 
 import { instancesOf } from '../phrases.ts'
 import { WAIT_MS } from '../rows/plan.ts'
 import type { Ledger } from '../scan/ledger.ts'
-import type { Event, Thread, Workload } from '../scan/types.ts'
+import type { Event, Round, Thread, Workload } from '../scan/types.ts'
 
 /** An instance that is placed but does not serve yet waits after this time. */
 const PLACED_WAIT_MS = 20_000
@@ -33,9 +33,19 @@ export function lastProgress(thread: Thread, cursor: number): number {
   return thread.events.findLast(({ at, kind }) => at <= cursor && kind !== 'offer')?.at ?? thread.first
 }
 
+function isUnanswered({ declines, accepts, size }: Round, cursor: number): boolean {
+  return until(declines, cursor).length + until(accepts, cursor).length < size
+}
+
+/** Whether the newest offers to a chapter's scheduler have no answer yet. */
+export function hasOpenOffer(thread: Thread, cursor: number): boolean {
+  const round = thread.events.findLast(({ at, kind }) => at <= cursor && kind === 'offer')?.round
+  return round !== undefined && until(round.rescinds, cursor).length === 0 && isUnanswered(round, cursor)
+}
+
 function hasDeclined({ trace }: Ledger, thread: Thread, cursor: number): boolean {
   const round = thread.events.findLast(({ at, kind }) => at <= cursor && kind === 'offer')?.round
-  if (!round || until(round.declines, cursor).length < round.size) return false
+  if (!round || round.declines.length === 0 || isUnanswered(round, cursor)) return false
   const hasArrived = (sent: number): boolean =>
     (trace.fate[sent] as number) >= 0 && (trace.fate[sent] as number) <= cursor
   return round.declines.every(hasArrived) && round.sent > lastProgress(thread, cursor)
@@ -68,7 +78,8 @@ function waitOf(ledger: Ledger, thread: Thread, cursor: number, idleMs: number):
   const isLong = idleMs >= WAIT_MS
   if (!isEnd && !isLong && !hasDeclined(ledger, thread, cursor)) return null
   const found = diagnoseAt(ledger, thread.workload as Workload, cursor)
-  if (found.why === null) return null
+  const isArriving = found.why === 'NoOffers' && found.facts['how'] === undefined && hasOpenOffer(thread, cursor)
+  if (found.why === null || (isArriving && !isEnd)) return null
   const lasts = PLACED.test(found.why) ? idleMs >= PLACED_WAIT_MS : isLong || !PASSING.test(found.why)
   return isEnd || lasts ? found : null
 }

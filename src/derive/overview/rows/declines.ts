@@ -24,7 +24,7 @@ export interface Declined extends Omit<Misfit, 'reason'> {
   readonly agent: string
   /** One of Marathon's reasons, `placed`, `idle` or `other`. */
   readonly reason: string
-  /** Whether it is too small for an instance that was queued before the app was updated. */
+  /** Whether it does not suit an instance that was queued before the app was updated. */
   readonly isOldVersion?: boolean
 }
 
@@ -72,7 +72,9 @@ function misfitFinder(demand: Demand | null): (offer: Offered) => Misfit | undef
   }
 }
 
-function asksOtherAmount({ reason, needed }: Misfit, demand: Demand | null): boolean {
+/** Whether Marathon's reason is about another amount or role than the app's newest version asks for. */
+function asksOther({ reason, needed }: Misfit, demand: Demand | null, newest: Misfit | undefined): boolean {
+  if (reason === 'UnfulfilledRole') return newest?.reason !== reason
   const [, milli] = Object.entries(demand?.scalars ?? {}).find(([name]) => name === SHORT_OF[reason]) ?? []
   return milli !== undefined && milli / 1000 !== Number(needed)
 }
@@ -105,20 +107,21 @@ export function reasonsOf(
   const hasOld = point?.tasks.some(({ leaves, condition }) => leaves && condition === 'Scheduled') ?? false
   return offers.map((offer) => {
     const misfit = said.get(offer.id) ?? misfitOf(offer)
-    const isOldVersion = hasOld && misfit !== undefined && asksOtherAmount(misfit, demand)
+    const isOldVersion = hasOld && misfit !== undefined && asksOther(misfit, demand, misfitOf(offer))
     return { agent: offer.agent, ...(misfit ?? { reason: other }), isOldVersion }
   })
 }
 
 /** `it offers 1 CPU, /api needs 2`, for offers with the same reason. */
-export function reasonText({ phrases }: Context, name: string, all: readonly Declined[]): string {
+export function reasonText({ phrases }: Context, own: string, all: readonly Declined[]): string {
   const { reason = 'other', needed = '', isOldVersion } = all[0] ?? {}
+  const name = isOldVersion ? phrases.t('no.oldVersion', { name: own }) : own
   const resource = SHORT_OF[reason]
   const count = all.length
   if (resource === undefined) return phrases.say(`no.${reason}`, { name, count }) || phrases.t('no.other', { name })
   const most = all.reduce((best, { offered }) => Math.max(best, Number(offered ?? 0)), 0)
   return phrases.t('no.short', {
-    name: isOldVersion ? phrases.t('no.oldVersion', { name }) : name,
+    name,
     count,
     offered: phrases.amount(resource, most),
     needed: phrases.amount(resource, Number(needed)),

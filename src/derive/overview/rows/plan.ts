@@ -109,9 +109,12 @@ function keyOf(thread: Thread, { kind, status, round, task, subject }: Event): s
 function retryTest(thread: Thread, cursor: number): (event: Event) => boolean {
   const failures = eventsUntil(thread.failures, cursor)
   const first = failures[0]?.at ?? Infinity
-  const retries = new Set(failures.flatMap(({ task }) => (task && task.accepted > first ? [task] : [])))
-  const last = [...retries].reduce((newest, { accepted }) => Math.max(newest, accepted), -1)
-  return ({ task, at, round }) => (task ? retries.has(task) : at > first && (round?.sent ?? at) < last)
+  const failed = failures.flatMap(({ task }) => (task && task.accepted > first ? [task] : []))
+  const last = failed.reduce((newest, { accepted }) => Math.max(newest, accepted), -1)
+  // The containers of a pod are launched together, and fold together.
+  const launchOf = ({ instance, accepted }: Task): string => `${accepted} ${instance}`
+  const retries = new Set(failed.map(launchOf))
+  return ({ task, at, round }) => (task ? retries.has(launchOf(task)) : at > first && (round?.sent ?? at) < last)
 }
 
 /** Notes on the second and the third round of failures, where Next stops although the launches are folded. */

@@ -69,7 +69,7 @@ function repeatOf(context: Context, thread: Thread, plan: Plan, plans: readonly 
   const round = plan.events[0]?.round
   const offer =
     plans.find(({ kind, events }) => kind === 'offer' && events.some((event) => event.round === round)) ?? plan
-  const count = offer.folded.length + 1
+  const count = Math.max(offer.folded.length, plan.folded.length) + 1
   const declines = until(offer.folded.at(-1)?.round?.declines ?? [], cursor)
   const last = declines.at(-1)
   const due = last === undefined ? 0 : ledger.ms(last) + refuseMs(context, last)

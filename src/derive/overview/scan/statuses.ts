@@ -42,6 +42,16 @@ function isWithAgent(ledger: Ledger, task: Task, i: number): boolean {
   return fault !== null && task.accepted < fault.first && !/LAUNCH_FAILED|LIMITATION/.test(ledger.trace.bodyText(i))
 }
 
+/** Whether a task is of the version that a restart or an update replaces, however long that takes. */
+function isReplaced({ workload: { thread }, accepted, isUnhealthy }: Task): boolean {
+  return (
+    thread !== null &&
+    /^(?:restart|update)App$/.test(thread.action?.do ?? '') &&
+    accepted < thread.first &&
+    !isUnhealthy
+  )
+}
+
 /** Adds bad news about a task to the chapter of its workload, and to that of the action or fault that caused it. */
 function addLoss(ledger: Ledger, task: Task, event: NewEvent, fault: Thread | null, isFailure = false): Thread[] {
   const { workload, target } = task
@@ -49,6 +59,7 @@ function addLoss(ledger: Ledger, task: Task, event: NewEvent, fault: Thread | nu
   const stays =
     (target !== null && target === workload.thread) ||
     task.kill !== null ||
+    (event.kind === 'kill' && fault === null && isReplaced(task)) ||
     ((isFailure || event.kind === 'processExits') && (isYoung || (workload.thread?.failures.length ?? 0) > 0))
   const cause = target && !target.workload ? target : fault
   const isShown = workload.kind !== 'outside' || workload.thread !== null || cause === null

@@ -38,18 +38,18 @@ describe("an app's state in a clause", () => {
 
   it('gives the reason why the app does not run', () => {
     expect(described(state(1, []))).toEqual(['waits', 'waiting for an offer'])
-    expect(described(state(1, [], NO_ROOM))).toEqual(['waits', 'waits: no agent has 3 CPUs free'])
+    expect(described(state(1, [], NO_ROOM))).toEqual(['waits', 'waiting: no agent has 3 CPUs free'])
     expect(described(state(1, [], { obstacle: { kind: 'declined', reason: 'InsufficientPorts' } }))[1]).toBe(
-      'waits: offers declined, no free port',
+      'waiting: offers declined, no free port',
     )
-    expect(described(state(1, [], { status: 'Delayed' }))[1]).toBe('waits: backoff after failed launches')
+    expect(described(state(1, [], { status: 'Delayed' }))[1]).toBe('waiting: backoff after failed launches')
     expect(described(state(1, [on('agent-1', 'launching')]))).toEqual(['starts', 'starting on agent-1'])
     expect(described(state(0, []))[0]).toBe('stopped')
   })
 
   it('contains both parts if only some instances run, and names trouble first', () => {
     expect(described(state(2, [on('agent-1', 'running')], NO_ROOM))[1]).toBe(
-      '1 of 2 running; waits: no agent has 3 CPUs free',
+      '1 of 2 running; waiting: no agent has 3 CPUs free',
     )
     expect(described(state(1, [on('agent-1', 'running')], { trouble: 'unhealthy' }))).toEqual([
       'sick',

@@ -25,12 +25,16 @@ function agentRow(model: ClusterModel, style: Style, agent: AgentView, y: number
     ? words.t('strip.free', { amount: amountText(words, 'cpus', agent.unused.cpus) })
     : agentSummary(style, agent)
   const end = scale(agent.total.cpus) - 6
-  const hasRoom = textWidth(text) < end - (max(bar, (box) => (box.target ? box.x + box.width : LEFT)) ?? LEFT)
-  const labels: Label[] = [
-    { key, x: 0, y: y + HEIGHT / 2, text: truncate(isActive || hasRoom ? name : text, LEFT - 2), tone },
-  ]
-  if (hasRoom)
+  const start = end - textWidth(text) - 6
+  const isCovered = (box: Box): boolean => box.label !== undefined && box.x + box.width > start
+  // A state is always shown, also over a task. A reservation's label says more than the free amount.
+  const isShown = !isActive || !bar.some((box) => isCovered(box) || (box.target && box.x + box.width > start))
+  const labels: Label[] = [{ key, x: 0, y: y + HEIGHT / 2, text: truncate(name, LEFT - 2), tone }]
+  if (isShown)
     labels.push({ key: `${key} free`, x: end, y: y + HEIGHT / 2, text, anchor: 'end', tone: tone ?? 'strong' })
+  const isUnder = (box: Box): boolean =>
+    isShown && isCovered(box) && box.x + (box.width + textWidth(box.label ?? '')) / 2 > start - 4
+  const blocks = bar.map((box) => (isUnder(box) ? { ...box, label: undefined } : box))
   const area: Box = {
     key,
     x: 0,
@@ -41,7 +45,7 @@ function agentRow(model: ClusterModel, style: Style, agent: AgentView, y: number
     name: `${name}${words.colon}${agentSummary(style, agent)}`,
     target: { kind: 'agent', agent: agent.id },
   }
-  return { height: HEIGHT, boxes: [area, ...bar], labels }
+  return { height: HEIGHT, boxes: [area, ...blocks], labels }
 }
 
 export function stripScene(model: ClusterModel, style: Style): Scene {
