@@ -8,3 +8,15 @@ export const EPOCH_MS = Date.UTC(2026, 0, 1)
 export function formatIso(at: SimTime): string {
   return new Date(EPOCH_MS + at).toISOString()
 }
+
+/** The units of Mesos' durations, such as `15secs`. */
+export const DURATION_UNITS_MS: Readonly<Record<string, number>> = {
+  ns: 1e-6,
+  us: 1e-3,
+  ms: 1,
+  secs: 1000,
+  mins: 60_000,
+  hrs: 3_600_000,
+  days: 86_400_000,
+  weeks: 604_800_000,
+}

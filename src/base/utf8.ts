@@ -1,4 +1,4 @@
-/** UTF-8 without TextEncoder, so that the pure layers need no platform types. */
+/** UTF-8 for short texts, where a loop is faster than a call of the platform's encoder (`platform.ts`). */
 
 /**
  * Writes `text` at `offset` and returns the offset after it. The target must have room: at most 3 bytes per UTF-16

@@ -1,4 +1,7 @@
-/** Typed arrays that grow by doubling. Derived data is stored in columns, as the trace is. */
+/**
+ * Typed arrays that grow by doubling. Derived data is stored in columns, as the trace is. Each type of array has its own
+ * class, because the engine optimises a method best if it sees only one.
+ */
 
 export class IntColumn {
   data: Int32Array

@@ -1,5 +1,6 @@
 /** Small shapes that several tables use: names, resources, rates. */
 import { type Result, err, ok } from '#base/result.ts'
+import { DURATION_UNITS_MS } from '#base/units.ts'
 import { type CodedError, type Noun, coded, noun } from '../errors/coded.ts'
 import { type Resource, type Resources, formatMilli, formatResources, parseResources, toMilli } from '../resources.ts'
 import { type Shape, type BadText, above, either, list, map, must, object, text, whole, written } from './shape.ts'
@@ -192,15 +193,6 @@ export const names = (what: 'resourceNames' | 'featureNames'): Shape<readonly st
     list(someText(what)),
   )
 
-const UNIT_MS: Readonly<Record<string, number>> = {
-  ms: 1,
-  secs: 1000,
-  mins: 60_000,
-  hrs: 3_600_000,
-  days: 86_400_000,
-  weeks: 604_800_000,
-}
-
 export interface Rate {
   readonly count: number
   readonly perMs: number
@@ -208,8 +200,8 @@ export interface Rate {
 
 function readRate(written_: string): Result<Rate, CodedError> {
   const match = /^\s*(\d+)\s*\/\s*(\d+(?:\.\d+)?)\s*([a-z]+)\s*$/.exec(written_)
-  const unit = UNIT_MS[match?.[3] ?? '']
-  if (!match || unit === undefined) return err(coded('badRate'))
+  const unit = DURATION_UNITS_MS[match?.[3] ?? '']
+  if (!match || unit === undefined || unit < 1) return err(coded('badRate'))
   const rate = { count: Number(match[1]), perMs: Math.round(Number(match[2]) * unit) }
   return rate.count >= 1 && rate.perMs >= 1 ? ok(rate) : err(coded('zeroRate'))
 }

@@ -5,28 +5,14 @@
 import { type Result, err, ok } from '#base/result.ts'
 import type { Evolved } from '../dialects.ts'
 import type { MessageBodies } from '../messages/bodies.ts'
+import type { SchedulerCallType } from '../messages/driverBodies.ts'
 import type { FrameworkInfo } from '../messages/objects.ts'
 import { uuidFromBytes } from './bytes.ts'
 import { type Fields, fieldsOf, idOf, listOf, numberOf, Reader, textOf, textsOf, withoutNulls } from './reader.ts'
 import { readResources } from './resources.ts'
 import { readOperations } from './tasks.ts'
 
-type CallName =
-  | 'SUBSCRIBE'
-  | 'TEARDOWN'
-  | 'ACCEPT'
-  | 'DECLINE'
-  | 'REVIVE'
-  | 'SUPPRESS'
-  | 'KILL'
-  | 'SHUTDOWN'
-  | 'ACKNOWLEDGE'
-  | 'RECONCILE'
-  | 'MESSAGE'
-  | 'REQUEST'
-  | 'UPDATE_FRAMEWORK'
-  | 'ACCEPT_INVERSE_OFFERS'
-  | 'DECLINE_INVERSE_OFFERS'
+type CallName = SchedulerCallType | 'UPDATE_FRAMEWORK'
 
 export type SchedulerCall = {
   [K in CallName]: { readonly type: K; readonly body: Evolved<MessageBodies[K]> }

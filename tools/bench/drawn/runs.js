@@ -1,12 +1,12 @@
 // Runs of one scenario, cut at different lengths; their first records are equal.
 import { castOf } from '#derive/diagram/lanes.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
+import { RECORD } from '#model/trace/records.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { CLUSTER } from '#sim/components/index.ts'
 import { Run } from '#sim/kernel/run.ts'
 
 const EVENTS_AT_ONCE = 2000
-const TYPE_SENT = 0
 
 /** The beginning of a document's run, limited by a number of records or of messages. */
 export function runOf(document, { records = Infinity, messages = Infinity }) {
@@ -19,7 +19,7 @@ export function runOf(document, { records = Infinity, messages = Infinity }) {
     run.advance({ events: messages < Infinity ? 1 : EVENTS_AT_ONCE })
     const from = trace.count
     trace.append(run.takeChunk())
-    for (let i = from; i < trace.count; i += 1) if (trace.type[i] === TYPE_SENT) sent += 1
+    for (let i = from; i < trace.count; i += 1) if (trace.type[i] === RECORD.sent) sent += 1
   }
   return { trace, scenario: parsed.value, cast: castOf(parsed.value) }
 }

@@ -1,5 +1,6 @@
 /** Reads values from answers of any Mesos version: amounts in summary or protobuf form, ids plain or wrapped. */
 import { isPlainObject } from '#base/json.ts'
+import { DURATION_UNITS_MS } from '#base/units.ts'
 import {
   mergeRanges,
   NO_RESOURCES,
@@ -116,19 +117,8 @@ export function anyResources(value: unknown): Resources {
   return Array.isArray(value) ? protobufs(value) : amounts(value)
 }
 
-const UNITS_MS: Readonly<Record<string, number>> = {
-  ns: 1e-6,
-  us: 1e-3,
-  ms: 1,
-  secs: 1000,
-  mins: 60_000,
-  hrs: 3_600_000,
-  days: 86_400_000,
-  weeks: 604_800_000,
-}
-
 /** Converts a duration such as `15secs` to whole ms; null if it is not in Mesos' format. */
 export function durationMs(text: unknown): number | null {
   const match = typeof text === 'string' ? /^(\d+(?:\.\d+)?)(ns|us|ms|secs|mins|hrs|days|weeks)$/.exec(text) : null
-  return match ? Math.round(Number(match[1]) * (UNITS_MS[match[2] ?? ''] ?? 0)) : null
+  return match ? Math.round(Number(match[1]) * (DURATION_UNITS_MS[match[2] ?? ''] ?? 0)) : null
 }

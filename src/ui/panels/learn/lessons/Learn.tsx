@@ -1,5 +1,4 @@
 /** Dialog with the lessons, the twelve steps with links into the run, and the glossary. */
-import { LANGUAGES } from '#content/locales/languages.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { TERMS } from '#content/glossary/terms.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -8,6 +7,7 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { Tabs } from '../../../widgets/Tabs.tsx'
+import { TermList } from '../../../widgets/TermList.tsx'
 import styles from './learn.module.css'
 import { Lessons } from './Lessons.tsx'
 
@@ -61,16 +61,7 @@ function Glossary(): ReactNode {
         value={query}
         onChange={(event) => setQuery(event.target.value)}
       />
-      <dl className={styles.terms}>
-        {found.map((term) => (
-          <div key={term.id}>
-            <dt>
-              {term[lang]} <span lang={LANGUAGES[other].tag}>{term[other]}</span>
-            </dt>
-            <dd>{term.meaning[lang]}</dd>
-          </div>
-        ))}
-      </dl>
+      <TermList terms={found} className={styles.terms} />
       <p className={styles.note}>{t('learn.slave')}</p>
     </>
   )

@@ -12,6 +12,7 @@ import type { Cursor } from '#store/session/session.ts'
 import { type ReactNode, useMemo } from 'react'
 import type { Picture } from '../../../pictures/picture.ts'
 import { useWords } from '../../../widgets/context.ts'
+import { TermList } from '../../../widgets/TermList.tsx'
 import { itemText } from '../../learn/challenge/goalText.ts'
 import styles from './handout.module.css'
 import { Head, type HeadProps } from './Head.tsx'
@@ -77,23 +78,13 @@ function PartSheet({ part, n, picture, stop, say, isLined }: PartProps): ReactNo
 }
 
 function Terms({ lesson }: { readonly lesson: Lesson }): ReactNode {
-  const { t, lang, documentLang } = useWords(HANDOUT_TEXTS)
-  const other = lang === 'en' ? 'zh' : 'en'
+  const { t, documentLang } = useWords(HANDOUT_TEXTS)
   const terms = useMemo(() => termsOfParts(lesson, TERMS, documentLang).flat(), [lesson, documentLang])
   if (terms.length === 0) return null
   return (
     <section className={styles.words}>
       <h2>{t('words')}</h2>
-      <dl>
-        {terms.map((term) => (
-          <div key={term.id}>
-            <dt>
-              {term[lang]} <span lang={LANGUAGES[other].tag}>{term[other]}</span>
-            </dt>
-            <dd>{term.meaning[lang]}</dd>
-          </div>
-        ))}
-      </dl>
+      <TermList terms={terms} />
     </section>
   )
 }

@@ -1,0 +1,27 @@
+/** Terms of the glossary with their meanings, each also in a second language. */
+import type { Term } from '#content/glossary/terms.ts'
+import { LANGUAGES } from '#content/locales/languages.ts'
+import type { ReactNode } from 'react'
+import { useWords } from './context.ts'
+
+interface TermListProps {
+  readonly terms: readonly Term[]
+  readonly className?: string | undefined
+}
+
+export function TermList({ terms, className }: TermListProps): ReactNode {
+  const { lang } = useWords()
+  const other = lang === 'en' ? 'zh' : 'en'
+  return (
+    <dl className={className}>
+      {terms.map((term) => (
+        <div key={term.id}>
+          <dt>
+            {term[lang]} <span lang={LANGUAGES[other].tag}>{term[other]}</span>
+          </dt>
+          <dd>{term.meaning[lang]}</dd>
+        </div>
+      ))}
+    </dl>
+  )
+}
