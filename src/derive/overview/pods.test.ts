@@ -53,13 +53,14 @@ describe('a pod with an image', () => {
       .filter(({ kind }) => kind !== 'offer')
       .sort((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs))
     const rows = overview.bodyAt(chapter.id, ordinal).rows.map(({ label }) => label)
-    return { rows: rows.join('\n'), longest: longest[0].kind, progress }
+    return { remark: chapter.remark, rows: rows.join('\n'), longest: longest[0].kind, progress }
   }
 
   it('shows a slow pull as a pull, also for the container that only waits for it', () => {
     expect(launched({}, 15_000)).toMatchObject({ longest: 'pulling', progress: 'underWay' })
     const done = launched({}, 40_000)
     expect(done).toMatchObject({ longest: 'pulling', progress: 'done' })
+    expect(done.remark).toContain('mostly pulling nginx')
     expect(done.rows).toMatch(/nginx.*: (?:19|20)/)
   })
 

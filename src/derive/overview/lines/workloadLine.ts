@@ -90,10 +90,12 @@ function phasesOf(
   { at, task }: Event,
 ): readonly { readonly what: string; readonly ms: number }[] {
   const moment = { trace: ledger.trace, scenario: ledger.scenario, ordinal: at, at: ledger.ms(at) }
-  return (launchOfTask(moment, workload.framework, task?.id ?? '')?.phases ?? [])
+  const launch = launchOfTask(moment, workload.framework, task?.id ?? '')
+  const awaited = launch && launch.awaited !== task?.id ? ledger.tasks.get(launch.awaited)?.at(-1) : task
+  return (launch?.phases ?? [])
     .map(({ kind, fromMs, toMs }) => ({
       what: phrases.say(`phase.${kind === 'starting' && workload.kind === 'process' ? 'process' : kind}`, {
-        image: task?.image ?? '',
+        image: awaited?.image ?? '',
       }),
       ms: toMs - Math.max(fromMs, ledger.ms(thread.first)),
     }))
