@@ -1,17 +1,27 @@
+import { readFileSync } from 'node:fs'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
 const isComponentTest = ({ moduleId }: TestSpecification): boolean => moduleId.endsWith('.tsx')
+const isLong = ({ moduleId }: TestSpecification): boolean => readFileSync(moduleId, 'utf8').includes('@module-tag long')
+
+/** 0: other projects; then the unit tests: long, short, and components. */
+function rankOf(file: TestSpecification): number {
+  if (file.project.name !== 'unit') return 0
+  return isComponentTest(file) ? 3 : isLong(file) ? 1 : 2
+}
 
 /**
- * Runs the component tests last. Vitest replaces a worker whenever the next file needs another environment, and a new
+ * Starts the long tests first, so that no core waits for the last one: without the times of an earlier run, Vitest goes
+ * by the size of the files. Runs the component tests last. Vitest replaces a worker whenever the next file needs another environment, and a new
  * worker loads and optimises the simulator again.
  */
-class ByEnvironment extends BaseSequencer {
+class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files)
-    return [...sorted.filter((file) => !isComponentTest(file)), ...sorted.filter(isComponentTest)]
+    const ranks = new Map(sorted.map((file) => [file, rankOf(file)]))
+    return sorted.toSorted((a, b) => (ranks.get(a) ?? 0) - (ranks.get(b) ?? 0))
   }
 }
 
@@ -23,7 +33,7 @@ export default defineConfig({
     testTimeout: 120_000,
     // Simulations make many short-lived objects; a larger young generation halves the time of garbage collection.
     execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
-    sequence: { sequencer: ByEnvironment },
+    sequence: { sequencer: LongFirst },
     tags: [{ name: 'long', description: 'runs many or large clusters; only `npm test -- --all` includes it' }],
     projects: [
       {

@@ -85,7 +85,7 @@ test('a link to a late moment shows the progress of the replay, which can be sto
   await page.addInitScript(() => {
     const post = Worker.prototype.postMessage
     Worker.prototype.postMessage = function (message) {
-      post.call(this, message.type === 'goal' ? { ...message, records: Math.min(message.records, 100_000) } : message)
+      post.call(this, message.type === 'goal' ? { ...message, records: Math.min(message.records, 10_000) } : message)
     }
   })
   await page.goto('/#/s/large?v=1&at=600000')

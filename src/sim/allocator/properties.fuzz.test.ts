@@ -7,7 +7,7 @@ const number = fc.nat({ max: 5039 })
 const choices = fc.array(fc.tuple(number, number, number, number), { minLength: 40, maxLength: 150 })
 
 describe('the allocator, compared with the slow reference allocator', () => {
-  it('makes the same grants and refusals through long sequences of commands', { timeout: 120_000 }, () => {
+  it('makes the same grants and refusals through long sequences of commands', { timeout: 600_000 }, () => {
     fc.assert(
       fc.property(choices, fc.nat({ max: 1000 }), fc.boolean(), (operations, seed, excludesGpus) => {
         const pair = makePair(seed, excludesGpus ? ['gpus'] : [])

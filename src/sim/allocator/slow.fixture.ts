@@ -3,7 +3,7 @@
  * alone (docs/reference/mesos.md#allocator). It shares only resources and shuffles with the fast allocator. The run is
  * in slowRun.fixture.ts.
  */
-import { type Resources, addResources, quantities, subtractResources } from '#model/resources.ts'
+import { type Resources, addResources, normalise, quantities, subtractResources } from '#model/resources.ts'
 
 export interface SlowAgent {
   id: string
@@ -96,7 +96,7 @@ export function scalarsOnly(resources: Resources): Resources {
 }
 
 export function sum(parts: Resources[]): Resources {
-  return parts.reduce((a, b) => addResources(a, b), [] as Resources)
+  return normalise(parts.flat())
 }
 
 export const isPlain = (entry: Resources[number]) => entry.role === '*' && !entry.revocable && entry.ranges === null

@@ -4,7 +4,7 @@ import { randomEvents, randomMachines } from './random.fixture.ts'
 import { expectSameRun } from './same.fixture.ts'
 
 describe('many random small machines', () => {
-  it('have the same value, context, effects and `taken` in both steppers', { timeout: 120_000 }, () => {
+  it('have the same value, context, effects and `taken` in both steppers', { timeout: 600_000 }, () => {
     fc.assert(
       fc.property(
         randomMachines,

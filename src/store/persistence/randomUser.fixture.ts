@@ -36,8 +36,14 @@ interface Tab {
   readonly persistence: Autosave
 }
 
+/** Words by the object that holds them. Sessions and storage replace objects instead of changing them. */
+const WORDS = new WeakMap<object, readonly string[]>()
+
 function wordsIn(value: unknown): readonly string[] {
-  return JSON.stringify(value).match(/w\d+w/g) ?? []
+  const read = (): readonly string[] => [...new Set(JSON.stringify(value ?? null).match(/w\d+w/g))]
+  if (typeof value !== 'object' || value === null) return read()
+  if (!WORDS.has(value)) WORDS.set(value, Array.isArray(value) ? [...new Set(value.flatMap(wordsIn))] : read())
+  return WORDS.get(value) ?? []
 }
 
 function frameWith(caption: string): SavedFrame {
@@ -47,11 +53,11 @@ function frameWith(caption: string): SavedFrame {
 /** Words of all items in a tab: documents including undo and redo, names, markers, storyboards, drafts. */
 function madeIn({ app }: Tab): ReadonlySet<string> {
   const { branches, order, drafts } = app.store.getState()
-  const parts = order.map((id) => {
+  const parts = order.flatMap((id) => {
     const { document, name, markers, frames, undo, redo } = branches[id] as (typeof branches)[string]
     return [document, name, markers, frames, undo, redo]
   })
-  return new Set(wordsIn([parts, drafts]))
+  return new Set([...parts, drafts].flatMap(wordsIn))
 }
 
 export class RandomUser {
@@ -60,6 +66,8 @@ export class RandomUser {
   /** Words of items that the user deleted in one tab; other tabs may still show them. */
   private readonly thrownAway = new Set<string>()
   private readonly entries = new Map<string, unknown>()
+  /** Words that a stored entry gave when it was opened; it is opened again after each write. */
+  private readonly opened = new Map<unknown, readonly string[]>()
   private readonly quick = new Map<string, string>()
   private isFailing = false
   private words = 0
@@ -212,8 +220,12 @@ export class RandomUser {
       tell: () => undefined,
     })
     const found = new Set<string>()
-    for (const { id } of await workspaceStore.list())
-      for (const word of wordsIn(await workspaceStore.open(id))) found.add(word)
+    for (const { id } of await workspaceStore.list()) {
+      const entry = this.entries.get(`workspace/${id}`)
+      const words = this.opened.get(entry) ?? wordsIn(await workspaceStore.open(id))
+      this.opened.set(entry, words)
+      for (const word of words) found.add(word)
+    }
     return [...this.confirmed].filter((word) => !found.has(word) && !this.thrownAway.has(word))
   }
 
