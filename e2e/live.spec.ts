@@ -155,7 +155,7 @@ test.describe('a live cluster', () => {
     await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible()
   })
 
-  test("performs the reader's actions at its present", async ({ page }) => {
+  test("performs the user's actions at its present", async ({ page }) => {
     const events = page.waitForResponse((response) => response.url().endsWith('/live/events'))
     await page.goto(`${server.url}#/s/first-app?v=1`)
     await events

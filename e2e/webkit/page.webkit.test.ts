@@ -50,8 +50,8 @@ describe.skipIf(!isInstalled)('the page in Safari’s engine', () => {
 
   beforeAll(async () => {
     const answer = serveFiles(dist, '')
-    const wish = { host: 'localhost', port: 0, isFixed: true }
-    server = await listen((request, response) => void answer(request, response), wish)
+    const options = { host: 'localhost', port: 0, isFixed: true }
+    server = await listen((request, response) => void answer(request, response), options)
     browser = await WebKit.start()
   })
   afterAll(async () => {

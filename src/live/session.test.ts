@@ -40,14 +40,14 @@ describe('a session', () => {
         `${piece.first + i} ${piece.at[i]} ${piece.typeOf(i)} ${piece.text(piece.name[i] as number)} ${piece.bodyText(i)}`,
       )
     live.advance(4321, undefined, noted)
-    for (const wish of [
+    for (const request of [
       { do: 'submitApp', framework: 'marathon', app: { id: '/web', cmd: 'sleep 100', cpus: 1, mem: 64, instances: 2 } },
       { do: 'addAgent', agent: { id: 'more', count: 2 } },
       { do: 'cutLink', between: ['master', 'more-2'] },
       { do: 'crashMaster' },
       { do: 'restartMaster' },
     ]) {
-      expect(live.perform(wish, noted)).toMatchObject({ ok: true })
+      expect(live.perform(request, noted)).toMatchObject({ ok: true })
       live.advance(live.now + 777, undefined, noted)
     }
     const parsed = parseScenario(JSON.parse(JSON.stringify(live.document())))

@@ -13,7 +13,7 @@ import { RestingPoint } from './restingPoint.ts'
 
 type Open = Extract<ToWorker, { type: 'open' }>
 
-interface Kept {
+interface ManagedRun {
   readonly id: string
   epoch: number
   document: unknown
@@ -31,7 +31,7 @@ interface Kept {
    */
   have: number | null
   /** Time of the last message to the page, ms on the worker's clock. */
-  toldAt: number
+  reportedAt: number
   /** Number of chunks sent to the page, without empty ones. */
   chunks: number
   goal: { untilMs: number; records: number }
@@ -73,7 +73,7 @@ const MAX_RESTING_WEIGHT = 5000
 export const MAX_RUNS = 12
 
 export class RunManager {
-  private readonly runs = new Map<string, Kept>()
+  private readonly runs = new Map<string, ManagedRun>()
   /** Requests that start unfinished runs again after they were dropped for newer ones. */
   private readonly dropped = new Map<string, Open>()
   private watched: string | null = null
@@ -98,22 +98,22 @@ export class RunManager {
     }
     const document: unknown = JSON.parse(text)
     const base = this.runs.get(request.from ?? id)
-    const kept = this.begin(request, document, parsed.value, base)
+    const managed = this.begin(request, document, parsed.value, base)
     this.resting = null
     this.runs.delete(id)
     this.dropped.delete(id)
-    this.runs.set(id, kept)
+    this.runs.set(id, managed)
     if (beside) this.beside = id
     else this.watched = id
     this.forgetOldest()
-    if (!this.mayReplay(kept)) this.tellCut(kept)
+    if (!this.mayReplay(managed)) this.tellCut(managed)
   }
 
   /**
    * Creates the run: resumed from the last checkpoint that precedes the first difference and lies within the page's
    * records, or started from the beginning.
    */
-  private begin(request: Open, document: unknown, scenario: Scenario, base: Kept | undefined): Kept {
+  private begin(request: Open, document: unknown, scenario: Scenario, base: ManagedRun | undefined): ManagedRun {
     const { run: id, epoch } = request
     const same = base ? samePrefix(base.document as never, document as never) : 0
     // The page's records of another run are valid only if that run is known here.
@@ -126,50 +126,50 @@ export class RunManager {
       base && last ? Run.resume(scenario, this.cluster, last, base.run.strings) : Run.start(scenario, this.cluster)
     const goal = { untilMs: 0, records: 0 }
     const next = { nextCheckpoint: run.records + CHECKPOINT_RECORDS, advancedMs: 0, copyMs: base?.copyMs ?? COPY_MS }
-    const fresh = { ...next, toldAt: -Infinity, chunks: 0, goal }
+    const fresh = { ...next, reportedAt: -Infinity, chunks: 0, goal }
     return { id, epoch, document, run, checkpoints: usable, have, ...fresh }
   }
 
   /** The latest usable one among the checkpoints of a run and that of the resting cursor. */
-  private lastCheckpoint(kept: Kept, isUsable: (known: Checkpoint) => boolean): Checkpoint | undefined {
-    const last = kept.checkpoints.findLast(isUsable)
-    const rested = this.resting?.of === kept.run ? this.resting.checkpoint : null
+  private lastCheckpoint(managed: ManagedRun, isUsable: (known: Checkpoint) => boolean): Checkpoint | undefined {
+    const last = managed.checkpoints.findLast(isUsable)
+    const rested = this.resting?.of === managed.run ? this.resting.checkpoint : null
     return rested && isUsable(rested) && rested.records > (last?.records ?? 0) ? rested : last
   }
 
   /** Prepares a checkpoint at a time that the run has passed, after its first checkpoint. */
   rest(id: string, atMs: number): void {
-    const kept = this.runs.get(id)
-    if (!kept || kept.run.now <= atMs) return
-    const last = this.lastCheckpoint(kept, ({ at }) => at <= atMs)
-    if (!last || kept.checkpoints.some(({ weight }) => weight > MAX_RESTING_WEIGHT)) return
-    const { run } = kept
+    const managed = this.runs.get(id)
+    if (!managed || managed.run.now <= atMs) return
+    const last = this.lastCheckpoint(managed, ({ at }) => at <= atMs)
+    if (!last || managed.checkpoints.some(({ weight }) => weight > MAX_RESTING_WEIGHT)) return
+    const { run } = managed
     this.resting = new RestingPoint(run, Run.resume(run.scenario, this.cluster, last, run.strings), atMs)
   }
 
   private forgetOldest(): void {
-    for (const [id, kept] of this.runs) {
+    for (const [id, managed] of this.runs) {
       if (this.runs.size <= MAX_RUNS) return
-      if (id !== this.watched && id !== this.beside) this.drop(kept)
+      if (id !== this.watched && id !== this.beside) this.drop(managed)
     }
   }
 
-  private drop(kept: Kept): void {
-    const { id, epoch, run, have } = kept
+  private drop(managed: ManagedRun): void {
+    const { id, epoch, run, have } = managed
     this.runs.delete(id)
     if (have === null && run.halted !== null) return
     // The page must hold all records that the next start replays without sending them.
-    if (have === null) this.postChunk(kept)
-    const text = JSON.stringify(kept.document)
+    if (have === null) this.postChunk(managed)
+    const text = JSON.stringify(managed.document)
     this.dropped.set(id, { type: 'open', run: id, epoch, text, from: null, have: have ?? run.records })
   }
 
   goal(id: string, untilMs: number, records: number, beside = false): void {
     const dropped = this.dropped.get(id)
     if (dropped) this.open(dropped, beside)
-    const kept = this.runs.get(id)
-    if (!kept) return
-    kept.goal = { untilMs, records }
+    const managed = this.runs.get(id)
+    if (!managed) return
+    managed.goal = { untilMs, records }
     if (!beside) this.watched = id
     else this.beside = id
   }
@@ -187,41 +187,41 @@ export class RunManager {
     return this.next() !== null || this.resting?.busy === true
   }
 
-  private next(): Kept | null {
+  private next(): ManagedRun | null {
     for (const id of [this.watched, this.beside]) {
-      const kept = id === null ? undefined : this.runs.get(id)
-      if (kept && this.hasWork(kept)) return kept
+      const managed = id === null ? undefined : this.runs.get(id)
+      if (managed && this.hasWork(managed)) return managed
     }
     return null
   }
 
-  private hasWork(kept: Kept): boolean {
-    const { run, goal } = kept
-    if (kept.have !== null) return true
+  private hasWork(managed: ManagedRun): boolean {
+    const { run, goal } = managed
+    if (managed.have !== null) return true
     return run.halted === null && run.now < goal.untilMs && run.records < goal.records
   }
 
   /** Advances one run by one slice and posts the new records. */
   work(): void {
     this.resting?.advance()
-    const kept = this.next()
-    if (!kept) return
+    const managed = this.next()
+    if (!managed) return
     const started = this.world.nowMs()
     try {
       let now = started
-      while (this.hasWork(kept) && now - started < SLICE_MS) {
-        this.advance(kept)
+      while (this.hasWork(managed) && now - started < SLICE_MS) {
+        this.advance(managed)
         const after = this.world.nowMs()
-        kept.advancedMs += after - now
-        if (this.isCheckpointDue(kept)) this.keepCheckpoint(kept)
+        managed.advancedMs += after - now
+        if (this.isCheckpointDue(managed)) this.keepCheckpoint(managed)
         now = this.world.nowMs()
       }
-      if (kept.have === null) this.postSoon(kept)
-      if (kept.have === null && kept.run.halted !== null) kept.run.release()
+      if (managed.have === null) this.postSoon(managed)
+      if (managed.have === null && managed.run.halted !== null) managed.run.release()
     } catch (error) {
       const message = error instanceof Error ? `${error.message}` : String(error)
-      this.runs.delete(kept.id)
-      this.world.post({ type: 'crashed', run: kept.id, epoch: kept.epoch, message }, [])
+      this.runs.delete(managed.id)
+      this.world.post({ type: 'crashed', run: managed.id, epoch: managed.epoch, message }, [])
     }
   }
 
@@ -229,47 +229,50 @@ export class RunManager {
    * Advances a run by one slice. While records are replayed, it stops at the page's last record: that record ended
    * an event, so the replay ends there too.
    */
-  private advance(kept: Kept): void {
-    const { run, have, goal } = kept
+  private advance(managed: ManagedRun): void {
+    const { run, have, goal } = managed
     if (have === null) {
-      const isEdited = kept.chunks === 0 && run.records > 0
+      const isEdited = managed.chunks === 0 && run.records > 0
       const events = isEdited ? EVENTS_AFTER_EDIT : EVENTS_PER_LOOK
       const before = run.records
       run.advance({ events, untilMs: Math.max(goal.untilMs, run.now + 1000) })
-      if (isEdited && run.records > before) this.postChunk(kept)
-    } else if (this.mayReplay(kept)) {
+      if (isEdited && run.records > before) this.postChunk(managed)
+    } else if (this.mayReplay(managed)) {
       const before = { records: run.records, strings: run.strings.length }
       // A run that has lost its last action can go quiet before the page's last record. The page gets its end.
       if (run.advance({ events: EVENTS_PER_LOOK, records: have })) run.takeChunk()
-      else this.tellCut(kept, before)
-    } else this.tellCut(kept)
+      else this.tellCut(managed, before)
+    } else this.tellCut(managed)
   }
 
-  private mayReplay({ run, have }: Kept): boolean {
+  private mayReplay({ run, have }: ManagedRun): boolean {
     return have !== null && run.halted === null && run.records < have
   }
 
-  private tellCut(kept: Kept, at = { records: kept.run.records, strings: kept.run.strings.length }): void {
-    kept.have = null
-    this.world.post({ type: 'reset', run: kept.id, epoch: kept.epoch, ...at }, [])
+  private tellCut(
+    managed: ManagedRun,
+    at = { records: managed.run.records, strings: managed.run.strings.length },
+  ): void {
+    managed.have = null
+    this.world.post({ type: 'reset', run: managed.id, epoch: managed.epoch, ...at }, [])
   }
 
   /** Posts the chunk if the run has no more work or the last message was sent long enough ago. */
-  private postSoon(kept: Kept): void {
-    const everyMs = kept.chunks < FIRST_CHUNKS ? TELL_EVERY_MS : TELL_LATER_MS
-    if (!this.hasWork(kept) || this.world.nowMs() - kept.toldAt >= everyMs) this.postChunk(kept)
+  private postSoon(managed: ManagedRun): void {
+    const everyMs = managed.chunks < FIRST_CHUNKS ? TELL_EVERY_MS : TELL_LATER_MS
+    if (!this.hasWork(managed) || this.world.nowMs() - managed.reportedAt >= everyMs) this.postChunk(managed)
   }
 
   /** Posts the new records and then the run's progress; the page draws when the progress arrives. */
-  private postChunk(kept: Kept): void {
-    const { id: run, epoch } = kept
-    kept.toldAt = this.world.nowMs()
-    const chunk = kept.run.takeChunk()
+  private postChunk(managed: ManagedRun): void {
+    const { id: run, epoch } = managed
+    managed.reportedAt = this.world.nowMs()
+    const chunk = managed.run.takeChunk()
     if (chunk.count > 0) {
-      kept.chunks += 1
+      managed.chunks += 1
       this.world.post({ type: 'chunk', run, epoch, chunk }, transferables(chunk))
     }
-    const { now: aheadMs, records, halted } = kept.run
+    const { now: aheadMs, records, halted } = managed.run
     this.world.post({ type: 'progress', run, epoch, aheadMs, records, halted }, [])
   }
 
@@ -277,25 +280,25 @@ export class RunManager {
    * The cost of a checkpoint is estimated before it is taken: copying 10,000 agents takes longer than simulating tens of
    * thousands of records again.
    */
-  private isCheckpointDue({ run, nextCheckpoint, advancedMs, copyMs }: Kept): boolean {
+  private isCheckpointDue({ run, nextCheckpoint, advancedMs, copyMs }: ManagedRun): boolean {
     if (run.halted !== null || run.records < nextCheckpoint) return false
     const share = run.records < LONG_RECORDS ? CHECKPOINT_COST : LONG_CHECKPOINT_COST
     return run.objects * copyMs <= advancedMs * share
   }
 
   /** Adds a checkpoint and thins out the older ones. */
-  private keepCheckpoint(kept: Kept): void {
-    if (kept.have === null) this.postChunk(kept)
+  private keepCheckpoint(managed: ManagedRun): void {
+    if (managed.have === null) this.postChunk(managed)
     const before = this.world.nowMs()
-    kept.checkpoints.push(kept.run.checkpoint())
-    kept.copyMs = (this.world.nowMs() - before) / kept.run.objects
-    kept.advancedMs = 0
-    kept.nextCheckpoint = kept.run.records + CHECKPOINT_RECORDS
-    if (kept.checkpoints.length > CHECKPOINTS_KEPT) {
-      const newest = kept.checkpoints.length - 4
-      kept.checkpoints = kept.checkpoints.filter((_, k) => k % 2 === 0 || k >= newest)
+    managed.checkpoints.push(managed.run.checkpoint())
+    managed.copyMs = (this.world.nowMs() - before) / managed.run.objects
+    managed.advancedMs = 0
+    managed.nextCheckpoint = managed.run.records + CHECKPOINT_RECORDS
+    if (managed.checkpoints.length > CHECKPOINTS_KEPT) {
+      const newest = managed.checkpoints.length - 4
+      managed.checkpoints = managed.checkpoints.filter((_, k) => k % 2 === 0 || k >= newest)
     }
-    let weight = kept.checkpoints.reduce((sum, known) => sum + known.weight, 0)
-    while (weight > MAX_WEIGHT && kept.checkpoints.length > 1) weight -= kept.checkpoints.shift()?.weight ?? 0
+    let weight = managed.checkpoints.reduce((sum, known) => sum + known.weight, 0)
+    while (weight > MAX_WEIGHT && managed.checkpoints.length > 1) weight -= managed.checkpoints.shift()?.weight ?? 0
   }
 }

@@ -81,10 +81,10 @@ async function fuzz(args: Args): Promise<number> {
   if (cutOff.asked()) await print(`cut off after ${coverage.runs} of ${runs} runs\n`)
   await table('messages', MESSAGES, coverage.messages, coverage.runs)
   await table('actions', ACTION_NAMES, coverage.actions, coverage.runs)
-  const faults = coverageGaps(coverage, MESSAGES, ACTION_NAMES)
-  await print(`\n${faults.map((fault) => `FAIL ${fault}\n`).join('')}`)
+  const gaps = coverageGaps(coverage, MESSAGES, ACTION_NAMES)
+  await print(`\n${gaps.map((gap) => `FAIL ${gap}\n`).join('')}`)
   await print(`${coverage.runs} runs, ${failures} broke an invariant\n`)
-  return failures === 0 && faults.length === 0 ? 0 : 1
+  return failures === 0 && gaps.length === 0 ? 0 : 1
 }
 
 export const FUZZ: Command = {

@@ -77,8 +77,8 @@ describe('formatting', () => {
       }),
     )
     for (const count of [0, 1, 2, 1.5, 11, 21, 101]) {
-      const told = words.say(lang === 'en' ? { one: 'one', other: 'other' } : { other: 'other' }, { count })
-      expect(told).toBe(lang === 'en' && plurals.select(count) === 'one' ? 'one' : 'other')
+      const result = words.say(lang === 'en' ? { one: 'one', other: 'other' } : { other: 'other' }, { count })
+      expect(result).toBe(lang === 'en' && plurals.select(count) === 'one' ? 'one' : 'other')
     }
   })
 

@@ -17,9 +17,9 @@ export type Key = keyof typeof en
 /** The shared texts of a language. */
 export type Dictionary = Translation<typeof en>
 
-type Places<S> = S extends `${string}{${infer Name}}${infer Rest}` ? Name | Places<Rest> : never
+type PlaceholderNames<S> = S extends `${string}{${infer Name}}${infer Rest}` ? Name | PlaceholderNames<Rest> : never
 type TextOf<S> = S extends { readonly other: infer Other } ? Other | (S extends { one: infer One } ? One : never) : S
-type PlacesOf<K extends Key> = Places<TextOf<(typeof en)[K]>>
+type PlacesOf<K extends Key> = PlaceholderNames<TextOf<(typeof en)[K]>>
 export type Value = string | number
 /** Keys of sentences without placeholders. */
 export type PlainKey = { [K in Key]: [PlacesOf<K>] extends [never] ? K : never }[Key]
@@ -40,9 +40,9 @@ export type FeatureTexts<D extends Texts> = { readonly en: D } & {
 /** Fills in one of the texts `D`. */
 export type Say<D extends Texts> = <K extends keyof D>(
   key: K,
-  ...params: [Places<TextOf<D[K]>>] extends [never]
+  ...params: [PlaceholderNames<TextOf<D[K]>>] extends [never]
     ? readonly []
-    : readonly [params: { readonly [P in Places<TextOf<D[K]>>]: Value }]
+    : readonly [params: { readonly [P in PlaceholderNames<TextOf<D[K]>>]: Value }]
 ) => string
 
 export interface Words {

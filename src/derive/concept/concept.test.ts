@@ -152,7 +152,7 @@ describe('the path of a message', () => {
 
 describe('labels of messages', () => {
   const room = { width: 600, height: 400, boxes: [{ x: 200, y: 100, width: 200, height: 80 }] }
-  const wish = (key: number, x: number, y: number, modest = false): ChipRequest => ({
+  const request = (key: number, x: number, y: number, modest = false): ChipRequest => ({
     key,
     x,
     y,
@@ -163,8 +163,8 @@ describe('labels of messages', () => {
   })
 
   it('do not overlap and stay inside the figure', () => {
-    const wishes = Array.from({ length: 9 }, (_, n) => wish(n, 590 - n, 220 + n))
-    const rects = placedChips(wishes, room).map(({ left, top }) => ({ x: left, y: top, width: 110, height: CHIP_PX }))
+    const requests = Array.from({ length: 9 }, (_, n) => request(n, 590 - n, 220 + n))
+    const rects = placedChips(requests, room).map(({ left, top }) => ({ x: left, y: top, width: 110, height: CHIP_PX }))
     expect(rects.length).toBeGreaterThan(3)
     for (const [i, rect] of rects.entries()) {
       expect(rect.x + rect.width).toBeLessThanOrEqual(600)
@@ -173,8 +173,8 @@ describe('labels of messages', () => {
   })
 
   it('avoid boxes only if the message is older', () => {
-    expect(placedChips([wish(1, 300, 140, true)], room)).toEqual([])
-    expect(placedChips([wish(1, 300, 140)], room)).toHaveLength(1)
+    expect(placedChips([request(1, 300, 140, true)], room)).toEqual([])
+    expect(placedChips([request(1, 300, 140)], room)).toHaveLength(1)
   })
 })
 

@@ -9,7 +9,7 @@ import { ALLOCATION, DELIVERED, LOST, SENT, START, type Marks } from './marks.ts
 /** Virtual ms without a mark after which time is compressed. */
 export const QUIET_MS = 25
 
-/** Last step of the figure that may be folded; readers are interested in the later ones. */
+/** Last step of the figure that may be folded; users are interested in the later ones. */
 const LAST_FOLDED_STEP = 3
 
 export class Stretches {

@@ -32,7 +32,7 @@ function actionBehind(trace: TraceStore, ordinal: number): number {
   return i
 }
 
-class Places {
+class PartPositions {
   readonly places: { stop: Cursor | null; done: number | null }[]
   readonly lesson: Lesson
   readonly cuts: number
@@ -70,7 +70,7 @@ class Places {
 
   private advance(found: Cursor): void {
     const { lesson, trace, part } = this
-    const place = this.places[part] as Places['places'][number]
+    const place = this.places[part] as PartPositions['places'][number]
     const task = lesson.parts[part]?.task
     if (place.stop) {
       place.done = found.ordinal
@@ -98,11 +98,11 @@ class Places {
   }
 }
 
-const KNOWN = new WeakMap<TraceStore, Places>()
+const KNOWN = new WeakMap<TraceStore, PartPositions>()
 
-function placesIn(lesson: Lesson, trace: TraceStore): Places {
+function placesIn(lesson: Lesson, trace: TraceStore): PartPositions {
   const known = KNOWN.get(trace)
-  const places = known?.lesson === lesson && known.cuts === trace.cuts ? known : new Places(lesson, trace)
+  const places = known?.lesson === lesson && known.cuts === trace.cuts ? known : new PartPositions(lesson, trace)
   KNOWN.set(trace, places)
   places.grow()
   return places

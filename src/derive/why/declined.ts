@@ -76,7 +76,7 @@ function decisiveReason(search: Search, trials: readonly Trial[]): NoMatchReason
 }
 
 /** Facts of the agent that has the most of the missing resource. */
-function told(reason: NoMatchReason, all: readonly Declined[]): WhyFacts {
+function factsFor(reason: NoMatchReason, all: readonly Declined[]): WhyFacts {
   const same = all.filter(({ misfit }) => misfit.reason === reason)
   const size = ({ misfit }: Declined): number => Number(misfit.offered ?? 0) || 0
   const best = same.toSorted((a, b) => size(b) - size(a))[0]
@@ -156,7 +156,7 @@ export function declined(search: Search): Cause | null {
   const isSeen = !isResident && active.every(({ returned }) => returned.misfits.length > 0)
   const why = (isSeen ? decisiveReason(search, active) : undefined) ?? reported ?? firstReason(now)
   if (why === undefined) return null
-  const facts = told(why, now.some(({ misfit }) => misfit.reason === why) ? now : said)
+  const facts = factsFor(why, now.some(({ misfit }) => misfit.reason === why) ? now : said)
   const taken = why === 'InsufficientPorts' ? takenPort(active) : null
   const busy = SHORT.has(why) && !active.some(fits) ? busyAgent(search) : {}
   return { why, facts: { ...facts, ...(taken ?? nearFacts(why, active)), ...busy } }

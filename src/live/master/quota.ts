@@ -90,7 +90,7 @@ export function requestQuota(master: Master, request: unknown): Reply {
   const reader = new Reader()
   const resources = resourcesOf(readResources(reader, guarantee))
   const invalid = (why: string) => plain(400, `Failed to validate set quota request: ${why}`)
-  if (reader.faults[0] !== undefined) return invalid(reader.faults[0])
+  if (reader.errors[0] !== undefined) return invalid(reader.errors[0])
   if (resources.length === 0 || resources.some((one) => one.ranges !== null || one.role !== '*' || one.revocable))
     return invalid("'guarantee' must be a list of unreserved, non-revocable scalar resources")
   if (quotasOf(master.view).has(role)) return invalid(`Cannot set quota for role '${role}' which already has quota`)

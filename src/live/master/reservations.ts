@@ -26,7 +26,7 @@ export function changeReservation(
   const entries = listOf(request.resources)
   const resources = resourcesOf(readResources(reader, entries))
   const invalid = (why: string) => plain(400, `Invalid ${action.toUpperCase()} operation: ${why}`)
-  if (reader.faults[0] !== undefined) return invalid(reader.faults[0])
+  if (reader.errors[0] !== undefined) return invalid(reader.errors[0])
   if (resources.length === 0 || resources.some(({ role, labels }) => role === '*' || labels === undefined))
     return invalid('Expecting a list of dynamically reserved resources')
   if (resources.some(({ volume }) => volume !== undefined))

@@ -38,7 +38,8 @@ const POD = {
   })),
 }
 const ON_POD = { framework: 'marathon', app: POD.id }
-const bring = (...values) => gathered(values.map((value, k) => ({ name: `${k}.json`, found: recognise(value) })))
+const importDocuments = (...values) =>
+  gathered(values.map((value, k) => ({ name: `${k}.json`, found: recognise(value) })))
 
 function run(document, ...actions) {
   const own = actions.map((action) => ({ atMs: 20_000, ...action }))
@@ -54,7 +55,7 @@ describe('the pods of a dumped cluster', () => {
     ['/v2/pods/::status', [{ id: POD.id, spec: POD, status: 'STABLE' }]],
     ['/v2/groups', { id: '/', apps: [], groups: [{ id: '/shop', pods: [{ id: POD.id, spec: POD }] }] }],
   ])('keep running with their documents from %s, although one container has finished', (_, saved) => {
-    const { document, notes } = bring(STATE, saved)
+    const { document, notes } = importDocuments(STATE, saved)
     expect([document.frameworks[0].pods, notes.all()]).toEqual([[POD], []])
     const result = run(document)
     expect([result.sent('acceptOffers'), result.sent('killTask')]).toEqual([[], []])
@@ -62,7 +63,7 @@ describe('the pods of a dumped cluster', () => {
   })
 
   it('get a document from their tasks, with which they can be scaled and deleted', () => {
-    const { document } = bring(STATE)
+    const { document } = importDocuments(STATE)
     const scaled = run(document, { do: 'scaleApp', ...ON_POD, instances: 3 })
     const [{ executor, taskGroup }] = scaled.sent('acceptOffers')[0].body.operations
     expect(executor.resources).toMatch(/^cpus:0.1;mem:32;disk:10;ports:/)
@@ -74,18 +75,18 @@ describe('the pods of a dumped cluster', () => {
   })
 
   it('are launched again as a whole after a container fails', () => {
-    const { document } = bring(STATE)
+    const { document } = importDocuments(STATE)
     const result = run(document, { do: 'failTask', task: taskOf(1, 'log').id })
     const [{ taskGroup }] = result.sent('acceptOffers')[0].body.operations
     expect(taskGroup.tasks.map(({ taskId }) => taskId.split('.').slice(2).join('.'))).toEqual(['web.3', 'log.3'])
   })
 
   it('keep running if the dump does not list their executors', () => {
-    const { document } = bring({ slaves, frameworks: [{ ...MARATHON, executors: [] }] })
+    const { document } = importDocuments({ slaves, frameworks: [{ ...MARATHON, executors: [] }] })
     expect(run(document).app(POD.id, 40_000).running).toBe(2)
   })
 
   it('are shared without their secrets', () => {
-    expect(JSON.stringify(redactForSharing(bring(STATE, [POD]).document).document)).not.toContain('hunter2')
+    expect(JSON.stringify(redactForSharing(importDocuments(STATE, [POD]).document).document)).not.toContain('hunter2')
   })
 })

@@ -15,7 +15,7 @@ const MAIN = {
   environment: { DB_PASSWORD: 'hunter2' },
 }
 const POD = { id: '/pod', containers: [MAIN] }
-const bring = (value) => gathered([{ name: 'pod.json', found: recognise(value) }])
+const importDocuments = (value) => gathered([{ name: 'pod.json', found: recognise(value) }])
 
 describe('an imported pod', () => {
   it.each([
@@ -23,21 +23,27 @@ describe('an imported pod', () => {
     ['a list', [POD]],
     ['a list of statuses', [{ id: '/pod', spec: POD, status: 'STABLE' }]],
   ])('is submitted from %s', (_, value) => {
-    const { document, notes } = bring(value)
+    const { document, notes } = importDocuments(value)
     expect(document.actions).toMatchObject([{ do: 'request', method: 'POST', path: '/v2/pods', body: POD }])
     expect(notes.all()).toEqual([])
   })
 
   it('is submitted after its group, with its full id', () => {
     const status = { id: '/shop/pod', spec: { ...POD, id: 'pod', version: '2020-01-01T00:00:00Z' } }
-    const { document, notes } = bring({ id: '/', apps: [], groups: [{ id: '/shop', apps: [], pods: [status] }] })
+    const { document, notes } = importDocuments({
+      id: '/',
+      apps: [],
+      groups: [{ id: '/shop', apps: [], pods: [status] }],
+    })
     expect(document.actions.map((action) => action.do)).toEqual(['submitGroup', 'request'])
     expect(document.actions[1].body).toEqual({ ...POD, id: '/shop/pod' })
     expect(notes.all()).toEqual([])
   })
 
   it('is submitted from the launch queue, with the reasons for which it waits', () => {
-    const { document } = bring({ queue: [{ pod: POD, lastUnusedOffers: [{ reason: ['InsufficientMemory'] }] }] })
+    const { document } = importDocuments({
+      queue: [{ pod: POD, lastUnusedOffers: [{ reason: ['InsufficientMemory'] }] }],
+    })
     expect(document.actions).toMatchObject([
       { body: { ...POD, lastUnusedOffers: [{ reason: ['InsufficientMemory'] }] } },
     ])
@@ -51,7 +57,11 @@ describe('an imported pod', () => {
 
   it('causes a warning for each key that has no effect', () => {
     const container = { ...MAIN, check: { exec: MAIN.exec }, healthChek: {}, environment: { MESOSCOPE_FETCH: 'fail' } }
-    const { document } = bring({ ...POD, containers: [container], linuxInfo: { ipcInfo: { mode: 'PRIVATE' } } })
+    const { document } = importDocuments({
+      ...POD,
+      containers: [container],
+      linuxInfo: { ipcInfo: { mode: 'PRIVATE' } },
+    })
     const warnings = [...appWarnings(document, parseScenario(document).value)]
     expect(warnings.map(({ code, path }) => `${code} ${path.replace('/actions/0/body', '')}`)).toEqual([
       'unknownKey /containers/0/healthChek',
@@ -62,13 +72,13 @@ describe('an imported pod', () => {
   })
 
   it('causes a warning with the error if Marathon refuses it', () => {
-    const { document } = bring({ ...POD, containers: [MAIN, MAIN] })
+    const { document } = importDocuments({ ...POD, containers: [MAIN, MAIN] })
     const warnings = [...appWarnings(document, parseScenario(document).value)]
     expect(JSON.stringify(warnings)).toContain('/containers: container names must be unique')
   })
 
   it('is shared without its secrets, and stays valid', () => {
-    const { document } = redactForSharing(bring(POD).document)
+    const { document } = redactForSharing(importDocuments(POD).document)
     expect(JSON.stringify(document)).not.toContain('hunter2')
     expect(parsePod(document.actions[0].body).ok).toBe(true)
   })

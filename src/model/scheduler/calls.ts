@@ -164,7 +164,7 @@ export function readCall(json: unknown): Result<SchedulerCall | null, string> {
   const reader = new Reader()
   const name = type as CallName
   const body = BODIES[name]({ reader, frameworkId: frameworkId ?? '', own: own ?? {} })
-  const [fault] = reader.faults
+  const [fault] = reader.errors
   if (fault !== undefined) return err(fault)
   const claimedId = name === 'SUBSCRIBE' ? (body as MessageBodies['SUBSCRIBE']).frameworkInfo.id : frameworkId
   if ((claimedId ?? '') !== (frameworkId ?? ''))

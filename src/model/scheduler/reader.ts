@@ -5,10 +5,10 @@ export type Fields = Readonly<Record<string, unknown>>
 
 /** Collects errors; the first one is reported. */
 export class Reader {
-  readonly faults: string[] = []
+  readonly errors: string[] = []
 
   fault(message: string): void {
-    this.faults.push(message)
+    this.errors.push(message)
   }
 }
 

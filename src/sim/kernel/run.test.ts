@@ -139,8 +139,8 @@ describe('properties of the kernel', () => {
     fc.record({ atMs: fc.nat(400), what: fc.constantFrom('loseNext', 'duplicateNext', 'cutLink', 'healLink') }),
     { maxLength: 6 },
   )
-  const scenarioOf = (seed: number, wishes: readonly { atMs: number; what: string }[]) => {
-    const actions = wishes
+  const scenarioOf = (seed: number, requests: readonly { atMs: number; what: string }[]) => {
+    const actions = requests
       .map(({ atMs, what }) => action(atMs, what, { from: 'player', to: 'wall', between: ['player', 'wall'] }))
       .sort((a, b) => a.atMs - b.atMs)
     return aToyScenario({ seed, actions })
@@ -148,8 +148,8 @@ describe('properties of the kernel', () => {
 
   it('a run resumed from any checkpoint equals the run from the start', () => {
     fc.assert(
-      fc.property(fc.nat(1000), someActions, fc.nat(60), (seed, wishes, events) => {
-        const scenario = scenarioOf(seed, wishes)
+      fc.property(fc.nat(1000), someActions, fc.nat(60), (seed, requests, events) => {
+        const scenario = scenarioOf(seed, requests)
         const whole = toyLines(scenario)
         const run = Run.start(scenario, TOY)
         run.advance({ events })

@@ -14,11 +14,11 @@ import { lead, type NextResult, progressNow } from './lessonPlay.ts'
 const FRAME_MS = 250
 const MAX_FRAMES = 4000
 
-export class Reader {
+export class ImpatientUser {
   readonly app: App
   readonly lesson: Lesson
   /** Steps of the lesson, in the order in which they were shown. */
-  readonly told: number[] = [0]
+  readonly shownParts: number[] = [0]
   held = 0
   private readonly work: () => void
 
@@ -37,14 +37,14 @@ export class Reader {
     onTestFinished(app.store.subscribe(() => this.hear()))
   }
 
-  get stand() {
+  get progress() {
     return progressNow(this.app, this.lesson)
   }
 
   /** Records each shown step: no step may be skipped. */
   private hear(): void {
-    const { part: step } = this.stand
-    if (step !== this.told.at(-1)) this.told.push(step)
+    const { part: step } = this.progress
+    if (step !== this.shownParts.at(-1)) this.shownParts.push(step)
   }
 
   /** Lets the simulator answer, and resolves the promises that wait for it. */
@@ -69,7 +69,7 @@ export class Reader {
       if (this.app.reducedMotion()) this.app.playback.advanceDiscrete(DISCRETE_MS)
       else this.app.playback.advance(FRAME_MS)
     }
-    if (frames === MAX_FRAMES) expect.fail(`part ${this.stand.part} of ${this.lesson.id} plays on and on`)
+    if (frames === MAX_FRAMES) expect.fail(`part ${this.progress.part} of ${this.lesson.id} plays on and on`)
   }
 
   /** Performs an action as the page's forms and menus do; some of them start playing afterwards. */

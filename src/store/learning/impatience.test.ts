@@ -3,7 +3,7 @@ import { loadLessons } from '#content/lessons/index.ts'
 import type { LessonAction } from '#model/lesson/document.ts'
 import type { Action, AgentDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import { describe, expect, it } from 'vitest'
-import { Reader } from './impatience.fixture.ts'
+import { ImpatientUser } from './impatience.fixture.ts'
 import { takeBack } from './lessonUndo.ts'
 
 const lessons = await loadLessons()
@@ -31,46 +31,46 @@ describe.each(lessons)('lesson $id', (lesson) => {
   const last = lesson.parts.length - 1
 
   it('shows each step once when Next is pressed at every moment', async () => {
-    const reader = new Reader(lesson)
+    const user = new ImpatientUser(lesson)
     const ends: string[] = []
-    for (let presses = 0; reader.stand.part < last; presses += 1) {
+    for (let presses = 0; user.progress.part < last; presses += 1) {
       expect(presses).toBeLessThan(8 * lesson.parts.length)
       // Two presses within one frame, before the simulator has answered.
-      void reader.press().then((end) => ends.push(end))
-      void reader.press().then((end) => ends.push(end))
-      await reader.watch(presses % 3)
+      void user.press().then((end) => ends.push(end))
+      void user.press().then((end) => ends.push(end))
+      await user.watch(presses % 3)
     }
-    expect(reader.told).toEqual(upTo(last))
+    expect(user.shownParts).toEqual(upTo(last))
     expect(ends).not.toContain('missing')
-    expect(reader.stand.strayActions).toEqual([])
+    expect(user.progress.strayActions).toEqual([])
   })
 
   it('shows one step for each press with reduced motion', async () => {
-    const reader = new Reader(lesson, true)
+    const user = new ImpatientUser(lesson, true)
     for (const step of upTo(last)) {
-      await reader.watch()
-      expect(reader.stand.part).toBe(step)
-      void reader.press()
+      await user.watch()
+      expect(user.progress.part).toBe(step)
+      void user.press()
     }
   })
 
   it('pauses at each step for a user who presses Play, and at a task until it is done by hand', async () => {
-    const reader = new Reader(lesson)
+    const user = new ImpatientUser(lesson)
     for (const step of upTo(last - 1)) {
-      await reader.watch()
-      expect(reader.stand.part).toBe(step)
+      await user.watch()
+      expect(user.progress.part).toBe(step)
       const { task } = lesson.parts[step] ?? {}
       if (task) {
-        const [{ cursor }, held] = [reader.app.store.getState(), reader.held]
-        reader.app.intents.setPlaying(true)
-        await reader.watch()
-        expect([reader.app.store.getState().cursor, reader.held]).toEqual([cursor, held + 1])
-        expect(reader.stand).toMatchObject({ part: step, task: 'open' })
-        reader.act(byHand(task.solution, reader.document) as Omit<Action, 'atMs'>, step % 2 === 0)
-      } else reader.app.intents.setPlaying(true)
+        const [{ cursor }, held] = [user.app.store.getState(), user.held]
+        user.app.intents.setPlaying(true)
+        await user.watch()
+        expect([user.app.store.getState().cursor, user.held]).toEqual([cursor, held + 1])
+        expect(user.progress).toMatchObject({ part: step, task: 'open' })
+        user.act(byHand(task.solution, user.document) as Omit<Action, 'atMs'>, step % 2 === 0)
+      } else user.app.intents.setPlaying(true)
     }
-    await reader.watch()
-    expect(reader.told).toEqual(upTo(last))
+    await user.watch()
+    expect(user.shownParts).toEqual(upTo(last))
   })
 })
 
@@ -79,20 +79,20 @@ describe.each(lessons.filter(({ parts }) => parts.some(({ task }) => task)))('a 
   const task = lesson.parts[first]?.task
 
   it('is reported next to the text and can be undone, after which the lesson continues to its end', async () => {
-    const reader = new Reader(lesson)
-    await reader.breathe()
+    const user = new ImpatientUser(lesson)
+    await user.breathe()
     // The first two parts may stop within the same millisecond.
-    reader.app.playback.land(-1)
-    reader.act(task?.solution as Omit<Action, 'atMs'>, true)
-    await reader.watch(FRAMES)
-    expect(reader.stand.strayActions).toHaveLength(1)
-    takeBack(reader.app, lesson, 'back to the lesson')
-    await reader.watch()
-    expect(reader.stand).toMatchObject({ part: 0, strayActions: [] })
-    for (let presses = 0; reader.stand.part < lesson.parts.length - 1; presses += 1) {
+    user.app.playback.land(-1)
+    user.act(task?.solution as Omit<Action, 'atMs'>, true)
+    await user.watch(FRAMES)
+    expect(user.progress.strayActions).toHaveLength(1)
+    takeBack(user.app, lesson, 'back to the lesson')
+    await user.watch()
+    expect(user.progress).toMatchObject({ part: 0, strayActions: [] })
+    for (let presses = 0; user.progress.part < lesson.parts.length - 1; presses += 1) {
       expect(presses).toBeLessThan(3 * lesson.parts.length)
-      void reader.press()
-      await reader.watch()
+      void user.press()
+      await user.watch()
     }
   })
 })

@@ -2,7 +2,7 @@ import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { SAYING_NO } from '#content/lessons/saying-no.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
 import { describe, expect, it } from 'vitest'
-import { Reader } from './impatience.fixture.ts'
+import { ImpatientUser } from './impatience.fixture.ts'
 import { learningOf } from './learning.ts'
 import { chooseAnswer } from './lessonAnswer.ts'
 import { beginLesson, resolveLesson } from './lessonOpening.ts'
@@ -11,109 +11,108 @@ import { backward, goToPart } from './lessonPlay.ts'
 const lessonOf = (...parts: Part[]): Lesson => ({ version: 1, kind: 'lesson', title: 'T', scenario: FIRST_APP, parts })
 const OFFER = { type: 'delivered', where: { name: 'ResourceOffersMessage' } } as const
 
-async function opened(lesson: Lesson, isStill = true): Promise<Reader> {
-  const reader = new Reader(lesson, isStill)
-  await reader.watch()
-  return reader
+async function opened(lesson: Lesson, isStill = true): Promise<ImpatientUser> {
+  const user = new ImpatientUser(lesson, isStill)
+  await user.watch()
+  return user
 }
 
-function position({ app }: Reader) {
+function position({ app }: ImpatientUser) {
   return { part: app.panels.getState().part, ...app.store.getState().cursor }
 }
 
-async function next(reader: Reader) {
-  void reader.press()
-  await reader.watch()
-  return position(reader)
+async function next(user: ImpatientUser) {
+  void user.press()
+  await user.watch()
+  return position(user)
 }
 
 describe.each([true, false])('a lesson of any author, reduced motion %s', (isStill) => {
   it('stops at each form of moment, and shows each part at the same moment', async () => {
     const moments = [{ ordinal: 5 }, OFFER, undefined, { afterMs: 300 }, { atMs: 3500 }, { ...OFFER, fromMs: 4000 }]
-    const reader = await opened(lessonOf(...moments.map((moment) => ({ moment }))), isStill)
-    expect(position(reader)).toMatchObject({ part: 0, ordinal: 5 })
-    const offer = await next(reader)
-    expect(await next(reader)).toEqual({ ...offer, part: 2 })
-    expect(await next(reader)).toMatchObject({ part: 3, at: offer.at + 300 })
-    expect(await next(reader)).toMatchObject({ part: 4, at: 3500 })
-    expect((await next(reader)).at).toBeGreaterThan(4000)
+    const user = await opened(lessonOf(...moments.map((moment) => ({ moment }))), isStill)
+    expect(position(user)).toMatchObject({ part: 0, ordinal: 5 })
+    const offer = await next(user)
+    expect(await next(user)).toEqual({ ...offer, part: 2 })
+    expect(await next(user)).toMatchObject({ part: 3, at: offer.at + 300 })
+    expect(await next(user)).toMatchObject({ part: 4, at: 3500 })
+    expect((await next(user)).at).toBeGreaterThan(4000)
     for (const part of [4, 3, 2, 1, 0]) {
-      backward(reader.app)
-      await reader.watch()
-      expect(position(reader).part).toBe(part)
+      backward(user.app)
+      await user.watch()
+      expect(position(user).part).toBe(part)
     }
   })
 
   it('follows a Next that is pressed while the first part is sought', async () => {
-    const reader = new Reader(lessonOf({ moment: OFFER }, { moment: { atMs: 3500 } }, {}), isStill)
-    expect(reader.app.panels.getState().isSeekingPart).toBe(true)
-    expect(await next(reader)).toMatchObject({ part: 1, at: 3500 })
+    const user = new ImpatientUser(lessonOf({ moment: OFFER }, { moment: { atMs: 3500 } }, {}), isStill)
+    expect(user.app.panels.getState().isSeekingPart).toBe(true)
+    expect(await next(user)).toMatchObject({ part: 1, at: 3500 })
   })
 
   it('keeps the order of parts that are not in the order of time', async () => {
-    const reader = await opened(lessonOf(...[30, 90, 10, 60].map((ordinal) => ({ moment: { ordinal } }))), isStill)
-    for (const [n, ordinal] of [90, 10, 60].entries())
-      expect(await next(reader)).toMatchObject({ part: n + 1, ordinal })
+    const user = await opened(lessonOf(...[30, 90, 10, 60].map((ordinal) => ({ moment: { ordinal } }))), isStill)
+    for (const [n, ordinal] of [90, 10, 60].entries()) expect(await next(user)).toMatchObject({ part: n + 1, ordinal })
   })
 })
 
 it('changes the view only where a part does', async () => {
   const parts = [{ view: { figure: 'overview' } }, {}, { view: { figure: 'sequence', depth: 3 } }] as const
-  const reader = await opened(lessonOf(...parts))
-  const view = () => reader.app.store.getState().view
+  const user = await opened(lessonOf(...parts))
+  const view = () => user.app.store.getState().view
   expect(view().figure).toBe('overview')
-  reader.app.intents.setView({ depth: 2 })
-  await next(reader)
+  user.app.intents.setView({ depth: 2 })
+  await next(user)
   expect(view()).toMatchObject({ figure: 'sequence', depth: 2 })
-  await next(reader)
+  await next(user)
   expect(view().depth).toBe(3)
 })
 
 it('continues by itself after a task at a part that stops at a time', async () => {
   const task = { text: 'Crash it.', event: { type: 'action' }, solution: { do: 'crashMaster' } } as const
-  const reader = await opened(lessonOf({}, { moment: { atMs: 1500 }, task }, { moment: { afterMs: 2000 } }))
-  await next(reader)
-  expect(await next(reader)).toMatchObject({ part: 2, at: 3501 })
-  expect(reader.told).toEqual([0, 1, 2])
+  const user = await opened(lessonOf({}, { moment: { atMs: 1500 }, task }, { moment: { afterMs: 2000 } }))
+  await next(user)
+  expect(await next(user)).toMatchObject({ part: 2, at: 3501 })
+  expect(user.shownParts).toEqual([0, 1, 2])
 })
 
 it('says so if the run lacks the next moment', async () => {
-  const reader = await opened(lessonOf({}, { moment: { type: 'broken' } }))
-  const result = reader.press()
-  await reader.watch()
+  const user = await opened(lessonOf({}, { moment: { type: 'broken' } }))
+  const result = user.press()
+  await user.watch()
   expect(await result).toBe('missing')
 })
 
 it('stays at a part with a goal when the learner goes back in time', async () => {
   const goal = { conditions: [{ kind: 'drained', agent: 'agent-1' }] } as const
-  const reader = await opened(lessonOf({}, { moment: OFFER, goal }))
-  await next(reader)
-  reader.app.playback.land(-1)
-  expect(reader.stand.part).toBe(1)
+  const user = await opened(lessonOf({}, { moment: OFFER, goal }))
+  await next(user)
+  user.app.playback.land(-1)
+  expect(user.progress.part).toBe(1)
 })
 
 it("tries an answer's actions on a branch, and continues on the lesson's run", async () => {
   const answers = [{ text: 'Crash it', actions: [{ do: 'crashMaster' }], moment: { afterMs: 2000 } }] as const
-  const reader = await opened(lessonOf({ moment: OFFER, question: { text: '?', answers } }, { moment: { afterMs: 9 } }))
-  const { at } = position(reader)
-  void chooseAnswer(reader.app, 0)
-  expect(reader.app.panels.getState().answer?.index).toBe(0)
-  await reader.watch()
-  expect(position(reader)).toMatchObject({ part: 0, at: at + 2000 })
-  expect(JSON.stringify(reader.document)).toContain('crashMaster')
-  expect(await next(reader)).toMatchObject({ part: 1, at: at + 9 })
-  expect(JSON.stringify(reader.document)).not.toContain('crashMaster')
+  const user = await opened(lessonOf({ moment: OFFER, question: { text: '?', answers } }, { moment: { afterMs: 9 } }))
+  const { at } = position(user)
+  void chooseAnswer(user.app, 0)
+  expect(user.app.panels.getState().answer?.index).toBe(0)
+  await user.watch()
+  expect(position(user)).toMatchObject({ part: 0, at: at + 2000 })
+  expect(JSON.stringify(user.document)).toContain('crashMaster')
+  expect(await next(user)).toMatchObject({ part: 1, at: at + 9 })
+  expect(JSON.stringify(user.document)).not.toContain('crashMaster')
 })
 
 it('opens at a later part by performing the tasks before it, once', async () => {
-  const reader = await opened(SAYING_NO)
+  const user = await opened(SAYING_NO)
   const last = SAYING_NO.parts.length - 1
-  beginLesson(reader.app, SAYING_NO, { part: last })
-  for (let n = 0; n < 4; n += 1) await reader.watch()
-  expect(position(reader)).toMatchObject({ part: last, ...reader.stand.places[last].stop })
-  await goToPart(reader.app, 0)
-  await goToPart(reader.app, last)
-  expect(reader.document.actions).toHaveLength(SAYING_NO.parts.filter(({ task }) => task).length)
+  beginLesson(user.app, SAYING_NO, { part: last })
+  for (let n = 0; n < 4; n += 1) await user.watch()
+  expect(position(user)).toMatchObject({ part: last, ...user.progress.places[last].stop })
+  await goToPart(user.app, 0)
+  await goToPart(user.app, last)
+  expect(user.document.actions).toHaveLength(SAYING_NO.parts.filter(({ task }) => task).length)
 })
 
 it('plays a document with a built-in scenario, saves no progress for a copy, and ends with another run', async () => {

@@ -1,7 +1,7 @@
 /** Phone layout: a single card instead of panels. */
 import { isOverviewShown } from '#store/session/overviewShown.ts'
 import type { ReactNode } from 'react'
-import { Telling } from '../panels/learn/lessons/Telling.tsx'
+import { LessonOrNarration } from '../panels/learn/lessons/LessonOrNarration.tsx'
 import { useSession } from '../widgets/context.ts'
 import { StepCard } from './later.tsx'
 import styles from './shell.module.css'
@@ -10,7 +10,7 @@ export function Caption(): ReactNode {
   const isOverview = useSession(isOverviewShown)
   return (
     <div className={styles.caption}>
-      <Telling otherwise={isOverview ? null : <StepCard />} />
+      <LessonOrNarration otherwise={isOverview ? null : <StepCard />} />
     </div>
   )
 }

@@ -17,8 +17,8 @@ export function Replaying(): ReactNode {
   return (
     <div className={styles.veil}>
       <div className={styles.card}>
-        <p>{t('replay.told', { n: number(Math.round(part * count), 0), count: number(count, 0) })}</p>
-        <progress value={part} aria-label={t('replay.told', { n: '…', count: number(count, 0) })} />
+        <p>{t('replay.progress', { n: number(Math.round(part * count), 0), count: number(count, 0) })}</p>
+        <progress value={part} aria-label={t('replay.progress', { n: '…', count: number(count, 0) })} />
         <Button onClick={() => intents.stopReplaying()}>{t('replay.stop')}</Button>
       </div>
     </div>

@@ -4,19 +4,19 @@ import { NAME_HEIGHT, overlap, placedNames, type NameRequest } from './placedNam
 
 const WITHIN = { left: 0, top: 0, width: 400, height: 300 }
 
-function wish(text: string, left: number, top: number): NameRequest {
+function request(text: string, left: number, top: number): NameRequest {
   return { text, width: 60, places: [{ left, top, width: 10, height: 40 }] }
 }
 
 describe('names of many symbols', () => {
   it('are placed next to their symbols, with a line to them', () => {
-    expect(placedNames([wish('offer', 100, 100)], { within: WITHIN, taken: [] })).toMatchObject([
+    expect(placedNames([request('offer', 100, 100)], { within: WITHIN, taken: [] })).toMatchObject([
       { text: 'offer', left: 118, top: 110, leader: [{ x: 118 }, { x: 110 }] },
     ])
   })
 
   it('are placed on the other side at the edge of the drawing', () => {
-    expect(placedNames([wish('offer', 380, 100)], { within: WITHIN, taken: [] })[0]?.left).toBe(312)
+    expect(placedNames([request('offer', 380, 100)], { within: WITHIN, taken: [] })[0]?.left).toBe(312)
   })
 
   it('never cover a text or each other', () => {
@@ -25,7 +25,7 @@ describe('names of many symbols', () => {
       fc.property(fc.array(box, { maxLength: 12 }), fc.array(box, { maxLength: 12 }), (signs, texts) => {
         const taken = texts.map(([left, top]) => ({ left, top, width: 80, height: 16 }))
         const names = placedNames(
-          signs.map(([left, top], i) => wish(`sign ${i}`, left, top)),
+          signs.map(([left, top], i) => request(`sign ${i}`, left, top)),
           { within: WITHIN, taken },
         )
         for (const [i, name] of names.entries()) {
@@ -36,13 +36,13 @@ describe('names of many symbols', () => {
   })
 
   it('find room for many symbols at one place', () => {
-    const crowd = Array.from({ length: 12 }, (_, i) => wish(`sign ${i}`, 100 + i * 3, 100))
+    const crowd = Array.from({ length: 12 }, (_, i) => request(`sign ${i}`, 100 + i * 3, 100))
     expect(placedNames(crowd, { within: WITHIN, taken: [] })).toHaveLength(12)
   })
 
   it('avoid elements above the drawing', () => {
     const isCovered = ({ left }: { readonly left: number }): boolean => left > 100
-    const [name] = placedNames([wish('offer', 100, 100)], { within: WITHIN, taken: [], isCovered })
+    const [name] = placedNames([request('offer', 100, 100)], { within: WITHIN, taken: [], isCovered })
     expect(name?.left).toBeLessThan(100)
   })
 
@@ -54,7 +54,7 @@ describe('names of many symbols', () => {
   })
 
   it('are shown for one symbol of each kind before any second one', () => {
-    const crowd = [...Array.from({ length: 60 }, () => wish('filter', 100, 100)), wish('timer', 100, 100)]
+    const crowd = [...Array.from({ length: 60 }, () => request('filter', 100, 100)), request('timer', 100, 100)]
     expect(placedNames(crowd, { within: WITHIN, taken: [] }).map(({ text }) => text)).toContain('timer')
   })
 })

@@ -19,13 +19,13 @@ const AT_ONCE = 64
 /** Searches slice by slice until all messages are searched; returns a function that stops it. */
 function goOn(search: Search, text: string): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined
-  let toldAt = -Infinity
+  let reportedAt = -Infinity
   const slice = (): void => {
     const began = performance.now()
     let isDone = false
     while (!isDone && performance.now() - began < SLICE_MS) isDone = search.work(AT_ONCE)
-    if (isDone || began - toldAt > TELL_MS) {
-      toldAt = began
+    if (isDone || began - reportedAt > TELL_MS) {
+      reportedAt = began
       found.setState({ ...search.found, text }, true)
     }
     if (!isDone) timer = setTimeout(slice, 0)

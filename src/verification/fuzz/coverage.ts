@@ -31,17 +31,17 @@ export function coverageGaps(
 ): readonly string[] {
   const { runs } = coverage
   if (runs < ENOUGH_RUNS) return []
-  const faults: string[] = []
+  const gaps: string[] = []
   for (const name of new Set(messages)) {
     const count = coverage.messages.get(name) ?? 0
     if (UNREACHED[name] !== undefined) {
-      if (count > 0) faults.push(`${name}: occurs in ${count} runs, and is listed as left out`)
-    } else if (isRare(count, runs)) faults.push(`${name}: sent in ${count} of ${runs} runs`)
+      if (count > 0) gaps.push(`${name}: occurs in ${count} runs, and is listed as left out`)
+    } else if (isRare(count, runs)) gaps.push(`${name}: sent in ${count} of ${runs} runs`)
   }
   for (const name of actions) {
     if (FROM_OUTSIDE.has(name)) continue
     const count = coverage.actions.get(name) ?? 0
-    if (isRare(count, runs)) faults.push(`${name}: done in ${count} of ${runs} runs`)
+    if (isRare(count, runs)) gaps.push(`${name}: done in ${count} of ${runs} runs`)
   }
-  return faults
+  return gaps
 }

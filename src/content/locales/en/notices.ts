@@ -41,7 +41,7 @@ export default {
   'notice.copied': 'Copied.',
   'notice.noRoom': 'This scenario is too large for a link. Save it as a file.',
   'notice.import.unknown': '{name} is neither a scenario, an app document, nor a link of Mesoscope.',
-  'notice.import.mistakes': 'The scenario {name} has errors and was not opened:',
+  'notice.import.errors': 'The scenario {name} has errors and was not opened:',
   'notice.import.lesson': 'The lesson {name} has errors and was not opened:',
   'notice.import.lessonTooLarge': '{name} is too large: a lesson file has at most {max} MB.',
   'notice.import.noMarathon': 'This scenario has no Marathon to launch the app.',

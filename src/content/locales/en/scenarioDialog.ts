@@ -10,5 +10,5 @@ export default {
   'scenarioDialog.open': 'Open as a new run',
   'scenarioDialog.save': 'Save',
   'scenarioDialog.run': 'Run with this seed',
-  'scenarioDialog.mistakes': { one: '{count} error', other: '{count} errors' },
+  'scenarioDialog.errors': { one: '{count} error', other: '{count} errors' },
 } as const

@@ -41,7 +41,7 @@ export default {
   'narration.next': 'Next',
   'narration.back': 'Back',
   'predict.title': 'Predict',
-  'replay.told': 'Replaying the run: event {n} of {count}',
+  'replay.progress': 'Replaying the run: event {n} of {count}',
   'replay.stop': 'Stop here',
   'runs.all': 'All recent runs…',
   'scenario.menu': 'Scenario: {title}',

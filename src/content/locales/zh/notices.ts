@@ -39,7 +39,7 @@ export default {
   'notice.copied': '已复制。',
   'notice.noRoom': '此场景太大，放不进链接。请保存为文件。',
   'notice.import.unknown': '{name} 既不是场景，也不是应用文档或 Mesoscope 链接。',
-  'notice.import.mistakes': '场景 {name} 有错误，未打开：',
+  'notice.import.errors': '场景 {name} 有错误，未打开：',
   'notice.import.lesson': '课程 {name} 有错误，未打开：',
   'notice.import.lessonTooLarge': '{name} 过大：课程文件最大为 {max} MB。',
   'notice.import.noMarathon': '此场景中没有 Marathon，无法启动应用。',

@@ -11,5 +11,5 @@ export default {
   'scenarioDialog.open': '作为新的运行打开',
   'scenarioDialog.save': '保存',
   'scenarioDialog.run': '用此种子运行',
-  'scenarioDialog.mistakes': '{count} 处错误',
+  'scenarioDialog.errors': '{count} 处错误',
 } satisfies Translation<typeof en>

@@ -43,7 +43,7 @@ export default {
   'narration.next': '下一步',
   'narration.back': '上一步',
   'predict.title': '预测',
-  'replay.told': '正在重放：第 {n} 个事件，共 {count} 个',
+  'replay.progress': '正在重放：第 {n} 个事件，共 {count} 个',
   'replay.stop': '停在这里',
   'runs.all': '所有最近的运行…',
   'scenario.menu': '场景：{title}',

@@ -59,9 +59,9 @@ export function refusedLine(context: Context, thread: Thread): Line | null {
 function resultText(context: Context, thread: Thread, events: readonly Event[], pattern: RegExp): string | null {
   const { phrases, ledger } = context
   // A scheduler that has crashed or left does not get the master's error.
-  const isTold = (kind: string): boolean =>
+  const isShown = (kind: string): boolean =>
     kind !== 'frameworkError' || thread.kind === 'recovery' || thread.kind === 'other'
-  const last = events.findLast(({ kind }) => pattern.test(kind) && isTold(kind))
+  const last = events.findLast(({ kind }) => pattern.test(kind) && isShown(kind))
   if (!last || (last.kind === 'lost' && thread.action?.do !== 'loseNext')) return null
   const same = events.filter(({ kind }) => kind === last.kind)
   const subjects = unique(same.flatMap(({ subject }) => subject ?? []))

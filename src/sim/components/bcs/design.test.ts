@@ -13,8 +13,8 @@ interface World extends ProcessOptions {
 
 const SUBMIT = 4000
 
-function run({ asImplemented = false, actions = [], untilMs = 20_000, ...wish }: World): BcsRun {
-  const process = gameProcess({ ...wish, process: { startGracePeriod: 1, ...wish.process } })
+function run({ asImplemented = false, actions = [], untilMs = 20_000, ...options }: World): BcsRun {
+  const process = gameProcess({ ...options, process: { startGracePeriod: 1, ...options.process } })
   return tell({
     ...bcsCluster({ checkPhaseMs: 4000, asImplemented }),
     actions: [{ atMs: SUBMIT, do: 'submitProcess', framework: 'bcs', process }, ...actions],
@@ -44,10 +44,10 @@ describe('the design and the code', () => {
       [...NORMAL, 'TASK_FINISHED'],
       [...NORMAL, 'TASK_FAILED'],
     ],
-  ])('differ on %s', (_what, wish, designed, implemented) => {
+  ])('differ on %s', (_what, options, designed, implemented) => {
     const never = { restartPolicy: { policy: 'Never' } }
-    expect(states(run({ ...never, ...wish }))).toEqual(designed)
-    expect(states(run({ ...never, ...wish, asImplemented: true }))).toEqual(implemented)
+    expect(states(run({ ...never, ...options }))).toEqual(designed)
+    expect(states(run({ ...never, ...options, asImplemented: true }))).toEqual(implemented)
   })
 
   it('differ on a package with the policy IfNotPresent: the code always asks for its md5', () => {
@@ -82,9 +82,9 @@ describe('the design and the code', () => {
   })
 
   it('differ on the delay of a reschedule, which the code only logs', () => {
-    const wish = { simulate: { runMs: 1000, exitCode: 1 }, untilMs: 30_000 }
+    const options = { simulate: { runMs: 1000, exitCode: 1 }, untilMs: 30_000 }
     const delays = [false, true].map((asImplemented) => {
-      const story = run({ ...wish, asImplemented })
+      const story = run({ ...options, asImplemented })
       const [failed = 0] = story.seen('scheduler').flatMap(([at, state]) => (state === 'TASK_FAILED' ? [at] : []))
       return (story.delivered('ACCEPT')[1] ?? 0) - failed
     })
@@ -97,13 +97,13 @@ describe('the design and the code', () => {
       { atMs: 12_000, do: 'reloadProcess', framework: 'bcs', process: 'game' },
       { atMs: 14_000, do: 'restartProcess', framework: 'bcs', process: 'game' },
     ]
-    const wish = { process: { reloadCmd: './reload.sh' }, actions, untilMs: 24_000 }
-    const designed = run(wish)
+    const options = { process: { reloadCmd: './reload.sh' }, actions, untilMs: 24_000 }
+    const designed = run(options)
     expect(designed.delivered('MESSAGE', { to: 'execdriver:' })).toHaveLength(2)
     expect(designed.delivered('ReloadCmd')).toHaveLength(1)
     expect(designed.delivered('StopCmd')).toHaveLength(1)
     expect(designed.delivered('StartCmd')).toHaveLength(2)
-    const implemented = run({ ...wish, asImplemented: true })
+    const implemented = run({ ...options, asImplemented: true })
     expect(implemented.delivered('MESSAGE', { to: 'execdriver:' })).toHaveLength(2)
     expect([...implemented.delivered('ReloadCmd'), ...implemented.delivered('StopCmd')]).toEqual([])
   })
@@ -112,8 +112,8 @@ describe('the design and the code', () => {
     const healthChecks = [{ type: 'TCP', intervalSeconds: 2, gracePeriodSeconds: 0, consecutiveFailures: 2 }]
     const task = '1767225605010000000.0.0.game.play.bcs'
     const actions: World['actions'] = [{ atMs: 16_000, do: 'setHealth', task, healthy: false }]
-    const wish = { process: { healthChecks }, restartPolicy: { policy: 'Never' }, actions, untilMs: 30_000 }
-    const designed = run(wish)
+    const options = { process: { healthChecks }, restartPolicy: { policy: 'Never' }, actions, untilMs: 30_000 }
+    const designed = run(options)
     const result = designed.records.flatMap((record) =>
       record.type === 'sent' && record.name === 'sendStatusUpdate'
         ? [(record.body as { readonly status: { readonly healthy?: boolean } }).status.healthy]
@@ -121,7 +121,7 @@ describe('the design and the code', () => {
     )
     expect(result).toEqual([undefined, undefined, true, false, false])
     expect(states(designed).slice(-2)).toEqual(['TASK_RUNNING', 'TASK_FAILED'])
-    const implemented = run({ ...wish, asImplemented: true })
+    const implemented = run({ ...options, asImplemented: true })
     expect(implemented.delivered('healthCheck')).toEqual([])
     expect(states(implemented)).toEqual(NORMAL)
   })

@@ -27,16 +27,23 @@ const set = (...item: readonly string[]) => ({ type: 4, set: { item } })
 
 describe('a constraint', () => {
   it.each([
-    { operate: 'UNIQUE', name: 'hostname', wish: {}, placed: [on('a')], goes: 'b', not: 'a' },
-    { operate: 'MAXPER', name: 'hostname', wish: text('2'), placed: [on('a'), on('a'), on('b')], goes: 'b', not: 'a' },
-    { operate: 'CLUSTER', name: 'hostname', wish: set('b', 'c'), placed: [], goes: 'b', not: 'a' },
-    { operate: 'LIKE', name: 'hostname', wish: text('node-[3-5]'), placed: [], goes: 'node-4', not: 'node-2' },
-    { operate: 'LIKE', name: 'hostname', wish: set('x.*', 'b'), placed: [], goes: 'xy', not: 'ab' },
-    { operate: 'UNLIKE', name: 'hostname', wish: set('x.*', 'b'), placed: [], goes: 'ab', not: 'xy' },
-    { operate: 'GROUPBY', name: 'hostname', wish: set('a', 'b'), placed: [on('a')], goes: 'b', not: 'a' },
-    { operate: 'EXCLUDE', name: 'label', wish: set('tier:db'), placed: [on('a', {}, 'db')], goes: 'b', not: 'a' },
-  ])('$operate allows $goes, not $not', ({ operate, name, wish, placed, goes, not }) => {
-    const wanted = spec([[{ name, operate, ...wish }]])
+    { operate: 'UNIQUE', name: 'hostname', fields: {}, placed: [on('a')], goes: 'b', not: 'a' },
+    {
+      operate: 'MAXPER',
+      name: 'hostname',
+      fields: text('2'),
+      placed: [on('a'), on('a'), on('b')],
+      goes: 'b',
+      not: 'a',
+    },
+    { operate: 'CLUSTER', name: 'hostname', fields: set('b', 'c'), placed: [], goes: 'b', not: 'a' },
+    { operate: 'LIKE', name: 'hostname', fields: text('node-[3-5]'), placed: [], goes: 'node-4', not: 'node-2' },
+    { operate: 'LIKE', name: 'hostname', fields: set('x.*', 'b'), placed: [], goes: 'xy', not: 'ab' },
+    { operate: 'UNLIKE', name: 'hostname', fields: set('x.*', 'b'), placed: [], goes: 'ab', not: 'xy' },
+    { operate: 'GROUPBY', name: 'hostname', fields: set('a', 'b'), placed: [on('a')], goes: 'b', not: 'a' },
+    { operate: 'EXCLUDE', name: 'label', fields: set('tier:db'), placed: [on('a', {}, 'db')], goes: 'b', not: 'a' },
+  ])('$operate allows $goes, not $not', ({ operate, name, fields, placed, goes, not }) => {
+    const wanted = spec([[{ name, operate, ...fields }]])
     expect(mayGo(wanted, place(goes), placed)).toBe(true)
     expect(mayGo(wanted, place(not), placed)).toBe(false)
   })

@@ -98,7 +98,7 @@ function firstSentences(sentences: readonly string[], gap: string): string {
 function openScenario(app: App, { name, text }: ReadFile): void {
   const details = openAnything(app.opener, text)
   if (details.length > 0)
-    return app.intents.notify({ key: 'notice.import.mistakes', params: { name }, tone: 'error', details })
+    return app.intents.notify({ key: 'notice.import.errors', params: { name }, tone: 'error', details })
   tellOpened(app, name)
 }
 
@@ -139,7 +139,7 @@ function openCluster(app: App, files: readonly Named[], notes: Notes): void {
   const details = openAnything(app.opener, all.document)
   if (details.length > 0) {
     const params = { name: files[0]?.name ?? '' }
-    return app.intents.notify({ key: 'notice.import.mistakes', params, tone: 'error', details })
+    return app.intents.notify({ key: 'notice.import.errors', params, tone: 'error', details })
   }
   void standOn(app, SETTLED_MS)
   tellOpened(app, files[0]?.name ?? '')

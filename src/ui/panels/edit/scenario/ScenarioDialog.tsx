@@ -147,7 +147,7 @@ function Whole(): ReactNode {
             onChange={(event) => setText(event.target.value)}
           />
         </label>
-        <output>{issues.length === 0 ? '' : t('scenarioDialog.mistakes', { count: issues.length })}</output>
+        <output>{issues.length === 0 ? '' : t('scenarioDialog.errors', { count: issues.length })}</output>
         <ErrorList issues={issues} />
       </div>
     </DialogFrame>

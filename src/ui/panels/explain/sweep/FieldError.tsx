@@ -17,8 +17,8 @@ interface FieldErrorProps {
 export function FieldError({ id, text, issue }: FieldErrorProps): ReactNode {
   const say = useWords(SWEEP_TEXTS).t
   const { at, code, about } = issue
-  const key = code === 'missing' && about === '' ? 'mistake.missingValue' : (`mistake.${code}` as const)
-  const what = key === 'mistake.missingValue' ? say(key) : say(key, { about })
+  const key = code === 'missing' && about === '' ? 'error.missingValue' : (`error.${code}` as const)
+  const what = key === 'error.missingValue' ? say(key) : say(key, { about })
   const before = text.slice(Math.max(0, at - BEFORE), at)
   const rest = text.slice(at, at + BEFORE)
   return (

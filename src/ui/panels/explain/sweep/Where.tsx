@@ -83,7 +83,7 @@ export function Where({ draft, choices, issue, badSeeds, change }: WhereProps): 
         </div>
         {badSeeds ? (
           <p className={styles.fieldError} role="alert">
-            {say('mistake.seeds', { most: MAX_RUNS })}
+            {say('error.seeds', { most: MAX_RUNS })}
           </p>
         ) : null}
       </fieldset>

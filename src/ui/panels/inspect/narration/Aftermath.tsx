@@ -10,7 +10,7 @@ import type { ReactNode } from 'react'
 import { perform } from '../../../acting/perform.ts'
 import { useApp, useBranch, useSession, useWords } from '../../../widgets/context.ts'
 import { useMoment } from '../../../widgets/moment.ts'
-import telling from '../../learn/lessons/telling.module.css'
+import textStyles from '../../learn/lessons/narrationText.module.css'
 import { aftermathText } from './aftermathText.ts'
 import styles from './narration.module.css'
 import type { NarrationProps } from './Narration.tsx'
@@ -69,8 +69,8 @@ export function Aftermath({
     )
   return (
     <div data-short={short || undefined}>
-      <h3 className={telling.headline}>{head}</h3>
-      <p className={telling.text}>
+      <h3 className={textStyles.headline}>{head}</h3>
+      <p className={textStyles.text}>
         {facts.map((fact) => `${fact}${words.gap}`).join('')}
         {button}
       </p>

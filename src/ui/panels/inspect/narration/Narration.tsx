@@ -13,8 +13,8 @@ import { useRoom } from '../../../widgets/media.ts'
 import { useMoment } from '../../../widgets/moment.ts'
 import { useAtEnd } from '../../../widgets/atEnd.ts'
 import { CloseButton } from '../../../widgets/PanelHead.tsx'
-import telling from '../../learn/lessons/telling.module.css'
-import { Telling as Teller } from '../../learn/lessons/Telling.tsx'
+import textStyles from '../../learn/lessons/narrationText.module.css'
+import { LessonOrNarration } from '../../learn/lessons/LessonOrNarration.tsx'
 import styles from './narration.module.css'
 
 const STEPS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
@@ -65,7 +65,7 @@ export function useNarratedStep(): NarratedStep {
 export function Dots({ narrated }: { readonly narrated: NarratedStep }): ReactNode {
   const { t } = useWords()
   return (
-    <span className={telling.dots}>
+    <span className={textStyles.dots}>
       {/* From step 1 on, the heading next to the dots has the same content. */}
       {narrated.step === 0 ? <span className="unseen">{t('narration.before')}</span> : null}
       {STEPS.map((step) => {
@@ -92,8 +92,8 @@ function StepText({ narrated: { cause, newer }, short = false }: NarrationProps)
   const { t } = words
   return (
     <>
-      <h3 className={telling.headline}>{headlineOf(words, cause, newer)}</h3>
-      <p className={telling.text} data-short={short || undefined}>
+      <h3 className={textStyles.headline}>{headlineOf(words, cause, newer)}</h3>
+      <p className={textStyles.text} data-short={short || undefined}>
         {t(`step.${cause}.text`)}
       </p>
     </>
@@ -107,7 +107,7 @@ export function NowText(now: NarrationProps): ReactNode {
   const isAlone = useBranch(({ scenario }) => scenario.actions.every(({ do: name }) => name === 'submitApp'))
   const step = <StepText {...now} />
   // The position in a link is known before the run has reached it.
-  if (!isComputed) return <p className={telling.text}>{t('dialog.loading')}</p>
+  if (!isComputed) return <p className={textStyles.text}>{t('dialog.loading')}</p>
   if (isAlone) return step
   return <Aftermath {...now} step={step} fallback={step} />
 }
@@ -154,5 +154,5 @@ function StepPanel({ closes }: { readonly closes: boolean }): ReactNode {
 
 /** Shows the twelve steps or the open lesson. */
 export function Narration(): ReactNode {
-  return <Teller otherwise={<TwelveSteps />} />
+  return <LessonOrNarration otherwise={<TwelveSteps />} />
 }

@@ -3,7 +3,7 @@ import type { App } from '#store/app.ts'
 import { learningOf } from '#store/learning/learning.ts'
 import { type ReactNode, useEffect } from 'react'
 import { useApp, useOpenPanels } from '../../../widgets/context.ts'
-import { LessonRunner } from './Telling.tsx'
+import { LessonRunner } from './LessonOrNarration.tsx'
 
 async function openAtStart(app: App): Promise<void> {
   // A link with a moment of its own takes precedence over the lesson's start.

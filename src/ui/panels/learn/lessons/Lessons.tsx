@@ -40,7 +40,7 @@ function Progress(): ReactNode {
     link.click()
     URL.revokeObjectURL(url)
   }
-  const bring = async (event: ChangeEvent<HTMLInputElement>): Promise<void> => {
+  const importFile = async (event: ChangeEvent<HTMLInputElement>): Promise<void> => {
     const [chosen] = event.target.files ?? []
     event.target.value = ''
     if (!chosen) return
@@ -54,7 +54,13 @@ function Progress(): ReactNode {
       <Button onClick={() => clearLearning(learning)}>{t('learn.progress.clear')}</Button>
       <Button onClick={take}>{t('learn.progress.export')}</Button>
       <Button onClick={() => file.current?.click()}>{t('learn.progress.import')}</Button>
-      <input ref={file} type="file" accept=".json,application/json" hidden onChange={(event) => void bring(event)} />
+      <input
+        ref={file}
+        type="file"
+        accept=".json,application/json"
+        hidden
+        onChange={(event) => void importFile(event)}
+      />
       {refused ? <p role="alert">{t('learn.progress.refused')}</p> : null}
     </section>
   )

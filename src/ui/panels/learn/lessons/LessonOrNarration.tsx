@@ -11,7 +11,7 @@ export const LessonRunner = lazily<{ readonly lesson: Lesson }>(async () => ({
   default: (await import('./LessonRunner.tsx')).LessonRunner,
 }))
 
-export function Telling({ otherwise }: { readonly otherwise: ReactNode }): ReactNode {
+export function LessonOrNarration({ otherwise }: { readonly otherwise: ReactNode }): ReactNode {
   const lesson = useOpenPanels((s) => s.lesson)
   const presenting = useOpenPanels((s) => s.presenting)
   const predicting = useStore(learningOf(useApp()), (learning) => learning.predicting)

@@ -106,7 +106,7 @@ describe('sweep', () => {
     ['warp=1..2', "--vary: at 1: this scenario has no knob 'warp'"],
     ['latencyMs=9..2', '--vary: at 1: latencyMs: whole numbers from 0 to 600000, upwards'],
     ['losses=0..1, agents=', "--vary: at 14: 'agents=' is not a knob: NAME=A..B is"],
-  ])('reports the position of a mistake in a knob: %s', async (vary, problem) => {
+  ])('reports the position of an error in a knob: %s', async (vary, problem) => {
     const words = ['sweep', 'full.json', '--seeds', '1..2', '--find', 'lost', '--vary', vary]
     expect(await shell.run(...words)).toBe(2)
     expect([shell.problems, shell.out]).toEqual([[problem], ''])
