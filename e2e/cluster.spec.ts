@@ -115,6 +115,16 @@ test('the DRF picture explains the offer at the cursor, ends as the paper does, 
 test.describe('on a phone, in Chinese', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, locale: 'zh-CN' })
 
+  test('an agent is crashed from the sheet, which then makes way for the messages', async ({ page }) => {
+    const cluster = new Cluster(new Mesoscope(page, 'zh'))
+    await cluster.open('playground')
+    const strip = page.getByRole('group', { name: cluster.word('strip.title') })
+    await strip.getByRole('button').first().tap()
+    await cluster.button('do.crashAgent').tap()
+    await expect(page.getByRole('tabpanel')).toBeHidden()
+    await expect(page.locator('[data-overview] .row.trouble').first()).toBeInViewport()
+  })
+
   test('a competing framework is added, and its weight is doubled', async ({ page }) => {
     const cluster = new Cluster(new Mesoscope(page, 'zh'))
     await cluster.open('playground')

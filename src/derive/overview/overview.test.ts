@@ -5,15 +5,8 @@ import en from '#content/locales/en/chapters.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { WHYS } from '#model/questions.ts'
 import { simulate } from '#sim/simulate.ts'
+import { act, cluster, read, submit } from './chapters.fixture.ts'
 import { overviewIn, overviewOfRun } from './overview.fixture.ts'
-
-const submit = (atMs, app) => ({ atMs, do: 'submitApp', framework: 'marathon', app: { cmd: 'sleep 1000', ...app } })
-const act = (atMs, name, keys) => ({ atMs, do: name, framework: 'marathon', ...keys })
-
-function cluster(actions, untilMs = 70_000) {
-  const agents = [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096;disk:20000;ports:[31000-32000]' }]
-  return { version: 1, title: 'test', agents, frameworks: [{ id: 'marathon', kind: 'marathon' }], actions, untilMs }
-}
 
 const THREE_APPS = cluster([
   submit(12_000, { id: '/web', cpus: 1, mem: 512, instances: 3 }),
@@ -27,14 +20,6 @@ const THREE_APPS = cluster([
   }),
   submit(45_000, { id: '/db', cpus: 3, mem: 2048 }),
 ])
-
-function read(document, lang) {
-  const run = overviewOfRun(typeof document === 'string' ? document : JSON.parse(JSON.stringify(document)), lang)
-  const of = (subject) => run.chapters.filter((chapter) => chapter.subject === subject)
-  const body = ({ id }, cursor = run.end) => run.overview.bodyAt(id, cursor)
-  const settled = ({ id }) => run.overview.chaptersAt(run.overview.settledAt(id)).find((chapter) => chapter.id === id)
-  return { ...run, of, body, settled }
-}
 
 describe('an app with a slow health check, and a later one that waits', () => {
   const healthChecks = [{ protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 15 }]
@@ -229,45 +214,6 @@ describe('changes and faults', () => {
     const { chapters, body } = read({ version: 1, title: 'test', agents, frameworks, untilMs: 5000 })
     expect(chapters[0]).toMatchObject({ kind: 'import', title: 'Imported cluster: 1 agent, 1 task; 3 CPUs, 3 GB free' })
     expect(body(chapters[0]).caption.sentences[0]).toContain('The messages are simulated')
-  })
-})
-
-describe('incidents and updates', () => {
-  const incident = (id) => read(INCIDENTS.find((one) => one.id === id).document)
-  const titlesAt = ({ overview, trace }, ms) => overview.chaptersAt(trace.ordinalAt(ms)).map(({ title }) => title)
-
-  it('tell a readiness check from a health check', () => {
-    expect(titlesAt(incident('never-ready'), 59_000).at(-1)).toMatch(/The readiness checks do not reach agent-1/)
-  })
-
-  it('do not call an app launching while it is unhealthy, or while its kill is unanswered', () => {
-    const run = incident('dead-node')
-    const kill = run.body(run.of('/web').at(-1)).rows.find(({ label }) => label.includes('kill'))
-    const killMs = run.trace.at[kill.records[0]]
-    expect(titlesAt(run, 25_000).at(-1)).toBe('/web fails its health check on agent-1')
-    expect(titlesAt(run, killMs + 1000).at(-1)).toMatch(/It is waiting for a killed instance to end\.$/)
-  })
-
-  it('say that an offer is too small for the old version only', () => {
-    const update = act(20_000, 'updateApp', { force: true, app: { id: '/web', cpus: 2 } })
-    const { of, body } = read(cluster([submit(8000, { id: '/web', cpus: 6 }), update], 30_000))
-    const [before, after] = of('/web').map((chapter) => body(chapter).rows.find(({ shape }) => shape === 'decline'))
-    expect(before.label).toMatch(/4 CPUs, \/web needs 6 CPUs$/)
-    expect(after.label).toMatch(/4 CPUs, the old version of \/web needs 6 CPUs$/)
-  })
-
-  it('show a subscription before its offers, although another framework starts much later', () => {
-    const frameworks = [
-      { id: 'early', kind: 'batch' },
-      { id: 'late', kind: 'batch', startAtMs: 30_000 },
-    ]
-    const { chapters, body } = read({ ...cluster([], 35_000), frameworks })
-    const labels = body(chapters[0]).rows.map(({ label }) => label)
-    expect(labels.filter((label) => /subscribes|^offers/.test(label)).slice(0, 2)).toEqual([
-      'early subscribes',
-      expect.stringMatching(/^offers/),
-    ])
-    expect(labels).toContain('late subscribes')
   })
 })
 

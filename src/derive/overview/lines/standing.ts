@@ -67,7 +67,7 @@ function isFailing(ledger: Ledger, thread: Thread, tally: Tally, cursor: number)
 /** Whether the scheduler has shown an effect of the action or the loss that began the chapter. */
 function hasEffect(ledger: Ledger, thread: Thread, cursor: number): boolean {
   const series = seriesOf(ledger, thread.workload)
-  if (!series) return true
+  if (!series) return !thread.workload?.id
   const isAimed = thread.origin === 'loss' || thread.events[0]?.task !== undefined
   const effect = isAimed ? thread.events.find(({ kind }: Event) => EFFECTS.test(kind))?.at : thread.opened
   return (series.ordinals[ledger.trace.pointAt(series, cursor)] ?? -1) >= (effect ?? Infinity)

@@ -4,7 +4,6 @@ import type { Explanation } from '#model/questions.ts'
 import type { FunnelStep } from '#model/trace/series.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
-import { agentName } from '../../../widgets/names.ts'
 import styles from './why.module.css'
 
 function Funnel({ steps }: { readonly steps: readonly FunnelStep[] }): ReactNode {
@@ -42,7 +41,7 @@ function Offers({ offers }: Pick<Explanation, 'offers'>): ReactNode {
       <ul className={styles.list}>
         {offers.map(({ agent, reasons }) => (
           <li key={agent}>
-            <b>{agentName(words, agent)}</b>
+            <b>{agent}</b>
             {words.colon}
             {words.series(reasons.map((reason) => words.maybe(`reason.${reason}`, {}, reason)))}
           </li>
@@ -62,7 +61,7 @@ function Refusals({ refusals }: Pick<Explanation, 'refusals'>): ReactNode {
       <ul className={styles.list}>
         {refusals.slice(0, 60).map(({ agent, reason }) => (
           <li key={agent}>
-            <b>{agentName(words, agent)}</b>: {words.maybe(`check.${reason}`, {}, reason)}
+            <b>{agent}</b>: {words.maybe(`check.${reason}`, {}, reason)}
           </li>
         ))}
       </ul>
@@ -80,7 +79,7 @@ function Filters({ filters, at }: Pick<Explanation, 'filters' | 'at'>): ReactNod
       <ul className={styles.list}>
         {filters.slice(0, 60).map(({ agent, untilMs }) => (
           <li key={`${agent} ${untilMs}`}>
-            {t('why.filter', { agent: agentName(words, agent), s: seconds(untilMs), left: duration(untilMs - at) })}
+            {t('why.filter', { agent, s: seconds(untilMs), left: duration(untilMs - at) })}
           </li>
         ))}
       </ul>

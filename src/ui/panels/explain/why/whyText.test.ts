@@ -21,20 +21,20 @@ describe('the text of a cause', () => {
     [
       'InsufficientCpus',
       { needed: '2', offered: '1', busy: 'agent-1' },
-      'It needs 2 CPUs on one agent, and none has more than 1 free. Agent 1 is large enough, but other tasks were placed there first.',
+      'It needs 2 CPUs on one agent, and none has more than 1 free. agent-1 is large enough, but other tasks were placed there first.',
     ],
     ['InsufficientMemory', { needed: '256', offered: '0' }, 'It needs 256 MB on one agent, and none has any free.'],
     [
       'HeldByOthers',
       { agent: 'agent-1', framework: 'hoarder' },
-      'Agent 1 has room, but hoarder is holding its offer without responding.',
+      'agent-1 has room, but hoarder is holding its offer without responding.',
     ],
     [
       'SchedulerGone',
       { framework: 'marathon', how: 'removed' },
       'The master has removed Marathon and killed its tasks.',
     ],
-    ['Starting', { agent: 'agent-1' }, 'An offer was accepted, and its container is starting on Agent 1.'],
+    ['Starting', { agent: 'agent-1' }, 'An offer was accepted, and its container is starting on agent-1.'],
   ])('%s', (why, facts, text) => expect(whyText(english, why, facts, 'marathon')).toBe(text))
 
   it.each([...WHYS, ...NO_MATCH_REASONS])('%s has a sentence in both languages', (why) => {
@@ -54,8 +54,8 @@ describe('the text of a change', () => {
     [fixText(english, 'ask', { resources: 'cpus:1' }), 'Request 1 CPU'],
     [fixText(english, 'raiseLimit', { role: 'dev', resources: 'cpus:4' }), 'Raise the limit of dev to 4 CPUs'],
     [fixText(english, 'addAgentWithPort', { port: '32080', count: 1 }), 'Add an agent with port 32080'],
-    [fixText(english, 'addAgentLike', { agent: 'agent-1', count: 3 }), 'Add 3 empty agents like Agent 1'],
-    [fixText(english, 'healLink', { one: 'agent-1', other: 'master' }), 'Repair the link between Agent 1 and Master'],
+    [fixText(english, 'addAgentLike', { agent: 'agent-1', count: 3 }), 'Add 3 empty agents like agent-1'],
+    [fixText(english, 'healLink', { one: 'agent-1', other: 'master' }), 'Repair the link between agent-1 and Master'],
   ])('%s', (text, wanted) => expect(text).toBe(wanted))
 })
 

@@ -1,13 +1,13 @@
-/** Texts of causes and changes, with the page's names of agents and components. */
+/** Texts of causes and changes, with the page's names of components. Agents have their ids, as in the cluster picture. */
 import type { Words } from '#content/locales/words.ts'
 import * as texts from '#derive/text/whyText.ts'
 import type { Deed, Why, WhyFacts } from '#model/questions.ts'
-import { agentName, componentName } from '../../../widgets/names.ts'
+import { componentName } from '../../../widgets/names.ts'
 
 export { roomText } from '#derive/text/whyText.ts'
 
 function named(words: Words) {
-  const names = { agent: (id: string) => agentName(words, id), component: (id: string) => componentName(words, id) }
+  const names = { agent: String, component: (id: string) => (/^agent-\d+$/.test(id) ? id : componentName(words, id)) }
   return { ...words, names }
 }
 

@@ -6,6 +6,7 @@ import { stateOf } from '#derive/why/moment.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { rollups, sum } from 'd3'
 import { type CSSProperties, type ReactNode, useState } from 'react'
+import { useStore } from 'zustand'
 import { useApp } from '../../../widgets/context.ts'
 import { cardsScene } from './cards.ts'
 import styles from './cluster.module.css'
@@ -64,13 +65,14 @@ function Legend({ model }: { readonly model: ClusterModel }): ReactNode {
 const ABSENT: readonly AgentStatus[] = ['gone', 'down', 'unreachable', 'maintenance']
 
 export function Cluster(): ReactNode {
-  const { highlight } = useApp()
+  const { highlight, playback } = useApp()
+  const ofChapter = useStore(playback.pace, (pace) => pace.owner)
   const style = useStyle()
   const { words } = style
   const { t } = words
   const moment = useShownMoment()
   const [open, setOpen] = useState<string | null>(null)
-  const model = clusterModel(moment, style.highlight.owner)
+  const model = clusterModel(moment, style.highlight.owner ?? ofChapter)
   const { agents } = model
   const present = agents.filter(({ status }) => !ABSENT.includes(status))
   const [used, total] = [sum(present, (agent) => agent.used.cpus), sum(present, (agent) => agent.total.cpus)]
