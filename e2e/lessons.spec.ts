@@ -67,3 +67,34 @@ for (const lang of ['en', 'zh'] as const) {
     }
   })
 }
+
+test('a state is marked in its lane’s head, and on a phone the lanes keep their whole names', async ({
+  mesoscope,
+  page,
+}) => {
+  const moment = { type: 'delivered', where: { name: 'RunTaskMessage' } }
+  const parts = [{ moment, subject: { kind: 'state', id: 'master' }, text: 'This master is the leader.' }]
+  const view = { figure: 'sequence', depth: 2 }
+  await mesoscope.open()
+  await page.locator('[data-listens]').waitFor({ state: 'attached' })
+  await page.evaluate(
+    (text) => {
+      const dataTransfer = new DataTransfer()
+      dataTransfer.items.add(new File([text], 'state.lesson.json'))
+      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }))
+    },
+    JSON.stringify({ version: 1, kind: 'lesson', title: 'State', scenario: 'first-app', view, parts }),
+  )
+  await expect(page.locator('[data-lane=master] [data-subject]')).toHaveText(mesoscope.word('state.leading'))
+  await expectSubject(page, undefined, 'the state')
+
+  await page.setViewportSize({ width: 390, height: 844 })
+  await expectSubject(page, { kind: 'lane', id: 'master' }, 'the lane, which has no room for its state')
+  const heads = page.locator('[data-lane]')
+  await expect(heads).toContainText(['Client', 'Scheduler', 'Driver', 'Master', 'Agent 1', 'Exec driver', 'Executor'])
+  const overlaps = (all: Element[]): boolean => {
+    const boxes = all.map((head) => head.getBoundingClientRect())
+    return boxes.some((a, i) => boxes.slice(i + 1).some((b) => a.top === b.top && a.right > b.left + 1))
+  }
+  await expect.poll(() => heads.evaluateAll(overlaps)).toBe(false)
+})

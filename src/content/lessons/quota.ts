@@ -72,7 +72,7 @@ export const QUOTA: Lesson = {
         'prod 的份额更低，但它收到的邀约里没有 CPU：{cpus:dev} 个全被 dev 占用。运维人员可以用配额为 prod 留出资源。',
       ),
       task: {
-        text: both('Guarantee role prod 4 CPUs, and limit it to them.', '为角色 prod 保证 4 个 CPU，并以此为上限。'),
+        text: both('Give role prod a guarantee and a limit of 4 CPUs.', '为角色 prod 保证 4 个 CPU，并以此为上限。'),
         hint: both('Enter cpus:4;mem:2048 as both guarantee and limit.', '保证量和上限都填 cpus:4;mem:2048。'),
         event: acted('setQuota', { role: 'prod', guarantees: 'cpus:4*', limits: 'cpus:4*' }),
         solution: { do: 'setQuota', role: 'prod', guarantees: 'cpus:4;mem:2048', limits: 'cpus:4;mem:2048' },
@@ -123,7 +123,7 @@ export const QUOTA: Lesson = {
     },
     {
       moment: { ...arrived('DECLINE', { from: 'driver:prod' }), fromMs: 21_000 },
-      subject: { kind: 'row' },
+      subject: { kind: 'share', id: 'prod' },
       title: both('The limit caps the role', '上限封住了角色的用量'),
       text: both(
         'prod has a third task, but with {cpus:prod} CPUs it has reached its limit. Its offers contain no more CPUs, even when some become free.',

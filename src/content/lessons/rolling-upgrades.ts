@@ -107,8 +107,8 @@ export const ROLLING_UPGRADES: Lesson = {
       subject: { kind: 'agent', id: 'agent-1' },
       title: both('Old and new side by side', '新旧版本并存'),
       text: both(
-        '{running:/web} instances are running now. By default Marathon keeps all old ones until the new ones are healthy. That takes spare capacity: on a full cluster, the upgrade would wait forever.',
-        '现在有 {running:/web} 个实例在运行。默认情况下，新实例健康之前 Marathon 会保留全部旧实例。这需要空闲容量：集群满载时，升级会一直等下去。',
+        '{running:/web} instances are running now; the paler ones are old. By default Marathon keeps all old ones until the new ones are healthy. That takes spare capacity: on a full cluster, the upgrade would wait forever.',
+        '现在有 {running:/web} 个实例在运行，颜色较浅的是旧实例。默认情况下，新实例健康之前 Marathon 会保留全部旧实例。这需要空闲容量：集群满载时，升级会一直等下去。',
       ),
       notes: both(
         'Four at most. On a full cluster, this is where an upgrade gets stuck: see minimumHealthCapacity.',

@@ -64,7 +64,7 @@ export const TICKETS: Lesson = {
       title: both('Three tickets in one morning', '一上午的三张工单'),
       text: both(
         'This cluster has a private and a public agent. All resources of public agents are reserved for the role slave_public. The three tickets are real reports from Marathon users: try to find each cause before you read it.',
-        '这个集群有一个私有代理节点，还有公共代理节点，后者的资源全部预留给角色 slave_public。这些工单都来自 Marathon 用户。试着先自己找出原因。',
+        '这个集群有一个私有代理节点和一个公共代理节点。公共代理节点的资源全部预留给角色 slave_public。三张工单都是 Marathon 用户的真实报告，请先试着自己找出原因。',
       ),
       notes: both(
         'Read each ticket aloud, and let the class guess before you continue.',
@@ -89,7 +89,7 @@ export const TICKETS: Lesson = {
       title: both('“/proxy is waiting, but 4 CPUs are free”', '“/proxy 在等待，可明明有 4 个 CPU 空闲”'),
       text: both(
         'They were offered, and Marathon declined: the app only accepts unreserved resources, and these are reserved for slave_public. The private agent is too small.',
-        '这些 CPU 邀约过，但被 Marathon 拒绝了：应用只接受未预留的资源，而它们预留给了 slave_public。私有代理节点又太小。',
+        '这些 CPU 提供过，但被 Marathon 拒绝了：应用只接受未预留的资源，而它们预留给了 slave_public。私有代理节点又太小。',
       ),
       task: {
         text: both('Let /proxy accept the role slave_public.', '让 /proxy 接受角色 slave_public。'),

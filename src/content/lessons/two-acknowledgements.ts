@@ -30,6 +30,7 @@ export const TWO_ACKNOWLEDGEMENTS: Lesson = {
   parts: [
     {
       moment: arrived('FrameworkRegisteredMessage'),
+      subject: { kind: 'lane', id: 'updates:agent-1' },
       view: { depth: 3 },
       title: both('Who acknowledges what?', '谁确认什么？'),
       text: both(

@@ -12,6 +12,9 @@ import { agentsAt, appsAt, tasksAt } from '../panels/seriesIndex.ts'
 import type { Cursor } from '../view.ts'
 import { lessonPlaces, type PartPlace } from './lessonProgress.ts'
 
+/** Keeps a number and its unit on one line. */
+const NO_BREAK = '\u00a0'
+
 interface Context {
   readonly words: Words
   readonly trace: TraceStore
@@ -41,7 +44,7 @@ function share({ words, trace, stop }: Context, framework: string, isWeighted: b
   const entry = order?.entries.find((one) => one.framework === framework)
   if (!entry) return undefined
   const percent = words.number((entry.share * 100) / (isWeighted ? entry.weight : 1), 0)
-  return words.documentLang === 'en' ? `${percent}\u00a0%` : `${percent}%`
+  return words.documentLang === 'en' ? `${percent} %` : `${percent}%`
 }
 
 function elapsed({ words, places, part, stop }: Context, since: string): string | undefined {
@@ -74,6 +77,9 @@ export function partTexts(words: Words, lesson: Lesson, trace: TraceStore, part:
     documentText(text, words.lang).replace(/\{(\w+)(?::([^{}\s]+))?\}/g, (whole, name: string, of?: string) => {
       const valueOf = VALUES.get(name)
       if (!valueOf) return whole
-      return String((stop ? valueOf({ words, trace, places, part, stop }, of ?? '') : undefined) ?? '…')
+      return String((stop ? valueOf({ words, trace, places, part, stop }, of ?? '') : undefined) ?? '…').replaceAll(
+        ' ',
+        NO_BREAK,
+      )
     })
 }

@@ -97,7 +97,8 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
 export function overviewOf(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
   const known = OVERVIEWS.get(trace) ?? new Map()
   OVERVIEWS.set(trace, known)
-  if (known.get(words.lang)?.scenario !== scenario)
-    known.set(words.lang, { scenario, overview: makeOverview(trace, scenario, words) })
-  return known.get(words.lang).overview
+  const key = words.hidesCauses ? `${words.lang} without causes` : words.lang
+  if (known.get(key)?.scenario !== scenario)
+    known.set(key, { scenario, overview: makeOverview(trace, scenario, words) })
+  return known.get(key).overview
 }

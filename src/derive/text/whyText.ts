@@ -4,7 +4,10 @@ import type { Params, Sentence, Words } from '#content/locales/words.ts'
 import type { Deed, Why, WhyFacts } from '#model/questions.ts'
 
 /** The formatting functions of a language, without its shared texts. */
-export type Formats = Omit<Words, 't' | 'with'>
+export type Formats = Omit<Words, 't' | 'with'> & {
+  /** Whether the Overview leaves the cause of a wait to the user, as in a challenge. */
+  readonly hidesCauses?: boolean
+}
 
 /** `names` replaces the ids of agents and other components in a sentence. */
 interface Naming extends Formats {

@@ -1,3 +1,4 @@
+import type { Goal } from '#model/lesson/goal.ts'
 import { createStore } from 'zustand/vanilla'
 
 interface SubjectMessage {
@@ -9,3 +10,6 @@ interface SubjectMessage {
 
 /** The message that the open lesson points at. Global: the page has only one lesson. */
 export const subjectMessage = createStore<SubjectMessage>(() => ({ sent: null, chapter: null }))
+
+/** The goal whose root cause the learner has revealed or found. Until then, the Overview does not name it. */
+export const explainedGoal = createStore<Goal | null>(() => null)

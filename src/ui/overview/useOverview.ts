@@ -2,12 +2,12 @@
 import type { Caption, Chapter, Overview, Row } from '#derive/overview/chapter.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
 import { ownerKey } from '#derive/overview/owners.ts'
-import { subjectMessage } from '#store/learning/subjectMessage.ts'
+import { explainedGoal, subjectMessage } from '#store/learning/subjectMessage.ts'
 import type { Flight, Pace } from '#store/playback/pace.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { useCallback, useState } from 'react'
 import { useStore } from 'zustand'
-import { useApp, useSession, useWords } from '../widgets/context.ts'
+import { useApp, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { usePast } from '../widgets/moment.ts'
 import { useHighlight } from '../widgets/useHighlight.ts'
 
@@ -15,10 +15,12 @@ import { useHighlight } from '../widgets/useHighlight.ts'
 export function useOverview(): () => Overview {
   const { store } = useApp()
   const words = useWords()
+  const goal = useOpenPanels(({ lesson, part }) => lesson?.parts[part]?.goal)
+  const hidesCauses = useStore(explainedGoal) !== goal && goal?.cause !== undefined
   return useCallback(() => {
     const { trace, scenario } = currentBranch(store.getState())
-    return overviewOf(trace, scenario, words)
-  }, [store, words])
+    return overviewOf(trace, scenario, hidesCauses ? { ...words, hidesCauses } : words)
+  }, [store, words, hidesCauses])
 }
 
 export interface OpenChapter {

@@ -25,7 +25,7 @@ function explained(id: string, title: Bilingual, parts: readonly Part[]): Incide
 const BLOCKED = explained('blocked-callback', { en: 'Offered, but never used', zh: '资源已邀约，却无人使用' }, [
   {
     moment: { atMs: 20_000 },
-    subject: { kind: 'agent', id: 'agent-2' },
+    subject: { kind: 'agent', id: 'agent-1' },
     title: SYMPTOM,
     text: {
       en: 'The framework “other” has been waiting since 2 s to run one small task. Half of the cluster runs nothing, but the master counts it as offered to “build”.',
@@ -34,6 +34,7 @@ const BLOCKED = explained('blocked-callback', { en: 'Offered, but never used', z
   },
   {
     moment: { type: 'delivered', where: { name: 'DECLINE', from: 'driver:build' } },
+    subject: { kind: 'agent', id: 'agent-1' },
     title: CAUSE,
     text: incidentOf('blocked-callback').look,
   },

@@ -164,6 +164,7 @@ export default {
   'tell.idle': 'The master does not know what a framework needs, so it offers again as soon as a decline has expired.',
   'head.scattered': '{name} cannot start: the cluster has {free} free, but no single agent has {needed}',
   // Causes of waiting, in a few words
+  'why.hidden': 'can you find out why?',
   'why.short': 'no agent has {needed} free',
   'why.port': 'no agent offers port {port}',
   'why.InsufficientPorts': 'no agent has enough free ports',

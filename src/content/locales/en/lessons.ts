@@ -17,7 +17,7 @@ export default {
   finish: 'Finish',
   keep: 'Save as image',
   share: 'Share your run',
-  real: 'Now solve a real one',
+  real: 'Solve a real incident',
   realText:
     'Challenges from incidents that Mesos and Marathon users reported. Find the cause and fix it; the simulator judges the result.',
   realOpen: 'Open the challenges',

@@ -157,6 +157,7 @@ export default {
   'tell.held': '邀约中的资源算作该框架占用：在它答复或管理节点收回之前，其他框架都得不到。',
   'tell.idle': '管理节点不知道框架需要什么，拒绝一过期就会再次发出邀约。',
   'head.scattered': '{name} 无法启动：集群共空闲 {free}，但没有一个代理节点有 {needed}',
+  'why.hidden': '你能找出原因吗？',
   'why.short': '没有代理节点空闲 {needed}',
   'why.port': '没有代理节点提供端口 {port}',
   'why.InsufficientPorts': '没有代理节点有足够的空闲端口',

@@ -11,6 +11,7 @@ import type { Workload } from '../scan/types.ts'
 
 /** `no agent has 3 CPUs free` */
 export function shortWhy(phrases: Phrases, { why, facts }: Diagnosis, workload: Workload): string {
+  if (phrases.words.hidesCauses) return phrases.t('why.hidden')
   const cause = String(why === 'UnfulfilledConstraint' ? why : (facts['near'] ?? why ?? 'NoOffers'))
   const resource = SHORT_OF[cause] ?? (cause === 'ClusterFull' ? String(facts['resource']) : undefined)
   const needed = String(facts['needed'] ?? '')

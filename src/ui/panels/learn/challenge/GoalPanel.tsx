@@ -5,6 +5,7 @@ import type { Lesson } from '#model/lesson/document.ts'
 import { type Goal, HOLD_MS, type Verdict } from '#model/lesson/goal.ts'
 import { openNextChallenge, openSample, playToTime } from '#store/learning/challenge.ts'
 import { revealedHelp, saveRevealedHelp } from '#store/learning/revealedHelp.ts'
+import { explainedGoal } from '#store/learning/subjectMessage.ts'
 import { canTravel } from '#store/session/undo.ts'
 import { type ReactNode, type Ref, useEffect, useRef, useState } from 'react'
 import { Button, CommandButton } from '../../../widgets/Button.tsx'
@@ -97,6 +98,14 @@ function useOpeningFocus(lesson: Lesson): Ref<HTMLDivElement> {
   return panel
 }
 
+/** The help on the card: what was revealed, or only the cause once the goal is reached. */
+function useShownHelp(goal: Goal, revealed: number, isSolved: boolean): readonly Help[] {
+  const shown = helpOf(goal).filter(({ kind }, i) => (isSolved ? kind === 'cause' : i < revealed))
+  const hasCause = shown.some(({ kind }) => kind === 'cause')
+  useEffect(() => explainedGoal.setState(hasCause ? goal : null, true), [goal, hasCause])
+  return shown
+}
+
 /** `children`: the part's own text. */
 export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly children: ReactNode }): ReactNode {
   const { t } = useWords(CHALLENGE_TEXTS)
@@ -109,6 +118,7 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
   const [isBroken, setBroken] = useState(false)
   const { outcome, verdict } = attempt
   const help = helpOf(goal)
+  const shown = useShownHelp(goal, revealed, outcome === 'solved')
   // The solution can be watched again.
   const next = help[revealed] ?? help.find(({ kind }) => kind === 'solution')
   const reveal = (): void => {
@@ -123,9 +133,7 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
     <div ref={panel} tabIndex={-1} className={styles.goal} data-beside-editor={isEditing || undefined}>
       <div className={styles.story}>
         {children}
-        <HelpList
-          shown={outcome === 'solved' ? help.filter(({ kind }) => kind === 'cause') : help.slice(0, revealed)}
-        />
+        <HelpList shown={shown} />
         {isBroken ? <p role="alert">{t('goal.badSolution')}</p> : null}
       </div>
       <div className={styles.judged}>
