@@ -20,7 +20,7 @@ test('by mouse, with the same decisions as Marathon and Mesos: one app is dragge
   await deciding.button('next').click()
   await deciding.button('ask', { framework: 'analytics' }).click()
   await expect(page.getByText(deciding.word('allocator.right', { framework: 'analytics' }))).toBeVisible()
-  await expect(deciding.title('end')).toBeInViewport()
+  await expect(page.getByText(deciding.word('conclusion'))).toBeInViewport()
   await deciding.button('more').click()
   const panel = page.getByRole('region', { name: mesoscope.word('predict.title'), exact: true })
   await expect(panel).toContainText(mesoscope.word('predict.score', { right: 2, wrong: 0 }))

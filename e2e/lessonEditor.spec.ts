@@ -21,11 +21,13 @@ const TEXTS = [
 ] as const
 const MARKUP = '<img src=x onerror="window.hurt=1">'
 
-/** Five parts, each about another subject, with a question and a goal. */
+/** From the opening page: five parts, each about another subject, with a question and a goal. */
 async function writeLesson(mesoscope: Mesoscope): Promise<LessonEditor> {
   const { page } = mesoscope
   const [overview, editor] = [new Overview(mesoscope), new LessonEditor(mesoscope)]
-  await overview.open()
+  await page.goto('/')
+  await page.getByRole('link', { name: 'Open the lab' }).click()
+  await expect(overview.region).toHaveAttribute('aria-busy', 'false', { timeout: 30_000 })
   await editor.open()
   await editor.field('title').fill('Why an app waits')
   await page.locator('[data-agent="agent-2"]').click({ position: { x: 8, y: 8 } })
@@ -38,6 +40,7 @@ async function writeLesson(mesoscope: Mesoscope): Promise<LessonEditor> {
   await editor.addPart(TEXTS[2])
   await page.locator('[data-task]').first().click()
   await editor.button('question.add').click()
+  await expect(editor.field('question.explanation')).toBeInViewport()
   await editor.field('question').fill('Who chose this agent?')
   await editor.field('answer', 1).fill('Marathon')
   await editor.field('answer', 2).fill('The master')
@@ -48,6 +51,7 @@ async function writeLesson(mesoscope: Mesoscope): Promise<LessonEditor> {
   await expect(overview.caption).toContainText('/too-big cannot start')
   await editor.addPart(TEXTS[3])
   await editor.addPart(TEXTS[4])
+  await expect(editor.field('part.title')).toHaveValue('')
   await editor.subject.selectOption({ label: '/too-big' })
   await editor.button('goal.add').click()
   await editor.region.getByText(editor.word('rules'), { exact: true }).click()
@@ -108,6 +112,13 @@ test('a trainer writes a lesson, and its link plays in a fresh browser', async (
   await expect(subject).toHaveAttribute('data-app', '/too-big')
   await expect(student.page.getByText(CHALLENGE_TEXTS.en['item.noNewAgents'])).toBeVisible()
   await expect(student.page.getByText(CHALLENGE_TEXTS.en['goal.open'])).toBeVisible({ timeout: 60_000 })
+
+  await student.run('command.present')
+  const slide = student.page.getByRole('complementary', { name: PRESENTATION_TEXTS.en.name })
+  await expect(slide.getByText(TEXTS[4])).toBeInViewport({ ratio: 0.99 })
+  await expect(slide.getByText(CHALLENGE_TEXTS.en['item.noNewAgents'])).toBeInViewport()
+  await student.page.keyboard.press('Escape')
+  await expect(slide).toBeHidden()
 
   await student.run('command.editLesson')
   await expect(lesson.parts).toHaveCount(5)

@@ -1,4 +1,4 @@
-// `node tools/pictures.mjs`: takes the pictures of the README and the guide from the built page.
+// `node tools/pictures.mjs [NAME…]`: takes the pictures of the README and the guide from the built page; all, or the named.
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { ensureDeps, root, run } from './ensure.mjs'
@@ -18,7 +18,7 @@ const PICTURES = [
   ['submit', [1440, 900], 'light', submit],
   ['phone', [390, 844], 'light', (page) => jump(page, 'RunTaskMessage')],
   ['why', [1440, 900], 'light', why],
-  ['lesson', [1440, 900], 'light', (page) => beats(page, 3), '?lesson=saying-no'],
+  ['lesson', [1440, 900], 'light', (page) => beats(page, 6), '?lesson=saying-no'],
   ['presentation', [1280, 720], 'dark', present, '?lesson=twelve-steps'],
 ]
 
@@ -38,7 +38,7 @@ async function present(page) {
   await page.getByRole('dialog').getByRole('searchbox').fill('Present: full')
   await page.keyboard.press('Enter')
   await page.getByRole('toolbar', { name: 'Presentation' }).waitFor()
-  await beats(page, 3)
+  await beats(page, 2)
   await page.keyboard.press('s')
 }
 
@@ -128,6 +128,8 @@ async function playground() {
   return frames
 }
 
+const names = process.argv.slice(2)
+const isWanted = (name) => names.length === 0 || names.includes(name)
 const executablePath = await requireChromium()
 const args = [
   ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
@@ -140,6 +142,7 @@ const folder = path.join(root, 'docs', 'pictures')
 mkdirSync(folder, { recursive: true })
 try {
   for (const [name, [width, height], colorScheme, act, address = '', locale = 'en-US'] of PICTURES) {
+    if (!isWanted(name)) continue
     const page = await browser.newPage({ viewport: { width, height }, colorScheme, locale, reducedMotion: 'reduce' })
     // Hides the invitation to the tour.
     await page.addInitScript(() => {
@@ -165,7 +168,7 @@ try {
     await page.screenshot({ path: path.join(folder, `${name}.png`) })
     await page.close()
   }
-  writeFileSync(path.join(folder, 'launch.png'), movingPicture(await playground()))
+  if (isWanted('launch')) writeFileSync(path.join(folder, 'launch.png'), movingPicture(await playground()))
 } finally {
   await browser.close()
   server.close()

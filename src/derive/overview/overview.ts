@@ -36,13 +36,17 @@ function indexOf(trace: TraceStore, scenario: Scenario): Index {
   return index
 }
 
+function wordingKey({ lang, hidesCauses }: Formats): string {
+  return hidesCauses ? `${lang} without causes` : lang
+}
+
 function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
   const now = () => {
     const { scan, stops, languages } = indexOf(trace, scenario)
     const { ledger } = scan
-    const phrases = languages.get(words.lang)?.phrases ?? new Phrases(words)
-    const own = languages.get(words.lang) ?? { phrases, lines: new Lines(ledger, phrases) }
-    languages.set(words.lang, own)
+    const phrases = languages.get(wordingKey(words))?.phrases ?? new Phrases(words)
+    const own = languages.get(wordingKey(words)) ?? { phrases, lines: new Lines(ledger, phrases) }
+    languages.set(wordingKey(words), own)
     return { ledger, stops, ...own }
   }
   const within = (cursor: number): number => Math.min(cursor, trace.count - 1)
@@ -97,7 +101,7 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
 export function overviewOf(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
   const known = OVERVIEWS.get(trace) ?? new Map()
   OVERVIEWS.set(trace, known)
-  const key = words.hidesCauses ? `${words.lang} without causes` : words.lang
+  const key = wordingKey(words)
   if (known.get(key)?.scenario !== scenario)
     known.set(key, { scenario, overview: makeOverview(trace, scenario, words) })
   return known.get(key).overview

@@ -34,7 +34,7 @@ export default {
   master: 'Master',
   'master.waits': 'waiting for you',
   'master.heard': 'has your answer',
-  'master.you': 'that’s you now',
+  'master.you': 'you play this part',
   'agent.later': '{agent}, {s} s later',
   'agrees.title': 'Marathon agrees.',
   'differs.title': 'Marathon decides differently.',
@@ -79,6 +79,8 @@ export default {
   'weight.done': 'With weight {weight}, {framework} was asked first.',
   'weight.branch': '{framework} has weight {weight}',
   end: 'You played both levels: the master offers, the scheduler decides.',
+  conclusion:
+    'Mesos only chooses which scheduler gets an offer. What runs in it is up to that scheduler, which is why very different frameworks can share one cluster.',
   lab: 'See this run in the lab',
   more: 'Keep making decisions',
   loading: 'The offer is on its way…',

@@ -254,6 +254,7 @@ function Allocator({ onLab }: { readonly onLab: (goesOn: boolean) => void }): Re
             )}
             {weight === null ? null : <Weighted atMs={atMs} weight={weight} />}
             <h3>{tell('end')}</h3>
+            <p>{tell('conclusion')}</p>
             <div className={styles.actions}>
               <Button look="primary" onClick={() => onLab(false)}>
                 {tell('lab')}

@@ -60,8 +60,10 @@ export function addParts(app: App, parts: readonly Part[], opens: boolean): void
 export function addPartHere(app: App, words: Words): void {
   app.intents.setPlaying(false)
   const session = app.store.getState()
-  const { picked } = editorOf(app).getState()
-  const title = headlineNow(words, session, picked).slice(0, LESSON_LIMITS.title)
+  const { picked, draft } = editorOf(app).getState()
+  const headline = headlineNow(words, session, picked).slice(0, LESSON_LIMITS.title)
+  // A second part at one moment says something else.
+  const title = draft?.lesson.parts.some((part) => part.title === headline) ? '' : headline
   addParts(app, [{ ...placeNow(session), ...(picked ? { subject: picked } : {}), title }], true)
   app.intents.select(null)
   app.highlight.clear()

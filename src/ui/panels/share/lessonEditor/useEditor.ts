@@ -25,10 +25,12 @@ export function usePartChange(n: number): OnChange<Changes<Part>> {
     changeLesson(app, (lesson) => withPart(lesson, n, changes), field === undefined ? {} : { field })
 }
 
-/** Moves the focus to an element of the editor once it is rendered. */
+/** Moves the focus to an element of the editor once it is rendered, and shows the section that it is in. */
 export function focusSoon(...selectors: readonly string[]): void {
   requestAnimationFrame(() => {
     const found = selectors.map((one) => document.querySelector<HTMLElement>(`[data-lesson-editor] ${one}`))
-    found.find((element) => element !== null)?.focus()
+    const element = found.find((one) => one !== null)
+    element?.closest('fieldset')?.scrollIntoView({ block: 'nearest' })
+    element?.focus()
   })
 }
