@@ -18,7 +18,7 @@ const PICTURES = [
   ['submit', [1440, 900], 'light', submit],
   ['phone', [390, 844], 'light', (page) => jump(page, 'RunTaskMessage')],
   ['why', [1440, 900], 'light', why],
-  ['lesson', [1440, 900], 'light', (page) => beats(page, 6), '?lesson=saying-no'],
+  ['lesson', [1440, 900], 'light', (page) => beats(page, 3), '?lesson=who-is-next'],
   ['presentation', [1280, 720], 'dark', present, '?lesson=twelve-steps'],
 ]
 

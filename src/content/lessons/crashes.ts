@@ -75,8 +75,8 @@ export const CRASHES: Lesson = {
         solution: { do: 'restartMaster' },
       },
       notes: both(
-        'Wrong idea 10: “a crash of the master kills the apps”. Point at the tasks: nothing changed there.',
-        '错误想法 10：“管理节点崩溃会终止应用”。指向任务：那里什么都没变。',
+        'Misconception 10: “a crash of the master kills the apps”. Point at the tasks: nothing changed there.',
+        '常见误解 10：“管理节点崩溃会终止应用”。指向任务：那里什么都没变。',
       ),
     },
     {

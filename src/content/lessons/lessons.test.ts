@@ -165,8 +165,8 @@ describe('the lessons', () => {
     [10, 'a crash of the master or of the scheduler kills the apps', 'crashes'],
   ])('correct misconception %i, that %s, in %s, and its notes name the step', (n, _, id) => {
     const notes = lessons.find((lesson) => lesson.id === id).parts.map((part) => part.notes)
-    expect(notes.filter(({ en }) => en.startsWith(`Wrong idea ${n}:`))).toHaveLength(1)
-    expect(notes.filter(({ zh }) => zh.startsWith(`错误想法 ${n}：`))).toHaveLength(1)
+    expect(notes.filter(({ en }) => en.startsWith(`Misconception ${n}:`))).toHaveLength(1)
+    expect(notes.filter(({ zh }) => zh.startsWith(`常见误解 ${n}：`))).toHaveLength(1)
   })
 
   it('explain terms at their first use', () => {

@@ -98,8 +98,8 @@ export const LOST_AND_FOUND: Lesson = {
         '断网 {elapsed:2}后，管理节点放弃了这个代理节点。aware 收到 TASK_UNREACHABLE，unaware 收到 TASK_LOST。两者都只表示“我看不到它”：进程其实还活着。',
       ),
       notes: both(
-        'Wrong idea 9: “lost means dead”. Nothing has changed on the agent.',
-        '错误想法 9：“丢失就是结束了”。代理节点上什么都没变。',
+        'Misconception 9: “lost means dead”. Nothing has changed on the agent.',
+        '常见误解 9：“丢失就是结束了”。代理节点上什么都没变。',
       ),
     },
     {

@@ -47,8 +47,8 @@ export const TWELVE_STEPS: Lesson = {
         '没有人请求过它：调度器从不申请资源。管理节点的分配器决定轮到哪个框架，再把一个代理节点的空闲资源作为资源邀约发给它。管理节点仍可以收回邀约。',
       ),
       notes: both(
-        'Wrong idea 1: “the scheduler asks for resources”. Let the class find where the arrow starts.',
-        '错误想法 1：“调度器申请资源”。让学员找出箭头的起点。',
+        'Misconception 1: “the scheduler asks for resources”. Let the class find where the arrow starts.',
+        '常见误解 1：“调度器申请资源”。让学员找出箭头的起点。',
       ),
     },
     {
@@ -120,8 +120,8 @@ export const TWELVE_STEPS: Lesson = {
         '注意箭头的起点。调度器从不直接让代理节点启动任务，只有管理节点会这样做。它确认邀约仍然有效且资源足够，然后把任务交给代理节点。',
       ),
       notes: both(
-        'Wrong idea 2: “the scheduler tells the agent”. Follow the arrow back: it begins at the master.',
-        '错误想法 2：“调度器通知代理节点”。顺着箭头往回看：它从管理节点出发。',
+        'Misconception 2: “the scheduler tells the agent”. Follow the arrow back: it begins at the master.',
+        '常见误解 2：“调度器通知代理节点”。顺着箭头往回看：它从管理节点出发。',
       ),
     },
     {

@@ -30,7 +30,7 @@ export const TWO_ACKNOWLEDGEMENTS: Lesson = {
   parts: [
     {
       moment: arrived('FrameworkRegisteredMessage'),
-      subject: { kind: 'lane', id: 'updates:agent-1' },
+      subject: { kind: 'lane', id: 'updates' },
       view: { depth: 3 },
       title: both('Who acknowledges what?', '谁确认什么？'),
       text: both(
@@ -62,8 +62,8 @@ export const TWO_ACKNOWLEDGEMENTS: Lesson = {
         '代理节点保存了更新，并向执行器确认。这与调度器无关，它还没有收到这条更新。',
       ),
       notes: both(
-        'Wrong idea 6: “the scheduler acknowledges to the executor”. Ask who sent this one.',
-        '错误想法 6：“调度器向执行器确认”。提问：这一条是谁发的？',
+        'Misconception 6: “the scheduler acknowledges to the executor”. Ask who sent this one.',
+        '常见误解 6：“调度器向执行器确认”。提问：这一条是谁发的？',
       ),
     },
     {
@@ -98,8 +98,8 @@ export const TWO_ACKNOWLEDGEMENTS: Lesson = {
         '第一个任务已完成。这条更新一到，管理节点就释放它的资源，此时调度器甚至还不知情。',
       ),
       notes: both(
-        'Wrong idea 7: “resources are free when the scheduler acknowledges”. Look at the cluster picture before you go on.',
-        '错误想法 7：“调度器确认后资源才释放”。继续之前先看集群图。',
+        'Misconception 7: “resources are free when the scheduler acknowledges”. Look at the cluster picture before you go on.',
+        '常见误解 7：“调度器确认后资源才释放”。继续之前先看集群图。',
       ),
     },
     {
@@ -149,8 +149,8 @@ export const TWO_ACKNOWLEDGEMENTS: Lesson = {
         solution: { do: 'loseNext', from: 'master', to: 'agent-1', name: 'RunTaskMessage' },
       },
       notes: both(
-        'Wrong idea 8: “messages are reliable”. Only status updates are retried. Ask what happens to a launch.',
-        '错误想法 8：“消息是可靠的”。关于任务的消息中只有这一种是。提问：启动消息丢了会怎样？',
+        'Misconception 8: “messages are reliable”. Only status updates are retried. Ask what happens to a launch.',
+        '常见误解 8：“消息是可靠的”。关于任务的消息中只有这一种是。提问：启动消息丢了会怎样？',
       ),
     },
     {

@@ -37,8 +37,8 @@ export const WHO_IS_NEXT: Lesson = {
         '双方的主导份额都是 {share:memory-hungry}，也都没收到过邀约，于是由角色名决定：A 在 B 之前。邀约包含整个代理节点，而不是一个任务的量；公平是在多次邀约中形成的。',
       ),
       notes: both(
-        'Wrong idea 5: “DRF hands out task-sized slices”. The whole agent is offered, and the framework uses it for one task.',
-        '错误想法 5：“DRF 按任务切分”。邀约的是整个代理节点，框架只取其中一个任务的量。',
+        'Misconception 5: “DRF hands out task-sized slices”. The whole agent is offered, and the framework uses it for one task.',
+        '常见误解 5：“DRF 按任务切分”。邀约的是整个代理节点，框架只取其中一个任务的量。',
       ),
     },
     {

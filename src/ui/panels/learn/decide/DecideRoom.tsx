@@ -206,7 +206,27 @@ function Weighted({ atMs, weight }: { readonly atMs: number; readonly weight: nu
   return <p>{tell('weight.done', { weight, framework: frameworkName(first) })}</p>
 }
 
-function Allocator({ onLab }: { readonly onLab: (goesOn: boolean) => void }): ReactNode {
+interface EndProps {
+  readonly onLab: (goesOn: boolean) => void
+}
+
+function Conclusion({ onLab }: EndProps): ReactNode {
+  const { tell } = useDecideWords()
+  return (
+    <>
+      <h3>{tell('end')}</h3>
+      <p>{tell('conclusion')}</p>
+      <div className={styles.actions}>
+        <Button look="primary" onClick={() => onLab(false)}>
+          {tell('lab')}
+        </Button>
+        <Button onClick={() => onLab(true)}>{tell('more')}</Button>
+      </div>
+    </>
+  )
+}
+
+function Allocator({ onLab }: EndProps): ReactNode {
   const app = useApp()
   const words = useDecideWords()
   const { tell } = words
@@ -253,14 +273,7 @@ function Allocator({ onLab }: { readonly onLab: (goesOn: boolean) => void }): Re
               <WeightButton contenders={contenders} wanted={answer} atMs={atMs} onDone={setWeight} />
             )}
             {weight === null ? null : <Weighted atMs={atMs} weight={weight} />}
-            <h3>{tell('end')}</h3>
-            <p>{tell('conclusion')}</p>
-            <div className={styles.actions}>
-              <Button look="primary" onClick={() => onLab(false)}>
-                {tell('lab')}
-              </Button>
-              <Button onClick={() => onLab(true)}>{tell('more')}</Button>
-            </div>
+            <Conclusion onLab={onLab} />
           </>
         )}
       </section>
