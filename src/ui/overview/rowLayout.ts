@@ -43,11 +43,14 @@ export interface Space {
   readonly measure: (text: string) => number
 }
 
+/** A Chinese character with its punctuation, a word with its measure word (`4 个 CPU`), or a space. */
+const PIECES = /[\u3400-\u9fff][，。：；、）]?|[^\s\u3400-\u9fff]{1,36}(?: 个 [CG]PU[）、，]*)?\s*|\s+/gu
+
 /** Breaks a text between words, and between Chinese characters. */
 function wrapped(text: string, room: number, measure: Space['measure']): readonly string[] {
   if (measure(text) <= room) return [text]
   const lines = ['']
-  for (const piece of text.match(/[\u3400-\u9fff][，。：；、）]?|[^\s\u3400-\u9fff]{1,36}\s*|\s+/gu) ?? []) {
+  for (const piece of text.match(PIECES) ?? []) {
     const last = lines.at(-1) as string
     if (last !== '' && measure((last + piece).trimEnd()) > room) lines.push(piece)
     else lines[lines.length - 1] = last + piece

@@ -263,11 +263,18 @@ function awaitsKill({ tally: { running: up, changing, wanted }, events }: Own): 
   return all.some(isKilled) && changing.every(isKilled) && instancesOf(all).length === wanted
 }
 
+/** Why instances that run do not count yet. */
+function pendingCheck({ ledger, phrases, workload, tally, cursor }: Own): string | false {
+  if (workload.kind !== 'app' || tally.running.length <= tally.serving) return false
+  const { why, facts } = diagnoseAt(ledger, workload, cursor)
+  return (why === 'Unhealthy' || why === 'NotReady') && whyText(phrases.words, why, facts, workload.framework)
+}
+
 function launching(own: Own): Parts {
   const { phrases, tally, thread } = own
   const part = tally.running.length > 0 && phrases.t('tell.sofar', { places: phrases.places(tally.running) })
   const key = own.isClosed ? 'unfinished' : awaitsKill(own) ? 'awaitsKill' : 'launching'
-  return { key, remark: countText(own), sentences: () => [part, stillPulling(own, thread)] }
+  return { key, remark: countText(own), sentences: () => [part, stillPulling(own, thread) || pendingCheck(own)] }
 }
 
 function partsOf(own: Own): Parts {

@@ -21,10 +21,11 @@ function agentRow(model: ClusterModel, style: Style, agent: AgentView, y: number
   const name = agent.id
   const isActive = agent.status === 'active'
   const tone = isTrouble(agent.status) ? 'trouble' : undefined
-  const text = isActive
-    ? words.t('strip.free', { amount: amountText(words, 'cpus', agent.unused.cpus) })
-    : agentSummary(style, agent)
   const end = scale(agent.total.cpus) - 6
+  const amount = amountText(words, 'cpus', agent.unused.cpus)
+  const free = words.t('strip.free', { amount })
+  const hasRoom = scale(agent.used.cpus) + textWidth(free) + 6 <= end
+  const text = isActive ? (hasRoom ? free : amount) : agentSummary(style, agent)
   const start = end - textWidth(text) - 6
   const isCovered = (box: Box): boolean => box.label !== undefined && box.x + box.width > start
   // A state is always shown, also over a task. A reservation's label says more than the free amount.
