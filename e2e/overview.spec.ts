@@ -73,6 +73,14 @@ test.describe('without motion', () => {
     expect((await mesoscope.state()).scenario).toBe('playground')
   })
 
+  test('a double click submits one app', async ({ mesoscope }) => {
+    const overview = new Overview(mesoscope)
+    await overview.open()
+    await overview.formButton('submit').dblclick()
+    await overview.paused()
+    await expect(overview.chapters).toHaveCount(2)
+  })
+
   test('the short form names a wrong field, and More… takes its values along', async ({ mesoscope }) => {
     const overview = new Overview(mesoscope)
     await overview.open()

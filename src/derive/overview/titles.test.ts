@@ -59,6 +59,20 @@ describe('the lines and rows of chapters', () => {
     expect(overview.chaptersAt(settled).at(-1).title).toBe('/big is waiting: no agent has 6 CPUs free')
   })
 
+  it('say that an app waits for an offer until one comes, and that an upgrade waits for a check', () => {
+    const healthChecks = [{ protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 4 }]
+    const update = act(20_000, 'updateApp', { app: { id: '/web', cmd: 'sleep 2000' } })
+    const document = cluster([submit(2000, { id: '/web', healthChecks }), update], 30_000)
+    const run = read(document)
+    expect([4000, 8000].map((ms) => titlesAt(run, ms).at(-1))).toEqual([
+      '/web is waiting for an offer',
+      '/web is launching',
+    ])
+    const { sentences } = run.overview.captionAt(run.of('/web')[1].id, run.trace.ordinalAt(23_000))
+    expect(sentences.at(-1)).toMatch(/has not passed a health check yet/)
+    expect(titlesAt(read(document, 'zh'), 23_000).at(-1)).toBe('更新 /web。目前正在启动。')
+  })
+
   it('say that a quota was served before the shares decided', () => {
     const tasks = [{ id: 'd', count: 40, cpus: 2, mem: 512, runMs: 4000 }]
     const frameworks = [

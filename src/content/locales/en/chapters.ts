@@ -88,6 +88,7 @@ export default {
   'line.nothingToRun': '{scheduler} has nothing to run and declines the offers',
   'line.import': 'Imported cluster: {agents}, {tasks}; {free} free',
   'line.launching': '{name} is launching',
+  'line.awaitsOffer': '{name} is waiting for an offer',
   'line.awaitsKill': '{name} is waiting for a killed instance to end',
   'line.unfinished': '{name} had not finished launching',
   'line.running': '{name} runs: {places}',

@@ -23,7 +23,8 @@ export default {
   onEach: '{where} 上 {count} 个',
   counted: '{count} 个{state}',
   all: '均{state}',
-  it: '它',
+  // Chinese does not repeat the subject of the sentence before.
+  it: '目前',
   none: '无',
   everywhere: '所有应用和代理节点',
   master: '管理节点',
@@ -87,6 +88,7 @@ export default {
   'line.nothingToRun': '{scheduler} 没有要运行的任务，拒绝了邀约',
   'line.import': '导入的集群：{agents}、{tasks}，空闲 {free}',
   'line.launching': '{name} 正在启动',
+  'line.awaitsOffer': '{name} 正在等待邀约',
   'line.awaitsKill': '{name} 正在等待被终止的实例结束',
   'line.unfinished': '{name} 当时还没有启动完',
   'line.running': '{name} 正在运行：{places}',

@@ -1,6 +1,6 @@
 /** How a workload stands in a chapter at a record: the outcome, without its texts. */
 import type { Diagnosis } from '../../why/explain.ts'
-import { eventsUntil, diagnoseAt, seriesOf, stateAt, type Tally, tallyAt, until } from '../context.ts'
+import { type Context, eventsUntil, diagnoseAt, seriesOf, stateAt, type Tally, tallyAt, until } from '../context.ts'
 import { instancesOf } from '../phrases.ts'
 import { WAIT_MS } from '../rows/plan.ts'
 import type { Ledger } from '../scan/ledger.ts'
@@ -26,6 +26,15 @@ export interface Standing {
   readonly found: Diagnosis | null
   /** Whether time alone cannot change it. */
   readonly isStable: boolean
+}
+
+/** What the line of a workload's chapter is made from. */
+export interface WorkloadContext extends Context, Standing {
+  readonly thread: Thread
+  readonly workload: Workload
+  /** Whether a later chapter has taken over the workload. */
+  readonly isClosed: boolean
+  readonly events: readonly Event[]
 }
 
 /** The newest event other than an offer. */

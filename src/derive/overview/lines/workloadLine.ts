@@ -1,30 +1,20 @@
 /** The line of a chapter about an app, a process or a job. */
 import { isTerminal } from '#model/taskState.ts'
-import { launchOfTask } from '../../cluster/launch.ts'
+import { pointHead } from '../../panels/seriesIndex.ts'
 import { failureSentences } from '../../text/failureText.ts'
 import { whyText } from '../../text/whyText.ts'
 import type { Outcome } from '../chapter.ts'
-import { type Context, diagnoseAt, eventsUntil, explainAt, firstAt, stateAt, until } from '../context.ts'
+import { type Context, diagnoseAt, eventsUntil, explainAt, seriesOf, stateAt, until } from '../context.ts'
 import { countBy, instancesOf } from '../phrases.ts'
 import { causeText, quoted, stateText } from '../rows/endings.ts'
-import { WAIT_MS } from '../rows/plan.ts'
 import { stillPulling } from '../rows/taskRows.ts'
 import { retriesText } from '../rows/rows.ts'
 import type { Event, Status, Task, Thread, Workload } from '../scan/types.ts'
 import { deedText } from './deeds.ts'
+import { NOTABLE_MS, pastWait, timeSpent, tookText } from './launchTime.ts'
 import type { Line } from './line.ts'
-import { type Standing, standingAt } from './standing.ts'
+import { hasOpenOffer, standingAt, type WorkloadContext } from './standing.ts'
 import { shortWhy, waitCaption } from './why.ts'
-
-/** A wait that is told after it is over lasts at least this long. */
-const NOTABLE_MS = 2500
-
-interface Own extends Context, Standing {
-  readonly thread: Thread
-  readonly workload: Workload
-  readonly isClosed: boolean
-  readonly events: readonly Event[]
-}
 
 function endOf(context: Context, { task, status, kind }: Event): string {
   if (!status) return context.phrases.say(`end.${kind}`)
@@ -32,12 +22,12 @@ function endOf(context: Context, { task, status, kind }: Event): string {
 }
 
 /** Whether health checks have failed, and nothing has been killed for it yet. */
-function isOnlyUnhealthy({ thread, events }: Own): boolean {
+function isOnlyUnhealthy({ thread, events }: WorkloadContext): boolean {
   return thread.origin === 'loss' && events.every(({ kind }) => /^(?:unhealthy|health|healthy)$/.test(kind))
 }
 
 /** What began a chapter other than a launch: the action, or the loss. */
-function beginning(own: Own): string | null {
+function beginning(own: WorkloadContext): string | null {
   const { phrases, thread, events, workload } = own
   if (thread.action && thread.kind !== 'launch') return deedText(own, thread)
   const [first] = events
@@ -53,79 +43,8 @@ function beginning(own: Own): string | null {
   return phrases.t(isOnlyUnhealthy(own) ? 'line.unhealthy' : 'line.loss', { name, agents, cause })
 }
 
-/** The longest wait for an offer, with its cause at the time. */
-function pastWait(own: Own): string | false {
-  const { ledger, phrases, events, workload } = own
-  let longest = { ms: NOTABLE_MS, since: -1 }
-  let since = own.thread.first
-  for (const { at, kind } of events) {
-    const ms = ledger.ms(at) - ledger.ms(since)
-    if (kind === 'accept' && ms > longest.ms) longest = { ms, since }
-    if (kind !== 'offer' && kind !== 'backoff') since = at
-  }
-  // Marathon's usual pause before it asks for offers is not worth telling.
-  if (longest.since < 0 || (workload.kind === 'app' && longest.ms < WAIT_MS)) return false
-  const { why, facts } = diagnoseAt(ledger, workload, firstAt(ledger, ledger.ms(longest.since) + longest.ms / 2))
-  return (
-    why !== null &&
-    phrases.t('tell.waited', {
-      time: phrases.time(longest.ms),
-      why: whyText(phrases.words, why, facts, workload.framework),
-    })
-  )
-}
-
-/** The update or check with which the newest instance of this chapter came to run. */
-function lastLaunch({ ledger, events, thread }: Own): Event | null {
-  const last = events.findLast(
-    ({ kind, status, at }) =>
-      kind === 'healthy' || (status?.state === 'TASK_RUNNING' && kind === 'status' && ledger.trace.stepOf(at) === 9),
-  )
-  return last?.task && last.task.accepted >= thread.first ? last : null
-}
-
-/** The phases of a launch, the longest first, each as `pulling nginx`. */
-function phasesOf(
-  { ledger, phrases, workload, thread }: Own,
-  { at, task }: Event,
-): readonly { readonly what: string; readonly ms: number }[] {
-  const moment = { trace: ledger.trace, scenario: ledger.scenario, ordinal: at, at: ledger.ms(at) }
-  const launch = launchOfTask(moment, workload.framework, task?.id ?? '')
-  const awaited = launch && launch.awaited !== task?.id ? ledger.tasks.get(launch.awaited)?.at(-1) : task
-  return (launch?.phases ?? [])
-    .map(({ kind, fromMs, toMs }) => ({
-      what: phrases.say(`phase.${kind === 'starting' && workload.kind === 'process' ? 'process' : kind}`, {
-        image: awaited?.image ?? '',
-      }),
-      ms: toMs - Math.max(fromMs, ledger.ms(thread.first)),
-    }))
-    .filter(({ what }) => what !== '')
-    .sort((a, b) => b.ms - a.ms)
-}
-
-/** `took 7.1 s, mostly pulling nginx` */
-function tookText(own: Own): string {
-  const { ledger, phrases, thread } = own
-  const last = lastLaunch(own)
-  if (!last) return ''
-  const ms = ledger.ms(last.at) - ledger.ms(thread.first)
-  const [longest] = ms < NOTABLE_MS || eventsUntil(thread.failures, last.at).length > 0 ? [] : phasesOf(own, last)
-  const time = phrases.time(ms)
-  return longest && longest.ms > ms / 2
-    ? phrases.t('remark.mostly', { time, mostly: longest.what })
-    : phrases.t('remark.took', { time })
-}
-
-function timeSpent(own: Own): string | false {
-  const last = lastLaunch(own)
-  const [longest] = last ? phasesOf(own, last) : []
-  return (
-    longest !== undefined && own.phrases.t('tell.spent', { what: longest.what, time: own.phrases.time(longest.ms) })
-  )
-}
-
 /** `2 finished, 1 killed` */
-function endsText(own: Own): string {
+function endsText(own: WorkloadContext): string {
   const counts = countBy(own.tally.ended, (task) => stateAt(task, own.cursor) ?? '')
   if (counts.size === 1 && own.state === 'ended')
     return own.phrases.t('all', { count: own.tally.ended.length, state: stateText(own, [...counts.keys()].join()) })
@@ -135,7 +54,7 @@ function endsText(own: Own): string {
 }
 
 /** Events that are worth a sentence even when all went well in the end. */
-function mishaps({ phrases, events, ledger }: Own): readonly string[] {
+function mishaps({ phrases, events, ledger }: WorkloadContext): readonly string[] {
   return ['resend', 'destroyed', 'sigkill', 'orphan'].flatMap((name) => {
     const { task, at, status } = events.find(({ kind }) => kind === name) ?? {}
     if (!task || at === undefined) return []
@@ -150,7 +69,7 @@ function mishaps({ phrases, events, ledger }: Own): readonly string[] {
   })
 }
 
-function stopped(own: Own): Parts {
+function stopped(own: WorkloadContext): Parts {
   const { events, phrases, ledger, thread, tally } = own
   const last = events.findLast(({ kind, status }) => kind === 'status' && isTerminal(status?.state ?? ''))
   const remark = last
@@ -165,7 +84,7 @@ function stopped(own: Own): Parts {
   }
 }
 
-function countText({ phrases, tally: { serving, wanted } }: Own): string {
+function countText({ phrases, tally: { serving, wanted } }: WorkloadContext): string {
   return serving > 0 ? phrases.t('remark.running', { running: serving, wanted: wanted ?? 0 }) : ''
 }
 
@@ -176,7 +95,7 @@ interface Parts extends Omit<Line, 'title' | 'caption'> {
   readonly sentences?: () => readonly (string | false)[]
 }
 
-function running(own: Own): Parts {
+function running(own: WorkloadContext): Parts {
   const { phrases, tally, workload, thread, cursor } = own
   const failure = eventsUntil(thread.failures, cursor).at(-1)
   const isJob = workload.id === ''
@@ -192,7 +111,7 @@ function running(own: Own): Parts {
   }
 }
 
-function failing(own: Own): Parts {
+function failing(own: WorkloadContext): Parts {
   const { phrases, thread, cursor, workload, ledger, tally } = own
   const cause = () => (tally.serving < (tally.wanted ?? 0) ? diagnoseAt(ledger, workload, cursor) : null)
   const failures = eventsUntil(thread.failures, cursor)
@@ -228,7 +147,7 @@ function failing(own: Own): Parts {
   }
 }
 
-function ended(own: Own): Parts {
+function ended(own: WorkloadContext): Parts {
   const states = own.tally.ended.map((task) => stateAt(task, own.cursor))
   const hasFailed = states.some((state) => state === 'TASK_FAILED' || state === 'TASK_ERROR')
   const outcome: Outcome = hasFailed
@@ -256,28 +175,44 @@ function ended(own: Own): Parts {
 }
 
 /** Whether nothing launches, because the instances that are being killed still fill the app's count. */
-function awaitsKill({ tally: { running: up, changing, wanted }, events }: Own): boolean {
+function awaitsKill({ tally: { running: up, changing, wanted }, events }: WorkloadContext): boolean {
   const killed = new Set(events.flatMap(({ kind, task }) => (kind === 'kill' ? [task] : [])))
   const isKilled = (task: Task): boolean => killed.has(task)
   const all = [...up, ...changing]
   return all.some(isKilled) && changing.every(isKilled) && instancesOf(all).length === wanted
 }
 
+/** Whether the scheduler wants to place an instance, has no offer to answer, and starts none. */
+function awaitsOffer({ ledger, thread, workload, tally, cursor }: WorkloadContext): boolean {
+  if (tally.changing.length > 0 || hasOpenOffer(thread, cursor)) return false
+  const series = seriesOf(ledger, workload)
+  const k = series ? ledger.trace.pointAt(series, cursor) : -1
+  if (!series || k < 0) return workload.kind === 'job'
+  const head = pointHead(ledger.trace, series, k)
+  return /"unmatched":[1-9]/.test(head) && head.includes('"delayUntilMs":null')
+}
+
 /** Why instances that run do not count yet. */
-function pendingCheck({ ledger, phrases, workload, tally, cursor }: Own): string | false {
+function pendingCheck({ ledger, phrases, workload, tally, cursor }: WorkloadContext): string | false {
   if (workload.kind !== 'app' || tally.running.length <= tally.serving) return false
   const { why, facts } = diagnoseAt(ledger, workload, cursor)
   return (why === 'Unhealthy' || why === 'NotReady') && whyText(phrases.words, why, facts, workload.framework)
 }
 
-function launching(own: Own): Parts {
+function launching(own: WorkloadContext): Parts {
   const { phrases, tally, thread } = own
   const part = tally.running.length > 0 && phrases.t('tell.sofar', { places: phrases.places(tally.running) })
-  const key = own.isClosed ? 'unfinished' : awaitsKill(own) ? 'awaitsKill' : 'launching'
+  const key = own.isClosed
+    ? 'unfinished'
+    : awaitsKill(own)
+      ? 'awaitsKill'
+      : awaitsOffer(own)
+        ? 'awaitsOffer'
+        : 'launching'
   return { key, remark: countText(own), sentences: () => [part, stillPulling(own, thread) || pendingCheck(own)] }
 }
 
-function partsOf(own: Own): Parts {
+function partsOf(own: WorkloadContext): Parts {
   const { state, found, phrases, workload, tally } = own
   if (state === 'running') return running(own)
   if (state === 'failing') return failing(own)
@@ -304,7 +239,14 @@ export function workloadLine(context: Context, thread: Thread, isClosed: boolean
   const { ledger, phrases, cursor } = context
   const workload = thread.workload as Workload
   const standing = standingAt(ledger, thread, cursor)
-  const own: Own = { ...context, ...standing, thread, workload, isClosed, events: eventsUntil(thread.events, cursor) }
+  const own: WorkloadContext = {
+    ...context,
+    ...standing,
+    thread,
+    workload,
+    isClosed,
+    events: eventsUntil(thread.events, cursor),
+  }
   const { key, params = {}, sentences = () => [], ...rest } = partsOf(own)
   const before = beginning(own)
   const spec = ledger.frameworks.get(workload.framework)

@@ -1,6 +1,7 @@
 /** Texts of the rows about offers: the wait for them, the allocator's order, the offers, and declines. */
 
 import { naturalOrder } from '#base/naturalOrder.ts'
+import { firstGrant } from '../../drf/order.ts'
 import { amountOf } from '../../story/amount.ts'
 import { whyText } from '../../text/whyText.ts'
 import { diagnoseAt, firstAt, until } from '../context.ts'
@@ -9,7 +10,7 @@ import { offersOf } from '../scan/offers.ts'
 import type { Offered, Round, Workload } from '../scan/types.ts'
 import { byReason, reasonsOf, reasonText, refuseMs, waitingAt } from './declines.ts'
 import type { Draft, RowContext } from './draft.ts'
-import { entriesOf, grantsOf, orderFor, orderOf, verdictOf } from './shares.ts'
+import { entriesOf, grantsOf, orderFor, verdictOf } from './shares.ts'
 
 /** Larger rounds among competing frameworks have one row for all agents. */
 const MAX_GRANT_ROWS = 24
@@ -99,7 +100,7 @@ function decline(context: RowContext): Draft {
 function compared(context: RowContext): Draft {
   const { phrases } = context
   const round = context.first.round as Round
-  const order = orderOf(context, round)
+  const order = orderFor(context, round.allocation, firstGrant(context.ledger.trace, round.allocation))
   const { clause = '', figures = '', sentences = [] } = order ? verdictOf(context, order) : {}
   const caption = phrases.caption(clause, ...sentences)
   return { label: phrases.t('row.compare', { figures }), shortLabel: figures, caption, lane: 'master' }

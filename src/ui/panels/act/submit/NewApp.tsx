@@ -1,6 +1,6 @@
 /** The short form for a new app: four fields, a forecast, and examples that are submitted with one click. */
 import { NEW_APP_TEXTS } from '#content/locales/features/newApp.ts'
-import { type FormEvent, type ReactNode, useId } from 'react'
+import { type FormEvent, type MouseEvent, type ReactNode, useId } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
@@ -73,6 +73,12 @@ function Outlook({ form: { error, forecast, framework }, note }: FieldProps): Re
   )
 }
 
+/** The second click of a double click would submit another app, since the form has the next name by then. */
+function ignoreSecondClick(event: MouseEvent): boolean {
+  if (event.detail > 1) event.preventDefault()
+  return event.detail > 1
+}
+
 function Form(): ReactNode {
   const say = useWords(NEW_APP_TEXTS).t
   const form = useNewApp()
@@ -102,7 +108,7 @@ function Form(): ReactNode {
       ))}
       <Outlook form={form} note={note} />
       <div className={styles.buttons}>
-        <Button look="primary" type="submit" data-tour="submit" data-first>
+        <Button look="primary" type="submit" data-tour="submit" data-first onClick={ignoreSecondClick}>
           {say('submit')}
         </Button>
         <Button onClick={form.showMore}>{say('more')}</Button>
@@ -114,7 +120,7 @@ function Form(): ReactNode {
             key={example}
             type="button"
             title={say('example', { name: say(`example.${example}`) })}
-            onClick={() => form.submitExample(example)}
+            onClick={(event) => ignoreSecondClick(event) || form.submitExample(example)}
           >
             {say(`example.${example}`)}
           </button>
