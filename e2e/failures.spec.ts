@@ -15,6 +15,7 @@ test('an app that outgrows its memory shows its failures, and more memory as the
   await mesoscope.dialog.getByText(mesoscope.word('submit.behavior')).click()
   await submit.type('submit.memoryUse', '200')
   await submit.send()
+  await mesoscope.computed()
   await mesoscope.button('command.toEnd').click()
   await page.keyboard.press('u')
   await expect(mesoscope.dialog.locator('[data-failures=memory]')).toContainText('Memory limit exceeded')

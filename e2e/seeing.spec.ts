@@ -48,6 +48,7 @@ test.describe('the same run in other panels', () => {
   test('as the decisions of the allocator', async ({ mesoscope, page }) => {
     await mesoscope.open()
     await page.evaluate(() => window.mesoscope.load('two-frameworks'))
+    await mesoscope.computed()
     await mesoscope.button('command.toEnd').click()
     await page.keyboard.press('G')
     const views = page.getByRole('region', { name: mesoscope.word('beside.title') })
