@@ -1,34 +1,84 @@
 /**
- * Stories for the two rarest messages, which need a Marathon and an undisturbed start. They use a random stream of their
- * own, so that they do not make the other stories rarer.
+ * Stories for the rarest messages, which need one kind of framework and an undisturbed start. Each has a random stream of
+ * its own, so that they do not make the other stories rarer.
  */
-import { makeRng } from '#base/rng.ts'
+import { makeRng, type RngState } from '#base/rng.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { idsOf } from './actions.ts'
 import { chance, pick } from './cluster.ts'
-import { step, timed, type TimedStep } from './story.ts'
+import { type Step, step, timed, type TimedStep } from './story.ts'
 
-export function extraSteps(document: ScenarioDocument): readonly TimedStep[] {
-  const rng = makeRng(document.seed ?? 0, 'extra')
-  const ids = idsOf(document, 'marathon')
-  if (ids.length === 0) return []
-  const framework = pick(rng, ids)
+interface ExtraStory {
+  readonly kind: string
+  /** Share of the clusters with such a framework. */
+  readonly percent: number
+  readonly steps: (rng: RngState, framework: string, document: ScenarioDocument) => readonly Step[]
+}
+
+const APP = { cmd: 'sleep 600', cpus: 0.1, mem: 32 }
+
+/** The first answer of a new master is lost, so that Marathon re-registers. */
+const reregistration: ExtraStory['steps'] = (rng, framework, { master, untilMs }) => {
+  // A driver finds a new master only through ZooKeeper, and only after the old one's session has expired.
+  if (master?.detector !== 'leader' || (untilMs ?? 0) < 30_000) return []
   const welcome = { from: 'master', to: `driver:${framework}`, name: 'FrameworkRegisteredMessage', count: 1 }
-  // The first answer of a new master is lost, so that Marathon re-registers.
-  const reregistration = [
+  return [
     step(rng, [3000, 5000], 'crashMaster'),
     step(rng, [0, 0], 'loseNext', welcome),
     step(rng, [200, 1000], 'restartMaster'),
   ]
-  const healthChecks = [{ protocol: 'TCP', portIndex: 0, intervalSeconds: 1, timeoutSeconds: 1, gracePeriodSeconds: 2 }]
+}
+
+/** A process that is not ready refuses the connection of one health check, and answers the other with 503. */
+const failingChecks: ExtraStory['steps'] = (rng, framework) => {
+  const often = { portIndex: 0, intervalSeconds: 1, timeoutSeconds: 1, gracePeriodSeconds: 2 }
+  const healthChecks = ['TCP', 'HTTP'].map((protocol) => ({ protocol, ...often }))
   const env = { MESOSCOPE_HEALTHY_AFTER: pick(rng, ['3', 'never']) }
-  // A process that does not listen yet refuses the connection of a health check.
-  const app = { id: '/deaf', cmd: 'sleep 600', cpus: 0.1, mem: 32, env, healthChecks }
-  const refusal = [step(rng, [1000, 3000], 'submitApp', { framework, app })]
-  // A driver finds a new master only through ZooKeeper, and only after the old one's session has expired.
-  const canReregister = document.master?.detector === 'leader' && (document.untilMs ?? 0) >= 30_000
+  return [step(rng, [1000, 3000], 'submitApp', { framework, app: { id: '/late', ...APP, env, healthChecks } })]
+}
+
+/** An agent restarts under a running task, whose executor reconnects. */
+const recovery: ExtraStory['steps'] = (rng, framework, { agents }) => {
+  const agent = pick(rng, agents).id
+  const app = { id: '/steady', ...APP, instances: 3 }
   return [
-    ...(chance(rng, 20) && canReregister ? timed(reregistration) : []),
-    ...(chance(rng, 10) ? timed(refusal) : []),
+    step(rng, [500, 1500], 'submitApp', { framework, app }),
+    step(rng, [0, 500], 'resetDelay', { framework, app: app.id }),
+    step(rng, [9000, 11_000], 'crashAgent', { agent }),
+    step(rng, [100, 1000], 'restartAgent', { agent, rebooted: false, newId: false }),
   ]
+}
+
+const reload: ExtraStory['steps'] = (rng, framework) => {
+  const commands = { startCmd: './start.sh', stopCmd: './stop.sh', reloadCmd: './reload.sh' }
+  const resources = { limits: { cpu: '0.1', memory: '32' } }
+  const processes = [{ procName: 'conf', workPath: '/conf', pidFile: '/conf/pid', ...commands, resources }]
+  const metadata = { name: 'conf', namespace: 'fuzz' }
+  const process = { kind: 'process', metadata, spec: { instance: 1, template: { spec: { processes } } } }
+  const change = pick(rng, ['reloadProcess', 'reloadProcess', 'restartProcess'] as const)
+  return [
+    step(rng, [1000, 3000], 'submitProcess', { framework, process }),
+    step(rng, [10_000, 15_000], change, { framework, process: metadata.name }),
+  ]
+}
+
+const pause: ExtraStory['steps'] = (rng, framework) => [
+  step(rng, [4500, 8000], 'suppress', { framework }),
+  step(rng, [500, 5000], 'revive', { framework }),
+]
+
+const STORIES: Readonly<Record<string, ExtraStory>> = {
+  reregistration: { kind: 'marathon', percent: 20, steps: reregistration },
+  failingChecks: { kind: 'marathon', percent: 10, steps: failingChecks },
+  recovery: { kind: 'marathon', percent: 10, steps: recovery },
+  reload: { kind: 'bcs', percent: 12, steps: reload },
+  pause: { kind: 'batch', percent: 5, steps: pause },
+}
+
+export function extraSteps(document: ScenarioDocument): readonly TimedStep[] {
+  return Object.entries(STORIES).flatMap(([name, { kind, percent, steps }]) => {
+    const rng = makeRng(document.seed ?? 0, name)
+    const ids = idsOf(document, kind)
+    return ids.length > 0 && chance(rng, percent) ? timed(steps(rng, pick(rng, ids), document)) : []
+  })
 }
