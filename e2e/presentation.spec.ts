@@ -119,6 +119,10 @@ test('text, lanes and buttons have the same size on the wall at every resolution
       LESSONS.findIndex(({ id }) => id === TWO_ACKNOWLEDGEMENTS.id) + 1,
     )
     await present(mesoscope, lesson)
+    // The lanes' heads change their height once the diagram has its new width.
+    await expect(page.locator('[data-lane][data-subject]')).toBeVisible()
+    await settled(page)
+    await mesoscope.drawn()
     const menu = mesoscope.word('lane.menu', { name: mesoscope.word('lane.master') })
     const read = [
       lesson.headline(0),

@@ -123,7 +123,7 @@ export const QUOTA: Lesson = {
     },
     {
       moment: { ...arrived('DECLINE', { from: 'driver:prod' }), fromMs: 21_000 },
-      subject: { kind: 'share', id: 'prod' },
+      subject: { kind: 'row' },
       title: both('The limit caps the role', '上限封住了角色的用量'),
       text: both(
         'prod has a third task, but with {cpus:prod} CPUs it has reached its limit. Its offers contain no more CPUs, even when some become free.',

@@ -131,7 +131,7 @@ const HOARDED = challenge('medium', {
     en: 'No task runs on either agent, but Marathon gets no offers for /web. The other framework belongs to another team and has to stay. Get /web running.',
     zh: '两个代理节点上都没有任务，Marathon 却收不到用于 /web 的邀约。另一个框架属于别的团队，必须保留。请让 /web 运行起来。',
   },
-  moment: { atMs: 20_000 },
+  moment: { atMs: 15_000 },
   subject: { kind: 'app', id: '/web' },
   goal: {
     conditions: [{ kind: 'instances', app: '/web', count: 1 }],

@@ -54,7 +54,7 @@ export default {
   'item.noAction': 'Don’t add the action “{action}”',
   'item.no.healLink': 'Don’t repair cut links',
   'item.no.crashScheduler': 'Don’t stop the scheduler',
-  'item.editEvents': 'No new faults; keep the given events, delays and commands',
+  'item.editEvents': 'No new faults; keep events, delays and commands',
   'item.removeWork': 'Don’t remove or scale down apps, jobs or frameworks',
 
   'found.reached': 'from {time}',
