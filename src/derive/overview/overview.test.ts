@@ -73,7 +73,7 @@ describe('the chapters of three apps', () => {
     )
     const { id, stop } = rows.find(({ label }) => label === '/api × 2 running on agent-2')
     expect(body(api, stop).rows.find((row) => row.id === id).caption.sentences[0]).toBe(
-      'agent-3 is still pulling nginx.',
+      'agent-3 is still pulling nginx: 2.9 s so far.',
     )
     expect(overview.chaptersAt(stop).at(-1)).toMatchObject({
       title: '/api is launching',

@@ -69,7 +69,7 @@ describe('the lines and rows of chapters', () => {
       '/web is launching',
     ])
     const { sentences } = run.overview.captionAt(run.of('/web')[1].id, run.trace.ordinalAt(23_000))
-    expect(sentences.at(-1)).toMatch(/has not passed a health check yet/)
+    expect(sentences.join(' ')).toMatch(/has not passed a health check yet\. Old instances are stopped as/)
     expect(titlesAt(read(document, 'zh'), 23_000).at(-1)).toBe('更新 /web。目前正在启动。')
   })
 

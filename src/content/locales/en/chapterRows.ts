@@ -33,6 +33,7 @@ export default {
   'row.kept': '{scheduler} uses an offer that it has held since {at}',
   'tell.kept': 'An offer stays valid until it is answered or the master takes it back.',
   'row.decline': 'declines {agents}: {reason}',
+  'row.declineEach': 'declines {list}',
   'short.decline': 'declines: {reason}',
   'head.decline': '{scheduler} declines {agents}: {reason}',
   'tell.filter': 'The master will not offer these resources to {scheduler} for {time}, unless it asks again.',

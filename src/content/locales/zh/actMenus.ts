@@ -4,7 +4,7 @@ import type { Translation } from '../words.ts'
 export default {
   'act.title': '操作',
   'act.submit': '提交应用',
-  'act.app': '应用',
+  'act.app': '新应用',
   'act.scale': '扩缩',
   'act.kill': '终止',
   'act.faults': '故障',

@@ -6,7 +6,7 @@ import { whyText } from '../../text/whyText.ts'
 import type { Outcome } from '../chapter.ts'
 import { type Context, diagnoseAt, eventsUntil, explainAt, seriesOf, stateAt, until } from '../context.ts'
 import { countBy, instancesOf } from '../phrases.ts'
-import { causeText, quoted, stateText } from '../rows/endings.ts'
+import { causeText, isOverLimit, quoted, stateText } from '../rows/endings.ts'
 import { stillPulling } from '../rows/taskRows.ts'
 import { retriesText } from '../rows/rows.ts'
 import type { Event, Status, Task, Thread, Workload } from '../scan/types.ts'
@@ -130,6 +130,7 @@ function failing(own: WorkloadContext): Parts {
   }
   const sentences = () => [
     quoted(own, last.status as Status),
+    isOverLimit(own, last.status as Status) && phrases.t('tell.memoryLimit'),
     phrases.sentence(retriesText(own, thread)),
     next(),
     verdict(),
@@ -193,10 +194,19 @@ function awaitsOffer({ ledger, thread, workload, tally, cursor }: WorkloadContex
 }
 
 /** Why instances that run do not count yet. */
-function pendingCheck({ ledger, phrases, workload, tally, cursor }: WorkloadContext): string | false {
-  if (workload.kind !== 'app' || tally.running.length <= tally.serving) return false
+function pendingCheck({
+  ledger,
+  phrases,
+  thread,
+  workload,
+  tally,
+  cursor,
+}: WorkloadContext): readonly (string | false)[] {
+  if (workload.kind !== 'app' || tally.running.length <= tally.serving) return []
   const { why, facts } = diagnoseAt(ledger, workload, cursor)
-  return (why === 'Unhealthy' || why === 'NotReady') && whyText(phrases.words, why, facts, workload.framework)
+  if (why !== 'Unhealthy' && why !== 'NotReady') return []
+  const hasOld = instancesOf(tally.running).length > (tally.wanted ?? 0) && thread.kind === 'change'
+  return [whyText(phrases.words, why, facts, workload.framework), hasOld && phrases.t('tell.oldStay')]
 }
 
 function launching(own: WorkloadContext): Parts {
@@ -209,7 +219,7 @@ function launching(own: WorkloadContext): Parts {
       : awaitsOffer(own)
         ? 'awaitsOffer'
         : 'launching'
-  return { key, remark: countText(own), sentences: () => [part, stillPulling(own, thread) || pendingCheck(own)] }
+  return { key, remark: countText(own), sentences: () => [part, stillPulling(own, thread), ...pendingCheck(own)] }
 }
 
 function partsOf(own: WorkloadContext): Parts {

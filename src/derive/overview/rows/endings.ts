@@ -40,6 +40,10 @@ export function causeText(context: Context, task: Task, status: Status): string 
     : ''
 }
 
+export function isOverLimit(context: Context, status: Status): boolean {
+  return statusOf(context, status).reason === 'REASON_CONTAINER_LIMITATION_MEMORY'
+}
+
 /** The state, reason and message as Mesos sends them. */
 export function quoted(context: Context, status: Status): string {
   const { state, reason, message } = statusOf(context, status)

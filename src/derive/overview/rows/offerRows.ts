@@ -94,7 +94,14 @@ function decline(context: RowContext): Draft {
   const filter = ms > 0 ? phrases.t('tell.filter', { scheduler, time: phrases.time(ms) }) : phrases.t('tell.noFilter')
   const caption = phrases.caption(phrases.t('head.decline', params), ...(groups.length > 1 ? details : []), filter)
   const shortLabel = phrases.t('short.decline', { reason: briefs[0] ?? '' })
-  return { label: phrases.t('row.decline', params), shortLabel, caption, agents }
+  const each = groups.map((group, k) =>
+    phrases.t('offer.part', { agent: phrases.agents(group.map(({ agent }) => agent)), amount: briefs[k] ?? '' }),
+  )
+  const label =
+    groups.length === 2
+      ? phrases.t('row.declineEach', { list: phrases.words.series(each) })
+      : phrases.t('row.decline', params)
+  return { label, shortLabel, caption, agents }
 }
 
 function compared(context: RowContext): Draft {

@@ -75,18 +75,21 @@ function pull(context: RowContext): Draft {
   }
 }
 
-/** `agent-3 is still pulling nginx.`, if the newest event of any task is the pull of its image. */
-export function stillPulling({ phrases, cursor }: Context, thread: Thread): string | false {
+/** `agent-3 is still pulling nginx: 3 s so far.`, if the newest event of any task is the pull of its image. */
+export function stillPulling({ phrases, cursor, ledger }: Context, thread: Thread): string | false {
   if (!thread.events.some(({ kind }) => kind === 'pull')) return false
   const newest = new Map(
-    progressUntil(thread, cursor).flatMap(({ task, kind }) => (task ? [[task, kind] as const] : [])),
+    progressUntil(thread, cursor).flatMap((event) => (event.task ? [[event.task, event] as const] : [])),
   )
-  const tasks = [...newest].flatMap(([task, kind]) =>
+  const tasks = [...newest].flatMap(([task, { kind }]) =>
     kind === 'pull' && /^TASK_(?:STAGING|STARTING)$/.test(stateAt(task, cursor) ?? '') ? [task] : [],
   )
   const agents = tasks.map(({ agent }) => agent)
-  const params = { agents: phrases.agents(agents), image: tasks[0]?.image ?? '', count: new Set(agents).size }
-  return tasks.length > 0 && phrases.t('tell.stillPulling', params)
+  const [first] = tasks
+  if (!first) return false
+  const time = phrases.time(ledger.ms(cursor) - ledger.ms(newest.get(first)?.at ?? cursor))
+  const params = { agents: phrases.agents(agents), image: first.image ?? '', count: new Set(agents).size, time }
+  return phrases.t('tell.stillPulling', params)
 }
 
 function status(context: RowContext): Draft {

@@ -12,7 +12,7 @@ import type { Cursor } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useMemo, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
-import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
+import { useApp, useSession, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { useAsked } from './useAsked.ts'
 import { fixText } from './whyText.ts'
 import styles from './why.module.css'
@@ -31,6 +31,7 @@ function One({ document, fix }: { readonly document: ScenarioDocument; readonly 
   const words = useWords()
   const say = useWords(WHY_TEXTS).t
   const text = fixText(words, fix.does, fix.facts)
+  const isEarlier = useSession(({ cursor }) => fix.launchesAtMs < cursor.at)
   const open = (): void => {
     const patched = applyPatch(document, fix.change)
     if (!patched.ok) return
@@ -47,7 +48,7 @@ function One({ document, fix }: { readonly document: ScenarioDocument; readonly 
     <li>
       <button type="button" className={styles.fix} onClick={open} aria-label={say('openOf', { fix: text })}>
         <b>{text}</b>
-        <span>{say('at', { s: words.number(fix.launchesAtMs / 1000, 1) })}</span>
+        <span>{say(isEarlier ? 'atEarlier' : 'at', { s: words.number(fix.launchesAtMs / 1000, 1) })}</span>
       </button>
     </li>
   )

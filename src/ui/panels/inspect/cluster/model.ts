@@ -41,10 +41,9 @@ export interface Style {
 function fitOf(moment: WhyContext, waiting: readonly Waiting[], selected: Owner | null): Fit | null {
   const { owner } = waiting.find((one) => isHighlighted(selected, one.owner)) ?? waiting[0] ?? {}
   if (!owner) return null
-  return {
-    owner,
-    rooms: explain(moment, owner.app === null ? { framework: owner.framework } : { app: owner.app }).agents,
-  }
+  const { why, agents } = explain(moment, owner.app === null ? { framework: owner.framework } : { app: owner.app })
+  // Room is not what an app lacks that keeps failing.
+  return why === 'Backoff' ? null : { owner, rooms: agents }
 }
 
 export function clusterModel(moment: WhyContext, selected: Owner | null): ClusterModel {
