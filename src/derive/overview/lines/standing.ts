@@ -20,7 +20,7 @@ const EFFECTS = /^(?:status|health|unhealthy|healthy|removedWith)$/
 
 type State = 'asked' | 'launching' | 'stopping' | 'running' | 'waiting' | 'failing' | 'ended' | 'stopped'
 
-export interface Standing {
+export interface WorkloadStatus {
   readonly state: State
   readonly tally: Tally
   readonly found: Diagnosis | null
@@ -29,7 +29,7 @@ export interface Standing {
 }
 
 /** What the line of a workload's chapter is made from. */
-export interface WorkloadContext extends Context, Standing {
+export interface WorkloadContext extends Context, WorkloadStatus {
   readonly thread: Thread
   readonly workload: Workload
   /** Whether a later chapter has taken over the workload. */
@@ -93,10 +93,10 @@ function waitOf(ledger: Ledger, thread: Thread, cursor: number, idleMs: number):
   return isEnd || lasts ? found : null
 }
 
-export function standingAt(ledger: Ledger, thread: Thread, cursor: number): Standing {
+export function standingAt(ledger: Ledger, thread: Thread, cursor: number): WorkloadStatus {
   const workload = thread.workload as Workload
   const tally = tallyAt(ledger, workload, cursor)
-  const is = (state: State, isStable: boolean, found: Diagnosis | null = null): Standing => ({
+  const is = (state: State, isStable: boolean, found: Diagnosis | null = null): WorkloadStatus => ({
     state,
     tally,
     found,
