@@ -8,7 +8,7 @@ import { simulate } from '#sim/simulate.ts'
 import type { BenchRow } from './bench.ts'
 import { parsedScenario } from './scenario.ts'
 
-const REPETITIONS = 3
+const REPETITIONS = 5
 const STEPS = 40
 
 /** Apps of three instances, submitted one after the other; of a hundred, one is too large and one crashes. */

@@ -36,8 +36,10 @@ class TaskIndex {
 
   grow(): void {
     const { trace } = this
-    for (; this.readRecords < trace.count; this.readRecords += 1)
-      if (trace.type[this.readRecords] === RECORD.task) this.add(this.readRecords)
+    const types = trace.type.subarray(0, trace.count)
+    for (let i = types.indexOf(RECORD.task, this.readRecords); i >= 0; i = types.indexOf(RECORD.task, i + 1))
+      this.add(i)
+    this.readRecords = trace.count
     const series = seriesIndex(trace).of('task')
     for (; this.readSeries < series.length; this.readSeries += 1) {
       const one = series[this.readSeries] as Series

@@ -133,21 +133,23 @@ export function passedTo(
 /** Minimum number of offers to others in that period; fewer are coincidence. */
 const MANY = 5
 
-/** What is the same about an agent for every framework. */
-function usageOf(moment: WhyContext, spec: AgentSpec) {
+/** What is the same about an agent for every framework. `totals` has the parsed ones: most agents are alike. */
+function usageOf(moment: WhyContext, spec: AgentSpec, totals: Map<string, Resources>) {
   const point = pointOf(moment, spec.id)
-  const total = point ? resourcesOf(point.body.total) : spec.resources
+  const total = point ? (totals.get(point.body.total) ?? resourcesOf(point.body.total)) : spec.resources
+  if (point) totals.set(point.body.total, total)
   const before = [...spec.executors, ...spec.tasks].map(({ resources }) => resources)
   const used = point ? sum(Object.values(point.body.used)) : before.reduce(addResources, NO_RESOURCES)
-  const offers = heldOf(moment, spec.id)
+  const offers = Object.keys(point?.body.offered ?? {}).length === 0 ? [] : heldOf(moment, spec.id)
   return { agent: spec.id, point, total, offers, free: subtractResources(total, used), site: siteOf(spec) }
 }
 
-const usagesAt = perMoment((moment) =>
-  agentsOf(moment)
+const usagesAt = perMoment((moment) => {
+  const totals = new Map<string, Resources>()
+  return agentsOf(moment)
     .filter(({ id }) => !hasLeft(moment, id) || maintenanceOf(moment, id).isDown)
-    .map((spec) => usageOf(moment, spec)),
-)
+    .map((spec) => usageOf(moment, spec, totals))
+})
 
 function roomOf(
   moment: WhyContext,

@@ -2,6 +2,7 @@
 import { hostsAt } from '#model/marathon/hosts.ts'
 import type { Misfit } from '#model/questions.ts'
 import { addResources, NO_RESOURCES, type Resources, resourcesOf } from '#model/resources.ts'
+import { seriesIndex } from '../panels/seriesIndex.ts'
 import { type Demand, misfitsOf } from './demand.ts'
 import type { WhyContext } from './moment.ts'
 import { perMoment } from './perMoment.ts'
@@ -64,11 +65,10 @@ export function searchOf(
 /** Offers that the framework has not answered, which count as consumed. */
 const offeredTo = perMoment(({ trace, ordinal }, framework: string): Resources => {
   let sum: Resources = NO_RESOURCES
-  for (const [name, series] of trace.series) {
-    if (!name.startsWith('agent/')) continue
+  for (const series of seriesIndex(trace).of('agent')) {
     const k = trace.pointAt(series, ordinal)
-    const body = k < 0 ? null : (trace.pointBody(series, k) as { offered?: Record<string, string> } | null)
-    const text = body?.offered?.[framework]
+    if (k < 0 || trace.pointText(series, k).includes('"offered":{}')) continue
+    const text = (trace.pointBody(series, k) as { offered?: Record<string, string> } | null)?.offered?.[framework]
     if (text !== undefined) sum = addResources(sum, resourcesOf(text))
   }
   return sum
