@@ -5,11 +5,9 @@ export function makeSimulator(): Worker {
 
 let waiting: Worker | null = null
 
-/** Starts the first worker, unless early.js has. Called once, by the first script. */
+/** Starts the first worker. Called once, by the first script. */
 export function startFirst(): void {
-  const page: Window & { earlySimulator?: Worker } = window
-  waiting = page.earlySimulator ?? makeSimulator()
-  delete page.earlySimulator
+  waiting = makeSimulator()
 }
 
 /** Returns a worker that is no longer used, for the next call of `takeSimulator`. */

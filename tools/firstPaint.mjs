@@ -106,7 +106,6 @@ function filesOf(bundle) {
     lab: chunks(`${common}|first|link`),
     overview: chunks('views|overview'),
     detailed: chunks('views|widgets|detailed'),
-    worker: named('', /\/host-[^/]*\.js$/)[0]?.[1],
   }
 }
 

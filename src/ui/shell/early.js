@@ -39,8 +39,5 @@ const preload = ([rel, href]) => {
   document.head.append(link)
   return new Promise((resolve) => link.addEventListener('load', resolve))
 }
-// The lab needs the simulator at once. The story starts it later, so that its first message moves sooner.
-if (opens === 'lab' && FILES.worker)
-  window.earlySimulator = new Worker(FILES.worker, { type: 'module', name: 'simulator' })
 // The view's files come second: on a slow network the lab and the worker then start while those are still loading.
 void Promise.all(FILES[opens].map(preload)).then(() => opens === 'lab' && FILES[view].map(preload))
