@@ -136,10 +136,10 @@ function recordsBefore(trace: TraceStore, ms: number): number {
   return trace.ordinalAt(ms - 1) + 1
 }
 
-/** Number of records that two runs share up to a time. The end of one is not shared: a later action moves it. */
+/** Number of records that two runs share up to a time. Its end is shared only by an equal run: a later action moves it. */
 function sharedRecords(trace: TraceStore, ms: number): number {
   const count = recordsBefore(trace, ms)
-  return count > 0 && trace.typeOf(count - 1) === 'halted' ? count - 1 : count
+  return ms < Infinity && count > 0 && trace.typeOf(count - 1) === 'halted' ? count - 1 : count
 }
 
 function replaceDocument(writer: SessionWriter, branch: Branch, parsed: Parsed, undoable: boolean): void {

@@ -110,6 +110,7 @@ export default {
   'name.health': 'health check of',
   'name.readiness': 'readiness check of',
   'name.connection': 'connection to',
+  'name.container': 'container of',
   'name.taskgroup': 'taskgroup',
   'name.transaction': 'transaction',
   'diagram.queue': { one: '{count} instance to launch', other: '{count} instances to launch' },

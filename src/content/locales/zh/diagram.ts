@@ -112,6 +112,7 @@ export default {
   'name.health': '健康检查',
   'name.readiness': '就绪检查',
   'name.connection': '连接',
+  'name.container': '容器',
   'name.taskgroup': 'taskgroup',
   'name.transaction': '事务',
   'diagram.queue': '{count} 个实例待启动',
