@@ -35,7 +35,7 @@ describe('printScenario', () => {
 
   it('keeps everything in an invalid document', () => {
     const invalid = { version: 1, agents: 'none', frameworks: [{ kind: 'x', foo: [1] }], bar: { a: 1 }, seed: -1 }
-    expect(JSON.parse(printScenario(invalid as never))).toEqual(invalid)
+    expect(JSON.parse(printScenario(invalid))).toEqual(invalid)
   })
 
   it('prints the same bytes for the same scenario', () => {
