@@ -1,5 +1,6 @@
 /** Helpers for component definitions. */
-import type { Api, Definition } from '../kernel/definition.ts'
+import { type EventObject, type MetaObject, setup, type SetupReturn } from 'xstate'
+import type { Api, Definition, SimEvent } from '../kernel/definition.ts'
 
 /** Erases the type of the component's `Api`, which only its own effects need. */
 export function defineComponent<A extends Api<unknown, never>>(definition: Definition<A>): Definition {
@@ -12,6 +13,30 @@ export function defineComponent<A extends Api<unknown, never>>(definition: Defin
  */
 export function effectsOf<Table>(): Record<keyof Table, () => void> {
   return {} as Record<keyof Table, () => void> // -- XState looks up no implementation of an effect
+}
+
+/** What `setup` returns for a machine without actors, guards and delays. */
+type Chart<Table, Context extends object, Input> = SetupReturn<
+  Context,
+  SimEvent,
+  {},
+  {},
+  Record<keyof Table & string, unknown>,
+  {},
+  never,
+  string,
+  Input,
+  {},
+  EventObject,
+  MetaObject
+>
+
+/**
+ * XState's `setup` for a machine that names the effects of a table: `chartWith<typeof EFFECTS>().createMachine(…)`.
+ * Guards, delays and assignments are added with `extend`.
+ */
+export function chartWith<Table, Context extends object = object, Input = Context>(): Chart<Table, Context, Input> {
+  return setup({}) as unknown as Chart<Table, Context, Input> // -- XState looks up no implementation of an effect
 }
 
 /** Event of a machine: a type and any further properties. */

@@ -33,6 +33,14 @@ export function on<A, E extends MessageEvent<string, unknown>>(
   return handler as unknown as Effect<A>
 }
 
+/** `on` for the messages of one role, whose handlers then need no types: `const on = receiver<DriverApi, 'driver'>()`. */
+export function receiver<A, To extends Role>(): <Name extends keyof ReceivedBy[To] & string>(
+  types: Name | readonly Name[],
+  handler: (api: A, event: Received<To, Name>) => void,
+) => Effect<A> {
+  return on
+}
+
 function declare(handler: object, types: Iterable<string>): void {
   const known = declared.get(handler) ?? new Set()
   declared.set(handler, known)

@@ -4,20 +4,16 @@
  */
 import type { SentBy } from '#model/messages/channels.ts'
 import { hashText } from '#base/rng.ts'
-import { setup } from 'xstate'
-import type { Api, Definition, Effects, SimEvent } from '../../kernel/definition.ts'
-import { on, type Received } from '../../kernel/handlers.ts'
-import { defineComponent, effectsOf } from '../define.ts'
+import type { Api, Definition, Effects } from '../../kernel/definition.ts'
+import { receiver } from '../../kernel/handlers.ts'
+import { chartWith, defineComponent } from '../define.ts'
 
 /** Simplified: computed from the path, because simulated packages have no contents. */
 export function md5Of(path: string): string {
   return [0, 1, 2, 3].map((part) => hashText(`${part} ${path}`).toString(16).padStart(8, '0')).join('')
 }
 
-export const registryMachine = setup({
-  types: { context: {} as object, events: {} as SimEvent },
-  actions: effectsOf<typeof EFFECTS>(),
-}).createMachine({
+export const registryMachine = chartWith<typeof EFFECTS>().createMachine({
   id: 'registry',
   context: {},
   initial: 'serving',
@@ -34,25 +30,19 @@ export const registryMachine = setup({
 
 type RegistryApi = Api<object, SentBy['registry']>
 
-function answerMetadata(api: RegistryApi, event: Received<'registry', 'GET /api/storage{path}'>): void {
-  const { process, path } = event.body
-  api.send(event.from ?? '', '200', { process, of: 'metadata', md5: md5Of(path) })
-}
-
-function transfer(api: RegistryApi, event: Received<'registry', 'GET {path}'>): void {
-  const { process, path, downloadMs } = event.body
-  api.arm(`transfer ${process}`, downloadMs, { type: 'transfer', to: event.from, process, path })
-}
-
-function answerPackage(api: RegistryApi, event: SimEvent): void {
-  const { to, process, path } = event as unknown as { to: string; process: string; path: string }
-  api.send(to, '200', { process, of: 'package', md5: md5Of(path) })
-}
+const on = receiver<RegistryApi, 'registry'>()
 
 const EFFECTS = {
-  answerMetadata: on('GET /api/storage{path}', answerMetadata),
-  transfer: on('GET {path}', transfer),
-  answerPackage,
+  answerMetadata: on('GET /api/storage{path}', (api, { from = '', body: { process, path } }) => {
+    api.send(from, '200', { process, of: 'metadata', md5: md5Of(path) })
+  }),
+  transfer: on('GET {path}', (api, { from, body: { process, path, downloadMs } }) => {
+    api.arm(`transfer ${process}`, downloadMs, { type: 'transfer', to: from, process, path })
+  }),
+  answerPackage: (api, event) => {
+    const { to, process, path } = event as unknown as { to: string; process: string; path: string } // -- set by `transfer`
+    api.send(to, '200', { process, of: 'package', md5: md5Of(path) })
+  },
 } satisfies Effects<RegistryApi>
 
 export const REGISTRY: Definition = defineComponent<RegistryApi>({

@@ -3,16 +3,12 @@
  * SchedulerProcess. Source: docs/reference/mesos.md#drivers-and-connections, #driver-methods.
  */
 import { isMessage } from '../../kernel/handlers.ts'
-import { cancel, setup } from 'xstate'
-import type { SimEvent } from '../../kernel/definition.ts'
-import { effectsOf } from '../define.ts'
+import { cancel } from 'xstate'
+import { chartWith } from '../define.ts'
 import { MASTER } from '../detector.ts'
-import type { DriverInput } from './books.ts'
 import type { DRIVER_EFFECTS } from './driver.ts'
 
-const driver = setup({
-  types: { context: {} as object, events: {} as SimEvent, input: {} as DriverInput },
-  actions: effectsOf<typeof DRIVER_EFFECTS>(),
+const driver = chartWith<typeof DRIVER_EFFECTS>().extend({
   guards: {
     fromMaster: ({ event }) => event.from === MASTER,
     masterOf: ({ event }) => event.peer === MASTER,
