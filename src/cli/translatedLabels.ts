@@ -2,6 +2,7 @@
 import { loadDictionary } from '#content/locales/index.ts'
 import { makeWords, type Lang } from '#content/locales/words.ts'
 import type { Lane } from '#derive/diagram/lanes.ts'
+import { stepLabel } from '#model/messages/catalogue.ts'
 
 export interface TranslatedLabels {
   /** Label of a step, such as `step 3: decline offer`. */
@@ -11,26 +12,10 @@ export interface TranslatedLabels {
   readonly laneName: (lane: Lane) => string
 }
 
-/** Keys of the figure's labels, steps 1 to 12. Source: docs/reference/launch-steps.md#steps. */
-const LABELS = [
-  'init',
-  'resourceOffer',
-  'declineOffer',
-  'launchProcess',
-  'resourceOffer',
-  'acceptOffer',
-  'launchTask',
-  'launchTask',
-  'statusUpdate',
-  'statusUpdate',
-  'statusUpdate',
-  'statusUpdate',
-] as const
-
 export async function translatedLabels(lang: Lang): Promise<TranslatedLabels> {
   const { t, maybe } = makeWords(lang, await loadDictionary(lang))
   return {
-    step: (step) => t('message.withStep', { n: step, name: t(`message.${LABELS[step - 1] ?? 'init'}`) }),
+    step: (step) => t('message.withStep', { n: step, name: t(`message.${stepLabel(step)}`) }),
     words: (figure) => maybe(`message.${figure}`, {}, figure),
     laneName: ({ role, id }) => {
       const name = maybe(`lane.${role}`, {}, role)

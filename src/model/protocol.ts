@@ -6,20 +6,16 @@ import type { Question, Reply } from './questions.ts'
 import type { ParseIssue } from './scenario/types.ts'
 import type { TraceChunk } from './trace/chunk.ts'
 
+/** Names the run, and the edit of it, that a message belongs to. */
+type OfEpoch = { readonly run: string; readonly epoch: number }
+
 export type ToWorker =
   /**
    * Simulates a document. `from` names a run with a common beginning: the worker resumes from that run's last checkpoint before the
    * first difference. `have` is the number of records in the page's copy that stay valid: after an edit those before it, after a
    * restart of the worker all. The worker recomputes them without sending them.
    */
-  | {
-      readonly type: 'open'
-      readonly run: string
-      readonly epoch: number
-      readonly text: string
-      readonly from: string | null
-      readonly have: number
-    }
+  | (OfEpoch & { readonly type: 'open'; readonly text: string; readonly from: string | null; readonly have: number })
   /**
    * Target of a simulation: it advances until it has reached both the time and the number of records, or halts. The run of the
    * last target without `beside` is the main run. A run with `beside` has lower priority: it advances only while the main run
@@ -46,28 +42,20 @@ export type FromWorker =
    * Truncates the page's trace to this number of records and interned strings; the next chunks are appended there. Until then the
    * page keeps its copy.
    */
-  | {
-      readonly type: 'reset'
-      readonly run: string
-      readonly epoch: number
-      readonly records: number
-      readonly strings: number
-    }
-  | { readonly type: 'chunk'; readonly run: string; readonly epoch: number; readonly chunk: TraceChunk }
+  | (OfEpoch & { readonly type: 'reset'; readonly records: number; readonly strings: number })
+  | (OfEpoch & { readonly type: 'chunk'; readonly chunk: TraceChunk })
   /** State of the simulation after a chunk. `aheadMs` is its virtual time. */
-  | {
+  | (OfEpoch & {
       readonly type: 'progress'
-      readonly run: string
-      readonly epoch: number
       readonly aheadMs: number
       readonly records: number
       readonly halted: Halt | null
-    }
+    })
   /** The document is invalid and is not simulated. */
-  | { readonly type: 'issues'; readonly run: string; readonly epoch: number; readonly issues: readonly ParseIssue[] }
+  | (OfEpoch & { readonly type: 'issues'; readonly issues: readonly ParseIssue[] })
   | { readonly type: 'pong'; readonly n: number }
   | ({ readonly type: 'answer'; readonly n: number } & Reply)
   /** The part of an answer that is known; the answer follows. */
   | { readonly type: 'part'; readonly n: number; readonly answer: unknown }
   /** A bug of the simulator ended the run. The records sent so far stay valid. */
-  | { readonly type: 'crashed'; readonly run: string; readonly epoch: number; readonly message: string }
+  | (OfEpoch & { readonly type: 'crashed'; readonly message: string })

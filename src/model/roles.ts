@@ -1,30 +1,11 @@
-/** Kind of component, derived from ids such as `driver:F` or `updates:A`. */
-export type Role =
-  | 'client'
-  | 'scheduler'
-  | 'driver'
-  | 'master'
-  | 'allocator'
-  | 'observer'
-  | 'agent'
-  | 'updates'
-  | 'execdriver'
-  | 'executor'
-  | 'task'
-  | 'daemon'
-  | 'registry'
-  | 'process'
+/** Kinds of components, as their ids tell them. */
 
-const PREFIXES: readonly (readonly [string, Role])[] = [
-  ['driver:', 'driver'],
-  ['observer:', 'observer'],
-  ['updates:', 'updates'],
-  ['execdriver:', 'execdriver'],
-  ['executor:', 'executor'],
-  ['task:', 'task'],
-  ['daemon:', 'daemon'],
-  ['process:', 'process'],
-]
+/** Roles whose ids begin with the role and a colon. */
+const PREFIXED = ['driver', 'observer', 'updates', 'execdriver', 'executor', 'task', 'daemon', 'process'] as const
+const PREFIXES = PREFIXED.map((role) => [`${role}:`, role] as const)
+
+/** Kind of component, derived from ids such as `driver:F` or `updates:A`. */
+export type Role = 'client' | 'master' | 'allocator' | 'registry' | 'scheduler' | 'agent' | (typeof PREFIXED)[number]
 
 /** Role of a component's id. Ids of agents and frameworks are arbitrary; `isAgent` distinguishes them. */
 export function roleOf(id: string, isAgent: (id: string) => boolean): Role {

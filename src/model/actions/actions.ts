@@ -1,7 +1,7 @@
 /**
  * Table of all actions of a scenario, that is user actions and faults: keys and allowed kinds of frameworks.
  * The parser, the JSON Schema and the canonical form of a document use this table, so it is
- * part of the page's first script. Data for menus, editors and random clusters is in `descriptions.ts`.
+ * part of the page's first script. Menus, editors and random clusters have their own tables in this folder.
  */
 import { LAUNCH_STEPS } from '../launchFailures.ts'
 import { coded } from '../errors/coded.ts'

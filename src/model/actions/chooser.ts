@@ -1,4 +1,4 @@
-/** Random choices for the random clusters of `verification/fuzz`: the description of an action draws its keys with them. */
+/** Random choices for the random clusters of `verification/fuzz`: `draws.ts` draws the keys of actions with them. */
 import type { FrameworkDocument } from '../scenario/document.ts'
 
 export type Keys = Readonly<Record<string, unknown>>

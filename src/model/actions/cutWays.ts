@@ -1,6 +1,5 @@
 /** Directions of links that actions cut. */
 import type { ActionName } from './actions.ts'
-import { DESCRIPTIONS } from './descriptions.ts'
 
 /** Directions that an action cuts; empty for other actions. */
 export function cutWaysOf(action: {
@@ -9,7 +8,7 @@ export function cutWaysOf(action: {
   readonly from?: unknown
   readonly to?: unknown
 }): readonly (readonly [from: string, to: string])[] {
-  if (DESCRIPTIONS[action.do].undoneBy !== 'healLink') return []
+  if (action.do !== 'cutLink' && action.do !== 'cutOneWay') return []
   if (action.between === undefined) return [[String(action.from), String(action.to)]]
   const [a, b] = action.between as readonly [string, string]
   return [

@@ -1,43 +1,37 @@
-/** Functions that draw common keys of actions for random clusters, and a minimal BCS Process. */
+/** How the random clusters of `verification/fuzz` draw the keys of each action. */
+import { LAUNCH_STEPS } from '../launchFailures.ts'
+import type { ActionName } from './actions.ts'
 import type { Chooser, Keys } from './chooser.ts'
 
-export function on(c: Chooser, kind: 'marathon' | 'batch' | 'bcs', keys: () => Keys): Keys | null {
+function on(c: Chooser, kind: 'marathon' | 'batch' | 'bcs', keys: () => Keys): Keys | null {
   const framework = c.framework(kind)
   return framework && { ...framework, ...keys() }
 }
 
-export function anApp(c: Chooser): Keys | null {
+function anApp(c: Chooser): Keys | null {
   return on(c, 'marathon', () => ({ app: c.appId() }))
 }
 
-export function aProcess(c: Chooser): Keys | null {
+function aProcess(c: Chooser): Keys | null {
   return on(c, 'bcs', () => ({ process: c.processName() }))
 }
 
-export function aTask(c: Chooser, keys: Keys = {}): Keys | null {
+function aTask(c: Chooser, keys: Keys = {}): Keys | null {
   const found = c.task()
   return found && { task: found.task, ...keys }
 }
 
-export function aWay(c: Chooser, keys: Keys): Keys | null {
+function aWay(c: Chooser, keys: Keys): Keys | null {
   const way = c.way()
   return way && { ...way, ...keys }
 }
 
-export function found(key: string, value: unknown): Keys | null {
+function found(key: string, value: unknown): Keys | null {
   return value === null ? null : { [key]: value }
 }
 
-/** Minimal document from which the BCS scheduler starts a process. */
-export function sampleProcess(name: string, { cpus, mem, count } = { cpus: 0.1, mem: 64, count: 1 }): Keys {
-  const commands = { startCmd: './start.sh', stopCmd: './stop.sh', reloadCmd: './reload.sh', startGracePeriod: 1 }
-  const processes = [{ procName: name, ...commands, resources: { limits: { cpu: `${cpus}`, memory: `${mem}` } } }]
-  const spec = { instance: count, template: { spec: { processes } } }
-  return { apiVersion: 'v4', kind: 'process', metadata: { name, namespace: 'play' }, spec }
-}
-
 /** Requests for random clusters that have no action of their own; `app` is the id of an app. */
-export const REQUESTS: readonly ((app: string) => Keys)[] = [
+const REQUESTS: readonly ((app: string) => Keys)[] = [
   (app) => ({ method: 'PUT', path: '/v2/apps', list: [{ id: app, instances: 2 }], query: { force: 'true' } }),
   (app) => ({ method: 'PATCH', path: '/v2/apps', list: [{ id: app, instances: 1 }] }),
   (app) => ({ method: 'PATCH', path: `/v2/apps${app}`, body: { instances: 3 }, query: { force: 'true' } }),
@@ -49,3 +43,103 @@ export const REQUESTS: readonly ((app: string) => Keys)[] = [
   () => ({ method: 'DELETE', path: '/v2/groups', query: { force: 'true' } }),
   () => ({ method: 'DELETE', path: '/v2/leader' }),
 ]
+
+/** Null if the action is not possible. `fixed`: keys with given values. */
+type Draw = (chooser: Chooser, fixed: Keys) => Keys | null
+
+export const DRAWS: Readonly<Record<ActionName, Draw>> = {
+  submitApp: (c) => on(c, 'marathon', () => ({ app: c.app() })),
+  updateApp: (c) =>
+    on(c, 'marathon', () => ({ app: { id: c.appId(), cpus: c.pick([0.2, 0.4]) }, force: c.chance(60) })),
+  submitGroup: (c) =>
+    on(c, 'marathon', () => {
+      const apps = ['db', 'cart'].map((id, k) => ({ ...c.app(), id, ...(k > 0 ? { dependencies: ['db'] } : {}) }))
+      return { group: { id: '/shop', apps }, force: c.chance(60) }
+    }),
+  scaleApp: (c) => on(c, 'marathon', () => ({ app: c.appId(), instances: c.whole(0, 4), force: c.chance(60) })),
+  restartApp: (c) => on(c, 'marathon', () => ({ app: c.appId(), force: c.chance(60) })),
+  destroyApp: anApp,
+  resetDelay: anApp,
+  request: (c) => on(c, 'marathon', () => c.pick(REQUESTS)(c.appId())),
+  call: () => null,
+  cancelDeployment: (c) => on(c, 'marathon', () => ({ app: c.appId(), force: c.chance(50) })),
+  submitTasks: (c) =>
+    on(c, 'batch', () => ({ tasks: [{ id: `x${c.at}`, cpus: 0.1, mem: 32, runMs: c.pick([null, 1000]) }] })),
+  submitProcess: (c) => on(c, 'bcs', () => ({ process: c.process() })),
+  stopProcess: aProcess,
+  reloadProcess: aProcess,
+  restartProcess: aProcess,
+  killTask: (c, { framework }) => {
+    const task = c.task(framework)
+    return (
+      task && {
+        framework: task.framework,
+        task: task.task,
+        ...(c.chance(20) ? { scale: true } : c.chance(20) ? { wipe: true } : {}),
+      }
+    )
+  },
+  finishTask: (c) => aTask(c),
+  failTask: (c) => aTask(c, { exitCode: 1 }),
+  exceedMemory: (c) => aTask(c),
+  failLaunches: (c) => ({ step: c.pick(LAUNCH_STEPS), ...(c.chance(80) ? c.agent() : { app: c.appId() }) }),
+  repairLaunches: (c) => (c.chance(50) ? c.agent() : {}),
+  setHealth: (c) => aTask(c, { healthy: c.chance(50) }),
+  answerOffer: (c) => {
+    const launch = c.chance(60) ? [c.appId()] : []
+    return on(c, c.pick(['marathon', 'batch']), () => ({ ...c.agent(), launch, refuseMs: c.pick([1000, 60_000]) }))
+  },
+  suppress: (c) => c.framework(),
+  revive: (c) => c.framework(),
+  reconcile: (c) => c.framework(),
+  teardown: (c) => c.framework(),
+  crashScheduler: (c) => c.framework(),
+  restartScheduler: (c) => ({ ...c.framework(), takeover: c.chance(30) }),
+  setWeight: (c) => ({ role: c.pick(['prod', 'dev']), weight: c.pick([0.5, 1, 3]) }),
+  setQuota: (c) => ({
+    role: c.pick(['prod', 'dev']),
+    guarantees: c.pick(['', 'cpus:1']),
+    limits: c.pick(['cpus:1', 'cpus:4']),
+  }),
+  reserve: (c) => ({ ...c.agent(), role: 'prod', resources: 'cpus:0.5' }),
+  unreserve: (c) => ({ ...c.agent(), role: 'prod', resources: 'cpus:0.5' }),
+  crashMaster: () => ({}),
+  restartMaster: () => ({}),
+  addAgent: (c) => ({ agent: { id: `late-${c.at}`, resources: 'cpus:2;mem:1024;ports:[31000-31009]' } }),
+  unregisterAgent: (c) => c.agent(),
+  crashAgent: (c) => c.agent(),
+  restartAgent: (c) => c.agent(),
+  markAgentGone: (c) => c.agent(),
+  deactivateAgent: (c) => c.agent(),
+  reactivateAgent: (c) => c.agent(),
+  drainAgent: (c) => ({ ...c.agent(), markGone: c.chance(30), ...(c.chance(50) ? { maxGraceMs: 1000 } : {}) }),
+  scheduleMaintenance: (c) => ({
+    ...c.agent(),
+    startMs: c.whole(0, 60_000),
+    ...(c.chance(50) ? { durationMs: 10_000 } : {}),
+  }),
+  cancelMaintenance: (c) => c.agent(),
+  startMaintenance: (c) => c.agent(),
+  stopMaintenance: (c) => c.agent(),
+  crashExecutor: (c) => found('executor', c.executor()),
+  crashDaemon: (c) => c.agent(),
+  restartDaemon: (c) => c.agent(),
+  cutLink: (c) => ({ between: c.ends() }),
+  cutOneWay: (c) => {
+    const [from, to] = c.ends()
+    return { from, to }
+  },
+  healLink: (c) => found('between', c.cutEnds()),
+  closeConnection: (c) => {
+    const [of, peer] = c.ends()
+    return { of, peer }
+  },
+  setLatency: (c) => ({ latencyMs: c.chance(50) ? [0, 1] : [1, 50] }),
+  loseNext: (c) => aWay(c, { count: c.whole(1, 2) }),
+  duplicateNext: (c) => c.way(),
+  delayNext: (c) => aWay(c, { byMs: c.whole(10, 3000) }),
+  deliverAt: (c) => {
+    const message = c.message()
+    return message === null ? null : { message, deliverMs: c.at + c.whole(1, 500) }
+  },
+}

@@ -2,9 +2,8 @@
  * Bodies of the calls between master and allocator. They are two actors in one process, and each call is dispatched.
  * Source: allocator.hpp.
  */
-import type { OfferConstraints } from '../offerConstraints.ts'
-import type { AgentInfo, Filters, FrameworkInfo } from './objects.ts'
-import type { Unavailability } from './maintenanceBodies.ts'
+import type { FrameworkSettings } from './bodies.ts'
+import type { AgentInfo, Filters, Unavailability } from './objects.ts'
 
 export interface UsedPart {
   readonly frameworkId: string
@@ -12,24 +11,19 @@ export interface UsedPart {
   readonly resources: string
 }
 
+/** Resources of a framework on one agent. */
+type Allocated = UsedPart & { readonly agent: string }
+
 export interface AllocatorCalls {
-  addFramework: {
+  addFramework: FrameworkSettings & {
     readonly frameworkId: string
-    readonly frameworkInfo: FrameworkInfo
-    readonly used: readonly { readonly agent: string; readonly role: string; readonly resources: string }[]
+    readonly used: readonly Omit<Allocated, 'frameworkId'>[]
     readonly active: boolean
-    readonly suppressedRoles: readonly string[]
-    readonly offerConstraints?: OfferConstraints
   }
   removeFramework: { readonly frameworkId: string }
   activateFramework: { readonly frameworkId: string }
   deactivateFramework: { readonly frameworkId: string }
-  updateFramework: {
-    readonly frameworkId: string
-    readonly frameworkInfo: FrameworkInfo
-    readonly suppressedRoles: readonly string[]
-    readonly offerConstraints?: OfferConstraints
-  }
+  updateFramework: FrameworkSettings & { readonly frameworkId: string }
   addSlave: {
     readonly agent: string
     readonly slaveInfo: AgentInfo
@@ -42,29 +36,14 @@ export interface AllocatorCalls {
   updateSlave: { readonly agent: string; readonly slaveInfo: AgentInfo; readonly total: string }
   activateSlave: { readonly agent: string }
   deactivateSlave: { readonly agent: string }
-  recoverResources: {
-    readonly frameworkId: string
-    readonly agent: string
-    readonly role: string
-    readonly resources: string
+  recoverResources: Allocated & {
     readonly filters?: Filters
     /** Resources that tasks used, without those that were only offered. */
     readonly isAllocated: boolean
   }
-  updateAllocation: {
-    readonly frameworkId: string
-    readonly agent: string
-    readonly role: string
-    readonly from: string
-    readonly to: string
-  }
+  updateAllocation: Omit<Allocated, 'resources'> & { readonly from: string; readonly to: string }
   updateAvailable: { readonly agent: string; readonly from: string; readonly to: string }
-  transitionOfferedToAllocated: {
-    readonly frameworkId: string
-    readonly agent: string
-    readonly role: string
-    readonly resources: string
-  }
+  transitionOfferedToAllocated: Allocated
   suppressOffers: { readonly frameworkId: string; readonly roles: readonly string[] }
   reviveOffers: { readonly frameworkId: string; readonly roles: readonly string[] }
   requestResources: { readonly frameworkId: string; readonly requests: readonly { readonly resources: string }[] }

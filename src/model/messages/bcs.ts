@@ -7,13 +7,7 @@ import { SIMPLIFIED } from '../simplifications.ts'
 import { type Line, lines } from './lines.ts'
 
 const TO_SCHEDULER = [
-  [
-    'POST /processes',
-    'launch',
-    1,
-    'api/api.go: buildApplication',
-    { figure: 'launchProcess', step: 4, simplified: SIMPLIFIED.bcsApi },
-  ],
+  ['POST /processes', 'launch', 1, 'api/api.go: buildApplication', { step: 4, simplified: SIMPLIFIED.bcsApi }],
   ['DELETE /processes/{name}', 'control', 2, 'api/api.go: deleteApplication', { simplified: SIMPLIFIED.bcsApi }],
   [
     'PUT /processes/{name}/reload',

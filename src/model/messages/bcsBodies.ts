@@ -104,16 +104,13 @@ export interface Exit {
   readonly gone: boolean
 }
 
+type Script = { readonly command: string; readonly workDir: string; readonly envs: readonly string[] }
+
 /** Requests to a process: the scripts that the daemon runs, SIGKILL, and the health check of its executor. */
 export interface ProcessCalls {
-  StartCmd: {
-    readonly command: string
-    readonly workDir: string
-    readonly envs: readonly string[]
-    readonly user: string
-  }
-  StopCmd: { readonly command: string; readonly workDir: string; readonly envs: readonly string[] }
-  ReloadCmd: { readonly command: string; readonly workDir: string; readonly envs: readonly string[] }
+  StartCmd: Script & { readonly user: string }
+  StopCmd: Script
+  ReloadCmd: Script
   SIGKILL: Record<string, never>
   healthCheck: { readonly type: HealthCheck['type'] }
 }

@@ -1,7 +1,6 @@
 /**
  * Bodies of messages. Each name has one entry. Calls have the form of the v0 driver; over HTTP they are `Evolved`.
  */
-import type { InverseAnswer, InverseOffer } from './maintenanceBodies.ts'
 import type { Evolved } from '../dialects.ts'
 import type { OfferConstraints } from '../offerConstraints.ts'
 import type {
@@ -17,37 +16,36 @@ import type {
   Task,
   Operation,
   MasterInfo,
+  InverseAnswer,
+  InverseOffer,
 } from './objects.ts'
 
-/** Bodies of messages by name. `FrameworkToExecutorMessage` and the similar messages share one shape on purpose. */
+/** What a framework tells the master about itself. */
+export interface FrameworkSettings {
+  readonly frameworkInfo: FrameworkInfo
+  readonly suppressedRoles: readonly string[]
+  readonly offerConstraints?: OfferConstraints
+}
+
+/** Names one executor in the cluster. */
+type OfExecutor = { readonly frameworkId: string; readonly slaveId: string; readonly executorId: string }
+
+type FrameworkMessage = OfExecutor & { readonly data: string }
+
+/** Bodies of messages by name. */
 export interface MessageBodies {
   // scheduler → master
-  SUBSCRIBE: {
-    readonly frameworkInfo: FrameworkInfo
-    readonly suppressedRoles: readonly string[]
-    readonly offerConstraints?: OfferConstraints
-    readonly force?: boolean
-  }
+  SUBSCRIBE: FrameworkSettings & { readonly force?: boolean }
   TEARDOWN: { readonly frameworkId: string }
   DeactivateFrameworkMessage: { readonly frameworkId: string }
-  ACCEPT: {
-    readonly frameworkId: string
-    readonly offerIds: readonly string[]
-    readonly operations: readonly Operation[]
-    readonly filters: Filters
-  }
+  ACCEPT: MessageBodies['DECLINE'] & { readonly operations: readonly Operation[] }
   DECLINE: { readonly frameworkId: string; readonly offerIds: readonly string[]; readonly filters: Filters }
   ACCEPT_INVERSE_OFFERS: InverseAnswer
   DECLINE_INVERSE_OFFERS: InverseAnswer
   REVIVE: { readonly frameworkId: string; readonly roles: readonly string[] }
   SUPPRESS: { readonly frameworkId: string; readonly roles: readonly string[] }
-  KILL: {
-    readonly frameworkId: string
-    readonly taskId: string
-    readonly slaveId?: string
-    readonly killPolicy?: { readonly gracePeriod: number }
-  }
-  SHUTDOWN: { readonly frameworkId: string; readonly executorId: string; readonly slaveId: string }
+  KILL: MessageBodies['KillTaskMessage'] & { readonly slaveId?: string }
+  SHUTDOWN: OfExecutor
   ACKNOWLEDGE: {
     readonly frameworkId: string
     readonly slaveId: string
@@ -58,19 +56,9 @@ export interface MessageBodies {
     readonly frameworkId: string
     readonly tasks: readonly { readonly taskId: string; readonly slaveId?: string }[]
   }
-  MESSAGE: {
-    readonly frameworkId: string
-    readonly slaveId: string
-    readonly executorId: string
-    readonly data: string
-  }
+  MESSAGE: FrameworkMessage
   REQUEST: { readonly frameworkId: string; readonly requests: readonly { readonly resources: string }[] }
-  UPDATE_FRAMEWORK: {
-    readonly frameworkId: string
-    readonly frameworkInfo: FrameworkInfo
-    readonly suppressedRoles: readonly string[]
-    readonly offerConstraints?: OfferConstraints
-  }
+  UPDATE_FRAMEWORK: FrameworkSettings & { readonly frameworkId: string }
   // master → scheduler
   FrameworkRegisteredMessage: { readonly frameworkId: string; readonly masterInfo: MasterInfo }
   FrameworkReregisteredMessage: { readonly frameworkId: string; readonly masterInfo: MasterInfo }
@@ -81,25 +69,11 @@ export interface MessageBodies {
   /** Also agent → master and executor → agent. An empty `pid` marks an update of the master: no acknowledgement. */
   StatusUpdateMessage: { readonly update: StatusUpdate; readonly pid?: string }
   LostSlaveMessage: { readonly slaveId: string }
-  ExitedExecutorMessage: {
-    readonly slaveId: string
-    readonly frameworkId: string
-    readonly executorId: string
-    readonly status: number
-  }
-  ExecutorToFrameworkMessage: {
-    readonly slaveId: string
-    readonly frameworkId: string
-    readonly executorId: string
-    readonly data: string
-  }
+  ExitedExecutorMessage: OfExecutor & { readonly status: number }
+  ExecutorToFrameworkMessage: FrameworkMessage
   FrameworkErrorMessage: { readonly message: string }
   // v1 scheduler events
-  SUBSCRIBED: {
-    readonly frameworkId: string
-    readonly heartbeatIntervalSeconds: number
-    readonly masterInfo: MasterInfo
-  }
+  SUBSCRIBED: MessageBodies['FrameworkRegisteredMessage'] & { readonly heartbeatIntervalSeconds: number }
   OFFERS: { readonly offers: readonly Evolved<Offer>[] }
   RESCIND: { readonly offerId: string }
   INVERSE_OFFERS: { readonly inverseOffers: readonly Evolved<InverseOffer>[] }
@@ -120,25 +94,19 @@ export interface MessageBodies {
     readonly slaveId: string
     readonly connection: { readonly totalPingTimeoutSeconds: number }
   }
-  ReregisterSlaveMessage: {
-    readonly slave: AgentInfo
+  ReregisterSlaveMessage: MessageBodies['RegisterSlaveMessage'] & {
     readonly tasks: readonly Task[]
     readonly executorInfos: readonly ExecutorInfo[]
     readonly frameworks: readonly FrameworkInfo[]
     readonly completedFrameworks: readonly string[]
-    readonly version: string
-    readonly agentCapabilities: readonly string[]
-    readonly checkpointedResources?: string
   }
-  SlaveReregisteredMessage: {
-    readonly slaveId: string
+  SlaveReregisteredMessage: MessageBodies['SlaveRegisteredMessage'] & {
     readonly reconciliations: readonly {
       readonly frameworkId: string
       readonly taskIds: readonly string[]
       /** Sent because the agent may not know the framework. */
       readonly framework?: FrameworkInfo
     }[]
-    readonly connection: { readonly totalPingTimeoutSeconds: number }
   }
   UpdateSlaveMessage: {
     readonly slaveId: string
@@ -194,26 +162,14 @@ export interface MessageBodies {
   }
   ShutdownExecutorMessage: { readonly executorId?: string; readonly frameworkId?: string }
   ShutdownFrameworkMessage: { readonly frameworkId: string }
-  StatusUpdateAcknowledgementMessage: {
-    readonly slaveId: string
-    readonly frameworkId: string
-    readonly taskId: string
-    readonly uuid: string
-  }
-  FrameworkToExecutorMessage: {
-    readonly slaveId: string
-    readonly frameworkId: string
-    readonly executorId: string
-    readonly data: string
-  }
+  StatusUpdateAcknowledgementMessage: MessageBodies['ACKNOWLEDGE']
+  FrameworkToExecutorMessage: FrameworkMessage
   // agent ↔ executor
   RegisterExecutorMessage: { readonly frameworkId: string; readonly executorId: string }
-  ExecutorRegisteredMessage: {
+  ExecutorRegisteredMessage: MessageBodies['ExecutorReregisteredMessage'] & {
     readonly executorInfo: ExecutorInfo
     readonly frameworkId: string
     readonly frameworkInfo: FrameworkInfo
-    readonly slaveId: string
-    readonly slaveInfo: AgentInfo
   }
   ExecutorReregisteredMessage: { readonly slaveId: string; readonly slaveInfo: AgentInfo }
   ReconnectExecutorMessage: { readonly slaveId: string }

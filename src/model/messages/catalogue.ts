@@ -10,6 +10,16 @@ import type { Depth } from '../trace/records.ts'
 export const MESSAGE_KINDS = ['control', 'offer', 'launch', 'decline', 'status', 'fault'] as const
 export type MessageKind = (typeof MESSAGE_KINDS)[number]
 
+/** The figure's label of each of its twelve steps. Source: docs/reference/launch-steps.md#steps. */
+export function stepLabel(step: number | 'offer') {
+  if (step === 'offer' || step === 2 || step === 5) return 'resourceOffer'
+  if (step === 1) return 'init'
+  if (step === 3) return 'declineOffer'
+  if (step === 4) return 'launchProcess'
+  if (step === 6) return 'acceptOffer'
+  return step <= 8 ? 'launchTask' : 'statusUpdate'
+}
+
 /** Origin of a fact: file and function of the real source. `simplified` says how the simulation differs. */
 export interface Receipt {
   readonly source: Source

@@ -5,13 +5,7 @@ import { type Line, lines } from './lines.ts'
 const TO_AGENT = [
   ['RegisterExecutorMessage', 'control', 2, 'exec.cpp: initialize', { http: 'SUBSCRIBE' }],
   ['ReregisterExecutorMessage', 'control', 2, 'exec.cpp: reconnect', { http: 'SUBSCRIBE' }],
-  [
-    'StatusUpdateMessage',
-    'status',
-    1,
-    'exec.cpp: sendStatusUpdate',
-    { figure: 'statusUpdate', http: 'UPDATE', step: 9 },
-  ],
+  ['StatusUpdateMessage', 'status', 1, 'exec.cpp: sendStatusUpdate', { http: 'UPDATE', step: 9 }],
   ['ExecutorToFrameworkMessage', 'control', 3, 'exec.cpp: sendFrameworkMessage', { http: 'MESSAGE' }],
   [
     'SUBSCRIBE',
@@ -20,13 +14,7 @@ const TO_AGENT = [
     'executor/executor.cpp: connected',
     { driver: 'RegisterExecutorMessage', simplified: SIMPLIFIED.twoConnections },
   ],
-  [
-    'UPDATE',
-    'status',
-    1,
-    'v1/executor.proto: Update',
-    { figure: 'statusUpdate', driver: 'StatusUpdateMessage', step: 9 },
-  ],
+  ['UPDATE', 'status', 1, 'v1/executor.proto: Update', { driver: 'StatusUpdateMessage', step: 9 }],
   ['MESSAGE', 'control', 3, 'v1/executor.proto: Message', { driver: 'ExecutorToFrameworkMessage' }],
   ['HEARTBEAT', 'control', 3, 'executor/executor.cpp: heartbeat'],
 ] as const satisfies readonly Line[]

@@ -4,8 +4,15 @@
  * task_status_update_manager.cpp.
  */
 import type { Evolved } from '../dialects.ts'
-import type { ExecutorInfo, FrameworkInfo, StatusUpdate, TaskGroupInfo, TaskInfo, TaskStatus } from './objects.ts'
-import type { AgentInfo } from './objects.ts'
+import type {
+  AgentInfo,
+  ExecutorInfo,
+  FrameworkInfo,
+  StatusUpdate,
+  TaskGroupInfo,
+  TaskInfo,
+  TaskStatus,
+} from './objects.ts'
 
 export interface KillPolicy {
   /** In nanoseconds. */

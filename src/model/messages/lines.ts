@@ -2,13 +2,14 @@
 import type { Role } from '../roles.ts'
 import type { Source } from '../sources.ts'
 import type { Depth } from '../trace/records.ts'
-import type { MessageEntry, MessageKind } from './catalogue.ts'
+import { type MessageEntry, type MessageKind, stepLabel } from './catalogue.ts'
 
 /** Labels in dialects whose label differs from the message's name, and optional keys of the entry. */
 export interface Words {
   readonly figure?: string
   readonly driver?: string
   readonly http?: string
+  /** A step brings the figure's label with it. */
   readonly step?: number | 'offer'
   readonly simplified?: string
 }
@@ -31,7 +32,7 @@ export function lines<const From extends Role, const To extends Role, const Name
   all: readonly Line<Name>[],
 ): readonly MessageEntry<From, To, Name>[] {
   return all.map(([name, kind, depth, source, words = {}]) => {
-    const { figure = name, driver = name, http = name, step, simplified } = words
+    const { step, figure = step ? stepLabel(step) : name, driver = name, http = name, simplified } = words
     const receipt = simplified === undefined ? { source } : { source, simplified }
     return { name, from, to, figure, driver, http, kind, depth, ...(step === undefined ? {} : { step }), receipt }
   })

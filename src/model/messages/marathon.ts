@@ -91,17 +91,11 @@ const PROBE = { simplified: SIMPLIFIED.healthAnswer }
 export const MARATHON_ENTRIES = [
   // Arrows of the DC/OS figure.
   ...lines('client', 'scheduler', [
-    [
-      'GET /v2/info',
-      'control',
-      1,
-      'InfoResource.scala: index',
-      { figure: 'init', step: 1, simplified: SIMPLIFIED.nameLookup },
-    ],
-    ['POST /v2/apps', 'launch', 1, 'AppsResource.scala: create', { figure: 'launchProcess', step: 4 }],
+    ['GET /v2/info', 'control', 1, 'InfoResource.scala: index', { step: 1, simplified: SIMPLIFIED.nameLookup }],
+    ['POST /v2/apps', 'launch', 1, 'AppsResource.scala: create', { step: 4 }],
   ]),
   ...lines('scheduler', 'client', [
-    ['status_update_event', 'status', 1, 'Events.scala: MesosStatusUpdateEvent', { figure: 'statusUpdate', step: 12 }],
+    ['status_update_event', 'status', 1, 'Events.scala: MesosStatusUpdateEvent', { step: 12 }],
   ]),
   ...lines('client', 'scheduler', REQUESTS),
   ...lines('scheduler', 'client', [

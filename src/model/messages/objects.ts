@@ -2,7 +2,6 @@
  * Mesos' own objects in the bodies of messages, in camelCase: ids as plain text, resources as Mesos text, times in seconds
  * where Mesos has doubles and in nanoseconds where it has DurationInfo or TimeInfo.
  */
-import type { Unavailability } from './maintenanceBodies.ts'
 
 export interface FrameworkInfo {
   readonly user: string
@@ -189,4 +188,27 @@ export interface MasterInfo {
   readonly id: string
   readonly hostname: string
   readonly port: number
+}
+
+/** Maintenance window of a machine: start and duration in ns; without a duration it never ends. */
+export interface Unavailability {
+  readonly start: number
+  readonly duration?: number
+}
+
+/**
+ * Asks a framework to leave an agent before its maintenance. Names no resources, because it concerns the whole
+ * agent.
+ */
+export interface InverseOffer {
+  readonly id: string
+  readonly frameworkId: string
+  readonly slaveId: string
+  readonly unavailability: Unavailability
+}
+
+export interface InverseAnswer {
+  readonly frameworkId: string
+  readonly inverseOfferIds: readonly string[]
+  readonly filters: Filters
 }

@@ -3,7 +3,7 @@ import { assertNever } from '#base/assert.ts'
 import { noun } from '../errors/coded.ts'
 import { errorText } from '../errors/text.ts'
 import type { ActionName } from '../actions/actions.ts'
-import { DESCRIPTIONS } from '../actions/descriptions.ts'
+import { ABOUT_ACTIONS } from '../actions/descriptions.ts'
 import { ABOUT } from './about.ts'
 import { ACTION } from './action.ts'
 import { AGENT } from './agent.ts'
@@ -93,7 +93,7 @@ function schemaOf(parts: Parts, spec: Spec, path: string, whole = false): JsonSc
 }
 
 function variant(parts: Parts, spec: ObjectSpec, name: string, path: string): JsonSchema {
-  const about = path === 'action' ? { description: DESCRIPTIONS[name as ActionName].about } : {}
+  const about = path === 'action' ? { description: ABOUT_ACTIONS[name as ActionName] } : {}
   return { ...about, ...objectSchema(parts, spec, path) }
 }
 

@@ -4,8 +4,7 @@
  */
 import type { Evolved } from '../dialects.ts'
 import type { MessageBodies } from '../messages/bodies.ts'
-import type { MasterInfo, Offer, TaskStatus } from '../messages/objects.ts'
-import type { InverseOffer, Unavailability } from '../messages/maintenanceBodies.ts'
+import type { MasterInfo, Offer, TaskStatus, InverseOffer, Unavailability } from '../messages/objects.ts'
 import type { SchedulerEvents } from '../messages/driverBodies.ts'
 import { resourcesOf } from '../resources.ts'
 import { uuidToBytes } from './bytes.ts'

@@ -2,7 +2,7 @@
  * All actions of a scenario that components carry out, by name. Those on links and messages are in
  * `../kernel/networkActions.ts`. If an action's component depends on the scenario, its table is chosen here.
  */
-import type { NetworkAction } from '#model/actions/networkDescriptions.ts'
+import type { NetworkAction } from '#model/actions/descriptions.ts'
 import type { ActionName, ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../kernel/definition.ts'
 import { AGENT_ACTIONS, MESOS_TASK_ACTIONS } from './agent/actions.ts'

@@ -1,6 +1,6 @@
 /** Faults of the network: when each is possible, and its effect on later messages. */
+import type { NetworkAction } from '#model/actions/descriptions.ts'
 import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
-import type { NetworkAction } from '#model/actions/networkDescriptions.ts'
 import type { ActionOf, Span } from '#model/scenario/types.ts'
 import type { ActionDefinition, ActionTable } from './definition.ts'
 import { wayKey } from './network.ts'

@@ -1,8 +1,7 @@
 /** Menu entries for actions, disabled with a reason if the action has no effect now. */
 import type { PlainKey, Words } from '#content/locales/words.ts'
 import { ACTIONS } from '#model/actions/actions.ts'
-import type { MenuSection } from '#model/actions/description.ts'
-import { menuActions } from '#model/actions/menuActions.ts'
+import { type MenuSection, MENU_SECTIONS } from '#model/actions/descriptions.ts'
 import { roleOf } from '#model/roles.ts'
 import { RECORD } from '#model/trace/records.ts'
 import {
@@ -109,7 +108,7 @@ function sectionOf(
   of: MenuItemFactory,
   kind?: FrameworkKind,
 ): readonly MenuAction[] {
-  return menuActions(section)
+  return MENU_SECTIONS[section]
     .filter((name) => fitsKind(name, kind))
     .map((name) => {
       const keys = Object.entries(values).filter(([key]) => Object.hasOwn(ACTIONS[name].keys, key))

@@ -5,7 +5,7 @@ import { nextInt, type RngState } from '#base/rng.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import type { Chooser, Keys } from '#model/actions/chooser.ts'
 import { cutWaysOf } from '#model/actions/cutWays.ts'
-import { DESCRIPTIONS } from '#model/actions/descriptions.ts'
+import { DRAWS } from '#model/actions/draws.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { chance, pick } from './cluster.ts'
 import type { Seen } from './seen.ts'
@@ -165,6 +165,6 @@ function chooserAt(moment: FuzzContext): Chooser {
  * chosen.
  */
 export function drawn(name: ActionName, moment: FuzzContext, fixed: Keys = {}): Keys | null {
-  const keys = DESCRIPTIONS[name].draw(chooserAt(moment), fixed)
+  const keys = DRAWS[name](chooserAt(moment), fixed)
   return keys === null ? null : { atMs: moment.at, do: name, ...keys, ...fixed }
 }

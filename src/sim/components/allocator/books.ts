@@ -1,7 +1,7 @@
 /** Books of the allocator component, in addition to the allocator's state. */
 import type { SentBy } from '#model/messages/channels.ts'
 import type { Window } from '#base/window.ts'
-import type { Unavailability } from '#model/messages/maintenanceBodies.ts'
+import type { Unavailability } from '#model/messages/objects.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { type AllocatorState, makeAllocator } from '../../allocator/state.ts'
 import type { Grant } from '../../allocator/plan.ts'

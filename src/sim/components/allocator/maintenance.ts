@@ -5,7 +5,7 @@
  */
 import { pushTo } from '#base/collections.ts'
 import type { InverseOfferCallback } from '#model/messages/allocatorBodies.ts'
-import type { Unavailability } from '#model/messages/maintenanceBodies.ts'
+import type { Unavailability } from '#model/messages/objects.ts'
 import { heldOn } from '../../allocator/views.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { AllocatorApi } from './books.ts'

@@ -1,8 +1,7 @@
 /** Definition of the plain framework's component. */
 import { assert } from '#base/assert.ts'
 import { devolve } from '#model/dialects.ts'
-import type { Offer, TaskStatus } from '#model/messages/objects.ts'
-import type { InverseOffer } from '#model/messages/maintenanceBodies.ts'
+import type { Offer, TaskStatus, InverseOffer } from '#model/messages/objects.ts'
 import type { BatchSpec, Scenario, TaskSpec } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { Definition, Effects, SimEvent } from '../../kernel/definition.ts'

@@ -5,7 +5,7 @@
  */
 import { skipNumber } from '#base/window.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
-import type { InverseOffer } from '#model/messages/maintenanceBodies.ts'
+import type { InverseOffer } from '#model/messages/objects.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { type AgentRecord, type FrameworkRecord, type InverseOfferRecord, type MasterApi } from './books.ts'

@@ -1,6 +1,6 @@
 /** The maintenance schedule in the format of messages. Source: mesos.proto, Unavailability. */
 import { EPOCH_MS, NANOS_PER_MS } from '#base/units.ts'
-import type { Unavailability } from '#model/messages/maintenanceBodies.ts'
+import type { Unavailability } from '#model/messages/objects.ts'
 import type { MasterApi } from './books.ts'
 import type { MachineRecord } from './registry.ts'
 

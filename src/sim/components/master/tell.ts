@@ -4,8 +4,7 @@
  */
 import { evolve } from '#model/dialects.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
-import type { Offer, StatusUpdate, TaskStatus } from '#model/messages/objects.ts'
-import type { InverseOffer } from '#model/messages/maintenanceBodies.ts'
+import type { Offer, StatusUpdate, TaskStatus, InverseOffer } from '#model/messages/objects.ts'
 import { EPOCH_MS } from '#base/units.ts'
 import { type FrameworkRecord, type MasterApi, type OfferRecord } from './books.ts'
 import { isConnected } from './lookUp.ts'

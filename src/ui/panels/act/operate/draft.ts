@@ -1,6 +1,5 @@
 /** Converts any action of the scenario format to a form with its keys and possible values, and back. Pure functions. */
-import { DESCRIPTIONS } from '#model/actions/descriptions.ts'
-import type { ActionGroup } from '#model/actions/description.ts'
+import { type ActionGroup, ACTION_GROUPS } from '#model/actions/descriptions.ts'
 import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
 import { LAUNCH_STEPS } from '#model/launchFailures.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
@@ -10,8 +9,6 @@ import { fitsScenario } from '../../../acting/fitting.ts'
 import { type Subject, subjectsOf } from '../../../acting/subjects.ts'
 import { type ActionKey, actionKeys, fieldText, fieldValue, newAction } from '../../edit/editor/actionEdits.ts'
 
-const GROUPS: readonly ActionGroup[] = ['operator', 'work', 'agents', 'frameworks', 'network']
-
 export interface ActGroup {
   readonly id: ActionGroup
   readonly names: readonly ActionName[]
@@ -19,12 +16,11 @@ export interface ActGroup {
 
 /** Actions that exist for the frameworks of a scenario, in groups. */
 export function actGroups(scenario: Scenario, omitted: readonly ActionName[] = []): readonly ActGroup[] {
-  const names = (Object.keys(DESCRIPTIONS) as ActionName[]).filter(
-    (name) => fitsScenario(name, scenario) && !omitted.includes(name),
-  )
-  return GROUPS.map((id) => ({ id, names: names.filter((name) => DESCRIPTIONS[name].group === id) })).filter(
-    (group) => group.names.length > 0,
-  )
+  return (Object.keys(ACTION_GROUPS) as ActionGroup[]).flatMap((id) => {
+    const all = Object.keys(ACTION_GROUPS[id]) as ActionName[]
+    const names = all.filter((name) => fitsScenario(name, scenario) && !omitted.includes(name))
+    return names.length > 0 ? [{ id, names }] : []
+  })
 }
 
 function rolesOf({ roles = {}, frameworks }: ScenarioDocument): readonly string[] {

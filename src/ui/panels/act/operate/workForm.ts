@@ -1,5 +1,5 @@
 /** The fields of the short form for a job or a BCS process, their checks, and the action that they describe. */
-import { sampleProcess } from '#model/actions/draws.ts'
+import { sampleProcess } from '#model/actions/samples.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 

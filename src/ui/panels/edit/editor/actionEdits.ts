@@ -1,7 +1,7 @@
 /** Edits of roles, links and timed actions for the form. Pure functions; keys unknown to the form are kept. */
 import { parseOrUndefined } from '#base/json.ts'
-import { DESCRIPTIONS } from '#model/actions/descriptions.ts'
 import { ACTION_NAMES, type ActionName, ACTIONS } from '#model/actions/actions.ts'
+import { SAMPLES } from '#model/actions/samples.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { changed } from './formEdits.ts'
 import { schemasAt } from './schemaAt.ts'
@@ -139,7 +139,7 @@ export function newAction(document: ScenarioDocument, name: ActionName, atMs: nu
   const bare = { atMs, do: name } as Action
   const draft = withActions(document, [...(document.actions ?? []), bare])
   const keys = actionKeys(draft, draft.actions?.length ? draft.actions.length - 1 : 0)
-  const own = DESCRIPTIONS[name].sample?.({ document, apps: appIds(document) }, (document.actions?.length ?? 0) + 1)
+  const own = SAMPLES[name]?.({ document, apps: appIds(document) }, (document.actions?.length ?? 0) + 1)
   const samples: Values = { ...plainKeys(document), framework, ...own }
   const needed = keys.filter((key) => key.needed)
   if (needed.some(({ key }) => key === 'framework') && framework === null) return null
