@@ -33,7 +33,7 @@ export type Params = Readonly<Record<string, Value>>
 
 export type Texts = Readonly<Record<string, Sentence>>
 /** The English texts `D` in another language: a missing key is a type error. */
-export type Translation<D> = { readonly [K in keyof D]: D[K] extends string ? string : Sentence }
+type Translation<D> = { readonly [K in keyof D]: D[K] extends string ? string : Sentence }
 /** The texts of one feature in all languages. */
 export type FeatureTexts<D extends Texts> = { readonly en: D } & {
   readonly [L in Exclude<Lang, 'en'>]: Translation<D>

@@ -1,6 +1,3 @@
-import type en from '../en/actMenus.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'act.title': '操作',
   'act.submit': '提交应用',
@@ -39,4 +36,4 @@ export default {
   'act.rollBack': '回滚 {name}',
   'act.killAndScale': '终止 {name} 并缩容',
   'act.killAndWipe': '终止 {name} 并清除其卷',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/actions.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'action.submitApp': '提交应用',
   'action.updateApp': '更新应用',
@@ -112,4 +109,4 @@ export default {
   'actionLabel.restartDaemon': '重启{name}的 process-daemon',
   'actionLabel.setWeight': '设置角色 {name} 的权重',
   'actionLabel.setQuota': '设置角色 {name} 的配额',
-} satisfies Translation<typeof en>
+}

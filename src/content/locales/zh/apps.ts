@@ -1,6 +1,3 @@
-import type en from '../en/apps.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   inPath: '位于 {path}',
   startsOn: '正在{agent}上启动',
@@ -47,4 +44,4 @@ export default {
   'instance.unhealthy': '不健康',
   'instance.stopping': '正在停止',
   'instance.unreachable': '不可达',
-} satisfies Translation<typeof en>
+}

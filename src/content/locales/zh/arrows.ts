@@ -1,6 +1,3 @@
-import type en from '../en/arrows.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   agents: '{count} 个节点',
   apps: '{count} 个应用',
@@ -26,4 +23,4 @@ export default {
   highlighted: '已突出显示：{name}',
   clear: '取消突出显示 {name}',
   alone: '只看它',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/challenge.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'goal.title': '目标',
   'goal.lasts': '结果必须保持 {time}',
@@ -81,4 +78,4 @@ export default {
   'found.removed': '{name} 被移除',
   'found.shrunk': '{name} 被缩容',
   'found.program': '{name} 运行的不是提交的命令或镜像',
-} satisfies Translation<typeof en>
+}

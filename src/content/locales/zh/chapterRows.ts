@@ -1,6 +1,3 @@
-import type en from '../en/chapterRows.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'row.submit': '运行 {what}',
   'head.submit': '你请 {scheduler} 运行 {what}',
@@ -202,4 +199,4 @@ export default {
   'row.lost': '{who} 丢失',
   'row.late': '{who} 用时 {time}',
   'row.doubled': '{who} 送达两次',
-} satisfies Translation<typeof en>
+}

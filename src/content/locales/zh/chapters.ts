@@ -1,6 +1,3 @@
-import type en from '../en/chapters.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   sentence: '{text}。',
   semicolon: '；',
@@ -371,4 +368,4 @@ export default {
   'explain.noFix': '试过的 {count} 项改动都没有效果。',
   'explain.failsAnyway': '它每次启动后都会失败：“{message}”。',
   'explain.skipped': '还有 {count} 项改动没有尝试；可以用 --thorough 尝试。',
-} satisfies Translation<typeof en>
+}

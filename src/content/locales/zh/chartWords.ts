@@ -1,6 +1,3 @@
-import type en from '../en/chartWords.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'chartGroup.launched': '已启动',
   'chartGroup.outOfReach': '失去联系',
@@ -247,4 +244,4 @@ export default {
   'chartGuard.staysForeground': '它留在前台',
   'chartGuard.obeysStop': '进程服从',
   'chartGuard.tellsExit': '会报告退出',
-} satisfies Translation<typeof en>
+}

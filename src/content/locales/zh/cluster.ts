@@ -1,6 +1,3 @@
-import type en from '../en/cluster.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   title: '集群',
   agents: '{count} 个代理节点',
@@ -110,4 +107,4 @@ export default {
   'tasks.stillRunning': '{count} 个任务仍在运行，但管理节点已与它们失联',
   'tasks.dead': '{count} 个任务已退出，管理节点还不知道',
   'fit.filtered': '放得下 {name}，但因先前被拒绝而暂不邀约',
-} satisfies Translation<typeof en>
+}

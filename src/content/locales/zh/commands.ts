@@ -1,6 +1,3 @@
-import type en from '../en/commands.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'command.play': '播放或暂停',
   'command.step': '前进一步',
@@ -89,4 +86,4 @@ export default {
   'command.lane': '显示或隐藏一条泳道',
   'command.solo': '只显示一条泳道，或显示全部',
   'command.goLane': '转到一条泳道的最新事件',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/compare.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   title: '比较两个分支',
   left: 'A',
@@ -67,4 +64,4 @@ export default {
   detailsOf: '显示哪个分支的详情',
   differing: '内容不同之处',
   field: '字段',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/concept.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'concept.title': '概念图：应用层、服务层、核心层',
   'concept.boxes': '参与者',
@@ -30,4 +27,4 @@ export default {
   'concept.scheduler': '调度器',
   'concept.close': '关闭概念图',
   'concept.waiting': '{count} 条待发',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/decide.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   title: '这回你说了算',
   'scheduler.title': '你来当调度器。',
@@ -82,4 +79,4 @@ export default {
   loading: '邀约正在路上…',
   failed: '这次运行里没有这份邀约了。实验台就在这一页后面。',
   hour: '1 小时',
-} satisfies Translation<typeof en>
+}

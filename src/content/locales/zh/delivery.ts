@@ -1,6 +1,3 @@
-import type en from '../en/delivery.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   title: '修改送达时间',
   message: '{name}，在 {s} 秒发出。',
@@ -18,4 +15,4 @@ export default {
   late: '+{span}',
   soon: '−{span}',
   branch: '{name} 在 {s} 秒送达',
-} satisfies Translation<typeof en>
+}

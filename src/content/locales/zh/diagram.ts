@@ -1,6 +1,3 @@
-import type en from '../en/diagram.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'lane.client': '你',
   'lane.scheduler': '调度器',
@@ -124,4 +121,4 @@ export default {
   'laneMenu.machine': '状态图',
   'name.you': '你',
   'name.yourClient': '你的客户端',
-} satisfies Translation<typeof en>
+}

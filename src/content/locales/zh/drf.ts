@@ -1,6 +1,3 @@
-import type en from '../en/drf.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   percent: '{n}%',
   'name.cpus': 'CPU',
@@ -80,4 +77,4 @@ export default {
   'set.others': '其他配额…',
   'set.tasks': '它的任务',
   'set.replays': '修改后会从头重新模拟。',
-} satisfies Translation<typeof en>
+}

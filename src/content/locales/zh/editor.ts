@@ -1,6 +1,3 @@
-import type en from '../en/editor.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   keys: '按 Ctrl+空格补全，按 Tab 离开编辑框。',
   discard: '恢复到正在运行的场景',
@@ -60,4 +57,4 @@ export default {
   'editor.addAgent': '添加代理节点',
   'editor.addFramework': '添加框架',
   'editor.remove': '移除 {name}',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/errors.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'error.didYouMean': '{error}；你是不是想写“{near}”？',
   'error.inResource': '{name}：{error}',
@@ -170,4 +167,4 @@ export default {
   'error.json.colon': '冒号',
   'error.json.objectEnd': '逗号或“}”',
   'error.json.listEnd': '逗号或“]”',
-} satisfies Translation<typeof en>
+}

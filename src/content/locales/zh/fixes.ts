@@ -1,6 +1,3 @@
-import type en from '../en/fixes.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   runs: '第 {at} 秒运行',
   wouldHaveRun: '本可在第 {at} 秒运行',
@@ -87,4 +84,4 @@ export default {
   'fix.rootVolume': '把 {app} 的卷放到根磁盘上',
   'fix.force': '强制执行被拒绝的更改',
   'fix.cancelUpgrade': '取消 {app} 的升级',
-} satisfies Translation<typeof en>
+}

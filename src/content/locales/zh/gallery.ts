@@ -1,6 +1,3 @@
-import type en from '../en/gallery.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'gallery.title': '挑战',
   'gallery.note': '这些都是 Mesos 和 Marathon 的真实事故。规则允许的都可以改，结果由模拟器判定。',
@@ -12,4 +9,4 @@ export default {
   'gallery.solved': '已解决',
   'gallery.report': '原始报告（可能透露原因）',
   'gallery.source': '来源',
-} satisfies Translation<typeof en>
+}

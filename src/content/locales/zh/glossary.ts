@@ -1,6 +1,3 @@
-import type en from '../en/glossary.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'term.accept': '接受邀约',
   'meaning.accept': '把一份或多份邀约中的资源用于操作',
@@ -109,4 +106,4 @@ export default {
   'pattern.backoff': '退避',
   'pattern.quota': '配额',
   'pattern.reservation': '预留',
-} satisfies Translation<typeof en>
+}

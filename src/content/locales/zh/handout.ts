@@ -1,6 +1,3 @@
-import type en from '../en/handout.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   title: '讲义',
   print: '打印',
@@ -24,4 +21,4 @@ export default {
   none: '这里无法画出本课的运行。',
   drawingOf: '正在绘制第 {n} 张图，共 {of} 张…',
   moment: '{s} 秒，事件 {event}',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/help.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'help.shortcuts': '单键快捷键',
   'help.shortcutsNote': '关闭后，只有空格、方向键、Home、End、Esc 以及带 Ctrl 或 ⌘ 的按键有效。',
@@ -21,4 +18,4 @@ export default {
   'help.aboutText':
     '你看到的一切都由场景和种子在本机算出，不会发送到任何地方。同一个链接在任何机器上显示同一时刻。Mesoscope 与 Apache 软件基金会及 D2iQ 没有隶属关系。',
   'help.lane': '{name}：{n}',
-} satisfies Translation<typeof en>
+}

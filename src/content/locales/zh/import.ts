@@ -1,6 +1,3 @@
-import type en from '../en/import.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'note.taskTooLarge': '{count} 个任务所需超过其代理节点所有，已略去：{names}',
   'note.taskUnreadable': '{count} 个任务的 ID 或状态无法模拟，已略去：{names}',
@@ -100,4 +97,4 @@ export default {
   'mend.clean': '去掉注释和多余的逗号',
   'mend.fill': '填入',
   'mend.settings': '更改此 Marathon 的设置',
-} satisfies Translation<typeof en>
+}

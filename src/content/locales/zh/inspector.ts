@@ -1,6 +1,3 @@
-import type en from '../en/inspector.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'inspector.empty': '还没有消息。开始播放，或选择一条消息，查看它的内容和原因。',
   'inspector.unselect': '取消选择',
@@ -19,4 +16,4 @@ export default {
   'receipt.title': '源码出处',
   'receipt.exact': '与源码一致',
   'receipt.simplified': '有简化',
-} satisfies Translation<typeof en>
+}

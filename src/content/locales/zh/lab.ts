@@ -1,6 +1,3 @@
-import type en from '../en/lab.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   view: '视图',
   panels: '面板',
@@ -9,4 +6,4 @@ export default {
   close: '关闭：{name}',
   break: '制造故障',
   diagram: '时序图',
-} satisfies Translation<typeof en>
+}

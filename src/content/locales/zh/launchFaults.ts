@@ -1,6 +1,3 @@
-import type en from '../en/launchFaults.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   ofApp: '某个应用',
   onAgent: '某个代理节点',
@@ -14,4 +11,4 @@ export default {
   alreadyFails: '这一步已经会失败',
   noImage: '该应用没有镜像',
   noUris: '该应用不下载文件',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/lessonEditor.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   name: '课程编辑器',
   'tab.lesson': '课程',
@@ -152,4 +149,4 @@ export default {
   'own.delete': '删除',
   'own.deleted': '已删除：{title}。',
   'own.restore': '撤销',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/lessons.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   done: '已完成。',
   held: '完成这一步之前，运行会暂停在这里。',
@@ -50,4 +47,4 @@ export default {
   'learn.slave': '代理节点过去称为“slave”。这个词只保留在协议的消息名称中。',
   menu: '本课菜单',
   handout: '讲义',
-} satisfies Translation<typeof en>
+}

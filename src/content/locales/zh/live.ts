@@ -1,6 +1,3 @@
-import type en from '../en/live.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'live.title': '实时集群',
   'live.follows': '实时',
@@ -9,4 +6,4 @@ export default {
   'live.full': '本次会话已满，无法再接受更改。发送 POST /live/reset 可开始新的会话。',
   'live.nobody': '尚未收到请求',
   'live.talk': '{who}：{what}',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/loadErrors.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   fresh: '有新版本：请重新加载。当前时刻会保留。',
   away: '没有网络，页面的这一部分尚未加载。网络恢复后请重新加载：当前时刻会保留。',
@@ -8,4 +5,4 @@ export default {
   slow: '页面加载时间过长。请重新加载，或继续等待。',
   old: '此浏览器版本过低，页面的部分功能无法使用。请使用 Chrome 或 Edge 114、Firefox 125、Safari 17 或更新版本。',
   reload: '重新加载',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/machine.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'machine.choose': '状态机',
   'machine.gone': '此刻它没有状态。',
@@ -42,4 +39,4 @@ export default {
   'machine.copied': '已复制，可传给 createMachine()。守卫和动作只含名称。',
   'machine.notCopied': '浏览器不允许复制。',
   'machine.count': '{count} 个状态',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/markers.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'marker.title': '标记',
   'marker.none': '还没有标记。按 m 键或用按钮在当前位置设置一个。',
@@ -8,4 +5,4 @@ export default {
   'marker.go': '跳转到 {name}，{s} 秒',
   'marker.remove': '移除 {name}',
   'marker.add': '在 {s} 秒处设置标记',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/notices.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'notice.title': '通知',
   'notice.dismiss': '关闭',
@@ -64,4 +61,4 @@ export default {
   'notice.live.refused': '集群拒绝了此操作：{message}',
   'notice.actionImpossible': '“{action}”没有生效：{why}。',
   'notice.actionRefused': '“{action}”被拒绝，状态码 {status}：{why}。',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/operate.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   title: '其他操作',
   what: '操作',
@@ -51,4 +48,4 @@ export default {
   invalid: '请检查“{field}”：{why}。',
   notNow: '{name}（现在不可用）',
   'key.step': '失败的步骤',
-} satisfies Translation<typeof en>
+}

@@ -1,8 +1,5 @@
-import type en from '../en/palette.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'palette.title': '命令',
   'palette.label': '查找命令',
   'palette.none': '没有匹配的命令。',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/presentation.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   name: '演示',
   notes: '备注',
@@ -15,4 +12,4 @@ export default {
   last: '这是最后一部分。',
   elapsed: '已用时间',
   clock: '当前时间',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/refusals.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'refusal.noLaunchFault': '那里没有正在生效的启动故障',
   'refusal.unknownAgent': '管理节点不认识代理节点 {agent}',
@@ -62,4 +59,4 @@ export default {
   'refusal.notRunning': '{id} 没有运行',
   'refusal.unsupported': '这个集群中没有组件能执行 {action}',
   'refusal.verbatim': '{message}',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/runs.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'runs.none': '还没有保存任何运行。一旦你做了改动、标记了时刻或打开了自己的场景，运行就会出现在这里。',
   'runs.note': '这些运行保存在此浏览器中，包括各自的分支、标记和草稿。',
@@ -8,4 +5,4 @@ export default {
   'runs.markers': '{count} 个标记',
   'runs.open': '当前打开',
   'runs.delete': '删除 {name}',
-} satisfies Translation<typeof en>
+}

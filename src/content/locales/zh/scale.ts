@@ -1,6 +1,3 @@
-import type en from '../en/scale.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'scale.title': '扩缩应用',
   'scale.app': '应用',
@@ -8,4 +5,4 @@ export default {
   'scale.force': '即使正在部署也执行（force）',
   'scale.do': '扩缩',
   'scale.none': '此刻没有应用。请先提交一个。',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/search.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'search.found': '第 {n} 条，共 {count} 条',
   'search.soFar': '目前找到 {count} 条',
@@ -15,4 +12,4 @@ export default {
   'search.unanswered': '当前尚未答复的邀约',
   'search.lostAck': '丢失的确认',
   'search.kind': '消息类型',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/sentences.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'record.exited': '连接断开',
   'seenBy.executor': '执行器',
@@ -102,4 +99,4 @@ export default {
   'kind.decline': '拒绝',
   'kind.status': '状态',
   'kind.fault': '故障、丢失',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/settings.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'settings.title': '设置',
   'settings.language': '语言',
@@ -24,4 +21,4 @@ export default {
   'settings.scale.gaps': '压缩空白',
   'settings.scale.true': '真实时间',
   'settings.scale.order': '事件顺序',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/share.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   long: '这个 Mermaid 文件有 {length} 个字符。Mermaid 默认最多绘制 {most} 个，除非显示它的页面调高 maxTextSize。降低深度可以缩短文件。',
   copyWindows: '复制（Windows 命令提示符）',
@@ -32,4 +29,4 @@ export default {
   'share.curl': '用 curl 命令提交应用',
   'share.curlApp': '应用',
   'share.copyCurl': '复制命令',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/shell.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'apps.why': '为什么？',
   'apps.whyOf': '{name} 为什么在等待？',
@@ -77,4 +74,4 @@ export default {
   'branch.save': '保存',
   'top.logs': '日志',
   'scenario.file': '打开文件：场景、应用或集群…',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/signs.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   gap: '空闲 {span}，已略去',
   offer: '邀约：{agent}的空闲资源为 {framework} 保留，直到它答复',
@@ -36,4 +33,4 @@ export default {
   'legend.activation': '泳道的加粗部分：组件正在处理消息',
   'legend.absent': '点状泳道：该组件没有运行',
   hold: '按住 ? 标出屏幕上每个符号的名称；指向或触摸一个符号可以了解更多。',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/simplifications.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   noEventBuffer: '客户端读取从不迟缓，因此不会丢弃事件',
   takesTime: '此处的实际工作，以一段固定或随机抽取的时间代替',
@@ -43,4 +40,4 @@ export default {
   pollDelay: '以间隔内的一次随机抽取代替轮询',
   nestedContainer: '嵌套容器也是一次 fork，中间不经过代理节点',
   commandEnd: '命令以消息告知其结束；对 SIGKILL 直接作答，而不查看 /proc；设计中进程会告知退出码',
-} satisfies Translation<typeof en>
+}

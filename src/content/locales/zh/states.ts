@@ -1,6 +1,3 @@
-import type en from '../en/states.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'condition.Scheduled': '已计划',
   'condition.Provisioned': '已分配',
@@ -179,4 +176,4 @@ export default {
   'task.TASK_GONE_BY_OPERATOR': '已由管理员标记离开',
   'task.TASK_UNKNOWN': '未知',
   'state.down': '已宕机',
-} satisfies Translation<typeof en>
+}

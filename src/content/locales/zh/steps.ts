@@ -1,6 +1,3 @@
-import type en from '../en/steps.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'step.0.headline': '空闲的集群。',
   'step.1.headline': '你找到调度器。',
@@ -37,4 +34,4 @@ export default {
   'step.12.headline': '调度器通知你。',
   'step.12.text':
     '客户端通过调度器看到进程状态：界面刷新、轮询或事件推送均可。因此界面上的“运行中”是一连串上报的终点，比事实稍晚一点。',
-} satisfies Translation<typeof en>
+}

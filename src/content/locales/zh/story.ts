@@ -1,6 +1,3 @@
-import type en from '../en/story.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   simulated: '一个模拟的 DC/OS 集群：Mesos 和 Marathon。',
   question: '你想跑一个程序。\n在哪台机器上跑，\n谁说了算？',
@@ -107,4 +104,4 @@ export default {
   step: '第 {n} 步，共 {count} 步',
   from: '{from}到{to}：',
   'cpus.are': '{count} 个 CPU',
-} satisfies Translation<typeof en>
+}

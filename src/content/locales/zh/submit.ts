@@ -1,6 +1,3 @@
-import type en from '../en/submit.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   id: '使用小写字母、数字、- 和 .，各段以 / 连接，例如 /prod/web。',
   number: '输入不小于 0 的数字，例如 0.5。',
@@ -81,4 +78,4 @@ export default {
   'submit.example': '使用示例',
   'submit.doPod': '提交 pod',
   'submit.podInJson': '这是一个 pod：几个容器在同一个代理节点上一起启动。请用 JSON 编辑。',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/sweep.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   title: '按条件查找运行…',
   what: '条件',
@@ -77,4 +74,4 @@ export default {
   'error.knob': '这个场景没有参数“{about}”',
   'error.range': '“{about}”需要整数，先小后大，且不能过大',
   'error.seeds': '种子：两个整数，先小后大，最多 {most} 次运行。',
-} satisfies Translation<typeof en>
+}

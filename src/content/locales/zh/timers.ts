@@ -1,6 +1,3 @@
-import type en from '../en/timers.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'timer.ackWait': '等待确认',
   'timer.agentPingTimeout': '代理节点心跳超时',
@@ -54,4 +51,4 @@ export default {
   'timer.subscribeBackoff': '订阅退避',
   'timer.subscribeRetry': '重试订阅',
   'timer.zkSessionTimeout': 'ZooKeeper 会话期限',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/transcript.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'transcript.title': '记录',
   'transcript.event': '事件',
@@ -17,4 +14,4 @@ export default {
   'transcript.copy.text': '复制为文本',
   'transcript.copy.mermaid': '复制为 Mermaid',
   'transcript.copied': '已复制',
-} satisfies Translation<typeof en>
+}

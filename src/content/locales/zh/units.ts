@@ -1,6 +1,3 @@
-import type en from '../en/units.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'unit.ms': '{n} 毫秒',
   'unit.s': '{n} 秒',
@@ -13,4 +10,4 @@ export default {
   'unit.gb': '{n} GB',
   'unit.disk': '{size} 磁盘',
   'unit.part': '{part} / {total}',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/until.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'until.what': '运行直到',
   'until.running': '有任务运行',
@@ -23,4 +20,4 @@ export default {
   'until.stopped': '已在 {s} 秒处停止。',
   'until.further': '继续查找',
   'until.kind': '消息类型',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/warnings.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'warning.notSimulated': '此键可以写，但在模拟中没有作用',
   'warning.needs': '缺少 {key} 时没有作用',
@@ -22,4 +19,4 @@ export default {
   'warning.requestRefused': '{at} 秒时的 {action} 被拒绝，状态码 {status}',
   'warning.meant': '{text}；是想写 "{meant}" 吗？',
   count: '{count} 条警告：',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/why.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'why.NotDeployed': '它不存在：尚未启动，或已被删除。',
   'why.NotDeployed.deleted': '它已被删除。',
@@ -199,4 +196,4 @@ export default {
   'why.check': '检查',
   'why.looked': '已检查的邀约',
   'why.refused': '拒绝',
-} satisfies Translation<typeof en>
+}

@@ -1,6 +1,3 @@
-import type en from '../en/work.ts'
-import type { Translation } from '../words.ts'
-
 export default {
   'title.job': '提交作业',
   'title.process': '提交进程',
@@ -21,4 +18,4 @@ export default {
   'error.mem': '内存须为不小于 32 MB 的整数。',
   'error.count': '数量须为 1 到 1,000 之间的整数。',
   'error.seconds': '运行时长须为大于 0 的秒数，或留空。',
-} satisfies Translation<typeof en>
+}
