@@ -2,7 +2,6 @@
 import { type ActionRefusal, refusalAt } from '#model/errors/refusal.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { actionIndex } from './trace/actionIndex.ts'
 
 export interface Refusal {
   /** HTTP status of the response; null if the action was not possible. */
@@ -41,11 +40,11 @@ function errorResponse(trace: TraceStore, action: number): Refusal | null {
 
 /** The refusal of the last action of a kind at a time; null if it was carried out, or is not in the trace. */
 export function refusalOfAction(trace: TraceStore, name: string, atMs: number): Refusal | null {
-  const index = actionIndex(trace)
-  const ordinal = index
-    .until(trace.ordinalAt(atMs), 20)
-    .find((i) => trace.at[i] === atMs && index.actionAt(i).do === name)
-  if (ordinal === undefined) return null
+  let ordinal = trace.ordinalAt(atMs)
+  const isAction = (): boolean =>
+    trace.typeOf(ordinal) === 'action' && trace.text(trace.name[ordinal] as number) === name
+  while (trace.at[ordinal] === atMs && !isAction()) ordinal -= 1
+  if (trace.at[ordinal] !== atMs) return null
   const impossible = refusalAt(trace, ordinal)
   return impossible === null ? errorResponse(trace, ordinal) : { status: null, reasons: [impossible] }
 }

@@ -3,10 +3,11 @@ import { resourcesOf, subtractResources } from '#model/resources.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'
 import { type AgentPoint, agentSeries } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
+import { historyOf } from '../history/history.ts'
+import { stepAt } from '../history/steps.ts'
+import type { Component, ComponentState } from '../history/types.ts'
 import { perTrace } from '../trace/perTrace.ts'
-import { linkIndex } from '../why/links.ts'
-import { maintenanceOf } from '../why/maintenance.ts'
-import { bookedAs, stateOf } from '../why/moment.ts'
+import { bookedAs } from '../why/moment.ts'
 import { perMoment, type TraceMoment } from '../trace/moment.ts'
 import { agentsOf } from '../why/rooms.ts'
 import { type Amounts, amountsOf, NO_AMOUNTS, parseAmounts, subtractAmounts, sumAmounts } from './amounts.ts'
@@ -63,25 +64,23 @@ function usageOf(point: AgentPoint): Usage {
   return { total, used, unused, usedBy, offeredTo: partsOf(point.offered), reservedFor: unusedReservations(point) }
 }
 
-/** The master's states of an agent that is not active. */
-const STATUS_BY_STATE: readonly (readonly [RegExp, AgentStatus])[] = [
-  [/deactivated$/, 'deactivated'],
-  [/draining$/, 'draining'],
-  [/drained$/, 'drained'],
-  [/(?:[uU]nreachable|disconnected)$/, 'unreachable'],
+/** The first of these that holds gives the status. */
+const STATUS_BY_STATE: readonly (readonly [ComponentState, AgentStatus])[] = [
+  ['maintenance', 'maintenance'],
+  ['removed', 'gone'],
+  ['down', 'down'],
+  ['cutOff', 'cutOff'],
+  ['deactivated', 'deactivated'],
+  ['draining', 'draining'],
+  ['unreachable', 'unreachable'],
+  ['disconnected', 'unreachable'],
 ]
-const MASTER = ['master']
 
-function statusOf(moment: TraceMoment, id: string, isActive: boolean): AgentStatus {
-  const isDown = stateOf(moment, id).state === ''
-  const isCut = linkIndex(moment.trace).cutAt([id], MASTER, moment.ordinal) !== null
-  if (isActive && !isDown && !isCut) return 'active'
-  if (maintenanceOf(moment, id).isDown) return 'maintenance'
-  const booked = bookedAs(moment, 'agent', id).state ?? ''
-  if (/^(?:markingGone|gone|removing|removed)/.test(booked)) return 'gone'
-  if (isDown) return 'down'
-  if (isCut) return 'cutOff'
-  return STATUS_BY_STATE.find(([pattern]) => pattern.test(booked))?.[1] ?? 'joining'
+/** Undefined for an agent without trouble. */
+function troubleOf(moment: TraceMoment, { id, steps }: Component): AgentStatus | undefined {
+  const states = stepAt(steps, moment.ordinal)?.states
+  const status = STATUS_BY_STATE.find(([state]) => states?.includes(state))?.[1]
+  return status === 'draining' && bookedAs(moment, 'agent', id).state?.endsWith('drained') ? 'drained' : status
 }
 
 interface Known {
@@ -103,13 +102,15 @@ function unregistered({ id, resources }: AgentSpec): AgentView {
 export const agentViews = perMoment((moment): readonly AgentView[] => {
   const { trace, ordinal } = moment
   const { byId } = knownAgents(trace)
+  const history = historyOf(moment)
   return agentsOf(moment).map((spec) => {
     const { id } = spec
     let known = byId.get(id)
     if (!known) byId.set(id, (known = { series: undefined, point: -1, view: unregistered(spec) }))
     const series = (known.series ??= trace.series.get(agentSeries(id)))
     const k = series ? trace.pointAt(series, ordinal) : -1
-    const status = statusOf(moment, id, series?.values[k] === 1)
+    const component = history.component(id)
+    const status = (component && troubleOf(moment, component)) ?? (series?.values[k] === 1 ? 'active' : 'joining')
     if (k !== known.point) {
       const usage = series && k >= 0 ? usageOf(trace.pointBody(series, k) as AgentPoint) : unregistered(spec)
       known.view = { ...usage, id, status }

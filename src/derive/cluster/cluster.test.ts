@@ -37,6 +37,21 @@ function run(document) {
 
 const allTasks = (moment) => agentViews(moment).flatMap((agent) => tasksOn(moment, agent))
 
+it('shows an agent as unreachable once a restarted master has marked it so', () => {
+  const at = run({
+    ...CLUSTER,
+    untilMs: 700_000,
+    actions: [
+      submit(2000, web),
+      { atMs: 10_000, do: 'crashMaster' },
+      { atMs: 11_000, do: 'cutLink', between: ['master', 'agent-1'] },
+      { atMs: 12_000, do: 'restartMaster' },
+      { atMs: 650_000, do: 'healLink', between: ['master', 'agent-1'] },
+    ],
+  })
+  expect(agentViews(at(650_000)).map(({ status }) => status)).toEqual(['unreachable', 'active', 'active'])
+})
+
 describe('the cluster with three apps', () => {
   const at = run({
     ...CLUSTER,

@@ -1,18 +1,16 @@
 /** The life of one task up to a moment: its states, and where the time of its launch went. */
-import { firstNot } from '#base/search.ts'
 import { isTerminal } from '#model/taskState.ts'
+import { appHead } from '#model/trace/appPoints.ts'
 import type { SeenBy } from '#model/trace/records.ts'
 import { appSeries } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
-import { stepAt, stepsUntil, tasksUntil } from '../history/steps.ts'
+import { ownerOf, stepAt, stepsUntil, taskAt, tasksUntil } from '../history/steps.ts'
 import type { Counts, Task } from '../history/types.ts'
 import type { Owner } from '../trace/owners.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { checkWait } from './checks.ts'
-import { masterView, ownerOfTask, type TaskEntry, taskIndex } from './taskIndex.ts'
-import { awaitedTask, launchMachines } from './tasks.ts'
-import { appHead } from '#model/trace/appPoints.ts'
+import { awaitedTask, launchMachines, masterView } from './tasks.ts'
 
 export type PhaseKind =
   | 'backoff'
@@ -58,20 +56,15 @@ const MAX_HISTORY = 200
 const MAX_WAITS = 4
 const MIN_PHASE_MS = 100
 
-/** Records of the task's latest launch: a framework may use an id again. */
-function sightingsOf({ trace, ordinal }: TraceMoment, { records }: TaskEntry): Sighting[] {
-  const all = records
+function sightingsOf({ trace, ordinal }: TraceMoment, { records }: Task): Sighting[] {
+  return records
     .filter((i) => i <= ordinal)
-    .slice(-MAX_HISTORY)
     .map((i) => ({
       ordinal: i,
       at: trace.at[i] as number,
       state: trace.text(trace.name[i] as number),
       seenBy: trace.seenBy(i),
     }))
-  const isLaunch = (one: Sighting, k: number): boolean =>
-    one.seenBy === 'master' && one.state === 'TASK_STAGING' && (k === 0 || isTerminal(all[k - 1]?.state ?? ''))
-  return all.slice(Math.max(0, all.findLastIndex(isLaunch)))
 }
 
 /** When the instance of a task last lacked one: the end of its previous task. */
@@ -95,12 +88,11 @@ function queuedSince({ trace }: TraceMoment, { framework, app }: Owner, ordinal:
 }
 
 /** Since when the scheduler wanted to launch the task; null if it does not tell. */
-function wantedSince(moment: TraceMoment, { framework, id }: TaskEntry, owner: Owner, launched: number): number | null {
+function wantedSince(moment: TraceMoment, task: Task, owner: Owner, launched: number): number | null {
   const { trace } = moment
-  const task = historyOf(moment).task(id, framework)
-  if (!task || task.workload.kind === 'tasks') return null
+  if (task.workload.kind === 'tasks') return null
   if (task.workload.kind === 'job') return dueSince(task, launched)
-  const states = stateIndex(trace).history(`${framework}/instance:${task.instance}`, launched, MAX_HISTORY)
+  const states = stateIndex(trace).history(`${owner.framework}/instance:${task.instance}`, launched, MAX_HISTORY)
   const scheduled = states.find(({ state }) => state === 'Scheduled')
   const since = scheduled ? (trace.at[scheduled.ordinal] as number) : queuedSince(moment, owner, launched)
   return since === null ? null : Math.max(since, previousEnd(task, launched))
@@ -144,13 +136,13 @@ function startsOnAgent(moment: TraceMoment, machine: string, launched: number): 
     .toReversed()
 }
 
-function launchOf(moment: TraceMoment, entry: TaskEntry): Launch | null {
-  const seen = masterView(moment.trace, entry, moment.ordinal)
+function launchOf(moment: TraceMoment, entry: Task): Launch | null {
+  const seen = masterView(moment, entry)
   const sightings = sightingsOf(moment, entry)
   const [first] = sightings
   if (!seen || !first) return null
-  const { agent, reason } = seen.point
-  const own = { id: entry.id, owner: ownerOfTask(moment.scenario, entry) }
+  const { agent, reason } = seen
+  const own = { id: entry.id, owner: ownerOf(entry.workload) }
   const task = { ...own, awaited: awaitedTask(moment, agent, own) }
   const byMaster = sightings.filter(({ seenBy }) => seenBy === 'master').map(({ state }) => state)
   const states = byMaster.filter((state, k) => state !== byMaster[k - 1])
@@ -183,20 +175,16 @@ function launchOf(moment: TraceMoment, entry: TaskEntry): Launch | null {
   return { ...task, agent, states, reason, phases, progress }
 }
 
-export function launchOfTask(moment: TraceMoment, framework: string, task: string): Launch | null {
-  const entry = taskIndex(moment.trace).find(framework, task)
-  return entry ? launchOf(moment, entry) : null
+export function launchOfTask(moment: TraceMoment, framework: string, id: string): Launch | null {
+  const task = taskAt(historyOf(moment), framework, id, moment.ordinal)
+  return task ? launchOf(moment, task) : null
 }
 
 /** The newest launch of an owner that satisfies `matches`; of a pod, that of its slowest container. */
 export function newestLaunch(moment: TraceMoment, matches: (owner: Owner) => boolean): Launch | null {
-  const { all } = taskIndex(moment.trace)
-  const begun = firstNot(0, all.length, (k) => (all[k]?.records[0] as number) <= moment.ordinal)
-  for (let k = begun - 1; k >= 0; k -= 1) {
-    const entry = all[k] as TaskEntry
-    if (!matches(ownerOfTask(moment.scenario, entry))) continue
-    const launch = launchOf(moment, entry)
-    return launch && launch.awaited !== entry.id ? launchOfTask(moment, entry.framework, launch.awaited) : launch
-  }
-  return null
+  const task = tasksUntil(historyOf(moment), moment.ordinal).findLast(
+    (one) => matches(ownerOf(one.workload)) && masterView(moment, one),
+  )
+  const launch = task ? launchOf(moment, task) : null
+  return launch && launch.awaited !== launch.id ? launchOfTask(moment, launch.owner.framework, launch.awaited) : launch
 }

@@ -1,8 +1,12 @@
 /** The tasks on an agent at a moment, and what the agent is doing for them. */
+import { parsePodTaskId, podExecutorId } from '#model/marathon/ids.ts'
+import { type TaskPoint, taskSeries } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
-import { stepAt } from '../history/steps.ts'
+import { ownerOf, stepAt, taskAt } from '../history/steps.ts'
 import type { Task, TaskFact } from '../history/types.ts'
 import type { Owner } from '../trace/owners.ts'
+import { registrationAt } from '../why/registrations.ts'
+import { taskPoint } from '../trace/seriesIndex.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import { stateOf } from '../why/moment.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -10,8 +14,6 @@ import type { AgentView } from './agents.ts'
 import { type Amounts, parseAmounts } from './amounts.ts'
 import { type NestedDownload, slowestContainer } from '../why/nested.ts'
 import { appPointOf } from './apps.ts'
-import { masterView, ownerOfTask, taskIndex } from './taskIndex.ts'
-import { parsePodTaskId, podExecutorId } from '#model/marathon/ids.ts'
 
 export interface TaskView {
   readonly id: string
@@ -21,23 +23,27 @@ export interface TaskView {
   readonly amounts: Amounts
 }
 
-function stepOf(moment: TraceMoment, id: string, framework: string) {
-  const task = historyOf(moment).task(id, framework)
-  return { task, step: task && stepAt(task.steps, moment.ordinal) }
+/** The master's record of a task at a record; undefined if it has had none. */
+export function masterView({ trace, ordinal }: TraceMoment, { id, workload, records }: Task): TaskPoint | undefined {
+  const last = records.findLast((i) => i <= ordinal && trace.seenBy(i) === 'master')
+  if (last === undefined) return undefined
+  const key = registrationAt(trace, 'framework', workload.framework, last)?.key ?? workload.framework
+  const series = trace.series.get(taskSeries(key, id))
+  return series && taskPoint(trace, series, trace.pointAt(series, last))
 }
 
 /** In order of launch. Includes tasks that the master has lost, as long as their processes run. */
 export function tasksOn(moment: TraceMoment, { id: agent, status }: AgentView): readonly TaskView[] {
-  const { trace, scenario, ordinal } = moment
-  const tasks: TaskView[] = []
-  for (const entry of taskIndex(trace).byAgent.get(agent) ?? []) {
-    const seen = masterView(trace, entry, ordinal)
-    if (seen?.point.agent !== agent) continue
-    const { state, resources } = seen.point
-    if (seen.isLive || (status !== 'active' && stepOf(moment, entry.id, entry.framework).step?.fact === 'stillRunning'))
-      tasks.push({ id: entry.id, owner: ownerOfTask(scenario, entry), state, amounts: parseAmounts(resources) })
-  }
-  return tasks
+  return historyOf(moment)
+    .tasksOn(agent)
+    .flatMap((task) => {
+      const { state = 'ended', fact } = stepAt(task.steps, moment.ordinal) ?? {}
+      const isThere = (state !== 'ended' && state !== 'unreachable') || (status !== 'active' && fact === 'stillRunning')
+      const seen = isThere && masterView(moment, task)
+      return seen
+        ? { id: task.id, owner: ownerOf(task.workload), state: seen.state, amounts: parseAmounts(seen.resources) }
+        : []
+    })
 }
 
 export interface TaskMarks {
@@ -59,7 +65,8 @@ function versionOf({ workload, version }: Task, ordinal: number): TaskMarks['ver
 
 /** What is known about a task beyond the master's state. */
 export function marksOf(moment: TraceMoment, { id, owner }: Pick<TaskView, 'id' | 'owner'>): TaskMarks {
-  const { task, step } = stepOf(moment, id, owner.framework)
+  const task = taskAt(historyOf(moment), owner.framework, id, moment.ordinal)
+  const step = task && stepAt(task.steps, moment.ordinal)
   // Only the scheduler knows which check is open, and whether there is one.
   const { lacks, healthy } = appPointOf(moment, owner)?.tasks.find((one) => one.id === id) ?? {}
   const healths = {

@@ -4,13 +4,12 @@ import type { Series } from '#model/trace/store.ts'
 import type { Owner } from '../trace/owners.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
 import { type Demand, demandOfApp, demandOfTask } from '../why/demand.ts'
-import { tasksOf } from '../why/instances.ts'
+import { stepOfTask, tasksOf } from '../why/instances.ts'
 import { hasStarted } from '../why/moment.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { demandOfProcess } from '../why/processDemand.ts'
 import { type Amounts, mapAmounts } from './amounts.ts'
 import { appPointOf } from './apps.ts'
-import { masterView, taskIndex } from './taskIndex.ts'
 import { appHead } from '#model/trace/appPoints.ts'
 
 export interface Waiting {
@@ -45,11 +44,9 @@ function waitingOfApp(moment: TraceMoment, owner: Owner): Waiting[] {
   const point = appPointOf(moment, owner)
   const demand = point?.app ? demandOfApp(point.app, null) : demandOfProcess(moment, owner.framework, owner.app ?? '')
   if (!point || !demand) return []
-  const inTransit = point.tasks.filter(({ id, condition }) => {
-    if (condition !== 'Provisioned') return false
-    const entry = taskIndex(moment.trace).find(owner.framework, id)
-    return !entry || !masterView(moment.trace, entry, moment.ordinal)
-  })
+  const inTransit = point.tasks.filter(
+    ({ id, condition }) => condition === 'Provisioned' && !stepOfTask(moment, owner.framework, id),
+  )
   const count = (point.unmatched ?? point.queued) + inTransit.length
   return count > 0 ? [{ owner, count, need: needOf(demand) }] : []
 }

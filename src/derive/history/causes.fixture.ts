@@ -1,7 +1,8 @@
 /** Compares the cause of a wait, and its facts, with the simulator's own state. */
 import type { Why, WhyFacts } from '#model/questions.ts'
-import { scalarMilli, toMilli } from '#model/resources.ts'
+import { resourcesOf, scalarMilli, toMilli } from '#model/resources.ts'
 import { shortResource } from '#model/shortages.ts'
+import { type AgentBooks, executorsOf } from '#sim/components/agent/books.ts'
 import type { MarathonBooks } from '#sim/components/marathon/books.ts'
 import type { RunSpec } from '#sim/components/marathon/store.ts'
 import type { AgentRecord, MasterBooks } from '#sim/components/master/books.ts'
@@ -28,6 +29,19 @@ function usableAgents(world: World): readonly AgentRecord[] {
 
 function freeOn({ total, used }: AgentRecord, resource: string): number {
   return [...used.values()].reduce((free, part) => free - scalarMilli(part, resource), scalarMilli(total, resource))
+}
+
+/** For an agent that a restarted master does not know yet. */
+function freeByOwnBooks({ view }: World, agent: string, resource: string): number | null {
+  const books = view.booksOf(agent) as AgentBooks | null
+  if (!books) return null
+  const held = [...executorsOf(books)].flatMap(({ info, generated, queued, launched }) => [
+    ...(generated ? [] : [info]),
+    ...queued.values(),
+    ...launched.values(),
+  ])
+  const amountIn = ({ resources }: { resources: string }): number => scalarMilli(resourcesOf(resources), resource)
+  return held.reduce((free, one) => free - amountIn(one), amountIn(books.info))
 }
 
 function hasRoom(world: World, id = ''): boolean {
@@ -58,9 +72,12 @@ function isShort(world: World, why: Why, { agent = '', offered, near, oldOn }: W
   if (oldOn !== undefined && instancesOn(world, oldOn).length === 0) return false
   if (resource === undefined) return fitsNowhere(world)
   const named = masterOf(world).agentAt.get(agent)
-  if (!named || freeOn(named, resource) !== toMilli(Number(offered))) return false
+  const free = named ? freeOn(named, resource) : freeByOwnBooks(world, agent, resource)
+  // Nobody has books of an agent that has crashed before the master's restart.
+  if (free === null) return fitsNowhere(world)
+  if (free !== toMilli(Number(offered))) return false
   // Without `near`, the sentence says that no agent has more.
-  const isMost = usableAgents(world).every((one) => freeOn(one, resource) <= freeOn(named, resource))
+  const isMost = usableAgents(world).every((one) => freeOn(one, resource) <= free)
   return fitsNowhere(world) && (near !== undefined || isMost)
 }
 

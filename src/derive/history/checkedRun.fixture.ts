@@ -64,7 +64,7 @@ export function checkedRun(seed: number) {
   const found: string[] = []
   const events = 20 + (seed % 23)
   const momentAt = (at: number): TraceMoment => ({ trace, scenario, ordinal: trace.count - 1, at })
-  let untilMs = (seed * 137) % CHECK_MS
+  let untilMs = (seed * 137) % CHECK_MS || CHECK_MS
   while (run.halted === null && found.length === 0) {
     const before = run.events
     run.advance({ events, untilMs })

@@ -1,10 +1,8 @@
 /** Writes the trouble of the master, the agents and the schedulers: as it is, and as the master sees it. */
+import { pushTo } from '#base/collections.ts'
 import { baseComponentOf } from '#model/roles.ts'
-import type { ActionDone } from '../trace/actionIndex.ts'
 import type { Growing, Log } from './log.ts'
-import type { Component, ComponentState, ComponentStep } from './types.ts'
-import { linkIndex } from '../why/links.ts'
-import type { TraceStore } from '#model/trace/store.ts'
+import type { Component, ComponentState, ComponentStep, UserAction } from './types.ts'
 
 type View = Exclude<ComponentState, 'down' | 'cutOff' | 'maintenance'> | null
 
@@ -49,10 +47,8 @@ function endsOf({ id, kind }: Component): readonly string[] {
 export class ComponentWriter {
   private readonly log: Log
   private readonly books = new Map<string, ComponentBook>()
-  private readonly trace: TraceStore
 
-  constructor(log: Log, trace: TraceStore) {
-    this.trace = trace
+  constructor(log: Log) {
     this.log = log
   }
 
@@ -106,24 +102,37 @@ export class ComponentWriter {
   }
 
   /** Returns the components that the action has changed. `kindOf` is null for the end of a link that is none. */
-  act(action: ActionDone, kindOf: (id: string) => Component['kind'] | null): readonly Component[] {
+  act(step: UserAction, kindOf: (id: string) => Component['kind'] | null): readonly Component[] {
+    const { action } = step
+    this.addMaintenance(step)
     if (action.do === 'startMaintenance' || action.do === 'stopMaintenance') {
       const book = this.bookOf(action.agent, 'agent')
       book.isInMaintenance = action.do === 'startMaintenance'
       return this.settle(book) ? [book.component] : []
     }
     if (action.do !== 'cutLink' && action.do !== 'healLink' && action.do !== 'cutOneWay') return []
+    this.log.links.add(step)
     const [from, to] = action.do === 'cutOneWay' ? [action.from, action.to] : action.between
     const id = baseComponentOf(from === 'master' ? to : from)
     const kind = kindOf(id)
     if (kind === null || kind === 'master') return []
     const book = this.bookOf(id, kind)
-    book.cut = this.cutOf(book.component)
+    book.cut = this.log.links.directionAt(endsOf(book.component), step.ordinal)
     return this.settle(book) ? [book.component] : []
   }
 
-  private cutOf(component: Component): ComponentStep['cut'] {
-    return linkIndex(this.trace).directionAt(endsOf(component), this.log.ordinal)
+  private addMaintenance({ action, ordinal, atMs }: UserAction): void {
+    if (!('agent' in action) || typeof action.agent !== 'string') return
+    const { agent } = action
+    const before = this.log.maintenance.get(agent)?.at(-1) ?? { window: null, isDown: false }
+    const add = (change: Partial<typeof before>): void =>
+      pushTo(this.log.maintenance, agent, { ...before, ...change, ordinal, atMs })
+    if (action.do === 'scheduleMaintenance')
+      add({ window: [action.startMs, action.startMs + (action.durationMs ?? Infinity)] })
+    else if (action.do === 'startMaintenance') add({ isDown: true })
+    else if (action.do.endsWith('Maintenance')) add({ window: null })
+    // An agent on a machine in maintenance is shut down again.
+    else if (action.do === 'restartAgent' && before.window === null) add({ isDown: false })
   }
 
   private settle({ component, down, cut, view, isInMaintenance }: ComponentBook): boolean {

@@ -6,13 +6,12 @@ import type { CausePoint } from '#model/trace/causes.ts'
 import { RECORD } from '#model/trace/records.ts'
 import { causesSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import type { ActionDone } from '../trace/actionIndex.ts'
 import { perTrace } from '../trace/perTrace.ts'
 import { ComponentWriter } from './components.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import { Log } from './log.ts'
 import { TaskWriter } from './tasks.ts'
-import type { Component, History, Task, Workload } from './types.ts'
+import type { Component, History, Task, UserAction, Workload } from './types.ts'
 
 /** What the `state` records of a machine are about. */
 const SUBJECT = { unread: 0, other: 1, master: 2, agent: 3, scheduler: 4, agentView: 5, frameworkView: 6, process: 7 }
@@ -41,7 +40,7 @@ class HistoryReader extends Log implements History {
   constructor(trace: TraceStore) {
     super()
     this.trace = trace
-    this.componentWriter = new ComponentWriter(this, trace)
+    this.componentWriter = new ComponentWriter(this)
     this.taskWriter = new TaskWriter(this, this.componentWriter, (id) => this.frameworks.get(id) ?? 'external')
   }
 
@@ -51,6 +50,10 @@ class HistoryReader extends Log implements History {
 
   task(id: string, framework?: string): Task | undefined {
     return this.taskWriter.find(framework, ({ tasks }) => tasks.get(id)?.task)
+  }
+
+  tasksOn(agent: string): readonly Task[] {
+    return this.byAgent.get(agent) ?? []
   }
 
   component(id: string): Component | undefined {
@@ -85,21 +88,20 @@ class HistoryReader extends Log implements History {
       if (type[i] === RECORD.state) this.readState(i)
       else if (type[i] === RECORD.task) this.readTask(i)
       else if (type[i] === RECORD.action) this.readAction(i)
-      else if (type[i] === RECORD.allocation && this.trace.hasGrants(i))
-        this.allocations.push({ ordinal: i, atMs: this.trace.at[i] as number })
+      else if (type[i] === RECORD.allocation) this.allocations.push({ ordinal: i, atMs: this.trace.at[i] as number })
     }
     this.recordsRead = Math.max(this.recordsRead, end)
   }
 
   private readAction(i: number): void {
     this.moveTo(i)
-    const action = this.trace.body(i) as ActionDone
+    const action = this.trace.body(i) as UserAction['action']
     const step = { ordinal: i, atMs: this.atMs, action }
     this.actions.push(step)
     this.events.push({ kind: 'action', step })
     if (action.impossible !== undefined) return
     if (action.do === 'addAgent') this.agents.add(addedAgent(action).id)
-    for (const { id, kind } of this.componentWriter.act(action, (end) => this.kindOf(end)))
+    for (const { id, kind } of this.componentWriter.act(step, (end) => this.kindOf(end)))
       if (kind === 'agent') this.taskWriter.agentChanges(id)
   }
 
@@ -112,10 +114,8 @@ class HistoryReader extends Log implements History {
   private readTask(i: number): void {
     const { trace } = this
     const seenBy = trace.seenBy(i)
-    if (seenBy !== 'master' && seenBy !== 'scheduler') return
     const state = trace.text(trace.name[i] as number)
     const isEnd = isTerminal(state) || state === 'TASK_UNKNOWN'
-    if (seenBy === 'scheduler' && !isEnd) return
     this.moveTo(i)
     const status = {
       framework: trace.text(trace.from[i] as number),
@@ -125,7 +125,8 @@ class HistoryReader extends Log implements History {
       reason: isEnd ? (trace.member(i, 'reason') ?? null) : null,
     }
     if (seenBy === 'master') this.taskWriter.masterSees(status)
-    else this.taskWriter.schedulerSeesEnd(status)
+    else if (seenBy === 'scheduler' && isEnd) this.taskWriter.schedulerSeesEnd(status)
+    this.taskWriter.addRecord(status)
   }
 
   private classify(id: string): number {

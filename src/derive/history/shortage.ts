@@ -20,6 +20,7 @@ const LASTING_MS = 4000
 const BUSY_LAUNCH_MS = 7000
 /** Time between samples while something changes. */
 const SAMPLE_MS = 2000
+const BETWEEN_MS = [650, 1300]
 /** Time after a change by which its messages have arrived and an allocation has run. */
 const SETTLE_MS = 1100
 const MAX_QUIET_MS = 16_000
@@ -141,7 +142,7 @@ export class Shortage {
       return
     }
     const changedAt = (this.changedAt ??= this.changeBefore(sample, current?.samples.at(-1)))
-    const first = this.candidate?.why === sample.why ? this.candidate : sample
+    const first = this.candidate?.why === sample.why && this.hasHeld(sample) ? this.candidate : sample
     this.candidate = first
     if (first === sample || sample.atMs - changedAt.atMs < LASTING_MS) {
       // No cause lasts, as in a crash loop.
@@ -150,6 +151,12 @@ export class Shortage {
     }
     const isDirect = first.atMs - changedAt.atMs <= LASTING_MS || (current?.why ?? null) !== null
     this.begin(isDirect ? changedAt : first, sample, sample.why)
+  }
+
+  /** Samples fall in step with allocations and with crash loops, so a new cause is also looked for between them. */
+  private hasHeld({ atMs, why }: Sample): boolean {
+    const { scale, sampleAt } = this.probe
+    return scale > 1 || BETWEEN_MS.every((ms) => sampleAt(atMs - ms).why === why)
   }
 
   private begin(from: Stamp, sample: Sample, why: Why | null): void {

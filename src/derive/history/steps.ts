@@ -1,5 +1,6 @@
 /** Reads lists of steps at a cursor. Nothing after the cursor's record is returned. */
 import { firstNot } from '#base/search.ts'
+import type { Owner } from '../trace/owners.ts'
 import type { Cursor } from '../view.ts'
 import type {
   Component,
@@ -35,6 +36,11 @@ export function spansOf<Step extends Stamp>(steps: readonly Step[], { ordinal, a
   })
 }
 
+/** The jobs of a framework belong to the framework as a whole. */
+export function ownerOf({ framework, id, kind }: Workload): Owner {
+  return { framework, app: kind === 'job' || kind === 'tasks' ? null : id }
+}
+
 /** Whether the process of a task has ended, whoever knows it. */
 export function hasDied(step: TaskStep | undefined): boolean {
   return step?.fact === 'dead' || (step?.state === 'ended' && step.fact === null)
@@ -51,8 +57,15 @@ export function workloadsUntil({ workloads }: History, ordinal: number): readonl
 }
 
 /** Tasks that were launched up to a record, also those that have ended. */
-export function tasksUntil({ tasks }: Workload, ordinal: number): readonly Task[] {
+export function tasksUntil({ tasks }: Pick<Workload, 'tasks'>, ordinal: number): readonly Task[] {
   return begunUntil(tasks, ({ steps }) => steps[0], ordinal)
+}
+
+/** The task that has an id at a record. */
+export function taskAt(history: History, framework: string, id: string, ordinal: number): Task | undefined {
+  const newest = history.task(id, framework)
+  if (!newest || stepAt(newest.steps, ordinal)) return newest
+  return tasksUntil(newest.workload, ordinal).findLast((task) => task.id === id)
 }
 
 /** Components that have had trouble up to a record. */

@@ -1,4 +1,5 @@
 /** Writes the steps of tasks, and passes their effect on to the counts of their workloads. */
+import { pushTo } from '#base/collections.ts'
 import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { ownerOfTaskId } from '#model/taskOwner.ts'
 import type { CausePoint, Note } from '#model/trace/causes.ts'
@@ -127,7 +128,8 @@ export class TaskWriter {
     if (launchKey !== null) book.launches.set(launchKey, launch)
     const { workload } = writer
     const version = writer.versionOf(notes.find((note) => note.note === 'launch')?.key)
-    const task: Growing<Task> = { id, workload, instance: owner?.instance ?? id, agent, version, steps: [] }
+    const instance = owner?.instance ?? id
+    const task: Growing<Task> = { id, workload, instance, agent, version, steps: [], records: [] }
     const added: TaskBook = {
       task,
       writer,
@@ -149,6 +151,8 @@ export class TaskWriter {
     book.tasks.set(id, added)
     workload.tasks.push(task)
     launch.tasks.push(task)
+    this.log.tasks.push(task)
+    pushTo(this.log.byAgent, agent, task)
     return added
   }
 
@@ -169,6 +173,10 @@ export class TaskWriter {
       known ? stateOf(known) !== 'ended' && known.status !== 'TASK_UNREACHABLE' && this.isForgotten(known) : wasLaunched
     )
       this.setStatus(known ?? this.add(status), status)
+  }
+
+  addRecord({ framework, task }: Status): void {
+    this.frameworks.get(framework)?.tasks.get(task)?.task.records.push(this.log.ordinal)
   }
 
   private isForgotten({ crashesBefore }: TaskBook): boolean {

@@ -3,8 +3,9 @@
  * changed, and a step depends on no later record: the steps up to a cursor (`steps.ts`) reveal nothing of the future.
  */
 import type { Why, WhyFacts } from '#model/questions.ts'
+import type { Action } from '#model/scenario/document.ts'
 import type { FieldChange, KillReason, VersionCause } from '#model/trace/causes.ts'
-import type { ActionDone } from '../trace/actionIndex.ts'
+import type { Links } from './links.ts'
 
 /** The record from which something holds, and its virtual time. */
 export interface Stamp {
@@ -131,6 +132,8 @@ export interface Task {
   readonly version: number
   /** Never empty. */
   readonly steps: readonly TaskStep[]
+  /** Its `task` records: each state as the master, the agent, the executor and the scheduler learn of it. */
+  readonly records: readonly number[]
 }
 
 /**
@@ -166,11 +169,16 @@ export interface Component {
 
 export interface UserAction extends Stamp {
   /** With `impossible` if it had no effect. */
-  readonly action: ActionDone
+  readonly action: Action & { readonly impossible?: string }
 }
 
-/** An allocation run that made offers. `orderAt` of `derive/drf` gives the order for each of its grants. */
-export type Allocation = Stamp
+/** What an operator has announced for an agent's machine. */
+export interface MaintenanceStep extends Stamp {
+  /** In virtual ms; null if it was cancelled or is over. */
+  readonly window: readonly [startMs: number, endMs: number] | null
+  /** Whether the agent was shut down for maintenance and not restarted. */
+  readonly isDown: boolean
+}
 
 /** One step of anything, for readers that follow the whole run. */
 export type HistoryEvent =
@@ -183,15 +191,21 @@ export type HistoryEvent =
 /** All that the trace holds so far. Lists are in order of their first record, and grow in place. */
 export interface History {
   readonly workloads: readonly Workload[]
+  readonly tasks: readonly Task[]
   readonly components: readonly Component[]
   readonly actions: readonly UserAction[]
-  readonly allocations: readonly Allocation[]
+  /** The allocator's runs. `orderAt` of `derive/drf` gives the order for each of their grants. */
+  readonly allocations: readonly Stamp[]
+  readonly links: Pick<Links, 'cutAt' | 'directionAt'>
+  /** By agent. */
+  readonly maintenance: ReadonlyMap<string, readonly MaintenanceStep[]>
   /** All steps, ascending by ordinal. */
   readonly events: readonly HistoryEvent[]
   /** Without `framework`: the first workload with this id. */
   workload(id: string, framework?: string): Workload | undefined
-  /** The newest task with this id. */
+  /** The newest task with this id, which a framework may use again; `taskAt` stops at a cursor. */
   task(id: string, framework?: string): Task | undefined
+  tasksOn(agent: string): readonly Task[]
   component(id: string): Component | undefined
 }
 

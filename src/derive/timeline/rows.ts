@@ -1,7 +1,7 @@
 /** Chooses the rows of the timeline and their order. Nothing here depends on a record that the user has not seen. */
-import { componentsUntil, stepAt, tasksUntil, workloadsUntil } from '../history/steps.ts'
+import { once } from '#base/once.ts'
+import { componentsUntil, ownerOf, stepAt, tasksUntil, workloadsUntil } from '../history/steps.ts'
 import type { Workload } from '../history/types.ts'
-import type { Owner } from '../trace/owners.ts'
 import { actionMarks } from './actionMarks.ts'
 import { componentBars } from './componentBars.ts'
 import { outlineOf } from './outline.ts'
@@ -26,21 +26,11 @@ export interface Unfolding {
 
 export const FOLDED: Unfolding = { chosen: {}, isSelected: () => false, spareRows: 0 }
 
-/** The jobs of a framework have the framework's colour. */
-export function ownerOf({ framework, id, kind }: Workload): Owner {
-  return { framework, app: kind === 'job' || kind === 'tasks' ? null : id }
-}
-
 /** Returns whether a workload is the target, or has its task. */
 export function isTarget(target: TimelineTarget | null, { history }: SeenRun): (workload: Workload) => boolean {
   if (target === null) return () => false
   return (workload) =>
     'track' in target ? target.track === workload.id : history.task(target.task)?.workload === workload
-}
-
-function once(compute: () => RowContent): () => RowContent {
-  let content: RowContent | undefined
-  return () => (content ??= compute())
 }
 
 function plainRow(kind: Row['kind'], track: string, name: string, content: () => RowContent): Row {

@@ -21,12 +21,13 @@ export function ownerKey({ framework, app }: Owner): string {
   return `${framework.split('~')[0]} ${app ?? ''}`
 }
 
-function pathOf(document: unknown, base: string): string[] {
+/** The id of an app, a pod or a group as a path; empty if it has none. */
+export function pathOf(document: unknown, base: string): string[] {
   const id = fieldOf(document, 'id')
   return typeof id === 'string' ? [canonicalPath(id, base)] : []
 }
 
-function appsOfGroup(group: unknown, parent: string): string[] {
+export function appsOfGroup(group: unknown, parent: string): string[] {
   const base = pathOf(group, parent)[0] ?? parent
   const members = [...listOf(group, 'apps'), ...listOf(group, 'pods')].flatMap((app) => pathOf(app, base))
   return [...members, ...listOf(group, 'groups').flatMap((child) => appsOfGroup(child, base))]

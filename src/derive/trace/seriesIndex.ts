@@ -103,6 +103,22 @@ export function servedAt(trace: TraceStore, series: Series, k: number): Served |
   return head && head.gone !== true ? { wanted: head.wanted, serving: head.serving ?? head.running } : null
 }
 
+/** The record since which all wanted instances of an app serve, or too few do; null if that is not so at `ordinal`. */
+export function servingSince(
+  trace: TraceStore,
+  series: Series | undefined,
+  ordinal: number,
+  how: 'all' | 'tooFew',
+): number | null {
+  let since: number | null = null
+  for (let k = series ? trace.pointAt(series, ordinal) : -1; series && k >= 0; k -= 1) {
+    const served = servedAt(trace, series, k)
+    if (!served || served.serving < served.wanted !== (how === 'tooFew')) break
+    since = series.ordinals[k] as number
+  }
+  return since
+}
+
 /** Apps that exist at a record, with their documents. The point of a destroyed app has no body. */
 export function appsAt(trace: TraceStore, ordinal: number): readonly AppAt[] {
   return seriesIndex(trace)

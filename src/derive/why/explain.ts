@@ -5,7 +5,7 @@
 import type { Explanation, Findings, Subject, WhyFacts } from '#model/questions.ts'
 import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { appSeries, type FunnelStep, NO_MATCH_REASONS } from '#model/trace/series.ts'
-import { appAt, type AppAt, appsAt, servedAt } from '../trace/seriesIndex.ts'
+import { appAt, type AppAt, appsAt, servingSince } from '../trace/seriesIndex.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import { asksOf } from './demand.ts'
 import { failureFacts, failuresAt } from './failures.ts'
@@ -97,14 +97,7 @@ function noOffers(moment: TraceMoment, { framework, unmatched }: Waiter, search:
 /** Begin of the current period in which too few instances serve. */
 function shortSince({ trace, ordinal }: TraceMoment, { framework, point }: Waiter): number | null {
   const series = point ? trace.series.get(appSeries(framework, point.id)) : undefined
-  if (!series) return null
-  let since: number | null = null
-  for (let k = trace.pointAt(series, ordinal); k >= 0; k -= 1) {
-    const served = servedAt(trace, series, k)
-    if (!served || served.serving >= served.wanted) break
-    since = series.ats[k] as number
-  }
-  return since
+  return trace.at[servingSince(trace, series, ordinal, 'tooFew') ?? -1] ?? null
 }
 
 /** Due time of a plain framework's first task that is not launched or not running; null if all run. */

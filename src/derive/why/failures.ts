@@ -6,7 +6,7 @@ import { podBehind } from '#model/marathon/podDocument.ts'
 import { mannerOf, processOf } from '#model/process.ts'
 import type { Failures, WhyFacts } from '#model/questions.ts'
 import { type AppFailures, type AppPoint, appSeries } from '#model/trace/series.ts'
-import { type AppAt, servedAt } from '../trace/seriesIndex.ts'
+import { type AppAt, servingSince } from '../trace/seriesIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { reportedFacts, reportedFailure } from './reported.ts'
 import { agentsOf } from './rooms.ts'
@@ -102,24 +102,13 @@ function isBroken(kind: FailureKind, { steps, exit, memoryMb, startupMs }: Behav
 /** Time that an instance must outlive its predecessor's run, beyond twice its length, to count as recovered. */
 const RECOVERY_MS = 10_000
 
-/** Begin of the current period in which all wanted instances serve; null if they do not. */
-function servingSince({ trace, ordinal }: TraceMoment, { framework, point }: AppAt): number | null {
-  const series = trace.series.get(appSeries(framework, point.id))
-  let since: number | null = null
-  for (let k = series ? trace.pointAt(series, ordinal) : -1; series && k >= 0; k -= 1) {
-    const served = servedAt(trace, series, k)
-    if (!served || served.serving < served.wanted) break
-    since = series.ats[k] as number
-  }
-  return since
-}
-
 /** Whether an app failed repeatedly and has not stayed up since, also if an instance runs at the moment. */
 export function isLooping(moment: TraceMoment, app: AppAt): boolean {
   const { failures, wanted } = app.point
   if (!failures || failures.count < 2 || failures.kind === 'lost' || wanted === 0) return false
-  const since = servingSince(moment, app)
-  return moment.at - (since ?? moment.at) < 2 * failures.ranMs + RECOVERY_MS
+  const { trace, ordinal, at } = moment
+  const since = servingSince(trace, trace.series.get(appSeries(app.framework, app.point.id)), ordinal, 'all')
+  return at - (trace.at[since ?? -1] ?? at) < 2 * failures.ranMs + RECOVERY_MS
 }
 
 export function failuresAt(moment: TraceMoment, app: AppAt): Failures | null {

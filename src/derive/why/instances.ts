@@ -4,7 +4,7 @@ import type { BatchSpec, Scenario, TaskSpec } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { type AppPoint, type AppTask, taskSeries, type TaskPoint } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
-import { stepAt } from '../history/steps.ts'
+import { stepAt, taskAt } from '../history/steps.ts'
 import type { TaskStep } from '../history/types.ts'
 import { type AppAt, taskPoint } from '../trace/seriesIndex.ts'
 import { beginOf, registrationAt } from './registrations.ts'
@@ -95,7 +95,7 @@ export function masterTaskLookup({ trace, ordinal }: TraceMoment, framework: str
 }
 
 export function stepOfTask(moment: TraceMoment, framework: string, task: string): TaskStep | undefined {
-  return stepAt(historyOf(moment).task(task, framework)?.steps ?? [], moment.ordinal)
+  return stepAt(taskAt(historyOf(moment), framework, task, moment.ordinal)?.steps ?? [], moment.ordinal)
 }
 
 /** Whether the processes of an instance have ended, and the master does not know. One container of a pod may finish. */

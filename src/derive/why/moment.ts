@@ -1,8 +1,8 @@
 /** The connections between scheduler, master and agents at a moment of a run. */
 import type { Why, WhyFacts } from '#model/questions.ts'
+import { historyOf } from '../history/history.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
-import { linkIndex } from './links.ts'
 import { registrationAt } from './registrations.ts'
 
 /** The first obstacle that keeps an instance from serving, with names and amounts for its sentence. */
@@ -81,9 +81,9 @@ function masterUnreachable(moment: TraceMoment, framework: string): Cause | null
   const { trace, ordinal, at } = moment
   const id = runningScheduler(moment, framework) ?? framework
   const ends = [id, `driver:${id}`, framework]
-  const cut = linkIndex(trace).cutAt(ends, MASTER, ordinal)
+  const cut = historyOf(moment).links.cutAt(ends, MASTER, ordinal)
   if (cut !== null) {
-    const direction = linkIndex(trace).directionAt(ends, ordinal)
+    const direction = historyOf(moment).links.directionAt(ends, ordinal)
     const facts = { framework, how: 'cut', ...(direction && direction !== 'both' && { direction }) } as const
     return { why: 'MasterUnreachable', facts, since: trace.at[cut] as number }
   }
@@ -111,7 +111,7 @@ export function unreachableSince(moment: TraceMoment, agent: string): number | n
   const { trace, ordinal } = moment
   const process = stateOf(moment, agent)
   if (process.state === '') return process.since
-  const cut = linkIndex(trace).cutAt([agent], MASTER, ordinal)
+  const cut = historyOf(moment).links.cutAt([agent], MASTER, ordinal)
   if (cut !== null) return trace.at[cut] as number
   const seen = bookedAs(moment, 'agent', agent)
   return seen.state !== null && LEFT.test(seen.state) ? seen.since : null

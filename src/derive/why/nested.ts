@@ -1,16 +1,16 @@
 /** Finds the state machines of containers that a default executor launches with a pull or a fetch. */
 import { parsePodTaskId } from '#model/marathon/ids.ts'
-import { taskIndex } from '../cluster/taskIndex.ts'
+import { historyOf } from '../history/history.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
 /** Tasks that are launched together with this one, if it belongs to a pod. */
-function groupOf({ trace }: TraceMoment, agent: string, task: string): readonly string[] {
+function groupOf(moment: TraceMoment, agent: string, task: string): readonly string[] {
   const own = parsePodTaskId(task)
   if (!own) return [task]
-  return [...(taskIndex(trace).byAgent.get(agent) ?? [])].flatMap(({ id }) =>
-    id.startsWith(own.instance) && parsePodTaskId(id)?.incarnation === own.incarnation ? id : [],
-  )
+  return historyOf(moment)
+    .tasksOn(agent)
+    .flatMap(({ id }) => (id.startsWith(own.instance) && parsePodTaskId(id)?.incarnation === own.incarnation ? id : []))
 }
 
 export interface NestedDownload {

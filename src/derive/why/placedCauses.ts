@@ -2,9 +2,9 @@
 import { parsePodTaskId, podExecutorId } from '#model/marathon/ids.ts'
 import type { WhyFacts } from '#model/questions.ts'
 import { appSeries, taskSeries } from '#model/trace/series.ts'
+import { historyOf } from '../history/history.ts'
 import { hasDied } from '../history/steps.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
-import { linkIndex } from './links.ts'
 import { type Cause, stateOf, unreachableSince } from './moment.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type Placed, stepOfTask } from './instances.ts'
@@ -102,7 +102,7 @@ function doubtAbout(moment: TraceMoment, framework: string, { agent, task }: Pla
 function unhealthy(moment: TraceMoment, { placed, framework }: Waiter): Cause | null {
   const found = placed.find(({ lacks, leaves }) => lacks === 'health' && !leaves)
   if (!found) return null
-  const isUnseen = linkIndex(moment.trace).isCut([framework], [found.agent], moment.ordinal)
+  const isUnseen = historyOf(moment).links.cutAt([framework], [found.agent], moment.ordinal) !== null
   const result = isUnseen ? 'unseen' : found.failedHealthCheck ? 'fails' : 'silent'
   const check = doubtAbout(moment, framework, found) ?? result
   return { why: 'Unhealthy', facts: { framework, agent: found.agent, task: found.task, check } }

@@ -5,7 +5,7 @@ import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
 import { SCALARS } from '#model/shortages.ts'
 import { type Demand } from './demand.ts'
 import { perMoment, type TraceMoment } from '../trace/moment.ts'
-import { openTo, type Room } from './rooms.ts'
+import type { Room } from './rooms.ts'
 
 const PREFIX = quotaSeries('')
 
@@ -78,9 +78,4 @@ export function quotaView(moment: TraceMoment, rooms: readonly Room[]): QuotaVie
       return null
     },
   }
-}
-
-/** Free resources of an agent that the roles may use, without regard to quota. */
-export function freeFor(room: Room, roles: readonly string[], resident: boolean): Resources {
-  return openTo(roles, room.unused, resident)
 }

@@ -2,41 +2,27 @@
  * Finds the reason why a scheduler does not have a submitted app: its refusal with its own text, or that it was not
  * running.
  */
-import { canonicalPath } from '#model/marathon/ids.ts'
+import { fieldOf, listOf } from '#base/json.ts'
 import type { WhyFacts } from '#model/questions.ts'
 import { RECORD } from '#model/trace/records.ts'
+import type { TraceStore } from '#model/trace/store.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-
-interface Apps {
-  readonly id?: string
-  readonly apps?: readonly { readonly id?: string }[]
-  readonly groups?: readonly Apps[]
-}
+import { appsOfGroup, pathOf } from '../trace/owners.ts'
 
 /** Whether a document contains an app: as the app itself or within a group. */
-function containsApp(document: Apps, app: string, base = '/'): boolean {
-  const own = canonicalPath(document.id ?? '/', base)
-  if (own === app) return true
-  return (
-    (document.apps ?? []).some(({ id = '' }) => canonicalPath(id, own) === app) ||
-    (document.groups ?? []).some((group) => containsApp(group, app, own))
-  )
+function containsApp(document: unknown, app: string): boolean {
+  return [...pathOf(document, '/'), ...appsOfGroup(document, '/')].includes(app)
 }
 
-interface Answer {
-  readonly body?: {
-    readonly message?: string
-    readonly details?: readonly { readonly path?: string; readonly errors?: readonly string[] }[]
-  }
-}
-
-function wordsOf({ body }: Answer): { readonly message: string; readonly paths: string } {
-  const details = (body?.details ?? []).flatMap(({ path = '/', errors = [] }) =>
-    errors.map((error) => ({ path, error })),
+/** The errors in a scheduler's answer, or else its message, and the paths of the fields that they are about. */
+export function errorsOf(trace: TraceStore, answer: number): { readonly message: string; readonly paths: string } {
+  const body = fieldOf(trace.body(answer), 'body')
+  const details = listOf(body, 'details').flatMap((detail) =>
+    listOf(detail, 'errors').map((error) => ({ path: String(fieldOf(detail, 'path') ?? '/'), error: String(error) })),
   )
   const messages = details.map(({ path, error }) => (path === '/' ? error : `${path}: ${error}`))
   return {
-    message: messages.length > 0 ? messages.join('; ') : (body?.message ?? ''),
+    message: messages.length > 0 ? messages.join('; ') : String(fieldOf(body, 'message') ?? ''),
     paths: [...new Set(details.map(({ path }) => path))].join(' '),
   }
 }
@@ -47,25 +33,17 @@ function refusedAt({ trace }: TraceMoment, i: number, app: string): WhyFacts | n
   const heard = trace.cause[i] as number
   const asked = heard < 0 ? -1 : (trace.link[heard] as number)
   if (asked < 0 || trace.type[asked] !== RECORD.sent) return null
-  const { body } = trace.body(asked) as { readonly body?: Apps }
-  if (typeof body !== 'object' || body === null || !containsApp(body, app)) return null
+  if (!containsApp(fieldOf(trace.body(asked), 'body'), app)) return null
   const framework = trace.strings[trace.from[i] as number] ?? ''
-  return { framework, how: 'refused', ...wordsOf(trace.body(i) as Answer) }
-}
-
-interface Submission {
-  readonly framework?: string
-  readonly app?: Apps | string
-  readonly group?: Apps
-  readonly impossible?: string
+  return { framework, how: 'refused', ...errorsOf(trace, i) }
 }
 
 /** Facts of an action that submits the app while no scheduler is running, or null. */
 function unheardAt({ trace }: TraceMoment, i: number, app: string): WhyFacts | null {
-  const { framework = '', app: own, group, impossible } = trace.body(i) as Submission
-  const document = group ?? own
-  if (impossible === undefined || typeof document !== 'object' || !containsApp(document, app)) return null
-  return { framework, how: 'unheard' }
+  const action = trace.body(i)
+  const document = fieldOf(action, 'group') ?? fieldOf(action, 'app')
+  if (fieldOf(action, 'impossible') === undefined || !containsApp(document, app)) return null
+  return { framework: String(fieldOf(action, 'framework') ?? ''), how: 'unheard' }
 }
 
 /** Facts of the newest refusal from the record `from` on, or null. */

@@ -1,10 +1,11 @@
 /** The search for room: each agent, and whether one more waiting instance would fit on it. */
+import { once } from '#base/once.ts'
 import { hostsAt } from '#model/marathon/hosts.ts'
 import type { Misfit } from '#model/questions.ts'
 import { addResources, type Resources } from '#model/resources.ts'
 import { type Demand, misfitsOf } from './demand.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { freeFor, type QuotaView, quotaView } from './quota.ts'
+import { type QuotaView, quotaView } from './quota.ts'
 import { type Refused, refusalsOf } from './refusals.ts'
 import { openTo, type Room, roomsOf } from './rooms.ts'
 import { sitesOf, type Waiter } from './waiter.ts'
@@ -32,11 +33,6 @@ export interface Search {
   readonly fit: (room: Room, free: Resources, demand?: Demand) => readonly Misfit[]
 }
 
-function once<T>(compute: () => T): () => T {
-  let known: { readonly value: T } | undefined
-  return () => (known ??= { value: compute() }).value
-}
-
 /** The agents are looked at only when a cause needs them: a suppressed role or a backoff does not. */
 export function searchOf(moment: TraceMoment, waiter: Waiter, demand: Demand, given?: readonly Room[]): Search {
   const rooms = once(() => given ?? roomsOf(moment, waiter.framework))
@@ -51,7 +47,7 @@ export function searchOf(moment: TraceMoment, waiter: Waiter, demand: Demand, gi
     const isPlain = demand.constraints.length === 0 && room.held.length === 0 && room.site.region === null
     const known = isPlain ? alike.get(room.unused) : undefined
     if (known) return { room, free: known.free, misfits: known.misfits, returned: known.returned }
-    const free = freeFor(room, waiter.roles, demand.resident)
+    const free = openTo(waiter.roles, room.unused, demand.resident)
     const misfits = fit(room, free)
     const held = openTo(waiter.roles, room.held, demand.resident)
     const both = addResources(free, held)

@@ -15,9 +15,6 @@ import { Readable } from './readable.ts'
 /** Below this length, in bytes, decoding in a loop is faster than `TextDecoder`. */
 const SHORT = 32
 
-const OPENING_BRACKET = 0x5b
-const CLOSING_BRACKET = 0x5d
-
 interface Arena {
   readonly first: number
   readonly count: number
@@ -207,12 +204,6 @@ export class TraceStore extends Readable {
   /** The component whose view a `task` record is. */
   seenBy(i: number): SeenBy | undefined {
     return this.member(i, 'seenBy') as SeenBy | undefined
-  }
-
-  /** Whether an `allocation` record has grants. They are the first list in its body, which may be megabytes long. */
-  hasGrants(i: number): boolean {
-    const { arena, from, to } = bodyAt(this.arenas, i)
-    return to > from && arena[arena.indexOf(OPENING_BRACKET, from) + 1] !== CLOSING_BRACKET
   }
 
   /** Whether a record of another trace has an equal body. Constant time if both traces share the arena. */

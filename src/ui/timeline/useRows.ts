@@ -1,6 +1,7 @@
 /** The rows of the page's timeline, and the height that they get. */
+import { ownerOf } from '#derive/history/steps.ts'
 import { ownerKey } from '#derive/trace/owners.ts'
-import { isTarget, ownerOf, rowsOf, sideRows, type Unfolding } from '#derive/timeline/rows.ts'
+import { isTarget, rowsOf, sideRows, type Unfolding } from '#derive/timeline/rows.ts'
 import { heightOf, INSTANCE_PX, type PlacedRow, placeRows } from '#derive/timeline/scene.ts'
 import type { Row, SeenRun } from '#derive/timeline/types.ts'
 import { comparing } from '#store/compare/comparing.ts'

@@ -1,5 +1,5 @@
 /** Proposes repairs as actions at the moment of the question: restart, reactivate, heal a link. */
-import { linkIndex } from '#derive/why/links.ts'
+import { historyOf } from '#derive/history/history.ts'
 import { bookedAs, runningScheduler, stateOf } from '#derive/why/moment.ts'
 import { maintenanceOf } from '#derive/why/maintenance.ts'
 import { agentsOf, hasLeft, roomsOf } from '#derive/why/rooms.ts'
@@ -12,7 +12,7 @@ function healings(of: Case): readonly Change[] {
   for (const action of document.actions ?? []) {
     if (action.atMs > moment.at || (action.do !== 'cutLink' && action.do !== 'cutOneWay')) continue
     const [a, b] = action.do === 'cutLink' ? action.between : [action.from, action.to]
-    if (!linkIndex(moment.trace).isCut([a], [b], moment.ordinal)) continue
+    if (historyOf(moment).links.cutAt([a], [b], moment.ordinal) === null) continue
     const operations = [acting(of, { do: 'healLink', between: [a, b] })]
     found.set([a, b].toSorted().join(' '), { operations, size: 1, does: 'healLink', facts: { one: a, other: b } })
   }

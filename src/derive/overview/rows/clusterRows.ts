@@ -1,9 +1,9 @@
 /** Texts of the rows about actions, requests, agents, frameworks and the master. */
-import { fieldOf, listOf } from '#base/json.ts'
+import { fieldOf } from '#base/json.ts'
 import { translatedRefusal } from '#content/locales/refusalText.ts'
 import { refusalAt } from '#model/errors/refusal.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
-import type { HttpAnswer } from '#model/messages/marathonBodies.ts'
+import { errorsOf } from '../../why/refused.ts'
 import type { LaneId } from '../chapter.ts'
 import type { Context } from '../context.ts'
 import { countsAt } from '../facts.ts'
@@ -63,14 +63,7 @@ function action(context: RowContext): Draft {
 
 /** The message of a refusal, or its list of errors. */
 export function refusalText({ ledger }: Context, answer: number): string {
-  const { body } = ledger.trace.body(answer) as HttpAnswer
-  const details = listOf(body, 'details').flatMap((detail) => {
-    const path = String(fieldOf(detail, 'path') ?? '/')
-    return listOf(detail, 'errors').map((error) => (path === '/' ? String(error) : `${path}: ${String(error)}`))
-  })
-  return details.length > 0
-    ? details.map(maskCredentials).join('; ')
-    : String(fieldOf(body, 'message') ?? ledger.name(answer))
+  return maskCredentials(errorsOf(ledger.trace, answer).message) || ledger.name(answer)
 }
 
 /** The first sentence of a refusal. */

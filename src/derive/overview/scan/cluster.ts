@@ -24,6 +24,7 @@ function note(ledger: Ledger, chapter: ChapterLog | null, i: number, kind: Clust
   const isBackground = chapter.origin === 'start' && ledger.lastAction !== null && kind === 'suppress'
   ledger.add(chapter, { at: i, kind, messages, subject }, isBackground)
   ledger.lastNoted = chapter
+  if (messages.length > 0) ledger.noted.set(i, chapter)
 }
 
 function startOf(ledger: Ledger): ChapterLog {
@@ -120,7 +121,7 @@ function fromAgent(kind: ClusterEventKind): Handler {
 }
 
 function toAgent(kind: ClusterEventKind, key: 'agent' | 'operator'): Handler {
-  return (ledger, i) => note(ledger, ledger.recentWatcher(i, `${key}:${ledger.to(i)}`), i, kind, ledger.to(i))
+  return (ledger, i) => note(ledger, ledger.watcher(`${key}:${ledger.to(i)}`), i, kind, ledger.to(i))
 }
 
 /** A message that follows at once from the newest event, such as the news of a lost agent. */
@@ -132,21 +133,19 @@ function atOnce(kind: ClusterEventKind): Handler {
 function call(kind: ClusterEventKind, actions: RegExp, isInStart = false): Handler {
   return (ledger, i) => {
     const framework = baseComponentOf(ledger.from(i))
-    const watcher = ledger.recentWatcher(i, `framework:${framework}`, 'master')
+    const watcher = ledger.causeOf(i)
     const chapter = actions.test(watcher?.action?.do ?? '') ? watcher : null
     note(ledger, chapter ?? (isInStart && isStarting(ledger, i) ? startOf(ledger) : null), i, kind, framework)
   }
 }
 
 function inverseAnswer(kind: ClusterEventKind): Handler {
-  return (ledger, i) => note(ledger, ledger.recentWatcher(i, 'maintenance'), i, kind, baseComponentOf(ledger.from(i)))
+  return (ledger, i) => note(ledger, ledger.causeOf(i), i, kind, baseComponentOf(ledger.from(i)))
 }
 
 const inverseOffer: Handler = (ledger, i) => {
   const chapter = ledger.chapters.findLast(({ action }) => action?.do === 'scheduleMaintenance')
-  if (!chapter) return
-  ledger.watchers.set('maintenance', chapter)
-  note(ledger, chapter, i, 'inverseOffer', baseComponentOf(ledger.to(i)))
+  note(ledger, chapter ?? null, i, 'inverseOffer', baseComponentOf(ledger.to(i)))
 }
 
 const subscribe: Handler = (ledger, i) => {
@@ -160,7 +159,7 @@ const subscribe: Handler = (ledger, i) => {
 const teardown: Handler = (ledger, i) => {
   const framework = baseComponentOf(ledger.from(i))
   const key = `framework:${framework}`
-  const watcher = ledger.recentWatcher(i, key)
+  const watcher = ledger.causeOf(i)
   const isCause = watcher?.action?.do === 'teardown' || watcher?.action?.do === 'call'
   note(ledger, isCause ? watcher : own(ledger, i, 'leave', key), i, 'teardown', framework)
 }
@@ -218,8 +217,8 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
 
 /** A weight or a quota has reached the allocator. */
 export function scanSetting(ledger: Ledger, i: number): void {
-  const chapter = ledger.recentWatcher(i, 'allocator')
-  if (chapter) ledger.add(chapter, { at: i, kind: 'applied' })
+  const chapter = ledger.causeOf(i)
+  if (chapter && chapter === ledger.watcher('allocator')) ledger.add(chapter, { at: i, kind: 'applied' })
 }
 
 function probeKind({ trace }: Ledger, sent: number): ClusterEventKind {

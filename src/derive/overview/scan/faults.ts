@@ -8,8 +8,8 @@ import type { ChapterLog, Task } from './types.ts'
 const AFTER_RESTART = /^REASON_(?:(?:SLAVE|AGENT)_RESTARTED|EXECUTOR_REREGISTRATION_TIMEOUT)$/
 
 /** The repair or the call after which a scheduler asks for the state of its tasks; null if it asks by routine. */
-function askerOf(ledger: Ledger, i: number, ...keys: readonly string[]): ChapterLog | null {
-  const chapter = ledger.recentWatcher(i, ...keys, 'master')
+function askerOf(ledger: Ledger, i: number): ChapterLog | null {
+  const chapter = ledger.causeOf(i)
   const name = chapter?.action?.do
   return chapter?.kind === 'recovery' || name === 'reconcile' || name === 'call' ? chapter : null
 }
@@ -26,7 +26,7 @@ export function faultOf(ledger: Ledger, task: Task, i: number): ChapterLog | nul
   const isMessage = trace.typeOf(i) === 'sent'
   const [state = '', reason = ''] = isMessage ? [trace.member(i, 'state'), trace.member(i, 'reason')] : []
   const isFromMaster = isMessage && trace.stepOf(i) === 11
-  if (isFromMaster && reason === 'REASON_RECONCILIATION') return askerOf(ledger, i, agent, framework)
+  if (isFromMaster && reason === 'REASON_RECONCILIATION') return askerOf(ledger, i)
   if (isFromMaster || cause === 'lost' || cause === 'maintenance' || step?.state === 'unreachable')
     return state === 'TASK_ERROR' || reason === 'REASON_INVALID_OFFERS' ? null : ledger.watcher(agent, 'master')
   if (cause !== null || !isMessage) return null

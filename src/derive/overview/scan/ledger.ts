@@ -2,12 +2,13 @@
 import { getOrAdd, pushTo } from '#base/collections.ts'
 import { baseComponentOf, type Role, roleOf } from '#model/roles.ts'
 import type { AgentSpec, FrameworkSpec, Scenario, TaskSpec } from '#model/scenario/types.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { History } from '../../history/types.ts'
 import type { ChapterLog, End, Event, Round, Task, Workload } from './types.ts'
 
-/** A chapter without an event for this long does not explain what happens next. */
-const RECENT_MS = 20_000
+/** The longest chain of records that is followed from an effect to its cause. */
+const MAX_CAUSES = 24
 /** A plain launch may wait this long for an offer: Marathon takes up to 5 s to ask for one, the allocator 1 s. */
 export const WAIT_MS = 7000
 export const NO_MESSAGES: readonly number[] = []
@@ -29,6 +30,8 @@ export class Ledger {
   readonly watchers = new Map<string, ChapterLog>()
   /** Chapters of requests, by the ordinal of the action and of its message. */
   readonly requests = new Map<number, ChapterLog>()
+  /** Chapters of the messages about the cluster, by their ordinal. */
+  readonly noted = new Map<number, ChapterLog>()
   /** Chapters of actions that wait for a message to lose, repeat or delay. */
   readonly traps: { readonly chapter: ChapterLog; left: number }[] = []
   /** Master and allocator call an outside scheduler's framework by the name that it subscribes with. */
@@ -137,13 +140,19 @@ export class Ledger {
     return newest
   }
 
-  recentWatcher(i: number, ...keys: readonly string[]): ChapterLog | null {
-    return this.watcher(
-      ...keys.filter((key) => {
-        const chapter = this.watchers.get(key)
-        return chapter !== undefined && this.idleMs(chapter, i) <= RECENT_MS
-      }),
-    )
+  /** The chapter of the action, or of the message about the cluster, from which a record follows. */
+  causeOf(i: number): ChapterLog | null {
+    const { cause, type, name } = this.trace
+    let timer = -1
+    for (let k = cause[i] as number, left = MAX_CAUSES; k >= 0 && left > 0; k = cause[k] as number, left -= 1) {
+      const chapter = this.requests.get(k) ?? this.noted.get(k)
+      if (chapter) return chapter
+      if (type[k] !== RECORD.timer || this.trace.whatOf(k) !== 'fired') continue
+      // A timer that has armed itself again is routine.
+      if (name[k] === timer) return null
+      timer = name[k] as number
+    }
+    return null
   }
 
   /** The app or process with this id; the id is empty for the tasks of any other scheduler. */

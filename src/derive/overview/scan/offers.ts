@@ -1,5 +1,6 @@
 /** Follows offers to their answers, and begins the chapters of offers among competing frameworks. */
 import { pushTo } from '#base/collections.ts'
+import { fieldOf } from '#base/json.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import { resourcesOf } from '#model/resources.ts'
 import { type SorterEntry, type SortersPoint, sortersSeries } from '#model/trace/series.ts'
@@ -117,10 +118,7 @@ export class OfferScan {
   private showUnwanted(round: Round): void {
     const { ledger } = this
     const last = ledger.lastAction
-    const isAsked =
-      last !== null &&
-      /^(?:revive|call|addAgent)$/.test(last.action?.do ?? '') &&
-      ledger.ms(round.sent) - ledger.ms(last.first) < 2000
+    const isAsked = last !== null && isAnswerTo(ledger, last, round)
     const isIdle =
       isStarting(ledger, round.sent) && !ledger.chapters.some(({ workload }) => workload?.framework === round.framework)
     const chapter = isAsked ? last : isIdle ? ledger.chapters[0] : null
@@ -239,6 +237,16 @@ export class OfferScan {
     const isOpen = (round: Round): boolean => offersOf(ledger.trace, round).some(({ id }) => id === offerId)
     this.answered(ledger.rounds.get(framework)?.findLast(isOpen), 'rescinds', i)
   }
+}
+
+/** Whether offers are the first ones for a framework that has asked for them, or the first of a new agent. */
+function isAnswerTo({ trace, rounds }: Ledger, { action, events, first }: ChapterLog, round: Round): boolean {
+  const hasAsked = action?.['framework'] === round.framework && events.some(({ kind }) => kind === 'revive')
+  const added = action?.do === 'addAgent' ? fieldOf(action['agent'], 'id') : null
+  const isAnswer = (one: Round): boolean =>
+    hasAsked || (added !== null && offersOf(trace, one).some(({ agent }) => agent === added))
+  const isEarlierAnswer = (one: Round): boolean => one !== round && one.sent > first && isAnswer(one)
+  return isAnswer(round) && !rounds.get(round.framework)?.some(isEarlierAnswer)
 }
 
 /**

@@ -12,7 +12,7 @@ import type { Why } from '#model/questions.ts'
 import { RECORD } from '#model/trace/records.ts'
 import { componentsUntil } from '../../history/steps.ts'
 import type { HistoryEvent } from '../../history/types.ts'
-import { appAt, servedAt } from '../../trace/seriesIndex.ts'
+import { appAt, servedAt, servingSince } from '../../trace/seriesIndex.ts'
 import { waiterOf } from '../../why/explain.ts'
 import { isLooping } from '../../why/failures.ts'
 import { isWaiting } from '../../why/instances.ts'
@@ -39,18 +39,6 @@ function isExplainedAsWaiting(ledger: Ledger, workload: Workload, when: Moment |
   if (served) return served.serving < served.wanted
   const waiter = waiterOf(moment, subjectOf(workload))
   return waiter === null || isWaiting(moment, workload.framework, waiter)
-}
-
-/** The point from which an app's scheduler has counted all instances as running; null if it does not. */
-function servedSince(ledger: Ledger, workload: Workload, i: number): number | null {
-  const series = seriesOf(ledger, workload)
-  let since: number | null = null
-  for (let k = series ? ledger.trace.pointAt(series, i) : -1; series && k >= 0; k -= 1) {
-    const served = servedAt(ledger.trace, series, k)
-    if (!served || served.serving < served.wanted) break
-    since = series.ordinals[k] as number
-  }
-  return since
 }
 
 /** The offer with which the newest launch of a chapter began, if that was after a record. */
@@ -222,7 +210,8 @@ export class Progress {
     if (!this.loops.delete(chapter) && !chapter.wait) return ledger.setEnd(chapter, i, { ...now, state: 'running' })
     // Only time shows that a crash loop is over; the app has run since its last launch.
     const lastFailure = chapter.failures.at(-1)?.at
-    const since = lastFailure === undefined ? null : servedSince(ledger, workload, now.ordinal)
+    const since =
+      lastFailure === undefined ? null : servingSince(ledger.trace, seriesOf(ledger, workload), now.ordinal, 'all')
     const isSince = since !== null && since > (lastFailure as number) && !isExplainedAsWaiting(ledger, workload, since)
     const moment = isSince ? { ordinal: since, at: ledger.ms(since) } : now
     const launch = lastFailure === undefined ? null : lastLaunchBegin(chapter, lastFailure)

@@ -25,7 +25,7 @@ export function scanLauncher(ledger: Ledger, i: number): void {
   if (current) return ledger.mark(current, i)
   const chapter = ledger.begin(workload, i, 'demand')
   ledger.add(chapter, { at: i, kind: 'wants' })
-  ledger.recentWatcher(i, `framework:${workload.framework}`)?.children.push(chapter)
+  ledger.causeOf(i)?.children.push(chapter)
 }
 
 export function scanBackoff(ledger: Ledger, i: number): void {

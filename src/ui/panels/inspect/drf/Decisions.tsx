@@ -2,7 +2,8 @@
 import { naturalOrder } from '#base/naturalOrder.ts'
 import { ALLOCATION_TEXTS } from '#content/locales/features/allocation.ts'
 import { parseAmounts } from '#derive/cluster/amounts.ts'
-import { allocationRuns } from '#derive/drf/runs.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { countUntil } from '#derive/history/steps.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { AllocationRecord } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -11,7 +12,7 @@ import { groups } from 'd3'
 import { Fragment, type ReactNode, useState } from 'react'
 import { useStore } from 'zustand'
 import { IconButton } from '../../../widgets/Button.tsx'
-import { useWords } from '../../../widgets/context.ts'
+import { useBranch, useWords } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { offerText } from '../cluster/clusterText.ts'
 import styles from './drf.module.css'
@@ -57,10 +58,11 @@ function Run({ trace, ordinal }: DecisionsProps): ReactNode {
   const { t, seconds } = useWords(ALLOCATION_TEXTS)
   const [chosen, setChosen] = useState({ ordinal: -1, back: 0 })
   const back = chosen.ordinal === ordinal ? chosen.back : 0
-  const runs = allocationRuns(trace)
-  const k = runs.lastAtMost(ordinal) - back
-  if (k < 0) return <p>{t('allocation.none')}</p>
-  const record = recordAt(trace, runs.at(k)) as AllocationRecord
+  const { allocations } = historyOf({ trace, scenario: useBranch((branch) => branch.scenario) })
+  const k = countUntil(allocations, ordinal) - 1 - back
+  const shown = allocations[k]
+  if (!shown) return <p>{t('allocation.none')}</p>
+  const record = recordAt(trace, shown.ordinal) as AllocationRecord
   const { run, at } = record
   const go = (by: number): void => setChosen({ ordinal, back: back - by })
   return (
