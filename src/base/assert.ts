@@ -4,8 +4,8 @@ export function assert(condition: unknown, message: string): asserts condition {
 }
 
 /** Closes an exhaustive `switch`: a missing case becomes a type error. */
-export function assertNever(value: never, message = 'unreachable'): never {
-  throw new Error(`Broken assumption: ${message}: ${JSON.stringify(value)}`)
+export function assertNever(value: never): never {
+  throw new Error(`Broken assumption: unreachable: ${JSON.stringify(value)}`)
 }
 
 /** Returns the value, or throws if it is null or undefined. */

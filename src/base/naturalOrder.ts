@@ -4,11 +4,10 @@
 const DIGITS = 20
 
 const keyOf = (name: string): string => name.toLowerCase().replace(/\d+/g, (digits) => digits.padStart(DIGITS, '0'))
-const compare = (a: string, b: string): number => Number(a > b) - Number(a < b)
 
 /** Numbers are compared by value (`agent-2` before `agent-10`), and case decides last. */
 export function naturalOrder(a: string, b: string): number {
-  return compare(keyOf(a), keyOf(b)) || compare(b, a)
+  return compareText(keyOf(a), keyOf(b)) || compareText(b, a)
 }
 
 /** Order by UTF-16 code units, which is the same in every locale. */

@@ -1,9 +1,9 @@
 /** JSON Patch (RFC 6902) on plain JSON values: add, remove, replace and test. Values are never changed in place. */
 import { type Result, err, ok } from '#base/result.ts'
-import { isPlainObject, sameJson } from '#base/json.ts'
+import { isPlainObject, sameJson, type Fields } from '#base/json.ts'
 import { type CodedError, coded } from './errors/coded.ts'
 import { withError } from './errors/text.ts'
-import { pointer, pointerParts } from './pointer.ts'
+import { pointer, pointerParts, indexOf, valueAt } from './pointer.ts'
 
 export type PatchOperation =
   | { readonly op: 'add' | 'replace' | 'test'; readonly path: string; readonly value: unknown }
@@ -16,46 +16,28 @@ export interface PatchIssue {
   readonly cause?: CodedError
 }
 
-/** Index in `list` that `part` denotes, or null. With `behind`, the index after the last entry is valid too. */
-function indexOf(list: readonly unknown[], part: string, behind: boolean): number | null {
-  if (behind && part === '-') return list.length
-  if (!/^(0|[1-9]\d{0,8})$/.test(part)) return null
-  const index = Number(part)
-  return index < list.length + (behind ? 1 : 0) ? index : null
-}
-
-/** Value at the pointer, or `undefined` if there is none. */
-function valueAt(root: unknown, parts: readonly string[]): unknown {
-  let value = root
-  for (const part of parts) {
-    if (Array.isArray(value)) {
-      const index = indexOf(value, part, false)
-      if (index === null) return undefined
-      value = value[index]
-    } else if (isPlainObject(value) && Object.hasOwn(value, part)) value = value[part]
-    else return undefined
-  }
-  return value
-}
-
-/** Copy of `root` in which `change` was applied to the container of the pointer's last part, or an error. */
+/** Copy of a container in which the operation was applied at a path below it, or an error. */
 function changed(
-  root: unknown,
-  parts: readonly string[],
-  change: (container: unknown, part: string) => Result<unknown, CodedError>,
+  container: unknown,
+  [part = '', ...rest]: readonly string[],
+  operation: PatchOperation,
 ): Result<unknown, CodedError> {
-  const [part = '', ...rest] = parts
-  if (rest.length === 0) return change(root, part)
-  const inner = valueAt(root, [part])
+  if (rest.length === 0 && operation.op === 'add') return added(container, part, operation.value)
+  const inner = valueAt(container, [part])
   if (inner === undefined) return err(coded('patchNothingAt', { part }))
-  const made = changed(inner, rest, change)
-  return made.ok ? ok(withPart(root, part, made.value)) : made
+  if (rest.length === 0 && operation.op === 'remove') return ok(without(container, part))
+  const made = rest.length === 0 && operation.op === 'replace' ? ok(operation.value) : changed(inner, rest, operation)
+  if (!made.ok) return made
+  return ok(
+    Array.isArray(container)
+      ? container.with(Number(part), made.value)
+      : { ...(container as object), [part]: made.value },
+  )
 }
 
-/** Copy of a container with one existing part replaced. */
-function withPart(container: unknown, part: string, value: unknown): unknown {
-  if (Array.isArray(container)) return container.with(Number(part), value)
-  return { ...(container as object), [part]: value }
+function without(container: unknown, part: string): unknown {
+  if (Array.isArray(container)) return container.toSpliced(Number(part), 1)
+  return Object.fromEntries(Object.entries(container as object).filter(([key]) => key !== part))
 }
 
 function added(container: unknown, part: string, value: unknown): Result<unknown, CodedError> {
@@ -64,17 +46,6 @@ function added(container: unknown, part: string, value: unknown): Result<unknown
     return index === null ? err(coded('patchBadIndex', { part })) : ok(container.toSpliced(index, 0, value))
   }
   return isPlainObject(container) ? ok({ ...container, [part]: value }) : err(coded('patchNoContainer', { part }))
-}
-
-function removed(container: unknown, part: string): Result<unknown, CodedError> {
-  if (valueAt(container, [part]) === undefined) return err(coded('patchNothingAt', { part }))
-  if (Array.isArray(container)) return ok(container.toSpliced(Number(part), 1))
-  return ok(Object.fromEntries(Object.entries(container as object).filter(([key]) => key !== part)))
-}
-
-function replaced(container: unknown, part: string, value: unknown): Result<unknown, CodedError> {
-  if (valueAt(container, [part]) === undefined) return err(coded('patchNothingAt', { part }))
-  return ok(withPart(container, part, value))
 }
 
 function applied(root: unknown, operation: PatchOperation): Result<unknown, CodedError> {
@@ -86,13 +57,10 @@ function applied(root: unknown, operation: PatchOperation): Result<unknown, Code
         ? ok(root)
         : err(coded('patchTestFailed', { path: operation.path }))
     case 'remove':
-      return parts.length === 0 ? err(coded('patchRemoveRoot')) : changed(root, parts, removed)
+      return parts.length === 0 ? err(coded('patchRemoveRoot')) : changed(root, parts, operation)
     case 'add':
-      if (parts.length === 0) return ok(operation.value)
-      return changed(root, parts, (container, part) => added(container, part, operation.value))
     case 'replace':
-      if (parts.length === 0) return ok(operation.value)
-      return changed(root, parts, (container, part) => replaced(container, part, operation.value))
+      return parts.length === 0 ? ok(operation.value) : changed(root, parts, operation)
     default:
       return err(coded('patchUnknownOp'))
   }
@@ -131,51 +99,35 @@ function operationError(one: unknown): CodedError | null {
  * Creates operations that turn `from` into `to`. Lists are compared from both ends, so that an appended entry is one
  * `add`. Linear time; the patch is short, but not always the shortest.
  */
-export function makePatch(from: unknown, to: unknown): readonly PatchOperation[] {
-  const operations: PatchOperation[] = []
-  compare(from, to, '', operations)
-  return operations
+export function makePatch(from: unknown, to: unknown, path = ''): readonly PatchOperation[] {
+  if (sameJson(from, to)) return []
+  if (Array.isArray(from) && Array.isArray(to)) return [...listPatch(from, to, path)]
+  if (isPlainObject(from) && isPlainObject(to)) return [...objectPatch(from, to, path)]
+  return [{ op: 'replace', path, value: to }]
 }
 
-function compare(from: unknown, to: unknown, path: string, operations: PatchOperation[]): void {
-  if (sameJson(from, to)) return
-  if (Array.isArray(from) && Array.isArray(to)) compareLists(from, to, path, operations)
-  else if (isPlainObject(from) && isPlainObject(to)) compareObjects(from, to, path, operations)
-  else operations.push({ op: 'replace', path, value: to })
-}
-
-function compareObjects(
-  from: Readonly<Record<string, unknown>>,
-  to: Readonly<Record<string, unknown>>,
-  path: string,
-  operations: PatchOperation[],
-): void {
+function* objectPatch(from: Fields, to: Fields, path: string): Generator<PatchOperation> {
   for (const key of Object.keys(from)) {
     const at = path + pointer(key)
-    if (Object.hasOwn(to, key)) compare(from[key], to[key], at, operations)
-    else operations.push({ op: 'remove', path: at })
+    if (Object.hasOwn(to, key)) yield* makePatch(from[key], to[key], at)
+    else yield { op: 'remove', path: at }
   }
   for (const key of Object.keys(to)) {
-    if (!Object.hasOwn(from, key)) operations.push({ op: 'add', path: path + pointer(key), value: to[key] })
+    if (!Object.hasOwn(from, key)) yield { op: 'add', path: path + pointer(key), value: to[key] }
   }
 }
 
-function compareLists(
-  from: readonly unknown[],
-  to: readonly unknown[],
-  path: string,
-  operations: PatchOperation[],
-): void {
+function* listPatch(from: readonly unknown[], to: readonly unknown[], path: string): Generator<PatchOperation> {
   const shorter = Math.min(from.length, to.length)
   let head = 0
   while (head < shorter && sameJson(from[head], to[head])) head += 1
   let tail = 0
   while (tail < shorter - head && sameJson(from.at(-1 - tail), to.at(-1 - tail))) tail += 1
   const both = Math.min(from.length, to.length) - tail
-  for (let i = head; i < both; i += 1) compare(from[i], to[i], path + pointer(i), operations)
-  for (let i = from.length - tail - 1; i >= both; i -= 1) operations.push({ op: 'remove', path: path + pointer(i) })
+  for (let i = head; i < both; i += 1) yield* makePatch(from[i], to[i], path + pointer(i))
+  for (let i = from.length - tail - 1; i >= both; i -= 1) yield { op: 'remove', path: path + pointer(i) }
   for (let i = both; i < to.length - tail; i += 1) {
     const place = tail === 0 ? '-' : i
-    operations.push({ op: 'add', path: path + pointer(place), value: to[i] })
+    yield { op: 'add', path: path + pointer(place), value: to[i] }
   }
 }

@@ -1,4 +1,5 @@
 /** JSON pointers (RFC 6901). */
+import { isPlainObject } from '#base/json.ts'
 
 /** Unescaped keys and indices of a JSON pointer, or null if the text is none. */
 export function pointerParts(path: string): readonly string[] | null {
@@ -19,4 +20,26 @@ export function pointerStep(part: string | number): string {
 /** JSON pointer made of keys and indices. */
 export function pointer(...parts: readonly (string | number)[]): string {
   return parts.map(pointerStep).join('')
+}
+
+/** Index in `list` that `part` denotes, or null. With `behind`, the index after the last entry is valid too. */
+export function indexOf(list: readonly unknown[], part: string, behind: boolean): number | null {
+  if (behind && part === '-') return list.length
+  if (!/^(0|[1-9]\d{0,8})$/.test(part)) return null
+  const index = Number(part)
+  return index < list.length + (behind ? 1 : 0) ? index : null
+}
+
+/** Value at a path of keys and indices, or `undefined` if there is none. */
+export function valueAt(root: unknown, parts: readonly string[]): unknown {
+  let value = root
+  for (const part of parts) {
+    if (Array.isArray(value)) {
+      const index = indexOf(value, part, false)
+      if (index === null) return undefined
+      value = value[index]
+    } else if (isPlainObject(value) && Object.hasOwn(value, part)) value = value[part]
+    else return undefined
+  }
+  return value
 }

@@ -6,6 +6,7 @@ import type { Chart, ChartQuestion } from './chart.ts'
 import type { Goal, Verdict } from './lesson/goal.ts'
 import type { PatchOperation } from './patch.ts'
 import type { ShrinkAnswer, TrialsAnswer } from './sweep/answers.ts'
+import type { Grant } from './trace/records.ts'
 import type { AppFailures, FunnelStep, NoMatchReason } from './trace/series.ts'
 import type { AgentStanding, WhyFacts } from './whyFacts.ts'
 
@@ -323,17 +324,12 @@ export interface Standing {
   readonly count: number
 }
 
-export interface WhyOffer {
+export interface WhyOffer extends Grant {
   readonly offer: string
-  readonly framework: string
-  readonly role: string
-  readonly agent: string
-  readonly resources: string
   /** Ordinal, run number and trigger of the allocation. */
   readonly ordinal: number
   readonly run: number
   readonly trigger: string
-  readonly stage: 1 | 2
 }
 
 export interface WhyFramework extends WhyOffer {

@@ -4,7 +4,7 @@
  */
 import { MESSAGE_ENTRIES } from '#model/messages/index.ts'
 import { closest } from '#model/scenario/closest.ts'
-import type { Expression } from '#model/sweep/grammar.ts'
+import { type Call, callsIn } from '#model/sweep/grammar.ts'
 import { readPredicate } from '#model/sweep/measures.ts'
 import { TASK_STATES } from '#model/taskState.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -18,17 +18,10 @@ interface Sought {
   readonly isIn: (trace: TraceStore) => boolean
 }
 
-function soughtIn(expression: Expression): readonly Sought[] {
-  if (expression.kind === 'not') return soughtIn(expression.of)
-  if (expression.kind !== 'compare') return [...soughtIn(expression.left), ...soughtIn(expression.right)]
-  return [expression.left, expression.right].flatMap((value) => {
-    if (value.kind === 'number') return []
-    const [word] = value.words
-    if (word === undefined || value.name === 'share' || NAMES.includes(word)) return []
-    const isApp = value.name === 'waits'
-    const isIn = (trace: TraceStore): boolean => (isApp ? hasApp(trace, word) : trace.numberOf(word) >= 0)
-    return [{ call: `${value.name}(${word})`, word, isIn }]
-  })
+function soughtBy({ name, words: [word] }: Call): Sought | [] {
+  if (word === undefined || name === 'share' || NAMES.includes(word)) return []
+  const isIn = (trace: TraceStore): boolean => (name === 'waits' ? hasApp(trace, word) : trace.numberOf(word) >= 0)
+  return { call: `${name}(${word})`, word, isIn }
 }
 
 function hasApp({ series }: TraceStore, app: string): boolean {
@@ -40,7 +33,7 @@ export class SoughtWords {
 
   constructor(predicate: string) {
     const read = readPredicate(predicate)
-    this.missing = read.ok ? soughtIn(read.value) : []
+    this.missing = read.ok ? callsIn(read.value).flatMap(soughtBy) : []
   }
 
   /** Removes the names that a run has. */

@@ -1,5 +1,5 @@
 /**
- * Common parts of the BCS scenarios: one host, latencies of 10 ms, a local latency of 1 ms, a cached package.
+ * The BCS scenarios. All have one host, latencies of 10 ms, a local latency of 1 ms, a cached package.
  * Source: docs/reference/bcs.md#timelines.
  */
 import type { BcsDocument, ScenarioDocument } from '#model/scenario/document.ts'
@@ -89,4 +89,80 @@ export function bcsCluster({ checkPhaseMs, shutdownGraceMs, asImplemented = fals
     ],
     frameworks: [bcs],
   } as const satisfies Partial<ScenarioDocument>
+}
+
+/**
+ * Launch of a BCS Process: the offer waits in the pool, the executor asks the daemon every second, and Running shows
+ * only after start command, grace and the daemon's next check. Source: docs/reference/bcs.md#launch.
+ */
+export const BCS_LAUNCH: ScenarioDocument = {
+  title: { en: 'BlueKing BCS: a process starts', zh: '蓝鲸 BCS：进程的启动' },
+  ...bcsCluster({ checkPhaseMs: 4040 }),
+  actions: [{ atMs: 4000, do: 'submitProcess', framework: 'bcs', process: gameProcess() }],
+  untilMs: 38_000,
+}
+
+const STUBBORN = gameProcess({ process: { startGracePeriod: 1 }, simulate: { obeysStop: false } })
+
+/**
+ * A process that ignores its stop command, on a host that gives executors a minute: it gets SIGKILL after 10 s,
+ * TASK_FINISHED, and the executor waits 5 s for an acknowledgement that it cannot read. Source:
+ * docs/reference/bcs.md#shutdown-grace, #stop.
+ */
+export const BCS_STOP: ScenarioDocument = {
+  title: { en: 'BlueKing BCS: a stop that takes its time', zh: '蓝鲸 BCS：缓慢的停止' },
+  ...bcsCluster({ checkPhaseMs: 4000, shutdownGraceMs: 60_000 }),
+  actions: [
+    { atMs: 4000, do: 'submitProcess', framework: 'bcs', process: STUBBORN },
+    { atMs: 20_010, do: 'stopProcess', framework: 'bcs', process: 'game' },
+  ],
+  untilMs: 42_000,
+}
+
+/**
+ * The same stop on a host with Mesos' default of 5 s: the executor is destroyed first, and the task ends as failed
+ * instead of finished.
+ */
+export const BCS_STOP_SHORT_GRACE: ScenarioDocument = {
+  ...BCS_STOP,
+  title: { en: 'BlueKing BCS: a stop cut short', zh: '蓝鲸 BCS：被中断的停止' },
+  ...bcsCluster({ checkPhaseMs: 4000 }),
+}
+
+/**
+ * A process that crashes repeatedly: detected by the daemon's check, reported by the executor's, and relaunched
+ * after 5 s, then 15 s. Source: docs/reference/bcs.md#crash-and-reschedule.
+ */
+export const BCS_CRASH: ScenarioDocument = {
+  title: { en: 'BlueKing BCS: a process dies and is rescheduled', zh: '蓝鲸 BCS：进程崩溃与重新调度' },
+  ...bcsCluster({ checkPhaseMs: 4050 }),
+  actions: [
+    {
+      atMs: 4000,
+      do: 'submitProcess',
+      framework: 'bcs',
+      process: gameProcess({ process: { startGracePeriod: 1 }, simulate: { runMs: 14_000, exitCode: 1 } }),
+    },
+  ],
+  untilMs: 75_000,
+}
+
+/**
+ * A process that is stopped while its package is being downloaded, with the behaviour of BCS' code: the executor
+ * considers a staging task stopped, and the daemon starts an orphaned process. Source:
+ * docs/reference/bcs.md#shutdown-while-staging.
+ */
+export const BCS_ORPHAN: ScenarioDocument = {
+  title: { en: 'BlueKing BCS: an orphan', zh: '蓝鲸 BCS：孤儿进程' },
+  ...bcsCluster({ checkPhaseMs: 4000, shutdownGraceMs: 60_000, asImplemented: true }),
+  actions: [
+    {
+      atMs: 4000,
+      do: 'submitProcess',
+      framework: 'bcs',
+      process: gameProcess({ process: { startGracePeriod: 1 }, simulate: { cached: false, downloadMs: 20_000 } }),
+    },
+    { atMs: 12_000, do: 'stopProcess', framework: 'bcs', process: 'game' },
+  ],
+  untilMs: 45_000,
 }

@@ -2,24 +2,23 @@
 import type { Bilingual } from '#model/lesson/text.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { AGENT_UNREACHABLE } from './agent-unreachable.ts'
-import { BCS_CRASH } from './bcs-crash.ts'
-import { BCS_LAUNCH } from './bcs-launch.ts'
-import { BCS_ORPHAN } from './bcs-orphan.ts'
-import { BCS_STOP, BCS_STOP_SHORT_GRACE } from './bcs-stop.ts'
+import { BCS_LAUNCH, BCS_STOP, BCS_STOP_SHORT_GRACE, BCS_CRASH, BCS_ORPHAN } from './bcs.ts'
 import { DECLINE_THEN_LAUNCH } from './decline-then-launch.ts'
 import { DOCKER_APP } from './docker-app.ts'
 import { FIRST_APP } from './first-app.ts'
-import { IDEA_1 } from './idea-1-who-asks.ts'
-import { IDEA_2 } from './idea-2-who-launches.ts'
-import { IDEA_3 } from './idea-3-hoarding.ts'
-import { IDEA_3_TIMEOUT } from './idea-3-offer-timeout.ts'
-import { IDEA_4 } from './idea-4-declining-costs.ts'
-import { IDEA_5 } from './idea-5-whole-agents.ts'
-import { IDEA_6 } from './idea-6-two-acknowledgements.ts'
-import { IDEA_7 } from './idea-7-freed-before-ack.ts'
-import { IDEA_8 } from './idea-8-lost-messages.ts'
-import { IDEA_9 } from './idea-9-lost-is-not-dead.ts'
-import { IDEA_10 } from './idea-10-crashes.ts'
+import {
+  IDEA_1,
+  IDEA_2,
+  IDEA_3,
+  IDEA_3_TIMEOUT,
+  IDEA_4,
+  IDEA_5,
+  IDEA_6,
+  IDEA_7,
+  IDEA_8,
+  IDEA_9,
+  IDEA_10,
+} from './ideas.ts'
 import { OPERATORS_DAY } from './operators-day.ts'
 import { PLAYGROUND } from './playground.ts'
 import { RESIDENT_AGENT_LOST } from './resident-agent-lost.ts'

@@ -1,5 +1,5 @@
 import { overviewOf } from '#derive/overview/overview.ts'
-import { CAUSE_STEPS } from '#model/logs/report.ts'
+import { LOG_CAUSES } from '#model/logs/report.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { expect, it } from 'vitest'
@@ -22,7 +22,7 @@ const SHOWN = {
   'agent-lost': /agent-1/,
 }
 
-it.each(Object.keys(CAUSE_STEPS).filter(simulatedFailure))('the simulated %s ends in that trouble', (cause) => {
+it.each(LOG_CAUSES.filter(simulatedFailure))('the simulated %s ends in that trouble', (cause) => {
   const { document, actionAtMs } = simulatedFailure(cause)
   const scenario = parseScenario({ ...document, untilMs: 400_000 }).value
   const { trace } = simulate(scenario)

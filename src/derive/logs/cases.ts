@@ -3,15 +3,13 @@ import type { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import type { Say } from '#content/locales/words.ts'
 import { adviceFor } from '#model/logs/patterns/advice.ts'
 import {
-  CAUSE_STEPS,
-  DECLINES,
   type Finding,
   findingRank,
-  type LogCause,
   type LoggedTask,
   type LogLine,
   type LogReport,
   type StepLines,
+  CAUSES,
 } from '#model/logs/report.ts'
 import type { Caption, Chapter } from '../overview/chapter.ts'
 import { quoteOf } from './quotes.ts'
@@ -31,69 +29,6 @@ export interface LogChapter extends Chapter {
   readonly cases: readonly [LogCase, ...LogCase[]]
 }
 
-type NextLog =
-  | 'master'
-  | 'masters'
-  | 'flags'
-  | 'check'
-  | 'agent'
-  | 'marathon'
-  | 'sandbox'
-  | 'docker'
-  | 'zookeeper'
-  | 'queue'
-  | 'kernel'
-
-/** The log that tells more about a cause; the agent's, unless listed. */
-const NEXT_LOGS: Partial<Record<LogCause, NextLog>> = {
-  'master-exited': 'masters',
-  'no-quorum': 'masters',
-  'address-unusable': 'flags',
-  'no-leader': 'zookeeper',
-  'scheduler-exited': 'marathon',
-  'agent-refused': 'master',
-  'agent-not-registered': 'master',
-  'master-unreachable': 'master',
-  'disk-limit': 'sandbox',
-  'port-limit': 'sandbox',
-  'task-lost': 'master',
-  'docker-hangs': 'docker',
-  'agent-in-maintenance': 'queue',
-  'offer-timeout': 'marathon',
-  'app-refused': 'check',
-  'scheduler-refused': 'master',
-  'image-pull-failed': 'docker',
-  'fetch-failed': 'sandbox',
-  'executor-timeout': 'sandbox',
-  'out-of-memory': 'kernel',
-  'health-check-failed': 'sandbox',
-  'command-failed': 'sandbox',
-  'invalid-task': 'master',
-  'stale-offer': 'master',
-  'executor-exited': 'sandbox',
-  'kill-unanswered': 'docker',
-  'scheduler-gone': 'marathon',
-  'scheduler-disconnected': 'marathon',
-  'task-failed': 'sandbox',
-  'reason-not-logged': 'marathon',
-  'constraint-unmet': 'queue',
-  'port-unavailable': 'queue',
-  'insufficient-resources': 'queue',
-  'update-unacknowledged': 'marathon',
-  backoff: 'sandbox',
-  'scheduler-not-registered': 'master',
-}
-
-/** Troubles after the first two steps that are not those of one app. */
-const OF_CLUSTER: readonly LogCause[] = [
-  'agent-lost',
-  'scheduler-gone',
-  'scheduler-disconnected',
-  'master-unreachable',
-  'disk-full',
-  'docker-hangs',
-]
-
 /** The time that a line prints: the program's own, else that of its prefix. Empty if it has none. */
 export function printedTime({ text }: LogLine): string {
   const own = /(?:[IWEF]\d{4,8} |\[\d{4}-\d\d-\d\d |"timestamp": ?"[\d-]+T)(\d\d:\d\d:\d\d(?:[.,]\d{3})?)/.exec(text)
@@ -102,7 +37,7 @@ export function printedTime({ text }: LogLine): string {
 
 /** The step at which a stated trouble stopped the launch; 0 if it came later, or none is stated. */
 export function brokenStep({ finding, task }: LogCase): number {
-  const step = finding ? CAUSE_STEPS[finding.cause] : 0
+  const step = finding ? CAUSES[finding.cause].step : 0
   const hasStarted = task?.updates.some(({ state }) => state === 'TASK_RUNNING' || state === 'TASK_STARTING')
   return step === 8 && (hasStarted || (finding?.cause === 'executor-exited' && task?.steps[8])) ? 0 : step
 }
@@ -142,7 +77,7 @@ export function captionOf(say: SayLogs, report: LogReport, one: LogCase): Captio
       ...(isGuess ? [say('guess')] : []),
       ...(isInMarathon ? [] : [advice ? say(`advice.${advice}`) : say(`why.${cause}`)]),
       say('next', {
-        log: say(`log.${isInMarathon || advice === 'dockerRun' ? 'sandbox' : (NEXT_LOGS[cause] ?? 'agent')}`),
+        log: say(`log.${isInMarathon || advice === 'dockerRun' ? 'sandbox' : CAUSES[cause].nextLog}`),
       }),
     ],
   }
@@ -188,10 +123,10 @@ export function logChapters(say: SayLogs, report: LogReport): readonly LogChapte
     if (!groups.get(key)?.push(one)) groups.set(key, [one])
   }
   const loose = report.findings.map((finding): LogChapter['cases'] => {
-    const upTo = CAUSE_STEPS[finding.cause]
+    const { step: upTo, isOfCluster, isDecline } = CAUSES[finding.cause]
     const steps = Object.fromEntries(Object.entries(report.steps).filter(([step]) => Number(step) < upTo))
-    const isOfCluster = upTo === 1 || upTo === 2 || OF_CLUSTER.includes(finding.cause)
-    const unnamed = isOfCluster ? 'cluster' : DECLINES.includes(finding.cause) || upTo === 4 ? 'someApp' : 'someTask'
+    const unnamed =
+      upTo === 1 || upTo === 2 || isOfCluster ? 'cluster' : isDecline || upTo === 4 ? 'someApp' : 'someTask'
     return [{ name: finding.app ?? say(unnamed), task: null, finding, steps, first: finding.line }]
   })
   const [seen] = Object.values(report.steps)

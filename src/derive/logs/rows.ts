@@ -1,5 +1,5 @@
 /** One task on the twelve steps, in the order of cause: the printed times come from different clocks. */
-import { DECLINES, FAILED_STATES, type LoggedUpdate, type LogLine, stateRank } from '#model/logs/report.ts'
+import { FAILED_STATES, type LoggedUpdate, type LogLine, stateRank, CAUSES } from '#model/logs/report.ts'
 import type { Hop, LaneId, Row } from '../overview/chapter.ts'
 import { brokenStep, type LogCase, printedTime, type SayLogs, troubleOf } from './cases.ts'
 
@@ -69,7 +69,7 @@ export function logRows(say: SayLogs, one: LogCase): readonly LogRow[] {
     .filter((step) => broken === 0 || step <= broken)
     .map((step) => {
       const line = step === broken ? finding?.line : steps[step]
-      const isDecline = step === 3 || (step === 6 && broken === 6 && DECLINES.some((cause) => cause === finding?.cause))
+      const isDecline = step === 3 || (step === 6 && broken === 6 && finding && CAUSES[finding.cause].isDecline)
       const hops = [hopOf(step, step === broken && !isDecline ? 'lost' : line ? 'arrived' : 'unseen')]
       const parts = { id: `step ${step}`, hops, lines: line ? [line] : [], isTrouble: step === broken }
       const label = isDecline

@@ -2,8 +2,8 @@
 import type { ENGLISH_ERRORS } from './english.ts'
 
 type English = typeof ENGLISH_ERRORS
-type After<Prefix extends string, K> = K extends `${Prefix}${infer Rest}` ? Rest : never
-export type Placeholders<S> = S extends `${string}{${infer Name}}${infer Rest}` ? Name | Placeholders<Rest> : never
+export type After<Prefix extends string, K> = K extends `${Prefix}${infer Rest}` ? Rest : never
+type Placeholders<S> = S extends `${string}{${infer Name}}${infer Rest}` ? Name | Placeholders<Rest> : never
 
 export type ErrorCode = After<'error.', keyof English>
 /** What a value is, such as `agentId` for "the id of an agent". */
@@ -16,11 +16,19 @@ export interface CodedError {
   readonly params: Readonly<Record<string, ErrorParam>>
 }
 
-type ParamsOf<C extends ErrorCode, Names extends string = Placeholders<English[`error.${C}`]>> = [Names] extends [never]
+/** The arguments that a text needs: none, or a value for each placeholder. */
+export type ParamsOf<Text, Value, Names extends string = Placeholders<Text>> = [Names] extends [never]
   ? readonly []
-  : readonly [params: Readonly<Record<Names, ErrorParam>>]
+  : readonly [params: Readonly<Record<Names, Value>>]
 
-export function coded<C extends ErrorCode>(code: C, ...[params]: ParamsOf<C>): CodedError {
+export function fillIn(text: string, params: Readonly<Record<string, string>>): string {
+  return text.replace(/\{(\w+)\}/g, (whole, name: string) => params[name] ?? whole)
+}
+
+export function coded<C extends ErrorCode>(
+  code: C,
+  ...[params]: ParamsOf<English[`error.${C}`], ErrorParam>
+): CodedError {
   return { code, params: params ?? {} }
 }
 

@@ -1,24 +1,20 @@
 /** Why an action is not possible, as a code and parameters, from which its text is made in any language. */
 import type { Readable } from '../trace/readable.ts'
-import type { Placeholders } from './coded.ts'
+import { type After, fillIn, type ParamsOf } from './coded.ts'
 import { ENGLISH_REFUSALS } from './englishRefusals.ts'
 
 type English = typeof ENGLISH_REFUSALS
-type CodeOf<Key> = Key extends `refusal.${infer Code}` ? Code : never
-type RefusalCode = CodeOf<keyof English>
+type RefusalCode = After<'refusal.', keyof English>
 
 export interface ActionRefusal {
   readonly code: RefusalCode
   readonly params: Readonly<Record<string, string>>
 }
 
-type ParamsOf<C extends RefusalCode, Names extends string = Placeholders<English[`refusal.${C}`]>> = [Names] extends [
-  never,
-]
-  ? readonly []
-  : readonly [params: Readonly<Record<Names, string>>]
-
-export function refuse<C extends RefusalCode>(code: C, ...[params]: ParamsOf<C>): ActionRefusal {
+export function refuse<C extends RefusalCode>(
+  code: C,
+  ...[params]: ParamsOf<English[`refusal.${C}`], string>
+): ActionRefusal {
   return { code, params: params ?? {} }
 }
 
@@ -28,7 +24,7 @@ export function refuseVerbatim(message: string | null): ActionRefusal | null {
 }
 
 export function englishRefusal({ code, params }: ActionRefusal): string {
-  return ENGLISH_REFUSALS[`refusal.${code}`].replace(/\{(\w+)\}/g, (whole, name: string) => params[name] ?? whole)
+  return fillIn(ENGLISH_REFUSALS[`refusal.${code}`], params)
 }
 
 /** The refusal of the `action` record `i`; null if the action was performed. */

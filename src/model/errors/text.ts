@@ -1,11 +1,10 @@
 /** Makes the text of a coded error. Apart from `coded.ts`, so that the story's script does not hold the texts. */
-import type { CodedError } from './coded.ts'
+import { type CodedError, fillIn } from './coded.ts'
 import { ENGLISH_ERRORS } from './english.ts'
 
 type Fill = (key: keyof typeof ENGLISH_ERRORS, params: Readonly<Record<string, string>>) => string
 
-const fillEnglish: Fill = (key, params) =>
-  ENGLISH_ERRORS[key].replace(/\{(\w+)\}/g, (whole, name: string) => params[name] ?? whole)
+const fillEnglish: Fill = (key, params) => fillIn(ENGLISH_ERRORS[key], params)
 
 /** The text of an error: in English, or in the language that `fill` writes. */
 export function errorText({ code, params }: CodedError, fill: Fill = fillEnglish): string {

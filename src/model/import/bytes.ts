@@ -2,7 +2,7 @@
  * Decodes the text of a file saved by any program: UTF-8 with and without a byte order mark, UTF-16 as Windows
  * writes it. Other encodings are refused by name instead of being decoded wrongly.
  */
-import { decodeText } from '#base/platform.ts'
+import { decoderOf, decodeStrictly } from '#base/platform.ts'
 import { type Result, err, ok } from '#base/result.ts'
 
 export type Refused =
@@ -14,11 +14,11 @@ export function textOfBytes(bytes: Uint8Array): Result<string, Refused> {
   const [a, b, c, d] = bytes
   if (a === 0xef && b === 0xbb && c === 0xbf) return utf8(bytes.subarray(3))
   if (a === 0xff && b === 0xfe && c === 0 && d === 0) return err({ why: 'encoding', encoding: 'UTF-32', line: 1 })
-  if (a === 0xff && b === 0xfe) return ok(utf16(bytes.subarray(2), true))
-  if (a === 0xfe && b === 0xff) return ok(utf16(bytes.subarray(2), false))
+  const utf16 = utf16Of(bytes)
+  if (utf16) return ok(decoderOf(utf16).decode(bytes.subarray(0, bytes.length & ~1)))
   const known = SIGNATURES.find(({ first }) => first.every((byte, i) => bytes[i] === byte))
   if (known) return err({ why: 'binary', what: known.what })
-  return hasNul(bytes) ? unmarked(bytes) : utf8(bytes)
+  return bytes.subarray(0, LOOKED_AT).includes(0) ? err({ why: 'binary', what: 'no text' }) : utf8(bytes)
 }
 
 const SIGNATURES = [
@@ -32,62 +32,23 @@ const SIGNATURES = [
 /** Number of bytes inspected to distinguish text from binary data. */
 const LOOKED_AT = 4096
 
-function hasNul(bytes: Uint8Array): boolean {
-  return bytes.subarray(0, LOOKED_AT).includes(0)
+/** Detects UTF-16, also without a byte order mark: JSON begins with two ASCII characters. Source: RFC 4627, section 3. */
+export function utf16Of([a, b, c, d]: Uint8Array): string | null {
+  if ((a === 0xff && b === 0xfe) || (a !== 0 && b === 0 && c !== 0 && d === 0)) return 'utf-16le'
+  return (a === 0xfe && b === 0xff) || (a === 0 && b !== 0 && c === 0 && d !== 0) ? 'utf-16be' : null
 }
 
-/** Detects UTF-16 without a byte order mark: JSON begins with two ASCII characters. Source: RFC 4627, section 3. */
-function unmarked(bytes: Uint8Array): Result<string, Refused> {
-  const [a, b, c, d] = bytes
-  if (a !== 0 && b === 0 && c !== 0 && d === 0) return ok(utf16(bytes, true))
-  if (a === 0 && b !== 0 && c === 0 && d !== 0) return ok(utf16(bytes, false))
-  return err({ why: 'binary', what: 'no text' })
-}
-
-const UNITS = 8192
-
-function utf16(bytes: Uint8Array, isLittle: boolean): string {
-  const parts: string[] = []
-  const units: number[] = []
-  for (let i = 0; i + 1 < bytes.length; i += 2) {
-    const [low, high] = isLittle ? [bytes[i], bytes[i + 1]] : [bytes[i + 1], bytes[i]]
-    units.push((low ?? 0) | ((high ?? 0) << 8))
-    if (units.length === UNITS) parts.push(String.fromCharCode(...units.splice(0)))
-  }
-  return parts.join('') + String.fromCharCode(...units)
-}
+const LINE_END = 10
 
 function utf8(bytes: Uint8Array): Result<string, Refused> {
-  const bad = firstMalformed(bytes)
-  if (bad < 0) return ok(decodeText(bytes, 0, bytes.length))
-  let line = 1
-  for (let i = 0; i < bad; i += 1) if (bytes[i] === 10) line += 1
-  return err({ why: 'encoding', encoding: legacyName(bytes), line })
-}
-
-/** Index of the first byte that is invalid in UTF-8, or -1. Source: RFC 3629, section 4. */
-function firstMalformed(bytes: Uint8Array): number {
-  for (let i = 0; i < bytes.length;) {
-    const lead = bytes[i] as number
-    if (lead < 0x80) {
-      i += 1
-      continue
-    }
-    const more = lead >= 0xc2 && lead < 0xe0 ? 1 : lead >= 0xe0 && lead < 0xf0 ? 2 : lead >= 0xf0 && lead < 0xf5 ? 3 : 0
-    if (more === 0 || !follows(bytes, i, lead, more)) return i
-    i += more + 1
+  const text = decodeStrictly(bytes)
+  if (text !== null) return ok(text)
+  for (let line = 1, start = 0; ; line += 1) {
+    const end = bytes.indexOf(LINE_END, start)
+    if (end < 0 || decodeStrictly(bytes.subarray(start, end)) === null)
+      return err({ why: 'encoding', encoding: legacyName(bytes), line })
+    start = end + 1
   }
-  return -1
-}
-
-/** Whether valid continuation bytes follow; excludes overlong forms and surrogates. */
-function follows(bytes: Uint8Array, at: number, lead: number, more: number): boolean {
-  for (let n = 1; n <= more; n += 1) if (((bytes[at + n] ?? 0) & 0xc0) !== 0x80) return false
-  const second = bytes[at + 1] as number
-  if (lead === 0xe0) return second >= 0xa0
-  if (lead === 0xed) return second < 0xa0
-  if (lead === 0xf0) return second >= 0x90
-  return lead !== 0xf4 || second < 0x90
 }
 
 /**

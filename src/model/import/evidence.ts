@@ -7,6 +7,7 @@ import { canonicalPath } from '../marathon/ids.ts'
 import { podOfAction } from '../marathon/podDocument.ts'
 import { formatResources, mergeRanges, normalise, type Range, type Resource, toMilli } from '../resources.ts'
 import type { AgentDocument, ForeignDocument, ScenarioDocument } from '../scenario/document.ts'
+import { withoutDefaultPorts } from '../scenario/leaves.ts'
 import { appsInGroup } from './apps.ts'
 import { Names } from './dump/names.ts'
 import { docAt, listAt, numberOf, textAt, textsAt } from './dump/values.ts'
@@ -56,7 +57,7 @@ export function offeredAgents(found: readonly Recognised[]): readonly AgentDocum
     })
     return {
       id,
-      resources: text.includes('ports') ? text : [text, 'ports:[]'].filter(Boolean).join(';'),
+      resources: withoutDefaultPorts(text),
       ...(attributes.length === 0 ? {} : { attributes: Object.fromEntries(attributes) as Record<string, string> }),
       ...(hostname === id || hostname === '' ? {} : { hostname }),
     }

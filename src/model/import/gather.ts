@@ -37,10 +37,8 @@ const DEFAULT_MAX_DEPLOYMENTS = 100
 /** Marathon's 100 launch tokens would not launch many more apps within a run's default minute. */
 const MAX_WITH_DEFAULT_TOKENS = 1000
 
-type Part = Extract<Recognised, { kind: 'cluster' }>
-
 function partsOf(files: readonly Named[], ...parts: readonly ClusterPart[]): readonly ForeignDocument[] {
-  const found = files.flatMap(({ found: one }) => (one.kind === 'cluster' ? [one as Part] : []))
+  const found = files.flatMap(({ found: one }) => (one.kind === 'cluster' ? [one] : []))
   return parts.flatMap((part) => found.filter((one) => one.part === part).map(({ value }) => value))
 }
 
@@ -54,16 +52,8 @@ function noteUnused({ name, found }: Named, notes: Notes): void {
 /** Combined scenario, or null if no document is a cluster, an app, a pod or a group. */
 export function gathered(files: readonly Named[], notes = new Notes()): Gathered | null {
   const document = combined(files, notes)
-  return (
-    document && {
-      document: withEvidence(
-        document,
-        files.map(({ found }) => found),
-        notes,
-      ),
-      notes,
-    }
-  )
+  const found = files.map((file) => file.found)
+  return document && { document: withEvidence(document, found, notes), notes }
 }
 
 function combined(files: readonly Named[], notes: Notes): ScenarioDocument | null {

@@ -3,6 +3,8 @@
  * placeholders. One pass over the text. Removed parts are replaced by blanks, so that all offsets and lines stay
  * valid.
  */
+import { parseOrUndefined } from '#base/json.ts'
+
 export interface Placeholder {
   /** Text of the placeholder: `${STAGE}`, `{{ stage }}`. */
   readonly text: string
@@ -88,11 +90,4 @@ export function fillPlaceholders(text: string, values: Readonly<Record<string, s
   return out + text.slice(at)
 }
 
-function bare(value: string): string {
-  try {
-    JSON.parse(value)
-    return value
-  } catch {
-    return JSON.stringify(value)
-  }
-}
+const bare = (value: string): string => (parseOrUndefined(value) === undefined ? JSON.stringify(value) : value)

@@ -2,7 +2,7 @@
  * Checks documents by Marathon's rules and reports each error with its line and advice. Used for pull requests and
  * by the page.
  */
-import { isPlainObject } from '#base/json.ts'
+import { isPlainObject, asList } from '#base/json.ts'
 import { type ClusterView, EMPTY_CLUSTER } from '../marathon/answer.ts'
 import type { MarathonError } from '../marathon/errors.ts'
 import { describeJsonError, parseJson } from '../marathon/jsonText.ts'
@@ -10,11 +10,13 @@ import { parseRunSpec } from '../marathon/pod.ts'
 import { isPodDocument } from '../marathon/podDocument.ts'
 import type { App } from '../marathon/shape.ts'
 import { type UnknownKey, unknownKeysOf } from '../marathon/unknownKeys.ts'
+import { valueAt } from '../pointer.ts'
 import type { ForeignDocument } from '../scenario/document.ts'
 import { type Advice, adviceFor } from './advice.ts'
 import { asWritten } from './apps.ts'
+import { DCOS_FEATURES } from './dcos.ts'
 import { findJsonDeviations, repairJson, type Near } from './jsonDeviations.ts'
-import { lineOf, offsetsIn, pathParts, valueAt } from './places.ts'
+import { lineOf, offsetsIn, pathParts } from './places.ts'
 import { type Recognised, recogniseText } from './recognise.ts'
 
 export interface AppError {
@@ -73,7 +75,7 @@ function appsIn(value: unknown, at: readonly string[], base: string): readonly P
       typeof app['id'] === 'string' && (id !== '/' || isPodDocument(app)) ? { ...app, id: joined(id, app['id']) } : app,
     at: path,
   }))
-  const groups = Array.isArray(value['groups']) ? (value['groups'] as readonly unknown[]) : []
+  const groups = asList(value['groups'])
   return [...own, ...groups.flatMap((group, i) => appsIn(group, [...at, 'groups', String(i)], id))]
 }
 
@@ -97,20 +99,10 @@ function judgeNear(text: string, found: Extract<Recognised, { kind: 'notJson' }>
   const parsed = parseJson(text)
   const fault = parsed.ok ? null : parsed.error
   const words = fault ? `Invalid JSON: ${describeJsonError(fault)}` : found.fault
-  const causes = causesOf(found.near)
   const offset = fault?.offset ?? 0
-  const problems =
-    causes.length === 0
-      ? [
-          {
-            line: lineOf(text, offset),
-            offset,
-            path: '',
-            words,
-            advice: text[offset] === '\u00A0' ? NO_BREAK_SPACE : null,
-          },
-        ]
-      : causes.map(({ at, advice }) => ({ line: lineOf(text, at), offset: at, path: '', words, advice }))
+  const known = causesOf(found.near)
+  const causes = known.length > 0 ? known : [{ at: offset, advice: text[offset] === '\u00A0' ? NO_BREAK_SPACE : null }]
+  const problems = causes.map(({ at, advice }) => ({ line: lineOf(text, at), offset: at, path: '', words, advice }))
   const readable = repairJson(text)
   return { found, problems, apps: hasRunSpecs(recogniseText(readable)) ? judgeApps(readable, cluster) : [] }
 }
@@ -183,7 +175,7 @@ export interface Setting {
 }
 
 /** Features that DC/OS enables in its Marathon. */
-const FEATURES = ['external_volumes', 'gpu_resources', 'secrets', 'task_killing', 'vips'] as const
+const FEATURES = DCOS_FEATURES.toSorted()
 
 function takes(app: ForeignDocument, cluster: ClusterView, role: string, features: Iterable<string>): boolean {
   return parseRunSpec(app, { ...cluster, defaultRole: role, features: new Set(features) }).ok
@@ -193,8 +185,9 @@ function takes(app: ForeignDocument, cluster: ClusterView, role: string, feature
 export function settingFor(app: ForeignDocument, cluster: ClusterView): Setting | null {
   const { defaultRole, features } = cluster
   const all = new Set([...features, ...FEATURES])
-  const asked = Array.isArray(app['acceptedResourceRoles']) ? (app['acceptedResourceRoles'] as readonly unknown[]) : []
-  const wanted = [app['role'], ...asked].find((role): role is string => typeof role === 'string' && role !== '*')
+  const wanted = [app['role'], ...asList(app['acceptedResourceRoles'])].find(
+    (role): role is string => typeof role === 'string' && role !== '*',
+  )
   const role = wanted ?? 'slave_public'
   if (takes(app, cluster, defaultRole, all)) return { features: fewest(app, cluster, defaultRole) }
   if (defaultRole !== role && takes(app, cluster, role, features)) return { role }

@@ -16,16 +16,6 @@ export function pathParts(path: string): readonly string[] {
     })
 }
 
-/** The value at a path of keys and indexes, or undefined. */
-export function valueAt(value: unknown, parts: readonly string[]): unknown {
-  let here = value
-  for (const part of parts) {
-    if (typeof here !== 'object' || here === null || !Object.hasOwn(here, part)) return undefined
-    here = (here as Readonly<Record<string, unknown>>)[part]
-  }
-  return here
-}
-
 /** Returns a function that finds the offset of the value at a path, or of its deepest existing ancestor. */
 export function offsetsIn(text: string): (parts: readonly string[]) => number {
   let root: Node | undefined

@@ -2,7 +2,7 @@
  * Recognises the type of a document by its content alone. Page, command and editor all use this function, so that a
  * file means the same everywhere. Validity is not checked here: apps and scenarios have their own parsers.
  */
-import { isPlainObject, jsonError } from '#base/json.ts'
+import { isPlainObject, jsonError, parseOrUndefined } from '#base/json.ts'
 import type { ForeignDocument } from '../scenario/document.ts'
 import { podIn } from './apps.ts'
 import { findJsonDeviations, type Near } from './jsonDeviations.ts'
@@ -27,13 +27,8 @@ export type Recognised =
 
 export function recogniseText(given: string): Recognised {
   const text = given.startsWith('\uFEFF') ? given.slice(1) : given
-  let value: unknown
-  try {
-    value = JSON.parse(text)
-  } catch {
-    return notJson(text)
-  }
-  return recognise(value)
+  const value = parseOrUndefined(text)
+  return value === undefined ? notJson(text) : recognise(value)
 }
 
 function notJson(text: string): Recognised {
@@ -47,12 +42,8 @@ function notJson(text: string): Recognised {
 function isRun(text: string): boolean {
   const end = text.indexOf('\n')
   if (end < 0 || end > 100_000) return false
-  try {
-    const first: unknown = JSON.parse(text.slice(0, end))
-    return isPlainObject(first) && typeof first['i'] === 'number' && typeof first['type'] === 'string'
-  } catch {
-    return false
-  }
+  const first = parseOrUndefined(text.slice(0, end))
+  return isPlainObject(first) && typeof first['i'] === 'number' && typeof first['type'] === 'string'
 }
 
 /** Recognises YAML of programs whose files people keep together with app documents. */

@@ -1,10 +1,9 @@
 /** Keys of a link with texts for its users: title, note, question, and the record up to which the run plays. */
+import type { Params } from './fragment.ts'
 import { type LinkBriefing, type LinkPosition, UNTIMED } from './types.ts'
 
 /** Maximum length of each text in characters; the rest is cut off. */
 export const LONGEST_WORDS = { title: 120, note: 600, question: 300 } as const
-
-type Params = Readonly<Record<string, string>>
 
 /**
  * Invisible characters that could mislead a user: control characters, and marks that change the direction of text.
@@ -34,9 +33,5 @@ export function readBriefing({ title = '', note = '', ask = '', to }: Params): L
     question: readWords(ask, LONGEST_WORDS.question),
     until: readUntil(to),
   }
-  return isEmptyBriefing(briefing) ? null : briefing
-}
-
-function isEmptyBriefing({ title, note, question, until }: LinkBriefing): boolean {
-  return title === '' && note === '' && question === '' && until === null
+  return Object.values(briefing).some(Boolean) ? briefing : null
 }

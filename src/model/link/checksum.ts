@@ -26,7 +26,7 @@ function mixedNumber(hash: number, value: number): number {
 }
 
 /**
- * Checksums of one trace, which may grow. After a truncation of the trace, `truncate` must be called. The first
+ * Checksums of one trace, which may grow. After a truncation of the trace they are invalid. The first
  * query for a record costs O(records before it), about 0.1 µs each; later ones at most 4096 records.
  */
 export class TraceChecksums {
@@ -34,7 +34,7 @@ export class TraceChecksums {
   /** Cached sums: entry k covers the first `k × STRIDE` records. */
   private readonly kept: number[] = [0x811c9dc5]
   /** Hash of each interned string, by index. */
-  private texts: number[] = []
+  private readonly texts: number[] = []
 
   constructor(trace: TraceStore) {
     this.trace = trace
@@ -64,12 +64,6 @@ export class TraceChecksums {
     return (this.over(this.kept[k] as number, k * STRIDE, end) >>> 0).toString(16).padStart(8, '0')
   }
 
-  /** Drops sums from record `count` on, and all string hashes, because the indexes of strings may be reused. */
-  truncate(count: number): void {
-    this.kept.length = Math.min(this.kept.length, Math.floor(count / STRIDE) + 1)
-    this.texts = []
-  }
-
   private over(sum: number, from: number, to: number): number {
     let hash = sum
     for (let i = from; i < to; i += 1) hash = this.withRecord(hash, i)
@@ -93,9 +87,4 @@ export class TraceChecksums {
     if (number < 0) return 0
     return (this.texts[number] ??= hashText(this.trace.text(number)))
   }
-}
-
-/** Checksum for one record. For several records, `TraceChecksums` is faster. @internal */
-export function checksumOf(trace: TraceStore, ordinal: number): string {
-  return new TraceChecksums(trace).at(ordinal)
 }

@@ -1,11 +1,10 @@
 /** The compared branch of a link, encoded as its difference from the link's own branch, with the names of both. */
 import { type Result, err, ok } from '#base/result.ts'
-import { applyPatch, makePatch, parsePatch } from '../patch.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { readScenario } from '../scenario/parse.ts'
 import { minimalDocument } from '../scenario/print.ts'
 import { pack, problem, unpack } from './pack.ts'
-import { packedOperations, unpackedOperations } from './operations.ts'
+import { packedChanges, withPackedChanges } from './operations.ts'
 import type { Deflate, Inflate, LinkCompared, LinkProblem } from './types.ts'
 
 /** Maximum length of the packed comparison; a longer one is left out, so that the link can still be pasted. */
@@ -18,7 +17,7 @@ export async function packedCompared(
   { document: other, names }: LinkCompared,
   deflate: Deflate,
 ): Promise<string> {
-  const operations = packedOperations(makePatch(minimalDocument(document), minimalDocument(other)))
+  const operations = packedChanges(document, minimalDocument(other))
   const packed = await pack([...names, ...operations], deflate)
   return packed.ok && packed.value.length <= LONGEST ? packed.value : ''
 }
@@ -39,8 +38,7 @@ export async function readCompared(
   if (!unpacked?.ok) return wrong(unpacked?.error.message ?? 'it is too long')
   if (!Array.isArray(unpacked.value)) return wrong('it is no list')
   const [own, name, ...rest] = unpacked.value as readonly unknown[]
-  const operations = parsePatch(unpackedOperations(rest))
-  const patched = operations.ok ? applyPatch(minimalDocument(document), operations.value) : operations
+  const patched = withPackedChanges(document, rest)
   if (!patched.ok) return wrong(patched.error.message, { cause: patched.error.cause })
   const read = readScenario(patched.value)
   if (!read.ok) return wrong(read.error.map(({ path, message }) => `${path} ${message}`).join('; '))

@@ -1,26 +1,21 @@
 /** Decodes a link. Its content is not trusted, and valid parts are returned even if others are invalid. */
 import { type Result, err, ok } from '#base/result.ts'
-import { applyPatch, parsePatch } from '../patch.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { readScenario } from '../scenario/parse.ts'
-import { minimalDocument } from '../scenario/print.ts'
 import { readBriefing } from './briefing.ts'
 import { readCompared } from './compared.ts'
 import { type RawLink, parseFragment } from './fragment.ts'
 import { readPosition, readView, unknownKeys } from './keys.ts'
 import { readLesson } from './lesson.ts'
-import { unpackedOperations } from './operations.ts'
+import { withPackedChanges } from './operations.ts'
 import { problem, unpack } from './pack.ts'
-import type { Inflate, LinkProblem, OpenedLink } from './types.ts'
-import { LINK_VERSION, upgraded } from './upgrade.ts'
+import { type Inflate, type LinkProblem, type OpenedLink, LINK_VERSION } from './types.ts'
 
 /** Returns the document of the built-in scenario with this id, if there is one. */
 export type BuiltIn = (id: string) => ScenarioDocument | null | undefined
 
-const NOTHING: Omit<OpenedLink, 'problems'> = { view: {}, more: {} }
-
 function failed(code: LinkProblem['code'], about: string, message: string): OpenedLink {
-  return { ...NOTHING, problems: [problem(code, about, message)] }
+  return { view: {}, more: {}, problems: [problem(code, about, message)] }
 }
 
 /** Decodes a fragment, with or without its `#`, or a whole address. */
@@ -31,13 +26,10 @@ export async function decodeLink(link: string, inflate: Inflate, builtIn: BuiltI
   const version = found.params['v'] ?? '1'
   if (!/^[1-9]\d{0,5}$/.test(version) || Number(version) > LINK_VERSION) {
     const about = version.slice(0, 20)
-    return failed(
-      'version',
-      about,
-      `this link is of version "${about}"; this page reads links up to version ${LINK_VERSION}`,
-    )
+    const message = `this link is of version "${about}"; this page reads links up to version ${LINK_VERSION}`
+    return failed('version', about, message)
   }
-  return opened(upgraded(found, Number(version)), inflate, builtIn)
+  return opened(found, inflate, builtIn)
 }
 
 async function opened(link: RawLink, inflate: Inflate, builtIn: BuiltIn): Promise<OpenedLink> {
@@ -108,8 +100,7 @@ async function withChanges(
   if (x === undefined) return ok(seeded)
   const packed = await unpack(x, 'changes', inflate)
   if (!packed.ok) return packed
-  const operations = parsePatch(unpackedOperations(packed.value))
-  const patched = operations.ok ? applyPatch(minimalDocument(seeded as ScenarioDocument), operations.value) : operations
+  const patched = withPackedChanges(seeded as ScenarioDocument, packed.value)
   if (patched.ok) return patched
   const { message: about, cause } = patched.error
   const message = `the changes in this link do not fit the scenario any more: ${about}`

@@ -1,51 +1,41 @@
 /** Encodes the fragment of a link. */
 import { type Result, err, ok } from '#base/result.ts'
-import { makePatch } from '../patch.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { minimalDocument } from '../scenario/print.ts'
 import { packedCompared } from './compared.ts'
 import { type RawLink, formatFragment } from './fragment.ts'
-import { positionKeys, unknownKeys, viewKeys } from './keys.ts'
+import { positionKeys, unknownKeys, viewKeys, paramsOf } from './keys.ts'
 import { lessonKeys } from './lesson.ts'
-import { packedOperations } from './operations.ts'
+import { packedChanges } from './operations.ts'
 import { pack } from './pack.ts'
-import type { Deflate, LinkParts, LinkProblem } from './types.ts'
-import { LINK_VERSION } from './upgrade.ts'
+import { type Deflate, type LinkParts, type LinkProblem, LINK_VERSION } from './types.ts'
 
-interface Source {
-  readonly source: RawLink['source']
-  readonly params: Readonly<Record<string, string>>
-}
+/** The part of a link that names its scenario. */
+type Source = Result<RawLink, LinkProblem>
 
 /**
  * Encodes a scenario by the id of a built-in one, the seed as a key, and all other differences as packed operations.
  */
 async function byBase(
   document: ScenarioDocument,
-  base: { readonly id: string; readonly document: ScenarioDocument },
+  base: NonNullable<LinkParts['base']>,
   deflate: Deflate,
-): Promise<Result<Source, LinkProblem>> {
+): Promise<Source> {
   const original = minimalDocument(base.document)
   const seed = document.seed ?? 0
-  const seeded = minimalDocument({ ...original, seed })
-  const operations = packedOperations(makePatch(seeded, document))
-  const packed = operations.length > 0 ? await pack(operations, deflate) : ok('')
+  const operations = packedChanges({ ...original, seed }, document)
+  const packed = operations.length > 0 ? await pack(operations, deflate) : ok(undefined)
   if (!packed.ok) return packed
-  return ok({
-    source: { kind: 'builtIn', id: base.id },
-    params: {
-      ...(seed === (original.seed ?? 0) ? {} : { seed: String(seed) }),
-      ...(packed.value === '' ? {} : { x: packed.value }),
-    },
-  })
+  const params = paramsOf({ seed: seed === (original.seed ?? 0) ? undefined : seed, x: packed.value })
+  return ok({ source: { kind: 'builtIn', id: base.id }, params })
 }
 
-async function byDocument(document: ScenarioDocument, deflate: Deflate): Promise<Result<Source, LinkProblem>> {
+async function byDocument(document: ScenarioDocument, deflate: Deflate): Promise<Source> {
   const packed = await pack(document, deflate)
   return packed.ok ? ok({ source: { kind: 'packed', data: packed.value }, params: {} }) : packed
 }
 
-function sizeOf({ source, params }: Source): number {
+function sizeOf({ source, params }: RawLink): number {
   return (source.kind === 'builtIn' ? source.id : source.data).length + (params['x'] ?? '').length
 }
 
@@ -53,14 +43,14 @@ interface Encoded {
   /** The built-in scenario. */
   readonly base: ScenarioDocument | null
   readonly deflate: Deflate
-  readonly source: Promise<Result<Source, LinkProblem>>
+  readonly source: Promise<Source>
 }
 
 /** The page encodes a link for every position of its cursor, mostly with the same document. */
 const ENCODED = new WeakMap<ScenarioDocument, Encoded>()
 
 /** Memoized `encodedSource`. Documents are never modified. */
-function sourceOf(parts: LinkParts, deflate: Deflate): Promise<Result<Source, LinkProblem>> {
+function sourceOf(parts: LinkParts, deflate: Deflate): Promise<Source> {
   const { document } = parts
   const base = parts.base?.document ?? null
   const known = ENCODED.get(document)
@@ -71,7 +61,7 @@ function sourceOf(parts: LinkParts, deflate: Deflate): Promise<Result<Source, Li
 }
 
 /** The shorter encoding of the scenario: by a built-in one, or as a whole document. */
-async function encodedSource({ document, base }: LinkParts, deflate: Deflate): Promise<Result<Source, LinkProblem>> {
+async function encodedSource({ document, base }: LinkParts, deflate: Deflate): Promise<Source> {
   const minimal = minimalDocument(document)
   const own = base ? await byBase(minimal, base, deflate) : null
   if (own?.ok && own.value.params['x'] === undefined) return own
@@ -93,13 +83,11 @@ export async function encodeLink(parts: LinkParts, deflate: Deflate): Promise<Re
   const lesson = parts.lesson ? await lessonKeys(parts.document, parts.lesson, deflate) : ok({})
   if (!lesson.ok) return lesson
   const all = {
-    v: String(LINK_VERSION),
-    ...(seed === undefined ? {} : { seed }),
+    ...paramsOf({ v: LINK_VERSION, seed }),
     ...(parts.position ? positionKeys(parts.position) : {}),
     ...viewKeys(parts.view ?? {}),
     ...unknownKeys(parts.more ?? {}),
-    ...(x === undefined ? {} : { x }),
-    ...(c === '' ? {} : { c }),
+    ...paramsOf({ x, c: c || undefined }),
     ...lesson.value,
   }
   return ok(formatFragment({ source, params: all }))

@@ -3,11 +3,13 @@
  * user. Keys and values are percent-encoded where a fragment requires it.
  */
 
+export type Params = Readonly<Record<string, string>>
+
 export interface RawLink {
   readonly source:
     | { readonly kind: 'builtIn'; readonly id: string }
     | { readonly kind: 'packed'; readonly data: string }
-  readonly params: Readonly<Record<string, string>>
+  readonly params: Params
 }
 
 /** Lone surrogates, which have no encoding. */

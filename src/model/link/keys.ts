@@ -1,49 +1,28 @@
 /** Converts position and view to keys of a link, and back. */
+import type { Params } from './fragment.ts'
 import { type LinkPosition, type LinkProblem, type LinkView, UNTIMED } from './types.ts'
 import { problem } from './pack.ts'
 
+const POSITION_KEYS = ['at', 't', 'n', 'r', 'k']
+const VIEW_KEYS = ['depth', 'lang', 'view', 'ts', 'sel', 'hide', 'm']
+const BRIEFING_KEYS = ['title', 'note', 'ask', 'to']
+const LESSON_KEYS = ['lesson', 'p', 'l']
 /** Keys that this version knows; others are kept unchanged. */
-export const KNOWN_KEYS = [
-  'v',
-  'seed',
-  'at',
-  't',
-  'n',
-  'r',
-  'k',
-  'depth',
-  'lang',
-  'view',
-  'ts',
-  'sel',
-  'hide',
-  'm',
-  'title',
-  'note',
-  'ask',
-  'to',
-  'x',
-  'c',
-  'lesson',
-  'p',
-  'l',
-] as const
-const KNOWN = new Set<string>(KNOWN_KEYS)
-
-type Params = Readonly<Record<string, string>>
+const KNOWN = new Set(['v', 'seed', 'x', 'c', ...POSITION_KEYS, ...VIEW_KEYS, ...BRIEFING_KEYS, ...LESSON_KEYS])
 
 /** Maximum length of a key's value. */
 const MAX_VALUE = 2000
 
-export function positionKeys(position: LinkPosition): Params {
-  const { ordinal, at, name, type, checksum } = position
-  return {
-    at: String(ordinal),
-    ...(at === UNTIMED ? {} : { t: String(at) }),
-    ...(name === '' ? {} : { n: name }),
-    ...(type === undefined ? {} : { r: type }),
-    ...(checksum === null ? {} : { k: checksum }),
-  }
+/** The keys that have a value. */
+export function paramsOf(values: Readonly<Record<string, string | number | undefined>>): Params {
+  return Object.fromEntries(
+    Object.entries(values).flatMap(([key, value]) => (value === undefined ? [] : [[key, String(value)]])),
+  )
+}
+
+export function positionKeys({ ordinal, at, name, type, checksum }: LinkPosition): Params {
+  const t = at === UNTIMED ? undefined : at
+  return paramsOf({ at: ordinal, t, n: name || undefined, r: type, k: checksum ?? undefined })
 }
 
 function wholeOf(text: string | undefined): number | null {
@@ -56,11 +35,7 @@ export function readPosition(params: Params): LinkPosition | LinkProblem | null 
   if (at === undefined && t === undefined) return null
   const [ordinal, time] = [wholeOf(at), t === undefined ? UNTIMED : wholeOf(t)]
   if (ordinal === null || time === null || (n ?? '').length > MAX_VALUE)
-    return problem(
-      'position',
-      `${at ?? ''}`,
-      'the moment that this link names cannot be read; the run opens at its start',
-    )
+    return problem('position', at ?? '', 'the moment that this link names cannot be read; the run opens at its start')
   return {
     ordinal,
     at: time,
@@ -70,17 +45,9 @@ export function readPosition(params: Params): LinkPosition | LinkProblem | null 
   }
 }
 
-export function viewKeys(view: LinkView): Params {
-  const { depth, lang, view: figure, timeScale, selection, hidden, markers } = view
-  return {
-    ...(depth === undefined ? {} : { depth: String(depth) }),
-    ...(lang === undefined ? {} : { lang }),
-    ...(figure === undefined ? {} : { view: figure }),
-    ...(timeScale === undefined ? {} : { ts: timeScale }),
-    ...(selection === undefined ? {} : { sel: selection }),
-    ...(hidden === undefined || hidden.length === 0 ? {} : { hide: hidden.join(',') }),
-    ...(markers === undefined || markers === '' ? {} : { m: markers }),
-  }
+export function viewKeys({ depth, lang, view, timeScale, selection, hidden = [], markers }: LinkView): Params {
+  const hide = hidden.length === 0 ? undefined : hidden.join(',')
+  return paramsOf({ depth, lang, view, ts: timeScale, sel: selection, hide, m: markers || undefined })
 }
 
 export function readView(params: Params, problems: LinkProblem[]): LinkView {

@@ -1,12 +1,12 @@
 import { toBase64url } from '#base/base64url.ts'
 import fc from 'fast-check'
+import { bytesOfText } from '#base/platform.ts'
 import { describe, expect, it } from 'vitest'
 import { parseLesson } from '../lesson/parse.ts'
 import { withAction } from '../scenario/edit.ts'
 import { decodeLink } from './decode.ts'
 import { encodeLink } from './encode.ts'
 import { FIRST_APP_THEN } from './links.fixture.ts'
-import { utf8 } from './pack.ts'
 import { deflate, inflate } from './platform.fixture.ts'
 
 const LESSON = {
@@ -28,7 +28,7 @@ async function linkOf(source, { document = FIRST_APP_THEN, part = 0 } = {}) {
   return link.ok ? link.value : link.error.code
 }
 
-const packed = async (text: string) => `#/s/first-app?v=1&l=${toBase64url(await deflate(utf8(text)))}`
+const packed = async (text: string) => `#/s/first-app?v=1&l=${toBase64url(await deflate(bytesOfText(text)))}`
 
 describe('a lesson in a link', () => {
   it('is restored unchanged, with its part', async () => {

@@ -2,18 +2,15 @@
 import { isPlainObject } from '#base/json.ts'
 import { err, ok, type Result } from '#base/result.ts'
 import type { Lesson } from '../lesson/document.ts'
-import { applyPatch, makePatch, parsePatch } from '../patch.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
-import { minimalDocument } from '../scenario/print.ts'
-import { packedOperations, unpackedOperations } from './operations.ts'
+import type { Params } from './fragment.ts'
+import { packedChanges, withPackedChanges } from './operations.ts'
 import { pack, problem, unpack } from './pack.ts'
 import type { Deflate, Inflate, LinkLesson, LinkProblem } from './types.ts'
 
-type Params = Readonly<Record<string, string>>
-
 /** The lesson's scenario is written as its difference from the link's run, which is usually none. */
 function packedLesson(run: ScenarioDocument, { id: _id, kind: _kind, scenario, parts, ...rest }: Lesson): object {
-  const changes = packedOperations(makePatch(minimalDocument(run), scenario))
+  const changes = packedChanges(run, scenario)
   const withoutPictures = parts.map(({ picture: _picture, ...part }) => part)
   return { ...rest, parts: withoutPictures, ...(changes.length > 0 ? { scenario: changes } : {}) }
 }
@@ -45,7 +42,6 @@ export async function readLesson(
   if (!unpacked.ok || !isPlainObject(unpacked.value)) return damaged
   // Without its id, a changed copy cannot pass for a built-in lesson.
   const { id: _id, scenario = [], ...rest } = unpacked.value
-  const changes = parsePatch(unpackedOperations(scenario))
-  const patched = changes.ok ? applyPatch(minimalDocument(run), changes.value) : changes
+  const patched = withPackedChanges(run, scenario)
   return patched.ok ? ok({ source: { ...rest, kind: 'lesson', scenario: patched.value }, part }) : damaged
 }

@@ -1,4 +1,5 @@
 import fc from 'fast-check'
+import { bytesOfText } from '#base/platform.ts'
 import { describe, expect, it } from 'vitest'
 import { toBase64url } from '#base/base64url.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
@@ -7,7 +8,6 @@ import { minimalDocument } from '../scenario/print.ts'
 import { aScenarioDocument, anAction } from '../scenario/scenario.fixture.ts'
 import { decodeLink } from './decode.ts'
 import { encodeLink } from './encode.ts'
-import { utf8 } from './pack.ts'
 import { FIRST_APP_THEN, OLD_LINKS } from './links.fixture.ts'
 import { deflate, inflate } from './platform.fixture.ts'
 import { type LinkParts, type LinkPosition, type LinkView, MAX_UNPACKED, type OpenedLink } from './types.ts'
@@ -179,7 +179,7 @@ describe('a broken link', () => {
   })
 
   it('is not unpacked beyond the size limit', async () => {
-    const bomb = await deflate(utf8(' '.repeat(MAX_UNPACKED + 1)))
+    const bomb = await deflate(bytesOfText(' '.repeat(MAX_UNPACKED + 1)))
     expect(bomb.length).toBeLessThan(10_000)
     expect(await problems(`#/d/${toBase64url(bomb)}?v=1`)).toEqual([
       'tooLarge: the scenario in this link is more than 2 MB when unpacked',

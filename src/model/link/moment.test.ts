@@ -1,7 +1,8 @@
+import { checksumOf } from './checksum.fixture.ts'
 import { describe, expect, it } from 'vitest'
 import { Recorder, type Row } from '#sim/kernel/recorder.ts'
 import { TraceStore } from '../trace/store.ts'
-import { TraceChecksums, checksumOf } from './checksum.ts'
+import { TraceChecksums } from './checksum.ts'
 import { foundMoment, positionOf, reaches } from './moment.ts'
 import { UNTIMED } from './types.ts'
 
@@ -89,17 +90,6 @@ describe('the checksum of the records up to a given one', () => {
     other.append(plain.take())
     expect(trace.to[0]).not.toBe(other.to[0])
     expect(checksumOf(trace, 0)).toBe(checksumOf(other, 0))
-  })
-
-  it('is correct after the trace was truncated and continued differently', () => {
-    const trace = traceOf(9000)
-    const sums = new TraceChecksums(trace)
-    sums.at(8999)
-    const other = traceOf(9000, (row, i) => (i >= 5000 ? { ...row, name: 'Other' } : row))
-    trace.truncate(0, 0)
-    sums.truncate(5000)
-    trace.append(chunkOf(9000))
-    expect(sums.at(8999)).toBe(checksumOf(other, 8999))
   })
 })
 

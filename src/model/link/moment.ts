@@ -62,13 +62,14 @@ export interface FoundMoment {
  * Record of a position: the same one, or the nearest by time and then by ordinal. O(records) only if the run replays
  * differently.
  */
-export function foundMoment(trace: TraceStore, position: LinkPosition, sums = new TraceChecksums(trace)): FoundMoment {
+export function foundMoment(trace: TraceStore, position: LinkPosition): FoundMoment {
   const { ordinal, at, name, checksum } = position
   const there =
     ordinal < trace.count &&
     (at === UNTIMED || trace.at[ordinal] === at) &&
     (name === '' || recordName(trace, ordinal) === name)
-  if (there && (checksum === null || sums.at(ordinal) === checksum)) return { ordinal, how: 'same' }
+  if (there && (checksum === null || new TraceChecksums(trace).at(ordinal) === checksum))
+    return { ordinal, how: 'same' }
   if (at === UNTIMED) return { ordinal: Math.min(ordinal, trace.count - 1), how: 'lost' }
   const nearest = nearestNamed(trace, position)
   return nearest < 0 ? { ordinal: trace.ordinalAt(at), how: 'lost' } : { ordinal: nearest, how: 'moved' }

@@ -1,24 +1,33 @@
 /** Packs operations of a patch for a link: positional, with a number for the kind of operation. */
-import type { PatchOperation } from '../patch.ts'
+import { type PatchOperation, applyPatch, makePatch, parsePatch } from '../patch.ts'
+import type { ScenarioDocument } from '../scenario/document.ts'
+import { minimalDocument } from '../scenario/print.ts'
 
 /** Kinds of operations by number. Part of the link format: do not reorder. */
 const PACKED_OPS = ['add', 'remove', 'replace'] as const
 
 type PackedOperation = readonly [op: number, path: string, value?: unknown]
 
-export function packedOperations(operations: readonly PatchOperation[]): readonly PackedOperation[] {
-  return operations.map((operation) => {
+/** The difference between the minimal form of a scenario and another document. */
+export function packedChanges(from: ScenarioDocument, to: unknown): readonly PackedOperation[] {
+  return makePatch(minimalDocument(from), to).map((operation) => {
     const op = PACKED_OPS.indexOf(operation.op as (typeof PACKED_OPS)[number])
     return operation.op === 'remove' ? [op, operation.path] : [op, operation.path, operation.value]
   })
 }
 
 /** Operations with their names restored, not yet parsed. */
-export function unpackedOperations(value: unknown): unknown {
+function unpackedOperations(value: unknown): unknown {
   if (!Array.isArray(value)) return value
   return value.map((one: unknown): unknown => {
     const [op, path, written] = Array.isArray(one) ? (one as unknown[]) : []
     const name = typeof op === 'number' ? PACKED_OPS[op] : undefined
     return name === 'remove' ? { op: name, path } : ({ op: name, path, value: written } as PatchOperation)
   })
+}
+
+/** The inverse of `packedChanges`. The result is not validated yet. */
+export function withPackedChanges(from: ScenarioDocument, packed: unknown) {
+  const operations = parsePatch(unpackedOperations(packed))
+  return operations.ok ? applyPatch(minimalDocument(from), operations.value) : operations
 }

@@ -1,21 +1,17 @@
 /** Encodes JSON values as base64url of raw deflate. */
 import { fromBase64url, toBase64url } from '#base/base64url.ts'
+import { bytesOfText } from '#base/platform.ts'
 import { type Result, err, ok } from '#base/result.ts'
-import { readUtf8, writeUtf8 } from '#base/utf8.ts'
+import { readUtf8 } from '#base/utf8.ts'
 import { type Deflate, type Inflate, type LinkProblem, MAX_PACKED, MAX_UNPACKED } from './types.ts'
 
 export function problem(code: LinkProblem['code'], about: string, message: string): LinkProblem {
   return { code, about, message }
 }
 
-export function utf8(text: string): Uint8Array {
-  const room = new Uint8Array(text.length * 3)
-  return room.slice(0, writeUtf8(room, 0, text))
-}
-
 export async function pack(value: unknown, deflate: Deflate): Promise<Result<string, LinkProblem>> {
   const tooLarge = 'this scenario is too large for a link; save it as a file'
-  const text = utf8(JSON.stringify(value))
+  const text = bytesOfText(JSON.stringify(value))
   if (text.length > MAX_UNPACKED) return err(problem('tooLarge', 'scenario', tooLarge))
   const packed = await deflate(text)
   return packed.length > MAX_PACKED ? err(problem('tooLarge', 'scenario', tooLarge)) : ok(toBase64url(packed))

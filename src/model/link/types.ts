@@ -3,6 +3,8 @@ import type { Lesson } from '../lesson/document.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import type { ParseIssue, Scenario } from '../scenario/types.ts'
 
+export const LINK_VERSION = 1
+
 /** Value of `at` for a position written by hand, which has only an ordinal. */
 export const UNTIMED = -1
 

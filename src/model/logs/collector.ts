@@ -15,6 +15,7 @@ import {
   MAX_TASKS,
   stateRank,
   type StepLines,
+  CAUSES,
 } from './report.ts'
 import { UnexplainedErrors } from './unexplained.ts'
 
@@ -26,16 +27,6 @@ const SUBSCRIPTION_LINES = 12
 const MARATHON_ID = /^(.+?)\.(?:instance-|marathon-)?([\da-f]{8}-[\da-f]{4}-[\da-f-]{0,22})/
 /** What a status line has in the place of a message if there is none. */
 const NO_MESSAGE = /^(?:Reconciliation: Latest task state)?(?:, healthy: \w*)?(?:[)']|\s*$)/
-
-/** Causes whose lines in a sandbox's log are about its task. */
-const IN_SANDBOX: ReadonlySet<LogCause | undefined> = new Set<LogCause>([
-  'fetch-failed',
-  'image-pull-failed',
-  'container-start-failed',
-  'out-of-memory',
-  'health-check-failed',
-  'command-failed',
-])
 
 type Groups = LineMatch['groups']
 
@@ -142,12 +133,13 @@ export class LogCollector {
   /** `own`, `state`: the tasks and the state of a status line. */
   private readTrouble(match: LineMatch, own: readonly LoggedTask[], state: string | undefined, entry: Entry): void {
     const { rule, groups, index: offset } = match
+    const cause = rule.cause as LogCause
     const { text, line } = entry
     const id = own.length > 0 || rule.cause === 'task-failed' ? undefined : idIn(text, groups)
-    const started = id === undefined && IN_SANDBOX.has(rule.cause) ? this.started : null
+    const started = id === undefined && CAUSES[cause].isInSandbox ? this.started : null
     const tasks = own.length > 0 ? own : started ? [started] : this.tasksNamed(id)
     const app = groups['app'] === undefined ? (tasks[0]?.app ?? appOf(id ?? '')) : detached(groups['app'])
-    const finding = { cause: rule.cause as LogCause, isGuess: rule.isGuess === true, app, offset, line: line() }
+    const finding = { cause, isGuess: rule.isGuess === true, app, offset, line: line() }
     const isKilled =
       (state === undefined ? this.isKilling && !text.includes('TASK_FAILED') : !FAILED_STATES.has(state)) ||
       tasks.some((task) => task.isKilled) ||
@@ -177,7 +169,7 @@ export class LogCollector {
 
   private readStep(rule: LinePattern, groups: Groups, entry: Entry): readonly LoggedTask[] {
     const { step, ends } = rule
-    const { text, line } = entry
+    const { line } = entry
     if (rule.isKill || ends?.[0] === 'health-check-failed') return this.readAboutTask(rule, groups, entry)
     if (ends) this.findings.end(ends, entry, [])
     const ids = groups['tasks']?.split(/,\s*/) ?? (groups['task'] === undefined ? [] : [groups['task']])
@@ -185,10 +177,10 @@ export class LogCollector {
       if (step === 3 && this.recent[5]) this.steps[2] = this.recent[2] = this.recent[5]
       this.steps[step] = this.recent[step] = line()
     }
-    const tasks = ids.flatMap((id) => this.taskOf(id, rule, text, line) ?? [])
+    const tasks = ids.flatMap((id) => this.taskOf(id, rule, entry) ?? [])
     const { state, executor } = groups
     for (const task of tasks) {
-      if (state !== undefined) this.addUpdate(task, state, { step, text, line })
+      if (state !== undefined) this.addUpdate(task, state, step, entry)
       else if (step !== undefined) task.steps[step] ??= line()
       if (executor !== undefined && executor !== task.id)
         this.executors.set(detached(executor), (this.executors.get(executor) ?? new Set()).add(task))
@@ -212,7 +204,7 @@ export class LogCollector {
     return tasks
   }
 
-  private taskOf(id: string, rule: LinePattern, text: string, line: () => LogLine): LoggedTask | null {
+  private taskOf(id: string, rule: LinePattern, { text, line }: Entry): LoggedTask | null {
     let task = this.tasks.get(id)
     if (!task) {
       if (this.tasks.size >= MAX_TASKS) this.hasMoreTasks = true
@@ -233,12 +225,7 @@ export class LogCollector {
     return task
   }
 
-  private addUpdate(
-    task: LoggedTask,
-    state: string,
-    seen: { step: number | undefined; text: string; line: () => LogLine },
-  ): void {
-    const { step, text, line } = seen
+  private addUpdate(task: LoggedTask, state: string, step: number | undefined, { text, line }: Entry): void {
     let update = task.updates.find((one) => one.state === state)
     if (!update) task.updates.push((update = { state: detached(state), first: line(), steps: {}, origin: 9 }))
     this.lastStates.set(task, update.state)

@@ -1,7 +1,5 @@
 /** Keeps the troubles that logs state, drops those that later lines show to be over, and names the main one. */
 import {
-  CAUSE_STEPS,
-  DECLINES,
   FAILED_STATES,
   type Finding,
   findingRank,
@@ -11,6 +9,8 @@ import {
   type LogReport,
   stateRank,
   type StepLines,
+  LOG_CAUSES,
+  CAUSES,
 } from './report.ts'
 
 const MAX_EVIDENCE = 5
@@ -22,21 +22,9 @@ const NEAR_LINES = 40
 const SAME_OFFER_LINES = 5
 
 /** Causes that a launch ends. */
-const WAITS: readonly LogCause[] = [...DECLINES, 'stale-offer']
-/** Causes that can explain why a task failed. */
-const OF_A_TASK: ReadonlySet<LogCause> = new Set<LogCause>([
-  'image-pull-failed',
-  'fetch-failed',
-  'container-start-failed',
-  'executor-timeout',
-  'out-of-memory',
-  'disk-limit',
-  'disk-full',
-  'port-limit',
-  'command-failed',
-  'executor-exited',
-  'agent-lost',
-])
+const WAITS = LOG_CAUSES.filter((cause) => CAUSES[cause].isDecline || cause === 'stale-offer')
+const OF_A_TASK = LOG_CAUSES.filter((cause) => CAUSES[cause].failsTask)
+
 /** Causes that a state alone tells. */
 const BY_STATE: Readonly<Record<string, LogCause>> = {
   TASK_ERROR: 'invalid-task',
@@ -75,7 +63,7 @@ const byRank = (a: Finding, b: Finding): number => findingRank(a) - findingRank(
 const hasEndedWell = ({ updates }: LoggedTask): boolean =>
   updates.some(({ state }) => stateRank(state) === 5 && !FAILED_STATES.has(state))
 
-const isOfStart = ({ cause }: Finding): boolean => CAUSE_STEPS[cause] === 8
+const isOfStart = ({ cause }: Finding): boolean => CAUSES[cause].step === 8
 
 /** Whether a task's trouble is better explained by a later line than by the known one. */
 function replaces(later: Finding, { finding: known, updates }: LoggedTask): boolean {
@@ -110,7 +98,7 @@ export class Findings {
   }
 
   addLoose(given: Finding, subject: string | null, minLines = 1): void {
-    const finding = DECLINES.includes(given.cause) ? this.withApp(given) : given
+    const finding = CAUSES[given.cause].isDecline ? this.withApp(given) : given
     const { cause, app, isGuess, line } = finding
     if (cause === 'command-failed') this.drop('health-check-failed', (one) => one.finding.line.file === line.file)
     const all = this.loose.get(cause) ?? new Map<string, Loose>()
@@ -120,7 +108,7 @@ export class Findings {
     const known = all.get(key)
     if (known) known.missing = Math.min(known.missing - 1, loose.missing)
     else if (all.size < MAX_LOOSE) all.set(key, loose)
-    if (OF_A_TASK.has(cause)) this.latest.set(cause, loose)
+    if (CAUSES[cause].failsTask) this.latest.set(cause, loose)
   }
 
   /** Marathon gives its reason for declining an offer in one line, and names the app in the next. */
@@ -231,7 +219,7 @@ export class Findings {
   }
 }
 
-const explainsFailure = ({ cause }: Finding): boolean => OF_A_TASK.has(cause) || CAUSE_STEPS[cause] === 7
+const explainsFailure = ({ cause }: Finding): boolean => CAUSES[cause].failsTask || CAUSES[cause].step === 7
 
 /** Whether a trouble is only the end of a process or of a launch, which a kill causes too. */
 export function isExit({ cause, isGuess }: Pick<Finding, 'cause' | 'isGuess'>): boolean {
@@ -246,8 +234,8 @@ function distinct(loose: readonly Finding[], ofTasks: readonly Finding[]): reado
   for (const one of loose) {
     const covers = (other: Finding): boolean => {
       if (one.app !== null && other.app !== null && one.app !== other.app) return false
-      if (one.isGuess && DECLINES.includes(one.cause) && DECLINES.includes(other.cause)) return true
-      return other.cause === one.cause || (one.cause === 'backoff' && !DECLINES.includes(other.cause))
+      if (one.isGuess && CAUSES[one.cause].isDecline && CAUSES[other.cause].isDecline) return true
+      return other.cause === one.cause || (one.cause === 'backoff' && !CAUSES[other.cause].isDecline)
     }
     if (!shown.some(covers)) shown.push(one)
   }

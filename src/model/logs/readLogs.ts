@@ -1,5 +1,6 @@
 /** Reads log files piece by piece: plain, gzipped or in a zip archive, in UTF-8 or UTF-16. */
-import { textOfBytes } from '../import/bytes.ts'
+import { type Decoder, decoderOf } from '#base/platform.ts'
+import { textOfBytes, utf16Of } from '../import/bytes.ts'
 import type { UnreadFile } from '../import/files.ts'
 import { gunzipped } from '../import/gzip.ts'
 import { type Input, UnreadableFile } from '../import/input.ts'
@@ -21,20 +22,14 @@ const OTHER_NAME = /\.(?:json|ya?ml|html|png|jar|pid|conf|sh)(?:\.gz)?$/i
 
 export const isLogName = (name: string): boolean => LOG_NAME.test(name) && !OTHER_NAME.test(name)
 
-/** The part of the platform's decoder that is used here. The ES2023 types lack it. */
-interface Platform {
-  readonly TextDecoder: new (label: string) => { decode(bytes: Uint8Array, options: { stream: boolean }): string }
-}
-
 async function* piecesOf({ size, bytes }: Input, piece: number): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < size; at += piece) yield await bytes(at, Math.min(size, at + piece))
 }
 
 /** Bytes that are no UTF-8 are replaced: the words that matter are ASCII. */
 function encodingOf(head: Uint8Array): string {
-  const [a, b, c, d] = head
-  if ((a === 0xff && b === 0xfe) || (a !== 0 && b === 0 && c !== 0 && d === 0)) return 'utf-16le'
-  if ((a === 0xfe && b === 0xff) || (a === 0 && b !== 0 && c === 0 && d !== 0)) return 'utf-16be'
+  const utf16 = utf16Of(head)
+  if (utf16) return utf16
   const text = textOfBytes(head.subarray(0, 16))
   if (!text.ok && text.error.why === 'binary') throw new UnreadableFile(text.error)
   return 'utf-8'
@@ -48,9 +43,9 @@ async function* textsOf(input: Input, piece: number, onBytes: (count: number) =>
     }
   }
   const [a, b] = await input.bytes(0, Math.min(2, input.size))
-  let decoder: InstanceType<Platform['TextDecoder']> | null = null
+  let decoder: Decoder | null = null
   for await (const bytes of a === 0x1f && b === 0x8b ? gunzipped(stored()) : stored()) {
-    decoder ??= new (globalThis as unknown as Platform).TextDecoder(encodingOf(bytes))
+    decoder ??= decoderOf(encodingOf(bytes))
     yield decoder.decode(bytes, { stream: true })
   }
 }

@@ -1,60 +1,69 @@
 /** What logs tell about launches, as plain data. */
 
-/** Troubles with the step at which they stop a launch (0: after it), the one that explains most first. */
-export const CAUSE_STEPS = {
-  'master-exited': 1,
-  'agent-start-failed': 2,
-  'address-unusable': 1,
-  'no-leader': 1,
-  'scheduler-refused': 1,
-  'scheduler-exited': 1,
-  'agent-refused': 2,
-  'disk-full': 0,
-  'image-pull-failed': 8,
-  'fetch-failed': 8,
-  'container-start-failed': 8,
-  'executor-timeout': 8,
-  'out-of-memory': 0,
-  'disk-limit': 0,
-  'port-limit': 0,
-  'health-check-failed': 0,
-  'command-failed': 0,
-  'staging-timeout': 9,
-  'invalid-task': 7,
-  'stale-offer': 7,
-  'agent-lost': 0,
-  'executor-exited': 8,
-  'task-lost': 0,
-  'kill-unanswered': 0,
-  'scheduler-gone': 0,
-  'master-unreachable': 0,
-  'task-failed': 0,
-  'reason-not-logged': 0,
-  'constraint-unmet': 6,
-  'port-unavailable': 6,
-  'insufficient-resources': 6,
-  'agent-in-maintenance': 6,
-  'offer-timeout': 6,
-  'app-refused': 4,
-  'update-unacknowledged': 11,
-  backoff: 6,
-  'docker-hangs': 0,
-  'no-quorum': 1,
-  'scheduler-not-registered': 1,
-  'agent-not-registered': 2,
-  'no-agents': 2,
-  'scheduler-disconnected': 0,
+/** All troubles, the one that explains most first. */
+const TABLE = {
+  'master-exited': { step: 1, nextLog: 'masters' },
+  'agent-start-failed': { step: 2, nextLog: 'agent' },
+  'address-unusable': { step: 1, nextLog: 'flags' },
+  'no-leader': { step: 1, nextLog: 'zookeeper' },
+  'scheduler-refused': { step: 1, nextLog: 'master' },
+  'scheduler-exited': { step: 1, nextLog: 'marathon' },
+  'agent-refused': { step: 2, nextLog: 'master' },
+  'disk-full': { step: 0, nextLog: 'agent', isOfCluster: true, failsTask: true },
+  'image-pull-failed': { step: 8, nextLog: 'docker', failsTask: true, isInSandbox: true },
+  'fetch-failed': { step: 8, nextLog: 'sandbox', failsTask: true, isInSandbox: true },
+  'container-start-failed': { step: 8, nextLog: 'agent', failsTask: true, isInSandbox: true },
+  'executor-timeout': { step: 8, nextLog: 'sandbox', failsTask: true },
+  'out-of-memory': { step: 0, nextLog: 'kernel', failsTask: true, isInSandbox: true },
+  'disk-limit': { step: 0, nextLog: 'sandbox', failsTask: true },
+  'port-limit': { step: 0, nextLog: 'sandbox', failsTask: true },
+  'health-check-failed': { step: 0, nextLog: 'sandbox', isInSandbox: true },
+  'command-failed': { step: 0, nextLog: 'sandbox', failsTask: true, isInSandbox: true },
+  'staging-timeout': { step: 9, nextLog: 'agent' },
+  'invalid-task': { step: 7, nextLog: 'master' },
+  'stale-offer': { step: 7, nextLog: 'master' },
+  'agent-lost': { step: 0, nextLog: 'agent', isOfCluster: true, failsTask: true },
+  'executor-exited': { step: 8, nextLog: 'sandbox', failsTask: true },
+  'task-lost': { step: 0, nextLog: 'master' },
+  'kill-unanswered': { step: 0, nextLog: 'docker' },
+  'scheduler-gone': { step: 0, nextLog: 'marathon', isOfCluster: true },
+  'master-unreachable': { step: 0, nextLog: 'master', isOfCluster: true },
+  'task-failed': { step: 0, nextLog: 'sandbox' },
+  'reason-not-logged': { step: 0, nextLog: 'marathon' },
+  'constraint-unmet': { step: 6, nextLog: 'queue', isDecline: true },
+  'port-unavailable': { step: 6, nextLog: 'queue', isDecline: true },
+  'insufficient-resources': { step: 6, nextLog: 'queue', isDecline: true },
+  'agent-in-maintenance': { step: 6, nextLog: 'queue', isDecline: true },
+  'offer-timeout': { step: 6, nextLog: 'marathon', isDecline: true },
+  'app-refused': { step: 4, nextLog: 'check' },
+  'update-unacknowledged': { step: 11, nextLog: 'marathon' },
+  backoff: { step: 6, nextLog: 'sandbox' },
+  'docker-hangs': { step: 0, nextLog: 'docker', isOfCluster: true },
+  'no-quorum': { step: 1, nextLog: 'masters' },
+  'scheduler-not-registered': { step: 1, nextLog: 'master' },
+  'agent-not-registered': { step: 2, nextLog: 'master' },
+  'no-agents': { step: 2, nextLog: 'agent' },
+  'scheduler-disconnected': { step: 0, nextLog: 'marathon', isOfCluster: true },
 } as const
-export type LogCause = keyof typeof CAUSE_STEPS
+export type LogCause = keyof typeof TABLE
 
-/** Reasons for which Marathon declines an offer. */
-export const DECLINES: readonly LogCause[] = [
-  'constraint-unmet',
-  'port-unavailable',
-  'insufficient-resources',
-  'agent-in-maintenance',
-  'offer-timeout',
-]
+interface CauseFacts {
+  /** The step at which it stops a launch; 0: after it. */
+  readonly step: number
+  /** The log that tells more. */
+  readonly nextLog: (typeof TABLE)[LogCause]['nextLog']
+  /** Set if Marathon declines an offer for this reason. */
+  readonly isDecline?: true
+  /** Set if it is not the trouble of one app, although it comes after the first two steps. */
+  readonly isOfCluster?: true
+  /** Set if it can explain why a task failed. */
+  readonly failsTask?: true
+  /** Set if its lines in a sandbox's log are about that sandbox's task. */
+  readonly isInSandbox?: true
+}
+
+export const CAUSES: Readonly<Record<LogCause, CauseFacts>> = TABLE
+export const LOG_CAUSES = Object.keys(TABLE) as readonly LogCause[]
 
 export type Program = 'master' | 'agent' | 'executor' | 'scheduler' | 'events' | 'kernel'
 
@@ -158,14 +167,13 @@ export function stateRank(state: string | null): number {
   return rank < 0 ? 5 : rank
 }
 
-const CAUSES = Object.keys(CAUSE_STEPS)
-const FIRST_UNKNOWN = CAUSES.indexOf('task-failed')
+const FIRST_UNKNOWN = LOG_CAUSES.indexOf('task-failed')
 
 /** Lower numbers explain more. A guess comes after every stated cause of a failure. */
 export function findingRank({ cause, isGuess }: Pick<Finding, 'cause' | 'isGuess'>): number {
-  const rank = CAUSES.indexOf(cause)
+  const rank = LOG_CAUSES.indexOf(cause)
   if (!isGuess) return rank
-  return rank < FIRST_UNKNOWN ? FIRST_UNKNOWN - 1 + (rank + 1) / CAUSES.length : rank + 0.5
+  return rank < FIRST_UNKNOWN ? FIRST_UNKNOWN - 1 + (rank + 1) / LOG_CAUSES.length : rank + 0.5
 }
 
 /** Whether a line states why something failed, not only that it did. */

@@ -4,7 +4,7 @@
  */
 import { isPlainObject, sameJson } from '#base/json.ts'
 import { compareText } from '#base/naturalOrder.ts'
-import type { Key, ObjectSpec, Spec } from './shape.ts'
+import { type Key, type ObjectSpec, type Spec, variantOf } from './shape.ts'
 
 export function canonical(spec: Spec, value: unknown): unknown {
   switch (spec.kind) {
@@ -17,8 +17,7 @@ export function canonical(spec: Spec, value: unknown): unknown {
     case 'object':
       return isPlainObject(value) ? canonicalObject(spec, value) : value
     case 'variants': {
-      const which = isPlainObject(value) ? value[spec.by] : undefined
-      const one = typeof which === 'string' && Object.hasOwn(spec.of, which) ? spec.of[which] : undefined
+      const one = variantOf(spec, value)
       return one && isPlainObject(value) ? canonicalObject(one, value) : value
     }
     case 'written':

@@ -2,13 +2,13 @@
  * Checks across entries of a document: duplicate ids, references to missing agents and frameworks, unsuitable kinds,
  * limits for sums. They read the raw document, so that an invalid value does not cause a second issue.
  */
-import { asList, asText, fieldOf, type Fields, isPlainObject } from '#base/json.ts'
+import { asList, asText, fieldOf, type Fields, isPlainObject, listOf } from '#base/json.ts'
 import { type CodedError, coded } from '../errors/coded.ts'
 import { ACTIONS, type ActionName } from '../actions/actions.ts'
 import { MAX_AGENTS, expandedIds } from './agent.ts'
 import { FRAMEWORK } from './framework.ts'
 import { OWN_IDS } from './leaves.ts'
-import { type Issues, below, issueAt } from './read.ts'
+import { type Issues, below, report } from './read.ts'
 
 interface Known {
   /** Virtual ms from which each agent exists, by id. */
@@ -22,9 +22,9 @@ interface Known {
 
 const textOf = (entry: unknown, key: string): string | undefined => asText(fieldOf(entry, key))
 
-function timeOf(entry: unknown, key: string): number {
-  const value = isPlainObject(entry) ? entry[key] : undefined
-  return typeof value === 'number' ? value : 0
+function timeOf(action: unknown): number {
+  const atMs = fieldOf(action, 'atMs')
+  return typeof atMs === 'number' ? atMs : 0
 }
 
 /** Kind of a framework; null if it is absent or invalid, which is reported elsewhere. */
@@ -44,14 +44,14 @@ function agentEntries(document: Fields): readonly AgentEntry[] {
   const own = asList(document['agents']).map((entry, i) => ({ entry, path: `/agents/${i}`, fromMs: 0 }))
   const added = asList(document['actions']).flatMap((action, i) =>
     textOf(action, 'do') === 'addAgent'
-      ? [{ entry: (action as Fields)['agent'], path: `/actions/${i}/agent`, fromMs: timeOf(action, 'atMs') }]
+      ? [{ entry: (action as Fields)['agent'], path: `/actions/${i}/agent`, fromMs: timeOf(action) }]
       : [],
   )
   return [...own, ...added]
 }
 
 function countOf(entry: unknown): number | undefined {
-  const count = isPlainObject(entry) ? entry['count'] : undefined
+  const count = fieldOf(entry, 'count')
   return typeof count === 'number' && Number.isInteger(count) && count >= 1 && count <= MAX_AGENTS ? count : undefined
 }
 
@@ -60,7 +60,7 @@ function knownIds(document: Fields, issues: Issues): Known {
   const claim = (id: string, path: string): void => {
     const owner = owners.get(id)
     if (owner === undefined) owners.set(id, path)
-    else issues.push(issueAt(`${path}/id`, coded('duplicateId', { id, owner })))
+    else report(issues, `${path}/id`, coded('duplicateId', { id, owner }))
   }
   const agents = new Map<string, number>()
   let allAgents = true
@@ -70,9 +70,8 @@ function knownIds(document: Fields, issues: Issues): Known {
     allAgents &&= id !== undefined
     const before = total
     total += countOf(entry) ?? 1
-    if (before <= MAX_AGENTS && total > MAX_AGENTS) {
-      issues.push(issueAt(path, coded('tooManyAgents', { total, max: MAX_AGENTS })))
-    }
+    if (before <= MAX_AGENTS && total > MAX_AGENTS)
+      report(issues, path, coded('tooManyAgents', { total, max: MAX_AGENTS }))
     if (id === undefined || total > MAX_AGENTS) continue
     const ids = expandedIds(id, countOf(entry))
     const taken = ids.find((one) => owners.has(one))
@@ -143,44 +142,40 @@ function checkBetween(value: unknown, path: string, known: Known, issues: Issues
   const ends = asList(value)
   if (ends.length !== 2) return
   ends.forEach((end, i) => {
-    const error = typeof end === 'string' && end !== '' ? componentIssue(end, known) : null
-    if (error !== null) issues.push(issueAt(below(path, i), error))
+    report(issues, below(path, i), typeof end === 'string' && end !== '' ? componentIssue(end, known) : null)
   })
-  if (typeof ends[0] === 'string' && ends[0] !== '' && ends[0] === ends[1])
-    issues.push(issueAt(path, coded('sameEnds')))
+  if (typeof ends[0] === 'string' && ends[0] !== '' && ends[0] === ends[1]) report(issues, path, coded('sameEnds'))
 }
 
 function checkFramework(action: Fields, name: string, path: string, known: Known, issues: Issues): void {
   const id = textOf(action, 'framework')
   if (id === undefined || id === '') return
-  const missing = frameworkIssue(id, known)
+  report(issues, `${path}/framework`, frameworkIssue(id, known))
   const kind = known.frameworks.get(id)
   const kinds = (Object.hasOwn(ACTIONS, name) ? ACTIONS[name as ActionName] : null)?.frameworks
-  if (missing !== null) issues.push(issueAt(`${path}/framework`, missing))
-  else if (kind && kinds && !kinds.some((one) => one === kind)) {
-    const error = coded('wrongFrameworkKind', { action: name, kinds: kinds.join(', '), id, kind })
-    issues.push(issueAt(`${path}/framework`, error))
-  }
+  if (kind && kinds && !kinds.some((one) => one === kind))
+    report(
+      issues,
+      `${path}/framework`,
+      coded('wrongFrameworkKind', { action: name, kinds: kinds.join(', '), id, kind }),
+    )
 }
 
 function checkAction(action: unknown, path: string, known: Known, issues: Issues): void {
   const name = textOf(action, 'do')
   if (name === undefined || !isPlainObject(action)) return
-  const atMs = timeOf(action, 'atMs')
+  const atMs = timeOf(action)
   checkFramework(action, name, path, known, issues)
   checkBetween(action['between'], `${path}/between`, known, issues)
   const agent = textOf(action, 'agent')
-  const missing = agent ? agentIssue(agent, atMs, known) : null
-  if (missing !== null) issues.push(issueAt(`${path}/agent`, missing))
+  report(issues, `${path}/agent`, agent ? agentIssue(agent, atMs, known) : null)
   if (name === 'crashExecutor') {
     const on = /^.+@([^@]+)$/.exec(textOf(action, 'executor') ?? '')?.[1]
-    const error = on === undefined ? null : agentIssue(on, atMs, known)
-    if (error !== null) issues.push(issueAt(`${path}/executor`, error))
+    report(issues, `${path}/executor`, on === undefined ? null : agentIssue(on, atMs, known))
   }
   for (const key of ['from', 'to']) {
     const id = textOf(action, key)
-    const error = id ? componentIssue(id, known) : null
-    if (error !== null) issues.push(issueAt(below(path, key), error))
+    report(issues, below(path, key), id ? componentIssue(id, known) : null)
   }
 }
 
@@ -193,17 +188,15 @@ const KEEPERS: readonly string[] = ['marathon', 'batch']
  */
 function checkRunning({ entry, path }: AgentEntry, known: Known, seen: Set<string>, issues: Issues): void {
   for (const key of ['executors', 'tasks'] as const)
-    asList(isPlainObject(entry) ? entry[key] : undefined).forEach((running, i) => {
+    listOf(entry, key).forEach((running, i) => {
       const id = textOf(running, 'framework')
       if (id === undefined || id === '') return
       const at = `${path}/${key}/${i}`
       const kind = known.frameworks.get(id)
-      const error = frameworkIssue(id, known)
-      if (error !== null) issues.push(issueAt(`${at}/framework`, error))
-      else if (kind && !KEEPERS.includes(kind))
-        issues.push(issueAt(`${at}/framework`, coded('startsWithoutTasks', { id, kind })))
+      report(issues, `${at}/framework`, frameworkIssue(id, known))
+      if (kind && !KEEPERS.includes(kind)) report(issues, `${at}/framework`, coded('startsWithoutTasks', { id, kind }))
       const own = `${id} ${textOf(running, 'id')}`
-      if (key === 'tasks' && seen.has(own)) issues.push(issueAt(`${at}/id`, coded('duplicateRunningTask', { id })))
+      if (key === 'tasks' && seen.has(own)) report(issues, `${at}/id`, coded('duplicateRunningTask', { id }))
       if (key === 'tasks') seen.add(own)
     })
 }
@@ -213,10 +206,8 @@ export function crossChecks(document: Fields, issues: Issues): void {
   const known = knownIds(document, issues)
   const seen = new Set<string>()
   for (const agent of agentEntries(document)) checkRunning(agent, known, seen, issues)
-  const network = document['network']
-  const links = isPlainObject(network) ? asList(network['links']) : []
-  links.forEach((link, i) => {
-    if (isPlainObject(link)) checkBetween(link['between'], `/network/links/${i}/between`, known, issues)
-  })
+  listOf(document['network'], 'links').forEach((link, i) =>
+    checkBetween(fieldOf(link, 'between'), `/network/links/${i}/between`, known, issues),
+  )
   asList(document['actions']).forEach((action, i) => checkAction(action, `/actions/${i}`, known, issues))
 }

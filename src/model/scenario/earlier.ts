@@ -12,9 +12,10 @@ import {
   subtractResources,
   withRole,
 } from '../resources.ts'
-import { DEFAULT_AGENT_RESOURCES } from './agent.ts'
+import { isTerminal } from '../taskState.ts'
+import { DEFAULT_AGENT_RESOURCES, RUNNING_STATES } from './agent.ts'
 import { boundedResources, filledResources } from './leaves.ts'
-import { type Issues, issueAt } from './read.ts'
+import { type Issues, report } from './read.ts'
 import type { AgentSpec, FrameworkSpec, Scenario } from './types.ts'
 
 /** Id of the earlier master in generated ids. */
@@ -46,6 +47,8 @@ function resourcesAt(entry: unknown, key: string, otherwise: string, parse = bou
   return read?.ok === true ? read.value : null
 }
 
+const ENDED: readonly unknown[] = RUNNING_STATES.filter(isTerminal)
+
 /**
  * Checks that runtime reservations fit into the agent's unreserved resources, and that the running tasks and
  * executors fit into its total.
@@ -56,24 +59,18 @@ export function checkRunning(entry: Fields, path: string, issues: Issues): void 
   )
   if (running.length === 0 && entry['reserved'] === undefined) return
   if (entry['count'] !== undefined && running.length > 0)
-    return void issues.push(issueAt(`${path}/count`, coded('countWithTasks')))
+    return report(issues, `${path}/count`, coded('countWithTasks'))
   const total = resourcesAt(entry, 'resources', DEFAULT_AGENT_RESOURCES, filledResources)
   const reserved = resourcesAt(entry, 'reserved', '')
   if (!total || !reserved) return
   const plain = withRole(reserved, '*')
-  if (!containsResources(total, plain)) return void issues.push(issueAt(`${path}/reserved`, coded('reservedTooMuch')))
+  if (!containsResources(total, plain)) return report(issues, `${path}/reserved`, coded('reservedTooMuch'))
   let left = addResources(subtractResources(total, plain), reserved)
   for (const { one, path: at } of running) {
     const wanted = resourcesAt(one, 'resources', '') ?? NO_RESOURCES
-    if (!holds(one)) continue
-    if (!containsResources(left, wanted)) return void issues.push(issueAt(`${at}/resources`, coded('runningTooMuch')))
+    // A task that has ended uses no resources.
+    if (!isPlainObject(one) || ENDED.includes(one['state'])) continue
+    if (!containsResources(left, wanted)) return report(issues, `${at}/resources`, coded('runningTooMuch'))
     left = subtractResources(left, wanted)
   }
-}
-
-const ENDED: ReadonlySet<unknown> = new Set(['TASK_FINISHED', 'TASK_FAILED', 'TASK_KILLED', 'TASK_ERROR', 'TASK_LOST'])
-
-/** Whether a task uses resources, that is whether it has not ended. */
-function holds(running: unknown): boolean {
-  return isPlainObject(running) && !ENDED.has(running['state'])
 }

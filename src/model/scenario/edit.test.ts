@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Action, ScenarioDocument } from './document.ts'
-import { samePrefix, withAction, withoutAction } from './edit.ts'
+import { samePrefix, withAction } from './edit.ts'
 import { parseScenario } from './parse.ts'
 import { aScenarioDocument, anAction } from './scenario.fixture.ts'
 
@@ -24,17 +24,12 @@ describe('edits of a document', () => {
     ])
     expect(DOCUMENT.actions).toHaveLength(2)
   })
-
-  it('remove an action by its index in the document', () => {
-    expect(withoutAction(DOCUMENT, 0).actions).toEqual([crash(30)])
-    expect(withoutAction(DOCUMENT, 2)).toBe(DOCUMENT)
-  })
 })
 
 describe('samePrefix', () => {
   it('is the time of the first different action', () => {
     expect(samePrefix(DOCUMENT, withAction(DOCUMENT, crash(20)))).toBe(20)
-    expect(samePrefix(DOCUMENT, withoutAction(DOCUMENT, 1))).toBe(30)
+    expect(samePrefix(DOCUMENT, { ...DOCUMENT, actions: DOCUMENT.actions?.slice(0, 1) })).toBe(30)
     expect(samePrefix(DOCUMENT, { ...DOCUMENT, actions: [crash(10), crash(25)] })).toBe(25)
   })
 

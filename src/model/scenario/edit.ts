@@ -15,12 +15,6 @@ export function withAction(document: ScenarioDocument, action: Action): Scenario
   return { ...document, actions: [...(document.actions ?? []), action] }
 }
 
-/** Removes the action at `index` of the document's order. Returns the same document if there is none. @internal */
-export function withoutAction(document: ScenarioDocument, index: number): ScenarioDocument {
-  const actions = document.actions ?? []
-  return index in actions ? { ...document, actions: actions.filter((_, i) => i !== index) } : document
-}
-
 /** Sets another role or additional features of a Marathon, which determine the requests that it accepts. */
 export function withMarathonSettings(
   document: ScenarioDocument,

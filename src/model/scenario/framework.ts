@@ -80,14 +80,11 @@ export const MARATHON_FLAGS = object({
   enableFeatures: or(names('featureNames'), []),
 })
 
-/** List of the framework's roles, at most 100. */
-const ROLES = () => list(role(), 100)
-
 const COMMON = {
   id: must(componentId()),
   role: may(role()),
   roles: may(list(role(), 100, 1)),
-  suppressedRoles: or(ROLES(), []),
+  suppressedRoles: or(list(role(), 100), []),
   capabilities: or(nullable(list(choice(...CAPABILITIES), 20)), null),
   startAtMs: or(ms(), 0),
   stopAtMs: or(nullable(ms()), null),
@@ -216,20 +213,12 @@ function rolesOf({ role: one, roles }: FrameworkRead, byFlag?: string): readonly
 }
 
 export function frameworkSpec(read: FrameworkRead): FrameworkSpec {
-  switch (read.kind) {
-    case 'marathon': {
-      const { role: _role, flags, ...rest } = read
-      const { suppressOffers, disableSuppressOffers, mesosRole, ...kept } = flags
-      const roles = rolesOf(read, mesosRole)
-      const disabled = disableSuppressOffers ?? (suppressOffers === undefined ? false : !suppressOffers)
-      return { ...rest, roles, flags: { ...kept, disableSuppressOffers: disabled } }
-    }
-    case 'batch':
-    case 'hoarder':
-    case 'external':
-    case 'bcs': {
-      const { role: _role, ...rest } = read
-      return { ...rest, roles: rolesOf(read) }
-    }
+  if (read.kind !== 'marathon') {
+    const { role: _role, ...rest } = read
+    return { ...rest, roles: rolesOf(read) }
   }
+  const { role: _role, flags, ...rest } = read
+  const { suppressOffers, disableSuppressOffers, mesosRole, ...kept } = flags
+  const disabled = disableSuppressOffers ?? suppressOffers === false
+  return { ...rest, roles: rolesOf(read, mesosRole), flags: { ...kept, disableSuppressOffers: disabled } }
 }

@@ -2,7 +2,15 @@
 import { type Result, err, ok } from '#base/result.ts'
 import { DURATION_UNITS_MS } from '#base/units.ts'
 import { type CodedError, type Noun, coded, noun } from '../errors/coded.ts'
-import { type Resource, type Resources, formatMilli, formatResources, parseResources, toMilli } from '../resources.ts'
+import {
+  type Resource,
+  type Resources,
+  formatMilli,
+  formatResources,
+  parseResources,
+  toMilli,
+  scalar,
+} from '../resources.ts'
 import {
   above,
   type BadText,
@@ -84,16 +92,16 @@ export function boundedResources(written_: string): Result<Resources, CodedError
   return issue === null ? parsed : err(issue)
 }
 
-function canonical(read: (text: string) => Result<Resources, CodedError>): (text: string) => string {
-  return (same) => {
+/** A text whose canonical form is its value, printed. */
+function printed<T>(what: Noun, read: (text: string) => Result<T, CodedError>, print: (value: T) => string) {
+  return written(what, read, (same) => {
     const parsed = read(same)
-    return parsed.ok ? formatResources(parsed.value) : same
-  }
+    return parsed.ok ? print(parsed.value) : same
+  })
 }
 
 /** Resources as text: `cpus:4;mem(prod):1024;ports:[31000-32000]`. */
-export const resources = (): Shape<Resources, string> =>
-  written('resources', boundedResources, canonical(boundedResources))
+export const resources = () => printed('resources', boundedResources, formatResources)
 
 /** DEFAULT_PORTS. Source: src/slave/constants.hpp; containerizer.cpp, resources. */
 const DEFAULT_PORTS = 'ports:[31000-32000]'
@@ -110,13 +118,17 @@ export function filledResources(written_: string): Result<Resources, CodedError>
   return boundedResources(`${formatResources(result.value)};${DEFAULT_PORTS}`)
 }
 
+/** Adds `ports:[]` to the resources of an agent that has no ports, so that it does not get the default range. */
+export function withoutDefaultPorts(text: string): string {
+  return text.includes('ports') ? text : text === '' ? NO_PORTS : `${text};${NO_PORTS}`
+}
+
 /** Canonical text of an agent's resources; an explicit `ports:[]` is kept. */
 function canonicalOfAgent(written_: string): string {
   const result = parseResourceText(written_)
   if (!result.ok) return written_
   const text = formatResources(result.value)
-  if (!written_.includes('ports') || text.includes('ports')) return text
-  return text === '' ? NO_PORTS : `${text};${NO_PORTS}`
+  return written_.includes('ports') ? withoutDefaultPorts(text) : text
 }
 
 /**
@@ -136,8 +148,7 @@ function unreservedResources(written_: string): Result<Resources, CodedError> {
 }
 
 /** Resources written without a role, as RESERVE and UNRESERVE name them. */
-export const unreserved = (): Shape<Resources, string> =>
-  written('resources', unreservedResources, canonical(unreservedResources))
+export const unreserved = () => printed('resources', unreservedResources, formatResources)
 
 const QUANTITY = /^\s*([A-Za-z][\w.-]*)\s*:\s*(\d+(?:\.\d+)?)\s*$/
 
@@ -154,7 +165,7 @@ export function parseQuantities(written_: string): Result<Resources, CodedError>
     const [, name = '', amount = ''] = match
     if (found.some((entry) => entry.name === name)) return err(coded('duplicateName', { name }))
     if (Number(amount) > MAX_AMOUNT) return err(coded('amountTooLarge', { name, max: MAX_AMOUNT }))
-    found.push({ name, role: '*', revocable: false, milli: toMilli(Number(amount)), ranges: null })
+    found.push(scalar(name, toMilli(Number(amount))))
   }
   return ok(found)
 }
@@ -163,11 +174,7 @@ function formatQuantities(quantities: Resources): string {
   return quantities.map((entry) => `${entry.name}:${formatMilli(entry.milli)}`).join(';')
 }
 
-export const quantities = (): Shape<Resources, string> =>
-  written('quantities', parseQuantities, (same) => {
-    const parsed = parseQuantities(same)
-    return parsed.ok ? formatQuantities(parsed.value) : same
-  })
+export const quantities = () => printed('quantities', parseQuantities, formatQuantities)
 
 function quantityText(written_: string): Result<string, CodedError> {
   const parsed = parseQuantities(written_)
@@ -175,11 +182,7 @@ function quantityText(written_: string): Result<string, CodedError> {
   return parsed.value.length === 0 ? err(coded('noAmount')) : ok(formatQuantities(parsed.value))
 }
 
-const oneQuantity = (): Plain<string> =>
-  written('quantity', quantityText, (same) => {
-    const parsed = quantityText(same)
-    return parsed.ok ? parsed.value : same
-  })
+const oneQuantity = () => printed('quantity', quantityText, (amounts) => amounts)
 
 /** Splits a flag's text and trims the parts; an empty text gives an empty list. */
 function parts(written_: string, separator: string): readonly string[] {

@@ -1,13 +1,13 @@
 /** Parses an unknown value by its shape. Every error becomes one issue with its path, and parsing continues. */
 import { assertNever } from '#base/assert.ts'
-import { isPlainObject } from '#base/json.ts'
+import { isPlainObject, fieldOf } from '#base/json.ts'
 import { compareText } from '#base/naturalOrder.ts'
 import { err } from '#base/result.ts'
 import { type CodedError, type ErrorParam, coded, noun } from '../errors/coded.ts'
 import { errorText, withError } from '../errors/text.ts'
 import { pointerStep } from '../pointer.ts'
 import { closest } from './closest.ts'
-import type { Key, ObjectSpec, Shape, Spec } from './shape.ts'
+import { type Key, type ObjectSpec, type Shape, type Spec, type SpecOfKind, variantOf } from './shape.ts'
 import type { ParseIssue } from './types.ts'
 
 /** Placeholder for a value that could not be read. Never part of a result without issues. */
@@ -33,6 +33,11 @@ export function issueAt(path: string, error: CodedError): ParseIssue {
   return withError({ path }, error)
 }
 
+/** Adds an issue, if there is an error. */
+export function report(issues: Issues, path: string, error: CodedError | null): Nothing {
+  if (error !== null) issues.push(issueAt(path, error))
+}
+
 /** Short description of a value for an error message. */
 function shown(value: unknown): string | CodedError {
   if (Array.isArray(value)) return noun('list')
@@ -43,7 +48,7 @@ function shown(value: unknown): string | CodedError {
 
 /** Reports a value of the wrong type. */
 function expected(what: ErrorParam, value: unknown, path: string, issues: Issues): Nothing {
-  issues.push(issueAt(path, coded('expected', { what, found: shown(value) })))
+  report(issues, path, coded('expected', { what, found: shown(value) }))
 }
 
 /** Parses `value`. The result is complete only if no issue was added. */
@@ -89,14 +94,14 @@ function readSpec(spec: Spec, value: unknown, path: string, issues: Issues): unk
 }
 
 /** Parses a value with two allowed forms. If it has neither, the issue names both, the usual one first. */
-function readEither(spec: Extract<Spec, { kind: 'either' }>, value: unknown, path: string, issues: Issues): unknown {
+function readEither(spec: SpecOfKind<'either'>, value: unknown, path: string, issues: Issues): unknown {
   if (typeof value === 'string') return readSpec(spec.text, value, path, issues)
   const isWanted = spec.other.kind !== 'object' || (typeof value === 'object' && value !== null)
   if (isWanted) return readSpec(spec.other, value, path, issues)
   return expected(noun('what' in spec.text ? spec.text.what : 'text'), value, path, issues)
 }
 
-type NumberSpec = Extract<Spec, { kind: 'whole' | 'number' }>
+type NumberSpec = SpecOfKind<'whole' | 'number'>
 
 function isNumberOf(spec: NumberSpec, value: unknown): value is number {
   if (typeof value !== 'number' || !Number.isFinite(value) || value > spec.max) return false
@@ -110,10 +115,10 @@ function numberWords(spec: NumberSpec): CodedError {
   return coded(spec.aboveMin ? 'numberAbove' : 'numberRange', { min, max })
 }
 
-function readText(spec: Extract<Spec, { kind: 'text' }>, value: unknown, path: string, issues: Issues): unknown {
+function readText(spec: SpecOfKind<'text'>, value: unknown, path: string, issues: Issues): unknown {
   if (typeof value !== 'string') return expected(noun(spec.what), value, path, issues)
   const bad = value.length > spec.max ? coded('tooLong', { what: noun(spec.what), max: spec.max }) : spec.bad(value)
-  if (bad !== null) issues.push(issueAt(path, bad))
+  report(issues, path, bad)
   return value
 }
 
@@ -124,24 +129,19 @@ function readChoice(of: readonly string[], value: unknown, path: string, issues:
   const found = shown(value)
   const error =
     of.length > 8 && near !== null ? coded('unknownValue', { found }) : coded('expectedOneOf', { names, found })
-  issues.push(issueAt(path, withHint(error, near)))
-  return undefined
+  return report(issues, path, withHint(error, near))
 }
 
 function withHint(error: CodedError, near: string | null): CodedError {
   return near === null ? error : coded('didYouMean', { error, near })
 }
 
-function readList(spec: Extract<Spec, { kind: 'list' }>, value: unknown, path: string, issues: Issues): unknown {
+function readList(spec: SpecOfKind<'list'>, value: unknown, path: string, issues: Issues): unknown {
   if (!Array.isArray(value)) return expected(noun('list'), value, path, issues)
-  if (value.length > spec.max || value.length < spec.min) {
-    const { min, max } = spec
-    const found = value.length
-    issues.push(
-      issueAt(path, found > max ? coded('tooManyEntries', { max, found }) : coded('tooFewEntries', { min, found })),
-    )
-    return undefined
-  }
+  const { min, max } = spec
+  const found = value.length
+  if (found > max) return report(issues, path, coded('tooManyEntries', { max, found }))
+  if (found < min) return report(issues, path, coded('tooFewEntries', { min, found }))
   return Array.from(value, (item: unknown, i) => readSpec(spec.of, item, below(path, i), issues))
 }
 
@@ -155,21 +155,18 @@ function readSpan(max: number, value: unknown, path: string, issues: Issues): un
   const isTime = (part: unknown): part is number => Number.isInteger(part) && (part as number) >= 0
   if (ends.length !== 2 || !ends.every((part) => isTime(part) && part <= max)) {
     const found = Array.isArray(value) && value.length <= 4 ? `[${value.map(shownInEnglish).join(', ')}]` : shown(value)
-    issues.push(issueAt(path, coded('badSpan', { found })))
-    return undefined
+    return report(issues, path, coded('badSpan', { found }))
   }
   const [low, high] = ends as [number, number]
-  if (low > high) issues.push(issueAt(path, coded('invertedSpan', { low, high })))
+  if (low > high) report(issues, path, coded('invertedSpan', { low, high }))
   return [low + 0, high + 0]
 }
 
-function readMap(spec: Extract<Spec, { kind: 'map' }>, value: unknown, path: string, issues: Issues): unknown {
+function readMap(spec: SpecOfKind<'map'>, value: unknown, path: string, issues: Issues): unknown {
   if (!isPlainObject(value)) return expected(noun('object'), value, path, issues)
   const names = Object.keys(value).sort(compareText)
-  if (names.length > spec.max) {
-    issues.push(issueAt(path, coded('tooManyEntries', { max: spec.max, found: names.length })))
-    return undefined
-  }
+  if (names.length > spec.max)
+    return report(issues, path, coded('tooManyEntries', { max: spec.max, found: names.length }))
   const entries = names.map((name) => {
     const at = below(path, name)
     readSpec(spec.key, name, at, issues)
@@ -196,45 +193,38 @@ function refuseUnknown(spec: ObjectSpec, value: object, path: string, issues: Is
   for (const name of Object.keys(value)) {
     if (Object.hasOwn(spec.keys, name)) continue
     const near = issues.length < HINTED ? closest(name, Object.keys(spec.keys)) : null
-    issues.push(issueAt(below(path, name), withHint(coded('unknownKey'), near)))
+    report(issues, below(path, name), withHint(coded('unknownKey'), near))
   }
 }
 
 function readKey(key: Key<unknown>, value: unknown, path: string, issues: Issues): unknown {
   if (value !== undefined) return readSpec(key.shape, value, path, issues)
-  if (key.need === 'must') issues.push(issueAt(path, coded('missingKey')))
+  if (key.need === 'must') report(issues, path, coded('missingKey'))
   return key.default === undefined ? undefined : readSpec(key.shape, key.default, path, issues)
 }
 
-function readVariants(
-  spec: Extract<Spec, { kind: 'variants' }>,
-  value: unknown,
-  path: string,
-  issues: Issues,
-): unknown {
+function readVariants(spec: SpecOfKind<'variants'>, value: unknown, path: string, issues: Issues): unknown {
   if (!isPlainObject(value)) return expected(noun('object'), value, path, issues)
-  const which = Object.hasOwn(value, spec.by) ? value[spec.by] : undefined
-  const one = typeof which === 'string' && Object.hasOwn(spec.of, which) ? spec.of[which] : undefined
+  const one = variantOf(spec, value)
   if (one) return readObject(one, value, path, issues)
+  const which = fieldOf(value, spec.by)
   const at = below(path, spec.by)
-  if (which === undefined) issues.push(issueAt(at, coded('missingKey')))
-  else readChoice(Object.keys(spec.of), which, at, issues)
-  return undefined
+  return which === undefined
+    ? report(issues, at, coded('missingKey'))
+    : readChoice(Object.keys(spec.of), which, at, issues)
 }
 
-function readWritten(spec: Extract<Spec, { kind: 'written' }>, value: unknown, path: string, issues: Issues): unknown {
+function readWritten(spec: SpecOfKind<'written'>, value: unknown, path: string, issues: Issues): unknown {
   if (typeof value !== 'string') return expected(noun(spec.what), value, path, issues)
   const parsed = value.length > MAX_WRITTEN ? err(coded('tooManyCharacters', { max: MAX_WRITTEN })) : spec.read(value)
-  if (parsed.ok) return parsed.value
-  issues.push(issueAt(path, parsed.error))
-  return undefined
+  return parsed.ok ? parsed.value : report(issues, path, parsed.error)
 }
 
 function readDocument(keys: readonly string[], value: unknown, path: string, issues: Issues): unknown {
   if (!isPlainObject(value)) return expected(noun('object'), value, path, issues)
   for (const key of keys) {
-    const part = Object.hasOwn(value, key) ? value[key] : undefined
-    if (part === undefined) issues.push(issueAt(below(path, key), coded('missingKey')))
+    const part = fieldOf(value, key)
+    if (part === undefined) report(issues, below(path, key), coded('missingKey'))
     else if (typeof part !== 'string' || part === '') expected(noun('text'), part, below(path, key), issues)
   }
   return value

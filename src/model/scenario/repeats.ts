@@ -1,5 +1,5 @@
 /** The compact form of a scheduler's repeated calls: the key `repeats` of the action `call` (docs/live.md). */
-import { type Fields, isPlainObject } from '#base/json.ts'
+import { type Fields, isPlainObject, asList, listOf } from '#base/json.ts'
 import { coded, type CodedError } from '../errors/coded.ts'
 import { plainDataError } from './plain.ts'
 
@@ -81,10 +81,6 @@ export function repeatsError(call: Fields, repeats: readonly unknown[]): CodedEr
 
 /** Count of the numbers in the `repeats` of some actions. */
 export function repeatNumbers(actions: readonly unknown[]): number {
-  let count = 0
-  for (const action of actions) {
-    const repeats = isPlainObject(action) ? action['repeats'] : undefined
-    if (Array.isArray(repeats)) for (const repeat of repeats) count += Array.isArray(repeat) ? repeat.length : 0
-  }
-  return count
+  const repeats = actions.flatMap((action) => listOf(action, 'repeats'))
+  return repeats.reduce((count: number, repeat) => count + asList(repeat).length, 0)
 }

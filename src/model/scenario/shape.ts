@@ -2,6 +2,7 @@
  * Shapes of a document as data. The parser (`read.ts`), the canonical form (`canonical.ts`) and the JSON Schema
  * (`schema.ts`) use the same table, and the types of both forms are derived from it, so that they cannot disagree.
  */
+import { fieldOf } from '#base/json.ts'
 import type { Result } from '#base/result.ts'
 import type { CodedError, Noun } from '../errors/coded.ts'
 
@@ -21,6 +22,8 @@ export type Spec =
   | WrittenSpec
   | { readonly kind: 'document'; readonly must: readonly string[] }
   | { readonly kind: 'either'; readonly text: Spec; readonly other: Spec }
+
+export type SpecOfKind<K extends Spec['kind']> = Extract<Spec, { readonly kind: K }>
 
 /** Objects distinguished by the text under the key `by`. */
 export interface VariantsSpec {
@@ -145,4 +148,10 @@ export function either<A, B, InA, InB>(ofText: Shape<A, InA>, other: Shape<B, In
 
 export function variants<T, In = T>(by: string, of: ByName<ObjectSpec>): VariantsSpec & Shape<T, In> {
   return { kind: 'variants', by, of }
+}
+
+/** The variant that an object names; undefined if it names none. */
+export function variantOf({ by, of }: VariantsSpec, value: unknown): ObjectSpec | undefined {
+  const name = fieldOf(value, by)
+  return typeof name === 'string' && Object.hasOwn(of, name) ? of[name] : undefined
 }

@@ -1,59 +1,49 @@
 /** Checks within one entry: mutually exclusive keys, order of limits, amounts within limits. */
-import { type Fields, isPlainObject } from '#base/json.ts'
+import { type Fields, isPlainObject, asList, asObject, fieldOf } from '#base/json.ts'
 import { coded } from '../errors/coded.ts'
 import { scalarMilli } from '../resources.ts'
 import { checkRunning } from './earlier.ts'
 import { parseQuantities } from './leaves.ts'
-import { type Issues, below, issueAt } from './read.ts'
+import { type Issues, below, report } from './read.ts'
 import { MAX_REPEAT_NUMBERS, repeatNumbers, repeatsError } from './repeats.ts'
 
 /** Maximum length of the compared lists of roles; longer ones were refused before. */
 const MAX_ROLES = 100
 
-function plainAt(value: unknown, key: string): Fields {
-  const part = isPlainObject(value) ? value[key] : undefined
-  return isPlainObject(part) ? part : {}
-}
+const plainAt = (value: unknown, key: string): Fields => asObject(fieldOf(value, key)) ?? {}
 
 function checkRoles(entry: Fields, path: string, issues: Issues): void {
   const { role, roles, suppressedRoles } = entry
   const flag = plainAt(entry, 'flags')['mesosRole']
-  if (role !== undefined && roles !== undefined) {
-    issues.push(issueAt(`${path}/roles`, coded('roleAndRoles')))
-    return
-  }
-  if (flag !== undefined && (role !== undefined || roles !== undefined)) {
-    issues.push(issueAt(`${path}/flags/mesosRole`, coded('roleTwice')))
-    return
-  }
+  if (role !== undefined && roles !== undefined) return report(issues, `${path}/roles`, coded('roleAndRoles'))
+  if (flag !== undefined && (role !== undefined || roles !== undefined))
+    return report(issues, `${path}/flags/mesosRole`, coded('roleTwice'))
   const own: readonly unknown[] = Array.isArray(roles) ? roles : [role ?? flag ?? '*']
   if (own.length > MAX_ROLES) return
   own.forEach((name, i) => {
-    if (own.indexOf(name) < i)
-      issues.push(issueAt(`${path}/roles/${i}`, coded('duplicateRole', { name: String(name) })))
+    if (own.indexOf(name) < i) report(issues, `${path}/roles/${i}`, coded('duplicateRole', { name: String(name) }))
   })
   if (!Array.isArray(suppressedRoles) || suppressedRoles.length > MAX_ROLES) return
   suppressedRoles.forEach((name: unknown, i) => {
     if (typeof name !== 'string' || own.includes(name)) return
-    issues.push(issueAt(`${path}/suppressedRoles/${i}`, coded('foreignRole', { name })))
+    report(issues, `${path}/suppressedRoles/${i}`, coded('foreignRole', { name }))
   })
 }
 
 function checkMarathonFlags(flags: Fields, path: string, issues: Issues): void {
   const { suppressOffers, disableSuppressOffers, localPortMin = 10_000, localPortMax = 20_000 } = flags
   if (typeof suppressOffers === 'boolean' && suppressOffers === disableSuppressOffers)
-    issues.push(issueAt(`${path}/disableSuppressOffers`, coded('contradictsSuppress')))
+    report(issues, `${path}/disableSuppressOffers`, coded('contradictsSuppress'))
   if (typeof localPortMin === 'number' && typeof localPortMax === 'number' && localPortMin > localPortMax)
-    issues.push(issueAt(`${path}/localPortMin`, coded('aboveLocalPortMax', { low: localPortMin, high: localPortMax })))
+    report(issues, `${path}/localPortMin`, coded('aboveLocalPortMax', { low: localPortMin, high: localPortMax }))
 }
 
 function checkTasks(tasks: unknown, path: string, issues: Issues): void {
-  if (!Array.isArray(tasks)) return
   const seen = new Set<string>()
-  tasks.forEach((task: unknown, i) => {
-    const id = isPlainObject(task) ? task['id'] : undefined
+  asList(tasks).forEach((task, i) => {
+    const id = fieldOf(task, 'id')
     if (typeof id !== 'string') return
-    if (seen.has(id)) issues.push(issueAt(`${path}/${i}/id`, coded('duplicateTaskId', { id })))
+    if (seen.has(id)) report(issues, `${path}/${i}/id`, coded('duplicateTaskId', { id }))
     seen.add(id)
   })
 }
@@ -65,23 +55,20 @@ function checkFramework(entry: unknown, path: string, issues: Issues): void {
   if (entry['kind'] === 'marathon') checkMarathonFlags(plainAt(entry, 'flags'), `${path}/flags`, issues)
   const { startAtMs = 0, stopAtMs } = entry
   if (typeof startAtMs === 'number' && typeof stopAtMs === 'number' && stopAtMs < startAtMs)
-    issues.push(issueAt(`${path}/stopAtMs`, coded('stopBeforeStart', { stop: stopAtMs, start: startAtMs })))
+    report(issues, `${path}/stopAtMs`, coded('stopBeforeStart', { stop: stopAtMs, start: startAtMs }))
 }
 
 function checkAgent(entry: unknown, path: string, issues: Issues): void {
   if (isPlainObject(entry)) checkRunning(entry, path, issues)
   const { authenticationTimeoutMinMs: low = 5000, authenticationTimeoutMaxMs: high = 60_000 } = plainAt(entry, 'flags')
   if (typeof low === 'number' && typeof high === 'number' && low > high)
-    issues.push(issueAt(`${path}/flags/authenticationTimeoutMinMs`, coded('aboveMaximum', { low, high })))
+    report(issues, `${path}/flags/authenticationTimeoutMinMs`, coded('aboveMaximum', { low, high }))
 }
 
 /** Guarantees must be within limits, and only top-level roles can have a quota. Source: quota.cpp */
 function checkQuota(role: string, guarantees: unknown, limits: unknown, path: string, issues: Issues): void {
-  if (role === '*' || role.includes('/')) {
-    const error = role === '*' ? coded('quotaForStar') : coded('quotaForChild')
-    issues.push(issueAt(path, error))
-    return
-  }
+  if (role === '*') return report(issues, path, coded('quotaForStar'))
+  if (role.includes('/')) return report(issues, path, coded('quotaForChild'))
   if (typeof guarantees !== 'string' || typeof limits !== 'string') return
   const wanted = parseQuantities(guarantees)
   const most = parseQuantities(limits)
@@ -89,7 +76,7 @@ function checkQuota(role: string, guarantees: unknown, limits: unknown, path: st
   const over = wanted.value.find(({ name, milli }) =>
     most.value.some((limit) => limit.name === name && milli > scalarMilli([limit], name)),
   )
-  if (over) issues.push(issueAt(`${path}/guarantees`, coded('guaranteeAboveLimit', { name: over.name })))
+  if (over) report(issues, `${path}/guarantees`, coded('guaranteeAboveLimit', { name: over.name }))
 }
 
 /** Maximum number of instances of one app. Creating more would block the worker longer than the page tolerates. */
@@ -98,12 +85,7 @@ const MAX_INSTANCES = 100_000
 function checkInstances(holder: Fields, path: string, issues: Issues): void {
   const { instances } = holder
   if (typeof instances === 'number' && instances > MAX_INSTANCES)
-    issues.push(issueAt(`${path}/instances`, coded('tooManyInstances', { max: MAX_INSTANCES, found: instances })))
-}
-
-function checkRepeats({ call, repeats }: Fields, path: string, issues: Issues): void {
-  const error = isPlainObject(call) && Array.isArray(repeats) ? repeatsError(call, repeats) : null
-  if (error !== null) issues.push(issueAt(`${path}/repeats`, error))
+    report(issues, `${path}/instances`, coded('tooManyInstances', { max: MAX_INSTANCES, found: instances }))
 }
 
 function checkAction(action: unknown, path: string, issues: Issues): void {
@@ -111,22 +93,19 @@ function checkAction(action: unknown, path: string, issues: Issues): void {
   if (action['do'] === 'submitTasks') checkTasks(action['tasks'], `${path}/tasks`, issues)
   if (action['do'] === 'addAgent') checkAgent(action['agent'], `${path}/agent`, issues)
   if (isPlainObject(action['app'])) checkInstances(action['app'], `${path}/app`, issues)
-  if (action['do'] === 'call') checkRepeats(action, path, issues)
+  const { call, repeats, role, guarantees, limits } = action
+  if (action['do'] === 'call' && isPlainObject(call) && Array.isArray(repeats))
+    report(issues, `${path}/repeats`, repeatsError(call, repeats))
   if (action['do'] === 'scaleApp') checkInstances(action, path, issues)
-  const { role, guarantees, limits } = action
   if (action['do'] === 'setQuota' && typeof role === 'string') checkQuota(role, guarantees, limits, path, issues)
 }
 
-function eachOf(value: unknown, check: (entry: unknown, i: number) => void): void {
-  if (Array.isArray(value)) value.forEach(check)
-}
-
 export function innerChecks(document: Fields, issues: Issues): void {
-  eachOf(document['agents'], (entry, i) => checkAgent(entry, `/agents/${i}`, issues))
-  eachOf(document['frameworks'], (entry, i) => checkFramework(entry, `/frameworks/${i}`, issues))
-  eachOf(document['actions'], (entry, i) => checkAction(entry, `/actions/${i}`, issues))
-  if (Array.isArray(document['actions']) && repeatNumbers(document['actions']) > MAX_REPEAT_NUMBERS)
-    issues.push(issueAt('/actions', coded('tooManyRepeats', { max: MAX_REPEAT_NUMBERS })))
+  asList(document['agents']).forEach((entry, i) => checkAgent(entry, `/agents/${i}`, issues))
+  asList(document['frameworks']).forEach((entry, i) => checkFramework(entry, `/frameworks/${i}`, issues))
+  asList(document['actions']).forEach((entry, i) => checkAction(entry, `/actions/${i}`, issues))
+  if (repeatNumbers(asList(document['actions'])) > MAX_REPEAT_NUMBERS)
+    report(issues, '/actions', coded('tooManyRepeats', { max: MAX_REPEAT_NUMBERS }))
   for (const [role, rules] of Object.entries(plainAt(document, 'roles'))) {
     const quota = isPlainObject(rules) ? rules['quota'] : undefined
     if (!isPlainObject(quota)) continue

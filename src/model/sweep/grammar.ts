@@ -12,11 +12,16 @@
  */
 import { err, ok, type Result } from '#base/result.ts'
 
-export type Operator = '<' | '<=' | '>' | '>=' | '=' | '!='
+const OPERATORS = ['<', '<=', '>', '>=', '=', '!='] as const
+export type Operator = (typeof OPERATORS)[number]
 
-export type Value =
-  | { readonly kind: 'number'; readonly value: number }
-  | { readonly kind: 'call'; readonly name: string; readonly words: readonly string[]; readonly at: number }
+export type Call = {
+  readonly kind: 'call'
+  readonly name: string
+  readonly words: readonly string[]
+  readonly at: number
+}
+export type Value = Call | { readonly kind: 'number'; readonly value: number }
 
 export type Expression =
   | { readonly kind: 'or' | 'and'; readonly left: Expression; readonly right: Expression }
@@ -50,147 +55,114 @@ const TOKEN = /\s*(<=|>=|!=|[<>=(),]|\d+(?:\.\d+)?(?:ms|s|min|%)?|[A-Za-z_/*][\w
  */
 const SPOKEN = /\brescinded during accept\b/g
 const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1000, min: 60_000, '%': 0.01, '': 1 }
-const OPERATORS: ReadonlySet<string> = new Set(['<', '<=', '>', '>=', '=', '!='])
 
-function tokens(text: string): Result<Token[], SyntaxIssue> {
+/** The last token is empty and marks the end. */
+function tokensOf(text: string): Token[] {
   const found: Token[] = []
-  TOKEN.lastIndex = 0
-  let at = 0
-  while (text.slice(at).trim() !== '') {
+  for (let at = 0; text.slice(at).trim() !== ''; at = TOKEN.lastIndex) {
     TOKEN.lastIndex = at
-    const match = TOKEN.exec(text)
-    if (!match) {
-      const place = at + (text.slice(at).length - text.slice(at).trimStart().length)
-      const about = text[place] ?? ''
-      return err({ at: place, message: `'${about}' is not understood here`, code: 'letter', about })
-    }
-    at = TOKEN.lastIndex
-    found.push({ text: match[1] as string, at: at - (match[1] as string).length })
+    const word = TOKEN.exec(text)?.[1]
+    const place = text.length - text.slice(at).trimStart().length
+    if (word === undefined)
+      throw new Stop(place, 'letter', text.charAt(place), `'${text[place]}' is not understood here`)
+    found.push({ text: word, at: place })
   }
-  return ok(found)
+  return [...found, { text: '', at: text.length }]
 }
 
 class Stop extends Error {
   readonly issue: SyntaxIssue
-  constructor(issue: SyntaxIssue) {
-    super(issue.message)
-    this.issue = issue
+
+  constructor(at: number, code: SyntaxCode, about: string, message: string) {
+    super(message)
+    this.issue = { at, message, code, about }
   }
 }
 
-class Reader {
-  private k = 0
-  private readonly tokens: readonly Token[]
-  private readonly end: number
+/** The functions below remove the tokens that they have read. */
+const next = (tokens: readonly Token[]): Token => tokens[0] as Token
 
-  constructor(found: readonly Token[], end: number) {
-    this.tokens = found
-    this.end = end
-  }
-
-  get at(): number {
-    return this.tokens[this.k]?.at ?? this.end
-  }
-
-  peek(): string | undefined {
-    return this.tokens[this.k]?.text
-  }
-
-  take(): string | undefined {
-    const text = this.peek()
-    this.k += 1
-    return text
-  }
-
-  accept(text: string): boolean {
-    if (this.peek() !== text) return false
-    this.k += 1
-    return true
-  }
-
-  expect(text: string): void {
-    if (!this.accept(text)) this.fail('missing', text, `'${text}' is missing`)
-  }
-
-  fail(code: SyntaxCode, about: string, message: string): never {
-    throw new Stop({ at: this.at, message, code, about })
-  }
+function accept(tokens: Token[], text: string): boolean {
+  return next(tokens).text === text && tokens.shift() !== undefined
 }
 
-function expression(reader: Reader): Expression {
-  let left = term(reader)
-  while (reader.accept('or')) left = { kind: 'or', left, right: term(reader) }
+function missing(tokens: readonly Token[], about: string, what: string): never {
+  throw new Stop(next(tokens).at, 'missing', about, `${what} is missing`)
+}
+
+function expression(tokens: Token[]): Expression {
+  let left = term(tokens)
+  while (accept(tokens, 'or')) left = { kind: 'or', left, right: term(tokens) }
   return left
 }
 
-function term(reader: Reader): Expression {
-  let left = factor(reader)
-  while (reader.accept('and')) left = { kind: 'and', left, right: factor(reader) }
+function term(tokens: Token[]): Expression {
+  let left = factor(tokens)
+  while (accept(tokens, 'and')) left = { kind: 'and', left, right: factor(tokens) }
   return left
 }
 
-function factor(reader: Reader): Expression {
-  if (reader.accept('not')) return { kind: 'not', of: factor(reader) }
-  if (reader.accept('(')) {
-    const inner = expression(reader)
-    reader.expect(')')
+function factor(tokens: Token[]): Expression {
+  if (accept(tokens, 'not')) return { kind: 'not', of: factor(tokens) }
+  if (accept(tokens, '(')) {
+    const inner = expression(tokens)
+    if (!accept(tokens, ')')) missing(tokens, ')', "')'")
     return inner
   }
-  return comparison(reader)
+  return comparison(tokens)
 }
 
-function comparison(reader: Reader): Expression {
-  const left = value(reader)
-  const operator = reader.peek()
-  if (operator === undefined || !OPERATORS.has(operator)) {
-    return { kind: 'compare', left, operator: '>', right: { kind: 'number', value: 0 } }
+function comparison(tokens: Token[]): Expression {
+  const left = value(tokens)
+  const operator = OPERATORS.find((one) => accept(tokens, one))
+  return {
+    kind: 'compare',
+    left,
+    operator: operator ?? '>',
+    right: operator ? value(tokens) : { kind: 'number', value: 0 },
   }
-  reader.take()
-  return { kind: 'compare', left, operator: operator as Operator, right: value(reader) }
 }
 
-function value(reader: Reader): Value {
-  const at = reader.at
-  const text = reader.peek()
-  if (text === undefined) reader.fail('missing', '', 'a measure or a number is missing')
+function value(tokens: Token[]): Value {
+  const { text, at } = next(tokens)
+  if (text === '') missing(tokens, '', 'a measure or a number')
+  tokens.shift()
   const number = /^(\d+(?:\.\d+)?)(ms|s|min|%)?$/.exec(text)
-  if (number) {
-    reader.take()
-    return { kind: 'number', value: Number(number[1]) * (UNITS[number[2] ?? ''] as number) }
-  }
+  if (number) return { kind: 'number', value: Number(number[1]) * (UNITS[number[2] ?? ''] as number) }
   if (!/^[A-Za-z_]/.test(text) || ['and', 'or', 'not'].includes(text))
-    reader.fail('value', text, `'${text}' stands where a measure is due`)
-  reader.take()
-  return { kind: 'call', name: text, words: words(reader), at }
+    throw new Stop(at, 'value', text, `'${text}' stands where a measure is due`)
+  return { kind: 'call', name: text, words: words(tokens), at }
 }
 
-function words(reader: Reader): string[] {
-  if (!reader.accept('(')) return []
+function words(tokens: Token[]): string[] {
+  if (!accept(tokens, '(')) return []
   const found: string[] = []
-  while (!reader.accept(')')) {
-    if (found.length > 0 && !reader.accept(',')) reader.fail('missing', ')', "',' or ')' is missing")
-    const word = reader.peek()
-    if (word === undefined || !/^[\w/*]/.test(word)) reader.fail('missing', ')', "a word or ')' is missing")
-    found.push(reader.take() as string)
+  while (!accept(tokens, ')')) {
+    if (found.length > 0 && !accept(tokens, ',')) missing(tokens, ')', "',' or ')'")
+    if (!/^[\w/*]/.test(next(tokens).text)) missing(tokens, ')', "a word or ')'")
+    found.push((tokens.shift() as Token).text)
   }
   return found
 }
 
 export function parsePredicate(text: string): Result<Expression, SyntaxIssue> {
-  if (text.length > MAX_LENGTH) {
-    const about = String(MAX_LENGTH)
-    return err({ at: MAX_LENGTH, message: `longer than ${about} characters`, code: 'long', about })
-  }
-  const found = tokens(text.replace(SPOKEN, 'rescindedDuringAccept  '))
-  if (!found.ok) return found
-  const reader = new Reader(found.value, text.length)
   try {
-    const parsed = expression(reader)
-    const more = reader.peek()
-    if (more !== undefined) reader.fail('many', more, `'${more}' is one word too many`)
+    if (text.length > MAX_LENGTH)
+      throw new Stop(MAX_LENGTH, 'long', String(MAX_LENGTH), `longer than ${MAX_LENGTH} characters`)
+    const tokens = tokensOf(text.replace(SPOKEN, 'rescindedDuringAccept  '))
+    const parsed = expression(tokens)
+    const { text: more, at } = next(tokens)
+    if (more !== '') throw new Stop(at, 'many', more, `'${more}' is one word too many`)
     return ok(parsed)
   } catch (error) {
     if (error instanceof Stop) return err(error.issue)
     throw error
   }
+}
+
+/** The measures that an expression names, from left to right. */
+export function callsIn(of: Expression): readonly Call[] {
+  if (of.kind === 'not') return callsIn(of.of)
+  if (of.kind !== 'compare') return [...callsIn(of.left), ...callsIn(of.right)]
+  return [of.left, of.right].filter((one) => one.kind === 'call')
 }

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { readScenario } from '../scenario/parse.ts'
-import { knobNames, printKnobs, readKnobs, variantOf, type Knob } from './knobs.ts'
+import { knobNames, readKnobs, variantOf, type Knob } from './knobs.ts'
 
 const DOCUMENT: ScenarioDocument = {
   version: 1,
@@ -86,7 +86,10 @@ describe('a knob', () => {
     fc.assert(
       fc.property(fc.uniqueArray(knob, { selector: ([name]) => name, maxLength: 7 }), fc.nat(), (all, seed) => {
         const knobs = all.map(([name, a, b]): Knob => ({ name, from: Math.min(a, b), to: Math.max(a, b) }))
-        expect(readKnobs(printKnobs(knobs), DOCUMENT)).toEqual({ ok: true, value: knobs })
+        expect(readKnobs(knobs.map(({ name, from, to }) => `${name}=${from}..${to}`).join(','), DOCUMENT)).toEqual({
+          ok: true,
+          value: knobs,
+        })
         expect(readScenario(variantOf(DOCUMENT, seed, knobs)).ok).toBe(true)
       }),
       { numRuns: 40 },

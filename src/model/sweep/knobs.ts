@@ -11,6 +11,7 @@
 import { err, ok, type Result } from '#base/result.ts'
 import { makeRng, nextInt, type RngState } from '#base/rng.ts'
 import { applyPatch } from '../patch.ts'
+import { expandedIds } from '../scenario/agent.ts'
 import type { Action, AgentDocument, FrameworkDocument, ScenarioDocument } from '../scenario/document.ts'
 import { DEFAULT_END_MS } from '../scenario/edit.ts'
 import type { SyntaxCode, SyntaxIssue } from './grammar.ts'
@@ -23,32 +24,18 @@ export interface Knob {
 }
 
 export const MAX_KNOBS = 8
-/** Upper limits of the knobs; higher values would make the runs too slow. */
-const KNOB_LIMITS = {
-  latencyMs: 600_000,
-  losses: 100,
-  agents: 1000,
-  refuseMs: 31_536_000_000,
-  instances: 1000,
-} as const
 
 const KNOB =
   /^\s*(\/[^=]*|[A-Za-z]+(?:\([^()]+\))?)\s*=\s*(-?\d{1,12}(?:\.\d{1,3})?)\s*\.\.\s*(-?\d{1,12}(?:\.\d{1,3})?)\s*$/
 
-interface Name {
-  readonly word: string
-  readonly of: string | null
-}
-
-function nameOf(name: string): Name {
-  const match = /^([A-Za-z]+)(?:\(([^()]+)\))?$/.exec(name)
-  return match ? { word: match[1] as string, of: match[2]?.trim() ?? null } : { word: name, of: null }
-}
-
-function withRefuse(framework: FrameworkDocument, ms: number): FrameworkDocument {
-  if (framework.kind === 'batch') return { ...framework, refuseMs: ms }
-  if (framework.kind !== 'marathon') return framework
-  return { ...framework, flags: { ...framework.flags, declineOfferDurationMs: ms } }
+function withRefuse(document: ScenarioDocument, ms: number, of: string | null): ScenarioDocument {
+  const frameworks = document.frameworks.map((one) => {
+    if (!refuses(one, of)) return one
+    return one.kind === 'marathon'
+      ? { ...one, flags: { ...one.flags, declineOfferDurationMs: ms } }
+      : { ...one, refuseMs: ms }
+  })
+  return { ...document, frameworks }
 }
 
 function refuses(framework: FrameworkDocument, of: string | null): boolean {
@@ -80,15 +67,12 @@ function withAgents(document: ScenarioDocument, wanted: number): ScenarioDocumen
   return { ...document, agents }
 }
 
-function agentIds({ agents }: ScenarioDocument): readonly string[] {
-  return agents.flatMap(({ id, count }) =>
-    count === undefined ? [id] : Array.from({ length: count }, (_, k) => `${id}-${k + 1}`),
-  )
-}
-
 /** Adds actions that lose messages at random times, on random links between the master and agents or drivers. */
-function withLosses(document: ScenarioDocument, count: number, rng: RngState): ScenarioDocument {
-  const peers = [...document.frameworks.map(({ id }) => `driver:${id}`), ...agentIds(document)]
+function withLosses(document: ScenarioDocument, count: number, _of: unknown, rng: RngState): ScenarioDocument {
+  const peers = [
+    ...document.frameworks.map(({ id }) => `driver:${id}`),
+    ...document.agents.flatMap((agent) => expandedIds(agent.id, agent.count)),
+  ]
   if (peers.length === 0) return document
   const end = document.untilMs ?? DEFAULT_END_MS
   const lost = Array.from({ length: count }, (): Action => {
@@ -99,13 +83,13 @@ function withLosses(document: ScenarioDocument, count: number, rng: RngState): S
   return { ...document, actions: [...(document.actions ?? []), ...lost] }
 }
 
-function isSubmitOf(action: Action, app: string): boolean {
+function isSubmitOf(action: Action, app: string | null): boolean {
   if (action.do !== 'submitApp') return false
   const id = String(action.app['id'] ?? '')
   return id === app || `/${id}` === app
 }
 
-function withInstances(document: ScenarioDocument, app: string, instances: number): ScenarioDocument {
+function withInstances(document: ScenarioDocument, instances: number, app: string | null): ScenarioDocument {
   const actions = (document.actions ?? []).map((action) =>
     action.do === 'submitApp' && isSubmitOf(action, app) ? { ...action, app: { ...action.app, instances } } : action,
   )
@@ -125,31 +109,35 @@ function withPointer(document: ScenarioDocument, path: string, value: number): R
   return added.ok ? ok(added.value as ScenarioDocument) : err(added.error.message)
 }
 
-function turned(
-  document: ScenarioDocument,
-  knob: string,
-  value: number,
-  rng: RngState,
-): Result<ScenarioDocument, string> {
-  if (knob.startsWith('/')) return withPointer(document, knob, value)
-  const { word, of } = nameOf(knob)
-  switch (word) {
-    case 'latencyMs':
-      return ok(withLatency(document, value))
-    case 'losses':
-      return ok(withLosses(document, value, rng))
-    case 'agents':
-      return ok(withAgents(document, value))
-    case 'refuseMs':
-      return ok({
-        ...document,
-        frameworks: document.frameworks.map((one) => (refuses(one, of) ? withRefuse(one, value) : one)),
-      })
-    case 'instances':
-      return ok(withInstances(document, of ?? '', value))
-    default:
-      return err(`there is no knob '${word}'`)
-  }
+interface KnobKind {
+  /** Higher values would make the runs too slow. */
+  readonly most: number
+  /** Whether a document has the knob. `of`: the framework or app in brackets after its name. */
+  readonly isIn: (document: ScenarioDocument, of: string | null) => boolean
+  readonly turn: (document: ScenarioDocument, value: number, of: string | null, rng: RngState) => ScenarioDocument
+}
+
+const always: KnobKind['isIn'] = (_, of) => of === null
+const hasRefusing: KnobKind['isIn'] = ({ frameworks }, of) => frameworks.some((one) => refuses(one, of))
+const hasApp: KnobKind['isIn'] = ({ actions = [] }, of) => actions.some((action) => isSubmitOf(action, of))
+
+const KINDS = new Map<string, KnobKind>([
+  ['latencyMs', { most: 600_000, isIn: always, turn: withLatency }],
+  ['losses', { most: 100, isIn: always, turn: withLosses }],
+  ['agents', { most: 1000, isIn: always, turn: withAgents }],
+  ['refuseMs', { most: 31_536_000_000, isIn: hasRefusing, turn: withRefuse }],
+  ['instances', { most: 1000, isIn: hasApp, turn: withInstances }],
+])
+
+/** No kind for a JSON pointer or an unknown word. */
+function partsOf(name: string) {
+  const [, word = '', of] = /^([A-Za-z]+)(?:\(([^()]+)\))?$/.exec(name) ?? []
+  return { kind: KINDS.get(word), of: of?.trim() ?? null }
+}
+
+function turned(document: ScenarioDocument, name: string, value: number, rng: RngState) {
+  const { kind, of } = partsOf(name)
+  return kind ? ok(kind.turn(document, value, of, rng)) : withPointer(document, name, value)
 }
 
 function drawn({ from, to }: Knob, rng: RngState): number {
@@ -170,21 +158,6 @@ export function variantOf(document: ScenarioDocument, seed: number, knobs: reado
   return variant
 }
 
-function isWrongWord(document: ScenarioDocument, { word, of }: Name): boolean {
-  switch (word) {
-    case 'latencyMs':
-    case 'losses':
-    case 'agents':
-      return of !== null
-    case 'refuseMs':
-      return !document.frameworks.some((framework) => refuses(framework, of))
-    case 'instances':
-      return of === null || !(document.actions ?? []).some((action) => isSubmitOf(action, of))
-    default:
-      return true
-  }
-}
-
 function issue(at: number, code: SyntaxCode, about: string, message: string): Result<never, SyntaxIssue> {
   return err({ at, code, about, message })
 }
@@ -196,18 +169,13 @@ function readKnob(text: string, at: number, document: ScenarioDocument): Result<
   const [, written = '', low = '', high = ''] = match
   const name = written.trim()
   const knob: Knob = { name, from: Number(low), to: Number(high) }
-  const called = nameOf(name)
-  if (!name.startsWith('/') && isWrongWord(document, called))
+  const { kind, of } = partsOf(name)
+  if (!name.startsWith('/') && !kind?.isIn(document, of))
     return issue(place, 'knob', name, `this scenario has no knob '${name}'`)
-  const most = Object.hasOwn(KNOB_LIMITS, called.word) ? KNOB_LIMITS[called.word as keyof typeof KNOB_LIMITS] : Infinity
   const isWhole = Number.isInteger(knob.from) && Number.isInteger(knob.to)
-  if (knob.from > knob.to || (most < Infinity && (knob.from < 0 || knob.to > most || !isWhole)))
-    return issue(
-      place,
-      'range',
-      name,
-      most < Infinity ? `${name}: whole numbers from 0 to ${most}, upwards` : `${name}: upwards`,
-    )
+  const isOutside = kind && (knob.from < 0 || knob.to > kind.most || !isWhole)
+  const rule = kind ? `whole numbers from 0 to ${kind.most}, upwards` : 'upwards'
+  if (knob.from > knob.to || isOutside) return issue(place, 'range', name, `${name}: ${rule}`)
   const tried = turned(document, name, knob.from, makeRng(0, name))
   return tried.ok ? ok(knob) : issue(place, 'knob', name, `${name}: ${tried.error}`)
 }
@@ -227,11 +195,6 @@ export function readKnobs(text: string, document: ScenarioDocument): Result<read
     at += part.length + 1
   }
   return knobs.length > MAX_KNOBS ? issue(0, 'many', String(MAX_KNOBS), `at most ${MAX_KNOBS} knobs`) : ok(knobs)
-}
-
-/** Prints knobs in the format of `readKnobs`. @internal */
-export function printKnobs(knobs: readonly Knob[]): string {
-  return knobs.map(({ name, from, to }) => `${name}=${from}..${to}`).join(',')
 }
 
 /** Names of the knobs that this scenario has, without JSON pointers. */

@@ -1,6 +1,6 @@
 /** Measures that a predicate may use, and the check of their arguments. `analysis/sweep` computes them. */
 import { err, type Result } from '#base/result.ts'
-import { parsePredicate, type Expression, type SyntaxIssue, type Value } from './grammar.ts'
+import { parsePredicate, type Expression, type SyntaxIssue, type Call, callsIn } from './grammar.ts'
 
 export interface MeasureShape {
   /** Minimum and maximum number of arguments. */
@@ -28,25 +28,11 @@ export const MEASURE_SHAPES = {
 
 export type MeasureName = keyof typeof MEASURE_SHAPES
 
-export function isMeasure(name: string): name is MeasureName {
+function isMeasure(name: string): name is MeasureName {
   return Object.hasOwn(MEASURE_SHAPES, name)
 }
 
-function issueOf(expression: Expression): SyntaxIssue | null {
-  switch (expression.kind) {
-    case 'not':
-      return issueOf(expression.of)
-    case 'and':
-    case 'or':
-      return issueOf(expression.left) ?? issueOf(expression.right)
-    case 'compare':
-      return valueIssue(expression.left) ?? valueIssue(expression.right)
-  }
-}
-
-function valueIssue(value: Value): SyntaxIssue | null {
-  if (value.kind === 'number') return null
-  const { name, words, at } = value
+function issueOf({ name, words, at }: Call): SyntaxIssue | null {
   if (!isMeasure(name)) {
     const all = Object.keys(MEASURE_SHAPES).join(', ')
     return { at, message: `there is no measure '${name}'; there are ${all}`, code: 'measure', about: name }
@@ -60,6 +46,6 @@ function valueIssue(value: Value): SyntaxIssue | null {
 export function readPredicate(text: string): Result<Expression, SyntaxIssue> {
   const parsed = parsePredicate(text)
   if (!parsed.ok) return parsed
-  const issue = issueOf(parsed.value)
+  const issue = callsIn(parsed.value).map(issueOf).find(Boolean)
   return issue ? err(issue) : parsed
 }

@@ -15,18 +15,15 @@ interface Row {
   readonly link: number
 }
 
-function sentKeys({ trace, i, from, to, name }: Row): object {
+function messageKeys({ trace, i, from, to, name }: Row): object {
+  return { id: trace.messageId(i), from, to, name }
+}
+
+function sentKeys(row: Row): object {
+  const { trace, i } = row
   const step = trace.stepOf(i)
-  return {
-    id: trace.messageId(i),
-    from,
-    to,
-    name,
-    arrivesAt: orNull(trace.due[i] as number),
-    depth: trace.depthOf(i),
-    ...(step > 0 ? { step } : {}),
-    body: trace.body(i),
-  }
+  const arrivesAt = orNull(trace.due[i] as number)
+  return { ...messageKeys(row), arrivesAt, depth: trace.depthOf(i), ...(step > 0 ? { step } : {}), body: trace.body(i) }
 }
 
 function taskKeys({ trace, i, from, to, name, link }: Row): object {
@@ -37,14 +34,8 @@ function taskKeys({ trace, i, from, to, name, link }: Row): object {
 /** Keys of each type of record, after the common `i`, `at`, `type` and `cause`, in the order of the JSON lines. */
 const KEYS: { readonly [T in RecordType]: (row: Row) => object } = {
   sent: sentKeys,
-  delivered: ({ trace, i, from, to, name }) => ({ id: trace.messageId(i), from, to, name }),
-  lost: ({ trace, i, from, to, name }) => ({
-    id: trace.messageId(i),
-    from,
-    to,
-    name,
-    why: (trace.body(i) as { why: string }).why,
-  }),
+  delivered: messageKeys,
+  lost: (row) => ({ ...messageKeys(row), why: (row.trace.body(row.i) as { why: string }).why }),
   state: ({ trace, from, to, name, link }) => ({ of: from, from: trace.text(link), to, event: name }),
   allocation: ({ trace, i }) => trace.body(i) as object,
   exited: ({ from, to }) => ({ of: from, peer: to }),

@@ -1,5 +1,5 @@
 /** The beginning of a built-in scenario's run, which the build writes into a file: a link shows it before the simulator is loaded. */
-import { decodeText, encodeText } from '#base/platform.ts'
+import { decodeText, bytesOfText } from '#base/platform.ts'
 import type { TraceChunk } from './chunk.ts'
 
 export interface FirstRecords {
@@ -20,11 +20,6 @@ interface PackedColumn {
 
 const isPacked = (value: unknown): value is PackedColumn => value instanceof Object && 'column' in value
 
-function bytesOf(text: string): Uint8Array {
-  const bytes = new Uint8Array(text.length * 3)
-  return bytes.subarray(0, encodeText(bytes, 0, text))
-}
-
 /** Bodies are written as text, which compresses far better than a list of bytes. */
 export function printFirstRecords(first: FirstRecords): string {
   return JSON.stringify(first, (key, value: unknown) => {
@@ -36,7 +31,7 @@ export function printFirstRecords(first: FirstRecords): string {
 
 export function parseFirstRecords(text: string): FirstRecords {
   return JSON.parse(text, (key, value: unknown) => {
-    if (typeof value === 'string' && key === 'arena') return bytesOf(value)
+    if (typeof value === 'string' && key === 'arena') return bytesOfText(value)
     return isPacked(value) ? new COLUMNS[value.column](value.values.map((one) => one ?? Number.NaN)) : value
   })
 }

@@ -3,16 +3,17 @@ import { FLAG_DEPTH, FLAG_STEP, FLAG_STEP_SHIFT, FLAG_WHAT, FLAG_WHAT_SHIFT } fr
 import { RECORD_TYPES, TIMER_WHATS, type Depth, type RecordType, type TimerWhat } from './records.ts'
 
 export abstract class Readable {
-  abstract readonly count: number
-  abstract readonly at: Float64Array
-  abstract readonly type: Uint8Array
-  abstract readonly from: Int32Array
-  abstract readonly to: Int32Array
-  abstract readonly name: Int32Array
-  abstract readonly link: Int32Array
-  abstract readonly due: Float64Array
-  abstract readonly flags: Uint16Array
-  abstract readonly strings: readonly string[]
+  declare readonly count: number
+  declare readonly at: Float64Array
+  declare readonly type: Uint8Array
+  declare readonly from: Int32Array
+  declare readonly to: Int32Array
+  declare readonly name: Int32Array
+  declare readonly cause: Int32Array
+  declare readonly link: Int32Array
+  declare readonly due: Float64Array
+  declare readonly flags: Uint16Array
+  declare readonly strings: readonly string[]
 
   /** JSON text of the body; empty if the record has none. */
   abstract bodyText(i: number): string

@@ -34,12 +34,15 @@ interface Base<T extends RecordType> {
   readonly cause: number | null
 }
 
-export interface SentRecord extends Base<'sent'> {
+interface OfMessage<T extends RecordType> extends Base<T> {
   /** `SENDER#n`: an edit changes it only if the sender sends another number of messages before. */
   readonly id: string
   readonly from: string
   readonly to: string
   readonly name: string
+}
+
+export interface SentRecord extends OfMessage<'sent'> {
   /** Null if the message was lost when it was sent. */
   readonly arrivesAt: number | null
   readonly depth: Depth
@@ -47,17 +50,8 @@ export interface SentRecord extends Base<'sent'> {
   readonly step?: number
   readonly body: unknown
 }
-export interface DeliveredRecord extends Base<'delivered'> {
-  readonly id: string
-  readonly from: string
-  readonly to: string
-  readonly name: string
-}
-export interface LostRecord extends Base<'lost'> {
-  readonly id: string
-  readonly from: string
-  readonly to: string
-  readonly name: string
+export interface DeliveredRecord extends OfMessage<'delivered'> {}
+export interface LostRecord extends OfMessage<'lost'> {
   readonly why: string
 }
 export interface StateRecord extends Base<'state'> {

@@ -19,6 +19,7 @@
  * | `causes` | 1 | `CausePoint` (`causes.ts`): every point counts, also several at one record |
  */
 import type { FailureKind } from '../failureKind.ts'
+import type { Grant } from './records.ts'
 
 export const shareSeries = (role: string, framework?: string): string =>
   framework === undefined ? `share/${role}` : `share/${role}/${framework}`
@@ -87,23 +88,15 @@ export interface SortersPoint extends Sorters {
 
 export type OfferEnd = 'accepted' | 'declined' | 'rescinded' | 'discarded'
 
-export interface OfferPoint {
+export interface OfferPoint extends Omit<Grant, 'stage'> {
   readonly offer: string
-  readonly framework: string
-  readonly role: string
-  readonly agent: string
-  readonly resources: string
   /** Present once the offer has ended. */
   readonly end?: OfferEnd
   /** Resources that an ACCEPT used; the rest returned to the allocator. */
   readonly used?: string
 }
 
-export interface FilterPoint {
-  readonly framework: string
-  readonly role: string
-  readonly agent: string
-  readonly resources: string
+export interface FilterPoint extends Omit<Grant, 'stage'> {
   readonly untilMs: number
 }
 

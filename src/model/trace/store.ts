@@ -40,19 +40,19 @@ const COLUMNS = [...RECORD_COLUMNS, 'fate'] as const
 
 /** Growing columns, append-only except for `truncate`. Readers must not write to the columns. */
 export class TraceStore extends Readable {
-  count = 0
+  override count = 0
   /** Number of truncations. Memoized derivations are invalid when it changes. */
   cuts = 0
-  at = new Float64Array(1024)
-  type = new Uint8Array(1024)
-  from = new Int32Array(1024)
-  to = new Int32Array(1024)
-  name = new Int32Array(1024)
-  cause = new Int32Array(1024)
-  link = new Int32Array(1024)
-  due = new Float64Array(1024)
-  flags = new Uint16Array(1024)
-  readonly strings: string[] = []
+  override at = new Float64Array(1024)
+  override type = new Uint8Array(1024)
+  override from = new Int32Array(1024)
+  override to = new Int32Array(1024)
+  override name = new Int32Array(1024)
+  override cause = new Int32Array(1024)
+  override link = new Int32Array(1024)
+  override due = new Float64Array(1024)
+  override flags = new Uint16Array(1024)
+  override readonly strings: string[] = []
   /** Series by name, in order of first appearance. */
   readonly series = new Map<string, Series>()
   /** Index of the first `numbered` strings, extended on demand: most readers never look a string up. */

@@ -10,8 +10,6 @@ import { warning, type Warning } from './warning.ts'
 
 const CLIENT = 'client'
 
-type Records = Readable & { readonly cause: ArrayLike<number> }
-
 interface Performed {
   readonly atMs: number
   /** The action's record, as JSON. */
@@ -39,7 +37,7 @@ export class RunWarnings {
   }
 
   /** Reads `count` records; `first` is the ordinal of the first. */
-  add(trace: Records, first: number, count: number): this {
+  add(trace: Readable, first: number, count: number): this {
     for (let i = 0; i < count; i += 1) {
       const type = trace.type[i]
       if (type === RECORD.action) this.#performed(trace, i, first + i)
@@ -49,7 +47,7 @@ export class RunWarnings {
     return this
   }
 
-  #performed(trace: Records, i: number, ordinal: number): void {
+  #performed(trace: Readable, i: number, ordinal: number): void {
     const performed = { atMs: trace.at[i] ?? 0, body: trace.bodyText(i) }
     const { framework } = JSON.parse(performed.body) as { framework?: string }
     const refusal = refusalAt(trace, i)
@@ -57,7 +55,7 @@ export class RunWarnings {
     else if (framework !== undefined) this.#requests.set(ordinal, performed)
   }
 
-  #message(trace: Records, i: number, ordinal: number): void {
+  #message(trace: Readable, i: number, ordinal: number): void {
     const cause = trace.cause[i] ?? -1
     const performed = this.#requests.get(cause)
     if (!performed) return

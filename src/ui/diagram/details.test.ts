@@ -1,8 +1,8 @@
 // @module-tag long
+import { BCS_LAUNCH } from '#content/scenarios/bcs.ts'
 import { describe, expect, it } from 'vitest'
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
-import { BCS_LAUNCH } from '#content/scenarios/bcs-launch.ts'
 import { concerns } from '#derive/diagram/concerns.ts'
 import { messageFacts } from '#derive/diagram/messageFacts.ts'
 import { diagramModel } from '#derive/diagram/model.ts'

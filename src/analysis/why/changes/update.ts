@@ -1,9 +1,8 @@
 /** Rewrites changes of the scenario's past as actions just after the moment of the question, as an operator would make them. */
 import { sameJson } from '#base/json.ts'
-import { valueAt } from '#model/import/places.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
 import { applyPatch, type PatchOperation } from '#model/patch.ts'
-import { pointer } from '#model/pointer.ts'
+import { pointer, valueAt } from '#model/pointer.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { acting, type Case, type Change, type Path } from './case.ts'
 import { sourceOfApp } from './source.ts'

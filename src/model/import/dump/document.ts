@@ -24,8 +24,9 @@ import type {
   RunningDocument,
   ScenarioDocument,
 } from '../../scenario/document.ts'
-import { badTaskId, LONGEST_TASK_ID } from '../../scenario/leaves.ts'
-import type { Capability } from '../../scenario/types.ts'
+import { CAPABILITIES } from '../../scenario/framework.ts'
+import { badTaskId, LONGEST_TASK_ID, withoutDefaultPorts } from '../../scenario/leaves.ts'
+import { MAX_MS } from '../../scenario/shape.ts'
 import { isTerminal } from '../../taskState.ts'
 import { DCOS_FEATURES, DCOS_FLAGS, DCOS_ROLE } from '../dcos.ts'
 import type { Notes } from '../note.ts'
@@ -179,10 +180,9 @@ function takeRest(
 function agentDocument({ agent, id, tasks, executors }: AgentSlot): AgentDocument {
   const { hostname, reserved, total, attributes, domain } = agent
   const plain = addResources(subtractResources(total, reserved), withRole(reserved, '*'))
-  const text = formatResources(plain)
   return {
     id,
-    resources: text.includes('ports') ? text : [text, 'ports:[]'].filter(Boolean).join(';'),
+    resources: withoutDefaultPorts(formatResources(plain)),
     ...(Object.keys(attributes).length === 0 ? {} : { attributes }),
     ...(domain === null ? {} : { domain }),
     agentId: agent.id,
@@ -193,19 +193,6 @@ function agentDocument({ agent, id, tasks, executors }: AgentSlot): AgentDocumen
   }
 }
 
-const CAPABILITIES: readonly Capability[] = [
-  'REVOCABLE_RESOURCES',
-  'TASK_KILLING_STATE',
-  'GPU_RESOURCES',
-  'SHARED_RESOURCES',
-  'PARTITION_AWARE',
-  'MULTI_ROLE',
-  'RESERVATION_REFINEMENT',
-  'REGION_AWARE',
-]
-
-/** Maximum time in a scenario. */
-const MAX_MS = 1_000_000_000_000
 const NEVER_MS = MAX_MS
 
 /** `saved`: undefined if the framework is no Marathon. */

@@ -1,4 +1,5 @@
 /** A minimal document for a pod of which a dump has only the tasks. */
+import { pushTo } from '#base/collections.ts'
 import { parsePodTaskId } from '../../marathon/ids.ts'
 import { DEFAULT_EXECUTOR_RESOURCES } from '../../marathon/podDocument.ts'
 import { countRanges, portRanges, type Resources, scalarMilli } from '../../resources.ts'
@@ -8,7 +9,7 @@ import type { HeldTask } from './types.ts'
 
 type Amounts = Readonly<Record<string, number>>
 
-function amountsOf(resources: Resources) {
+export function amountsOf(resources: Resources) {
   const [cpus = 0, mem = 0, disk = 0, gpus = 0] = ['cpus', 'mem', 'disk', 'gpus'].map(
     (name) => scalarMilli(resources, name) / 1000,
   )
@@ -25,10 +26,7 @@ function atLeast(amounts: Amounts, minimum: Amounts): Amounts {
 /** Containers and executor are those of the instance with the most running containers. */
 export function guessedPod(id: string, tasks: readonly HeldTask[], role: string): ForeignDocument {
   const instances = new Map<string, HeldTask[]>()
-  for (const held of tasks) {
-    const instance = parsePodTaskId(held.task.id)?.instance ?? ''
-    instances.set(instance, [...(instances.get(instance) ?? []), held])
-  }
+  for (const held of tasks) pushTo(instances, parsePodTaskId(held.task.id)?.instance ?? '', held)
   const fullest = [...instances.values()].reduce((most, own) => (own.length >= most.length ? own : most))
   const executor = fullest[0]?.executor ?? []
   const all = [...executor, ...fullest.flatMap(({ held }) => held)]

@@ -2,35 +2,31 @@
  * Documents of apps and pods for the Marathon tasks of a dump: the saved documents if there are any, else minimal ones with the
  * tasks' resources.
  */
+import { pushTo } from '#base/collections.ts'
 import { EMPTY_CLUSTER } from '../../marathon/answer.ts'
 import { canonicalPath, parsePodTaskId, parseTaskId } from '../../marathon/ids.ts'
 import { parseRunSpec } from '../../marathon/pod.ts'
-import { countRanges, scalarMilli, type Resources, portRanges } from '../../resources.ts'
+import { countRanges, portRanges } from '../../resources.ts'
 import type { ForeignDocument } from '../../scenario/document.ts'
 import { UNKNOWN_COMMAND } from '../../secrets/placeholders.ts'
 import { DCOS_FEATURES } from '../dcos.ts'
 import { appErrorsOf } from '../judge.ts'
 import type { Notes } from '../note.ts'
-import { guessedPod } from './guessedPod.ts'
+import { guessedPod, amountsOf } from './guessedPod.ts'
 import type { HeldTask } from './types.ts'
 
-function amount(resources: Resources, name: string): number {
-  return scalarMilli(resources, name) / 1000
-}
-
 function guessed(id: string, tasks: readonly HeldTask[], role: string): ForeignDocument {
-  const newest = tasks.at(-1) as HeldTask
-  const { held, task } = newest
+  const { held, task } = tasks.at(-1) as HeldTask
   const ports = countRanges(portRanges(held))
-  const [disk, gpus] = [amount(held, 'disk'), amount(held, 'gpus')]
+  const { cpus, mem, disk, gpus } = amountsOf(held)
   const roles = [...new Set(held.map((resource) => resource.role))]
   return {
     id,
     ...(task.image === ''
       ? { cmd: UNKNOWN_COMMAND }
       : { container: { type: 'DOCKER', docker: { image: task.image } } }),
-    cpus: amount(held, 'cpus'),
-    mem: amount(held, 'mem'),
+    cpus,
+    mem,
     ...(disk === 0 ? {} : { disk }),
     ...(gpus === 0 ? {} : { gpus }),
     instances: tasks.length,
@@ -54,9 +50,7 @@ export function appsOf(
   const running = new Map<string, HeldTask[]>()
   for (const held of tasks) {
     const id = (parseTaskId(held.task.id) ?? parsePodTaskId(held.task.id))?.app
-    const known = running.get(id ?? '')
-    if (known) known.push(held)
-    else if (id !== undefined) running.set(id, [held])
+    if (id !== undefined) pushTo(running, id, held)
   }
   const apps: ForeignDocument[] = []
   const view = { ...EMPTY_CLUSTER, defaultRole: role, features: new Set(DCOS_FEATURES) }

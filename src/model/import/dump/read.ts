@@ -193,10 +193,7 @@ function operatorAgent(agent: Fields): DumpedAgent {
 
 function byFramework(list: readonly Fields[], idOf: (entry: Fields) => string): ReadonlyMap<string, readonly Fields[]> {
   const found = new Map<string, Fields[]>()
-  for (const entry of list) {
-    const id = idOf(entry)
-    pushTo(found, id, entry)
-  }
+  for (const entry of list) pushTo(found, idOf(entry), entry)
   return found
 }
 

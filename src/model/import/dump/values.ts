@@ -83,15 +83,8 @@ function protobufEntry(resource: Fields): Resource | null {
   const { role } = reservationOf(resource)
   const revocable = 'revocable' in resource
   if (!NAME.test(name)) return null
-  const ranges = listAt(resource['ranges'], 'range')
-  if (ranges.length > 0)
-    return {
-      name,
-      role,
-      revocable,
-      milli: 0,
-      ranges: mergeRanges(ranges.map(({ begin, end }): Range => [Number(begin), Number(end)])),
-    }
+  const ranges = listAt(resource['ranges'], 'range').map(({ begin, end }): Range => [Number(begin), Number(end)])
+  if (ranges.length > 0) return { name, role, revocable, milli: 0, ranges: mergeRanges(ranges) }
   const amount = Number(docAt(resource, 'scalar')['value'] ?? 0)
   return amount > 0 ? { name, role, revocable, milli: toMilli(amount), ranges: null } : null
 }

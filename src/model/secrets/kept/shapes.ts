@@ -1,10 +1,10 @@
 /** Completes a list from the table that parses the document, which already knows its fixed words and its limits. */
 import { isPlainObject } from '#base/json.ts'
-import type { Spec } from '../../scenario/shape.ts'
+import type { Spec, SpecOfKind } from '../../scenario/shape.ts'
 import { atMost, NAME, oneOf, OTHER, type Rule, TextRule, validLike } from '../rules.ts'
 
 /** Rule for a text that the list does not name. */
-type Unlisted = (spec: Extract<Spec, { readonly kind: 'text' | 'written' }>) => TextRule
+type Unlisted = (spec: SpecOfKind<'text' | 'written'>) => TextRule
 
 function inner(kept: Rule | undefined, key: string): Rule | undefined {
   return kept instanceof TextRule ? kept : (kept as Readonly<Record<string, Rule>> | undefined)?.[key]

@@ -1,6 +1,5 @@
+import { BCS_STOP, BCS_CRASH } from '#content/scenarios/bcs.ts'
 import { describe, expect, it } from 'vitest'
-import { BCS_CRASH } from '#content/scenarios/bcs-crash.ts'
-import { BCS_STOP } from '#content/scenarios/bcs-stop.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { jsonLine } from '#model/trace/decode.ts'
 import { oracleStepper } from '../../charts/reference.ts'

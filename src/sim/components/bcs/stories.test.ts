@@ -1,8 +1,5 @@
+import { BCS_LAUNCH, BCS_STOP, BCS_STOP_SHORT_GRACE, BCS_CRASH, BCS_ORPHAN } from '#content/scenarios/bcs.ts'
 import { describe, expect, it } from 'vitest'
-import { BCS_CRASH } from '#content/scenarios/bcs-crash.ts'
-import { BCS_LAUNCH } from '#content/scenarios/bcs-launch.ts'
-import { BCS_ORPHAN } from '#content/scenarios/bcs-orphan.ts'
-import { BCS_STOP, BCS_STOP_SHORT_GRACE } from '#content/scenarios/bcs-stop.ts'
 import { since, tell, type BcsRun } from './story.fixture.ts'
 
 /** The reference sheet rounds to whole seconds and omits network hops. */
