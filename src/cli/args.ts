@@ -37,9 +37,7 @@ export function readArgs(words: readonly string[], known: Command['options']): A
 }
 
 /** A whole number of at least `low`, or the default. */
-export function wholeOption(args: Args, name: string, low: number, otherwise: number): number
-export function wholeOption(args: Args, name: string, low: number, otherwise: null): number | null
-export function wholeOption(args: Args, name: string, low: number, otherwise: number | null): number | null {
+export function wholeOption<T extends number | null>(args: Args, name: string, low: number, otherwise: T): number | T {
   const text = args.options.get(name)
   if (text === undefined) return otherwise
   const value = Number(text)

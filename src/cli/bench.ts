@@ -1,4 +1,6 @@
 /** A benchmark result of the command-line program: one row of a table. */
+import { median } from '#base/collections.ts'
+
 export interface BenchRow {
   readonly bench: string
   readonly case: string
@@ -8,6 +10,23 @@ export interface BenchRow {
   readonly baseline?: number | null
   /** `value / baseline`; null without a baseline or if it is 0. */
   readonly ratio?: number | null
+}
+
+/** Makes the rows of one benchmark. */
+export function rowMaker(bench: string): (name: string, unit: string, value: number) => BenchRow {
+  return (name, unit, value) => ({ bench, case: name, unit, value })
+}
+
+export const nowMs = (): number => performance.now()
+
+/** The duration of some work, in ms: the median of five repetitions. */
+export function medianMs(work: () => void): number {
+  const once = (): number => {
+    const started = nowMs()
+    work()
+    return nowMs() - started
+  }
+  return median(Array.from({ length: 5 }, once))
 }
 
 /** Reads the JSON lines of a benchmark's output. */

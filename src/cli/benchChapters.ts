@@ -1,11 +1,12 @@
 /** Benchmarks the history and the chapters of the Overview against the simulation of the same run, in CPU time. */
+import { median } from '#base/collections.ts'
 import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
 import { wordsFor } from '#content/locales/words.ts'
 import { dataCentre } from '#content/scenarios/large.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { simulate } from '#sim/simulate.ts'
-import type { BenchRow } from './bench.ts'
+import { type BenchRow, rowMaker } from './bench.ts'
 import { parsedScenario } from './scenario.ts'
 import { historyOf } from '#derive/history/history.ts'
 
@@ -63,10 +64,8 @@ function measured(document: ScenarioDocument) {
 
 function rowsOf(name: string, document: ScenarioDocument): readonly BenchRow[] {
   const runs = Array.from({ length: REPETITIONS }, () => measured(document))
-  const row = (what: string, unit: string, of: (run: (typeof runs)[number]) => number): BenchRow => {
-    const median = runs.map(of).sort((a, b) => a - b)[REPETITIONS >> 1] as number
-    return { bench: 'chapters', case: `${name}: ${what}`, unit, value: median }
-  }
+  const row = (what: string, unit: string, of: (run: (typeof runs)[number]) => number): BenchRow =>
+    rowMaker('chapters')(`${name}: ${what}`, unit, median(runs.map(of)))
   return [
     row('records', 'records', ({ records }) => records),
     row('simulation', 'ms', ({ simulation }) => simulation),

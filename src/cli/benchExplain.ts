@@ -73,10 +73,10 @@ function rowsOf(agents: number, file: string): readonly BenchRow[] {
   return figures.map(([name, unit, value]) => ({ bench: 'explain', case: `${agents} agents: ${name}`, unit, value }))
 }
 
-export function benchExplain(sizes: readonly number[] = [200, 2000]): readonly BenchRow[] {
+export function benchExplain(): readonly BenchRow[] {
   const folder = mkdtempSync(path.join(tmpdir(), 'mesoscope-'))
   try {
-    return sizes.flatMap((agents) => rowsOf(agents, path.join(folder, 'scenario.json')))
+    return [200, 2000].flatMap((agents) => rowsOf(agents, path.join(folder, 'scenario.json')))
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }

@@ -1,6 +1,5 @@
 /** Benchmarks whole runs of built-in scenarios and of large clusters: number of records, time and memory. */
 import { assert } from '#base/assert.ts'
-import { median } from '#base/collections.ts'
 import { BUILT_IN, SCENARIOS } from '#content/scenarios/index.ts'
 import { castOf } from '#derive/diagram/lanes.ts'
 import { TextLog } from '#derive/text/text.ts'
@@ -11,9 +10,9 @@ import { CLUSTER } from '#sim/components/index.ts'
 import { Run } from '#sim/kernel/run.ts'
 import { chunksOf } from './chunks.ts'
 import { parsedScenario } from './scenario.ts'
-import type { BenchRow } from './bench.ts'
+import { type BenchRow, medianMs, nowMs, rowMaker } from './bench.ts'
 
-const REPETITIONS = 5
+const row = rowMaker('kernel')
 /** Number of events after which the records are taken from the run. */
 const EVENTS_PER_CHUNK = 50_000
 const LARGE = {
@@ -30,30 +29,25 @@ const LARGE = {
   untilMs: 60_000,
 }
 
-function builtIn(nowMs: () => number): BenchRow[] {
+function builtIn(): BenchRow[] {
   return SCENARIOS.flatMap(({ id, document }) => {
     const scenario = parsedScenario({ ...document, untilMs: document.untilMs ?? 60_000 })
     let records = 0
-    const times = Array.from({ length: REPETITIONS }, () => {
-      const started = nowMs()
+    const ms = medianMs(() => {
       const run = Run.start(scenario, CLUSTER)
       run.advance()
       records = run.records
-      return nowMs() - started
     })
-    return [
-      { bench: 'kernel', case: `${id}: records`, unit: 'records', value: records },
-      { bench: 'kernel', case: `${id}: whole run`, unit: 'ms', value: median(times) },
-    ]
+    return [row(`${id}: records`, 'records', records), row(`${id}: whole run`, 'ms', ms)]
   })
 }
 
 const NAME = '10,000 agents × 50 frameworks, 60 s'
 
 /** Adds the time of a fixed loop to each row, as a measure of the machine's current speed. */
-function calibrated(nowMs: () => number, rows: readonly BenchRow[]): BenchRow[] {
+function calibrated(rows: readonly BenchRow[]): BenchRow[] {
   const [name = ''] = rows[0]?.case.split(':') ?? []
-  return [...rows, { bench: 'kernel', case: `${name}: calibration loop`, unit: 'ms', value: calibration(nowMs) }]
+  return [...rows, row(`${name}: calibration loop`, 'ms', calibration(nowMs))]
 }
 
 function memoryMiB(): number {
@@ -64,7 +58,7 @@ function memoryMiB(): number {
  * Measures a run as the command `run` prints it: without timelines, as text without bodies, in a thread if it is
  * large.
  */
-async function printed(nowMs: () => number, name: string, document: ScenarioDocument): Promise<BenchRow[]> {
+async function printed(name: string, document: ScenarioDocument): Promise<BenchRow[]> {
   const scenario = parsedScenario(document)
   const started = nowMs()
   const log = new TextLog({ ordinals: true, cast: castOf(scenario) })
@@ -79,10 +73,10 @@ async function printed(nowMs: () => number, name: string, document: ScenarioDocu
   for (const block of log.end()) bytes += block.length
   const ended = nowMs()
   assert(bytes > records, 'each record is told')
-  return calibrated(nowMs, [
-    { bench: 'kernel', case: `${name}: records`, unit: 'records', value: records },
-    { bench: 'kernel', case: `${name}: whole run, as text`, unit: 'ms', value: ended - started },
-    { bench: 'kernel', case: `${name}: most memory of the process`, unit: 'MiB', value: memory },
+  return calibrated([
+    row(`${name}: records`, 'records', records),
+    row(`${name}: whole run, as text`, 'ms', ended - started),
+    row(`${name}: most memory of the process`, 'MiB', memory),
   ])
 }
 
@@ -98,18 +92,16 @@ const RESTLESS = {
 }
 
 /** Measures the large run with all bodies, as JSON lines need them; bodies are released after printing. */
-function largeBodies(nowMs: () => number): BenchRow[] {
+function largeBodies(): BenchRow[] {
   const scenario = parsedScenario(LARGE)
   const started = nowMs()
   const run = Run.start(scenario, CLUSTER, { timelines: false })
   while (run.advance({ events: EVENTS_PER_CHUNK })) run.takeChunk()
-  return calibrated(nowMs, [
-    { bench: 'kernel', case: `${NAME}, with bodies: whole run`, unit: 'ms', value: nowMs() - started },
-  ])
+  return calibrated([row(`${NAME}, with bodies: whole run`, 'ms', nowMs() - started)])
 }
 
 /** Measures the large built-in scenario as the page's worker runs it: with timelines and bodies. */
-function inThePage(nowMs: () => number): BenchRow[] {
+function inThePage(): BenchRow[] {
   const document = BUILT_IN.find(({ id }) => id === 'large')?.document
   assert(document, 'the large scenario is built in')
   const started = nowMs()
@@ -117,18 +109,18 @@ function inThePage(nowMs: () => number): BenchRow[] {
   const trace = new TraceStore()
   while (run.advance({ events: EVENTS_PER_CHUNK })) trace.append(run.takeChunk())
   trace.append(run.takeChunk())
-  return calibrated(nowMs, [
-    { bench: 'kernel', case: 'large, with timelines: records', unit: 'records', value: trace.count },
-    { bench: 'kernel', case: 'large, with timelines: whole run', unit: 'ms', value: nowMs() - started },
+  return calibrated([
+    row('large, with timelines: records', 'records', trace.count),
+    row('large, with timelines: whole run', 'ms', nowMs() - started),
   ])
 }
 
-export async function benchKernel(nowMs: () => number): Promise<BenchRow[]> {
+export async function benchKernel(): Promise<BenchRow[]> {
   return [
-    ...builtIn(nowMs),
-    ...inThePage(nowMs),
-    ...(await printed(nowMs, `${NAME}, declined for 120 s`, LARGE)),
-    ...(await printed(nowMs, `${NAME}, declined for 5 s`, RESTLESS)),
-    ...largeBodies(nowMs),
+    ...builtIn(),
+    ...inThePage(),
+    ...(await printed(`${NAME}, declined for 120 s`, LARGE)),
+    ...(await printed(`${NAME}, declined for 5 s`, RESTLESS)),
+    ...largeBodies(),
   ]
 }

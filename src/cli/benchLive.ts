@@ -7,17 +7,14 @@ import { Cluster } from '#live/cluster.ts'
 import type { Query } from '#live/http.ts'
 import { DCOS_CLUSTER } from '#model/import/dcos.ts'
 import { calibration } from '#sim/allocator/bench.ts'
-import type { BenchRow } from './bench.ts'
+import { type BenchRow, medianMs, nowMs, rowMaker } from './bench.ts'
 import { Problem } from './problem.ts'
 
 const APPS = 1000
 const REQUESTS = 500
 const TICK_MS = 25
-const REPETITIONS = 5
 const HEADERS = { host: 'localhost:4173', 'content-type': 'application/json', 'user-agent': 'bench' }
 const NO_QUERY: Query = new Map()
-
-const median = (values: readonly number[]): number => [...values].sort((a, b) => a - b)[values.length >> 1] as number
 
 /** A cluster with 1,000 running apps, whose clock the benchmark controls. */
 class Loaded {
@@ -59,24 +56,14 @@ class Loaded {
   }
 }
 
-export function benchLive(nowMs: () => number): readonly BenchRow[] {
+export function benchLive(): readonly BenchRow[] {
   const cluster = new Loaded()
-  const timed = (act: () => void): number =>
-    median(
-      Array.from({ length: REPETITIONS }, () => {
-        const started = nowMs()
-        act()
-        return nowMs() - started
-      }),
-    )
-  const row = (name: string, value: number): BenchRow => ({ bench: 'live', case: name, unit: 'ms', value })
-  const poll = timed(() => void cluster.ask('GET', '/v2/apps'))
+  const row = rowMaker('live')
+  const poll = medianMs(() => cluster.ask('GET', '/v2/apps'))
   const seconds = [1, 10, 100].map((speed) => {
     cluster.speedUp(speed)
-    return row(
-      `a second of the clock × ${speed}, ${REQUESTS} requests`,
-      timed(() => cluster.pass(1000, REQUESTS)),
-    )
+    const ms = medianMs(() => cluster.pass(1000, REQUESTS))
+    return row(`a second of the clock × ${speed}, ${REQUESTS} requests`, 'ms', ms)
   })
-  return [row(`GET /v2/apps, ${APPS} apps`, poll), ...seconds, row('calibration loop', calibration(nowMs))]
+  return [row(`GET /v2/apps, ${APPS} apps`, 'ms', poll), ...seconds, row('calibration loop', 'ms', calibration(nowMs))]
 }

@@ -1,6 +1,6 @@
 /** Speed of reading logs, against splitting the same text into lines and matching one pattern. */
 import { readLogs } from '#model/logs/readLogs.ts'
-import type { BenchRow } from './bench.ts'
+import { type BenchRow, nowMs, rowMaker } from './bench.ts'
 
 const MB = 1024 * 1024
 const FRAMEWORK = '7d0e2c1a-93b4-4f55-8a1e-5b6c7d8e9f00-0001'
@@ -29,7 +29,7 @@ function logOf(megabytes: number): Buffer {
   return Buffer.from(lines.join(''))
 }
 
-export async function benchLogs(nowMs: () => number): Promise<readonly BenchRow[]> {
+export async function benchLogs(): Promise<readonly BenchRow[]> {
   const best = async (work: () => unknown): Promise<number> => {
     let least = Infinity
     for (let k = 0; k < 3; k += 1) {
@@ -49,7 +49,7 @@ export async function benchLogs(nowMs: () => number): Promise<readonly BenchRow[
       .filter((line) => /TASK_[A-Z]+ .* for task (\S+)/.test(line)),
   )
   const [whole, quarter] = [await best(read(large)), await best(read(small))]
-  const row = (name: string, unit: string, value: number): BenchRow => ({ bench: 'logs', case: name, unit, value })
+  const row = rowMaker('logs')
   return [
     row('64 MB: reading', 'ms', whole),
     row('64 MB: splitting and one pattern', 'ms', plain),

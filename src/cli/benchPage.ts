@@ -1,7 +1,11 @@
 /** Runs the benchmarks that need a browser as a separate program, whose output lines are rows. */
 import { spawnSync } from 'node:child_process'
 import path from 'node:path'
-import { type BenchRow, parseRows } from './bench.ts'
+import { SCENARIOS } from '#content/scenarios/index.ts'
+import { withEnd } from '#model/scenario/edit.ts'
+import { benchCharts } from '#sim/charts/bench.ts'
+import { replayCases } from '#verification/replay/lives.ts'
+import { type BenchRow, nowMs, parseRows } from './bench.ts'
 import { Problem } from './problem.ts'
 import type { CliContext } from './world.ts'
 
@@ -17,4 +21,15 @@ export function benchPage(place: CliContext, name: string, input = ''): BenchRow
   })
   if (result.status !== 0) throw new Problem(`${name}: the benchmark did not end well`, 1)
   return parseRows(result.stdout)
+}
+
+const STEPS = 400_000
+
+/** Steps per second of the charts when the events of built-in runs are replayed, in Node and in Chromium's worker. */
+export function benchMachines(place: CliContext): readonly BenchRow[] {
+  const documents = SCENARIOS.map(({ document }) => withEnd(document))
+  const inNode = benchCharts(replayCases(documents), nowMs, { steps: STEPS })
+  const inWorker = benchPage(place, 'machines', JSON.stringify({ documents, steps: STEPS }))
+  const labelled = (where: string) => (row: BenchRow) => ({ ...row, case: `${where}: ${row.case}` })
+  return [...inNode.map(labelled('Node')), ...inWorker.map(labelled("Chromium's worker"))]
 }

@@ -1,13 +1,12 @@
 /** The parts of `bench`. A new benchmark is one entry of `BENCH_PARTS`. */
 import { benchAllocator } from '#sim/allocator/bench.ts'
-import type { BenchRow } from './bench.ts'
+import { type BenchRow, nowMs } from './bench.ts'
 import { benchExplain } from './benchExplain.ts'
 import { benchChapters } from './benchChapters.ts'
 import { benchKernel } from './benchKernel.ts'
 import { benchLive } from './benchLive.ts'
 import { benchLogs } from './benchLogs.ts'
-import { benchMachines } from './benchMachines.ts'
-import { benchPage } from './benchPage.ts'
+import { benchMachines, benchPage } from './benchPage.ts'
 import type { CliContext } from './world.ts'
 
 type Rows = readonly BenchRow[]
@@ -17,8 +16,6 @@ export interface BenchPart {
   /** Selects or summarizes the few rows that `bench` without a name prints. */
   readonly headlines: (rows: Rows) => Rows
 }
-
-const nowMs = (): number => performance.now()
 
 /** Selects the rows whose case matches one of the patterns. */
 function matching(...patterns: readonly RegExp[]): BenchPart['headlines'] {
@@ -44,15 +41,15 @@ export const BENCH_PARTS: Readonly<Record<string, BenchPart>> = {
     run: () => benchAllocator(nowMs),
     headlines: matching(/^10000 agents × 200 frameworks, (\d+ offers|all filtered)/),
   },
-  machines: { run: (place) => benchMachines(place, nowMs), headlines: machineMedians },
+  machines: { run: benchMachines, headlines: machineMedians },
   kernel: {
-    run: () => benchKernel(nowMs),
+    run: benchKernel,
     headlines: matching(/^(first-app|large, with timelines): whole run/, /for 5 s: (whole run|most memory)/),
   },
-  explain: { run: () => benchExplain(), headlines: matching(/of explain to state/) },
+  explain: { run: benchExplain, headlines: matching(/of explain to state/) },
   chapters: { run: benchChapters, headlines: matching(/^1000 agents.*(÷|per record)/, /^250 agents.*per record/) },
-  logs: { run: () => benchLogs(nowMs), headlines: matching(/ratio/) },
-  live: { run: () => benchLive(nowMs), headlines: matching(/^GET \/v2\/apps/, /× 100,/) },
+  logs: { run: benchLogs, headlines: matching(/ratio/) },
+  live: { run: benchLive, headlines: matching(/^GET \/v2\/apps/, /× 100,/) },
   drawing: {
     run: (place) => benchPage(place, 'drawing'),
     headlines: matching(

@@ -3,8 +3,7 @@ import { on } from 'node:events'
 import { Worker } from 'node:worker_threads'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
-import { runChunks } from './runChunks.ts'
-import type { ThreadOrder } from './threadOrder.ts'
+import { runChunks, type ThreadOrder } from './runChunks.ts'
 
 /**
  * Number of agents from which a run gets a thread. Starting a thread takes a tenth of a second, which is longer than

@@ -39,12 +39,8 @@ export async function searchWithProgress(document: ScenarioDocument, { replay, m
   const abort = (): void => cancel.abort()
   process.once('SIGINT', abort)
   try {
-    const remedies = await searchUntil(
-      searchFixes(document, moment, explanation, { paused: replay }),
-      cancel.signal,
-      report,
-    )
-    return withFixes(explanation, remedies)
+    const steps = searchFixes(document, moment, explanation, { paused: replay })
+    return withFixes(explanation, await searchUntil(steps, cancel.signal, report))
   } finally {
     process.off('SIGINT', abort)
   }

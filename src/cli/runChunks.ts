@@ -26,3 +26,14 @@ function advanced(run: Run, records: number): boolean {
   if (run.halted === null && run.records < records) run.halt('until', DEFAULT_END_MS)
   return run.halted === null
 }
+
+/** Input of the thread that computes a run. */
+export interface ThreadOrder {
+  readonly scenario: Scenario
+  readonly options: Pick<RunOptions, 'timelines' | 'bodies' | 'strings'>
+  /** A shared counter: the number of chunks that the main thread has taken. */
+  readonly taken: Int32Array
+}
+
+/** Maximum number of chunks that wait to be taken: a slow reader pauses the run instead of filling the memory. */
+export const AHEAD = 16

@@ -2,8 +2,7 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { assert } from '#base/assert.ts'
 import { transferables } from '#model/trace/chunk.ts'
-import { runChunks } from './runChunks.ts'
-import { AHEAD, type ThreadOrder } from './threadOrder.ts'
+import { AHEAD, runChunks, type ThreadOrder } from './runChunks.ts'
 
 const { scenario, options, taken } = workerData as ThreadOrder
 assert(parentPort !== null, 'somebody waits for the chunks')

@@ -125,16 +125,11 @@ export function isFolder(place: CliContext, name: string): boolean {
 /** Files below a folder, sorted, as paths that start with the folder's own name. Hidden folders are skipped. */
 export function filesBelow(place: CliContext, folder: string): string[] {
   const root = path.resolve(place.cwd, folder)
+  const isHidden = (name: string): boolean => name.length > 1 && name.startsWith('.')
   return readdirSync(root, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => path.join(path.relative(root, entry.parentPath), entry.name))
-    .filter(
-      (file) =>
-        !path
-          .dirname(file)
-          .split(path.sep)
-          .some((name) => name.length > 1 && name.startsWith('.')),
-    )
+    .filter((file) => !path.dirname(file).split(path.sep).some(isHidden))
     .map((file) => path.join(folder, file))
     .sort()
 }

@@ -1,9 +1,9 @@
 /** JSON Patch (RFC 6902) on plain JSON values: add, remove, replace and test. Values are never changed in place. */
 import { type Result, err, ok } from '#base/result.ts'
-import { isPlainObject, sameJson, type Fields } from '#base/json.ts'
+import { type Fields, isPlainObject, sameJson } from '#base/json.ts'
 import { type CodedError, coded } from './errors/coded.ts'
 import { withError } from './errors/text.ts'
-import { pointer, pointerParts, indexOf, valueAt } from './pointer.ts'
+import { indexOf, pointer, pointerParts, valueAt } from './pointer.ts'
 
 export type PatchOperation =
   | { readonly op: 'add' | 'replace' | 'test'; readonly path: string; readonly value: unknown }

@@ -3,7 +3,10 @@ import { explain } from '#derive/why/explain.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Explanation, Remedies, Subject } from '#model/questions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { appSeries } from '#model/trace/series.ts'
+import type { TraceStore } from '#model/trace/store.ts'
 import type { Budget } from './budget.ts'
+import { sourceOfApp } from './changes/source.ts'
 import { findFixes } from './fixes.ts'
 
 export function withFixes<S extends Subject>(explanation: Explanation<S>, remedies: Remedies) {
@@ -19,4 +22,19 @@ export function explainWithFixes<S extends Subject>(
 ) {
   const explanation = explain(moment, subject)
   return withFixes(explanation, findFixes(document, moment, explanation, budget))
+}
+
+/** An app exists if a scheduler of the run had it or the scenario submits it. */
+export function isKnown(subject: Subject, document: ScenarioDocument, { series }: TraceStore): boolean {
+  const { frameworks } = document
+  if ('framework' in subject) return frameworks.some(({ id }) => id === subject.framework)
+  const isThere = frameworks.some(({ id }) => series.has(appSeries(id, subject.app)))
+  return isThere || sourceOfApp(document, subject.app, Infinity) !== null
+}
+
+/** Refusal of an unknown app or framework. */
+export function unknownSubject(subject: Subject): string {
+  return 'app' in subject
+    ? `no scheduler of this scenario ever has an app ${subject.app}`
+    : `this scenario has no framework ${subject.framework}`
 }

@@ -11,9 +11,10 @@ import { podBehind } from '#model/marathon/podDocument.ts'
 import { applyPatch } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { samePrefix } from '#model/scenario/edit.ts'
+import type { TraceStore } from '#model/trace/store.ts'
 import { candidates } from './changes/candidates.ts'
 import type { Case, Change } from './changes/case.ts'
-import { lockedOut } from './changes/locked.ts'
+import { ANSWER_MS, answerTimes, lockedOut } from './changes/locked.ts'
 import { sourceOfApp, sourceOfTasks } from './changes/source.ts'
 import { sourceOfPod } from './changes/pod.ts'
 import { inOrder } from './changes/order.ts'
@@ -23,8 +24,8 @@ import { type Comparison, ownerKey, priceOf } from './displaced.ts'
 import { forksOf, runTo } from './forks.ts'
 import { lastsMs, MAX_LOOK_MS, slownessMs } from './goal.ts'
 import type { Baseline } from './launchTime.ts'
-import { type Begun, type Replay, Replays, type TestRuns } from './replay.ts'
-import { type Goal, refusalsIn, Trial } from './trial.ts'
+import { type Begun, type Replay, replaysOf, type TestRuns } from './replay.ts'
+import { type Goal, Trial } from './trial.ts'
 
 const MAX_FIXES = 5
 /**
@@ -35,8 +36,6 @@ const WORTH_MS = 1000
 const WORTH_SHARE = 0.1
 /** Maximum time to a launch without any change for which no fix is searched. */
 const SOON_MS = 6000
-/** Maximum time between a request and Marathon's answer. */
-const ANSWER_MS = 1000
 /** Causes that a launch follows by itself; fixes are searched only if the wait continues. */
 const ON_ITS_WAY: ReadonlySet<Why | null> = new Set(['OffersSuppressed', 'Pulling', 'Starting', 'NoOffers', null])
 
@@ -117,7 +116,8 @@ function goalOf(of: Case, budget: Budget): Goal {
 function isRefused({ moment }: Case, { replay }: Trial): boolean {
   const { trace, scenario, at } = moment
   const open = scenario.actions.filter(({ atMs }) => Math.abs(atMs - at) <= ANSWER_MS).length
-  return refusalsIn(replay.trace, at + ANSWER_MS) > refusalsIn(trace, at) + open
+  const refusals = (run: TraceStore, untilMs: number): number => answerTimes(run, '422', run.ordinalAt(untilMs)).length
+  return refusals(replay.trace, at + ANSWER_MS) > refusals(trace, at) + open
 }
 
 interface Plan {
@@ -238,7 +238,7 @@ export function* searchFixes(
   const changed = plan.tries.map((one) => one.document)
   const runs = budget.fromMoment
     ? forksOf(paused ?? (yield* runTo(moment.scenario, subject, at)), at + MAX_LOOK_MS, focus)
-    : yield* Replays.of(document, changed, at, at + MAX_LOOK_MS, begun, focus)
+    : yield* replaysOf(document, changed, at, at + MAX_LOOK_MS, begun, focus)
   return runs ? yield* tryAll(plan, runs) : NOTHING
 }
 

@@ -5,37 +5,28 @@
  */
 import { orderAt } from '#derive/drf/order.ts'
 import type { WhyAgent, WhyFramework, WhyOffer } from '#model/questions.ts'
-import type { Grant, Refusal } from '#model/trace/records.ts'
+import type { AllocationRecord, Grant } from '#model/trace/records.ts'
 import { offerSeries, type OfferPoint } from '#model/trace/series.ts'
 import { lastAtMost } from '#base/search.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-
-interface Allocation {
-  readonly run: number
-  readonly trigger: string
-  readonly grants: readonly Grant[]
-  readonly refusals: readonly Refusal[]
-}
 
 function isGrantOf({ framework, role, agent }: Pick<Grant, 'framework' | 'role' | 'agent'>) {
   return (grant: Grant): boolean => grant.framework === framework && grant.role === role && grant.agent === agent
 }
 
-function found(trace: TraceStore, offer: string): { about: WhyOffer; allocation: Allocation } | null {
+function found(trace: TraceStore, offer: string): { about: WhyOffer; allocation: AllocationRecord } | null {
   const series = trace.series.get(offerSeries(offer))
   const point = series ? (trace.pointBody(series, 0) as OfferPoint | null) : null
   if (!series || !point) return null
   for (let i = series.ordinals[0] as number; i >= 0; i -= 1) {
     if (trace.typeOf(i) !== 'allocation') continue
-    const allocation = trace.body(i) as Allocation
+    const allocation = trace.body(i) as AllocationRecord
     const grant = allocation.grants.find(isGrantOf(point))
     if (!grant) continue
     const { framework, role, agent, resources } = point
     const { run, trigger } = allocation
-    return {
-      about: { offer, framework, role, agent, resources, ordinal: i, run, trigger, stage: grant.stage },
-      allocation,
-    }
+    const about = { offer, framework, role, agent, resources, ordinal: i, run, trigger, stage: grant.stage }
+    return { about, allocation }
   }
   return null
 }

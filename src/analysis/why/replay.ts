@@ -104,69 +104,42 @@ const EVENTS_PER_STEP = 2000
 /** Maximum number of checkpoints, each of which is a copy of the world. */
 const MAX_CHECKPOINTS = 6
 
-export class Replays implements TestRuns {
-  readonly meter: Meter
-  private readonly document: ScenarioDocument
-  private readonly untilMs: number
-  private readonly base: Replay
-  private readonly checkpoints: Checkpoint[] = []
-
-  private constructor(document: ScenarioDocument, untilMs: number, base: Replay, meter: Meter) {
-    this.document = document
-    this.untilMs = untilMs
-    this.base = base
-    this.meter = meter
+/**
+ * Runs the document itself and takes a checkpoint just before the first difference of each changed document, or
+ * before `atMs` if that is earlier. `begun` is a run of the document up to `atMs`, if there is one. Null if the
+ * document is invalid.
+ */
+export function* replaysOf(
+  document: ScenarioDocument,
+  changed: readonly ScenarioDocument[],
+  atMs: number,
+  untilMs: number,
+  begun: Begun | null = null,
+  focus: Focus | null = null,
+): Generator<void, TestRuns | null> {
+  const meter = { events: 0, focus }
+  const partings = new Set(changed.map((one) => Math.min(samePrefix(document, one), atMs)))
+  const times = [...partings].filter((time) => time > 0).sort((a, b) => a - b)
+  const reused = times.every((time) => time === atMs) ? begun : null
+  const base = reused?.replay ?? Replay.from(document, untilMs, meter)
+  if (!base) return null
+  const checkpoints = reused ? [reused.before] : []
+  for (const time of reused ? [] : times.slice(-MAX_CHECKPOINTS)) {
+    if (!(yield* base.advance(time - 1))) break
+    checkpoints.push(base.checkpoint())
   }
 
-  /**
-   * Runs the document itself and takes a checkpoint just before the first difference of each changed document, or
-   * before `atMs` if that is earlier. `begun` is a run of the document up to `atMs`, if there is one. Null if the
-   * document is invalid.
-   */
-  static *of(
-    document: ScenarioDocument,
-    changed: readonly ScenarioDocument[],
-    atMs: number,
-    untilMs: number,
-    begun: Begun | null = null,
-    focus: Focus | null = null,
-  ): Generator<void, Replays | null> {
-    const meter = { events: 0, focus }
-    const partings = new Set(changed.map((one) => Math.min(samePrefix(document, one), atMs)))
-    const times = [...partings].filter((time) => time > 0).sort((a, b) => a - b)
-    if (begun && times.every((time) => time === atMs)) {
-      const going = new Replays(document, untilMs, begun.replay, meter)
-      going.checkpoints.push(begun.before)
-      return going
-    }
-    const base = Replay.from(document, untilMs, meter)
-    if (!base) return null
-    const replays = new Replays(document, untilMs, base, meter)
-    for (const time of times.slice(-MAX_CHECKPOINTS)) {
-      if (!(yield* base.advance(time - 1))) break
-      replays.checkpoints.push(base.checkpoint())
-    }
-    return replays
-  }
-
-  /** The run of the document itself, which continues where `of` stopped. */
-  unchanged(): Replay {
-    return this.base
-  }
-
-  /**
-   * The run of a changed document, from the last checkpoint before the first difference, or from the start; null if
-   * it is invalid.
-   */
-  changed(document: ScenarioDocument): Replay | null {
-    const same = samePrefix(this.document, document)
-    const last = this.checkpoints.findLast(({ at }) => at < same)
-    if (!last) return Replay.from(document, this.untilMs, this.meter)
-    const scenario = scenarioOf(document, this.untilMs)
+  /** Resumes from the last checkpoint before the first difference, or runs from the start. */
+  const resumed = (other: ScenarioDocument): Replay | null => {
+    const same = samePrefix(document, other)
+    const last = checkpoints.findLast(({ at }) => at < same)
+    if (!last) return Replay.from(other, untilMs, meter)
+    const scenario = scenarioOf(other, untilMs)
     if (!scenario) return null
-    const run = Run.resume(scenario, CLUSTER, last, this.base.strings, { bodies: false, focus: this.meter.focus })
-    return new Replay(run, this.base.trace.fork(last.records, last.strings), scenario, this.meter)
+    const run = Run.resume(scenario, CLUSTER, last, base.strings, { bodies: false, focus })
+    return new Replay(run, base.trace.fork(last.records, last.strings), scenario, meter)
   }
+  return { meter, unchanged: () => base, changed: resumed }
 }
 
 function scenarioOf(document: ScenarioDocument, untilMs: number): Scenario | null {

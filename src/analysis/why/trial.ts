@@ -1,9 +1,7 @@
 /** One test run: finds the time from which more instances work, and stay up. */
 import { appAt } from '#derive/trace/seriesIndex.ts'
 import type { ActionName } from '#model/actions/actions.ts'
-import { RECORD } from '#model/trace/records.ts'
 import type { AppFailures } from '#model/trace/series.ts'
-import type { TraceStore } from '#model/trace/store.ts'
 import { type Baseline, launchTime } from './launchTime.ts'
 import type { Replay } from './replay.ts'
 
@@ -88,14 +86,4 @@ export class Trial {
     this.goal = { ...goal, since: last.atMs, at: Math.max(goal.at, last.atMs), waiter: { ...waiter, serving } }
     return false
   }
-}
-
-/** Number of requests up to a time that Marathon refused as invalid. */
-export function refusalsIn(trace: TraceStore, untilMs: number): number {
-  // `numberOf` would index all strings of each test run for this one look-up.
-  const invalid = trace.strings.indexOf('422')
-  let count = 0
-  for (let i = invalid < 0 ? -1 : trace.ordinalAt(untilMs); i >= 0; i -= 1)
-    if (trace.name[i] === invalid && trace.type[i] === RECORD.sent) count += 1
-  return count
 }

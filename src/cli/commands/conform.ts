@@ -34,7 +34,8 @@ function allocatorOutcome(place: CliContext, file: string): Outcome | null {
 }
 
 function marathonOutcomes(place: CliContext, folder: string, files: readonly string[]): Outcome[] {
-  const texts = Object.fromEntries(files.map((file) => [path.basename(file), readText(place, file)]))
+  const own = files.filter((file) => path.dirname(file) === folder)
+  const texts = Object.fromEntries(own.map((file) => [path.basename(file), readText(place, file)]))
   return runMarathonFolder(texts).map(({ name, difference }) => ({
     name: `${path.basename(folder)}/${name}`,
     difference,
@@ -59,28 +60,15 @@ function outcomesOf(place: CliContext, where: string): Outcome[] {
   const cases = files.filter((file) => !marathon.has(path.dirname(file)))
   return [
     ...cases.flatMap((file) => allocatorOutcome(place, file) ?? []),
-    ...[...marathon].flatMap((folder) =>
-      marathonOutcomes(
-        place,
-        folder,
-        files.filter((file) => path.dirname(file) === folder),
-      ),
-    ),
+    ...[...marathon].flatMap((folder) => marathonOutcomes(place, folder, files)),
   ]
 }
 
 async function conform(args: Args, place: CliContext): Promise<number> {
   if (args.values.length === 0) throw new Problem('PATH: it is missing')
   const list = args.options.get('only')
-  const only =
-    list === undefined
-      ? null
-      : new Set(
-          readText(place, list)
-            .split('\n')
-            .map((line) => line.trim())
-            .filter(Boolean),
-        )
+  const lines = list === undefined ? null : readText(place, list).split('\n')
+  const only = lines && new Set(lines.map((line) => line.trim()).filter(Boolean))
   const all = args.values.flatMap((where) => outcomesOf(place, where))
   const chosen = only === null ? all : all.filter(({ name }) => only.has(name))
   const known = new Set(all.map(({ name }) => name))
@@ -88,11 +76,9 @@ async function conform(args: Args, place: CliContext): Promise<number> {
     .filter((name) => !known.has(name))
     .map((name) => ({ name, difference: 'not found under the paths' }))
   const results: readonly Outcome[] = [...chosen, ...missing]
-  let failed = 0
-  for (const { name, difference } of results) {
-    if (difference !== null) failed += 1
+  const failed = results.filter(({ difference }) => difference !== null).length
+  for (const { name, difference } of results)
     await print(difference === null ? `ok ${name}\n` : `FAIL ${name}: ${difference}\n`)
-  }
   await print(`${results.length - failed} passed, ${failed} failed\n`)
   return failed === 0 ? 0 : 1
 }

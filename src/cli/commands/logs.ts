@@ -75,15 +75,8 @@ async function printLogs(args: Args, place: CliContext): Promise<number> {
   const hasLog = read.report.files.some(({ isLog }) => isLog)
   if (read.unreadable.some(({ isInside }) => !isInside)) throw new Problem(errors)
   if (!hasLog) throw new Problem([...errors, ...refusalOf(say, read, args.values.join(', '))])
-  for (const line of [
-    ...errors,
-    ...(format === 'json'
-      ? readingSummary(say, read)
-          .slice(1)
-          .map((line) => `note: ${line}`)
-      : []),
-  ])
-    printNote(line)
+  for (const line of errors) printNote(line)
+  if (format === 'json') for (const line of readingSummary(say, read).slice(1)) printNote(`note: ${line}`)
   await print(`${format === 'json' ? JSON.stringify(jsonOf(read.report), null, 2) : textOf(say, read)}\n`)
   return 0
 }

@@ -46,15 +46,11 @@ function knobsOf(args: Args, document: ScenarioDocument): readonly Knob[] {
   return read.value
 }
 
-async function linkOf(given: Given, hit: Hit): Promise<string> {
-  const base = BUILT_IN.find(({ id }) => id === given.builtIn) ?? null
-  const link = await encodeLink({ document: hit.document, base, position: positionOfHit(hit) }, deflate)
-  return link.ok ? link.value : ''
-}
-
 async function tell(given: Given, hit: Hit): Promise<void> {
   const { seed, at, ordinal: record } = hit
-  await print(`${JSON.stringify({ seed, at, link: await linkOf(given, hit), record })}\n`)
+  const base = BUILT_IN.find(({ id }) => id === given.builtIn) ?? null
+  const link = await encodeLink({ document: hit.document, base, position: positionOfHit(hit) }, deflate)
+  await print(`${JSON.stringify({ seed, at, link: link.ok ? link.value : '', record })}\n`)
 }
 
 async function sweep(args: Args, place: CliContext): Promise<number> {

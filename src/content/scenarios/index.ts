@@ -2,7 +2,7 @@
 import type { Bilingual } from '#model/lesson/text.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { AGENT_UNREACHABLE } from './agent-unreachable.ts'
-import { BCS_LAUNCH, BCS_STOP, BCS_STOP_SHORT_GRACE, BCS_CRASH, BCS_ORPHAN } from './bcs.ts'
+import { BCS_CRASH, BCS_LAUNCH, BCS_ORPHAN, BCS_STOP, BCS_STOP_SHORT_GRACE } from './bcs.ts'
 import { DECLINE_THEN_LAUNCH } from './decline-then-launch.ts'
 import { DOCKER_APP } from './docker-app.ts'
 import { FIRST_APP } from './first-app.ts'

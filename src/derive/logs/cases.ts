@@ -3,13 +3,13 @@ import type { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import type { Say } from '#content/locales/words.ts'
 import { adviceFor } from '#model/logs/patterns/advice.ts'
 import {
+  CAUSES,
   type Finding,
   findingRank,
   type LoggedTask,
   type LogLine,
   type LogReport,
   type StepLines,
-  CAUSES,
 } from '#model/logs/report.ts'
 import type { Caption, Chapter } from '../overview/chapter.ts'
 import { quoteOf } from './quotes.ts'

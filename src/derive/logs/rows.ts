@@ -1,5 +1,5 @@
 /** One task on the twelve steps, in the order of cause: the printed times come from different clocks. */
-import { FAILED_STATES, type LoggedUpdate, type LogLine, stateRank, CAUSES } from '#model/logs/report.ts'
+import { CAUSES, FAILED_STATES, type LoggedUpdate, type LogLine, stateRank } from '#model/logs/report.ts'
 import type { Hop, LaneId, Row } from '../overview/chapter.ts'
 import { brokenStep, type LogCase, printedTime, type SayLogs, troubleOf } from './cases.ts'
 
@@ -37,12 +37,8 @@ function rowOf(
 ): LogRow {
   const [line] = parts.lines
   const time = line ? printedTime(line) : ''
-  const label =
-    !line && !parts.isTrouble
-      ? say('row.unseen', { label: text })
-      : time
-        ? say('row.time', { label: text, time })
-        : text
+  const seen = time ? say('row.time', { label: text, time }) : text
+  const label = line || parts.isTrouble ? seen : say('row.unseen', { label: text })
   const empty = { lane: null, owner: null, isTrouble: false, agents: [], tasks: [], records: [], stop: 0, repeat: null }
   return { ...empty, label, shortLabel: label, caption: { headline: text, sentences: [] }, ...parts }
 }

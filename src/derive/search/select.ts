@@ -38,9 +38,9 @@ export function recordTest(run: Searched, query: Query): Matcher {
   if (types && types.length > 0) tests.push((i) => types.includes(trace.typeOf(i)))
   if (query.lanes && query.lanes.length > 0) tests.push(laneTest(trace, lanes, new Set(query.lanes)))
   if (kinds && kinds.length > 0) tests.push(kindTest(trace, lanes, kinds))
-  if (app !== undefined && app !== '') tests.push(appTest(run, app))
-  if (field !== undefined && field !== '') tests.push(fieldTest(trace, field))
-  if (text !== undefined && text !== '') tests.push(textTest(trace, text))
+  if (app) tests.push(appTest(run, app))
+  if (field) tests.push(fieldTest(trace, field))
+  if (text) tests.push(textTest(trace, text))
   return (i) => tests.every((test) => test(i))
 }
 
@@ -86,15 +86,7 @@ function appTest(run: Searched, app: string): Matcher {
 }
 
 function fieldTest(trace: TraceStore, field: string): Matcher {
-  const split = field.indexOf('=')
-  const key = (split < 0 ? field : field.slice(0, split)).trim().toLowerCase()
-  const value =
-    split < 0
-      ? ''
-      : field
-          .slice(split + 1)
-          .trim()
-          .toLowerCase()
+  const [key = '', value = ''] = field.split(/=(.*)/s).map((part) => part.trim().toLowerCase())
   return (i) => {
     const text = trace.bodyText(i)
     return text.toLowerCase().includes(key) && hasField(JSON.parse(text), key, value)

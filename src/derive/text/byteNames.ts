@@ -1,5 +1,6 @@
-/** The interned strings of a trace as bytes, each formatted when it is first needed. */
+/** Texts as bytes: the interned strings of a trace, each formatted when it is first needed, and fixed phrases. */
 import { ByteText } from '#base/byteText.ts'
+import { grown } from '#base/collections.ts'
 
 const FIRST_ROOM = 1 << 12
 
@@ -38,10 +39,24 @@ export class ByteNames {
 
   private grow(): void {
     const room = Math.max(FIRST_ROOM, this.strings.length + (this.strings.length >> 1))
-    const [starts, lengths] = [new Int32Array(room), new Int32Array(room)]
-    starts.set(this.starts)
-    lengths.set(this.lengths)
-    this.starts = starts
-    this.lengths = lengths
+    this.starts = grown(this.starts, room)
+    this.lengths = grown(this.lengths, room)
+  }
+}
+
+/** A fixed text that occurs in very many lines. */
+export class Phrase {
+  private readonly bytes: Uint8Array
+
+  constructor(text: string) {
+    const out = new ByteText(64)
+    out.text(text)
+    this.bytes = out.bytes.slice(0, out.used)
+  }
+
+  /** Appends the text; reserves the room itself. */
+  put(to: ByteText): void {
+    to.reserve(this.bytes.length)
+    to.piece(this.bytes, 0, this.bytes.length)
   }
 }

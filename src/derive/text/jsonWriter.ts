@@ -4,8 +4,7 @@ import type { TraceChunk } from '#model/trace/chunk.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import { RECORD, RECORD_TYPES, TIMER_WHATS } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { ByteNames } from './byteNames.ts'
-import { Phrase } from './utf8Fragments.ts'
+import { ByteNames, Phrase } from './byteNames.ts'
 
 const I = new Phrase('{"i":')
 const AT = new Phrase(',"at":')

@@ -3,8 +3,7 @@ import { ByteText } from '#base/byteText.ts'
 import { escapeControls } from '#base/controls.ts'
 import type { Readable } from '#model/trace/readable.ts'
 import { RECORD, TIMER_WHATS } from '#model/trace/records.ts'
-import { ByteNames } from './byteNames.ts'
-import { Phrase } from './utf8Fragments.ts'
+import { ByteNames, Phrase } from './byteNames.ts'
 import { NONE, recordLine, type Widths } from './recordText.ts'
 
 export interface LineOptions {

@@ -31,15 +31,8 @@ export interface SequenceMessage {
   readonly isLost: boolean
 }
 
-export interface Sequence {
-  /** Lanes that take part, in order; `idOf` returns `p` and the lane's index. */
-  readonly lanes: readonly Lane[]
-  readonly idOf: (lane: Lane) => string
-  readonly messages: readonly SequenceMessage[]
-  readonly nameOf: (lane: Lane) => string
-}
-
-export function sequence(trace: TraceStore, options: SequenceOptions): Sequence {
+/** The messages, and the lanes that take part in them, in order. */
+export function sequence(trace: TraceStore, options: SequenceOptions) {
   const { cast, depth = 3, dialect, words = (key) => key, from = 0, to = trace.count } = options
   const book = new LaneBook(cast, { ...DEFAULT_VIEW, depth })
   const looks = new MessageLooks(trace, book)
@@ -63,9 +56,7 @@ export function sequence(trace: TraceStore, options: SequenceOptions): Sequence 
       isLost: fate >= 0 && trace.type[fate] === RECORD.lost,
     })
   }
-  const lanes = book.lanes.filter((lane) => used.has(lane))
-  const ids = new Map(lanes.map((lane, k) => [lane, `p${k}`]))
-  return { lanes, messages, idOf: (lane) => ids.get(lane) ?? '', nameOf: options.laneName ?? (({ id }) => id) }
+  return { lanes: book.lanes.filter((lane) => used.has(lane)), messages }
 }
 
 function textOf(look: MessageLook, dialect: Dialect | undefined, words: (figure: string) => string): string {
@@ -80,10 +71,12 @@ function textOf(look: MessageLook, dialect: Dialect | undefined, words: (figure:
  */
 export function sequenceDiagram(format: ExportFormat, trace: TraceStore, options: SequenceOptions): string {
   const dialect = EXPORT_DIALECTS[format]
-  const { lanes, messages, idOf, nameOf } = sequence(trace, options)
+  const { lanes, messages } = sequence(trace, options)
+  const ids = new Map(lanes.map((lane, k) => [lane, `p${k}`]))
+  const idOf = (lane: Lane): string => ids.get(lane) ?? ''
   return diagramOf(dialect, [
     // The prefix of an id makes Mermaid's keywords harmless.
-    ...lanes.map((lane) => dialect.lane(idOf(lane), dialect.escaped(nameOf(lane)))),
+    ...lanes.map((lane) => dialect.lane(idOf(lane), dialect.escaped(options.laneName?.(lane) ?? lane.id))),
     ...messages.map(({ ordinal, at, from, to, label, isLost }) =>
       dialect.arrow(
         idOf(from),

@@ -2,7 +2,7 @@
  * Checks documents by Marathon's rules and reports each error with its line and advice. Used for pull requests and
  * by the page.
  */
-import { isPlainObject, asList } from '#base/json.ts'
+import { asList, isPlainObject } from '#base/json.ts'
 import { type ClusterView, EMPTY_CLUSTER } from '../marathon/answer.ts'
 import type { MarathonError } from '../marathon/errors.ts'
 import { describeJsonError, parseJson } from '../marathon/jsonText.ts'

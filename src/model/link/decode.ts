@@ -9,7 +9,7 @@ import { readPosition, readView, unknownKeys } from './keys.ts'
 import { readLesson } from './lesson.ts'
 import { withPackedChanges } from './operations.ts'
 import { problem, unpack } from './pack.ts'
-import { type Inflate, type LinkProblem, type OpenedLink, LINK_VERSION } from './types.ts'
+import { type Inflate, LINK_VERSION, type LinkProblem, type OpenedLink } from './types.ts'
 
 /** Returns the document of the built-in scenario with this id, if there is one. */
 export type BuiltIn = (id: string) => ScenarioDocument | null | undefined

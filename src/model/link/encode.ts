@@ -4,11 +4,11 @@ import type { ScenarioDocument } from '../scenario/document.ts'
 import { minimalDocument } from '../scenario/print.ts'
 import { packedCompared } from './compared.ts'
 import { type RawLink, formatFragment } from './fragment.ts'
-import { positionKeys, unknownKeys, viewKeys, paramsOf } from './keys.ts'
+import { paramsOf, positionKeys, unknownKeys, viewKeys } from './keys.ts'
 import { lessonKeys } from './lesson.ts'
 import { packedChanges } from './operations.ts'
 import { pack } from './pack.ts'
-import { type Deflate, type LinkParts, type LinkProblem, LINK_VERSION } from './types.ts'
+import { type Deflate, LINK_VERSION, type LinkParts, type LinkProblem } from './types.ts'
 
 /** The part of a link that names its scenario. */
 type Source = Result<RawLink, LinkProblem>

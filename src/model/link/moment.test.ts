@@ -93,25 +93,6 @@ describe('the checksum of the records up to a given one', () => {
   })
 })
 
-function chunkOf(count: number): ReturnType<Recorder['take']> {
-  const recorder = new Recorder()
-  for (let i = 0; i < count; i += 1) {
-    const name = i >= 5000 ? 'Other' : `Ping${i % 5}`
-    recorder.add({
-      at: i * 10,
-      type: 'sent',
-      from: 'master',
-      to: `a${i % 3}`,
-      name,
-      cause: i - 1,
-      link: i,
-      due: i * 10 + 2,
-      depth: 3,
-    })
-  }
-  return recorder.take()
-}
-
 describe('the moment of a link', () => {
   const trace = traceOf(100)
   const position = positionOf(trace, 42)

@@ -1,5 +1,5 @@
 /** Packs operations of a patch for a link: positional, with a number for the kind of operation. */
-import { type PatchOperation, applyPatch, makePatch, parsePatch } from '../patch.ts'
+import { applyPatch, makePatch, parsePatch, type PatchOperation } from '../patch.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { minimalDocument } from '../scenario/print.ts'
 

@@ -4,6 +4,7 @@ import { Findings, isExit } from './findings.ts'
 import { type LineMatch, looksLikeLog, matchLine } from './matchLine.ts'
 import type { LinePattern } from './patterns/pattern.ts'
 import {
+  CAUSES,
   detached,
   FAILED_STATES,
   type Finding,
@@ -15,7 +16,6 @@ import {
   MAX_TASKS,
   stateRank,
   type StepLines,
-  CAUSES,
 } from './report.ts'
 import { UnexplainedErrors } from './unexplained.ts'
 

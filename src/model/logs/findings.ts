@@ -1,16 +1,16 @@
 /** Keeps the troubles that logs state, drops those that later lines show to be over, and names the main one. */
 import {
+  CAUSES,
   FAILED_STATES,
   type Finding,
   findingRank,
+  LOG_CAUSES,
   type LogCause,
   type LoggedTask,
   type LogLine,
   type LogReport,
   stateRank,
   type StepLines,
-  LOG_CAUSES,
-  CAUSES,
 } from './report.ts'
 
 const MAX_EVIDENCE = 5

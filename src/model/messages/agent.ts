@@ -1,8 +1,8 @@
 /** Messages that agents and their status-update managers send. */
 import { SIMPLIFIED } from '../simplifications.ts'
-import { type Line, lines } from './lines.ts'
+import { lines } from './lines.ts'
 
-const TO_MASTER = [
+const TO_MASTER = lines('agent', 'master', [
   [
     'RegisterSlaveMessage',
     'control',
@@ -23,13 +23,13 @@ const TO_MASTER = [
   ['UpdateOperationStatusMessage', 'status', 3, 'slave.cpp: sendOperationStatusUpdate'],
   ['ExitedExecutorMessage', 'fault', 3, 'slave.cpp: executorTerminated', { simplified: SIMPLIFIED.executorStatus }],
   ['ExecutorToFrameworkMessage', 'control', 3, 'slave.cpp: executorMessage', { http: 'MESSAGE' }],
-] as const satisfies readonly Line[]
+])
 
 /**
  * Messages to executors. v0 uses the names of the protobufs, v1 the types of the events; a refused call is answered
  * by its HTTP status.
  */
-const TO_EXECUTOR = [
+const TO_EXECUTOR = lines('agent', 'execdriver', [
   ['ExecutorRegisteredMessage', 'control', 2, 'slave.cpp: registerExecutor', { http: 'SUBSCRIBED' }],
   [
     'ExecutorReregisteredMessage',
@@ -69,29 +69,29 @@ const TO_EXECUTOR = [
   ['400', 'fault', 2, 'slave/http.cpp: executor'],
   ['403', 'fault', 2, 'slave/http.cpp: executor'],
   ['503', 'fault', 2, 'slave/http.cpp: executor'],
-] as const satisfies readonly Line[]
+])
 
-const TO_UPDATES = [
+const TO_UPDATES = lines('agent', 'updates', [
   ['update', 'status', 3, 'task_status_update_manager.cpp: _update'],
   ['acknowledgement', 'status', 3, 'task_status_update_manager.cpp: acknowledgement'],
   ['pause', 'control', 3, 'slave.cpp: detected'],
   ['resume', 'control', 3, 'slave.cpp: updateFramework'],
   ['cleanup', 'control', 3, 'slave.cpp: removeFramework'],
-] as const satisfies readonly Line[]
+])
 
-const FROM_UPDATES = [
+const FROM_UPDATES = lines('updates', 'agent', [
   ['forward', 'status', 3, 'task_status_update_manager.cpp: _update'],
   ['updated', 'status', 3, 'slave.cpp: ___statusUpdate'],
   ['acknowledged', 'status', 3, 'slave.cpp: _statusUpdateAcknowledgement'],
-] as const satisfies readonly Line[]
+])
 
 export const AGENT_ENTRIES = [
-  ...lines('agent', 'master', TO_MASTER),
+  ...TO_MASTER,
   ...lines('agent', 'observer', [['PongSlaveMessage', 'control', 3, 'master.cpp: SlaveObserver']]),
   ...lines('agent', 'driver', [
     ['ExecutorToFrameworkMessage', 'control', 3, 'slave.cpp: executorMessage', { http: 'MESSAGE' }],
   ]),
-  ...lines('agent', 'execdriver', TO_EXECUTOR),
-  ...lines('agent', 'updates', TO_UPDATES),
-  ...lines('updates', 'agent', FROM_UPDATES),
+  ...TO_EXECUTOR,
+  ...TO_UPDATES,
+  ...FROM_UPDATES,
 ]

@@ -4,9 +4,9 @@
  * docs/reference/bcs.md#daemon, #executor, #design-and-code.
  */
 import { SIMPLIFIED } from '../simplifications.ts'
-import { type Line, lines } from './lines.ts'
+import { lines } from './lines.ts'
 
-const TO_SCHEDULER = [
+const TO_SCHEDULER = lines('client', 'scheduler', [
   ['POST /processes', 'launch', 1, 'api/api.go: buildApplication', { step: 4, simplified: SIMPLIFIED.bcsApi }],
   ['DELETE /processes/{name}', 'control', 2, 'api/api.go: deleteApplication', { simplified: SIMPLIFIED.bcsApi }],
   [
@@ -23,9 +23,9 @@ const TO_SCHEDULER = [
     'api/api.go: sendApplicationCommand',
     { simplified: SIMPLIFIED.bcsApi },
   ],
-] as const satisfies readonly Line[]
+])
 
-const TO_DAEMON = [
+const TO_DAEMON = lines('executor', 'daemon', [
   [
     'POST /process',
     'launch',
@@ -93,9 +93,9 @@ const TO_DAEMON = [
       simplified: SIMPLIFIED.bcsMessageRoute,
     },
   ],
-] as const satisfies readonly Line[]
+])
 
-const TO_REGISTRY = [
+const TO_REGISTRY = lines('daemon', 'registry', [
   [
     'GET /api/storage{path}',
     'control',
@@ -104,24 +104,24 @@ const TO_REGISTRY = [
     { simplified: SIMPLIFIED.bcsPackageCache },
   ],
   ['GET {path}', 'launch', 2, 'download.go: downloadProcessPackages', { simplified: SIMPLIFIED.transferTime }],
-] as const satisfies readonly Line[]
+])
 
-const TO_PROCESS = [
+const TO_PROCESS = lines('daemon', 'process', [
   ['StartCmd', 'launch', 2, 'manager/manager.go: startProcess', { simplified: SIMPLIFIED.bcsCommand }],
   ['StopCmd', 'control', 2, 'manager/manager.go: StopProcess'],
   ['ReloadCmd', 'control', 2, 'executor/executor.go: ReloadTasks', { simplified: SIMPLIFIED.bcsNeverRuns }],
   ['SIGKILL', 'control', 2, 'manager/manager.go: StopProcess', { simplified: SIMPLIFIED.messageTime }],
-] as const satisfies readonly Line[]
+])
 
 export const BCS_ENTRIES = [
-  ...lines('client', 'scheduler', TO_SCHEDULER),
-  ...lines('executor', 'daemon', TO_DAEMON),
+  ...TO_SCHEDULER,
+  ...TO_DAEMON,
   ...lines('daemon', 'executor', [['200', 'status', 3, 'manager/manager.go: InspectProcessStatus']]),
-  ...lines('daemon', 'registry', TO_REGISTRY),
+  ...TO_REGISTRY,
   ...lines('registry', 'daemon', [
     ['200', 'status', 2, 'download.go: requestManager', { simplified: SIMPLIFIED.packageChecksum }],
   ]),
-  ...lines('daemon', 'process', TO_PROCESS),
+  ...TO_PROCESS,
   ...lines('executor', 'process', [
     ['healthCheck', 'status', 3, 'healthcheck/healthcheck.go: Checker', { simplified: SIMPLIFIED.bcsHealthCheck }],
   ]),

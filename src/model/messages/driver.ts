@@ -1,9 +1,9 @@
 /** Messages that drivers (v0), libraries (v1) and the plain frameworks send. */
 import { SIMPLIFIED } from '../simplifications.ts'
-import { lines, type Line } from './lines.ts'
+import { lines } from './lines.ts'
 
 /** Calls to the master. Both API generations share one protobuf, so only the labels differ. */
-const CALLS = [
+export const CALLS = lines('driver', 'master', [
   ['SUBSCRIBE', 'control', 2, 'sched.cpp: start, doReliableRegistration', { driver: 'RegisterFrameworkMessage' }],
   ['TEARDOWN', 'control', 2, 'sched.cpp: stop', { driver: 'UnregisterFrameworkMessage' }],
   ['DeactivateFrameworkMessage', 'control', 2, 'sched.cpp: abort'],
@@ -20,10 +20,10 @@ const CALLS = [
   ['MESSAGE', 'control', 3, 'sched.cpp: sendFrameworkMessage', { driver: 'FrameworkToExecutorMessage' }],
   ['REQUEST', 'offer', 3, 'sched.cpp: requestResources', { driver: 'ResourceRequestMessage' }],
   ['UPDATE_FRAMEWORK', 'control', 2, 'sched.cpp: updateFramework'],
-] as const satisfies readonly Line[]
+])
 
 /** Methods of the driver: scheduler code calls them in the driver's own process. */
-const METHODS = [
+const METHODS = lines('scheduler', 'driver', [
   ['start', 'control', 2, 'sched.cpp: start'],
   ['stop', 'control', 2, 'sched.cpp: stop'],
   ['abort', 'control', 2, 'sched.cpp: abort'],
@@ -39,10 +39,10 @@ const METHODS = [
   ['sendFrameworkMessage', 'control', 2, 'sched.cpp: sendFrameworkMessage'],
   ['updateFramework', 'control', 2, 'sched.cpp: updateFramework'],
   ['send', 'control', 2, 'scheduler/scheduler.cpp: send'],
-] as const satisfies readonly Line[]
+])
 
 /** Callbacks run one at a time inside the SchedulerProcess. */
-const CALLBACKS = [
+const CALLBACKS = lines('driver', 'scheduler', [
   ['registered', 'control', 2, 'sched.cpp: registered'],
   ['reregistered', 'control', 2, 'sched.cpp: reregistered'],
   ['disconnected', 'fault', 2, 'sched.cpp: detected'],
@@ -55,13 +55,13 @@ const CALLBACKS = [
   ['error', 'fault', 2, 'sched.cpp: error'],
   ['connected', 'control', 2, 'scheduler/scheduler.cpp: connected', { simplified: SIMPLIFIED.twoConnections }],
   ['received', 'control', 2, 'scheduler/scheduler.cpp: receive'],
-] as const satisfies readonly Line[]
+])
 
 export const DRIVER_ENTRIES = [
-  ...lines('driver', 'master', CALLS),
+  ...CALLS,
   ...lines('driver', 'agent', [
     ['FrameworkToExecutorMessage', 'control', 3, 'sched.cpp: sendFrameworkMessage', { http: 'MESSAGE' }],
   ]),
-  ...lines('scheduler', 'driver', METHODS),
-  ...lines('driver', 'scheduler', CALLBACKS),
+  ...METHODS,
+  ...CALLBACKS,
 ]

@@ -1,6 +1,7 @@
 /** Bodies of the calls between scheduler code and its driver or v1 library, in one process. Source: sched.cpp; scheduler.hpp; scheduler.cpp. */
 import type { Evolved } from '../dialects.ts'
 import type { MessageBodies } from './bodies.ts'
+import type { CALLS } from './driver.ts'
 import type { Filters, FrameworkInfo, MasterInfo, Offer, Operation, TaskInfo, TaskStatus } from './objects.ts'
 
 /** Methods of the v0 driver, and `send` of the v1 library. */
@@ -27,21 +28,10 @@ export interface DriverCalls {
 }
 
 /** Calls of the v1 scheduler API. */
-export type SchedulerCallType =
-  | 'SUBSCRIBE'
-  | 'TEARDOWN'
-  | 'ACCEPT'
-  | 'DECLINE'
-  | 'REVIVE'
-  | 'SUPPRESS'
-  | 'KILL'
-  | 'SHUTDOWN'
-  | 'ACKNOWLEDGE'
-  | 'RECONCILE'
-  | 'MESSAGE'
-  | 'REQUEST'
-  | 'ACCEPT_INVERSE_OFFERS'
-  | 'DECLINE_INVERSE_OFFERS'
+export type SchedulerCallType = Exclude<
+  (typeof CALLS)[number]['name'],
+  'DeactivateFrameworkMessage' | 'UPDATE_FRAMEWORK'
+>
 
 export type SchedulerCall = {
   [Type in SchedulerCallType]: { readonly type: Type; readonly body: Evolved<MessageBodies[Type]> }

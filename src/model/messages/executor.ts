@@ -1,8 +1,8 @@
 /** Messages that executors of both API generations and their tasks send. */
 import { SIMPLIFIED } from '../simplifications.ts'
-import { type Line, lines } from './lines.ts'
+import { lines } from './lines.ts'
 
-const TO_AGENT = [
+const TO_AGENT = lines('execdriver', 'agent', [
   ['RegisterExecutorMessage', 'control', 2, 'exec.cpp: initialize', { http: 'SUBSCRIBE' }],
   ['ReregisterExecutorMessage', 'control', 2, 'exec.cpp: reconnect', { http: 'SUBSCRIBE' }],
   ['StatusUpdateMessage', 'status', 1, 'exec.cpp: sendStatusUpdate', { http: 'UPDATE', step: 9 }],
@@ -17,13 +17,13 @@ const TO_AGENT = [
   ['UPDATE', 'status', 1, 'v1/executor.proto: Update', { driver: 'StatusUpdateMessage', step: 9 }],
   ['MESSAGE', 'control', 3, 'v1/executor.proto: Message', { driver: 'ExecutorToFrameworkMessage' }],
   ['HEARTBEAT', 'control', 3, 'executor/executor.cpp: heartbeat'],
-] as const satisfies readonly Line[]
+])
 
 /**
  * Callbacks of the driver. A v1 library passes events instead; they are listed under the name of the matching
  * callback.
  */
-const CALLBACKS = [
+const CALLBACKS = lines('execdriver', 'executor', [
   ['registered', 'control', 2, 'exec.cpp: registered'],
   ['reregistered', 'control', 2, 'exec.cpp: reregistered'],
   ['launchTask', 'launch', 2, 'exec.cpp: runTask'],
@@ -32,25 +32,25 @@ const CALLBACKS = [
   ['shutdown', 'control', 2, 'exec.cpp: shutdown'],
   ['frameworkMessage', 'control', 2, 'exec.cpp: frameworkMessage'],
   ['acknowledged', 'status', 3, 'v1/executor.proto: Acknowledged'],
-] as const satisfies readonly Line[]
+])
 
-const METHODS = [
+const METHODS = lines('executor', 'execdriver', [
   ['sendStatusUpdate', 'status', 2, 'exec.cpp: sendStatusUpdate'],
   ['sendFrameworkMessage', 'control', 2, 'exec.cpp: sendFrameworkMessage'],
   ['stop', 'control', 2, 'exec.cpp: stop'],
-] as const satisfies readonly Line[]
+])
 
-const TO_TASK = [
+const TO_TASK = lines('executor', 'task', [
   ['fork', 'launch', 2, 'launcher/executor.cpp: launch', { simplified: SIMPLIFIED.nestedContainer }],
   ['SIGTERM', 'control', 2, 'launcher/executor.cpp: kill'],
   ['SIGKILL', 'control', 2, 'launcher/executor.cpp: kill'],
-] as const satisfies readonly Line[]
+])
 
 export const EXECUTOR_ENTRIES = [
-  ...lines('execdriver', 'agent', TO_AGENT),
-  ...lines('execdriver', 'executor', CALLBACKS),
-  ...lines('executor', 'execdriver', METHODS),
-  ...lines('executor', 'task', TO_TASK),
+  ...TO_AGENT,
+  ...CALLBACKS,
+  ...METHODS,
+  ...TO_TASK,
   ...lines('task', 'executor', [
     ['exit', 'status', 2, 'launcher/executor.cpp: reaped', { simplified: SIMPLIFIED.reapDelay }],
   ]),

@@ -14,18 +14,9 @@ export interface Words {
   readonly simplified?: string
 }
 
-export type Line<Name extends string = string> = readonly [
-  name: Name,
-  kind: MessageKind,
-  depth: Depth,
-  source: Source,
-  words?: Words,
-]
+type Line<Name extends string> = readonly [name: Name, kind: MessageKind, depth: Depth, source: Source, words?: Words]
 
-/**
- * Creates the entries for the messages from one role to another. Tables defined outside the call must be `as const`,
- * so that the types keep the names.
- */
+/** Creates the entries for the messages from one role to another. */
 export function lines<const From extends Role, const To extends Role, const Name extends string>(
   from: From,
   to: To,

@@ -5,9 +5,9 @@
 import { SIMPLIFIED } from '../simplifications.ts'
 import type { MessageKind } from './catalogue.ts'
 import type { Source } from '../sources.ts'
-import { type Line, lines } from './lines.ts'
+import { lines } from './lines.ts'
 
-const REQUESTS = [
+const REQUESTS = lines('client', 'scheduler', [
   ['GET /v2/events', 'control', 2, 'HttpEventStreamServlet.scala: newEventSource'],
   ['PUT /v2/apps/{id}', 'control', 2, 'AppsResource.scala: replace'],
   ['DELETE /v2/apps/{id}', 'control', 2, 'AppsResource.scala: delete'],
@@ -29,7 +29,7 @@ const REQUESTS = [
   ['DELETE /v2/pods/{id}::instances/{instanceId}', 'control', 2, 'PodsResource.scala: killInstance'],
   ['DELETE /v2/pods/{id}::instances', 'control', 2, 'PodsResource.scala: killInstances'],
   ['DELETE /v2/leader', 'control', 2, 'LeaderResource.scala: delete'],
-] as const satisfies readonly Line[]
+])
 
 /** HTTP statuses of Marathon's answers; error statuses are drawn like faults. */
 export const ANSWERS = [
@@ -97,7 +97,7 @@ export const MARATHON_ENTRIES = [
   ...lines('scheduler', 'client', [
     ['status_update_event', 'status', 1, 'Events.scala: MesosStatusUpdateEvent', { step: 12 }],
   ]),
-  ...lines('client', 'scheduler', REQUESTS),
+  ...REQUESTS,
   ...lines('scheduler', 'client', [
     ...ANSWERS.map(([name, kind]) => [name, kind, 2, ANSWER_SOURCES[kind]] as const),
     ...EVENTS.map(([name, kind, source]) => [name, kind, 2, source, UNBUFFERED] as const),

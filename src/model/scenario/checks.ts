@@ -8,7 +8,7 @@ import { ACTIONS, type ActionName } from '../actions/actions.ts'
 import { MAX_AGENTS, expandedIds } from './agent.ts'
 import { FRAMEWORK } from './framework.ts'
 import { OWN_IDS } from './leaves.ts'
-import { type Issues, below, report } from './read.ts'
+import { below, type Issues, report } from './read.ts'
 
 interface Known {
   /** Virtual ms from which each agent exists, by id. */

@@ -3,13 +3,13 @@ import { type Result, err, ok } from '#base/result.ts'
 import { DURATION_UNITS_MS } from '#base/units.ts'
 import { type CodedError, type Noun, coded, noun } from '../errors/coded.ts'
 import {
-  type Resource,
-  type Resources,
   formatMilli,
   formatResources,
   parseResources,
-  toMilli,
+  type Resource,
+  type Resources,
   scalar,
+  toMilli,
 } from '../resources.ts'
 import {
   above,

@@ -1,6 +1,6 @@
 /** Parses an unknown value by its shape. Every error becomes one issue with its path, and parsing continues. */
 import { assertNever } from '#base/assert.ts'
-import { isPlainObject, fieldOf } from '#base/json.ts'
+import { fieldOf, isPlainObject } from '#base/json.ts'
 import { compareText } from '#base/naturalOrder.ts'
 import { err } from '#base/result.ts'
 import { type CodedError, type ErrorParam, coded, noun } from '../errors/coded.ts'

@@ -1,5 +1,5 @@
 /** The compact form of a scheduler's repeated calls: the key `repeats` of the action `call` (docs/live.md). */
-import { type Fields, isPlainObject, asList, listOf } from '#base/json.ts'
+import { asList, type Fields, isPlainObject, listOf } from '#base/json.ts'
 import { coded, type CodedError } from '../errors/coded.ts'
 import { plainDataError } from './plain.ts'
 

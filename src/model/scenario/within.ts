@@ -1,10 +1,10 @@
 /** Checks within one entry: mutually exclusive keys, order of limits, amounts within limits. */
-import { type Fields, isPlainObject, asList, asObject, fieldOf } from '#base/json.ts'
+import { asList, asObject, fieldOf, type Fields, isPlainObject } from '#base/json.ts'
 import { coded } from '../errors/coded.ts'
 import { scalarMilli } from '../resources.ts'
 import { checkRunning } from './earlier.ts'
 import { parseQuantities } from './leaves.ts'
-import { type Issues, below, report } from './read.ts'
+import { below, type Issues, report } from './read.ts'
 import { MAX_REPEAT_NUMBERS, repeatNumbers, repeatsError } from './repeats.ts'
 
 /** Maximum length of the compared lists of roles; longer ones were refused before. */

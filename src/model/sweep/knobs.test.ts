@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { readScenario } from '../scenario/parse.ts'
-import { knobNames, readKnobs, variantOf, type Knob } from './knobs.ts'
+import { type Knob, knobNames, readKnobs, variantOf } from './knobs.ts'
 
 const DOCUMENT: ScenarioDocument = {
   version: 1,

@@ -1,6 +1,6 @@
 /** Measures that a predicate may use, and the check of their arguments. `analysis/sweep` computes them. */
 import { err, type Result } from '#base/result.ts'
-import { parsePredicate, type Expression, type SyntaxIssue, type Call, callsIn } from './grammar.ts'
+import { type Call, callsIn, type Expression, parsePredicate, type SyntaxIssue } from './grammar.ts'
 
 export interface MeasureShape {
   /** Minimum and maximum number of arguments. */

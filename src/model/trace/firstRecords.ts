@@ -1,5 +1,5 @@
 /** The beginning of a built-in scenario's run, which the build writes into a file: a link shows it before the simulator is loaded. */
-import { decodeText, bytesOfText } from '#base/platform.ts'
+import { bytesOfText, decodeText } from '#base/platform.ts'
 import type { TraceChunk } from './chunk.ts'
 
 export interface FirstRecords {

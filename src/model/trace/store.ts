@@ -103,12 +103,8 @@ export class TraceStore extends Readable {
       series.values = added(series.values, value)
       series.points = added(series.points, point)
     }
-    this.pointArenas.push({
-      first: this.pointCount,
-      count: points.count,
-      bodyStart: points.bodyStart,
-      arena: points.arena,
-    })
+    const { count, bodyStart, arena } = points
+    this.pointArenas.push({ first: this.pointCount, count, bodyStart, arena })
     this.pointCount += points.count
   }
 
@@ -153,15 +149,8 @@ export class TraceStore extends Readable {
     copy.arenas = [...this.arenas]
     copy.pointArenas = [...this.pointArenas]
     copy.pointCount = this.pointCount
-    for (const series of this.series.values()) {
-      copy.series.set(series.name, {
-        name: series.name,
-        ordinals: [...series.ordinals],
-        ats: [...series.ats],
-        values: [...series.values],
-        points: [...series.points],
-      })
-    }
+    for (const { name, ordinals, ats, values, points } of this.series.values())
+      copy.series.set(name, { name, ordinals: [...ordinals], ats: [...ats], values: [...values], points: [...points] })
     copy.truncate(count, strings)
     return copy
   }

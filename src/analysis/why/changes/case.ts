@@ -53,6 +53,8 @@ export function setting(document: ScenarioDocument, path: Path, value: unknown):
   return { op: 'replace', path: '', value }
 }
 
+export const removal = (path: Path): PatchOperation => ({ op: 'remove', path: pointer(...path) })
+
 /** Operations that set one value at several paths, which may share a missing parent. */
 export function settings(
   document: ScenarioDocument,
@@ -75,18 +77,22 @@ export function acting({ document, moment }: Case, action: object, afterMs = 0):
   return document.actions ? { op: 'add', path: '/actions/-', value } : { op: 'add', path: '/actions', value: [value] }
 }
 
+export function change(operations: Change['operations'], does: Deed, facts: FixFacts, size = 1): Change {
+  return { operations, size, does, facts }
+}
+
 /** A change that adds one action. The action's keys are the facts of its label. */
 export function actionChange(of: Case, does: Deed, action: FixFacts & { readonly do: ActionName }, size = 1): Change {
   const { do: _, ...facts } = action
-  return { operations: [acting(of, action)], size, does, facts }
+  return change([acting(of, action)], does, facts, size)
 }
 
 /** Makes one change of several. It goes by the first one's kind, and its label names them all. */
 export function together(changes: readonly Change[]): Change {
   const first = must(changes[0], 'a change has a part')
   const also = changes.flatMap(({ does, facts, also: more = [] }) => [{ does, facts }, ...more]).slice(1)
-  const operations = changes.flatMap((change) => change.operations)
-  const size = changes.reduce((sum, change) => sum + change.size, 0)
+  const operations = changes.flatMap((part) => part.operations)
+  const size = changes.reduce((sum, part) => sum + part.size, 0)
   return { ...first, operations, size, ...(also.length === 0 ? {} : { also }) }
 }
 
@@ -95,8 +101,4 @@ export function frameworkIn({ document, waiter }: Case) {
   const index = document.frameworks.findIndex(({ id }) => id === waiter.framework)
   const said = (document.frameworks[index] ?? {}) as Readonly<Record<string, unknown>>
   return { index, said, flags: (said['flags'] ?? {}) as Readonly<Record<string, unknown>> }
-}
-
-export function flagSetting(of: Case, flag: string, value: unknown): PatchOperation {
-  return setting(of.document, ['frameworks', frameworkIn(of).index, 'flags', flag], value)
 }

@@ -7,7 +7,7 @@ import { callbackMsOf } from '#derive/why/slow.ts'
 import { sitesOf } from '#derive/why/waiter.ts'
 import { WITH_AGENT } from '#model/questions.ts'
 import { formatMilli } from '#model/resources.ts'
-import { acting, type Case, type Change, setting, together } from './case.ts'
+import { acting, type Case, type Change, change, setting, together } from './case.ts'
 
 /** Number of records from which on a run is too long to be repeated from its start. */
 const LONG_RUN = 150_000
@@ -32,12 +32,12 @@ export function anotherAgent(of: Case): readonly Change[] {
     kind === 'batch' || moment.trace.count > LONG_RUN
       ? acting(of, { do: 'addAgent', agent })
       : ({ op: 'add', path: '/agents/-', value: agent } as const)
-  return [{ operations: [operation], size: 1.5, does, facts }]
+  return [change([operation], does, facts, 1.5)]
 }
 
 /** A change that helps only together with another agent. */
-export function withAgent(change: Change, agent: Change): Change {
-  return { ...together([change, agent]), does: WITH_AGENT[change.does] ?? change.does }
+export function withAgent(first: Change, agent: Change): Change {
+  return { ...together([first, agent]), does: WITH_AGENT[first.does] ?? first.does }
 }
 
 /** Path of a role's quota: in the newest `setQuota`, or in the role itself. */
@@ -78,7 +78,7 @@ export function raiseLimit(of: Case): readonly Change[] {
     return sum + ((raised[name] ?? 0) - limit) / Math.max(limit, 1000)
   }, 0)
   const operations = [setting(document, [...quotaPath(of, role), 'limits'], limits)]
-  const raise: Change = { operations, size, does: 'raiseLimit', facts: { role, resources: quantitiesText(raised) } }
+  const raise = change(operations, 'raiseLimit', { role, resources: quantitiesText(raised) }, size)
   // The cluster may be too small for the higher limit.
   return [raise, ...anotherAgent(of).map((agent) => withAgent(raise, agent))]
 }
@@ -103,7 +103,7 @@ export function lowerGuarantee(of: Case): readonly Change[] {
     const size = changed.reduce((sum, [name, milli]) => sum + 1 - milli / (quota.guarantees[name] ?? 1), 0)
     const operations = [setting(document, [...quotaPath(of, role), 'guarantees'], quantitiesText(lowered))]
     const facts = { role, resources: quantitiesText(Object.fromEntries(changed)) }
-    return [{ operations, size, does: 'lowerGuarantee', facts }]
+    return [change(operations, 'lowerGuarantee', facts, size)]
   })
 }
 
@@ -111,8 +111,7 @@ export function lowerGuarantee(of: Case): readonly Change[] {
 export function longerOffers({ document, moment, waiter, explanation }: Case): readonly Change[] {
   if (explanation.facts['how'] !== 'expires') return []
   const ms = 10 * callbackMsOf(moment, waiter.framework)
-  const operations = [setting(document, ['master', 'offerTimeoutMs'], ms)]
-  return [{ operations, size: 1, does: 'longerOffers', facts: { ms } }]
+  return [change([setting(document, ['master', 'offerTimeoutMs'], ms)], 'longerOffers', { ms })]
 }
 
 /** Speeds up the scheduler, because one that processes every message late never catches up. */
@@ -120,8 +119,7 @@ export function fasterScheduler({ document, waiter, explanation }: Case): readon
   const { framework } = waiter
   if (!/^(?:expires|slow)$/.test(String(explanation.facts['how'] ?? ''))) return []
   const index = document.frameworks.findIndex(({ id }) => id === framework)
-  const operations = [setting(document, ['frameworks', index, 'callbackMs'], 0)]
-  return [{ operations, size: 1.2, does: 'fasterScheduler', facts: { framework } }]
+  return [change([setting(document, ['frameworks', index, 'callbackMs'], 0)], 'fasterScheduler', { framework }, 1.2)]
 }
 
 const LONG_DECLINE_MS = 120_000
@@ -136,7 +134,7 @@ export function longerDeclines({ document, explanation }: Case): readonly Change
       : [],
   )
   if (operations.length === 0) return []
-  return [{ operations, size: 1, does: 'longerDeclines', facts: { framework: idle.join(', '), ms: LONG_DECLINE_MS } }]
+  return [change(operations, 'longerDeclines', { framework: idle.join(', '), ms: LONG_DECLINE_MS })]
 }
 
 const OFFER_TIMEOUT_MS = 10_000
@@ -153,12 +151,12 @@ export function stopHolders(of: Case): readonly Change[] {
   const holders = [...new Set(held)].filter((id) => id !== '' && id !== waiter.framework)
   if (holders.length === 0) return []
   const stops = holders.map((framework) => acting(of, { do: 'teardown', framework }))
-  const stop: Change = { operations: stops, size: 2, does: 'stopHolders', facts: { framework: holders.join(', ') } }
+  const stop = change(stops, 'stopHolders', { framework: holders.join(', ') }, 2)
   if (explanation.why === 'HeldByOthers') return [{ ...stop, isLastResort: true }]
   return anotherAgent(of).map((agent) => withAgent(stop, agent))
 }
 
 export function offerTimeout({ document }: Case): readonly Change[] {
   const operations = [setting(document, ['master', 'offerTimeoutMs'], OFFER_TIMEOUT_MS)]
-  return [{ operations, size: 1, does: 'offerTimeout', facts: { ms: OFFER_TIMEOUT_MS } }]
+  return [change(operations, 'offerTimeout', { ms: OFFER_TIMEOUT_MS })]
 }

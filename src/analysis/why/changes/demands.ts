@@ -4,7 +4,7 @@ import type { DiskNeed } from '#model/marathon/disks.ts'
 import type { Misfit } from '#model/questions.ts'
 import { formatMilli, quantities, resourcesOf } from '#model/resources.ts'
 import { SCALARS, type ScalarName, shortResource } from '#model/shortages.ts'
-import { type Case, type Change, type Path, setting, together } from './case.ts'
+import { type Case, type Change, change, type Path, removal, setting, together } from './case.ts'
 import type { AppSource } from './source.ts'
 import { containersOf, shrunk } from './pod.ts'
 
@@ -35,7 +35,7 @@ function smallerVolume({ document }: Case, source: AppSource, missingMb: number)
   if (!largest || value < largest.size * MIN_SHARES.disk) return null
   const path = [...largest.path, 'size']
   const size = (largest.size - value) / largest.size
-  return { operations: [setting(document, path, value)], size, does: 'smallerVolume', facts: { mb: value } }
+  return change([setting(document, path, value)], 'smallerVolume', { mb: value }, size)
 }
 
 /** Lowers the demand to the free resources of an agent; null if these are too few for the program. */
@@ -55,7 +55,7 @@ function less(of: Case, source: AppSource, resources: string): Change | null {
   )
   const size = short.reduce((sum, name) => sum + 1 - there(name) / demand.scalars[name], 0)
   const asked = short.map((name) => `${name}:${formatMilli(there(name))}`).join(';')
-  return { operations, size, does: 'ask', facts: { resources: asked } }
+  return change(operations, 'ask', { resources: asked }, size)
 }
 
 export function lowered(of: Case): readonly Change[] {
@@ -73,9 +73,7 @@ function onRootDisk({ document, waiter }: Case, source: AppSource): readonly Cha
   const operations = volumesOf(source).flatMap(({ path, type, size }) =>
     type === 'path' || type === 'mount' ? [setting(document, path, { type: 'root', size })] : [],
   )
-  return operations.length === 0
-    ? []
-    : [{ operations, size: 1, does: 'rootVolume', facts: { app: waiter.point?.id ?? '' } }]
+  return operations.length === 0 ? [] : [change(operations, 'rootVolume', { app: waiter.point?.id ?? '' })]
 }
 
 interface PortDocument {
@@ -102,34 +100,31 @@ function freeHostPorts({ document }: Case, source: AppSource): readonly Change[]
   const fixed = mappingsOf(source).filter(({ hostPort }) => hostPort)
   if (fixed.length === 0) return []
   const operations = fixed.map(({ path }) => setting(document, [...path, 'hostPort'], 0))
-  return [{ operations, size: 1, does: 'anyPort', facts: { port: fixed.map((one) => one.hostPort).join(', ') } }]
+  return [change(operations, 'anyPort', { port: fixed.map((one) => one.hostPort).join(', ') })]
 }
 
-const drop = (of: Case, source: AppSource, key: string, does: Change['does']): readonly Change[] => {
-  if (!(key in source.values)) return []
-  const { path } = setting(of.document, source.pathOf(key), null)
-  return [{ operations: [{ op: 'remove', path }], size: 1, does, facts: {} }]
+function drop(source: AppSource, key: string, does: Change['does']): readonly Change[] {
+  return key in source.values ? [change([removal(source.pathOf(key))], does, {})] : []
 }
 
 /** Removes the port that an app gets by default. */
 function withoutPorts({ document }: Case, source: AppSource): readonly Change[] {
   const says = ['ports', 'portDefinitions', 'container', 'containers', 'networks'].some((key) => key in source.values)
   if (says) return []
-  const operations = [setting(document, source.pathOf('portDefinitions'), [])]
-  return [{ operations, size: 1, does: 'noPorts', facts: {} }]
+  return [change([setting(document, source.pathOf('portDefinitions'), [])], 'noPorts', {})]
 }
 
-function dropConstraints({ document }: Case, source: AppSource): readonly Change[] {
-  const constraints = (source.values['constraints'] ?? []) as readonly (readonly string[])[]
-  return constraints.map((constraint, k): Change => {
-    const { path } = setting(document, [...source.pathOf('constraints'), k], null)
-    const facts = { constraint: constraint.join(' ') }
-    return { operations: [{ op: 'remove', path }], size: 1 / constraints.length, does: 'dropConstraint', facts }
+const constraintsOf = ({ values }: AppSource) => (values['constraints'] ?? []) as readonly (readonly string[])[]
+
+function dropConstraints(source: AppSource): readonly Change[] {
+  return constraintsOf(source).map((constraint, k, all) => {
+    const operations = [removal([...source.pathOf('constraints'), k])]
+    return change(operations, 'dropConstraint', { constraint: constraint.join(' ') }, 1 / all.length)
   })
 }
 
 function otherPorts(of: Case, source: AppSource): readonly Change[] {
-  return [...freeHostPorts(of, source), ...drop(of, source, 'requirePorts', 'anyPort'), ...withoutPorts(of, source)]
+  return [...freeHostPorts(of, source), ...drop(source, 'requirePorts', 'anyPort'), ...withoutPorts(of, source)]
 }
 
 /** Accepts reservations that were offered but that the app does not accept. */
@@ -140,27 +135,25 @@ function otherRoles(of: Case, source: AppSource): readonly Change[] {
     .filter((role) => role !== '' && role !== '*')
   const taken = [...new Set(offered)].map((roles): Change => {
     const operations = [setting(of.document, source.pathOf('acceptedResourceRoles'), roles.split(', '))]
-    return { operations, size: 1, does: 'takeRole', facts: { role: roles } }
+    return change(operations, 'takeRole', { role: roles })
   })
-  return [...drop(of, source, 'acceptedResourceRoles', 'anyRole'), ...taken]
+  return [...drop(source, 'acceptedResourceRoles', 'anyRole'), ...taken]
 }
 
 function onGpuAgents({ document, waiter }: Case, source: AppSource): readonly Change[] {
   const path = [...source.pathOf('labels'), 'GPU_SCHEDULING_BEHAVIOR']
   const facts = { app: waiter.point?.id ?? '' }
-  return [{ operations: [setting(document, path, 'unrestricted')], size: 1, does: 'gpuAgentsForApp', facts }]
+  return [change([setting(document, path, 'unrestricted')], 'gpuAgentsForApp', facts)]
 }
 
 /** Adds a constraint on the region, without which Marathon uses only its own. */
 function otherRegion({ document }: Case, source: AppSource, region: string): readonly Change[] {
   if (region === '') return []
-  const constraints = (source.values['constraints'] ?? []) as readonly (readonly string[])[]
-  const all = [...constraints, ['@region', 'IS', region]]
+  const all = [...constraintsOf(source), ['@region', 'IS', region]]
   const written = source.podPath
     ? all.map(([fieldName, operator, value]) => ({ fieldName, operator, ...(value && { value }) }))
     : all
-  const operations = [setting(document, source.pathOf('constraints'), written)]
-  return [{ operations, size: 1, does: 'allowRegion', facts: { region } }]
+  return [change([setting(document, source.pathOf('constraints'), written)], 'allowRegion', { region })]
 }
 
 /**
@@ -170,8 +163,7 @@ function otherRegion({ document }: Case, source: AppSource, region: string): rea
 function oldOnesFirst({ document, waiter }: Case, source: AppSource): readonly Change[] {
   if (waiter.running === 0) return []
   const value = { minimumHealthCapacity: 0, maximumOverCapacity: 0 }
-  const operations = [setting(document, source.pathOf('upgradeStrategy'), value)]
-  return [{ operations, size: 1, does: 'oldFirst', facts: {} }]
+  return [change([setting(document, source.pathOf('upgradeStrategy'), value)], 'oldFirst', {})]
 }
 
 /** Changes of an app that waits for an offer. */
@@ -182,7 +174,7 @@ export function otherDemands(of: Case): readonly Change[] {
   return [
     ...(reasons.has('InsufficientDisk') ? onRootDisk(of, source) : []),
     ...(reasons.has('InsufficientPorts') ? otherPorts(of, source) : []),
-    ...(reasons.has('UnfulfilledConstraint') ? dropConstraints(of, source) : []),
+    ...(reasons.has('UnfulfilledConstraint') ? dropConstraints(source) : []),
     ...(reasons.has('UnfulfilledRole') ? otherRoles(of, source) : []),
     ...(reasons.has('DeclinedScarceResources') ? onGpuAgents(of, source) : []),
     ...(reasons.has('Region') ? otherRegion(of, source, String(explanation.facts['region'] ?? '')) : []),
@@ -191,18 +183,18 @@ export function otherDemands(of: Case): readonly Change[] {
 }
 
 /** The constraints that a misfit names, the last one first: each removal moves the later ones. */
-function dropUnmet(of: Case, source: AppSource, unmet: string): readonly Change[] {
-  const constraints = (source.values['constraints'] ?? []) as readonly (readonly string[])[]
-  const isUnmet = (k: number): boolean =>
-    `, ${unmet}, `.toLowerCase().includes(`, ${constraints[k]?.join(':')}, `.toLowerCase())
-  return dropConstraints(of, source)
-    .filter((_, k) => isUnmet(k))
+function dropUnmet(source: AppSource, unmet: string): readonly Change[] {
+  const isUnmet = constraintsOf(source).map((one) =>
+    `, ${unmet}, `.toLowerCase().includes(`, ${one.join(':')}, `.toLowerCase()),
+  )
+  return dropConstraints(source)
+    .filter((_, k) => isUnmet[k])
     .toReversed()
 }
 
 /** The changes of the app that remove one obstacle other than a lack of scalars; empty if there is none. */
 function removalOf(of: Case, source: AppSource, { reason, needed = '', offered = '' }: Misfit): readonly Change[] {
-  if (reason === 'UnfulfilledConstraint') return dropUnmet(of, source, needed)
+  if (reason === 'UnfulfilledConstraint') return dropUnmet(source, needed)
   if (reason === 'UnfulfilledRole') return otherRoles(of, source).slice(0, 1)
   if (reason === 'InsufficientPorts') return otherPorts(of, source).slice(0, 1)
   if (reason === 'InsufficientDisk') return onRootDisk(of, source)

@@ -3,7 +3,7 @@ import { type Leftover, leftoversOf } from '#derive/why/leftovers.ts'
 import { searchOf } from '#derive/why/search.ts'
 import { byReservation } from '#model/reservations.ts'
 import { formatResources, type Resources, withRole } from '#model/resources.ts'
-import { acting, type Case, type Change } from './case.ts'
+import { acting, type Case, type Change, change } from './case.ts'
 
 /** Time for the tasks of a removed framework to end, after which their reservations can be released. */
 const TEARDOWN_MS = 10_000
@@ -41,13 +41,11 @@ export function releaseLeftovers(of: Case): readonly Change[] {
   const idle = all.filter(({ frameworks }) => frameworks.length === 0).slice(0, count)
   if (idle.length > 0) {
     const role = [...new Set(idle.flatMap(({ reserved }) => reserved.map((entry) => entry.role)))].join(', ')
-    return [{ operations: unreserving(of, idle, 0), size: 1, does: 'unreserve', facts: { role, ...lossOf(idle) } }]
+    return [change(unreserving(of, idle, 0), 'unreserve', { role, ...lossOf(idle) })]
   }
   const used = all.slice(0, count)
   const frameworks = [...new Set(used.flatMap((one) => one.frameworks))]
   const teardowns = frameworks.map((framework) => acting(of, { do: 'teardown', framework }))
   const operations = [...teardowns, ...unreserving(of, used, TEARDOWN_MS)]
-  return [
-    { operations, size: 2, does: 'removeAbandoned', facts: { framework: frameworks.join(', '), ...lossOf(used) } },
-  ]
+  return [change(operations, 'removeAbandoned', { framework: frameworks.join(', '), ...lossOf(used) }, 2)]
 }

@@ -3,22 +3,25 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { type Case, type Change, setting } from './case.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { type Case, type Change, change, setting } from './case.ts'
 
-/** Maximum time between a request and Marathon's refusal. */
-const ANSWER_MS = 1000
+/** Maximum time between a request and Marathon's answer. */
+export const ANSWER_MS = 1000
 
-function refusalTimes({ trace, ordinal }: TraceMoment): readonly number[] {
-  const conflict = trace.numberOf('409')
+/** Times of the answers with an HTTP status, up to a record. */
+export function answerTimes(trace: TraceStore, status: string, ordinal: number): readonly number[] {
+  // `numberOf` would index all strings of each test run for this one look-up.
+  const name = trace.strings.indexOf(status)
   const times: number[] = []
-  for (let i = 0; conflict >= 0 && i <= ordinal; i += 1)
-    if (trace.name[i] === conflict && trace.type[i] === RECORD.sent) times.push(trace.at[i] as number)
+  for (let i = 0; name >= 0 && i <= ordinal; i += 1)
+    if (trace.name[i] === name && trace.type[i] === RECORD.sent) times.push(trace.at[i] as number)
   return times
 }
 
 /** Indexes of the refused changes among the document's actions. */
 export function lockedOut({ actions = [] }: ScenarioDocument, moment: TraceMoment): readonly number[] {
-  const times = refusalTimes(moment)
+  const times = answerTimes(moment.trace, '409', moment.ordinal)
   return actions.flatMap((action, index) => {
     const isRefused = times.some((at) => at >= action.atMs && at < action.atMs + ANSWER_MS)
     return isRefused && 'framework' in action && !('force' in action && action.force === true) ? [index] : []
@@ -38,5 +41,5 @@ export function forced({ document, moment, waiter }: Case): readonly Change[] {
     document.actions?.[index]?.do === 'request'
       ? setting(document, ['actions', index, 'query', 'force'], 'true')
       : setting(document, ['actions', index, 'force'], true)
-  return [{ operations: [operation], size: 0.1, does: 'force', facts: {} }]
+  return [change([operation], 'force', {}, 0.1)]
 }

@@ -1,6 +1,6 @@
 /** Proposes changes of an app that its scheduler refused or never received. */
 import { runningScheduler } from '#derive/why/moment.ts'
-import { acting, type Case, type Change, frameworkIn, setting } from './case.ts'
+import { acting, type Case, type Change, change, frameworkIn, removal, setting } from './case.ts'
 import { gpuSupport } from './scheduler.ts'
 
 /** Keys that an app cannot do without. */
@@ -21,10 +21,9 @@ export function submitAgain(of: Case): readonly Change[] {
   const submission = submissionOf(of)
   if (!submission) return []
   if (runningScheduler(of.moment, framework) !== null)
-    return [{ operations: [acting(of, submission)], size: 1, does: 'submitAgain', facts: { framework } }]
+    return [change([acting(of, submission)], 'submitAgain', { framework })]
   const restart = acting(of, { do: 'restartScheduler', framework })
-  const operations = [restart, acting(of, submission, 2000)]
-  return [{ operations, size: 1, does: 'restartAndSubmit', facts: { framework } }]
+  return [change([restart, acting(of, submission, 2000)], 'restartAndSubmit', { framework })]
 }
 
 /**
@@ -38,11 +37,10 @@ export function anew(of: Case): readonly Change[] {
   const crash = runningScheduler(moment, framework) === null ? [] : [acting(of, { do: 'crashScheduler', framework })]
   const restart = acting(of, { do: 'restartScheduler', framework, forgets: true }, 1000)
   const facts = { framework }
-  if (!point) return [{ operations: [...crash, restart], size: 1, does: 'restartAnew', facts }]
+  if (!point) return [change([...crash, restart], 'restartAnew', facts)]
   const submission = submissionOf(of)
   if (!submission) return []
-  const operations = [...crash, restart, acting(of, submission, 3000)]
-  return [{ operations, size: 1, does: 'restartAnewAndSubmit', facts }]
+  return [change([...crash, restart, acting(of, submission, 3000)], 'restartAnewAndSubmit', facts)]
 }
 
 /** Sets a role of its own for the framework, because volumes cannot be reserved for the unreserved role. */
@@ -50,12 +48,12 @@ function ownRole(of: Case): readonly Change[] {
   const { framework } = of.waiter
   const role = 'apps'
   const operations = [setting(of.document, ['frameworks', frameworkIn(of).index, 'role'], role)]
-  return [{ operations, size: 1, does: 'joinRole', facts: { framework, role } }]
+  return [change(operations, 'joinRole', { framework, role })]
 }
 
 /** Removes the key that the refusal names, or enables the missing feature. */
 export function accepted(of: Case): readonly Change[] {
-  const { explanation, source, document } = of
+  const { explanation, source } = of
   const { message = '', paths = '' } = explanation.facts
   if (!source) return []
   if (/gpu_resources/.test(String(message))) return gpuSupport(of)
@@ -63,9 +61,7 @@ export function accepted(of: Case): readonly Change[] {
   const keys = String(paths)
     .split(' ')
     .map((path) => path.replace(/^\//, '').replace(/\(\d+\).*|\/.*/, ''))
-  return [...new Set(keys)].flatMap((key): readonly Change[] => {
-    if (NEEDED.has(key) || !(key in source.values)) return []
-    const { path } = setting(document, source.pathOf(key), null)
-    return [{ operations: [{ op: 'remove', path }], size: 1, does: 'leaveOut', facts: { key } }]
-  })
+  return [...new Set(keys)]
+    .filter((key) => !NEEDED.has(key) && key in source.values)
+    .map((key) => change([removal(source.pathOf(key))], 'leaveOut', { key }))
 }

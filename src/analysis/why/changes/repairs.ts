@@ -3,7 +3,7 @@ import { historyOf } from '#derive/history/history.ts'
 import { bookedAs, runningScheduler, stateOf } from '#derive/why/moment.ts'
 import { maintenanceOf } from '#derive/why/maintenance.ts'
 import { agentsOf, hasLeft, roomsOf } from '#derive/why/rooms.ts'
-import { acting, actionChange, type Case, type Change, setting } from './case.ts'
+import { acting, actionChange, type Case, type Change, change, setting } from './case.ts'
 
 /** Heals the cut links, with the names of the action that cut them. */
 function healings(of: Case): readonly Change[] {
@@ -14,7 +14,7 @@ function healings(of: Case): readonly Change[] {
     const [a, b] = action.do === 'cutLink' ? action.between : [action.from, action.to]
     if (historyOf(moment).links.cutAt([a], [b], moment.ordinal) === null) continue
     const operations = [acting(of, { do: 'healLink', between: [a, b] })]
-    found.set([a, b].toSorted().join(' '), { operations, size: 1, does: 'healLink', facts: { one: a, other: b } })
+    found.set([a, b].toSorted().join(' '), change(operations, 'healLink', { one: a, other: b }))
   }
   return [...found.values()]
 }
@@ -31,14 +31,13 @@ function registerAgain(of: Case): readonly Change[] {
   const crash = acting(of, { do: 'crashScheduler', framework })
   const restart = acting(of, { do: 'restartScheduler', framework, ...forgets }, 1000)
   const does = cuts.length > 0 ? 'healAndRestart' : 'restartScheduler'
-  return [{ operations: [...cuts, crash, restart], size: 1, does, facts: { framework } }]
+  return [change([...cuts, crash, restart], does, { framework })]
 }
 
 export function restartApp(of: Case): Change {
   const { framework, point } = of.waiter
   const app = point?.id ?? ''
-  const operations = [acting(of, { do: 'restartApp', framework, app, force: true })]
-  return { operations, size: 1, does: 'restartApp', facts: { app } }
+  return change([acting(of, { do: 'restartApp', framework, app, force: true })], 'restartApp', { app })
 }
 
 /** Restarts an agent, which then reports its tasks to the master: a launch that never arrived is detected as lost. */
@@ -52,9 +51,9 @@ function relaunches(of: Case): readonly Change[] {
   const crash = isUp ? [acting(of, { do: 'crashAgent', agent })] : []
   const restart = acting(of, { do: 'restartAgent', agent }, isUp ? 1000 : 0)
   const does = cuts.length > 0 ? 'healAndRestartAgent' : 'restartAgent'
-  const change: Change = { operations: [...cuts, ...crash, restart], size: 1, does, facts: { agent } }
+  const relaunch = change([...cuts, ...crash, restart], does, { agent })
   // The master may not know the launch either; it reports this when it is asked to kill the task.
-  return kind === 'marathon' && how === 'unheard' ? [change, restartApp(of)] : [change]
+  return kind === 'marathon' && how === 'unheard' ? [relaunch, restartApp(of)] : [relaunch]
 }
 
 /**
@@ -86,8 +85,7 @@ function agentRepairs(of: Case): readonly Change[] {
       return [actionChange(of, 'restartAgent', { do: 'restartAgent', agent })]
     if (standing !== 'unlisted') return []
     const listed = [...(moment.scenario.master.whitelist ?? []), agent]
-    const operations = [setting(document, ['master', 'whitelist'], listed)]
-    return [{ operations, size: 1, does: 'listAgent', facts: { agent } }]
+    return [change([setting(document, ['master', 'whitelist'], listed)], 'listAgent', { agent })]
   })
 }
 

@@ -1,15 +1,14 @@
 /** Proposes changes of the waiting framework: its flags, role and capabilities. */
 import { behaviorOf } from '#derive/why/failures.ts'
-import { pointer } from '#model/pointer.ts'
-import { acting, actionChange, type Case, type Change, flagSetting, frameworkIn, type Path, setting } from './case.ts'
+import { acting, actionChange, type Case, type Change, change, frameworkIn, removal, setting } from './case.ts'
 import type { AppSource } from './source.ts'
 import { containersOf } from './pod.ts'
 import { restartApp } from './repairs.ts'
 
 const SHORT_FILTER_MS = 5000
 
-function change(operations: Change['operations'], does: Change['does'], facts: Change['facts'], size = 1): Change {
-  return { operations, size, does, facts }
+function flagSetting(of: Case, flag: string, value: unknown) {
+  return setting(of.document, ['frameworks', frameworkIn(of).index, 'flags', flag], value)
 }
 
 /** Shortens the declines: a plain framework has a key for this, Marathon a flag. */
@@ -105,13 +104,13 @@ function gpuAgents(of: Case): readonly Change[] {
 function dropOfferConstraints(of: Case): readonly Change[] {
   const { index, said } = frameworkIn(of)
   if (!('offerConstraints' in said)) return []
-  const path = `/frameworks/${index}/offerConstraints`
-  return [change([{ op: 'remove', path }], 'dropOfferConstraints', { framework: of.waiter.framework })]
+  const remove = removal(['frameworks', index, 'offerConstraints'])
+  return [change([remove], 'dropOfferConstraints', { framework: of.waiter.framework })]
 }
 
 function smallerOffers(of: Case): readonly Change[] {
   const { index, said } = frameworkIn(of)
-  const remove = { op: 'remove', path: `/frameworks/${index}/offerFilters` } as const
+  const remove = removal(['frameworks', index, 'offerFilters'])
   const own =
     'offerFilters' in said ? [change([remove], 'smallerOffers', { framework: of.waiter.framework, how: 'own' })] : []
   const least = setting(of.document, ['master', 'minAllocatableResources'], ['cpus:0.01', 'mem:32'])
@@ -148,7 +147,7 @@ interface CheckDocument {
 }
 
 /** Health checks of an app, or of a pod's containers. */
-function checksOf(source: AppSource): readonly (CheckDocument & { readonly path: Path })[] {
+function checksOf(source: AppSource) {
   const own = (source.values['healthChecks'] ?? []) as readonly CheckDocument[]
   if (!source.podPath) return own.map((check, k) => ({ ...check, path: [...source.pathOf('healthChecks'), k] }))
   return containersOf(source).flatMap(({ values: { healthCheck }, path }) =>
@@ -160,7 +159,6 @@ export function otherChecks({ document, moment, source, waiter }: Case): readonl
   const checks = source ? checksOf(source) : []
   if (!source || checks.length === 0) return []
   const paths = source.podPath ? checks.map(({ path }) => path) : [source.pathOf('healthChecks')]
-  const removals = paths.map((path) => ({ op: 'remove', path: pointer(...path) }) as const)
   const app = waiter.point?.id ?? ''
   const startupMs = waiter.point ? (behaviorOf(moment, waiter.point).startupMs ?? 0) : 0
   // Half as much again as the start takes, in whole minutes.
@@ -170,15 +168,15 @@ export function otherChecks({ document, moment, source, waiter }: Case): readonl
   )
   return [
     ...(patient.length > 0 ? [change(patient, 'longerGrace', { app, ms: seconds * 1000 })] : []),
-    { ...change(removals, 'dropHealthChecks', { app }, 2), isLastResort: true },
+    { ...change(paths.map(removal), 'dropHealthChecks', { app }, 2), isLastResort: true },
   ]
 }
 
 export function withoutReadiness({ source, waiter }: Case): readonly Change[] {
   if (!source || !('readinessChecks' in source.values)) return []
-  const path = pointer(...source.pathOf('readinessChecks'))
+  const remove = removal(source.pathOf('readinessChecks'))
   const facts = { app: waiter.point?.id ?? '' }
-  return [{ ...change([{ op: 'remove', path }], 'dropReadiness', facts, 2), isLastResort: true }]
+  return [{ ...change([remove], 'dropReadiness', facts, 2), isLastResort: true }]
 }
 
 function shorterShutdown({ document, source, explanation }: Case): readonly Change[] {

@@ -1,14 +1,12 @@
 /** Finds the place in a document that defines the demand of an app or of a framework's tasks. */
-import { sameJson } from '#base/json.ts'
+import { type Fields, sameJson } from '#base/json.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-
-type Values = Readonly<Record<string, unknown>>
-type Path = readonly (string | number)[]
+import type { Path } from './case.ts'
 
 export interface AppSource {
   /** Values of all keys; an update overrides the submitted ones. */
-  readonly values: Values
+  readonly values: Fields
   /** Path at which a key was last set, or would be set. */
   readonly pathOf: (key: string) => Path
   /** Path of the whole document, only for a pod (`pod.ts`). */
@@ -17,25 +15,25 @@ export interface AppSource {
 
 interface Given {
   readonly path: Path
-  readonly own: Values
+  readonly own: Fields
 }
 
 /** Apps of a group document, including those of its subgroups. */
-function appsIn(group: Values, path: Path, base: string, app: string): readonly Given[] {
+function appsIn(group: Fields, path: Path, base: string, app: string): readonly Given[] {
   const at = canonicalPath(String(group['id'] ?? '/'), base)
-  const own = ((group['apps'] ?? []) as readonly Values[]).flatMap((one, k) =>
+  const own = ((group['apps'] ?? []) as readonly Fields[]).flatMap((one, k) =>
     canonicalPath(String(one['id'] ?? ''), at) === app ? [{ path: [...path, 'apps', k], own: one }] : [],
   )
-  const inner = ((group['groups'] ?? []) as readonly Values[]).flatMap((one, k) =>
+  const inner = ((group['groups'] ?? []) as readonly Fields[]).flatMap((one, k) =>
     appsIn(one, [...path, 'groups', k], at, app),
   )
   return [...own, ...inner]
 }
 
-function givenBy(action: Values, index: number, app: string): readonly Given[] {
-  const group = action['group'] as Values | undefined
+function givenBy(action: Fields, index: number, app: string): readonly Given[] {
+  const group = action['group'] as Fields | undefined
   if (group) return appsIn(group, ['actions', index, 'group'], '/', app)
-  const own = action['app'] as Values | undefined
+  const own = action['app'] as Fields | undefined
   const isGiven = action['do'] === 'submitApp' || action['do'] === 'updateApp'
   return isGiven && own && canonicalPath(String(own['id'] ?? '')) === app
     ? [{ path: ['actions', index, 'app'], own }]
@@ -55,7 +53,7 @@ export function sourceOfApp(
       canonicalPath(String(own['id'] ?? '')) === app ? [{ path: ['frameworks', index, 'apps', k], own }] : [],
     )
   })
-  const actions = (document.actions ?? []) as readonly Values[]
+  const actions = (document.actions ?? []) as readonly Fields[]
   const acted = actions.flatMap((action, index) =>
     Number(action['atMs']) <= at && !refused.includes(index) ? givenBy(action, index, app) : [],
   )
@@ -78,14 +76,14 @@ export function sourceOfApp(
 export function sourceOfTasks(document: ScenarioDocument, framework: string, task: string): AppSource | null {
   const index = document.frameworks.findIndex(({ id }) => id === framework)
   const spec = document.frameworks[index]
-  const own = spec && 'tasks' in spec ? ((spec.tasks ?? []) as readonly Values[]) : []
+  const own = spec && 'tasks' in spec ? ((spec.tasks ?? []) as readonly Fields[]) : []
   const k = own.findIndex(({ id }) => id === task)
-  if (k >= 0) return { values: own[k] as Values, pathOf: (key) => ['frameworks', index, 'tasks', k, key] }
-  for (const [n, action] of ((document.actions ?? []) as readonly Values[]).entries()) {
+  if (k >= 0) return { values: own[k] as Fields, pathOf: (key) => ['frameworks', index, 'tasks', k, key] }
+  for (const [n, action] of ((document.actions ?? []) as readonly Fields[]).entries()) {
     if (action['do'] !== 'submitTasks' || action['framework'] !== framework) continue
-    const tasks = action['tasks'] as readonly Values[]
+    const tasks = action['tasks'] as readonly Fields[]
     const at = tasks.findIndex(({ id }) => id === task)
-    if (at >= 0) return { values: tasks[at] as Values, pathOf: (key) => ['actions', n, 'tasks', at, key] }
+    if (at >= 0) return { values: tasks[at] as Fields, pathOf: (key) => ['actions', n, 'tasks', at, key] }
   }
   return null
 }

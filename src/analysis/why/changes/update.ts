@@ -1,5 +1,5 @@
 /** Rewrites changes of the scenario's past as actions just after the moment of the question, as an operator would make them. */
-import { sameJson } from '#base/json.ts'
+import { type Fields, sameJson } from '#base/json.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
 import { applyPatch, type PatchOperation } from '#model/patch.ts'
 import { pointer, valueAt } from '#model/pointer.ts'
@@ -7,17 +7,15 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { acting, type Case, type Change, type Path } from './case.ts'
 import { sourceOfApp } from './source.ts'
 
-type Values = Readonly<Record<string, unknown>>
-
 /** Values with which an update removes a key. */
-const REMOVED: Values = { constraints: [], healthChecks: [], readinessChecks: [], requirePorts: false }
+const REMOVED: Fields = { constraints: [], healthChecks: [], readinessChecks: [], requirePorts: false }
 
 /** The action that an operation adds, or null. */
-function actionOf(of: Case, operation: PatchOperation): Values | null {
+function actionOf(of: Case, operation: PatchOperation): Fields | null {
   if (operation.op !== 'add') return null
   if (operation.path === '/agents/-') return { atMs: Math.ceil(of.moment.at), do: 'addAgent', agent: operation.value }
-  if (operation.path === '/actions') return (operation.value as readonly Values[])[0] ?? null
-  return operation.path === '/actions/-' ? (operation.value as Values) : null
+  if (operation.path === '/actions') return (operation.value as readonly Fields[])[0] ?? null
+  return operation.path === '/actions/-' ? (operation.value as Fields) : null
 }
 
 /** A forced replacement of the pod by its changed document; null if the operations change anything else. */
@@ -25,13 +23,13 @@ function replacementOf({ document, moment, waiter }: Case, podPath: Path, operat
   const isOwn = operations.every(({ path }) => path.startsWith(`${pointer(...podPath)}/`))
   const patched = isOwn ? applyPatch(document, operations) : null
   if (!patched?.ok) return null
-  const pod = valueAt(patched.value, podPath.map(String)) as Values
+  const pod = valueAt(patched.value, podPath.map(String)) as Fields
   const body = { ...pod, scaling: { kind: 'fixed', instances: waiter.wanted } }
   return { atMs: Math.ceil(moment.at), framework: waiter.framework, ...podRequest(body, waiter.point?.id, true) }
 }
 
 /** A forced update with the effect of operations on the app's document; null if they change anything else. */
-function updateOf(of: Case, operations: readonly PatchOperation[]): Values | null {
+function updateOf(of: Case, operations: readonly PatchOperation[]): Fields | null {
   const { document, moment, waiter, source } = of
   const id = waiter.point?.id
   if (!source || id === undefined || waiter.kind !== 'marathon') return null
@@ -42,7 +40,7 @@ function updateOf(of: Case, operations: readonly PatchOperation[]): Values | nul
   const isOwn = ({ path }: PatchOperation): boolean =>
     keys.some((key) => `${path}/`.startsWith(`${pointer(...source.pathOf(key))}/`))
   if (!after || !operations.every(isOwn)) return null
-  const removed: Values = { ...REMOVED, acceptedResourceRoles: [...new Set(['*', ...waiter.roles])] }
+  const removed: Fields = { ...REMOVED, acceptedResourceRoles: [...new Set(['*', ...waiter.roles])] }
   const values = keys.map((key) => [key, after[key] ?? removed[key]] as const)
   if (values.some(([, value]) => value === undefined)) return null
   const app = { id, ...Object.fromEntries(values) }

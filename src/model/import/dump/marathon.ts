@@ -12,7 +12,7 @@ import { UNKNOWN_COMMAND } from '../../secrets/placeholders.ts'
 import { DCOS_FEATURES } from '../dcos.ts'
 import { appErrorsOf } from '../judge.ts'
 import type { Notes } from '../note.ts'
-import { guessedPod, amountsOf } from './guessedPod.ts'
+import { amountsOf, guessedPod } from './guessedPod.ts'
 import type { HeldTask } from './types.ts'
 
 function guessed(id: string, tasks: readonly HeldTask[], role: string): ForeignDocument {

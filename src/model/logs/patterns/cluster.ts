@@ -1,5 +1,5 @@
 /** Troubles of masters, agents and schedulers, before any task. */
-import { guessed, stated, type TroublePattern } from './pattern.ts'
+import { guessed, guessedFrom, stated, type TroublePattern } from './pattern.ts'
 
 export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
   ...stated('master-exited', 'master', [
@@ -235,18 +235,13 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
     ],
     ['KeeperErrorCode = ConnectionLoss', 'ZooKeeper’s Java client', 'KeeperErrorCode = ConnectionLoss for /marathon'],
   ]),
-  ...guessed(
-    'no-quorum',
-    'master',
+  ...guessedFrom(2, 'no-quorum', 'master', [
     [
-      [
-        'Unable to finish the recover protocol',
-        'recover.cpp',
-        'Unable to finish the recover protocol in 10secs, retrying',
-      ],
+      'Unable to finish the recover protocol',
+      'recover.cpp',
+      'Unable to finish the recover protocol in 10secs, retrying',
     ],
-    2,
-  ),
+  ]),
   ...stated('master-unreachable', null, [
     ['No pings from master received within', 'slave.cpp', 'No pings from master received within 75secs'],
     [
@@ -267,40 +262,30 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
       'Framework failover timeout, removing framework F1 (shop)',
     ],
   ]),
-  ...guessed(
-    'scheduler-not-registered',
-    null,
+  ...guessedFrom(2, 'scheduler-not-registered', null, [
     [
-      [
-        'sched\\.cpp:\\d+\\] No credentials provided\\. Attempting to register',
-        'sched.cpp',
-        'sched.cpp:341] No credentials provided. Attempting to register without authentication',
-      ],
-      [
-        'Framework <S> .{0,300}already (?:subscribed|registered), resending',
-        'master.cpp',
-        'Framework F1 (shop) at s@h already subscribed, resending acknowledgement',
-      ],
+      'sched\\.cpp:\\d+\\] No credentials provided\\. Attempting to register',
+      'sched.cpp',
+      'sched.cpp:341] No credentials provided. Attempting to register without authentication',
     ],
-    2,
-  ),
-  ...guessed(
-    'agent-not-registered',
-    null,
     [
-      [
-        'slave\\.cpp:\\d+\\] No credentials provided\\. Attempting to register',
-        'slave.cpp',
-        'slave.cpp:1527] No credentials provided. Attempting to register without authentication',
-      ],
-      [
-        '(?:Agent|Slave) <S> .{0,300}already registered, resending',
-        'master.cpp',
-        'Agent S1 at a@h (h) already registered, resending acknowledgement',
-      ],
+      'Framework <S> .{0,300}already (?:subscribed|registered), resending',
+      'master.cpp',
+      'Framework F1 (shop) at s@h already subscribed, resending acknowledgement',
     ],
-    3,
-  ),
+  ]),
+  ...guessedFrom(3, 'agent-not-registered', null, [
+    [
+      'slave\\.cpp:\\d+\\] No credentials provided\\. Attempting to register',
+      'slave.cpp',
+      'slave.cpp:1527] No credentials provided. Attempting to register without authentication',
+    ],
+    [
+      '(?:Agent|Slave) <S> .{0,300}already registered, resending',
+      'master.cpp',
+      'Agent S1 at a@h (h) already registered, resending acknowledgement',
+    ],
+  ]),
   // Harmless on a single host, where the next lines show the registration.
   ...guessed('scheduler-not-registered', null, [
     ['Scheduler driver bound to loopback', 'sched.cpp', 'Scheduler driver bound to loopback interface!'],

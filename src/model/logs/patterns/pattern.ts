@@ -57,11 +57,11 @@ export function stated(cause: LogCause, program: Program | null, rows: readonly 
   return rows.map(([pattern, source, example]) => ({ ...line(program, pattern), cause, source, example }))
 }
 
-export function guessed(
-  cause: LogCause,
-  program: Program | null,
-  rows: readonly Row[],
-  minLines = 1,
-): readonly TroublePattern[] {
-  return stated(cause, program, rows).map((row) => ({ ...row, isGuess: true, minLines }))
+export function guessed(cause: LogCause, program: Program | null, rows: readonly Row[]): readonly TroublePattern[] {
+  return guessedFrom(1, cause, program, rows)
+}
+
+/** A guess that counts from a number of lines on. */
+export function guessedFrom(minLines: number, ...table: Parameters<typeof stated>): readonly TroublePattern[] {
+  return stated(...table).map((row) => ({ ...row, isGuess: true, minLines }))
 }

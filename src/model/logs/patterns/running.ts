@@ -1,5 +1,5 @@
 /** Troubles that end a task after its launch. */
-import { guessed, stated, type TroublePattern } from './pattern.ts'
+import { guessed, guessedFrom, stated, type TroublePattern } from './pattern.ts'
 
 export const RUNNING_TROUBLES: readonly TroublePattern[] = [
   ...stated('out-of-memory', null, [
@@ -186,18 +186,13 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
       'No kill ack received for instance [t], retrying (3 attempts so far)',
     ],
   ]),
-  ...guessed(
-    'docker-hangs',
-    null,
+  ...guessedFrom(2, 'docker-hangs', null, [
     [
-      [
-        '(?:Docker inspect timed out|Docker stop timed out|Previous docker stop has not terminated)',
-        'docker/executor.cpp',
-        "Docker inspect timed out after 5secs for container 'mesos-c'",
-      ],
+      '(?:Docker inspect timed out|Docker stop timed out|Previous docker stop has not terminated)',
+      'docker/executor.cpp',
+      "Docker inspect timed out after 5secs for container 'mesos-c'",
     ],
-    2,
-  ),
+  ]),
   ...stated('update-unacknowledged', 'agent', [
     [
       'Resending (?:task status|status) update',

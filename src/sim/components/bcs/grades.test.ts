@@ -1,4 +1,4 @@
-import { BCS_STOP, BCS_CRASH } from '#content/scenarios/bcs.ts'
+import { BCS_CRASH, BCS_STOP } from '#content/scenarios/bcs.ts'
 import { describe, expect, it } from 'vitest'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { jsonLine } from '#model/trace/decode.ts'

@@ -1,4 +1,4 @@
-import { BCS_LAUNCH, BCS_STOP, BCS_STOP_SHORT_GRACE, BCS_CRASH, BCS_ORPHAN } from '#content/scenarios/bcs.ts'
+import { BCS_CRASH, BCS_LAUNCH, BCS_ORPHAN, BCS_STOP, BCS_STOP_SHORT_GRACE } from '#content/scenarios/bcs.ts'
 import { describe, expect, it } from 'vitest'
 import { since, tell, type BcsRun } from './story.fixture.ts'
 
