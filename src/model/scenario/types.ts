@@ -6,7 +6,7 @@
 import type { CodedError } from '../errors/coded.ts'
 import type { AgentSpec, EXECUTOR, RUNNING } from './agent.ts'
 import type { Action } from './document.ts'
-import type { CAPABILITIES, FrameworkSpec, SpecOf, TASK } from './framework.ts'
+import type { FrameworkSpec, SpecOf, TASK } from './framework.ts'
 import type { domain } from './leaves.ts'
 import type { MASTER } from './master.ts'
 import type { Parsed } from './shape.ts'
@@ -23,7 +23,6 @@ export type MasterFlags = Parsed<typeof MASTER>
 export type RoleRules = Parsed<typeof ROLE>
 export type RunningExecutor = Parsed<typeof EXECUTOR>
 export type RunningTask = Parsed<typeof RUNNING>
-export type Capability = (typeof CAPABILITIES)[number]
 export type BatchSpec = SpecOf<'batch'>
 export type HoarderSpec = SpecOf<'hoarder'>
 export type BcsSpec = SpecOf<'bcs'>
