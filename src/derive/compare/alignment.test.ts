@@ -1,8 +1,8 @@
 import { declinedOffers, Story } from '../trace.fixture.ts'
 import { describe, expect, it } from 'vitest'
 import type { TraceStore } from '#model/trace/store.ts'
-import { aligned, aligning, CHANGED, countVerdict, MOVED, ONLY, PENDING, SAME, type Alignment } from './alignment.ts'
-import { marathonRun, ran } from './compare.fixture.ts'
+import { aligning, CHANGED, MOVED, ONLY, PENDING, SAME, type Alignment } from './alignment.ts'
+import { aligned, countVerdict, marathonRun, ran } from './compare.fixture.ts'
 
 const ALL = Number.MAX_SAFE_INTEGER
 

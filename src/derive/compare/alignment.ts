@@ -4,12 +4,11 @@
  * own order.
  */
 import { pushTo } from '#base/collections.ts'
-import { atOnce, type Steps } from '#base/steps.ts'
+import type { Steps } from '#base/steps.ts'
 import { subjectOf } from '#model/trace/messageParts.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { PlainNames, sayTheSame, unlabelled } from './content.ts'
-import { pairNearest } from './pairing.ts'
+import { plainNames, sayTheSame, unlabelled } from './content.ts'
 
 /** Not known yet, because the other run is not computed this far. */
 export const PENDING = 0
@@ -39,6 +38,8 @@ export interface Alignment {
   readonly untilMs: number
 }
 
+type Sides = Omit<Alignment, 'untilMs'>
+
 export interface Span {
   /** Virtual ms up to which both runs are computed; Infinity if both have ended. */
   readonly untilMs: number
@@ -60,16 +61,10 @@ export function* aligning(left: TraceStore, right: TraceStore, span: Span): Step
     const reach = span.untilMs === Infinity ? trace.count : trace.ordinalAt(span.untilMs) + 1
     return Math.max(shared, Math.min(reach, shared + most))
   })
-  const sides = [sideOf(left, ends[0] as number), sideOf(right, ends[1] as number)] as const
-  const work = new Work(sides[0], sides[1], shared)
-  yield* work.pairAll()
-  yield* work.judgeAll()
-  return { left: sides[0], right: sides[1], shared, untilMs: lookedUntil(sides, span.untilMs) }
-}
-
-/** Computes the alignment at once, for tests and small runs. @internal */
-export function aligned(left: TraceStore, right: TraceStore, span: Span = { untilMs: Infinity }): Alignment {
-  return atOnce(aligning(left, right, span))
+  const sides = { left: sideOf(left, ends[0] as number), right: sideOf(right, ends[1] as number), shared }
+  yield* pairAll(sides)
+  yield* judgeAll(sides)
+  return { ...sides, untilMs: lookedUntil([sides.left, sides.right], span.untilMs) }
 }
 
 function sideOf(trace: TraceStore, count: number): Side {
@@ -107,128 +102,113 @@ function sameText(a: TraceStore, b: TraceStore, m: number, n: number): boolean {
   return a.text(m) === b.text(n)
 }
 
-class Work {
-  private readonly left: Side
-  private readonly right: Side
-  private readonly shared: number
-
-  constructor(left: Side, right: Side, shared: number) {
-    this.left = left
-    this.right = right
-    this.shared = shared
-  }
-
-  /** Pairs records with identical task ids first, then the remaining ones by their subject without numbers. */
-  *pairAll(): Steps<void> {
-    const { left, right, shared } = this
-    for (let i = 0; i < shared; i += 1) this.pair(i, i)
-    for (const exact of [true, false]) {
-      const ours = yield* keyed(left, shared, exact)
-      const theirs = yield* keyed(right, shared, exact)
-      let paired = 0
-      for (const [key, ordinals] of ours) {
-        this.pairList(ordinals, theirs.get(key))
-        paired += ordinals.length
-        if (paired < STEP_SIZE) continue
-        paired = 0
-        yield
-      }
+/** Pairs records with identical task ids first, then the remaining ones by their subject without numbers. */
+function* pairAll(sides: Sides): Steps<void> {
+  const { left, right, shared } = sides
+  for (let i = 0; i < shared; i += 1) pair(sides, i, i)
+  for (const exact of [true, false]) {
+    const ours = yield* keyed(left, shared, exact)
+    const theirs = yield* keyed(right, shared, exact)
+    let paired = 0
+    for (const [key, ordinals] of ours) {
+      pairNearest(sides, ordinals, theirs.get(key) ?? [])
+      paired += ordinals.length
+      if (paired < STEP_SIZE) continue
+      paired = 0
+      yield
     }
-    yield* this.pairEnds()
   }
+  yield* pairEnds(sides)
+}
 
-  private pairList(ours: readonly number[], theirs: readonly number[] | undefined): void {
-    if (!theirs) return
-    const { left, right } = this
-    const timeOf = {
-      left: (k: number) => left.trace.at[k] as number,
-      right: (k: number) => right.trace.at[k] as number,
-    }
-    pairNearest(ours, theirs, timeOf, (l, r) => this.pair(l, r))
+/**
+ * Pairs two ascending lists of records. A record is skipped if its successor is nearer in time to the other list's
+ * record. Periodic events are thus paired by time, and missing ones stay unpaired.
+ */
+function pairNearest(sides: Sides, ours: readonly number[], theirs: readonly number[]): void {
+  const [left, right] = [sides.left.trace.at, sides.right.trace.at]
+  const apart = (i: number, j: number): number =>
+    Math.abs((left[ours[i] as number] as number) - (right[theirs[j] as number] as number))
+  let i = 0
+  let j = 0
+  while (i < ours.length && j < theirs.length) {
+    if (i + 1 < ours.length && apart(i + 1, j) < apart(i, j)) i += 1
+    else if (j + 1 < theirs.length && apart(i, j + 1) < apart(i, j)) j += 1
+    else pair(sides, ours[i++] as number, theirs[j++] as number)
   }
+}
 
-  private pair(l: number, r: number): void {
-    this.left.mate[l] = r
-    this.right.mate[r] = l
+function pair({ left, right }: Sides, l: number, r: number): void {
+  left.mate[l] = r
+  right.mate[r] = l
+}
+
+/** Pairs deliveries and losses by their messages, in order. */
+function* pairEnds(sides: Sides): Steps<void> {
+  const { left, right, shared } = sides
+  const theirs = yield* endsOf(right, shared)
+  let count = 0
+  for (const [sent, ends] of yield* endsOf(left, shared)) {
+    if (++count % STEP_SIZE === 0) yield
+    const others = theirs.get(left.mate[sent] as number)
+    if (others) ends.slice(0, others.length).forEach((end, k) => pair(sides, end, others[k] as number))
   }
+}
 
-  /** Pairs deliveries and losses by their messages, in order. */
-  private *pairEnds(): Steps<void> {
-    const { left, right, shared } = this
-    const theirs = yield* endsOf(right, shared)
-    let count = 0
-    for (const [sent, ends] of yield* endsOf(left, shared)) {
+function* judgeAll(sides: Sides): Steps<void> {
+  const { left, right, shared } = sides
+  for (const side of [left, right]) side.verdict.fill(SAME, 0, shared)
+  for (let l = 0; l < left.count; l += 1) {
+    const r = left.mate[l] as number
+    if (l >= shared) settle(sides, l, r, r < 0 ? ONLY : verdictOf(sides, l, r))
+    else if (left.trace.type[l] === RECORD.sent) judgeShared(sides, l)
+    if (l % STEP_SIZE === STEP_SIZE - 1) yield
+  }
+  for (let r = shared; r < right.count; r += 1) if ((right.mate[r] as number) < 0) right.verdict[r] = ONLY
+  yield* judgeEnds(sides)
+}
+
+/** Sets the verdict of a message sent before the first difference, whose delivery may still differ. */
+function judgeShared(sides: Sides, l: number): void {
+  const fate = sides.left.trace.fate[l] as number
+  if (fate >= sides.shared || sides.right.trace.fate[l] !== fate) settle(sides, l, l, fateVerdict(sides, l, l))
+}
+
+function settle({ left, right }: Sides, l: number, r: number, verdict: number): void {
+  left.verdict[l] = verdict
+  if (r >= 0) right.verdict[r] = verdict
+}
+
+function verdictOf(sides: Sides, l: number, r: number): number {
+  const [a, b] = [sides.left.trace, sides.right.trace]
+  if (!sayTheSame(a, l, b, r)) return CHANGED
+  const type = a.type[l]
+  if (type === RECORD.timer && !Object.is(lasts(a, l), lasts(b, r))) return CHANGED
+  const moved = a.at[l] === b.at[r] ? SAME : MOVED
+  return type === RECORD.sent ? Math.max(moved, fateVerdict(sides, l, r)) : moved
+}
+
+/** Verdict of a message by its end: same, moved or changed. */
+function fateVerdict({ left, right }: Sides, l: number, r: number): number {
+  const [a, b] = [left.trace, right.trace]
+  const [one, two] = [a.fate[l] as number, b.fate[r] as number]
+  // A message that is still in flight in one run at the end of the comparison is moved if its planned arrival differs.
+  const isInFlight = one < 0 || two < 0 || one >= left.count || two >= right.count
+  if (isInFlight) return Object.is(a.due[l], b.due[r]) || a.at[l] !== b.at[r] ? SAME : MOVED
+  if ((a.type[one] === RECORD.lost) !== (b.type[two] === RECORD.lost)) return CHANGED
+  return a.at[one] === b.at[two] ? SAME : MOVED
+}
+
+/** Gives deliveries and losses the verdict of their message; a copy that the other run lacks has no counterpart. */
+function* judgeEnds({ left, right, shared }: Sides): Steps<void> {
+  let count = 0
+  for (const side of [left, right]) {
+    for (const [sent, ends] of yield* endsOf(side, shared)) {
       if (++count % STEP_SIZE === 0) yield
-      const mate = left.mate[sent] as number
-      const others = mate < 0 ? undefined : theirs.get(mate)
-      if (others) ends.slice(0, others.length).forEach((end, k) => this.pair(end, others[k] as number))
-    }
-  }
-
-  *judgeAll(): Steps<void> {
-    const { left, right, shared } = this
-    for (const side of [left, right]) side.verdict.fill(SAME, 0, shared)
-    for (let l = 0; l < left.count; l += 1) {
-      const r = left.mate[l] as number
-      if (l >= shared) this.settle(l, r, r < 0 ? ONLY : this.verdictOf(l, r))
-      else if (left.trace.type[l] === RECORD.sent) this.judgeShared(l)
-      if (l % STEP_SIZE === STEP_SIZE - 1) yield
-    }
-    for (let r = shared; r < right.count; r += 1) if ((right.mate[r] as number) < 0) right.verdict[r] = ONLY
-    yield* this.judgeEnds()
-  }
-
-  /** Sets the verdict of a message sent before the first difference, whose delivery may still differ. */
-  private judgeShared(l: number): void {
-    const fate = this.left.trace.fate[l] as number
-    if (fate < this.shared && (this.right.trace.fate[l] as number) === fate) return
-    this.settle(l, l, this.fateVerdict(l, l))
-  }
-
-  private settle(l: number, r: number, verdict: number): void {
-    this.left.verdict[l] = verdict
-    if (r >= 0) this.right.verdict[r] = verdict
-  }
-
-  private verdictOf(l: number, r: number): number {
-    const [a, b] = [this.left.trace, this.right.trace]
-    if (!sayTheSame(a, l, b, r)) return CHANGED
-    const type = a.type[l]
-    if (type === RECORD.timer && !Object.is(lasts(a, l), lasts(b, r))) return CHANGED
-    const moved = a.at[l] === b.at[r] ? SAME : MOVED
-    return type === RECORD.sent ? Math.max(moved, this.fateVerdict(l, r)) : moved
-  }
-
-  /** Verdict of a message that ended in both runs within the compared part: same, moved or changed. */
-  private fateVerdict(l: number, r: number): number {
-    const [a, b] = [this.left.trace, this.right.trace]
-    const [one, two] = [a.fate[l] as number, b.fate[r] as number]
-    if (one < 0 || two < 0 || one >= this.left.count || two >= this.right.count) return this.openVerdict(l, r)
-    if ((a.type[one] === RECORD.lost) !== (b.type[two] === RECORD.lost)) return CHANGED
-    return a.at[one] === b.at[two] ? SAME : MOVED
-  }
-
-  /**
-   * Verdict of a message that is still in flight in one run at the end of the comparison: moved if its planned
-   * arrival differs.
-   */
-  private openVerdict(l: number, r: number): number {
-    const [a, b] = [this.left.trace, this.right.trace]
-    return Object.is(a.due[l], b.due[r]) || a.at[l] !== b.at[r] ? SAME : MOVED
-  }
-
-  /** Gives deliveries and losses the verdict of their message; a copy that the other run lacks has no counterpart. */
-  private *judgeEnds(): Steps<void> {
-    const { left, right, shared } = this
-    let count = 0
-    for (const side of [left, right]) {
-      for (const [sent, ends] of yield* endsOf(side, shared)) {
-        if (++count % STEP_SIZE === 0) yield
-        const isPaired = (side.mate[sent] as number) >= 0
-        ends.forEach((end, k) => {
-          if ((side.mate[end] as number) >= 0 || (isPaired && k === 0)) side.verdict[end] = side.verdict[sent] as number
-        })
-      }
+      const isPaired = (side.mate[sent] as number) >= 0
+      ends.forEach((end, k) => {
+        if ((side.mate[end] as number) >= 0 || (isPaired && k === 0)) side.verdict[end] = side.verdict[sent] as number
+      })
     }
   }
 }
@@ -245,8 +225,7 @@ function* endsOf({ trace, count }: Side, from: number): Steps<Map<number, number
     if (i % STEP_SIZE === 0) yield
     const type = trace.type[i] as number
     if (type === RECORD.sent || type > RECORD.lost) continue
-    const sent = trace.link[i] as number
-    pushTo(ends, sent, i)
+    pushTo(ends, trace.link[i] as number, i)
   }
   return ends
 }
@@ -256,24 +235,16 @@ function* endsOf({ trace, count }: Side, from: number): Steps<Map<number, number
  */
 function* keyed(side: Side, from: number, exact: boolean): Steps<Map<string, number[]>> {
   const { trace, count, mate } = side
-  const names = new PlainNames(trace)
+  const nameOf = exact ? (number: number) => trace.text(number) : plainNames(trace)
   const found = new Map<string, number[]>()
   for (let i = from; i < count; i += 1) {
     if (i % STEP_SIZE === 0) yield
     const type = trace.type[i] as number
     if ((mate[i] as number) >= 0 || type === RECORD.delivered || type === RECORD.lost) continue
-    const key = keyOf(trace, i, exact, names)
-    pushTo(found, key, i)
+    const [sender, receiver, name] = [trace.from, trace.to, trace.name].map((column) => nameOf(column[i] as number))
+    pushTo(found, `${type}|${sender}|${receiver}|${name}|${aboutOf(trace, i, exact)}`, i)
   }
   return found
-}
-
-function keyOf(trace: TraceStore, i: number, exact: boolean, names: PlainNames): string {
-  const type = trace.type[i] as number
-  const textOf = exact ? (number: number) => trace.text(number) : (number: number) => names.at(number)
-  const [from, to, name] = [trace.from, trace.to, trace.name].map((column) => textOf(column[i] as number))
-  const about = aboutOf(trace, i, exact)
-  return `${type}|${from}|${to}|${name}|${about}`
 }
 
 /** Subject of a record apart from its sender, receiver and name. */
@@ -291,11 +262,4 @@ function aboutOf(trace: TraceStore, i: number, exact: boolean): string {
     default:
       return ''
   }
-}
-
-/** Number of records in [from, to) with this verdict. @internal */
-export function countVerdict(side: Side, from: number, to: number, verdict: number): number {
-  let count = 0
-  for (let i = Math.max(0, from); i < Math.min(to, side.count); i += 1) if (side.verdict[i] === verdict) count += 1
-  return count
 }

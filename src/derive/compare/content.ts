@@ -17,19 +17,10 @@ export function unlabelled(text: string): string {
   return text.replace(UUID, '#').replace(OFFER, '$1O').replace(DATE, 'T').replace(CLOCK, '"$1":T')
 }
 
-/** Names of components and timers without generated numbers, cached by string index. */
-export class PlainNames {
-  private readonly known: (string | undefined)[] = []
-  private readonly trace: TraceStore
-
-  constructor(trace: TraceStore) {
-    this.trace = trace
-  }
-
-  at(number: number): string {
-    if (number < 0) return ''
-    return (this.known[number] ??= unlabelled(this.trace.text(number)).replace(COUNTED, '$1'))
-  }
+/** Returns the names of components and timers without generated numbers, cached by string index. */
+export function plainNames(trace: TraceStore): (number: number) => string {
+  const known: string[] = []
+  return (number) => (number < 0 ? '' : (known[number] ??= unlabelled(trace.text(number)).replace(COUNTED, '$1')))
 }
 
 /** Text of an allocation with sorted grants and refusals, because their order is random. */

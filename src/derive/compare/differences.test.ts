@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { DEFAULT_VIEW } from '../view.ts'
-import { aligned, SAME } from './alignment.ts'
-import { marathonRun, type Ran } from './compare.fixture.ts'
-import { nextDifference, shownDifferences, type Difference } from './differences.ts'
+import { SAME } from './alignment.ts'
+import { aligned, commonRows, layOut, marathonRun, type Ran, shownDifferences } from './compare.fixture.ts'
+import { nextDifference, type Difference } from './differences.ts'
 import { editsBetween } from './edits.ts'
-import { commonRows } from './rows.ts'
-import { layOut, SharedModel } from './sharedAxis.ts'
+import { SharedModel } from './sharedAxis.ts'
 import { whyDiffers } from './whyDiffers.ts'
 
 function compared(left: Ran, right: Ran, depth: 1 | 2 | 3 = 1) {

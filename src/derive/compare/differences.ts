@@ -1,5 +1,5 @@
 /** Differences of two aligned runs, ordered by time: one entry for each message. */
-import { atOnce, type Steps } from '#base/steps.ts'
+import type { Steps } from '#base/steps.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { DiagramModel } from '../diagram/model.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -32,12 +32,14 @@ export interface Differences {
 /** Number of records processed per step. */
 const STEP_SIZE = 8000
 
-/** `shows`: whether the view of that side shows a record. Cost: O(records). */
-function* differencesOf(
+/** The differences that the two diagrams show. Cost: O(records). */
+export function* shownDifferencesInSteps(
   alignment: Alignment,
-  shows: { readonly left: (ordinal: number) => boolean; readonly right: (ordinal: number) => boolean },
+  one: DiagramModel,
+  two: DiagramModel,
 ): Steps<Differences> {
   const { left, right } = alignment
+  const shows = ({ marks }: DiagramModel, ordinal: number): boolean => ordinal >= 0 && marks.markOf(ordinal) >= 0
   const ours = yield* changedHeads(left, (l) => entryOf(alignment, l))
   const theirs = yield* changedHeads(right, (r) =>
     (right.mate[r] as number) >= 0 ? null : { kind: 'right', left: -1, right: r, at: right.trace.at[r] as number },
@@ -49,7 +51,7 @@ function* differencesOf(
   let before = 0
   for (const [n, entry] of entries.entries()) {
     if (n % STEP_SIZE === STEP_SIZE - 1) yield
-    if (!((entry.left >= 0 && shows.left(entry.left)) || (entry.right >= 0 && shows.right(entry.right)))) continue
+    if (!shows(one, entry.left) && !shows(two, entry.right)) continue
     const passed = Math.max(before, sums[placeOf(left, entry)] as number)
     list.push({ ...entry, equalBefore: passed - before })
     counts[entry.kind] += 1
@@ -57,21 +59,6 @@ function* differencesOf(
   }
   const equalAfter = (sums[left.count] as number) - before
   return { list, equalAfter, counts, hidden: entries.length - list.length }
-}
-
-/** Differences that the two diagrams show. @internal */
-export function shownDifferences(alignment: Alignment, left: DiagramModel, right: DiagramModel): Differences {
-  return atOnce(shownDifferencesInSteps(alignment, left, right))
-}
-
-/** `shownDifferences` in steps. */
-export function shownDifferencesInSteps(
-  alignment: Alignment,
-  left: DiagramModel,
-  right: DiagramModel,
-): Steps<Differences> {
-  const shownBy = (model: DiagramModel) => (ordinal: number) => model.marks.markOf(ordinal) >= 0
-  return differencesOf(alignment, { left: shownBy(left), right: shownBy(right) })
 }
 
 type Entry = Omit<Difference, 'equalBefore'>
@@ -155,11 +142,7 @@ export function* samesBefore({ verdict, count }: Side): Steps<Int32Array> {
 }
 
 /** The next difference (`by` 1) or the previous one (-1) from a moment; null if there is none. */
-export function nextDifference(list: readonly Difference[], at: number, by: 1 | -1): number | null {
-  if (by === 1) {
-    const k = list.findIndex((difference) => difference.at > at)
-    return k < 0 ? null : k
-  }
-  const k = list.findLastIndex((difference) => difference.at < at)
+export function nextDifference(list: readonly Difference[], now: number, by: 1 | -1): number | null {
+  const k = by === 1 ? list.findIndex(({ at }) => at > now) : list.findLastIndex(({ at }) => at < now)
   return k < 0 ? null : k
 }

@@ -2,7 +2,7 @@
  * Arranges the marks of two runs in common rows: corresponding marks share a row, others have their own; equal rows
  * are folded.
  */
-import { atOnce, type Steps } from '#base/steps.ts'
+import type { Steps } from '#base/steps.ts'
 import { ENDED, START, type Marks } from '../diagram/marks.ts'
 import type { DiagramModel } from '../diagram/model.ts'
 import { QUIET_MS } from '../diagram/stretches.ts'
@@ -38,17 +38,7 @@ const MIN_FOLDED = 4
 /** Number of rows processed per step. */
 const STEP_SIZE = 3000
 
-/** `open`: first ordinals (of the left run) of the folds that the user opened. Cost: O(marks). @internal */
-export function commonRows(
-  alignment: Alignment,
-  left: DiagramModel,
-  right: DiagramModel,
-  open: readonly number[],
-): Rows {
-  return atOnce(commonRowsInSteps(alignment, left, right, open))
-}
-
-/** `commonRows` in steps. */
+/** `open`: first ordinals (of the left run) of the folds that the user opened. Cost: O(marks). */
 export function* commonRowsInSteps(
   alignment: Alignment,
   left: DiagramModel,
@@ -103,15 +93,10 @@ function pairInstant({ left: side }: Alignment, left: Marks, right: Marks, insta
   const mates = new Map<number, number>()
   for (let k = r; k < endR; k += 1) mates.set(right.ord.at(k), k)
   while (l < endL || r < endR) {
-    const mate = l < endL ? mates.get(mateOf(side, left, l)) : undefined
-    if (l < endL && mate === undefined) rows.push({ at, left: l++, right: -1, isEqual: false })
-    else if (mate !== undefined && mate > r) rows.push({ at, left: -1, right: r++, isEqual: false })
-    else if (mate === r) {
-      rows.push({ at, left: l, right: r, isEqual: isEqual(side, left, l) })
-      l += 1
-      r += 1
-    } else if (l < endL) rows.push({ at, left: l++, right: -1, isEqual: false })
-    else rows.push({ at, left: -1, right: r++, isEqual: false })
+    const mate = l < endL ? (mates.get(mateOf(side, left, l)) ?? -1) : Infinity
+    if (mate < r) rows.push({ at, left: l++, right: -1, isEqual: false })
+    else if (mate > r) rows.push({ at, left: -1, right: r++, isEqual: false })
+    else rows.push({ at, left: l, right: r++, isEqual: isEqual(side, left, l++) })
   }
 }
 
@@ -169,7 +154,7 @@ function stretchesOf(rows: readonly Row[]): Stretch[] {
     stretches.push({ first, end: r })
     first = r
   }
-  return rows.length === 0 ? [] : stretches
+  return stretches
 }
 
 function allEqual(rows: readonly Row[], first: number, end: number): boolean {

@@ -3,7 +3,7 @@
  * moment on both sides. Equal rows fold into one card for both; quiet gaps are compressed if both runs are quiet.
  */
 import { firstNot, lastAtMost } from '#base/search.ts'
-import { atOnce, type Steps } from '#base/steps.ts'
+import type { Steps } from '#base/steps.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import {
   Axis,
@@ -20,7 +20,6 @@ import {
   type Fold,
 } from '../diagram/axis.ts'
 import { castOf } from '../diagram/lanes.ts'
-import type { Marks } from '../diagram/marks.ts'
 import { DiagramModel } from '../diagram/model.ts'
 import { QUIET_MS } from '../diagram/stretches.ts'
 import type { Cursor, ViewOptions } from '../view.ts'
@@ -115,16 +114,8 @@ interface LaidSide {
 export class SharedAxis extends Axis {
   private rows = new RowColumns()
   private rowOf: readonly number[] = []
-  private readonly ownMarks: Marks
-  private readonly ownTrace: TraceStore
 
-  constructor(trace: TraceStore, marks: Marks, view: ViewOptions) {
-    super(trace, marks, view)
-    this.ownMarks = marks
-    this.ownTrace = trace
-  }
-
-  /** Does nothing: `layOut` computes the layout of both sides together. */
+  /** Does nothing: `layingOut` computes the layout of both sides together. */
   override layout(): void {}
 
   /** Replaces the whole layout at once, so that a frame never shows a mixture of old and new. */
@@ -150,11 +141,6 @@ export class SharedAxis extends Axis {
 
   override markAtCursor(cursor: Cursor): number {
     return Math.max(0, Math.min(super.markAtCursor(cursor), this.length - 1))
-  }
-
-  /** Sets zoom and density, which are the same for both sides. */
-  restretch(stretch: number): void {
-    this.stretch = stretch
   }
 
   override get stretch(): number {
@@ -186,7 +172,7 @@ export class SharedAxis extends Axis {
     const last = k + 1 >= this.length
     const [low, high] = this.rows.heightsOf(cursor.at)
     const within = cursor.within !== undefined && !last ? y + cursor.within * (this.y(k + 1) - y) : null
-    const preferred = within ?? (cursor.at <= this.ownMarks.at(k) ? y : high)
+    const preferred = within ?? (cursor.at <= this.marks.at(k) ? y : high)
     const there = Math.max(y, Math.min(high, Math.max(low, preferred)))
     // A mark of this millisecond that is not reached yet must stay below the cursor.
     return last ? there : Math.min(there, y + 0.999_999 * (this.y(k + 1) - y))
@@ -195,11 +181,11 @@ export class SharedAxis extends Axis {
   override cursorAt(y: number): Cursor {
     const at = this.rows.timeAt(Math.max(0, y))
     const k = this.markAtY(Math.max(0, y))
-    const { ord } = this.ownMarks
-    if (k + 1 >= this.length) return { ordinal: Math.max(ord.at(k), this.ownTrace.ordinalAt(at)), at }
+    const { ord } = this.marks
+    if (k + 1 >= this.length) return { ordinal: Math.max(ord.at(k), this.trace.ordinalAt(at)), at }
     const height = this.y(k + 1) - this.y(k)
     const within = height <= 0 ? 0 : Math.min(0.999_999, Math.max(0, (y - this.y(k)) / height))
-    const ordinal = Math.max(ord.at(k), Math.min(this.ownTrace.ordinalAt(at), ord.at(k + 1) - 1))
+    const ordinal = Math.max(ord.at(k), Math.min(this.trace.ordinalAt(at), ord.at(k + 1) - 1))
     return { ordinal, at, within }
   }
 
@@ -222,23 +208,17 @@ export class SharedAxis extends Axis {
  * once.
  */
 export class SharedModel extends DiagramModel {
-  readonly shared: SharedAxis
+  declare readonly axis: SharedAxis
 
   constructor(trace: TraceStore, scenario: Scenario, view: ViewOptions, until = trace.count) {
     super(trace, castOf(scenario), view, (...given) => new SharedAxis(...given), until)
-    this.shared = this.axis as SharedAxis
   }
 }
 
 /** Number of rows processed per step. */
 const STEP_SIZE = 3000
 
-/** Places the marks of both sides at the heights of the common rows. Cost: O(marks). @internal */
-export function layOut(left: SharedModel, right: SharedModel, rows: Rows): void {
-  atOnce(layingOut(left, right, rows))()
-}
-
-/** Computes the layout in steps. The returned function applies the result. */
+/** Places the marks of both sides at the heights of the common rows, once the returned function is called. Cost: O(marks). */
 export function* layingOut(left: SharedModel, right: SharedModel, { rows, folds }: Rows): Steps<() => void> {
   const columns = new RowColumns()
   const ends = [left, right].map(({ trace }) => (trace.count === 0 ? 0 : (trace.at[trace.count - 1] as number)))
@@ -261,8 +241,8 @@ export function* layingOut(left: SharedModel, right: SharedModel, { rows, folds 
     putFold(theirs, right, fold, [(rows[fold.first] as Row).right, (rows[fold.end - 1] as Row).right])
   }
   return () => {
-    left.shared.take(ours)
-    right.shared.take(theirs)
+    left.axis.take(ours)
+    right.axis.take(theirs)
   }
 }
 

@@ -38,9 +38,9 @@ describe('the comparison of long runs', () => {
     const [left, right] = models as [SharedModel, SharedModel]
     const [rowSteps, rows] = stepsOf(commonRowsInSteps(alignment, left, right, []))
     const [layings, put] = stepsOf(layingOut(left, right, rows))
-    expect(left.shared.length).toBe(0)
+    expect(left.axis.length).toBe(0)
     put()
-    expect(left.shared.length).toBe(left.marks.length)
+    expect(left.axis.length).toBe(left.marks.length)
     const [findings, differences] = stepsOf(shownDifferencesInSteps(alignment, left, right))
     expect(differences).toEqual(atOnce(shownDifferencesInSteps(alignment, left, right)))
     // Each step processes at most a few thousand records.
@@ -55,11 +55,11 @@ describe('the comparison of long runs', () => {
     const right = new SharedModel(other.trace, other.scenario, DEFAULT_VIEW, 4000)
     const alignment = atOnce(aligning(one.trace, other.trace, { untilMs: Infinity }))
     atOnce(layingOut(left, right, atOnce(commonRowsInSteps(alignment, left, right, []))))()
-    const { length } = left.shared
+    const { length } = left.axis
     left.marks.grow()
     expect(left.marks.length).toBeGreaterThan(length)
-    expect(left.shared.y(left.marks.length - 1)).toBe(left.shared.endY)
+    expect(left.axis.y(left.marks.length - 1)).toBe(left.axis.endY)
     const last = one.trace.count - 1
-    expect(left.shared.markAtCursor({ ordinal: last, at: one.trace.at[last] as number })).toBe(length - 1)
+    expect(left.axis.markAtCursor({ ordinal: last, at: one.trace.at[last] as number })).toBe(length - 1)
   })
 })

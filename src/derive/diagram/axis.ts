@@ -72,8 +72,8 @@ export class Axis {
   private stretched = 1
   /** Factor for the height of gaps and folds: 1, or less if the whole run is zoomed out. */
   squeeze = 1
-  private readonly trace: TraceStore
-  private readonly marks: Marks
+  protected readonly trace: TraceStore
+  protected readonly marks: Marks
   private readonly view: ViewOptions
   /** First stretch whose layout may still change. */
   private resume = 0

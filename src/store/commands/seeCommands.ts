@@ -1,5 +1,5 @@
 /** Commands for markers, for the panel below the diagram, and for running until a condition holds. */
-import { BESIDE_TABS, toggleBeside, type BesideTab } from '../session/lowerPanel.ts'
+import { toggleBeside } from '../session/lowerPanel.ts'
 import type { App } from '../app.ts'
 import { type Command, hasRun, inGroup, opens } from './command.ts'
 import { isSingleRun } from './compareCommands.ts'
@@ -8,31 +8,38 @@ import { currentBranch, type Marker } from '../session/session.ts'
 import { decisionsShown } from '../session/decisionsShown.ts'
 import { isPanelOpen, togglePanel } from '../session/sidePanels.ts'
 
-const KEYS: Readonly<Record<BesideTab, string>> = { transcript: 'T', machine: 'M' }
-
-function tab(id: BesideTab): Command {
-  return {
-    id,
-    name: `command.${id}`,
-    group: 'view',
-    keys: [KEYS[id]],
-    when: (app) => hasRun(app) && isSingleRun(app),
-    run: () => toggleBeside(id),
-  }
-}
-
 /** Moves the cursor to a marker. */
 export function goToMarker({ store, intents }: App, marker: Marker): void {
   intents.setPlaying(false)
   intents.seek(momentOf(currentBranch(store.getState()).trace, marker))
 }
 
-function jump(app: App, by: 1 | -1): void {
-  const marker = neighbour(app.store.getState(), by)
-  if (marker) goToMarker(app, marker)
+/** Goes to the next (1) or previous (-1) marker. */
+function jump(by: 1 | -1): Pick<Command, 'when' | 'run'> {
+  const run = (app: App): void => {
+    const marker = neighbour(app.store.getState(), by)
+    if (marker) goToMarker(app, marker)
+  }
+  return { when: ({ store }) => neighbour(store.getState(), by) !== null, run }
 }
 
-const MARKERS: readonly Command[] = [
+const SHOWN_BY = ['capacity', 'shares'] as const
+
+function toggleDecisions(app: App): void {
+  const isOpen = SHOWN_BY.every((name) => isPanelOpen(name, app.store.getState()))
+  for (const name of SHOWN_BY) if (!isPanelOpen(name, app.store.getState())) togglePanel(app, name)
+  decisionsShown.setState((isShown) => !isOpen || !isShown)
+  if (decisionsShown.getState()) app.panels.setState({ sheet: { tab: 'cluster', size: 'high' } })
+}
+
+const hasSingleRun = (app: App): boolean => hasRun(app) && isSingleRun(app)
+
+export const SEE_COMMANDS: readonly Command[] = [
+  ...inGroup('view', {
+    transcript: { keys: ['T'], when: hasSingleRun, run: () => toggleBeside('transcript') },
+    machine: { keys: ['M'], when: hasSingleRun, run: () => toggleBeside('machine') },
+    allocation: { keys: ['G'], when: hasRun, run: toggleDecisions },
+  }),
   ...inGroup('play', {
     mark: {
       keys: ['m'],
@@ -50,16 +57,8 @@ const MARKERS: readonly Command[] = [
         intents.setMarkers(without(markersOf(session), session.cursor.ordinal))
       },
     },
-    nextMarker: {
-      keys: ['N'],
-      when: ({ store }) => neighbour(store.getState(), 1) !== null,
-      run: (app) => jump(app, 1),
-    },
-    previousMarker: {
-      keys: ['B'],
-      when: ({ store }) => neighbour(store.getState(), -1) !== null,
-      run: (app) => jump(app, -1),
-    },
+    nextMarker: { keys: ['N'], ...jump(1) },
+    previousMarker: { keys: ['B'], ...jump(-1) },
   }),
   ...inGroup('view', {
     fitMarkers: {
@@ -76,21 +75,3 @@ const MARKERS: readonly Command[] = [
     until: { keys: ['r'], when: hasRun, run: opens('until') },
   }),
 ]
-
-const SHOWN_BY = ['capacity', 'shares'] as const
-
-const DECISIONS: Command = {
-  id: 'allocation',
-  name: 'command.allocation',
-  group: 'view',
-  keys: ['G'],
-  when: hasRun,
-  run: (app) => {
-    const isOpen = SHOWN_BY.every((name) => isPanelOpen(name, app.store.getState()))
-    for (const name of SHOWN_BY) if (!isPanelOpen(name, app.store.getState())) togglePanel(app, name)
-    decisionsShown.setState((isShown) => !isOpen || !isShown)
-    if (decisionsShown.getState()) app.panels.setState({ sheet: { tab: 'cluster', size: 'high' } })
-  },
-}
-
-export const SEE_COMMANDS: readonly Command[] = [...BESIDE_TABS.map(tab), DECISIONS, ...MARKERS]

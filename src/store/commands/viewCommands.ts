@@ -10,9 +10,16 @@ import { preferredFigure } from '../links/preferredView.ts'
 import { copyText } from '../session/clipboard.ts'
 import { chooseLevel, type Level, levelOf } from '../session/level.ts'
 import { closeDialog } from '../session/openPanels.ts'
-import { SIDE_PANELS, type SidePanel, togglePanel } from '../session/sidePanels.ts'
+import { togglePanel } from '../session/sidePanels.ts'
 
 const ZOOM_STEP = 1.25
+export const THEMES = ['system', 'light', 'dark'] as const
+
+/** Changes the view, and keeps the change for later visits. */
+export function keepView({ intents }: App, change: Pick<ViewOptions, 'dialect'> | Pick<ViewOptions, 'density'>): void {
+  intents.setView(change)
+  intents.setSettings(change)
+}
 
 /** The element after `value`; the first one after the last. */
 function nextOf<T>(list: readonly T[], value: T): T {
@@ -92,46 +99,24 @@ function escape({ panels, intents, store }: App): void {
   else if (comparing.getState().with !== null) compareWith(null)
 }
 
-function sidePanel(id: SidePanel): Command {
-  return {
-    id,
-    name: `command.${id}`,
-    group: 'view',
-    keys: id === 'inspector' ? ['i'] : [],
-    when: (app) => id === 'inspector' || isSingleRun(app),
-    run: (app) => togglePanel(app, id),
-  }
-}
+/** Commands for each of the lanes 1 to 9; `prefix` stands before the digit in their keys. */
+const PER_LANE = [
+  { id: 'lane', group: 'view', prefix: '', run: toggleLane },
+  { id: 'solo', group: 'view', prefix: 'Shift+', run: soloLane },
+  { id: 'goLane', group: 'select', prefix: 'g ', run: goToLane },
+] as const
 
-const LANES: readonly Command[] = Array.from({ length: 9 }, (_, n): Command[] => [
-  {
-    id: `lane${n + 1}`,
-    name: 'command.lane',
+const LANES: readonly Command[] = Array.from({ length: 9 }, (_, n) =>
+  PER_LANE.map(({ id, group, prefix, run }): Command => ({
+    id: `${id}${n + 1}`,
+    name: `command.${id}`,
     lane: n + 1,
-    group: 'view',
-    keys: [`code:Digit${n + 1}`],
-    when: (app) => isDetailed(app) && n < lanesOf(app).length,
-    run: (app) => toggleLane(app, n),
-  },
-  {
-    id: `solo${n + 1}`,
-    name: 'command.solo',
-    lane: n + 1,
-    group: 'view',
-    keys: [`Shift+code:Digit${n + 1}`],
-    when: (app) => isDetailed(app) && n < lanesOf(app).length,
-    run: (app) => soloLane(app, n),
-  },
-  {
-    id: `goLane${n + 1}`,
-    name: 'command.goLane',
-    lane: n + 1,
-    group: 'select',
-    keys: [`g code:Digit${n + 1}`],
-    when: (app) => isDetailed(app) && n < lanesOf(app).filter(({ hidden }) => !hidden).length,
-    run: (app) => goToLane(app, n),
-  },
-]).flat()
+    group,
+    keys: [`${prefix}code:Digit${n + 1}`],
+    when: (app) => isDetailed(app) && n < lanesOf(app).filter(({ hidden }) => !hidden || id !== 'goLane').length,
+    run: (app) => run(app, n),
+  })),
+).flat()
 
 export const VIEW_COMMANDS: readonly Command[] = [
   ...inGroup('view', {
@@ -163,19 +148,11 @@ export const VIEW_COMMANDS: readonly Command[] = [
     zoomReset: { keys: ['0'], when: isDrawn, run: ({ playback }) => playback.lens?.fit() },
     dialect: {
       when: (app) => levelNow(app) > 0,
-      run: ({ intents, store }) => {
-        const dialect = nextOf(DIALECTS, store.getState().view.dialect)
-        intents.setView({ dialect })
-        intents.setSettings({ dialect })
-      },
+      run: (app) => keepView(app, { dialect: nextOf(DIALECTS, app.store.getState().view.dialect) }),
     },
     density: {
       when: isDetailed,
-      run: ({ intents, store }) => {
-        const density = nextOf(DENSITIES, store.getState().view.density)
-        intents.setView({ density })
-        intents.setSettings({ density })
-      },
+      run: (app) => keepView(app, { density: nextOf(DENSITIES, app.store.getState().view.density) }),
     },
   }),
   ...LANES,
@@ -184,9 +161,9 @@ export const VIEW_COMMANDS: readonly Command[] = [
       when: (app) => isDetailed(app) && app.store.getState().view.hidden.length > 0,
       run: ({ intents }) => intents.setView({ hidden: [] }),
     },
-  }),
-  ...SIDE_PANELS.map(sidePanel),
-  ...inGroup('view', {
+    inspector: { keys: ['i'], run: (app) => togglePanel(app, 'inspector') },
+    capacity: { when: isSingleRun, run: (app) => togglePanel(app, 'capacity') },
+    shares: { when: isSingleRun, run: (app) => togglePanel(app, 'shares') },
     search: { keys: ['/'], run: ({ panels }) => panels.setState((s) => ({ find: { ...s.find, open: true } })) },
     signs: {
       when: (app) => isDetailed(app) && isSingleRun(app),
@@ -195,10 +172,7 @@ export const VIEW_COMMANDS: readonly Command[] = [
   }),
   ...inGroup('page', {
     theme: {
-      run: ({ intents, store }) => {
-        const { settings } = store.getState()
-        intents.setSettings({ theme: nextOf(['system', 'light', 'dark'] as const, settings.theme) })
-      },
+      run: ({ intents, store }) => intents.setSettings({ theme: nextOf(THEMES, store.getState().settings.theme) }),
     },
     language: { run: ({ intents, store }) => intents.setLang(LANGS[LANGS.indexOf(store.getState().lang) + 1] ?? 'en') },
     palette: { keys: ['Mod+k', 'F1'], run: opens('palette') },

@@ -1,6 +1,7 @@
 /** State of comparison mode: the compared branch, and the side that a narrow screen shows. */
 import type { DiagramModel } from '#derive/diagram/model.ts'
 import { createStore } from 'zustand/vanilla'
+import type { App } from '../app.ts'
 import type { Session } from '../session/session.ts'
 
 export interface Comparing {
@@ -12,6 +13,8 @@ export interface Comparing {
   readonly go: ((by: 1 | -1) => void) | null
   /** Clears the selection of the right side; returns whether there was one. */
   readonly unselect: (() => boolean) | null
+  /** Returns the `App` of the focused side, for commands that act on the selection. */
+  readonly acting: (() => App) | null
   /** Diagram models of both runs, with a shared layout. */
   readonly models: readonly DiagramModel[]
 }
@@ -22,6 +25,7 @@ export const comparing = createStore<Comparing>(() => ({
   side: 'left',
   go: null,
   unselect: null,
+  acting: null,
   models: [],
 }))
 

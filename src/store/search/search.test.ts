@@ -2,8 +2,15 @@ import { describe, expect, it } from 'vitest'
 import { DRIVER_PATH } from '#content/lessons/driver-path.ts'
 import type { MessageLook } from '#derive/diagram/messages.ts'
 import { nearApp } from '../nearApp.fixture.ts'
-import { Search, searched } from './search.ts'
+import { Search } from './search.ts'
 import { currentBranch, type Session } from '../session/session.ts'
+
+/** Searches the whole run at once. */
+function searched(session: Session, text: string, label: (look: MessageLook) => string): readonly number[] {
+  const search = new Search(session, text, label)
+  if (!search.isEmpty) search.work(Infinity)
+  return search.found.matches
+}
 
 /** A run in which two frameworks receive offers of three agents. */
 function session(): Session {

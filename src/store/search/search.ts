@@ -30,11 +30,7 @@ export class Search {
     const { words, query, presets } = typedQuery(text)
     const sets = presets.map((preset) => new Set(presetRecords(trace, preset, session.cursor.ordinal)))
     this.tests = [
-      ...sets.map(
-        (set): Test =>
-          (i) =>
-            set.has(i),
-      ),
+      ...sets.map((set) => (i: number) => set.has(i)),
       ...(Object.keys(query).length > 0
         ? [recordTest({ trace, lanes, scenario: currentBranch(session).scenario }, query)]
         : []),
@@ -65,13 +61,6 @@ export class Search {
     const { matches, hits, read, model } = this
     return { matches, hits, part: model.marks.length === 0 ? 1 : read / model.marks.length }
   }
-}
-
-/** Searches the whole run at once: for tests and small runs. @internal */
-export function searched(session: Session, text: string, label: (look: MessageLook) => string): readonly number[] {
-  const search = new Search(session, text, label)
-  if (!search.isEmpty) search.work(Infinity)
-  return search.found.matches
 }
 
 /** Tests a message for words, under its names in all dialects and in the source code. Each name is looked up once; bodies are read only for words that no name contains. */

@@ -2,7 +2,7 @@
 import type { App } from '#store/app.ts'
 import type { Command } from '#store/commands/command.ts'
 import { commandFor, prefixOf } from '#store/commands/commands.ts'
-import { comparedSides } from '#store/compare/comparedSides.ts'
+import { comparing } from '#store/compare/comparing.ts'
 import { chordsAfter, chordsOf, isSingle } from '#store/commands/keys.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { useEffect, useRef } from 'react'
@@ -47,7 +47,7 @@ function typedAhead({ panels }: App, event: KeyboardEvent): boolean {
 
 /** In comparison mode, commands for the selection act on the focused side. */
 function actedOn(app: App, { id }: Command): App {
-  return OF_SELECTION.has(id) ? (comparedSides.getState().acting?.() ?? app) : app
+  return OF_SELECTION.has(id) ? (comparing.getState().acting?.() ?? app) : app
 }
 
 function isDialogThere(): boolean {

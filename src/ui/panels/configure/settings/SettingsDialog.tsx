@@ -1,7 +1,8 @@
 /** Dialog for the page's settings, which are stored in this browser. */
 import { LANGS, LANGUAGES } from '#content/locales/languages.ts'
 import { SETTINGS_TEXTS } from '#content/locales/features/settings.ts'
-import { DENSITIES, DIALECTS, TIME_SCALES, type Density, type Dialect } from '#derive/view.ts'
+import { DENSITIES, DIALECTS, TIME_SCALES } from '#derive/view.ts'
+import { keepView, THEMES } from '#store/commands/viewCommands.ts'
 import type { ComponentProps, ReactNode } from 'react'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
@@ -18,7 +19,6 @@ function Line<T extends string>(props: ComponentProps<typeof Segmented<T>>): Rea
 }
 
 const MOTIONS = ['system', 'on', 'off'] as const
-const THEMES = ['system', 'light', 'dark'] as const
 
 function Page(): ReactNode {
   const { intents } = useApp()
@@ -54,13 +54,9 @@ function Page(): ReactNode {
 }
 
 function Drawing(): ReactNode {
-  const { intents } = useApp()
+  const app = useApp()
   const { t } = useWords(SETTINGS_TEXTS)
   const { dialect, density, scale } = useSession((session) => session.view)
-  const keep = (change: { dialect: Dialect } | { density: Density }): void => {
-    intents.setView(change)
-    intents.setSettings(change)
-  }
   return (
     <>
       <Line
@@ -68,21 +64,21 @@ function Drawing(): ReactNode {
         value={dialect}
         options={DIALECTS}
         nameOf={(value) => t(`settings.dialect.${value}`)}
-        onChange={(value) => keep({ dialect: value })}
+        onChange={(value) => keepView(app, { dialect: value })}
       />
       <Line
         label={t('settings.density')}
         value={density}
         options={DENSITIES}
         nameOf={(value) => t(`settings.density.${value}`)}
-        onChange={(value) => keep({ density: value })}
+        onChange={(value) => keepView(app, { density: value })}
       />
       <Line
         label={t('settings.scale')}
         value={scale}
         options={TIME_SCALES}
         nameOf={(value) => t(`settings.scale.${value}`)}
-        onChange={(value) => intents.setView({ scale: value })}
+        onChange={(value) => app.intents.setView({ scale: value })}
       />
     </>
   )

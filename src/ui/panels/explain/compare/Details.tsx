@@ -2,7 +2,7 @@
 import { unlabelled } from '#derive/compare/content.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { panelChoice } from '#store/session/sidePanels.ts'
-import { type ReactNode, useEffect, useMemo, useRef } from 'react'
+import { type ReactNode, useEffect, useRef } from 'react'
 import { useStore } from 'zustand'
 import { IconButton } from '../../../widgets/Button.tsx'
 import { AppContext, useApp, useSession } from '../../../widgets/context.ts'
@@ -12,19 +12,9 @@ import { ClusterColumn } from '../../inspect/cluster/ClusterColumn.tsx'
 import { fieldsOf, shortIds } from '../../inspect/inspector/Fields.tsx'
 import { Inspector } from '../../inspect/inspector/Inspector.tsx'
 import styles from './details.module.css'
-import { activeSide, rightSelection, sideApp, focusLeft, focusRight, type SidesStore } from './sides.ts'
-import type { Labels } from './differenceText.ts'
-import type { Pair } from './usePair.ts'
+import { activeSide, rightSelection, focusLeft, focusRight, type SidesStore } from './sides.ts'
 
 const MAX_ROWS = 12
-
-interface DetailsProps {
-  readonly pair: Pair
-  readonly labels: Labels
-  readonly sides: SidesStore
-  readonly other: string
-  readonly hasSelection: boolean
-}
 
 interface Row {
   readonly name: string
@@ -32,14 +22,10 @@ interface Row {
   readonly right: string
 }
 
-function valuesOf(trace: TraceStore, ordinal: number): ReadonlyMap<string, string> {
-  return new Map(fieldsOf(trace.body(ordinal)))
-}
-
 /** Fields with different values; uuids and sequence numbers are ignored. */
 export function differingFields(left: TraceStore, l: number, right: TraceStore, r: number): readonly Row[] {
-  const ours = valuesOf(left, l)
-  const theirs = valuesOf(right, r)
+  const ours = new Map(fieldsOf(left.body(l)))
+  const theirs = new Map(fieldsOf(right.body(r)))
   return [...new Set([...ours.keys(), ...theirs.keys()])].flatMap((name): Row[] => {
     const [a = '', b = ''] = [ours.get(name), theirs.get(name)]
     const isTime = /timestamp$/i.test(name)
@@ -47,11 +33,12 @@ export function differingFields(left: TraceStore, l: number, right: TraceStore, 
   })
 }
 
-/** Fields of a message that differ between the two runs. */
-function Differing({ pair, labels, left, right }: Pick<DetailsProps, 'pair' | 'labels'> & Mates): ReactNode {
-  const { say } = labels
-  const { trace } = pair.left
-  const rows = differingFields(trace, left, pair.right.trace, right)
+/** Fields of the selected message that differ between the two runs, if both have it. */
+function Differing({ pair, labels: { say }, sides }: Paired): ReactNode {
+  const left = useSession((session) => session.selection)
+  const right = rightSelection(useStore(sides), useApp().store.getState())
+  if (left?.kind !== 'record' || right?.kind !== 'record') return null
+  const rows = differingFields(pair.left.trace, left.ordinal, pair.right.trace, right.ordinal)
   if (rows.length === 0) return null
   return (
     <section className={styles.differing}>
@@ -69,22 +56,6 @@ function Differing({ pair, labels, left, right }: Pick<DetailsProps, 'pair' | 'l
   )
 }
 
-interface Mates {
-  readonly left: number
-  readonly right: number
-}
-
-/** Ordinals of the selected message in both runs, or null if only one run has it. */
-function useMates(sides: SidesStore): Mates | null {
-  const now = useStore(sides)
-  const { store } = useApp()
-  const selection = useSession((session) => session.selection)
-  const right = rightSelection(now, store.getState())
-  return selection?.kind === 'record' && right?.kind === 'record'
-    ? { left: selection.ordinal, right: right.ordinal }
-    : null
-}
-
 /** Whether either branch has a selection, and the user has not closed the inspector. */
 export function useHasSelection(sides: SidesStore): boolean {
   const now = useStore(sides)
@@ -94,13 +65,12 @@ export function useHasSelection(sides: SidesStore): boolean {
   )
 }
 
-export function Details({ pair, labels, sides, other, hasSelection }: DetailsProps): ReactNode {
+export function Details({ hasSelection, ...paired }: Paired & { readonly hasSelection: boolean }): ReactNode {
   const app = useApp()
+  const { labels, sides, beside } = paired
   const { say, names, words } = labels
   const now = useStore(sides)
   const active = useSession((session) => activeSide(now, session))
-  const beside = useMemo(() => sideApp(app, other, sides), [app, other, sides])
-  const mates = useMates(sides)
   const top = useRef<HTMLDivElement>(null)
   // The tab panel keeps its scroll position from the list, so it is reset.
   useEffect(() => {
@@ -127,7 +97,7 @@ export function Details({ pair, labels, sides, other, hasSelection }: DetailsPro
         <span>{names[active]}</span>
         {hasSelection ? <IconButton icon="cross" label={words.t('dialog.close')} onClick={unselect} /> : null}
       </div>
-      {mates && hasSelection ? <Differing pair={pair} labels={labels} {...mates} /> : null}
+      {hasSelection ? <Differing {...paired} /> : null}
       <AppContext.Provider value={active === 'right' ? beside : app}>
         {hasSelection ? <Inspector key={active} /> : <ClusterColumn key={active} />}
       </AppContext.Provider>

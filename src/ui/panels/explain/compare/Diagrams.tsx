@@ -4,17 +4,7 @@ import { runCommand } from '#store/commands/commands.ts'
 import { comparing } from '#store/compare/comparing.ts'
 import type { MenuPlace } from '#store/session/openPanels.ts'
 import type { Selection } from '#store/session/session.ts'
-import {
-  type Dispatch,
-  type ReactNode,
-  type SetStateAction,
-  useCallback,
-  useEffect,
-  useLayoutEffect,
-  useMemo,
-  useRef,
-  useState,
-} from 'react'
+import { type ReactNode, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { Diagram } from '../../../diagram/Diagram.tsx'
 import type { Controller } from '../../../diagram/controller.ts'
@@ -28,21 +18,10 @@ import { MenuAt, type MenuGroup } from '../../../widgets/Menu.tsx'
 import { followGroups, viewGroups } from '../../../acting/viewGroups.ts'
 import { DeliveryDrag } from '../../act/delivery/DeliveryDrag.tsx'
 import styles from './compare.module.css'
-import { Linked, type SideName } from './linked.ts'
-import { sideApp, focusLeft, workIn, type SidesStore } from './sides.ts'
+import { Linked } from './linked.ts'
+import { focusLeft, workIn } from './sides.ts'
 import type { Labels } from './differenceText.ts'
 import { besideCursor, type Pair } from './usePair.ts'
-
-interface DiagramsProps {
-  readonly pair: Pair | null
-  /** Progress of the first pairing, 0..1. */
-  readonly part: number
-  readonly labels: Labels
-  readonly setOpen: Dispatch<SetStateAction<readonly number[]>>
-  readonly sides: SidesStore
-  /** Called when an element was selected in a diagram. */
-  readonly onChosen: () => void
-}
 
 /** Labels of one diagram; its accessible name contains the branch. */
 function useSideWords({ words, say, names }: Labels, side: SideName): DiagramProps['words'] {
@@ -67,8 +46,7 @@ function useSteady(pair: Pair, linked: Linked, cursor: Cursor): void {
   }, [pair, linked, cursor])
 }
 
-interface HalfProps extends Omit<DiagramsProps, 'pair' | 'part'> {
-  readonly pair: Pair
+interface HalfProps extends Paired {
   readonly linked: Linked
   readonly side: SideName
   readonly select: (selection: Selection | null) => void
@@ -81,13 +59,13 @@ interface HalfProps extends Omit<DiagramsProps, 'pair' | 'part'> {
  * The diagram of the context's branch, with its name and its caption. The diagram under the pointer controls the
  * scrolling of the other one.
  */
-function Half({ pair, labels, linked, side, setOpen, onChosen, select, openMenu, cursor }: HalfProps): ReactNode {
+function Half({ pair, labels, linked, side, setOpen, setTab, select, openMenu, cursor }: HalfProps): ReactNode {
   const box = useRef<HTMLElement>(null)
   useEffect(() => linked.watch(side, box.current), [linked, side])
   const [controller, setController] = useState<Controller | null>(null)
   const onController = useCallback(
     (made: Controller | null): void => {
-      linked.take[side](made)
+      linked.take(side, made)
       setController(made)
     },
     [linked, side],
@@ -96,7 +74,7 @@ function Half({ pair, labels, linked, side, setOpen, onChosen, select, openMenu,
   const selection = useSession((session) => (session.selection?.kind === 'record' ? session.selection.ordinal : null))
   const props = useDiagramProps((chosen) => {
     select(chosen)
-    if (chosen) onChosen()
+    if (chosen) setTab('details')
   }, openMenu)
   // Open folds are named by the records of the left run.
   const foldOf = (ordinal: number): number => (side === 'left' ? ordinal : (pair.alignment.right.mate[ordinal] ?? -1))
@@ -132,15 +110,14 @@ function Left(props: SideProps): ReactNode {
 
 /** The other run has its own menus, whose actions first make it the current one. */
 function Right(props: SideProps): ReactNode {
-  const { pair, labels, sides, cursor: common } = props
+  const { pair, labels, sides, beside, other, cursor: common } = props
   const { say, words } = labels
-  const { laid, right } = pair
+  const { laid } = pair
   const app = useApp()
-  const beside = useMemo(() => sideApp(app, right.id, sides), [app, right.id, sides])
   // Memoized: the diagram treats a new object as a new moment and would scroll to the cursor.
   const cursor = useMemo(() => besideCursor(laid, common), [laid, common])
   const [menu, setMenu] = useState<MenuPlace | null>(null)
-  const work = { label: say('work'), icon: 'branch' as const, run: () => workIn(app, right.id, sides) }
+  const work = { label: say('work'), icon: 'branch' as const, run: () => workIn(app, other, sides) }
   const deliver = { label: words.t('act.deliver'), run: () => runCommand(beside, 'deliver') }
   const groupsOf = ({ what }: MenuPlace): readonly MenuGroup[] => {
     if (what.kind === 'lane') return [...viewGroups(beside, words, what.id), { items: [work] }]
@@ -153,19 +130,13 @@ function Right(props: SideProps): ReactNode {
     <AppContext.Provider value={beside}>
       <Half {...props} side="right" cursor={cursor} select={beside.intents.select} openMenu={setMenu} />
       {menu ? (
-        <MenuAt
-          x={menu.x}
-          y={menu.y}
-          label={labels.names.right}
-          groups={groupsOf(menu)}
-          onClose={() => setMenu(null)}
-        />
+        <MenuAt {...menu} label={labels.names.right} groups={groupsOf(menu)} onClose={() => setMenu(null)} />
       ) : null}
     </AppContext.Provider>
   )
 }
 
-function Both(props: Omit<SideProps, 'linked' | 'cursor'>): ReactNode {
+function Both(props: Paired): ReactNode {
   const [linked] = useState(() => new Linked())
   const cursor = useSession((session) => session.cursor)
   const side = useStore(comparing, (state) => state.side)
@@ -185,17 +156,15 @@ function Both(props: Omit<SideProps, 'linked' | 'cursor'>): ReactNode {
   )
 }
 
-export function Diagrams({ part, ...props }: DiagramsProps): ReactNode {
-  const { pair, labels } = props
-  if (!pair) {
-    return (
-      <div className={styles.diagrams} aria-busy="true">
-        <p className={styles.working}>
-          {labels.say('working')}
-          <progress value={part} aria-label={labels.say('working')} />
-        </p>
-      </div>
-    )
-  }
-  return <Both {...props} pair={pair} />
+export function Diagrams(comparison: Comparison): ReactNode {
+  const { pair, part, labels } = comparison
+  if (pair) return <Both {...comparison} pair={pair} />
+  return (
+    <div className={styles.diagrams} aria-busy="true">
+      <p className={styles.working}>
+        {labels.say('working')}
+        <progress value={part} aria-label={labels.say('working')} />
+      </p>
+    </div>
+  )
 }

@@ -4,34 +4,20 @@ import { type ReactNode, useEffect, useRef } from 'react'
 import { useMoment } from '../../../widgets/moment.ts'
 import styles from './compare.module.css'
 import { recordName, timesOf, type Labels } from './differenceText.ts'
-import type { Navigation } from './useDifferences.ts'
-import type { Pair } from './usePair.ts'
 
 /** Number of rows shown around the cursor. */
 const MAX_ROWS = 120
 
 const SIGNS: Readonly<Record<Difference['kind'], string>> = { left: '◁', right: '▷', moved: '⇅', changed: '≠' }
 
-interface ListProps {
-  readonly pair: Pair
-  readonly labels: Labels
-  readonly navigation: Navigation
-}
-
-/** Index of the last difference at or before a time, or -1. */
-function hereIn(list: readonly Difference[], at: number): number {
-  return list.findLastIndex((difference) => difference.at <= at)
-}
-
-interface RowProps {
-  readonly difference: Difference
+interface RowProps extends Paired {
   readonly k: number
   readonly here: boolean
-  readonly chosen: boolean
 }
 
-function Row({ difference, k, here, chosen, pair, labels, navigation }: RowProps & ListProps): ReactNode {
+function Row({ k, here, pair, labels, navigation }: RowProps): ReactNode {
   const { say, words } = labels
+  const difference = pair.differences.list[k] as Difference
   const { kind, left, right, at } = difference
   const what = recordName(labels, left >= 0 ? pair.models.left : pair.models.right, left >= 0 ? left : right)
   const [a, b] = kind === 'moved' ? timesOf(pair, difference) : [at, at]
@@ -46,7 +32,7 @@ function Row({ difference, k, here, chosen, pair, labels, navigation }: RowProps
         type="button"
         className={styles.press}
         aria-current={here ? 'step' : undefined}
-        aria-pressed={chosen}
+        aria-pressed={k === navigation.chosen}
         onClick={() => navigation.choose(k)}
       >
         <span className={styles.sign} aria-hidden="true">
@@ -64,11 +50,11 @@ function Equal({ count, labels }: { readonly count: number; readonly labels: Lab
   return count === 0 ? null : <li className={styles.equal}>{labels.say('equal', { count })}</li>
 }
 
-export function DifferenceList(props: ListProps): ReactNode {
+export function DifferenceList(props: Paired): ReactNode {
   const { pair, labels, navigation } = props
   const { list, counts, equalAfter } = pair.differences
   const moment = useMoment()
-  const here = navigation.chosen ?? hereIn(list, moment.at)
+  const here = navigation.chosen ?? list.findLastIndex(({ at }) => at <= moment.at)
   const first = Math.max(0, Math.min(here - MAX_ROWS / 2, list.length - MAX_ROWS))
   const shown = list.slice(first, first + MAX_ROWS)
   const behind = list.length - first - shown.length
@@ -83,14 +69,7 @@ export function DifferenceList(props: ListProps): ReactNode {
         {first > 0 ? <li className={styles.equal}>{say('list.more', { count: first })}</li> : null}
         {shown.flatMap((difference, i) => [
           <Equal key={`e${first + i}`} count={difference.equalBefore} labels={labels} />,
-          <Row
-            key={first + i}
-            {...props}
-            difference={difference}
-            k={first + i}
-            here={first + i === here}
-            chosen={first + i === navigation.chosen}
-          />,
+          <Row key={first + i} {...props} k={first + i} here={first + i === here} />,
         ])}
         {behind > 0 ? <li className={styles.equal}>{say('list.more', { count: behind })}</li> : null}
         {behind > 0 ? null : <Equal count={equalAfter} labels={labels} />}

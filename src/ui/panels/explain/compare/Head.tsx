@@ -8,30 +8,19 @@ import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { useBranchName } from '../../../shell/BranchMenu.tsx'
 import { Button, CommandButton, IconButton, useChord } from '../../../widgets/Button.tsx'
-import { useApp, useSession, useSessionShallow } from '../../../widgets/context.ts'
+import { useApp, useSessionShallow } from '../../../widgets/context.ts'
 import { useRoom } from '../../../widgets/media.ts'
 import { Segmented } from '../../../widgets/Segmented.tsx'
 import { SelectField } from '../../../widgets/Field.tsx'
 import styles from './compare.module.css'
-import { workIn, type SidesStore } from './sides.ts'
-import { differenceText, editText, isOneEdit, joined, type Labels, whyText } from './differenceText.ts'
-import type { Navigation } from './useDifferences.ts'
-import type { Pair } from './usePair.ts'
-
-interface HeadProps {
-  readonly pair: Pair | null
-  readonly labels: Labels
-  readonly navigation: Navigation
-  readonly other: string
-  readonly sides: SidesStore
-}
+import { workIn } from './sides.ts'
+import { differenceText, editText, isOneEdit, joined, whyText } from './differenceText.ts'
 
 /** Selects the second branch, swaps the two, and on a phone selects the visible one. */
-function Choice({ labels, other, sides }: Pick<HeadProps, 'labels' | 'other' | 'sides'>): ReactNode {
+function Choice({ labels, current, other, sides }: Comparison): ReactNode {
   const app = useApp()
   const { say, names } = labels
   const nameOf = useBranchName()
-  const current = useSession((session) => session.current)
   const order = useSessionShallow((session) => session.order)
   const phone = useRoom() === 'phone'
   const side = useStore(comparing, (state) => state.side)
@@ -63,7 +52,7 @@ function Choice({ labels, other, sides }: Pick<HeadProps, 'labels' | 'other' | '
   )
 }
 
-function Counts({ pair, labels, navigation }: Omit<HeadProps, 'other' | 'sides'> & { readonly pair: Pair }): ReactNode {
+function Counts({ pair, labels, navigation }: Paired): ReactNode {
   const { say } = labels
   const { list } = pair.differences
   const next = useChord('nextDifference')
@@ -79,7 +68,7 @@ function Counts({ pair, labels, navigation }: Omit<HeadProps, 'other' | 'sides'>
 }
 
 /** Describes where the runs diverge: the edit, the first differing message, and the reason. */
-function Story({ pair, labels, navigation }: Omit<HeadProps, 'other' | 'sides'> & { readonly pair: Pair }): ReactNode {
+function Story({ pair, labels, navigation }: Paired): ReactNode {
   const { say, words } = labels
   const { alignment, differences, left, right, isFinal } = pair
   const isMessage = ({ left: l, right: r }: (typeof differences.list)[number]): boolean =>
@@ -119,17 +108,18 @@ function Story({ pair, labels, navigation }: Omit<HeadProps, 'other' | 'sides'> 
   )
 }
 
-export function Head({ pair, labels, navigation, other, sides }: HeadProps): ReactNode {
+export function Head(comparison: Comparison): ReactNode {
+  const { pair, labels } = comparison
   const { say } = labels
   const chord = useChord('compare')
   return (
     <header className={styles.head}>
       <div className={styles.top}>
-        <Choice labels={labels} other={other} sides={sides} />
-        {pair ? <Counts pair={pair} labels={labels} navigation={navigation} /> : <output>{say('working')}</output>}
+        <Choice {...comparison} />
+        {pair ? <Counts {...comparison} pair={pair} /> : <output>{say('working')}</output>}
         <IconButton icon="cross" label={say('close')} chord={chord} onClick={() => compareWith(null)} />
       </div>
-      {pair ? <Story pair={pair} labels={labels} navigation={navigation} /> : null}
+      {pair ? <Story {...comparison} pair={pair} /> : null}
     </header>
   )
 }

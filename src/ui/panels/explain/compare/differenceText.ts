@@ -3,7 +3,6 @@ import type { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import type { Say, Words } from '#content/locales/words.ts'
 import type { Difference } from '#derive/compare/differences.ts'
 import type { Edits } from '#derive/compare/edits.ts'
-import type { SideName, Why } from '#derive/compare/whyDiffers.ts'
 import { headOf, whyDiffers } from '#derive/compare/whyDiffers.ts'
 import type { DiagramModel } from '#derive/diagram/model.ts'
 import type { Action } from '#model/scenario/types.ts'
@@ -72,7 +71,7 @@ function endsOf({ trace }: DiagramModel, head: number): Ends {
 }
 
 /** Times of a difference in both runs: of sending, or of arrival if both were sent at the same time. */
-export function timesOf({ models }: Pick<Pair, 'models'>, { left, right }: Difference): readonly [number, number] {
+export function timesOf({ models }: Pick<Pair, 'models'>, { left, right }: Record<SideName, number>): [number, number] {
   const [a, b] = [endsOf(models.left, left), endsOf(models.right, right)]
   return a.sent === b.sent && a.ended !== null && b.ended !== null ? [a.ended, b.ended] : [a.sent, b.sent]
 }
@@ -102,10 +101,6 @@ export function differenceText(labels: Labels, pair: Pick<Pair, 'models'>, diffe
   return say('told.arrivalMoved', { what, ...arrivals })
 }
 
-function isOwn(difference: Difference, side: SideName, head: number): boolean {
-  return difference[side] === head
-}
-
 /** Reason of a lost message, such as `the link is cut`, with the action that caused it if there is one. */
 function lostText(labels: Labels, model: DiagramModel, why: Extract<Why, { kind: 'lost' }>): string {
   const { say, words } = labels
@@ -126,39 +121,21 @@ export function whyText(
 ): string | null {
   const why = whyDiffers(alignment, difference)
   const { say, words } = labels
-  const side = (name: SideName): string => say(name)
-  switch (why.kind) {
-    case 'action': {
-      if (isOnlyEdit) return say('why.this')
-      const { trace } = models[why.side]
-      const what = recordName(labels, models[why.side], why.ordinal)
-      return say('why.action', { side: side(why.side), what, s: words.seconds(trace.at[why.ordinal] as number) })
-    }
-    case 'lost': {
-      const reason = lostText(labels, models[why.side], why)
-      const { trace } = models[why.side]
-      if (isOwn(difference, why.side, headOf(trace, why.ordinal))) return say('why.own', { why: reason })
-      return say('why.lost', {
-        what: recordName(labels, models[why.side], why.ordinal),
-        side: side(why.side),
-        why: reason,
-      })
-    }
-    case 'moved': {
-      const [a, b] = timesOf({ models }, { ...why, kind: 'moved', at: 0, equalBefore: 0 })
-      const what = recordName(labels, models.right, why.right)
-      return say(b >= a ? 'why.later' : 'why.earlier', { what, span: words.duration(Math.abs(b - a)) })
-    }
-    case 'changed':
-      return say('why.changed', { what: recordName(labels, models.right, why.right) })
-    case 'state': {
-      const what = recordName(labels, models[why.side], why.ordinal)
-      const s = words.seconds(models[why.side].trace.at[why.ordinal] as number)
-      return say('why.state', { of: componentName(words, why.of), s, what, side: side(why.side) })
-    }
-    case 'unknown':
-      return null
+  if (why.kind === 'unknown') return null
+  if ('ordinal' in why) {
+    const model = models[why.side]
+    const what = recordName(labels, model, why.ordinal)
+    const place = { what, side: say(why.side), s: words.seconds(model.trace.at[why.ordinal] as number) }
+    if (why.kind === 'action') return isOnlyEdit ? say('why.this') : say('why.action', place)
+    if (why.kind === 'state') return say('why.state', { ...place, of: componentName(words, why.of) })
+    const reason = { why: lostText(labels, model, why) }
+    const isOwn = difference[why.side] === headOf(model.trace, why.ordinal)
+    return isOwn ? say('why.own', reason) : say('why.lost', { ...place, ...reason })
   }
+  const what = recordName(labels, models.right, why.right)
+  if (why.kind === 'changed') return say('why.changed', { what })
+  const [a, b] = timesOf({ models }, why)
+  return say(b >= a ? 'why.later' : 'why.earlier', { what, span: words.duration(Math.abs(b - a)) })
 }
 
 export function joined({ say }: Labels, description: string, why: string | null): string {

@@ -2,16 +2,9 @@
 import type { Lens } from '#store/playback/playback.ts'
 import type { Controller } from '../../../diagram/controller.ts'
 
-export type SideName = 'left' | 'right'
-
 export class Linked {
   private readonly controllers: Record<SideName, Controller | null> = { left: null, right: null }
   private leader: SideName = 'left'
-
-  readonly take = {
-    left: (controller: Controller | null): void => this.set('left', controller),
-    right: (controller: Controller | null): void => this.set('right', controller),
-  }
 
   /** Lets this side lead the scrolling while it is hovered or focused. Returns a function that ends it. */
   watch(side: SideName, element: HTMLElement | null): (() => void) | undefined {
@@ -35,7 +28,7 @@ export class Linked {
     show: (from, to) => this.controllers.left?.lens.show(from, to),
   }
 
-  private set(side: SideName, controller: Controller | null): void {
+  take(side: SideName, controller: Controller | null): void {
     this.controllers[side] = controller
     if (controller) controller.onCamera = () => this.align()
     this.align()

@@ -37,9 +37,9 @@ describe('pairing two runs between frames', () => {
     const { models, differences, isFinal } = found[0] as Laid
     expect(isFinal).toBe(true)
     expect(differences.list.length).toBeGreaterThan(0)
-    expect(models.left.shared.length).toBe(models.left.marks.length)
-    expect(models.right.shared.length).toBe(models.right.marks.length)
-    expect(models.left.shared.endY).toBe(models.right.shared.endY)
+    expect(models.left.axis.length).toBe(models.left.marks.length)
+    expect(models.right.axis.length).toBe(models.right.marks.length)
+    expect(models.left.axis.endY).toBe(models.right.axis.endY)
     made.look()
     vi.runAllTimers()
     expect(found).toHaveLength(1)
@@ -56,13 +56,13 @@ describe('pairing two runs between frames', () => {
     expect(deeper.alignment).toBe(first.alignment)
     expect(deeper.models.left).not.toBe(first.models.left)
     expect(deeper.differences.list.length).toBeGreaterThan(first.differences.list.length)
-    const fold = deeper.models.left.shared.folds[0]
+    const fold = deeper.models.left.axis.folds[0]
     expect(fold).toBeDefined()
     made.want({ view: deeper.models.left.view, open: [fold?.ordinal ?? -1] })
     vi.runAllTimers()
     const opened = found[2] as Laid
     expect(opened.models.left).toBe(deeper.models.left)
-    expect(opened.models.left.shared.opened).toHaveLength(1)
+    expect(opened.models.left.axis.opened).toHaveLength(1)
   })
 
   it('stops on request', () => {

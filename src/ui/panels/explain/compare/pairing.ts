@@ -67,12 +67,11 @@ export function isFresh({ alignment, cuts }: Laid, left: Branch, right: Branch):
 
 const HOW: Readonly<Record<number, string>> = { [MOVED]: 'moved', [CHANGED]: 'changed', [ONLY]: 'only' }
 
-function* pointedOut({ trace, verdict, count }: Side, from: number): Steps<ReadonlyMap<number, string>> {
+function* pointedOut({ trace, verdict, count }: Side): Steps<ReadonlyMap<number, string>> {
   const found = new Map<number, string>()
   for (let i = 0; i < count; i += 1) {
     if (i % (4 * READ_AT_ONCE) === 0) yield
-    const how =
-      trace.type[i] === RECORD.sent && (i >= from || (verdict[i] as number) > 1) ? HOW[verdict[i] as number] : undefined
+    const how = trace.type[i] === RECORD.sent ? HOW[verdict[i] as number] : undefined
     if (how) found.set(i, how)
   }
   return found
@@ -94,11 +93,15 @@ function modelOf(cached: SharedModel | undefined, { trace, scenario }: Branch, v
   return cached?.trace === trace && cached.view === view ? cached : new SharedModel(trace, scenario, view, 0)
 }
 
+interface Listeners {
+  readonly found: (laid: Laid) => void
+  readonly progress: (part: number) => void
+}
+
 export class Pairing {
   private readonly app: App
   private readonly ids: readonly [string, string]
-  private readonly found: (laid: Laid) => void
-  private readonly progress: (part: number) => void
+  private readonly heard: Listeners
   private wanted: Wanted
   private cached: Laid | null = null
   private working: Steps<Laid> | null = null
@@ -110,17 +113,11 @@ export class Pairing {
   private finishedInputs = ''
   private timer: ReturnType<typeof setTimeout> | undefined
 
-  constructor(
-    app: App,
-    ids: readonly [string, string],
-    wanted: Wanted,
-    heard: { readonly found: (laid: Laid) => void; readonly progress: (part: number) => void },
-  ) {
+  constructor(app: App, ids: readonly [string, string], wanted: Wanted, heard: Listeners) {
     this.app = app
     this.ids = ids
     this.wanted = wanted
-    this.found = heard.found
-    this.progress = heard.progress
+    this.heard = heard
   }
 
   stop(): void {
@@ -184,10 +181,7 @@ export class Pairing {
     const rows = yield* commonRowsInSteps(alignment, models.left, models.right, open)
     const put = yield* layingOut(models.left, models.right, rows)
     const differences = yield* shownDifferencesInSteps(alignment, models.left, models.right)
-    const marks = {
-      left: yield* pointedOut(alignment.left, alignment.shared),
-      right: yield* pointedOut(alignment.right, alignment.shared),
-    }
+    const marks = { left: yield* pointedOut(alignment.left), right: yield* pointedOut(alignment.right) }
     put()
     this.finishedInputs = state
     return { models, differences, marks, alignment, isFinal, cuts }
@@ -208,7 +202,7 @@ export class Pairing {
       if (done === true) return this.finish(value)
     }
     const records = pair[0].trace.count + pair[1].trace.count
-    this.progress(Math.min(0.99, this.steps / (records / RECORDS_PER_STEP)))
+    this.heard.progress(Math.min(0.99, this.steps / (records / RECORDS_PER_STEP)))
     this.timer = setTimeout(() => this.slice(), 0)
   }
 
@@ -217,7 +211,7 @@ export class Pairing {
     this.cached = laid
     const records = laid.alignment.left.count + laid.alignment.right.count
     this.restMs = Math.max(REST_MS, records / RECORDS_PER_REST_MS)
-    this.found(laid)
+    this.heard.found(laid)
     this.look()
   }
 }

@@ -1,7 +1,6 @@
-import { aligned, MOVED, SAME } from '#derive/compare/alignment.ts'
-import { marathonRun } from '#derive/compare/compare.fixture.ts'
-import { commonRows } from '#derive/compare/rows.ts'
-import { layOut, SharedModel } from '#derive/compare/sharedAxis.ts'
+import { MOVED, SAME } from '#derive/compare/alignment.ts'
+import { aligned, commonRows, layOut, marathonRun } from '#derive/compare/compare.fixture.ts'
+import { SharedModel } from '#derive/compare/sharedAxis.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import type { App } from '#store/app.ts'
 import { comparing } from '#store/compare/comparing.ts'
@@ -10,7 +9,7 @@ import { describe, expect, it } from 'vitest'
 import { createStore } from 'zustand/vanilla'
 import { differingFields } from './Details.tsx'
 import { activeSide, makeSides, rightSelection, sideApp, focusLeft, focusRight, workIn } from './sides.ts'
-import type { Laid } from './usePair.ts'
+import type { Laid } from './pairing.ts'
 
 const MAIN = marathonRun()
 const LOST = marathonRun([

@@ -7,8 +7,7 @@ import type { App } from '#store/app.ts'
 import type { Selection, Session, SessionStore } from '#store/session/session.ts'
 import type { OpenPanels, OpenPanelsStore } from '#store/session/openPanels.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import type { SideName } from './linked.ts'
-import { besideCursor, leftCursor, type Laid } from './usePair.ts'
+import { besideCursor, leftCursor } from './usePair.ts'
 
 export interface Sides {
   /** Own selection in the other run; null while it follows the selection of the current run. */

@@ -1,5 +1,4 @@
 /** Navigation from difference to difference. The cursor moves to a moment at which both diagrams show it. */
-import type { Difference } from '#derive/compare/differences.ts'
 import { nextDifference } from '#derive/compare/differences.ts'
 import type { DiagramModel } from '#derive/diagram/model.ts'
 import type { Cursor } from '#derive/view.ts'
@@ -69,7 +68,7 @@ export function useDifferences(pair: Pair | null, sides: SidesStore): Navigation
     if (!pair) return
     const { cursor } = store.getState()
     const { list } = pair.differences
-    const k = chosen && chosen.cursor === cursor ? chosen.k + by : nextDifference(list, cursor.at, by)
+    const k = chosen?.cursor === cursor ? chosen.k + by : nextDifference(list, cursor.at, by)
     if (k !== null && k >= 0 && k < list.length) choose(k)
   }
   const onCommand = useEffectEvent(go)

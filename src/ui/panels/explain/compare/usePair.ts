@@ -1,11 +1,9 @@
 /** Data of a comparison: the two branches, their common layout, and the differences. */
 import { DEFAULT_VIEW, stretchOf, type Cursor, type ViewOptions } from '#derive/view.ts'
 import type { Branch } from '#store/session/session.ts'
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import { useApp, useSession } from '../../../widgets/context.ts'
 import { isFresh, Pairing, type Laid, type Models } from './pairing.ts'
-
-export type { Laid } from './pairing.ts'
 
 export interface Pair extends Laid {
   readonly left: Branch
@@ -21,45 +19,36 @@ function useComparedView(): ViewOptions {
   return useMemo(() => ({ ...DEFAULT_VIEW, depth, hidden, folded }), [depth, hidden, folded])
 }
 
-interface Paired {
-  readonly pair: Pair | null
-  /** Progress of the first pairing, 0..1. */
-  readonly part: number
-}
-
 /** The branch ids never change, as the component's key contains both. */
 function useLaid(leftId: string, rightId: string, open: readonly number[]): { laid: Laid | null; part: number } {
   const app = useApp()
   const view = useComparedView()
   const [laid, setLaid] = useState<Laid | null>(null)
   const [part, setPart] = useState(0)
-  const pairing = useRef<Pairing>(null)
-  const wanted = useMemo(() => ({ view, open }), [view, open])
-  const first = useRef(wanted)
-  useEffect(() => {
+  const [pairing] = useState(() => {
     const listeners = { found: setLaid, progress: (to: number) => setPart(Math.round(to * 20) / 20) }
-    const made = new Pairing(app, [leftId, rightId], first.current, listeners)
-    pairing.current = made
-    made.look()
-    const stop = app.store.subscribe(() => made.look())
+    return new Pairing(app, [leftId, rightId], { view, open }, listeners)
+  })
+  useEffect(() => {
+    pairing.look()
+    const stop = app.store.subscribe(() => pairing.look())
     return () => {
       stop()
-      made.stop()
-      pairing.current = null
+      pairing.stop()
     }
-  }, [app, leftId, rightId])
-  useEffect(() => pairing.current?.want(wanted), [wanted])
+  }, [app, pairing])
+  useEffect(() => pairing.want({ view, open }), [pairing, view, open])
   return { laid, part }
 }
 
-export function usePair(leftId: string, rightId: string, open: readonly number[]): Paired {
+/** `part`: progress of the first pairing, 0..1. */
+export function usePair(leftId: string, rightId: string, open: readonly number[]): { pair: Pair | null; part: number } {
   const left = useSession((session) => session.branches[leftId])
   const right = useSession((session) => session.branches[rightId])
   const zoomed = useSession((session) => stretchOf(session.view))
   const { laid, part } = useLaid(leftId, rightId, open)
   if (!left || !right || !laid || !isFresh(laid, left, right)) return { pair: null, part }
-  laid.models.left.shared.restretch(zoomed)
-  laid.models.right.shared.restretch(zoomed)
+  for (const { axis } of [laid.models.left, laid.models.right]) axis.stretch = zoomed
   return { pair: { ...laid, left, right, laid }, part }
 }
 
