@@ -36,6 +36,11 @@ export function fieldOf(value: unknown, key: string): unknown {
   return isPlainObject(value) && Object.hasOwn(value, key) ? value[key] : undefined
 }
 
+/** The value at a path of keys and indexes; undefined if there is none. */
+export function memberAt(value: unknown, path: readonly (string | number)[]): unknown {
+  return path.reduce((here, key) => (Array.isArray(here) ? here[Number(key)] : fieldOf(here, String(key))), value)
+}
+
 /** The list under a key; empty if there is none. */
 export function listOf(value: unknown, key: string): readonly unknown[] {
   return asList(fieldOf(value, key))

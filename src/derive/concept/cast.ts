@@ -10,20 +10,22 @@ import type { Cast, Tone } from '../diagram/lanes.ts'
 export const LAYERS = ['application', 'service', 'core'] as const
 export type Layer = (typeof LAYERS)[number]
 
-export type BoxRole =
-  | 'client'
-  | 'scheduler'
-  | 'schedulers'
-  | 'master'
-  | 'task'
-  | 'executor'
-  | 'agent'
-  | 'agents'
-  | 'registry'
+/** The place and colour of the boxes of each role. */
+const ROLES = {
+  client: { layer: 'application', side: 'control', tone: 'client' },
+  scheduler: { layer: 'service', side: 'control', tone: 'scheduler' },
+  schedulers: { layer: 'service', side: 'control', tone: 'scheduler' },
+  master: { layer: 'core', side: 'control', tone: 'master' },
+  task: { layer: 'application', side: 'execution', tone: 'executor' },
+  executor: { layer: 'service', side: 'execution', tone: 'executor' },
+  agent: { layer: 'core', side: 'execution', tone: 'agent' },
+  agents: { layer: 'core', side: 'execution', tone: 'agent' },
+  registry: { layer: 'service', side: 'execution', tone: 'executor' },
+} as const
 
 export interface Box {
   readonly id: string
-  readonly role: BoxRole
+  readonly role: keyof typeof ROLES
   readonly layer: Layer
   readonly side: 'control' | 'execution'
   /** Column within its side; -1 if the box spans all of them. */
@@ -67,11 +69,11 @@ export class ConceptCast {
     this.controlColumns = Math.max(1, schedulers.length)
     this.executionColumns = Math.max(1, agents.length) + (registry ? 1 : 0)
     this.boxes = [
-      controlBox('client', 'application', 'client'),
+      singleBox('client', 'client', -1),
       ...schedulers.map((id, column) => schedulerBox(id, column, frameworks.length - schedulers.length + 1)),
-      controlBox('master', 'core', 'master'),
+      singleBox('master', 'master', -1),
       ...agents.flatMap((id, column) => executionBoxes(id, column, cast.agents.length - agents.length + 1)),
-      ...(registry ? [registryBox(agents.length)] : []),
+      ...(registry ? [singleBox('registry', 'registry', agents.length)] : []),
     ]
     this.byId = new Map(this.boxes.map((box) => [box.id, box]))
   }
@@ -86,40 +88,26 @@ export class ConceptCast {
     const role = roleOf(id, (name) => this.agents.has(name))
     const control = this.controlBoxOf(id, role)
     if (control) return control
-    const agent = this.agentOfEnd(id, role) ?? this.agentOfOther(id, role, other, agentOfTask)
+    const ofTask = (): string | null => (role === 'task' ? agentOfTask(id.slice('task:'.length)) : null)
+    const agent = this.agentOfEnd(id) ?? ofTask() ?? this.agentOfEnd(ownerOf(other) ?? other)
     return agent === null ? null : this.executionBoxOf(layerOf(role), agent)
   }
 
   private controlBoxOf(id: string, role: Role): Box | null {
-    if (role === 'client' || role === 'registry') return this.byId.get(role) ?? null
-    if (role === 'master' || role === 'allocator' || role === 'observer') return this.byId.get('master') ?? null
+    if (role === 'client' || role === 'registry') return this.box(role) ?? null
+    if (role === 'master' || role === 'allocator' || role === 'observer') return this.box('master') ?? null
     if (role !== 'scheduler' && role !== 'driver') return null
     const framework = role === 'driver' ? id.slice('driver:'.length) : id
-    return this.byId.get(framework) ?? this.byId.get('schedulers') ?? null
+    return this.box(framework) ?? this.box('schedulers') ?? null
   }
 
-  private agentOfEnd(id: string, role: Role): string | null {
-    return role === 'agent' ? id : agentOf(id)
-  }
-
-  private agentOfOther(
-    id: string,
-    role: Role,
-    other: string,
-    agentOfTask: (task: string) => string | null,
-  ): string | null {
-    const known = role === 'task' ? agentOfTask(id.slice('task:'.length)) : null
-    if (known !== null) return known
-    const peer = ownerOf(other) ?? other
-    return this.agentOfEnd(
-      peer,
-      roleOf(peer, (name) => this.agents.has(name)),
-    )
+  private agentOfEnd(id: string): string | null {
+    return roleOf(id, (name) => this.agents.has(name)) === 'agent' ? id : agentOf(id)
   }
 
   private executionBoxOf(part: 'agent' | 'executor' | 'task', agent: string): Box | null {
     const prefix = part === 'agent' ? '' : `${part}@`
-    return this.byId.get(`${prefix}${agent}`) ?? this.byId.get(part === 'agent' ? 'agents' : `${prefix}*`) ?? null
+    return this.box(`${prefix}${agent}`) ?? this.box(part === 'agent' ? 'agents' : `${prefix}*`) ?? null
   }
 }
 
@@ -146,54 +134,22 @@ function layerOf(role: Role): 'agent' | 'executor' | 'task' {
   return role === 'task' || role === 'process' ? 'task' : 'executor'
 }
 
-function controlBox(id: 'client' | 'master', layer: Layer, tone: Tone): Box {
-  return { id, role: id, layer, side: 'control', column: -1, tone, component: id, agent: null, members: 0 }
+/** The box of one component. */
+function singleBox(role: Box['role'], id: string, column: number): Box {
+  return { id, role, ...ROLES[role], column, component: id, agent: null, members: 0 }
 }
 
+/** `id`: null for the group of the `rest`. */
 function schedulerBox(id: string | null, column: number, rest: number): Box {
-  const shared = { layer: 'service', side: 'control', column, tone: 'scheduler', agent: null } as const
-  if (id === null) return { ...shared, id: 'schedulers', role: 'schedulers', component: null, members: rest }
-  return { ...shared, id, role: 'scheduler', component: id, members: 0 }
+  if (id !== null) return singleBox('scheduler', id, column)
+  return { ...singleBox('schedulers', 'schedulers', column), component: null, members: rest }
 }
 
-function executionBoxes(id: string | null, column: number, rest: number): Box[] {
-  const shared = { side: 'execution', column, agent: id } as const
-  const name = id ?? '*'
-  const members = id === null ? rest : 0
+function executionBoxes(agent: string | null, column: number, rest: number): Box[] {
+  const shared = { agent, members: agent === null ? rest : 0, component: null }
   return [
-    { ...shared, id: `task@${name}`, role: 'task', layer: 'application', tone: 'executor', component: null, members },
-    {
-      ...shared,
-      id: `executor@${name}`,
-      role: 'executor',
-      layer: 'service',
-      tone: 'executor',
-      component: null,
-      members,
-    },
-    {
-      ...shared,
-      id: id ?? 'agents',
-      role: id === null ? 'agents' : 'agent',
-      layer: 'core',
-      tone: 'agent',
-      component: id,
-      members,
-    },
+    { ...singleBox('task', `task@${agent ?? '*'}`, column), ...shared },
+    { ...singleBox('executor', `executor@${agent ?? '*'}`, column), ...shared },
+    { ...singleBox(agent === null ? 'agents' : 'agent', agent ?? 'agents', column), ...shared, component: agent },
   ]
-}
-
-function registryBox(column: number): Box {
-  const id = 'registry'
-  return {
-    id,
-    role: id,
-    layer: 'service',
-    side: 'execution',
-    column,
-    tone: 'executor',
-    component: id,
-    agent: null,
-    members: 0,
-  }
 }

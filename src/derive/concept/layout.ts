@@ -4,16 +4,14 @@
  */
 import { LAYERS, type Box, type ConceptCast, type Layer } from './cast.ts'
 
-export interface Rect {
-  readonly x: number
-  readonly y: number
-  readonly width: number
-  readonly height: number
-}
-
 export interface XY {
   readonly x: number
   readonly y: number
+}
+
+export interface Rect extends XY {
+  readonly width: number
+  readonly height: number
 }
 
 /** A line of the figure. `logical`: connects the two sides of one layer, but no message takes this path. */
@@ -34,7 +32,7 @@ export interface ConceptLayout {
   readonly narrow: boolean
   readonly width: number
   readonly height: number
-  readonly bands: readonly (Rect & { readonly layer: Layer })[]
+  readonly bands: readonly { readonly layer: Layer; readonly y: number; readonly height: number }[]
   readonly rects: ReadonlyMap<string, Rect>
   readonly wires: readonly Wire[]
   /** Width reserved for the names of the layers on the left. */
@@ -45,41 +43,21 @@ const NARROW_BELOW = 560
 /** Offset in px of a message to the right of its path, so that opposite messages do not overlap. */
 export const TRACK = 8
 
-interface Sizes {
-  readonly names: number
-  readonly edge: number
-  readonly least: number
-  readonly most: number
-  readonly between: number
-  readonly leastRow: number
-  readonly leastGap: number
-  readonly mostGap: number
-  /** Height of the texts below the boxes of the lowest layer. */
-  readonly foot: number
-}
-
-const WIDE: Sizes = {
+/** `least` and `most` bound a column's width; the gap is between the two sides. */
+const WIDE = {
   names: 96,
   edge: 20,
   least: 92,
   most: 236,
   between: 18,
-  leastRow: 98,
   leastGap: 104,
   mostGap: 260,
+  /** Height of the texts below the boxes of the lowest layer. */
   foot: 20,
 }
-const NARROW: Sizes = {
-  names: 0,
-  edge: 10,
-  least: 78,
-  most: 150,
-  between: 8,
-  leastRow: 98,
-  leastGap: 46,
-  mostGap: 80,
-  foot: 8,
-}
+type Sizes = typeof WIDE
+const NARROW: Sizes = { names: 0, edge: 10, least: 78, most: 150, between: 8, leastGap: 46, mostGap: 80, foot: 8 }
+const LEAST_ROW = 98
 
 /** Number of columns of both sides together that fit with readable boxes. */
 export function columnsThatFit(width: number): number {
@@ -94,7 +72,6 @@ interface Frame {
   readonly gap: number
   readonly left: number
   readonly row: number
-  readonly width: number
 }
 
 export function conceptLayout(cast: ConceptCast, widthPx: number, heightPx: number): ConceptLayout {
@@ -109,25 +86,16 @@ export function conceptLayout(cast: ConceptCast, widthPx: number, heightPx: numb
   const width = Math.max(widthPx, used)
   // The figure is centred in the room beside the names.
   const left = sizes.names + sizes.edge + Math.max(0, (width - used) / 2)
-  const row = Math.max(sizes.leastRow, (heightPx - sizes.foot) / LAYERS.length)
-  const frame = { sizes, column, gap, left, row, width }
+  const row = Math.max(LEAST_ROW, (heightPx - sizes.foot) / LAYERS.length)
+  const frame = { sizes, column, gap, left, row }
   const rects = new Map(cast.boxes.map((box) => [box.id, rectOf(box, cast, frame)]))
   const height = Math.max(heightPx, row * LAYERS.length + sizes.foot)
-  return {
-    narrow,
-    width,
-    height,
-    bands: LAYERS.map((layer, i) => ({
-      layer,
-      x: 0,
-      y: i * row,
-      width,
-      height: i === LAYERS.length - 1 ? height - i * row : row,
-    })),
-    rects,
-    wires: wiresOf(cast, rects, frame),
-    nameWidth: sizes.names,
-  }
+  const bands = LAYERS.map((layer, i) => ({
+    layer,
+    y: i * row,
+    height: i === LAYERS.length - 1 ? height - i * row : row,
+  }))
+  return { narrow, width, height, bands, rects, wires: wiresOf(cast, rects, frame), nameWidth: sizes.names }
 }
 
 function rectOf(box: Box, cast: ConceptCast, { sizes, column, gap, left, row }: Frame): Rect {
@@ -199,24 +167,14 @@ function wiresOf(cast: ConceptCast, rects: ReadonlyMap<string, Rect>, frame: Fra
     const way = agents.length === 1 ? level(at('master'), at(agent.id)) : around(at('master'), at(agent.id), frame)
     add('master', agent.id, way, 'internalApi', true)
   }
-  logical(cast, at, add)
-  return wires
-}
-
-/**
- * Logical lines between the sides of the upper layers; the actual messages go down, across and up again. Source:
- * docs/reference/launch-steps.md#layers.
- */
-function logical(
-  cast: ConceptCast,
-  at: (id: string) => Rect,
-  add: (a: string, b: string, points: readonly XY[], label: null, dashed: boolean) => void,
-): void {
+  // Logical lines between the sides of the upper layers; the actual messages go down, across and up again.
+  // Source: docs/reference/launch-steps.md#layers.
   for (const layer of ['application', 'service'] as const) {
     const left = cast.boxes.findLast((box) => box.layer === layer && box.side === 'control')
     const right = cast.boxes.find((box) => box.layer === layer && box.side === 'execution')
     if (left && right) add(left.id, right.id, level(at(left.id), at(right.id)), null, true)
   }
+  return wires
 }
 
 /** Middle of a straight line, or of the first vertical part of one with corners. */

@@ -56,7 +56,7 @@ export function flightsOf(model: DiagramModel, cast: ConceptCast, cursor: Cursor
     const y0 = axis.y(start)
     const y1 = end < 0 ? y0 : axis.y(end)
     const part = y1 <= y0 ? 0 : Math.min(1, Math.max(0, (nowY - y0) / (y1 - y0)))
-    return flightOf(model, cast, { start, part, phase: 'flying', age: 0 })
+    return flightOf(model, cast, start, { part, phase: 'flying', age: 0 })
   })
   return {
     flights: [...arrivedBefore(model, cast, nowMark), ...flying],
@@ -77,35 +77,29 @@ function arrivedBefore(model: DiagramModel, cast: ConceptCast, nowMark: number):
     if ((kind === DELIVERED || kind === LOST) && start >= 0) {
       const phase = kind === LOST ? 'lost' : 'delivered'
       const part = kind === LOST ? LOST_PART : 1
-      found.unshift(...flightOf(model, cast, { start, end: k, part, phase, age: found.length + since }))
+      found.unshift(...flightOf(model, cast, k, { part, phase, age: found.length + since }))
     }
     if (axis.segment.at(k) === GAP || axis.segment.at(k) === FOLDED) break
   }
   return found
 }
 
-interface MessageSpan {
-  readonly start: number
-  readonly end?: number
-  readonly part: number
-  readonly phase: Phase
-  readonly age: number
-}
-
+/** `mark`: of the sending for a message in flight, else of its end. */
 function flightOf(
   model: DiagramModel,
   cast: ConceptCast,
-  { start, end = -1, part, phase, age }: MessageSpan,
+  mark: number,
+  progress: Pick<Flight, 'part' | 'phase' | 'age'>,
 ): Flight[] {
   const { trace, marks, looks } = model
-  const sent = marks.message.at(end >= 0 ? end : start)
+  const sent = marks.message.at(mark)
   const [from, to] = [trace.text(trace.from[sent] as number), trace.text(trace.to[sent] as number)]
   const executions = executionsOf(trace)
   const agentOfTask = (task: string): string | null => executions.agentOfTask(task)
   const [a, b] = [cast.boxOf(from, to, agentOfTask), cast.boxOf(to, from, agentOfTask)]
   if (!a || !b) return []
   const look = looks.at(sent)
-  return [{ key: end >= 0 ? end : start, sent, look, step: trace.stepOf(sent), from: a, to: b, part, phase, age }]
+  return [{ key: mark, sent, look, step: trace.stepOf(sent), from: a, to: b, ...progress }]
 }
 
 function foldedAt(model: DiagramModel, mark: number): Flights['folded'] {

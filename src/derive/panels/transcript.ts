@@ -57,11 +57,8 @@ export class Transcript {
     const type = trace.typeOf(ordinal)
     const isMessage = type === 'sent'
     const end = isMessage ? endOf(trace, ordinal) : null
-    const stands = (number: number): string => {
-      if (number < 0) return ''
-      const lane = lanes.laneOfNumber(trace, number)
-      return lane.component ?? trace.text(number)
-    }
+    const stands = (number: number): string =>
+      number < 0 ? '' : (lanes.laneOfNumber(trace, number).component ?? trace.text(number))
     const hasEnds = isMessage || type === 'exited'
     return {
       ordinal,

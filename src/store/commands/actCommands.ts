@@ -4,17 +4,15 @@ import { type Command, hasRun, inGroup, opens } from './command.ts'
 import { deliveryOf, type Delivery } from '../session/delivery.ts'
 import { currentBranch } from '../session/session.ts'
 import { canTravel } from '../session/undo.ts'
-import { openDialog } from '../session/openPanels.ts'
+import { type MenuPlace, openDialog } from '../session/openPanels.ts'
 import { openWork, workOf } from '../session/work.ts'
 
 function faults({ panels, store }: App): void {
   const { selection } = store.getState()
   const middle = { x: Math.round(globalThis.innerWidth / 2), y: Math.round(globalThis.innerHeight / 3) }
-  if (selection?.kind === 'record')
-    panels.setState({ menu: { what: { kind: 'message', ordinal: selection.ordinal }, ...middle } })
-  else if (selection?.kind === 'component')
-    panels.setState({ menu: { what: { kind: 'lane', id: selection.id }, ...middle } })
-  else panels.setState({ menu: { what: { kind: 'faults' }, ...middle } })
+  const open = (what: MenuPlace['what']): void => panels.setState({ menu: { what, ...middle } })
+  if (selection?.kind === 'record') open({ kind: 'message', ordinal: selection.ordinal })
+  else open(selection?.kind === 'component' ? { kind: 'lane', id: selection.id } : { kind: 'faults' })
 }
 
 function selectedDelivery({ store }: App): Delivery | null {

@@ -1,6 +1,6 @@
 /** Commands that change the view: zoom, depth, lanes, panels. */
 import { LANGS } from '#content/locales/languages.ts'
-import { DENSITIES, DIALECTS, TIME_SCALES } from '#derive/view.ts'
+import { DENSITIES, DIALECTS, TIME_SCALES, type ViewOptions } from '#derive/view.ts'
 import type { App } from '../app.ts'
 import { type Command, inGroup, opens } from './command.ts'
 import { compareWith, comparing } from '../compare/comparing.ts'

@@ -1,15 +1,11 @@
 /** Labels of actions, for menus and as names of the branches that the actions create. */
-import { isPlainObject } from '#base/json.ts'
+import { memberAt } from '#base/json.ts'
 import type { Params, Words } from '#content/locales/words.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { componentName, frameworkName } from '../widgets/names.ts'
 import { actionName } from '../wording/actionName.ts'
-
-function nameOf(metadata: unknown): string {
-  return isPlainObject(metadata) ? String(metadata['name'] ?? '') : ''
-}
 
 /** Name of the component, app or message that an action affects. */
 function subjectOf(words: Words, draft: ActionDraft): string {
@@ -19,7 +15,10 @@ function subjectOf(words: Words, draft: ActionDraft): string {
   if ('from' in draft) return ('name' in draft ? draft.name : undefined) ?? words.t('act.message')
   if ('task' in draft) return componentName(words, `task:${draft.task}`)
   if ('executor' in draft) return componentName(words, `executor:${draft.executor}`)
-  if ('process' in draft) return typeof draft.process === 'string' ? draft.process : nameOf(draft.process['metadata'])
+  if ('process' in draft)
+    return typeof draft.process === 'string'
+      ? draft.process
+      : String(memberAt(draft.process, ['metadata', 'name']) ?? '')
   if ('tasks' in draft) return words.series(draft.tasks.map(({ id }) => id))
   if ('app' in draft) return typeof draft.app === 'string' ? draft.app : String(draft.app['id'] ?? '')
   if ('agent' in draft) return typeof draft.agent === 'string' ? draft.agent : draft.agent.id

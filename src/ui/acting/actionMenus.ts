@@ -1,5 +1,5 @@
 /** Menu entries for actions, disabled with a reason if the action has no effect now. */
-import type { PlainKey, Words } from '#content/locales/words.ts'
+import type { Words } from '#content/locales/words.ts'
 import { ACTIONS } from '#model/actions/actions.ts'
 import { type MenuSection, MENU_SECTIONS } from '#model/actions/descriptions.ts'
 import { roleOf } from '#model/roles.ts'
@@ -16,39 +16,30 @@ import { currentBranch } from '#store/session/session.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import type { App } from '#store/app.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
-import { actionLabel } from './actionLabel.ts'
 import { clusterAt } from './cluster.ts'
 import { fitsKind, type FrameworkKind, kindOf } from './fitting.ts'
-import { perform } from './perform.ts'
+import { actionEntry } from './perform.ts'
 import { subjectsOf } from './subjects.ts'
 
 /** Upper limit of agents in a menu; the others are reachable through the menus of their lanes. */
 const MAX_AGENTS = 12
 
-export function clusterStatusOf(app: App): ClusterStatus {
+type MenuItemFactory = (draft: ActionDraft) => MenuAction
+
+/** The cluster at the cursor; `of` makes the entry of an action. */
+function menuMaker(app: App, words: Words): ClusterStatus & { readonly of: MenuItemFactory } {
   const session = app.store.getState()
-  return clusterStatusAt(currentBranch(session).scenario, session.cursor.at)
-}
-
-export function entry(app: App, words: Words, standing: ClusterStatus, draft: ActionDraft): MenuAction {
-  const refusal = refusalOf(draft, standing)
-  const refused = refusal === null ? null : words.t(`refusal.${refusal}` satisfies PlainKey)
-  return { label: actionLabel(words, draft), refused, run: () => void perform(app, words, draft) }
-}
-
-function pairs({ scenario, agents }: ClusterStatus): readonly (readonly [string, string])[] {
-  return [
-    ...scenario.frameworks.map(({ id }) => [id, 'master'] as const),
-    ...agents.slice(0, MAX_AGENTS).map((agent) => ['master', agent] as const),
-  ]
+  const status = clusterStatusAt(currentBranch(session).scenario, session.cursor.at)
+  const of: MenuItemFactory = (draft) => {
+    const refusal = refusalOf(draft, status)
+    return { ...actionEntry(app, words, draft), refused: refusal && words.t(`refusal.${refusal}`) }
+  }
+  return { ...status, of }
 }
 
 export function crashGroups(app: App, words: Words): readonly MenuGroup[] {
-  const standing = clusterStatusOf(app)
-  const { scenario, agents } = standing
-  const of = (draft: ActionDraft): MenuAction => entry(app, words, standing, draft)
-  const { store } = app
-  const session = store.getState()
+  const { scenario, agents, of } = menuMaker(app, words)
+  const session = app.store.getState()
   const executors = executorsAt(currentBranch(session).trace, session.cursor.ordinal)
   return [
     {
@@ -67,47 +58,38 @@ export function crashGroups(app: App, words: Words): readonly MenuGroup[] {
 }
 
 export function cutGroups(app: App, words: Words): readonly MenuGroup[] {
-  const standing = clusterStatusOf(app)
-  const items = pairs(standing).map((between) => entry(app, words, standing, { do: 'cutLink', between }))
-  return [{ label: words.t('act.cutHint'), items }]
+  const { scenario, agents, of } = menuMaker(app, words)
+  const pairs = [
+    ...scenario.frameworks.map(({ id }) => [id, 'master'] as const),
+    ...agents.slice(0, MAX_AGENTS).map((agent) => ['master', agent] as const),
+  ]
+  return [{ label: words.t('act.cutHint'), items: pairs.map((between) => of({ do: 'cutLink', between })) }]
 }
 
 /** One group for each direction of a link that carries messages. */
 export function loseGroups(app: App, words: Words): readonly MenuGroup[] {
-  const standing = clusterStatusOf(app)
-  const { scenario, agents } = standing
+  const { scenario, agents, of } = menuMaker(app, words)
   const ways = [
-    ...scenario.frameworks.flatMap(({ id }) => [
-      [`driver:${id}`, 'master'],
-      ['master', `driver:${id}`],
-    ]),
-    ...agents.slice(0, 4).flatMap((agent) => [
-      ['master', agent],
-      [agent, 'master'],
-    ]),
-  ]
-  const of = (kind: 'loseNext' | 'duplicateNext', [from = '', to = '']: readonly string[]): MenuAction =>
-    entry(app, words, standing, { do: kind, from, to })
+    ...scenario.frameworks.map(({ id }) => ({ from: `driver:${id}`, to: 'master' })),
+    ...agents.slice(0, 4).map((agent) => ({ from: 'master', to: agent })),
+  ].flatMap((way) => [way, { from: way.to, to: way.from }])
   return [
-    { label: words.t('act.loseHint'), items: ways.map((way) => of('loseNext', way)) },
-    { label: words.t('act.duplicateHint'), items: ways.slice(0, 4).map((way) => of('duplicateNext', way)) },
+    { label: words.t('act.loseHint'), items: ways.map((way) => of({ do: 'loseNext', ...way })) },
+    { label: words.t('act.duplicateHint'), items: ways.slice(0, 4).map((way) => of({ do: 'duplicateNext', ...way })) },
   ]
+}
+
+function agentGroup(agent: string, of: MenuItemFactory): MenuGroup {
+  return { label: agent, items: sectionOf('agentService', { agent }, of) }
 }
 
 export function drainGroups(app: App, words: Words): readonly MenuGroup[] {
-  const standing = clusterStatusOf(app)
-  return standing.agents.slice(0, MAX_AGENTS).map((agent) => agentGroup(app, words, standing, agent))
+  const { agents, of } = menuMaker(app, words)
+  return agents.slice(0, MAX_AGENTS).map((agent) => agentGroup(agent, of))
 }
 
-type MenuItemFactory = (draft: ActionDraft) => MenuAction
-
 /** Menu entries of the actions in a section. Each action gets those of `values` that match its keys. */
-function sectionOf(
-  section: MenuSection,
-  values: object,
-  of: MenuItemFactory,
-  kind?: FrameworkKind,
-): readonly MenuAction[] {
+function sectionOf(section: MenuSection, values: object, of: MenuItemFactory, kind?: FrameworkKind): MenuAction[] {
   return MENU_SECTIONS[section]
     .filter((name) => fitsKind(name, kind))
     .map((name) => {
@@ -124,11 +106,6 @@ function linkSection(a: string, b: string, of: MenuItemFactory): readonly MenuAc
     const other = back[i]
     return other === undefined || other.label === item.label ? [item] : [item, other]
   })
-}
-
-function agentGroup(app: App, words: Words, standing: ClusterStatus, agent: string): MenuGroup {
-  const of: MenuItemFactory = (draft) => entry(app, words, standing, draft)
-  return { label: agent, items: sectionOf('agentService', { agent }, of) }
 }
 
 function schedulerGroups(framework: string, kind: FrameworkKind, of: MenuItemFactory): readonly MenuGroup[] {
@@ -150,11 +127,10 @@ function daemonActions({ store }: App, of: MenuItemFactory): readonly MenuAction
 
 /** Menu of a lane: actions on its component. */
 export function laneGroups(app: App, words: Words, id: string): readonly MenuGroup[] {
-  const standing = clusterStatusOf(app)
-  const of: MenuItemFactory = (draft) => entry(app, words, standing, draft)
+  const { scenario, agents, of } = menuMaker(app, words)
   const component = id.replace(/^(driver|updates):/, '')
-  const role = roleOf(component, (name) => standing.agents.includes(name))
-  const kind = role === 'scheduler' ? kindOf(standing.scenario, component) : undefined
+  const role = roleOf(component, (name) => agents.includes(name))
+  const kind = role === 'scheduler' ? kindOf(scenario, component) : undefined
   if (kind) return schedulerGroups(component.split('~')[0] as string, kind, of)
   if (id === 'client' || id === 'registry') return []
   if (id === 'daemon') return [{ items: daemonActions(app, of) }]
@@ -164,7 +140,7 @@ export function laneGroups(app: App, words: Words, id: string): readonly MenuGro
     return [
       { items: sectionOf('agentProcess', { agent: component }, of) },
       { items: linkSection('master', component, of) },
-      agentGroup(app, words, standing, component),
+      agentGroup(component, of),
     ]
   }
   return crashGroups(app, words).slice(-1)
@@ -173,12 +149,11 @@ export function laneGroups(app: App, words: Words, id: string): readonly MenuGro
 /** Menu of a message: actions on the message in flight, or on the next one of its kind. */
 export function messageGroups(app: App, words: Words, ordinal: number): readonly MenuGroup[] {
   const { trace } = currentBranch(app.store.getState())
-  const standing = clusterStatusOf(app)
   const sent = trace.type[ordinal] === RECORD.sent ? ordinal : (trace.link[ordinal] as number)
   const [from, to, name] = [trace.from, trace.to, trace.name].map((column) => trace.text(column[sent] as number))
   if (!from || !to || !name) return []
   const next = { from, to, name, byMs: 5000 }
-  const of = (draft: ActionDraft): MenuAction => entry(app, words, standing, draft)
+  const { of } = menuMaker(app, words)
   const delivery = deliveryOf(trace, sent)
   const moved: MenuAction = {
     label: words.t('act.deliver'),
@@ -187,9 +162,6 @@ export function messageGroups(app: App, words: Words, ordinal: number): readonly
   }
   return [
     { label: words.t('act.thisMessage'), items: [moved] },
-    {
-      label: words.t('act.nextOfKind'),
-      items: sectionOf('nextMessage', next, of),
-    },
+    { label: words.t('act.nextOfKind'), items: sectionOf('nextMessage', next, of) },
   ]
 }

@@ -1,5 +1,5 @@
 /** Names for the branches of the user's actions, with their causes, so that they follow the language. */
-import type { Key, Params, FeatureTexts, Sentence, Texts, Words } from '#content/locales/words.ts'
+import type { Key, FeatureTexts, Sentence, Texts, Words } from '#content/locales/words.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { BranchName, Origin, Part } from '#store/session/branchName.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
@@ -16,8 +16,8 @@ export function actionBranch(words: Words, action: ActionDraft): BranchName {
 }
 
 /** Named by a sentence of the dictionary. */
-export function keyBranch(words: Words, key: Key, params: Params = {}): BranchName {
-  return { text: words.maybe(key, params, ''), lang: words.lang, from: { is: 'key', key, params } }
+export function keyBranch(words: Words, key: Key): BranchName {
+  return { text: words.maybe(key, {}, ''), lang: words.lang, from: { is: 'key', key, params: {} } }
 }
 
 /** Named by a text that exists in all languages. */

@@ -8,7 +8,7 @@ import type { App } from '#store/app.ts'
 import { clusterStatusAt } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
-import { perform } from './perform.ts'
+import { actionEntry } from './perform.ts'
 
 /** Further apps and agents are reachable through “More…”. */
 const MAX_TARGETS = 8
@@ -34,8 +34,8 @@ function stepGroups(app: App, words: Words, scope: Scope, document: AppDocument 
   const faults = launchFaultsAt(actions, session.cursor.at).filter((fault) => covers(scope, fault))
   const items = LAUNCH_STEPS.map((step): MenuAction => {
     const refusal = faults.some((fault) => fault.step === step) ? 'alreadyFails' : missingStep(step, document)
-    const run = (): void => void perform(app, words, { do: 'failLaunches', step, ...scope })
-    return { label: t(`step.${step}`), refused: refusal && t(refusal), run }
+    const entry = actionEntry(app, words, { do: 'failLaunches', step, ...scope }, t(`step.${step}`))
+    return { ...entry, refused: refusal && t(refusal) }
   })
   return [{ label: t('fromNow'), items }]
 }

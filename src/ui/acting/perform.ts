@@ -4,15 +4,18 @@
  */
 import { translatedError } from '#content/locales/errorText.ts'
 import type { Words } from '#content/locales/words.ts'
+import { refusalOfAction, RESPONDS_WITHIN_MS } from '#derive/actionRefusal.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
 import type { Action, ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '#store/app.ts'
+import { until } from '#store/links/opening.ts'
 import { playToOutcome } from '#store/playback/outcome.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { isPhone } from '../widgets/media.ts'
+import type { MenuAction } from '../widgets/Menu.tsx'
 import { actionLabel } from './actionLabel.ts'
 import { actionBranch } from './branchName.ts'
-import { reportRefusal } from './reportRefusal.ts'
 
 /** Plays to the outcome of what the user did at `atMs`, and closes a sheet that would hide it. */
 export function showOutcome(app: App, atMs: number): void {
@@ -20,6 +23,26 @@ export function showOutcome(app: App, atMs: number): void {
   const hides = sheet.size === 'high' || (sheet.size === 'low' && editor === null && isPhone())
   if (hides) app.panels.setState({ sheet: { ...sheet, size: 'closed' } })
   playToOutcome(app, atMs)
+}
+
+/** Waits until the run has reached an action that was just added at `atMs`, and tells the user if it is refused. */
+async function reportRefusal(app: App, words: Words, draft: ActionDraft, atMs: number): Promise<void> {
+  const { writer } = app.opener
+  const { id, epoch } = currentBranch(writer.session)
+  const isLeft = (): boolean => writer.session.current !== id || currentBranch(writer.session).epoch !== epoch
+  await until(writer, () => {
+    const { halted, aheadMs } = currentBranch(writer.session)
+    return isLeft() || halted !== null || aheadMs >= atMs + RESPONDS_WITHIN_MS
+  })
+  const refusal = isLeft() ? null : refusalOfAction(currentBranch(writer.session).trace, draft.do, atMs)
+  if (!refusal) return
+  const { status, reasons } = refusal
+  const { translatedRefusal } = await import('#content/locales/refusalText.ts')
+  const texts = reasons.map((reason) => (typeof reason === 'string' ? reason : translatedRefusal(words, reason)))
+  const why = words.series(texts).replace(/\.$/, '')
+  const params = { action: actionLabel(words, draft), why }
+  if (status === null) app.intents.notify({ key: 'notice.actionImpossible', params, tone: 'warning' })
+  else app.intents.notify({ key: 'notice.actionRefused', params: { ...params, status }, tone: 'warning' })
 }
 
 /** Returns the errors if the scenario cannot contain the action. If the cluster refuses it later, a notice says why. */
@@ -39,10 +62,12 @@ export function perform(app: App, words: Words, draft: ActionDraft): boolean {
   const issues = tryAction(app, words, draft)
   if (issues.length === 0) return true
   const why = words.series(issues.map((issue) => translatedError(words, issue)))
-  app.intents.notify({
-    key: 'notice.actionImpossible',
-    params: { action: actionLabel(words, draft), why },
-    tone: 'error',
-  })
+  const params = { action: actionLabel(words, draft), why }
+  app.intents.notify({ key: 'notice.actionImpossible', params, tone: 'error' })
   return false
+}
+
+/** The menu entry that performs an action. */
+export function actionEntry(app: App, words: Words, draft: ActionDraft, label = actionLabel(words, draft)): MenuAction {
+  return { label, run: () => void perform(app, words, draft) }
 }

@@ -5,13 +5,11 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { App } from '#store/app.ts'
 import { shownMoment } from '#store/session/session.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
-import { actionLabel } from './actionLabel.ts'
-import { perform } from './perform.ts'
+import { actionEntry } from './perform.ts'
 
 export function repairEntry(app: App, words: Words, repair: Repair): MenuAction {
   const name = repair.do === 'cancelDeployment' ? repair.app : repair.do === 'updateApp' && String(repair.app['id'])
-  const label = name ? words.t('act.rollBack', { name }) : actionLabel(words, repair)
-  return { label, run: () => void perform(app, words, repair) }
+  return actionEntry(app, words, repair, name ? words.t('act.rollBack', { name }) : undefined)
 }
 
 /** Restarts and reconnections come before rollbacks, which need a working Marathon. */

@@ -12,12 +12,8 @@ export function viewGroups(app: App, { t }: Words, id: string): readonly MenuGro
   if (!lane) return []
   const folded = view.folded[lane.group]
   const fold = (value: boolean): void => app.intents.setView({ folded: { ...view.folded, [lane.group]: value } })
-  const items: MenuAction[] = [
-    {
-      label: t('laneMenu.select'),
-      run: () => app.intents.select({ kind: 'component', id: lane.component ?? lane.id }),
-    },
-  ]
+  const select = (): void => app.intents.select({ kind: 'component', id: lane.component ?? lane.id })
+  const items: MenuAction[] = [{ label: t('laneMenu.select'), run: select }]
   const isOpen = folded === false || (folded === undefined && view.depth > 1)
   if (lane.foldable && isOpen) items.push({ label: t('laneMenu.fold'), run: () => fold(true) })
   if (lane.foldable && folded !== false) items.push({ label: t('laneMenu.unfold'), run: () => fold(false) })
@@ -33,13 +29,10 @@ export function followGroups(app: App, { t }: Words, ordinal: number): readonly 
   const shown = shownIn(modelOf(app.store.getState()))
   const cause = causeOf(trace, ordinal, shown)
   const effect = effectOf(trace, ordinal, shown)
-  return [
-    {
-      items: [
-        { label: t('inspector.goTo'), run: () => app.playback.land(ordinal) },
-        { label: t('command.cause'), refused: cause < 0 ? t('refusal.noCause') : null, run: () => select(cause) },
-        { label: t('command.effect'), refused: effect < 0 ? t('refusal.noEffect') : null, run: () => select(effect) },
-      ],
-    },
+  const items = [
+    { label: t('inspector.goTo'), run: () => app.playback.land(ordinal) },
+    { label: t('command.cause'), refused: cause < 0 ? t('refusal.noCause') : null, run: () => select(cause) },
+    { label: t('command.effect'), refused: effect < 0 ? t('refusal.noEffect') : null, run: () => select(effect) },
   ]
+  return [{ items }]
 }

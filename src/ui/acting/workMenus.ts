@@ -11,9 +11,9 @@ import { historyOf } from '#derive/history/history.ts'
 import { canRollBack } from '#derive/repairs.ts'
 import type { MenuAction } from '../widgets/Menu.tsx'
 import { shortTask } from '../widgets/names.ts'
-import { actionLabel, labelWith } from './actionLabel.ts'
+import { labelWith } from './actionLabel.ts'
 import { fitsKind, type FrameworkKind, kindOf } from './fitting.ts'
-import { perform } from './perform.ts'
+import { actionEntry } from './perform.ts'
 import { repairEntry } from './repairMenu.ts'
 
 function kindIn({ store }: App, framework: string): FrameworkKind | undefined {
@@ -22,10 +22,7 @@ function kindIn({ store }: App, framework: string): FrameworkKind | undefined {
 
 export function appActions(app: App, words: Words, { framework, point }: AppAt): readonly MenuAction[] {
   const { id } = point
-  const of = (draft: ActionDraft): MenuAction => ({
-    label: actionLabel(words, draft),
-    run: () => void perform(app, words, draft),
-  })
+  const of = (draft: ActionDraft): MenuAction => actionEntry(app, words, draft)
   // A process has its actions as buttons in its row.
   if (kindIn(app, framework) === 'bcs') return []
   const { t } = words.with(APP_TEXTS)
@@ -72,5 +69,5 @@ export function taskActions(app: App, words: Words, task: Task): readonly MenuAc
   ]
   return drafts
     .filter((draft) => fitsKind(draft.do, kind))
-    .map((draft) => ({ label: taskLabel(words, draft, shortTask(id)), run: () => void perform(app, words, draft) }))
+    .map((draft) => actionEntry(app, words, draft, taskLabel(words, draft, shortTask(id))))
 }

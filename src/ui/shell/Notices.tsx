@@ -1,11 +1,11 @@
 /** Short messages at the edge of the page, such as a new branch or a refused edit. Screen readers announce them. */
+import { translatedError } from '#content/locales/errorText.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { Notice } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { Button, IconButton } from '../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
-import { useIssueText } from '../widgets/issueText.ts'
 import styles from './shell.module.css'
 
 const SHORT_MS = 8000
@@ -24,9 +24,8 @@ export function noticeText({ maybe }: Words, { key, params }: Notice): string {
 function Card({ notice }: { readonly notice: Notice }): ReactNode {
   const { intents } = useApp()
   const words = useWords()
-  const issueText = useIssueText()
   const { n, tone, details, params, act } = notice
-  const about = notice.cause && issueText({ message: String(params['about']), cause: notice.cause })
+  const about = notice.cause && translatedError(words, { message: String(params['about']), cause: notice.cause })
   const shown = about ? { ...notice, params: { ...params, about } } : notice
   const card = useRef<HTMLLIElement>(null)
   const lifetime = lifetimeOf(notice)
@@ -46,7 +45,7 @@ function Card({ notice }: { readonly notice: Notice }): ReactNode {
           <ul>
             {details.slice(0, 8).map(({ path, message, cause }) => (
               <li key={`${path} ${message}`}>
-                <code>{path || '/'}</code> {issueText({ message, cause })}
+                <code>{path || '/'}</code> {translatedError(words, { message, cause })}
               </li>
             ))}
           </ul>

@@ -4,17 +4,16 @@
  */
 import { commandOf, keysOf, runCommand } from '#store/commands/commands.ts'
 import { chordText } from '#store/commands/keys.ts'
-import type { ButtonHTMLAttributes, ReactNode, Ref } from 'react'
+import type { ComponentProps, ReactNode } from 'react'
 import styles from './button.module.css'
 import { useApp, useSession, useWords } from './context.ts'
 import { Icon, type IconName } from './Icon.tsx'
 
 export type Look = 'primary' | 'outline' | 'bare' | 'icon'
 
-interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
+interface ButtonProps extends ComponentProps<'button'> {
   readonly look?: Look
   readonly wide?: boolean
-  readonly ref?: Ref<HTMLButtonElement>
 }
 
 export function Button({ look = 'outline', wide = false, className, ...rest }: ButtonProps): ReactNode {

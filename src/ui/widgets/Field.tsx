@@ -21,20 +21,8 @@ interface FieldProps<T> extends Omit<InputHTMLAttributes<HTMLInputElement>, 'val
   readonly size?: 'narrow' | 'wide' | undefined
 }
 
-function Frame({ tag, field }: { readonly tag: string; readonly field: FieldProps<string> }): ReactNode {
-  const {
-    label,
-    hidesLabel,
-    value,
-    onChange,
-    hint,
-    error,
-    errors = [],
-    isInvalid,
-    size,
-    className = '',
-    ...rest
-  } = field
+function Frame({ tag, className = '', ...field }: FieldProps<string> & { readonly tag: string }): ReactNode {
+  const { label, hidesLabel, value, onChange, hint, error, errors = [], isInvalid, size, ...rest } = field
   const invalid = Boolean(isInvalid || error) || errors.length > 0
   return (
     <Field.Root className={`${styles.field} ${className}`} invalid={invalid} data-size={size}>
@@ -62,7 +50,7 @@ export function TextField({ suggestions = [], ...field }: TextFieldProps): React
   const list = suggestions.length > 0 ? id : undefined
   return (
     <>
-      <Frame tag={field.rows ? 'textarea' : 'input'} field={{ ...PLAIN, list, ...field }} />
+      <Frame tag={field.rows ? 'textarea' : 'input'} {...PLAIN} list={list} {...field} />
       {list ? <datalist id={list}>{optionsOf(suggestions)}</datalist> : null}
     </>
   )
@@ -78,16 +66,15 @@ interface SelectFieldProps<T> extends FieldProps<T> {
 export function SelectField<T extends string>(props: SelectFieldProps<T>): ReactNode {
   const { options = [], nameOf, onChange, children, ...field } = props
   const choose = (value: string): void => onChange?.(value as T) // -- a select has only the values of its options
-  const all = (
-    <>
+  return (
+    <Frame tag="select" {...field} onChange={choose}>
       {optionsOf(options, nameOf)}
       {children}
-    </>
+    </Frame>
   )
-  return <Frame tag="select" field={{ ...field, onChange: choose, children: all }} />
 }
 
-export function optionsOf<T extends string>(values: readonly T[], nameOf: (value: T) => string = String): ReactNode {
+function optionsOf<T extends string>(values: readonly T[], nameOf: (value: T) => string = String): ReactNode {
   return values.map((value) => (
     <option key={value} value={value}>
       {nameOf(value)}

@@ -4,22 +4,15 @@
  */
 import { cloneElement, type ReactElement, type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react'
 import styles from './menu.module.css'
-import { Entries, focusFirst, onMenuKey } from './MenuPopup.tsx'
+import { Entries, focusFirst, type MenuGroup, onMenuKey } from './MenuPopup.tsx'
 import { returnFocus } from './focus.ts'
-import type { MenuGroup } from './menuTypes.ts'
 
-export type { MenuAction, MenuGroup } from './menuTypes.ts'
+export type { MenuAction, MenuGroup } from './MenuPopup.tsx'
 
 const EDGE_PX = 8
 
-interface Box {
-  readonly left: number
-  readonly top: number
-  readonly bottom: number
-}
-
 /** Places the menu below a box, or above it if there is more room; always within the window. */
-function place(menu: HTMLElement, { left, top, bottom }: Box): void {
+function place(menu: HTMLElement, { left, top, bottom }: Pick<DOMRect, 'left' | 'top' | 'bottom'>): void {
   const { style } = menu
   const below = innerHeight - bottom - 2 * EDGE_PX
   const above = top - 2 * EDGE_PX
@@ -42,21 +35,21 @@ interface MenuButtonProps {
   readonly columns?: boolean
 }
 
-function buttonOf(id: string): HTMLElement | null {
-  return document.querySelector(`[popovertarget="${CSS.escape(id)}"]`)
-}
-
 export function MenuButton({ trigger, groups, columns = false }: MenuButtonProps): ReactNode {
   const id = useId()
   const menu = useRef<HTMLDivElement>(null)
   const [open, setOpen] = useState(false)
-  const button = (): HTMLElement | null => buttonOf(id)
+  const button = () => document.querySelector<HTMLElement>(`[popovertarget="${CSS.escape(id)}"]`)
   /** Called once the menu is shown, as it has no size before. */
   const shown = (): void => {
     const box = button()?.getBoundingClientRect()
     if (!menu.current || !box) return
     place(menu.current, box)
     focusFirst(menu.current)
+  }
+  const close = (): void => {
+    menu.current?.hidePopover()
+    button()?.focus({ preventScroll: true })
   }
   return (
     <>
@@ -74,16 +67,7 @@ export function MenuButton({ trigger, groups, columns = false }: MenuButtonProps
         onToggle={(event) => (event.newState === 'open' ? shown() : menu.current?.removeAttribute('data-placed'))}
         onKeyDown={onMenuKey}
       >
-        {open ? (
-          <Entries
-            groups={groups()}
-            show={shown}
-            close={() => {
-              menu.current?.hidePopover()
-              button()?.focus({ preventScroll: true })
-            }}
-          />
-        ) : null}
+        {open ? <Entries groups={groups()} show={shown} close={close} /> : null}
       </div>
     </>
   )

@@ -2,9 +2,31 @@
 import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { Kbd } from './Button.tsx'
 import { useWords } from './context.ts'
-import { Icon } from './Icon.tsx'
+import { Icon, type IconName } from './Icon.tsx'
 import styles from './menu.module.css'
-import type { MenuAction, MenuGroup } from './menuTypes.ts'
+
+export interface MenuAction {
+  readonly label: string
+  readonly icon?: IconName
+  /** Text of a second, smaller line. */
+  readonly note?: string | undefined
+  /** Reason why the action has no effect now; disables the entry and is shown in it. */
+  readonly refused?: string | null | undefined
+  /** For one of several options: whether it is selected. */
+  readonly chosen?: boolean
+  /** For an on/off entry: whether it is on. */
+  readonly checked?: boolean
+  /** First key of the command that does the same. */
+  readonly chord?: string | undefined
+  /** Entries of the submenu that replaces the menu; `run` is then not called. */
+  readonly inner?: () => readonly MenuGroup[]
+  readonly run: () => void
+}
+
+export interface MenuGroup {
+  readonly label?: string
+  readonly items: readonly MenuAction[]
+}
 
 function itemsOf(menu: Element): HTMLElement[] {
   return [...menu.querySelectorAll<HTMLElement>('[role^=menuitem]')]
@@ -88,20 +110,9 @@ function Entry({ action, choose, hasMarks }: EntryProps): ReactNode {
         {label}
         {second ? <span className={styles.note}>{second}</span> : null}
       </span>
-      {chord === undefined ? null : <Kbd chord={chord} />}
+      <Kbd chord={chord} />
       {inner ? <Icon name="right" /> : null}
     </button>
-  )
-}
-
-function Group({ group, ...shared }: { readonly group: MenuGroup } & Omit<EntryProps, 'action'>): ReactNode {
-  return (
-    <div className={styles.group}>
-      {group.label ? <div className={styles.label}>{group.label}</div> : null}
-      {group.items.map((action, i) => (
-        <Entry key={`${i} ${action.label}`} action={action} {...shared} />
-      ))}
-    </div>
   )
 }
 
@@ -148,7 +159,12 @@ export function Entries({ groups, close, show }: EntriesProps): ReactNode {
       {shown
         .filter((group) => group.items.length > 0)
         .map((group, i) => (
-          <Group key={`${i} ${group.label ?? ''}`} group={group} choose={choose} hasMarks={hasMarks} />
+          <div key={`${i} ${group.label ?? ''}`} className={styles.group}>
+            {group.label ? <div className={styles.label}>{group.label}</div> : null}
+            {group.items.map((action, k) => (
+              <Entry key={`${k} ${action.label}`} action={action} choose={choose} hasMarks={hasMarks} />
+            ))}
+          </div>
         ))}
     </>
   )

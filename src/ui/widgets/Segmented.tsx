@@ -2,7 +2,7 @@
 import { useId, type ReactNode } from 'react'
 import styles from './segmented.module.css'
 
-interface SegmentedProps<T extends string | number> {
+export interface ChoiceProps<T extends string | number> {
   readonly label: string
   readonly value: T
   readonly options: readonly T[]
@@ -10,7 +10,7 @@ interface SegmentedProps<T extends string | number> {
   readonly onChange: (value: T) => void
 }
 
-export function Segmented<T extends string | number>(props: SegmentedProps<T>): ReactNode {
+export function Segmented<T extends string | number>(props: ChoiceProps<T>): ReactNode {
   const { label, value, options, nameOf, onChange } = props
   const name = useId()
   return (

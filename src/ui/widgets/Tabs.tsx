@@ -1,13 +1,9 @@
 /** Tabs: a single tab stop, in which arrow keys change the tab. Only the selected panel is rendered. */
 import { type KeyboardEvent, type ReactNode, useId } from 'react'
+import type { ChoiceProps } from './Segmented.tsx'
 import styles from './tabs.module.css'
 
-interface TabsProps<T extends string> {
-  readonly label: string
-  readonly value: T
-  readonly options: readonly T[]
-  readonly nameOf: (option: T) => string
-  readonly onChange: (value: T) => void
+interface TabsProps<T extends string> extends ChoiceProps<T> {
   /** Content after the tabs, in the same row. */
   readonly aside?: ReactNode
   readonly children: ReactNode
@@ -17,11 +13,9 @@ export function Tabs<T extends string>(props: TabsProps<T>): ReactNode {
   const { label, value, options: tabs, nameOf, onChange, aside, children } = props
   const id = useId()
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
-    const by = { ArrowRight: 1, ArrowLeft: -1, Home: -tabs.length, End: tabs.length }[event.key]
-    if (by === undefined) return
     const at = tabs.indexOf(value)
-    const wrapped = Math.abs(by) === 1 ? (at + by + tabs.length) % tabs.length : by < 0 ? 0 : tabs.length - 1
-    const next = tabs[wrapped]
+    const to = { ArrowRight: (at + 1) % tabs.length, ArrowLeft: at - 1, Home: 0, End: -1 }[event.key]
+    const next = to === undefined ? undefined : tabs.at(to)
     if (!next) return
     event.preventDefault()
     event.stopPropagation()

@@ -1,14 +1,11 @@
 /** Whether the cursor is at the end of a run that can be extended. */
 import { isLive } from '#store/live/live.ts'
-import { runEnded } from '#store/commands/playCommands.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { useApp, useSession } from './context.ts'
+import { useSession } from './context.ts'
 
 export function useAtEnd(): boolean {
-  const app = useApp()
-  const atEnd = useSession((session) => {
+  return useSession((session) => {
     const { trace, halted } = currentBranch(session)
     return halted === 'until' && !isLive(session) && session.cursor.ordinal >= trace.count - 1 && trace.count > 0
   })
-  return atEnd && runEnded(app)
 }

@@ -16,10 +16,7 @@ export function componentName(words: Words, id: string): string {
   const { t } = words
   const owner = ownerOf(id)
   if (owner !== null) return machineName(words, id.slice(owner.length + 1))
-  if (id === 'client') return t('lane.client')
-  if (id === 'master') return t('lane.master')
-  if (id === 'allocator') return t('lane.allocator')
-  if (id === 'registry') return t('lane.registry')
+  if (id === 'client' || id === 'master' || id === 'allocator' || id === 'registry') return t(`lane.${id}`)
   const [kind, rest = ''] = splitId(id)
   switch (kind) {
     case 'driver':
@@ -28,15 +25,14 @@ export function componentName(words: Words, id: string): string {
       return t('name.observerOf', { name: rest })
     case 'updates':
       return t('name.updatesOf', { name: rest })
-    case 'execdriver':
-    case 'executor':
-      return t('name.executorOf', { name: shortExecutor(rest) })
-    case 'task':
-      return t('name.task', { name: shortTask(rest) })
     case 'daemon':
       return t('name.daemonOf', { name: rest })
+    case 'execdriver':
+      return machineName(words, `executor:${rest}`)
+    case 'executor':
+    case 'task':
     case 'process':
-      return t('name.process', { name: shortTask(rest) })
+      return machineName(words, id)
     default:
       return frameworkName(id)
   }

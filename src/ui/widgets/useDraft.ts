@@ -33,11 +33,10 @@ export function useDraft(form: string, first: () => string): Draft {
   return { text: kept ?? initial, setText, wasLeft: wasLeft && kept !== undefined, clear }
 }
 
-export interface FieldsDraft<F extends object> {
-  readonly fields: F
-  readonly change: (part: Partial<F>) => void
-  readonly wasLeft: boolean
-  readonly clear: () => void
+/** Returns a function that gives the control of a field its `value` and `onChange`. */
+export function binder<F>(fields: F, change: (part: Partial<F>) => void) {
+  const part = (key: keyof F, value: unknown) => ({ [key]: value }) as Partial<F> // -- a computed key widens to string
+  return <K extends keyof F>(key: K) => ({ value: fields[key], onChange: (value: F[K]) => change(part(key, value)) })
 }
 
 /** `first`, overwritten with those fields of a stored text that have the same type. */
@@ -49,10 +48,10 @@ export function fieldsIn<F extends object>(text: string, first: F): F {
 }
 
 /** A draft with several fields, stored as one JSON text. `first`: returns the initial fields if there is no draft. */
-export function useFieldsDraft<F extends object>(form: string, first: () => F): FieldsDraft<F> {
+export function useFieldsDraft<F extends object>(form: string, first: () => F) {
   const [initial] = useState(first)
-  const { text, setText, wasLeft, clear } = useDraft(form, () => JSON.stringify(initial))
+  const { text, setText, clear } = useDraft(form, () => JSON.stringify(initial))
   const change = (part: Partial<F>): void =>
     setText((before) => JSON.stringify({ ...fieldsIn(before, initial), ...part }))
-  return { fields: fieldsIn(text, initial), change, wasLeft, clear }
+  return { fields: fieldsIn(text, initial), change, clear }
 }

@@ -40,13 +40,6 @@ function launchedWords(words: Words, body: Fields): string {
   return names.length <= MAX_NAMED ? words.list(names) : words.series([...names.slice(0, MAX_NAMED - 1), '…'])
 }
 
-/** The first reservation or unreservation of an ACCEPT without a launch, or null. */
-function convertedOf(body: unknown): { readonly type: string; readonly resources: string } | null {
-  const operations = items(object(body)['operations'])
-  const found = operations.find(({ type }) => type === 'RESERVE' || type === 'UNRESERVE')
-  return found ? { type: text(found['type']), resources: text(found['resources']) } : null
-}
-
 /** Name of the object that a client requests over HTTP: an app's id or a process' name. */
 function askedFor(document: unknown): string {
   const asked = object(document)
@@ -57,21 +50,17 @@ function askedFor(document: unknown): string {
  * Placeholder values for sentences, from a message's body: the first task, the offers, the state, the duration of a
  * filter.
  */
-export function placesOf(words: Words, body: unknown): Readonly<Record<string, string | number>> {
+function placesOf(words: Words, body: unknown): Readonly<Record<string, string | number>> {
   const b = object(body)
-  const offers = offersWords(words, items(b['offers']))
   const task = object(b['task'])
   const status = object(b['status'] ?? object(b['update'])['status'])
   const filters = object(b['filters'])
-  const offerIds = [text(b['offerId']), ...(Array.isArray(b['offerIds']) ? b['offerIds'].map(text) : [])].filter(
-    Boolean,
-  )
+  const offerIds = [b['offerId'], ...asList(b['offerIds'])].map(text).filter(Boolean)
   const taskId = text(task['taskId']) || text(status['taskId']) || text(b['taskId'])
   const state = text(status['state']) || text(b['taskStatus'])
   const refuse = filters['refuseSeconds']
   return {
-    what: offers.what,
-    agents: offers.agents,
+    ...offersWords(words, items(b['offers'])),
     offers: words.list(offerIds.map(shortOffer)),
     task: taskId === '' ? launchedWords(words, b) : shortTask(taskId),
     state: words.maybe(`task.${state}`, {}, state),
@@ -99,36 +88,25 @@ function subjectName(words: Words, id: string): string {
   return id === 'client' ? words.t('name.yourClient') : componentName(words, id)
 }
 
-function messageSentence({ words, record, look, body, standsFor = same, lost = null }: SentenceContext): string {
+function messageSentence({ words, record, look, body, standsFor = String, lost = null }: SentenceContext): string {
   if (record.type !== 'sent' && record.type !== 'delivered' && record.type !== 'lost') return ''
   const from = subjectName(words, standsFor(record.from))
   const to = record.to === 'client' ? words.t('name.you') : componentName(words, standsFor(record.to))
   const message = look ? messageText(words, look, 'figure') : record.name
   const places = placesOf(words, body)
   const params = { ...places, from, to, message, name: record.name }
-  if (lost !== null) return words.t('sentence.lost', { from, to, message, why: lostWhy(words, lost) })
+  if (lost !== null) return words.t('sentence.lost', { from, to, message, why: words.maybe(`lost.${lost}`, {}, lost) })
   const plain = words.t('sentence.message', { from, to, message })
   const fallback = words.maybe(`sentence.${record.name}`, params, plain)
   const figure = look?.figure ?? record.name
   // An ACCEPT may reserve resources without launching a task.
   if (figure === 'acceptOffer' && places['task'] === '') {
-    const converted = convertedOf(body)
+    const converted = items(object(body)['operations']).find(({ type }) => type === 'RESERVE' || type === 'UNRESERVE')
     if (!converted) return fallback
-    return words.maybe(
-      `sentence.${converted.type}`,
-      { ...params, what: resourcesText(words, converted.resources) },
-      fallback,
-    )
+    const what = resourcesText(words, text(converted['resources']))
+    return words.maybe(`sentence.${text(converted['type'])}`, { ...params, what }, fallback)
   }
   return words.maybe(`sentence.${figure}`, params, fallback)
-}
-
-function same(id: string): string {
-  return id
-}
-
-function lostWhy({ maybe }: Words, why: string): string {
-  return maybe(`lost.${why}`, {}, why)
 }
 
 export function sentenceOf(context: SentenceContext): string {

@@ -16,14 +16,9 @@ function msOf(text: string): number | null {
   return /^\d{1,9}(\.\d{1,3})?$/.test(plain) ? Math.round(Number(plain) * 1000) : null
 }
 
-interface Typed {
-  readonly at: string
-  readonly delay: string
-}
-
 function useTyped(sent: number, sentAt: number, first: number) {
   const { seconds } = useWords()
-  const draft = useFieldsDraft(`deliver ${sent}`, (): Typed => ({ at: seconds(first), delay: String(first - sentAt) }))
+  const draft = useFieldsDraft(`deliver ${sent}`, () => ({ at: seconds(first), delay: String(first - sentAt) }))
   const { fields: typed, change: setTyped, clear } = draft
   const setAt = (at: string): void => {
     const ms = msOf(at)

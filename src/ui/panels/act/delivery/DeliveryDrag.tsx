@@ -32,19 +32,17 @@ export function DeliveryDrag({ controller }: { readonly controller: Controller }
       },
     })
   }, [app, words, controller])
-  const label = grip
-    ? words.t('drag', { s: words.seconds(grip.atMs), span: words.duration(grip.atMs - grip.arrow.sentAt) })
-    : ''
   return (
     <div ref={cover} className={styles.cover} data-dragging={grip !== null || undefined}>
-      {grip ? <Ghost grip={grip} label={label} /> : null}
+      {grip ? <Ghost grip={grip} /> : null}
     </div>
   )
 }
 
-function Ghost({ grip, label }: { readonly grip: Grip; readonly label: string }): ReactNode {
+function Ghost({ grip }: { readonly grip: Grip }): ReactNode {
   const words = useWords(DELIVERY_TEXTS)
   const { x0, y0, x1, y, atMs, arrow } = grip
+  const label = words.t('drag', { s: words.seconds(atMs), span: words.duration(atMs - arrow.sentAt) })
   const by = Number.isNaN(arrow.arrivesAt) ? 0 : atMs - arrow.arrivesAt
   const shift = by === 0 ? '' : words.t(by > 0 ? 'late' : 'soon', { span: words.duration(Math.abs(by)) })
   const left = x1 > x0 ? x1 - LABEL_PX - 16 : x1 + 16

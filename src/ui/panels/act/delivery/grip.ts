@@ -15,7 +15,6 @@ export interface Grip {
   readonly y: number
   /** Arrival time at that height, in whole virtual ms; never before the sending. */
   readonly atMs: number
-  readonly moved: boolean
 }
 
 export interface GripEnds {
@@ -33,92 +32,27 @@ const MOUSE_PX = 12
 const FINGER_PX = 26
 const CLICK_PX = 4
 
-class Gripping {
-  private readonly body: HTMLElement
-  private readonly controller: Controller
-  private readonly ends: GripEnds
-  private held: { readonly arrow: Arrow; readonly id: number; readonly startY: number; moved: boolean } | null = null
+/** The movable arrow whose tip is under the pointer, or null. */
+function tipAt(body: HTMLElement, controller: Controller, event: PointerEvent, ends: GripEnds): Arrow | null {
+  // Arrows extend below the lane heads, where they cannot be grabbed.
+  if (!body.contains(event.target as Node)) return null
+  const [x, y] = placeIn(body, event)
+  const finger = event.pointerType === 'touch'
+  const hit = controller.hit(x, y, finger)
+  if (hit?.what !== 'message') return null
+  const { arrow } = hit
+  const { camera } = controller
+  const isTip = Math.hypot(arrow.x1 - camera.x - x, arrow.y1 - camera.y - y) <= (finger ? FINGER_PX : MOUSE_PX)
+  const isReal = arrow.phase !== 'lost' && !arrow.stub && !arrow.copy && !arrow.transitive
+  return isTip && isReal && (!finger || ends.selected() === arrow.sent) ? arrow : null
+}
 
-  constructor(body: HTMLElement, controller: Controller, ends: GripEnds) {
-    this.body = body
-    this.controller = controller
-    this.ends = ends
-  }
-
-  private at(event: PointerEvent): readonly [number, number] {
-    return placeIn(this.body, event)
-  }
-
-  /** The movable arrow whose tip is under the pointer, or null. */
-  private tipAt(event: PointerEvent): Arrow | null {
-    // Arrows extend below the lane heads, where they cannot be grabbed.
-    if (!this.body.contains(event.target as Node)) return null
-    const [x, y] = this.at(event)
-    const finger = event.pointerType === 'touch'
-    const hit = this.controller.hit(x, y, finger)
-    if (hit?.what !== 'message') return null
-    const { arrow } = hit
-    const { camera } = this.controller
-    const reach = finger ? FINGER_PX : MOUSE_PX
-    const isTip = Math.hypot(arrow.x1 - camera.x - x, arrow.y1 - camera.y - y) <= reach
-    const isReal = arrow.phase !== 'lost' && !arrow.stub && !arrow.copy && !arrow.transitive
-    return isTip && isReal && (!finger || this.ends.selected() === arrow.sent) ? arrow : null
-  }
-
-  down(event: PointerEvent): void {
-    if (event.button !== 0 || this.held) return
-    const arrow = this.tipAt(event)
-    if (!arrow) return
-    event.stopImmediatePropagation()
-    event.preventDefault()
-    this.body.setPointerCapture(event.pointerId)
-    this.body.focus({ preventScroll: true })
-    this.controller.current?.props.onPeek?.(null, null)
-    this.held = { arrow, id: event.pointerId, startY: event.clientY, moved: false }
-  }
-
-  move(event: PointerEvent): void {
-    const { held } = this
-    if (!held) {
-      if (event.pointerType !== 'touch') this.body.toggleAttribute('data-grip', this.tipAt(event) !== null)
-      return
-    }
-    event.stopImmediatePropagation()
-    if (event.pointerId !== held.id) return
-    held.moved ||= Math.abs(event.clientY - held.startY) > CLICK_PX
-    if (held.moved) this.ends.onGrip(this.gripAt(held.arrow, event))
-  }
-
-  private gripAt(arrow: Arrow, event: PointerEvent): Grip {
-    const { camera } = this.controller
-    const y0 = arrow.y0 - camera.y
-    const y = Math.max(y0, this.at(event)[1])
-    const at = this.controller.cursorAt(y)?.at ?? arrow.sentAt
-    const atMs = Math.max(arrow.sentAt, Math.round(at))
-    return { arrow, x0: arrow.x0 - camera.x, y0, x1: arrow.x1 - camera.x, y, atMs, moved: true }
-  }
-
-  up(event: PointerEvent): void {
-    const { held } = this
-    if (!held || event.pointerId !== held.id) return
-    event.stopImmediatePropagation()
-    const grip = held.moved ? this.gripAt(held.arrow, event) : null
-    this.end()
-    if (grip) this.ends.onDrop(grip.arrow, grip.atMs)
-    else this.controller.current?.props.onSelect(held.arrow.sent)
-  }
-
-  cancel(): boolean {
-    const was = this.held !== null
-    this.end()
-    return was
-  }
-
-  private end(): void {
-    if (this.held && this.body.hasPointerCapture(this.held.id)) this.body.releasePointerCapture(this.held.id)
-    this.held = null
-    this.ends.onGrip(null)
-  }
+function gripAt(body: HTMLElement, controller: Controller, event: PointerEvent, arrow: Arrow): Grip {
+  const { camera } = controller
+  const y0 = arrow.y0 - camera.y
+  const y = Math.max(y0, placeIn(body, event)[1])
+  const atMs = Math.max(arrow.sentAt, Math.round(controller.cursorAt(y)?.at ?? arrow.sentAt))
+  return { arrow, x0: arrow.x0 - camera.x, y0, x1: arrow.x1 - camera.x, y, atMs }
 }
 
 /** Adds listeners that run before the diagram's own gestures; returns a function that removes them. */
@@ -128,22 +62,55 @@ export function listenForGrip(
   controller: Controller,
   ends: GripEnds,
 ): () => void {
-  const gripping = new Gripping(body, controller, ends)
-  const stop = new AbortController()
-  const early = { signal: stop.signal, capture: true }
-  around.addEventListener('pointerdown', (event) => gripping.down(event), early)
-  around.addEventListener('pointermove', (event) => gripping.move(event), early)
-  around.addEventListener('pointerup', (event) => gripping.up(event), early)
-  around.addEventListener('pointercancel', () => gripping.cancel(), early)
+  let held: { readonly arrow: Arrow; readonly id: number; readonly startY: number; moved: boolean } | null = null
+  const down = (event: PointerEvent): void => {
+    const arrow = event.button === 0 && !held && tipAt(body, controller, event, ends)
+    if (!arrow) return
+    event.stopImmediatePropagation()
+    event.preventDefault()
+    body.setPointerCapture(event.pointerId)
+    body.focus({ preventScroll: true })
+    controller.current?.props.onPeek?.(null, null)
+    held = { arrow, id: event.pointerId, startY: event.clientY, moved: false }
+  }
+  const move = (event: PointerEvent): void => {
+    if (held) event.stopImmediatePropagation()
+    else if (event.pointerType !== 'touch')
+      body.toggleAttribute('data-grip', tipAt(body, controller, event, ends) !== null)
+    if (event.pointerId !== held?.id) return
+    held.moved ||= Math.abs(event.clientY - held.startY) > CLICK_PX
+    if (held.moved) ends.onGrip(gripAt(body, controller, event, held.arrow))
+  }
+  const release = (): void => {
+    if (held && body.hasPointerCapture(held.id)) body.releasePointerCapture(held.id)
+    held = null
+    ends.onGrip(null)
+  }
+  const up = (event: PointerEvent): void => {
+    if (event.pointerId !== held?.id) return
+    event.stopImmediatePropagation()
+    const { arrow, moved } = held
+    const grip = moved ? gripAt(body, controller, event, arrow) : null
+    release()
+    if (grip) ends.onDrop(arrow, grip.atMs)
+    else controller.current?.props.onSelect(arrow.sent)
+  }
   const onKey = (event: KeyboardEvent): void => {
-    if (event.key !== 'Escape' || !gripping.cancel()) return
+    if (event.key !== 'Escape' || !held) return
+    release()
     event.stopImmediatePropagation()
     event.preventDefault()
   }
+  const stop = new AbortController()
+  const early = { signal: stop.signal, capture: true }
+  around.addEventListener('pointerdown', down, early)
+  around.addEventListener('pointermove', move, early)
+  around.addEventListener('pointerup', up, early)
+  around.addEventListener('pointercancel', release, early)
   window.addEventListener('keydown', onKey, early)
   return () => {
     stop.abort()
-    gripping.cancel()
+    release()
     body.removeAttribute('data-grip')
   }
 }

@@ -1,4 +1,5 @@
 /** Dialog for the actions of the scenario format with all their keys, such as reservations, further agents or tasks. */
+import { translatedError } from '#content/locales/errorText.ts'
 import { OPERATE_TEXTS } from '#content/locales/features/operate.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { ActionName } from '#model/actions/actions.ts'
@@ -13,7 +14,6 @@ import { tryAction } from '../../../acting/perform.ts'
 import { subjectsOf } from '../../../acting/subjects.ts'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { CheckField, ErrorList, SelectField, TextField } from '../../../widgets/Field.tsx'
-import { useIssueText } from '../../../widgets/issueText.ts'
 import { useDraft } from '../../../widgets/useDraft.ts'
 import { FormDialog } from '../../../widgets/DialogFrame.tsx'
 import { actionName } from '../../../wording/actionName.ts'
@@ -24,13 +24,7 @@ function fieldName(words: Words, key: string): string {
   return words.with(OPERATE_TEXTS).maybe(`key.${key}`, {}, key)
 }
 
-interface FieldProps {
-  readonly field: ActField
-  readonly text: string
-  readonly onText: (text: string) => void
-}
-
-function Named({ field, text, onText }: FieldProps): ReactNode {
+function Named({ field, text, onText }: { field: ActField; text: string; onText: (text: string) => void }): ReactNode {
   const { key, type, needed, choices } = field
   const words = useWords(OPERATE_TEXTS)
 
@@ -49,11 +43,10 @@ function Named({ field, text, onText }: FieldProps): ReactNode {
 /** Each error as a sentence that names its field, and the place within the field's JSON. */
 function Errors({ issues }: { readonly issues: readonly ParseIssue[] }): ReactNode {
   const words = useWords(OPERATE_TEXTS)
-  const issueText = useIssueText()
   const errors = issues.map(({ path, message, cause }) => {
     const [key = '', ...inside] = path.replace(/^\/actions\/\d+\/?/, '').split('/')
     const field = [key === '' ? words.t('what') : fieldName(words, key), ...inside].join(' › ')
-    return words.t('invalid', { field, why: issueText({ message, cause }) })
+    return words.t('invalid', { field, why: translatedError(words, { message, cause }) })
   })
   return <ErrorList errors={errors} role="alert" />
 }

@@ -11,10 +11,9 @@ import { showOutcome, perform } from '../../../acting/perform.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { ErrorList, SelectField, TextField } from '../../../widgets/Field.tsx'
-import { useFieldsDraft } from '../../../widgets/useDraft.ts'
+import { binder, useFieldsDraft } from '../../../widgets/useDraft.ts'
 import { FormDialog } from '../../../widgets/DialogFrame.tsx'
-import { firstFields, acceptingFrameworks, workAction, type WorkError, workErrors } from './workForm.ts'
-import type { WorkFields, WorkKind } from './workForm.ts'
+import { acceptingFrameworks, firstFields, workAction, type WorkError, workErrors, type WorkKind } from './workForm.ts'
 
 /** A run with an end lasts at least this long after a new framework starts. */
 const RUN_ON_MS = 30_000
@@ -33,50 +32,6 @@ function addFramework(app: App, words: Words, draft: Extract<ActionDraft, { read
   showOutcome(app, startAtMs)
 }
 
-interface FieldsProps {
-  readonly kind: WorkKind
-  readonly fields: WorkFields
-  readonly errors: readonly WorkError[]
-  readonly change: (part: Partial<WorkFields>) => void
-}
-
-function Fields({ kind, fields, errors, change }: FieldsProps): ReactNode {
-  const { t } = useWords(WORK_TEXTS)
-  const frameworks = acceptingFrameworks(
-    useBranch((branch) => branch.scenario),
-    kind,
-  )
-  const input = (key: Exclude<WorkError, 'taken'>, label: string): ReactNode => (
-    <TextField
-      label={label}
-      value={fields[key]}
-      onChange={(text) => change({ [key]: text })}
-      isInvalid={errors.includes(key) || (key === 'name' && errors.includes('taken'))}
-      inputMode={key === 'name' ? 'text' : 'decimal'}
-    />
-  )
-  return (
-    <>
-      {input('name', t('name'))}
-      {input('cpus', t('cpus'))}
-      {input('mem', t('mem'))}
-      {input('count', t(`count.${kind}`))}
-      {kind === 'job' ? input('seconds', t('seconds')) : null}
-      {frameworks.length > 1 ? (
-        <SelectField
-          label={t('framework')}
-          value={fields.framework}
-          options={frameworks}
-          onChange={(framework) => change({ framework })}
-        />
-      ) : null}
-      <p className="muted">
-        {frameworks.length === 0 ? t('newFramework', { name: fields.framework }) : t(`about.${kind}`)}
-      </p>
-    </>
-  )
-}
-
 export function WorkDialog({ kind }: { readonly kind: WorkKind }): ReactNode {
   const app = useApp()
   const words = useWords(WORK_TEXTS)
@@ -84,7 +39,8 @@ export function WorkDialog({ kind }: { readonly kind: WorkKind }): ReactNode {
   const scenario = useBranch((branch) => branch.scenario)
   const { fields, change, clear } = useFieldsDraft(`work ${kind}`, () => firstFields(scenario, kind))
   const [errors, setErrors] = useState<readonly WorkError[]>([])
-  const hasFramework = acceptingFrameworks(scenario, kind).length > 0
+  const frameworks = acceptingFrameworks(scenario, kind)
+  const hasFramework = frameworks.length > 0
   const submit = (): void => {
     const found = workErrors(scenario, fields)
     setErrors(found)
@@ -97,9 +53,24 @@ export function WorkDialog({ kind }: { readonly kind: WorkKind }): ReactNode {
   }
   const more = (): void => openDialog(app.panels, 'operate', kind === 'job' ? 'submitTasks' : 'submitProcess')
   const actions = hasFramework && <Button onClick={more}>{t('more')}</Button>
+  const field = binder(fields, change)
+  const input = (key: Exclude<WorkError, 'taken'>, label: string): ReactNode => {
+    const isInvalid = errors.includes(key) || (key === 'name' && errors.includes('taken'))
+    return (
+      <TextField label={label} {...field(key)} isInvalid={isInvalid} inputMode={key === 'name' ? 'text' : 'decimal'} />
+    )
+  }
   return (
     <FormDialog title={t(`title.${kind}`)} submitLabel={t(`act.submit.${kind}`)} onSubmit={submit} actions={actions}>
-      <Fields kind={kind} fields={fields} errors={errors} change={change} />
+      {input('name', t('name'))}
+      {input('cpus', t('cpus'))}
+      {input('mem', t('mem'))}
+      {input('count', t(`count.${kind}`))}
+      {kind === 'job' ? input('seconds', t('seconds')) : null}
+      {frameworks.length > 1 ? (
+        <SelectField label={t('framework')} {...field('framework')} options={frameworks} />
+      ) : null}
+      <p className="muted">{hasFramework ? t(`about.${kind}`) : t('newFramework', { name: fields.framework })}</p>
       <ErrorList errors={errors.map((error) => t(`error.${error}`))} role="alert" />
     </FormDialog>
   )

@@ -79,8 +79,7 @@ export function draftOf(
   const ofFramework = 'framework' in ACTIONS[name].keys ? narrowed(all, 'framework') : all
   const [subject] = [...SUBJECT_KEYS].reduce(narrowed, ofFramework)
   if (!sample || !subject) return null
-  const before = document.actions ?? []
-  const fields = actionKeys({ ...document, actions: [...before, sample] }, before.length).map((field): ActField => {
+  const fields = actionKeys(name).map((field): ActField => {
     const { key, type } = field
     const options = OPTIONS[key]
     if (options) return { ...field, type: 'text', choices: options }

@@ -1,4 +1,5 @@
 /** The fields of the short form for a job or a BCS process, their checks, and the action that they describe. */
+import { memberAt } from '#base/json.ts'
 import { sampleProcess } from '#model/actions/samples.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
@@ -29,8 +30,7 @@ function takenNames({ frameworks, actions }: Scenario): readonly unknown[] {
   const own = frameworks.flatMap((spec) => (spec.kind === 'batch' ? spec.tasks.map(({ id }) => id) : []))
   const submitted = actions.flatMap((action): readonly unknown[] => {
     if (action.do === 'submitTasks') return action.tasks.map(({ id }) => id)
-    if (action.do !== 'submitProcess') return []
-    return [(action.process['metadata'] as { readonly name?: unknown } | undefined)?.name]
+    return action.do === 'submitProcess' ? [memberAt(action.process, ['metadata', 'name'])] : []
   })
   return [...own, ...submitted]
 }

@@ -9,7 +9,7 @@ import { DialogFrame, FormDialog } from '../../../widgets/DialogFrame.tsx'
 import { CheckField, SelectField, TextField } from '../../../widgets/Field.tsx'
 import { kindOf } from '../../../acting/fitting.ts'
 import { perform } from '../../../acting/perform.ts'
-import { useFieldsDraft } from '../../../widgets/useDraft.ts'
+import { binder, useFieldsDraft } from '../../../widgets/useDraft.ts'
 
 /** Upper limit, above the capacity of any scenario. */
 const MAX_INSTANCES = 10_000
@@ -46,19 +46,14 @@ export function ScaleDialog({ about }: { readonly about: string | null }): React
     // In a lesson, playing pauses at its next step.
     if (app.panels.getState().lesson !== null) app.intents.setPlaying(true)
   }
+  const field = binder(fields, change)
   const isValid = /^\d+$/.test(count) && Number(count) <= MAX_INSTANCES
   return (
     <FormDialog title={t('scale.title')} submitLabel={t('scale.do')} canSubmit={isValid} onSubmit={send}>
-      <SelectField
-        label={t('scale.app')}
-        value={id}
-        options={apps.map(({ point }) => point.id)}
-        onChange={(next) => change({ id: next })}
-      />
+      <SelectField label={t('scale.app')} {...field('id')} options={apps.map(({ point }) => point.id)} />
       <TextField
         label={t('scale.instances')}
-        value={count}
-        onChange={(next) => change({ count: next })}
+        {...field('count')}
         type="number"
         min={0}
         max={MAX_INSTANCES}

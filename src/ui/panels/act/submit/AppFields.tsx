@@ -3,7 +3,6 @@ import { SUBMIT_TEXTS } from '#content/locales/features/submit.ts'
 import { type ReactNode, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { SelectField, TextField } from '../../../widgets/Field.tsx'
-import { adviceOf } from './advice.ts'
 import { type Doc, type Field, type Section, SECTIONS } from './appForm.ts'
 import styles from './submit.module.css'
 
@@ -32,6 +31,28 @@ function useTyped({ field, doc, onChange }: OneProps): readonly [string, (text: 
 
 const WIDE = new Set(['id', 'cmd', 'image', 'healthCommand'])
 
+/** For a refused field: the hint about its expected value that is shown next to Marathon's own message. */
+const ADVICE: Readonly<Record<string, 'id' | 'number' | 'whole' | 'ports' | 'constraints' | 'path' | 'part'>> = {
+  id: 'id',
+  cpus: 'number',
+  mem: 'number',
+  disk: 'number',
+  gpus: 'whole',
+  instances: 'whole',
+  ports: 'ports',
+  constraints: 'constraints',
+  path: 'path',
+  interval: 'whole',
+  timeout: 'whole',
+  grace: 'whole',
+  failures: 'whole',
+  minHealth: 'part',
+  maxOver: 'part',
+  backoff: 'number',
+  backoffFactor: 'number',
+  maxDelay: 'number',
+}
+
 function One(props: OneProps): ReactNode {
   const { id, kind, choices = [] } = props.field
   const { t, maybe } = useWords(SUBMIT_TEXTS)
@@ -42,7 +63,7 @@ function One(props: OneProps): ReactNode {
     value,
     onChange,
     hint: maybe(`submit.hint.${id}`, {}, ''),
-    errors: errors.length > 0 ? [...errors, t(adviceOf(id))] : [],
+    errors: errors.length > 0 ? [...errors, t(ADVICE[id] ?? 'other')] : [],
     size: kind === 'lines' || WIDE.has(id) ? ('wide' as const) : undefined,
   }
   if (kind === 'lines') return <TextField {...field} rows={2} />

@@ -1,15 +1,18 @@
 /**
  * Dialog to submit or update an app or pod: a form and JSON for the same text, validated by Marathon's own rules while typing.
  */
+import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { NEW_APP_TEXTS } from '#content/locales/features/newApp.ts'
 import { SUBMIT_TEXTS } from '#content/locales/features/submit.ts'
 import { EMPTY_CLUSTER } from '#model/marathon/answer.ts'
 import { isPodDocument, podRequest } from '#model/marathon/podDocument.ts'
+import { releaseBugs } from '#model/marathon/releaseBugs.ts'
+import type { App } from '#model/marathon/shape.ts'
 import { planned } from '#store/links/planned.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
-import { type FormEvent, type ReactNode, useMemo, useRef, useState } from 'react'
+import { type FormEvent, type ReactNode, useMemo, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
@@ -24,7 +27,6 @@ import { AppFields } from './AppFields.tsx'
 import { appNamed, changeText, freshText, isDeploying, printed, withRemovedKeys } from './documents.ts'
 import { exampleOf, EXAMPLES } from './examples.ts'
 import { Corrections } from './Corrections.tsx'
-import { ReleaseNotes } from './ReleaseNotes.tsx'
 import { NoRoom, RoomPicture, useForecast } from './Room.tsx'
 import { clusterOf, judged, readText, type Judgement } from './judge.ts'
 import styles from './submit.module.css'
@@ -52,23 +54,32 @@ function Verdict({ judgement }: { readonly judgement: Judgement }): ReactNode {
   )
 }
 
+/** Warns that an accepted app is affected by a bug in Marathon's last release, and suggests a workaround. */
+function ReleaseNotes({ app }: { readonly app: App }): ReactNode {
+  const { t } = useWords(IMPORT_TEXTS)
+  return releaseBugs(app).map((bug) => (
+    <div key={bug} className={styles.room}>
+      <p>
+        <Icon name="warning" />
+        {t(`release.${bug}`)}
+      </p>
+    </div>
+  ))
+}
+
 /** Edits a field of the document; text that is not valid JSON is returned unchanged. */
 function edited(text: string, edit: (doc: Doc) => Doc): string {
   const { doc } = readText(text)
   return doc ? printed(edit(doc)) : text
 }
 
-function FormTab({
-  writing: { text, setText, judgement },
-  toJson,
-}: Pick<ContentProps, 'writing' | 'toJson'>): ReactNode {
+function FormTab({ read, setText, judgement, setTab }: AppDraft): ReactNode {
   const { t, list } = useWords(SUBMIT_TEXTS)
-  const read = readText(text)
   if (read.doc === null || isPodDocument(read.doc)) {
     return (
       <div className={styles.unreadable}>
         <p>{read.doc === null ? t('submit.notJson', { what: read.error }) : t('submit.podInJson')}</p>
-        <Button onClick={toJson}>{t('submit.showJson')}</Button>
+        <Button onClick={() => setTab('json')}>{t('submit.showJson')}</Button>
       </div>
     )
   }
@@ -120,7 +131,9 @@ function useAppDraft(about: string | null) {
   const draft = useDraft(about === null ? 'submit' : `update ${about}`, () =>
     about === null ? freshText(session) : changeText(session, about),
   )
-  const { text, setText } = draft
+  const { text } = draft
+  const read = readText(text)
+  const [tab, setTab] = useState<'form' | 'json'>(() => (needsJson(text) ? 'json' : 'form'))
   const [force, setForce] = useState(() => about !== null && isDeploying(session, about))
   const document = useBranch((branch) => branch.document)
   // Depends on the document, as this dialog can change the cluster's settings.
@@ -131,7 +144,7 @@ function useAppDraft(about: string | null) {
   const judgement = useMemo(() => judged(text, cluster, about), [text, cluster, about])
   /** A document that Marathon refuses is only sent if the user wants to see the refusal. */
   const send = (): void => {
-    const { doc } = readText(text)
+    const { doc } = read
     if (!doc) return
     const { status } = judgement
     const more = force ? { force: true } : {}
@@ -147,17 +160,8 @@ function useAppDraft(about: string | null) {
     // In a lesson, playing pauses at its next step.
     if (status < 300 && app.panels.getState().lesson !== null) app.intents.setPlaying(true)
   }
-  return { cluster, framework, setFramework, text, setText, force, setForce, judgement, marathons, draft, send }
-}
-
-/**
- * Focuses the first invalid field. An error of the app as a whole belongs to no field; then the first field gets the
- * focus.
- */
-function focusInvalid(form: HTMLFormElement | null): void {
-  const wrong = form?.querySelector<HTMLElement>('[aria-invalid=true]')
-  const field = wrong ?? form?.querySelector<HTMLElement>('input, textarea')
-  field?.focus()
+  const choices = { framework, setFramework, marathons, force, setForce, tab, setTab }
+  return { ...draft, ...choices, isNew: about === null, read, cluster, judgement, send }
 }
 
 /** Whether the form cannot show a text. */
@@ -166,25 +170,13 @@ function needsJson(text: string): boolean {
   return doc === null || isPodDocument(doc)
 }
 
-function submitLabel(text: string): 'submit.do' | 'submit.doPod' {
-  return isPodDocument(readText(text).doc) ? 'submit.doPod' : 'submit.do'
-}
-
-interface ContentProps {
-  readonly tab: 'form' | 'json'
-  readonly about: string | null
-  readonly writing: AppDraft
-  readonly toJson: () => void
-}
-
-function Content({ tab, about, writing, toJson }: ContentProps): ReactNode {
-  const { text, setText, judgement, cluster, framework } = writing
+function Content(writing: AppDraft): ReactNode {
+  const { text, setText, judgement, cluster, framework, isNew, tab, setTab } = writing
   const { t } = useWords(SUBMIT_TEXTS)
-  const isNew = about === null
   const lines = tab === 'json' || needsJson(text)
   const choose = (example: string): void => {
     setText(example)
-    if (needsJson(example)) toJson()
+    if (needsJson(example)) setTab('json')
   }
   return (
     <>
@@ -193,7 +185,7 @@ function Content({ tab, about, writing, toJson }: ContentProps): ReactNode {
         <Corrections text={text} setText={setText} cluster={cluster} framework={framework} lines={lines} />
       ) : null}
       {tab === 'form' ? (
-        <FormTab writing={writing} toJson={toJson} />
+        <FormTab {...writing} />
       ) : (
         <TextField
           label={t('submit.json')}
@@ -214,26 +206,27 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
   const { panels } = useApp()
   const { t } = useWords(SUBMIT_TEXTS)
   const writing = useAppDraft(about)
-  const { text, judgement, force, setForce, framework } = writing
-  const [tab, setTab] = useState<'form' | 'json'>(() => (needsJson(text) ? 'json' : 'form'))
-  const form = useRef<HTMLFormElement>(null)
+  const { text, read, judgement, force, setForce, framework, tab, setTab } = writing
   const isRefused = judgement.status >= 300
   const isImported = planned.getState().refused.some((one) => one.text === text)
   const room = useForecast(about === null ? judgement.app : null, framework)
-  const submit = (event: FormEvent): void => {
+  const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
-    if (isRefused) focusInvalid(form.current)
-    else writing.send()
+    if (!isRefused) return writing.send()
+    // An error of the app as a whole belongs to no field; then the first field gets the focus.
+    const find = (selector: string) => event.currentTarget.querySelector<HTMLElement>(selector)
+    const field = find('[aria-invalid=true]') ?? find('input, textarea')
+    field?.focus()
   }
   const actions = (
     <>
       <Verdict judgement={judgement} />
       {judgement.app ? <ReleaseNotes app={judgement.app} /> : null}
       {room ? <NoRoom found={room} framework={framework} /> : null}
-      {isRefused && readText(text).doc !== null ? <Button onClick={writing.send}>{t('sendAnyway')}</Button> : null}
+      {isRefused && read.doc !== null ? <Button onClick={writing.send}>{t('sendAnyway')}</Button> : null}
       <Button onClick={() => closeDialog(panels)}>{t('dialog.cancel')}</Button>
-      <Button look="primary" type="submit" form="submit-app" disabled={readText(text).doc === null}>
-        {t(about === null ? submitLabel(text) : 'submit.update')}
+      <Button look="primary" type="submit" form="submit-app" disabled={read.doc === null}>
+        {t(about !== null ? 'submit.update' : isPodDocument(read.doc) ? 'submit.doPod' : 'submit.do')}
       </Button>
     </>
   )
@@ -242,8 +235,8 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
       title={about === null ? t('submit.title') : t('submit.updateTitle', { name: about })}
       actions={actions}
     >
-      <form id="submit-app" ref={form} onSubmit={submit}>
-        {isImported ? null : <DraftNote draft={writing.draft} />}
+      <form id="submit-app" onSubmit={submit}>
+        {isImported ? null : <DraftNote draft={writing} />}
         <Tabs
           label={t('submit.title')}
           value={tab}
@@ -252,7 +245,7 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
           onChange={setTab}
           aside={<Marathons {...writing} />}
         >
-          <Content tab={tab} about={about} writing={writing} toJson={() => setTab('json')} />
+          <Content {...writing} />
         </Tabs>
         {room ? <RoomPicture found={room} framework={framework} name={judgement.app?.id ?? ''} /> : null}
         {about === null ? null : <CheckField label={t('submit.force')} checked={force} onChange={setForce} />}

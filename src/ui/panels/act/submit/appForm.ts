@@ -3,7 +3,7 @@
  * own part and leaves the rest unchanged. An invalid value is stored as text, so that Marathon's parser reports the
  * error.
  */
-import { isPlainObject, parseOrUndefined } from '#base/json.ts'
+import { asList, asObject, isPlainObject, memberAt, parseOrUndefined } from '#base/json.ts'
 import { CONTAINER_STEPS, FAILURE_VARIABLES, failuresIn } from '#model/launchFailures.ts'
 import { MANNER_VARIABLES } from '#model/process.ts'
 
@@ -19,18 +19,8 @@ export interface Field {
   readonly write: (doc: Doc, text: string) => Doc
 }
 
-function at(doc: unknown, path: readonly string[]): unknown {
-  let here: unknown = doc
-  for (const key of path) {
-    if (Array.isArray(here)) here = here[Number(key)] as unknown
-    else if (isPlainObject(here)) here = here[key]
-    else return undefined
-  }
-  return here
-}
-
 /** Returns a copy with a value at a path; undefined removes the value and objects that become empty. */
-export function put(doc: unknown, path: readonly string[], value: unknown): unknown {
+function put(doc: unknown, path: readonly string[], value: unknown): unknown {
   const [key, ...rest] = path
   if (key === undefined) return value
   if (Array.isArray(doc) || (!isPlainObject(doc) && /^\d+$/.test(key))) {
@@ -63,34 +53,30 @@ function numberOf(text: string): unknown {
   return Number.isFinite(number) ? number : text
 }
 
-function line(id: string, path: readonly string[]): Field {
+function line(id: string, path: readonly string[] = [id]): Field {
   return {
     id,
     paths: [`/${path.filter((key) => !/^\d+$/.test(key)).join('/')}`],
     kind: 'line',
-    read: (doc) => textOf(at(doc, path)),
+    read: (doc) => textOf(memberAt(doc, path)),
     write: (doc, text) => withValue(doc, path, text === '' ? undefined : text),
   }
 }
 
-function number(id: string, path: readonly string[]): Field {
+function number(id: string, path: readonly string[] = [id]): Field {
   return { ...line(id, path), kind: 'number', write: (doc, text) => withValue(doc, path, numberOf(text)) }
 }
 
-function lines(
-  id: string,
-  path: string,
-  parse: (texts: readonly string[]) => unknown,
-  print: (value: unknown) => string,
-): Field {
+/** A field with one entry on each line. */
+function lines(id: string, key: string, parse: (texts: readonly string[]) => unknown, print = textOf): Field {
   return {
     id,
-    paths: [`/${path}`],
+    paths: [`/${key}`],
     kind: 'lines',
-    read: (doc) => print(doc[path]),
+    read: (doc) => linesOf(doc[key], print),
     write: (doc, text) => {
       const texts = text.split('\n').filter((one) => one.trim() !== '')
-      return withValue(doc, [path], texts.length === 0 ? undefined : parse(texts))
+      return withValue(doc, [key], texts.length === 0 ? undefined : parse(texts))
     },
   }
 }
@@ -100,41 +86,28 @@ function linesOf(value: unknown, print: (item: unknown) => string): string {
   return Array.isArray(value) ? value.map(print).join('\n') : JSON.stringify(value)
 }
 
-const ARGS = lines(
-  'args',
-  'args',
-  (texts) => texts,
-  (value) => linesOf(value, textOf),
-)
+const ARGS = lines('args', 'args', (texts) => texts)
 
 const CONSTRAINTS = lines(
   'constraints',
   'constraints',
   (texts) => texts.map((text) => text.split(',').map((part) => part.trim())),
-  (value) => linesOf(value, (item) => (Array.isArray(item) ? item.map(textOf).join(', ') : textOf(item))),
+  (item) => (Array.isArray(item) ? item.map(textOf).join(', ') : textOf(item)),
 )
 
-const ENV = lines(
-  'envLines',
-  'env',
-  (texts) =>
-    Object.fromEntries(
-      texts.map((text) => {
-        const equals = text.indexOf('=')
-        return equals < 0 ? [text.trim(), ''] : [text.slice(0, equals).trim(), envValue(text.slice(equals + 1))]
-      }),
-    ),
-  (value) =>
-    isPlainObject(value)
-      ? Object.entries(value)
-          .map(([name, item]) => `${name}=${textOf(item)}`)
-          .join('\n')
-      : textOf(value),
-)
+/** Parses `NAME=value`. Objects such as `{"secret":"name"}` are kept as objects. */
+function variableIn(text: string): [string, unknown] {
+  const [name = '', ...rest] = text.split('=')
+  const value = rest.join('=')
+  return [name.trim(), /^\{.*\}$/.test(value) ? (parseOrUndefined(value) ?? value) : value]
+}
 
-/** Parses an environment value: objects such as `{"secret":"name"}` are kept as objects. */
-function envValue(text: string): unknown {
-  return /^\{.*\}$/.test(text) ? (parseOrUndefined(text) ?? text) : text
+const ENV: Field = {
+  ...lines('envLines', 'env', (texts) => Object.fromEntries(texts.map(variableIn))),
+  read: ({ env }) => {
+    const variables = Object.entries(asObject(env) ?? {}).map(([name, item]) => `${name}=${textOf(item)}`)
+    return isPlainObject(env) ? variables.join('\n') : textOf(env)
+  },
 }
 
 /** Port numbers of `portDefinitions`; the other properties of a definition are kept by position. */
@@ -144,7 +117,8 @@ const PORTS: Field = {
   kind: 'line',
   read: (doc) => {
     const { portDefinitions, ports } = doc
-    if (Array.isArray(portDefinitions)) return portDefinitions.map((item) => textOf(at(item, ['port']) ?? 0)).join(', ')
+    if (Array.isArray(portDefinitions))
+      return portDefinitions.map((item) => textOf(memberAt(item, ['port']) ?? 0)).join(', ')
     return Array.isArray(ports) ? ports.map(textOf).join(', ') : textOf(ports)
   },
   write: (doc, text) => {
@@ -154,7 +128,7 @@ const PORTS: Field = {
       .filter((part) => part !== '')
       .map(numberOf)
     if (doc['ports'] !== undefined) return withValue(doc, ['ports'], numbers.length === 0 ? undefined : numbers)
-    const old = Array.isArray(doc['portDefinitions']) ? (doc['portDefinitions'] as unknown[]) : []
+    const old = asList(doc['portDefinitions'])
     const made = numbers.map((port, i) => ({ ...(isPlainObject(old[i]) ? old[i] : { protocol: 'tcp' }), port }))
     return withValue(doc, ['portDefinitions'], made.length === 0 ? undefined : made)
   },
@@ -186,7 +160,8 @@ const IMAGE: Field = {
   paths: ['/container'],
   write: (doc, text) => {
     if (text !== '') {
-      const typed = at(doc, ['container', 'type']) === undefined ? withValue(doc, ['container', 'type'], 'DOCKER') : doc
+      const typed =
+        memberAt(doc, ['container', 'type']) === undefined ? withValue(doc, ['container', 'type'], 'DOCKER') : doc
       return withValue(typed, ['container', 'docker', 'image'], text)
     }
     const without = withValue(doc, ['container', 'docker', 'image'], undefined)
@@ -205,12 +180,12 @@ const PROTOCOL: Field = {
   kind: 'choice',
   choices: PROTOCOLS,
   read: (doc) => {
-    const check = at(doc, HEALTH)
-    return check === undefined ? '' : textOf(at(check, ['protocol']) ?? 'HTTP')
+    const check = memberAt(doc, HEALTH)
+    return check === undefined ? '' : textOf(memberAt(check, ['protocol']) ?? 'HTTP')
   },
   write: (doc, text) => {
     if (text !== '') return withValue(doc, [...HEALTH, 'protocol'], text)
-    const rest = Array.isArray(doc['healthChecks']) ? (doc['healthChecks'] as unknown[]).slice(1) : []
+    const rest = asList(doc['healthChecks']).slice(1)
     return withValue(doc, ['healthChecks'], rest.length === 0 ? undefined : rest)
   },
 }
@@ -227,7 +202,7 @@ const FAILING_STEP: Field = {
     for (const step of CONTAINER_STEPS)
       changed = withValue(changed, ['env', FAILURE_VARIABLES[step]], step === text ? 'fail' : undefined)
     if (text === 'pull' && IMAGE.read(changed) === '') return IMAGE.write(changed, 'example/app')
-    const hasFiles = at(changed, ['fetch', '0']) !== undefined || at(changed, ['uris', '0']) !== undefined
+    const hasFiles = memberAt(changed, ['fetch', '0']) !== undefined || memberAt(changed, ['uris', '0']) !== undefined
     return text === 'fetch' && !hasFiles ? { ...changed, fetch: [{ uri: 'https://files.example/app.tgz' }] } : changed
   },
 }
@@ -238,18 +213,9 @@ export interface Section {
 }
 
 export const SECTIONS: readonly Section[] = [
-  { id: 'basics', fields: [line('id', ['id']), line('cmd', ['cmd']), ARGS, IMAGE] },
-  {
-    id: 'resources',
-    fields: [
-      number('cpus', ['cpus']),
-      number('mem', ['mem']),
-      number('disk', ['disk']),
-      number('gpus', ['gpus']),
-      number('instances', ['instances']),
-    ],
-  },
-  { id: 'network', fields: [PORTS, REQUIRE_PORTS, line('role', ['role']), ACCEPTED_ROLES, CONSTRAINTS] },
+  { id: 'basics', fields: [line('id'), line('cmd'), ARGS, IMAGE] },
+  { id: 'resources', fields: ['cpus', 'mem', 'disk', 'gpus', 'instances'].map((id) => number(id)) },
+  { id: 'network', fields: [PORTS, REQUIRE_PORTS, line('role'), ACCEPTED_ROLES, CONSTRAINTS] },
   {
     id: 'behavior',
     fields: [
@@ -281,7 +247,7 @@ export const SECTIONS: readonly Section[] = [
       number('minHealth', ['upgradeStrategy', 'minimumHealthCapacity']),
       number('maxOver', ['upgradeStrategy', 'maximumOverCapacity']),
       number('backoff', ['backoffSeconds']),
-      number('backoffFactor', ['backoffFactor']),
+      number('backoffFactor'),
       number('maxDelay', ['maxLaunchDelaySeconds']),
     ],
   },
@@ -289,14 +255,10 @@ export const SECTIONS: readonly Section[] = [
 
 const FIELDS = SECTIONS.flatMap(({ fields }) => fields)
 
-/** Removes indexes: `/healthChecks(0)/path` becomes `/healthChecks/path`. */
-function plainPath(path: string): string {
-  return path.replace(/\(\d+\)/g, '')
-}
-
 /** The field that shows an error, or null for an error of the whole app. The longest matching path takes precedence. */
 export function fieldOfPath(path: string): Field | null {
-  const plain = plainPath(path)
+  // Without indexes: `/healthChecks(0)/path` becomes `/healthChecks/path`.
+  const plain = path.replace(/\(\d+\)/g, '')
   let best: Field | null = null
   let length = 0
   for (const field of FIELDS) {

@@ -60,12 +60,9 @@ export function clusterOf(session: Session, framework: string): Cluster {
 }
 
 function errorsOf(error: MarathonError): ReadonlyMap<string, readonly string[]> {
-  const { details, message } = error.body
-  const errors = new Map<string, string[]>()
-  if (!Array.isArray(details)) {
-    errors.set('', [typeof details === 'string' ? details : message])
-    return errors
-  }
+  const { details } = error.body
+  const errors = new Map<string, readonly string[]>()
+  if (!Array.isArray(details)) return errors.set('', errorTextsOf(error))
   for (const { path, errors: texts } of details as readonly { path: string; errors: readonly string[] }[]) {
     const field = fieldOfPath(path)
     const key = field?.id ?? ''

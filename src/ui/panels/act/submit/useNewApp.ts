@@ -1,7 +1,6 @@
 /** State of the short form: its fields, their errors, the forecast, and submitting. */
 import { NEW_APP_TEXTS } from '#content/locales/features/newApp.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
-import type { Forecast } from '#derive/why/forecast.ts'
 import { closeDialog, openDialog } from '#store/session/openPanels.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { currentBranch, type Session, shownMoment } from '#store/session/session.ts'
@@ -12,16 +11,7 @@ import { useShownMoment } from '../../../widgets/moment.ts'
 import { type Example, exampleOf } from './examples.ts'
 import { emptyClusterOf, judged } from './judge.ts'
 import { useForecast } from './Room.tsx'
-import {
-  type Amount,
-  AMOUNTS,
-  amountOf,
-  appOf,
-  FIRST_FIELDS,
-  proposedName,
-  type ShortFields,
-  unusedName,
-} from './shortForm.ts'
+import { type Amount, AMOUNTS, amountOf, appOf, FIRST_FIELDS, proposedName, unusedName } from './shortForm.ts'
 
 /** Virtual ms within which a submitted app has reached Marathon. */
 const ON_ITS_WAY_MS = 1000
@@ -36,19 +26,14 @@ function takenNames(session: Session): ReadonlySet<string> {
   return new Set([...existingApps(trace, ordinal).map(({ point }) => point.id), ...coming])
 }
 
-export interface NewAppForm {
-  readonly fields: ShortFields
-  readonly change: (part: Partial<ShortFields>) => void
-  readonly error: { readonly field: Amount | 'name'; readonly text: string } | null
-  readonly forecast: Forecast | null
-  readonly framework: string
-  readonly submit: () => void
-  readonly submitExample: (example: Example) => void
-  /** Opens the full dialog with the form's values. */
-  readonly showMore: () => void
+interface FormError {
+  readonly field: Amount | 'name'
+  readonly text: string
 }
 
-export function useNewApp(): NewAppForm {
+export type NewAppForm = ReturnType<typeof useNewApp>
+
+export function useNewApp() {
   const app = useApp()
   const words = useWords(NEW_APP_TEXTS)
   const { fields: typed, change } = useFieldsDraft('newApp', () => FIRST_FIELDS)
@@ -60,7 +45,7 @@ export function useNewApp(): NewAppForm {
   const doc = appOf(fields, fields.name)
   const text = JSON.stringify(doc, null, 2)
   const judgement = judged(text, emptyClusterOf(app.store.getState(), framework), null)
-  const errorOf = (): NewAppForm['error'] => {
+  const errorOf = (): FormError | null => {
     const wrong = AMOUNTS.find((field) => amountOf(field, fields[field]) === null)
     if (wrong) return { field: wrong, text: words.t(`error.${wrong}`) }
     if (taken.has(String(doc['id'])))
@@ -84,10 +69,11 @@ export function useNewApp(): NewAppForm {
     framework,
     forecast: useForecast(error ? null : judgement.app, framework),
     submit: () => (!error && send(doc) ? change({ name: '', isNamed: false }) : undefined),
-    submitExample: (example) => {
+    submitExample: (example: Example) => {
       const document = exampleOf(example, scenario)
       send({ ...document, id: unusedName(document.id, takenNames(app.store.getState())) })
     },
+    /** Opens the full dialog with the form's values. */
     showMore: () => {
       if (app.store.getState().drafts['submit'] === undefined) app.intents.setDraft('submit', text)
       openDialog(app.panels, 'submit')

@@ -1,30 +1,28 @@
 /** Editor of the scenario as JSON and as a form, next to the resulting diagram. Changes run immediately. */
+import { translatedError } from '#content/locales/errorText.ts'
 import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
+import type { ParseIssue } from '#model/scenario/types.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { Dialog } from '@base-ui/react/dialog'
-import { type KeyboardEvent, type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
-import { Button } from '../../../widgets/Button.tsx'
+import { type KeyboardEvent, type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { focusDiagram, useOpener } from '../../../widgets/focus.ts'
-import { useIssueText } from '../../../widgets/issueText.ts'
 import { Segmented } from '../../../widgets/Segmented.tsx'
 import { DialogHead } from '../../../widgets/DialogFrame.tsx'
 import { type CodeView, openCode } from './codeView.ts'
-import { IssueList, Warnings } from './Warnings.tsx'
-import { ImportHint, importableIn, Clean, MakeScenario } from './ImportHint.tsx'
 import styles from './editor.module.css'
 import { Form } from './Form.tsx'
-import { useAbove } from './useAbove.ts'
+import { Status } from './Status.tsx'
 import { type Editing, useEditing } from './useEditing.ts'
 
 function Code({ text, write }: Pick<Editing, 'text' | 'write'>): ReactNode {
-  const { t } = useWords(EDITOR_TEXTS)
+  const words = useWords(EDITOR_TEXTS)
   const place = useRef<HTMLDivElement>(null)
   const code = useRef<CodeView>(null)
   const onText = useEffectEvent(write)
-  const issueText = useEffectEvent(useIssueText())
+  const issueText = useEffectEvent((issue: ParseIssue) => translatedError(words, issue))
   const first = useRef(text)
-  const label = t('editor.label')
+  const label = words.t('editor.label')
 
   useEffect(() => {
     if (!place.current) return
@@ -42,40 +40,6 @@ function Code({ text, write }: Pick<Editing, 'text' | 'write'>): ReactNode {
   return <div className={styles.code} ref={place} />
 }
 
-interface StatusProps extends Pick<Editing, 'text' | 'document' | 'issues' | 'write' | 'discard'> {
-  readonly isCode: boolean
-}
-
-function Status({ text, document, issues, write, discard, isCode }: StatusProps): ReactNode {
-  const { t } = useWords(EDITOR_TEXTS)
-  const importable = issues.length === 0 ? null : importableIn(text)
-  return (
-    <div className={styles.status}>
-      <output>
-        {importable ? (
-          <ImportHint found={importable} />
-        ) : issues.length === 0 ? (
-          t('editor.good')
-        ) : (
-          t('editor.bad', { count: issues.length })
-        )}
-      </output>
-      {importable ? null : <IssueList issues={issues} />}
-      {document ? <Warnings document={document} /> : null}
-      {isCode && issues.length === 0 ? <p className="muted">{t('keys')}</p> : null}
-      {issues.length > 0 ? (
-        <div className={styles.ways}>
-          {importable ? <MakeScenario found={importable} write={write} /> : null}
-          <Clean text={text} write={write} />
-          <Button look="bare" onClick={discard}>
-            {t('discard')}
-          </Button>
-        </div>
-      ) : null}
-    </div>
-  )
-}
-
 /** Moves the focus from the editor's last element to the diagram on Tab. */
 function leaveAtEnd(event: KeyboardEvent<HTMLElement>): void {
   if (event.key !== 'Tab' || event.shiftKey || event.defaultPrevented) return
@@ -87,11 +51,30 @@ function leaveAtEnd(event: KeyboardEvent<HTMLElement>): void {
   focusDiagram()
 }
 
+/** Height in px of the transport bar from the window's lower edge; the editor is placed above it. */
+function useFooterHeight(): number {
+  const [height, setHeight] = useState(0)
+  useLayoutEffect(() => {
+    const below = document.querySelector('footer')
+    if (!below) return undefined
+    const measure = (): void => setHeight(Math.max(0, innerHeight - below.getBoundingClientRect().top))
+    const sizes = new ResizeObserver(measure)
+    sizes.observe(below)
+    addEventListener('resize', measure)
+    measure()
+    return () => {
+      sizes.disconnect()
+      removeEventListener('resize', measure)
+    }
+  }, [])
+  return height
+}
+
 export function Editor(): ReactNode {
   const { panels } = useApp()
   const { t } = useWords(EDITOR_TEXTS)
   const editing = useEditing()
-  const bottom = useAbove('footer')
+  const bottom = useFooterHeight()
   const [side, setSide] = useState<'json' | 'form'>(panels.getState().lesson ? 'form' : 'json')
 
   const opener = useOpener()
@@ -113,7 +96,7 @@ export function Editor(): ReactNode {
               onChange={setSide}
             />
           </DialogHead>
-          {side === 'json' ? <Code text={editing.text} write={editing.write} /> : <Form editing={editing} />}
+          {side === 'json' ? <Code text={editing.text} write={editing.write} /> : <Form {...editing} />}
           <Status {...editing} isCode={side === 'json'} />
         </Dialog.Popup>
       </Dialog.Portal>

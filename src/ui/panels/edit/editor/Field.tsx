@@ -2,8 +2,25 @@
  * Fields that apply their value on blur or Enter, as an incomplete id would make the scenario invalid. A refused value
  * stays in the field, together with the reason.
  */
-import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { must } from '#base/assert.ts'
+import { memberAt } from '#base/json.ts'
+import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { createContext, type ReactNode, useContext, useEffect, useRef, useState } from 'react'
+import { IconButton } from '../../../widgets/Button.tsx'
+import { useWords } from '../../../widgets/context.ts'
 import { TextField } from '../../../widgets/Field.tsx'
+import { type Path, withSetting, withValue } from './formEdits.ts'
+import type { Editing } from './useEditing.ts'
+
+export const FormContext = createContext<{ document: ScenarioDocument; change: Editing['change'] } | null>(null)
+
+/** The form's texts and document. `set` changes the value at a path, and returns the reason if it is refused. */
+export function useForm() {
+  const { document, change } = must(useContext(FormContext), 'the field stands inside the form')
+  const set = (path: Path, value: unknown): string | null => change(withValue(document, path, value))
+  return { t: useWords(EDITOR_TEXTS).t, document, change, set }
+}
 
 interface FieldProps<T> {
   readonly label: string
@@ -53,4 +70,25 @@ export function Field({ label, value, wide = false, type = 'text', onChange }: F
 export function NumberField({ value, onChange, ...field }: FieldProps<number | undefined>): ReactNode {
   const apply = (text: string) => onChange(text === '' ? undefined : Number(text))
   return <Field {...field} type="whole" value={String(value ?? '')} onChange={apply} />
+}
+
+interface PathProps extends Pick<FieldProps<string>, 'label' | 'wide'> {
+  readonly path: Path
+}
+
+export function TextAt({ path, ...field }: PathProps): ReactNode {
+  const { document, set } = useForm()
+  return <Field {...field} value={String(memberAt(document, path) ?? '')} onChange={(text) => set(path, text)} />
+}
+
+/** An optional whole number. An empty field restores the default, which is shown if it is given as `preset`. */
+export function NumberAt({ path, preset, ...field }: PathProps & { readonly preset?: number }): ReactNode {
+  const { document, change } = useForm()
+  const value = (memberAt(document, path) as number | undefined) ?? preset // -- the document is valid
+  return <NumberField {...field} value={value} onChange={(next) => change(withSetting(document, path, next))} />
+}
+
+export function RemoveAt({ path, label }: PathProps): ReactNode {
+  const { set } = useForm()
+  return <IconButton icon="cross" label={label} onClick={() => void set(path, undefined)} />
 }

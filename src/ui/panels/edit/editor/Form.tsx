@@ -1,141 +1,204 @@
-/** Form for agents, frameworks, network and run of the scenario document. */
+/** Form for the scenario document, with the flags that operators change most often. */
 import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
 import type { AgentDocument, FrameworkDocument } from '#model/scenario/document.ts'
 import type { ReactNode } from 'react'
-import { Button, IconButton } from '../../../widgets/Button.tsx'
+import { Button } from '../../../widgets/Button.tsx'
 import { useWords } from '../../../widgets/context.ts'
 import { FieldRow, SelectField } from '../../../widgets/Field.tsx'
 import { Actions } from './Actions.tsx'
 import styles from './editor.module.css'
-import { Field, NumberField } from './Field.tsx'
-import { AgentSettings, BatchSettings, MasterFlags } from './Flags.tsx'
+import { Field, FormContext, NumberAt, NumberField, RemoveAt, TextAt, useForm } from './Field.tsx'
 import {
-  withAgent,
-  withFramework,
+  type Path,
+  withAttributes,
+  withEntry,
   withKind,
-  withLatency,
   withNewAgent,
   withNewFramework,
-  withoutAgent,
-  withoutFramework,
+  withNewRole,
+  withRoleName,
+  withSetting,
+  withValue,
 } from './formEdits.ts'
-import { LatencyFields, Links } from './Links.tsx'
-import { Roles } from './Roles.tsx'
-import type { Editing, Part } from './useEditing.ts'
+import type { Editing } from './useEditing.ts'
 
 const KINDS = ['marathon', 'batch', 'hoarder', 'bcs'] as const
-const DEFAULT_LATENCY = [1, 5] as const
 
-function AgentRow({ document, change, agent, n }: Part & { readonly agent: AgentDocument; readonly n: number }) {
-  const { t } = useWords(EDITOR_TEXTS)
+function AgentRow({ agent, n }: { readonly agent: AgentDocument; readonly n: number }): ReactNode {
+  const { t, document, change } = useForm()
+  const path = ['agents', n]
+  const attributes = Object.entries(agent.attributes ?? {}).map((pair) => pair.join(':'))
+  const setAttributes = (text: string) => change(withAttributes(document, n, text))
+  const timeout = [...path, 'flags', 'executorRegistrationTimeoutMs']
   return (
     <li className={styles.divided} data-agent-row>
       <FieldRow>
-        <Field label={t('editor.id')} value={agent.id} onChange={(id) => change(withAgent(document, n, { id }))} />
-        <Field
-          label={t('editor.resources')}
-          value={agent.resources ?? ''}
-          wide
-          onChange={(resources) => change(withAgent(document, n, { resources }))}
-        />
-        <NumberField
-          label={t('editor.count')}
-          value={agent.count}
-          onChange={(count) => change(withAgent(document, n, { count }))}
-        />
-        <IconButton
-          icon="cross"
-          label={t('editor.remove', { name: agent.id })}
-          onClick={() => void change(withoutAgent(document, n))}
-        />
-        <AgentSettings {...{ document, change, agent, n }} />
+        <TextAt path={[...path, 'id']} label={t('editor.id')} />
+        <TextAt path={[...path, 'resources']} label={t('editor.resources')} wide />
+        <NumberAt path={[...path, 'count']} label={t('editor.count')} />
+        <RemoveAt path={path} label={t('editor.remove', { name: agent.id })} />
+        <Field label={t('editor.attributes')} value={attributes.join(';')} wide onChange={setAttributes} />
+        <NumberAt path={timeout} label={t('editor.executorTimeoutMs')} preset={60_000} wide />
       </FieldRow>
     </li>
   )
 }
 
-function FrameworkRow({
-  document,
-  change,
-  framework,
-  n,
-}: Part & { readonly framework: FrameworkDocument; readonly n: number }) {
-  const { t } = useWords(EDITOR_TEXTS)
+function FrameworkRow({ framework, n }: { readonly framework: FrameworkDocument; readonly n: number }): ReactNode {
+  const { t, document, change } = useForm()
+  const path = ['frameworks', n]
+  const { id, kind, role, roles } = framework
+  const setKind = (next: typeof kind) => change(withKind(document, n, next))
+  const setRole = (next: string) =>
+    change(withValue(withValue(document, [...path, 'roles'], undefined), [...path, 'role'], next))
   return (
     <li>
       <FieldRow>
-        <Field
-          label={t('editor.id')}
-          value={framework.id}
-          onChange={(id) => change(withFramework(document, n, { id }))}
-        />
-        <SelectField
-          label={t('editor.kind')}
-          value={framework.kind}
-          options={KINDS}
-          onChange={(kind) => change(withKind(document, n, kind))}
-        />
-        <Field
-          label={t('editor.role')}
-          value={framework.role ?? framework.roles?.join(', ') ?? '*'}
-          onChange={(role) => change(withFramework(document, n, { role, roles: undefined }))}
-        />
-        <IconButton
-          icon="cross"
-          label={t('editor.remove', { name: framework.id })}
-          onClick={() => void change(withoutFramework(document, n))}
-        />
-        {framework.kind === 'batch' ? <BatchSettings {...{ document, change, framework, n }} /> : null}
+        <TextAt path={[...path, 'id']} label={t('editor.id')} />
+        <SelectField label={t('editor.kind')} value={kind} options={KINDS} onChange={setKind} />
+        <Field label={t('editor.role')} value={role ?? roles?.join(', ') ?? '*'} onChange={setRole} />
+        <RemoveAt path={path} label={t('editor.remove', { name: id })} />
+        {kind === 'batch' ? (
+          <>
+            <NumberAt path={[...path, 'refuseMs']} label={t('editor.refuseMs')} preset={5000} wide />
+            <NumberAt path={[...path, 'failoverTimeoutMs']} label={t('editor.failoverTimeoutMs')} preset={0} wide />
+          </>
+        ) : null}
       </FieldRow>
     </li>
   )
 }
 
-export function Form({ editing }: { readonly editing: Editing }): ReactNode {
-  const { t } = useWords(EDITOR_TEXTS)
-  const { document, change } = editing
-  if (!document) return <p className={styles.form}>{t('editor.formBad')}</p>
-  const part: Part = { document, change }
+/** The least and the greatest latency. Each moves the other one along if it passes it. */
+function Latency({
+  path,
+  value,
+}: {
+  readonly path: Path
+  readonly value: number | readonly [number, number]
+}): ReactNode {
+  const { t, set } = useForm()
+  const [from, to] = typeof value === 'number' ? [value, value] : value
+  return (
+    <>
+      <NumberField
+        label={t('editor.latencyMin')}
+        value={from}
+        onChange={(ms = 0) => set(path, [ms, Math.max(ms, to)])}
+      />
+      <NumberField
+        label={t('editor.latencyMax')}
+        value={to}
+        onChange={(ms = 0) => set(path, [Math.min(from, ms), ms])}
+      />
+    </>
+  )
+}
+
+function Network(): ReactNode {
+  const { t, document, change } = useForm()
+  const { latencyMs = [1, 5], links = [] } = document.network ?? {}
+  const path = ['network', 'links']
+  const added = { between: [document.agents[0]?.id ?? 'agent-1', 'master'], latencyMs: [100, 200] }
+  return (
+    <>
+      <h3>{t('editor.network')}</h3>
+      <FieldRow>
+        <Latency path={['network', 'latencyMs']} value={latencyMs} />
+      </FieldRow>
+      {links.length > 0 ? <p className="muted">{t('links')}</p> : null}
+      <ul aria-label={t('links')}>
+        {links.map((link, n) => (
+          <li key={n}>
+            <FieldRow>
+              <TextAt path={[...path, n, 'between', 0]} label={`${t('between')} 1`} />
+              <TextAt path={[...path, n, 'between', 1]} label={`${t('between')} 2`} />
+              <Latency path={[...path, n, 'latencyMs']} value={link.latencyMs} />
+              <RemoveAt path={[...path, n]} label={t('removeLink', { n: n + 1 })} />
+            </FieldRow>
+          </li>
+        ))}
+      </ul>
+      <Button onClick={() => void change(withEntry(document, path, added))}>{t('addLink')}</Button>
+    </>
+  )
+}
+
+function RoleRow({ name }: { readonly name: string }): ReactNode {
+  const { t, document, change, set } = useForm()
+  const path = ['roles', name]
+  const { weight = '', quota } = document.roles?.[name] ?? {}
+  const setWeight = (text: string) => set([...path, 'weight'], text.trim() === '' ? undefined : Number(text))
+  const setQuota = (key: string, text: string) =>
+    change(withSetting(document, [...path, 'quota', key], text.trim() || undefined))
+  return (
+    <li>
+      <FieldRow>
+        <Field label={t('name')} value={name} onChange={(next) => change(withRoleName(document, name, next))} />
+        <Field label={t('weight')} value={String(weight)} onChange={setWeight} />
+        {(['guarantees', 'limits'] as const).map((key) => (
+          <Field key={key} label={t(key)} value={quota?.[key] ?? ''} wide onChange={(text) => setQuota(key, text)} />
+        ))}
+        <RemoveAt path={path} label={t('removeRole', { name })} />
+      </FieldRow>
+    </li>
+  )
+}
+
+function Sections(): ReactNode {
+  const { t, document, change, set } = useForm()
+  const { agents, frameworks, roles = {}, seed = 0, untilMs } = document
   return (
     <div className={styles.form}>
       <h3>{t('editor.agents')}</h3>
       <ul>
-        {document.agents.map((agent, n) => (
-          <AgentRow key={n} agent={agent} n={n} {...part} />
+        {agents.map((agent, n) => (
+          <AgentRow key={n} agent={agent} n={n} />
         ))}
       </ul>
       <Button onClick={() => void change(withNewAgent(document))}>{t('editor.addAgent')}</Button>
       <h3>{t('editor.frameworks')}</h3>
       <ul>
-        {document.frameworks.map((framework, n) => (
-          <FrameworkRow key={n} framework={framework} n={n} {...part} />
+        {frameworks.map((framework, n) => (
+          <FrameworkRow key={n} framework={framework} n={n} />
         ))}
       </ul>
       <Button onClick={() => void change(withNewFramework(document))}>{t('editor.addFramework')}</Button>
-      <MasterFlags {...part} />
-      <h3>{t('editor.network')}</h3>
+      <h3>{t('editor.master')}</h3>
       <FieldRow>
-        <LatencyFields
-          value={document.network?.latencyMs ?? DEFAULT_LATENCY}
-          onChange={(latencyMs) => change(withLatency(document, latencyMs))}
-        />
+        <NumberAt path={['master', 'offerTimeoutMs']} label={t('editor.offerTimeoutMs')} />
+        <NumberAt path={['master', 'agentPingTimeoutMs']} label={t('editor.agentPingTimeoutMs')} preset={15_000} />
+        <NumberAt path={['master', 'maxAgentPingTimeouts']} label={t('editor.maxAgentPingTimeouts')} preset={5} />
       </FieldRow>
-      <Links {...part} />
-      <Roles {...part} />
-      <Actions {...part} />
+      <Network />
+      <h3>{t('roles')}</h3>
+      <p className="muted">{t('rolesNote')}</p>
+      <ul aria-label={t('roles')}>
+        {Object.keys(roles).map((name) => (
+          <RoleRow key={name} name={name} />
+        ))}
+      </ul>
+      <Button onClick={() => void change(withNewRole(document))}>{t('addRole')}</Button>
+      <Actions />
       <h3>{t('editor.run')}</h3>
       <FieldRow>
-        <NumberField
-          label={t('editor.seed')}
-          value={document.seed ?? 0}
-          onChange={(seed = 0) => change({ ...document, seed })}
-        />
+        <NumberField label={t('editor.seed')} value={seed} onChange={(next) => set(['seed'], next ?? 0)} />
         <NumberField
           label={t('editor.untilMs')}
-          value={document.untilMs ?? undefined}
-          onChange={(ms) => change({ ...document, untilMs: ms ?? null })}
+          value={untilMs ?? undefined}
+          onChange={(ms) => set(['untilMs'], ms ?? null)}
         />
       </FieldRow>
     </div>
+  )
+}
+
+export function Form({ document, change }: Editing): ReactNode {
+  const { t } = useWords(EDITOR_TEXTS)
+  if (!document) return <p className={styles.form}>{t('editor.formBad')}</p>
+  return (
+    <FormContext value={{ document, change }}>
+      <Sections />
+    </FormContext>
   )
 }

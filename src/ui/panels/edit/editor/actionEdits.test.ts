@@ -2,20 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { ACTION_NAMES } from '#model/actions/actions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { readScenario } from '#model/scenario/parse.ts'
-import {
-  actionKeys,
-  possibleActions,
-  withActionKey,
-  withActionKind,
-  withLinks,
-  withNewAction,
-  withNewRole,
-  withoutAction,
-  withoutRole,
-  withQuota,
-  withRole,
-  withRoleName,
-} from './actionEdits.ts'
+import { actionKeys, possibleActions, withActionKind, withNewAction } from './actionEdits.ts'
+import { withEntry, withNewRole, withRoleName, withSetting, withValue } from './formEdits.ts'
 
 const DOCUMENT: ScenarioDocument = {
   version: 1,
@@ -37,7 +25,7 @@ describe('the form’s actions', () => {
     expect(readScenario(made)).toMatchObject({ ok: true })
     const action = made.actions?.[1]
     expect(action).toMatchObject({ do: name, atMs: 1234 })
-    const keys = actionKeys(made, 1)
+    const keys = actionKeys(name)
     for (const { key, needed } of keys) if (needed) expect(action).toHaveProperty(key)
     for (const key of Object.keys(action ?? {})) {
       if (key !== 'do' && key !== 'atMs') expect(keys.map((one) => one.key)).toContain(key)
@@ -52,33 +40,33 @@ describe('the form’s actions', () => {
 
   it('can be changed, change their kind, lose a key and be removed', () => {
     const two = withNewAction(DOCUMENT, 'drainAgent', 7)
-    const graceful = withActionKey(two, 1, 'maxGraceMs', 500)
+    const graceful = withValue(two, ['actions', 1, 'maxGraceMs'], 500)
     expect(graceful.actions?.[1]).toMatchObject({ maxGraceMs: 500 })
-    expect(withActionKey(graceful, 1, 'maxGraceMs', undefined).actions?.[1]).not.toHaveProperty('maxGraceMs')
+    expect(withValue(graceful, ['actions', 1, 'maxGraceMs'], undefined).actions?.[1]).not.toHaveProperty('maxGraceMs')
     expect(withActionKind(graceful, 1, 'cutLink').actions?.[1]).toEqual({
       atMs: 7,
       do: 'cutLink',
       between: ['node-1', 'master'],
     })
-    expect(withoutAction(two, 1)).toEqual(DOCUMENT)
+    expect(withValue(two, ['actions', 1], undefined)).toEqual(DOCUMENT)
   })
 })
 
 describe('the form’s roles and links', () => {
   it('keep their position, weight and quota', () => {
-    const quota = withQuota(DOCUMENT, 'prod', 'guarantees', 'cpus:1')
+    const quota = withSetting(DOCUMENT, ['roles', 'prod', 'quota', 'guarantees'], 'cpus:1')
     expect(quota.roles).toEqual({ prod: { weight: 2, quota: { guarantees: 'cpus:1' } } })
-    expect(withQuota(quota, 'prod', 'guarantees', ' ').roles).toEqual(DOCUMENT.roles)
-    expect(withRole(DOCUMENT, 'prod', { weight: undefined }).roles).toEqual({ prod: {} })
+    expect(withSetting(quota, ['roles', 'prod', 'quota', 'guarantees'], undefined).roles).toEqual(DOCUMENT.roles)
+    expect(withValue(DOCUMENT, ['roles', 'prod', 'weight'], undefined).roles).toEqual({ prod: {} })
     const more = withNewRole(quota)
     expect(Object.keys(withRoleName(more, 'prod', 'web').roles ?? {})).toEqual(['web', 'role-1'])
     expect(withRoleName(more, 'prod', 'role-1')).toBe(more)
-    expect(withoutRole(more, 'prod').roles).toEqual({ 'role-1': { weight: 1 } })
+    expect(withValue(more, ['roles', 'prod'], undefined).roles).toEqual({ 'role-1': { weight: 1 } })
     for (const made of [quota, more]) expect(readScenario(made)).toMatchObject({ ok: true })
   })
 
   it('create valid links', () => {
-    const made = withLinks(DOCUMENT, [{ between: ['node-1', 'master'], latencyMs: [5, 9] }])
+    const made = withEntry(DOCUMENT, ['network', 'links'], { between: ['node-1', 'master'], latencyMs: [5, 9] })
     expect(readScenario(made)).toMatchObject({ ok: true })
   })
 })

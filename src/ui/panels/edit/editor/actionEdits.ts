@@ -1,57 +1,10 @@
-/** Edits of roles, links and timed actions for the form. Pure functions; keys unknown to the form are kept. */
-import { parseOrUndefined } from '#base/json.ts'
+/** The keys of timed actions as fields of a form, and new actions with sample values. */
+import { type Fields, parseOrUndefined } from '#base/json.ts'
 import { ACTION_NAMES, type ActionName, ACTIONS } from '#model/actions/actions.ts'
 import { SAMPLES } from '#model/actions/samples.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
-import { changed } from './formEdits.ts'
+import { withEntry, withValue } from './formEdits.ts'
 import { schemasAt } from './schemaAt.ts'
-
-type Values = Readonly<Record<string, unknown>>
-
-function withActions(document: ScenarioDocument, actions: readonly Action[]): ScenarioDocument {
-  return { ...document, actions }
-}
-
-export function withRole(document: ScenarioDocument, name: string, change: Values): ScenarioDocument {
-  return { ...document, roles: { ...document.roles, [name]: changed(document.roles?.[name] ?? {}, change) } }
-}
-
-/** Sets the guarantees or limits of a role's quota; removes the quota if both are empty. */
-export function withQuota(
-  document: ScenarioDocument,
-  name: string,
-  key: 'guarantees' | 'limits',
-  text: string,
-): ScenarioDocument {
-  const quota = changed(document.roles?.[name]?.quota ?? {}, { [key]: text.trim() || undefined })
-  return withRole(document, name, { quota: Object.keys(quota).length === 0 ? undefined : quota })
-}
-
-/** Renames a role and keeps its position; returns the document unchanged if the name is taken. */
-export function withRoleName(document: ScenarioDocument, name: string, next: string): ScenarioDocument {
-  const roles = document.roles ?? {}
-  if (next in roles) return document
-  return {
-    ...document,
-    roles: Object.fromEntries(Object.entries(roles).map(([key, role]) => [key === name ? next : key, role])),
-  }
-}
-
-export function withNewRole(document: ScenarioDocument): ScenarioDocument {
-  let n = 1
-  while (`role-${n}` in (document.roles ?? {})) n += 1
-  return withRole(document, `role-${n}`, { weight: 1 })
-}
-
-export function withoutRole(document: ScenarioDocument, name: string): ScenarioDocument {
-  return { ...document, roles: changed(document.roles ?? {}, { [name]: undefined }) }
-}
-
-type Links = NonNullable<NonNullable<ScenarioDocument['network']>['links']>
-
-export function withLinks(document: ScenarioDocument, links: Links): ScenarioDocument {
-  return { ...document, network: { ...document.network, links } }
-}
 
 /** A key of an action, with its type from the schema. */
 export interface ActionKey {
@@ -74,10 +27,10 @@ export function fieldValue(text: string, type: ActionKey['type']): unknown {
   return type === 'whole' ? Number(text) : parseOrUndefined(text)
 }
 
-/** Keys of the n-th action, without its time and its kind. */
-export function actionKeys(document: ScenarioDocument, n: number): readonly ActionKey[] {
-  const [schema] = schemasAt(['actions', String(n)], document)
-  const properties = (schema?.['properties'] ?? {}) as Readonly<Record<string, Values>>
+/** Keys of an action, without its time and its kind. */
+export function actionKeys(name: ActionName): readonly ActionKey[] {
+  const [schema] = schemasAt(['actions', '0'], { actions: [{ do: name }] })
+  const properties = (schema?.['properties'] ?? {}) as Readonly<Record<string, Fields>>
   const needed = (schema?.['required'] ?? []) as readonly string[]
   return Object.entries(properties)
     .filter(([key]) => key !== 'atMs' && key !== 'do')
@@ -86,10 +39,6 @@ export function actionKeys(document: ScenarioDocument, n: number): readonly Acti
       type: KEY_TYPES[String(property['type'])] ?? 'json',
       needed: needed.includes(key),
     }))
-}
-
-function agentIds({ agents }: ScenarioDocument): readonly string[] {
-  return agents.flatMap(({ id, count }) => (count === undefined ? [id] : [`${id}-1`]))
 }
 
 function appIds({ actions = [] }: ScenarioDocument): readonly string[] {
@@ -102,8 +51,9 @@ function frameworkFor(document: ScenarioDocument, name: ActionName): string | nu
 }
 
 /** Default values for keys that have the same meaning in all actions. */
-function plainKeys(document: ScenarioDocument): Values {
-  const agent = agentIds(document)[0] ?? 'agent-1'
+function plainKeys(document: ScenarioDocument): Fields {
+  const [{ id, count } = { id: 'agent-1' }] = document.agents
+  const agent = count === undefined ? id : `${id}-1`
   const framework = document.frameworks[0]?.id ?? 'marathon'
   const app = appIds(document)[0] ?? '/app'
   const roles = [...Object.keys(document.roles ?? {}), ...document.frameworks.map((framework) => framework.role ?? '*')]
@@ -136,16 +86,13 @@ function plainKeys(document: ScenarioDocument): Values {
 /** Creates a valid action with values for all required keys; null if no component of the scenario can perform it. */
 export function newAction(document: ScenarioDocument, name: ActionName, atMs: number): Action | null {
   const framework = frameworkFor(document, name)
-  const bare = { atMs, do: name } as Action
-  const draft = withActions(document, [...(document.actions ?? []), bare])
-  const keys = actionKeys(draft, draft.actions?.length ? draft.actions.length - 1 : 0)
   const own = SAMPLES[name]?.({ document, apps: appIds(document) }, (document.actions?.length ?? 0) + 1)
-  const samples: Values = { ...plainKeys(document), framework, ...own }
-  const needed = keys.filter((key) => key.needed)
+  const samples: Fields = { ...plainKeys(document), framework, ...own }
+  const needed = actionKeys(name).filter((key) => key.needed)
   if (needed.some(({ key }) => key === 'framework') && framework === null) return null
   const filled = needed.map(({ key }) => [key, samples[key]] as const)
   // `JSON.stringify` omits undefined values.
-  return JSON.parse(JSON.stringify({ ...bare, ...Object.fromEntries(filled) })) as Action
+  return JSON.parse(JSON.stringify({ atMs, do: name, ...Object.fromEntries(filled) })) as Action
 }
 
 /** Kinds of actions that a component of this scenario can perform. */
@@ -155,22 +102,12 @@ export function possibleActions(document: ScenarioDocument): readonly ActionName
 
 export function withNewAction(document: ScenarioDocument, name: ActionName, atMs: number): ScenarioDocument {
   const action = newAction(document, name, atMs)
-  return action ? withActions(document, [...(document.actions ?? []), action]) : document
-}
-
-export function withoutAction(document: ScenarioDocument, n: number): ScenarioDocument {
-  return withActions(document, (document.actions ?? []).toSpliced(n, 1))
-}
-
-/** Sets a key of an action; `undefined` removes it. */
-export function withActionKey(document: ScenarioDocument, n: number, key: string, value: unknown): ScenarioDocument {
-  const actions = (document.actions ?? []).map((action, k) => (k === n ? changed(action, { [key]: value }) : action))
-  return withActions(document, actions)
+  return action ? withEntry(document, ['actions'], action) : document
 }
 
 /** Replaces an action by one of another kind, at the same time and position in the list. */
 export function withActionKind(document: ScenarioDocument, n: number, name: ActionName): ScenarioDocument {
   const before = document.actions?.[n]
   const next = before ? newAction(document, name, before.atMs ?? 0) : null
-  return next ? withActions(document, (document.actions ?? []).with(n, next)) : document
+  return next ? withValue(document, ['actions', n], next) : document
 }

@@ -13,7 +13,6 @@ import { basicSetup, EditorView } from 'codemirror'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import { parseOrUndefined } from '#base/json.ts'
 import { placeAt, rangeOf } from './jsonPlaces.ts'
-import type { IssueText } from '../../../widgets/issueText.ts'
 import { readOnce } from './reading.ts'
 import { keyProposals, type Proposal, valueProposals } from './schemaAt.ts'
 
@@ -64,11 +63,13 @@ function complete(text: string) {
 }
 
 /** Errors with their ranges in the text; one that is not valid JSON has an error at its start. */
-function diagnosticsOf(state: EditorState, issues: readonly ParseIssue[], issueText: IssueText): readonly Diagnostic[] {
-  return issues.slice(0, 100).map(({ path, message, cause }) => {
-    const { from, to } = rangeOf(state, path)
-    return { from, to, severity: 'error', message: `${path}: ${issueText({ message, cause })}` }
-  })
+function diagnosticsOf(state: EditorState, issueText: Callbacks['issueText']): Diagnostic[] {
+  const read = readOnce(state.doc.toString())
+  return (read.ok ? [] : read.error.slice(0, 100)).map((issue) => ({
+    ...rangeOf(state, issue.path),
+    severity: 'error',
+    message: `${issue.path}: ${issueText(issue)}`,
+  }))
 }
 
 export interface CodeView {
@@ -82,17 +83,13 @@ interface Callbacks {
    * Called when the user changes the text; for long texts after a pause, and before the editor or the page closes.
    */
   readonly onText: (text: string) => void
-  readonly issueText: IssueText
+  readonly issueText: (issue: ParseIssue) => string
 }
 
 export function openCode(parent: HTMLElement, text: string, label: string, { onText, issueText }: Callbacks): CodeView {
   let isExternal = false
   let timer: ReturnType<typeof setTimeout> | null = null
-  const check = (): void => {
-    const read = readOnce(view.state.doc.toString())
-    const diagnostics = diagnosticsOf(view.state, read.ok ? [] : read.error, issueText)
-    view.dispatch(setDiagnostics(view.state, diagnostics))
-  }
+  const check = (): void => view.dispatch(setDiagnostics(view.state, diagnosticsOf(view.state, issueText)))
   const finish = (): void => {
     if (timer === null) return
     clearTimeout(timer)

@@ -1,18 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { readScenario } from '#model/scenario/parse.ts'
-import {
-  withAgent,
-  withAgentFlags,
-  withAttributes,
-  withFramework,
-  withKind,
-  withLatency,
-  withMasterFlags,
-  withNewAgent,
-  withNewFramework,
-  withoutAgent,
-} from './formEdits.ts'
+import { withAttributes, withKind, withNewAgent, withNewFramework, withSetting, withValue } from './formEdits.ts'
 
 const DOCUMENT: ScenarioDocument = {
   version: 1,
@@ -25,15 +14,14 @@ const DOCUMENT: ScenarioDocument = {
 
 describe('the form', () => {
   it('sets flags, and leaves no empty object when they are cleared', () => {
-    const timed = withAgentFlags(withMasterFlags(DOCUMENT, { offerTimeoutMs: 9 }), 1, {
-      executorRegistrationTimeoutMs: 8,
-    })
+    const master = ['master', 'offerTimeoutMs']
+    const agent = ['agents', 1, 'flags', 'executorRegistrationTimeoutMs']
+    const timed = withSetting(withSetting(DOCUMENT, master, 9), agent, 8)
     expect(timed).toMatchObject({
       master: { offerTimeoutMs: 9 },
       agents: [{}, { flags: { executorRegistrationTimeoutMs: 8 } }],
     })
-    const cleared = withMasterFlags(timed, { offerTimeoutMs: undefined })
-    expect(withAgentFlags(cleared, 1, { executorRegistrationTimeoutMs: undefined })).toStrictEqual(DOCUMENT)
+    expect(withSetting(withSetting(timed, master, undefined), agent, undefined)).toStrictEqual(DOCUMENT)
   })
 
   it('reads attributes as Mesos writes them', () => {
@@ -42,20 +30,20 @@ describe('the form', () => {
   })
 
   it('keeps keys that it does not show', () => {
-    expect(withAgent(DOCUMENT, 0, { resources: 'cpus:8' }).agents[0]).toEqual({
+    expect(withValue(DOCUMENT, ['agents', 0, 'resources'], 'cpus:8').agents[0]).toEqual({
       id: 'node',
       count: 3,
       resources: 'cpus:8',
       attributes: { rack: 'a' },
     })
-    expect(withFramework(DOCUMENT, 0, { refuseMs: 1 }).frameworks[0]).toMatchObject({
+    expect(withValue(DOCUMENT, ['frameworks', 0, 'refuseMs'], 1).frameworks[0]).toMatchObject({
       tasks: [{ id: 't' }],
       refuseMs: 1,
     })
   })
 
   it('removes a key', () => {
-    expect(withAgent(DOCUMENT, 0, { count: undefined }).agents[0]).not.toHaveProperty('count')
+    expect(withValue(DOCUMENT, ['agents', 0, 'count'], undefined).agents[0]).not.toHaveProperty('count')
   })
 
   it('adds an agent like the last one, with an unused name', () => {
@@ -66,17 +54,17 @@ describe('the form', () => {
     const made = [
       withNewAgent(DOCUMENT),
       withNewFramework(DOCUMENT),
-      withoutAgent(DOCUMENT, 1),
+      withValue(DOCUMENT, ['agents', 1], undefined),
       withKind(DOCUMENT, 0, 'hoarder'),
       withKind(DOCUMENT, 0, 'marathon'),
-      withLatency(DOCUMENT, [2, 9]),
+      withValue(DOCUMENT, ['network', 'latencyMs'], [2, 9]),
     ]
     for (const document of made) expect(readScenario(document)).toMatchObject({ ok: true })
   })
 
   it('does not modify the original document', () => {
     const before = JSON.stringify(DOCUMENT)
-    withoutAgent(withNewFramework(withNewAgent(DOCUMENT)), 0)
+    withValue(withNewFramework(withNewAgent(DOCUMENT)), ['agents', 0], undefined)
     expect(JSON.stringify(DOCUMENT)).toBe(before)
   })
 })

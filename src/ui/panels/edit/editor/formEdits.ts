@@ -1,17 +1,33 @@
 /** Edits of a document for the form. Pure functions; keys unknown to the form are kept. */
+import { asList, asObject, memberAt } from '#base/json.ts'
 import type { FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
 
-type Change = Readonly<Record<string, unknown>>
+/** Keys of objects and indexes of lists. */
+export type Path = readonly (string | number)[]
 
-/** Applies changes to an entry; keys set to undefined are removed. */
-export function changed<T extends object>(entry: T, change: Change): T {
-  const all = Object.entries({ ...entry, ...change }).filter(([, value]) => value !== undefined)
-  return Object.fromEntries(all) as T
+function replaced(within: unknown, [key, ...rest]: Path, value: unknown): unknown {
+  if (key === undefined) return value
+  const inner = replaced(memberAt(within, [key]), rest, value)
+  if (typeof key === 'number') return asList(within).toSpliced(key, 1, ...(inner === undefined ? [] : [inner]))
+  return Object.fromEntries(
+    Object.entries({ ...asObject(within), [key]: inner }).filter(([, one]) => one !== undefined),
+  )
 }
 
-export function withAgent(document: ScenarioDocument, n: number, change: Change): ScenarioDocument {
-  const agent = document.agents[n]
-  return agent ? { ...document, agents: document.agents.with(n, changed(agent, change)) } : document
+/** Sets the value at a path; undefined removes the key, or the entry of a list. */
+export function withValue(document: ScenarioDocument, path: Path, value: unknown): ScenarioDocument {
+  return replaced(document, path, value) as ScenarioDocument // -- the editor parses it before it runs
+}
+
+/** Like `withValue`, but an object that loses its last key, such as an agent's flags, is removed too. */
+export function withSetting(document: ScenarioDocument, path: Path, value: unknown): ScenarioDocument {
+  const [changed, parent] = [withValue(document, path, value), path.slice(0, -1)]
+  return Object.keys(memberAt(changed, parent) ?? {}).length > 0 ? changed : withValue(changed, parent, undefined)
+}
+
+/** Adds an entry at the end of the list at a path. */
+export function withEntry(document: ScenarioDocument, path: Path, entry: unknown): ScenarioDocument {
+  return withValue(document, path, [...asList(memberAt(document, path)), entry])
 }
 
 /** An unused name such as `agent-4`. */
@@ -24,46 +40,17 @@ function freeId(taken: readonly { readonly id: string }[], word: string): string
 /** Adds an agent with the resources of the last one. */
 export function withNewAgent(document: ScenarioDocument): ScenarioDocument {
   const { count: _count, ...last } = document.agents.at(-1) ?? { id: '' }
-  const id = freeId(document.agents, 'agent')
-  return { ...document, agents: [...document.agents, { ...last, id }] }
+  return withEntry(document, ['agents'], { ...last, id: freeId(document.agents, 'agent') })
 }
 
-export function withoutAgent(document: ScenarioDocument, n: number): ScenarioDocument {
-  return { ...document, agents: document.agents.filter((_, i) => i !== n) }
-}
-
-export function withFramework(document: ScenarioDocument, n: number, change: Change): ScenarioDocument {
-  const framework = document.frameworks[n]
-  if (!framework) return document
-  return { ...document, frameworks: document.frameworks.with(n, changed(framework, change)) }
+export function withNewFramework(document: ScenarioDocument): ScenarioDocument {
+  return withEntry(document, ['frameworks'], { id: freeId(document.frameworks, 'batch'), kind: 'batch' })
 }
 
 /** Changes the kind of a framework. Kinds have different keys, so only the common ones are kept. */
 export function withKind(document: ScenarioDocument, n: number, kind: FrameworkDocument['kind']): ScenarioDocument {
-  const framework = document.frameworks[n]
-  if (!framework) return document
-  const { id, role } = framework
-  const next = { id, kind, ...(role === undefined ? {} : { role }) } as FrameworkDocument
-  return { ...document, frameworks: document.frameworks.with(n, next) }
-}
-
-export function withNewFramework(document: ScenarioDocument): ScenarioDocument {
-  const id = freeId(document.frameworks, 'batch')
-  return { ...document, frameworks: [...document.frameworks, { id, kind: 'batch' }] }
-}
-
-export function withoutFramework(document: ScenarioDocument, n: number): ScenarioDocument {
-  return { ...document, frameworks: document.frameworks.filter((_, i) => i !== n) }
-}
-
-export function withMasterFlags(document: ScenarioDocument, change: Change): ScenarioDocument {
-  const master = changed(document.master ?? {}, change)
-  return changed(document, { master: Object.keys(master).length > 0 ? master : undefined })
-}
-
-export function withAgentFlags(document: ScenarioDocument, n: number, change: Change): ScenarioDocument {
-  const flags = changed(document.agents[n]?.flags ?? {}, change)
-  return withAgent(document, n, { flags: Object.keys(flags).length > 0 ? flags : undefined })
+  const { id, role } = document.frameworks[n] ?? {}
+  return withValue(document, ['frameworks', n], { id, kind, ...(role === undefined ? {} : { role }) })
 }
 
 /** Sets attributes from the text of Mesos' `--attributes`: `rack:a;zone:west`. */
@@ -73,9 +60,19 @@ export function withAttributes(document: ScenarioDocument, n: number, text: stri
     const [name = '', ...value] = pair.split(':')
     return [name.trim(), value.join(':').trim()] as const
   })
-  return withAgent(document, n, { attributes: entries.length > 0 ? Object.fromEntries(entries) : undefined })
+  return withValue(document, ['agents', n, 'attributes'], entries.length > 0 ? Object.fromEntries(entries) : undefined)
 }
 
-export function withLatency(document: ScenarioDocument, latencyMs: readonly [number, number]): ScenarioDocument {
-  return { ...document, network: { ...document.network, latencyMs } }
+/** Renames a role and keeps its position; returns the document unchanged if the name is taken. */
+export function withRoleName(document: ScenarioDocument, name: string, next: string): ScenarioDocument {
+  const roles = document.roles ?? {}
+  if (next in roles) return document
+  const renamed = Object.entries(roles).map(([key, role]) => [key === name ? next : key, role])
+  return { ...document, roles: Object.fromEntries(renamed) }
+}
+
+export function withNewRole(document: ScenarioDocument): ScenarioDocument {
+  let n = 1
+  while (`role-${n}` in (document.roles ?? {})) n += 1
+  return withValue(document, ['roles', `role-${n}`], { weight: 1 })
 }

@@ -2,7 +2,7 @@
  * Completions that the scenario schema allows at a position: keys with their descriptions and defaults, values of
  * enumerations.
  */
-import { asObject, asObjects } from '#base/json.ts'
+import { asObject, asObjects, memberAt } from '#base/json.ts'
 import { scenarioSchema, type JsonSchema } from '#model/scenario/schema.ts'
 
 const SCHEMA = scenarioSchema()
@@ -45,21 +45,14 @@ function step(schema: JsonSchema, part: string): JsonSchema | null {
   return sub(schema['additionalProperties'])
 }
 
-function inside(value: unknown, part: string): unknown {
-  if (Array.isArray(value)) return value[Number(part)] as unknown
-  return sub(value)?.[part]
-}
-
 /** All schemas that may apply at a path. `document`: the current value, as far as it can be parsed. */
 export function schemasAt(path: readonly string[], document: unknown): readonly JsonSchema[] {
-  let value = document
-  let schemas = ways(SCHEMA, value)
-  for (const part of path) {
-    value = inside(value, part)
-    const next = value
+  let schemas = ways(SCHEMA, document)
+  for (const [depth, part] of path.entries()) {
+    const value = memberAt(document, path.slice(0, depth + 1))
     schemas = schemas.flatMap((schema) => {
       const found = step(schema, part)
-      return found ? ways(found, next) : []
+      return found ? ways(found, value) : []
     })
   }
   return schemas

@@ -1,12 +1,12 @@
 /** State of the edited text: valid text runs immediately, invalid text is kept as a draft. */
+import { translatedError } from '#content/locales/errorText.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
-import { useCallback, useEffect, useRef, useState } from 'react'
+import { type Dispatch, type SetStateAction, useEffect, useRef, useState } from 'react'
 import { keyBranch } from '../../../acting/branchName.ts'
 import { useApp, useBranch, useSession, useWords } from '../../../widgets/context.ts'
-import { useIssueText } from '../../../widgets/issueText.ts'
 import { readOnce } from './reading.ts'
 
 /** Pause in typing, ms, after which the scenario runs again. */
@@ -22,12 +22,6 @@ export interface Editing {
   readonly discard: () => void
   /** Replaces the document. Returns the reason if it is invalid; then nothing changes. */
   readonly change: (document: ScenarioDocument) => string | null
-}
-
-/** Props of a section of the form. */
-export interface Part {
-  readonly document: ScenarioDocument
-  readonly change: Editing['change']
 }
 
 /** Returns a function that delays its latest argument until a pause; it runs immediately if the editor closes. */
@@ -51,15 +45,12 @@ function useDeferredWork(): (work: (() => void) | null) => void {
   }
 }
 
-interface Following {
-  readonly shown: ScenarioDocument
-  readonly form: string
-  /** Called after changes from outside the editor: an action in the diagram, undo, or another branch. */
-  readonly follow: (document: ScenarioDocument) => void
-}
-
 /** Returns a function that runs a document as an edit of this editor, which may modify its own branch. */
-function useRun({ shown, form, follow }: Following): (document: ScenarioDocument) => void {
+function useRun(
+  shown: ScenarioDocument,
+  form: string,
+  setText: Dispatch<SetStateAction<string>>,
+): (document: ScenarioDocument) => void {
   const { intents, store } = useApp()
   const words = useWords()
   const known = useRef(shown)
@@ -67,8 +58,9 @@ function useRun({ shown, form, follow }: Following): (document: ScenarioDocument
   useEffect(() => {
     if (shown === known.current) return
     known.current = shown
-    follow(shown)
-  }, [shown, follow])
+    // The text follows changes from outside, such as an action, undo or another branch. An invalid text is kept.
+    setText((before) => (readOnce(before).ok ? printScenario(shown, 2) : before))
+  }, [shown, setText])
   return (document) => {
     known.current = document
     if (intents.edit(document, keyBranch(words, 'editor.branch'), own.current).length > 0) return
@@ -79,19 +71,14 @@ function useRun({ shown, form, follow }: Following): (document: ScenarioDocument
 
 export function useEditing(): Editing {
   const { intents, store } = useApp()
-  const issueText = useIssueText()
+  const words = useWords()
   const shown = useBranch((branch) => branch.document)
   const form = `editor ${useSession((session) => session.current)}`
   const { drafts } = store.getState()
   // Earlier releases had a second dialog for the text, with its own draft.
   const [text, setText] = useState(() => drafts[form] ?? drafts['scenario'] ?? printScenario(shown, 2))
   const read = readOnce(text)
-  // An invalid text is kept.
-  const follow = useCallback(
-    (next: ScenarioDocument) => setText((before) => (readOnce(before).ok ? printScenario(next, 2) : before)),
-    [],
-  )
-  const run = useRun({ shown, form, follow })
+  const run = useRun(shown, form, setText)
   const later = useDeferredWork()
 
   const write = (next: string): void => {
@@ -115,8 +102,7 @@ export function useEditing(): Editing {
     },
     change: (document) => {
       const now = readScenario(document)
-      if (!now.ok)
-        return now.error.map(({ path, message, cause }) => `${path}: ${issueText({ message, cause })}`).join('; ')
+      if (!now.ok) return now.error.map((issue) => `${issue.path}: ${translatedError(words, issue)}`).join('; ')
       write(printScenario(document, 2))
       return null
     },

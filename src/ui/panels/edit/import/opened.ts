@@ -11,19 +11,20 @@ import { type ReadFile, type ReadFiles, readFiles, readPasted } from '#model/imp
 import { Notes, notePosts } from '#model/import/note.ts'
 import { isLogFile, isLogName } from '#model/logs/readLogs.ts'
 import type { LogFileRef } from '#model/logs/request.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Source } from '#store/links/sources.ts'
 import type { App } from '#store/app.ts'
 import { titleOf } from '#store/links/builtIn.ts'
 import { isLessonText, playLessonFile } from '#store/links/lessonLink.ts'
 import { fragmentOf } from '#model/link/linkText.ts'
 import { openAnything, openLink, until } from '#store/links/opening.ts'
-import { planned, type UnknownFile } from '#store/links/planned.ts'
+import { planned, type Planned, type UnknownFile } from '#store/links/planned.ts'
 import { markImported } from '#store/session/edits.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch, type Notice } from '#store/session/session.ts'
 import { openLogs } from '../../explain/logs/openLogs.ts'
 import { notifyOfWarnings } from './warnings.ts'
-import { submitAll, submitOptionsOf, type Submission, type SubmitOptions } from './submitting.ts'
+import { submitAll, submitOptionsOf, type SubmitOptions } from './submitting.ts'
 
 /** `alone`: the user has not opened anything yet, so imported apps get a cluster of their own. */
 export interface Arrival {
@@ -37,10 +38,8 @@ const MAX_NAMES = 20
 
 export async function openSources(app: App, words: Words, sources: readonly Source[], arrival: Arrival): Promise<void> {
   const isLog = await Promise.all(sources.map(async (one) => !one.isInside && (await isLogFile(one))))
-  const read = await readFiles(
-    sources.filter((_, k) => !isLog[k]),
-    MAX_MB,
-  )
+  const others = sources.filter((_, k) => !isLog[k])
+  const read = await readFiles(others, MAX_MB)
   const files = sources.map(({ name, isInside, blob }) => ({ name, isInside, blob }))
   const hasLog = isLog.includes(true) || read.unneeded.some(isLogName) || read.files.some(holdsLog)
   openWithLogs(app, words, read, { ...arrival, logs: hasLog ? files : [] })
@@ -88,7 +87,7 @@ function openRead(app: App, words: Words, { files, unreadable, unneeded }: ReadF
   const alone = link ?? lesson ?? files.find(({ found }) => found.kind === 'scenario')
   if (link) void openLink(app.opener, fragmentOf(link.text) ?? '', { restore: false })
   else if (lesson) void playLessonFile(app, lesson.text, lesson.name)
-  else if (alone) openScenario(app, alone)
+  else if (alone) openDocument(app, alone.name, alone.text)
   else if (files.some(({ found }) => found.kind === 'cluster')) openCluster(app, files, notes)
   else if (files.length > 0) openApps(app, words, files, { ...arrival, notes })
   for (const file of alone ? files : []) if (file !== alone) notes.add('besideScenario', file.name)
@@ -97,12 +96,8 @@ function openRead(app: App, words: Words, { files, unreadable, unneeded }: ReadF
   const { maybe, gap } = words.with(IMPORT_TEXTS)
   const said = notes.all(MAX_NAMES)
   const isHarmless = files.length > 0 && said.every(({ key }) => key === 'unneeded' || key === 'posted')
-  if (said.length > 0)
-    showNotice(
-      app,
-      said.map(({ key, params }) => maybe(`note.${key}`, params, key)).join(gap),
-      isHarmless ? 'info' : 'warning',
-    )
+  const remarks = said.map(({ key, params }) => maybe(`note.${key}`, params, key))
+  if (remarks.length > 0) showNotice(app, remarks.join(gap), isHarmless ? 'info' : 'warning')
   const errors = unreadable.map(({ name, reason }) => maybe(`unread.${reason.why}`, { name, ...reason }, name))
   if (errors.length > 0) showNotice(app, firstSentences(errors, gap), 'error')
 }
@@ -112,19 +107,19 @@ function firstSentences(sentences: readonly string[], gap: string): string {
   return [...sentences.slice(0, MAX_NAMES), ...more].join(gap)
 }
 
-function openScenario(app: App, { name, text }: ReadFile): void {
-  const details = openAnything(app.opener, text)
-  if (details.length > 0)
-    return app.intents.notify({ key: 'notice.import.errors', params: { name }, tone: 'error', details })
-  tellOpened(app, name)
-}
-
-function tellOpened(app: App, name: string): void {
+/** Opens the scenario of a file, and reports it or its errors. Returns whether it is valid. */
+function openDocument(app: App, name: string, source: string | ScenarioDocument): boolean {
+  const details = openAnything(app.opener, source)
+  if (details.length > 0) {
+    app.intents.notify({ key: 'notice.import.errors', params: { name }, tone: 'error', details })
+    return false
+  }
   markImported(app.opener.writer)
   const { document } = currentBranch(app.store.getState())
   const title = titleOf(document, app.store.getState().lang) || name
   app.intents.notify({ key: 'notice.import.opened', params: { name: title }, tone: 'info' })
   notifyOfWarnings(app)
+  return true
 }
 
 /** Shows a notice with a sentence that is already translated. */
@@ -152,14 +147,7 @@ async function seekOnceSimulated({ opener, intents, store }: App, atMs: number):
 
 function openCluster(app: App, files: readonly Named[], notes: Notes): void {
   const all = gathered(files, notes)
-  if (!all) return
-  const details = openAnything(app.opener, all.document)
-  if (details.length > 0) {
-    const params = { name: files[0]?.name ?? '' }
-    return app.intents.notify({ key: 'notice.import.errors', params, tone: 'error', details })
-  }
-  void seekOnceSimulated(app, SETTLED_MS)
-  tellOpened(app, files[0]?.name ?? '')
+  if (all && openDocument(app, files[0]?.name ?? '', all.document)) void seekOnceSimulated(app, SETTLED_MS)
 }
 
 /** Reports a file that is not an app, with its recognized type. */
@@ -203,11 +191,11 @@ function openApps(
   markImported(app.opener.writer)
   if (!submitAll(app, words, marathon.id, submissions)) return
   notifyOfWarnings(app)
-  show(app, submissions, { elsewhere: act.run, atMs: at, unknownFiles })
+  show(app, submissions, { elsewhere: act.run, changedAtMs: at, unknownFiles })
   const [only] = submissions.all
   // An app that was already running is described in the plan instead.
   if (only && !only.isChange && submissions.all.length + submissions.refused.length + unknownFiles.length === 1)
-    app.intents.notify({ key: 'notice.import.submitted', params: { name: only.id }, tone: 'info', act })
+    app.intents.notify({ key: 'notice.import.submitted', params: { name: only.ids[0] ?? '/' }, tone: 'info', act })
 }
 
 /** Notices whose button opened the cluster. */
@@ -217,19 +205,13 @@ const OFFERS: ReadonlySet<string> = new Set(['notice.import.submitted', 'notice.
 function openInDcos(app: App, files: readonly ReadFile[], unknownFiles: readonly UnknownFile[]): void {
   if (openAnything(app.opener, DCOS_CLUSTER).length > 0) return
   const submissions = submitOptionsOf(app.store.getState(), 'marathon', files)
-  const submits = submissions.all.map(({ submit }: Submission) => submit)
+  const submits = submissions.all.map(({ submit }) => submit)
   if (submits.length > 0) openAnything(app.opener, withSubmits(DCOS_CLUSTER, submits))
   markImported(app.opener.writer)
   app.intents.setPlaying(submits.length > 0)
   for (const { n, key } of app.store.getState().notices) if (OFFERS.has(key)) app.intents.dismiss(n)
   notifyOfWarnings(app)
-  show(app, submissions, { elsewhere: null, atMs: 0, unknownFiles })
-}
-
-interface Submitted {
-  readonly elsewhere: (() => void) | null
-  readonly atMs: number
-  readonly unknownFiles: readonly UnknownFile[]
+  show(app, submissions, { elsewhere: null, changedAtMs: 0, unknownFiles })
 }
 
 /**
@@ -239,18 +221,12 @@ interface Submitted {
 function show(
   { intents, panels }: App,
   { all, refused }: SubmitOptions,
-  { elsewhere, atMs, unknownFiles }: Submitted,
+  rest: Pick<Planned, 'elsewhere' | 'changedAtMs' | 'unknownFiles'>,
 ): void {
   const changed = new Set(all.flatMap(({ ids, isChange }) => (isChange ? ids : [])))
-  planned.setState({
-    apps: all.flatMap(({ ids }) => ids),
-    refused,
-    unknownFiles,
-    changed,
-    changedAtMs: atMs,
-    elsewhere,
-  })
-  const count = planned.getState().apps.length + refused.length + unknownFiles.length
+  const apps = all.flatMap(({ ids }) => ids)
+  planned.setState({ ...rest, apps, refused, changed })
+  const count = apps.length + refused.length + rest.unknownFiles.length
   const [first] = refused
   if (count > 1 || changed.size > 0) openDialog(panels, 'plan')
   else if (first) {

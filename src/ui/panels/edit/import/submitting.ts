@@ -23,16 +23,18 @@ import { actedDocument } from '#store/session/edits.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { actionBranch } from '../../../acting/branchName.ts'
+import { printed } from '../../act/submit/documents.ts'
 import { clusterOf } from '../../act/submit/judge.ts'
 
 export interface Submission {
-  /** Id of the app or group. */
-  readonly id: string
+  /** Ids of the app, the pod, or the apps of a group. */
   readonly ids: readonly string[]
   readonly submit: Submit
   /** Whether the app exists already and is updated. */
   readonly isChange: boolean
 }
+
+type Outcome = Submission | RefusedApp
 
 export interface SubmitOptions {
   readonly all: readonly Submission[]
@@ -43,24 +45,21 @@ function idOf(app: ForeignDocument): string {
   return typeof app['id'] === 'string' ? canonicalPath(app['id']) : ''
 }
 
-function printed(app: ForeignDocument): string {
-  return JSON.stringify(app, null, 2)
-}
-
 /** Requests for imported files, validated one after the other in the order in which Marathon would receive them. */
 export function submitOptionsOf(session: Session, framework: string, files: readonly ReadFile[]): SubmitOptions {
   const cluster = clusterOf(session, framework)
-  const all: Submission[] = []
-  const refused: RefusedApp[] = []
-  for (const file of files) {
-    const { found } = file
-    if (found.kind === 'notJson') refused.push(unreadable(file, cluster))
-    else if (found.kind === 'group') takeGroup(file, found.group, cluster, all, refused)
-    else if (found.kind === 'apps')
-      for (const app of found.apps) takeApp(file, asWritten(app), found.single, cluster, all, refused)
-    for (const pod of podsOf(found)) takePod(file, pod, cluster, all, refused)
-  }
-  return { all, refused }
+  const outcomes = files.flatMap((file) => [
+    ...appOutcomes(file, cluster),
+    ...podsOf(file.found).map((pod) => podOutcome(file, pod, cluster)),
+  ])
+  return { all: outcomes.filter((one) => 'submit' in one), refused: outcomes.filter((one) => 'problems' in one) }
+}
+
+function appOutcomes(file: ReadFile, cluster: ClusterView): readonly Outcome[] {
+  const { found } = file
+  if (found.kind === 'notJson') return [unreadable(file, cluster)]
+  if (found.kind === 'group') return groupOutcomes(file, found.group, cluster)
+  return found.kind === 'apps' ? found.apps.map((app) => appOutcome(file, asWritten(app), found.single, cluster)) : []
 }
 
 /** A refused app with its original text, including comments and trailing commas, which can be removed in the dialog. */
@@ -70,68 +69,49 @@ function unreadable({ name, text }: ReadFile, cluster: ClusterView): RefusedApp 
   return { id, name, text, problems: judgeText(text, cluster).problems }
 }
 
-function takeApp(
-  { name, text }: ReadFile,
-  app: ForeignDocument,
-  isWhole: boolean,
-  cluster: ClusterView,
-  all: Submission[],
-  refused: RefusedApp[],
-): void {
-  const id = idOf(app)
-  const before = cluster.apps.find((other) => other.id === id)
-  const own = isWhole ? text : printed(app)
-  if (before) {
-    if (mergeAppUpdate(before, app, cluster).ok)
-      return void all.push({ id, ids: [id], submit: { do: 'submitApp', app }, isChange: true })
-  }
-  const problems = judgeText(own, cluster).apps.flatMap((one) => one.problems)
-  if (problems.length > 0) refused.push({ id: id || name, name, text: own, problems })
-  else all.push({ id, ids: [id], submit: { do: 'submitApp', app }, isChange: false })
+function appSubmission(app: ForeignDocument, isChange: boolean): Submission {
+  return { ids: [idOf(app)], submit: { do: 'submitApp', app }, isChange }
 }
 
-function takePod(
-  { name }: ReadFile,
-  pod: ForeignDocument,
-  cluster: ClusterView,
-  all: Submission[],
-  refused: RefusedApp[],
-): void {
-  const [id, text] = [idOf(pod), printed(pod)]
+/** Null if Marathon accepts the text. */
+function refusal(id: string, name: string, text: string, cluster: ClusterView): RefusedApp | null {
   const problems = judgeText(text, cluster).apps.flatMap((one) => one.problems)
+  return problems.length > 0 ? { id: id || name, name, text, problems } : null
+}
+
+function appOutcome({ name, text }: ReadFile, app: ForeignDocument, isWhole: boolean, cluster: ClusterView): Outcome {
+  const id = idOf(app)
+  const before = cluster.apps.find((other) => other.id === id)
+  if (before && mergeAppUpdate(before, app, cluster).ok) return appSubmission(app, true)
+  return refusal(id, name, isWhole ? text : printed(app), cluster) ?? appSubmission(app, false)
+}
+
+function podOutcome({ name }: ReadFile, pod: ForeignDocument, cluster: ClusterView): Outcome {
+  const id = idOf(pod)
   const isChange = cluster.pods.includes(id)
-  if (problems.length > 0) refused.push({ id: id || name, name, text, problems })
-  else all.push({ id, ids: [id], submit: podRequest(pod, isChange ? id : null), isChange })
+  return (
+    refusal(id, name, printed(pod), cluster) ?? { ids: [id], submit: podRequest(pod, isChange ? id : null), isChange }
+  )
 }
 
 /**
  * Submits a group as a whole if Marathon accepts all its apps and has none of them yet; else submits the valid apps
  * separately.
  */
-function takeGroup(
-  { name, text }: ReadFile,
-  group: ForeignDocument,
-  cluster: ClusterView,
-  all: Submission[],
-  refused: RefusedApp[],
-): void {
+function groupOutcomes({ name, text }: ReadFile, group: ForeignDocument, cluster: ClusterView): readonly Outcome[] {
   const pods = new Set(podsInGroup(group).map(idOf))
   const wrong = judgeText(text, cluster).apps.filter(({ id, problems }) => problems.length > 0 && !pods.has(id))
-  const apps = appsInGroup(group)
-  for (const { id, problems } of wrong) {
-    const app = apps.find((one) => idOf(one) === canonicalPath(id)) ?? { id }
-    refused.push({ id: canonicalPath(id), name, text: printed(asWritten(app)), problems })
-  }
   if (wrong.length === 0) {
-    for (const submit of groupSubmits(withWrittenApps(group))) {
-      const ids = appsOfSubmit(submit).map(idOf)
-      all.push({ id: ids[0] ?? '/', ids, submit, isChange: false })
-    }
-    return
+    const submits = groupSubmits(withWrittenApps(group))
+    return submits.map((submit) => ({ ids: appsOfSubmit(submit).map(idOf), submit, isChange: false }))
   }
-  const good = apps.filter((app) => !wrong.some(({ id }) => canonicalPath(id) === idOf(app)))
-  for (const app of good)
-    all.push({ id: idOf(app), ids: [idOf(app)], submit: { do: 'submitApp', app: asWritten(app) }, isChange: false })
+  const apps = appsInGroup(group)
+  const refused = wrong.map(({ id, problems }) => {
+    const app = apps.find((one) => idOf(one) === canonicalPath(id)) ?? { id }
+    return { id: canonicalPath(id), name, text: printed(asWritten(app)), problems }
+  })
+  const good = apps.filter((app) => !refused.some(({ id }) => id === idOf(app)))
+  return [...refused, ...good.map((app) => appSubmission(asWritten(app), false))]
 }
 
 function actionOf({ submit, isChange }: Submission, framework: string): Omit<Action, 'atMs'> {
@@ -150,12 +130,9 @@ export function submitAll(app: App, words: Words, framework: string, { all }: Su
   )
   const details = intents.edit(
     withRoomForDeployments(document, framework),
-    actionBranch(words, { do: 'submitApp', framework, app: { id: all[0]?.id ?? '' } } as ActionDraft),
+    actionBranch(words, { do: 'submitApp', framework, app: { id: all[0]?.ids[0] ?? '/' } } as ActionDraft),
   )
-  if (details.length > 0) {
-    intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
-    return false
-  }
-  intents.setPlaying(true)
-  return true
+  if (details.length > 0) intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
+  else intents.setPlaying(true)
+  return details.length === 0
 }

@@ -3,7 +3,7 @@ import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { type Upgrade, upgradeOf } from '#derive/panels/upgrade.ts'
 import type { AppPoint } from '#model/trace/series.ts'
-import { planned, type RefusedApp, type UnknownFile } from '#store/links/planned.ts'
+import { planned, type RefusedApp } from '#store/links/planned.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useEffect } from 'react'
@@ -113,17 +113,6 @@ function Refused({ app: { id, text, problems } }: { readonly app: RefusedApp }):
   )
 }
 
-function UnknownFileRow({ file: { name, what } }: { readonly file: UnknownFile }): ReactNode {
-  const say = useWords(IMPORT_TEXTS).t
-  return (
-    <li className={styles.row} data-state="refused">
-      <Icon name="warning" />
-      <b>{name}</b>
-      <span>{(say as (key: string) => string)(`foreign.${what}`)}</span>
-    </li>
-  )
-}
-
 /** Whether an app runs; apps with problems are listed first. */
 function isFine({ point }: Pick<RowProps, 'point'>): boolean {
   return outcomeOf(point).kind === 'runs'
@@ -131,7 +120,7 @@ function isFine({ point }: Pick<RowProps, 'point'>): boolean {
 
 export function Plan(): ReactNode {
   const { store } = useApp()
-  const { t } = useWords(IMPORT_TEXTS)
+  const { t, maybe } = useWords(IMPORT_TEXTS)
   const { apps, refused, unknownFiles, changed, changedAtMs, elsewhere } = useStore(planned)
   useBranch((branch) => branch.revision)
   const { trace, document } = currentBranch(store.getState())
@@ -164,8 +153,12 @@ export function Plan(): ReactNode {
         {refused.map((app) => (
           <Refused key={`${app.name} ${app.id}`} app={app} />
         ))}
-        {unknownFiles.map((file) => (
-          <UnknownFileRow key={file.name} file={file} />
+        {unknownFiles.map(({ name, what }) => (
+          <li key={name} className={styles.row} data-state="refused">
+            <Icon name="warning" />
+            <b>{name}</b>
+            <span>{maybe(`foreign.${what}`, {}, what)}</span>
+          </li>
         ))}
         {inOrder.map((row) => (
           <Row key={row.id} {...row} settled={settled} />

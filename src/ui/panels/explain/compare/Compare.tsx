@@ -9,7 +9,7 @@ import { Details, useHasSelection } from './Details.tsx'
 import { DifferenceList } from './DifferenceList.tsx'
 import { Diagrams } from './Diagrams.tsx'
 import { Head } from './Head.tsx'
-import { useComparison } from './useComparison.ts'
+import { type Paired, type Tab, useComparison } from './useComparison.ts'
 
 /** The cluster or the selection of either branch, and the differences. In a narrow window they are tabs, closed at first. */
 function Column(paired: Paired): ReactNode {

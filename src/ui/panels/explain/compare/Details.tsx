@@ -13,6 +13,7 @@ import { fieldsOf, shortIds } from '../../inspect/inspector/Fields.tsx'
 import { Inspector } from '../../inspect/inspector/Inspector.tsx'
 import styles from './details.module.css'
 import { activeSide, rightSelection, focusLeft, focusRight, type SidesStore } from './sides.ts'
+import type { Paired } from './useComparison.ts'
 
 const MAX_ROWS = 12
 

@@ -1,4 +1,5 @@
 /** The two diagrams with a common clock, cursor and scroll position. A phone shows one of them. */
+import type { SideName } from '#derive/compare/whyDiffers.ts'
 import type { Cursor } from '#derive/view.ts'
 import { runCommand } from '#store/commands/commands.ts'
 import { comparing } from '#store/compare/comparing.ts'
@@ -21,6 +22,7 @@ import styles from './compare.module.css'
 import { Linked } from './linked.ts'
 import { focusLeft, workIn } from './sides.ts'
 import type { Labels } from './differenceText.ts'
+import type { Comparison, Paired } from './useComparison.ts'
 import { besideCursor, type Pair } from './usePair.ts'
 
 /** Labels of one diagram; its accessible name contains the branch. */

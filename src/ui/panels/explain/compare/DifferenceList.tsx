@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useRef } from 'react'
 import { useMoment } from '../../../widgets/moment.ts'
 import styles from './compare.module.css'
 import { recordName, timesOf, type Labels } from './differenceText.ts'
+import type { Paired } from './useComparison.ts'
 
 /** Number of rows shown around the cursor. */
 const MAX_ROWS = 120

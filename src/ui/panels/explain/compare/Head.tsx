@@ -15,6 +15,7 @@ import { SelectField } from '../../../widgets/Field.tsx'
 import styles from './compare.module.css'
 import { workIn } from './sides.ts'
 import { differenceText, editText, isOneEdit, joined, whyText } from './differenceText.ts'
+import type { Comparison, Paired } from './useComparison.ts'
 
 /** Selects the second branch, swaps the two, and on a phone selects the visible one. */
 function Choice({ labels, current, other, sides }: Comparison): ReactNode {

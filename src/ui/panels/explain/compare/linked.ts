@@ -1,4 +1,5 @@
 /** Synchronizes the scrolling of two diagrams: the one under the pointer leads, the other follows. */
+import type { SideName } from '#derive/compare/whyDiffers.ts'
 import type { Lens } from '#store/playback/playback.ts'
 import type { Controller } from '../../../diagram/controller.ts'
 

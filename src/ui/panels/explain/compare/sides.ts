@@ -2,11 +2,13 @@
  * Adapter that presents the compared branch as the current one, so that existing panels work on it. An edit first makes
  * that branch the current one.
  */
+import type { SideName } from '#derive/compare/whyDiffers.ts'
 import { compareWith } from '#store/compare/comparing.ts'
 import type { App } from '#store/app.ts'
 import type { Selection, Session, SessionStore } from '#store/session/session.ts'
 import type { OpenPanels, OpenPanelsStore } from '#store/session/openPanels.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'
+import type { Laid } from './pairing.ts'
 import { besideCursor, leftCursor } from './usePair.ts'
 
 export interface Sides {

@@ -1,13 +1,16 @@
 /** The state of an open comparison, which all its parts get as their props. */
 import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
+import type { App } from '#store/app.ts'
 import { keepBeside } from '#store/compare/comparedRun.ts'
 import { comparing } from '#store/compare/comparing.ts'
 import { useEffect, useLayoutEffect, useMemo, useState } from 'react'
 import { useBranchName } from '../../../shell/BranchMenu.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
-import { activeSide, focusLeft, makeSides, sideApp } from './sides.ts'
+import type { Labels } from './differenceText.ts'
+import type { Laid } from './pairing.ts'
+import { activeSide, focusLeft, makeSides, sideApp, type SidesStore } from './sides.ts'
 import { useDifferences } from './useDifferences.ts'
-import { usePair } from './usePair.ts'
+import { type Pair, usePair } from './usePair.ts'
 
 export type Tab = 'diagrams' | 'list' | 'details'
 

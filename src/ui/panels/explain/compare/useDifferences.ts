@@ -1,5 +1,5 @@
 /** Navigation from difference to difference. The cursor moves to a moment at which both diagrams show it. */
-import { nextDifference } from '#derive/compare/differences.ts'
+import { type Difference, nextDifference } from '#derive/compare/differences.ts'
 import type { DiagramModel } from '#derive/diagram/model.ts'
 import type { Cursor } from '#derive/view.ts'
 import { RECORD } from '#model/trace/records.ts'

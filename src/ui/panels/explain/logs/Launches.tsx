@@ -58,13 +58,7 @@ function Verdict({ report, one }: { readonly report: LogReport; readonly one: Lo
   )
 }
 
-function Shown({
-  report,
-  chapters,
-}: {
-  readonly report: LogReport
-  readonly chapters: readonly LogChapter[]
-}): ReactNode {
+function Shown({ report, chapters }: { report: LogReport; chapters: readonly LogChapter[] }): ReactNode {
   const { t } = useWords(LOGS_TEXTS)
   const [choice, setChoice] = useState({ id: mainChapter(chapters)?.id, task: 0, row: 'cause' })
   const chapter = chapters.find(({ id }) => id === choice.id) as LogChapter

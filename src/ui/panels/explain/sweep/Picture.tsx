@@ -1,8 +1,13 @@
-/** A run's thumbnail. Decorative: the adjacent text has the same content. */
-import type { ReactNode } from 'react'
+/** The thumbnails of the listed runs. */
+import type { HitFound } from '#model/sweep/answers.ts'
+import { SideRuns } from '#store/simulator/sideRuns.ts'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { useApp } from '../../../widgets/context.ts'
 import styles from './picture.module.css'
-import { HEIGHT, type Thumbnail, WIDTH } from './thumbnail.ts'
+import type { ShownRun } from './sweepSearch.ts'
+import { HEIGHT, type Thumbnail, thumbnail, WIDTH } from './thumbnail.ts'
 
+/** Decorative: the adjacent text has the same content. */
 export function Picture({ picture }: { readonly picture: Thumbnail | undefined }): ReactNode {
   return (
     <svg className={styles.picture} viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">
@@ -20,4 +25,40 @@ export function Picture({ picture }: { readonly picture: Thumbnail | undefined }
       ))}
     </svg>
   )
+}
+
+/** Number of thumbnails; later entries of the list have none. */
+const MAX_THUMBNAILS = 12
+
+/** Thumbnails of the listed runs, created one after the other in a separate worker. */
+export function useThumbnails(shown: readonly ShownRun[]): ReadonlyMap<HitFound, Thumbnail> {
+  const { makeWorker } = useApp()
+  const [pictures, setPictures] = useState<ReadonlyMap<HitFound, Thumbnail>>(new Map())
+  const runs = useRef<SideRuns | null>(null)
+  const begun = useRef(new Set<HitFound>())
+  const last = useRef<Promise<void>>(Promise.resolve())
+  useEffect(
+    () => () => {
+      runs.current?.stop()
+      runs.current = null
+      begun.current.clear()
+      last.current = Promise.resolve()
+    },
+    [],
+  )
+  useEffect(() => {
+    const draw = async ({ document, hit }: ShownRun): Promise<void> => {
+      const trace = await runs.current?.run(document)
+      if (!trace) return
+      const picture = thumbnail(trace, document, hit.position.ordinal)
+      setPictures((before) => new Map(before).set(hit, picture))
+    }
+    const room = Math.max(0, MAX_THUMBNAILS - begun.current.size)
+    for (const one of shown.filter(({ hit }) => !begun.current.has(hit)).slice(0, room)) {
+      begun.current.add(one.hit)
+      runs.current ??= new SideRuns(makeWorker)
+      last.current = last.current.then(() => draw(one))
+    }
+  })
+  return pictures
 }

@@ -2,8 +2,6 @@
 import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { encodeLink } from '#model/link/encode.ts'
-import type { ScenarioDocument } from '#model/scenario/document.ts'
-import type { HitFound } from '#model/sweep/answers.ts'
 import { builtIn } from '#store/links/builtIn.ts'
 import { deflate } from '#store/links/deflate.ts'
 import { copyText } from '#store/session/clipboard.ts'
@@ -15,22 +13,16 @@ import { useStore } from 'zustand'
 import { partBranch } from '../../../acting/branchName.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
-import { Picture } from './Picture.tsx'
+import { Picture, useThumbnails } from './Picture.tsx'
 import { sentenceOf } from '../../../wording/sentence.ts'
-import { finding, shrinkHit, shownOf, type Small } from './sweepSearch.ts'
+import { finding, shownOf, type ShownRun, shrinkHit, type Small } from './sweepSearch.ts'
 import styles from './sweep.module.css'
-import { useThumbnails } from './useThumbnails.ts'
 
 /** Upper limit of stories in the list. */
-export const MAX_SHOWN = 40
-
-interface Shown {
-  readonly document: ScenarioDocument
-  readonly hit: HitFound
-}
+const MAX_SHOWN = 40
 
 /** Button that creates and copies the link of a run. */
-function CopyLink({ shown, seed }: { readonly shown: Shown; readonly seed: number }): ReactNode {
+function CopyLink({ shown, seed }: { readonly shown: ShownRun; readonly seed: number }): ReactNode {
   const { t } = useWords(SWEEP_TEXTS)
   const { intents } = useApp()
   const [said, setSaid] = useState<string | null>(null)
@@ -61,7 +53,7 @@ function SmallText({ small }: { readonly small: Small | undefined }): ReactNode 
   return <output className={styles.note}>{t('shrunk', { ...params, s: seconds(untilMs ?? 0) })}</output>
 }
 
-function Item({ story, shown }: { readonly story: Story; readonly shown: Shown }): ReactNode {
+function Item({ story, shown }: { readonly story: Story; readonly shown: ShownRun }): ReactNode {
   const app = useApp()
   const words = useWords(SWEEP_TEXTS)
   const small = useStore(finding, (now) => now.small.get(story.hit.seed))
@@ -71,9 +63,8 @@ function Item({ story, shown }: { readonly story: Story; readonly shown: Shown }
   const lost = record.type === 'lost' ? record.why : null
   const open = (): void => {
     closeDialog(app.panels)
-    openBranch(app, shown.document, partBranch(words, SWEEP_TEXTS, 'branch', { seed: String(seed), find }), {
-      position,
-    })
+    const name = partBranch(words, SWEEP_TEXTS, 'branch', { seed: String(seed), find })
+    openBranch(app, shown.document, name, { position })
   }
   return (
     <div className={styles.words}>

@@ -11,9 +11,8 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { Copy } from '../../share/dialog/Copy.tsx'
-import { choicesOf, type Draft, draftIn, firstDraft } from './draft.ts'
-import { commandOf } from './commandLine.ts'
-import { finding, isGood, fieldErrorsOf, setDraft, startSearch, stopSearch } from './sweepSearch.ts'
+import { choicesOf, commandOf, type Draft, type DraftForm, draftIn, firstDraft } from './draft.ts'
+import { finding, isGood, fieldErrorsOf, startSearch, stopSearch } from './sweepSearch.ts'
 import styles from './sweep.module.css'
 import { Stories } from './Stories.tsx'
 import { What } from './What.tsx'
@@ -62,17 +61,11 @@ function Command({ draft, base }: { readonly draft: Draft; readonly base: string
   )
 }
 
-interface SearchDraft {
-  readonly draft: Draft
-  readonly choices: ReturnType<typeof choicesOf>
-  readonly change: (part: Partial<Draft>) => void
-}
-
 /**
  * The draft of the search. If it refers to apps or roles that this scenario lacks, a new one replaces it and keeps the
  * seeds.
  */
-function useSearchDraft(): SearchDraft {
+function useSearchDraft(): DraftForm {
   const { store, intents } = useApp()
   const { document } = currentBranch(store.getState())
   const open = useStore(finding, (now) => now.draft)
@@ -91,7 +84,7 @@ function useSearchDraft(): SearchDraft {
     if (draft !== open) finding.setState({ draft })
   })
   const change = (part: Partial<Draft>): void => {
-    setDraft(part)
+    finding.setState({ draft: { ...draft, ...part } })
     intents.setDraft('find', JSON.stringify({ ...draft, ...part }))
   }
   return { draft, choices, change }
@@ -101,7 +94,8 @@ export function SweepDialog(): ReactNode {
   const app = useApp()
   const { t } = useWords(SWEEP_TEXTS)
   const running = useStore(finding, (now) => now.running)
-  const { draft, choices, change } = useSearchDraft()
+  const form = useSearchDraft()
+  const { draft } = form
   const session = app.store.getState()
   const { document } = currentBranch(session)
   const fieldErrors = fieldErrorsOf(draft, document)
@@ -114,8 +108,8 @@ export function SweepDialog(): ReactNode {
           if (isGood(fieldErrors)) start()
         }}
       >
-        <What draft={draft} choices={choices} issue={fieldErrors.find} change={change} />
-        <Where draft={draft} choices={choices} issue={fieldErrors.vary} badSeeds={fieldErrors.seeds} change={change} />
+        <What {...form} issue={fieldErrors.find} />
+        <Where {...form} issue={fieldErrors.vary} badSeeds={fieldErrors.seeds} />
         <p className={styles.row}>
           {/* Separate keys: a button that became a submit button during the click would submit the form. */}
           {running ? (

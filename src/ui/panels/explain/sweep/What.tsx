@@ -5,7 +5,8 @@ import type { SyntaxIssue } from '#model/sweep/grammar.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { FieldRow, SelectField, TextField } from '../../../widgets/Field.tsx'
-import { type Choices, type Draft, expressionOf, KINDS } from './draft.ts'
+import { binder } from '../../../widgets/useDraft.ts'
+import { type DraftForm, expressionOf, KINDS } from './draft.ts'
 import styles from './sweep.module.css'
 import { FieldError } from './FieldError.tsx'
 
@@ -24,62 +25,42 @@ const STATES = [
   'TASK_GONE',
 ] as const
 
-interface WhatProps {
-  readonly draft: Draft
-  readonly choices: Choices
-  readonly issue: SyntaxIssue | null
-  readonly change: (change: Partial<Draft>) => void
-}
-
 export const NUMERIC = { size: 'narrow', inputMode: 'decimal' } as const
 
-function Amounts({ draft, choices, change }: Omit<WhatProps, 'issue'>): ReactNode {
+function Amounts({ draft, choices, change }: DraftForm): ReactNode {
   const { t } = useWords(SWEEP_TEXTS)
-  const { kind, app, seconds, role, framework, percent, state } = draft
-  switch (kind) {
+  const field = binder(draft, change)
+  switch (draft.kind) {
     case 'waits':
       return (
         <>
-          <SelectField label={t('app')} value={app} options={choices.apps} onChange={(one) => change({ app: one })} />
-          <TextField {...NUMERIC} label={t('seconds')} value={seconds} onChange={(one) => change({ seconds: one })} />
+          <SelectField label={t('app')} {...field('app')} options={choices.apps} />
+          <TextField {...NUMERIC} label={t('seconds')} {...field('seconds')} />
         </>
       )
-    case 'share':
+    case 'share': {
+      const frameworks = { options: ['', ...choices.frameworks], nameOf: (one: string) => one || t('anyFramework') }
       return (
         <>
-          <SelectField
-            label={t('role')}
-            value={role}
-            options={choices.roles}
-            onChange={(one) => change({ role: one })}
-          />
-          <SelectField
-            label={t('framework')}
-            value={framework}
-            options={['', ...choices.frameworks]}
-            nameOf={(one) => one || t('anyFramework')}
-            onChange={(one) => change({ framework: one })}
-          />
-          <TextField {...NUMERIC} label={t('percent')} value={percent} onChange={(one) => change({ percent: one })} />
+          <SelectField label={t('role')} {...field('role')} options={choices.roles} />
+          <SelectField label={t('framework')} {...field('framework')} {...frameworks} />
+          <TextField {...NUMERIC} label={t('percent')} {...field('percent')} />
         </>
       )
+    }
     case 'lostStatus':
-    case 'task':
+    case 'task': {
+      const states: readonly string[] = draft.kind === 'task' ? STATES : ['', ...STATES]
       return (
-        <SelectField
-          label={t('state')}
-          value={state}
-          options={kind === 'task' ? STATES : ['', ...STATES]}
-          nameOf={(one) => one || t('anyState')}
-          onChange={(one) => change({ state: one })}
-        />
+        <SelectField label={t('state')} {...field('state')} options={states} nameOf={(one) => one || t('anyState')} />
       )
+    }
     default:
       return null
   }
 }
 
-export function What({ draft, choices, issue, change }: WhatProps): ReactNode {
+export function What({ draft, choices, issue, change }: DraftForm & { readonly issue: SyntaxIssue | null }): ReactNode {
   const { t } = useWords(SWEEP_TEXTS)
 
   const expression = expressionOf(draft)

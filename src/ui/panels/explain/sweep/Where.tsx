@@ -7,35 +7,24 @@ import type { ReactNode } from 'react'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useWords } from '../../../widgets/context.ts'
 import { FieldRow, SelectField, TextField } from '../../../widgets/Field.tsx'
-import { type Choices, type Draft, type KnobDraft, knobNamed, nextKnob, varyOf } from './draft.ts'
+import { binder } from '../../../widgets/useDraft.ts'
+import { type DraftForm, type KnobDraft, knobNamed, nextKnob, varyOf } from './draft.ts'
 import { MAX_RUNS } from './sweepSearch.ts'
 import styles from './sweep.module.css'
 import { FieldError } from './FieldError.tsx'
 import { NUMERIC } from './What.tsx'
 
-interface WhereProps {
-  readonly draft: Draft
-  readonly choices: Choices
+interface WhereProps extends DraftForm {
   readonly issue: SyntaxIssue | null
   readonly badSeeds: boolean
-  readonly change: (change: Partial<Draft>) => void
 }
 
 /** Translates the name of a varied value such as `refuseMs(marathon)`. */
-export function knobText(say: Say<typeof SWEEP_TEXTS.en>, knob: string): string {
+function knobText(say: Say<typeof SWEEP_TEXTS.en>, knob: string): string {
   const [, word, name] = /^([A-Za-z]+)(?:\((.+)\))?$/.exec(knob) ?? []
-  switch (word) {
-    case 'latencyMs':
-    case 'losses':
-    case 'agents':
-      return say(`knob.${word}`)
-    case 'refuseMs':
-      return name === undefined ? say('knob.refuseMs') : say('knob.refuseMsOf', { name })
-    case 'instances':
-      return say('knob.instances', { name: name ?? '' })
-    default:
-      return knob
-  }
+  if (word === 'latencyMs' || word === 'losses' || word === 'agents') return say(`knob.${word}`)
+  if (word === 'refuseMs') return name === undefined ? say('knob.refuseMs') : say('knob.refuseMsOf', { name })
+  return word === 'instances' ? say('knob.instances', { name: name ?? '' }) : knob
 }
 
 interface RowProps {
@@ -48,6 +37,7 @@ const PATH = ' path'
 
 function Row({ knob, names, change }: RowProps): ReactNode {
   const say = useWords(SWEEP_TEXTS).t
+  const field = binder(knob, (part) => change({ ...knob, ...part }))
   const called = knob.path ? knob.name || say('knob.path') : knobText(say, knob.name)
   return (
     <li>
@@ -62,11 +52,9 @@ function Row({ knob, names, change }: RowProps): ReactNode {
             change(name === PATH ? { ...knob, path: true, name: '/master/allocationIntervalMs' } : knobNamed(name))
           }
         />
-        {knob.path ? (
-          <TextField size="wide" label={say('path')} value={knob.name} onChange={(name) => change({ ...knob, name })} />
-        ) : null}
-        <TextField {...NUMERIC} label={say('from')} value={knob.from} onChange={(from) => change({ ...knob, from })} />
-        <TextField {...NUMERIC} label={say('to')} value={knob.to} onChange={(to) => change({ ...knob, to })} />
+        {knob.path ? <TextField size="wide" label={say('path')} {...field('name')} /> : null}
+        <TextField {...NUMERIC} label={say('from')} {...field('from')} />
+        <TextField {...NUMERIC} label={say('to')} {...field('to')} />
         <IconButton icon="cross" label={say('removeKnob', { name: called })} onClick={() => change(null)} />
       </FieldRow>
     </li>

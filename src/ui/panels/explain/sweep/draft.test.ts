@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { BUILT_IN } from '#content/scenarios/index.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { commandOf } from './commandLine.ts'
 import {
   choicesOf,
+  commandOf,
+  type Draft,
   draftIn,
   expressionOf,
   firstDraft,
@@ -11,7 +12,6 @@ import {
   knobNamed,
   nextKnob,
   varyOf,
-  type Draft,
 } from './draft.ts'
 import { isGood, fieldErrorsOf } from './sweepSearch.ts'
 

@@ -2,6 +2,8 @@
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { knobNames } from '#model/sweep/knobs.ts'
+import { fieldsIn } from '../../../widgets/useDraft.ts'
+import { shellWord } from '../../share/dialog/curl.ts'
 
 export const KINDS = ['waits', 'lostStatus', 'rescinded', 'share', 'task', 'own'] as const
 export type Kind = (typeof KINDS)[number]
@@ -35,6 +37,13 @@ export interface Choices {
   readonly roles: readonly string[]
   readonly frameworks: readonly string[]
   readonly knobs: readonly string[]
+}
+
+/** Props of a part of the form. */
+export interface DraftForm {
+  readonly draft: Draft
+  readonly choices: Choices
+  readonly change: (part: Partial<Draft>) => void
 }
 
 function absolute(id: unknown): string {
@@ -84,9 +93,8 @@ export function draftIn(text: string | undefined, first: Draft): Draft | null {
   const kept = parseOrUndefined(text ?? '')
   if (!isPlainObject(kept)) return null
   const kind = KINDS.find((one) => one === kept['kind']) ?? first.kind
-  const texts = Object.entries(first).filter(([key, own]) => typeof own === 'string' && typeof kept[key] === 'string')
   const knobs = Array.isArray(kept['knobs']) ? kept['knobs'].flatMap(knobIn) : []
-  return { ...first, ...Object.fromEntries(texts.map(([key]) => [key, kept[key]])), kind, knobs }
+  return { ...fieldsIn(text ?? '', first), kind, knobs }
 }
 
 /** The condition in the syntax of `mesoscope sweep --find`. */
@@ -133,4 +141,21 @@ export function nextKnob(names: readonly string[], knobs: readonly KnobDraft[]):
 export function knobNamed(name: string): KnobDraft {
   const [from = '0', to = '10'] = BOUNDS[name.replace(/\(.*$/, '')] ?? []
   return { name, path: false, from, to }
+}
+
+/** File name for a scenario that is not built in, as in the page's export. */
+const FILE = 'scenario.json'
+
+/** Creates the command that runs the same search. */
+export function commandOf(draft: Draft, base: string | null): string {
+  const vary = varyOf(draft)
+  const words = [
+    'npm run -s mesoscope -- sweep',
+    base ?? FILE,
+    `--seeds ${draft.from.trim()}..${draft.to.trim()}`,
+    `--find ${shellWord(expressionOf(draft))}`,
+    ...(vary === '' ? [] : [`--vary ${shellWord(vary)}`]),
+    '--distinct',
+  ]
+  return words.join(' ')
 }

@@ -11,11 +11,17 @@ import { poolSize, WorkerPool } from '#store/simulator/workerPool.ts'
 import { createStore } from 'zustand/vanilla'
 import { expressionOf, varyOf, type Draft } from './draft.ts'
 
+/** A scenario, and the moment of its run that was searched for. */
+export interface ShownRun {
+  readonly document: ScenarioDocument
+  readonly hit: HitFound
+}
+
 /** State of shrinking a hit's scenario. */
 export type Small =
   | { readonly state: 'working' }
   | { readonly state: 'failed'; readonly why: string }
-  | { readonly state: 'done'; readonly document: ScenarioDocument; readonly hit: HitFound }
+  | ({ readonly state: 'done' } & ShownRun)
 
 export interface Finding {
   readonly draft: Draft | null
@@ -39,12 +45,8 @@ export const finding = createStore<Finding>(() => ({
   small: new Map(),
 }))
 
+/** The workers of the running search; results from an earlier pool are dropped. */
 let pool: WorkerPool | null = null
-let turn = 0
-
-export function setDraft(change: Partial<Draft>): void {
-  finding.setState(({ draft }) => ({ draft: draft ? { ...draft, ...change } : draft }))
-}
 
 export const MAX_RUNS = 10_000
 
@@ -77,8 +79,6 @@ export function isGood({ find, vary, seeds }: FieldErrors): boolean {
 /** Starts a search and stops the running one. */
 export function startSearch(app: App, draft: Draft, document: ScenarioDocument, base: string | null): void {
   stopSearch()
-  turn += 1
-  const mine = turn
   const workers = poolSize(navigator.hardwareConcurrency)
   const own = new WorkerPool(app.makeWorker, workers)
   pool = own
@@ -93,10 +93,10 @@ export function startSearch(app: App, draft: Draft, document: ScenarioDocument, 
   const found: Found = { tried: 0, total, hits: 0, impossible: 0, failed: 0, stories: [] }
   finding.setState({ running: true, stopped: false, sweep: wanted, base, found, small: new Map() })
   const tell = (next: Found): void => {
-    if (mine === turn) finding.setState({ found: next })
+    if (pool === own) finding.setState({ found: next })
   }
-  void sweep(wanted, own, workers, tell, () => mine !== turn).then(() => {
-    if (mine === turn) endPool()
+  void sweep(wanted, own, workers, tell, () => pool !== own).then(() => {
+    if (pool === own) endPool()
   })
 }
 
@@ -109,7 +109,6 @@ function endPool(): void {
 /** Stops the search and keeps its results. */
 export function stopSearch(): void {
   if (!finding.getState().running) return
-  turn += 1
   endPool()
   finding.setState({ stopped: true })
 }
@@ -131,10 +130,7 @@ export async function shrinkHit({ makeWorker }: App, seed: number): Promise<void
 }
 
 /** Scenario and moment of a story, from the shrunk scenario if there is one. */
-export function shownOf(
-  { sweep: of, small }: Finding,
-  { hit }: Story,
-): { document: ScenarioDocument; hit: HitFound } | null {
+export function shownOf({ sweep: of, small }: Finding, { hit }: Story): ShownRun | null {
   const smaller = small.get(hit.seed)
   if (smaller?.state === 'done') return smaller
   if (!of) return null

@@ -120,9 +120,7 @@ function Progress({ part, onStop }: { readonly part: Remedies | undefined; reado
   )
 }
 
-interface FixesProps extends Asked {
-  readonly subject: Subject
-}
+type FixesProps = Asked & { readonly subject: Subject }
 
 function Search({ subject, cursor, document }: FixesProps): ReactNode {
   const { t } = useWords(WHY_TEXTS)
@@ -132,7 +130,7 @@ function Search({ subject, cursor, document }: FixesProps): ReactNode {
   const key = JSON.stringify([subject, cursor])
   const [stopped, setStopped] = useState<{ key: string; text: string; fixes: readonly Fix[] } | null>(null)
   const isStopped = stopped?.key === key && stopped.text === text
-  const [asked] = useAsked(isStopped ? [] : [question])
+  const asked = useAsked(isStopped ? null : question)
   if (isStopped)
     return (
       <>
@@ -140,12 +138,12 @@ function Search({ subject, cursor, document }: FixesProps): ReactNode {
         <output className={styles.note}>{t('stopped')}</output>
       </>
     )
-  if (asked?.state === 'failed') return <output className={styles.note}>{t('failed', { why: asked.why })}</output>
-  const remedies = asked?.state === 'answered' ? asked.answer : asked?.part
+  if (asked.state === 'failed') return <output className={styles.note}>{t('failed', { why: asked.why })}</output>
+  const remedies = asked.state === 'answered' ? asked.answer : asked.part
   return (
     <>
       {remedies ? <List fixes={remedies.fixes} document={document} cursor={cursor} /> : null}
-      {asked?.state === 'answered' ? (
+      {asked.state === 'answered' ? (
         <Note remedies={asked.answer} />
       ) : (
         <Progress part={remedies} onStop={() => setStopped({ key, text, fixes: remedies?.fixes ?? [] })} />

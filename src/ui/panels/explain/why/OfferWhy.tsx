@@ -1,10 +1,11 @@
 /** Explains an offer: the allocation run that granted it, and the choice of the framework and the agent. */
+import { memberAt } from '#base/json.ts'
+import { seriesIndex } from '#derive/trace/seriesIndex.ts'
 import type { QuestionMap, WhyAgent, WhyFramework } from '#model/questions.ts'
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { OfferPoint } from '#model/trace/series.ts'
-import { lastAtMost } from '#base/search.ts'
-import type { TraceStore } from '#model/trace/store.ts'
+import type { Series, TraceStore } from '#model/trace/store.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { resourcesText } from '#derive/text/amounts.ts'
 import { type ReactNode, useState } from 'react'
@@ -19,24 +20,19 @@ import styles from './why.module.css'
 const MAX_OFFERS = 60
 
 /** Offers made up to a record, the newest first. */
-export function offersUpTo(trace: TraceStore, ordinal: number): readonly OfferPoint[] {
-  const found: { at: number; point: OfferPoint }[] = []
-  for (const series of trace.series.values()) {
-    if (!series.name.startsWith('offer/') || lastAtMost(series.ordinals, ordinal) < 0) continue
-    const point = trace.pointBody(series, 0) as OfferPoint | null
-    if (point) found.push({ at: series.ordinals[0] as number, point })
-  }
-  return found
-    .sort((a, b) => b.at - a.at)
-    .slice(0, MAX_OFFERS)
-    .map(({ point }) => point)
+function offersUpTo(trace: TraceStore, ordinal: number): readonly OfferPoint[] {
+  const madeAt = ({ ordinals }: Series): number => ordinals[0] ?? Infinity
+  const made = seriesIndex(trace)
+    .of('offer')
+    .filter((series) => madeAt(series) <= ordinal)
+  const newest = made.sort((a, b) => madeAt(b) - madeAt(a)).slice(0, MAX_OFFERS)
+  return newest.flatMap((series) => (trace.pointBody(series, 0) as OfferPoint | null) ?? [])
 }
 
 /** Id of the offer in the selected message, or of the newest offer. */
-export function firstOffer({ selection, cursor }: Session, trace: TraceStore): string {
+function firstOffer({ selection, cursor }: Session, trace: TraceStore): string {
   const chosen = selection?.kind === 'record' ? trace.body(selection.ordinal) : null
-  const { offers, offerIds } = (chosen ?? {}) as { offers?: readonly { id?: unknown }[]; offerIds?: readonly unknown[] }
-  const named = String(offers?.[0]?.id ?? offerIds?.[0] ?? '')
+  const named = String(memberAt(chosen, ['offers', 0, 'id']) ?? memberAt(chosen, ['offerIds', 0]) ?? '')
   const newest = offersUpTo(trace, cursor.ordinal)
   const found = newest.find(({ offer }) => named !== '' && (named === offer || named.endsWith(`-${offer}`)))
   return (found ?? newest[0])?.offer ?? ''
@@ -127,8 +123,8 @@ function Asked({ offer }: { readonly offer: string }): ReactNode {
     const session = store.getState()
     return { text: printScenario(currentBranch(session).document), at: Math.floor(session.cursor.at) }
   })
-  const [asked] = useAsked([{ kind: 'offer', ...of, offer }])
-  if (!asked || asked.state === 'asking') return <output className={styles.note}>{t('asking')}</output>
+  const asked = useAsked({ kind: 'offer', ...of, offer })
+  if (asked.state === 'asking') return <output className={styles.note}>{t('asking')}</output>
   if (asked.state === 'failed') return <output className={styles.note}>{t('failed', { why: asked.why })}</output>
   return <Answer answer={asked.answer} />
 }
@@ -146,11 +142,7 @@ export function OfferWhy(): ReactNode {
       <SelectField label={t('offer')} className={styles.subject} value={offer} onChange={setOffer}>
         {offers.map((one) => (
           <option key={one.offer} value={one.offer}>
-            {t('offerOf', {
-              offer: shortOffer(one.offer),
-              agent: one.agent,
-              framework: frameworkName(one.framework),
-            })}
+            {t('offerOf', { agent: one.agent, offer: shortOffer(one.offer), framework: frameworkName(one.framework) })}
           </option>
         ))}
       </SelectField>

@@ -4,13 +4,14 @@
  */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
-import { hasNoTasksLeft } from '#derive/text/failureText.ts'
+import { failureSentences, hasNoTasksLeft } from '#derive/text/failureText.ts'
 import { obstaclesText } from '#derive/text/whyText.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
 import { explain } from '#derive/why/explain.ts'
 import type { Explanation, Subject, WhyFacts } from '#model/questions.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { currentBranch, type Cursor, type Session } from '#store/session/session.ts'
-import { type ReactNode, useMemo, useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { useMoment } from '../../../widgets/moment.ts'
@@ -19,7 +20,6 @@ import { Segmented } from '../../../widgets/Segmented.tsx'
 import { SelectField } from '../../../widgets/Field.tsx'
 import { FitPicture } from '../../inspect/cluster/FitPicture.tsx'
 import { Checks } from './Checks.tsx'
-import { Failures } from './Failures.tsx'
 import { Fixes } from './Fixes.tsx'
 import { Limit } from './Limit.tsx'
 import { OfferWhy } from './OfferWhy.tsx'
@@ -30,14 +30,15 @@ import styles from './why.module.css'
  * The moment at which the dialog was opened, even if the cursor moves on; for a run that is still loading, its first
  * available moment.
  */
-function useAskedMoment(): Cursor {
+function useAskedMoment(): TraceMoment {
   const { store } = useApp()
   const live = useMoment()
   useBranch((branch) => branch.revision)
+  const { trace, scenario } = currentBranch(store.getState())
   const [kept, setKept] = useState<Cursor | null>(null)
-  const isThere = live.ordinal >= 0 && live.ordinal < currentBranch(store.getState()).trace.count
-  if (kept === null && isThere) setKept(live)
-  return kept ?? live
+  if (kept === null && live.ordinal >= 0 && live.ordinal < trace.count) setKept(live)
+  const { ordinal, at } = kept ?? live
+  return { trace, scenario, ordinal, at }
 }
 
 function nameOf(subject: Subject): string {
@@ -49,19 +50,13 @@ function withoutMessage({ message: _message, ...facts }: WhyFacts): WhyFacts {
   return facts
 }
 
-function Waits({
-  explanation,
-  name,
-  framework,
-}: {
-  readonly explanation: Explanation
-  readonly name: string
-  readonly framework: string
-}): ReactNode {
+function Waits({ explanation, subject, framework }: Choice & { readonly explanation: Explanation }): ReactNode {
+  const name = nameOf(subject)
   const words = useWords(WHY_TEXTS)
   const { wanted, running, unready = 0, old = 0 } = explanation.instances
   const counts = { running, wanted, old, all: running + unready }
   const isFailing = explanation.failures?.looping === true
+  const facts = explanation.failures ? withoutMessage(explanation.facts) : explanation.facts
   const obstacles = obstaclesText(words, explanation)
   if (hasNoTasksLeft(explanation)) return <h3 className={styles.head}>{words.t('noTasksLeft', { name })}</h3>
   if (!explanation.waiting || explanation.why === null)
@@ -73,14 +68,7 @@ function Waits({
   return (
     <div aria-live="polite">
       <h3 className={styles.head}>{words.t(isFailing ? 'failing' : 'waits', { name })}</h3>
-      <p className={styles.first}>
-        {whyText(
-          words,
-          explanation.why,
-          explanation.failures ? withoutMessage(explanation.facts) : explanation.facts,
-          framework,
-        )}
-      </p>
+      <p className={styles.first}>{whyText(words, explanation.why, facts, framework)}</p>
       {obstacles === null ? null : <p className={styles.first}>{obstacles}</p>}
       {explanation.since === null ? null : (
         <p className={styles.note}>
@@ -90,6 +78,22 @@ function Waits({
           })}
         </p>
       )}
+    </div>
+  )
+}
+
+/** How often and how an app has failed, with Mesos' message. Shows nothing for an app without failures. */
+function Failures({ explanation: { failures, facts } }: { readonly explanation: Explanation }): ReactNode {
+  const words = useWords()
+  if (failures === null) return null
+  const [history, message, verdict] = failureSentences(words, failures, facts)
+  return (
+    <div className={styles.failures} data-failures={failures.kind}>
+      <p>{history}</p>
+      <p>
+        <samp>{message}</samp>
+      </p>
+      {verdict === undefined ? null : <p>{verdict}</p>}
     </div>
   )
 }
@@ -104,35 +108,24 @@ interface Choice {
   readonly framework: string
 }
 
-function About({ choice, cursor }: { readonly choice: Choice; readonly cursor: Cursor }): ReactNode {
-  const { store } = useApp()
-  const { trace, scenario, document } = currentBranch(store.getState())
+function About({ choice, moment }: { readonly choice: Choice; readonly moment: TraceMoment }): ReactNode {
+  const { document } = currentBranch(useApp().store.getState())
   const { subject, framework } = choice
-  const name = nameOf(subject)
-  const explanation = useMemo(
-    () => explain({ trace, scenario, ordinal: cursor.ordinal, at: cursor.at }, subject),
-    [trace, scenario, cursor, subject],
-  )
+  const explanation = explain(moment, subject)
   const owner = { framework, app: 'app' in subject ? subject.app : null }
+  const cursor = { ordinal: moment.ordinal, at: moment.at }
   return (
     <>
       <div className={styles.about}>
         <div>
-          <Waits explanation={explanation} name={name} framework={framework} />
+          <Waits explanation={explanation} {...choice} />
           <Failures explanation={explanation} />
-          {mayHaveFixes(explanation) ? (
-            <Fixes key={name} subject={subject} cursor={cursor} document={document} />
-          ) : null}
+          {mayHaveFixes(explanation) ? <Fixes key={nameOf(subject)} {...{ subject, cursor, document }} /> : null}
         </div>
         {explanation.why === 'QuotaLimit' ? (
           <Limit facts={explanation.facts} />
         ) : (
-          <FitPicture
-            moment={{ trace, scenario, ...cursor }}
-            owner={owner}
-            asks={explanation.asks}
-            rooms={explanation.agents}
-          />
+          <FitPicture moment={moment} owner={owner} asks={explanation.asks} rooms={explanation.agents} />
         )}
       </div>
       <Checks explanation={explanation} />
@@ -140,34 +133,24 @@ function About({ choice, cursor }: { readonly choice: Choice; readonly cursor: C
   )
 }
 
-function choicesOf(session: Session, cursor: Cursor, kind: 'app' | 'framework'): readonly Choice[] {
-  const { trace, scenario } = currentBranch(session)
+function choicesOf({ trace, scenario, ordinal }: TraceMoment, kind: 'app' | 'framework'): readonly Choice[] {
   if (kind === 'framework') return scenario.frameworks.map(({ id }) => ({ subject: { framework: id }, framework: id }))
-  return existingApps(trace, cursor.ordinal).map(({ framework, point }) => ({ subject: { app: point.id }, framework }))
+  return existingApps(trace, ordinal).map(({ framework, point }) => ({ subject: { app: point.id }, framework }))
 }
 
-/** Index of the requested app or framework, else of the first that waits. */
-function firstChoice(session: Session, cursor: Cursor, choices: readonly Choice[], about: string | null): number {
-  const asked = choices.findIndex(({ subject }) => about === ('app' in subject ? subject.app : subject.framework))
-  if (asked >= 0) return asked
-  const { trace, scenario } = currentBranch(session)
-  const moment = { trace, scenario, ordinal: cursor.ordinal, at: cursor.at }
-  return Math.max(
-    0,
-    choices.findIndex(({ subject }) => explain(moment, subject).waiting),
-  )
+/** The requested app or framework, else the first that waits. */
+function firstChoice(moment: TraceMoment, choices: readonly Choice[], about: string | null): Choice | undefined {
+  const asked = choices.find(({ subject }) => about === ('app' in subject ? subject.app : subject.framework))
+  return asked ?? choices.find(({ subject }) => explain(moment, subject).waiting) ?? choices[0]
 }
 
 function Waiting({ about, kind }: { readonly about: string | null; readonly kind: 'app' | 'framework' }): ReactNode {
-  const { store } = useApp()
   const { t } = useWords(WHY_TEXTS)
-  const cursor = useAskedMoment()
-  const session = store.getState()
-  const choices = useMemo(() => choicesOf(session, cursor, kind), [session, cursor, kind])
+  const moment = useAskedMoment()
+  const choices = choicesOf(moment, kind)
   const [chosen, setChosen] = useState<string | null>(null)
   const names = choices.map(({ subject }) => nameOf(subject))
-  const index = chosen === null ? firstChoice(session, cursor, choices, about) : names.indexOf(chosen)
-  const choice = choices[index]
+  const choice = chosen === null ? firstChoice(moment, choices, about) : choices[names.indexOf(chosen)]
   if (!choice) return <p>{t('nobodyWaits')}</p>
   return (
     <>
@@ -181,7 +164,7 @@ function Waiting({ about, kind }: { readonly about: string | null; readonly kind
           onChange={setChosen}
         />
       ) : null}
-      <About choice={choice} cursor={cursor} />
+      <About choice={choice} moment={moment} />
     </>
   )
 }

@@ -1,4 +1,4 @@
-/** Answers questions that need simulations, in a separate worker that is stopped when the dialog closes. */
+/** Answers a question that needs simulations, in a separate worker that is stopped when the dialog closes. */
 import type { Question, QuestionKind, QuestionMap } from '#model/questions.ts'
 import { WorkerPool } from '#store/simulator/workerPool.ts'
 import { useEffect, useState } from 'react'
@@ -10,43 +10,29 @@ export type Asked<T> =
   | { readonly state: 'answered'; readonly answer: T }
   | { readonly state: 'failed'; readonly why: string }
 
-interface Answers<T> {
-  readonly key: string
-  readonly asked: readonly Asked<T>[]
-}
-
-const ASKING = { state: 'asking' } as const
-
-/** Asks the questions one after the other and returns each answer as it arrives. */
+/** Null asks nothing, and stops the worker. */
 export function useAsked<Kind extends QuestionKind>(
-  questions: readonly Question<Kind>[],
-): readonly Asked<QuestionMap[Kind]['answer']>[] {
-  type T = QuestionMap[Kind]['answer']
+  question: Question<Kind> | null,
+): Asked<QuestionMap[Kind]['answer']> {
   const { makeWorker } = useApp()
-  const key = JSON.stringify(questions)
-  const [known, setKnown] = useState<Answers<T>>({ key: '', asked: [] })
+  const key = JSON.stringify(question)
+  const [known, setKnown] = useState<{ readonly key: string; readonly asked: Asked<QuestionMap[Kind]['answer']> }>()
   useEffect(() => {
+    const asking = JSON.parse(key) as Question<Kind> | null
+    if (!asking) return undefined
     const pool = new WorkerPool(makeWorker, 1)
     let wanted = true
-    const ask = async (): Promise<void> => {
-      const asked: Asked<T>[] = []
-      for (const question of JSON.parse(key) as readonly Question<Kind>[]) {
-        const reply = await pool.ask(question, (part) => {
-          if (wanted) setKnown({ key, asked: [...asked, { state: 'asking', part }] })
-        })
-        if (!wanted) return
-        asked.push(
-          reply.ok ? { state: 'answered', answer: reply.answer } : { state: 'failed', why: String(reply.answer) },
-        )
-        setKnown({ key, asked: [...asked] })
-      }
-      pool.stop()
-    }
-    void ask()
+    const tell = (asked: Asked<QuestionMap[Kind]['answer']>) => wanted && setKnown({ key, asked })
+    void pool
+      .ask(asking, (part) => tell({ state: 'asking', part }))
+      .then((reply) => {
+        tell(reply.ok ? { state: 'answered', answer: reply.answer } : { state: 'failed', why: String(reply.answer) })
+        pool.stop()
+      })
     return () => {
       wanted = false
       pool.stop()
     }
   }, [key, makeWorker])
-  return questions.map((_, n) => (known.key === key ? known.asked[n] : undefined) ?? ASKING)
+  return known?.key === key ? known.asked : { state: 'asking' }
 }

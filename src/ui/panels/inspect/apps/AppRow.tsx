@@ -1,26 +1,59 @@
 /** A row of the app list: name, state, “Why?” while the app waits, and a menu. A click selects the app and lists its tasks. */
+import { asTexts, fieldOf, memberAt } from '#base/json.ts'
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
+import type { Words } from '#content/locales/words.ts'
+import { amountText } from '#derive/text/amounts.ts'
 import type { AppAt } from '#derive/trace/seriesIndex.ts'
+import type { AppPoint } from '#model/trace/series.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
-import type { CSSProperties, ReactNode } from 'react'
+import type { ReactNode } from 'react'
+import { actionLabel } from '../../../acting/actionLabel.ts'
 import { kindOf } from '../../../acting/fitting.ts'
+import { perform } from '../../../acting/perform.ts'
 import { appActions } from '../../../acting/workMenus.ts'
-import { IconButton } from '../../../widgets/Button.tsx'
+import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
 import { frameworkName } from '../../../widgets/names.ts'
 import { useIsAsking } from '../../../widgets/useHidesCauses.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
-import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import { appName } from './appName.ts'
 import styles from './apps.module.css'
 import { type AppState, countIn, standingOf } from './appState.ts'
 import { clauseOf } from './clause.ts'
-import { BreakableName, Mark } from './Mark.tsx'
-import { ProcessButtons } from './ProcessButtons.tsx'
-import { needsOf } from './needs.ts'
+import { BreakableName, OwnerRow, WhyButton } from './OwnerRow.tsx'
 import { Tasks } from './Tasks.tsx'
-import { WhyButton } from './WhyButton.tsx'
+
+const PROCESS_ACTIONS = ['reloadProcess', 'restartProcess', 'stopProcess'] as const
+
+/** Reload, Restart and Stop on the row of a BCS process. */
+function ProcessButtons({ row: { framework, point } }: { readonly row: AppAt }): ReactNode {
+  const app = useApp()
+  const words = useWords(APP_TEXTS)
+  return (
+    <div className={styles.buttons}>
+      {PROCESS_ACTIONS.map((name) => {
+        const draft = { do: name, framework, process: point.id }
+        const run = (): void => void perform(app, words, draft)
+        return (
+          <Button key={name} aria-label={actionLabel(words, draft)} data-tip={words.t(`tip.${name}`)} onClick={run}>
+            {words.t(name)}
+          </Button>
+        )
+      })}
+    </div>
+  )
+}
+
+/** Resources of an instance such as `1 CPU, 128 MB, nginx`; empty if the app's document is unknown. */
+function needsOf(words: Words, { app }: AppPoint): string {
+  const amounts = (['cpus', 'mem', 'disk', 'gpus'] as const).flatMap((resource) => {
+    const amount = fieldOf(app, resource)
+    const isShown = typeof amount === 'number' && (amount > 0 || resource === 'cpus' || resource === 'mem')
+    return isShown ? [amountText(words, resource, amount)] : []
+  })
+  return words.series([...amounts, ...asTexts([memberAt(app, ['container', 'docker', 'image'])])])
+}
 
 /** Passes a click on the row's text to its name, which is the control for keyboards and screen readers. */
 function forwardClicks(row: HTMLElement | null): () => void {
@@ -31,13 +64,13 @@ function forwardClicks(row: HTMLElement | null): () => void {
   return () => row?.removeEventListener('click', forward)
 }
 
-interface Props {
+export interface AppRowProps {
   readonly row: AppAt
   readonly state: AppState
   readonly cause: string | null
 }
 
-export function AppRow({ row, state, cause }: Props): ReactNode {
+export function AppRow({ row, state, cause }: AppRowProps): ReactNode {
   const app = useApp()
   const words = useWords(APP_TEXTS)
   const say = words.t
@@ -45,7 +78,6 @@ export function AppRow({ row, state, cause }: Props): ReactNode {
   const { title, path } = appName(point.id)
   const owner = { framework, app: point.id }
   const isSelected = isHighlighted(useHighlight().owner, owner)
-  const style = { '--owner': useOwnerColor()(owner) } as CSSProperties
   const isProcess = useBranch((branch) => kindOf(branch.scenario, framework) === 'bcs')
   const standing = standingOf(state)
   // A check may never pass, so an app that waits for one has the button too.
@@ -54,22 +86,7 @@ export function AppRow({ row, state, cause }: Props): ReactNode {
   const needs = needsOf(words, point)
   const groups = (): readonly MenuGroup[] => [{ items: appActions(app, words, row) }]
   return (
-    <li
-      ref={forwardClicks}
-      className={styles.app}
-      style={style}
-      data-app={point.id}
-      data-selected={isSelected || undefined}
-    >
-      <Mark standing={standing} />
-      <button
-        type="button"
-        className={styles.name}
-        aria-pressed={isSelected}
-        onClick={() => app.highlight.toggleOwner(owner)}
-      >
-        <BreakableName text={title} />
-      </button>
+    <OwnerRow ref={forwardClicks} data-app={point.id} name={title} {...{ owner, standing, isSelected }}>
       {isProcess ? null : (
         <MenuButton trigger={<IconButton icon="more" label={say('apps.menu', { name: point.id })} />} groups={groups} />
       )}
@@ -88,9 +105,9 @@ export function AppRow({ row, state, cause }: Props): ReactNode {
       {isSelected ? (
         <div className={styles.more}>
           {needs === '' ? null : <small>{needs}</small>}
-          <Tasks tasks={point.tasks} framework={framework} />
+          <Tasks row={row} />
         </div>
       ) : null}
-    </li>
+    </OwnerRow>
   )
 }

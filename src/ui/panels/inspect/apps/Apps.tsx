@@ -2,30 +2,24 @@
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { Words } from '#content/locales/words.ts'
 import { historyOf } from '#derive/history/history.ts'
-import { type AppAt, appsAt } from '#derive/trace/seriesIndex.ts'
+import { appsAt } from '#derive/trace/seriesIndex.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { refusalOf } from '#derive/why/refused.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
-import { AppRow } from './AppRow.tsx'
+import { AppRow, type AppRowProps } from './AppRow.tsx'
 import styles from './apps.module.css'
-import { type AppState, appStateAt, STANDINGS, standingOf } from './appState.ts'
+import { appStateAt, STANDINGS, standingOf } from './appState.ts'
 import { causeText } from './causeText.ts'
 import { Frameworks } from './Frameworks.tsx'
-
-interface Row {
-  readonly row: AppAt
-  readonly state: AppState
-  readonly cause: string | null
-}
 
 /** A cause needs a look at the whole cluster. Further waiting apps have theirs behind “Why?”. */
 const MAX_CAUSES = 12
 
 /** Rows for the apps that exist, in the order of the list. */
-function rowsAt(words: Words, moment: TraceMoment): readonly Row[] {
+function rowsAt(words: Words, moment: TraceMoment): readonly AppRowProps[] {
   const rows = appsAt(moment.trace, moment.ordinal).flatMap((row) => {
     const state = appStateAt(moment, row)
     return state ? [{ row, state, place: STANDINGS.indexOf(standingOf(state)) }] : []
@@ -35,11 +29,8 @@ function rowsAt(words: Words, moment: TraceMoment): readonly Row[] {
     .sort((a, b) => a.place - b.place)
     .map(({ row, state, place }, n) => {
       const hasCause = STANDINGS[place] === 'waits' && n < MAX_CAUSES
-      return {
-        row,
-        state,
-        cause: hasCause ? causeText(words, moment, history.workload(row.point.id, row.framework)) : null,
-      }
+      const cause = hasCause ? causeText(words, moment, history.workload(row.point.id, row.framework)) : null
+      return { row, state, cause }
     })
 }
 

@@ -9,17 +9,15 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { group, sum } from 'd3'
-import type { CSSProperties, ReactNode } from 'react'
-import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
+import type { ReactNode } from 'react'
+import { useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
-import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import { FrameworkControls } from '../drf/FrameworkControls.tsx'
 import styles from './apps.module.css'
 import { type AppStanding, schedulerTrouble } from './appState.ts'
 import { causeText } from './causeText.ts'
-import { BreakableName, Mark } from './Mark.tsx'
-import { WhyButton } from './WhyButton.tsx'
+import { OwnerRow, WhyButton } from './OwnerRow.tsx'
 
 /** With more frameworks, only the selected one shows its controls. */
 const MAX_CONTROLLED = 4
@@ -41,10 +39,8 @@ function statusOf(words: Words, { spec, workloads, moment }: RowProps): { standi
   const { t } = words.with(APP_TEXTS)
   const countOf = ({ counts }: Workload, name: keyof Pick<Counts, 'serving' | 'wanted'>): number =>
     stepAt(counts, moment.ordinal)?.[name] ?? 0
-  const [running, wanted] = [
-    sum(workloads, (one) => countOf(one, 'serving')),
-    sum(workloads, (one) => countOf(one, 'wanted')),
-  ]
+  const running = sum(workloads, (one) => countOf(one, 'serving'))
+  const wanted = sum(workloads, (one) => countOf(one, 'wanted'))
   const first =
     wanted + running === 0 ? t('noTasks') : t('tasksRunning', { running, wanted: Math.max(running, wanted) })
   const trouble = schedulerTrouble(moment, spec.id)
@@ -61,10 +57,8 @@ function statusOf(words: Words, { spec, workloads, moment }: RowProps): { standi
 
 function Row(props: RowProps): ReactNode {
   const { spec, moment, competes } = props
-  const { highlight } = useApp()
   const drf = useWords(DRF_TEXTS)
   const owner = { framework: spec.id, app: null }
-  const color = useOwnerColor()(owner)
   const isSelected = isHighlighted(useHighlight().owner, owner)
   const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
   const { standing, text } = statusOf(useWords(), props)
@@ -72,21 +66,7 @@ function Row(props: RowProps): ReactNode {
   const asksWhy = spec.kind === 'batch' && (standing === 'waits' || standing === 'sick')
   const hasControls = isSelected || (competes && !isInLesson && moment.scenario.frameworks.length <= MAX_CONTROLLED)
   return (
-    <li
-      data-framework={spec.id}
-      className={styles.app}
-      style={{ '--owner': color } as CSSProperties}
-      data-selected={isSelected || undefined}
-    >
-      <Mark standing={standing} />
-      <button
-        type="button"
-        className={styles.name}
-        aria-pressed={isSelected}
-        onClick={() => highlight.toggleOwner(owner)}
-      >
-        <BreakableName text={framework} />
-      </button>
+    <OwnerRow data-framework={spec.id} name={framework} {...{ owner, standing, isSelected }}>
       <div className={styles.state}>
         <p>
           {text} {competes ? <small>{drf.t('role', { role: drf.series(spec.roles) })}</small> : null}
@@ -94,7 +74,7 @@ function Row(props: RowProps): ReactNode {
         {asksWhy ? <WhyButton id={spec.id} name={framework} /> : null}
       </div>
       {hasControls ? <FrameworkControls spec={spec} /> : null}
-    </li>
+    </OwnerRow>
   )
 }
 

@@ -1,5 +1,6 @@
 /** Tasks of an app: condition, agent, and actions. */
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
+import type { AppAt } from '#derive/trace/seriesIndex.ts'
 import type { AppTask } from '#model/trace/series.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepAt } from '#derive/history/steps.ts'
@@ -28,19 +29,7 @@ function TaskName({ id }: { readonly id: string }): ReactNode {
   )
 }
 
-function TaskRow({
-  id,
-  agent,
-  condition,
-  keptMb,
-  framework,
-}: {
-  id: string
-  agent: string | null
-  condition: string
-  keptMb?: number
-  framework: string
-}): ReactNode {
+function TaskRow({ id, agent, condition, keptMb, framework }: AppTask & { readonly framework: string }): ReactNode {
   const app = useApp()
   const words = useWords(APP_TEXTS)
   const { t, maybe } = words
@@ -73,16 +62,10 @@ function TaskRow({
   )
 }
 
-export function Tasks({
-  tasks,
-  framework,
-}: {
-  readonly tasks: readonly AppTask[]
-  readonly framework: string
-}): ReactNode {
+export function Tasks({ row: { point, framework } }: { readonly row: AppAt }): ReactNode {
   return (
     <ul>
-      {tasks.slice(0, MAX_TASKS).map((task) => (
+      {point.tasks.slice(0, MAX_TASKS).map((task) => (
         <TaskRow key={task.id} {...task} framework={framework} />
       ))}
     </ul>

@@ -4,7 +4,7 @@ import { ownerKey, type Owner } from '#derive/trace/owners.ts'
 import { stateOf } from '#derive/why/moment.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { amountText } from '#derive/text/amounts.ts'
-import { rollups, sum } from 'd3'
+import { groups, sum } from 'd3'
 import { type CSSProperties, type ReactNode, useState } from 'react'
 import { useStore } from 'zustand'
 import { useApp } from '../../../widgets/context.ts'
@@ -30,11 +30,7 @@ function unnamedOwners({ moment, agents, tasksOf }: ClusterModel): readonly Owne
   const isUnnamed = (cpus: number, owner: Owner): boolean =>
     agents.length >= TILES_FROM || cpus / largest < NARROW * Math.max(1, ownerName(owner).length / 5)
   const tasks = agents.flatMap(tasksOf).filter(({ amounts, owner }) => isUnnamed(amounts.cpus, owner))
-  return rollups(
-    tasks,
-    (same) => same,
-    ({ owner }) => ownerKey(owner),
-  )
+  return groups(tasks, ({ owner }) => ownerKey(owner))
     .sort(([, a], [, b]) => b.length - a.length)
     .flatMap(([, same]) => same[0]?.owner ?? [])
 }

@@ -6,11 +6,11 @@ import { ownerKey, type Owner } from '#derive/trace/owners.ts'
 import { parsePodTaskId } from '#model/marathon/ids.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { amountText } from '#derive/text/amounts.ts'
-import { group, range, type ScaleLinear, sum } from 'd3'
+import { groups, range, type ScaleLinear, sum } from 'd3'
 import { frameworkName } from '../../../widgets/names.ts'
 import { needText, ownerName, remarksOf, stateText } from './clusterText.ts'
 import type { ClusterModel, Style } from './model.ts'
-import type { Box } from './scene.ts'
+import type { Box, Rect } from './scene.ts'
 import { textWidth } from './text.ts'
 
 export interface Bar {
@@ -31,20 +31,13 @@ const BOLD = 1.1
 const MAX_ABBREVIATION = 16
 const GAP = 1.5
 
-export function span(
-  { scale, y, height }: Bar,
-  from: number,
-  amount: number,
-): Pick<Box, 'x' | 'y' | 'width' | 'height'> {
+export function span({ scale, y, height }: Bar, from: number, amount: number): Rect {
   const width = scale(from + amount) - scale(from)
   return { x: scale(from), y, width: Math.max(1, width - (width > MIN_BLOCK ? GAP : 0)), height }
 }
 
 /** The first of the texts that fits into a block. */
-export function fitting(
-  texts: readonly string[],
-  { width, height }: Pick<Box, 'width' | 'height'>,
-): string | undefined {
+export function fitting(texts: readonly string[], { width, height }: Rect): string | undefined {
   return height < LABELLED_HEIGHT ? undefined : texts.find((text) => textWidth(text) * BOLD + 4 <= width)
 }
 
@@ -68,6 +61,10 @@ function lookOf(state: string, { version, isStopping, fact }: TaskMarks): Box['l
   if (state === 'TASK_STAGING' || state === 'TASK_STARTING') return 'pending'
   const isAlive = fact === 'stillRunning' || (state === 'TASK_RUNNING' && fact !== 'dead')
   return isAlive && !isStopping && version !== 'old' ? 'solid' : 'faded'
+}
+
+export function amountOf(tasks: readonly TaskView[], { measure }: Bar): number {
+  return sum(tasks, ({ amounts }) => amounts[measure])
 }
 
 function taskBox(model: ClusterModel, style: Style, bar: Bar, task: TaskView, from: number): Box {
@@ -104,11 +101,7 @@ function taskBox(model: ClusterModel, style: Style, bar: Bar, task: TaskView, fr
 /** The tasks of one owner and version side by side. If none has room for a label, one label lies across them. */
 function ownerBoxes(model: ClusterModel, style: Style, bar: Bar, tasks: readonly TaskView[], from: number): Box[] {
   const { owner } = tasks[0] as TaskView
-  const whole = span(
-    bar,
-    from,
-    sum(tasks, ({ amounts }) => amounts[bar.measure]),
-  )
+  const whole = span(bar, from, amountOf(tasks, bar))
   const typical = tasks.find(({ state }) => state === 'TASK_RUNNING') ?? (tasks[0] as TaskView)
   const marks = marksOf(model.moment, typical)
   const { version } = marks
@@ -181,11 +174,10 @@ function track(bar: Bar, usage: Usage): Box[] {
 export function agentBar(model: ClusterModel, style: Style, bar: Bar, agent: AgentView): Box[] {
   const tasks = model.tasksOf(agent).filter(({ amounts }) => amounts[bar.measure] > 0)
   let from = 0
-  const blocks = [
-    ...group(tasks, (task) => `${ownerKey(task.owner)} ${marksOf(model.moment, task).version}`).values(),
-  ].flatMap((same) => {
+  const alike = groups(tasks, (task) => `${ownerKey(task.owner)} ${marksOf(model.moment, task).version}`)
+  const blocks = alike.flatMap(([, same]) => {
     const boxes = ownerBoxes(model, style, bar, same, from)
-    from += sum(same, ({ amounts }) => amounts[bar.measure])
+    from += amountOf(same, bar)
     return boxes
   })
   const rest = agent.used[bar.measure] - from

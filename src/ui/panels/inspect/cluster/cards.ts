@@ -9,7 +9,7 @@ import { agentBar, type Bar, fitting, isDimmed, span, waitingKey } from './bars.
 import { amountsText, needText, ownerName } from './clusterText.ts'
 import { type ClusterModel, measuresOf, type Style } from './model.ts'
 import { isTrouble, notesOf } from './notes.ts'
-import { type Box, type Label, LINE, type Scene, stack } from './scene.ts'
+import { type Box, type Label, LINE, type Part, type Scene, stack } from './scene.ts'
 import { paragraph, textWidth, truncate } from './text.ts'
 
 export const PAD = 10
@@ -38,13 +38,7 @@ export function scalesOf(model: ClusterModel, { words, width }: Style): Scales {
 }
 
 /** A labelled bar for each resource; the first is tall enough for names. */
-function rows(
-  { words }: Style,
-  scales: Scales,
-  key: string,
-  size: Amounts,
-  draw: (bar: Bar) => Box[],
-): ((top: number) => Scene)[] {
+function rows({ words }: Style, scales: Scales, key: string, size: Amounts, draw: (bar: Bar) => Box[]): Part[] {
   return scales.measures
     .filter((measure, n) => n < 2 || size[measure] > 0)
     .map((measure, n) => (y) => {
@@ -72,6 +66,7 @@ export function card(model: ClusterModel, style: Style, scales: Scales, agent: A
   // Room for one note is always kept, so that the cards do not jump with each offer.
   const rect = { x: 0, y: top, width, height: 28 + body.height + (notes.length === 0 ? LINE + BAR_GAP : 0) + 5 }
   const trouble = isTrouble(agent.status)
+  const tone = trouble ? 'trouble' : undefined
   const described = [amountsText(words, agent.total, scales.measures), summary, ...notes.map(({ text }) => text)]
   const frame: Box[] = [
     { key, ...rect, look: 'card', isTrouble: trouble },
@@ -86,14 +81,7 @@ export function card(model: ClusterModel, style: Style, scales: Scales, agent: A
   ]
   const head: Label[] = [
     { key, x: PAD, y: top + 15, text: truncate(name, (width - 3 * PAD - textWidth(summary)) / 1.15), tone: 'title' },
-    {
-      key: `${key} free`,
-      x: width - PAD,
-      y: top + 15,
-      text: summary,
-      anchor: 'end',
-      tone: trouble ? 'trouble' : undefined,
-    },
+    { key: `${key} free`, x: width - PAD, y: top + 15, text: summary, anchor: 'end', tone },
   ]
   return { height: rect.height, boxes: [...frame, ...body.boxes], labels: [...head, ...body.labels] }
 }
@@ -113,30 +101,13 @@ function waitingRows(style: Style, scales: Scales, { owner, count, need }: Waiti
     const rect = span(bar, 0, need[bar.measure])
     const [isFirst, label] = [bar.measure === 'cpus', fitting([title], rect)]
     const x = rect.x + rect.width + 6
-    if (isFirst && !label)
-      labels.push({
-        key,
-        x,
-        y: bar.y + bar.height / 2,
-        text: truncate(textWidth(title) <= width - x ? title : counted, width - x),
-        tone: 'strong',
-      })
-    const looks = {
-      look: 'pending',
-      color: style.color(owner),
-      label,
-      tip: name,
-      isDimmed: isDimmed(style, owner),
-    } as const
-    return [
-      {
-        key: waitingKey(owner, bar.measure),
-        ...rect,
-        ...looks,
-        name: isFirst ? name : undefined,
-        target: { kind: 'owner', owner },
-      },
-    ]
+    if (isFirst && !label) {
+      const text = truncate(textWidth(title) <= width - x ? title : counted, width - x)
+      labels.push({ key, x, y: bar.y + bar.height / 2, text, tone: 'strong' })
+    }
+    const looks = { look: 'pending', color: style.color(owner), isDimmed: isDimmed(style, owner) } as const
+    const texts = { label, tip: name, name: isFirst ? name : undefined }
+    return [{ key: waitingKey(owner, bar.measure), ...rect, ...looks, ...texts, target: { kind: 'owner', owner } }]
   }
   const scene = stack(rows(style, scales, key, need, block).slice(0, isBrief ? 1 : undefined), BAR_GAP, top)
   return { ...scene, labels: [...scene.labels, ...labels] }
@@ -149,11 +120,8 @@ export function waitingScene(model: ClusterModel, style: Style, scales: Scales, 
   const head = (y: number): Scene => {
     const title: Label = { key: 'waiting', x: 0, y: y + 14, text: t('waiting.title'), tone: 'title' }
     const text = moreWaiting > 0 ? t('waiting.more', { count: moreWaiting }) : t('waiting.size')
-    return {
-      height: 20,
-      boxes: [],
-      labels: [title, { key: 'waiting size', x: style.width, y: y + 14, text, anchor: 'end' }],
-    }
+    const size: Label = { key: 'waiting size', x: style.width, y: y + 14, text, anchor: 'end' }
+    return { height: 20, boxes: [], labels: [title, size] }
   }
   return stack([head, ...waiting.map((one) => (y: number) => waitingRows(style, scales, one, y))], 8, top)
 }

@@ -15,11 +15,8 @@ export function amountsText(words: AmountWords, amounts: Amounts, measures: read
 
 /** Only the measures that are not zero. */
 export function needText(words: AmountWords, amounts: Amounts): string {
-  return amountsText(
-    words,
-    amounts,
-    MEASURES.filter((measure) => amounts[measure] > 0),
-  )
+  const needed = MEASURES.filter((measure) => amounts[measure] > 0)
+  return amountsText(words, amounts, needed)
 }
 
 /** The CPUs and the memory of an offer, if it has them. */

@@ -56,8 +56,11 @@ export interface Scene {
 
 export const LINE = 16
 
-/** Stacks parts from the top; each is called with its own top edge. */
-export function stack(parts: readonly ((top: number) => Scene)[], gap: number, top = 0): Scene {
+/** A part of a scene, laid out from its top edge. */
+export type Part = (top: number) => Scene
+
+/** Stacks parts from the top. */
+export function stack(parts: readonly Part[], gap: number, top = 0): Scene {
   const scenes: Scene[] = []
   let y = top
   for (const part of parts) {

@@ -36,35 +36,21 @@ function agentRow(model: ClusterModel, style: Style, agent: AgentView, y: number
   const isUnder = (box: Box): boolean =>
     isShown && isCovered(box) && box.x + (box.width + textWidth(box.label ?? '')) / 2 > start - 4
   const blocks = bar.map((box) => (isUnder(box) ? { ...box, label: undefined } : box))
-  const area: Box = {
-    key,
-    x: 0,
-    y,
-    width,
-    height: HEIGHT,
-    look: 'area',
-    name: `${name}${words.colon}${agentSummary(style, agent)}`,
-    target: { kind: 'agent', agent: agent.id },
-  }
+  const frame = { key, x: 0, y, width, height: HEIGHT, name: `${name}${words.colon}${agentSummary(style, agent)}` }
+  const area: Box = { ...frame, look: 'area', target: { kind: 'agent', agent: agent.id } }
   return { height: HEIGHT, boxes: [area, ...blocks], labels }
 }
 
 export function stripScene(model: ClusterModel, style: Style): Scene {
   const { agents } = model
   const { words, width } = style
-  if (agents.length <= MAX_ROWS)
-    return stack(
-      agents.map((agent) => (y) => agentRow(model, style, agent, y)),
-      4,
-    )
+  const rows = agents.map((agent) => (y: number) => agentRow(model, style, agent, y))
+  if (rows.length <= MAX_ROWS) return stack(rows, 4)
   const usage = sumUsage(agents)
   const sums = (['cpus', 'mem'] as const).map((measure) => (y: number): Scene => {
     const scale = scaleLinear([0, usage.total[measure] || 1], [0, width * 0.55]).clamp(true)
-    const [used, total] = [
-      amountText(words, measure, usage.used[measure]),
-      amountText(words, measure, usage.total[measure]),
-    ]
-    const text = words.t('strip.used', { used, total })
+    const used = amountText(words, measure, usage.used[measure])
+    const text = words.t('strip.used', { used, total: amountText(words, measure, usage.total[measure]) })
     const area: Box = { key: measure, x: 0, y, width, height: 14, look: 'area', name: text }
     const boxes = summedBar(style, { key: measure, measure, scale, y, height: 14 }, usage)
     return { height: 14, boxes: [area, ...boxes], labels: [{ key: measure, x: width, y: y + 7, text, anchor: 'end' }] }

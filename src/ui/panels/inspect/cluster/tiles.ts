@@ -4,12 +4,12 @@ import { type AgentGroup, groupAgents } from '#derive/cluster/groups.ts'
 import { ownerKey } from '#derive/trace/owners.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { group, range, scaleBand, scaleLinear, sum } from 'd3'
-import { type Bar, isDimmed, span, summedBar } from './bars.ts'
+import { amountOf, type Bar, isDimmed, span, summedBar } from './bars.ts'
 import { agentSummary, card, PAD, scalesOf, waitingScene } from './cards.ts'
 import { amountsText, ownerName } from './clusterText.ts'
 import { type ClusterModel, GROUPS_FROM, type Style } from './model.ts'
 import { isTrouble } from './notes.ts'
-import { type Box, type Label, type Rect, type Scene, stack } from './scene.ts'
+import { type Box, type Label, type Part, type Rect, type Scene, stack } from './scene.ts'
 import { paragraph, truncate } from './text.ts'
 
 const MEASURES = ['cpus', 'mem'] as const
@@ -24,7 +24,7 @@ function tileBar(model: ClusterModel, style: Style, bar: Bar, agent: AgentView):
   const owners = [...group(model.tasksOf(agent), ({ owner }) => ownerKey(owner))].flatMap(([key, tasks]): Box[] => {
     const [first] = tasks
     if (!first) return []
-    const amount = sum(tasks, ({ amounts }) => amounts[bar.measure])
+    const amount = amountOf(tasks, bar)
     from += amount
     const look = tasks.some(({ state }) => state === 'TASK_RUNNING') ? 'solid' : 'faded'
     const colors = { color: style.color(first.owner), isDimmed: isDimmed(style, first.owner) }
@@ -66,7 +66,7 @@ function tile(model: ClusterModel, style: Style, agent: AgentView, rect: Rect): 
   return { height: rect.height, boxes, labels: [line('', 11, title), line(' status', 29, agentSummary(style, agent))] }
 }
 
-export function tileGrid(model: ClusterModel, style: Style, agents: readonly AgentView[], top: number): Scene {
+function tileGrid(model: ClusterModel, style: Style, agents: readonly AgentView[], top: number): Scene {
   const [width, height] = agents.length <= MAX_NAMED ? [66, 44] : [34, 24]
   const columns = Math.max(1, Math.floor(style.width / width))
   const x = scaleBand(range(columns), [0, style.width + GAP])
@@ -115,7 +115,7 @@ function groupCard(model: ClusterModel, style: Style, one: AgentGroup, isOpen: b
   return { height: rect.height, boxes: [...frame, ...bars], labels }
 }
 
-function groupParts(model: ClusterModel, style: Style, open: string | null): ((top: number) => Scene)[] {
+function groupParts(model: ClusterModel, style: Style, open: string | null): Part[] {
   return groupAgents(model.agents).flatMap((one) => {
     const head = (top: number): Scene => groupCard(model, style, one, one.key === open, top)
     if (one.key !== open) return [head]
@@ -131,14 +131,8 @@ export function tilesScene(model: ClusterModel, style: Style, open: string | nul
   const { agents } = model
   const selected = agents.filter(({ id }) => id === style.highlight.agent)
   const scales = scalesOf({ ...model, agents: selected.length > 0 ? selected : agents.slice(0, MAX_NAMED) }, style)
-  return stack(
-    [
-      ...(agents.length < GROUPS_FROM
-        ? [(top: number) => tileGrid(model, style, agents, top)]
-        : groupParts(model, style, open)),
-      ...selected.map((agent) => (top: number) => card(model, style, scales, agent, top)),
-      (top) => waitingScene(model, style, scales, top),
-    ],
-    6,
-  )
+  const grid: Part = (top) => tileGrid(model, style, agents, top)
+  const all = agents.length < GROUPS_FROM ? [grid] : groupParts(model, style, open)
+  const cards = selected.map((agent) => (top: number) => card(model, style, scales, agent, top))
+  return stack([...all, ...cards, (top) => waitingScene(model, style, scales, top)], 6)
 }

@@ -1,5 +1,4 @@
 /** A component's box in the concept figure, with its state. A click selects the component or opens a group. */
-import type { Box } from '#derive/concept/cast.ts'
 import type { Rect } from '#derive/concept/layout.ts'
 import type { BoxState } from '#derive/concept/moment.ts'
 import type { CSSProperties, ReactNode } from 'react'
@@ -14,7 +13,7 @@ interface BoxProps {
   readonly naming: Naming
   readonly narrow: boolean
   readonly selected: boolean
-  readonly onChoose: (box: Box) => void
+  readonly onChoose: (state: BoxState) => void
 }
 
 function moodOf({ box, state, taskState }: BoxState): string | undefined {
@@ -49,7 +48,7 @@ export function BoxButton({ state, rect, naming, narrow, selected, onChoose }: B
         aria-pressed={group ? undefined : selected}
         aria-expanded={group ? false : undefined}
         aria-label={boxLabel(naming, state)}
-        onClick={() => onChoose(box)}
+        onClick={() => onChoose(state)}
       >
         <span className={styles.name}>
           <b>{boxName(naming, state)}</b>

@@ -4,9 +4,9 @@
  */
 import { CONCEPT_TEXTS } from '#content/locales/features/concept.ts'
 import { must } from '#base/assert.ts'
-import { ConceptCast, type Box } from '#derive/concept/cast.ts'
+import { ConceptCast } from '#derive/concept/cast.ts'
 import { columnsThatFit, conceptLayout, type ConceptLayout } from '#derive/concept/layout.ts'
-import { boxStates, flightsOf, type BoxState, type Flight } from '#derive/concept/moment.ts'
+import { type BoxState, boxStates, type Flight, flightsOf } from '#derive/concept/moment.ts'
 import { castOf } from '#derive/diagram/lanes.ts'
 import { runCommand } from '#store/commands/commands.ts'
 import { modelOf } from '#store/commands/playCommands.ts'
@@ -22,7 +22,6 @@ import { BoxButton } from './BoxButton.tsx'
 import styles from './concept.module.css'
 import { ConceptDrawing } from './drawing.ts'
 import { Ground } from './Ground.tsx'
-import { Now } from './Now.tsx'
 import { dockerTasks, nameOfEnd, type Naming } from './words.ts'
 
 type Group = 'schedulers' | 'agents'
@@ -46,7 +45,7 @@ export function Concept(): ReactNode {
   const { scenario, cast, layout, expanded, setExpanded } = useFigure(width, height)
   const moment = useMoment('atOnce')
   useBranch((branch) => branch.revision)
-  const view = useSession((session) => session.view)
+  useSession((session) => session.view)
   const selection = useSession((session) => session.selection)
   const loading = useSession((session) => session.opening)
   const session = app.store.getState()
@@ -55,9 +54,10 @@ export function Concept(): ReactNode {
   const naming: Naming = { words, scenario, docker: dockerTasks(trace, ordinal) }
   const states = boxStates(modelOf(session), cast, ordinal)
   const { group, chips } = useMoving({ cast, layout, naming })
-  const choose = ({ role, component, agent }: Box): void => {
+  const choose = (state: BoxState): void => {
+    const { role } = state.box
     if (role === 'schedulers' || role === 'agents') setExpanded([...expanded, role])
-    else app.intents.select({ kind: 'component', id: idOf(states, role, component, agent) })
+    else app.intents.select({ kind: 'component', id: idOf(state) })
   }
   return (
     <section
@@ -68,7 +68,7 @@ export function Concept(): ReactNode {
     >
       <div className={styles.scroll} ref={body}>
         <div className={styles.figure} style={{ width: layout.width, height: layout.height }}>
-          <Ground layout={layout} t={t}>
+          <Ground layout={layout}>
             <g ref={group} />
           </Ground>
           <ul className={styles.boxes} aria-label={t('concept.boxes')}>
@@ -87,7 +87,7 @@ export function Concept(): ReactNode {
           <section className={styles.chips} aria-label={t('concept.messages')} ref={chips} />
         </div>
       </div>
-      <Now naming={naming} cast={cast} view={view} />
+      <Now naming={naming} cast={cast} />
       <div className={styles.buttons}>
         {expanded.length > 0 ? <Button onClick={() => setExpanded([])}>{t('concept.fold')}</Button> : null}
         <IconButton icon="cross" label={t('concept.close')} onClick={() => runCommand(app, 'nextView')} />
@@ -96,11 +96,25 @@ export function Concept(): ReactNode {
   )
 }
 
+/** Notes below the figure about its folded and hidden parts. */
+function Now({ naming: { words, docker }, cast }: Omit<Moving, 'layout'>): ReactNode {
+  const session = useApp().store.getState()
+  const { folded, more } = flightsOf(modelOf(session), cast, session.cursor)
+  const list = folded?.looks.map((look) => messageText(words, look, session.view.dialect)).join(' → ') ?? ''
+  return (
+    <div className={styles.now}>
+      {folded ? (
+        <small>{words.t('concept.folded', { list, done: folded.done, times: folded.fold.times })}</small>
+      ) : null}
+      {more > 0 ? <small>{words.t('concept.more', { count: more })}</small> : null}
+      {docker.size > 0 ? <small>{words.t('concept.note')}</small> : null}
+    </div>
+  )
+}
+
 /** Id of a box's task or executor if it has one; else the agent that it would run on. */
-function idOf(states: readonly BoxState[], role: Box['role'], component: string | null, agent: string | null): string {
-  if (component !== null) return component
-  const newest = states.find(({ box }) => box.role === role && box.agent === agent)?.newest
-  if (newest === null || newest === undefined) return agent ?? 'master'
+function idOf({ box: { role, component, agent }, newest }: BoxState): string {
+  if (component !== null || newest === null) return component ?? agent ?? 'master'
   return role === 'task' ? `task:${newest}` : newest
 }
 
@@ -124,7 +138,6 @@ function useMoving(moving: Moving) {
   const group = useRef<SVGGElement>(null)
   const chips = useRef<HTMLElement>(null)
   const drawing = useRef<ConceptDrawing>(null)
-  const latest = useRef(moving)
   const { store, intents } = app
   useLayoutEffect(() => {
     const made = new ConceptDrawing(
@@ -141,8 +154,7 @@ function useMoving(moving: Moving) {
     }
   }, [intents])
   useLayoutEffect(() => {
-    latest.current = moving
-    const draw = (): void => paint(drawing.current, latest.current, store.getState())
+    const draw = (): void => paint(drawing.current, moving, store.getState())
     draw()
     return store.subscribe(draw)
   })

@@ -1,19 +1,20 @@
 /** Background of the concept figure: bands with their names, and lines with the names of the interfaces. */
-import type { CONCEPT_TEXTS } from '#content/locales/features/concept.ts'
-import type { FeatureWords } from '#content/locales/words.ts'
-import { wireNamePlace, type ConceptLayout, type Wire } from '#derive/concept/layout.ts'
+import { CONCEPT_TEXTS } from '#content/locales/features/concept.ts'
+import { wireNamePlace, type ConceptLayout } from '#derive/concept/layout.ts'
 import type { ReactNode } from 'react'
+import { useWords } from '../../../widgets/context.ts'
 import styles from './concept.module.css'
 import { path } from './drawing.ts'
 
-interface GroundProps {
+/** `children`: the group of the moving messages. */
+export function Ground({
+  layout,
+  children,
+}: {
   readonly layout: ConceptLayout
-  readonly t: FeatureWords<typeof CONCEPT_TEXTS.en>['t']
-  /** The group of the moving messages. */
   readonly children: ReactNode
-}
-
-export function Ground({ layout, t, children }: GroundProps): ReactNode {
+}): ReactNode {
+  const { t } = useWords(CONCEPT_TEXTS)
   const { width, height, bands, wires, nameWidth, narrow } = layout
   return (
     <>
@@ -31,28 +32,17 @@ export function Ground({ layout, t, children }: GroundProps): ReactNode {
             d={path(wire.points)}
           />
         ))}
-        {narrow
-          ? null
-          : wires.map((wire) => (wire.label === null ? null : <Label key={wire.label} wire={wire} t={t} />))}
+        {wires.map((wire) => {
+          if (narrow || wire.label === null) return null
+          const { x, y, anchor } = wireNamePlace(wire)
+          return (
+            <text key={wire.label} className={styles.wireName} x={x} y={y} textAnchor={anchor}>
+              {t(`concept.wire.${wire.label}`)}
+            </text>
+          )
+        })}
         {children}
       </svg>
     </>
-  )
-}
-
-/** Name of a line: next to a vertical one, above a horizontal one. */
-function Label({
-  wire,
-  t,
-}: {
-  readonly wire: Wire
-  readonly t: FeatureWords<typeof CONCEPT_TEXTS.en>['t']
-}): ReactNode {
-  if (wire.label === null) return null
-  const { x, y, anchor } = wireNamePlace(wire)
-  return (
-    <text className={styles.wireName} x={x} y={y} textAnchor={anchor}>
-      {t(`concept.wire.${wire.label}`)}
-    </text>
   )
 }

@@ -86,11 +86,7 @@ export class ConceptDrawing {
     const byRank = drawn.toSorted((a, b) => rank(a) - rank(b))
     const labelled = layout.narrow ? byRank.filter(({ flight }) => flight.age === 0) : byRank
     const requests = labelled.map((item) => this.requestOf(item, picture))
-    const placed = placedChips(requests, {
-      width: layout.width,
-      height: layout.height,
-      boxes: obstacles(layout),
-    })
+    const placed = placedChips(requests, { width: layout.width, height: layout.height, boxes: obstacles(layout) })
     const byKey = new Map(drawn.map((item) => [item.flight.key, item.flight]))
     for (const [key, button] of this.buttons) {
       if (placed.some((chip) => chip.key === key)) continue
@@ -151,19 +147,21 @@ function putFlight(node: FlightNode, { flight, way, at }: Drawn, selected: boole
   node.head.attr('data-hollow', lost || !FILLED.has(glyph) ? '' : null)
 }
 
+const CORNER_PX = 9
+
 /** Path along the points, with rounded corners. */
-export function path(points: readonly XY[], radius = 9): string {
+export function path(points: readonly XY[]): string {
   const [first] = points
   if (!first) return ''
   let d = `M${short(first.x)} ${short(first.y)}`
   for (let i = 1; i < points.length; i += 1) {
     const [before, corner, after] = [points[i - 1] as XY, points[i] as XY, points[i + 1]]
-    const [inside, room] = towards(corner, before, radius)
+    const [inside, room] = towards(corner, before, CORNER_PX)
     if (!after || room < 1) {
       d += `L${short(corner.x)} ${short(corner.y)}`
       continue
     }
-    const [out] = towards(corner, after, radius)
+    const [out] = towards(corner, after, CORNER_PX)
     d += `L${short(inside.x)} ${short(inside.y)}Q${short(corner.x)} ${short(corner.y)} ${short(out.x)} ${short(out.y)}`
   }
   return d

@@ -1,4 +1,5 @@
 /** Names of the concept figure's boxes: generic ones, or those of the example if the scenario has its components. */
+import { memberAt } from '#base/json.ts'
 import type { CONCEPT_TEXTS } from '#content/locales/features/concept.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import type { Box } from '#derive/concept/cast.ts'
@@ -12,15 +13,10 @@ import { componentName, frameworkName, shortTask, stateText } from '../../../wid
 export function dockerTasks(trace: TraceStore, ordinal: number): ReadonlySet<string> {
   const found = new Set<string>()
   for (const { point } of appsAt(trace, ordinal)) {
-    if (!isDocker(point.app)) continue
+    if (memberAt(point.app, ['container', 'type']) !== 'DOCKER') continue
     for (const { id } of point.tasks) found.add(id)
   }
   return found
-}
-
-function isDocker(app: unknown): boolean {
-  const container = (app as { readonly container?: { readonly type?: unknown } } | undefined)?.container
-  return container?.type === 'DOCKER'
 }
 
 export interface Naming {

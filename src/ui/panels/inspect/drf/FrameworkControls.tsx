@@ -19,8 +19,8 @@ import { useApp, useBranch } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
 import styles from './drf.module.css'
+import { useDrfWords } from './drfText.ts'
 import { SettingStepper } from './SettingStepper.tsx'
-import { useDrfWords } from './useDrfWords.ts'
 
 export function FrameworkControls({ spec }: { readonly spec: FrameworkSpec }): ReactNode {
   const app = useApp()

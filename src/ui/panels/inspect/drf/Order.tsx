@@ -15,10 +15,9 @@ import { SceneView } from '../cluster/SceneView.tsx'
 import { useShownMoment } from '../../../widgets/moment.ts'
 import { Decisions } from './Decisions.tsx'
 import own from './drf.module.css'
-import { nextText, type Verdict, verdictOf } from './drfText.ts'
+import { nextText, useDrfWords, type Verdict, verdictOf } from './drfText.ts'
 import { orderScene } from './orderScene.ts'
 import { PaperNote } from './PaperNote.tsx'
-import { useDrfWords } from './useDrfWords.ts'
 
 interface CardsProps {
   readonly order: Ranking
@@ -46,24 +45,6 @@ function Cards({ order, verdict: [headline, reason], moment }: CardsProps): Reac
   )
 }
 
-interface TurnsProps {
-  readonly turn: number
-  readonly count: number
-  readonly onTurn: (turn: number) => void
-}
-
-/** Steps through the offers of one allocation run: the allocator sorts again for each agent. */
-function Turns({ turn, count, onTurn }: TurnsProps): ReactNode {
-  const { t } = useDrfWords()
-  return (
-    <div className={own.turns}>
-      <p>{t('turn', { n: turn + 1, count })}</p>
-      <IconButton icon="left" label={t('turn.previous')} onClick={() => onTurn((turn + count - 1) % count)} />
-      <IconButton icon="right" label={t('turn.next')} onClick={() => onTurn((turn + 1) % count)} />
-    </div>
-  )
-}
-
 function Latest({ moment, ordinal }: { readonly moment: TraceMoment; readonly ordinal: number }): ReactNode {
   const words = useDrfWords()
   const { trace } = moment
@@ -72,13 +53,20 @@ function Latest({ moment, ordinal }: { readonly moment: TraceMoment; readonly or
   const turn = chosen.ordinal === ordinal ? chosen.turn : (latest?.turn ?? 0)
   const order = latest && orderAt(trace, latest.allocation, latest.grants[turn] ?? 0)
   if (!latest || !order) return <p>{words.t('order.none')}</p>
+  const count = latest.grants.length
+  const go = (by: 1 | -1): void => setChosen({ ordinal, turn: (turn + count + by) % count })
   const before = { ...moment, ordinal: latest.allocation, at: trace.at[latest.allocation] as number }
   return (
     <>
       <p>{words.t('order.at', { s: words.number(before.at / 1000, 1) })}</p>
       <Cards order={order} verdict={verdictOf(words, order)} moment={before} />
-      {latest.grants.length > 1 ? (
-        <Turns turn={turn} count={latest.grants.length} onTurn={(next) => setChosen({ ordinal, turn: next })} />
+      {count > 1 ? (
+        // The allocator sorts again for each agent, so each offer of the run has its own order.
+        <div className={own.turns}>
+          <p>{words.t('turn', { n: turn + 1, count })}</p>
+          <IconButton icon="left" label={words.t('turn.previous')} onClick={() => go(-1)} />
+          <IconButton icon="right" label={words.t('turn.next')} onClick={() => go(1)} />
+        </div>
       ) : null}
     </>
   )

@@ -6,8 +6,7 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { ReactNode } from 'react'
 import { useSession } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
-import { type DrfWords, percent } from './drfText.ts'
-import { useDrfWords } from './useDrfWords.ts'
+import { type DrfWords, percent, useDrfWords } from './drfText.ts'
 
 function resultOf(words: DrfWords, moment: TraceMoment): string | null {
   const agents = agentViews(moment)

@@ -2,7 +2,7 @@
 import type { Setting } from '#derive/drf/settings.ts'
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react'
 import { Stepper } from '../../../widgets/Stepper.tsx'
-import { useDrfWords } from './useDrfWords.ts'
+import { useDrfWords } from './drfText.ts'
 
 /** Values that the buttons step through below the first whole step; null is "none". */
 const STEPS: Readonly<Record<Setting, { readonly small: readonly (number | null)[]; readonly step: number }>> = {

@@ -1,15 +1,21 @@
 /** Sentences of the DRF picture. */
-import type { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
-import type { DRF_TEXTS } from '#content/locales/features/drf.ts'
+import { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
+import { DRF_TEXTS } from '#content/locales/features/drf.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import { isMeasure, parseAmounts } from '#derive/cluster/amounts.ts'
 import { compare, type Contender, type GrantOrder, type Order, type RankedFramework } from '#derive/drf/order.ts'
 import type { NextOffer } from '#derive/drf/next.ts'
 import { amountText } from '#derive/text/amounts.ts'
+import { useWords } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { offerText } from '../cluster/clusterText.ts'
 
 export type DrfWords = FeatureWords<typeof CLUSTER_TEXTS.en> & FeatureWords<typeof DRF_TEXTS.en>
+
+/** The texts of the DRF picture, and those of the cluster picture for amounts. */
+export function useDrfWords(): DrfWords {
+  return useWords(CLUSTER_TEXTS).with(DRF_TEXTS) as DrfWords // -- `with` keeps the texts that the words have already
+}
 
 export function percent({ t, number }: DrfWords, share: number, digits = share < 0.1 ? 1 : 0): string {
   return t('percent', { n: number(share * 100, digits) })

@@ -8,7 +8,7 @@ import { scaleLinear } from 'd3'
 import { frameworkName } from '../../../widgets/names.ts'
 import type { OwnerColor } from '../../../widgets/useOwnerColor.ts'
 import { PAD } from '../cluster/cards.ts'
-import { type Box, type Label, type Scene, stack } from '../cluster/scene.ts'
+import { type Box, type Label, type Part, type Scene, stack } from '../cluster/scene.ts'
 import { paragraph, textWidth, truncate } from '../cluster/text.ts'
 import { type DrfWords, percent, resourceName, skipText, weightedText } from './drfText.ts'
 
@@ -95,13 +95,7 @@ function resourceRow(view: OrderView, place: RankedFramework, amount: Amount, y:
   const line = { y: y + BAR / 2, tone: isDominant ? ('strong' as const) : undefined }
   const labels: Label[] = [
     { key, x: PAD, text: truncate(resourceName(words, resource), LEFT - PAD - 2), ...line },
-    {
-      key: `${key} part`,
-      x: width - PAD,
-      text: figureText(words, amount),
-      anchor: 'end',
-      ...line,
-    },
+    { key: `${key} part`, x: width - PAD, text: figureText(words, amount), anchor: 'end', ...line },
   ]
   const boxes = [
     box('track', 'track', 0, total),
@@ -153,14 +147,10 @@ function placeCard(view: OrderView, place: RankedFramework, index: number, top: 
   const shown = shownAmounts(order, place)
   const skipped = place.skipped === null ? [] : [skipText(words, place.skipped)]
   const lines = [...linesOf(view, place), ...skipped]
-  const texts = lines.map(
-    (text, n) => (y: number) =>
-      paragraph(
-        { key: `${key} line ${n}`, x: PAD, text, tone: skipped.includes(text) ? 'strong' : undefined },
-        width - 2 * PAD,
-        y,
-      ),
-  )
+  const texts = lines.map((text, n) => (y: number) => {
+    const tone = skipped.includes(text) ? 'strong' : undefined
+    return paragraph({ key: `${key} line ${n}`, x: PAD, text, tone }, width - 2 * PAD, y)
+  })
   const rows = shown.map((amount) => (y: number) => resourceRow(view, place, amount, y))
   const body = stack([...rows, (y) => stack(texts, 0, y)], 4, top + 30)
   const rect = { key, x: 0, y: top, width, height: 30 + body.height + 6 }
@@ -190,7 +180,7 @@ function placeCard(view: OrderView, place: RankedFramework, index: number, top: 
 export function orderScene(view: OrderView): Scene {
   const { entries } = view.order
   const [first, shown] = [firstShown(view.order), shownEntries(view.order)]
-  const omitted = (key: 'more.ahead' | 'more.behind', count: number): ((top: number) => Scene)[] =>
+  const omitted = (key: 'more.ahead' | 'more.behind', count: number): Part[] =>
     count > 0 ? [(top) => paragraph({ key, x: 0, text: view.words.t(key, { count }) }, view.width, top)] : []
   const cards = shown.map((place, n) => (top: number) => placeCard(view, place, first + n, top))
   return stack(

@@ -1,7 +1,10 @@
 /** Details of the selected record, or of the one at the cursor: sentence, reason, states, fields, JSON, source. */
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
+import type { MessageLook } from '#derive/diagram/messages.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
+import { CROSS, FILLED, headPath } from '../../../diagram/draw/shapes.ts'
+import tones from '../../../diagram/tones.module.css'
 import { CommandButton, IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
 import { useMoment } from '../../../widgets/moment.ts'
@@ -9,13 +12,26 @@ import { componentName } from '../../../widgets/names.ts'
 import { CloseButton, type Closing } from '../../../widgets/CloseButton.tsx'
 import { ComponentDetails } from './ComponentDetails.tsx'
 import { Fields, Json } from './Fields.tsx'
-import { Glyph } from './Glyph.tsx'
 import { inspectedAt, type Inspected } from './inspected.ts'
 import styles from './inspector.module.css'
 import { ReasonOf } from './Reason.tsx'
 import { Receipt } from './Receipt.tsx'
 import { sentenceOf, titleOf } from '../../../wording/sentence.ts'
 import { States } from './States.tsx'
+
+const TIP = { x: 7, y: 0, ux: 1, uy: 0 }
+
+/** The head of a message's arrow as in the diagram, which shows the kind by its shape and colour. */
+function Glyph({ look, lost }: { readonly look: MessageLook; readonly lost: boolean }): ReactNode {
+  return (
+    <svg className={`${styles.glyph} ${tones[lost ? 'fault' : look.kind]}`} viewBox="-9 -9 18 18" aria-hidden="true">
+      <path
+        d={lost ? CROSS : headPath(look.glyph, TIP, look.glyph === 'crossed' ? 0.85 : 1)}
+        className={!lost && FILLED.has(look.glyph) ? styles.full : styles.hollow}
+      />
+    </svg>
+  )
+}
 
 function Head({ found, closes }: { readonly found: Inspected } & Closing): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
@@ -43,19 +59,17 @@ function Head({ found, closes }: { readonly found: Inspected } & Closing): React
 function Meta({ found }: { readonly found: Inspected }): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
   const { t, seconds, duration } = words
-  const { record, sentAt, endedAt, lost, standsFor } = found
+  const { record, endedAt, lost, standsFor } = found
   const nameOf = (id: string): string => componentName(words, standsFor(id))
-  if (record.type !== 'sent') {
-    return <p className={styles.meta}>{t('inspector.at', { s: seconds(record.at) })}</p>
-  }
-  const took = sentAt !== null && endedAt !== null ? duration(endedAt - sentAt) : null
+  if (record.type !== 'sent') return <p className={styles.meta}>{t('inspector.at', { s: seconds(record.at) })}</p>
   return (
     <p className={styles.meta}>
       <span>{t('inspector.way', { from: nameOf(record.from), to: nameOf(record.to) })}</span>
       <span>{t('inspector.sent', { s: seconds(record.at) })}</span>
-      {lost !== null && endedAt !== null ? <span>{t('inspector.lostAt', { s: seconds(endedAt) })}</span> : null}
-      {lost === null && endedAt !== null ? <span>{t('inspector.arrived', { s: seconds(endedAt) })}</span> : null}
-      {took !== null ? <span>{took}</span> : null}
+      {endedAt === null ? null : (
+        <span>{t(lost === null ? 'inspector.arrived' : 'inspector.lostAt', { s: seconds(endedAt) })}</span>
+      )}
+      {endedAt === null ? null : <span>{duration(endedAt - record.at)}</span>}
       {found.chosen ? (
         <CommandButton id="deliver" look="bare">
           {t('act.deliver')}

@@ -16,7 +16,6 @@ export interface Inspected {
   readonly record: TraceRecord
   readonly look: MessageLook | null
   readonly body: unknown
-  readonly sentAt: number | null
   /** Virtual ms of the arrival or loss; null if it is not known yet. */
   readonly endedAt: number | null
   readonly lost: string | null
@@ -42,36 +41,26 @@ function messageBefore(trace: TraceStore, ordinal: number): number {
   return ordinal
 }
 
-/** Ordinal of the last record at or before `ordinal` that the diagram shows, or -1. */
-function shownBefore(session: Session, ordinal: number): number {
-  const { marks } = modelOf(session)
-  const k = marks.ord.lastAtMost(ordinal)
-  return k > 0 ? marks.ord.at(k) : -1
-}
-
 export function inspectedAt(session: Session, cursorOrdinal: number): Inspected | null {
   const { trace } = currentBranch(session)
   const { selection } = session
   const chosen = selection?.kind === 'record' ? selection.ordinal : -1
-  const shown = shownBefore(session, cursorOrdinal)
+  const { marks, looks, lanes } = modelOf(session)
+  // Without a selection: the last record that the diagram shows.
+  const mark = marks.ord.lastAtMost(cursorOrdinal)
+  const shown = mark > 0 ? marks.ord.at(mark) : -1
   const ordinal = chosen >= 0 ? chosen : shown >= 0 ? shown : messageBefore(trace, cursorOrdinal)
   if (ordinal < 0 || ordinal >= trace.count) return null
-  return inspected(session, trace, ordinal, chosen >= 0)
-}
-
-function inspected(session: Session, trace: TraceStore, ordinal: number, chosen: boolean): Inspected {
   const head = headOf(trace, ordinal)
   const record = recordAt(trace, head)
   const isMessage = record.type === 'sent'
-  const look = isMessage ? modelOf(session).looks.at(head) : null
+  const look = isMessage ? looks.at(head) : null
   const fate = isMessage ? (trace.fate[head] as number) : -1
   const end = fate >= 0 ? recordAt(trace, fate) : null
-  const { lanes } = modelOf(session)
   return {
     record,
     look,
     body: isMessage ? record.body : null,
-    sentAt: isMessage ? record.at : null,
     endedAt: end ? end.at : isMessage ? record.arrivesAt : null,
     lost: end?.type === 'lost' ? end.why : null,
     states: isMessage
@@ -81,7 +70,7 @@ function inspected(session: Session, trace: TraceStore, ordinal: number, chosen:
         : [],
     receipts: receiptsOf(record, look, (id) => lanes.roleOf(id)),
     standsFor: (id) => lanes.laneOf(id).component ?? id,
-    chosen,
+    chosen: chosen >= 0,
   }
 }
 

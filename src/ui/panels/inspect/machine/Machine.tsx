@@ -2,9 +2,11 @@
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import { drawingOf } from '#derive/charts/drawing.ts'
 import { stepsOf } from '#derive/charts/transitions.ts'
+import { xstateConfig } from '#derive/charts/xstateConfig.ts'
 import { stateIndex } from '#derive/trace/stateIndex.ts'
 import type { Chart } from '#model/chart.ts'
 import { ownerOf } from '#model/roles.ts'
+import { copyText } from '#store/session/clipboard.ts'
 import { machineChoice } from '#store/session/machineChoice.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { type ReactNode, useLayoutEffect, useMemo, useState } from 'react'
@@ -15,7 +17,6 @@ import { componentName } from '../../../widgets/names.ts'
 import { SelectField } from '../../../widgets/Field.tsx'
 import { ChartPicture } from './ChartPicture.tsx'
 import { choicesAt } from './choices.ts'
-import { CopyButton } from './CopyButton.tsx'
 import styles from './machine.module.css'
 import { AllStates, LastAndNext } from './Transitions.tsx'
 import { useChart } from './useChart.ts'
@@ -52,6 +53,24 @@ function Picker({ of, ordinal }: Subject): ReactNode {
       <b className={styles.whose}>
         {owner === null ? t('machine.ownView') : t('machine.viewOf', { owner: componentName(words, owner) })}
       </b>
+    </>
+  )
+}
+
+/** Copies a chart as the JSON that XState's `createMachine` takes. */
+function CopyButton({ chart }: { readonly chart: Chart }): ReactNode {
+  const { t } = useWords(MACHINE_TEXTS)
+  const [result, setResult] = useState<{ readonly kind: string; readonly isCopied: boolean } | null>(null)
+  const copy = async (): Promise<void> =>
+    setResult({ kind: chart.kind, isCopied: await copyText(JSON.stringify(xstateConfig(chart.picture), null, 2)) })
+  return (
+    <>
+      <Button look="bare" onClick={() => void copy()} onBlur={() => setResult(null)}>
+        {t('machine.copy')}
+      </Button>
+      <output className={styles.copied}>
+        {result?.kind === chart.kind ? t(result.isCopied ? 'machine.copied' : 'machine.notCopied') : ''}
+      </output>
     </>
   )
 }

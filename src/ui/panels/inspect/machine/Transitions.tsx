@@ -4,6 +4,7 @@ import type { Words } from '#content/locales/words.ts'
 import { boxOf, type Drawing } from '#derive/charts/drawing.ts'
 import { type Move, movesFrom, type Step } from '#derive/charts/transitions.ts'
 import type { Chart } from '#model/chart.ts'
+import { groups } from 'd3'
 import type { ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { stateText } from '../../../widgets/names.ts'
@@ -17,13 +18,11 @@ type Exit = readonly [events: string, target: string]
 /** The ways out of a state. With a drawing, the states of another group count as one target. */
 function exitsOf(words: Words, chart: Chart, state: string, drawing: Drawing | null): readonly Exit[] {
   const own = drawing && boxOf(drawing, state)
-  const byTarget = new Map<string, Move[]>()
-  for (const move of movesFrom(chart, state)) {
-    const box = drawing && boxOf(drawing, move.to)
-    const target = box && box !== own ? boxName(words, box) : stateText(words, move.to)
-    byTarget.set(target, [...(byTarget.get(target) ?? []), move])
+  const targetOf = ({ to }: Move): string => {
+    const box = drawing && boxOf(drawing, to)
+    return box && box !== own ? boxName(words, box) : stateText(words, to)
   }
-  return [...byTarget].map(([target, moves]) => {
+  return groups(movesFrom(chart, state), targetOf).map(([target, moves]) => {
     const isMany = new Set(moves.map(({ to }) => to)).size > 1
     const arrow = drawing?.arrows.find((one) => one.moves.some(({ transition }) => transition === moves[0]?.transition))
     return [isMany && arrow ? arrowText(words, chart, arrow) : movesText(words, moves), target]

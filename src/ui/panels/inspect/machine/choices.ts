@@ -1,4 +1,5 @@
 /** The machines that the picker offers, grouped by the component that keeps them. */
+import { pushTo } from '#base/collections.ts'
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import type { Words } from '#content/locales/words.ts'
 import { stateIndex } from '#derive/trace/stateIndex.ts'
@@ -6,15 +7,10 @@ import { agentOf, ownerOf } from '#model/roles.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { componentName } from '../../../widgets/names.ts'
 
-export interface Choice {
-  readonly id: string
-  /** No two choices have the same. */
+interface ChoiceGroup {
   readonly name: string
-}
-
-export interface ChoiceGroup {
-  readonly name: string
-  readonly choices: readonly Choice[]
+  /** No two choices have the same name. */
+  readonly choices: readonly { readonly id: string; readonly name: string }[]
 }
 
 const MAX_COMPONENTS = 80
@@ -43,14 +39,14 @@ export function choicesAt(words: Words, trace: TraceStore, ordinal: number, show
   const index = stateIndex(trace)
   const components = new Set([...index.components(ordinal, MAX_COMPONENTS), ownerOf(shown) ?? shown])
   const within = index.within(components, ordinal, MAX_WITHIN)
-  const groups = new Map<string, Choice[]>()
+  const groups = new Map<string, { id: string; name: string }[]>()
   const uses = new Map<string, number>()
   for (const id of new Set([...components, ...within, shown])) {
     const name = machineName(words, id)
     const n = (uses.get(name) ?? 0) + 1
     uses.set(name, n)
     const choice = { id, name: n === 1 ? name : words.with(MACHINE_TEXTS).t('machine.numbered', { name, n }) }
-    groups.set(groupOf(id), [...(groups.get(groupOf(id)) ?? []), choice])
+    pushTo(groups, groupOf(id), choice)
   }
   return [...groups].map(([group, choices]) => ({
     name: group === 'task' ? words.t('lane.task') : componentName(words, group),

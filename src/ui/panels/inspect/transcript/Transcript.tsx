@@ -10,6 +10,7 @@ import { currentBranch } from '#store/session/session.ts'
 import { type KeyboardEvent, type ReactNode, type RefObject, useCallback, useEffect, useRef, useState } from 'react'
 import { useApp, useBranch, useSession, useWords } from '../../../widgets/context.ts'
 import { useMoment } from '../../../widgets/moment.ts'
+import { useSize } from '../../../widgets/useSize.ts'
 import { CopyRun } from './CopyRun.tsx'
 import { COLUMNS } from './cells.ts'
 import { Row, ROW_PX } from './Row.tsx'
@@ -18,34 +19,15 @@ import styles from './transcript.module.css'
 /** Number of rows that Page Up and Page Down move by. */
 const PAGE = 10
 
-interface Scroller {
-  readonly scrollPx: number
-  readonly viewPx: number
-}
-
-/** Scroll position and visible height of the list without its head. Scrolls to the user's row when that changes. */
-function useScroller(list: RefObject<HTMLDivElement | null>, here: number, count: number): Scroller {
-  const [scroller, setScroller] = useState<Scroller>({ scrollPx: 0, viewPx: 400 })
+/** Scrolls to the user's row when that changes. */
+function useScrolledTo(list: RefObject<HTMLDivElement | null>, here: number, count: number): void {
   const shown = useRef(-1)
   useEffect(() => {
     const element = list.current
-    if (!element) return undefined
-    const read = (): void => setScroller({ scrollPx: element.scrollTop, viewPx: element.clientHeight - ROW_PX })
-    const sizes = new ResizeObserver(read)
-    sizes.observe(element)
-    element.addEventListener('scroll', read, { passive: true })
-    return () => {
-      sizes.disconnect()
-      element.removeEventListener('scroll', read)
-    }
-  }, [list])
-  useEffect(() => {
-    const element = list.current
-    if (!element || here < 0 || here === shown.current) return
+    if (!element || here === shown.current) return
     shown.current = here
     element.scrollTo({ top: scrollTo(here, count, ROW_PX, element.clientHeight - ROW_PX, element.scrollTop) })
   }, [list, here, count])
-  return scroller
 }
 
 /** Indices of the selected row and of the cursor's row; -1 if there is none. */
@@ -59,11 +41,7 @@ function useRows(): { readonly table: Table; readonly selected: number; readonly
   const { trace } = currentBranch(session)
   const table = transcriptOf(modelOf(session))
   const chosen = selection?.kind === 'record' && selection.ordinal < trace.count ? selection.ordinal : -1
-  return {
-    table,
-    selected: chosen < 0 ? -1 : table.rowAt(headOf(trace, chosen)),
-    now: table.rowAt(moment.ordinal),
-  }
+  return { table, selected: chosen < 0 ? -1 : table.rowAt(headOf(trace, chosen)), now: table.rowAt(moment.ordinal) }
 }
 
 const MOVES: Readonly<Record<string, (row: number, count: number) => number>> = {
@@ -106,13 +84,16 @@ export function Transcript(): ReactNode {
   const { table, selected, now } = useRows()
   const count = table.length
   const here = Math.max(0, selected >= 0 ? selected : now)
-  const { scrollPx, viewPx } = useScroller(list, here, count)
+  useScrolledTo(list, here, count)
+  const [scrollPx, setScrollPx] = useState(0)
+  // The head takes one row.
+  const viewPx = Math.max(0, useSize(list).height - ROW_PX)
   const { onKeyDown, takesFocus } = useKeys(table, here)
   const shown = rowWindow(count, ROW_PX, viewPx, scrollPx)
   return (
     <div className={styles.transcript}>
       <CopyRun table={table} />
-      <div ref={list} className={styles.list}>
+      <div ref={list} className={styles.list} onScroll={({ currentTarget }) => setScrollPx(currentTarget.scrollTop)}>
         <table className={styles.table} aria-label={t('transcript.title')} aria-rowcount={count + 1}>
           <thead className={styles.heads}>
             <tr className={styles.row} aria-rowindex={1}>

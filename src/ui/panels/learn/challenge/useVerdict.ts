@@ -14,6 +14,5 @@ function endless(document: ScenarioDocument): string {
 export function useVerdict(goal: Goal, original: ScenarioDocument, other?: ScenarioDocument): Asked<Verdict | null> {
   const document = useBranch((branch) => other ?? branch.document)
   const texts = useMemo(() => ({ text: endless(document), original: endless(original) }), [document, original])
-  const [asked] = useAsked([{ kind: 'goal', goal, ...texts }])
-  return asked ?? { state: 'asking' }
+  return useAsked({ kind: 'goal', goal, ...texts })
 }

@@ -62,37 +62,24 @@ export function Palette({ about }: { readonly about: string | null }): ReactNode
         />
         <ul className={styles.list} aria-label={t('palette.title')}>
           {found.map((entry, i) => (
-            <Row key={`${i} ${entry.label}`} entry={entry} first={i === 0} run={run} />
+            <li key={`${i} ${entry.label}`}>
+              <button
+                type="button"
+                data-command
+                className={styles.row}
+                data-chosen={i === 0 || undefined}
+                onClick={() => run(entry)}
+                onKeyDown={moveFocus}
+              >
+                <span>{entry.label}</span>
+                <small>{entry.place}</small>
+                <Kbd chord={entry.chord} />
+              </button>
+            </li>
           ))}
         </ul>
         {found.length === 0 ? <p>{t('palette.none')}</p> : null}
       </form>
     </DialogFrame>
-  )
-}
-
-interface RowProps {
-  readonly entry: Entry
-  /** Whether Enter in the field runs this command. */
-  readonly first: boolean
-  readonly run: (entry: Entry) => void
-}
-
-function Row({ entry, first, run }: RowProps): ReactNode {
-  return (
-    <li>
-      <button
-        type="button"
-        data-command
-        className={styles.row}
-        data-chosen={first || undefined}
-        onClick={() => run(entry)}
-        onKeyDown={moveFocus}
-      >
-        <span>{entry.label}</span>
-        <small>{entry.place}</small>
-        <Kbd chord={entry.chord} />
-      </button>
-    </li>
   )
 }

@@ -4,15 +4,14 @@
  */
 import { UNTIL_TEXTS } from '#content/locales/features/until.ts'
 import { CONDITIONS, type Condition } from '#derive/search/until.ts'
-import { MESSAGE_KINDS } from '#model/messages/catalogue.ts'
-import type { FeatureWords } from '#content/locales/words.ts'
+import { MESSAGE_KINDS, type MessageKind } from '#model/messages/catalogue.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import type { MessageKind } from '#model/messages/catalogue.ts'
+import type { Looked } from '#store/playback/until.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useBranch, useWords } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
-import { useFieldsDraft } from '../../../widgets/useDraft.ts'
+import { binder, useFieldsDraft } from '../../../widgets/useDraft.ts'
 import { SelectField, TextField } from '../../../widgets/Field.tsx'
 import { FormDialog } from '../../../widgets/DialogFrame.tsx'
 import own from './until.module.css'
@@ -64,7 +63,6 @@ export function UntilDialog(): ReactNode {
   const condition = conditionOf(conditionForm)
   const change = (part: Partial<ConditionForm>): void => {
     until.stop()
-    until.forget()
     draft.change({ ...conditionForm, ...part })
   }
   const stop = until.running ? <Button onClick={until.stop}>{t('until.stop')}</Button> : undefined
@@ -110,19 +108,20 @@ interface FieldsProps {
   readonly scenario: Scenario
 }
 
-function Fields({ conditionForm: { kind, of, above, text, messages }, change, scenario }: FieldsProps): ReactNode {
+function Fields({ conditionForm, change, scenario }: FieldsProps): ReactNode {
   const { t } = useWords(UNTIL_TEXTS)
+  const { kind } = conditionForm
+  const field = binder(conditionForm, change)
   if (kind === 'broken') return <p className="muted">{t('until.brokenHint')}</p>
   if (kind === 'message') {
     return (
       <>
-        <TextField label={t('until.text')} value={text} onChange={(next) => change({ text: next })} />
+        <TextField label={t('until.text')} {...field('text')} />
         <SelectField
           label={t('until.kind')}
-          value={messages}
+          {...field('messages')}
           options={['', ...MESSAGE_KINDS]}
           nameOf={(one) => (one === '' ? t('until.any') : t(`kind.${one}`))}
-          onChange={(next) => change({ messages: next })}
         />
       </>
     )
@@ -132,59 +131,28 @@ function Fields({ conditionForm: { kind, of, above, text, messages }, change, sc
     <>
       <SelectField
         label={t(kind === 'running' ? 'until.task' : 'until.framework')}
-        value={of}
+        {...field('of')}
         options={kind === 'share' ? ids : ['', ...ids]}
         nameOf={(id) => (id === '' ? t('until.any') : kind === 'running' ? id : frameworkName(id))}
-        onChange={(next) => change({ of: next })}
       />
       {kind === 'share' ? (
-        <TextField
-          label={t('until.above')}
-          type="number"
-          min={0}
-          max={99}
-          value={above}
-          onChange={(next) => change({ above: next })}
-        />
+        <TextField label={t('until.above')} type="number" min={0} max={99} {...field('above')} />
       ) : null}
     </>
   )
 }
 
-interface OutcomeProps {
-  readonly until: Until
-  readonly condition: Condition | null
-}
-
-function Outcome({ until, condition }: OutcomeProps): ReactNode {
-  const words = useWords(UNTIL_TEXTS)
+function Outcome({ until, condition }: { readonly until: Until; readonly condition: Condition | null }): ReactNode {
+  const { t, number, seconds } = useWords(UNTIL_TEXTS)
   const { running, looked, ended } = until
-  const further = ended !== null && ended.how !== 'stopped' && !(ended.how === 'halted' && ended.why !== 'until')
+  const reach = (of: Looked | null) => ({ n: number(of?.records ?? 0), s: seconds(of?.at ?? 0) })
+  const how = ended?.how === 'halted' ? (ended.why === 'until' ? 'ended' : 'never') : ended?.how
+  const canGoOn = condition !== null && (how === 'bound' || how === 'ended')
   return (
     <div className={own.outcome} aria-live="polite">
-      {running ? <p>{lookedText(words, looked)}</p> : null}
-      {ended && ended.how !== 'found' ? (
-        <>
-          <p>{endText(words, ended)}</p>
-          {further && condition ? (
-            <Button onClick={() => until.goOn(condition)}>{words.t('until.further')}</Button>
-          ) : null}
-        </>
-      ) : null}
+      {running ? <p>{t('until.looking', reach(looked))}</p> : null}
+      {how && how !== 'found' ? <p>{t(`until.${how}`, reach(ended))}</p> : null}
+      {canGoOn ? <Button onClick={() => until.goOn(condition)}>{t('until.further')}</Button> : null}
     </div>
   )
-}
-
-function lookedText({ t, seconds, number }: FeatureWords<typeof UNTIL_TEXTS.en>, looked: Until['looked']): string {
-  return t('until.looking', { n: number(looked?.records ?? 0), s: seconds(looked?.at ?? 0) })
-}
-
-function endText(
-  { t, seconds, number }: FeatureWords<typeof UNTIL_TEXTS.en>,
-  ended: NonNullable<Until['ended']>,
-): string {
-  const params = { n: number(ended.records), s: seconds(ended.at) }
-  if (ended.how === 'bound') return t('until.bound', params)
-  if (ended.how === 'halted') return t(ended.why === 'until' ? 'until.ended' : 'until.never', params)
-  return t('until.stopped', params)
 }

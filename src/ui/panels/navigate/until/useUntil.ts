@@ -9,24 +9,15 @@ import { closeDialog } from '#store/session/openPanels.ts'
 import { useEffect, useRef, useState } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'
 
-export interface Until {
-  readonly looked: Looked | null
-  readonly running: boolean
-  /** Result of the last search if it found nothing; null: no such search. */
-  readonly ended: (Ended & Looked) | null
-  readonly start: (condition: Condition) => void
-  /** Continues after the end of the last search; extends the run if it has reached its scenario's end. */
-  readonly goOn: (condition: Condition) => void
-  readonly stop: () => void
-  readonly forget: () => void
-}
+export type Until = ReturnType<typeof useUntil>
 
-export function useUntil(): Until {
+export function useUntil() {
   const app = useApp()
   const { t, seconds } = useWords(UNTIL_TEXTS)
   const stopper = useRef<AbortController | null>(null)
   const [looked, setLooked] = useState<Looked | null>(null)
   const [running, setRunning] = useState(false)
+  // The result of the last search, if it found nothing.
   const [ended, setEnded] = useState<(Ended & Looked) | null>(null)
   useEffect(() => () => stopper.current?.abort(), [])
 
@@ -51,17 +42,18 @@ export function useUntil(): Until {
   const stop = (): void => {
     stopper.current?.abort()
     setRunning(false)
+    setEnded(null)
   }
   return {
     looked,
     running,
     ended,
-    start: (condition) => void search(condition, app.store.getState().cursor.ordinal + 1),
-    goOn: (condition) => {
+    start: (condition: Condition) => void search(condition, app.store.getState().cursor.ordinal + 1),
+    /** Continues after the end of the last search; extends the run if it has reached its scenario's end. */
+    goOn: (condition: Condition) => {
       if (ended?.how === 'halted') app.intents.goOn()
       void search(condition, ended?.records ?? 0)
     },
     stop,
-    forget: () => setEnded(null),
   }
 }

@@ -1,0 +1,93 @@
+/** The foot of the editor: whether the text is valid, its errors or warnings, and ways to mend it. */
+import { translatedError } from '#content/locales/errorText.ts'
+import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
+import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
+import { gathered } from '#model/import/gather.ts'
+import { repairJson } from '#model/import/jsonDeviations.ts'
+import { isRepairable } from '#model/import/judge.ts'
+import { type Recognised, recogniseText } from '#model/import/recognise.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { printScenario } from '#model/scenario/print.ts'
+import type { ParseIssue } from '#model/scenario/types.ts'
+import { markImported } from '#store/session/edits.ts'
+import { type ReactNode, useMemo } from 'react'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { ErrorList } from '../../../widgets/Field.tsx'
+import { warningsIn } from '../import/warnings.ts'
+import styles from './editor.module.css'
+import type { Editing } from './useEditing.ts'
+
+const MAX_SHOWN = 5
+
+/** The types of text that are named. For a scenario with mistakes and for unknown text, the mistakes help more. */
+const IMPORTED: readonly Recognised['kind'][] = ['apps', 'group', 'cluster', 'foreign']
+
+function IssueList({ issues }: { readonly issues: readonly ParseIssue[] }): ReactNode {
+  const words = useWords()
+  const errors = issues.slice(0, MAX_SHOWN).map((issue) => (
+    <>
+      {issue.path === '' || issue.path === '/' ? null : <code>{issue.path} </code>}
+      {translatedError(words, issue)}
+    </>
+  ))
+  return <ErrorList errors={errors} />
+}
+
+/** The keys of a valid scenario that have no effect. */
+function Warnings({ document }: { readonly document: ScenarioDocument }): ReactNode {
+  const { lang } = useWords()
+  const { heading, details } = useMemo(() => warningsIn(document, lang), [document, lang])
+  if (details.length === 0) return null
+  return (
+    <>
+      <p>{heading}</p>
+      <IssueList issues={details} />
+    </>
+  )
+}
+
+export function Status({
+  text,
+  document,
+  issues,
+  write,
+  discard,
+  isCode,
+}: Editing & { readonly isCode: boolean }): ReactNode {
+  const { opener } = useApp()
+  const { t } = useWords(EDITOR_TEXTS)
+  const importText = useWords(IMPORT_TEXTS).t
+  const recognised = issues.length > 0 ? recogniseText(text) : null
+  const found = recognised && IMPORTED.includes(recognised.kind) ? recognised : null
+  const isForeign = found?.kind === 'foreign' && !found.pods
+  const verdict = (): string => {
+    if (isForeign) return importText(`foreign.${found.what}`)
+    if (found) return t(found.kind === 'cluster' ? 'isCluster' : 'isApps')
+    return issues.length === 0 ? t('editor.good') : t('editor.bad', { count: issues.length })
+  }
+  const convert = (): void => {
+    markImported(opener.writer)
+    const made = found && gathered([{ name: '', found }])?.document
+    if (made) write(printScenario(made, 2))
+  }
+  return (
+    <div className={styles.status}>
+      <output>{verdict()}</output>
+      {found ? null : <IssueList issues={issues} />}
+      {document ? <Warnings document={document} /> : null}
+      {isCode && issues.length === 0 ? <p className="muted">{t('keys')}</p> : null}
+      {issues.length > 0 ? (
+        <div className={styles.ways}>
+          {found && !isForeign ? <Button onClick={convert}>{t('makeScenario')}</Button> : null}
+          {isRepairable(text) ? (
+            <Button onClick={() => write(repairJson(text))}>{importText('mend.clean')}</Button>
+          ) : null}
+          <Button look="bare" onClick={discard}>
+            {t('discard')}
+          </Button>
+        </div>
+      ) : null}
+    </div>
+  )
+}

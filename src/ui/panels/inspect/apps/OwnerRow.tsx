@@ -1,0 +1,76 @@
+/** What the rows of apps and of frameworks share: the symbol of the state, the name that selects them, and “Why?”. */
+import type { Owner } from '#derive/trace/owners.ts'
+import { openDialog } from '#store/session/openPanels.ts'
+import { type ComponentProps, type CSSProperties, Fragment, type ReactNode } from 'react'
+import { Button, useChord } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
+import { breakable } from './appName.ts'
+import styles from './apps.module.css'
+import type { AppStanding } from './appState.ts'
+
+/** Dashed ring if it waits, triangle if in trouble, disc if it runs, ring if it starts or is stopped. */
+function Mark({ standing }: { readonly standing: AppStanding }): ReactNode {
+  return (
+    <svg className={styles.mark} data-standing={standing} viewBox="0 0 20 20" aria-hidden="true">
+      {standing === 'sick' ? (
+        <path d="M10 3.5l7 12.5H3zM10 8.5v3.5M10 14.2v.2" />
+      ) : (
+        <circle cx="10" cy="10" r={standing === 'runs' ? 5 : 5.5} />
+      )}
+    </svg>
+  )
+}
+
+/** Longer parts may wrap anywhere. */
+const MAX_LETTERS = 28
+
+/** A name that wraps only after slashes. */
+export function BreakableName({ text }: { readonly text: string }): ReactNode {
+  return breakable(text).map((part, i) => (
+    <Fragment key={`${i} ${part}`}>
+      {i === 0 ? null : <wbr />}
+      <span className={part.length > MAX_LETTERS ? styles.longPart : styles.part}>{part}</span>
+    </Fragment>
+  ))
+}
+
+/** Opens “Why is it waiting?”. */
+export function WhyButton({ id, name = id }: { readonly id: string; readonly name?: string }): ReactNode {
+  const { panels } = useApp()
+  const { t } = useWords()
+  const label = t('apps.whyOf', { name })
+  const chord = useChord('why')
+  const open = (): void => openDialog(panels, 'why', id)
+  return (
+    <Button className={styles.why} aria-label={label} data-tip={label} data-chord={chord} onClick={open}>
+      {t('apps.why')}
+    </Button>
+  )
+}
+
+interface OwnerRowProps extends ComponentProps<'li'> {
+  readonly owner: Owner
+  readonly name: string
+  readonly standing: AppStanding
+  readonly isSelected: boolean
+}
+
+export function OwnerRow({ owner, name, standing, isSelected, children, ...row }: OwnerRowProps): ReactNode {
+  const { highlight } = useApp()
+  const style = { '--owner': useOwnerColor()(owner) } as CSSProperties
+  return (
+    <li {...row} className={styles.app} style={style} data-selected={isSelected || undefined}>
+      <Mark standing={standing} />
+      <button
+        type="button"
+        className={styles.name}
+        aria-pressed={isSelected}
+        onClick={() => highlight.toggleOwner(owner)}
+      >
+        <BreakableName text={name} />
+      </button>
+      {children}
+    </li>
+  )
+}
