@@ -1,6 +1,7 @@
 /** The master's calls to the allocator about agents. Source: hierarchical.cpp, addSlave, removeSlave, updateSlave. */
 import { assert } from '#base/assert.ts'
 import { growColumns } from '#base/collections.ts'
+import { sameJson } from '#base/json.ts'
 import {
   NO_RESOURCES,
   type Resources,
@@ -11,12 +12,19 @@ import {
 } from '#model/resources.ts'
 import { joinResources, scalarVector, splitResources } from './amounts.ts'
 import { dropAgentFilters } from './filters.ts'
-import { convert, hold, holdingRow, moveLaunched, refreshFree, releaseRow } from './holdings.ts'
+import { convert, refreshFree, releaseRow, holdLaunched } from './holdings.ts'
 import { dropCandidate, queueAgent } from './queue.ts'
-import { type AllocatorState, agentRow, clientOf, columnOf, frameworkOf, frameworkRow, roleOf } from './state.ts'
-import type { AgentCapability, AgentDomain } from './tables.ts'
-
-const CAPABILITIES: readonly AgentCapability[] = ['MULTI_ROLE', 'HIERARCHICAL_ROLE', 'RESERVATION_REFINEMENT']
+import {
+  type AllocatorState,
+  agentRow,
+  clientOf,
+  columnOf,
+  frameworkOf,
+  frameworkRow,
+  roleOf,
+  roleAt,
+} from './state.ts'
+import { type AgentCapability, type AgentDomain, AGENT_CAPABILITIES } from './tables.ts'
 
 const NO_ATTRIBUTES: Readonly<Record<string, string>> = {}
 
@@ -68,8 +76,7 @@ function countTotals(state: AllocatorState, agent: number, factor: 1 | -1): void
   for (const entry of rest) {
     if (entry.ranges !== null || entry.role === '*') continue
     const column = columnOf(state, entry.name)
-    const top = state.roles[state.roles[roleOf(state, entry.role)]?.top ?? -1]
-    assert(top, 'a reservation has a role')
+    const top = roleAt(state, roleAt(state, roleOf(state, entry.role)).top)
     top.reserved[column] = (top.reserved[column] ?? 0) + factor * entry.milli
     state.reserved[column] = (state.reserved[column] ?? 0) + factor * entry.milli
   }
@@ -85,16 +92,13 @@ function setTotal(state: AllocatorState, agent: number, total: Resources): void 
   countTotals(state, agent, 1)
 }
 
-function isRemote(state: AllocatorState, domain: AgentDomain | null): boolean {
-  return domain !== null && domain.region !== state.options.region
-}
-
 function setInfo(state: AllocatorState, agent: number, spec: Omit<AgentUpdate, 'resources'>): void {
   const { agents } = state
   if (spec.hostname !== undefined) agents.hostname[agent] = spec.hostname
   if (spec.attributes !== undefined) agents.attributes[agent] = spec.attributes
   if (spec.domain !== undefined) agents.domain[agent] = spec.domain
-  agents.remote[agent] = Number(isRemote(state, agents.domain[agent] ?? null))
+  const domain = agents.domain[agent] ?? null
+  agents.remote[agent] = Number(domain !== null && domain.region !== state.options.region)
   if (spec.capabilities === undefined) return
   agents.capabilities[agent] = spec.capabilities
   agents.multiRole[agent] = Number(spec.capabilities.includes('MULTI_ROLE'))
@@ -117,7 +121,7 @@ export function addAgent(state: AllocatorState, spec: AgentSpec): boolean {
   agents.filterCount[row] = 0
   agents.filterBlockSize[row] = -1
   agents.ranked = false
-  const { hostname = spec.agent, attributes = NO_ATTRIBUTES, domain = null, capabilities = CAPABILITIES } = spec
+  const { hostname = spec.agent, attributes = NO_ATTRIBUTES, domain = null, capabilities = AGENT_CAPABILITIES } = spec
   setInfo(state, row, { hostname, attributes, domain, capabilities })
   setTotal(state, row, spec.resources)
   for (const use of spec.used ?? []) addUse(state, row, use)
@@ -129,10 +133,7 @@ export function addAgent(state: AllocatorState, spec: AgentSpec): boolean {
 function addUse(state: AllocatorState, agent: number, use: AgentUse): void {
   const framework = frameworkOf(state, use.framework)
   const client = clientOf(state, framework, roleOf(state, use.role))
-  const charged = state.frameworks[framework]?.known ?? false
-  const amounts = splitResources(state, use.resources)
-  hold(state, agent, client, amounts, charged)
-  moveLaunched(state, holdingRow(state, agent, client, charged), amounts, 1)
+  holdLaunched(state, agent, client, splitResources(state, use.resources), framework.known)
 }
 
 /** Ends the pause after a failover once enough agents have re-registered. Source: hierarchical.cpp, addSlave. */
@@ -146,11 +147,7 @@ function endRecovery(state: AllocatorState): void {
 export function removeAgent(state: AllocatorState, agent: string): void {
   const { agents } = state
   const row = agentRow(state, agent)
-  for (;;) {
-    const holding = agents.firstHolding[row] as number
-    if (holding < 0) break
-    releaseRow(state, row, holding)
-  }
+  while ((agents.firstHolding[row] as number) >= 0) releaseRow(state, row, agents.firstHolding[row] as number)
   dropAgentFilters(state, row)
   countTotals(state, row, -1)
   agents.index.delete(agent)
@@ -164,18 +161,7 @@ export function removeAgent(state: AllocatorState, agent: string): void {
   agents.unused.push(row)
 }
 
-export interface AgentUpdate {
-  readonly resources?: Resources
-  readonly hostname?: string
-  readonly attributes?: Readonly<Record<string, string>>
-  readonly domain?: AgentDomain | null
-  readonly capabilities?: readonly AgentCapability[]
-}
-
-function sameAttributes(a: Readonly<Record<string, string>>, b: Readonly<Record<string, string>>): boolean {
-  const names = Object.keys(a)
-  return names.length === Object.keys(b).length && names.every((name) => a[name] === b[name])
-}
+export type AgentUpdate = Partial<Omit<AgentSpec, 'agent' | 'used'>>
 
 function changesInfo(state: AllocatorState, row: number, update: AgentUpdate): boolean {
   const { agents } = state
@@ -186,7 +172,7 @@ function changesInfo(state: AllocatorState, row: number, update: AgentUpdate): b
     (update.domain !== undefined &&
       (update.domain?.region !== domain?.region || update.domain?.zone !== domain?.zone)) ||
     (update.capabilities !== undefined &&
-      CAPABILITIES.some((each) => update.capabilities?.includes(each) !== capabilities.includes(each)))
+      AGENT_CAPABILITIES.some((each) => update.capabilities?.includes(each) !== capabilities.includes(each)))
   )
 }
 
@@ -198,7 +184,7 @@ export function updateAgent(state: AllocatorState, agent: string, update: AgentU
   const { agents } = state
   const row = agentRow(state, agent)
   let changed = changesInfo(state, row, update)
-  if (update.attributes !== undefined && !sameAttributes(agents.attributes[row] ?? {}, update.attributes)) {
+  if (update.attributes !== undefined && !sameJson(agents.attributes[row] ?? {}, update.attributes)) {
     changed = true
     dropAgentFilters(state, row)
   }
@@ -233,9 +219,7 @@ export function updateAllocation(
 ): void {
   const agent = agentRow(state, what.agent)
   const client = clientOf(state, frameworkRow(state, what.framework), roleOf(state, what.role))
-  const taken = splitResources(state, from)
-  const given = splitResources(state, to)
-  convert(state, agent, client, taken, given)
+  convert(state, agent, client, splitResources(state, from), splitResources(state, to))
   replaceTotal(state, agent, addResources(subtractResources(state.agents.total[agent] as Resources, from), to))
   refreshFree(state, agent)
 }

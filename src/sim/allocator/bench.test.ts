@@ -3,7 +3,7 @@ import { makeRng } from '#base/rng.ts'
 import { declineEverything, giveBackAll, makeBenchCluster } from './bench.ts'
 import { queueBatch } from './queue.ts'
 import { runAllocation } from './run.ts'
-import { filtersOn } from './views.ts'
+import { filtersOn } from './views.fixture.ts'
 
 const rng = makeRng(1, 'allocator')
 

@@ -8,7 +8,7 @@ import { median } from '#base/collections.ts'
 import { makeRng } from '#base/rng.ts'
 import { resourcesOf } from '#model/resources.ts'
 import { addAgent } from './agents.ts'
-import { setFilter } from './filters.ts'
+import { setFilter, LONGEST_REFUSE_MS } from './filters.ts'
 import { addFramework, recoverResources } from './frameworks.ts'
 import type { AllocationPlan } from './plan.ts'
 import { queueBatch } from './queue.ts'
@@ -26,7 +26,6 @@ const AGENTS = [1000, 5000, 10_000, 50_000]
 const FRAMEWORKS = [50, 200]
 const REPEATS = 7
 const TOTAL = resourcesOf('cpus:24;mem:4096;disk:4096;ports:[31000-32000]')
-const FOR_EVER_MS = 31_536_000_000
 
 export interface BenchCluster {
   readonly state: AllocatorState
@@ -59,7 +58,7 @@ export function declineEverything({ state, agents, frameworks }: BenchCluster): 
   const rows = agents.map((agent) => agentRow(state, agent))
   for (const framework of frameworks) {
     const client = clientOf(state, frameworkRow(state, framework), role)
-    for (const agent of rows) setFilter(state, agent, client, TOTAL, FOR_EVER_MS)
+    for (const agent of rows) setFilter(state, agent, client, TOTAL, LONGEST_REFUSE_MS)
   }
 }
 

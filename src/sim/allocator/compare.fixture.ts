@@ -3,7 +3,8 @@ import { expect } from 'vitest'
 import { type Resources, formatResources } from '#model/resources.ts'
 import type { Pair } from './pair.fixture.ts'
 import { slowFrameworkOrder, slowFree, slowRoleOrder } from './slow.fixture.ts'
-import { agentUsage, filtersInForce, frameworkOrder, heldRows, roleOrder } from './views.ts'
+import { filtersInForce, frameworkOrder, roleOrder } from './views.fixture.ts'
+import { agentUsage, heldRows } from './views.ts'
 
 function heldTexts(rows: readonly { framework: string; role: string; agent: string; resources: Resources }[]) {
   return rows.map((h) => `${h.agent} ${h.role} ${h.framework} ${formatResources(h.resources)}`).sort()

@@ -3,18 +3,10 @@
  * meet them are not offered. Source: offer_constraints_filter.cpp. Simplified: regular expressions are those of
  * Marathon's constraints, not RE2's.
  */
-import { assertNever } from '#base/assert.ts'
-import { type Pattern, compilePattern, matchesWhole } from '#model/pattern.ts'
+import { getOrAdd } from '#base/collections.ts'
+import type { OfferConstraint, OfferConstraints } from '#model/offerConstraints.ts'
+import { compilePattern, matchesWhole } from '#model/pattern.ts'
 import type { AllocatorState } from './state.ts'
-import type { AttributeConstraint, AttributePredicate, ConstraintGroup } from './tables.ts'
-
-/** Value that a selector finds: none, a text, or an attribute of another type. */
-type Selected =
-  | { readonly kind: 'nothing' }
-  | { readonly kind: 'text'; readonly text: string }
-  | { readonly kind: 'other' }
-
-const NOTHING: Selected = { kind: 'nothing' }
 
 /** Whether an attribute is a text. Numbers, ranges and sets are not. Source: attributes.cpp, parse. */
 function isText(value: string): boolean {
@@ -22,74 +14,40 @@ function isText(value: string): boolean {
   return !/^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(text) && !/^\[.*\]$/.test(text) && !/^\{.*\}$/.test(text)
 }
 
-function select(state: AllocatorState, agent: number, selector: AttributeConstraint['selector']): Selected {
-  const { agents } = state
-  switch (selector.kind) {
-    case 'attribute': {
-      const attributes = agents.attributes[agent] ?? {}
-      const value = Object.hasOwn(attributes, selector.name) ? attributes[selector.name] : undefined
-      if (value === undefined) return NOTHING
-      return isText(value) ? { kind: 'text', text: value } : { kind: 'other' }
-    }
-    case 'hostname':
-      return { kind: 'text', text: agents.hostname[agent] ?? '' }
-    case 'region':
-    case 'zone': {
-      const domain = agents.domain[agent]
-      return domain ? { kind: 'text', text: domain[selector.kind] } : NOTHING
-    }
-    default:
-      return assertNever(selector)
-  }
+/** The agent's value of an attribute: a text, null for a value of another type, or undefined if it has none. */
+function valueOf({ agents }: AllocatorState, agent: number, attribute: string): string | null | undefined {
+  if (attribute === '@hostname') return agents.hostname[agent] ?? ''
+  if (attribute === '@region') return agents.domain[agent]?.region
+  if (attribute === '@zone') return agents.domain[agent]?.zone
+  const attributes = agents.attributes[agent] ?? {}
+  const value = Object.hasOwn(attributes, attribute) ? attributes[attribute] : undefined
+  return value === undefined || isText(value) ? value : null
 }
 
 /**
  * Whether a value satisfies a predicate. An attribute that is not a text satisfies a text predicate and also its
  * negation.
  */
-function satisfies(predicate: AttributePredicate, selected: Selected): boolean {
-  switch (predicate.kind) {
-    case 'exists':
-      return selected.kind !== 'nothing'
-    case 'notExists':
-      return selected.kind === 'nothing'
-    case 'textEquals':
-      return selected.kind === 'text' ? selected.text === predicate.value : selected.kind === 'other'
-    case 'textNotEquals':
-      return selected.kind !== 'text' || selected.text !== predicate.value
-    case 'textMatches':
-      return selected.kind === 'text' ? matches(predicate.regex, selected.text) : selected.kind === 'other'
-    case 'textNotMatches':
-      return selected.kind !== 'text' || !matches(predicate.regex, selected.text)
-    default:
-      return assertNever(predicate)
-  }
+function satisfies({ predicate, value = '' }: OfferConstraint, found: string | null | undefined): boolean {
+  if (found === undefined)
+    return predicate === 'notExists' || predicate === 'textNotEquals' || predicate === 'textNotMatches'
+  if (predicate === 'exists' || predicate === 'notExists') return predicate === 'exists'
+  if (found === null) return true
+  if (predicate === 'textEquals') return found === value
+  if (predicate === 'textNotEquals') return found !== value
+  return matches(value, found) === (predicate === 'textMatches')
 }
 
-/**
- * Cache of compiled patterns. An invalid expression is null and matches nothing: the master refuses frameworks that
- * send one.
- */
-const patterns = new Map<string, Pattern | null>()
+/** Cache of compiled patterns. An invalid expression matches nothing: the master refuses frameworks that send one. */
+const patterns = new Map<string, ReturnType<typeof compilePattern>>()
 
 function matches(regex: string, text: string): boolean {
-  let pattern = patterns.get(regex)
-  if (pattern === undefined) {
-    const compiled = compilePattern(regex)
-    pattern = compiled.ok ? compiled.value : null
-    patterns.set(regex, pattern)
-  }
-  return pattern !== null && matchesWhole(pattern, text)
+  const pattern = getOrAdd(patterns, regex, () => compilePattern(regex))
+  return pattern.ok && matchesWhole(pattern.value, text)
 }
 
 /** Whether every group has an unsatisfied constraint. Without groups no agent is excluded. */
-export function isAgentExcluded(
-  state: AllocatorState,
-  agent: number,
-  groups: readonly ConstraintGroup[] | undefined,
-): boolean {
+export function isAgentExcluded(state: AllocatorState, agent: number, groups?: OfferConstraints[string]): boolean {
   if (groups === undefined) return false
-  return !groups.some((group) =>
-    group.every(({ selector, predicate }) => satisfies(predicate, select(state, agent, selector))),
-  )
+  return !groups.some((group) => group.every((one) => satisfies(one, valueOf(state, agent, one.attribute))))
 }

@@ -4,7 +4,8 @@ import { addAgent, removeAgent, updateAgent } from './agents.ts'
 import { dropClientFilters, expireFilter, filterLifeMs, setFilter } from './filters.ts'
 import { addFramework } from './frameworks.ts'
 import { type AllocatorState, agentRow, clientOf, frameworkRow, makeAllocator, roleOf } from './state.ts'
-import { filterCount, filtersInForce, filtersOn } from './views.ts'
+import { filtersInForce, filtersOn } from './views.fixture.ts'
+import { filterCount } from './views.ts'
 
 function aCluster(): AllocatorState {
   const state = makeAllocator()

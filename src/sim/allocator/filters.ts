@@ -9,7 +9,7 @@ import { assert, must } from '#base/assert.ts'
 import { grown } from '#base/collections.ts'
 import { type Resources, formatResources } from '#model/resources.ts'
 import { containsRest, splitResources } from './amounts.ts'
-import { type AllocatorState } from './state.ts'
+import type { AllocatorState } from './state.ts'
 import { ENTRY, ENTRY_STRIDE, FILTER, FILTER_STRIDE, type FilterTable } from './tables.ts'
 
 /**
@@ -18,15 +18,16 @@ import { ENTRY, ENTRY_STRIDE, FILTER, FILTER_STRIDE, type FilterTable } from './
 const LIVES = 2 ** 26
 
 /** 365 days, the longest filter. Source: hierarchical.cpp, recoverResources. */
-const LONGEST_MS = 31_536_000_000
-const DEFAULT_REFUSE_MS = 5000
+export const LONGEST_REFUSE_MS = 31_536_000_000
+/** Default of Filters.refuse_seconds. Source: mesos.proto. */
+export const DEFAULT_REFUSE_MS = 5000
 
 /**
  * Duration of a filter, or 0 for none: at least one allocation interval, at most 365 days; a negative value means 5 s.
  */
 export function filterLifeMs(state: AllocatorState, refuseMs: number): number {
   if (refuseMs === 0) return 0
-  const asked = refuseMs > 0 ? Math.min(refuseMs, LONGEST_MS) : DEFAULT_REFUSE_MS
+  const asked = refuseMs > 0 ? Math.min(refuseMs, LONGEST_REFUSE_MS) : DEFAULT_REFUSE_MS
   return Math.max(state.options.allocationIntervalMs, asked)
 }
 
@@ -219,11 +220,8 @@ export function expireFilter(state: AllocatorState, id: number): boolean {
 
 /** Drops all filters of a framework in a role. */
 export function dropClientFilters(state: AllocatorState, client: number): void {
-  for (;;) {
-    const row = state.clients.firstFilter[client] as number
-    if (row < 0) return
-    dropRow(state, row)
-  }
+  const { firstFilter } = state.clients
+  while ((firstFilter[client] as number) >= 0) dropRow(state, firstFilter[client] as number)
 }
 
 /** Drops all filters on an agent. */

@@ -2,12 +2,12 @@
  * The master's calls to the allocator about frameworks. Source: hierarchical.cpp, addFramework, removeFramework,
  * activateFramework, deactivateFramework, updateFramework, suppressOffers, reviveOffers, recoverResources.
  */
-import { assert, must } from '#base/assert.ts'
+import { assert } from '#base/assert.ts'
+import type { OfferConstraints } from '#model/offerConstraints.ts'
 import type { Resources } from '#model/resources.ts'
 import { splitResources } from './amounts.ts'
 import { dropClientFilters, filterLifeMs, setFilter } from './filters.ts'
 import {
-  hold,
   holdingRow,
   moveLaunched,
   refreshActivity,
@@ -17,6 +17,7 @@ import {
   takeFromRow,
   track,
   tryUntrack,
+  holdLaunched,
 } from './holdings.ts'
 import type { Quantities } from './quantities.ts'
 import { queueAll } from './queue.ts'
@@ -30,9 +31,7 @@ import {
   roleOf,
   rowOfAgent,
 } from './state.ts'
-import { ABILITY, SPECIAL, type ConstraintGroup, type FrameworkRow } from './tables.ts'
-
-/** Capabilities that the allocator uses. */
+import { ABILITY, SPECIAL, type FrameworkRow } from './tables.ts'
 
 /** Framework properties of a SUBSCRIBE or UPDATE_FRAMEWORK; absent ones are empty. */
 export interface FrameworkInfo {
@@ -43,7 +42,7 @@ export interface FrameworkInfo {
   /** Minimum offers by role: an offer must contain one of them. Replaces the allocator's own list. */
   readonly minAllocatable?: Readonly<Record<string, readonly Quantities[]>>
   /** Offer constraints by role: an agent must satisfy every constraint of one of the groups. */
-  readonly offerConstraints?: Readonly<Record<string, readonly ConstraintGroup[]>>
+  readonly offerConstraints?: OfferConstraints
 }
 
 export interface FrameworkSpec extends FrameworkInfo {
@@ -74,9 +73,8 @@ function setClient(state: AllocatorState, framework: FrameworkRow, role: number,
   state.clients.abilities[client] = framework.abilities | (isSpecial ? SPECIAL : 0)
 }
 
-function subscribe(state: AllocatorState, row: number, role: number): void {
-  const framework = must(state.frameworks[row], 'the framework has a row')
-  const client = clientOf(state, row, role)
+function subscribe(state: AllocatorState, framework: FrameworkRow, role: number): void {
+  const client = clientOf(state, framework, role)
   framework.roles.add(role)
   setClient(state, framework, role, client)
   track(state, client)
@@ -88,23 +86,22 @@ function refreshAll(state: AllocatorState, framework: FrameworkRow): void {
 
 /** Adds a framework. An active one queues a run for all agents. Returns true if a run must be dispatched now. */
 export function addFramework(state: AllocatorState, spec: FrameworkSpec): boolean {
-  const row = frameworkOf(state, spec.framework)
-  const framework = must(state.frameworks[row], 'the framework has a row')
+  const framework = frameworkOf(state, spec.framework)
   assert(!framework.known, `the allocator does not know the framework ${spec.framework} yet`)
   framework.known = true
   framework.active = spec.active ?? true
   framework.suppressed = new Set((spec.suppressedRoles ?? []).map((role) => roleOf(state, role)))
   setInfo(state, framework, spec)
-  for (const role of spec.roles) subscribe(state, row, roleOf(state, role))
+  for (const role of spec.roles) subscribe(state, framework, roleOf(state, role))
   refreshAll(state, framework)
-  for (const use of spec.used ?? []) chargeUse(state, row, use)
+  for (const use of spec.used ?? []) chargeUse(state, framework, use)
   return framework.active && queueAll(state, 'addFramework')
 }
 
 type Use = NonNullable<FrameworkSpec['used']>[number]
 
 /** Counts resources that the agent reported as used in the framework's shares. */
-function chargeUse(state: AllocatorState, framework: number, use: Use): void {
+function chargeUse(state: AllocatorState, framework: FrameworkRow, use: Use): void {
   const agent = state.agents.index.get(use.agent)
   if (agent === undefined) return
   const client = clientOf(state, framework, roleOf(state, use.role))
@@ -112,20 +109,18 @@ function chargeUse(state: AllocatorState, framework: number, use: Use): void {
   assert(row >= 0, 'what a framework is said to use is in use on its agent')
   const amounts = splitResources(state, use.resources)
   takeFromRow(state, agent, row, amounts)
-  hold(state, agent, client, amounts, true)
-  moveLaunched(state, holdingRow(state, agent, client, true), amounts, 1)
+  holdLaunched(state, agent, client, amounts, true)
 }
 
 /** Removes a framework and frees all its resources. Queues nothing. */
 export function removeFramework(state: AllocatorState, id: string): void {
   const { agents, holdings, clients } = state
-  const row = frameworkRow(state, id)
-  const framework = must(state.frameworks[row], 'the framework has a row')
+  const framework = frameworkRow(state, id)
   for (let agent = 0; agent < agents.rows; agent += 1) {
     let holding = agents.firstHolding[agent] as number
     while (holding >= 0) {
       const next = holdings.next[holding] as number
-      if (clients.framework[holdings.client[holding] as number] === row) releaseRow(state, agent, holding)
+      if (clients.framework[holdings.client[holding] as number] === framework.row) releaseRow(state, agent, holding)
       holding = next
     }
   }
@@ -144,7 +139,7 @@ export function removeFramework(state: AllocatorState, id: string): void {
  * Activates a reconnected framework: it gets offers for all roles that are not suppressed. Queues a run for all agents.
  */
 export function activateFramework(state: AllocatorState, id: string): boolean {
-  const framework = must(state.frameworks[frameworkRow(state, id)], 'the framework has a row')
+  const framework = frameworkRow(state, id)
   framework.active = true
   refreshAll(state, framework)
   return queueAll(state, 'activateFramework')
@@ -152,7 +147,7 @@ export function activateFramework(state: AllocatorState, id: string): boolean {
 
 /** Stops offers to a framework and drops its filters; its resources stay held. Queues nothing. */
 export function deactivateFramework(state: AllocatorState, id: string): void {
-  const framework = must(state.frameworks[frameworkRow(state, id)], 'the framework has a row')
+  const framework = frameworkRow(state, id)
   framework.active = false
   for (const client of framework.clients.values()) dropClientFilters(state, client)
   refreshAll(state, framework)
@@ -163,18 +158,17 @@ export function deactivateFramework(state: AllocatorState, id: string): void {
  * that role until they are released; a role that is no longer suppressed loses its filters. Queues nothing.
  */
 export function updateFramework(state: AllocatorState, id: string, info: FrameworkInfo): void {
-  const row = frameworkRow(state, id)
-  const framework = must(state.frameworks[row], 'the framework has a row')
+  const framework = frameworkRow(state, id)
   const suppressed = new Set((info.suppressedRoles ?? []).map((role) => roleOf(state, role)))
   const left = new Set(framework.roles)
   for (const name of info.roles) {
     const role = roleOf(state, name)
-    if (!left.delete(role)) subscribe(state, row, role)
+    if (!left.delete(role)) subscribe(state, framework, role)
     else if (framework.suppressed.has(role) && !suppressed.has(role))
-      dropClientFilters(state, clientOf(state, row, role))
+      dropClientFilters(state, clientOf(state, framework, role))
   }
   for (const role of left) {
-    const client = clientOf(state, row, role)
+    const client = clientOf(state, framework, role)
     framework.roles.delete(role)
     dropClientFilters(state, client)
     tryUntrack(state, client)
@@ -192,11 +186,10 @@ function rolesOf(state: AllocatorState, framework: FrameworkRow, roles: readonly
 
 /** Stops offers for these roles, or for all roles of the framework if none are given. Filters stay. Queues nothing. */
 export function suppressOffers(state: AllocatorState, id: string, roles: readonly string[] = []): void {
-  const row = frameworkRow(state, id)
-  const framework = must(state.frameworks[row], 'the framework has a row')
+  const framework = frameworkRow(state, id)
   for (const role of rolesOf(state, framework, roles)) {
     framework.suppressed.add(role)
-    refreshActivity(state, clientOf(state, row, role))
+    refreshActivity(state, clientOf(state, framework, role))
   }
 }
 
@@ -205,10 +198,9 @@ export function suppressOffers(state: AllocatorState, id: string, roles: readonl
  * run for all agents.
  */
 export function reviveOffers(state: AllocatorState, id: string, roles: readonly string[] = []): boolean {
-  const row = frameworkRow(state, id)
-  const framework = must(state.frameworks[row], 'the framework has a row')
+  const framework = frameworkRow(state, id)
   for (const role of rolesOf(state, framework, roles)) {
-    const client = clientOf(state, row, role)
+    const client = clientOf(state, framework, role)
     framework.suppressed.delete(role)
     dropClientFilters(state, client)
     refreshActivity(state, client)

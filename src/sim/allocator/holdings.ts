@@ -9,7 +9,7 @@ import { NO_RESOURCES, type Resources, addResources, subtractResources } from '#
 import { containsRest, isEmptyRow, countedScalars } from './amounts.ts'
 import { allocated, reallocated, unallocated } from './sorter.ts'
 import { activate, addClient, deactivate, removeClient, Sorter } from './sorterTree.ts'
-import { type AllocatorState } from './state.ts'
+import { type AllocatorState, roleAt } from './state.ts'
 import type { Amounts, FrameworkRow, HoldingTable, RoleRow } from './tables.ts'
 
 export function clientFramework(state: AllocatorState, client: number): FrameworkRow {
@@ -65,10 +65,6 @@ function addRow(matrix: Float64Array, base: number, plain: ArrayLike<number>, fa
   }
 }
 
-function addVector(sums: number[], amounts: ArrayLike<number>, factor: 1 | -1): void {
-  for (let s = 0; s < amounts.length; s += 1) sums[s] = (sums[s] ?? 0) + factor * (amounts[s] as number)
-}
-
 /**
  * Free resources are total minus used, at least 0, even if the total was reduced meanwhile. Source: hierarchical.hpp,
  * updateAvailable.
@@ -78,15 +74,12 @@ export function refreshFree(state: AllocatorState, agent: number): void {
   for (let s = agent * width; s < (agent + 1) * width; s += 1) {
     agents.freePlain[s] = Math.max(0, (agents.totalPlain[s] as number) - (agents.usedPlain[s] as number))
   }
-  agents.freeRest[agent] = subtractRest(agents.totalRest[agent] as Resources, agents.usedRest[agent] as Resources)
+  agents.freeRest[agent] = changeRest(agents.totalRest[agent] as Resources, agents.usedRest[agent] as Resources, -1)
 }
 
-function addRest(a: Resources, b: Resources): Resources {
-  return a.length === 0 ? b : addResources(a, b)
-}
-
-function subtractRest(from: Resources, taken: Resources): Resources {
-  return from === taken ? NO_RESOURCES : subtractResources(from, taken)
+function changeRest(rest: Resources, by: Resources, factor: 1 | -1): Resources {
+  if (factor === 1) return rest.length === 0 ? by : addResources(rest, by)
+  return rest === by ? NO_RESOURCES : subtractResources(rest, by)
 }
 
 function newRow(state: AllocatorState): number {
@@ -150,7 +143,10 @@ function dropRow(state: AllocatorState, agent: number, row: number): void {
   if (holdings.charged[row] === 1) clients.holdings[client] = (clients.holdings[client] as number) - 1
 }
 
-function trackReserved(state: AllocatorState, rest: Resources, factor: 1 | -1): void {
+/** Adds (1) or subtracts (-1) held resources in the used quota of a role's top-level role. */
+function countQuota(state: AllocatorState, role: RoleRow, { plain, rest }: Amounts, factor: 1 | -1): void {
+  const { plainHeld } = roleAt(state, role.top)
+  for (let s = 0; s < plain.length; s += 1) plainHeld[s] = (plainHeld[s] ?? 0) + factor * (plain[s] as number)
   for (const entry of rest) {
     if (entry.ranges !== null || entry.role === '*') continue
     const column = must(state.columns.get(entry.name), 'a scalar that is held has a column')
@@ -165,8 +161,7 @@ function charge(state: AllocatorState, client: number, amounts: Amounts, guess: 
   const sums = countedScalars(state, amounts)
   allocated(state.roleSorter, role.name, sums)
   allocated(must(role.sorter, 'a tracked client has a sorter'), clientFramework(state, client).id, sums, guess)
-  addVector(must(state.roles[role.top], 'a role has a top').plainHeld, amounts.plain, 1)
-  trackReserved(state, amounts.rest, 1)
+  countQuota(state, role, amounts, 1)
 }
 
 function uncharge(state: AllocatorState, client: number, amounts: Amounts): void {
@@ -174,17 +169,16 @@ function uncharge(state: AllocatorState, client: number, amounts: Amounts): void
   const sums = countedScalars(state, amounts)
   unallocated(must(role.sorter, 'a tracked client has a sorter'), clientFramework(state, client).id, sums)
   unallocated(state.roleSorter, role.name, sums)
-  addVector(must(state.roles[role.top], 'a role has a top').plainHeld, amounts.plain, -1)
-  trackReserved(state, amounts.rest, -1)
+  countQuota(state, role, amounts, -1)
 }
 
-/** Adds resources to a row. The caller updates the agent's free resources. */
-function addToRow(state: AllocatorState, agent: number, row: number, amounts: Amounts): void {
+/** Adds (1) or subtracts (-1) resources in a row. The caller updates the agent's free resources. */
+function changeRow(state: AllocatorState, agent: number, row: number, { plain, rest }: Amounts, factor: 1 | -1): void {
   const { agents, holdings, width } = state
-  addRow(holdings.plain, row * width, amounts.plain, 1)
-  holdings.rest[row] = addRest(holdings.rest[row] as Resources, amounts.rest)
-  addRow(agents.usedPlain, agent * width, amounts.plain, 1)
-  agents.usedRest[agent] = addRest(agents.usedRest[agent] as Resources, amounts.rest)
+  addRow(holdings.plain, row * width, plain, factor)
+  holdings.rest[row] = changeRest(holdings.rest[row] as Resources, rest, factor)
+  addRow(agents.usedPlain, agent * width, plain, factor)
+  agents.usedRest[agent] = changeRest(agents.usedRest[agent] as Resources, rest, factor)
 }
 
 /**
@@ -199,9 +193,15 @@ export function hold(
   charged: boolean,
   guess = 0,
 ): void {
-  addToRow(state, agent, ownRow(state, agent, client, charged), amounts)
+  changeRow(state, agent, ownRow(state, agent, client, charged), amounts, 1)
   refreshFree(state, agent)
   if (charged) charge(state, client, amounts, guess)
+}
+
+/** Holds resources that run tasks already. */
+export function holdLaunched(state: AllocatorState, agent: number, client: number, amounts: Amounts, charged: boolean) {
+  hold(state, agent, client, amounts, charged)
+  moveLaunched(state, holdingRow(state, agent, client, charged), amounts, 1)
 }
 
 function rowContains(holdings: HoldingTable, row: number, width: number, amounts: Amounts): boolean {
@@ -211,14 +211,6 @@ function rowContains(holdings: HoldingTable, row: number, width: number, amounts
   return containsRest(holdings.rest[row] as Resources, amounts.rest)
 }
 
-function subtractFromRow(state: AllocatorState, agent: number, row: number, amounts: Amounts): void {
-  const { agents, holdings, width } = state
-  addRow(holdings.plain, row * width, amounts.plain, -1)
-  holdings.rest[row] = subtractRest(holdings.rest[row] as Resources, amounts.rest)
-  addRow(agents.usedPlain, agent * width, amounts.plain, -1)
-  agents.usedRest[agent] = subtractRest(agents.usedRest[agent] as Resources, amounts.rest)
-}
-
 /**
  * Removes resources from a row of an agent, and the row once it is empty. The caller updates the agent's free
  * resources.
@@ -226,7 +218,7 @@ function subtractFromRow(state: AllocatorState, agent: number, row: number, amou
 export function takeFromRow(state: AllocatorState, agent: number, row: number, amounts: Amounts): void {
   const { holdings, width } = state
   assert(rowContains(holdings, row, width, amounts), 'what is given back was held')
-  subtractFromRow(state, agent, row, amounts)
+  changeRow(state, agent, row, amounts, -1)
   if (holdings.charged[row] === 1) uncharge(state, holdings.client[row] as number, amounts)
   const empty = (holdings.rest[row] as Resources).length === 0 && isEmptyRow(holdings.plain, row * width, width)
   if (empty) dropRow(state, agent, row)
@@ -236,24 +228,21 @@ export function takeFromRow(state: AllocatorState, agent: number, row: number, a
 export function release(state: AllocatorState, agent: number, client: number, amounts: Amounts): void {
   const row = holdingRow(state, agent, client, true)
   assert(row >= 0, 'what is given back was held')
-  takeFromRow(state, agent, row, amounts)
-  refreshFree(state, agent)
-  const framework = clientFramework(state, client)
-  if (!framework.roles.has(state.clients.role[client] as number)) tryUntrack(state, client)
+  releaseRow(state, agent, row, amounts)
 }
 
-/** All resources of a row. */
-export function rowAmounts(state: AllocatorState, row: number): Amounts {
-  const { holdings, width } = state
-  const plain = Array.from(holdings.plain.subarray(row * width, (row + 1) * width))
-  return { plain, rest: holdings.rest[row] as Resources }
+function rowAmounts({ holdings, width }: AllocatorState, row: number): Amounts {
+  return {
+    plain: Array.from(holdings.plain.subarray(row * width, (row + 1) * width)),
+    rest: holdings.rest[row] as Resources,
+  }
 }
 
-/** Releases all resources of a row. */
-export function releaseRow(state: AllocatorState, agent: number, row: number): void {
+/** Releases resources of a row, by default all. */
+export function releaseRow(state: AllocatorState, agent: number, row: number, amounts = rowAmounts(state, row)): void {
   const client = state.holdings.client[row] as number
   const isCharged = state.holdings.charged[row] === 1
-  takeFromRow(state, agent, row, rowAmounts(state, row))
+  takeFromRow(state, agent, row, amounts)
   refreshFree(state, agent)
   const framework = clientFramework(state, client)
   if (isCharged && !framework.roles.has(state.clients.role[client] as number)) tryUntrack(state, client)
@@ -263,24 +252,20 @@ export function releaseRow(state: AllocatorState, agent: number, row: number): v
 export function moveLaunched(state: AllocatorState, row: number, amounts: Amounts, factor: 1 | -1): void {
   const { holdings, width } = state
   addRow(holdings.launchedPlain, row * width, amounts.plain, factor)
-  const rest = holdings.launchedRest[row] as Resources
-  holdings.launchedRest[row] = factor === 1 ? addRest(rest, amounts.rest) : subtractRest(rest, amounts.rest)
+  holdings.launchedRest[row] = changeRest(holdings.launchedRest[row] as Resources, amounts.rest, factor)
 }
 
 /** Replaces a part of the held resources with others of the same amounts (RESERVE, UNRESERVE). Counts do not change. */
 export function convert(state: AllocatorState, agent: number, client: number, from: Amounts, to: Amounts): void {
   const row = holdingRow(state, agent, client, true)
   assert(row >= 0 && rowContains(state.holdings, row, state.width, from), 'what is converted is held')
-  subtractFromRow(state, agent, row, from)
-  addToRow(state, agent, row, to)
+  changeRow(state, agent, row, from, -1)
+  changeRow(state, agent, row, to, 1)
   const role = clientRole(state, client)
   const taken = countedScalars(state, from)
   const given = countedScalars(state, to)
   reallocated(must(role.sorter, 'a tracked client has a sorter'), clientFramework(state, client).id, taken, given)
   reallocated(state.roleSorter, role.name, taken, given)
-  const { plainHeld } = must(state.roles[role.top], 'a role has a top')
-  addVector(plainHeld, from.plain, -1)
-  addVector(plainHeld, to.plain, 1)
-  trackReserved(state, from.rest, -1)
-  trackReserved(state, to.rest, 1)
+  countQuota(state, role, from, -1)
+  countQuota(state, role, to, 1)
 }

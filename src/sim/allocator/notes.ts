@@ -1,45 +1,19 @@
 /** Notes that a run takes, and the plan that is made from them. */
 import type { Resources } from '#model/resources.ts'
 import { joinResources } from './amounts.ts'
-import {
-  type AllocationPlan,
-  type Grant,
-  MAX_REFUSALS,
-  REASONS,
-  type Reason,
-  type Refusal,
-  type RoleOrder,
-  CODE,
-  formatTrigger,
-} from './plan.ts'
-import { sortedTags } from './sorter.ts'
+import { clientFramework } from './holdings.ts'
+import { type AllocationPlan, type Grant, MAX_REFUSALS, REASONS, type Reason, type Refusal, CODE } from './plan.ts'
 import type { AllocatorState, Trigger } from './state.ts'
 import type { RoleRow } from './tables.ts'
 import type { Candidate, Visit } from './visit.ts'
 
-export interface Notes {
-  readonly clients: number[]
-  readonly agents: number[]
-  readonly stages: (1 | 2)[]
-  readonly resources: Resources[]
-  readonly refusals: Refusal[]
-  omitted: number
-  readonly order: readonly RoleOrder[]
-}
-
-function frameworkId(state: AllocatorState, client: number): string {
-  return state.frameworks[state.clients.framework[client] as number]?.id ?? ''
-}
-
-function orderNow(state: AllocatorState): RoleOrder[] {
-  return sortedTags(state.roleSorter).map((role) => {
-    const { name = '', sorter = null } = state.roles[role] ?? {}
-    return { role: name, frameworks: sorter ? sortedTags(sorter).map((client) => frameworkId(state, client)) : [] }
-  })
-}
-
-export function makeNotes(state: AllocatorState): Notes {
-  return { clients: [], agents: [], stages: [], resources: [], refusals: [], omitted: 0, order: orderNow(state) }
+export class Notes {
+  readonly clients: number[] = []
+  readonly agents: number[] = []
+  readonly stages: (1 | 2)[] = []
+  readonly resources: Resources[] = []
+  readonly refusals: Refusal[] = []
+  omitted = 0
 }
 
 export function noteRefusal(state: AllocatorState, notes: Notes, visit: Visit, client: number, code: number): void {
@@ -48,7 +22,7 @@ export function noteRefusal(state: AllocatorState, notes: Notes, visit: Visit, c
     return
   }
   notes.refusals.push({
-    framework: frameworkId(state, client),
+    framework: clientFramework(state, client).id,
     role: state.roles[visit.role]?.name ?? '',
     agent: state.agents.id[visit.agent] ?? '',
     reason: REASONS[code] as Reason,
@@ -77,35 +51,29 @@ export function grantedResources(state: AllocatorState, agent: number, candidate
   return isAll ? (agents.total[agent] as Resources) : joinResources(state, candidate.plain, 0, candidate.rest)
 }
 
-function sortedRows(names: readonly string[], rows: Iterable<number>): number[] {
-  return [...rows].sort((a, b) => ((names[a] as string) < (names[b] as string) ? -1 : 1))
+/** Ranks of some rows by their names, indexed by row. */
+function ranksOf(names: readonly string[], rows: Iterable<number>, ranks: Record<number, number> = []) {
+  const sorted = [...rows].sort((a, b) => ((names[a] as string) < (names[b] as string) ? -1 : 1))
+  sorted.forEach((row, rank) => (ranks[row] = rank))
+  return ranks
 }
 
 /** Minimum number of grants for which all agents are ranked. */
 const FEW = 64
 
 /** Ranks of the agents by id, indexed by row. For few grants only the granted agents are ranked. */
-function agentRanks(state: AllocatorState, granted: readonly number[]): ArrayLike<number> {
-  const { agents } = state
-  if (granted.length < FEW) {
-    const ranks: number[] = []
-    sortedRows(agents.id, new Set(granted)).forEach((row, rank) => (ranks[row] = rank))
-    return ranks
-  }
-  if (!agents.ranked) {
-    sortedRows(agents.id, agents.index.values()).forEach((row, rank) => (agents.rank[row] = rank))
-    agents.ranked = true
-  }
+function agentRanks({ agents }: AllocatorState, granted: readonly number[]): Record<number, number> {
+  if (granted.length < FEW) return ranksOf(agents.id, new Set(granted))
+  if (!agents.ranked) ranksOf(agents.id, agents.index.values(), agents.rank)
+  agents.ranked = true
   return agents.rank
 }
 
-function frameworkRanks(state: AllocatorState, granted: readonly number[]): number[] {
+function frameworkRanks(state: AllocatorState, granted: readonly number[]): Record<number, number> {
   const rows = new Set<number>()
   for (const client of granted) rows.add(state.clients.framework[client] as number)
   const ids = state.frameworks.map(({ id }) => id)
-  const ranks: number[] = []
-  sortedRows(ids, rows).forEach((row, rank) => (ranks[row] = rank))
-  return ranks
+  return ranksOf(ids, rows)
 }
 
 /** Turns of the grants by framework id, then agent id, then turn. Mesos does not define the order; ours is by id. */
@@ -129,7 +97,7 @@ function sortedTurns(state: AllocatorState, notes: Notes): number[] {
 function grantAt(state: AllocatorState, notes: Notes, i: number): Grant {
   const client = notes.clients[i] as number
   return {
-    framework: frameworkId(state, client),
+    framework: clientFramework(state, client).id,
     role: state.roles[state.clients.role[client] as number]?.name ?? '',
     agent: state.agents.id[notes.agents[i] as number] ?? '',
     resources: notes.resources[i] as Resources,
@@ -141,11 +109,10 @@ export function finishPlan(state: AllocatorState, notes: Notes, triggers: readon
   const turns = sortedTurns(state, notes)
   return {
     run: state.runs,
-    trigger: formatTrigger(triggers),
+    trigger: triggers.join(' + '),
     grants: turns.map((turn) => grantAt(state, notes, turn)),
     turns,
     refusals: notes.refusals,
     refusalsOmitted: notes.omitted,
-    order: notes.order,
   }
 }

@@ -147,10 +147,7 @@ function frameworkInfo(n: number, m: number, k: number): Omit<SlowFramework, 'id
 }
 
 function fastInfo(info: Omit<SlowFramework, 'id' | 'active'>) {
-  const constraint = (value: string) => ({
-    selector: { kind: 'attribute', name: 'rack' } as const,
-    predicate: { kind: 'textEquals', value } as const,
-  })
+  const constraint = (value: string) => ({ attribute: 'rack', predicate: 'textEquals', value }) as const
   return {
     roles: info.roles,
     suppressedRoles: info.suppressed,

@@ -1,6 +1,5 @@
-/** Result of a run: the grants, the refusals with their reasons, and the orders of roles and frameworks. */
+/** Result of a run: the grants, and the refusals with their reasons. */
 import type { Resources } from '#model/resources.ts'
-import type { Trigger } from './state.ts'
 
 /**
  * Reasons for not offering an agent to a framework in a role, in the order of the checks. The reductions for quota are
@@ -57,12 +56,6 @@ export interface Refusal {
   readonly stage: 1 | 2
 }
 
-export interface RoleOrder {
-  readonly role: string
-  /** Framework ids in the order in which they are served. */
-  readonly frameworks: readonly string[]
-}
-
 export interface AllocationPlan {
   /** Number of the run, from 1. */
   readonly run: number
@@ -78,13 +71,7 @@ export interface AllocationPlan {
   /** The first `MAX_REFUSALS` refusals, in the order of the visits. */
   readonly refusals: readonly Refusal[]
   readonly refusalsOmitted: number
-  /** Order at the start of the run, before anything was granted. */
-  readonly order: readonly RoleOrder[]
 }
 
 /** Maximum number of refusals in a record. */
 export const MAX_REFUSALS = 1000
-
-export function formatTrigger(triggers: readonly Trigger[]): string {
-  return triggers.join(' + ')
-}

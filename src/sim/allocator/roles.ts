@@ -1,8 +1,8 @@
 /** Quota and weights. Source: hierarchical.cpp, updateQuota, updateWeights. */
-import { assert, must } from '#base/assert.ts'
+import { assert } from '#base/assert.ts'
 import type { Quantities } from './quantities.ts'
 import { setWeight } from './sorter.ts'
-import { type AllocatorState, columnOf, roleOf } from './state.ts'
+import { type AllocatorState, columnOf, roleOf, roleAt } from './state.ts'
 import type { Quota } from './tables.ts'
 
 function makeQuota(state: AllocatorState, guarantees: Quantities, limits: Quantities): Quota {
@@ -22,15 +22,14 @@ function makeQuota(state: AllocatorState, guarantees: Quantities, limits: Quanti
 export function updateQuota(state: AllocatorState, role: string, guarantees: Quantities, limits: Quantities): void {
   assert(!role.includes('/'), 'quota is for top-level roles only')
   const quota = makeQuota(state, guarantees, limits)
-  const row = must(state.roles[roleOf(state, role)], 'a role has a row')
-  row.quota = quota.hasGuarantees || quota.hasLimits ? quota : null
+  roleAt(state, roleOf(state, role)).quota = quota.hasGuarantees || quota.hasLimits ? quota : null
 }
 
 /** Sets weights of known or unknown roles. Throws for a weight that is not greater than 0. Queues nothing. */
 export function updateWeights(state: AllocatorState, weights: Readonly<Record<string, number>>): void {
   for (const [role, weight] of Object.entries(weights)) {
     assert(weight > 0, 'a weight is above 0')
-    must(state.roles[roleOf(state, role)], 'a role has a row').weight = weight
+    roleOf(state, role)
     setWeight(state.roleSorter, role, weight)
   }
 }

@@ -5,14 +5,14 @@ import type { Resources } from '#model/resources.ts'
 import { isEmptyRow } from './amounts.ts'
 import { isAgentExcluded } from './constraints.ts'
 import { shapeContains } from './filters.ts'
-import { hold } from './holdings.ts'
-import { type Notes, finishPlan, grantedResources, makeNotes, noteIdle, noteRefusal } from './notes.ts'
+import { hold, clientFramework } from './holdings.ts'
+import { Notes, finishPlan, grantedResources, noteIdle, noteRefusal } from './notes.ts'
 import { type AllocationPlan, CODE } from './plan.ts'
 import { takeCandidates } from './queue.ts'
 import { bookGrant, makeBook, unmetGuarantee } from './quotaBook.ts'
 import { liveOrder, sortedTags } from './sorter.ts'
 import type { SorterNode } from './sorterTree.ts'
-import type { AllocatorState } from './state.ts'
+import { type AllocatorState, roleAt } from './state.ts'
 import { ENTRY, ENTRY_STRIDE, type RoleRow, SPECIAL } from './tables.ts'
 import { type Candidate, candidateFor, forget, judge, lookAt, verdictFor, Visit } from './visit.ts'
 
@@ -46,13 +46,7 @@ export function runAllocation(state: AllocatorState, rng: RngState): AllocationP
   if (state.paused) return null
   state.runs += 1
   const agents = offerable(state)
-  const book = makeBook(state)
-  const run: Run = {
-    state,
-    notes: makeNotes(state),
-    visit: new Visit(state, book),
-    lookup: makeLookup(state),
-  }
+  const run: Run = { state, notes: new Notes(), visit: new Visit(state, makeBook(state)), lookup: makeLookup(state) }
   shuffle(rng, agents)
   if (state.roles.some((role) => role.quota?.hasGuarantees)) for (const agent of agents) serveGuarantees(run, agent)
   shuffle(rng, agents)
@@ -131,7 +125,7 @@ function serveGuarantees(run: Run, agent: number): void {
   lookUpFilters(run, agent)
   visit.stage = 1
   for (const role of sortedTags(state.roleSorter)) {
-    const row = must(state.roles[role], 'a role has a row')
+    const row = roleAt(state, role)
     if (!row.quota?.hasGuarantees) continue
     if (isAgentEmpty(state, agent)) return
     if (!unmetGuarantee(visit, role, row.quota)) continue
@@ -149,7 +143,7 @@ function serveFairly(run: Run, agent: number): void {
   for (const role of sortedTags(state.roleSorter)) {
     if (isAgentEmpty(state, agent)) return
     lookAt(state, visit, agent, role)
-    const row = must(state.roles[role], 'a role has a row')
+    const row = roleAt(state, role)
     noteIdle(state, run.notes, visit, row)
     serveRole(run, row, null)
   }
@@ -195,7 +189,7 @@ function consider(run: Run, client: number): number {
 /** Checks a client with constraints or minima of its own, for which shared verdicts are not valid. */
 function considerSpecial(run: Run, client: number, abilities: number): number {
   const { state, visit } = run
-  const framework = must(state.frameworks[state.clients.framework[client] as number], 'a client has a framework')
+  const framework = clientFramework(state, client)
   if (isAgentExcluded(state, visit.agent, framework.constraints.get(visit.role))) return CODE.OfferConstraints
   if (visit.nothing) return CODE.NothingAllocatable
   const minima = framework.minAllocatable.get(visit.role) ?? state.options.minAllocatable

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { allocated, liveOrder, reallocated, setWeight, sortedTags, unallocated } from './sorter.ts'
 import { activate, addClient, deactivate, makeTotals, removeClient, Sorter } from './sorterTree.ts'
-import { sorterOrder } from './views.ts'
+import { sorterOrder } from './views.fixture.ts'
 
 /** Creates a sorter over one column with a total of 100. The tag of a client is its index in the list. */
 function aSorter(clients: readonly string[], flat = false): Sorter {

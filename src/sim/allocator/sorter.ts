@@ -3,7 +3,7 @@
  * sorter/drf/sorter.cpp and sorter.hpp.
  */
 import { assert } from '#base/assert.ts'
-import { type ClusterTotals, type SorterNode, type Sorter, leafOf } from './sorterTree.ts'
+import { type ClusterTotals, type SorterNode, type Sorter, leafOf, subtractFrom } from './sorterTree.ts'
 
 /**
  * Sets the weight of a path, which need not exist yet. An inner node without a client of its own keeps the weight with
@@ -166,11 +166,7 @@ export function allocated(sorter: Sorter, client: string, amounts: ArrayLike<num
 
 /** Subtracts released resources of a client. Counts do not change. */
 export function unallocated(sorter: Sorter, client: string, amounts: ArrayLike<number>): void {
-  let node: SorterNode | null = leafOf(sorter, client)
-  while (node !== null) {
-    for (let s = 0; s < amounts.length; s += 1) node.alloc[s] = (node.alloc[s] ?? 0) - (amounts[s] as number)
-    node = node.parent
-  }
+  for (let node: SorterNode | null = leafOf(sorter, client); node; node = node.parent) subtractFrom(node, amounts)
   sorter.dirty = true
 }
 

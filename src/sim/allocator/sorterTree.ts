@@ -144,7 +144,7 @@ export function addClient(sorter: Sorter, client: string, tag: number): void {
   sorter.dirty = true
 }
 
-function subtractFrom(node: SorterNode, amounts: readonly number[]): void {
+export function subtractFrom(node: SorterNode, amounts: ArrayLike<number>): void {
   for (let s = 0; s < amounts.length; s += 1) node.alloc[s] = (node.alloc[s] ?? 0) - (amounts[s] as number)
 }
 

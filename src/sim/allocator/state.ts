@@ -4,6 +4,7 @@
  * Layout and invariants: README.md; why columns: docs/adr/0005-allocator-columns.md.
  */
 import { assert, must } from '#base/assert.ts'
+import { getOrAdd } from '#base/collections.ts'
 import type { Resources } from '#model/resources.ts'
 import type { Quantities } from './quantities.ts'
 import { type ClusterTotals, makeTotals, Sorter } from './sorterTree.ts'
@@ -69,7 +70,7 @@ export class AllocatorState {
   readonly shapes = new ShapeTable()
   readonly filters = new FilterTable()
   readonly frameworks: FrameworkRow[] = []
-  readonly frameworkIndex = new Map<string, number>()
+  readonly frameworkIndex = new Map<string, FrameworkRow>()
   readonly roles: RoleRow[] = []
   readonly roleIndex = new Map<string, number>()
   readonly roleSorter = new Sorter(this.totals, false)
@@ -142,44 +143,38 @@ export function roleOf(state: AllocatorState, name: string): number {
   const slash = name.indexOf('/')
   const top = slash < 0 ? state.roles.length : roleOf(state, name.slice(0, slash))
   const row = state.roles.length
-  state.roles.push({
-    name,
-    top: slash < 0 ? row : top,
-    quota: null,
-    weight: 1,
-    sorter: null,
-    reserved: [],
-    plainHeld: [],
-  })
+  state.roles.push({ name, top, quota: null, sorter: null, reserved: [], plainHeld: [] })
   state.roleIndex.set(name, row)
   return row
 }
 
-/** Row of a framework's id, which the allocator need not know yet. */
-export function frameworkOf(state: AllocatorState, id: string): number {
-  const known = state.frameworkIndex.get(id)
-  if (known !== undefined) return known
-  const row = state.frameworks.length
-  state.frameworks.push(new FrameworkRow(id))
-  state.frameworkIndex.set(id, row)
-  return row
+export function roleAt(state: AllocatorState, row: number): RoleRow {
+  return must(state.roles[row], 'a role has a row')
+}
+
+/** The framework with this id, which the allocator need not know yet. */
+export function frameworkOf(state: AllocatorState, id: string): FrameworkRow {
+  return getOrAdd(state.frameworkIndex, id, () => {
+    const framework = new FrameworkRow(id, state.frameworks.length)
+    state.frameworks.push(framework)
+    return framework
+  })
 }
 
 /** Row of a framework in a role; adds one for a new pair. */
-export function clientOf(state: AllocatorState, framework: number, role: number): number {
-  const row = must(state.frameworks[framework], 'the framework has a row')
-  const known = row.clients.get(role)
+export function clientOf(state: AllocatorState, framework: FrameworkRow, role: number): number {
+  const known = framework.clients.get(role)
   if (known !== undefined) return known
   const { clients } = state
   const client = clients.framework.length
-  clients.framework.push(framework)
+  clients.framework.push(framework.row)
   clients.role.push(role)
   clients.tracked.push(false)
   clients.holdings.push(0)
-  clients.abilities.push(row.abilities)
+  clients.abilities.push(framework.abilities)
   clients.firstFilter.push(-1)
   clients.filters.push(0)
-  row.clients.set(role, client)
+  framework.clients.set(role, client)
   return client
 }
 
@@ -189,7 +184,7 @@ export function clientNamed(state: AllocatorState, framework: string, role: stri
   if (newestClient !== null && newestClient.framework === framework && newestClient.role === role)
     return newestClient.client
   const row = state.frameworkIndex.get(framework)
-  if (row === undefined || !state.frameworks[row]?.known) return -1
+  if (!row?.known) return -1
   const client = clientOf(state, row, roleOf(state, role))
   state.newestClient = { framework, role, client }
   return client
@@ -217,9 +212,8 @@ export function agentRow(state: AllocatorState, agent: string): number {
 }
 
 /** Row of a known framework. Throws if it is unknown. */
-export function frameworkRow(state: AllocatorState, framework: string): number {
+export function frameworkRow(state: AllocatorState, framework: string): FrameworkRow {
   const row = state.frameworkIndex.get(framework)
-  if (row === undefined || !state.frameworks[row]?.known)
-    assert(false, `the allocator knows the framework ${framework}`)
+  if (!row?.known) assert(false, `the allocator knows the framework ${framework}`)
   return row
 }

@@ -1,4 +1,5 @@
 /** Tables of the allocator's state: agents, frameworks, roles, held resources and filters. */
+import type { OfferConstraints } from '#model/offerConstraints.ts'
 import type { Resources } from '#model/resources.ts'
 import type { Quantities } from './quantities.ts'
 import type { Sorter } from './sorterTree.ts'
@@ -11,7 +12,8 @@ export interface Amounts {
   readonly rest: Resources
 }
 
-export type AgentCapability = 'MULTI_ROLE' | 'HIERARCHICAL_ROLE' | 'RESERVATION_REFINEMENT'
+export const AGENT_CAPABILITIES = ['MULTI_ROLE', 'HIERARCHICAL_ROLE', 'RESERVATION_REFINEMENT'] as const
+export type AgentCapability = (typeof AGENT_CAPABILITIES)[number]
 
 export interface AgentDomain {
   readonly region: string
@@ -72,6 +74,8 @@ export const SPECIAL = 16
 
 export class FrameworkRow {
   readonly id: string
+  /** Index in `frameworks` of the state. */
+  readonly row: number
   /** False once the framework is removed; the row stays. */
   known = false
   active = false
@@ -82,30 +86,15 @@ export class FrameworkRow {
   /** Minimum offers by role; they replace the allocator's own list. */
   minAllocatable: ReadonlyMap<number, readonly Quantities[]> = new Map()
   /** Constraints by role: the agent must satisfy all constraints of one group. */
-  constraints: ReadonlyMap<number, readonly ConstraintGroup[]> = new Map()
+  constraints: ReadonlyMap<number, OfferConstraints[string]> = new Map()
   /** Client row by role. */
   readonly clients = new Map<number, number>()
 
-  constructor(id: string) {
+  constructor(id: string, row: number) {
     this.id = id
+    this.row = row
   }
 }
-
-export type AttributeSelector =
-  | { readonly kind: 'attribute'; readonly name: string }
-  | { readonly kind: 'hostname' | 'region' | 'zone' }
-
-export type AttributePredicate =
-  | { readonly kind: 'exists' | 'notExists' }
-  | { readonly kind: 'textEquals' | 'textNotEquals'; readonly value: string }
-  | { readonly kind: 'textMatches' | 'textNotMatches'; readonly regex: string }
-
-export interface AttributeConstraint {
-  readonly selector: AttributeSelector
-  readonly predicate: AttributePredicate
-}
-
-export type ConstraintGroup = readonly AttributeConstraint[]
 
 export interface Quota {
   /** Thousandths by column; 0 without a guarantee. */
@@ -121,7 +110,6 @@ export interface RoleRow {
   /** Row of the role's top-level ancestor, or of the role itself. */
   readonly top: number
   quota: Quota | null
-  weight: number
   /** Sorter of the role's frameworks, or null if it has none. */
   sorter: Sorter | null
   /** Reserved scalars of all agents, held or not, over the subtree; top-level roles only. */

@@ -1,11 +1,11 @@
-/** Read-only views of the allocator's state, for charts and tests. */
+/** Read-only views of the allocator's state, for timelines, invariants and conformance cases. */
 import { type Resources, addResources, subtractResources } from '#model/resources.ts'
+import { freeResources } from './agents.ts'
 import { joinResources } from './amounts.ts'
 import { clientFramework, clientRole } from './holdings.ts'
-import { dominantColumn, refresh, shareOf } from './sorter.ts'
-import type { Sorter, SorterNode } from './sorterTree.ts'
+import { dominantColumn, shareOf } from './sorter.ts'
+import type { SorterNode } from './sorterTree.ts'
 import { type AllocatorState, agentRow } from './state.ts'
-import { ENTRY, ENTRY_STRIDE } from './tables.ts'
 
 export interface HeldRow {
   readonly framework: string
@@ -62,7 +62,7 @@ export function agentUsage(state: AllocatorState, agent: string): AgentUsage {
   const row = agentRow(state, agent)
   return {
     total: state.agents.total[row] as Resources,
-    free: joinResources(state, state.agents.freePlain, row, state.agents.freeRest[row] as Resources),
+    free: freeResources(state, row),
     held: heldOn(state, agent).map((each) => ({ ...each, offered: subtractResources(each.resources, each.launched) })),
   }
 }
@@ -102,88 +102,6 @@ export function roleShare(state: AllocatorState, role: string): ShareView | null
 export function frameworkShare(state: AllocatorState, framework: string, role: string): ShareView | null {
   const leaf = state.roles[state.roleIndex.get(role) ?? -1]?.sorter?.leaves.get(framework)
   return leaf ? viewLeaf(state, leaf, 1) : null
-}
-
-export interface OrderRow {
-  /** A node's path in the tree of roles, or a framework's id. */
-  readonly name: string
-  /** 0 for top-level roles and for frameworks. */
-  readonly depth: number
-  readonly leaf: boolean
-  readonly share: number
-  readonly count: number
-  /** The criterion that placed the node after its previous sibling; null for the first sibling. */
-  readonly decidedBy: 'share' | 'count' | 'name' | null
-}
-
-function decider(before: SorterNode | undefined, node: SorterNode): OrderRow['decidedBy'] {
-  if (before === undefined) return null
-  if (before.share !== node.share) return 'share'
-  return before.count !== node.count ? 'count' : 'name'
-}
-
-function listOrder(node: SorterNode, depth: number, rows: OrderRow[]): OrderRow[] {
-  node.children.forEach((child, i) => {
-    const { path: name, leaf, share, count } = child
-    rows.push({ name, depth, leaf, share, count, decidedBy: decider(node.children[i - 1], child) })
-    listOrder(child, depth + 1, rows)
-  })
-  return rows
-}
-
-/**
- * A sorter's tree in the order in which it is served, with the criterion that decided between siblings. Sorts the tree
- * if necessary.
- */
-export function sorterOrder(sorter: Sorter): OrderRow[] {
-  refresh(sorter)
-  return listOrder(sorter.root, 0, [])
-}
-
-/** Order of the tree of roles. @internal */
-export function roleOrder(state: AllocatorState): OrderRow[] {
-  return sorterOrder(state.roleSorter)
-}
-
-/** Order of the frameworks of a role; empty if it has none. @internal */
-export function frameworkOrder(state: AllocatorState, role: string): OrderRow[] {
-  const sorter = state.roles[state.roleIndex.get(role) ?? -1]?.sorter
-  return sorter ? sorterOrder(sorter) : []
-}
-
-export interface FilterView {
-  readonly framework: string
-  readonly role: string
-  readonly agent: string
-  readonly resources: Resources
-  readonly untilMs: number
-}
-
-function filterView(state: AllocatorState, agent: string, entry: number): FilterView {
-  const { filters, shapes } = state
-  const client = filters.entry[entry + ENTRY.client] as number
-  const shape = filters.entry[entry + ENTRY.shape] as number
-  return {
-    framework: clientFramework(state, client).id,
-    role: clientRole(state, client).name,
-    agent,
-    resources: joinResources(state, shapes.plain, shape, shapes.rest[shape] as Resources),
-    untilMs: filters.untilMs[filters.entry[entry + ENTRY.row] as number] as number,
-  }
-}
-
-/** All active filters on an agent, in no order. */
-export function filtersOn(state: AllocatorState, agent: string): FilterView[] {
-  const { agents } = state
-  const row = agentRow(state, agent)
-  const start = agents.filterBlock[row] as number
-  const count = agents.filterCount[row] as number
-  return Array.from({ length: count }, (_, slot) => filterView(state, agent, (start + slot) * ENTRY_STRIDE))
-}
-
-/** All active filters. @internal */
-export function filtersInForce(state: AllocatorState): FilterView[] {
-  return [...state.agents.index.keys()].flatMap((agent) => filtersOn(state, agent))
 }
 
 /** Number of active filters in a role, over all frameworks and agents. O(clients). */

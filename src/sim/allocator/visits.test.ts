@@ -111,9 +111,5 @@ describe('a visit', () => {
     const plan = run(state)
     expect(reasons(plan)).toEqual(['f1 a1 NothingAllocatable'])
     expect(texts(plan)).toEqual(['g a1 cpus(x):4;mem(x):64'])
-    expect(plan.order).toEqual([
-      { role: 'r', frameworks: ['f1', 'f2'] },
-      { role: 'x/y', frameworks: ['g'] },
-    ])
   })
 })

@@ -15,7 +15,7 @@ import { EXTERNAL } from './external/external.ts'
 import { LIBRARY } from './driver/library.ts'
 import { frameworkProcess } from './frameworkProcess.ts'
 import { MARATHON_DEFINITIONS } from './marathon/marathon.ts'
-import { MASTER_DEFINITIONS, masterProcess } from './master/definitions.ts'
+import { MASTER_DEFINITIONS, masterProcess } from './master/master.ts'
 import { MASTER_INVARIANTS } from './master/invariants.ts'
 
 const DEFINITIONS: readonly Definition[] = [

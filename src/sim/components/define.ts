@@ -39,8 +39,23 @@ export function chartWith<Table, Context extends object = object, Input = Contex
   return setup({}) as unknown as Chart<Table, Context, Input> // -- XState looks up no implementation of an effect
 }
 
+/** Transitions for the events of a table: each runs the effect of its name. */
+export function runningEach<Name extends string>(effects: Readonly<Record<Name, unknown>>) {
+  const entries = Object.keys(effects).map((name) => [name, { actions: name }])
+  return Object.fromEntries(entries) as Record<Name, { readonly actions: Name }> // -- the keys are those of the table
+}
+
 /** Event of a machine: a type and any further properties. */
 export interface ChartInput {
   readonly type: string
   readonly [key: string]: unknown
+}
+
+/** For invariants: the first error that `check` finds in one of the items, or null. */
+export function firstError<T>(items: Iterable<T>, check: (item: T) => string | null): string | null {
+  for (const item of items) {
+    const error = check(item)
+    if (error !== null) return error
+  }
+  return null
 }

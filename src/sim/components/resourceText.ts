@@ -9,6 +9,7 @@ import {
   subtractResources,
   type Resources,
   withRole,
+  NO_RESOURCES,
 } from '#model/resources.ts'
 
 const LIMIT = 20_000
@@ -54,4 +55,10 @@ function remember(text: string, resources: Resources): void {
 export function withReserved(total: Resources, reserved: Resources): Resources {
   if (reserved.length === 0) return total
   return addResources(subtractResources(total, withRole(reserved, '*')), reserved)
+}
+
+export function sumOf(all: Iterable<Resources>): Resources {
+  let sum = NO_RESOURCES
+  for (const resources of all) sum = addResources(sum, resources)
+  return sum
 }

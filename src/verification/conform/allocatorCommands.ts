@@ -2,26 +2,11 @@
 import { isPlainObject } from '#base/json.ts'
 import { type Resources, containsResources, formatResources, withRole } from '#model/resources.ts'
 import { boolean, choice, may, must, nullable, object, or } from '#model/scenario/shape.ts'
-import {
-  addAgent,
-  removeAgent,
-  setAgentActive,
-  updateAgent,
-  updateAllocation,
-  updateAvailable,
-} from '#sim/allocator/agents.ts'
-import {
-  activateFramework,
-  addFramework,
-  deactivateFramework,
-  removeFramework,
-  reviveOffers,
-  suppressOffers,
-  updateFramework,
-} from '#sim/allocator/frameworks.ts'
+import * as agents from '#sim/allocator/agents.ts'
+import * as frameworks from '#sim/allocator/frameworks.ts'
 import { updateWhitelist } from '#sim/allocator/queue.ts'
 import { updateQuota, updateWeights } from '#sim/allocator/roles.ts'
-import { ABILITY } from '#sim/allocator/tables.ts'
+import { ABILITY, AGENT_CAPABILITIES } from '#sim/allocator/tables.ts'
 import { heldRows } from '#sim/allocator/views.ts'
 import { NUMBER, QUANTITIES, RESOURCES, type Step, TEXT, TEXTS, listOf, mapOf, splitStep, step } from './caseShapes.ts'
 import { type Play, advance, giveBack, settle, toMs } from './play.ts'
@@ -30,7 +15,7 @@ const ABILITIES = Object.keys(ABILITY) as (keyof typeof ABILITY)[]
 const NAME = must(TEXT)
 const AGENT = {
   attributes: may(mapOf(TEXT)),
-  capabilities: may(listOf(choice('MULTI_ROLE', 'HIERARCHICAL_ROLE', 'RESERVATION_REFINEMENT'))),
+  capabilities: may(listOf(choice(...AGENT_CAPABILITIES))),
   resources: may(RESOURCES),
   agent: NAME,
 }
@@ -48,7 +33,7 @@ function knowsAgent(play: Play, agent: string): boolean {
 }
 
 function knowsFramework(play: Play, framework: string): boolean {
-  return play.state.frameworks[play.state.frameworkIndex.get(framework) ?? -1]?.known ?? false
+  return play.state.frameworkIndex.get(framework)?.known ?? false
 }
 
 /** Performs a command that needs an existing agent. */
@@ -78,7 +63,7 @@ const doAddAgent = step(
   { ...AGENT, resources: must(RESOURCES), used: or(listOf(object({ framework: NAME, ...IN_ROLE })), []) },
   (play: Play, spec) => {
     if (knowsAgent(play, spec.agent)) return `${spec.agent} is there already`
-    addAgent(play.state, spec)
+    agents.addAgent(play.state, spec)
   },
 )
 
@@ -100,16 +85,16 @@ const doAddFramework = step(
     if (knowsFramework(play, info.framework)) return `${info.framework} is there already`
     const stray = info.used.find((use) => knowsAgent(play, use.agent) && !isListed(play, info.framework, use))
     if (stray) return `${stray.agent} does not list ${formatResources(stray.resources)} as in use by ${info.framework}`
-    addFramework(play.state, { ...info, capabilities: [...info.capabilities, 'MULTI_ROLE'] })
+    frameworks.addFramework(play.state, { ...info, capabilities: [...info.capabilities, 'MULTI_ROLE'] })
   },
 )
 
 /** Replaces the framework except for its capabilities, which a case cannot change. */
 const doUpdateFramework = step(FRAMEWORK, (play: Play, info) =>
   onFramework(play, info.framework, () => {
-    const row = play.state.frameworks[play.state.frameworkIndex.get(info.framework) ?? -1]
+    const row = play.state.frameworkIndex.get(info.framework)
     const capabilities = ABILITIES.filter((each) => ((row?.abilities ?? 0) & ABILITY[each]) !== 0)
-    updateFramework(play.state, info.framework, { ...info, capabilities })
+    frameworks.updateFramework(play.state, info.framework, { ...info, capabilities })
   }),
 )
 
@@ -123,10 +108,6 @@ function heldBy(play: Play, framework: string, role?: string, agent?: string) {
   )
 }
 
-function filterOf(seconds: number | undefined): { refuseMs?: number } {
-  return seconds === undefined ? {} : { refuseMs: toMs(seconds) }
-}
-
 const doRecoverResources = step(
   { framework: NAME, role: NAME, agent: NAME, resources: must(RESOURCES), refuseSeconds: may(NUMBER) },
   (play: Play, { refuseSeconds, ...what }) => {
@@ -135,7 +116,7 @@ const doRecoverResources = step(
     if (!containsResources(held, what.resources)) {
       return `${what.framework} holds only '${formatResources(held)}' in ${what.role} on ${what.agent}`
     }
-    giveBack(play, { ...what, ...filterOf(refuseSeconds) })
+    giveBack(play, { ...what, refuseMs: refuseSeconds && toMs(refuseSeconds) })
   },
 )
 
@@ -143,7 +124,7 @@ const doRecoverAll = step(
   { framework: NAME, role: may(TEXT), agent: may(TEXT), refuseSeconds: may(NUMBER) },
   (play: Play, { framework, refuseSeconds, ...only }) => {
     for (const { role, agent, resources } of heldBy(play, framework, only.role, only.agent))
-      giveBack(play, { framework, role, agent, resources, ...filterOf(refuseSeconds) })
+      giveBack(play, { framework, role, agent, resources, refuseMs: refuseSeconds && toMs(refuseSeconds) })
   },
 )
 
@@ -173,35 +154,35 @@ const doReserve = (isReserve: boolean) =>
       onAgent(play, agent, () => {
         const [unreserved, reserved] = [withRole(resources, '*'), withRole(resources, role)]
         const [from, to] = isReserve ? [unreserved, reserved] : [reserved, unreserved]
-        if (framework === undefined) return succeeds(updateAvailable(play.state, agent, from, to), fails)
+        if (framework === undefined) return succeeds(agents.updateAvailable(play.state, agent, from, to), fails)
         const held = heldBy(play, framework, role, agent)[0]?.resources ?? []
         if (!containsResources(held, from)) return succeeds(false, fails)
-        updateAllocation(play.state, { framework, role, agent }, from, to)
+        agents.updateAllocation(play.state, { framework, role, agent }, from, to)
         return succeeds(true, fails)
       }),
   )
 
 const COMMANDS: Readonly<Record<string, Step<Play>>> = {
   addAgent: doAddAgent,
-  removeAgent: agentStep(removeAgent),
+  removeAgent: agentStep(agents.removeAgent),
   updateAgent: step(AGENT, (play: Play, { agent, ...update }) =>
-    onAgent(play, agent, () => void updateAgent(play.state, agent, update)),
+    onAgent(play, agent, () => void agents.updateAgent(play.state, agent, update)),
   ),
-  activateAgent: agentStep((state, agent) => setAgentActive(state, agent, true)),
-  deactivateAgent: agentStep((state, agent) => setAgentActive(state, agent, false)),
+  activateAgent: agentStep((state, agent) => agents.setAgentActive(state, agent, true)),
+  deactivateAgent: agentStep((state, agent) => agents.setAgentActive(state, agent, false)),
   addFramework: doAddFramework,
   updateFramework: doUpdateFramework,
-  removeFramework: frameworkStep(removeFramework),
-  activateFramework: frameworkStep(activateFramework),
-  deactivateFramework: frameworkStep(deactivateFramework),
-  suppress: rolesStep(suppressOffers),
-  revive: rolesStep(reviveOffers),
+  removeFramework: frameworkStep(frameworks.removeFramework),
+  activateFramework: frameworkStep(frameworks.activateFramework),
+  deactivateFramework: frameworkStep(frameworks.deactivateFramework),
+  suppress: rolesStep(frameworks.suppressOffers),
+  revive: rolesStep(frameworks.reviveOffers),
   recoverResources: doRecoverResources,
   recoverAll: doRecoverAll,
   updateWeights: doUpdateWeights,
   updateQuota: doUpdateQuota,
-  updateWhitelist: step({ agents: must(nullable(TEXTS)) }, (play: Play, { agents }) =>
-    updateWhitelist(play.state, agents),
+  updateWhitelist: step({ agents: must(nullable(TEXTS)) }, (play: Play, keys) =>
+    updateWhitelist(play.state, keys.agents),
   ),
   reserve: doReserve(true),
   unreserve: doReserve(false),

@@ -4,7 +4,7 @@
  */
 import type { OfferCallback } from '#model/messages/allocatorBodies.ts'
 import { addResources } from '#model/resources.ts'
-import type { Effects, SimEvent } from '../../kernel/definition.ts'
+import type { Effects } from '../../kernel/definition.ts'
 import type { AllocationPlan } from '../../allocator/plan.ts'
 import { pause as pauseState, queueBatch, resume as resumeState } from '../../allocator/queue.ts'
 import { runAllocation } from '../../allocator/run.ts'
@@ -12,7 +12,7 @@ import { defineComponent } from '../define.ts'
 import { resourceText, resourcesIn } from '../resourceText.ts'
 import { allocationJson } from './json.ts'
 import { type AllocatorApi, AllocatorBooks, type FilterEntry } from './books.ts'
-import * as calls from './calls.ts'
+import { BOOK_CALLS, recover } from './calls.ts'
 import { allocatorMachine } from './machine.ts'
 import { endInverseFilter, generateInverseOffers, maintained } from './maintenance.ts'
 import { writeChangedSorters, writeSorters } from './sorters.ts'
@@ -30,10 +30,6 @@ function batch(api: AllocatorApi): void {
   if (!books.state.queued) return armBatch(api)
   books.batchWaiting = true
   if (queued) api.step(api.id, { type: 'queued' })
-}
-
-function dispatch(api: AllocatorApi): void {
-  api.arm('allocate', 0, { type: 'allocate' })
 }
 
 function run(api: AllocatorApi): void {
@@ -67,7 +63,7 @@ function publish(api: AllocatorApi, plan: AllocationPlan): void {
 function callbacks(api: AllocatorApi, plan: AllocationPlan): OfferCallback[] {
   const made: OfferCallback[] = []
   let frameworkId = ''
-  let offers: { agent: string; role: string; resources: string }[] = []
+  let offers: GrantedOffer[] = []
   for (const { framework, agent, role, resources } of plan.grants) {
     if (framework !== frameworkId) {
       frameworkId = framework
@@ -88,15 +84,6 @@ function mergeable(offers: readonly GrantedOffer[], agent: string, role: string)
   for (let i = offers.length - 1; i >= 0 && offers[i]?.agent === agent; i -= 1)
     if (offers[i]?.role === role) return offers[i]
   return undefined
-}
-
-/** Ends a filter at its time. If a run is dispatched already, `expireLater` ends it after the run. */
-function expire(api: AllocatorApi, event: SimEvent): void {
-  endFilter(api, event as FilterEntry)
-}
-
-function expireLater(api: AllocatorApi, event: SimEvent): void {
-  api.books.deferred.push(event as FilterEntry)
 }
 
 function expireDeferred(api: AllocatorApi): void {
@@ -121,16 +108,18 @@ function endRecovery(api: AllocatorApi): void {
 export const ALLOCATOR_EFFECTS = {
   initialize: armBatch,
   batch,
-  dispatch,
+  dispatch: (api) => api.arm('allocate', 0, { type: 'allocate' }),
   run,
-  expire,
-  expireLater,
+  // A filter ends at its time. If a run is dispatched already, it ends after the run.
+  expire: (api, event) => endFilter(api, event as FilterEntry),
+  expireLater: (api, event) => api.books.deferred.push(event as FilterEntry),
   expireDeferred,
   pause,
   resume,
   endRecovery,
   inverseFilter: endInverseFilter,
-  ...calls,
+  recover,
+  ...BOOK_CALLS,
 } satisfies Effects<AllocatorApi>
 
 export const ALLOCATOR = defineComponent<AllocatorApi>({

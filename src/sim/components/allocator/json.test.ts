@@ -10,7 +10,7 @@ const grant = (framework: string, agent: string, role = '*', resources = FOUR, s
 }
 
 function plan(grants: AllocationPlan['grants'], refusals: AllocationPlan['refusals'] = []): AllocationPlan {
-  return { run: 7, trigger: 'batch', grants, refusals, refusalsOmitted: 2, order: [] }
+  return { run: 7, trigger: 'batch', grants, refusals, refusalsOmitted: 2 }
 }
 
 /** The body of the record, built key by key. */

@@ -3,42 +3,10 @@
  * so that calls of the same instant share it. While paused, triggers are ignored and a queued run does nothing. Source:
  * hierarchical.cpp, initialize, generateOffers, pause, resume.
  */
-import type { AllocatorCalls } from '#model/messages/allocatorBodies.ts'
 import { setup } from 'xstate'
-import { type ChartInput, effectsOf } from '../define.ts'
+import { type ChartInput, effectsOf, runningEach } from '../define.ts'
 import type { ALLOCATOR_EFFECTS } from './allocator.ts'
-
-/** Calls that change the books and may queue a run. Each has an effect of the same name. */
-export const BOOK_CALLS = [
-  'addFramework',
-  'removeFramework',
-  'activateFramework',
-  'deactivateFramework',
-  'updateFramework',
-  'addSlave',
-  'removeSlave',
-  'updateSlave',
-  'activateSlave',
-  'deactivateSlave',
-  'recoverResources',
-  'updateAllocation',
-  'updateAvailable',
-  'transitionOfferedToAllocated',
-  'suppressOffers',
-  'reviveOffers',
-  'requestResources',
-  'updateQuota',
-  'updateWeights',
-  'updateWhitelist',
-  'updateUnavailability',
-  'updateInverseOffer',
-] as const satisfies readonly (keyof AllocatorCalls)[]
-type BookCall = (typeof BOOK_CALLS)[number]
-
-const calls = Object.fromEntries(BOOK_CALLS.map((name) => [name, { actions: name }])) as Record<
-  BookCall,
-  { readonly actions: BookCall }
->
+import { BOOK_CALLS } from './calls.ts'
 
 export const allocatorMachine = setup({
   types: { context: {} as object, events: {} as ChartInput },
@@ -87,7 +55,7 @@ export const allocatorMachine = setup({
     },
   },
   on: {
-    ...calls,
+    ...runningEach(BOOK_CALLS),
     allocationInterval: { actions: 'batch' },
     allocatorRecoveryTimeout: { actions: 'endRecovery' },
     recover: { actions: 'recover' },

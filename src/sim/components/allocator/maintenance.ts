@@ -6,6 +6,7 @@
 import { pushTo } from '#base/collections.ts'
 import type { InverseOfferCallback } from '#model/messages/allocatorBodies.ts'
 import type { Unavailability } from '#model/messages/objects.ts'
+import { DEFAULT_REFUSE_MS, LONGEST_REFUSE_MS } from '../../allocator/filters.ts'
 import { heldOn } from '../../allocator/views.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { AllocatorApi } from './books.ts'
@@ -23,17 +24,11 @@ export function setUnavailability(api: AllocatorApi, agent: string, unavailabili
   else maintenance.set(agent, { unavailability, outstanding: new Set(), filtered: new Set() })
 }
 
-interface Answer {
-  readonly frameworkId: string
-  readonly agent: string
-  /** 0: the framework may get an inverse offer in the next run. */
-  readonly refuseMs: number
-}
-
 /**
- * Called when an inverse offer is answered or rescinded. The framework gets another one after its filter has expired.
+ * Called when an inverse offer is answered or rescinded. The framework gets another one after its filter has expired;
+ * with a `refuseMs` of 0, in the next run.
  */
-export function answerInverseOffer(api: AllocatorApi, { frameworkId, agent, refuseMs }: Answer): void {
+export function answerInverseOffer(api: AllocatorApi, frameworkId: string, agent: string, refuseMs: number): void {
   const known = api.books.maintenance.get(agent)
   if (!known) return
   known.outstanding.delete(frameworkId)
@@ -42,10 +37,6 @@ export function answerInverseOffer(api: AllocatorApi, { frameworkId, agent, refu
   known.filtered.add(frameworkId)
   api.arm(timerOf(api, frameworkId, agent), waitMs, { type: 'inverseFilter', frameworkId, agent })
 }
-
-/** Default and maximum of Filters.refuse_seconds. Source: mesos.proto. */
-const DEFAULT_REFUSE_MS = 5000
-const LONGEST_REFUSE_MS = 365 * 86_400_000
 
 export function endInverseFilter(api: AllocatorApi, event: SimEvent): void {
   api.books.maintenance.get(event['agent'] as string)?.filtered.delete(event['frameworkId'] as string)
@@ -79,7 +70,7 @@ export function generateInverseOffers(api: AllocatorApi, agents: readonly string
     if (!known) continue
     const { unavailability, outstanding, filtered } = known
     for (const { framework } of heldOn(state, agent)) {
-      const isActive = state.frameworks[state.frameworkIndex.get(framework) ?? -1]?.active === true
+      const isActive = state.frameworkIndex.get(framework)?.active === true
       if (!isActive || outstanding.has(framework) || filtered.has(framework)) continue
       outstanding.add(framework)
       pushTo(asked, framework, { agent, unavailability })

@@ -1,5 +1,5 @@
 /** The allocator's timelines: shares, quotas, filters, suppressed roles. */
-import { getOrAdd } from '#base/collections.ts'
+import { getOrAdd, grown } from '#base/collections.ts'
 import { addTo, makeWindow, removeFrom, valuesIn, type Window } from '#base/window.ts'
 import {
   filterSeries,
@@ -12,7 +12,7 @@ import {
 import type { ArmedFilter } from '../../allocator/frameworks.ts'
 import { expireFilter } from '../../allocator/filters.ts'
 import { frameworkShare, roleShare } from '../../allocator/views.ts'
-import type { AllocatorApi, AllocatorBooks, FilterEntry, FilterFamily } from './books.ts'
+import type { AllocatorApi, FilterEntry, FilterFamily } from './books.ts'
 
 export function nameOf(api: AllocatorApi, frameworkId: string): string {
   return api.books.names.get(frameworkId) ?? frameworkId
@@ -21,10 +21,7 @@ export function nameOf(api: AllocatorApi, frameworkId: string): string {
 /** Marks the shares of a role, and of a framework in it, as possibly changed. */
 export function touch(api: AllocatorApi, role: string, frameworkId: string): void {
   if (!api.timelines) return
-  const { dirty } = api.books
-  const frameworks = dirty.get(role)
-  if (frameworks) frameworks.add(frameworkId)
-  else dirty.set(role, new Set([frameworkId]))
+  getOrAdd(api.books.dirty, role, () => new Set()).add(frameworkId)
 }
 
 /** Marks all shares as possibly changed: after changes of the cluster's total, a weight, or the frameworks. */
@@ -121,18 +118,10 @@ export function startFilter(api: AllocatorApi, filter: ArmedFilter, resources: s
     number: -1,
   }
   entry.number = addTo(family.filters, entry)
-  markLasting(books, series)
+  if (series >= books.lasting.length) books.lasting = grown(books.lasting, Math.max(1024, 2 * series))
+  books.lasting[series] = 1
   if (api.timelines) api.point(series, untilMs, { framework: family.name, role, agent, resources, untilMs })
   entry.timer = api.bulk.arm(series, untilMs - api.now, entry)
-}
-
-function markLasting(books: AllocatorBooks, series: number): void {
-  if (series >= books.lasting.length) {
-    const room = new Uint8Array(Math.max(1024, 2 * series))
-    room.set(books.lasting)
-    books.lasting = room
-  }
-  books.lasting[series] = 1
 }
 
 /** String number of a filter's name. Names are interned by agent, because there are too many to look up by text. */

@@ -6,20 +6,17 @@ import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { ExecutorInfo, Operation, TaskInfo } from '#model/messages/objects.ts'
 import { addResources, NO_RESOURCES, type Resources, subtractResources } from '#model/resources.ts'
 import { resourceText, resourcesIn } from '../resourceText.ts'
-import { type AgentRecord, type FrameworkRecord, type MasterApi, type OfferRecord } from './books.ts'
-import { isPartitionAware, offerNamed } from './lookUp.ts'
+import type { FrameworkRecord, MasterApi, OfferRecord } from './books.ts'
+import { isPartitionAware, offerNamed, pidOf } from './lookUp.ts'
 import { call } from './calls.ts'
-import { endOffer, writeAccepted } from './offers.ts'
+import { endOffer, writeEnd } from './offers.ts'
 import { conversionError, convert } from './reservations.ts'
 import { addExecutor, addTask } from './tasks.ts'
 import { tellMade } from './updates.ts'
 import { executorNeeds, groupError, type LaunchGround, taskError } from './validate.ts'
 
 /** State of an ACCEPT while its operations are performed. */
-interface Launching {
-  readonly framework: FrameworkRecord
-  readonly agent: AgentRecord
-  readonly role: string
+interface Launching extends LaunchGround {
   readonly offered: Resources
   remaining: Resources
   launched: Resources
@@ -33,15 +30,15 @@ export function ACCEPT(api: MasterApi, framework: FrameworkRecord, body: Message
   const agent = first?.agent
   if (!first || !agent?.registered) return
   if (launchesNothing(body.operations)) {
-    for (const offer of offers) endOffer(api, offer, { type: 'decline', filters: body.filters })
+    for (const offer of offers) endOffer(api, offer, 'decline', body.filters)
     return
   }
   const offered = offers.reduce((sum, { resources }) => addResources(sum, resources), NO_RESOURCES)
   const { role } = first
   const launching: Launching = { framework, agent, role, offered, remaining: offered, launched: NO_RESOURCES }
-  for (const offer of offers) endOffer(api, offer, { type: 'accept' })
+  for (const offer of offers) endOffer(api, offer, 'accept')
   for (const operation of body.operations) perform(api, launching, operation)
-  for (const offer of offers) writeAccepted(api, offer, resourceText(launching.launched))
+  for (const offer of offers) writeEnd(api, offer, { end: 'accepted', used: resourceText(launching.launched) })
   settleWithAllocator(api, launching, body.filters)
 }
 
@@ -87,33 +84,18 @@ function offersError(api: MasterApi, framework: FrameworkRecord, ids: readonly s
 function refuseOffers(api: MasterApi, framework: FrameworkRecord, body: MessageBodies['ACCEPT'], error: string): void {
   for (const id of body.offerIds) {
     const offer = offerNamed(api.books, id)
-    if (offer) endOffer(api, offer, { type: 'discard' })
+    if (offer) endOffer(api, offer, 'discard')
   }
   const state = isPartitionAware(framework) ? 'TASK_DROPPED' : 'TASK_LOST'
   const message = `Task launched with invalid offers: ${error}`
-  for (const task of body.operations.flatMap(tasksOf))
-    tellMade(api, framework, {
-      taskId: task.taskId,
-      slaveId: task.slaveId,
-      state,
-      reason: 'REASON_INVALID_OFFERS',
-      message,
-    })
+  for (const { taskId, slaveId } of body.operations.flatMap(tasksOf))
+    tellMade(api, framework, { taskId, slaveId, state, reason: 'REASON_INVALID_OFFERS', message })
 }
 
 function perform(api: MasterApi, launching: Launching, operation: Operation): void {
-  switch (operation.type) {
-    case 'LAUNCH':
-      for (const task of operation.taskInfos) launchTask(api, launching, task)
-      return
-    case 'LAUNCH_GROUP':
-      return launchGroup(api, launching, operation)
-    case 'RESERVE':
-    case 'UNRESERVE':
-    case 'CREATE':
-    case 'DESTROY':
-      if (conversionError(launching, operation) === null) launching.remaining = convert(api, launching, operation)
-  }
+  if (operation.type === 'LAUNCH') for (const task of operation.taskInfos) launchTask(api, launching, task)
+  else if (operation.type === 'LAUNCH_GROUP') launchGroup(api, launching, operation.executor, operation.taskGroup.tasks)
+  else if (conversionError(launching, operation) === null) launching.remaining = convert(api, launching, operation)
 }
 
 function refuseTask(api: MasterApi, { framework }: Launching, task: TaskInfo, reason: string, message: string): void {
@@ -152,18 +134,17 @@ function enterExecutor(api: MasterApi, launching: Launching, executor: ExecutorI
 
 function launchTask(api: MasterApi, launching: Launching, requested: TaskInfo): void {
   const { framework, agent, role } = launching
-  const ground: LaunchGround = launching
-  const error = taskError(ground, requested)
+  const error = taskError(launching, requested)
   if (error !== null) return refuseTask(api, launching, requested, 'REASON_TASK_INVALID', error)
   const executor = requested.executor && completed(framework, requested.executor, role)
   const task: TaskInfo = { ...requested, ...(executor ? { executor } : {}), allocationInfo: { role } }
-  take(launching, addResources(resourcesIn(task.resources), executorNeeds(ground, executor)))
+  take(launching, addResources(resourcesIn(task.resources), executorNeeds(launching, executor)))
   enter(api, launching, task, executor)
   api.send(agent.name, 'RunTaskMessage', {
     framework: framework.info,
     frameworkId: framework.id,
     task,
-    pid: framework.v1 ? '' : framework.pid,
+    pid: pidOf(framework),
     launchExecutor: enterExecutor(api, launching, executor),
   })
 }
@@ -176,30 +157,23 @@ function completed(framework: FrameworkRecord, executor: ExecutorInfo, role: str
 function launchGroup(
   api: MasterApi,
   launching: Launching,
-  operation: Extract<Operation, { readonly type: 'LAUNCH_GROUP' }>,
+  requested: ExecutorInfo,
+  requestedTasks: readonly TaskInfo[],
 ): void {
   const { framework, agent, role } = launching
-  const requestedTasks = operation.taskGroup.tasks
-  const error = groupError(launching, operation.executor, requestedTasks)
+  const error = groupError(launching, requested, requestedTasks)
   if (error !== null) {
     for (const task of requestedTasks) refuseTask(api, launching, task, 'REASON_TASK_GROUP_INVALID', error)
     return
   }
-  const executor = completed(framework, operation.executor, role)
+  const executor = completed(framework, requested, role)
   const tasks = requestedTasks.map((task): TaskInfo => ({ ...task, executor, allocationInfo: { role } }))
   take(launching, executorNeeds(launching, executor))
   for (const task of tasks) take(launching, resourcesIn(task.resources))
   const launchExecutor = enterExecutor(api, launching, executor)
   for (const task of tasks) enter(api, launching, task, executor)
-  const pid = framework.v1 ? '' : framework.pid
-  const body = {
-    framework: framework.info,
-    frameworkId: framework.id,
-    executor,
-    taskGroup: { tasks },
-    pid,
-    launchExecutor,
-  }
+  const { info, id: frameworkId } = framework
+  const body = { framework: info, frameworkId, executor, taskGroup: { tasks }, pid: pidOf(framework), launchExecutor }
   api.send(agent.name, 'RunTaskGroupMessage', body)
 }
 

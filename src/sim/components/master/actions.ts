@@ -4,11 +4,12 @@ import { type ActionRefusal, refuse, refuseVerbatim } from '#model/errors/refusa
 import { addResources, containsResources, parseResources, subtractResources, withoutVolumes } from '#model/resources.ts'
 import type { ActionName, ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
+import { agentIds } from '../../kernel/sim.ts'
 import { bothSides } from '../operations.ts'
-import { agentIds, driverIds } from './addresses.ts'
+import { SECOND } from '../schedulerInstances.ts'
 import type { MasterBooks } from './books.ts'
-import { masterProcess } from './definitions.ts'
-import type { OPERATOR } from './machines/master.ts'
+import type { OPERATOR_EFFECTS } from './leading.ts'
+import { masterProcess } from './master.ts'
 import { operatorReservation, slaveIdBy, tornDown, unusedOf, volumesToDestroy } from './operator.ts'
 import { quotaError } from './quota.ts'
 import { staticError } from './reservations.ts'
@@ -22,7 +23,7 @@ function notUp({ now }: ActionApi): ActionRefusal {
 }
 
 /** A request to an operator endpoint of the leading master. `refusal` returns the reason for refusing it, or null. */
-function operator<A extends (typeof OPERATOR)[number]>(refusal: Check<A>): ActionDefinition<ActionOf<A>> {
+function operator<A extends keyof typeof OPERATOR_EFFECTS>(refusal: Check<A>): ActionDefinition<ActionOf<A>> {
   return {
     possible: (api, action) => {
       if (!api.processUp('master')) return notUp(api)
@@ -75,10 +76,6 @@ function teardownRefusal(books: MasterBooks, { framework, frameworkId }: ActionO
   return isKnown ? null : refuse('unknownFramework', { framework: frameworkId ?? framework })
 }
 
-function notScheduled(agent: string): ActionRefusal {
-  return refuse('noMaintenance', { agent })
-}
-
 /**
  * State of drivers and agents without a leader. Those in other states keep the old leader until its session expires.
  */
@@ -88,7 +85,8 @@ const LEADERLESS = /\.(noMaster|disconnected)$/
 function restart(api: ActionApi): void {
   api.startProcess(masterProcess(api.scenario))
   if (api.scenario.master.detector === 'standalone') return
-  for (const id of driverIds(api).concat(agentIds(api)))
+  const drivers = api.scenario.frameworks.flatMap(({ id }) => [`driver:${id}`, `driver:${id}${SECOND}`])
+  for (const id of [...drivers, ...agentIds(api.scenario)])
     if (LEADERLESS.test(api.stateOf(id) ?? '')) api.step(id, { type: 'detected', leader: 'master' })
 }
 
@@ -98,7 +96,7 @@ function crash(api: ActionApi): void {
   api.endProcess('master')
 }
 
-export const MASTER_ACTIONS: ActionTable<(typeof OPERATOR)[number] | 'crashMaster' | 'restartMaster'> = {
+export const MASTER_ACTIONS: ActionTable<keyof typeof OPERATOR_EFFECTS | 'crashMaster' | 'restartMaster'> = {
   crashMaster: {
     possible: (api) => (api.processUp('master') ? null : notUp(api)),
     perform: crash,
@@ -116,12 +114,16 @@ export const MASTER_ACTIONS: ActionTable<(typeof OPERATOR)[number] | 'crashMaste
   scheduleMaintenance: operator(() => null),
   cancelMaintenance: operator(({ machines }, { agent }) => {
     const mode = machines.get(agent)?.mode
-    if (mode === undefined) return notScheduled(agent)
+    if (mode === undefined) return refuse('noMaintenance', { agent })
     return mode === 'DOWN' ? refuse('machineDownInSchedule', { agent }) : null
   }),
   startMaintenance: operator(({ machines }, { agent }) => {
     const mode = machines.get(agent)?.mode
-    return mode === undefined ? notScheduled(agent) : mode === 'DOWN' ? refuse('machineDown', { agent }) : null
+    return mode === undefined
+      ? refuse('noMaintenance', { agent })
+      : mode === 'DOWN'
+        ? refuse('machineDown', { agent })
+        : null
   }),
   stopMaintenance: operator(({ machines }, { agent }) =>
     machines.get(agent)?.mode === 'DOWN' ? null : refuse('machineNotDown', { agent }),

@@ -7,17 +7,17 @@ import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { MessageEvent, Received } from '../../kernel/handlers.ts'
 import { resourceText, resourcesIn, withReserved } from '../resourceText.ts'
-import { type AgentRecord, type FrameworkRecord, type MasterApi, type TaskRecord } from './books.ts'
-import { agentMachine, frameworkMachine, freeKey, isAgentConnected, observerOf, offersOn } from './lookUp.ts'
+import type { AgentRecord, FrameworkRecord, MasterApi } from './books.ts'
+import { agentMachine, frameworkMachine, freeKey, isAgentConnected, observerOf, offersOn, lastPart } from './lookUp.ts'
 import { call } from './calls.ts'
 import { usedParts } from './holdings.ts'
 import type { AgentContext } from './machines/agent.ts'
-import { isDown, rescindInverseOn } from './maintenance.ts'
+import { isDown } from './maintenance.ts'
 import { endOffer } from './offers.ts'
 import { apply } from './registrar.ts'
 import { unavailabilityOf } from './schedule.ts'
-import { checkDrained, endTask, removeExecutor } from './tasks.ts'
-import { madeFor, tellMade } from './updates.ts'
+import { checkDrained, removeExecutorsOf } from './tasks.ts'
+import { endAndTell } from './updates.ts'
 
 /** Slave id of the agent whose machine's effect runs. */
 export function slaveIdOf(api: MasterApi): string {
@@ -42,7 +42,7 @@ export function spawnAgent(api: MasterApi, name: string, slaveId: string): strin
   const own = agentMachine({ key: name })
   const before = api.stateOf(own)
   if (before !== null && HISTORY.has(before)) api.remove(own)
-  const key = freeKey(api, 'agent', name, slaveId.slice(slaveId.lastIndexOf('-') + 1))
+  const key = freeKey(api, 'agent', name, lastPart(slaveId))
   const input: AgentContext = { id: slaveId, reregisterTimeoutMs: api.scenario.master.agentReregisterTimeoutMs }
   api.books.names.set(slaveId, name)
   api.spawn('master/agent', agentMachine({ key }), input)
@@ -63,9 +63,8 @@ export function RegisterSlaveMessage(api: MasterApi, event: Received<'master', '
     api.step(agentMachine(known), event)
     if (resent) return
   }
-  const n = books.nextAgent
+  const slaveId = `${books.info.id}-S${books.nextAgent}`
   books.nextAgent += 1
-  const slaveId = `${books.info.id}-S${n}`
   books.registering.add(name)
   const key = spawnAgent(api, name, slaveId)
   api.step(agentMachine({ key }), { ...event, body: { ...event.body, slave: { ...slave, id: slaveId } } })
@@ -99,7 +98,7 @@ export function admit(api: MasterApi, event: MessageEvent<'written', MessageBodi
   api.books.registering.delete(agent.name)
   watchAgent(api, agent)
   tellAllocator(api, agent)
-  tellRegistered(api, agent)
+  tellRegistered(api)
 }
 
 type Registering = Pick<
@@ -168,12 +167,9 @@ export function connectionOf(api: MasterApi): { readonly totalPingTimeoutSeconds
   return { totalPingTimeoutSeconds: (agentPingTimeoutMs * maxAgentPingTimeouts) / 1000 }
 }
 
-function tellRegistered(api: MasterApi, agent: AgentRecord): void {
-  api.send(agent.name, 'SlaveRegisteredMessage', { slaveId: agent.id, connection: connectionOf(api) })
-}
-
-export function resendRegistered(api: MasterApi): void {
-  tellRegistered(api, recordOf(api))
+export function tellRegistered(api: MasterApi): void {
+  const { name, id } = recordOf(api)
+  api.send(name, 'SlaveRegisteredMessage', { slaveId: id, connection: connectionOf(api) })
 }
 
 /** Called when the link to the agent broke. Source: master.cpp, exited, disconnect. */
@@ -191,25 +187,10 @@ export function loseUncheckpointed(api: MasterApi): void {
 }
 
 function loseFrameworkOn(api: MasterApi, agent: AgentRecord, framework: FrameworkRecord): void {
-  const message = `Agent ${agent.info.hostname} disconnected`
-  for (const task of tasksOn(agent, framework)) {
-    const made = madeFor(task, 'TASK_LOST', 'REASON_SLAVE_DISCONNECTED', message)
-    endTask(api, task, made.state, made.reason, false)
-    tellMade(api, framework, made)
-  }
-  for (const executorId of agent.executors.get(framework.id)?.keys() ?? [])
-    removeExecutor(api, agent, framework.id, executorId, false)
-}
-
-function tasksOn(agent: AgentRecord, framework: FrameworkRecord): TaskRecord[] {
-  return [...agent.tasks.values()].filter(({ frameworkId }) => frameworkId === framework.id)
-}
-
-/** Rescinds the agent's offers. Their resources are released, so that they can be offered when the agent returns. */
-export function rescindOffers(api: MasterApi): void {
-  const agent = recordOf(api)
-  for (const offer of offersOn(agent)) endOffer(api, offer, { type: 'rescind' })
-  rescindInverseOn(api, agent)
+  const [reason, message] = ['REASON_SLAVE_DISCONNECTED', `Agent ${agent.info.hostname} disconnected`]
+  for (const task of agent.tasks.values())
+    if (task.frameworkId === framework.id) endAndTell(api, task, { state: 'TASK_LOST', reason, message }, false)
+  removeExecutorsOf(api, agent, framework.id, false)
 }
 
 /** Called when a process that the master linked to has ended. */
@@ -241,7 +222,7 @@ export function UpdateSlaveMessage(api: MasterApi, event: Received<'master', 'Up
   if (total !== undefined && total !== resourceText(agent.total)) {
     agent.total = resourcesIn(total)
     api.books.touched.add(agent.id)
-    for (const offer of offersOn(agent)) endOffer(api, offer, { type: 'rescind' })
+    for (const offer of offersOn(agent)) endOffer(api, offer, 'rescind')
     call(api, 'updateSlave', { agent: agent.name, slaveInfo: agent.info, total })
   }
   checkDrained(api, agent)

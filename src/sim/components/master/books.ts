@@ -10,7 +10,15 @@ import type { Resources } from '#model/resources.ts'
 import type { Machine } from '../../kernel/bulk.ts'
 import type { Api } from '../../kernel/definition.ts'
 import type { StoredStatus } from '../seenStatuses.ts'
-import type { MachineRecord, QuotaRecord, Registry, RegistryOperation } from './registry.ts'
+import type {
+  MachineRecord,
+  QuotaRecord,
+  Registry,
+  RegistryOperation,
+  RegistryAgent,
+  RegistryDrain,
+  RegistryLost,
+} from './registry.ts'
 
 export type MasterApi = Api<MasterBooks, SentBy['master']>
 
@@ -127,8 +135,6 @@ export interface TaskRecord {
   /** State and uuid of the last forwarded update. */
   statusState: string | undefined
   statusUuid: string | undefined
-  /** Nanoseconds since 1970. */
-  unreachableTime: number | undefined
   /**
    * Statuses seen by this master or by the agent, oldest first. Of consecutive ones with the same state only the newest
    * is kept.
@@ -152,11 +158,6 @@ export interface OfferRecord {
   series: number
   /** Null until its machine has started. */
   machine: Machine | null
-}
-
-export interface UnreachableAgent {
-  readonly name: string
-  readonly atMs: number
 }
 
 export interface Registrar {
@@ -193,21 +194,15 @@ export class MasterBooks {
   readonly named: AgentRecord[] = []
   /** Names of agents whose registration is being written. */
   readonly registering = new Set<string>()
-  /** Slave ids of agents whose re-registration is being written. */
-  readonly reregistering = new Set<string>()
   /** Agents of the registry that have not re-registered since the failover, by slave id. */
-  readonly recovered = new Map<string, RecoveredAgent>()
-  readonly markingUnreachable = new Set<string>()
-  readonly markingGone = new Set<string>()
-  readonly removing = new Set<string>()
-  readonly unreachable = new Map<string, UnreachableAgent>()
+  readonly recovered = new Map<string, RegistryAgent>()
+  readonly unreachable = new Map<string, RegistryLost>()
   readonly gone = new Set<string>()
-  readonly removed = new Set<string>()
   /** Names of all agents ever known, by slave id. */
   readonly names = new Map<string, string>()
   /** Slave ids of agents that an operator deactivated. Kept over a failover. */
   readonly deactivated = new Set<string>()
-  readonly draining = new Map<string, DrainRecord>()
+  readonly draining = new Map<string, RegistryDrain>()
   /** Offers by number: looking up ids is slow, and there may be millions of offers. */
   readonly offers: Window<OfferRecord> = makeWindow()
   /** Number of the offer looked up last: the next look-up is mostly for the following one. */
@@ -221,7 +216,8 @@ export class MasterBooks {
   registry: Registry | null = null
   readonly weights = new Map<string, number>()
   readonly quotas = new Map<string, QuotaRecord>()
-  readonly limiter: RemovalLimiter = { nextPermitMs: 0 }
+  /** Virtual ms at which the rate limit next permits to mark an agent unreachable (agent_removal_rate_limit). */
+  nextPermitMs = 0
   /** Slave ids of agents whose timeline must be written at the end of the event. */
   readonly touched = new Set<string>()
   /** Number of calls to the allocator, and of handled callbacks; for the invariants. */
@@ -235,22 +231,4 @@ export interface InverseOfferRecord {
   readonly key: string
   readonly framework: FrameworkRecord
   readonly agent: AgentRecord
-}
-
-export interface RecoveredAgent {
-  readonly name: string
-  readonly info: AgentInfo
-}
-
-export interface DrainRecord {
-  readonly name: string
-  readonly maxGraceMs: number | null
-  readonly markGone: boolean
-  state: 'DRAINING' | 'DRAINED'
-}
-
-/** Rate limit for marking agents unreachable (agent_removal_rate_limit). */
-export interface RemovalLimiter {
-  /** Virtual ms at which the next permit is free. */
-  nextPermitMs: number
 }

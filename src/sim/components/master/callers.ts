@@ -7,7 +7,7 @@ import { devolve } from '#model/dialects.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { Effect } from '../../kernel/definition.ts'
 import { type MessageEvent, on } from '../../kernel/handlers.ts'
-import { type AgentRecord, type FrameworkRecord, type MasterApi } from './books.ts'
+import type { FrameworkRecord, MasterApi } from './books.ts'
 import { frameworkMachine, isConnected } from './lookUp.ts'
 
 type FromFramework = { readonly frameworkId: string }
@@ -51,9 +51,4 @@ function callerOf(api: MasterApi, event: MessageEvent<string, FromFramework>): F
 /** Simplified: streams have no ids here, so the address stands for the stream's id. */
 function wrongStream({ id }: FrameworkRecord): string {
   return `The stream ID included in this request didn't match the stream ID currently associated with framework ID ${id}`
-}
-
-/** The registered agent that sent a report, or null: reports of removed and unknown agents are ignored. */
-export function reporterOf(api: MasterApi, slaveId: string | undefined): AgentRecord | null {
-  return (slaveId !== undefined && api.books.agents.get(slaveId)) || null
 }

@@ -3,16 +3,15 @@
  * failoverFramework, _exited, disconnect, deactivate, removeFramework.
  */
 import { must } from '#base/assert.ts'
-import type { OfferConstraints } from '#model/offerConstraints.ts'
-import type { SimEvent } from '../../kernel/definition.ts'
-import type { Received } from '../../kernel/handlers.ts'
-import { type FrameworkRecord, type MasterApi } from './books.ts'
+import type { SimEvent, Effects } from '../../kernel/definition.ts'
+import { type Received, on } from '../../kernel/handlers.ts'
+import type { FrameworkRecord, MasterApi } from './books.ts'
+import { writeTouched, usedParts } from './holdings.ts'
 import { frameworkMachine, offersOf } from './lookUp.ts'
 import { call } from './calls.ts'
-import { usedParts } from './holdings.ts'
 import { removeInverseOf } from './maintenance.ts'
 import { endOffer } from './offers.ts'
-import { removeExecutors, removeTasksOf } from './tasks.ts'
+import { removeTasksOf, dropOldest, removeExecutorsOf } from './tasks.ts'
 import { HEARTBEAT_MS, tellError, tellRegistered } from './tell.ts'
 
 /** The framework whose machine's effect runs. */
@@ -22,7 +21,7 @@ function selfOf(api: MasterApi): FrameworkRecord {
 }
 
 /** Stores the properties of the framework's new subscription. */
-export function adopt(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>): void {
+function adopt(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>): void {
   const framework = selfOf(api)
   const { frameworkInfo, suppressedRoles, offerConstraints = null } = event.body
   framework.info = frameworkInfo
@@ -32,7 +31,7 @@ export function adopt(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>): v
 }
 
 /** Makes the sender's address that of the framework, and links to it. */
-export function take(api: MasterApi, event: SimEvent): void {
+function take(api: MasterApi, event: SimEvent): void {
   const framework = selfOf(api)
   const { frameworkAt } = api.books
   if (framework.pid !== '' && framework.pid !== event.from) {
@@ -46,37 +45,23 @@ export function take(api: MasterApi, event: SimEvent): void {
   else api.link(framework.pid)
 }
 
-/** Adds a new framework to the allocator, which then visits all agents. */
-export function add(api: MasterApi): void {
-  addToAllocator(api, selfOf(api), true)
-}
-
-/**
- * Adds a framework that is known only from its tasks. It gets no offers before it subscribes, and has no failover
- * timer.
- */
-export function addRecovered(api: MasterApi): void {
-  addToAllocator(api, selfOf(api), false)
-}
-
 function addToAllocator(api: MasterApi, framework: FrameworkRecord, active: boolean): void {
-  const { id, info, suppressed, constraints } = framework
+  const { id, info } = framework
   const used: { agent: string; role: string; resources: string }[] = []
   for (const agent of api.books.agents.values()) {
     if (!agent.used.has(id)) continue
     for (const { role, resources } of usedParts(agent, id)) used.push({ agent: agent.name, role, resources })
   }
-  const offerSettings = { suppressedRoles: suppressed, ...constrained(constraints) }
-  call(api, 'addFramework', { frameworkId: id, frameworkInfo: info, used, active, ...offerSettings })
+  call(api, 'addFramework', { frameworkId: id, frameworkInfo: info, used, active, ...offerSettings(framework) })
 }
 
-/** The framework's constraints for the allocator, omitted if there are none. */
-function constrained(offerConstraints: OfferConstraints | null) {
-  return offerConstraints === null ? {} : { offerConstraints }
+/** Suppressed roles and constraints for the allocator, the latter omitted if there are none. */
+function offerSettings({ suppressed: suppressedRoles, constraints: offerConstraints }: FrameworkRecord) {
+  return offerConstraints === null ? { suppressedRoles } : { suppressedRoles, offerConstraints }
 }
 
 /** Updates a known framework that subscribes. Called before the old instance is notified that it was taken over. */
-export function update(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>): void {
+function update(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>): void {
   adopt(api, event)
   tellAllocator(api, selfOf(api))
 }
@@ -86,36 +71,22 @@ export function update(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>): 
  * updateFramework.
  */
 export function tellAllocator(api: MasterApi, framework: FrameworkRecord): void {
-  const { id, info, suppressed, constraints } = framework
-  const offerSettings = { suppressedRoles: suppressed, ...constrained(constraints) }
-  call(api, 'updateFramework', { frameworkId: id, frameworkInfo: info, ...offerSettings })
+  const { id, info } = framework
+  call(api, 'updateFramework', { frameworkId: id, frameworkInfo: info, ...offerSettings(framework) })
   for (const offer of offersOf(api.books, framework))
-    if (!info.roles.includes(offer.role)) endOffer(api, offer, { type: 'rescind' })
+    if (!info.roles.includes(offer.role)) endOffer(api, offer, 'rescind')
 }
 
-/** Activates the framework in the allocator, so that it gets offers at once. */
-export function activate(api: MasterApi): void {
-  call(api, 'activateFramework', { frameworkId: selfOf(api).id })
-}
-
-export function deactivate(api: MasterApi): void {
-  call(api, 'deactivateFramework', { frameworkId: selfOf(api).id })
-}
-
-export function answerRegistered(api: MasterApi): void {
+function answerRegistered(api: MasterApi): void {
   const framework = selfOf(api)
   tellRegistered(api, framework, false)
   if (framework.v1) heartbeat(api)
 }
 
-export function answerReregistered(api: MasterApi): void {
-  tellRegistered(api, selfOf(api), true)
-}
-
 /**
  * Sends a heartbeat to a v1 scheduler, at once after SUBSCRIBED and then every 15 s. Source: framework.cpp, heartbeat.
  */
-export function heartbeat(api: MasterApi): void {
+function heartbeat(api: MasterApi): void {
   api.send(selfOf(api).pid, 'HEARTBEAT', {})
   api.arm('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { periodic: true })
 }
@@ -129,57 +100,43 @@ export function updateOnAgents(api: MasterApi, { id, pid, info, v1 }: FrameworkR
   for (const agent of api.books.agents.values()) api.send(agent.name, 'UpdateFrameworkMessage', body)
 }
 
-export function tellAgents(api: MasterApi): void {
-  updateOnAgents(api, selfOf(api))
-}
-
 /** Notifies the old instance that it was taken over, unless the new one has the same address. */
-export function tellFailedOver(api: MasterApi, event: SimEvent): void {
+function tellFailedOver(api: MasterApi, event: SimEvent): void {
   const { pid, v1 } = selfOf(api)
   if (pid !== '' && (v1 || pid !== event.from)) tellError(api, pid, v1, 'Framework failed over')
 }
 
-export function refuseNewcomer(api: MasterApi, event: SimEvent): void {
-  tellError(api, event.from ?? '', false, 'Framework failed over')
-}
-
-export function refuseDisconnected(api: MasterApi): void {
+function refuseDisconnected(api: MasterApi): void {
   const { pid, v1 } = selfOf(api)
   if (v1) api.send(pid, '403', { message: 'Framework is not subscribed' })
   else tellError(api, pid, false, 'Framework disconnected')
 }
 
 /** Notifies a disconnected v0 framework over the broken link, as Mesos does. */
-export function tellDisconnected(api: MasterApi): void {
+function tellDisconnected(api: MasterApi): void {
   const { pid, v1 } = selfOf(api)
   api.cancel('heartbeat')
   api.books.frameworkAt.delete(pid)
   if (!v1) tellError(api, pid, false, 'Framework disconnected')
 }
 
-export function rescindOffers(api: MasterApi): void {
-  for (const offer of offersOf(api.books, selfOf(api))) endOffer(api, offer, { type: 'rescind' })
-  removeInverseOf(api, selfOf(api), true)
-}
-
-/** Discards offers without notifying the framework: the new scheduler never received them. */
-export function discardOffers(api: MasterApi): void {
-  for (const offer of offersOf(api.books, selfOf(api))) endOffer(api, offer, { type: 'discard' })
-  removeInverseOf(api, selfOf(api), false)
+function endOffers(api: MasterApi, type: 'rescind' | 'discard'): void {
+  for (const offer of offersOf(api.books, selfOf(api))) endOffer(api, offer, type)
+  removeInverseOf(api, selfOf(api), type === 'rescind')
 }
 
 /**
  * Removes a framework: every agent shuts it down, and its tasks are recorded as TASK_KILLED without an update. A v1
  * scheduler's stream is closed. Source: removeFramework.
  */
-export function removeFramework(api: MasterApi): void {
+function removeFramework(api: MasterApi): void {
   const { books } = api
   const framework = selfOf(api)
   api.cancel('heartbeat')
   for (const agent of books.agents.values())
     api.send(agent.name, 'ShutdownFrameworkMessage', { frameworkId: framework.id })
   removeTasksOf(api, framework)
-  removeExecutors(api, framework)
+  for (const agent of books.agents.values()) removeExecutorsOf(api, agent, framework.id, false)
   call(api, 'pause', {})
   call(api, 'removeFramework', { frameworkId: framework.id })
   call(api, 'resume', {})
@@ -190,16 +147,10 @@ export function removeFramework(api: MasterApi): void {
   }
   books.frameworks.delete(framework.id)
   framework.unregisteredAt = api.now
-  complete(api, framework)
-}
-
-/** Adds a framework to the completed ones, of which the last 50 are kept so that they cannot subscribe again. */
-function complete(api: MasterApi, framework: FrameworkRecord): void {
-  const { completedFrameworks } = api.books
-  completedFrameworks.set(framework.id, framework)
-  const [oldest] = completedFrameworks.keys()
-  if (completedFrameworks.size > api.scenario.master.maxCompletedFrameworks && oldest !== undefined)
-    completedFrameworks.delete(oldest)
+  // The last 50 are kept, so that they cannot subscribe again.
+  books.completedFrameworks.set(framework.id, framework)
+  dropOldest(books.completedFrameworks, api.scenario.master.maxCompletedFrameworks)
+  writeTouched(api)
 }
 
 export function TEARDOWN(api: MasterApi, framework: FrameworkRecord): void {
@@ -218,3 +169,28 @@ export function DeactivateFrameworkMessage(
   const framework = api.books.frameworks.get(frameworkId)
   if (framework && framework.pid === event.from) api.step(frameworkMachine(framework), event)
 }
+
+export const FRAMEWORK_EFFECTS = {
+  /** Adds a new framework to the allocator, which then visits all agents. */
+  add: (api) => addToAllocator(api, selfOf(api), true),
+  /** Adds a framework that is known only from its tasks. It gets no offers before it subscribes, and has no failover timer. */
+  addRecovered: (api) => addToAllocator(api, selfOf(api), false),
+  adopt: on('SUBSCRIBE', adopt),
+  take,
+  update: on('SUBSCRIBE', update),
+  /** Activates the framework in the allocator, so that it gets offers at once. */
+  activate: (api) => call(api, 'activateFramework', { frameworkId: selfOf(api).id }),
+  deactivate: (api) => call(api, 'deactivateFramework', { frameworkId: selfOf(api).id }),
+  answerRegistered,
+  answerReregistered: (api) => tellRegistered(api, selfOf(api), true),
+  tellAgents: (api) => updateOnAgents(api, selfOf(api)),
+  tellFailedOver,
+  refuseNewcomer: (api, event) => tellError(api, event.from ?? '', false, 'Framework failed over'),
+  refuseDisconnected,
+  tellDisconnected,
+  rescindOffers: (api) => endOffers(api, 'rescind'),
+  /** Does not notify the framework: the new scheduler never received the offers. */
+  discardOffers: (api) => endOffers(api, 'discard'),
+  removeFramework,
+  heartbeat,
+} satisfies Effects<MasterApi>

@@ -2,8 +2,10 @@
 import type { UsedPart } from '#model/messages/allocatorBodies.ts'
 import { addResources, NO_RESOURCES, subtractResources, type Resources } from '#model/resources.ts'
 import { type AgentPoint, agentSeries, type TaskPoint, taskSeries } from '#model/trace/series.ts'
+import type { Effect } from '../../kernel/definition.ts'
+import { wrapping } from '../../kernel/handlers.ts'
 import { resourceText } from '../resourceText.ts'
-import { type AgentRecord, type MasterApi, type TaskRecord } from './books.ts'
+import type { AgentRecord, MasterApi, TaskRecord } from './books.ts'
 import { isAgentActive, offersOn } from './lookUp.ts'
 
 export function occupy(api: MasterApi, agent: AgentRecord, frameworkId: string, resources: Resources): void {
@@ -75,6 +77,14 @@ export function writeTouched(api: MasterApi): void {
   touched.clear()
 }
 
+/** Wraps an effect so that the timelines of the agents that it changed are written once after it. */
+export function thenWritten(run: Effect<MasterApi>): Effect<MasterApi> {
+  return wrapping(run, (api, event, params) => {
+    run(api, event, params)
+    writeTouched(api)
+  })
+}
+
 /** Writes the last point of a removed agent, which holds and offers nothing. */
 export function writeGone(api: MasterApi, agent: AgentRecord): void {
   const body: AgentPoint = { total: resourceText(agent.total), used: {}, offered: {} }
@@ -87,7 +97,7 @@ export function writeGone(api: MasterApi, agent: AgentRecord): void {
  */
 export function writeTask(api: MasterApi, task: TaskRecord, live: boolean): void {
   const framework = named(api, task.frameworkId)
-  const agent = agentNameOf(api, task.slaveId)
+  const agent = api.books.names.get(task.slaveId) ?? task.slaveId
   const { state, reason } = task
   const known = `${state} ${reason ?? ''}`
   if (known !== task.recorded) api.task({ framework, task: task.taskId, agent, state, seenBy: 'master', reason })
@@ -102,9 +112,4 @@ export function writeTask(api: MasterApi, task: TaskRecord, live: boolean): void
   }
   const key = api.books.frameworks.get(task.frameworkId)?.key ?? framework
   api.point(taskSeries(key, task.taskId), live ? 1 : 0, body)
-}
-
-/** The agent's id in the scenario, also for removed agents. */
-export function agentNameOf(api: MasterApi, slaveId: string): string {
-  return api.books.names.get(slaveId) ?? slaveId
 }

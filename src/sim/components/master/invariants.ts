@@ -1,36 +1,22 @@
 /** Invariants of the master's books and the allocator's. */
 import { valuesIn } from '#base/window.ts'
-import {
-  addResources,
-  containsResources,
-  equalResources,
-  NO_RESOURCES,
-  type Resources,
-  subtractResources,
-} from '#model/resources.ts'
+import { addResources, containsResources, equalResources, NO_RESOURCES, subtractResources } from '#model/resources.ts'
 import type { Grant } from '../../allocator/plan.ts'
 import { agentUsage } from '../../allocator/views.ts'
 import type { Invariant, WorldView } from '../../kernel/definition.ts'
 import type { AllocatorBooks } from '../allocator/books.ts'
-import { resourceText, resourcesIn } from '../resourceText.ts'
-import { type AgentRecord, type MasterBooks } from './books.ts'
-import { offersOn } from './lookUp.ts'
+import { firstError } from '../define.ts'
+import { resourceText, resourcesIn, sumOf } from '../resourceText.ts'
+import type { AgentRecord, MasterBooks } from './books.ts'
+import { offersOn, offeredOn } from './lookUp.ts'
 
 function booksOf(view: WorldView): MasterBooks | null {
   return view.booksOf('master') as MasterBooks | null
 }
 
-function offeredOn(agent: AgentRecord): Resources {
-  return offersOn(agent).reduce((sum, { resources }) => addResources(sum, resources), NO_RESOURCES)
-}
-
-function usedOn(agent: AgentRecord): Resources {
-  return [...agent.used.values()].reduce((sum, used) => addResources(sum, used), NO_RESOURCES)
-}
-
 /** Checks that offers, tasks and executors together hold at most the agent's total. */
 function heldError(agent: AgentRecord): string | null {
-  const held = addResources(offeredOn(agent), usedOn(agent))
+  const held = addResources(offeredOn(agent), sumOf(agent.used.values()))
   const isRight = containsResources(agent.total, held)
   return isRight ? null : `${agent.name} has ${resourceText(agent.total)}, of which ${resourceText(held)} is held`
 }
@@ -40,21 +26,13 @@ function usedError(agent: AgentRecord): string | null {
   for (const task of agent.tasks.values()) if (task.held) sum = addResources(sum, task.resources)
   for (const executors of agent.executors.values())
     for (const { resources } of executors.values()) sum = addResources(sum, resources)
-  const used = usedOn(agent)
+  const used = sumOf(agent.used.values())
   return equalResources(sum, used) ? null : `${agent.name} uses ${resourceText(used)}, its tasks ${resourceText(sum)}`
 }
 
 const RESOURCES: Invariant = {
   name: 'resources are conserved on every agent',
-  check: (view) => {
-    const books = booksOf(view)
-    if (!books) return null
-    for (const agent of books.agents.values()) {
-      const error = heldError(agent) ?? usedError(agent)
-      if (error !== null) return error
-    }
-    return null
-  },
+  check: (view) => firstError(booksOf(view)?.agents.values() ?? [], (agent) => heldError(agent) ?? usedError(agent)),
 }
 
 /** Whether all messages between master and allocator are handled. Otherwise their books may differ. */
@@ -64,9 +42,9 @@ function isSettled(master: MasterBooks, allocator: AllocatorBooks): boolean {
 
 function allocatorError(allocator: AllocatorBooks, agent: AgentRecord): string | null {
   const usage = agentUsage(allocator.state, agent.name)
-  const launched = usage.held.reduce((sum, row) => addResources(sum, row.launched), NO_RESOURCES)
-  const offered = usage.held.reduce((sum, row) => addResources(sum, row.offered), NO_RESOURCES)
-  const ours = { used: usedOn(agent), offered: offeredOn(agent) }
+  const launched = sumOf(usage.held.map((row) => row.launched))
+  const offered = sumOf(usage.held.map((row) => row.offered))
+  const ours = { used: sumOf(agent.used.values()), offered: offeredOn(agent) }
   if (!equalResources(launched, ours.used))
     return `${agent.name}: tasks use ${resourceText(ours.used)}, the allocator says ${resourceText(launched)}`
   if (!equalResources(offered, ours.offered))
@@ -83,11 +61,7 @@ const SAME_SUMS: Invariant = {
     const master = booksOf(view)
     const allocator = view.booksOf('allocator') as AllocatorBooks | null
     if (!master || !allocator || !isSettled(master, allocator)) return null
-    for (const agent of master.agents.values()) {
-      const error = allocatorError(allocator, agent)
-      if (error !== null) return error
-    }
-    return null
+    return firstError(master.agents.values(), (agent) => allocatorError(allocator, agent))
   },
 }
 
@@ -121,11 +95,7 @@ const FILTERS: Invariant = {
   check: (view) => {
     const books = view.booksOf('allocator') as AllocatorBooks | null
     if (!books || books.last.at !== view.now) return null
-    for (const grant of books.last.grants) {
-      const error = filterError(books, grant)
-      if (error !== null) return error
-    }
-    return null
+    return firstError(books.last.grants, (grant) => filterError(books, grant))
   },
 }
 

@@ -7,7 +7,7 @@ import { nextInt } from '#base/rng.ts'
 import { formatResources } from '#model/resources.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
-import { type MasterApi, type Session } from './books.ts'
+import type { MasterApi, Session } from './books.ts'
 import { agentMachine } from './lookUp.ts'
 import { spawnAgent } from './agents.ts'
 import { call } from './calls.ts'
@@ -115,21 +115,19 @@ function recoverAgents(api: MasterApi, registry: Registry): void {
   const { books, scenario } = api
   const recovered = Object.entries(registry.agents)
   for (const [slaveId, { name, info }] of recovered) {
-    const key = spawnAgent(api, name, slaveId)
     books.recovered.set(slaveId, { name, info })
-    api.step(agentMachine({ key }), { type: 'recover' })
+    recoverAgent(api, name, slaveId, 'recover')
   }
   for (const [slaveId, { name, atMs }] of Object.entries(registry.unreachable)) {
     books.unreachable.set(slaveId, { name, atMs })
-    recoverLost(api, name, slaveId, 'recoverUnreachable')
+    recoverAgent(api, name, slaveId, 'recoverUnreachable')
   }
   for (const [slaveId, { name }] of Object.entries(registry.gone)) {
     books.gone.add(slaveId)
-    recoverLost(api, name, slaveId, 'recoverGone')
+    recoverAgent(api, name, slaveId, 'recoverGone')
   }
   for (const slaveId of Object.keys(registry.deactivated)) books.deactivated.add(slaveId)
-  for (const [slaveId, drain] of Object.entries(registry.draining))
-    books.draining.set(slaveId, { name: books.names.get(slaveId) ?? '', ...drain })
+  for (const [slaveId, drain] of Object.entries(registry.draining)) books.draining.set(slaveId, drain)
   for (const [agent, machine] of Object.entries(registry.machines)) books.machines.set(agent, machine)
   if (recovered.length === 0) return
   call(api, 'recover', { expectedAgents: recovered.length })
@@ -137,7 +135,7 @@ function recoverAgents(api: MasterApi, registry: Registry): void {
   api.arm('agentReregisterTimeout', scenario.master.agentReregisterTimeoutMs, timeout)
 }
 
-function recoverLost(api: MasterApi, name: string, slaveId: string, type: string): void {
+function recoverAgent(api: MasterApi, name: string, slaveId: string, type: string): void {
   const key = spawnAgent(api, name, slaveId)
   api.step(agentMachine({ key }), { type })
 }
@@ -152,13 +150,4 @@ export function recoveredAgentsTimeout(api: MasterApi, event: SimEvent): void {
   if (books.recovered.size > scenario.master.recoveryAgentRemovalLimit * expected) return api.endProcess('master')
   for (const [slaveId, { name: agent }] of books.recovered)
     api.step(api.id, { type: 'markUnreachable', body: { agent, slaveId, awaited: true } })
-}
-
-/** Steps the machine of the agent with this slave id, which may have one of two short names. */
-export function stepAgent(api: MasterApi, name: string, slaveId: string, event: SimEvent): boolean {
-  for (const key of [name, `${name}~${slaveId.slice(slaveId.lastIndexOf('-') + 1)}`]) {
-    const context = api.contextOf(agentMachine({ key })) as { readonly id: string } | null
-    if (context?.id === slaveId) return api.step(agentMachine({ key }), event)
-  }
-  return false
 }

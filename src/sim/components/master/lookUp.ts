@@ -1,6 +1,10 @@
 /** Names of the master's machines, and the objects that its books have under a name. */
 import { valueAt, valuesIn } from '#base/window.ts'
+import type { Resources } from '#model/resources.ts'
+import type { SimEvent } from '../../kernel/definition.ts'
+import { sumOf } from '../resourceText.ts'
 import type { MasterApi, FrameworkRecord, AgentRecord, OfferRecord, MasterBooks } from './books.ts'
+import type { AgentContext } from './machines/agent.ts'
 
 /** Key of a task: task ids are unique only within a framework. */
 export function taskKey(frameworkId: string, taskId: string): string {
@@ -50,6 +54,21 @@ export function agentNamed({ agentAt, named }: MasterBooks, place: number, name:
   return agent
 }
 
+/** Short name of the machine of a slave id, or undefined. A second agent of one name has its number in it. */
+export function agentKey(api: MasterApi, name: string, slaveId: string): string | undefined {
+  const idOf = (key: string) => (api.contextOf(agentMachine({ key })) as AgentContext | null)?.id
+  return [name, `${name}~${lastPart(slaveId)}`].find((key) => idOf(key) === slaveId)
+}
+
+/** Steps the machine of an agent, which need not be registered. */
+export function stepAgent(api: MasterApi, slaveId: string, event: SimEvent): void {
+  const key = agentKey(api, api.books.names.get(slaveId) ?? '', slaveId)
+  if (key !== undefined) api.step(agentMachine({ key }), event)
+}
+
+/** The part of an agent's or framework's id after the id of its master. */
+export const lastPart = (id: string): string => id.slice(id.lastIndexOf('-') + 1)
+
 /** Outstanding offer by id, or undefined. Ids of another master's offers match none. */
 export function offerNamed(books: MasterBooks, id: string): OfferRecord | undefined {
   const guess = valueAt(books.offers, books.asked + 1)
@@ -91,11 +110,18 @@ export function dropOffer(agent: AgentRecord, offer: OfferRecord): void {
   agent.furtherOffers = rest.length === 0 ? null : rest
 }
 
+export function offeredOn(agent: AgentRecord): Resources {
+  return sumOf(offersOn(agent).map(({ resources }) => resources))
+}
+
 /** Offers of a framework, oldest first. */
 export function offersOf(books: MasterBooks, framework: FrameworkRecord): OfferRecord[] {
   if (framework.offers === 0) return []
   return valuesIn(books.offers).filter((offer) => offer.framework === framework)
 }
+
+/** The scheduler's address for agents. One over HTTP has none: its messages pass through the master. */
+export const pidOf = ({ v1, pid }: FrameworkRecord): string => (v1 ? '' : pid)
 
 export function isPartitionAware(framework: FrameworkRecord): boolean {
   return framework.info.capabilities.includes('PARTITION_AWARE')

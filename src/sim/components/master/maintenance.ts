@@ -8,7 +8,7 @@ import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { InverseOffer } from '#model/messages/objects.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
-import { type AgentRecord, type FrameworkRecord, type InverseOfferRecord, type MasterApi } from './books.ts'
+import type { AgentRecord, FrameworkRecord, InverseOfferRecord, MasterApi } from './books.ts'
 import { agentMachine, isActive, isAgentActive, offersOn } from './lookUp.ts'
 import { call } from './calls.ts'
 import { endOffer } from './offers.ts'
@@ -53,8 +53,7 @@ export function machineChanged(api: MasterApi, name: string, machine: MachineRec
   else books.machines.delete(name)
   if (!agent) return
   if (machine?.mode === 'DOWN') return void api.step(agentMachine(agent), { type: 'machineDown' })
-  for (const offer of offersOn(agent)) endOffer(api, offer, { type: 'rescind' })
-  rescindInverseOn(api, agent)
+  rescindAllOn(api, agent)
   call(api, 'updateUnavailability', { agent: name, unavailability: machine && unavailability(machine) })
 }
 
@@ -109,7 +108,9 @@ export function inverseOfferTimeout(api: MasterApi, event: SimEvent): void {
   if (record) rescind(api, record, true)
 }
 
-export function rescindInverseOn(api: MasterApi, agent: AgentRecord): void {
+/** Rescinds an agent's offers, whose resources are released, and its inverse offers. */
+export function rescindAllOn(api: MasterApi, agent: AgentRecord): void {
+  for (const offer of offersOn(agent)) endOffer(api, offer, 'rescind')
   for (const record of api.books.inverseOffers.values()) if (record.agent === agent) rescind(api, record, true)
 }
 
@@ -122,10 +123,8 @@ export function removeInverseOf(api: MasterApi, framework: FrameworkRecord, noti
 type Answer = MessageBodies['ACCEPT_INVERSE_OFFERS' | 'DECLINE_INVERSE_OFFERS']
 
 /** Records the answer to inverse offers. It changes no resources. */
-export function answerInverseOffers(
-  status: 'ACCEPT' | 'DECLINE',
-): (api: MasterApi, caller: FrameworkRecord, body: Answer) => void {
-  return (api, caller, { inverseOfferIds, filters }) => {
+export function answerInverseOffers(status: 'ACCEPT' | 'DECLINE') {
+  return (api: MasterApi, caller: FrameworkRecord, { inverseOfferIds, filters }: Answer): void => {
     for (const id of inverseOfferIds) {
       const record = api.books.inverseOffers.get(id)
       if (record?.framework !== caller) continue

@@ -6,7 +6,7 @@ import type { SentBy } from '#model/messages/channels.ts'
 import type { Api } from '../../kernel/definition.ts'
 import type { MessageEvent, Received } from '../../kernel/handlers.ts'
 import type { MasterApi } from './books.ts'
-import { stepAgent } from './lead.ts'
+import { stepAgent } from './lookUp.ts'
 import type { ObserverInput } from './machines/observer.ts'
 
 export interface ObserverBooks extends ObserverInput {
@@ -15,10 +15,6 @@ export interface ObserverBooks extends ObserverInput {
 }
 
 export type ObserverApi = Api<ObserverBooks, SentBy['observer']>
-
-export function makeObserverBooks(input: unknown): ObserverBooks {
-  return { ...(input as ObserverInput), asked: false }
-}
 
 export function ping(api: ObserverApi): void {
   const { agent, pingTimeoutMs } = api.books
@@ -41,13 +37,10 @@ export function pong(api: ObserverApi): void {
   api.send('master', 'ponged', { agent: books.agent, slaveId: books.slaveId })
 }
 
-interface Observed {
+/** Request to mark an agent unreachable, from its observer or from the master itself. */
+interface RemovalRequest {
   readonly agent: string
   readonly slaveId: string
-}
-
-/** Request to mark an agent unreachable, from its observer or from the master itself. */
-interface RemovalRequest extends Observed {
   /** Whether the rate limit permits the removal already. */
   readonly permitted?: boolean
   /** Ignore the request if the agent has reregistered since the failover. */
@@ -65,7 +58,7 @@ export function markUnreachable(api: MasterApi, event: MessageEvent<'markUnreach
   if (wait > 0) {
     const body: RemovalRequest = { agent, slaveId, permitted: true, awaited }
     api.arm(permitTimer(agent), wait, { type: 'markUnreachable', body })
-  } else stepAgent(api, agent, slaveId, { type: 'markUnreachable' })
+  } else stepAgent(api, slaveId, { type: 'markUnreachable' })
 }
 
 /**
@@ -86,9 +79,8 @@ function permitTimer(agent: string): string {
 function waitForPermit(api: MasterApi): number {
   const limit = api.scenario.master.agentRemovalRateLimit
   if (!limit) return 0
-  const { limiter } = api.books
-  const at = Math.max(api.now, limiter.nextPermitMs)
-  limiter.nextPermitMs = at + Math.ceil(limit.perMs / limit.count)
+  const at = Math.max(api.now, api.books.nextPermitMs)
+  api.books.nextPermitMs = at + Math.ceil(limit.perMs / limit.count)
   return at - api.now
 }
 

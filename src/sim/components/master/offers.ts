@@ -6,10 +6,11 @@ import { addTo, nextNumber, removeFrom } from '#base/window.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { Filters, Offer } from '#model/messages/objects.ts'
 import { offerSeries, type OfferEnd, type OfferPoint } from '#model/trace/series.ts'
-import type { SimEvent } from '../../kernel/definition.ts'
+import type { SimEvent, Effect } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { resourcesIn } from '../resourceText.ts'
-import { type AgentRecord, type FrameworkRecord, type MasterApi, type OfferRecord } from './books.ts'
+import type { AgentRecord, FrameworkRecord, MasterApi, OfferRecord } from './books.ts'
+import { thenWritten } from './holdings.ts'
 import { agentNamed, dropOffer, isActive, isAgentActive, offerNamed, putOffer } from './lookUp.ts'
 import { call } from './calls.ts'
 import { unavailabilityOf } from './schedule.ts'
@@ -94,7 +95,7 @@ function pointOf({ key, framework, role, agent, text }: OfferRecord): OfferPoint
 }
 
 /** Entry action of OUTSTANDING; the event contains the offer's id. Arms the timer if `--offer_timeout` is set. */
-export function watch(api: MasterApi, event: SimEvent): void {
+function watch(api: MasterApi, event: SimEvent): void {
   const { offerTimeoutMs } = api.scenario.master
   if (offerTimeoutMs !== null) api.arm('offerTimeout', offerTimeoutMs, { type: 'offerTimeout', id: event.body })
 }
@@ -112,17 +113,10 @@ function removeOffer(api: MasterApi, offer: OfferRecord, end: OfferEnd): void {
   if (machine) api.bulk.remove(machine)
 }
 
-function writeEnd(api: MasterApi, offer: OfferRecord, how: Pick<OfferPoint, 'end' | 'used'>): void {
+/** Writes the last point. If an ACCEPT has several offers, `used` is the total in the point of each. */
+export function writeEnd(api: MasterApi, offer: OfferRecord, how: Pick<OfferPoint, 'end' | 'used'>): void {
   if (!api.timelines || !api.books.frameworks.has(offer.framework.id)) return
   api.point(offer.series, 0, { ...pointOf(offer), ...how })
-}
-
-/**
- * Writes the end of an accepted offer with the resources used. If an ACCEPT has several offers, each point contains the
- * total.
- */
-export function writeAccepted(api: MasterApi, offer: OfferRecord, used: string): void {
-  writeEnd(api, offer, { end: 'accepted', used })
 }
 
 /** Releases an offer's resources in the allocator, unless its agent was removed. */
@@ -136,49 +130,34 @@ function giveBack(api: MasterApi, { framework, agent, role, text: resources }: O
   call(api, 'recoverResources', body)
 }
 
-/** The offer whose machine's effect runs. The event contains the offer itself or, for its timer, the offer's id. */
-function offerOf(api: MasterApi, event: SimEvent): OfferRecord | undefined {
-  const given = event['offer'] as OfferRecord | undefined
-  return given ?? offerNamed(api.books, event['id'] as string)
+/**
+ * The effect that ends an offer. Its event contains the offer itself or, for its timer, the offer's id. The unused
+ * resources of an accepted offer are released by the launch. Operator endpoints rescind with a filter of 5 s.
+ */
+function ending(end: OfferEnd): Effect<MasterApi> {
+  return (api, event) => {
+    const offer = (event['offer'] as OfferRecord | undefined) ?? offerNamed(api.books, event['id'] as string)
+    if (!offer) return
+    const { framework } = offer
+    if (end !== 'accepted') giveBack(api, offer, event['filters'] as Filters | undefined)
+    if (end === 'rescinded' && api.books.frameworks.has(framework.id) && framework.pid !== '')
+      tellRescind(api, framework, offer)
+    removeOffer(api, offer, end)
+  }
 }
 
-/** Ends an accepted offer. The launch releases its unused resources. */
-export function endAccepted(api: MasterApi, event: SimEvent): void {
-  const offer = offerOf(api, event)
-  if (offer) removeOffer(api, offer, 'accepted')
+export const OFFER_EFFECTS = {
+  watch,
+  endAccepted: ending('accepted'),
+  endDeclined: ending('declined'),
+  endDiscarded: ending('discarded'),
+  endRescinded: ending('rescinded'),
+  endAtTimeout: thenWritten(ending('rescinded')),
 }
 
-export function endDeclined(api: MasterApi, event: SimEvent): void {
-  const offer = offerOf(api, event)
-  if (!offer) return
-  giveBack(api, offer, event['filters'] as Filters | undefined)
-  removeOffer(api, offer, 'declined')
-}
+type Ending = 'accept' | 'decline' | 'discard' | 'rescind'
 
-export function endDiscarded(api: MasterApi, event: SimEvent): void {
-  const offer = offerOf(api, event)
-  if (!offer) return
-  giveBack(api, offer)
-  removeOffer(api, offer, 'discarded')
-}
-
-/** Rescinds an offer and notifies the framework. Operator endpoints set a filter of 5 s. */
-export function endRescinded(api: MasterApi, event: SimEvent): void {
-  const offer = offerOf(api, event)
-  if (!offer) return
-  giveBack(api, offer, event['filters'] as Filters | undefined)
-  const { framework } = offer
-  if (api.books.frameworks.has(framework.id) && framework.pid !== '') tellRescind(api, framework, offer)
-  removeOffer(api, offer, 'rescinded')
-}
-
-/** Events that end an offer. */
-interface Ending {
-  readonly type: 'accept' | 'decline' | 'discard' | 'rescind'
-  readonly filters?: Filters | undefined
-}
-
-export function endOffer(api: MasterApi, offer: OfferRecord, { type, filters }: Ending): void {
+export function endOffer(api: MasterApi, offer: OfferRecord, type: Ending, filters?: Filters): void {
   if (offer.machine) api.bulk.step(offer.machine, { type, filters, offer })
 }
 
@@ -186,6 +165,6 @@ export function DECLINE(api: MasterApi, _caller: FrameworkRecord, body: MessageB
   const { offerIds, filters } = body
   for (const id of offerIds) {
     const offer = offerNamed(api.books, id)
-    if (offer) endOffer(api, offer, { type: 'decline', filters })
+    if (offer) endOffer(api, offer, 'decline', filters)
   }
 }

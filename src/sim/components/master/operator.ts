@@ -11,21 +11,20 @@ import {
   type Resources,
   subtractResources,
 } from '#model/resources.ts'
-import type { SimEvent } from '../../kernel/definition.ts'
+import type { SimEvent, Effect } from '../../kernel/definition.ts'
 import { bothSides, type Conversion, type Reservation } from '../operations.ts'
 import { resourceText } from '../resourceText.ts'
-import { type AgentRecord, type FrameworkRecord, type MasterApi } from './books.ts'
-import { frameworkMachine, offersOn } from './lookUp.ts'
+import type { AgentRecord, FrameworkRecord, MasterApi } from './books.ts'
+import { frameworkMachine, offersOn, stepAgent } from './lookUp.ts'
 import { keyOf, recordOf } from './agents.ts'
 import { call } from './calls.ts'
-import { stepAgent } from './lead.ts'
 import { machineChanged } from './maintenance.ts'
 import { endOffer } from './offers.ts'
 import { rescindForQuota } from './quotaOffers.ts'
 import { apply } from './registrar.ts'
 import type { RegistryOperation } from './registry.ts'
+import { tellDrain } from './reregister.ts'
 import { reserveOn, staticError } from './reservations.ts'
-import { drainConfig } from './reregister.ts'
 import { checkDrained, forgetUnreachable } from './tasks.ts'
 
 /** Filter that operator endpoints set on rescinded offers, with Mesos' default. */
@@ -59,30 +58,25 @@ export function teardown(api: MasterApi, event: SimEvent): void {
   for (const framework of tornDown(api.books, event)) api.step(frameworkMachine(framework), { type: 'remove' })
 }
 
-export function markAgentGone(api: MasterApi, event: SimEvent): void {
-  const name = event['agent'] as string
-  const slaveId = slaveIdBy(api.books, name)
-  if (slaveId !== undefined) stepAgent(api, name, slaveId, { type: 'markGone' })
+/** Wraps the effect of a request about an agent, so that it gets the slave id, and does nothing for an unknown agent. */
+function aboutAgent(act: (api: MasterApi, slaveId: string, event: SimEvent) => void): Effect<MasterApi> {
+  return (api, event) => {
+    const slaveId = slaveIdBy(api.books, event['agent'] as string)
+    if (slaveId !== undefined) act(api, slaveId, event)
+  }
 }
+
+export const markAgentGone = aboutAgent((api, slaveId) => stepAgent(api, slaveId, { type: 'markGone' }))
 
 /** The following requests are first written to the registry; `settled` then applies them. */
-export function deactivateAgent(api: MasterApi, event: SimEvent): void {
-  const slaveId = slaveIdBy(api.books, event['agent'] as string)
-  if (slaveId !== undefined) apply(api, { kind: 'deactivate', slaveId })
-}
+export const deactivateAgent = aboutAgent((api, slaveId) => apply(api, { kind: 'deactivate', slaveId }))
+export const reactivateAgent = aboutAgent((api, slaveId) => apply(api, { kind: 'reactivate', slaveId }))
 
-export function reactivateAgent(api: MasterApi, event: SimEvent): void {
-  const slaveId = slaveIdBy(api.books, event['agent'] as string)
-  if (slaveId !== undefined) apply(api, { kind: 'reactivate', slaveId })
-}
-
-export function drainAgent(api: MasterApi, event: SimEvent): void {
-  const slaveId = slaveIdBy(api.books, event['agent'] as string)
-  if (slaveId === undefined) return
+export const drainAgent = aboutAgent((api, slaveId, event) => {
   const maxGraceMs = (event['maxGraceMs'] as number | undefined) ?? null
   const drain = { maxGraceMs, markGone: event['markGone'] === true, state: 'DRAINING' as const }
   apply(api, { kind: 'drain', slaveId, drain })
-}
+})
 
 export function setWeight(api: MasterApi, event: SimEvent): void {
   apply(api, { kind: 'weight', role: event['role'] as string, weight: event['weight'] as number })
@@ -99,14 +93,15 @@ export function settled(api: MasterApi, event: SimEvent): void {
   switch (operation.kind) {
     case 'deactivate':
       api.books.deactivated.add(operation.slaveId)
-      return stepBy(api, operation.slaveId, { type: 'deactivate' })
+      return stepAgent(api, operation.slaveId, { type: 'deactivate' })
     case 'reactivate':
       api.books.deactivated.delete(operation.slaveId)
       api.books.draining.delete(operation.slaveId)
-      return stepBy(api, operation.slaveId, { type: 'reactivate' })
+      return stepAgent(api, operation.slaveId, { type: 'reactivate' })
     case 'drain':
       api.books.deactivated.add(operation.slaveId)
-      return drain(api, operation)
+      api.books.draining.set(operation.slaveId, operation.drain)
+      return stepAgent(api, operation.slaveId, { type: 'drain' })
     case 'machine':
       return machineChanged(api, operation.agent, operation.machine)
     case 'weight':
@@ -123,19 +118,6 @@ export function settled(api: MasterApi, event: SimEvent): void {
   }
 }
 
-function stepBy(api: MasterApi, slaveId: string, event: SimEvent): void {
-  stepAgent(api, api.books.names.get(slaveId) ?? '', slaveId, event)
-}
-
-function drain(
-  api: MasterApi,
-  { slaveId, drain: request }: Extract<RegistryOperation, { readonly kind: 'drain' }>,
-): void {
-  const { books } = api
-  books.draining.set(slaveId, { name: books.names.get(slaveId) ?? '', ...request })
-  stepBy(api, slaveId, { type: 'drain' })
-}
-
 /** Effects of the agent's machine. */
 export function deactivate(api: MasterApi): void {
   const agent = recordOf(api)
@@ -145,9 +127,7 @@ export function deactivate(api: MasterApi): void {
 
 export function startDraining(api: MasterApi): void {
   const agent = recordOf(api)
-  const request = api.books.draining.get(agent.id)
-  if (!request) return
-  api.send(agent.name, 'DrainSlaveMessage', { config: drainConfig(request) })
+  tellDrain(api, agent)
   checkDrained(api, agent)
 }
 
@@ -155,10 +135,9 @@ export function finishDraining(api: MasterApi): void {
   const agent = recordOf(api)
   const request = api.books.draining.get(agent.id)
   if (!request) return
-  request.state = 'DRAINED'
-  const { maxGraceMs, markGone } = request
-  const drained = { maxGraceMs, markGone, state: 'DRAINED' as const }
-  if (!markGone) apply(api, { kind: 'drain', key: keyOf(api), slaveId: agent.id, drain: drained })
+  const drain = { ...request, state: 'DRAINED' as const }
+  api.books.draining.set(agent.id, drain)
+  if (!drain.markGone) apply(api, { kind: 'drain', key: keyOf(api), slaveId: agent.id, drain })
 }
 
 /** Sets a weight. All offers are rescinded if the role is in use. Source: weights_handler.cpp. */
@@ -167,7 +146,7 @@ function weightSet(api: MasterApi, role: string, weight: number): void {
   books.weights.set(role, weight)
   call(api, 'updateWeights', { role, weight })
   const isUsed = [...books.frameworks.values()].some(({ info }) => info.roles.includes(role))
-  if (isUsed) for (const offer of valuesIn(books.offers)) endOffer(api, offer, { type: 'rescind' })
+  if (isUsed) for (const offer of valuesIn(books.offers)) endOffer(api, offer, 'rescind')
 }
 
 function quotaSet(api: MasterApi, { role, quota }: Extract<RegistryOperation, { readonly kind: 'quota' }>): void {
@@ -178,15 +157,7 @@ function quotaSet(api: MasterApi, { role, quota }: Extract<RegistryOperation, { 
 
 type ReservationKeys = Omit<Reservation, 'type'> & { readonly destroyVolumes?: boolean }
 
-export function reserve(api: MasterApi, event: SimEvent): void {
-  changeReservation(api, event, 'RESERVE')
-}
-
-export function unreserve(api: MasterApi, event: SimEvent): void {
-  changeReservation(api, event, 'UNRESERVE')
-}
-
-function changeReservation(api: MasterApi, event: SimEvent, type: Reservation['type']): void {
+export function changeReservation(api: MasterApi, event: SimEvent, type: Reservation['type']): void {
   const agent = api.books.agentAt.get(event['agent'] as string)
   if (!agent) return
   const keys = event as unknown as ReservationKeys
@@ -238,7 +209,7 @@ function convertFree(api: MasterApi, agent: AgentRecord, operation: Conversion):
     if (resourceText(left) === resourceText(wanted)) continue
     wanted = left
     rescinded = addResources(rescinded, offer.resources)
-    endOffer(api, offer, { type: 'rescind', filters: OPERATOR_FILTER })
+    endOffer(api, offer, 'rescind', OPERATOR_FILTER)
     if (containsResources(rescinded, from)) break
   }
   call(api, 'updateAvailable', { agent: agent.name, from: resourceText(from), to: resourceText(to) })

@@ -5,12 +5,11 @@ import { parseQuantities, type Quantities } from '../../allocator/quantities.ts'
 import { resourcesIn } from '../resourceText.ts'
 import type { MasterBooks } from './books.ts'
 import { usedParts } from './holdings.ts'
+import type { QuotaRecord } from './registry.ts'
 import { roleError } from './roleNames.ts'
 
-interface QuotaRequest {
+interface QuotaRequest extends QuotaRecord {
   readonly role: string
-  readonly guarantees: string
-  readonly limits: string
   readonly force?: boolean
 }
 

@@ -2,21 +2,18 @@
 import { valuesIn } from '#base/window.ts'
 import { quantities } from '#model/resources.ts'
 import { quantitiesOf } from '../../allocator/quantities.ts'
-import { type MasterApi, type OfferRecord } from './books.ts'
+import type { MasterApi, OfferRecord } from './books.ts'
 import { offersOf, offersOn } from './lookUp.ts'
 import { endOffer } from './offers.ts'
 import { consumedQuota, isWithin } from './quota.ts'
+import type { QuotaRecord } from './registry.ts'
 
 /**
  * First rescinds the role's own offers until its consumed and offered resources are within the limits. Then rescinds
  * offers of other roles until the role's resources, including the rescinded ones, reach its guarantees. Resources that
  * are reserved and offered count twice.
  */
-export function rescindForQuota(
-  api: MasterApi,
-  role: string,
-  quota: { readonly guarantees: string; readonly limits: string },
-): void {
+export function rescindForQuota(api: MasterApi, role: string, quota: QuotaRecord): void {
   const { books } = api
   const isOwn = (offer: OfferRecord): boolean => isWithin(offer.role, role)
   const held = consumedQuota(books, role)
@@ -34,7 +31,7 @@ export function rescindForQuota(
       if (isFitting()) break
       if (!isOwn(offer)) continue
       count(offer, -1)
-      endOffer(api, offer, { type: 'rescind' })
+      endOffer(api, offer, 'rescind')
     }
   }
 
@@ -46,7 +43,7 @@ export function rescindForQuota(
       if (isReached()) return
       if (isOwn(offer)) continue
       count(offer, 1)
-      endOffer(api, offer, { type: 'rescind' })
+      endOffer(api, offer, 'rescind')
     }
   }
 }

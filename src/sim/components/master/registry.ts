@@ -61,11 +61,7 @@ interface OfKind<K extends string> {
 
 type AgentOperation =
   | (OfKind<'admit' | 'markReachable' | 'updateSlave'> & { readonly slaveId: string; readonly agent: RegistryAgent })
-  | (OfKind<'markUnreachable' | 'markGone'> & {
-      readonly slaveId: string
-      readonly name: string
-      readonly atMs: number
-    })
+  | (OfKind<'markUnreachable' | 'markGone'> & RegistryLost & { readonly slaveId: string })
   | (OfKind<'remove'> & { readonly slaveId: string })
 
 type SettingOperation =

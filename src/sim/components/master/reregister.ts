@@ -3,25 +3,16 @@
  * of the master. Source: master.cpp, reregisterSlave … ___reregisterSlave, __reregisterSlave, reconcileKnownSlave.
  */
 import { pushTo } from '#base/collections.ts'
+import { NANOS_PER_MS } from '#base/units.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
-import type { AgentInfo, Task } from '#model/messages/objects.ts'
+import type { AgentInfo } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { MessageEvent, Received } from '../../kernel/handlers.ts'
 import { resourceText, resourcesIn, withReserved } from '../resourceText.ts'
 import { healthIn } from '../seenStatuses.ts'
-import { type AgentRecord, type FrameworkRecord, type MasterApi } from './books.ts'
-import { agentMachine, frameworkMachine, observerOf, taskKey } from './lookUp.ts'
-import {
-  connectionOf,
-  isAcceptable,
-  keyOf,
-  recordOf,
-  register,
-  slaveIdOf,
-  spawnAgent,
-  tellAllocator,
-  watchAgent,
-} from './agents.ts'
+import type { AgentRecord, FrameworkRecord, MasterApi } from './books.ts'
+import { agentMachine, frameworkMachine, observerOf, taskKey, agentKey, pidOf } from './lookUp.ts'
+import * as agents from './agents.ts'
 import { call } from './calls.ts'
 import { isDown } from './maintenance.ts'
 import { apply } from './registrar.ts'
@@ -38,23 +29,12 @@ export function ReregisterSlaveMessage(api: MasterApi, event: Received<'master',
   const { slave } = event.body
   const slaveId = slave.id ?? ''
   const name = event.from ?? ''
-  if (slaveId === '' || isDown(api, name) || !isAcceptable(api, event.body)) return
+  if (slaveId === '' || isDown(api, name) || !agents.isAcceptable(api, event.body)) return
   const other = books.agents.get(slaveId)
   if (other && other.name !== name)
     return api.send(name, 'ShutdownMessage', { message: 'Agent attempted to reregister with different IP / hostname' })
-  const machine = agentMachine({ key: keyFor(api, name, slaveId) })
-  api.step(machine, { ...event, overlay: overlayOf(api, slaveId) })
-}
-
-/** Short name of the machine of this slave id. Starts one for an unknown id. */
-function keyFor(api: MasterApi, name: string, slaveId: string): string {
-  const known = api.books.agents.get(slaveId)?.key
-  if (known !== undefined) return known
-  for (const key of [name, `${name}~${slaveId.slice(slaveId.lastIndexOf('-') + 1)}`]) {
-    const context = api.contextOf(agentMachine({ key })) as { readonly id: string } | null
-    if (context?.id === slaveId) return key
-  }
-  return spawnAgent(api, name, slaveId)
+  const key = other?.key ?? agentKey(api, name, slaveId) ?? agents.spawnAgent(api, name, slaveId)
+  api.step(agentMachine({ key }), { ...event, overlay: overlayOf(api, slaveId) })
 }
 
 export function overlayOf(api: MasterApi, slaveId: string): 'drained' | 'draining' | 'deactivated' | null {
@@ -66,12 +46,11 @@ export function overlayOf(api: MasterApi, slaveId: string): 'drained' | 'drainin
 
 export function writeReachable(api: MasterApi, event: Received<'master', 'ReregisterSlaveMessage'>): void {
   const { body } = event
-  const slaveId = slaveIdOf(api)
+  const slaveId = agents.slaveIdOf(api)
   const name = event.from ?? ''
   const agent = { name, info: body.slave }
   const pass = { body, from: name, overlay: overlayOf(api, slaveId) }
-  api.books.reregistering.add(slaveId)
-  apply(api, { kind: 'markReachable', key: keyOf(api), slaveId, agent, pass })
+  apply(api, { kind: 'markReachable', key: agents.keyOf(api), slaveId, agent, pass })
 }
 
 /**
@@ -85,25 +64,23 @@ export function readmit(
 ): void {
   const { books } = api
   const { body } = event
-  const slaveId = slaveIdOf(api)
+  const slaveId = agents.slaveIdOf(api)
   const name = event.from ?? ''
   const reason = books.recovered.has(slaveId) ? null : REREGISTERED
   if (reason !== null) tellReturned(api, body, books.unreachable.has(slaveId))
-  books.reregistering.delete(slaveId)
   books.recovered.delete(slaveId)
   books.unreachable.delete(slaveId)
-  books.removed.delete(slaveId)
-  const agent = register(api, name, body)
+  const agent = agents.register(api, name, body)
   agent.reregisteredAt = api.now
   const unknown = unknownFrameworksOf(api, body)
   takeOver(api, agent, body, reason)
   forgetUnreachable(api, slaveId)
-  tellAllocator(api, agent)
+  agents.tellAllocator(api, agent)
   tellDrain(api, agent)
   tellReregistered(api, agent, [])
   for (const { id } of body.frameworks) endFinished(api, agent, id)
   tellFrameworksOf(api, agent, body, unknown)
-  watchAgent(api, agent)
+  agents.watchAgent(api, agent)
 }
 
 type UnknownFrameworks = ReadonlyMap<string, FrameworkRecord>
@@ -130,34 +107,25 @@ function takeOver(api: MasterApi, agent: AgentRecord, body: Reregister, reason: 
   }
   for (const task of body.tasks) {
     const framework = api.books.frameworks.get(task.frameworkId)
-    if (framework) takeTask(api, framework, agent, task, reason)
+    if (!framework) continue
+    addTask(api, framework, agent, {
+      taskId: task.taskId,
+      name: task.name,
+      executorId: task.executorId,
+      role: roleOf(framework, task.allocationInfo),
+      resources: resourcesIn(task.resources),
+      state: task.state,
+      reason,
+      statusState: task.statusUpdateState,
+      statusUuid: task.statusUpdateUuid,
+      statuses: task.statuses,
+    })
   }
 }
 
 /** Role that the task was launched in; if unknown, the framework's first role. */
 function roleOf(framework: FrameworkRecord, allocation: { readonly role: string } | undefined): string {
   return allocation?.role ?? framework.info.roles[0] ?? '*'
-}
-
-function takeTask(
-  api: MasterApi,
-  framework: FrameworkRecord,
-  agent: AgentRecord,
-  task: Task,
-  reason: string | null,
-): void {
-  addTask(api, framework, agent, {
-    taskId: task.taskId,
-    name: task.name,
-    executorId: task.executorId,
-    role: roleOf(framework, task.allocationInfo),
-    resources: resourcesIn(task.resources),
-    state: task.state,
-    reason,
-    statusState: task.statusUpdateState,
-    statusUuid: task.statusUpdateUuid,
-    statuses: task.statuses,
-  })
 }
 
 /** Sends the states of returned tasks to connected schedulers. */
@@ -182,19 +150,17 @@ function endFinished(api: MasterApi, agent: AgentRecord, frameworkId: string | u
 type Reconciliations = MessageBodies['SlaveReregisteredMessage']['reconciliations']
 
 function tellReregistered(api: MasterApi, agent: AgentRecord, reconciliations: Reconciliations): void {
-  const body = { slaveId: agent.id, reconciliations, connection: connectionOf(api) }
+  const body = { slaveId: agent.id, reconciliations, connection: agents.connectionOf(api) }
   api.send(agent.name, 'SlaveReregisteredMessage', body)
 }
 
 /** Sends the drain configuration to a draining or drained agent. */
-function tellDrain(api: MasterApi, agent: AgentRecord): void {
+export function tellDrain(api: MasterApi, agent: AgentRecord): void {
   const drain = api.books.draining.get(agent.id)
-  if (drain) api.send(agent.name, 'DrainSlaveMessage', { config: drainConfig(drain) })
-}
-
-export function drainConfig(drain: { readonly maxGraceMs: number | null; readonly markGone: boolean }) {
+  if (!drain) return
   const { maxGraceMs, markGone } = drain
-  return maxGraceMs === null ? { markGone } : { maxGracePeriod: maxGraceMs * 1_000_000, markGone }
+  const config = maxGraceMs === null ? { markGone } : { maxGracePeriod: maxGraceMs * NANOS_PER_MS, markGone }
+  api.send(agent.name, 'DrainSlaveMessage', { config })
 }
 
 /**
@@ -207,7 +173,7 @@ function tellFrameworksOf(api: MasterApi, agent: AgentRecord, body: Reregister, 
     if (unknownFramework) api.step(frameworkMachine(unknownFramework), { type: 'recover' })
     const framework = api.books.frameworks.get(id)
     if (!framework || unknownFramework) continue
-    const pid = framework.v1 ? '' : framework.pid
+    const pid = pidOf(framework)
     api.send(agent.name, 'UpdateFrameworkMessage', { frameworkId: id, pid, frameworkInfo: framework.info })
   }
 }
@@ -218,7 +184,7 @@ function tellFrameworksOf(api: MasterApi, agent: AgentRecord, body: Reregister, 
  */
 export function reconcile(api: MasterApi, event: Received<'master', 'ReregisterSlaveMessage'>): void {
   const { body } = event
-  const agent = recordOf(api)
+  const agent = agents.recordOf(api)
   agent.reregisteredAt = api.now
   changeInfo(api, agent, body.slave)
   tellReregistered(api, agent, missingTasks(api, agent, body))
@@ -230,7 +196,7 @@ export function reconcile(api: MasterApi, event: Received<'master', 'ReregisterS
 /** Sends drain configuration and frameworks. Called after the agent was activated again. */
 export function tellBack(api: MasterApi, event: Received<'master', 'ReregisterSlaveMessage'>): void {
   const { body } = event
-  const agent = recordOf(api)
+  const agent = agents.recordOf(api)
   tellDrain(api, agent)
   tellFrameworksOf(api, agent, body, unknownFrameworksOf(api, body))
 }
@@ -278,13 +244,13 @@ function resendKills(api: MasterApi, agent: AgentRecord, { tasks }: Reregister):
 
 /** Links to the agent again. */
 export function reconnect(api: MasterApi): void {
-  const agent = recordOf(api)
+  const agent = agents.recordOf(api)
   api.link(agent.name)
   api.send(observerOf(agent), 'reconnect', {})
 }
 
 export function activate(api: MasterApi): void {
-  const agent = recordOf(api)
+  const agent = agents.recordOf(api)
   api.books.deactivated.delete(agent.id)
   call(api, 'activateSlave', { agent: agent.name })
   api.books.touched.add(agent.id)

@@ -5,29 +5,21 @@
 import { addResources, containsResources, type Resources, subtractResources } from '#model/resources.ts'
 import { bothSides, checkpointedAfter, type Conversion, type Reservation, type VolumeOperation } from '../operations.ts'
 import { resourceText, resourcesIn } from '../resourceText.ts'
-import type { AgentRecord, FrameworkRecord, MasterApi } from './books.ts'
+import type { AgentRecord, MasterApi } from './books.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { call } from './calls.ts'
-import { reporterOf } from './callers.ts'
 import { roleError } from './roleNames.ts'
-
-/** Framework, agent and remaining resources for an operation of an ACCEPT. */
-interface Site {
-  readonly framework: FrameworkRecord
-  readonly agent: AgentRecord
-  readonly role: string
-  readonly remaining: Resources
-}
+import type { LaunchGround } from './validate.ts'
 
 /**
  * Returns the reason why a framework's operation is invalid, or null. An invalid operation is ignored without an error.
  */
-export function conversionError(at: Site, operation: Conversion): string | null {
+export function conversionError(at: LaunchGround, operation: Conversion): string | null {
   return 'volumes' in operation ? volumeError(at, operation) : reservationError(at, operation)
 }
 
 /** Source: validation.cpp, resource::validatePersistentVolume, operation::validate. */
-function volumeError({ agent, remaining }: Site, operation: VolumeOperation): string | null {
+function volumeError({ agent, remaining }: LaunchGround, operation: VolumeOperation): string | null {
   const volumes = resourcesIn(operation.volumes)
   if (volumes.length === 0) return 'No volumes are named'
   if (volumes.some(({ volume }) => volume === undefined)) return 'A volume must be a disk with a persistence id'
@@ -53,7 +45,7 @@ function persistenceId(volume: string): string {
   return volume.slice(0, volume.indexOf(':'))
 }
 
-function reservationError({ framework, agent, role, remaining }: Site, operation: Reservation): string | null {
+function reservationError({ framework, agent, role, remaining }: LaunchGround, operation: Reservation): string | null {
   if (operation.role === '*') return "A reservation must not be for role '*'"
   const error = roleError(operation.role)
   if (error !== null) return error
@@ -79,7 +71,7 @@ export function staticError(agent: Pick<AgentRecord, 'name' | 'reserved'>, opera
  * Applies an operation at once, so that a later LAUNCH in the same ACCEPT can use the result. Returns the offer's
  * remaining resources.
  */
-export function convert(api: MasterApi, at: Site, operation: Conversion): Resources {
+export function convert(api: MasterApi, at: LaunchGround, operation: Conversion): Resources {
   const { from, to } = bothSides(operation)
   reserveOn(api, at.agent, operation, at.framework.id)
   call(api, 'updateAllocation', {
@@ -113,7 +105,7 @@ export function UpdateOperationStatusMessage(
   event: Received<'master', 'UpdateOperationStatusMessage'>,
 ): void {
   const { slaveId, operationUuid, status } = event.body
-  const agent = reporterOf(api, slaveId)
+  const agent = api.books.agents.get(slaveId)
   if (!agent) return
   agent.operations.delete(operationUuid)
   if (status.uuid !== undefined)

@@ -2,12 +2,13 @@
  * Calls of schedulers other than SUBSCRIBE, ACCEPT and DECLINE. Source: master.cpp, revive, suppress, kill, shutdown,
  * reconcile, schedulerMessage, resourceRequest, updateFramework.
  */
+import { getOrAdd } from '#base/collections.ts'
 import { sameJson } from '#base/json.ts'
+import { NANOS_PER_MS, EPOCH_MS } from '#base/units.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { FrameworkInfo } from '#model/messages/objects.ts'
-import { EPOCH_MS } from '#base/units.ts'
 import { healthIn } from '../seenStatuses.ts'
-import { type FrameworkRecord, type MasterApi } from './books.ts'
+import type { FrameworkRecord, MasterApi } from './books.ts'
 import { isAgentConnected, isPartitionAware } from './lookUp.ts'
 import { call } from './calls.ts'
 import { tellAllocator, updateOnAgents } from './frameworks.ts'
@@ -43,9 +44,7 @@ export function KILL(api: MasterApi, framework: FrameworkRecord, message: Messag
   if (slaveId !== undefined && slaveId !== task.slaveId) return
   const agent = api.books.agents.get(task.slaveId)
   if (!agent) return
-  const killed = agent.killed.get(framework.id) ?? new Set<string>()
-  agent.killed.set(framework.id, killed)
-  killed.add(taskId)
+  getOrAdd(agent.killed, framework.id, () => new Set()).add(taskId)
   noteCause(api, { note: 'killReceived', framework: framework.name, task: taskId })
   if (!isAgentConnected(api, agent)) return
   const body = { frameworkId: framework.id, taskId }
@@ -123,32 +122,25 @@ function answerFor(
   if (slaveId === undefined ? recovered.size > 0 : recovered.has(slaveId)) return null
   if (slaveId !== undefined && agents.has(slaveId))
     return { state: isAware ? 'TASK_GONE' : 'TASK_LOST', message: 'Reconciliation: Task is unknown to the agent' }
-  const since = unreachableSince(unreachable.get(slaveId ?? '')?.atMs)
-  if (since !== undefined)
+  const away = unreachable.get(slaveId ?? '')
+  if (away)
     return {
       state: isAware ? 'TASK_UNREACHABLE' : 'TASK_LOST',
       message: 'Reconciliation: Task is unreachable',
-      unreachableTime: since,
+      unreachableTime: (EPOCH_MS + away.atMs) * NANOS_PER_MS,
     }
   if (slaveId !== undefined && gone.has(slaveId))
     return { state: isAware ? 'TASK_GONE_BY_OPERATOR' : 'TASK_LOST', message: 'Reconciliation: Task is gone' }
   return { state: isAware ? 'TASK_UNKNOWN' : 'TASK_LOST', message: 'Reconciliation: Task is unknown' }
 }
 
-/** Converts virtual ms to nanoseconds since 1970. */
-function unreachableSince(atMs: number | undefined): number | undefined {
-  return atMs === undefined ? undefined : (EPOCH_MS + atMs) * 1_000_000
-}
+type Update = MessageBodies['UPDATE_FRAMEWORK']
 
 /**
  * Updates a framework. Its roles may change, and offers of roles that it leaves are rescinded. User and checkpoint must
  * not change.
  */
-export function UPDATE_FRAMEWORK(
-  api: MasterApi,
-  framework: FrameworkRecord,
-  body: MessageBodies['UPDATE_FRAMEWORK'],
-): void {
+export function UPDATE_FRAMEWORK(api: MasterApi, framework: FrameworkRecord, body: Update): void {
   const { frameworkInfo: requested, suppressedRoles, offerConstraints = null } = body
   const error = updateError(api, framework, body)
   if (error !== null)
@@ -164,11 +156,7 @@ export function UPDATE_FRAMEWORK(
   if (framework.v1) api.send(framework.pid, '200', {})
 }
 
-function updateError(
-  api: MasterApi,
-  framework: FrameworkRecord,
-  body: Pick<MessageBodies['SUBSCRIBE'], 'frameworkInfo' | 'suppressedRoles' | 'offerConstraints'>,
-): string | null {
+function updateError(api: MasterApi, framework: FrameworkRecord, body: Update): string | null {
   const requested = { ...body.frameworkInfo, id: framework.id }
   const invalid = infoError(api, requested)
   if (invalid !== null) return `Supplied FrameworkInfo is not valid: ${invalid}`

@@ -6,10 +6,9 @@ import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { FrameworkInfo } from '#model/messages/objects.ts'
 import type { OfferConstraints } from '#model/offerConstraints.ts'
 import { compilePattern } from '#model/pattern.ts'
-import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { FrameworkRecord, type MasterApi } from './books.ts'
-import { frameworkMachine, freeKey, isConnected } from './lookUp.ts'
+import { frameworkMachine, freeKey, isConnected, lastPart } from './lookUp.ts'
 import { roleError } from './roleNames.ts'
 import { tellError, tellRegistered } from './tell.ts'
 import { idError } from './validate.ts'
@@ -17,7 +16,9 @@ import { idError } from './validate.ts'
 /** Largest int64 in nanoseconds, in seconds. */
 const LONGEST_TIMEOUT_S = 9_223_372_036.85
 
-export function SUBSCRIBE(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>): void {
+type Subscribe = Received<'master', 'SUBSCRIBE'>
+
+export function SUBSCRIBE(api: MasterApi, event: Subscribe): void {
   const body = event.body
   const from = event.from ?? ''
   const v1 = body.force === undefined
@@ -26,20 +27,10 @@ export function SUBSCRIBE(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>
   if (error !== null && v1) api.send(from, '200', {})
   if (error !== null) return tellError(api, from, v1, error)
   const id = body.frameworkInfo.id ?? ''
-  if (id === '') subscribeNew(api, event, body, v1)
-  else subscribeAgain(api, id, event, body, v1)
-}
-
-/** Subscribes a framework with an id. Its new properties are applied only if the subscription is accepted. */
-function subscribeAgain(
-  api: MasterApi,
-  id: string,
-  event: SimEvent,
-  body: MessageBodies['SUBSCRIBE'],
-  v1: boolean,
-): void {
+  if (id === '') return subscribeNew(api, event, v1)
+  // The new properties of a known framework are applied only if the subscription is accepted.
   const known = api.books.frameworks.get(id) ?? recover(api, id, body.frameworkInfo)
-  step(api, known, event, { ...body, frameworkInfo: preserved(known.info, body.frameworkInfo) }, v1)
+  step(api, known, event, preserved(known.info, body.frameworkInfo), v1)
 }
 
 /**
@@ -58,13 +49,13 @@ function preserved(before: FrameworkInfo, requested: FrameworkInfo): FrameworkIn
 }
 
 /** Subscribes a framework without an id: a new one, or one that repeats SUBSCRIBE because the answer was lost. */
-function subscribeNew(api: MasterApi, event: SimEvent, body: MessageBodies['SUBSCRIBE'], v1: boolean): void {
+function subscribeNew(api: MasterApi, event: Subscribe, v1: boolean): void {
   const registered = api.books.frameworks.get(api.books.frameworkAt.get(event.from ?? '') ?? '')
   if (registered && !v1 && isConnected(api, registered)) return tellRegistered(api, registered, false)
   const n = api.books.nextFramework
   api.books.nextFramework += 1
   const id = `${api.books.info.id}-${String(n).padStart(4, '0')}`
-  step(api, addRecord(api, id, body.frameworkInfo), event, body, v1)
+  step(api, addRecord(api, id, event.body.frameworkInfo), event, event.body.frameworkInfo, v1)
 }
 
 /** Creates the record of an unknown framework, and its machine in the state `absent`. */
@@ -72,27 +63,21 @@ export function addRecord(api: MasterApi, id: string, info: FrameworkInfo): Fram
   const { books } = api
   const own = `master/framework:${info.name}`
   if (api.stateOf(own) === 'completed') api.remove(own)
-  const key = freeKey(api, 'framework', info.name, id.slice(id.lastIndexOf('-') + 1))
+  const key = freeKey(api, 'framework', info.name, lastPart(id))
   const framework = new FrameworkRecord(key, id, info, api.now)
   books.frameworks.set(id, framework)
   api.spawn('master/framework', frameworkMachine(framework), id)
   return framework
 }
 
-function step(
-  api: MasterApi,
-  framework: FrameworkRecord,
-  event: SimEvent,
-  body: MessageBodies['SUBSCRIBE'],
-  v1: boolean,
-): void {
+function step(api: MasterApi, framework: FrameworkRecord, event: Subscribe, info: FrameworkInfo, v1: boolean): void {
   api.step(frameworkMachine(framework), {
     ...event,
-    body: { ...body, frameworkInfo: { ...body.frameworkInfo, id: framework.id } },
+    body: { ...event.body, frameworkInfo: { ...info, id: framework.id } },
     v1,
     sameAddress: framework.pid === event.from,
-    takesOver: v1 || body.force === true,
-    failoverTimeoutMs: Math.max(0, Math.round(body.frameworkInfo.failoverTimeout * 1000)),
+    takesOver: v1 || event.body.force === true,
+    failoverTimeoutMs: Math.max(0, Math.round(info.failoverTimeout * 1000)),
   })
 }
 
@@ -123,11 +108,8 @@ function setText(words: Iterable<string>): string {
 type SubscribeOptions = Pick<MessageBodies['SUBSCRIBE'], 'frameworkInfo' | 'suppressedRoles' | 'offerConstraints'>
 
 /** Source: master.cpp, createAllocatorFrameworkOptions. */
-export function offerSettingsError({
-  frameworkInfo,
-  suppressedRoles,
-  offerConstraints = {},
-}: SubscribeOptions): string | null {
+export function offerSettingsError(options: SubscribeOptions): string | null {
+  const { frameworkInfo, suppressedRoles, offerConstraints = {} } = options
   const { roles } = frameworkInfo
   const unknown = suppressedRoles.filter((role) => !roles.includes(role))
   if (unknown.length > 0) return `Suppressed roles ${setText(unknown)} are not contained in the set of roles`

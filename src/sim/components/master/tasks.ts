@@ -3,13 +3,14 @@
  * update is acknowledged. Source: master.cpp, addTask, updateTask, removeTask; master.hpp, Framework, Slave.
  */
 import { must } from '#base/assert.ts'
+import { getOrAdd } from '#base/collections.ts'
 import type { ExecutorInfo, SeenStatus } from '#model/messages/objects.ts'
 import type { Resources } from '#model/resources.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import { resourceText, resourcesIn } from '../resourceText.ts'
 import { withWholeStatus } from '../seenStatuses.ts'
-import { type AgentRecord, type FrameworkRecord, type MasterApi, type TaskRecord } from './books.ts'
+import type { AgentRecord, FrameworkRecord, MasterApi, TaskRecord } from './books.ts'
 import { agentMachine, freeKey, taskKey, taskMachine } from './lookUp.ts'
 import { call } from './calls.ts'
 import { occupy, vacate, writeTask } from './holdings.ts'
@@ -31,7 +32,7 @@ export interface NewTask {
 }
 
 /** Adds a task on a registered agent. A task that was lost with its agent keeps its old record. */
-export function addTask(api: MasterApi, framework: FrameworkRecord, agent: AgentRecord, made: NewTask): TaskRecord {
+export function addTask(api: MasterApi, framework: FrameworkRecord, agent: AgentRecord, made: NewTask): void {
   framework.completed.delete(made.taskId)
   const lost = framework.unreachable.get(made.taskId)
   framework.unreachable.delete(made.taskId)
@@ -44,12 +45,10 @@ export function addTask(api: MasterApi, framework: FrameworkRecord, agent: Agent
   task.reason = made.reason ?? null
   task.statusState = made.statusState
   task.statusUuid = made.statusUuid
-  task.unreachableTime = undefined
   task.statuses = made.statuses ?? []
   if (!reused) api.spawn('master/task', taskMachine(task), { frameworkId: framework.id, taskId: task.taskId })
   api.step(taskMachine(task), { type: made.state })
   writeTask(api, task, !isTerminal(made.state))
-  return task
 }
 
 function newRecord(api: MasterApi, framework: FrameworkRecord, agent: AgentRecord, made: NewTask): TaskRecord {
@@ -69,7 +68,6 @@ function newRecord(api: MasterApi, framework: FrameworkRecord, agent: AgentRecor
     recorded: '',
     statusState: undefined,
     statusUuid: undefined,
-    unreachableTime: undefined,
     statuses: [],
   }
 }
@@ -77,6 +75,10 @@ function newRecord(api: MasterApi, framework: FrameworkRecord, agent: AgentRecor
 /** Changes the state of a task's record. A terminal state does not change. */
 export function changeTask(api: MasterApi, task: TaskRecord, state: string, reason: string | null): void {
   if (isTerminal(task.state) || !api.step(taskMachine(task), { type: state })) return
+  setState(api, task, state, reason)
+}
+
+function setState(api: MasterApi, task: TaskRecord, state: string, reason: string | null): void {
   task.state = state
   task.reason = reason
   writeTask(api, task, !isTerminal(state))
@@ -100,42 +102,37 @@ export function endTask(api: MasterApi, task: TaskRecord, state: string, reason:
   noteMade(api, task, state, reason)
   if (!isTerminal(task.state)) {
     api.step(taskMachine(task), { type: state, silent })
-    task.state = state
-    task.reason = reason
-    writeTask(api, task, false)
+    setState(api, task, state, reason)
   }
   closeTask(api, task)
 }
 
 /** Moves a task of an unreachable agent to the unreachable ones, from which it may return. */
-export function loseSight(
-  api: MasterApi,
-  task: TaskRecord,
-  state: string,
-  reason: string,
-  unreachableTime: number,
-): void {
+export function loseSight(api: MasterApi, task: TaskRecord, state: string, reason: string): void {
   const lives = !isTerminal(task.state)
   noteMade(api, task, state, reason)
   if (lives) {
     task.state = state
     task.reason = reason
   }
-  task.unreachableTime = unreachableTime
   const isUnreachable = lives && state === 'TASK_UNREACHABLE'
   api.step(taskMachine(task), { type: isUnreachable ? 'unreachable' : 'lostWithAgent', silent: true })
   writeTask(api, task, false)
 }
 
+export function frameworkOf(api: MasterApi, { frameworkId }: TaskInput): FrameworkRecord {
+  return must(api.books.frameworks.get(frameworkId), `the master knows the framework ${frameworkId}`)
+}
+
 function selfOf(api: MasterApi): { framework: FrameworkRecord; task: TaskRecord } {
-  const { frameworkId, taskId } = api.context as TaskInput
-  const framework = must(api.books.frameworks.get(frameworkId), `the master knows the framework ${frameworkId}`)
+  const { taskId } = api.context as TaskInput
+  const framework = frameworkOf(api, api.context as TaskInput)
   const task = framework.tasks.get(taskId) ?? framework.unreachable.get(taskId)
   return { framework, task: must(task, `the master knows the task ${taskId}`) }
 }
 
 /** Entry action of live states: counts the task's resources as used on its agent. */
-export function hold(api: MasterApi): void {
+function hold(api: MasterApi): void {
   const { task } = selfOf(api)
   const agent = api.books.agents.get(task.slaveId)
   task.held = true
@@ -146,7 +143,7 @@ export function hold(api: MasterApi): void {
  * Exit action of live states: releases the resources at once, before any acknowledgement. The allocator is not notified
  * if the whole agent was removed.
  */
-export function release(api: MasterApi, event: SimEvent): void {
+function release(api: MasterApi, event: SimEvent): void {
   const { task } = selfOf(api)
   const agent = api.books.agents.get(task.slaveId)
   task.held = false
@@ -161,7 +158,7 @@ function recover(api: MasterApi, agent: AgentRecord, frameworkId: string, role: 
   call(api, 'recoverResources', { frameworkId, agent: agent.name, role, resources: text, isAllocated: true })
 }
 
-export function complete(api: MasterApi): void {
+function complete(api: MasterApi): void {
   const { framework, task } = selfOf(api)
   const { maxCompletedTasksPerFramework } = api.scenario.master
   framework.tasks.delete(task.taskId)
@@ -173,7 +170,7 @@ export function complete(api: MasterApi): void {
   api.remove(taskMachine(task))
 }
 
-export function keepUnreachable(api: MasterApi): void {
+function keepUnreachable(api: MasterApi): void {
   const { framework, task } = selfOf(api)
   framework.tasks.delete(task.taskId)
   leaveAgent(api, task)
@@ -182,14 +179,15 @@ export function keepUnreachable(api: MasterApi): void {
   if (dropped) api.remove(taskMachine(dropped))
 }
 
-function dropOldest<V>(kept: Map<string, V>, most: number): V | undefined {
-  if (kept.size <= most) return undefined
-  for (const [key, value] of kept) {
-    kept.delete(key)
-    return value
-  }
-  return undefined
+/** Removes and returns the oldest entry if there are more than `most`. */
+export function dropOldest<V>(kept: Map<string, V>, most: number): V | undefined {
+  const [oldest] = kept
+  if (!oldest || kept.size <= most) return undefined
+  kept.delete(oldest[0])
+  return oldest[1]
 }
+
+export const TASK_EFFECTS = { hold, release, complete, keepUnreachable }
 
 /** Removes the task from its agent's tasks and kills. */
 function leaveAgent(api: MasterApi, task: TaskRecord): void {
@@ -219,10 +217,8 @@ export function addExecutor(
   info: ExecutorInfo,
   role: string,
 ): void {
-  const known = agent.executors.get(framework.id) ?? new Map()
-  agent.executors.set(framework.id, known)
   const resources = resourcesIn(info.resources)
-  known.set(info.executorId, { info, role, resources })
+  getOrAdd(agent.executors, framework.id, () => new Map()).set(info.executorId, { info, role, resources })
   if (resources.length > 0) occupy(api, agent, framework.id, resources)
 }
 
@@ -251,11 +247,7 @@ export function removeTasksOf(api: MasterApi, framework: FrameworkRecord): void 
   for (const task of framework.tasks.values()) endTask(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED', false)
   for (const task of framework.unreachable.values()) {
     noteMade(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED')
-    if (!isTerminal(task.state)) {
-      task.state = 'TASK_KILLED'
-      task.reason = 'REASON_FRAMEWORK_REMOVED'
-      writeTask(api, task, false)
-    }
+    if (!isTerminal(task.state)) setState(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED')
     framework.completed.set(task.taskId, task)
     api.remove(taskMachine(task))
   }
@@ -276,8 +268,6 @@ export function forgetUnreachable(api: MasterApi, slaveId: string): void {
       }
 }
 
-export function removeExecutors(api: MasterApi, framework: FrameworkRecord): void {
-  for (const agent of api.books.agents.values())
-    for (const executorId of agent.executors.get(framework.id)?.keys() ?? [])
-      removeExecutor(api, agent, framework.id, executorId, false)
+export function removeExecutorsOf(api: MasterApi, agent: AgentRecord, frameworkId: string, silent: boolean): void {
+  for (const id of agent.executors.get(frameworkId)?.keys() ?? []) removeExecutor(api, agent, frameworkId, id, silent)
 }

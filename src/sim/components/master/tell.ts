@@ -6,7 +6,7 @@ import { evolve } from '#model/dialects.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { Offer, StatusUpdate, TaskStatus, InverseOffer } from '#model/messages/objects.ts'
 import { EPOCH_MS } from '#base/units.ts'
-import { type FrameworkRecord, type MasterApi, type OfferRecord } from './books.ts'
+import type { FrameworkRecord, MasterApi, OfferRecord } from './books.ts'
 import { isConnected } from './lookUp.ts'
 
 /** DEFAULT_HEARTBEAT_INTERVAL. Source: master/constants.hpp. */
@@ -67,11 +67,6 @@ function v1Status(update: StatusUpdate, pid: string): TaskStatus {
   return pid === '' || update.uuid === undefined ? status : { ...status, uuid: update.uuid }
 }
 
-export function tellSlaveLost(api: MasterApi, framework: FrameworkRecord, slaveId: string): void {
-  if (framework.v1) api.send(framework.pid, 'FAILURE', { agentId: slaveId })
-  else api.send(framework.pid, 'LostSlaveMessage', { slaveId })
-}
-
 export function tellExecutorLost(
   api: MasterApi,
   framework: FrameworkRecord,
@@ -89,6 +84,9 @@ export function tellError(api: MasterApi, to: string, v1: boolean, message: stri
 
 /** Notifies all connected frameworks that an agent is lost (master.cpp, sendSlaveLost). */
 export function tellAllSlaveLost(api: MasterApi, slaveId: string): void {
-  for (const framework of api.books.frameworks.values())
-    if (isConnected(api, framework)) tellSlaveLost(api, framework, slaveId)
+  for (const framework of api.books.frameworks.values()) {
+    if (!isConnected(api, framework)) continue
+    if (framework.v1) api.send(framework.pid, 'FAILURE', { agentId: slaveId })
+    else api.send(framework.pid, 'LostSlaveMessage', { slaveId })
+  }
 }

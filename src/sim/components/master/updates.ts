@@ -6,19 +6,18 @@ import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { StatusUpdate, TaskStatus } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { Received } from '../../kernel/handlers.ts'
-import { type FrameworkRecord, type MasterApi, type TaskRecord } from './books.ts'
+import type { FrameworkRecord, MasterApi, TaskRecord } from './books.ts'
 import { isAgentConnected, isConnected, taskKey } from './lookUp.ts'
-import { reporterOf } from './callers.ts'
-import { changeTask, checkDrained, closeTask, removeExecutor } from './tasks.ts'
+import { changeTask, checkDrained, closeTask, removeExecutor, endTask, frameworkOf } from './tasks.ts'
 import { withWholeStatus } from '../seenStatuses.ts'
 import { secondsNow, tellExecutorLost, tellUpdate } from './tell.ts'
 import { noteCause } from '../causes.ts'
 
-/** Forwards the update first, then changes the task's record. */
+/** Forwards the update first, then changes the task's record. Reports of removed and unknown agents are ignored. */
 export function StatusUpdateMessage(api: MasterApi, event: Received<'master', 'StatusUpdateMessage'>): void {
   const { update } = event.body
   const { status } = update
-  const agent = reporterOf(api, update.slaveId ?? status.slaveId)
+  const agent = api.books.agents.get(update.slaveId ?? status.slaveId ?? '')
   const framework = api.books.frameworks.get(update.frameworkId)
   if (!agent || !framework) return
   const task = agent.tasks.get(taskKey(framework.id, status.taskId))
@@ -76,9 +75,18 @@ export function tellMade(api: MasterApi, framework: FrameworkRecord, made: MadeS
   tellUpdate(api, framework, { frameworkId: framework.id, ...ids, status, timestamp }, '')
 }
 
-export function madeFor(task: TaskRecord, state: string, reason: string, message: string): MadeStatus {
+type Outcome = Omit<MadeStatus, 'taskId'>
+
+/** Sends an update of a recorded task to its framework. */
+export function tellOfTask(api: MasterApi, task: TaskRecord, outcome: Outcome): void {
   const { taskId, slaveId, executorId } = task
-  return { taskId, slaveId, executorId, state, reason, message }
+  tellMade(api, frameworkOf(api, task), { taskId, slaveId, executorId, ...outcome })
+}
+
+/** Ends a task by decision of the master and reports that. The allocator is notified unless `silent`. */
+export function endAndTell(api: MasterApi, task: TaskRecord, outcome: Outcome, silent: boolean): void {
+  endTask(api, task, outcome.state, outcome.reason, silent)
+  tellOfTask(api, task, outcome)
 }
 
 /**
@@ -102,7 +110,7 @@ export function ACKNOWLEDGE(api: MasterApi, _caller: FrameworkRecord, body: Mess
  */
 export function ExitedExecutorMessage(api: MasterApi, event: Received<'master', 'ExitedExecutorMessage'>): void {
   const body = event.body
-  const agent = reporterOf(api, body.slaveId)
+  const agent = api.books.agents.get(body.slaveId)
   if (!agent?.executors.get(body.frameworkId)?.has(body.executorId)) return
   removeExecutor(api, agent, body.frameworkId, body.executorId, false)
   const framework = api.books.frameworks.get(body.frameworkId)
@@ -115,7 +123,7 @@ export function ExecutorToFrameworkMessage(
 ): void {
   const body = event.body
   const framework = api.books.frameworks.get(body.frameworkId)
-  if (!reporterOf(api, body.slaveId) || !framework || !isConnected(api, framework)) return
+  if (!api.books.agents.has(body.slaveId) || !framework || !isConnected(api, framework)) return
   const { slaveId, executorId, data } = body
   if (framework.v1) api.send(framework.pid, 'MESSAGE', { agentId: slaveId, executorId, data })
   else api.send(framework.pid, 'ExecutorToFrameworkMessage', body)

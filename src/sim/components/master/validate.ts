@@ -13,7 +13,7 @@ import {
   toMilli,
 } from '#model/resources.ts'
 import { allocatedText } from '../allocatedText.ts'
-import { resourcesIn } from '../resourceText.ts'
+import { resourcesIn, sumOf } from '../resourceText.ts'
 import type { AgentRecord, FrameworkRecord } from './books.ts'
 
 export interface LaunchGround {
@@ -30,16 +30,6 @@ const MIN_MEM_MILLI = toMilli(32)
 /** NAME_MAX on Linux. */
 const LONGEST_ID = 255
 
-type Check = () => string | null
-
-function firstError(checks: readonly Check[]): string | null {
-  for (const check of checks) {
-    const error = check()
-    if (error !== null) return error
-  }
-  return null
-}
-
 /** Source: common/validation.cpp, validateID. */
 export function idError(id: string): string | null {
   if (id === '') return 'ID must not be empty'
@@ -51,27 +41,29 @@ export function idError(id: string): string | null {
 
 /** Returns the error in a task of a LAUNCH, or null. */
 export function taskError(ground: LaunchGround, task: TaskInfo): string | null {
-  return firstError([
-    ...commonChecks(ground, task),
-    () => kindError(task),
-    () => (task.executor ? customError(ground, task.executor) : null),
-    () => roomError(ground, task),
-  ])
+  const { executor } = task
+  return (
+    commonError(ground, task) ??
+    kindError(task) ??
+    (executor && customError(ground, executor)) ??
+    roomError(ground, task)
+  )
 }
 
-function commonChecks({ framework, agent }: LaunchGround, task: TaskInfo): readonly Check[] {
-  return [
-    () => idError(task.taskId),
-    () => (framework.tasks.has(task.taskId) ? `Task has duplicate ID: ${task.taskId}` : null),
-    () => (framework.unreachable.has(task.taskId) ? `Task reuses the ID of an unreachable task: ${task.taskId}` : null),
-    () =>
-      task.slaveId === agent.id ? null : `Task uses invalid agent ${task.slaveId} while agent ${agent.id} is expected`,
-    () => ((task.killPolicy?.gracePeriod ?? 0) < 0 ? "Task's 'kill_policy.grace_period' must be non-negative" : null),
-    () => ((task.maxCompletionTime ?? 0) < 0 ? "Task's `max_completion_time` must be non-negative" : null),
-    () => prefixed('Task uses invalid health check: ', task.healthCheck && healthError(task.healthCheck)),
-    () => resourcesError(resourcesIn(task.resources)),
-    () => prefixed("Task's `ContainerInfo` is invalid: ", task.container && containerError(task.container)),
-  ]
+function commonError({ framework, agent }: LaunchGround, task: TaskInfo): string | null {
+  const { taskId, slaveId, healthCheck, container } = task
+  const badId = idError(taskId)
+  if (badId !== null) return badId
+  if (framework.tasks.has(taskId)) return `Task has duplicate ID: ${taskId}`
+  if (framework.unreachable.has(taskId)) return `Task reuses the ID of an unreachable task: ${taskId}`
+  if (slaveId !== agent.id) return `Task uses invalid agent ${slaveId} while agent ${agent.id} is expected`
+  if ((task.killPolicy?.gracePeriod ?? 0) < 0) return "Task's 'kill_policy.grace_period' must be non-negative"
+  if ((task.maxCompletionTime ?? 0) < 0) return "Task's `max_completion_time` must be non-negative"
+  return (
+    prefixed('Task uses invalid health check: ', healthCheck && healthError(healthCheck)) ??
+    resourcesError(resourcesIn(task.resources)) ??
+    prefixed("Task's `ContainerInfo` is invalid: ", container && containerError(container))
+  )
 }
 
 function prefixed(prefix: string, error: string | null | undefined): string | null {
@@ -115,39 +107,28 @@ function kindError(task: TaskInfo): string | null {
 
 /** Returns the error in the executor of a task, or null. */
 function customError(ground: LaunchGround, executor: ExecutorInfo): string | null {
-  return firstError([
-    () => executorError(ground, executor),
-    () => (executor.type === 'DEFAULT' ? "'ExecutorInfo.type' must be 'CUSTOM'" : null),
-    () => (executor.command ? null : "'ExecutorInfo.command' must be set"),
-  ])
+  const error = executorError(ground, executor)
+  if (error !== null) return error
+  if (executor.type === 'DEFAULT') return "'ExecutorInfo.type' must be 'CUSTOM'"
+  return executor.command ? null : "'ExecutorInfo.command' must be set"
 }
 
 /** Source: validation.cpp, executor::internal::validate. */
 function executorError({ framework, agent }: LaunchGround, executor: ExecutorInfo): string | null {
-  const known = agent.executors.get(framework.id)?.get(executor.executorId)?.info
-  return firstError([
-    () => typeError(executor),
-    () => idError(executor.executorId),
-    () =>
-      (executor.shutdownGracePeriod ?? 0) < 0 ? "ExecutorInfo's 'shutdown_grace_period' must be non-negative" : null,
-    () => frameworkError(framework, executor),
-    () =>
-      known && !sameExecutor(known, executor)
-        ? 'ExecutorInfo is not compatible with existing ExecutorInfo with same ExecutorID.'
-        : null,
-  ])
+  const { executorId, frameworkId = framework.id, shutdownGracePeriod = 0 } = executor
+  const error = typeError(executor) ?? idError(executorId)
+  if (error !== null) return error
+  if (shutdownGracePeriod < 0) return "ExecutorInfo's 'shutdown_grace_period' must be non-negative"
+  if (frameworkId !== framework.id)
+    return `ExecutorInfo has an invalid FrameworkID (Actual: ${frameworkId} vs Expected: ${framework.id})`
+  const known = agent.executors.get(framework.id)?.get(executorId)?.info
+  if (!known || sameExecutor(known, executor)) return null
+  return 'ExecutorInfo is not compatible with existing ExecutorInfo with same ExecutorID.'
 }
 
 function typeError({ type, command }: ExecutorInfo): string | null {
   if (type === 'DEFAULT' && command) return "'ExecutorInfo.command' must not be set for 'DEFAULT' executor"
   return type === 'CUSTOM' && !command ? "'ExecutorInfo.command' must be set for 'CUSTOM' executor" : null
-}
-
-function frameworkError(framework: FrameworkRecord, executor: ExecutorInfo): string | null {
-  const { frameworkId } = executor
-  return frameworkId === undefined || frameworkId === framework.id
-    ? null
-    : `ExecutorInfo has an invalid FrameworkID (Actual: ${frameworkId} vs Expected: ${framework.id})`
 }
 
 /** Whether two executors are equal, except for fields that the master sets. */
@@ -181,33 +162,26 @@ export function groupError(ground: LaunchGround, executor: ExecutorInfo, tasks: 
   for (const task of tasks) {
     if (ids.has(task.taskId)) return `Task has duplicate ID: ${task.taskId}`
     ids.add(task.taskId)
-    const error = firstError([
-      ...commonChecks(ground, task),
-      () => (task.container?.type === 'DOCKER' ? 'Docker ContainerInfo is not supported on the task' : null),
-    ])
+    const docker = task.container?.type === 'DOCKER' ? 'Docker ContainerInfo is not supported on the task' : null
+    const error = commonError(ground, task) ?? docker
     if (error !== null) return `Task '${task.taskId}' is invalid: ${error}`
   }
-  const sum = tasks.reduce((all, task) => addResources(all, resourcesIn(task.resources)), NO_RESOURCES)
-  return firstError([
-    () => groupExecutorError(ground, executor, tasks),
-    () => needsError(ground, addResources(sum, executorNeeds(ground, executor)), 'task group and its executor are'),
-  ])
+  const needs = sumOf([...tasks.map((task) => resourcesIn(task.resources)), executorNeeds(ground, executor)])
+  return groupExecutorError(ground, executor, tasks) ?? needsError(ground, needs, 'task group and its executor are')
 }
 
 function groupExecutorError(ground: LaunchGround, executor: ExecutorInfo, tasks: readonly TaskInfo[]): string | null {
   const { executorId } = executor
   const resources = resourcesIn(executor.resources)
-  const cpus = scalarMilli(resources, 'cpus')
-  const mem = scalarMilli(resources, 'mem')
   const other = tasks.find((task) => task.executor && !sameExecutor(task.executor, executor))
-  return firstError([
-    () => executorError(ground, executor),
-    () => (executor.type === undefined ? "'ExecutorInfo.type' must be set" : null),
-    () => (other ? `The \`ExecutorInfo\` of task '${other.taskId}' is different from executor '${executorId}'` : null),
-    () => tooLittle(executorId, 'less CPUs', cpus, MIN_CPUS_MILLI, ''),
-    () => tooLittle(executorId, 'less memory', mem, MIN_MEM_MILLI, 'MB'),
-    () => (scalarMilli(resources, 'disk') > 0 ? null : `Executor '${executorId}' uses no disk`),
-  ])
+  return (
+    executorError(ground, executor) ??
+    (executor.type === undefined ? "'ExecutorInfo.type' must be set" : null) ??
+    (other && `The \`ExecutorInfo\` of task '${other.taskId}' is different from executor '${executorId}'`) ??
+    tooLittle(executorId, 'less CPUs', scalarMilli(resources, 'cpus'), MIN_CPUS_MILLI, '') ??
+    tooLittle(executorId, 'less memory', scalarMilli(resources, 'mem'), MIN_MEM_MILLI, 'MB') ??
+    (scalarMilli(resources, 'disk') > 0 ? null : `Executor '${executorId}' uses no disk`)
+  )
 }
 
 function tooLittle(id: string, what: string, has: number, least: number, unit: string): string | null {

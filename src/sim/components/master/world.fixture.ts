@@ -16,7 +16,7 @@ import type { ActionDefinition, Api, ClusterDefinition, Definition, SimEvent } f
 import { Run } from '../../kernel/run.ts'
 import { type ChartInput, defineComponent, effectsOf } from '../define.ts'
 import { MASTER_ACTIONS } from './actions.ts'
-import { MASTER_DEFINITIONS, masterProcess } from './definitions.ts'
+import { MASTER_DEFINITIONS, masterProcess } from './master.ts'
 import { MASTER_INVARIANTS } from './invariants.ts'
 
 /** Data that a peer has received. */

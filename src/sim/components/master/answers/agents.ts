@@ -1,10 +1,12 @@
 /** Agents in the format of the master's endpoints. Source: readonly_handler.cpp, SlaveWriter, SlavesWriter. */
 import type { Json, JsonObject } from '#model/marathon/jsonText.ts'
 import type { AgentInfo } from '#model/messages/objects.ts'
-import { addResources, NO_RESOURCES, type Resources } from '#model/resources.ts'
+import type { Resources } from '#model/resources.ts'
 import { resourcesProtobuf } from '#model/scheduler/resources.ts'
-import { type AgentRecord, type DrainRecord } from '../books.ts'
-import { agentMachine, offersOn } from '../lookUp.ts'
+import { sumOf } from '../../resourceText.ts'
+import type { AgentRecord } from '../books.ts'
+import { agentMachine, offeredOn } from '../lookUp.ts'
+import type { RegistryDrain } from '../registry.ts'
 import { attributesJson, domainJson, reservedByRole, resourcesJson, secondsAt, unreservedOf } from './values.ts'
 import { addressOf, type MasterView } from './view.ts'
 
@@ -19,12 +21,6 @@ export const VERSION = {
   build_user: 'mesoscope',
 }
 
-export function sumOf(all: Iterable<Resources>): Resources {
-  let sum = NO_RESOURCES
-  for (const resources of all) sum = addResources(sum, resources)
-  return sum
-}
-
 function infoJson(view: MasterView, id: string, info: AgentInfo): JsonObject {
   const { port, attributes, domain } = info
   return {
@@ -36,7 +32,7 @@ function infoJson(view: MasterView, id: string, info: AgentInfo): JsonObject {
   }
 }
 
-export function drainJson({ state, maxGraceMs, markGone }: DrainRecord): JsonObject {
+export function drainJson({ state, maxGraceMs, markGone }: RegistryDrain): JsonObject {
   const grace = maxGraceMs === null ? {} : { max_grace_period: { nanoseconds: maxGraceMs * 1_000_000 } }
   return { state, config: { ...grace, mark_gone: markGone } }
 }
@@ -56,7 +52,7 @@ export function agentJson(view: MasterView, agent: AgentRecord): JsonObject {
     ...(reregisteredAt === null ? {} : { reregistered_time: secondsAt(reregisteredAt) }),
     resources: resourcesJson(total),
     used_resources: resourcesJson(sumOf(agent.used.values())),
-    offered_resources: resourcesJson(sumOf(offersOn(agent).map(({ resources }) => resources))),
+    offered_resources: resourcesJson(offeredOn(agent)),
     reserved_resources: byRole(total, resourcesJson),
     unreserved_resources: resourcesJson(unreservedOf(total)),
     active: stateOf(agentMachine(agent)) === 'registered.connected.active',
@@ -69,13 +65,12 @@ export function agentJson(view: MasterView, agent: AgentRecord): JsonObject {
 
 /** An agent with its resources as protobufs, as only `/slaves` returns them. */
 function fullAgentJson(view: MasterView, agent: AgentRecord): JsonObject {
-  const offered = sumOf(offersOn(agent).map(({ resources }) => resources))
   return {
     ...agentJson(view, agent),
     reserved_resources_full: byRole(agent.total, resourcesProtobuf),
     unreserved_resources_full: resourcesProtobuf(unreservedOf(agent.total)),
     used_resources_full: resourcesProtobuf(sumOf(agent.used.values())),
-    offered_resources_full: resourcesProtobuf(offered),
+    offered_resources_full: resourcesProtobuf(offeredOn(agent)),
   }
 }
 

@@ -3,19 +3,16 @@
  * Summary<Framework>.
  */
 import type { Json, JsonObject } from '#model/marathon/jsonText.ts'
-import type { Resources } from '#model/resources.ts'
-import { type AgentRecord, type FrameworkRecord } from '../books.ts'
+import { type Resources, NO_RESOURCES } from '#model/resources.ts'
+import { sumOf } from '../../resourceText.ts'
+import type { FrameworkRecord } from '../books.ts'
 import { frameworkMachine, offersOf } from '../lookUp.ts'
-import { sumOf } from './agents.ts'
 import { executorJson, offerJson, taskJson } from './tasks.ts'
 import { resourcesJson, secondsAt } from './values.ts'
 import { addressOf, type MasterView } from './view.ts'
 
-function* usedBy(agents: Iterable<AgentRecord>, id: string): Generator<Resources> {
-  for (const agent of agents) {
-    const used = agent.used.get(id)
-    if (used) yield used
-  }
+export function usedBy({ books }: MasterView, id: string): Resources {
+  return sumOf([...books.agents.values()].map(({ used }) => used.get(id) ?? NO_RESOURCES))
 }
 
 /** The driver's address. A scheduler over HTTP has none. */
@@ -34,7 +31,7 @@ export function frameworkSummary(view: MasterView, framework: FrameworkRecord): 
     id,
     name: view.frameworkName(name),
     ...pidOf(view, framework),
-    used_resources: resourcesJson(sumOf(usedBy(books.agents.values(), id))),
+    used_resources: resourcesJson(usedBy(view, id)),
     offered_resources: resourcesJson(offered),
     capabilities: [...info.capabilities],
     hostname: info.hostname,
@@ -53,7 +50,7 @@ function executorsOf({ books }: MasterView, id: string): readonly Json[] {
 }
 
 /** The framework's roles: a list with MULTI_ROLE, else a single role. */
-function rolesJson({ info }: FrameworkRecord): JsonObject {
+export function rolesJson({ info }: FrameworkRecord): JsonObject {
   return info.capabilities.includes('MULTI_ROLE') ? { roles: [...info.roles] } : { role: info.roles[0] ?? '*' }
 }
 
@@ -61,7 +58,7 @@ export function frameworkJson(view: MasterView, framework: FrameworkRecord): Jso
   const { books } = view
   const { id, info, registeredAt, reregisteredAt, unregisteredAt } = framework
   const offers = offersOf(books, framework)
-  const held = sumOf([...usedBy(books.agents.values(), id), ...offers.map(({ resources }) => resources)])
+  const held = sumOf([usedBy(view, id), ...offers.map(({ resources }) => resources)])
   return {
     ...frameworkSummary(view, framework),
     user: info.user,

@@ -2,11 +2,11 @@
  * The master's metrics, as far as its books contain them: gauges, and counts of the ended tasks that it stores. Source:
  * master/metrics.cpp; master.cpp, _slaves_active to _resources_percent.
  */
-import { NO_RESOURCES, type Resources, scalarMilli } from '#model/resources.ts'
-import { type AgentRecord, type FrameworkRecord, type TaskRecord } from '../books.ts'
+import { type Resources, scalarMilli } from '#model/resources.ts'
+import { sumOf } from '../../resourceText.ts'
+import type { AgentRecord, FrameworkRecord } from '../books.ts'
 import { agentMachine, frameworkMachine } from '../lookUp.ts'
-import { sumOf } from './agents.ts'
-import type { MasterView } from './view.ts'
+import { type MasterView, allFrameworks, allTasks } from './view.ts'
 
 const LIVE = ['STAGING', 'STARTING', 'RUNNING', 'KILLING'] as const
 const ENDED = ['FINISHED', 'FAILED', 'KILLED', 'LOST', 'ERROR', 'DROPPED', 'GONE', 'GONE_BY_OPERATOR'] as const
@@ -41,14 +41,9 @@ function memberMetrics({ books, stateOf }: MasterView): Metrics {
   }
 }
 
-function taskMetrics({ books }: MasterView): Metrics {
-  const all = [...books.frameworks.values(), ...books.completedFrameworks.values()]
+function taskMetrics(view: MasterView): Metrics {
   const counts = new Map<string, number>()
-  const count = (tasks: Iterable<TaskRecord>): void => {
-    for (const { state } of tasks) counts.set(state, (counts.get(state) ?? 0) + 1)
-  }
-  for (const { tasks, unreachable, completed } of all)
-    for (const some of [tasks, unreachable, completed]) count(some.values())
+  for (const { state } of allFrameworks(view).flatMap(allTasks)) counts.set(state, (counts.get(state) ?? 0) + 1)
   return Object.fromEntries(
     [...LIVE, 'UNREACHABLE', ...ENDED].map((state) => [
       `master/tasks_${state.toLowerCase()}`,
@@ -69,7 +64,7 @@ function amounts(name: string, total: Resources, used: Resources): Metrics {
 /** `GET /metrics/snapshot`: names in alphabetical order. */
 export function metricsAnswer(view: MasterView, now: number): Readonly<Metrics> {
   const agents = [...view.books.agents.values()]
-  const total = agents.length === 0 ? NO_RESOURCES : sumOf(agents.map((agent) => agent.total))
+  const total = sumOf(agents.map((agent) => agent.total))
   const used = sumOf(agents.flatMap((agent) => [...agent.used.values()]))
   const metrics: Metrics = {
     'master/elected': 1,

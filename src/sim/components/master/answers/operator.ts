@@ -4,13 +4,13 @@
  */
 import { EPOCH_MS, NANOS_PER_MS, type SimTime } from '#base/units.ts'
 import type { AgentInfo } from '#model/messages/objects.ts'
-import { NO_RESOURCES } from '#model/resources.ts'
 import { attributeJson, masterInfoJson } from '#model/scheduler/events.ts'
 import { resourcesProtobuf } from '#model/scheduler/resources.ts'
-import { resourcesIn } from '../../resourceText.ts'
-import { type AgentRecord, type FrameworkRecord } from '../books.ts'
-import { agentMachine, frameworkMachine, offersOf, offersOn } from '../lookUp.ts'
-import { drainJson, MESOS_VERSION, sumOf } from './agents.ts'
+import { resourcesIn, sumOf } from '../../resourceText.ts'
+import type { AgentRecord, FrameworkRecord } from '../books.ts'
+import { agentMachine, frameworkMachine, offersOf, offeredOn } from '../lookUp.ts'
+import { drainJson, MESOS_VERSION } from './agents.ts'
+import { rolesJson, usedBy } from './frameworks.ts'
 import { rolesAnswer } from './roles.ts'
 import { domainJson, secondsAt } from './values.ts'
 import { addressOf, masterInfoOf, type MasterView } from './view.ts'
@@ -42,7 +42,7 @@ export function agentResponse(view: MasterView, record: AgentRecord): object {
     ...(reregisteredAt === null ? {} : { reregistered_time: timeAt(reregisteredAt) }),
     total_resources: resourcesProtobuf(total),
     allocated_resources: resourcesProtobuf(sumOf(used.values())),
-    offered_resources: resourcesProtobuf(sumOf(offersOn(record).map(({ resources }) => resources))),
+    offered_resources: resourcesProtobuf(offeredOn(record)),
     capabilities: [...capabilities].map((type) => ({ type })),
     ...(drain === undefined ? {} : { drain_info: drainJson(drain) }),
   }
@@ -60,8 +60,6 @@ export function frameworkResponse(view: MasterView, record: FrameworkRecord): ob
   const { id, name, info, pid, registeredAt, reregisteredAt, unregisteredAt } = record
   const state = view.stateOf(frameworkMachine(record)) ?? ''
   const offers = offersOf(view.books, record)
-  const held = [...view.books.agents.values()].map(({ used }) => used.get(id) ?? NO_RESOURCES)
-  const isMulti = info.capabilities.includes('MULTI_ROLE')
   return {
     framework_info: {
       user: info.user,
@@ -69,7 +67,7 @@ export function frameworkResponse(view: MasterView, record: FrameworkRecord): ob
       id: value(id),
       failover_timeout: info.failoverTimeout,
       checkpoint: info.checkpoint,
-      ...(isMulti ? { roles: info.roles } : { role: info.roles[0] ?? '*' }),
+      ...rolesJson(record),
       hostname: info.hostname,
       ...(info.principal === undefined ? {} : { principal: info.principal }),
       capabilities: info.capabilities.map((type) => ({ type })),
@@ -90,7 +88,7 @@ export function frameworkResponse(view: MasterView, record: FrameworkRecord): ob
       allocation_info: { role: offer.role },
       resources: resourcesProtobuf(offer.resources, offer.role),
     })),
-    allocated_resources: resourcesProtobuf(sumOf(held)),
+    allocated_resources: resourcesProtobuf(usedBy(view, id)),
     offered_resources: resourcesProtobuf(sumOf(offers.map(({ resources }) => resources))),
   }
 }
@@ -103,17 +101,9 @@ export function frameworksResponse(view: MasterView): object {
   }
 }
 
-interface RoleAnswer {
-  readonly name: string
-  readonly weight: number
-  readonly frameworks: readonly string[]
-  readonly resources: Readonly<Record<string, number>>
-}
-
 export function rolesResponse(view: MasterView): object {
-  const { roles } = rolesAnswer(view) as unknown as { readonly roles: readonly RoleAnswer[] }
   return {
-    roles: roles.map(({ name, weight, frameworks, resources }) => ({
+    roles: rolesAnswer(view).roles.map(({ name, weight, frameworks, resources }) => ({
       name,
       weight,
       frameworks: frameworks.map(value),

@@ -8,7 +8,7 @@ import { resourcesProtobuf } from '#model/scheduler/resources.ts'
 import type { StoredStatus } from '../../seenStatuses.ts'
 import type { FrameworkRecord, TaskRecord } from '../books.ts'
 import { containerStatusOf } from './tasks.ts'
-import type { MasterView } from './view.ts'
+import { type MasterView, allFrameworks } from './view.ts'
 
 const value = (text: string) => ({ value: text })
 
@@ -46,10 +46,8 @@ export function taskResponse(view: MasterView, record: TaskRecord): object {
 }
 
 export function tasksResponse(view: MasterView): object {
-  const { books } = view
-  const all = [...books.frameworks.values(), ...books.completedFrameworks.values()]
   const written = (of: (record: FrameworkRecord) => ReadonlyMap<string, TaskRecord>) =>
-    all.flatMap((one) => [...of(one).values()].map((task) => taskResponse(view, task)))
+    allFrameworks(view).flatMap((one) => [...of(one).values()].map((task) => taskResponse(view, task)))
   return {
     tasks: written(({ tasks }) => tasks),
     unreachable_tasks: written(({ unreachable }) => unreachable),

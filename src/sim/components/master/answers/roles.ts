@@ -4,15 +4,14 @@ import type { JsonObject } from '#model/marathon/jsonText.ts'
 import type { UsedPart } from '#model/messages/allocatorBodies.ts'
 import { addResources, type Resources, subtractResources } from '#model/resources.ts'
 import { quantitiesOf } from '../../../allocator/quantities.ts'
-import { resourcesIn } from '../../resourceText.ts'
+import { resourcesIn, sumOf } from '../../resourceText.ts'
 import type { TaskRecord } from '../books.ts'
 import { usedParts } from '../holdings.ts'
 import { isWithin } from '../quota.ts'
 import type { QuotaRecord } from '../registry.ts'
-import { sumOf } from './agents.ts'
 import { taskJson } from './tasks.ts'
 import { reservedByRole, resourcesJson } from './values.ts'
-import type { MasterView } from './view.ts'
+import { type MasterView, allFrameworks, allTasks } from './view.ts'
 
 /** Scalars only: quantities contain no ports and no amounts of 0. */
 function quantities(resources: Resources): JsonObject {
@@ -47,7 +46,7 @@ function knownRoles(view: MasterView, parts: readonly UsedPart[]): readonly stri
 }
 
 /** Amounts include the roles below. Source: master.cpp, RoleResourceBreakdown. */
-function roleJson({ books }: MasterView, parts: readonly UsedPart[], name: string): JsonObject {
+function roleJson({ books }: MasterView, parts: readonly UsedPart[], name: string) {
   const isInside = ({ role }: { readonly role: string }): boolean => isWithin(role, name)
   const reservedPart = (resources: Resources) => resources.filter((entry) => entry.role !== '*' && isInside(entry))
   const frameworks = [...books.frameworks.values()].filter(
@@ -79,7 +78,7 @@ function roleJson({ books }: MasterView, parts: readonly UsedPart[], name: strin
   }
 }
 
-export function rolesAnswer(view: MasterView): JsonObject {
+export function rolesAnswer(view: MasterView) {
   const parts = [...view.books.agents.values()].flatMap((agent) => usedParts(agent))
   return { roles: knownRoles(view, parts).map((name) => roleJson(view, parts, name)) }
 }
@@ -100,17 +99,10 @@ function firstTime({ statuses }: TaskRecord): number {
 }
 
 export function tasksAnswer(view: MasterView, page: TaskPage): JsonObject {
-  const { books } = view
   const { limit, offset, isAscending, frameworkId, taskId } = page
-  const frameworks = [...books.frameworks.values(), ...books.completedFrameworks.values()].filter(
-    ({ id }) => frameworkId === undefined || id === frameworkId,
-  )
-  const tasks = frameworks
-    .flatMap(({ tasks: live, unreachable, completed }) => [
-      ...live.values(),
-      ...unreachable.values(),
-      ...completed.values(),
-    ])
+  const tasks = allFrameworks(view)
+    .filter(({ id }) => frameworkId === undefined || id === frameworkId)
+    .flatMap(allTasks)
     .filter((task) => taskId === undefined || task.taskId === taskId)
     .sort((a, b) => (isAscending ? 1 : -1) * (firstTime(a) - firstTime(b)))
   return { tasks: tasks.slice(offset, offset + limit).map((task) => taskJson(view, task)) }

@@ -3,10 +3,10 @@ import { getOrAdd } from '#base/collections.ts'
 import type { JsonObject } from '#model/marathon/jsonText.ts'
 import type { WorldView } from '../../../kernel/definition.ts'
 import type { Served } from '../../served.ts'
-import type { FrameworkRecord, TaskRecord } from '../books.ts'
+import type { TaskRecord } from '../books.ts'
 import { agentJson } from './agents.ts'
 import { frameworkSummary } from './frameworks.ts'
-import { masterInfoOf, masterView } from './view.ts'
+import { masterInfoOf, masterView, allTasks } from './view.ts'
 
 const COUNTED = [
   'TASK_STAGING',
@@ -38,11 +38,6 @@ function count({ counts, others }: Tally, { state }: TaskRecord, other: string):
   others.add(other)
 }
 
-/** A framework's live, unreachable and ended tasks. */
-function tasksOf({ tasks, unreachable, completed }: FrameworkRecord): readonly TaskRecord[] {
-  return [...tasks.values(), ...unreachable.values(), ...completed.values()]
-}
-
 export function summaryAnswer(world: WorldView, served: Served | null = null): JsonObject | null {
   const view = masterView(world, served)
   if (!view) return null
@@ -50,7 +45,7 @@ export function summaryAnswer(world: WorldView, served: Served | null = null): J
   const onAgents = new Map<string, Tally>()
   const ofFrameworks = new Map<string, Tally>()
   for (const framework of frameworks.values())
-    for (const task of tasksOf(framework)) {
+    for (const task of allTasks(framework)) {
       count(tallyIn(onAgents, task.slaveId), task, framework.id)
       count(tallyIn(ofFrameworks, framework.id), task, task.slaveId)
     }

@@ -1,7 +1,8 @@
 /** Values of Mesos in the format of its endpoints. Source: common/http.cpp, json. */
+import { pushTo } from '#base/collections.ts'
 import { EPOCH_MS, type SimTime } from '#base/units.ts'
 import type { JsonObject } from '#model/marathon/jsonText.ts'
-import { formatMilli, mergeRanges, type Range, type Resources } from '#model/resources.ts'
+import { formatMilli, mergeRanges, type Range, type Resources, type Resource } from '#model/resources.ts'
 
 /** Seconds since 1970. */
 export function secondsAt(at: SimTime): number {
@@ -33,9 +34,8 @@ export function unreservedOf(resources: Resources): Resources {
 
 /** Reserved resources by role. */
 export function reservedByRole(resources: Resources): ReadonlyMap<string, Resources> {
-  const roles = new Map<string, Resources>()
-  for (const entry of resources)
-    if (entry.role !== '*') roles.set(entry.role, [...(roles.get(entry.role) ?? []), entry])
+  const roles = new Map<string, Resource[]>()
+  for (const entry of resources) if (entry.role !== '*') pushTo(roles, entry.role, entry)
   return roles
 }
 

@@ -3,7 +3,7 @@ import type { MasterInfo } from '#model/messages/objects.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { WorldView } from '../../../kernel/definition.ts'
 import { hostAndPort, type Served } from '../../served.ts'
-import type { MasterBooks } from '../books.ts'
+import type { MasterBooks, FrameworkRecord, TaskRecord } from '../books.ts'
 
 export interface MasterView {
   readonly books: MasterBooks
@@ -48,4 +48,14 @@ export function masterView(world: WorldView, served: Served | null = null): Mast
       hostname: namesOf(() => scenario.agents.map(({ id, hostname }) => [id, hostname])),
     }
   )
+}
+
+/** Registered and completed frameworks. */
+export function allFrameworks({ books }: MasterView): readonly FrameworkRecord[] {
+  return [...books.frameworks.values(), ...books.completedFrameworks.values()]
+}
+
+/** A framework's live, unreachable and ended tasks. */
+export function allTasks({ tasks, unreachable, completed }: FrameworkRecord): readonly TaskRecord[] {
+  return [...tasks.values(), ...unreachable.values(), ...completed.values()]
 }

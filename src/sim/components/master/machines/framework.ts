@@ -4,7 +4,7 @@
  */
 import { assign, setup } from 'xstate'
 import { type ChartInput, effectsOf } from '../../define.ts'
-import type { FRAMEWORK_EFFECTS } from '../master.ts'
+import type { FRAMEWORK_EFFECTS } from '../frameworks.ts'
 
 interface FrameworkContext {
   /** Framework id. */

@@ -4,75 +4,9 @@
  * consume, _recover.
  */
 import { setup } from 'xstate'
-import { type ChartInput, effectsOf } from '../../define.ts'
+import { type ChartInput, effectsOf, runningEach } from '../../define.ts'
+import { LEADING_EFFECTS } from '../leading.ts'
 import type { MASTER_EFFECTS } from '../master.ts'
-
-/** Messages to the master, and calls of allocator and observers; each has an effect of the same name. */
-export const CALLS = [
-  'SUBSCRIBE',
-  'TEARDOWN',
-  'DeactivateFrameworkMessage',
-  'ACCEPT',
-  'DECLINE',
-  'ACCEPT_INVERSE_OFFERS',
-  'DECLINE_INVERSE_OFFERS',
-  'REVIVE',
-  'SUPPRESS',
-  'KILL',
-  'SHUTDOWN',
-  'ACKNOWLEDGE',
-  'RECONCILE',
-  'MESSAGE',
-  'REQUEST',
-  'UPDATE_FRAMEWORK',
-] as const
-export const REPORTS = [
-  'RegisterSlaveMessage',
-  'ReregisterSlaveMessage',
-  'UnregisterSlaveMessage',
-  'UpdateSlaveMessage',
-  'StatusUpdateMessage',
-  'UpdateOperationStatusMessage',
-  'ExitedExecutorMessage',
-  'ExecutorToFrameworkMessage',
-] as const
-const INSIDE = [
-  'offerCallback',
-  'inverseOfferCallback',
-  'inverseOfferTimeout',
-  'markUnreachable',
-  'ponged',
-  'exited',
-  'storeRegistry',
-  'registryStored',
-  'settled',
-  'recoveredAgentsTimeout',
-  'registryGcInterval',
-] as const
-/** Requests to the operator's HTTP endpoints. */
-export const OPERATOR = [
-  'teardown',
-  'markAgentGone',
-  'deactivateAgent',
-  'reactivateAgent',
-  'drainAgent',
-  'scheduleMaintenance',
-  'cancelMaintenance',
-  'startMaintenance',
-  'stopMaintenance',
-  'reserve',
-  'unreserve',
-  'setWeight',
-  'setQuota',
-] as const
-
-const HANDLED = [...CALLS, ...REPORTS, ...INSIDE, ...OPERATOR] as const
-type Handled = (typeof HANDLED)[number]
-
-const leading = Object.fromEntries(HANDLED.map((name) => [name, { actions: name }])) as Record<
-  Handled,
-  { readonly actions: Handled }
->
 
 export interface MasterInput {
   readonly registryFetchTimeoutMs: number
@@ -97,6 +31,6 @@ export const masterMachine = setup({
       },
     },
     contending: { entry: 'contend', on: { elected: 'recovering', SUBSCRIBE: { actions: 'redirect' } } },
-    leading: { on: { ...leading, registryStoreTimeout: { actions: 'die' } } },
+    leading: { on: { ...runningEach(LEADING_EFFECTS), registryStoreTimeout: { actions: 'die' } } },
   },
 })

@@ -4,7 +4,7 @@
  */
 import { setup } from 'xstate'
 import { type ChartInput, effectsOf } from '../../define.ts'
-import type { OFFER_EFFECTS } from '../master.ts'
+import type { OFFER_EFFECTS } from '../offers.ts'
 
 export const offerMachine = setup({
   types: { context: {} as object, events: {} as ChartInput },

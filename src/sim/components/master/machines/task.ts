@@ -5,7 +5,7 @@
  */
 import { setup } from 'xstate'
 import { type ChartInput, effectsOf } from '../../define.ts'
-import type { TASK_EFFECTS } from '../master.ts'
+import type { TASK_EFFECTS } from '../tasks.ts'
 
 /** Target states of updates. Entering a terminal one releases the task's resources. */
 const LIVE = {

@@ -1,0 +1,79 @@
+/** The events that a leading master handles, each with its effect. Source: master.cpp. */
+import type { Effects } from '../../kernel/definition.ts'
+import { on } from '../../kernel/handlers.ts'
+import * as accept from './accept.ts'
+import * as agents from './agents.ts'
+import type { MasterApi } from './books.ts'
+import { onCall } from './callers.ts'
+import * as departures from './departures.ts'
+import * as frameworks from './frameworks.ts'
+import * as lead from './lead.ts'
+import * as maintenance from './maintenance.ts'
+import * as observers from './observers.ts'
+import * as offers from './offers.ts'
+import * as operator from './operator.ts'
+import * as registrar from './registrar.ts'
+import * as reregister from './reregister.ts'
+import * as reservations from './reservations.ts'
+import * as calls from './schedulerCalls.ts'
+import * as subscribe from './subscribe.ts'
+import * as updates from './updates.ts'
+
+/** Requests to the operator's HTTP endpoints. */
+export const OPERATOR_EFFECTS = {
+  teardown: operator.teardown,
+  markAgentGone: operator.markAgentGone,
+  deactivateAgent: operator.deactivateAgent,
+  reactivateAgent: operator.reactivateAgent,
+  drainAgent: operator.drainAgent,
+  scheduleMaintenance: maintenance.scheduleMaintenance,
+  cancelMaintenance: maintenance.cancelMaintenance,
+  startMaintenance: maintenance.startMaintenance,
+  stopMaintenance: maintenance.cancelMaintenance,
+  reserve: (api, event) => operator.changeReservation(api, event, 'RESERVE'),
+  unreserve: (api, event) => operator.changeReservation(api, event, 'UNRESERVE'),
+  setWeight: operator.setWeight,
+  setQuota: operator.setQuota,
+} satisfies Effects<MasterApi>
+
+export const LEADING_EFFECTS = {
+  // Calls of schedulers.
+  SUBSCRIBE: on('SUBSCRIBE', subscribe.SUBSCRIBE),
+  TEARDOWN: onCall('TEARDOWN', frameworks.TEARDOWN),
+  DeactivateFrameworkMessage: on('DeactivateFrameworkMessage', frameworks.DeactivateFrameworkMessage),
+  ACCEPT: onCall('ACCEPT', accept.ACCEPT),
+  DECLINE: onCall('DECLINE', offers.DECLINE),
+  ACCEPT_INVERSE_OFFERS: onCall('ACCEPT_INVERSE_OFFERS', maintenance.answerInverseOffers('ACCEPT')),
+  DECLINE_INVERSE_OFFERS: onCall('DECLINE_INVERSE_OFFERS', maintenance.answerInverseOffers('DECLINE')),
+  REVIVE: onCall('REVIVE', calls.REVIVE),
+  SUPPRESS: onCall('SUPPRESS', calls.SUPPRESS),
+  KILL: onCall('KILL', calls.KILL),
+  SHUTDOWN: onCall('SHUTDOWN', calls.SHUTDOWN),
+  ACKNOWLEDGE: onCall('ACKNOWLEDGE', updates.ACKNOWLEDGE),
+  RECONCILE: onCall('RECONCILE', calls.RECONCILE),
+  MESSAGE: onCall('MESSAGE', calls.MESSAGE),
+  REQUEST: onCall('REQUEST', calls.REQUEST),
+  UPDATE_FRAMEWORK: onCall('UPDATE_FRAMEWORK', calls.UPDATE_FRAMEWORK),
+  // Reports of agents.
+  RegisterSlaveMessage: on('RegisterSlaveMessage', agents.RegisterSlaveMessage),
+  ReregisterSlaveMessage: on('ReregisterSlaveMessage', reregister.ReregisterSlaveMessage),
+  UnregisterSlaveMessage: on('UnregisterSlaveMessage', departures.UnregisterSlaveMessage),
+  UpdateSlaveMessage: on('UpdateSlaveMessage', agents.UpdateSlaveMessage),
+  StatusUpdateMessage: on('StatusUpdateMessage', updates.StatusUpdateMessage),
+  UpdateOperationStatusMessage: on('UpdateOperationStatusMessage', reservations.UpdateOperationStatusMessage),
+  ExitedExecutorMessage: on('ExitedExecutorMessage', updates.ExitedExecutorMessage),
+  ExecutorToFrameworkMessage: on('ExecutorToFrameworkMessage', updates.ExecutorToFrameworkMessage),
+  // Timers, and calls of allocator and observers.
+  offerCallback: on('offerCallback', offers.offerCallback),
+  inverseOfferCallback: on('inverseOfferCallback', maintenance.inverseOfferCallback),
+  inverseOfferTimeout: maintenance.inverseOfferTimeout,
+  markUnreachable: on('markUnreachable', observers.markUnreachable),
+  ponged: on('ponged', observers.ponged),
+  exited: agents.exited,
+  storeRegistry: registrar.storeRegistry,
+  registryStored: registrar.registryStored,
+  settled: operator.settled,
+  recoveredAgentsTimeout: lead.recoveredAgentsTimeout,
+  registryGcInterval: lead.registryGcInterval,
+  ...OPERATOR_EFFECTS,
+} satisfies Effects<MasterApi>
