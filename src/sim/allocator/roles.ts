@@ -29,7 +29,7 @@ export function updateQuota(state: AllocatorState, role: string, guarantees: Qua
 export function updateWeights(state: AllocatorState, weights: Readonly<Record<string, number>>): void {
   for (const [role, weight] of Object.entries(weights)) {
     assert(weight > 0, 'a weight is above 0')
-    roleOf(state, role)
+    roleOf(state, role) // Adds the row of an unknown role.
     setWeight(state.roleSorter, role, weight)
   }
 }

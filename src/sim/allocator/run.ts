@@ -10,7 +10,7 @@ import { Notes, finishPlan, grantedResources, noteIdle, noteRefusal } from './no
 import { type AllocationPlan, CODE } from './plan.ts'
 import { takeCandidates } from './queue.ts'
 import { bookGrant, makeBook, unmetGuarantee } from './quotaBook.ts'
-import { liveOrder, sortedTags } from './sorter.ts'
+import { liveOrder, sortedTags, refresh } from './sorter.ts'
 import type { SorterNode } from './sorterTree.ts'
 import { type AllocatorState, roleAt } from './state.ts'
 import { ENTRY, ENTRY_STRIDE, type RoleRow, SPECIAL } from './tables.ts'
@@ -46,6 +46,9 @@ export function runAllocation(state: AllocatorState, rng: RngState): AllocationP
   if (state.paused) return null
   state.runs += 1
   const agents = offerable(state)
+  // Sorting also fixes the weights of new nodes, so it is done even if no agent is visited.
+  for (const role of sortedTags(state.roleSorter))
+    refresh(must(roleAt(state, role).sorter, 'a sorted role has frameworks'))
   const run: Run = { state, notes: new Notes(), visit: new Visit(state, makeBook(state)), lookup: makeLookup(state) }
   shuffle(rng, agents)
   if (state.roles.some((role) => role.quota?.hasGuarantees)) for (const agent of agents) serveGuarantees(run, agent)

@@ -46,7 +46,7 @@ export type Op =
   | { readonly kind: 'queue'; readonly event: ChartEvent }
 
 /** XState's built-in actions are functions that carry their type and arguments. */
-interface BuiltIn {
+export interface BuiltIn {
   readonly type: string
   readonly assignment?: unknown
   readonly event?: unknown

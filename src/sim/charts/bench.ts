@@ -1,6 +1,5 @@
-import { transition, type AnyMachineSnapshot } from 'xstate'
+import { transition, type AnyMachineSnapshot, type StateValue } from 'xstate'
 import type { ChartEvent, ChartState, Stepper } from './stepper.ts'
-import { nestedValue } from './value.ts'
 
 /** One event of a component. `birth` is set if the event is the first of a new machine instance. */
 export interface TapeEvent {
@@ -87,6 +86,13 @@ interface Grade<S> {
 const COMPILED: Grade<ChartState> = {
   begin: (stepper, input) => stepper.initial(input).state,
   step: (stepper, state, event) => stepper.step(state, event).state,
+}
+
+/** Converts `connected.active` to XState's `{ connected: 'active' }`. */
+export function nestedValue(value: string): StateValue {
+  if (value === '') return {}
+  const keys = value.split('.')
+  return keys.slice(0, -1).reduceRight<StateValue>((inner, key) => ({ [key]: inner }), keys.at(-1) as string)
 }
 
 const ORACLE: Grade<AnyMachineSnapshot> = {

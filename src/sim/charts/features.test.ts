@@ -3,7 +3,6 @@ import { assign, createMachine, raise, setup } from 'xstate'
 import { compiledStepper } from './compile.ts'
 import { agentMachine } from './rich.fixture.ts'
 import { expectSameRun } from './same.fixture.ts'
-import { isArm, isCancel } from './stepper.ts'
 
 type Config = Parameters<typeof createMachine>[0]
 const machineOf = (config: Config) => createMachine({ id: 'm', ...config } as Config)
@@ -232,7 +231,9 @@ describe('the compiled stepper', () => {
   it('distinguishes timers from actions', () => {
     const { effects } = stepper.step(start.state, { type: 'Registered', agentId: 'S0' } as { type: string })
     expect(
-      effects.map((effect) => (isArm(effect) ? `arm ${effect.delayMs}` : isCancel(effect) ? 'cancel' : effect.type)),
+      effects.map((effect) =>
+        'delayMs' in effect ? `arm ${effect.delayMs}` : effect.type === 'chart.cancel' ? 'cancel' : effect.type,
+      ),
     ).toEqual(['cancel', 'send', 'arm 15000'])
   })
 

@@ -1,14 +1,11 @@
 import { and, not, or, type AnyStateMachine } from 'xstate'
+import type { ParamsArgs } from './actions.ts'
 import type { ChartEvent } from './stepper.ts'
 import { unsupported } from './unsupported.ts'
 
 export type Guard = (context: object, event: ChartEvent) => boolean
 
-interface Args {
-  readonly context: object
-  readonly event: ChartEvent
-}
-type Predicate = (args: Args, params: unknown) => unknown
+type Predicate = (args: ParamsArgs, params: unknown) => unknown
 
 /**
  * XState marks `and`, `or`, `not` and `stateIn` guards with a `check` function and stores the operands next to it. They
@@ -66,7 +63,7 @@ function compileFunction(
 ): Guard {
   if (combinationOf(fn) !== null) return compileCombined(machine, fn, where, depth)
   if (typeof params !== 'function') return (context, event) => Boolean(fn({ context, event }, params))
-  const resolve = params as (args: Args) => unknown
+  const resolve = params as (args: ParamsArgs) => unknown
   return (context, event) => Boolean(fn({ context, event }, resolve({ context, event })))
 }
 

@@ -1,4 +1,5 @@
 import { cancel, raise, type AnyStateMachine } from 'xstate'
+import type { BuiltIn } from './actions.ts'
 import { combinationOf } from './guards.ts'
 
 /**
@@ -14,13 +15,6 @@ export function guardName(guard: unknown): string | null {
   const combination = typeof guard === 'function' ? combinationOf(guard) : null
   if (combination === null) return 'condition'
   return `${combination.by ?? 'condition'}(${combination.parts.map(guardName).join(', ')})`
-}
-
-interface BuiltIn {
-  readonly type: string
-  readonly event?: unknown
-  readonly id?: unknown
-  readonly sendId?: unknown
 }
 
 /** Name of an action: that of a custom action; `assign`, `raise Ping` or `cancel drain` for an inline built-in one. */

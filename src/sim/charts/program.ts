@@ -1,7 +1,7 @@
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import { ActionArgs, compileAction, type Op } from './actions.ts'
 import type { ChartEffect, ChartEvent } from './stepper.ts'
-import type { Entries } from './topology.ts'
+import { type Entries, chainOf, isOver } from './topology.ts'
 
 /** The instructions of one transition taken from one leaf, in XState's order. */
 export interface Program {
@@ -21,10 +21,8 @@ export interface Plan {
   readonly exits: readonly AnyStateNode[]
   readonly actions: readonly unknown[]
   readonly entries: Entries
-  /** States active when a top-level final state is entered; their exit actions run at once. Otherwise empty. */
-  readonly ending: readonly AnyStateNode[]
-  /** Whether the transition leads to a top-level final state: events queued there are never taken. */
-  readonly over: boolean
+  /** The leaf that is active afterwards. */
+  readonly leaf: AnyStateNode
 }
 
 export function compileProgram(machine: AnyStateMachine, plan: Plan, where: string): Program {
@@ -37,8 +35,11 @@ export function compileProgram(machine: AnyStateMachine, plan: Plan, where: stri
     if (plan.entries.byDefault.has(node)) ops.push(...compiled(node.initial.actions, `at the initial of '${node.id}'`))
     if (node.type === 'final' && node.parent !== undefined) ops.push({ kind: 'queue', event: doneEvent(node.parent) })
   }
-  ops.push(...plan.ending.flatMap(exit))
-  return { ops, fixed: fixedEffects(plan.over ? ops.filter(({ kind }) => kind !== 'queue') : ops) }
+  // When a top-level final state is entered, the exit actions of the active states run at once.
+  const over = isOver(plan.leaf)
+  if (over && plan.entries.nodes.includes(plan.leaf)) ops.push(...chainOf(plan.leaf).flatMap(exit))
+  // Events that are queued there are never taken.
+  return { ops, fixed: fixedEffects(over ? ops.filter(({ kind }) => kind !== 'queue') : ops) }
 }
 
 function doneEvent(parent: AnyStateNode): ChartEvent {

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect } from 'vitest'
 import type { AnyStateMachine } from 'xstate'
 import { compiledStepper } from './compile.ts'
-import { oracleStepper } from './reference.ts'
+import { oracleStepper } from './reference.fixture.ts'
 import type { ChartEvent, ChartState, ChartStep, Stepper } from './stepper.ts'
 
 /** Options of `expectSameSteps`: the machine's input, the number of runs and the maximum number of events. */

@@ -67,16 +67,6 @@ export interface Stepper {
  */
 export const MAX_MICROSTEPS = 200
 
-/** @internal */
-export function isArm(effect: ChartEffect): effect is ChartArm {
-  return effect.type === 'chart.arm'
-}
-
-/** @internal */
-export function isCancel(effect: ChartEffect): effect is ChartCancel {
-  return effect.type === 'chart.cancel'
-}
-
 /** Whether XState gives the event type a meaning of its own. */
 export function isReservedEvent(type: string): boolean {
   return type === '*' || type === 'xstate.stop' || type === 'xstate.init' || type.startsWith('xstate.error')

@@ -3,7 +3,7 @@ import { compileAction } from './actions.ts'
 import { compileGuard, type Guard } from './guards.ts'
 import { compileProgram, type Program } from './program.ts'
 import type { ChartEvent, ChartStep } from './stepper.ts'
-import { chainOf, entriesOf, exitsOf, initialEntries, isLeaf, leafAfter, type Edge, type Entries } from './topology.ts'
+import { chainOf, entriesOf, exitsOf, initialEntries, isLeaf, leafAfter, type Edge, isOver } from './topology.ts'
 
 /** A transition that can be taken from a leaf, precomputed. */
 export interface Candidate {
@@ -70,8 +70,7 @@ export function allNodes(node: AnyStateNode): readonly AnyStateNode[] {
 }
 
 function emptyLeaf(node: AnyStateNode): MutableLeaf {
-  const over = node.type === 'final' && node.parent?.parent === undefined
-  return { value: node.path.join('.'), over, rows: new Map(), always: [], node, listeners: [] }
+  return { value: node.path.join('.'), over: isOver(node), rows: new Map(), always: [], node, listeners: [] }
 }
 
 function candidateMaker(machine: AnyStateMachine, leaf: Leaf, leafOf: (node: AnyStateNode) => Leaf) {
@@ -80,34 +79,17 @@ function candidateMaker(machine: AnyStateMachine, leaf: Leaf, leafOf: (node: Any
     const exits = exitsOf(edge, leaf.node)
     const entries = entriesOf(edge)
     const next = leafAfter(leaf.node, exits, entries)
-    const program = compileProgram(
-      machine,
-      { exits, actions: edge.actions, entries, ending: endingOf(next, entries), over: emptyLeaf(next).over },
-      where,
-    )
+    const program = compileProgram(machine, { exits, actions: edge.actions, entries, leaf: next }, where)
     const guard = edge.guard ? compileGuard(machine, edge.guard, where) : null
-    return {
-      guard,
-      program,
-      next: leafOf(next),
-      visible: edge.target !== undefined || edge.actions.length > 0,
-      newest: null,
-    }
+    const visible = edge.target !== undefined || edge.actions.length > 0
+    return { guard, program, next: leafOf(next), visible, newest: null }
   }
-}
-
-function endingOf(leaf: AnyStateNode, entries: Entries): readonly AnyStateNode[] {
-  return emptyLeaf(leaf).over && entries.nodes.includes(leaf) ? chainOf(leaf) : []
 }
 
 function compileStart(machine: AnyStateMachine, leafOf: (node: AnyStateNode) => Leaf): Tables['start'] {
   const entries = initialEntries(machine.root)
   const leaf = entries.nodes.find(isLeaf) as AnyStateNode
-  const program = compileProgram(
-    machine,
-    { exits: [], actions: [], entries, ending: endingOf(leaf, entries), over: emptyLeaf(leaf).over },
-    'at the start',
-  )
+  const program = compileProgram(machine, { exits: [], actions: [], entries, leaf }, 'at the start')
   return { program, leaf: leafOf(leaf) }
 }
 

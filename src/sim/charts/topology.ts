@@ -22,6 +22,11 @@ export function isLeaf(node: AnyStateNode): boolean {
   return node.type === 'atomic' || node.type === 'final'
 }
 
+/** Whether the node is a top-level final state, which takes no more events. */
+export function isOver(node: AnyStateNode): boolean {
+  return node.type === 'final' && node.parent?.parent === undefined
+}
+
 /** Node and its ancestors, deepest first. */
 export function chainOf(node: AnyStateNode): AnyStateNode[] {
   return [node, ...properAncestors(node, undefined)]

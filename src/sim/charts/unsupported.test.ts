@@ -14,7 +14,7 @@ import {
   stopChild,
 } from 'xstate'
 import { compiledStepper } from './compile.ts'
-import { oracleStepper } from './reference.ts'
+import { oracleStepper } from './reference.fixture.ts'
 
 type Config = Parameters<typeof createMachine>[0]
 const machineOf = (config: Config) => createMachine({ id: 'm', ...config } as Config)

@@ -24,27 +24,17 @@ function actionApi(sim: Sim): ActionApi {
   }
 }
 
-/** An action's definition, bound to its target: network actions get the whole simulation, all others an `ActionApi`. */
-interface Bound {
-  readonly possible: () => ActionRefusal | null
-  readonly perform: () => void
-}
-
-function bound<On>(definition: ActionDefinition<Action, On>, on: On, action: Action): Bound {
-  return { possible: () => definition.possible(on, action), perform: () => definition.perform(on, action) }
-}
-
-function definitionOf(sim: Sim, action: Action): Bound | null {
-  const own = (NETWORK_ACTIONS as Readonly<Record<string, unknown>>)[action.do]
-  if (own) return bound(own as ActionDefinition<Action, Sim>, sim, action)
-  const components = sim.cluster.actions[action.do]
-  return components ? bound(components as ActionDefinition, actionApi(sim), action) : null
+/** An action's definition and its target: network actions get the whole simulation, all others an `ActionApi`. */
+function definitionOf(sim: Sim, action: Action): readonly [ActionDefinition<Action, unknown> | undefined, unknown] {
+  const isOwn = Object.hasOwn(NETWORK_ACTIONS, action.do)
+  const table = (isOwn ? NETWORK_ACTIONS : sim.cluster.actions) as Record<string, ActionDefinition<Action, unknown>> // -- each table gets its own target
+  return [table[action.do], isOwn ? sim : actionApi(sim)]
 }
 
 /** Returns why an action is not possible now, or null. Changes nothing. */
 export function whyNot(sim: Sim, action: Action): ActionRefusal | null {
-  const definition = definitionOf(sim, action)
-  return definition ? definition.possible() : refuse('unsupported', { action: action.do })
+  const [definition, on] = definitionOf(sim, action)
+  return definition ? definition.possible(on, action) : refuse('unsupported', { action: action.do })
 }
 
 /**
@@ -65,5 +55,6 @@ export function act(sim: Sim, action: Action): void {
     link: why === null ? -1 : recorder.number(JSON.stringify(why)),
     body: why === null ? keys : { ...keys, impossible: englishRefusal(why) },
   })
-  if (why === null) definitionOf(sim, action)?.perform()
+  const [definition, on] = definitionOf(sim, action)
+  if (why === null) definition?.perform(on, action)
 }

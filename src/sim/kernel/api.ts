@@ -1,9 +1,10 @@
 /** Implementation of `Api` (`definition.ts`). */
 import { assert } from '#base/assert.ts'
+import { getOrAdd } from '#base/collections.ts'
 import { nextUuid, type RngState } from '#base/rng.ts'
 import type { SimTime } from '#base/units.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import { type BulkApi, type Machine, MachineBulkApi } from './bulk.ts'
+import { BulkApi, type Machine } from './bulk.ts'
 import type { AllocationEntry, Api, ArmOptions, Focus, ProcessPlan, SimEvent, TaskEntry } from './definition.ts'
 import { armTimer, cancelTimer, stepInstance } from './machines.ts'
 import { sendMessage, wayKey } from './network.ts'
@@ -56,17 +57,11 @@ class MachineApi implements Api<object> {
   }
 
   get disk(): Record<string, unknown> {
-    const { disks } = this.sim.world
-    let disk = disks.get(this.self.process)
-    if (!disk) {
-      disk = {}
-      disks.set(this.self.process, disk)
-    }
-    return disk
+    return getOrAdd(this.sim.world.disks, this.self.process, () => ({}))
   }
 
   get bulk(): BulkApi {
-    return (this.bulkApi ??= new MachineBulkApi(this.sim, this.self))
+    return (this.bulkApi ??= new BulkApi(this.sim, this.self))
   }
 
   send(to: string, name: string, body: unknown): void {

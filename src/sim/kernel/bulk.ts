@@ -23,25 +23,7 @@ export interface AnonymousTimer {
   readonly nameNumber: number
 }
 
-export interface BulkApi {
-  /** Starts a machine on this machine's books. It has the id `family` + `index` in the trace and cannot be found by it. */
-  spawn(kind: string, family: string, index: number, input: unknown): Machine
-  /** Steps a machine immediately. Returns false if it was removed or ignored the event. */
-  step(machine: Machine, event: SimEvent): boolean
-  remove(machine: Machine): void
-  /** Starts a timer. `name` is the string id of its name in the trace. */
-  arm(name: number, delayMs: number, event: SimEvent): AnonymousTimer
-  cancel(timer: AnonymousTimer): void
-  /**
-   * String id of the name `index` of a family of names, or -1 if it has none yet. Such names are interned by index, not by
-   * text: every user of the name must go through its family.
-   */
-  nameNumber(family: string, index: number): number
-  /** Interns `text` as the name `index` of a family and returns its string id. */
-  addName(family: string, index: number, text: string): number
-}
-
-export class MachineBulkApi implements BulkApi {
+export class BulkApi {
   private readonly sim: Sim
   private readonly self: Instance
 
@@ -50,10 +32,12 @@ export class MachineBulkApi implements BulkApi {
     this.self = self
   }
 
+  /** Starts a machine on this machine's books. It has the id `family` + `index` in the trace and cannot be found by it. */
   spawn(kind: string, family: string, index: number, input: unknown): Machine {
     return spawnAnonymous(this.sim, kind, family, index, this.self.home ?? this.self, input)
   }
 
+  /** Steps a machine immediately. Returns false if it was removed or ignored the event. */
   step(machine: Machine, event: SimEvent): boolean {
     const other = machine as Instance
     return other.gone ? false : stepInstance(this.sim, other, event)
@@ -64,6 +48,7 @@ export class MachineBulkApi implements BulkApi {
     if (!other.gone) forget(this.sim, other)
   }
 
+  /** Starts a timer. `name` is the string id of its name in the trace. */
   arm(name: number, delayMs: number, event: SimEvent): AnonymousTimer {
     return armAnonymous(this.sim, this.self, name, delayMs, event)
   }
@@ -72,10 +57,15 @@ export class MachineBulkApi implements BulkApi {
     cancelAnonymous(this.sim, timer as Timer)
   }
 
+  /**
+   * String id of the name `index` of a family of names, or -1 if it has none yet. Such names are interned by index, not by
+   * text: every user of the name must go through its family.
+   */
   nameNumber(family: string, index: number): number {
     return memberNumber(this.sim.world, family, index)
   }
 
+  /** Interns `text` as the name `index` of a family and returns its string id. */
   addName(family: string, index: number, text: string): number {
     const number = this.sim.recorder.fresh(text)
     setMember(this.sim.world, family, index, number)

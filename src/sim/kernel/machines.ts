@@ -1,6 +1,6 @@
 /** Steps machines and performs the effects that they return. */
 import { assert } from '#base/assert.ts'
-import type { ChartEffect, ChartStep, Stepper } from '../charts/stepper.ts'
+import type { ChartEffect, ChartStep, Stepper, ChartArm } from '../charts/stepper.ts'
 import type { Definition, Effect, SimEvent } from './definition.ts'
 import { enqueueTimer, kindOf, type Sim } from './sim.ts'
 import { API, type Instance, type Kind, type Timer } from './world.ts'
@@ -70,14 +70,9 @@ export function makeKind(definition: Definition, stepper: Stepper): Kind {
 const BUILT_IN = ['chart.arm', 'chart.cancel'] as const
 
 function performBuiltIn(sim: Sim, instance: Instance, effect: ChartEffect): void {
-  switch (effect.type) {
-    case 'chart.arm': {
-      const { timer, delayMs, event } = effect as Extract<ChartEffect, { type: 'chart.arm' }>
-      return armTimer(sim, instance, timer, delayMs, { ...event }, false)
-    }
-    case 'chart.cancel':
-      return cancelTimer(sim, instance, (effect as Extract<ChartEffect, { type: 'chart.cancel' }>).timer)
-  }
+  const { timer, delayMs, event } = effect as ChartArm // -- a cancel has only the timer
+  if (effect.type === 'chart.arm') armTimer(sim, instance, timer, delayMs, { ...event }, false)
+  else cancelTimer(sim, instance, timer)
 }
 
 export function armTimer(

@@ -4,6 +4,7 @@
  * pair, and messages of a pair keep their order, as over one TCP connection. Faults lose, delay, duplicate and reorder
  * messages.
  */
+import { getOrAdd } from '#base/collections.ts'
 import { makeRng, nextInt } from '#base/rng.ts'
 import type { MessageEntry } from '#model/messages/catalogue.ts'
 import type { Span } from '#model/scenario/types.ts'
@@ -49,17 +50,8 @@ function latencyOf(sim: Sim, from: string, to: string): Span {
 }
 
 function pairOf({ world, scenario }: Sim, from: string, to: string): Pair {
-  let pairs = world.pairs.get(from)
-  if (!pairs) {
-    pairs = new Map()
-    world.pairs.set(from, pairs)
-  }
-  let pair = pairs.get(to)
-  if (!pair) {
-    pair = { rng: makeRng(scenario.seed, `link ${from}>${to}`), lastArrival: 0 }
-    pairs.set(to, pair)
-  }
-  return pair
+  const pairs = getOrAdd(world.pairs, from, () => new Map())
+  return getOrAdd(pairs, to, () => ({ rng: makeRng(scenario.seed, `link ${from}>${to}`), lastArrival: 0 }))
 }
 
 /** Returns the arrival time of a message sent now, and advances the pair's random stream. */
@@ -208,18 +200,8 @@ function lossOf(sim: Sim, from: string, to: string, rule: NextRule | null): stri
 export function dropFlight(sim: Sim, flight: Flight, why: string): void {
   const { step, sent } = flight
   const { from, to, name, depth } = flight.route
-  sim.recorder.add({
-    at: sim.world.now,
-    type: 'lost',
-    from,
-    to,
-    name,
-    cause: sent,
-    link: sent,
-    depth,
-    step,
-    body: { why },
-  })
+  const at = sim.world.now
+  sim.recorder.add({ at, type: 'lost', from, to, name, cause: sent, link: sent, depth, step, body: { why } })
 }
 
 /**

@@ -15,15 +15,8 @@ type OnNext = ActionOf<'loseNext' | 'duplicateNext' | 'delayNext'>
 function next(what: NextRule['what']): ActionDefinition<OnNext, Sim> {
   return {
     possible: (sim, action) => (withinOneProcess(sim, action) ? refuse('sameProcess') : null),
-    perform: (sim, { from, to, name = null, count, byMs }) => {
-      sim.world.faults.next.push({
-        what,
-        from,
-        to,
-        name,
-        left: (count as number | undefined) ?? 1,
-        byMs: (byMs as number | undefined) ?? 0,
-      })
+    perform: ({ world }, { from, to, name = null, count = 1, byMs = 0 }) => {
+      world.faults.next.push({ what, from, to, name, left: count as number, byMs: byMs as number })
     },
   }
 }

@@ -1,4 +1,5 @@
 /** Processes: components that start and end together, and the watchers that are notified of their end. */
+import { getOrAdd } from '#base/collections.ts'
 import type { ProcessPlan } from './definition.ts'
 import { arrival, dropFlight, endOfStream, wayKey } from './network.ts'
 import { enqueue, type Sim } from './sim.ts'
@@ -16,16 +17,10 @@ export function startProcess(sim: Sim, plan: ProcessPlan): void {
   }
 }
 
-function addTo(sets: Map<string, Set<string>>, key: string, value: string): void {
-  const set = sets.get(key)
-  if (set) set.add(value)
-  else sets.set(key, new Set([value]))
-}
-
 /** Subscribes `watcher` to the end of the process of `to`. */
 export function addLink({ links, watching }: World, watcher: string, to: string): void {
-  addTo(links, to, watcher)
-  addTo(watching, watcher, to)
+  getOrAdd(links, to, () => new Set()).add(watcher)
+  getOrAdd(watching, watcher, () => new Set()).add(to)
 }
 
 /** Removes a machine and its timers without notifying any component. */
@@ -92,10 +87,9 @@ export function endProcess(sim: Sim, name: string): void {
   if (!process) return
   const cause = sim.cause
   const members = new Set(process.members)
-  const watchers = [...members].flatMap((id) =>
-    [...(world.links.get(id) ?? [])].map((watcher) => ({ watcher, peer: id })),
+  const arrivals = [...members].flatMap((peer) =>
+    [...(world.links.get(peer) ?? [])].map((watcher) => ({ watcher, peer, at: noticedAt(sim, peer, watcher) })),
   )
-  const arrivals = watchers.map(({ watcher, peer }) => ({ watcher, peer, at: noticedAt(sim, peer, watcher) }))
   for (const id of members) {
     const instance = world.instances.get(id)
     if (instance) forget(sim, instance)

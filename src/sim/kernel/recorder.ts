@@ -119,6 +119,19 @@ class PointColumns {
   }
 }
 
+/** Copies of the used part of some columns, with their bodies. The columns are empty afterwards. */
+function taken<C extends Columns | PointColumns, K extends keyof C>(columns: C, keys: readonly K[]) {
+  const { count, bodyStart, arena } = columns
+  const copies = keys.map((key) => [key, (columns[key] as Int32Array).slice(0, count)]) // -- all typed arrays slice alike
+  columns.count = 0
+  return {
+    count,
+    ...(Object.fromEntries(copies) as Pick<C, K>),
+    bodyStart: bodyStart.slice(0, count + 1),
+    arena: arena.take(),
+  }
+}
+
 export class Recorder {
   /** Ordinal of the next record. */
   next = 0
@@ -288,38 +301,14 @@ export class Recorder {
 
   /** Returns the records written since the last call. */
   take(): TraceChunk {
-    const c = this.columns
-    const p = this.points
-    const n = c.count
-    assert(this.first + n === this.next, 'a chunk holds the records since the last one')
+    assert(this.first + this.columns.count === this.next, 'a chunk holds the records since the last one')
     const chunk: TraceChunk = {
       first: this.first,
-      count: n,
-      at: c.at.slice(0, n),
-      type: c.type.slice(0, n),
-      from: c.from.slice(0, n),
-      to: c.to.slice(0, n),
-      name: c.name.slice(0, n),
-      cause: c.cause.slice(0, n),
-      link: c.link.slice(0, n),
-      due: c.due.slice(0, n),
-      flags: c.flags.slice(0, n),
-      bodyStart: c.bodyStart.slice(0, n + 1),
-      arena: c.arena.take(),
+      ...taken(this.columns, RECORD_COLUMNS),
       stringsFirst: this.stringsFirst,
       strings: this.strings.slice(this.stringsFirst - this.forgotten),
-      points: {
-        count: p.count,
-        series: p.series.slice(0, p.count),
-        ordinal: p.ordinal.slice(0, p.count),
-        at: p.at.slice(0, p.count),
-        value: p.value.slice(0, p.count),
-        bodyStart: p.bodyStart.slice(0, p.count + 1),
-        arena: p.arena.take(),
-      },
+      points: taken(this.points, POINT_COLUMNS),
     }
-    c.count = 0
-    p.count = 0
     this.first = this.next
     if (!this.keepsStrings) {
       this.forgotten += this.strings.length

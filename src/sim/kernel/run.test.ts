@@ -3,7 +3,7 @@ import { jsonLine } from '#model/trace/decode.ts'
 import type { Action } from '#model/scenario/types.ts'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { oracleStepper } from '../charts/reference.ts'
+import { oracleStepper } from '../charts/reference.fixture.ts'
 import { Run } from './run.ts'
 import { BURSTS, TOY, aToyScenario, linesOf, toyLines } from './toy.fixture.ts'
 

@@ -12,7 +12,7 @@ import type { TraceChunk } from '#model/trace/chunk.ts'
 import { compiledStepper } from '../charts/compile.ts'
 import { act, whyNot } from './actions.ts'
 import { makeApi } from './api.ts'
-import type { ClusterDefinition, Focus, WorldView } from './definition.ts'
+import type { ClusterDefinition, Focus, WorldView, Definition } from './definition.ts'
 import { makeKind, stepInstance } from './machines.ts'
 import { arrive, finishService } from './network.ts'
 import { startProcess } from './processes.ts'
@@ -64,14 +64,8 @@ const kindsOf = new WeakMap<ClusterDefinition, Map<MakeStepper, ReadonlyMap<stri
 /** Charts are compiled once for each cluster definition. */
 function kinds(cluster: ClusterDefinition, make: MakeStepper): ReadonlyMap<string, Kind> {
   const known = getOrAdd(kindsOf, cluster, () => new Map<MakeStepper, ReadonlyMap<string, Kind>>())
-  return getOrAdd(
-    known,
-    make,
-    () =>
-      new Map(
-        [...cluster.definitions].map(([name, definition]) => [name, makeKind(definition, make(definition.machine))]),
-      ),
-  )
+  const kindOf = (definition: Definition): Kind => makeKind(definition, make(definition.machine))
+  return getOrAdd(known, make, () => new Map([...cluster.definitions].map(([name, one]) => [name, kindOf(one)])))
 }
 
 const LINK_CHANGES: ReadonlySet<string> = new Set(['cutLink', 'cutOneWay', 'healLink'])
@@ -111,8 +105,7 @@ export class Run {
     const recorder = Recorder.resumed(checkpoint.records, strings.slice(0, checkpoint.strings))
     const world = cloneData(checkpoint.world)
     world.halted = null
-    const run = new Run(makeSim(scenario, cluster, options, world, recorder), options)
-    return run
+    return new Run(makeSim(scenario, cluster, options, world, recorder), options)
   }
 
   /**
@@ -256,7 +249,9 @@ export class Run {
       assert(entry !== undefined, 'something is due')
       dropFirst(world.queue)
       if (entry.kind !== 'timer') world.pending -= 1
-      handle(this.sim, entry)
+      if (entry.kind === 'flight') arrive(this.sim, entry)
+      else if (entry.kind === 'timer') fire(this.sim, entry)
+      else handleChore(this.sim, entry.chore)
     }
     const every = this.options.checkEvery
     if (every > 0 && world.events % every === 0) checkInvariants(this.sim)
@@ -301,17 +296,6 @@ function makeSim(
     entries: new Map(),
     makeApi,
     cause: -1,
-  }
-}
-
-function handle(sim: Sim, entry: QueueEntry): void {
-  switch (entry.kind) {
-    case 'flight':
-      return arrive(sim, entry)
-    case 'timer':
-      return fire(sim, entry)
-    case 'chore':
-      return handleChore(sim, entry.chore)
   }
 }
 

@@ -1,6 +1,7 @@
 /** State shared by the functions of a run: the world, the recorder and the definitions. */
 import { assert } from '#base/assert.ts'
-import type { AgentSpec, Scenario } from '#model/scenario/types.ts'
+import { getOrAdd } from '#base/collections.ts'
+import type { Scenario } from '#model/scenario/types.ts'
 import type { MessageEntry } from '#model/messages/catalogue.ts'
 import { roleOf, type Role } from '#model/roles.ts'
 import type { AnyStateMachine } from 'xstate'
@@ -92,12 +93,7 @@ export function kindOf(sim: Sim, instance: Instance): Kind {
 }
 
 export function roleIn(sim: Sim, id: string): Role {
-  let role = sim.roles.get(id)
-  if (role === undefined) {
-    role = roleOf(id, (agent) => sim.agents.has(agent))
-    sim.roles.set(id, role)
-  }
-  return role
+  return getOrAdd(sim.roles, id, () => roleOf(id, (agent) => sim.agents.has(agent)))
 }
 
 /** Host that a component runs on; an id that does not run now is its own host. */
@@ -134,9 +130,6 @@ export function viewOf(sim: Sim): WorldView {
 
 /** Ids of all agents of the scenario, including those that actions add later. */
 export function agentIds(scenario: Scenario): Set<string> {
-  const ids = new Set(scenario.agents.map((agent: AgentSpec) => agent.id))
-  for (const action of scenario.actions) {
-    if (action.do === 'addAgent') ids.add((action['agent'] as { id: string }).id)
-  }
-  return ids
+  const added = scenario.actions.flatMap((action) => (action.do === 'addAgent' ? [action.agent] : []))
+  return new Set([...scenario.agents, ...added].map(({ id }) => id))
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { EXPECT_FILE, isMarathonFolder, runMarathonFolder } from './marathonCase.ts'
+import { EXPECT_FILE, runMarathonFolder } from './marathonCase.ts'
 
 const WEB = JSON.stringify({ id: 'web', cmd: 'sleep 5', ports: [0, 8080], requirePorts: false })
 const BAD = JSON.stringify({ id: '/bad', cmd: 'sleep 5', cpus: 0, mem: 'x' })
@@ -85,12 +85,6 @@ describe('an invalid document', () => {
 })
 
 describe('a folder', () => {
-  it('is recognised if its sidecar file lists files', () => {
-    expect(isMarathonFolder({ [EXPECT_FILE]: '{"cases":[{"file":"a.json"}]}' })).toBe(true)
-    expect(isMarathonFolder({ [EXPECT_FILE]: '{"cases":[{}]}' })).toBe(false)
-    expect(isMarathonFolder({ 'a.json': '{}' })).toBe(false)
-  })
-
   it('fails as a whole if its sidecar file is invalid', () => {
     expect(runMarathonFolder({ [EXPECT_FILE]: '{' })).toEqual([{ name: EXPECT_FILE, difference: 'is not JSON' }])
     expect(runMarathonFolder({})).toEqual([{ name: EXPECT_FILE, difference: `there is no ${EXPECT_FILE}` }])

@@ -17,14 +17,6 @@ export interface CaseResult {
 
 export const EXPECT_FILE = '_expect.json'
 
-/** Whether a folder contains cases of this kind. @internal */
-export function isMarathonFolder(files: Readonly<Record<string, string>>): boolean {
-  const parsed = parseExpectations(files)
-  return (
-    typeof parsed !== 'string' && parsed.cases.every((each) => isPlainObject(each) && typeof each['file'] === 'string')
-  )
-}
-
 /**
  * One result per case, in the order of `_expect.json`, named by the document's file without `.json`. A folder with
  * invalid expectations is one failed case, named after the file.

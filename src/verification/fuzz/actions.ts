@@ -37,14 +37,8 @@ function healthCheck(rng: RngState): Keys {
 function container(rng: RngState): Keys {
   if (chance(rng, 15)) return { container: { type: 'DOCKER', docker: { image: 'nginx' } } }
   if (!chance(rng, 15)) return {}
-  const volumes = [
-    {
-      containerPath: 'data',
-      mode: 'RW',
-      persistent: { type: pick(rng, ['root', 'root', 'path', 'mount']), size: pick(rng, [10, 600]) },
-    },
-  ]
-  return { container: { type: 'MESOS', volumes } }
+  const persistent = { type: pick(rng, ['root', 'root', 'path', 'mount']), size: pick(rng, [10, 600]) }
+  return { container: { type: 'MESOS', volumes: [{ containerPath: 'data', mode: 'RW', persistent }] } }
 }
 
 const FAILURES: readonly Keys[] = [

@@ -13,6 +13,11 @@ export function chance(rng: RngState, percent: number): boolean {
   return nextInt(rng, 1, 100) <= percent
 }
 
+/** A choice that `pick` takes `weight` times as often as one that is listed once. */
+export function times<const T>(weight: number, choice: T): T[] {
+  return Array.from({ length: weight }, () => choice)
+}
+
 const ROLES = ['*', 'prod', 'dev'] as const
 
 function agent(rng: RngState, k: number): AgentDocument {
@@ -90,18 +95,7 @@ function batch(rng: RngState, k: number): FrameworkDocument {
 }
 
 function framework(rng: RngState, k: number): FrameworkDocument {
-  const kind = pick(rng, [
-    'batch',
-    'batch',
-    'batch',
-    'marathon',
-    'marathon',
-    'marathon',
-    'hoarder',
-    'bcs',
-    'bcs',
-    'bcs',
-  ] as const)
+  const kind = pick(rng, [...times(3, 'batch'), ...times(3, 'marathon'), 'hoarder', ...times(3, 'bcs')] as const)
   if (kind === 'batch') return batch(rng, k)
   if (kind === 'marathon') {
     const flags = {

@@ -6,7 +6,8 @@ import { makeRng, type RngState } from '#base/rng.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { idsOf } from './actions.ts'
 import { chance, pick } from './cluster.ts'
-import { type Step, step, timed, type TimedStep } from './story.ts'
+import { podSteps } from './podStory.ts'
+import { type Step, step, type TimedStep } from './story.ts'
 
 interface ExtraStory {
   readonly kind: string
@@ -68,6 +69,7 @@ const pause: ExtraStory['steps'] = (rng, framework) => [
 ]
 
 const STORIES: Readonly<Record<string, ExtraStory>> = {
+  pods: { kind: 'marathon', percent: 20, steps: podSteps },
   reregistration: { kind: 'marathon', percent: 20, steps: reregistration },
   failingChecks: { kind: 'marathon', percent: 10, steps: failingChecks },
   recovery: { kind: 'marathon', percent: 10, steps: recovery },
@@ -79,6 +81,9 @@ export function extraSteps(document: ScenarioDocument): readonly TimedStep[] {
   return Object.entries(STORIES).flatMap(([name, { kind, percent, steps }]) => {
     const rng = makeRng(document.seed ?? 0, name)
     const ids = idsOf(document, kind)
-    return ids.length > 0 && chance(rng, percent) ? timed(steps(rng, pick(rng, ids), document)) : []
+    if (ids.length === 0 || !chance(rng, percent)) return []
+    // These stories begin with the run.
+    let atMs = 0
+    return steps(rng, pick(rng, ids), document).map((one) => ({ ...one, atMs: (atMs += one.afterMs) }))
   })
 }

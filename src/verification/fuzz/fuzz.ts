@@ -17,8 +17,8 @@ import { seenIn } from './seen.ts'
 import { randomTimeline } from './stories.ts'
 import type { TimedStep } from './story.ts'
 
-/** Maximum number of records of one run. Reaching it is not a failure. */
-const BUDGET = 60_000
+/** A run that reaches its budget of records has not failed. */
+const OPTIONS = { checkEvery: 1, budget: 60_000 }
 const MAX_STORIES = 7
 
 export interface Failure {
@@ -47,19 +47,22 @@ export function brokenIn(trace: TraceStore): string | null {
   return brokenTraceInvariant(trace)
 }
 
-/** Runs a document from the start and returns its first failure, or null. For replay and shrinking. */
-export function whatBreaks(document: ScenarioDocument, cluster: ClusterDefinition = CLUSTER): string | null {
-  const scenario = parsed(document)
-  if (!scenario) return null
-  const trace = new TraceStore()
+/** Finishes a run into the trace. Returns its first failure, or the text of an exception, or null. */
+function failureOf(trace: TraceStore, prepared: () => Run): string | null {
   try {
-    const run = Run.start(scenario, cluster, { checkEvery: 1, budget: BUDGET })
+    const run = prepared()
     run.advance()
     trace.append(run.takeChunk())
   } catch (error) {
     return error instanceof Error ? error.message : String(error)
   }
   return brokenIn(trace)
+}
+
+/** Runs a document from the start and returns its first failure, or null. For replay and shrinking. */
+export function whatBreaks(document: ScenarioDocument): string | null {
+  const scenario = parsed(document)
+  return scenario && failureOf(new TraceStore(), () => Run.start(scenario, CLUSTER, OPTIONS))
 }
 
 interface Growing {
@@ -80,8 +83,7 @@ function grow(growing: Growing, rng: RngState, step: TimedStep, cluster: Cluster
   const scenario = parsed(document)
   if (!scenario) return
   growing.document = document
-  const options = { checkEvery: 1, budget: BUDGET }
-  growing.run = Run.resume(scenario, cluster, growing.run.checkpoint(), growing.run.strings, options)
+  growing.run = Run.resume(scenario, cluster, growing.run.checkpoint(), growing.run.strings, OPTIONS)
 }
 
 /** One random run, determined entirely by its seed. */
@@ -91,16 +93,11 @@ export function fuzzRun(seed: number, cluster: ClusterDefinition = CLUSTER): Fuz
   const scenario = parsed(document)
   const trace = new TraceStore()
   if (!scenario) return { document, trace, failure: { document, what: 'the random cluster does not parse' } }
-  const growing: Growing = { document, run: Run.start(scenario, cluster, { checkEvery: 1, budget: BUDGET }), trace }
-  try {
+  const growing: Growing = { document, run: Run.start(scenario, cluster, OPTIONS), trace }
+  const what = failureOf(trace, () => {
     for (const step of randomTimeline(rng, document, MAX_STORIES)) grow(growing, rng, step, cluster)
-    growing.run.advance()
-    trace.append(growing.run.takeChunk())
-  } catch (error) {
-    const what = error instanceof Error ? error.message : String(error)
-    return { document: growing.document, trace, failure: { document: growing.document, what } }
-  }
-  const what = brokenIn(trace)
+    return growing.run
+  })
   return { document: growing.document, trace, failure: what === null ? null : { document: growing.document, what } }
 }
 

@@ -1,9 +1,8 @@
 /** A pod is submitted and changed, while the other stories inject their faults. */
-import { makeRng, nextInt, type RngState } from '#base/rng.ts'
+import { nextInt, type RngState } from '#base/rng.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { idsOf } from './actions.ts'
 import { chance, pick } from './cluster.ts'
-import { step, timed, type TimedStep } from './story.ts'
+import { step, type Step } from './story.ts'
 
 const COMMANDS = ['sleep 600', 'sleep 600', 'sleep 600', 'sleep 2', 'sleep 3; exit 1']
 const CHECK = { exec: { command: { shell: 'true' } }, intervalSeconds: 2, timeoutSeconds: 1, delaySeconds: 1 }
@@ -35,18 +34,13 @@ function randomPod(rng: RngState, isResident: boolean) {
   return { id: '/pod', containers, volumes, ...cgroups, scaling: { kind: 'fixed', instances: nextInt(rng, 1, 2) } }
 }
 
-/** Steps with their times, for a fifth of the clusters with a Marathon. They use a random stream of their own. */
-export function podSteps(document: ScenarioDocument): readonly TimedStep[] {
-  const rng = makeRng(document.seed ?? 0, 'pods')
-  const ids = idsOf(document, 'marathon')
-  if (ids.length === 0 || !chance(rng, 20)) return []
-  const framework = pick(rng, ids)
+export function podSteps(rng: RngState, framework: string, document: ScenarioDocument): readonly Step[] {
   const request = (method: string, path: string, body: object = {}) =>
     step(rng, [2000, 6000], 'request', { framework, method, path, body, query: { force: 'true' } })
   const killList = { framework, method: 'DELETE', path: '/v2/pods/pod::instances', list: ['pod.instance-unknown'] }
   const hasRole = document.frameworks.some((one) => one.id === framework && one.role !== '*')
   const isResident = hasRole && chance(rng, 70)
-  const steps = [
+  return [
     request('POST', '/v2/pods', randomPod(rng, isResident)),
     ...(chance(rng, 30) ? [step(rng, [500, 2000], 'request', killList)] : []),
     chance(rng, 50)
@@ -57,5 +51,4 @@ export function podSteps(document: ScenarioDocument): readonly TimedStep[] {
       : step(rng, [2000, 6000], 'scaleApp', { framework, app: '/pod', force: true }),
     ...(chance(rng, 70) ? [request('DELETE', '/v2/pods/pod')] : []),
   ]
-  return timed(steps)
 }

@@ -5,10 +5,8 @@
 import { nextInt } from '#base/rng.ts'
 import type { AgentDocument, FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import { idsOf } from './actions.ts'
-import { chance, pick } from './cluster.ts'
-import { about, step, type Step, type Story } from './story.ts'
-
-const NOW = [0, 0] as const
+import { chance, pick, times } from './cluster.ts'
+import { about, step, type Step, type Story, NOW } from './story.ts'
 
 /** Frameworks that use the v0 driver. */
 function v0(document: ScenarioDocument): readonly FrameworkDocument[] {
@@ -179,29 +177,17 @@ const halfOpen: Story = (rng, document) => {
 }
 
 export const RARE_STORIES: readonly Story[] = [
-  requests,
-  requests,
-  group,
-  group,
+  ...times(2, requests),
+  ...times(2, group),
   oneWay,
   answered,
-  maintained,
-  maintained,
-  maintained,
-  maintained,
-  maintained,
+  ...times(5, maintained),
   halfOpen,
-  lostWelcome,
-  lostWelcome,
+  ...times(2, lostWelcome),
   takenOver,
   forgottenReservation,
-  unknownTasks,
-  unknownTasks,
-  unknownTasks,
+  ...times(3, unknownTasks),
   crowded,
-  failingChecks,
-  failingChecks,
-  manyChanges,
-  manyChanges,
-  manyChanges,
+  ...times(2, failingChecks),
+  ...times(3, manyChanges),
 ]

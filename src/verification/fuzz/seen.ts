@@ -1,6 +1,7 @@
 /** Components and ids that a random action can name, read from the trace so far. */
 import type { TaskPoint } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { fromAt, nameAt, toAt } from './invariants/records.ts'
 
 export interface Seen {
   readonly tasks: readonly TaskPoint[]
@@ -35,15 +36,19 @@ export function seenIn(trace: TraceStore): Seen {
   const messages: Seen['messages'][number][] = []
   for (let i = 0; i < trace.count; i += 1) {
     const type = trace.typeOf(i)
-    const from = trace.text(trace.from[i] as number)
+    const from = fromAt(trace, i)
     if (type === 'state' && !from.includes('/')) {
-      if (trace.text(trace.to[i] as number) === '') alive.delete(from)
+      if (toAt(trace, i) === '') alive.delete(from)
       else alive.add(from)
     }
     if (type !== 'sent' || trace.due[i] === trace.at[i]) continue
-    const to = trace.text(trace.to[i] as number)
-    const name = trace.text(trace.name[i] as number)
-    messages.push({ from, to, name, id: trace.messageId(i), due: trace.due[i] as number })
+    messages.push({
+      from,
+      to: toAt(trace, i),
+      name: nameAt(trace, i),
+      id: trace.messageId(i),
+      due: trace.due[i] as number,
+    })
   }
   return { tasks: liveTasks(trace), components: [...alive], messages: messages.slice(-RECENT) }
 }

@@ -7,13 +7,11 @@ import { nextInt, type RngState } from '#base/rng.ts'
 import { ACTION_NAMES, type ActionName } from '#model/actions/actions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Keys } from '#model/actions/chooser.ts'
-import { chance, pick } from './cluster.ts'
+import { chance, pick, times } from './cluster.ts'
 import { extraSteps } from './extraStories.ts'
 import { RARE_STORIES } from './rareStories.ts'
-import { about, step, type Step, type Story, type TimedStep } from './story.ts'
-import { podSteps } from './podStory.ts'
+import { about, step, type Step, type Story, type TimedStep, NOW } from './story.ts'
 
-const NOW = [0, 0] as const
 const SOON = [50, 3000] as const
 const LATER = [1000, 9000] as const
 
@@ -125,12 +123,8 @@ const alone: Story = (rng) => [step(rng, NOW, pick(rng, ACTION_NAMES))]
 
 const network = oneOf('loseNext', 'duplicateNext', 'delayNext', 'deliverAt', 'setLatency')
 const tasks = oneOf(
-  'failTask',
-  'failTask',
-  'failTask',
-  'exceedMemory',
-  'exceedMemory',
-  'exceedMemory',
+  ...times(3, 'failTask'),
+  ...times(3, 'exceedMemory'),
   'finishTask',
   'killTask',
   'setHealth',
@@ -142,21 +136,15 @@ const agents = oneOf('addAgent', 'unregisterAgent', 'markAgentGone', 'drainAgent
 
 const STORIES: readonly Story[] = [
   alone,
-  network,
-  network,
-  network,
-  tasks,
-  tasks,
-  tasks,
-  tasks,
-  commands,
-  commands,
-  agents,
-  agents,
-  twoSteps('crashMaster', 'restartMaster', () => ({})),
-  twoSteps('crashMaster', 'restartMaster', () => ({})),
-  twoSteps('crashAgent', 'restartAgent', anAgent),
-  twoSteps('crashAgent', 'restartAgent', anAgent),
+  ...times(3, network),
+  ...times(4, tasks),
+  ...times(2, commands),
+  ...times(2, agents),
+  ...times(
+    2,
+    twoSteps('crashMaster', 'restartMaster', () => ({})),
+  ),
+  ...times(2, twoSteps('crashAgent', 'restartAgent', anAgent)),
   twoSteps('crashScheduler', 'restartScheduler', (r, d) => ({ ...aFramework(r, d), takeover: false })),
   twoSteps('crashDaemon', 'restartDaemon', anAgent),
   twoSteps('deactivateAgent', 'reactivateAgent', anAgent),
@@ -165,19 +153,10 @@ const STORIES: readonly Story[] = [
   brokenAgent,
   failover,
   cut,
-  silence,
-  silence,
-  app,
-  app,
-  unhealthy,
-  unhealthy,
-  processes,
-  processes,
-  processes,
-  processes,
-  processes,
-  processes,
-  processes,
+  ...times(2, silence),
+  ...times(2, app),
+  ...times(2, unhealthy),
+  ...times(7, processes),
   ...RARE_STORIES,
 ]
 
@@ -194,6 +173,6 @@ export function randomTimeline(rng: RngState, document: ScenarioDocument, most: 
     }
     begin = Math.min(begin + nextInt(rng, 1, Math.floor(untilMs / 3)), untilMs - 1)
   }
-  found.push(...[...podSteps(document), ...extraSteps(document)].filter(({ atMs }) => atMs < untilMs))
+  found.push(...extraSteps(document).filter(({ atMs }) => atMs < untilMs))
   return found.sort((a, b) => a.atMs - b.atMs)
 }

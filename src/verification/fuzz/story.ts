@@ -27,14 +27,10 @@ export function about(
   }
 }
 
+export const NOW = [0, 0] as const
+
 export function step(rng: RngState, [low, high]: readonly [number, number], name: ActionName, keys: Keys = {}): Step {
   return { afterMs: nextInt(rng, low, high), name, keys }
 }
 
 export type TimedStep = Step & { readonly atMs: number }
-
-/** Steps of a story that begins with the run. */
-export function timed(steps: readonly Step[]): readonly TimedStep[] {
-  let atMs = 0
-  return steps.map((one) => ({ ...one, atMs: (atMs += one.afterMs) }))
-}

@@ -4,13 +4,10 @@
  * recoverResources, expire.
  */
 import { containsResources, parseResources, type Resources } from '#model/resources.ts'
+import { heardAt, isUpdate, type Item, type EventLog, type LoggedOffer } from './eventLog.ts'
 import { agentAt } from './names.ts'
-import { isUpdate, type Item, type EventLog, type LoggedOffer } from './eventLog.ts'
 
-interface Held {
-  readonly offer: LoggedOffer
-  readonly framework: string
-}
+type Held = LoggedOffer & { readonly framework: string }
 
 interface Filter {
   readonly agent: string
@@ -49,34 +46,12 @@ function resources(text: string): Resources {
   return parsed.ok ? parsed.value : []
 }
 
-function seenAt({ receivedAt, at }: Item): number {
-  return receivedAt ?? at
-}
-
-/**
- * Adds the effects of an answer to offers: its filter and the returned resources. A filter lasts at least one
- * interval.
- */
-function answered(
-  item: Item,
-  { offer, framework }: Held,
-  intervalMs: number,
-): { filter: Filter | null; release: Release } {
-  const at = seenAt(item)
-  const refuseMs = item.refuseMs ?? 0
+/** The filter of an answer to an offer, on the resources that it does not use. It lasts at least one interval. */
+function filterOf(item: Item, { agent, framework, resources: text }: Held, intervalMs: number): Filter {
   const used = resources(item.launches.map((launch) => launch.resources).join(';'))
-  const left = item.launches.length === 0 ? resources(offer.resources) : without(resources(offer.resources), used)
-  const filter =
-    refuseMs === 0
-      ? null
-      : {
-          agent: offer.agent,
-          framework,
-          resources: left,
-          fromMs: at,
-          untilMs: at + Math.max(refuseMs, intervalMs),
-        }
-  return { filter, release: { agent: offer.agent, framework: null, at } }
+  const left = item.launches.length === 0 ? resources(text) : without(resources(text), used)
+  const fromMs = heardAt(item)
+  return { agent, framework, resources: left, fromMs, untilMs: fromMs + Math.max(item.refuseMs ?? 0, intervalMs) }
 }
 
 function without(whole: Resources, part: Resources): Resources {
@@ -94,22 +69,21 @@ export function openingsOf({ items }: EventLog, homes: ReadonlyMap<string, strin
   const releases: Release[] = []
   for (const item of items) {
     const { framework, name, task } = item
-    for (const offer of item.offers) held.set(offer.id, { offer, framework: framework ?? '' })
+    const at = heardAt(item)
+    for (const offer of item.offers) held.set(offer.id, { ...offer, framework: framework ?? '' })
     for (const id of item.offerIds) {
       const offer = held.get(id)
       if (!offer) continue
-      const { filter, release } = answered(item, offer, intervalMs)
-      if (filter && name !== 'RescindResourceOfferMessage' && name !== 'RESCIND') filters.push(filter)
-      releases.push(release)
+      const isRescinded = name === 'RescindResourceOfferMessage' || name === 'RESCIND'
+      if (item.refuseMs && !isRescinded) filters.push(filterOf(item, offer, intervalMs))
+      releases.push({ agent: offer.agent, framework: null, at })
     }
-    const at = seenAt(item)
     if (SUBSCRIPTIONS.has(name)) releases.push({ agent: null, framework, at })
     if (ADMISSIONS.has(name)) releases.push({ agent: agentAt(item), framework: null, at })
     const ended = isUpdate(item) && TERMINAL.test(item.latestState ?? item.state ?? '')
     if (ended)
       releases.push({ agent: homes.get(`${framework ?? ''}/${task ?? ''}`) ?? null, framework: null, at: item.at })
-    if (name === 'TEARDOWN') releases.push({ agent: null, framework: null, at })
-    if (item.kind === 'broken') releases.push({ agent: null, framework: null, at })
+    if (name === 'TEARDOWN' || item.kind === 'broken') releases.push({ agent: null, framework: null, at })
   }
   return { filters, releases }
 }

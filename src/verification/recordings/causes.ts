@@ -32,22 +32,12 @@ export function causeOf(trace: TraceStore, i: number, isCompared: (ordinal: numb
     if (type === RECORD.delivered && isCompared(trace.link[at] as number))
       return { trigger: trace.link[at] as number, at: time, root: '', timers }
     if (type === RECORD.exited && isCompared(at)) return { trigger: at, at: time, root: '', timers }
-    if (trace.typeOf(at) === 'timer' && trace.whatOf(at) === 'fired') timers.push(nameAt(trace, at))
+    if (trace.typeOf(at) === 'timer' && trace.whatOf(at) === 'fired') timers.push(trace.text(trace.name[at] as number))
     if (timers.at(-1) === BATCH_TIMER) return { trigger: null, at: time, root: BATCH_TIMER, timers }
     next = trace.cause[at] as number
   }
   const begins = trace.type[at] === RECORD.action ? `action ${at}` : `start of ${trace.text(trace.from[at] as number)}`
   return { trigger: null, at: trace.at[at] as number, root: begins, timers }
-}
-
-function nameAt(trace: TraceStore, i: number): string {
-  return trace.text(trace.name[i] as number)
-}
-
-/** Whether a record can occur in a recording, that is whether it is a message or a broken link. */
-export function isComparable(trace: TraceStore, i: number): boolean {
-  const type = trace.type[i]
-  return type === RECORD.sent || type === RECORD.exited
 }
 
 /**

@@ -106,6 +106,9 @@ export function isOffers({ name }: Pick<Item, 'name'>): boolean {
   return OFFERS.has(name)
 }
 
+/** Time at which an item took effect. */
+export const heardAt = ({ receivedAt, at }: Item): number => receivedAt ?? at
+
 /** Kind of an error whose text matters: why a framework was refused. */
 export function errorKind(message: string): string {
   const text = message.toLowerCase()

@@ -1,6 +1,7 @@
 /** Compares the framework that was offered each agent first, for equal agents: the shares determine this order. */
-import type { Difference, Side, Sides } from './matching.ts'
-import { agentsAreAlike, offersIn } from './names.ts'
+import { isOffers } from './eventLog.ts'
+import type { Difference, Sides } from './matching.ts'
+import type { Side } from './names.ts'
 
 interface First {
   readonly at: number
@@ -17,7 +18,7 @@ function numberOf(offer: string): number {
 function firstsOf({ log, names }: Side): readonly First[] {
   const seen = new Set<string>()
   const firsts: (First & { readonly n: number })[] = []
-  for (const item of offersIn(log.items)) {
+  for (const item of log.items.filter(isOffers)) {
     for (const { id, agent, role } of item.offers) {
       if (seen.has(agent)) continue
       seen.add(agent)
@@ -47,7 +48,8 @@ function inPieces(firsts: readonly First[], pattern: readonly (readonly string[]
 }
 
 export function firstOffersDifference({ theirs, ours }: Sides): readonly Difference[] {
-  if (!agentsAreAlike(theirs.cast) || !agentsAreAlike(ours.cast)) return []
+  // Agents with different resources can be distinguished.
+  if (theirs.cast.agents.size > 1 || ours.cast.agents.size > 1) return []
   const recorded = firstsOf(theirs)
   const simulated = firstsOf(ours).slice(0, recorded.length)
   const there = moments(recorded)

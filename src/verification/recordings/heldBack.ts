@@ -3,7 +3,7 @@
  * one leaves when its executor sends it, or with the acknowledgement of the previous one. Source:
  * task_status_update_manager.cpp, update, acknowledgement.
  */
-import { isAcknowledgement, isUpdate, type Item, type EventLog } from './eventLog.ts'
+import { isAcknowledgement, isUpdate, type EventLog, heardAt } from './eventLog.ts'
 
 /** Positions of the updates that were forwarded because of an acknowledgement. */
 export function heldBack({ items }: EventLog): ReadonlySet<number> {
@@ -21,8 +21,4 @@ export function heldBack({ items }: EventLog): ReadonlySet<number> {
     if (isForwarded && (acknowledged.get(task) ?? -1) >= since) held.add(n)
   }
   return held
-}
-
-function heardAt({ receivedAt, at }: Item): number {
-  return receivedAt ?? at
 }

@@ -3,15 +3,9 @@ import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { align } from './align.ts'
 import { BATCH_TIMER, causeOf } from './causes.ts'
-import type { Cast, Names } from './names.ts'
-import type { Item, EventLog } from './eventLog.ts'
+import type { Side } from './names.ts'
+import type { Item } from './eventLog.ts'
 import { breaksOf, strandsOf, type TopicItem } from './topics.ts'
-
-export interface Side {
-  readonly log: EventLog
-  readonly cast: Cast
-  readonly names: Names
-}
 
 export interface Sides {
   readonly theirs: Side
@@ -63,11 +57,11 @@ export function isShortened(items: readonly Item[]): boolean {
   return (launched && !has(AFTER_LAUNCH)) || (admitted && !has(AFTER_ADMISSION))
 }
 
-function seconds(ms: number): string {
+export function seconds(ms: number): string {
   return `${(ms / 1000).toFixed(3)} s`
 }
 
-function words({ strand, key }: TopicItem): string {
+export function words({ strand, key }: TopicItem): string {
   return `${strand}: ${key}`
 }
 
@@ -157,8 +151,7 @@ function lateness(trace: TraceStore, scenario: Scenario, endMs: number): (descri
 }
 
 export function matched(trace: TraceStore, { theirs, ours }: Sides, scenario: Scenario): Matching {
-  const recorded = strandsOf(theirs.log, theirs.cast, theirs.names)
-  const simulated = strandsOf(ours.log, ours.cast, ours.names)
+  const [recorded, simulated] = [strandsOf(theirs), strandsOf(ours)]
   const sorts = new Set([...recorded.values()].flat().map(({ sort }) => sort))
   const shortened = isShortened(theirs.log.items)
   const counts = ({ sort, item }: TopicItem): boolean => sorts.has(sort) || (!shortened && !NOISE.has(item.name))
@@ -177,8 +170,8 @@ export function matched(trace: TraceStore, { theirs, ours }: Sides, scenario: Sc
 }
 
 function matchedBreaks(theirs: Side, ours: Side): Matching['breaks'] {
-  const simulated = breaksOf(ours.log, ours.cast, ours.names)
-  return [...breaksOf(theirs.log, theirs.cast, theirs.names)].flatMap(([strand, list]) => {
+  const simulated = breaksOf(ours)
+  return [...breaksOf(theirs)].flatMap(([strand, list]) => {
     const own = simulated.get(strand) ?? []
     return list.flatMap((item, at): readonly (readonly [Item, Item])[] => {
       const mine = own[at]

@@ -4,7 +4,7 @@
  * appearance.
  */
 import { isTerminal } from '#model/taskState.ts'
-import { isOffers, isUpdate, type Item, type EventLog } from './eventLog.ts'
+import { isUpdate, type Item, type EventLog } from './eventLog.ts'
 
 /** Names in an event log, in order of appearance. */
 export interface Cast {
@@ -136,6 +136,13 @@ export interface Names {
   readonly tellsInstances: boolean
 }
 
+/** A log with its names, and their translation. */
+export interface Side {
+  readonly log: EventLog
+  readonly cast: Cast
+  readonly names: Names
+}
+
 export const OWN_NAMES: Names = {
   framework: (id) => id,
   agent: (id) => id,
@@ -193,8 +200,6 @@ export interface Chances {
   readonly byTasks: boolean
 }
 
-const USUAL: Chances = { byEnding: new Set(), byTasks: false }
-
 /** Pairs equal agents with the most tasks in common; those without a common task in their order. */
 function agentsPaired(
   theirs: Cast,
@@ -218,7 +223,7 @@ function agentsPaired(
   return map
 }
 
-export function translate(theirs: Cast, ours: Cast, { byEnding, byTasks }: Chances = USUAL): Names {
+export function translate(theirs: Cast, ours: Cast, { byEnding, byTasks }: Chances): Names {
   const frameworks = paired(theirs.frameworks, ours.frameworks, (id) => [id, ...(theirs.instances.get(id) ?? [])])
   const tasks = tasksPaired(theirs, ours, frameworks, byEnding)
   const taskOf = (key: string): string => `${frameworks.get(key.split('/', 1)[0] ?? '') ?? ''}/${tasks.get(key) ?? ''}`
@@ -233,13 +238,4 @@ export function translate(theirs: Cast, ours: Cast, { byEnding, byTasks }: Chanc
     task: (framework, id) => tasks.get(`${framework}/${id}`) ?? `?${id}`,
     tellsInstances,
   }
-}
-
-/** Whether all agents have the same resources, so that they cannot be distinguished. */
-export function agentsAreAlike({ agents }: Cast): boolean {
-  return agents.size <= 1
-}
-
-export function offersIn(items: readonly Item[]): readonly Item[] {
-  return items.filter(isOffers)
 }

@@ -2,10 +2,10 @@
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { openingsOf, openSince, type Openings } from './batches.ts'
-import { BATCH_TIMER, isComparable, causeOf, randomWaitMs, type Cause } from './causes.ts'
+import { BATCH_TIMER, causeOf, randomWaitMs, type Cause } from './causes.ts'
+import { heardAt, type Item, type EventLog } from './eventLog.ts'
 import { heldBack } from './heldBack.ts'
-import type { Difference, Matching, Pair, Sides } from './matching.ts'
-import type { Item, EventLog } from './eventLog.ts'
+import { type Difference, type Matching, type Pair, type Sides, seconds, words } from './matching.ts'
 
 /**
  * Maximum additional latency of a message, or delay of a timer, in the recorded cluster: a slow build on a busy
@@ -28,36 +28,16 @@ interface DescribedItem {
   readonly words: string
 }
 
-/** Counterparts of simulated records. */
-class Counterparts {
-  private readonly map = new Map<number, DescribedItem>()
+/** Counterparts of simulated records by their ordinals, in ascending order. */
+type Counterparts = ReadonlyMap<number, DescribedItem>
 
-  constructor({ pairs, breaks }: Matching) {
-    for (const { theirs, ours } of pairs)
-      if (!this.map.has(ours.item.n))
-        this.map.set(ours.item.n, { item: theirs.item, words: `${theirs.strand}: ${theirs.key}` })
-    for (const [theirs, ours] of breaks)
-      this.map.set(ours.n, {
-        item: theirs,
-        words: `${theirs.to.role} notices the end of ${theirs.from.role} ${theirs.from.id}`,
-      })
-  }
-
-  has(ordinal: number): boolean {
-    return this.map.has(ordinal)
-  }
-
-  of(ordinal: number): DescribedItem | undefined {
-    return this.map.get(ordinal)
-  }
-
-  get ordinals(): readonly number[] {
-    return [...this.map.keys()].sort((a, b) => a - b)
-  }
-}
-
-function seconds(ms: number): string {
-  return `${(ms / 1000).toFixed(3)} s`
+function counterpartsOf({ pairs, breaks }: Matching): Counterparts {
+  const known = new Map<number, DescribedItem>()
+  for (const { theirs, ours } of pairs)
+    if (!known.has(ours.item.n)) known.set(ours.item.n, { item: theirs.item, words: words(theirs) })
+  for (const [item, ours] of breaks)
+    known.set(ours.n, { item, words: `${item.to.role} notices the end of ${item.from.role} ${item.from.id}` })
+  return new Map([...known].sort(([a], [b]) => a - b))
 }
 
 interface Wait {
@@ -79,14 +59,8 @@ function waitOf(
 ): Wait | null {
   const own = described.item.at
   if (cause.trigger !== null) {
-    const before = known.of(cause.trigger)
-    if (!before) return null
-    return {
-      theirs: own - (before.item.receivedAt ?? before.item.at),
-      ours: at - cause.at,
-      what: before.words,
-      spreadMs,
-    }
+    const before = known.get(cause.trigger)
+    return before ? { theirs: own - heardAt(before.item), ours: at - cause.at, what: before.words, spreadMs } : null
   }
   const begun = first.get(cause.root)
   if (begun)
@@ -109,9 +83,7 @@ function waitDifference(wait: Wait, cause: Cause, described: DescribedItem): Dif
 /** Differences in times that messages and timers determine; offers of batches are compared separately. */
 function waitDifferences(trace: TraceStore, scenario: Scenario, known: Counterparts): readonly Difference[] {
   const first = new Map<string, Wait>()
-  return known.ordinals.flatMap((ordinal) => {
-    const described = known.of(ordinal) as DescribedItem
-    if (!isComparable(trace, ordinal)) return []
+  return [...known].flatMap(([ordinal, described]) => {
     const cause = causeOf(trace, ordinal, (other) => known.has(other))
     if (cause.timers.includes(BATCH_TIMER)) return []
     const spreadMs = cause.timers.reduce((sum, timer) => sum + randomWaitMs(timer, scenario), 0)
@@ -132,8 +104,7 @@ function topicOf(words: string): string {
 function orderDifferences(trace: TraceStore, known: Counterparts, theirs: EventLog): readonly Difference[] {
   const last = new Map<string, DescribedItem>()
   const held = heldBack(theirs)
-  return known.ordinals.flatMap((ordinal): readonly Difference[] => {
-    const described = known.of(ordinal) as DescribedItem
+  return [...known].flatMap(([ordinal, described]): readonly Difference[] => {
     if (described.item.kind === 'broken' || held.has(described.item.n)) return []
     const { trigger } = causeOf(trace, ordinal, (other) => known.has(other))
     if (trigger === null) return []
@@ -168,10 +139,9 @@ function batchDifference({ pair, theirs, ours }: Batch, intervalMs: number): Dif
   const alike = inBatch(ours) ? inBatch(theirs) : Math.abs(theirs - ours) <= most
   if (alike) return null
   const { at } = pair.theirs.item
-  const words = `${pair.theirs.strand}: ${pair.theirs.key}`
   return {
     at,
-    text: `${words}: offered ${seconds(theirs)} after it could be, ours after ${seconds(ours)} (one batch takes ${intervalMs} ms)`,
+    text: `${words(pair.theirs)}: offered ${seconds(theirs)} after it could be, ours after ${seconds(ours)} (one batch takes ${intervalMs} ms)`,
   }
 }
 
@@ -191,7 +161,7 @@ function phaseDifferences(batches: readonly Batch[], intervalMs: number): readon
     const off = gap - Math.round(gap / intervalMs) * intervalMs
     const drift = (DRIFT_PER_BATCH_MS * gap) / intervalMs
     if (off >= -PHASE_MS - drift && off <= LATE_BATCH_MS + drift) return []
-    const text = `${described.strand}: ${described.key}: recorded at ${seconds(described.item.at)}, ${seconds(gap)} after the batch before: no whole number of intervals`
+    const text = `${words(described)}: recorded at ${seconds(described.item.at)}, ${seconds(gap)} after the batch before: no whole number of intervals`
     return [{ at: described.item.at, text }]
   })
 }
@@ -221,7 +191,7 @@ export function timeDifferences(
   sides: Sides,
   matching: Matching,
 ): readonly Difference[] {
-  const known = new Counterparts(matching)
+  const known = counterpartsOf(matching)
   return [
     ...waitDifferences(trace, scenario, known),
     ...orderDifferences(trace, known, sides.theirs.log),

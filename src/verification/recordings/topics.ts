@@ -4,8 +4,8 @@
  * order across strands is random.
  */
 import { pushTo } from '#base/collections.ts'
-import { agentAt, executorKey, type Cast, type Names } from './names.ts'
-import { isOffers, type Actor, type Item, type EventLog, type LoggedOffer } from './eventLog.ts'
+import { agentAt, executorKey, type Cast, type Side } from './names.ts'
+import { isOffers, type Actor, type Item, type LoggedOffer } from './eventLog.ts'
 
 /** An item, or one offer of a message with several. */
 export interface TopicItem {
@@ -18,77 +18,72 @@ export interface TopicItem {
   readonly sort: string
 }
 
-interface Knowledge {
-  readonly cast: Cast
-  readonly names: Names
-}
-
 /** Number of a framework's process, if both logs have several. */
-function instance({ cast, names }: Knowledge, { role, id }: Actor, framework: string | null): string {
+function instance({ cast, names }: Side, { role, id }: Actor, framework: string | null): string {
   if (role !== 'framework' || !names.tellsInstances || framework === null) return ''
   const at = cast.instances.get(framework)?.indexOf(id) ?? 0
   return at > 0 ? `(${at + 1})` : ''
 }
 
-function route(knowledge: Knowledge, item: Item): string {
+function route(side: Side, item: Item): string {
   const { from, to, framework } = item
-  const end = (actor: Actor): string => `${actor.role}${instance(knowledge, actor, framework)}`
+  const end = (actor: Actor): string => `${actor.role}${instance(side, actor, framework)}`
   return `${end(from)} → ${end(to)}`
 }
 
-function taskTopic({ names }: Knowledge, framework: string | null, task: string): string {
+function taskTopic({ names }: Side, framework: string | null, task: string): string {
   const own = framework === null ? '' : names.framework(framework)
   return `task ${own}/${framework === null ? task : names.task(framework, task)}`
 }
 
-function executorTopic(knowledge: Knowledge, item: Item): string | null {
+function executorTopic(side: Side, item: Item): string | null {
   const key = executorKey(item)
   if (key === null) return null
-  const owner = item.framework ?? knowledge.cast.owners.get(key) ?? null
+  const owner = item.framework ?? side.cast.owners.get(key) ?? null
   const id = item.executor ?? ''
-  if (owner !== null && knowledge.cast.tasks.get(owner)?.includes(id)) return taskTopic(knowledge, owner, id)
-  const at = owner === null ? -1 : (knowledge.cast.executors.get(owner)?.indexOf(key) ?? -1)
-  return `executor ${owner === null ? '' : knowledge.names.framework(owner)}/${at + 1}`
+  if (owner !== null && side.cast.tasks.get(owner)?.includes(id)) return taskTopic(side, owner, id)
+  const at = owner === null ? -1 : (side.cast.executors.get(owner)?.indexOf(key) ?? -1)
+  return `executor ${owner === null ? '' : side.names.framework(owner)}/${at + 1}`
 }
 
-function agentTopic({ names }: Knowledge, { from, to }: Item): string | null {
+function agentTopic({ names }: Side, { from, to }: Item): string | null {
   const agent = [from, to].find(({ role }) => role === 'agent')
   if (!agent) return null
   const observed = [from, to].some(({ role }) => role === 'observer')
   return `${observed ? 'ping' : 'agent'} ${names.agent(agent.id)}`
 }
 
-function topicOf(knowledge: Knowledge, item: Item): string {
+function topicOf(side: Side, item: Item): string {
   const { framework, task } = item
-  if (task !== null) return taskTopic(knowledge, framework, task)
-  const executor = executorTopic(knowledge, item)
+  if (task !== null) return taskTopic(side, framework, task)
+  const executor = executorTopic(side, item)
   if (executor !== null) return executor
-  const agent = agentTopic(knowledge, item)
+  const agent = agentTopic(side, item)
   if (framework === null) return agent ?? 'cluster'
-  const own = `${item.name === 'HEARTBEAT' ? 'heartbeats of ' : ''}framework ${knowledge.names.framework(framework)}`
+  const own = `${item.name === 'HEARTBEAT' ? 'heartbeats of ' : ''}framework ${side.names.framework(framework)}`
   return agent === null ? own : `${own} on ${agent}`
 }
 
 /** Name of the agent in a message about a task: where it was launched, or as given. */
-function agentMark(knowledge: Knowledge, item: Item): string {
+function agentMark(side: Side, item: Item): string {
   const agent = agentAt(item)
   const id = item.task ?? item.executor
   if (agent === null || id === null) return ''
-  const home = knowledge.cast.homes.get(`${item.framework ?? ''}/${id}`)
-  return home === undefined || home === agent ? '' : `on ${knowledge.names.agent(agent)}`
+  const home = side.cast.homes.get(`${item.framework ?? ''}/${id}`)
+  return home === undefined || home === agent ? '' : `on ${side.names.agent(agent)}`
 }
 
 const NAMED_RESOURCES: ReadonlySet<string> = new Set(['RegisterSlaveMessage', 'RunTaskMessage'])
 
-function launchText(knowledge: Knowledge, { framework, launches }: Item): string {
+function launchText(side: Side, { framework, launches }: Item): string {
   const texts = launches.map(({ task, resources }) => {
-    const own = framework === null ? task : knowledge.names.task(framework, task)
+    const own = framework === null ? task : side.names.task(framework, task)
     return `${own} ${resources}`
   })
   return texts.sort().join(', ')
 }
 
-function keyOf(knowledge: Knowledge, item: Item): string {
+function keyOf(side: Side, item: Item): string {
   const { name, state, reason, source, acknowledges, refuseMs, resources, detail } = item
   const parts = [
     name,
@@ -98,27 +93,21 @@ function keyOf(knowledge: Knowledge, item: Item): string {
     acknowledges === null ? null : `of ${acknowledges}`,
     refuseMs === null ? null : `refuse ${refuseMs} ms`,
     NAMED_RESOURCES.has(name) ? resources : null,
-    launchText(knowledge, item),
-    name === 'LostSlaveMessage' && item.agent !== null ? knowledge.names.agent(item.agent) : null,
+    launchText(side, item),
+    name === 'LostSlaveMessage' && item.agent !== null ? side.names.agent(item.agent) : null,
     detail,
-    agentMark(knowledge, item),
+    agentMark(side, item),
   ]
   return parts.filter((part) => part !== null && part !== '').join(' ')
 }
 
-function tell(knowledge: Knowledge, item: Item): readonly TopicItem[] {
-  const strand = `${route(knowledge, item)} about ${topicOf(knowledge, item)}`
+function tell(side: Side, item: Item): readonly TopicItem[] {
+  const strand = `${route(side, item)} about ${topicOf(side, item)}`
   const { name, from, to, state, acknowledges } = item
   const sort = [name, from.role, to.role, state ?? '', acknowledges ?? ''].join('|')
-  const key = keyOf(knowledge, item)
+  const key = keyOf(side, item)
   if (isOffers(item))
-    return item.offers.map((offer) => ({
-      item,
-      offer,
-      strand,
-      key: `${key} ${offer.role} ${offer.resources}`,
-      sort,
-    }))
+    return item.offers.map((offer) => ({ item, offer, strand, key: `${key} ${offer.role} ${offer.resources}`, sort }))
   const times = name === 'DECLINE' ? Math.max(1, item.offerIds.length) : 1
   return Array.from({ length: times }, () => ({ item, offer: null, strand, key, sort }))
 }
@@ -146,29 +135,26 @@ function settled(list: readonly TopicItem[]): readonly TopicItem[] {
 }
 
 /** Messages of an event log by strand, each sorted by time of sending. */
-export function strandsOf(log: EventLog, cast: Cast, names: Names): ReadonlyMap<string, readonly TopicItem[]> {
-  const knowledge = { cast, names }
+export function strandsOf(side: Side): ReadonlyMap<string, readonly TopicItem[]> {
   const strands = new Map<string, TopicItem[]>()
-  for (const item of log.items) {
+  for (const item of side.log.items) {
     if (item.kind !== 'message') continue
-    for (const described of tell(knowledge, item)) {
-      pushTo(strands, described.strand, described)
-    }
+    for (const described of tell(side, item)) pushTo(strands, described.strand, described)
   }
   return new Map([...strands].map(([strand, list]) => [strand, settled(list)]))
 }
 
 /** Broken links by their two ends. */
-export function breaksOf(log: EventLog, cast: Cast, names: Names): ReadonlyMap<string, readonly Item[]> {
-  const knowledge = { cast, names }
+export function breaksOf(side: Side): ReadonlyMap<string, readonly Item[]> {
+  const { cast, names } = side
   const strands = new Map<string, Item[]>()
   const idOf = ({ role, id }: Actor, other: Actor): string => {
     if (role === 'agent') return names.agent(id)
     if (role === 'framework') return names.framework(frameworkOf(cast, id))
-    const executor = executorNamed(knowledge, id, other)
+    const executor = executorNamed(side, id, other)
     return role === 'executor' ? executor : role
   }
-  for (const item of log.items) {
+  for (const item of side.log.items) {
     if (item.kind !== 'broken') continue
     const strand = `${idOf(item.from, item.to)} → ${idOf(item.to, item.from)}`
     pushTo(strands, strand, item)
@@ -180,7 +166,7 @@ function frameworkOf({ instances }: Cast, process: string): string {
   return [...instances].find(([, list]) => list.includes(process))?.[0] ?? process
 }
 
-function executorNamed({ cast, names }: Knowledge, id: string, other: Actor): string {
+function executorNamed({ cast, names }: Side, id: string, other: Actor): string {
   const key = `${id}@${other.id}`
   const owner = cast.owners.get(key)
   if (owner === undefined) return `executor ${id}`

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { oracleStepper } from '../../charts/reference.ts'
+import { oracleStepper } from '../../charts/reference.fixture.ts'
 import { aTask, anAgent, killTask, messages, path, runTask, statuses, tell } from './world.fixture.ts'
 
 const onTheWire = (line: string): boolean => !/updates:|task:|(^| )executor:/.test(line)

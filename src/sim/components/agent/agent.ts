@@ -1,10 +1,10 @@
 /** Definition of the agent, and its process. */
 import type { AgentSpec } from '#model/scenario/types.ts'
-import type { Definition, Effects, ProcessPlan } from '../../kernel/definition.ts'
+import type { Definition, Effects, ProcessPlan, Effect } from '../../kernel/definition.ts'
 import { on } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
 import { findLeader, masterExited } from '../detector.ts'
-import { resourceText } from '../resourceText.ts'
+import { EXECUTOR_DEFINITIONS } from '../executor/definitions.ts'
 import { type AgentApi, AgentBooks, type AgentInput } from './books.ts'
 import { AGENT_EXECUTOR } from './executorEffects.ts'
 import * as executors from './executorRegistration.ts'
@@ -21,6 +21,11 @@ import * as status from './statusUpdates.ts'
 import { UPDATES, UPDATES_TASK } from './updates.ts'
 import type { UpdatesInput } from './updatesBooks.ts'
 
+/** The effect that answers the sender with an empty message. */
+function answering(name: 'PongSlaveMessage' | '202' | '503'): Effect<AgentApi> {
+  return (api, { from }) => from !== undefined && api.send(from, name, {})
+}
+
 export const AGENT_EFFECTS = {
   watchDisk: sandboxes.watchDisk,
   scheduleRemoval: sandboxes.scheduleRemoval,
@@ -29,7 +34,7 @@ export const AGENT_EFFECTS = {
   reconnectExecutors: recovery.reconnectExecutors,
   reconnectAgain: recovery.reconnectAgain,
   dropUnreturned: recovery.dropUnreturned,
-  stopRecovering: recovery.stopRecovering,
+  stopRecovering: (api) => api.cancel('executorReregistrationRetry'),
   executorExited: recovery.executorExited,
   pauseUpdates: registration.pauseUpdates,
   resumeUpdates: registration.resumeUpdates,
@@ -38,13 +43,13 @@ export const AGENT_EFFECTS = {
   linkMaster: registration.linkMaster,
   waitToRegister: registration.waitToRegister,
   register: registration.register,
-  stopRegistering: registration.stopRegistering,
+  stopRegistering: (api) => api.cancel('registrationBackoff'),
   checkpointId: on('SlaveRegisteredMessage', registration.checkpointId),
   tellTotals: on(['SlaveRegisteredMessage', 'SlaveReregisteredMessage'], registration.tellTotals),
   reconcileTasks: on('SlaveReregisteredMessage', registration.reconcileTasks),
-  pong: registration.pong,
+  pong: answering('PongSlaveMessage'),
   watchMaster: registration.watchMaster,
-  stopWatching: registration.stopWatching,
+  stopWatching: (api) => api.cancel('pingWatchdog'),
   unregister: registration.unregister,
   runTask: on('RunTaskMessage', launch.runTask),
   runTaskGroup: on('RunTaskGroupMessage', launch.runTaskGroup),
@@ -66,10 +71,12 @@ export const AGENT_EFFECTS = {
   reregisterExecutor: on('ReregisterExecutorMessage', executors.reregisterExecutor),
   subscribeExecutor: on('SUBSCRIBE', executors.subscribeExecutor),
   refuseExecutor: executors.refuseExecutor,
-  refuseCall: executors.refuseCall,
+  // While containers are being recovered, so that the executor tries again.
+  refuseCall: answering('503'),
   executorUpdate: on('StatusUpdateMessage', status.executorUpdate),
   executorCallUpdate: on('UPDATE', status.executorCallUpdate),
-  acceptCall: status.acceptCall,
+  // The call was accepted, but not necessarily performed. Source: slave/http.cpp, executor.
+  acceptCall: answering('202'),
   forward: on('forward', status.forward),
   acknowledgeExecutor: on('updated', status.acknowledgeExecutor),
   acknowledgeUpdate: on('StatusUpdateAcknowledgementMessage', status.acknowledgeUpdate),
@@ -79,7 +86,7 @@ export const AGENT_EFFECTS = {
 const AGENT: Definition = defineComponent<AgentApi>({
   kind: 'agent',
   machine: agentMachine,
-  books: (input) => new AgentBooks(input as AgentInput, resourceText((input as AgentInput).resources)),
+  books: (input) => new AgentBooks(input as AgentInput),
   effects: AGENT_EFFECTS,
 })
 
@@ -88,15 +95,15 @@ const AGENT: Definition = defineComponent<AgentApi>({
  * messages at once.
  */
 export function agentProcess(spec: AgentSpec, { rebooted = false, isNew = false } = {}): ProcessPlan {
-  const updates: UpdatesInput = { agent: spec.id }
   return {
     process: spec.id,
     host: spec.id,
     members: [
-      { kind: 'updates', id: `updates:${spec.id}`, input: updates },
+      { kind: 'updates', id: `updates:${spec.id}`, input: { agent: spec.id } satisfies UpdatesInput },
       { kind: 'agent', id: spec.id, input: { ...spec, rebooted, isNew } satisfies AgentInput },
     ],
   }
 }
 
-export const AGENT_SIDE: readonly Definition[] = [AGENT, AGENT_EXECUTOR, UPDATES, UPDATES_TASK]
+/** Definitions of all components on the agents' hosts. */
+export const AGENT_DEFINITIONS = [AGENT, AGENT_EXECUTOR, UPDATES, UPDATES_TASK, ...EXECUTOR_DEFINITIONS]

@@ -7,6 +7,7 @@ import { must } from '#base/assert.ts'
 import type { AgentInfo, ExecutorInfo, FrameworkInfo, Task, TaskGroupInfo, TaskInfo } from '#model/messages/objects.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'
 import type { Api } from '../../kernel/definition.ts'
+import { resourceText } from '../resourceText.ts'
 
 /** A launch between its message and the end of the checks: one task or a group. */
 export interface Launch {
@@ -32,6 +33,10 @@ export class ExecutorBook {
   readonly executorId: string
   /** Short name of machine, driver and process: the executor's id, made unique on this agent. */
   readonly key: string
+  /** Ids of its machine on the agent, of its driver, and of the process of its container. */
+  readonly machine: string
+  readonly driver: string
+  readonly process: string
   readonly info: ExecutorInfo
   readonly generated: boolean
   readonly checkpoint: boolean
@@ -52,16 +57,19 @@ export class ExecutorBook {
   destroyed = false
 
   constructor(
-    frameworkId: string,
-    checkpoint: boolean,
+    agent: string,
+    framework: FrameworkBook,
     identity: Pick<ExecutorBook, 'key' | 'info' | 'generated' | 'containerId'>,
   ) {
-    this.frameworkId = frameworkId
+    this.frameworkId = framework.id
     this.executorId = identity.info.executorId
     this.key = identity.key
+    this.machine = executorMachine(identity.key, agent)
+    this.driver = driverId(identity.key, agent)
+    this.process = containerProcess(identity.key, agent)
     this.info = identity.info
     this.generated = identity.generated
-    this.checkpoint = checkpoint
+    this.checkpoint = framework.info.checkpoint
     this.containerId = identity.containerId
   }
 }
@@ -105,12 +113,12 @@ export class AgentBooks {
   /** Time without a ping after which the agent registers again, ms. Set by the master. */
   pingTimeoutMs = 75_000
 
-  constructor(spec: AgentInput, resources: string) {
+  constructor(spec: AgentInput) {
     this.spec = spec
     this.info = {
       hostname: spec.id,
-      port: PORT,
-      resources,
+      port: 5051, // Default of SlaveInfo.port. Source: mesos.proto.
+      resources: resourceText(spec.resources),
       attributes: spec.attributes,
       checkpoint: true,
       ...(spec.domain === null ? {} : { domain: spec.domain }),
@@ -120,11 +128,7 @@ export class AgentBooks {
 
 export type AgentApi = Api<AgentBooks, SentBy['agent']>
 
-/** SlaveInfo.port. Source: mesos.proto. */
-const PORT = 5051
-
 export const driverId = (key: string, agent: string): string => `execdriver:${key}@${agent}`
-export const codeId = (key: string, agent: string): string => `executor:${key}@${agent}`
 export const containerProcess = (key: string, agent: string): string => `container:${key}@${agent}`
 export const executorMachine = (key: string, agent: string): string => `${agent}/executor:${key}`
 
@@ -137,13 +141,10 @@ export function executorOf(books: AgentBooks, frameworkId: string, executorId: s
   return books.frameworks.get(frameworkId)?.executors.get(executorId)
 }
 
-export function hasTask(executor: ExecutorBook, taskId: string): boolean {
-  return executor.queued.has(taskId) || executor.launched.has(taskId) || executor.terminated.has(taskId)
-}
-
 /** The executor that has the task in any bucket, or undefined. */
 export function executorWithTask(framework: FrameworkBook, taskId: string): ExecutorBook | undefined {
-  for (const executor of framework.executors.values()) if (hasTask(executor, taskId)) return executor
+  for (const executor of framework.executors.values())
+    if (executor.queued.has(taskId) || executor.launched.has(taskId) || executor.terminated.has(taskId)) return executor
   return undefined
 }
 
@@ -156,11 +157,6 @@ export function stateFor(info: FrameworkInfo, state: 'TASK_DROPPED' | 'TASK_GONE
   return isPartitionAware(info) ? state : 'TASK_LOST'
 }
 
-/** Whether the framework has no launches and executors on this agent. */
-export function isIdle(framework: FrameworkBook): boolean {
-  return framework.pending.size === 0 && framework.executors.size === 0
-}
-
 /** The executor of the machine whose effect runs. */
 export function ownExecutor(api: AgentApi): ExecutorBook {
   const { frameworkId, executorId } = api.context as { frameworkId: string; executorId: string }
@@ -171,17 +167,19 @@ export function frameworkOf(api: AgentApi, executor: ExecutorBook): FrameworkBoo
   return must(api.books.frameworks.get(executor.frameworkId), `${executor.key} belongs to a framework`)
 }
 
+/** The framework with this id, unless it is unknown or ending. */
+export function liveFramework({ books }: AgentApi, id: string): FrameworkBook | undefined {
+  const framework = books.frameworks.get(id)
+  return framework?.terminating === false ? framework : undefined
+}
+
 export function agentId(api: AgentApi): string {
   return api.books.spec.id
 }
 
 /** State of an executor's machine, without its substates. */
 export function phaseOf(api: AgentApi, executor: ExecutorBook): string {
-  const value = api.stateOf(executorMachine(executor.key, agentId(api))) ?? 'terminated'
+  const value = api.stateOf(executor.machine) ?? 'terminated'
   const dot = value.indexOf('.')
   return dot < 0 ? value : value.slice(0, dot)
-}
-
-export function stepExecutor(api: AgentApi, executor: ExecutorBook, event: { type: string; [key: string]: unknown }) {
-  return api.step(executorMachine(executor.key, agentId(api)), event)
 }

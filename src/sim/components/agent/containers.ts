@@ -4,24 +4,13 @@
  */
 import { nextInt } from '#base/rng.ts'
 import { NANOS_PER_MS } from '#base/units.ts'
-import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
 import type { CommandInfo, ContainerInfo, ExecutorInfo, TaskInfo } from '#model/messages/objects.ts'
 import type { ProcessPlan } from '../../kernel/definition.ts'
 import type { ExecutorInput, NestedPull } from '../executor/input.ts'
-import {
-  type AgentApi,
-  agentId,
-  codeId,
-  containerProcess,
-  driverId,
-  type ExecutorBook,
-  executorMachine,
-  executorsOf,
-  frameworkOf,
-} from './books.ts'
+import { type AgentApi, agentId, type ExecutorBook, executorsOf, frameworkOf } from './books.ts'
 import { agentDisk } from './disk.ts'
 import type { ExecutorMachineInput } from './executorMachine.ts'
-import { type FailingSteps, failingSteps } from './launchFailures.ts'
+import { type FailingSteps, failingSteps, failuresNow } from './launchFailures.ts'
 
 /**
  * Added to the grace period of a kill policy: time for the executor to send SIGKILL and to exit. Source: slave.cpp,
@@ -68,8 +57,7 @@ function pullMs(api: AgentApi, container: ContainerInfo | undefined, failing: Fa
   const there = images.get(image) ?? 0
   if (isReused(api, container, failing)) return there > api.now ? there - api.now : null
   if (failing.steps.includes('pull')) return nextInt(api.rng, spec.fetchMs[0], spec.fetchMs[1])
-  const [low, high] = spec.imagePullMs
-  const duration = nextInt(api.rng, low, high)
+  const duration = nextInt(api.rng, ...spec.imagePullMs)
   images.set(image, api.now + duration)
   agentDisk(api).images[image] = api.now + duration
   return duration
@@ -78,9 +66,8 @@ function pullMs(api: AgentApi, container: ContainerInfo | undefined, failing: Fa
 /** Begins to pull the images of the task groups that wait for a default executor. */
 function nestedPulls(api: AgentApi, { info, queued }: ExecutorBook): readonly NestedPull[] {
   if (info.type !== 'DEFAULT') return []
-  const faults = launchFaultsAt(api.scenario.actions, api.now)
   return [...queued.values()].flatMap(({ taskId, container, command }) => {
-    const failing = failuresOfLaunch(faults, agentId(api), command?.environment)
+    const failing = failuresNow(api, agentId(api), command)
     const fails = failing.steps.includes('pull') && !isReused(api, container, failing)
     const ms = pullMs(api, container, failing)
     return ms === null ? [] : [{ taskId, image: container?.image ?? '', endsAt: api.now + ms, fails }]
@@ -95,9 +82,8 @@ export function cancelPull(api: AgentApi, ended: ExecutorBook): void {
   const { books } = api
   const image = ended.info.container?.image
   if (image === undefined || (books.images.get(image) ?? 0) <= api.now) return
-  const waits = ({ info, key }: ExecutorBook): boolean =>
-    info.container?.image === image &&
-    /^registering\.(?:pulling|fetching)$/.test(api.stateOf(executorMachine(key, agentId(api))) ?? '')
+  const waits = ({ info, machine }: ExecutorBook): boolean =>
+    info.container?.image === image && /^registering\.(?:pulling|fetching)$/.test(api.stateOf(machine) ?? '')
   if ([...executorsOf(books)].some((other) => other !== ended && waits(other))) return
   books.images.delete(image)
   delete agentDisk(api).images[image]
@@ -105,14 +91,12 @@ export function cancelPull(api: AgentApi, ended: ExecutorBook): void {
 
 /** Time to fetch the uris, which are fetched in sequence, or null if there are none. */
 function fetchMs(api: AgentApi, command: CommandInfo | undefined): number | null {
-  const [low, high] = api.books.spec.fetchMs
   const uris = command?.uris ?? []
-  return uris.length === 0 ? null : uris.reduce((sum) => sum + nextInt(api.rng, low, high), 0)
+  return uris.length === 0 ? null : uris.reduce((sum) => sum + nextInt(api.rng, ...api.books.spec.fetchMs), 0)
 }
 
 export function machineInput(api: AgentApi, executor: ExecutorBook): ExecutorMachineInput {
   const { frameworkId, executorId, info } = executor
-  const [low, high] = api.books.spec.containerLaunchMs
   const failing = failingSteps(api, agentId(api), executor)
   return {
     frameworkId,
@@ -121,7 +105,7 @@ export function machineInput(api: AgentApi, executor: ExecutorBook): ExecutorMac
     docker: info.container?.type === 'DOCKER',
     pullMs: pullMs(api, info.container, failing),
     fetchMs: fetchMs(api, info.command),
-    launchMs: nextInt(api.rng, low, high),
+    launchMs: nextInt(api.rng, ...api.books.spec.containerLaunchMs),
     failing: failing.steps,
   }
 }
@@ -155,8 +139,8 @@ export function containerPlan(api: AgentApi, executor: ExecutorBook, pulls: read
   const input: ExecutorInput = {
     agent: spec.id,
     slaveId: api.books.info.id ?? '',
-    driver: driverId(key, spec.id),
-    code: codeId(key, spec.id),
+    driver: executor.driver,
+    code: `executor:${key}@${spec.id}`,
     framework: frameworkInfo.name,
     frameworkId,
     frameworkInfo,
@@ -172,7 +156,7 @@ export function containerPlan(api: AgentApi, executor: ExecutorBook, pulls: read
     reconnectBackoffMs: spec.flags.executorReregistrationTimeoutMs,
   }
   return {
-    process: containerProcess(key, spec.id),
+    process: executor.process,
     host: spec.id,
     members: [
       { kind: driverKind(executor), id: input.driver, input },
@@ -185,13 +169,13 @@ export function containerPlan(api: AgentApi, executor: ExecutorBook, pulls: read
 export function startContainer(api: AgentApi, executor: ExecutorBook): void {
   agentDisk(api).containers[executor.key] = true
   api.startProcess(containerPlan(api, executor, nestedPulls(api, executor)))
-  api.link(driverId(executor.key, agentId(api)))
+  api.link(executor.driver)
 }
 
 /** Kills all processes of the container. Returns false if none was running. */
 export function destroyContainer(api: AgentApi, executor: ExecutorBook): boolean {
-  if (!api.isUp(driverId(executor.key, agentId(api)))) return false
+  if (!api.isUp(executor.driver)) return false
   executor.destroyed = true
-  api.endProcess(containerProcess(executor.key, agentId(api)))
+  api.endProcess(executor.process)
   return true
 }

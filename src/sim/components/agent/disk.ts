@@ -4,24 +4,17 @@
  * Source: slave.cpp, recover.
  */
 import type { MessageBodies } from '#model/messages/bodies.ts'
-import type { ExecutorInfo, FrameworkInfo, TaskGroupInfo, TaskInfo } from '#model/messages/objects.ts'
+import type { TaskInfo } from '#model/messages/objects.ts'
 import type { AgentApi, Draining, ExecutorBook, FrameworkBook } from './books.ts'
 
-export interface ExecutorFile {
-  readonly executorId: string
-  readonly key: string
-  readonly info: ExecutorInfo
-  readonly generated: boolean
-  readonly containerId: string
-  pid: string | null
-  heard: boolean
+export interface ExecutorFile extends Pick<
+  ExecutorBook,
+  'key' | 'info' | 'generated' | 'containerId' | 'pid' | 'heard'
+> {
   readonly tasks: Record<string, TaskInfo>
 }
 
-export interface FrameworkFile {
-  readonly id: string
-  info: FrameworkInfo
-  pid: string
+export interface FrameworkFile extends Pick<FrameworkBook, 'id' | 'info' | 'pid'> {
   readonly executors: Record<string, ExecutorFile>
 }
 
@@ -62,14 +55,9 @@ export function forgetIdentity(api: AgentApi): void {
   Object.assign(agentDisk(api).containers, containers)
 }
 
-export function checkpointFramework(api: AgentApi, framework: FrameworkBook): void {
-  if (!framework.info.checkpoint) return
+export function checkpointFramework(api: AgentApi, { id, info, pid }: FrameworkBook): void {
   const { frameworks } = agentDisk(api)
-  const file = frameworks[framework.id]
-  if (file) {
-    file.info = framework.info
-    file.pid = framework.pid
-  } else frameworks[framework.id] = { id: framework.id, info: framework.info, pid: framework.pid, executors: {} }
+  if (info.checkpoint) frameworks[id] = { id, info, pid, executors: frameworks[id]?.executors ?? {} }
 }
 
 function executorFile(api: AgentApi, executor: ExecutorBook): ExecutorFile | undefined {
@@ -80,7 +68,7 @@ export function checkpointExecutor(api: AgentApi, executor: ExecutorBook): void 
   const { executorId, key, info, generated, containerId, pid, heard } = executor
   const framework = agentDisk(api).frameworks[executor.frameworkId]
   if (executor.checkpoint && framework)
-    framework.executors[executorId] = { executorId, key, info, generated, containerId, pid, heard, tasks: {} }
+    framework.executors[executorId] = { key, info, generated, containerId, pid, heard, tasks: {} }
 }
 
 export function checkpointPid(api: AgentApi, executor: ExecutorBook): void {
@@ -106,10 +94,6 @@ export function checkpointTask(api: AgentApi, executor: ExecutorBook, task: Task
 
 export function checkpointedTasks(api: AgentApi, executor: ExecutorBook): readonly TaskInfo[] {
   return Object.values(executorFile(api, executor)?.tasks ?? {})
-}
-
-export function checkpointGroup(api: AgentApi, executor: ExecutorBook, group: TaskGroupInfo): void {
-  for (const task of group.tasks) checkpointTask(api, executor, task)
 }
 
 /** Removes a task whose updates are all acknowledged, so that it is not recovered. */

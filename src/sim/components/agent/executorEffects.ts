@@ -1,29 +1,18 @@
 /** Effects of an executor's machine on its agent's books. Source: slave.cpp. */
 import { nextInt } from '#base/rng.ts'
 import { evolve } from '#model/dialects.ts'
-import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { StatusUpdate, TaskInfo } from '#model/messages/objects.ts'
 import type { ExecutorEvents } from '#model/messages/executorBodies.ts'
 import type { Definition, Effects, SimEvent } from '../../kernel/definition.ts'
 import { defineComponent } from '../define.ts'
 import { durationText } from '../durationText.ts'
-import {
-  type AgentApi,
-  driverId,
-  agentId,
-  type ExecutorBook,
-  frameworkOf,
-  ownExecutor,
-  stateFor,
-  stepExecutor,
-  type Termination,
-} from './books.ts'
+import { type AgentApi, type ExecutorBook, frameworkOf, ownExecutor, stateFor, type Termination } from './books.ts'
 import { cancelPull, destroyContainer, graceMs, startContainer } from './containers.ts'
 import { agentDisk, checkpointedTasks, checkpointPid } from './disk.ts'
 import { executorMachine } from './executorMachine.ts'
-import { tellExecutorExited } from './exits.ts'
 import { cutShort, destroyedDuring, stepFailure } from './launchFailures.ts'
 import { memoryGrown, memoryLimitation, watchMemory } from './memory.ts'
+import { tellExecutorExited } from './registration.ts'
 import { removeExecutorIfDone, removeFrameworkIfIdle } from './removal.ts'
 import { makeUpdate, statusUpdate } from './statusUpdates.ts'
 import { taskRecord } from './tasks.ts'
@@ -44,7 +33,7 @@ function watchRegistration(api: AgentApi): void {
 function takeAddress(api: AgentApi, event: SimEvent): ExecutorBook {
   const executor = ownExecutor(api)
   executor.pid = event.from ?? null
-  api.link(driverId(executor.key, agentId(api)))
+  api.link(executor.driver)
   checkpointPid(api, executor)
   return executor
 }
@@ -58,9 +47,7 @@ function registered(api: AgentApi, event: SimEvent): void {
   const executor = takeAddress(api, event)
   const { id: frameworkId, info: frameworkInfo } = frameworkOf(api, executor)
   const { info: slaveInfo } = api.books
-  const slaveId = slaveInfo.id ?? ''
-  const about = { executorInfo: executor.info, frameworkId, frameworkInfo, slaveId, slaveInfo }
-  const body: MessageBodies['ExecutorRegisteredMessage'] = about
+  const body = { executorInfo: executor.info, frameworkId, frameworkInfo, slaveId: slaveInfo.id ?? '', slaveInfo }
   api.send(event.from ?? '', 'ExecutorRegisteredMessage', body)
   updateContainer(api)
 }
@@ -91,7 +78,7 @@ function takeBack(api: AgentApi, executor: ExecutorBook, { tasks, updates }: Ret
     if (executor.launched.has(task.taskId)) watchMemory(api, executor, task)
   executor.everSentTask ||= executor.heard || executor.launched.size > 0
   const stays = executor.everSentTask || executor.queued.size > 0
-  if (!stays) stepExecutor(api, executor, { type: 'shutdown' })
+  if (!stays) api.step(executor.machine, { type: 'shutdown' })
   return stays
 }
 

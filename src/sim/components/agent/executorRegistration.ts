@@ -6,13 +6,13 @@ import { devolve } from '#model/dialects.ts'
 import type { TaskInfo, TaskStatus } from '#model/messages/objects.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
-import { type AgentApi, type ExecutorBook, executorOf, phaseOf, stepExecutor } from './books.ts'
+import { type AgentApi, type ExecutorBook, executorOf, phaseOf, liveFramework } from './books.ts'
 import { updateOf } from './statusUpdates.ts'
 
 /** Returns the executor if it may continue: the agent must know it and not be ending it. */
 function welcome(api: AgentApi, frameworkId: string, executorId: string): ExecutorBook | null {
   const executor = executorOf(api.books, frameworkId, executorId)
-  if (!executor || api.books.frameworks.get(frameworkId)?.terminating === true) return null
+  if (!executor || !liveFramework(api, frameworkId)) return null
   const phase = phaseOf(api, executor)
   return phase === 'terminating' || phase === 'terminated' ? null : executor
 }
@@ -32,7 +32,7 @@ export function registerExecutor(api: AgentApi, event: Received<'agent', 'Regist
   const executor = welcome(api, frameworkId, executorId)
   if (!executor || phaseOf(api, executor) !== 'registering') return refuseExecutor(api, event)
   executor.pid = event.from ?? null
-  stepExecutor(api, executor, { type: 'registers', from: event.from, hasWork: hasWork(executor) })
+  api.step(executor.machine, { type: 'registers', from: event.from ?? '', hasWork: hasWork(executor) })
 }
 
 /**
@@ -45,25 +45,20 @@ export function reregisterExecutor(api: AgentApi, event: Received<'agent', 'Rere
   const isBack = executor !== null && phaseOf(api, executor) === 'running'
   if (isBack && api.books.spec.flags.executorReregistrationRetryIntervalMs !== null) return
   if (!executor || isBack) return refuseExecutor(api, event)
-  stepExecutor(api, executor, { type: 'reregisters', from: event.from, tasks, updates })
+  api.step(executor.machine, { type: 'reregisters', from: event.from ?? '', tasks, updates })
 }
 
 export function subscribeExecutor(api: AgentApi, event: Received<'agent', 'SUBSCRIBE'>): void {
-  const body = event.body
+  const { body } = event
   const { frameworkId, executorId } = body
   const tasks = body.unacknowledgedTasks.map((task) => devolve<TaskInfo>(task))
   const updates = body.unacknowledgedUpdates.map(({ status }) =>
-    updateOf(api, { frameworkId, executorId, status: devolve<TaskStatus>(status) }),
+    updateOf(api, frameworkId, executorId, devolve<TaskStatus>(status)),
   )
   if (!executorOf(api.books, frameworkId, executorId)) return api.send(event.from ?? '', '400', {})
   const executor = welcome(api, frameworkId, executorId)
   if (!executor) return refuseExecutor(api, event)
   executor.pid = event.from ?? null
   const facts = { v1: true, hasWork: hasWork(executor), tasks, updates }
-  stepExecutor(api, executor, { type: 'registers', from: event.from, ...facts })
-}
-
-/** Answers 503 while containers are being recovered, so that the executor tries again. */
-export function refuseCall(api: AgentApi, event: SimEvent): void {
-  if (event.from !== undefined) api.send(event.from, '503', {})
+  api.step(executor.machine, { type: 'registers', from: event.from ?? '', ...facts })
 }

@@ -1,6 +1,7 @@
 /** Invariants of the agents' components. */
 import { isTerminal } from '#model/taskState.ts'
 import type { Invariant, WorldView } from '../../kernel/definition.ts'
+import { firstError } from '../define.ts'
 import type { AgentBooks, ExecutorBook, FrameworkBook } from './books.ts'
 import type { UpdatesBooks } from './updatesBooks.ts'
 
@@ -49,14 +50,10 @@ function wrongFramework(framework: FrameworkBook): string | null {
 
 /** Each task is in exactly one bucket, and in the right one. */
 function bucketsAgree(view: WorldView): string | null {
-  for (const agent of agentsOf(view)) {
-    const { frameworks } = view.booksOf(agent) as AgentBooks
-    for (const framework of frameworks.values()) {
-      const wrong = wrongFramework(framework)
-      if (wrong !== null) return `${agent}: ${wrong}`
-    }
-  }
-  return null
+  return firstError(agentsOf(view), (agent) => {
+    const wrong = firstError((view.booksOf(agent) as AgentBooks).frameworks.values(), wrongFramework)
+    return wrong && `${agent}: ${wrong}`
+  })
 }
 
 export const AGENT_INVARIANTS: readonly Invariant[] = [

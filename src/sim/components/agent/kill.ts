@@ -2,6 +2,7 @@
  * Kills and shutdowns that the master requests. Source: slave.cpp, killTask, kill, shutdownExecutor, shutdownFramework,
  * drain, shutdown.
  */
+import type { KillPolicy } from '#model/messages/executorBodies.ts'
 import type { StatusUpdate } from '#model/messages/objects.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import {
@@ -14,37 +15,18 @@ import {
   type Launch,
   phaseOf,
   stateFor,
-  stepExecutor,
+  liveFramework,
 } from './books.ts'
 import { agentDisk, forgetDisk } from './disk.ts'
 import { removeExecutor, removeFrameworkIfIdle } from './removal.ts'
-import { drained, makeUpdate, noteState, statusUpdate, storeUpdate } from './statusUpdates.ts'
+import { drained, makeUpdate, noteState, statusUpdate, storeUpdate, type OwnStatus } from './statusUpdates.ts'
 import { queuedGroupOf } from './tasks.ts'
-
-type KillPolicy = { readonly gracePeriod: number }
-
-/** Ends tasks that were not sent to an executor yet. */
-function killUndelivered(
-  api: AgentApi,
-  { frameworkId, executorId }: ExecutorBook,
-  taskIds: readonly string[],
-  message: string,
-): void {
-  for (const taskId of taskIds) statusUpdate(api, undelivered(api, { frameworkId, executorId, taskId, message }), '')
-}
 
 const UNDELIVERED = 'Killed before delivery to the executor'
 const GROUP_UNDELIVERED = 'A task within the task group was killed before delivery to the executor'
 
-function undelivered(
-  api: AgentApi,
-  details: {
-    readonly frameworkId: string
-    readonly executorId: string
-    readonly taskId: string
-    readonly message: string
-  },
-): StatusUpdate {
+/** The update that ends a task that was not sent to its executor yet. */
+function undelivered(api: AgentApi, details: Omit<OwnStatus, 'state' | 'reason'>): StatusUpdate {
   return makeUpdate(api, { ...details, state: 'TASK_KILLED', reason: 'REASON_TASK_KILLED_DURING_LAUNCH' })
 }
 
@@ -65,7 +47,7 @@ function killPending(api: AgentApi, framework: FrameworkBook, launch: Launch): v
   removeFrameworkIfIdle(api, framework)
   for (const update of updates) {
     noteState(api, info.name, update.status)
-    storeUpdate(api, update, { framework: info.name, checkpoint: false, pid: '' })
+    storeUpdate(api, update, info.name)
   }
 }
 
@@ -76,10 +58,12 @@ function kill(api: AgentApi, executor: ExecutorBook, taskId: string, killPolicy:
     const group = executor.queuedGroups.some(({ tasks }) => tasks.some((task) => task.taskId === taskId))
     // Mesos uses the group's message only if the executor has not registered. Source: slave.cpp, kill.
     const message = group && phase === 'registering' ? GROUP_UNDELIVERED : UNDELIVERED
-    killUndelivered(api, executor, queuedGroupOf(executor, taskId), message)
+    const { frameworkId, executorId } = executor
+    for (const id of queuedGroupOf(executor, taskId))
+      statusUpdate(api, undelivered(api, { frameworkId, executorId, taskId: id, message }), '')
     // An executor that has not registered yet is shut down when it does.
     const isIdle = executor.queued.size === 0 && !executor.everSentTask
-    if (isIdle && phase === 'running') stepExecutor(api, executor, { type: 'shutdown' })
+    if (isIdle && phase === 'running') api.step(executor.machine, { type: 'shutdown' })
     return
   }
   const pid = executor.pid ?? ''
@@ -91,8 +75,8 @@ function kill(api: AgentApi, executor: ExecutorBook, taskId: string, killPolicy:
 /** Kills a task, depending on the progress of its launch. Source: slave.cpp, killTask. */
 export function killTask(api: AgentApi, event: Received<'agent', 'KillTaskMessage'>): void {
   const { frameworkId, taskId, killPolicy } = event.body
-  const framework = api.books.frameworks.get(frameworkId)
-  if (!framework || framework.terminating) return
+  const framework = liveFramework(api, frameworkId)
+  if (!framework) return
   const launch = framework.pending.get(taskId)
   if (launch) return killPending(api, framework, launch)
   const executor = executorWithTask(framework, taskId)
@@ -105,7 +89,7 @@ export function killTask(api: AgentApi, event: Received<'agent', 'KillTaskMessag
 export function shutdownExecutor(api: AgentApi, event: Received<'agent', 'ShutdownExecutorMessage'>): void {
   const { frameworkId = '', executorId = '' } = event.body
   const executor = executorOf(api.books, frameworkId, executorId)
-  if (executor) stepExecutor(api, executor, { type: 'shutdown' })
+  if (executor) api.step(executor.machine, { type: 'shutdown' })
 }
 
 function endFramework(api: AgentApi, framework: FrameworkBook): void {
@@ -113,7 +97,7 @@ function endFramework(api: AgentApi, framework: FrameworkBook): void {
   framework.terminating = true
   for (const executor of framework.executors.values()) {
     if (phaseOf(api, executor) === 'terminated') removeExecutor(api, framework, executor)
-    else stepExecutor(api, executor, { type: 'shutdown' })
+    else api.step(executor.machine, { type: 'shutdown' })
   }
   removeFrameworkIfIdle(api, framework)
 }

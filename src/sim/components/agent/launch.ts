@@ -1,7 +1,7 @@
 /**
  * A launch on its agent: pending, then the checks, then the queue of an executor. Source: slave.cpp, run, _run, __run.
  */
-import type { FrameworkInfo } from '#model/messages/objects.ts'
+import type { FrameworkInfo, ExecutorInfo } from '#model/messages/objects.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import {
   type AgentApi,
@@ -13,27 +13,20 @@ import {
   type Launch,
   phaseOf,
   stateFor,
-  stepExecutor,
 } from './books.ts'
 import { executorForCommand, machineInput, withApi } from './containers.ts'
-import { checkpointExecutor, checkpointFramework, checkpointGroup, checkpointTask } from './disk.ts'
+import { checkpointExecutor, checkpointFramework, checkpointTask } from './disk.ts'
+import { tellExecutorExited } from './registration.ts'
 import { removeFrameworkIfIdle } from './removal.ts'
 import { isKnownHere } from './reservations.ts'
 import { unscheduleRemoval } from './sandboxes.ts'
-import { makeUpdate, noteState, statusUpdate } from './statusUpdates.ts'
-import { tellExecutorExited } from './exits.ts'
+import { makeUpdate, noteState, statusUpdate, type OwnStatus } from './statusUpdates.ts'
 import { isKnownTask } from './tasks.ts'
 
 /** Time for authorization and for keeping old sandboxes. Simplified: always granted, after 1 ms. */
 const AUTHORIZATION_MS = 1
 
-interface Work {
-  readonly info: FrameworkInfo
-  readonly frameworkId: string
-  readonly pid: string
-}
-
-export function frameworkFor(api: AgentApi, { info, frameworkId, pid }: Work): FrameworkBook {
+export function frameworkFor(api: AgentApi, frameworkId: string, info: FrameworkInfo, pid: string): FrameworkBook {
   const known = api.books.frameworks.get(frameworkId)
   if (known) return known
   const made: FrameworkBook = {
@@ -49,41 +42,33 @@ export function frameworkFor(api: AgentApi, { info, frameworkId, pid }: Work): F
   return made
 }
 
+type RunMessage = Received<'agent', 'RunTaskMessage' | 'RunTaskGroupMessage'>
+
 /** Adds a launch. A duplicate message is ignored; Mesos relies on TCP and would fail a check. */
-function run(api: AgentApi, work: Work, launch: Launch): void {
+function run(api: AgentApi, { frameworkId, framework: info, pid }: RunMessage['body'], launch: Launch): void {
   const [first] = launch.tasks
   if (!first || first.slaveId !== api.books.info.id) return
-  const framework = frameworkFor(api, work)
+  const framework = frameworkFor(api, frameworkId, info, pid ?? '')
   if (framework.terminating || launch.tasks.some(({ taskId }) => isKnownTask(framework, taskId))) return
   for (const { taskId } of launch.tasks) {
     framework.pending.set(taskId, launch)
     noteState(api, framework.info.name, { taskId, state: 'TASK_STAGING' })
   }
-  api.books.authorizing.push({ frameworkId: work.frameworkId, launch })
+  api.books.authorizing.push({ frameworkId, launch })
   if (api.dueAt('launchAuthorization') === null)
     api.arm('launchAuthorization', AUTHORIZATION_MS, { type: 'launchAuthorization' })
 }
 
 export function runTask(api: AgentApi, event: Received<'agent', 'RunTaskMessage'>): void {
-  const { framework: info, frameworkId, task, pid, launchExecutor } = event.body
+  const { frameworkId, task, launchExecutor = null } = event.body
   const generated = task.executor === undefined
   const executor = task.executor ? withApi(task.executor) : executorForCommand(api, task, frameworkId)
-  run(
-    api,
-    { info, frameworkId, pid: pid ?? '' },
-    { tasks: [task], group: null, executor, generated, launchExecutor: launchExecutor ?? null },
-  )
+  run(api, event.body, { tasks: [task], group: null, executor, generated, launchExecutor })
 }
 
 export function runTaskGroup(api: AgentApi, event: Received<'agent', 'RunTaskGroupMessage'>): void {
-  const body = event.body
-  const { framework: info, frameworkId, executor, taskGroup, pid, launchExecutor } = body
-  const { tasks } = taskGroup
-  run(
-    api,
-    { info, frameworkId, pid: pid ?? '' },
-    { tasks, group: taskGroup, executor: withApi(executor), generated: false, launchExecutor },
-  )
+  const { executor, taskGroup: group, launchExecutor } = event.body
+  run(api, event.body, { tasks: group.tasks, group, executor: withApi(executor), generated: false, launchExecutor })
 }
 
 /** Checks all authorized launches in the order of their messages. */
@@ -116,64 +101,44 @@ function tellNotLaunched(api: AgentApi, frameworkId: string, { launchExecutor, e
   if (launchExecutor === true) tellExecutorExited(api, frameworkId, executor.executorId, -1)
 }
 
-function drop(api: AgentApi, framework: FrameworkBook, launch: Launch, reason: string, message: string): void {
-  sayDropped(api, framework, launch, reason, message)
-  abandon(api, framework, launch)
-}
+type Why = Pick<OwnStatus, 'reason' | 'message' | 'executorId'>
 
-/**
- * Drops a launch for which the master wants a new executor although one exists. The existing one has either ended with
- * unacknowledged updates, or is unknown to the master and is then shut down.
- */
-function dropForExecutor(api: AgentApi, framework: FrameworkBook, launch: Launch, executor: ExecutorBook): void {
-  sayDropped(
-    api,
-    framework,
-    launch,
-    'REASON_EXECUTOR_TERMINATED',
-    'Master wants to launch executor, but one already exists',
-  )
-  if (phaseOf(api, executor) === 'terminated') tellNotLaunched(api, framework.id, launch)
-  else stepExecutor(api, executor, { type: 'shutdown' })
-}
-
-/** Sends a dropped status for each task. The update contains the tasks' executor, unless that one is ending. */
-function sayDropped(
-  api: AgentApi,
-  framework: FrameworkBook,
-  launch: Launch,
-  reason: string,
-  message: string,
-  by: { readonly executorId?: string } = { executorId: launch.executor.executorId },
-): void {
+function sayDropped(api: AgentApi, framework: FrameworkBook, { tasks }: Launch, why: Why): void {
   const state = stateFor(framework.info, 'TASK_DROPPED')
-  const { id: frameworkId, info } = framework
-  for (const { taskId } of launch.tasks) {
-    noteState(api, info.name, { taskId, state, reason })
-    statusUpdate(api, makeUpdate(api, { frameworkId, taskId, state, reason, message, ...by }), '')
+  for (const { taskId } of tasks) {
+    noteState(api, framework.info.name, { taskId, state, reason: why.reason })
+    statusUpdate(api, makeUpdate(api, { frameworkId: framework.id, taskId, state, ...why }), '')
   }
 }
 
 /** Checks a launch. The first failed check drops it. Source: slave.cpp, __run. */
 function check(api: AgentApi, framework: FrameworkBook, launch: Launch): void {
   const { generated, launchExecutor } = launch
-  const executor = framework.executors.get(launch.executor.executorId)
+  const { executorId } = launch.executor
+  const executor = framework.executors.get(executorId)
   const phase = executor ? phaseOf(api, executor) : null
-  if (api.books.draining !== null)
-    return drop(api, framework, launch, 'REASON_SLAVE_DRAINING', 'Task was received while agent was already draining')
+  const drop = (reason: string, message: string) => sayDropped(api, framework, launch, { reason, message, executorId })
   const unknown = unknownResources(api, launch, executor)
-  if (unknown !== null) return drop(api, framework, launch, 'REASON_RESOURCES_UNKNOWN', unknown)
-  if (generated && executor) return sayDropped(api, framework, launch, 'REASON_TASK_INVALID', ID_IN_USE)
-  if (launchExecutor === true && executor) return dropForExecutor(api, framework, launch, executor)
-  if (launchExecutor === false && !executor)
-    return sayDropped(api, framework, launch, 'REASON_EXECUTOR_TERMINATED', NONE_RUNNING)
-  if (phase === 'terminating' || phase === 'terminated')
-    return sayDropped(api, framework, launch, 'REASON_EXECUTOR_TERMINATED', `Executor ${phase}`, {})
-  queue(api, framework, launch, executor)
+  if (api.books.draining !== null) {
+    drop('REASON_SLAVE_DRAINING', 'Task was received while agent was already draining')
+    abandon(api, framework, launch)
+  } else if (unknown !== null) {
+    drop('REASON_RESOURCES_UNKNOWN', unknown)
+    abandon(api, framework, launch)
+  } else if (generated && executor) {
+    drop('REASON_TASK_INVALID', 'Cannot reuse an already existing executor for a command task')
+  } else if (launchExecutor === true && executor) {
+    drop('REASON_EXECUTOR_TERMINATED', 'Master wants to launch executor, but one already exists')
+    // The existing one has either ended with unacknowledged updates, or is unknown to the master.
+    if (phaseOf(api, executor) === 'terminated') tellNotLaunched(api, framework.id, launch)
+    else api.step(executor.machine, { type: 'shutdown' })
+  } else if (launchExecutor === false && !executor) {
+    drop('REASON_EXECUTOR_TERMINATED', 'No executor is expected to launch and there is none running')
+  } else if (phase === 'terminating' || phase === 'terminated') {
+    // The update does not name an executor that is ending.
+    sayDropped(api, framework, launch, { reason: 'REASON_EXECUTOR_TERMINATED', message: `Executor ${phase}` })
+  } else queue(api, framework, launch, executor)
 }
-
-const ID_IN_USE = 'Cannot reuse an already existing executor for a command task'
-const NONE_RUNNING = 'No executor is expected to launch and there is none running'
 
 /**
  * Returns the error message if the agent lacks reserved resources of the launch, or null. Tasks are checked first, then
@@ -193,17 +158,15 @@ function unknownResources(
 }
 
 function queue(api: AgentApi, framework: FrameworkBook, launch: Launch, known: ExecutorBook | undefined): void {
-  const executor = known ?? addExecutor(api, framework, launch)
+  const executor = known ?? addExecutor(api, framework, launch.executor, launch.generated)
   for (const task of launch.tasks) {
     executor.queued.set(task.taskId, task)
     if (task.killPolicy) executor.graces.set(task.taskId, task.killPolicy.gracePeriod)
+    checkpointTask(api, executor, task)
   }
-  if (launch.group) {
-    executor.queuedGroups.push(launch.group)
-    checkpointGroup(api, executor, launch.group)
-  } else for (const task of launch.tasks) checkpointTask(api, executor, task)
-  if (known) stepExecutor(api, known, { type: 'queued' })
-  else api.spawn('agent/executor', executorMachine(executor.key, agentId(api)), machineInput(api, executor))
+  if (launch.group) executor.queuedGroups.push(launch.group)
+  if (known) api.step(known.machine, { type: 'queued' })
+  else api.spawn('agent/executor', executor.machine, machineInput(api, executor))
 }
 
 /**
@@ -216,18 +179,11 @@ function executorKey(api: AgentApi, framework: FrameworkBook, executorId: string
   return taken ? `${executorId}~${framework.info.name}` : executorId
 }
 
-export function addExecutor(api: AgentApi, framework: FrameworkBook, launch: Launch): ExecutorBook {
-  const { executor: info, generated } = launch
-  const { executorId } = info
-  const key = executorKey(api, framework, executorId)
-  const executor = new ExecutorBook(framework.id, framework.info.checkpoint, {
-    key,
-    info,
-    generated,
-    containerId: api.uuid(),
-  })
-  framework.executors.set(executorId, executor)
-  unscheduleRemoval(api, executor.key)
+export function addExecutor(api: AgentApi, framework: FrameworkBook, info: ExecutorInfo, generated: boolean) {
+  const key = executorKey(api, framework, info.executorId)
+  const executor = new ExecutorBook(agentId(api), framework, { key, info, generated, containerId: api.uuid() })
+  framework.executors.set(info.executorId, executor)
+  unscheduleRemoval(api, key)
   checkpointExecutor(api, executor)
   return executor
 }

@@ -3,9 +3,8 @@ import { refuse } from '#model/errors/refusal.ts'
 import { covers, launchFaultsAt } from '#model/launchFaults.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
-import { executorMachine } from './books.ts'
 import { failingSteps } from './launchFailures.ts'
-import { allExecutors } from './lookUp.ts'
+import { allExecutors, findExecutor } from './lookUp.ts'
 
 /** The step that an executor's machine is in, by its state. */
 const STEPS: Readonly<Record<string, string>> = {
@@ -17,7 +16,7 @@ const STEPS: Readonly<Record<string, string>> = {
 /** Tells launches in progress which of their steps fail from now on. A failing step that has begun fails at once. */
 function updateLaunches(api: ActionApi): void {
   for (const { agent, executor } of allExecutors(api)) {
-    const machine = executorMachine(executor.key, agent)
+    const { machine } = executor
     const step = STEPS[api.stateOf(machine) ?? '']
     if (step === undefined) continue
     const { steps } = failingSteps(api, agent, executor)
@@ -38,13 +37,9 @@ export const LAUNCH_ACTIONS: ActionTable<'failLaunches' | 'repairLaunches'> = {
 
 /** The event that fails the launch of a task's container, with its machine; null if it is not being launched. */
 function failureOf(api: ActionApi, task: string) {
-  for (const { agent, executor } of allExecutors(api)) {
-    if (!executor.queued.has(task)) continue
-    const machine = executorMachine(executor.key, agent)
-    const step = STEPS[api.stateOf(machine) ?? '']
-    return step === undefined ? null : { machine, event: { type: 'stepFailed', step } }
-  }
-  return null
+  const machine = findExecutor(api, ({ queued }) => queued.has(task))?.machine ?? ''
+  const step = STEPS[api.stateOf(machine) ?? '']
+  return step === undefined ? null : { machine, event: { type: 'stepFailed', step } }
 }
 
 type FailTask = ActionDefinition<ActionOf<'failTask'>>

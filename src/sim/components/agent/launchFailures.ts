@@ -4,12 +4,15 @@
  */
 import type { ContainerStep } from '#model/launchFailures.ts'
 import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
-import type { Scenario } from '#model/scenario/types.ts'
+import type { CommandInfo } from '#model/messages/objects.ts'
+import type { ActionApi } from '../../kernel/definition.ts'
 import type { ExecutorBook, Termination } from './books.ts'
 
-interface Now {
-  readonly scenario: Scenario
-  readonly now: number
+export type Now = Pick<ActionApi, 'scenario' | 'now'>
+
+/** What fails in a launch of this command now, by its own environment or by the faults of the scenario. */
+export function failuresNow({ scenario, now }: Now, agent: string, command: CommandInfo | undefined) {
+  return failuresOfLaunch(launchFaultsAt(scenario.actions, now), agent, command?.environment)
 }
 
 export interface FailingSteps {
@@ -18,9 +21,8 @@ export interface FailingSteps {
 }
 
 /** Steps that fail for an executor and the tasks that wait for it. */
-export function failingSteps({ scenario, now }: Now, agent: string, { info, queued }: ExecutorBook): FailingSteps {
-  const faults = launchFaultsAt(scenario.actions, now)
-  const all = [info, ...queued.values()].map(({ command }) => failuresOfLaunch(faults, agent, command?.environment))
+export function failingSteps(api: Now, agent: string, { info, queued }: ExecutorBook): FailingSteps {
+  const all = [info, ...queued.values()].map(({ command }) => failuresNow(api, agent, command))
   return {
     steps: [...new Set(all.flatMap(({ steps }) => steps))],
     isImageBroken: all.some(({ isImageBroken }) => isImageBroken),

@@ -3,12 +3,12 @@
  * oomWaited; slave.cpp, sendExecutorTerminatedStatusUpdate.
  */
 import { refuse } from '#model/errors/refusal.ts'
-import type { ContainerInfo, TaskInfo } from '#model/messages/objects.ts'
+import type { TaskInfo } from '#model/messages/objects.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, SimEvent } from '../../kernel/definition.ts'
 import { hasOwnCgroup, KILLED_STATUS, memoryKillMs, memoryLimitationAt, memoryMb } from '../executor/ending.ts'
-import { type AgentApi, agentId, type ExecutorBook, executorMachine, ownExecutor, type Termination } from './books.ts'
-import { allExecutors } from './lookUp.ts'
+import { type AgentApi, agentId, type ExecutorBook, ownExecutor, type Termination } from './books.ts'
+import { findExecutor } from './lookUp.ts'
 
 export function memoryLimitation({ info, launched }: ExecutorBook): Termination {
   const parts = [info, ...launched.values()].map(({ resources }) => Math.round(memoryMb(resources) * 1000))
@@ -38,18 +38,8 @@ export function memoryGrown(api: AgentApi, { taskId }: SimEvent): void {
   if (ownExecutor(api).launched.has(taskId as string)) api.step(api.id, { type: 'memoryLimit' })
 }
 
-interface ContainerHost {
-  readonly machine: string
-  readonly container: ContainerInfo | undefined
-}
-
-/** Container of a task, from the books of the task's agent; null if that agent is down. */
-function placeOf(api: ActionApi, task: string): ContainerHost | null {
-  for (const { agent, executor } of allExecutors(api))
-    if (executor.launched.has(task))
-      return { machine: executorMachine(executor.key, agent), container: executor.info.container }
-  return null
-}
+/** Executor of a task, from the books of the task's agent; undefined if that agent is down. */
+const placeOf = (api: ActionApi, task: string) => findExecutor(api, ({ launched }) => launched.has(task))
 
 /**
  * Mesos destroys the container that has the cgroup: a nested one, or the executor's with all its tasks. In a Docker
@@ -63,8 +53,8 @@ export const exceedMemory: ActionDefinition<ActionOf<'exceedMemory'>> = {
   },
   perform: (api, { task }) => {
     const place = placeOf(api, task)
-    if (place?.container?.type === 'DOCKER') api.step(`task:${task}`, { type: 'end', exitCode: KILLED_STATUS })
-    else if (hasOwnCgroup(place?.container)) api.step(`task:${task}`, { type: 'memoryLimit' })
+    if (place?.info.container?.type === 'DOCKER') api.step(`task:${task}`, { type: 'end', exitCode: KILLED_STATUS })
+    else if (hasOwnCgroup(place?.info.container)) api.step(`task:${task}`, { type: 'memoryLimit' })
     else if (place) api.step(place.machine, { type: 'memoryLimit' })
   },
 }

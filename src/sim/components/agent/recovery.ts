@@ -4,17 +4,7 @@
 import type { SeenStatus, Task, TaskInfo } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
-import {
-  type AgentApi,
-  agentId,
-  containerProcess,
-  driverId,
-  ExecutorBook,
-  executorMachine,
-  executorsOf,
-  type FrameworkBook,
-  stepExecutor,
-} from './books.ts'
+import { type AgentApi, agentId, containerProcess, ExecutorBook, executorsOf, type FrameworkBook } from './books.ts'
 import { withStatus } from '../seenStatuses.ts'
 import { drainAll } from './kill.ts'
 import { agentDisk, forgetIdentity, type ExecutorFile, type FrameworkFile } from './disk.ts'
@@ -37,8 +27,8 @@ function recoveredTask(api: AgentApi, executor: ExecutorBook, info: TaskInfo): T
   return statuses.length === 0 ? task : { ...task, statuses }
 }
 
-function recoveredExecutor(api: AgentApi, frameworkId: string, file: ExecutorFile): ExecutorBook {
-  const executor = new ExecutorBook(frameworkId, true, file)
+function recoveredExecutor(api: AgentApi, framework: FrameworkBook, file: ExecutorFile): ExecutorBook {
+  const executor = new ExecutorBook(agentId(api), framework, file)
   executor.pid = file.pid
   executor.heard = file.heard
   executor.everSentTask = file.heard
@@ -56,7 +46,7 @@ function recoverFramework(api: AgentApi, file: FrameworkFile): void {
   const framework: FrameworkBook = { id, info, pid, terminating: false, pending: new Map(), executors: new Map() }
   api.books.frameworks.set(id, framework)
   for (const executorFile of Object.values(file.executors)) {
-    const executor = recoveredExecutor(api, id, executorFile)
+    const executor = recoveredExecutor(api, framework, executorFile)
     framework.executors.set(executor.executorId, executor)
     const input: ExecutorMachineInput = {
       frameworkId: id,
@@ -68,7 +58,7 @@ function recoverFramework(api: AgentApi, file: FrameworkFile): void {
       launchMs: 0,
       failing: [],
     }
-    api.spawn('agent/executor', executorMachine(executor.key, agentId(api)), input)
+    api.spawn('agent/executor', executor.machine, input)
   }
 }
 
@@ -137,13 +127,12 @@ export function reconnectExecutors(api: AgentApi): void {
   api.arm('executorReregistrationTimeout', timeout, { type: 'executorReregistrationTimeout' })
   if (retry !== null) api.arm('executorReregistrationRetry', retry, { type: 'executorReregistrationRetry' })
   for (const executor of executorsOf(api.books)) {
-    const driver = driverId(executor.key, agentId(api))
-    if (api.isUp(driver)) {
-      api.link(driver)
+    if (api.isUp(executor.driver)) {
+      api.link(executor.driver)
       reconnect(api, executor)
     } else {
       if (api.books.spec.rebooted === true) executor.termination = UNKNOWN_CONTAINER
-      stepExecutor(api, executor, { type: 'containerEnded' })
+      api.step(executor.machine, { type: 'containerEnded' })
     }
   }
 }
@@ -151,25 +140,18 @@ export function reconnectExecutors(api: AgentApi): void {
 export function reconnectAgain(api: AgentApi): void {
   const retry = api.books.spec.flags.executorReregistrationRetryIntervalMs
   if (retry !== null) api.arm('executorReregistrationRetry', retry, { type: 'executorReregistrationRetry' })
-  for (const executor of executorsOf(api.books)) {
-    const value = api.stateOf(executorMachine(executor.key, agentId(api)))
-    if (value === 'registering.returning') reconnect(api, executor)
-  }
+  for (const executor of executorsOf(api.books))
+    if (api.stateOf(executor.machine) === 'registering.returning') reconnect(api, executor)
 }
 
 /** Kills executors that have not re-registered in time. Source: slave.cpp, reregisterExecutorTimeout. */
 export function dropUnreturned(api: AgentApi): void {
-  for (const executor of executorsOf(api.books)) stepExecutor(api, executor, { type: 'notReturned' })
+  for (const executor of executorsOf(api.books)) api.step(executor.machine, { type: 'notReturned' })
   if (api.books.draining) drainAll(api)
-}
-
-export function stopRecovering(api: AgentApi): void {
-  api.cancel('executorReregistrationRetry')
 }
 
 /** Called when the link to an executor's driver breaks. The end of its container is detected a moment later. */
 export function executorExited(api: AgentApi, event: SimEvent): void {
-  const agent = agentId(api)
   for (const executor of executorsOf(api.books))
-    if (driverId(executor.key, agent) === event.peer) stepExecutor(api, executor, { type: 'exited' })
+    if (executor.driver === event.peer) api.step(executor.machine, { type: 'exited' })
 }

@@ -1,8 +1,7 @@
 /** An agent's effects towards its master: detection, registration, pings, reconciliation. Source: slave.cpp. */
 import { nextInt } from '#base/rng.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
-import type { ExecutorInfo, FrameworkInfo, Task, TaskInfo } from '#model/messages/objects.ts'
-import type { SimEvent } from '../../kernel/definition.ts'
+import type { ExecutorInfo, FrameworkInfo, Task } from '#model/messages/objects.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { MASTER } from '../detector.ts'
 import { agentDisk } from './disk.ts'
@@ -58,10 +57,6 @@ export function waitToRegister(api: AgentApi): void {
   api.arm('registrationBackoff', nextInt(api.rng, 0, factor), { type: 'registrationBackoff' })
 }
 
-export function stopRegistering(api: AgentApi): void {
-  api.cancel('registrationBackoff')
-}
-
 /**
  * Registers, and repeats it after a random wait whose upper limit doubles. Source: slave.cpp, doReliableRegistration.
  */
@@ -79,30 +74,21 @@ export function register(api: AgentApi): void {
   api.books.backoffMs = bound * 2
 }
 
-/** A task that has not been sent to its executor, as the master would record it. */
-function pendingTask(
-  { name, taskId, resources, allocationInfo }: TaskInfo,
-  frameworkId: string,
-  slaveId: string,
-): Task {
-  const task = { name, taskId, frameworkId, slaveId, state: 'TASK_STAGING', resources }
-  return allocationInfo ? { ...task, allocationInfo } : task
-}
-
 /**
  * Body of a re-registration: all tasks with unacknowledged updates, and their executors. Source: slave.cpp,
  * doReliableRegistration.
  */
 function reregistration(api: AgentApi): MessageBodies['ReregisterSlaveMessage'] {
   const { info, frameworks } = api.books
-  const slaveId = info.id ?? ''
   const tasks: Task[] = []
   const executorInfos: ExecutorInfo[] = []
   const frameworkInfos: FrameworkInfo[] = []
   for (const framework of frameworks.values()) {
     frameworkInfos.push(framework.info)
+    // Pending tasks have no executor yet.
+    const nobody = { frameworkId: framework.id, executorId: '', generated: true }
     for (const { tasks: pending } of new Set(framework.pending.values()))
-      for (const task of pending) tasks.push(pendingTask(task, framework.id, slaveId))
+      for (const task of pending) tasks.push(taskRecord(nobody, task, 'TASK_STAGING'))
   }
   for (const executor of executorsOf(api.books)) {
     tasks.push(...executor.launched.values(), ...executor.terminated.values())
@@ -145,13 +131,9 @@ export function reconcileTasks(api: AgentApi, event: Received<'agent', 'SlaveRer
       if (framework && isKnownTask(framework, taskId)) continue
       const message = 'Reconciliation: task unknown to the agent'
       const update = makeUpdate(api, { frameworkId, taskId, state, reason: 'REASON_RECONCILIATION', message })
-      storeUpdate(api, update, { framework: info?.name ?? frameworkId, checkpoint: false, pid: '' })
+      storeUpdate(api, update, info?.name ?? frameworkId)
     }
   }
-}
-
-export function pong(api: AgentApi, event: SimEvent): void {
-  if (event.from !== undefined) api.send(event.from, 'PongSlaveMessage', {})
 }
 
 /**
@@ -162,13 +144,20 @@ export function watchMaster(api: AgentApi): void {
   api.arm('pingWatchdog', api.books.pingTimeoutMs, { type: 'pingWatchdog' }, { periodic: true })
 }
 
-export function stopWatching(api: AgentApi): void {
-  api.cancel('pingWatchdog')
-}
-
 /**
  * Handles SIGUSR1: unregisters from the master, then shuts down as after ShutdownMessage. Source: slave.cpp, signaled.
  */
 export function unregister(api: AgentApi): void {
   api.send(MASTER, 'UnregisterSlaveMessage', { slaveId: api.books.info.id ?? '' })
+}
+
+/**
+ * Notifies the master of an executor that ended, or that was expected and never started. The message is sent once, and
+ * lost if there is no master. `status` is a wait status. Source: slave.cpp, sendExitedExecutorMessage.
+ */
+export function tellExecutorExited(api: AgentApi, frameworkId: string, executorId: string, status: number): void {
+  const state = api.stateOf(agentId(api)) ?? ''
+  if (state.startsWith('recovering') || state === 'disconnected.noMaster') return
+  const slaveId = api.books.info.id ?? ''
+  api.send(MASTER, 'ExitedExecutorMessage', { slaveId, frameworkId, executorId, status })
 }

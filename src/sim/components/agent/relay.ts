@@ -2,7 +2,7 @@
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { MASTER } from '../detector.ts'
-import { type AgentApi, executorOf, phaseOf } from './books.ts'
+import { type AgentApi, executorOf, phaseOf, liveFramework } from './books.ts'
 import { checkpointFramework } from './disk.ts'
 
 export function relayToExecutor(api: AgentApi, event: Received<'agent', 'FrameworkToExecutorMessage'>): void {
@@ -15,9 +15,8 @@ export function relayToExecutor(api: AgentApi, event: Received<'agent', 'Framewo
 
 /** Sends a message directly to a v0 scheduler, or through the master to a v1 one. */
 function relay(api: AgentApi, body: MessageBodies['ExecutorToFrameworkMessage']): void {
-  const framework = api.books.frameworks.get(body.frameworkId)
-  if (!framework || framework.terminating) return
-  api.send(framework.pid === '' ? MASTER : framework.pid, 'ExecutorToFrameworkMessage', body)
+  const framework = liveFramework(api, body.frameworkId)
+  if (framework) api.send(framework.pid === '' ? MASTER : framework.pid, 'ExecutorToFrameworkMessage', body)
 }
 
 export function relayToMaster(api: AgentApi, event: Received<'agent', 'ExecutorToFrameworkMessage'>): void {
@@ -35,8 +34,8 @@ export function relayCallToMaster(api: AgentApi, event: Received<'agent', 'MESSA
  */
 export function updateFramework(api: AgentApi, event: Received<'agent', 'UpdateFrameworkMessage'>): void {
   const { frameworkId, pid, frameworkInfo } = event.body
-  const framework = api.books.frameworks.get(frameworkId)
-  if (!framework || framework.terminating) return
+  const framework = liveFramework(api, frameworkId)
+  if (!framework) return
   framework.info = { ...frameworkInfo, id: frameworkId }
   framework.pid = pid
   checkpointFramework(api, framework)

@@ -1,13 +1,5 @@
 /** Removes executors and frameworks from an agent's books. Source: slave.cpp, removeExecutor, removeFramework. */
-import {
-  type AgentApi,
-  agentId,
-  type ExecutorBook,
-  type FrameworkBook,
-  isIdle,
-  phaseOf,
-  stepExecutor,
-} from './books.ts'
+import { type AgentApi, agentId, type ExecutorBook, type FrameworkBook, phaseOf } from './books.ts'
 import { agentDisk, forgetExecutor, forgetFramework } from './disk.ts'
 import { leaveSandbox } from './sandboxes.ts'
 import { hasIncompleteTasks } from './tasks.ts'
@@ -20,7 +12,7 @@ export function removeExecutor(api: AgentApi, framework: FrameworkBook, executor
   framework.executors.delete(executor.executorId)
   forgetExecutor(api, executor)
   leaveSandbox(api, executor)
-  stepExecutor(api, executor, { type: 'removed' })
+  api.step(executor.machine, { type: 'removed' })
 }
 
 /**
@@ -35,7 +27,7 @@ export function removeExecutorIfDone(api: AgentApi, framework: FrameworkBook, ex
 /** Removes a framework without executors, with its update streams, acknowledged or not. */
 export function removeFrameworkIfIdle(api: AgentApi, framework: FrameworkBook): void {
   const { frameworks } = api.books
-  if (!isIdle(framework) || !frameworks.delete(framework.id)) return
+  if (framework.pending.size > 0 || framework.executors.size > 0 || !frameworks.delete(framework.id)) return
   forgetFramework(api, framework.id)
   if (frameworks.size === 0 && isTerminating(api)) {
     api.step(agentId(api), { type: 'lastFrameworkRemoved' })

@@ -2,7 +2,7 @@
  * An agent that was registered before the scenario began. Its executors and tasks run from the start, and it detects
  * the current master as after a failover. Source: slave.cpp, detected.
  */
-import { must } from '#base/assert.ts'
+import { must, assert } from '#base/assert.ts'
 import { EPOCH_MS } from '#base/units.ts'
 import type { ExecutorInfo, TaskInfo } from '#model/messages/objects.ts'
 import type { RunningExecutor, RunningTask, Scenario } from '#model/scenario/types.ts'
@@ -11,15 +11,7 @@ import type { ProcessPlan } from '../../kernel/definition.ts'
 import { infoBefore } from '../before.ts'
 import type { TaskProcessInput } from '../executor/task.ts'
 import { resourceText } from '../resourceText.ts'
-import {
-  type AgentApi,
-  agentId,
-  codeId,
-  driverId,
-  type ExecutorBook,
-  executorMachine,
-  type FrameworkBook,
-} from './books.ts'
+import { type AgentApi, agentId, type ExecutorBook, type FrameworkBook, executorsOf } from './books.ts'
 import { containerPlan, executorForCommand, machineInput } from './containers.ts'
 import { agentDisk, checkpointExecutor, checkpointTask } from './disk.ts'
 import { addExecutor, frameworkFor } from './launch.ts'
@@ -52,8 +44,7 @@ export function resume(api: AgentApi): void {
     const of = task.executor === null ? null : (own.get(`${task.framework} ${task.executor}`) ?? unlisted(task))
     takeTask(api, task, of)
   }
-  for (const framework of books.frameworks.values())
-    for (const executor of framework.executors.values()) begin(api, executor)
+  for (const executor of executorsOf(books)) begin(api, executor)
 }
 
 /** An executor that is missing in the state of a master before 0.24, which lists executors only with their tasks. */
@@ -63,7 +54,7 @@ function unlisted({ framework, executor, role }: RunningTask): RunningExecutor {
 
 function frameworkBefore(api: AgentApi, id: string): FrameworkBook {
   const info = infoBefore(api.scenario, id)
-  return frameworkFor(api, { info, frameworkId: info.id ?? '', pid: `driver:${id}` })
+  return frameworkFor(api, info.id ?? '', info, `driver:${id}`)
 }
 
 function roleOf(scenario: Scenario, { framework, role }: RunningTask | RunningExecutor): string {
@@ -86,14 +77,8 @@ function executorBefore(api: AgentApi, executor: RunningExecutor): ExecutorBook 
 
 /** Adds an executor that is registered and has received tasks. */
 function add(api: AgentApi, framework: FrameworkBook, info: ExecutorInfo, generated: boolean): ExecutorBook {
-  const executor = addExecutor(api, framework, {
-    tasks: [],
-    group: null,
-    executor: info,
-    generated,
-    launchExecutor: null,
-  })
-  Object.assign(executor, { pid: driverId(executor.key, agentId(api)), everSentTask: true, heard: true })
+  const executor = addExecutor(api, framework, info, generated)
+  Object.assign(executor, { pid: executor.driver, everSentTask: true, heard: true })
   checkpointExecutor(api, executor)
   return executor
 }
@@ -136,44 +121,36 @@ function isStarting({ state, executor }: RunningTask): boolean {
 }
 
 function begin(api: AgentApi, executor: ExecutorBook): void {
-  const id = executorMachine(executor.key, agentId(api))
   const input = { ...machineInput(api, executor), pullMs: null, fetchMs: null }
   if (executor.queued.size > 0) {
     executor.pid = null
-    api.spawn('agent/executor', id, { ...input, pullMs: STILL_PULLING_MS })
+    api.spawn('agent/executor', executor.machine, { ...input, pullMs: STILL_PULLING_MS })
     return
   }
   const hasEnded = executor.generated && executor.launched.size === 0
-  api.spawn('agent/executor', id, input, hasEnded ? 'terminated' : 'running')
+  api.spawn('agent/executor', executor.machine, input, hasEnded ? 'terminated' : 'running')
   if (hasEnded) return
   agentDisk(api).containers[executor.key] = true
   api.startProcess(runningPlan(api, executor))
-  api.link(driverId(executor.key, agentId(api)))
+  api.link(executor.driver)
 }
 
 /** Process of a running container: driver, executor and tasks, each in its state while tasks run. */
 function runningPlan(api: AgentApi, executor: ExecutorBook): ProcessPlan {
-  const agent = agentId(api)
-  const code = codeId(executor.key, agent)
   const running = [...executor.launched.values()].map(({ taskId, name, slaveId, resources }) => ({
     info: { name, taskId, slaveId, resources },
     process: api.isUp(`task:${taskId}`) ? `task:${taskId}~${executor.key}` : `task:${taskId}`,
   }))
   const plan = containerPlan(api, executor)
   const [driver, own] = plan.members.map((member) => ({ ...member, input: { ...(member.input as object), running } }))
-  return {
-    ...plan,
-    members: [
-      {
-        ...must(driver, 'a container has a driver'),
-        state: executor.info.api === 'v1' ? 'subscribed' : 'connected',
-        links: [agent],
-      },
-      { ...must(own, 'a container runs an executor'), state: executor.generated ? 'running' : 'serving' },
-      ...running.map(({ info: { taskId }, process }) => {
-        const input: TaskProcessInput = { taskId, parent: code }
-        return { kind: 'task', id: process, input, state: 'running' }
-      }),
-    ],
-  }
+  assert(driver && own, 'a container has a driver and an executor')
+  const tasks = running.map(({ info: { taskId }, process }) => {
+    const input: TaskProcessInput = { taskId, parent: own.id }
+    return { kind: 'task', id: process, input, state: 'running' }
+  })
+  const members = [
+    { ...driver, state: executor.info.api === 'v1' ? 'subscribed' : 'connected', links: [agentId(api)] },
+    { ...own, state: executor.generated ? 'running' : 'serving' },
+  ]
+  return { ...plan, members: [...members, ...tasks] }
 }

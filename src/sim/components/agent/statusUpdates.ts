@@ -2,19 +2,17 @@
 import { EPOCH_MS } from '#base/units.ts'
 import { devolve } from '#model/dialects.ts'
 import type { StatusUpdate, TaskStatus } from '#model/messages/objects.ts'
-import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { MASTER } from '../detector.ts'
 import {
   type AgentApi,
   agentId,
-  driverId,
   type ExecutorBook,
   executorsOf,
   executorWithTask,
   type FrameworkBook,
   isPartitionAware,
-  stepExecutor,
+  liveFramework,
 } from './books.ts'
 import { checkpointHeard, forgetTask } from './disk.ts'
 import { removeExecutorIfDone, removeFrameworkIfIdle } from './removal.ts'
@@ -43,13 +41,6 @@ export function makeUpdate(api: AgentApi, own: OwnStatus): StatusUpdate {
   return { frameworkId, ...by, slaveId, status, timestamp, uuid }
 }
 
-interface StoreOptions {
-  readonly framework: string
-  readonly checkpoint: boolean
-  /** Address of the executor that gets an acknowledgement once the update is stored. */
-  readonly pid: string
-}
-
 /** Records a change of a task in the agent's books. Called only for tasks that the agent has. */
 export function noteState(api: AgentApi, framework: string, status: EndStatus & { readonly taskId: string }): void {
   const { taskId: task, state, reason = null, message, healthy } = status
@@ -58,8 +49,9 @@ export function noteState(api: AgentApi, framework: string, status: EndStatus & 
     noteCause(api, { note: 'end', framework, task, reason, message, healthy })
 }
 
-export function storeUpdate(api: AgentApi, update: StatusUpdate, options: StoreOptions): void {
-  api.send(`updates:${agentId(api)}`, 'update', { update, ...options })
+/** `pid`: address of the executor that gets an acknowledgement once the update is stored. */
+export function storeUpdate(api: AgentApi, update: StatusUpdate, framework: string, checkpoint = false, pid = '') {
+  api.send(`updates:${agentId(api)}`, 'update', { update, framework, checkpoint, pid })
 }
 
 /**
@@ -80,18 +72,18 @@ export function drained(api: AgentApi, framework: FrameworkBook, update: StatusU
  * ending frameworks are ignored; an update of a task without an executor is stored.
  */
 export function statusUpdate(api: AgentApi, given: StatusUpdate, pid: string): void {
-  const framework = api.books.frameworks.get(given.frameworkId)
-  if (!framework || framework.terminating || given.uuid === undefined) return
+  const framework = liveFramework(api, given.frameworkId)
+  if (!framework || given.uuid === undefined) return
   const update = drained(api, framework, given)
   const { name } = framework.info
   const executor = executorWithTask(framework, update.status.taskId)
-  if (!executor) return storeUpdate(api, update, { framework: name, checkpoint: false, pid })
+  if (!executor) return storeUpdate(api, update, name, false, pid)
   if (pid !== '') checkpointHeard(api, executor)
   const before = stateOfTask(executor, update.status.taskId)
   if (!updateTaskState(executor, update.status)) return acknowledge(api, update, pid)
   const { state, reason } = update.status
   if (state !== before || reason !== undefined) noteState(api, name, update.status)
-  storeUpdate(api, update, { framework: name, checkpoint: executor.checkpoint, pid })
+  storeUpdate(api, update, name, executor.checkpoint, pid)
 }
 
 /** Acknowledges a stored update, which the executor may then remove. */
@@ -106,25 +98,16 @@ function acknowledge(api: AgentApi, update: StatusUpdate, pid: string): void {
 }
 
 export function executorAt(api: AgentApi, pid: string): ExecutorBook | undefined {
-  const agent = agentId(api)
-  for (const executor of executorsOf(api.books)) if (driverId(executor.key, agent) === pid) return executor
+  for (const executor of executorsOf(api.books)) if (executor.driver === pid) return executor
   return undefined
 }
 
 /** Handles an executor's update. Executors must not send TASK_STAGING: one that does is shut down. */
 export function executorUpdate(api: AgentApi, event: Received<'agent', 'StatusUpdateMessage'>): void {
   const { update, pid } = event.body
-  if (update.status.state === 'TASK_STAGING') {
-    const executor = executorAt(api, pid ?? '')
-    if (executor) stepExecutor(api, executor, { type: 'shutdown' })
-    return
-  }
-  statusUpdate(api, update, pid ?? '')
-}
-
-/** Answers 202: the call was accepted, but not necessarily performed. Source: slave/http.cpp, executor. */
-export function acceptCall(api: AgentApi, event: SimEvent): void {
-  if (event.from !== undefined) api.send(event.from, '202', {})
+  if (update.status.state !== 'TASK_STAGING') return statusUpdate(api, update, pid ?? '')
+  const executor = executorAt(api, pid ?? '')
+  if (executor) api.step(executor.machine, { type: 'shutdown' })
 }
 
 /** Handles an update over HTTP. A refused one is answered with an error status. Source: slave/http.cpp, executor. */
@@ -135,21 +118,15 @@ export function executorCallUpdate(api: AgentApi, event: Received<'agent', 'UPDA
   const executor = api.books.frameworks.get(frameworkId)?.executors.get(executorId)
   if (!executor || status.uuid === undefined || status.state === 'TASK_STAGING') return api.send(from, '400', {})
   if (executor.pid === null) return api.send(from, '403', {})
-  acceptCall(api, event)
-  statusUpdate(api, updateOf(api, { frameworkId, executorId, status }), from)
-}
-
-interface CalledUpdate {
-  readonly frameworkId: string
-  readonly executorId: string
-  readonly status: TaskStatus
+  api.send(from, '202', {})
+  statusUpdate(api, updateOf(api, frameworkId, executorId, status), from)
 }
 
 /**
  * Completes the update of a call, which contains only the status. Source: slave/http.cpp, executor; protobuf_utils.cpp,
  * createStatusUpdate.
  */
-export function updateOf(api: AgentApi, { frameworkId, executorId, status }: CalledUpdate): StatusUpdate {
+export function updateOf(api: AgentApi, frameworkId: string, executorId: string, status: TaskStatus): StatusUpdate {
   const { timestamp, uuid } = status
   const slaveId = api.books.info.id ?? ''
   return { frameworkId, executorId, slaveId, status, timestamp, ...(uuid === undefined ? {} : { uuid }) }

@@ -8,7 +8,9 @@ export function isKnownTask(framework: FrameworkBook, taskId: string): boolean {
   return framework.pending.has(taskId) || executorWithTask(framework, taskId) !== undefined
 }
 
-export function taskRecord(executor: ExecutorBook, info: TaskInfo, state: string): Task {
+type Owner = Pick<ExecutorBook, 'frameworkId' | 'executorId' | 'generated'>
+
+export function taskRecord(executor: Owner, info: TaskInfo, state: string): Task {
   const { name, taskId, slaveId, resources, allocationInfo } = info
   const { frameworkId, executorId, generated } = executor
   const by = generated ? {} : { executorId }

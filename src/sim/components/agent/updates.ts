@@ -1,6 +1,5 @@
 /** Effects of the status-update manager and of its streams. Source: task_status_update_manager.cpp. */
 import { assert, must } from '#base/assert.ts'
-import type { UpdatesLocals } from '#model/messages/executorBodies.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { updatesSeries } from '#model/trace/series.ts'
 import type { Definition, Effects, SimEvent } from '../../kernel/definition.ts'
@@ -15,6 +14,7 @@ import {
   streamKey,
   type UpdatesApi,
   type UpdatesInput,
+  type StreamFile,
 } from './updatesBooks.ts'
 import { streamMachine, updatesMachine } from './updatesMachines.ts'
 
@@ -27,12 +27,7 @@ function machineId(api: UpdatesApi, taskId: string, framework: string): string {
   return api.has(id) ? `${id}~${framework}` : id
 }
 
-function openStream(
-  api: UpdatesApi,
-  stream: Pick<StreamBook, 'frameworkId' | 'taskId' | 'checkpoint'>,
-  framework: string,
-): StreamBook {
-  const { frameworkId, taskId, checkpoint } = stream
+function openStream(api: UpdatesApi, { frameworkId, framework, taskId }: StreamFile, checkpoint: boolean): StreamBook {
   const key = streamKey(frameworkId, taskId)
   const book: StreamBook = {
     key,
@@ -42,7 +37,6 @@ function openStream(
     checkpoint,
     pending: [],
     received: new Set(),
-    acknowledged: new Set(),
     inFlight: new Set(),
     retryMs: RETRY_MIN_MS,
   }
@@ -65,16 +59,13 @@ function point(api: UpdatesApi, book: StreamBook): void {
 
 /** Restores the streams from their records after a restart of the agent. */
 function replay(api: UpdatesApi): void {
-  for (const { frameworkId, framework, taskId, records } of Object.values(streamFiles(api.disk))) {
-    const book = openStream(api, { frameworkId, taskId, checkpoint: true }, framework)
-    for (const record of records) {
+  for (const file of Object.values(streamFiles(api.disk))) {
+    const book = openStream(api, file, true)
+    for (const record of file.records) {
       if (record.type === 'UPDATE') {
         book.pending.push(record.update)
         book.received.add(must(record.update.uuid, 'a stored update has a uuid'))
-      } else {
-        book.pending.shift()
-        book.acknowledged.add(record.uuid)
-      }
+      } else book.pending.shift()
     }
     restoreStream(api, book)
     point(api, book)
@@ -87,14 +78,14 @@ function store(api: UpdatesApi, event: Received<'updates', 'update'>): void {
   assert(uuid !== undefined, 'an update that is stored has a uuid')
   let book = api.books.streams.get(streamKey(frameworkId, status.taskId))
   if (!book) {
-    book = openStream(api, { frameworkId, taskId: status.taskId, checkpoint }, framework)
-    if (checkpoint) streamFiles(api.disk)[book.key] = { frameworkId, framework, taskId: status.taskId, records: [] }
+    const file = { frameworkId, framework, taskId: status.taskId, records: [] }
+    book = openStream(api, file, checkpoint)
+    if (checkpoint) streamFiles(api.disk)[book.key] = file
     restoreStream(api, book)
   }
-  const known = book.received.has(uuid) || book.acknowledged.has(uuid)
+  const known = book.received.has(uuid)
   api.step(book.machine, { type: 'update', update, known, paused: isPaused(api) })
-  const updated: UpdatesLocals['updated'] = { update, pid }
-  api.send(api.books.agent, 'updated', updated)
+  api.send(api.books.agent, 'updated', { update, pid })
 }
 
 function acknowledge(api: UpdatesApi, event: Received<'updates', 'acknowledgement'>): void {
@@ -105,8 +96,7 @@ function acknowledge(api: UpdatesApi, event: Received<'updates', 'acknowledgemen
   const terminal = isTerminal(head.status.state)
   const more = book.pending.length > 1
   api.step(book.machine, { type: 'acknowledgement', uuid, matches: true, terminal, more, paused: isPaused(api) })
-  const acknowledged: UpdatesLocals['acknowledged'] = { frameworkId, taskId, open: !terminal }
-  api.send(api.books.agent, 'acknowledged', acknowledged)
+  api.send(api.books.agent, 'acknowledged', { frameworkId, taskId, open: !terminal })
 }
 
 function toAll(type: string) {
@@ -153,16 +143,7 @@ function append(api: UpdatesApi, event: SimEvent): void {
   point(api, book)
 }
 
-/** Sends the oldest update, with the shortest retry interval. */
-function forward(api: UpdatesApi): void {
-  send(api, RETRY_MIN_MS)
-}
-
-/** Sends an unacknowledged update again, and doubles the retry interval. */
-function forwardAgain(api: UpdatesApi): void {
-  send(api, Math.min(bookOf(api).retryMs * 2, RETRY_MAX_MS))
-}
-
+/** Sends the oldest update. Its retry interval begins with the shortest, and doubles. */
 function send(api: UpdatesApi, retryMs: number): void {
   const book = bookOf(api)
   const update = must(book.pending[0], 'a pending stream has a head')
@@ -176,7 +157,6 @@ function pop(api: UpdatesApi, event: SimEvent): void {
   const book = bookOf(api)
   const uuid = event['uuid'] as string
   book.pending.shift()
-  book.acknowledged.add(uuid)
   book.inFlight.delete(uuid)
   if (book.checkpoint) streamFiles(api.disk)[book.key]?.records.push({ type: 'ACK', uuid })
   point(api, book)
@@ -194,8 +174,8 @@ function close(api: UpdatesApi): void {
 
 export const STREAM_EFFECTS = {
   append,
-  forward,
-  forwardAgain,
+  forward: (api) => send(api, RETRY_MIN_MS),
+  forwardAgain: (api) => send(api, Math.min(bookOf(api).retryMs * 2, RETRY_MAX_MS)),
   stopRetry: (api) => api.cancel('statusUpdateRetry'),
   pop,
   close,

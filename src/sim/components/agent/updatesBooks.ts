@@ -18,8 +18,8 @@ export interface StreamBook {
   readonly checkpoint: boolean
   /** Unacknowledged updates, oldest first. Only the first one is in flight. */
   readonly pending: StatusUpdate[]
+  /** Uuids of all updates so far, also of acknowledged ones. */
   readonly received: Set<string>
-  readonly acknowledged: Set<string>
   /** Uuids of sent updates that are not acknowledged. */
   readonly inFlight: Set<string>
   retryMs: number
@@ -44,8 +44,6 @@ export interface StreamFile {
   readonly records: StreamRecord[]
 }
 
-export type StreamFiles = Record<string, StreamFile>
-
 export interface UpdatesInput {
   readonly agent: string
 }
@@ -61,8 +59,6 @@ export function streamKey(frameworkId: string, taskId: string): string {
 }
 
 /** Files of all streams on an agent's disk. */
-export function streamFiles(disk: Record<string, unknown>): StreamFiles {
-  const files = (disk['streams'] as StreamFiles | undefined) ?? {}
-  disk['streams'] = files
-  return files
+export function streamFiles(disk: Record<string, unknown>): Record<string, StreamFile> {
+  return (disk['streams'] ??= {}) as Record<string, StreamFile>
 }

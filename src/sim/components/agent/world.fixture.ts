@@ -13,8 +13,7 @@ import type { Api, ClusterDefinition, Definition, SimEvent } from '../../kernel/
 import { Run, type RunOptions } from '../../kernel/run.ts'
 import { defineComponent, effectsOf } from '../define.ts'
 import { AGENT_ACTIONS, MESOS_TASK_ACTIONS } from './actions.ts'
-import { agentProcess } from './agent.ts'
-import { AGENT_DEFINITIONS } from './definitions.ts'
+import { agentProcess, AGENT_DEFINITIONS } from './agent.ts'
 import { AGENT_INVARIANTS } from './invariants.ts'
 
 /** A message that the master sends at a given time. */

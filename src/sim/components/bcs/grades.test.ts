@@ -2,7 +2,7 @@ import { BCS_CRASH, BCS_STOP } from '#content/scenarios/bcs.ts'
 import { describe, expect, it } from 'vitest'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { jsonLine } from '#model/trace/decode.ts'
-import { oracleStepper } from '../../charts/reference.ts'
+import { oracleStepper } from '../../charts/reference.fixture.ts'
 import { simulate, startRun } from '../../simulate.ts'
 
 describe("BCS' charts", () => {

@@ -1,7 +1,9 @@
 /** Books of an executor, common to all kinds of executors. */
+import type { AnyStateMachine } from 'xstate'
 import type { SentBy } from '#model/messages/channels.ts'
-import type { FrameworkInfo, TaskInfo } from '#model/messages/objects.ts'
-import type { Api, SimEvent } from '../../kernel/definition.ts'
+import type { TaskInfo } from '#model/messages/objects.ts'
+import type { Api, SimEvent, Definition, Effects } from '../../kernel/definition.ts'
+import { defineComponent } from '../define.ts'
 import type { ExecutorInput } from './input.ts'
 
 export class SupervisedTask {
@@ -49,7 +51,6 @@ export interface ExecutorTraits {
 export interface ExecutorBooks {
   readonly input: ExecutorInput
   readonly traits: ExecutorTraits
-  info: FrameworkInfo
   readonly tasks: Map<string, SupervisedTask>
   /** Tasks whose nested containers are being launched. */
   launching: number
@@ -70,25 +71,29 @@ export function timerOf(api: ExecutorApi, { info }: SupervisedTask, name: string
   return api.books.traits.many ? `${name} ${info.taskId}` : name
 }
 
-export function executorBooks(traits: ExecutorTraits): (input: unknown) => ExecutorBooks {
-  return (given) => {
-    const input = given as ExecutorInput
-    const running = input.running ?? []
-    // An imported cluster state does not distinguish task groups, so all tasks of a default executor are treated as one
-    // group.
-    const group = traits.groups ? running.map(({ info }) => info.taskId) : null
-    const tasks = new Map(running.map(({ info, process }) => [info.taskId, new SupervisedTask(info, process, group)]))
-    return {
-      input,
-      traits,
-      info: input.frameworkInfo,
-      tasks,
-      launching: 0,
-      unhealthy: false,
-      postponed: [],
-      unacknowledged: 0,
-    }
-  }
+function booksOf(input: ExecutorInput, traits: ExecutorTraits): ExecutorBooks {
+  const running = input.running ?? []
+  // An imported cluster state does not distinguish task groups, so all tasks of a default executor are treated as one
+  // group.
+  const group = traits.groups ? running.map(({ info }) => info.taskId) : null
+  const tasks = new Map(running.map(({ info, process }) => [info.taskId, new SupervisedTask(info, process, group)]))
+  return { input, traits, tasks, launching: 0, unhealthy: false, postponed: [], unacknowledged: 0 }
+}
+
+/** Defines a built-in executor. `traits`: its differences from the command executor. */
+export function defineExecutor(
+  kind: string,
+  machine: AnyStateMachine,
+  effects: Effects<ExecutorApi>,
+  traits: Partial<ExecutorTraits> = {},
+): Definition {
+  const all = { starting: true, docker: false, groups: false, many: false, ...traits }
+  return defineComponent<ExecutorApi>({
+    kind,
+    machine,
+    effects,
+    books: (input) => booksOf(input as ExecutorInput, all),
+  })
 }
 
 /** The task of an executor that runs only one. */

@@ -3,10 +3,10 @@
  * stops it with `docker stop`. The agent has pulled the image already. Source: docker/executor.cpp.
  */
 import { setup } from 'xstate'
-import type { Definition, Effects, SimEvent } from '../../kernel/definition.ts'
+import type { Effects, SimEvent } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
-import { defineComponent, effectsOf } from '../define.ts'
-import { type ExecutorApi, executorBooks, onlyTask, type SupervisedTask, withTask } from './books.ts'
+import { effectsOf } from '../define.ts'
+import { type ExecutorApi, onlyTask, type SupervisedTask, withTask, defineExecutor } from './books.ts'
 import type { ExecutorInput } from './input.ts'
 import * as watch from './supervise.ts'
 import { checkHealth } from './verdict.ts'
@@ -102,8 +102,6 @@ function sayRunning(api: ExecutorApi): void {
   for (const event of api.books.postponed.splice(0)) api.step(api.id, event)
 }
 
-type Kill = Received<'executor', 'killTask'>
-
 function shutdownGrace({ books }: ExecutorApi): number {
   return Math.max(0, watch.wholeSeconds(books.input.shutdownGraceMs - SHUTDOWN_MARGIN_MS))
 }
@@ -127,33 +125,19 @@ const EFFECTS = {
     ({ books }, task) => void (task.overdue = !books.postponed.some(({ type }) => type === 'exit')),
   ),
   sayRunning,
-  stop: on(
-    'killTask',
-    withTask((api, task, { body }: Kill) => watch.kill(api, task, watch.graceOf(api, task, body.killPolicy))),
-  ),
+  stop: watch.onKill(watch.kill),
   stopInShutdown: withTask((api, task) => watch.kill(api, task, shutdownGrace(api))),
   stopOverdue: withTask(watch.killOverdue),
-  stopAgain: on(
-    'killTask',
-    withTask((api, task, { body }: Kill) => stopAgain(api, task, watch.graceOf(api, task, body.killPolicy))),
-  ),
+  stopAgain: watch.onKill(stopAgain),
   stopAgainInShutdown: withTask((api, task) => stopAgain(api, task, shutdownGrace(api))),
   retryLater,
   retry: withTask((api, task) => stopAgain(api, task, watch.graceOf(api, task))),
   forgetRetry: (api) => api.cancel('killRetry'),
   killHard: withTask(watch.killHard),
   checkHealth: withTask(checkHealth),
-  sayEnded: on(
-    'exit',
-    withTask((api, task, { body }: Received<'executor', 'exit'>) => void watch.sayEnded(api, task, body)),
-  ),
+  sayEnded: watch.onExit,
   waitForDriver: (api) => api.arm('selfExit', FAIL_SAFE_MS, { type: 'selfExit' }),
   stopDriver: watch.stopDriver,
 } satisfies Effects<ExecutorApi>
 
-export const DOCKER_EXECUTOR: Definition = defineComponent<ExecutorApi>({
-  kind: 'docker-executor',
-  machine: dockerMachine,
-  books: executorBooks({ starting: true, docker: true, groups: false, many: false }),
-  effects: EFFECTS,
-})
+export const DOCKER_EXECUTOR = defineExecutor('docker-executor', dockerMachine, EFFECTS, { docker: true })

@@ -5,31 +5,18 @@ import type { Definition, Effects, SimEvent } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
 import { defineComponent, effectsOf } from '../define.ts'
 import type { ExecutorInput } from './input.ts'
-import {
-  call,
-  callShutdown,
-  endProcess,
-  forgetUpdate,
-  keepUpdate,
-  linkAgent,
-  stopWaiting,
-  waitForAgent,
-  wireBooks,
-  wireContext,
-  wireGuards,
-  type WireApi,
-  type WireContext,
-} from './wire.ts'
+import type { WireApi } from './wire.ts'
+import * as wire from './wire.ts'
 
 const driver = setup({
-  types: { context: {} as WireContext, events: {} as SimEvent, input: {} as ExecutorInput },
+  types: { context: {} as wire.WireContext, events: {} as SimEvent, input: {} as ExecutorInput },
   actions: effectsOf<typeof EFFECTS>(),
-  guards: wireGuards,
+  guards: wire.wireGuards,
 })
 
 export const driverMachine = driver.createMachine({
   id: 'execdriver',
-  context: wireContext,
+  context: wire.wireContext,
   initial: 'registering',
   on: {
     sendStatusUpdate: { actions: 'sendUpdate' },
@@ -83,7 +70,7 @@ export const driverMachine = driver.createMachine({
 
 function register(api: WireApi): void {
   const { agent, frameworkId, executorId } = api.books.input
-  linkAgent(api)
+  wire.linkAgent(api)
   api.send(agent, 'RegisterExecutorMessage', { frameworkId, executorId })
 }
 
@@ -91,7 +78,7 @@ function register(api: WireApi): void {
 function reregister(api: WireApi): void {
   const { input, tasks, updates } = api.books
   const { agent, frameworkId, executorId } = input
-  linkAgent(api)
+  wire.linkAgent(api)
   api.send(agent, 'ReregisterExecutorMessage', {
     executorId,
     frameworkId,
@@ -102,18 +89,18 @@ function reregister(api: WireApi): void {
 
 function callRegistered(api: WireApi, event: Received<'execdriver', 'ExecutorRegisteredMessage'>): void {
   const { executorInfo, frameworkInfo, slaveInfo } = event.body
-  call(api, 'registered', { executorInfo, frameworkInfo, slaveInfo })
+  wire.call(api, 'registered', { executorInfo, frameworkInfo, slaveInfo })
 }
 
 function callReregistered(api: WireApi, event: Received<'execdriver', 'ExecutorReregisteredMessage'>): void {
   const { slaveInfo } = event.body
-  call(api, 'reregistered', { slaveInfo })
+  wire.call(api, 'reregistered', { slaveInfo })
 }
 
 function callLaunch(api: WireApi, event: Received<'execdriver', 'RunTaskMessage'>): void {
   const { task } = event.body
   api.books.tasks.set(task.taskId, task)
-  call(api, 'launchTask', { task })
+  wire.call(api, 'launchTask', { task })
 }
 
 /**
@@ -122,16 +109,11 @@ function callLaunch(api: WireApi, event: Received<'execdriver', 'RunTaskMessage'
  */
 function callKill(api: WireApi, event: Received<'execdriver', 'KillTaskMessage'>): void {
   const { taskId, killPolicy } = event.body
-  call(api, 'killTask', { taskId, ...(killPolicy && api.books.input.docker ? { killPolicy } : {}) })
-}
-
-function callMessage(api: WireApi, event: Received<'execdriver', 'FrameworkToExecutorMessage'>): void {
-  const { data } = event.body
-  call(api, 'frameworkMessage', { data })
+  wire.call(api, 'killTask', { taskId, ...(killPolicy && api.books.input.docker ? { killPolicy } : {}) })
 }
 
 function sendUpdate(api: WireApi, event: Received<'execdriver', 'sendStatusUpdate'>): void {
-  const update = keepUpdate(api, event)
+  const update = wire.keepUpdate(api, event)
   api.send(api.books.input.agent, 'StatusUpdateMessage', { update, pid: api.id })
 }
 
@@ -148,7 +130,7 @@ function sendMessage(api: WireApi, event: Received<'execdriver', 'sendFrameworkM
 function noteAcknowledged(api: WireApi, { body }: Received<'execdriver', 'StatusUpdateAcknowledgementMessage'>): void {
   const { updates, input } = api.books
   const ends = isTerminal(updates.get(body.uuid)?.status.state ?? '')
-  forgetUpdate(api, body)
+  wire.forgetUpdate(api, body)
   if (ends && input.docker) api.step(api.id, { type: 'stop' })
 }
 
@@ -159,19 +141,15 @@ const EFFECTS = {
   callReregistered: on('ExecutorReregisteredMessage', callReregistered),
   callLaunch: on('RunTaskMessage', callLaunch),
   callKill: on('KillTaskMessage', callKill),
-  callMessage: on('FrameworkToExecutorMessage', callMessage),
-  callShutdown,
   sendUpdate: on('sendStatusUpdate', sendUpdate),
   sendMessage: on('sendFrameworkMessage', sendMessage),
   forgetUpdate: on('StatusUpdateAcknowledgementMessage', noteAcknowledged),
-  waitForAgent,
-  stopWaiting,
-  endProcess,
+  ...wire.WIRE_EFFECTS,
 } satisfies Effects<WireApi>
 
 export const EXEC_DRIVER: Definition = defineComponent<WireApi>({
   kind: 'execdriver',
   machine: driverMachine,
-  books: wireBooks,
+  books: wire.wireBooks,
   effects: EFFECTS,
 })

@@ -1,20 +1,14 @@
 /** Ends of a task's process that its environment or a fault causes: an exit code, or the memory limit. */
 import { outOfMemoryMs, type ProcessExit } from '#model/launchFailures.ts'
-import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
 import type { ContainerInfo, TaskInfo, TaskStatus } from '#model/messages/objects.ts'
 import { scalarMilli } from '#model/resources.ts'
-import type { Scenario } from '#model/scenario/types.ts'
+import { failuresNow, type Now } from '../agent/launchFailures.ts'
 import { resourcesIn } from '../resourceText.ts'
 
 /** Exit status of a process killed by the kernel: 128 plus SIGKILL. */
 export const KILLED_STATUS = 137
 
 const UNIT = 1024
-
-interface Now {
-  readonly scenario: Scenario
-  readonly now: number
-}
 
 /** The task's limit in MB. The memory that the agent adds for the executor is assumed to be used by the executor. */
 export function memoryLimitMb({ limits, resources }: TaskInfo): number {
@@ -46,13 +40,9 @@ export function memoryLimitationAt(limitMb: number): Required<Pick<TaskStatus, '
   }
 }
 
-function failuresOf({ scenario, now }: Now, agent: string, task: TaskInfo) {
-  return failuresOfLaunch(launchFaultsAt(scenario.actions, now), agent, task.command?.environment)
-}
-
 /** Time from a task's start until it exceeds its memory limit and `sharedMb` more, or null if it never does. */
 export function memoryKillMs(api: Now, agent: string, task: TaskInfo, sharedMb = 0): number | null {
-  const failures = failuresOf(api, agent, task)
+  const failures = failuresNow(api, agent, task.command)
   return failures.memoryMb === null ? null : outOfMemoryMs(failures, memoryLimitMb(task) + sharedMb)
 }
 
@@ -61,7 +51,7 @@ export function memoryKillMs(api: Now, agent: string, task: TaskInfo, sharedMb =
  * agent watches the memory of executors' containers (`../agent/memory.ts`).
  */
 export function forcedExit(api: Now, agent: string, task: TaskInfo, isDocker: boolean): ProcessExit | null {
-  const { exit } = failuresOf(api, agent, task)
+  const { exit } = failuresNow(api, agent, task.command)
   const afterMs = isDocker ? memoryKillMs(api, agent, task) : null
   return afterMs !== null && afterMs < (exit?.afterMs ?? Infinity) ? { afterMs, exitCode: KILLED_STATUS } : exit
 }

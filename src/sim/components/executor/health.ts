@@ -1,4 +1,5 @@
 /** Health checks that an executor performs. Source: health_checker.cpp. */
+import type { HealthCheckInfo } from '#model/messages/objects.ts'
 import { type ExecutorApi, type SupervisedTask, timerOf } from './books.ts'
 import type { TaskProcess } from './task.ts'
 
@@ -14,12 +15,8 @@ function seriesTimer(api: ExecutorApi, task: SupervisedTask, series: number): st
 function armCheck(api: ExecutorApi, task: SupervisedTask, seconds: number, series = 0): void {
   const { taskId } = task.info
   task.series = Math.max(task.series, series + 1)
-  api.arm(
-    seriesTimer(api, task, series),
-    Math.round(seconds * 1000),
-    { type: 'healthCheck', taskId, series },
-    { periodic: true },
-  )
+  const event = { type: 'healthCheck', taskId, series }
+  api.arm(seriesTimer(api, task, series), Math.round(seconds * 1000), event, { periodic: true })
 }
 
 export function startChecks(api: ExecutorApi, task: SupervisedTask): void {
@@ -74,10 +71,9 @@ function succeeded(task: SupervisedTask): Verdict {
   return isNews ? 'healthy' : 'silent'
 }
 
-type Limits = { readonly gracePeriodSeconds: number; readonly consecutiveFailures: number }
-
 /** Failures in the grace period before the first success do not count. */
-function failed(api: ExecutorApi, task: SupervisedTask, { gracePeriodSeconds, consecutiveFailures }: Limits): Verdict {
+function failed(api: ExecutorApi, task: SupervisedTask, limits: HealthCheckInfo): Verdict {
+  const { gracePeriodSeconds, consecutiveFailures } = limits
   const inGrace = gracePeriodSeconds > 0 && api.now - task.checkedSince <= gracePeriodSeconds * 1000
   if (task.untested && inGrace) return 'silent'
   task.failures += 1

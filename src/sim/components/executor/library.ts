@@ -10,21 +10,8 @@ import type { Definition, Effects, SimEvent } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
 import { defineComponent, effectsOf } from '../define.ts'
 import type { ExecutorInput } from './input.ts'
-import {
-  call,
-  callShutdown,
-  endProcess,
-  forgetUpdate,
-  keepUpdate,
-  linkAgent,
-  stopWaiting,
-  waitForAgent,
-  wireBooks,
-  wireContext,
-  wireGuards,
-  type WireApi,
-  type WireContext,
-} from './wire.ts'
+import type { WireApi } from './wire.ts'
+import * as wire from './wire.ts'
 
 /** Interval in which an unanswered SUBSCRIBE is repeated. Source: launcher/executor.cpp, default_executor.cpp. */
 const SUBSCRIBE_RETRY_MS = 1000
@@ -32,14 +19,14 @@ const SUBSCRIBE_RETRY_MS = 1000
 const HEARTBEAT_MS = 30 * 60_000
 
 const library = setup({
-  types: { context: {} as WireContext, events: {} as SimEvent, input: {} as ExecutorInput },
+  types: { context: {} as wire.WireContext, events: {} as SimEvent, input: {} as ExecutorInput },
   actions: effectsOf<typeof EFFECTS>(),
-  guards: wireGuards,
+  guards: wire.wireGuards,
 })
 
 export const libraryMachine = library.createMachine({
   id: 'execlibrary',
-  context: wireContext,
+  context: wire.wireContext,
   initial: 'connecting',
   on: { sendStatusUpdate: { actions: 'keepUpdate' }, SHUTDOWN: '.shuttingDown', stop: '.stopped' },
   states: {
@@ -106,7 +93,7 @@ export const libraryMachine = library.createMachine({
  */
 export function connect(api: WireApi): void {
   const up = api.isUp(api.books.input.agent)
-  if (up) linkAgent(api)
+  if (up) wire.linkAgent(api)
   api.step(api.id, { type: up ? 'connected' : 'refused' })
 }
 
@@ -128,40 +115,35 @@ function subscribe(api: WireApi): void {
 
 export function callRegistered(api: WireApi, event: Received<'execdriver', 'SUBSCRIBED'>): void {
   const { executorInfo, frameworkInfo, agentInfo } = event.body
-  call(api, 'registered', { executorInfo, frameworkInfo, slaveInfo: agentInfo })
+  wire.call(api, 'registered', { executorInfo, frameworkInfo, slaveInfo: agentInfo })
 }
 
 function callLaunch(api: WireApi, event: Received<'execdriver', 'LAUNCH'>): void {
   const task = devolve<TaskInfo>(event.body.task)
   api.books.tasks.set(task.taskId, task)
-  call(api, 'launchTask', { task })
+  wire.call(api, 'launchTask', { task })
 }
 
 function callLaunchGroup(api: WireApi, event: Received<'execdriver', 'LAUNCH_GROUP'>): void {
   const taskGroup = devolve<TaskGroupInfo>(event.body.taskGroup)
   for (const task of taskGroup.tasks) api.books.tasks.set(task.taskId, task)
-  call(api, 'launchTaskGroup', { taskGroup })
+  wire.call(api, 'launchTaskGroup', { taskGroup })
 }
 
 function callKill(api: WireApi, event: Received<'execdriver', 'KILL'>): void {
   const { taskId, killPolicy } = event.body
-  call(api, 'killTask', { taskId, ...(killPolicy ? { killPolicy } : {}) })
-}
-
-function callMessage(api: WireApi, event: Received<'execdriver', 'MESSAGE'>): void {
-  const { data } = event.body
-  call(api, 'frameworkMessage', { data })
+  wire.call(api, 'killTask', { taskId, ...(killPolicy ? { killPolicy } : {}) })
 }
 
 export function callAcknowledged(api: WireApi, event: Received<'execdriver', 'ACKNOWLEDGED'>): void {
   const acknowledged = event.body
-  forgetUpdate(api, acknowledged)
-  call(api, 'acknowledged', acknowledged)
+  wire.forgetUpdate(api, acknowledged)
+  wire.call(api, 'acknowledged', acknowledged)
 }
 
 function sendUpdate(api: WireApi, event: Received<'execdriver', 'sendStatusUpdate'>): void {
   const { agent, frameworkId, executorId } = api.books.input
-  const { status } = keepUpdate(api, event)
+  const { status } = wire.keepUpdate(api, event)
   api.send(agent, 'UPDATE', { frameworkId, executorId, status: evolve(status) })
 }
 
@@ -191,23 +173,19 @@ const EFFECTS = {
   callLaunch: on('LAUNCH', callLaunch),
   callLaunchGroup: on('LAUNCH_GROUP', callLaunchGroup),
   callKill: on('KILL', callKill),
-  callMessage: on('MESSAGE', callMessage),
   callAcknowledged: on('ACKNOWLEDGED', callAcknowledged),
-  callShutdown,
-  keepUpdate: on('sendStatusUpdate', keepUpdate),
+  keepUpdate: on('sendStatusUpdate', wire.keepUpdate),
   sendUpdate: on('sendStatusUpdate', sendUpdate),
   sendMessage: on('sendFrameworkMessage', sendMessage),
   startBeating,
   stopBeating: (api) => api.cancel('heartbeat'),
   beat,
-  waitForAgent,
-  stopWaiting,
-  endProcess,
+  ...wire.WIRE_EFFECTS,
 } satisfies Effects<WireApi>
 
 export const EXEC_LIBRARY: Definition = defineComponent<WireApi>({
   kind: 'exec-library',
   machine: libraryMachine,
-  books: wireBooks,
+  books: wire.wireBooks,
   effects: EFFECTS,
 })

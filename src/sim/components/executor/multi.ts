@@ -4,10 +4,10 @@
  */
 import { setup } from 'xstate'
 import type { TaskInfo } from '#model/messages/objects.ts'
-import type { Definition, Effect, Effects, SimEvent } from '../../kernel/definition.ts'
+import type { Effect, Effects, SimEvent } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
-import { defineComponent, effectsOf } from '../define.ts'
-import { executorBooks, type ExecutorApi, type ExecutorTraits, type SupervisedTask } from './books.ts'
+import { effectsOf } from '../define.ts'
+import { type ExecutorApi, type SupervisedTask, defineExecutor } from './books.ts'
 import { resumeChecks } from './health.ts'
 import type { ExecutorInput } from './input.ts'
 import { beginNestedLaunch, endNestedLaunch } from './nested.ts'
@@ -201,28 +201,11 @@ const EFFECTS = {
   stopDriver: watch.stopDriver,
 } satisfies Effects<ExecutorApi>
 
-function define(
-  kind: string,
-  machine: typeof customMachine | typeof defaultMachine,
-  traits: ExecutorTraits,
-): Definition {
-  return defineComponent<ExecutorApi>({
-    kind,
-    machine,
-    books: executorBooks(traits),
-    effects: EFFECTS,
-  })
-}
-
-export const CUSTOM_EXECUTOR = define('custom-executor', customMachine, {
+export const CUSTOM_EXECUTOR = defineExecutor('custom-executor', customMachine, EFFECTS, {
   starting: false,
-  docker: false,
-  groups: false,
   many: true,
 })
-export const DEFAULT_EXECUTOR = define('default-executor', defaultMachine, {
-  starting: true,
-  docker: false,
+export const DEFAULT_EXECUTOR = defineExecutor('default-executor', defaultMachine, EFFECTS, {
   groups: true,
   many: true,
 })

@@ -4,10 +4,9 @@
  */
 import { setup } from 'xstate'
 import { nextInt } from '#base/rng.ts'
-import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
 import type { TaskInfo } from '#model/messages/objects.ts'
 import type { Definition, SimEvent } from '../../kernel/definition.ts'
-import { fetchError, MANIFEST_ERROR } from '../agent/launchFailures.ts'
+import { fetchError, MANIFEST_ERROR, failuresNow } from '../agent/launchFailures.ts'
 import { defineComponent } from '../define.ts'
 import type { ExecutorApi } from './books.ts'
 
@@ -78,7 +77,7 @@ function downloadsOf(api: ExecutorApi, { taskId, container, command }: TaskInfo)
   const pullMs = isFirst || leftMs > 0 ? leftMs : null
   const uris = command?.uris ?? []
   if (uris.length === 0) return { pullMs, fetchMs: null, failing: null }
-  const { steps } = failuresOfLaunch(launchFaultsAt(api.scenario.actions, api.now), agent, command?.environment)
+  const { steps } = failuresNow(api, agent, command)
   const totalMs = uris.reduce((sum) => sum + nextInt(api.rng, ...fetchMs), 0)
   return { pullMs, fetchMs: totalMs, failing: steps.includes('fetch') ? 'fetch' : null }
 }

@@ -1,9 +1,9 @@
 /** The command executor: runs one task as its child process. Source: launcher/executor.cpp. */
 import { setup } from 'xstate'
-import type { Definition, Effects, SimEvent } from '../../kernel/definition.ts'
+import type { Effects, SimEvent } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
-import { defineComponent, effectsOf } from '../define.ts'
-import { type ExecutorApi, executorBooks, withTask } from './books.ts'
+import { effectsOf } from '../define.ts'
+import { type ExecutorApi, withTask, defineExecutor } from './books.ts'
 import type { ExecutorInput } from './input.ts'
 import * as watch from './supervise.ts'
 import { checkHealth } from './verdict.ts'
@@ -51,8 +51,6 @@ export const singleMachine = single.createMachine({
   },
 })
 
-type Kill = Received<'executor', 'killTask'>
-
 function launch(api: ExecutorApi, event: Received<'executor', 'launchTask'>): void {
   watch.launch(api, event.body.task)
 }
@@ -64,31 +62,17 @@ function shutdownGrace(api: ExecutorApi): number {
 
 const EFFECTS = {
   launch: on('launchTask', launch),
-  kill: on(
-    'killTask',
-    withTask((api, task, { body }: Kill) => watch.kill(api, task, watch.graceOf(api, task, body.killPolicy))),
-  ),
+  kill: watch.onKill(watch.kill),
   killInShutdown: withTask((api, task) => watch.kill(api, task, shutdownGrace(api))),
   killOverdue: withTask(watch.killOverdue),
-  shorten: on(
-    'killTask',
-    withTask((api, task, { body }: Kill) => watch.shortenGrace(api, task, watch.graceOf(api, task, body.killPolicy))),
-  ),
+  shorten: watch.onKill(watch.shortenGrace),
   shortenInShutdown: withTask((api, task) => watch.shortenGrace(api, task, shutdownGrace(api))),
   killHard: withTask(watch.killHard),
   checkHealth: withTask(checkHealth),
-  sayEnded: on(
-    'exit',
-    withTask((api, task, { body }: Received<'executor', 'exit'>) => watch.sayEnded(api, task, body)),
-  ),
+  sayEnded: watch.onExit,
   waitToGo: watch.waitToGo,
   countAcknowledged: watch.countAcknowledged,
   stopDriver: watch.stopDriver,
 } satisfies Effects<ExecutorApi>
 
-export const COMMAND_EXECUTOR: Definition = defineComponent<ExecutorApi>({
-  kind: 'command-executor',
-  machine: singleMachine,
-  books: executorBooks({ starting: true, docker: false, groups: false, many: false }),
-  effects: EFFECTS,
-})
+export const COMMAND_EXECUTOR = defineExecutor('command-executor', singleMachine, EFFECTS)

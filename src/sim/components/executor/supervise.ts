@@ -7,7 +7,9 @@ import type { TaskInfo, TaskStatus } from '#model/messages/objects.ts'
 import type { KillPolicy, TaskExit } from '#model/messages/executorBodies.ts'
 import { mannerIn, processOf } from '#model/process.ts'
 import { textFromBytes } from '#model/scheduler/bytes.ts'
-import { type ExecutorApi, SupervisedTask, timerOf } from './books.ts'
+import type { Effect } from '../../kernel/definition.ts'
+import { on, type Received } from '../../kernel/handlers.ts'
+import { type ExecutorApi, SupervisedTask, timerOf, withTask } from './books.ts'
 import { forcedExit, hasOwnCgroup, memoryKillMs, memoryLimitationAt, memoryLimitMb, memoryMb } from './ending.ts'
 import { startChecks, stopChecks } from './health.ts'
 import type { TaskProcessInput } from './task.ts'
@@ -114,6 +116,14 @@ export function graceOf(api: ExecutorApi, task: SupervisedTask, killPolicy?: Kil
   return traits.docker ? wholeSeconds(named ?? input.shutdownGraceMs) : (named ?? KILL_GRACE_MS)
 }
 
+/** The effect of a KILL in an executor of one task: `act` gets that task and the grace period. */
+export function onKill(act: (api: ExecutorApi, task: SupervisedTask, graceMs: number) => void): Effect<ExecutorApi> {
+  const effect = withTask((api, task, { body }: Received<'executor', 'killTask'>) =>
+    act(api, task, graceOf(api, task, body.killPolicy)),
+  )
+  return on('killTask', effect)
+}
+
 export function wholeSeconds(ms: number): number {
   return Math.trunc(ms / 1000) * 1000
 }
@@ -136,7 +146,8 @@ export function kill(api: ExecutorApi, task: SupervisedTask, graceMs: number): v
   task.killed = true
   stopChecks(api, task)
   api.cancel(timerOf(api, task, 'maxCompletionTime'))
-  if (!task.overdue && api.books.info.capabilities.includes('TASK_KILLING_STATE')) say(api, taskId, 'TASK_KILLING')
+  if (!task.overdue && api.books.input.frameworkInfo.capabilities.includes('TASK_KILLING_STATE'))
+    say(api, taskId, 'TASK_KILLING')
   api.send(task.process, 'SIGTERM', {})
   task.killedAt = api.now
   armGrace(api, task, graceMs)
@@ -217,6 +228,12 @@ export function sayEnded(api: ExecutorApi, task: SupervisedTask, end: TaskExit):
   })
   return state
 }
+
+/** The effect of the end of an executor's only task. */
+export const onExit = on(
+  'exit',
+  withTask((api, task, { body }: Received<'executor', 'exit'>) => sayEnded(api, task, body)),
+)
 
 /**
  * Delay of the exit, so that the last update is sent before the process ends. Source: launcher/executor.cpp, reaped.

@@ -6,8 +6,8 @@ import type { SentBy } from '#model/messages/channels.ts'
 import { EPOCH_MS } from '#base/units.ts'
 import type { StatusUpdate, TaskInfo } from '#model/messages/objects.ts'
 import type { ExecutorCallbacks } from '#model/messages/executorBodies.ts'
-import type { Api, SimEvent } from '../../kernel/definition.ts'
-import type { Received } from '../../kernel/handlers.ts'
+import type { Api, SimEvent, Effects } from '../../kernel/definition.ts'
+import { type Received, on } from '../../kernel/handlers.ts'
 import type { ExecutorInput } from './input.ts'
 
 export interface WireBooks {
@@ -72,7 +72,7 @@ export function linkAgent(api: WireApi): void {
  * Asks the executor to end. If it does not, the process group is killed after the grace period. Source: exec.cpp,
  * ShutdownProcess.
  */
-export function callShutdown(api: WireApi): void {
+function callShutdown(api: WireApi): void {
   call(api, 'shutdown', {})
   api.arm('executorShutdownGrace', api.books.input.shutdownGraceMs, { type: 'executorShutdownGrace' })
 }
@@ -82,11 +82,15 @@ export function endProcess(api: WireApi): void {
   api.endProcess(driver.replace(/^execdriver:/, 'container:'))
 }
 
-/** Arms the timeout for the return of a disconnected agent. */
-export function waitForAgent(api: WireApi): void {
-  api.arm('recoveryTimeout', api.books.input.recoveryTimeoutMs, { type: 'recoveryTimeout' })
+function callMessage(api: WireApi, event: Received<'execdriver', 'FrameworkToExecutorMessage' | 'MESSAGE'>) {
+  call(api, 'frameworkMessage', { data: event.body.data })
 }
 
-export function stopWaiting(api: WireApi): void {
-  api.cancel('recoveryTimeout')
-}
+/** Effects of both connection machines. */
+export const WIRE_EFFECTS = {
+  callShutdown,
+  callMessage: on(['FrameworkToExecutorMessage', 'MESSAGE'], callMessage),
+  waitForAgent: (api) => api.arm('recoveryTimeout', api.books.input.recoveryTimeoutMs, { type: 'recoveryTimeout' }),
+  stopWaiting: (api) => api.cancel('recoveryTimeout'),
+  endProcess,
+} satisfies Effects<WireApi>

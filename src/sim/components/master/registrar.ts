@@ -5,8 +5,7 @@
 import { nextInt } from '#base/rng.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'
 import { AgentBooks } from '../agent/books.ts'
-import { resourceText } from '../resourceText.ts'
-import { type MasterApi } from './books.ts'
+import type { MasterApi } from './books.ts'
 import { agentMachine } from './lookUp.ts'
 import { applyOperation, emptyRegistry, type Registry, type RegistryOperation } from './registry.ts'
 
@@ -29,7 +28,7 @@ function registryBefore(agents: readonly AgentSpec[]): Registry {
   const registry = emptyRegistry()
   for (const spec of agents) {
     if (spec.agentId === null) continue
-    const { info } = new AgentBooks(spec, resourceText(spec.resources))
+    const { info } = new AgentBooks(spec)
     registry.agents[spec.agentId] = { name: spec.id, info: { ...info, id: spec.agentId } }
   }
   return registry

@@ -4,7 +4,7 @@
  * #acknowledgements.
  */
 import type { TraceStore } from '#model/trace/store.ts'
-import { deliveredBody, fromAt, nameAt, toAt, type TraceInvariant } from './types.ts'
+import { deliveredBody, fromAt, nameAt, toAt } from './records.ts'
 
 /** Maximum time in virtual ms that a scheduler needs besides its callback: Marathon stores the update first. */
 const PATIENCE_MS = 2000
@@ -110,7 +110,7 @@ function overdue(book: Book, callbackMs: number, now: number): string | null {
 /** Maximum duration of a callback that the fuzz draws, because the trace does not contain it. */
 const CALLBACK_MS = 1000
 
-function check(trace: TraceStore): string | null {
+export function acknowledgementError(trace: TraceStore): string | null {
   const book: Book = { states: new Map(), changed: new Map(), owed: [], toManager: new Set(), settled: new Set() }
   for (let i = 0; i < trace.count; i += 1) {
     const type = trace.typeOf(i)
@@ -126,5 +126,3 @@ function check(trace: TraceStore): string | null {
   const [dropped] = book.toManager
   return dropped === undefined ? null : `${toAt(trace, dropped)} did not pass on an acknowledgement (record ${dropped})`
 }
-
-export const ACKNOWLEDGEMENTS: TraceInvariant = { name: 'no acknowledgement is forgotten', check }

@@ -5,7 +5,7 @@
 import { containsResources, resourcesOf, type Resources } from '#model/resources.ts'
 import type { Grant } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { deliveredBody, nameAt, toAt, type TraceInvariant } from './types.ts'
+import { deliveredBody, nameAt, toAt } from './records.ts'
 
 interface Refused {
   readonly framework: string
@@ -87,7 +87,7 @@ function againstFilter(heard: Heard, grants: readonly Grant[], at: number): stri
   return null
 }
 
-function check(trace: TraceStore): string | null {
+export function filterError(trace: TraceStore): string | null {
   let heard: Heard = { names: new Map(), refused: [] }
   for (let i = 0; i < trace.count; i += 1) {
     const type = trace.typeOf(i)
@@ -103,5 +103,3 @@ function check(trace: TraceStore): string | null {
   }
   return null
 }
-
-export const FILTERS: TraceInvariant = { name: 'nobody is offered what it refused', check }

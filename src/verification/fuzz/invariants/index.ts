@@ -1,15 +1,19 @@
-/** List of all invariants over whole runs. */
+/** Invariants over whole runs, checked on their traces, that no single moment can show. */
 import type { TraceStore } from '#model/trace/store.ts'
-import { ACKNOWLEDGEMENTS } from './acknowledgements.ts'
-import { FILTERS } from './filters.ts'
-import type { TraceInvariant } from './types.ts'
-import { ORDER } from './order.ts'
+import { acknowledgementError } from './acknowledgements.ts'
+import { filterError } from './filters.ts'
+import { orderError } from './order.ts'
 
-export const TRACE_INVARIANTS: readonly TraceInvariant[] = [ORDER, FILTERS, ACKNOWLEDGEMENTS]
+/** Each returns a sentence with the position of the violation, or null. */
+const TRACE_INVARIANTS = {
+  'messages of a pair keep their order': orderError,
+  'nobody is offered what it refused': filterError,
+  'no acknowledgement is forgotten': acknowledgementError,
+}
 
 /** `name: position` of the first violated invariant, or null. */
 export function brokenTraceInvariant(trace: TraceStore): string | null {
-  for (const { name, check } of TRACE_INVARIANTS) {
+  for (const [name, check] of Object.entries(TRACE_INVARIANTS)) {
     const fault = check(trace)
     if (fault !== null) return `${name}: ${fault}`
   }

@@ -1,6 +1,6 @@
 /** Checks that messages arrive after they were sent, and in the order of sending between two components. */
 import type { TraceStore } from '#model/trace/store.ts'
-import { fromAt, nameAt, toAt, type TraceInvariant } from './types.ts'
+import { fromAt, nameAt, toAt } from './records.ts'
 
 /** Ids of messages whose delivery an action has moved. */
 function movedBy(trace: TraceStore): ReadonlySet<string> {
@@ -12,7 +12,7 @@ function movedBy(trace: TraceStore): ReadonlySet<string> {
   return moved
 }
 
-function check(trace: TraceStore): string | null {
+export function orderError(trace: TraceStore): string | null {
   const moved = movedBy(trace)
   const newest = new Map<string, number>()
   const seen = new Set<number>()
@@ -29,5 +29,3 @@ function check(trace: TraceStore): string | null {
   }
   return null
 }
-
-export const ORDER: TraceInvariant = { name: 'messages of a pair keep their order', check }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { AnyStateMachine } from 'xstate'
 import { compiledStepper } from '../../../charts/compile.ts'
-import { oracleStepper } from '../../../charts/reference.ts'
+import { oracleStepper } from '../../../charts/reference.fixture.ts'
 import { allocatorMachine } from '../../allocator/machine.ts'
 import { agentMachine } from './agent.ts'
 import { frameworkMachine } from './framework.ts'

@@ -4,7 +4,9 @@ import {
   type AnyMachineSnapshot,
   type AnyStateMachine,
   type ExecutableActionObject,
+  type StateValue,
 } from 'xstate'
+import { nestedValue } from './bench.ts'
 import { checkShape } from './check.ts'
 import {
   assertSteppable,
@@ -16,7 +18,6 @@ import {
   type Stepper,
 } from './stepper.ts'
 import { compileTables } from './tables.ts'
-import { dottedValue, nestedValue } from './value.ts'
 
 /**
  * The reference stepper: XState's own pure transition. Slow (an actor system per call) but simple; the compiled stepper
@@ -73,4 +74,12 @@ function effectsOf(actions: readonly ExecutableActionObject[]): ChartEffect[] {
     const { event, id, delay } = params as RaiseParams
     return typeof delay === 'number' ? [{ type: 'chart.arm', timer: id, delayMs: delay, event }] : []
   })
+}
+
+/** Converts `{ connected: 'active' }` to `connected.active`; a machine without states is `''`. */
+function dottedValue(value: StateValue): string {
+  if (typeof value === 'string') return value
+  const [entry] = Object.entries(value)
+  if (entry === undefined) return ''
+  return entry[1] === undefined ? entry[0] : `${entry[0]}.${dottedValue(entry[1])}`
 }

@@ -1,11 +1,5 @@
-/** An invariant over a whole run, checked on its trace, that no single moment can show. */
+/** Reads the members of a trace's records. */
 import type { TraceStore } from '#model/trace/store.ts'
-
-export interface TraceInvariant {
-  readonly name: string
-  /** Returns a sentence with the position of the violation, or null. */
-  readonly check: (trace: TraceStore) => string | null
-}
 
 export function nameAt(trace: TraceStore, i: number): string {
   return trace.text(trace.name[i] as number)
