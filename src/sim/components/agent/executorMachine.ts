@@ -1,8 +1,7 @@
 /** State machine of an executor on its agent. Source: slave.cpp. */
-import { and, assign, not, setup } from 'xstate'
+import { and, assign, not } from 'xstate'
 import type { ContainerStep } from '#model/launchFailures.ts'
-import type { SimEvent } from '../../kernel/definition.ts'
-import { effectsOf } from '../define.ts'
+import { chartWith } from '../define.ts'
 import type { EXECUTOR_EFFECTS } from './executorEffects.ts'
 
 export interface ExecutorMachineInput {
@@ -20,14 +19,8 @@ export interface ExecutorMachineInput {
   readonly failing: readonly ContainerStep[]
 }
 
-const executor = setup({
-  types: {
-    context: {} as ExecutorMachineInput,
-    events: {} as SimEvent,
-    input: {} as ExecutorMachineInput,
-  },
+const executor = chartWith<typeof EXECUTOR_EFFECTS, ExecutorMachineInput>().extend({
   actions: {
-    ...effectsOf<typeof EXECUTOR_EFFECTS>(),
     noteFaults: assign({ failing: ({ event }) => event['steps'] as readonly ContainerStep[] }),
   },
   guards: {

@@ -1,9 +1,9 @@
 /** The agent's lifecycle. Source: slave.cpp. */
 import { isMessage } from '../../kernel/handlers.ts'
-import { assign, setup } from 'xstate'
+import { assign } from 'xstate'
 import type { AgentSpec } from '#model/scenario/types.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
-import { effectsOf } from '../define.ts'
+import { chartWith } from '../define.ts'
 import { MASTER } from '../detector.ts'
 import type { AGENT_EFFECTS } from './agent.ts'
 
@@ -19,10 +19,8 @@ function slaveIdOf(event: SimEvent): string | null {
   return isRegistered ? event.body.slaveId : null
 }
 
-const agent = setup({
-  types: { context: {} as AgentContext, events: {} as SimEvent, input: {} as AgentSpec },
+const agent = chartWith<typeof AGENT_EFFECTS, AgentContext, AgentSpec>().extend({
   actions: {
-    ...effectsOf<typeof AGENT_EFFECTS>(),
     noteId: assign({ slaveId: ({ event }) => slaveIdOf(event) }),
     noteRecovered: assign({ slaveId: ({ event }) => (event['slaveId'] as string | null | undefined) ?? null }),
   },

@@ -1,15 +1,10 @@
 /** The status-update manager and its streams. Source: task_status_update_manager.cpp. */
-import { setup } from 'xstate'
-import type { SimEvent } from '../../kernel/definition.ts'
-import { effectsOf } from '../define.ts'
+import { chartWith } from '../define.ts'
 import type { STREAM_EFFECTS, UPDATES_EFFECTS } from './updates.ts'
-import type { StreamInput, UpdatesInput } from './updatesBooks.ts'
+import type { StreamInput } from './updatesBooks.ts'
 
 /** The manager is paused while its agent is not registered: updates are stored but not sent. */
-export const updatesMachine = setup({
-  types: { context: {} as object, events: {} as SimEvent, input: {} as UpdatesInput },
-  actions: effectsOf<typeof UPDATES_EFFECTS>(),
-}).createMachine({
+export const updatesMachine = chartWith<typeof UPDATES_EFFECTS>().createMachine({
   id: 'updates',
   initial: 'paused',
   entry: 'replay',
@@ -28,14 +23,7 @@ interface StreamContext {
   readonly hasPending: boolean
 }
 
-/**
- * Properties of the events: `known` (the uuid was received or acknowledged before) and `paused`; for an acknowledgement
- * also `matches` (it has the uuid of the first update), `terminal` (the state of the first update is final) and `more`
- * (further updates are waiting).
- */
-export const streamMachine = setup({
-  types: { context: {} as StreamContext, events: {} as SimEvent, input: {} as StreamInput },
-  actions: effectsOf<typeof STREAM_EFFECTS>(),
+const stream = chartWith<typeof STREAM_EFFECTS, StreamContext, StreamInput>().extend({
   guards: {
     hasPending: ({ context }) => context.hasPending,
     isKnown: ({ event }) => event['known'] === true,
@@ -44,7 +32,14 @@ export const streamMachine = setup({
     isTerminal: ({ event }) => event['terminal'] === true,
     isLast: ({ event }) => event['more'] !== true,
   },
-}).createMachine({
+})
+
+/**
+ * Properties of the events: `known` (the uuid was received or acknowledged before) and `paused`; for an acknowledgement
+ * also `matches` (it has the uuid of the first update), `terminal` (the state of the first update is final) and `more`
+ * (further updates are waiting).
+ */
+export const streamMachine = stream.createMachine({
   id: 'stream',
   context: ({ input }) => ({ key: input.key, hasPending: input.pending }),
   initial: 'opening',

@@ -3,15 +3,11 @@
  * so that calls of the same instant share it. While paused, triggers are ignored and a queued run does nothing. Source:
  * hierarchical.cpp, initialize, generateOffers, pause, resume.
  */
-import { setup } from 'xstate'
-import { type ChartInput, effectsOf, runningEach } from '../define.ts'
+import { chartWith, runningEach } from '../define.ts'
 import type { ALLOCATOR_EFFECTS } from './allocator.ts'
 import { BOOK_CALLS } from './calls.ts'
 
-export const allocatorMachine = setup({
-  types: { context: {} as object, events: {} as ChartInput },
-  actions: effectsOf<typeof ALLOCATOR_EFFECTS>(),
-}).createMachine({
+export const allocatorMachine = chartWith<typeof ALLOCATOR_EFFECTS>().createMachine({
   id: 'allocator',
   context: {},
   initial: 'idle',

@@ -2,12 +2,10 @@
  * The docker executor. Its child process is `docker run`; it detects the running container with `docker inspect` and
  * stops it with `docker stop`. The agent has pulled the image already. Source: docker/executor.cpp.
  */
-import { setup } from 'xstate'
 import type { Effects, SimEvent } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
-import { effectsOf } from '../define.ts'
+import { chartWith } from '../define.ts'
 import { type ExecutorApi, onlyTask, type SupervisedTask, withTask, defineExecutor } from './books.ts'
-import type { ExecutorInput } from './input.ts'
 import * as watch from './supervise.ts'
 import { checkHealth } from './verdict.ts'
 
@@ -29,12 +27,7 @@ const FAIL_SAFE_MS = 60_000
  */
 const KILL_RETRY_MS = 5000
 
-const docker = setup({
-  types: { context: {} as object, events: {} as SimEvent, input: {} as ExecutorInput },
-  actions: effectsOf<typeof EFFECTS>(),
-})
-
-export const dockerMachine = docker.createMachine({
+export const dockerMachine = chartWith<typeof EFFECTS>().createMachine({
   id: 'dockerExecutor',
   context: {},
   initial: 'starting',

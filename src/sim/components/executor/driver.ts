@@ -1,20 +1,13 @@
 /** ExecutorProcess: the v0 driver of an executor. Source: exec.cpp. */
-import { and, setup } from 'xstate'
+import { and } from 'xstate'
 import { isTerminal } from '#model/taskState.ts'
-import type { Definition, Effects, SimEvent } from '../../kernel/definition.ts'
-import { on, type Received } from '../../kernel/handlers.ts'
-import { defineComponent, effectsOf } from '../define.ts'
-import type { ExecutorInput } from './input.ts'
+import type { Definition, Effects } from '../../kernel/definition.ts'
+import { type Received, receiver } from '../../kernel/handlers.ts'
+import { defineComponent } from '../define.ts'
 import type { WireApi } from './wire.ts'
 import * as wire from './wire.ts'
 
-const driver = setup({
-  types: { context: {} as wire.WireContext, events: {} as SimEvent, input: {} as ExecutorInput },
-  actions: effectsOf<typeof EFFECTS>(),
-  guards: wire.wireGuards,
-})
-
-export const driverMachine = driver.createMachine({
+export const driverMachine = wire.wireChart<typeof EFFECTS>().createMachine({
   id: 'execdriver',
   context: wire.wireContext,
   initial: 'registering',
@@ -87,16 +80,6 @@ function reregister(api: WireApi): void {
   })
 }
 
-function callRegistered(api: WireApi, event: Received<'execdriver', 'ExecutorRegisteredMessage'>): void {
-  const { executorInfo, frameworkInfo, slaveInfo } = event.body
-  wire.call(api, 'registered', { executorInfo, frameworkInfo, slaveInfo })
-}
-
-function callReregistered(api: WireApi, event: Received<'execdriver', 'ExecutorReregisteredMessage'>): void {
-  const { slaveInfo } = event.body
-  wire.call(api, 'reregistered', { slaveInfo })
-}
-
 function callLaunch(api: WireApi, event: Received<'execdriver', 'RunTaskMessage'>): void {
   const { task } = event.body
   api.books.tasks.set(task.taskId, task)
@@ -117,12 +100,6 @@ function sendUpdate(api: WireApi, event: Received<'execdriver', 'sendStatusUpdat
   api.send(api.books.input.agent, 'StatusUpdateMessage', { update, pid: api.id })
 }
 
-function sendMessage(api: WireApi, event: Received<'execdriver', 'sendFrameworkMessage'>): void {
-  const { data } = event.body
-  const { agent, slaveId, frameworkId, executorId } = api.books.input
-  api.send(agent, 'ExecutorToFrameworkMessage', { slaveId, frameworkId, executorId, data })
-}
-
 /**
  * Handles an acknowledgement. After that of the last update the docker executor's driver stops. Source: exec.cpp,
  * statusUpdateAcknowledgement.
@@ -134,15 +111,24 @@ function noteAcknowledged(api: WireApi, { body }: Received<'execdriver', 'Status
   if (ends && input.docker) api.step(api.id, { type: 'stop' })
 }
 
+const on = receiver<WireApi, 'execdriver'>()
+
 const EFFECTS = {
   register,
   reregister,
-  callRegistered: on('ExecutorRegisteredMessage', callRegistered),
-  callReregistered: on('ExecutorReregisteredMessage', callReregistered),
+  callRegistered: on('ExecutorRegisteredMessage', (api, { body: { executorInfo, frameworkInfo, slaveInfo } }) =>
+    wire.call(api, 'registered', { executorInfo, frameworkInfo, slaveInfo }),
+  ),
+  callReregistered: on('ExecutorReregisteredMessage', (api, { body: { slaveInfo } }) =>
+    wire.call(api, 'reregistered', { slaveInfo }),
+  ),
   callLaunch: on('RunTaskMessage', callLaunch),
   callKill: on('KillTaskMessage', callKill),
   sendUpdate: on('sendStatusUpdate', sendUpdate),
-  sendMessage: on('sendFrameworkMessage', sendMessage),
+  sendMessage: on('sendFrameworkMessage', (api, { body: { data } }) => {
+    const { agent, slaveId, frameworkId, executorId } = api.books.input
+    api.send(agent, 'ExecutorToFrameworkMessage', { slaveId, frameworkId, executorId, data })
+  }),
   forgetUpdate: on('StatusUpdateAcknowledgementMessage', noteAcknowledged),
   ...wire.WIRE_EFFECTS,
 } satisfies Effects<WireApi>

@@ -2,14 +2,13 @@
  * The v1 library of an executor: subscribes to its agent, and again when the agent has restarted. Source:
  * executor/executor.cpp, launcher/executor.cpp, default_executor.cpp.
  */
-import { and, setup } from 'xstate'
+import { and } from 'xstate'
 import { nextInt } from '#base/rng.ts'
 import { devolve, evolve } from '#model/dialects.ts'
 import type { TaskGroupInfo, TaskInfo } from '#model/messages/objects.ts'
-import type { Definition, Effects, SimEvent } from '../../kernel/definition.ts'
+import type { Definition, Effects } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
-import { defineComponent, effectsOf } from '../define.ts'
-import type { ExecutorInput } from './input.ts'
+import { defineComponent } from '../define.ts'
 import type { WireApi } from './wire.ts'
 import * as wire from './wire.ts'
 
@@ -18,13 +17,7 @@ const SUBSCRIBE_RETRY_MS = 1000
 /** DEFAULT_HEARTBEAT_CALL_INTERVAL. Source: executor/executor.cpp. */
 const HEARTBEAT_MS = 30 * 60_000
 
-const library = setup({
-  types: { context: {} as wire.WireContext, events: {} as SimEvent, input: {} as ExecutorInput },
-  actions: effectsOf<typeof EFFECTS>(),
-  guards: wire.wireGuards,
-})
-
-export const libraryMachine = library.createMachine({
+export const libraryMachine = wire.wireChart<typeof EFFECTS>().createMachine({
   id: 'execlibrary',
   context: wire.wireContext,
   initial: 'connecting',

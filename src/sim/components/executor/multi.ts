@@ -2,23 +2,18 @@
  * Executors of several tasks: a framework's own executor, and the default executor of task groups. Source:
  * default_executor.cpp.
  */
-import { setup } from 'xstate'
 import type { TaskInfo } from '#model/messages/objects.ts'
 import type { Effect, Effects, SimEvent } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
-import { effectsOf } from '../define.ts'
+import { chartWith } from '../define.ts'
 import { type ExecutorApi, type SupervisedTask, defineExecutor } from './books.ts'
 import { resumeChecks } from './health.ts'
-import type { ExecutorInput } from './input.ts'
 import { beginNestedLaunch, endNestedLaunch } from './nested.ts'
 import * as watch from './supervise.ts'
 import { checkHealth } from './verdict.ts'
 import { noteCause } from '../causes.ts'
 
-const multi = setup({
-  types: { context: {} as object, events: {} as SimEvent, input: {} as ExecutorInput },
-  actions: effectsOf<typeof EFFECTS>(),
-})
+const multi = chartWith<typeof EFFECTS>()
 
 const supervised = {
   killGrace: { actions: 'killHard' },

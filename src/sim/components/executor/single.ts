@@ -1,10 +1,8 @@
 /** The command executor: runs one task as its child process. Source: launcher/executor.cpp. */
-import { setup } from 'xstate'
-import type { Effects, SimEvent } from '../../kernel/definition.ts'
+import type { Effects } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
-import { effectsOf } from '../define.ts'
+import { chartWith } from '../define.ts'
 import { type ExecutorApi, withTask, defineExecutor } from './books.ts'
-import type { ExecutorInput } from './input.ts'
 import * as watch from './supervise.ts'
 import { checkHealth } from './verdict.ts'
 
@@ -14,12 +12,7 @@ import { checkHealth } from './verdict.ts'
  */
 const SHUTDOWN_MARGIN_MS = 2000
 
-const single = setup({
-  types: { context: {} as object, events: {} as SimEvent, input: {} as ExecutorInput },
-  actions: effectsOf<typeof EFFECTS>(),
-})
-
-export const singleMachine = single.createMachine({
+export const singleMachine = chartWith<typeof EFFECTS>().createMachine({
   id: 'singleTask',
   context: {},
   initial: 'starting',

@@ -1,12 +1,12 @@
 /** The process of a task: it behaves as its command describes, handles signals, and reports its end to its parent. */
 import type { SentBy } from '#model/messages/channels.ts'
-import { assign, setup } from 'xstate'
+import { assign } from 'xstate'
 import { nextInt } from '#base/rng.ts'
 import type { ProcessExit } from '#model/launchFailures.ts'
 import { mannerOf, processOf } from '#model/process.ts'
-import type { Api, Definition, Effects, SimEvent } from '../../kernel/definition.ts'
+import type { Api, Definition, Effects } from '../../kernel/definition.ts'
 import { isMessage, on, type Received } from '../../kernel/handlers.ts'
-import { defineComponent, effectsOf } from '../define.ts'
+import { defineComponent, chartWith } from '../define.ts'
 
 export interface TaskProcessInput {
   readonly taskId: string
@@ -37,10 +37,8 @@ export interface TaskProcess extends TaskProcessInput {
 /** Maximum time until an ended child process is detected. Source: reap.cpp. */
 const REAP_INTERVAL_MS = 100
 
-const task = setup({
-  types: { context: {} as TaskProcess, events: {} as SimEvent, input: {} as TaskProcessInput },
+const task = chartWith<typeof EFFECTS, TaskProcess, TaskProcessInput>().extend({
   actions: {
-    ...effectsOf<typeof EFFECTS>(),
     readCommand: assign(({ context: { exit }, event }) => {
       if (!isMessage(event, 'task', 'fork')) return {}
       const manner = mannerOf(event.body.environment)

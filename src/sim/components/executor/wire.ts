@@ -6,8 +6,9 @@ import type { SentBy } from '#model/messages/channels.ts'
 import { EPOCH_MS } from '#base/units.ts'
 import type { StatusUpdate, TaskInfo } from '#model/messages/objects.ts'
 import type { ExecutorCallbacks } from '#model/messages/executorBodies.ts'
-import type { Api, SimEvent, Effects } from '../../kernel/definition.ts'
+import type { Api, Effects } from '../../kernel/definition.ts'
 import { type Received, on } from '../../kernel/handlers.ts'
+import { chartWith } from '../define.ts'
 import type { ExecutorInput } from './input.ts'
 
 export interface WireBooks {
@@ -29,10 +30,14 @@ export interface WireContext {
   readonly checkpoint: boolean
 }
 
-/** Guards of both connection machines. */
-export const wireGuards = {
-  isAgent: ({ context, event }: { context: WireContext; event: SimEvent }) => event.peer === context.agent,
-  checkpoints: ({ context }: { context: WireContext }) => context.checkpoint,
+/** The chart of a connection machine, with the guards that both have. */
+export function wireChart<Table>() {
+  return chartWith<Table, WireContext, ExecutorInput>().extend({
+    guards: {
+      isAgent: ({ context, event }) => event.peer === context.agent,
+      checkpoints: ({ context }) => context.checkpoint,
+    },
+  })
 }
 
 export function wireContext({ input }: { input: ExecutorInput }): WireContext {

@@ -3,8 +3,7 @@
  * for the registrar. Deactivated, draining and drained are states of a connected agent; when it returns, they are
  * restored from the books. Source: master.hpp, Slaves; master.cpp, registerSlave … __removeSlave.
  */
-import { setup } from 'xstate'
-import { type ChartInput, effectsOf } from '../../define.ts'
+import { chartWith } from '../../define.ts'
 import type { AGENT_EFFECTS } from '../master.ts'
 
 export interface AgentContext {
@@ -19,8 +18,7 @@ const OVERLAYS = [
   { guard: 'isDeactivated', target: '#agent.registered.connected.deactivated' },
 ] as const
 
-export const agentMachine = setup({
-  types: { context: {} as AgentContext, events: {} as ChartInput, input: {} as AgentContext },
+const agent = chartWith<typeof AGENT_EFFECTS, AgentContext>().extend({
   delays: { agentReregisterTimeout: ({ context }) => context.reregisterTimeoutMs },
   guards: {
     isDrained: ({ event }) => event['overlay'] === 'drained',
@@ -28,8 +26,9 @@ export const agentMachine = setup({
     isDeactivated: ({ event }) => event['overlay'] === 'deactivated',
     marksGone: ({ event }) => event['markGone'] === true,
   },
-  actions: effectsOf<typeof AGENT_EFFECTS>(),
-}).createMachine({
+})
+
+export const agentMachine = agent.createMachine({
   id: 'agent',
   context: ({ input }) => input,
   initial: 'unknown',

@@ -2,8 +2,8 @@
  * The master's state machine of a framework. Its flag *active* is a substate of CONNECTED. Source: master.hpp,
  * Framework::State; master.cpp, _subscribe, failoverFramework, _exited, removeFramework.
  */
-import { assign, setup } from 'xstate'
-import { type ChartInput, effectsOf } from '../../define.ts'
+import { assign } from 'xstate'
+import { chartWith } from '../../define.ts'
 import type { FRAMEWORK_EFFECTS } from '../frameworks.ts'
 
 interface FrameworkContext {
@@ -22,8 +22,7 @@ const RETURN = ['keepTimeout', 'update', 'rescindOffers', 'take'] as const
 const REGISTERED = ['answerRegistered', 'tellAgents'] as const
 const REREGISTERED = ['answerReregistered', 'tellAgents'] as const
 
-export const frameworkMachine = setup({
-  types: { context: {} as FrameworkContext, events: {} as ChartInput, input: {} as string },
+const framework = chartWith<typeof FRAMEWORK_EFFECTS, FrameworkContext, string>().extend({
   delays: { failoverTimeout: ({ context }) => context.failoverTimeoutMs },
   guards: {
     isSameAddress: ({ event }) => event['sameAddress'] === true,
@@ -34,9 +33,10 @@ export const frameworkMachine = setup({
       failoverTimeoutMs: ({ event, context }) =>
         typeof event['failoverTimeoutMs'] === 'number' ? event['failoverTimeoutMs'] : context.failoverTimeoutMs,
     }),
-    ...effectsOf<typeof FRAMEWORK_EFFECTS>(),
   },
-}).createMachine({
+})
+
+export const frameworkMachine = framework.createMachine({
   id: 'framework',
   context: ({ input }) => ({ id: input, failoverTimeoutMs: 0 }),
   initial: 'absent',

@@ -3,8 +3,7 @@
  * schedulers with 503, or with 307 while ZooKeeper still names the previous leader. Source: master.cpp, initialize,
  * consume, _recover.
  */
-import { setup } from 'xstate'
-import { type ChartInput, effectsOf, runningEach } from '../../define.ts'
+import { chartWith, runningEach } from '../../define.ts'
 import { LEADING_EFFECTS } from '../leading.ts'
 import type { MASTER_EFFECTS } from '../master.ts'
 
@@ -12,11 +11,11 @@ export interface MasterInput {
   readonly registryFetchTimeoutMs: number
 }
 
-export const masterMachine = setup({
-  types: { context: {} as MasterInput, events: {} as ChartInput, input: {} as MasterInput },
+const master = chartWith<typeof MASTER_EFFECTS, MasterInput>().extend({
   delays: { registryFetchTimeout: ({ context }) => context.registryFetchTimeoutMs },
-  actions: effectsOf<typeof MASTER_EFFECTS>(),
-}).createMachine({
+})
+
+export const masterMachine = master.createMachine({
   id: 'master',
   context: ({ input }) => input,
   initial: 'recovering',

@@ -2,8 +2,8 @@
  * SlaveObserver: one per registered agent. It sends a ping at once and after every agent_ping_timeout. If the previous
  * ping is still unanswered at that time, it counts as missed. Source: master.cpp, SlaveObserver.
  */
-import { assign, setup } from 'xstate'
-import { type ChartInput, effectsOf } from '../../define.ts'
+import { assign } from 'xstate'
+import { chartWith } from '../../define.ts'
 import type { OBSERVER_EFFECTS } from '../master.ts'
 
 export interface ObserverInput {
@@ -20,8 +20,7 @@ interface ObserverContext {
   readonly max: number
 }
 
-export const observerMachine = setup({
-  types: { context: {} as ObserverContext, events: {} as ChartInput, input: {} as ObserverInput },
+const observer = chartWith<typeof OBSERVER_EFFECTS, ObserverContext, ObserverInput>().extend({
   guards: {
     missesLast: ({ context }) => context.awaiting && context.missed + 1 >= context.max,
     misses: ({ context }) => context.awaiting,
@@ -30,9 +29,10 @@ export const observerMachine = setup({
     count: assign({ missed: ({ context }) => context.missed + 1 }),
     await: assign({ awaiting: true }),
     hear: assign({ missed: 0, awaiting: false }),
-    ...effectsOf<typeof OBSERVER_EFFECTS>(),
   },
-}).createMachine({
+})
+
+export const observerMachine = observer.createMachine({
   id: 'observer',
   context: ({ input }) => ({ missed: 0, awaiting: true, max: input.maxPingTimeouts }),
   initial: 'connected',

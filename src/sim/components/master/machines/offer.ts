@@ -2,14 +2,10 @@
  * State machine of an offer: from OUTSTANDING to exactly one final state. Source: master.cpp, offer, accept, _accept,
  * decline, offerTimeout, rescindOffer, discardOffer.
  */
-import { setup } from 'xstate'
-import { type ChartInput, effectsOf } from '../../define.ts'
+import { chartWith } from '../../define.ts'
 import type { OFFER_EFFECTS } from '../offers.ts'
 
-export const offerMachine = setup({
-  types: { context: {} as object, events: {} as ChartInput },
-  actions: effectsOf<typeof OFFER_EFFECTS>(),
-}).createMachine({
+export const offerMachine = chartWith<typeof OFFER_EFFECTS>().createMachine({
   id: 'offer',
   context: {},
   initial: 'outstanding',

@@ -3,8 +3,7 @@
  * order of live states. A terminal state does not change, except that a task lost with its agent returns with it.
  * Source: master.cpp, updateTask, acknowledge, removeTask, __reregisterSlave.
  */
-import { setup } from 'xstate'
-import { type ChartInput, effectsOf } from '../../define.ts'
+import { chartWith } from '../../define.ts'
 import type { TASK_EFFECTS } from '../tasks.ts'
 
 /** Target states of updates. Entering a terminal one releases the task's resources. */
@@ -39,10 +38,7 @@ export interface TaskInput {
   readonly taskId: string
 }
 
-export const taskMachine = setup({
-  types: { context: {} as TaskInput, events: {} as ChartInput, input: {} as TaskInput },
-  actions: effectsOf<typeof TASK_EFFECTS>(),
-}).createMachine({
+export const taskMachine = chartWith<typeof TASK_EFFECTS, TaskInput>().createMachine({
   id: 'task',
   context: ({ input }) => input,
   initial: 'absent',
