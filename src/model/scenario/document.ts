@@ -17,7 +17,6 @@ export type RunningDocument = Written<typeof RUNNING>
 export type TaskDocument = Written<typeof TASK>
 export type FrameworkDocument = DocumentOf<FrameworkRead['kind']>
 export type MarathonDocument = DocumentOf<'marathon'>
-export type BatchDocument = DocumentOf<'batch'>
 export type BcsDocument = DocumentOf<'bcs'>
 
 /** A JSON object of the user that another parser reads: Marathon's or the BCS scheduler's. */

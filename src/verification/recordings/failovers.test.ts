@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { BatchDocument, ScenarioDocument } from '#model/scenario/document.ts'
+import type { FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import {
   agentRegisters,
   call,
@@ -29,7 +29,10 @@ const RUNNING: readonly RecordedLine[] = [
   ...updates(2060, PLACE, 't', 'TASK_RUNNING', 'bb'),
 ]
 
-function scenario(more: Partial<ScenarioDocument>, framework: Partial<BatchDocument> = {}): ScenarioDocument {
+function scenario(
+  more: Partial<ScenarioDocument>,
+  framework: Partial<Extract<FrameworkDocument, { kind: 'batch' }>> = {},
+): ScenarioDocument {
   return {
     version: 1,
     agents: [{ id: 'node', resources: 'cpus:4;mem:4096;ports:[31000-32000]' }],

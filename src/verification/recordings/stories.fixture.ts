@@ -1,11 +1,11 @@
 /** Scenarios and matching recordings of a cluster with one agent. */
-import type { Action, BatchDocument, ScenarioDocument, TaskDocument } from '#model/scenario/document.ts'
+import type { Action, FrameworkDocument, ScenarioDocument, TaskDocument } from '#model/scenario/document.ts'
 
 const AGENT = { id: 'agent1', resources: 'cpus:4;mem:4096;disk:1024;ports:[31000-32000]', startAtMs: 600 }
 
 function story(
   untilMs: number,
-  frameworks: readonly Partial<BatchDocument>[],
+  frameworks: readonly Partial<Extract<FrameworkDocument, { kind: 'batch' }>>[],
   actions: readonly Action[] = [],
   master: ScenarioDocument['master'] = {},
 ): ScenarioDocument {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { BatchDocument } from '#model/scenario/document.ts'
+import type { FrameworkDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Action } from '#model/scenario/types.ts'
 import { recordAt } from '#model/trace/decode.ts'
@@ -14,7 +14,7 @@ const AGENT = {
 }
 
 interface Story {
-  readonly framework: Partial<BatchDocument>
+  readonly framework: Partial<Extract<FrameworkDocument, { kind: 'batch' }>>
   readonly actions?: readonly unknown[]
   readonly detector?: 'leader' | 'standalone'
   readonly untilMs?: number
