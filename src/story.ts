@@ -53,15 +53,14 @@ export function openStory(): Page {
   const story = new StoryPage(host, run, currentLang(), isStill)
   let lab: Promise<Page> | null = null
   const openLab = (arrival: Arrival): Promise<Page> => (lab ??= leave(story, deaf, arrival))
-  const hands = { openLab: (arrival: Arrival) => void openLab(arrival) }
-  const deaf = listen(story, hands)
+  const deaf = listen(story, openLab)
   const page = storyApi(story, () => openLab(story.place()))
   window.mesoscope = Object.assign(window.mesoscope ?? {}, page)
   story.start(askedPhase())
   if (askedPhase() === 'opening') onFirstEdit(() => void openLab({}))
   void run.whole.then(() => {
     story.know()
-    if (story.state.phase === 'opening' && readAddress(location.hash).is !== 'opening') follow(story, hands)
+    if (story.state.phase === 'opening' && readAddress(location.hash).is !== 'opening') follow(story, openLab)
     setTimeout(prefetchLab, LAB_AFTER_MS)
   })
   return page

@@ -13,6 +13,7 @@ import type { TraceRecord } from '#model/trace/records.ts'
 import { explainWithFixes } from '#analysis/why/explainWithFixes.ts'
 import { INCIDENTS } from './index.ts'
 import { GALLERY_LINKS } from './links.fixture.ts'
+import { MOMENTS } from './moments.fixture.ts'
 import { cured, curedRun, shown, type Played } from './runs.fixture.ts'
 
 function incident(id: string) {
@@ -77,8 +78,8 @@ describe('the gallery', () => {
 
   it.each(INCIDENTS)('$id: both runs violate no invariant and contain the opened moment', (one) => {
     for (const [run, moment] of [
-      [shown(one), one.opens],
-      [curedRun(one), one.opensCure],
+      [shown(one), MOMENTS[one.id].problem],
+      [curedRun(one), MOMENTS[one.id].cure],
     ] as const) {
       expect(run.records.filter(({ type }) => type === 'broken')).toEqual([])
       expect(findRecord(run.trace, moment)).toBeGreaterThanOrEqual(0)
@@ -134,7 +135,7 @@ it('every app that waits where an incident opens or ends is explained below', ()
   const waiting = INCIDENTS.flatMap((one) => {
     const { document, trace } = shown(one)
     const apps = document.actions?.flatMap((action) => (action.do === 'submitApp' ? [String(action.app['id'])] : []))
-    const moments = [findRecord(trace, one.opens), trace.count - 1]
+    const moments = [findRecord(trace, MOMENTS[one.id].problem), trace.count - 1]
     const waits = (app: string): boolean =>
       moments.some((record) => {
         const { why, since } = explain(momentIn({ document, trace }, trace.at[record] as number, record), { app })

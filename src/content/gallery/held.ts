@@ -31,8 +31,6 @@ const HELD = incident({
     untilMs: 60_000,
   },
   cure: [{ op: 'add', path: '/master', value: { offerTimeoutMs: 10_000 } }],
-  opens: { where: { type: 'sent', name: 'ResourceOffersMessage', to: 'driver:hoarder' }, nth: -1 },
-  opensCure: { where: { type: 'sent', name: 'RescindResourceOfferMessage' } },
 })
 
 const BLOCKED = incident({
@@ -68,8 +66,6 @@ const BLOCKED = incident({
     untilMs: 70_000,
   },
   cure: [{ op: 'remove', path: '/actions/0' }],
-  opens: { where: { type: 'sent', name: 'DECLINE', from: 'driver:build' } },
-  opensCure: { where: { type: 'task', task: 'job', state: 'TASK_RUNNING', seenBy: 'scheduler' } },
 })
 
 const ENDLESS = incident({
@@ -100,8 +96,6 @@ const ENDLESS = incident({
     { op: 'replace', path: '/frameworks/0/refuseMs', value: 120_000 },
     { op: 'replace', path: '/frameworks/1/refuseMs', value: 120_000 },
   ],
-  opens: { where: { type: 'sent', name: 'ResourceOffersMessage', to: 'driver:chronos' }, nth: 2 },
-  opensCure: { where: { type: 'sent', name: 'DECLINE' }, nth: -1 },
 })
 
 const HUNGRY = incident({
@@ -146,8 +140,6 @@ const HUNGRY = incident({
     path: `/frameworks/${n + 1}/refuseMs`,
     value: 120_000,
   })),
-  opens: { where: { type: 'allocation' }, afterMs: 30_000 },
-  opensCure: { where: { type: 'task', task: 'b', state: 'TASK_RUNNING', seenBy: 'scheduler' } },
 })
 
 export const HELD_INCIDENTS: readonly Incident[] = [HELD, BLOCKED, ENDLESS, HUNGRY]

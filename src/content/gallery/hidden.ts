@@ -28,8 +28,6 @@ const QUOTA = incident({
     untilMs: 60_000,
   },
   cure: [{ op: 'replace', path: '/roles/dev/quota/limits', value: 'cpus:4;mem:1024' }],
-  opens: { where: { type: 'sent', name: 'DECLINE', from: 'driver:marathon' }, afterMs: 12_000 },
-  opensCure: { where: { type: 'task', state: 'TASK_RUNNING', seenBy: 'scheduler' }, nth: 4 },
 })
 
 const PUBLIC = incident({
@@ -61,8 +59,6 @@ const PUBLIC = incident({
     untilMs: 60_000,
   },
   cure: [{ op: 'add', path: '/frameworks/0/role', value: 'slave_public' }],
-  opens: { where: { type: 'sent', name: 'DECLINE', from: 'driver:marathon' }, afterMs: 5000 },
-  opensCure: { where: { type: 'task', state: 'TASK_RUNNING', seenBy: 'scheduler' } },
 })
 
 const DEAD_NODE = incident({
@@ -101,8 +97,6 @@ const DEAD_NODE = incident({
     untilMs: 130_000,
   },
   cure: [{ op: 'add', path: '/master', value: { agentPingTimeoutMs: 5000, maxAgentPingTimeouts: 2 } }],
-  opens: { where: { type: 'sent', name: 'KILL', from: 'driver:marathon' } },
-  opensCure: { where: { type: 'task', state: 'TASK_RUNNING', seenBy: 'scheduler' }, afterMs: 20_000 },
 })
 
 const NEVER_READY = incident({
@@ -138,8 +132,6 @@ const NEVER_READY = incident({
     untilMs: 60_000,
   },
   cure: [{ op: 'remove', path: '/actions/2' }],
-  opens: { where: { type: 'lost', name: 'GET {path}' } },
-  opensCure: { where: { type: 'sent', name: 'deployment_success' }, afterMs: 25_000 },
 })
 
 export const HIDDEN_INCIDENTS: readonly Incident[] = [QUOTA, PUBLIC, DEAD_NODE, NEVER_READY]

@@ -38,8 +38,6 @@ const EARLY_REVIVE = incident({
     untilMs: 130_000,
   },
   cure: [{ op: 'add', path: '/actions/-', value: { atMs: 8000, do: 'revive', framework: 'late' } }],
-  opens: { where: { type: 'delivered', name: 'DECLINE' } },
-  opensCure: { where: { type: 'task', task: 't', state: 'TASK_RUNNING', seenBy: 'scheduler' } },
 })
 
 const LONG_BACKOFF = incident({
@@ -77,8 +75,6 @@ const LONG_BACKOFF = incident({
   cure: [
     { op: 'add', path: '/actions/-', value: { atMs: 100_000, do: 'resetDelay', framework: 'marathon', app: '/job' } },
   ],
-  opens: { where: { type: 'task', state: 'TASK_FAILED', seenBy: 'scheduler' }, nth: 4 },
-  opensCure: { where: { type: 'sent', name: 'ACCEPT' }, afterMs: 100_000 },
 })
 
 export const LATE_INCIDENTS: readonly Incident[] = [EARLY_REVIVE, LONG_BACKOFF]

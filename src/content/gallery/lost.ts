@@ -33,8 +33,6 @@ const PULL = incident({
     untilMs: 120_000,
   },
   cure: [{ op: 'add', path: '/agents/0/flags', value: { executorRegistrationTimeoutMs: 600_000 } }],
-  opens: { where: { type: 'task', state: 'TASK_FAILED', seenBy: 'agent' } },
-  opensCure: { where: { type: 'task', state: 'TASK_RUNNING', seenBy: 'scheduler' } },
 })
 
 const FAILOVER = incident({
@@ -75,8 +73,6 @@ const FAILOVER = incident({
     untilMs: 30_000,
   },
   cure: [{ op: 'replace', path: '/frameworks/0/failoverTimeoutMs', value: 604_800_000 }],
-  opens: { where: { type: 'sent', name: 'ShutdownFrameworkMessage' } },
-  opensCure: { where: { type: 'sent', name: 'FrameworkRegisteredMessage' }, afterMs: 15_000 },
 })
 
 const TWINS = incident({
@@ -120,8 +116,6 @@ const TWINS = incident({
     untilMs: 240_000,
   },
   cure: [{ op: 'add', path: '/actions/-', value: { atMs: 200_000, do: 'killTask', framework: 'jobs', task: 'j1' } }],
-  opens: { where: { type: 'task', task: 'j1', state: 'TASK_LOST' } },
-  opensCure: { where: { type: 'task', task: 'j1', state: 'TASK_KILLED', seenBy: 'scheduler' } },
 })
 
 const WATCHMAN = incident({
@@ -162,8 +156,6 @@ const WATCHMAN = incident({
     untilMs: 140_000,
   },
   cure: [{ op: 'replace', path: '/actions/0/app/healthChecks/0/maxConsecutiveFailures', value: 10 }],
-  opens: { where: { type: 'sent', name: 'KILL', from: 'driver:marathon' } },
-  opensCure: { where: { type: 'action', do: 'healLink' } },
 })
 
 export const LOST_INCIDENTS: readonly Incident[] = [PULL, FAILOVER, TWINS, WATCHMAN]

@@ -39,8 +39,6 @@ const HALF_FREE = incident({
     untilMs: 60_000,
   },
   cure: [{ op: 'replace', path: '/actions/1/app/cpus', value: 1 }],
-  opens: { where: { type: 'sent', name: 'DECLINE', from: 'driver:marathon' }, afterMs: 12_000 },
-  opensCure: { where: { type: 'sent', name: 'ACCEPT', from: 'driver:marathon' }, afterMs: 12_000 },
 })
 
 const SPREAD = incident({
@@ -88,8 +86,6 @@ const SPREAD = incident({
       },
     },
   ],
-  opens: { where: { type: 'sent', name: 'DECLINE', from: 'driver:marathon' }, nth: -1 },
-  opensCure: { where: { type: 'sent', name: 'ACCEPT', from: 'driver:marathon' }, afterMs: 30_000 },
 })
 
 const PORT = incident({
@@ -128,8 +124,6 @@ const PORT = incident({
     untilMs: 40_000,
   },
   cure: [{ op: 'replace', path: '/actions/0/app/requirePorts', value: false }],
-  opens: { where: { type: 'sent', name: 'DECLINE', from: 'driver:marathon' }, afterMs: 2000 },
-  opensCure: { where: { type: 'sent', name: 'ACCEPT', from: 'driver:marathon' } },
 })
 
 const ROLE = incident({
@@ -168,8 +162,6 @@ const ROLE = incident({
     untilMs: 60_000,
   },
   cure: [{ op: 'remove', path: '/actions/0/app/acceptedResourceRoles' }],
-  opens: { where: { type: 'sent', name: 'DECLINE', from: 'driver:marathon' }, afterMs: 2000 },
-  opensCure: { where: { type: 'sent', name: 'ACCEPT', from: 'driver:marathon' } },
 })
 
 const SECOND_SEAT = incident({
@@ -209,8 +201,6 @@ const SECOND_SEAT = incident({
       value: { minimumHealthCapacity: 0, maximumOverCapacity: 0 },
     },
   ],
-  opens: { where: { type: 'action', do: 'restartApp' } },
-  opensCure: { where: { type: 'sent', name: 'ACCEPT', from: 'driver:marathon' }, afterMs: 15_000 },
 })
 
 export const REFUSED_INCIDENTS: readonly Incident[] = [HALF_FREE, SPREAD, PORT, ROLE, SECOND_SEAT]

@@ -1,6 +1,6 @@
 import type { Lesson, LessonAction } from '#model/lesson/document.ts'
 import { bcsCluster, gameProcess } from '../scenarios/bcs.ts'
-import { acted, arrived, both, task } from './events.ts'
+import { acted, arrived, both, lesson, task } from './events.ts'
 
 const GAME = gameProcess({ process: { startGracePeriod: 1, reloadCmd: './reload.sh' } })
 
@@ -14,9 +14,7 @@ function submitLobby(simulate: { readonly startExitCode?: number }): LessonActio
 }
 
 /** Every method of BCS' interfaces `Executor` and `Manager`. Source: docs/reference/bcs.md#executor, #daemon, #design-and-code. */
-export const BCS_PROCESS: Lesson = {
-  version: 1,
-  kind: 'lesson',
+export const BCS_PROCESS = lesson({
   id: 'bcs-process',
   title: both('A process in BCS', 'BCS 中的进程'),
   subtitle: both('How does BCS run a process without a container?', 'BCS 如何在不用容器的情况下运行进程？'),
@@ -250,4 +248,4 @@ export const BCS_PROCESS: Lesson = {
       ),
     },
   ],
-}
+})

@@ -1,14 +1,12 @@
 import { submitApp } from '../appActions.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import { acted, arrived, both } from './events.ts'
+import { acted, arrived, both, lesson } from './events.ts'
 
 /**
  * Crashes of master and schedulers, and the components that survive them. Source: docs/reference/mesos.md#sequences,
  * #misconceptions.
  */
-export const CRASHES: Lesson = {
-  version: 1,
-  kind: 'lesson',
+export const CRASHES = lesson({
   id: 'crashes',
   title: both('Crash the master, crash the scheduler', '让管理节点崩溃，让调度器崩溃'),
   subtitle: both('What dies when the master crashes?', '管理节点崩溃，什么会随之结束？'),
@@ -30,7 +28,6 @@ export const CRASHES: Lesson = {
     ],
     actions: [submitApp(3000, { id: '/web', cmd: 'sleep infinity', cpus: 1, mem: 128 })],
   },
-  view: { figure: 'overview' },
   parts: [
     {
       moment: arrived('201'),
@@ -220,4 +217,4 @@ export const CRASHES: Lesson = {
       ),
     },
   ],
-}
+})

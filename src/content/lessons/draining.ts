@@ -1,11 +1,9 @@
 import { submitApp } from '../appActions.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import { acted, arrived, both, sent, task } from './events.ts'
+import { acted, arrived, both, lesson, sent, task } from './events.ts'
 
 /** A machine is drained for repair, and with it both copies of an app. Source: docs/reference/mesos.md#agent-states. */
-export const DRAINING: Lesson = {
-  version: 1,
-  kind: 'lesson',
+export const DRAINING = lesson({
   id: 'draining',
   title: both('Taking a machine down', '让一台机器下线'),
   subtitle: both('How do I repair a machine that is in use?', '机器正在使用，怎样下线维修？'),
@@ -18,7 +16,6 @@ export const DRAINING: Lesson = {
     frameworks: [{ id: 'marathon', kind: 'marathon' }],
     actions: [submitApp(2000, { id: '/shop', cmd: 'sleep infinity', cpus: 1, mem: 256, instances: 2 })],
   },
-  view: { figure: 'overview' },
   parts: [
     {
       moment: { atMs: 1500 },
@@ -164,4 +161,4 @@ export const DRAINING: Lesson = {
       ),
     },
   ],
-}
+})

@@ -1,10 +1,8 @@
 import type { Lesson } from '#model/lesson/document.ts'
-import { arrived, both } from './events.ts'
+import { arrived, both, lesson } from './events.ts'
 
 /** The path of a task through the two drivers, with the names of the source. Source: sched.cpp, master.cpp, slave.cpp, exec.cpp. */
-export const DRIVER_PATH: Lesson = {
-  version: 1,
-  kind: 'lesson',
+export const DRIVER_PATH = lesson({
   id: 'driver-path',
   title: both("The driver's path", '驱动的调用路径'),
   subtitle: both('Which classes and messages carry a task to its executor?', '任务要经过哪些类和消息才到达执行器？'),
@@ -178,4 +176,4 @@ export const DRIVER_PATH: Lesson = {
       ),
     },
   ],
-}
+})

@@ -1,6 +1,12 @@
-/** Short constructors for the texts and moments of lessons. */
-import type { RecordPattern } from '#model/lesson/document.ts'
+/** Short constructors for lessons, and for their texts and moments. */
+import type { Lesson, RecordPattern } from '#model/lesson/document.ts'
 import type { Bilingual } from '#model/lesson/text.ts'
+
+/** A built-in lesson opens in the Overview, unless it has a view of its own. */
+export function lesson(source: Omit<Lesson, 'version' | 'kind'>): Lesson {
+  const { view = { figure: 'overview' }, parts, review, ...head } = source
+  return { version: 1, kind: 'lesson', ...head, view, parts, ...(review && { review }) }
+}
 
 export function both(en: string, zh: string): Bilingual {
   return { en, zh }

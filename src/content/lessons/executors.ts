@@ -1,10 +1,8 @@
 import type { Lesson } from '#model/lesson/document.ts'
-import { acted, arrived, both, sent, task } from './events.ts'
+import { acted, arrived, both, lesson, sent, task } from './events.ts'
 
 /** Command executor, custom executor, BCS process-executor with its daemon, and a stop with grace. Source: docs/reference/bcs.md#shutdown-grace, #timelines. */
-export const EXECUTORS: Lesson = {
-  version: 1,
-  kind: 'lesson',
+export const EXECUTORS = lesson({
   id: 'executors',
   title: both('Executors', '执行器'),
   subtitle: both('Who starts the process, and who stops it?', '进程由谁启动，又由谁停止？'),
@@ -43,7 +41,6 @@ export const EXECUTORS: Lesson = {
       { id: 'bcs', kind: 'bcs', role: 'bcs', startAtMs: 6000, flags: { daemonCheckPhaseMs: 4000 } },
     ],
   },
-  view: { figure: 'overview' },
   parts: [
     {
       moment: arrived('addSlave'),
@@ -309,4 +306,4 @@ export const EXECUTORS: Lesson = {
       ),
     },
   ],
-}
+})

@@ -1,6 +1,6 @@
 import type { FrameworkDocument } from '#model/scenario/document.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import { acted, both, sent, task } from './events.ts'
+import { acted, both, lesson, sent, task } from './events.ts'
 
 const PATIENT = {
   kind: 'batch',
@@ -10,9 +10,7 @@ const PATIENT = {
 } as const satisfies Partial<FrameworkDocument>
 
 /** A partition of the network, from both sides, until it heals. Source: docs/reference/mesos.md#lost-agent, #misconceptions. */
-export const LOST_AND_FOUND: Lesson = {
-  version: 1,
-  kind: 'lesson',
+export const LOST_AND_FOUND = lesson({
   id: 'lost-and-found',
   title: both('Lost and found', '失而复得'),
   subtitle: both('Is a lost task dead?', '丢失的任务真的结束了吗？'),
@@ -33,7 +31,6 @@ export const LOST_AND_FOUND: Lesson = {
       { ...PATIENT, id: 'unaware', startAtMs: 3000, tasks: [{ id: 'old', cpus: 1, mem: 64, runMs: null }] },
     ],
   },
-  view: { figure: 'overview' },
   parts: [
     {
       moment: { atMs: 5000 },
@@ -195,4 +192,4 @@ export const LOST_AND_FOUND: Lesson = {
       ),
     },
   ],
-}
+})

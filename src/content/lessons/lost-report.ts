@@ -1,18 +1,15 @@
 /** Opened by the story's "Crash the master": its run, with a crash while the first status update is on its way. */
-import type { Lesson } from '#model/lesson/document.ts'
 import { FIRST_APP } from '../scenarios/first-app.ts'
+import { lesson } from './events.ts'
 
 const { untilMs: _untilMs, actions = [], ...cluster } = FIRST_APP
 
-export const LOST_REPORT: Lesson = {
-  version: 1,
-  kind: 'lesson',
+export const LOST_REPORT = lesson({
   title: { en: 'Crash the master', zh: '让管理节点崩溃' },
   scenario: {
     ...cluster,
     actions: [...actions, { atMs: 9050, do: 'crashMaster' }, { atMs: 14_050, do: 'restartMaster' }],
   },
-  view: { figure: 'overview' },
   parts: [
     {
       moment: { type: 'lost', where: { name: 'StatusUpdateMessage', to: 'master' } },
@@ -41,4 +38,4 @@ export const LOST_REPORT: Lesson = {
       },
     },
   ],
-}
+})

@@ -1,13 +1,11 @@
 import { submitApp } from '../appActions.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import { acted, both, filtered, sent, task } from './events.ts'
+import { acted, both, filtered, lesson, sent, task } from './events.ts'
 
 const ROOM = 'cpus:8;mem:8192;ports:[31000-32000]'
 
 /** Causes that Marathon's own counters do not show: a role's limit, an agent that is away. Source: docs/reference/mesos.md#quota-and-reservations; docs/reference/marathon.md#unreachable-instances. */
-export const OUTSIDE_MARATHON: Lesson = {
-  version: 1,
-  kind: 'lesson',
+export const OUTSIDE_MARATHON = lesson({
   id: 'outside-marathon',
   title: both('Look behind Marathon', '看看 Marathon 背后'),
   subtitle: both('What if Marathon cannot tell you why?', 'Marathon 说不出原因时怎么查？'),
@@ -24,7 +22,6 @@ export const OUTSIDE_MARATHON: Lesson = {
     frameworks: [{ id: 'marathon', kind: 'marathon', role: 'dev' }],
     actions: [submitApp(3000, { id: '/web', cmd: 'sleep infinity', cpus: 1, mem: 128, instances: 3 })],
   },
-  view: { figure: 'overview' },
   parts: [
     {
       moment: { atMs: 2000 },
@@ -178,4 +175,4 @@ export const OUTSIDE_MARATHON: Lesson = {
       ),
     },
   ],
-}
+})

@@ -1,13 +1,11 @@
 import type { Lesson } from '#model/lesson/document.ts'
-import { acted, arrived, both, sent, task } from './events.ts'
+import { acted, arrived, both, lesson, sent, task } from './events.ts'
 
 /**
  * Quota: guarantees are served first, resources are held back for them, and limits are enforced. Source:
  * docs/reference/mesos.md#allocation-run, #quota-and-reservations.
  */
-export const QUOTA: Lesson = {
-  version: 1,
-  kind: 'lesson',
+export const QUOTA = lesson({
   id: 'quota',
   title: both('Quota and roles', '配额与角色'),
   subtitle: both('How does a team get what it was promised?', '承诺给一个团队的资源怎样兑现？'),
@@ -35,7 +33,6 @@ export const QUOTA: Lesson = {
       },
     ],
   },
-  view: { figure: 'overview' },
   parts: [
     {
       moment: { ...arrived('addSlave'), nth: 2 },
@@ -195,4 +192,4 @@ export const QUOTA: Lesson = {
       ),
     },
   ],
-}
+})

@@ -1,11 +1,9 @@
 import { submitApp } from '../appActions.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import { arrived, both, sent, task } from './events.ts'
+import { arrived, both, lesson, sent, task } from './events.ts'
 
 /** Health, a rolling upgrade, and backoff. Source: docs/reference/marathon.md#apps, #backoff. */
-export const ROLLING_UPGRADES: Lesson = {
-  version: 1,
-  kind: 'lesson',
+export const ROLLING_UPGRADES = lesson({
   id: 'rolling-upgrades',
   title: both('Upgrades, health and backoff', '升级、健康与退避'),
   subtitle: both('How is an app upgraded without downtime?', '怎样更换版本而不中断服务？'),
@@ -40,7 +38,6 @@ export const ROLLING_UPGRADES: Lesson = {
       }),
     ],
   },
-  view: { figure: 'overview' },
   parts: [
     {
       moment: arrived('201'),
@@ -239,4 +236,4 @@ export const ROLLING_UPGRADES: Lesson = {
       ),
     },
   ],
-}
+})

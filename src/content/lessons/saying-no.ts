@@ -1,10 +1,8 @@
 import type { Lesson } from '#model/lesson/document.ts'
-import { arrived, both, filtered, sent, task } from './events.ts'
+import { arrived, both, filtered, lesson, sent, task } from './events.ts'
 
 /** Declines of 5 s and 120 s, revive and suppress. Source: docs/reference/mesos.md#filters, #misconceptions; docs/reference/marathon.md#rest-interface. */
-export const SAYING_NO: Lesson = {
-  version: 1,
-  kind: 'lesson',
+export const SAYING_NO = lesson({
   id: 'saying-no',
   title: both('Saying no', '拒绝邀约'),
   subtitle: both('What does declining an offer cost?', '拒绝一份邀约，代价是什么？'),
@@ -19,7 +17,6 @@ export const SAYING_NO: Lesson = {
       { id: 'marathon', kind: 'marathon', startAtMs: 30_000 },
     ],
   },
-  view: { figure: 'overview' },
   parts: [
     {
       moment: arrived('addSlave'),
@@ -236,4 +233,4 @@ export const SAYING_NO: Lesson = {
       ),
     },
   ],
-}
+})

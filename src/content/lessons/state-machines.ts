@@ -1,6 +1,6 @@
 import { submitApp } from '../appActions.ts'
 import type { Lesson, RecordPattern, Subject } from '#model/lesson/document.ts'
-import { acted, both, sent } from './events.ts'
+import { acted, both, lesson, sent } from './events.ts'
 
 const IN_MARATHON = { kind: 'chart', id: 'marathon/instance:*' } as const satisfies Subject
 const IN_MASTER = { kind: 'chart', id: 'master/task:*' } as const satisfies Subject
@@ -11,9 +11,7 @@ function entered({ id }: { readonly id: string }, state: string): RecordPattern 
 }
 
 /** One launch and one outage, in three machines. Source: docs/reference/mesos.md#lost-agent. */
-export const STATE_MACHINES: Lesson = {
-  version: 1,
-  kind: 'lesson',
+export const STATE_MACHINES = lesson({
   id: 'state-machines',
   title: both('One task, three views', '一个任务，三种视角'),
   subtitle: both('Who knows what state a task is in?', '任务处于什么状态，谁说了算？'),
@@ -39,7 +37,6 @@ export const STATE_MACHINES: Lesson = {
       }),
     ],
   },
-  view: { figure: 'overview' },
   parts: [
     {
       moment: { atMs: 10_500 },
@@ -232,4 +229,4 @@ export const STATE_MACHINES: Lesson = {
       ),
     },
   ],
-}
+})

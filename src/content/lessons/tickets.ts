@@ -1,6 +1,6 @@
 import { healthCheck, READINESS, submitApp } from '../appActions.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import { acted, arrived, both, filtered, sent, task } from './events.ts'
+import { acted, arrived, both, filtered, lesson, sent, task } from './events.ts'
 
 const PUBLIC = 'cpus(slave_public):4;mem(slave_public):4096;ports(slave_public):[80-80,31000-32000]'
 
@@ -13,9 +13,7 @@ const FIREWALL_MS = 150_000
  * an upgrade that is never ready. Source: docs/reference/marathon.md#matching-offers, #health-check-evaluation, #readiness-checks; the threads
  * of the same incidents in `content/gallery/hidden.ts`.
  */
-export const TICKETS: Lesson = {
-  version: 1,
-  kind: 'lesson',
+export const TICKETS = lesson({
   id: 'tickets',
   title: both('Three tickets', '三张工单'),
   subtitle: both('Why is it stuck when everything is up?', '一切都在运行，为什么没有进展？'),
@@ -56,7 +54,6 @@ export const TICKETS: Lesson = {
       { atMs: FIREWALL_MS + 1000, do: 'restartApp', framework: 'marathon', app: '/api' },
     ],
   },
-  view: { figure: 'overview' },
   parts: [
     {
       moment: { atMs: 1500 },
@@ -247,4 +244,4 @@ export const TICKETS: Lesson = {
       ),
     },
   ],
-}
+})

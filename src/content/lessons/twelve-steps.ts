@@ -1,19 +1,16 @@
 import type { Lesson } from '#model/lesson/document.ts'
 import { FIRST_APP } from '../scenarios/first-app.ts'
-import { arrived, both, filtered, sent, task } from './events.ts'
+import { arrived, both, filtered, lesson, sent, task } from './events.ts'
 
 const { actions: _, untilMs: __, ...cluster } = FIRST_APP
 
 /** The figure of the DC/OS documentation, with the app in the learner's hand. Source: docs/reference/launch-steps.md#steps. */
-export const TWELVE_STEPS: Lesson = {
-  version: 1,
-  kind: 'lesson',
+export const TWELVE_STEPS = lesson({
   id: 'twelve-steps',
   title: both('The 12 steps', '十二个步骤'),
   subtitle: both('How does a process get started?', '一个进程是怎样启动的？'),
   summary: both('The launch of a process, message by message.', '一个进程如何一步步启动：逐条消息地看。'),
   scenario: { ...cluster, title: both('Lesson 1: the 12 steps', '第 1 课：十二个步骤') },
-  view: { figure: 'overview' },
   parts: [
     {
       moment: sent('200'),
@@ -272,4 +269,4 @@ export const TWELVE_STEPS: Lesson = {
       ),
     },
   ],
-}
+})

@@ -1,10 +1,8 @@
 import type { Lesson } from '#model/lesson/document.ts'
-import { acted, arrived, both, sent, task } from './events.ts'
+import { acted, arrived, both, lesson, sent, task } from './events.ts'
 
 /** Two loops of acknowledgement, lost news and a lost launch. Source: docs/reference/mesos.md#launch, #status-update-streams. */
-export const TWO_ACKNOWLEDGEMENTS: Lesson = {
-  version: 1,
-  kind: 'lesson',
+export const TWO_ACKNOWLEDGEMENTS = lesson({
   id: 'two-acknowledgements',
   title: both('Two acknowledgements', '两次确认'),
   subtitle: both('What if a message gets lost?', '丢了一条消息会怎样？'),
@@ -246,4 +244,4 @@ export const TWO_ACKNOWLEDGEMENTS: Lesson = {
       ),
     },
   ],
-}
+})

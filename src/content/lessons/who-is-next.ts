@@ -1,19 +1,16 @@
 import type { Lesson } from '#model/lesson/document.ts'
 import { TWO_FRAMEWORKS } from '../scenarios/two-frameworks.ts'
-import { acted, arrived, both, sent } from './events.ts'
+import { acted, arrived, both, lesson, sent } from './events.ts'
 
 const { untilMs: _, ...paper } = TWO_FRAMEWORKS
 
 /** The example of the paper on dominant resource fairness, then weights. Source: docs/reference/mesos.md#fair-shares, #allocator-examples. */
-export const WHO_IS_NEXT: Lesson = {
-  version: 1,
-  kind: 'lesson',
+export const WHO_IS_NEXT = lesson({
   id: 'who-is-next',
   title: both('Who is next', '轮到谁'),
   subtitle: both('Who gets offered the free resources?', '空闲资源先向谁发出邀约？'),
   summary: both("DRF with the paper's example, ties and weights.", 'DRF：论文中的例子、平局与权重。'),
   scenario: { ...paper, title: both('Lesson 3: who is next', '第 3 课：轮到谁') },
-  view: { figure: 'overview' },
   parts: [
     {
       moment: arrived('addSlave'),
@@ -211,4 +208,4 @@ export const WHO_IS_NEXT: Lesson = {
       ),
     },
   ],
-}
+})

@@ -1,6 +1,6 @@
 import { submitApp } from '../appActions.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import { acted, arrived, both, filtered, sent, task } from './events.ts'
+import { acted, arrived, both, filtered, lesson, sent, task } from './events.ts'
 
 const ROOM = 'cpus:4;mem:4096;disk:10240;ports:[31000-32000]'
 
@@ -8,9 +8,7 @@ const ROOM = 'cpus:4;mem:4096;disk:10240;ports:[31000-32000]'
  * An app that is too big for any single agent, then a framework that hoards offers. Source:
  * docs/reference/marathon.md#queue-and-statistics; docs/reference/mesos.md#resource-arithmetic, #misconceptions.
  */
-export const WHY_WAITING: Lesson = {
-  version: 1,
-  kind: 'lesson',
+export const WHY_WAITING = lesson({
   id: 'why-waiting',
   title: both('Why is it waiting?', '它为什么在等待？'),
   subtitle: both('Why is my app waiting while CPUs are free?', 'CPU 明明空闲，应用为什么还在等？'),
@@ -32,7 +30,6 @@ export const WHY_WAITING: Lesson = {
     ],
     actions: [submitApp(3000, { id: '/web', cmd: 'sleep infinity', cpus: 6, mem: 128 })],
   },
-  view: { figure: 'overview' },
   parts: [
     {
       moment: { atMs: 2000 },
@@ -207,4 +204,4 @@ export const WHY_WAITING: Lesson = {
       ),
     },
   ],
-}
+})

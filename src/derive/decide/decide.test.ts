@@ -5,7 +5,7 @@ import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
 import { contendersAt, grantedTo, WEIGHT_AHEAD_MS, weightFor } from './contenders.ts'
 import { decisions } from './decisions.ts'
-import { answerIn, appsRunning, lackOf, offerChoice, type OfferChoice, restOf } from './offerChoice.ts'
+import { answerIn, appsRunning, lackOf, offerChoice, restOf } from './offerChoice.ts'
 
 function ran(...more: readonly Action[]) {
   const document: ScenarioDocument = { ...YOU_DECIDE, actions: [...(YOU_DECIDE.actions ?? []), ...more] }
@@ -17,9 +17,8 @@ function ran(...more: readonly Action[]) {
 
 const own = ran()
 const first = own.asked.find(({ kind, framework }) => kind === 'answer' && framework === 'marathon')
-const offer = own.asked.find(({ kind, framework }) => kind === 'answer' && framework === 'analytics')
-if (!first || !offer) throw new Error('both frameworks get offers')
-const choice = offerChoice(own.trace, own.scenario, first.ordinal - 1, first) as OfferChoice
+if (!first) throw new Error('Marathon gets an offer')
+const choice = offerChoice(own.trace, first.ordinal - 1, first)
 
 describe('the choice at an offer', () => {
   it('is between the apps that wait at that time, with room for some of them', () => {
@@ -44,14 +43,9 @@ describe('the choice at an offer', () => {
   })
 
   it("returns Marathon's own answer", () => {
-    expect(answerIn(own.trace, first.ordinal - 1, choice)).toEqual({ launch: ['/report', '/web'], refuseMs: 0 })
+    expect(answerIn(own.trace, first.ordinal - 1, choice)).toEqual(['/report', '/web'])
   })
 
-  it('is between tasks for a plain framework', () => {
-    const tasks = offerChoice(own.trace, own.scenario, offer.ordinal - 1, offer) as OfferChoice
-    expect(tasks.waiting).toEqual([{ id: 'model', cpus: 2, memMb: 8192 }])
-    expect(answerIn(own.trace, offer.ordinal - 1, tasks)?.launch).toEqual(['model'])
-  })
 
   it('is applied in the continued run', () => {
     const { trace } = ran({

@@ -13,12 +13,6 @@ export function amountOf(resources: string): Amount {
   return { cpus: (found.get('cpus') ?? 0) / 1000, memMb: (found.get('mem') ?? 0) / 1000 }
 }
 
-function summed(amounts: readonly Amount[]): Amount {
-  return amounts.reduce((sum, { cpus, memMb }) => ({ cpus: sum.cpus + cpus, memMb: sum.memMb + memMb }), {
-    cpus: 0,
-    memMb: 0,
-  })
-}
 
 /** Unused resources of an agent at a record, as the master counts them; null if the agent is not registered. */
 export function freeOn(trace: TraceStore, agent: string, ordinal: number): Amount | null {
@@ -26,7 +20,7 @@ export function freeOn(trace: TraceStore, agent: string, ordinal: number): Amoun
   const k = series ? trace.pointAt(series, ordinal) : -1
   const point = series && k >= 0 ? (trace.pointBody(series, k) as AgentPoint | null) : null
   if (!point) return null
-  const total = amountOf(point.total)
-  const used = summed(Object.values(point.used).map(amountOf))
-  return { cpus: total.cpus - used.cpus, memMb: total.memMb - used.memMb }
+  const used = Object.values(point.used).map(amountOf)
+const free = (name: keyof Amount): number => amountOf(point.total)[name] - used.reduce((sum, one) => sum + one[name], 0)
+return { cpus: free('cpus'), memMb: free('memMb') }
 }

@@ -66,62 +66,46 @@ interface Bodies {
   readonly taskStatus?: string
 }
 
-/** Last part of an app's id: `web` for `/shop/web`. */
-function shortName(id: string): string {
-  return id.slice(id.lastIndexOf('/') + 1)
+
+/** Last part of the id of the app that a message names: `web` for `/shop/web`. */
+function appIn({ body, operations, task }: Bodies): string | undefined {
+  const id = body?.id ?? operations?.[0]?.taskInfos?.[0]?.name ?? task?.name
+  return id?.slice(id.lastIndexOf('/') + 1)
 }
 
-/** Apps with instances that wait for an agent, with the newest unused offer of each. */
-class Narrator {
-  private app = ''
-  private hasOffered = false
-  private readonly trace: TraceStore
-
-  constructor(trace: TraceStore) {
-    this.trace = trace
-  }
-
-  meaningOf(sent: number, step: number): Meaning {
-    const body = (this.trace.body(sent) ?? {}) as Bodies
-    const name = body.body?.id ?? body.operations?.[0]?.taskInfos?.[0]?.name ?? body.task?.name
-    if (name !== undefined) this.app = shortName(name)
-    const { app } = this
-    if (step === 1) return { is: 'finds' }
-    if (step === 2 || step === 5) return this.offer(body)
-    if (step === 3) return { is: 'declines' }
-    if (step === 4) return { is: 'asks', app }
-    if (step === 6) return { is: 'accepts', app }
-    if (step < 9) return { is: 'launches', app }
-    const state = body.update?.status.state ?? body.taskStatus ?? ''
-    return { is: 'reports', app, state: state.replace('TASK_', '').toLowerCase() }
-  }
-
-  private offer(body: Bodies): Meaning {
-    const isFirst = !this.hasOffered
-    this.hasOffered = true
+/** `app`: the one that was named last. `earlier`: the messages before this one. */
+function meaningOf(step: number, body: Bodies, app: string, earlier: readonly StoryMessage[]): Meaning {
+  if (step === 1) return { is: 'finds' }
+  if (step === 2 || step === 5) {
+    const isFirst = !earlier.some(({ meaning }) => meaning.is === 'offers')
     return { is: 'offers', amount: amountOf(body.offers?.[0]?.resources ?? ''), isFirst }
   }
+  if (step === 3) return { is: 'declines' }
+  if (step === 4) return { is: 'asks', app }
+  if (step === 6) return { is: 'accepts', app }
+  if (step < 9) return { is: 'launches', app }
+  const state = body.update?.status.state ?? body.taskStatus ?? ''
+  return { is: 'reports', app, state: state.replace('TASK_', '').toLowerCase() }
 }
 
 /** Delivered messages of the twelve steps, in the order of sending. */
 export function storyMessages(trace: TraceStore): readonly StoryMessage[] {
-  const narrator = new Narrator(trace)
+  let app = ''
   const found: StoryMessage[] = []
   for (let i = 0; i < trace.count; i += 1) {
     const step = trace.type[i] === RECORD.sent ? trace.stepOf(i) : 0
     const delivered = trace.fate[i] as number
     if (step === 0 || delivered < 0) continue
     const [from, to] = ENDS[step - 1] as (typeof ENDS)[number]
-    found.push({ sent: i, delivered, step, from, to, meaning: narrator.meaningOf(i, step) })
+    const body = (trace.body(i) ?? {}) as Bodies // -- a body is untyped JSON
+app = appIn(body) ?? app
+found.push({ sent: i, delivered, step, from, to, meaning: meaningOf(step, body, app, found) })
   }
   return found
 }
 
 /** Messages that are narrated individually, and the later ones that repeat them: the reports of further states. */
-export function storyOf(trace: TraceStore): {
-  readonly narrated: readonly StoryMessage[]
-  readonly echo: readonly StoryMessage[]
-} {
+export function storyOf(trace: TraceStore): Readonly<Record<'narrated' | 'echo', readonly StoryMessage[]>> {
   const messages = storyMessages(trace)
   const first = messages.find(({ meaning }) => meaning.is === 'reports')?.meaning
   const isEcho = ({ meaning }: StoryMessage): boolean =>

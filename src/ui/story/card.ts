@@ -1,8 +1,9 @@
 /** The card with the sentence at the arrow. Screen readers announce the same text at each step. */
 import { LANGUAGES } from '#content/locales/languages.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
+import type { CardPlace } from './cardPlace.ts'
+import { element } from './controls.ts'
 import { inHalves } from './halves.ts'
-import type { Bounds } from './places.ts'
 import type { StoryWords } from './storyWords.ts'
 
 export interface Sentence {
@@ -13,12 +14,6 @@ export interface Sentence {
   readonly more: string
 }
 
-function part(tag: string, className: string, text: string): HTMLElement {
-  const element = document.createElement(tag)
-  element.className = className
-  element.textContent = text
-  return element
-}
 
 /** Writes the sentence into the card; null clears it while a message is in flight. */
 export function writeCard(card: HTMLElement, sentence: Sentence | null, words: StoryWords): void {
@@ -35,10 +30,10 @@ export function writeCard(card: HTMLElement, sentence: Sentence | null, words: S
   const ends = { from: say(message.from), to: say(message.to) }
   const step = `${say('step', { n, count })}${LANGUAGES[words.lang].isWide ? '。' : '. '}`
   card.replaceChildren(
-    part('span', 'unseen', `${step}${say('from', ends)}`),
-    part('small', 'term', term(message)),
-    inHalves(part('p', 'sentence', ''), tell(message)),
-    ...(more === '' ? [] : [part('p', 'explanation', more)]),
+    element('span', 'unseen', `${step}${say('from', ends)}`),
+    element('small', 'term', term(message)),
+    inHalves(element('p', 'sentence'), tell(message)),
+    ...(more === '' ? [] : [element('p', 'explanation', more)]),
   )
 }
 
@@ -70,10 +65,7 @@ export function fitCard(card: HTMLElement): { readonly width: number; readonly h
   return { width: card.offsetWidth, height: card.offsetHeight }
 }
 
-export function placeCard(
-  card: HTMLElement,
-  { left, top, tip, isAbove }: Bounds & { tip: number; isAbove: boolean },
-): void {
+export function placeCard(card: HTMLElement, { left, top, tip, isAbove }: CardPlace): void {
   card.style.transform = `translate(${Math.round(left)}px, ${Math.round(top)}px)`
   card.style.setProperty('--tip', `${tip}px`)
   card.dataset['above'] = String(isAbove)

@@ -2,20 +2,13 @@
 import type { StoryState } from './player.ts'
 import type { StoryKey, StoryWords } from './storyWords.ts'
 
-const ICONS = {
-  pause: 'M7.5 5v10M12.5 5v10',
-  play: 'M7 4.5v11l8.5-5.5z',
-} as const
+const ICONS = { pause: 'M7.5 5v10M12.5 5v10', play: 'M7 4.5v11l8.5-5.5z' } as const
 
-function icon(name: keyof typeof ICONS): SVGSVGElement {
-  const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg')
-  svg.setAttribute('viewBox', '0 0 20 20')
-  svg.setAttribute('aria-hidden', 'true')
-  const path = document.createElementNS('http://www.w3.org/2000/svg', 'path')
-  path.setAttribute('d', ICONS[name])
-  path.setAttribute('class', name)
-  svg.append(path)
-  return svg
+export function element(tag: string, className: string, text = ''): HTMLElement {
+  const made = document.createElement(tag)
+  if (className !== '') made.className = className
+  made.textContent = text
+  return made
 }
 
 export function find<E extends HTMLElement = HTMLElement>(host: HTMLElement, selector: string): E {
@@ -29,7 +22,7 @@ export function setPausable(button: HTMLElement, isRunning: boolean, { say }: St
   const name = isRunning ? 'pause' : 'play'
   if (button.dataset['icon'] !== name) {
     button.dataset['icon'] = name
-    button.replaceChildren(icon(name))
+    button.innerHTML = `<svg viewBox="0 0 20 20" aria-hidden="true"><path d="${ICONS[name]}" class="${name}"/></svg>`
   }
   button.setAttribute('aria-label', say(name))
 }
@@ -43,10 +36,10 @@ export function setDots(list: HTMLElement, count: number, now: number): void {
 
 /** Translates all texts that do not depend on the run. */
 export function translate(host: HTMLElement, { say }: StoryWords): void {
-  for (const element of host.querySelectorAll<HTMLElement>('[data-word]'))
-    element.textContent = say(element.dataset['word'] as StoryKey)
-  for (const element of host.querySelectorAll<HTMLElement>('[data-name]'))
-    element.setAttribute('aria-label', say(element.dataset['name'] as StoryKey))
+  for (const one of host.querySelectorAll<HTMLElement>('[data-word]'))
+  one.textContent = say(one.dataset['word'] as StoryKey)
+for (const one of host.querySelectorAll<HTMLElement>('[data-name]'))
+  one.setAttribute('aria-label', say(one.dataset['name'] as StoryKey))
 }
 
 export function setControls(host: HTMLElement, state: StoryState, count: number, words: StoryWords): void {

@@ -1,35 +1,30 @@
 /** The closing thought and the links, next to the whole run. */
+import { element } from './controls.ts'
 import { LAB_LINKS, type LabLink } from './labLinks.ts'
 import { inHalves } from './halves.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
 import type { StoryWords } from './storyWords.ts'
 
-function element(tag: string, className: string, text = ''): HTMLElement {
-  const made = document.createElement(tag)
-  if (className !== '') made.className = className
-  made.textContent = text
-  return made
-}
 
 const CHEVRON = '<svg viewBox="0 0 20 20" aria-hidden="true"><path d="M8 5l5 5-5 5"/></svg>'
 
-function labLinkOf(door: LabLink, index: number, { say }: StoryWords): HTMLElement {
-  const made = element('button', 'door')
-  made.setAttribute('type', 'button')
-  made.dataset['do'] = `door.${door.id}`
-  made.style.setProperty('--turn', String(index))
-  // The markup contains only the project's own drawings, no text of a run or user.
-  made.innerHTML = `<svg class="sketch" viewBox="0 0 72 48" aria-hidden="true">${door.picture}</svg>${CHEVRON}`
-  made.firstElementChild?.after(element('b', '', say(door.title)), inHalves(element('span', ''), say(door.about)))
-  return made
-}
-
-function link(action: string, text: string): HTMLElement {
-  const made = element('button', 'quiet', text)
+function button(className: string, action: string, text = ''): HTMLElement {
+  const made = element('button', className, text)
   made.setAttribute('type', 'button')
   made.dataset['do'] = action
   return made
 }
+
+function labLinkOf({ id, picture }: LabLink, index: number, { say }: StoryWords): HTMLElement {
+  const key = `door.${id}` as const
+  const made = button('door', key)
+  made.style.setProperty('--turn', String(index))
+  // The markup contains only the project's own drawings, no text of a run or user.
+  made.innerHTML = `<svg class="sketch" viewBox="0 0 72 48" aria-hidden="true">${picture}</svg>${CHEVRON}`
+  made.firstElementChild?.after(element('b', '', say(key)), inHalves(element('span', ''), say(`${key}.about`)))
+  return made
+}
+
 
 /** The picture as a list of messages, for screen readers. */
 function listOf(messages: readonly StoryMessage[], words: StoryWords): HTMLElement {
@@ -49,6 +44,6 @@ export function writeEnd(host: HTMLElement, messages: readonly StoryMessage[], w
   const doors = element('nav', 'doors')
   doors.append(...LAB_LINKS.map((door, i) => labLinkOf(door, i, words)))
   const again = element('div', 'again')
-  again.append(link('again', say('again')), link('share', say('share')))
+  again.append(button('quiet', 'again', say('again')), button('quiet', 'share', say('share')))
   host.replaceChildren(thought, element('p', 'levels', say('levels')), listOf(messages, words), doors, again)
 }

@@ -1,13 +1,11 @@
 /** The story's run, simulated by the same worker as in the lab. */
 import { SimClient } from '#store/simulator/simClient.ts'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
-import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { TraceStore } from '#model/trace/store.ts'
 
 const RUN = 'story'
 
 export interface StoryRun {
-  readonly document: ScenarioDocument
   readonly trace: TraceStore
   /** Resolves when the run has its first records. */
   readonly ready: Promise<void>
@@ -19,19 +17,11 @@ export interface StoryRun {
   readonly markReady: () => void
 }
 
-interface Settled {
-  readonly promise: Promise<void>
-  readonly resolve: () => void
-  readonly reject: (error: Error) => void
-}
-
-function later(): Settled {
-  let [resolve, reject]: [() => void, (error: Error) => void] = [() => undefined, () => undefined]
-  const promise = new Promise<void>((done, failed) => {
-    resolve = done
-    reject = failed
-  })
-  return { promise, resolve, reject }
+/** `Promise.withResolvers`, which ES2023 lacks. */
+function later() {
+  let settle!: { readonly resolve: () => void; readonly reject: (error: Error) => void }
+  const promise = new Promise<void>((resolve, reject) => void (settle = { resolve, reject }))
+  return { promise, ...settle }
 }
 
 export function startRun(makeWorker: () => Worker): StoryRun {
@@ -53,12 +43,5 @@ export function startRun(makeWorker: () => Worker): StoryRun {
   client.start()
   client.open(RUN, 1, JSON.stringify(FIRST_APP), null)
   client.goal(RUN, Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)
-  return {
-    document: FIRST_APP,
-    trace,
-    ready: ready.promise,
-    whole: whole.promise,
-    release: () => client.release(),
-    markReady: ready.resolve,
-  }
+  return { trace, ready: ready.promise, whole: whole.promise, release: () => client.release(), markReady: ready.resolve }
 }

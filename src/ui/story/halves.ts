@@ -1,4 +1,5 @@
 /** Wraps texts into two lines at a pause instead of within a phrase. */
+import { element } from './controls.ts'
 
 /** Splits a text after the punctuation mark nearest to its middle; returns it whole if there is none nearby. */
 function halvesOf(text: string): readonly string[] {
@@ -14,11 +15,6 @@ function halvesOf(text: string): readonly string[] {
  * space, so none is added.
  */
 export function inHalves(host: HTMLElement, text: string): HTMLElement {
-  for (const half of halvesOf(text)) {
-    const part = document.createElement('span')
-    part.className = 'half'
-    part.textContent = half.trim()
-    host.append(part, half.endsWith(' ') ? ' ' : '')
-  }
+  for (const half of halvesOf(text)) host.append(element('span', 'half', half.trim()), half.endsWith(' ') ? ' ' : '')
   return host
 }

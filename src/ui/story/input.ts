@@ -10,10 +10,7 @@ import { LAB_LINKS } from './labLinks.ts'
 import type { StoryEvent } from './player.ts'
 import type { StoryPage } from './storyPage.ts'
 
-export interface InputHandlers {
-  /** Opens the lab. */
-  readonly openLab: (arrival: Arrival) => void
-}
+type OpenLab = (arrival: Arrival) => unknown
 
 /** Keys that open the lab and run the same command as there. */
 const LAB_KEYS: Readonly<Record<string, string>> = { n: 'submit', '?': 'help', '/': 'search' }
@@ -42,14 +39,14 @@ function act(story: StoryPage, event: StoryEvent): void {
   if (state.phase === 'end' && !state.isMoving) find(host, '.thought').focus({ preventScroll: true })
 }
 
-async function share(button: HTMLElement, story: StoryPage, { openLab }: InputHandlers): Promise<void> {
+async function share(button: HTMLElement, story: StoryPage, openLab: OpenLab): Promise<void> {
   if (!(await copyText(new URL('#/s/first-app', location.href).href)))
-    return openLab({ dialog: { name: 'share', about: null } })
+    return void openLab({ dialog: { name: 'share', about: null } })
   button.textContent = story.words.say('shared')
   setTimeout(() => (button.textContent = story.words.say('share')), 2000)
 }
 
-function doing(story: StoryPage, hands: InputHandlers): Readonly<Record<string, (button: HTMLElement) => void>> {
+function doing(story: StoryPage, openLab: OpenLab): Readonly<Record<string, (button: HTMLElement) => void>> {
   const event = (event: StoryEvent) => () => act(story, event)
   return {
     follow: event({ do: 'next' }),
@@ -60,9 +57,9 @@ function doing(story: StoryPage, hands: InputHandlers): Readonly<Record<string, 
     again: event({ do: 'go', n: 1 }),
     play: () => act(story, { do: story.state.isPlaying ? 'pause' : 'play' }),
     loop: () => story.toggleLoop(),
-    lab: () => hands.openLab(story.state.phase === 'told' ? story.place() : { isPlayground: true }),
-    submit: () => hands.openLab({ isPlayground: true, opensForm: true }),
-    share: (button) => void share(button, story, hands),
+    lab: () => openLab(story.state.phase === 'told' ? story.place() : { isPlayground: true }),
+    submit: () => openLab({ isPlayground: true, opensForm: true }),
+    share: (button) => void share(button, story, openLab),
     theme: toggleTheme,
     language: () => {
       const lang = nextLang(story.words.lang)
@@ -71,13 +68,12 @@ function doing(story: StoryPage, hands: InputHandlers): Readonly<Record<string, 
       story.setLang(lang)
     },
     ...Object.fromEntries(
-      LAB_LINKS.map((door) => [`door.${door.id}`, () => hands.openLab(door.leadsTo(story.run.document))]),
-    ),
+      LAB_LINKS.map(({ id, leadsTo }) => [`door.${id}`, () => openLab(leadsTo())])),
   }
 }
 
 /** Opens the story page in the address; returns false if the address does not belong to the story. */
-export function follow(story: StoryPage, { openLab }: InputHandlers): boolean {
+export function follow(story: StoryPage, openLab: OpenLab): boolean {
   const address = readAddress(location.hash)
   if (location.hash !== '' && !isStoryAddress(location.hash)) return false
   if (address.is === 'submit') openLab({ isPlayground: true, opensForm: true })
@@ -88,9 +84,9 @@ export function follow(story: StoryPage, { openLab }: InputHandlers): boolean {
 }
 
 /** Adds listeners for buttons and keys; returns a function that removes them. */
-export function listen(story: StoryPage, hands: InputHandlers): () => void {
+export function listen(story: StoryPage, openLab: OpenLab): () => void {
   const { host } = story
-  const acts = doing(story, hands)
+  const acts = doing(story, openLab)
   const stop = new AbortController()
   const { signal } = stop
   const onClick = (event: MouseEvent): void => {
@@ -109,21 +105,21 @@ export function listen(story: StoryPage, hands: InputHandlers): () => void {
     if (!isPalette && /^\S$/.test(key) && !hasSingleKeys()) return
     const isPressed = (key === 'Enter' || key === ' ') && (target as Element).closest?.('button, a')
     if (isPressed) return
-    if (command !== undefined) hands.openLab({ ...story.place(), command })
+    if (command !== undefined) openLab({ ...story.place(), command })
     else if (STORY_KEYS[key]) act(story, STORY_KEYS[key])
     else return
     event.preventDefault()
   }
   const onFiles = (event: DragEvent | ClipboardEvent): void => {
     event.preventDefault()
-    if (hold('dataTransfer' in event ? event.dataTransfer : event.clipboardData)) hands.openLab({})
+    if (hold('dataTransfer' in event ? event.dataTransfer : event.clipboardData)) openLab({})
   }
   host.addEventListener('click', onClick, { signal })
   document.addEventListener('dragover', (event) => event.preventDefault(), { signal })
   document.addEventListener('drop', onFiles, { signal })
   document.addEventListener('paste', onFiles, { signal })
   document.addEventListener('keydown', onKey, { signal })
-  window.addEventListener('popstate', () => follow(story, hands) || location.reload(), { signal })
+  window.addEventListener('popstate', () => follow(story, openLab) || location.reload(), { signal })
   window.addEventListener('resize', () => story.render(), { signal })
   return () => stop.abort()
 }

@@ -2,56 +2,45 @@
  * The links at the end of the story. Each opens the lab at its moment, with a change of the run. `leadsTo` returns the
  * state in which the lab opens.
  */
+import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { YOU_DECIDE } from '#content/scenarios/you-decide.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Arrival } from '#store/session/arrival.ts'
-import type { StoryKey } from './storyWords.ts'
 
 export interface LabLink {
-  readonly id: 'big' | 'crash' | 'decide'
-  readonly title: StoryKey
-  readonly about: StoryKey
+  /** Its texts are `door.ID` and `door.ID.about`. */
+readonly id: 'big' | 'crash' | 'decide'
   /** Content of an SVG of 72 by 48. */
   readonly picture: string
-  readonly leadsTo: (document: ScenarioDocument) => Arrival
+  readonly leadsTo: () => Arrival
 }
 
 const TOO_MANY_CPUS = 4
 
-/** Removes the end time, so that the run continues while it is watched. */
-function endless(document: ScenarioDocument): ScenarioDocument {
-  const { untilMs, ...rest } = document
-  return untilMs === undefined ? document : rest
-}
-
-function madeTooBig(document: ScenarioDocument): ScenarioDocument {
-  const actions = (document.actions ?? []).map((action) =>
+/** The story's scenario with an app that fits nowhere. It has no end, so that the run continues while it is watched. */
+function tooBig(): ScenarioDocument {
+  const { untilMs: _untilMs, ...endless } = FIRST_APP
+  const actions = (endless.actions ?? []).map((action) =>
     action.do === 'submitApp' ? { ...action, app: { ...action.app, cpus: TOO_MANY_CPUS } } : action,
   )
-  return { ...endless(document), actions }
+  return { ...endless, actions }
 }
 
 export const LAB_LINKS: readonly LabLink[] = [
   {
     id: 'big',
-    title: 'door.big',
-    about: 'door.big.about',
     picture:
       '<rect class="free" x="2" y="6" width="18" height="36" rx="2"/><rect class="want" x="2" y="24" width="18" height="18" rx="2"/><rect class="lack" x="20" y="24" width="50" height="18" rx="2"/>',
-    leadsTo: (document) => ({ document: madeTooBig(document), actionAtMs: document.actions?.[0]?.atMs ?? 0 }),
+    leadsTo: () => ({ document: tooBig(), actionAtMs: FIRST_APP.actions?.[0]?.atMs ?? 0 }),
   },
   {
     id: 'crash',
-    title: 'door.crash',
-    about: 'door.crash.about',
     picture:
       '<rect class="crashed" x="2" y="8" width="68" height="32" rx="5"/><circle class="dot master" cx="20" cy="24" r="4.5"/><path class="cross" d="M34 17l14 14M48 17L34 31"/>',
     leadsTo: () => ({ lesson: async () => (await import('#content/lessons/lost-report.ts')).LOST_REPORT }),
   },
   {
     id: 'decide',
-    title: 'door.decide',
-    about: 'door.decide.about',
     picture:
       '<rect class="free" x="2" y="6" width="68" height="36" rx="3"/><rect class="want" x="9" y="20" width="18" height="15" rx="2"/><path class="asked" d="M45.5 19.5a5 5 0 119 3c-1.5 1.8-4 2.3-4 5M50.5 32.5v.2"/>',
     leadsTo: () => ({ document: YOU_DECIDE, dialog: { name: 'decide', about: null } }),

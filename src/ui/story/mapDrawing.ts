@@ -22,13 +22,14 @@ function liftOf({ step, from, to }: StoryMessage, { boxes }: Places): number {
 }
 
 export function onMap(message: StoryMessage, places: Places, look: Arrow['look'], name = '', turn?: number): Drawn {
-  const [from, to] = wayOf(message, places)
+  const { x1, y1, x2, y2 } = wayOf(message, places)
+const ends = { from: [x1, y1], to: [x2, y2] } as const
   const { client } = places.boxes
   // Radius at which the numbers of neighbouring tracks do not touch.
   const radius = Math.min(client.bottom - client.top < 60 ? 9 : 10, trackWidth(client) / 2 - 0.5)
   const { step, meaning } = message
   const lift = liftOf(message, places)
-  const shape = { key: `map ${step} ${name}`, from, to, kind: KIND_OF[meaning.is], number: step, look, radius, lift }
+  const shape = { key: `map ${step} ${name}`, ...ends, kind: KIND_OF[meaning.is], number: step, look, radius, lift }
   return arrow(turn === undefined ? shape : { ...shape, turn })
 }
 
@@ -39,12 +40,11 @@ export interface Saying {
   readonly isNew: boolean
 }
 
-type Anchor = 'start' | 'middle' | 'end'
 
 interface Beside {
   readonly x: number
   readonly y: number
-  readonly anchor: Anchor
+  readonly anchor: 'start' | 'middle' | 'end'
   /** Distance to the next track, px. */
   readonly room: number
 }
@@ -63,7 +63,7 @@ const LEVEL_ROOM = 130
 /** Text position on a vertically stacked map: between the columns, directly above the border of two layers. */
 function besideStacked(message: StoryMessage, places: Places): Beside {
   const { master, agent } = places.boxes
-  const [[x1, y1], [x2, y2]] = wayOf(message, places)
+  const { x1, y1, x2, y2 } = wayOf(message, places)
   const y = (y1 + y2) / 2 - 13
   if (x1 !== x2) {
     const isNarrow = agent.left - master.right < LEVEL_ROOM
@@ -82,7 +82,7 @@ function besideStacked(message: StoryMessage, places: Places): Beside {
 function besideTrack(message: StoryMessage, places: Places): Beside {
   if (places.isStacked) return besideStacked(message, places)
   const { client, scheduler, agent, executor } = places.boxes
-  const [[x1, y1], [x2, y2]] = wayOf(message, places)
+  const { x1, y1, x2, y2 } = wayOf(message, places)
   const track = trackWidth(client)
   const middle = (client.left + client.right) / 2
   const room = Infinity

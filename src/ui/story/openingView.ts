@@ -13,10 +13,7 @@ export function openingPicture(
   words: StoryWords,
 ): readonly Drawn[] {
   const shown = messages.slice(0, at + 1)
-  const traces = shown.map((message, i) => {
-    const look = isDone ? 'plain' : i === at ? 'flying' : 'past'
-    return onMap(message, places, look)
-  })
+  const traces = shown.map((message, i) => onMap(message, places, isDone ? 'plain' : i === at ? 'flying' : 'past'))
   const isLast = at === messages.length - 1 && messages.length > 1
   const [before, last] = shown.length > 1 ? shown.slice(-2) : [undefined, shown[0]]
   const isFree = before && last && !places.isStacked && !isSamePlace(before, last, places)

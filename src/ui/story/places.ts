@@ -15,9 +15,6 @@ export interface Places {
   readonly boxes: Readonly<Record<StoryRole, Bounds>>
   /** Area of the sequence. */
   readonly room: Bounds
-  /** Size of the page, px. */
-  readonly width: number
-  readonly height: number
   /** Whether the map is above the sequence instead of next to it. */
   readonly isStacked: boolean
 }
@@ -39,8 +36,6 @@ export function readPlaces(host: HTMLElement): Places {
       executor: box('executor'),
     },
     room: placeOf(host, '.room'),
-    width: host.clientWidth,
-    height: host.clientHeight,
     isStacked: getComputedStyle(host).getPropertyValue('--stacked').trim() === '1',
   }
 }

@@ -60,12 +60,10 @@ export function after(state: StoryState, event: StoryEvent, count: number): Stor
       return ended(false, count)
     case 'leave':
       return OPENING
-    case 'go':
-      return narrated(
-        { ...state, isPlaying: false },
-        Math.max(1, Math.min(count, event.n)),
-        event.n === 1 || event.n === state.n + 1,
-      )
+    case 'go': {
+  const isMoving = event.n === 1 || event.n === state.n + 1
+  return narrated({ ...state, isPlaying: false }, Math.max(1, Math.min(count, event.n)), isMoving)
+}
   }
 }
 

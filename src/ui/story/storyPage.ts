@@ -3,17 +3,18 @@ import { type StoryMessage, storyOf } from '#derive/story/messages.ts'
 import type { Arrival } from '#store/session/arrival.ts'
 import { boxTexts } from './boxes.ts'
 import { fitCard, placeCard, writeCard } from './card.ts'
+import { cardPlace } from './cardPlace.ts'
 import { find, setControls, setDots, setPausable, translate } from './controls.ts'
 import { writeEnd } from './endView.ts'
 import type { StoryRun } from './engine.ts'
-import { explained } from './explained.ts'
 import { FIRST_MS, Loop, type LoopView } from './loop.ts'
 import { draw } from '../sequence/nodes.ts'
 import { openingPicture } from './openingView.ts'
 import { type Places, readPlaces } from './places.ts'
 import { after, ECHO_MS, FLIGHT_MS, holdMs, OPENING, type StoryEvent, type StoryState } from './player.ts'
+import { gridOf } from './sequence.ts'
 import { type StoryWords, storyWords } from './storyWords.ts'
-import { sentencePlace, type StepView, stepPicture } from './stepView.ts'
+import { stepPicture } from './stepView.ts'
 import { wholePicture } from './wholeView.ts'
 import type { Lang } from '#content/locales/words.ts'
 
@@ -160,31 +161,25 @@ export class StoryPage {
     const { host, words, narrated } = this
     const picture = host.querySelector('.picture') as SVGSVGElement
     const places = readPlaces(host)
-    const card = find(host, '.say')
-    if (this.isGliding) {
-      writeCard(card, null, words)
-      draw(picture, [])
-    } else if (phase === 'opening') {
-      writeCard(card, null, words)
-      draw(picture, openingPicture(narrated, this.loopView, places, words))
-    } else if (phase === 'end') {
-      writeCard(card, null, words)
-      draw(picture, wholePicture(narrated, this.echo, places, words))
-    } else this.drawStep(picture, places, isEcho ? this.echo : [])
+    if (phase === 'told' && !this.isGliding) return this.drawStep(picture, places, isEcho ? this.echo : [])
+writeCard(find(host, '.say'), null, words)
+if (this.isGliding) draw(picture, [])
+else if (phase === 'opening') draw(picture, openingPicture(narrated, this.loopView, places, words))
+else draw(picture, wholePicture(narrated, this.echo, places, words))
   }
 
   private drawStep(picture: SVGSVGElement, places: Places, echo: readonly StoryMessage[]): void {
     const { host, words, narrated, state } = this
     const message = narrated[state.n - 1]
     if (!message) return
-    const stepView: StepView = { narrated, n: state.n, isMoving: state.isMoving, echo }
+    const grid = gridOf(places.room, narrated.length, words)
     const card = find(host, '.say')
     const isSaid = !state.isMoving
-    const more = state.isOpen ? explained(message, words) : ''
+    const more = state.isOpen ? words.explain(message) : ''
     writeCard(card, isSaid ? { message, n: state.n, count: narrated.length, more } : null, words)
-    const place = isSaid ? sentencePlace(stepView, places, words, fitCard(card)) : null
+    const place = isSaid ? cardPlace(narrated, state.n, places, grid, fitCard(card)) : null
     if (place) placeCard(card, place)
-    draw(picture, stepPicture(stepView, places, words, place))
+    draw(picture, stepPicture({ narrated, grid, n: state.n, isMoving: state.isMoving, echo }, places, words, place))
   }
 
   private writeBoxes(): void {

@@ -1,4 +1,5 @@
 /** Translated texts of the story's messages: sentence, quote, short meaning, technical term. */
+import { STEP_TEXTS } from '#content/locales/features/steps.ts'
 import { STORY_TEXTS } from '#content/locales/features/story.ts'
 import { UNIT_TEXTS } from '#content/locales/features/units.ts'
 import { LANGUAGES, nextLang } from '#content/locales/languages.ts'
@@ -20,7 +21,9 @@ export interface StoryWords {
   readonly term: (message: StoryMessage) => string
   /** Description of the message in one sentence of at most 15 words. */
   readonly tell: (message: StoryMessage) => string
-  /** The message as a quote of its sender. */
+  /** Shown by “Tell me more”: the explanation of the message's step. */
+readonly explain: (message: StoryMessage) => string
+/** The message as a quote of its sender. */
   readonly said: (message: StoryMessage, isLast?: boolean) => string
   /** Short label next to the arrow after the message was explained. */
   readonly means: (message: StoryMessage, isBrief?: boolean) => string
@@ -66,7 +69,8 @@ export function storyWords(lang: Lang): StoryWords {
     amount,
     term: ({ meaning }) => say(`term.${meaning.is}`),
     tell: (message) => say(tellKey(message), paramsOf(message.meaning)),
-    said: ({ meaning }, isLast = false) => {
+    explain: ({ step }) => STEP_TEXTS[lang][`step.${step}.text` as keyof typeof STEP_TEXTS.en], // -- steps are 1 to 12
+said: ({ meaning }, isLast = false) => {
       if (isLast) return say('said.last')
       if (meaning.is !== 'offers') return of('said', meaning)
       return say('said.offers', { cpus: say('cpus.are', { count: meaning.amount.cpus }) })

@@ -5,7 +5,7 @@
 import type { StoryMessage } from '#derive/story/messages.ts'
 import type { Bounds, Places } from './places.ts'
 
-type Point = readonly [x: number, y: number]
+type Way = Readonly<Record<'x1' | 'y1' | 'x2' | 'y2', number>>
 
 /** Offset from the middle of the link, in track widths, by step. */
 const TRACKS: Readonly<Record<number, number>> = {
@@ -37,30 +37,16 @@ export function trackWidth({ left, right }: Bounds): number {
 }
 
 /** Both ends of a message's track on the map, px. */
-export function wayOf({ step, from, to }: StoryMessage, { boxes }: Places): readonly [from: Point, to: Point] {
+export function wayOf({ step, from, to }: StoryMessage, { boxes }: Places): Way {
   const [a, b] = [boxes[from], boxes[to]]
   const offset = (TRACKS[step] ?? 0) * trackWidth(a)
   if (a.left === b.left) {
     const x = (a.left + a.right) / 2 + offset
-    return a.top < b.top
-      ? [
-          [x, a.bottom + GAP],
-          [x, b.top - GAP],
-        ]
-      : [
-          [x, a.top - GAP],
-          [x, b.bottom + GAP],
-        ]
+    const [y1, y2] = a.top < b.top ? [a.bottom + GAP, b.top - GAP] : [a.top - GAP, b.bottom + GAP]
+return { x1: x, y1, x2: x, y2 }
   }
   const apart = Math.sign(offset) * Math.max(LEVEL_APART, Math.abs(offset))
   const y = (a.top + a.bottom) / 2 + Math.max(-(a.bottom - a.top) * 0.3, Math.min((a.bottom - a.top) * 0.3, apart))
-  return a.left < b.left
-    ? [
-        [a.right + GAP, y],
-        [b.left - GAP, y],
-      ]
-    : [
-        [a.left - GAP, y],
-        [b.right + GAP, y],
-      ]
+  const [x1, x2] = a.left < b.left ? [a.right + GAP, b.left - GAP] : [a.left - GAP, b.right + GAP]
+return { x1, y1: y, x2, y2: y }
 }

@@ -8,9 +8,6 @@ import type { StoryKey, StoryWords } from './storyWords.ts'
 import { widthOf } from '../sequence/textWidth.ts'
 
 interface Sheet extends Grid {
-  readonly isNarrow: boolean
-  /** Middle of a message's arrow, by its index. */
-  readonly rowAt: (index: number) => number
   readonly pitch: number
   readonly labelX: number
   readonly bracketX: number
@@ -51,29 +48,15 @@ function columnsOf(
   const start = left + headWidth('client', isSide, words) / 2
   if (!isSide) {
     const about = [say('bracket.launch.by'), ...say('bracket.report.twice').split('\n')]
-    const text = Math.max(
-      widest(
-        NAMES.map((key) => say(key)),
-        '600 15px',
-      ),
-      widest(about, '400 13px'),
-    )
+    const names = NAMES.map((key) => say(key))
+const text = Math.max(widest(names, '600 15px'), widest(about, '400 13px'))
     const bracketX = right - text - BRACKET.wide - BRACKET.gap
     return { start, end: bracketX - 34, labelX: 0, bracketX }
   }
-  const bracketX =
-    right -
-    widest(
-      BRIEF_NAMES.map((key) => say(key)),
-      '600 12px',
-    ) -
-    BRACKET.narrow -
-    BRACKET.narrowGap
-  const label =
-    widest(
-      messages.map((message) => means(message, true)),
-      '500 13px',
-    ) + widthOf('12', '600 13px')
+  const names = BRIEF_NAMES.map((key) => say(key))
+const labels = messages.map((message) => means(message, true))
+const bracketX = right - widest(names, '600 12px') - BRACKET.narrow - BRACKET.narrowGap
+const label = widest(labels, '500 13px') + widthOf('12', '600 13px')
   const labelX = bracketX - SIDE_LABEL.beforeBracket - SIDE_LABEL.afterNumber - label
   return { start, end: labelX - SIDE_LABEL.afterLane, labelX, bracketX }
 }
@@ -88,19 +71,16 @@ function sheetOf(place: Bounds, messages: readonly StoryMessage[], words: StoryW
   const pitch = Math.min(isNarrow ? 40 : 43, (bottom - first - 14) / rows)
   const isSide = isNarrow || pitch < 34
   const { start, end, labelX, bracketX } = columnsOf(place, isSide, messages, words)
-  const lane: Grid['lane'] = (role) => start + (LANES.indexOf(role) * (end - start)) / (LANES.length - 1)
-  const rowAt = (index: number): number => first + (index + (extra[index] ?? 0)) * pitch
-  return {
-    lane,
-    rowAt,
-    row: (n) => rowAt(n - 1),
+  const row = (n: number): number => first + (n - 1 + (extra[n - 1] ?? 0)) * pitch
+return {
+lane: (role) => start + (LANES.indexOf(role) * (end - start)) / (LANES.length - 1),
+row,
     pitch,
     // Neighbouring names would touch, so every second one is lower.
     headY: (role) => top + (isSide ? 8 + 14 * (LANES.indexOf(role) % 2) : 28),
     lifeTop: top + (isSide ? 36 : 40),
-    lifeEnd: rowAt(messages.length - 1) + 14,
+    lifeEnd: row(messages.length) + 14,
     isTight: isSide,
-    isNarrow: isSide,
     radius: isSide ? 9 : 10,
     labelX,
     bracketX,
@@ -109,19 +89,19 @@ function sheetOf(place: Bounds, messages: readonly StoryMessage[], words: StoryW
 
 function bracket({ kind, first, last }: Bracket, index: number, sheet: Sheet, words: StoryWords): Drawn {
   const half = Math.min(13, sheet.pitch / 2 - 4)
-  const [y1, y2] = [sheet.rowAt(first) - half, sheet.rowAt(last) + half]
-  const [wide, gap] = sheet.isNarrow ? [BRACKET.narrow, BRACKET.narrowGap] : [BRACKET.wide, BRACKET.gap]
+  const [y1, y2] = [sheet.row(first + 1) - half, sheet.row(last + 1) + half]
+  const [wide, gap] = sheet.isTight ? [BRACKET.narrow, BRACKET.narrowGap] : [BRACKET.wide, BRACKET.gap]
   const x = sheet.bracketX
   const textX = x + wide + gap
   const isDecision = kind === 'yes' || kind === 'no'
-  const name = words.say(sheet.isNarrow && isDecision ? 'bracket.decision' : `bracket.${kind}`)
+  const name = words.say(sheet.isTight && isDecision ? 'bracket.decision' : `bracket.${kind}`)
   const about: StoryKey | null =
     kind === 'launch' ? 'bracket.launch.by' : kind === 'report' ? 'bracket.report.twice' : null
-  const lines = about === null || sheet.isNarrow ? [] : words.say(about).split('\n')
+  const lines = about === null || sheet.isTight ? [] : words.say(about).split('\n')
   const y = (y1 + y2) / 2 + 5 - lines.length * 9
   return drawn('g', { key: `bracket ${first}`, class: 'bracket', style: `--turn: ${index}` }, [
     drawn('path', { d: `M${x} ${y1}h${wide}V${y2}h${-wide}` }),
-    drawn('text', { x: textX, y, class: sheet.isNarrow ? 'name small' : 'name' }, name),
+    drawn('text', { x: textX, y, class: sheet.isTight ? 'name small' : 'name' }, name),
     ...lines.map((line, i) => drawn('text', { x: textX, y: y + 18 * (i + 1), class: 'about' }, line)),
   ])
 }
@@ -136,19 +116,15 @@ export function wholePicture(
   const sheet = sheetOf(places.room, messages, words)
   const keyOf = (message: StoryMessage): string =>
     echo.includes(message) ? `echo ${echo.indexOf(message)}` : `told ${narrated.indexOf(message)}`
-  const numberOf = ({ step }: StoryMessage): number => narrated.findIndex((one) => one.step === step) + 1
+  // A later report has the number of the first one on its way.
+const numberOf = (message: StoryMessage): number =>
+  narrated.findIndex((one) => (echo.includes(message) ? one.step === message.step : one === message)) + 1
   return [
     ...LANES.map((role) => laneOf(role, sheet, words, { until: sheet.lifeEnd, isDimmed: false })),
     ...messages.map((message, i) => {
       const look = echo.includes(message) ? 'past' : 'plain'
-      const row = rowOf({ key: keyOf(message), message, y: sheet.rowAt(i), look, label: '', number: 0 }, sheet)
-      const label = labelOf(
-        message,
-        narrated.includes(message) ? narrated.indexOf(message) + 1 : numberOf(message),
-        sheet,
-        words,
-      )
-      return { ...row, children: [...row.children, label] }
+      const row = rowOf({ key: keyOf(message), message, y: sheet.row(i + 1), look, label: '', number: 0 }, sheet)
+      return { ...row, children: [...row.children, labelOf(message, numberOf(message), sheet, words)] }
     }),
     ...bracketsOf(messages).map((one, i) => bracket(one, i, sheet, words)),
   ]
@@ -156,9 +132,9 @@ export function wholePicture(
 
 function labelOf(message: StoryMessage, n: number, sheet: Sheet, words: StoryWords): Drawn {
   const middle = (sheet.lane(message.from) + sheet.lane(message.to)) / 2
-  const place = sheet.isNarrow ? { x: sheet.labelX, y: 4 } : { x: middle, y: -8, 'text-anchor': 'middle' }
+  const place = sheet.isTight ? { x: sheet.labelX, y: 4 } : { x: middle, y: -8, 'text-anchor': 'middle' }
   return drawn('text', { key: 'meaning', class: 'label meaning', ...place }, [
     drawn('tspan', { class: 'strong' }, String(n)),
-    drawn('tspan', { dx: SIDE_LABEL.afterNumber }, words.means(message, sheet.isNarrow)),
+    drawn('tspan', { dx: SIDE_LABEL.afterNumber }, words.means(message, sheet.isTight)),
   ])
 }

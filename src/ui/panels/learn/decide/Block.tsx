@@ -23,8 +23,7 @@ interface BlockProps {
 export function Block({ app, rest, isIn, target, onPlace, onTake }: BlockProps): ReactNode {
   const { tell, amount } = useDecideWords()
   const lack = isIn ? null : lackOf(app, rest)
-  const drag = useDrag(target, (from) => (lack === null && !isIn ? onPlace(from) : undefined))
-  const { wasDragged, ...handlers } = drag
+  const { wasDragged, ...handlers } = useDrag(target, (from) => (lack === null && !isIn ? onPlace(from) : undefined))
   const press = (): void => {
     if (wasDragged() || lack !== null) return
     if (isIn) onTake()

@@ -2,34 +2,37 @@
  * The page “Now you decide”: the user first answers an offer as the scheduler, then chooses between two frameworks as
  * the allocator.
  */
-import { contendersAt, type Contenders, grantedTo } from '#derive/decide/contenders.ts'
-import { type Answer, answerIn, offerChoice, type OfferChoice, restOf } from '#derive/decide/offerChoice.ts'
+import { contendersAt, grantedTo } from '#derive/decide/contenders.ts'
+import { answerIn, appsRunning, type AppStates, type Launch, offerChoice, restOf } from '#derive/decide/offerChoice.ts'
 import { freeOn } from '#derive/story/amount.ts'
 import type { Decision } from '#model/questions.ts'
 import { decideBranch } from '#store/learning/ownAnswer.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { Dialog } from '@base-ui/react/dialog'
-import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { Button, CommandButton } from '../../../widgets/Button.tsx'
-import { useApp, useBranch } from '../../../widgets/context.ts'
+import { useApp } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import styles from './decide.module.css'
 import { answerBranch, type DecideWords, useDecideWords } from './decideWords.ts'
 import { Holdings, sharesText } from './Holdings.tsx'
 import { Layer } from './Layer.tsx'
-import { OfferFigure } from './OfferFigure.tsx'
-import { OfferQuestion, scaleOf } from './OfferQuestion.tsx'
-import { isSame, OfferResult } from './OfferResult.tsx'
-import { LATER_MS, useFirstDecision, useOutcome } from './useRoomRun.ts'
+import { OfferCard } from './OfferFigure.tsx'
+import { OfferQuestion } from './OfferQuestion.tsx'
+import { type Answered, isSame, OfferResult } from './OfferResult.tsx'
+import { useFirstDecision, useTraceAfter } from './useRoomRun.ts'
 import { WeightButton } from './WeightButton.tsx'
 
-interface Answered {
-  readonly choice: OfferChoice
-  readonly own: Answer
-  readonly theirs: Answer | null
-  readonly atMs: number
-}
+const NEW_AGENT = 'agent-3'
+const isOfferToMarathon = ({ kind, framework }: Decision): boolean => kind === 'answer' && framework === 'marathon'
+const isGrantOfNewAgent = ({ kind, agent }: Decision): boolean => kind === 'framework' && agent === NEW_AGENT
+
+/**
+ * Time after which an answer has had its effect: a launch is reported within a second, and the next offers follow a few
+ * seconds later.
+ */
+const LATER_MS = 10_000
 
 /**
  * Title and introduction of a question. The title gets the focus, so that screen readers start with it and Tab
@@ -45,6 +48,14 @@ function Lead({ title, children }: { readonly title: string; readonly children: 
         {title}
       </h2>
       {children}
+    </div>
+  )
+}
+
+function Onward({ label, onClick }: { readonly label: string; readonly onClick: () => void }): ReactNode {
+  return (
+    <div className={styles.actions}>
+      <Button look="primary" onClick={onClick}>{label}</Button>
     </div>
   )
 }
@@ -67,21 +78,20 @@ function Scheduler({ onAnswered }: { readonly onAnswered: (answered: Answered) =
   const app = useApp()
   const words = useDecideWords()
   const { tell } = words
-  const decision = useFirstDecision(({ kind, framework }) => kind === 'answer' && framework === 'marathon', 'offer')
+  const decision = useFirstDecision(isOfferToMarathon)
   if (decision === undefined) return <output className={styles.page}>{tell('loading')}</output>
-  const { trace, scenario } = currentBranch(app.store.getState())
+  const { trace } = currentBranch(app.store.getState())
   const ordinal = (decision?.ordinal ?? 0) - 1
-  const choice = decision ? offerChoice(trace, scenario, ordinal, decision) : null
-  if (!decision || !choice || choice.waiting.length === 0) return <p className={styles.page}>{tell('failed')}</p>
-  const answer = (own: Answer): void => {
+  const choice = decision && offerChoice(trace, ordinal, decision)
+if (!choice || choice.waiting.length === 0) return <p className={styles.page}>{tell('failed')}</p>
+  const answer = (launch: Launch, refuseMs?: number): void => {
     const atMs = trace.at[ordinal] as number
     const theirs = answerIn(trace, ordinal, choice)
     const { framework, agent } = choice
-    const { launch, refuseMs } = own
     const name = answerBranch(words, launch)
-    const filter = refuseMs === null ? {} : { refuseMs }
+    const filter = refuseMs === undefined ? {} : { refuseMs }
     if (decideBranch(app, { atMs, do: 'answerOffer', framework, agent, launch, ...filter }, name))
-      onAnswered({ choice, own, theirs, atMs })
+      onAnswered({ choice, own: launch, theirs, atMs })
   }
   return (
     <OfferQuestion choice={choice} onAnswer={answer}>
@@ -93,53 +103,33 @@ function Scheduler({ onAnswered }: { readonly onAnswered: (answered: Answered) =
 }
 
 /** Describes the effect of the user's answer in the run, and the scheduler's own launches afterwards. */
-function laterText(
-  { tell, list }: DecideWords,
-  { running, waiting }: NonNullable<ReturnType<typeof useOutcome>>,
-  own: Answer,
-) {
+function laterText({ tell, list }: DecideWords, { running, waiting }: AppStates, own: Launch): readonly string[] {
   const s = LATER_MS / 1000
-  const more = running.filter((id) => !own.launch.includes(id))
+  const more = running.filter((id) => !own.includes(id))
   const runs = running.length === 1 ? 'later.one' : 'later.running'
-  return [
-    running.length === 0 ? tell('later.none', { s }) : tell(runs, { s, apps: list(running) }),
-    ...(more.length === 0
-      ? []
-      : [own.launch.length > 0 ? tell('again', { apps: list(more) }) : tell('again.declined')]),
-    ...(waiting.length === 0
-      ? []
-      : [tell(waiting.length === 1 ? 'later.waiting.one' : 'later.waiting', { apps: list(waiting) })]),
-  ]
-}
-
-interface OnAgentProps {
-  readonly choice: OfferChoice
-  readonly running: readonly string[]
-  readonly own: Answer
+  const texts = [running.length === 0 ? tell('later.none', { s }) : tell(runs, { s, apps: list(running) })]
+if (more.length > 0) texts.push(own.length > 0 ? tell('again', { apps: list(more) }) : tell('again.declined'))
+const waits = waiting.length === 1 ? 'later.waiting.one' : 'later.waiting'
+if (waiting.length > 0) texts.push(tell(waits, { apps: list(waiting) }))
+return texts
 }
 
 /** The agent after the launches: the user's apps first, then those added by the scheduler. */
-function OnAgent({ choice, running, own }: OnAgentProps): ReactNode {
-  const words = useDecideWords()
-  const { tell } = words
-  const launch = [...own.launch, ...running.filter((id) => !own.launch.includes(id))]
+function OnAgent({ choice, own, running }: Answered & Pick<AppStates, 'running'>): ReactNode {
+  const { tell } = useDecideWords()
+  const launch = [...own, ...running.filter((id) => !own.includes(id))]
   const rest = restOf(choice, launch)
   if (launch.length === 0 || rest.cpus < 0 || rest.memMb < 0) return null
-  return (
-    <div className={styles.question} style={scaleOf(choice)}>
-      <div className={styles.card}>
-        <h3>{tell('agent.later', { agent: choice.agent, s: LATER_MS / 1000 })}</h3>
-        <OfferFigure choice={choice} launch={launch} label={launch.join(', ')} />
-      </div>
-    </div>
-  )
+  const title = tell('agent.later', { agent: choice.agent, s: LATER_MS / 1000 })
+  return <OfferCard title={title} choice={choice} launch={launch} label={launch.join(', ')} />
 }
 
 function GoesOn({ answered, onNext }: { readonly answered: Answered; readonly onNext: () => void }): ReactNode {
   const words = useDecideWords()
   const { tell } = words
   const { choice, own, atMs } = answered
-  const later = useOutcome(choice.framework, atMs)
+  const trace = useTraceAfter(atMs + LATER_MS)
+const later = trace && appsRunning(trace, trace.ordinalAt(atMs + LATER_MS), choice.framework)
   return (
     <div className={styles.told} aria-live="polite">
       <Lead title={tell(isSame(own, answered.theirs) ? 'agrees.title' : 'differs.title')}>
@@ -148,75 +138,41 @@ function GoesOn({ answered, onNext }: { readonly answered: Answered; readonly on
       <section className={styles.result}>
         <h3>{tell('yours')}</h3>
         {later ? laterText(words, later, own).map((text) => <p key={text}>{text}</p>) : <p>{tell('computing')}</p>}
-        {later ? <OnAgent choice={choice} running={later.running} own={own} /> : null}
-        <div className={styles.actions}>
-          <Button look="primary" onClick={onNext}>
-            {tell('next')}
-          </Button>
-        </div>
+        {later ? <OnAgent {...answered} running={later.running} /> : null}
+        <Onward label={tell('next')} onClick={onNext} />
       </section>
     </div>
   )
 }
 
-const NEW_AGENT = 'agent-3'
 /** The agent may register this much earlier in a changed run, as the latencies are different. */
 const EARLIER_MS = 1000
 
-interface Asked {
-  readonly decision: Decision
-  readonly contenders: Contenders
-  readonly atMs: number
-}
 
 /**
  * The allocation to decide; undefined while it is searched, null if there is none. Kept when the user's answer
  * changes the run.
  */
-function useAllocation(): Asked | null | undefined {
-  const app = useApp()
-  const decision = useFirstDecision(({ kind, agent }) => kind === 'framework' && agent === NEW_AGENT, 'framework')
-  const [asked, setAsked] = useState<Asked | null>(null)
-  if (!decision) return decision
-  if (asked?.decision === decision) return asked
-  const { trace } = currentBranch(app.store.getState())
-  const contenders = contendersAt(trace, decision.ordinal)
-  const next = { decision, contenders, atMs: trace.at[decision.ordinal] as number }
-  setAsked(next)
-  return next
+function useAllocation() {
+  const { store } = useApp()
+  const decision = useFirstDecision(isGrantOfNewAgent)
+  return useMemo(() => {
+    if (!decision) return decision
+    const { trace } = currentBranch(store.getState())
+    return { decision, contenders: contendersAt(trace, decision.ordinal), atMs: trace.at[decision.ordinal] as number }
+  }, [store, decision])
 }
 
 /** Result of the run with the user's weight: the framework that gets the first offer. */
 function Weighted({ atMs, weight }: { readonly atMs: number; readonly weight: number }): ReactNode {
   const { tell } = useDecideWords()
-  useBranch((branch) => branch.revision)
-  const trace = useBranch((branch) => branch.trace)
-  const isThere = useBranch(({ aheadMs, halted }) => halted !== null || aheadMs > atMs)
-  const first = isThere ? grantedTo(trace, trace.ordinalAt(atMs - EARLIER_MS), NEW_AGENT) : null
+  const trace = useTraceAfter(atMs)
+const first = trace && grantedTo(trace, trace.ordinalAt(atMs - EARLIER_MS), NEW_AGENT)
   if (first === null) return <p>{tell('computing')}</p>
   return <p>{tell('weight.done', { weight, framework: frameworkName(first) })}</p>
 }
 
-interface EndProps {
-  readonly onLab: () => void
-}
-
-function Conclusion({ onLab }: EndProps): ReactNode {
-  const { tell } = useDecideWords()
-  return (
-    <>
-      <h3>{tell('end')}</h3>
-      <p>{tell('conclusion')}</p>
-      <div className={styles.actions}>
-        <Button look="primary" onClick={onLab}>
-          {tell('lab')}
-        </Button>
-      </div>
-    </>
-  )
-}
-
-function Allocator({ onLab }: EndProps): ReactNode {
+function Allocator({ onLab }: { readonly onLab: () => void }): ReactNode {
   const app = useApp()
   const words = useDecideWords()
   const { tell } = words
@@ -259,7 +215,9 @@ function Allocator({ onLab }: EndProps): ReactNode {
               <WeightButton contenders={contenders} wanted={answer} atMs={atMs} onDone={setWeight} />
             )}
             {weight === null ? null : <Weighted atMs={atMs} weight={weight} />}
-            <Conclusion onLab={onLab} />
+            <h3>{tell('end')}</h3>
+<p>{tell('conclusion')}</p>
+<Onward label={tell('lab')} onClick={onLab} />
           </>
         )}
       </section>

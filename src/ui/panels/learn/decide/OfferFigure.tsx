@@ -2,12 +2,12 @@
  * The offer drawn to scale, with cpus and memory as the two dimensions. Placed apps use up both; only the white corner
  * stays free.
  */
-import { type OfferChoice, restOf } from '#derive/decide/offerChoice.ts'
+import { type Launch, type OfferChoice, restOf, type Waiting } from '#derive/decide/offerChoice.ts'
 import type { Amount } from '#derive/story/amount.ts'
 import { type CSSProperties, type ReactNode, type Ref, useLayoutEffect, useRef } from 'react'
 import { useApp } from '../../../widgets/context.ts'
 import styles from './decide.module.css'
-import { type DecideWords, useDecideWords } from './decideWords.ts'
+import { useDecideWords } from './decideWords.ts'
 
 /** Same duration as `--time-moderate-1` in the theme. */
 const SNAP_MS = 150
@@ -19,18 +19,29 @@ export function sizeOf({ cpus, memMb }: Amount): CSSProperties {
   return { '--cpus': cpus, '--gb': memMb / GB } as CSSProperties
 }
 
+/** CSS properties with the number of columns and rows, from which the style sheet computes the scale. */
+export function scaleOf({ room, waiting }: OfferChoice): CSSProperties {
+  const allCpus = waiting.reduce((sum, { cpus }) => sum + cpus, 0)
+  return {
+    '--room-cpus': Math.max(room.cpus, 0.1),
+    '--room-gb': Math.max(room.memMb / GB, 0.05),
+    '--sum-cpus': Math.max(allCpus, 0.1),
+    '--most-cpus': Math.max(...waiting.map(({ cpus }) => cpus), 0.1),
+    '--most-gb': Math.max(...waiting.map(({ memMb }) => memMb / GB), 0.05),
+  } as CSSProperties
+}
+
 interface PlacedProps {
-  readonly id: string
-  readonly amount: Amount
+  readonly app: Waiting
   /** Resources used by the apps placed before it. */
   readonly before: Amount
   /** Position at which the block was dropped; null if it was clicked. */
   readonly from: DOMRect | null
-  readonly text: string
 }
 
 /** An app in the offer. It moves from the drop position into its corner. */
-function Placed({ id, amount, before, from, text }: PlacedProps): ReactNode {
+function Placed({ app, before, from }: PlacedProps): ReactNode {
+const { amount } = useDecideWords()
   const { reducedMotion } = useApp()
   const block = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
@@ -42,22 +53,23 @@ function Placed({ id, amount, before, from, text }: PlacedProps): ReactNode {
   }, [from, reducedMotion])
   const place = { '--x': before.cpus, '--y': before.memMb / GB } as CSSProperties
   return (
-    <div ref={block} className={styles.placed} style={{ ...sizeOf(amount), ...place }}>
+    <div ref={block} className={styles.placed} style={{ ...sizeOf(app), ...place }}>
       <span className={styles.label}>
-        <b>{id}</b>
-        <small>{text}</small>
+        <b>{app.id}</b>
+<small>{amount(app)}</small>
       </span>
     </div>
   )
 }
 
-function takenBy({ tell, list }: DecideWords, launch: readonly string[]): string {
-  return launch.length > 2 ? tell('takes.many', { count: launch.length }) : list(launch)
+function usedBy(choice: OfferChoice, launch: Launch): Amount {
+  const rest = restOf(choice, launch)
+  return { cpus: choice.room.cpus - rest.cpus, memMb: choice.room.memMb - rest.memMb }
 }
 
 interface OfferFigureProps {
   readonly choice: OfferChoice
-  readonly launch: readonly string[]
+  readonly launch: Launch
   /** Drop positions of dragged apps, by id. */
   readonly drops?: ReadonlyMap<string, DOMRect>
   readonly ref?: Ref<HTMLElement>
@@ -69,15 +81,9 @@ export function OfferFigure({ choice, launch, drops, ref, label }: OfferFigurePr
   const { tell } = words
   const { room, waiting } = choice
   const rest = restOf(choice, launch)
-  const taken = { cpus: room.cpus - rest.cpus, memMb: room.memMb - rest.memMb }
-  const placed = launch.flatMap((id, n) => {
-    const amount = waiting.find((one) => one.id === id)
-    if (!amount) return []
-    const left = restOf(choice, launch.slice(0, n))
-    const before = { cpus: room.cpus - left.cpus, memMb: room.memMb - left.memMb }
-    return [{ id, amount, before, key: `${id} ${n}` }]
-  })
-  const taking = { count: launch.length, apps: takenBy(words, launch) }
+  const taken = usedBy(choice, launch)
+const count = launch.length
+const taking = { count, apps: count > 2 ? tell('takes.many', { count }) : words.list(launch) }
   const hasRest = rest.cpus > 0 && rest.memMb > 0
   return (
     <figure
@@ -105,16 +111,23 @@ export function OfferFigure({ choice, launch, drops, ref, label }: OfferFigurePr
           ) : null}
         </>
       )}
-      {placed.map(({ id, amount, before, key }) => (
-        <Placed
-          key={key}
-          id={id}
-          amount={amount}
-          before={before}
-          from={drops?.get(id) ?? null}
-          text={words.amount(amount)}
-        />
-      ))}
+      {launch.map((id, n) => {
+  const app = waiting.find((one) => one.id === id)
+  const before = usedBy(choice, launch.slice(0, n))
+  return app && <Placed key={`${id} ${n}`} app={app} before={before} from={drops?.get(id) ?? null} />
+})}
     </figure>
+  )
+}
+
+/** The offer after an answer, on a card with a title. */
+export function OfferCard({ title, ...figure }: OfferFigureProps & { readonly title: string }): ReactNode {
+  return (
+    <div className={styles.question} style={scaleOf(figure.choice)}>
+      <div className={styles.card}>
+        <h3>{title}</h3>
+        <OfferFigure {...figure} />
+      </div>
+    </div>
   )
 }

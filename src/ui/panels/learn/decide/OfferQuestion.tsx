@@ -1,98 +1,72 @@
 /** The user answers an offer as the scheduler: launches apps, or declines the offer for some time. */
-import { type Answer, type OfferChoice, restOf } from '#derive/decide/offerChoice.ts'
-import { type CSSProperties, type ReactNode, useRef, useState } from 'react'
+import { type Launch, type OfferChoice, restOf } from '#derive/decide/offerChoice.ts'
+import { amountText } from '#derive/text/amounts.ts'
+import { type PropsWithChildren, type ReactNode, useRef, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { Segmented } from '../../../widgets/Segmented.tsx'
 import { Block } from './Block.tsx'
 import styles from './decide.module.css'
-import { type DecideWords, useDecideWords } from './decideWords.ts'
+import { useDecideWords } from './decideWords.ts'
 import { Layer } from './Layer.tsx'
-import { OfferFigure } from './OfferFigure.tsx'
+import { OfferFigure, scaleOf } from './OfferFigure.tsx'
 
 /** Durations of a decline's filter: Mesos' default, Marathon's, and a long one with a noticeable effect. */
 const TIMES = ['5000', '120000', '3600000'] as const
 type Time = (typeof TIMES)[number]
 
-const GB = 1024
-
-/** CSS properties with the number of columns and rows, from which the style sheet computes the scale. */
-export function scaleOf({ room, waiting }: OfferChoice): CSSProperties {
-  return {
-    '--room-cpus': Math.max(room.cpus, 0.1),
-    '--room-gb': Math.max(room.memMb / GB, 0.05),
-    '--sum-cpus': Math.max(
-      waiting.reduce((sum, { cpus }) => sum + cpus, 0),
-      0.1,
-    ),
-    '--most-cpus': Math.max(...waiting.map(({ cpus }) => cpus), 0.1),
-    '--most-gb': Math.max(...waiting.map(({ memMb }) => memMb / GB), 0.05),
-  } as CSSProperties
-}
-
-function timeText({ duration, tell }: DecideWords, time: Time): string {
-  if (time === '3600000') return tell('hour')
-  return duration(Number(time))
-}
-
-interface AnswerProps {
+interface QuestionProps {
   readonly choice: OfferChoice
-  readonly launch: readonly string[]
-  readonly onAnswer: (answer: Answer) => void
+  /** `refuseMs`: duration of a decline's filter. */
+  readonly onAnswer: (launch: Launch, refuseMs?: number) => void
 }
 
 /** Buttons that answer the offer. Accept needs at least one placed app. */
-function Answers({ choice, launch, onAnswer }: AnswerProps): ReactNode {
+function Answers({ choice, launch, onAnswer }: QuestionProps & { readonly launch: Launch }): ReactNode {
   const words = useDecideWords()
   const { tell } = words
   const [time, setTime] = useState<Time>('120000')
   const rest = restOf(choice, launch)
   const hasRest = rest.cpus > 0 || rest.memMb > 0
-  const agent = choice.agent
+  const left = { cpus: amountText(words, 'cpus', rest.cpus), memory: amountText(words, 'mem', rest.memMb) }
   return (
     <div className={styles.answers}>
       {launch.length === 0 ? null : (
         <>
-          <Button look="primary" className={styles.accept} onClick={() => onAnswer({ launch, refuseMs: null })}>
+          <Button look="primary" className={styles.accept} onClick={() => onAnswer(launch)}>
             {tell('accept', { apps: words.list(launch) })}
           </Button>
           <p>
             {hasRest
-              ? tell('accept.rest', { cpus: words.cpus(rest.cpus), memory: words.memory(rest.memMb) })
+              ? tell('accept.rest', left)
               : tell('accept.all')}
           </p>
           <hr />
         </>
       )}
       <div className={styles.decline}>
-        <Button onClick={() => onAnswer({ launch: [], refuseMs: Number(time) })}>{tell('decline')}</Button>
+        <Button onClick={() => onAnswer([], Number(time))}>{tell('decline')}</Button>
         <span aria-hidden="true">{tell('for')}</span>
         <Segmented
           label={tell('decline.time')}
           value={time}
           options={TIMES}
-          nameOf={(value) => timeText(words, value)}
+          nameOf={(value) => (value === '3600000' ? tell('hour') : words.duration(Number(value)))}
           onChange={setTime}
         />
       </div>
-      <p>{tell('decline.about', { agent })}</p>
+      <p>{tell('decline.about', { agent: choice.agent })}</p>
     </div>
   )
 }
 
-interface OfferQuestionProps {
-  readonly choice: OfferChoice
-  readonly onAnswer: (answer: Answer) => void
-  /** Title and introduction, if the surrounding page has none. */
-  readonly children?: ReactNode
-}
-
-export function OfferQuestion({ choice, onAnswer, children }: OfferQuestionProps): ReactNode {
+/** `children`: title and introduction. */
+export function OfferQuestion({ choice, onAnswer, children }: PropsWithChildren<QuestionProps>): ReactNode {
   const words = useDecideWords()
   const { tell } = words
-  const [launch, setLaunch] = useState<readonly string[]>([])
+  const [launch, setLaunch] = useState<Launch>([])
   const [drops, setDrops] = useState<ReadonlyMap<string, DOMRect>>(new Map())
   const target = useRef<HTMLElement>(null)
-  const { waiting, room, isMarathon } = choice
+  const { waiting, room } = choice
   const rest = restOf(choice, launch)
   const place = (id: string, from: DOMRect | null): void => {
     setDrops(from ? new Map(drops).set(id, from) : new Map())
@@ -100,7 +74,7 @@ export function OfferQuestion({ choice, onAnswer, children }: OfferQuestionProps
   }
   const count = waiting.length
   const number = { count, n: tell('counts').split(' ')[count] ?? count }
-  const waits = tell(isMarathon ? 'apps.wait' : 'tasks.wait', number)
+const waits = tell('apps.wait', number)
   const left = tell('left.amount', { amount: words.amount(rest) })
   const said = launch.length === 0 ? '' : `${tell('isIn')}: ${words.list(launch)}. ${left}`
   return (

@@ -1,20 +1,13 @@
 /** Texts of “Now you decide”, filled with amounts and names. */
 import { DECIDE_TEXTS } from '#content/locales/features/decide.ts'
-import type { Say, Words } from '#content/locales/words.ts'
+import type { Words } from '#content/locales/words.ts'
 import type { Amount } from '#derive/story/amount.ts'
 import type { BranchName } from '#store/session/branchName.ts'
-import { amountText, cpusAndMemoryText } from '#derive/text/amounts.ts'
+import { cpusAndMemoryText } from '#derive/text/amounts.ts'
 import { partBranch } from '../../../acting/branchName.ts'
 import { useWords } from '../../../widgets/context.ts'
 
-export interface DecideWords extends Words {
-  readonly say: Words['say']
-  readonly tell: Say<(typeof DECIDE_TEXTS)['en']>
-  /** `2 CPUs, 5 GB` */
-  readonly amount: (amount: Amount) => string
-  readonly cpus: (count: number) => string
-  readonly memory: (memMb: number) => string
-}
+export type DecideWords = ReturnType<typeof useDecideWords>
 
 /** Name of the branch that continues with the user's answer to an offer. */
 export function answerBranch(words: Words, launch: readonly string[]): BranchName {
@@ -23,14 +16,12 @@ export function answerBranch(words: Words, launch: readonly string[]): BranchNam
     : partBranch(words, DECIDE_TEXTS, 'branch.declined')
 }
 
-export function useDecideWords(): DecideWords {
+export function useDecideWords() {
   const words = useWords()
-  const tell = useWords(DECIDE_TEXTS).t
   return {
     ...words,
-    tell,
-    cpus: (count) => amountText(words, 'cpus', count),
-    memory: (memMb) => amountText(words, 'mem', memMb),
-    amount: ({ cpus, memMb }) => cpusAndMemoryText(words, cpus, memMb),
+    tell: useWords(DECIDE_TEXTS).t,
+    /** `2 CPUs, 5 GB` */
+    amount: ({ cpus, memMb }: Amount): string => cpusAndMemoryText(words, cpus, memMb),
   }
 }

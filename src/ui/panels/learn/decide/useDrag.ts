@@ -1,14 +1,10 @@
 /** Makes a block draggable by mouse, pen or finger; a press without movement is left to the button's click handler. */
-import { type PointerEvent, type RefObject, useRef } from 'react'
+import { type DOMAttributes, type RefObject, useRef } from 'react'
 
 /** Distance up to which a press counts as a click. */
 const SLOP_PX = 6
 
-export interface Dragging {
-  readonly onPointerDown: (event: PointerEvent<HTMLElement>) => void
-  readonly onPointerMove: (event: PointerEvent<HTMLElement>) => void
-  readonly onPointerUp: (event: PointerEvent<HTMLElement>) => void
-  readonly onPointerCancel: (event: PointerEvent<HTMLElement>) => void
+interface Dragging extends DOMAttributes<HTMLElement> {
   /** Whether the following click event belongs to a drag. */
   readonly wasDragged: () => boolean
 }

@@ -1,5 +1,4 @@
 /** Controls the run of the page “Now you decide”: moves to each decision, and reports its result. */
-import { appsRunning } from '#derive/decide/offerChoice.ts'
 import type { Decision } from '#model/questions.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -23,9 +22,9 @@ async function decisionsOf({ store, client }: App): Promise<readonly Decision[]>
  * Moves the run to the first decision for which `wanted` is true. Returns undefined while it is searched, and null if
  * there is none.
  */
-export function useFirstDecision(wanted: (decision: Decision) => boolean, key: string): Decision | null | undefined {
+export function useFirstDecision(wanted: (decision: Decision) => boolean): Decision | null | undefined {
   const app = useApp()
-  const [found, setFound] = useState<{ readonly key: string; readonly decision: Decision | null } | null>(null)
+  const [found, setFound] = useState<Decision | null>()
   useEffect(() => {
     let isWanted = true
     const { writer } = app.opener
@@ -40,33 +39,18 @@ export function useFirstDecision(wanted: (decision: Decision) => boolean, key: s
       if (decision) await until(writer, isThere)
       if (!isWanted) return
       if (decision) app.playback.land(decision.ordinal - 1)
-      setFound({ key, decision })
+      setFound(decision)
     }
     void look()
     return () => {
       isWanted = false
     }
-    // `wanted` is a new function on each render; `key` identifies its decision.
-    // oxlint-disable-next-line react-hooks/exhaustive-deps
-  }, [app, key])
-  return found?.key === key ? found.decision : undefined
+    }, [app, wanted])
+return found
 }
 
-/**
- * Time after which an answer has had its effect: a launch is reported within a second, and the next offers follow a few
- * seconds later.
- */
-export const LATER_MS = 10_000
-
-export interface Later {
-  readonly running: readonly string[]
-  readonly waiting: readonly string[]
-}
-
-/** Running and waiting apps of a framework some time after a decision; null until the run has reached that time. */
-export function useOutcome(framework: string, atMs: number): Later | null {
+/** The growing trace; null until the run has passed a virtual time. */
+export function useTraceAfter(atMs: number): TraceStore | null {
   useBranch((branch) => branch.revision)
-  const isThere = useBranch(({ aheadMs, halted }) => halted !== null || aheadMs > atMs + LATER_MS)
-  const trace: TraceStore = useBranch((branch) => branch.trace)
-  return isThere ? appsRunning(trace, trace.ordinalAt(atMs + LATER_MS), framework) : null
+  return useBranch(({ aheadMs, halted, trace }) => (halted !== null || aheadMs > atMs ? trace : null))
 }
