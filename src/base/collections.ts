@@ -19,6 +19,11 @@ export function pushTo<K, V>(lists: Map<K, V[]>, key: K, value: V): void {
   else lists.set(key, [value])
 }
 
+/** One function that calls all of these in order, such as those that end subscriptions. */
+export function allOf(...calls: readonly (() => void)[]): () => void {
+  return () => calls.forEach((call) => call())
+}
+
 type Numbers = Uint8Array | Uint16Array | Uint32Array | Int32Array | Float64Array
 
 /** A longer copy of a typed array, filled with zeros. */

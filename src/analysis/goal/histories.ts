@@ -4,7 +4,7 @@ import { isTerminal } from '#model/taskState.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import { RECORD, type TaskRecord } from '#model/trace/records.ts'
 import type { AppPoint } from '#model/trace/series.ts'
-import { appTimeline, type JudgedRun } from './judgedRun.ts'
+import { appPoints, type JudgedRun } from './judgedRun.ts'
 
 /** A count from a time on; null while the app does not exist. */
 export interface Step {
@@ -17,14 +17,11 @@ function settled(steps: readonly Step[]): readonly Step[] {
   return steps.filter((step, i) => steps[i + 1]?.atMs !== step.atMs)
 }
 
-/** Null if the app never exists. */
-export function appHistory(run: JudgedRun, app: string, count: (point: AppPoint) => number): readonly Step[] | null {
-  const series = appTimeline(run, app)
-  if (!series) return null
-  const steps = series.ats.map((atMs, k) => {
-    const point = run.trace.pointBody(series, k) as AppPoint | null
-    return { atMs, count: point && point.gone !== true ? count(point) : null }
-  })
+export function appHistory(run: JudgedRun, app: string, count: (point: AppPoint) => number): readonly Step[] {
+  const steps = appPoints(run, app).map(([atMs, point]) => ({
+    atMs,
+    count: point && !point.gone ? count(point) : null,
+  }))
   return settled([{ atMs: 0, count: null }, ...steps])
 }
 

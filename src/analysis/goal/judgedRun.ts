@@ -54,6 +54,12 @@ export function appTimeline({ trace, scenario }: JudgedRun, app: string): Series
   return scenario.frameworks.map(({ id }) => trace.series.get(appSeries(id, app))).find(Boolean)
 }
 
+/** Each point of an app's timeline with its time; empty if the app never exists. */
+export function appPoints(run: JudgedRun, app: string): readonly (readonly [atMs: number, point: AppPoint | null])[] {
+  const series = appTimeline(run, app)
+  return series?.ats.map((atMs, k) => [atMs, run.trace.pointBody(series, k) as AppPoint | null] as const) ?? []
+}
+
 /** Apps that exist at the end of the run, with their documents, by id. */
 export function finalApps({ trace }: JudgedRun): ReadonlyMap<string, AppPoint> {
   const points = appsAt(trace, trace.count - 1).map(({ point }) => point)

@@ -19,7 +19,7 @@ function availableIn({ tasks, tasksOmitted, running, unhealthy }: AppPoint): num
 }
 
 function available({ app, count, fromMs }: ConditionOf<'available'>, run: JudgedRun, untilMs: number): ItemVerdict {
-  const steps = appHistory(run, app, availableIn) ?? []
+  const steps = appHistory(run, app, availableIn)
   // Without a time, the period begins when the app first has that many instances.
   const start = fromMs ?? steps.find((step) => (step.count ?? 0) >= count)?.atMs ?? untilMs
   const inPeriod = steps.filter(({ atMs }, i) => atMs <= untilMs && (steps[i + 1]?.atMs ?? Infinity) > start)
@@ -27,11 +27,8 @@ function available({ app, count, fromMs }: ConditionOf<'available'>, run: Judged
   return low ? { met: false, finding: { is: 'dropped', count: low.count ?? 0, atMs: Math.max(low.atMs, start) } } : MET
 }
 
-function noEnds(
-  { kind, app, fromMs = 0 }: ConditionOf<'noFailures' | 'noKills'>,
-  run: JudgedRun,
-  untilMs: number,
-): ItemVerdict {
+function noEnds(condition: ConditionOf<'noFailures' | 'noKills'>, run: JudgedRun, untilMs: number): ItemVerdict {
+  const { kind, app, fromMs = 0 } = condition
   const states = kind === 'noKills' ? KILLED : FAILED
   const end = taskRecords(run).find((record) => {
     const isInPeriod = record.at >= fromMs && record.at <= untilMs

@@ -1,14 +1,13 @@
 /** Rules of a goal: the learner's run is compared with the run of the lesson's own scenario. */
 import { assertNever } from '#base/assert.ts'
-import { isPlainObject, sameJson } from '#base/json.ts'
+import { asList, asObjects, listOf, sameJson } from '#base/json.ts'
 import type { AppSetting, Finding, GoalRule } from '#model/lesson/goal.ts'
 import { quantities, type Resources, resourcesOf } from '#model/resources.ts'
 import { addedAgent } from '#model/scenario/action.ts'
 import type { ForeignDocument } from '#model/scenario/document.ts'
 import type { Action, Scenario } from '#model/scenario/types.ts'
-import type { AppPoint } from '#model/trace/series.ts'
 import { SCALARS } from '#model/shortages.ts'
-import { appTimeline, type JudgedRun } from './judgedRun.ts'
+import { appPoints, type JudgedRun } from './judgedRun.ts'
 
 /** Actions of `scenario` that `original` does not have. */
 export function addedActions(scenario: Scenario, original: Scenario): readonly Action[] {
@@ -26,37 +25,31 @@ function agentSizes({ agents, actions }: Scenario): readonly { id: string; resou
 }
 
 function newAgent(scenario: Scenario, original: Scenario): Finding | null {
-  const allowed = new Map<string, Resources[]>()
-  for (const { id, resources } of agentSizes(original)) allowed.set(id, [...(allowed.get(id) ?? []), resources])
+  const allowed = agentSizes(original)
   const grown = agentSizes(scenario).find(({ id, resources }) => {
     const has = quantities(resources)
     const fits = (size: Resources): boolean =>
       SCALARS.every((name) => (has.get(name) ?? 0) <= (quantities(size).get(name) ?? 0))
-    return !allowed.get(id)?.some(fits)
+    return !allowed.some((own) => own.id === id && fits(own.resources))
   })
-  return grown ? { is: allowed.has(grown.id) ? 'changed' : 'added', name: grown.id } : null
+  return grown ? { is: allowed.some(({ id }) => id === grown.id) ? 'changed' : 'added', name: grown.id } : null
 }
 
 /** The app's documents in the order in which Marathon stored them. */
 function versionsOf(run: JudgedRun, app: string): readonly ForeignDocument[] {
-  const series = appTimeline(run, app)
-  if (!series) return []
-  const documents = series.ats.map((_, k) => (run.trace.pointBody(series, k) as AppPoint | null)?.app)
+  const documents = appPoints(run, app).map(([, point]) => point?.app)
   return documents.filter((document) => document !== undefined) as ForeignDocument[]
 }
 
-function countOf(list: unknown): number {
-  return Array.isArray(list) ? list.length : 0
-}
+const countOf = (list: unknown): number => asList(list).length
 
 function portCount({ portDefinitions, container }: ForeignDocument): number {
-  return countOf(portDefinitions) + (isPlainObject(container) ? countOf(container['portMappings']) : 0)
+  return countOf(portDefinitions) + listOf(container, 'portMappings').length
 }
 
 /** Number of health checks that end an unhealthy task: with `maxConsecutiveFailures: 0`, a check never does. */
 function killingChecks({ healthChecks }: ForeignDocument): number {
-  const checks: readonly unknown[] = Array.isArray(healthChecks) ? healthChecks : []
-  return checks.filter((check) => isPlainObject(check) && check['maxConsecutiveFailures'] !== 0).length
+  return asObjects(healthChecks).filter((check) => check['maxConsecutiveFailures'] !== 0).length
 }
 
 /** Constraints are a set. */

@@ -4,7 +4,7 @@ import type { Finding } from '#model/lesson/goal.ts'
 import type { Action, FrameworkSpec, Scenario, TaskSpec } from '#model/scenario/types.ts'
 import type { AppPoint } from '#model/trace/series.ts'
 import { addedFault } from './faults.ts'
-import { appTimeline, finalApps, type JudgedRun, tasksOf } from './judgedRun.ts'
+import { appPoints, finalApps, type JudgedRun, tasksOf } from './judgedRun.ts'
 import { addedActions } from './rules.ts'
 
 /** Whether an action is still the scenario's event. What it submits may be edited: the rules judge the result. */
@@ -18,15 +18,14 @@ function isSameEvent(own: Action, action: Action): boolean {
   return sameJson(own, action)
 }
 
+const AGENT_FACTS = ['startAtMs', 'containerLaunchMs', 'imagePullMs', 'fetchMs', 'tasks'] as const
+
 /** What no operator can set, by the name under which the page reports a change. */
 function factsOf({ seed, network, agents, frameworks }: Scenario): ReadonlyMap<string, unknown> {
   return new Map<string, unknown>([
     ['seed', seed],
     ['network', network],
-    ...agents.map(({ id, startAtMs, containerLaunchMs, imagePullMs, fetchMs, tasks }): [string, unknown] => [
-      id,
-      [startAtMs, containerLaunchMs, imagePullMs, fetchMs, tasks],
-    ]),
+    ...agents.map((agent) => [agent.id, AGENT_FACTS.map((key) => agent[key])] as const),
     ...frameworks.map(({ id, kind, startAtMs }): [string, unknown] => [id, [kind, startAtMs]]),
   ])
 }
@@ -41,10 +40,8 @@ function programOf({ app }: AppPoint): unknown {
 
 /** Each program of an app, as JSON, with the time at which Marathon first stored it. */
 function programTimes(run: JudgedRun, app: string): ReadonlyMap<string, number> {
-  const series = appTimeline(run, app)
   const times = new Map<string, number>()
-  for (const [k, atMs] of series?.ats.entries() ?? []) {
-    const point = series && (run.trace.pointBody(series, k) as AppPoint | null)
+  for (const [atMs, point] of appPoints(run, app)) {
     const program = point?.app === undefined ? null : JSON.stringify(programOf(point))
     if (program !== null && !times.has(program)) times.set(program, atMs)
   }

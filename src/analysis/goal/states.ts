@@ -1,7 +1,7 @@
 /** Conditions that a run must reach and then keep. */
 import { assertNever } from '#base/assert.ts'
 import { type GoalCondition, HOLD_MS, type ItemVerdict, SETTLE_MS } from '#model/lesson/goal.ts'
-import { agentSeries } from '#model/trace/series.ts'
+import { agentSeries, type AppPoint } from '#model/trace/series.ts'
 import { appHistory, type Step, taskHistory } from './histories.ts'
 import type { JudgedRun } from './judgedRun.ts'
 import { ownTasks } from './ownTasks.ts'
@@ -25,11 +25,7 @@ interface Measured {
 }
 
 /** Added tasks can be too many, but they do not make up for the scenario's own. */
-function measuredTasks(
-  condition: Extract<StateCondition, { kind: 'tasks' }>,
-  run: JudgedRun,
-  original: JudgedRun,
-): Measured {
+function measuredTasks(condition: StateCondition & { kind: 'tasks' }, run: JudgedRun, original: JudgedRun): Measured {
   const { framework: name, count: wanted, exactly } = condition
   const holds = (count: number): boolean => (exactly ? count === wanted : count >= wanted)
   if (!run.scenario.frameworks.some(({ id }) => id === name)) return { name, steps: null, holds }
@@ -54,12 +50,9 @@ function measured(condition: StateCondition, run: JudgedRun, original: JudgedRun
     }
     case 'deployed': {
       // A cancelled deployment leaves old instances behind.
-      const steps = appHistory(
-        run,
-        condition.app,
-        ({ deployments, tasks }) => deployments.length + tasks.filter(({ leaves }) => leaves).length,
-      )
-      return { name: condition.app, steps, holds: (count) => count === 0 }
+      const unfinished = ({ deployments, tasks }: AppPoint) =>
+        deployments.length + tasks.filter(({ leaves }) => leaves).length
+      return { name: condition.app, steps: appHistory(run, condition.app, unfinished), holds: (count) => count === 0 }
     }
     case 'tasks':
       return measuredTasks(condition, run, original)

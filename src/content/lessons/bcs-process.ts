@@ -1,4 +1,4 @@
-import type { Lesson, LessonAction } from '#model/lesson/document.ts'
+import type { LessonAction } from '#model/lesson/document.ts'
 import { bcsCluster, gameProcess } from '../scenarios/bcs.ts'
 import { acted, arrived, both, lesson, task } from './events.ts'
 

@@ -1,5 +1,4 @@
 import { submitApp } from '../appActions.ts'
-import type { Lesson } from '#model/lesson/document.ts'
 import { acted, arrived, both, lesson } from './events.ts'
 
 /**

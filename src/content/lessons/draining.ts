@@ -1,5 +1,4 @@
 import { submitApp } from '../appActions.ts'
-import type { Lesson } from '#model/lesson/document.ts'
 import { acted, arrived, both, lesson, sent, task } from './events.ts'
 
 /** A machine is drained for repair, and with it both copies of an app. Source: docs/reference/mesos.md#agent-states. */

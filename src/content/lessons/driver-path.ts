@@ -1,4 +1,3 @@
-import type { Lesson } from '#model/lesson/document.ts'
 import { arrived, both, lesson } from './events.ts'
 
 /** The path of a task through the two drivers, with the names of the source. Source: sched.cpp, master.cpp, slave.cpp, exec.cpp. */

@@ -1,4 +1,3 @@
-import type { Lesson } from '#model/lesson/document.ts'
 import { acted, arrived, both, lesson, sent, task } from './events.ts'
 
 /** Command executor, custom executor, BCS process-executor with its daemon, and a stop with grace. Source: docs/reference/bcs.md#shutdown-grace, #timelines. */

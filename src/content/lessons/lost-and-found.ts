@@ -1,5 +1,4 @@
 import type { FrameworkDocument } from '#model/scenario/document.ts'
-import type { Lesson } from '#model/lesson/document.ts'
 import { acted, both, lesson, sent, task } from './events.ts'
 
 const PATIENT = {

@@ -1,5 +1,4 @@
 import { submitApp } from '../appActions.ts'
-import type { Lesson } from '#model/lesson/document.ts'
 import { acted, both, filtered, lesson, sent, task } from './events.ts'
 
 const ROOM = 'cpus:8;mem:8192;ports:[31000-32000]'

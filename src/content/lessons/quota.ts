@@ -1,4 +1,3 @@
-import type { Lesson } from '#model/lesson/document.ts'
 import { acted, arrived, both, lesson, sent, task } from './events.ts'
 
 /**

@@ -1,5 +1,4 @@
 import { submitApp } from '../appActions.ts'
-import type { Lesson } from '#model/lesson/document.ts'
 import { arrived, both, lesson, sent, task } from './events.ts'
 
 /** Health, a rolling upgrade, and backoff. Source: docs/reference/marathon.md#apps, #backoff. */

@@ -1,4 +1,3 @@
-import type { Lesson } from '#model/lesson/document.ts'
 import { arrived, both, filtered, lesson, sent, task } from './events.ts'
 
 /** Declines of 5 s and 120 s, revive and suppress. Source: docs/reference/mesos.md#filters, #misconceptions; docs/reference/marathon.md#rest-interface. */

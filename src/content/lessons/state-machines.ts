@@ -1,5 +1,5 @@
 import { submitApp } from '../appActions.ts'
-import type { Lesson, RecordPattern, Subject } from '#model/lesson/document.ts'
+import type { RecordPattern, Subject } from '#model/lesson/document.ts'
 import { acted, both, lesson, sent } from './events.ts'
 
 const IN_MARATHON = { kind: 'chart', id: 'marathon/instance:*' } as const satisfies Subject

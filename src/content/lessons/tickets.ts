@@ -1,5 +1,4 @@
 import { healthCheck, READINESS, submitApp } from '../appActions.ts'
-import type { Lesson } from '#model/lesson/document.ts'
 import { acted, arrived, both, filtered, lesson, sent, task } from './events.ts'
 
 const PUBLIC = 'cpus(slave_public):4;mem(slave_public):4096;ports(slave_public):[80-80,31000-32000]'

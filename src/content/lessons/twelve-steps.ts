@@ -1,4 +1,3 @@
-import type { Lesson } from '#model/lesson/document.ts'
 import { FIRST_APP } from '../scenarios/first-app.ts'
 import { arrived, both, filtered, lesson, sent, task } from './events.ts'
 

@@ -1,4 +1,3 @@
-import type { Lesson } from '#model/lesson/document.ts'
 import { acted, arrived, both, lesson, sent, task } from './events.ts'
 
 /** Two loops of acknowledgement, lost news and a lost launch. Source: docs/reference/mesos.md#launch, #status-update-streams. */

@@ -1,4 +1,3 @@
-import type { Lesson } from '#model/lesson/document.ts'
 import { TWO_FRAMEWORKS } from '../scenarios/two-frameworks.ts'
 import { acted, arrived, both, lesson, sent } from './events.ts'
 

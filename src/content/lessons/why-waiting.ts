@@ -1,5 +1,4 @@
 import { submitApp } from '../appActions.ts'
-import type { Lesson } from '#model/lesson/document.ts'
 import { acted, arrived, both, filtered, lesson, sent, task } from './events.ts'
 
 const ROOM = 'cpus:4;mem:4096;disk:10240;ports:[31000-32000]'

@@ -46,7 +46,6 @@ describe('the choice at an offer', () => {
     expect(answerIn(own.trace, first.ordinal - 1, choice)).toEqual(['/report', '/web'])
   })
 
-
   it('is applied in the continued run', () => {
     const { trace } = ran({
       atMs: first.at,

@@ -63,7 +63,6 @@ interface AnswerBody {
   readonly operations?: readonly { readonly taskInfos?: readonly { readonly taskId: string }[] }[]
 }
 
-
 /** Actual answer of the scheduler; null if the run is not computed that far. */
 export function answerIn(trace: TraceStore, ordinal: number, choice: OfferChoice): Launch | null {
   for (let i = ordinal; i < Math.min(trace.count, ordinal + REACH); i += 1) {

@@ -27,12 +27,7 @@ function spokenOf(trace: TraceStore, ordinal: number): readonly string[] {
  * before it. Empty if there are no more than that.
  */
 export function quietLanes(trace: TraceStore, { cast, depth, ordinal }: LaneContext, most: number): readonly string[] {
-  const { lanes, messages } = sequence(trace, {
-    cast,
-    depth,
-    from: Math.max(0, ordinal - REACH),
-    to: ordinal + 1,
-  })
+  const { lanes, messages } = sequence(trace, { cast, depth, from: Math.max(0, ordinal - REACH), to: ordinal + 1 })
   const book = new LaneBook(cast, { ...DEFAULT_VIEW, depth })
   const all = new Set([...book.lanes, ...lanes].map(({ id }) => id))
   if (all.size <= most) return []

@@ -152,11 +152,6 @@ export function lessonProgress(lesson: Lesson, trace: TraceStore, position: Less
   const done = places[part]?.done ?? null
   const task = !lesson.parts[part]?.task ? 'none' : done === null ? 'open' : done <= ordinal ? 'done' : 'ahead'
   const isFree = isPinned || isFreePlay(lesson, part)
-  return {
-    part,
-    places,
-    task,
-    next: places[part + 1]?.stop ?? null,
-    strayActions: isFree ? [] : strayActions.filter((action) => hasHappened(trace, action, ordinal)),
-  }
+  const strays = isFree ? [] : strayActions.filter((action) => hasHappened(trace, action, ordinal))
+  return { part, places, task, next: places[part + 1]?.stop ?? null, strayActions: strays }
 }

@@ -77,9 +77,7 @@ export function partTexts(words: Words, lesson: Lesson, trace: TraceStore, part:
     documentText(text, words.lang).replace(/\{(\w+)(?::([^{}\s]+))?\}/g, (whole, name: string, of?: string) => {
       const valueOf = VALUES.get(name)
       if (!valueOf) return whole
-      return String((stop ? valueOf({ words, trace, places, part, stop }, of ?? '') : undefined) ?? '…').replaceAll(
-        ' ',
-        NO_BREAK,
-      )
+      const value = stop ? valueOf({ words, trace, places, part, stop }, of ?? '') : undefined
+      return String(value ?? '…').replaceAll(' ', NO_BREAK)
     })
 }

@@ -13,7 +13,6 @@ export function amountOf(resources: string): Amount {
   return { cpus: (found.get('cpus') ?? 0) / 1000, memMb: (found.get('mem') ?? 0) / 1000 }
 }
 
-
 /** Unused resources of an agent at a record, as the master counts them; null if the agent is not registered. */
 export function freeOn(trace: TraceStore, agent: string, ordinal: number): Amount | null {
   const series = trace.series.get(agentSeries(agent))
@@ -21,6 +20,7 @@ export function freeOn(trace: TraceStore, agent: string, ordinal: number): Amoun
   const point = series && k >= 0 ? (trace.pointBody(series, k) as AgentPoint | null) : null
   if (!point) return null
   const used = Object.values(point.used).map(amountOf)
-const free = (name: keyof Amount): number => amountOf(point.total)[name] - used.reduce((sum, one) => sum + one[name], 0)
-return { cpus: free('cpus'), memMb: free('memMb') }
+  const free = (name: keyof Amount): number =>
+    amountOf(point.total)[name] - used.reduce((sum, one) => sum + one[name], 0)
+  return { cpus: free('cpus'), memMb: free('memMb') }
 }

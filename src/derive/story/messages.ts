@@ -66,7 +66,6 @@ interface Bodies {
   readonly taskStatus?: string
 }
 
-
 /** Last part of the id of the app that a message names: `web` for `/shop/web`. */
 function appIn({ body, operations, task }: Bodies): string | undefined {
   const id = body?.id ?? operations?.[0]?.taskInfos?.[0]?.name ?? task?.name
@@ -98,8 +97,8 @@ export function storyMessages(trace: TraceStore): readonly StoryMessage[] {
     if (step === 0 || delivered < 0) continue
     const [from, to] = ENDS[step - 1] as (typeof ENDS)[number]
     const body = (trace.body(i) ?? {}) as Bodies // -- a body is untyped JSON
-app = appIn(body) ?? app
-found.push({ sent: i, delivered, step, from, to, meaning: meaningOf(step, body, app, found) })
+    app = appIn(body) ?? app
+    found.push({ sent: i, delivered, step, from, to, meaning: meaningOf(step, body, app, found) })
   }
   return found
 }

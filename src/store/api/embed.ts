@@ -22,8 +22,6 @@ export type Answer =
   | { readonly mesoscope: 1; readonly id: string | number; readonly ok: true; readonly value: unknown }
   | { readonly mesoscope: 1; readonly id: string | number; readonly ok: false; readonly error: string }
 
-const CALLS = 'getState, goto, play, pause, load, lines'
-
 /** Parses a message; returns null if it is not a call or cannot be answered. */
 export function parseCall(data: unknown): Call | null {
   if (!isPlainObject(data) || data['mesoscope'] !== 1) return null
@@ -46,27 +44,20 @@ function scenario(value: unknown): unknown {
   return value
 }
 
-async function called(page: Page, { call, args }: Call): Promise<unknown> {
+const CALLS = new Map<string, (page: Page, args: readonly unknown[]) => unknown>([
+  ['getState', (page) => page.getState()],
+  ['goto', (page, [record]) => page.goto(ordinal(record))],
+  ['play', (page) => page.play()],
+  ['pause', (page) => page.pause()],
+  ['load', (page, [given]) => page.load(scenario(given))],
+  ['lines', (page, [from, to]) => page.lines(ordinal(from), Math.min(ordinal(to), ordinal(from) + MAX_LINES - 1))],
+])
+
+function called(page: Page, { call, args }: Call): unknown {
   if (!Array.isArray(args) || args.length > 2) throw new Error('args: expected a list of at most two')
-  const [first, second] = args as readonly unknown[]
-  switch (call) {
-    case 'getState':
-      return page.getState()
-    case 'goto':
-      return page.goto(ordinal(first))
-    case 'play':
-      return page.play()
-    case 'pause':
-      return page.pause()
-    case 'load':
-      return page.load(scenario(first))
-    case 'lines': {
-      const from = ordinal(first)
-      return page.lines(from, Math.min(ordinal(second), from + MAX_LINES - 1))
-    }
-    default:
-      throw new Error(`unknown call ${JSON.stringify(call.slice(0, 100))}: expected one of ${CALLS}`)
-  }
+  const run = CALLS.get(call)
+  if (run) return run(page, args)
+  throw new Error(`unknown call ${JSON.stringify(call.slice(0, 100))}: expected one of ${[...CALLS.keys()].join(', ')}`)
 }
 
 export async function answered(page: Page, call: Call): Promise<Answer> {

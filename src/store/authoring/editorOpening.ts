@@ -1,4 +1,5 @@
 /** Opens and closes the lesson editor, and previews its draft in the player. */
+import { allOf } from '#base/collections.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
 import { compareWith } from '../compare/comparing.ts'
@@ -12,8 +13,6 @@ import { openPart, openScenario, showRun } from './editorRun.ts'
 import { changeLesson, CLOSED, editorOf, saveOpenDraft } from './editorState.ts'
 import { finishedLesson } from './lessonEdits.ts'
 import { storyboardLesson } from './storyboardLesson.ts'
-
-const WATCHING = new WeakMap<App['store'], () => void>()
 
 /** What the user does to the run while writing becomes part of the lesson's scenario. */
 function follow(app: App, session: Session, before: Session): void {
@@ -30,22 +29,18 @@ function follow(app: App, session: Session, before: Session): void {
 }
 
 function watch(app: App): () => void {
-  const stops = [
+  return allOf(
     app.store.subscribe((session, before) => follow(app, session, before)),
     app.panels.subscribe(({ lesson, editor }, before) => {
       if (lesson === before.lesson) return
       if (lesson !== null && (editor === 'writing' || before.lesson !== null)) closeEditor(app)
       else if (lesson === null) leavePreview(app, before.part)
     }),
-  ]
-  return () => {
-    for (const stop of stops) stop()
-  }
+  )
 }
 
 export function closeEditor(app: App): void {
-  WATCHING.get(app.store)?.()
-  WATCHING.delete(app.store)
+  editorOf(app).stopWatching?.()
   app.panels.setState({ editor: null })
   editorOf(app).setState(CLOSED)
 }
@@ -60,7 +55,7 @@ export async function openDraft(app: App, draft: Draft, part: number | null): Pr
   editorOf(app).setState({ ...CLOSED, draft, part, saving, run: 'scenario' })
   compareWith(null)
   app.panels.setState({ editor: 'writing', dialog: null })
-  WATCHING.set(app.store, watch(app))
+  editorOf(app).stopWatching = watch(app)
   if (part !== null) openPart(app, part)
 }
 

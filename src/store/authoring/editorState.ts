@@ -51,20 +51,22 @@ export const CLOSED: EditorState = {
 interface Editor extends StoreApi<EditorState> {
   /** Resolves when all changes so far are stored. */
   saves: Promise<void>
+  /** The last stored edition of each draft that this tab opened, by the id that it had then. */
+  readonly stored: Map<string, Draft>
+  /** Ends the subscriptions of the draft that was opened last. */
+  stopWatching?: () => void
 }
 
 const EDITORS = new WeakMap<App['store'], Editor>()
 
 export function editorOf({ store }: Pick<App, 'store'>): Editor {
-  return getOrAdd(EDITORS, store, () => ({ ...createStore<EditorState>(() => CLOSED), saves: Promise.resolve() }))
+  const create = (): Editor => ({ ...createStore(() => CLOSED), saves: Promise.resolve(), stored: new Map() })
+  return getOrAdd(EDITORS, store, create)
 }
-
-/** The last stored edition of each draft that this tab opened, by the id that it had then. */
-const STORED = new WeakMap<Editor, Map<string, Draft>>()
 
 /** The draft with the id and edition under which this tab stored it last. */
 export function asStored(app: App, draft: Draft): Draft {
-  const last = STORED.get(editorOf(app))?.get(draft.id)
+  const last = editorOf(app).stored.get(draft.id)
   return last && last.edition > draft.edition ? { ...draft, id: last.id, edition: last.edition } : draft
 }
 
@@ -73,14 +75,14 @@ export function saveOpenDraft(app: App): void {
   const editor = editorOf(app)
   const { draft } = editor.getState()
   if (!draft) return
-  const stored = getOrAdd(STORED, editor, () => new Map<string, Draft>())
   const report = (saving: EditorState['saving']): void => {
     if (editor.getState().draft === draft) editor.setState({ saving })
   }
   const save = async (): Promise<void> => {
     const now = editor.getState().draft
     if (now !== draft && now?.id === draft.id) return
-    stored.set(draft.id, await saveDraft(await app.opener.persistence.entries(), asStored(app, draft), freshId()))
+    const entries = await app.opener.persistence.entries()
+    editor.stored.set(draft.id, await saveDraft(entries, asStored(app, draft), freshId()))
     report('saved')
   }
   report('pending')
@@ -92,7 +94,7 @@ export function saveOpenDraft(app: App): void {
 
 interface ChangeOptions {
   /** Name of the text field that is being typed in. */
-  readonly field?: string
+  readonly field?: string | undefined
   /** The part that is open afterwards. */
   readonly part?: number | null
 }

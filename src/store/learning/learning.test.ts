@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { withProgress } from './learningMerge.ts'
-import { keepLearning, makeLearning, NOTHING_LEARNT, parseLearning, printLearning } from './learning.ts'
+import { keepLearning, NOTHING_LEARNT, parseLearning, printLearning } from './learning.ts'
 import { clearLearning, noteStep } from './learningNotes.ts'
 
 const PREDICTED = { predicted: { offered: { right: 1, wrong: 0 } } }
@@ -14,6 +14,8 @@ function memory() {
     removeItem: (key: string) => void kept.delete(key),
   }
 }
+
+const makeLearning = (storage: ReturnType<typeof memory>) => keepLearning(storage, () => undefined).store
 
 describe('a learner’s progress', () => {
   it('survives a reload', () => {
@@ -75,6 +77,19 @@ describe('progress in two tabs', () => {
     const { lessons, predicted } = makeLearning(storage).getState()
     expect(lessons).toEqual({ a: { reached: 5, done: false }, b: { reached: 3, done: false } })
     expect(predicted).toEqual({ offered: { right: 1, wrong: 0 } })
+  })
+
+  it('keeps the predictions of an earlier release until a tab clears them', () => {
+    const storage = memory()
+    storage.setItem('mesoscope.learning', printLearning({ ...NOTHING_LEARNT, ...PREDICTED, missed: { k: ['q'] } }))
+    const [one, other] = [makeLearning(storage), makeLearning(storage)]
+    noteStep(one, 'a', 4, 9)
+    noteStep(other, 'b', 2, 9)
+    expect(makeLearning(storage).getState()).toMatchObject({ ...PREDICTED, missed: { k: ['q'] } })
+    clearLearning(one)
+    noteStep(other, 'b', 3, 9)
+    const { predicted, missed } = makeLearning(storage).getState()
+    expect([predicted, missed]).toEqual([{}, {}])
   })
 
   it('is not restored by a tab that was open before it was cleared', () => {

@@ -2,8 +2,9 @@
  * A learner's progress, stored in the browser: the steps reached in each lesson. The predictions of earlier
  * releases are no longer shown, but kept. It can be cleared, exported to a file and imported; imported data is validated.
  */
+import { getOrAdd } from '#base/collections.ts'
+import { asObject, asTexts, isPlainObject, parseOrUndefined } from '#base/json.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import type { App } from '../app.ts'
 import type { Failure } from '../persistence/failure.ts'
 import { readVersioned, type Store, writeVersioned } from '../persistence/versioned.ts'
@@ -43,15 +44,16 @@ export type LearningStore = StoreApi<Learning>
 
 export const NOTHING_LEARNT: Learning = { current: null, lessons: {}, predicted: {}, missed: {}, predicting: false }
 
+const isShort = (id: string): boolean => id.length <= LONGEST_ID
+
 function count(value: unknown): number {
   return Number.isInteger(value) ? Math.min(1_000_000, Math.max(0, value as number)) : 0
 }
 
 function entriesOf<T>(value: unknown, read: (entry: Readonly<Record<string, unknown>>) => T): Record<string, T> {
-  if (!isPlainObject(value)) return {}
-  const entries = Object.entries(value).slice(0, MAX_ENTRIES)
+  const entries = Object.entries(asObject(value) ?? {}).slice(0, MAX_ENTRIES)
   return Object.fromEntries(
-    entries.flatMap(([id, entry]) => (id.length <= LONGEST_ID && isPlainObject(entry) ? [[id, read(entry)]] : [])),
+    entries.flatMap(([id, entry]) => (isShort(id) && isPlainObject(entry) ? [[id, read(entry)]] : [])),
   )
 }
 
@@ -60,28 +62,20 @@ const MAX_SCENARIOS = 40
 const MAX_MISSED = 60
 
 function missedOf(value: unknown): Record<string, readonly string[]> {
-  if (!isPlainObject(value)) return {}
+  const lists = Object.entries(asObject(value) ?? {}).filter(([key, ids]) => isShort(key) && Array.isArray(ids))
   return Object.fromEntries(
-    Object.entries(value)
-      .filter(([key, ids]) => key.length <= LONGEST_ID && Array.isArray(ids))
-      .slice(-MAX_SCENARIOS)
-      .map(([key, ids]) => [
-        key,
-        (ids as readonly unknown[])
-          .filter((id): id is string => typeof id === 'string' && id.length <= LONGEST_ID)
-          .slice(-MAX_MISSED),
-      ]),
+    lists.slice(-MAX_SCENARIOS).map(([key, ids]) => [key, asTexts(ids).filter(isShort).slice(-MAX_MISSED)]),
   )
 }
 
 function learningIn(value: Readonly<Record<string, unknown>>): Learning {
   const { current, lessons, predicted, missed, predicting, cleared } = value
   return {
-    current: typeof current === 'string' && current.length <= LONGEST_ID ? current : null,
+    current: typeof current === 'string' && isShort(current) ? current : null,
     lessons: entriesOf(lessons, ({ reached, done, run }) => ({
       reached: count(reached),
       done: done === true,
-      ...(typeof run === 'string' && run.length <= LONGEST_ID ? { run } : {}),
+      ...(typeof run === 'string' && isShort(run) ? { run } : {}),
     })),
     predicted: entriesOf(predicted, ({ right, wrong }) => ({ right: count(right), wrong: count(wrong) })),
     missed: missedOf(missed),
@@ -105,47 +99,35 @@ function read(storage: Store): Learning {
   return kept ? learningIn(kept) : NOTHING_LEARNT
 }
 
-export interface KeptLearning {
-  readonly store: LearningStore
-  /** Merges the progress that another tab stored. */
-  readonly follow: () => void
-}
-
-/** Creates the store of the progress. Each change is merged with the changes of other tabs before it is written. */
-export function keepLearning(storage: Store, tell: (trouble: Failure | 'aside') => void): KeptLearning {
+/**
+ * Creates the store of the progress. Each change is merged with the changes of other tabs before it is written;
+ * `follow` merges what another tab stored.
+ */
+export function keepLearning(storage: Store, tell: (trouble: Failure | 'aside') => void) {
   let known = read(storage)
   const store = createStore<Learning>(() => known)
   const follow = (): void => {
-    const merged = mergedLearning(known, store.getState(), read(storage))
-    known = merged
-    store.setState(merged, true)
+    known = mergedLearning(known, store.getState(), read(storage))
+    store.setState(known, true)
   }
   store.subscribe((learning) => {
     if (learning === known) return
-    const merged = mergedLearning(known, learning, read(storage))
-    const trouble = writeVersioned(storage, KEY, VERSION, merged)
+    follow()
+    const trouble = writeVersioned(storage, KEY, VERSION, known)
     if (trouble) tell(trouble)
-    known = merged
-    store.setState(merged, true)
   })
   return { store, follow }
-}
-
-/** @internal */
-export function makeLearning(storage: Store): LearningStore {
-  return keepLearning(storage, () => undefined).store
 }
 
 const KNOWN = new WeakMap<App, LearningStore>()
 
 export function learningOf(app: App): LearningStore {
-  const known = KNOWN.get(app)
-  if (known) return known
-  const { storage, persistence } = app.opener
-  const { store, follow } = keepLearning(storage, persistence.tell)
-  KNOWN.set(app, store)
-  globalThis.addEventListener?.('storage', (event: StorageEvent) => {
-    if (event.key?.startsWith(KEY)) follow()
+  return getOrAdd(KNOWN, app, () => {
+    const { storage, persistence } = app.opener
+    const { store, follow } = keepLearning(storage, persistence.tell)
+    globalThis.addEventListener?.('storage', (event: StorageEvent) => {
+      if (event.key?.startsWith(KEY)) follow()
+    })
+    return store
   })
-  return store
 }

@@ -1,10 +1,11 @@
 /** The learner's answer to a part's question. An answer with actions is tried on a new branch. */
 import { documentText } from '#content/locales/documentText.ts'
 import { type MomentSearch, searchMoment } from '#derive/lessons/momentSearch.ts'
-import type { Answer } from '#model/lesson/document.ts'
-import { lessonText } from '#model/lesson/text.ts'
+import type { Answer, LessonAction } from '#model/lesson/document.ts'
+import { lessonText, type LessonText } from '#model/lesson/text.ts'
 import type { Action } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
+import type { BranchName } from '../session/branchName.ts'
 import { currentBranch, type Cursor } from '../session/session.ts'
 import { jumpTo, playTo, simulateUntil } from './lessonSearch.ts'
 
@@ -18,22 +19,29 @@ export function undoAnswer(app: App): void {
   app.panels.setState({ answer: null })
 }
 
-/** Returns false if an action was refused. */
-function perform({ intents, store }: App, { text, actions = [] }: Answer): boolean {
-  if (actions.length === 0) return true
+/** Names a branch by a text of the lesson, without what `ending` matches. */
+export function nameByText({ store }: App, text: LessonText, ending: RegExp | string = ''): BranchName {
   const { lang } = store.getState()
-  const names = { en: lessonText(text, 'en'), zh: lessonText(text, 'zh') }
-  const name = { text: documentText(text, lang), lang, from: { is: 'sentence', ...names } } as const
+  const names = { en: lessonText(text, 'en').replace(ending, ''), zh: lessonText(text, 'zh').replace(ending, '') }
+  return { text: documentText(text, lang).replace(ending, ''), lang, from: { is: 'sentence', ...names } }
+}
+
+/** Performs an action at the cursor. Returns false if it was refused; a notice then shows the reason. */
+export function performAction({ intents }: App, action: LessonAction, name: BranchName): boolean {
+  const details = intents.act(action as Omit<Action, 'atMs'>, name)
+  if (details.length > 0) intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
+  return details.length === 0
+}
+
+/** Returns false if an action was refused. */
+function perform(app: App, { text, actions = [] }: Answer): boolean {
+  if (actions.length === 0) return true
+  const { intents, store } = app
+  const name = nameByText(app, text)
   intents.branchHere(name)
   // The other answers already lead back to the former run, so the notice about the new branch is redundant.
   for (const { n, key } of store.getState().notices) if (key === 'notice.branched') intents.dismiss(n)
-  for (const action of actions) {
-    const details = intents.act(action as Omit<Action, 'atMs'>, name)
-    if (details.length === 0) continue
-    intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
-    return false
-  }
-  return true
+  return actions.every((action) => performAction(app, action, name))
 }
 
 /** Records the answer at once, then plays to its outcome. */

@@ -69,11 +69,9 @@ function attach(app: App, lesson: Lesson, part: number, isSeekingPart: boolean):
     sheet: { ...sheet, size: 'closed' },
     dialog: dialog?.name === 'learn' ? null : dialog,
   }))
+  const unwatch = store.subscribe((session) => (session.workspace === workspace ? undefined : endLesson(app)))
   UNWATCH.get(app)?.()
-  UNWATCH.set(
-    app,
-    store.subscribe((session) => (session.workspace === workspace ? undefined : endLesson(app))),
-  )
+  UNWATCH.set(app, unwatch)
 }
 
 export interface PlayOptions {

@@ -2,6 +2,7 @@
  * Synchronizes playing with the lesson: the part follows the cursor, playing pauses at each part, and at a task until
  * it is done; then it continues to the next part.
  */
+import { allOf } from '#base/collections.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
 import { isSettled, onward, progressNow, showPart } from './lessonPlay.ts'
@@ -32,8 +33,5 @@ export function keepPace(app: App, lesson: Lesson, onHeld: () => void): () => vo
     onHeld()
   }
   update()
-  const stops = [store.subscribe(update), panels.subscribe(update)]
-  return () => {
-    for (const stop of stops) stop()
-  }
+  return allOf(store.subscribe(update), panels.subscribe(update))
 }

@@ -1,15 +1,11 @@
 /** Steps through the open lesson: Next, Back, and its tasks. */
 import { sameJson } from '#base/json.ts'
-import { documentText } from '#content/locales/documentText.ts'
 import { EFFECT_MS, lessonPlaces, lessonProgress, type LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import { lessonText } from '#model/lesson/text.ts'
-import type { Action } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
-import type { BranchName } from '../session/branchName.ts'
 import { currentBranch } from '../session/session.ts'
-import { undoAnswer } from './lessonAnswer.ts'
+import { nameByText, performAction, undoAnswer } from './lessonAnswer.ts'
 import { jumpTo, playTo, type SearchResult, simulateUntil } from './lessonSearch.ts'
 
 export function progressNow({ store, panels }: App, lesson: Lesson): LessonProgress {
@@ -34,22 +30,11 @@ function findPart(app: App, lesson: Lesson, part: number): Promise<SearchResult>
 }
 
 /** Performs the solution of a part's task at the cursor. */
-function doTask({ intents, store }: App, lesson: Lesson, part: number): void {
+function doTask(app: App, lesson: Lesson, part: number): void {
   const task = lesson.parts[part]?.task
   if (!task) return
-  const { lang } = store.getState()
-  const names = {
-    en: lessonText(task.text, 'en').replace(/\.$/, ''),
-    zh: lessonText(task.text, 'zh').replace(/。$/, ''),
-  }
-  const name: BranchName = {
-    text: documentText(task.text, lang).replace(/[.。]$/, ''),
-    lang,
-    from: { is: 'sentence', ...names },
-  }
-  intents.setPlaying(false)
-  const details = intents.act(task.solution as Omit<Action, 'atMs'>, name)
-  if (details.length > 0) intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
+  app.intents.setPlaying(false)
+  performAction(app, task.solution, nameByText(app, task.text, /[.。]$/))
 }
 
 /** Performs the open tasks before a part by their solutions, and returns where that part stops. */
@@ -136,10 +121,8 @@ export async function onward(app: App): Promise<NextResult> {
 function showStrayAction(app: App, lesson: Lesson): NextResult {
   const session = app.store.getState()
   const { trace } = currentBranch(session)
-  const { strayActions } = lessonProgress(lesson, trace, {
-    ordinal: trace.count - 1,
-    shown: app.panels.getState().part,
-  })
+  const shown = app.panels.getState().part
+  const { strayActions } = lessonProgress(lesson, trace, { ordinal: trace.count - 1, shown })
   const ordinal = strayActions.find((action) => action > session.cursor.ordinal)
   if (ordinal === undefined) return 'missing'
   playTo(app, { ordinal, at: trace.at[ordinal] as number })

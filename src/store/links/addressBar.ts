@@ -3,6 +3,8 @@
  * history entry is added when the scenario, the branch or the view changed. Back and Forward return to
  * these entries.
  */
+import { allOf } from '#base/collections.ts'
+import type { App } from '../app.ts'
 import { ownLesson } from './playingLesson.ts'
 import { isPrivate } from './privacy.ts'
 import { addressOf, type PlayingLesson } from './writeLink.ts'
@@ -10,7 +12,6 @@ import { keptIn, workspaceIn } from './ownAddress.ts'
 import { isLive } from '../live/live.ts'
 import { comparedBranch, comparing } from '../compare/comparing.ts'
 import { markersOf } from '../session/markers.ts'
-import type { OpenPanelsStore } from '../session/openPanels.ts'
 import { currentBranch, type Session, type SessionStore } from '../session/session.ts'
 
 /** Safari refuses more than 100 changes of the history in 30 s. */
@@ -35,30 +36,14 @@ function isRewritten(session: Session, before: Session): boolean {
   return marked || REWRITTEN.some((part) => session[part] !== before[part])
 }
 
-/** Listens for navigation by the browser; returns a function that removes the listeners. */
-function listen(page: Window, listener: () => void): () => void {
-  const names = ['popstate', 'hashchange'] as const
-  for (const name of names) page.addEventListener(name, listener)
-  return () => {
-    for (const name of names) page.removeEventListener(name, listener)
-  }
-}
-
-/** Calls `listener` with the new and the former session after changes of the session or the comparison. */
-function watch(store: SessionStore, listener: (session: Session, before: Session) => void): () => void {
-  const beside = (): void => listener(store.getState(), store.getState())
-  const stops = [store.subscribe(listener), comparing.subscribe(beside)]
-  return () => {
-    for (const stop of stops) stop()
-  }
-}
-
 /** Opens the fragment of a history entry, and the workspace that was open there, if known. */
 type Follow = (fragment: string, workspace: string | null) => void
 
-interface Stores {
-  readonly store: SessionStore
-  readonly panels: OpenPanelsStore
+/** A scenario as the user left it, and whether its position starts a history entry. */
+interface Left {
+  readonly session: Session
+  readonly lesson: PlayingLesson
+  readonly push: boolean
 }
 
 /** Writes the session's links into the address bar and the history. */
@@ -79,33 +64,33 @@ export class AddressBar {
    * The session of a scenario that the user left before its last position was written; written first, so that Back
    * leads there.
    */
-  private left: {
-    readonly session: Session
-    readonly lesson: PlayingLesson
-    readonly push: boolean
-  } | null = null
+  private left: Left | null = null
   /** The lesson in the address, with its workspace: the player ends it before this class hears of another scenario. */
-  private played: { readonly workspace: string; readonly lesson: PlayingLesson } | null = null
+  private played: { readonly workspace: string; readonly lesson: PlayingLesson }
   private turn = 0
-  private readonly stops: readonly (() => void)[]
+  private readonly unsubscribe: () => void
   private readonly store: SessionStore
   private readonly page: Window
   private readonly follow: Follow
 
   /** `since`: the session that the address describes; it may have changed before this class was loaded. */
-  constructor({ store, panels }: Stores, page: Window, follow: Follow, since: Session = store.getState()) {
+  constructor({ store, panels }: App, page: Window, follow: Follow, since: Session = store.getState()) {
     this.store = store
     this.page = page
     this.follow = follow
     this.place = placeOf(store.getState())
     this.played = { workspace: store.getState().workspace, lesson: ownLesson(panels.getState()) }
-    this.stops = [
-      watch(store, (session, before) => this.hear(session, before)),
+    const listening = new AbortController()
+    const { signal } = listening
+    for (const name of ['popstate', 'hashchange']) page.addEventListener(name, () => this.onPop(), { signal })
+    this.unsubscribe = allOf(
+      store.subscribe((session, before) => this.hear(session, before)),
+      comparing.subscribe(() => this.hear(store.getState(), store.getState())),
       panels.subscribe((now, before) => {
         if (now.lesson !== before.lesson || now.part !== before.part) this.hearLesson(ownLesson(now))
       }),
-      listen(page, () => this.onPop()),
-    ]
+      () => listening.abort(),
+    )
     // The workspace id is stored at once, so that a reload finds the workspace.
     page.history.replaceState({ workspace: store.getState().workspace }, '')
     this.hear(store.getState(), since)
@@ -113,7 +98,7 @@ export class AddressBar {
   }
 
   stop(): void {
-    for (const stop of this.stops) stop()
+    this.unsubscribe()
     if (this.timer !== null) clearTimeout(this.timer)
   }
 
@@ -147,7 +132,7 @@ export class AddressBar {
   }
 
   private lessonOf(workspace: string): PlayingLesson {
-    return this.played?.workspace === workspace ? this.played.lesson : null
+    return this.played.workspace === workspace ? this.played.lesson : null
   }
 
   private hear(session: Session, before: Session): void {

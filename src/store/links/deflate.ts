@@ -1,22 +1,16 @@
 /** Compression of links with the browser's raw deflate. */
 
-function streamed(bytes: Uint8Array, through: GenericTransformStream): ReadableStreamDefaultReader<Uint8Array> {
-  const source = new Blob([bytes as BlobPart]).stream()
-  return source.pipeThrough(through as ReadableWritablePair<Uint8Array, Uint8Array>).getReader()
-}
-
-async function collected(reader: ReadableStreamDefaultReader<Uint8Array>, limit: number): Promise<Uint8Array> {
+async function piped(bytes: Uint8Array, through: GenericTransformStream, limit: number): Promise<Uint8Array> {
+  const reader = new Blob([bytes as BlobPart]).stream().pipeThrough<Uint8Array<ArrayBuffer>>(through).getReader()
   const parts: Uint8Array[] = []
   let size = 0
-  for (;;) {
-    const { done, value } = await reader.read()
-    if (done) break
-    size += value.length
+  for (let read = await reader.read(); !read.done; read = await reader.read()) {
+    size += read.value.length
     if (size > limit) {
       await reader.cancel()
       throw new RangeError(`more than ${limit} bytes`)
     }
-    parts.push(value)
+    parts.push(read.value)
   }
   const whole = new Uint8Array(size)
   let at = 0
@@ -28,7 +22,7 @@ async function collected(reader: ReadableStreamDefaultReader<Uint8Array>, limit:
 }
 
 export function deflate(bytes: Uint8Array): Promise<Uint8Array> {
-  return collected(streamed(bytes, new CompressionStream('deflate-raw')), Infinity)
+  return piped(bytes, new CompressionStream('deflate-raw'), Infinity)
 }
 
 /**
@@ -36,5 +30,5 @@ export function deflate(bytes: Uint8Array): Promise<Uint8Array> {
  * data is damaged.
  */
 export function inflate(bytes: Uint8Array, limit: number): Promise<Uint8Array> {
-  return collected(streamed(bytes, new DecompressionStream('deflate-raw')), limit)
+  return piped(bytes, new DecompressionStream('deflate-raw'), limit)
 }

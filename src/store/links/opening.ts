@@ -6,6 +6,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
+import type { Workspace } from '../persistence/workspace.ts'
 import { keptIn } from './ownAddress.ts'
 import { builtIn, FIRST, loadBuiltIn, PLAYGROUND, startOf, titleOf } from './builtIn.ts'
 import { loadCodec } from './codec.ts'
@@ -17,7 +18,6 @@ import { joined, markersIn } from '../session/markers.ts'
 import type { Persistence } from '../persistence/persistence.ts'
 import type { Store } from '../persistence/persist.ts'
 import { openWorkspace } from '../persistence/restore.ts'
-import type { Workspace } from '../persistence/workspace.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 import { selectionOf, viewOf } from './linkView.ts'
 import { hasVisitedPlayground, preferredFigure } from './preferredView.ts'
@@ -54,6 +54,10 @@ export async function openBuiltIn(opener: Opener, id: string): Promise<boolean> 
 /** Opens a built-in scenario: the user's stored work on it at its place, else at its start. */
 export async function chooseBuiltIn(opener: Opener, id: string): Promise<void> {
   await loadBuiltIn()
+  await openKeptOrKnown(opener, id)
+}
+
+async function openKeptOrKnown(opener: Opener, id: string): Promise<void> {
   const document = builtIn(id)
   const kept = document ? await storedWorkspace(opener, document, id) : null
   if (!kept || !openWorkspace(opener.writer, kept, null)) openKnown(opener, id)
@@ -116,12 +120,11 @@ export async function openLink(opener: Opener, fragment: string, visit: Visit): 
   await goTo(opener, link, link.scenario, visit)
 }
 
-async function openFirst(opener: Opener): Promise<void> {
-  const id = !opener.writer.session.embed && hasVisitedPlayground(opener.storage) ? PLAYGROUND : FIRST
-  const document = builtIn(id)
-  if (!document) throw new Error('Broken assumption: the first scenario is built in')
-  const kept = await storedWorkspace(opener, document, id)
-  if (!kept || !openWorkspace(opener.writer, kept, null)) openKnown(opener, id)
+function openFirst(opener: Opener): Promise<void> {
+  return openKeptOrKnown(
+    opener,
+    !opener.writer.session.embed && hasVisitedPlayground(opener.storage) ? PLAYGROUND : FIRST,
+  )
 }
 
 /** The newest stored workspace that has a branch with this document. */
@@ -209,9 +212,7 @@ function stand({ writer, intents }: Opener, document: ScenarioDocument, at: Curs
   return true
 }
 
-interface Fresh {
-  readonly document: ScenarioDocument
-  readonly base: string | null
+interface Fresh extends Pick<OpenedScenario, 'document' | 'base'> {
   /** Null if the link names no moment: stored work then opens at its place. */
   readonly at: Cursor | null
   readonly visit: Visit

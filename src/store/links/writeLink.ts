@@ -69,19 +69,16 @@ async function prepared(session: Session): Promise<void> {
 /** The parts with placeholders for values that can hold secrets. The run is the same, so the position stays. */
 function redactedParts(parts: LinkParts): LinkParts {
   const { document, compared, lesson } = parts
-  if (typeof lesson?.source === 'object') {
-    const { lesson: source, runs } = redactLesson(lesson.source, [document, ...(compared ? [compared.document] : [])])
-    const [own = document, other = document] = runs
-    return {
-      ...parts,
-      document: own,
-      compared: compared ? { ...compared, document: other } : null,
-      lesson: { ...lesson, source },
-    }
-  }
-  if (!compared) return { ...parts, document: redactForSharing(document).document }
-  const [own = document, other = document] = redactTogether([document, compared.document])
-  return { ...parts, document: own, compared: { ...compared, document: other } }
+  const documents = compared ? [document, compared.document] : [document]
+  const withRuns = ([own = document, other = document]: readonly ScenarioDocument[]): LinkParts => ({
+    ...parts,
+    document: own,
+    compared: compared ? { ...compared, document: other } : null,
+  })
+  if (typeof lesson?.source !== 'object')
+    return withRuns(compared ? redactTogether(documents) : [redactForSharing(document).document])
+  const { lesson: source, runs } = redactLesson(lesson.source, documents)
+  return { ...withRuns(runs), lesson: { ...lesson, source } }
 }
 
 /** Whether the default link to the session has placeholders. */
@@ -94,14 +91,18 @@ export function sharedDocuments(session: Session, lesson: PlayingLesson): readon
   return [...linkedDocuments(session), ...(typeof lesson?.source === 'object' ? lessonDocuments(lesson.source) : [])]
 }
 
+async function encoded(parts: LinkParts, isOriginal: boolean): Promise<string | null> {
+  const link = await encodeLink(isOriginal ? parts : redactedParts(parts), deflate)
+  return link.ok ? link.value : null
+}
+
 /** The fragment that opens a lesson at its start, or null if it is too large. Redacted unless `isOriginal`. */
 export async function linkOfLesson(lesson: Lesson, isOriginal: boolean): Promise<string | null> {
   const { scenario: document } = lesson
   const base = await baseOf(document)
   const { figure } = viewOfPart(lesson, 0)
-  const parts = { document, base, view: figure ? { view: figure } : {}, lesson: { source: lesson, part: 0 } }
-  const link = await encodeLink(isOriginal ? parts : redactedParts(parts), deflate)
-  return link.ok ? link.value : null
+  const view = figure ? { view: figure } : {}
+  return encoded({ document, base, view, lesson: { source: lesson, part: 0 } }, isOriginal)
 }
 
 /**
@@ -114,9 +115,7 @@ export async function linkOf(
   isOriginal = false,
 ): Promise<string | null> {
   await prepared(session)
-  const parts = partsOf(session, lesson)
-  const link = await encodeLink(isOriginal ? parts : redactedParts(parts), deflate)
-  return link.ok ? link.value : null
+  return encoded(partsOf(session, lesson), isOriginal)
 }
 
 /** The fragment for the address bar. Null: an embedded page stores nothing, so it keeps its address. */

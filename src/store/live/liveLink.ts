@@ -8,7 +8,7 @@ import type { App } from '../app.ts'
 import { PLAYGROUND } from '../links/builtIn.ts'
 import { followDocument } from '../session/edits.ts'
 import { currentBranch } from '../session/session.ts'
-import { isLive, live, type Talk } from './live.ts'
+import { isLive, live, type Live, type Talk } from './live.ts'
 
 /** Interval at which the document is extended to the present. */
 const GROW_MS = 1000
@@ -21,14 +21,8 @@ const RELOAD_EDITS = 500
 /** Extending a long session takes time; it may use at most one part in this many. */
 const GROW_SHARE = 10
 
-interface State {
-  readonly now: number
-  readonly speed: number
-  readonly paused: boolean
-  readonly full: boolean
-  readonly edits: number
-  readonly talks: readonly Talk[]
-}
+type Clock = Pick<Live, 'now' | 'speed' | 'paused' | 'full'>
+type State = Clock & Pick<Live, 'talks'> & { readonly edits: number }
 
 /** Whether the server was started with a cluster that is too large for a link. */
 function isShownAtOnce(): boolean {
@@ -69,7 +63,7 @@ export class LiveLink {
     const hear = <T>(name: string, heard: (data: T) => void) =>
       source.addEventListener(name, (event) => heard(JSON.parse((event as MessageEvent<string>).data) as T))
     hear<State>('session', (state) => this.begin(state))
-    hear<Pick<State, 'now' | 'speed' | 'paused' | 'full'>>('now', (state) => this.tick(state))
+    hear<Clock>('now', (state) => this.tick(state))
     hear<Action>('edit', (action) => this.edited(action))
     hear<Talk>('talk', (talk) => live.setState({ talks: [...live.getState().talks, talk].slice(-TALKS_KEPT) }))
     hear('reset', () => void this.begun())
@@ -97,7 +91,7 @@ export class LiveLink {
     if (isLive(this.app.store.getState())) await this.watch()
   }
 
-  private tick(state: Pick<State, 'now' | 'speed' | 'paused' | 'full'>): void {
+  private tick(state: Clock): void {
     live.setState(state)
     this.sentAt = performance.now()
   }
@@ -155,16 +149,15 @@ export class LiveLink {
     const { intents, store } = this.app
     for (const { key, n } of store.getState().notices) if (key === 'notice.live') intents.dismiss(n)
     const untilMs = document.untilMs ?? this.now
-    if (!isLive(store.getState())) {
-      const read = readScenario(document)
-      if (!read.ok) return intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: read.error })
-      intents.openDocument(document, { name: '', base: null })
-      const { workspace, current } = store.getState()
-      live.setState({ shownIn: { workspace, branch: current } })
-    } else {
+    if (isLive(store.getState())) {
       this.grow(true)
       return this.follow(untilMs)
     }
+    const read = readScenario(document)
+    if (!read.ok) return intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: read.error })
+    intents.openDocument(document, { name: '', base: null })
+    const { workspace, current } = store.getState()
+    live.setState({ shownIn: { workspace, branch: current } })
     // If the cluster has no recent edit, playing starts at the present.
     const newest = document.actions?.at(-1)?.atMs ?? Number.NEGATIVE_INFINITY
     this.follow(untilMs - newest < NEWS_MS ? Math.max(0, newest - BEFORE_EDIT_MS) : untilMs)
@@ -199,8 +192,7 @@ export class LiveLink {
    * present, so the document is extended immediately.
    */
   private grow(isAsked = false): void {
-    const { store, writer } = { store: this.app.store, writer: this.app.opener.writer }
-    const session = store.getState()
+    const session = this.app.store.getState()
     const { document } = this
     if (!document || !isLive(session) || globalThis.document.hidden) return
     const startedAt = performance.now()
@@ -211,7 +203,7 @@ export class LiveLink {
     const untilMs = Math.max(this.now, document.actions?.at(-1)?.atMs ?? 0)
     if (untilMs <= this.grownTo && currentBranch(session).document.untilMs === this.grownTo) return
     this.grownTo = untilMs
-    followDocument(writer, { ...document, untilMs })
+    followDocument(this.app.opener.writer, { ...document, untilMs })
     this.nextGrowAt = startedAt + (performance.now() - startedAt) * GROW_SHARE
   }
 

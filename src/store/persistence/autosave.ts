@@ -45,7 +45,7 @@ function persistenceRequest(page: Window): (session: Session) => void {
 }
 
 export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStore, page: Window): Autosave {
-  let timer: ReturnType<typeof setTimeout> | null = null
+  let timer: ReturnType<typeof setTimeout> | undefined
   let dueMs = Infinity
   let busyUntilMs = 0
   const askToPersist = persistenceRequest(page)
@@ -58,15 +58,14 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
     if (now !== workspace) store.setState({ workspace: now })
   }
   const flush = (): Promise<void> => {
-    if (timer !== null) clearTimeout(timer)
-    timer = null
+    clearTimeout(timer)
     dueMs = Infinity
     return save(store.getState())
   }
   const schedule = (restMs: number): void => {
     const wanted = Math.max(Date.now() + restMs, busyUntilMs)
     if (wanted >= dueMs) return
-    if (timer !== null) clearTimeout(timer)
+    clearTimeout(timer)
     dueMs = wanted
     timer = setTimeout(() => void flush(), wanted - Date.now())
   }
@@ -98,7 +97,7 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
     flush,
     stop: () => {
       unwatch()
-      if (timer !== null) clearTimeout(timer)
+      clearTimeout(timer)
       deaf()
     },
   }

@@ -1,4 +1,5 @@
 /** The storage of workspaces in the browser's IndexedDB. */
+import { tryStorage } from './failure.ts'
 import type { Puts, KeyValueStorage } from './storage.ts'
 
 const DATABASE = 'mesoscope'
@@ -36,16 +37,6 @@ function write(store: IDBObjectStore, puts: Puts): void {
   }
 }
 
-/** Returns false if the transaction is already being committed or has ended. */
-function abort(transaction: IDBTransaction): boolean {
-  try {
-    transaction.abort()
-    return true
-  } catch {
-    return false
-  }
-}
-
 type Transact = <T>(mode: IDBTransactionMode, work: (store: IDBObjectStore) => Promise<T>) => Promise<T>
 
 /**
@@ -59,7 +50,12 @@ function transactionsOf(page: Window): Transact {
     if (!persisted) return
     const shown = new Promise((resolve) => page.addEventListener('pageshow', resolve, { once: true }))
     frozen = shown.then(() => (frozen = null))
-    for (const transaction of running) if (abort(transaction)) running.delete(transaction)
+    for (const transaction of running)
+      tryStorage(() => {
+        // Throws if the transaction is already being committed or has ended.
+        transaction.abort()
+        running.delete(transaction)
+      })
   })
   const transact: Transact = async (mode, work) => {
     const database = await opened(page)

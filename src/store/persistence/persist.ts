@@ -1,6 +1,6 @@
 /** Settings, stored in `localStorage` because they are needed before the first picture. */
+import { asObject, isPlainObject } from '#base/json.ts'
 import { LANGS } from '#content/locales/languages.ts'
-import { isPlainObject } from '#base/json.ts'
 import { type PanelChoices, CHOICE_KEYS } from '../session/sidePanels.ts'
 import { DEFAULT_SETTINGS, type Settings } from './settings.ts'
 import type { Failure } from './failure.ts'
@@ -16,8 +16,7 @@ function oneOf<T>(value: unknown, allowed: readonly T[], fallback: T): T {
 }
 
 function keysOf(value: unknown): Readonly<Record<string, readonly string[]>> {
-  if (!isPlainObject(value)) return {}
-  const entries = Object.entries(value).filter(
+  const entries = Object.entries(asObject(value) ?? {}).filter(
     (entry): entry is [string, string[]] =>
       Array.isArray(entry[1]) &&
       entry[1].length <= 4 &&

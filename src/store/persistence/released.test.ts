@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { openLink } from '../links/opening.ts'
 import { nearApp } from '../nearApp.fixture.ts'
-import { makeLearning } from '../learning/learning.ts'
+import { keepLearning } from '../learning/learning.ts'
 import RELEASED from './released.fixture.json' with { type: 'json' }
 import { memoryStorage } from './storage.fixture.ts'
 
@@ -40,7 +40,7 @@ it('branches, markers, the storyboard and settings of the released version are r
 
 it('progress of the released version is read, and its storage entries stay unchanged', () => {
   const { kept, storage } = releasedBrowser()
-  expect(makeLearning(storage).getState()).toMatchObject({
+  expect(keepLearning(storage, () => undefined).store.getState()).toMatchObject({
     lessons: { 'saying-no': { reached: 4, done: false } },
     predicted: { framework: { right: 0, wrong: 1 }, answer: { right: 1, wrong: 0 } },
     missed: { '7wt2un': ['framework:88:agent-1'] },

@@ -3,12 +3,10 @@
  * scenario. They are read, never written; a storyboard that is found is then stored with its branch.
  */
 import { isPlainObject } from '#base/json.ts'
-import { hashText } from '#base/rng.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { printScenario } from '#model/scenario/print.ts'
 import type { SavedFrame } from '../session/session.ts'
 import { readVersioned, type Store } from './versioned.ts'
-import { frameOf, MAX_FRAMES, type Workspace } from './workspace.ts'
+import { frameOf, hashOf, MAX_FRAMES, type Workspace } from './workspace.ts'
 
 const KEY = 'mesoscope.storyboards'
 const VERSION = 1
@@ -35,21 +33,12 @@ function isBoard(value: unknown): value is ReleasedBoard & Readonly<Record<strin
   return isPlainObject(value) && typeof value['hash'] === 'number' && Array.isArray(value['frames'])
 }
 
-function hashOf(document: ScenarioDocument): number {
-  return hashText(printScenario(document))
-}
-
-function startOf(document: ScenarioDocument): number {
-  const { actions: _, untilMs: __, ...cluster } = document
-  return hashOf(cluster)
-}
-
 /**
  * Finds a storyboard by the branch's scenario, else by the branch's id within the same built-in scenario or cluster.
  */
 function boardOf(all: readonly ReleasedBoard[], { id, document, base }: BoardOwner): ReleasedBoard | undefined {
-  const hash = hashOf(document)
-  const start = startOf(document)
+  const { actions: _, untilMs: __, ...cluster } = document
+  const [hash, start] = [hashOf(document), hashOf(cluster)]
   const isNear = (board: ReleasedBoard): boolean =>
     board.branch === id && board.base === base && (base !== null || board.start === start)
   return all.find((board) => board.hash === hash) ?? all.find(isNear)

@@ -7,26 +7,10 @@ import type { Branch, Cursor } from '../session/session.ts'
 import type { SavedBranch, Workspace } from './workspace.ts'
 
 function restoreBranch(saved: SavedBranch): Branch[] {
-  const {
-    id,
-    name,
-    isNamed,
-    made: named,
-    document,
-    parent,
-    forkedAtMs,
-    cursor,
-    markers,
-    frames,
-    undo = [],
-    redo = [],
-  } = saved
+  const { id, name, document, cursor, seen = cursor.ordinal } = saved
   const parsed = parseScenario(document)
   if (!parsed.ok) return []
-  const fresh = freshBranch(id, name, { document, scenario: parsed.value }, new TraceStore(), 0)
-  const seen = saved.seen ?? cursor.ordinal
-  const made = { markers, undo, redo, ...(frames ? { frames } : {}) }
-  return [{ ...fresh, isNamed, made: named, parent, forkedAtMs, cursor, seen, ...made }]
+  return [{ ...freshBranch(id, name, { document, scenario: parsed.value }, new TraceStore(), 0), ...saved, seen }]
 }
 
 /** Replaces the open workspace. `at`: cursor instead of the stored one. Returns false if no branch can be opened. */

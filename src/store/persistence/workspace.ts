@@ -3,12 +3,12 @@
  * branches that this version cannot read are preserved unchanged.
  */
 import { getOrAdd } from '#base/collections.ts'
-import { isPlainObject } from '#base/json.ts'
+import { asList, asObject, asObjects, asText, type Fields, isPlainObject } from '#base/json.ts'
 import { hashText } from '#base/rng.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { printScenario } from '#model/scenario/print.ts'
-import { type Made, madeOf } from '../session/branchName.ts'
+import { madeOf } from '../session/branchName.ts'
 import { MAX_MARKER_NAME, MAX_MARKERS } from '../session/markers.ts'
 import type { Branch, BranchStep, Cursor, Marker, SavedFrame, Session } from '../session/session.ts'
 
@@ -21,24 +21,10 @@ const MAX_FRAME_PX = 20_000
 /** Number of edits that can be undone after a reload. */
 const MAX_UNDONE = 50
 
-export interface SavedBranch {
-  readonly id: string
-  readonly name: string
-  /** Whether the user named the branch. */
-  readonly isNamed: boolean
-  /** Cause of a name that the page made; absent in entries of dd6b857, whose names stay as they are. */
-  readonly made?: Made
-  readonly parent: string | null
-  readonly forkedAtMs: number | null
-  readonly document: ScenarioDocument
-  readonly cursor: Cursor
-  /** Ordinal of the last record that the user has seen; absent in entries of dd6b857, where the cursor's is used. */
-  readonly seen?: number
-  readonly markers: readonly Marker[]
-  readonly frames?: readonly SavedFrame[]
-  readonly undo?: readonly ScenarioDocument[]
-  readonly redo?: readonly ScenarioDocument[]
-}
+type Unchanged = 'id' | 'name' | 'isNamed' | 'made' | 'parent' | 'forkedAtMs' | 'document' | 'markers' | 'frames'
+
+/** The parts of a branch that a run cannot compute again. Entries of the first release lack some of them. */
+export type SavedBranch = Pick<Branch, Unchanged | 'cursor'> & Partial<Pick<Branch, 'seen' | 'undo' | 'redo'>>
 
 /** A closed branch that undo or redo can bring back. */
 export interface ClosedBranch extends Pick<BranchStep, 'to' | 'index' | 'edits'> {
@@ -141,7 +127,7 @@ export function frameOf(value: unknown): SavedFrame[] {
 
 /** Documents of undo or redo; validated when they are used. */
 function stepsOf(value: unknown): readonly ScenarioDocument[] {
-  return Array.isArray(value) ? (value.filter(isPlainObject) as unknown as ScenarioDocument[]) : []
+  return asObjects(value) as unknown as ScenarioDocument[]
 }
 
 function branchOf(value: unknown): SavedBranch | null {
@@ -150,38 +136,36 @@ function branchOf(value: unknown): SavedBranch | null {
   if (typeof id !== 'string' || !/^b\d{1,6}$/.test(id) || typeof name !== 'string') return null
   if (!parseScenario(document).ok) return null
   const made = madeOf(value['made'])
-  const place = isPlainObject(cursor) ? cursor : {}
+  const place = asObject(cursor) ?? {}
   const ordinal = wholeOr(place['ordinal'], -1)
   return {
     id,
     name: name.slice(0, 200),
     isNamed: isNamed === true,
     ...(made ? { made } : {}),
-    parent: typeof parent === 'string' ? parent : null,
+    parent: asText(parent) ?? null,
     forkedAtMs: typeof forkedAtMs === 'number' ? forkedAtMs : null,
     document: document as ScenarioDocument,
     cursor: { ordinal, at: wholeOr(place['at'], 0) },
     seen: wholeOr(seen, ordinal),
-    markers: Array.isArray(markers) ? markers.slice(0, MAX_MARKERS).flatMap(markerOf) : [],
+    markers: asList(markers).slice(0, MAX_MARKERS).flatMap(markerOf),
     ...(Array.isArray(frames) ? { frames: frames.slice(0, MAX_FRAMES).flatMap(frameOf) } : {}),
     undo: stepsOf(undo),
     redo: stepsOf(redo),
   }
 }
 
-function closedOf(value: unknown): ClosedBranch[] {
-  if (!isPlainObject(value)) return []
+function closedOf(value: Fields): ClosedBranch[] {
   const branch = branchOf(value['branch'])
-  const counts = Object.entries(isPlainObject(value['edits']) ? value['edits'] : {})
+  const counts = Object.entries(asObject(value['edits']) ?? {})
   const edits = Object.fromEntries(counts.map(([id, count]) => [id, Math.min(wholeOr(count, 0), MAX_UNDONE)]))
   const to = value['to'] === 'redo' ? 'redo' : 'undo'
   return branch ? [{ branch, to, index: wholeOr(value['index'], 0), edits }] : []
 }
 
 function draftsOf(value: unknown): Readonly<Record<string, string>> {
-  if (!isPlainObject(value)) return {}
-  const texts = Object.entries(value).filter((entry): entry is [string, string] => typeof entry[1] === 'string')
-  return Object.fromEntries(texts)
+  const entries = Object.entries(asObject(value) ?? {})
+  return Object.fromEntries(entries.filter((entry): entry is [string, string] => typeof entry[1] === 'string'))
 }
 
 /** Whether a newer version wrote the entry, which must then stay unchanged. */
@@ -196,17 +180,16 @@ export function parseWorkspace(value: unknown, id: string): Workspace | null {
   const branches = read.flatMap(({ branch }) => (branch ? [branch] : []))
   const first = branches[0]
   if (!first) return null
-  const before: readonly unknown[] = Array.isArray(value['unread']) ? value['unread'] : []
   return {
     id,
     edition: wholeOr(value['edition'], 1),
-    base: typeof value['base'] === 'string' ? value['base'] : null,
+    base: asText(value['base']) ?? null,
     savedAtMs: wholeOr(value['savedAtMs'], 0),
     current: branches.some((branch) => branch.id === value['current']) ? String(value['current']) : first.id,
     branches,
     drafts: draftsOf(value['drafts']),
     isImported: value['isImported'] === true,
-    closed: Array.isArray(value['closed']) ? value['closed'].flatMap(closedOf) : [],
-    unread: [...before, ...read.flatMap((one) => (one.branch ? [] : [one.value]))],
+    closed: asObjects(value['closed']).flatMap(closedOf),
+    unread: [...asList(value['unread']), ...read.flatMap((one) => (one.branch ? [] : [one.value]))],
   }
 }

@@ -9,10 +9,10 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { Session } from '../session/session.ts'
 import { HINT_KEY, RELEASED_KEY } from './persistence.ts'
+import type { KeyValueStorage, Puts } from './storage.ts'
 import { isSameWork, isWorthKeeping, type UserWork, userWork } from './userWork.ts'
 import { type Failure, failureOf, tryStorage } from './failure.ts'
 import { withReleasedBoards } from './releasedBoards.ts'
-import type { KeyValueStorage } from './storage.ts'
 import { setAside, type Store } from './versioned.ts'
 import {
   hashOf,
@@ -99,10 +99,13 @@ export class WorkspaceStore {
     return this.next(async () => {
       const id = this.nowOf(session.workspace)
       if (!this.known.has(id) && !isWorthKeeping(session)) return
-      const { unread = [], edition = 0 } = this.known.get(id) ?? {}
-      const savedAtMs = this.world.nowMs()
-      await this.write({ workspace: { id, edition, savedAtMs, unread, ...savedWork(session) }, made })
+      await this.write({ workspace: this.workspaceOf(id, session), made })
     })
+  }
+
+  private workspaceOf(id: string, session: Session): Workspace {
+    const { unread = [], edition = 0 } = this.known.get(id) ?? {}
+    return { id, edition, savedAtMs: this.world.nowMs(), unread, ...savedWork(session) }
   }
 
   /**
@@ -111,12 +114,9 @@ export class WorkspaceStore {
    */
   leave(session: Session): void {
     const id = this.nowOf(session.workspace)
-    const { made = null, edition = 0, unread = [] } = this.known.get(id) ?? {}
-    const isWritten = made !== null && isSameWork(made, userWork(session))
-    if (isWritten || !isWorthKeeping(session)) return
-    const savedAtMs = this.world.nowMs()
-    const workspace = { id, edition, savedAtMs, unread, ...savedWork(session) }
-    const entry = { version: WORKSPACE_VERSION, tab: this.tab, ...workspace }
+    const made = this.known.get(id)?.made
+    if ((made && isSameWork(made, userWork(session))) || !isWorthKeeping(session)) return
+    const entry = { version: WORKSPACE_VERSION, tab: this.tab, ...this.workspaceOf(id, session) }
     try {
       this.setLeft([...this.left().filter((one) => !this.isOwn(one, id)), entry])
       this.hint()
@@ -157,9 +157,7 @@ export class WorkspaceStore {
     return entryStorage.change([`workspace/${workspace.id}`], ([stored]) => {
       const isOwn = stored === undefined || editionOf(stored) === workspace.edition || tabOf(stored) === tab
       const id = isOwn ? workspace.id : freshId()
-      const kept = { ...workspace, id, edition: (isOwn ? editionOf(stored) : 0) + 1 }
-      const entry = { version: WORKSPACE_VERSION, tab: this.tab, ...kept }
-      return { [`workspace/${id}`]: entry, [`summary/${id}`]: summaryOf(kept) }
+      return putsOf({ ...workspace, id, edition: (isOwn ? editionOf(stored) : 0) + 1, tab: this.tab })
     })
   }
 
@@ -171,11 +169,8 @@ export class WorkspaceStore {
   }
 
   /** The stored workspace with an id; null if this browser does not have it. */
-  async open(id: string): Promise<Workspace | null> {
-    await this.imported
-    await this.flush()
-    return this.next(async () => {
-      await this.takeLeft().catch(() => undefined)
+  open(id: string): Promise<Workspace | null> {
+    return this.afterWrites(async () => {
       const waiting = this.waiting.get(id)
       const found = waiting?.workspace ?? parseWorkspace(await this.read(`workspace/${id}`), id)
       if (!found) return null
@@ -201,11 +196,8 @@ export class WorkspaceStore {
   }
 
   /** Summaries of all workspaces, the newest first. */
-  async list(): Promise<readonly Summary[]> {
-    await this.imported
-    await this.flush()
-    return this.next(async () => {
-      await this.takeLeft().catch(() => undefined)
+  list(): Promise<readonly Summary[]> {
+    return this.afterWrites(async () => {
       const kept = (await this.world.entryStorage.list('summary/').catch(() => [])) as readonly Summary[]
       const held = [...this.waiting.values()].map(({ workspace }) => summaryOf(workspace))
       const others = kept.filter(({ id }) => !this.waiting.has(id))
@@ -231,13 +223,15 @@ export class WorkspaceStore {
     return done
   }
 
-  private async read(key: string): Promise<unknown> {
-    try {
-      return await this.world.entryStorage.get(key)
-    } catch (error) {
-      this.world.tell(failureOf(error), 0)
-      return undefined
-    }
+  /** Reads when everything is written that this page, a closed one or the released version still had. */
+  private async afterWrites<T>(read: () => Promise<T>): Promise<T> {
+    await this.imported
+    await this.flush()
+    return this.next(() => this.takeLeft().then(read, read))
+  }
+
+  private read(key: string): Promise<unknown> {
+    return this.world.entryStorage.get(key).catch((error: unknown) => this.world.tell(failureOf(error), 0))
   }
 
   private async write(write: Write): Promise<void> {
@@ -277,8 +271,7 @@ export class WorkspaceStore {
       if (isOthers && !isChanged) return {}
       const edition = isOthers ? 1 : (known?.edition ?? 0) + (isChanged ? 1 : 0)
       kept = { ...workspace, id: isOthers ? this.world.freshId() : id, edition }
-      const entry = { version: WORKSPACE_VERSION, tab: this.tab, ...kept }
-      return { [`workspace/${kept.id}`]: entry, [`summary/${kept.id}`]: summaryOf(kept) }
+      return putsOf({ ...kept, tab: this.tab })
     })
     if (kept) this.note(id, kept, made)
   }
@@ -301,13 +294,17 @@ export class WorkspaceStore {
       if (!isNewer(value) && setAside(storage, RELEASED_KEY, text)) tell('aside', 1)
       return
     }
-    const entry = { version: WORKSPACE_VERSION, ...workspace, savedAtMs: nowMs() }
+    const puts = putsOf({ ...workspace, savedAtMs: nowMs() })
     await entryStorage
-      .change([`workspace/${id}`, `forgotten/${id}`], ([known, forgotten]) =>
-        known || forgotten ? {} : { [`workspace/${id}`]: entry, [`summary/${id}`]: summaryOf(entry) },
-      )
+      .change([`workspace/${id}`, `forgotten/${id}`], ([known, forgotten]) => (known || forgotten ? {} : puts))
       .catch(() => void this.waiting.set(id, { workspace, made: [] }))
   }
+}
+
+/** The two entries of a workspace. `tab`: the page that writes them. */
+function putsOf(workspace: Workspace & { readonly tab?: string }): Puts {
+  const { id } = workspace
+  return { [`workspace/${id}`]: { version: WORKSPACE_VERSION, ...workspace }, [`summary/${id}`]: summaryOf(workspace) }
 }
 
 function editionOf(stored: unknown): number {

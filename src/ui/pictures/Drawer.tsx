@@ -2,13 +2,13 @@
 import { castOf } from '#derive/diagram/lanes.ts'
 import { quietLanes } from '#derive/lessons/lessonLanes.ts'
 import { DEFAULT_VIEW, type Cursor, type ViewOptions } from '#derive/view.ts'
-import { type ReactNode, useEffect, useMemo, useRef } from 'react'
+import { type ReactNode, useEffect, useEffectEvent, useMemo, useRef } from 'react'
 import { Diagram } from '../diagram/Diagram.tsx'
 import { diagramWords } from '../shell/diagramWords.ts'
 import { useWords } from '../widgets/context.ts'
 import styles from './drawer.module.css'
 import { OverviewShot } from './OverviewShot.tsx'
-import { inLight, type Picture, pictureOf, pictureOfOverview, withFrame } from './picture.ts'
+import { type Picture, pictureOf, pictureOfOverview, switchToLight, withFrame } from './picture.ts'
 import type { Shot } from './shot.ts'
 
 interface DrawerProps {
@@ -23,27 +23,21 @@ const PATIENCE = 300
 /** Calls `drawn` once the hidden diagram has finished drawing. */
 function useDrawn(shot: Shot, drawn: (root: HTMLElement | null) => void) {
   const place = useRef<HTMLDivElement>(null)
-  const tell = useRef(drawn)
-  useEffect(() => {
-    tell.current = drawn
-  })
+  const tell = useEffectEvent(drawn)
   useEffect(() => {
     let frames = 0
     let frame = requestAnimationFrame(function look() {
       frames += 1
       const root = place.current?.firstElementChild
       const rests = root instanceof HTMLElement && root.querySelector('[aria-busy=true]') === null
-      if (frames > 2 && rests && root.getAttribute('aria-busy') !== 'true') tell.current(root)
-      else if (frames > PATIENCE) tell.current(null)
+      if (frames > 2 && rests && root.getAttribute('aria-busy') !== 'true') tell(root)
+      else if (frames > PATIENCE) tell(null)
       else frame = requestAnimationFrame(look)
     })
     return () => cancelAnimationFrame(frame)
   }, [shot])
   return place
 }
-
-/** Height kept below the now rule, px; the rest of the area after it would be empty on paper. */
-const BELOW_NOW_PX = 52
 
 /** Maximum number of lanes that fit on paper. */
 const MAX_LANES = 6
@@ -84,11 +78,17 @@ function DiagramShot({ shot }: { readonly shot: Shot }): ReactNode {
 export function Drawer({ shot, onDrawn }: DrawerProps): ReactNode {
   const isOverview = shot.view.figure === 'overview' || shot.timeline !== undefined || shot.machine !== undefined
   const pictureIn = (root: HTMLElement): Picture | null => {
-    const picture = isOverview ? pictureOfOverview(root) : pictureOf(root, { belowNow: BELOW_NOW_PX })
-    const framed = shot.framed === undefined ? null : root.querySelector(shot.framed)
-    return picture && framed ? withFrame(picture, root, framed) : picture
+    // The browser does not repaint before the theme is restored.
+    const restoreTheme = switchToLight()
+    try {
+      const picture = isOverview ? pictureOfOverview(root) : pictureOf(root, 'untilNow')
+      const framed = shot.framed === undefined ? null : root.querySelector(shot.framed)
+      return picture && framed ? withFrame(picture, root, framed) : picture
+    } finally {
+      restoreTheme()
+    }
   }
-  const place = useDrawn(shot, (root) => onDrawn(root && inLight(() => pictureIn(root))))
+  const place = useDrawn(shot, (root) => onDrawn(root && pictureIn(root)))
   return (
     <div className={styles.drawer} ref={place} inert>
       {isOverview ? <OverviewShot shot={shot} /> : <DiagramShot shot={shot} />}

@@ -9,7 +9,7 @@ import { CursorLine } from '../timeline/Cursor.tsx'
 import { KeyLines } from '../timeline/Key.tsx'
 import { Picture } from '../timeline/Picture.tsx'
 import { useSeenRun } from '../timeline/useSeenRun.ts'
-import { useSession } from '../widgets/context.ts'
+import { useApp } from '../widgets/context.ts'
 import styles from './drawer.module.css'
 import type { Shot } from './shot.ts'
 
@@ -18,12 +18,9 @@ const [LEFT_PX, RIGHT_PX] = [170, 28]
 const MAX_PX = { under: 100, alone: 320 }
 
 export function TimelineShot({ shot, width }: { readonly shot: Shot; readonly width: number }): ReactNode {
-  const cursor = useSession((session) => session.cursor)
-  const run = useSeenRun(
-    useSession((session) => session.current),
-    cursor,
-  )
-  const target = typeof shot.timeline === 'object' ? shot.timeline : null
+  const { current, cursor } = useApp().store.getState()
+  const run = useSeenRun(current, cursor)
+  const target = shot.timeline ?? null
   const unfolding = shot.timeline ? { ...FOLDED, spareRows: 12, isSelected: isTarget(target, run) } : FOLDED
   const rows = rowsBetween(placeRows(rowsOf(run, unfolding), false), 0, MAX_PX[shot.timeline ? 'alone' : 'under'])
   // Before the first workload there is nothing to show but the ruler.

@@ -34,25 +34,27 @@ export interface Picture {
   readonly height: number
 }
 
-/** The diagram's root element, which contains the lane heads and the drawing. */
-function diagramElement(): HTMLElement | null {
-  return document.querySelector<HTMLElement>('[role=application]')?.parentElement ?? null
-}
-
 function made(name: string, attributes: Readonly<Record<string, string | number>>): SVGElement {
   const element = document.createElementNS(SVG, name)
   for (const [key, value] of Object.entries(attributes)) element.setAttribute(key, String(value))
   return element
 }
 
+/** An empty picture in the colour behind an element. */
+function blank(width: number, height: number, behind: Element): SVGElement {
+  const picture = made('svg', { xmlns: SVG, width, height, viewBox: `0 0 ${width} ${height}` })
+  picture.append(made('rect', { width, height, fill: groundOf(behind) }))
+  return picture
+}
+
+const textOf = (element: Element): string => new XMLSerializer().serializeToString(element)
+
 /** Copies an SVG element with those styles that it does not inherit; null if it is hidden. */
 function copied(source: Element, parent: CSSStyleDeclaration | null): Element | null {
   const looks = getComputedStyle(source)
   if (looks.display === 'none') return null
   const copy = source.cloneNode(false) as Element
-  copy.removeAttribute('class')
-  copy.removeAttribute('style')
-  copy.removeAttribute('color')
+  for (const name of ['class', 'style', 'color']) copy.removeAttribute(name)
   for (const name of STYLE_PROPERTIES) {
     const value = looks.getPropertyValue(name)
     if (value !== '' && value !== parent?.getPropertyValue(name)) copy.setAttribute(name, value.replaceAll('"', "'"))
@@ -79,20 +81,13 @@ interface Origin {
   readonly scale: number
 }
 
-interface Box {
-  readonly x: number
-  readonly y: number
-  readonly width: number
-  readonly height: number
-}
-
 function originOf(root: HTMLElement): Origin {
   const { left, top } = root.getBoundingClientRect()
   return { left, top, scale: enlargementOf(root) }
 }
 
 /** Converts a rectangle on the screen to px of the picture. */
-function boxIn({ left, top, scale }: Origin, of: DOMRect): Box {
+function boxIn({ left, top, scale }: Origin, of: DOMRect): Record<'x' | 'y' | 'width' | 'height', number> {
   const [x, y] = [(of.left - left) / scale, (of.top - top) / scale]
   return { x, y, width: of.width / scale, height: of.height / scale }
 }
@@ -191,30 +186,21 @@ function writeText(node: Text, looks: CSSStyleDeclaration, origin: Origin, into:
     // Surrounding blanks have a width of their own and are excluded from the range.
     range.setStart(node, start + line.length - line.trimStart().length)
     range.setEnd(node, start + line.trimEnd().length)
-    writeLine(range, edgeOf(node), looks, { origin, into })
+    const text = fitting(range, looks, edgeOf(node))
+    const box = boxIn(origin, range.getBoundingClientRect())
+    if (text === '' || box.width === 0) return
+    const element = made('text', {
+      x: box.x,
+      y: box.y + box.height / 2,
+      fill: looks.color,
+      'font-family': looks.fontFamily.replaceAll('"', "'"),
+      'font-size': looks.fontSize,
+      'font-weight': looks.fontWeight,
+      'dominant-baseline': 'central',
+    })
+    element.textContent = text
+    into.append(element)
   })
-}
-
-function writeLine(
-  range: Range,
-  edge: number,
-  looks: CSSStyleDeclaration,
-  { origin, into }: { origin: Origin; into: SVGElement },
-): void {
-  const text = fitting(range, looks, edge)
-  const box = boxIn(origin, range.getBoundingClientRect())
-  if (text === '' || box.width === 0) return
-  const element = made('text', {
-    x: box.x,
-    y: box.y + box.height / 2,
-    fill: looks.color,
-    'font-family': looks.fontFamily.replaceAll('"', "'"),
-    'font-size': looks.fontSize,
-    'font-weight': looks.fontWeight,
-    'dominant-baseline': 'central',
-  })
-  element.textContent = text
-  into.append(element)
 }
 
 /** The first opaque background behind an element. */
@@ -231,8 +217,7 @@ export function pictureOfOverview(root: HTMLElement, caption: HTMLElement | null
   const scrolled = [...root.children].map((child) => [child, child.scrollTop] as const)
   root.dataset['export'] = ''
   const [width, height] = [root.offsetWidth, root.offsetHeight + (caption?.offsetHeight ?? 0)]
-  const picture = made('svg', { xmlns: SVG, width, height, viewBox: `0 0 ${width} ${height}` })
-  picture.append(made('rect', { width, height, fill: groundOf(root) }))
+  const picture = blank(width, height, root)
   const origin = originOf(root)
   for (const child of root.children) painted(child, origin, picture)
   if (caption) {
@@ -241,7 +226,7 @@ export function pictureOfOverview(root: HTMLElement, caption: HTMLElement | null
   }
   delete root.dataset['export']
   for (const [child, top] of scrolled) child.scrollTop = top
-  return { svg: new XMLSerializer().serializeToString(picture), width, height }
+  return { svg: textOf(picture), width, height }
 }
 
 /** Adds a frame around one element to the picture of `root`. */
@@ -251,15 +236,15 @@ export function withFrame(picture: Picture, root: HTMLElement, element: Element)
   const box = { x: Math.max(2, x - 2), y: y - 2, width: Math.min(width + 4, picture.width - 4), height: height + 4 }
   const frame = made('rect', { ...box, rx: 6, fill: 'none', stroke, 'stroke-width': 2.5, 'data-subject': '' })
   const end = picture.svg.lastIndexOf('</svg>')
-  return { ...picture, svg: `${picture.svg.slice(0, end)}${new XMLSerializer().serializeToString(frame)}</svg>` }
+  return { ...picture, svg: `${picture.svg.slice(0, end)}${textOf(frame)}</svg>` }
 }
 
 /** Exports the current diagram at its visible size; null if there is none. */
-export function pictureOfDiagram(cut: Cut | null = null): Picture | null {
+export function pictureOfDiagram(extent: Extent = 'visible'): Picture | null {
   const overview = document.querySelector<HTMLElement>('main [data-overview]')
   if (overview) return pictureOfOverview(overview, document.querySelector<HTMLElement>('main [data-caption]'))
-  const root = diagramElement()
-  return root ? pictureOf(root, cut) : null
+  const root = document.querySelector('[role=application]')?.parentElement
+  return root ? pictureOf(root, extent) : null
 }
 
 /** Space around the key under an exported timeline, px. */
@@ -273,53 +258,48 @@ export function withTimeline(picture: Picture): Picture {
   const width = Math.max(picture.width, timeline.offsetWidth)
   const keyTop = picture.height + timeline.offsetHeight + KEY_GAP_PX
   const height = keyTop + (key ? key.offsetHeight + KEY_GAP_PX : 0)
-  const whole = made('svg', { xmlns: SVG, width, height, viewBox: `0 0 ${width} ${height}` })
-  whole.append(made('rect', { width, height, fill: groundOf(timeline) }))
+  const whole = blank(width, height, timeline)
   const diagram = new DOMParser().parseFromString(picture.svg, 'image/svg+xml').documentElement
   diagram.setAttribute('x', String(Math.round((width - picture.width) / 2)))
   whole.append(diagram)
   const origin = originOf(timeline)
   painted(timeline, { ...origin, top: origin.top - picture.height }, whole)
   if (key) painted(key, { ...origin, top: originOf(key).top - keyTop }, whole)
-  return { svg: new XMLSerializer().serializeToString(whole), width, height }
+  return { svg: textOf(whole), width, height }
 }
 
-/** Calls `read` while the light theme is active. The browser does not repaint in between. */
-export function inLight<T>(read: () => T): T {
+/** Switches to the light theme; returns a function that switches back. */
+export function switchToLight(): () => void {
   const { dataset } = document.documentElement
   const before = dataset['theme']
   dataset['theme'] = 'light'
-  try {
-    return read()
-  } finally {
+  return () => {
     if (before === undefined) delete dataset['theme']
     else dataset['theme'] = before
   }
 }
 
-/** Cuts the picture off at a distance below the now rule, px. */
-interface Cut {
-  readonly belowNow: number
-}
+/** `untilNow` cuts the picture off this far below the now rule, px: the rest of the area would be empty. */
+const BELOW_NOW_PX = 52
+type Extent = 'visible' | 'untilNow'
 
-function heightOf(root: HTMLElement, origin: Origin, cut: Cut | null): number {
-  const ahead = cut === null ? null : root.querySelector('[data-ahead]')
-  if (cut === null || ahead === null) return root.offsetHeight
-  return Math.round(Math.min(root.offsetHeight, boxIn(origin, ahead.getBoundingClientRect()).y + cut.belowNow))
+function heightOf(root: HTMLElement, origin: Origin, extent: Extent): number {
+  const ahead = extent === 'untilNow' ? root.querySelector('[data-ahead]') : null
+  if (ahead === null) return root.offsetHeight
+  return Math.round(Math.min(root.offsetHeight, boxIn(origin, ahead.getBoundingClientRect()).y + BELOW_NOW_PX))
 }
 
 /** Exports a diagram, given by its root element, with heads and drawing. */
-export function pictureOf(root: HTMLElement, cut: Cut | null = null): Picture | null {
+export function pictureOf(root: HTMLElement, extent: Extent): Picture | null {
   const drawing = root.querySelector<SVGSVGElement>('[role=application] > svg')
   if (!drawing) return null
   settle(root)
   const origin = originOf(root)
-  const [width, height] = [root.offsetWidth, heightOf(root, origin, cut)]
-  const picture = made('svg', { xmlns: SVG, width, height, viewBox: `0 0 ${width} ${height}` })
-  picture.append(made('rect', { width, height, fill: groundOf(root) }))
+  const [width, height] = [root.offsetWidth, heightOf(root, origin, extent)]
+  const picture = blank(width, height, root)
   addDrawing(drawing, origin, picture)
   for (const child of root.children) if (child.getAttribute('role') !== 'application') painted(child, origin, picture)
-  return { svg: new XMLSerializer().serializeToString(picture), width, height }
+  return { svg: textOf(picture), width, height }
 }
 
 /** Resolution of the PNG relative to the screen, reduced if the canvas would become too large. */

@@ -17,8 +17,8 @@ export interface Shot {
   readonly record?: number
   /** Drawn beside the Overview. */
   readonly panel?: 'cluster' | 'order'
-  /** Makes the timeline the whole picture; a target is unfolded and framed. */
-  readonly timeline?: TimelineTarget | true
+  /** Makes the timeline the whole picture, with this target unfolded and framed. */
+  readonly timeline?: TimelineTarget
   /** Makes the state chart of this machine the whole picture. */
   readonly machine?: string
   /** Selector of an element that gets a frame. */

@@ -14,7 +14,6 @@ export interface Sentence {
   readonly more: string
 }
 
-
 /** Writes the sentence into the card; null clears it while a message is in flight. */
 export function writeCard(card: HTMLElement, sentence: Sentence | null, words: StoryWords): void {
   if (!sentence) {

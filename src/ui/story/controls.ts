@@ -37,9 +37,9 @@ export function setDots(list: HTMLElement, count: number, now: number): void {
 /** Translates all texts that do not depend on the run. */
 export function translate(host: HTMLElement, { say }: StoryWords): void {
   for (const one of host.querySelectorAll<HTMLElement>('[data-word]'))
-  one.textContent = say(one.dataset['word'] as StoryKey)
-for (const one of host.querySelectorAll<HTMLElement>('[data-name]'))
-  one.setAttribute('aria-label', say(one.dataset['name'] as StoryKey))
+    one.textContent = say(one.dataset['word'] as StoryKey)
+  for (const one of host.querySelectorAll<HTMLElement>('[data-name]'))
+    one.setAttribute('aria-label', say(one.dataset['name'] as StoryKey))
 }
 
 export function setControls(host: HTMLElement, state: StoryState, count: number, words: StoryWords): void {

@@ -5,7 +5,6 @@ import { inHalves } from './halves.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
 import type { StoryWords } from './storyWords.ts'
 
-
 const CHEVRON = '<svg viewBox="0 0 20 20" aria-hidden="true"><path d="M8 5l5 5-5 5"/></svg>'
 
 function button(className: string, action: string, text = ''): HTMLElement {
@@ -24,7 +23,6 @@ function labLinkOf({ id, picture }: LabLink, index: number, { say }: StoryWords)
   made.firstElementChild?.after(element('b', '', say(key)), inHalves(element('span', ''), say(`${key}.about`)))
   return made
 }
-
 
 /** The picture as a list of messages, for screen readers. */
 function listOf(messages: readonly StoryMessage[], words: StoryWords): HTMLElement {

@@ -43,5 +43,11 @@ export function startRun(makeWorker: () => Worker): StoryRun {
   client.start()
   client.open(RUN, 1, JSON.stringify(FIRST_APP), null)
   client.goal(RUN, Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)
-  return { trace, ready: ready.promise, whole: whole.promise, release: () => client.release(), markReady: ready.resolve }
+  return {
+    trace,
+    ready: ready.promise,
+    whole: whole.promise,
+    release: () => client.release(),
+    markReady: ready.resolve,
+  }
 }

@@ -67,8 +67,7 @@ function doing(story: StoryPage, openLab: OpenLab): Readonly<Record<string, (but
       saveSetting({ lang })
       story.setLang(lang)
     },
-    ...Object.fromEntries(
-      LAB_LINKS.map(({ id, leadsTo }) => [`door.${id}`, () => openLab(leadsTo())])),
+    ...Object.fromEntries(LAB_LINKS.map(({ id, leadsTo }) => [`door.${id}`, () => openLab(leadsTo())])),
   }
 }
 

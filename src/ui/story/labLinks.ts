@@ -9,7 +9,7 @@ import type { Arrival } from '#store/session/arrival.ts'
 
 export interface LabLink {
   /** Its texts are `door.ID` and `door.ID.about`. */
-readonly id: 'big' | 'crash' | 'decide'
+  readonly id: 'big' | 'crash' | 'decide'
   /** Content of an SVG of 72 by 48. */
   readonly picture: string
   readonly leadsTo: () => Arrival

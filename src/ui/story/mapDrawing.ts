@@ -23,7 +23,7 @@ function liftOf({ step, from, to }: StoryMessage, { boxes }: Places): number {
 
 export function onMap(message: StoryMessage, places: Places, look: Arrow['look'], name = '', turn?: number): Drawn {
   const { x1, y1, x2, y2 } = wayOf(message, places)
-const ends = { from: [x1, y1], to: [x2, y2] } as const
+  const ends = { from: [x1, y1], to: [x2, y2] } as const
   const { client } = places.boxes
   // Radius at which the numbers of neighbouring tracks do not touch.
   const radius = Math.min(client.bottom - client.top < 60 ? 9 : 10, trackWidth(client) / 2 - 0.5)
@@ -39,7 +39,6 @@ export interface Saying {
   readonly term: string
   readonly isNew: boolean
 }
-
 
 interface Beside {
   readonly x: number

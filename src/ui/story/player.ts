@@ -61,9 +61,9 @@ export function after(state: StoryState, event: StoryEvent, count: number): Stor
     case 'leave':
       return OPENING
     case 'go': {
-  const isMoving = event.n === 1 || event.n === state.n + 1
-  return narrated({ ...state, isPlaying: false }, Math.max(1, Math.min(count, event.n)), isMoving)
-}
+      const isMoving = event.n === 1 || event.n === state.n + 1
+      return narrated({ ...state, isPlaying: false }, Math.max(1, Math.min(count, event.n)), isMoving)
+    }
   }
 }
 

@@ -13,7 +13,7 @@ import type { StoryWords } from './storyWords.ts'
 export interface StepView {
   readonly narrated: readonly StoryMessage[]
   readonly grid: Grid
-/** Number of the explained message, from 1. */
+  /** Number of the explained message, from 1. */
   readonly n: number
   readonly isMoving: boolean
   /** Reports that follow the last message automatically; empty before. */
@@ -32,7 +32,7 @@ function rows(view: StepView, words: StoryWords, card: CardPlace | null): readon
     // Rows whose number is partly covered by the card are hidden.
     if (card && i < n - 1 && isCovered(message, i + 1, grid, card)) return []
     const look = lookOf(view, i)
-const label = grid.isTight ? '' : look === 'past' ? words.means(message) : words.term(message)
+    const label = grid.isTight ? '' : look === 'past' ? words.means(message) : words.term(message)
     return rowOf({ key: `told ${i}`, message, y: grid.row(i + 1), look, label, number: i + 1 }, grid)
   })
 }
@@ -59,6 +59,6 @@ export function stepPicture(view: StepView, places: Places, words: StoryWords, c
     ...LANES.map((role) => laneOf(role, grid, words, { until, isDimmed: !isNow(role) })),
     ...ahead.map(({ message, n: number }) => ghostOf(message, number, grid)),
     ...rows(view, words, card),
-...echoRows(view),
+    ...echoRows(view),
   ]
 }

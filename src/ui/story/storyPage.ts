@@ -162,10 +162,10 @@ export class StoryPage {
     const picture = host.querySelector('.picture') as SVGSVGElement
     const places = readPlaces(host)
     if (phase === 'told' && !this.isGliding) return this.drawStep(picture, places, isEcho ? this.echo : [])
-writeCard(find(host, '.say'), null, words)
-if (this.isGliding) draw(picture, [])
-else if (phase === 'opening') draw(picture, openingPicture(narrated, this.loopView, places, words))
-else draw(picture, wholePicture(narrated, this.echo, places, words))
+    writeCard(find(host, '.say'), null, words)
+    if (this.isGliding) draw(picture, [])
+    else if (phase === 'opening') draw(picture, openingPicture(narrated, this.loopView, places, words))
+    else draw(picture, wholePicture(narrated, this.echo, places, words))
   }
 
   private drawStep(picture: SVGSVGElement, places: Places, echo: readonly StoryMessage[]): void {

@@ -22,8 +22,8 @@ export interface StoryWords {
   /** Description of the message in one sentence of at most 15 words. */
   readonly tell: (message: StoryMessage) => string
   /** Shown by “Tell me more”: the explanation of the message's step. */
-readonly explain: (message: StoryMessage) => string
-/** The message as a quote of its sender. */
+  readonly explain: (message: StoryMessage) => string
+  /** The message as a quote of its sender. */
   readonly said: (message: StoryMessage, isLast?: boolean) => string
   /** Short label next to the arrow after the message was explained. */
   readonly means: (message: StoryMessage, isBrief?: boolean) => string
@@ -70,7 +70,7 @@ export function storyWords(lang: Lang): StoryWords {
     term: ({ meaning }) => say(`term.${meaning.is}`),
     tell: (message) => say(tellKey(message), paramsOf(message.meaning)),
     explain: ({ step }) => STEP_TEXTS[lang][`step.${step}.text` as keyof typeof STEP_TEXTS.en], // -- steps are 1 to 12
-said: ({ meaning }, isLast = false) => {
+    said: ({ meaning }, isLast = false) => {
       if (isLast) return say('said.last')
       if (meaning.is !== 'offers') return of('said', meaning)
       return say('said.offers', { cpus: say('cpus.are', { count: meaning.amount.cpus }) })

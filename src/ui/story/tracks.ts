@@ -43,10 +43,10 @@ export function wayOf({ step, from, to }: StoryMessage, { boxes }: Places): Way 
   if (a.left === b.left) {
     const x = (a.left + a.right) / 2 + offset
     const [y1, y2] = a.top < b.top ? [a.bottom + GAP, b.top - GAP] : [a.top - GAP, b.bottom + GAP]
-return { x1: x, y1, x2: x, y2 }
+    return { x1: x, y1, x2: x, y2 }
   }
   const apart = Math.sign(offset) * Math.max(LEVEL_APART, Math.abs(offset))
   const y = (a.top + a.bottom) / 2 + Math.max(-(a.bottom - a.top) * 0.3, Math.min((a.bottom - a.top) * 0.3, apart))
   const [x1, x2] = a.left < b.left ? [a.right + GAP, b.left - GAP] : [a.left - GAP, b.right + GAP]
-return { x1, y1: y, x2, y2: y }
+  return { x1, y1: y, x2, y2: y }
 }

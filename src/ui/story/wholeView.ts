@@ -49,14 +49,14 @@ function columnsOf(
   if (!isSide) {
     const about = [say('bracket.launch.by'), ...say('bracket.report.twice').split('\n')]
     const names = NAMES.map((key) => say(key))
-const text = Math.max(widest(names, '600 15px'), widest(about, '400 13px'))
+    const text = Math.max(widest(names, '600 15px'), widest(about, '400 13px'))
     const bracketX = right - text - BRACKET.wide - BRACKET.gap
     return { start, end: bracketX - 34, labelX: 0, bracketX }
   }
   const names = BRIEF_NAMES.map((key) => say(key))
-const labels = messages.map((message) => means(message, true))
-const bracketX = right - widest(names, '600 12px') - BRACKET.narrow - BRACKET.narrowGap
-const label = widest(labels, '500 13px') + widthOf('12', '600 13px')
+  const labels = messages.map((message) => means(message, true))
+  const bracketX = right - widest(names, '600 12px') - BRACKET.narrow - BRACKET.narrowGap
+  const label = widest(labels, '500 13px') + widthOf('12', '600 13px')
   const labelX = bracketX - SIDE_LABEL.beforeBracket - SIDE_LABEL.afterNumber - label
   return { start, end: labelX - SIDE_LABEL.afterLane, labelX, bracketX }
 }
@@ -72,9 +72,9 @@ function sheetOf(place: Bounds, messages: readonly StoryMessage[], words: StoryW
   const isSide = isNarrow || pitch < 34
   const { start, end, labelX, bracketX } = columnsOf(place, isSide, messages, words)
   const row = (n: number): number => first + (n - 1 + (extra[n - 1] ?? 0)) * pitch
-return {
-lane: (role) => start + (LANES.indexOf(role) * (end - start)) / (LANES.length - 1),
-row,
+  return {
+    lane: (role) => start + (LANES.indexOf(role) * (end - start)) / (LANES.length - 1),
+    row,
     pitch,
     // Neighbouring names would touch, so every second one is lower.
     headY: (role) => top + (isSide ? 8 + 14 * (LANES.indexOf(role) % 2) : 28),
@@ -117,8 +117,8 @@ export function wholePicture(
   const keyOf = (message: StoryMessage): string =>
     echo.includes(message) ? `echo ${echo.indexOf(message)}` : `told ${narrated.indexOf(message)}`
   // A later report has the number of the first one on its way.
-const numberOf = (message: StoryMessage): number =>
-  narrated.findIndex((one) => (echo.includes(message) ? one.step === message.step : one === message)) + 1
+  const numberOf = (message: StoryMessage): number =>
+    narrated.findIndex((one) => (echo.includes(message) ? one.step === message.step : one === message)) + 1
   return [
     ...LANES.map((role) => laneOf(role, sheet, words, { until: sheet.lifeEnd, isDimmed: false })),
     ...messages.map((message, i) => {

@@ -10,9 +10,9 @@ import { type ReactNode, useMemo } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import styles from './challenge.module.css'
-import { useVerdict } from './useVerdict.ts'
+import { useIsSolved } from './useVerdict.ts'
 
-interface GoalProps {
+export interface GoalProps {
   readonly lesson: Lesson
   readonly goal: Goal
 }
@@ -21,8 +21,7 @@ interface GoalProps {
 function TooLate({ lesson, goal, early }: GoalProps & { readonly early: ScenarioDocument }): ReactNode {
   const app = useApp()
   const { t } = useWords(CHALLENGE_TEXTS)
-  const asked = useVerdict(goal, lesson.scenario, early)
-  if (asked.state !== 'answered' || !asked.answer?.solved) return null
+  if (!useIsSolved(goal, lesson.scenario, early)) return null
   return (
     <p className={styles.help}>
       {t('goal.tooLate')}{' '}

@@ -3,6 +3,7 @@ import { documentText } from '#content/locales/documentText.ts'
 import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { type Goal, HOLD_MS, type Verdict } from '#model/lesson/goal.ts'
+import type { LessonText } from '#model/lesson/text.ts'
 import { openNextChallenge, openSample, playToTime } from '#store/learning/challenge.ts'
 import { revealedHelp, saveRevealedHelp } from '#store/learning/revealedHelp.ts'
 import { explainedGoal } from '#store/learning/subjectMessage.ts'
@@ -12,13 +13,21 @@ import { Button, CommandButton } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
 import styles from './challenge.module.css'
 import { Checklist } from './Checklist.tsx'
-import { Diagnosis } from './Diagnosis.tsx'
-import { type Help, helpOf } from './help.ts'
+import { Diagnosis, type GoalProps } from './Diagnosis.tsx'
 import { type Attempt, useAttempt } from './useAttempt.ts'
 
-interface GoalProps {
-  readonly lesson: Lesson
-  readonly goal: Goal
+interface Help {
+  readonly kind: 'hint' | 'cause' | 'solution'
+  readonly text: LessonText
+}
+
+/** The help of a goal in the order in which it is revealed. */
+function helpOf({ hints = [], cause, solution }: Goal): readonly Help[] {
+  return [
+    ...hints.map((text) => ({ kind: 'hint', text }) as const),
+    ...(cause === undefined ? [] : [{ kind: 'cause', text: cause } as const]),
+    ...(solution ? [{ kind: 'solution', text: solution.text } as const] : []),
+  ]
 }
 
 /** Time by which all states are reached and the scenario's own events are over. */

@@ -16,3 +16,10 @@ export function useVerdict(goal: Goal, original: ScenarioDocument, other?: Scena
   const texts = useMemo(() => ({ text: endless(document), original: endless(original) }), [document, original])
   return useAsked({ kind: 'goal', goal, ...texts })
 }
+
+/** False while the verdict is not known. The goal's texts are left out, so that typing one does not ask again. */
+export function useIsSolved(goal: Goal, original: ScenarioDocument, other?: ScenarioDocument): boolean {
+  const { conditions, rules = [], allow = [] } = goal
+  const asked = useVerdict({ conditions, rules, allow }, original, other)
+  return asked.state === 'answered' && asked.answer?.solved === true
+}

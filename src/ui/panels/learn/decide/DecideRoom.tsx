@@ -55,7 +55,9 @@ function Lead({ title, children }: { readonly title: string; readonly children: 
 function Onward({ label, onClick }: { readonly label: string; readonly onClick: () => void }): ReactNode {
   return (
     <div className={styles.actions}>
-      <Button look="primary" onClick={onClick}>{label}</Button>
+      <Button look="primary" onClick={onClick}>
+        {label}
+      </Button>
     </div>
   )
 }
@@ -83,7 +85,7 @@ function Scheduler({ onAnswered }: { readonly onAnswered: (answered: Answered) =
   const { trace } = currentBranch(app.store.getState())
   const ordinal = (decision?.ordinal ?? 0) - 1
   const choice = decision && offerChoice(trace, ordinal, decision)
-if (!choice || choice.waiting.length === 0) return <p className={styles.page}>{tell('failed')}</p>
+  if (!choice || choice.waiting.length === 0) return <p className={styles.page}>{tell('failed')}</p>
   const answer = (launch: Launch, refuseMs?: number): void => {
     const atMs = trace.at[ordinal] as number
     const theirs = answerIn(trace, ordinal, choice)
@@ -108,10 +110,10 @@ function laterText({ tell, list }: DecideWords, { running, waiting }: AppStates,
   const more = running.filter((id) => !own.includes(id))
   const runs = running.length === 1 ? 'later.one' : 'later.running'
   const texts = [running.length === 0 ? tell('later.none', { s }) : tell(runs, { s, apps: list(running) })]
-if (more.length > 0) texts.push(own.length > 0 ? tell('again', { apps: list(more) }) : tell('again.declined'))
-const waits = waiting.length === 1 ? 'later.waiting.one' : 'later.waiting'
-if (waiting.length > 0) texts.push(tell(waits, { apps: list(waiting) }))
-return texts
+  if (more.length > 0) texts.push(own.length > 0 ? tell('again', { apps: list(more) }) : tell('again.declined'))
+  const waits = waiting.length === 1 ? 'later.waiting.one' : 'later.waiting'
+  if (waiting.length > 0) texts.push(tell(waits, { apps: list(waiting) }))
+  return texts
 }
 
 /** The agent after the launches: the user's apps first, then those added by the scheduler. */
@@ -129,7 +131,7 @@ function GoesOn({ answered, onNext }: { readonly answered: Answered; readonly on
   const { tell } = words
   const { choice, own, atMs } = answered
   const trace = useTraceAfter(atMs + LATER_MS)
-const later = trace && appsRunning(trace, trace.ordinalAt(atMs + LATER_MS), choice.framework)
+  const later = trace && appsRunning(trace, trace.ordinalAt(atMs + LATER_MS), choice.framework)
   return (
     <div className={styles.told} aria-live="polite">
       <Lead title={tell(isSame(own, answered.theirs) ? 'agrees.title' : 'differs.title')}>
@@ -147,7 +149,6 @@ const later = trace && appsRunning(trace, trace.ordinalAt(atMs + LATER_MS), choi
 
 /** The agent may register this much earlier in a changed run, as the latencies are different. */
 const EARLIER_MS = 1000
-
 
 /**
  * The allocation to decide; undefined while it is searched, null if there is none. Kept when the user's answer
@@ -167,7 +168,7 @@ function useAllocation() {
 function Weighted({ atMs, weight }: { readonly atMs: number; readonly weight: number }): ReactNode {
   const { tell } = useDecideWords()
   const trace = useTraceAfter(atMs)
-const first = trace && grantedTo(trace, trace.ordinalAt(atMs - EARLIER_MS), NEW_AGENT)
+  const first = trace && grantedTo(trace, trace.ordinalAt(atMs - EARLIER_MS), NEW_AGENT)
   if (first === null) return <p>{tell('computing')}</p>
   return <p>{tell('weight.done', { weight, framework: frameworkName(first) })}</p>
 }
@@ -216,8 +217,8 @@ function Allocator({ onLab }: { readonly onLab: () => void }): ReactNode {
             )}
             {weight === null ? null : <Weighted atMs={atMs} weight={weight} />}
             <h3>{tell('end')}</h3>
-<p>{tell('conclusion')}</p>
-<Onward label={tell('lab')} onClick={onLab} />
+            <p>{tell('conclusion')}</p>
+            <Onward label={tell('lab')} onClick={onLab} />
           </>
         )}
       </section>

@@ -41,7 +41,7 @@ interface PlacedProps {
 
 /** An app in the offer. It moves from the drop position into its corner. */
 function Placed({ app, before, from }: PlacedProps): ReactNode {
-const { amount } = useDecideWords()
+  const { amount } = useDecideWords()
   const { reducedMotion } = useApp()
   const block = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
@@ -56,7 +56,7 @@ const { amount } = useDecideWords()
     <div ref={block} className={styles.placed} style={{ ...sizeOf(app), ...place }}>
       <span className={styles.label}>
         <b>{app.id}</b>
-<small>{amount(app)}</small>
+        <small>{amount(app)}</small>
       </span>
     </div>
   )
@@ -82,8 +82,8 @@ export function OfferFigure({ choice, launch, drops, ref, label }: OfferFigurePr
   const { room, waiting } = choice
   const rest = restOf(choice, launch)
   const taken = usedBy(choice, launch)
-const count = launch.length
-const taking = { count, apps: count > 2 ? tell('takes.many', { count }) : words.list(launch) }
+  const count = launch.length
+  const taking = { count, apps: count > 2 ? tell('takes.many', { count }) : words.list(launch) }
   const hasRest = rest.cpus > 0 && rest.memMb > 0
   return (
     <figure
@@ -112,10 +112,10 @@ const taking = { count, apps: count > 2 ? tell('takes.many', { count }) : words.
         </>
       )}
       {launch.map((id, n) => {
-  const app = waiting.find((one) => one.id === id)
-  const before = usedBy(choice, launch.slice(0, n))
-  return app && <Placed key={`${id} ${n}`} app={app} before={before} from={drops?.get(id) ?? null} />
-})}
+        const app = waiting.find((one) => one.id === id)
+        const before = usedBy(choice, launch.slice(0, n))
+        return app && <Placed key={`${id} ${n}`} app={app} before={before} from={drops?.get(id) ?? null} />
+      })}
     </figure>
   )
 }

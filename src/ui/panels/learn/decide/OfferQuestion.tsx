@@ -35,11 +35,7 @@ function Answers({ choice, launch, onAnswer }: QuestionProps & { readonly launch
           <Button look="primary" className={styles.accept} onClick={() => onAnswer(launch)}>
             {tell('accept', { apps: words.list(launch) })}
           </Button>
-          <p>
-            {hasRest
-              ? tell('accept.rest', left)
-              : tell('accept.all')}
-          </p>
+          <p>{hasRest ? tell('accept.rest', left) : tell('accept.all')}</p>
           <hr />
         </>
       )}
@@ -74,7 +70,7 @@ export function OfferQuestion({ choice, onAnswer, children }: PropsWithChildren<
   }
   const count = waiting.length
   const number = { count, n: tell('counts').split(' ')[count] ?? count }
-const waits = tell('apps.wait', number)
+  const waits = tell('apps.wait', number)
   const left = tell('left.amount', { amount: words.amount(rest) })
   const said = launch.length === 0 ? '' : `${tell('isIn')}: ${words.list(launch)}. ${left}`
   return (

@@ -45,8 +45,8 @@ export function useFirstDecision(wanted: (decision: Decision) => boolean): Decis
     return () => {
       isWanted = false
     }
-    }, [app, wanted])
-return found
+  }, [app, wanted])
+  return found
 }
 
 /** The growing trace; null until the run has passed a virtual time. */

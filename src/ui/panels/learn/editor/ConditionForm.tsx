@@ -1,5 +1,6 @@
 /** One condition of a goal: its kind, what it is about, a number and a time. */
 import type { GoalCondition } from '#model/lesson/goal.ts'
+import { changed } from '#store/authoring/lessonEdits.ts'
 import type { ReactNode } from 'react'
 import { IconButton } from '../../../widgets/Button.tsx'
 import { SelectField, TextField } from '../../../widgets/Field.tsx'
@@ -41,10 +42,8 @@ function Fields({ condition, n, names, onChange }: Omit<ConditionFormProps, 'onR
 
   const { about, isOptional, hasCount, time } = CONDITION_FIELDS[condition.kind]
   const values = condition as Partial<Record<keyof RunNames, string> & Record<'count' | typeof time, number>>
-  const set = (key: string, value: string | number | undefined): void => {
-    const entries = Object.entries({ ...condition, [key]: value }).filter(([, one]) => one !== undefined)
-    onChange(Object.fromEntries(entries) as unknown as GoalCondition, `condition${n} ${key}`)
-  }
+  const set = (key: string, value: string | number | undefined): void =>
+    onChange(changed(condition, { [key]: value }), `condition${n} ${key}`)
   const ms = values[time]
   return (
     <div className={styles.values}>

@@ -16,23 +16,22 @@ import { problemsOf } from './problems.ts'
 import { subjectName, subjectOptions } from './subjects.ts'
 import { focusSoon, useEditor, useEditorWords } from './useEditor.ts'
 
-function AddPart({
-  isFull,
-  isFirst,
-  onAdded,
-}: {
-  readonly isFull: boolean
-  readonly isFirst: boolean
-  readonly onAdded: () => void
-}): ReactNode {
+interface FooterProps {
+  readonly lesson: Lesson
+  /** Brings the form of the open part into view. */
+  readonly onForm: () => void
+}
+
+function AddPart({ lesson: { parts }, onForm }: FooterProps): ReactNode {
   const app = useApp()
   const words = useEditorWords()
   const { t } = words
   const moment = useShownMoment()
   const picked = useEditor((state) => state.picked)
+  const isFull = parts.length >= LESSON_LIMITS.parts
   const add = (): void => {
     addPartHere(app, words)
-    onAdded()
+    onForm()
     focusSoon('[name=text]')
   }
   const isAsked = useOpenPanels(({ addsPart }) => addsPart)
@@ -46,7 +45,7 @@ function AddPart({
       {picked ? <p>{t('addAbout', { subject: subjectName(words, picked, subjectOptions(words, moment)) })}</p> : null}
       <Button
         name="addPart"
-        look={isFirst ? 'primary' : 'outline'}
+        look={parts.length === 0 ? 'primary' : 'outline'}
         className={styles.addPart}
         data-chord={useChord('addMoment')}
         disabled={isFull}
@@ -59,8 +58,7 @@ function AddPart({
   )
 }
 
-/** `onForm`: brings the form of the open part into view. */
-export function Footer({ lesson, onForm }: { readonly lesson: Lesson; readonly onForm: () => void }): ReactNode {
+export function Footer({ lesson, onForm }: FooterProps): ReactNode {
   const app = useApp()
   const words = useEditorWords()
   const { t } = words
@@ -82,7 +80,7 @@ export function Footer({ lesson, onForm }: { readonly lesson: Lesson; readonly o
           {t('problems')} {problems.map(({ text }) => text).join(words.gap)}
         </div>
       ) : null}
-      <AddPart isFull={lesson.parts.length >= LESSON_LIMITS.parts} isFirst={isEmpty} onAdded={onForm} />
+      <AddPart lesson={lesson} onForm={onForm} />
       <Button
         name="preview"
         disabled={isEmpty}

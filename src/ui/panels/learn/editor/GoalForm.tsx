@@ -8,7 +8,7 @@ import { type ReactNode, useState } from 'react'
 import { useApp } from '../../../widgets/context.ts'
 import { CheckField } from '../../../widgets/Field.tsx'
 import { itemText } from '../challenge/goalText.ts'
-import { useVerdict } from '../challenge/useVerdict.ts'
+import { useIsSolved } from '../challenge/useVerdict.ts'
 import { ConditionForm } from './ConditionForm.tsx'
 import { isComplete, namesIn, newCondition } from './conditions.ts'
 import { AddButton, Section } from './fields.tsx'
@@ -21,18 +21,13 @@ interface GoalProps {
   readonly onChange: OnChange<Goal>
 }
 
+const SETTINGS = ['size', 'healthChecks', 'constraints'] as const
 const keyOf = (item: GoalItem): string => JSON.stringify(Object.entries(item).toSorted())
 
 /** The rules that make sense for a goal's apps, and those that it had when its form opened. */
 function offeredRules({ conditions, rules = [] }: Goal, first: readonly GoalRule[]): readonly GoalRule[] {
   const apps = conditions.flatMap((condition) => ('app' in condition && condition.app ? [condition.app] : []))
-  const settings = apps.flatMap((app) =>
-    (['size', 'healthChecks', 'constraints'] as const).map((setting): GoalRule => ({
-      kind: 'keepSetting',
-      app,
-      setting,
-    })),
-  )
+  const settings = apps.flatMap((app) => SETTINGS.map((setting): GoalRule => ({ kind: 'keepSetting', app, setting })))
   const all: readonly GoalRule[] = [{ kind: 'noNewAgents' }, ...settings, { kind: 'keepQuotas' }, ...first, ...rules]
   return [...new Map(all.map((rule) => [keyOf(rule), rule])).values()]
 }
@@ -65,8 +60,7 @@ function Rules({ goal, onChange }: GoalProps): ReactNode {
 /** Warns of a goal that needs no change of the run. */
 function Trivial({ goal, lesson }: { readonly goal: Goal; readonly lesson: Lesson }): ReactNode {
   const { t } = useEditorWords()
-  const verdict = useVerdict(goal, lesson.scenario)
-  const isSolved = verdict.state === 'answered' && verdict.answer?.solved === true
+  const isSolved = useIsSolved(goal, lesson.scenario)
   return <output className={styles.warning}>{isSolved ? t('verdict.trivial') : ''}</output>
 }
 
@@ -110,14 +104,9 @@ export function GoalForm({ lesson, goal, onChange }: GoalFormProps): ReactNode {
       {conditions.length < GOAL_LIMITS.items ? (
         <AddButton name="addCondition" label={t('condition.add')} onClick={add} />
       ) : null}
-      {conditions.every(isComplete) ? <Trivial goal={judged(goal)} lesson={lesson} /> : null}
+      {conditions.every(isComplete) ? <Trivial goal={goal} lesson={lesson} /> : null}
       <Rules goal={goal} onChange={onChange} />
       <GoalHelp goal={goal} onChange={onChange} />
     </Section>
   )
-}
-
-/** Without the texts, so that typing a hint does not ask the judge again. */
-export function judged({ conditions, rules = [], allow = [] }: Goal): Goal {
-  return { conditions, rules, allow }
 }

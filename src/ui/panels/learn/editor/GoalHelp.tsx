@@ -16,8 +16,9 @@ export function GoalHelp({ goal, onChange }: { readonly goal: Goal; readonly onC
   const { t } = useEditorWords()
   const { hints = [], solution } = goal
   const long = { isLong: true, maxLength: GOAL_LIMITS.text }
+  const change: OnChange<Partial<Goal>> = (part, field) => onChange({ ...goal, ...part }, field)
   const addHint = (): void => {
-    onChange({ ...goal, hints: [...hints, ''] })
+    change({ hints: [...hints, ''] })
     focusSoon(`[name=hint${hints.length}]`)
   }
   const record = (): void => {
@@ -33,25 +34,21 @@ export function GoalHelp({ goal, onChange }: { readonly goal: Goal; readonly onC
           {...long}
           name={`hint${k}`}
           label={t('hint', { n: k + 1 })}
-          value={hint}
-          onChange={(text, field) => onChange({ ...goal, hints: hints.with(k, text) }, field)}
+          of={{ text: hint }}
+          field="text"
+          onChange={({ text }, field) => change({ hints: hints.with(k, text) }, field)}
         />
       ))}
       {hints.length < GOAL_LIMITS.hints ? <AddButton name="addHint" label={t('hint.add')} onClick={addHint} /> : null}
-      <TextField
-        {...long}
-        name="cause"
-        label={t('goal.cause')}
-        value={goal.cause}
-        onChange={(cause, field) => onChange({ ...goal, cause }, field)}
-      />
+      <TextField {...long} of={goal} field="cause" onChange={change} label={t('goal.cause')} />
       {solution ? (
         <TextField
           {...long}
+          of={solution}
+          field="text"
           name="solution"
           label={t('solution')}
-          value={solution.text}
-          onChange={(text, field) => onChange({ ...goal, solution: { ...solution, text } }, field)}
+          onChange={(text, field) => change({ solution: { ...solution, ...text } }, field)}
         />
       ) : null}
       <div className={styles.buttons}>

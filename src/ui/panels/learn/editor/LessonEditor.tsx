@@ -5,7 +5,7 @@ import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react'
 import { useApp } from '../../../widgets/context.ts'
 import { Tabs } from '../../../widgets/Tabs.tsx'
 import styles from './editor.module.css'
-import { TextField, textProps } from './fields.tsx'
+import { TextField } from './fields.tsx'
 import { Footer } from './Footer.tsx'
 import form from './form.module.css'
 import { Parts } from './Parts.tsx'
@@ -24,7 +24,7 @@ function Form({ lesson }: { readonly lesson: Lesson }): ReactNode {
   return (
     <>
       <div className={styles.title}>
-        <TextField {...textProps(lesson, 'title', change)} name="lessonTitle" label={t('title')} isBare />
+        <TextField of={lesson} field="title" onChange={change} name="lessonTitle" label={t('title')} isBare />
         <small data-saving={saving}>{saving === 'new' ? '' : t(`saving.${saving}`)}</small>
       </div>
       {lesson.parts.some(({ text }) => typeof text === 'object') ? <p className={form.note}>{t('bilingual')}</p> : null}
@@ -40,12 +40,16 @@ function Form({ lesson }: { readonly lesson: Lesson }): ReactNode {
           <details className={form.more}>
             <summary>{t('details')}</summary>
             <TextField
-              {...textProps(lesson, 'subtitle', change)}
+              of={lesson}
+              field="subtitle"
+              onChange={change}
 
               label={t('subtitle')}
             />
             <TextField
-              {...textProps(lesson, 'summary', change)}
+              of={lesson}
+              field="summary"
+              onChange={change}
 
               label={t('summary')}
               isLong
@@ -57,12 +61,7 @@ function Form({ lesson }: { readonly lesson: Lesson }): ReactNode {
   )
 }
 
-export interface LessonEditorProps {
-  /** The page's own controls for the run. */
-  readonly children: ReactNode
-}
-
-function Editor({ lesson, children }: LessonEditorProps & { readonly lesson: Lesson }): ReactNode {
+function Editor({ lesson, children }: { readonly lesson: Lesson; readonly children: ReactNode }): ReactNode {
   const app = useApp()
   const { t } = useEditorWords()
   const [chosen, setTab] = useState<'lesson' | 'run'>('lesson')
@@ -108,7 +107,8 @@ function Editor({ lesson, children }: LessonEditorProps & { readonly lesson: Les
   )
 }
 
-export function LessonEditor({ children }: LessonEditorProps): ReactNode {
+/** `children`: the page's own controls for the run. */
+export function LessonEditor({ children }: { readonly children: ReactNode }): ReactNode {
   const draft = useEditor((state) => state.draft)
   return draft ? (
     <Editor key={draft.id} lesson={draft.lesson}>

@@ -9,12 +9,12 @@ import { type ReactNode, useMemo } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useSession } from '../../../widgets/context.ts'
 import { newGoal } from './conditions.ts'
-import { AddButton, Section, TextField, textProps } from './fields.tsx'
+import { AddButton, Section, TextField } from './fields.tsx'
 import styles from './form.module.css'
 import { GoalForm } from './GoalForm.tsx'
 import { NEW_QUESTION, QuestionForm } from './QuestionForm.tsx'
 import { SubjectField } from './SubjectField.tsx'
-import { focusSoon, type OnChange, useEditor, useEditorWords, usePartChange } from './useEditor.ts'
+import { focusSoon, type OnChange, type PartChange, useEditor, useEditorWords, usePartChange } from './useEditor.ts'
 
 interface PartFormProps {
   readonly lesson: Lesson
@@ -52,19 +52,13 @@ function Place({ lesson, n, stop }: PartFormProps): ReactNode {
   )
 }
 
-function TaskForm({
-  task,
-  onChange,
-}: {
-  readonly task: Task
-  readonly onChange: OnChange<Task | undefined>
-}): ReactNode {
+function TaskForm({ task, onChange }: { readonly task: Task; readonly onChange: PartChange }): ReactNode {
   const { t } = useEditorWords()
-  const change: OnChange<Partial<Task>> = (part, field) => onChange({ ...task, ...part }, field)
+  const change: OnChange<Partial<Task>> = (part, field) => onChange({ task: { ...task, ...part } }, field)
   return (
-    <Section title={t('task')} removeLabel={t('task.remove')} onRemove={() => onChange(undefined)}>
-      <TextField {...textProps(task, 'text', change)} name="task" label={t('task')} isBare />
-      <TextField {...textProps(task, 'hint', change)} name="taskHint" label={t('task.hint')} isLong />
+    <Section title={t('task')} removeLabel={t('task.remove')} onRemove={() => onChange({ task: undefined })}>
+      <TextField of={task} field="text" onChange={change} name="task" label={t('task')} isBare />
+      <TextField of={task} field="hint" onChange={change} name="taskHint" label={t('task.hint')} isLong />
     </Section>
   )
 }
@@ -84,10 +78,8 @@ function Exercises({ lesson, n }: Omit<PartFormProps, 'stop'>): ReactNode {
   }
   return (
     <>
-      {question ? (
-        <QuestionForm question={question} onChange={(next, field) => change({ question: next }, field)} />
-      ) : null}
-      {task ? <TaskForm task={task} onChange={(next, field) => change({ task: next }, field)} /> : null}
+      {question ? <QuestionForm question={question} onChange={change} /> : null}
+      {task ? <TaskForm task={task} onChange={change} /> : null}
       {goal ? <GoalForm lesson={lesson} goal={goal} onChange={(next, field) => change({ goal: next }, field)} /> : null}
       <div className={styles.buttons}>
         {question ? null : <AddButton name="addQuestion" label={t('question.add')} onClick={addQuestion} />}
@@ -110,12 +102,16 @@ export function PartForm({ lesson, n, stop }: PartFormProps): ReactNode {
   return (
     <div className={styles.form}>
       <TextField
-        {...textProps(part, 'title', change)}
+        of={part}
+        field="title"
+        onChange={change}
 
         label={t('part.title')}
       />
       <TextField
-        {...textProps(part, 'text', change)}
+        of={part}
+        field="text"
+        onChange={change}
 
         label={t('part.text')}
         placeholder={t('part.textHint')}
@@ -127,7 +123,9 @@ export function PartForm({ lesson, n, stop }: PartFormProps): ReactNode {
       <details className={styles.more}>
         <summary>{t('part.notes')}</summary>
         <TextField
-          {...textProps(part, 'notes', change)}
+          of={part}
+          field="notes"
+          onChange={change}
 
           label={t('part.notes')}
           isBare

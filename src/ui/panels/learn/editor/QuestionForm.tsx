@@ -4,9 +4,9 @@ import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import { changed } from '#store/authoring/lessonEdits.ts'
 import type { ReactNode } from 'react'
 import { IconButton } from '../../../widgets/Button.tsx'
-import { AddButton, Section, TextField, textProps } from './fields.tsx'
+import { AddButton, Section, TextField } from './fields.tsx'
 import styles from './form.module.css'
-import { focusSoon, type OnChange, useEditorWords } from './useEditor.ts'
+import { focusSoon, type OnChange, type PartChange, useEditorWords } from './useEditor.ts'
 
 export const NEW_QUESTION: Question = { text: '', answers: [{ text: '' }, { text: '' }] }
 
@@ -33,11 +33,13 @@ function AnswerRow({ answers, k, onChange }: AnswersProps & { readonly k: number
         checked={answer.correct === true}
         onChange={({ target }) => onChange(answers.with(k, changed(answer, { correct: target.checked || undefined })))}
       />
-      <TextField {...textProps(answer, 'text', change)} name={`answer${k}`} label={t('answer', { n })} isBare />
+      <TextField of={answer} field="text" onChange={change} name={`answer${k}`} label={t('answer', { n })} isBare />
       <IconButton icon="trash" label={t('answer.remove', { n })} onClick={remove} />
       {answer.explanation === undefined ? null : (
         <TextField
-          {...textProps(answer, 'explanation', change)}
+          of={answer}
+          field="explanation"
+          onChange={change}
           name={`explanation${k}`}
           label={t('answer.explanation', { n })}
           isBare
@@ -50,24 +52,24 @@ function AnswerRow({ answers, k, onChange }: AnswersProps & { readonly k: number
 
 interface QuestionFormProps {
   readonly question: Question
-  readonly onChange: OnChange<Question | undefined>
+  readonly onChange: PartChange
 }
 
 export function QuestionForm({ question, onChange }: QuestionFormProps): ReactNode {
   const { t } = useEditorWords()
   const { answers = [] } = question
-  const change: OnChange<Partial<Question>> = (part, field) => onChange({ ...question, ...part }, field)
+  const change: OnChange<Partial<Question>> = (part, field) => onChange({ question: { ...question, ...part } }, field)
   const add = (): void => {
     change({ answers: [...answers, { text: '' }] })
     focusSoon(`[name=answer${answers.length}]`)
   }
   const remove = (): void => {
-    onChange(undefined)
+    onChange({ question: undefined })
     focusSoon('[name=addQuestion]')
   }
   return (
     <Section title={t('question')} removeLabel={t('question.remove')} onRemove={remove}>
-      <TextField {...textProps(question, 'text', change)} name="question" label={t('question')} isBare isLong />
+      <TextField of={question} field="text" onChange={change} name="question" label={t('question')} isBare isLong />
       <p className={styles.note}>{t('question.hint')}</p>
       <ul className={styles.list}>
         {answers.map((_, k) => (
@@ -78,7 +80,9 @@ export function QuestionForm({ question, onChange }: QuestionFormProps): ReactNo
         <AddButton name="addAnswer" label={t('answer.add')} onClick={add} />
       ) : null}
       <TextField
-        {...textProps(question, 'explanation', change)}
+        of={question}
+        field="explanation"
+        onChange={change}
 
         label={t('question.explanation')}
         isLong

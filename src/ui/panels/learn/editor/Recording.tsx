@@ -6,9 +6,8 @@ import { openPart } from '#store/authoring/editorRun.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch } from '../../../widgets/context.ts'
-import { useVerdict } from '../challenge/useVerdict.ts'
+import { useIsSolved } from '../challenge/useVerdict.ts'
 import styles from './editor.module.css'
-import { judged } from './GoalForm.tsx'
 import { focusSoon, useEditorWords, usePartChange } from './useEditor.ts'
 
 interface RecordingProps {
@@ -22,8 +21,7 @@ export function Recording({ lesson, n, goal }: RecordingProps): ReactNode {
   const { t } = useEditorWords()
   const change = usePartChange(n)
   const document = useBranch((branch) => branch.document)
-  const verdict = useVerdict(judged(goal), lesson.scenario)
-  const isSolved = verdict.state === 'answered' && verdict.answer?.solved === true
+  const isSolved = useIsSolved(goal, lesson.scenario)
   const end = (): void => {
     openPart(app, n)
     focusSoon('[name=solution]', '[name=text]')

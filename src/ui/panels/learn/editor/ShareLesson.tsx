@@ -8,7 +8,7 @@ import { finishedLesson } from '#store/authoring/lessonEdits.ts'
 import { lessonDocuments } from '#store/links/lessonSecrets.ts'
 import { isPrivate } from '#store/links/privacy.ts'
 import { linkOfLesson } from '#store/links/writeLink.ts'
-import { type ReactNode, useCallback, useEffect, useEffectEvent, useState } from 'react'
+import { type ReactNode, useCallback, useEffect, useEffectEvent, useMemo, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { pngOf } from '../../../pictures/picture.ts'
 import { Button, CommandButton } from '../../../widgets/Button.tsx'
@@ -18,9 +18,8 @@ import { CheckField } from '../../../widgets/Field.tsx'
 import { useResolved } from '../../../widgets/useResolved.ts'
 import { saveBlob, saveText } from '../../share/dialog/files.ts'
 import { Link } from '../../share/dialog/Link.tsx'
-import { Privacy } from '../../share/dialog/Privacy.tsx'
+import { Privacy, useSharing } from '../../share/dialog/Privacy.tsx'
 import styles from '../../share/dialog/share.module.css'
-import { useSharing } from '../../share/dialog/useSharing.ts'
 import { sheetPicture } from '../../share/handout/sheetPicture.ts'
 import { usePictures } from '../../share/handout/usePictures.tsx'
 import { lessonFileName, saveLessonFile } from './lessonFiles.ts'
@@ -28,27 +27,22 @@ import { useEditorWords } from './useEditor.ts'
 
 type Format = 'svg' | 'png'
 
-/** Draws the parts, and saves them as one picture. */
-function SavePicture({
-  lesson,
-  format,
-  onDone,
-}: {
+interface SaveProps {
   readonly lesson: Lesson
   readonly format: Format
   readonly onDone: () => void
-}): ReactNode {
+}
+
+/** Draws the parts, and saves them as one picture. */
+function SavePicture({ lesson, format, onDone }: SaveProps): ReactNode {
   const words = useEditorWords()
   const { played, pictures, isDone, drawer } = usePictures(lesson)
   const save = useEffectEvent(async () => {
     const frames = lesson.parts.map(({ title, text, picture: stored }, n) => {
       const say = partTexts(words, lesson, played?.trace ?? new TraceStore(), n)
       const caption = [say(title), say(text)].filter(Boolean).join(' — ')
-      return {
-        caption,
-        picture: pictures[n] ?? { svg: '', width: 860, height: 0 },
-        isStored: Boolean(stored && pictures[n]),
-      }
+      const picture = pictures[n] ?? { svg: '', width: 860, height: 0 }
+      return { caption, picture, isStored: Boolean(stored && pictures[n]) }
     })
     const [picture, name] = [sheetPicture(frames), `${lessonFileName(lesson)}.${format}`]
     if (format === 'svg') saveText(name, 'image/svg+xml', picture.svg)
@@ -66,12 +60,8 @@ function Shared({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const sharing = useSharing(lessonDocuments(lesson), useSession(isPrivate))
   const { isOriginal } = sharing
   const [hasNotes, setHasNotes] = useState(false)
-  const fragment = useResolved(
-    useCallback(
-      () => linkOfLesson(hasNotes ? lesson : withoutNotes(lesson), isOriginal),
-      [lesson, hasNotes, isOriginal],
-    ),
-  )
+  const shared = useMemo(() => (hasNotes ? lesson : withoutNotes(lesson)), [lesson, hasNotes])
+  const fragment = useResolved(useCallback(() => linkOfLesson(shared, isOriginal), [shared, isOriginal]))
   const [format, setFormat] = useState<Format | null>(null)
   const pictureButton = (one: Format): ReactNode => (
     <Button aria-disabled={format !== null} onClick={() => setFormat(format ?? one)}>

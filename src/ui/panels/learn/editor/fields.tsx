@@ -11,22 +11,25 @@ import { Icon } from '../../../widgets/Icon.tsx'
 import styles from './form.module.css'
 import type { OnChange } from './useEditor.ts'
 
-interface TextFieldProps {
-  /** Unique within a part. */
-  readonly name: string
+interface TextFieldProps<K extends string> {
+  /** The field shows and changes the text `of[field]`. */
+  readonly of: { readonly [P in NoInfer<K>]?: LessonText | undefined }
+  readonly field: K
+  readonly onChange: OnChange<Record<NoInfer<K>, LessonText>>
+  /** Unique within a part; default: `field`. */
+  readonly name?: string
   readonly label: string
   /** Shows the label only as the placeholder. */
   readonly isBare?: boolean
   readonly isLong?: boolean
   readonly maxLength?: number
   readonly placeholder?: string
-  readonly value: LessonText | undefined
-  readonly onChange: OnChange<LessonText>
 }
 
-export function TextField(field: TextFieldProps): ReactNode {
-  const { name, label, isBare, isLong, maxLength, placeholder, value, onChange } = field
+export function TextField<K extends string>(props: TextFieldProps<K>): ReactNode {
+  const { of, field, onChange, name = field, label, isBare, isLong, maxLength, placeholder } = props
   const { lang, documentLang } = useWords()
+  const changeOf = (text: LessonText) => ({ [field]: text }) as Record<K, LessonText> // -- a computed key is typed as any string
   return (
     <Field
       {...{ name, label }}
@@ -37,21 +40,11 @@ export function TextField(field: TextFieldProps): ReactNode {
       autoCorrect="on"
       autoCapitalize="sentences"
       placeholder={placeholder ?? (isBare ? label : undefined)}
-      value={translatedText(value, lang)}
+      value={translatedText(of[field], lang)}
       maxLength={maxLength ?? (isLong ? LESSON_LIMITS.text : LESSON_LIMITS.title)}
-      onChange={(text) => onChange(withText(value, documentLang, text), name)}
+      onChange={(text) => onChange(changeOf(withText(of[field], documentLang, text)), name)}
     />
   )
-}
-
-/** Connects a `TextField` to one text of an object. */
-export function textProps<K extends string>(
-  of: { readonly [P in NoInfer<K>]?: LessonText | undefined },
-  key: K,
-  onChange: OnChange<Record<NoInfer<K>, LessonText>>,
-): Pick<TextFieldProps, 'name' | 'value' | 'onChange'> {
-  const changeOf = (text: LessonText) => ({ [key]: text }) as Record<K, LessonText> // -- a computed key is typed as any string
-  return { name: key, value: of[key], onChange: (text, field) => onChange(changeOf(text), field) }
 }
 
 interface SectionProps {

@@ -25,11 +25,8 @@ export interface SubjectOption {
 export function subjectKey(subject: Subject | undefined): string {
   if (!subject) return ''
   if (subject.kind === 'chart' && subject.state) return `chart ${subject.id} ${subject.state}`
-  return subject.kind === 'row'
-    ? subject.ordinal === undefined
-      ? ''
-      : `row ${subject.ordinal}`
-    : `${subject.kind} ${subject.id}`
+  if (subject.kind !== 'row') return `${subject.kind} ${subject.id}`
+  return subject.ordinal === undefined ? '' : `row ${subject.ordinal}`
 }
 
 /** A row is named by the record at which it stops: its other records can belong to several rows. */
@@ -75,16 +72,16 @@ function chartOptions(words: EditorWords, { trace, ordinal }: TraceMoment): read
 export function subjectOptions(words: EditorWords, moment: TraceMoment): readonly SubjectOption[] {
   const { trace, scenario, ordinal } = moment
   const agents = agentViews(moment).slice(0, MAX_OPTIONS)
-  const named = (kind: 'app' | 'agent' | 'share' | 'track' | 'bar', ids: readonly string[]): readonly SubjectOption[] =>
-    ids.slice(0, MAX_OPTIONS).map((id) => ({ subject: { kind, id }, label: plainName(words, { kind, id }) }))
+  const named = (kind: 'app' | 'agent' | 'share' | 'track' | 'bar', things: readonly { readonly id: string }[]) =>
+    things.slice(0, MAX_OPTIONS).map(({ id }) => ({ subject: { kind, id }, label: plainName(words, { kind, id }) }))
   const tasks = agents.flatMap((agent) =>
     tasksOn(moment, agent).map(({ id }): SubjectOption => {
       const label = words.t('subject.task', { task: shortTask(id), agent: agent.id })
       return { subject: { kind: 'task', id }, label }
     }),
   )
-  const apps = appsAt(trace, ordinal).map(({ point }) => point.id)
-  const competing = scenario.frameworks.length > 1 ? scenario.frameworks.map(({ id }) => id) : []
+  const apps = appsAt(trace, ordinal).map(({ point }) => point)
+  const competing = scenario.frameworks.length > 1 ? scenario.frameworks : []
   const history = historyOf(moment)
   const workloads = workloadsUntil(history, ordinal)
   const tracks = [...componentsUntil(history, ordinal), ...workloads]
@@ -92,17 +89,11 @@ export function subjectOptions(words: EditorWords, moment: TraceMoment): readonl
   return [
     ...rowOptions(words, moment),
     ...named('app', apps),
-    ...named(
-      'agent',
-      agents.map(({ id }) => id),
-    ),
+    ...named('agent', agents),
     ...tasks.slice(0, MAX_OPTIONS),
     ...named('share', competing),
-    ...named('track', ['actions', ...(competing.length > 0 ? ['shares'] : []), ...tracks.map(({ id }) => id)]),
-    ...named(
-      'bar',
-      bars.slice(-MAX_OPTIONS).map(({ id }) => id),
-    ),
+    ...named('track', [{ id: 'actions' }, ...(competing.length > 0 ? [{ id: 'shares' }] : []), ...tracks]),
+    ...named('bar', bars.slice(-MAX_OPTIONS)),
     ...chartOptions(words, moment),
   ]
 }

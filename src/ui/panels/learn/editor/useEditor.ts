@@ -19,10 +19,11 @@ export function useEditor<T>(select: (state: EditorState) => T): T {
 /** `field` names the text field that is being typed in, so that undo takes the typing back as a whole. */
 export type OnChange<T> = (value: T, field?: string) => void
 
-export function usePartChange(n: number): OnChange<Changes<Part>> {
+export type PartChange = OnChange<Changes<Part>>
+
+export function usePartChange(n: number): PartChange {
   const app = useApp()
-  return (changes, field) =>
-    changeLesson(app, (lesson) => withPart(lesson, n, changes), field === undefined ? {} : { field })
+  return (changes, field) => changeLesson(app, (lesson) => withPart(lesson, n, changes), { field })
 }
 
 /** Moves the focus to an element of the editor once it is rendered, and shows the section that it is in. */

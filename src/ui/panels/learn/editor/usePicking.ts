@@ -1,4 +1,5 @@
 /** What the user selects on the page becomes the subject of the open part, or away from its moment, of the next part. */
+import { allOf } from '#base/collections.ts'
 import type { Words } from '#content/locales/words.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
 import type { Subject } from '#model/lesson/document.ts'
@@ -97,31 +98,28 @@ export function usePicking(): void {
       else if (row) pickRow(app, words, row)
     }
     const listening = new AbortController()
-    for (const type of ['click', 'keydown']) document.addEventListener(type, onPress, { signal: listening.signal })
+    const { signal } = listening
+    for (const type of ['click', 'keydown']) document.addEventListener(type, onPress, { signal })
     let [isInTimeline, pressedX] = [false, 0]
     const notePlace = (event: Event): void => {
       isInTimeline = event.target instanceof Element && event.target.closest('[data-timeline]') !== null
       if (event instanceof PointerEvent) pressedX = event.clientX
     }
-    for (const type of ['pointerdown', 'keydown'])
-      document.addEventListener(type, notePlace, { capture: true, signal: listening.signal })
+    for (const type of ['pointerdown', 'keydown']) document.addEventListener(type, notePlace, { capture: true, signal })
     // The ruler is a slider, and the names of the tracks are buttons that unfold them.
     const onTracks = ({ target, clientX, clientY }: MouseEvent): void => {
       const isPlot = isInTimeline && target instanceof Element && !target.closest('button, [role]')
       const track = isPlot && Math.abs(clientX - pressedX) <= CLICK_PX && trackAt(clientY)
       if (track) pick(app, track)
     }
-    document.addEventListener('click', onTracks, { signal: listening.signal })
-    const stops = [
-      highlight.subscribe((now) => pick(app, isInTimeline ? inTimeline(ofHighlight(now)) : ofHighlight(now))),
-      store.subscribe(({ selection, view }, before) => {
-        const isRow = view.figure === 'overview' && selection?.kind === 'record'
-        if (selection !== before.selection && !isRow) pick(app, ofSelection(selection))
-      }),
-      () => listening.abort(),
-    ]
-    return () => {
-      for (const stop of stops) stop()
-    }
+    document.addEventListener('click', onTracks, { signal })
+    const stopHighlight = highlight.subscribe((now) =>
+      pick(app, isInTimeline ? inTimeline(ofHighlight(now)) : ofHighlight(now)),
+    )
+    const stopSelection = store.subscribe(({ selection, view }, before) => {
+      const isRow = view.figure === 'overview' && selection?.kind === 'record'
+      if (selection !== before.selection && !isRow) pick(app, ofSelection(selection))
+    })
+    return allOf(stopHighlight, stopSelection, () => listening.abort())
   }, [app, words])
 }

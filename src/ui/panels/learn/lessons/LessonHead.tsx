@@ -3,28 +3,14 @@ import { LESSONS } from '#content/lessons/index.ts'
 import { documentText } from '#content/locales/documentText.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import type { App } from '#store/app.ts'
 import { commandOf, runCommand } from '#store/commands/commands.ts'
 import { beginLesson, endLesson } from '#store/learning/lessonOpening.ts'
-import { titleOf } from '#store/links/builtIn.ts'
 import { openDialog } from '#store/session/openPanels.ts'
-import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
 import { type MenuAction, MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
 import styles from './lesson.module.css'
-
-async function saveImage(app: App): Promise<void> {
-  const [{ pictureOfRun }, { pngOf }, { fileName, saveBlob }] = await Promise.all([
-    import('./runPicture.ts'),
-    import('../../../pictures/picture.ts'),
-    import('../../share/dialog/files.ts'),
-  ])
-  const name = titleOf(currentBranch(app.store.getState()).document, 'en')
-  const picture = await pictureOfRun(app)
-  if (picture) saveBlob(`${fileName(name)}.png`, await pngOf(picture))
-}
 
 function LessonMenu({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const app = useApp()
@@ -34,7 +20,7 @@ function LessonMenu({ lesson }: { readonly lesson: Lesson }): ReactNode {
     { items: [entry('handout'), entry('present'), entry('editLesson')] },
     {
       items: [
-        { label: t('keep'), run: () => void saveImage(app) },
+        { label: t('keep'), run: () => void import('./runPicture.ts').then((it) => it.saveRunPicture(app)) },
         { label: t('share'), run: () => openDialog(app.panels, 'share') },
       ],
     },

@@ -5,34 +5,21 @@
 import type { ReactNode } from 'react'
 import styles from './picture.module.css'
 
-type Lane = 'client' | 'scheduler' | 'master' | 'agent' | 'executor'
-type Kind = 'offer' | 'decline' | 'launch' | 'status' | 'fault'
+type Lane = 'scheduler' | 'master' | 'agent' | 'executor'
+type Kind = 'offer' | 'decline' | 'launch' | 'status'
 
 const WIDTH = 96
 const HEIGHT = 60
 const EDGE = 12
 const HEAD = 6
 
-interface Message {
-  readonly kind: Kind
-  /** Indices of the sender's and receiver's lanes. */
-  readonly ways: readonly [from: number, to: number]
-  /** Whether the message is lost. */
-  readonly lost?: boolean
-}
-
-function message(kind: Kind, from: number, to: number, lost = false): Message {
-  return { kind, ways: [from, to], lost }
+/** `from` and `to`: indices of the sender's and receiver's lanes. */
+function message(kind: Kind, from: number, to: number, lost = false) {
+  return { kind, from, to, lost }
 }
 
 /** Draws a short run, from top to bottom. */
-function Run({
-  lanes,
-  messages,
-}: {
-  readonly lanes: readonly Lane[]
-  readonly messages: readonly Message[]
-}): ReactNode {
+function run(lanes: readonly Lane[], messages: readonly ReturnType<typeof message>[]): ReactNode {
   const x = (lane: number): number => EDGE + (lane * (WIDTH - 2 * EDGE)) / (lanes.length - 1)
   const row = (HEIGHT - 20) / messages.length
   return (
@@ -43,7 +30,7 @@ function Run({
           <circle data-k={lane} cx={x(n)} cy={8} r={3} />
         </g>
       ))}
-      {messages.map(({ kind, ways: [from, to], lost }, n) => {
+      {messages.map(({ kind, from, to, lost }, n) => {
         const y = 18 + n * row
         const toRight = to > from ? 1 : -1
         const end = lost ? (x(from) + x(to)) / 2 : x(to)
@@ -69,25 +56,12 @@ function block(kind: string, x: number, y: number, width: number, height: number
 
 const SCHEDULING: readonly Lane[] = ['scheduler', 'master', 'agent', 'executor']
 
+const LAUNCH = [message('offer', 1, 0), message('launch', 0, 1), message('launch', 1, 2), message('launch', 2, 3)]
+const REFUSAL = [message('offer', 1, 0), message('decline', 0, 1)]
+
 const PICTURES: Readonly<Record<string, ReactNode>> = {
-  'twelve-steps': (
-    <Run
-      lanes={SCHEDULING}
-      messages={[
-        message('offer', 1, 0),
-        message('launch', 0, 1),
-        message('launch', 1, 2),
-        message('launch', 2, 3),
-        message('status', 3, 2),
-      ]}
-    />
-  ),
-  'saying-no': (
-    <Run
-      lanes={['scheduler', 'master']}
-      messages={[message('offer', 1, 0), message('decline', 0, 1), message('offer', 1, 0), message('decline', 0, 1)]}
-    />
-  ),
+  'twelve-steps': run(SCHEDULING, [...LAUNCH, message('status', 3, 2)]),
+  'saying-no': run(['scheduler', 'master'], [...REFUSAL, ...REFUSAL]),
   'who-is-next': [
     block('room', 10, 12, 76, 14),
     block('one', 10, 12, 50, 14),
@@ -101,18 +75,13 @@ const PICTURES: Readonly<Record<string, ReactNode>> = {
     block('held', 50, 32, 32, 14),
     <path key="lid" data-k="lid" d="M10 26h76" />,
   ],
-  'two-acknowledgements': (
-    <Run
-      lanes={['scheduler', 'master', 'agent']}
-      messages={[
-        message('status', 2, 1, true),
-        message('status', 2, 1),
-        message('status', 1, 0),
-        message('offer', 0, 1),
-        message('offer', 1, 2),
-      ]}
-    />
-  ),
+  'two-acknowledgements': run(SCHEDULING.slice(0, 3), [
+    message('status', 2, 1, true),
+    message('status', 2, 1),
+    message('status', 1, 0),
+    message('offer', 0, 1),
+    message('offer', 1, 2),
+  ]),
   executors: [
     block('room', 8, 10, 80, 40),
     block('frame', 13, 18, 20, 24),
@@ -169,12 +138,7 @@ const PICTURES: Readonly<Record<string, ReactNode>> = {
     block('want', 58, 14, 24, 14),
     block('want', 58, 32, 24, 14),
   ],
-  'driver-path': (
-    <Run
-      lanes={SCHEDULING}
-      messages={[message('offer', 1, 0), message('launch', 0, 1), message('launch', 1, 2), message('launch', 2, 3)]}
-    />
-  ),
+  'driver-path': run(SCHEDULING, LAUNCH),
   'bcs-process': [
     block('frame', 8, 20, 22, 20),
     block('frame', 40, 12, 48, 36),

@@ -9,7 +9,7 @@ import { learningOf } from '#store/learning/learning.ts'
 import { noteStep } from '#store/learning/learningNotes.ts'
 import { keepPace } from '#store/learning/lessonPace.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { memo, type ReactNode, useEffect, useMemo, useState } from 'react'
+import { memo, type ReactNode, useCallback, useEffect, useState } from 'react'
 import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
 import { lazily } from '../../../widgets/lazily.tsx'
 import { Apart } from './Apart.tsx'
@@ -70,8 +70,8 @@ function useSubject(lesson: Lesson, { part, places }: LessonProgress): Subject |
 function useFlag(): readonly [isSet: boolean, set: () => void] {
   const { store, panels } = useApp()
   const [setAt, save] = useState('')
-  const set = useMemo(
-    () => () => save(`${currentBranch(store.getState()).epoch} ${panels.getState().part}`),
+  const set = useCallback(
+    () => save(`${currentBranch(store.getState()).epoch} ${panels.getState().part}`),
     [store, panels],
   )
   return [setAt === `${useBranch(({ epoch }) => epoch)} ${useOpenPanels(({ part }) => part)}`, set]

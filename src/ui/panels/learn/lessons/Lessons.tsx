@@ -78,7 +78,9 @@ function Stop({ lesson, n, record, isNext }: StopProps): ReactNode {
   const named = (name: string): string => `${name}${colon}${title}`
   const again = t(record ? 'lesson.again' : 'lesson.begin')
   const state = record?.done ? 'done' : isNext ? 'next' : 'ahead'
-  const reached = isBegun ? t('lesson.reached', { n: record.reached, of: lesson.parts.length }) : null
+  const notes = [t('minutes', { count: lessonMinutes(lesson) })]
+  if (isBegun) notes.push(t('lesson.reached', { n: record.reached, of: lesson.parts.length }))
+  if (record?.done) notes.push(t('lesson.done'))
   return (
     <li className={styles.stop} data-state={state}>
       <span className={styles.place} aria-hidden="true">
@@ -88,11 +90,7 @@ function Stop({ lesson, n, record, isNext }: StopProps): ReactNode {
       <div className={styles.about}>
         <h3>{documentText(lesson.subtitle, lang)}</h3>
         <p>{title}</p>
-        <p className={styles.note}>
-          {[t('minutes', { count: lessonMinutes(lesson) }), record?.done ? t('lesson.done') : reached]
-            .filter((part) => part !== null)
-            .join(' · ')}
-        </p>
+        <p className={styles.note}>{notes.join(' · ')}</p>
       </div>
       <div className={styles.lessonActions}>
         {isBegun ? (

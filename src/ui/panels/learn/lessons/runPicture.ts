@@ -1,17 +1,13 @@
-/** Takes a picture of the whole run by zooming the diagram out for a moment. */
+/** Saves a picture of the whole run by zooming the diagram out for a moment. */
 import type { App } from '#store/app.ts'
-import { type Picture, pictureOfDiagram } from '../../../pictures/picture.ts'
+import { titleOf } from '#store/links/builtIn.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { pictureOfDiagram, pngOf } from '../../../pictures/picture.ts'
+import { fileName, saveBlob } from '../../share/dialog/files.ts'
 
 /** Number of frames after which an unfinished drawing is used as it is. */
 const PATIENCE = 240
-/** Height kept below the cursor; the rest of the picture would be empty. */
-const BELOW_NOW_PX = 52
-
-function frame(): Promise<void> {
-  return new Promise((resolve) => {
-    requestAnimationFrame(() => resolve())
-  })
-}
+const frame = (): Promise<number> => new Promise((resolve) => void requestAnimationFrame(resolve))
 
 async function rest(): Promise<void> {
   await frame()
@@ -21,10 +17,11 @@ async function rest(): Promise<void> {
   }
 }
 
-export async function pictureOfRun({ playback }: App): Promise<Picture | null> {
+export async function saveRunPicture({ store, playback }: App): Promise<void> {
+  const name = titleOf(currentBranch(store.getState()).document, 'en')
   playback.lens?.fit()
   await rest()
-  const picture = pictureOfDiagram({ belowNow: BELOW_NOW_PX })
+  const picture = pictureOfDiagram('untilNow')
   playback.lens?.fit()
-  return picture
+  if (picture) saveBlob(`${fileName(name)}.png`, await pngOf(picture))
 }

@@ -1,18 +1,19 @@
 /** Exports of the current moment: pictures, storyboard, files and commands. */
+import type { Words } from '#content/locales/words.ts'
 import { castOf } from '#derive/diagram/lanes.ts'
 import { PRIVACY_TEXTS } from '#content/locales/features/privacy.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { MERMAID_DRAWS } from '#derive/text/dialects.ts'
+import { currentBranch, type Session } from '#store/session/session.ts'
 import { SideRuns } from '#store/simulator/sideRuns.ts'
 import type { App } from '#store/app.ts'
 import { SHARE_TEXTS } from '#content/locales/features/share.ts'
 import { overviewDiagram } from '#derive/overview/diagramText.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
-import { sequenceDiagram, type SequenceOptions } from '#derive/text/sequence.ts'
+import { sequenceDiagram } from '#derive/text/sequence.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { linesOf } from '#store/session/answers.ts'
 import { titleOf } from '#store/links/builtIn.ts'
-import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
@@ -24,52 +25,44 @@ import { fileName, saveBlob, saveText } from './files.ts'
 import { pictureOfDiagram, pngOf, withTimeline } from '../../../pictures/picture.ts'
 import styles from './share.module.css'
 
-const SVG_TYPE = 'image/svg+xml'
-
-function useName(): () => string {
-  const { store } = useApp()
-  return () => fileName(titleOf(currentBranch(store.getState()).document, 'en'))
+function nameOf({ store }: App, ending: string): string {
+  return `${fileName(titleOf(currentBranch(store.getState()).document, 'en'))}.${ending}`
 }
 
 export function Pictures(): ReactNode {
   const { t } = useWords(SHARE_TEXTS)
-  const name = useName()
-  const svg = (): void => {
+  const app = useApp()
+  const save = (format: 'svg' | 'png'): void => {
     const picture = pictureOfDiagram()
-    if (picture) saveText(`${name()}.svg`, SVG_TYPE, withTimeline(picture).svg)
-  }
-  const png = (): void => {
-    const picture = pictureOfDiagram()
-    if (picture) void pngOf(withTimeline(picture)).then((blob) => saveBlob(`${name()}.png`, blob))
+    if (!picture) return
+    if (format === 'svg') saveText(nameOf(app, format), 'image/svg+xml', withTimeline(picture).svg)
+    else void pngOf(withTimeline(picture)).then((blob) => saveBlob(nameOf(app, format), blob))
   }
   return (
     <>
       <h3 className={styles.heading}>{t('share.picture')}</h3>
       <p className={styles.files}>
-        <Button onClick={svg}>{t('share.svg')}</Button>
-        <Button onClick={png}>{t('share.png')}</Button>
+        <Button onClick={() => save('svg')}>{t('share.svg')}</Button>
+        <Button onClick={() => save('png')}>{t('share.png')}</Button>
       </p>
     </>
   )
 }
 
-/** Options for exporting the messages up to the cursor, with the depth and labels of the view. */
-function useSequence(): () => SequenceOptions {
-  const { store } = useApp()
-  const words = useWords()
-  return () => {
-    const session = store.getState()
-    const { scenario } = currentBranch(session)
-    const { depth, dialect } = session.view
-    return {
-      cast: castOf(scenario),
-      depth,
-      dialect,
-      to: session.cursor.ordinal + 1,
-      words: (key) => words.maybe(`message.${key}`, {}, key),
-      laneName: (lane) => [laneName(words, lane), laneDetail(lane)].filter((part) => part !== '').join(' '),
-    }
-  }
+/** The messages up to the cursor, with the figure, depth and labels of the view. */
+function diagramText(format: 'mermaid' | 'plantuml', session: Session, words: Words): string {
+  const { view, cursor } = session
+  const { trace, scenario } = currentBranch(session)
+  if (view.figure === 'overview')
+    return overviewDiagram(format, overviewOf(trace, scenario, words), cursor.ordinal, words)
+  return sequenceDiagram(format, trace, {
+    cast: castOf(scenario),
+    depth: view.depth,
+    dialect: view.dialect,
+    to: cursor.ordinal + 1,
+    words: (key) => words.maybe(`message.${key}`, {}, key),
+    laneName: (lane) => [laneName(words, lane), laneDetail(lane)].filter((part) => part !== '').join(' '),
+  })
 }
 
 interface ExportProps {
@@ -93,43 +86,31 @@ export function Files({ isOriginal }: ExportProps): ReactNode {
   const { store } = app
   const privacy = useWords(PRIVACY_TEXTS).t
   const { t } = useWords(SHARE_TEXTS)
-  const name = useName()
-  const options = useSequence()
+  const words = useWords()
   const [length, setLength] = useState(0)
   const branch = () => currentBranch(store.getState())
-  const words = useWords()
-  const diagram = (format: 'mermaid' | 'plantuml'): string => {
-    const { view, cursor } = store.getState()
-    const { trace, scenario } = branch()
-    if (view.figure === 'overview')
-      return overviewDiagram(format, overviewOf(trace, scenario, words), cursor.ordinal, words)
-    return sequenceDiagram(format, trace, options())
-  }
+  const diagram = (format: 'mermaid' | 'plantuml'): string => diagramText(format, store.getState(), words)
   const saveMermaid = (): void => {
     const text = diagram('mermaid')
     setLength(text.length)
-    saveText(`${name()}.mmd`, 'text/plain', text)
+    saveText(nameOf(app, 'mmd'), 'text/plain', text)
   }
   const saveLines = async (): Promise<void> => {
     const text = await runAsLines(app, isOriginal)
-    if (text !== null) saveText(`${name()}.jsonl`, 'application/x-ndjson', text)
+    if (text !== null) saveText(nameOf(app, 'jsonl'), 'application/x-ndjson', text)
     else app.intents.notify({ key: 'notice.import.said', params: { text: privacy('linesFailed') }, tone: 'error' })
   }
-  const files: readonly (readonly [string, () => void])[] = [
-    [t('share.file'), () => saveText(`${name()}.json`, 'application/json', `${printScenario(branch().document, 2)}\n`)],
-    [t('share.lines'), () => void saveLines()],
-    [t('share.mermaid'), saveMermaid],
-    [t('share.plantuml'), () => saveText(`${name()}.puml`, 'text/plain', diagram('plantuml'))],
-  ]
+  const saveScenario = (): void =>
+    saveText(nameOf(app, 'json'), 'application/json', `${printScenario(branch().document, 2)}\n`)
+  const savePlantUml = (): void => saveText(nameOf(app, 'puml'), 'text/plain', diagram('plantuml'))
   return (
     <>
       <h3 className={styles.heading}>{t('share.files')}</h3>
       <p className={styles.files}>
-        {files.map(([label, save]) => (
-          <Button key={label} onClick={save}>
-            {label}
-          </Button>
-        ))}
+        <Button onClick={saveScenario}>{t('share.file')}</Button>
+        <Button onClick={() => void saveLines()}>{t('share.lines')}</Button>
+        <Button onClick={saveMermaid}>{t('share.mermaid')}</Button>
+        <Button onClick={savePlantUml}>{t('share.plantuml')}</Button>
       </p>
       {redactForSharing(branch().document).replaced.length > 0 ? <p>{privacy('fileWarning')}</p> : null}
       <output className={styles.note}>

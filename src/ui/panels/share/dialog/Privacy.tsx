@@ -1,20 +1,27 @@
 /** Lists what sharing replaces and what remains, and offers the original values. */
 import { PRIVACY_TEXTS } from '#content/locales/features/privacy.ts'
+import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { listed } from '#model/import/note.ts'
-import type { Redacted, Replacement } from '#model/secrets/redact.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import type { Replacement } from '#model/secrets/redact.ts'
 import { REMAINING_KINDS, SECRET_KINDS } from '#model/secrets/rules.ts'
-import type { ReactNode } from 'react'
+import { type ReactNode, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { CheckField } from '../../../widgets/Field.tsx'
 import styles from './share.module.css'
 
 const MAX_NAMES = 12
 
-interface PrivacyProps {
-  /** One for each document that is shared. */
-  readonly redacted: readonly Redacted[]
-  readonly isOriginal: boolean
-  readonly onOriginal: (isOriginal: boolean) => void
+/**
+ * The user's choice between redacted and original values, which holds until the dialog is closed. `isPrivate`: whether
+ * the documents were imported, and so name real hosts and apps.
+ */
+export function useSharing(documents: readonly ScenarioDocument[], isPrivate: boolean) {
+  const [isOriginal, onOriginal] = useState(false)
+  const redacted = documents.map(redactForSharing)
+  // A built-in scenario has nothing to tell.
+  const isSensitive = redacted.some(({ replaced }) => replaced.length > 0) || isPrivate
+  return { redacted, isSensitive, isOriginal, onOriginal }
 }
 
 function Rows({ rows }: { readonly rows: readonly (readonly [string, readonly string[]])[] }): ReactNode {
@@ -36,21 +43,7 @@ function placeName({ owner, name }: Replacement): string {
   return owner === '' ? name : `${name} (${owner})`
 }
 
-/** The names that the recipient will see. */
-function Remaining({ redacted }: Pick<PrivacyProps, 'redacted'>): ReactNode {
-  const { t } = useWords(PRIVACY_TEXTS)
-  return (
-    <>
-      <h3>{t('remains')}</h3>
-      <Rows
-        rows={REMAINING_KINDS.map((what) => [t(`remains.${what}`), redacted.flatMap((one) => one.remaining[what])])}
-      />
-      <p className={styles.note}>{t('remainsToo')}</p>
-    </>
-  )
-}
-
-export function Privacy({ redacted, isOriginal, onOriginal }: PrivacyProps): ReactNode {
+export function Privacy({ redacted, isOriginal, onOriginal }: ReturnType<typeof useSharing>): ReactNode {
   const { t } = useWords(PRIVACY_TEXTS)
   const replaced = redacted.flatMap((one) => one.replaced)
   const count = new Set(replaced.map(({ path, owner, name }) => `${path} ${owner} ${name}`)).size
@@ -59,7 +52,9 @@ export function Privacy({ redacted, isOriginal, onOriginal }: PrivacyProps): Rea
     <section className={styles.privacy} data-original={isOriginal} aria-label={t('title')}>
       <p aria-live="polite">{count === 0 ? t('nothing') : t(isOriginal ? 'original' : 'replaced', { count })}</p>
       <Rows rows={SECRET_KINDS.map((kind) => [t(`kind.${kind}`), namesOf(kind)])} />
-      <Remaining redacted={redacted} />
+      <h3>{t('remains')}</h3>
+      <Rows rows={REMAINING_KINDS.map((it) => [t(`remains.${it}`), redacted.flatMap((one) => one.remaining[it])])} />
+      <p className={styles.note}>{t('remainsToo')}</p>
       {count === 0 ? null : <CheckField label={t('includeOriginal')} checked={isOriginal} onChange={onOriginal} />}
     </section>
   )

@@ -10,9 +10,8 @@ import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { useResolved } from '../../../widgets/useResolved.ts'
 import { Curl, Files, Pictures } from './Exports.tsx'
 import { Link } from './Link.tsx'
-import { Privacy } from './Privacy.tsx'
+import { Privacy, useSharing } from './Privacy.tsx'
 import styles from './share.module.css'
-import { useSharing } from './useSharing.ts'
 
 export function Share(): ReactNode {
   const { store, panels } = useApp()

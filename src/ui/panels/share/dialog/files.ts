@@ -5,10 +5,7 @@ const KEPT_MS = 10_000
 
 export function saveBlob(name: string, blob: Blob): void {
   const url = URL.createObjectURL(blob)
-  const anchor = document.createElement('a')
-  anchor.href = url
-  anchor.download = name
-  anchor.click()
+  Object.assign(document.createElement('a'), { href: url, download: name }).click()
   setTimeout(() => URL.revokeObjectURL(url), KEPT_MS)
 }
 

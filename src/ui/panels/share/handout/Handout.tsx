@@ -12,30 +12,18 @@ import { closeDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { Dialog } from '@base-ui/react/dialog'
 import { type ReactNode, useEffect, useState } from 'react'
+import { switchToLight } from '../../../pictures/picture.ts'
+import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
+import { CheckField } from '../../../widgets/Field.tsx'
 import { useLesson } from '../../learn/lessons/useLesson.ts'
-import { Privacy } from '../dialog/Privacy.tsx'
+import { Privacy, useSharing } from '../dialog/Privacy.tsx'
 import { PublicAddress, useAddress } from '../dialog/PublicAddress.tsx'
-import { useSharing } from '../dialog/useSharing.ts'
 import { stepParts } from '../../learn/editor/newParts.ts'
 import { type EditorWords, useEditorWords } from '../../learn/editor/useEditor.ts'
-import { Bar } from './Bar.tsx'
 import styles from './handout.module.css'
 import { Sheets } from './Sheets.tsx'
 import { usePictures } from './usePictures.tsx'
-
-/** Switches to the light theme while the handout is open. */
-function useLight(): void {
-  useEffect(() => {
-    const { dataset } = document.documentElement
-    const before = dataset['theme']
-    dataset['theme'] = 'light'
-    return () => {
-      if (before === undefined) delete dataset['theme']
-      else dataset['theme'] = before
-    }
-  }, [])
-}
 
 /** The lesson that plays or is being written; else the run's storyboard, or its twelve steps. */
 function lessonOnPage(app: App, words: EditorWords): Lesson {
@@ -52,16 +40,12 @@ function lessonOnPage(app: App, words: EditorWords): Lesson {
   const { figure, depth } = session.view
   const view = figure === 'overview' ? { figure } : ({ figure: 'sequence', depth } as const)
   const steps = stepParts(words, trace).map((part) => ({ ...part, view }))
-  return {
-    version: 1,
-    kind: 'lesson',
-    title,
-    scenario,
-    parts: steps.length > 0 ? steps : [{ moment: { ordinal: session.cursor.ordinal } }],
-  }
+  const parts = steps.length > 0 ? steps : [{ moment: { ordinal: session.cursor.ordinal } }]
+  return { version: 1, kind: 'lesson', title, scenario, parts }
 }
 
 function Paper({ lesson }: { readonly lesson: Lesson }): ReactNode {
+  const { panels } = useApp()
   const { t } = useWords(HANDOUT_TEXTS)
   const [hasAnswers, setAnswers] = useState(false)
   const [isLined, setLined] = useState(lesson.id === undefined)
@@ -72,11 +56,16 @@ function Paper({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const drawing = t('drawingOf', { n: pictures.length + 1, of: lesson.parts.length })
   return (
     <>
-      <Bar
-        progress={isDone ? (played ? '' : t('none')) : drawing}
-        options={[[t('lines'), isLined, setLined], ...(asks ? [[t('answers'), hasAnswers, setAnswers] as const] : [])]}
-        isReady={isDone}
-      />
+      <div className={styles.bar}>
+        <Dialog.Title>{t('title')}</Dialog.Title>
+        <output className={styles.progress}>{isDone ? (played ? '' : t('none')) : drawing}</output>
+        <CheckField label={t('lines')} checked={isLined} onChange={setLined} />
+        {asks ? <CheckField label={t('answers')} checked={hasAnswers} onChange={setAnswers} /> : null}
+        <Button look="primary" disabled={!isDone} onClick={() => window.print()}>
+          {t('print')}
+        </Button>
+        <Button onClick={() => closeDialog(panels)}>{t('close')}</Button>
+      </div>
       <div className={styles.desk} aria-busy={!isDone}>
         <div className={styles.form}>
           <PublicAddress {...address} />
@@ -99,7 +88,7 @@ export function Handout({ about }: { readonly about: string | null }): ReactNode
   const words = useEditorWords()
   const [own] = useState(() => (about === null ? lessonOnPage(app, words) : null))
   const lesson = useLesson(about ?? '') ?? own
-  useLight()
+  useEffect(() => switchToLight(), [])
   return (
     <Dialog.Root open onOpenChange={(open) => (open ? undefined : closeDialog(app.panels))}>
       <Dialog.Portal>

@@ -5,9 +5,19 @@ import type { LessonText } from '#model/lesson/text.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import styles from './handout.module.css'
-import { Lines } from './Lines.tsx'
 
 export type Say = (text: LessonText | undefined) => string
+
+/** Ruled lines for handwriting. */
+export function Lines({ count }: { readonly count: number }): ReactNode {
+  return (
+    <div className={styles.lines} aria-hidden="true">
+      {Array.from({ length: count }, (_, n) => (
+        <i key={n} />
+      ))}
+    </div>
+  )
+}
 
 export function Asked({ question, say }: { readonly question: Question; readonly say: Say }): ReactNode {
   const { text, answers = [] } = question

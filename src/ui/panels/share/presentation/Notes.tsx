@@ -38,27 +38,19 @@ function Clock({ since }: { readonly since: number }): ReactNode {
   )
 }
 
-function Page({ texts, since }: { readonly texts: SlideTexts; readonly since: number }): ReactNode {
+function Texts({ here, note, next, acts }: SlideTexts): ReactNode {
   const { t, colon } = useWords(PRESENTATION_TEXTS)
-  const lessonWords = useWords(LESSON_TEXTS)
-  const { here, note, next, acts } = texts
   return (
-    <section className={styles.notes} aria-label={lessonWords.t('lesson.notes')}>
+    <>
       <h2>{here}</h2>
       <p className={styles.note}>{note ?? t('none')}</p>
       <p className={styles.next}>{acts ? t('goal') : next === null ? t('last') : `${t('next')}${colon}${next}`}</p>
-      <Clock since={since} />
-    </section>
+    </>
   )
 }
 
-function OfLesson({ lesson, since }: { readonly lesson: Lesson; readonly since: number }): ReactNode {
-  return <Page texts={useLessonTexts(lesson)} since={since} />
-}
-
-function OfSteps({ since }: { readonly since: number }): ReactNode {
-  return <Page texts={useStepTexts()} since={since} />
-}
+const OfLesson = ({ lesson }: { readonly lesson: Lesson }): ReactNode => <Texts {...useLessonTexts(lesson)} />
+const OfSteps = (): ReactNode => <Texts {...useStepTexts()} />
 
 interface NotesProps {
   readonly lesson: Lesson | null
@@ -67,5 +59,11 @@ interface NotesProps {
 }
 
 export function Notes({ lesson, since }: NotesProps): ReactNode {
-  return lesson ? <OfLesson lesson={lesson} since={since} /> : <OfSteps since={since} />
+  const { t } = useWords(LESSON_TEXTS)
+  return (
+    <section className={styles.notes} aria-label={t('lesson.notes')}>
+      {lesson ? <OfLesson lesson={lesson} /> : <OfSteps />}
+      <Clock since={since} />
+    </section>
+  )
 }

@@ -13,15 +13,8 @@ import { Notes } from './Notes.tsx'
 import { type NotesWindow, useNotesWindow } from './notesWindow.ts'
 import styles from './presentation.module.css'
 import { useEnlarged } from './useEnlarged.ts'
-import { beatsOf } from './usePresented.ts'
+import { present } from './usePresented.ts'
 import { type Press, usePresenterKeys } from './usePresenterKeys.ts'
-
-/** Moves the focus away from the diagram, as its focus ring would be projected. */
-function useFocus() {
-  const ref = useRef<HTMLElement>(null)
-  useEffect(() => ref.current?.focus({ preventScroll: true }), [])
-  return ref
-}
 
 /**
  * Ends the presentation when the user leaves full screen. Opening the notes window may also leave full screen and
@@ -78,32 +71,29 @@ function Bar({ notes, noted, onPress, onWindow }: BarProps): ReactNode {
   )
 }
 
-function endOf(panels: ReturnType<typeof useApp>['panels']): () => void {
-  return () => {
-    panels.setState({ presenting: false })
-    if (document.fullscreenElement) void document.exitFullscreen().catch(() => undefined)
-  }
-}
-
 export function Presentation(): ReactNode {
   const app = useApp()
   const { t } = useWords(PRESENTATION_TEXTS)
   const lesson = useOpenPanels((panels) => panels.lesson)
-  const beats = beatsOf(app, lesson)
   const [blank, setBlank] = useState(false)
   const [noted, setNoted] = useState(false)
   const [since] = useState(() => Date.now())
   const notes = useNotesWindow()
   const openedAt = useRef(0)
-  const end = endOf(app.panels)
+  const end = (): void => {
+    app.panels.setState({ presenting: false })
+    if (document.fullscreenElement) void document.exitFullscreen().catch(() => undefined)
+  }
   useEnlarged()
-  const ref = useFocus()
+  // Moves the focus away from the diagram, as its focus ring would be projected.
+  const ref = useRef<HTMLElement>(null)
+  useEffect(() => ref.current?.focus({ preventScroll: true }), [])
   useFullScreenEnd(end, () => Date.now() - openedAt.current < LEAVES_MS)
   const onPress = (press: Press): void => {
     if (press === 'end') end()
     else if (press === 'blank' || blank) setBlank(!blank)
     else if (press === 'notes') setNoted(!noted)
-    else beats[press]()
+    else present(app, lesson, press)
   }
   usePresenterKeys(notes.other, onPress)
   const onWindow = (): void => {

@@ -8,17 +8,10 @@ import { useApp, useWords } from '../../../widgets/context.ts'
 import { usePartTexts, useProgress } from '../../learn/lessons/useLesson.ts'
 import { useMoment } from '../../../widgets/moment.ts'
 
-export interface Beats {
-  readonly forward: () => void
-  readonly backward: () => void
-}
-
-export function beatsOf(app: App, lesson: Lesson | null): Beats {
-  if (!lesson) {
-    const { playback } = app
-    return { forward: () => playback.playBeat(app.reducedMotion()), backward: () => playback.previousBeat() }
-  }
-  return { forward: () => void lead(app), backward: () => backward(app) }
+export function present(app: App, lesson: Lesson | null, way: 'forward' | 'backward'): void {
+  if (lesson) return way === 'forward' ? void lead(app) : backward(app)
+  if (way === 'forward') app.playback.playBeat(app.reducedMotion())
+  else app.playback.previousBeat()
 }
 
 export interface SlideTexts {
