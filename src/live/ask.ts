@@ -2,12 +2,11 @@
  * A request of an external program, sent by the simulated client. Its answer is found by following the causes of the
  * records.
  */
-import type { Result } from '#base/result.ts'
-import { ok } from '#base/result.ts'
+import { ok, type Result } from '#base/result.ts'
 import type { HttpAnswer } from '#model/messages/marathonBodies.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { RecordWatcher } from './run.ts'
-import type { Done, Refusal, Session, ActionRequest } from './session.ts'
+import type { ActionRequest, Refusal, Session } from './session.ts'
 
 /**
  * Timeout of the client in virtual ms, equal to Marathon's own request timeout. Source: MarathonConf.scala,
@@ -22,62 +21,36 @@ export interface Answered {
   readonly body?: unknown
 }
 
-export type Outcome =
-  | { readonly kind: 'answered'; readonly answer: Answered; readonly done: Done }
-  /** No answer arrived: a link is cut, a message was lost, or the scheduler is gone. */
-  | { readonly kind: 'silent'; readonly done: Done }
-
-/** Follows the causes: action → request → its arrival → answer → its arrival. */
-class Follower {
-  answer: Answered | null = null
-  isLost = false
-  private readonly requester: string
-  private request = -1
-  private arrival = -1
-  private answerAt = -1
-  private found: Answered | null = null
-
-  constructor(requester: string) {
-    this.requester = requester
-  }
-
-  readonly watch: (action: number) => RecordWatcher = (action) => (piece, i) => {
-    const type = piece.type[i]
-    if (type === RECORD.sent) this.sent(piece, i, action)
-    else if (type === RECORD.delivered || type === RECORD.lost)
-      this.ended(piece.link[i] as number, type === RECORD.lost, piece.first + i)
-  }
-
-  private sent(piece: Parameters<RecordWatcher>[0], i: number, action: number): void {
-    const cause = piece.cause[i] as number
-    if (this.request < 0 && cause === action && piece.text(piece.from[i] as number) === this.requester) {
-      this.request = piece.first + i
-      return
-    }
-    if (this.answerAt >= 0 || this.arrival < 0 || cause !== this.arrival) return
+/**
+ * Performs an action that is a request, and advances the session until the answer arrives. Null if none does: a link is
+ * cut, a message was lost, or the scheduler is gone.
+ */
+export function ask(
+  session: Session,
+  actionRequest: ActionRequest,
+  requester = 'client',
+): Result<Answered | null, Refusal> {
+  // Ordinals of the records that cause each other, as far as they are known.
+  const chain = { action: session.records, request: -1, arrival: -1, answer: -1 }
+  let sent: Answered | null = null
+  let outcome: Answered | null | undefined
+  const watch: RecordWatcher = (piece, i) => {
+    const [type, cause, link, record] = [piece.type[i], piece.cause[i], piece.link[i], piece.first + i]
+    if (type === RECORD.lost && (link === chain.request || link === chain.answer)) outcome = null
+    if (type === RECORD.delivered && link === chain.request && chain.arrival < 0) chain.arrival = record
+    if (type === RECORD.delivered && link === chain.answer && outcome !== null) outcome = sent
+    if (type !== RECORD.sent) return
+    if (chain.request < 0 && cause === chain.action && piece.text(piece.from[i] as number) === requester)
+      chain.request = record
+    if (chain.answer >= 0 || chain.arrival < 0 || cause !== chain.arrival) return
     const status = Number(piece.text(piece.name[i] as number))
-    if (!(status >= 100) || piece.text(piece.to[i] as number) !== this.requester) return
+    if (!(status >= 100) || piece.text(piece.to[i] as number) !== requester) return
     const { headers = {}, body } = JSON.parse(piece.bodyText(i)) as HttpAnswer
-    this.answerAt = piece.first + i
-    this.found = { status, headers, ...(body === undefined ? {} : { body }) }
+    chain.answer = record
+    sent = { status, headers, body }
   }
-
-  private ended(sent: number, isLost: boolean, record: number): void {
-    if (sent === this.request && this.arrival < 0) this.arrival = record
-    if (sent === this.answerAt) this.answer = this.found
-    if (isLost && (sent === this.request || sent === this.answerAt)) this.isLost = true
-  }
-}
-
-/** Performs an action that is a request, and advances the session until the answer arrives. */
-export function ask(session: Session, actionRequest: ActionRequest, requester = 'client'): Result<Outcome, Refusal> {
-  const follower = new Follower(requester)
-  const watch = follower.watch(session.records)
   const done = session.perform(actionRequest, watch)
   if (!done.ok) return done
-  session.advanceUntil(() => follower.answer !== null || follower.isLost, PATIENCE_MS, watch)
-  const { answer } = follower
-  return ok(
-    answer && !follower.isLost ? { kind: 'answered', answer, done: done.value } : { kind: 'silent', done: done.value },
-  )
+  session.advanceUntil(() => outcome !== undefined, PATIENCE_MS, watch)
+  return ok(outcome ?? null)
 }

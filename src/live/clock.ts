@@ -21,7 +21,7 @@ export class Clock {
     this.virtualMs = virtualMs
   }
 
-  change(wallMs: number, { speed, paused }: { readonly speed?: number; readonly paused?: boolean }): void {
+  change(wallMs: number, { speed, paused }: { speed?: number | undefined; paused?: boolean | undefined }): void {
     this.setAt(wallMs, this.at(wallMs))
     this.speed = speed ?? this.speed
     this.isPaused = paused ?? this.isPaused

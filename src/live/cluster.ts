@@ -139,13 +139,17 @@ export class Cluster {
 
   answer(given: Asked, wallMs: number): Response {
     const asked = { ...given, path: plainPath(given.path) }
-    const { path, method } = asked
+    const { path } = asked
     if (!path.startsWith('/live')) this.start(wallMs)
     this.tick(wallMs)
     if (/^\/live(?:\/|$)/.test(path)) return controlApi(this, asked, wallMs)
-    const response = this.answerAs(asked)
+    return this.noted(asked, this.answerAs(asked))
+  }
+
+  /** Adds a request and the status of its response to the journal. */
+  noted(asked: Asked, response: Response): Response {
     const status = 'status' in response ? response.status : 200
-    this.journal.talk({ atMs: this.session.now, who: programOf(asked), what: `${method} ${path}`, status })
+    this.journal.talk({ atMs: this.session.now, who: programOf(asked), what: `${asked.method} ${asked.path}`, status })
     return response
   }
 

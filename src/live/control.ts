@@ -1,9 +1,8 @@
 /** `/live/…`: controls the session itself, for the page and for tests. */
-import { isPlainObject } from '#base/json.ts'
-import type { ParseIssue } from '#model/scenario/types.ts'
+import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import type { Cluster } from './cluster.ts'
-import { type Asked, programOf, type Reply, type Response } from './http.ts'
-import { FULL, type Refusal, type Session, type ActionRequest } from './session.ts'
+import { type Asked, message, type Reply, type Response, success } from './http.ts'
+import { type ActionRequest, type Done, FULL, issuesText, type Refusal, type Session } from './session.ts'
 
 /** Maximum speed. The cluster is designed for × 1 to × 100; a thousand is as fast as the machine allows. */
 const FASTEST = 1000
@@ -13,29 +12,9 @@ const EVENTS_A_STEP = 20_000
 /** Minimum virtual time between the crash of a scheduler and its restart. */
 const RESTART_MS = 100
 
-function message(status: number, text: string, more: object = {}): Reply {
-  return { status, json: { message: text, ...more } }
-}
-
-function issuesText(issues: readonly ParseIssue[]): string {
-  return issues.map(({ path, message: text }) => `${path}: ${text}`).join('; ')
-}
-
-function refusal(error: Refusal): Reply {
-  if (error.why === 'invalid') return message(422, issuesText(error.issues), { issues: error.issues })
-  return message(error.why === 'full' ? 507 : 422, error.message)
-}
-
-interface Json {
-  readonly value: unknown
-}
-
-function jsonOf({ body }: Asked): Json | null {
-  try {
-    return { value: body.trim() === '' ? null : (JSON.parse(body.replace(/^\uFEFF/, '')) as unknown) }
-  } catch {
-    return null
-  }
+function refusal(error: Refusal, more: object = {}): Reply {
+  if (error.why === 'invalid') return message(422, issuesText(error.issues), { issues: error.issues, ...more })
+  return message(error.why === 'full' ? 507 : 422, error.message, more)
 }
 
 function isActionRequest(value: unknown): value is ActionRequest {
@@ -57,15 +36,12 @@ function perform(cluster: Cluster, value: unknown): Reply {
       422,
       'expected an action of a scenario without atMs, or a list of them: { "do": "crashAgent", "agent": "private-1" }',
     )
-  const done: { readonly atMs: number; readonly record: number }[] = []
+  const done: Done[] = []
   for (const request of requests) {
     if (request.do === 'restartScheduler') awaitCrash(session, request)
     const result = session.perform(request)
-    if (!result.ok) {
-      const reply = refusal(result.error)
-      return { ...reply, json: { ...(reply.json as object), ...(Array.isArray(value) ? { done } : {}) } }
-    }
-    done.push({ atMs: result.value.atMs, record: result.value.record })
+    if (!result.ok) return refusal(result.error, Array.isArray(value) ? { done } : {})
+    done.push(result.value)
   }
   return { status: 200, json: Array.isArray(value) ? { atMs: done.at(-1)?.atMs, done } : done[0] }
 }
@@ -75,11 +51,11 @@ function clockJson({ session, clock }: Cluster): object {
 }
 
 /** Advances virtual time in steps, between which other requests are answered. */
-function* advancing(cluster: Cluster, session: Session, byMs: number, setClock: () => void): Generator<void, Reply> {
+function* advancing(cluster: Cluster, session: Session, byMs: number, wallMs: number): Generator<void, Reply> {
   const until = session.now + byMs
   while (!session.isOver && !session.advance(until, EVENTS_A_STEP)) yield
-  setClock()
-  return { status: 200, json: clockJson(cluster) }
+  cluster.clock.setAt(wallMs, session.now)
+  return success(clockJson(cluster))
 }
 
 function setClock(cluster: Cluster, value: unknown, wallMs: number): Response {
@@ -96,12 +72,9 @@ function setClock(cluster: Cluster, value: unknown, wallMs: number): Response {
       `expected { "speed": above 0 to ${FASTEST} }, { "paused": true or false } or { "advanceMs": 0 to ${LONGEST_JUMP_MS} }`,
     )
   const { clock, session } = cluster
-  clock.change(wallMs, {
-    ...(speed === undefined ? {} : { speed: Number(speed) }),
-    ...(paused === undefined ? {} : { paused: paused === true }),
-  })
-  if (advanceMs === undefined) return { status: 200, json: clockJson(cluster) }
-  return { steps: advancing(cluster, session, Number(advanceMs), () => clock.setAt(wallMs, session.now)) }
+  clock.change(wallMs, { speed, paused })
+  if (advanceMs === undefined) return success(clockJson(cluster))
+  return { steps: advancing(cluster, session, Number(advanceMs), wallMs) }
 }
 
 function ready(cluster: Cluster): Reply {
@@ -112,9 +85,7 @@ function ready(cluster: Cluster): Reply {
 
 function reset(cluster: Cluster, value: unknown, wallMs: number): Reply {
   const done = cluster.reset(value, wallMs)
-  return done.ok
-    ? { status: 200, json: clockJson(cluster) }
-    : message(422, issuesText(done.error), { issues: done.error })
+  return done.ok ? success(clockJson(cluster)) : refusal({ why: 'invalid', issues: done.error })
 }
 
 function sessionState(cluster: Cluster): object {
@@ -128,43 +99,27 @@ function sessionState(cluster: Cluster): object {
   }
 }
 
-function read(cluster: Cluster, path: string): Response | null {
-  switch (path) {
-    case '/live':
-      return { status: 200, json: cluster.session.document() }
-    case '/live/ready':
-      return ready(cluster)
-    case '/live/clock':
-      return { status: 200, json: clockJson(cluster) }
-    case '/live/events':
-      return cluster.journal.open(() => sessionState(cluster))
-    default:
-      return null
-  }
-}
+const READS = new Map<string, (cluster: Cluster) => Response>([
+  ['/live', ({ session }) => success(session.document())],
+  ['/live/ready', ready],
+  ['/live/clock', (cluster) => success(clockJson(cluster))],
+  ['/live/events', (cluster) => cluster.journal.open(() => sessionState(cluster))],
+])
+
+const CHANGES = new Map<string, (cluster: Cluster, value: unknown, wallMs: number) => Response>([
+  ['/live/actions', perform],
+  ['/live/clock', setClock],
+  ['/live/reset', reset],
+])
+
+const NO_PATH = message(404, 'There is no such path')
 
 export function controlApi(cluster: Cluster, asked: Asked, wallMs: number): Response {
-  const { method, path } = asked
-  if (method === 'GET' || method === 'HEAD') return read(cluster, path) ?? message(404, 'There is no such path')
+  const { method, path, body } = asked
+  if (method === 'GET' || method === 'HEAD') return READS.get(path)?.(cluster) ?? NO_PATH
   if (method !== 'POST') return message(405, 'Method Not Allowed')
-  const json = jsonOf(asked)
-  if (!json) return message(400, 'This is not JSON')
+  const value = body.trim() === '' ? null : parseOrUndefined(body.replace(/^\uFEFF/, ''))
+  if (value === undefined) return message(400, 'This is not JSON')
   cluster.start(wallMs)
-  const response = changed(cluster, path, json.value, wallMs)
-  const status = 'status' in response ? response.status : 200
-  cluster.journal.talk({ atMs: cluster.session.now, who: programOf(asked), what: `POST ${path}`, status })
-  return response
-}
-
-function changed(cluster: Cluster, path: string, value: unknown, wallMs: number): Response {
-  switch (path) {
-    case '/live/actions':
-      return perform(cluster, value)
-    case '/live/clock':
-      return setClock(cluster, value, wallMs)
-    case '/live/reset':
-      return reset(cluster, value, wallMs)
-    default:
-      return message(404, 'There is no such path')
-  }
+  return cluster.noted(asked, CHANGES.get(path)?.(cluster, value, wallMs) ?? NO_PATH)
 }

@@ -1,5 +1,5 @@
 /** Refuses requests from other web pages: only local programs and the page itself may use the cluster. */
-import type { Asked, Reply } from './http.ts'
+import { type Asked, message, type Reply } from './http.ts'
 import { callbackOf, jsonpRefusal } from './jsonp.ts'
 
 /**
@@ -31,19 +31,15 @@ function isOwnHost(host: string, names: HostNames): boolean {
   return names.has(name) || (names.has('*') && ADDRESS.test(name))
 }
 
-function refused(message: string): Reply {
-  return { status: 403, json: { message } }
-}
-
 /** Refusal of a request, or null if it is allowed. `jsonpOrigin`: the page that may read the master with JSONP. */
 export function guard(asked: Asked, names: HostNames, jsonpOrigin: string | null = null): Reply | null {
   const { headers } = asked
   const { host = '', origin } = headers
-  if (!isOwnHost(host, names)) return refused(`The cluster does not answer to the host '${host}'`)
+  if (!isOwnHost(host, names)) return message(403, `The cluster does not answer to the host '${host}'`)
   const callback = callbackOf(asked)
   if (callback !== undefined) return jsonpRefusal(asked, callback, jsonpOrigin)
   const isForeign = origin !== undefined && origin.toLowerCase() !== `http://${host.toLowerCase()}`
   if (isForeign || headers['sec-fetch-site'] === 'cross-site')
-    return refused('The cluster does not answer to pages from elsewhere')
+    return message(403, 'The cluster does not answer to pages from elsewhere')
   return null
 }

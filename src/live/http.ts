@@ -44,6 +44,18 @@ export interface Steps {
 
 export type Response = Reply | Stream | Steps
 
+export function success(json: unknown): Reply {
+  return { status: 200, json }
+}
+
+/** An answer with a sentence, usually a refusal. */
+export function message(status: number, text: string, more: object = {}): Reply {
+  return { status, json: { message: text, ...more } }
+}
+
+/** Headers of server-sent events. */
+export const EVENT_STREAM = { 'content-type': 'text/event-stream;charset=utf-8', 'cache-control': 'no-cache' }
+
 export function first(query: Query, name: string): string | undefined {
   return query.get(name)?.[0]
 }

@@ -1,7 +1,7 @@
 /** Events of the session for the page: edits, the virtual time, and requests of programs. */
 import type { SimTime } from '#base/units.ts'
 import type { Action } from '#model/scenario/document.ts'
-import type { Sink, Stream } from './http.ts'
+import { EVENT_STREAM, type Sink, type Stream } from './http.ts'
 
 export interface Talk {
   readonly atMs: SimTime
@@ -65,7 +65,7 @@ export class Journal {
   open(state: () => object): Stream {
     return {
       status: 200,
-      headers: { 'content-type': 'text/event-stream;charset=utf-8', 'cache-control': 'no-cache' },
+      headers: EVENT_STREAM,
       open: (sink) => {
         sink.write(`event: session\ndata: ${JSON.stringify(state())}\n\n`)
         this.sinks.add(sink)

@@ -2,7 +2,7 @@
  * The parameter `jsonp` of the master's endpoints, with which Mesos' web UI reads them. Any page can load a script, and
  * only `Referer` tells which one does; so one origin must be allowed explicitly.
  */
-import { type Asked, first, plainPath, type Reply } from './http.ts'
+import { type Asked, first, message, plainPath, type Reply } from './http.ts'
 import { endpointAt } from './master/api.ts'
 
 /** Names with dots between them, such as `angular.callbacks._0`. */
@@ -17,13 +17,12 @@ export function callbackOf({ method, path, query }: Asked): string | undefined {
 
 /** Refusal of a JSONP request, or null. `allowed`: origin of the page that may send one, without a trailing slash. */
 export function jsonpRefusal({ headers }: Asked, callback: string, allowed: string | null): Reply | null {
-  const refused = (status: number, message: string): Reply => ({ status, json: { message } })
-  if (allowed === null) return refused(403, 'jsonp is off; `serve --jsonp ORIGIN` allows it for one page')
+  if (allowed === null) return message(403, 'jsonp is off; `serve --jsonp ORIGIN` allows it for one page')
   const { referer = '', origin = allowed } = headers
   if (origin !== allowed || !`${referer}/`.startsWith(`${allowed}/`))
-    return refused(403, 'jsonp is answered only if the header Referer names the page of `serve --jsonp`')
+    return message(403, 'jsonp is answered only if the header Referer names the page of `serve --jsonp`')
   const isName = callback.length <= MAX_CALLBACK && CALLBACK.test(callback)
-  return isName ? null : refused(400, 'jsonp must be the name of a function, such as angular.callbacks._0')
+  return isName ? null : message(400, 'jsonp must be the name of a function, such as angular.callbacks._0')
 }
 
 /** Converts a JSON answer to a script. Source: libprocess, http.cpp, OK. */

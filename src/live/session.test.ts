@@ -25,10 +25,10 @@ describe('a session', () => {
     const first = ask(live, { do: 'submitApp', framework: 'marathon', app })
     expect(first).toMatchObject({
       ok: true,
-      value: { kind: 'answered', answer: { status: 201, body: { id: '/web' } } },
+      value: { status: 201, body: { id: '/web' } },
     })
     const second = ask(live, { do: 'submitApp', framework: 'marathon', app })
-    expect(second).toMatchObject({ value: { answer: { status: 409 } } })
+    expect(second).toMatchObject({ value: { status: 409 } })
     expect(live.now).toBeLessThan(5050)
   })
 
@@ -76,6 +76,6 @@ describe('a session', () => {
     live.advance(3000)
     live.perform({ do: 'cutLink', between: ['client', 'marathon'] })
     const lost = ask(live, { do: 'restartApp', framework: 'marathon', app: '/web' })
-    expect(lost).toMatchObject({ value: { kind: 'silent' } })
+    expect(lost).toMatchObject({ value: null })
   })
 })

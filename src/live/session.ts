@@ -2,7 +2,7 @@
  * A cluster that keeps running: a run of the kernel whose scenario grows with each action. The document alone
  * reproduces the trace, so that no other state of a session has to be stored or sent.
  */
-import { assert } from '#base/assert.ts'
+import { must } from '#base/assert.ts'
 import { type Result, err, ok } from '#base/result.ts'
 import type { SimTime } from '#base/units.ts'
 import type { Action, FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
@@ -26,12 +26,15 @@ export interface Done {
   readonly atMs: SimTime
   /** Ordinal of the action's record. */
   readonly record: number
-  readonly action: Action
 }
 
 export type Refusal =
   | { readonly why: 'invalid'; readonly issues: readonly ParseIssue[] }
   | { readonly why: 'impossible' | 'full'; readonly message: string }
+
+export function issuesText(issues: readonly ParseIssue[]): string {
+  return issues.map(({ path, message }) => `${path}: ${message}`).join('; ')
+}
 
 export function refusalText(refusal: Refusal): string {
   if (refusal.why !== 'invalid') return refusal.message
@@ -131,9 +134,7 @@ export class Session extends LiveRun {
     const { frameworks, addedAgents } = this.growth
     const read = readScenario({ ...this.start, frameworks: [...frameworks, framework], actions: addedAgents })
     if (!read.ok) return read
-    const spec = read.value.scenario.frameworks.at(-1)
-    assert(spec !== undefined, 'the framework was read')
-    this.run.addFramework(spec)
+    this.run.addFramework(must(read.value.scenario.frameworks.at(-1), 'the framework was read'))
     this.growth.add({ framework })
     return ok(null)
   }
@@ -162,7 +163,7 @@ export class Session extends LiveRun {
     const record = this.records
     this.advance(action.atMs, undefined, watch)
     this.onAction(action)
-    return { atMs: action.atMs, record, action }
+    return { atMs: action.atMs, record }
   }
 
   /** The action in the kernel's form; an `addAgent` with a count becomes several. */

@@ -30,10 +30,4 @@ export function acceptsJson({ headers }: Asked): boolean {
   return accept === undefined || accept === '' || /application\/(?:json|\*)|\*\/\*/i.test(accept)
 }
 
-export function jsonOf({ body }: Pick<Asked, 'body'>): { readonly value: unknown } | null {
-  try {
-    return { value: JSON.parse(body) as unknown }
-  } catch {
-    return null
-  }
-}
+export const NOT_JSON = plain(400, 'Failed to parse body into JSON: syntax error')

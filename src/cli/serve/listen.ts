@@ -1,4 +1,5 @@
 /** Opens the server's port on all addresses of the host. */
+import { once } from 'node:events'
 import { createServer, type RequestListener, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { Problem } from '../problem.ts'
@@ -29,15 +30,10 @@ function codeOf(error: unknown): string {
   return (error as NodeJS.ErrnoException).code ?? ''
 }
 
-function listenAt(answer: RequestListener, host: string, port: number): Promise<Server> {
-  return new Promise((resolve, reject) => {
-    const server = createServer(answer)
-    server.once('error', reject)
-    server.listen(port, host, () => {
-      server.off('error', reject)
-      resolve(server)
-    })
-  })
+async function listenAt(answer: RequestListener, host: string, port: number): Promise<Server> {
+  const server = createServer(answer).listen(port, host)
+  await once(server, 'listening')
+  return server
 }
 
 async function closed(servers: readonly Server[]): Promise<void> {
@@ -73,6 +69,13 @@ function urlOf(host: string, port: number): string {
   return `http://${shown.includes(':') ? `[${shown}]` : shown}:${port}/`
 }
 
+const REASONS: Readonly<Record<string, string>> = {
+  EADDRINUSE: 'another program has it (--port N, or PORT=N, sets another)',
+  EACCES: 'this user may not use it (--port N, or PORT=N, sets another)',
+  EADDRNOTAVAIL: 'this machine has no such address',
+  ENOTFOUND: 'this machine has no such address',
+}
+
 /** Listens on the requested port, or on the next free one if that is allowed. */
 export async function listen(answer: RequestListener, { host, port, isFixed }: ListenOptions): Promise<Listening> {
   for (let next = port; ; next += 1) {
@@ -82,21 +85,8 @@ export async function listen(answer: RequestListener, { host, port, isFixed }: L
       return { url: urlOf(host, found), port: found, close: () => closed(servers) }
     } catch (error) {
       if (codeOf(error) === 'EADDRINUSE' && !isFixed && next < port + MORE_PORTS) continue
-      throw new Problem(`The page cannot be served on port ${next} of ${host}: ${reasonOf(error)}`)
+      const reason = REASONS[codeOf(error)] ?? (error instanceof Error ? error.message : String(error))
+      throw new Problem(`The page cannot be served on port ${next} of ${host}: ${reason}`)
     }
-  }
-}
-
-function reasonOf(error: unknown): string {
-  switch (codeOf(error)) {
-    case 'EADDRINUSE':
-      return 'another program has it (--port N, or PORT=N, sets another)'
-    case 'EACCES':
-      return 'this user may not use it (--port N, or PORT=N, sets another)'
-    case 'EADDRNOTAVAIL':
-    case 'ENOTFOUND':
-      return 'this machine has no such address'
-    default:
-      return error instanceof Error ? error.message : String(error)
   }
 }

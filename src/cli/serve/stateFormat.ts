@@ -3,7 +3,7 @@
  * place; the second has the scenarios; each further one is a change.
  */
 import { crc32 } from 'node:zlib'
-import { isPlainObject } from '#base/json.ts'
+import { asObject, parseOrUndefined } from '#base/json.ts'
 import { err, ok, type Result } from '#base/result.ts'
 import type { SavedCluster } from '#live/cluster.ts'
 import type { Change } from '#live/growth.ts'
@@ -42,14 +42,7 @@ export function bodyLines({ first, start, changes }: SavedCluster): Buffer {
   return linesOf([first === start ? { start } : { start, first }, ...changes])
 }
 
-function parsed(line: string): Readonly<Record<string, unknown>> | null {
-  try {
-    const value: unknown = JSON.parse(line)
-    return isPlainObject(value) ? value : null
-  } catch {
-    return null
-  }
-}
+const parsed = (line: string) => asObject(parseOrUndefined(line)) ?? null
 
 /**
  * Whether the bytes after the body are what a kill leaves behind: changes that were being written. They were not

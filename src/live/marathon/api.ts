@@ -1,12 +1,14 @@
 /** Marathon's REST interface over HTTP: reads come from its state, changes go through the simulated client. */
+import { parseOrUndefined } from '#base/json.ts'
 import { parseApp } from '#model/marathon/answer.ts'
+import { type MarathonError } from '#model/marathon/errors.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { dryRun, groupAnswer } from '#sim/components/marathon/answers/groups.ts'
 import { type MarathonView, marathonView } from '#sim/components/marathon/answers/view.ts'
 import { ask } from '../ask.ts'
-import { type Asked, flag, type Reply, type Response } from '../http.ts'
+import { type Asked, flag, message, type Reply, type Response, success } from '../http.ts'
 import { servedTo } from '../served.ts'
-import type { Session } from '../session.ts'
+import { issuesText, type Session } from '../session.ts'
 import { changeOf, hasRoute } from './changes.ts'
 import type { EventStreams } from './events.ts'
 import { mediaRefusal } from './media.ts'
@@ -23,57 +25,35 @@ function isDown(session: Session, framework: string): boolean {
   return world.stateOf(framework) === null && world.stateOf(`${framework}~2`) === null
 }
 
-function message(status: number, text: string): Reply {
-  return { status, json: { message: text } }
-}
-
 /** Answers in plain text unless the client accepts only JSON. Source: SystemResource.scala, ping. */
 function ping({ headers }: Asked): Reply {
   const accept = headers['accept'] ?? '*/*'
   if (/text\/|\*\/\*/.test(accept)) return { status: 200, headers: { 'content-type': 'text/plain' }, text: 'pong' }
-  return accept.includes('application/json') ? { status: 200, json: 'pong' } : { status: 204 }
+  return accept.includes('application/json') ? success('pong') : { status: 204 }
 }
 
 /** Metrics: counts of the cluster in place of Marathon's JVM metrics. */
 function metrics(session: Session): Reply {
-  const version = { version: '4.0.0' }
-  return {
-    status: 200,
-    json: {
-      ...version,
-      gauges: { 'marathon.records.gauge': { value: session.records } },
-      counters: {},
-      histograms: {},
-      meters: {},
-      timers: {},
-    },
-  }
+  const gauges = { 'marathon.records.gauge': { value: session.records } }
+  return success({ version: '4.0.0', gauges, counters: {}, histograms: {}, meters: {}, timers: {} })
+}
+
+const errorReply = ({ status, body }: MarathonError): Reply => ({ status, json: body })
+
+/** The parser's error for a body that is no JSON. It is answered immediately and never becomes an action. */
+function syntaxError(body: string): Reply {
+  const answer = parseApp(body)
+  return answer.ok ? message(400, 'Invalid JSON') : errorReply(answer.error)
+}
+
+/** Answer for a method or path without a route, as Jersey's exception gives it. Source: MarathonExceptionMapper.scala. */
+function noRoute({ path }: Asked): Reply {
+  const isKnown = hasRoute(path) || READS.some(([pattern]) => pattern.test(path))
+  return isKnown ? message(405, 'Method Not Allowed') : message(500, 'URI not found')
 }
 
 function takesBody({ method, path }: Asked): boolean {
   return method !== 'DELETE' || path.endsWith('::instances')
-}
-
-type Parsed = { readonly body: unknown } | { readonly fault: Reply }
-
-/** Parses the body. Invalid JSON is answered immediately with the parser's error and never becomes an action. */
-function parsed(asked: Asked): Parsed {
-  const { body } = asked
-  if (!takesBody(asked) || body === '') return { body: undefined }
-  try {
-    return { body: JSON.parse(body.replace(/^\uFEFF/, '')) as unknown }
-  } catch {
-    const answer = parseApp(body)
-    return {
-      fault: answer.ok ? message(400, 'Invalid JSON') : { status: answer.error.status, json: answer.error.body },
-    }
-  }
-}
-
-function noBody(asked: Asked): Reply | null {
-  if (asked.body !== '' || !takesBody(asked) || asked.path.endsWith('/restart')) return null
-  const answer = parseApp('')
-  return answer.ok ? null : { status: answer.error.status, json: answer.error.body }
 }
 
 const GROUP = /^\/v2\/groups(?:\/(.+))?$/
@@ -87,37 +67,28 @@ function aboutGroup(view: MarathonView, { method, path, query }: Asked, body: un
     return groupAnswer(view, id, []) ? { status: 200, text: '' } : message(404, `Group '${id}' does not exist`)
   if (method !== 'PUT' || flag(query, 'dryRun') !== true) return null
   const steps = dryRun(view, id, body)
-  return steps.ok ? { status: 200, json: steps.value } : { status: steps.error.status, json: steps.error.body }
+  return steps.ok ? success(steps.value) : errorReply(steps.error)
 }
 
 function change(session: Session, framework: string, view: MarathonView, asked: Asked): Reply {
-  const given = parsed(asked)
-  if ('fault' in given) return given.fault
-  const answered = aboutGroup(view, asked, given.body)
+  const hasBody = takesBody(asked) && asked.body !== ''
+  const given = hasBody ? parseOrUndefined(asked.body.replace(/^\uFEFF/, '')) : undefined
+  if (hasBody && given === undefined) return syntaxError(asked.body)
+  const answered = aboutGroup(view, asked, given)
   if (answered) return answered
-  const request = changeOf(asked, given.body, view)
-  if (!request)
-    return hasRoute(asked.path) || READS.some(([path]) => path.test(asked.path))
-      ? message(405, 'Method Not Allowed')
-      : noRoute()
-  const missing = noBody(asked)
-  if (missing) return missing
+  const request = changeOf(asked, given, view)
+  if (!request) return noRoute(asked)
+  if (!hasBody && takesBody(asked) && !asked.path.endsWith('/restart')) return syntaxError('')
   const outcome = ask(session, { ...request, framework })
   if (!outcome.ok) {
     const { error } = outcome
-    if (error.why === 'invalid')
-      return message(422, error.issues.map((issue) => `${issue.path}: ${issue.message}`).join('; '))
+    if (error.why === 'invalid') return message(422, issuesText(error.issues))
     return message(error.why === 'full' ? 507 : 503, error.message)
   }
-  if (outcome.value.kind === 'silent')
+  if (outcome.value === null)
     return message(504, 'The simulated Marathon did not answer: the request or its answer was lost')
-  const { status, headers, body } = outcome.value.answer
+  const { status, headers, body } = outcome.value
   return { status, headers, ...(body === undefined ? { text: '' } : { json: body }) }
-}
-
-/** Answer for an unknown route, as Jersey's exception gives it. Source: MarathonExceptionMapper.scala. */
-function noRoute(): Reply {
-  return message(500, 'URI not found')
 }
 
 /** Answer of a Marathon that is not the leader. Source: LeaderProxyFilter.scala. */
@@ -138,8 +109,8 @@ export function marathonApi(session: Session, streams: EventStreams, asked: Aske
   if (refusal) return refusal
   if (!isRead) return change(session, framework, view, asked)
   for (const [pattern, read] of READS) {
-    const match = pattern.exec(path)
-    if (match) return read(view, asked, match.slice(1))
+    const [match, name = '', rest] = pattern.exec(path) ?? []
+    if (match !== undefined) return read(view, { ...asked, name, id: canonicalPath(name), rest })
   }
-  return hasRoute(path) ? message(405, 'Method Not Allowed') : noRoute()
+  return noRoute(asked)
 }

@@ -100,8 +100,8 @@ function request({ method, path, query }: Asked, body: unknown): ActionRequest {
 /** Action for a request, or null if Marathon has no such route. */
 export function changeOf(asked: Asked, body: unknown, view: MarathonView): ActionRequest | null {
   for (const [method, path, change] of CHANGES) {
-    const [, ...parts] = (method === asked.method && path.exec(asked.path)) || []
-    if (method !== asked.method || !path.test(asked.path)) continue
+    const [match, ...parts] = (method === asked.method && path.exec(asked.path)) || []
+    if (match === undefined) continue
     // The named actions also work on pods, but the routes of apps do not.
     const isPod = podSpec(view.books.store, canonicalPath(parts[0] ?? '')) !== undefined
     return (isPod ? null : change(asked, parts, body, view)) ?? request(asked, body)

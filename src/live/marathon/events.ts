@@ -6,7 +6,7 @@ import { formatIso } from '#base/units.ts'
 import { RECORD } from '#model/trace/records.ts'
 import { marathonView, type MarathonView } from '#sim/components/marathon/answers/view.ts'
 import { taskAddress } from '#sim/components/served.ts'
-import type { Asked, Response, Sink } from '../http.ts'
+import { type Asked, EVENT_STREAM, message, type Response, type Sink } from '../http.ts'
 import { LOOPBACK } from '../served.ts'
 import type { Session } from '../session.ts'
 
@@ -54,12 +54,8 @@ export class EventStreams {
   open(view: MarathonView, asked: Asked): Response {
     const { session } = this
     if (!session.advanceUntil(() => session.view().stateOf(connectionOf(view)) === 'listening', RECONNECT_MS))
-      return { status: 503, json: { message: 'The simulated client cannot reach Marathon' } }
-    return {
-      status: 200,
-      headers: { 'content-type': 'text/event-stream;charset=utf-8', 'cache-control': 'no-cache' },
-      open: (sink) => this.attach(view, asked, sink),
-    }
+      return message(503, 'The simulated client cannot reach Marathon')
+    return { status: 200, headers: EVENT_STREAM, open: (sink) => this.attach(view, asked, sink) }
   }
 
   /** Closes the streams of a Marathon that no longer leads. */

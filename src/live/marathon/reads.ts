@@ -1,6 +1,7 @@
 /** Marathon's read requests, answered from its current state. */
 import { EPOCH_MS, formatIso } from '#base/units.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
+import { podJson } from '#model/marathon/pod.ts'
 import {
   appAnswer,
   appsAnswer,
@@ -12,72 +13,56 @@ import {
 import { groupAnswer, groupApps, groupVersions } from '#sim/components/marathon/answers/groups.ts'
 import { infoAnswer, leaderOf } from '#sim/components/marathon/answers/info.ts'
 import { labelSelector } from '#sim/components/marathon/answers/labels.ts'
+import { podStatus } from '#sim/components/marathon/answers/pods.ts'
 import { deploymentsAnswer, queueAnswer } from '#sim/components/marathon/answers/queue.ts'
 import { tasksAnswer, tasksOf } from '#sim/components/marathon/answers/tasks.ts'
 import type { MarathonView } from '#sim/components/marathon/answers/view.ts'
-import { appSpec, appSpecs } from '#sim/components/marathon/store.ts'
-import { type Asked, first, type Reply } from '../http.ts'
-import { listPods, showPod } from './podReads.ts'
+import { appSpec, appSpecs, podSpec } from '#sim/components/marathon/store.ts'
+import { type Asked, first, message, type Reply, success } from '../http.ts'
 
-type Read = (view: MarathonView, asked: Asked, parts: readonly string[]) => Reply
-
-function found(json: unknown, message: string): Reply {
-  return json === null ? { status: 404, json: { message } } : { status: 200, json }
+/** A request with the parts of its path that the route captures. */
+export interface Routed extends Asked {
+  /** The app, group or pod as the path writes it; `id`: its canonical form. */
+  readonly name: string
+  readonly id: string
+  readonly rest: string | undefined
 }
 
+const found = (json: unknown, missing: string): Reply => (json === null ? message(404, missing) : success(json))
 const embeds = ({ query }: Asked) => query.get('embed') ?? []
+const noApp = (id: string): string => `App '${id}' does not exist`
+const noGroup = (id: string): string => `Group '${id}' does not exist`
 
-function noApp(id: string): string {
-  return `App '${id}' does not exist`
+/** The answer about a group, which must exist. */
+function ofGroup(view: MarathonView, id: string, answer: () => unknown): Reply {
+  return found(groupAnswer(view, id, ['group.apps']) && answer(), noGroup(id))
 }
 
-function noGroup(id: string): Reply {
-  return { status: 404, json: { message: `Group '${id}' does not exist` } }
+/** Parses `shop/*`, which stands for the apps of a group and its subgroups. Null if the path names a single app. */
+function groupIn({ name }: Routed): string | null {
+  return name === '*' || name.endsWith('/*') ? canonicalPath(name.slice(0, -1)) : null
 }
 
-/**
- * Parses `shop/*`, which stands for the apps of a group and its subgroups. Null if the path names a single app. The
- * group must exist.
- */
-function groupOf(view: MarathonView, path: string): { readonly id: string; readonly isThere: boolean } | null {
-  if (path !== '*' && !path.endsWith('/*')) return null
-  const id = canonicalPath(path.slice(0, -1))
-  return { id, isThere: groupAnswer(view, id, ['group.apps']) !== null }
-}
-
-function showApp(view: MarathonView, asked: Asked, [path = '']: readonly string[]): Reply {
+function showApp(view: MarathonView, asked: Routed): Reply {
   const wanted = embedsOf(embeds(asked))
-  const id = canonicalPath(path)
-  const group = groupOf(view, path)
-  if (!group) return found(appAnswer(view, id, wanted), noApp(id))
-  return group.isThere ? { status: 200, json: appsBelow(view, group.id, wanted) } : noGroup(group.id)
+  const group = groupIn(asked)
+  if (group === null) return found(appAnswer(view, asked.id, wanted), noApp(asked.id))
+  return ofGroup(view, group, () => appsBelow(view, group, wanted))
 }
 
 function listApps(view: MarathonView, asked: Asked): Reply {
   const [cmd, id, label] = ['cmd', 'id', 'label'].map((name) => first(asked.query, name))
   if (label !== undefined && labelSelector(label) === null)
-    return { status: 422, json: { message: `Can not parse label selector ${label}. Reason: it is none` } }
-  return { status: 200, json: appsAnswer(view, { cmd, id, label }, embedsOf(embeds(asked))) }
+    return message(422, `Can not parse label selector ${label}. Reason: it is none`)
+  return success(appsAnswer(view, { cmd, id, label }, embedsOf(embeds(asked))))
 }
 
-function appTasks(view: MarathonView, _: Asked, [path = '']: readonly string[]): Reply {
-  const { books } = view
-  const id = canonicalPath(path)
-  const group = groupOf(view, path)
-  if (group && !group.isThere) return noGroup(group.id)
-  if (group) {
-    const start = group.id === '/' ? '/' : `${group.id}/`
-    const apps = appSpecs(books.store)
-      .map(({ app }) => app.id)
-      .filter((app) => app.startsWith(start))
-    return { status: 200, json: { tasks: apps.flatMap((app) => tasksOf(view, app)) } }
-  }
-  return found(appSpec(books.store, id) ? { tasks: tasksOf(view, id) } : null, noApp(id))
-}
-
-function appVersions(view: MarathonView, _: Asked, [path = '']: readonly string[]): Reply {
-  const id = canonicalPath(path)
-  return found(versionsAnswer(view, id), noApp(id))
+function appTasks(view: MarathonView, asked: Routed): Reply {
+  const { store } = view.books
+  const { id } = asked
+  const group = groupIn(asked)
+  if (group === null) return found(appSpec(store, id) ? { tasks: tasksOf(view, id) } : null, noApp(id))
+  return ofGroup(view, group, () => ({ tasks: appSpecs(store, group).flatMap(({ app }) => tasksOf(view, app.id)) }))
 }
 
 const TIMESTAMP = /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d{1,9})?)?(?:Z|[+-]\d\d:\d\d)$/i
@@ -87,56 +72,53 @@ function timeOf(text: string): number {
   return TIMESTAMP.test(text) ? Date.parse(text.toUpperCase()) - EPOCH_MS : Number.NaN
 }
 
-function appVersion(view: MarathonView, _: Asked, [path = '', version = '']: readonly string[]): Reply {
-  const id = canonicalPath(path)
+function appVersion(view: MarathonView, { id, rest: version = '' }: Routed): Reply {
   const at = timeOf(version)
   if (Number.isNaN(at))
-    return {
-      status: 422,
-      json: { message: `Invalid timestamp provided '${version}'. Expecting ISO-8601 datetime string.` },
-    }
+    return message(422, `Invalid timestamp provided '${version}'. Expecting ISO-8601 datetime string.`)
   return found(versionAnswer(view, id, at), `${noApp(id)} in version ${formatIso(at)}`)
 }
 
-function showGroup(view: MarathonView, asked: Asked, [path = '']: readonly string[]): Reply {
-  const id = canonicalPath(path)
-  return found(groupAnswer(view, id, embeds(asked)), `Group '${id}' does not exist`)
-}
-
-function groupVersionsOf(view: MarathonView, _: Asked, [path = '']: readonly string[]): Reply {
-  const id = canonicalPath(path)
-  return groupAnswer(view, id, ['group.apps']) ? { status: 200, json: groupVersions(view, id) } : noGroup(id)
-}
-
-function appsOfGroup(view: MarathonView, asked: Asked, [path = '']: readonly string[]): Reply {
-  return { status: 200, json: groupApps(view, canonicalPath(path), embeds(asked)) }
-}
-
 function listTasks(view: MarathonView, { query }: Asked): Reply {
-  return { status: 200, json: tasksAnswer(view, [...(query.get('status') ?? []), ...(query.get('status[]') ?? [])]) }
+  return success(tasksAnswer(view, [...(query.get('status') ?? []), ...(query.get('status[]') ?? [])]))
 }
 
-function leader(view: MarathonView): Reply {
-  return { status: 200, json: { leader: leaderOf(view) } }
+function listPods(view: MarathonView, { path }: Asked): Reply {
+  const pods = [...view.books.store.apps.values()].filter(({ app }) => app.pod)
+  const isStatus = path.endsWith('::status')
+  return success(pods.map((spec) => (isStatus ? podStatus(view, spec) : podJson(spec.app, spec.version))))
+}
+
+/** `rest`: `status`, `versions`, `versions/{version}`, or absent for the pod's document. Source: PodsResource.scala. */
+function showPod(view: MarathonView, { id, rest }: Routed): Reply {
+  const missing = message(404, `Pod '${id}' does not exist`)
+  const spec = podSpec(view.books.store, id)
+  if (!spec) return missing
+  if (rest === undefined) return success(podJson(spec.app, spec.version))
+  if (rest === 'status') return success(podStatus(view, spec))
+  const versions = view.books.store.versions.get(id) ?? []
+  if (rest === 'versions') return success(versions.map(({ version }) => formatIso(version)))
+  const at = Date.parse(rest.slice('versions/'.length))
+  const old = versions.find(({ version }) => Date.parse(formatIso(version)) === at)
+  return old ? success(podJson(old.app, old.version)) : missing
 }
 
 /** Reads by path. Longer paths come first, as in Jersey. Source: AppsResource.scala and its neighbours. */
-export const READS: readonly (readonly [path: RegExp, read: Read])[] = [
+export const READS: readonly (readonly [path: RegExp, read: (view: MarathonView, asked: Routed) => Reply])[] = [
   [/^\/v2\/apps$/, listApps],
   [/^\/v2\/apps\/(.+)\/tasks$/, appTasks],
-  [/^\/v2\/apps\/(.+)\/versions$/, appVersions],
+  [/^\/v2\/apps\/(.+)\/versions$/, (view, { id }) => found(versionsAnswer(view, id), noApp(id))],
   [/^\/v2\/apps\/(.+)\/versions\/([^/]+)$/, appVersion],
   [/^\/v2\/apps\/(.+)$/, showApp],
-  [/^\/v2\/groups(?:\/(.+))?\/versions$/, groupVersionsOf],
-  [/^\/v2\/groups(?:\/(.+))?\/apps$/, appsOfGroup],
-  [/^\/v2\/groups$/, showGroup],
-  [/^\/v2\/groups\/(.+)$/, showGroup],
+  [/^\/v2\/groups(?:\/(.+))?\/versions$/, (view, { id }) => ofGroup(view, id, () => groupVersions(view, id))],
+  [/^\/v2\/groups(?:\/(.+))?\/apps$/, (view, asked) => success(groupApps(view, asked.id, embeds(asked)))],
+  [/^\/v2\/groups(?:\/(.+))?$/, (view, asked) => found(groupAnswer(view, asked.id, embeds(asked)), noGroup(asked.id))],
   [/^\/v2\/tasks$/, listTasks],
-  [/^\/v2\/deployments$/, (view) => ({ status: 200, json: deploymentsAnswer(view) })],
-  [/^\/v2\/queue$/, (view, asked) => ({ status: 200, json: queueAnswer(view, embeds(asked)) })],
-  [/^\/v2\/info$/, (view) => ({ status: 200, json: infoAnswer(view) })],
-  [/^\/v2\/leader$/, leader],
+  [/^\/v2\/deployments$/, (view) => success(deploymentsAnswer(view))],
+  [/^\/v2\/queue$/, (view, asked) => success(queueAnswer(view, embeds(asked)))],
+  [/^\/v2\/info$/, (view) => success(infoAnswer(view))],
+  [/^\/v2\/leader$/, (view) => success({ leader: leaderOf(view) })],
   [/^\/v2\/pods(?:\/::status)?$/, listPods],
   [/^\/v2\/pods\/(.+?)(?:::(status|versions(?:\/.+)?))?$/, showPod],
-  [/^\/v2\/plugins$/, () => ({ status: 200, json: { plugins: [] } })],
+  [/^\/v2\/plugins$/, () => success({ plugins: [] })],
 ]

@@ -1,4 +1,5 @@
 /** The master's endpoints from before version 1. Source: readonly_handler.cpp, master/http.cpp. */
+import { parseOrUndefined } from '#base/json.ts'
 import { withoutNulls } from '#model/scheduler/reader.ts'
 import { slavesAnswer, VERSION } from '#sim/components/master/answers/agents.ts'
 import { flagsAnswer } from '#sim/components/master/answers/flags.ts'
@@ -8,10 +9,10 @@ import { rolesAnswer, tasksAnswer } from '#sim/components/master/answers/roles.t
 import { stateAnswer } from '#sim/components/master/answers/state.ts'
 import { summaryAnswer } from '#sim/components/master/answers/summary.ts'
 import { masterView } from '#sim/components/master/answers/view.ts'
-import { type Asked, first, formOf, type Query, type Reply } from '../http.ts'
+import { type Asked, first, formOf, type Query, type Reply, success } from '../http.ts'
 import { servedTo } from '../served.ts'
 import type { Session } from '../session.ts'
-import { isObjectList, jsonOf, plain } from '../v1.ts'
+import { isObjectList, NOT_JSON, plain } from '../v1.ts'
 import { teardown, updateWeights, weightInfos } from './changes.ts'
 import { changeMachines, maintenanceSchedule, maintenanceStatus, updateSchedule } from './maintenance.ts'
 import type { Master } from './perform.ts'
@@ -32,37 +33,32 @@ function sizeIn(query: Query, name: string, otherwise: number): number {
 
 const read =
   (answer: (master: Master, query: Query) => unknown): Handler =>
-  (master, { query }) => ({ status: 200, json: answer(master, query) })
+  (master, { query }) =>
+    success(answer(master, query))
 
 const withJson =
   (change: (master: Master, body: unknown) => Reply): Handler =>
   (master, asked) => {
-    const json = jsonOf(asked)
-    return json ? change(master, withoutNulls(json.value)) : plain(400, 'Failed to parse body into JSON: syntax error')
+    const json = parseOrUndefined(asked.body)
+    return json !== undefined ? change(master, withoutNulls(json)) : NOT_JSON
   }
-
-type Form = NonNullable<ReturnType<typeof formOf>>
 
 /** Handler of a form with these required fields. */
 const withForm =
-  (names: readonly string[], change: (master: Master, values: readonly string[], form: Form) => Reply): Handler =>
+  (names: readonly string[], change: (master: Master, form: ReadonlyMap<string, string>) => Reply): Handler =>
   (master, asked) => {
     const form = formOf(asked)
     if (!form) return plain(400, 'Unable to decode query string: invalid percent-encoding')
     const missing = names.find((name) => !form.has(name))
     if (missing !== undefined) return plain(400, `Missing '${missing}' query parameter in the request body`)
-    return change(
-      master,
-      names.map((name) => form.get(name) ?? ''),
-      form,
-    )
+    return change(master, form)
   }
 
 const reservation = (action: 'reserve' | 'unreserve'): Handler =>
-  withForm(['slaveId', 'resources'], (master, [id = '', body = ''], form) => {
-    const json = jsonOf({ body })
-    if (!json) return plain(400, "Error in parsing 'resources' query parameter in the request body")
-    return changeReservation(master, action, id, { resources: withoutNulls(json.value), source: form.get('source') })
+  withForm(['slaveId', 'resources'], (master, form) => {
+    const [id = '', json] = [form.get('slaveId'), parseOrUndefined(form.get('resources') ?? '')]
+    if (json === undefined) return plain(400, "Error in parsing 'resources' query parameter in the request body")
+    return changeReservation(master, action, id, { resources: withoutNulls(json), source: form.get('source') })
   })
 
 const tasks = read(({ view }, query) =>
@@ -90,7 +86,7 @@ const ENDPOINTS = new Map<string, Endpoint>([
   ['flags', { '*': read(({ view }) => flagsAnswer(view.scenario.master)) }],
   ['metrics/snapshot', { '*': read(({ session, view }) => metricsAnswer(view, session.now)) }],
   ['health', { '*': () => ({ status: 200, text: '' }) }],
-  ['teardown', { POST: withForm(['frameworkId'], (master, [id = '']) => teardown(master, id)) }],
+  ['teardown', { POST: withForm(['frameworkId'], (master, form) => teardown(master, form.get('frameworkId') ?? '')) }],
   ['weights', { GET: read(({ view }) => weightInfos(view)), PUT: putWeights }],
   [
     'quota',
@@ -127,7 +123,7 @@ function notAllowed(endpoint: Endpoint, method: string): Reply {
 
 export function masterApi(session: Session, asked: Asked): Reply {
   const name = endpointAt(asked.path)
-  if (name === 'version') return { status: 200, json: VERSION }
+  if (name === 'version') return success(VERSION)
   // The leading master is always this one. Source: master/http.cpp, redirect.
   if (name === 'redirect')
     return { status: 307, headers: { location: `//${asked.headers['host'] ?? 'localhost'}` }, text: '' }

@@ -23,7 +23,7 @@ function agentNamed({ books }: MasterView, id = ''): string | undefined {
   return name !== undefined && slaveIdBy(books, name) === id ? name : undefined
 }
 
-function onAgent(master: Master, action: string, fields: Fields, more: Fields = {}): Reply {
+export function onAgent(master: Master, action: string, fields: Fields, more: Fields = {}): Reply {
   const agent = agentNamed(master.view, idOf(fields['agent_id']))
   return agent === undefined ? plain(400, 'Unknown agent') : performAll(master, [{ do: action, agent, ...more }])
 }
@@ -37,10 +37,6 @@ export function deactivateAgent(master: Master, fields: Fields): Reply {
   const id = idOf(fields['agent_id']) ?? ''
   const isDone = master.view.books.deactivated.has(id) && agentNamed(master.view, id) !== undefined
   return isDone ? plain(200) : onAgent(master, 'deactivateAgent', fields)
-}
-
-export function reactivateAgent(master: Master, fields: Fields): Reply {
-  return onAgent(master, 'reactivateAgent', fields)
 }
 
 export function markAgentGone(master: Master, fields: Fields): Reply {
@@ -63,8 +59,6 @@ export function weightInfos({ books }: MasterView): readonly object[] {
 }
 
 export function updateWeights(master: Master, infos: unknown): Reply {
-  return performAll(
-    master,
-    asObjects(infos).map(({ role, weight }) => ({ do: 'setWeight', role, weight })),
-  )
+  const requests = asObjects(infos).map(({ role, weight }) => ({ do: 'setWeight', role, weight }))
+  return performAll(master, requests)
 }

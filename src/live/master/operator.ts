@@ -1,5 +1,5 @@
 /** The master's operator API, version 1, in JSON. Source: master/http.cpp, api; master/validation.cpp, validate. */
-import { asObject, asObjects, asText, type Fields } from '#base/json.ts'
+import { asObject, asObjects, asText, type Fields, parseOrUndefined } from '#base/json.ts'
 import { idOf, withoutNulls } from '#model/scheduler/reader.ts'
 import { VERSION } from '#sim/components/master/answers/agents.ts'
 import { flagsAnswer } from '#sim/components/master/answers/flags.ts'
@@ -15,16 +15,8 @@ import { masterView, type MasterView } from '#sim/components/master/answers/view
 import type { Asked, Reply, Response } from '../http.ts'
 import { servedTo } from '../served.ts'
 import type { Session } from '../session.ts'
-import { acceptsJson, isObjectList, JSON_ALONE, jsonOf, plain, refusalOf } from '../v1.ts'
-import {
-  deactivateAgent,
-  drainAgent,
-  markAgentGone,
-  reactivateAgent,
-  teardown,
-  updateWeights,
-  weightInfos,
-} from './changes.ts'
+import { acceptsJson, isObjectList, JSON_ALONE, NOT_JSON, plain, refusalOf } from '../v1.ts'
+import { deactivateAgent, drainAgent, markAgentGone, onAgent, teardown, updateWeights, weightInfos } from './changes.ts'
 import { changeMachines, maintenanceSchedule, maintenanceStatus, updateSchedule } from './maintenance.ts'
 import type { Master } from './perform.ts'
 import { quotaStatus, removeQuota, requestQuota, updateQuota } from './quota.ts'
@@ -67,7 +59,7 @@ const reservation =
 const CHANGES = new Map<string, Change>([
   ['DRAIN_AGENT', drainAgent],
   ['DEACTIVATE_AGENT', deactivateAgent],
-  ['REACTIVATE_AGENT', reactivateAgent],
+  ['REACTIVATE_AGENT', (master, own) => onAgent(master, 'reactivateAgent', own)],
   ['MARK_AGENT_GONE', markAgentGone],
   ['TEARDOWN', (master, own) => teardown(master, idOf(own['framework_id']) ?? '')],
   ['UPDATE_WEIGHTS', (master, own) => updateWeights(master, own['weight_infos'])],
@@ -116,9 +108,9 @@ export function operatorApi(session: Session, streams: OperatorStreams, asked: A
   if (!view) return plain(503, 'Master has not finished recovery')
   const refusal = refusalOf(asked)
   if (refusal) return refusal
-  const json = jsonOf(asked)
-  if (!json) return plain(400, 'Failed to parse body into JSON: syntax error')
-  const call = asObject(withoutNulls(json.value)) ?? {}
+  const json = parseOrUndefined(asked.body)
+  if (json === undefined) return NOT_JSON
+  const call = asObject(withoutNulls(json)) ?? {}
   const type = asText(call['type']) ?? ''
   const own = asObject(call[type.toLowerCase()])
   const error = validate(type, own)

@@ -1,7 +1,7 @@
 /** Quota over HTTP. Source: master/quota_handler.cpp, _status, update, _set, remove. */
 import { asObject, asObjects, asText, type Fields } from '#base/json.ts'
 import { formatMilli, quantities, resourcesOf } from '#model/resources.ts'
-import { Reader } from '#model/scheduler/reader.ts'
+import { type Faults } from '#model/scheduler/reader.ts'
 import { readResources } from '#model/scheduler/resources.ts'
 import { amountsJson, quotasOf } from '#sim/components/master/answers/roles.ts'
 import type { MasterView } from '#sim/components/master/answers/view.ts'
@@ -88,10 +88,10 @@ export function updateQuota(master: Master, { force, quota_configs }: Fields): R
 export function requestQuota(master: Master, request: unknown): Reply {
   const { role: given, guarantee, force } = asObject(request) ?? {}
   const role = asText(given) ?? ''
-  const reader = new Reader()
-  const resources = resourcesOf(readResources(reader, guarantee))
+  const faults: Faults = []
+  const resources = resourcesOf(readResources(faults, guarantee))
   const invalid = (why: string) => plain(400, `Failed to validate set quota request: ${why}`)
-  if (reader.errors[0] !== undefined) return invalid(reader.errors[0])
+  if (faults[0] !== undefined) return invalid(faults[0])
   if (resources.length === 0 || resources.some((one) => one.ranges !== null || one.role !== '*' || one.revocable))
     return invalid("'guarantee' must be a list of unreserved, non-revocable scalar resources")
   if (quotasOf(master.view).has(role)) return invalid(`Cannot set quota for role '${role}' which already has quota`)

@@ -2,7 +2,7 @@
 import { asObjects } from '#base/json.ts'
 import { byReservation } from '#model/reservations.ts'
 import { containsResources, formatResources, resourcesOf, subtractResources } from '#model/resources.ts'
-import { Reader } from '#model/scheduler/reader.ts'
+import { type Faults } from '#model/scheduler/reader.ts'
 import { readResources } from '#model/scheduler/resources.ts'
 import { unusedOf } from '#sim/components/master/operator.ts'
 import type { Reply } from '../http.ts'
@@ -23,11 +23,11 @@ export function changeReservation(
 ): Reply {
   const agent = master.view.books.agents.get(id)
   if (!agent) return plain(400, 'No agent found with specified ID')
-  const reader = new Reader()
+  const faults: Faults = []
   const entries = asObjects(request.resources)
-  const resources = resourcesOf(readResources(reader, entries))
+  const resources = resourcesOf(readResources(faults, entries))
   const invalid = (why: string) => plain(400, `Invalid ${action.toUpperCase()} operation: ${why}`)
-  if (reader.errors[0] !== undefined) return invalid(reader.errors[0])
+  if (faults[0] !== undefined) return invalid(faults[0])
   if (resources.length === 0 || resources.some(({ role, labels }) => role === '*' || labels === undefined))
     return invalid('Expecting a list of dynamically reserved resources')
   if (resources.some(({ volume }) => volume !== undefined))

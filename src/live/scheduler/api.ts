@@ -1,4 +1,5 @@
 /** The master's scheduler API, version 1, over HTTP in JSON. Source: master/http.cpp, scheduler. */
+import { parseOrUndefined } from '#base/json.ts'
 import { makeRng, nextUuid, type RngState } from '#base/rng.ts'
 import type { Result } from '#base/result.ts'
 import { readCall, type SchedulerCall } from '#model/scheduler/calls.ts'
@@ -6,12 +7,12 @@ import { withoutNulls } from '#model/scheduler/reader.ts'
 import { connectionOf, nextInstance } from '#sim/components/external/external.ts'
 import { masterView } from '#sim/components/master/answers/view.ts'
 import type { MasterBooks } from '#sim/components/master/books.ts'
-import { ask, type Outcome } from '../ask.ts'
+import { type Answered, ask } from '../ask.ts'
 import type { Asked, Reply, Response, Sink } from '../http.ts'
 import { refusalReply } from '../master/perform.ts'
 import { servedTo } from '../served.ts'
 import { FULL, type Refusal, type Session } from '../session.ts'
-import { acceptsJson, jsonOf, JSON_ALONE, plain, refusalOf } from '../v1.ts'
+import { acceptsJson, JSON_ALONE, NOT_JSON, plain, refusalOf } from '../v1.ts'
 import { Connection } from './connection.ts'
 import { frameworkIdFor } from './names.ts'
 
@@ -39,11 +40,11 @@ export class SchedulerApi {
     if (refusal) return refusal
     const books = this.books()
     if (!books) return plain(503, 'Master has not finished recovery')
-    const json = jsonOf(asked)
-    if (!json) return plain(400, 'Failed to parse body into JSON: syntax error')
-    const call = readCall(json.value)
+    const json = parseOrUndefined(asked.body)
+    if (json === undefined) return NOT_JSON
+    const call = readCall(json)
     if (!call.ok) return plain(400, call.error)
-    const given = withoutNulls(json.value)
+    const given = withoutNulls(json)
     if (call.value?.type === 'SUBSCRIBE') return this.subscribe(asked, this.frameworkFor(call.value, books), given)
     return this.call(asked, given, books)
   }
@@ -132,12 +133,8 @@ export class SchedulerApi {
       const added = this.session.addFramework({ id: framework, kind: 'external' })
       if (!added.ok) return plain(400, added.error.map(({ message }) => message).join('; '))
     }
-    const connection = new Connection(
-      framework,
-      connectionOf(instance),
-      nextUuid(this.ids),
-      servedTo(asked, this.session),
-    )
+    const served = servedTo(asked, this.session)
+    const connection = new Connection(framework, connectionOf(instance), nextUuid(this.ids), served)
     const stop = this.session.listen(connection.component, connection.hear)
     const refused = replyTo(ask(this.session, { do: 'call', framework, call: json }, connection.component))
     if (refused.status !== 200) {
@@ -186,10 +183,9 @@ export class SchedulerApi {
 }
 
 /** Converts the simulated master's answer to text. */
-function replyTo(outcome: Result<Outcome, Refusal>): Reply {
+function replyTo(outcome: Result<Answered | null, Refusal>): Reply {
   if (!outcome.ok) return refusalReply(outcome.error, 503)
-  if (outcome.value.kind === 'silent')
-    return plain(504, 'The simulated master did not answer: the call or its answer was lost')
-  const { status, body } = outcome.value.answer
+  if (outcome.value === null) return plain(504, 'The simulated master did not answer: the call or its answer was lost')
+  const { status, body } = outcome.value
   return plain(status, (body as { readonly message?: string } | undefined)?.message ?? '')
 }

@@ -2,7 +2,7 @@
  * Parser for Process documents, from which the BCS scheduler launches processes. Source:
  * docs/reference/bcs.md#process-documents.
  */
-import { isPlainObject } from '#base/json.ts'
+import { asObject, fieldOf } from '#base/json.ts'
 import { type Result, err, ok } from '#base/result.ts'
 import { coded } from '../errors/coded.ts'
 import { processOf } from '../process.ts'
@@ -21,27 +21,7 @@ import {
 export type { RestartPolicy, Union } from './shape.ts'
 
 /** Simulated behaviour of a process. Durations in ms. */
-export interface Behaviour {
-  /** Time that StartCmd needs to put the process into the background. */
-  readonly startMs: number
-  readonly startExitCode: number
-  /** Whether StartCmd is the process itself and returns only at its end. */
-  readonly foreground: boolean
-  readonly stopMs: number
-  /** Whether StopCmd ends the process. */
-  readonly obeysStop: boolean
-  /** Whether the process survives even SIGKILL. */
-  readonly unkillable: boolean
-  /** Run time, or null if the process runs until it is stopped. */
-  readonly runMs: number | null
-  readonly exitCode: number
-  /** Whether every host already has the package. */
-  readonly cached: boolean
-  readonly downloadMs: number
-  readonly unpackMs: number
-  /** Whether the pid file ends in a newline. */
-  readonly pidFileNewline: boolean
-}
+export type Behaviour = ProcessRead['simulate'] & Readonly<Record<'startMs' | 'startExitCode' | 'stopMs', number>>
 
 export interface ProcessTemplate extends Omit<ProcessRead, 'simulate' | 'resources' | 'killPolicy'> {
   readonly cpus: number
@@ -107,19 +87,6 @@ function specOf(outer: Outer, instance: number, processes: readonly ProcessRead[
   }
 }
 
-function bodyOf(input: unknown): Readonly<Record<string, unknown>> {
-  const spec = isPlainObject(input) ? input['spec'] : undefined
-  return isPlainObject(spec) ? spec : {}
-}
-
-/** Issue for a spec with both processes and containers, or null. */
-function mixed(spec: Readonly<Record<string, unknown>>): ParseIssue | null {
-  const template = isPlainObject(spec['template']) ? spec['template']['spec'] : undefined
-  if (!isPlainObject(template) || template['containers'] === undefined) return null
-  const path = '/spec/template/spec/containers'
-  return issueAt(path, coded('processWithContainers'))
-}
-
 function sameTwice(spec: ProcessSpec): Issues {
   return spec.processes.flatMap(({ ports }, at) => {
     const names = ports.map(({ name }) => name)
@@ -133,9 +100,9 @@ function sameTwice(spec: ProcessSpec): Issues {
 /** Parses the user's document. Returns the spec with defaults, or all errors with their paths. */
 export function parseProcess(input: unknown): Result<ProcessSpec, readonly ParseIssue[]> {
   const issues: Issues = []
-  const spec = bodyOf(input)
-  const both = mixed(spec)
-  if (both) return err([both])
+  const spec = asObject(fieldOf(input, 'spec')) ?? {}
+  if (fieldOf(fieldOf(spec['template'], 'spec'), 'containers') !== undefined)
+    return err([issueAt('/spec/template/spec/containers', coded('processWithContainers'))])
   if (spec['template'] === undefined && spec['procName'] !== undefined) {
     const short = read<ShortRead>(SHORT_DOCUMENT, input, '', issues)
     if (issues.length > 0) return err(issues)

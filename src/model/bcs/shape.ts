@@ -82,17 +82,24 @@ const ITEM = {
 
 /** Simulated behaviour; durations in ms. */
 const SIMULATE = object({
+  /** Time that StartCmd needs to put the process into the background. */
   startMs: may(ms()),
   startExitCode: may(whole(0, 255)),
+  /** Whether StartCmd is the process itself and returns only at its end. */
   foreground: or(boolean(), false),
   stopMs: may(ms()),
+  /** Whether StopCmd ends the process. */
   obeysStop: or(boolean(), true),
+  /** Whether the process survives even SIGKILL. */
   unkillable: or(boolean(), false),
+  /** Run time, or null if the process runs until it is stopped. */
   runMs: or(nullable(ms()), null),
   exitCode: or(whole(0, 255), 0),
+  /** Whether every host already has the package. */
   cached: or(boolean(), false),
   downloadMs: or(ms(), 3000),
   unpackMs: or(ms(), 500),
+  /** Whether the pid file ends in a newline. */
   pidFileNewline: or(boolean(), false),
 })
 

@@ -5,21 +5,21 @@
  */
 import { type Result, err } from '#base/result.ts'
 import { hashText, makeRng, nextUuid } from '#base/rng.ts'
-import type { SimTime } from '#base/units.ts'
+import { type SimTime } from '#base/units.ts'
 import { Findings, type MarathonError, notValid, refusal } from './errors.ts'
 import type { GroupDependencies } from './dependencies.ts'
 import { canonicalPath, segments } from './ids.ts'
-import { type Json, type JsonObject, describeJsonError, parseJson } from './jsonText.ts'
+import { describeJsonError, type Json, parseJson } from './jsonText.ts'
 import { hasVolumes, migrate } from './migrate.ts'
 import { assignServicePorts, normalise } from './normalise.ts'
 import { readApp, readUpdate, withDefaults } from './read.ts'
 import { checkCanonical, checkDefinition, checkTree } from './rules.ts'
 import { checkDeprecated } from './rulesDeprecated.ts'
 import { checkSharing } from './rulesExternal.ts'
-import { type Settings, MESOS_BRIDGE } from './rulesFeatures.ts'
+import type { Settings } from './rulesFeatures.ts'
 import type { App, RawApp } from './shape.ts'
 import { canMerge, checkResidentUpdate, merged } from './update.ts'
-import { normalisedApp } from './write.ts'
+import { createdApp } from './write.ts'
 
 /** Context of a validation. */
 export interface ClusterView extends Settings {
@@ -46,9 +46,7 @@ export const EMPTY_CLUSTER: ClusterView = {
  * document.
  */
 export function parseApp(document: unknown, cluster: ClusterView = EMPTY_CLUSTER): Result<App, MarathonError> {
-  const json = parseBody(document)
-  if (!json.ok) return json
-  const raw = readApp(json.value)
+  const raw = readBody(document, readApp)
   if (!raw.ok) return raw
   const app = finish(raw.value, null, cluster)
   if (!app.ok) return app
@@ -64,9 +62,7 @@ export function replaceApp(
   document: unknown,
   cluster: ClusterView = EMPTY_CLUSTER,
 ): Result<App, MarathonError> {
-  const json = parseBody(document)
-  if (!json.ok) return json
-  const update = readUpdate(json.value)
+  const update = readBody(document, readUpdate)
   if (!update.ok) return update
   const path = canonicalPath(id)
   return finish(withDefaults(update.value, path), cluster.apps.find((app) => app.id === path) ?? null, cluster)
@@ -81,13 +77,11 @@ export function mergeAppUpdate(
   document: unknown,
   cluster: ClusterView = EMPTY_CLUSTER,
 ): Result<App, MarathonError> {
-  const json = parseBody(document)
-  if (!json.ok) return json
-  const update = readUpdate(json.value)
+  const update = readBody(document, readUpdate)
   if (!update.ok) return update
   const allowed = canMerge(app.id, update.value)
   if (!allowed.ok) return allowed
-  const raw = merged(app, update.value, cluster.mesosBridgeName ?? MESOS_BRIDGE)
+  const raw = merged(app, update.value, cluster.mesosBridgeName)
   return raw.ok ? finish(raw.value, app, cluster) : raw
 }
 
@@ -106,18 +100,14 @@ export function answerPostApp(text: string, cluster: ClusterView = EMPTY_CLUSTER
   const app = parseApp(text, cluster)
   if (!app.ok) return { status: app.error.status, body: app.error.body, app: null }
   const deployment = nextUuid(makeRng(hashText(text), 'deployment'))
-  const body: JsonObject = {
-    ...normalisedApp(app.value, { version: at }),
-    tasksStaged: 0,
-    tasksRunning: 0,
-    tasksHealthy: 0,
-    tasksUnhealthy: 0,
-    deployments: [{ id: deployment }],
-  }
-  return { status: 201, body, app: app.value }
+  return { status: 201, body: createdApp(app.value, at, deployment), app: app.value }
 }
 
-export function parseBody(document: unknown): Result<Json, MarathonError> {
+/** Stages 1 and 2: the JSON syntax, then the types that `read` checks. */
+export function readBody<T>(
+  document: unknown,
+  read: (json: Json) => Result<T, MarathonError>,
+): Result<T, MarathonError> {
   const given = typeof document === 'string' ? document : (JSON.stringify(document) ?? '')
   const text = given.startsWith('\uFEFF') ? given.slice(1) : given
   if (text.trim() === '') {
@@ -125,38 +115,35 @@ export function parseBody(document: unknown): Result<Json, MarathonError> {
     return err({ status: 400, body: { message: 'Please specify data in JSON format', details } })
   }
   const parsed = parseJson(text)
-  if (parsed.ok) return parsed
+  if (parsed.ok) return read(parsed.value)
   return err({ status: 400, body: { message: 'Invalid JSON', details: describeJsonError(parsed.error) } })
 }
 
 /** Stages 3 to 6. `old`: the app that is replaced. */
 export function finish(raw: RawApp, old: App | null, cluster: ClusterView): Result<App, MarathonError> {
-  const deprecated = new Findings()
-  checkDeprecated(raw, deprecated)
-  if (deprecated.any) return err(notValid(deprecated))
-  const canonical = migrate(raw, cluster.defaultRole, cluster.mesosBridgeName ?? MESOS_BRIDGE)
+  const findings = new Findings()
+  checkDeprecated(raw, findings)
+  if (findings.any) return err(notValid(findings))
+  const canonical = migrate(raw, cluster.defaultRole, cluster.mesosBridgeName)
   if (!canonical.ok) return canonical
-  const rules = new Findings()
-  checkCanonical(canonical.value, cluster, validRoles(canonical.value.id, old, cluster), rules)
-  if (rules.any) return err(notValid(rules))
+  checkCanonical(canonical.value, cluster, validRoles(canonical.value.id, old, cluster), findings)
+  if (findings.any) return err(notValid(findings))
   const app = normalise(canonical.value, cluster)
   return app.ok ? admit(app.value, old, cluster) : app
 }
 
 function admit(app: App, old: App | null, cluster: ClusterView): Result<App, MarathonError> {
-  const definition = new Findings()
-  checkDefinition(app, definition)
-  if (definition.any) return err(notValid(definition))
-  const tree = new Findings()
-  checkTree(app, cluster, tree)
+  const findings = new Findings()
+  checkDefinition(app, findings)
+  if (findings.any) return err(notValid(findings))
+  checkTree(app, cluster, findings)
   if (hasVolumes(app, 'external') || hasVolumes(app, 'csi'))
-    checkSharing([...cluster.apps.filter(({ id }) => id !== app.id), app], tree)
-  if (tree.any) return err(notValid(tree))
+    checkSharing([...cluster.apps.filter(({ id }) => id !== app.id), app], findings)
+  if (findings.any) return err(notValid(findings))
   const assigned = assignServicePorts(app, old, cluster.apps, cluster.servicePorts)
   if (!assigned.ok || old === null) return assigned
-  const change = new Findings()
-  checkResidentUpdate(old, assigned.value, change)
-  return change.any ? err(notValid(change)) : assigned
+  checkResidentUpdate(old, assigned.value, findings)
+  return findings.any ? err(notValid(findings)) : assigned
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Dependencies between apps, direct or through their groups. Source: RootGroup.scala, applicationDependencies. */
-import { groupsAbove } from './ids.ts'
+import { groupsAbove, isBelow } from './ids.ts'
 
 export interface Dependent {
   readonly id: string
@@ -9,22 +9,18 @@ export interface Dependent {
 /** Ids of the groups that each group depends on. */
 export type GroupDependencies = ReadonlyMap<string, readonly string[]>
 
-function isIn(app: string, group: string): boolean {
-  return group === '/' || app.startsWith(`${group}/`)
-}
-
 /**
  * Whether an app depends on another. An app can name apps and groups. A group can name only groups, and the
  * dependency holds for all apps of both.
  */
 export function dependsOn({ id, dependencies }: Dependent, other: string, groups?: GroupDependencies): boolean {
-  if (dependencies.some((path) => other === path || isIn(other, path))) return true
+  if (dependencies.some((path) => other === path || isBelow(other, path))) return true
   if (groups === undefined || groups.size === 0) return false
-  return ['/', ...groupsAbove(id)].some((group) => groups.get(group)?.some((path) => isIn(other, path)) ?? false)
+  return ['/', ...groupsAbove(id)].some((group) => groups.get(group)?.some((path) => isBelow(other, path)) ?? false)
 }
 
 /** Returns whether an app has any dependency, of its own or through a group. Most have none. */
 export function hasDependencies(groups: GroupDependencies = new Map()): (app: Dependent) => boolean {
   const waiting = [...groups].flatMap(([group, dependencies]) => (dependencies.length > 0 ? [group] : []))
-  return ({ id, dependencies }) => dependencies.length > 0 || waiting.some((group) => isIn(id, group))
+  return ({ id, dependencies }) => dependencies.length > 0 || waiting.some((group) => isBelow(id, group))
 }

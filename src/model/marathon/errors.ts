@@ -48,6 +48,10 @@ export function notValid(findings: Findings): MarathonError {
   return { status: 422, body: { message: 'Object is not valid', details: findings.details() } }
 }
 
+export function notValidAt(path: string, error: string): MarathonError {
+  return { status: 422, body: { message: 'Object is not valid', details: [{ path, errors: [error] }] } }
+}
+
 export function refusal(status: StatusCode, message: string): MarathonError {
   return { status, body: { message } }
 }

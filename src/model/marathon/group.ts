@@ -3,10 +3,10 @@
  * within the changed tree. Source: GroupsResource.scala, GroupConversion.scala, GroupNormalization.scala.
  */
 import { type Result, err, ok } from '#base/result.ts'
-import { type ClusterView, finish, parseBody } from './answer.ts'
+import { type ClusterView, finish, readBody } from './answer.ts'
 import type { GroupDependencies } from './dependencies.ts'
-import { Findings, type MarathonError, notValid, refusal } from './errors.ts'
-import { canonicalPath, parentGroup } from './ids.ts'
+import { type MarathonError, notValidAt, refusal } from './errors.ts'
+import { canonicalPath, isBelow, parentGroup } from './ids.ts'
 import { type GroupUpdate, readGroup } from './read.ts'
 import type { App, RawApp } from './shape.ts'
 
@@ -16,8 +16,6 @@ export interface GroupChange {
   readonly apps: readonly App[]
   readonly dependencies: GroupDependencies
 }
-
-const isBelow = (path: string, group: string): boolean => group === '/' || path.startsWith(`${group}/`)
 
 /** An app of the document, with the id of its group. */
 interface Placed {
@@ -53,14 +51,6 @@ function inGroup({ app, group }: Placed): RawApp {
   return { ...app, id: canonicalPath(app.id, group), dependencies }
 }
 
-function isChild({ app, group }: Placed): Result<null, MarathonError> {
-  const id = canonicalPath(app.id, group)
-  if (parentGroup(id) === group) return ok(null)
-  const findings = new Findings()
-  findings.add('/id', `Identifier is not child of '${group}'`)
-  return err(notValid(findings))
-}
-
 function scaled(cluster: ClusterView, id: string, factor: number): GroupChange {
   const apps = cluster.apps.map((app) =>
     isBelow(app.id, id) ? { ...app, instances: Math.ceil(app.instances * factor) } : app,
@@ -70,9 +60,7 @@ function scaled(cluster: ClusterView, id: string, factor: number): GroupChange {
 
 /** @param path the group that the request is sent to; the document's id is relative to it */
 export function changeGroup(document: unknown, cluster: ClusterView, path = '/'): Result<GroupChange, MarathonError> {
-  const json = parseBody(document)
-  if (!json.ok) return json
-  const read = readGroup(json.value)
+  const read = readBody(document, readGroup)
   if (!read.ok) return read
   const id = canonicalPath(read.value.id ?? '', path)
   if (read.value.scaleBy !== null) return ok(scaled(cluster, id, read.value.scaleBy))
@@ -80,12 +68,12 @@ export function changeGroup(document: unknown, cluster: ClusterView, path = '/')
   const tree: Tree = { placed: [], keeps: [], known, dependencies: new Map(known) }
   collect(read.value, id, tree)
   const stays = (app: string): boolean => !isBelow(app, id) || tree.keeps.some((keep) => keep(app))
-  let view: ClusterView = { ...cluster, apps: cluster.apps.filter((app) => stays(app.id)) }
-  view = { ...view, groupDependencies: tree.dependencies }
+  const apps = cluster.apps.filter((app) => stays(app.id))
+  let view: ClusterView = { ...cluster, apps, groupDependencies: tree.dependencies }
   for (const placed of tree.placed) {
-    const child = isChild(placed)
-    if (!child.ok) return child
     const raw = inGroup(placed)
+    if (parentGroup(raw.id) !== placed.group)
+      return err(notValidAt('/id', `Identifier is not child of '${placed.group}'`))
     const app = finish(raw, cluster.apps.find((old) => old.id === raw.id) ?? null, view)
     if (!app.ok) return app
     view = { ...view, apps: [...view.apps.filter((other) => other.id !== raw.id), app.value] }

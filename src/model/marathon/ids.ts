@@ -66,9 +66,19 @@ export function parentGroup(path: string): string {
   return groupsAbove(path).at(-1) ?? '/'
 }
 
+/** Whether a path is inside a group, at any depth. */
+export function isBelow(path: string, group: string): boolean {
+  return group === '/' || path.startsWith(`${group}/`)
+}
+
 /** Path for use in ids: `/group/app` → `group_app`. */
 export function safePath(path: string): string {
   return segments(path).join('_')
+}
+
+/** Marks a uuid as time-based (version 1), as those in Marathon's ids are. */
+export function timeBased(uuid: string): string {
+  return `${uuid.slice(0, 14)}1${uuid.slice(15)}`
 }
 
 /** Instance id: `group_app.instance-<uuid>`. */

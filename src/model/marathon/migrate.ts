@@ -39,6 +39,11 @@ export function isHostMode(networks: readonly Network[]): boolean {
   return networks.every((network) => network.mode === 'host')
 }
 
+/** Whether the executor performs the check on the agent; Marathon performs all others over the network. */
+export function isMesosLevel({ protocol }: HealthCheck): boolean {
+  return protocol === 'COMMAND' || protocol.startsWith('MESOS_')
+}
+
 export function hasVolumes(
   app: { readonly container: { readonly volumes: readonly Volume[] } | null },
   kind: Volume['kind'],
@@ -52,8 +57,14 @@ export function hasVolumes(
  */
 class Unfit extends Error {}
 
-/** @param bridgeName name of the network in the old `ipAddress` that stands for the bridge */
-export function migrate(app: RawApp, defaultRole: string, bridgeName: string): Result<CanonicalApp, MarathonError> {
+/** Name of the network in the old `ipAddress` that stands for the bridge: the default of `mesos_bridge_name`. */
+const MESOS_BRIDGE = 'mesos-bridge'
+
+export function migrate(
+  app: RawApp,
+  defaultRole: string,
+  bridgeName = MESOS_BRIDGE,
+): Result<CanonicalApp, MarathonError> {
   try {
     return ok(migrated(app, defaultRole, bridgeName))
   } catch (unfit) {

@@ -4,7 +4,7 @@
  */
 import { type Result, err, ok } from '#base/result.ts'
 import { type MarathonError, refusal } from './errors.ts'
-import { type CanonicalApp, DEFAULT_MAPPINGS, hasVolumes, isHostMode } from './migrate.ts'
+import { type CanonicalApp, DEFAULT_MAPPINGS, hasVolumes, isHostMode, isMesosLevel } from './migrate.ts'
 import { DEFAULT_DELAY_SECONDS } from './read.ts'
 import type { Settings } from './rulesFeatures.ts'
 import type { App, Container, HealthCheck, Network, UpgradeStrategy } from './shape.ts'
@@ -63,13 +63,12 @@ function completeContainer(container: Container | null, networks: readonly Netwo
  */
 function keptHealthCheck(check: HealthCheck): HealthCheck {
   const { protocol } = check
-  const byMarathon = protocol === 'HTTP' || protocol === 'HTTPS' || protocol === 'TCP'
   return {
     ...check,
     path: protocol.includes('HTTP') ? check.path : null,
     portIndex: protocol === 'COMMAND' ? null : check.portIndex,
     ignoreHttp1xx: (protocol === 'HTTP' || protocol === 'HTTPS') && check.ignoreHttp1xx,
-    delaySeconds: byMarathon ? DEFAULT_DELAY_SECONDS : check.delaySeconds,
+    delaySeconds: isMesosLevel(check) ? check.delaySeconds : DEFAULT_DELAY_SECONDS,
   }
 }
 

@@ -5,12 +5,13 @@
  */
 import { err, ok, type Result } from '#base/result.ts'
 import { formatIso, type SimTime } from '#base/units.ts'
-import { type ClusterView, EMPTY_CLUSTER, finish, parseApp, parseBody } from './answer.ts'
-import { Findings, invalidJson, type MarathonError, notValid } from './errors.ts'
+import { withoutNulls } from '../scheduler/reader.ts'
+import { type ClusterView, EMPTY_CLUSTER, finish, parseApp, readBody } from './answer.ts'
+import { Findings, type MarathonError, notValid } from './errors.ts'
 import type { Json, JsonObject } from './jsonText.ts'
 import { isPodDocument } from './podDocument.ts'
 import { readApp } from './read.ts'
-import { type Pod, type PodContainer, podDocument, type PodResources } from './readPod.ts'
+import { type Pod, type PodContainer, type PodResources, readPod } from './readPod.ts'
 import {
   checkPod,
   checkPodInTree,
@@ -20,7 +21,6 @@ import {
   isResidentPod,
 } from './rulesPod.ts'
 import type { App, Command, Container, HealthCheck, Volume } from './shape.ts'
-import { withoutNulls } from './write.ts'
 
 /** Outside container networks every endpoint gets a host port. */
 function withHostPorts(pod: Pod): Pod {
@@ -70,7 +70,7 @@ function commandText(command: Command): string {
 /** The only members that have the same rules in a pod and in an app, as an app document. */
 function sharedMembers({ id, role, scheduling }: Pod): Json {
   const { acceptedResourceRoles: roles } = scheduling.placement
-  return withoutNulls({ id, role, acceptedResourceRoles: roles.length > 0 ? roles : null, cmd: 'pod' })
+  return withoutNulls({ id, role, acceptedResourceRoles: roles.length > 0 ? roles : null, cmd: 'pod' }) as Json // -- texts and a list of them
 }
 
 /** Health check of a container in the form of an app's. The executor performs all checks of a pod. */
@@ -161,20 +161,18 @@ export function parsePod(
   old: App | null = null,
   isForced = true,
 ): Result<App, MarathonError> {
-  const json = parseBody(document)
-  if (!json.ok) return json
+  const read = readBody(document, readPod)
+  if (!read.ok) return read
   const findings = new Findings()
-  const read = podDocument(json.value, '', findings)
-  if (read === undefined) return err(invalidJson(findings))
-  checkPod(read.pod, cluster, findings)
+  checkPod(read.value.pod, cluster, findings)
   if (findings.any) return err(notValid(findings))
-  const pod = normalised(read.pod, cluster)
+  const pod = normalised(read.value.pod, cluster)
   const raw = readApp(sharedMembers(pod))
   // Only the old role counts here: the rules for updates of a resident pod are not those of an app.
   const before = old && { ...old, container: null }
   const shared = raw.ok ? finish(raw.value, before, { ...cluster, apps: [], groups: [], pods: [] }) : raw
   if (!shared.ok) return shared
-  const spec = runSpecOf(shared.value, pod, read.instances)
+  const spec = runSpecOf(shared.value, pod, read.value.instances)
   if (isResidentPod(pod)) checkResidentRole(spec.role, isForced ? null : (old?.role ?? null), findings)
   if (!findings.any) checkPodInTree(spec.id, cluster, findings)
   if (old && !findings.any) checkPodUpdate(old, spec, findings)

@@ -1,144 +1,124 @@
 /** JSON types of a pod. Source: pod.raml, podContainer.raml and the files they include. */
-import { isObject } from './jsonText.ts'
+import { isObject, type Json } from './jsonText.ts'
 import { isName, isPathText } from './ids.ts'
 import { DEFAULT_EXECUTOR_RESOURCES } from './podDocument.ts'
+import * as app from './read.ts'
+import { labels, linuxInfo, network, persistent } from './readContainer.ts'
+import { amount, anyText, bool, count, double, fraction, int, path, some, text, word } from './readScalar.ts'
 import {
-  artifact,
-  command,
-  envValue,
-  executorResources,
-  notEmpty,
-  resourceLimits,
-  secret,
-  time,
-  unreachableStrategy,
-} from './read.ts'
-import { linuxInfo, network, persistent } from './readContainer.ts'
-import {
-  anyText,
-  bool,
-  double,
+  converted,
   either,
-  int,
+  failed,
   list,
+  notEmpty,
   object,
+  optional,
+  or,
   type Read,
   type Reader,
   record,
   set,
-  text,
-  word,
 } from './reader.ts'
 
 const name = text({ min: 1, max: 63, pattern: isName })
-const count = int({ min: 0 })
-const path = text({ min: 1, max: 1024 })
-const amount = double({ min: 0 })
-const fraction = double({ min: 0, max: 1 })
-const labels = record(anyText)
 
-const resources = object((m) => ({
-  cpus: m.or('cpus', double({ min: 0.001 }), 1),
-  mem: m.or('mem', double({ min: 0.001 }), 128),
-  disk: m.or('disk', amount, 0),
-  gpus: m.or('gpus', count, 0),
-}))
+const resources = object({
+  cpus: or(double({ min: 0.001 }), 1),
+  mem: or(double({ min: 0.001 }), 128),
+  disk: or(amount, 0),
+  gpus: or(count, 0),
+})
 
-const endpoint = object((m) => ({
-  name: m.required('name', name),
-  containerPort: m.optional('containerPort', int({ min: 1, max: 65_535 })),
+const endpoint = object({
+  name,
+  containerPort: optional(int({ min: 1, max: 65_535 })),
   /** 0: any port of the offer; null: none. */
-  hostPort: m.optional('hostPort', int({ min: 0, max: 65_535 })),
-  protocol: m.optional('protocol', notEmpty(list(anyText))),
-  labels: m.optional('labels', labels),
-  networkNames: m.optional('networkNames', list(anyText)),
-}))
+  hostPort: optional(int({ min: 0, max: 65_535 })),
+  protocol: optional(notEmpty(list(anyText))),
+  labels: optional(labels),
+  networkNames: optional(list(anyText)),
+})
 
-const httpCheck = object((m) => ({
-  endpoint: m.required('endpoint', name),
-  path: m.optional('path', path),
-  scheme: m.or('scheme', word('HTTP', 'HTTPS'), 'HTTP'),
-}))
-const tcpCheck = object((m) => ({ endpoint: m.required('endpoint', name) }))
-const commandCheck = object((m) => ({ command: m.required('command', command) }))
+const httpCheck = object({
+  endpoint: name,
+  path: optional(path),
+  scheme: or(word('HTTP', 'HTTPS'), 'HTTP'),
+})
+const tcpCheck = object({ endpoint: name })
+const commandCheck = object({ command: app.command })
 
-const healthCheck = object((m) => ({
-  http: m.optional('http', httpCheck),
-  tcp: m.optional('tcp', tcpCheck),
-  exec: m.optional('exec', commandCheck),
-  gracePeriodSeconds: m.or('gracePeriodSeconds', count, 300),
-  intervalSeconds: m.or('intervalSeconds', count, 60),
-  maxConsecutiveFailures: m.or('maxConsecutiveFailures', count, 3),
-  timeoutSeconds: m.or('timeoutSeconds', count, 20),
-  delaySeconds: m.or('delaySeconds', count, 15),
-}))
+const healthCheck = object({
+  http: optional(httpCheck),
+  tcp: optional(tcpCheck),
+  exec: optional(commandCheck),
+  gracePeriodSeconds: or(count, 300),
+  intervalSeconds: or(count, 60),
+  maxConsecutiveFailures: or(count, 3),
+  timeoutSeconds: or(count, 20),
+  delaySeconds: or(count, 15),
+})
 
 /** A check whose result Marathon only reports. */
-const check = object((m) => ({
-  http: m.optional('http', httpCheck),
-  tcp: m.optional('tcp', tcpCheck),
-  exec: m.optional('exec', commandCheck),
-  intervalSeconds: m.or('intervalSeconds', int({}), 60),
-  timeoutSeconds: m.or('timeoutSeconds', int({}), 20),
-  delaySeconds: m.or('delaySeconds', int({}), 15),
-}))
+const check = object({
+  http: optional(httpCheck),
+  tcp: optional(tcpCheck),
+  exec: optional(commandCheck),
+  intervalSeconds: or(int({}), 60),
+  timeoutSeconds: or(int({}), 20),
+  delaySeconds: or(int({}), 15),
+})
 
-const exec = object((m) => ({
-  command: m.required('command', command),
-  overrideEntrypoint: m.optional('overrideEntrypoint', bool),
-}))
+const exec = object({
+  command: app.command,
+  overrideEntrypoint: optional(bool),
+})
 
-const pullConfig = object((m) => ({ secret: m.required('secret', anyText) }))
+const pullConfig = object({ secret: anyText })
 
-const image = object((m) => ({
-  kind: m.required('kind', word('DOCKER')),
-  id: m.required('id', path),
-  forcePull: m.optional('forcePull', bool),
-  pullConfig: m.optional('pullConfig', pullConfig),
-  labels: m.optional('labels', labels),
-}))
+const image = object({
+  kind: word('DOCKER'),
+  id: path,
+  forcePull: optional(bool),
+  pullConfig: optional(pullConfig),
+  labels: optional(labels),
+})
 
-const volumeMount = object((m) => ({
-  name: m.required('name', name),
-  mountPath: m.required('mountPath', path),
-  readOnly: m.optional('readOnly', bool),
-}))
+const volumeMount = object({
+  name,
+  mountPath: path,
+  readOnly: optional(bool),
+})
 
-const lifecycle = object((m) => ({ killGracePeriodSeconds: m.optional('killGracePeriodSeconds', amount) }))
+const lifecycle = object({ killGracePeriodSeconds: optional(amount) })
 
-const container = object((m) => ({
-  name: m.required('name', name),
-  exec: m.optional('exec', exec),
-  resources: m.required('resources', resources),
-  resourceLimits: m.optional('resourceLimits', resourceLimits),
-  endpoints: m.or('endpoints', list(endpoint), []),
-  image: m.optional('image', image),
-  environment: m.or('environment', record(envValue), {}),
-  user: m.optional('user', anyText),
-  healthCheck: m.optional('healthCheck', healthCheck),
-  check: m.optional('check', check),
-  linuxInfo: m.optional('linuxInfo', linuxInfo),
-  tty: m.optional('tty', bool),
-  volumeMounts: m.or('volumeMounts', list(volumeMount), []),
-  artifacts: m.or('artifacts', list(artifact), []),
-  labels: m.or('labels', labels, {}),
-  lifecycle: m.optional('lifecycle', lifecycle),
-}))
-
-const EPHEMERAL = { host: null, secret: null, persistent: null }
-const some = text({ min: 1 })
+const container = object({
+  name,
+  exec: optional(exec),
+  resources,
+  resourceLimits: optional(app.resourceLimits),
+  endpoints: or(list(endpoint), []),
+  image: optional(image),
+  environment: or(record(app.envValue), {}),
+  user: optional(anyText),
+  healthCheck: optional(healthCheck),
+  check: optional(check),
+  linuxInfo: optional(linuxInfo),
+  tty: optional(bool),
+  volumeMounts: or(list(volumeMount), []),
+  artifacts: or(list(app.artifact), []),
+  labels: or(labels, {}),
+  lifecycle: optional(lifecycle),
+})
 
 /** The first kind that fits counts, so that a volume with an invalid `persistent` is an ephemeral one. */
-const volume = either(
-  object((m) => ({
-    ...EPHEMERAL,
-    name: m.required('name', some),
-    persistent: m.required('persistent', persistent),
-  })),
-  object((m) => ({ ...EPHEMERAL, name: m.required('name', some), secret: m.required('secret', some) })),
-  object((m) => ({ ...EPHEMERAL, name: m.required('name', name), host: m.required('host', anyText) })),
-  object((m) => ({ ...EPHEMERAL, name: m.required('name', name) })),
+const anyVolume = either(
+  object({ name: some, persistent }),
+  object({ name: some, secret: some }),
+  object({ name, host: anyText }),
+  object({ name }),
 )
+
+const volume = converted(anyVolume, (members) => ({ host: null, secret: null, persistent: null, ...members }))
 
 const DEFAULT_SCHEDULING = {
   backoff: { backoff: 1, backoffFactor: 1.15, maxLaunchDelay: 300 },
@@ -148,67 +128,70 @@ const DEFAULT_SCHEDULING = {
   unreachableStrategy: null,
 } as const
 
-const backoff = object((m) => ({
-  backoff: m.or('backoff', amount, DEFAULT_SCHEDULING.backoff.backoff),
-  backoffFactor: m.or('backoffFactor', amount, DEFAULT_SCHEDULING.backoff.backoffFactor),
-  maxLaunchDelay: m.or('maxLaunchDelay', amount, DEFAULT_SCHEDULING.backoff.maxLaunchDelay),
-}))
+const backoff = object({
+  backoff: or(amount, DEFAULT_SCHEDULING.backoff.backoff),
+  backoffFactor: or(amount, DEFAULT_SCHEDULING.backoff.backoffFactor),
+  maxLaunchDelay: or(amount, DEFAULT_SCHEDULING.backoff.maxLaunchDelay),
+})
 
-const upgrade = object((m) => ({
-  minimumHealthCapacity: m.or('minimumHealthCapacity', fraction, 1),
-  maximumOverCapacity: m.or('maximumOverCapacity', fraction, 1),
-}))
+const upgrade = object({
+  minimumHealthCapacity: or(fraction, 1),
+  maximumOverCapacity: or(fraction, 1),
+})
 
-const constraint = object((m) => ({
-  fieldName: m.required('fieldName', anyText),
-  operator: m.required('operator', word('UNIQUE', 'CLUSTER', 'GROUP_BY', 'LIKE', 'UNLIKE', 'MAX_PER', 'IS')),
-  value: m.optional('value', anyText),
-}))
+const constraint = object({
+  fieldName: anyText,
+  operator: word('UNIQUE', 'CLUSTER', 'GROUP_BY', 'LIKE', 'UNLIKE', 'MAX_PER', 'IS'),
+  value: optional(anyText),
+})
 
-const placement = object((m) => ({
-  constraints: m.or('constraints', set(constraint), []),
-  acceptedResourceRoles: m.or('acceptedResourceRoles', set(anyText), []),
-}))
+const placement = object({
+  constraints: or(set(constraint), []),
+  acceptedResourceRoles: or(set(anyText), []),
+})
 
-const scheduling = object((m) => ({
-  backoff: m.or('backoff', backoff, DEFAULT_SCHEDULING.backoff),
+const scheduling = object({
+  backoff: or(backoff, DEFAULT_SCHEDULING.backoff),
   /** Null, like `unreachableStrategy`, until the default is set, which depends on the volumes. */
-  upgrade: m.optional('upgrade', upgrade),
-  placement: m.or('placement', placement, DEFAULT_SCHEDULING.placement),
-  killSelection: m.or('killSelection', word('YOUNGEST_FIRST', 'OLDEST_FIRST'), DEFAULT_SCHEDULING.killSelection),
-  unreachableStrategy: m.optional('unreachableStrategy', unreachableStrategy),
-}))
+  upgrade: optional(upgrade),
+  placement: or(placement, DEFAULT_SCHEDULING.placement),
+  killSelection: or(word('YOUNGEST_FIRST', 'OLDEST_FIRST'), DEFAULT_SCHEDULING.killSelection),
+  unreachableStrategy: optional(app.unreachableStrategy),
+})
 
-const fixedScaling = object((m) => m.or('instances', count, 1))
+const fixedScaling = object({ instances: or(count, 1) })
 
 /** `kind` tells the kinds of scaling apart, although there is only one. Source: ObjectVisitor.scala. */
 const scaling: Reader<number> = (value, at, findings) => {
-  const read = fixedScaling(value, at, findings)
-  if (isObject(value) && value['kind'] === 'fixed') return read
-  findings.add(at, 'expected one of (fixed)')
-  return undefined
+  const instances = fixedScaling(value, at, findings)?.instances
+  return isObject(value) && value['kind'] === 'fixed' ? instances : failed(findings, at, 'expected one of (fixed)')
 }
 
-export const podDocument = object((m) => ({
-  pod: {
-    id: m.required('id', text({ min: 1, pattern: isPathText })),
-    labels: m.or('labels', labels, {}),
-    user: m.optional('user', anyText),
-    environment: m.or('environment', record(envValue), {}),
-    containers: m.required('containers', notEmpty(list(container))),
-    secrets: m.or('secrets', record(secret), {}),
-    volumes: m.or('volumes', list(volume), []),
-    /** Empty by default; the containers then use the host's network. */
-    networks: m.or('networks', list(network), []),
-    scheduling: m.or('scheduling', scheduling, DEFAULT_SCHEDULING),
-    executorResources: m.or('executorResources', executorResources, DEFAULT_EXECUTOR_RESOURCES),
-    role: m.optional('role', some),
-    linuxInfo: m.optional('linuxInfo', linuxInfo),
-    legacySharedCgroups: m.optional('legacySharedCgroups', bool) || null,
-  },
-  version: m.optional('version', time),
-  instances: m.or('scaling', scaling, 1),
+const members = object({
+  id: text({ min: 1, pattern: isPathText }),
+  labels: or(labels, {}),
+  user: optional(anyText),
+  environment: or(record(app.envValue), {}),
+  containers: notEmpty(list(container)),
+  secrets: or(record(app.secret), {}),
+  volumes: or(list(volume), []),
+  /** Empty by default; the containers then use the host's network. */
+  networks: or(list(network), []),
+  scheduling: or(scheduling, DEFAULT_SCHEDULING),
+  executorResources: or(app.executorResources, DEFAULT_EXECUTOR_RESOURCES),
+  role: optional(some),
+  linuxInfo: optional(linuxInfo),
+  legacySharedCgroups: optional(bool),
+  version: optional(app.time),
+  scaling: or(scaling, 1),
+})
+
+const podDocument = converted(members, ({ version: _version, scaling: instances, ...pod }) => ({
+  pod: { ...pod, legacySharedCgroups: pod.legacySharedCgroups || null },
+  instances,
 }))
+
+export const readPod = (json: Json) => app.readWith(podDocument, json)
 
 /** A pod without its number of instances, so that two pods are equal if only their scale differs. */
 export type Pod = Readonly<Read<typeof podDocument>['pod']>

@@ -2,13 +2,11 @@
  * Faults of Marathon's last release that affect an accepted app. The simulated Marathon has them with
  * `asImplemented` (docs/fidelity.md#marathon-as-documented-and-as-implemented).
  */
-import { hasVolumes } from './migrate.ts'
+import { hasVolumes, isMesosLevel } from './migrate.ts'
 import type { App } from './shape.ts'
 
 /** `upgradeHangsAlone`: the hanging upgrade of an app that may not have additional instances. */
 export type ReleaseBug = 'groupBy' | 'groupByScaled' | 'upgradeHangs' | 'upgradeHangsAlone'
-
-const MESOS_CHECKS = /^(?:COMMAND|MESOS_)/
 
 /**
  * Whether an upgrade can neither kill an instance (none counts as healthy) nor start one (the capacity is rounded down).
@@ -16,7 +14,7 @@ const MESOS_CHECKS = /^(?:COMMAND|MESOS_)/
  */
 function upgradeHangs({ healthChecks, readinessChecks, check, instances, upgradeStrategy }: App): boolean {
   const isChecked = healthChecks.length > 0 || readinessChecks.length > 0 || check !== null
-  if (!isChecked || healthChecks.some(({ protocol }) => MESOS_CHECKS.test(protocol))) return false
+  if (!isChecked || healthChecks.some(isMesosLevel)) return false
   const count = Math.max(1, instances)
   return Math.trunc(count * (1 + upgradeStrategy.maximumOverCapacity)) === count
 }

@@ -6,12 +6,12 @@
 import { constraintError } from './constraints.ts'
 import { type Dependent, dependsOn, hasDependencies, type GroupDependencies } from './dependencies.ts'
 import { type Findings, javaDouble } from './errors.ts'
-import { RESERVED_SEGMENTS, SEGMENT_PATTERN, groupsAbove, isSegment, segments } from './ids.ts'
-import { type CanonicalApp, hasVolumes } from './migrate.ts'
+import { groupsAbove, isSegment, RESERVED_SEGMENTS, SEGMENT_PATTERN, segments } from './ids.ts'
+import { type CanonicalApp, hasVolumes, isMesosLevel } from './migrate.ts'
 import { checkContainer, checkDefinitions, checkNetworks } from './rulesContainer.ts'
 import { isUri } from './rulesDeprecated.ts'
 import { checkCsiApp, checkDvdiApp } from './rulesExternal.ts'
-import { type Settings, demandFeature } from './rulesFeatures.ts'
+import { demandFeature, demandSecrets, type Settings } from './rulesFeatures.ts'
 import type { App, HealthCheck, ReadinessCheck } from './shape.ts'
 
 export function checkCanonical(
@@ -66,17 +66,12 @@ function checkCommand(app: CanonicalApp, findings: Findings): void {
   )
 }
 
-const BY_MARATHON: readonly HealthCheck['protocol'][] = ['HTTP', 'HTTPS', 'TCP']
 const NO_SUCH_PORT = 'Health check port indices must address an element of the ports array or container port mappings.'
 
 function checkHealth(app: CanonicalApp, findings: Findings): void {
   const ports = (app.container?.portMappings ?? app.portDefinitions ?? []).length
   app.healthChecks.forEach((check, index) => {
-    findings.demand(
-      !BY_MARATHON.includes(check.protocol) || hasPort(check, ports),
-      `/healthChecks(${index})`,
-      NO_SUCH_PORT,
-    )
+    findings.demand(isMesosLevel(check) || hasPort(check, ports), `/healthChecks(${index})`, NO_SUCH_PORT)
     const mesosPort = check.protocol.startsWith('MESOS_') && app.container?.type === 'DOCKER'
     findings.demand(
       check.ipProtocol === 'IPv4' || mesosPort,
@@ -85,7 +80,7 @@ function checkHealth(app: CanonicalApp, findings: Findings): void {
     )
   })
   // A check with a command is not counted, because older versions allowed several of them.
-  const byMesos = app.healthChecks.filter((check) => check.command === null && !BY_MARATHON.includes(check.protocol))
+  const byMesos = app.healthChecks.filter((check) => check.command === null && isMesosLevel(check))
   findings.demand(byMesos.length <= 1, '/', 'AppDefinition can contain at most one Mesos health check')
 }
 
@@ -102,9 +97,7 @@ function demandNames(members: object, path: string, findings: Findings): void {
 
 export function checkSecrets(secrets: App['secrets'], settings: Settings, findings: Findings): void {
   if (settings.features.has('secrets')) return demandNames(secrets, '/secrets', findings)
-  if (Object.keys(secrets).length === 0) return
-  findings.add('/secrets', 'must be empty')
-  demandFeature('secrets', settings, '/secrets', findings)
+  if (Object.keys(secrets).length > 0) demandSecrets(settings, '/secrets', findings)
 }
 
 export function checkEnvironment(

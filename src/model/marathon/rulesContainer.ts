@@ -1,9 +1,9 @@
 /** Rules for container, ports and networks. Source: AppValidation.scala, NetworkValidation.scala, LinuxInfo.scala. */
 import { type Findings } from './errors.ts'
 import type { CanonicalApp } from './migrate.ts'
-import { type Settings, areUnique, demandFeature } from './rulesFeatures.ts'
+import { areUnique, demandSecrets, type Settings } from './rulesFeatures.ts'
 import { checkVolumes } from './rulesVolumes.ts'
-import type { Container, LinuxInfo, Network, PortDefinition, PortMapping } from './shape.ts'
+import type { LinuxInfo, Network, PortDefinition, PortMapping } from './shape.ts'
 
 export function checkContainer(app: CanonicalApp, settings: Settings, findings: Findings): void {
   const { container } = app
@@ -11,7 +11,11 @@ export function checkContainer(app: CanonicalApp, settings: Settings, findings: 
   if (container.portMappings !== null) checkMappings(container.portMappings, app.networks, findings)
   checkVolumes(container, app.secrets, settings, findings)
   if (container.type === 'DOCKER') findings.demand(container.docker !== null, '/container/docker', 'not defined')
-  checkPullConfig(app, container, settings, findings)
+  const pullConfig = container.docker?.pullConfig
+  const path = '/container/docker/pullConfig'
+  if (pullConfig && container.type === 'DOCKER')
+    findings.add(path, 'pullConfig is not supported with Docker containerizer')
+  else if (pullConfig) checkPullSecret(Object.hasOwn(app.secrets, pullConfig.secret), path, settings, findings)
   if (container.linuxInfo !== null) checkLinux(container.linuxInfo, '/container/linuxInfo', findings)
 }
 
@@ -32,30 +36,22 @@ export function checkLinux({ seccomp, ipcInfo }: LinuxInfo, path: string, findin
   findings.demand(!sized, `${path}/ipcInfo`, 'ipcInfo shmSize can NOT be set when mode is SHARE_PARENT')
 }
 
-function checkPullConfig(app: CanonicalApp, container: Container, settings: Settings, findings: Findings): void {
-  const config = container.docker?.pullConfig ?? null
-  if (config === null) return
-  const path = '/container/docker/pullConfig'
-  if (container.type === 'DOCKER') {
-    findings.add(path, 'pullConfig is not supported with Docker containerizer')
-    return
-  }
-  findings.demand(settings.features.has('secrets'), path, 'must be empty')
-  demandFeature('secrets', settings, path, findings)
-  findings.demand(Object.hasOwn(app.secrets, config.secret), path, 'pullConfig.secret must refer to an existing secret')
+export function checkPullSecret(isKnown: boolean, path: string, settings: Settings, findings: Findings): void {
+  demandSecrets(settings, path, findings)
+  findings.demand(isKnown, path, 'pullConfig.secret must refer to an existing secret')
 }
+
+export const ONE_NETWORK_NAME =
+  'networkNames must be a single item list when hostPort is specified and more than 1 container network is defined'
 
 function checkMappings(mappings: readonly PortMapping[], networks: readonly Network[], findings: Findings): void {
   const path = '/container/portMappings'
   findings.demand(areUnique(names(mappings)), path, 'Port names must be unique.')
-  const known = networks.flatMap(({ name }) => (name === null ? [] : [name]))
+  const known = names(networks)
   const several = networks.filter(({ mode }) => mode === 'container').length > 1
   mappings.forEach((mapping, index) => {
-    findings.demand(
-      !several || mapping.hostPort === null || mapping.networkNames.length === 1,
-      `${path}(${index})`,
-      'networkNames must be a single item list when hostPort is specified and more than 1 container network is defined',
-    )
+    const isClear = !several || mapping.hostPort === null || mapping.networkNames.length === 1
+    findings.demand(isClear, `${path}(${index})`, ONE_NETWORK_NAME)
     mapping.networkNames.forEach((name, at) =>
       findings.demand(
         known.includes(name),

@@ -23,8 +23,11 @@ export function demandFeature(feature: string, settings: Settings, path: string,
   findings.demand(settings.features.has(feature), path, message)
 }
 
-/** Default of flag `mesos_bridge_name`. */
-export const MESOS_BRIDGE = 'mesos-bridge'
+/** Reports a use of secrets, unless the feature is enabled. */
+export function demandSecrets(settings: Settings, path: string, findings: Findings): void {
+  findings.demand(settings.features.has('secrets'), path, 'must be empty')
+  demandFeature('secrets', settings, path, findings)
+}
 
 export function areUnique(items: readonly unknown[]): boolean {
   return new Set(items).size === items.length

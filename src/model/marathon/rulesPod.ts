@@ -5,13 +5,10 @@ import { type Findings, javaDouble } from './errors.ts'
 import { groupsAbove } from './ids.ts'
 import type { Pod, PodConstraint, PodContainer } from './readPod.ts'
 import { checkEnvironment, checkLimits, checkSecrets, type Neighbours } from './rules.ts'
-import { checkLinux, checkNetworks } from './rulesContainer.ts'
-import { areUnique, demandFeature, type Settings } from './rulesFeatures.ts'
+import { checkLinux, checkNetworks, checkPullSecret, ONE_NETWORK_NAME } from './rulesContainer.ts'
+import { areUnique, demandSecrets, type Settings } from './rulesFeatures.ts'
 import { checkPlaces } from './rulesVolumes.ts'
 import type { App } from './shape.ts'
-
-const ONE_NETWORK_NAME =
-  'networkNames must be a single item list when hostPort is specified and more than 1 container network is defined'
 
 function checkEndpoints({ networks }: Pod, { endpoints }: PodContainer, path: string, findings: Findings): void {
   const has = (mode: string) => networks.some((network) => network.mode === mode)
@@ -48,15 +45,6 @@ function checkHealth({ healthCheck: check, endpoints }: PodContainer, path: stri
   findings.demand(kinds.length === 1, path, 'Only one of http, tcp, or command may be specified')
 }
 
-function checkPullConfig(pod: Pod, { image }: PodContainer, at: string, settings: Settings, findings: Findings): void {
-  if (!image?.pullConfig) return
-  const path = `${at}/image/pullConfig`
-  findings.demand(settings.features.has('secrets'), path, 'must be empty')
-  demandFeature('secrets', settings, path, findings)
-  const isKnown = Object.hasOwn(pod.secrets, image.pullConfig.secret)
-  findings.demand(isKnown, path, 'pullConfig.secret must refer to an existing secret')
-}
-
 function checkContainer(pod: Pod, container: PodContainer, path: string, findings: Findings): void {
   const { resources, resourceLimits, linuxInfo } = container
   checkLimits({ ...resources, resourceLimits }, path, findings)
@@ -78,10 +66,7 @@ function checkVolumes({ volumes, containers, secrets }: Pod, settings: Settings,
   // The path is the text of Marathon's own expression.
   const secretsPath = '/podSecretVolumes(pod)'
   const references = volumes.flatMap(({ secret }) => secret ?? [])
-  if (references.length > 0 && !settings.features.has('secrets')) {
-    findings.add(secretsPath, 'must be empty')
-    demandFeature('secrets', settings, secretsPath, findings)
-  }
+  if (references.length > 0) demandSecrets(settings, secretsPath, findings)
   references.forEach((secret, index) => {
     const error = 'volume.secret must refer to an existing secret'
     findings.demand(Object.hasOwn(secrets, secret), `${secretsPath}(${index})/secret`, error)
@@ -136,9 +121,12 @@ export function checkPod(pod: Pod, settings: Settings, findings: Findings): void
   checkEnvironment(pod.environment, pod.secrets, '/environment', settings, findings)
   checkVolumes(pod, settings, findings)
   containers.forEach((container, index) => {
-    checkContainer(pod, container, `/containers(${index})`, findings)
-    checkPullConfig(pod, container, `/containers(${index})`, settings, findings)
-    checkEnvironment(container.environment, pod.secrets, `/containers(${index})/environment`, settings, findings)
+    const path = `/containers(${index})`
+    checkContainer(pod, container, path, findings)
+    const secret = container.image?.pullConfig?.secret
+    if (secret !== undefined)
+      checkPullSecret(Object.hasOwn(pod.secrets, secret), `${path}/image/pullConfig`, settings, findings)
+    checkEnvironment(container.environment, pod.secrets, `${path}/environment`, settings, findings)
   })
   findings.demand(areUnique(containers.map(({ name }) => name)), '/containers', 'container names must be unique')
   checkSecrets(pod.secrets, settings, findings)

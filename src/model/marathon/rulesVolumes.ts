@@ -2,7 +2,7 @@
 import { javaPatternError } from '../pattern.ts'
 import { type Findings } from './errors.ts'
 import { checkExternal } from './rulesExternal.ts'
-import { type Settings, areUnique, demandFeature } from './rulesFeatures.ts'
+import { areUnique, demandSecrets, type Settings } from './rulesFeatures.ts'
 import type { CanonicalApp } from './migrate.ts'
 import type { Container, PersistentVolume, Volume } from './shape.ts'
 
@@ -25,15 +25,9 @@ export function checkVolumes(
       checkExternal(volume, container.type, at, settings, findings)
     else checkVolume(volume, secrets, at, findings)
   })
-  checkSecretVolumes(container, settings, findings)
-}
-
-/** Checks that secret volumes are enabled. The path is the text of Marathon's own expression. */
-function checkSecretVolumes({ volumes }: Container, settings: Settings, findings: Findings): void {
-  if (volumes.every(({ kind }) => kind !== 'secret') || settings.features.has('secrets')) return
-  const path = '/container/secretVolumes(container)'
-  findings.add(path, 'must be empty')
-  demandFeature('secrets', settings, path, findings)
+  // The path is the text of Marathon's own expression.
+  if (container.volumes.some(({ kind }) => kind === 'secret'))
+    demandSecrets(settings, '/container/secretVolumes(container)', findings)
 }
 
 type InnerVolume = Exclude<Volume, { readonly kind: 'external' | 'csi' }>

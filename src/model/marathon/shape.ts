@@ -27,7 +27,7 @@ export interface Container extends Omit<RawContainer, 'docker'> {
 }
 
 /** A partial document: a null member keeps the app's current value. */
-export type AppUpdate = Readonly<ReturnType<typeof app.readMembers>>
+export type AppUpdate = Readonly<Read<typeof app.updateDocument>>
 
 /** The document with the defaults of its JSON types, before any rule is applied. */
 export type RawApp = ReturnType<typeof app.withDefaults>

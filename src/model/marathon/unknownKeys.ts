@@ -3,10 +3,9 @@
  * is no second list to maintain.
  */
 import { closest } from '../scenario/closest.ts'
-import { Findings } from './errors.ts'
 import type { Json } from './jsonText.ts'
 import { readGroup, readUpdate } from './read.ts'
-import { podDocument } from './readPod.ts'
+import { readPod } from './readPod.ts'
 
 export interface UnknownKey {
   /** Keys and indexes from the document to the unknown key, which is the last. */
@@ -45,7 +44,7 @@ function observed(value: unknown, path: readonly string[], accesses: Map<object,
   })
 }
 
-const READERS = { app: readUpdate, group: readGroup, pod: (json: Json) => podDocument(json, '', new Findings()) }
+const READERS = { app: readUpdate, group: readGroup, pod: readPod }
 
 export function unknownKeysOf(document: unknown, kind: keyof typeof READERS): readonly UnknownKey[] {
   const accesses = new Map<object, Access>()

@@ -3,8 +3,9 @@
  * AppNormalization.scala, forDeprecatedUpdates; AppDefinition.scala, isUpgrade.
  */
 import { isPlainObject } from '#base/json.ts'
+import { compareText } from '#base/naturalOrder.ts'
 import { type Result, err, ok } from '#base/result.ts'
-import { Findings, type MarathonError, notValid, refusal } from './errors.ts'
+import { Findings, type MarathonError, notValid, notValidAt, refusal } from './errors.ts'
 import { hasVolumes, isHostMode, migrate, updatedContainer } from './migrate.ts'
 import { withDefaults } from './read.ts'
 import { checkDeprecated } from './rulesDeprecated.ts'
@@ -16,13 +17,11 @@ export function canMerge(id: string, update: AppUpdate): Result<null, MarathonEr
   if (update.version === null) return ok(null)
   const others = Object.entries(update).some(([key, value]) => value !== null && key !== 'id' && key !== 'version')
   if (!others) return err(refusal(404, `App '${id}' does not exist in version ${update.version}`))
-  const findings = new Findings()
-  findings.add('/', "The 'version' field may only be combined with the 'id' field.")
-  return err(notValid(findings))
+  return err(notValidAt('/', "The 'version' field may only be combined with the 'id' field."))
 }
 
 /** The app with the members of the update, before the rules are applied. */
-export function merged(app: App, update: AppUpdate, bridgeName: string): Result<RawApp, MarathonError> {
+export function merged(app: App, update: AppUpdate, bridgeName?: string): Result<RawApp, MarathonError> {
   // `portDefinitions` take precedence over `ports`. Source: AppNormalization.scala, forDeprecatedUpdates.
   const alone = withDefaults(update.portDefinitions === null ? update : { ...update, ports: null }, app.id)
   const findings = new Findings()
@@ -122,8 +121,6 @@ function amountsOf(app: App): unknown {
 /** JSON with the members of every object sorted by name. */
 function stable(value: unknown): string {
   return JSON.stringify(value, (_key, each: unknown) =>
-    isPlainObject(each)
-      ? Object.fromEntries(Object.entries(each).sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)))
-      : each,
+    isPlainObject(each) ? Object.fromEntries(Object.entries(each).sort(([a], [b]) => compareText(a, b))) : each,
   )
 }

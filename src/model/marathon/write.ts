@@ -4,19 +4,10 @@
  */
 import type { Fields } from '#base/json.ts'
 import { type SimTime, formatIso } from '#base/units.ts'
-import type { Json, JsonObject } from './jsonText.ts'
+import { withoutNulls } from '../scheduler/reader.ts'
+import type { JsonObject } from './jsonText.ts'
 import { isHostMode } from './migrate.ts'
-import type {
-  App,
-  Artifact,
-  Container,
-  HealthCheck,
-  Labels,
-  Network,
-  PortDefinition,
-  PortMapping,
-  Volume,
-} from './shape.ts'
+import type { App, Container, HealthCheck, Network, PortDefinition, PortMapping, Volume } from './shape.ts'
 
 /** Object without the members that have no value. */
 function members(value: Fields): JsonObject {
@@ -45,7 +36,7 @@ export function normalisedApp(app: App, info?: VersionInfo): JsonObject {
     args: filled(app.args),
     backoffFactor: app.backoffFactor,
     backoffSeconds: app.backoffSeconds,
-    check: app.check === null ? null : withoutNulls(app.check),
+    check: withoutNulls(app.check),
     cmd: app.cmd,
     constraints: filled(app.constraints),
     container: app.container && writeContainer(app.container, host),
@@ -55,7 +46,7 @@ export function normalisedApp(app: App, info?: VersionInfo): JsonObject {
     env: filled(app.env),
     executor: app.executor,
     executorResources: app.executorResources,
-    fetch: filled(app.fetch.map(writeArtifact)),
+    fetch: filled(app.fetch.map(withoutNulls)),
     gpus: app.gpus,
     healthChecks: filled(app.healthChecks.map(writeHealthCheck)),
     instances: app.instances,
@@ -66,7 +57,7 @@ export function normalisedApp(app: App, info?: VersionInfo): JsonObject {
     portDefinitions: host ? app.portDefinitions.map(writeDefinition) : null,
     readinessChecks: filled(app.readinessChecks),
     requirePorts: app.requirePorts,
-    resourceLimits: app.resourceLimits === null ? null : withoutNulls(app.resourceLimits),
+    resourceLimits: withoutNulls(app.resourceLimits),
     role: app.role,
     secrets: filled(app.secrets),
     taskKillGracePeriodSeconds: app.taskKillGracePeriodSeconds,
@@ -77,6 +68,12 @@ export function normalisedApp(app: App, info?: VersionInfo): JsonObject {
     killSelection: app.killSelection,
     unreachableStrategy: app.unreachableStrategy,
   })
+}
+
+/** The answer to `POST /v2/apps`. */
+export function createdApp(app: App, version: SimTime, deployment: string): JsonObject {
+  const counts = { tasksStaged: 0, tasksRunning: 0, tasksHealthy: 0, tasksUnhealthy: 0 }
+  return { ...normalisedApp(app, { version }), ...counts, deployments: [{ id: deployment }] }
 }
 
 function writeVersion(info: VersionInfo | undefined): Fields {
@@ -91,21 +88,12 @@ function writeVersion(info: VersionInfo | undefined): Fields {
   }
 }
 
-/** Removes null members recursively, for data that already has the printed order. */
-export function withoutNulls(value: unknown): Json {
-  if (Array.isArray(value)) return value.map(withoutNulls)
-  if (typeof value !== 'object' || value === null) return value as Json
-  return Object.fromEntries(
-    Object.entries(value).flatMap(([key, each]) => (each === null ? [] : [[key, withoutNulls(each)]])),
-  )
-}
-
 function writeNetwork({ name, mode, labels }: Network): JsonObject {
   return members({ name, mode, labels: filled(labels) })
 }
 
 function writeDefinition({ port, name, protocol, labels }: PortDefinition): JsonObject {
-  return members({ port, labels: filled<Labels>(labels), name, protocol })
+  return members({ port, labels: filled(labels), name, protocol })
 }
 
 function writeMapping(mapping: PortMapping): JsonObject {
@@ -119,18 +107,14 @@ function writeContainer({ type, docker, portMappings, volumes, linuxInfo }: Cont
     docker: docker && members({ ...docker }),
     volumes: volumes.map(writeVolume),
     portMappings: host ? null : (portMappings ?? []).map(writeMapping),
-    linuxInfo: linuxInfo === null ? null : withoutNulls(linuxInfo),
+    linuxInfo: withoutNulls(linuxInfo),
   })
 }
 
-function writeVolume(volume: Volume): Json {
+function writeVolume(volume: Volume): unknown {
   const { kind, ...rest } = volume
   if (kind !== 'external') return withoutNulls(rest)
   return withoutNulls({ ...rest, external: { ...volume.external, options: filled(volume.external.options) } })
-}
-
-function writeArtifact({ uri, extract, executable, cache, destPath }: Artifact): JsonObject {
-  return members({ uri, extract, executable, cache, destPath })
 }
 
 export function writeHealthCheck(check: HealthCheck): JsonObject {

@@ -9,9 +9,9 @@ import type { MessageBodies } from '../messages/bodies.ts'
 import type { SchedulerCallType } from '../messages/driverBodies.ts'
 import type { FrameworkInfo } from '../messages/objects.ts'
 import { uuidFromBytes } from './bytes.ts'
-import { idOf, numberOf, Reader, withoutNulls } from './reader.ts'
+import { type Faults, idOf, numberOf, present, withoutNulls } from './reader.ts'
 import { readResources } from './resources.ts'
-import { readOperations } from './tasks.ts'
+import { killPolicyOf, readOperations } from './tasks.ts'
 
 type CallName = SchedulerCallType | 'UPDATE_FRAMEWORK'
 
@@ -24,121 +24,82 @@ const WITHOUT_EFFECT: ReadonlySet<string> = new Set(['ACKNOWLEDGE_OPERATION_STAT
 
 const INVALID = 'Failed to validate scheduler::Call: '
 
-function frameworkInfo(reader: Reader, given: unknown): FrameworkInfo {
+function frameworkInfo(faults: Faults, given: unknown): FrameworkInfo {
   const fields = asObject(given) ?? {}
   const [user, name] = [asText(fields['user']), asText(fields['name'])]
   if (user === undefined || name === undefined)
-    reader.fault('Missing required fields: FrameworkInfo.user, FrameworkInfo.name')
+    faults.push('Missing required fields: FrameworkInfo.user, FrameworkInfo.name')
   const capabilities = asObjects(fields['capabilities']).map(({ type }) => String(type))
   const isMulti = capabilities.includes('MULTI_ROLE')
-  const [id, principal] = [idOf(fields['id']), asText(fields['principal'])]
-  const labels = asObjects(asObject(fields['labels'])?.['labels']).map(({ key, value }) => ({
-    key: String(key),
-    ...optional('value', asText(value)),
-  }))
-  return {
+  const labels = asObjects(asObject(fields['labels'])?.['labels']).map(({ key, value }) =>
+    present({ key: String(key), value: asText(value) }),
+  )
+  return present({
     user: user ?? '',
     name: name ?? '',
-    ...(id === undefined ? {} : { id }),
+    id: idOf(fields['id']),
     failoverTimeout: numberOf(fields['failover_timeout']) ?? 0,
     checkpoint: fields['checkpoint'] === true,
     roles: isMulti ? asTexts(fields['roles']) : [asText(fields['role']) ?? '*'],
     hostname: asText(fields['hostname']) ?? '',
-    ...(principal === undefined ? {} : { principal }),
+    principal: asText(fields['principal']),
     capabilities,
-    ...optional('webuiUrl', asText(fields['webui_url'])),
-    ...(labels.length === 0 ? {} : { labels }),
-  }
-}
-
-function filters(fields: Fields): { readonly refuseSeconds?: number } {
-  const refuseSeconds = numberOf(asObject(fields['filters'])?.['refuse_seconds'])
-  return refuseSeconds === undefined ? {} : { refuseSeconds }
+    webuiUrl: asText(fields['webui_url']),
+    labels: labels.length === 0 ? undefined : labels,
+  })
 }
 
 const ids = (list: unknown) => asObjects(list).flatMap((one) => idOf(one) ?? [])
 
-function optional<K extends string>(key: K, value: string | undefined): { readonly [key in K]?: string } {
-  return (value === undefined ? {} : { [key]: value }) as { readonly [key in K]?: string }
-}
-
-function killPolicy(fields: Fields): { readonly killPolicy?: { readonly gracePeriod: number } } {
-  const grace = numberOf(asObject(asObject(fields['kill_policy'])?.['grace_period'])?.['nanoseconds'])
-  return grace === undefined ? {} : { killPolicy: { gracePeriod: grace } }
-}
-
-function uuidIn(reader: Reader, fields: Fields): string {
+function uuidIn(faults: Faults, fields: Fields): string {
   const uuid = uuidFromBytes(asText(fields['uuid']) ?? '')
-  if (uuid === null) reader.fault(`${INVALID}Not a valid UUID`)
+  if (uuid === null) faults.push(`${INVALID}Not a valid UUID`)
   return uuid ?? ''
 }
 
-interface Given {
-  readonly reader: Reader
-  readonly frameworkId: string
-  /** The call's own member, such as `accept` of an ACCEPT. */
-  readonly own: Fields
-}
+const filters = (own: Fields) => present({ refuseSeconds: numberOf(asObject(own['filters'])?.['refuse_seconds']) })
 
-function inverseAnswer({ frameworkId, own }: Given) {
-  return { frameworkId, inverseOfferIds: ids(own['inverse_offer_ids']), filters: filters(own) }
-}
+const inverseAnswer = (own: Fields) => ({ inverseOfferIds: ids(own['inverse_offer_ids']), filters: filters(own) })
 
-const BODIES: { readonly [K in CallName]: (given: Given) => Evolved<MessageBodies[K]> } = {
-  SUBSCRIBE: ({ reader, own }) => ({
-    frameworkInfo: frameworkInfo(reader, own['framework_info']),
-    suppressedRoles: asTexts(own['suppressed_roles']),
-  }),
-  UPDATE_FRAMEWORK: ({ reader, frameworkId, own }) => ({
-    frameworkId,
-    frameworkInfo: frameworkInfo(reader, own['framework_info']),
-    suppressedRoles: asTexts(own['suppressed_roles']),
-  }),
-  TEARDOWN: ({ frameworkId }) => ({ frameworkId }),
-  ACCEPT: ({ reader, frameworkId, own }) => ({
-    frameworkId,
+const taskOn = (fields: Fields) => present({ taskId: idOf(fields['task_id']) ?? '', agentId: idOf(fields['agent_id']) })
+
+const subscription = (own: Fields, faults: Faults) => ({
+  frameworkInfo: frameworkInfo(faults, own['framework_info']),
+  suppressedRoles: asTexts(own['suppressed_roles']),
+})
+
+/** Reads a call's own member, such as `accept` of an ACCEPT. */
+type ReadBody<K extends CallName> = (own: Fields, faults: Faults) => Omit<Evolved<MessageBodies[K]>, 'frameworkId'>
+
+const BODIES: { readonly [K in CallName]: ReadBody<K> } = {
+  SUBSCRIBE: subscription,
+  UPDATE_FRAMEWORK: subscription,
+  TEARDOWN: () => ({}),
+  ACCEPT: (own, faults) => ({
     offerIds: ids(own['offer_ids']),
-    operations: readOperations(reader, own['operations']),
+    operations: readOperations(faults, own['operations']),
     filters: filters(own),
   }),
-  DECLINE: ({ frameworkId, own }) => ({ frameworkId, offerIds: ids(own['offer_ids']), filters: filters(own) }),
+  DECLINE: (own) => ({ offerIds: ids(own['offer_ids']), filters: filters(own) }),
   ACCEPT_INVERSE_OFFERS: inverseAnswer,
   DECLINE_INVERSE_OFFERS: inverseAnswer,
-  REVIVE: ({ frameworkId, own }) => ({ frameworkId, roles: asTexts(own['roles']) }),
-  SUPPRESS: ({ frameworkId, own }) => ({ frameworkId, roles: asTexts(own['roles']) }),
-  KILL: ({ frameworkId, own }) => ({
-    frameworkId,
-    taskId: idOf(own['task_id']) ?? '',
-    ...optional('agentId', idOf(own['agent_id'])),
-    ...killPolicy(own),
-  }),
-  SHUTDOWN: ({ frameworkId, own }) => ({
-    frameworkId,
-    executorId: idOf(own['executor_id']) ?? '',
-    agentId: idOf(own['agent_id']) ?? '',
-  }),
-  ACKNOWLEDGE: ({ reader, frameworkId, own }) => ({
-    frameworkId,
+  REVIVE: (own) => ({ roles: asTexts(own['roles']) }),
+  SUPPRESS: (own) => ({ roles: asTexts(own['roles']) }),
+  KILL: (own) => present({ ...taskOn(own), killPolicy: killPolicyOf(own) }),
+  SHUTDOWN: (own) => ({ executorId: idOf(own['executor_id']) ?? '', agentId: idOf(own['agent_id']) ?? '' }),
+  ACKNOWLEDGE: (own, faults) => ({
     agentId: idOf(own['agent_id']) ?? '',
     taskId: idOf(own['task_id']) ?? '',
-    uuid: uuidIn(reader, own),
+    uuid: uuidIn(faults, own),
   }),
-  RECONCILE: ({ frameworkId, own }) => ({
-    frameworkId,
-    tasks: asObjects(own['tasks']).map((task) => ({
-      taskId: idOf(task['task_id']) ?? '',
-      ...optional('agentId', idOf(task['agent_id'])),
-    })),
-  }),
-  MESSAGE: ({ frameworkId, own }) => ({
-    frameworkId,
+  RECONCILE: (own) => ({ tasks: asObjects(own['tasks']).map(taskOn) }),
+  MESSAGE: (own) => ({
     agentId: idOf(own['agent_id']) ?? '',
     executorId: idOf(own['executor_id']) ?? '',
     data: asText(own['data']) ?? '',
   }),
-  REQUEST: ({ reader, frameworkId, own }) => ({
-    frameworkId,
-    requests: asObjects(own['requests']).map((one) => ({ resources: readResources(reader, one['resources']) })),
+  REQUEST: (own, faults) => ({
+    requests: asObjects(own['requests']).map((one) => ({ resources: readResources(faults, one['resources']) })),
   }),
 }
 
@@ -164,10 +125,10 @@ export function readCall(json: unknown): Result<SchedulerCall | null, string> {
   if (WITHOUT_EFFECT.has(type)) return ok(null)
   if (!Object.hasOwn(BODIES, type))
     return err(`Failed to convert JSON into Call protobuf: Failed to parse enum value '${type}'`)
-  const reader = new Reader()
+  const faults: Faults = []
   const name = type as CallName
-  const body = BODIES[name]({ reader, frameworkId: frameworkId ?? '', own: own ?? {} })
-  const [fault] = reader.errors
+  const body = { ...(name === 'SUBSCRIBE' ? {} : { frameworkId }), ...BODIES[name](own ?? {}, faults) }
+  const [fault] = faults
   if (fault !== undefined) return err(fault)
   const claimedId = name === 'SUBSCRIBE' ? (body as MessageBodies['SUBSCRIBE']).frameworkInfo.id : frameworkId
   if ((claimedId ?? '') !== (frameworkId ?? ''))

@@ -8,6 +8,7 @@ import type { MasterInfo, Offer, TaskStatus, InverseOffer, Unavailability } from
 import type { SchedulerEvents } from '../messages/driverBodies.ts'
 import { resourcesOf } from '../resources.ts'
 import { uuidToBytes } from './bytes.ts'
+import { present } from './reader.ts'
 import { resourcesProtobuf } from './resources.ts'
 
 const value = (text: string) => ({ value: text })
@@ -24,28 +25,18 @@ export function attributeJson(name: string, text: string): object {
     : { name, type: 'TEXT', text: { value: text } }
 }
 
-function offerJson({
-  id,
-  frameworkId,
-  agentId,
-  hostname,
-  resources,
-  attributes,
-  domain,
-  executorIds,
-  allocationInfo,
-  unavailability,
-}: Evolved<Offer>): object {
+function offerJson(offer: Evolved<Offer>): object {
+  const { hostname, domain, allocationInfo, unavailability } = offer
   return {
-    id: value(id),
-    framework_id: value(frameworkId),
-    agent_id: value(agentId),
+    id: value(offer.id),
+    framework_id: value(offer.frameworkId),
+    agent_id: value(offer.agentId),
     hostname,
     url: { scheme: 'http', address: { hostname, ip: IP, port: AGENT_PORT }, path: '/slave(1)', query: [] },
     ...(domain ? { domain: { fault_domain: { region: { name: domain.region }, zone: { name: domain.zone } } } } : {}),
-    resources: resourcesProtobuf(resourcesOf(resources), allocationInfo.role),
-    attributes: Object.entries(attributes).map(([name, text]) => attributeJson(name, text)),
-    executor_ids: executorIds.map(value),
+    resources: resourcesProtobuf(resourcesOf(offer.resources), allocationInfo.role),
+    attributes: Object.entries(offer.attributes).map(([name, text]) => attributeJson(name, text)),
+    executor_ids: offer.executorIds.map(value),
     allocation_info: allocationInfo,
     ...(unavailability ? { unavailability: unavailabilityJson(unavailability) } : {}),
   }
@@ -67,22 +58,20 @@ function inverseOfferJson({ id, frameworkId, agentId, unavailability }: Evolved<
 }
 
 function statusJson(status: Evolved<TaskStatus>): object {
-  const { taskId, state, message, source, reason, agentId, executorId, timestamp, uuid, healthy, unreachableTime } =
-    status
-  return {
+  const { taskId, agentId, uuid, unreachableTime } = status
+  return present({
     task_id: value(taskId),
-    state,
-    ...(message === undefined ? {} : { message }),
-    source,
-    ...(reason === undefined ? {} : { reason }),
-    ...(agentId === undefined ? {} : { agent_id: value(agentId) }),
+    state: status.state,
+    message: status.message,
+    source: status.source,
+    reason: status.reason,
     // The agent's command executor has the id of its task. Source: slave.cpp, getExecutorInfo.
-    ...(agentId === undefined ? {} : { executor_id: value(executorId ?? taskId) }),
-    timestamp,
-    ...(uuid === undefined ? {} : { uuid: uuidToBytes(uuid) }),
-    ...(healthy === undefined ? {} : { healthy }),
-    ...(unreachableTime === undefined ? {} : { unreachable_time: { nanoseconds: unreachableTime } }),
-  }
+    ...(agentId === undefined ? {} : { agent_id: value(agentId), executor_id: value(status.executorId ?? taskId) }),
+    timestamp: status.timestamp,
+    uuid: uuid === undefined ? undefined : uuidToBytes(uuid),
+    healthy: status.healthy,
+    unreachable_time: unreachableTime === undefined ? undefined : { nanoseconds: unreachableTime },
+  })
 }
 
 export function masterInfoJson({ id, port, hostname }: MasterInfo, ip = IP): object {
@@ -99,21 +88,9 @@ export function masterInfoJson({ id, port, hostname }: MasterInfo, ip = IP): obj
   }
 }
 
-type EventName =
-  | 'SUBSCRIBED'
-  | 'OFFERS'
-  | 'RESCIND'
-  | 'INVERSE_OFFERS'
-  | 'RESCIND_INVERSE_OFFER'
-  | 'UPDATE'
-  | 'MESSAGE'
-  | 'FAILURE'
-  | 'ERROR'
-  | 'HEARTBEAT'
-
 type Bodies = Omit<MessageBodies, 'MESSAGE'> & SchedulerEvents
 
-const BODIES: { readonly [K in EventName]: (body: Bodies[K]) => object } = {
+const BODIES: { readonly [K in keyof Bodies]?: (body: Bodies[K]) => object } = {
   SUBSCRIBED: ({ frameworkId = '', heartbeatIntervalSeconds, masterInfo }) => ({
     subscribed: {
       framework_id: value(frameworkId),
@@ -147,6 +124,6 @@ const BODIES: { readonly [K in EventName]: (body: Bodies[K]) => object } = {
 /** JSON of an event, or null if the message is not an event of the stream. */
 export function eventJson(name: string, body: unknown): object | null {
   if (!Object.hasOwn(BODIES, name)) return null
-  const write = BODIES[name as EventName] as (body: unknown) => object
+  const write = BODIES[name as keyof Bodies] as (body: unknown) => object
   return { type: name, ...write(body) }
 }

@@ -1,14 +1,8 @@
 /** Helpers that read the JSON form of a protobuf; `null` means absent. */
 import { asObject, asText, isPlainObject } from '#base/json.ts'
 
-/** Collects errors; the first one is reported. */
-export class Reader {
-  readonly errors: string[] = []
-
-  fault(message: string): void {
-    this.errors.push(message)
-  }
-}
+/** The errors that were found; the first one is reported. */
+export type Faults = string[]
 
 function hasNull(value: unknown): boolean {
   return typeof value === 'object' && (value === null || Object.values(value).some(hasNull))

@@ -13,7 +13,7 @@ import {
   type Resources,
   toMilli,
 } from '../resources.ts'
-import { type Reader } from './reader.ts'
+import { type Faults } from './reader.ts'
 
 const NAME = /^[A-Za-z][\w.-]*$/
 /** Role names that the text form of resources can represent. */
@@ -30,12 +30,12 @@ function roleIn(entry: Fields): string {
   return asText(last?.['role']) ?? asText(entry['role']) ?? '*'
 }
 
-function labelsIn(reader: Reader, entry: Fields): string | undefined {
+function labelsIn(faults: Faults, entry: Fields): string | undefined {
   const reservation = asObject(asObjects(entry['reservations']).at(-1) ?? entry['reservation'])
   if (!reservation || reservation['type'] === 'STATIC') return undefined
   const list = asObjects(asObject(reservation['labels'])?.['labels'])
   const labels = new Map(list.map(({ key, value }) => [String(key), String(value ?? '')]))
-  if (labels.size < list.length) reader.fault('Labels of a reservation with the same key are not simulated')
+  if (labels.size < list.length) faults.push('Labels of a reservation with the same key are not simulated')
   return labelsText(Object.fromEntries(labels))
 }
 
@@ -46,7 +46,7 @@ function volumeIn(entry: Fields): string | undefined {
   return id === undefined ? undefined : `${id}:${path}`
 }
 
-function resource(reader: Reader, entry: Fields): Resource | [] {
+function resource(faults: Faults, entry: Fields): Resource | [] {
   const name = asText(entry['name']) ?? ''
   const role = roleIn(entry)
   const isRanges = entry['type'] === 'RANGES' || entry['ranges'] !== undefined
@@ -58,9 +58,9 @@ function resource(reader: Reader, entry: Fields): Resource | [] {
     value >= 0 &&
     Number.isFinite(value) &&
     (ranges ?? []).every(([a, b]) => a <= b)
-  const [labels, volume, source] = [labelsIn(reader, entry), volumeIn(entry), sourceIn(entry['disk'])]
+  const [labels, volume, source] = [labelsIn(faults, entry), volumeIn(entry), sourceIn(entry['disk'])]
   if (!isSound || /[[\]]/.test(volume ?? '')) {
-    reader.fault(`Invalid resource: ${JSON.stringify(entry).slice(0, 200)}`)
+    faults.push(`Invalid resource: ${JSON.stringify(entry).slice(0, 200)}`)
     return []
   }
   return {
@@ -79,8 +79,8 @@ function resource(reader: Reader, entry: Fields): Resource | [] {
  * Parses resources to Mesos text. Roles and allocation may be absent, because the master knows the offer's
  * framework.
  */
-export function readResources(reader: Reader, list: unknown): string {
-  return formatResources(normalise(asObjects(list).flatMap((entry) => resource(reader, entry))))
+export function readResources(faults: Faults, list: unknown): string {
+  return formatResources(normalise(asObjects(list).flatMap((entry) => resource(faults, entry))))
 }
 
 /** Disk information of a volume `ID:PATH`. */

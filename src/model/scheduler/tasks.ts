@@ -14,7 +14,7 @@ import type {
 } from '../messages/objects.ts'
 import { byReservation } from '../reservations.ts'
 import { formatResources, resourcesOf } from '../resources.ts'
-import { idOf, numberOf, present, type Reader } from './reader.ts'
+import { idOf, numberOf, present, type Faults } from './reader.ts'
 import { readResources } from './resources.ts'
 
 type Pairs = Readonly<Record<string, string>>
@@ -55,6 +55,11 @@ function nanoseconds(value: unknown): number | undefined {
   return numberOf(asObject(value)?.['nanoseconds'])
 }
 
+export function killPolicyOf(fields: Fields): TaskInfo['killPolicy'] {
+  const gracePeriod = nanoseconds(asObject(fields['kill_policy'])?.['grace_period'])
+  return gracePeriod === undefined ? undefined : { gracePeriod }
+}
+
 function healthCheck(fields: Fields | undefined): HealthCheckInfo | undefined {
   if (!fields) return undefined
   const type = fields['type']
@@ -68,7 +73,7 @@ function healthCheck(fields: Fields | undefined): HealthCheckInfo | undefined {
   }
 }
 
-function executor(reader: Reader, fields: Fields | undefined): ExecutorInfo | undefined {
+function executor(faults: Faults, fields: Fields | undefined): ExecutorInfo | undefined {
   if (!fields) return undefined
   const type = fields['type']
   return present({
@@ -77,7 +82,7 @@ function executor(reader: Reader, fields: Fields | undefined): ExecutorInfo | un
     frameworkId: idOf(fields['framework_id']),
     command: command(asObject(fields['command'])),
     container: container(asObject(fields['container'])),
-    resources: readResources(reader, fields['resources']),
+    resources: readResources(faults, fields['resources']),
     shutdownGracePeriod: nanoseconds(fields['shutdown_grace_period']),
     name: asText(fields['name']),
     // The simulated default executor uses the executor API over HTTP.
@@ -85,18 +90,17 @@ function executor(reader: Reader, fields: Fields | undefined): ExecutorInfo | un
   }) as ExecutorInfo
 }
 
-function task(reader: Reader, fields: Fields): Evolved<TaskInfo> {
-  const grace = nanoseconds(asObject(fields['kill_policy'])?.['grace_period'])
+function task(faults: Faults, fields: Fields): Evolved<TaskInfo> {
   return present({
     name: asText(fields['name']) ?? '',
     taskId: idOf(fields['task_id']) ?? '',
     agentId: idOf(fields['agent_id']) ?? '',
-    resources: readResources(reader, fields['resources']),
+    resources: readResources(faults, fields['resources']),
     command: command(asObject(fields['command'])),
-    executor: executor(reader, asObject(fields['executor'])),
+    executor: executor(faults, asObject(fields['executor'])),
     container: container(asObject(fields['container'])),
     healthCheck: healthCheck(asObject(fields['health_check'])),
-    killPolicy: grace === undefined ? undefined : { gracePeriod: grace },
+    killPolicy: killPolicyOf(fields),
     maxCompletionTime: nanoseconds(fields['max_completion_time']),
     labels: pairsOf(asObject(fields['labels'])?.['labels'], 'key'),
     data: asText(fields['data']),
@@ -104,37 +108,37 @@ function task(reader: Reader, fields: Fields): Evolved<TaskInfo> {
 }
 
 /** Parses a reservation to one operation for each role and labels. The amounts have neither. */
-function reservation(reader: Reader, type: 'RESERVE' | 'UNRESERVE', fields: Fields): Evolved<Operation>[] {
-  const parts = byReservation(resourcesOf(readResources(reader, fields['resources'])))
+function reservation(faults: Faults, type: 'RESERVE' | 'UNRESERVE', fields: Fields): Evolved<Operation>[] {
+  const parts = byReservation(resourcesOf(readResources(faults, fields['resources'])))
   if (parts.length === 0) return [{ type, role: '*', resources: '' }]
   return parts.map(({ amounts, ...owner }) => ({ type, ...owner, resources: formatResources(amounts) }))
 }
 
 /** Parses an operation; empty if the simulated master does not support its type. */
-function operation(reader: Reader, fields: Fields): Evolved<Operation> | Evolved<Operation>[] {
+function operation(faults: Faults, fields: Fields): Evolved<Operation> | Evolved<Operation>[] {
   const type = asText(fields['type']) ?? ''
   const own = asObject(fields[type.toLowerCase()]) ?? {}
   switch (type) {
     case 'LAUNCH':
-      return { type, taskInfos: asObjects(own['task_infos']).map((info) => task(reader, info)) }
+      return { type, taskInfos: asObjects(own['task_infos']).map((info) => task(faults, info)) }
     case 'LAUNCH_GROUP': {
-      const tasks = asObjects(asObject(own['task_group'])?.['tasks']).map((info) => task(reader, info))
-      const runs = executor(reader, asObject(own['executor']))
-      if (!runs) reader.fault("Expecting 'launch_group.executor' to be present")
+      const tasks = asObjects(asObject(own['task_group'])?.['tasks']).map((info) => task(faults, info))
+      const runs = executor(faults, asObject(own['executor']))
+      if (!runs) faults.push("Expecting 'launch_group.executor' to be present")
       return runs ? { type, executor: runs, taskGroup: { tasks } } : []
     }
     case 'RESERVE':
     case 'UNRESERVE':
-      return reservation(reader, type, own)
+      return reservation(faults, type, own)
     case 'CREATE':
     case 'DESTROY':
-      return { type, volumes: readResources(reader, own['volumes']) }
+      return { type, volumes: readResources(faults, own['volumes']) }
     default:
-      reader.fault(`Operation '${type}' is not simulated`)
+      faults.push(`Operation '${type}' is not simulated`)
       return []
   }
 }
 
-export function readOperations(reader: Reader, list: unknown): readonly Evolved<Operation>[] {
-  return asObjects(list).flatMap((fields) => operation(reader, fields))
+export function readOperations(faults: Faults, list: unknown): readonly Evolved<Operation>[] {
+  return asObjects(list).flatMap((fields) => operation(faults, fields))
 }

@@ -1,4 +1,5 @@
 /** Instances of a framework's scheduler. The first has the framework's id; one that takes over has another id. */
+import { type Action } from '#model/scenario/types.ts'
 import type { ActionApi } from '../kernel/definition.ts'
 
 /** Suffix of the ids of a second instance's components. */
@@ -16,4 +17,21 @@ export function instanceOf(api: ActionApi, framework: string): string {
 
 export function otherInstance(framework: string, instance: string): string {
   return instance === framework ? framework + SECOND : framework
+}
+
+/** Books of the newest running instance, or null. */
+export function schedulerBooks<Books>(api: ActionApi, framework: string): Books | null {
+  return api.booksOf(instanceOf(api, framework)) as Books | null // -- the caller knows the framework's kind
+}
+
+export type OnFramework = Action & { readonly framework: string }
+
+/** Passes an action to the scheduler, as an event of the same name. */
+export function tellScheduler(api: ActionApi, { do: type, atMs: _atMs, framework, ...keys }: OnFramework): void {
+  api.step(instanceOf(api, framework), { ...keys, type })
+}
+
+/** Makes the client send the request of an action (`client/requests.ts`). */
+export function tellClient(api: ActionApi, { do: type, atMs: _atMs, ...keys }: Action, more?: object): void {
+  api.step('client', { ...keys, type, ...more })
 }

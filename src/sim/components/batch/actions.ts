@@ -3,7 +3,7 @@ import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import { submittedTasks } from '#model/scenario/action.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
-import { instanceOf } from '../schedulerInstances.ts'
+import { instanceOf, tellScheduler } from '../schedulerInstances.ts'
 import type { BatchBooks } from './books.ts'
 
 type Call = ActionOf<'killTask' | 'suppress' | 'revive' | 'reconcile'>
@@ -22,11 +22,6 @@ function notLaunched(api: ActionApi, { framework, task }: ActionOf<'killTask'>):
   return store.batches.some(({ spec }) => spec.id === name) ? refuse('taskNotLaunched', { task }) : null
 }
 
-/** Makes the scheduler send the call of that name. */
-function call(api: ActionApi, { framework, do: type, atMs: _atMs, ...keys }: Call): void {
-  api.step(instanceOf(api, framework), { ...keys, type })
-}
-
 const submitTasks: ActionDefinition<ActionOf<'submitTasks'>> = {
   possible: (api, { framework }) => {
     const state = api.stateOf(instanceOf(api, framework))
@@ -40,8 +35,11 @@ const submitTasks: ActionDefinition<ActionOf<'submitTasks'>> = {
 export const BATCH_ACTIONS: ActionTable<'submitTasks'> = { submitTasks }
 
 export const PLAIN_SCHEDULER_CALLS: ActionTable<Call['do']> = {
-  killTask: { possible: (api, action) => notRegistered(api, action) ?? notLaunched(api, action), perform: call },
-  suppress: { possible: notRegistered, perform: call },
-  revive: { possible: notRegistered, perform: call },
-  reconcile: { possible: notRegistered, perform: call },
+  killTask: {
+    possible: (api, action) => notRegistered(api, action) ?? notLaunched(api, action),
+    perform: tellScheduler,
+  },
+  suppress: { possible: notRegistered, perform: tellScheduler },
+  revive: { possible: notRegistered, perform: tellScheduler },
+  reconcile: { possible: notRegistered, perform: tellScheduler },
 }

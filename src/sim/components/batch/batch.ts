@@ -1,81 +1,58 @@
 /** Definition of the plain framework's component. */
-import { assert } from '#base/assert.ts'
 import { devolve } from '#model/dialects.ts'
-import type { Offer, TaskStatus, InverseOffer } from '#model/messages/objects.ts'
-import type { BatchSpec, Scenario, TaskSpec } from '#model/scenario/types.ts'
+import type { InverseOffer, Offer, TaskStatus } from '#model/messages/objects.ts'
+import type { Scenario, TaskSpec } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
-import type { Definition, Effects, SimEvent } from '../../kernel/definition.ts'
+import type { Effects, SimEvent } from '../../kernel/definition.ts'
 import { type MessageEvent, on, type Received, type Started } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
-import type { DriverInput } from '../driver/books.ts'
+import { sendSubscribe } from '../driver/v1.ts'
 import { filtersOf, noteAnswer, type OfferAnswer, takeAnswer } from '../offerAnswers.ts'
 import { resourceText } from '../resourceText.ts'
 import {
+  armStop,
+  EXIT_EFFECTS,
+  EXIT_MS,
+  frameworkSpec,
+  openStore,
+  rolesOf,
+  type SchedulerInput,
+  startDriver,
+} from '../schedulerLife.ts'
+import {
   addBatches,
+  type BatchApi,
+  type BatchBooks,
+  type BatchStore,
   storedBefore,
   takeNewlyDue,
   taskIdOf,
   waiting,
   wantsAny,
-  type BatchApi,
-  type BatchBooks,
-  type BatchInput,
-  type BatchStore,
 } from './books.ts'
 import * as calls from './calls.ts'
 import { firstFit, type Launch } from './fit.ts'
 import { batchMachine } from './machine.ts'
 import { noteReserved, reserveOperation, reserving, unreserveOperation } from './reserve.ts'
-import { constraintsOf, CUSTOM_EXECUTOR, frameworkInfo, operationsOf } from './taskInfo.ts'
+import { CUSTOM_EXECUTOR, frameworkInfo, operationsOf } from './taskInfo.ts'
 import { noteCause } from '../causes.ts'
 
-/**
- * Time from a v0 driver's last call until the operating system has closed its connection. The v1 library closes its
- * connection at once.
- */
-const EXIT_MS = 1
-/** Maximum wait of a v1 scheduler for the response to TEARDOWN. */
-const ANSWER_MS = 1000
-/**
- * Interval in which a v1 scheduler repeats SUBSCRIBE, as the built-in executors do. Source:
- * docs/reference/mesos.md#scheduler-and-executor-timers.
- */
-const SUBSCRIBE_AGAIN_MS = 1000
-
-function specOf(scenario: Scenario, framework: string): BatchSpec {
-  const spec = scenario.frameworks.find(({ id }) => id === framework)
-  assert(spec?.kind === 'batch', `${framework} is a plain framework`)
-  return spec
-}
-
-function batchBooks(input: BatchInput, scenario: Scenario): BatchBooks {
-  const spec = specOf(scenario, input.framework)
-  const store = input.store ?? storedBefore(spec, scenario.agents)
+function batchBooks(input: unknown, scenario: Scenario): BatchBooks {
+  const spec = frameworkSpec('batch', input, scenario)
+  const store = storedBefore(spec, scenario.agents)
   const filters = { refuseSeconds: spec.refuseMs / 1000 }
-  return { framework: input.framework, spec, driver: '', store, pending: 0, filters, answers: new Map() }
+  return { framework: spec.id, spec, driver: '', store, pending: 0, filters, answers: new Map() }
 }
 
 /** Called when the process starts: reads the store of an earlier process, then creates and starts the driver. */
-function start(api: BatchApi, event: Started<BatchInput>): void {
+function start(api: BatchApi, event: Started<SchedulerInput<BatchStore>>): void {
   const { books } = api
-  const given = event.body.store
-  const stored = api.disk['store'] as BatchStore | undefined
-  books.store = given ?? stored ?? books.store
-  api.disk['store'] = books.store
-  if (!given && !stored) noteCause(api, { note: 'fresh', framework: books.framework })
-  Object.assign(books, { driver: `driver:${api.id}` })
-  const input: DriverInput = {
-    scheduler: api.id,
-    frameworkInfo: frameworkInfo(books.spec, books.store.frameworkId),
-    suppressedRoles: books.spec.suppressedRoles,
-    ...constraintsOf(books.spec),
-    implicitAcknowledgements: true,
-  }
-  api.spawn(books.spec.api === 'v0' ? 'driver' : 'library', books.driver, input)
-  api.send(books.driver, 'start', {})
+  const { spec, framework } = books
+  if (openStore(api, event)) noteCause(api, { note: 'fresh', framework })
+  books.driver = `driver:${api.id}`
+  startDriver(api, spec.api === 'v0' ? 'driver' : 'library', { ...subscription(books), implicitAcknowledgements: true })
   countPending(api)
-  const { stopAtMs } = books.spec
-  if (stopAtMs !== null && stopAtMs >= api.now) api.arm('stopAt', stopAtMs - api.now, { type: 'stopAt' })
+  armStop(api, spec.stopAtMs)
 }
 
 function noteDue(api: BatchApi): void {
@@ -94,23 +71,19 @@ function noteRegistered(
   api: BatchApi,
   event: Received<'scheduler', 'registered'> | Received<'driver', 'SUBSCRIBED'>,
 ): void {
-  const { frameworkId } = event.body
-  api.books.store.frameworkId = frameworkId
+  api.books.store.frameworkId = event.body.frameworkId
   const { requestResources } = api.books.spec
   if (requestResources !== null) calls.request(api, resourceText(requestResources))
 }
 
+function subscription({ spec, store }: BatchBooks) {
+  const { suppressedRoles, offerConstraints } = spec
+  const constraints = Object.keys(offerConstraints).length === 0 ? {} : { offerConstraints }
+  return { frameworkInfo: frameworkInfo(spec, store.frameworkId), suppressedRoles, ...constraints }
+}
+
 function subscribe(api: BatchApi): void {
-  const { spec, store } = api.books
-  calls.sendCall(api, {
-    type: 'SUBSCRIBE',
-    body: {
-      frameworkInfo: frameworkInfo(spec, store.frameworkId),
-      suppressedRoles: spec.suppressedRoles,
-      ...constraintsOf(spec),
-    },
-  })
-  api.arm('subscribeAgain', SUBSCRIBE_AGAIN_MS, { type: 'subscribeAgain' })
+  sendSubscribe(api, subscription(api.books))
 }
 
 /**
@@ -118,8 +91,7 @@ function subscribe(api: BatchApi): void {
  * same code handles both.
  */
 function takeEvents(api: BatchApi, event: Received<'scheduler', 'received'>): void {
-  const { events } = event.body
-  for (const { type, body } of events) api.step(api.id, { type, body: devolve(body) })
+  for (const { type, body } of event.body.events) api.step(api.id, { type, body: devolve(body) })
 }
 
 function answerOffers(
@@ -229,10 +201,6 @@ function killTask(api: BatchApi, event: SimEvent): void {
   calls.kill(api, task)
 }
 
-function rolesOf(event: SimEvent): readonly string[] {
-  return (event['roles'] as readonly string[] | undefined) ?? []
-}
-
 export const BATCH_EFFECTS = {
   start: on('start', start),
   subscribe,
@@ -249,16 +217,16 @@ export const BATCH_EFFECTS = {
   killTask,
   suppress: (api, event) => calls.setOffers(api, 'suppress', rolesOf(event)),
   revive: (api, event) => calls.setOffers(api, 'revive', rolesOf(event)),
-  reconcile: (api) => calls.reconcile(api),
+  reconcile: calls.reconcile,
   teardown: (api) => leave(api, 'teardown'),
-  awaitAnswer: (api) => api.arm('processExit', ANSWER_MS, { type: 'processExit' }),
+  ...EXIT_EFFECTS,
+  // The v1 library closes its connection at once.
   exitSoon: (api) => api.arm('processExit', api.books.spec.api === 'v0' ? EXIT_MS : 0, { type: 'processExit' }),
-  exit: (api) => api.endProcess(api.id),
 } satisfies Effects<BatchApi>
 
-export const BATCH: Definition = defineComponent<BatchApi>({
+export const BATCH = defineComponent<BatchApi>({
   kind: 'batch',
   machine: batchMachine,
-  books: (input, scenario) => batchBooks(input as BatchInput, scenario),
+  books: batchBooks,
   effects: BATCH_EFFECTS,
 })

@@ -6,13 +6,6 @@ import { isTerminal } from '#model/taskState.ts'
 import type { Api } from '../../kernel/definition.ts'
 import type { OfferAnswers } from '../offerAnswers.ts'
 
-export interface BatchInput {
-  /** The framework's id in the scenario. */
-  readonly framework: string
-  /** Store of a first instance, which this second instance takes over. */
-  readonly store?: BatchStore
-}
-
 /** Tasks of one kind. Those before `next` are launched. */
 export interface Batch {
   readonly spec: TaskSpec
@@ -43,7 +36,7 @@ export interface BatchStore {
 export interface BatchBooks {
   readonly framework: string
   readonly spec: BatchSpec
-  readonly driver: string
+  driver: string
   store: BatchStore
   /** Filters of every answer to an offer. */
   readonly filters: Filters

@@ -2,39 +2,26 @@
 import { evolve } from '#model/dialects.ts'
 import type { Filters, Operation, TaskStatus } from '#model/messages/objects.ts'
 import type { SentBy } from '#model/messages/channels.ts'
-import type { DriverCalls, SchedulerCall } from '#model/messages/driverBodies.ts'
+import type { DriverCalls } from '#model/messages/driverBodies.ts'
+import { sendAcknowledge, sendCall } from '../driver/v1.ts'
 import type { BatchApi } from './books.ts'
 
 function isV0(api: BatchApi): boolean {
   return api.books.spec.api === 'v0'
 }
 
-function idOf(api: BatchApi): string {
-  return api.books.store.frameworkId ?? ''
-}
-
 function method<Name extends keyof DriverCalls>(api: BatchApi, name: Name, body: SentBy['scheduler'][Name]): void {
   api.send(api.books.driver, name, body)
 }
 
-export function sendCall(api: BatchApi, call: SchedulerCall): void {
-  api.send(api.books.driver, 'send', call)
-}
-
 export function accept(api: BatchApi, offerId: string, operations: readonly Operation[]): void {
+  const { filters } = api.books
+  const offerIds = [offerId]
+  if (!isV0(api)) return sendCall(api, 'ACCEPT', { offerIds, operations: evolve(operations), filters })
   const [only] = operations
-  if (!isV0(api)) {
-    const body = {
-      frameworkId: idOf(api),
-      offerIds: [offerId],
-      operations: evolve(operations),
-      filters: api.books.filters,
-    }
-    return sendCall(api, { type: 'ACCEPT', body })
-  }
   if (operations.length === 1 && only?.type === 'LAUNCH')
-    return method(api, 'launchTasks', { offerIds: [offerId], tasks: only.taskInfos, filters: api.books.filters })
-  method(api, 'acceptOffers', { offerIds: [offerId], operations, filters: api.books.filters })
+    return method(api, 'launchTasks', { offerIds, tasks: only.taskInfos, filters })
+  method(api, 'acceptOffers', { offerIds, operations, filters })
 }
 
 /**
@@ -47,15 +34,12 @@ export function answerInverse(
   inverseOfferIds: readonly string[],
 ): void {
   if (inverseOfferIds.length === 0) return
-  sendCall(api, { type, body: { frameworkId: idOf(api), inverseOfferIds, filters: api.books.filters } })
+  sendCall(api, type, { inverseOfferIds, filters: api.books.filters })
 }
 
 export function decline(api: BatchApi, offerId: string, filters: Filters): void {
   if (isV0(api)) return method(api, 'declineOffer', { offerId, filters })
-  sendCall(api, {
-    type: 'DECLINE',
-    body: { frameworkId: idOf(api), offerIds: [offerId], filters },
-  })
+  sendCall(api, 'DECLINE', { offerIds: [offerId], filters })
 }
 
 /**
@@ -63,31 +47,25 @@ export function decline(api: BatchApi, offerId: string, filters: Filters): void 
  * callback. A v1 scheduler acknowledges updates itself. Source: sched.cpp, statusUpdate.
  */
 export function returnFromUpdate(api: BatchApi, status: TaskStatus): void {
-  if (isV0(api)) {
-    api.step(api.books.driver, { type: 'returned', status })
-    return
-  }
-  const { taskId, slaveId, uuid } = status
-  if (slaveId === undefined || uuid === undefined) return
-  sendCall(api, { type: 'ACKNOWLEDGE', body: { frameworkId: idOf(api), agentId: slaveId, taskId, uuid } })
+  if (isV0(api)) api.step(api.books.driver, { type: 'returned', status })
+  else sendAcknowledge(api, status.taskId, status.slaveId, status.uuid)
 }
 
 export function kill(api: BatchApi, taskId: string): void {
   if (isV0(api)) return method(api, 'killTask', { taskId })
   const agentId = api.books.store.tasks.get(taskId)?.slaveId
-  const body = { frameworkId: idOf(api), taskId, ...(agentId === undefined ? {} : { agentId }) }
-  sendCall(api, { type: 'KILL', body })
+  sendCall(api, 'KILL', { taskId, ...(agentId === undefined ? {} : { agentId }) })
 }
 
 export function setOffers(api: BatchApi, what: 'revive' | 'suppress', roles: readonly string[]): void {
   if (isV0(api)) return method(api, what === 'revive' ? 'reviveOffers' : 'suppressOffers', { roles })
-  sendCall(api, { type: what === 'revive' ? 'REVIVE' : 'SUPPRESS', body: { frameworkId: idOf(api), roles } })
+  sendCall(api, what === 'revive' ? 'REVIVE' : 'SUPPRESS', { roles })
 }
 
 /** Implicit reconciliation: an empty list requests the states of all the framework's tasks. */
 export function reconcile(api: BatchApi): void {
   if (isV0(api)) return method(api, 'reconcileTasks', { statuses: [] })
-  sendCall(api, { type: 'RECONCILE', body: { frameworkId: idOf(api), tasks: [] } })
+  sendCall(api, 'RECONCILE', { tasks: [] })
 }
 
 /**
@@ -97,17 +75,17 @@ export function reconcile(api: BatchApi): void {
 export function request(api: BatchApi, resources: string): void {
   const requests = [{ resources }]
   if (isV0(api)) return method(api, 'requestResources', { requests })
-  sendCall(api, { type: 'REQUEST', body: { frameworkId: idOf(api), requests } })
+  sendCall(api, 'REQUEST', { requests })
 }
 
 /** Sends a message to the framework's own executor on an agent. */
 export function message(api: BatchApi, executorId: string, slaveId: string, data: string): void {
   if (isV0(api)) return method(api, 'sendFrameworkMessage', { executorId, slaveId, data })
-  sendCall(api, { type: 'MESSAGE', body: { frameworkId: idOf(api), agentId: slaveId, executorId, data } })
+  sendCall(api, 'MESSAGE', { agentId: slaveId, executorId, data })
 }
 
 /** Removes the framework, or only closes the connection, so that its tasks run until the failover timeout. */
 export function leave(api: BatchApi, how: 'teardown' | 'disconnect'): void {
   if (isV0(api)) return method(api, 'stop', { failover: how === 'disconnect' })
-  if (how === 'teardown') sendCall(api, { type: 'TEARDOWN', body: { frameworkId: idOf(api) } })
+  if (how === 'teardown') sendCall(api, 'TEARDOWN', {})
 }

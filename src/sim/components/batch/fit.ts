@@ -30,18 +30,6 @@ export interface Launch {
   readonly resources: readonly string[]
 }
 
-type Need = readonly (readonly [name: string, amount: number])[]
-
-function needOf(spec: TaskSpec): Need {
-  const { cpus, mem, disk, gpus } = spec
-  return [
-    ['cpus', toMilli(cpus)],
-    ['gpus', toMilli(gpus)],
-    ['mem', toMilli(mem)],
-    ['disk', toMilli(disk)],
-  ]
-}
-
 /** Entries that a task may use: reserved ones first, revocable ones and mount or path disks never. */
 function usable(offered: Resources, name: string): readonly Resource[] {
   const entries = offered.filter((entry) => entry.name === name && !entry.revocable && entry.source === undefined)
@@ -76,13 +64,16 @@ function takePorts(offered: Resources, count: number): Resources | null {
   return left === 0 ? taken : null
 }
 
+/** In the order in which they are taken. */
+const SCALARS = ['cpus', 'gpus', 'mem', 'disk'] as const
+
 /** Takes a task's resources out of an offer. Returns null if they do not suffice. */
-export function take(all: Resources, spec: TaskSpec): Resources | null {
+export function take(all: Resources, spec: Pick<TaskSpec, (typeof SCALARS)[number] | 'ports'>): Resources | null {
   const own = forAnyTask(all)
   const offered = withoutLabels(own)
   let taken: Resources = []
-  for (const [name, amount] of needOf(spec)) {
-    const part = takeScalar(offered, name, amount)
+  for (const name of SCALARS) {
+    const part = takeScalar(offered, name, toMilli(spec[name]))
     if (part === null) return null
     taken = addResources(taken, part)
   }

@@ -2,19 +2,13 @@
  * A framework that keeps every offer without launching or declining. The offered resources count in its share and are
  * not offered to others. Source: docs/reference/mesos.md#misconceptions.
  */
-import { on, type Received } from '../../kernel/handlers.ts'
 import type { SentBy } from '#model/messages/channels.ts'
-import { assert } from '#base/assert.ts'
 import type { HoarderSpec } from '#model/scenario/types.ts'
-import { setup } from 'xstate'
-import type { Api, Definition, Effects, SimEvent } from '../../kernel/definition.ts'
-import { defineComponent, effectsOf } from '../define.ts'
-import type { DriverInput } from '../driver/books.ts'
+import type { Api, Effects } from '../../kernel/definition.ts'
+import { receiver } from '../../kernel/handlers.ts'
+import { chartWith, defineComponent } from '../define.ts'
+import { armStop, EXIT_EFFECTS, EXIT_STATES, frameworkSpec, rolesOf, startDriver } from '../schedulerLife.ts'
 import { plainFrameworkInfo } from './taskInfo.ts'
-
-interface HoarderInput {
-  readonly framework: string
-}
 
 interface HoarderBooks {
   readonly spec: HoarderSpec
@@ -26,10 +20,7 @@ interface HoarderBooks {
 
 type HoarderApi = Api<HoarderBooks, SentBy['scheduler']>
 
-export const hoarderMachine = setup({
-  types: { context: {} as object, events: {} as SimEvent, input: {} as HoarderInput },
-  actions: effectsOf<typeof EFFECTS>(),
-}).createMachine({
+export const hoarderMachine = chartWith<typeof EFFECTS>().createMachine({
   id: 'hoarder',
   context: {},
   initial: 'hoarding',
@@ -46,58 +37,41 @@ export const hoarderMachine = setup({
         error: { target: 'leaving' },
       },
     },
-    leaving: { entry: 'exitSoon', on: { processExit: { actions: 'exit' } } },
+    leaving: EXIT_STATES.leaving,
   },
 })
 
 function start(api: HoarderApi): void {
   const { spec } = api.books
-  const input: DriverInput = {
-    scheduler: api.id,
+  const { suppressedRoles } = spec
+  startDriver(api, 'driver', {
     frameworkInfo: plainFrameworkInfo(spec),
-    suppressedRoles: spec.suppressedRoles,
+    suppressedRoles,
     implicitAcknowledgements: true,
-  }
-  api.spawn('driver', driverOf(api), input)
-  api.send(driverOf(api), 'start', {})
-  if (spec.stopAtMs !== null && spec.stopAtMs >= api.now) api.arm('stopAt', spec.stopAtMs - api.now, { type: 'stopAt' })
+  })
+  armStop(api, spec.stopAtMs)
 }
 
 function driverOf(api: HoarderApi): string {
   return `driver:${api.id}`
 }
 
-function hold(api: HoarderApi, { body }: Received<'scheduler', 'resourceOffers'>): void {
-  for (const { id } of body.offers) api.books.held.add(id)
-}
-
-function onOfferRescinded(api: HoarderApi, { body }: Received<'scheduler', 'offerRescinded'>): void {
-  api.books.held.delete(body.offerId)
-}
-
-function rolesOf(event: SimEvent): readonly string[] {
-  return (event['roles'] as readonly string[] | undefined) ?? []
-}
+const on = receiver<HoarderApi, 'scheduler'>()
 
 const EFFECTS = {
-  start: on('start', start),
-  hold: on('resourceOffers', hold),
-  forget: on('offerRescinded', onOfferRescinded),
+  start,
+  hold: on('resourceOffers', ({ books }, { body }) => body.offers.forEach(({ id }) => books.held.add(id))),
+  forget: on('offerRescinded', ({ books }, { body }) => books.held.delete(body.offerId)),
   forgetAll: (api) => api.books.held.clear(),
   suppress: (api, event) => api.send(driverOf(api), 'suppressOffers', { roles: rolesOf(event) }),
   revive: (api, event) => api.send(driverOf(api), 'reviveOffers', { roles: rolesOf(event) }),
   teardown: (api) => api.send(driverOf(api), 'stop', { failover: false }),
-  exitSoon: (api) => api.arm('processExit', 1, { type: 'processExit' }),
-  exit: (api) => api.endProcess(api.id),
+  ...EXIT_EFFECTS,
 } satisfies Effects<HoarderApi>
 
-export const HOARDER: Definition = defineComponent<HoarderApi>({
+export const HOARDER = defineComponent<HoarderApi>({
   kind: 'hoarder',
   machine: hoarderMachine,
-  books: (input, scenario) => {
-    const spec = scenario.frameworks.find(({ id }) => id === (input as HoarderInput).framework)
-    assert(spec?.kind === 'hoarder', 'the framework hoards')
-    return { spec, pending: 0, held: new Set() }
-  },
+  books: (input, scenario) => ({ spec: frameworkSpec('hoarder', input, scenario), pending: 0, held: new Set() }),
   effects: EFFECTS,
 })

@@ -2,15 +2,11 @@
  * Scheduler of the plain framework, over either API: registers, answers every offer at once, receives status updates,
  * leaves. Callbacks: include/mesos/scheduler.hpp.
  */
-import { setup } from 'xstate'
-import type { SimEvent } from '../../kernel/definition.ts'
-import { effectsOf } from '../define.ts'
+import { chartWith } from '../define.ts'
+import { EXIT_STATES } from '../schedulerLife.ts'
 import type { BATCH_EFFECTS } from './batch.ts'
-import type { BatchInput } from './books.ts'
 
-const batch = setup({
-  types: { context: {} as object, events: {} as SimEvent, input: {} as BatchInput },
-  actions: effectsOf<typeof BATCH_EFFECTS>(),
+const batch = chartWith<typeof BATCH_EFFECTS>().extend({
   guards: { awaitsAnswer: ({ event }) => event['awaitsAnswer'] === true },
 })
 
@@ -64,9 +60,6 @@ export const batchMachine = batch.createMachine({
         ERROR: { target: 'leaving' },
       },
     },
-    // Waits for the response: if the scheduler exited now, the connection would end before the master reads the
-    // TEARDOWN.
-    tearingDown: { entry: 'awaitAnswer', on: { disconnected: 'leaving', processExit: { actions: 'exit' } } },
-    leaving: { entry: 'exitSoon', on: { processExit: { actions: 'exit' } } },
+    ...EXIT_STATES,
   },
 })

@@ -1,7 +1,6 @@
 /** Protobufs of a plain framework's launches. */
 import { NANOS_PER_MS } from '#base/units.ts'
 import type { ExecutorInfo, FrameworkInfo, Operation, TaskInfo } from '#model/messages/objects.ts'
-import type { OfferConstraints } from '#model/offerConstraints.ts'
 import { commandOf } from '#model/process.ts'
 import type { BatchSpec, TaskSpec } from '#model/scenario/types.ts'
 import { taskIdOf, type BatchBooks } from './books.ts'
@@ -35,11 +34,6 @@ export function frameworkInfo(spec: BatchSpec, frameworkId: string | null): Fram
   }
 }
 
-/** Offer constraints in SUBSCRIBE, omitted if there are none. */
-export function constraintsOf({ offerConstraints }: BatchSpec): { readonly offerConstraints?: OfferConstraints } {
-  return Object.keys(offerConstraints).length === 0 ? {} : { offerConstraints }
-}
-
 export const CUSTOM_EXECUTOR = 'custom'
 
 /** The framework's own executor for all its tasks on an agent. It needs no resources besides those of the tasks. */
@@ -55,29 +49,21 @@ function customExecutor({ spec, store }: BatchBooks): ExecutorInfo {
   }
 }
 
-interface OneTask {
-  readonly books: BatchBooks
-  readonly spec: TaskSpec
-  readonly index: number
-  readonly slaveId: string
-  readonly resources: string
-}
-
-function taskInfo({ books, spec, index, slaveId, resources }: OneTask): TaskInfo {
-  const taskId = taskIdOf(spec, index)
+function tasksOf(books: BatchBooks, { batch, first, resources }: Launch, slaveId: string): readonly TaskInfo[] {
+  const { spec } = batch
   const { runMs, exitCode, ignoreSigterm, killGraceMs, image, maxCompletionMs } = spec
   const value = commandOf({ runMs, exitCode, ignoresSigterm: ignoreSigterm })
   const custom = books.spec.executor === 'custom' && !spec.group
-  return {
-    name: taskId,
-    taskId,
+  return resources.map((text, at): TaskInfo => ({
+    name: taskIdOf(spec, first + at),
+    taskId: taskIdOf(spec, first + at),
     slaveId,
-    resources,
+    resources: text,
     ...(custom ? { executor: customExecutor(books), data: value } : { command: { shell: true, value } }),
     ...(image === null ? {} : { container: { type: spec.group ? 'MESOS' : 'DOCKER', image } as const }),
     ...(maxCompletionMs === null ? {} : { maxCompletionTime: maxCompletionMs * NANOS_PER_MS }),
     ...(killGraceMs === null ? {} : { killPolicy: { gracePeriod: killGraceMs * NANOS_PER_MS } }),
-  }
+  }))
 }
 
 function groupExecutor({ store }: BatchBooks, spec: TaskSpec): ExecutorInfo {
@@ -88,11 +74,6 @@ function groupExecutor({ store }: BatchBooks, spec: TaskSpec): ExecutorInfo {
     resources: GROUP_EXECUTOR,
     api: 'v1',
   }
-}
-
-export function tasksOf(books: BatchBooks, { batch, first, resources }: Launch, slaveId: string): readonly TaskInfo[] {
-  const { spec } = batch
-  return resources.map((text, at) => taskInfo({ books, spec, index: first + at, slaveId, resources: text }))
 }
 
 /** One LAUNCH for all single tasks, and one LAUNCH_GROUP for each group. */

@@ -1,20 +1,21 @@
 /** Users' actions on BCS: submit, stop, reload and restart a process; crash and restart daemons; end processes. */
 import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
-import type { Action, ActionName, ActionOf } from '#model/scenario/types.ts'
+import type { ActionName, ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
-import { instanceOf, runningInstances } from '../schedulerInstances.ts'
+import {
+  instanceOf,
+  type OnFramework,
+  runningInstances,
+  schedulerBooks,
+  tellClient,
+  tellScheduler,
+} from '../schedulerInstances.ts'
 import { daemonId, processId } from './info.ts'
 import { daemonProcess } from './processes.ts'
 import type { BcsBooks } from './scheduler/books.ts'
 
-type OnFramework = Action & { readonly framework: string }
-
 export function usesBcs(api: Pick<ActionApi, 'scenario'>): boolean {
   return api.scenario.frameworks.some(({ kind }) => kind === 'bcs')
-}
-
-function booksOf(api: ActionApi, framework: string): BcsBooks | null {
-  return api.booksOf(instanceOf(api, framework)) as BcsBooks | null
 }
 
 function notRegistered(api: ActionApi, { framework }: OnFramework): ActionRefusal | null {
@@ -24,19 +25,14 @@ function notRegistered(api: ActionApi, { framework }: OnFramework): ActionRefusa
     : refuse('notRegistered', { framework })
 }
 
-/** Makes the client send the request of that name. */
-function request(api: ActionApi, { do: type, atMs: _atMs, ...keys }: Action): void {
-  api.step('client', { ...keys, type })
-}
-
 const ON_PROCESS: ActionDefinition<ActionOf<'stopProcess' | 'reloadProcess' | 'restartProcess'>> = {
   possible: (api, action) => {
     const { framework, process } = action
-    const app = booksOf(api, framework)?.store.apps.get(process)
+    const app = schedulerBooks<BcsBooks>(api, framework)?.store.apps.get(process)
     if (!app) return refuse('noProcess', { framework, process })
     return app.stopping ? refuse('processStopping', { process }) : notRegistered(api, action)
   },
-  perform: request,
+  perform: tellClient,
 }
 
 const WITHOUT_BCS = refuse('noBcs')
@@ -45,7 +41,7 @@ export const BCS_ACTIONS = {
   submitProcess: {
     possible: (api, { framework }) =>
       runningInstances(api, framework).length === 0 ? refuse('schedulerDown', { framework }) : null,
-    perform: request,
+    perform: tellClient,
   },
   stopProcess: ON_PROCESS,
   reloadProcess: ON_PROCESS,
@@ -66,21 +62,19 @@ export const BCS_ACTIONS = {
   },
 } satisfies Partial<ActionTable<ActionName>>
 
-/** Makes the scheduler send the call of that name. */
-function call(api: ActionApi, { do: type, atMs: _atMs, framework, ...keys }: OnFramework): void {
-  api.step(instanceOf(api, framework), { ...keys, type })
-}
-
 function unknownTask(api: ActionApi, { framework, task }: ActionOf<'killTask'>): ActionRefusal | null {
-  const groups = [...(booksOf(api, framework)?.store.groups.values() ?? [])]
+  const groups = [...(schedulerBooks<BcsBooks>(api, framework)?.store.groups.values() ?? [])]
   return groups.some(({ tasks }) => tasks.has(task)) ? null : refuse('noTask', { framework, task })
 }
 
 export const BCS_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'reconcile'> = {
-  killTask: { possible: (api, action) => unknownTask(api, action) ?? notRegistered(api, action), perform: call },
-  suppress: { possible: notRegistered, perform: call },
-  revive: { possible: notRegistered, perform: call },
-  reconcile: { possible: notRegistered, perform: call },
+  killTask: {
+    possible: (api, action) => unknownTask(api, action) ?? notRegistered(api, action),
+    perform: tellScheduler,
+  },
+  suppress: { possible: notRegistered, perform: tellScheduler },
+  revive: { possible: notRegistered, perform: tellScheduler },
+  reconcile: { possible: notRegistered, perform: tellScheduler },
 }
 
 function notRunning(api: ActionApi, { task }: { readonly task: string }): ActionRefusal | null {

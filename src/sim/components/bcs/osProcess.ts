@@ -5,9 +5,9 @@
 import type { Exit } from '#model/messages/bcsBodies.ts'
 import type { SentBy } from '#model/messages/channels.ts'
 import type { Behaviour } from '#model/bcs/process.ts'
-import { assign, setup } from 'xstate'
-import type { Api, Definition, Effects, ProcessPlan, SimEvent } from '../../kernel/definition.ts'
-import { defineComponent, effectsOf } from '../define.ts'
+import { assign } from 'xstate'
+import type { Api, Effects, ProcessPlan } from '../../kernel/definition.ts'
+import { chartWith, defineComponent } from '../define.ts'
 import { daemonId, processId } from './info.ts'
 
 export interface OsProcessInput {
@@ -23,10 +23,8 @@ interface OsContext extends OsProcessInput {
   readonly ended: number | null
 }
 
-const os = setup({
-  types: { context: {} as OsContext, events: {} as SimEvent, input: {} as OsProcessInput },
+const os = chartWith<typeof EFFECTS, OsContext, OsProcessInput>().extend({
   actions: {
-    ...effectsOf<typeof EFFECTS>(),
     noteHealth: assign({ healthy: ({ event }) => event['healthy'] === true }),
     endByItself: assign({ ended: ({ context }) => context.behaviour.exitCode }),
     endWith: assign({ ended: ({ event }) => event['exitCode'] as number }),
@@ -126,7 +124,7 @@ const EFFECTS = {
   vanish: (api) => api.endProcess(api.id),
 } satisfies Effects<OsApi>
 
-export const OS_PROCESS: Definition = defineComponent<OsApi>({
+export const OS_PROCESS = defineComponent<OsApi>({
   kind: 'process',
   machine: osProcessMachine,
   books: () => ({}),

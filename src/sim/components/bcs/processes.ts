@@ -10,13 +10,10 @@ export function daemonProcess(agent: string): ProcessPlan {
   return { process: id, host: agent, members: [{ kind: 'process-daemon', id, input }] }
 }
 
-function registryProcess(): ProcessPlan {
-  return { process: 'registry', host: 'registry', members: [{ kind: 'registry', id: 'registry', input: {} }] }
-}
-
 /** The registry and a daemon on every host. They start before all other processes. */
 export function bcsHosts({ frameworks, agents }: Scenario): readonly (ProcessPlan & { readonly startAtMs: number })[] {
   if (!frameworks.some(({ kind }) => kind === 'bcs')) return []
   const daemons = agents.map(({ id, startAtMs }) => ({ ...daemonProcess(id), startAtMs }))
-  return [{ ...registryProcess(), startAtMs: 0 }, ...daemons]
+  const members = [{ kind: 'registry', id: 'registry', input: {} }]
+  return [{ process: 'registry', host: 'registry', members, startAtMs: 0 }, ...daemons]
 }

@@ -24,14 +24,9 @@ function connectionOf(framework: string): string {
   return `${CLIENT}/connection:${framework}`
 }
 
-function schedulersOf(scenario: Scenario): readonly string[] {
-  return scenario.frameworks.filter(({ kind }) => kind === 'marathon').map(({ id }) => id)
-}
-
 function lookForSchedulers(api: ClientApi): void {
-  for (const framework of schedulersOf(api.scenario)) {
-    api.spawn('client/connection', connectionOf(framework), { framework })
-  }
+  for (const { id: framework, kind } of api.scenario.frameworks)
+    if (kind === 'marathon') api.spawn('client/connection', connectionOf(framework), { framework })
 }
 
 /** Framework of a component: `marathon~2` belongs to `marathon`. */
@@ -111,11 +106,7 @@ export const CLIENT_DEFINITIONS: readonly Definition[] = [
     books: () => ({ addresses: new Map() }),
     effects: CLIENT_EFFECTS,
   }),
-  defineComponent<ClientApi>({
-    kind: 'client/connection',
-    machine: connectionMachine,
-    effects: CONNECTION_EFFECTS,
-  }),
+  defineComponent<ClientApi>({ kind: 'client/connection', machine: connectionMachine, effects: CONNECTION_EFFECTS }),
 ]
 
 /** The client's process, or null if the scenario has no framework with a client. It starts with the first scheduler. */

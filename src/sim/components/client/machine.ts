@@ -2,20 +2,16 @@
  * The client is the user's page or command line. It looks up each scheduler, receives its events, and sends the user's
  * requests. Source: docs/reference/launch-steps.md#steps; docs/reference/marathon.md#rest-interface.
  */
-import { setup } from 'xstate'
-import type { SimEvent } from '../../kernel/definition.ts'
-import { type ChartInput, effectsOf } from '../define.ts'
+import { chartWith } from '../define.ts'
 import type { CLIENT_EFFECTS, CONNECTION_EFFECTS } from './client.ts'
+import { REQUESTS } from './requests.ts'
 
 export interface ConnectionInput {
   /** The framework's id in the scenario. */
   readonly framework: string
 }
 
-export const clientMachine = setup({
-  types: { context: {} as object, events: {} as SimEvent },
-  actions: effectsOf<typeof CLIENT_EFFECTS>(),
-}).createMachine({
+export const clientMachine = chartWith<typeof CLIENT_EFFECTS>().createMachine({
   id: 'client',
   context: {},
   initial: 'open',
@@ -23,20 +19,7 @@ export const clientMachine = setup({
   states: {
     open: {
       on: {
-        submitApp: { actions: 'request' },
-        updateApp: { actions: 'request' },
-        submitGroup: { actions: 'request' },
-        cancelDeployment: { actions: 'request' },
-        scaleApp: { actions: 'request' },
-        restartApp: { actions: 'request' },
-        destroyApp: { actions: 'request' },
-        resetDelay: { actions: 'request' },
-        request: { actions: 'request' },
-        killTask: { actions: 'request' },
-        submitProcess: { actions: 'request' },
-        stopProcess: { actions: 'request' },
-        reloadProcess: { actions: 'request' },
-        restartProcess: { actions: 'request' },
+        ...Object.fromEntries(Object.keys(REQUESTS).map((action) => [action, { actions: 'request' } as const])),
         200: { actions: 'tellConnection' },
         status_update_event: { actions: 'hear' },
         exited: { actions: 'connectionLost' },
@@ -46,10 +29,7 @@ export const clientMachine = setup({
 })
 
 /** A connection to one scheduler: looks it up by name, then opens its event stream. */
-export const connectionMachine = setup({
-  types: { context: {} as ConnectionInput, events: {} as ChartInput, input: {} as ConnectionInput },
-  actions: effectsOf<typeof CONNECTION_EFFECTS>(),
-}).createMachine({
+export const connectionMachine = chartWith<typeof CONNECTION_EFFECTS, ConnectionInput>().createMachine({
   id: 'connection',
   context: ({ input }) => input,
   initial: 'looking',

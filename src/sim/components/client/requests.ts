@@ -1,4 +1,6 @@
 /** HTTP requests of users' actions. Source: docs/reference/marathon.md#rest-interface. */
+import { must } from '#base/assert.ts'
+import { fieldOf } from '#base/json.ts'
 import type { SentBy } from '#model/messages/channels.ts'
 import type { HttpRequest } from '#model/messages/marathonBodies.ts'
 import { canonicalPath, parsePodTaskId, parseTaskId } from '#model/marathon/ids.ts'
@@ -39,16 +41,6 @@ function killRequest(event: SimEvent): NamedRequest {
   return named('DELETE /v2/apps/{id}/tasks/{taskId}', `${pathOf(app)}/tasks/${task}`, query)
 }
 
-/**
- * Requests to a BCS scheduler. Its papers name no paths, so these are ours. Source: docs/reference/bcs.md#connections.
- */
-function processRequest(event: SimEvent): NamedRequest {
-  const name = event['process'] as string
-  if (event.type === 'stopProcess') return named('DELETE /processes/{name}', `/processes/${name}`)
-  const command = event.type === 'reloadProcess' ? 'reload' : 'restart'
-  return named(`PUT /processes/{name}/${command}`, `/processes/${name}/${command}`)
-}
-
 /** Path templates, longer ones first. Source: AppsResource.scala and its neighbours. */
 const TEMPLATES: readonly (readonly [path: RegExp, template: string])[] = [
   [/^\/v2\/apps$/, '/v2/apps'],
@@ -72,41 +64,42 @@ function anyRequest(event: SimEvent): NamedRequest {
   return named(name, path, event['query'] as Query | undefined, event['body'] ?? event['list'])
 }
 
-/** Returns the request of an action such as `submitApp` or `scaleApp`. */
+function onApp(name: RequestName, suffix = '') {
+  return (event: SimEvent) => named(name, pathOf(String(event['app'])) + suffix, forced(event))
+}
+
+/** A request to a BCS scheduler. Its papers name no paths, so these are ours. Source: docs/reference/bcs.md#connections. */
+function onProcess(name: RequestName, suffix = '') {
+  return (event: SimEvent) => named(name, `/processes/${String(event['process'])}${suffix}`)
+}
+
+/** The request of each action. */
+export const REQUESTS: Readonly<Record<string, (event: SimEvent) => NamedRequest>> = {
+  submitApp: (event) => named('POST /v2/apps', '/v2/apps', forced(event), event['app']),
+  updateApp: (event) =>
+    named('PUT /v2/apps/{id}', pathOf(String(fieldOf(event['app'], 'id'))), forced(event), event['app']),
+  submitGroup: (event) =>
+    named(
+      event['isThere'] === true ? 'PUT /v2/groups' : 'POST /v2/groups',
+      '/v2/groups',
+      forced(event),
+      event['group'],
+    ),
+  cancelDeployment: (event) =>
+    named('DELETE /v2/deployments/{id}', `/v2/deployments/${String(event['deployment'])}`, forced(event)),
+  scaleApp: (event) =>
+    named('PUT /v2/apps/{id}', pathOf(String(event['app'])), forced(event), { instances: event['instances'] }),
+  restartApp: onApp('POST /v2/apps/{id}/restart', '/restart'),
+  destroyApp: onApp('DELETE /v2/apps/{id}'),
+  resetDelay: (event) => named('DELETE /v2/queue/{id}/delay', `/v2/queue${canonicalPath(String(event['app']))}/delay`),
+  request: anyRequest,
+  killTask: killRequest,
+  submitProcess: (event) => named('POST /processes', '/processes', undefined, event['process']),
+  stopProcess: onProcess('DELETE /processes/{name}'),
+  reloadProcess: onProcess('PUT /processes/{name}/reload', '/reload'),
+  restartProcess: onProcess('PUT /processes/{name}/restart', '/restart'),
+}
+
 export function requestFor(event: SimEvent): NamedRequest {
-  const app = event['app'] as string
-  switch (event.type) {
-    case 'submitApp':
-      return named('POST /v2/apps', '/v2/apps', forced(event), event['app'])
-    case 'updateApp': {
-      const { id } = event['app'] as { readonly id: string }
-      return named('PUT /v2/apps/{id}', pathOf(id), forced(event), event['app'])
-    }
-    case 'submitGroup': {
-      const name = event['isThere'] === true ? 'PUT /v2/groups' : 'POST /v2/groups'
-      return named(name, '/v2/groups', forced(event), event['group'])
-    }
-    case 'cancelDeployment': {
-      const path = `/v2/deployments/${String(event['deployment'])}`
-      return named('DELETE /v2/deployments/{id}', path, forced(event))
-    }
-    case 'scaleApp':
-      return named('PUT /v2/apps/{id}', pathOf(app), forced(event), { instances: event['instances'] })
-    case 'restartApp':
-      return named('POST /v2/apps/{id}/restart', `${pathOf(app)}/restart`, forced(event))
-    case 'destroyApp':
-      return named('DELETE /v2/apps/{id}', pathOf(app), forced(event))
-    case 'request':
-      return anyRequest(event)
-    case 'submitProcess':
-      return named('POST /processes', '/processes', undefined, event['process'])
-    case 'stopProcess':
-    case 'reloadProcess':
-    case 'restartProcess':
-      return processRequest(event)
-    case 'resetDelay':
-      return named('DELETE /v2/queue/{id}/delay', `/v2/queue${canonicalPath(app)}/delay`)
-    default:
-      return killRequest(event)
-  }
+  return must(REQUESTS[event.type], `${event.type} is a request`)(event)
 }

@@ -4,6 +4,7 @@ import type { Callbacks } from '#model/messages/driverBodies.ts'
 import type { FrameworkInfo, StatusUpdate, TaskStatus } from '#model/messages/objects.ts'
 import type { OfferConstraints } from '#model/offerConstraints.ts'
 import type { Api } from '../../kernel/definition.ts'
+import { receiver } from '../../kernel/handlers.ts'
 import type { SavedOffers } from './savedOffers.ts'
 
 /** Arguments of `MesosSchedulerDriver`. */
@@ -37,6 +38,8 @@ export interface DriverBooks {
 }
 
 export type DriverApi = Api<DriverBooks, SentBy['driver']>
+
+export const on = receiver<DriverApi, 'driver'>()
 
 export function callBack<Name extends keyof Callbacks>(api: DriverApi, name: Name, body: SentBy['driver'][Name]): void {
   api.send(api.books.scheduler, name, body)

@@ -3,16 +3,12 @@
  * Source: docs/reference/mesos.md#drivers-and-connections, #scheduler-and-executor-timers.
  */
 import { isMessage } from '../../kernel/handlers.ts'
-import { cancel, setup } from 'xstate'
-import type { SimEvent } from '../../kernel/definition.ts'
-import { effectsOf } from '../define.ts'
+import { cancel } from 'xstate'
+import { chartWith } from '../define.ts'
 import { MASTER } from '../detector.ts'
-import type { DriverInput } from './books.ts'
 import type { LIBRARY_EFFECTS } from './library.ts'
 
-const library = setup({
-  types: { context: {} as object, events: {} as SimEvent, input: {} as DriverInput },
-  actions: effectsOf<typeof LIBRARY_EFFECTS>(),
+const library = chartWith<typeof LIBRARY_EFFECTS>().extend({
   guards: {
     fromMaster: ({ event }) => event.from === MASTER,
     masterOf: ({ event }) => event.peer === MASTER,

@@ -1,8 +1,8 @@
 /** Effects of a driver's connection: finding the leader, SUBSCRIBE and its answers, the end. */
 import { nextInt } from '#base/rng.ts'
-import type { Received } from '../../kernel/handlers.ts'
+import { type Effects } from '../../kernel/definition.ts'
 import { MASTER } from '../detector.ts'
-import { callBack, type DriverApi } from './books.ts'
+import { callBack, type DriverApi, on } from './books.ts'
 
 /** MESOS_REGISTRATION_BACKOFF_FACTOR. Source: sched/constants.hpp. */
 export const BACKOFF_FACTOR_MS = 2000
@@ -10,7 +10,7 @@ export const BACKOFF_FACTOR_MS = 2000
 export const BACKOFF_CAP_MS = 60_000
 
 /** Links to the new leader and resets the backoff. */
-export function linkMaster(api: DriverApi): void {
+function linkMaster(api: DriverApi): void {
   api.cancel('zkSessionTimeout')
   api.link(MASTER)
   api.books.backoffMs = BACKOFF_FACTOR_MS
@@ -20,7 +20,7 @@ export function linkMaster(api: DriverApi): void {
  * Sends SUBSCRIBE, and repeats it after a random wait whose upper limit doubles. Source: sched.cpp,
  * doReliableRegistration.
  */
-export function subscribe(api: DriverApi): void {
+function subscribe(api: DriverApi): void {
   const { books } = api
   const { info, suppressedRoles, constrained, failover } = books
   api.send(MASTER, 'SUBSCRIBE', { frameworkInfo: info, suppressedRoles, ...constrained, force: failover })
@@ -30,21 +30,8 @@ export function subscribe(api: DriverApi): void {
   books.backoffMs = Math.min(bound * 2, BACKOFF_CAP_MS)
 }
 
-export function registered(api: DriverApi, event: Received<'driver', 'FrameworkRegisteredMessage'>): void {
-  const { frameworkId, masterInfo } = event.body
-  api.books.info = { ...api.books.info, id: frameworkId }
-  connected(api)
-  callBack(api, 'registered', { frameworkId, masterInfo })
-}
-
-export function reregistered(api: DriverApi, event: Received<'driver', 'FrameworkReregisteredMessage'>): void {
-  const { frameworkId, masterInfo } = event.body
-  api.books.info = { ...api.books.info, id: frameworkId }
-  connected(api)
-  callBack(api, 'reregistered', { masterInfo })
-}
-
-function connected(api: DriverApi): void {
+function connected(api: DriverApi, id: string): void {
+  api.books.info = { ...api.books.info, id }
   api.books.failover = false
   if (api.books.updateAfterRegistration) sendUpdateFramework(api)
 }
@@ -60,22 +47,23 @@ export function sendUpdateFramework(api: DriverApi): void {
   })
 }
 
-/**
- * Calls the scheduler back. Saved offers and addresses of the lost master are kept, as in Mesos; launches on them fail
- * anyway.
- */
-export function disconnected(api: DriverApi): void {
-  callBack(api, 'disconnected', {})
-}
-
-export function teardown(api: DriverApi): void {
-  api.send(MASTER, 'TEARDOWN', { frameworkId: frameworkIdOf(api) })
-}
-
-export function deactivate(api: DriverApi): void {
-  api.send(MASTER, 'DeactivateFrameworkMessage', { frameworkId: frameworkIdOf(api) })
-}
-
 export function frameworkIdOf(api: DriverApi): string {
   return api.books.info.id ?? ''
 }
+
+export const CONNECTION_EFFECTS = {
+  linkMaster,
+  subscribe,
+  registered: on('FrameworkRegisteredMessage', (api, { body: { frameworkId, masterInfo } }) => {
+    connected(api, frameworkId)
+    callBack(api, 'registered', { frameworkId, masterInfo })
+  }),
+  reregistered: on('FrameworkReregisteredMessage', (api, { body: { frameworkId, masterInfo } }) => {
+    connected(api, frameworkId)
+    callBack(api, 'reregistered', { masterInfo })
+  }),
+  /** Saved offers and addresses of the lost master are kept, as in Mesos; launches on them fail anyway. */
+  disconnected: (api) => callBack(api, 'disconnected', {}),
+  teardown: (api) => api.send(MASTER, 'TEARDOWN', { frameworkId: frameworkIdOf(api) }),
+  deactivate: (api) => api.send(MASTER, 'DeactivateFrameworkMessage', { frameworkId: frameworkIdOf(api) }),
+} satisfies Effects<DriverApi>

@@ -3,23 +3,13 @@ import { type ActionRefusal, refuse, refuseVerbatim } from '#model/errors/refusa
 import type { SentBy } from '#model/messages/channels.ts'
 import { readCall } from '#model/scheduler/calls.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
-import type {
-  ActionApi,
-  ActionTable,
-  Api,
-  Definition,
-  Effects,
-  ProcessPlan,
-  SimEvent,
-} from '../../kernel/definition.ts'
+import type { ActionApi, ActionTable, Api, Effects, ProcessPlan, SimEvent } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
 import { MASTER } from '../detector.ts'
 import { SECOND } from '../schedulerInstances.ts'
+import { EXIT_EFFECTS } from '../schedulerLife.ts'
 import { externalMachine } from './machine.ts'
-
-/** Time from the last message until the operating system has closed the connection. */
-const EXIT_MS = 1
 
 interface ExternalBooks {
   /** The framework's id in the scenario. */
@@ -34,8 +24,7 @@ function forward(api: ExternalApi, event: SimEvent): void {
 }
 
 function noteStatus(api: ExternalApi, event: Received<'driver', 'UPDATE'>): void {
-  const { status } = event.body
-  const { taskId: task, state, reason = null } = status
+  const { taskId: task, state, reason = null } = event.body.status
   api.task({ framework: api.books.framework, task, agent: '', state, seenBy: 'scheduler', reason })
 }
 
@@ -43,11 +32,11 @@ export const EXTERNAL_EFFECTS = {
   open: (api) => api.link(MASTER),
   forward,
   noteStatus: on('UPDATE', noteStatus),
-  exitSoon: (api) => api.arm('processExit', EXIT_MS, { type: 'processExit' }),
+  exitSoon: EXIT_EFFECTS.exitSoon,
   exit: (api) => api.endProcess(api.id.slice('driver:'.length)),
 } satisfies Effects<ExternalApi>
 
-export const EXTERNAL: Definition = defineComponent<ExternalApi>({
+export const EXTERNAL = defineComponent<ExternalApi>({
   kind: 'external',
   machine: externalMachine,
   books: (input) => input as ExternalBooks,

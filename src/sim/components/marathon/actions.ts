@@ -2,56 +2,39 @@
  * Users' actions on a Marathon, which the client sends as requests, and reconciliation, which Marathon starts itself.
  */
 import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
-import { parsePodTaskId, parseTaskId } from '#model/marathon/ids.ts'
+import { canonicalPath, isBelow, parsePodTaskId, parseTaskId } from '#model/marathon/ids.ts'
 import type { Action, ActionName, ActionOf } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
 import type { MasterBooks } from '../master/books.ts'
-import { instanceOf } from '../schedulerInstances.ts'
-import { canonicalPath } from '#model/marathon/ids.ts'
+import { instanceOf, type OnFramework, schedulerBooks, tellClient, tellScheduler } from '../schedulerInstances.ts'
 import { deploymentsOf } from './appPoint.ts'
 import { isActive } from './conditions.ts'
 import { eachInstanceOf, type MarathonBooks } from './books.ts'
 import { podJson } from '#model/marathon/pod.ts'
 import { podSpec } from './store.ts'
 
-type OnMarathon = Action & { readonly framework: string }
-
-function notLeading(api: ActionApi, { framework }: OnMarathon): ActionRefusal | null {
+function notLeading(api: ActionApi, { framework }: OnFramework): ActionRefusal | null {
   const state = api.stateOf(instanceOf(api, framework))
   return state?.startsWith('leading') ? null : refuse('schedulerDown', { framework })
 }
 
-/** Makes the client send the request of that name (`../client/requests.ts`). */
-function request(api: ActionApi, { do: type, atMs: _atMs, ...keys }: OnMarathon): void {
-  api.step('client', { ...keys, type })
-}
-
-const REQUEST: ActionDefinition<OnMarathon> = { possible: notLeading, perform: request }
-
-function booksOf(api: ActionApi, framework: string): MarathonBooks | null {
-  return api.booksOf(instanceOf(api, framework)) as MarathonBooks | null
-}
+const REQUEST: ActionDefinition<OnFramework> = { possible: notLeading, perform: tellClient }
 
 /** Scales or deletes an app, or the pod with that id by the request that pods have for it. */
 const ON_APP_OR_POD: ActionDefinition<ActionOf<'scaleApp'> | ActionOf<'destroyApp'>> = {
   possible: notLeading,
   perform: (api, action) => {
     const { framework, force = action.do === 'destroyApp' } = action
-    const store = booksOf(api, framework)?.store
+    const store = schedulerBooks<MarathonBooks>(api, framework)?.store
     const pod = store && podSpec(store, canonicalPath(action.app))?.app
-    if (!pod) return request(api, action)
+    if (!pod) return tellClient(api, action)
     const change =
       action.do === 'scaleApp'
         ? { method: 'PUT', body: podJson({ ...pod, instances: action.instances }) }
         : { method: 'DELETE' }
-    api.step('client', {
-      type: 'request',
-      framework,
-      path: `/v2/pods${pod.id}`,
-      query: { force: String(force) },
-      ...change,
-    })
+    const query = { force: String(force) }
+    api.step('client', { type: 'request', framework, path: `/v2/pods${pod.id}`, query, ...change })
   },
 }
 
@@ -60,16 +43,15 @@ const submitGroup: ActionDefinition<ActionOf<'submitGroup'>> = {
   possible: notLeading,
   perform: (api, action) => {
     const id = canonicalPath(typeof action.group['id'] === 'string' ? action.group['id'] : '/')
-    const { apps = new Map<string, unknown>(), groups = new Map<string, unknown>() } =
-      booksOf(api, action.framework)?.store ?? {}
-    const isThere = id === '/' || groups.has(id) || [...apps.keys()].some((app) => app.startsWith(`${id}/`))
-    const { do: type, atMs: _atMs, ...keys } = action
-    api.step('client', { ...keys, type, isThere })
+    const store = schedulerBooks<MarathonBooks>(api, action.framework)?.store
+    const isThere =
+      id === '/' || store?.groups.has(id) || [...(store?.apps.keys() ?? [])].some((app) => isBelow(app, id))
+    tellClient(api, action, { isThere })
   },
 }
 
 function deploymentAt(api: ActionApi, { framework, app }: ActionOf<'cancelDeployment'>): string | undefined {
-  const books = booksOf(api, framework)
+  const books = schedulerBooks<MarathonBooks>(api, framework)
   return books ? deploymentsOf(books, canonicalPath(app))[0] : undefined
 }
 
@@ -77,10 +59,7 @@ const cancelDeployment: ActionDefinition<ActionOf<'cancelDeployment'>> = {
   possible: (api, action) =>
     notLeading(api, action) ??
     (deploymentAt(api, action) === undefined ? refuse('noDeployment', { app: canonicalPath(action.app) }) : null),
-  perform: (api, action) => {
-    const { do: type, force } = action
-    api.step('client', { type, framework: action.framework, force, deployment: deploymentAt(api, action) })
-  },
+  perform: (api, action) => tellClient(api, action, { deployment: deploymentAt(api, action) }),
 }
 
 /** The live tasks of an app as the master knows them: they outlast a crash of their scheduler. */
@@ -103,7 +82,7 @@ export function taskNamed(
   const app = canonicalPath(name)
   const marathons = api.scenario.frameworks.filter(({ id, kind }) => kind === 'marathon' && id === (framework ?? id))
   const tasks = marathons.flatMap(({ id }) => {
-    const books = booksOf(api, id)
+    const books = schedulerBooks<MarathonBooks>(api, id)
     return books
       ? [...eachInstanceOf(books, app)].flatMap((one) => (isActive(one) && one.task ? [one.task.id] : []))
       : tasksAtMaster(api, app)
@@ -142,19 +121,19 @@ export const MARATHON_ACTIONS = {
 
 function unknownTask(api: ActionApi, { framework, task, scale }: ActionOf<'killTask'>): ActionRefusal | null {
   const name = parseTaskId(task) ?? parsePodTaskId(task)
-  const instance = name ? booksOf(api, framework)?.store.instances.get(name.instance) : undefined
+  const instance = name ? schedulerBooks<MarathonBooks>(api, framework)?.store.instances.get(name.instance) : undefined
   if (instance?.task?.containers?.some(({ id }) => id === task))
     return scale === true ? refuse('killAndScalePod', { task }) : null
   return instance?.task?.id === task ? null : refuse('noTask', { framework, task })
 }
 
-const NEVER: ActionDefinition<OnMarathon> = {
+const NEVER: ActionDefinition<OnFramework> = {
   possible: (_, { framework }) => refuse('marathonManagesRoles', { framework }),
   perform: () => undefined,
 }
 
 export const MARATHON_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'reconcile'> = {
-  killTask: { possible: (api, action) => notLeading(api, action) ?? unknownTask(api, action), perform: request },
+  killTask: { possible: (api, action) => notLeading(api, action) ?? unknownTask(api, action), perform: tellClient },
   suppress: NEVER,
   revive: NEVER,
   reconcile: {
@@ -162,6 +141,6 @@ export const MARATHON_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'r
       const isRegistered = api.stateOf(instanceOf(api, action.framework)) === 'leading.registered'
       return notLeading(api, action) ?? (isRegistered ? null : refuse('notRegistered', { framework: action.framework }))
     },
-    perform: (api, { framework }) => void api.step(instanceOf(api, framework), { type: 'reconcile' }),
+    perform: tellScheduler,
   },
 }

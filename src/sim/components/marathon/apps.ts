@@ -1,26 +1,21 @@
 /** Requests that change apps. Source: AppsResource.scala; docs/reference/marathon.md#rest-interface, #deployments. */
-import { isPlainObject } from '#base/json.ts'
+import { asText, fieldOf, isPlainObject } from '#base/json.ts'
 import { formatIso } from '#base/units.ts'
-import { type ClusterView, mergeAppUpdate, parseApp, replaceApp } from '#model/marathon/answer.ts'
+import { mergeAppUpdate, parseApp, replaceApp } from '#model/marathon/answer.ts'
 import type { MarathonError } from '#model/marathon/errors.ts'
 import { canonicalPath, parentGroup } from '#model/marathon/ids.ts'
 import type { App } from '#model/marathon/shape.ts'
-import { normalisedApp } from '#model/marathon/write.ts'
-import type { Result } from '#base/result.ts'
+import { createdApp, normalisedApp } from '#model/marathon/write.ts'
+import { queuedOf } from './appPoint.ts'
 import { delayedUntil, dropDelay } from './backoff.ts'
-import { type MarathonApi, type MarathonBooks, instancesOf, nextVersion } from './books.ts'
+import { instancesOf, type MarathonApi, nextVersion } from './books.ts'
 import { appSpec, type InstanceRecord, type RunSpec } from './store.ts'
-import { newSpec, onlyApp, planChange, refuseChange, updatedSpec } from './change.ts'
+import { deploy, onlyApp, refuseChange, updatedSpec, withoutApp } from './change.ts'
 import { clusterOf } from './cluster.ts'
 import { isActive } from './conditions.ts'
-import { startDeployment } from './deployment.ts'
 import { publish } from './events.ts'
 import { answer, answerDeployment, appInPath, isForced, refuse, type Request } from './http.ts'
 import { recount } from './launcher.ts'
-
-function clusterView({ spec, store }: MarathonBooks): ClusterView {
-  return clusterOf(spec, store)
-}
 
 /** Answers 404 for a missing app. Marathon looks for the app during the change, so a failed change is published too. */
 function missing(api: MarathonApi, request: Request, app: string): void {
@@ -35,45 +30,42 @@ export function tellError(api: MarathonApi, request: Request, { status, body }: 
   else answer(api, request, status, body)
 }
 
-/**
- * Publishes the event of an app that was posted or put, and of no other request. Source: AppsResource.scala,
- * maybePostEvent.
- */
-function tellPost(api: MarathonApi, { from, path }: Request, app: App): void {
-  publish(api, 'api_post_event', { clientIp: from, uri: path, appDefinition: normalisedApp(app) })
-}
-
 /** `POST /v2/apps`: answers 201, then deploys. */
 export function postApp(api: MarathonApi, request: Request): void {
-  const app = parseApp(request.body, clusterView(api.books))
-  if (app.ok) createApp(api, request, app.value, true)
+  const app = parseApp(request.body, clusterOf(api.books))
+  if (app.ok) deployApp(api, request, undefined, app.value)
   else tellError(api, request, app.error, parentGroup(idIn(request.body)))
 }
 
 function idIn(body: unknown): string {
-  const id = typeof body === 'object' && body !== null && 'id' in body ? body.id : ''
-  return canonicalPath(typeof id === 'string' ? id : '')
+  return canonicalPath(asText(fieldOf(body, 'id')) ?? '')
 }
 
-function createApp(api: MarathonApi, request: Request, app: App, isPost: boolean): void {
+/**
+ * Deploys an app that was posted or put. No other request publishes `api_post_event`. Source: AppsResource.scala,
+ * maybePostEvent.
+ */
+function deployApp(
+  api: MarathonApi,
+  request: Request,
+  before: RunSpec | undefined,
+  app: App,
+  isRollback = false,
+): void {
   const version = nextVersion(api)
-  const changed = onlyApp(newSpec(app, version))
-  const group = parentGroup(app.id)
-  const record = planChange(api, { request, group, ...changed, version, force: isForced(request, false) })
-  if (!record) return
-  tellPost(api, request, app)
-  if (isPost) {
-    const body = {
-      ...normalisedApp(app, { version }),
-      tasksStaged: 0,
-      tasksRunning: 0,
-      tasksHealthy: 0,
-      tasksUnhealthy: 0,
-      deployments: [{ id: record.id }],
-    }
-    answer(api, request, 201, body, { Location: app.id, 'Marathon-Deployment-Id': record.id })
-  } else answerDeployment(api, request, record, 201)
-  startDeployment(api, record)
+  const spec = updatedSpec(before, app, version)
+  deploy(api, { request, ...onlyApp(spec), version, isRollback }, (plan) => {
+    publish(api, 'api_post_event', {
+      clientIp: request.from,
+      uri: request.path,
+      appDefinition: normalisedApp(spec.app),
+    })
+    if (request.method !== 'POST') return answerDeployment(api, request, plan, before ? 200 : 201)
+    answer(api, request, 201, createdApp(app, version, plan.id), {
+      Location: app.id,
+      'Marathon-Deployment-Id': plan.id,
+    })
+  })
 }
 
 /** `PATCH /v2/apps/{id}`: unlike PUT it does not create an app. */
@@ -98,43 +90,21 @@ function rollBack(api: MarathonApi, request: Request, before: RunSpec, wanted: s
   const { id } = before.app
   const at = Date.parse(wanted)
   const then = api.books.store.versions.get(id)?.find((one) => Date.parse(formatIso(one.version)) === at)
-  if (!then) return missing(api, request, id)
-  const version = nextVersion(api)
-  changeApp(api, request, updatedSpec(before, then.app, version), { version, isPut: true, isRollback: true })
+  if (then) deployApp(api, request, before, then.app, true)
+  else missing(api, request, id)
 }
 
 export function putApp(api: MarathonApi, request: Request): void {
   const { books } = api
   const id = canonicalPath(appInPath(request, '/v2/apps'))
   const before = appSpec(books.store, id)
-  const view = clusterView(books)
+  const view = clusterOf(books)
   const isPartial = request.query?.['partialUpdate'] !== 'false'
   const wanted = before && isPartial ? versionAsked(request.body) : null
   if (before && wanted !== null) return rollBack(api, request, before, wanted)
-  const app: Result<App, MarathonError> =
-    before && isPartial ? mergeAppUpdate(before.app, request.body, view) : replaceApp(id, request.body, view)
-  if (!app.ok) return tellError(api, request, app.error)
-  if (!before) return createApp(api, request, app.value, false)
-  const version = nextVersion(api)
-  changeApp(api, request, updatedSpec(before, app.value, version), { version, isPut: true })
-}
-
-interface Change {
-  readonly version: number
-  readonly isPut: boolean
-  readonly isRollback?: boolean
-  /** Group of the change, if it is not the app's. */
-  readonly group?: string
-  readonly sentenced?: readonly string[]
-}
-
-function changeApp(api: MarathonApi, request: Request, spec: RunSpec, { isPut, ...change }: Change): void {
-  const group = parentGroup(spec.app.id)
-  const record = planChange(api, { request, group, ...onlyApp(spec), force: isForced(request, false), ...change })
-  if (!record) return
-  if (isPut) tellPost(api, request, spec.app)
-  answerDeployment(api, request, record)
-  startDeployment(api, record)
+  const app = before && isPartial ? mergeAppUpdate(before.app, request.body, view) : replaceApp(id, request.body, view)
+  if (app.ok) deployApp(api, request, before, app.value)
+  else tellError(api, request, app.error)
 }
 
 /** Deploys the same configuration as a new version. */
@@ -143,26 +113,14 @@ export function restartApp(api: MarathonApi, request: Request): void {
   const before = appSpec(api.books.store, id)
   if (!before) return missing(api, request, id)
   const version = nextVersion(api)
-  changeApp(api, request, { ...before, version, configVersion: version }, { version, isPut: false })
+  deploy(api, { request, ...onlyApp({ ...before, version, configVersion: version }), version })
 }
 
 /** Deletes an app. Unlike other requests it overrides a running deployment unless `force` is false. */
 export function deleteApp(api: MarathonApi, request: Request): void {
-  const { books } = api
   const id = canonicalPath(appInPath(request, '/v2/apps'))
-  if (!appSpec(books.store, id)) return missing(api, request, id)
-  const [version, group] = [nextVersion(api), parentGroup(id)]
-  const record = planChange(api, {
-    request,
-    group,
-    target: new Map(),
-    only: id,
-    version,
-    force: isForced(request, true),
-  })
-  if (!record) return
-  answerDeployment(api, request, record)
-  startDeployment(api, record)
+  if (!appSpec(api.books.store, id)) return missing(api, request, id)
+  deploy(api, { request, ...withoutApp(id), version: nextVersion(api), force: isForced(request, true) })
 }
 
 /**
@@ -181,16 +139,14 @@ export function scaleBy(api: MarathonApi, request: Request, id: string, victims:
   const version = nextVersion(api)
   const app = withoutVictims(before.app, victims)
   const sentenced = victims.map((victim) => victim.id)
-  changeApp(api, request, updatedSpec(before, app, version), { version, isPut: false, group: '/', sentenced })
+  deploy(api, { request, ...onlyApp(updatedSpec(before, app, version)), group: '/', version, sentenced })
 }
 
 /** Ends the backoff of an app with queued instances. */
 export function deleteDelay(api: MarathonApi, request: Request): void {
   const { books } = api
   const id = canonicalPath(appInPath(request, '/v2/queue', '/delay'))
-  const waiting = books.launchers.get(id)?.scheduled.size ?? 0
-  const isQueued = waiting > 0 || instancesOf(books, id).some(({ condition }) => condition === 'Provisioned')
-  if (!isQueued) return refuse(api, request, 404, `Application ${id} not found in tasks queue.`)
+  if (queuedOf(books, id).length === 0) return refuse(api, request, 404, `Application ${id} not found in tasks queue.`)
   for (const { spec } of instancesOf(books, id)) {
     if (delayedUntil(books, spec) !== null) dropDelay(books, spec)
   }

@@ -44,7 +44,6 @@ export function addDelay(books: MarathonBooks, spec: RunSpec, now: SimTime): voi
   }
   books.delays.set(keyOf(id, spec.configVersion), {
     app: id,
-    configVersion: spec.configVersion,
     maxMs: maxLaunchDelaySeconds * 1000,
     delayNs: Math.min(backoffSeconds * NS, maxNs),
     reference: now,

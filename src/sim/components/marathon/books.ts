@@ -11,17 +11,9 @@ import type { OfferAnswers } from '../offerAnswers.ts'
 import { makeFunnel } from './funnel.ts'
 import type { RunSpec, InstanceRecord, MarathonStore } from './store.ts'
 
-export interface MarathonInput {
-  /** The framework's id in the scenario. */
-  readonly framework: string
-  /** Store shared with a first instance, which this second instance takes over. */
-  readonly store?: MarathonStore
-}
-
 /** Backoff of one configuration of an app. Source: RateLimiter.scala; docs/reference/marathon.md#backoff. */
 export interface Delay {
   readonly app: string
-  readonly configVersion: SimTime
   readonly maxMs: number
   /** Exact: multiplications use fractions of a millisecond. */
   delayNs: number
@@ -107,20 +99,14 @@ export class ReviveBook {
   }
 }
 
-/** State of a kill, by task. */
-export interface Kill {
-  /** False while the kill waits because too many are in flight. */
-  issued: boolean
-}
-
 /** Results of one health check of one task. Source: Health.scala. */
-export interface CheckHealth {
-  firstSuccess: SimTime | null
-  lastSuccess: SimTime | null
-  lastFailure: SimTime | null
-  lastFailureCause: string | null
+export class CheckHealth {
+  firstSuccess: SimTime | null = null
+  lastSuccess: SimTime | null = null
+  lastFailure: SimTime | null = null
+  lastFailureCause: string | null = null
   /** Consecutive failures. */
-  failures: number
+  failures = 0
 }
 
 /** A health check of one version of an app. */
@@ -171,11 +157,11 @@ export interface Progress {
 
 export class MarathonBooks {
   /** Id of the component: the framework's id, with the suffix `~2` for a second instance. */
-  readonly id: string = ''
+  id = ''
   readonly framework: string
   readonly spec: MarathonSpec
   readonly mastersRegion: string | null
-  readonly driver: string = ''
+  driver = ''
   store: MarathonStore
   /** Waiting instances that may be launched. An offer is step 5 if there are any, else step 2. */
   pending = 0
@@ -189,7 +175,8 @@ export class MarathonBooks {
   readonly answers: OfferAnswers = new Map()
   readonly delays = new Map<string, Delay>()
   readonly revive: ReviveBook
-  readonly kills = new Map<string, Kill>()
+  /** Whether the kill of a task was issued; it waits while too many are in flight. */
+  readonly kills = new Map<string, boolean>()
   tokens: number
   /** Whether launch tokens were exhausted in the last written timelines of waiting apps. */
   tokensOut = false

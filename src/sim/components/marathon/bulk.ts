@@ -2,64 +2,41 @@
  * Requests that change several apps in one deployment, and requests that end deployments. Source: AppsResource.scala,
  * DeploymentsResource.scala, TasksResource.scala.
  */
+import { pushTo } from '#base/collections.ts'
 import type { Fields } from '#base/json.ts'
-import type { Result } from '#base/result.ts'
 import { mergeAppUpdate, replaceApp } from '#model/marathon/answer.ts'
-import type { MarathonError } from '#model/marathon/errors.ts'
 import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
-import type { App } from '#model/marathon/shape.ts'
 import { tellError, withoutVictims } from './apps.ts'
 import { instancesOf, type MarathonApi, nextVersion } from './books.ts'
-import { appSpec, type InstanceRecord, type RunSpec } from './store.ts'
-import { type Apps, deploy, newSpec, updatedSpec } from './change.ts'
+import { appSpec, type InstanceRecord } from './store.ts'
+import { deploy, updatedSpec } from './change.ts'
 import { clusterOf } from './cluster.ts'
 import { isActive } from './conditions.ts'
 import { cancelDeployment } from './deployment.ts'
 import { answer, isForced, refuse, type Request } from './http.ts'
-import { wipeOut } from './instances.ts'
+import { terminate, wipeOut } from './instances.ts'
 import { taskBody } from './taskKiller.ts'
-import { terminate } from './terminate.ts'
-
-/** Adds an app to the target. Service ports given to other apps of the same request count as used. */
-function withDocument(
-  api: MarathonApi,
-  target: Apps,
-  { id, document, isPartial, version }: AppChange,
-): Result<Apps, MarathonError> {
-  const { spec } = api.books
-  const before = target.get(id)
-  const view = clusterOf(spec, { ...api.books.store, apps: new Map(target) })
-  const app: Result<App, MarathonError> =
-    before && isPartial ? mergeAppUpdate(before.app, document, view) : replaceApp(id, document, view)
-  if (!app.ok) return app
-  const changed: RunSpec = before ? updatedSpec(before, app.value, version) : newSpec(app.value, version)
-  return { ok: true, value: new Map([...target, [id, changed]]) }
-}
-
-interface AppChange {
-  readonly id: string
-  readonly document: Fields
-  readonly isPartial: boolean
-  readonly version: number
-}
 
 /** `PUT` and `PATCH /v2/apps`; only PUT creates apps. */
 export function putApps(api: MarathonApi, request: Request): void {
   const documents = Array.isArray(request.body) ? (request.body as readonly Fields[]) : []
   const isPatch = request.method === 'PATCH'
   const version = nextVersion(api)
-  let target: Apps = new Map(api.books.store.apps)
+  const target = new Map(api.books.store.apps)
   for (const document of documents) {
     if (typeof document['id'] !== 'string')
       return refuse(api, request, 422, 'requirement failed: App Update must have app id set')
     const id = canonicalPath(document['id'])
     if (isPatch && !target.has(id)) return refuse(api, request, 404, `App '${id}' does not exist`)
-    const isPartial = request.query?.['partialUpdate'] !== 'false'
-    const changed = withDocument(api, target, { id, document, isPartial, version })
-    if (!changed.ok) return tellError(api, request, changed.error)
-    target = changed.value
+    const before = target.get(id)
+    // Service ports given to other apps of the same request count as used.
+    const view = clusterOf({ spec: api.books.spec, store: { ...api.books.store, apps: target } })
+    const isPartial = before && request.query?.['partialUpdate'] !== 'false'
+    const app = isPartial ? mergeAppUpdate(before.app, document, view) : replaceApp(id, document, view)
+    if (!app.ok) return tellError(api, request, app.error)
+    target.set(id, updatedSpec(before, app.value, version))
   }
-  deploy(api, { request, group: '/', target, version, force: isForced(request, false) })
+  deploy(api, { request, group: '/', target, version })
 }
 
 /** `DELETE /v2/deployments/{id}`: deploys the apps as they were before it; with `force` only ends the deployment. */
@@ -75,9 +52,8 @@ export function deleteDeployment(api: MarathonApi, request: Request): void {
   const version = nextVersion(api)
   const target = new Map(store.apps)
   for (const [app, before] of record.originals) {
-    const now = target.get(app)
-    if (!before) target.delete(app)
-    else target.set(app, now ? updatedSpec(now, before.app, version) : newSpec(before.app, version))
+    if (before) target.set(app, updatedSpec(target.get(app), before.app, version))
+    else target.delete(app)
   }
   deploy(api, { request, group: '/', target, version, force: true, isRollback: true })
 }
@@ -85,17 +61,13 @@ export function deleteDeployment(api: MarathonApi, request: Request): void {
 /** Instances that a request kills, by app. */
 type Victims = ReadonlyMap<string, readonly InstanceRecord[]>
 
-function byHost(api: MarathonApi, app: string, host: string | undefined): readonly InstanceRecord[] {
-  return instancesOf(api.books, app).filter(
-    ({ task }) => host === undefined || host === '*' || task?.placement.agent === host,
-  )
-}
-
 /** `DELETE /v2/apps/{id}/tasks` */
 export function deleteTasksOfApp(api: MarathonApi, request: Request): void {
   const app = canonicalPath(request.path.slice('/v2/apps'.length, -'/tasks'.length))
   if (!appSpec(api.books.store, app)) return refuse(api, request, 404, `App '${app}' does not exist`)
-  killAll(api, request, new Map([[app, byHost(api, app, request.query?.['host'])]]))
+  const { host = '*' } = request.query ?? {}
+  const victims = instancesOf(api.books, app).filter(({ task }) => host === '*' || task?.placement.agent === host)
+  killAll(api, request, new Map([[app, victims]]))
 }
 
 /** Text of Scala's MatchError for an invalid id. Source: TasksResource.scala, killTasks; Task.scala, parse. */
@@ -111,7 +83,7 @@ export function deleteTasks(api: MarathonApi, request: Request): void {
     const name = parseTaskId(id)
     if (!name) return refuse(api, request, 400, `Invalid task id '${id}'. [${noTaskId(id)}]`)
     const instance = api.books.store.instances.get(name.instance)
-    if (instance) victims.set(instance.spec.app.id, [...(victims.get(instance.spec.app.id) ?? []), instance])
+    if (instance) pushTo(victims, instance.spec.app.id, instance)
   }
   killAll(api, request, victims)
 }
@@ -139,7 +111,7 @@ function scaleAll(api: MarathonApi, request: Request, victims: Victims): void {
     target.set(app, updatedSpec(before, withoutVictims(before.app, instances), version))
   }
   const sentenced = [...victims.values()].flat().flatMap((one) => (isActive(one) ? [one.id] : []))
-  deploy(api, { request, group: '/', target, version, force: isForced(request, false), sentenced })
+  deploy(api, { request, group: '/', target, version, sentenced })
 }
 
 /** Marathon's only instance is elected again at once. Source: LeaderResource.scala. */

@@ -1,5 +1,6 @@
 /** Marathon's notes in the timeline `causes`: definitions, wanted instances, launches, results of its own checks. */
 import { fieldChanges } from '#model/fieldChanges.ts'
+import { isMesosLevel } from '#model/marathon/migrate.ts'
 import { healthCheckOf, podJson } from '#model/marathon/pod.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { isConfigChange } from '#model/marathon/update.ts'
@@ -8,7 +9,6 @@ import type { Checker, CheckResult, DefinitionNote, FieldChange } from '#model/t
 import { noteCause, recordsCauses } from '../causes.ts'
 import { isGone, lackOf } from './appPoint.ts'
 import { eachInstanceOf, isInDeployment, type MarathonApi } from './books.ts'
-import { isMesosLevel } from './healthBook.ts'
 import type { InstanceRecord, RunSpec, TaskRecord } from './store.ts'
 
 function noteWorkload(api: MarathonApi, id: string, definition?: DefinitionNote): void {

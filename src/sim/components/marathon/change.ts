@@ -2,15 +2,15 @@
  * A change of the store's apps: checks whether it can be deployed now, and plans its deployment. Source:
  * GroupManagerImpl.scala, updateRootEither; docs/reference/marathon.md#deployments.
  */
+import { parentGroup } from '#model/marathon/ids.ts'
 import type { App } from '#model/marathon/shape.ts'
-import type { StatusCode } from '#model/messages/marathon.ts'
 import { isConfigChange } from '#model/marathon/update.ts'
 import { deploymentsOf } from './appPoint.ts'
 import { type MarathonApi, type MarathonBooks, noteVersion, touch } from './books.ts'
 import { addDeployment, type DeploymentRecord, type RunSpec } from './store.ts'
 import { cancelDeployment, startDeployment } from './deployment.ts'
 import { publishGroupChange } from './events.ts'
-import { answerDeployment, refuse, type Request } from './http.ts'
+import { answerDeployment, isForced, refuse, type Request } from './http.ts'
 import { affectedApps, makePlan } from './plan.ts'
 import { noteChange } from './causes.ts'
 
@@ -25,7 +25,8 @@ export interface AppsChange {
   /** Id of the one app that changes, which saves copying and comparing all others. */
   readonly only?: string
   readonly version: number
-  readonly force: boolean
+  /** Whether running deployments of the same apps are cancelled; absent: only with `?force=true`. */
+  readonly force?: boolean
   /** Whether earlier definitions return. */
   readonly isRollback?: boolean
   /** New dependencies of groups; absent: unchanged. */
@@ -74,12 +75,8 @@ function limitRefusal({ spec, store }: MarathonBooks): Refusal | null {
 function clearTheWay(api: MarathonApi, change: AppsChange, apps: readonly string[]): boolean {
   const { books } = api
   const inTheWay = [...new Set(apps.flatMap((app) => deploymentsOf(books, app)))]
-  const atLimit = limitRefusal(books)
-  if (atLimit) {
-    refuseChange(api, change, atLimit)
-    return false
-  }
-  if (inTheWay.length > 0 && !change.force) {
+  const isLocked = inTheWay.length > 0 && !(change.force ?? isForced(change.request, false))
+  if (isLocked || limitRefusal(books)) {
     refuseChange(api, change, { status: 409, message: LOCKED, deployments: inTheWay.map((id) => ({ id })) })
     return false
   }
@@ -87,8 +84,15 @@ function clearTheWay(api: MarathonApi, change: AppsChange, apps: readonly string
   return true
 }
 
-/** Stores the new apps and plans their deployment. Returns null if the change was refused. */
-export function planChange(api: MarathonApi, change: AppsChange): DeploymentRecord | null {
+/**
+ * Stores the new apps and starts their deployment, or answers with the reason of its refusal. `reply` answers the request
+ * in between.
+ */
+export function deploy(
+  api: MarathonApi,
+  change: AppsChange,
+  reply = (plan: DeploymentRecord) => answerDeployment(api, change.request, plan),
+): void {
   const { books } = api
   const { store } = books
   const { target, only, version, groups = store.groups, sentenced = [] } = change
@@ -96,7 +100,7 @@ export function planChange(api: MarathonApi, change: AppsChange): DeploymentReco
   const original = new Map(only === undefined ? store.apps : before ? [[only, before]] : [])
   const steps = { original, target, groups, sentenced }
   const affected = affectedApps(steps)
-  if (!clearTheWay(api, change, affected)) return null
+  if (!clearTheWay(api, change, affected)) return
   const record = makePlan(api.uuid(), version, steps)
   if (only === undefined) store.apps.clear()
   else if (!target.has(only)) store.apps.delete(only)
@@ -112,36 +116,28 @@ export function planChange(api: MarathonApi, change: AppsChange): DeploymentReco
     touch(books, id)
   }
   publishGroupChange(api, change.group, version)
-  return record
-}
-
-/** Deploys a change of any apps, or answers with the reason of its refusal. */
-export function deploy(
-  api: MarathonApi,
-  change: AppsChange,
-  status: StatusCode = 200,
-  headers: Readonly<Record<string, string>> = {},
-): void {
-  const record = planChange(api, change)
-  if (!record) return
-  answerDeployment(api, change.request, record, status, headers)
+  reply(record)
   startDeployment(api, record)
 }
 
+type OfOneApp = Pick<AppsChange, 'group' | 'target' | 'only'>
+
 /** The members of a change that creates or replaces one app. */
-export function onlyApp(spec: RunSpec): Pick<AppsChange, 'target' | 'only'> {
-  return { target: new Map([[spec.app.id, spec]]), only: spec.app.id }
+export function onlyApp(spec: RunSpec): OfOneApp {
+  const { id } = spec.app
+  return { group: parentGroup(id), target: new Map([[id, spec]]), only: id }
 }
 
-export function newSpec(app: App, version: number): RunSpec {
-  return { app, version, lastScalingAt: version, configVersion: version }
+export function withoutApp(id: string): OfOneApp {
+  return { group: parentGroup(id), target: new Map(), only: id }
 }
 
 /**
- * New version of an app. Scaling keeps the configuration's version, and therefore backoff and instances. Source:
+ * New or first version of an app. Scaling keeps the configuration's version, and therefore backoff and instances. Source:
  * GroupVersioningUtil.scala.
  */
-export function updatedSpec(before: RunSpec, app: App, version: number): RunSpec {
+export function updatedSpec(before: RunSpec | undefined, app: App, version: number): RunSpec {
+  if (!before) return { app, version, lastScalingAt: version, configVersion: version }
   if (isConfigChange(before.app, app))
     return { app, version, lastScalingAt: before.lastScalingAt, configVersion: version }
   // A pod can change without a new version; only instances that are created later get the change.

@@ -1,10 +1,10 @@
 /** Context in which documents are validated: the apps of the store, and Marathon's flags. */
 import type { ClusterView } from '#model/marathon/answer.ts'
 import type { App } from '#model/marathon/shape.ts'
-import type { MarathonSpec } from '#model/scenario/types.ts'
-import type { MarathonStore } from './store.ts'
+import { type MarathonBooks } from './books.ts'
 
-export function clusterOf({ roles, flags }: MarathonSpec, store: MarathonStore): ClusterView {
+export function clusterOf({ spec, store }: Pick<MarathonBooks, 'spec' | 'store'>): ClusterView {
+  const { roles, flags } = spec
   const { apps, groups } = store
   const plain: App[] = []
   for (const { app } of apps.values()) if (!app.pod) plain.push(app)

@@ -11,6 +11,12 @@ const LIVE: ReadonlySet<string> = new Set(['Provisioned', 'Staging', 'Starting',
 /** States of a task that is alive and not being killed. */
 const ALIVE_STATES: ReadonlySet<string> = new Set(['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING'])
 
+/** Converts `TASK_RUNNING` to `Running`. */
+export function conditionNamed(state: string): string {
+  const word = state.slice('TASK_'.length)
+  return word.charAt(0) + word.slice(1).toLowerCase()
+}
+
 export function isActive({ condition }: InstanceRecord): boolean {
   return ACTIVE.has(condition)
 }

@@ -2,9 +2,8 @@
  * A deployment runs its steps in sequence and the actions of a step in parallel. It is stored, so a new leader starts
  * it again. Source: DeploymentManager, DeploymentActor.scala; docs/reference/marathon.md#deployments.
  */
-import { setup } from 'xstate'
 import type { SimEvent } from '../../kernel/definition.ts'
-import { type ChartInput, effectsOf } from '../define.ts'
+import { chartWith } from '../define.ts'
 import { type MarathonApi, deploymentMachine, endMachine, ownName, touch } from './books.ts'
 import { type DeploymentAction, type DeploymentRecord, removeDeployment } from './store.ts'
 import { publishDeployment, publishStep } from './events.ts'
@@ -12,9 +11,7 @@ import { addChecks } from './health.ts'
 import { actionMachine, type ActionMachine } from './progress.ts'
 import { forgetResults } from './readiness.ts'
 
-const deployment = setup({
-  types: { context: {} as object, events: {} as ChartInput },
-  actions: effectsOf<typeof DEPLOYMENT_EFFECTS>(),
+const deployment = chartWith<typeof DEPLOYMENT_EFFECTS>().extend({
   guards: { isLast: ({ event }) => event['last'] === true },
 })
 
@@ -156,13 +153,13 @@ function fail(api: MarathonApi, event: SimEvent): void {
 }
 
 /** Called when an action is done. Removes its machine before the deployment continues. */
-export function actionDone(api: MarathonApi, app: string): void {
+export function actionDone(api: MarathonApi): void {
   const { books } = api
   const action = books.actions.get(api.id)
   if (!action) return
   books.actions.delete(api.id)
   api.remove(api.id)
-  api.step(deploymentMachine(books, action.deployment), { type: 'actionDone', app })
+  api.step(deploymentMachine(books, action.deployment), { type: 'actionDone', app: ownName(api.id) })
 }
 
 export const DEPLOYMENT_EFFECTS = { startStep, noteDone, endStep, succeed, fail }

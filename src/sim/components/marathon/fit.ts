@@ -3,6 +3,7 @@
  * docs/reference/marathon.md#constraints, #resource-matching.
  */
 import { getOrAdd } from '#base/collections.ts'
+import { EPOCH_MS, NANOS_PER_MS } from '#base/units.ts'
 import { parseAttribute, prepareConstraints, type Site } from '#model/marathon/constraints.ts'
 import type { DiskNeed } from '#model/marathon/disks.ts'
 import { hostsAt } from '#model/marathon/hosts.ts'
@@ -12,7 +13,6 @@ import type { Offer, Operation } from '#model/messages/objects.ts'
 import type { Resources } from '#model/resources.ts'
 import { type MarathonApi, type MarathonBooks, type PreparedSpec, instancesOf } from './books.ts'
 import type { InstanceRecord, Placement, RunSpec } from './store.ts'
-import { isInMaintenance } from './availability.ts'
 import { isLost, isScheduled } from './conditions.ts'
 import { matchOffer, type MatchResult } from './match.ts'
 
@@ -53,7 +53,7 @@ export function placementOf({ hostname, slaveId, domain, attributes }: Offer): P
   return { agent: hostname, slaveId, region: domain?.region ?? null, zone: domain?.zone ?? null, attributes }
 }
 
-function siteOf({ agent, region, zone, attributes }: Placement): Site {
+export function siteOf({ agent, region, zone, attributes }: Placement): Site {
   const parsed = Object.entries(attributes).map(([name, text]) => [name, parseAttribute(text)] as const)
   return { hostname: agent, region, zone, attributes: Object.fromEntries(parsed) }
 }
@@ -76,6 +76,14 @@ function placedOf(books: MarathonBooks, { app, configVersion }: RunSpec): readon
 function targetOf({ spec, store }: MarathonBooks, { app }: RunSpec, placed: readonly InstanceRecord[]): number {
   if (spec.asImplemented) return placed[0]?.spec.app.instances ?? 1
   return store.apps.get(app.id)?.app.instances ?? app.instances
+}
+
+/** Whether the agent's host is in maintenance, or will be within `drainingSeconds`. Source: Availability.scala. */
+function isInMaintenance({ unavailability }: Offer, now: number, flags: MarathonBooks['spec']['flags']): boolean {
+  if (!flags.maintenanceMode || unavailability === undefined) return false
+  const startMs = unavailability.start / NANOS_PER_MS - EPOCH_MS
+  const endMs = startMs + (unavailability.duration ?? Number.POSITIVE_INFINITY) / NANOS_PER_MS
+  return now > startMs - flags.drainingSeconds * 1000 && now <= endMs
 }
 
 /** State of an offer while the launchers are asked. */

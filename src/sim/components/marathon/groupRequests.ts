@@ -2,22 +2,15 @@
 import { isPlainObject } from '#base/json.ts'
 import { formatIso } from '#base/units.ts'
 import { changeGroup, createGroup, type GroupChange } from '#model/marathon/group.ts'
-import { canonicalPath, parentGroup } from '#model/marathon/ids.ts'
+import { canonicalPath, isBelow, parentGroup } from '#model/marathon/ids.ts'
 import { type MarathonApi, nextVersion } from './books.ts'
-import { type Apps, deploy, newSpec, updatedSpec } from './change.ts'
+import { type Apps, deploy, updatedSpec } from './change.ts'
 import { clusterOf } from './cluster.ts'
-import { answer, appInPath, isForced, refuse, type Request } from './http.ts'
-
-function isBelow(app: string, group: string): boolean {
-  return group === '/' || app.startsWith(`${group}/`)
-}
+import { answer, answerDeployment, appInPath, refuse, type Request } from './http.ts'
 
 /** Assigns the new version to changed apps; the others, and all pods, keep theirs. Source: GroupVersioningUtil.scala. */
 export function versioned(before: Apps, { apps }: GroupChange, version: number): Apps {
-  const specs = apps.map((app) => {
-    const known = before.get(app.id)
-    return [app.id, known ? updatedSpec(known, app, version) : newSpec(app, version)] as const
-  })
+  const specs = apps.map((app) => [app.id, updatedSpec(before.get(app.id), app, version)] as const)
   return new Map([...specs, ...[...before].filter(([, { app }]) => app.pod)])
 }
 
@@ -38,15 +31,16 @@ export function putGroup(api: MarathonApi, request: Request): void {
   const isPost = request.method === 'POST'
   const path = canonicalPath(appInPath(request, '/v2/groups'))
   const version = nextVersion(api)
-  const about = { request, group: parentGroup(path), version, force: isForced(request, false) }
+  const about = { request, group: parentGroup(path), version }
   const before = isPost ? null : asBefore(api, request, path, version)
   if (before) return deploy(api, { ...about, target: before })
-  const { spec, store } = api.books
-  const change = (isPost ? createGroup : changeGroup)(request.body, clusterOf(spec, store), path)
+  const change = (isPost ? createGroup : changeGroup)(request.body, clusterOf(api.books), path)
   if (!change.ok) return answer(api, request, change.error.status, change.error.body)
-  const target = versioned(store.apps, change.value, version)
+  const target = versioned(api.books.store.apps, change.value, version)
   const headers = isPost ? { Location: change.value.id } : {}
-  deploy(api, { ...about, target, groups: change.value.dependencies }, isPost ? 201 : 200, headers)
+  deploy(api, { ...about, target, groups: change.value.dependencies }, (plan) =>
+    answerDeployment(api, request, plan, isPost ? 201 : 200, headers),
+  )
 }
 
 export function deleteGroup(api: MarathonApi, request: Request): void {
@@ -59,7 +53,6 @@ export function deleteGroup(api: MarathonApi, request: Request): void {
     request,
     group: parentGroup(group),
     version: nextVersion(api),
-    force: isForced(request, false),
     target: new Map([...apps].filter(([id]) => isLeft(id))),
     groups: new Map([...groups].filter(([id]) => isLeft(id))),
   })

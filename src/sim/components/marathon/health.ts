@@ -3,29 +3,25 @@
  * the next round follows after the interval. Source: MarathonHealthCheckManager.scala, HealthCheckActor.scala,
  * HealthCheckWorker.scala; docs/reference/marathon.md#health-check-evaluation.
  */
+import { isMesosLevel } from '#model/marathon/migrate.ts'
 import type { HealthCheck } from '#model/marathon/shape.ts'
 import { writeHealthCheck } from '#model/marathon/write.ts'
-import { setup } from 'xstate'
-import type { Probe } from '#model/messages/marathonBodies.ts'
 import { formatIso } from '#base/units.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
-import { type ChartInput, effectsOf } from '../define.ts'
+import { chartWith } from '../define.ts'
 import { type CheckBook, type MarathonApi, type MarathonBooks, endMachine, instancesOf } from './books.ts'
+import { terminate } from './instances.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
 import { publish } from './events.ts'
-import { type FailureBefore, isMesosLevel, noteHealth, noteResult } from './healthBook.ts'
+import { type FailureBefore, noteHealth, noteResult } from './healthBook.ts'
 import { tellDeployment } from './progress.ts'
 import { noteUnhealthyKill } from './failures.ts'
-import { terminate } from './terminate.ts'
 
 /** Maximum delay of the first round. */
 const FIRST_ROUND_MS = 5000
 
-export const healthChart = setup({
-  types: { context: {} as object, events: {} as ChartInput },
-  actions: effectsOf<typeof HEALTH_EFFECTS>(),
-}).createMachine({
+export const healthChart = chartWith<typeof HEALTH_EFFECTS>().createMachine({
   id: 'health',
   context: {},
   initial: 'added',
@@ -115,38 +111,23 @@ function awaitRound(api: MarathonApi): void {
   api.arm('healthCheck', wait, { type: 'healthCheck' }, { periodic: true })
 }
 
-function running(api: MarathonApi, { app, version }: CheckBook): readonly InstanceRecord[] {
-  return instancesOf(api.books, app).filter(
-    ({ condition, spec }) => condition === 'Running' && spec.version === version,
-  )
+function portOf({ task }: InstanceRecord, check: HealthCheck): number | null {
+  return check.port ?? task?.hostPorts[check.portIndex ?? 0] ?? null
 }
 
+/** Sends a probe over the network from the leader to each running task of the version. */
 function probeAll(api: MarathonApi): void {
   const book = bookOf(api)
   if (!book) return
-  for (const instance of running(api, book)) {
-    if (instance.task) sendProbe(api, api.id, instance, probeOf(instance, book.check))
-    const timeoutMs = book.check.timeoutSeconds * 1000
-    const task = instance.task?.id ?? ''
-    api.arm(`healthTimeout/${task}`, timeoutMs, { type: 'probeTimeout', task }, { periodic: true })
+  const { protocol, path, timeoutSeconds } = book.check
+  for (const instance of instancesOf(api.books, book.app)) {
+    if (!instance.task || instance.condition !== 'Running' || instance.spec.version !== book.version) continue
+    const task = instance.task.id
+    const probe = { port: portOf(instance, book.check), check: api.id }
+    if (protocol === 'TCP') api.send(`task:${task}`, 'connect', { path: null, ...probe })
+    else api.send(`task:${task}`, 'GET {path}', { path: path ?? '/', ...probe })
+    api.arm(`healthTimeout/${task}`, timeoutSeconds * 1000, { type: 'probeTimeout', task }, { periodic: true })
   }
-}
-
-interface NamedProbe extends Omit<Probe, 'check'> {
-  readonly name: 'connect' | 'GET {path}'
-}
-
-function probeOf({ task }: InstanceRecord, check: HealthCheck): NamedProbe {
-  const port = check.port ?? task?.hostPorts[check.portIndex ?? 0] ?? null
-  if (check.protocol === 'TCP') return { name: 'connect', path: null, port }
-  return { name: 'GET {path}', path: check.path ?? '/', port }
-}
-
-/** Sends a probe over the network from the leader to the task. `check`: machine that receives the response. */
-export function sendProbe(api: MarathonApi, check: string, { task }: InstanceRecord, probe: NamedProbe): void {
-  if (!task) return
-  const { name, path, port } = probe
-  api.send(`task:${task.id}`, name, { path, port, check })
 }
 
 function instanceWith(api: MarathonApi, task: string): InstanceRecord | undefined {
@@ -206,7 +187,7 @@ export const HEALTH_EFFECTS = {
 function timeoutText(check: HealthCheck | undefined, instance: InstanceRecord | undefined): string {
   if (!check || !instance || check.protocol === 'TCP') return 'SocketTimeoutException: connect timed out'
   const { timeoutSeconds } = check
-  const address = `${instance.task?.placement.agent}:${probeOf(instance, check).port}`
+  const address = `${instance.task?.placement.agent}:${portOf(instance, check)}`
   const duration = `${timeoutSeconds} ${timeoutSeconds === 1 ? 'second' : 'seconds'}`
   return `TCP idle-timeout encountered on connection to [${address}], no bytes passed in the last ${duration}`
 }

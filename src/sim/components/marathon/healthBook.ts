@@ -3,29 +3,17 @@
  * docs/reference/marathon.md#health-check-evaluation.
  */
 import { getOrAdd } from '#base/collections.ts'
+import { isMesosLevel } from '#model/marathon/migrate.ts'
 import type { HealthCheck } from '#model/marathon/shape.ts'
 import { writeHealthCheck } from '#model/marathon/write.ts'
 import { formatIso } from '#base/units.ts'
-import { type CheckHealth, type MarathonApi, type MarathonBooks, touch } from './books.ts'
+import { CheckHealth, type MarathonApi, type MarathonBooks, touch } from './books.ts'
 import type { InstanceRecord } from './store.ts'
 import { publish, publishHealth } from './events.ts'
 
-const MESOS_LEVEL: ReadonlySet<string> = new Set(['COMMAND', 'MESOS_TCP', 'MESOS_HTTP', 'MESOS_HTTPS'])
-
-/** Whether the executor performs the check on the agent; Marathon performs all others over the network. */
-export function isMesosLevel({ protocol }: HealthCheck): boolean {
-  return MESOS_LEVEL.has(protocol)
-}
-
 function healthOf(books: MarathonBooks, task: string, index: number): CheckHealth {
   const checks = getOrAdd(books.health, task, () => new Map())
-  return getOrAdd(checks, index, () => ({
-    firstSuccess: null,
-    lastSuccess: null,
-    lastFailure: null,
-    lastFailureCause: null,
-    failures: 0,
-  }))
+  return getOrAdd(checks, index, () => new CheckHealth())
 }
 
 /** Whether the last success is later than the last failure. */
@@ -90,18 +78,17 @@ export function noteResult(api: MarathonApi, instance: InstanceRecord, result: H
     health.lastFailure = now
     health.lastFailureCause = cause
   }
-  if (isReported && (before !== isAlive(health) || (cause === null && health.firstSuccess === now)))
-    tellStatus(api, instance, isAlive(health))
+  const alive = isAlive(health)
+  if (isReported && (before !== alive || (cause === null && health.firstSuccess === now))) {
+    const { app, version } = instance.spec
+    publish(api, 'health_status_changed_event', {
+      appId: app.id,
+      instanceId: instance.id,
+      version: formatIso(version),
+      alive,
+    })
+  }
   return kill
-}
-
-function tellStatus(api: MarathonApi, { id, spec }: InstanceRecord, alive: boolean): void {
-  publish(api, 'health_status_changed_event', {
-    appId: spec.app.id,
-    instanceId: id,
-    version: formatIso(spec.version),
-    alive,
-  })
 }
 
 /** Updates the instance's health from its checks. Returns true if it changed. */

@@ -2,29 +2,18 @@
  * Marathon's REST interface: each request gets one response. Source: AppsResource.scala and its neighbours;
  * docs/reference/marathon.md#other-errors, #rest-interface.
  */
-import { type MessageEvent, on } from '../../kernel/handlers.ts'
 import type { StatusCode } from '#model/messages/marathon.ts'
 import { formatIso } from '#base/units.ts'
 import type { HttpAnswer, HttpRequest } from '#model/messages/marathonBodies.ts'
-import type { Effect, SimEvent } from '../../kernel/definition.ts'
+import type { SimEvent } from '../../kernel/definition.ts'
 import { infoJson } from './answers/info.ts'
 import type { MarathonApi } from './books.ts'
+import { publish } from './events.ts'
 import type { DeploymentRecord } from './store.ts'
 
 export interface Request extends HttpRequest {
   readonly from: string
   readonly method: string
-}
-
-/** The effect of one or several routes. */
-export function onRequest(
-  routes: string | readonly string[],
-  handler: (api: MarathonApi, request: Request) => void,
-): Effect<MarathonApi> {
-  return on(routes, (api: MarathonApi, { type, from = '', body }: MessageEvent<string, HttpRequest>) => {
-    const [method = ''] = type.split(' ')
-    handler(api, { ...body, from, method })
-  })
 }
 
 export function answer(
@@ -86,14 +75,7 @@ export function getEvents(api: MarathonApi, request: Request): void {
   if (!streams.includes(request.from)) streams.push(request.from)
   api.link(request.from)
   answer(api, request, 200)
-  for (const to of streams) {
-    const timestamp = formatIso(api.now)
-    api.send(to, 'event_stream_attached', {
-      eventType: 'event_stream_attached',
-      timestamp,
-      remoteAddress: request.from,
-    })
-  }
+  publish(api, 'event_stream_attached', { remoteAddress: request.from })
 }
 
 export function streamEnded(api: MarathonApi, event: SimEvent): void {
@@ -101,12 +83,5 @@ export function streamEnded(api: MarathonApi, event: SimEvent): void {
   const at = streams.indexOf(event.peer ?? '')
   if (at < 0) return
   streams.splice(at, 1)
-  const timestamp = formatIso(api.now)
-  for (const to of streams) {
-    api.send(to, 'event_stream_detached', {
-      eventType: 'event_stream_detached',
-      timestamp,
-      remoteAddress: event.peer,
-    })
-  }
+  publish(api, 'event_stream_detached', { remoteAddress: event.peer })
 }

@@ -2,8 +2,7 @@
  * An instance of an app: its conditions, and their changes by status updates. An ended task never runs again; the
  * instance does, with a new task. Source: Condition.scala, InstanceUpdater.scala; docs/reference/marathon.md#instances.
  */
-import { setup } from 'xstate'
-import { type ChartInput, effectsOf } from '../define.ts'
+import { chartWith } from '../define.ts'
 import type { INSTANCE_EFFECTS } from './marathon.ts'
 
 export interface InstanceInput {
@@ -17,9 +16,7 @@ const MAY_COME_BACK: ReadonlySet<unknown> = new Set([
   'REASON_SLAVE_REMOVED',
 ])
 
-const instance = setup({
-  types: { context: {} as InstanceInput, events: {} as ChartInput, input: {} as InstanceInput },
-  actions: effectsOf<typeof INSTANCE_EFFECTS>(),
+const instance = chartWith<typeof INSTANCE_EFFECTS, InstanceInput>().extend({
   guards: {
     was: ({ context }, { condition }: { readonly condition: string }) => context.condition === condition,
     mayComeBack: ({ event }) => MAY_COME_BACK.has(event['reason']),
@@ -60,22 +57,23 @@ const provision = { target: 'Provisioned', actions: ['provision', 'changed'] } a
 /** An ended instance can be launched again; `reschedule` starts a stopped one again on its reservation. */
 const launchable = { on: { provision, reschedule: to('Scheduled') } } as const
 
-const CONDITIONS = [
-  'Provisioned',
-  'Staging',
-  'Starting',
-  'Running',
-  'Killing',
-  'Unreachable',
-  'UnreachableInactive',
-  'Finished',
-  'Killed',
-  'Failed',
-  'Error',
-  'Gone',
-  'Dropped',
-  'Unknown',
-] as const
+/** The conditions of an instance that has had a task. */
+const CONDITIONS = {
+  Provisioned: launched,
+  Staging: launched,
+  Starting: launched,
+  Running: launched,
+  Killing: launched,
+  Unreachable: launched,
+  UnreachableInactive: launched,
+  Finished: launchable,
+  Killed: launchable,
+  Failed: launchable,
+  Error: launchable,
+  Gone: launchable,
+  Dropped: launchable,
+  Unknown: launchable,
+} as const
 
 export const instanceMachine = instance.createMachine({
   id: 'instance',
@@ -84,7 +82,7 @@ export const instanceMachine = instance.createMachine({
   states: {
     stored: {
       always: [
-        ...CONDITIONS.map((condition) => ({
+        ...Object.keys(CONDITIONS).map((condition) => ({
           guard: { type: 'was' as const, params: { condition } },
           target: condition,
         })),
@@ -92,20 +90,7 @@ export const instanceMachine = instance.createMachine({
       ],
     },
     Scheduled: { on: { provision } },
-    Provisioned: launched,
-    Staging: launched,
-    Starting: launched,
-    Running: launched,
-    Killing: launched,
-    Unreachable: launched,
-    UnreachableInactive: launched,
-    Finished: launchable,
-    Killed: launchable,
-    Failed: launchable,
-    Error: launchable,
-    Gone: launchable,
-    Dropped: launchable,
-    Unknown: launchable,
+    ...CONDITIONS,
     /** The instance is removed from the store. */
     Expunged: { type: 'final' },
   },

@@ -3,7 +3,8 @@
  * backoff, launch queue, event stream, scale check and deployments. Source: InstanceTracker, InstanceUpdater.scala,
  * InstanceChangedEventsGenerator.scala; docs/reference/marathon.md#status-updates.
  */
-import { instanceId } from '#model/marathon/ids.ts'
+import { getOrAdd } from '#base/collections.ts'
+import { instanceId, timeBased } from '#model/marathon/ids.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import { ADVANCES, noteCondition } from './backoff.ts'
@@ -17,8 +18,8 @@ import {
   ownName,
   touch,
 } from './books.ts'
-import type { Goal, InstanceRecord, RunSpec, TaskRecord } from './store.ts'
-import { isActive, isLive, isTerminalCondition, unreachableSince } from './conditions.ts'
+import { type Goal, type InstanceRecord, newInstance, type RunSpec, type TaskRecord } from './store.ts'
+import { isActive, isLive, isLost, isTerminalCondition, unreachableSince } from './conditions.ts'
 import { publishInstanceChanged, publishStatusUpdate } from './events.ts'
 import { noteHealthOfTask } from './healthBook.ts'
 import { noteFailure } from './failures.ts'
@@ -28,24 +29,16 @@ import { tellDeployment } from './progress.ts'
 import { isLeftover } from './resident.ts'
 import type { KillReason } from '#model/trace/causes.ts'
 
-/** A time-based (version 1) uuid, as in Marathon's instance ids. */
-function timeBasedUuid(api: MarathonApi): string {
-  const uuid = api.uuid()
-  return `${uuid.slice(0, 14)}1${uuid.slice(15)}`
-}
-
-function remember(books: MarathonBooks, instance: InstanceRecord): void {
-  const { id, spec } = instance
-  const known = books.byApp.get(spec.app.id)
-  if (known) known.set(id, instance)
-  else books.byApp.set(spec.app.id, new Map([[id, instance]]))
+/** Adds an instance to those of its app, and starts its machine in its condition. */
+function remember(api: MarathonApi, instance: InstanceRecord): void {
+  const { id, spec, condition } = instance
+  getOrAdd(api.books.byApp, spec.app.id, () => new Map()).set(id, instance)
+  api.spawn('marathon/instance', instanceMachine(api.books, id), { condition })
 }
 
 /** Restores an instance from the store with its condition. */
 export function restoreInstance(api: MarathonApi, instance: InstanceRecord): void {
-  const { books } = api
-  remember(books, instance)
-  api.spawn('marathon/instance', instanceMachine(books, instance.id), { condition: instance.condition })
+  remember(api, instance)
   noteWatched(api, instance)
   requeue(api, instance)
 }
@@ -69,24 +62,11 @@ function reschedule(api: MarathonApi, instance: InstanceRecord, spec: RunSpec): 
   Object.assign(instance, { spec, goal: 'Running' satisfies Goal })
   api.step(instanceMachine(api.books, instance.id), { type: 'reschedule' })
 }
+
 function add(api: MarathonApi, spec: RunSpec): void {
-  const { books, now } = api
-  const instance: InstanceRecord = {
-    id: instanceId(spec.app.id, timeBasedUuid(api)),
-    spec,
-    goal: 'Running',
-    condition: 'Scheduled',
-    incarnation: 0,
-    task: null,
-    reservation: null,
-    since: now,
-    lostSince: null,
-    activeSince: null,
-    healthy: null,
-  }
-  books.store.instances.set(instance.id, instance)
-  remember(books, instance)
-  api.spawn('marathon/instance', instanceMachine(books, instance.id), { condition: 'Scheduled' })
+  const instance = newInstance(instanceId(spec.app.id, timeBased(api.uuid())), spec, api.now)
+  api.books.store.instances.set(instance.id, instance)
+  remember(api, instance)
   requeue(api, instance)
   publishInstanceChanged(api, instance)
 }
@@ -284,4 +264,17 @@ export function setGoal(
  */
 export function retire(api: MarathonApi, instance: InstanceRecord, reason: KillReason): void {
   setGoal(api, instance, instance.reservation === null ? 'Decommissioned' : 'Stopped', reason)
+}
+
+/**
+ * Ends the task of an instance whose goal stays Running: by request, by failed health checks or by overdue launches. A
+ * lost task cannot be killed: its instance is decommissioned and the scale check replaces it, unless it has a
+ * reservation. Source: KillAction.scala; docs/reference/marathon.md#killing.
+ */
+export function terminate(api: MarathonApi, instance: InstanceRecord, reason: KillReason): void {
+  if (isLive(instance)) {
+    noteKillReason(api, instance, reason)
+    killTask(api, instance)
+  } else if (isLost(instance) && instance.goal === 'Running' && instance.reservation === null)
+    setGoal(api, instance, 'Decommissioned', reason)
 }

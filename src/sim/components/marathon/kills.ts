@@ -2,8 +2,7 @@
  * Kills in flight: a limited number at a time, each repeated until the task has ended. Mesos does the rest (SIGTERM,
  * then SIGKILL). Source: KillServiceActor.scala; docs/reference/marathon.md#killing.
  */
-import { setup } from 'xstate'
-import { type ChartInput, effectsOf } from '../define.ts'
+import { chartWith } from '../define.ts'
 import { type MarathonApi, type MarathonBooks, endMachine, ownName } from './books.ts'
 import type { InstanceRecord } from './store.ts'
 import { openTaskIds } from './podState.ts'
@@ -11,10 +10,7 @@ import type { KillReason } from '#model/trace/causes.ts'
 import { noteCause } from '../causes.ts'
 
 /** One kill: it waits until fewer are in flight, then is sent repeatedly. */
-export const killMachine = setup({
-  types: { context: {} as object, events: {} as ChartInput },
-  actions: effectsOf<typeof KILL_EFFECTS>(),
-}).createMachine({
+export const killMachine = chartWith<typeof KILL_EFFECTS>().createMachine({
   id: 'kill',
   context: {},
   initial: 'queued',
@@ -50,7 +46,7 @@ export function killUnknown(api: MarathonApi, task: string): void {
 function killById(api: MarathonApi, task: string): void {
   const { books } = api
   if (books.kills.has(task)) return
-  books.kills.set(task, { issued: false })
+  books.kills.set(task, false)
   api.spawn('marathon/kill', machineOf(books, task), null)
   issueKills(api)
 }
@@ -58,11 +54,11 @@ function killById(api: MarathonApi, task: string): void {
 function issueKills(api: MarathonApi): void {
   const { books } = api
   let room = books.spec.flags.killChunkSize
-  for (const { issued } of books.kills.values()) if (issued) room -= 1
-  for (const [task, kill] of books.kills) {
+  for (const issued of books.kills.values()) if (issued) room -= 1
+  for (const [task, issued] of books.kills) {
     if (room <= 0) return
-    if (kill.issued) continue
-    kill.issued = true
+    if (issued) continue
+    books.kills.set(task, true)
     room -= 1
     api.step(machineOf(books, task), { type: 'issue' })
   }

@@ -2,8 +2,8 @@
  * Launch queue: one launcher per app. Offers are matched with an app only while one of its instances waits and may be
  * launched. Source: LaunchQueueActor.scala, TaskLauncherActor.scala; docs/reference/marathon.md#launch-queue.
  */
-import { cancel, setup } from 'xstate'
-import { type ChartInput, effectsOf } from '../define.ts'
+import { cancel } from 'xstate'
+import { chartWith } from '../define.ts'
 import { delayedUntil, isDelayed } from './backoff.ts'
 import {
   endMachine,
@@ -19,9 +19,7 @@ import { isScheduled } from './conditions.ts'
 import { makeFunnel } from './funnel.ts'
 import { noteChange, noteElement } from './revive.ts'
 
-const launcher = setup({
-  types: { context: {} as object, events: {} as ChartInput },
-  actions: effectsOf<typeof LAUNCHER_EFFECTS>(),
+const launcher = chartWith<typeof LAUNCHER_EFFECTS>().extend({
   guards: {
     nothingScheduled: ({ event }) => event['scheduled'] === 0,
     nothingLaunchable: ({ event }) => event['launchable'] === 0,
@@ -51,12 +49,11 @@ export const launcherChart = launcher.createMachine({
 
 function launcherOf(api: MarathonApi, app: string): LauncherBook {
   const { books } = api
-  let book = books.launchers.get(app)
-  if (!book) {
-    book = new LauncherBook(app, (books.launchersMade += 1))
-    books.launchers.set(app, book)
-    api.spawn('marathon/launcher', launcherMachine(books, app), null)
-  }
+  const known = books.launchers.get(app)
+  if (known) return known
+  const book = new LauncherBook(app, (books.launchersMade += 1))
+  books.launchers.set(app, book)
+  api.spawn('marathon/launcher', launcherMachine(books, app), null)
   return book
 }
 

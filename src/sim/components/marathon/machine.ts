@@ -3,42 +3,10 @@
  * updates into conditions. Source: MarathonSchedulerService.scala, MarathonScheduler.scala;
  * docs/reference/marathon.md#rest-interface, #launch-path.
  */
-import { setup } from 'xstate'
-import type { SimEvent } from '../../kernel/definition.ts'
-import { effectsOf } from '../define.ts'
-import type { MarathonInput } from './books.ts'
+import { chartWith } from '../define.ts'
+import { EXIT_STATES } from '../schedulerLife.ts'
 import type { LEAVING, OWN_EFFECTS } from './marathon.ts'
-
-const marathon = setup({
-  types: { context: {} as object, events: {} as SimEvent, input: {} as MarathonInput },
-  actions: effectsOf<typeof OWN_EFFECTS & typeof LEAVING>(),
-})
-
-const REQUESTS = {
-  'GET /v2/info': { actions: 'getInfo' },
-  'GET /v2/events': { actions: 'getEvents' },
-  'POST /v2/apps': { actions: 'postApp' },
-  'PUT /v2/apps/{id}': { actions: 'putApp' },
-  'DELETE /v2/apps/{id}': { actions: 'deleteApp' },
-  'POST /v2/apps/{id}/restart': { actions: 'restartApp' },
-  'DELETE /v2/queue/{id}/delay': { actions: 'deleteDelay' },
-  'DELETE /v2/apps/{id}/tasks/{taskId}': { actions: 'deleteTask' },
-  'PUT /v2/apps': { actions: 'putApps' },
-  'PATCH /v2/apps': { actions: 'putApps' },
-  'PATCH /v2/apps/{id}': { actions: 'patchApp' },
-  'DELETE /v2/apps/{id}/tasks': { actions: 'deleteTasksOfApp' },
-  'POST /v2/tasks/delete': { actions: 'deleteTasks' },
-  'DELETE /v2/deployments/{id}': { actions: 'deleteDeployment' },
-  'POST /v2/groups': { actions: 'changeGroup' },
-  'PUT /v2/groups': { actions: 'changeGroup' },
-  'DELETE /v2/groups': { actions: 'deleteGroup' },
-  'POST /v2/pods': { actions: 'postPod' },
-  'PUT /v2/pods/{id}': { actions: 'putPod' },
-  'DELETE /v2/pods/{id}': { actions: 'deletePod' },
-  'DELETE /v2/pods/{id}::instances/{instanceId}': { actions: 'deletePodInstance' },
-  'DELETE /v2/pods/{id}::instances': { actions: 'deletePodInstances' },
-  'DELETE /v2/leader': { actions: 'deleteLeader' },
-} as const
+import { REQUEST_TRANSITIONS } from './routes.ts'
 
 /** Responses of tasks to health and readiness checks. */
 const ANSWERS = {
@@ -53,7 +21,7 @@ const register = {
   reregistered: { target: 'registered', actions: 'reregistered' },
 } as const
 
-export const marathonMachine = marathon.createMachine({
+export const marathonMachine = chartWith<typeof OWN_EFFECTS & typeof LEAVING>().createMachine({
   id: 'marathon',
   context: {},
   initial: 'leading',
@@ -72,7 +40,7 @@ export const marathonMachine = marathon.createMachine({
         disconnected: { on: register },
       },
       on: {
-        ...REQUESTS,
+        ...REQUEST_TRANSITIONS,
         statusUpdate: { actions: 'statusUpdate' },
         frameworkMessage: { actions: 'frameworkMessage' },
         answerOffer: { actions: 'answerOffer' },
@@ -93,6 +61,6 @@ export const marathonMachine = marathon.createMachine({
         error: 'leaving',
       },
     },
-    leaving: { entry: 'exitSoon', on: { processExit: { actions: 'exit' } } },
+    leaving: EXIT_STATES.leaving,
   },
 })

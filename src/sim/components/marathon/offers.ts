@@ -15,7 +15,15 @@ import type { InstanceRecord, TaskRecord } from './store.ts'
 import { type Fit, placementOf, type Round, tryFit } from './fit.ts'
 import { noteUnused, noteUsed } from './funnel.ts'
 import { forceExpunge } from './instances.ts'
-import { appsWithReservations, isResident, releases, reserve, residentTurn, type Turn } from './resident.ts'
+import {
+  appsWithReservations,
+  isResident,
+  releaseOperations,
+  releases,
+  reserve,
+  residentTurn,
+  type Turn,
+} from './resident.ts'
 import { taskInfo } from './taskInfo.ts'
 import { launchGroup, podTasks } from './podLaunch.ts'
 import { noteLaunch } from './causes.ts'
@@ -148,12 +156,12 @@ function decline(api: MarathonApi, offerId: string, resend: boolean, answer: Off
 function released(api: MarathonApi, round: Round): boolean {
   const { books } = api
   const found = releases(books, round.rest)
-  for (const { instance, operations } of found) {
-    round.operations.push(...operations)
+  for (const [instance, resources] of found) {
+    round.operations.push(...releaseOperations(books, instance, resources))
     const record = books.store.instances.get(instance)
     if (record && books.leftovers.has(instance)) forceExpunge(api, record)
   }
-  return found.length > 0
+  return found.size > 0
 }
 
 /**

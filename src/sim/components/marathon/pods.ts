@@ -3,19 +3,18 @@ import { Findings, invalidJson, notValid, refusal } from '#model/marathon/errors
 import { canonicalPath, parentGroup } from '#model/marathon/ids.ts'
 import type { Json } from '#model/marathon/jsonText.ts'
 import { parsePod, podJson } from '#model/marathon/pod.ts'
-import { anyText, set } from '#model/marathon/reader.ts'
+import { anyText } from '#model/marathon/readScalar.ts'
+import { set } from '#model/marathon/reader.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { killedInstanceJson } from './answers/pods.ts'
 import { tellError } from './apps.ts'
 import { instancesOf, type MarathonApi, nextVersion } from './books.ts'
-import { newSpec, onlyApp, planChange, updatedSpec } from './change.ts'
+import { deploy, onlyApp, updatedSpec, withoutApp } from './change.ts'
 import { clusterOf } from './cluster.ts'
-import { startDeployment } from './deployment.ts'
 import { publish } from './events.ts'
 import { answer, appInPath, isForced, refuse, type Request } from './http.ts'
-import { wipeOut } from './instances.ts'
+import { terminate, wipeOut } from './instances.ts'
 import { type InstanceRecord, podSpec } from './store.ts'
-import { terminate } from './terminate.ts'
 
 function podInPath(request: Request): string {
   return canonicalPath(appInPath(request, '/v2/pods').split('::')[0] ?? '')
@@ -24,21 +23,17 @@ function podInPath(request: Request): string {
 function deployPod(api: MarathonApi, request: Request, pod: App, isPost: boolean): void {
   const { store } = api.books
   const version = nextVersion(api)
-  const before = podSpec(store, pod.id)
-  const spec = before ? updatedSpec(before, pod, version) : newSpec(pod, version)
-  const group = parentGroup(pod.id)
-  const record = planChange(api, { request, group, ...onlyApp(spec), version, force: isForced(request, false) })
-  if (!record) return
-  store.podIds.add(pod.id)
-  publish(api, isPost ? 'pod_created_event' : 'pod_updated_event', { clientIp: request.from, uri: request.path })
-  const headers = { ...(isPost ? { Location: pod.id } : {}), 'Marathon-Deployment-Id': record.id }
-  answer(api, request, isPost ? 201 : 200, podJson(pod, version), headers)
-  startDeployment(api, record)
+  deploy(api, { request, ...onlyApp(updatedSpec(podSpec(store, pod.id), pod, version)), version }, (plan) => {
+    store.podIds.add(pod.id)
+    publish(api, isPost ? 'pod_created_event' : 'pod_updated_event', { clientIp: request.from, uri: request.path })
+    const headers = { ...(isPost ? { Location: pod.id } : {}), 'Marathon-Deployment-Id': plan.id }
+    answer(api, request, isPost ? 201 : 200, podJson(pod, version), headers)
+  })
 }
 
 export function postPod(api: MarathonApi, request: Request): void {
-  const { spec, store } = api.books
-  const pod = parsePod(request.body, clusterOf(spec, store))
+  const { store } = api.books
+  const pod = parsePod(request.body, clusterOf(api.books))
   if (!pod.ok) return tellError(api, request, pod.error)
   const { id } = pod.value
   if (podSpec(store, id))
@@ -48,9 +43,9 @@ export function postPod(api: MarathonApi, request: Request): void {
 
 /** Replaces the whole pod, or creates it. Pods have no partial updates: scaling also sends the whole document. */
 export function putPod(api: MarathonApi, request: Request): void {
-  const { spec, store } = api.books
+  const { store } = api.books
   const id = podInPath(request)
-  const pod = parsePod(request.body, clusterOf(spec, store), podSpec(store, id)?.app ?? null, isForced(request, false))
+  const pod = parsePod(request.body, clusterOf(api.books), podSpec(store, id)?.app ?? null, isForced(request, false))
   if (!pod.ok) return tellError(api, request, pod.error)
   if (pod.value.id === id) deployPod(api, request, pod.value, false)
   else refuse(api, request, 400, `'${id}' does not match definition's id ('${pod.value.id}')`)
@@ -61,19 +56,10 @@ export function deletePod(api: MarathonApi, request: Request): void {
   const { store } = api.books
   const id = podInPath(request)
   if (!podSpec(store, id)) return refuse(api, request, 404, `Pod '${id}' does not exist`)
-  const [version, group] = [nextVersion(api), parentGroup(id)]
-  const record = planChange(api, {
-    request,
-    group,
-    target: new Map(),
-    only: id,
-    version,
-    force: isForced(request, false),
+  deploy(api, { request, ...withoutApp(id), version: nextVersion(api) }, (plan) => {
+    publish(api, 'pod_deleted_event', { clientIp: request.from, uri: request.path })
+    answer(api, request, 202, undefined, { Location: plan.id, 'Marathon-Deployment-Id': plan.id })
   })
-  if (!record) return
-  publish(api, 'pod_deleted_event', { clientIp: request.from, uri: request.path })
-  answer(api, request, 202, undefined, { Location: record.id, 'Marathon-Deployment-Id': record.id })
-  startDeployment(api, record)
 }
 
 function kill(api: MarathonApi, request: Request, victim: InstanceRecord): void {

@@ -4,12 +4,11 @@
  * ReadinessCheckExecutorImpl.scala, serialChecksIterator; docs/reference/marathon.md#readiness-checks,
  * #done-in-a-deployment.
  */
-import { setup } from 'xstate'
 import { isHostMode } from '#model/marathon/migrate.ts'
 import type { App, ReadinessCheck } from '#model/marathon/shape.ts'
 import { parseTaskId } from '#model/marathon/ids.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
-import { type ChartInput, effectsOf } from '../define.ts'
+import { chartWith } from '../define.ts'
 import { type MarathonApi, type MarathonBooks, endMachine, ownName, type ReadinessResult, touch } from './books.ts'
 import type { InstanceRecord } from './store.ts'
 import { isHealthy } from './conditions.ts'
@@ -18,10 +17,7 @@ import { tellDeployment } from './progress.ts'
 /** Status that stands for a missing response. */
 const NO_ANSWER = 504
 
-export const readinessChart = setup({
-  types: { context: {} as object, events: {} as ChartInput },
-  actions: effectsOf<typeof READINESS_EFFECTS>(),
-}).createMachine({
+export const readinessChart = chartWith<typeof READINESS_EFFECTS>().createMachine({
   id: 'readiness',
   context: {},
   initial: 'added',

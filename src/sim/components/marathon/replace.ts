@@ -2,12 +2,11 @@
  * RestartApplication replaces old instances with new ones within the limits of the upgrade strategy. Source:
  * TaskReplaceActor.scala; docs/reference/marathon.md#rolling-upgrade.
  */
-import { setup } from 'xstate'
 import type { App } from '#model/marathon/shape.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
-import { type ChartInput, effectsOf } from '../define.ts'
+import { chartWith } from '../define.ts'
 import { dropDelay } from './backoff.ts'
-import { actionOf, type ActionOnSpec, instancesOf, type MarathonApi, ownName } from './books.ts'
+import { actionOf, type ActionOnSpec, instancesOf, type MarathonApi } from './books.ts'
 import type { InstanceRecord } from './store.ts'
 import { countsAsHealthy, isOutOfTheWay } from './conditions.ts'
 import { actionDone } from './deployment.ts'
@@ -16,10 +15,7 @@ import { recount } from './launcher.ts'
 import { isDone, watchReadiness } from './readiness.ts'
 import { isResident } from './resident.ts'
 
-export const replaceChart = setup({
-  types: { context: {} as object, events: {} as ChartInput },
-  actions: effectsOf<typeof REPLACE_EFFECTS>(),
-}).createMachine({
+export const replaceChart = chartWith<typeof REPLACE_EFFECTS>().createMachine({
   id: 'replace',
   context: {},
   initial: 'planned',
@@ -166,8 +162,4 @@ function replenish(api: MarathonApi, action: ActionOnSpec, gone: string): void {
   action.started = newOf(api, action).filter(({ goal }) => goal === 'Running').length
 }
 
-export const REPLACE_EFFECTS = {
-  plan,
-  look,
-  finish: (api: MarathonApi) => actionDone(api, ownName(api.id)),
-}
+export const REPLACE_EFFECTS = { plan, look, finish: actionDone }

@@ -6,7 +6,7 @@
  */
 import { pushTo } from '#base/collections.ts'
 import { type DiskNeed, matchDisks } from '#model/marathon/disks.ts'
-import { safePath } from '#model/marathon/ids.ts'
+import { safePath, timeBased } from '#model/marathon/ids.ts'
 import { hasVolumes } from '#model/marathon/migrate.ts'
 import type { App, Volume } from '#model/marathon/shape.ts'
 import { needs } from '#model/marathon/task.ts'
@@ -122,9 +122,8 @@ function reservable(api: MarathonApi, round: Round, instance: InstanceRecord): T
 
 function makeVolume(api: MarathonApi, app: App, volume: Persistent): LocalVolume {
   const { containerPath } = volume
-  const uuid = api.uuid()
-  const timeBased = `${uuid.slice(0, 14)}1${uuid.slice(15)}`
-  return { id: `${safePath(app.id)}#${containerPath}#${timeBased}`, containerPath, sizeMilli: sizeMilli(volume) }
+  const id = `${safePath(app.id)}#${containerPath}#${timeBased(api.uuid())}`
+  return { id, containerPath, sizeMilli: sizeMilli(volume) }
 }
 
 /** The app's volumes on the disks of an offer that fits. A volume on a mount disk grows to the size of the disk. */
@@ -185,33 +184,24 @@ export function isReservationOverdue(instance: InstanceRecord, now: number): boo
   return due !== null && due <= now && isScheduled(instance)
 }
 
-export interface Release {
-  readonly instance: string
-  readonly operations: readonly Operation[]
-}
-
-/**
- * Operations that release the offer's reservations for expunged or ended instances: volumes first, then the
- * reservations.
- */
-export function releases(books: MarathonBooks, offered: Resources): readonly Release[] {
+/** The offer's reservations for expunged or ended instances, by instance. */
+export function releases(books: MarathonBooks, offered: Resources): ReadonlyMap<string, readonly Resource[]> {
   const groups = new Map<string, Resource[]>()
   for (const entry of offered) {
     const instance = reservedFor(books, entry)
     if (instance === null) continue
-    pushTo(groups, instance, entry)
+    const isKept = books.store.instances.get(instance)?.reservation && !books.leftovers.has(instance)
+    if (!isKept) pushTo(groups, instance, entry)
   }
-  return [...groups].flatMap(([instance, resources]) =>
-    isKept(books, instance) ? [] : [{ instance, operations: releaseOperations(books, instance, resources) }],
-  )
+  return groups
 }
 
-function isKept(books: MarathonBooks, instance: string): boolean {
-  const reservation = books.store.instances.get(instance)?.reservation ?? null
-  return reservation !== null && !books.leftovers.has(instance)
-}
-
-function releaseOperations(books: MarathonBooks, instance: string, group: readonly Resource[]): readonly Operation[] {
+/** Operations that release the volumes of an instance, then its reservation. */
+export function releaseOperations(
+  books: MarathonBooks,
+  instance: string,
+  group: readonly Resource[],
+): readonly Operation[] {
   const volumes = group.filter(({ volume }) => volume !== undefined)
   const [{ role } = { role: '*' }] = group
   const resources = formatResources(withRole(withoutVolumes(group), '*'))

@@ -2,10 +2,10 @@
  * ScaleApplication kills surplus instances first, then starts missing ones. Source: DeploymentActor.scala,
  * TaskStartActor.scala; docs/reference/marathon.md#scaling.
  */
-import { cancel, setup } from 'xstate'
+import { cancel } from 'xstate'
 import type { SimEvent } from '../../kernel/definition.ts'
-import { type ChartInput, effectsOf } from '../define.ts'
-import { type ActionBook, actionOf, instancesOf, type MarathonApi, type MarathonBooks, ownName } from './books.ts'
+import { chartWith } from '../define.ts'
+import { type ActionBook, actionOf, instancesOf, type MarathonApi, type MarathonBooks } from './books.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
 import { isActive, isOutOfTheWay, isScheduled, isTerminalCondition } from './conditions.ts'
 import { actionDone } from './deployment.ts'
@@ -20,10 +20,7 @@ import { chooseVictims } from './victims.ts'
 const FIRST_RECOUNT_MS = 1000
 const RECOUNT_MS = 5000
 
-export const scaleChart = setup({
-  types: { context: {} as object, events: {} as ChartInput },
-  actions: effectsOf<typeof SCALE_EFFECTS>(),
-}).createMachine({
+export const scaleChart = chartWith<typeof SCALE_EFFECTS>().createMachine({
   id: 'scale',
   context: {},
   initial: 'planned',
@@ -142,11 +139,4 @@ function noteNew(api: MarathonApi, { ready, seen }: ActionBook, instance: Instan
   }
 }
 
-export const SCALE_EFFECTS = {
-  killSurplus,
-  lookForSurplus,
-  startMissing,
-  lookForReady,
-  recount,
-  finish: (api: MarathonApi) => actionDone(api, ownName(api.id)),
-}
+export const SCALE_EFFECTS = { killSurplus, lookForSurplus, startMissing, lookForReady, recount, finish: actionDone }

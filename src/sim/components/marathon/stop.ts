@@ -2,8 +2,7 @@
  * StopApplication decommissions all instances of an app and ends when the tasks have ended or are lost. Source:
  * DeploymentActor.scala, stopRunnable; docs/reference/marathon.md#stopping.
  */
-import { setup } from 'xstate'
-import { type ChartInput, effectsOf } from '../define.ts'
+import { chartWith } from '../define.ts'
 import { dropDelaysOf } from './backoff.ts'
 import { eachInstanceOf, type MarathonApi, instancesOf, ownName } from './books.ts'
 import { isOutOfTheWay } from './conditions.ts'
@@ -13,10 +12,7 @@ import { removeChecks } from './health.ts'
 import { setGoal } from './instances.ts'
 import { dropLauncher } from './launcher.ts'
 
-export const stopChart = setup({
-  types: { context: {} as object, events: {} as ChartInput },
-  actions: effectsOf<typeof STOP_EFFECTS>(),
-}).createMachine({
+export const stopChart = chartWith<typeof STOP_EFFECTS>().createMachine({
   id: 'stop',
   context: {},
   initial: 'planned',
@@ -53,7 +49,7 @@ function finish(api: MarathonApi): void {
   dropDelaysOf(api.books, app)
   if (!api.books.byApp.get(app)?.size) dropLauncher(api, app)
   publish(api, 'app_terminated_event', { appId: app })
-  actionDone(api, app)
+  actionDone(api)
 }
 
 export const STOP_EFFECTS = { decommissionAll, look, finish }

@@ -1,5 +1,6 @@
 /** The data that Marathon stores in ZooKeeper, which survives a crash. Source: docs/reference/marathon.md#launch-path, #deployments. */
 import type { SimTime } from '#base/units.ts'
+import { isBelow } from '#model/marathon/ids.ts'
 import type { CheckResult } from '#model/trace/causes.ts'
 import type { AppFailures } from '#model/trace/series.ts'
 import type { App } from '#model/marathon/shape.ts'
@@ -93,6 +94,23 @@ export interface InstanceRecord {
   healthy: boolean | null
 }
 
+/** An instance that waits for its first offer. */
+export function newInstance(id: string, spec: RunSpec, since: SimTime): InstanceRecord {
+  return {
+    id,
+    spec,
+    goal: 'Running',
+    condition: 'Scheduled',
+    incarnation: 0,
+    task: null,
+    reservation: null,
+    since,
+    lostSince: null,
+    activeSince: null,
+    healthy: null,
+  }
+}
+
 export type ActionName = 'StartApplication' | 'ScaleApplication' | 'RestartApplication' | 'StopApplication'
 
 export interface DeploymentAction {
@@ -172,7 +190,7 @@ export function podSpec({ apps }: MarathonStore, id: string): RunSpec | undefine
   return spec?.app.pod ? spec : undefined
 }
 
-/** All apps, without pods. */
-export function appSpecs({ apps }: MarathonStore): readonly RunSpec[] {
-  return [...apps.values()].filter(({ app }) => !app.pod)
+/** All apps of a group and its subgroups, without pods. */
+export function appSpecs({ apps }: MarathonStore, group = '/'): readonly RunSpec[] {
+  return [...apps.values()].filter(({ app }) => !app.pod && isBelow(app.id, group))
 }

@@ -8,10 +8,12 @@ import { needs } from '#model/marathon/task.ts'
 import { normalise, portRanges, type Resources } from '#model/resources.ts'
 import type { AgentSpec, MarathonSpec, RunningTask, Scenario } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
+import { conditionNamed } from './conditions.ts'
 import {
   appSpec,
   type InstanceRecord,
   MarathonStore,
+  newInstance,
   type Placement,
   podSpec,
   type RunSpec,
@@ -25,7 +27,7 @@ import { combinedStatus } from './podState.ts'
  * linear time, with its own service ports.
  */
 function* storedApps(spec: MarathonSpec): Generator<App> {
-  const alone = clusterOf(spec, new MarathonStore())
+  const alone = clusterOf({ spec, store: new MarathonStore() })
   const { localPortMin: low, localPortMax: high } = spec.flags
   let next = low
   for (const document of spec.apps) {
@@ -60,13 +62,7 @@ export function storedBefore(spec: MarathonSpec, scenario: Scenario): MarathonSt
 }
 
 function placementOn({ id, agentId, domain, attributes }: AgentSpec): Placement {
-  return {
-    agent: id,
-    slaveId: agentId ?? '',
-    region: domain?.region ?? null,
-    zone: domain?.zone ?? null,
-    attributes,
-  }
+  return { agent: id, slaveId: agentId ?? '', region: domain?.region ?? null, zone: domain?.zone ?? null, attributes }
 }
 
 /** Host ports of a task, in the order of the app's declarations. */
@@ -75,12 +71,6 @@ function hostPortsOf({ app }: RunSpec, resources: Resources): readonly (number |
     Array.from({ length: high - low + 1 }, (_, n) => low + n),
   )
   return needs(app).ports.map(({ kind }) => (kind === 'none' ? null : (taken.shift() ?? null)))
-}
-
-/** Converts `TASK_RUNNING` to `Running`. */
-function conditionOf(state: string): string {
-  const word = state.slice('TASK_'.length).toLowerCase()
-  return word.charAt(0).toUpperCase() + word.slice(1)
 }
 
 type TaskFacts = Pick<RunningTask, 'id' | 'resources'> & { readonly state: string }
@@ -97,19 +87,13 @@ function taskBefore(spec: RunSpec, agent: AgentSpec, { id, state, resources }: T
   }
 }
 
-function instanceBefore(spec: RunSpec, name: TaskName, task: TaskRecord): InstanceRecord {
+function instanceBefore(spec: RunSpec, { instance, incarnation }: TaskName, task: TaskRecord): InstanceRecord {
   return {
-    id: name.instance,
-    spec,
-    goal: 'Running',
-    condition: conditionOf(task.state ?? ''),
-    incarnation: name.incarnation,
+    ...newInstance(instance, spec, 0),
+    condition: conditionNamed(task.state ?? ''),
+    incarnation,
     task,
-    reservation: null,
-    since: 0,
-    lostSince: null,
     activeSince: 0,
-    healthy: null,
   }
 }
 

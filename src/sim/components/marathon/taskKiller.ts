@@ -8,8 +8,7 @@ import type { MarathonApi } from './books.ts'
 import { appSpec, type InstanceRecord } from './store.ts'
 import { isActive } from './conditions.ts'
 import { answer, type Request, refuse } from './http.ts'
-import { wipeOut } from './instances.ts'
-import { terminate } from './terminate.ts'
+import { terminate, wipeOut } from './instances.ts'
 import { scaleBy } from './apps.ts'
 
 /**

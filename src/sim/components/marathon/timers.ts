@@ -6,14 +6,13 @@ import { cleanDelays as cleaned, DELAY_CLEANUP_MS } from './backoff.ts'
 import { isInDeployment, type MarathonApi } from './books.ts'
 import type { InstanceRecord } from './store.ts'
 import { isTerminalCondition } from './conditions.ts'
-import { nextBeat, nextOnGrid } from './grid.ts'
+import { nextOnGrid } from './grid.ts'
 import { reconcileChecks } from './health.ts'
-import { forceExpunge, isGivenUp } from './instances.ts'
+import { forceExpunge, isGivenUp, terminate } from './instances.ts'
 import { recount } from './launcher.ts'
 import { isReservationOverdue } from './resident.ts'
 import { noteOverdueKill } from './failures.ts'
 import { killSurplusOf, startMissingOf } from './scale.ts'
-import { terminate } from './terminate.ts'
 import { openTaskIds } from './podState.ts'
 
 /** First run and interval of the check for tasks that did not start. Source: OverdueTasksActor.scala. */
@@ -23,7 +22,7 @@ const OVERDUE_MS = 5000
 /** Arms a periodic timer on its grid, unless it is running. */
 function beat(api: MarathonApi, name: string, firstMs: number, everyMs: number): void {
   if (api.dueAt(name) !== null) return
-  const due = nextBeat(api.now, api.books.startedAt + firstMs, everyMs)
+  const due = nextOnGrid(api.now, api.books.startedAt + firstMs, everyMs)
   api.arm(name, due - api.now, { type: name }, { periodic: true })
 }
 
@@ -37,10 +36,8 @@ export function startBeats(api: MarathonApi): void {
 export function considerBeats(api: MarathonApi): void {
   const { books } = api
   const { flags } = books.spec
-  if (books.tokens !== flags.launchTokens && api.dueAt('launchTokenRefresh') === null) {
-    const due = nextOnGrid(api.now, books.startedAt, flags.launchTokenRefreshIntervalMs)
-    api.arm('launchTokenRefresh', due - api.now, { type: 'launchTokenRefresh' }, { periodic: true })
-  }
+  const refreshMs = flags.launchTokenRefreshIntervalMs
+  if (books.tokens !== flags.launchTokens) beat(api, 'launchTokenRefresh', refreshMs, refreshMs)
   if (books.delays.size > 0) beat(api, 'delayCleanup', DELAY_CLEANUP_MS, DELAY_CLEANUP_MS)
   if (books.unborn.size > 0 || books.reserving.size > 0) beat(api, 'overdueTasks', OVERDUE_FIRST_MS, OVERDUE_MS)
   if (books.lost.size > 0) {

@@ -8,7 +8,7 @@ import { isTerminal } from '#model/taskState.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { type MarathonApi, instanceMachine } from './books.ts'
 import type { ContainerRecord, InstanceRecord } from './store.ts'
-import { isAliveState, isTerminalCondition, unreachableSince } from './conditions.ts'
+import { conditionNamed, isAliveState, isTerminalCondition, unreachableSince } from './conditions.ts'
 import { publish, publishStatusUpdate } from './events.ts'
 import { killUnknown, noteEnded } from './kills.ts'
 import { combinedStatus, hasEnded } from './podState.ts'
@@ -19,19 +19,13 @@ function instanceOf(api: MarathonApi, taskId: string): InstanceRecord | undefine
   return name ? api.books.store.instances.get(name.instance) : undefined
 }
 
-function tellTrace(api: MarathonApi, status: TaskStatus, agent: string): void {
-  const { taskId: task, state, reason } = status
-  api.task({ framework: api.books.framework, task, agent, state, seenBy: 'scheduler', reason: reason ?? null })
-}
-
 const LOST_STATES: ReadonlySet<string> = new Set(['TASK_UNREACHABLE', 'TASK_LOST'])
 
 /** `TASK_KILLED` becomes `Killed`; a permanently lost task is `Gone`. Source: TaskConditionMapping.scala. */
 function conditionOf({ state, reason }: TaskStatus): string {
   if (state === 'TASK_GONE_BY_OPERATOR') return 'Gone'
   if (state === 'TASK_LOST') return reason === 'REASON_TASK_UNKNOWN' ? 'Unknown' : 'Gone'
-  const [first = '', ...rest] = state.slice('TASK_'.length)
-  return first + rest.join('').toLowerCase()
+  return conditionNamed(state)
 }
 
 /** Handles the update of a task without an instance. Source: UnknownInstanceTerminated. */
@@ -109,8 +103,10 @@ function applyStatus(api: MarathonApi, instance: InstanceRecord, status: TaskSta
 
 export function statusUpdate(api: MarathonApi, event: Received<'scheduler', 'statusUpdate'>): void {
   const { status } = event.body
-  const instance = instanceOf(api, status.taskId)
-  tellTrace(api, status, instance?.task?.placement.agent ?? '')
+  const { taskId: task, state, reason = null } = status
+  const instance = instanceOf(api, task)
+  const agent = instance?.task?.placement.agent ?? ''
+  api.task({ framework: api.books.framework, task, agent, state, seenBy: 'scheduler', reason })
   if (instance) updateOfInstance(api, instance, status)
   else updateOfUnknownTask(api, status)
   if (status.uuid !== undefined) api.send(api.books.driver, 'acknowledgeStatusUpdate', { status })

@@ -2,7 +2,8 @@
  * Chooses the instances to kill when an app is scaled down. Source: ScalingProposition.scala; Constraints.scala,
  * selectInstancesToKill; docs/reference/marathon.md#killing.
  */
-import { fieldAttribute, attributeText, parseAttribute, type Site } from '#model/marathon/constraints.ts'
+import { attributeText, fieldAttribute } from '#model/marathon/constraints.ts'
+import { siteOf } from './fit.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
 
 const FIRST_BY_CONDITION = ['Unreachable', 'Staging', 'Starting', 'Running']
@@ -34,13 +35,6 @@ function byChoice({ app }: RunSpec) {
   }
 }
 
-function siteOf({ task }: InstanceRecord): Site | null {
-  if (!task) return null
-  const { agent, region, zone, attributes } = task.placement
-  const parsed = Object.entries(attributes).map(([name, text]) => [name, parseAttribute(text)] as const)
-  return { hostname: agent, region, zone, attributes: Object.fromEntries(parsed) }
-}
-
 /** Distribution of instances over the groups of one GROUP_BY constraint while victims are removed. */
 class Spread {
   readonly #groupOf = new Map<InstanceRecord, string>()
@@ -49,8 +43,7 @@ class Spread {
 
   constructor(field: string, instances: readonly InstanceRecord[]) {
     for (const instance of instances) {
-      const site = siteOf(instance)
-      const attribute = site && fieldAttribute(field, site)
+      const attribute = instance.task && fieldAttribute(field, siteOf(instance.task.placement))
       const group = attribute ? `=${attributeText(attribute)}` : ''
       this.#groupOf.set(instance, group)
       this.#sizes.set(group, (this.#sizes.get(group) ?? 0) + 1)

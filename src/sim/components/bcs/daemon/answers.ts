@@ -3,7 +3,8 @@
  * docs/reference/bcs.md#daemon.
  */
 import type { DaemonAnswer, ProcessInfo } from '#model/messages/bcsBodies.ts'
-import type { MessageEvent, Received } from '../../../kernel/handlers.ts'
+import { type Effects } from '../../../kernel/definition.ts'
+import { type MessageEvent, type Received, receiver } from '../../../kernel/handlers.ts'
 import { CODES, fileOf, pathOf } from '../info.ts'
 import { md5Of } from '../registry.ts'
 import {
@@ -30,6 +31,10 @@ interface Outcome {
 export function answer(api: DaemonApi, { to, call }: Waiting, outcome: Outcome): void {
   const { result, code = 0, message = result ? 'success' : '', data } = outcome
   api.send(to, '200', { call, result, code, message, ...(data ? { data } : {}) })
+}
+
+export function fail(api: DaemonApi, to: Waiting, code: number, message: string): void {
+  answer(api, to, { result: false, code, message })
 }
 
 /**
@@ -81,14 +86,11 @@ function noteCached(api: DaemonApi, { uris, behaviour }: ProcessInfo): void {
 }
 
 /** `POST /process`: answers at once; the process is prepared and started afterwards. */
-export function createProcess(api: DaemonApi, event: Received<'daemon', 'POST /process'>): void {
+function createProcess(api: DaemonApi, event: Received<'daemon', 'POST /process'>): void {
   const { call, process } = event.body
-  const { processes, agent } = api.books
+  const { processes } = api.books
   const to = { call, to: event.from ?? '' }
-  if (processes.has(process.id)) {
-    const message = `process ${process.id} already exists`
-    return answer(api, to, { result: false, code: CODES.create, message })
-  }
+  if (processes.has(process.id)) return fail(api, to, CODES.create, `process ${process.id} already exists`)
   const now = unixSeconds(api)
   const book: ProcessBook = {
     info: prepared(api, process),
@@ -107,71 +109,65 @@ export function createProcess(api: DaemonApi, event: Received<'daemon', 'POST /p
   processes.set(process.id, book)
   noteCached(api, book.info)
   answer(api, to, { result: true })
-  api.spawn('daemon/process', machineOf(agent, process.id), { id: process.id })
-  api.step(machineOf(agent, process.id), { type: 'create' })
+  api.spawn('daemon/process', machineOf(api, process.id), { id: process.id })
+  api.step(machineOf(api, process.id), { type: 'create' })
 }
 
 /** A request that names a process. */
 type Request = MessageEvent<string, { readonly call: number; readonly id: string }>
 
-function found(api: DaemonApi, event: Request, code: number): { book: ProcessBook; to: Waiting } | null {
-  const { call, id } = event.body
-  const book = api.books.processes.get(id)
-  const to = { call, to: event.from ?? '' }
-  if (book) return { book, to }
-  answer(api, to, { result: false, code, message: `process ${id} not found` })
-  return null
+const senderOf = ({ from = '', body }: Request): Waiting => ({ call: body.call, to: from })
+
+/** The process that a request names. If there is none, the request fails with `code`. */
+function found(api: DaemonApi, request: Request, code: number): ProcessBook | undefined {
+  const book = api.books.processes.get(request.body.id)
+  if (!book) fail(api, senderOf(request), code, `process ${request.body.id} not found`)
+  return book
 }
 
-export function inspectProcess(api: DaemonApi, event: Request): void {
-  const known = found(api, event, CODES.inspect)
-  if (known) answer(api, known.to, { result: true, data: statusInfo(api, known.book) })
-}
+const on = receiver<DaemonApi, 'daemon'>()
 
-export function stopProcess(api: DaemonApi, event: Received<'daemon', 'PUT /process/{id}/stop/{timeout}'>): void {
-  const known = found(api, event, CODES.stop)
-  if (!known) return
-  const { timeout } = event.body
-  api.step(machineOf(api.books.agent, known.book.info.id), { type: 'stop', timeout, waiting: known.to })
-}
-
-/** `DELETE /process/{id}`: deletes only a stopped process. For an unknown process it also reports success. */
-export function deleteProcess(api: DaemonApi, event: Received<'daemon', 'DELETE /process/{id}'>): void {
-  const { call, id } = event.body
-  const { processes, agent } = api.books
-  const to = { call, to: event.from ?? '' }
-  const status = processes.has(id) ? statusOf(api, id) : 'stopped'
-  if (status !== 'stopped') {
-    const message = `process ${id} status ${status} can't be deleted`
-    return answer(api, to, { result: false, code: CODES.delete, message })
-  }
-  api.step(machineOf(agent, id), { type: 'delete' })
-  answer(api, to, { result: true })
-}
-
-/** `POST /heartbeat`. The route is ours: the design names only the function, and the code of BCS has no handler. */
-export function heartBeat(api: DaemonApi, event: Received<'daemon', 'POST /heartbeat'>): void {
-  const { call, id } = event.body
-  const book = api.books.processes.get(id)
-  if (book) book.executorHeartBeatTime = unixSeconds(api)
-  answer(api, { call, to: event.from ?? '' }, { result: book !== undefined })
-}
-
-export function reloadProcess(api: DaemonApi, event: Request): void {
-  const known = found(api, event, CODES.stop)
-  if (!known) return
-  const { book, to } = known
-  if (!api.step(machineOf(api.books.agent, book.info.id), { type: 'reload', waiting: to }))
-    answer(api, to, { result: false, code: CODES.stop, message: `process ${book.info.id} does not run` })
-}
-
-/** Stops the process as StopProcess does, then starts it again, beginning with its package. */
-export function restartProcess(api: DaemonApi, event: Request): void {
-  const known = found(api, event, CODES.stop)
-  if (!known) return
-  const { book, to } = known
-  if (statusOf(api, book.info.id) !== 'running')
-    return answer(api, to, { result: false, code: CODES.stop, message: `process ${book.info.id} does not run` })
-  book.restarting = to
-  api.step(machineOf(api.books.agent, book.info.id), { type: 'stop', timeout: book.info.stopTimeout, waiting: null })
-}
+export const ANSWER_EFFECTS = {
+  createProcess: on('POST /process', createProcess),
+  inspectProcess: on('GET /process/{id}/status', (api, request) => {
+    const book = found(api, request, CODES.inspect)
+    if (book) answer(api, senderOf(request), { result: true, data: statusInfo(api, book) })
+  }),
+  stopProcess: on('PUT /process/{id}/stop/{timeout}', (api, request) => {
+    const { id, timeout } = request.body
+    if (found(api, request, CODES.stop))
+      api.step(machineOf(api, id), { type: 'stop', timeout, waiting: senderOf(request) })
+  }),
+  /** Deletes only a stopped process. For an unknown process it also reports success. */
+  deleteProcess: on('DELETE /process/{id}', (api, request) => {
+    const { id } = request.body
+    const status = api.books.processes.has(id) ? statusOf(api, id) : 'stopped'
+    if (status !== 'stopped')
+      return fail(api, senderOf(request), CODES.delete, `process ${id} status ${status} can't be deleted`)
+    api.step(machineOf(api, id), { type: 'delete' })
+    answer(api, senderOf(request), { result: true })
+  }),
+  /** The route is ours: the design names only the function, and the code of BCS has no handler. */
+  heartBeat: on('POST /heartbeat', (api, request) => {
+    const book = api.books.processes.get(request.body.id)
+    if (book) book.executorHeartBeatTime = unixSeconds(api)
+    answer(api, senderOf(request), { result: book !== undefined })
+  }),
+  reloadProcess: on('PUT /process/{id}/reload', (api, request) => {
+    const { id } = request.body
+    if (
+      found(api, request, CODES.stop) &&
+      !api.step(machineOf(api, id), { type: 'reload', waiting: senderOf(request) })
+    )
+      fail(api, senderOf(request), CODES.stop, `process ${id} does not run`)
+  }),
+  /** Stops the process as StopProcess does, then starts it again, beginning with its package. */
+  restartProcess: on('PUT /process/{id}/restart', (api, request) => {
+    const { id } = request.body
+    const book = found(api, request, CODES.stop)
+    if (!book) return
+    if (statusOf(api, id) !== 'running') return fail(api, senderOf(request), CODES.stop, `process ${id} does not run`)
+    book.restarting = senderOf(request)
+    api.step(machineOf(api, id), { type: 'stop', timeout: book.info.stopTimeout, waiting: null })
+  }),
+} satisfies Effects<DaemonApi>

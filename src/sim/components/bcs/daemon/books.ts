@@ -46,7 +46,7 @@ export interface DaemonBooks {
 
 export type DaemonApi = Api<DaemonBooks, SentBy['daemon']>
 
-export const machineOf = (agent: string, id: string): string => `daemon:${agent}/process:${id}`
+export const machineOf = ({ books }: DaemonApi, id: string): string => `daemon:${books.agent}/process:${id}`
 
 export function unixSeconds(api: DaemonApi): number {
   return Math.floor((EPOCH_MS + api.now) / 1000)
@@ -71,7 +71,7 @@ export function ownProcess(api: DaemonApi): ProcessBook {
 }
 
 export function statusOf(api: DaemonApi, id: string): ProcessStatus {
-  const state = api.stateOf(machineOf(api.books.agent, id)) ?? 'stopped'
+  const state = api.stateOf(machineOf(api, id)) ?? 'stopped'
   return (state.split('.')[0] ?? state) as ProcessStatus
 }
 

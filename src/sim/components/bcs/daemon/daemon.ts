@@ -4,12 +4,12 @@
  */
 import { nextInt } from '#base/rng.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import { setup } from 'xstate'
-import type { Definition, Effects, SimEvent } from '../../../kernel/definition.ts'
+import type { Effects, SimEvent } from '../../../kernel/definition.ts'
 import { on, type Received } from '../../../kernel/handlers.ts'
-import { defineComponent, effectsOf } from '../../define.ts'
-import * as answers from './answers.ts'
+import { chartWith, defineComponent } from '../../define.ts'
+import { ANSWER_EFFECTS } from './answers.ts'
 import { type DaemonApi, type DaemonBooks, daemonDisk, machineOf, store } from './books.ts'
+import { armCheck, CHECK_INTERVAL_MS, checkAll } from './checks.ts'
 import { askMetadata, askPackage, fromRegistry, notePackage, releaseLock, takeLock } from './packages.ts'
 import { processMachine } from './processMachine.ts'
 import * as running from './running.ts'
@@ -18,12 +18,7 @@ export interface DaemonInput {
   readonly agent: string
 }
 
-const daemon = setup({
-  types: { context: {} as object, events: {} as SimEvent, input: {} as DaemonInput },
-  actions: effectsOf<typeof DAEMON_EFFECTS>(),
-})
-
-export const daemonMachine = daemon.createMachine({
+export const daemonMachine = chartWith<typeof DAEMON_EFFECTS>().createMachine({
   id: 'daemon',
   context: {},
   initial: 'serving',
@@ -55,18 +50,18 @@ function readFiles(api: DaemonApi): void {
   const isFirst = Object.keys(processes).length === 0
   for (const [id, { status, ...stored }] of Object.entries(processes)) {
     books.processes.set(id, { ...stored, stop: null, restarting: null, reloading: null })
-    api.spawn('daemon/process', machineOf(books.agent, id), { id })
-    api.step(machineOf(books.agent, id), { type: `was ${status}` })
+    api.spawn('daemon/process', machineOf(api, id), { id })
+    api.step(machineOf(api, id), { type: `was ${status}` })
   }
-  const phase = books.checkPhaseMs ?? nextInt(api.rng, 1, running.CHECK_INTERVAL_MS)
-  running.armCheck(api, isFirst ? phase : undefined)
+  const phase = books.checkPhaseMs ?? nextInt(api.rng, 1, CHECK_INTERVAL_MS)
+  armCheck(api, isFirst ? phase : undefined)
 }
 
 const EVENT_OF = { StartCmd: 'startCmd', ReloadCmd: 'reloaded', SIGKILL: 'killed' } as const
 
 function commandEnded(api: DaemonApi, event: Received<'daemon', 'exit'>): void {
   const exit = event.body
-  const machine = machineOf(api.books.agent, exit.id)
+  const machine = machineOf(api, exit.id)
   if (exit.of === 'process') api.step(machine, { type: 'processExit', body: exit })
   else if (exit.of === 'StopCmd') api.step(machine, { type: 'stopCmdExit' })
   else api.step(machine, { type: EVENT_OF[exit.of], exitCode: exit.exitCode, gone: exit.gone })
@@ -75,25 +70,19 @@ function commandEnded(api: DaemonApi, event: Received<'daemon', 'exit'>): void {
 /** Ends a stop command whose process has ended. */
 function processGone(api: DaemonApi, event: SimEvent): void {
   const id = (event.peer ?? '').slice('process:'.length)
-  api.step(machineOf(api.books.agent, id), { type: 'stopCmdExit' })
+  api.step(machineOf(api, id), { type: 'stopCmdExit' })
 }
 
 const DAEMON_EFFECTS = {
   readFiles,
-  checkAll: running.checkAll,
-  createProcess: on('POST /process', answers.createProcess),
-  inspectProcess: on('GET /process/{id}/status', answers.inspectProcess),
-  stopProcess: on('PUT /process/{id}/stop/{timeout}', answers.stopProcess),
-  deleteProcess: on('DELETE /process/{id}', answers.deleteProcess),
-  heartBeat: on('POST /heartbeat', answers.heartBeat),
-  reloadProcess: on('PUT /process/{id}/reload', answers.reloadProcess),
-  restartProcess: on('PUT /process/{id}/restart', answers.restartProcess),
+  checkAll,
+  ...ANSWER_EFFECTS,
   fromRegistry: on('200', fromRegistry),
   commandEnded: on('exit', commandEnded),
   processGone,
 } satisfies Effects<DaemonApi>
 
-export const DAEMON: Definition = defineComponent<DaemonApi>({
+export const DAEMON = defineComponent<DaemonApi>({
   kind: 'process-daemon',
   machine: daemonMachine,
   books: (input, scenario) => daemonBooks((input as DaemonInput).agent, scenario),
@@ -106,30 +95,13 @@ export const PROCESS_EFFECTS = {
   askPackage,
   notePackage,
   link: releaseLock,
-  execStart: running.execStart,
-  noteStarted: running.noteStarted,
-  armGrace: running.armGrace,
+  ...running,
   stopGrace: (api) => api.cancel('startGracePeriod'),
-  noteRunning: running.noteRunning,
-  noteFailed: running.noteFailed,
-  noteDone: running.noteDone,
-  refuseStop: running.refuseStop,
-  answerStop: running.answerStop,
-  execStop: running.execStop,
-  stopCmdEnded: running.stopCmdEnded,
-  startPolling: running.startPolling,
-  poll: running.poll,
-  stopPolling: running.stopPolling,
-  kill: running.kill,
-  noteSurvived: running.noteSurvived,
-  reload: running.reload,
-  answerReload: running.answerReload,
   noteExit: on('processExit', running.noteExit),
   store,
-  forget: running.forget,
 } satisfies Effects<DaemonApi>
 
-export const DAEMON_PROCESS: Definition = defineComponent<DaemonApi>({
+export const DAEMON_PROCESS = defineComponent<DaemonApi>({
   kind: 'daemon/process',
   machine: processMachine,
   effects: PROCESS_EFFECTS,

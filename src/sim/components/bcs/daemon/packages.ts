@@ -36,24 +36,20 @@ export function takeLock(api: DaemonApi): void {
 /** Releases the lock and passes it to the next process in the queue. */
 export function releaseLock(api: DaemonApi): void {
   const { info } = ownProcess(api)
-  const { locks, agent, processes } = api.books
+  const { locks, processes } = api.books
   for (const [file, line] of locks) {
     if (line[0] !== info.id) continue
     line.shift()
     const next = processes.get(line[0] ?? '')
     const [uri] = next?.info.uris ?? []
     if (line.length === 0) locks.delete(file)
-    if (next && uri)
-      api.step(machineOf(agent, next.info.id), { type: 'locked', needsRegistry: needsRegistry(api, uri) })
+    if (next && uri) api.step(machineOf(api, next.info.id), { type: 'locked', needsRegistry: needsRegistry(api, uri) })
   }
 }
 
 export function askMetadata(api: DaemonApi): void {
   const { info } = ownProcess(api)
-  api.send(REGISTRY, 'GET /api/storage{path}', {
-    process: info.id,
-    path: pathOf(info.uris[0]?.value ?? ''),
-  })
+  api.send(REGISTRY, 'GET /api/storage{path}', { process: info.id, path: pathOf(info.uris[0]?.value ?? '') })
 }
 
 export function askPackage(api: DaemonApi): void {
@@ -65,18 +61,18 @@ export function askPackage(api: DaemonApi): void {
 /** Passes a response of the registry to the process that asked, if it is still waiting. */
 export function fromRegistry(api: DaemonApi, event: Received<'daemon', '200'>): void {
   const { process, of, md5 } = event.body
-  const { processes, agent, packages, asImplemented } = api.books
+  const { processes, packages, asImplemented } = api.books
   const book = processes.get(process)
   const [uri] = book?.info.uris ?? []
   if (!book || !uri) return
   const { unpackMs } = book.info.behaviour
   if (of === 'package') {
-    api.step(machineOf(agent, process), { type: 'package', md5, unpackMs })
+    api.step(machineOf(api, process), { type: 'package', md5, unpackMs })
     return
   }
   const wantsNew = !asImplemented && uri.pullPolicy === 'Always'
   book.pendingMd5 = md5
-  api.step(machineOf(agent, process), { type: 'md5', cached: !wantsNew && packages[fileOf(uri)] === md5 })
+  api.step(machineOf(api, process), { type: 'md5', cached: !wantsNew && packages[fileOf(uri)] === md5 })
 }
 
 /** Adds the unpacked package to the cache, where the next process finds it. */

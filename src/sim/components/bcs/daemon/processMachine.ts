@@ -1,16 +1,8 @@
 /** State machine of a process in its daemon. Source: docs/reference/bcs.md#process-states, #packages. */
-import { setup } from 'xstate'
-import type { SimEvent } from '../../../kernel/definition.ts'
-import { effectsOf } from '../../define.ts'
+import { chartWith } from '../../define.ts'
 import type { PROCESS_EFFECTS } from './daemon.ts'
 
-export interface ProcessMachineInput {
-  readonly id: string
-}
-
-const process = setup({
-  types: { context: {} as ProcessMachineInput, events: {} as SimEvent, input: {} as ProcessMachineInput },
-  actions: effectsOf<typeof PROCESS_EFFECTS>(),
+const process = chartWith<typeof PROCESS_EFFECTS, { readonly id: string }>().extend({
   guards: {
     isCached: ({ event }) => event['cached'] === true,
     needsRegistry: ({ event }) => event['needsRegistry'] === true,

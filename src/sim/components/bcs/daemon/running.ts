@@ -5,27 +5,13 @@ import type { SimEvent } from '../../../kernel/definition.ts'
 import type { MessageEvent } from '../../../kernel/handlers.ts'
 import { CODES, processId } from '../info.ts'
 import { osProcess } from '../osProcess.ts'
-import { answer } from './answers.ts'
-import {
-  type DaemonApi,
-  daemonDisk,
-  machineOf,
-  ownProcess,
-  type ProcessBook,
-  statusOf,
-  unixSeconds,
-  type Waiting,
-} from './books.ts'
+import { answer, fail } from './answers.ts'
+import { type DaemonApi, daemonDisk, ownProcess, unixSeconds, type Waiting } from './books.ts'
+import { isRunning } from './checks.ts'
 import { releaseLock } from './packages.ts'
 
-/** Source: docs/reference/bcs.md#checking-a-process, #stopping-a-process. */
-export const CHECK_INTERVAL_MS = 5000
+/** Source: docs/reference/bcs.md#stopping-a-process. */
 const STOP_POLL_MS = 1000
-/**
- * ProcessHeartBeatPeriodSeconds: defined in the code of BCS, but its use is commented out. Source:
- * docs/reference/bcs.md#shutdown-while-staging, #design-and-code.
- */
-const HEARTBEAT_SECONDS = 600
 
 /**
  * Whether a command can be run. The code of BCS treats the whole command as a path, so a command with arguments is not
@@ -57,50 +43,9 @@ export function noteStarted(api: DaemonApi): void {
   book.restarting = null
 }
 
-/**
- * Looks for the process of the pid file by the name of its executable. The code of BCS cannot parse a number followed
- * by a newline.
- */
-function isRunning(api: DaemonApi, { info }: ProcessBook): boolean {
-  const unreadable = api.books.asImplemented && info.behaviour.pidFileNewline
-  return !unreadable && api.isUp(processId(info.id))
-}
-
-/** Arms the next check. Without running processes the timer is periodic, so that it does not keep the run going. */
-export function armCheck(api: DaemonApi, delayMs = CHECK_INTERVAL_MS): void {
-  const isIdle = [...api.books.processes.keys()].every((id) => statusOf(api, id) === 'stopped')
-  api.arm('checkInterval', delayMs, { type: 'checkInterval' }, { periodic: isIdle })
-}
-
 /** Arms a timer that only shows the start grace period; the check itself compares whole seconds. */
 export function armGrace(api: DaemonApi): void {
   api.arm('startGracePeriod', ownProcess(api).info.startGracePeriod * 1000, { type: 'startGracePeriod' })
-}
-
-function isSilent(api: DaemonApi, book: ProcessBook): boolean {
-  return !api.books.asImplemented && unixSeconds(api) - book.executorHeartBeatTime > HEARTBEAT_SECONDS
-}
-
-/** Handles a process whose executor has ended: deletes it if it is stopped, else stops it. */
-function cleanUp(api: DaemonApi, { info }: ProcessBook): void {
-  const machine = machineOf(api.books.agent, info.id)
-  if (!api.step(machine, { type: 'delete' }))
-    api.step(machine, { type: 'stop', timeout: info.stopTimeout, waiting: null })
-}
-
-/** Checks all processes in sequence. */
-export function checkAll(api: DaemonApi): void {
-  for (const [id, book] of api.books.processes) {
-    if (isSilent(api, book)) {
-      cleanUp(api, book)
-      continue
-    }
-    const inGrace = unixSeconds(api) - book.lastStartTime < book.info.startGracePeriod
-    const found = isRunning(api, book)
-    const message = `process ${id} is done`
-    api.step(machineOf(api.books.agent, id), { type: 'check', inGrace, found, message })
-  }
-  armCheck(api)
 }
 
 export function noteRunning(api: DaemonApi): void {
@@ -139,7 +84,7 @@ export function refuseStop(api: DaemonApi, event: SimEvent): void {
   const waiting = event['waiting'] as Waiting | null
   const { info } = ownProcess(api)
   const message = `process ${info.id} can't be stopped`
-  if (waiting) answer(api, waiting, { result: false, code: CODES.stop, message })
+  if (waiting) fail(api, waiting, CODES.stop, message)
 }
 
 export function answerStop(api: DaemonApi, event: SimEvent): void {
@@ -207,10 +152,7 @@ export function noteSurvived(api: DaemonApi): void {
 export function reload(api: DaemonApi, event: SimEvent): void {
   const { info } = ownProcess(api)
   const waiting = event['waiting'] as Waiting
-  if (info.reloadCmd === '') {
-    answer(api, waiting, { result: false, code: CODES.stop, message: `process ${info.id} has no reload command` })
-    return
-  }
+  if (info.reloadCmd === '') return fail(api, waiting, CODES.stop, `process ${info.id} has no reload command`)
   ownProcess(api).reloading = waiting
   api.send(processId(info.id), 'ReloadCmd', { command: info.reloadCmd, workDir: info.workDir, envs: info.envs })
 }

@@ -2,22 +2,23 @@
 import type { DaemonCalls, ProcessInfo } from '#model/messages/bcsBodies.ts'
 import type { SentBy } from '#model/messages/channels.ts'
 import { must } from '#base/assert.ts'
-import { fromBase64url, toBase64url } from '#base/base64url.ts'
-import { isPlainObject } from '#base/json.ts'
+import { fieldOf, isPlainObject, parseOrUndefined } from '#base/json.ts'
 import { readUtf8, writeUtf8 } from '#base/utf8.ts'
 import type { TaskInfo } from '#model/messages/objects.ts'
 import type { Scenario } from '#model/scenario/types.ts'
+import { fromBase64, toBase64 } from '#model/scheduler/bytes.ts'
 import type { Api } from '../../../kernel/definition.ts'
 import type { ExecutorInput } from '../../executor/input.ts'
 
 /** The executor's three loops. Each sends one request to the daemon at a time. */
-export type LoopName = 'launch' | 'inspect' | 'shutdown'
+export const LOOPS = ['launch', 'inspect', 'shutdown'] as const
+export type LoopName = (typeof LOOPS)[number]
 
 export interface Loop {
   /** Tasks left in the current round. */
   queue: readonly string[]
-  /** Number of the request whose response the loop waits for. */
-  call: number | null
+  /** The request whose response the loop waits for. */
+  call: Call | null
 }
 
 export interface TaskBook {
@@ -34,6 +35,7 @@ export interface TaskBook {
 }
 
 export interface Call {
+  readonly number: number
   readonly loop: LoopName
   readonly task: string
   readonly name: keyof DaemonCalls
@@ -48,7 +50,6 @@ export class ExecutorBooks {
   /** For each task, the uuid of its newest update that is not acknowledged. */
   readonly pending = new Map<string, string>()
   readonly loops: Record<LoopName, Loop> = { launch: idleLoop(), inspect: idleLoop(), shutdown: idleLoop() }
-  readonly calls = new Map<number, Call>()
   nextCall = 1
   /** Number of rounds of the inspect loop. */
   rounds = 0
@@ -80,22 +81,14 @@ export function ownTask(api: ExecutorApi): TaskBook {
 export function encodeData(process: ProcessInfo): string {
   const text = JSON.stringify({ procInfo: process })
   const bytes = new Uint8Array(text.length * 3)
-  const letters = toBase64url(bytes.subarray(0, writeUtf8(bytes, 0, text)))
-  const padding = '='.repeat((4 - (letters.length % 4)) % 4)
-  return letters.replaceAll('-', '+').replaceAll('_', '/') + padding
+  return toBase64(bytes.subarray(0, writeUtf8(bytes, 0, text)))
 }
 
 /** Returns null if the data does not come from a BCS scheduler. */
 export function decodeData({ data = '' }: TaskInfo): ProcessInfo | null {
-  const letters = data.replace(/=+$/, '').replaceAll('+', '-').replaceAll('/', '_')
-  const bytes = fromBase64url(letters)
-  if (!bytes || bytes.length === 0) return null
-  try {
-    const read = JSON.parse(readUtf8(bytes, 0, bytes.length)) as unknown
-    return isPlainObject(read) && isPlainObject(read['procInfo']) ? (read['procInfo'] as unknown as ProcessInfo) : null
-  } catch {
-    return null
-  }
+  const bytes = fromBase64(data)
+  const info = bytes && fieldOf(parseOrUndefined(readUtf8(bytes, 0, bytes.length)), 'procInfo')
+  return isPlainObject(info) ? (info as unknown as ProcessInfo) : null // -- only `encodeData` writes this key
 }
 
 function idleLoop(): Loop {

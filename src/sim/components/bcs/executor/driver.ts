@@ -5,10 +5,9 @@
  */
 import { devolve, evolve } from '#model/dialects.ts'
 import type { TaskGroupInfo } from '#model/messages/objects.ts'
-import { setup } from 'xstate'
-import type { Definition, Effects, SimEvent } from '../../../kernel/definition.ts'
-import { on, type Received } from '../../../kernel/handlers.ts'
-import { defineComponent, effectsOf } from '../../define.ts'
+import type { Effects } from '../../../kernel/definition.ts'
+import { receiver } from '../../../kernel/handlers.ts'
+import { chartWith, defineComponent } from '../../define.ts'
 import type { ExecutorInput } from '../../executor/input.ts'
 import { callAcknowledged, callRegistered, connect } from '../../executor/library.ts'
 import { call, endProcess, type WireApi, wireBooks } from '../../executor/wire.ts'
@@ -16,9 +15,7 @@ import { isAsImplemented } from './books.ts'
 
 const SUBSCRIBE_AGAIN_MS = 1000
 
-const driver = setup({
-  types: { context: {} as { readonly agent: string }, events: {} as SimEvent, input: {} as ExecutorInput },
-  actions: effectsOf<typeof EFFECTS>(),
+const driver = chartWith<typeof EFFECTS, { readonly agent: string }, ExecutorInput>().extend({
   guards: { isAgent: ({ context, event }) => event.peer === context.agent },
 })
 
@@ -59,48 +56,34 @@ export const driverMachine = driver.createMachine({
   },
 })
 
-function subscribe(api: WireApi): void {
-  const { agent, frameworkId, executorId } = api.books.input
-  api.send(agent, 'SUBSCRIBE', {
-    frameworkId,
-    executorId,
-    unacknowledgedTasks: [],
-    unacknowledgedUpdates: [],
-  })
-}
-
-/** Sends an update once. A lost one is covered by the next report, every 30 s. */
-function sendUpdate(api: WireApi, event: Received<'execdriver', 'sendStatusUpdate'>): void {
-  const { agent, frameworkId, executorId } = api.books.input
-  const { status } = event.body
-  api.send(agent, 'UPDATE', { frameworkId, executorId, status: evolve(status) })
-}
-
-/** Passes a framework message to the executor. The code of BCS does not handle this event. */
-function callMessage(api: WireApi, event: Received<'execdriver', 'MESSAGE'>): void {
-  if (isAsImplemented(api.scenario, api.books.input.framework)) return
-  const { data } = event.body
-  call(api, 'frameworkMessage', { data })
-}
-
-function callLaunchGroup(api: WireApi, { body }: Received<'execdriver', 'LAUNCH_GROUP'>): void {
-  call(api, 'launchTaskGroup', { taskGroup: devolve<TaskGroupInfo>(body.taskGroup) })
-}
+const on = receiver<WireApi, 'execdriver'>()
 
 const EFFECTS = {
   connect,
-  subscribe,
+  subscribe: (api) => {
+    const { agent, frameworkId, executorId } = api.books.input
+    api.send(agent, 'SUBSCRIBE', { frameworkId, executorId, unacknowledgedTasks: [], unacknowledgedUpdates: [] })
+  },
   waitToSubscribe: (api) => api.arm('subscribeAgain', SUBSCRIBE_AGAIN_MS, { type: 'subscribeAgain' }),
   callRegistered: on('SUBSCRIBED', callRegistered),
-  callLaunchGroup: on('LAUNCH_GROUP', callLaunchGroup),
+  callLaunchGroup: on('LAUNCH_GROUP', (api, { body }) => {
+    call(api, 'launchTaskGroup', { taskGroup: devolve<TaskGroupInfo>(body.taskGroup) })
+  }),
   callAcknowledged: on('ACKNOWLEDGED', callAcknowledged),
   callShutdown: (api) => call(api, 'shutdown', {}),
-  callMessage: on('MESSAGE', callMessage),
-  sendUpdate: on('sendStatusUpdate', sendUpdate),
+  /** The code of BCS does not handle a framework message. */
+  callMessage: on('MESSAGE', (api, { body: { data } }) => {
+    if (!isAsImplemented(api.scenario, api.books.input.framework)) call(api, 'frameworkMessage', { data })
+  }),
+  /** Sends an update once. A lost one is covered by the next report, every 30 s. */
+  sendUpdate: on('sendStatusUpdate', (api, { body }) => {
+    const { agent, frameworkId, executorId } = api.books.input
+    api.send(agent, 'UPDATE', { frameworkId, executorId, status: evolve(body.status) })
+  }),
   endProcess,
 } satisfies Effects<WireApi>
 
-export const PROCESS_DRIVER: Definition = defineComponent<WireApi>({
+export const PROCESS_DRIVER = defineComponent<WireApi>({
   kind: 'process-driver',
   machine: driverMachine,
   books: wireBooks,

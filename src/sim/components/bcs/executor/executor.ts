@@ -4,9 +4,8 @@
  */
 import { EPOCH_MS } from '#base/units.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
-import type { Received } from '../../../kernel/handlers.ts'
-import type { Definition, Effects } from '../../../kernel/definition.ts'
-import { on } from '../../../kernel/handlers.ts'
+import { on, type Received } from '../../../kernel/handlers.ts'
+import type { Effects } from '../../../kernel/definition.ts'
 import { defineComponent } from '../../define.ts'
 import type { ExecutorInput } from '../../executor/input.ts'
 import { type ExecutorApi, ExecutorBooks, ownTask } from './books.ts'
@@ -103,7 +102,7 @@ export const EXECUTOR_EFFECTS = {
   exit: (api) => api.send(api.books.input.driver, 'stop', {}),
 } satisfies Effects<ExecutorApi>
 
-export const PROCESS_EXECUTOR: Definition = defineComponent<ExecutorApi>({
+export const PROCESS_EXECUTOR = defineComponent<ExecutorApi>({
   kind: 'process-executor',
   machine: executorMachine,
   books: (input, scenario) => new ExecutorBooks(input as ExecutorInput, scenario),
@@ -116,7 +115,7 @@ export const TASK_EFFECTS = {
   startChecking: health.startChecking,
 } satisfies Effects<ExecutorApi>
 
-export const PROCESS_EXECUTOR_TASK: Definition = defineComponent<ExecutorApi>({
+export const PROCESS_EXECUTOR_TASK = defineComponent<ExecutorApi>({
   kind: 'process-executor/task',
   machine: taskMachine,
   effects: TASK_EFFECTS,

@@ -2,8 +2,8 @@
 import type { DaemonAnswer, ProcessInfo, StatusInfo } from '#model/messages/bcsBodies.ts'
 import type { SimEvent } from '../../../kernel/definition.ts'
 import type { Received } from '../../../kernel/handlers.ts'
-import { type Call, decodeData, type ExecutorApi, type LoopName, type TaskBook, taskMachineOf } from './books.ts'
-import { ask, giveUp, takeAnswer, tell } from './requests.ts'
+import { type Call, decodeData, type ExecutorApi, type LoopName, LOOPS, type TaskBook, taskMachineOf } from './books.ts'
+import { ask, settle, tell } from './requests.ts'
 
 const LOOK_MS = 1000
 /** ReportTaskStatusPeriod: number of rounds between two reports of an unchanged status. */
@@ -56,9 +56,8 @@ function createNext(api: ExecutorApi): void {
     api.step(api.id, { type: 'launched' })
     return
   }
-  const { process } = task
-  const call = ask(api, { loop: 'launch', task: task.id, name: 'POST /process' }, (call) => ({ call, process }))
-  if (call === null) createFailed(api, task.id, 'dial unix /var/run/process.sock: connection refused')
+  if (!ask(api, 'launch', task.id, 'POST /process', { process: task.process }))
+    createFailed(api, task.id, 'dial unix /var/run/process.sock: connection refused')
 }
 
 function createFailed(api: ExecutorApi, id: string, message: string): void {
@@ -82,7 +81,7 @@ export const waitToLook = (api: ExecutorApi): void => waitFor(api, 'shutdown')
 
 /** Sends the design's heartbeat. The code of BCS has the function but never calls it. */
 export function beat(api: ExecutorApi): void {
-  for (const id of api.books.tasks.keys()) tell(api, 'POST /heartbeat', (call) => ({ call, id }))
+  for (const id of api.books.tasks.keys()) tell(api, 'POST /heartbeat', { id })
   api.arm('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' })
 }
 
@@ -96,8 +95,7 @@ export function inspectRound(api: ExecutorApi): void {
 function inspectNext(api: ExecutorApi): void {
   const id = nextOf(api, 'inspect')
   if (id === null) return waitFor(api, 'inspect')
-  if (ask(api, { loop: 'inspect', task: id, name: 'GET /process/{id}/status' }, (call) => ({ call, id })) === null)
-    inspectNext(api)
+  if (!ask(api, 'inspect', id, 'GET /process/{id}/status', { id })) inspectNext(api)
 }
 
 /** Passes a process's status from the daemon to its task, whose machine reports changes. */
@@ -140,8 +138,7 @@ export function shutdownRound(api: ExecutorApi): void {
 function shutdownNext(api: ExecutorApi): void {
   const id = nextOf(api, 'shutdown')
   if (id === null) return endShutdownRound(api)
-  const call = ask(api, { loop: 'shutdown', task: id, name: 'GET /process/{id}/status' }, (call) => ({ call, id }))
-  if (call === null) endShutdownRound(api)
+  if (!ask(api, 'shutdown', id, 'GET /process/{id}/status', { id })) endShutdownRound(api)
 }
 
 function endShutdownRound(api: ExecutorApi): void {
@@ -160,23 +157,18 @@ function shutdownStep(api: ExecutorApi, { task: id, name }: Call, { data, result
   if (!task || state === 'killing') return shutdownNext(api)
   if (state === 'starting' || state === 'running') {
     const timeout = task.process.stopTimeout
-    const stop = ask(api, { loop: 'shutdown', task: id, name: 'PUT /process/{id}/stop/{timeout}' }, (call) => ({
-      call,
-      id,
-      timeout,
-    }))
-    if (stop === null) shutdownNext(api)
+    if (!ask(api, 'shutdown', id, 'PUT /process/{id}/stop/{timeout}', { id, timeout })) shutdownNext(api)
     return
   }
   task.down = true // counts even if the daemon does not delete the process
-  if (ask(api, { loop: 'shutdown', task: id, name: 'DELETE /process/{id}' }, (call) => ({ call, id })) === null)
-    shutdownNext(api)
+  if (!ask(api, 'shutdown', id, 'DELETE /process/{id}', { id })) shutdownNext(api)
 }
 
-export function answered(api: ExecutorApi, event: Received<'executor', '200'>): void {
-  const taken = takeAnswer(api, event.body)
-  if (!taken) return
-  const { of, answer } = taken
+export function answered(api: ExecutorApi, { body: answer }: Received<'executor', '200'>): void {
+  const loop = LOOPS.find((name) => api.books.loops[name].call?.number === answer.call)
+  // The request may have been given up.
+  const of = loop && settle(api, loop)
+  if (!of) return
   if (of.loop === 'inspect') return inspected(api, of, answer)
   if (of.loop === 'shutdown') return shutdownStep(api, of, answer)
   if (answer.result) createNext(api)
@@ -185,7 +177,7 @@ export function answered(api: ExecutorApi, event: Received<'executor', '200'>): 
 
 /** Continues a loop whose request timed out or whose daemon has ended. */
 function goOn(api: ExecutorApi, loop: LoopName, message: string): void {
-  const of = giveUp(api, loop)
+  const of = settle(api, loop)
   if (!of) return
   if (loop === 'inspect') inspectNext(api)
   else if (loop === 'launch') createFailed(api, of.task, message)
@@ -198,12 +190,12 @@ export function requestTimedOut(api: ExecutorApi, event: SimEvent): void {
 }
 
 export function daemonGone(api: ExecutorApi): void {
-  for (const loop of ['launch', 'inspect', 'shutdown'] as const) goOn(api, loop, 'EOF')
+  for (const loop of LOOPS) goOn(api, loop, 'EOF')
 }
 
 /** Handles the scheduler's RELOAD and RESTART. The code of BCS does not dispatch messages. */
 export function command(api: ExecutorApi, event: Received<'executor', 'frameworkMessage'>): void {
   const { data } = event.body
   const name = data === 'RELOAD' ? 'PUT /process/{id}/reload' : data === 'RESTART' ? 'PUT /process/{id}/restart' : null
-  if (name) for (const id of api.books.tasks.keys()) tell(api, name, (call) => ({ call, id }))
+  if (name) for (const id of api.books.tasks.keys()) tell(api, name, { id })
 }

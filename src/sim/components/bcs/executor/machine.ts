@@ -2,23 +2,24 @@
  * The process-executor: runs a single task group, requests its status from the daemon every second, and exits when the
  * group has ended. Source: docs/reference/bcs.md#executor-states, #executor.
  */
-import { setup } from 'xstate'
-import type { SimEvent } from '../../../kernel/definition.ts'
-import { effectsOf } from '../../define.ts'
-import type { ExecutorInput } from '../../executor/input.ts'
+import { chartWith } from '../../define.ts'
 import type { EXECUTOR_EFFECTS } from './executor.ts'
-
-const executor = setup({
-  types: { context: {} as object, events: {} as SimEvent, input: {} as ExecutorInput },
-  actions: effectsOf<typeof EXECUTOR_EFFECTS>(),
-})
 
 const inspecting = {
   inspectLook: { actions: 'inspectRound' },
   heartbeat: { actions: 'beat' },
 } as const
 
-export const executorMachine = executor.createMachine({
+const stopping = {
+  stopping: { on: { allDown: 'waiting' } },
+  waiting: {
+    entry: 'awaitAcknowledgements',
+    exit: 'stopWaiting',
+    on: { acknowledgedAll: '#processExecutor.finish', ackWait: '#processExecutor.finish' },
+  },
+} as const
+
+export const executorMachine = chartWith<typeof EXECUTOR_EFFECTS>().createMachine({
   id: 'processExecutor',
   context: {},
   initial: 'unknown',
@@ -62,27 +63,13 @@ export const executorMachine = executor.createMachine({
           entry: 'noteAsked',
           initial: 'stopping',
           on: { acknowledged: {} },
-          states: {
-            stopping: { on: { allDown: 'waiting' } },
-            waiting: {
-              entry: 'awaitAcknowledgements',
-              exit: 'stopWaiting',
-              on: { acknowledgedAll: '#processExecutor.finish', ackWait: '#processExecutor.finish' },
-            },
-          },
+          states: stopping,
         },
         // After a failure the shutdown runs in parallel with the event loop.
         free: {
           initial: 'stopping',
           on: { shutdown: { actions: 'noteAsked' } },
-          states: {
-            stopping: { on: { allDown: 'waiting' } },
-            waiting: {
-              entry: 'awaitAcknowledgements',
-              exit: 'stopWaiting',
-              on: { acknowledgedAll: '#processExecutor.finish', ackWait: '#processExecutor.finish' },
-            },
-          },
+          states: stopping,
         },
       },
       initial: 'free',

@@ -2,18 +2,10 @@
  * A task of a process-executor: turns the daemon's status into status updates for Mesos. Source:
  * docs/reference/bcs.md#task-states, row by row.
  */
-import { setup } from 'xstate'
-import type { SimEvent } from '../../../kernel/definition.ts'
-import { effectsOf } from '../../define.ts'
+import { chartWith } from '../../define.ts'
 import type { TASK_EFFECTS } from './executor.ts'
 
-export interface TaskMachineInput {
-  readonly id: string
-}
-
-const task = setup({
-  types: { context: {} as TaskMachineInput, events: {} as SimEvent, input: {} as TaskMachineInput },
-  actions: effectsOf<typeof TASK_EFFECTS>(),
+const task = chartWith<typeof TASK_EFFECTS, { readonly id: string }>().extend({
   guards: {
     wasAsked: ({ event }) => event['asked'] === true,
     endedWell: ({ event }) => event['endedWell'] === true,

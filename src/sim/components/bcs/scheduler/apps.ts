@@ -6,6 +6,7 @@ import { parseProcess } from '#model/bcs/process.ts'
 import type { HttpAnswer, HttpRequest } from '#model/messages/marathonBodies.ts'
 import type { SimEvent } from '../../../kernel/definition.ts'
 import type { MessageEvent, Received } from '../../../kernel/handlers.ts'
+import { sendAcknowledge, sendCall } from '../../driver/v1.ts'
 import { type App, appMachineOf, type BcsApi, groupMachineOf, groupsOf, ownGroup, type Taskgroup } from './books.ts'
 import * as calls from './calls.ts'
 import { noteProcess, pointOf, settleApp } from './settle.ts'
@@ -72,7 +73,8 @@ export function commandProcess(api: BcsApi, event: HttpEvent): void {
   if (!app) return
   answer(api, event, '200', { name: app.spec.name })
   const data = event.type.endsWith('reload') ? 'RELOAD' : 'RESTART'
-  for (const group of groupsOf(api.books, app.spec.name)) if (!isOver(group.status)) calls.message(api, group, data)
+  for (const { id, slaveId, status } of groupsOf(api.books, app.spec.name))
+    if (!isOver(status)) sendCall(api, 'MESSAGE', { agentId: slaveId, executorId: id, data })
 }
 
 /** Shuts down the whole taskgroup of a task. */
@@ -87,9 +89,8 @@ export function groupOf(api: BcsApi, task: string): Taskgroup | undefined {
 
 /** Acknowledges a status update, then handles it. */
 export function noteUpdate(api: BcsApi, event: Received<'driver', 'UPDATE'>): void {
-  const { status } = event.body
-  calls.acknowledge(api, status)
-  const { taskId, state, reason } = status
+  const { taskId, state, reason, agentId, uuid } = event.body.status
+  sendAcknowledge(api, taskId, agentId, uuid)
   const group = groupOf(api, taskId)
   const { framework } = api.books
   const agent = group?.agent ?? ''
@@ -114,15 +115,11 @@ export function noteStatus(api: BcsApi): void {
   settleApp(api, group.app)
 }
 
-export const groupFailed = (api: BcsApi): void => reschedule(api, ['OnFailure', 'Always'])
-export const groupLost = (api: BcsApi): void => reschedule(api, ['Always'])
-export const groupFinished = groupLost
-
 /**
  * Reschedules a taskgroup if the restart policy allows it. Source: docs/reference/bcs.md#reschedule. The code writes
  * the delay to its log only.
  */
-function reschedule(api: BcsApi, policies: readonly string[]): void {
+export function reschedule(api: BcsApi, policies: readonly string[]): void {
   const group = ownGroup(api)
   const app = api.books.store.apps.get(group.app)
   if (!app || app.stopping || group.replaced) return

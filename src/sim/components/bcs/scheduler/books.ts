@@ -8,13 +8,6 @@ import type { BcsSpec } from '#model/scenario/types.ts'
 import type { Api } from '../../../kernel/definition.ts'
 import type { GroupStatus, TaskState } from './status.ts'
 
-export interface BcsInput {
-  /** The framework's id in the scenario. */
-  readonly framework: string
-  /** Store of a first instance, which this second instance takes over. */
-  readonly store?: BcsStore
-}
-
 export interface App {
   readonly spec: ProcessSpec
   status: string

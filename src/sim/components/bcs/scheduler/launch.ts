@@ -28,24 +28,8 @@ const EXECUTOR_RESOURCES = 'cpus:0.01;mem:64;disk:64'
  */
 const GRACE_SECONDS = { asDesigned: 1, asImplemented: 0 }
 
-/** A task request without ports, to which cpus and memory are added. */
-const SIZE = {
-  id: '',
-  count: null,
-  disk: 0,
-  gpus: 0,
-  ports: 0,
-  atMs: 0,
-  runMs: null,
-  exitCode: 0,
-  ignoreSigterm: false,
-  killGraceMs: null,
-  perOffer: null,
-  image: null,
-  group: false,
-  reserve: false,
-  maxCompletionMs: null,
-} as const
+/** A process takes only cpus and memory as a plain task does; its ports are chosen at random. */
+const SIZE = { disk: 0, gpus: 0, ports: 0 }
 
 interface Sized {
   readonly template: ProcessTemplate

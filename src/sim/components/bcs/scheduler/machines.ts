@@ -1,20 +1,13 @@
 /** Machines on the books of a BCS scheduler. Source: docs/reference/bcs.md#scheduler-states, #scheduler. */
-import { setup } from 'xstate'
-import type { SimEvent } from '../../../kernel/definition.ts'
-import { effectsOf } from '../../define.ts'
+import { chartWith } from '../../define.ts'
 import type { APP_EFFECTS, GROUP_EFFECTS, TRANSACTION_EFFECTS } from './scheduler.ts'
 
 export interface BookInput {
   readonly id: string
 }
 
-const group = setup({
-  types: { context: {} as BookInput, events: {} as SimEvent, input: {} as BookInput },
-  actions: effectsOf<typeof GROUP_EFFECTS>(),
-})
-
 /** A taskgroup has the worst status of its tasks. */
-export const taskgroupMachine = group.createMachine({
+export const taskgroupMachine = chartWith<typeof GROUP_EFFECTS, BookInput>().createMachine({
   id: 'taskgroup',
   context: ({ input }) => input,
   initial: 'staging',
@@ -44,13 +37,8 @@ export const taskgroupMachine = group.createMachine({
   },
 })
 
-const app = setup({
-  types: { context: {} as BookInput, events: {} as SimEvent, input: {} as BookInput },
-  actions: effectsOf<typeof APP_EFFECTS>(),
-})
-
 /** The status of an application depends on all its taskgroups and transactions. */
-export const appMachine = app.createMachine({
+export const appMachine = chartWith<typeof APP_EFFECTS, BookInput>().createMachine({
   id: 'application',
   context: ({ input }) => input,
   initial: 'staging',
@@ -74,9 +62,7 @@ export const appMachine = app.createMachine({
   },
 })
 
-const transaction = setup({
-  types: { context: {} as BookInput, events: {} as SimEvent, input: {} as BookInput },
-  actions: effectsOf<typeof TRANSACTION_EFFECTS>(),
+const transaction = chartWith<typeof TRANSACTION_EFFECTS, BookInput>().extend({
   guards: {
     isDone: ({ event }) => event['done'] === true,
     hasMissed: ({ event }) => event['missed'] === true,

@@ -2,9 +2,10 @@
  * The scheduler keeps offers instead of declining them: one per host, ranked by free resources. Source:
  * docs/reference/bcs.md#offers-and-launches.
  */
+import { getOrAdd } from '#base/collections.ts'
 import { type Resources, scalarMilli } from '#model/resources.ts'
 import { addedAgent } from '#model/scenario/action.ts'
-import type { ActionOf, Scenario } from '#model/scenario/types.ts'
+import type { Scenario } from '#model/scenario/types.ts'
 import type { SimEvent } from '../../../kernel/definition.ts'
 import type { Received } from '../../../kernel/handlers.ts'
 import { resourcesIn } from '../../resourceText.ts'
@@ -66,13 +67,10 @@ const totalsOf = new WeakMap<Scenario, ReadonlyMap<string, Resources>>()
 
 /** Total resources of each host. Simplified: read from the scenario instead of the master. */
 function totals(scenario: Scenario): ReadonlyMap<string, Resources> {
-  const known = totalsOf.get(scenario)
-  if (known) return known
-  const added = scenario.actions.filter((action): action is ActionOf<'addAgent'> => action.do === 'addAgent')
-  const agents = [...scenario.agents, ...added.map(addedAgent)]
-  const made = new Map(agents.map(({ id, resources }) => [id, resources]))
-  totalsOf.set(scenario, made)
-  return made
+  return getOrAdd(totalsOf, scenario, () => {
+    const added = scenario.actions.flatMap((action) => (action.do === 'addAgent' ? [addedAgent(action)] : []))
+    return new Map([...scenario.agents, ...added].map(({ id, resources }) => [id, resources]))
+  })
 }
 
 function score(api: BcsApi, { hostname, resources }: Offer): number {

@@ -2,19 +2,26 @@
  * The BCS scheduler over the v1 library: it keeps offers, works in transactions, and acknowledges updates before it
  * handles them. Source: docs/reference/bcs.md#components, #scheduler-states.
  */
-import { assert } from '#base/assert.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import { setup } from 'xstate'
-import type { Definition, Effects, SimEvent } from '../../../kernel/definition.ts'
+import type { Definition, Effects } from '../../../kernel/definition.ts'
 import { on, type Received, type Started } from '../../../kernel/handlers.ts'
-import { defineComponent, effectsOf } from '../../define.ts'
-import type { DriverInput } from '../../driver/books.ts'
+import { chartWith, defineComponent } from '../../define.ts'
+import { sendCall } from '../../driver/v1.ts'
+import {
+  armStop,
+  EXIT_EFFECTS,
+  EXIT_STATES,
+  frameworkSpec,
+  openStore,
+  rolesOf,
+  type SchedulerInput,
+  startDriver,
+} from '../../schedulerLife.ts'
 import * as apps from './apps.ts'
 import {
   appMachineOf,
   type BcsApi,
   type BcsBooks,
-  type BcsInput,
   type BcsStore,
   countPending,
   groupMachineOf,
@@ -25,21 +32,12 @@ import * as calls from './calls.ts'
 import { appMachine, taskgroupMachine, transactionMachine } from './machines.ts'
 import * as pool from './pool.ts'
 import { notePoint } from './settle.ts'
-import * as transactions from './transactions.ts'
+import { begin, close, giveUp, look, lookLater } from './transactions.ts'
 
-const SUBSCRIBE_AGAIN_MS = 1000
 /** Time without an event from the master after which the scheduler reconnects. */
 const SILENT_MASTER_MS = 120_000
-const EXIT_MS = 1
-/** Maximum wait for the response to TEARDOWN. */
-const ANSWER_MS = 1000
 
-const bcs = setup({
-  types: { context: {} as object, events: {} as SimEvent, input: {} as BcsInput },
-  actions: effectsOf<typeof SCHEDULER_EFFECTS>(),
-})
-
-export const bcsMachine = bcs.createMachine({
+export const bcsMachine = chartWith<typeof SCHEDULER_EFFECTS>().createMachine({
   id: 'bcs',
   context: {},
   initial: 'running',
@@ -85,27 +83,18 @@ export const bcsMachine = bcs.createMachine({
         ERROR: { target: 'leaving' },
       },
     },
-    // Waits for the response: if the scheduler exited now, the connection would end before the master reads the
-    // TEARDOWN.
-    tearingDown: { entry: 'awaitAnswer', on: { disconnected: 'leaving', processExit: { actions: 'exit' } } },
-    leaving: { entry: 'exitSoon', on: { processExit: { actions: 'exit' } } },
+    ...EXIT_STATES,
   },
 })
 
 /** Reads the store of an earlier process: its applications, taskgroups and open transactions continue. */
-function start(api: BcsApi, event: Started<BcsInput>): void {
-  const { books } = api
-  const given = event.body.store
-  books.store = given ?? (api.disk['store'] as BcsStore | undefined) ?? books.store
-  api.disk['store'] = books.store
-  books.driver = `driver:${api.id}`
+function start(api: BcsApi, event: Started<SchedulerInput<BcsStore>>): void {
+  openStore(api, event)
+  api.books.driver = `driver:${api.id}`
   restore(api)
-  const input = { scheduler: api.id } as DriverInput
-  api.spawn('library', books.driver, input)
-  api.send(books.driver, 'start', {})
+  startDriver(api, 'library')
   api.arm('silenceCheck', apps.SILENCE_CHECK_MS, { type: 'silenceCheck' }, { periodic: true })
-  const { stopAtMs } = books.spec
-  if (stopAtMs !== null && stopAtMs >= api.now) api.arm('stopAt', stopAtMs - api.now, { type: 'stopAt' })
+  armStop(api, api.books.spec.stopAtMs)
 }
 
 function restore(api: BcsApi): void {
@@ -120,11 +109,6 @@ function restore(api: BcsApi): void {
   }
   for (const id of store.transactions.keys()) api.spawn('bcs/transaction', transactionMachineOf(api, id), { id })
   countPending(api)
-}
-
-function subscribe(api: BcsApi): void {
-  calls.subscribe(api)
-  api.arm('subscribeAgain', SUBSCRIBE_AGAIN_MS, { type: 'subscribeAgain' })
 }
 
 function noteRegistered(api: BcsApi, event: Received<'driver', 'SUBSCRIBED'>): void {
@@ -147,29 +131,16 @@ function watchMaster(api: BcsApi): void {
   else api.arm('masterSilence', SILENT_MASTER_MS - silent, { type: 'masterSilence' }, { periodic: true })
 }
 
-function rolesOf(event: SimEvent): readonly string[] {
-  return (event['roles'] as readonly string[] | undefined) ?? []
-}
-
-function bcsBooks({ framework, store }: BcsInput, scenario: Scenario): BcsBooks {
-  const spec = scenario.frameworks.find(({ id }) => id === framework)
-  assert(spec?.kind === 'bcs', `${framework} is a BCS scheduler`)
-  return {
-    framework,
-    spec,
-    driver: '',
-    store: store ?? makeStore(),
-    pool: new Map(),
-    lost: new Map(),
-    lastEventAt: 0,
-    pending: 0,
-  }
+function bcsBooks(input: unknown, scenario: Scenario): BcsBooks {
+  const spec = frameworkSpec('bcs', input, scenario)
+  const store = makeStore()
+  return { framework: spec.id, spec, driver: '', store, pool: new Map(), lost: new Map(), lastEventAt: 0, pending: 0 }
 }
 
 const SCHEDULER_EFFECTS = {
   start: on('start', start),
-  subscribe,
-  subscribeAgain: subscribe,
+  subscribe: calls.subscribe,
+  subscribeAgain: calls.subscribe,
   endSubscribing: (api) => api.cancel('subscribeAgain'),
   noteRegistered: on('SUBSCRIBED', noteRegistered),
   takeEvents: on('received', takeEvents),
@@ -184,51 +155,35 @@ const SCHEDULER_EFFECTS = {
   stopProcess: on('DELETE /processes/{name}', apps.stopProcess),
   commandProcess: on(['PUT /processes/{name}/reload', 'PUT /processes/{name}/restart'], apps.commandProcess),
   killTask: apps.killTask,
-  suppress: (api, event) => calls.setOffers(api, 'SUPPRESS', rolesOf(event)),
-  revive: (api, event) => calls.setOffers(api, 'REVIVE', rolesOf(event)),
-  reconcile: (api) => calls.reconcile(api),
+  suppress: (api, event) => sendCall(api, 'SUPPRESS', { roles: rolesOf(event) }),
+  revive: (api, event) => sendCall(api, 'REVIVE', { roles: rolesOf(event) }),
+  reconcile: (api) => sendCall(api, 'RECONCILE', { tasks: [] }),
   checkSilence: apps.checkSilence,
   watchMaster,
-  teardown: (api) => calls.teardown(api),
-  awaitAnswer: (api) => api.arm('processExit', ANSWER_MS, { type: 'processExit' }),
-  exitSoon: (api) => api.arm('processExit', EXIT_MS, { type: 'processExit' }),
-  exit: (api) => api.endProcess(api.id),
+  teardown: (api) => sendCall(api, 'TEARDOWN', {}),
+  ...EXIT_EFFECTS,
 } satisfies Effects<BcsApi>
 
-export const BCS: Definition = defineComponent<BcsApi>({
+export const BCS = defineComponent<BcsApi>({
   kind: 'bcs',
   machine: bcsMachine,
-  books: (input, scenario) => bcsBooks(input as BcsInput, scenario),
+  books: bcsBooks,
   effects: SCHEDULER_EFFECTS,
 })
 
 export const GROUP_EFFECTS = {
   noteStatus: apps.noteStatus,
-  groupFailed: apps.groupFailed,
-  groupLost: apps.groupLost,
-  groupFinished: apps.groupFinished,
+  groupFailed: (api) => apps.reschedule(api, ['OnFailure', 'Always']),
+  groupLost: (api) => apps.reschedule(api, ['Always']),
+  groupFinished: (api) => apps.reschedule(api, ['Always']),
 } satisfies Effects<BcsApi>
 
 export const APP_EFFECTS = { notePoint } satisfies Effects<BcsApi>
 
-export const TRANSACTION_EFFECTS = {
-  begin: transactions.begin,
-  look: transactions.look,
-  lookLater: transactions.lookLater,
-  close: transactions.close,
-  giveUp: transactions.giveUp,
-} satisfies Effects<BcsApi>
+export const TRANSACTION_EFFECTS = { begin, look, lookLater, close, giveUp } satisfies Effects<BcsApi>
 
 export const BCS_MACHINES: readonly Definition[] = [
-  defineComponent<BcsApi>({
-    kind: 'bcs/taskgroup',
-    machine: taskgroupMachine,
-    effects: GROUP_EFFECTS,
-  }),
+  defineComponent<BcsApi>({ kind: 'bcs/taskgroup', machine: taskgroupMachine, effects: GROUP_EFFECTS }),
   defineComponent<BcsApi>({ kind: 'bcs/app', machine: appMachine, effects: APP_EFFECTS }),
-  defineComponent<BcsApi>({
-    kind: 'bcs/transaction',
-    machine: transactionMachine,
-    effects: TRANSACTION_EFFECTS,
-  }),
+  defineComponent<BcsApi>({ kind: 'bcs/transaction', machine: transactionMachine, effects: TRANSACTION_EFFECTS }),
 ]

@@ -1,5 +1,4 @@
 /** Computes the status of an application and writes its timeline. Source: docs/reference/bcs.md#scheduler-states. */
-import type { ProcessSpec } from '#model/bcs/process.ts'
 import { type AppPoint, appSeries, MAX_TASKS_SHOWN } from '#model/trace/series.ts'
 import { appMachineOf, type BcsApi, groupMachineOf, groupsOf } from './books.ts'
 import { appStatus } from './status.ts'
@@ -24,12 +23,14 @@ export function settleApp(api: BcsApi, name: string): void {
   } else pointOf(api, name)
 }
 
+export function forgetGroup(api: BcsApi, id: string): void {
+  api.books.store.groups.delete(id)
+  api.remove(groupMachineOf(api, id))
+}
+
 export function forgetApp(api: BcsApi, name: string): void {
   const { store, framework } = api.books
-  for (const { id } of groupsOf(api.books, name)) {
-    store.groups.delete(id)
-    api.remove(groupMachineOf(api, id))
-  }
+  for (const { id } of groupsOf(api.books, name)) forgetGroup(api, id)
   store.apps.delete(name)
   api.remove(appMachineOf(api, name))
   api.point(appSeries(framework, name), 0)
@@ -48,16 +49,6 @@ export function notePoint(api: BcsApi): void {
   pointOf(api, (api.context as { readonly id: string }).id)
 }
 
-const TITLES: Readonly<Record<string, string>> = {
-  staging: 'Staging',
-  deploying: 'Deploying',
-  running: 'Running',
-  abnormal: 'Abnormal',
-  finish: 'Finish',
-  error: 'Error',
-  operating: 'Operating',
-}
-
 export function pointOf(api: BcsApi, name: string): void {
   const { store, framework } = api.books
   const app = store.apps.get(name)
@@ -70,12 +61,12 @@ export function pointOf(api: BcsApi, name: string): void {
   const count = (...states: readonly string[]): number => tasks.filter(({ state }) => states.includes(state)).length
   const point: AppPoint = {
     id: name,
-    wanted: wantedOf(app.spec, app.stopping),
+    wanted: app.stopping ? 0 : app.spec.instance,
     staged: count('staging', 'starting'),
     running: count('running'),
     healthy: 0,
     unhealthy: 0,
-    status: TITLES[app.status] ?? app.status,
+    status: app.status.charAt(0).toUpperCase() + app.status.slice(1),
     queued: open.reduce((sum, { left }) => sum + left.length, 0),
     since: waiting.length === 0 ? null : Math.min(...waiting.map(({ createdAt }) => createdAt)),
     tokens: 0,
@@ -92,8 +83,4 @@ export function pointOf(api: BcsApi, name: string): void {
     tasksOmitted: Math.max(0, tasks.length - MAX_TASKS_SHOWN),
   }
   api.point(appSeries(framework, name), point.wanted, point)
-}
-
-function wantedOf(spec: ProcessSpec, isStopping: boolean): number {
-  return isStopping ? 0 : spec.instance
 }

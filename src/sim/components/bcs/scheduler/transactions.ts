@@ -17,7 +17,7 @@ import * as calls from './calls.ts'
 import { mayGo, type Placed } from './constraints.ts'
 import { fits, newGroup } from './launch.ts'
 import { ranked } from './pool.ts'
-import { forgetApp, settleApp, noteProcess } from './settle.ts'
+import { forgetApp, forgetGroup, noteProcess, settleApp } from './settle.ts'
 import { isOver } from './status.ts'
 
 const LOOK_MS: Readonly<Record<TransactionKind, number>> = { launch: 1000, reschedule: 3000, delete: 1000 }
@@ -29,32 +29,14 @@ const LIFETIME_MS: Readonly<Record<TransactionKind, number>> = {
 /** Number of consecutive launch attempts without a fitting offer after which a launch gives up. */
 const MAX_MISSES = 10
 
-interface TransactionRequest {
-  readonly kind: TransactionKind
-  readonly app: string
-  readonly left?: readonly number[]
-  readonly delayMs?: number
-  readonly replaces?: string
-}
+type TransactionRequest = Pick<Transaction, 'kind' | 'app'> &
+  Partial<Pick<Transaction, 'left' | 'delayMs' | 'replaces'>>
 
-export function openTransaction(
-  api: BcsApi,
-  { kind, app, left = [], delayMs = 0, replaces }: TransactionRequest,
-): void {
+export function openTransaction(api: BcsApi, request: TransactionRequest): void {
   const { store } = api.books
   const id = String(store.nextTransaction)
   store.nextTransaction += 1
-  const made: Transaction = {
-    id,
-    kind,
-    app,
-    left,
-    createdAt: api.now,
-    delayMs,
-    misses: 0,
-    replaces: replaces ?? null,
-  }
-  store.transactions.set(id, made)
+  store.transactions.set(id, { id, left: [], createdAt: api.now, delayMs: 0, misses: 0, replaces: null, ...request })
   countPending(api)
   api.spawn('bcs/transaction', transactionMachineOf(api, id), { id })
 }
@@ -106,7 +88,7 @@ function lookForOffers(api: BcsApi, own: Transaction, { spec }: App): void {
     const there = spec.constraint.length === 0 ? [] : placed(api)
     const offer = offers.find((one) => mayGo(spec, one, there))
     if (offer) {
-      launchOn(api, own, index, offer)
+      launchOn(api, own, spec, index, offer)
       offers = offers.filter((one) => one !== offer)
     } else missing.push(index)
   }
@@ -117,12 +99,9 @@ function lookForOffers(api: BcsApi, own: Transaction, { spec }: App): void {
   api.step(api.id, { type: 'looked', done: missing.length === 0, missed })
 }
 
-function launchOn(api: BcsApi, own: Transaction, index: number, offer: Offer): void {
-  const { store } = api.books
-  const app = store.apps.get(own.app)
-  if (!app) return
+function launchOn(api: BcsApi, own: Transaction, spec: App['spec'], index: number, offer: Offer): void {
   api.step(ownerOf(api), { type: 'offerTaken', host: offer.hostname })
-  const { id, taskIds, operation } = newGroup(api, app.spec, index, offer)
+  const { id, taskIds, operation } = newGroup(api, spec, index, offer)
   calls.accept(api, offer.id, operation)
   const made: Taskgroup = {
     id,
@@ -135,14 +114,9 @@ function launchOn(api: BcsApi, own: Transaction, index: number, offer: Offer): v
     lastNewsAt: api.now,
     replaced: false,
   }
-  store.groups.set(id, made)
+  api.books.store.groups.set(id, made)
   if (own.replaces !== null) forgetGroup(api, own.replaces)
   api.spawn('bcs/taskgroup', groupMachineOf(api, id), { id })
-}
-
-export function forgetGroup(api: BcsApi, id: string): void {
-  api.books.store.groups.delete(id)
-  api.remove(groupMachineOf(api, id))
 }
 
 function lookForEnds(api: BcsApi, { app }: Transaction): void {

@@ -102,10 +102,8 @@ export function appAnswer(view: MarathonView, id: string, embeds: ReadonlySet<Em
 
 /** `GET /v2/apps/{group}/*`. */
 export function appsBelow(view: MarathonView, group: string, embeds: ReadonlySet<Embed>): object {
-  const start = group === '/' ? '/' : `${group}/`
   const all = new Set([...embeds, ...ALWAYS])
-  const apps = appSpecs(view.books.store).filter(({ app }) => app.id.startsWith(start))
-  return { '*': apps.map((spec) => appInfo(view, spec, all)) }
+  return { '*': appSpecs(view.books.store, group).map((spec) => appInfo(view, spec, all)) }
 }
 
 /** `GET /v2/apps/{id}/versions`, newest first, or null if there is no such app. */

@@ -4,6 +4,7 @@ import { ok, type Result } from '#base/result.ts'
 import { formatIso, type SimTime } from '#base/units.ts'
 import type { MarathonError } from '#model/marathon/errors.ts'
 import { changeGroup } from '#model/marathon/group.ts'
+import { isBelow } from '#model/marathon/ids.ts'
 import { appSpecs, type RunSpec } from '../store.ts'
 import { clusterOf } from '../cluster.ts'
 import { versioned } from '../groupRequests.ts'
@@ -19,9 +20,7 @@ interface Group {
   version: SimTime
 }
 
-function emptyGroup(id: string): Group {
-  return { id, apps: [], groups: new Map(), version: 0 }
-}
+const emptyGroup = (id: string): Group => ({ id, apps: [], groups: new Map(), version: 0 })
 
 function below({ id, groups }: Group, name: string): Group {
   return getOrAdd(groups, name, () => emptyGroup(`${id === '/' ? '' : id}/${name}`))
@@ -56,13 +55,7 @@ function groupAt(view: MarathonView, id: string): Group | null {
   return group ?? null
 }
 
-interface Shown {
-  readonly members: ReadonlySet<string>
-  readonly embeds: ReadonlySet<Embed>
-}
-
-function groupJson(view: MarathonView, group: Group, shown: Shown): object {
-  const { members, embeds } = shown
+function groupJson(view: MarathonView, group: Group, members: ReadonlySet<string>, embeds: ReadonlySet<Embed>): object {
   return {
     id: group.id,
     ...(members.has('group.apps')
@@ -72,7 +65,7 @@ function groupJson(view: MarathonView, group: Group, shown: Shown): object {
       ? { pods: group.apps.filter(({ app }) => app.pod).map((spec) => podStatus(view, spec)) }
       : {}),
     ...(members.has('group.groups')
-      ? { groups: [...group.groups.values()].map((one) => groupJson(view, one, shown)) }
+      ? { groups: [...group.groups.values()].map((one) => groupJson(view, one, members, embeds)) }
       : {}),
     dependencies: view.books.store.groups.get(group.id) ?? [],
     version: formatIso(group.version),
@@ -86,21 +79,19 @@ export function groupAnswer(view: MarathonView, id: string, words: readonly stri
   const group = groupAt(view, id)
   if (!group) return null
   const embeds = embedsOf(words.filter((word) => word.startsWith('group.apps.')))
-  return groupJson(view, group, { members: new Set(words.length === 0 ? ALL : words), embeds })
+  return groupJson(view, group, new Set(words.length === 0 ? ALL : words), embeds)
 }
 
 /** `GET /v2/groups/{id}/apps`. */
 export function groupApps(view: MarathonView, id: string, words: readonly string[]): readonly object[] {
-  const start = id === '/' ? '/' : `${id}/`
   const embeds = embedsOf(words.filter((word) => word.startsWith('group.apps.')))
-  const apps = appSpecs(view.books.store).filter(({ app }) => app.id.startsWith(start))
-  return apps.map((spec) => appInfo(view, spec, embeds))
+  return appSpecs(view.books.store, id).map((spec) => appInfo(view, spec, embeds))
 }
 
 /** The steps that a `PUT /v2/groups/{id}?dryRun=true` would take. Source: GroupsResource.scala, update. */
 export function dryRun({ books }: MarathonView, path: string, body: unknown): Result<object, MarathonError> {
-  const { spec, store } = books
-  const change = changeGroup(body, clusterOf(spec, store), path)
+  const { store } = books
+  const change = changeGroup(body, clusterOf(books), path)
   if (!change.ok) return change
   const target = versioned(store.apps, change.value, store.lastVersion + 1)
   const steps = planSteps({ original: store.apps, target, groups: change.value.dependencies })
@@ -109,8 +100,7 @@ export function dryRun({ books }: MarathonView, path: string, body: unknown): Re
 
 /** `GET /v2/groups/{id}/versions`, newest first. */
 export function groupVersions(view: MarathonView, id: string): readonly string[] {
-  const start = id === '/' ? '/' : `${id}/`
-  const found = [...view.books.store.versions].filter(([app]) => app.startsWith(start)).flatMap(([, specs]) => specs)
+  const found = [...view.books.store.versions].filter(([app]) => isBelow(app, id)).flatMap(([, specs]) => specs)
   const versions = new Set(found.map(({ version }) => version))
   return [...versions].sort((a, b) => b - a).map(formatIso)
 }

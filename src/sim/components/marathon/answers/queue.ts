@@ -7,18 +7,17 @@ import type { DeploymentRecord } from '../store.ts'
 import { funnelSteps, lastOffersFunnel, makeFunnel } from '../funnel.ts'
 import { readinessOf, specJson } from './apps.ts'
 import { actionBody, isPodIn, stepBody } from '../plan.ts'
+import { timeMember } from './tasks.ts'
 import type { MarathonView } from './view.ts'
 
 function offersSummary(book: LauncherBook | undefined): object {
   const funnel = book?.funnel ?? makeFunnel()
   const declined = Object.values(funnel.declined).reduce((sum, count) => sum + count, 0)
-  const at = (name: string, time: SimTime | null | undefined) =>
-    time === null || time === undefined ? {} : { [name]: formatIso(time) }
   return {
     processedOffersCount: funnel.processed,
     unusedOffersCount: declined,
-    ...at('lastUnusedOfferAt', book?.lastUnusedAt),
-    ...at('lastUsedOfferAt', book?.lastUsedAt),
+    ...timeMember('lastUnusedOfferAt', book?.lastUnusedAt),
+    ...timeMember('lastUsedOfferAt', book?.lastUsedAt),
     rejectSummaryLastOffers: funnelSteps(book ? lastOffersFunnel(book) : makeFunnel()),
     rejectSummaryLaunchAttempt: funnelSteps(funnel),
   }

@@ -2,14 +2,14 @@
 import { formatIso, type SimTime } from '#base/units.ts'
 import { servicePorts } from '#model/marathon/normalise.ts'
 import { taskAddress } from '../../served.ts'
-import type { CheckHealth } from '../books.ts'
+import { type CheckHealth, instancesOf } from '../books.ts'
 import { appSpec, type InstanceRecord } from '../store.ts'
-import { instancesOf } from '../books.ts'
 import { isAlive } from '../healthBook.ts'
 import { taskBody } from '../taskKiller.ts'
 import type { MarathonView } from './view.ts'
 
-function time(name: string, at: SimTime | null): object {
+/** A member with a time, unless it is null. */
+export function timeMember(name: string, at: SimTime | null = null): object {
   return at === null ? {} : { [name]: formatIso(at) }
 }
 
@@ -17,9 +17,9 @@ function healthJson(instance: string, health: CheckHealth): object {
   return {
     alive: isAlive(health),
     consecutiveFailures: health.failures,
-    ...time('firstSuccess', health.firstSuccess),
-    ...time('lastFailure', health.lastFailure),
-    ...time('lastSuccess', health.lastSuccess),
+    ...timeMember('firstSuccess', health.firstSuccess),
+    ...timeMember('lastFailure', health.lastFailure),
+    ...timeMember('lastSuccess', health.lastSuccess),
     ...(health.lastFailureCause === null ? {} : { lastFailureCause: health.lastFailureCause }),
     instanceId: instance,
   }

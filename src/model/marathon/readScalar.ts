@@ -1,0 +1,80 @@
+/** Readers of texts, numbers and words, with the error keys of play-json. */
+import type { Findings } from './errors.ts'
+import { failed, type Reader } from './reader.ts'
+
+export interface TextLimits {
+  readonly min?: number
+  readonly max?: number
+  readonly pattern?: (text: string) => boolean
+}
+
+export interface NumberLimits {
+  readonly min?: number
+  readonly max?: number
+}
+
+export const anyText: Reader<string> = text({})
+
+export function text(limits: TextLimits): Reader<string> {
+  return (value, path, findings) => {
+    if (typeof value !== 'string') return failed(findings, path, 'error.expected.jsstring')
+    const errors = [
+      limits.min !== undefined && value.length < limits.min ? 'error.minLength' : null,
+      limits.max !== undefined && value.length > limits.max ? 'error.maxLength' : null,
+      limits.pattern !== undefined && !limits.pattern(value) ? 'error.pattern' : null,
+    ].filter((error) => error !== null)
+    for (const error of errors) findings.add(path, error)
+    return errors.length === 0 ? value : undefined
+  }
+}
+
+export const bool: Reader<boolean> = (value, path, findings) =>
+  typeof value === 'boolean' ? value : failed(findings, path, 'error.expected.jsboolean')
+
+/** Reader for a finite double; infinite values could not be printed again. */
+export function double(limits: NumberLimits): Reader<number> {
+  return (value, path, findings) => {
+    if (typeof value !== 'number' || !Number.isFinite(value)) return failed(findings, path, 'error.expected.jsnumber')
+    return limited(value, limits, path, findings)
+  }
+}
+
+/** Reader for a 32-bit integer; `1.0` and `1e3` are integers. */
+export function int(limits: NumberLimits): Reader<number> {
+  return whole(limits, 0x7fffffff, 'error.expected.int')
+}
+
+/** Reader for a 64-bit integer, within the exact range of a double. */
+export function long(limits: NumberLimits): Reader<number> {
+  return whole(limits, Number.MAX_SAFE_INTEGER, 'error.expected.long')
+}
+
+function whole(limits: NumberLimits, largest: number, error: string): Reader<number> {
+  return (value, path, findings) => {
+    if (typeof value !== 'number') return failed(findings, path, 'error.expected.jsnumber')
+    if (!Number.isInteger(value) || value > largest || value < -largest - 1) return failed(findings, path, error)
+    return limited(value, limits, path, findings)
+  }
+}
+
+function limited(value: number, limits: NumberLimits, path: string, findings: Findings): number | undefined {
+  if (limits.min !== undefined && value < limits.min) return failed(findings, path, 'error.min')
+  if (limits.max !== undefined && value > limits.max) return failed(findings, path, 'error.max')
+  return value
+}
+
+/** Reader for one of these words in any case. Source: EnumVisitor.scala. */
+export function word<T extends string>(...words: readonly T[]): Reader<T> {
+  return (value, path, findings) => {
+    const found =
+      typeof value === 'string' ? words.find((each) => each.toLowerCase() === value.toLowerCase()) : undefined
+    return found ?? failed(findings, path, 'error.unknown.enum.literal')
+  }
+}
+
+// Types that apps and pods share.
+export const some = text({ min: 1 })
+export const path = text({ min: 1, max: 1024 })
+export const count = int({ min: 0 })
+export const amount = double({ min: 0 })
+export const fraction = double({ min: 0, max: 1 })

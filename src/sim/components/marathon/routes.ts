@@ -1,0 +1,48 @@
+/** The routes of Marathon's REST interface that its chart handles. Source: docs/reference/marathon.md#rest-interface. */
+import type { HttpRequest } from '#model/messages/marathonBodies.ts'
+import { type MessageEvent, on } from '../../kernel/handlers.ts'
+import * as apps from './apps.ts'
+import type { MarathonApi } from './books.ts'
+import * as bulk from './bulk.ts'
+import * as groups from './groupRequests.ts'
+import { getEvents, getInfo, type Request } from './http.ts'
+import * as pods from './pods.ts'
+import { deleteTask } from './taskKiller.ts'
+
+type Route = readonly [effect: string, handler: (api: MarathonApi, request: Request) => void, ...routes: string[]]
+
+const ROUTES: readonly Route[] = [
+  ['getInfo', getInfo, 'GET /v2/info'],
+  ['getEvents', getEvents, 'GET /v2/events'],
+  ['postApp', apps.postApp, 'POST /v2/apps'],
+  ['putApp', apps.putApp, 'PUT /v2/apps/{id}'],
+  ['deleteApp', apps.deleteApp, 'DELETE /v2/apps/{id}'],
+  ['restartApp', apps.restartApp, 'POST /v2/apps/{id}/restart'],
+  ['deleteDelay', apps.deleteDelay, 'DELETE /v2/queue/{id}/delay'],
+  ['deleteTask', deleteTask, 'DELETE /v2/apps/{id}/tasks/{taskId}'],
+  ['putApps', bulk.putApps, 'PUT /v2/apps', 'PATCH /v2/apps'],
+  ['patchApp', apps.patchApp, 'PATCH /v2/apps/{id}'],
+  ['deleteTasksOfApp', bulk.deleteTasksOfApp, 'DELETE /v2/apps/{id}/tasks'],
+  ['deleteTasks', bulk.deleteTasks, 'POST /v2/tasks/delete'],
+  ['deleteDeployment', bulk.deleteDeployment, 'DELETE /v2/deployments/{id}'],
+  ['changeGroup', groups.putGroup, 'POST /v2/groups', 'PUT /v2/groups'],
+  ['deleteGroup', groups.deleteGroup, 'DELETE /v2/groups'],
+  ['postPod', pods.postPod, 'POST /v2/pods'],
+  ['putPod', pods.putPod, 'PUT /v2/pods/{id}'],
+  ['deletePod', pods.deletePod, 'DELETE /v2/pods/{id}'],
+  ['deletePodInstance', pods.deletePodInstance, 'DELETE /v2/pods/{id}::instances/{instanceId}'],
+  ['deletePodInstances', pods.deletePodInstances, 'DELETE /v2/pods/{id}::instances'],
+  ['deleteLeader', bulk.deleteLeader, 'DELETE /v2/leader'],
+]
+
+export const REQUEST_TRANSITIONS = Object.fromEntries(
+  ROUTES.flatMap(([effect, , ...routes]) => routes.map((route) => [route, { actions: effect }])),
+) as object // -- the chart's type knows no names of effects that are computed
+
+export const REQUEST_EFFECTS = Object.fromEntries(
+  ROUTES.map(([effect, handler, ...routes]) => {
+    const handle = (api: MarathonApi, { type, from = '', body }: MessageEvent<string, HttpRequest>) =>
+      handler(api, { ...body, from, method: type.slice(0, type.indexOf(' ')) })
+    return [effect, on(routes, handle)]
+  }),
+)

@@ -1,0 +1,70 @@
+/** What the schedulers of all kinds do when their process starts and ends. */
+import { assert } from '#base/assert.ts'
+import type { SentBy } from '#model/messages/channels.ts'
+import type { FrameworkSpec, Scenario } from '#model/scenario/types.ts'
+import type { Api, Effects, SimEvent } from '../kernel/definition.ts'
+import type { Started } from '../kernel/handlers.ts'
+import type { DriverInput } from './driver/books.ts'
+
+export interface SchedulerInput<Store = never> {
+  /** The framework's id in the scenario. */
+  readonly framework: string
+  /** Store of a first instance, which this second instance takes over. */
+  readonly store?: Store
+}
+
+type SchedulerApi<Books = object> = Api<Books, SentBy['scheduler']>
+
+/** The spec of the framework whose scheduler gets this input. */
+export function frameworkSpec<Kind extends FrameworkSpec['kind']>(kind: Kind, input: unknown, scenario: Scenario) {
+  const { framework } = input as SchedulerInput // -- written by `frameworkProcess`
+  const spec = scenario.frameworks.find(({ id }) => id === framework)
+  assert(spec?.kind === kind, `${framework} is of the kind ${kind}`)
+  return spec as Extract<FrameworkSpec, { readonly kind: Kind }> // -- the kind was checked
+}
+
+/** Takes the store of a first instance, or else that of an earlier process. Returns true if there is neither. */
+export function openStore<Store>(api: SchedulerApi<{ store: Store }>, event: Started<SchedulerInput<Store>>): boolean {
+  const stored = event.body.store ?? (api.disk['store'] as Store | undefined) // -- written below
+  api.books.store = stored ?? api.books.store
+  api.disk['store'] = api.books.store
+  return stored === undefined
+}
+
+/** Creates and starts the v0 driver, or the v1 library, which needs no arguments. */
+export function startDriver(
+  api: SchedulerApi,
+  kind: 'driver' | 'library',
+  input?: Omit<DriverInput, 'scheduler'>,
+): void {
+  api.spawn(kind, `driver:${api.id}`, { scheduler: api.id, ...input })
+  api.send(`driver:${api.id}`, 'start', {})
+}
+
+/** Arms the timer of a framework that leaves at a given time. */
+export function armStop(api: SchedulerApi, stopAtMs: number | null): void {
+  if (stopAtMs !== null && stopAtMs >= api.now) api.arm('stopAt', stopAtMs - api.now, { type: 'stopAt' })
+}
+
+/** Roles of the action `suppress` or `revive`; empty for all. */
+export function rolesOf(event: SimEvent): readonly string[] {
+  return (event['roles'] as readonly string[] | undefined) ?? [] // -- a key of the action
+}
+
+/** Time from the last call until the operating system has closed the connections. */
+export const EXIT_MS = 1
+
+/** Maximum wait of a v1 scheduler for the response to TEARDOWN. */
+const ANSWER_MS = 1000
+
+export const EXIT_EFFECTS = {
+  awaitAnswer: (api) => api.arm('processExit', ANSWER_MS, { type: 'processExit' }),
+  exitSoon: (api) => api.arm('processExit', EXIT_MS, { type: 'processExit' }),
+  exit: (api) => api.endProcess(api.id),
+} satisfies Effects<Pick<SchedulerApi, 'id' | 'arm' | 'endProcess'>>
+
+export const EXIT_STATES = {
+  // Waits for the response: if the scheduler exited now, the connection would end before the master reads the TEARDOWN.
+  tearingDown: { entry: 'awaitAnswer', on: { disconnected: 'leaving', processExit: { actions: 'exit' } } },
+  leaving: { entry: 'exitSoon', on: { processExit: { actions: 'exit' } } },
+} as const
