@@ -56,9 +56,10 @@ export interface Intents {
 }
 
 function seek(writer: SessionWriter, cursor: Cursor, glides: boolean): void {
+  const { branches } = writer.session
   const branch = currentBranch(writer.session)
-  writer.set({ cursor, glides })
-  if (cursor.ordinal > branch.seen) writer.setBranch(branch.id, { seen: cursor.ordinal })
+  const seen = cursor.ordinal > branch.seen && { ...branches, [branch.id]: { ...branch, seen: cursor.ordinal } }
+  writer.set({ cursor, glides, branches: seen || branches })
   writer.lookAhead()
 }
 

@@ -5,7 +5,7 @@ import type { App } from '#store/app.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { AppContext, WordsContext } from '../widgets/context.ts'
-import { Shell } from './Shell.tsx'
+import { PageEffects, Shell } from './Shell.tsx'
 
 export interface FirstWords {
   readonly lang: Lang
@@ -28,6 +28,7 @@ export function Root({ app, first }: { readonly app: App; readonly first: FirstW
   return (
     <AppContext value={app}>
       <WordsContext value={words}>
+        <PageEffects />
         <Shell />
       </WordsContext>
     </AppContext>

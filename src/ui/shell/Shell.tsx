@@ -12,6 +12,7 @@ import { LessonSlot } from '../panels/learn/lessons/LessonSlot.tsx'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { useRoom } from '../widgets/media.ts'
 import { isMac } from '../widgets/Button.tsx'
+import { AfterDiagram } from './AfterDiagram.tsx'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { Dialogs } from './Dialogs.tsx'
 import {
@@ -50,11 +51,16 @@ function useRootAttributes(): void {
   }, [theme, still, lang])
 }
 
-export function Shell(): ReactNode {
+/** Apart from the frame, which would otherwise render the whole page again at each Play and Pause. */
+export function PageEffects(): ReactNode {
   useKeys()
   usePlayback()
   useRootAttributes()
   useBranchLanguage()
+  return null
+}
+
+export function Shell(): ReactNode {
   const room = useRoom()
   const embed = useSession((session) => session.embed)
   const placed = useOpenPanels((s) => s.menu !== null)
@@ -80,7 +86,7 @@ export function Shell(): ReactNode {
         {embed || presenting ? null : <TopBar room={room} />}
         <main className={styles.main} aria-label={t('diagram.title')}>
           {isPreview && !presenting ? <PreviewBar /> : null}
-          {hasStrip ? <ClusterStrip /> : null}
+          <AfterDiagram>{hasStrip ? <ClusterStrip /> : null}</AfterDiagram>
           <div className={styles.view}>
             <ErrorBoundary>
               {compared === null ? <Stage key={presenting ? 'presented' : 'seen'} /> : <Compare other={compared} />}
@@ -91,7 +97,9 @@ export function Shell(): ReactNode {
           {isShownLive ? <LiveBar /> : null}
           {placed ? <PlaceMenu /> : null}
         </main>
-        {embed || presenting ? null : <Sides room={room} isComparing={compared !== null} />}
+        <AfterDiagram>
+          {embed || presenting ? null : <Sides room={room} isComparing={compared !== null} />}
+        </AfterDiagram>
         {presenting ? <Presentation /> : <Transport room={room} hasSheet={!embed && compared === null} />}
         <Speaker />
         {embed ? null : <DropPlace />}

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import { BesidePlace } from '../panels/inspect/dock/Place.tsx'
 import { useBeside } from '../panels/inspect/dock/useBeside.ts'
 import { useSession } from '../widgets/context.ts'
+import { AfterDiagram } from './AfterDiagram.tsx'
 import { Caption, Concept, DetailedDiagram, Overview, Replaying } from './later.tsx'
 import styles from './shell.module.css'
 
@@ -23,7 +24,7 @@ export function Stage(): ReactNode {
           <Concept />
         </div>
       ) : null}
-      {figure === 'overview' || embed ? null : <Caption />}
+      <AfterDiagram>{figure === 'overview' || embed ? null : <Caption />}</AfterDiagram>
       <BesidePlace />
       {replaying ? <Replaying /> : null}
     </div>

@@ -13,6 +13,7 @@ import type { Room } from '../widgets/media.ts'
 import { type MenuAction, MenuButton, type MenuGroup } from '../widgets/Menu.tsx'
 import { useMoment } from '../widgets/moment.ts'
 import { useSize } from '../widgets/useSize.ts'
+import { AfterDiagram } from './AfterDiagram.tsx'
 import { commandEntry } from './commandEntry.ts'
 import { InlineKey, Timeline } from './later.tsx'
 import { SheetButton } from './SheetButton.tsx'
@@ -174,7 +175,9 @@ export function Transport({ room, hasSheet }: { readonly room: Room; readonly ha
   const isWide = room === 'desktop'
   return (
     <footer ref={footer} className={styles.transport} data-room={room}>
-      <Timeline room={room} fallback={<div className={styles.loading} />} />
+      <AfterDiagram>
+        <Timeline room={room} fallback={<div className={styles.loading} />} />
+      </AfterDiagram>
       <div className={styles.bar}>
         <div className={styles.buttons} role="toolbar" aria-label={t('transport.title')}>
           <StepButton id="back" label={t('narration.back')} />
