@@ -7,14 +7,6 @@ export function defineComponent<A extends Api<unknown, never>>(definition: Defin
   return definition as unknown as Definition
 }
 
-/**
- * Lets a machine name the effects of a table, for `setup()`: `actions: effectsOf<typeof EFFECTS>()`. Only the type is
- * needed, because the kernel performs them.
- */
-export function effectsOf<Table>(): Record<keyof Table, () => void> {
-  return {} as Record<keyof Table, () => void> // -- XState looks up no implementation of an effect
-}
-
 /** What `setup` returns for a machine without actors, guards and delays. */
 type Chart<Table, Context extends object, Input> = SetupReturn<
   Context,
@@ -43,12 +35,6 @@ export function chartWith<Table, Context extends object = object, Input = Contex
 export function runningEach<Name extends string>(effects: Readonly<Record<Name, unknown>>) {
   const entries = Object.keys(effects).map((name) => [name, { actions: name }])
   return Object.fromEntries(entries) as Record<Name, { readonly actions: Name }> // -- the keys are those of the table
-}
-
-/** Event of a machine: a type and any further properties. */
-export interface ChartInput {
-  readonly type: string
-  readonly [key: string]: unknown
 }
 
 /** For invariants: the first error that `check` finds in one of the items, or null. */

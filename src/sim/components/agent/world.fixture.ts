@@ -8,10 +8,9 @@ import { AGENT_ENTRIES } from '#model/messages/agent.ts'
 import { EXECUTOR_ENTRIES } from '#model/messages/executor.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import { setup } from 'xstate'
 import type { Api, ClusterDefinition, Definition, SimEvent } from '../../kernel/definition.ts'
 import { Run, type RunOptions } from '../../kernel/run.ts'
-import { defineComponent, effectsOf } from '../define.ts'
+import { chartWith, defineComponent } from '../define.ts'
 import { AGENT_ACTIONS, MESOS_TASK_ACTIONS } from './actions.ts'
 import { agentProcess, AGENT_DEFINITIONS } from './agent.ts'
 import { AGENT_INVARIANTS } from './invariants.ts'
@@ -97,10 +96,12 @@ export const killTask = (atMs: number, taskId: string, graceMs?: number): Cue =>
   },
 })
 
-const machine = setup({
-  types: { context: {} as object, events: {} as SimEvent, input: {} as object },
-  actions: effectsOf<Record<'hear' | 'begin', unknown>>(),
-}).createMachine({ id: 'toyMaster', context: {}, entry: 'begin', on: { '*': { actions: 'hear' } } })
+const machine = chartWith<Record<'hear' | 'begin', unknown>>().createMachine({
+  id: 'toyMaster',
+  context: {},
+  entry: 'begin',
+  on: { '*': { actions: 'hear' } },
+})
 
 type MasterApi = Api<Record<string, never>>
 

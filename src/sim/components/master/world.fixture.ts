@@ -2,7 +2,6 @@
  * A master with scripted peers: `say(at, who, name, body)` makes a peer send a message. Peers answer pings, but
  * acknowledge nothing by themselves. Bodies may be functions of the data that the peer has received.
  */
-import { setup } from 'xstate'
 import { devolve } from '#model/dialects.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { Offer } from '#model/messages/objects.ts'
@@ -14,7 +13,7 @@ import type { TraceRecord } from '#model/trace/records.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import type { ActionDefinition, Api, ClusterDefinition, Definition, SimEvent } from '../../kernel/definition.ts'
 import { Run } from '../../kernel/run.ts'
-import { type ChartInput, defineComponent, effectsOf } from '../define.ts'
+import { chartWith, defineComponent } from '../define.ts'
 import { MASTER_ACTIONS } from './actions.ts'
 import { MASTER_DEFINITIONS, masterProcess } from './master.ts'
 import { MASTER_INVARIANTS } from './invariants.ts'
@@ -27,10 +26,7 @@ export interface Heard {
   readonly messages: { readonly name: string; readonly body: unknown }[]
 }
 
-const peerMachine = setup({
-  types: { context: {} as object, events: {} as ChartInput },
-  actions: effectsOf<Record<'say' | 'hear' | 'answerPing', unknown>>(),
-}).createMachine({
+const peerMachine = chartWith<Record<'say' | 'hear' | 'answerPing', unknown>>().createMachine({
   id: 'peer',
   context: {},
   on: {
