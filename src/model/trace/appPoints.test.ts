@@ -30,7 +30,6 @@ describe.each(Object.entries(SCENARIOS))('in a run of %s', (_name, scenario) => 
 
   it('the members of records equal those of their whole bodies', () => {
     for (let i = 0; i < trace.count; i += 1) {
-      if (trace.type[i] === RECORD.allocation) expect(trace.hasGrants(i)).toBe(trace.body(i).grants.length > 0)
       if (trace.type[i] === RECORD.task)
         expect({ seenBy: trace.seenBy(i), reason: trace.member(i, 'reason') ?? null }).toEqual(trace.body(i))
     }

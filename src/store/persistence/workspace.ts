@@ -125,9 +125,9 @@ export function frameOf(value: unknown): SavedFrame[] {
   return [{ caption: caption.slice(0, MAX_CAPTION), ordinal: ordinal as number, at, width, height, z }]
 }
 
-/** Documents of undo or redo; validated when they are used. */
+/** Documents of undo or redo. */
 function stepsOf(value: unknown): readonly ScenarioDocument[] {
-  return asObjects(value) as unknown as ScenarioDocument[]
+  return asObjects(value) as unknown as ScenarioDocument[] // -- validated when they are used
 }
 
 function branchOf(value: unknown): SavedBranch | null {
