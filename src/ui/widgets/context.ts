@@ -1,7 +1,7 @@
 /** Hooks for all components: the app, parts of its state, translations. */
 import type { FeatureTexts, FeatureWords, Texts, Words } from '#content/locales/words.ts'
 import type { App } from '#store/app.ts'
-import { currentBranch, type Branch, type Session } from '#store/session/session.ts'
+import { currentBranch, type Branch, type Session, type SessionStore } from '#store/session/session.ts'
 import type { OpenPanels } from '#store/session/openPanels.ts'
 import { isPanelOpen, type SidePanel } from '#store/session/sidePanels.ts'
 import { createContext, useContext } from 'react'
@@ -9,6 +9,8 @@ import { useStore } from 'zustand'
 import { useShallow } from 'zustand/react/shallow'
 
 export const AppContext = createContext<App | null>(null)
+/** The store that a part of the page listens to, if it is not the app's own. */
+export const SessionContext = createContext<SessionStore | null>(null)
 export const WordsContext = createContext<Words | null>(null)
 
 function given<T>(value: T | null): T {
@@ -28,12 +30,17 @@ export function useWords(texts?: FeatureTexts<Texts>): Words {
   return texts ? words.with(texts) : words
 }
 
+function useSessionStore(): SessionStore {
+  const { store } = useApp()
+  return useContext(SessionContext) ?? store
+}
+
 export function useSession<T>(select: (session: Session) => T): T {
-  return useStore(useApp().store, select)
+  return useStore(useSessionStore(), select)
 }
 
 export function useSessionShallow<T extends object>(select: (session: Session) => T): T {
-  return useStore(useApp().store, useShallow(select))
+  return useStore(useSessionStore(), useShallow(select))
 }
 
 export function useOpenPanels<T>(select: (panels: OpenPanels) => T): T {
@@ -42,7 +49,7 @@ export function useOpenPanels<T>(select: (panels: OpenPanels) => T): T {
 
 /** Selects a part of the current branch. There is always a branch when the page is rendered. */
 export function useBranch<T>(select: (branch: Branch) => T): T {
-  return useStore(useApp().store, (session) => select(currentBranch(session)))
+  return useStore(useSessionStore(), (session) => select(currentBranch(session)))
 }
 
 /** Whether a panel of the lab is open, by the user's choice or automatically. */
