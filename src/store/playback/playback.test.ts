@@ -44,6 +44,29 @@ it('plays through the records of a millisecond in which the simulation has pause
   expect(store.getState().cursor.ordinal).toBeGreaterThan(ordinal)
 })
 
+it('plays on through a quiet time that is longer than what is simulated ahead, however long its frames are', () => {
+  const { app, work } = nearApp()
+  const { store, intents, playback } = app
+  const document = {
+    version: 1,
+    agents: [{ id: 'node', count: 2 }],
+    frameworks: [{ id: 'marathon', kind: 'marathon' }],
+    untilMs: 100_000_000,
+  }
+  intents.openDocument(document as never, { name: '', base: null })
+  work()
+  intents.setView({ depth: 1 })
+  const { trace, aheadMs } = currentBranch(store.getState())
+  intents.seek({ ordinal: trace.ordinalAt(1000), at: 1000 })
+  intents.setSpeed(16)
+  intents.setPlaying(true)
+  for (let frame = 0; frame < 5; frame += 1) {
+    playback.advance(10_000)
+    work()
+  }
+  expect(store.getState().cursor.at).toBeGreaterThan(aheadMs)
+})
+
 /** A cluster in which an app waits, so that each offer is declined. */
 const waiting = (agents: number, untilMs: number): ScenarioDocument => ({
   version: 1,

@@ -199,7 +199,7 @@ export class Playback {
     const y = axis.playStep(from, wallMs, this.paceAt(from, axis))
     const next = axis.cursorAt(y)
     if (playUntil !== null && next.ordinal >= playUntil) return this.land(playUntil)
-    if (y >= axis.endY) return this.arriveAtEnd()
+    if (y >= axis.endY) return this.arriveAtEnd(next)
     this.place = { cursor: next, y, axis, stretch: axis.stretch }
     this.intents.seek(next)
   }
@@ -224,11 +224,11 @@ export class Playback {
     return next >= trace.count || (trace.at[next] as number) > aheadMs
   }
 
-  /** Waits for more records, or stops playing if the run has ended. */
-  private arriveAtEnd(): void {
-    const branch = currentBranch(this.store.getState())
-    if (branch.halted === null || isFollowed(this.store.getState())) return
-    this.toEnd()
+  /** Stops playing if the run has ended. Otherwise waits at the last record, since the worker simulates from the cursor on. */
+  private arriveAtEnd(last: Cursor): void {
+    const session = this.store.getState()
+    if (currentBranch(session).halted !== null && !isFollowed(session)) this.toEnd()
+    else if (last.at > session.cursor.at) this.intents.seek(last)
   }
 
   /** One frame of playing under reduced motion: jumps from mark to mark, `DISCRETE_MS` apart. */
