@@ -53,7 +53,7 @@ it('plays on through a quiet time that is longer than what is simulated ahead, h
     frameworks: [{ id: 'marathon', kind: 'marathon' }],
     untilMs: 100_000_000,
   }
-  intents.openDocument(document as never, { name: '', base: null })
+  intents.openDocument(document, { name: '', base: null })
   work()
   intents.setView({ depth: 1 })
   const { trace, aheadMs } = currentBranch(store.getState())

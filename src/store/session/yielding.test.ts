@@ -14,7 +14,7 @@ const DOCUMENT = {
 /** A simulated run with the cursor at its tenth record, and a panel that listens. */
 function watched() {
   const { app, work } = nearApp()
-  app.intents.openDocument(DOCUMENT as never, { name: 'x', base: null })
+  app.intents.openDocument(DOCUMENT, { name: 'x', base: null })
   work()
   const seek = (ordinal: number) =>
     app.intents.seek({ ordinal, at: currentBranch(app.store.getState()).trace.at[ordinal] })
@@ -59,7 +59,7 @@ describe('the session of the panels around the diagram', () => {
   it('does not wait when another document is opened', () => {
     const { app, edit, listener } = watched()
     edit()
-    app.intents.openDocument({ ...DOCUMENT, untilMs: 4000 } as never, { name: 'y', base: null })
+    app.intents.openDocument({ ...DOCUMENT, untilMs: 4000 }, { name: 'y', base: null })
     expect(listener.mock.lastCall[0]).toBe(app.store.getState())
   })
 })
