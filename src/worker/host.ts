@@ -1,21 +1,23 @@
 /** Entry point of the Web Worker: handles the page's messages, and between them runs simulations and questions in slices. */
 import { compiledStepper } from '#sim/charts/compile.ts'
-import { clusterWith } from '#sim/components/cluster.ts'
+import { CORE } from '#sim/components/cluster.ts'
+import { LoadingCluster } from '#sim/components/loading.ts'
 import type { FromWorker, ToWorker } from '#model/protocol.ts'
 import type { Question } from '#model/questions.ts'
-import { RunManager } from './runManager.ts'
+import { parseScenario } from '#model/scenario/parse.ts'
+import { type Open, RunManager } from './runManager.ts'
 import type { Questions } from './questions.ts'
 
 const scope = globalThis as unknown as DedicatedWorkerGlobalScope
 
-const cluster = clusterWith([])
-const runManager = new RunManager(cluster, {
+const parts = new LoadingCluster()
+const runManager = new RunManager(CORE, {
   nowMs: () => performance.now(),
   post: (message: FromWorker, transfer: ArrayBuffer[]) => scope.postMessage(message, transfer),
 })
 
 // The first run would do this; the page is still starting, so the time is free.
-for (const { machine } of cluster.definitions.values()) compiledStepper(machine)
+for (const { machine } of CORE.definitions.values()) compiledStepper(machine)
 
 const SLICE_MS = 10
 
@@ -59,10 +61,16 @@ async function ask(n: number, question: Question): Promise<void> {
   }
 }
 
-function handle(message: ToWorker): void {
+async function open(request: Open): Promise<void> {
+  const parsed = parseScenario(request.text)
+  if (parsed.ok) runManager.cluster = await parts.loadFor(parsed.value)
+  runManager.open(request, parsed)
+}
+
+async function handle(message: ToWorker): Promise<void> {
   switch (message.type) {
     case 'open':
-      runManager.open(message)
+      await open(message)
       break
     case 'goal':
       runManager.goal(message.run, message.untilMs, message.records, message.beside)
@@ -83,21 +91,9 @@ function handle(message: ToWorker): void {
   schedule()
 }
 
-let hasBcs = false
-
-/** Loads the components of BCS before the first run that may need them: any mention in its scenario counts. */
-async function loadComponents(message: ToWorker): Promise<void> {
-  if (hasBcs || message.type !== 'open' || !message.text.includes('"bcs"')) return
-  runManager.cluster = (await import('#sim/components/index.ts')).CLUSTER
-  hasBcs = true
-}
-
 let handled = Promise.resolve()
 
-// Messages keep their order while components are loading. After an error the page starts a new worker.
+// Messages keep their order while parts are loading. After an error the page starts a new worker.
 scope.onmessage = ({ data }: MessageEvent<ToWorker>) => {
-  handled = handled
-    .then(() => loadComponents(data))
-    .then(() => handle(data))
-    .catch(reportError)
+  handled = handled.then(() => handle(data)).catch(reportError)
 }

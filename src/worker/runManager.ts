@@ -11,7 +11,7 @@ import type { FromWorker, ToWorker } from '#model/protocol.ts'
 import { transferables } from '#model/trace/chunk.ts'
 import { RestingPoint } from './restingPoint.ts'
 
-type Open = Extract<ToWorker, { type: 'open' }>
+export type Open = Extract<ToWorker, { type: 'open' }>
 
 interface ManagedRun {
   readonly id: string
@@ -90,9 +90,8 @@ export class RunManager {
     this.world = world
   }
 
-  open(request: Open, beside = false): void {
+  open(request: Open, parsed = parseScenario(request.text), beside = false): void {
     const { run: id, epoch, text } = request
-    const parsed = parseScenario(text)
     if (!parsed.ok) {
       this.world.post({ type: 'issues', run: id, epoch, issues: parsed.error }, [])
       return
@@ -167,7 +166,7 @@ export class RunManager {
 
   goal(id: string, untilMs: number, records: number, beside = false): void {
     const dropped = this.dropped.get(id)
-    if (dropped) this.open(dropped, beside)
+    if (dropped) this.open(dropped, parseScenario(dropped.text), beside)
     const managed = this.runs.get(id)
     if (!managed) return
     managed.goal = { untilMs, records }

@@ -1,7 +1,7 @@
 /** Marathon's read requests, answered from its current state. */
 import { EPOCH_MS, formatIso } from '#base/units.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
-import { podJson } from '#model/marathon/pod.ts'
+import { podJson } from '#model/marathon/writePod.ts'
 import {
   appAnswer,
   appsAnswer,

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { EMPTY_CLUSTER, parseApp } from './answer.ts'
 import { parsePodTaskId, podExecutorId } from './ids.ts'
-import { parsePod, podJson } from './pod.ts'
+import { parsePod } from './pod.ts'
+import { podJson } from './writePod.ts'
 import { hostPorts } from './task.ts'
 import { normalisedApp } from './write.ts'
 

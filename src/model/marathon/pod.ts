@@ -4,14 +4,13 @@
  * Source: PodsResource.scala, PodNormalization.scala, PodDefinition.scala.
  */
 import { err, ok, type Result } from '#base/result.ts'
-import { formatIso, type SimTime } from '#base/units.ts'
 import { withoutNulls } from '../scheduler/reader.ts'
 import { type ClusterView, EMPTY_CLUSTER, finish, parseApp, readBody } from './answer.ts'
 import { Findings, type MarathonError, notValid } from './errors.ts'
-import type { Json, JsonObject } from './jsonText.ts'
+import type { Json } from './jsonText.ts'
 import { isPodDocument } from './podDocument.ts'
 import { readApp } from './read.ts'
-import { type Pod, type PodContainer, type PodResources, readPod } from './readPod.ts'
+import { type Pod, type PodResources, readPod } from './readPod.ts'
 import {
   checkPod,
   checkPodInTree,
@@ -20,7 +19,8 @@ import {
   constraintList,
   isResidentPod,
 } from './rulesPod.ts'
-import type { App, Command, Container, HealthCheck, Volume } from './shape.ts'
+import type { App, Container, Volume } from './shape.ts'
+import { commandText, healthCheckOf } from './writePod.ts'
 
 /** Outside container networks every endpoint gets a host port. */
 function withHostPorts(pod: Pod): Pod {
@@ -63,32 +63,10 @@ function total({ executorResources, containers }: Pod, name: keyof PodResources)
   return parts.reduce((sum, part) => sum + Math.round(part[name] * 1000), 0) / 1000
 }
 
-function commandText(command: Command): string {
-  return 'shell' in command ? command.shell : command.argv.join(' ')
-}
-
 /** The only members that have the same rules in a pod and in an app, as an app document. */
 function sharedMembers({ id, role, scheduling }: Pod): Json {
   const { acceptedResourceRoles: roles } = scheduling.placement
   return withoutNulls({ id, role, acceptedResourceRoles: roles.length > 0 ? roles : null, cmd: 'pod' }) as Json // -- texts and a list of them
-}
-
-/** Health check of a container in the form of an app's. The executor performs all checks of a pod. */
-export function healthCheckOf({ healthCheck }: PodContainer, pod: Pod): HealthCheck | null {
-  if (healthCheck === null) return null
-  const { http, tcp, exec, ...times } = healthCheck
-  const endpoint = (http ?? tcp)?.endpoint
-  const index = pod.containers.flatMap(({ endpoints }) => endpoints).findIndex(({ name }) => name === endpoint)
-  return {
-    ...times,
-    protocol: exec ? 'COMMAND' : tcp ? 'MESOS_TCP' : 'MESOS_HTTP',
-    path: http?.path ?? null,
-    port: null,
-    portIndex: exec ? null : index,
-    command: exec && { value: commandText(exec.command) },
-    ignoreHttp1xx: false,
-    ipProtocol: 'IPv4',
-  }
 }
 
 /** The executor holds a pod's persistent volumes, under their names. */
@@ -182,10 +160,4 @@ export function parsePod(
 /** Parses a new pod or app, whichever the document is. */
 export function parseRunSpec(document: unknown, cluster: ClusterView): Result<App, MarathonError> {
   return isPodDocument(document) ? parsePod(document, cluster) : parseApp(document, cluster)
-}
-
-/** The pod as Marathon prints it. */
-export function podJson({ pod, instances }: App, version?: SimTime): JsonObject {
-  const stamp = version === undefined ? null : formatIso(version)
-  return withoutNulls({ ...pod, version: stamp, scaling: { kind: 'fixed', instances } }) as JsonObject
 }

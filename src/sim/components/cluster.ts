@@ -1,30 +1,25 @@
-/** The components of a cluster without BCS, and the processes that run from the start. */
+/** The core of a cluster: what Marathon's apps need, and the processes that run from the start. The rest is in `parts/`. */
 import { messageEntry } from '#model/messages/index.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { ClusterDefinition, Definition, Invariant, ProcessPlan } from '../kernel/definition.ts'
-import { ACTIONS } from './actions.ts'
 import { agentProcess, AGENT_DEFINITIONS } from './agent/agent.ts'
 import { AGENT_INVARIANTS } from './agent/invariants.ts'
-import { BATCH } from './batch/batch.ts'
-import { HOARDER } from './batch/hoarder.ts'
 import { bcsHosts } from './bcs/processes.ts'
 import { CLIENT_DEFINITIONS, clientProcess } from './client/client.ts'
 import { DRIVER } from './driver/driver.ts'
-import { EXTERNAL } from './external/external.ts'
 import { LIBRARY } from './driver/library.ts'
 import { frameworkProcess } from './frameworkProcess.ts'
+import { MARATHON_ACTIONS } from './marathon/actions.ts'
 import { MARATHON_DEFINITIONS } from './marathon/marathon.ts'
 import { MASTER_DEFINITIONS, masterProcess } from './master/master.ts'
 import { MASTER_INVARIANTS } from './master/invariants.ts'
+import { ANSWER_OFFER } from './offerAnswers.ts'
 
 const DEFINITIONS: readonly Definition[] = [
   ...MASTER_DEFINITIONS,
   ...AGENT_DEFINITIONS,
   DRIVER,
   LIBRARY,
-  BATCH,
-  HOARDER,
-  EXTERNAL,
   ...MARATHON_DEFINITIONS,
   ...CLIENT_DEFINITIONS,
 ]
@@ -49,8 +44,29 @@ function boot(scenario: Scenario): readonly Boot[] {
   ]
 }
 
-/** The common components, and further ones. */
-export function clusterWith(more: readonly Definition[]): ClusterDefinition {
-  const definitions = new Map([...DEFINITIONS, ...more].map((definition) => [definition.kind, definition]))
-  return { definitions, entry: messageEntry, boot, actions: ACTIONS, invariants: INVARIANTS }
+const byKind = (definitions: readonly Definition[]) => new Map(definitions.map((one) => [one.kind, one]))
+
+export const CORE = {
+  definitions: byKind(DEFINITIONS),
+  entry: messageEntry,
+  boot,
+  actions: { ...MARATHON_ACTIONS, answerOffer: ANSWER_OFFER },
+  invariants: INVARIANTS,
+} satisfies ClusterDefinition
+
+export interface Part {
+  /** A definition replaces an earlier one of its kind. */
+  readonly definitions?: readonly Definition[]
+  readonly actions?: ClusterDefinition['actions']
+}
+
+export function withParts(cluster: ClusterDefinition, parts: readonly Part[]): ClusterDefinition {
+  return parts.reduce<ClusterDefinition>(
+    (sum, { definitions = [], actions }) => ({
+      ...sum,
+      definitions: byKind([...sum.definitions.values(), ...definitions]),
+      actions: { ...sum.actions, ...actions },
+    }),
+    cluster,
+  )
 }

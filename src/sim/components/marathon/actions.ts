@@ -11,7 +11,7 @@ import { instanceOf, type OnFramework, schedulerBooks, tellClient, tellScheduler
 import { deploymentsOf } from './appPoint.ts'
 import { isActive } from './conditions.ts'
 import { eachInstanceOf, type MarathonBooks } from './books.ts'
-import { podJson } from '#model/marathon/pod.ts'
+import { podJson } from '#model/marathon/writePod.ts'
 import { podSpec } from './store.ts'
 
 function notLeading(api: ActionApi, { framework }: OnFramework): ActionRefusal | null {

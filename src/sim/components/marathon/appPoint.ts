@@ -2,7 +2,7 @@
  * State of an app at one time, for the page and for `explain`, as Marathon's own page and queue would show it. Source:
  * docs/reference/marathon.md#appinfo, #queue-and-statistics.
  */
-import { podJson } from '#model/marathon/pod.ts'
+import { podJson } from '#model/marathon/writePod.ts'
 import { normalisedApp } from '#model/marathon/write.ts'
 import { appSeries, MAX_OFFERS_SHOWN, MAX_TASKS_SHOWN, type AppPoint, type AppTask } from '#model/trace/series.ts'
 import { delayedUntil } from './backoff.ts'

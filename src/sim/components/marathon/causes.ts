@@ -1,7 +1,7 @@
 /** Marathon's notes in the timeline `causes`: definitions, wanted instances, launches, results of its own checks. */
 import { fieldChanges } from '#model/fieldChanges.ts'
 import { isMesosLevel } from '#model/marathon/migrate.ts'
-import { healthCheckOf, podJson } from '#model/marathon/pod.ts'
+import { podJson, healthCheckOf } from '#model/marathon/writePod.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { isConfigChange } from '#model/marathon/update.ts'
 import { normalisedApp } from '#model/marathon/write.ts'

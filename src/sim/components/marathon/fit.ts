@@ -5,6 +5,7 @@
 import { getOrAdd } from '#base/collections.ts'
 import { EPOCH_MS, NANOS_PER_MS } from '#base/units.ts'
 import { parseAttribute, prepareConstraints, type Site } from '#model/marathon/constraints.ts'
+import type { PodCode } from './podCode.ts'
 import type { DiskNeed } from '#model/marathon/disks.ts'
 import { hostsAt } from '#model/marathon/hosts.ts'
 import type { App } from '#model/marathon/shape.ts'
@@ -96,6 +97,7 @@ export interface Round {
   decisions: number
   /** Ids of instances that got a reservation from this offer. They are not asked again before it is stored. */
   readonly reserved: Set<string>
+  readonly pods: () => PodCode
 }
 
 export type Fit = Extract<MatchResult, { readonly fits: true }>

@@ -5,7 +5,7 @@
  */
 import { chartWith } from '../define.ts'
 import { EXIT_STATES } from '../schedulerLife.ts'
-import type { LEAVING, OWN_EFFECTS } from './marathon.ts'
+import type { EffectName } from './marathon.ts'
 import { REQUEST_TRANSITIONS } from './routes.ts'
 
 /** Responses of tasks to health and readiness checks. */
@@ -21,7 +21,7 @@ const register = {
   reregistered: { target: 'registered', actions: 'reregistered' },
 } as const
 
-export const marathonMachine = chartWith<typeof OWN_EFFECTS & typeof LEAVING>().createMachine({
+export const marathonMachine = chartWith<Record<EffectName, unknown>>().createMachine({
   id: 'marathon',
   context: {},
   initial: 'leading',

@@ -1,4 +1,5 @@
 /** Definition of the Marathon component and of the machines on its books. */
+import { must } from '#base/assert.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { Definition, Effect, Effects } from '../../kernel/definition.ts'
 import { on, receiver, type Started, wrapping } from '../../kernel/handlers.ts'
@@ -6,7 +7,7 @@ import { defineComponent } from '../define.ts'
 import { armStop, EXIT_EFFECTS, frameworkSpec, openStore, type SchedulerInput, startDriver } from '../schedulerLife.ts'
 import { touchByTokens, writePoints } from './appPoint.ts'
 import { instancesOf, type MarathonApi, MarathonBooks, touch } from './books.ts'
-import { REQUEST_EFFECTS } from './routes.ts'
+import { requestEffects } from './routes.ts'
 import type { MarathonStore, RunSpec } from './store.ts'
 import { DEPLOYMENT_EFFECTS, deploymentChart, startDeployment } from './deployment.ts'
 import { publish } from './events.ts'
@@ -19,6 +20,7 @@ import { LAUNCHER_EFFECTS, launcherChart } from './launcher.ts'
 import { marathonMachine } from './machine.ts'
 import { noteAnswer } from '../offerAnswers.ts'
 import { resourceOffers } from './offers.ts'
+import type { PodCode } from './podCode.ts'
 import { READINESS_EFFECTS, readinessChart } from './readiness.ts'
 import { REPLACE_EFFECTS, replaceChart } from './replace.ts'
 import { considerOffers, frameworkInfo, reviveRepeat, snapshotLoaded, SNAPSHOT_MS } from './revive.ts'
@@ -31,9 +33,10 @@ import { noteStored, noteTouched } from './causes.ts'
 
 type MarathonInput = SchedulerInput<MarathonStore>
 
-function marathonBooks(input: MarathonInput, scenario: Scenario): MarathonBooks {
+function marathonBooks(input: MarathonInput, scenario: Scenario, pods: () => PodCode): MarathonBooks {
   const spec = frameworkSpec('marathon', input, scenario)
-  return new MarathonBooks(spec, input.store ?? storedBefore(spec, scenario), scenario.master.domain?.region ?? null)
+  const store = input.store ?? storedBefore(spec, scenario, pods)
+  return new MarathonBooks(spec, store, scenario.master.domain?.region ?? null)
 }
 
 /**
@@ -96,7 +99,7 @@ function settle(api: MarathonApi): void {
 
 const onCallback = receiver<MarathonApi, 'scheduler'>()
 
-export const OWN_EFFECTS = {
+const OWN_EFFECTS = {
   start: on('start', start),
   registered: onCallback('registered', (api, { body: { frameworkId, masterInfo } }) => {
     api.books.store.frameworkId = frameworkId
@@ -106,7 +109,6 @@ export const OWN_EFFECTS = {
     publish(api, 'scheduler_reregistered_event', { master: body.masterInfo.hostname })
   }),
   disconnected: (api) => publish(api, 'scheduler_disconnected_event', {}),
-  resourceOffers: on('resourceOffers', resourceOffers),
   answerOffer: (api, event) => noteAnswer(api.books.answers, event),
   statusUpdate: on('statusUpdate', statusUpdate),
   frameworkMessage: onCallback('frameworkMessage', (api, { body: { executorId, slaveId, data } }) => {
@@ -114,7 +116,6 @@ export const OWN_EFFECTS = {
   }),
   probed: on(['200', '503', 'connected', 'refused'], probed),
   streamEnded,
-  ...REQUEST_EFFECTS,
   snapshotLoaded,
   reviveRepeat,
   refreshTokens: timers.refreshTokens,
@@ -126,7 +127,24 @@ export const OWN_EFFECTS = {
   teardown: (api) => api.send(api.books.driver, 'stop', { failover: false }),
 } satisfies MarathonEffects
 
-export const LEAVING = { settle, ...EXIT_EFFECTS }
+const LEAVING = { settle, ...EXIT_EFFECTS }
+
+export type EffectName = keyof typeof OWN_EFFECTS | keyof typeof LEAVING | 'resourceOffers'
+
+/** Defines Marathon with or without its code for pods. */
+export function marathonWith(code: PodCode | null): Definition {
+  const pods = () => must(code, 'the code for pods is loaded')
+  const withPods = {
+    resourceOffers: onCallback('resourceOffers', (api, { body }) => resourceOffers(api, body.offers, pods)),
+    ...requestEffects(pods),
+  }
+  return defineComponent<MarathonApi>({
+    kind: 'marathon',
+    machine: marathonMachine,
+    books: (input, scenario) => marathonBooks(input as MarathonInput, scenario, pods), // -- written by frameworkProcess
+    effects: { ...settling({ ...OWN_EFFECTS, ...withPods }), ...LEAVING },
+  })
+}
 
 export const INSTANCE_EFFECTS = { changed, provision }
 
@@ -136,12 +154,7 @@ function ofBooks(kind: string, machine: Definition['machine'], effects: Marathon
 }
 
 export const MARATHON_DEFINITIONS: readonly Definition[] = [
-  defineComponent<MarathonApi>({
-    kind: 'marathon',
-    machine: marathonMachine,
-    books: (input, scenario) => marathonBooks(input as MarathonInput, scenario),
-    effects: { ...settling(OWN_EFFECTS), ...LEAVING },
-  }),
+  marathonWith(null),
   ofBooks('instance', instanceChart, INSTANCE_EFFECTS),
   ofBooks('launcher', launcherChart, LAUNCHER_EFFECTS),
   ofBooks('deployment', deploymentChart, DEPLOYMENT_EFFECTS),

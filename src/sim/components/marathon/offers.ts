@@ -7,7 +7,6 @@ import { taskId } from '#model/marathon/ids.ts'
 import type { Offer } from '#model/messages/objects.ts'
 import { asOffered, forAnyTask, withoutLabels } from '#model/reservations.ts'
 import { subtractResources } from '#model/resources.ts'
-import type { Received } from '../../kernel/handlers.ts'
 import { filtersOf, type OfferAnswer, takeAnswer } from '../offerAnswers.ts'
 import { resourcesIn, resourceText } from '../resourceText.ts'
 import { type LauncherBook, type MarathonApi, type MarathonBooks, instanceMachine, touch } from './books.ts'
@@ -25,7 +24,7 @@ import {
   type Turn,
 } from './resident.ts'
 import { taskInfo } from './taskInfo.ts'
-import { launchGroup, podTasks } from './podLaunch.ts'
+import type { PodCode } from './podCode.ts'
 import { noteLaunch } from './causes.ts'
 
 /**
@@ -90,7 +89,7 @@ function launch(api: MarathonApi, round: Round, instance: InstanceRecord, { take
   const { books } = api
   const { pod } = instance.spec.app
   const task: TaskRecord = {
-    ...(pod ? podTasks(pod, instance) : { id: taskId(instance.id, instance.incarnation + 1) }),
+    ...(pod ? round.pods().podTasks(pod, instance) : { id: taskId(instance.id, instance.incarnation + 1) }),
     placement: round.placement,
     hostPorts,
     stagedAt: api.now,
@@ -100,7 +99,8 @@ function launch(api: MarathonApi, round: Round, instance: InstanceRecord, { take
   }
   noteLaunch(api, instance.spec, task)
   api.step(instanceMachine(books, instance.id), { type: 'provision', task })
-  if (pod) round.operations.push(launchGroup({ pod, instance, task, frameworkId: books.store.frameworkId }, taken))
+  const { frameworkId } = books.store
+  if (pod) round.operations.push(round.pods().launchGroup({ pod, instance, task, frameworkId }, taken))
   else {
     const { mesosUser } = books.spec.flags
     const info = taskInfo({ spec: instance.spec, task, resources: resourceText(taken), mesosUser })
@@ -168,10 +168,11 @@ function released(api: MarathonApi, round: Round): boolean {
  * Answers an offer. The filter of an ACCEPT is 0 s, so that the remaining resources are offered again in the next
  * allocation run.
  */
-function processOffer(api: MarathonApi, offer: Offer): void {
+function processOffer(api: MarathonApi, offer: Offer, pods: () => PodCode): void {
   const { books } = api
   const rest = resourcesIn(offer.resources)
-  const round: Round = { offer, placement: placementOf(offer), rest, operations: [], decisions: 0, reserved: new Set() }
+  const placement = placementOf(offer)
+  const round: Round = { offer, placement, rest, operations: [], decisions: 0, reserved: new Set(), pods }
   const isReleased = released(api, round)
   const wanted = !isReleased && books.launchableApps.size > 0
   const exhausted = wanted && books.tokens <= 0
@@ -192,10 +193,9 @@ export function inOrderOfMatching(offers: readonly Offer[], parallel: number, qu
   return { matched: [...offers.slice(0, parallel), ...waiting], overflow: offers.slice(parallel + queued) }
 }
 
-export function resourceOffers(api: MarathonApi, event: Received<'scheduler', 'resourceOffers'>): void {
+export function resourceOffers(api: MarathonApi, offers: readonly Offer[], pods: () => PodCode): void {
   const { maxParallelOffers, maxQueuedOffers } = api.books.spec.flags
-  const { offers } = event.body
   const { matched, overflow } = inOrderOfMatching(offers, maxParallelOffers, maxQueuedOffers)
   for (const { id } of overflow) decline(api, id, true)
-  for (const offer of matched) processOffer(api, offer)
+  for (const offer of matched) processOffer(api, offer, pods)
 }

@@ -2,7 +2,7 @@
 import { formatIso } from '#base/units.ts'
 import { javaDouble } from '#model/marathon/errors.ts'
 import { mesosTaskName, podExecutorId, podTaskId } from '#model/marathon/ids.ts'
-import { healthCheckOf } from '#model/marathon/pod.ts'
+import { healthCheckOf } from '#model/marathon/writePod.ts'
 import type { Pod, PodContainer, PodResources } from '#model/marathon/readPod.ts'
 import { labelVariables } from '#model/marathon/task.ts'
 import type { CommandInfo, ContainerInfo, Operation, TaskInfo } from '#model/messages/objects.ts'

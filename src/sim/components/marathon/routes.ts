@@ -1,15 +1,21 @@
 /** The routes of Marathon's REST interface that its chart handles. Source: docs/reference/marathon.md#rest-interface. */
 import type { HttpRequest } from '#model/messages/marathonBodies.ts'
+import type { Effects } from '../../kernel/definition.ts'
 import { type MessageEvent, on } from '../../kernel/handlers.ts'
 import * as apps from './apps.ts'
 import type { MarathonApi } from './books.ts'
 import * as bulk from './bulk.ts'
 import * as groups from './groupRequests.ts'
 import { getEvents, getInfo, type Request } from './http.ts'
-import * as pods from './pods.ts'
+import type { PodCode } from './podCode.ts'
 import { deleteTask } from './taskKiller.ts'
 
-type Route = readonly [effect: string, handler: (api: MarathonApi, request: Request) => void, ...routes: string[]]
+type Handler = (api: MarathonApi, request: Request, pods: () => PodCode) => void
+type Route = readonly [effect: string, handler: Handler, ...routes: string[]]
+
+function podRoute(effect: keyof PodCode['requests'], route: string): Route {
+  return [effect, (api, request, pods) => pods().requests[effect](api, request), route]
+}
 
 const ROUTES: readonly Route[] = [
   ['getInfo', getInfo, 'GET /v2/info'],
@@ -27,11 +33,11 @@ const ROUTES: readonly Route[] = [
   ['deleteDeployment', bulk.deleteDeployment, 'DELETE /v2/deployments/{id}'],
   ['changeGroup', groups.putGroup, 'POST /v2/groups', 'PUT /v2/groups'],
   ['deleteGroup', groups.deleteGroup, 'DELETE /v2/groups'],
-  ['postPod', pods.postPod, 'POST /v2/pods'],
-  ['putPod', pods.putPod, 'PUT /v2/pods/{id}'],
-  ['deletePod', pods.deletePod, 'DELETE /v2/pods/{id}'],
-  ['deletePodInstance', pods.deletePodInstance, 'DELETE /v2/pods/{id}::instances/{instanceId}'],
-  ['deletePodInstances', pods.deletePodInstances, 'DELETE /v2/pods/{id}::instances'],
+  podRoute('postPod', 'POST /v2/pods'),
+  podRoute('putPod', 'PUT /v2/pods/{id}'),
+  podRoute('deletePod', 'DELETE /v2/pods/{id}'),
+  podRoute('deletePodInstance', 'DELETE /v2/pods/{id}::instances/{instanceId}'),
+  podRoute('deletePodInstances', 'DELETE /v2/pods/{id}::instances'),
   ['deleteLeader', bulk.deleteLeader, 'DELETE /v2/leader'],
 ]
 
@@ -39,10 +45,11 @@ export const REQUEST_TRANSITIONS = Object.fromEntries(
   ROUTES.flatMap(([effect, , ...routes]) => routes.map((route) => [route, { actions: effect }])),
 ) as object // -- the chart's type knows no names of effects that are computed
 
-export const REQUEST_EFFECTS = Object.fromEntries(
-  ROUTES.map(([effect, handler, ...routes]) => {
+export function requestEffects(pods: () => PodCode): Effects<MarathonApi> {
+  const entries = ROUTES.map(([effect, handler, ...routes]) => {
     const handle = (api: MarathonApi, { type, from = '', body }: MessageEvent<string, HttpRequest>) =>
-      handler(api, { ...body, from, method: type.slice(0, type.indexOf(' ')) })
-    return [effect, on(routes, handle)]
-  }),
-)
+      handler(api, { ...body, from, method: type.slice(0, type.indexOf(' ')) }, pods)
+    return [effect, on(routes, handle)] as const
+  })
+  return Object.fromEntries(entries)
+}

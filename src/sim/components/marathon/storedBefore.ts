@@ -2,7 +2,6 @@
 import { parseApp } from '#model/marathon/answer.ts'
 import { parsePodTaskId, parseTaskId, podTaskId, type TaskName } from '#model/marathon/ids.ts'
 import { servicePorts } from '#model/marathon/normalise.ts'
-import { parsePod } from '#model/marathon/pod.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { needs } from '#model/marathon/task.ts'
 import { normalise, portRanges, type Resources } from '#model/resources.ts'
@@ -20,13 +19,14 @@ import {
   type TaskRecord,
 } from './store.ts'
 import { clusterOf } from './cluster.ts'
+import type { PodCode } from './podCode.ts'
 import { combinedStatus } from './podState.ts'
 
 /**
  * Apps of the initial store. They were validated together when they were submitted, so each is parsed by itself, in
  * linear time, with its own service ports.
  */
-function* storedApps(spec: MarathonSpec): Generator<App> {
+function* storedApps(spec: MarathonSpec, pods: () => PodCode): Generator<App> {
   const alone = clusterOf({ spec, store: new MarathonStore() })
   const { localPortMin: low, localPortMax: high } = spec.flags
   let next = low
@@ -38,17 +38,17 @@ function* storedApps(spec: MarathonSpec): Generator<App> {
     yield app.value
   }
   for (const document of spec.pods) {
-    const pod = parsePod(document, alone)
+    const pod = pods().parsePod(document, alone)
     if (pod.ok) yield pod.value
   }
 }
 
-export function storedBefore(spec: MarathonSpec, scenario: Scenario): MarathonStore {
+export function storedBefore(spec: MarathonSpec, scenario: Scenario, pods: () => PodCode): MarathonStore {
   const store = new MarathonStore()
   store.frameworkId = spec.frameworkId
   if (spec.apps.length + spec.pods.length === 0) return store
   store.lastVersion = 0
-  for (const app of storedApps(spec))
+  for (const app of storedApps(spec, pods))
     if (!store.apps.has(app.id)) store.apps.set(app.id, { app, version: 0, lastScalingAt: 0, configVersion: 0 })
   for (const [id, { app }] of store.apps) if (app.pod) store.podIds.add(id)
   for (const agent of scenario.agents) {

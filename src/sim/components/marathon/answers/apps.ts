@@ -11,7 +11,7 @@ import { labelSelector } from './labels.ts'
 import { taskStats } from './taskStats.ts'
 import { tasksOf } from './tasks.ts'
 import type { MarathonView } from './view.ts'
-import { podJson } from '#model/marathon/pod.ts'
+import { podJson } from '#model/marathon/writePod.ts'
 
 export type Embed = 'tasks' | 'deployments' | 'readiness' | 'counts' | 'lastTaskFailure' | 'taskStats'
 

@@ -1,6 +1,6 @@
 /** Pods as Marathon's REST interface shows them. Source: PodStatusConversion.scala, AppInfoBaseData.scala. */
 import { formatIso } from '#base/units.ts'
-import { podJson } from '#model/marathon/pod.ts'
+import { podJson } from '#model/marathon/writePod.ts'
 import { DEFAULT_EXECUTOR_RESOURCES } from '#model/marathon/podDocument.ts'
 import type { Pod, PodContainer, PodResources } from '#model/marathon/readPod.ts'
 import { toMilli } from '#model/resources.ts'

@@ -1,21 +1,20 @@
 /**
- * All actions of a scenario that components carry out, by name. Those on links and messages are in
- * `../kernel/networkActions.ts`. If an action's component depends on the scenario, its table is chosen here.
+ * Faults and all other actions that the core lacks. Those on links and messages are in `kernel/networkActions.ts`. If an
+ * action's component depends on the scenario, its table is chosen here.
  */
 import type { NetworkAction } from '#model/actions/descriptions.ts'
 import type { ActionName, ActionOf } from '#model/scenario/types.ts'
-import type { ActionApi, ActionDefinition, ActionTable } from '../kernel/definition.ts'
-import { AGENT_ACTIONS, MESOS_TASK_ACTIONS } from './agent/actions.ts'
-import { LAUNCH_ACTIONS } from './agent/launchActions.ts'
-import { BATCH_ACTIONS, PLAIN_SCHEDULER_CALLS } from './batch/actions.ts'
-import { BCS_ACTIONS, BCS_CALLS, BCS_TASK_ACTIONS, usesBcs } from './bcs/actions.ts'
-import { processId } from './bcs/info.ts'
-import { daemonProcess } from './bcs/processes.ts'
-import { EXTERNAL_ACTIONS } from './external/external.ts'
-import { MARATHON_ACTIONS, MARATHON_CALLS, onTaskNamed } from './marathon/actions.ts'
-import { MASTER_ACTIONS } from './master/actions.ts'
-import { ANSWER_OFFER } from './offerAnswers.ts'
-import { SCHEDULER_ACTIONS } from './schedulerActions.ts'
+import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
+import { AGENT_ACTIONS, MESOS_TASK_ACTIONS } from '../agent/actions.ts'
+import { LAUNCH_ACTIONS } from '../agent/launchActions.ts'
+import { BATCH_ACTIONS, PLAIN_SCHEDULER_CALLS } from '../batch/actions.ts'
+import { BCS_ACTIONS, BCS_CALLS, BCS_TASK_ACTIONS, usesBcs } from '../bcs/actions.ts'
+import { processId } from '../bcs/info.ts'
+import { daemonProcess } from '../bcs/processes.ts'
+import type { CORE } from '../cluster.ts'
+import { MARATHON_CALLS, onTaskNamed } from '../marathon/actions.ts'
+import { MASTER_ACTIONS } from '../master/actions.ts'
+import { SCHEDULER_ACTIONS } from '../schedulerActions.ts'
 
 /** An action whose definition is chosen when it is performed. */
 function chosen<A extends ActionName>(
@@ -44,16 +43,13 @@ function taskActionsOf(api: ActionApi, task: string): typeof MESOS_TASK_ACTIONS 
   return api.has(processId(task)) ? BCS_TASK_ACTIONS : MESOS_TASK_ACTIONS
 }
 
-export const ACTIONS: ActionTable<Exclude<ActionName, NetworkAction>> = {
+export const actions: ActionTable<Exclude<ActionName, NetworkAction | keyof typeof CORE.actions | 'call'>> = {
   ...MASTER_ACTIONS,
   ...AGENT_ACTIONS,
   ...LAUNCH_ACTIONS,
   ...SCHEDULER_ACTIONS,
-  ...MARATHON_ACTIONS,
   ...BATCH_ACTIONS,
   ...BCS_ACTIONS,
-  ...EXTERNAL_ACTIONS,
-  answerOffer: ANSWER_OFFER,
   killTask: onTaskNamed(chosen((api, { framework }) => callsOf(api, framework).killTask)),
   suppress: chosen((api, { framework }) => callsOf(api, framework).suppress),
   revive: chosen((api, { framework }) => callsOf(api, framework).revive),

@@ -1,0 +1,39 @@
+/** A cluster that loads each of its parts before the first scenario that needs it. */
+import type { ActionName, FrameworkSpec, Scenario } from '#model/scenario/types.ts'
+import type { ClusterDefinition } from '../kernel/definition.ts'
+import { CORE, type Part, withParts } from './cluster.ts'
+
+type Need = (scenario: Scenario) => boolean
+
+function hasFramework(kind: FrameworkSpec['kind']): Need {
+  return ({ frameworks }) => frameworks.some((spec) => spec.kind === kind)
+}
+
+function hasAction(name: ActionName): Need {
+  return ({ actions }) => actions.some((action) => action.do === name)
+}
+
+const hasOtherActions: Need = ({ actions }) => actions.some((action) => !(action.do in CORE.actions))
+const hasStoredPods: Need = ({ frameworks }) => frameworks.some((one) => one.kind === 'marathon' && one.pods.length > 0)
+
+/** Each part, and the conditions of which one makes a scenario need it. Only a `request` can submit a pod. */
+const PARTS: readonly (readonly [load: () => Promise<Part>, ...needs: Need[]])[] = [
+  [() => import('./parts/actions.ts'), hasOtherActions],
+  [() => import('./parts/batch.ts'), hasFramework('batch'), hasFramework('hoarder')],
+  [() => import('./parts/bcs.ts'), hasFramework('bcs')],
+  [() => import('./parts/external.ts'), hasFramework('external'), hasAction('call')],
+  [() => import('./parts/pods.ts'), hasStoredPods, hasAction('request')],
+]
+
+export class LoadingCluster {
+  private cluster: ClusterDefinition = CORE
+  private missing = PARTS
+
+  /** Returns a cluster that can run this scenario and all earlier ones. Calls must not overlap. */
+  async loadFor(scenario: Scenario): Promise<ClusterDefinition> {
+    const needed = this.missing.filter(([, ...needs]) => needs.some((need) => need(scenario)))
+    this.cluster = withParts(this.cluster, await Promise.all(needed.map(([load]) => load())))
+    this.missing = this.missing.filter((part) => !needed.includes(part))
+    return this.cluster
+  }
+}

@@ -1,0 +1,6 @@
+/** Schedulers that are outside programs. */
+import { EXTERNAL } from '../external/external.ts'
+
+export { EXTERNAL_ACTIONS as actions } from '../external/external.ts'
+
+export const definitions = [EXTERNAL]

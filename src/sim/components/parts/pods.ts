@@ -1,0 +1,5 @@
+/** Marathon with pods. */
+import { marathonWith } from '../marathon/marathon.ts'
+import { POD_CODE } from '../marathon/podCode.ts'
+
+export const definitions = [marathonWith(POD_CODE)]
