@@ -3,7 +3,7 @@ import { defineConfig } from 'vite'
 import { licenses } from './tools/licenses.mjs'
 import { offline } from './tools/offline.mjs'
 import { contentPolicy } from './tools/policy.mjs'
-import { CHUNKS, firstPaint } from './tools/firstPaint.mjs'
+import { CHUNKS, firstPaint, WORKER_CHUNKS } from './tools/firstPaint.mjs'
 import { firstRecords } from './tools/firstRecords.mjs'
 import { firstTexts } from './tools/firstTexts.mjs'
 
@@ -13,7 +13,11 @@ const bundled = licenses({ serviceWorker: true })
 export default defineConfig({
   base: './',
   plugins: [react(), firstPaint(), firstRecords(), firstTexts(), contentPolicy(), offline(), bundled.write],
-  worker: { format: 'es', plugins: () => [bundled.collect] },
+  worker: {
+    format: 'es',
+    plugins: () => [bundled.collect],
+    rollupOptions: { output: { codeSplitting: { groups: WORKER_CHUNKS } } },
+  },
   build: {
     target: 'es2023',
     sourcemap: true,

@@ -38,3 +38,36 @@ test('a link to a built-in scenario plays before the worker is loaded, and the w
   await page.evaluate(() => window.mesoscope.load('first-app'))
   expect(await lines()).toBe(continued)
 })
+
+test('the worker loads the code for faults with the first fault, which does not import its entry', async ({
+  mesoscope,
+  page,
+}) => {
+  const urls = new Set<string>()
+  page.context().on('request', (request) => urls.add(request.url()))
+  const parts = () => [...urls].filter((url) => /\/(actions|batch|bcs|external|pods)-[^/]+\.js$/.test(url))
+  await page.goto('/#/story')
+  await mesoscope.ready()
+  expect(parts()).toEqual([])
+  await page.evaluate(() =>
+    window.mesoscope.load({ version: 1, agents: [], frameworks: [], actions: [{ atMs: 2000, do: 'crashMaster' }] }),
+  )
+  expect(await page.evaluate(() => window.mesoscope.lines(0, 1000))).toContain('crashMaster')
+  expect(parts()).toEqual([expect.stringContaining('/actions-')])
+  // Safari would run the entry a second time, and the worker would lose its runs.
+  for (const url of parts()) expect(await (await page.request.get(url)).text()).not.toContain('./host-')
+})
+
+test('a file of the worker that cannot be loaded is reported, and other runs still work', async ({
+  mesoscope,
+  page,
+}) => {
+  await page
+    .context()
+    .route('**/bcs-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'throw 1' }))
+  await mesoscope.open()
+  await page.evaluate(() => void window.mesoscope.load('bcs-launch').catch(() => null))
+  await expect(mesoscope.notices).toContainText(mesoscope.word('notice.loadFailed'))
+  await page.evaluate(() => window.mesoscope.load('decline-then-launch'))
+  expect((await mesoscope.state()).records).toBeGreaterThan(10)
+})

@@ -9,3 +9,5 @@ export declare const CHUNKS: {
   test?: RegExp
   priority: number
 }[]
+
+export declare const WORKER_CHUNKS: { name: string; tags: ['$initial']; test: (id: string) => boolean }[]

@@ -22,6 +22,7 @@ const PANELS = /\/src\/ui\/.*\/(Apps|NewApp|ClusterColumn|BreakMenu)\.tsx$/
 const SAVING = /\/src\/store\/.*\/(addressBar|autosave|workspaceStore|indexedDb|offline)\.ts$/
 /** Later parts of the lab that share a module with the story, and must not load the rest of it. */
 const SHARING = /\/DropPlace\.tsx$|\/locales\/\w+\/index\.ts$/
+const WORKER = /\/src\/worker\/(host|logs)\.ts$/
 /** Small modules that are kept separate from the page's chunks: those of start.ts, and the list of loaded texts. */
 const BEFORE = /\/src\/simulator\.ts$|preload-helper|virtual:first-texts/
 /**
@@ -40,6 +41,12 @@ const chunkOf = (name, entry) => (id, build) => (!D3.test(id) && isPartOf(entry,
 const chunkOfBoth = (name, one, other) => (id, build) =>
   chunkOf(name, one)(id, build) && chunkOf(name, other)(id, build)
 const either = (...entries) => new RegExp(entries.map(({ source }) => source).join('|'))
+
+/**
+ * All static imports of a worker are one file beside its entry. No file may import the entry: Safari would run it a
+ * second time, and the worker would lose its state.
+ */
+export const WORKER_CHUNKS = [{ name: 'workerCore', tags: ['$initial'], test: (id) => !WORKER.test(id) }]
 
 /** Groups for `codeSplitting`: earlier ones take their modules first. */
 export const CHUNKS = [
@@ -96,6 +103,14 @@ function inlined(file) {
     .trim()
 }
 
+/** The simulator's entry and the file that it imports. */
+function workerFiles(bundle = {}) {
+  const files = Object.keys(bundle).filter((file) => file.endsWith('.js'))
+  const entry = files.find((file) => file.includes('/host-'))
+  const isImported = (file) => file.includes('/workerCore-') && bundle[entry].source.includes(path.basename(file))
+  return files.filter((file) => file === entry || isImported(file)).map((file) => `./${file}`)
+}
+
 /**
  * Files that the opening and the lab need immediately; they are loaded in parallel with the script that requests them.
  */
@@ -114,6 +129,7 @@ function filesOf(bundle, languages) {
     dictionaries: Object.fromEntries(languages.map((code) => [code, chunks(code)])),
     overview: chunks('views|overview'),
     detailed: chunks('views|widgets|detailed'),
+    worker: workerFiles(bundle),
     runs: Object.fromEntries(
       files.flatMap(
         (file) =>

@@ -112,6 +112,16 @@ describe.skipIf(!isInstalled)('the page in Safari’s engine', () => {
     expect(body.shown).toBeGreaterThan(Math.min(200, body.whole - 1))
   })
 
+  it('continues a run for which the worker has loaded more code', async () => {
+    const actions = [{ atMs: 600_000, do: 'crashMaster' }]
+    const scenario = { version: 1, agents: [{ id: 'a', resources: 'cpus:1;mem:64' }], frameworks: [], actions }
+    await browser.open(`${server.url}#/s/first-app?v=1&at=200`)
+    await browser.run((document) => {
+      void window.mesoscope.load(document).then(() => window.mesoscope.goto(Number.MAX_SAFE_INTEGER))
+    }, scenario)
+    await browser.until('the crash', () => window.mesoscope.getState().at >= 600_000)
+  })
+
   it('steps through a lesson', async () => {
     await browser.open(`${server.url}?lesson=saying-no`)
     const of = (await loadLessons()).find(({ id }) => id === 'saying-no')?.parts.length ?? 0

@@ -57,5 +57,5 @@ export type FromWorker =
   | ({ readonly type: 'answer'; readonly n: number } & Reply)
   /** The part of an answer that is known; the answer follows. */
   | { readonly type: 'part'; readonly n: number; readonly answer: unknown }
-  /** A bug of the simulator ended the run. The records sent so far stay valid. */
-  | (OfEpoch & { readonly type: 'crashed'; readonly message: string })
+  /** A bug of the simulator ended the run; without `message`, its code could not be loaded. Sent records stay valid. */
+  | (OfEpoch & { readonly type: 'crashed'; readonly message?: string })

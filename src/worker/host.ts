@@ -63,7 +63,10 @@ async function ask(n: number, question: Question): Promise<void> {
 
 async function open(request: Open): Promise<void> {
   const parsed = parseScenario(request.text)
-  if (parsed.ok) runManager.cluster = await parts.loadFor(parsed.value)
+  const cluster = parsed.ok ? await parts.loadFor(parsed.value).catch(() => null) : runManager.cluster
+  const { run, epoch } = request
+  if (!cluster) return scope.postMessage({ type: 'crashed', run, epoch } satisfies FromWorker)
+  runManager.cluster = cluster
   runManager.open(request, parsed)
 }
 

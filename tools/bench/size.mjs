@@ -7,6 +7,11 @@ import { gzipSync } from 'node:zlib'
 const kilobytes = (files) =>
   files.reduce((sum, file) => sum + gzipSync(readFileSync(file), { level: 9 }).length, 0) / 1000
 
+/** The lists of files in the first script of index.html. */
+function filesOf(dist) {
+  return JSON.parse(/\bFILES = (\{.*\})/.exec(readFileSync(path.join(dist, 'index.html'), 'utf8'))?.[1] ?? '{}')
+}
+
 /** Scripts that index.html loads for the opening or for the lab, with their direct and indirect static imports. */
 function firstScripts(dist, opens) {
   const html = readFileSync(path.join(dist, 'index.html'), 'utf8')
@@ -20,8 +25,7 @@ function firstScripts(dist, opens) {
     }
   }
   for (const match of html.matchAll(/(?:src|href)="\.\/([^"]+\.js)"/g)) visit(path.join(dist, match[1]))
-  const files = JSON.parse(/\bFILES = (\{.*\})/.exec(html)?.[1] ?? '{}')
-  for (const [, href] of files[opens]) if (href.endsWith('.js')) visit(path.join(dist, href))
+  for (const [, href] of filesOf(dist)[opens]) if (href.endsWith('.js')) visit(path.join(dist, href))
   return [...found]
 }
 
@@ -31,7 +35,7 @@ export function benchSize(dist) {
   const all = readdirSync(dist, { recursive: true })
     .map((file) => path.join(dist, String(file)))
     .filter((file) => file.endsWith('.js'))
-  const worker = all.filter((file) => /^(host|questions)-|worker/.test(path.basename(file)))
+  const worker = filesOf(dist).worker.map((href) => path.join(dist, href))
   const later = all.filter((file) => !first.includes(file) && !worker.includes(file))
   const styles = readdirSync(dist, { recursive: true })
     .map((file) => path.join(dist, String(file)))
@@ -40,7 +44,7 @@ export function benchSize(dist) {
   return [
     row('script until the first message moves', opening),
     row('script for the first interaction in the lab', first),
-    row('worker', worker),
+    row('worker for a run with apps', worker),
     row('script loaded when wanted', later),
     row('styles', styles),
   ]

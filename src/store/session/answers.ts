@@ -44,7 +44,8 @@ export function makeHandlers(writer: SessionWriter): SimHandlers {
       if (run === writer.session.current) writer.set({ opening: false })
     },
     onCrash: (run, message) => {
-      writer.notify({ key: 'notice.crashed', params: { message }, tone: 'error' })
+      if (message === undefined) writer.notify({ key: 'notice.loadFailed', params: {}, tone: 'error' })
+      else writer.notify({ key: 'notice.crashed', params: { message }, tone: 'error' })
       if (run === writer.session.current) writer.set({ opening: false, playing: false })
     },
     onRestart: () => {

@@ -13,7 +13,7 @@ export interface SimHandlers {
   readonly onChunk: (run: string, chunk: TraceChunk) => void
   readonly onProgress: (run: string, aheadMs: number, halted: Halt | null) => void
   readonly onIssues: (run: string, issues: readonly ParseIssue[]) => void
-  readonly onCrash: (run: string, message: string) => void
+  readonly onCrash: (run: string, message?: string) => void
   /** The worker died or hung and is starting again. */
   readonly onRestart: () => void
   /** The worker hung repeatedly at the same record: the run stops after this number of records. */

@@ -41,10 +41,15 @@ const preload = ([rel, href]) => {
   return new Promise((resolve) => link.addEventListener('load', resolve))
 }
 if (opens === 'lab') void FILES.dictionaries[language].map(preload)
-// The view's files are requested when one file of the lab is left: on a slow network the lab then starts while they load.
+// The worker finds its files in the browser's cache, and saves the round trip between them.
+const store = (href) =>
+  fetch(href)
+    .then((response) => response.blob())
+    .catch(() => null)
+const loadNext = () => (opens === 'lab' ? FILES[view].map(preload) : FILES.worker.map(store))
+// The next files are requested when one is left: on a slow network the page then starts while they load.
 let missing = FILES[opens].length
-for (const loaded of FILES[opens].map(preload))
-  void loaded.then(() => (missing -= 1) === 1 && opens === 'lab' && FILES[view].map(preload))
+for (const loaded of FILES[opens].map(preload)) void loaded.then(() => (missing -= 1) === 1 && loadNext())
 // A built-in scenario without changes starts with records from the build, unless the worker is stored for offline use.
 const id = /^#\/s\/([\w-]+)(?:[?&](?:v|view|lang)=\w+)*$/.exec(location.hash)?.[1]
 if (Object.hasOwn(FILES.runs, id) && view === 'overview' && !navigator.serviceWorker?.controller)

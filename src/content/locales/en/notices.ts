@@ -6,6 +6,7 @@ export default {
   'notice.onlyBranch': 'There is only one branch. To create another, go back in time and change something.',
   'notice.refused': 'This cannot be done:',
   'notice.crashed': 'The simulation stopped here: {message}. Everything up to this point is kept.',
+  'notice.loadFailed': 'A file that this run needs could not be loaded. Check the network and reload the page.',
   'notice.restarting': 'The simulator stopped responding and is restarting. Your scenario and position are kept.',
   'notice.moved':
     'This link was made with a different version, and the run has changed since. Showing the moment closest to event {event} at {seconds} s.',

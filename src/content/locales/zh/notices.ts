@@ -5,6 +5,7 @@ export default {
   'notice.onlyBranch': '只有一个分支。回到过去做一个操作，或修改场景，就有两个分支可以比较。',
   'notice.refused': '无法执行此操作：',
   'notice.crashed': '模拟在此处停止：{message}。已计算的部分保留。',
+  'notice.loadFailed': '无法加载本次运行所需的文件。请检查网络，然后重新加载页面。',
   'notice.restarting': '模拟器没有响应，正在重新启动。场景和位置都保留。',
   'notice.moved': '此链接由其他版本生成，运行已有变化。已跳到最接近事件 {event}（{seconds} 秒）的时刻。',
   'notice.lost': '当前运行中没有链接指向的事件 {event}（{seconds} 秒），已跳到该时间点。',
