@@ -30,7 +30,7 @@ export function useWords(texts?: FeatureTexts<Texts>): Words {
   return texts ? words.with(texts) : words
 }
 
-function useSessionStore(): SessionStore {
+export function useSessionStore(): SessionStore {
   const { store } = useApp()
   return useContext(SessionContext) ?? store
 }

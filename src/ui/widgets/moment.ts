@@ -6,12 +6,13 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import { type Cursor, shownMoment } from '#store/session/session.ts'
 import { useEffect, useLayoutEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { useApp, useBranch } from './context.ts'
+import { useApp, useBranch, useSessionStore } from './context.ts'
 import { Jumps, Pacing } from './pacing.ts'
 
 /** `atOnce`: updates with every seek while dragging, for the slider and for panels that are the focus of attention. */
 export function useMoment(how: 'calmly' | 'atOnce' = 'calmly'): Cursor {
-  const { store, panels } = useApp()
+  const { panels } = useApp()
+  const store = useSessionStore()
   const [moment, setMoment] = useState(() => store.getState().cursor)
   const [jumps] = useState(() => new Jumps())
   useLayoutEffect(() => jumps.rendered(), [jumps, moment])

@@ -7,7 +7,6 @@ import { currentBranch, type Session, shownMoment } from '#store/session/session
 import { perform } from '../../../acting/perform.ts'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { useFieldsDraft } from '../../../widgets/useDraft.ts'
-import { useShownMoment } from '../../../widgets/moment.ts'
 import { type Example, exampleOf } from './examples.ts'
 import { emptyClusterOf, judged } from './judge.ts'
 import { useForecast } from './Room.tsx'
@@ -38,8 +37,8 @@ export function useNewApp() {
   const words = useWords(NEW_APP_TEXTS)
   const { fields: typed, change } = useFieldsDraft('newApp', () => FIRST_FIELDS)
   const scenario = useBranch((branch) => branch.scenario)
-  useShownMoment()
   const framework = frameworksOf(scenario, 'marathon')[0] ?? ''
+  // `useForecast` renders the form again when the cursor moves.
   const taken = takenNames(app.store.getState())
   const fields = { ...typed, name: typed.isNamed ? typed.name : proposedName(taken) }
   const doc = appOf(fields, fields.name)
