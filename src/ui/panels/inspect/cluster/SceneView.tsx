@@ -1,4 +1,5 @@
 /** Shows a scene at the width of its container, and reports clicks and keys on its boxes. */
+import { isOverviewShown } from '#store/session/overviewShown.ts'
 import { select } from 'd3'
 import { type KeyboardEvent, type ReactNode, useId, useLayoutEffect, useRef } from 'react'
 import { useSize } from '../../../widgets/useSize.ts'
@@ -29,7 +30,7 @@ function moveFocus(event: KeyboardEvent<SVGSVGElement>, step: number): void {
 }
 
 export function SceneView({ label, layout, onSelect }: SceneViewProps): ReactNode {
-  const { reducedMotion, panels } = useApp()
+  const { reducedMotion, panels, store } = useApp()
   const frame = useRef<HTMLDivElement>(null)
   const svg = useRef<SVGSVGElement>(null)
   const drawnWidth = useRef(0)
@@ -38,7 +39,11 @@ export function SceneView({ label, layout, onSelect }: SceneViewProps): ReactNod
   const scene = width > 0 ? layout(width) : null
   useLayoutEffect(() => {
     if (!svg.current || !scene) return
-    const isInstant = reducedMotion() || panels.getState().scrubbing || drawnWidth.current !== width
+    const session = store.getState()
+    // Beside a drag or a playing detailed diagram, the next scene would come before a transition has ended.
+    const isRushed = panels.getState().scrubbing || (session.playing && !isOverviewShown(session))
+    const isInstant = reducedMotion() || isRushed || drawnWidth.current !== width
+    svg.current.toggleAttribute('data-rushed', isRushed)
     drawnWidth.current = width
     drawScene(svg.current, scene, { id, durationMs: isInstant ? 0 : MOVE_MS })
   })
