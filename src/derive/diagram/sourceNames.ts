@@ -1,4 +1,5 @@
 /** The names that the source code of Mesos and BCS gives to components and calls, where the trace uses others. */
+import { mentions } from '#model/trace/messageParts.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
 /** Executors of BCS: `INDEX.APP.NAMESPACE.CLUSTER.NANOSECONDS@AGENT`. Source: docs/reference/bcs.md#ids. */
@@ -41,5 +42,5 @@ export function bcsCallOf(trace: TraceStore, sent: number): string | undefined {
   const name = trace.text(trace.name[sent] as number)
   if (name !== 'frameworkMessage' && !BCS_CALLS.has(name)) return undefined
   if (!isBcsExecutor(trace.text(trace.from[sent] as number))) return undefined
-  return BCS_CALLS.get(name) ?? (trace.bodyText(sent).includes('RELOAD') ? 'ReloadTasks' : 'RestartTasks')
+  return BCS_CALLS.get(name) ?? (mentions(trace, sent, 'RELOAD') ? 'ReloadTasks' : 'RestartTasks')
 }

@@ -11,7 +11,7 @@ import { RECORD } from '#model/trace/records.ts'
 import { Camera, eased } from './camera.ts'
 import { Cones } from './cones.ts'
 import type { Frame, Patterns } from './draw/frame.ts'
-import { labelFont, makeWidthOf } from './draw/measure.ts'
+import { labelWidths } from '../widgets/textWidth.ts'
 import { DiagramLayers } from './draw/layers.ts'
 import { enlargementOf } from './enlargement.ts'
 import { boundsOf, Following } from './following.ts'
@@ -101,9 +101,7 @@ export class Controller {
     this.elements = elements
     this.patterns = patterns
     this.onLeft = onLeft
-    this.layers = new DiagramLayers(elements.group, makeWidthOf(labelFont(elements.body)), SHEET_PX / 2, () =>
-      this.redraw(),
-    )
+    this.layers = new DiagramLayers(elements.group, labelWidths(elements.body), SHEET_PX / 2, () => this.redraw())
     this.names = new Names(elements.names, prefix)
     // The diagram is a single tab stop; arrow keys select the messages inside it.
     elements.body.tabIndex = 0

@@ -11,7 +11,7 @@ import type { Depth } from '#model/trace/records.ts'
 import { simulate } from '#sim/simulate.ts'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { placedLabels, type Label } from './draw/labels.ts'
-import { estimatedWidth } from './draw/measure.ts'
+import { estimatedWidth } from '../widgets/textWidth.ts'
 import { cornersOf, meet, type Corner } from './draw/turned.fixture.ts'
 
 /** Width and height of the drawing on a desktop, a tablet and a phone. */

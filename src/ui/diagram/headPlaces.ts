@@ -1,7 +1,7 @@
 /** Where the heads of the lanes stand. On a phone, names that are wider than their lanes alternate between two lines. */
 import type { LaneState } from '#derive/diagram/laneState.ts'
 import type { Layout } from '#derive/diagram/layout.ts'
-import { estimatedWidth } from './draw/measure.ts'
+import { estimatedWidth } from '../widgets/textWidth.ts'
 
 /** Padding of the name if the bead is above it. */
 export const PADDING_PX = 6

@@ -2,7 +2,7 @@
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { Row } from '#derive/overview/chapter.ts'
 import { type ReactNode, useLayoutEffect, useRef } from 'react'
-import { widthOf } from '../sequence/textWidth.ts'
+import { widthOf } from '../widgets/textWidth.ts'
 import { useWords } from '../widgets/context.ts'
 import { useOwnerColor } from '../widgets/useOwnerColor.ts'
 import { drawSequence, type SequenceScene } from './drawSequence.ts'

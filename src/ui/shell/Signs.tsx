@@ -2,7 +2,7 @@
 import { SIGN_TEXTS } from '#content/locales/features/signs.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import type { Controller } from '../diagram/controller.ts'
-import { labelFont, makeWidthOf } from '../diagram/draw/measure.ts'
+import { labelWidths } from '../widgets/textWidth.ts'
 import { countedText } from '../diagram/draw/labels.ts'
 import { linesInView, type SignInPage, signsInView } from '../diagram/signs.ts'
 import { useApp, useWords } from '../widgets/context.ts'
@@ -52,7 +52,7 @@ function All({ controller }: { readonly controller: Controller }): ReactNode {
   const { drawn } = controller
   if (!drawn) return null
   const { body } = drawn
-  const widthOf = makeWidthOf(labelFont(body))
+  const widthOf = labelWidths(body)
   const requests = signsInView(drawn).map(({ kind, places }) => {
     const text = countedText(t(`short.${kind}`), places.length)
     return { text, places, width: Math.ceil(widthOf(text)) + PADDING_PX }

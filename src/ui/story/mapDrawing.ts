@@ -3,7 +3,7 @@ import { KIND_OF, type StoryMessage } from '#derive/story/messages.ts'
 import { arrow, type Arrow } from '../sequence/arrow.ts'
 import { type Drawn, drawn } from '../sequence/nodes.ts'
 import type { Places } from './places.ts'
-import { widthOf } from '../sequence/textWidth.ts'
+import { widthOf } from '../widgets/textWidth.ts'
 import { trackWidth, wayOf } from './tracks.ts'
 
 /** Distance between tracks below which their numbers are placed at two heights, px. */

@@ -4,7 +4,7 @@ import { arrow, type Arrow } from '../sequence/arrow.ts'
 import { type Drawn, drawn } from '../sequence/nodes.ts'
 import type { Bounds } from './places.ts'
 import type { StoryWords } from './storyWords.ts'
-import { widthOf } from '../sequence/textWidth.ts'
+import { widthOf } from '../widgets/textWidth.ts'
 
 export const LANES: readonly StoryRole[] = ['client', 'scheduler', 'master', 'agent', 'executor']
 

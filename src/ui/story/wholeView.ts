@@ -5,7 +5,7 @@ import { type Drawn, drawn } from '../sequence/nodes.ts'
 import type { Bounds, Places } from './places.ts'
 import { type Grid, headWidth, LANES, laneOf, rowOf } from './sequence.ts'
 import type { StoryKey, StoryWords } from './storyWords.ts'
-import { widthOf } from '../sequence/textWidth.ts'
+import { widthOf } from '../widgets/textWidth.ts'
 
 interface Sheet extends Grid {
   readonly pitch: number

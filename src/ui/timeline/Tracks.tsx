@@ -21,7 +21,7 @@ import {
   useState,
 } from 'react'
 import { useStore } from 'zustand'
-import { textWidth } from '../panels/inspect/cluster/text.ts'
+import { textWidth } from '../widgets/textWidth.ts'
 import { useApp } from '../widgets/context.ts'
 import { useHighlight } from '../widgets/useHighlight.ts'
 import { RULER_PX } from './draw.ts'

@@ -12,7 +12,7 @@ import {
 import { lengthText, tickText } from '#derive/timeline/times.ts'
 import type { BarLook, MarkLook } from '#derive/timeline/types.ts'
 import { select } from 'd3'
-import { textWidth, truncate } from '../panels/inspect/cluster/text.ts'
+import { textWidth, truncate } from '../widgets/textWidth.ts'
 import { draw, type Drawn, drawn } from '../sequence/nodes.ts'
 import type { OwnerColor } from '../widgets/useOwnerColor.ts'
 

@@ -4,7 +4,7 @@ import type { DensityBar } from '#derive/diagram/geometry.ts'
 import tones from '../tones.module.css'
 import type { Frame } from './frame.ts'
 import styles from './density.module.css'
-import type { WidthOf } from './measure.ts'
+import type { WidthOf } from '../../widgets/textWidth.ts'
 import type { Pen } from './pen.ts'
 
 export class DensityLayer {

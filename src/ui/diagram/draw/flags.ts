@@ -1,7 +1,7 @@
 /** Draws the user's markers: a dotted rule with the name on a flag next to the time axis. */
 import type { Frame } from './frame.ts'
 import styles from './flags.module.css'
-import type { WidthOf } from './measure.ts'
+import type { WidthOf } from '../../widgets/textWidth.ts'
 import type { Pen } from './pen.ts'
 import { Pool, type Pooled } from './pool.ts'
 

@@ -6,7 +6,7 @@ import { type Arrows, colorStyle } from './arrows.ts'
 import type { Ends } from './arrowShape.ts'
 import type { Frame } from './frame.ts'
 import { badgeWidth, LabelNode } from './labelNode.ts'
-import type { WidthOf } from './measure.ts'
+import type { WidthOf } from '../../widgets/textWidth.ts'
 import type { Pen } from './pen.ts'
 import { Pool, type Pooled } from './pool.ts'
 

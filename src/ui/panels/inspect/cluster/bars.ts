@@ -11,7 +11,7 @@ import { frameworkName } from '../../../widgets/names.ts'
 import { needText, ownerName, remarksOf, stateText } from './clusterText.ts'
 import type { ClusterModel, Style } from './model.ts'
 import type { Box, Rect } from './scene.ts'
-import { textWidth } from './text.ts'
+import { textWidth } from '../../../widgets/textWidth.ts'
 
 export interface Bar {
   readonly key: string

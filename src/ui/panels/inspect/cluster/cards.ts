@@ -10,7 +10,8 @@ import { amountsText, needText, ownerName } from './clusterText.ts'
 import { type ClusterModel, measuresOf, type Style } from './model.ts'
 import { isTrouble, notesOf } from './notes.ts'
 import { type Box, type Label, LINE, type Part, type Scene, stack } from './scene.ts'
-import { paragraph, textWidth, truncate } from './text.ts'
+import { paragraph } from './paragraph.ts'
+import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 
 export const PAD = 10
 const BAR_GAP = 3

@@ -3,7 +3,7 @@ import type { Launch } from '#derive/cluster/launch.ts'
 import { greatest, max, scaleLinear } from 'd3'
 import type { Style } from './model.ts'
 import { type Box, type Scene, stack } from './scene.ts'
-import { textWidth } from './text.ts'
+import { textWidth } from '../../../widgets/textWidth.ts'
 
 const ROW = 14
 const TIME_WIDTH = 52

@@ -7,7 +7,7 @@ import { agentSummary } from './cards.ts'
 import type { ClusterModel, Style } from './model.ts'
 import { isTrouble } from './notes.ts'
 import { type Box, type Label, type Scene, stack } from './scene.ts'
-import { textWidth, truncate } from './text.ts'
+import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 
 const MAX_ROWS = 4
 const HEIGHT = 24

@@ -10,7 +10,8 @@ import { amountsText, ownerName } from './clusterText.ts'
 import { type ClusterModel, GROUPS_FROM, type Style } from './model.ts'
 import { isTrouble } from './notes.ts'
 import { type Box, type Label, type Part, type Rect, type Scene, stack } from './scene.ts'
-import { paragraph, truncate } from './text.ts'
+import { paragraph } from './paragraph.ts'
+import { truncate } from '../../../widgets/textWidth.ts'
 
 const MEASURES = ['cpus', 'mem'] as const
 /** Up to this number of tiles, each has its agent's name. */

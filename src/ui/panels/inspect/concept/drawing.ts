@@ -5,7 +5,7 @@
 import { placedChips, type Chip, type ChipRequest } from '#derive/concept/chips.ts'
 import { alongWay, obstacles, wayBetween, type Along, type ConceptLayout, type XY } from '#derive/concept/layout.ts'
 import type { Flight } from '#derive/concept/moment.ts'
-import { makeWidthOf, type WidthOf } from '../../../diagram/draw/measure.ts'
+import { widthsIn, type WidthOf } from '../../../widgets/textWidth.ts'
 import { Pen, short } from '../../../diagram/draw/pen.ts'
 import { Pool, type Pooled } from '../../../diagram/draw/pool.ts'
 import { crossAt, FILLED, headPath } from '../../../diagram/draw/shapes.ts'
@@ -57,7 +57,7 @@ export class ConceptDrawing {
     this.pool = new Pool(() => new FlightNode(root))
     this.chips = chips
     this.onSelect = onSelect
-    this.widthOf = makeWidthOf(`500 12px ${getComputedStyle(chips).fontFamily || 'sans-serif'}`)
+    this.widthOf = widthsIn('500 12px')
   }
 
   draw(picture: Picture): void {

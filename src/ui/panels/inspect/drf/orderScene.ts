@@ -9,7 +9,8 @@ import { frameworkName } from '../../../widgets/names.ts'
 import type { OwnerColor } from '../../../widgets/useOwnerColor.ts'
 import { PAD } from '../cluster/cards.ts'
 import { type Box, type Label, type Part, type Scene, stack } from '../cluster/scene.ts'
-import { paragraph, textWidth, truncate } from '../cluster/text.ts'
+import { paragraph } from '../cluster/paragraph.ts'
+import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 import { type DrfWords, percent, resourceName, skipText, weightedText } from './drfText.ts'
 
 export interface OrderView {

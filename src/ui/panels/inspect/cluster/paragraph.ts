@@ -1,0 +1,18 @@
+/** Breaks a text of 12 px into the lines of a scene. */
+import { textWidth, truncate } from '../../../widgets/textWidth.ts'
+import { type Label, LINE, type Scene } from './scene.ts'
+
+/** A paragraph, broken at spaces and between Chinese characters. */
+export function paragraph(label: Omit<Label, 'y'>, width: number, top: number): Scene {
+  const lines = ['']
+  for (const word of label.text.match(/[\u2e80-\uffff][，。、；：）]? *|[^ \u2e80-\uffff]+ */g) ?? []) {
+    const last = lines.at(-1) ?? ''
+    if (last !== '' && textWidth(last + word.trimEnd()) > width) lines.push(word)
+    else lines[lines.length - 1] = last + word
+  }
+  const labels = lines.map((line, n) => {
+    const text = textWidth(line.trimEnd()) > width ? truncate(line, width) : line
+    return { ...label, key: `${label.key} ${n}`, y: top + LINE * (n + 0.5), text }
+  })
+  return { height: LINE * lines.length, boxes: [], labels }
+}

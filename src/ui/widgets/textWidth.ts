@@ -1,0 +1,57 @@
+/** Measures the texts of pictures on a canvas, which forces no layout. Without a canvas it estimates. */
+import { getOrAdd } from '#base/collections.ts'
+
+export type WidthOf = (text: string) => number
+
+/** Estimated widths of letters at 12 px. */
+const LETTER_PX = 6.3
+const WIDE_LETTER_PX = 12
+const MAX_CACHED = 5000
+
+/** By the page's language, on which its font family depends, and by font. */
+const measurers = new Map<string, WidthOf>()
+
+export function estimatedWidth(text: string): number {
+  let width = 0
+  for (const letter of text) width += letter > '⺀' ? WIDE_LETTER_PX : LETTER_PX
+  return width
+}
+
+function makeWidthOf(font: string): WidthOf {
+  const context = document.createElement('canvas').getContext('2d')
+  if (!context) return estimatedWidth
+  context.font = `${font} ${getComputedStyle(document.documentElement).getPropertyValue('--font-sans')}`
+  const cache = new Map<string, number>()
+  return (text) => {
+    if (cache.size > MAX_CACHED) cache.clear()
+    return getOrAdd(cache, text, () => context.measureText(text).width)
+  }
+}
+
+/** Returns a function that measures in the page's font. `font`: weight and size, as in `600 15px`. */
+export function widthsIn(font: string): WidthOf {
+  if (typeof document === 'undefined') return estimatedWidth
+  return getOrAdd(measurers, `${document.documentElement.lang} ${font}`, () => makeWidthOf(font))
+}
+
+export function widthOf(text: string, font: string): number {
+  return widthsIn(font)(text)
+}
+
+/** Measures the labels within an element of the diagram; they are larger in a presentation. */
+export function labelWidths(element: Element): WidthOf {
+  return widthsIn(`500 ${getComputedStyle(element).fontSize || '12px'}`)
+}
+
+/** Width at 12 px with tabular figures, which are all as wide as a zero. */
+export function textWidth(text: string): number {
+  return widthOf(text.replaceAll(/\d/g, '0'), '12px')
+}
+
+/** Shortens a text in its middle, because names differ at either end. */
+export function truncate(text: string, width: number): string {
+  let short = text
+  for (let kept = Math.min(text.length - 1, Math.ceil(width / 3)); kept > 1 && textWidth(short) > width; kept -= 1)
+    short = `${text.slice(0, Math.floor(kept / 2))}…${text.slice(-Math.ceil(kept / 2))}`
+  return short
+}
