@@ -49,6 +49,7 @@ export async function open(browser, url, height = 900, settings = {}) {
   const page = await context.newPage()
   await page.addInitScript((kept) => {
     localStorage.setItem('mesoscope.settings', JSON.stringify({ version: 1, ...kept }))
+    localStorage.setItem('mesoscope.lab', '1')
     localStorage.setItem('mesoscope.view', 'sequence')
   }, settings)
   await page.goto(url)
