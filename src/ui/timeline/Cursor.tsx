@@ -31,7 +31,8 @@ export function CursorLine({
   const pillPx = textWidth(text) + 18
   const pillX = Math.min(width - pillPx, Math.max(0, left + x - pillPx / 2))
   const isVisible = x >= -0.5 && x <= axis.width + 0.5
-  const moved = (px: number) => ({ transform: `translateX(${px}px)` })
+  // In whole pixels, a slow cursor changes nothing in most frames.
+  const moved = (px: number) => ({ transform: `translateX(${Math.round(px)}px)` })
   const element = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
     const from = isVisible ? pillX - left : Infinity
