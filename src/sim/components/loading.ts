@@ -16,11 +16,14 @@ function hasAction(name: ActionName): Need {
 const hasOtherActions: Need = ({ actions }) => actions.some((action) => !(action.do in CORE.actions))
 const hasStoredPods: Need = ({ frameworks }) => frameworks.some((one) => one.kind === 'marathon' && one.pods.length > 0)
 
-/** Each part, and the conditions of which one makes a scenario need it. Only a `request` can submit a pod. */
+/**
+ * Each part, and the conditions of which one makes a scenario need it. Only a `request` can submit a pod. A `call` may
+ * launch any executor, also that of BCS.
+ */
 const PARTS: readonly (readonly [load: () => Promise<Part>, ...needs: Need[]])[] = [
   [() => import('./parts/actions.ts'), hasOtherActions],
   [() => import('./parts/batch.ts'), hasFramework('batch'), hasFramework('hoarder')],
-  [() => import('./parts/bcs.ts'), hasFramework('bcs')],
+  [() => import('./parts/bcs.ts'), hasFramework('bcs'), hasAction('call')],
   [() => import('./parts/external.ts'), hasFramework('external'), hasAction('call')],
   [() => import('./parts/pods.ts'), hasStoredPods, hasAction('request')],
 ]
