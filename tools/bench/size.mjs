@@ -44,7 +44,7 @@ export function benchSize(dist) {
   return [
     row('script until the first message moves', opening),
     row('script for the first interaction in the lab', first),
-    row('worker for a run with apps', worker),
+    row('worker', worker),
     row('script loaded when wanted', later),
     row('styles', styles),
   ]
