@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { nearApp } from '../nearApp.fixture.ts'
+import { currentBranch } from '../session/session.ts'
 
 const SCENARIO = {
   version: 1,
@@ -25,6 +26,17 @@ describe('window.mesoscope', () => {
   it('loads a link with or without the address of its page', async () => {
     expect(await loaded('https://example.org/m/#/s/first-app?v=1')).toBe('first-app')
     expect(await loaded('#/s/first-app?v=1')).toBe('first-app')
+  })
+
+  it('gives the lines of a whole run although the cursor moves while it is simulated', async () => {
+    const { app, work } = nearApp()
+    const works = setInterval(work, 1)
+    await app.page.load('resident-agent-lost').finally(() => clearInterval(works))
+    const lines = app.page.lines(0, Number.MAX_SAFE_INTEGER)
+    app.playback.land(5)
+    work()
+    expect(currentBranch(app.store.getState()).halted).not.toBe(null)
+    expect((await lines).trimEnd().split('\n')).toHaveLength(app.page.getState().records)
   })
 
   it('lists the accepted arguments when the text is none of them', async () => {

@@ -95,8 +95,9 @@ async function reached({ writer }: Opener, ordinal: number): Promise<void> {
     // After an edit, records beyond `aheadMs` belong to the former run.
     return branch.trace.count > ordinal && (branch.trace.at[ordinal] as number) <= branch.aheadMs
   }
-  if (!there()) writer.reach(Math.min(ordinal, Number.MAX_SAFE_INTEGER - 1))
+  const release = there() ? null : writer.require(Math.min(ordinal, Number.MAX_SAFE_INTEGER - 1))
   await until(writer, there)
+  release?.()
 }
 
 async function load(opener: Opener, scenario: unknown): Promise<void> {

@@ -23,6 +23,7 @@ export class SessionWriter {
     /** Whether the run had not reached the cursor's time when the target was sent. */
     readonly isShort: boolean
   } | null = null
+  private readonly required = new Set<{ readonly run: string; readonly records: number }>()
   private notices = 0
   private readonly store: SessionStore
   private readonly client: () => SimClient
@@ -69,10 +70,22 @@ export class SessionWriter {
 
   /** Simulates at least up to a record, regardless of its virtual time. */
   reach(ordinal: number): void {
-    const { cursor, current } = this.session
-    const records = Math.max(ordinal + 1, cursor.ordinal + AHEAD_RECORDS)
     this.lastSent = null
-    this.client().goal(current, Number.MAX_SAFE_INTEGER, records)
+    this.sendGoal(Number.MAX_SAFE_INTEGER, Math.max(ordinal + 1, this.session.cursor.ordinal + AHEAD_RECORDS))
+  }
+
+  /** Like `reach`, and no later target falls short of the record until the returned function is called. */
+  require(ordinal: number): () => void {
+    const target = { run: this.session.current, records: ordinal + 1 }
+    this.required.add(target)
+    this.reach(ordinal)
+    return () => void this.required.delete(target)
+  }
+
+  private sendGoal(untilMs: number, records: number): void {
+    const { current } = this.session
+    const required = [...this.required].flatMap((target) => (target.run === current ? [target.records] : []))
+    this.client().goal(current, required.length > 0 ? Number.MAX_SAFE_INTEGER : untilMs, Math.max(records, ...required))
   }
 
   /**
@@ -92,7 +105,7 @@ export class SessionWriter {
     this.lastSent = { current, epoch, at: cursor.at, ordinal, isShort }
     // The number of records before that time is unknown and may be very large in a big cluster, so it is not limited.
     if (isShort) this.client().goal(current, cursor.at + SLACK_MS, Number.MAX_SAFE_INTEGER)
-    else this.client().goal(current, cursor.at + AHEAD_MS, Math.max(0, ordinal) + AHEAD_RECORDS)
+    else this.sendGoal(cursor.at + AHEAD_MS, Math.max(0, ordinal) + AHEAD_RECORDS)
   }
 
   /**
