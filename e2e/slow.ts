@@ -24,15 +24,15 @@ async function slowDown(page: Page): Promise<void> {
 }
 
 /** Delays all files that the page loads, except those served by a service worker. */
-async function delayFiles(context: BrowserContext): Promise<void> {
+export async function delayFiles(context: BrowserContext, ms = LATE_MS): Promise<void> {
   await context.route('**/*', async (route) => {
-    await new Promise((resolve) => setTimeout(resolve, LATE_MS))
+    await new Promise((resolve) => setTimeout(resolve, ms))
     await route.fallback().catch(() => undefined)
   })
 }
 
 /** Delays the messages of a page's workers. They keep their order, with a pause between two messages. */
-async function delayAnswers(context: BrowserContext): Promise<void> {
+export async function delayAnswers(context: BrowserContext, delayMs = LATE_MS): Promise<void> {
   await context.addInitScript((ms) => {
     const { set } = Object.getOwnPropertyDescriptor(Worker.prototype, 'onmessage') ?? {}
     Object.defineProperty(Worker.prototype, 'onmessage', {
@@ -46,7 +46,7 @@ async function delayAnswers(context: BrowserContext): Promise<void> {
         set?.call(this, hear && later)
       },
     })
-  }, LATE_MS)
+  }, delayMs)
 }
 
 /** Slows down every page that the browser opens from now on, including those in contexts created by a test. */

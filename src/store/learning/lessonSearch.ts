@@ -2,7 +2,7 @@
 import type { Moment } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
 import { until } from '../links/opening.ts'
-import { currentBranch, type Cursor } from '../session/session.ts'
+import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 
 /** Virtual ms in which a pattern is searched: longer than the master's timeouts for an agent. */
 const PATIENCE_MS = 1_200_000
@@ -14,6 +14,15 @@ const MAX_TRAVEL_MS = 3000
 
 /** `left`: the user has moved, edited or opened something else in the meantime. `missing`: the run lacks the moment. */
 export type SearchResult = Cursor | 'left' | 'missing'
+
+/**
+ * Whether the user has moved the cursor. A cursor that was set to a time before the worker had simulated that far gets
+ * its record later, which is not a move.
+ */
+function hasMoved(session: Session, from: Cursor): boolean {
+  const { ordinal, at } = session.cursor
+  return at !== from.at || (ordinal !== from.ordinal && ordinal !== currentBranch(session).trace.ordinalAt(at))
+}
 
 export async function simulateUntil(
   { store, opener, panels }: App,
@@ -28,7 +37,7 @@ export async function simulateUntil(
     const session = store.getState()
     const branch = currentBranch(session)
     const isSameRun = session.workspace === workspace && session.current === current && branch.epoch === epoch
-    if (!isSameRun || session.cursor !== cursor || panels.getState().lesson !== lesson) return 'left'
+    if (!isSameRun || hasMoved(session, cursor) || panels.getState().lesson !== lesson) return 'left'
     const isOver = branch.halted !== null || branch.aheadMs > endMs || branch.trace.count - cursor.ordinal > MAX_RECORDS
     return find() ?? (isOver ? 'missing' : null)
   }

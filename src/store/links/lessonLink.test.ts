@@ -57,6 +57,23 @@ describe('a link with a title, a note and a question', () => {
 })
 
 describe('a lesson in a link or a file', () => {
+  // The playground opens at 10 s, so its cursor has no record until the worker has simulated that far.
+  it.each(['worker', 'network'])('opens at its moment with a slow %s', async (slow) => {
+    const { app, work } = nearApp()
+    const link = await linkOfLesson(
+      lessonOf([{ moment: { atMs: 93_000 } }], withAction(PLAYGROUND, { ...submit('/web', ''), atMs: 11_000 })),
+      true,
+    )
+    await openLink(app.opener, link, { restore: false })
+    if (slow === 'network') work()
+    await vi.waitFor(() => expect(app.panels.getState().lesson).not.toBeNull(), { timeout: 60_000 })
+    await vi.waitFor(() => {
+      work()
+      expect(app.panels.getState().isSeekingPart).toBe(false)
+    })
+    expect(app.store.getState().cursor.at).toBe(93_000)
+  })
+
   it('lists its errors, and does not play', async () => {
     const { lesson, notices } = await opened(await linkOfLesson(lessonOf([{ text: 'x'.repeat(5000) }]), true))
     expect(lesson).toBe(null)
