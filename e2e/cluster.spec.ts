@@ -41,7 +41,7 @@ test('the cluster follows the cursor, backwards too @smoke', async ({ mesoscope,
 test('interrupted transitions end in the picture that reduced motion shows at once', async ({ mesoscope, page }) => {
   const cluster = new Cluster(mesoscope)
   const geometry = () =>
-    cluster.picture.locator('[data-look]').evaluateAll((boxes) =>
+    cluster.picture.locator('[data-variant]').evaluateAll((boxes) =>
       boxes.map((box) =>
         ['x', 'y', 'width']
           .map((name) => box.firstElementChild?.getAttribute(name))

@@ -10,8 +10,8 @@ async function searched(find: SweepDialog): Promise<void> {
   await find.open()
   await find.box('seconds').fill('5')
   await find.box('to').fill('12')
-  await find.button('addKnob').click()
-  await find.choice('knob').selectOption({ label: find.say('knob.losses') })
+  await find.button('addParameter').click()
+  await find.choice('parameter').selectOption({ label: find.say('parameter.losses') })
   await find.search()
 }
 

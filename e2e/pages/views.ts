@@ -154,7 +154,7 @@ const DIALOGS: readonly View[] = [
   dialog('command.settings'),
 ]
 
-const BOOKS: readonly View[] = [
+const DATA: readonly View[] = [
   dialog('command.learn'),
   dialog('command.learn', (mesoscope) =>
     mesoscope.page.getByRole('tab', { name: mesoscope.word('learn.glossary') }).click(),
@@ -212,6 +212,6 @@ export const VIEWS = {
   teaching: TEACHING,
   rooms: ROOMS,
   dialogs: DIALOGS,
-  books: BOOKS,
+  data: DATA,
   menus: MENUS,
 } as const

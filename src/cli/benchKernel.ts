@@ -1,7 +1,7 @@
 /** Benchmarks whole runs of built-in scenarios and of large clusters: number of records, time and memory. */
 import { assert } from '#base/assert.ts'
 import { BUILT_IN, SCENARIOS } from '#content/scenarios/index.ts'
-import { castOf } from '#derive/diagram/lanes.ts'
+import { componentsOf } from '#derive/diagram/lanes.ts'
 import { TextLog } from '#derive/text/text.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { TraceStore } from '#model/trace/store.ts'
@@ -55,17 +55,17 @@ function memoryMiB(): number {
 }
 
 /**
- * Measures a run as the command `run` prints it: without timelines, as text without bodies, in a thread if it is
+ * Measures a run as the command `run` prints it: without series, as text without bodies, in a thread if it is
  * large.
  */
 async function printed(name: string, document: ScenarioDocument): Promise<BenchRow[]> {
   const scenario = parsedScenario(document)
   const started = nowMs()
-  const log = new TextLog({ ordinals: true, cast: castOf(scenario) })
+  const log = new TextLog({ ordinals: true, components: componentsOf(scenario) })
   let records = 0
   let bytes = 0
   let memory = 0
-  for await (const chunk of chunksOf(scenario, { timelines: false, bodies: false, strings: false })) {
+  for await (const chunk of chunksOf(scenario, { recordsSeries: false, bodies: false, strings: false })) {
     records += chunk.count
     memory = Math.max(memory, memoryMiB())
     for (const block of log.add(chunk)) bytes += block.length
@@ -95,12 +95,12 @@ const RESTLESS = {
 function largeBodies(): BenchRow[] {
   const scenario = parsedScenario(LARGE)
   const started = nowMs()
-  const run = Run.start(scenario, CLUSTER, { timelines: false })
+  const run = Run.start(scenario, CLUSTER, { recordsSeries: false })
   while (run.advance({ events: EVENTS_PER_CHUNK })) run.takeChunk()
   return calibrated([row(`${NAME}, with bodies: whole run`, 'ms', nowMs() - started)])
 }
 
-/** Measures the large built-in scenario as the page's worker runs it: with timelines and bodies. */
+/** Measures the large built-in scenario as the page's worker runs it: with series and bodies. */
 function inThePage(): BenchRow[] {
   const document = BUILT_IN.find(({ id }) => id === 'large')?.document
   assert(document, 'the large scenario is built in')

@@ -30,7 +30,7 @@ function advanced(run: Run, records: number): boolean {
 /** Input of the thread that computes a run. */
 export interface ThreadOrder {
   readonly scenario: Scenario
-  readonly options: Pick<RunOptions, 'timelines' | 'bodies' | 'strings'>
+  readonly options: Pick<RunOptions, 'recordsSeries' | 'bodies' | 'strings'>
   /** A shared counter: the number of chunks that the main thread has taken. */
   readonly taken: Int32Array
 }

@@ -7,7 +7,7 @@ import path from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { decodeText } from '#base/platform.ts'
-import { castOf } from '#derive/diagram/lanes.ts'
+import { componentsOf } from '#derive/diagram/lanes.ts'
 import { TextLog } from '#derive/text/text.ts'
 import { MANY_AGENTS } from './chunks.ts'
 import { runChunks } from './runChunks.ts'
@@ -38,12 +38,12 @@ describe('a run in its own thread', () => {
 
   it('prints the same as without a thread', () => {
     const scenario = parsedScenario(MANY)
-    const log = new TextLog({ ordinals: true, cast: castOf(scenario) })
+    const log = new TextLog({ ordinals: true, components: componentsOf(scenario) })
     let expected = ''
     const take = (blocks: Iterable<Uint8Array>) => {
       for (const bytes of blocks) expected += decodeText(bytes, 0, bytes.length)
     }
-    for (const chunk of runChunks(scenario, { timelines: false, bodies: false })) take(log.add(chunk))
+    for (const chunk of runChunks(scenario, { recordsSeries: false, bodies: false })) take(log.add(chunk))
     take(log.end())
     const printed = execFileSync(process.execPath, [PROGRAM, 'run', 'many.json'], {
       ...where,

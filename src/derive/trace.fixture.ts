@@ -1,10 +1,10 @@
-/** Handwritten traces for tests and the diagram's own page: a clock, messages, timelines. */
+/** Handwritten traces for tests and the diagram's own page: a clock, messages, series. */
 import type { OfferEnd } from '#model/trace/series.ts'
 import { agentSeries, appSeries, filterSeries, offerSeries, shareSeries, updatesSeries } from '#model/trace/series.ts'
 import type { Depth } from '#model/trace/records.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { Recorder } from '#sim/kernel/recorder.ts'
-import type { Cast } from './diagram/lanes.ts'
+import type { Components } from './diagram/lanes.ts'
 
 interface RecordOptions {
   readonly depth?: Depth
@@ -118,7 +118,7 @@ export class Story {
   }
 }
 
-export const CAST: Cast = {
+export const CAST: Components = {
   frameworks: [{ id: 'marathon', kind: 'marathon' }],
   agents: ['agent-1', 'agent-2'],
 }

@@ -98,7 +98,7 @@ export class Launches {
     const world = this.run.view()
     const marathons = world.scenario.frameworks.filter(({ kind }) => kind === 'marathon')
     return marathons
-      .map(({ id }) => marathonView(world, id)?.books.store)
+      .map(({ id }) => marathonView(world, id)?.data.store)
       .find((one) => one?.frameworkId === frameworkId)
   }
 

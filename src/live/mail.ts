@@ -15,7 +15,7 @@ export interface Mail {
 
 export type MailListener = (mail: Mail) => void
 
-export class MailBook {
+export class Mailbox {
   private readonly listeners = new Map<string, Set<MailListener>>()
   /** Bodies of messages in flight, by the ordinals of their `sent` records. */
   private readonly bodies = new Map<number, string>()

@@ -5,7 +5,7 @@ import { TracePiece } from '#model/trace/piece.ts'
 import type { WorldView } from '#sim/kernel/definition.ts'
 import type { Run } from '#sim/kernel/run.ts'
 import { startRun } from '#sim/simulate.ts'
-import { MailBook, type MailListener } from './mail.ts'
+import { Mailbox, type MailListener } from './mail.ts'
 
 /** Maximum number of events between two reads of the records, which limits their memory. */
 const EVENTS_A_BATCH = 5000
@@ -16,7 +16,7 @@ export type RecordWatcher = (piece: TracePiece, i: number) => void
 export class LiveRun {
   protected readonly run: Run
   private readonly strings: string[] = []
-  private readonly mail = new MailBook()
+  private readonly mail = new Mailbox()
   /** A list, which is quicker than a set to visit for every record. It is replaced, never changed. */
   private watchers: readonly RecordWatcher[] = []
   private readonly afterEvents = new Set<() => void>()
@@ -30,7 +30,7 @@ export class LiveRun {
       frameworks: [...frameworks],
       untilMs: Number.MAX_SAFE_INTEGER,
     }
-    this.run = startRun(growing, { timelines: false, strings: false })
+    this.run = startRun(growing, { recordsSeries: false, strings: false })
   }
 
   /** Virtual time up to which the run is computed. */

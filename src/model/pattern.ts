@@ -13,7 +13,7 @@ export const MAX_PATTERN_LENGTH = 1000
 export const MAX_PATTERN_STATES = 2000
 
 /** A look-around. The steps of a look-ahead read the text backwards, so that one pass answers for all positions. */
-interface Look {
+interface Variant {
   readonly op: 'look'
   readonly steps: readonly Step[]
   readonly isAhead: boolean
@@ -25,7 +25,7 @@ type Step =
   | { readonly op: 'split'; readonly to: readonly [number, number] }
   | { readonly op: 'jump'; to: number }
   | { readonly op: 'assert'; readonly at: Anchor }
-  | Look
+  | Variant
   | { readonly op: 'match' }
 
 export interface Pattern {
@@ -67,14 +67,14 @@ export function matchesWhole(pattern: Pattern, text: string): boolean {
 
 class Matcher {
   readonly #codes: readonly number[]
-  readonly #looks = new Map<Look, Uint8Array>()
+  readonly #looks = new Map<Variant, Uint8Array>()
 
   constructor(codes: readonly number[]) {
     this.#codes = codes
   }
 
   /** Marks the positions at which a match ends. It begins at the start, or anywhere for a look-around. */
-  ends(steps: readonly Step[], look: Look | null): Uint8Array {
+  ends(steps: readonly Step[], look: Variant | null): Uint8Array {
     const { length } = this.#codes
     const ends = new Uint8Array(length + 1)
     const seen = new Int32Array(steps.length)
@@ -99,7 +99,7 @@ class Matcher {
     return ends
   }
 
-  #sees(look: Look, at: number): boolean {
+  #sees(look: Variant, at: number): boolean {
     const ends = this.#looks.get(look) ?? this.ends(look.steps, look)
     this.#looks.set(look, ends)
     return (ends[at] === 1) !== look.isNegated

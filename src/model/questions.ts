@@ -8,9 +8,9 @@ import type { PatchOperation } from './patch.ts'
 import type { ShrinkAnswer, TrialsAnswer } from './sweep/answers.ts'
 import type { Grant } from './trace/records.ts'
 import type { AppFailures, FunnelStep, NoMatchReason } from './trace/series.ts'
-import type { AgentStanding, WhyFacts } from './whyFacts.ts'
+import type { AgentAvailability, WhyFacts } from './whyFacts.ts'
 
-export type { AgentStanding, WhyFacts } from './whyFacts.ts'
+export type { AgentAvailability, WhyFacts } from './whyFacts.ts'
 
 /** Changes that help an app or a framework at a record or, without one, at the last record until `at`. */
 interface FixesQuestion {
@@ -22,7 +22,7 @@ interface FixesQuestion {
   readonly record?: number
 }
 
-/** Runs of variants: `find` is the predicate, `vary` the knobs (docs/sweep.md). */
+/** Runs of variants: `find` is the predicate, `vary` the parameters (docs/sweep.md). */
 interface SweepQuestion {
   readonly text: string
   readonly find: string
@@ -108,10 +108,10 @@ export type Subject = { readonly app: string } | { readonly framework: string }
 export type FixFacts = Readonly<Record<string, string | number>>
 
 /** Resources of an agent from the view of the framework's role, as Mesos prints them. */
-export interface AgentRoom {
+export interface AgentCapacity {
   readonly agent: string
   /** `unlisted`: the agent is not on the master's whitelist. */
-  readonly standing: AgentStanding
+  readonly standing: AgentAvailability
   readonly total: string
   /** Unused resources that are not reserved for another role. */
   readonly free: string
@@ -135,7 +135,7 @@ export interface Misfit {
 export type Explanation<S extends Subject = Subject> = S & Findings
 
 /** The agent on which one more instance comes closest to fitting. */
-export interface Closest extends Pick<AgentRoom, 'agent' | 'free'> {
+export interface Closest extends Pick<AgentCapacity, 'agent' | 'free'> {
   /** If the app refuses the agent's role, the others are those that would remain if it accepted the role. */
   readonly misfits: readonly Misfit[]
 }
@@ -181,7 +181,7 @@ export interface Findings {
   /** Resources of one more instance, as Mesos prints them; empty if no instance waits for an offer. */
   readonly asks: string
   /** Agents with the best fit for the demand; empty if no instance waits for an offer. */
-  readonly agents: readonly AgentRoom[]
+  readonly agents: readonly AgentCapacity[]
 }
 
 /** Kinds of changes; each has a label on the page. */

@@ -21,7 +21,7 @@ function shown(): { timers: Set<string>; reasons: Set<string> } {
     if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
     const agents = new Set(parsed.value.agents.map(({ id }) => id))
     for (const action of parsed.value.actions) if (action.do === 'addAgent') agents.add(action.agent.id)
-    const { trace } = simulate(parsed.value, { timelines: false })
+    const { trace } = simulate(parsed.value, { recordsSeries: false })
     for (let i = 0; i < trace.count; i += 1) {
       const record = recordAt(trace, i)
       if (record.type === 'task' && record.reason !== null) reasons.add(record.reason)

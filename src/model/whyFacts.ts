@@ -4,7 +4,14 @@
  * `maintenance`: the maintenance window has begun or is near, and the framework avoids the agent; `down`: the agent
  * was shut down for maintenance.
  */
-export type AgentStanding = 'active' | 'deactivated' | 'draining' | 'maintenance' | 'down' | 'unreachable' | 'unlisted'
+export type AgentAvailability =
+  | 'active'
+  | 'deactivated'
+  | 'draining'
+  | 'maintenance'
+  | 'down'
+  | 'unreachable'
+  | 'unlisted'
 
 /** The cases of each cause that has several. */
 interface Cases {
@@ -28,7 +35,7 @@ export type WhyFacts = Readonly<{
   how?: Cases[keyof Cases]
   /** The agent that the cause is about, or that fits best. */
   agent?: string
-  standing?: AgentStanding
+  standing?: AgentAvailability
   /** The waiting framework; for `HeldByOthers` the others. */
   framework?: string
   /** Number of such agents or frameworks. */

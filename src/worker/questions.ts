@@ -11,7 +11,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { MAX_SEEDS_ASKED, type HitFound } from '#model/sweep/answers.ts'
-import { readKnobs, variantOf } from '#model/sweep/knobs.ts'
+import { readParameters, variantOf } from '#model/sweep/parameters.ts'
 import { explain } from '#derive/why/explain.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import { TraceStore } from '#model/trace/store.ts'
@@ -124,9 +124,9 @@ function variantsOf(question: Unread): (seed: number) => ScenarioDocument {
   const parsed = parseScenario(textOf(question, 'text'))
   if (!parsed.ok) throw new Refused('the scenario has mistakes')
   const document = withEnd(JSON.parse(textOf(question, 'text')) as ScenarioDocument)
-  const knobs = readKnobs(textOf(question, 'vary'), document)
-  if (!knobs.ok) throw new Refused(`vary: at ${knobs.error.at + 1}: ${knobs.error.message}`)
-  return (seed) => variantOf(document, seed, knobs.value)
+  const parameters = readParameters(textOf(question, 'vary'), document)
+  if (!parameters.ok) throw new Refused(`vary: at ${parameters.error.at + 1}: ${parameters.error.message}`)
+  return (seed) => variantOf(document, seed, parameters.value)
 }
 
 function seedsOf(question: Unread): readonly number[] {

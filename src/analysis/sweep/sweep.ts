@@ -13,7 +13,7 @@ import { shrinking } from '../shrink/shrink.ts'
 import type { Predicate } from './predicate.ts'
 
 export interface Hit {
-  /** The scenario of the run, with its seed and the values of its knobs. */
+  /** The scenario of the run, with its seed and the values of its parameters. */
   readonly document: ScenarioDocument
   readonly seed: number
   /** Ordinal of the record that satisfies the predicate. */
@@ -56,7 +56,7 @@ function likenessOf(trace: TraceStore, ordinal: number): string {
 
 const EVENTS_PER_STEP = 2000
 
-/** `impossible`: the document is invalid, because a knob may set a value that a scenario cannot have. */
+/** `impossible`: the document is invalid, because a parameter may set a value that a scenario cannot have. */
 export type Tried = Hit | 'none' | 'impossible'
 
 /** Runs a document in steps and evaluates the predicate. */

@@ -3,9 +3,9 @@
  * scenario.
  */
 import { atOnce } from '#base/steps.ts'
-import { explain, waiterOf } from '#derive/why/explain.ts'
+import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { idleWaiter, type Waiter } from '#derive/why/waiter.ts'
+import { idlePendingWorkload, type PendingWorkload } from '#derive/why/pendingWorkload.ts'
 import type { Explanation, Fix, Remedies, Subject, Why } from '#model/questions.ts'
 import { podBehind } from '#model/marathon/podDocument.ts'
 import { applyPatch } from '#model/patch.ts'
@@ -58,29 +58,32 @@ function isMoreThanNeeded({ operations, unless }: Change, found: readonly Fix[])
 }
 
 /** Waiter for an app that its scheduler refused, without instances. */
-function refusedWaiter({ scenario }: TraceMoment, { why, facts }: Explanation): Waiter | null {
+function refusedPendingWorkload({ scenario }: TraceMoment, { why, facts }: Explanation): PendingWorkload | null {
   if (why !== 'NotDeployed') return null
   const spec = scenario.frameworks.find(({ id }) => id === facts['framework'])
-  return spec ? idleWaiter(spec) : null
+  return spec ? idlePendingWorkload(spec) : null
 }
 
 /** Test case for a subject; for a framework with apps, that of the first waiting app. */
 function caseOf(document: ScenarioDocument, moment: TraceMoment, explanation: Explanation): Case | null {
   const subject: Subject = 'app' in explanation ? { app: explanation.app } : { framework: explanation.framework }
-  const asked = waiterOf(moment, subject) ?? refusedWaiter(moment, explanation)
-  const waiter = asked?.point ? waiterOf(moment, { app: asked.point.id }) : asked
-  if (!waiter) return null
-  const { framework, firstTask } = waiter
+  const asked = pendingWorkloadOf(moment, subject) ?? refusedPendingWorkload(moment, explanation)
+  const pendingWorkload = asked?.point ? pendingWorkloadOf(moment, { app: asked.point.id }) : asked
+  if (!pendingWorkload) return null
+  const { framework, firstTask } = pendingWorkload
   const { at } = moment
-  const app = 'app' in explanation ? explanation.app : waiter.point?.id
+  const app = 'app' in explanation ? explanation.app : pendingWorkload.point?.id
   const refused = app ? lockedOut(document, moment) : []
-  const ofPod = app && (!waiter.point || podBehind(waiter.point.app)) ? sourceOfPod(document, app, at, refused) : null
+  const ofPod =
+    app && (!pendingWorkload.point || podBehind(pendingWorkload.point.app))
+      ? sourceOfPod(document, app, at, refused)
+      : null
   const source = app
     ? (ofPod ?? sourceOfApp(document, app, at, refused))
     : firstTask === null
       ? null
       : sourceOfTasks(document, framework, firstTask)
-  return { document, moment, explanation, waiter, source }
+  return { document, moment, explanation, pendingWorkload, source }
 }
 
 /** Test case of the app for which a deployment waits: the deployment continues once that app is helped. */
@@ -97,12 +100,12 @@ function worthFrom(launchesAtMs: number, { since }: Baseline): number {
 const NOTHING: Remedies = { fixes: [], launchesAnywayAtMs: null, changesTried: 0 }
 
 function goalOf(of: Case, budget: Budget): Goal {
-  const { explanation, waiter } = of
+  const { explanation, pendingWorkload } = of
   const { at, since, failures } = explanation
-  const app = 'app' in explanation ? explanation.app : waiter.point?.id
+  const app = 'app' in explanation ? explanation.app : pendingWorkload.point?.id
   return {
-    subject: app === undefined ? { framework: waiter.framework } : { app },
-    waiter,
+    subject: app === undefined ? { framework: pendingWorkload.framework } : { app },
+    pendingWorkload,
     // An app that does not exist counts as wanted from the start.
     since: since ?? failures?.atMs ?? 0,
     at,
@@ -207,7 +210,7 @@ function planOf(of: Case, budget: Budget): Plan {
   const tries = chosen.flatMap((change) => candidate(of.document, change))
   const goal = goalOf(of, budget)
   const own = 'app' in goal.subject ? goal.subject.app : null
-  const owners = [ownerKey(of.waiter.framework, own), helped.waiter.point?.id ?? []].flat()
+  const owners = [ownerKey(of.pendingWorkload.framework, own), helped.pendingWorkload.point?.id ?? []].flat()
   return { of, goal, budget, helped: owners, tries, skipped: all.length - chosen.length }
 }
 
@@ -231,10 +234,10 @@ export function* searchFixes(
 ): Generator<Remedies | void, Remedies> {
   const of = explanation.waiting || explanation.failures ? caseOf(document, moment, explanation) : null
   // A plain framework does not launch a failed task again.
-  if (!of || (!explanation.waiting && !of.waiter.point)) return NOTHING
+  if (!of || (!explanation.waiting && !of.pendingWorkload.point)) return NOTHING
   const plan = planOf(of, budget)
   const { subject, at } = plan.goal
-  const focus = 'app' in subject ? { app: subject.app, serving: of.waiter.serving } : null
+  const focus = 'app' in subject ? { app: subject.app, serving: of.pendingWorkload.serving } : null
   const changed = plan.tries.map((one) => one.document)
   const runs = budget.fromMoment
     ? forksOf(paused ?? (yield* runTo(moment.scenario, subject, at)), at + MAX_LOOK_MS, focus)

@@ -1,5 +1,5 @@
 /** Test runs of a large cluster: each continues from the moment of the question, and copies only what it touches. */
-import { explain, waiterOf } from '#derive/why/explain.ts'
+import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Explanation, Subject } from '#model/questions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -10,7 +10,7 @@ import type { Focus } from '#sim/kernel/definition.ts'
 import { startRun } from '#sim/simulate.ts'
 import { type Meter, Replay, type TestRuns } from './replay.ts'
 
-/** Runs a scenario up to a moment. With an app as the subject, other apps have timelines only during deployments. */
+/** Runs a scenario up to a moment. With an app as the subject, other apps have series only during deployments. */
 export function* runTo(scenario: Scenario, subject: Subject, atMs: number, bodies = false): Generator<void, Replay> {
   const focus = 'app' in subject ? { app: subject.app, serving: -1 } : null
   const run = startRun({ ...scenario, untilMs: Number.MAX_SAFE_INTEGER }, { bodies, focus })
@@ -33,7 +33,7 @@ export function* explainLarge<S extends Subject>(
 ): Generator<void, Paused<S>> {
   const momentOf = ({ trace }: Replay): TraceMoment => ({ trace, scenario, ordinal: trace.ordinalAt(at), at })
   let replay = yield* runTo(scenario, subject, at)
-  if (waiterOf(momentOf(replay), subject) === null) replay = yield* runTo(scenario, subject, at, true)
+  if (pendingWorkloadOf(momentOf(replay), subject) === null) replay = yield* runTo(scenario, subject, at, true)
   return { replay, moment: momentOf(replay), explanation: explain(momentOf(replay), subject) }
 }
 

@@ -4,17 +4,17 @@
  */
 import { lastAtMost } from '#base/search.ts'
 import { type Served, servedAt } from '#derive/trace/seriesIndex.ts'
-import { waiterOf } from '#derive/why/explain.ts'
+import { pendingWorkloadOf } from '#derive/why/explain.ts'
 import { isWaiting } from '#derive/why/instances.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { registrationAt } from '#derive/why/registrations.ts'
-import type { Waiter } from '#derive/why/waiter.ts'
+import type { PendingWorkload } from '#derive/why/pendingWorkload.ts'
 import type { Subject } from '#model/questions.ts'
 import { appSeries, taskSeries, type TaskPoint } from '#model/trace/series.ts'
 
 export interface Baseline {
   readonly subject: Subject
-  readonly waiter: Waiter
+  readonly pendingWorkload: PendingWorkload
   /** Virtual ms of the begin of the wait, and of the question. */
   readonly since: number
   readonly at: number
@@ -29,8 +29,8 @@ function endOf({ trace }: Run): number {
   return trace.at[trace.count - 1] as number
 }
 
-function helps({ subject, waiter: before }: Baseline, moment: TraceMoment): boolean {
-  const now = waiterOf(moment, subject)
+function helps({ subject, pendingWorkload: before }: Baseline, moment: TraceMoment): boolean {
+  const now = pendingWorkloadOf(moment, subject)
   if (now === null) return false
   // An app that is destroyed or scaled to nothing does not wait any more, and nothing runs.
   const isWanted = now.wanted > 0 || now.isDone === true
@@ -38,8 +38,8 @@ function helps({ subject, waiter: before }: Baseline, moment: TraceMoment): bool
 }
 
 /** Whether the scheduler's counts can mean an improvement; only then the details are computed. */
-function mayHelp({ waiter }: Baseline, served: Served | null): boolean {
-  return served !== null && (served.serving > waiter.serving || served.serving >= served.wanted)
+function mayHelp({ pendingWorkload }: Baseline, served: Served | null): boolean {
+  return served !== null && (served.serving > pendingWorkload.serving || served.serving >= served.wanted)
 }
 
 /**
@@ -60,7 +60,7 @@ function appTime(run: Run, baseline: Baseline, app: string): number | null {
   const { trace } = run
   const end = endOf(run)
   const isHelp = helpIn(run, baseline)
-  const series = trace.series.get(appSeries(baseline.waiter.framework, app))
+  const series = trace.series.get(appSeries(baseline.pendingWorkload.framework, app))
   const ats = series?.ats ?? []
   const mayHelpAt = (k: number): boolean => series !== undefined && mayHelp(baseline, servedAt(trace, series, k))
   // Earlier points matter only if there is an improvement at the moment itself: they then contain its begin.
@@ -84,7 +84,7 @@ function appTime(run: Run, baseline: Baseline, app: string): number | null {
   return isQuiet && end > asked && isHelp(end) ? end : null
 }
 
-/** Changes of the number of a framework's running tasks, from the master's timelines. */
+/** Changes of the number of a framework's running tasks, from the master's series. */
 function stepsOf({ trace }: Run, framework: string): readonly (readonly [at: number, by: number])[] {
   const steps: (readonly [at: number, by: number])[] = []
   const key = registrationAt(trace, 'framework', framework, trace.count - 1)?.key ?? framework
@@ -103,8 +103,8 @@ function stepsOf({ trace }: Run, framework: string): readonly (readonly [at: num
 
 /** Like `appTime` for a plain framework. Tasks that have all ended by then ran earlier. */
 function taskTime(run: Run, baseline: Baseline): number | null {
-  const { waiter, since, at: asked } = baseline
-  const steps = stepsOf(run, waiter.framework)
+  const { pendingWorkload, since, at: asked } = baseline
+  const steps = stepsOf(run, pendingWorkload.framework)
   const end = endOf(run)
   const isHelp = helpIn(run, baseline)
   let running = 0
@@ -113,7 +113,7 @@ function taskTime(run: Run, baseline: Baseline): number | null {
   for (const [k, [at, by]] of steps.entries()) {
     running += by
     const until = steps[k + 1]?.[0] ?? end
-    start = running > waiter.serving ? (start ?? at) : null
+    start = running > pendingWorkload.serving ? (start ?? at) : null
     if (start === null || until < since) continue
     if (first === null && isHelp(Math.max(start, since))) first = Math.max(start, since)
     const later = Math.max(asked, start) + LASTS_MS
@@ -122,8 +122,8 @@ function taskTime(run: Run, baseline: Baseline): number | null {
   if (end <= asked || !isHelp(end)) return null
   // The number of running tasks does not increase if a scheduler reconnects to its tasks; lost tasks are no longer
   // wanted.
-  const now = waiterOf({ ...run, ordinal: run.trace.count - 1, at: end }, baseline.subject)
-  return first ?? ((now?.serving ?? 0) > 0 && now?.wanted === waiter.wanted ? end : null)
+  const now = pendingWorkloadOf({ ...run, ordinal: run.trace.count - 1, at: end }, baseline.subject)
+  return first ?? ((now?.serving ?? 0) > 0 && now?.wanted === pendingWorkload.wanted ? end : null)
 }
 
 /** Launch time, or null if it is not within the run so far. */

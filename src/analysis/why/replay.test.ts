@@ -74,7 +74,7 @@ describe('a replay of a changed document', () => {
     expect(from([])?.changed({ ...DOCUMENT, agents: [{ id: '' }] })).toBeNull()
   })
 
-  it('has timelines of the app in focus only, with its instances where more of them serve', () => {
+  it('has series of the app in focus only, with its instances where more of them serve', () => {
     const steps = replaysOf(DOCUMENT, [], 0, 60_000, null, { app: '/one', serving: 0 })
     const replay = done(steps)?.unchanged() ?? null
     described(replay)

@@ -13,7 +13,7 @@ import type { Focus } from '#sim/kernel/definition.ts'
 import { Run, type Checkpoint } from '#sim/kernel/run.ts'
 import { startRun } from '#sim/simulate.ts'
 
-/** Work of all runs of a search together, and the restriction of their timelines. */
+/** Work of all runs of a search together, and the restriction of their series. */
 export interface Meter {
   events: number
   readonly focus: Focus | null
@@ -92,7 +92,7 @@ export class Replay {
 
   /** Number of instances that a Marathon wants of an app now; null if none leads, or it has no such app. */
   wanted(framework: string, app: string): number | null {
-    return marathonView(this.run.view(), framework)?.books.store.apps.get(app)?.app.instances ?? null
+    return marathonView(this.run.view(), framework)?.data.store.apps.get(app)?.app.instances ?? null
   }
 
   get strings(): readonly string[] {

@@ -7,7 +7,7 @@ import { AWAY } from './retold/away.fixture.ts'
 import { LIFE } from './retold/life.fixture.ts'
 import { MIXED } from './retold/mixed.fixture.ts'
 import { OFFERS } from './retold/offers.fixture.ts'
-import { ROOM } from './retold/room.fixture.ts'
+import { ROOM } from './retold/capacity.fixture.ts'
 import { SHAPES } from './retold/shapes.fixture.ts'
 
 describe.each([...ROOM, ...OFFERS, ...LIFE, ...AWAY, ...SHAPES, ...MIXED])(

@@ -88,7 +88,7 @@ describe('sweep', () => {
     expect(parseFragment(hit?.link ?? '')).not.toBe(null)
   })
 
-  it('varies the chosen knobs, with equal values for a seed in every shard', async () => {
+  it('varies the chosen parameters, with equal values for a seed in every shard', async () => {
     const words = ['--find', 'waits(/big) > 10s', '--vary', '/agents/0/count=1..3,losses=0..2,latencyMs=5..90']
     const whole = await mesoscope('sweep', 'full.json', '--seeds', '1..4', ...words)
     const shard = await mesoscope('sweep', 'full.json', '--seeds', '1..4', ...words, '--shard', '1/2')
@@ -103,10 +103,10 @@ describe('sweep', () => {
   })
 
   it.each([
-    ['warp=1..2', "--vary: at 1: this scenario has no knob 'warp'"],
+    ['warp=1..2', "--vary: at 1: this scenario has no parameter 'warp'"],
     ['latencyMs=9..2', '--vary: at 1: latencyMs: whole numbers from 0 to 600000, upwards'],
-    ['losses=0..1, agents=', "--vary: at 14: 'agents=' is not a knob: NAME=A..B is"],
-  ])('reports the position of an error in a knob: %s', async (vary, problem) => {
+    ['losses=0..1, agents=', "--vary: at 14: 'agents=' is not a parameter: NAME=A..B is"],
+  ])('reports the position of an error in a parameter: %s', async (vary, problem) => {
     const words = ['sweep', 'full.json', '--seeds', '1..2', '--find', 'lost', '--vary', vary]
     expect(await shell.run(...words)).toBe(2)
     expect([shell.problems, shell.out]).toEqual([[problem], ''])

@@ -7,7 +7,7 @@ import type { Depth } from '#model/trace/records.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { RunWarnings } from '#model/warnings/run.ts'
 import { LANGS } from '#content/locales/words.ts'
-import { castOf, type Cast } from '#derive/diagram/lanes.ts'
+import { componentsOf, type Components } from '#derive/diagram/lanes.ts'
 import { JsonWriter } from '#derive/text/jsonWriter.ts'
 import { recordDepth } from '#derive/text/recordDepth.ts'
 import { TextLog } from '#derive/text/text.ts'
@@ -51,9 +51,9 @@ async function printRun(args: Args, place: CliContext): Promise<number> {
   const speech = args.options.has('lang') ? await translatedLabels(lang) : null
   const scenario = parsedScenario(optionsIn(given.document, args))
   const refused = new RunWarnings(given.document)
-  const run = chunksOf(scenario, { timelines: ofOverview !== null, bodies: format !== 'text', strings: false })
+  const run = chunksOf(scenario, { recordsSeries: ofOverview !== null, bodies: format !== 'text', strings: false })
   const chunks = counted(run, refused)
-  const shown = { depth, cast: castOf(scenario) }
+  const shown = { depth, components: componentsOf(scenario) }
   if (ofOverview)
     await printFitting(overviewText(ofOverview, await whole(chunks), scenario, lang), format, 'an earlier --until')
   else if (format === 'text') await printText(chunks, shown, speech)
@@ -78,7 +78,7 @@ async function* counted(chunks: Chunks, refused: RunWarnings): Chunks {
 
 interface Shown {
   readonly depth: Depth
-  readonly cast: Cast
+  readonly components: Components
 }
 
 async function printText(chunks: Chunks, shown: Shown, speech: TranslatedLabels | null): Promise<void> {
@@ -87,11 +87,11 @@ async function printText(chunks: Chunks, shown: Shown, speech: TranslatedLabels 
   for (const block of log.end()) await print(block)
 }
 
-async function printJson(chunks: Chunks, { depth, cast }: Shown): Promise<void> {
+async function printJson(chunks: Chunks, { depth, components }: Shown): Promise<void> {
   const trace = new TraceStore()
   const writer = new JsonWriter(trace)
   const { out } = writer
-  const agents = new Set(cast.agents)
+  const agents = new Set(components.agents)
   const role = (id: string) => roleOf(id, (agent) => agents.has(agent))
   for await (const chunk of chunks) {
     trace.append(chunk)

@@ -18,7 +18,7 @@ async function printState(args: Args, place: CliContext): Promise<number> {
   const at = secondsOption(args, 'at') ?? document.untilMs ?? DEFAULT_END_MS
   const scenario = parsedScenario({ ...document, untilMs: at })
   const run = startRun(scenario, {
-    timelines: false,
+    recordsSeries: false,
     bodies: false,
     strings: false,
   })

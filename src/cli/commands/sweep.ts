@@ -7,7 +7,7 @@ import { BUILT_IN } from '#content/scenarios/index.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withEnd } from '#model/scenario/edit.ts'
-import { readKnobs, variantOf, type Knob } from '#model/sweep/knobs.ts'
+import { readParameters, variantOf, type Parameter } from '#model/sweep/parameters.ts'
 import { makePredicate, type Predicate } from '#analysis/sweep/predicate.ts'
 import { SoughtWords } from '#analysis/sweep/unknownNames.ts'
 import { positionOfHit, shardOf, shrinkingHit, trying, type Hit, type Shard } from '#analysis/sweep/sweep.ts'
@@ -40,8 +40,8 @@ function predicateOf(args: Args): Predicate {
   return made.value
 }
 
-function knobsOf(args: Args, document: ScenarioDocument): readonly Knob[] {
-  const read = readKnobs(args.options.get('vary') ?? '', document)
+function parametersOf(args: Args, document: ScenarioDocument): readonly Parameter[] {
+  const read = readParameters(args.options.get('vary') ?? '', document)
   if (!read.ok) throw new Problem(`--vary: at ${read.error.at + 1}: ${read.error.message}`)
   return read.value
 }
@@ -65,7 +65,7 @@ async function sweep(args: Args, place: CliContext): Promise<number> {
     words.look(trace)
     return found(trace)
   }
-  const knobs = knobsOf(args, document)
+  const parameters = parametersOf(args, document)
   const stories = new Set<string>()
   let hits = 0
   let impossible = 0
@@ -74,7 +74,7 @@ async function sweep(args: Args, place: CliContext): Promise<number> {
   for (const seed of seeds) {
     progress.show(() => `${tried} of ${size} runs, ${hits} hits`)
     tried += 1
-    const hit = atOnce(trying(variantOf(document, seed, knobs), predicate))
+    const hit = atOnce(trying(variantOf(document, seed, parameters), predicate))
     if (hit === 'impossible') impossible += 1
     if (typeof hit !== 'object') continue
     hits += 1

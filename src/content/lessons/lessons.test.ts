@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import { castOf, LaneBook } from '#derive/diagram/lanes.ts'
+import { componentsOf, LaneRegistry } from '#derive/diagram/lanes.ts'
 import { diagramModel } from '#derive/diagram/model.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { componentsUntil, workloadsUntil } from '#derive/history/steps.ts'
@@ -95,15 +95,15 @@ describe.each(lessons)('lesson $id', (lesson) => {
     for (const [n, { subject, title }] of lesson.parts.entries()) {
       const { figure, hidden = [], folded = {}, depth = 1 } = viewOfPart(lesson, n)
       if (figure === 'overview') continue
-      const cast = castOf(scenarioOf(lesson.scenario))
-      const { lanes } = new LaneBook(cast, { ...DEFAULT_VIEW, depth })
+      const components = componentsOf(scenarioOf(lesson.scenario))
+      const { lanes } = new LaneRegistry(components, { ...DEFAULT_VIEW, depth })
       expect(lanes.map(({ id }) => id)).toEqual(expect.arrayContaining([...hidden]))
       expect(lanes.map(({ group }) => group)).toEqual(expect.arrayContaining(Object.keys(folded)))
       const { ordinal } = places[n].stop
       if (subject || ordinal < 0 || !['sent', 'delivered', 'lost'].includes(trace.typeOf(ordinal))) continue
-      const book = new LaneBook(cast, { ...DEFAULT_VIEW, depth, hidden, folded })
+      const entry = new LaneRegistry(components, { ...DEFAULT_VIEW, depth, hidden, folded })
       const { from, to } = recordAt(trace, ordinal) as { readonly from: string; readonly to: string }
-      expect([book.laneOf(from).hidden, book.laneOf(to).hidden], title.en).toEqual([false, false])
+      expect([entry.laneOf(from).hidden, entry.laneOf(to).hidden], title.en).toEqual([false, false])
       expect(shownSubject(modelOf(lesson, trace, n), ordinal), title.en).toHaveProperty('sent')
     }
   })

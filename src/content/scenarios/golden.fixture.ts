@@ -1,5 +1,5 @@
 /** Text of a scenario's run for review: line by line, or a digest if it is too long. */
-import { castOf } from '#derive/diagram/lanes.ts'
+import { componentsOf } from '#derive/diagram/lanes.ts'
 import { traceText } from '#derive/text/text.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { recordAt } from '#model/trace/decode.ts'
@@ -35,9 +35,9 @@ export function countsOf(trace: TraceStore): string {
 }
 
 export function goldenText(scenario: Scenario, trace: TraceStore): string {
-  const cast = castOf(scenario)
-  const whole = traceText(trace, { cast })
+  const components = componentsOf(scenario)
+  const whole = traceText(trace, { components })
   if (whole.split('\n').length <= LONGEST) return `${whole}\n`
-  const first = traceText(trace, { cast, depth: 1, ordinals: true }).split('\n').slice(0, HEAD)
+  const first = traceText(trace, { components, depth: 1, ordinals: true }).split('\n').slice(0, HEAD)
   return `${first.join('\n')}\n\n${trace.count} records\n${countsOf(trace)}\n`
 }

@@ -7,9 +7,9 @@ import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'
 import type { Component, ComponentState } from '../history/types.ts'
 import { perTrace } from '../trace/perTrace.ts'
-import { bookedAs } from '../why/moment.ts'
+import { masterViewOf } from '../why/moment.ts'
 import { perMoment, type TraceMoment } from '../trace/moment.ts'
-import { agentsOf } from '../why/rooms.ts'
+import { agentsOf } from '../why/candidates.ts'
 import { type Amounts, amountsOf, NO_AMOUNTS, parseAmounts, subtractAmounts, sumAmounts } from './amounts.ts'
 
 export type AgentStatus =
@@ -80,7 +80,7 @@ const STATUS_BY_STATE: readonly (readonly [ComponentState, AgentStatus])[] = [
 function troubleOf(moment: TraceMoment, { id, steps }: Component): AgentStatus | undefined {
   const states = stepAt(steps, moment.ordinal)?.states
   const status = STATUS_BY_STATE.find(([state]) => states?.includes(state))?.[1]
-  return status === 'draining' && bookedAs(moment, 'agent', id).state?.endsWith('drained') ? 'drained' : status
+  return status === 'draining' && masterViewOf(moment, 'agent', id).state?.endsWith('drained') ? 'drained' : status
 }
 
 interface Known {

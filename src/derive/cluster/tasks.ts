@@ -3,7 +3,7 @@ import { parsePodTaskId, podExecutorId } from '#model/marathon/ids.ts'
 import { type TaskPoint, taskSeries } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
 import { ownerOf, stepAt, taskAt } from '../history/steps.ts'
-import type { Task, TaskFact } from '../history/types.ts'
+import type { Task, Discrepancy } from '../history/types.ts'
 import type { Owner } from '../trace/owners.ts'
 import { registrationAt } from '../why/registrations.ts'
 import { taskPoint } from '../trace/seriesIndex.ts'
@@ -37,8 +37,9 @@ export function tasksOn(moment: TraceMoment, { id: agent, status }: AgentView): 
   return historyOf(moment)
     .tasksOn(agent)
     .flatMap((task) => {
-      const { state = 'ended', fact } = stepAt(task.steps, moment.ordinal) ?? {}
-      const isThere = (state !== 'ended' && state !== 'unreachable') || (status !== 'active' && fact === 'stillRunning')
+      const { state = 'ended', discrepancy } = stepAt(task.steps, moment.ordinal) ?? {}
+      const isThere =
+        (state !== 'ended' && state !== 'unreachable') || (status !== 'active' && discrepancy === 'stillRunning')
       const seen = isThere && masterView(moment, task)
       return seen
         ? { id: task.id, owner: ownerOf(task.workload), state: seen.state, amounts: parseAmounts(seen.resources) }
@@ -54,7 +55,7 @@ export interface TaskMarks {
   /** Whether its scheduler or its agent is stopping it. */
   readonly isStopping: boolean
   /** Where the master is wrong about it. */
-  readonly fact: TaskFact | null
+  readonly discrepancy: Discrepancy | null
 }
 
 function versionOf({ workload, version }: Task, ordinal: number): TaskMarks['version'] {
@@ -79,7 +80,7 @@ export function marksOf(moment: TraceMoment, { id, owner }: Pick<TaskView, 'id' 
     version: task ? versionOf(task, moment.ordinal) : null,
     health: state === 'unhealthy' || state === 'checking' || state === 'running' ? healths[state] : null,
     isStopping: state === 'stopping',
-    fact: step?.fact ?? null,
+    discrepancy: step?.discrepancy ?? null,
   }
 }
 

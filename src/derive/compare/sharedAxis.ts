@@ -19,7 +19,7 @@ import {
   squeezeOf,
   type Fold,
 } from '../diagram/axis.ts'
-import { castOf } from '../diagram/lanes.ts'
+import { componentsOf } from '../diagram/lanes.ts'
 import { DiagramModel } from '../diagram/model.ts'
 import { QUIET_MS } from '../diagram/stretches.ts'
 import type { Cursor, ViewOptions } from '../view.ts'
@@ -211,7 +211,7 @@ export class SharedModel extends DiagramModel {
   declare readonly axis: SharedAxis
 
   constructor(trace: TraceStore, scenario: Scenario, view: ViewOptions, until = trace.count) {
-    super(trace, castOf(scenario), view, (...given) => new SharedAxis(...given), until)
+    super(trace, componentsOf(scenario), view, (...given) => new SharedAxis(...given), until)
   }
 }
 

@@ -1,28 +1,28 @@
 import { describe, expect, it } from 'vitest'
 import { CHIP_PX, meets, placedChips, type ChipRequest } from './chips.ts'
-import { ConceptCast, type Box } from './cast.ts'
+import { ConceptComponents, type Box } from './components.ts'
 import { alongWay, beside, columnsThatFit, conceptLayout, wayBetween, type ConceptLayout } from './layout.ts'
 import { boxStates, flightsOf } from './moment.ts'
 import { DiagramModel } from '../diagram/model.ts'
-import type { Cast } from '../diagram/lanes.ts'
+import type { Components } from '../diagram/lanes.ts'
 import { CAST, firstApp, Story } from '../trace.fixture.ts'
 import { DEFAULT_VIEW } from '../view.ts'
 
-function aCast(frameworks: number, agents: number, kind = 'batch'): Cast {
+function someComponents(frameworks: number, agents: number, kind = 'batch'): Components {
   return {
     frameworks: Array.from({ length: frameworks }, (_, n) => ({ id: `f${n + 1}`, kind })),
     agents: Array.from({ length: agents }, (_, n) => `agent-${n + 1}`),
   }
 }
 
-const ids = (cast: ConceptCast): string[] => cast.boxes.map(({ id }) => id)
+const ids = (components: ConceptComponents): string[] => components.boxes.map(({ id }) => id)
 const nobody = (): null => null
 
 describe('the boxes of the concept figure', () => {
   it('are six for one framework and one agent, as in the documentation', () => {
-    const cast = new ConceptCast(aCast(1, 1), { columns: 8, expanded: [] })
-    expect(ids(cast)).toEqual(['client', 'f1', 'master', 'task@agent-1', 'executor@agent-1', 'agent-1'])
-    expect(cast.boxes.map(({ layer }) => layer).toSorted()).toEqual([
+    const components = new ConceptComponents(someComponents(1, 1), { columns: 8, expanded: [] })
+    expect(ids(components)).toEqual(['client', 'f1', 'master', 'task@agent-1', 'executor@agent-1', 'agent-1'])
+    expect(components.boxes.map(({ layer }) => layer).toSorted()).toEqual([
       'application',
       'application',
       'core',
@@ -33,24 +33,25 @@ describe('the boxes of the concept figure', () => {
   })
 
   it('show the first four of many and a group for the rest, until it is unfolded', () => {
-    const cast = aCast(7, 6)
-    const folded = new ConceptCast(cast, { columns: 10, expanded: [] })
+    const components = someComponents(7, 6)
+    const folded = new ConceptComponents(components, { columns: 10, expanded: [] })
     expect(ids(folded).filter((id) => /^f\d$|schedulers/.test(id))).toEqual(['f1', 'f2', 'f3', 'f4', 'schedulers'])
     expect(folded.box('schedulers')?.members).toBe(3)
     expect(folded.box('agents')?.members).toBe(2)
-    const open = new ConceptCast(cast, { columns: 10, expanded: ['schedulers'] })
+    const open = new ConceptComponents(components, { columns: 10, expanded: ['schedulers'] })
     expect(open.box('f7')).toBeDefined()
     expect(open.box('schedulers')).toBeUndefined()
   })
 
   it('keep at least one of each side if there is little room', () => {
-    const cast = new ConceptCast(aCast(9, 9), { columns: 4, expanded: [] })
-    expect([cast.controlColumns, cast.executionColumns]).toEqual([2, 2])
+    const components = new ConceptComponents(someComponents(9, 9), { columns: 4, expanded: [] })
+    expect([components.controlColumns, components.executionColumns]).toEqual([2, 2])
   })
 
   it('represent every component of a run', () => {
-    const cast = new ConceptCast(aCast(1, 6), { columns: 12, expanded: [] })
-    const box = (component: string, other = 'master'): string | undefined => cast.boxOf(component, other, nobody)?.id
+    const components = new ConceptComponents(someComponents(1, 6), { columns: 12, expanded: [] })
+    const box = (component: string, other = 'master'): string | undefined =>
+      components.boxOf(component, other, nobody)?.id
     expect(box('client')).toBe('client')
     expect(box('driver:f1')).toBe('f1')
     expect(box('f1~2')).toBe('f1')
@@ -62,12 +63,14 @@ describe('the boxes of the concept figure', () => {
     expect(box('executor:t@agent-6')).toBe('executor@*')
     expect(box('agent-6')).toBe('agents')
     expect(box('task:t', 'executor:t@agent-1')).toBe('task@agent-1')
-    expect(cast.boxOf('task:t', 'nobody', () => 'agent-2')?.id).toBe('task@agent-2')
+    expect(components.boxOf('task:t', 'nobody', () => 'agent-2')?.id).toBe('task@agent-2')
   })
 
   it('include a registry if BCS takes part', () => {
-    expect(new ConceptCast(aCast(1, 1, 'bcs'), { columns: 8, expanded: [] }).box('registry')).toBeDefined()
-    expect(new ConceptCast(aCast(1, 1), { columns: 8, expanded: [] }).box('registry')).toBeUndefined()
+    expect(
+      new ConceptComponents(someComponents(1, 1, 'bcs'), { columns: 8, expanded: [] }).box('registry'),
+    ).toBeDefined()
+    expect(new ConceptComponents(someComponents(1, 1), { columns: 8, expanded: [] }).box('registry')).toBeUndefined()
   })
 })
 
@@ -77,18 +80,21 @@ const SIZES = [
   [390, 440],
 ] as const
 
-function laidOut(cast: Cast, [width, height]: readonly [number, number]): { cast: ConceptCast; layout: ConceptLayout } {
-  const boxes = new ConceptCast(cast, { columns: columnsThatFit(width), expanded: [] })
-  return { cast: boxes, layout: conceptLayout(boxes, width, height) }
+function laidOut(
+  components: Components,
+  [width, height]: readonly [number, number],
+): { components: ConceptComponents; layout: ConceptLayout } {
+  const boxes = new ConceptComponents(components, { columns: columnsThatFit(width), expanded: [] })
+  return { components: boxes, layout: conceptLayout(boxes, width, height) }
 }
 
 describe.each(SIZES)('the figure in %i × %i px', (width, height) => {
-  const casts = [aCast(1, 1), aCast(2, 3), aCast(7, 12), aCast(1, 2, 'bcs')]
+  const casts = [someComponents(1, 1), someComponents(2, 3), someComponents(7, 12), someComponents(1, 2, 'bcs')]
 
   it('has boxes that do not overlap and are inside their bands', () => {
     for (const one of casts) {
-      const { cast, layout } = laidOut(one, [width, height])
-      const rects = cast.boxes.map((box) => ({ box, rect: layout.rects.get(box.id) }))
+      const { components, layout } = laidOut(one, [width, height])
+      const rects = components.boxes.map((box) => ({ box, rect: layout.rects.get(box.id) }))
       for (const [i, { box, rect }] of rects.entries()) {
         const band = layout.bands.find(({ layer }) => layer === box.layer)
         if (!rect || !band) throw new Error(`${box.id} has no place`)
@@ -138,15 +144,15 @@ describe('the path of a message', () => {
       { x: 92, y: 8 },
       { x: 92, y: 50 },
     ])
-    const { cast, layout } = laidOut(aCast(1, 1), [868, 585])
-    const [f, master] = [cast.box('f1') as Box, cast.box('master') as Box]
+    const { components, layout } = laidOut(someComponents(1, 1), [868, 585])
+    const [f, master] = [components.box('f1') as Box, components.box('master') as Box]
     const [there, back] = [wayBetween(layout, f, master), wayBetween(layout, master, f)]
     expect(Math.abs((there[0]?.x as number) - (back[0]?.x as number))).toBe(16)
   })
 
   it('is straight if the figure has no line between the boxes', () => {
-    const { cast, layout } = laidOut(aCast(1, 1), [868, 585])
-    expect(wayBetween(layout, cast.box('f1') as Box, cast.box('agent-1') as Box)).toHaveLength(2)
+    const { components, layout } = laidOut(someComponents(1, 1), [868, 585])
+    expect(wayBetween(layout, components.box('f1') as Box, components.box('agent-1') as Box)).toHaveLength(2)
   })
 })
 
@@ -181,7 +187,7 @@ describe('labels of messages', () => {
 describe('the figure at a moment', () => {
   const story = firstApp(0)
   const model = new DiagramModel(story.into(), CAST, DEFAULT_VIEW)
-  const cast = new ConceptCast(CAST, { columns: 10, expanded: [] })
+  const components = new ConceptComponents(CAST, { columns: 10, expanded: [] })
   const { trace } = model
   const step = (n: number, type: string): number => {
     for (let i = 0; i < trace.count; i += 1) if (trace.stepOf(i) === n && trace.typeOf(i) === type) return i
@@ -190,9 +196,9 @@ describe('the figure at a moment', () => {
   const at = (ordinal: number) => ({ ordinal, at: trace.at[ordinal] as number })
 
   it('has a message at the start of its path when it is sent, and at the end when it arrives', () => {
-    const sent = flightsOf(model, cast, at(step(7, 'sent'))).flights.at(-1)
+    const sent = flightsOf(model, components, at(step(7, 'sent'))).flights.at(-1)
     expect(sent).toMatchObject({ step: 7, part: 0, phase: 'flying', from: { id: 'master' }, to: { id: 'agent-1' } })
-    const arrived = flightsOf(model, cast, at(step(7, 'delivered'))).flights.at(-1)
+    const arrived = flightsOf(model, components, at(step(7, 'delivered'))).flights.at(-1)
     expect(arrived).toMatchObject({ step: 7, part: 1, phase: 'delivered', age: 0 })
   })
 
@@ -201,12 +207,14 @@ describe('the figure at a moment', () => {
     const mark = model.marks.markOf(from)
     const end = model.marks.mate.at(mark)
     const y = (model.axis.y(mark) + model.axis.y(end)) / 2
-    const flying = flightsOf(model, cast, model.axis.cursorAt(y)).flights.filter(({ phase }) => phase === 'flying')
+    const flying = flightsOf(model, components, model.axis.cursorAt(y)).flights.filter(
+      ({ phase }) => phase === 'flying',
+    )
     expect(flying.find((flight) => flight.step === 7)?.part).toBeCloseTo(0.5)
   })
 
   it('shows the messages since the last quiet gap, in paler colours', () => {
-    const ages = flightsOf(model, cast, at(step(6, 'delivered'))).flights.map(({ step: n, age }) => [n, age])
+    const ages = flightsOf(model, components, at(step(6, 'delivered'))).flights.map(({ step: n, age }) => [n, age])
     expect(ages).toContainEqual([6, 0])
     expect(ages).toContainEqual([5, 1])
   })
@@ -216,7 +224,7 @@ describe('the figure at a moment', () => {
     const fold = idle.axis.folds[0]
     if (!fold) throw new Error('nothing folds')
     const inside = idle.marks.ord.at(fold.firstMark + 2)
-    const found = flightsOf(idle, cast, { ordinal: inside, at: idle.trace.at[inside] as number })
+    const found = flightsOf(idle, components, { ordinal: inside, at: idle.trace.at[inside] as number })
     expect(found.flights).toEqual([])
     expect(found.folded?.looks.map(({ name }) => name)).toEqual(['ResourceOffersMessage', 'DECLINE'])
   })
@@ -227,12 +235,12 @@ describe('the figure at a moment', () => {
     lost.wait(2)
     const ordinal = lost.lose('driver:marathon', 'master', 'ACCEPT')
     const broken = new DiagramModel(lost.into(), CAST, DEFAULT_VIEW)
-    const { flights } = flightsOf(broken, cast, { ordinal, at: 2 })
+    const { flights } = flightsOf(broken, components, { ordinal, at: 2 })
     expect(flights).toMatchObject([{ phase: 'lost', part: 0.6, from: { id: 'marathon' } }])
   })
 
   it('has the state of each box', () => {
-    const of = (ordinal: number, id: string) => boxStates(model, cast, ordinal).find(({ box }) => box.id === id)
+    const of = (ordinal: number, id: string) => boxStates(model, components, ordinal).find(({ box }) => box.id === id)
     const end = trace.count - 1
     expect(of(0, 'executor@agent-1')).toMatchObject({ state: null, alive: 0 })
     expect(of(end, 'executor@agent-1')).toMatchObject({ state: 'running', alive: 1, newest: 'executor:t1@agent-1' })

@@ -2,7 +2,7 @@
  * Positions of the concept figure's boxes and the paths of messages between them. All in px from the figure's top
  * left corner.
  */
-import { LAYERS, type Box, type ConceptCast, type Layer } from './cast.ts'
+import { LAYERS, type Box, type ConceptComponents, type Layer } from './components.ts'
 
 export interface XY {
   readonly x: number
@@ -74,10 +74,10 @@ interface Frame {
   readonly row: number
 }
 
-export function conceptLayout(cast: ConceptCast, widthPx: number, heightPx: number): ConceptLayout {
+export function conceptLayout(components: ConceptComponents, widthPx: number, heightPx: number): ConceptLayout {
   const narrow = widthPx < NARROW_BELOW
   const sizes = narrow ? NARROW : WIDE
-  const columns = cast.controlColumns + cast.executionColumns
+  const columns = components.controlColumns + components.executionColumns
   const fixed = sizes.names + 2 * sizes.edge
   const preferred = Math.min(sizes.mostGap, (widthPx - fixed) * 0.22, widthPx - fixed - columns * sizes.least)
   const gap = Math.max(sizes.leastGap, preferred)
@@ -88,23 +88,23 @@ export function conceptLayout(cast: ConceptCast, widthPx: number, heightPx: numb
   const left = sizes.names + sizes.edge + Math.max(0, (width - used) / 2)
   const row = Math.max(LEAST_ROW, (heightPx - sizes.foot) / LAYERS.length)
   const frame = { sizes, column, gap, left, row }
-  const rects = new Map(cast.boxes.map((box) => [box.id, rectOf(box, cast, frame)]))
+  const rects = new Map(components.boxes.map((box) => [box.id, rectOf(box, components, frame)]))
   const height = Math.max(heightPx, row * LAYERS.length + sizes.foot)
   const bands = LAYERS.map((layer, i) => ({
     layer,
     y: i * row,
     height: i === LAYERS.length - 1 ? height - i * row : row,
   }))
-  return { narrow, width, height, bands, rects, wires: wiresOf(cast, rects, frame), nameWidth: sizes.names }
+  return { narrow, width, height, bands, rects, wires: wiresOf(components, rects, frame), nameWidth: sizes.names }
 }
 
-function rectOf(box: Box, cast: ConceptCast, { sizes, column, gap, left, row }: Frame): Rect {
+function rectOf(box: Box, components: ConceptComponents, { sizes, column, gap, left, row }: Frame): Rect {
   const height = Math.min(96, Math.max(62, row * 0.46))
   const y = LAYERS.indexOf(box.layer) * row + (row - height) / 2 + (sizes.names === 0 ? 6 : 0)
-  const first = box.side === 'control' ? left : left + cast.controlColumns * column + gap
+  const first = box.side === 'control' ? left : left + components.controlColumns * column + gap
   const spans = box.column < 0
   const x = spans ? first : first + box.column * column
-  const width = (spans ? cast.controlColumns * column : column) - sizes.between
+  const width = (spans ? components.controlColumns * column : column) - sizes.between
   return { x: x + sizes.between / 2, y, width, height }
 }
 
@@ -143,7 +143,7 @@ function around(master: Rect, agent: Rect, frame: Frame): readonly XY[] {
   ]
 }
 
-function wiresOf(cast: ConceptCast, rects: ReadonlyMap<string, Rect>, frame: Frame): Wire[] {
+function wiresOf(components: ConceptComponents, rects: ReadonlyMap<string, Rect>, frame: Frame): Wire[] {
   const at = (id: string): Rect => rects.get(id) as Rect
   const labelled = new Set<WireLabel>()
   const wires: Wire[] = []
@@ -152,8 +152,8 @@ function wiresOf(cast: ConceptCast, rects: ReadonlyMap<string, Rect>, frame: Fra
     if (said) labelled.add(said)
     wires.push({ a, b, points, dashed, logical: dashed && label === null, label: said, labelAt: centreOf(points) })
   }
-  const agents = cast.boxes.filter(({ layer, side }) => layer === 'core' && side === 'execution')
-  for (const box of cast.boxes) {
+  const agents = components.boxes.filter(({ layer, side }) => layer === 'core' && side === 'execution')
+  for (const box of components.boxes) {
     if (box.layer === 'service' && box.side === 'control') {
       add('client', box.id, upright(at('client'), at(box.id)), 'rest')
       add(box.id, 'master', upright(at(box.id), at('master')), 'schedulerApi')
@@ -170,8 +170,8 @@ function wiresOf(cast: ConceptCast, rects: ReadonlyMap<string, Rect>, frame: Fra
   // Logical lines between the sides of the upper layers; the actual messages go down, across and up again.
   // Source: docs/reference/launch-steps.md#layers.
   for (const layer of ['application', 'service'] as const) {
-    const left = cast.boxes.findLast((box) => box.layer === layer && box.side === 'control')
-    const right = cast.boxes.find((box) => box.layer === layer && box.side === 'execution')
+    const left = components.boxes.findLast((box) => box.layer === layer && box.side === 'control')
+    const right = components.boxes.find((box) => box.layer === layer && box.side === 'execution')
     if (left && right) add(left.id, right.id, level(at(left.id), at(right.id)), null, true)
   }
   return wires

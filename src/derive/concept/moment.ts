@@ -3,7 +3,7 @@ import type { TaskPoint } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import { FOLDED, GAP, type Fold } from '../diagram/axis.ts'
 import { cpusOf } from '../trace/agentCpus.ts'
-import type { Box, ConceptCast } from './cast.ts'
+import type { Box, ConceptComponents } from './components.ts'
 import { executionsOf } from '../trace/executions.ts'
 import type { Phase } from '../diagram/geometry.ts'
 import { DELIVERED, LOST, SENT } from '../diagram/marks.ts'
@@ -42,7 +42,7 @@ const MAX_FLYING = 14
 const MAX_ARRIVED = 3
 const LOST_PART = 0.6
 
-export function flightsOf(model: DiagramModel, cast: ConceptCast, cursor: Cursor): Flights {
+export function flightsOf(model: DiagramModel, components: ConceptComponents, cursor: Cursor): Flights {
   const { axis, marks } = model
   const nowMark = axis.markAtCursor(cursor)
   const nowY = axis.yOf(cursor)
@@ -56,17 +56,17 @@ export function flightsOf(model: DiagramModel, cast: ConceptCast, cursor: Cursor
     const y0 = axis.y(start)
     const y1 = end < 0 ? y0 : axis.y(end)
     const part = y1 <= y0 ? 0 : Math.min(1, Math.max(0, (nowY - y0) / (y1 - y0)))
-    return flightOf(model, cast, start, { part, phase: 'flying', age: 0 })
+    return flightOf(model, components, start, { part, phase: 'flying', age: 0 })
   })
   return {
-    flights: [...arrivedBefore(model, cast, nowMark), ...flying],
+    flights: [...arrivedBefore(model, components, nowMark), ...flying],
     more: Math.max(0, starts.length - MAX_FLYING),
     folded: null,
   }
 }
 
 /** Messages that arrived or were lost since the last quiet gap, newest last. */
-function arrivedBefore(model: DiagramModel, cast: ConceptCast, nowMark: number): Flight[] {
+function arrivedBefore(model: DiagramModel, components: ConceptComponents, nowMark: number): Flight[] {
   const { axis, marks } = model
   const found: Flight[] = []
   // The last message is highlighted until something else happens.
@@ -77,7 +77,7 @@ function arrivedBefore(model: DiagramModel, cast: ConceptCast, nowMark: number):
     if ((kind === DELIVERED || kind === LOST) && start >= 0) {
       const phase = kind === LOST ? 'lost' : 'delivered'
       const part = kind === LOST ? LOST_PART : 1
-      found.unshift(...flightOf(model, cast, k, { part, phase, age: found.length + since }))
+      found.unshift(...flightOf(model, components, k, { part, phase, age: found.length + since }))
     }
     if (axis.segment.at(k) === GAP || axis.segment.at(k) === FOLDED) break
   }
@@ -87,7 +87,7 @@ function arrivedBefore(model: DiagramModel, cast: ConceptCast, nowMark: number):
 /** `mark`: of the sending for a message in flight, else of its end. */
 function flightOf(
   model: DiagramModel,
-  cast: ConceptCast,
+  components: ConceptComponents,
   mark: number,
   progress: Pick<Flight, 'part' | 'phase' | 'age'>,
 ): Flight[] {
@@ -96,7 +96,7 @@ function flightOf(
   const [from, to] = [trace.text(trace.from[sent] as number), trace.text(trace.to[sent] as number)]
   const executions = executionsOf(trace)
   const agentOfTask = (task: string): string | null => executions.agentOfTask(task)
-  const [a, b] = [cast.boxOf(from, to, agentOfTask), cast.boxOf(to, from, agentOfTask)]
+  const [a, b] = [components.boxOf(from, to, agentOfTask), components.boxOf(to, from, agentOfTask)]
   if (!a || !b) return []
   const look = looks.at(sent)
   return [{ key: mark, sent, look, step: trace.stepOf(sent), from: a, to: b, ...progress }]
@@ -136,8 +136,8 @@ export interface BoxState {
 
 const NOTHING = { state: null, taskState: null, alive: 0, newest: null, cpus: null, waiting: 0, offers: 0 } as const
 
-export function boxStates(model: DiagramModel, cast: ConceptCast, ordinal: number): BoxState[] {
-  return cast.boxes.map((box) => boxState(model, box, ordinal))
+export function boxStates(model: DiagramModel, components: ConceptComponents, ordinal: number): BoxState[] {
+  return components.boxes.map((box) => boxState(model, box, ordinal))
 }
 
 function boxState(model: DiagramModel, box: Box, ordinal: number): BoxState {

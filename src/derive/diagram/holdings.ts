@@ -1,6 +1,6 @@
 /**
  * Bars beside the master (offers and decline filters, from begin to end) and queues of agents. Read from the trace's
- * timelines (`offer/…`, `filter/…`, `updates/…`) by binary search, and decoded when shown.
+ * series (`offer/…`, `filter/…`, `updates/…`) by binary search, and decoded when shown.
  */
 import type { FilterPoint, OfferPoint } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
@@ -60,7 +60,7 @@ class AtAgents {
   }
 }
 
-/** Timelines by topic, in order of first appearance. */
+/** Series by topic, in order of first appearance. */
 export class Holdings {
   readonly offers: AtAgents
   readonly filters: AtAgents

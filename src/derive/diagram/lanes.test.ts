@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { lanesStandAlike, layoutOf } from './layout.ts'
-import { LaneBook, type Cast } from './lanes.ts'
+import { LaneRegistry, type Components } from './lanes.ts'
 import { DiagramModel } from './model.ts'
 import { laneStates } from './laneState.ts'
 import { CAST, firstApp, Story } from '../trace.fixture.ts'
 import { DEFAULT_VIEW, type ViewOptions } from '../view.ts'
 
-const MANY: Cast = {
+const MANY: Components = {
   frameworks: [
     { id: 'marathon', kind: 'marathon' },
     { id: 'batch', kind: 'batch' },
@@ -14,8 +14,8 @@ const MANY: Cast = {
   agents: Array.from({ length: 7 }, (_, i) => `agent-${i + 1}`),
 }
 
-function ids(view: Partial<ViewOptions>, cast: Cast = CAST): string[] {
-  return new LaneBook(cast, { ...DEFAULT_VIEW, ...view }).lanes.map(({ id }) => id)
+function ids(view: Partial<ViewOptions>, components: Components = CAST): string[] {
+  return new LaneRegistry(components, { ...DEFAULT_VIEW, ...view }).lanes.map(({ id }) => id)
 }
 
 describe('lanes of a depth', () => {
@@ -37,9 +37,10 @@ describe('lanes of a depth', () => {
   })
 
   it('show daemon, registry and process only for a BCS scheduler', () => {
-    const bcs: Cast = { ...CAST, frameworks: [{ id: 'bcs', kind: 'bcs' }] }
+    const bcs: Components = { ...CAST, frameworks: [{ id: 'bcs', kind: 'bcs' }] }
     expect(ids({ depth: 2 }, bcs).slice(-3)).toEqual(['daemon', 'registry', 'process'])
-    const names = (cast: Cast) => new LaneBook(cast, DEFAULT_VIEW).lanes.flatMap(({ name }) => name ?? [])
+    const names = (components: Components) =>
+      new LaneRegistry(components, DEFAULT_VIEW).lanes.flatMap(({ name }) => name ?? [])
     expect(names(bcs)).toEqual(['process-executor', 'process-daemon'])
     expect(names({ ...CAST, frameworks: [...CAST.frameworks, ...bcs.frameworks] })).toEqual(names(bcs))
     expect(names(CAST)).toEqual([])
@@ -53,18 +54,18 @@ describe('lanes of a depth', () => {
   })
 
   it('give a second instance of a scheduler its own lane next to the first', () => {
-    const book = new LaneBook(CAST, DEFAULT_VIEW)
-    const before = book.version
-    expect(book.laneOf('driver:marathon~2').id).toBe('marathon~2')
-    expect(book.version).toBeGreaterThan(before)
-    expect(book.lanes.map(({ id }) => id).slice(1, 3)).toEqual(['marathon', 'marathon~2'])
+    const entry = new LaneRegistry(CAST, DEFAULT_VIEW)
+    const before = entry.version
+    expect(entry.laneOf('driver:marathon~2').id).toBe('marathon~2')
+    expect(entry.version).toBeGreaterThan(before)
+    expect(entry.lanes.map(({ id }) => id).slice(1, 3)).toEqual(['marathon', 'marathon~2'])
   })
 
   it("represent the machines within their component's state", () => {
-    const book = new LaneBook(CAST, { ...DEFAULT_VIEW, depth: 2 })
-    expect(book.laneOf('master/offer:O1').id).toBe('master')
-    expect(book.laneOf('agent-1/executor:t').id).toBe('agent-1')
-    expect(book.laneOf('execdriver:t@agent-1').id).toBe('execdriver')
+    const entry = new LaneRegistry(CAST, { ...DEFAULT_VIEW, depth: 2 })
+    expect(entry.laneOf('master/offer:O1').id).toBe('master')
+    expect(entry.laneOf('agent-1/executor:t').id).toBe('agent-1')
+    expect(entry.laneOf('execdriver:t@agent-1').id).toBe('execdriver')
   })
 })
 
@@ -97,8 +98,8 @@ describe('live state under a lane’s name', () => {
 
 describe('the positions of lanes', () => {
   it('leave the gutter right of the master free', () => {
-    const book = new LaneBook(CAST, DEFAULT_VIEW)
-    const layout = layoutOf(book, 900)
+    const entry = new LaneRegistry(CAST, DEFAULT_VIEW)
+    const layout = layoutOf(entry, 900)
     const { left, right, columns } = layout.gutter ?? { left: 0, right: 0, columns: [] }
     expect(columns.map(({ agent }) => agent)).toEqual(['agent-1', 'agent-2'])
     for (const lane of layout.shown) {
@@ -109,13 +110,13 @@ describe('the positions of lanes', () => {
   })
 
   it('have no gutter if the master is hidden', () => {
-    expect(layoutOf(new LaneBook(CAST, { ...DEFAULT_VIEW, hidden: ['master'] }), 900).gutter).toBeNull()
+    expect(layoutOf(new LaneRegistry(CAST, { ...DEFAULT_VIEW, hidden: ['master'] }), 900).gutter).toBeNull()
   })
 
   it('keep a minimum distance, even if the diagram gets wider than the page', () => {
-    const book = new LaneBook(MANY, { ...DEFAULT_VIEW, depth: 3 })
+    const entry = new LaneRegistry(MANY, { ...DEFAULT_VIEW, depth: 3 })
     for (const width of [320, 390, 834, 1440]) {
-      const layout = layoutOf(book, width)
+      const layout = layoutOf(entry, width)
       const xs = layout.shown.map(({ n }) => layout.x[n] as number)
       for (let i = 1; i < xs.length; i += 1)
         expect((xs[i] as number) - (xs[i - 1] as number)).toBeGreaterThanOrEqual(30)
@@ -124,14 +125,14 @@ describe('the positions of lanes', () => {
   })
 
   it("are compared by the lanes' ids and x", () => {
-    const of = (depth: 1 | 2, width: number) => layoutOf(new LaneBook(CAST, { ...DEFAULT_VIEW, depth }), width)
+    const of = (depth: 1 | 2, width: number) => layoutOf(new LaneRegistry(CAST, { ...DEFAULT_VIEW, depth }), width)
     expect(lanesStandAlike(of(1, 900), of(1, 900))).toBe(true)
     expect(lanesStandAlike(of(1, 900), of(1, 901))).toBe(false)
     expect(lanesStandAlike(of(1, 900), of(2, 900))).toBe(false)
   })
 
   it('fit the five lanes of a phone with a margin for labels', () => {
-    const layout = layoutOf(new LaneBook(CAST, DEFAULT_VIEW), 390)
+    const layout = layoutOf(new LaneRegistry(CAST, DEFAULT_VIEW), 390)
     expect(layout.width).toBe(390)
     expect(390 - layout.marginLeft).toBeGreaterThanOrEqual(76)
   })

@@ -11,12 +11,12 @@ import type { ViewOptions } from '../view.ts'
 import { DRIVER_PROCESSES, isBcsExecutor, PROCESS_DAEMON, PROCESS_EXECUTOR } from './sourceNames.ts'
 
 /** Ids of frameworks and agents in the scenario. */
-export interface Cast {
+export interface Components {
   readonly frameworks: readonly { readonly id: string; readonly kind: string; readonly color?: number }[]
   readonly agents: readonly string[]
 }
 
-export function castOf(scenario: Scenario): Cast {
+export function componentsOf(scenario: Scenario): Components {
   const added = scenario.actions.flatMap((action) => (action.do === 'addAgent' ? [action.agent.id] : []))
   return {
     frameworks: scenario.frameworks.map(({ id, kind }) => ({
@@ -108,7 +108,7 @@ interface Seat {
  * Lanes of a view. Lanes are added when the trace names a component that is not in the scenario, such as
  * `marathon~2`.
  */
-export class LaneBook {
+export class LaneRegistry {
   /** In drawing order. */
   lanes: readonly Lane[] = []
   /** Increases when lanes are added. */
@@ -123,17 +123,17 @@ export class LaneBook {
   private readonly hidden: ReadonlySet<string>
   private readonly hasBcs: boolean
   private readonly hasOnlyBcs: boolean
-  readonly cast: Cast
+  readonly components: Components
   readonly view: ViewOptions
 
-  constructor(cast: Cast, view: ViewOptions) {
-    this.cast = cast
+  constructor(components: Components, view: ViewOptions) {
+    this.components = components
     this.view = view
-    this.hasBcs = cast.frameworks.some(({ kind }) => kind === 'bcs')
-    this.hasOnlyBcs = this.hasBcs && cast.frameworks.every(({ kind }) => kind === 'bcs')
+    this.hasBcs = components.frameworks.some(({ kind }) => kind === 'bcs')
+    this.hasOnlyBcs = this.hasBcs && components.frameworks.every(({ kind }) => kind === 'bcs')
     this.hidden = new Set(view.hidden)
-    this.agentIndex = new Map(cast.agents.map((id, i) => [id, i]))
-    this.frameworkIndex = new Map(cast.frameworks.map(({ id }, i) => [id, i]))
+    this.agentIndex = new Map(components.agents.map((id, i) => [id, i]))
+    this.frameworkIndex = new Map(components.frameworks.map(({ id }, i) => [id, i]))
     for (const id of this.expected()) this.seat(this.seatOf(id))
   }
 
@@ -187,7 +187,7 @@ export class LaneBook {
 
   private colorOf({ role, group }: Seat): LaneColor {
     const index = TONES[role] === 'scheduler' ? this.frameworkIndex.get(group.split('~')[0] as string) : undefined
-    const color = this.cast.frameworks[index ?? -1]?.color
+    const color = this.components.frameworks[index ?? -1]?.color
     return color === undefined ? TONES[role] : (`owner${color}` as LaneColor)
   }
 
@@ -198,7 +198,7 @@ export class LaneBook {
   }
 
   private expected(): string[] {
-    const { frameworks, agents } = this.cast
+    const { frameworks, agents } = this.components
     const schedulers = frameworks.flatMap(({ id }) => [id, `driver:${id}`])
     const own = agents.slice(0, UNFOLDED_AGENTS + 1).flatMap((id) => [id, `updates:${id}`])
     const bcs = this.hasBcs ? [SOME_BCS_EXECUTOR, 'daemon:', 'registry', 'process:'] : []
@@ -282,7 +282,7 @@ export class LaneBook {
       color: this.colorOf(seat),
       group: seat.group,
       component: seat.component,
-      members: seat.role === 'agents' ? this.cast.agents.filter((id) => !this.hasOwnLane(id)).length : 0,
+      members: seat.role === 'agents' ? this.components.agents.filter((id) => !this.hasOwnLane(id)).length : 0,
       hidden: this.hidden.has(seat.id),
       foldable: seat.role !== 'client',
     }

@@ -2,7 +2,7 @@
  * Positions of the lanes, the gutter beside the master and the margins, in px. Computed from the lanes and the
  * width.
  */
-import type { Lane, LaneBook } from './lanes.ts'
+import type { Lane, LaneRegistry } from './lanes.ts'
 
 /** `wide`: labels on the arrows; `narrow`: for phones, with labels in the right margin. */
 export type Form = 'wide' | 'narrow'
@@ -63,16 +63,19 @@ export function formOf(widthPx: number): Form {
   return widthPx < NARROW_BELOW ? 'narrow' : 'wide'
 }
 
-const KNOWN = new WeakMap<LaneBook, { readonly layout: Layout; readonly version: number; readonly widthPx: number }>()
+const KNOWN = new WeakMap<
+  LaneRegistry,
+  { readonly layout: Layout; readonly version: number; readonly widthPx: number }
+>()
 
 /**
  * Layout with a width of at least `widthPx`; wider if the lanes need more, and then scrolled horizontally. Memoized.
  */
-export function layoutOf(book: LaneBook, widthPx: number): Layout {
-  const known = KNOWN.get(book)
-  if (known?.version === book.version && known.widthPx === widthPx) return known.layout
-  const layout = madeLayout(book, widthPx)
-  KNOWN.set(book, { layout, version: book.version, widthPx })
+export function layoutOf(entry: LaneRegistry, widthPx: number): Layout {
+  const known = KNOWN.get(entry)
+  if (known?.version === entry.version && known.widthPx === widthPx) return known.layout
+  const layout = madeLayout(entry, widthPx)
+  KNOWN.set(entry, { layout, version: entry.version, widthPx })
   return layout
 }
 
@@ -86,16 +89,16 @@ export function lanesStandAlike(a: Layout, b: Layout): boolean {
   })
 }
 
-function madeLayout(book: LaneBook, widthPx: number): Layout {
+function madeLayout(entry: LaneRegistry, widthPx: number): Layout {
   const form = formOf(widthPx)
-  const usual = layoutWith(book, widthPx, form, form)
-  return form === 'wide' && usual.width > widthPx ? layoutWith(book, widthPx, form, 'tight') : usual
+  const usual = layoutWith(entry, widthPx, form, form)
+  return form === 'wide' && usual.width > widthPx ? layoutWith(entry, widthPx, form, 'tight') : usual
 }
 
-function layoutWith(book: LaneBook, widthPx: number, form: Form, measured: Form | 'tight'): Layout {
+function layoutWith(entry: LaneRegistry, widthPx: number, form: Form, measured: Form | 'tight'): Layout {
   const { column: widest, ...rest } = MEASURES[measured]
-  const shown = book.lanes.filter((lane) => !lane.hidden)
-  const columns = columnsOf(book, shown)
+  const shown = entry.lanes.filter((lane) => !lane.hidden)
+  const columns = columnsOf(entry, shown)
   // Columns of many agents are narrower, so that the lanes keep their width.
   const column = columns.length <= 2 ? widest : Math.min(widest, Math.max(15, (widthPx * 0.13) / columns.length))
   const isLastNamed = form === 'wide' && (shown.at(-1)?.name ?? null) !== null
@@ -104,7 +107,7 @@ function layoutWith(book: LaneBook, widthPx: number, form: Form, measured: Form 
   const room = widthPx - measures.left - measures.right - gutter
   const step = Math.max(measures.leastLane * 0.8, stepOf(shown, room, measures))
   const isTight = measured === 'tight'
-  return placed({ book, shown, columns, measures, form, isTight, step, widthPx, gutter })
+  return placed({ entry, shown, columns, measures, form, isTight, step, widthPx, gutter })
 }
 
 /** Distance between lanes in px, so that they share the room. On the execution side it is at least `leastRight`. */
@@ -127,7 +130,7 @@ function isRight({ tone }: Lane): boolean {
 }
 
 interface Placing {
-  readonly book: LaneBook
+  readonly entry: LaneRegistry
   readonly shown: readonly Lane[]
   readonly columns: readonly (string | null)[]
   readonly measures: Measures
@@ -138,8 +141,8 @@ interface Placing {
   readonly gutter: number
 }
 
-function placed({ book, shown, columns, measures, form, isTight, step, widthPx, gutter }: Placing): Layout {
-  const x = new Float64Array(book.size).fill(Number.NaN)
+function placed({ entry, shown, columns, measures, form, isTight, step, widthPx, gutter }: Placing): Layout {
+  const x = new Float64Array(entry.size).fill(Number.NaN)
   const weights = [0, ...weightsOf(shown)]
   const last = lastOfMaster(shown)
   let at = measures.left
@@ -200,8 +203,8 @@ function lastOfMaster(shown: readonly Lane[]): number {
 }
 
 /** Agents with a column in the gutter, in the order of lanes; a final null stands for the rest. */
-function columnsOf(book: LaneBook, shown: readonly Lane[]): (string | null)[] {
+function columnsOf(entry: LaneRegistry, shown: readonly Lane[]): (string | null)[] {
   if (lastOfMaster(shown) < 0) return []
-  const own: (string | null)[] = book.cast.agents.filter((id) => book.hasOwnLane(id))
-  return own.length < book.cast.agents.length ? [...own, null] : own
+  const own: (string | null)[] = entry.components.agents.filter((id) => entry.hasOwnLane(id))
+  return own.length < entry.components.agents.length ? [...own, null] : own
 }

@@ -6,7 +6,7 @@ import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { ByteColumn, IntColumn } from '../trace/columns.ts'
 import { concerns } from './concerns.ts'
-import { isShown, type LaneBook } from './lanes.ts'
+import { isShown, type LaneRegistry } from './lanes.ts'
 import { PROCESS_EXECUTOR } from './sourceNames.ts'
 
 /** Kinds of marks. `START` is at virtual time 0 and has no record. */
@@ -40,12 +40,12 @@ export class Marks {
   private starts = new Int32Array(1024)
   private read = 0
   private readonly trace: TraceStore
-  private readonly lanes: LaneBook
+  private readonly lanes: LaneRegistry
   /** Records that change the state of each lane's component. */
   readonly states: (StateLine | undefined)[] = []
   private readonly alive = new Set<number>()
 
-  constructor(trace: TraceStore, lanes: LaneBook) {
+  constructor(trace: TraceStore, lanes: LaneRegistry) {
     this.trace = trace
     this.lanes = lanes
     this.add(-1, START, -1)
@@ -208,7 +208,7 @@ export class Marks {
  * Whether a component's state is shown on its lane. A folded lane shows the state of the component that names it:
  * the scheduler, not its driver.
  */
-function speaksFor(lanes: LaneBook, lane: string, component: string): boolean {
+function speaksFor(lanes: LaneRegistry, lane: string, component: string): boolean {
   if (lane === component) return true
   const role = lanes.roleOf(component)
   return lane === role || (lane === PROCESS_EXECUTOR && role === 'executor') || (lane === 'agents' && role === 'agent')

@@ -3,7 +3,7 @@ import type { MessageEntry, MessageKind } from '#model/messages/catalogue.ts'
 import { messageEntry } from '#model/messages/index.ts'
 import { reportedState } from '#model/trace/messageParts.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import type { LaneBook } from './lanes.ts'
+import type { LaneRegistry } from './lanes.ts'
 import { bcsCallOf } from './sourceNames.ts'
 import type { Dialect } from '../view.ts'
 
@@ -69,9 +69,9 @@ export class MessageLooks {
   private readonly updates = new Map<number, MessageLook>()
   private readonly calls = new Map<string, MessageLook>()
   private readonly trace: TraceStore
-  private readonly lanes: LaneBook
+  private readonly lanes: LaneRegistry
 
-  constructor(trace: TraceStore, lanes: LaneBook) {
+  constructor(trace: TraceStore, lanes: LaneRegistry) {
     this.trace = trace
     this.lanes = lanes
   }

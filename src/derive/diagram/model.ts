@@ -7,7 +7,7 @@ import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { Axis } from './axis.ts'
 import { Holdings } from './holdings.ts'
-import { castOf, LaneBook, type Cast } from './lanes.ts'
+import { componentsOf, LaneRegistry, type Components } from './lanes.ts'
 import { Marks } from './marks.ts'
 import { MessageLooks } from './messages.ts'
 import { perTrace } from '../trace/perTrace.ts'
@@ -16,7 +16,7 @@ import { stretchOf, type ViewOptions } from '../view.ts'
 
 export class DiagramModel {
   readonly trace: TraceStore
-  readonly lanes: LaneBook
+  readonly lanes: LaneRegistry
   readonly marks: Marks
   readonly axis: Axis
   readonly looks: MessageLooks
@@ -30,14 +30,14 @@ export class DiagramModel {
    */
   constructor(
     trace: TraceStore,
-    cast: Cast,
+    components: Components,
     view: ViewOptions,
     makeAxis: (trace: TraceStore, marks: Marks, view: ViewOptions) => Axis = (...given) => new Axis(...given),
     until = trace.count,
   ) {
     this.trace = trace
     this.view = view
-    this.lanes = new LaneBook(cast, view)
+    this.lanes = new LaneRegistry(components, view)
     this.marks = new Marks(trace, this.lanes)
     this.axis = makeAxis(trace, this.marks, view)
     this.looks = new MessageLooks(trace, this.lanes)
@@ -81,8 +81,8 @@ interface Known {
 }
 
 /** Most edits leave the frameworks and agents as they are, and a model needs nothing else of its scenario. */
-function hasCastOf(known: Known, scenario: Scenario): boolean {
-  return known.scenario === scenario || sameJson(known.model.lanes.cast, castOf(scenario))
+function hasComponentsOf(known: Known, scenario: Scenario): boolean {
+  return known.scenario === scenario || sameJson(known.model.lanes.components, componentsOf(scenario))
 }
 
 /** Maximum number of cached models for one trace: of the diagram, of a table, and a previous one. */
@@ -96,9 +96,9 @@ const KNOWN = new WeakMap<TraceStore, Known[]>()
 export function diagramModel(trace: TraceStore, scenario: Scenario, view: ViewOptions): DiagramModel {
   const shape = shapeOf(view)
   const models = (KNOWN.get(trace) ?? []).filter(({ cuts }) => cuts === trace.cuts)
-  let known = models.find((other) => other.shape === shape && hasCastOf(other, scenario))
+  let known = models.find((other) => other.shape === shape && hasComponentsOf(other, scenario))
   if (!known) {
-    const model = new DiagramModel(trace, castOf(scenario), view)
+    const model = new DiagramModel(trace, componentsOf(scenario), view)
     known = { model, shape, cuts: trace.cuts, scenario, count: trace.count }
   } else if (known.count !== trace.count) {
     known.model.grow()

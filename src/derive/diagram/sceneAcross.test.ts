@@ -3,7 +3,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { Scene } from './geometry.ts'
-import { castOf } from './lanes.ts'
+import { componentsOf } from './lanes.ts'
 import { layoutOf, type Layout } from './layout.ts'
 import { DiagramModel } from './model.ts'
 import { momentOf, sceneOf } from './scene.ts'
@@ -18,7 +18,7 @@ describe('the visible part of a wide diagram', () => {
     const parsed = parseScenario(SCENARIOS.find(({ id }) => id === 'operators-day')?.document)
     if (!parsed.ok) throw new Error('operators-day')
     const { trace } = simulate(parsed.value)
-    const model = new DiagramModel(trace, castOf(parsed.value), { ...DEFAULT_VIEW, depth: 3 })
+    const model = new DiagramModel(trace, componentsOf(parsed.value), { ...DEFAULT_VIEW, depth: 3 })
     layout = layoutOf(model.lanes, 868)
     const end = { ordinal: trace.count - 1, at: trace.at[trace.count - 1] as number }
     scene = sceneOf(momentOf(model, layout, end, [0, 4000]))

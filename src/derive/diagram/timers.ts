@@ -2,7 +2,7 @@
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { IntColumn } from '../trace/columns.ts'
-import type { LaneBook } from './lanes.ts'
+import type { LaneRegistry } from './lanes.ts'
 
 export interface RunningTimer {
   /** Ordinal of the `timer` record that armed it. */
@@ -27,9 +27,9 @@ export class Timers {
   private readonly lines = new Map<number, Map<number, TimerLine>>()
   private read = 0
   private readonly trace: TraceStore
-  private readonly lanes: LaneBook
+  private readonly lanes: LaneRegistry
 
-  constructor(trace: TraceStore, lanes: LaneBook) {
+  constructor(trace: TraceStore, lanes: LaneRegistry) {
     this.trace = trace
     this.lanes = lanes
   }

@@ -26,7 +26,7 @@ function ordersOf(trace) {
     )
 }
 
-/** Checks an order against the record's refusals and the timelines of shares, which are written independently. */
+/** Checks an order against the record's refusals and the series of shares, which are written independently. */
 function expectExplained(trace, { grant, entries, winner, allocation, isFirst }) {
   expect(entries[winner]).toMatchObject({ framework: grant.framework, role: grant.role, skipped: null })
   for (const { skipped } of entries.slice(0, winner)) expect([null, 'Unrecorded']).not.toContain(skipped)

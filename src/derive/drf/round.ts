@@ -77,7 +77,7 @@ function indexRound(record: AllocationRecord, sorters: SortersPoint): Round {
 const MAX_CACHED_ROUNDS = 8
 const cacheOf = perTrace(() => ({ rounds: new Map<number, Round>(), grow: () => undefined }))
 
-/** Null unless the record is an allocation with grants among competing frameworks, in a trace with timelines. */
+/** Null unless the record is an allocation with grants among competing frameworks, in a trace with series. */
 export function roundAt(trace: TraceStore, allocation: number): Round | null {
   const { rounds } = cacheOf(trace)
   const known = rounds.get(allocation)

@@ -2,10 +2,10 @@
 import type { Why, WhyFacts } from '#model/questions.ts'
 import { resourcesOf, scalarMilli, toMilli } from '#model/resources.ts'
 import { shortResource } from '#model/shortages.ts'
-import { type AgentBooks, executorsOf } from '#sim/components/agent/books.ts'
-import type { MarathonBooks } from '#sim/components/marathon/books.ts'
+import { type AgentData, executorsOf } from '#sim/components/agent/data.ts'
+import type { MarathonData } from '#sim/components/marathon/data.ts'
 import type { RunSpec } from '#sim/components/marathon/store.ts'
-import type { AgentRecord, MasterBooks } from '#sim/components/master/books.ts'
+import type { AgentRecord, MasterData } from '#sim/components/master/data.ts'
 import type { WorldView } from '#sim/kernel/definition.ts'
 
 interface World {
@@ -15,8 +15,8 @@ interface World {
 }
 
 const isCut = ({ cuts }: World, id: string): boolean => cuts.has(`${id}>master`) || cuts.has(`master>${id}`)
-const masterOf = ({ view }: World) => view.booksOf('master') as MasterBooks
-const marathonOf = ({ view }: World) => view.booksOf('marathon') as MarathonBooks
+const masterOf = ({ view }: World) => view.dataOf('master') as MasterData
+const marathonOf = ({ view }: World) => view.dataOf('marathon') as MarathonData
 
 function isUsable(world: World, id: string): boolean {
   const state = world.view.stateOf(`master/agent:${masterOf(world).agentAt.get(id)?.key}`)
@@ -32,16 +32,16 @@ function freeOn({ total, used }: AgentRecord, resource: string): number {
 }
 
 /** For an agent that a restarted master does not know yet. */
-function freeByOwnBooks({ view }: World, agent: string, resource: string): number | null {
-  const books = view.booksOf(agent) as AgentBooks | null
-  if (!books) return null
-  const held = [...executorsOf(books)].flatMap(({ info, generated, queued, launched }) => [
+function freeByOwnData({ view }: World, agent: string, resource: string): number | null {
+  const data = view.dataOf(agent) as AgentData | null
+  if (!data) return null
+  const held = [...executorsOf(data)].flatMap(({ info, generated, queued, launched }) => [
     ...(generated ? [] : [info]),
     ...queued.values(),
     ...launched.values(),
   ])
   const amountIn = ({ resources }: { resources: string }): number => scalarMilli(resourcesOf(resources), resource)
-  return held.reduce((free, one) => free - amountIn(one), amountIn(books.info))
+  return held.reduce((free, one) => free - amountIn(one), amountIn(data.info))
 }
 
 function hasRoom(world: World, id = ''): boolean {
@@ -72,8 +72,8 @@ function isShort(world: World, why: Why, { agent = '', offered, near, oldOn }: W
   if (oldOn !== undefined && instancesOn(world, oldOn).length === 0) return false
   if (resource === undefined) return fitsNowhere(world)
   const named = masterOf(world).agentAt.get(agent)
-  const free = named ? freeOn(named, resource) : freeByOwnBooks(world, agent, resource)
-  // Nobody has books of an agent that has crashed before the master's restart.
+  const free = named ? freeOn(named, resource) : freeByOwnData(world, agent, resource)
+  // Nobody has data of an agent that has crashed before the master's restart.
   if (free === null) return fitsNowhere(world)
   if (free !== toMilli(Number(offered))) return false
   // Without `near`, the sentence says that no agent has more.

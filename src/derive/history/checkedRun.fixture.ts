@@ -1,7 +1,7 @@
 /** Runs a seed of `userRun` once, and compares the history and the causes of waits with the simulator on the way. */
 import type { Why } from '#model/questions.ts'
 import { TraceStore } from '#model/trace/store.ts'
-import type { MarathonBooks } from '#sim/components/marathon/books.ts'
+import type { MarathonData } from '#sim/components/marathon/data.ts'
 import type { RunSpec } from '#sim/components/marathon/store.ts'
 import type { Run } from '#sim/kernel/run.ts'
 import { startRun } from '#sim/simulate.ts'
@@ -33,12 +33,12 @@ function falseCauses(run: Run, moment: TraceMoment, checked: Checked[]): readonl
   return historyOf(moment).workloads.flatMap((workload) => {
     const { id, framework, counts } = workload
     const { running = 0, unconfirmed = 0, wanted = 0 } = counts.at(-1) ?? {}
-    const books = view.booksOf('marathon') as MarathonBooks | null
-    const mayWait = framework === 'marathon' && wanted > 0 && (running - unconfirmed < wanted || !books)
+    const data = view.dataOf('marathon') as MarathonData | null
+    const mayWait = framework === 'marathon' && wanted > 0 && (running - unconfirmed < wanted || !data)
     const { why, facts = {} } = (mayWait && causeAt(moment, workload)) || {}
     if (!why) return []
     checked.push({ workload, why, atMs: moment.at })
-    const spec = books?.store.apps.get(id) as RunSpec // -- read only for causes that a running Marathon has
+    const spec = data?.store.apps.get(id) as RunSpec // -- read only for causes that a running Marathon has
     const isTrue = isTrueCause({ view, cuts: cutsOf(run), spec }, why, facts)
     return isTrue ? [] : [`${moment.at} ms: ${id} waits for ${why} ${JSON.stringify(facts)}`]
   })

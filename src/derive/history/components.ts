@@ -25,7 +25,7 @@ const VIEWS: Readonly<Record<string, View>> = {
   completed: 'removed',
 }
 
-interface ComponentBook {
+interface ComponentEntry {
   readonly component: Growing<Component>
   /** Ids of its running processes; a scheduler may have two. */
   readonly processes: Set<string>
@@ -46,7 +46,7 @@ function endsOf({ id, kind }: Component): readonly string[] {
 
 export class ComponentWriter {
   private readonly log: Log
-  private readonly books = new Map<string, ComponentBook>()
+  private readonly data = new Map<string, ComponentEntry>()
 
   constructor(log: Log) {
     this.log = log
@@ -54,51 +54,51 @@ export class ComponentWriter {
 
   /** Undefined for one without trouble so far. */
   component(id: string): Component | undefined {
-    const component = this.books.get(id)?.component
+    const component = this.data.get(id)?.component
     return component?.steps.length ? component : undefined
   }
 
   statesOf(id: string): readonly ComponentState[] {
-    return this.books.get(id)?.component.steps.at(-1)?.states ?? NO_STATES
+    return this.data.get(id)?.component.steps.at(-1)?.states ?? NO_STATES
   }
 
   /** Whether a component is down, or was restarted in this millisecond. */
   wasDownUntilNow(id: string): boolean {
-    const steps = this.books.get(id)?.component.steps ?? []
+    const steps = this.data.get(id)?.component.steps ?? []
     const before = steps.findLast(({ atMs }) => atMs < this.log.atMs)
     return (steps.at(-1)?.down ?? before?.down) !== undefined
   }
 
-  private bookOf(id: string, kind: Component['kind']): ComponentBook {
-    let book = this.books.get(id)
-    if (!book) {
+  private entryOf(id: string, kind: Component['kind']): ComponentEntry {
+    let entry = this.data.get(id)
+    if (!entry) {
       const component = { id, kind, steps: [] }
       const healthy = { down: undefined, cut: undefined, isInMaintenance: false, view: null }
-      this.books.set(id, (book = { component, processes: new Set(), registrations: [], ...healthy }))
+      this.data.set(id, (entry = { component, processes: new Set(), registrations: [], ...healthy }))
     }
-    return book
+    return entry
   }
 
   /** `down`: undefined if the process runs. Returns whether the component has a new step, as the methods below do. */
   processChanges(process: string, kind: Component['kind'], down: ComponentStep['down']): boolean {
-    const book = this.bookOf(kind === 'scheduler' ? baseComponentOf(process) : process, kind)
-    if (down === undefined) book.processes.add(process)
-    else book.processes.delete(process)
-    book.down = book.processes.size > 0 ? undefined : down
-    return this.settle(book)
+    const entry = this.entryOf(kind === 'scheduler' ? baseComponentOf(process) : process, kind)
+    if (down === undefined) entry.processes.add(process)
+    else entry.processes.delete(process)
+    entry.down = entry.processes.size > 0 ? undefined : down
+    return this.settle(entry)
   }
 
   /** `registration`: the id of the component, for a later registration with `~` and a suffix. */
   masterSees(registration: string, kind: Component['kind'], state: string): boolean {
-    const book = this.bookOf(registration.replace(/~.*/, ''), kind)
+    const entry = this.entryOf(registration.replace(/~.*/, ''), kind)
     const view = VIEWS[state]
     const isConnected = state.includes('connected.')
-    if (isConnected || !book.registrations.includes(registration)) {
-      if (book.registrations.at(-1) !== registration) book.registrations.push(registration)
+    if (isConnected || !entry.registrations.includes(registration)) {
+      if (entry.registrations.at(-1) !== registration) entry.registrations.push(registration)
     }
-    if (view === undefined || book.registrations.at(-1) !== registration) return false
-    book.view = view
-    return this.settle(book)
+    if (view === undefined || entry.registrations.at(-1) !== registration) return false
+    entry.view = view
+    return this.settle(entry)
   }
 
   /** Returns the components that the action has changed. `kindOf` is null for the end of a link that is none. */
@@ -106,9 +106,9 @@ export class ComponentWriter {
     const { action } = step
     this.addMaintenance(step)
     if (action.do === 'startMaintenance' || action.do === 'stopMaintenance') {
-      const book = this.bookOf(action.agent, 'agent')
-      book.isInMaintenance = action.do === 'startMaintenance'
-      return this.settle(book) ? [book.component] : []
+      const entry = this.entryOf(action.agent, 'agent')
+      entry.isInMaintenance = action.do === 'startMaintenance'
+      return this.settle(entry) ? [entry.component] : []
     }
     if (action.do !== 'cutLink' && action.do !== 'healLink' && action.do !== 'cutOneWay') return []
     this.log.links.add(step)
@@ -116,9 +116,9 @@ export class ComponentWriter {
     const id = baseComponentOf(from === 'master' ? to : from)
     const kind = kindOf(id)
     if (kind === null || kind === 'master') return []
-    const book = this.bookOf(id, kind)
-    book.cut = this.log.links.directionAt(endsOf(book.component), step.ordinal)
-    return this.settle(book) ? [book.component] : []
+    const entry = this.entryOf(id, kind)
+    entry.cut = this.log.links.directionAt(endsOf(entry.component), step.ordinal)
+    return this.settle(entry) ? [entry.component] : []
   }
 
   private addMaintenance({ action, ordinal, atMs }: UserAction): void {
@@ -135,7 +135,7 @@ export class ComponentWriter {
     else if (action.do === 'restartAgent' && before.window === null) add({ isDown: false })
   }
 
-  private settle({ component, down, cut, view, isInMaintenance }: ComponentBook): boolean {
+  private settle({ component, down, cut, view, isInMaintenance }: ComponentEntry): boolean {
     const { log } = this
     const last = component.steps.at(-1)
     const states: ComponentState[] = []

@@ -43,7 +43,7 @@ export function ownerOf({ framework, id, kind }: Workload): Owner {
 
 /** Whether the process of a task has ended, whoever knows it. */
 export function hasDied(step: TaskStep | undefined): boolean {
-  return step?.fact === 'dead' || (step?.state === 'ended' && step.fact === null)
+  return step?.discrepancy === 'dead' || (step?.state === 'ended' && step.discrepancy === null)
 }
 
 function begunUntil<T>(list: readonly T[], first: (item: T) => Stamp | undefined, ordinal: number): readonly T[] {

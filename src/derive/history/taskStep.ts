@@ -2,7 +2,7 @@
 import { failureKind } from '#model/failureKind.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { CheckResult, EndNote } from '#model/trace/causes.ts'
-import type { ComponentState, EndCause, TaskEnd, TaskFact, TaskState, WorkloadKind } from './types.ts'
+import type { ComponentState, EndCause, TaskEnd, Discrepancy, TaskState, WorkloadKind } from './types.ts'
 
 export interface TaskKnowledge {
   /** The master's last state and reason. */
@@ -39,7 +39,11 @@ export function mayReturn(status: string): boolean {
 }
 
 /** `isAgentAway`: the agent is down or cut off. `isUnheard`: the master is down, or has missed the end of the process. */
-export function factOf({ status, process }: TaskKnowledge, isAgentAway: boolean, isUnheard: boolean): TaskFact | null {
+export function discrepancyOf(
+  { status, process }: TaskKnowledge,
+  isAgentAway: boolean,
+  isUnheard: boolean,
+): Discrepancy | null {
   if (status !== 'TASK_RUNNING' && mayReturn(status)) {
     if (process === 'alive') return 'stillRunning'
     return process === 'dead' && status === 'TASK_UNREACHABLE' ? 'dead' : null

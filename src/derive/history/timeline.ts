@@ -10,7 +10,7 @@ import type {
   EndCause,
   Stamp,
   Task,
-  TaskFact,
+  Discrepancy,
   TaskState,
   Workload,
   WorkloadKind,
@@ -31,7 +31,7 @@ export interface TimelineTask {
   readonly spans: readonly TimelineSpan<TaskState>[]
   readonly endedBy: EndCause | null
   /** Periods in which the fact differs from what the master knows. */
-  readonly facts: readonly TimelineSpan<TaskFact>[]
+  readonly facts: readonly TimelineSpan<Discrepancy>[]
 }
 
 export interface TimelineWorkload {
@@ -87,7 +87,7 @@ function taskRecord({ id, agent, version, steps }: Task, end: TraceMoment): Time
     version,
     spans: spansBy(steps, end, ({ state }) => (state === 'ended' ? null : state)),
     endedBy: last?.state === 'ended' ? last.end.cause : null,
-    facts: spansBy(steps, end, ({ fact }) => fact),
+    facts: spansBy(steps, end, ({ discrepancy }) => discrepancy),
   }
 }
 

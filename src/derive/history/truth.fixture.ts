@@ -1,12 +1,12 @@
 /**
- * Compares a history with the simulator's own state: the books of the master and of the schedulers, the processes and
+ * Compares a history with the simulator's own state: the data of the master and of the schedulers, the processes and
  * the network. Nothing here reads the trace, from which the history is derived.
  */
 import { isTerminal } from '#model/taskState.ts'
-import type { BatchBooks } from '#sim/components/batch/books.ts'
-import type { MarathonBooks } from '#sim/components/marathon/books.ts'
+import type { BatchData } from '#sim/components/batch/data.ts'
+import type { MarathonData } from '#sim/components/marathon/data.ts'
 import type { InstanceRecord } from '#sim/components/marathon/store.ts'
-import type { MasterBooks, TaskRecord } from '#sim/components/master/books.ts'
+import type { MasterData, TaskRecord } from '#sim/components/master/data.ts'
 import type { WorldView } from '#sim/kernel/definition.ts'
 import type { ComponentState, History, Task, TaskStep, Workload } from './types.ts'
 
@@ -25,7 +25,7 @@ const STATES: Readonly<Record<string, readonly string[]>> = {
   TASK_UNREACHABLE: ['unreachable'],
 }
 
-function checkRecord(master: MasterBooks, record: TaskRecord, task: Task, expect: Expect): void {
+function checkRecord(master: MasterData, record: TaskRecord, task: Task, expect: Expect): void {
   const { state } = stepOf(task)
   const claim = `${task.id} is ${state}; the master has ${record.state}`
   expect((STATES[record.state] ?? ['ended']).includes(state), claim)
@@ -38,7 +38,7 @@ function checkRecord(master: MasterBooks, record: TaskRecord, task: Task, expect
 }
 
 function checkMaster(view: WorldView, history: History, expect: Expect): void {
-  const master = view.stateOf('master') === 'leading' ? (view.booksOf('master') as MasterBooks) : null
+  const master = view.stateOf('master') === 'leading' ? (view.dataOf('master') as MasterData) : null
   expect(statesOf(history, 'master').includes('down') === !master, 'the master is down')
   if (!master) return
   const known = new Set<Task>()
@@ -78,17 +78,17 @@ function checkFacts(view: WorldView, cuts: ReadonlySet<string>, history: History
     else if (id !== 'batch') expect(view.stateOf(id) !== null, `${id} runs`)
   }
   for (const task of history.workloads.flatMap(({ tasks }) => tasks)) {
-    const { state, fact } = stepOf(task)
+    const { state, discrepancy } = stepOf(task)
     const isAlive = view.stateOf(`task:${task.id}`) === 'running'
     const isAway = isCut(task.agent) || view.stateOf(task.agent) === null
-    const claim = `${task.id} is ${state}, ${fact}; alive: ${isAlive}, its agent is away: ${isAway}`
-    if (state === 'unreachable') expect((fact === 'stillRunning') === isAlive, claim)
-    else if (state !== 'ended' && isAway) expect((fact === 'cutOff') === isAlive, claim)
-    if (fact === 'stillRunning') expect(isAlive, claim)
-    if (fact === 'dead') expect(!isAlive, claim)
-    if (fact === 'cutOff') expect(isAway && isAlive, claim)
-    const isMissed = task.steps.at(-2)?.fact === 'dead'
-    if (state === 'running' && (isAway || isMissed) && !isAlive) expect(fact === 'dead', claim)
+    const claim = `${task.id} is ${state}, ${discrepancy}; alive: ${isAlive}, its agent is away: ${isAway}`
+    if (state === 'unreachable') expect((discrepancy === 'stillRunning') === isAlive, claim)
+    else if (state !== 'ended' && isAway) expect((discrepancy === 'cutOff') === isAlive, claim)
+    if (discrepancy === 'stillRunning') expect(isAlive, claim)
+    if (discrepancy === 'dead') expect(!isAlive, claim)
+    if (discrepancy === 'cutOff') expect(isAway && isAlive, claim)
+    const isMissed = task.steps.at(-2)?.discrepancy === 'dead'
+    if (state === 'running' && (isAway || isMissed) && !isAlive) expect(discrepancy === 'dead', claim)
   }
 }
 
@@ -102,7 +102,7 @@ function checkCounts({ id, kind, counts, tasks, versions }: Workload, expect: Ex
   expect((last?.running ?? 0) <= newest.length, `${id}: ${last?.running} of the newest version run`)
 }
 
-function checkInstance({ store }: MarathonBooks, instance: InstanceRecord, task: Task, expect: Expect): void {
+function checkInstance({ store }: MarathonData, instance: InstanceRecord, task: Task, expect: Expect): void {
   const { spec, goal, condition, healthy } = instance
   const step = stepOf(task)
   const newest = store.apps.get(spec.app.id)
@@ -119,8 +119,8 @@ function checkInstance({ store }: MarathonBooks, instance: InstanceRecord, task:
     expect(healthy === true, `${task.id} is healthy`)
 }
 
-function checkMarathon(books: MarathonBooks, history: History, expect: Expect): void {
-  const { store, framework } = books
+function checkMarathon(data: MarathonData, history: History, expect: Expect): void {
+  const { store, framework } = data
   for (const id of store.apps.keys()) expect(history.workload(id, framework) !== undefined, `${id} is missing`)
   for (const { id, counts, versions } of history.workloads.filter((one) => one.framework === framework)) {
     const { wanted, deploying, presence } = counts.at(-1) ?? {}
@@ -134,12 +134,12 @@ function checkMarathon(books: MarathonBooks, history: History, expect: Expect): 
   }
   for (const instance of store.instances.values()) {
     const task = instance.task && history.task(instance.task.id, framework)
-    if (task) checkInstance(books, instance, task, expect)
+    if (task) checkInstance(data, instance, task, expect)
   }
 }
 
 /** A scheduler learns of an end later than the master, so it may count more open tasks. */
-function checkBatch({ store, framework }: BatchBooks, history: History, nowMs: number, expect: Expect): void {
+function checkBatch({ store, framework }: BatchData, history: History, nowMs: number, expect: Expect): void {
   for (const { spec, next } of store.batches) {
     const wanted = history.workload(spec.id, framework)?.counts.at(-1)?.wanted
     if (spec.atMs > nowMs) expect(wanted === undefined, `${spec.id} is not due`)
@@ -155,8 +155,8 @@ export function falsehoods(view: WorldView, cuts: ReadonlySet<string>, history: 
   checkMaster(view, history, expect)
   checkFacts(view, cuts, history, expect)
   for (const workload of history.workloads) checkCounts(workload, expect)
-  const [marathon, batch] = [view.booksOf('marathon'), view.booksOf('batch')]
-  if (marathon) checkMarathon(marathon as MarathonBooks, history, expect)
-  if (batch) checkBatch(batch as BatchBooks, history, view.now, expect)
+  const [marathon, batch] = [view.dataOf('marathon'), view.dataOf('batch')]
+  if (marathon) checkMarathon(marathon as MarathonData, history, expect)
+  if (batch) checkBatch(batch as BatchData, history, view.now, expect)
   return found
 }

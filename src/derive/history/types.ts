@@ -49,7 +49,7 @@ export interface Counts extends Stamp {
   readonly running: number
   /** `running`, of any version. */
   readonly serving: number
-  /** The part of `serving` that the master is wrong about (`Task.fact`): cut off, or dead. */
+  /** The part of `serving` that the master is wrong about (`TaskStep.discrepancy`): cut off, or dead. */
   readonly unconfirmed: number
   /** Instances of older versions that have not ended, are not unreachable and are not stopping. */
   readonly old: number
@@ -72,7 +72,7 @@ export type TaskState = 'launching' | 'checking' | 'running' | 'unhealthy' | 'st
  * - `dead`: its process ended while the master could not hear of it, and the master does not know yet
  * - `stillRunning`: the master has it as unreachable or lost, but its process runs
  */
-export type TaskFact = 'cutOff' | 'dead' | 'stillRunning'
+export type Discrepancy = 'cutOff' | 'dead' | 'stillRunning'
 
 /**
  * Why a task ended. Beside a scheduler's kills: `finished` and `failed` by itself or in its launch; `memory`: over its
@@ -104,7 +104,7 @@ export interface TaskEnd {
 }
 
 interface StepOfTask extends Stamp {
-  readonly fact: TaskFact | null
+  readonly discrepancy: Discrepancy | null
 }
 
 export interface LiveStep extends StepOfTask {

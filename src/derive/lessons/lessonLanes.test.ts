@@ -6,7 +6,7 @@ import { TWELVE_STEPS } from '#content/lessons/twelve-steps.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
-import { castOf } from '../diagram/lanes.ts'
+import { componentsOf } from '../diagram/lanes.ts'
 import { quietLanes } from './lessonLanes.ts'
 import { lessonPlaces } from './lessonProgress.ts'
 
@@ -15,7 +15,7 @@ function at(lesson: Lesson, step: number, depth: 1 | 2, most: number): readonly 
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
   const { trace } = simulate(parsed.value)
   const ordinal = lessonPlaces(lesson, trace)[step]?.stop?.ordinal ?? -1
-  return quietLanes(trace, { cast: castOf(parsed.value), depth, ordinal }, most)
+  return quietLanes(trace, { components: componentsOf(parsed.value), depth, ordinal }, most)
 }
 
 describe('lanes of a moment', () => {

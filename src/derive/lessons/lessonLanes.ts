@@ -2,12 +2,12 @@
 import type { Depth } from '#model/trace/records.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { type Cast, LaneBook } from '../diagram/lanes.ts'
+import { type Components, LaneRegistry } from '../diagram/lanes.ts'
 import { sequence } from '../text/sequence.ts'
 import { DEFAULT_VIEW } from '../view.ts'
 
 export interface LaneContext {
-  readonly cast: Cast
+  readonly components: Components
   readonly depth: Depth
   readonly ordinal: number
 }
@@ -26,12 +26,21 @@ function spokenOf(trace: TraceStore, ordinal: number): readonly string[] {
  * Ids of the lanes to hide, so that `most` remain: those that the record names, and those of the newest messages
  * before it. Empty if there are no more than that.
  */
-export function quietLanes(trace: TraceStore, { cast, depth, ordinal }: LaneContext, most: number): readonly string[] {
-  const { lanes, messages } = sequence(trace, { cast, depth, from: Math.max(0, ordinal - REACH), to: ordinal + 1 })
-  const book = new LaneBook(cast, { ...DEFAULT_VIEW, depth })
-  const all = new Set([...book.lanes, ...lanes].map(({ id }) => id))
+export function quietLanes(
+  trace: TraceStore,
+  { components, depth, ordinal }: LaneContext,
+  most: number,
+): readonly string[] {
+  const { lanes, messages } = sequence(trace, {
+    components,
+    depth,
+    from: Math.max(0, ordinal - REACH),
+    to: ordinal + 1,
+  })
+  const entry = new LaneRegistry(components, { ...DEFAULT_VIEW, depth })
+  const all = new Set([...entry.lanes, ...lanes].map(({ id }) => id))
   if (all.size <= most) return []
-  const kept = new Set(spokenOf(trace, ordinal).map((component) => book.laneOf(component).id))
+  const kept = new Set(spokenOf(trace, ordinal).map((component) => entry.laneOf(component).id))
   for (const { from, to } of messages.toReversed()) {
     const more = new Set([...kept, from.id, to.id])
     if (more.size > most) break

@@ -6,11 +6,11 @@ import type { Series } from '#model/trace/store.ts'
 import { diagnose, explain } from '../why/explain.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { Phrases } from './phrases.ts'
-import type { Ledger } from './scan/ledger.ts'
+import type { Scan } from './scan/scan.ts'
 import type { ChapterLog, Event, Moment, Workload } from './scan/types.ts'
 
 export interface Context {
-  readonly ledger: Ledger
+  readonly scan: Scan
   readonly phrases: Phrases
   readonly cursor: number
 }
@@ -35,17 +35,17 @@ export function horizonOf({ next }: ChapterLog, cursor: number): number {
   return next && next.at <= cursor ? next.from - 1 : cursor
 }
 
-export function seriesOf({ trace }: Ledger, workload: Workload | null): Series | undefined {
+export function seriesOf({ trace }: Scan, workload: Workload | null): Series | undefined {
   return workload?.id ? trace.series.get(appSeries(workload.framework, workload.id)) : undefined
 }
 
 /** The first record at or after a time; the trace's length if it has none. */
-export function firstAt({ trace }: Ledger, ms: number): number {
+export function firstAt({ trace }: Scan, ms: number): number {
   return trace.ordinalAt(ms - 1) + 1
 }
 
 /** A record with its own time, or a moment, as `explain` and the history take it. */
-export function momentAt({ trace, scenario }: Ledger, moment: number | Moment): TraceMoment {
+export function momentAt({ trace, scenario }: Scan, moment: number | Moment): TraceMoment {
   const { ordinal, at } = typeof moment === 'number' ? { ordinal: moment, at: trace.at[moment] as number } : moment
   return { trace, scenario, ordinal, at }
 }
@@ -59,10 +59,10 @@ const MAX_ANSWERS = 8
 /** Caches the newest answers for each workload: on a large cluster, one costs as much as reading 10,000 records. */
 function perWorkload<T>(ask: (moment: TraceMoment, subject: Subject) => T) {
   const answers = new WeakMap<Workload, Map<string, T>>()
-  return (ledger: Ledger, workload: Workload, when: number | Moment): T => {
+  return (scan: Scan, workload: Workload, when: number | Moment): T => {
     const known = answers.get(workload) ?? new Map<string, T>()
     answers.set(workload, known)
-    const moment = momentAt(ledger, when)
+    const moment = momentAt(scan, when)
     const key = `${moment.ordinal} ${moment.at}`
     const found = known.get(key) ?? ask(moment, subjectOf(workload))
     known.delete(key)

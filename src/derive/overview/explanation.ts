@@ -7,7 +7,7 @@ import { clauses, displacesText, fixText, timingText } from '../text/fixText.ts'
 import { type Formats, obstaclesText, whyText } from '../text/whyText.ts'
 import { Phrases } from './phrases.ts'
 
-function standingText(phrases: Phrases, name: string, found: Findings): string {
+function statusText(phrases: Phrases, name: string, found: Findings): string {
   const { waiting, since, instances, at } = found
   const { words } = phrases
   if (hasNoTasksLeft(found)) return words.say(WHY_TEXTS[words.lang].noTasksLeft, { name })
@@ -56,7 +56,7 @@ export function explanationLines(
   const cause = found.why === null ? null : whyText(words, found.why, found.facts, framework)
   const failures = found.failures && failureSentences(words, found.failures, found.facts).join(words.gap)
   const lines = [
-    standingText(phrases, name, found),
+    statusText(phrases, name, found),
     cause,
     obstaclesText(words, found),
     failures,

@@ -1,7 +1,7 @@
 /** What the history says about the tasks and workloads of chapters, at a record. */
 import { stepAt } from '../history/steps.ts'
 import type { Counts, EndCause, TaskStep, Version } from '../history/types.ts'
-import { rootOf } from './scan/ledger.ts'
+import { rootOf } from './scan/scan.ts'
 import type { ChapterLog, Task, Workload } from './scan/types.ts'
 
 /** Undefined until the history knows the task. */

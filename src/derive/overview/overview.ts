@@ -7,7 +7,7 @@ import type { Chapter, ChapterBody, Overview } from './chapter.ts'
 import { Lines } from './lines/lines.ts'
 import { Phrases } from './phrases.ts'
 import { rowsAt } from './rows/rows.ts'
-import { Scan } from './scan/scan.ts'
+import { Scanner } from './scan/scanner.ts'
 import { Stops } from './stops.ts'
 
 const NO_BODY: ChapterBody = { rows: [], caption: { headline: '', sentences: [] } }
@@ -17,7 +17,7 @@ const LINGER_MS = 1000
 
 /** What is known of a trace in any language. */
 interface Index {
-  readonly scan: Scan
+  readonly scanner: Scanner
   readonly stops: Stops
   readonly languages: Map<string, { readonly phrases: Phrases; readonly lines: Lines }>
 }
@@ -28,12 +28,12 @@ const OVERVIEWS = new WeakMap<TraceStore, Map<string, { readonly scenario: Scena
 function indexOf(trace: TraceStore, scenario: Scenario): Index {
   const history = historyOf({ trace, scenario })
   let index = INDEXES.get(trace)
-  if (index?.scan.ledger.history !== history || !index.scan.ledger.adopt(scenario)) {
-    const scan = new Scan(trace, scenario, history)
-    index = { scan, stops: new Stops(scan.ledger), languages: new Map() }
+  if (index?.scanner.scan.history !== history || !index.scanner.scan.adopt(scenario)) {
+    const scanner = new Scanner(trace, scenario, history)
+    index = { scanner, stops: new Stops(scanner.scan), languages: new Map() }
     INDEXES.set(trace, index)
   }
-  index.scan.grow()
+  index.scanner.grow()
   return index
 }
 
@@ -43,60 +43,58 @@ function wordingKey({ lang, hidesCauses }: Formats): string {
 
 function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
   const now = () => {
-    const { scan, stops, languages } = indexOf(trace, scenario)
-    const { ledger } = scan
+    const { scanner, stops, languages } = indexOf(trace, scenario)
+    const { scan } = scanner
     const phrases = languages.get(wordingKey(words))?.phrases ?? new Phrases(words)
-    const own = languages.get(wordingKey(words)) ?? { phrases, lines: new Lines(ledger, phrases) }
+    const own = languages.get(wordingKey(words)) ?? { phrases, lines: new Lines(scan, phrases) }
     languages.set(wordingKey(words), own)
-    return { ledger, stops, ...own }
+    return { scan, stops, ...own }
   }
   const within = (cursor: number): number => Math.min(cursor, trace.count - 1)
   let shown: readonly Chapter[] = []
   return {
     chaptersAt: (cursor) => {
-      const { ledger, lines } = now()
+      const { scan, lines } = now()
       const at = within(cursor)
-      const chapters = ledger.chapters
-        .filter(({ listed }) => listed <= at)
-        .map((chapter) => lines.chapterAt(chapter, at))
+      const chapters = scan.chapters.filter(({ listed }) => listed <= at).map((chapter) => lines.chapterAt(chapter, at))
       if (chapters.length !== shown.length || chapters.some((chapter, k) => chapter !== shown[k])) shown = chapters
       return shown
     },
     bodyAt: (id, cursor) => {
-      const { ledger, lines, phrases, stops } = now()
-      const chapter = ledger.byId.get(id)
+      const { scan, lines, phrases, stops } = now()
+      const chapter = scan.byId.get(id)
       const at = within(cursor)
       if (!chapter || chapter.listed > at) return NO_BODY
       return {
-        rows: rowsAt({ ledger, phrases, cursor: at }, chapter, stops.of(chapter).byRow),
+        rows: rowsAt({ scan, phrases, cursor: at }, chapter, stops.of(chapter).byRow),
         caption: lines.lineAt(chapter, at).caption(),
       }
     },
     captionAt: (id, cursor) => {
-      const { ledger, lines } = now()
-      const chapter = ledger.byId.get(id)
+      const { scan, lines } = now()
+      const chapter = scan.byId.get(id)
       return chapter && chapter.listed <= within(cursor)
         ? lines.lineAt(chapter, within(cursor)).caption()
         : NO_BODY.caption
     },
     openAt: (cursor) => {
-      const { ledger, stops } = now()
+      const { scan, stops } = now()
       const at = within(cursor)
       const stop = stops.previous(at + 1)
-      const action = ledger.chapters.findLast(
+      const action = scan.chapters.findLast(
         ({ origin, listed }) => listed <= at && (origin === 'action' || origin === 'start'),
       )
-      const stopped = stop && ledger.byId.get(stop.chapter)
+      const stopped = stop && scan.byId.get(stop.chapter)
       if (!action || !stop || !stopped) return action?.id ?? stop?.chapter ?? null
-      const isPast = action.first > stopped.first && ledger.ms(at) - ledger.ms(stop.ordinal) >= LINGER_MS
+      const isPast = action.first > stopped.first && scan.ms(at) - scan.ms(stop.ordinal) >= LINGER_MS
       const isOver = isPast && (stops.settledAt(stopped) ?? Infinity) <= at
       return isOver || action.first > stop.ordinal ? action.id : stopped.id
     },
     nextStop: (cursor) => now().stops.next(within(cursor)),
     previousStop: (cursor) => now().stops.previous(Math.min(cursor, trace.count)),
     settledAt: (id) => {
-      const { ledger, stops } = now()
-      const chapter = ledger.byId.get(id)
+      const { scan, stops } = now()
+      const chapter = scan.byId.get(id)
       return chapter ? stops.settledAt(chapter) : null
     },
   }

@@ -7,7 +7,7 @@ import { lastProgress, statusAt } from './lines/workloadStatus.ts'
 import { stopsOf } from './rows/arrivals.ts'
 import { MAX_ATTEMPTS, plansAt } from './rows/plan.ts'
 import { isStep } from './waits.ts'
-import { endOf, type Ledger, WAIT_MS } from './scan/ledger.ts'
+import { endOf, type Scan, WAIT_MS } from './scan/scan.ts'
 import type { ChapterLog } from './scan/types.ts'
 
 /** An instance that is placed but does not serve is followed for this long: past an executor's registration timeout. */
@@ -30,23 +30,23 @@ interface Known {
 }
 
 export class Stops {
-  private readonly ledger: Ledger
+  private readonly scan: Scan
   private readonly known = new Map<ChapterLog, Known>()
   private readonly settled = new Map<ChapterLog, { readonly count: number; readonly at: number | null }>()
 
-  constructor(ledger: Ledger) {
-    this.ledger = ledger
+  constructor(scan: Scan) {
+    this.scan = scan
   }
 
   private rowsOf(chapter: ChapterLog, cursor: number) {
-    const plans = plansAt(this.ledger, chapter, cursor)
-    const stops = stopsOf(this.ledger, plans)
+    const plans = plansAt(this.scan, chapter, cursor)
+    const stops = stopsOf(this.scan, plans)
     return plans.map((plan) => ({ plan, stop: stops.get(plan.id) as number }))
   }
 
   of(chapter: ChapterLog): Known {
-    const { ledger } = this
-    const { count } = ledger.trace
+    const { scan } = this
+    const { count } = scan.trace
     const marks = chapter.marks.length
     const known = this.known.get(chapter)
     if (known && (known.count === count || (known.isFinal && known.marks === marks))) return known
@@ -59,9 +59,12 @@ export class Stops {
     }
     const byRow = new Map(all.map(({ plan, stop }) => [plan.id, stop]))
     const own = all
-      .filter(({ plan, stop }) => stop < Infinity && stop >= listed && plan.events.some(({ isEcho }) => !isEcho))
+      .filter(
+        ({ plan, stop }) =>
+          stop < Infinity && stop >= listed && plan.events.some(({ isSkippedByNext }) => !isSkippedByNext),
+      )
       .sort((a, b) => a.stop - b.stop)
-    const isOld = ledger.ms(count - 1) - ledger.ms(chapter.marks.at(-1) as number) > PATIENCE_MS
+    const isOld = scan.ms(count - 1) - scan.ms(chapter.marks.at(-1) as number) > PATIENCE_MS
     const made: Known = {
       count,
       marks,
@@ -83,15 +86,14 @@ export class Stops {
   /** Whether a chapter has long been silent at a record, so that it has no stop after it. */
   private isOver(chapter: ChapterLog, cursor: number): boolean {
     return (
-      this.ledger.ms(cursor) - this.ledger.ms(chapter.marks.at(-1) as number) > PATIENCE_MS &&
-      !chapter.events.at(-1)?.round
+      this.scan.ms(cursor) - this.scan.ms(chapter.marks.at(-1) as number) > PATIENCE_MS && !chapter.events.at(-1)?.round
     )
   }
 
   /** Of chapters with a stop at the same record, the later one has it. */
   next(cursor: number): Stop | null {
     let best: Stop | null = null
-    for (const chapter of this.ledger.chapters) {
+    for (const chapter of this.scan.chapters) {
       if (best && chapter.first > best.ordinal) break
       if (cursor >= 0 && this.isOver(chapter, cursor)) continue
       const { ordinals } = this.of(chapter)
@@ -103,7 +105,7 @@ export class Stops {
 
   previous(cursor: number): Stop | null {
     let best: Stop | null = null
-    for (const chapter of this.ledger.chapters.toReversed()) {
+    for (const chapter of this.scan.chapters.toReversed()) {
       if (chapter.first >= cursor || (best && this.isOver(chapter, best.ordinal))) continue
       const { ordinals } = this.of(chapter)
       const ordinal = ordinals[lastAtMost(ordinals, cursor - 1)]
@@ -113,18 +115,18 @@ export class Stops {
   }
 
   settledAt(chapter: ChapterLog): number | null {
-    const { count } = this.ledger.trace
+    const { count } = this.scan.trace
     const known = this.settled.get(chapter)
     if (known?.count === count) return known.at
     const at =
       this.refusedAt(chapter) ?? (chapter.workload ? this.workloadSettled(chapter) : this.actionSettled(chapter))
-    const end = at ?? (this.ledger.trace.typeOf(count - 1) === 'halted' ? count - 1 : null)
+    const end = at ?? (this.scan.trace.typeOf(count - 1) === 'halted' ? count - 1 : null)
     this.settled.set(chapter, { count, at: end })
     return end
   }
 
   private refusedAt(chapter: ChapterLog): number | null {
-    const { trace } = this.ledger
+    const { trace } = this.scan
     if (chapter.action?.impossible !== undefined) return chapter.first
     const [, request, answer] = chapter.events
     const fate = (at: number): number | null => ((trace.fate[at] as number) < 0 ? null : (trace.fate[at] as number))
@@ -135,17 +137,15 @@ export class Stops {
 
   /** The first record at which a workload waits for an obstacle, or has not moved for long. */
   private stuckAt(chapter: ChapterLog, before: number): number | null {
-    const { ledger } = this
+    const { scan } = this
     const { events, wait, listed } = chapter
-    const idle = events.flatMap(({ at, kind }) =>
-      kind === 'offer' ? [] : firstAt(ledger, ledger.ms(at) + PATIENCE_MS),
-    )
+    const idle = events.flatMap(({ at, kind }) => (kind === 'offer' ? [] : firstAt(scan, scan.ms(at) + PATIENCE_MS)))
     const candidates = [...this.of(chapter).byRow.values(), ...idle, wait?.at ?? Infinity]
     for (const at of new Set(candidates.filter((one) => one >= listed && one < before).sort((a, b) => a - b))) {
-      if (ledger.ms(at) - ledger.ms(lastProgress(chapter, at)) >= PATIENCE_MS) return at
-      const why = statusAt(ledger, chapter, at).found?.why
+      if (scan.ms(at) - scan.ms(lastProgress(chapter, at)) >= PATIENCE_MS) return at
+      const why = statusAt(scan, chapter, at).found?.why
       // An obstacle that does not last, as in a rolling upgrade, is no outcome.
-      if (why && !isStep(why) && (wait !== null || before >= ledger.trace.count)) return at
+      if (why && !isStep(why) && (wait !== null || before >= scan.trace.count)) return at
     }
     return null
   }
@@ -154,36 +154,36 @@ export class Stops {
   private overAt(chapter: ChapterLog): number | null {
     const { workload, ends, next } = chapter
     const known = ends.at(-1)?.at as number
-    const { ledger } = this
+    const { scan } = this
     if (!workload || endOf(chapter)?.state !== 'running' || !countsAt(workload, known)?.deploying) return known
     const done = workload.history?.counts.find(({ ordinal, deploying }) => ordinal > known && !deploying)?.ordinal
-    const at = Math.min(done ?? Infinity, (next?.at ?? Infinity) - 1, firstAt(ledger, ledger.ms(known) + PATIENCE_MS))
-    return at < ledger.trace.count ? Math.max(at, known) : null
+    const at = Math.min(done ?? Infinity, (next?.at ?? Infinity) - 1, firstAt(scan, scan.ms(known) + PATIENCE_MS))
+    return at < scan.trace.count ? Math.max(at, known) : null
   }
 
   private workloadSettled(chapter: ChapterLog): number | null {
-    const { ledger } = this
+    const { scan } = this
     const { byRow } = this.of(chapter)
     const { next, ends } = chapter
     const end = endOf(chapter)
     const third = [...byRow].filter(([id]) => id.startsWith('failedAgain'))[MAX_ATTEMPTS - 2]?.[1] ?? Infinity
-    const stuck = this.stuckAt(chapter, Math.min(third, end ? (ends.at(-1)?.at as number) : ledger.trace.count))
+    const stuck = this.stuckAt(chapter, Math.min(third, end ? (ends.at(-1)?.at as number) : scan.trace.count))
     if (stuck === null && third < Infinity) return third
     if (stuck === null && end?.state === 'interrupted' && next)
       return next.chapter.root ? this.settledAt(next.chapter) : next.at - 1
     const at = stuck ?? (end && this.overAt(chapter))
     if (at === null) return null
     return [...byRow.values()].reduce(
-      (newest, stop) => (stop > newest && ledger.ms(stop) - ledger.ms(at) <= REPORT_MS ? stop : newest),
+      (newest, stop) => (stop > newest && scan.ms(stop) - scan.ms(at) <= REPORT_MS ? stop : newest),
       at,
     )
   }
 
   /** How long a chapter may be silent before a further consequence follows. */
-  private patienceOf({ action, subject, first }: ChapterLog, seen: ReadonlySet<string>): number {
-    const { master, frameworks } = this.ledger.scenario
+  private maxQuietMs({ action, subject, first }: ChapterLog, seen: ReadonlySet<string>): number {
+    const { master, frameworks } = this.scan.scenario
     const name = action?.do ?? ''
-    const isAgent = subject !== null && subject !== 'master' && !this.ledger.frameworks.has(subject)
+    const isAgent = subject !== null && subject !== 'master' && !this.scan.frameworks.has(subject)
     if (/^(?:crashAgent|cutLink|cutOneWay)$/.test(name) && isAgent && !seen.has('agentUnreachable'))
       return master.agentPingTimeoutMs * (master.maxAgentPingTimeouts + 1) + QUIET_MS
     const spec = frameworks.find(({ id }) => id === subject)
@@ -196,24 +196,24 @@ export class Stops {
       return spec.failoverTimeoutMs + QUIET_MS
     const before =
       name === 'healLink' && isAgent
-        ? this.ledger.chapters.findLast((one) => one.first < first && one.subject === subject)
+        ? this.scan.chapters.findLast((one) => one.first < first && one.subject === subject)
         : undefined
     if (before?.events.some(({ kind }) => kind === 'agentUnreachable') && !seen.has('agentBack')) return 2 * PATIENCE_MS
     return /^(?:restart|heal|drain|kill)/.test(name) ? RESTART_QUIET_MS : QUIET_MS
   }
 
   private actionSettled(chapter: ChapterLog): number | null {
-    const { ledger } = this
+    const { scan } = this
     const seen = new Set<string>()
     let last = chapter.listed
     for (const [id, stop] of [...this.of(chapter).byRow].sort((a, b) => a[1] - b[1])) {
       if (stop === Infinity) return null
-      if (ledger.ms(stop) - ledger.ms(last) > this.patienceOf(chapter, seen)) break
+      if (scan.ms(stop) - scan.ms(last) > this.maxQuietMs(chapter, seen)) break
       last = Math.max(last, stop)
       seen.add(id.slice(0, id.indexOf('-')))
     }
-    const end = ledger.trace.count - 1
-    if (ledger.trace.typeOf(end) !== 'halted' && ledger.ms(end) - ledger.ms(last) < this.patienceOf(chapter, seen))
+    const end = scan.trace.count - 1
+    if (scan.trace.typeOf(end) !== 'halted' && scan.ms(end) - scan.ms(last) < this.maxQuietMs(chapter, seen))
       return null
     const others = [...chapter.children, ...this.helped(chapter)].map((child) =>
       this.outcomeAfter(child, chapter.first),
@@ -223,10 +223,10 @@ export class Stops {
 
   /** The chapters of waiting workloads that launch soon after an action, such as the addition of an agent. */
   private helped(action: ChapterLog): readonly ChapterLog[] {
-    const { ledger } = this
+    const { scan } = this
     if (action.origin !== 'action' || action.kind === 'fault') return []
-    const isSoon = (at: number): boolean => at > action.first && ledger.ms(at) - ledger.ms(action.first) < WAIT_MS
-    return ledger.chapters.filter(
+    const isSoon = (at: number): boolean => at > action.first && scan.ms(at) - scan.ms(action.first) < WAIT_MS
+    return scan.chapters.filter(
       ({ workload, first, root, events }) =>
         workload &&
         (root ?? { first }).first < action.first &&
@@ -240,7 +240,7 @@ export class Stops {
     if (at === null || at > after) return at
     const sequel = chapter.next?.chapter
     if (sequel?.root && sequel.first > after) return this.outcomeAfter(sequel, after)
-    const isNear = (stop: number): boolean => this.ledger.ms(stop) - this.ledger.ms(after) < PATIENCE_MS
+    const isNear = (stop: number): boolean => this.scan.ms(stop) - this.scan.ms(after) < PATIENCE_MS
     return this.of(chapter).ordinals.findLast(isNear) ?? at
   }
 }

@@ -5,7 +5,7 @@ import type { Workload as WorkloadHistory } from '../history/types.ts'
 import { causeAt, lastingWaitsOf } from '../history/waits.ts'
 import type { Diagnosis } from '../why/explain.ts'
 import { eventsUntil, momentAt } from './context.ts'
-import { type Ledger, WAIT_MS } from './scan/ledger.ts'
+import { type Scan, WAIT_MS } from './scan/scan.ts'
 import type { ChapterLog, Moment, TaskNews, Workload } from './scan/types.ts'
 
 /** A cause that holds for less is only a moment. */
@@ -49,7 +49,7 @@ export interface ChapterWait {
 }
 
 /** A job has one entry for each kind of its tasks; the last to run waits longest. */
-function historyOf({ history }: Ledger, workload: Workload, { ordinal }: Moment): WorkloadHistory | undefined {
+function historyOf({ history }: Scan, workload: Workload, { ordinal }: Moment): WorkloadHistory | undefined {
   if (workload.id !== '') return workload.history ?? undefined
   const ids = workload.kind === 'job' ? workload.specs.map(({ id }) => id) : [workload.framework]
   const all = ids.flatMap((id) => history.workload(id, workload.framework) ?? [])
@@ -61,20 +61,20 @@ function historyOf({ history }: Ledger, workload: Workload, { ordinal }: Moment)
 }
 
 /** The obstacle that the list of apps names at a moment, however new it is. */
-export function presentObstacle(ledger: Ledger, workload: Workload, moment: Moment): Diagnosis | null {
-  const history = historyOf(ledger, workload, moment)
-  const found = history && causeAt(momentAt(ledger, moment), history)
+export function presentObstacle(scan: Scan, workload: Workload, moment: Moment): Diagnosis | null {
+  const history = historyOf(scan, workload, moment)
+  const found = history && causeAt(momentAt(scan, moment), history)
   return found?.why && isObstacle(found.why) ? found : null
 }
 
 /** The waits within a chapter that have lasted, up to a moment. */
-export function lastingWaits(ledger: Ledger, chapter: ChapterLog, moment: Moment): readonly ChapterWait[] {
-  const { workload, first, patienceMs } = chapter
-  const startMs = ledger.ms(first)
+export function lastingWaits(scan: Scan, chapter: ChapterLog, moment: Moment): readonly ChapterWait[] {
+  const { workload, first, diagnoseAfterMs } = chapter
+  const startMs = scan.ms(first)
   const history =
-    workload && moment.at - startMs >= (patienceMs ?? WAIT_MS) ? historyOf(ledger, workload, moment) : undefined
+    workload && moment.at - startMs >= (diagnoseAfterMs ?? WAIT_MS) ? historyOf(scan, workload, moment) : undefined
   if (!history) return []
-  return lastingWaitsOf(momentAt(ledger, moment), history).flatMap(({ step, toMs, open, ...span }) => {
+  return lastingWaitsOf(momentAt(scan, moment), history).flatMap(({ step, toMs, open, ...span }) => {
     const { why, seen } = step
     const fromMs = Math.max(span.fromMs, startMs)
     if (why === null || toMs - fromMs < (PASSING.has(why) ? WAIT_MS : LASTING_MS)) return []
@@ -83,19 +83,14 @@ export function lastingWaits(ledger: Ledger, chapter: ChapterLog, moment: Moment
 }
 
 /** How long the instances of a chapter must run before a failure counts as a new matter. */
-export function proofMs(ledger: Ledger, { failures }: ChapterLog, cursor: number): number {
+export function proofMs(scan: Scan, { failures }: ChapterLog, cursor: number): number {
   const last = eventsUntil(failures, cursor).at(-1)
-  const lifeMs = last && last.task.accepted >= 0 ? ledger.ms(last.at) - ledger.ms(last.task.accepted) : 0
+  const lifeMs = last && last.task.accepted >= 0 ? scan.ms(last.at) - scan.ms(last.task.accepted) : 0
   return BRIEF_RUN_MS + (lifeMs > LONG_LIFE_MS ? 0 : 2 * lifeMs)
 }
 
 /** The last moment before `now` at which a condition holds, given an earlier one. */
-export function lastMoment(
-  { trace }: Ledger,
-  earlier: Moment,
-  now: Moment,
-  holds: (moment: Moment) => boolean,
-): Moment {
+export function lastMoment({ trace }: Scan, earlier: Moment, now: Moment, holds: (moment: Moment) => boolean): Moment {
   let [last, after] = [earlier, now.at]
   while (after - last.at > PRECISION_MS) {
     const at = Math.floor((last.at + after) / 2)

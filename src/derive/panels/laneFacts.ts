@@ -1,7 +1,7 @@
 /** What the heads of the Overview's lanes say at a record. */
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { castOf } from '../diagram/lanes.ts'
+import { componentsOf } from '../diagram/lanes.ts'
 import { historyOf } from '../history/history.ts'
 import { componentsUntil, stepAt } from '../history/steps.ts'
 import type { LaneId } from '../overview/chapter.ts'
@@ -34,7 +34,7 @@ function downAt(run: Run, ordinal: number): Pick<LaneFacts, 'agentsDown' | 'down
     if (kind === 'agent') agents.push(step.ordinal)
     else down.set(kind === 'master' ? 'master' : `framework:${id}`, step.ordinal)
   }
-  if (agents.length > 0 && agents.length >= castOf(run.scenario).agents.length)
+  if (agents.length > 0 && agents.length >= componentsOf(run.scenario).agents.length)
     down.set(
       'agents',
       agents.reduce((a, b) => Math.max(a, b)),
@@ -46,7 +46,8 @@ function stillRunningAt(run: Run, ordinal: number): number {
   const history = historyOf(run)
   if (history.components.length === 0) return 0
   return history.workloads.reduce(
-    (count, { tasks }) => count + tasks.filter(({ steps }) => stepAt(steps, ordinal)?.fact === 'stillRunning').length,
+    (count, { tasks }) =>
+      count + tasks.filter(({ steps }) => stepAt(steps, ordinal)?.discrepancy === 'stillRunning').length,
     0,
   )
 }

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { futureOf, pastOf } from './cone.ts'
-import { LaneBook } from '../diagram/lanes.ts'
+import { LaneRegistry } from '../diagram/lanes.ts'
 import { DiagramModel } from '../diagram/model.ts'
 import { lostAcknowledgements, selectRecords, unansweredOffers } from './select.ts'
 import { nextMessage } from '../diagram/nextMessage.ts'
 import { CAST, firstApp, Story } from '../trace.fixture.ts'
 import { DEFAULT_VIEW } from '../view.ts'
 
-const book = new LaneBook(CAST, DEFAULT_VIEW)
+const entry = new LaneRegistry(CAST, DEFAULT_VIEW)
 
 describe('search', () => {
   const story = new Story()
@@ -22,7 +22,7 @@ describe('search', () => {
   story.lose('master', 'agent-1', 'StatusUpdateAcknowledgementMessage', { depth: 3 })
   const trace = story.into()
   const find = (query: Parameters<typeof selectRecords>[1]) =>
-    selectRecords({ trace, lanes: book, scenario: { agents: [], frameworks: [] } }, query)
+    selectRecords({ trace, lanes: entry, scenario: { agents: [], frameworks: [] } }, query)
 
   it('finds text in names and bodies', () => {
     expect(find({ text: 'decline' })).toEqual([2, 3])

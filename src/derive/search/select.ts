@@ -3,7 +3,7 @@ import type { MessageKind } from '#model/messages/catalogue.ts'
 import { mentions } from '#model/trace/messageParts.ts'
 import type { RecordType } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import type { LaneBook } from '../diagram/lanes.ts'
+import type { LaneRegistry } from '../diagram/lanes.ts'
 import { MessageLooks } from '../diagram/messages.ts'
 import { type Matcher, type Searched, workloadOfId } from './matchers.ts'
 import { historyOf } from '../history/history.ts'
@@ -44,7 +44,7 @@ export function recordTest(run: Searched, query: Query): Matcher {
   return (i) => tests.every((test) => test(i))
 }
 
-function laneTest(trace: TraceStore, lanes: LaneBook, ids: ReadonlySet<string>): Matcher {
+function laneTest(trace: TraceStore, lanes: LaneRegistry, ids: ReadonlySet<string>): Matcher {
   const isOn = (number: number): boolean => number >= 0 && ids.has(lanes.laneOfNumber(trace, number).id)
   return (i) => {
     const type = trace.typeOf(i)
@@ -55,7 +55,7 @@ function laneTest(trace: TraceStore, lanes: LaneBook, ids: ReadonlySet<string>):
   }
 }
 
-function kindTest(trace: TraceStore, lanes: LaneBook, kinds: readonly MessageKind[]): Matcher {
+function kindTest(trace: TraceStore, lanes: LaneRegistry, kinds: readonly MessageKind[]): Matcher {
   const looks = new MessageLooks(trace, lanes)
   return (i) => {
     const type = trace.typeOf(i)

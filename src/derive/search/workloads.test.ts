@@ -1,7 +1,7 @@
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
-import { castOf, LaneBook } from '../diagram/lanes.ts'
+import { componentsOf, LaneRegistry } from '../diagram/lanes.ts'
 import { DEFAULT_VIEW } from '../view.ts'
 import { selectRecords } from './select.ts'
 import { firstHolding } from './until.ts'
@@ -23,7 +23,7 @@ const scenario = parseScenario({
   actions: [submit('/shop/web', 2000), submit('/web.v2', 2000), submit('/web', 30_000)],
 }).value
 const { trace } = simulate(scenario)
-const run = { trace, scenario, lanes: new LaneBook(castOf(scenario), DEFAULT_VIEW) }
+const run = { trace, scenario, lanes: new LaneRegistry(componentsOf(scenario), DEFAULT_VIEW) }
 
 const tasksOf = (ordinals: readonly number[]) => [
   ...new Set(ordinals.map((i) => trace.text(trace.to[i]).replace(/\.instance-.*/, ''))),

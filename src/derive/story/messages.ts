@@ -107,7 +107,7 @@ export function storyMessages(trace: TraceStore): readonly StoryMessage[] {
 export function storyOf(trace: TraceStore): Readonly<Record<'narrated' | 'echo', readonly StoryMessage[]>> {
   const messages = storyMessages(trace)
   const first = messages.find(({ meaning }) => meaning.is === 'reports')?.meaning
-  const isEcho = ({ meaning }: StoryMessage): boolean =>
+  const isRepetition = ({ meaning }: StoryMessage): boolean =>
     meaning.is === 'reports' && first?.is === 'reports' && meaning.state !== first.state
-  return { narrated: messages.filter((one) => !isEcho(one)), echo: messages.filter(isEcho) }
+  return { narrated: messages.filter((one) => !isRepetition(one)), echo: messages.filter(isRepetition) }
 }

@@ -5,7 +5,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import reader from 'mermaid'
 import { describe, expect, it } from 'vitest'
-import { castOf } from '../diagram/lanes.ts'
+import { componentsOf } from '../diagram/lanes.ts'
 import { sequenceDiagram } from './sequence.ts'
 
 /** Names that contain Mermaid's keywords and special characters. */
@@ -14,25 +14,25 @@ const HOSTILE = 'end; %%note over #lt;b#gt; "x" <br> $$x$$'
 function storyOf(id: string) {
   const parsed = parseScenario(SCENARIOS.find((scenario) => scenario.id === id)?.document)
   if (!parsed.ok) throw new Error(id)
-  return { trace: simulate(parsed.value).trace, cast: castOf(parsed.value) }
+  return { trace: simulate(parsed.value).trace, components: componentsOf(parsed.value) }
 }
 
 describe('a run as Mermaid', () => {
   it.each(['first-app', 'operators-day', 'bcs-launch'])(
     'is parsed by Mermaid itself: %s, at each depth',
     async (id) => {
-      const { trace, cast } = storyOf(id)
+      const { trace, components } = storyOf(id)
       for (const depth of [1, 2, 3] satisfies Depth[]) {
-        const read = await reader.parse(sequenceDiagram('mermaid', trace, { cast, depth }))
+        const read = await reader.parse(sequenceDiagram('mermaid', trace, { components, depth }))
         expect(read).toMatchObject({ diagramType: 'sequence' })
       }
     },
   )
 
   it('is parsed for any names of messages and lanes', async () => {
-    const { trace, cast } = storyOf('first-app')
+    const { trace, components } = storyOf('first-app')
     const text = sequenceDiagram('mermaid', trace, {
-      cast,
+      components,
       depth: 1,
       dialect: 'figure',
       words: () => HOSTILE,

@@ -4,7 +4,7 @@ import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
-import { castOf } from '../diagram/lanes.ts'
+import { componentsOf } from '../diagram/lanes.ts'
 import { sequenceDiagram } from './sequence.ts'
 
 /** Names that PlantUML could parse as line ends, markup, functions or quotes. */
@@ -18,7 +18,7 @@ function drawn(): string {
   if (!parsed.ok) throw new Error('first-app')
   const { trace } = simulate(parsed.value)
   const options = {
-    cast: castOf(parsed.value),
+    components: componentsOf(parsed.value),
     depth: 1,
     dialect: 'figure',
     words: () => ODD,

@@ -4,13 +4,13 @@
  */
 import { RECORD, type Depth } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { isShown, LaneBook, type Cast, type Lane } from '../diagram/lanes.ts'
+import { isShown, LaneRegistry, type Components, type Lane } from '../diagram/lanes.ts'
 import { labelOf, MessageLooks, type MessageLook } from '../diagram/messages.ts'
 import { DEFAULT_VIEW, type Dialect } from '../view.ts'
 import { diagramOf, EXPORT_DIALECTS, type ExportFormat } from './dialects.ts'
 
 export interface SequenceOptions {
-  readonly cast: Cast
+  readonly components: Components
   readonly depth?: Depth
   /** Dialect of the labels; absent for the names on the wire. */
   readonly dialect?: Dialect
@@ -33,16 +33,16 @@ export interface SequenceMessage {
 
 /** The messages, and the lanes that take part in them, in order. */
 export function sequence(trace: TraceStore, options: SequenceOptions) {
-  const { cast, depth = 3, dialect, words = (key) => key, from = 0, to = trace.count } = options
-  const book = new LaneBook(cast, { ...DEFAULT_VIEW, depth })
-  const looks = new MessageLooks(trace, book)
+  const { components, depth = 3, dialect, words = (key) => key, from = 0, to = trace.count } = options
+  const entry = new LaneRegistry(components, { ...DEFAULT_VIEW, depth })
+  const looks = new MessageLooks(trace, entry)
   const messages: SequenceMessage[] = []
   const used = new Set<Lane>()
   for (let i = from; i < Math.min(to, trace.count); i += 1) {
     if (trace.type[i] !== RECORD.sent) continue
-    const sender = book.laneOfNumber(trace, trace.from[i] as number)
-    const receiver = book.laneOfNumber(trace, trace.to[i] as number)
-    if (!isShown(book.view, trace.depthOf(i), sender, receiver)) continue
+    const sender = entry.laneOfNumber(trace, trace.from[i] as number)
+    const receiver = entry.laneOfNumber(trace, trace.to[i] as number)
+    if (!isShown(entry.view, trace.depthOf(i), sender, receiver)) continue
     used.add(sender).add(receiver)
     const text = textOf(looks.at(i), dialect, words)
     const step = trace.stepOf(i)
@@ -56,7 +56,7 @@ export function sequence(trace: TraceStore, options: SequenceOptions) {
       isLost: fate >= 0 && trace.type[fate] === RECORD.lost,
     })
   }
-  return { lanes: book.lanes.filter((lane) => used.has(lane)), messages }
+  return { lanes: entry.lanes.filter((lane) => used.has(lane)), messages }
 }
 
 function textOf(look: MessageLook, dialect: Dialect | undefined, words: (figure: string) => string): string {

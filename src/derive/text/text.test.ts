@@ -93,14 +93,14 @@ describe('a trace as text', () => {
   })
 
   it('omits deeper records and keeps the ordinals', () => {
-    const text = traceText(described().into(), { depth: 1, ordinals: true, cast: CAST })
+    const text = traceText(described().into(), { depth: 1, ordinals: true, components: CAST })
     expect(text.split('\n').map((line) => line.trim().split(' ')[0])).toEqual(['0', '2', '3', '4', '5', '6', '7'])
   })
 })
 
 describe('a trace as a diagram', () => {
   it('is a Mermaid sequence diagram with the lanes of the depth', () => {
-    expect(sequenceDiagram('mermaid', described().into(), { cast: CAST, depth: 1 })).toMatchInlineSnapshot(`
+    expect(sequenceDiagram('mermaid', described().into(), { components: CAST, depth: 1 })).toMatchInlineSnapshot(`
       "sequenceDiagram
         participant p0 as marathon
         participant p1 as master
@@ -115,12 +115,12 @@ describe('a trace as a diagram', () => {
   it('escapes names for Mermaid', () => {
     const story = new Story()
     story.pass('client', 'marathon', 'GET /v2/apps;#1', 2)
-    expect(sequenceDiagram('mermaid', story.into(), { cast: CAST })).toContain('GET /v2/apps#59;#35;1')
+    expect(sequenceDiagram('mermaid', story.into(), { components: CAST })).toContain('GET /v2/apps#59;#35;1')
   })
 
   it('is a PlantUML sequence diagram', () => {
     const lines = sequenceDiagram('plantuml', described().into(), {
-      cast: CAST,
+      components: CAST,
       depth: 1,
       laneName: ({ id }) => `the ${id}`,
     })

@@ -6,7 +6,7 @@ import type { Readable } from '#model/trace/readable.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
 import { RECORD, type Depth, type RecordType } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import type { Cast } from '../diagram/lanes.ts'
+import type { Components } from '../diagram/lanes.ts'
 import { LineWriter, type LineOptions } from './lineWriter.ts'
 import { recordDepth } from './recordDepth.ts'
 import type { Widths } from './recordText.ts'
@@ -18,7 +18,7 @@ export interface TextOptions extends LineOptions {
   /** Omits records of greater depth; default 3: everything. */
   readonly depth?: Depth
   /** Ids of agents; without them every unknown component counts as a scheduler. */
-  readonly cast?: Cast
+  readonly components?: Components
   readonly from?: number
   /** Ordinal after the last record. */
   readonly to?: number
@@ -110,7 +110,7 @@ class Chosen {
 
   constructor(options: TextOptions) {
     this.options = options
-    this.roles = rolesOf(options.cast)
+    this.roles = rolesOf(options.components)
     const { name, types, depth = 3, from, to } = options
     this.all = (name ?? types ?? from ?? to) === undefined && depth === 3
   }
@@ -157,8 +157,8 @@ class Chosen {
   }
 }
 
-function rolesOf(cast: Cast | undefined): (component: string) => Role {
-  const agents = new Set(cast?.agents ?? [])
+function rolesOf(components: Components | undefined): (component: string) => Role {
+  const agents = new Set(components?.agents ?? [])
   const known = new Map<string, Role>()
   return (component) => {
     const role = known.get(component) ?? roleOf(component, (id) => agents.has(id))

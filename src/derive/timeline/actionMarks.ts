@@ -34,13 +34,13 @@ function actionText(run: SeenRun, k: number): ItemText {
 
 export function actionMarks(run: SeenRun): readonly Mark[] {
   const actions = stepsUntil(run.history.actions, run.ordinal).map(({ atMs, ordinal }, k): Mark => ({
-    look: 'action',
+    variant: 'action',
     fromMs: atMs,
     ordinal,
     text: () => actionText(run, k),
   }))
   const markers = run.markers.map(({ at, ordinal, name }): Mark => ({
-    look: 'marker',
+    variant: 'marker',
     fromMs: at,
     ordinal,
     text: () => ({ labels: [name], detail: name }),

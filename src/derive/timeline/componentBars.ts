@@ -2,19 +2,19 @@
 import { spansOf } from '../history/steps.ts'
 import type { Component, ComponentState, ComponentStep } from '../history/types.ts'
 import { lengthText } from './times.ts'
-import type { Bar, BarLook, ItemText, SeenRun } from './types.ts'
+import type { Bar, BarVariant, ItemText, SeenRun } from './types.ts'
 
 const FACTS: readonly ComponentState[] = ['down', 'cutOff']
 const NOTICED: readonly ComponentState[] = ['disconnected', 'unreachable', 'removed']
 
-function lookOf({ kind }: Component, { states, down }: ComponentStep): BarLook {
+function variantOf({ kind }: Component, { states, down }: ComponentStep): BarVariant {
   const hasFact = states.some((state) => FACTS.includes(state))
   if (states.includes('maintenance') || down === 'shutdown') return 'planned'
   if (states.some((state) => NOTICED.includes(state))) return 'outage'
   return !hasFact ? 'planned' : kind === 'master' ? 'outage' : 'unnoticed'
 }
 
-function textOf({ words }: SeenRun, step: ComponentStep, look: BarLook, durationMs: number): ItemText {
+function textOf({ words }: SeenRun, step: ComponentStep, variant: BarVariant, durationMs: number): ItemText {
   const { t, series } = words
   const isMarked = step.states.includes('unreachable')
   const states = step.states.filter((state) => !(isMarked && state === 'disconnected'))
@@ -22,9 +22,13 @@ function textOf({ words }: SeenRun, step: ComponentStep, look: BarLook, duration
     t(`trouble.${state === 'down' && step.down === 'recovering' ? step.down : state}`),
   )
   const time = lengthText(words, durationMs)
-  const full = look === 'unnoticed' ? t('trouble.unnoticed', { what: series(texts) }) : series(texts)
+  const full = variant === 'unnoticed' ? t('trouble.unnoticed', { what: series(texts) }) : series(texts)
   const short =
-    look === 'unnoticed' ? t('trouble.short.unnoticed') : isMarked ? t('trouble.short.unreachable') : (texts[0] ?? '')
+    variant === 'unnoticed'
+      ? t('trouble.short.unnoticed')
+      : isMarked
+        ? t('trouble.short.unreachable')
+        : (texts[0] ?? '')
   const detail = `${full} · ${time}`
   return { detail, labels: [detail, `${short} · ${time}`, short, time] }
 }
@@ -32,8 +36,8 @@ function textOf({ words }: SeenRun, step: ComponentStep, look: BarLook, duration
 export function componentBars(run: SeenRun, component: Component): readonly Bar[] {
   return spansOf(component.steps, run).flatMap(({ step, fromMs, toMs, open }): Bar[] => {
     if (step.states.length === 0 || (toMs === fromMs && !open)) return []
-    const look = lookOf(component, step)
-    const text = (durationMs: number): ItemText => textOf(run, step, look, durationMs)
-    return [{ look, fromMs, toMs: open ? Infinity : toMs, ordinal: step.ordinal, text }]
+    const variant = variantOf(component, step)
+    const text = (durationMs: number): ItemText => textOf(run, step, variant, durationMs)
+    return [{ variant, fromMs, toMs: open ? Infinity : toMs, ordinal: step.ordinal, text }]
   })
 }

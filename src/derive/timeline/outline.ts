@@ -12,7 +12,7 @@ function isTrouble(event: HistoryEvent): boolean {
   if (event.kind !== 'task') return false
   const { step } = event
   if (step.state === 'ended') return !step.end.planned
-  return step.state === 'unhealthy' || step.state === 'unreachable' || step.fact !== null
+  return step.state === 'unhealthy' || step.state === 'unreachable' || step.discrepancy !== null
 }
 
 function isReplacement(event: HistoryEvent): boolean {
@@ -29,7 +29,7 @@ function isFree(lane: Lane, next: Task): boolean {
   const { steps, version } = lane.at(-1) as Task
   const ordinal = next.steps[0]?.ordinal ?? 0
   const last = steps.findLast((step) => step.ordinal <= ordinal)
-  if (last?.state !== 'ended' || last.end.cause === 'lost' || last.fact !== null) return false
+  if (last?.state !== 'ended' || last.end.cause === 'lost' || last.discrepancy !== null) return false
   const was = (state: TaskState): boolean => steps.some((step) => step.state === state && step.ordinal <= ordinal)
   return !was('unreachable') && (version === next.version || !was('running'))
 }

@@ -108,15 +108,15 @@ describe('the rows of the timeline', () => {
     expect(instance.row.tasks?.length).toBeGreaterThan(25)
     expect(instance.boxes.length).toBeLessThanOrEqual(21)
     expect(Math.min(...[...app.boxes, ...instance.boxes].map(({ width }) => width))).toBe(3)
-    expect(app.boxes.at(-1)?.bar.look).toBe('missing')
-    expect(new Set(instance.glyphs.map(({ mark }) => mark.look))).toEqual(new Set(['failed']))
+    expect(app.boxes.at(-1)?.bar.variant).toBe('missing')
+    expect(new Set(instance.glyphs.map(({ mark }) => mark.variant))).toEqual(new Set(['failed']))
   })
 
   it('draw a bar that has just begun in front of the cursor, over the bar before it', () => {
     const whole = seenRun(threeAgents(600_000, [submit(100_000, { id: '/web' })]))
-    const launch = scenesOf(whole, FOLDED)[1]?.boxes.find(({ bar }) => bar.look === 'serving')?.bar.fromMs ?? 0
+    const launch = scenesOf(whole, FOLDED)[1]?.boxes.find(({ bar }) => bar.variant === 'serving')?.bar.fromMs ?? 0
     const newest = scenesOf(seenUntil(whole, launch + 1), FOLDED, 6000)[1]?.boxes.at(-1)
-    expect([newest?.bar.look, newest?.width]).toEqual(['serving', 3])
+    expect([newest?.bar.variant, newest?.width]).toEqual(['serving', 3])
     expect(newest?.x).toBeCloseTo((launch + 1) / 100 - 3)
   })
 

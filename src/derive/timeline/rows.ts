@@ -8,7 +8,7 @@ import { outlineOf } from './outline.ts'
 import { sumContent, workloadContent } from './servingBars.ts'
 import { shareLines } from './shareLines.ts'
 import { endMark, taskBars } from './taskBars.ts'
-import type { Row, RowContent, SeenRun, TimelineTarget } from './types.ts'
+import type { TrackRow, RowContent, SeenRun, TimelineTarget } from './types.ts'
 
 const MAX_NAMED = 3
 const REST_KEY = 'rest rest'
@@ -33,7 +33,7 @@ export function isTarget(target: TimelineTarget | null, { history }: SeenRun): (
     'track' in target ? target.track === workload.id : history.task(target.task)?.workload === workload
 }
 
-function plainRow(kind: Row['kind'], track: string, name: string, content: () => RowContent): Row {
+function plainRow(kind: TrackRow['kind'], track: string, name: string, content: () => RowContent): TrackRow {
   return { key: `${kind} ${track}`, kind, track, name, owner: null, content: once(content) }
 }
 
@@ -41,7 +41,7 @@ function keyOf({ framework, id }: Workload): string {
   return `workload ${framework} ${id}`
 }
 
-function instanceRows(run: SeenRun, workload: Workload): readonly Row[] {
+function instanceRows(run: SeenRun, workload: Workload): readonly TrackRow[] {
   const [key, owner] = [keyOf(workload), ownerOf(workload)]
   return outlineOf(run.history)
     .lanesUntil(workload, run.ordinal)
@@ -74,14 +74,14 @@ function namedAndRest(run: SeenRun, { isSelected, chosen }: Unfolding): readonly
   return [[...named], all.filter((workload) => !named.has(workload))]
 }
 
-export function rowsOf(run: SeenRun, unfolding: Unfolding): readonly Row[] {
+export function rowsOf(run: SeenRun, unfolding: Unfolding): readonly TrackRow[] {
   const { history, ordinal, words, names } = run
   const outline = outlineOf(history)
   const [named, rest] = namedAndRest(run, unfolding)
   // The instances of the last track push no other track out of view.
   const last = rest.length === 0 ? named.at(-1) : undefined
   let { spareRows } = unfolding
-  const workloadRows = (workload: Workload): readonly Row[] => {
+  const workloadRows = (workload: Workload): readonly TrackRow[] => {
     const key = keyOf(workload)
     const fits = (): boolean =>
       outline.lanesUntil(workload, ordinal).length <= spareRows || (spareRows > 0 && workload === last)
@@ -110,13 +110,13 @@ export function rowsOf(run: SeenRun, unfolding: Unfolding): readonly Row[] {
 }
 
 /** The rows of one side of a comparison, under its name. Both sides unfold together: they have the same choices. */
-export function sideRows(run: SeenRun, unfolding: Unfolding, side: string, name: string): readonly Row[] {
-  const [actions, ...others] = rowsOf(run, unfolding) as readonly [Row, ...Row[]]
+export function sideRows(run: SeenRun, unfolding: Unfolding, side: string, name: string): readonly TrackRow[] {
+  const [actions, ...others] = rowsOf(run, unfolding) as readonly [TrackRow, ...TrackRow[]]
   return [{ ...actions, kind: 'side' as const, name }, ...others].map((row) => ({ ...row, side }))
 }
 
 /** Every row, unfolded, for the table. */
-export function* allRows(run: SeenRun): Generator<Row> {
+export function* allRows(run: SeenRun): Generator<TrackRow> {
   yield* rowsOf(run, FOLDED).filter(({ kind }) => kind !== 'workload' && kind !== 'rest')
   for (const workload of namedAndRest(run, FOLDED).flat()) {
     yield plainRow('workload', workload.id, workload.id, () => ({ bars: workloadContent(run, workload).bars ?? [] }))

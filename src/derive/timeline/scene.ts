@@ -5,12 +5,12 @@ import type { Owner } from '../trace/owners.ts'
 import type { TimeAxis } from './axis.ts'
 import { shareText } from './shareLines.ts'
 import {
-  BAR_LOOKS,
+  BAR_VARIANTS,
   type Bar,
-  type BarLook,
-  MARK_LOOKS,
+  type BarVariant,
+  MARK_VARIANTS,
   type Mark,
-  type Row,
+  type TrackRow,
   type ShareLine,
   type TimelineWords,
 } from './types.ts'
@@ -24,7 +24,7 @@ export const INSTANCE_PX = 16
 /** A narrow timeline has no column of names: a name takes a line above its bars. */
 export const NAME_LINE_PX = 18
 
-const HEIGHTS: Readonly<Record<Row['kind'], readonly [wide: number, narrow: number]>> = {
+const HEIGHTS: Readonly<Record<TrackRow['kind'], readonly [wide: number, narrow: number]>> = {
   actions: [20, 20],
   side: [24, 38],
   component: [20, 36],
@@ -34,7 +34,7 @@ const HEIGHTS: Readonly<Record<Row['kind'], readonly [wide: number, narrow: numb
   instance: [INSTANCE_PX, INSTANCE_PX],
 }
 
-const GROUNDS: Readonly<Partial<Record<BarLook, Label['ground']>>> = {
+const GROUNDS: Readonly<Partial<Record<BarVariant, Label['ground']>>> = {
   serving: 'solid',
   outage: 'solid',
   unconfirmed: 'dots',
@@ -50,7 +50,7 @@ export interface Area {
 }
 
 export interface PlacedRow {
-  readonly row: Row
+  readonly row: TrackRow
   readonly top: number
   readonly height: number
 }
@@ -90,7 +90,7 @@ export interface SceneContext {
   readonly measure: (text: string) => number
 }
 
-export function placeRows(rows: readonly Row[], isNarrow: boolean): readonly PlacedRow[] {
+export function placeRows(rows: readonly TrackRow[], isNarrow: boolean): readonly PlacedRow[] {
   let bottom = 0
   return rows.map((row) => {
     const height = HEIGHTS[row.kind][isNarrow ? 1 : 0]
@@ -108,7 +108,7 @@ export function rowsBetween(placed: readonly PlacedRow[], top: number, bottom: n
   return placed.slice(Math.max(0, after(top) - 1), after(bottom - 1))
 }
 
-export function hasNameLine({ kind }: Row, isNarrow: boolean): boolean {
+export function hasNameLine({ kind }: TrackRow, isNarrow: boolean): boolean {
   return isNarrow && kind !== 'actions' && kind !== 'instance'
 }
 
@@ -120,7 +120,7 @@ function bandOf({ row, top, height }: PlacedRow, isNarrow: boolean): Band {
   return { y: top + above, height: height - above - (row.kind === 'instance' ? 1 : 2) }
 }
 
-const rank = ({ look }: Bar): number => BAR_LOOKS.indexOf(look)
+const rank = ({ variant }: Bar): number => BAR_VARIANTS.indexOf(variant)
 
 const isSliver = ({ width }: Extent): boolean => width < 2 * MIN_PX
 
@@ -163,7 +163,7 @@ function glyphsOf(marks: readonly Mark[], band: Band, { axis }: SceneContext): r
     else groups.push({ x, marks: [mark] })
   }
   return groups.map(({ x, marks: all }) => {
-    const mark = greatest(all, ({ look }) => MARK_LOOKS.indexOf(look)) as Mark
+    const mark = greatest(all, ({ variant }) => MARK_VARIANTS.indexOf(variant)) as Mark
     return { ...band, x: x - MARK_PX * 0.75, width: MARK_PX * 1.5, mark, marks: all }
   })
 }
@@ -186,20 +186,20 @@ function freePart({ x, width }: Extent, covers: readonly Extent[]): readonly [nu
   return greatest(gaps, ([left, right]) => right - left) as readonly [number, number]
 }
 
-function barLabels(row: Row, boxes: readonly Box[], covers: readonly Extent[], context: SceneContext): Label[] {
+function barLabels(row: TrackRow, boxes: readonly Box[], covers: readonly Extent[], context: SceneContext): Label[] {
   const slivers = boxes.filter(isSliver)
   const found = boxes.flatMap((box) => {
     if (box.width < 4 * PAD_PX) return []
-    const { look, fromMs, toMs, level = 0, text } = box.bar
+    const { variant, fromMs, toMs, level = 0, text } = box.bar
     const { labels } = text(Math.min(toMs, context.seenMs) - fromMs)
     // Without a column of names, the bars of an instance name its agent.
     const isUnnamed = context.isNarrow && row.kind === 'instance'
     const texts = !isUnnamed
       ? labels
-      : look === 'serving'
+      : variant === 'serving'
         ? [...labels.map((it) => `${row.name} · ${it}`), ...labels, row.name]
         : labels
-    const ground = level > 0 ? 'pattern' : (GROUNDS[look] ?? 'plain')
+    const ground = level > 0 ? 'pattern' : (GROUNDS[variant] ?? 'plain')
     const [left, right] = freePart(box, [...covers, ...slivers])
     return fitted(texts, right - left - PAD_PX - 2, { x: left + PAD_PX, y: box.y + box.height / 2, ground }, context)
   })
@@ -213,7 +213,7 @@ function beginnings(text: string): readonly string[] {
 }
 
 /** Labels to the right of marks. Actions of one kind that had no room are counted in the label of the last one. */
-function markLabels(row: Row, glyphs: readonly Glyph[], boxes: readonly Box[], context: SceneContext): Label[] {
+function markLabels(row: TrackRow, glyphs: readonly Glyph[], boxes: readonly Box[], context: SceneContext): Label[] {
   let unlabelled: readonly Mark[] = []
   return glyphs.flatMap(({ x: left, y, width, height, mark, marks }, k) => {
     const at = { x: left + width + 2, y: y + height / 2, ground: 'plain' } as const
@@ -299,11 +299,11 @@ export function itemAt({ glyphs, boxes }: RowScene, x: number): Glyph | Box | un
 }
 
 /** The patterns and symbols that are drawn, for the key. */
-export function looksOf(scenes: readonly RowScene[]): readonly string[] {
+export function variantsOf(scenes: readonly RowScene[]): readonly string[] {
   const items = scenes.flatMap(({ boxes, glyphs }) => [
     ...boxes.map(({ bar }) => bar),
     ...glyphs.map(({ mark }) => mark),
   ])
-  const hasShades = items.some(({ look, task }) => look === 'serving' && (task?.version ?? 1) > 1)
-  return [...new Set(items.map(({ look }) => look)), ...(hasShades ? ['versions'] : [])].sort()
+  const hasShades = items.some(({ variant, task }) => variant === 'serving' && (task?.version ?? 1) > 1)
+  return [...new Set(items.map(({ variant }) => variant)), ...(hasShades ? ['versions'] : [])].sort()
 }

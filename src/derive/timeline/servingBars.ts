@@ -6,7 +6,7 @@ import type { Counts, Span, Stamp, Wait, Workload } from '../history/types.ts'
 import { waitsOf } from '../history/waits.ts'
 import { endMark, endOf } from './taskBars.ts'
 import { lengthText } from './times.ts'
-import type { Bar, BarLook, ItemText, Mark, RowContent, SeenRun } from './types.ts'
+import type { Bar, BarVariant, ItemText, Mark, RowContent, SeenRun } from './types.ts'
 
 type Level = Stamp & Pick<Counts, 'wanted' | 'serving' | 'unconfirmed'>
 
@@ -104,10 +104,10 @@ function barsOf(
     if (serving >= wanted) while ((failures[k]?.fromMs ?? Infinity) < toMs) k += 1
     if (wanted === 0 && serving === 0) return []
     const isMissing = serving < reached || !ORDINARY.has(wait?.why ?? null) || (failures[k]?.fromMs ?? Infinity) < toMs
-    const complete: BarLook = unconfirmed > 0 ? 'unconfirmed' : 'serving'
-    const look = serving >= wanted ? complete : isMissing ? 'missing' : 'starting'
+    const complete: BarVariant = unconfirmed > 0 ? 'unconfirmed' : 'serving'
+    const variant = serving >= wanted ? complete : isMissing ? 'missing' : 'starting'
     const text = (durationMs: number): ItemText => stretchText(run, stretch, workload, durationMs)
-    return [{ look, fromMs, toMs, ordinal, text, level: serving < wanted ? serving / wanted : 0 }]
+    return [{ variant, fromMs, toMs, ordinal, text, level: serving < wanted ? serving / wanted : 0 }]
   })
 }
 
@@ -139,7 +139,7 @@ export function workloadContent(run: SeenRun, workload: Workload): RowContent {
   const stretches = stretchesOf(run, workload.counts, waitsOf(run, workload))
   const failures = tasksUntil(workload, run.ordinal)
     .flatMap((task) => endMark(run, task))
-    .filter(({ look }) => look === 'failed')
+    .filter(({ variant }) => variant === 'failed')
     .sort((a, b) => a.ordinal - b.ordinal)
   const notes = [...failuresNote(run, workload, failures), ...waitNote(run, workload, stretches)]
   return { bars: barsOf(run, stretches, workload, failures), marks: failures, notes }

@@ -2,7 +2,7 @@
 import { allRows } from './rows.ts'
 import { shareText } from './shareLines.ts'
 import { periodText } from './times.ts'
-import type { Bar, Mark, Row, SeenRun } from './types.ts'
+import type { Bar, Mark, TrackRow, SeenRun } from './types.ts'
 
 export interface Fact {
   readonly track: string
@@ -11,7 +11,7 @@ export interface Fact {
   readonly fromMs: number
 }
 
-function factsOfRow({ words, at }: SeenRun, row: Row): readonly Fact[] {
+function factsOfRow({ words, at }: SeenRun, row: TrackRow): readonly Fact[] {
   const { bars = [], marks = [], lines = [] } = row.content()
   const track = row.kind === 'instance' ? `${row.track} · ${row.name}` : row.name
   const items: readonly (Bar | Mark)[] = [...bars, ...marks]

@@ -2,9 +2,9 @@
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { spansOf } from '../history/steps.ts'
 import type { EndStep, Task, TaskState, TaskStep } from '../history/types.ts'
-import type { Bar, BarLook, ItemText, Mark, SeenRun } from './types.ts'
+import type { Bar, BarVariant, ItemText, Mark, SeenRun } from './types.ts'
 
-const LOOKS: Readonly<Record<TaskState, BarLook>> = {
+const VARIANTS: Readonly<Record<TaskState, BarVariant>> = {
   launching: 'starting',
   checking: 'starting',
   running: 'serving',
@@ -13,15 +13,15 @@ const LOOKS: Readonly<Record<TaskState, BarLook>> = {
   unreachable: 'unreachable',
 }
 
-function lookOf(step: TaskStep): BarLook | null {
-  if (step.state === 'ended') return step.fact === 'stillRunning' ? 'unreachable' : null
-  return step.fact !== null && step.state === 'running' ? 'unconfirmed' : LOOKS[step.state]
+function variantOf(step: TaskStep): BarVariant | null {
+  if (step.state === 'ended') return step.discrepancy === 'stillRunning' ? 'unreachable' : null
+  return step.discrepancy !== null && step.state === 'running' ? 'unconfirmed' : VARIANTS[step.state]
 }
 
 /** Longest first. */
-function stateTexts({ words: { t } }: SeenRun, { state, fact }: TaskStep): readonly [string, ...string[]] {
+function stateTexts({ words: { t } }: SeenRun, { state, discrepancy }: TaskStep): readonly [string, ...string[]] {
   if (state === 'ended') return [t('fact.lost'), t('fact.short.stillRunning')]
-  return fact === null ? [t(`task.${state}`)] : [t(`fact.${fact}`), t(`fact.short.${fact}`)]
+  return discrepancy === null ? [t(`task.${state}`)] : [t(`fact.${discrepancy}`), t(`fact.short.${discrepancy}`)]
 }
 
 function detailOf({ words, names }: SeenRun, { id, version, agent }: Task, state: string): string {
@@ -36,10 +36,10 @@ function versionLabel({ ordinal }: SeenRun, { workload, version }: Task): string
 function barText(run: SeenRun, task: Task, step: TaskStep): ItemText {
   const states = stateTexts(run, step)
   const version = versionLabel(run, task)
-  const said = lookOf(step) === 'serving' ? [] : states
+  const said = variantOf(step) === 'serving' ? [] : states
   // A short text would hide the pattern, and the bar before has named the version.
   const labels =
-    version === null || step.state === 'unhealthy' || step.fact !== null
+    version === null || step.state === 'unhealthy' || step.discrepancy !== null
       ? said
       : [...said.map((state) => `${version} · ${state}`), version]
   return { labels, detail: detailOf(run, task, states[0]) }
@@ -49,11 +49,12 @@ export function taskBars(run: SeenRun, task: Task): readonly Bar[] {
   const bars: Bar[] = []
   for (const [k, { step, fromMs, toMs: untilMs, open }] of spansOf(task.steps, run).entries()) {
     const before = task.steps[k - 1]
-    const look = lookOf(step)
+    const variant = variantOf(step)
     const toMs = open ? Infinity : untilMs
-    const isSame = before?.state === step.state && before.fact === step.fact
-    if (look && isSame) bars.push({ ...(bars.pop() as Bar), toMs })
-    else if (look) bars.push({ look, fromMs, toMs, ordinal: step.ordinal, task, text: () => barText(run, task, step) })
+    const isSame = before?.state === step.state && before.discrepancy === step.discrepancy
+    if (variant && isSame) bars.push({ ...(bars.pop() as Bar), toMs })
+    else if (variant)
+      bars.push({ variant, fromMs, toMs, ordinal: step.ordinal, task, text: () => barText(run, task, step) })
   }
   return bars
 }
@@ -81,6 +82,6 @@ export function endMark(run: SeenRun, task: Task): readonly Mark[] {
     const shortest = cause === 'givenUp' || cause === 'health' ? [run.words.t('end.short.killed')] : []
     return { labels: [full, short, ...shortest], detail: detailOf(run, task, full) }
   }
-  const look = cause === 'finished' && planned ? 'finished' : planned ? 'stopped' : 'failed'
-  return [{ look, fromMs: step.atMs, ordinal: step.ordinal, task, text }]
+  const variant = cause === 'finished' && planned ? 'finished' : planned ? 'stopped' : 'failed'
+  return [{ variant, fromMs: step.atMs, ordinal: step.ordinal, task, text }]
 }

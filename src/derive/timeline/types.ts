@@ -9,7 +9,7 @@ import type { TraceMoment } from '../trace/moment.ts'
 export type TimelineWords = FeatureWords<typeof TIMELINE_TEXTS.en>
 
 /** Patterns of bars, from the best to the worst. Where bars share a pixel, the later one of this list is on top. */
-export const BAR_LOOKS = [
+export const BAR_VARIANTS = [
   'serving',
   'starting',
   'stopping',
@@ -21,11 +21,11 @@ export const BAR_LOOKS = [
   'unhealthy',
   'outage',
 ] as const
-export type BarLook = (typeof BAR_LOOKS)[number]
+export type BarVariant = (typeof BAR_VARIANTS)[number]
 
 /** Symbols for moments, in the same order. */
-export const MARK_LOOKS = ['finished', 'stopped', 'failed', 'action', 'marker'] as const
-export type MarkLook = (typeof MARK_LOOKS)[number]
+export const MARK_VARIANTS = ['finished', 'stopped', 'failed', 'action', 'marker'] as const
+export type MarkVariant = (typeof MARK_VARIANTS)[number]
 
 export interface ItemText {
   /** Longest first: the first one that fits is drawn. */
@@ -44,7 +44,7 @@ interface Item {
 }
 
 export interface Bar extends Item {
-  readonly look: BarLook
+  readonly variant: BarVariant
   /** Infinity while it is open, so that it stays the same object as time passes. */
   readonly toMs: number
   /** Part of the height, 0 to 1, that is filled as serving. */
@@ -52,7 +52,7 @@ export interface Bar extends Item {
 }
 
 export interface Mark extends Item {
-  readonly look: MarkLook
+  readonly variant: MarkVariant
 }
 
 export interface ShareLine {
@@ -70,7 +70,7 @@ export interface RowContent {
   readonly notes?: readonly string[]
 }
 
-export interface Row {
+export interface TrackRow {
   /** Unique on its side. */
   readonly key: string
   /** In a comparison, the id of its branch. */

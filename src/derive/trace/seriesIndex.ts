@@ -1,4 +1,4 @@
-/** Index of a trace's timelines by topic (`model/trace/series.ts`). Extended with the trace. */
+/** Index of a trace's series by topic (`model/trace/series.ts`). Extended with the trace. */
 import { type AgentPoint, type AppPoint, appSeries, type TaskPoint } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import { perTrace } from './perTrace.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { shareSeries } from '#model/trace/series.ts'
-import { LaneBook } from '../diagram/lanes.ts'
+import { LaneRegistry } from '../diagram/lanes.ts'
 import { firstHolding } from '../search/until.ts'
 import { CAST, Story } from '../trace.fixture.ts'
 import { DEFAULT_VIEW } from '../view.ts'
@@ -25,7 +25,7 @@ describe('the share of a framework in a nested role', () => {
   })
 
   it('stops "run until"', () => {
-    const lanes = new LaneBook(CAST, DEFAULT_VIEW)
+    const lanes = new LaneRegistry(CAST, DEFAULT_VIEW)
     const found = (framework: string) =>
       firstHolding({ trace, lanes }, { kind: 'share', framework, above: 0.3 }, [0, Infinity])
     expect(found('marathon')).toBeGreaterThanOrEqual(0)

@@ -107,7 +107,7 @@ export class StateIndex {
   }
 
   /** Live machines within a component's state (`OWNER/…`: offers, tasks and so on) at a record. */
-  booksOf(owner: string, ordinal: number, most: number): readonly StateAt[] {
+  dataOf(owner: string, ordinal: number, most: number): readonly StateAt[] {
     const found: StateAt[] = []
     for (const [id, line] of this.byComponent) {
       if (!id.startsWith(`${owner}/`)) continue

@@ -6,7 +6,7 @@ import type { Series } from '#model/trace/store.ts'
 import { appHead } from '#model/trace/appPoints.ts'
 import type { Cause } from './moment.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import type { Waiter } from './waiter.ts'
+import type { PendingWorkload } from './pendingWorkload.ts'
 
 /** Conditions of an instance after which it is relaunched. */
 const ENDED: ReadonlySet<string> = new Set(['Failed', 'Error', 'Finished'])
@@ -20,7 +20,7 @@ interface Update {
 }
 
 /** Mesos' message about the most recently ended task that is relaunched: `Command exited with status 1`. */
-function lastWords({ trace, ordinal }: TraceMoment, { point }: Waiter): WhyFacts {
+function lastWords({ trace, ordinal }: TraceMoment, { point }: PendingWorkload): WhyFacts {
   const { failures } = point ?? {}
   if (failures && failures.message !== '') return { message: failures.message }
   const update = trace.numberOf('statusUpdate')
@@ -34,14 +34,14 @@ function lastWords({ trace, ordinal }: TraceMoment, { point }: Waiter): WhyFacts
   return {}
 }
 
-function seriesOf({ trace }: TraceMoment, { framework, point }: Waiter): Series | undefined {
+function seriesOf({ trace }: TraceMoment, { framework, point }: PendingWorkload): Series | undefined {
   return point ? trace.series.get(appSeries(framework, point.id)) : undefined
 }
 
 /** End of the newest delay of instances that wait for an offer. One that ended before `fromMs` may be missed. */
-function delayEnd(moment: TraceMoment, waiter: Waiter, fromMs: number): number | null {
+function delayEnd(moment: TraceMoment, pendingWorkload: PendingWorkload, fromMs: number): number | null {
   const { trace, ordinal } = moment
-  const series = seriesOf(moment, waiter)
+  const series = seriesOf(moment, pendingWorkload)
   for (let k = series ? trace.pointAt(series, ordinal) : -1; series && k >= 0; k -= 1) {
     const { delayUntilMs = null, unmatched } = appHead(trace, series, k) ?? {}
     if (delayUntilMs !== null) return delayUntilMs
@@ -54,13 +54,13 @@ function delayEnd(moment: TraceMoment, waiter: Waiter, fromMs: number): number |
  * Cause for a delay that continues. `isOver`: also for one that ended so recently that the scheduler could not get
  * offers yet.
  */
-export function backoff(moment: TraceMoment, waiter: Waiter, isOver = false): Cause | null {
+export function backoff(moment: TraceMoment, pendingWorkload: PendingWorkload, isOver = false): Cause | null {
   const { at, scenario } = moment
-  const spec = scenario.frameworks.find(({ id }) => id === waiter.framework)
+  const spec = scenario.frameworks.find(({ id }) => id === pendingWorkload.framework)
   const reviveMs = spec?.kind === 'marathon' ? spec.flags.minReviveOffersIntervalMs : 0
   const fromMs = isOver ? at - reviveMs - ROUND_MS : Infinity
-  const untilMs = delayEnd(moment, waiter, fromMs)
+  const untilMs = delayEnd(moment, pendingWorkload, fromMs)
   if (untilMs === null || untilMs > at === isOver || (isOver && untilMs < fromMs)) return null
-  const facts: WhyFacts = { untilMs, ...lastWords(moment, waiter), ...(isOver ? { how: 'over' } : {}) }
+  const facts: WhyFacts = { untilMs, ...lastWords(moment, pendingWorkload), ...(isOver ? { how: 'over' } : {}) }
   return { why: 'Backoff', facts }
 }

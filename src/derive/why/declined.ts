@@ -5,7 +5,7 @@ import { NO_MATCH_REASONS, type NoMatchReason, type UnusedOffer } from '#model/t
 import { shortResource } from '#model/shortages.ts'
 import { shortScalars } from './demand.ts'
 import type { Cause } from './moment.ts'
-import { openTo } from './rooms.ts'
+import { openTo } from './candidates.ts'
 import { fits, isActive, lackOf, type Search, type Trial } from './search.ts'
 
 interface Declined {
@@ -47,15 +47,18 @@ function firstReason(all: readonly Declined[]): NoMatchReason | undefined {
 }
 
 /** An agent's misfits. Where the app refuses its role, the others are those that would remain if it accepted the role. */
-export function obstaclesOf({ fit, demand }: Search, { room, returned }: Trial): readonly Misfit[] {
+export function obstaclesOf({ fit, demand }: Search, { candidate, returned }: Trial): readonly Misfit[] {
   const role = returned.misfits.find(({ reason }) => reason === 'UnfulfilledRole')
-  return role ? [role, ...fit(room, returned.free, { ...demand, accepted: null })] : returned.misfits
+  return role ? [role, ...fit(candidate, returned.free, { ...demand, accepted: null })] : returned.misfits
 }
 
 /** Whether an agent would take an instance if no task ran on it. */
-function fitsWhenEmpty({ fit, demand, waiter }: Search, { room }: Trial): boolean {
+function fitsWhenEmpty({ fit, demand, pendingWorkload }: Search, { candidate }: Trial): boolean {
   const constraints = demand.constraints.filter(({ operator }) => !/^(?:UNIQUE|MAX_PER|GROUP_BY)$/.test(operator))
-  return fit(room, openTo(waiter.roles, room.total, demand.resident), { ...demand, constraints }).length === 0
+  return (
+    fit(candidate, openTo(pendingWorkload.roles, candidate.total, demand.resident), { ...demand, constraints })
+      .length === 0
+  )
 }
 
 /**
@@ -78,7 +81,7 @@ function decisiveReason(search: Search, trials: readonly Trial[]): NoMatchReason
   const least = fewest(considered)
   const closest = considered.filter(({ obstacles }) => obstacles.length === least)
   return firstReason(
-    closest.flatMap(({ trial, obstacles }) => obstacles.map((misfit) => ({ agent: trial.room.agent, misfit }))),
+    closest.flatMap(({ trial, obstacles }) => obstacles.map((misfit) => ({ agent: trial.candidate.agent, misfit }))),
   )
 }
 
@@ -105,18 +108,18 @@ function nearFacts(reason: NoMatchReason, trials: readonly Trial[]): WhyFacts {
   const near = others.toSorted((a, b) => lackOf(a) - lackOf(b))[0]
   const [first] = near?.returned.misfits ?? []
   if (!near || !first) return {}
-  return { agent: near.room.agent, near: first.reason, needed: first.needed ?? '', offered: first.offered ?? '' }
+  return { agent: near.candidate.agent, near: first.reason, needed: first.needed ?? '', offered: first.offered ?? '' }
 }
 
 /** Facts of an agent on which only a port in use is missing. */
 function takenPort(trials: readonly Trial[]): WhyFacts | null {
-  for (const { room, returned } of trials) {
+  for (const { candidate, returned } of trials) {
     const [only, ...more] = returned.misfits
     if (only?.reason !== 'InsufficientPorts' || more.length > 0) continue
     const needed = (only.needed ?? '').split(', ').filter((port) => /^\d+$/.test(port))
-    const ranges = portRanges(room.total)
+    const ranges = portRanges(candidate.total)
     const isThere = needed.every((port) => ranges.some(([low, high]) => low <= Number(port) && Number(port) <= high))
-    if (needed.length > 0 && isThere) return { agent: room.agent, needed: needed.join(', '), how: 'taken' }
+    if (needed.length > 0 && isThere) return { agent: candidate.agent, needed: needed.join(', '), how: 'taken' }
   }
   return null
 }
@@ -125,14 +128,14 @@ function takenPort(trials: readonly Trial[]): WhyFacts | null {
  * An agent that has room without its running tasks. Marathon gives an offer to the waiting apps in random order, so
  * that small instances can take an agent that was added for a large one. Source: docs/reference/marathon.md#matching-offers.
  */
-function busyAgent({ trials, waiter, demand, fit }: Search): WhyFacts {
+function busyAgent({ trials, pendingWorkload, demand, fit }: Search): WhyFacts {
   const found = trials.find(
-    ({ room }) =>
-      room.standing === 'active' &&
-      shortScalars(demand, room.total).length === 0 &&
-      fit(room, openTo(waiter.roles, room.total, demand.resident)).length === 0,
+    ({ candidate }) =>
+      candidate.standing === 'active' &&
+      shortScalars(demand, candidate.total).length === 0 &&
+      fit(candidate, openTo(pendingWorkload.roles, candidate.total, demand.resident)).length === 0,
   )
-  return found ? { busy: found.room.agent } : {}
+  return found ? { busy: found.candidate.agent } : {}
 }
 
 /** An agent whose only obstacle is the role of its resources: a shortage is then one of the accepted roles. */
@@ -141,7 +144,7 @@ function unacceptedAgent(search: Search, trials: readonly Trial[]): WhyFacts {
     const [first, ...others] = obstaclesOf(search, trial)
     return first?.reason === 'UnfulfilledRole' && others.length === 0
   })
-  return found ? { unaccepted: found.room.agent } : {}
+  return found ? { unaccepted: found.candidate.agent } : {}
 }
 
 /**
@@ -149,9 +152,9 @@ function unacceptedAgent(search: Search, trials: readonly Trial[]): WhyFacts {
  * resources.
  */
 export function declined(search: Search): Cause | null {
-  const { waiter, trials } = search
-  const ready = new Map(trials.filter((one) => isActive(one) && fits(one)).map((one) => [one.room.agent, one]))
-  const offers = (waiter.point?.offers ?? []).filter(
+  const { pendingWorkload, trials } = search
+  const ready = new Map(trials.filter((one) => isActive(one) && fits(one)).map((one) => [one.candidate.agent, one]))
+  const offers = (pendingWorkload.point?.offers ?? []).filter(
     (offer) => !isUsedUp(offer) && !isOutdated(offer, ready) && !isForMaintenance(offer),
   )
   const said = offers
@@ -159,7 +162,9 @@ export function declined(search: Search): Cause | null {
     .filter((one) => trials.length > 0 && stillHolds(one, ready))
   const available = trials.filter(isActive)
   const active = available.length > 0 ? available : trials
-  const now = active.flatMap(({ room, returned }) => returned.misfits.map((misfit) => ({ agent: room.agent, misfit })))
+  const now = active.flatMap(({ candidate, returned }) =>
+    returned.misfits.map((misfit) => ({ agent: candidate.agent, misfit })),
+  )
   if (said.length === 0 && active.some(fits)) return null
   const reported = firstReason(said)
   // The free resources do not show whether a resident instance waits for its own reservation.

@@ -18,11 +18,16 @@ import { offerCause } from './offerCauses.ts'
 import { placedCause } from './placedCauses.ts'
 import { filtersOn, refusalsOf } from './refusals.ts'
 import { refusalOf } from './refused.ts'
-import { agentsOf, heldOf, passedTo } from './rooms.ts'
-import { readyRooms, type Search, searchOf } from './search.ts'
+import { agentsOf, heldOf, passedTo } from './candidates.ts'
+import { readyCandidates, type Search, searchOf } from './search.ts'
 import { slowScheduler } from './slow.ts'
 import { taskFailuresAt } from './taskFailures.ts'
-import { appWaiter, batchWaiter, idleWaiter, type Waiter } from './waiter.ts'
+import {
+  appPendingWorkload,
+  batchPendingWorkload,
+  idlePendingWorkload,
+  type PendingWorkload,
+} from './pendingWorkload.ts'
 import type { Workload } from '../history/types.ts'
 
 const EMPTY_FUNNEL: readonly FunnelStep[] = NO_MATCH_REASONS.map((reason) => ({ reason, processed: 0, declined: 0 }))
@@ -39,7 +44,7 @@ function appOf({ trace, scenario, ordinal }: TraceMoment, id: string): AppAt | n
 /** Cause for missing instances that are not scheduled, because the deployment has not reached them. */
 function deploymentWaits(
   { trace, ordinal }: TraceMoment,
-  { framework, point, wanted, placed, unmatched }: Waiter,
+  { framework, point, wanted, placed, unmatched }: PendingWorkload,
 ): Cause | null {
   if (!point || point.deployments.length === 0 || unmatched > 0) return null
   if (placed.filter(({ leaves }) => !leaves).length + point.tasksOmitted >= wanted) return null
@@ -56,18 +61,21 @@ function deploymentWaits(
   return { why: 'DeploymentWaits', facts: { app: first?.point.id ?? '' } }
 }
 
-interface Reading {
+interface Assessment {
   readonly cause: Cause
   readonly search: Search | null
 }
 
-function readingOf(moment: TraceMoment, waiter: Waiter): Reading {
-  const early = schedulerTrouble(moment, waiter.framework) ?? deploymentWaits(moment, waiter)
-  const search = waiter.unmatched > 0 && waiter.demand ? searchOf(moment, waiter, waiter.demand) : null
+function assess(moment: TraceMoment, pendingWorkload: PendingWorkload): Assessment {
+  const early = schedulerTrouble(moment, pendingWorkload.framework) ?? deploymentWaits(moment, pendingWorkload)
+  const search =
+    pendingWorkload.unmatched > 0 && pendingWorkload.demand
+      ? searchOf(moment, pendingWorkload, pendingWorkload.demand)
+      : null
   if (early) return { cause: early, search }
-  const cause = (search && offerCause(search)) ?? placedCause(moment, waiter)
+  const cause = (search && offerCause(search)) ?? placedCause(moment, pendingWorkload)
   if (cause) return { cause, search }
-  return { cause: noOffers(moment, waiter, search), search }
+  return { cause: noOffers(moment, pendingWorkload, search), search }
 }
 
 /** Maximum time for an answer to an offer; Marathon needs at most 3 s. */
@@ -77,17 +85,17 @@ const SILENCE_MS = 5000
  * Cause if nothing prevents the next offer from being used, unless the scheduler is so slow that the offer is
  * rescinded first.
  */
-function noOffers(moment: TraceMoment, { framework, unmatched }: Waiter, search: Search | null): Cause {
+function noOffers(moment: TraceMoment, { framework, unmatched }: PendingWorkload, search: Search | null): Cause {
   if (unmatched === 0) return { why: 'NoOffers', facts: { framework, how: 'unscheduled' } }
-  const [room] = search ? readyRooms(search) : []
-  if (!room || !search) return { why: 'NoOffers', facts: {} }
-  const { agent } = room
+  const [candidate] = search ? readyCandidates(search) : []
+  if (!candidate || !search) return { why: 'NoOffers', facts: {} }
+  const { agent } = candidate
   const slow = slowScheduler(moment, framework)
   if (slow) return { ...slow, facts: { ...slow.facts, agent } }
-  const others = passedTo(moment, agent, framework, (offered) => search.fit(room, offered).length === 0)
+  const others = passedTo(moment, agent, framework, (offered) => search.fit(candidate, offered).length === 0)
   if (others.length > 0)
     return { why: 'HeldByOthers', facts: { agent, framework: others.join(', '), how: 'passed', count: others.length } }
-  const silent = readyRooms(search).find((one) =>
+  const silent = readyCandidates(search).find((one) =>
     heldOf(moment, one.agent, SILENCE_MS).some(([holder]) => holder === framework),
   )
   if (silent) return { why: 'NoOffers', facts: { agent: silent.agent, framework, how: 'unanswered' } }
@@ -95,13 +103,13 @@ function noOffers(moment: TraceMoment, { framework, unmatched }: Waiter, search:
 }
 
 /** Begin of the current period in which too few instances serve. */
-function shortSince({ trace, ordinal }: TraceMoment, { framework, point }: Waiter): number | null {
+function shortSince({ trace, ordinal }: TraceMoment, { framework, point }: PendingWorkload): number | null {
   const series = point ? trace.series.get(appSeries(framework, point.id)) : undefined
   return trace.at[servingSince(trace, series, ordinal, 'tooFew') ?? -1] ?? null
 }
 
 /** Due time of a plain framework's first task that is not launched or not running; null if all run. */
-function dueSince(moment: TraceMoment, spec: FrameworkSpec | undefined, { dueMs }: Waiter): number | null {
+function dueSince(moment: TraceMoment, spec: FrameworkSpec | undefined, { dueMs }: PendingWorkload): number | null {
   return dueMs === null ? null : Math.min(Math.max(dueMs, spec?.startAtMs ?? 0), moment.at)
 }
 
@@ -116,25 +124,34 @@ function begin(short: number | null, cause: Cause | null): number | null {
 /** The cause of a wait without its evidence. */
 export type Diagnosis = Pick<Findings, 'why' | 'facts'>
 
-function diagnosisOf(moment: TraceMoment, { framework, point }: Waiter, reading: Reading | null): Diagnosis {
+function diagnosisOf(
+  moment: TraceMoment,
+  { framework, point }: PendingWorkload,
+  assessment: Assessment | null,
+): Diagnosis {
   const facts = {
-    ...reading?.cause.facts,
-    ...(reading?.search ? { ...leftoverFacts(reading.search), ...oldInstanceFacts(reading.search) } : {}),
+    ...assessment?.cause.facts,
+    ...(assessment?.search ? { ...leftoverFacts(assessment.search), ...oldInstanceFacts(assessment.search) } : {}),
     ...(point ? failureFacts(moment, { framework, point }) : {}),
   }
-  return { why: reading?.cause.why ?? null, facts }
+  return { why: assessment?.cause.why ?? null, facts }
 }
 
-function explained<S extends Subject>(moment: TraceMoment, subject: S, waiter: Waiter): Explanation<S> {
-  const { wanted, serving, current, old, framework, roles, point } = waiter
-  const waiting = isWaiting(moment, framework, waiter)
-  const reading = waiting ? readingOf(moment, waiter) : null
-  const { cause = null, search = null } = reading ?? {}
+function explained<S extends Subject>(
+  moment: TraceMoment,
+  subject: S,
+  pendingWorkload: PendingWorkload,
+): Explanation<S> {
+  const { wanted, serving, current, old, framework, roles, point } = pendingWorkload
+  const waiting = isWaiting(moment, framework, pendingWorkload)
+  const assessment = waiting ? assess(moment, pendingWorkload) : null
+  const { cause = null, search = null } = assessment ?? {}
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
-  const short = point ? shortSince(moment, waiter) : dueSince(moment, spec, waiter)
+  const short = point ? shortSince(moment, pendingWorkload) : dueSince(moment, spec, pendingWorkload)
   const agents = agentsOf(moment).map(({ id }) => id)
-  const { why, facts } = diagnosisOf(moment, waiter, reading)
-  const ofTasks = waiter.kind === 'batch' || waiter.kind === 'external' ? taskFailuresAt(moment, framework) : null
+  const { why, facts } = diagnosisOf(moment, pendingWorkload, assessment)
+  const ofTasks =
+    pendingWorkload.kind === 'batch' || pendingWorkload.kind === 'external' ? taskFailuresAt(moment, framework) : null
   const findings: Findings = {
     at: moment.at,
     waiting,
@@ -198,17 +215,18 @@ function missing<S extends Subject>(moment: TraceMoment, subject: S): Explanatio
 }
 
 /** Waiter for a framework with apps: the cause of its first waiting or failing app, and the instances of all. */
-function appsWaiter(moment: TraceMoment, spec: FrameworkSpec): Waiter {
-  const waiters = appsAt(moment.trace, moment.ordinal)
+function appsPendingWorkload(moment: TraceMoment, spec: FrameworkSpec): PendingWorkload {
+  const pendingWorkloads = appsAt(moment.trace, moment.ordinal)
     .filter(({ framework, point }) => framework === spec.id && point.gone !== true)
-    .map((app) => appWaiter(moment, app))
-  const total = (of: (waiter: Waiter) => number): number => waiters.reduce((sum, waiter) => sum + of(waiter), 0)
+    .map((app) => appPendingWorkload(moment, app))
+  const total = (of: (pendingWorkload: PendingWorkload) => number): number =>
+    pendingWorkloads.reduce((sum, pendingWorkload) => sum + of(pendingWorkload), 0)
   const first =
-    waiters.find((waiter) => isWaiting(moment, spec.id, waiter)) ??
-    waiters.find(({ point }) => point?.failures) ??
-    waiters[0]
+    pendingWorkloads.find((pendingWorkload) => isWaiting(moment, spec.id, pendingWorkload)) ??
+    pendingWorkloads.find(({ point }) => point?.failures) ??
+    pendingWorkloads[0]
   return {
-    ...(first ?? idleWaiter(spec)),
+    ...(first ?? idlePendingWorkload(spec)),
     wanted: total(({ wanted }) => wanted),
     serving: total(({ serving }) => serving),
     running: total(({ running }) => running),
@@ -218,35 +236,40 @@ function appsWaiter(moment: TraceMoment, spec: FrameworkSpec): Waiter {
 }
 
 /** The subject with its instances; null if the app or the framework does not exist at that moment. */
-export function waiterOf(moment: TraceMoment, subject: Subject): Waiter | null {
+export function pendingWorkloadOf(moment: TraceMoment, subject: Subject): PendingWorkload | null {
   if ('app' in subject) {
     const app = appOf(moment, subject.app)
-    return app && appWaiter(moment, app)
+    return app && appPendingWorkload(moment, app)
   }
   const spec = moment.scenario.frameworks.find(({ id }) => id === subject.framework)
   if (!spec || !hasStarted(moment, spec.id)) return null
-  return spec.kind === 'batch' ? batchWaiter(moment, spec) : appsWaiter(moment, spec)
+  return spec.kind === 'batch' ? batchPendingWorkload(moment, spec) : appsPendingWorkload(moment, spec)
 }
 
 export function explain<S extends Subject>(moment: TraceMoment, subject: S): Explanation<S> {
-  const waiter = waiterOf(moment, subject)
-  return waiter ? explained(moment, subject, waiter) : missing(moment, subject)
+  const pendingWorkload = pendingWorkloadOf(moment, subject)
+  return pendingWorkload ? explained(moment, subject, pendingWorkload) : missing(moment, subject)
 }
 
-function diagnoseWaiter(moment: TraceMoment, waiter: Waiter): Diagnosis {
-  return diagnosisOf(moment, waiter, isWaiting(moment, waiter.framework, waiter) ? readingOf(moment, waiter) : null)
+function diagnosePendingWorkload(moment: TraceMoment, pendingWorkload: PendingWorkload): Diagnosis {
+  return diagnosisOf(
+    moment,
+    pendingWorkload,
+    isWaiting(moment, pendingWorkload.framework, pendingWorkload) ? assess(moment, pendingWorkload) : null,
+  )
 }
 
 /** `why` and `facts` of `explain`, without the work of listing agents and filters. */
 export function diagnose(moment: TraceMoment, subject: Subject): Diagnosis {
-  const waiter = waiterOf(moment, subject)
-  return waiter ? diagnoseWaiter(moment, waiter) : missing(moment, subject)
+  const pendingWorkload = pendingWorkloadOf(moment, subject)
+  return pendingWorkload ? diagnosePendingWorkload(moment, pendingWorkload) : missing(moment, subject)
 }
 
 /** As `diagnose`; of a plain framework only the tasks of one job count. Nothing is known of other frameworks' wishes. */
 export function diagnoseWorkload(moment: TraceMoment, { id, framework, kind }: Workload): Diagnosis {
   const spec = moment.scenario.frameworks.find((one) => one.id === framework)
-  if (spec?.kind === 'batch' && kind === 'job') return diagnoseWaiter(moment, batchWaiter(moment, spec, id))
+  if (spec?.kind === 'batch' && kind === 'job')
+    return diagnosePendingWorkload(moment, batchPendingWorkload(moment, spec, id))
   const app = appAt(moment.trace, framework, id, moment.ordinal)
-  return app ? diagnoseWaiter(moment, appWaiter(moment, app)) : { why: null, facts: {} }
+  return app ? diagnosePendingWorkload(moment, appPendingWorkload(moment, app)) : { why: null, facts: {} }
 }

@@ -9,7 +9,7 @@ import { type AppFailures, type AppPoint, appSeries } from '#model/trace/series.
 import { type AppAt, servingSince } from '../trace/seriesIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { reportedFacts, reportedFailure } from './reported.ts'
-import { agentsOf } from './rooms.ts'
+import { agentsOf } from './candidates.ts'
 
 interface AppDocument {
   readonly cmd?: string | null

@@ -5,7 +5,7 @@ import { EMPTY_CLUSTER, parseApp } from '#model/marathon/answer.ts'
 import { normalisedApp } from '#model/marathon/write.ts'
 import { cluster, momentOf, submit } from '#analysis/why/incidents.fixture.ts'
 import { explain } from './explain.ts'
-import { forecast, forecastRooms } from './forecast.ts'
+import { forecast, forecastCandidates } from './forecast.ts'
 
 /** The forecast just before the app is submitted, and the number of its instances that run later. */
 function compare(agents, app, more = {}) {
@@ -16,7 +16,11 @@ function compare(agents, app, more = {}) {
   const before = { ...end, at: 6999, ordinal: end.trace.ordinalAt(6999) }
   const parsed = parseApp(action.app, { ...EMPTY_CLUSTER, defaultRole: 'prod' })
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
-  const asked = { framework: 'marathon', app: normalisedApp(parsed.value), rooms: forecastRooms(before, 'marathon') }
+  const asked = {
+    framework: 'marathon',
+    app: normalisedApp(parsed.value),
+    candidates: forecastCandidates(before, 'marathon'),
+  }
   return { ...forecast(before, asked, document), running: explain(end, { app: '/web' }).instances.running }
 }
 

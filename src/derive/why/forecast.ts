@@ -1,5 +1,5 @@
 /** Predicts whether an app would find room before it is submitted, and describes a missing agent. */
-import type { AgentRoom } from '#model/questions.ts'
+import type { AgentCapacity } from '#model/questions.ts'
 import { normalise, ports, portRanges, type Resources, subtractResources } from '#model/resources.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { SCALARS } from '#model/shortages.ts'
@@ -11,8 +11,8 @@ import { nearest } from './nearest.ts'
 import { lastingCause } from './offerCauses.ts'
 import { disksTaken, type Packing, packings, sizeOf } from './packing.ts'
 import { type Search, searchOf } from './search.ts'
-import { keepersOf, type Room, roomsOf } from './rooms.ts'
-import { idleWaiter, type Waiter } from './waiter.ts'
+import { keepersOf, type Candidate, candidatesOf } from './candidates.ts'
+import { idlePendingWorkload, type PendingWorkload } from './pendingWorkload.ts'
 
 export interface Forecast {
   readonly wanted: number
@@ -25,14 +25,14 @@ export interface Forecast {
   /** Reason why the instances beyond `fit` do not fit, or null if all do. */
   readonly rest: Cause | null
   readonly asks: string
-  readonly agents: readonly AgentRoom[]
+  readonly agents: readonly AgentCapacity[]
   readonly newAgent: NewAgent | null
   /** Frameworks that keep their offers: the room is lost if one of them is offered it first. */
   readonly keepers: readonly string[]
 }
 
 /** Unused resources of an agent after `count` instances have taken theirs. */
-function afterLaunches(demand: Demand, free: Resources, room: Room, count: number): Resources {
+function afterLaunches(demand: Demand, free: Resources, candidate: Candidate, count: number): Resources {
   const needed = new Map<string, number>(SCALARS.map((name) => [name, demand.scalars[name] * count]))
   let anyPorts = demand.anyPorts * count
   const taken = usableOf(demand, free)
@@ -54,33 +54,36 @@ function afterLaunches(demand: Demand, free: Resources, room: Room, count: numbe
       })
       return { ...entry, ranges: portRanges([fixed, ports(ranges)]) }
     })
-  return subtractResources(room.unused, normalise([...taken, ...disksTaken(demand, free, count).flat()]))
+  return subtractResources(candidate.unused, normalise([...taken, ...disksTaken(demand, free, count).flat()]))
 }
 
 /** Reason why one more instance does not fit after a packing. */
-function causeAfter({ moment, waiter, demand, trials }: Search, packing: Packing): Cause | null {
-  const rooms = trials.map(({ room, free }) => {
-    const count = packing.get(room) ?? 0
-    return count === 0 ? room : { ...room, unused: afterLaunches(demand, free, room, count) }
+function causeAfter({ moment, pendingWorkload, demand, trials }: Search, packing: Packing): Cause | null {
+  const candidates = trials.map(({ candidate, free }) => {
+    const count = packing.get(candidate) ?? 0
+    return count === 0 ? candidate : { ...candidate, unused: afterLaunches(demand, free, candidate, count) }
   })
-  const cause = lastingCause(searchOf(moment, { ...waiter, placed: placedBy(packing) }, demand, rooms))
+  const cause = lastingCause(searchOf(moment, { ...pendingWorkload, placed: placedBy(packing) }, demand, candidates))
   // The agent is busy with the app's own instances, which is not worth a sentence.
   const { busy: _busy, ...facts } = cause?.facts ?? {}
   return cause && { ...cause, facts }
 }
 
-function placedBy(packing: Packing): Waiter['placed'] {
+function placedBy(packing: Packing): PendingWorkload['placed'] {
   return [...packing].flatMap(([{ agent }, count]) =>
     Array.from({ length: count }, () => ({ task: '', agent, stage: 'running', leaves: false }) as const),
   )
 }
 
 /** Number of instances, up to `most`, that the quotas allow, and the quota that stops the next one. */
-function withinQuota({ quota, waiter, demand, trials }: Search, most: number): { count: number; stop: Cause | null } {
+function withinQuota(
+  { quota, pendingWorkload, demand, trials }: Search,
+  most: number,
+): { count: number; stop: Cause | null } {
   const reserved = trials.flatMap(({ free }) => usableOf(demand, free).filter(({ role }) => role !== '*'))
   const stopOf = (count: number): Cause | null => {
     const scalars = Object.fromEntries(SCALARS.map((name) => [name, demand.scalars[name] * count]))
-    return quota.stopOf(waiter.roles[0] ?? '*', { ...demand, scalars: scalars as Demand['scalars'] }, reserved)
+    return quota.stopOf(pendingWorkload.roles[0] ?? '*', { ...demand, scalars: scalars as Demand['scalars'] }, reserved)
   }
   let [low, high] = [0, most]
   while (low < high) {
@@ -97,20 +100,20 @@ function demandOfNewApp(demand: Demand): Demand {
 }
 
 /** Agents at a moment, including those that are registering. Can be reused for several forecasts. */
-export function forecastRooms(moment: TraceMoment, framework: string): readonly Room[] {
-  return roomsOf(moment, framework, 'active')
+export function forecastCandidates(moment: TraceMoment, framework: string): readonly Candidate[] {
+  return candidatesOf(moment, framework, 'active')
 }
 
 export interface Asked {
   readonly framework: string
   /** Normalised document of the app. */
   readonly app: unknown
-  readonly rooms: readonly Room[]
+  readonly candidates: readonly Candidate[]
 }
 
 export function forecast(
   moment: TraceMoment,
-  { framework, app, rooms }: Asked,
+  { framework, app, candidates }: Asked,
   document: ScenarioDocument,
 ): Forecast | null {
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
@@ -118,21 +121,21 @@ export function forecast(
   const demand = demandOfNewApp(demandOfApp(app, spec.flags))
   const wanted = demand.instances
   const { role } = app as { readonly role?: string }
-  const waiter: Waiter = {
-    ...idleWaiter(spec),
+  const pendingWorkload: PendingWorkload = {
+    ...idlePendingWorkload(spec),
     roles: role === undefined ? spec.roles : [role],
     wanted,
     unmatched: wanted,
     demand,
   }
-  const search = searchOf(moment, waiter, demand, rooms)
+  const search = searchOf(moment, pendingWorkload, demand, candidates)
   const { worst, best } = packings(search)
   const { count: fitAtBest, stop } = withinQuota(search, sizeOf(best))
   const fit = Math.min(fitAtBest, sizeOf(worst))
   const rest = fit >= wanted ? null : fit < sizeOf(worst) ? stop : causeAfter(search, worst)
   const cause = fit === 0 && wanted > 0 ? (lastingCause(search) ?? rest) : null
   const placed = [...worst].flatMap(([{ site }, count]) => Array.from({ length: count }, () => site))
-  const shortage = { demand, missing: wanted - fit, placed, roles: waiter.roles }
+  const shortage = { demand, missing: wanted - fit, placed, roles: pendingWorkload.roles }
   // A framework that holds all offers would hold those of a new agent too.
   const newAgent = fit >= wanted || rest?.why === 'HeldByOthers' ? null : agentFor(shortage, moment.scenario, document)
   const [agents, keepers] = [nearest(search, cause), keepersOf(moment)]

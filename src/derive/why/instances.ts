@@ -105,7 +105,7 @@ function isDeadUnnoticed(moment: TraceMoment, framework: string, { task }: Place
   const tasks =
     own.workload.kind === 'pod' ? own.workload.tasks.filter(({ instance }) => instance === own.instance) : [own]
   const steps = tasks.flatMap((one) => stepAt(one.steps, moment.ordinal) ?? []).filter(({ state }) => state !== 'ended')
-  return steps.length > 0 && steps.every(({ fact }) => fact === 'dead')
+  return steps.length > 0 && steps.every(({ discrepancy }) => discrepancy === 'dead')
 }
 
 function isServing({ stage, leaves, lacks }: Placed): boolean {

@@ -12,7 +12,7 @@ import {
   withRole,
 } from '#model/resources.ts'
 import { hasStarted, isSchedulerGone } from './moment.ts'
-import { agentsOf, type Room } from './rooms.ts'
+import { agentsOf, type Candidate } from './candidates.ts'
 import { fits, isActive, type Search } from './search.ts'
 import { masterTaskLookup } from './instances.ts'
 import { ownRules } from './offerCauses.ts'
@@ -27,32 +27,32 @@ export interface Leftover {
 }
 
 export function leftoversOf(search: Search): readonly Leftover[] {
-  const { moment, trials, waiter, fit } = search
+  const { moment, trials, pendingWorkload, fit } = search
   if (trials.some((trial) => isActive(trial) && fits(trial))) return []
   const { frameworks } = moment.scenario
   const down = frameworks.filter(
-    ({ id }) => id !== waiter.framework && hasStarted(moment, id) && isSchedulerGone(moment, id),
+    ({ id }) => id !== pendingWorkload.framework && hasStarted(moment, id) && isSchedulerGone(moment, id),
   )
   const roles = frameworks.flatMap((spec) => (down.includes(spec) ? [] : spec.roles))
   const isOrphaned = (role: string): boolean => !roles.some((own) => own === role || own.startsWith(`${role}/`))
   const isLeft = ({ role }: Resource): boolean => role !== '*' && isOrphaned(role)
   const configured = new Map(agentsOf(moment).map(({ id, resources }) => [id, resources]))
-  const orphaned = (room: Room, unused: Resources): Resources =>
-    unused.some(isLeft) ? subtractResources(unused, configured.get(room.agent) ?? []).filter(isLeft) : []
-  return trials.filter(isActive).flatMap(({ room, returned: { free } }): readonly Leftover[] => {
-    const { agent } = room
-    const reserved = orphaned(room, room.unused)
-    if (reserved.length > 0 && fit(room, addResources(free, withRole(reserved, '*'))).length === 0)
+  const orphaned = (candidate: Candidate, unused: Resources): Resources =>
+    unused.some(isLeft) ? subtractResources(unused, configured.get(candidate.agent) ?? []).filter(isLeft) : []
+  return trials.filter(isActive).flatMap(({ candidate, returned: { free } }): readonly Leftover[] => {
+    const { agent } = candidate
+    const reserved = orphaned(candidate, candidate.unused)
+    if (reserved.length > 0 && fit(candidate, addResources(free, withRole(reserved, '*'))).length === 0)
       return [{ agent, frameworks: [], reserved }]
-    const owners = down.flatMap(({ id }) => (room.used[id] ? [id] : []))
+    const owners = down.flatMap(({ id }) => (candidate.used[id] ? [id] : []))
     if (owners.length === 0) return []
-    const used = resourcesOf(owners.map((id) => room.used[id]).join(';'))
-    const all = orphaned(room, addResources(room.unused, used))
+    const used = resourcesOf(owners.map((id) => candidate.used[id]).join(';'))
+    const all = orphaned(candidate, addResources(candidate.unused, used))
     const freed = addResources(
       withRole(all, '*'),
       used.filter(({ role }) => role === '*'),
     )
-    return fit(room, addResources(free, freed)).length === 0 ? [{ agent, frameworks: owners, reserved: all }] : []
+    return fit(candidate, addResources(free, freed)).length === 0 ? [{ agent, frameworks: owners, reserved: all }] : []
   })
 }
 
@@ -68,15 +68,15 @@ export function leftoverFacts(search: Search): WhyFacts {
 
 /** Names an agent on which the waiting instance fits once the app's own old instances there have ended. */
 export function oldInstanceFacts(search: Search): WhyFacts {
-  const { moment, waiter, fit } = search
-  const old = waiter.placed.filter(({ leaves, stage }) => leaves && stage !== 'lost')
+  const { moment, pendingWorkload, fit } = search
+  const old = pendingWorkload.placed.filter(({ leaves, stage }) => leaves && stage !== 'lost')
   if (old.length === 0 || ownRules(search)) return {}
   const { trials } = search
   if (trials.some((trial) => isActive(trial) && trial.returned.misfits.length === 0)) return {}
-  const seen = masterTaskLookup(moment, waiter.framework)
-  const found = trials.filter(isActive).find(({ room, returned }) => {
-    const held = old.flatMap(({ agent, task }) => (agent === room.agent ? (seen(task)?.resources ?? []) : []))
-    return held.length > 0 && fit(room, held.map(resourcesOf).reduce(addResources, returned.free)).length === 0
+  const seen = masterTaskLookup(moment, pendingWorkload.framework)
+  const found = trials.filter(isActive).find(({ candidate, returned }) => {
+    const held = old.flatMap(({ agent, task }) => (agent === candidate.agent ? (seen(task)?.resources ?? []) : []))
+    return held.length > 0 && fit(candidate, held.map(resourcesOf).reduce(addResources, returned.free)).length === 0
   })
-  return found ? { oldOn: found.room.agent } : {}
+  return found ? { oldOn: found.candidate.agent } : {}
 }

@@ -45,13 +45,13 @@ export function hasStarted(moment: TraceMoment, framework: string): boolean {
 }
 
 /** State of a framework or an agent in the master. */
-export function bookedAs({ trace, ordinal }: TraceMoment, kind: 'framework' | 'agent', name: string): Stands {
+export function masterViewOf({ trace, ordinal }: TraceMoment, kind: 'framework' | 'agent', name: string): Stands {
   const now = registrationAt(trace, kind, name, ordinal)?.now
   return now ? { state: now.state, since: trace.at[now.ordinal] as number } : { state: null, since: 0 }
 }
 
 function schedulerGone(moment: TraceMoment, framework: string): Cause | null {
-  const removed = bookedAs(moment, 'framework', framework)
+  const removed = masterViewOf(moment, 'framework', framework)
   const id = runningScheduler(moment, framework)
   if (id === null) {
     const ends = schedulersOf(framework).map((one) => stateOf(moment, one))
@@ -87,7 +87,7 @@ function masterUnreachable(moment: TraceMoment, framework: string): Cause | null
     const facts = { framework, how: 'cut', ...(direction && direction !== 'both' && { direction }) } as const
     return { why: 'MasterUnreachable', facts, since: trace.at[cut] as number }
   }
-  const seen = bookedAs(moment, 'framework', framework)
+  const seen = masterViewOf(moment, 'framework', framework)
   const master = stateOf(moment, 'master')
   // A restarted master does not know a framework until it subscribes again.
   if (seen.state?.startsWith('connected') === true && seen.since >= master.since) return null
@@ -113,6 +113,6 @@ export function unreachableSince(moment: TraceMoment, agent: string): number | n
   if (process.state === '') return process.since
   const cut = historyOf(moment).links.cutAt([agent], MASTER, ordinal)
   if (cut !== null) return trace.at[cut] as number
-  const seen = bookedAs(moment, 'agent', agent)
+  const seen = masterViewOf(moment, 'agent', agent)
   return seen.state !== null && LEFT.test(seen.state) ? seen.since : null
 }

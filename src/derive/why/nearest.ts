@@ -1,5 +1,5 @@
 /** Finds the agents on which one more instance would nearly fit, and what is in the way on the best one. */
-import type { AgentRoom, Findings, Misfit } from '#model/questions.ts'
+import type { AgentCapacity, Findings, Misfit } from '#model/questions.ts'
 import { formatResources, subtractResources } from '#model/resources.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { obstaclesOf } from './declined.ts'
@@ -9,30 +9,30 @@ import { hardRefusal, isActive, lackOf, type Search, type Trial } from './search
 const MAX_AGENTS = 100
 
 /** Misfits of an agent; of one that has room and is not offered, the allocator's refusal. */
-function misfitsWithRefusal(search: Search, { room, returned }: Trial): readonly Misfit[] {
-  const refusal = returned.misfits.length === 0 ? hardRefusal(search, room.agent) : null
+function misfitsWithRefusal(search: Search, { candidate, returned }: Trial): readonly Misfit[] {
+  const refusal = returned.misfits.length === 0 ? hardRefusal(search, candidate.agent) : null
   return refusal ? [{ reason: refusal.reason as Cause['why'] }] : returned.misfits
 }
 
 /** Agents with the best fit, for the picture; those that the cause names come first. */
-export function nearest(search: Search, cause: Cause | null): readonly AgentRoom[] {
+export function nearest(search: Search, cause: Cause | null): readonly AgentCapacity[] {
   const { trials } = search
   const { agent: first, busy: second } = cause?.facts ?? {}
-  const rankOf = ({ room: { agent, standing } }: Trial): number =>
+  const rankOf = ({ candidate: { agent, standing } }: Trial): number =>
     agent === first ? 3 : agent === second ? 2 : Number(standing === 'active')
   return trials
     .toSorted((a, b) => rankOf(b) - rankOf(a) || lackOf(a) - lackOf(b))
     .slice(0, MAX_AGENTS)
     .map((trial) => {
-      const { room, free, returned } = trial
+      const { candidate, free, returned } = trial
       return {
-        agent: room.agent,
-        standing: room.standing,
-        total: formatResources(room.total),
+        agent: candidate.agent,
+        standing: candidate.standing,
+        total: formatResources(candidate.total),
         free: formatResources(returned.free),
-        closed: formatResources(subtractResources(room.unused, free)),
+        closed: formatResources(subtractResources(candidate.unused, free)),
         misfits: misfitsWithRefusal(search, trial),
-        ...(room.holders.length === 0 ? {} : { heldBy: room.holders.join(', ') }),
+        ...(candidate.holders.length === 0 ? {} : { heldBy: candidate.holders.join(', ') }),
       }
     })
 }
@@ -44,7 +44,7 @@ export function nearest(search: Search, cause: Cause | null): readonly AgentRoom
 function bestFit(search: Search, { why, facts }: Cause): Trial | undefined {
   const { trials } = search
   const isMarathons = NO_MATCH_REASONS.some((reason) => reason === why)
-  const named = isMarathons ? undefined : trials.find(({ room }) => room.agent === facts.agent)
+  const named = isMarathons ? undefined : trials.find(({ candidate }) => candidate.agent === facts.agent)
   if (named) return named
   const ranked = (trials.some(isActive) ? trials.filter(isActive) : trials).map((trial) => {
     const misfits = obstaclesOf(search, trial)
@@ -59,10 +59,10 @@ export function obstaclesAt(search: Search | null, cause: Cause | null): Pick<Fi
   if (!trial) return { obstacles: [], closest: null }
   const misfits = obstaclesOf(search, trial)
   // Neither a missing reservation nor maintenance shows in the free resources.
-  const unseen = [cause.why, ...(trial.room.standing === 'maintenance' ? ['AgentMaintenance'] : [])]
+  const unseen = [cause.why, ...(trial.candidate.standing === 'maintenance' ? ['AgentMaintenance'] : [])]
   const holding = new Set([...unseen, ...misfits.map(({ reason }) => reason)])
   return {
     obstacles: NO_MATCH_REASONS.filter((reason) => holding.has(reason)),
-    closest: { agent: trial.room.agent, free: formatResources(trial.returned.free), misfits },
+    closest: { agent: trial.candidate.agent, free: formatResources(trial.returned.free), misfits },
   }
 }

@@ -7,7 +7,7 @@ import type { AgentDocument, ScenarioDocument } from '#model/scenario/document.t
 import type { AgentSpec, Scenario } from '#model/scenario/types.ts'
 import { SCALARS } from '#model/shortages.ts'
 import { type Demand, misfitsOf } from './demand.ts'
-import { openTo, siteOf } from './rooms.ts'
+import { openTo, siteOf } from './candidates.ts'
 
 const NAME = 'one-more'
 const PORTS = [31_000, 32_000] as const

@@ -11,13 +11,13 @@ import { shortScalars } from './demand.ts'
 import { declined } from './declined.ts'
 import { type Cause, stateOf } from './moment.ts'
 import { filtersOn, isReviveLost, isSuppressed, reviveFacts } from './refusals.ts'
-import { openTo, returningAgent } from './rooms.ts'
+import { openTo, returningAgent } from './candidates.ts'
 import { fits, hardRefusal, isActive, type Search, type Trial } from './search.ts'
 
 /** Cause if the scheduler itself holds the launch back. */
-export function ownRules({ moment, waiter }: Search): Cause | null {
-  const { point, kind, framework, roles } = waiter
-  const delay = backoff(moment, waiter)
+export function ownRules({ moment, pendingWorkload }: Search): Cause | null {
+  const { point, kind, framework, roles } = pendingWorkload
+  const delay = backoff(moment, pendingWorkload)
   if (delay) return delay
   if (kind === 'marathon' && point && point.tokens <= 0) return { why: 'LaunchTokens', facts: { framework } }
   if (!isSuppressed(moment, framework, roles)) return null
@@ -43,25 +43,25 @@ function heldByOthers(search: Search): Cause | null {
   const { trials } = search
   if (trials.some((trial) => isActive(trial) && fits(trial))) return null
   const found = trials.find((trial) => {
-    const { room, returned } = trial
-    if (room.standing !== 'active' || room.held.length === 0) return false
+    const { candidate, returned } = trial
+    if (candidate.standing !== 'active' || candidate.held.length === 0) return false
     return returned.misfits.length === 0 && !stopAt(search, { ...trial, free: returned.free })
   })
   if (!found) return null
-  return { why: 'HeldByOthers', facts: { agent: found.room.agent, framework: found.room.holders.join(', ') } }
+  return { why: 'HeldByOthers', facts: { agent: found.candidate.agent, framework: found.candidate.holders.join(', ') } }
 }
 
-function stopAt({ quota, waiter, demand }: Search, { free }: Trial): Cause | null {
-  const stops = waiter.roles.map((role) => quota.stopOf(role, demand, free))
+function stopAt({ quota, pendingWorkload, demand }: Search, { free }: Trial): Cause | null {
+  const stops = pendingWorkload.roles.map((role) => quota.stopOf(role, demand, free))
   return stops.every((stop) => stop !== null) ? (stops[0] ?? null) : null
 }
 
 function filtered(search: Search): Cause | null {
-  const { moment, waiter, trials } = search
+  const { moment, pendingWorkload, trials } = search
   for (const trial of trials) {
-    const { agent } = trial.room
+    const { agent } = trial.candidate
     if (!isActive(trial) || !fits(trial) || stopAt(search, trial) || hardRefusal(search, agent)) continue
-    const [filter] = waiter.roles.flatMap((role) => filtersOn(moment, waiter.framework, role, agent))
+    const [filter] = pendingWorkload.roles.flatMap((role) => filtersOn(moment, pendingWorkload.framework, role, agent))
     if (!filter) continue
     const { framework, role, untilMs } = filter
     return { why: 'Filtered', facts: { agent, framework, untilMs, ...reviveFacts(moment, framework, role, untilMs) } }
@@ -76,47 +76,47 @@ const SPREADS = /:(?:UNIQUE|MAX_PER|GROUP_BY)\b/
  * Cause if the instance fits only on agents that are not offered. Of an unreachable agent the master does not know
  * whether it returns; if a constraint that spreads instances excludes an agent with room, that is the cause.
  */
-function agentsUnavailable({ trials, waiter }: Search): Cause | null {
+function agentsUnavailable({ trials, pendingWorkload }: Search): Cause | null {
   if (trials.some((trial) => isActive(trial) && fits(trial))) return null
   const able = trials.filter((trial) => !isActive(trial) && fits(trial))
-  const first = able.find(({ room }) => room.standing !== 'unreachable') ?? able[0]
+  const first = able.find(({ candidate }) => candidate.standing !== 'unreachable') ?? able[0]
   if (!first) return null
-  const { agent, standing } = first.room
-  const facts = { agent, standing, framework: waiter.framework, count: able.length }
+  const { agent, standing } = first.candidate
+  const facts = { agent, standing, framework: pendingWorkload.framework, count: able.length }
   const excluded = trials.find(
     (trial) => isActive(trial) && trial.misfits.length === 1 && trial.misfits[0]?.reason === 'UnfulfilledConstraint',
   )
   if (!excluded) return { why: 'AgentsUnavailable', facts }
   const needed = excluded.misfits[0]?.needed ?? ''
   if (standing === 'unreachable' && SPREADS.test(needed))
-    return { why: 'UnfulfilledConstraint', facts: { agent: excluded.room.agent, needed, unreachable: agent } }
-  return { why: 'AgentsUnavailable', facts: { ...facts, excluded: excluded.room.agent, constraint: needed } }
+    return { why: 'UnfulfilledConstraint', facts: { agent: excluded.candidate.agent, needed, unreachable: agent } }
+  return { why: 'AgentsUnavailable', facts: { ...facts, excluded: excluded.candidate.agent, constraint: needed } }
 }
 
-function otherRole({ trials, demand, waiter, fit }: Search): Cause | null {
+function otherRole({ trials, demand, pendingWorkload, fit }: Search): Cause | null {
   if (trials.some((trial) => isActive(trial) && fits(trial))) return null
   const anyRole = { ...demand, accepted: null, sparesGpus: false, staysInRegion: false }
-  const found = trials.find(({ room, free }) => {
-    if (room.held.length === 0 && free.length === room.unused.length) return false
+  const found = trials.find(({ candidate, free }) => {
+    if (candidate.held.length === 0 && free.length === candidate.unused.length) return false
     // Offered resources are included, because their owners may return them.
-    const unused = addResources(room.unused, room.held).filter(({ revocable }) => !revocable)
-    // Labelled reservations of the waiter's own roles are held for its other instances.
-    const own = openTo(waiter.roles, unused, true)
+    const unused = addResources(candidate.unused, candidate.held).filter(({ revocable }) => !revocable)
+    // Labelled reservations of the pending workload's own roles are held for its other instances.
+    const own = openTo(pendingWorkload.roles, unused, true)
     const all = withoutVolumes(withoutLabels(unused.filter((entry) => !entry.labels || !own.includes(entry))))
     const isRoomy = shortScalars(demand, free).length === 0
-    return room.standing === 'active' && !isRoomy && fit(room, all, anyRole).length === 0
+    return candidate.standing === 'active' && !isRoomy && fit(candidate, all, anyRole).length === 0
   })
   if (!found) return null
-  const closed = addResources(found.room.unused, found.room.held)
-  const open = openTo(waiter.roles, closed, demand.resident)
+  const closed = addResources(found.candidate.unused, found.candidate.held)
+  const open = openTo(pendingWorkload.roles, closed, demand.resident)
   const owners = [...new Set(closed.flatMap((entry) => (open.includes(entry) ? [] : [entry.role])))]
-  const facts = { agent: found.room.agent, role: waiter.roles.join(', '), others: owners.join(', ') }
+  const facts = { agent: found.candidate.agent, role: pendingWorkload.roles.join(', '), others: owners.join(', ') }
   return { why: 'OtherRole', facts }
 }
 
 /** Cause if one resource is short on every agent, and some agent would have enough of it without its tasks. */
-function clusterFull({ trials, demand, waiter }: Search): Cause | null {
-  if (waiter.kind !== 'batch') return null
+function clusterFull({ trials, demand, pendingWorkload }: Search): Cause | null {
+  if (pendingWorkload.kind !== 'batch') return null
   const active = trials.filter(isActive)
   const amount = (resources: Resources, name: string): number => quantities(resources).get(name) ?? 0
   // Offers to others are returned, so only the resources of tasks are counted as used.
@@ -125,7 +125,9 @@ function clusterFull({ trials, demand, waiter }: Search): Cause | null {
     const need = demand.scalars[name]
     if (need === 0 || active.length === 0) return false
     const isUsedUp = active.every((trial) => left(trial, name) < need)
-    return isUsedUp && active.some(({ room }) => amount(openTo(waiter.roles, room.total), name) >= need)
+    return (
+      isUsedUp && active.some(({ candidate }) => amount(openTo(pendingWorkload.roles, candidate.total), name) >= need)
+    )
   })
   if (short === undefined) return null
   const most = Math.max(...active.map((trial) => left(trial, short)))
@@ -133,9 +135,9 @@ function clusterFull({ trials, demand, waiter }: Search): Cause | null {
   return { why: 'ClusterFull', facts: { resource: short, needed, offered: formatMilli(most) } }
 }
 
-function hardFacts({ waiter }: Search, { room }: Trial): WhyFacts {
-  const { region } = room.site
-  return { agent: room.agent, framework: waiter.framework, ...(region === null ? {} : { region }) }
+function hardFacts({ pendingWorkload }: Search, { candidate }: Trial): WhyFacts {
+  const { region } = candidate.site
+  return { agent: candidate.agent, framework: pendingWorkload.framework, ...(region === null ? {} : { region }) }
 }
 
 /**
@@ -143,24 +145,24 @@ function hardFacts({ waiter }: Search, { room }: Trial): WhyFacts {
  * that a quota forbids.
  */
 function refused(search: Search): Cause | null {
-  const { trials, demand, waiter } = search
+  const { trials, demand, pendingWorkload } = search
   for (const trial of trials) {
     if (!isActive(trial) || (!fits(trial) && shortScalars(demand, trial.free).length > 0)) continue
-    const { agent } = trial.room
+    const { agent } = trial.candidate
     const hard = hardRefusal(search, agent)
     if (hard) return { why: hard.reason as Cause['why'], facts: hardFacts(search, trial) }
     const stop = stopAt(search, trial)
     if (stop) return { ...stop, facts: { ...stop.facts, agent } }
     const [only, ...more] = trial.misfits
     if (only?.reason === 'Region' && more.length === 0)
-      return { why: 'Region', facts: { agent, framework: waiter.framework, region: only.offered ?? '' } }
+      return { why: 'Region', facts: { agent, framework: pendingWorkload.framework, region: only.offered ?? '' } }
   }
   return limitReached(search)
 }
 
 /** Cause if no agent has room and the role's limit would not allow its use either. */
-function limitReached({ quota, waiter, demand }: Search): Cause | null {
-  const stops = waiter.roles.map((role) => quota.stopOf(role, demand, []))
+function limitReached({ quota, pendingWorkload, demand }: Search): Cause | null {
+  const stops = pendingWorkload.roles.map((role) => quota.stopOf(role, demand, []))
   return stops.every((stop) => stop?.why === 'QuotaLimit') ? (stops[0] ?? null) : null
 }
 
@@ -184,7 +186,7 @@ export function offerCause(search: Search): Cause | null {
   const cause = firstCause(search, CAUSES)
   if (cause && !PASSING.has(cause.why)) return cause
   // If a program fails repeatedly, the failure is the cause, also in the seconds between delay and launch.
-  const failed = backoff(search.moment, search.waiter, true)
+  const failed = backoff(search.moment, search.pendingWorkload, true)
   return failed && !lastingCause(search) ? failed : cause
 }
 

@@ -5,11 +5,11 @@ import { hostsAt, unmetConstraints } from '#model/marathon/hosts.ts'
 import { countRanges, normalise, portRanges, type Resources, scalarMilli, subtractResources } from '#model/resources.ts'
 import { SCALARS } from '#model/shortages.ts'
 import { type Demand, usableOf } from './demand.ts'
-import type { Room } from './rooms.ts'
+import type { Candidate } from './candidates.ts'
 import { fits, hardRefusal, isActive, type Search, type Trial } from './search.ts'
 
 /** Number of instances on each agent. */
-export type Packing = ReadonlyMap<Room, number>
+export type Packing = ReadonlyMap<Candidate, number>
 
 /** The path and mount disks of each instance that finds some, up to `most` instances. */
 export function disksTaken(demand: Demand, free: Resources, most: number): readonly Resources[] {
@@ -39,14 +39,14 @@ function capacityOf(demand: Demand, free: Resources): number {
 }
 
 /** Whether the allocator offers the agent to the framework. Source: hierarchical.cpp, isCapableOfReceivingAgent. */
-function isOffered(search: Search, { room }: Trial): boolean {
+function isOffered(search: Search, { candidate }: Trial): boolean {
   const { master, frameworks } = search.moment.scenario
-  const spec = frameworks.find(({ id }) => id === search.waiter.framework)
+  const spec = frameworks.find(({ id }) => id === search.pendingWorkload.framework)
   const takesGpus =
     spec?.kind === 'marathon' &&
     (spec.capabilities?.includes('GPU_RESOURCES') ?? spec.flags.enableFeatures.includes('gpu_resources'))
-  const isSpared = master.filterGpuResources && !takesGpus && scalarMilli(room.total, 'gpus') > 0
-  return !isSpared && hardRefusal(search, room.agent)?.reason !== 'OfferConstraints'
+  const isSpared = master.filterGpuResources && !takesGpus && scalarMilli(candidate.total, 'gpus') > 0
+  return !isSpared && hardRefusal(search, candidate.agent)?.reason !== 'OfferConstraints'
 }
 
 /** Whether a constraint depends on where the other instances are. */
@@ -55,7 +55,7 @@ function counts({ operator, value }: PreparedConstraint): boolean {
 }
 
 interface Slot {
-  readonly room: Room
+  readonly candidate: Candidate
   readonly capacity: number
 }
 
@@ -65,7 +65,7 @@ const MAX_CHECKED = 1000
 function packInOrder({ demand, moment }: Search, slots: readonly Slot[]): Packing {
   const constraints = demand.constraints.filter(counts)
   const hosts = hostsAt(moment.scenario, moment.at)
-  const packing = new Map<Room, number>()
+  const packing = new Map<Candidate, number>()
   const placed: Site[] = []
   const allows = (site: Site): boolean =>
     placed.length >= MAX_CHECKED ||
@@ -73,10 +73,10 @@ function packInOrder({ demand, moment }: Search, slots: readonly Slot[]): Packin
   // An agent that a constraint refused may be allowed after instances were placed elsewhere.
   for (let before = -1; placed.length > before && placed.length < demand.instances;) {
     before = placed.length
-    for (const { room, capacity } of slots)
-      while ((packing.get(room) ?? 0) < capacity && placed.length < demand.instances && allows(room.site)) {
-        packing.set(room, (packing.get(room) ?? 0) + 1)
-        placed.push(room.site)
+    for (const { candidate, capacity } of slots)
+      while ((packing.get(candidate) ?? 0) < capacity && placed.length < demand.instances && allows(candidate.site)) {
+        packing.set(candidate, (packing.get(candidate) ?? 0) + 1)
+        placed.push(candidate.site)
       }
   }
   return packing
@@ -109,7 +109,7 @@ export function packings(search: Search): { readonly worst: Packing; readonly be
   const { trials, demand } = search
   const slots = trials
     .filter((trial) => isActive(trial) && fits(trial) && isOffered(search, trial))
-    .map(({ room, free }) => ({ room, capacity: capacityOf(demand, free) }))
+    .map(({ candidate, free }) => ({ candidate, capacity: capacityOf(demand, free) }))
   const orders = demand.constraints.some(counts) ? ordersOf(slots) : [slots]
   const all = orders.map((order) => packInOrder(search, order)).toSorted((a, b) => sizeOf(a) - sizeOf(b))
   return { worst: all[0] ?? new Map(), best: all.at(-1) ?? new Map() }

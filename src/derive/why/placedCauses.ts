@@ -11,7 +11,7 @@ import { type Placed, stepOfTask } from './instances.ts'
 import { slowestContainer } from './nested.ts'
 import { registrationAt } from './registrations.ts'
 import { slowScheduler } from './slow.ts'
-import type { Waiter } from './waiter.ts'
+import type { PendingWorkload } from './pendingWorkload.ts'
 
 /**
  * State of the task's executor in the agent: an executor belongs to one task, a task group, or all tasks of a
@@ -47,13 +47,13 @@ const PATIENCE_MS = 1000
  * Whether the launch was lost on its way to the agent: no executor is starting or has started a process for the
  * task.
  */
-function isUnheard(moment: TraceMoment, { framework, point }: Waiter, placed: Placed): boolean {
+function isUnheard(moment: TraceMoment, { framework, point }: PendingWorkload, placed: Placed): boolean {
   const { trace, ordinal } = moment
   const { task } = placed
   const key = registrationAt(trace, 'framework', framework, ordinal)?.key ?? framework
-  const books = point && trace.series.get(appSeries(framework, point.id))
+  const data = point && trace.series.get(appSeries(framework, point.id))
   // The master may not know the task either; then only the scheduler has the time of the launch.
-  const noted = books?.ats[trace.pointAt(books, ordinal)]
+  const noted = data?.ats[trace.pointAt(data, ordinal)]
   const launched = trace.series.get(taskSeries(key, task))?.ats[0] ?? noted ?? moment.at
   return (
     moment.at - launched > PATIENCE_MS &&
@@ -63,8 +63,8 @@ function isUnheard(moment: TraceMoment, { framework, point }: Waiter, placed: Pl
   )
 }
 
-function launching(moment: TraceMoment, waiter: Waiter): Cause | null {
-  const { placed } = waiter
+function launching(moment: TraceMoment, pendingWorkload: PendingWorkload): Cause | null {
+  const { placed } = pendingWorkload
   const coming = placed.filter(({ stage, leaves, agent }) => {
     return stage === 'launching' && !leaves && unreachableSince(moment, agent) === null
   })
@@ -73,16 +73,16 @@ function launching(moment: TraceMoment, waiter: Waiter): Cause | null {
   const [first] = coming
   if (!first) return null
   const { agent, task } = first
-  const isLost = isUnheard(moment, waiter, first)
+  const isLost = isUnheard(moment, pendingWorkload, first)
   // The offer was rescinded before the scheduler accepted it, or the scheduler has not processed the update that the
   // task runs.
-  const slow = slowScheduler(moment, waiter.framework)
+  const slow = slowScheduler(moment, pendingWorkload.framework)
   if (slow && /^(?:running)?$/.test(executorState(moment, first))) return slow
   return { why: 'Starting', facts: { agent, task, ...(isLost ? { how: 'unheard' } : {}) } }
 }
 
 /** BCS stops the process of a task to restart it, or to end the task. */
-function stopsProcess(moment: TraceMoment, { placed, framework }: Waiter): Cause | null {
+function stopsProcess(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
   const found = placed.find(({ stage }) => stage === 'stopping')
   if (!found || unreachableSince(moment, found.agent) !== null) return null
   const { agent, task } = found
@@ -99,7 +99,7 @@ function doubtAbout(moment: TraceMoment, framework: string, { agent, task }: Pla
   return process !== 'running' || hasDied(stepOfTask(moment, framework, task)) ? 'ended' : null
 }
 
-function unhealthy(moment: TraceMoment, { placed, framework }: Waiter): Cause | null {
+function unhealthy(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
   const found = placed.find(({ lacks, leaves }) => lacks === 'health' && !leaves)
   if (!found) return null
   const isUnseen = historyOf(moment).links.cutAt([framework], [found.agent], moment.ordinal) !== null
@@ -108,7 +108,7 @@ function unhealthy(moment: TraceMoment, { placed, framework }: Waiter): Cause | 
   return { why: 'Unhealthy', facts: { framework, agent: found.agent, task: found.task, check } }
 }
 
-function notReady(moment: TraceMoment, { placed, framework }: Waiter): Cause | null {
+function notReady(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
   const found = placed.find(({ lacks, leaves }) => lacks === 'readiness' && !leaves)
   if (!found) return null
   const check = doubtAbout(moment, framework, found)
@@ -121,7 +121,7 @@ interface LostDocument {
 }
 
 /** Reason why Marathon does not replace an instance although it knows that the agent is unreachable. */
-function patience({ point }: Waiter): WhyFacts {
+function patience({ point }: PendingWorkload): WhyFacts {
   const { unreachableStrategy, container } = (point?.app ?? {}) as LostDocument
   if (container?.volumes?.some(({ persistent }) => persistent !== undefined) === true) return { how: 'volume' }
   const seconds = typeof unreachableStrategy === 'object' ? (unreachableStrategy.inactiveAfterSeconds ?? 0) : 0
@@ -129,12 +129,13 @@ function patience({ point }: Waiter): WhyFacts {
   return seconds > 0 ? { how: 'strategy', ms: seconds * 1000 } : {}
 }
 
-function unreachable(moment: TraceMoment, waiter: Waiter): Cause | null {
-  for (const { agent, stage, leaves, task } of waiter.placed) {
+function unreachable(moment: TraceMoment, pendingWorkload: PendingWorkload): Cause | null {
+  for (const { agent, stage, leaves, task } of pendingWorkload.placed) {
     const since = unreachableSince(moment, agent)
     if (leaves || (stage !== 'lost' && since === null)) continue
-    const how: WhyFacts = stage === 'launching' ? { how: 'launching' } : stage === 'lost' ? patience(waiter) : {}
-    const ended = stage === 'lost' && stepOfTask(moment, waiter.framework, task)?.state === 'ended'
+    const how: WhyFacts =
+      stage === 'launching' ? { how: 'launching' } : stage === 'lost' ? patience(pendingWorkload) : {}
+    const ended = stage === 'lost' && stepOfTask(moment, pendingWorkload.framework, task)?.state === 'ended'
     return {
       why: 'Unreachable',
       facts: { agent, task, ...how, ...(ended && { check: 'ended' }) },
@@ -145,7 +146,7 @@ function unreachable(moment: TraceMoment, waiter: Waiter): Cause | null {
 }
 
 /** Cause for a KILL without an update that the task has ended. */
-function killUnanswered(moment: TraceMoment, { placed, framework }: Waiter): Cause | null {
+function killUnanswered(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
   for (const { agent, task } of placed) {
     const kill = stateOf(moment, `${framework}/kill:${task}`)
     if (kill.state !== 'issued') continue
@@ -157,19 +158,19 @@ function killUnanswered(moment: TraceMoment, { placed, framework }: Waiter): Cau
 }
 
 /** Cause after an update was overridden by force: Marathon counts instances of any version, and replaces none. */
-function oldVersion(_moment: TraceMoment, { point, old, unmatched }: Waiter): Cause | null {
+function oldVersion(_moment: TraceMoment, { point, old, unmatched }: PendingWorkload): Cause | null {
   return old > 0 && unmatched === 0 && point?.deployments.length === 0 ? { why: 'OldVersion', facts: {} } : null
 }
 
 /** Cause after the repair of a link: the scheduler replaces no instance that it believes to run. */
-function missedUpdate(_moment: TraceMoment, { missedEnd, framework, unmatched }: Waiter): Cause | null {
+function missedUpdate(_moment: TraceMoment, { missedEnd, framework, unmatched }: PendingWorkload): Cause | null {
   if (!missedEnd || unmatched > 0) return null
   const { agent, task } = missedEnd
   return { why: 'MasterUnreachable', facts: { framework, agent, task, how: 'missed' } }
 }
 
 /** Cause after the repair of an agent's link, or the master's restart: nobody else knows that a process has ended. */
-function unnoticedEnd(_moment: TraceMoment, { unnoticedEnd: found, unmatched }: Waiter): Cause | null {
+function unnoticedEnd(_moment: TraceMoment, { unnoticedEnd: found, unmatched }: PendingWorkload): Cause | null {
   if (!found || unmatched > 0) return null
   return { why: 'Unreachable', facts: { agent: found.agent, task: found.task, how: 'missed' } }
 }
@@ -186,9 +187,9 @@ const CAUSES = [
   unnoticedEnd,
 ]
 
-export function placedCause(moment: TraceMoment, waiter: Waiter): Cause | null {
+export function placedCause(moment: TraceMoment, pendingWorkload: PendingWorkload): Cause | null {
   for (const causeOf of CAUSES) {
-    const cause = causeOf(moment, waiter)
+    const cause = causeOf(moment, pendingWorkload)
     if (cause) return cause
   }
   return null

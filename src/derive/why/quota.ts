@@ -5,7 +5,7 @@ import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
 import { SCALARS } from '#model/shortages.ts'
 import { type Demand } from './demand.ts'
 import { perMoment, type TraceMoment } from '../trace/moment.ts'
-import type { Room } from './rooms.ts'
+import type { Candidate } from './candidates.ts'
 
 const PREFIX = quotaSeries('')
 
@@ -34,12 +34,12 @@ function unreserved(resources: Resources): ReadonlyMap<string, number> {
   return quantities(resources.filter(({ role }) => role === '*'))
 }
 
-/** `rooms`: all agents. Offers to the framework itself do not count as used. */
-export function quotaView(moment: TraceMoment, rooms: readonly Room[]): QuotaView {
+/** `candidates`: all agents. Offers to the framework itself do not count as used. */
+export function quotaView(moment: TraceMoment, candidates: readonly Candidate[]): QuotaView {
   const quotas = quotasAt(moment)
-  const own = unreserved(quotas.size === 0 ? [] : rooms.flatMap(({ offered }) => resourcesOf(offered)))
+  const own = unreserved(quotas.size === 0 ? [] : candidates.flatMap(({ offered }) => resourcesOf(offered)))
   const spare = (name: string): number =>
-    rooms.reduce((sum, { unused }) => sum + (unreserved(unused).get(name) ?? 0), 0)
+    candidates.reduce((sum, { unused }) => sum + (unreserved(unused).get(name) ?? 0), 0)
   const owed = (role: string, name: string): readonly (readonly [string, number])[] =>
     [...quotas].flatMap(([other, { guarantees, consumed }]) => {
       const missing = (guarantees[name] ?? 0) - (consumed[name] ?? 0)

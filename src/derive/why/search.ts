@@ -7,12 +7,12 @@ import { type Demand, misfitsOf } from './demand.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type QuotaView, quotaView } from './quota.ts'
 import { type Refused, refusalsOf } from './refusals.ts'
-import { openTo, type Room, roomsOf } from './rooms.ts'
-import { sitesOf, type Waiter } from './waiter.ts'
+import { openTo, type Candidate, candidatesOf } from './candidates.ts'
+import { sitesOf, type PendingWorkload } from './pendingWorkload.ts'
 
 /** An agent, and whether one more instance would fit into its free resources. */
 export interface Trial {
-  readonly room: Room
+  readonly candidate: Candidate
   /** Unused resources that the framework's roles may use. */
   readonly free: Resources
   readonly misfits: readonly Misfit[]
@@ -22,7 +22,7 @@ export interface Trial {
 
 export interface Search {
   readonly moment: TraceMoment
-  readonly waiter: Waiter
+  readonly pendingWorkload: PendingWorkload
   readonly demand: Demand
   readonly trials: readonly Trial[]
   readonly refusals: readonly Refused[]
@@ -30,38 +30,47 @@ export interface Search {
   readonly hardRefusals: ReadonlyMap<string, Refused>
   readonly quota: QuotaView
   /** Reasons why an instance does not fit into resources of an agent. */
-  readonly fit: (room: Room, free: Resources, demand?: Demand) => readonly Misfit[]
+  readonly fit: (candidate: Candidate, free: Resources, demand?: Demand) => readonly Misfit[]
 }
 
 /** The agents are looked at only when a cause needs them: a suppressed role or a backoff does not. */
-export function searchOf(moment: TraceMoment, waiter: Waiter, demand: Demand, given?: readonly Room[]): Search {
-  const rooms = once(() => given ?? roomsOf(moment, waiter.framework))
-  const placed = once(() => sitesOf(waiter, new Map(rooms().map(({ agent, site }) => [agent, site]))))
+export function searchOf(
+  moment: TraceMoment,
+  pendingWorkload: PendingWorkload,
+  demand: Demand,
+  given?: readonly Candidate[],
+): Search {
+  const candidates = once(() => given ?? candidatesOf(moment, pendingWorkload.framework))
+  const placed = once(() => sitesOf(pendingWorkload, new Map(candidates().map(({ agent, site }) => [agent, site]))))
   const mastersRegion = moment.scenario.master.domain?.region ?? null
   const hosts = once(() => hostsAt(moment.scenario, moment.at))
   const fit: Search['fit'] = ({ site }, free, asked = demand) =>
     misfitsOf(asked, free, { site, placed: placed(), hosts: hosts(), mastersRegion })
   // Most agents of a large cluster are alike, and share the object of their unused resources.
-  const alike = new Map<Resources, Omit<Trial, 'room'>>()
-  const trialOf = (room: Room): Trial => {
-    const isPlain = demand.constraints.length === 0 && room.held.length === 0 && room.site.region === null
-    const known = isPlain ? alike.get(room.unused) : undefined
-    if (known) return { room, free: known.free, misfits: known.misfits, returned: known.returned }
-    const free = openTo(waiter.roles, room.unused, demand.resident)
-    const misfits = fit(room, free)
-    const held = openTo(waiter.roles, room.held, demand.resident)
+  const alike = new Map<Resources, Omit<Trial, 'candidate'>>()
+  const trialOf = (candidate: Candidate): Trial => {
+    const isPlain = demand.constraints.length === 0 && candidate.held.length === 0 && candidate.site.region === null
+    const known = isPlain ? alike.get(candidate.unused) : undefined
+    if (known) return { candidate, free: known.free, misfits: known.misfits, returned: known.returned }
+    const free = openTo(pendingWorkload.roles, candidate.unused, demand.resident)
+    const misfits = fit(candidate, free)
+    const held = openTo(pendingWorkload.roles, candidate.held, demand.resident)
     const both = addResources(free, held)
-    const trial = { free, misfits, returned: { free: both, misfits: held.length === 0 ? misfits : fit(room, both) } }
-    if (isPlain) alike.set(room.unused, trial)
-    return { ...trial, room }
+    const trial = {
+      free,
+      misfits,
+      returned: { free: both, misfits: held.length === 0 ? misfits : fit(candidate, both) },
+    }
+    if (isPlain) alike.set(candidate.unused, trial)
+    return { ...trial, candidate }
   }
-  const trials = once(() => rooms().map(trialOf))
-  const refusals = once(() => refusalsOf(moment, waiter.framework))
+  const trials = once(() => candidates().map(trialOf))
+  const refusals = once(() => refusalsOf(moment, pendingWorkload.framework))
   const hard = once(() => new Map(refusals().flatMap((one) => (HARD.has(one.reason) ? [[one.agent, one]] : []))))
-  const quota = once(() => quotaView(moment, rooms()))
+  const quota = once(() => quotaView(moment, candidates()))
   return {
     moment,
-    waiter,
+    pendingWorkload,
     demand,
     fit,
     get trials() {
@@ -79,7 +88,7 @@ export function searchOf(moment: TraceMoment, waiter: Waiter, demand: Demand, gi
   }
 }
 
-export const isActive = ({ room }: Trial): boolean => room.standing === 'active'
+export const isActive = ({ candidate }: Trial): boolean => candidate.standing === 'active'
 export const fits = ({ misfits }: Trial): boolean => misfits.length === 0
 
 /** The allocator's reasons that a user can remove; the others follow from calls of the framework itself. */
@@ -97,8 +106,8 @@ export function hardRefusal({ hardRefusals }: Search, agent: string): Refused | 
 }
 
 /** Agents on which the instance fits without any obstacle: the next offer can be used. */
-export function readyRooms({ trials }: Search): readonly Room[] {
-  return trials.flatMap((trial) => (isActive(trial) && fits(trial) ? [trial.room] : []))
+export function readyCandidates({ trials }: Search): readonly Candidate[] {
+  return trials.flatMap((trial) => (isActive(trial) && fits(trial) ? [trial.candidate] : []))
 }
 
 /** Total lack of an agent: 0 if the instance fits, and up to 1 for each misfit. */

@@ -4,7 +4,7 @@ import { cluster, momentOf, submit } from '#analysis/why/incidents.fixture.ts'
 import { describe, expect, it } from 'vitest'
 import { whyText } from '../text/whyText.ts'
 import { explain } from './explain.ts'
-import { forecast, forecastRooms } from './forecast.ts'
+import { forecast, forecastCandidates } from './forecast.ts'
 
 const framework = 'marathon'
 const agents = (count: number) => [{ id: 'agent', count, resources: 'cpus:4;mem:4096;ports:[31000-32000]' }]
@@ -76,7 +76,11 @@ it('the forecast does not promise resources whose offers BCS holds', () => {
   const document = cluster(agents(3), [web({}, 20_001)], { frameworks, untilMs: 40_000 })
   const end = momentOf(document, 40_000)
   const before = { ...end, at: 20_000, ordinal: end.trace.ordinalAt(20_000) }
-  const asked = { framework, app: { cpus: 1, mem: 128, instances: 1 }, rooms: forecastRooms(before, framework) }
+  const asked = {
+    framework,
+    app: { cpus: 1, mem: 128, instances: 1 },
+    candidates: forecastCandidates(before, framework),
+  }
   expect(forecast(before, asked, document)).toMatchObject({ fit: 0, cause: { why: 'HeldByOthers' }, newAgent: null })
   expect(explain(end, { app: '/web' }).why).toBe('HeldByOthers')
 })

@@ -44,10 +44,10 @@ function killOne(
   asked: Asked,
   [path = '', task = '']: readonly string[],
   _body: unknown,
-  { books }: MarathonView,
+  { data }: MarathonView,
 ): ActionRequest | null {
   const name = parseTaskId(task)
-  const isCurrent = name !== null && books.store.instances.get(name.instance)?.task?.id === task
+  const isCurrent = name !== null && data.store.instances.get(name.instance)?.task?.id === task
   if (!isCurrent || name.app !== canonicalPath(path) || !hasOnly(asked, 'scale', 'wipe')) return null
   const setFlags = ['scale', 'wipe'].filter((name) => flag(asked.query, name) === true)
   return { do: 'killTask', task, ...Object.fromEntries(setFlags.map((name) => [name, true])) }
@@ -103,7 +103,7 @@ export function changeOf(asked: Asked, body: unknown, view: MarathonView): Actio
     const [match, ...parts] = (method === asked.method && path.exec(asked.path)) || []
     if (match === undefined) continue
     // The named actions also work on pods, but the routes of apps do not.
-    const isPod = podSpec(view.books.store, canonicalPath(parts[0] ?? '')) !== undefined
+    const isPod = podSpec(view.data.store, canonicalPath(parts[0] ?? '')) !== undefined
     return (isPod ? null : change(asked, parts, body, view)) ?? request(asked, body)
   }
   return null

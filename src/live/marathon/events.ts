@@ -27,12 +27,12 @@ function withGroups(event: object): object {
     : event
 }
 
-function withAddress({ books, served }: MarathonView, event: object): object {
+function withAddress({ data, served }: MarathonView, event: object): object {
   const { taskId } = event as { readonly taskId: string }
-  return served ? { ...event, ipAddresses: [taskAddress(served, books.store.frameworkId ?? '', taskId)] } : event
+  return served ? { ...event, ipAddresses: [taskAddress(served, data.store.frameworkId ?? '', taskId)] } : event
 }
 
-const connectionOf = ({ books }: MarathonView): string => `client/connection:${books.framework}`
+const connectionOf = ({ data }: MarathonView): string => `client/connection:${data.framework}`
 
 interface Listener {
   readonly view: MarathonView
@@ -61,8 +61,8 @@ export class EventStreams {
   /** Closes the streams of a Marathon that no longer leads. */
   sweep(): void {
     for (const listener of this.listeners) {
-      const { id, framework } = listener.view.books
-      if (marathonView(this.session.view(), framework)?.books.id !== id) this.close(listener)
+      const { id, framework } = listener.view.data
+      if (marathonView(this.session.view(), framework)?.data.id !== id) this.close(listener)
     }
   }
 
@@ -82,7 +82,7 @@ export class EventStreams {
     }
     const stopMail = this.session.listen('client', ({ from, name, body }) => {
       // Answers have numeric names, and events about the simulated client's own stream are skipped.
-      if (from === view.books.id && /^[a-z]/.test(name) && !name.startsWith('event_stream_')) tell(name, body as object)
+      if (from === view.data.id && /^[a-z]/.test(name) && !name.startsWith('event_stream_')) tell(name, body as object)
     })
     // Marathon may crash and lead again between two sweeps.
     const connection = connectionOf(view)

@@ -58,7 +58,7 @@ function listApps(view: MarathonView, asked: Asked): Reply {
 }
 
 function appTasks(view: MarathonView, asked: Routed): Reply {
-  const { store } = view.books
+  const { store } = view.data
   const { id } = asked
   const group = groupIn(asked)
   if (group === null) return found(appSpec(store, id) ? { tasks: tasksOf(view, id) } : null, noApp(id))
@@ -84,7 +84,7 @@ function listTasks(view: MarathonView, { query }: Asked): Reply {
 }
 
 function listPods(view: MarathonView, { path }: Asked): Reply {
-  const pods = [...view.books.store.apps.values()].filter(({ app }) => app.pod)
+  const pods = [...view.data.store.apps.values()].filter(({ app }) => app.pod)
   const isStatus = path.endsWith('::status')
   return success(pods.map((spec) => (isStatus ? podStatus(view, spec) : podJson(spec.app, spec.version))))
 }
@@ -92,11 +92,11 @@ function listPods(view: MarathonView, { path }: Asked): Reply {
 /** `rest`: `status`, `versions`, `versions/{version}`, or absent for the pod's document. Source: PodsResource.scala. */
 function showPod(view: MarathonView, { id, rest }: Routed): Reply {
   const missing = message(404, `Pod '${id}' does not exist`)
-  const spec = podSpec(view.books.store, id)
+  const spec = podSpec(view.data.store, id)
   if (!spec) return missing
   if (rest === undefined) return success(podJson(spec.app, spec.version))
   if (rest === 'status') return success(podStatus(view, spec))
-  const versions = view.books.store.versions.get(id) ?? []
+  const versions = view.data.store.versions.get(id) ?? []
   if (rest === 'versions') return success(versions.map(({ version }) => formatIso(version)))
   const at = Date.parse(rest.slice('versions/'.length))
   const old = versions.find(({ version }) => Date.parse(formatIso(version)) === at)

@@ -18,9 +18,9 @@ function msOf(given: unknown): number | undefined {
 }
 
 /** The scenario's name of an agent. A former id of an agent that has registered again names none. */
-function agentNamed({ books }: MasterView, id = ''): string | undefined {
-  const name = books.names.get(id)
-  return name !== undefined && slaveIdBy(books, name) === id ? name : undefined
+function agentNamed({ data }: MasterView, id = ''): string | undefined {
+  const name = data.names.get(id)
+  return name !== undefined && slaveIdBy(data, name) === id ? name : undefined
 }
 
 export function onAgent(master: Master, action: string, fields: Fields, more: Fields = {}): Reply {
@@ -35,27 +35,27 @@ export function drainAgent(master: Master, fields: Fields): Reply {
 
 export function deactivateAgent(master: Master, fields: Fields): Reply {
   const id = idOf(fields['agent_id']) ?? ''
-  const isDone = master.view.books.deactivated.has(id) && agentNamed(master.view, id) !== undefined
+  const isDone = master.view.data.deactivated.has(id) && agentNamed(master.view, id) !== undefined
   return isDone ? plain(200) : onAgent(master, 'deactivateAgent', fields)
 }
 
 export function markAgentGone(master: Master, fields: Fields): Reply {
   const id = idOf(fields['agent_id']) ?? ''
-  if (master.view.books.gone.has(id)) return plain(200)
+  if (master.view.data.gone.has(id)) return plain(200)
   if (agentNamed(master.view, id) === undefined) return plain(404, `Agent '${id}' not found`)
   return onAgent(master, 'markAgentGone', fields)
 }
 
 export function teardown(master: Master, frameworkId: string): Reply {
   const { session, view } = master
-  const record = view.books.frameworks.get(frameworkId)
+  const record = view.data.frameworks.get(frameworkId)
   if (!record) return plain(400, 'No framework found with specified ID')
   const framework = session.launches.schedulers.get(frameworkId) ?? record.name
   return performAll(master, [{ do: 'teardown', framework, frameworkId }])
 }
 
-export function weightInfos({ books }: MasterView): readonly object[] {
-  return [...books.weights].map(([role, weight]) => ({ weight, role }))
+export function weightInfos({ data }: MasterView): readonly object[] {
+  return [...data.weights].map(([role, weight]) => ({ weight, role }))
 }
 
 export function updateWeights(master: Master, infos: unknown): Reply {

@@ -1,6 +1,6 @@
 /**
  * Events of the operator API. The records of each event of the simulation say which objects it may have changed; the
- * master's books, read before the next event, say how. Source: master.cpp, updateTask, addSlave, removeFramework;
+ * master's data, read before the next event, say how. Source: master.cpp, updateTask, addSlave, removeFramework;
  * framework.cpp, addTask.
  */
 import { sameJson } from '#base/json.ts'
@@ -8,7 +8,7 @@ import { RECORD } from '#model/trace/records.ts'
 import { agentResponse, frameworkResponse } from '#sim/components/master/answers/operator.ts'
 import { statusResponse, taskResponse } from '#sim/components/master/answers/operatorTasks.ts'
 import type { MasterView } from '#sim/components/master/answers/view.ts'
-import type { FrameworkRecord, MasterBooks, TaskRecord } from '#sim/components/master/books.ts'
+import type { FrameworkRecord, MasterData, TaskRecord } from '#sim/components/master/data.ts'
 import type { StoredStatus } from '#sim/components/seenStatuses.ts'
 import type { RecordWatcher } from '../run.ts'
 
@@ -26,7 +26,7 @@ interface KnownTask {
 const ANY_TASK = Symbol('any task')
 
 export class MasterEvents {
-  private readonly books: MasterBooks
+  private readonly data: MasterData
   private readonly agents: Set<string>
   private readonly frameworks = new Map<FrameworkRecord, Pick<FrameworkRecord, 'info' | 'reregisteredAt'>>()
   /** Tasks that may still change, by task id. Different frameworks may use the same id. */
@@ -36,10 +36,10 @@ export class MasterEvents {
   private readonly touched = new Set<string | typeof ANY_TASK>()
   private isAgentTouched = false
 
-  constructor(books: MasterBooks) {
-    this.books = books
-    this.agents = new Set(books.agents.keys())
-    for (const framework of books.frameworks.values()) {
+  constructor(data: MasterData) {
+    this.data = data
+    this.agents = new Set(data.agents.keys())
+    for (const framework of data.frameworks.values()) {
       this.frameworks.set(framework, { ...framework })
       for (const task of [...framework.tasks.values(), ...framework.unreachable.values()]) this.remember(task)
     }
@@ -73,7 +73,7 @@ export class MasterEvents {
 
   private *agentsAdded(): Generator<MasterEvent> {
     if (!this.isAgentTouched) return
-    for (const [id, agent] of this.books.agents) {
+    for (const [id, agent] of this.data.agents) {
       if (this.agents.has(id)) continue
       this.agents.add(id)
       yield (view) => ({ type: 'AGENT_ADDED', agent_added: { agent: agentResponse(view, agent) } })
@@ -81,16 +81,16 @@ export class MasterEvents {
   }
 
   private *agentsRemoved(): Generator<MasterEvent> {
-    if (this.agents.size === this.books.agents.size) return
+    if (this.agents.size === this.data.agents.size) return
     for (const id of this.agents) {
-      if (this.books.agents.has(id)) continue
+      if (this.data.agents.has(id)) continue
       this.agents.delete(id)
       yield () => ({ type: 'AGENT_REMOVED', agent_removed: { agent_id: { value: id } } })
     }
   }
 
   private *frameworksChanged(): Generator<MasterEvent> {
-    for (const framework of this.books.frameworks.values()) {
+    for (const framework of this.data.frameworks.values()) {
       const known = this.frameworks.get(framework)
       if (known?.info === framework.info && known.reregisteredAt === framework.reregisteredAt) continue
       this.frameworks.set(framework, { ...framework })
@@ -102,7 +102,7 @@ export class MasterEvents {
 
   private *frameworksRemoved(): Generator<MasterEvent> {
     for (const framework of this.frameworks.keys()) {
-      if (this.books.frameworks.get(framework.id) === framework) continue
+      if (this.data.frameworks.get(framework.id) === framework) continue
       this.frameworks.delete(framework)
       yield (view) => {
         const { framework_info } = frameworkResponse(view, framework) as { readonly framework_info: object }
@@ -112,7 +112,7 @@ export class MasterEvents {
   }
 
   private *tasksChanged(taskId: string): Generator<MasterEvent> {
-    const active = new Set([...this.books.frameworks.values()].flatMap(({ tasks }) => tasks.get(taskId) ?? []))
+    const active = new Set([...this.data.frameworks.values()].flatMap(({ tasks }) => tasks.get(taskId) ?? []))
     for (const task of new Set([...(this.tasks.get(taskId)?.keys() ?? []), ...active])) {
       const known = this.tasks.get(taskId)?.get(task)
       if (known && !(known.isUnreachable && active.has(task))) yield* updatesOf(task, known)
@@ -123,7 +123,7 @@ export class MasterEvents {
 
   private remember(task: TaskRecord): void {
     const { taskId, state, statuses } = task
-    const framework = this.books.frameworks.get(task.frameworkId)
+    const framework = this.data.frameworks.get(task.frameworkId)
     const isUnreachable = framework?.unreachable.get(taskId) === task
     const same = this.tasks.get(taskId) ?? new Map<TaskRecord, KnownTask>()
     if (isUnreachable || framework?.tasks.get(taskId) === task) same.set(task, { state, statuses, isUnreachable })

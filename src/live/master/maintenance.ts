@@ -21,7 +21,7 @@ function machineId({ hostname, served }: MasterView, agent: string): object {
 /** The message `Schedule`. Machines with the same unavailability share a window. */
 export function maintenanceSchedule(view: MasterView): object {
   const windows = new Map<string, { machine_ids: object[]; unavailability: object }>()
-  for (const [agent, machine] of view.books.machines) {
+  for (const [agent, machine] of view.data.machines) {
     const key = `${machine.startMs} ${machine.durationMs}`
     const window = windows.get(key) ?? { machine_ids: [], unavailability: unavailabilityJson(unavailability(machine)) }
     windows.set(key, window)
@@ -33,7 +33,7 @@ export function maintenanceSchedule(view: MasterView): object {
 /** The message `ClusterStatus`, without the frameworks' answers to inverse offers. */
 export function maintenanceStatus(view: MasterView): object {
   const idsIn = (wanted: string) =>
-    [...view.books.machines].filter(([, { mode }]) => mode === wanted).map(([agent]) => machineId(view, agent))
+    [...view.data.machines].filter(([, { mode }]) => mode === wanted).map(([agent]) => machineId(view, agent))
   const [draining, down] = [idsIn('DRAINING'), idsIn('DOWN')]
   return {
     ...(draining.length === 0 ? {} : { draining_machines: draining.map((id) => ({ id })) }),
@@ -43,10 +43,8 @@ export function maintenanceStatus(view: MasterView): object {
 
 /** Names of the agents on a list of machines. `seen`: agents of the same request, which must not come again. */
 function agentsOn(view: MasterView, ids: unknown, seen: Set<string>): Result<readonly string[], string> {
-  const { books, scenario } = view
-  const names = [
-    ...new Set([...scenario.agents.map(({ id }) => id), ...books.names.values(), ...books.machines.keys()]),
-  ]
+  const { data, scenario } = view
+  const names = [...new Set([...scenario.agents.map(({ id }) => id), ...data.names.values(), ...data.machines.keys()])]
   const agents: string[] = []
   if (asObjects(ids).length === 0) return err('List of machines is empty')
   for (const id of asObjects(ids)) {
@@ -76,7 +74,7 @@ function windowTimes({ start, duration }: Fields): Result<{ startMs: number; dur
 
 /** Replaces the whole schedule. */
 export function updateSchedule(master: Master, schedule: unknown): Reply {
-  const { machines } = master.view.books
+  const { machines } = master.view.data
   const { windows = [] } = asObject(schedule) ?? { windows: null }
   if (!Array.isArray(windows)) return plain(400, "Expecting a schedule with a list of 'windows'")
   const seen = new Set<string>()

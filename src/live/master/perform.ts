@@ -22,7 +22,7 @@ export function refusalReply(refusal: Refusal, impossible = 400): Reply {
 export function performChecked({ session, view }: Master, requests: readonly ActionRequest[], status = 200): Reply {
   const invalid = session.whyInvalid(requests)
   if (invalid) return refusalReply(invalid)
-  const isWritten = () => view.books.registrar.storing.length + view.books.registrar.queue.length === 0
+  const isWritten = () => view.data.registrar.storing.length + view.data.registrar.queue.length === 0
   for (const request of requests) {
     const done = session.perform(request)
     if (!done.ok) return refusalReply(done.error)

@@ -38,10 +38,10 @@ const invalidConfig = (error: string) => plain(400, `Invalid QuotaConfig: ${erro
 const USE_FORCE = "(use 'force' flag to bypass this check)"
 
 /** Why the guarantees of all roles, with these configs, exceed the cluster; or null. */
-function overcommitment({ books }: MasterView, configs: readonly Config[]): string | null {
-  const quotas = new Map([...books.quotas, ...configs.map((config) => [config.role, config] as const)])
+function overcommitment({ data }: MasterView, configs: readonly Config[]): string | null {
+  const quotas = new Map([...data.quotas, ...configs.map((config) => [config.role, config] as const)])
   const errors = [...quotas].map(([role, { guarantees }]) =>
-    quotaError({ ...books, quotas }, { role, guarantees, limits: '' }),
+    quotaError({ ...data, quotas }, { role, guarantees, limits: '' }),
   )
   return errors.find((error) => error !== null) ?? null
 }
@@ -53,12 +53,12 @@ function applyConfigs(master: Master, configs: readonly Config[], check: () => R
     return invalidConfig('a role appears more than once')
   const invalid = session.whyInvalid(configs.map((config) => ({ do: 'setQuota', ...config })))
   if (invalid) return refusalReply(invalid)
-  const error = configs.map((config) => quotaError(view.books, { ...config, force: true })).find((one) => one !== null)
+  const error = configs.map((config) => quotaError(view.data, { ...config, force: true })).find((one) => one !== null)
   const refusal = error === undefined ? check() : invalidConfig(error)
   if (refusal) return refusal
   // Mesos checks a request as a whole; on its own, an action of an accepted request may need `force`.
   const requests = configs.map((config) => {
-    const isForced = configs.length > 1 || quotaError(view.books, config) !== null
+    const isForced = configs.length > 1 || quotaError(view.data, config) !== null
     return { do: 'setQuota', ...config, ...(isForced ? { force: true } : {}) }
   })
   return performChecked(master, requests)
@@ -78,7 +78,7 @@ export function updateQuota(master: Master, { force, quota_configs }: Fields): R
   }))
   return applyConfigs(master, configs, () => {
     if (force === true) return null
-    const tooLow = configs.map((config) => quotaError(master.view.books, { ...config, guarantees: '' }))
+    const tooLow = configs.map((config) => quotaError(master.view.data, { ...config, guarantees: '' }))
     const error = tooLow.find((one) => one !== null) ?? overcommitment(master.view, configs)
     return error === null ? null : invalidConfig(`${error} ${USE_FORCE}`)
   })

@@ -21,7 +21,7 @@ export function changeReservation(
   id: string,
   request: ReservationRequest,
 ): Reply {
-  const agent = master.view.books.agents.get(id)
+  const agent = master.view.data.agents.get(id)
   if (!agent) return plain(400, 'No agent found with specified ID')
   const faults: Faults = []
   const entries = asObjects(request.resources)

@@ -63,7 +63,7 @@ export class OperatorStreams {
     sink.write(recordOf({ type: 'SUBSCRIBED', subscribed }))
     sink.write(HEARTBEAT)
     if (this.subscribers.size === 0) {
-      const events = new MasterEvents(view.books)
+      const events = new MasterEvents(view.data)
       this.stopWatching = session.watch(events.note, () => this.send(events))
     }
     const subscriber = { sink, view, beatAt: session.now + HEARTBEAT_MS }

@@ -6,7 +6,7 @@ import { readCall, type SchedulerCall } from '#model/scheduler/calls.ts'
 import { withoutNulls } from '#model/scheduler/reader.ts'
 import { connectionOf, nextInstance } from '#sim/components/external/external.ts'
 import { masterView } from '#sim/components/master/answers/view.ts'
-import type { MasterBooks } from '#sim/components/master/books.ts'
+import type { MasterData } from '#sim/components/master/data.ts'
 import { type Answered, ask } from '../ask.ts'
 import type { Asked, Reply, Response, Sink } from '../http.ts'
 import { refusalReply } from '../master/perform.ts'
@@ -38,15 +38,15 @@ export class SchedulerApi {
   answer(asked: Asked): Response {
     const refusal = refusalOf(asked)
     if (refusal) return refusal
-    const books = this.books()
-    if (!books) return plain(503, 'Master has not finished recovery')
+    const data = this.data()
+    if (!data) return plain(503, 'Master has not finished recovery')
     const json = parseOrUndefined(asked.body)
     if (json === undefined) return NOT_JSON
     const call = readCall(json)
     if (!call.ok) return plain(400, call.error)
     const given = withoutNulls(json)
-    if (call.value?.type === 'SUBSCRIBE') return this.subscribe(asked, this.frameworkFor(call.value, books), given)
-    return this.call(asked, given, books)
+    if (call.value?.type === 'SUBSCRIBE') return this.subscribe(asked, this.frameworkFor(call.value, data), given)
+    return this.call(asked, given, data)
   }
 
   /** Closes the streams of connections that ended in the simulated cluster. */
@@ -90,11 +90,11 @@ export class SchedulerApi {
     const state = this.session.view().stateOf(component)
     if (state === null || state === 'closed') return
     this.session.disconnect(framework)
-    this.session.advanceUntil(() => !(this.books()?.frameworkAt.has(component) ?? false), NOTICE_MS)
+    this.session.advanceUntil(() => !(this.data()?.frameworkAt.has(component) ?? false), NOTICE_MS)
   }
 
-  private books(): MasterBooks | undefined {
-    return masterView(this.session.view())?.books
+  private data(): MasterData | undefined {
+    return masterView(this.session.view())?.data
   }
 
   private hasTwoConnections(framework: string): boolean {
@@ -105,7 +105,7 @@ export class SchedulerApi {
    * Scenario id of the framework: the known id of a returning scheduler, else a new one derived from the framework's
    * name. An id is free again once the master has removed the last framework that had it.
    */
-  private frameworkFor({ body: { frameworkInfo } }: Subscribe, { completedFrameworks }: MasterBooks): string {
+  private frameworkFor({ body: { frameworkInfo } }: Subscribe, { completedFrameworks }: MasterData): string {
     const { schedulers } = this.session.launches
     const lastOwners = new Map([...schedulers].map(([frameworkId, id]) => [id, frameworkId]))
     const known = schedulers.get(frameworkInfo.id ?? '')
@@ -162,9 +162,9 @@ export class SchedulerApi {
     }
   }
 
-  private call(asked: Asked, json: unknown, books: MasterBooks): Reply {
+  private call(asked: Asked, json: unknown, data: MasterData): Reply {
     const id = (json as { readonly framework_id: { readonly value: string } }).framework_id.value
-    if (!books.frameworks.has(id)) return plain(400, 'Framework cannot be found')
+    if (!data.frameworks.has(id)) return plain(400, 'Framework cannot be found')
     const connection = [...this.open].find(
       (one) => one.frameworkId === id && this.session.view().stateOf(one.component) === 'subscribed',
     )

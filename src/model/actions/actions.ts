@@ -20,10 +20,10 @@ import {
   list,
   map,
   MAX_MS,
-  may,
+  optional,
   ms,
-  must,
-  or,
+  required,
+  withDefault,
   span,
   text,
   whole,
@@ -41,28 +41,28 @@ interface ActionEntry<K = Readonly<Record<string, Key<unknown>>>> {
   readonly frameworks?: readonly FrameworkDocument['kind'][]
 }
 
-const framework = must(someText('frameworkId'))
-const agent = must(someText('agentId'))
-const app = must(someText('appId'))
+const framework = required(someText('frameworkId'))
+const agent = required(someText('agentId'))
+const app = required(someText('appId'))
 /** Also the id of an app with exactly one task. */
-const task = must(someText('taskId'))
-const component = must(someText('componentId'))
-const force = or(boolean(), false)
+const task = required(someText('taskId'))
+const component = required(someText('componentId'))
+const force = withDefault(boolean(), false)
 /** Roles of the framework; absent for all its roles. */
-const someRoles = may(list(role(), 100))
+const someRoles = optional(list(role(), 100))
 /** Name of a message; absent for the next message of any name. */
-const name = may(someText('messageName'))
-const exitCode = may(whole(0, 255))
+const name = optional(someText('messageName'))
+const exitCode = optional(whole(0, 255))
 const repeats = list(list(whole(-MAX_MS, MAX_MS), MAX_REPEAT_NUMBERS, 1), MAX_REPEAT_NUMBERS)
 /** Launches on an agent, of an app, or both; without either key, all launches. */
-const launches = { agent: may(someText('agentId')), app: may(someText('appId')) }
-const labels = may(map(someText('name'), text('value', 1000), 100))
-const reservation = { agent, role: must(ownRole()), resources: must(unreserved()), labels }
+const launches = { agent: optional(someText('agentId')), app: optional(someText('appId')) }
+const labels = optional(map(someText('name'), text('value', 1000), 100))
+const reservation = { agent, role: required(ownRole()), resources: required(unreserved()), labels }
 
 /** An executor as `ID@AGENT`. */
-const executor = must(text('executor', 400, (id) => (/^.+@[^@]+$/.test(id) ? null : coded('badExecutor'))))
+const executor = required(text('executor', 400, (id) => (/^.+@[^@]+$/.test(id) ? null : coded('badExecutor'))))
 /** Id of a message, `SENDER#n`. */
-const message = must(text('messageId', 400, (id) => (/^.+#\d+$/.test(id) ? null : coded('badMessageId'))))
+const message = required(text('messageId', 400, (id) => (/^.+#\d+$/.test(id) ? null : coded('badMessageId'))))
 
 /** An action on a framework of one of these kinds. */
 function on<K>(
@@ -73,65 +73,71 @@ function on<K>(
 }
 
 const TABLE = {
-  submitApp: on(['marathon'], { app: must(document()), force }),
-  updateApp: on(['marathon'], { app: must(document('id')), force }),
-  submitGroup: on(['marathon'], { group: must(document()), force }),
-  scaleApp: on(['marathon'], { app, instances: must(whole(0, 1_000_000)), force }),
+  submitApp: on(['marathon'], { app: required(document()), force }),
+  updateApp: on(['marathon'], { app: required(document('id')), force }),
+  submitGroup: on(['marathon'], { group: required(document()), force }),
+  scaleApp: on(['marathon'], { app, instances: required(whole(0, 1_000_000)), force }),
   restartApp: on(['marathon'], { app, force }),
   /** The only route on which `force` is true by default (docs/reference/marathon.md#rest-interface). */
-  destroyApp: on(['marathon'], { app, force: or(boolean(), true) }),
+  destroyApp: on(['marathon'], { app, force: withDefault(boolean(), true) }),
   resetDelay: on(['marathon'], { app, force }),
   /** Any other request to Marathon; `list` is a request body that is a JSON list. */
   request: on(['marathon'], {
-    method: must(choice('POST', 'PUT', 'PATCH', 'DELETE')),
-    path: must(text('path', 1000, (path) => (path.startsWith('/v2/') ? null : coded('badPath')))),
-    query: may(map(someText('name'), text('value', 1000), 100)),
-    body: may(document()),
-    list: may(list(either(text(), document()), 10_000)),
+    method: required(choice('POST', 'PUT', 'PATCH', 'DELETE')),
+    path: required(text('path', 1000, (path) => (path.startsWith('/v2/') ? null : coded('badPath')))),
+    query: optional(map(someText('name'), text('value', 1000), 100)),
+    body: optional(document()),
+    list: optional(list(either(text(), document()), 10_000)),
   }),
   /** A call of an external scheduler, in the JSON of the scheduler API. */
-  call: on(['external'], { call: must(document('type')), repeats: may(repeats) }),
+  call: on(['external'], { call: required(document('type')), repeats: optional(repeats) }),
   /** `force`: cancels without a deployment that restores the former state. */
   cancelDeployment: on(['marathon'], { app, force }),
-  submitTasks: on(['batch'], { tasks: must(TASKS) }),
-  submitProcess: on(['bcs'], { process: must(document()) }),
-  stopProcess: on(['bcs'], { process: must(someText('processName')) }),
-  reloadProcess: on(['bcs'], { process: must(someText('processName')) }),
-  restartProcess: on(['bcs'], { process: must(someText('processName')) }),
-  killTask: on(['marathon', 'batch', 'bcs'], { task, scale: or(boolean(), false), wipe: or(boolean(), false) }),
+  submitTasks: on(['batch'], { tasks: required(TASKS) }),
+  submitProcess: on(['bcs'], { process: required(document()) }),
+  stopProcess: on(['bcs'], { process: required(someText('processName')) }),
+  reloadProcess: on(['bcs'], { process: required(someText('processName')) }),
+  restartProcess: on(['bcs'], { process: required(someText('processName')) }),
+  killTask: on(['marathon', 'batch', 'bcs'], {
+    task,
+    scale: withDefault(boolean(), false),
+    wipe: withDefault(boolean(), false),
+  }),
   finishTask: { keys: { task, exitCode } },
   failTask: { keys: { task, exitCode } },
   exceedMemory: { keys: { task } },
-  failLaunches: { keys: { step: must(choice(...LAUNCH_STEPS)), ...launches } },
+  failLaunches: { keys: { step: required(choice(...LAUNCH_STEPS)), ...launches } },
   repairLaunches: { keys: launches },
-  setHealth: { keys: { task, healthy: must(boolean()) } },
+  setHealth: { keys: { task, healthy: required(boolean()) } },
   /** `launch`: ids of apps or tasks, one launch each, or none to decline. `refuseMs`: absent for the framework's own. */
   answerOffer: on(['marathon', 'batch'], {
     agent,
-    launch: or(list(someText('appOrTaskId'), 100), []),
-    refuseMs: may(ms()),
+    launch: withDefault(list(someText('appOrTaskId'), 100), []),
+    refuseMs: optional(ms()),
   }),
   suppress: { keys: { framework, roles: someRoles } },
   revive: { keys: { framework, roles: someRoles } },
   reconcile: { keys: { framework, roles: someRoles } },
   /** `frameworkId`: the id that the master assigned, if the framework has registered more than once. */
-  teardown: { keys: { framework, frameworkId: may(text()) } },
+  teardown: { keys: { framework, frameworkId: optional(text()) } },
   crashScheduler: { keys: { framework } },
   /** `forgets`: the scheduler's stored state is lost, including its framework id. */
-  restartScheduler: { keys: { framework, takeover: or(boolean(), false), forgets: may(boolean()) } },
+  restartScheduler: { keys: { framework, takeover: withDefault(boolean(), false), forgets: optional(boolean()) } },
   crashMaster: { keys: {} },
   restartMaster: { keys: {} },
-  addAgent: { keys: { agent: must(AGENT) } },
+  addAgent: { keys: { agent: required(AGENT) } },
   unregisterAgent: { keys: { agent } },
   crashAgent: { keys: { agent } },
   /** `rebooted`: no executor survived. `newId`: the work directory was deleted. `resources`: valid from now on. */
-  restartAgent: { keys: { agent, rebooted: may(boolean()), newId: may(boolean()), resources: may(unreserved()) } },
+  restartAgent: {
+    keys: { agent, rebooted: optional(boolean()), newId: optional(boolean()), resources: optional(unreserved()) },
+  },
   markAgentGone: { keys: { agent } },
   deactivateAgent: { keys: { agent } },
   reactivateAgent: { keys: { agent } },
-  drainAgent: { keys: { agent, maxGraceMs: may(ms()), markGone: or(boolean(), false) } },
+  drainAgent: { keys: { agent, maxGraceMs: optional(ms()), markGone: withDefault(boolean(), false) } },
   /** Without `durationMs` the maintenance never ends. */
-  scheduleMaintenance: { keys: { agent, startMs: must(ms(-MAX_MS)), durationMs: may(ms()) } },
+  scheduleMaintenance: { keys: { agent, startMs: required(ms(-MAX_MS)), durationMs: optional(ms()) } },
   cancelMaintenance: { keys: { agent } },
   startMaintenance: { keys: { agent } },
   stopMaintenance: { keys: { agent } },
@@ -139,23 +145,28 @@ const TABLE = {
   crashDaemon: { keys: { agent } },
   restartDaemon: { keys: { agent } },
   reserve: { keys: reservation },
-  unreserve: { keys: { ...reservation, destroyVolumes: may(boolean()) } },
-  setWeight: { keys: { role: must(role()), weight: must(weight()) } },
+  unreserve: { keys: { ...reservation, destroyVolumes: optional(boolean()) } },
+  setWeight: { keys: { role: required(role()), weight: required(weight()) } },
   setQuota: {
-    keys: { role: must(role()), guarantees: must(quantities()), limits: must(quantities()), force: may(boolean()) },
+    keys: {
+      role: required(role()),
+      guarantees: required(quantities()),
+      limits: required(quantities()),
+      force: optional(boolean()),
+    },
   },
-  cutLink: { keys: { between: must(between()) } },
+  cutLink: { keys: { between: required(between()) } },
   /** Cuts messages from one component, or from all components of its host, to another. */
   cutOneWay: { keys: { from: component, to: component } },
-  healLink: { keys: { between: must(between()) } },
+  healLink: { keys: { between: required(between()) } },
   /** Reports the closed connection to `of`; the `peer` still considers it open. */
   closeConnection: { keys: { of: component, peer: component } },
   /** Sets the latency of the link `between`, or of all links without it. */
-  setLatency: { keys: { between: may(between()), latencyMs: must(span()) } },
-  loseNext: { keys: { from: component, to: component, name, count: or(whole(1, 1_000_000), 1) } },
-  duplicateNext: { keys: { from: component, to: component, name, count: or(whole(1, 1_000_000), 1) } },
-  delayNext: { keys: { from: component, to: component, name, byMs: must(ms()) } },
-  deliverAt: { keys: { message, deliverMs: must(ms()) } },
+  setLatency: { keys: { between: optional(between()), latencyMs: required(span()) } },
+  loseNext: { keys: { from: component, to: component, name, count: withDefault(whole(1, 1_000_000), 1) } },
+  duplicateNext: { keys: { from: component, to: component, name, count: withDefault(whole(1, 1_000_000), 1) } },
+  delayNext: { keys: { from: component, to: component, name, byMs: required(ms()) } },
+  deliverAt: { keys: { message, deliverMs: required(ms()) } },
 }
 
 export const ACTIONS: Readonly<Record<ActionName, ActionEntry>> = TABLE

@@ -12,13 +12,13 @@ import {
   either,
   list,
   map,
-  may,
+  optional,
   ms,
-  must,
+  required,
   number,
   nullable,
   object,
-  or,
+  withDefault,
   text,
   whole,
 } from '../scenario/shape.ts'
@@ -37,139 +37,150 @@ function badAmount(value: string): CodedError | null {
 const amount = () => either(text('amount', 20, badAmount), number(0, 1e6))
 
 const PORT = object({
-  name: must(named()),
-  hostPort: or(whole(0, 65_535), 0),
-  protocol: or(word(), 'TCP'),
+  name: required(named()),
+  hostPort: withDefault(whole(0, 65_535), 0),
+  protocol: withDefault(word(), 'TCP'),
 })
 
 const URI = object({
-  value: must(text('packageUrl', 1000)),
-  user: or(word(), ''),
-  pwd: or(word(), ''),
-  outputDir: or(word(), ''),
-  pullPolicy: may(choice('Always', 'IfNotPresent')),
+  value: required(text('packageUrl', 1000)),
+  user: withDefault(word(), ''),
+  pwd: withDefault(word(), ''),
+  outputDir: withDefault(word(), ''),
+  pullPolicy: optional(choice('Always', 'IfNotPresent')),
 })
 
 const CHECK = object({
-  type: must(choice('HTTP', 'TCP', 'COMMAND', 'REMOTE_HTTP', 'REMOTE_TCP')),
-  delaySeconds: or(whole(), 0),
-  intervalSeconds: or(whole(1), 60),
-  timeoutSeconds: or(whole(1), 20),
-  consecutiveFailures: or(whole(), 3),
-  gracePeriodSeconds: or(whole(), 300),
-  command: may(object({ value: must(word()) })),
-  http: may(
+  type: required(choice('HTTP', 'TCP', 'COMMAND', 'REMOTE_HTTP', 'REMOTE_TCP')),
+  delaySeconds: withDefault(whole(), 0),
+  intervalSeconds: withDefault(whole(1), 60),
+  timeoutSeconds: withDefault(whole(1), 20),
+  consecutiveFailures: withDefault(whole(), 3),
+  gracePeriodSeconds: withDefault(whole(), 300),
+  command: optional(object({ value: required(word()) })),
+  http: optional(
     object({
-      port: or(whole(0, 65_535), 0),
-      portName: or(word(), ''),
-      scheme: or(choice('http', 'https'), 'http'),
-      path: or(word(), '/'),
-      headers: or(map(word(), word()), {}),
+      port: withDefault(whole(0, 65_535), 0),
+      portName: withDefault(word(), ''),
+      scheme: withDefault(choice('http', 'https'), 'http'),
+      path: withDefault(word(), '/'),
+      headers: withDefault(map(word(), word()), {}),
     }),
   ),
-  tcp: may(object({ port: or(whole(0, 65_535), 0), portName: or(word(), '') })),
+  tcp: optional(object({ port: withDefault(whole(0, 65_535), 0), portName: withDefault(word(), '') })),
 })
 
 const ITEM = {
-  type: must(choice('env', 'file')),
-  dataKey: must(word()),
-  dataKeyAlias: may(word()),
-  keyOrPath: must(word()),
-  subPath: may(word()),
-  readOnly: or(boolean(), false),
-  user: or(word(), 'root'),
+  type: required(choice('env', 'file')),
+  dataKey: required(word()),
+  dataKeyAlias: optional(word()),
+  keyOrPath: required(word()),
+  subPath: optional(word()),
+  readOnly: withDefault(boolean(), false),
+  user: withDefault(word(), 'root'),
 }
 
 /** Simulated behaviour; durations in ms. */
 const SIMULATE = object({
   /** Time that StartCmd needs to put the process into the background. */
-  startMs: may(ms()),
-  startExitCode: may(whole(0, 255)),
+  startMs: optional(ms()),
+  startExitCode: optional(whole(0, 255)),
   /** Whether StartCmd is the process itself and returns only at its end. */
-  foreground: or(boolean(), false),
-  stopMs: may(ms()),
+  foreground: withDefault(boolean(), false),
+  stopMs: optional(ms()),
   /** Whether StopCmd ends the process. */
-  obeysStop: or(boolean(), true),
+  obeysStop: withDefault(boolean(), true),
   /** Whether the process survives even SIGKILL. */
-  unkillable: or(boolean(), false),
+  unkillable: withDefault(boolean(), false),
   /** Run time, or null if the process runs until it is stopped. */
-  runMs: or(nullable(ms()), null),
-  exitCode: or(whole(0, 255), 0),
+  runMs: withDefault(nullable(ms()), null),
+  exitCode: withDefault(whole(0, 255), 0),
   /** Whether every host already has the package. */
-  cached: or(boolean(), false),
-  downloadMs: or(ms(), 3000),
-  unpackMs: or(ms(), 500),
+  cached: withDefault(boolean(), false),
+  downloadMs: withDefault(ms(), 3000),
+  unpackMs: withDefault(ms(), 500),
   /** Whether the pid file ends in a newline. */
-  pidFileNewline: or(boolean(), false),
+  pidFileNewline: withDefault(boolean(), false),
 })
 
 const RESTART_POLICY = object({
-  policy: or(choice('Never', 'Always', 'OnFailure'), 'OnFailure'),
-  interval: or(whole(0, 1_000_000), 0),
-  backoff: or(whole(0, 1_000_000), 0),
-  maxtimes: or(whole(0, 1_000_000), 0),
+  policy: withDefault(choice('Never', 'Always', 'OnFailure'), 'OnFailure'),
+  interval: withDefault(whole(0, 1_000_000), 0),
+  backoff: withDefault(whole(0, 1_000_000), 0),
+  maxtimes: withDefault(whole(0, 1_000_000), 0),
 })
 
-const KILL_POLICY = object({ gracePeriod: may(whole(0, 1_000_000)) })
+const KILL_POLICY = object({ gracePeriod: optional(whole(0, 1_000_000)) })
 
 const PROCESS_KEYS = {
-  procName: must(text('executableName', 200)),
-  user: or(word(), ''),
-  workPath: or(word(), ''),
-  pidFile: or(word(), ''),
-  ports: or(list(PORT, 100), []),
-  uris: or(list(URI, 20), []),
-  startCmd: must(text('command', 1000)),
-  startGracePeriod: or(whole(0, 1_000_000), 1),
+  procName: required(text('executableName', 200)),
+  user: withDefault(word(), ''),
+  workPath: withDefault(word(), ''),
+  pidFile: withDefault(word(), ''),
+  ports: withDefault(list(PORT, 100), []),
+  uris: withDefault(list(URI, 20), []),
+  startCmd: required(text('command', 1000)),
+  startGracePeriod: withDefault(whole(0, 1_000_000), 1),
   /** Overrides the kill policy of the document. */
-  killPolicy: may(KILL_POLICY),
-  stopCmd: or(word(), ''),
-  restartCmd: or(word(), ''),
-  reloadCmd: or(word(), ''),
-  healthChecks: or(list(CHECK, 3), []),
-  resources: or(object({ limits: or(object({ cpu: or(amount(), 0.1), memory: or(amount(), 64) }), {}) }), {}),
-  env: or(list(object({ name: must(word()), value: or(text('text', 1000), '') }), 1000), []),
-  secrets: or(list(object({ secretName: must(word()), items: or(list(object(ITEM), 100), []) }), 100), []),
-  configmaps: or(list(object({ name: must(word()), items: or(list(object(ITEM), 100), []) }), 100), []),
-  simulate: or(SIMULATE, {}),
+  killPolicy: optional(KILL_POLICY),
+  stopCmd: withDefault(word(), ''),
+  restartCmd: withDefault(word(), ''),
+  reloadCmd: withDefault(word(), ''),
+  healthChecks: withDefault(list(CHECK, 3), []),
+  resources: withDefault(
+    object({ limits: withDefault(object({ cpu: withDefault(amount(), 0.1), memory: withDefault(amount(), 64) }), {}) }),
+    {},
+  ),
+  env: withDefault(list(object({ name: required(word()), value: withDefault(text('text', 1000), '') }), 1000), []),
+  secrets: withDefault(
+    list(object({ secretName: required(word()), items: withDefault(list(object(ITEM), 100), []) }), 100),
+    [],
+  ),
+  configmaps: withDefault(
+    list(object({ name: required(word()), items: withDefault(list(object(ITEM), 100), []) }), 100),
+    [],
+  ),
+  simulate: withDefault(SIMULATE, {}),
 }
 
 const UNION = object({
-  name: must(word()),
-  operate: must(choice('UNIQUE', 'MAXPER', 'CLUSTER', 'LIKE', 'UNLIKE', 'GROUPBY', 'EXCLUDE', 'GREATER')),
-  type: may(whole(1, 4)),
-  scalar: may(object({ value: must(number(-1e9, 1e9)) })),
-  text: may(object({ value: must(word()) })),
-  set: may(object({ item: must(list(word(), 1000, 1)) })),
+  name: required(word()),
+  operate: required(choice('UNIQUE', 'MAXPER', 'CLUSTER', 'LIKE', 'UNLIKE', 'GROUPBY', 'EXCLUDE', 'GREATER')),
+  type: optional(whole(1, 4)),
+  scalar: optional(object({ value: required(number(-1e9, 1e9)) })),
+  text: optional(object({ value: required(word()) })),
+  set: optional(object({ item: required(list(word(), 1000, 1)) })),
 })
 
 const CONSTRAINT = object({
-  intersectionItem: or(list(object({ unionData: must(list(UNION, 100, 1)) }), 100), []),
+  intersectionItem: withDefault(list(object({ unionData: required(list(UNION, 100, 1)) }), 100), []),
 })
 
-const LABELS = or(map(word(), word()), {})
+const LABELS = withDefault(map(word(), word()), {})
 
 const ABOUT = {
-  apiVersion: or(word(), 'v4'),
-  kind: must(constant('process')),
-  restartPolicy: or(RESTART_POLICY, {}),
-  killPolicy: or(KILL_POLICY, {}),
-  constraint: or(CONSTRAINT, {}),
-  metadata: must(object({ name: must(named()), namespace: or(named(), 'defaultGroup'), labels: LABELS })),
+  apiVersion: withDefault(word(), 'v4'),
+  kind: required(constant('process')),
+  restartPolicy: withDefault(RESTART_POLICY, {}),
+  killPolicy: withDefault(KILL_POLICY, {}),
+  constraint: withDefault(CONSTRAINT, {}),
+  metadata: required(
+    object({ name: required(named()), namespace: withDefault(named(), 'defaultGroup'), labels: LABELS }),
+  ),
 }
 
-const INSTANCE = or(whole(0, 1000), 1)
+const INSTANCE = withDefault(whole(0, 1000), 1)
 
 /** Standard form: the processes of a task group are a list in the template. */
 export const DOCUMENT = object({
   ...ABOUT,
-  spec: must(
+  spec: required(
     object({
       instance: INSTANCE,
-      template: must(
+      template: required(
         object({
-          metadata: may(object({ name: may(word()), labels: LABELS })),
-          spec: must(object({ processes: must(list(object(PROCESS_KEYS), 20, 1)) })),
+          metadata: optional(object({ name: optional(word()), labels: LABELS })),
+          spec: required(object({ processes: required(list(object(PROCESS_KEYS), 20, 1)) })),
         }),
       ),
     }),
@@ -179,8 +190,13 @@ export const DOCUMENT = object({
 /** Short form, our addition: the keys of a single process are directly in `spec`. */
 export const SHORT_DOCUMENT = object({
   ...ABOUT,
-  spec: must(
-    object({ instance: INSTANCE, ...PROCESS_KEYS, restartPolicy: may(RESTART_POLICY), constraint: may(CONSTRAINT) }),
+  spec: required(
+    object({
+      instance: INSTANCE,
+      ...PROCESS_KEYS,
+      restartPolicy: optional(RESTART_POLICY),
+      constraint: optional(CONSTRAINT),
+    }),
   ),
 })
 

@@ -235,7 +235,7 @@ export function withWrittenApps(group: ForeignDocument): ForeignDocument {
  * Raises a Marathon's limit of running deployments if the scenario's submits could exceed it. Waiting between submits
  * would not do: the deployment of an app that finds no room never ends.
  */
-export function withRoomForDeployments(document: ScenarioDocument, id: string): ScenarioDocument {
+export function withCapacityForDeployments(document: ScenarioDocument, id: string): ScenarioDocument {
   const needed = (document.actions ?? []).filter((action) => action['framework'] === id).length
   const frameworks = document.frameworks.map((framework) => {
     if (framework.kind !== 'marathon' || framework.id !== id) return framework
@@ -256,5 +256,5 @@ export function withSubmits(document: ScenarioDocument, submits: readonly Submit
   const actions = submits.map(
     (submit, n) => ({ atMs: FIRST_SUBMIT_MS + Math.floor(n * gapMs), framework, ...submit }) as unknown as Action,
   )
-  return withRoomForDeployments({ ...document, actions: [...(document.actions ?? []), ...actions] }, framework)
+  return withCapacityForDeployments({ ...document, actions: [...(document.actions ?? []), ...actions] }, framework)
 }

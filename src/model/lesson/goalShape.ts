@@ -10,9 +10,9 @@ import {
   either,
   type Key,
   list,
-  may,
+  optional,
   ms,
-  must,
+  required,
   object,
   type ObjectSpec,
   type Shape,
@@ -34,45 +34,45 @@ function byKind<T extends { readonly kind: string }>(table: KeysByKind<T>): Shap
   const entries = Object.entries<Readonly<Record<string, Key<unknown>>>>(table)
   const specs = entries.map(([kind, keys]): [string, ObjectSpec] => [
     kind,
-    object({ kind: must(constant(kind)), ...keys }),
+    object({ kind: required(constant(kind)), ...keys }),
   ])
   return variants<T>('kind', Object.fromEntries(specs))
 }
 
 const app = someText('appId')
-const count = must(whole(0, 1_000_000))
-const byMs = may(ms())
-const fromMs = may(ms())
+const count = required(whole(0, 1_000_000))
+const byMs = optional(ms())
+const fromMs = optional(ms())
 
 const CONDITION = byKind<GoalCondition>({
-  instances: { app: must(app), count, byMs },
-  deployed: { app: must(app), byMs },
-  tasks: { framework: must(someText('frameworkId')), count, exactly: may(boolean()), byMs },
-  drained: { agent: must(someText('agentId')), byMs },
-  available: { app: must(app), count, fromMs },
-  noFailures: { app: may(app), fromMs },
-  noKills: { app: may(app), fromMs },
+  instances: { app: required(app), count, byMs },
+  deployed: { app: required(app), byMs },
+  tasks: { framework: required(someText('frameworkId')), count, exactly: optional(boolean()), byMs },
+  drained: { agent: required(someText('agentId')), byMs },
+  available: { app: required(app), count, fromMs },
+  noFailures: { app: optional(app), fromMs },
+  noKills: { app: optional(app), fromMs },
   declines: { count, fromMs },
 })
 
 const RULE = byKind<GoalRule>({
   noNewAgents: {},
-  keepSetting: { app: must(app), setting: must(choice(...APP_SETTINGS)) },
+  keepSetting: { app: required(app), setting: required(choice(...APP_SETTINGS)) },
   keepQuotas: {},
-  noAction: { action: must(choice(...ACTION_NAMES)) },
+  noAction: { action: required(choice(...ACTION_NAMES)) },
 })
 
 const sentence = text('text', GOAL_LIMITS.text)
-const TEXT = either(sentence, object({ en: must(sentence), zh: must(sentence) }))
+const TEXT = either(sentence, object({ en: required(sentence), zh: required(sentence) }))
 
 /** An operation that does not apply is reported when the solution is shown. */
 const OPERATION = document('op', 'path') as Shape<PatchOperation>
 
 export const GOAL = object({
-  conditions: must(list(CONDITION, GOAL_LIMITS.items, 1)),
-  rules: may(list(RULE, GOAL_LIMITS.items)),
-  allow: may(list(choice(...SHORTCUTS), SHORTCUTS.length)),
-  hints: may(list(TEXT, GOAL_LIMITS.hints)),
-  cause: may(TEXT),
-  solution: may(object({ text: must(TEXT), change: must(list(OPERATION, MAX_OPERATIONS, 1)) })),
+  conditions: required(list(CONDITION, GOAL_LIMITS.items, 1)),
+  rules: optional(list(RULE, GOAL_LIMITS.items)),
+  allow: optional(list(choice(...SHORTCUTS), SHORTCUTS.length)),
+  hints: optional(list(TEXT, GOAL_LIMITS.hints)),
+  cause: optional(TEXT),
+  solution: optional(object({ text: required(TEXT), change: required(list(OPERATION, MAX_OPERATIONS, 1)) })),
 }) as Shape<Goal>

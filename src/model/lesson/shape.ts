@@ -7,9 +7,9 @@ import {
   either,
   list,
   map,
-  may,
+  optional,
   ms,
-  must,
+  required,
   number,
   object,
   text,
@@ -22,75 +22,90 @@ import { LESSON_LIMITS as MAX } from './limits.ts'
 
 function localized(what: 'title' | 'text') {
   const one = text(what, MAX[what])
-  return either(one, object({ en: must(one), zh: must(one) }))
+  return either(one, object({ en: required(one), zh: required(one) }))
 }
 
 const TITLE = localized('title')
 const TEXT = localized('text')
 const NAME = text('name', 300)
 
-const PATTERN_KEYS = { where: may(document()), fromMs: may(ms()), nth: may(whole(1, 10_000)) }
-const PATTERN = object({ type: must(choice(...RECORD_TYPES)), ...PATTERN_KEYS })
-const RELATIVE_KEYS = { type: may(choice(...RECORD_TYPES)), ...PATTERN_KEYS, afterMs: may(ms()) }
-const MOMENT = object({ ...RELATIVE_KEYS, atMs: may(ms()), ordinal: may(whole(-1)), name: may(NAME) })
+const PATTERN_KEYS = { where: optional(document()), fromMs: optional(ms()), nth: optional(whole(1, 10_000)) }
+const PATTERN = object({ type: required(choice(...RECORD_TYPES)), ...PATTERN_KEYS })
+const RELATIVE_KEYS = { type: optional(choice(...RECORD_TYPES)), ...PATTERN_KEYS, afterMs: optional(ms()) }
+const MOMENT = object({ ...RELATIVE_KEYS, atMs: optional(ms()), ordinal: optional(whole(-1)), name: optional(NAME) })
 
 const NAMED_SUBJECTS = ['task', 'agent', 'app', 'share', 'lane', 'state', 'track', 'bar'] as const
 const SUBJECT = variants('kind', {
-  row: object({ kind: must(constant('row')), ordinal: may(whole()) }),
-  chart: object({ kind: must(constant('chart')), id: must(NAME), state: may(NAME) }),
-  ...Object.fromEntries(NAMED_SUBJECTS.map((kind) => [kind, object({ kind: must(constant(kind)), id: must(NAME) })])),
+  row: object({ kind: required(constant('row')), ordinal: optional(whole()) }),
+  chart: object({ kind: required(constant('chart')), id: required(NAME), state: optional(NAME) }),
+  ...Object.fromEntries(
+    NAMED_SUBJECTS.map((kind) => [kind, object({ kind: required(constant(kind)), id: required(NAME) })]),
+  ),
 })
 
 const VIEW = object({
-  figure: may(choice('overview', 'sequence', 'concept')),
-  depth: may(whole(1, 3)),
-  dialect: may(choice('figure', 'driver', 'http')),
-  scale: may(choice('gaps', 'true', 'order')),
-  hidden: may(list(NAME)),
-  folded: may(map(NAME, boolean())),
+  figure: optional(choice('overview', 'sequence', 'concept')),
+  depth: optional(whole(1, 3)),
+  dialect: optional(choice('figure', 'driver', 'http')),
+  scale: optional(choice('gaps', 'true', 'order')),
+  hidden: optional(list(NAME)),
+  folded: optional(map(NAME, boolean())),
 })
 
 const ACTION = document('do')
 
 const ANSWER = object({
-  text: must(TITLE),
-  correct: may(boolean()),
-  explanation: may(TEXT),
-  actions: may(list(ACTION, MAX.actions)),
-  moment: may(object(RELATIVE_KEYS)),
-  subject: may(SUBJECT),
+  text: required(TITLE),
+  correct: optional(boolean()),
+  explanation: optional(TEXT),
+  actions: optional(list(ACTION, MAX.actions)),
+  moment: optional(object(RELATIVE_KEYS)),
+  subject: optional(SUBJECT),
 })
 
-const QUESTION = object({ text: must(TEXT), answers: may(list(ANSWER, MAX.answers)), explanation: may(TEXT) })
-const TASK = object({ text: must(TITLE), hint: may(TEXT), event: must(PATTERN), solution: must(ACTION) })
-const PICTURE = object({ z: must(text('text', MAX.picture)), width: must(number()), height: must(number()) })
+const QUESTION = object({
+  text: required(TEXT),
+  answers: optional(list(ANSWER, MAX.answers)),
+  explanation: optional(TEXT),
+})
+const TASK = object({
+  text: required(TITLE),
+  hint: optional(TEXT),
+  event: required(PATTERN),
+  solution: required(ACTION),
+})
+const PICTURE = object({
+  z: required(text('text', MAX.picture)),
+  width: required(number()),
+  height: required(number()),
+})
 
 const PART = object({
-  moment: may(MOMENT),
-  view: may(VIEW),
-  subject: may(SUBJECT),
-  title: may(TITLE),
-  text: may(TEXT),
-  question: may(QUESTION),
-  task: may(TASK),
-  goal: may(GOAL),
-  notes: may(TEXT),
-  picture: may(PICTURE),
+  moment: optional(MOMENT),
+  view: optional(VIEW),
+  subject: optional(SUBJECT),
+  title: optional(TITLE),
+  text: optional(TEXT),
+  question: optional(QUESTION),
+  task: optional(TASK),
+  goal: optional(GOAL),
+  notes: optional(TEXT),
+  picture: optional(PICTURE),
 })
 
 export const LESSON = object({
-  version: must(constant(1)),
-  kind: must(constant('lesson')),
-  id: may(text('id', 100)),
-  title: must(TITLE),
-  subtitle: may(TITLE),
-  summary: may(TEXT),
-  scenario: must(either(text('id', 100), document())),
-  view: may(VIEW),
-  parts: must(list(PART, MAX.parts, 1)),
-  review: may(list(QUESTION, MAX.review)),
-  difficulty: may(choice('easy', 'medium', 'hard')),
-  sources: may(list(NAME, MAX.sources)),
+  version: required(constant(1)),
+  kind: required(constant('lesson')),
+  id: optional(text('id', 100)),
+  title: required(TITLE),
+  subtitle: optional(TITLE),
+  summary: optional(TEXT),
+  scenario: required(either(text('id', 100), document())),
+  view: optional(VIEW),
+  parts: required(list(PART, MAX.parts, 1)),
+  review: optional(list(QUESTION, MAX.review)),
+  difficulty: optional(choice('easy', 'medium', 'hard')),
+  sources: optional(list(NAME, MAX.sources)),
 })
 
 /**

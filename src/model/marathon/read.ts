@@ -16,7 +16,7 @@ import {
   notEmpty,
   object,
   optional,
-  or,
+  withDefault,
   type Read,
   type Reader,
   record,
@@ -31,29 +31,29 @@ const scheme = word('HTTP', 'HTTPS')
 export const DEFAULT_DELAY_SECONDS = 15
 
 export const healthCheck = object({
-  protocol: or(word('HTTP', 'HTTPS', 'TCP', 'COMMAND', 'MESOS_TCP', 'MESOS_HTTP', 'MESOS_HTTPS'), 'HTTP'),
+  protocol: withDefault(word('HTTP', 'HTTPS', 'TCP', 'COMMAND', 'MESOS_TCP', 'MESOS_HTTP', 'MESOS_HTTPS'), 'HTTP'),
   path: optional(anyText),
   port: optional(port),
   portIndex: optional(port),
   command: optional(small({ value: anyText })),
-  gracePeriodSeconds: or(count, 300),
-  intervalSeconds: or(count, 60),
-  timeoutSeconds: or(int({}), 20),
-  maxConsecutiveFailures: or(count, 3),
-  ignoreHttp1xx: or(bool, false),
-  delaySeconds: or(count, DEFAULT_DELAY_SECONDS),
-  ipProtocol: or(word('IPv4', 'IPv6'), 'IPv4'),
+  gracePeriodSeconds: withDefault(count, 300),
+  intervalSeconds: withDefault(count, 60),
+  timeoutSeconds: withDefault(int({}), 20),
+  maxConsecutiveFailures: withDefault(count, 3),
+  ignoreHttp1xx: withDefault(bool, false),
+  delaySeconds: withDefault(count, DEFAULT_DELAY_SECONDS),
+  ipProtocol: withDefault(word('IPv4', 'IPv6'), 'IPv4'),
 })
 
 export const readinessCheck = object({
-  name: or(some, 'readinessCheck'),
-  protocol: or(scheme, 'HTTP'),
-  path: or(path, '/'),
-  portName: or(legacyName, 'http-api'),
-  intervalSeconds: or(count, 30),
-  timeoutSeconds: or(int({ min: 1 }), 10),
-  httpStatusCodesForReady: or(notEmpty(set(int({}))), [200]),
-  preserveLastResponse: or(bool, false),
+  name: withDefault(some, 'readinessCheck'),
+  protocol: withDefault(scheme, 'HTTP'),
+  path: withDefault(path, '/'),
+  portName: withDefault(legacyName, 'http-api'),
+  intervalSeconds: withDefault(count, 30),
+  timeoutSeconds: withDefault(int({ min: 1 }), 10),
+  httpStatusCodesForReady: withDefault(notEmpty(set(int({}))), [200]),
+  preserveLastResponse: withDefault(bool, false),
 })
 
 export const command = either(object({ shell: some }), object({ argv: notEmpty(list(anyText)) }))
@@ -63,21 +63,21 @@ const check = object({
     object({
       portIndex: optional(port),
       path: optional(path),
-      scheme: or(scheme, 'HTTP'),
+      scheme: withDefault(scheme, 'HTTP'),
     }),
   ),
   tcp: optional(object({ portIndex: optional(port) })),
   exec: optional(small({ command })),
-  intervalSeconds: or(count, 60),
-  timeoutSeconds: or(count, 20),
-  delaySeconds: or(count, 15),
+  intervalSeconds: withDefault(count, 60),
+  timeoutSeconds: withDefault(count, 20),
+  delaySeconds: withDefault(count, 15),
 })
 
 export const artifact = object({
   uri: path,
-  extract: or(bool, true),
-  executable: or(bool, false),
-  cache: or(bool, false),
+  extract: withDefault(bool, true),
+  executable: withDefault(bool, false),
+  cache: withDefault(bool, false),
   destPath: optional(path),
 })
 
@@ -89,8 +89,8 @@ export const upgradeStrategy = object({
 
 const seconds = long({ min: 0 })
 const unreachableTimes = object({
-  inactiveAfterSeconds: or(seconds, 0),
-  expungeAfterSeconds: or(seconds, 0),
+  inactiveAfterSeconds: withDefault(seconds, 0),
+  expungeAfterSeconds: withDefault(seconds, 0),
 })
 
 /** Any text means disabled: the generated union type does not check the value. */
@@ -105,9 +105,9 @@ export const resourceLimits = object({
 
 /** The defaults are also the minimums. Source: resources.raml. */
 export const executorResources = object({
-  cpus: or(double({ min: 0.1 }), 0.1),
-  mem: or(double({ min: 32 }), 32),
-  disk: or(double({ min: 10 }), 10),
+  cpus: withDefault(double({ min: 0.1 }), 0.1),
+  mem: withDefault(double({ min: 32 }), 32),
+  disk: withDefault(double({ min: 10 }), 10),
 })
 
 export const envValue = either(anyText, small({ secret: anyText }))

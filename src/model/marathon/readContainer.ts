@@ -1,7 +1,7 @@
 /** Readers of containers, networks, ports and volumes. Source: appContainer.raml, network.raml, volumes.raml. */
 import { isName } from './ids.ts'
 import { anyText, bool, int, long, some, text, word } from './readScalar.ts'
-import { converted, either, list, type Members, object, optional, or, record, set, small } from './reader.ts'
+import { converted, either, list, type Members, object, optional, withDefault, record, set, small } from './reader.ts'
 
 export const port = int({ min: 0, max: 65535 })
 export const labels = record(anyText)
@@ -11,48 +11,48 @@ const protocol = word('tcp', 'udp', 'udp,tcp')
 export const network = object({
   // Names of CNI networks have no pattern, because they may contain underscores.
   name: optional(text({ min: 1, max: 63 })),
-  mode: or(word('container', 'container/bridge', 'host'), 'container'),
-  labels: or(labels, {}),
+  mode: withDefault(word('container', 'container/bridge', 'host'), 'container'),
+  labels: withDefault(labels, {}),
 })
 
 export const portDefinition = object({
-  port: or(port, 0),
+  port: withDefault(port, 0),
   name: optional(legacyName),
-  protocol: or(protocol, 'tcp'),
-  labels: or(labels, {}),
+  protocol: withDefault(protocol, 'tcp'),
+  labels: withDefault(labels, {}),
 })
 
 export const portMapping = object({
-  containerPort: or(port, 0),
+  containerPort: withDefault(port, 0),
   /** null: no port on the host; 0: any port of the offer; n: exactly n. */
   hostPort: optional(port),
-  servicePort: or(port, 0),
+  servicePort: withDefault(port, 0),
   name: optional(legacyName),
-  protocol: or(protocol, 'tcp'),
-  labels: or(labels, {}),
-  networkNames: or(list(anyText), []),
+  protocol: withDefault(protocol, 'tcp'),
+  labels: withDefault(labels, {}),
+  networkNames: withDefault(list(anyText), []),
 })
 
 const discoveryPort = object({
-  number: or(port, 0),
+  number: withDefault(port, 0),
   name: legacyName,
-  protocol: or(protocol, 'tcp'),
-  labels: or(labels, {}),
+  protocol: withDefault(protocol, 'tcp'),
+  labels: withDefault(labels, {}),
 })
 
 export const ipAddress = object({
   /** Has no effect. */
   groups: optional(list(anyText)),
   networkName: optional(some),
-  labels: or(labels, {}),
-  discovery: optional(object({ ports: or(list(discoveryPort), []) })),
+  labels: withDefault(labels, {}),
+  discovery: optional(object({ ports: withDefault(list(discoveryPort), []) })),
 })
 
 const docker = object({
   image: some,
-  forcePullImage: or(bool, false),
-  privileged: or(bool, false),
-  parameters: or(list(object({ key: some, value: anyText })), []),
+  forcePullImage: withDefault(bool, false),
+  privileged: withDefault(bool, false),
+  parameters: withDefault(list(object({ key: some, value: anyText })), []),
   pullConfig: optional(small({ secret: anyText })),
   credential: optional(small({ principal: anyText, secret: optional(anyText) })),
   network: optional(word('BRIDGE', 'HOST', 'NONE', 'USER')),
@@ -63,12 +63,12 @@ const size = long({ min: 0 })
 const mode = word('RO', 'RW')
 
 export const persistent = object({
-  type: or(word('root', 'path', 'mount'), 'root'),
+  type: withDefault(word('root', 'path', 'mount'), 'root'),
   /** MiB */
   size,
   maxSize: optional(size),
   profileName: optional(anyText),
-  constraints: or(set(list(anyText)), []),
+  constraints: withDefault(set(list(anyText)), []),
 })
 
 /** A volume of a Docker volume driver, or of an unknown provider. */
@@ -77,9 +77,9 @@ const dvdi = object({
   size: optional(size),
   name: optional(anyText),
   provider: optional(anyText),
-  options: or(labels, {}),
+  options: withDefault(labels, {}),
   /** Whether other apps may use the volume too. */
-  shared: or(bool, false),
+  shared: withDefault(bool, false),
 })
 
 const csiOptions = object({
@@ -121,7 +121,7 @@ export const linuxInfo = object({
   seccomp: optional(
     object({
       profileName: optional(anyText),
-      unconfined: or(bool, false),
+      unconfined: withDefault(bool, false),
     }),
   ),
   ipcInfo: optional(
@@ -134,9 +134,9 @@ export const linuxInfo = object({
 })
 
 export const container = object({
-  type: or(word('MESOS', 'DOCKER'), 'DOCKER'),
+  type: withDefault(word('MESOS', 'DOCKER'), 'DOCKER'),
   docker: optional(docker),
   portMappings: optional(list(portMapping)),
-  volumes: or(list(volume), []),
+  volumes: withDefault(list(volume), []),
   linuxInfo: optional(linuxInfo),
 })

@@ -13,7 +13,7 @@ import {
   notEmpty,
   object,
   optional,
-  or,
+  withDefault,
   type Read,
   type Reader,
   record,
@@ -23,10 +23,10 @@ import {
 const name = text({ min: 1, max: 63, pattern: isName })
 
 const resources = object({
-  cpus: or(double({ min: 0.001 }), 1),
-  mem: or(double({ min: 0.001 }), 128),
-  disk: or(amount, 0),
-  gpus: or(count, 0),
+  cpus: withDefault(double({ min: 0.001 }), 1),
+  mem: withDefault(double({ min: 0.001 }), 128),
+  disk: withDefault(amount, 0),
+  gpus: withDefault(count, 0),
 })
 
 const endpoint = object({
@@ -42,7 +42,7 @@ const endpoint = object({
 const httpCheck = object({
   endpoint: name,
   path: optional(path),
-  scheme: or(word('HTTP', 'HTTPS'), 'HTTP'),
+  scheme: withDefault(word('HTTP', 'HTTPS'), 'HTTP'),
 })
 const tcpCheck = object({ endpoint: name })
 const commandCheck = object({ command: app.command })
@@ -51,11 +51,11 @@ const healthCheck = object({
   http: optional(httpCheck),
   tcp: optional(tcpCheck),
   exec: optional(commandCheck),
-  gracePeriodSeconds: or(count, 300),
-  intervalSeconds: or(count, 60),
-  maxConsecutiveFailures: or(count, 3),
-  timeoutSeconds: or(count, 20),
-  delaySeconds: or(count, 15),
+  gracePeriodSeconds: withDefault(count, 300),
+  intervalSeconds: withDefault(count, 60),
+  maxConsecutiveFailures: withDefault(count, 3),
+  timeoutSeconds: withDefault(count, 20),
+  delaySeconds: withDefault(count, 15),
 })
 
 /** A check whose result Marathon only reports. */
@@ -63,9 +63,9 @@ const check = object({
   http: optional(httpCheck),
   tcp: optional(tcpCheck),
   exec: optional(commandCheck),
-  intervalSeconds: or(int({}), 60),
-  timeoutSeconds: or(int({}), 20),
-  delaySeconds: or(int({}), 15),
+  intervalSeconds: withDefault(int({}), 60),
+  timeoutSeconds: withDefault(int({}), 20),
+  delaySeconds: withDefault(int({}), 15),
 })
 
 const exec = object({
@@ -96,17 +96,17 @@ const container = object({
   exec: optional(exec),
   resources,
   resourceLimits: optional(app.resourceLimits),
-  endpoints: or(list(endpoint), []),
+  endpoints: withDefault(list(endpoint), []),
   image: optional(image),
-  environment: or(record(app.envValue), {}),
+  environment: withDefault(record(app.envValue), {}),
   user: optional(anyText),
   healthCheck: optional(healthCheck),
   check: optional(check),
   linuxInfo: optional(linuxInfo),
   tty: optional(bool),
-  volumeMounts: or(list(volumeMount), []),
-  artifacts: or(list(app.artifact), []),
-  labels: or(labels, {}),
+  volumeMounts: withDefault(list(volumeMount), []),
+  artifacts: withDefault(list(app.artifact), []),
+  labels: withDefault(labels, {}),
   lifecycle: optional(lifecycle),
 })
 
@@ -129,14 +129,14 @@ const DEFAULT_SCHEDULING = {
 } as const
 
 const backoff = object({
-  backoff: or(amount, DEFAULT_SCHEDULING.backoff.backoff),
-  backoffFactor: or(amount, DEFAULT_SCHEDULING.backoff.backoffFactor),
-  maxLaunchDelay: or(amount, DEFAULT_SCHEDULING.backoff.maxLaunchDelay),
+  backoff: withDefault(amount, DEFAULT_SCHEDULING.backoff.backoff),
+  backoffFactor: withDefault(amount, DEFAULT_SCHEDULING.backoff.backoffFactor),
+  maxLaunchDelay: withDefault(amount, DEFAULT_SCHEDULING.backoff.maxLaunchDelay),
 })
 
 const upgrade = object({
-  minimumHealthCapacity: or(fraction, 1),
-  maximumOverCapacity: or(fraction, 1),
+  minimumHealthCapacity: withDefault(fraction, 1),
+  maximumOverCapacity: withDefault(fraction, 1),
 })
 
 const constraint = object({
@@ -146,20 +146,20 @@ const constraint = object({
 })
 
 const placement = object({
-  constraints: or(set(constraint), []),
-  acceptedResourceRoles: or(set(anyText), []),
+  constraints: withDefault(set(constraint), []),
+  acceptedResourceRoles: withDefault(set(anyText), []),
 })
 
 const scheduling = object({
-  backoff: or(backoff, DEFAULT_SCHEDULING.backoff),
+  backoff: withDefault(backoff, DEFAULT_SCHEDULING.backoff),
   /** Null, like `unreachableStrategy`, until the default is set, which depends on the volumes. */
   upgrade: optional(upgrade),
-  placement: or(placement, DEFAULT_SCHEDULING.placement),
-  killSelection: or(word('YOUNGEST_FIRST', 'OLDEST_FIRST'), DEFAULT_SCHEDULING.killSelection),
+  placement: withDefault(placement, DEFAULT_SCHEDULING.placement),
+  killSelection: withDefault(word('YOUNGEST_FIRST', 'OLDEST_FIRST'), DEFAULT_SCHEDULING.killSelection),
   unreachableStrategy: optional(app.unreachableStrategy),
 })
 
-const fixedScaling = object({ instances: or(count, 1) })
+const fixedScaling = object({ instances: withDefault(count, 1) })
 
 /** `kind` tells the kinds of scaling apart, although there is only one. Source: ObjectVisitor.scala. */
 const scaling: Reader<number> = (value, at, findings) => {
@@ -169,21 +169,21 @@ const scaling: Reader<number> = (value, at, findings) => {
 
 const members = object({
   id: text({ min: 1, pattern: isPathText }),
-  labels: or(labels, {}),
+  labels: withDefault(labels, {}),
   user: optional(anyText),
-  environment: or(record(app.envValue), {}),
+  environment: withDefault(record(app.envValue), {}),
   containers: notEmpty(list(container)),
-  secrets: or(record(app.secret), {}),
-  volumes: or(list(volume), []),
+  secrets: withDefault(record(app.secret), {}),
+  volumes: withDefault(list(volume), []),
   /** Empty by default; the containers then use the host's network. */
-  networks: or(list(network), []),
-  scheduling: or(scheduling, DEFAULT_SCHEDULING),
-  executorResources: or(app.executorResources, DEFAULT_EXECUTOR_RESOURCES),
+  networks: withDefault(list(network), []),
+  scheduling: withDefault(scheduling, DEFAULT_SCHEDULING),
+  executorResources: withDefault(app.executorResources, DEFAULT_EXECUTOR_RESOURCES),
   role: optional(some),
   linuxInfo: optional(linuxInfo),
   legacySharedCgroups: optional(bool),
   version: optional(app.time),
-  scaling: or(scaling, 1),
+  scaling: withDefault(scaling, 1),
 })
 
 const podDocument = converted(members, ({ version: _version, scaling: instances, ...pod }) => ({

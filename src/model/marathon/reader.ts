@@ -76,7 +76,7 @@ export interface Optional<T> {
   readonly otherwise: T
 }
 
-export const or = <T>(reader: Reader<T>, otherwise: NoInfer<T>): Optional<T> => ({ reader, otherwise })
+export const withDefault = <T>(reader: Reader<T>, otherwise: NoInfer<T>): Optional<T> => ({ reader, otherwise })
 export const optional = <T>(reader: Reader<T>): Optional<T | null> => ({ reader, otherwise: null })
 
 /** Members of an object, in the order in which they are read. One that is only a reader is required. */

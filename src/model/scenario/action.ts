@@ -1,17 +1,17 @@
 /** Shape of the document's actions, and functions that parse the agents and tasks within them. */
-import { must as present } from '#base/assert.ts'
+import { must } from '#base/assert.ts'
 import { ACTION_NAMES, ACTIONS, type ActionName } from '../actions/actions.ts'
 import { AGENT, type AgentRead, agentSpecs, expandedIds } from './agent.ts'
 import { TASKS } from './framework.ts'
 import { read } from './read.ts'
 import { repetitions } from './repeats.ts'
-import { type ObjectSpec, constant, ms, must, object, or, variants } from './shape.ts'
+import { type ObjectSpec, constant, ms, required, object, withDefault, variants } from './shape.ts'
 import type { Action, ActionOf, AgentSpec, TaskSpec } from './types.ts'
 
 /** `deliverAt` names its delivery time itself, so that `atMs`, the time from which it applies, is optional. */
 function spec(action: ActionName): ObjectSpec {
-  const atMs = action === 'deliverAt' ? or(ms(), 0) : must(ms())
-  return object({ atMs, do: must(constant(action)), ...ACTIONS[action].keys })
+  const atMs = action === 'deliverAt' ? withDefault(ms(), 0) : required(ms())
+  return object({ atMs, do: required(constant(action)), ...ACTIONS[action].keys })
 }
 
 export const ACTION = variants<Action>('do', Object.fromEntries(ACTION_NAMES.map((action) => [action, spec(action)])))
@@ -32,7 +32,7 @@ export function expandAddAgent(action: Action): readonly Action[] {
 
 /** Agent of an `addAgent`, with defaults. Only for actions of a parsed scenario. */
 export function addedAgent(action: ActionOf<'addAgent'>): AgentSpec {
-  return present(agentSpecs(read<AgentRead>(AGENT, action.agent, '', []))[0], 'an added agent is one agent')
+  return must(agentSpecs(read<AgentRead>(AGENT, action.agent, '', []))[0], 'an added agent is one agent')
 }
 
 /** Tasks of a `submitTasks`, with defaults. Only for actions of a parsed scenario. */

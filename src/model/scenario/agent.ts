@@ -6,13 +6,13 @@ import {
   boolean,
   choice,
   list,
-  may,
+  optional,
   ms,
-  must,
+  required,
   nullable,
   number,
   object,
-  or,
+  withDefault,
   span,
   text,
   whole,
@@ -22,20 +22,20 @@ import {
 export const DEFAULT_AGENT_RESOURCES = 'cpus:1;mem:1024;disk:10240;ports:[31000-32000]'
 
 export const AGENT_FLAGS = object({
-  registrationBackoffFactorMs: or(ms(), 1000),
-  executorRegistrationTimeoutMs: or(ms(1), 60_000),
-  executorReregistrationTimeoutMs: or(whole(1, 15_000), 2000),
-  executorReregistrationRetryIntervalMs: or(nullable(ms(1)), null),
-  executorShutdownGracePeriodMs: or(ms(), 5000),
-  recoveryTimeoutMs: or(ms(1), 900_000),
-  httpCommandExecutor: or(boolean(), false),
-  gcDelayMs: or(ms(), 604_800_000),
-  diskWatchIntervalMs: or(ms(1), 60_000),
-  gcDiskHeadroom: or(number(0, 1), 0.1),
-  maxCompletedExecutorsPerFramework: or(whole(), 150),
-  authenticationTimeoutMinMs: or(ms(1), 5000),
-  authenticationTimeoutMaxMs: or(ms(1), 60_000),
-  authenticationBackoffFactorMs: or(ms(), 1000),
+  registrationBackoffFactorMs: withDefault(ms(), 1000),
+  executorRegistrationTimeoutMs: withDefault(ms(1), 60_000),
+  executorReregistrationTimeoutMs: withDefault(whole(1, 15_000), 2000),
+  executorReregistrationRetryIntervalMs: withDefault(nullable(ms(1)), null),
+  executorShutdownGracePeriodMs: withDefault(ms(), 5000),
+  recoveryTimeoutMs: withDefault(ms(1), 900_000),
+  httpCommandExecutor: withDefault(boolean(), false),
+  gcDelayMs: withDefault(ms(), 604_800_000),
+  diskWatchIntervalMs: withDefault(ms(1), 60_000),
+  gcDiskHeadroom: withDefault(number(0, 1), 0.1),
+  maxCompletedExecutorsPerFramework: withDefault(whole(), 150),
+  authenticationTimeoutMinMs: withDefault(ms(1), 5000),
+  authenticationTimeoutMaxMs: withDefault(ms(1), 60_000),
+  authenticationBackoffFactorMs: withDefault(ms(), 1000),
 })
 
 /** Maximum number of agents in one scenario, after unfolding `count`. */
@@ -50,11 +50,11 @@ const earlierId = () =>
 
 /** An executor that runs on an agent when the scenario begins. Source of `type`: mesos.proto, ExecutorInfo.Type. */
 export const EXECUTOR = object({
-  id: must(someText('executorId')),
-  framework: must(someText('frameworkId')),
-  resources: or(resources(), ''),
-  role: or(nullable(role()), null),
-  type: or(choice('CUSTOM', 'DEFAULT'), 'CUSTOM'),
+  id: required(someText('executorId')),
+  framework: required(someText('frameworkId')),
+  resources: withDefault(resources(), ''),
+  role: withDefault(nullable(role()), null),
+  type: withDefault(choice('CUSTOM', 'DEFAULT'), 'CUSTOM'),
 })
 
 export const RUNNING_STATES = [
@@ -71,33 +71,33 @@ export const RUNNING_STATES = [
 
 /** A task that runs on an agent when the scenario begins. */
 export const RUNNING = object({
-  id: must(taskId()),
-  framework: must(someText('frameworkId')),
-  name: or(nullable(text('name', 1000)), null),
-  resources: or(resources(), ''),
-  role: or(nullable(role()), null),
-  executor: or(nullable(someText('executorId')), null),
-  state: or(choice(...RUNNING_STATES), 'TASK_RUNNING'),
-  image: or(nullable(text('imageName', 500)), null),
+  id: required(taskId()),
+  framework: required(someText('frameworkId')),
+  name: withDefault(nullable(text('name', 1000)), null),
+  resources: withDefault(resources(), ''),
+  role: withDefault(nullable(role()), null),
+  executor: withDefault(nullable(someText('executorId')), null),
+  state: withDefault(choice(...RUNNING_STATES), 'TASK_RUNNING'),
+  image: withDefault(nullable(text('imageName', 500)), null),
 })
 
 export const AGENT = object({
-  id: must(componentId()),
-  count: may(whole(1, MAX_AGENTS)),
-  resources: or(agentResources(), DEFAULT_AGENT_RESOURCES),
-  attributes: or(attributes(), {}),
-  domain: or(nullable(domain()), null),
-  startAtMs: or(ms(), 0),
-  containerLaunchMs: or(span(), [20, 60]),
-  imagePullMs: or(span(), [2000, 8000]),
-  fetchMs: or(span(), [100, 500]),
-  flags: or(AGENT_FLAGS, {}),
-  agentId: or(earlierId(), null),
-  hostname: or(nullable(someText('hostname')), null),
+  id: required(componentId()),
+  count: optional(whole(1, MAX_AGENTS)),
+  resources: withDefault(agentResources(), DEFAULT_AGENT_RESOURCES),
+  attributes: withDefault(attributes(), {}),
+  domain: withDefault(nullable(domain()), null),
+  startAtMs: withDefault(ms(), 0),
+  containerLaunchMs: withDefault(span(), [20, 60]),
+  imagePullMs: withDefault(span(), [2000, 8000]),
+  fetchMs: withDefault(span(), [100, 500]),
+  flags: withDefault(AGENT_FLAGS, {}),
+  agentId: withDefault(earlierId(), null),
+  hostname: withDefault(nullable(someText('hostname')), null),
   /** Dynamic reservations, written like `resources` and taken from their unreserved part. */
-  reserved: or(resources(), ''),
-  executors: or(list(EXECUTOR, MAX_RUNNING), []),
-  tasks: or(list(RUNNING, MAX_RUNNING), []),
+  reserved: withDefault(resources(), ''),
+  executors: withDefault(list(EXECUTOR, MAX_RUNNING), []),
+  tasks: withDefault(list(RUNNING, MAX_RUNNING), []),
 })
 export type AgentRead = Parsed<typeof AGENT>
 export type AgentSpec = Omit<AgentRead, 'count'>

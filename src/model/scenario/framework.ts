@@ -9,13 +9,13 @@ import {
   choice,
   list,
   map,
-  may,
+  optional,
   ms,
-  must,
+  required,
   nullable,
   number,
   object,
-  or,
+  withDefault,
   text,
   variants,
   whole,
@@ -39,92 +39,92 @@ export const CAPABILITIES = [
  * parallel: 8 on a machine with eight cores.
  */
 export const MARATHON_FLAGS = object({
-  declineOfferDurationMs: or(ms(), 120_000),
-  minReviveOffersIntervalMs: or(ms(), 5000),
-  suppressOffers: may(boolean()),
-  disableSuppressOffers: may(boolean()),
-  launchTokens: or(whole(), 100),
-  launchTokenRefreshIntervalMs: or(ms(1), 30_000),
-  maxParallelOffers: or(whole(1), 8),
-  maxQueuedOffers: or(whole(), 1024),
-  maxInstancesPerOffer: or(whole(1), 5),
-  offerMatchingTimeoutMs: or(ms(1), 3000),
-  taskOperationNotificationTimeoutMs: or(ms(1), 30_000),
-  killChunkSize: or(whole(1), 100),
-  killRetryTimeoutMs: or(ms(1), 30_000),
-  taskLaunchConfirmTimeoutMs: or(ms(1), 300_000),
-  taskLaunchTimeoutMs: or(ms(1), 300_000),
-  taskReservationTimeoutMs: or(ms(1), 20_000),
-  reconciliationInitialDelayMs: or(ms(), 15_000),
-  reconciliationIntervalMs: or(ms(1), 600_000),
-  scaleAppsInitialDelayMs: or(ms(), 15_000),
-  scaleAppsIntervalMs: or(ms(1), 300_000),
-  taskLostExpungeInitialDelayMs: or(ms(), 300_000),
-  taskLostExpungeIntervalMs: or(ms(1), 30_000),
-  mesosHeartbeatIntervalMs: or(ms(1), 15_000),
-  mesosHeartbeatFailureThreshold: or(whole(1), 5),
-  storageCompactionIntervalMs: or(ms(1), 30_000),
-  failoverTimeoutMs: or(ms(), 604_800_000),
-  localPortMin: or(whole(0, 65_535), 10_000),
-  localPortMax: or(whole(0, 65_535), 20_000),
-  maxRunningDeployments: or(whole(1), 100),
-  maxParallelStatusUpdates: or(whole(1), 20),
-  maxQueuedStatusUpdates: or(whole(), 10_000),
-  eventStreamMaxOutstandingMessages: or(whole(1), 1024),
-  gpuSchedulingBehavior: or(choice('restricted', 'unrestricted'), 'restricted'),
-  acceptedResourceRolesDefaultBehavior: or(choice('any', 'unreserved', 'reserved'), 'any'),
-  mesosRole: may(role()),
-  mesosUser: or(nullable(text('user', 100)), null),
-  maintenanceMode: or(boolean(), true),
-  drainingSeconds: or(whole(), 0),
-  enableFeatures: or(names('featureNames'), []),
+  declineOfferDurationMs: withDefault(ms(), 120_000),
+  minReviveOffersIntervalMs: withDefault(ms(), 5000),
+  suppressOffers: optional(boolean()),
+  disableSuppressOffers: optional(boolean()),
+  launchTokens: withDefault(whole(), 100),
+  launchTokenRefreshIntervalMs: withDefault(ms(1), 30_000),
+  maxParallelOffers: withDefault(whole(1), 8),
+  maxQueuedOffers: withDefault(whole(), 1024),
+  maxInstancesPerOffer: withDefault(whole(1), 5),
+  offerMatchingTimeoutMs: withDefault(ms(1), 3000),
+  taskOperationNotificationTimeoutMs: withDefault(ms(1), 30_000),
+  killChunkSize: withDefault(whole(1), 100),
+  killRetryTimeoutMs: withDefault(ms(1), 30_000),
+  taskLaunchConfirmTimeoutMs: withDefault(ms(1), 300_000),
+  taskLaunchTimeoutMs: withDefault(ms(1), 300_000),
+  taskReservationTimeoutMs: withDefault(ms(1), 20_000),
+  reconciliationInitialDelayMs: withDefault(ms(), 15_000),
+  reconciliationIntervalMs: withDefault(ms(1), 600_000),
+  scaleAppsInitialDelayMs: withDefault(ms(), 15_000),
+  scaleAppsIntervalMs: withDefault(ms(1), 300_000),
+  taskLostExpungeInitialDelayMs: withDefault(ms(), 300_000),
+  taskLostExpungeIntervalMs: withDefault(ms(1), 30_000),
+  mesosHeartbeatIntervalMs: withDefault(ms(1), 15_000),
+  mesosHeartbeatFailureThreshold: withDefault(whole(1), 5),
+  storageCompactionIntervalMs: withDefault(ms(1), 30_000),
+  failoverTimeoutMs: withDefault(ms(), 604_800_000),
+  localPortMin: withDefault(whole(0, 65_535), 10_000),
+  localPortMax: withDefault(whole(0, 65_535), 20_000),
+  maxRunningDeployments: withDefault(whole(1), 100),
+  maxParallelStatusUpdates: withDefault(whole(1), 20),
+  maxQueuedStatusUpdates: withDefault(whole(), 10_000),
+  eventStreamMaxOutstandingMessages: withDefault(whole(1), 1024),
+  gpuSchedulingBehavior: withDefault(choice('restricted', 'unrestricted'), 'restricted'),
+  acceptedResourceRolesDefaultBehavior: withDefault(choice('any', 'unreserved', 'reserved'), 'any'),
+  mesosRole: optional(role()),
+  mesosUser: withDefault(nullable(text('user', 100)), null),
+  maintenanceMode: withDefault(boolean(), true),
+  drainingSeconds: withDefault(whole(), 0),
+  enableFeatures: withDefault(names('featureNames'), []),
 })
 
 const COMMON = {
-  id: must(componentId()),
-  role: may(role()),
-  roles: may(list(role(), 100, 1)),
-  suppressedRoles: or(list(role(), 100), []),
-  capabilities: or(nullable(list(choice(...CAPABILITIES), 20)), null),
-  startAtMs: or(ms(), 0),
-  stopAtMs: or(nullable(ms()), null),
-  callbackMs: or(ms(), 0),
-  name: or(nullable(someText('name')), null),
+  id: required(componentId()),
+  role: optional(role()),
+  roles: optional(list(role(), 100, 1)),
+  suppressedRoles: withDefault(list(role(), 100), []),
+  capabilities: withDefault(nullable(list(choice(...CAPABILITIES), 20)), null),
+  startAtMs: withDefault(ms(), 0),
+  stopAtMs: withDefault(nullable(ms()), null),
+  callbackMs: withDefault(ms(), 0),
+  name: withDefault(nullable(someText('name')), null),
 }
 
 /** Default size of a task: 1 cpu and 128 MB, as in Mesos' example frameworks. */
 export const TASK = object({
-  id: must(taskId()),
-  count: or(nullable(whole(1, 100_000)), null),
-  cpus: or(number(0, 1e6), 1),
-  mem: or(number(0), 128),
-  disk: or(number(0), 0),
-  gpus: or(whole(0, 1e6), 0),
-  ports: or(whole(0, 10_000), 0),
-  atMs: or(ms(), 0),
-  runMs: or(nullable(ms()), null),
-  exitCode: or(whole(0, 255), 0),
-  ignoreSigterm: or(boolean(), false),
-  killGraceMs: or(nullable(ms()), null),
-  perOffer: or(nullable(whole(1)), null),
-  image: or(nullable(text('imageName', 500)), null),
-  group: or(boolean(), false),
-  reserve: or(boolean(), false),
-  maxCompletionMs: or(nullable(ms()), null),
+  id: required(taskId()),
+  count: withDefault(nullable(whole(1, 100_000)), null),
+  cpus: withDefault(number(0, 1e6), 1),
+  mem: withDefault(number(0), 128),
+  disk: withDefault(number(0), 0),
+  gpus: withDefault(whole(0, 1e6), 0),
+  ports: withDefault(whole(0, 10_000), 0),
+  atMs: withDefault(ms(), 0),
+  runMs: withDefault(nullable(ms()), null),
+  exitCode: withDefault(whole(0, 255), 0),
+  ignoreSigterm: withDefault(boolean(), false),
+  killGraceMs: withDefault(nullable(ms()), null),
+  perOffer: withDefault(nullable(whole(1)), null),
+  image: withDefault(nullable(text('imageName', 500)), null),
+  group: withDefault(boolean(), false),
+  reserve: withDefault(boolean(), false),
+  maxCompletionMs: withDefault(nullable(ms()), null),
 })
 export const TASKS = list(TASK, 1000)
 
 /** Keys of frameworks that can resume tasks from before the scenario. */
-const RETURNING = { frameworkId: or(nullable(someText('assignedId')), null) }
+const RETURNING = { frameworkId: withDefault(nullable(someText('assignedId')), null) }
 
 const MARATHON = object({
-  kind: must(constant('marathon')),
+  kind: required(constant('marathon')),
   ...COMMON,
   ...RETURNING,
-  asImplemented: or(boolean(), false),
-  flags: or(MARATHON_FLAGS, {}),
-  apps: or(list(document('id'), 10_000), []),
-  pods: or(list(document('id'), 10_000), []),
+  asImplemented: withDefault(boolean(), false),
+  flags: withDefault(MARATHON_FLAGS, {}),
+  apps: withDefault(list(document('id'), 10_000), []),
+  pods: withDefault(list(document('id'), 10_000), []),
 })
 
 /**
@@ -139,51 +139,51 @@ function isExpression(source: string): boolean {
   }
 }
 
-const attribute = must(someText('attributeName'))
-const value = must(text('text', 1000))
-const regex = must(text('regex', 1000, (source) => (isExpression(source) ? null : coded('badRegex'))))
+const attribute = required(someText('attributeName'))
+const value = required(text('text', 1000))
+const regex = required(text('regex', 1000, (source) => (isExpression(source) ? null : coded('badRegex'))))
 /** Source: scheduler.proto, AttributeConstraint; `@hostname`, `@region` and `@zone` are written as in Marathon's constraints. */
 const CONSTRAINT = variants<OfferConstraint>('predicate', {
-  exists: object({ predicate: must(constant('exists')), attribute }),
-  notExists: object({ predicate: must(constant('notExists')), attribute }),
-  textEquals: object({ predicate: must(constant('textEquals')), attribute, value }),
-  textNotEquals: object({ predicate: must(constant('textNotEquals')), attribute, value }),
-  textMatches: object({ predicate: must(constant('textMatches')), attribute, value: regex }),
-  textNotMatches: object({ predicate: must(constant('textNotMatches')), attribute, value: regex }),
+  exists: object({ predicate: required(constant('exists')), attribute }),
+  notExists: object({ predicate: required(constant('notExists')), attribute }),
+  textEquals: object({ predicate: required(constant('textEquals')), attribute, value }),
+  textNotEquals: object({ predicate: required(constant('textNotEquals')), attribute, value }),
+  textMatches: object({ predicate: required(constant('textMatches')), attribute, value: regex }),
+  textNotMatches: object({ predicate: required(constant('textNotMatches')), attribute, value: regex }),
 })
 
 const BATCH = object({
-  kind: must(constant('batch')),
+  kind: required(constant('batch')),
   ...COMMON,
   ...RETURNING,
-  api: or(choice('v0', 'v1'), 'v0'),
-  checkpoint: or(boolean(), false),
-  failoverTimeoutMs: or(ms(), 0),
-  refuseMs: or(ms(), 5000),
-  onDone: or(nullable(choice('teardown', 'disconnect')), null),
-  executor: or(choice('command', 'custom'), 'command'),
-  requestResources: or(nullable(resources()), null),
-  messageToExecutor: or(nullable(someText('message')), null),
-  offerFilters: or(map(role(), allocatable(), 100), {}),
-  offerConstraints: or(map(role(), list(list(CONSTRAINT, 100), 100), 100), {}),
-  tasks: or(TASKS, []),
+  api: withDefault(choice('v0', 'v1'), 'v0'),
+  checkpoint: withDefault(boolean(), false),
+  failoverTimeoutMs: withDefault(ms(), 0),
+  refuseMs: withDefault(ms(), 5000),
+  onDone: withDefault(nullable(choice('teardown', 'disconnect')), null),
+  executor: withDefault(choice('command', 'custom'), 'command'),
+  requestResources: withDefault(nullable(resources()), null),
+  messageToExecutor: withDefault(nullable(someText('message')), null),
+  offerFilters: withDefault(map(role(), allocatable(), 100), {}),
+  offerConstraints: withDefault(map(role(), list(list(CONSTRAINT, 100), 100), 100), {}),
+  tasks: withDefault(TASKS, []),
 })
 
-const HOARDER = object({ kind: must(constant('hoarder')), ...COMMON })
+const HOARDER = object({ kind: required(constant('hoarder')), ...COMMON })
 
-const EXTERNAL = object({ kind: must(constant('external')), ...COMMON })
+const EXTERNAL = object({ kind: required(constant('external')), ...COMMON })
 
 /**
  * Time of the daemons' first check of their processes; null if each daemon draws its own. Source:
  * docs/reference/bcs.md#checking-a-process.
  */
-export const BCS_FLAGS = object({ daemonCheckPhaseMs: or(nullable(whole(1, 5000)), null) })
+export const BCS_FLAGS = object({ daemonCheckPhaseMs: withDefault(nullable(whole(1, 5000)), null) })
 
 const BCS = object({
-  kind: must(constant('bcs')),
+  kind: required(constant('bcs')),
   ...COMMON,
-  asImplemented: or(boolean(), false),
-  flags: or(BCS_FLAGS, {}),
+  asImplemented: withDefault(boolean(), false),
+  flags: withDefault(BCS_FLAGS, {}),
 })
 
 const KINDS = { marathon: MARATHON, batch: BATCH, hoarder: HOARDER, bcs: BCS, external: EXTERNAL }

@@ -17,7 +17,7 @@ import {
   either,
   list,
   map,
-  must,
+  required,
   object,
   type Plain,
   type Shape,
@@ -226,7 +226,7 @@ function readRate(written_: string): Result<Rate, CodedError> {
 
 /** `1/10mins`, or `{ "count": 1, "perMs": 600000 }`. */
 export const rate = (): Shape<Rate, Rate | string> =>
-  either(written('rate', readRate), object({ count: must(whole(1)), perMs: must(whole(1)) }))
+  either(written('rate', readRate), object({ count: required(whole(1)), perMs: required(whole(1)) }))
 
 function readPercent(written_: string): Result<number, CodedError> {
   const match = /^\s*(\d+(?:\.\d+)?)%\s*$/.exec(written_)
@@ -237,11 +237,11 @@ function readPercent(written_: string): Result<number, CodedError> {
 /** Percentage such as `100%`, parsed to a share 0..1. */
 export const percent = (): Shape<number, string> => written('percentage', readPercent)
 
-export const domain = () => object({ region: must(someText('region')), zone: must(someText('zone')) })
+export const domain = () => object({ region: required(someText('region')), zone: required(someText('zone')) })
 
 /** A title in one language or in both. */
 export const localText = () =>
-  either(text('title', 500), object({ en: must(text('title', 500)), zh: must(text('title', 500)) }))
+  either(text('title', 500), object({ en: required(text('title', 500)), zh: required(text('title', 500)) }))
 
 export const attributes = (): Plain<Readonly<Record<string, string>>> =>
   map(someText('attributeName'), text('attributeValue'), 100)

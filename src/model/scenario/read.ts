@@ -85,7 +85,7 @@ function readSpec(spec: Spec, value: unknown, path: string, issues: Issues): unk
     case 'written':
       return readWritten(spec, value, path, issues)
     case 'document':
-      return readDocument(spec.must, value, path, issues)
+      return readDocument(spec.required, value, path, issues)
     case 'either':
       return readEither(spec, value, path, issues)
     default:
@@ -182,7 +182,7 @@ function readObject(spec: ObjectSpec, value: unknown, path: string, issues: Issu
   for (const name in spec.keys) {
     const key = spec.keys[name] as Key<unknown>
     const given = Object.hasOwn(value, name) ? value[name] : undefined
-    if (given === undefined && key.need === 'may' && key.default === undefined) continue
+    if (given === undefined && key.need === 'optional' && key.default === undefined) continue
     const part = readKey(key, given, below(path, name), issues)
     if (part !== undefined) result[name] = part
   }
@@ -199,7 +199,7 @@ function refuseUnknown(spec: ObjectSpec, value: object, path: string, issues: Is
 
 function readKey(key: Key<unknown>, value: unknown, path: string, issues: Issues): unknown {
   if (value !== undefined) return readSpec(key.shape, value, path, issues)
-  if (key.need === 'must') report(issues, path, coded('missingKey'))
+  if (key.need === 'required') report(issues, path, coded('missingKey'))
   return key.default === undefined ? undefined : readSpec(key.shape, key.default, path, issues)
 }
 

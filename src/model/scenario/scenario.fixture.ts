@@ -219,7 +219,7 @@ const OWN_VALUES: { readonly [A in ActionName]?: Values } = {
   setQuota: { role: fc.constantFrom('prod', 'dev') },
 }
 
-function valuesOf(name: ActionName, need: 'must' | 'may'): Values {
+function valuesOf(name: ActionName, need: 'required' | 'optional'): Values {
   const { keys, frameworks = ['marathon', 'batch', 'hoarder', 'bcs'] } = ACTIONS[name]
   const wanted = Object.entries<Key<unknown>>(keys).filter(([, key]) => key.need === need)
   const values: Values = { ...VALUES, framework: fc.constantFrom(...frameworks), ...OWN_VALUES[name] }
@@ -233,7 +233,7 @@ export const anAction: fc.Arbitrary<Action> = fc
   .constantFrom(...ACTION_NAMES)
   .chain((name) =>
     fc
-      .tuple(ms, fc.record(valuesOf(name, 'must')), loose(valuesOf(name, 'may')))
+      .tuple(ms, fc.record(valuesOf(name, 'required')), loose(valuesOf(name, 'optional')))
       .map(([atMs, own, more]) => ({ do: name, ...more, ...own, atMs }) as unknown as Action),
   )
 

@@ -84,7 +84,7 @@ function schemaOf(parts: Parts, spec: Spec, path: string, whole = false): JsonSc
     case 'written':
       return { type: 'string', description: errorText(noun(spec.what)) }
     case 'document':
-      return { type: 'object', required: spec.must }
+      return { type: 'object', required: spec.required }
     case 'either':
       return { anyOf: [schemaOf(parts, spec.text, path), schemaOf(parts, spec.other, path)] }
     default:
@@ -110,7 +110,7 @@ function objectSchema(parts: Parts, spec: ObjectSpec, path: string): JsonSchema 
       },
     ] as const
   })
-  const required = Object.entries(spec.keys).flatMap(([name, key]) => (key.need === 'must' ? [name] : []))
+  const required = Object.entries(spec.keys).flatMap(([name, key]) => (key.need === 'required' ? [name] : []))
   return {
     type: 'object',
     properties: Object.fromEntries(properties),

@@ -20,7 +20,7 @@ export type Spec =
   | ObjectSpec
   | VariantsSpec
   | WrittenSpec
-  | { readonly kind: 'document'; readonly must: readonly string[] }
+  | { readonly kind: 'document'; readonly required: readonly string[] }
   | { readonly kind: 'either'; readonly text: Spec; readonly other: Spec }
 
 export type SpecOfKind<K extends Spec['kind']> = Extract<Spec, { readonly kind: K }>
@@ -55,7 +55,7 @@ export type Shape<T, In = unknown> = Spec & { readonly out?: T; readonly in?: In
 export type Plain<T> = Shape<T, T>
 
 /** A key of an object: required, optional with a default (in the document's form), or optional without one. */
-export interface Key<T, In = unknown, Need = 'must' | 'may'> {
+export interface Key<T, In = unknown, Need = 'required' | 'optional'> {
   readonly shape: Shape<T, In>
   readonly need: Need
   readonly default?: unknown
@@ -68,8 +68,8 @@ export type KeysOut<K> = { readonly [P in keyof K]: K[P] extends Key<infer T> ? 
 type KeyIn<K> = K extends Key<unknown, infer In> ? In : never
 
 export type KeysIn<K> = {
-  readonly [P in keyof K as K[P] extends { readonly need: 'must' } ? P : never]: KeyIn<K[P]>
-} & { readonly [P in keyof K as K[P] extends { readonly need: 'must' } ? never : P]?: KeyIn<K[P]> }
+  readonly [P in keyof K as K[P] extends { readonly need: 'required' } ? P : never]: KeyIn<K[P]>
+} & { readonly [P in keyof K as K[P] extends { readonly need: 'required' } ? never : P]?: KeyIn<K[P]> }
 
 /** Type of an object after parsing, with its defaults. */
 export type Parsed<S extends ObjectSpec> = S extends unknown ? KeysOut<S['keys']> : never
@@ -77,17 +77,17 @@ export type Parsed<S extends ObjectSpec> = S extends unknown ? KeysOut<S['keys']
 /** Type of an object as the user writes it. */
 export type Written<S extends ObjectSpec> = S extends unknown ? KeysIn<S['keys']> : never
 
-export function must<T, In>(shape: Shape<T, In>): Key<T, In, 'must'> {
-  return { shape, need: 'must' }
+export function required<T, In>(shape: Shape<T, In>): Key<T, In, 'required'> {
+  return { shape, need: 'required' }
 }
 
-export function may<T, In>(shape: Shape<T, In>): Key<T | undefined, In, 'may'> {
-  return { shape, need: 'may' }
+export function optional<T, In>(shape: Shape<T, In>): Key<T | undefined, In, 'optional'> {
+  return { shape, need: 'optional' }
 }
 
 /** An optional key with a default. `value` has the document's form and is parsed like the user's own. */
-export function or<T, In>(shape: Shape<T, In>, value: unknown): Key<T, In, 'may'> {
-  return { shape, need: 'may', default: value }
+export function withDefault<T, In>(shape: Shape<T, In>, value: unknown): Key<T, In, 'optional'> {
+  return { shape, need: 'optional', default: value }
 }
 
 export const whole = (min = 0, max = 1_000_000_000): Plain<number> => ({ kind: 'whole', min, max })
@@ -140,7 +140,7 @@ export function written<T>(
 }
 
 /** Any JSON object, copied unchanged; `keys` must exist as texts. */
-export const document = (...keys: readonly string[]): Plain<ByName<unknown>> => ({ kind: 'document', must: keys })
+export const document = (...keys: readonly string[]): Plain<ByName<unknown>> => ({ kind: 'document', required: keys })
 
 export function either<A, B, InA, InB>(ofText: Shape<A, InA>, other: Shape<B, InB>): Shape<A | B, InA | InB> {
   return { kind: 'either', text: ofText, other }

@@ -29,7 +29,7 @@ export type Expression =
   | { readonly kind: 'compare'; readonly left: Value; readonly operator: Operator; readonly right: Value }
 
 /** Kind of the error, for translations. */
-export type SyntaxCode = 'letter' | 'missing' | 'value' | 'many' | 'long' | 'measure' | 'words' | 'knob' | 'range'
+export type SyntaxCode = 'letter' | 'missing' | 'value' | 'many' | 'long' | 'measure' | 'words' | 'parameter' | 'range'
 
 /** Offset in the text, from 0, and the error. */
 export interface SyntaxIssue {

@@ -1,5 +1,5 @@
 /**
- * Names of the timelines (`chunk.ts`). Kernel and readers make the names with the functions below.
+ * Names of the series (`chunk.ts`). Kernel and readers make the names with the functions below.
  *
  * | series | value | body |
  * |---|---|---|

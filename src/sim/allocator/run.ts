@@ -9,7 +9,7 @@ import { hold, clientFramework } from './holdings.ts'
 import { Notes, finishPlan, grantedResources, noteIdle, noteRefusal } from './notes.ts'
 import { type AllocationPlan, CODE } from './plan.ts'
 import { takeCandidates } from './queue.ts'
-import { bookGrant, makeBook, unmetGuarantee } from './quotaBook.ts'
+import { recordGrant, makeQuotaEntry, unmetGuarantee } from './quotaEntry.ts'
 import { liveOrder, sortedTags, refresh } from './sorter.ts'
 import type { SorterNode } from './sorterTree.ts'
 import { type AllocatorState, roleAt } from './state.ts'
@@ -49,7 +49,12 @@ export function runAllocation(state: AllocatorState, rng: RngState): AllocationP
   // Sorting also fixes the weights of new nodes, so it is done even if no agent is visited.
   for (const role of sortedTags(state.roleSorter))
     refresh(must(roleAt(state, role).sorter, 'a sorted role has frameworks'))
-  const run: Run = { state, notes: new Notes(), visit: new Visit(state, makeBook(state)), lookup: makeLookup(state) }
+  const run: Run = {
+    state,
+    notes: new Notes(),
+    visit: new Visit(state, makeQuotaEntry(state)),
+    lookup: makeLookup(state),
+  }
   shuffle(rng, agents)
   if (state.roles.some((role) => role.quota?.hasGuarantees)) for (const agent of agents) serveGuarantees(run, agent)
   shuffle(rng, agents)
@@ -209,6 +214,6 @@ function grant(run: Run, client: number, at: number): void {
   notes.agents.push(visit.agent)
   notes.stages.push(visit.stage)
   notes.resources.push(grantedResources(state, visit.agent, candidate))
-  bookGrant(visit, candidate)
+  recordGrant(visit, candidate)
   hold(state, visit.agent, client, candidate, true, at)
 }

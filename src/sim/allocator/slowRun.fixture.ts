@@ -48,7 +48,7 @@ function isAllocatable(resources: Resources, minima: ReadonlyMap<string, number>
   return minima.length === 0 || minima.some((m) => [...m].every(([name, milli]) => (amounts.get(name) ?? 0) >= milli))
 }
 
-interface Books {
+interface Data {
   consumed: Map<string, Amounts>
   required: Amounts
   available: Amounts
@@ -58,7 +58,7 @@ function top(role: string): string {
   return role.split('/')[0] as string
 }
 
-function makeBooks(slow: Slow): Books {
+function makeData(slow: Slow): Data {
   const consumed = new Map<string, Amounts>()
   let required: Amounts = new Map()
   const everywhere = sum(slow.agents.map((agent) => agent.total))
@@ -86,7 +86,7 @@ interface Offer {
 /** Returns the offer, or the name of the check that refuses it. */
 function makeOffer(
   slow: Slow,
-  books: Books,
+  data: Data,
   agent: SlowAgent,
   role: string,
   f: SlowFramework,
@@ -107,7 +107,7 @@ function makeOffer(
   const always = usable.filter((entry) => !isPlain(entry))
   const plain = usable.filter(isPlain)
   const quota = slow.quota[role]
-  const consumed = books.consumed.get(role) ?? new Map<string, number>()
+  const consumed = data.consumed.get(role) ?? new Map<string, number>()
   let guaranteed: Resources = []
   if (stage === 1) {
     const lacking = floored(new Map(quota?.guarantees), consumed)
@@ -121,8 +121,8 @@ function makeOffer(
     extra = shrunk(extra, (name) => Math.max(0, (quota.limits.get(name) ?? Infinity) - (taken.get(name) ?? 0)))
     if (!isAllocatable(whole(), minima)) return 'QuotaLimit'
   }
-  if (some(books.required)) {
-    const surplus = floored(books.available, books.required)
+  if (some(data.required)) {
+    const surplus = floored(data.available, data.required)
     extra = shrunk(extra, (name) => surplus.get(name) ?? 0)
     if (!isAllocatable(whole(), minima)) return 'Headroom'
   }
@@ -134,31 +134,24 @@ function makeOffer(
   return { resources, guaranteed, quotaPart: addResources(guaranteed, extra) }
 }
 
-function serve(
-  slow: Slow,
-  books: Books,
-  agent: SlowAgent,
-  stage: 1 | 2,
-  grants: SlowGrant[],
-  refusals: string[],
-): void {
+function serve(slow: Slow, data: Data, agent: SlowAgent, stage: 1 | 2, grants: SlowGrant[], refusals: string[]): void {
   for (const role of slowRoleOrder(slow)) {
     const quota = slow.quota[role]
-    const lacks = () => some(floored(new Map(quota?.guarantees), books.consumed.get(role) ?? new Map()))
+    const lacks = () => some(floored(new Map(quota?.guarantees), data.consumed.get(role) ?? new Map()))
     if (stage === 1 && !some(new Map(quota?.guarantees))) continue
     if (slowFree(slow, agent).length === 0) return
     for (const f of slowFrameworkOrder(slow, role)) {
       if (stage === 1 && !lacks()) break
-      const offer = makeOffer(slow, books, agent, role, f, stage)
+      const offer = makeOffer(slow, data, agent, role, f, stage)
       if (typeof offer === 'string') refusals.push(`${stage} ${agent.id} ${role} ${f.id} ${offer}`)
       if (offer === 'NothingAllocatable') break
       if (typeof offer === 'string') continue
       grants.push({ framework: f.id, role, agent: agent.id, resources: offer.resources, stage })
       slowHold(slow, { framework: f.id, role, agent: agent.id, resources: offer.resources }, true)
       const given = amountsOf(offer.quotaPart)
-      if (quota) books.consumed.set(role, added(books.consumed.get(role) as Amounts, given))
-      books.available = floored(books.available, given)
-      if (stage === 1) books.required = floored(books.required, amountsOf(offer.guaranteed))
+      if (quota) data.consumed.set(role, added(data.consumed.get(role) as Amounts, given))
+      data.available = floored(data.available, given)
+      if (stage === 1) data.required = floored(data.required, amountsOf(offer.guaranteed))
     }
   }
 }
@@ -168,12 +161,12 @@ export function slowRun(slow: Slow, rng: RngState): { grants: SlowGrant[]; refus
   const queued = [...slow.candidates].flatMap((id) => byId.get(id) ?? [])
   const agents = queued.filter((agent) => agent.active && (slow.whitelist?.includes(agent.id) ?? true))
   slow.candidates.clear()
-  const books = makeBooks(slow)
+  const data = makeData(slow)
   const grants: SlowGrant[] = []
   const refusals: string[] = []
   shuffle(rng, agents)
-  for (const agent of agents) serve(slow, books, agent, 1, grants, refusals)
+  for (const agent of agents) serve(slow, data, agent, 1, grants, refusals)
   shuffle(rng, agents)
-  for (const agent of agents) serve(slow, books, agent, 2, grants, refusals)
+  for (const agent of agents) serve(slow, data, agent, 2, grants, refusals)
   return { grants, refusals }
 }

@@ -1,4 +1,4 @@
-/** Read-only views of the allocator's state, for timelines, invariants and conformance cases. */
+/** Read-only views of the allocator's state, for series, invariants and conformance cases. */
 import { type Resources, addResources, subtractResources } from '#model/resources.ts'
 import { freeResources } from './agents.ts'
 import { joinResources } from './amounts.ts'

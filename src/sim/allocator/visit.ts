@@ -12,7 +12,7 @@ import type { AllocatorState } from './state.ts'
 import { ABILITY, type Quota } from './tables.ts'
 
 /** Headroom and consumed quota of one run; vectors by column, in thousandths. Source: hierarchical.cpp. */
-export interface QuotaBook {
+export interface QuotaEntry {
   /** Consumed quota by role; only roles with quota. */
   readonly consumed: ReadonlyMap<number, number[]>
   readonly required: number[]
@@ -43,15 +43,15 @@ export class Visit {
   rest: Resources = []
   /** Whether there are no free resources that the role may use. */
   nothing = true
-  readonly book: QuotaBook
+  readonly entry: QuotaEntry
   /** Reason code (see `REASONS`) for each set of abilities, or -1 if not computed yet. */
   readonly verdicts: Int8Array = new Int8Array(16).fill(-1)
   /** Candidate without and candidate with revocable resources. */
   readonly candidates: readonly [Candidate, Candidate]
 
-  constructor({ width }: AllocatorState, book: QuotaBook) {
+  constructor({ width }: AllocatorState, entry: QuotaEntry) {
     this.unmet = new Float64Array(width)
-    this.book = book
+    this.entry = entry
     this.candidates = [makeCandidate(width), makeCandidate(width)]
   }
 }
@@ -110,16 +110,16 @@ export function judge(state: AllocatorState, visit: Visit, abilities: number, mi
 
 /** Reduces the candidate as quota requires. Returns the code of the reduction that left too little, or 0. */
 function cut(state: AllocatorState, visit: Visit, candidate: Candidate, minima: readonly Quantities[]): number {
-  const { book, quota } = visit
+  const { entry, quota } = visit
   const isEnough = () => isAllocatable(state, minima, candidate.plain, 0, candidate.rest)
   if (candidate.rest !== visit.rest && !isEnough()) return CODE.Incapable
   if (visit.stage === 1 && !guarantee(visit, candidate)) return CODE.GuaranteeUnserved
   if (quota?.hasLimits) {
-    const consumed = book.consumed.get(visit.role) ?? []
+    const consumed = entry.consumed.get(visit.role) ?? []
     limitTo(visit, candidate, (s) => (quota.limits[s] ?? Infinity) - (consumed[s] ?? 0))
     if (!isEnough()) return CODE.QuotaLimit
   }
-  if (book.isRequired) {
+  if (entry.isRequired) {
     keepBack(visit, candidate)
     if (!isEnough()) return CODE.Headroom
   }
@@ -154,7 +154,7 @@ function limitTo(visit: Visit, candidate: Candidate, room: (column: number) => n
 
 /** Applies the headroom: reduces the part above the guarantee to the surplus, available minus required. */
 function keepBack(visit: Visit, candidate: Candidate): void {
-  const { required, available } = visit.book
+  const { required, available } = visit.entry
   for (let s = 0; s < candidate.plain.length; s += 1) {
     const sure = visit.stage === 1 ? (candidate.guaranteed[s] as number) : 0
     const surplus = Math.max(0, (available[s] ?? 0) - (required[s] ?? 0))

@@ -17,7 +17,7 @@ function restart(api: ActionApi, { framework, takeover, forgets }: ActionOf<'res
   const spec = api.scenario.frameworks.find(({ id }) => id === framework)
   if (!spec) return
   const first = instanceOf(api, framework)
-  const { store } = (api.booksOf(first) ?? {}) as { readonly store?: object }
+  const { store } = (api.dataOf(first) ?? {}) as { readonly store?: object }
   const stored = forgets === true ? undefined : store && cloneData(store)
   const plan =
     takeover === true ? frameworkProcess(spec, otherInstance(framework, first), stored) : frameworkProcess(spec)

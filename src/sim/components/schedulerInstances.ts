@@ -19,9 +19,9 @@ export function otherInstance(framework: string, instance: string): string {
   return instance === framework ? framework + SECOND : framework
 }
 
-/** Books of the newest running instance, or null. */
-export function schedulerBooks<Books>(api: ActionApi, framework: string): Books | null {
-  return api.booksOf(instanceOf(api, framework)) as Books | null // -- the caller knows the framework's kind
+/** Data of the newest running instance, or null. */
+export function schedulerData<Data>(api: ActionApi, framework: string): Data | null {
+  return api.dataOf(instanceOf(api, framework)) as Data | null // -- the caller knows the framework's kind
 }
 
 export type OnFramework = Action & { readonly framework: string }

@@ -4,7 +4,7 @@ import type { SentBy } from '#model/messages/channels.ts'
 import type { FrameworkSpec, Scenario } from '#model/scenario/types.ts'
 import type { Api, Effects, SimEvent } from '../kernel/definition.ts'
 import type { Started } from '../kernel/handlers.ts'
-import type { DriverInput } from './driver/books.ts'
+import type { DriverInput } from './driver/data.ts'
 
 export interface SchedulerInput<Store = never> {
   /** The framework's id in the scenario. */
@@ -13,7 +13,7 @@ export interface SchedulerInput<Store = never> {
   readonly store?: Store
 }
 
-type SchedulerApi<Books = object> = Api<Books, SentBy['scheduler']>
+type SchedulerApi<Data = object> = Api<Data, SentBy['scheduler']>
 
 /** The spec of the framework whose scheduler gets this input. */
 export function frameworkSpec<Kind extends FrameworkSpec['kind']>(kind: Kind, input: unknown, scenario: Scenario) {
@@ -26,8 +26,8 @@ export function frameworkSpec<Kind extends FrameworkSpec['kind']>(kind: Kind, in
 /** Takes the store of a first instance, or else that of an earlier process. Returns true if there is neither. */
 export function openStore<Store>(api: SchedulerApi<{ store: Store }>, event: Started<SchedulerInput<Store>>): boolean {
   const stored = event.body.store ?? (api.disk['store'] as Store | undefined) // -- written below
-  api.books.store = stored ?? api.books.store
-  api.disk['store'] = api.books.store
+  api.data.store = stored ?? api.data.store
+  api.disk['store'] = api.data.store
   return stored === undefined
 }
 

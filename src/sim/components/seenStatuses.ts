@@ -4,7 +4,7 @@
  */
 import type { SeenStatus, TaskStatus } from '#model/messages/objects.ts'
 
-/** A status in the master's books. It is complete unless a re-registering agent reported it. */
+/** A status in the master's data. It is complete unless a re-registering agent reported it. */
 export type StoredStatus = SeenStatus & Partial<TaskStatus>
 
 /** Appends a status. It replaces the last one if both have the same state. */

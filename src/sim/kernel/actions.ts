@@ -13,7 +13,7 @@ function actionApi(sim: Sim): ActionApi {
     scenario: sim.scenario,
     has: (id) => instanceOf(sim, id) !== undefined,
     stateOf: (id) => instanceOf(sim, id)?.state.value ?? null,
-    booksOf: (id) => instanceOf(sim, id)?.books ?? null,
+    dataOf: (id) => instanceOf(sim, id)?.data ?? null,
     step: (id, event) => {
       const instance = instanceOf(sim, id)
       return instance ? stepInstance(sim, instance, event) : false

@@ -9,7 +9,7 @@ import type { AllocationEntry, Api, ArmOptions, Focus, ProcessPlan, SimEvent, Ta
 import { armTimer, cancelTimer, stepInstance } from './machines.ts'
 import { sendMessage, wayKey } from './network.ts'
 import { addLink, endProcess, forget, hangUp, startProcess } from './processes.ts'
-import { booksOf, instanceOf, type Sim } from './sim.ts'
+import { dataOf, instanceOf, type Sim } from './sim.ts'
 import { spawnMachine } from './spawn.ts'
 import { API, type Instance } from './world.ts'
 
@@ -36,8 +36,8 @@ class MachineApi implements Api<object> {
     return this.self.rng
   }
 
-  get timelines(): boolean {
-    return this.sim.timelines
+  get recordsSeries(): boolean {
+    return this.sim.recordsSeries
   }
 
   get focus(): Focus | null {
@@ -48,8 +48,8 @@ class MachineApi implements Api<object> {
     return this.sim.world.now
   }
 
-  get books(): object {
-    return booksOf(this.self)
+  get data(): object {
+    return dataOf(this.self)
   }
 
   get context(): object {
@@ -172,13 +172,13 @@ class MachineApi implements Api<object> {
   }
 
   point(series: string | number, value: number, body?: unknown): void {
-    if (!this.timelines) return
+    if (!this.recordsSeries) return
     const { recorder, world } = this.sim
     recorder.point(world.now, typeof series === 'string' ? recorder.number(series) : series, value, body)
   }
 
   pointOfJson(series: string, value: number, json: string): void {
-    if (!this.timelines) return
+    if (!this.recordsSeries) return
     const { recorder, world } = this.sim
     recorder.point(world.now, recorder.number(series), value, undefined, json)
   }

@@ -9,7 +9,7 @@ import type { Sim } from './sim.ts'
 import { spawnAnonymous } from './spawn.ts'
 import { memberNumber, setMember, type Instance, type Timer } from './world.ts'
 
-/** Reference to a machine of the same process. Plain data, kept in books. */
+/** Reference to a machine of the same process. Plain data, kept in data. */
 export interface Machine {
   readonly id: string
   /** Dotted path of the active state. */
@@ -18,7 +18,7 @@ export interface Machine {
   readonly gone: boolean
 }
 
-/** Reference to a running timer without a name. Plain data, kept in books. */
+/** Reference to a running timer without a name. Plain data, kept in data. */
 export interface AnonymousTimer {
   readonly nameNumber: number
 }
@@ -32,7 +32,7 @@ export class BulkApi {
     this.self = self
   }
 
-  /** Starts a machine on this machine's books. It has the id `family` + `index` in the trace and cannot be found by it. */
+  /** Starts a machine on this machine's data. It has the id `family` + `index` in the trace and cannot be found by it. */
   spawn(kind: string, family: string, index: number, input: unknown): Machine {
     return spawnAnonymous(this.sim, kind, family, index, this.self.home ?? this.self, input)
   }

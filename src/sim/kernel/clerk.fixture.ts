@@ -6,21 +6,21 @@ import type { Api, ClusterDefinition, Definition } from './definition.ts'
 const SERVICE_MS = 3
 const JOB_EVERY_MS = 10
 
-interface ClerkBooks {
+interface ClerkData {
   done: number
 }
 
-const CLERK: Definition<Api<ClerkBooks>> = {
+const CLERK: Definition<Api<ClerkData>> = {
   kind: 'clerk',
   machine: setup({ types: { events: {} as { type: string } }, actions: { count: () => {} } }).createMachine({
     id: 'clerk',
     initial: 'working',
     states: { working: { on: { job: { actions: 'count' } } } },
   }),
-  books: () => ({ done: 0 }),
+  data: () => ({ done: 0 }),
   effects: {
     count: (api) => {
-      api.books.done += 1
+      api.data.done += 1
     },
   },
 }
@@ -32,7 +32,7 @@ const CLIENT: Definition<Api<object>> = {
     initial: 'ordering',
     states: { ordering: { entry: 'order', on: { tick: { actions: 'order' } } } },
   }),
-  books: () => ({}),
+  data: () => ({}),
   effects: {
     order: (api) => {
       api.send('clerk', 'job', null)
@@ -56,7 +56,7 @@ export const CLERKS: ClusterDefinition = {
   ],
   actions: {
     crashAgent: {
-      possible: (api) => refuseVerbatim(`${(api.booksOf('clerk') as ClerkBooks).done} jobs are done`),
+      possible: (api) => refuseVerbatim(`${(api.dataOf('clerk') as ClerkData).done} jobs are done`),
       perform: () => {},
     },
   },

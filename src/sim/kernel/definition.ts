@@ -1,6 +1,6 @@
 /**
  * The interface between kernel and components. A component is an XState machine, which decides, and a table of effects, which
- * carry out the decision on the component's books (ADR 0002). The kernel imports no component: `ClusterDefinition` lists them.
+ * carry out the decision on the component's data (ADR 0002). The kernel imports no component: `ClusterDefinition` lists them.
  */
 import type { ActionRefusal } from '#model/errors/refusal.ts'
 import type { RngState } from '#base/rng.ts'
@@ -31,12 +31,12 @@ export type Effect<A> = (api: A, event: SimEvent, params: unknown) => void
 export type Effects<A> = Readonly<Record<string, Effect<A>>>
 
 export interface Definition<A extends Api<unknown> = never> {
-  /** Unique name. Machines that work on another machine's books have the owner's kind as prefix: `master/offer`. */
+  /** Unique name. Machines that work on another machine's data has the owner's kind as prefix: `master/offer`. */
   readonly kind: string
   readonly machine: AnyStateMachine
   readonly effects: Effects<A>
-  /** Initial state of the component, as plain data. Absent: the machine works on its owner's books. */
-  readonly books?: (input: unknown, scenario: Scenario) => A['books']
+  /** Initial state of the component, as plain data. Absent: the machine works on its owner's data. */
+  readonly data?: (input: unknown, scenario: Scenario) => A['data']
 }
 
 export interface MemberPlan {
@@ -89,7 +89,7 @@ export interface TaskEntry {
 export type Bodies = Readonly<Record<string, unknown>>
 
 /**
- * Restricts the timelines of apps to one app. Its instances and offers are written only where more instances serve
+ * Restricts the series of apps to one app. Its instances and offers are written only where more instances serve
  * than a number, or all that are wanted: they are most of a point's text.
  */
 export interface Focus {
@@ -106,11 +106,11 @@ export interface Api<B, Sent = Bodies> {
   /** Id of the machine whose effect runs. */
   readonly id: string
   readonly scenario: Scenario
-  /** The machine's own books, or its owner's. */
-  readonly books: B
+  /** The machine's own data, or its owner's. */
+  readonly data: B
   /** Context of the machine's chart. */
   readonly context: object
-  /** Random stream of the component, shared with the machines on its books. */
+  /** Random stream of the component, shared with the machines on its data. */
   readonly rng: RngState
   /** Persistent storage of the process: survives its end. Plain data. */
   readonly disk: Record<string, unknown>
@@ -119,7 +119,7 @@ export interface Api<B, Sent = Bodies> {
 
   /**
    * Sends a message: over the network to another process, or into the mailbox of the same process in the same instant. A
-   * machine on its owner's books sends under the owner's id.
+   * machine on its owner's data sends under the owner's id.
    */
   send<Name extends keyof Sent & string>(to: string, name: Name, body: Sent[Name]): void
   /** Steps another machine of this process immediately. Returns false if it does not exist or ignored the event. */
@@ -162,9 +162,9 @@ export interface Api<B, Sent = Bodies> {
   task(entry: TaskEntry): void
   /** Writes an `allocation` record. */
   allocation(entry: AllocationEntry): void
-  /** Whether this run records timelines. If false, skip computing their points. */
-  readonly timelines: boolean
-  /** Restriction of the apps' timelines, or null. */
+  /** Whether this run records series. If false, skip computing their points. */
+  readonly recordsSeries: boolean
+  /** Restriction of the apps' series, or null. */
   readonly focus: Focus | null
   /** Writes a point of a timeline (`#model/trace/series.ts`). */
   point(series: string | number, value: number, body?: unknown): void
@@ -178,7 +178,7 @@ export interface ActionApi {
   readonly scenario: Scenario
   has(id: string): boolean
   stateOf(id: string): string | null
-  booksOf(id: string): object | null
+  dataOf(id: string): object | null
   /** Steps a component with an event. Returns false if it ignored the event. */
   step(id: string, event: SimEvent): boolean
   startProcess(plan: ProcessPlan): void
@@ -208,7 +208,7 @@ export interface Invariant {
 export interface WorldView {
   readonly now: SimTime
   readonly scenario: Scenario
-  booksOf(id: string): object | null
+  dataOf(id: string): object | null
   stateOf(id: string): string | null
   ids(): Iterable<string>
 }

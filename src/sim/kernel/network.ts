@@ -97,8 +97,8 @@ function stepNumber(sim: Sim, step: NonNullable<MessageEntry['step']>, to: strin
   if (step === LAUNCH_STEP) return isLaunch(body) ? step : 0
   if (step !== 'offer') return step
   const scheduler = to.startsWith('driver:') ? to.slice('driver:'.length) : to
-  const books = instanceOf(sim, scheduler)?.books as { pending?: number } | null | undefined
-  return (books?.pending ?? 0) > 0 ? 5 : 2
+  const data = instanceOf(sim, scheduler)?.data as { pending?: number } | null | undefined
+  return (data?.pending ?? 0) > 0 ? 5 : 2
 }
 
 /** Catalogue entry of a message. Cached, because the same few messages are sent again and again. */

@@ -8,7 +8,7 @@ import { RECORD, TIMER_WHATS, type Depth, type RecordType, type TimerWhat } from
 
 const WHAT_NUMBER = new Map<TimerWhat, number>(TIMER_WHATS.map((what, n) => [what, n]))
 
-export interface Row {
+export interface RecordFields {
   readonly at: number
   readonly type: RecordType
   readonly from?: string
@@ -205,7 +205,7 @@ export class Recorder {
   }
 
   /** Appends a record and returns its ordinal. */
-  add(row: Row): number {
+  add(row: RecordFields): number {
     if (row.json !== undefined) for (const piece of row.json) this.columns.arena.addText(piece)
     const what = row.what === undefined ? 0 : (WHAT_NUMBER.get(row.what) as number)
     return this.write(

@@ -26,9 +26,9 @@ export interface RunOptions {
   readonly checkEvery?: number
   /** Maximum number of records; the run then ends with a `halted` record. Default 10 million. */
   readonly budget?: number
-  /** Whether timelines are recorded. The records are the same without them. Default true. */
-  readonly timelines?: boolean
-  /** Restriction of the apps' timelines. Default: all apps with all details. */
+  /** Whether series are recorded. The records are the same without them. Default true. */
+  readonly recordsSeries?: boolean
+  /** Restriction of the apps' series. Default: all apps with all details. */
   readonly focus?: Focus | null
   /** Whether bodies of messages are recorded. Default true. */
   readonly bodies?: boolean
@@ -288,7 +288,7 @@ function makeSim(
     kinds: kinds(cluster, options.makeStepper ?? compiledStepper),
     world,
     recorder,
-    timelines: options.timelines ?? true,
+    recordsSeries: options.recordsSeries ?? true,
     focus: options.focus ?? null,
     bodies: options.bodies ?? true,
     agents: agentIds(scenario),

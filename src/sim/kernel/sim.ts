@@ -28,8 +28,8 @@ export interface Sim {
   readonly kinds: ReadonlyMap<string, Kind>
   readonly world: World
   readonly recorder: Recorder
-  /** Whether timelines are recorded. */
-  readonly timelines: boolean
+  /** Whether series are recorded. */
+  readonly recordsSeries: boolean
   readonly focus: Focus | null
   /** Whether bodies of messages are recorded. */
   readonly bodies: boolean
@@ -111,18 +111,18 @@ export function instanceOf(sim: Sim, id: string): Instance | undefined {
   return sim.world.instances.get(id)
 }
 
-/** Books of a machine: its own or its owner's. */
-export function booksOf(instance: Instance): object {
-  const books = instance.books ?? instance.home?.books
-  if (!books) assert(false, `${instance.id} has books to work on`)
-  return books
+/** Data of a machine: its own or its owner's. */
+export function dataOf(instance: Instance): object {
+  const data = instance.data ?? instance.home?.data
+  if (!data) assert(false, `${instance.id} has data to work on`)
+  return data
 }
 
 export function viewOf(sim: Sim): WorldView {
   return {
     now: sim.world.now,
     scenario: sim.scenario,
-    booksOf: (id) => sim.world.instances.get(id)?.books ?? null,
+    dataOf: (id) => sim.world.instances.get(id)?.data ?? null,
     stateOf: (id) => sim.world.instances.get(id)?.state.value ?? null,
     ids: () => sim.world.instances.keys(),
   }

@@ -46,7 +46,7 @@ function firstStep({ stepper }: Kind, input: unknown, state: string | undefined)
   return { state: { value: state, context: first.state.context }, effects: [], taken: true }
 }
 
-/** Starts a machine on the books of `home` that is not registered by id (`BulkApi.spawn`). */
+/** Starts a machine on the data of `home` that is not registered by id (`BulkApi.spawn`). */
 export function spawnAnonymous(
   sim: Sim,
   kind: string,
@@ -92,7 +92,7 @@ function made(
     [API]: null,
     mail: null,
     process,
-    books: definition.books ? definition.books(input, scenario) : null,
+    data: definition.data ? definition.data(input, scenario) : null,
     id,
     kind: definition.kind,
     owner,

@@ -8,7 +8,7 @@ import { assign, setup } from 'xstate'
 import type { Api, ClusterDefinition, Definition } from './definition.ts'
 import { Run, type RunOptions } from './run.ts'
 
-interface PlayerBooks {
+interface PlayerData {
   heard: number
 }
 
@@ -42,17 +42,17 @@ const wall = setup({
   actions: { answer: () => {} },
 }).createMachine({ id: 'wall', initial: 'standing', states: { standing: { on: { ping: { actions: 'answer' } } } } })
 
-const PLAYER: Definition<Api<PlayerBooks>> = {
+const PLAYER: Definition<Api<PlayerData>> = {
   kind: 'player',
   machine: player,
-  books: () => ({ heard: 0 }),
+  data: () => ({ heard: 0 }),
   effects: {
-    ping: (api) => api.send('wall', 'ping', { n: api.books.heard }),
+    ping: (api) => api.send('wall', 'ping', { n: api.data.heard }),
     watch: (api) => api.link('wall'),
     hear: (api) => {
-      api.books.heard += 1
+      api.data.heard += 1
       api.arm('tick', 10 + (api.rng.s % 5), { type: 'tick' })
-      api.point('heard', api.books.heard, { by: api.id })
+      api.point('heard', api.data.heard, { by: api.id })
     },
   },
 }
@@ -60,7 +60,7 @@ const PLAYER: Definition<Api<PlayerBooks>> = {
 const WALL: Definition<Api<object>> = {
   kind: 'wall',
   machine: wall,
-  books: () => ({}),
+  data: () => ({}),
   effects: { answer: (api, event) => api.send(event.from as string, 'pong', { id: event.id }) },
 }
 
@@ -107,7 +107,7 @@ export const BURSTS: ClusterDefinition = {
             for (let n = 0; n < 5; n += 1) api.send('wall', 'ping', { n })
           },
         },
-      } satisfies Definition<Api<PlayerBooks>> as unknown as Definition,
+      } satisfies Definition<Api<PlayerData>> as unknown as Definition,
     ],
   ]),
 }

@@ -29,17 +29,17 @@ export interface Instance {
   readonly id: string
   readonly kind: string
   readonly process: string
-  /** Id of the component whose books the machine works on; a component's own id. */
+  /** Id of the component whose data the machine works on; a component's own id. */
   readonly owner: string
   /** Instance of `owner`: the component itself, or null if the owner did not exist. */
   home: Instance | null
   state: ChartState
-  /** Null for machines that work on their owner's books. */
-  readonly books: object | null
+  /** Null for machines that work on their owner's data. */
+  readonly data: object | null
   readonly rng: RngState
   /** Number of the id in the trace's strings. */
   number: number
-  /** Null for machines that work on their owner's books: they send under the owner's id and receive no messages. */
+  /** Null for machines that work on their owner's data: they send under the owner's id and receive no messages. */
   mail: Mailbox | null
   /** Running timers by name; null until the first one. */
   timers: Map<string, Timer> | null
@@ -116,7 +116,7 @@ export interface Process {
   readonly host: string
   /** Ids of the components, in starting order. */
   readonly members: Set<string>
-  /** Machines that work on their owner's books, in no order. */
+  /** Machines that work on their owner's data, in no order. */
   readonly machines: Instance[]
 }
 

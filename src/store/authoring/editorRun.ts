@@ -13,7 +13,7 @@ import { lessonRun } from '../learning/lessonRun.ts'
 import { jumpTo, simulateUntil } from '../learning/lessonSearch.ts'
 import { baseOf, titleOf } from '../links/builtIn.ts'
 import { branchWith, sameDocument } from '../links/opening.ts'
-import { addBranch, switchBranch, travelTo } from '../session/edits.ts'
+import { addBranch, switchBranch, undoOrRedoTo } from '../session/edits.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 import { SideRuns } from '../simulator/sideRuns.ts'
 import { editorOf, type EditorState } from './editorState.ts'
@@ -21,7 +21,7 @@ import { editorOf, type EditorState } from './editorState.ts'
 /** Switches to a document in the open workspace, by its branch or by undo and redo; false if it has none. */
 function switchTo({ opener: { writer } }: App, document: ScenarioDocument): boolean {
   const known = branchWith(writer.session, document)
-  if (known === null) return travelTo(writer, (other) => sameDocument(other, document))
+  if (known === null) return undoOrRedoTo(writer, (other) => sameDocument(other, document))
   switchBranch(writer, known)
   return true
 }

@@ -3,7 +3,7 @@ import type { App } from '../app.ts'
 import { type Command, hasRun, inGroup, opens } from './command.ts'
 import { deliveryOf, type Delivery } from '../session/delivery.ts'
 import { currentBranch } from '../session/session.ts'
-import { canTravel } from '../session/undo.ts'
+import { canUndoOrRedo } from '../session/undo.ts'
 import { type MenuPlace, openDialog } from '../session/openPanels.ts'
 import { openWork, workOf } from '../session/work.ts'
 
@@ -48,12 +48,12 @@ export const ACT_COMMANDS: readonly Command[] = [
     },
     undo: {
       keys: ['Mod+z'],
-      when: ({ store }) => canTravel(store.getState(), 'undo'),
+      when: ({ store }) => canUndoOrRedo(store.getState(), 'undo'),
       run: ({ intents }) => intents.undo(),
     },
     redo: {
       keys: ['Mod+Shift+z'],
-      when: ({ store }) => canTravel(store.getState(), 'redo'),
+      when: ({ store }) => canUndoOrRedo(store.getState(), 'redo'),
       run: ({ intents }) => intents.redo(),
     },
   }),

@@ -91,9 +91,13 @@ export const PLAY_COMMANDS: readonly Command[] = [
     nextBeat: {
       keys: ['Shift+ArrowRight', 'PageDown'],
       when: hasRun,
-      run: (app) => app.playback.playBeat(app.reducedMotion()),
+      run: (app) => app.playback.playLaunchStep(app.reducedMotion()),
     },
-    previousBeat: { keys: ['Shift+ArrowLeft', 'PageUp'], when: hasRun, run: ({ playback }) => playback.previousBeat() },
+    previousBeat: {
+      keys: ['Shift+ArrowLeft', 'PageUp'],
+      when: hasRun,
+      run: ({ playback }) => playback.previousLaunchStep(),
+    },
     toStart: { keys: ['Home'], when: hasRun, run: ({ playback }) => playback.toStart() },
     toEnd: { keys: ['End'], when: hasRun, run: ({ playback }) => playback.toEnd() },
     slower: {

@@ -12,7 +12,7 @@ import { builtIn, FIRST, loadBuiltIn, PLAYGROUND, startOf, titleOf } from './bui
 import { loadCodec } from './codec.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
 import { compareWith } from '../compare/comparing.ts'
-import { addBranch, openDocument, switchBranch, travelTo } from '../session/edits.ts'
+import { addBranch, openDocument, switchBranch, undoOrRedoTo } from '../session/edits.ts'
 import type { Intents } from '../session/intents.ts'
 import { joined, markersIn } from '../session/markers.ts'
 import type { Persistence } from '../persistence/persistence.ts'
@@ -151,7 +151,7 @@ async function openOwn(opener: Opener, id: string, fragment: string, visit: Visi
   const isThere = (): boolean => isDocument?.(currentBranch(writer.session).document) ?? true
   // After a reload the stored workspace is newer than the address.
   if (!visit.isReload && branch !== null) switchBranch(writer, branch)
-  if (!visit.isReload && isDocument && !isThere()) travelTo(writer, isDocument)
+  if (!visit.isReload && isDocument && !isThere()) undoOrRedoTo(writer, isDocument)
   if (view) {
     intents.setView(view)
     intents.select(selection)
@@ -206,7 +206,7 @@ function besideOf({ writer, intents }: Opener, { document, names: [own, other] }
 function stand({ writer, intents }: Opener, document: ScenarioDocument, at: Cursor): boolean {
   const known = branchWith(writer.session, document)
   if (known !== null) switchBranch(writer, known)
-  else if (!travelTo(writer, (other) => sameDocument(other, document))) return false
+  else if (!undoOrRedoTo(writer, (other) => sameDocument(other, document))) return false
   intents.setPlaying(false)
   intents.seek(at)
   return true

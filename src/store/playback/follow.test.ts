@@ -1,4 +1,4 @@
-import { castOf } from '#derive/diagram/lanes.ts'
+import { componentsOf } from '#derive/diagram/lanes.ts'
 import { DiagramModel } from '#derive/diagram/model.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { SCENARIOS } from '#content/scenarios/index.ts'
@@ -12,7 +12,8 @@ describe('following a message', () => {
   const parsed = parseScenario(SCENARIOS.find(({ id }) => id === 'first-app')?.document)
   if (!parsed.ok) throw new Error('the scenario is built in')
   const { trace } = simulate(parsed.value)
-  const shownAt = (depth: Depth) => shownIn(new DiagramModel(trace, castOf(parsed.value), { ...DEFAULT_VIEW, depth }))
+  const shownAt = (depth: Depth) =>
+    shownIn(new DiagramModel(trace, componentsOf(parsed.value), { ...DEFAULT_VIEW, depth }))
   const stepOf = (step: number): number => {
     for (let i = 0; i < trace.count; i += 1) if (trace.stepOf(i) === step) return i
     throw new Error(`no step ${step}`)

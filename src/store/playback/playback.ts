@@ -4,7 +4,7 @@ import { diagramModel, type DiagramModel } from '#derive/diagram/model.ts'
 import type { Marks } from '#derive/diagram/marks.ts'
 import { plannedEndMs } from '#derive/timeline/runEnd.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { type Beats, beatsIn } from './beats.ts'
+import { type LaunchSteps, launchStepsIn } from './launchSteps.ts'
 import { makePace } from './pace.ts'
 import type { Intents } from '../session/intents.ts'
 import { isLive, live } from '../live/live.ts'
@@ -14,7 +14,7 @@ export interface Timeline {
   readonly trace: TraceStore
   readonly marks: Marks
   readonly axis: Axis
-  readonly beats: Beats
+  readonly launchSteps: LaunchSteps
 }
 
 /** Zoom commands of the diagram that is on the screen. */
@@ -92,7 +92,7 @@ export class Playback {
     const session = this.store.getState()
     const { trace, scenario } = currentBranch(session)
     const { marks, axis } = this.shared?.trace === trace ? this.shared : diagramModel(trace, scenario, session.view)
-    return { trace, marks, axis, beats: beatsIn(trace) }
+    return { trace, marks, axis, launchSteps: launchStepsIn(trace) }
   }
 
   /** Moves to the record of the next or previous mark and stops playing; a fold counts as one mark. */
@@ -147,28 +147,28 @@ export class Playback {
   }
 
   /** Ordinal at which the next of the twelve steps arrives, skipping folded ones; null if it is not simulated yet. */
-  nextBeat(): number | null {
-    const { beats, marks, axis } = this.timeline()
+  nextLaunchStep(): number | null {
+    const { launchSteps, marks, axis } = this.timeline()
     const { cursor } = this.store.getState()
-    const found = beats.next(cursor.ordinal, (ordinal) => shown(marks, axis, ordinal))
+    const found = launchSteps.next(cursor.ordinal, (ordinal) => shown(marks, axis, ordinal))
     return found < 0 ? null : found
   }
 
   /** Plays to the next beat and stops there; a second call on the way jumps to it. */
-  playBeat(reducedMotion: boolean): void {
+  playLaunchStep(reducedMotion: boolean): void {
     if (this.rows) return this.rows.step(1)
     const { playUntil, playing } = this.store.getState()
-    const target = playing && playUntil !== null ? playUntil : this.nextBeat()
+    const target = playing && playUntil !== null ? playUntil : this.nextLaunchStep()
     if (target === null) return this.intents.setPlaying(true)
     if (!reducedMotion && !(playing && playUntil !== null)) return this.intents.playUntil(target)
     this.land(target)
   }
 
-  previousBeat(): void {
+  previousLaunchStep(): void {
     if (this.rows) return this.rows.step(-1)
-    const { beats, marks, axis } = this.timeline()
+    const { launchSteps, marks, axis } = this.timeline()
     const { cursor } = this.store.getState()
-    const found = beats.previous(cursor.ordinal, (ordinal) => shown(marks, axis, ordinal))
+    const found = launchSteps.previous(cursor.ordinal, (ordinal) => shown(marks, axis, ordinal))
     if (found < 0) this.toStart()
     else this.land(found)
   }

@@ -218,7 +218,7 @@ export function addBranch(writer: SessionWriter, document: ScenarioDocument, nam
 }
 
 /** Undoes or redoes the last edit of the current branch. */
-export function travel(writer: SessionWriter, from: 'undo' | 'redo'): void {
+export function undoOrRedo(writer: SessionWriter, from: 'undo' | 'redo'): void {
   const branch = currentBranch(writer.session)
   const document = branch[from].at(-1)
   if (!document) return
@@ -230,7 +230,7 @@ export function travel(writer: SessionWriter, from: 'undo' | 'redo'): void {
 }
 
 /** Undoes or redoes edits of any branch until its document satisfies `fits`; returns false if no document does. */
-export function travelTo(writer: SessionWriter, fits: (document: ScenarioDocument) => boolean): boolean {
+export function undoOrRedoTo(writer: SessionWriter, fits: (document: ScenarioDocument) => boolean): boolean {
   const { session } = writer
   for (const id of [session.current, ...session.order]) {
     const branch = session.branches[id] as Branch
@@ -238,7 +238,7 @@ export function travelTo(writer: SessionWriter, fits: (document: ScenarioDocumen
       const n = branch[way].findLastIndex(fits)
       if (n < 0) continue
       switchBranch(writer, id)
-      for (let step = branch[way].length; step > n; step -= 1) travel(writer, way)
+      for (let step = branch[way].length; step > n; step -= 1) undoOrRedo(writer, way)
       return true
     }
   }

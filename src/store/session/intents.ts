@@ -8,7 +8,7 @@ import type { BranchName } from './branchName.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 import { actedDocument, branchHere, edit, editFrom, goOn, openDocument, switchBranch, type Opening } from './edits.ts'
 import { currentBranch, type Cursor, type Lang, type Marker, type Notice, type Selection } from './session.ts'
-import { closeBranch, travelOneStep } from './undo.ts'
+import { closeBranch, undoOrRedoOneStep } from './undo.ts'
 import { isAtPresent, live } from '../live/live.ts'
 import type { Settings } from '../persistence/settings.ts'
 
@@ -108,8 +108,8 @@ export function makeIntents(writer: SessionWriter): Intents {
     edit: (document, name, own) => edit(writer, document, name, own),
     editFrom: (document, atMs, name) => editFrom(writer, document, atMs, name),
     branchHere: (name) => branchHere(writer, name),
-    undo: () => travelOneStep(writer, 'undo'),
-    redo: () => travelOneStep(writer, 'redo'),
+    undo: () => undoOrRedoOneStep(writer, 'undo'),
+    redo: () => undoOrRedoOneStep(writer, 'redo'),
     goOn: () => goOn(writer),
     switchBranch: (id) => switchBranch(writer, id),
     renameBranch: (id, name) => writer.setBranch(id, { name, isNamed: true, made: undefined }),

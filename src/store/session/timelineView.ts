@@ -15,7 +15,7 @@ export interface TimelineView {
   /** What a lesson points at. */
   readonly target: TimelineTarget | null
   /** The patterns on the screen, joined by spaces, for the key in the play bar. */
-  readonly looks: string
+  readonly variants: string
 }
 
 export const timelineView = createStore<TimelineView>(() => ({
@@ -24,7 +24,7 @@ export const timelineView = createStore<TimelineView>(() => ({
   heightPx: null,
   chosen: {},
   target: null,
-  looks: '',
+  variants: '',
 }))
 
 /** Unfolds a track, or the track of a task, scrolls to it and frames it. Null removes the frame. */

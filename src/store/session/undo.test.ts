@@ -5,7 +5,7 @@ import { nearApp } from '../nearApp.fixture.ts'
 import { openWorkspace } from '../persistence/restore.ts'
 import { parseWorkspace, savedWork } from '../persistence/workspace.ts'
 import { currentBranch } from './session.ts'
-import { canTravel } from './undo.ts'
+import { canUndoOrRedo } from './undo.ts'
 
 const MARKERS = [{ ordinal: 20, at: 0, name: 'here' }]
 const FRAMES = [{ caption: 'a moment', ordinal: 20, at: 0, width: 10, height: 10, z: 'AA' }]
@@ -31,7 +31,7 @@ describe('undo', () => {
     const { document, trace } = branch()
     intents.undo()
     expect([state(), branch().document]).toEqual(['b0 at b0', TWO_FRAMEWORKS])
-    expect(canTravel(store.getState(), 'undo')).toBe(false)
+    expect(canUndoOrRedo(store.getState(), 'undo')).toBe(false)
     intents.redo()
     work()
     expect(state()).toBe('b0 b1 at b1')

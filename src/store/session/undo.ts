@@ -3,7 +3,7 @@
  * action that made the branch: undoing it closes the branch. Closed branches are kept, so that they can come back.
  */
 import { TraceStore } from '#model/trace/store.ts'
-import { freeId, removeBranch, switchBranch, travel } from './edits.ts'
+import { freeId, removeBranch, switchBranch, undoOrRedo } from './edits.ts'
 import { type Branch, type BranchStep, currentBranch, type Session } from './session.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 
@@ -65,19 +65,19 @@ function hasParent(session: Session): boolean {
   return at >= 0 && at < session.order.indexOf(id)
 }
 
-export function canTravel(session: Session, to: Direction): boolean {
+export function canUndoOrRedo(session: Session, to: Direction): boolean {
   const isEdited = currentBranch(session)[to].length > 0
   return isEdited || dueStep(session, to) !== undefined || (to === 'undo' && hasParent(session))
 }
 
 /** Undoes or redoes the last edit, the closing of a branch, or the action that made the current one. */
-export function travelOneStep(writer: SessionWriter, to: Direction): void {
+export function undoOrRedoOneStep(writer: SessionWriter, to: Direction): void {
   const { session } = writer
   const step = dueStep(session, to)
   if (step) {
     writer.set({ branchSteps: (session.branchSteps ?? []).filter((one) => one !== step) })
     if (step.does === 'reopen') reopen(writer, step)
     else close(writer, step.branch.id, 'undo')
-  } else if (currentBranch(session)[to].length > 0) travel(writer, to)
+  } else if (currentBranch(session)[to].length > 0) undoOrRedo(writer, to)
   else if (to === 'undo' && hasParent(session)) close(writer, session.current, 'redo')
 }

@@ -9,7 +9,7 @@ import { deflate } from '#model/link/platform.fixture.ts'
 import type { ToWorker } from '#model/protocol.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withEnd } from '#model/scenario/edit.ts'
-import { readKnobs, variantOf } from '#model/sweep/knobs.ts'
+import { readParameters, variantOf } from '#model/sweep/parameters.ts'
 import { shrink, sweep, type Found, type Sweep } from './sweeping.ts'
 import { asWorker, FakeWorker } from './sweeping.fixture.ts'
 import { WorkerPool } from './workerPool.ts'
@@ -76,15 +76,15 @@ describe('a sweep in the page', () => {
     const lines = await byCommand(SWEEP.to)
     const summary = lines.pop()
     const found = await inPage(3)
-    expect(summary).toEqual({ runs: found.total, hits: found.hits, distinct: found.stories.length })
+    expect(summary).toEqual({ runs: found.total, hits: found.hits, distinct: found.hitGroups.length })
     expect(found).toMatchObject({ tried: 12, impossible: 0, failed: 0 })
     expect(found.hits).toBeGreaterThan(0)
     expect(found.hits).toBeLessThan(12)
-    expect(found.stories.reduce((sum, { runs }) => sum + runs, 0)).toBe(found.hits)
-    const knobs = readKnobs(SWEEP.vary, DOCUMENT)
+    expect(found.hitGroups.reduce((sum, { runs }) => sum + runs, 0)).toBe(found.hits)
+    const parameters = readParameters(SWEEP.vary, DOCUMENT)
     const result = await Promise.all(
-      found.stories.map(async ({ hit: { seed, position } }) => {
-        const document = variantOf(withEnd(DOCUMENT), seed, knobs.ok ? knobs.value : [])
+      found.hitGroups.map(async ({ hit: { seed, position } }) => {
+        const document = variantOf(withEnd(DOCUMENT), seed, parameters.ok ? parameters.value : [])
         const link = await encodeLink({ document, base: null, position }, deflate)
         return { seed, at: position.at, link: link.ok ? link.value : '', record: position.ordinal }
       }),

@@ -1,5 +1,5 @@
 /**
- * “Find me a run where…”: distributes seeds over a pool of workers and groups the hits by story. The page's counterpart
+ * “Find me a run where…”: distributes seeds over a pool of workers and groups the hits by group of hits. The page's counterpart
  * of `mesoscope sweep`.
  */
 import type { Question, QuestionKind, Reply } from '#model/questions.ts'
@@ -18,7 +18,7 @@ export interface Sweep {
 }
 
 /** Runs with the same steps up to the hit, represented by the run with the lowest seed. */
-export interface Story {
+export interface HitGroup {
   readonly hit: HitFound
   readonly runs: number
 }
@@ -31,7 +31,7 @@ export interface Found {
   readonly impossible: number
   readonly failed: number
   /** Ascending by seed. */
-  readonly stories: readonly Story[]
+  readonly hitGroups: readonly HitGroup[]
 }
 
 /** Answers questions: a pool of workers, or a test double. */
@@ -44,18 +44,18 @@ function chunkOf(total: number, workers: number): number {
   return Math.max(1, Math.min(16, MAX_SEEDS_ASKED, Math.floor(total / (workers * 8))))
 }
 
-function withAnswer(found: Found, stories: Map<string, Story>, { tried, impossible, hits }: TrialsAnswer): Found {
+function withAnswer(found: Found, hitGroups: Map<string, HitGroup>, { tried, impossible, hits }: TrialsAnswer): Found {
   for (const hit of hits) {
-    const known = stories.get(hit.likeness)
+    const known = hitGroups.get(hit.likeness)
     const first = known && known.hit.seed < hit.seed ? known.hit : hit
-    stories.set(hit.likeness, { hit: first, runs: (known?.runs ?? 0) + 1 })
+    hitGroups.set(hit.likeness, { hit: first, runs: (known?.runs ?? 0) + 1 })
   }
   return {
     ...found,
     tried: found.tried + tried,
     impossible: found.impossible + impossible,
     hits: found.hits + hits.length,
-    stories: [...stories.values()].sort((a, b) => a.hit.seed - b.hit.seed),
+    hitGroups: [...hitGroups.values()].sort((a, b) => a.hit.seed - b.hit.seed),
   }
 }
 
@@ -73,8 +73,8 @@ export async function sweep(
   const text = printScenario(withEnd(document))
   const total = to - from + 1
   const size = chunkOf(total, workers)
-  const stories = new Map<string, Story>()
-  let found: Found = { tried: 0, total, hits: 0, impossible: 0, failed: 0, stories: [] }
+  const hitGroups = new Map<string, HitGroup>()
+  let found: Found = { tried: 0, total, hits: 0, impossible: 0, failed: 0, hitGroups: [] }
   let next = from
   const work = async (): Promise<void> => {
     while (next <= to && !stopped()) {
@@ -92,7 +92,7 @@ export async function sweep(
       return
     }
     found = reply.ok
-      ? withAnswer(found, stories, reply.answer)
+      ? withAnswer(found, hitGroups, reply.answer)
       : { ...found, tried: found.tried + 1, failed: found.failed + 1 }
     tell(found)
   }

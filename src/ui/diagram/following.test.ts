@@ -1,6 +1,6 @@
 import { must } from '#base/assert.ts'
 import { DECLINE_THEN_LAUNCH } from '#content/scenarios/decline-then-launch.ts'
-import { LaneBook, castOf } from '#derive/diagram/lanes.ts'
+import { LaneRegistry, componentsOf } from '#derive/diagram/lanes.ts'
 import { layoutOf } from '#derive/diagram/layout.ts'
 import { diagramModel } from '#derive/diagram/model.ts'
 import { DEFAULT_VIEW, type Cursor } from '#derive/view.ts'
@@ -32,7 +32,7 @@ function inputOf(
   const paused = { trace, scenario, cursor, view: DEFAULT_VIEW, selection: null, playing: false, reducedMotion: true }
   const props = { ...paused, ...given }
   const model = diagramModel(trace, scenario, DEFAULT_VIEW)
-  const layout = layoutOf(new LaneBook(castOf(scenario), DEFAULT_VIEW), 900)
+  const layout = layoutOf(new LaneRegistry(componentsOf(scenario), DEFAULT_VIEW), 900)
   const input: Input = { props: props as unknown as DiagramProps, model, layout, width: 900, height }
   return input
 }

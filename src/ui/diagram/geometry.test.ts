@@ -2,7 +2,7 @@
 import { SCENARIOS } from '#content/scenarios/index.ts'
 import type { Arrow, Scene } from '#derive/diagram/geometry.ts'
 import { layoutOf, type Layout } from '#derive/diagram/layout.ts'
-import { castOf } from '#derive/diagram/lanes.ts'
+import { componentsOf } from '#derive/diagram/lanes.ts'
 import { DiagramModel } from '#derive/diagram/model.ts'
 import { momentOf, sceneOf } from '#derive/diagram/scene.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
@@ -66,7 +66,7 @@ describe.each(STORIES)('the drawing of %s', (story) => {
     const { trace } = simulate(parsed.value)
     const end = { ordinal: trace.count - 1, at: trace.at[trace.count - 1] as number }
     for (const depth of DEPTHS) {
-      const model = new DiagramModel(trace, castOf(parsed.value), { ...DEFAULT_VIEW, depth })
+      const model = new DiagramModel(trace, componentsOf(parsed.value), { ...DEFAULT_VIEW, depth })
       MODELS.set(`${story} ${depth}`, { model, end })
     }
   })

@@ -30,7 +30,7 @@ function Remedies({ subject }: { readonly subject: Subject }): ReactNode {
   return (
     <div className={styles.remedies} data-controls>
       <Fixes subject={subject} cursor={cursor} document={document} />
-      <Button look="bare" className={styles.evidence} onClick={() => openDialog(panels, 'why', name)}>
+      <Button variant="bare" className={styles.evidence} onClick={() => openDialog(panels, 'why', name)}>
         {say('evidence')}
       </Button>
     </div>

@@ -44,7 +44,7 @@ export function Chapters<C extends Chapter>({
   }
   const more = (label: string): ReactNode => (
     <li>
-      <Button look="bare" wide onClick={() => setReach(reach * 3)}>
+      <Button variant="bare" wide onClick={() => setReach(reach * 3)}>
         {label}
       </Button>
     </li>

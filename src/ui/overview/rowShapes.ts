@@ -47,7 +47,7 @@ function hopShapes({ row, height }: PlacedRow, lanes: Lanes, progress: number, i
       to: [x, y],
       kind: hop.fate === 'lost' && part === 1 ? 'fault' : 'launch',
       number: hop.step ?? 0,
-      look: isCurrent ? 'lit' : 'plain',
+      variant: isCurrent ? 'lit' : 'plain',
       radius: BADGE_RADIUS,
       isNumberAtSender: true,
     })

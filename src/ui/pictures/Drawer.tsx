@@ -1,5 +1,5 @@
 /** Draws a moment of a run off the screen, as the Overview or the detailed diagram, and returns it as a picture. */
-import { castOf } from '#derive/diagram/lanes.ts'
+import { componentsOf } from '#derive/diagram/lanes.ts'
 import { quietLanes } from '#derive/lessons/lessonLanes.ts'
 import { DEFAULT_VIEW, type Cursor, type ViewOptions } from '#derive/view.ts'
 import { type ReactNode, useEffect, useEffectEvent, useMemo, useRef } from 'react'
@@ -44,7 +44,7 @@ const MAX_LANES = 6
 
 function viewOfShot({ trace, scenario, ordinal, view }: Shot): ViewOptions {
   const { depth = 1, hidden = [] } = view
-  const quiet = quietLanes(trace, { cast: castOf(scenario), depth, ordinal }, MAX_LANES)
+  const quiet = quietLanes(trace, { components: componentsOf(scenario), depth, ordinal }, MAX_LANES)
   return { ...DEFAULT_VIEW, ...view, hidden: [...hidden, ...quiet] }
 }
 

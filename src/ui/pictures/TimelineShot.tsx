@@ -2,7 +2,7 @@
 import { timeAxis } from '#derive/timeline/axis.ts'
 import { extentOf } from '#derive/timeline/extent.ts'
 import { FOLDED, isTarget, rowsOf } from '#derive/timeline/rows.ts'
-import { heightOf, looksOf, placeRows, rowScene, rowsBetween } from '#derive/timeline/scene.ts'
+import { heightOf, variantsOf, placeRows, rowScene, rowsBetween } from '#derive/timeline/scene.ts'
 import type { ReactNode } from 'react'
 import { textWidth } from '../widgets/textWidth.ts'
 import { CursorLine } from '../timeline/Cursor.tsx'
@@ -42,7 +42,7 @@ export function TimelineShot({ shot, width }: { readonly shot: Shot; readonly wi
         <CursorLine axis={axis} left={LEFT_PX} width={width} at={run.at} />
       </div>
       <div style={{ marginLeft: LEFT_PX }}>
-        <KeyLines looks={looksOf(scenes)} width={axis.width} />
+        <KeyLines variants={variantsOf(scenes)} width={axis.width} />
       </div>
     </>
   )

@@ -9,7 +9,7 @@ export interface Arrow {
   readonly kind: MessageKind
   /** 0: no number. */
   readonly number: number
-  readonly look: 'flying' | 'lit' | 'past' | 'plain'
+  readonly variant: 'flying' | 'lit' | 'past' | 'plain'
   /** Radius of the number's disc, px. */
   readonly radius: number
   /** Position among messages that are animated one after the other, from 0. */
@@ -48,7 +48,7 @@ function numberMark(shown: Arrow, [dx, dy]: readonly [number, number], room: num
 }
 
 export function arrow(shown: Arrow): Drawn {
-  const { key, from, to, kind, number, look, radius, turn } = shown
+  const { key, from, to, kind, number, variant, radius, turn } = shown
   const [dx, dy] = [to[0] - from[0], to[1] - from[1]]
   const length = Math.hypot(dx, dy)
   const angle = (Math.atan2(dy, dx) * 180) / Math.PI
@@ -57,9 +57,9 @@ export function arrow(shown: Arrow): Drawn {
   const size = radius < 10 ? 0.8 : 1
   const room = fullRoom * size
   const along = { style: `transform: translateX(${-length / 2}px)` }
-  const isLit = look === 'flying' || look === 'lit'
+  const isLit = variant === 'flying' || variant === 'lit'
   const line = [
-    ...(look === 'flying' ? [drawn('path', { class: 'way', d: `M0 0H${length - room}`, key: 'way' })] : []),
+    ...(variant === 'flying' ? [drawn('path', { class: 'way', d: `M0 0H${length - room}`, key: 'way' })] : []),
     ...(isLit ? [drawn('path', { class: 'band', d: `M7 0H${length - 7}`, key: 'band' })] : []),
     drawn('path', { class: 'line', d: `M0 0H${length - room}`, key: 'line' }),
   ]
@@ -67,7 +67,7 @@ export function arrow(shown: Arrow): Drawn {
   const head = drawn('g', { class: 'head' }, [tip])
   const pace = turn === undefined ? '' : `; --turn: ${turn}`
   const middle = `transform: translate(${(from[0] + to[0]) / 2}px, ${(from[1] + to[1]) / 2}px); --length: ${length}px${pace}`
-  return drawn('g', { key, class: `arrow ${kind} ${look}${turn === undefined ? '' : ' echo'}`, style: middle }, [
+  return drawn('g', { key, class: `arrow ${kind} ${variant}${turn === undefined ? '' : ' echo'}`, style: middle }, [
     drawn('g', { key: 'turned', transform: `rotate(${angle})` }, [
       drawn('g', { key: 'line', ...along }, line),
       drawn('g', { key: 'head', style: `transform: translateX(${length / 2}px)` }, [head]),

@@ -41,7 +41,7 @@ export function BranchMenu({ compact }: { readonly compact: boolean }): ReactNod
   }
   const name = nameOf(current)
   const trigger = (
-    <Button look="bare" className={styles.branch} aria-label={t('branch.menu', { name, count: order.length })}>
+    <Button variant="bare" className={styles.branch} aria-label={t('branch.menu', { name, count: order.length })}>
       <Icon name="branch" />
       {compact && order.length === 1 ? null : (
         <span>{compact ? `${order.indexOf(current) + 1}/${order.length}` : name}</span>

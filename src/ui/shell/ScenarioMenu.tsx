@@ -84,7 +84,7 @@ export function ScenarioMenu(): ReactNode {
   ]
   const trigger = (
     <Button
-      look="bare"
+      variant="bare"
       className={styles.scenario}
       aria-label={t('scenario.menu', { title })}
       onPointerEnter={readRuns}

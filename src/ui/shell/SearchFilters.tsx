@@ -56,7 +56,7 @@ export function SearchFilters(): ReactNode {
     <MenuButton
       groups={groups}
       trigger={
-        <Button look="bare" aria-label={t('search.filters')}>
+        <Button variant="bare" aria-label={t('search.filters')}>
           {t('search.filter')}
           <Icon name="down" />
         </Button>

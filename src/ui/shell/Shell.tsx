@@ -10,7 +10,7 @@ import { type ReactNode, useEffect } from 'react'
 import { useStore } from 'zustand'
 import { LessonSlot } from '../panels/learn/lessons/LessonSlot.tsx'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
-import { useRoom } from '../widgets/media.ts'
+import { useScreenSize } from '../widgets/media.ts'
 import { isMac } from '../widgets/Button.tsx'
 import { AfterDiagram } from './AfterDiagram.tsx'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
@@ -61,7 +61,7 @@ export function PageEffects(): ReactNode {
 }
 
 export function Shell(): ReactNode {
-  const room = useRoom()
+  const screenSize = useScreenSize()
   const embed = useSession((session) => session.embed)
   const placed = useOpenPanels((s) => s.menu !== null)
   const presenting = useOpenPanels((s) => s.presenting)
@@ -71,19 +71,19 @@ export function Shell(): ReactNode {
   const shownIn = useStore(live, (state) => state.shownIn)
   const isShownLive = useSession((session) => shownIn !== null && isLive(session))
   const isPreview = useOpenPanels((s) => s.editor === 'preview')
-  const hasStrip = compared === null && room !== 'desktop' && !presenting
+  const hasStrip = compared === null && screenSize !== 'desktop' && !presenting
   const { t } = useWords()
   if (empty) return <Opening />
   return (
     <>
       <div
         className={styles.shell}
-        data-room={room}
+        data-room={screenSize}
         data-embed={embed || undefined}
         data-presenting={presenting || undefined}
         data-compare={compared !== null || undefined}
       >
-        {embed || presenting ? null : <TopBar room={room} />}
+        {embed || presenting ? null : <TopBar screenSize={screenSize} />}
         <main className={styles.main} aria-label={t('diagram.title')}>
           {isPreview && !presenting ? <PreviewBar /> : null}
           <AfterDiagram>{hasStrip ? <ClusterStrip /> : null}</AfterDiagram>
@@ -98,9 +98,9 @@ export function Shell(): ReactNode {
           {placed ? <PlaceMenu /> : null}
         </main>
         <AfterDiagram>
-          {embed || presenting ? null : <Sides room={room} isComparing={compared !== null} />}
+          {embed || presenting ? null : <Sides screenSize={screenSize} isComparing={compared !== null} />}
         </AfterDiagram>
-        {presenting ? <Presentation /> : <Transport room={room} hasSheet={!embed && compared === null} />}
+        {presenting ? <Presentation /> : <Transport screenSize={screenSize} hasSheet={!embed && compared === null} />}
         <Speaker />
         {embed ? null : <DropPlace />}
         <Dialogs />

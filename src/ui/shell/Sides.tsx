@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react'
 import { SubmitButton, useWork } from '../panels/act/buttons/SubmitButton.tsx'
 import { useOpenPanels, usePanel, useSession, useWords } from '../widgets/context.ts'
-import { type Room, useMedia } from '../widgets/media.ts'
+import { type ScreenSize, useMedia } from '../widgets/media.ts'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { Apps, BreakMenu, ClusterColumn, Inspector, LessonEditor, NewApp, Sheet } from './later.tsx'
 import styles from './shell.module.css'
@@ -51,19 +51,25 @@ function Right(): ReactNode {
   )
 }
 
-export function Sides({ room, isComparing }: { readonly room: Room; readonly isComparing: boolean }): ReactNode {
+export function Sides({
+  screenSize,
+  isComparing,
+}: {
+  readonly screenSize: ScreenSize
+  readonly isComparing: boolean
+}): ReactNode {
   const size = useOpenPanels((s) => s.sheet.size)
   const isWriting = useOpenPanels((s) => s.editor === 'writing')
   // A comparison has its own right-hand column, and needs the room of the left one in a small window.
   const isWide = useMedia('(min-width: 1340px)')
   if (isComparing) return isWide ? <Left /> : null
-  if (room !== 'desktop' && isWriting)
+  if (screenSize !== 'desktop' && isWriting)
     return (
       <LessonEditor>
         <Sheet />
       </LessonEditor>
     )
-  if (room !== 'desktop') return room === 'phone' && size === 'closed' ? null : <Sheet />
+  if (screenSize !== 'desktop') return screenSize === 'phone' && size === 'closed' ? null : <Sheet />
   return (
     <>
       {isWriting ? (

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { CommandButton, IconButton } from '../widgets/Button.tsx'
 import { useApp, useSession, useOpenPanels, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
-import type { Room } from '../widgets/media.ts'
+import type { ScreenSize } from '../widgets/media.ts'
 import { MenuButton } from '../widgets/Menu.tsx'
 import { Segmented } from '../widgets/Segmented.tsx'
 import { ShareMenu } from '../panels/share/dialog/ShareMenu.tsx'
@@ -60,10 +60,10 @@ function Wide(): ReactNode {
       <DepthControl />
       <CommandButton id="search" icon="search" />
       <ViewMenu />
-      <CommandButton id="learn" look="bare">
+      <CommandButton id="learn" variant="bare">
         {t('top.learn')}
       </CommandButton>
-      <CommandButton id="logs" look="bare">
+      <CommandButton id="logs" variant="bare">
         {t('top.logs')}
       </CommandButton>
       <ShareMenu />
@@ -74,18 +74,18 @@ function Wide(): ReactNode {
   )
 }
 
-function Narrow({ room }: { readonly room: Room }): ReactNode {
+function Narrow({ screenSize }: { readonly screenSize: ScreenSize }): ReactNode {
   return (
     <>
       <span className={styles.space} />
-      <ShareMenu compact={room === 'phone'} />
-      {room === 'tablet' ? <CommandButton id="theme" icon="theme" /> : null}
+      <ShareMenu compact={screenSize === 'phone'} />
+      {screenSize === 'tablet' ? <CommandButton id="theme" icon="theme" /> : null}
       <MoreMenu />
     </>
   )
 }
 
-export function TopBar({ room }: { readonly room: Room }): ReactNode {
+export function TopBar({ screenSize }: { readonly screenSize: ScreenSize }): ReactNode {
   const finding = useOpenPanels((s) => s.find.open)
   const branched = useSession(({ order, branches, current }) => {
     const { parent = null, isNamed = false } = branches[current] ?? {}
@@ -100,8 +100,8 @@ export function TopBar({ room }: { readonly room: Room }): ReactNode {
       </a>
       <span className={styles.rule} aria-hidden="true" />
       <ScenarioMenu />
-      {branched ? <BranchMenu compact={room === 'phone'} /> : null}
-      {room === 'desktop' ? <Wide /> : <Narrow room={room} />}
+      {branched ? <BranchMenu compact={screenSize === 'phone'} /> : null}
+      {screenSize === 'desktop' ? <Wide /> : <Narrow screenSize={screenSize} />}
       {finding ? <SearchBar /> : null}
     </header>
   )

@@ -9,7 +9,7 @@ import { useAtEnd } from '../widgets/atEnd.ts'
 import { Button, CommandButton, IconButton, useChord } from '../widgets/Button.tsx'
 import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
-import type { Room } from '../widgets/media.ts'
+import type { ScreenSize } from '../widgets/media.ts'
 import { type MenuAction, MenuButton, type MenuGroup } from '../widgets/Menu.tsx'
 import { useMoment } from '../widgets/moment.ts'
 import { useSize } from '../widgets/useSize.ts'
@@ -33,7 +33,7 @@ function PlayButton(): ReactNode {
   const label = t(playing ? 'transport.pause' : 'transport.play')
   return (
     <Button
-      look="primary"
+      variant="primary"
       className={styles.play}
       aria-label={label}
       data-tip={label}
@@ -99,22 +99,22 @@ function GoOn(): ReactNode {
 }
 
 /** Undo and "Start again"; with names where there is room. */
-function Rewind({ look }: { readonly look: 'icon' | 'bare' }): ReactNode {
+function Rewind({ variant }: { readonly variant: 'icon' | 'bare' }): ReactNode {
   const app = useApp()
   const { t } = useWords()
   const canUndo = useSession(() => commandOf('undo').when?.(app) ?? true)
   return (
     <div className={styles.buttons}>
-      <CommandButton id="undo" icon="undo" look={look} isOff={!canUndo}>
+      <CommandButton id="undo" icon="undo" variant={variant} isOff={!canUndo}>
         {t('transport.undo')}
       </CommandButton>
-      <CommandButton id="startAgain" icon="restart" look={look} />
+      <CommandButton id="startAgain" icon="restart" variant={variant} />
     </div>
   )
 }
 
 /** The controls that a narrow window has no room for. */
-function More({ room }: { readonly room: Room }): ReactNode {
+function More({ screenSize }: { readonly screenSize: ScreenSize }): ReactNode {
   const app = useApp()
   const words = useWords()
   const { t } = words
@@ -134,7 +134,10 @@ function More({ room }: { readonly room: Room }): ReactNode {
       },
     ]
     const moves = entries('replay', 'toStart', 'toEnd')
-    return [{ items: room === 'phone' ? [speed, ...moves, ...entries('goOn'), ...edits] : moves }, { items: timeline }]
+    return [
+      { items: screenSize === 'phone' ? [speed, ...moves, ...entries('goOn'), ...edits] : moves },
+      { items: timeline },
+    ]
   }
   return <MenuButton groups={groups} trigger={<IconButton icon="more" label={t('transport.more')} />} />
 }
@@ -146,7 +149,7 @@ function AddApp(): ReactNode {
   const [work] = useWork()
   const open = (): void => (work === 'app' ? openDialog(app.panels, 'newApp') : openWork(app.panels, work))
   return (
-    <Button look="primary" data-command="submit" onClick={open}>
+    <Button variant="primary" data-command="submit" onClick={open}>
       {work === 'app' ? <Icon name="plus" /> : null}
       {t(work === 'app' ? 'act.app' : `act.submit.${work}`)}
     </Button>
@@ -157,13 +160,19 @@ function AddApp(): ReactNode {
 function StepButton({ id, label }: { readonly id: 'back' | 'step'; readonly label: string }): ReactNode {
   if (useOpenPanels(({ lesson }) => (lesson?.parts.length ?? 0) > 1)) return null
   return (
-    <CommandButton id={id} look="outline">
+    <CommandButton id={id} variant="outline">
       {label}
     </CommandButton>
   )
 }
 
-export function Transport({ room, hasSheet }: { readonly room: Room; readonly hasSheet: boolean }): ReactNode {
+export function Transport({
+  screenSize,
+  hasSheet,
+}: {
+  readonly screenSize: ScreenSize
+  readonly hasSheet: boolean
+}): ReactNode {
   const { t } = useWords()
   const embed = useSession((session) => session.embed)
   const footer = useRef<HTMLElement>(null)
@@ -172,25 +181,25 @@ export function Transport({ room, hasSheet }: { readonly room: Room; readonly ha
   useLayoutEffect(() => {
     if (height > 0) document.documentElement.style.setProperty('--size-transport', `${height}px`)
   }, [height])
-  const isWide = room === 'desktop'
+  const isWide = screenSize === 'desktop'
   return (
-    <footer ref={footer} className={styles.transport} data-room={room}>
+    <footer ref={footer} className={styles.transport} data-room={screenSize}>
       <AfterDiagram>
-        <Timeline room={room} fallback={<div className={styles.loading} />} />
+        <Timeline screenSize={screenSize} fallback={<div className={styles.loading} />} />
       </AfterDiagram>
       <div className={styles.bar}>
         <div className={styles.buttons} role="toolbar" aria-label={t('transport.title')}>
           <StepButton id="back" label={t('narration.back')} />
           <PlayButton />
           <StepButton id="step" label={t('narration.next')} />
-          {isWide ? <CommandButton id="replay" icon="replay" /> : <More room={room} />}
+          {isWide ? <CommandButton id="replay" icon="replay" /> : <More screenSize={screenSize} />}
         </div>
-        {room === 'phone' ? null : <Speed />}
+        {screenSize === 'phone' ? null : <Speed />}
         <div className={styles.key}>{isWide ? <InlineKey /> : null}</div>
-        {room === 'phone' ? null : <GoOn />}
+        {screenSize === 'phone' ? null : <GoOn />}
         <Clock />
-        {room === 'phone' || embed ? null : <Rewind look={isWide ? 'bare' : 'icon'} />}
-        {room === 'phone' && hasSheet ? <SheetButton /> : null}
+        {screenSize === 'phone' || embed ? null : <Rewind variant={isWide ? 'bare' : 'icon'} />}
+        {screenSize === 'phone' && hasSheet ? <SheetButton /> : null}
         {isWide || embed ? null : <AddApp />}
       </div>
     </footer>

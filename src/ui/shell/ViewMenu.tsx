@@ -36,7 +36,7 @@ export function ViewMenu(): ReactNode {
   const { t } = useWords(LAB_TEXTS)
   const groups = useViewGroups()
   const trigger = (
-    <Button look="bare">
+    <Button variant="bare">
       {t('view')}
       <Icon name="down" />
     </Button>

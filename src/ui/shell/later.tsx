@@ -1,7 +1,7 @@
 /** Components that are loaded when they are first shown. */
 import type { ReactNode } from 'react'
 import { lazily } from '../widgets/lazily.tsx'
-import type { Room } from '../widgets/media.ts'
+import type { ScreenSize } from '../widgets/media.ts'
 import type { Closing } from '../widgets/CloseButton.tsx'
 import { onceReady } from './onceReady.tsx'
 
@@ -19,7 +19,9 @@ export const ClusterStrip = lazily(
 export const Caption = lazily(async () => (await import('../overview/Caption.tsx')).Caption)
 export const PresentedCaption = lazily(async () => (await import('../overview/PresentedCaption.tsx')).PresentedCaption)
 export const Overview = lazily(async () => (await import('../overview/Overview.tsx')).Overview)
-export const Timeline = lazily<{ readonly room: Room }>(async () => (await import('../timeline/Timeline.tsx')).Timeline)
+export const Timeline = lazily<{ readonly screenSize: ScreenSize }>(
+  async () => (await import('../timeline/Timeline.tsx')).Timeline,
+)
 export const InlineKey = lazily(async () => (await import('../timeline/Timeline.tsx')).InlineKey)
 export const NewApp = lazily(async () => (await import('../panels/act/submit/NewApp.tsx')).NewApp)
 export const BreakMenu = lazily(async () => (await import('../panels/act/buttons/BreakMenu.tsx')).BreakMenu)

@@ -3,7 +3,7 @@
  * Marathon`.
  */
 import type { Words } from '#content/locales/words.ts'
-import { castOf, LaneBook } from '#derive/diagram/lanes.ts'
+import { componentsOf, LaneRegistry } from '#derive/diagram/lanes.ts'
 import { MessageLooks } from '#derive/diagram/messages.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { headOf } from '#store/playback/follow.ts'
@@ -12,7 +12,7 @@ import { componentName, messageText } from '../widgets/names.ts'
 import { laneEndName } from './diagramWords.ts'
 
 interface Seen {
-  readonly lanes: LaneBook
+  readonly lanes: LaneRegistry
   readonly looks: MessageLooks
 }
 
@@ -22,7 +22,7 @@ const SEEN = new WeakMap<Branch['trace'], Seen>()
 function seenOf({ trace, scenario }: Branch): Seen {
   let seen = SEEN.get(trace)
   if (!seen) {
-    const lanes = new LaneBook(castOf(scenario), DEFAULT_VIEW)
+    const lanes = new LaneRegistry(componentsOf(scenario), DEFAULT_VIEW)
     seen = { lanes, looks: new MessageLooks(trace, lanes) }
     SEEN.set(trace, seen)
   }

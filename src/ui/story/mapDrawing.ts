@@ -21,7 +21,13 @@ function liftOf({ step, from, to }: StoryMessage, { boxes }: Places): number {
   return step === 2 || step === 3 ? LIFT : -LIFT
 }
 
-export function onMap(message: StoryMessage, places: Places, look: Arrow['look'], name = '', turn?: number): Drawn {
+export function onMap(
+  message: StoryMessage,
+  places: Places,
+  variant: Arrow['variant'],
+  name = '',
+  turn?: number,
+): Drawn {
   const { x1, y1, x2, y2 } = wayOf(message, places)
   const ends = { from: [x1, y1], to: [x2, y2] } as const
   const { client } = places.boxes
@@ -29,7 +35,7 @@ export function onMap(message: StoryMessage, places: Places, look: Arrow['look']
   const radius = Math.min(client.bottom - client.top < 60 ? 9 : 10, trackWidth(client) / 2 - 0.5)
   const { step, meaning } = message
   const lift = liftOf(message, places)
-  const shape = { key: `map ${step} ${name}`, ...ends, kind: KIND_OF[meaning.is], number: step, look, radius, lift }
+  const shape = { key: `map ${step} ${name}`, ...ends, kind: KIND_OF[meaning.is], number: step, variant, radius, lift }
   return arrow(turn === undefined ? shape : { ...shape, turn })
 }
 

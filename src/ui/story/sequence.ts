@@ -72,27 +72,34 @@ export function laneOf(
   ])
 }
 
-export interface Row {
+export interface StoryRow {
   readonly key: string
   readonly message: StoryMessage
   readonly y: number
-  readonly look: Arrow['look']
+  readonly variant: Arrow['variant']
   /** Text above the arrow; empty if there is no room. */
   readonly label: string
   readonly number: number
   readonly turn?: number
 }
 
-export function rowOf({ key, message, y, look, label, number, turn }: Row, grid: Grid): Drawn {
+export function rowOf({ key, message, y, variant, label, number, turn }: StoryRow, grid: Grid): Drawn {
   const [a, b] = [grid.lane(message.from), grid.lane(message.to)]
   const by = a < b ? 5 : -5
   const dots = [message.from, message.to].map((role) =>
     drawn('circle', { key: role, class: `dot ${role}`, cx: grid.lane(role), cy: 0, r: grid.isTight ? 3.6 : 4.5 }),
   )
   const ends = { from: [a + by, 0], to: [b - by, 0], ...(turn === undefined ? {} : { turn }) } as const
-  const shape = arrow({ ...ends, key: 'arrow', kind: KIND_OF[message.meaning.is], number, look, radius: grid.radius })
+  const shape = arrow({
+    ...ends,
+    key: 'arrow',
+    kind: KIND_OF[message.meaning.is],
+    number,
+    variant,
+    radius: grid.radius,
+  })
   const text = drawn('text', { key: 'label', x: (a + b) / 2, y: -16, 'text-anchor': 'middle', class: 'label' }, label)
-  return drawn('g', { key, class: `row ${look}`, style: `transform: translateY(${y}px)` }, [
+  return drawn('g', { key, class: `row ${variant}`, style: `transform: translateY(${y}px)` }, [
     ...dots,
     shape,
     ...(label === '' ? [] : [text]),

@@ -21,7 +21,7 @@ export interface StepView {
 }
 
 /** Look of the message at an index: only the explained one stands out, until the later reports follow. */
-function lookOf({ n, isMoving, echo }: StepView, index: number): Arrow['look'] {
+function variantOf({ n, isMoving, echo }: StepView, index: number): Arrow['variant'] {
   if (index !== n - 1 || echo.length > 0) return 'past'
   return isMoving ? 'flying' : 'lit'
 }
@@ -31,9 +31,9 @@ function rows(view: StepView, words: StoryWords, card: CardPlace | null): readon
   return narrated.slice(0, n).flatMap((message, i) => {
     // Rows whose number is partly covered by the card are hidden.
     if (card && i < n - 1 && isCovered(message, i + 1, grid, card)) return []
-    const look = lookOf(view, i)
-    const label = grid.isTight ? '' : look === 'past' ? words.means(message) : words.term(message)
-    return rowOf({ key: `told ${i}`, message, y: grid.row(i + 1), look, label, number: i + 1 }, grid)
+    const variant = variantOf(view, i)
+    const label = grid.isTight ? '' : variant === 'past' ? words.means(message) : words.term(message)
+    return rowOf({ key: `told ${i}`, message, y: grid.row(i + 1), variant, label, number: i + 1 }, grid)
   })
 }
 
@@ -41,7 +41,7 @@ function rows(view: StepView, words: StoryWords, card: CardPlace | null): readon
 function echoRows({ narrated, grid, echo }: StepView): readonly Drawn[] {
   return echo.map((message, i) => {
     const n = narrated.findIndex(({ step }) => step === message.step) + 1
-    return rowOf({ key: `echo ${i}`, message, y: grid.row(n), look: 'flying', label: '', number: n, turn: i }, grid)
+    return rowOf({ key: `echo ${i}`, message, y: grid.row(n), variant: 'flying', label: '', number: n, turn: i }, grid)
   })
 }
 
@@ -54,7 +54,7 @@ export function stepPicture(view: StepView, places: Places, words: StoryWords, c
     i < n || (card && isCovered(message, i + 1, grid, card)) ? [] : [{ message, n: i + 1 }],
   )
   return [
-    ...narrated.slice(0, n).map((message, i) => onMap(message, places, lookOf(view, i), String(i))),
+    ...narrated.slice(0, n).map((message, i) => onMap(message, places, variantOf(view, i), String(i))),
     ...echo.map((message, i) => onMap(message, places, 'flying', `echo ${i}`, i)),
     ...LANES.map((role) => laneOf(role, grid, words, { until, isDimmed: !isNow(role) })),
     ...ahead.map(({ message, n: number }) => ghostOf(message, number, grid)),

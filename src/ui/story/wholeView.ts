@@ -122,8 +122,8 @@ export function wholePicture(
   return [
     ...LANES.map((role) => laneOf(role, sheet, words, { until: sheet.lifeEnd, isDimmed: false })),
     ...messages.map((message, i) => {
-      const look = echo.includes(message) ? 'past' : 'plain'
-      const row = rowOf({ key: keyOf(message), message, y: sheet.row(i + 1), look, label: '', number: 0 }, sheet)
+      const variant = echo.includes(message) ? 'past' : 'plain'
+      const row = rowOf({ key: keyOf(message), message, y: sheet.row(i + 1), variant, label: '', number: 0 }, sheet)
       return { ...row, children: [...row.children, labelOf(message, numberOf(message), sheet, words)] }
     }),
     ...bracketsOf(messages).map((one, i) => bracket(one, i, sheet, words)),

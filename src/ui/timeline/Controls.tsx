@@ -21,7 +21,7 @@ export function Tools({ isNarrow }: { readonly isNarrow: boolean }): ReactNode {
   const isZoomed = useStore(timelineView, (view) => view.zoom !== null)
   const wholeRun = (
     <Button
-      look={isZoomed ? 'outline' : 'bare'}
+      variant={isZoomed ? 'outline' : 'bare'}
       aria-disabled={!isZoomed || undefined}
       onClick={() => timelineView.setState({ zoom: null })}
     >
@@ -44,7 +44,7 @@ export function Tools({ isNarrow }: { readonly isNarrow: boolean }): ReactNode {
       <CommandButton id="toStart" icon="toStart" />
       <CommandButton id="toEnd" icon="toEnd" />
       {wholeRun}
-      <Button look="bare" onClick={() => openDialog(panels, 'timelineTable')}>
+      <Button variant="bare" onClick={() => openDialog(panels, 'timelineTable')}>
         {t('table')}
       </Button>
     </div>

@@ -1,7 +1,7 @@
 /** The timeline's dialogs: its facts as a table, and its whole key. */
 import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import { factsOf } from '#derive/timeline/table.ts'
-import { BAR_LOOKS, MARK_LOOKS } from '#derive/timeline/types.ts'
+import { BAR_VARIANTS, MARK_VARIANTS } from '#derive/timeline/types.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useMemo, useState } from 'react'
 import { Button } from '../widgets/Button.tsx'
@@ -9,19 +9,19 @@ import { useApp, useWords } from '../widgets/context.ts'
 import { DialogFrame } from '../widgets/DialogFrame.tsx'
 import { Table } from '../widgets/Table.tsx'
 import styles from './dialogs.module.css'
-import { Entry, type KeyLook } from './Key.tsx'
+import { Entry, type KeyVariant } from './Key.tsx'
 import { type Side, useSides } from './useSeenRun.ts'
 
 const PAGE_ROWS = 200
-const ALL_LOOKS: readonly KeyLook[] = ['versions', ...BAR_LOOKS, ...MARK_LOOKS, 'fold']
+const ALL_VARIANTS: readonly KeyVariant[] = ['versions', ...BAR_VARIANTS, ...MARK_VARIANTS, 'fold']
 
 export function KeyDialog(): ReactNode {
   const { t } = useWords(TIMELINE_TEXTS)
   return (
     <DialogFrame title={t('timeline.key')}>
       <ul className={styles.key}>
-        {ALL_LOOKS.map((look) => (
-          <Entry key={look} look={look} />
+        {ALL_VARIANTS.map((variant) => (
+          <Entry key={variant} variant={variant} />
         ))}
       </ul>
       <p>{t('keyServing')}</p>
@@ -51,7 +51,7 @@ function Facts({ side: { name, run }, isNamed }: { readonly side: Side; readonly
           <tr key={k}>
             <th scope="row">{track}</th>
             <td>
-              <Button look="bare" onClick={() => go(fromMs)}>
+              <Button variant="bare" onClick={() => go(fromMs)}>
                 {time}
               </Button>
             </td>

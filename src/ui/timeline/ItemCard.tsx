@@ -2,7 +2,7 @@
 import type { Box, Glyph } from '#derive/timeline/scene.ts'
 import { endOf, endText } from '#derive/timeline/taskBars.ts'
 import { momentText, periodText } from '#derive/timeline/times.ts'
-import type { Row, SeenRun } from '#derive/timeline/types.ts'
+import type { TrackRow, SeenRun } from '#derive/timeline/types.ts'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { Button } from '../widgets/Button.tsx'
 import { useApp } from '../widgets/context.ts'
@@ -13,7 +13,7 @@ const HALF_WIDTH_PX = 176
 
 export interface Pointed {
   readonly item: Box | Glyph
-  readonly row: Row
+  readonly row: TrackRow
   readonly run: SeenRun
   /** Where the card's lower edge is centred, in the window. */
   readonly x: number

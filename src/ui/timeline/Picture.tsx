@@ -12,13 +12,13 @@ export function Patterns({ id }: { readonly id: string }): ReactNode {
   return (
     <defs>
       <pattern id={`${id}missing`} width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-        <path d="M3,0v6" data-look="hatch" />
+        <path d="M3,0v6" data-variant="hatch" />
       </pattern>
       <pattern id={`${id}unhealthy`} width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-        <path d="M3,0v6M0,3h6" data-look="mesh" />
+        <path d="M3,0v6M0,3h6" data-variant="mesh" />
       </pattern>
       <pattern id={`${id}unconfirmed`} width="6" height="6" patternUnits="userSpaceOnUse">
-        <circle cx="3" cy="3" r="1.2" data-look="dot" />
+        <circle cx="3" cy="3" r="1.2" data-variant="dot" />
       </pattern>
     </defs>
   )

@@ -19,7 +19,7 @@ const tracks = (kind: string) =>
 const drawn = () => document.querySelector('[data-rows]')?.textContent
 
 async function cutOffAt(atMs: number) {
-  const page = await renderInApp(<Timeline room="desktop" />)
+  const page = await renderInApp(<Timeline screenSize="desktop" />)
   const seek = (ms: number) =>
     act(() => {
       page.app.playback.seekTime(ms)

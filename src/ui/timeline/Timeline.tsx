@@ -8,7 +8,7 @@ import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { textWidth } from '../widgets/textWidth.ts'
 import { useApp, useSession } from '../widgets/context.ts'
-import type { Room } from '../widgets/media.ts'
+import type { ScreenSize } from '../widgets/media.ts'
 import { useSize } from '../widgets/useSize.ts'
 import { ResizeEdge, Tools } from './Controls.tsx'
 import { MovingCursor, Slider } from './Cursor.tsx'
@@ -36,12 +36,12 @@ function useFreshView(): void {
   )
 }
 
-export function Timeline({ room }: { readonly room: Room }): ReactNode {
+export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): ReactNode {
   useFreshView()
   const element = useRef<HTMLElement>(null)
   const { width } = useSize(element)
   const sides = useSides()
-  const { rows, height } = useRows(sides, room)
+  const { rows, height } = useRows(sides, screenSize)
   const zoom = useStore(timelineView, (view) => view.zoom)
   const isLiveRun = useSession(isLive)
   const [held, setHeld] = useState<Extent | null>(null)
@@ -54,8 +54,8 @@ export function Timeline({ room }: { readonly room: Room }): ReactNode {
     [sides, isLiveRun],
   )
   const extent = held ?? ownExtent
-  const [left, right] = MARGINS[room]
-  const isNarrow = room === 'phone'
+  const [left, right] = MARGINS[screenSize]
+  const isNarrow = screenSize === 'phone'
   const { words, at: seenMs } = sides[0].run
   const context = useMemo((): SceneContext => {
     const axis = timeAxis(extent.endMs, extent.folds, Math.max(1, width - left - right), zoom)
@@ -71,8 +71,8 @@ export function Timeline({ room }: { readonly room: Room }): ReactNode {
       aria-label={words.t('title')}
       data-timeline
     >
-      {room === 'desktop' ? <ResizeEdge height={height} /> : null}
-      <Tools isNarrow={room !== 'desktop'} />
+      {screenSize === 'desktop' ? <ResizeEdge height={height} /> : null}
+      <Tools isNarrow={screenSize !== 'desktop'} />
       <Slider axis={axis} left={left} onHold={(isHeld) => setHeld(isHeld ? extent : null)} />
       <Tracks {...{ rows, sides, context, left, width, height }} />
       <MovingCursor {...{ axis, left, width }} />

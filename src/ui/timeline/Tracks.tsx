@@ -2,13 +2,13 @@
 import {
   heightOf,
   itemAt,
-  looksOf,
+  variantsOf,
   type PlacedRow,
   rowScene,
   rowsBetween,
   type SceneContext,
 } from '#derive/timeline/scene.ts'
-import type { Row, TimelineTarget } from '#derive/timeline/types.ts'
+import type { TrackRow, TimelineTarget } from '#derive/timeline/types.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import {
   type PointerEvent,
@@ -43,7 +43,7 @@ interface TracksProps {
   readonly height: number
 }
 
-function toggle({ key, isOpen }: Row): void {
+function toggle({ key, isOpen }: TrackRow): void {
   timelineView.setState(({ chosen }) => ({ chosen: { ...chosen, [key]: !isOpen } }))
 }
 
@@ -91,8 +91,8 @@ export function Tracks({ rows, sides, context, left, width, height }: TracksProp
   )
   const track = owner?.app ?? agent
   useReveal(area, rows, target ?? (selected ? { task: selected } : track ? { track } : null))
-  const looks = looksOf(scenes).join(' ')
-  useEffect(() => timelineView.setState({ looks }), [looks])
+  const variants = variantsOf(scenes).join(' ')
+  useEffect(() => timelineView.setState({ variants }), [variants])
   const [hovered, setHovered] = useState<Pointed | null>(null)
   const [clicked, setClicked] = useState<Pointed | null>(null)
   // A card ends with the moment that it describes.

@@ -10,7 +10,7 @@ import {
   type SceneContext,
 } from '#derive/timeline/scene.ts'
 import { lengthText, tickText } from '#derive/timeline/times.ts'
-import type { BarLook, MarkLook } from '#derive/timeline/types.ts'
+import type { BarVariant, MarkVariant } from '#derive/timeline/types.ts'
 import { select } from 'd3'
 import { textWidth, truncate } from '../widgets/textWidth.ts'
 import { draw, type Drawn, drawn } from '../sequence/nodes.ts'
@@ -21,7 +21,7 @@ const EDGE_PX = 16
 const CHEVRON_PX = 14
 
 /** Symbols around their centre. */
-export const SYMBOLS: Readonly<Record<MarkLook | 'open' | 'closed', string>> = {
+export const SYMBOLS: Readonly<Record<MarkVariant | 'open' | 'closed', string>> = {
   finished: 'M-3.5,0a3.5,3.5 0 1 0 7,0a3.5,3.5 0 1 0-7,0z',
   stopped: 'M-3.5,-3.5h7v7h-7z',
   failed: 'M-5,-3.2l1.8,-1.8l3.2,3.2l3.2,-3.2l1.8,1.8l-3.2,3.2l3.2,3.2l-1.8,1.8l-3.2,-3.2l-3.2,3.2l-1.8,-1.8l3.2,-3.2z',
@@ -32,11 +32,11 @@ export const SYMBOLS: Readonly<Record<MarkLook | 'open' | 'closed', string>> = {
 }
 
 /** Looks that have a pattern over their colour (`Patterns.tsx`). */
-const PATTERNED = ['missing', 'unhealthy', 'unconfirmed'] as const satisfies readonly BarLook[]
+const PATTERNED = ['missing', 'unhealthy', 'unconfirmed'] as const satisfies readonly BarVariant[]
 
 /** A rectangle, and how it is painted. */
 interface Patch extends Area {
-  readonly look: string
+  readonly variant: string
   readonly fill?: string
   readonly radius?: number
 }
@@ -54,47 +54,49 @@ export interface Drawing extends SceneContext {
 }
 
 interface Text extends Pick<Label, 'x' | 'y' | 'text'> {
-  readonly look: string
+  readonly variant: string
   readonly color?: string
 }
 
 interface Shape {
   readonly path: string
-  readonly look: string
+  readonly variant: string
   readonly at?: readonly [number, number]
   readonly color?: string
 }
 
 const layer = (name: string, children: readonly Drawn[]): Drawn => drawn('g', { 'data-layer': name }, children)
 
-function rectOf({ look, x, y, width, height, radius = 2, fill }: Patch): Drawn {
-  return drawn('rect', { 'data-look': look, x, y, width, height, rx: radius, ...(fill && { fill }) })
+function rectOf({ variant, x, y, width, height, radius = 2, fill }: Patch): Drawn {
+  return drawn('rect', { 'data-variant': variant, x, y, width, height, rx: radius, ...(fill && { fill }) })
 }
 
-function textOf({ look, x, y, color, text }: Text): Drawn {
-  return drawn('text', { 'data-look': look, x, y, ...(color && { color }) }, text)
+function textOf({ variant, x, y, color, text }: Text): Drawn {
+  return drawn('text', { 'data-variant': variant, x, y, ...(color && { color }) }, text)
 }
 
-function pathOf({ look, path, at, color }: Shape): Drawn {
+function pathOf({ variant, path, at, color }: Shape): Drawn {
   const transform = at && { transform: `translate(${at.join(',')})` }
-  return drawn('path', { 'data-look': look, d: path, ...transform, ...(color && { color }) })
+  return drawn('path', { 'data-variant': variant, d: path, ...transform, ...(color && { color }) })
 }
 
 /** The layers of a bar: its colour, then its version's shade or its pattern, then the part that serves. */
 export function patchesOf(
   area: Area,
-  bar: { look: BarLook; level?: number; task?: Pick<Task, 'version'> },
+  bar: { variant: BarVariant; level?: number; task?: Pick<Task, 'version'> },
   patterns: string,
 ): Patch[] {
-  const { look, level = 0, task } = bar
-  const shade = look === 'serving' || look === 'unconfirmed' ? ((task?.version ?? 1) - 1) % 3 : 0
+  const { variant, level = 0, task } = bar
+  const shade = variant === 'serving' || variant === 'unconfirmed' ? ((task?.version ?? 1) - 1) % 3 : 0
   const filled = Math.max(2, Math.min(area.height - 3, level * area.height))
   return [
-    ...(look === 'starting' || look === 'unnoticed' ? [{ ...area, look: 'plate' }] : []),
-    { ...area, look },
-    ...(shade > 0 ? [{ ...area, look: `shade${shade}` }] : []),
-    ...(PATTERNED.some((one) => one === look) ? [{ ...area, look: 'pattern', fill: `url(#${patterns}${look})` }] : []),
-    ...(level > 0 ? [{ ...area, look: 'serving', y: area.y + area.height - filled, height: filled }] : []),
+    ...(variant === 'starting' || variant === 'unnoticed' ? [{ ...area, variant: 'plate' }] : []),
+    { ...area, variant },
+    ...(shade > 0 ? [{ ...area, variant: `shade${shade}` }] : []),
+    ...(PATTERNED.some((one) => one === variant)
+      ? [{ ...area, variant: 'pattern', fill: `url(#${patterns}${variant})` }]
+      : []),
+    ...(level > 0 ? [{ ...area, variant: 'serving', y: area.y + area.height - filled, height: filled }] : []),
   ]
 }
 
@@ -109,9 +111,9 @@ function rowPatches({ row, boxes, labels }: RowScene, { patterns, selected }: Dr
       y: y - 6.5,
       width: width + 4,
       height: 13,
-      look: ground === 'dots' ? 'serving' : 'plate',
+      variant: ground === 'dots' ? 'serving' : 'plate',
     })),
-    ...boxes.filter(({ bar }) => bar.task?.id === selected).map((box) => ({ ...box, look: 'selected' })),
+    ...boxes.filter(({ bar }) => bar.task?.id === selected).map((box) => ({ ...box, variant: 'selected' })),
   ]
 }
 
@@ -126,25 +128,25 @@ function nameTexts(scene: RowScene, drawing: Drawing): readonly Text[] {
   if (drawing.isNarrow && !hasNameLine(row, true)) return []
   const [x, y] = namePlace(scene, drawing)
   const right = drawing.isNarrow ? drawing.axis.width : -EDGE_PX
-  if (row.kind === 'instance') return [{ x: right, y, text: truncate(row.name, right - x), look: 'note' }]
+  if (row.kind === 'instance') return [{ x: right, y, text: truncate(row.name, right - x), variant: 'note' }]
   // Bold letters are wider than the measured ones.
   const name = truncate(row.name, (right - x) / 1.1)
   const room = right - x - 1.1 * textWidth(name) - 8
   const note = row.content().notes?.find((text) => textWidth(text) <= room)
-  const look = row.kind === 'actions' || row.kind === 'shares' ? 'heading' : 'name'
+  const variant = row.kind === 'actions' || row.kind === 'shares' ? 'heading' : 'name'
   // Above the bars, a note follows the name: at the right edge it would lie after the cursor, and be pale.
   const noteEnd = drawing.isNarrow ? right - room + textWidth(note ?? '') : right
-  return [{ x, y, text: name, look }, ...(note ? [{ x: noteEnd, y, text: note, look: 'note' }] : [])]
+  return [{ x, y, text: name, variant }, ...(note ? [{ x: noteEnd, y, text: note, variant: 'note' }] : [])]
 }
 
 function rowShapes(scene: RowScene, drawing: Drawing): readonly Shape[] {
   const { row, glyphs } = scene
   const [x, y] = namePlace(scene, drawing)
-  const chevron = { path: SYMBOLS[row.isOpen ? 'open' : 'closed'], look: 'chevron', at: [x - 10, y] } as const
+  const chevron = { path: SYMBOLS[row.isOpen ? 'open' : 'closed'], variant: 'chevron', at: [x - 10, y] } as const
   return [
     ...(row.isOpen === undefined ? [] : [chevron]),
-    ...glyphs.map(({ mark: { look }, ...area }): Shape => {
-      return { path: SYMBOLS[look], look, at: [area.x + area.width / 2, area.y + area.height / 2] }
+    ...glyphs.map(({ mark: { variant }, ...area }): Shape => {
+      return { path: SYMBOLS[variant], variant, at: [area.x + area.width / 2, area.y + area.height / 2] }
     }),
   ]
 }
@@ -158,11 +160,11 @@ export function drawRuler(ruler: Element, { axis, words }: SceneContext, height:
   const isClear = (tick: (typeof ticks)[number]): boolean =>
     folds.every(({ middle, text }) => Math.abs(middle - tick.x) > (textWidth(text) + textWidth(tick.text)) / 2 + 6)
   const y = RULER_PX / 2
-  const lines = ticks.map(({ x }) => ({ path: `M${x},${RULER_PX - 4}v${height + 4}`, look: 'grid' }))
-  const bands = folds.map(({ x, right }) => ({ x, y: 2, width: right - x, height: RULER_PX + height, look: 'fold' }))
+  const lines = ticks.map(({ x }) => ({ path: `M${x},${RULER_PX - 4}v${height + 4}`, variant: 'grid' }))
+  const bands = folds.map(({ x, right }) => ({ x, y: 2, width: right - x, height: RULER_PX + height, variant: 'fold' }))
   const times = [
-    ...ticks.filter(isClear).map(({ x, text }) => ({ x, y, text, look: 'tick' })),
-    ...folds.map(({ middle, text }) => ({ x: middle, y, text, look: 'foldLength' })),
+    ...ticks.filter(isClear).map(({ x, text }) => ({ x, y, text, variant: 'tick' })),
+    ...folds.map(({ middle, text }) => ({ x: middle, y, text, variant: 'foldLength' })),
   ]
   draw(ruler, [layer('grid', lines.map(pathOf)), layer('folds', bands.map(rectOf)), layer('times', times.map(textOf))])
 }
@@ -184,18 +186,18 @@ function foldEdges({ axis, scenes }: Drawing): readonly Shape[] {
   const xs = axis.folds.flat().map(axis.x)
   return xs
     .filter((x) => x >= 0 && x <= axis.width)
-    .map((x) => ({ path: `M${x - 1.5},${top}${zigzag}`, look: 'foldEdge' }))
+    .map((x) => ({ path: `M${x - 1.5},${top}${zigzag}`, variant: 'foldEdge' }))
 }
 
 function trackOf(scene: RowScene, drawing: Drawing): Drawn {
   const { row, top, curves, labels } = scene
   const { color, left, axis } = drawing
   const lines = [
-    ...(row.kind === 'side' ? [{ path: `M${-left},${top + 0.5}H${axis.width}`, look: 'grid' }] : []),
-    ...curves.map(({ path, owner }) => ({ path, look: 'share', color: color(owner) })),
+    ...(row.kind === 'side' ? [{ path: `M${-left},${top + 0.5}H${axis.width}`, variant: 'grid' }] : []),
+    ...curves.map(({ path, owner }) => ({ path, variant: 'share', color: color(owner) })),
   ]
   const texts = labels.map(({ owner, ...label }) =>
-    owner ? { ...label, look: 'owned', color: color(owner) } : { ...label, look: label.ground },
+    owner ? { ...label, variant: 'owned', color: color(owner) } : { ...label, variant: label.ground },
   )
   const names = { key: `${row.side} ${row.key}`, 'data-kind': row.kind, ...(row.track && { 'data-track': row.track }) }
   return drawn('g', { ...names, color: color(row.owner) }, [
@@ -210,7 +212,7 @@ function trackOf(scene: RowScene, drawing: Drawing): Drawn {
 export function drawRows(group: Element, drawing: Drawing): void {
   const { scenes, subject } = drawing
   const tracks = scenes.map((scene) => trackOf(scene, drawing))
-  const frame = subject && drawn('rect', { ...subject, rx: 2, 'data-look': 'subject', 'data-timeline-subject': '' })
+  const frame = subject && drawn('rect', { ...subject, rx: 2, 'data-variant': 'subject', 'data-timeline-subject': '' })
   draw(group, [
     layer('tracks', tracks),
     layer('folds', foldEdges(drawing).map(pathOf)),

@@ -3,13 +3,13 @@ import { ownerOf } from '#derive/history/steps.ts'
 import { ownerKey } from '#derive/trace/owners.ts'
 import { isTarget, rowsOf, sideRows, type Unfolding } from '#derive/timeline/rows.ts'
 import { heightOf, INSTANCE_PX, type PlacedRow, placeRows } from '#derive/timeline/scene.ts'
-import type { Row, SeenRun } from '#derive/timeline/types.ts'
+import type { TrackRow, SeenRun } from '#derive/timeline/types.ts'
 import { comparing } from '#store/compare/comparing.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { useMemo, useSyncExternalStore } from 'react'
 import { useStore } from 'zustand'
 import { useOpenPanels, useSession } from '../widgets/context.ts'
-import type { Room } from '../widgets/media.ts'
+import type { ScreenSize } from '../widgets/media.ts'
 import { useHighlight } from '../widgets/useHighlight.ts'
 import { RULER_PX } from './draw.ts'
 import type { Side } from './useSeenRun.ts'
@@ -23,15 +23,18 @@ function onResize(heard: () => void): () => void {
   return () => removeEventListener('resize', heard)
 }
 
-function rowsOfSides(sides: readonly Side[], unfolding: (run: SeenRun) => Unfolding): readonly Row[] {
+function rowsOfSides(sides: readonly Side[], unfolding: (run: SeenRun) => Unfolding): readonly TrackRow[] {
   return sides.flatMap(({ id, name, run }) =>
     sides.length > 1 ? sideRows(run, unfolding(run), id, name) : rowsOf(run, unfolding(run)),
   )
 }
 
 /** `sides`: the current branch, and the compared one if there is one. */
-export function useRows(sides: readonly Side[], room: Room): { rows: readonly PlacedRow[]; height: number } {
-  const isNarrow = room === 'phone'
+export function useRows(
+  sides: readonly Side[],
+  screenSize: ScreenSize,
+): { rows: readonly PlacedRow[]; height: number } {
+  const isNarrow = screenSize === 'phone'
   const chosen = useStore(timelineView, (view) => view.chosen)
   const target = useStore(timelineView, (view) => view.target)
   const heightPx = useStore(timelineView, (view) => view.heightPx)
@@ -44,7 +47,7 @@ export function useRows(sides: readonly Side[], room: Room): { rows: readonly Pl
   const windowPx = useSyncExternalStore(onResize, () => innerHeight)
   // Where room is scarce, nothing unfolds until the user asks for it.
   const isAsked = Object.values(chosen).includes(true)
-  const unfoldsItself = isAsked || !(room !== 'desktop' || embed || hasLesson || sides.length > 1)
+  const unfoldsItself = isAsked || !(screenSize !== 'desktop' || embed || hasLesson || sides.length > 1)
   const share = !isNarrow ? 1 / 3 : isAsked ? 1 / 2 : 1 / 4
   const maxPx = heightPx ?? (embed && !isAsked ? EMBED_PX : Math.floor(windowPx * share) - RULER_PX)
   const rows = useMemo(() => {

@@ -9,19 +9,19 @@ import styles from './button.module.css'
 import { useApp, useSession, useWords } from './context.ts'
 import { Icon, type IconName } from './Icon.tsx'
 
-export type Look = 'primary' | 'outline' | 'bare' | 'icon'
+export type Variant = 'primary' | 'outline' | 'bare' | 'icon'
 
 interface ButtonProps extends ComponentProps<'button'> {
-  readonly look?: Look
+  readonly variant?: Variant
   readonly wide?: boolean
 }
 
-export function Button({ look = 'outline', wide = false, className, ...rest }: ButtonProps): ReactNode {
+export function Button({ variant = 'outline', wide = false, className, ...rest }: ButtonProps): ReactNode {
   const names = className ? `${styles.button} ${className}` : styles.button
-  return <button type="button" className={names} data-look={look} data-wide={wide || undefined} {...rest} />
+  return <button type="button" className={names} data-variant={variant} data-wide={wide || undefined} {...rest} />
 }
 
-interface IconButtonProps extends Omit<ButtonProps, 'look' | 'children'> {
+interface IconButtonProps extends Omit<ButtonProps, 'variant' | 'children'> {
   readonly icon: IconName
   readonly label: string
   readonly chord?: string | undefined
@@ -30,7 +30,7 @@ interface IconButtonProps extends Omit<ButtonProps, 'look' | 'children'> {
 /** A button with an icon; its name is shown as a tooltip. */
 export function IconButton({ icon, label, chord, ...rest }: IconButtonProps): ReactNode {
   return (
-    <Button look="icon" aria-label={label} data-tip={label} data-chord={chord} {...rest}>
+    <Button variant="icon" aria-label={label} data-tip={label} data-chord={chord} {...rest}>
       <Icon name={icon} />
     </Button>
   )
@@ -57,7 +57,7 @@ export function Kbd({ chord }: { readonly chord: string | undefined }): ReactNod
 interface CommandProps {
   readonly id: string
   readonly icon?: IconName
-  readonly look?: Look
+  readonly variant?: Variant
   /** Text shown instead of the command's name, which stays the accessible name. */
   readonly children?: ReactNode
 
@@ -66,7 +66,7 @@ interface CommandProps {
 }
 
 /** A button that runs a command, like the command's key. */
-export function CommandButton({ id, icon, look = 'icon', children, isOff = false }: CommandProps): ReactNode {
+export function CommandButton({ id, icon, variant = 'icon', children, isOff = false }: CommandProps): ReactNode {
   const app = useApp()
   const { t } = useWords()
   const chord = useChord(id)
@@ -74,9 +74,9 @@ export function CommandButton({ id, icon, look = 'icon', children, isOff = false
   const name = t(command.name)
   const run = (): void => (isOff ? undefined : runCommand(app, id))
   const does = { onClick: run, 'data-command': id, 'aria-disabled': isOff || undefined }
-  if (look === 'icon' && icon) return <IconButton icon={icon} label={name} chord={chord} {...does} />
+  if (variant === 'icon' && icon) return <IconButton icon={icon} label={name} chord={chord} {...does} />
   return (
-    <Button look={look} {...does}>
+    <Button variant={variant} {...does}>
       {icon ? <Icon name={icon} /> : null}
       {children ?? name}
     </Button>

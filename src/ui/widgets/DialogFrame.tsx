@@ -101,7 +101,7 @@ export function FormDialog({
   const buttons = (
     <>
       {actions ?? <Button onClick={() => closeDialog(panels)}>{t('dialog.cancel')}</Button>}
-      <Button look="primary" type="submit" form={id} disabled={!canSubmit}>
+      <Button variant="primary" type="submit" form={id} disabled={!canSubmit}>
         {submitLabel}
       </Button>
     </>

@@ -11,7 +11,7 @@ export function DraftNote({ draft }: { readonly draft: Pick<Draft, 'wasLeft' | '
   return (
     <p className="muted">
       {t('drafted')}{' '}
-      <Button look="bare" onClick={draft.clear}>
+      <Button variant="bare" onClick={draft.clear}>
         {t('afresh')}
       </Button>
     </p>

@@ -14,7 +14,7 @@ export function useMedia(query: string): boolean {
 }
 
 /** Layout of the page by its width: side panels, a sheet below the diagram, or a card. */
-export type Room = 'desktop' | 'tablet' | 'phone'
+export type ScreenSize = 'desktop' | 'tablet' | 'phone'
 
 const WIDER_THAN_PHONE = '(min-width: 601px)'
 
@@ -22,7 +22,7 @@ export function isPhone(): boolean {
   return typeof matchMedia === 'function' && !matchMedia(WIDER_THAN_PHONE).matches
 }
 
-export function useRoom(): Room {
+export function useScreenSize(): ScreenSize {
   const desktop = useMedia('(min-width: 1101px)')
   const tablet = useMedia(WIDER_THAN_PHONE)
   return desktop ? 'desktop' : tablet ? 'tablet' : 'phone'

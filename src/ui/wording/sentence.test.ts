@@ -3,7 +3,7 @@ import { SCENARIOS } from '#content/scenarios/index.ts'
 import { en } from '#content/locales/en/index.ts'
 import { zh } from '#content/locales/zh/index.ts'
 import { makeWords, type Words } from '#content/locales/words.ts'
-import { castOf } from '#derive/diagram/lanes.ts'
+import { componentsOf } from '#derive/diagram/lanes.ts'
 import { DiagramModel } from '#derive/diagram/model.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { recordAt } from '#model/trace/decode.ts'
@@ -42,7 +42,7 @@ describe('the sentence of a message', () => {
     const parsed = parseScenario(SMALL.find((scenario) => scenario.id === id)?.document)
     if (!parsed.ok) throw new Error(id)
     const { trace } = simulate(parsed.value)
-    const model = new DiagramModel(trace, castOf(parsed.value), { ...DEFAULT_VIEW, depth: 3 })
+    const model = new DiagramModel(trace, componentsOf(parsed.value), { ...DEFAULT_VIEW, depth: 3 })
     const empty = new Set<string>()
     const words = noting(makeWords('en', en), empty)
     for (let ordinal = 0; ordinal < trace.count; ordinal += 1) {

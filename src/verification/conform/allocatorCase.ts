@@ -3,7 +3,7 @@
  * examples of the DRF paper, converted to steps. The cases are in `__cases__`, each with its source.
  */
 import { isPlainObject } from '#base/json.ts'
-import { boolean, or } from '#model/scenario/shape.ts'
+import { boolean, withDefault } from '#model/scenario/shape.ts'
 import { command } from './allocatorCommands.ts'
 import { expectation } from './allocatorExpectations.ts'
 import { type CaseResult, atStep } from './caseResult.ts'
@@ -13,10 +13,10 @@ import { makePlay, settle, toMs } from './play.ts'
 import { runSorterCase } from './sorterCase.ts'
 
 const CONFIG = {
-  allocationInterval: or(NUMBER, 1),
-  minAllocatable: or(listOf(QUANTITIES), ['cpus:0.01', 'mem:32']),
-  excludeFromFairShare: or(TEXTS, []),
-  filterGpuResources: or(boolean(), true),
+  allocationInterval: withDefault(NUMBER, 1),
+  minAllocatable: withDefault(listOf(QUANTITIES), ['cpus:0.01', 'mem:32']),
+  excludeFromFairShare: withDefault(TEXTS, []),
+  filterGpuResources: withDefault(boolean(), true),
 }
 
 /**

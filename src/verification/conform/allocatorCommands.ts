@@ -1,7 +1,7 @@
 /** The `do` steps of an allocator case. */
 import { isPlainObject } from '#base/json.ts'
 import { type Resources, containsResources, formatResources, withRole } from '#model/resources.ts'
-import { boolean, choice, may, must, nullable, object, or } from '#model/scenario/shape.ts'
+import { boolean, choice, optional, required, nullable, object, withDefault } from '#model/scenario/shape.ts'
 import * as agents from '#sim/allocator/agents.ts'
 import * as frameworks from '#sim/allocator/frameworks.ts'
 import { updateWhitelist } from '#sim/allocator/queue.ts'
@@ -12,21 +12,21 @@ import { NUMBER, QUANTITIES, RESOURCES, type Step, TEXT, TEXTS, listOf, mapOf, s
 import { type Play, advance, giveBack, settle, toMs } from './play.ts'
 
 const ABILITIES = Object.keys(ABILITY) as (keyof typeof ABILITY)[]
-const NAME = must(TEXT)
+const NAME = required(TEXT)
 const AGENT = {
-  attributes: may(mapOf(TEXT)),
-  capabilities: may(listOf(choice(...AGENT_CAPABILITIES))),
-  resources: may(RESOURCES),
+  attributes: optional(mapOf(TEXT)),
+  capabilities: optional(listOf(choice(...AGENT_CAPABILITIES))),
+  resources: optional(RESOURCES),
   agent: NAME,
 }
 const FRAMEWORK = {
   framework: NAME,
-  roles: must(TEXTS),
-  suppressedRoles: or(TEXTS, []),
-  minAllocatable: or(mapOf(listOf(QUANTITIES)), {}),
+  roles: required(TEXTS),
+  suppressedRoles: withDefault(TEXTS, []),
+  minAllocatable: withDefault(mapOf(listOf(QUANTITIES)), {}),
 }
-const IN_ROLE = { role: NAME, resources: must(RESOURCES) }
-const ROLES = { roles: or(TEXTS, []), framework: NAME }
+const IN_ROLE = { role: NAME, resources: required(RESOURCES) }
+const ROLES = { roles: withDefault(TEXTS, []), framework: NAME }
 
 function knowsAgent(play: Play, agent: string): boolean {
   return play.state.agents.index.has(agent)
@@ -60,7 +60,7 @@ const rolesStep = (act: (state: Play['state'], framework: string, roles: readonl
   )
 
 const doAddAgent = step(
-  { ...AGENT, resources: must(RESOURCES), used: or(listOf(object({ framework: NAME, ...IN_ROLE })), []) },
+  { ...AGENT, resources: required(RESOURCES), used: withDefault(listOf(object({ framework: NAME, ...IN_ROLE })), []) },
   (play: Play, spec) => {
     if (knowsAgent(play, spec.agent)) return `${spec.agent} is there already`
     agents.addAgent(play.state, spec)
@@ -77,9 +77,9 @@ function isListed(play: Play, framework: string, use: { agent: string; role: str
 const doAddFramework = step(
   {
     ...FRAMEWORK,
-    capabilities: or(listOf(choice(...ABILITIES)), []),
-    active: or(boolean(), true),
-    used: or(listOf(object({ agent: NAME, ...IN_ROLE })), []),
+    capabilities: withDefault(listOf(choice(...ABILITIES)), []),
+    active: withDefault(boolean(), true),
+    used: withDefault(listOf(object({ agent: NAME, ...IN_ROLE })), []),
   },
   (play: Play, info) => {
     if (knowsFramework(play, info.framework)) return `${info.framework} is there already`
@@ -109,7 +109,7 @@ function heldBy(play: Play, framework: string, role?: string, agent?: string) {
 }
 
 const doRecoverResources = step(
-  { framework: NAME, role: NAME, agent: NAME, resources: must(RESOURCES), refuseSeconds: may(NUMBER) },
+  { framework: NAME, role: NAME, agent: NAME, resources: required(RESOURCES), refuseSeconds: optional(NUMBER) },
   (play: Play, { refuseSeconds, ...what }) => {
     if (!knowsFramework(play, what.framework) || !knowsAgent(play, what.agent)) return null
     const held = heldBy(play, what.framework, what.role, what.agent)[0]?.resources ?? []
@@ -121,7 +121,7 @@ const doRecoverResources = step(
 )
 
 const doRecoverAll = step(
-  { framework: NAME, role: may(TEXT), agent: may(TEXT), refuseSeconds: may(NUMBER) },
+  { framework: NAME, role: optional(TEXT), agent: optional(TEXT), refuseSeconds: optional(NUMBER) },
   (play: Play, { framework, refuseSeconds, ...only }) => {
     for (const { role, agent, resources } of heldBy(play, framework, only.role, only.agent))
       giveBack(play, { framework, role, agent, resources, refuseMs: refuseSeconds && toMs(refuseSeconds) })
@@ -129,14 +129,14 @@ const doRecoverAll = step(
 )
 
 const doUpdateQuota = step(
-  { role: NAME, guarantees: must(QUANTITIES), limits: must(QUANTITIES) },
+  { role: NAME, guarantees: required(QUANTITIES), limits: required(QUANTITIES) },
   (play: Play, { role, guarantees, limits }) => {
     if (role.includes('/')) return `quota is for top-level roles, ${role} is none`
     updateQuota(play.state, role, guarantees, limits)
   },
 )
 
-const doUpdateWeights = step({ weights: must(mapOf(NUMBER)) }, (play: Play, { weights }) => {
+const doUpdateWeights = step({ weights: required(mapOf(NUMBER)) }, (play: Play, { weights }) => {
   if (Object.values(weights).some((weight) => weight <= 0)) return 'a weight is not above 0'
   updateWeights(play.state, weights)
 })
@@ -149,7 +149,7 @@ function succeeds(done: boolean, fails: boolean): string | null {
 /** `reserve` and `unreserve`; both name the resources without their reservation. */
 const doReserve = (isReserve: boolean) =>
   step(
-    { ...IN_ROLE, framework: may(TEXT), fails: or(boolean(), false), agent: NAME },
+    { ...IN_ROLE, framework: optional(TEXT), fails: withDefault(boolean(), false), agent: NAME },
     (play: Play, { role, resources, framework, fails, agent }) =>
       onAgent(play, agent, () => {
         const [unreserved, reserved] = [withRole(resources, '*'), withRole(resources, role)]
@@ -181,13 +181,13 @@ const COMMANDS: Readonly<Record<string, Step<Play>>> = {
   recoverAll: doRecoverAll,
   updateWeights: doUpdateWeights,
   updateQuota: doUpdateQuota,
-  updateWhitelist: step({ agents: must(nullable(TEXTS)) }, (play: Play, keys) =>
+  updateWhitelist: step({ agents: required(nullable(TEXTS)) }, (play: Play, keys) =>
     updateWhitelist(play.state, keys.agents),
   ),
   reserve: doReserve(true),
   unreserve: doReserve(false),
   settle: step({}, (play: Play) => settle(play)),
-  advance: step({ seconds: must(NUMBER) }, (play: Play, { seconds }) =>
+  advance: step({ seconds: required(NUMBER) }, (play: Play, { seconds }) =>
     toMs(seconds) < 0 ? 'time does not run backwards' : advance(play, toMs(seconds)),
   ),
 }

@@ -1,13 +1,13 @@
 /** The `expect` steps of an allocator case. Each returns the difference or null. Queued runs must be settled before. */
 import { type Resources, addResources, equalResources, formatResources } from '#model/resources.ts'
-import { may, must, nullable, object } from '#model/scenario/shape.ts'
+import { optional, required, nullable, object } from '#model/scenario/shape.ts'
 import { filterCount, heldRows, roleShare, totalResources } from '#sim/allocator/views.ts'
 import { isNear, listed } from './caseResult.ts'
 import { NUMBER, RESOURCES, type Step, TEXT, listOf, mapOf, parseRecord, splitStep, step } from './caseShapes.ts'
 import type { Offer, Play } from './play.ts'
 
 const OFFERS = listOf(
-  object({ framework: must(TEXT), role: must(TEXT), agent: must(TEXT), resources: must(RESOURCES) }),
+  object({ framework: required(TEXT), role: required(TEXT), agent: required(TEXT), resources: required(RESOURCES) }),
 )
 
 /** One text per offer; entries of the same offer are summed. */
@@ -26,12 +26,12 @@ function takeOffers(play: Play): string {
   return made
 }
 
-const expectOffers = step({ offers: must(OFFERS) }, (play: Play, { offers }) => {
+const expectOffers = step({ offers: required(OFFERS) }, (play: Play, { offers }) => {
   const [made, wanted] = [takeOffers(play), listed(offerTexts(offers))]
   return made === wanted ? null : `offers ${made}; expected ${wanted}`
 })
 
-const expectOneOf = step({ alternatives: must(listOf(OFFERS)) }, (play: Play, { alternatives }) => {
+const expectOneOf = step({ alternatives: required(listOf(OFFERS)) }, (play: Play, { alternatives }) => {
   const [made, wanted] = [takeOffers(play), alternatives.map((offers) => listed(offerTexts(offers)))]
   return wanted.includes(made) ? null : `offers ${made}; expected one of ${wanted.join(' | ')}`
 })
@@ -39,7 +39,7 @@ const expectOneOf = step({ alternatives: must(listOf(OFFERS)) }, (play: Play, { 
 /** An error in an alternative is worded like one in the step `offers`. */
 function alternativesError(alternatives: unknown): string | undefined {
   const parsed = Array.isArray(alternatives)
-    ? alternatives.map((offers: unknown) => parseRecord({ offers: must(OFFERS) }, { offers }))
+    ? alternatives.map((offers: unknown) => parseRecord({ offers: required(OFFERS) }, { offers }))
     : []
   return parsed.find((one) => !one.ok)?.error
 }
@@ -55,7 +55,7 @@ function compareResources(actual: Resources, wanted: Resources): string | null {
 }
 
 const expectAllocated = step(
-  { framework: may(TEXT), role: may(TEXT), agent: may(TEXT), resources: must(RESOURCES) },
+  { framework: optional(TEXT), role: optional(TEXT), agent: optional(TEXT), resources: required(RESOURCES) },
   (play: Play, { resources: wanted, ...only }) => {
     const rows = heldRows(play.state).filter((row) =>
       (['framework', 'role', 'agent'] as const).every((key) => row[key] === (only[key] ?? row[key])),
@@ -69,7 +69,7 @@ const expectAllocated = step(
 )
 
 const expectShares = step(
-  { shares: must(mapOf(nullable(NUMBER))), tolerance: must(NUMBER) },
+  { shares: required(mapOf(nullable(NUMBER))), tolerance: required(NUMBER) },
   (play: Play, { shares: wanted, tolerance }) => {
     for (const [role, share] of Object.entries(wanted)) {
       const actual = roleShare(play.state, role)?.share ?? null
@@ -80,7 +80,7 @@ const expectShares = step(
   },
 )
 
-const expectFilters = step({ counts: must(mapOf(NUMBER)) }, (play: Play, { counts: wanted }) => {
+const expectFilters = step({ counts: required(mapOf(NUMBER)) }, (play: Play, { counts: wanted }) => {
   const wrong = Object.entries(wanted).find(([role, count]) => filterCount(play.state, role) !== count)
   return wrong ? `${filterCount(play.state, wrong[0])} filters in ${wrong[0]}; expected ${wrong[1]}` : null
 })
@@ -89,12 +89,12 @@ const EXPECTATIONS: Readonly<Record<string, Step<Play>>> = {
   offers: expectOffers,
   oneOf: (play, keys) => alternativesError(keys.alternatives) ?? expectOneOf(play, keys),
   allocated: expectAllocated,
-  total: step({ resources: must(RESOURCES) }, (play: Play, { resources }) =>
+  total: step({ resources: required(RESOURCES) }, (play: Play, { resources }) =>
     compareResources(totalResources(play.state), resources),
   ),
   shares: expectShares,
   filters: expectFilters,
-  allocationRuns: step({ count: must(NUMBER) }, ({ state }: Play, { count }) =>
+  allocationRuns: step({ count: required(NUMBER) }, ({ state }: Play, { count }) =>
     state.runs === count ? null : `${state.runs} runs; expected ${count}`,
   ),
 }

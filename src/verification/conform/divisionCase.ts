@@ -1,14 +1,21 @@
 /** Runs a case of kind `division`: compares policies of fair division. */
-import { must, object, or } from '#model/scenario/shape.ts'
+import { required, object, withDefault } from '#model/scenario/shape.ts'
 import { type DivisionPolicy, divide } from '#sim/allocator/division.ts'
 import { type CaseResult, atStep, isNear } from './caseResult.ts'
 import { NUMBER, QUANTITIES, TEXT, listOf, mapOf, parseRecord, splitStep } from './caseShapes.ts'
 
 const CASE = {
-  capacity: must(QUANTITIES),
-  users: must(listOf(object({ name: must(TEXT), demand: must(QUANTITIES), weight: or(NUMBER, 1) }))),
+  capacity: required(QUANTITIES),
+  users: required(
+    listOf(object({ name: required(TEXT), demand: required(QUANTITIES), weight: withDefault(NUMBER, 1) })),
+  ),
 }
-const STEP = { expect: must(TEXT), policy: must(TEXT), tasks: must(mapOf(NUMBER)), tolerance: must(NUMBER) }
+const STEP = {
+  expect: required(TEXT),
+  policy: required(TEXT),
+  tasks: required(mapOf(NUMBER)),
+  tolerance: required(NUMBER),
+}
 
 function isPolicy(text: string): text is DivisionPolicy {
   return text === 'drf' || text === 'asset'

@@ -8,7 +8,7 @@ import {
   formatResources,
   subtractResources,
 } from '#model/resources.ts'
-import { boolean, may, must, or } from '#model/scenario/shape.ts'
+import { boolean, optional, required, withDefault } from '#model/scenario/shape.ts'
 import { allocated, reallocated, setWeight, shareOf, sortedTags, unallocated } from '#sim/allocator/sorter.ts'
 import { activate, addClient, deactivate, makeTotals, removeClient, Sorter } from '#sim/allocator/sorterTree.ts'
 import { type CaseResult, atStep, isNear, listed } from './caseResult.ts'
@@ -25,7 +25,7 @@ interface Play {
   readonly held: Map<string, Map<string, Resources>>
 }
 
-const NAME = must(TEXT)
+const NAME = required(TEXT)
 
 /** Scalars by column; a new name gets a new column. */
 function columns(play: Play, resources: Resources): number[] {
@@ -69,7 +69,7 @@ function setHeld(play: Play, client: string, agent: string, resources: Resources
   play.held.set(client, byAgent.set(agent, resources))
 }
 
-const doAddAgent = step({ agent: NAME, resources: must(RESOURCES) }, (play: Play, { agent, resources }) => {
+const doAddAgent = step({ agent: NAME, resources: required(RESOURCES) }, (play: Play, { agent, resources }) => {
   play.agents.set(agent, addResources(play.agents.get(agent) ?? [], resources))
   addTotal(play, resources, 1)
 })
@@ -81,11 +81,14 @@ const doRemoveAgent = step({ agent: NAME }, (play: Play, { agent }) => {
   addTotal(play, resources, -1)
 })
 
-const doAddClient = step({ client: NAME, active: or(boolean(), true) }, (play: Play, { client, active: isActive }) => {
-  if (play.sorter.leaves.has(client)) return `${client} is there already`
-  addClient(play.sorter, client, play.clients.push(client) - 1)
-  if (isActive) activate(play.sorter, client)
-})
+const doAddClient = step(
+  { client: NAME, active: withDefault(boolean(), true) },
+  (play: Play, { client, active: isActive }) => {
+    if (play.sorter.leaves.has(client)) return `${client} is there already`
+    addClient(play.sorter, client, play.clients.push(client) - 1)
+    if (isActive) activate(play.sorter, client)
+  },
+)
 
 const doRemoveClient = clientStep((play, client) => {
   removeClient(play.sorter, client)
@@ -94,7 +97,7 @@ const doRemoveClient = clientStep((play, client) => {
 
 /** The steps `allocated` and `unallocated`. */
 const doMove = (gives: boolean) =>
-  step({ client: NAME, agent: NAME, resources: must(RESOURCES) }, (play: Play, { client, agent, resources }) => {
+  step({ client: NAME, agent: NAME, resources: required(RESOURCES) }, (play: Play, { client, agent, resources }) => {
     if (!play.sorter.leaves.has(client)) return unknownClient(play, client)
     const before = heldOn(play, client, agent)
     if (!gives && !containsResources(before, resources)) return `${client} holds only '${formatResources(before)}'`
@@ -105,7 +108,7 @@ const doMove = (gives: boolean) =>
   })
 
 const doUpdateAllocation = step(
-  { client: NAME, agent: NAME, from: must(RESOURCES), to: must(RESOURCES) },
+  { client: NAME, agent: NAME, from: required(RESOURCES), to: required(RESOURCES) },
   (play: Play, { client, agent, from, to }) => {
     if (!play.sorter.leaves.has(client)) return unknownClient(play, client)
     const before = heldOn(play, client, agent)
@@ -116,12 +119,12 @@ const doUpdateAllocation = step(
   },
 )
 
-const doUpdateWeight = step({ client: NAME, weight: must(NUMBER) }, (play: Play, { client, weight }) =>
+const doUpdateWeight = step({ client: NAME, weight: required(NUMBER) }, (play: Play, { client, weight }) =>
   weight > 0 ? setWeight(play.sorter, client, weight) : 'the weight is not above 0',
 )
 
 const expectOrder = step(
-  { clients: must(TEXTS), anyOrder: or(boolean(), false) },
+  { clients: required(TEXTS), anyOrder: withDefault(boolean(), false) },
   (play: Play, { clients: wanted, anyOrder }) => {
     const order = sortedTags(play.sorter).map((tag) => play.clients[tag] ?? '')
     const text = (names: readonly string[]) => (anyOrder ? listed(names) : names.join(', '))
@@ -130,7 +133,7 @@ const expectOrder = step(
 )
 
 const expectShares = step(
-  { shares: must(mapOf(NUMBER)), tolerance: must(NUMBER) },
+  { shares: required(mapOf(NUMBER)), tolerance: required(NUMBER) },
   (play: Play, { shares: wanted, tolerance }) => {
     for (const [client, share] of Object.entries(wanted)) {
       const leaf = play.sorter.leaves.get(client)
@@ -143,7 +146,7 @@ const expectShares = step(
 )
 
 const expectClients = step(
-  { has: or(TEXTS, []), lacks: or(TEXTS, []), count: may(NUMBER) },
+  { has: withDefault(TEXTS, []), lacks: withDefault(TEXTS, []), count: optional(NUMBER) },
   ({ sorter }: Play, { has: present, lacks: lacking, count }) => {
     const missing = present.find((client) => !sorter.leaves.has(client))
     if (missing !== undefined) return `${missing} is not a client`
@@ -156,7 +159,7 @@ const expectClients = step(
 )
 
 const expectAllocation = step(
-  { client: may(TEXT), agent: may(TEXT), resources: must(RESOURCES) },
+  { client: optional(TEXT), agent: optional(TEXT), resources: required(RESOURCES) },
   (play: Play, { client, agent, resources: wanted }) => {
     let sum: Resources = []
     for (const [name, byAgent] of play.held) {

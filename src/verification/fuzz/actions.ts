@@ -1,5 +1,5 @@
 /**
- * Random draws for the actions of a random cluster, mostly about existing objects. `stories.ts` chooses the actions.
+ * Random draws for the actions of a random cluster, mostly about existing objects. `sequences.ts` chooses the actions.
  */
 import { nextInt, type RngState } from '#base/rng.ts'
 import type { ActionName } from '#model/actions/actions.ts'
@@ -155,7 +155,7 @@ function chooserAt(moment: FuzzContext): Chooser {
 }
 
 /**
- * Keys for an action at a moment, or null if the action is not possible. `fixed`: keys that the story has already
+ * Keys for an action at a moment, or null if the action is not possible. `fixed`: keys that the sequence has already
  * chosen.
  */
 export function drawn(name: ActionName, moment: FuzzContext, fixed: Keys = {}): Keys | null {

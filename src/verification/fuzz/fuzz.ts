@@ -14,12 +14,12 @@ import { drawn } from './actions.ts'
 import { randomCluster } from './cluster.ts'
 import { brokenTraceInvariant } from './invariants/index.ts'
 import { seenIn } from './seen.ts'
-import { randomTimeline } from './stories.ts'
-import type { TimedStep } from './story.ts'
+import { randomTimeline } from './sequences.ts'
+import type { TimedStep } from './sequence.ts'
 
 /** A run that reaches its budget of records has not failed. */
 const OPTIONS = { checkEvery: 1, budget: 60_000 }
-const MAX_STORIES = 7
+const MAX_SEQUENCES = 7
 
 export interface Failure {
   readonly document: ScenarioDocument
@@ -95,7 +95,7 @@ export function fuzzRun(seed: number, cluster: ClusterDefinition = CLUSTER): Fuz
   if (!scenario) return { document, trace, failure: { document, what: 'the random cluster does not parse' } }
   const growing: Growing = { document, run: Run.start(scenario, cluster, OPTIONS), trace }
   const what = failureOf(trace, () => {
-    for (const step of randomTimeline(rng, document, MAX_STORIES)) grow(growing, rng, step, cluster)
+    for (const step of randomTimeline(rng, document, MAX_SEQUENCES)) grow(growing, rng, step, cluster)
     return growing.run
   })
   return { document: growing.document, trace, failure: what === null ? null : { document: growing.document, what } }

@@ -27,11 +27,11 @@ export function withBody(change: (body: Record<string, unknown>) => Record<strin
 
 /** Changes how messages are sent: `sent` is called with the real function in its place. */
 export function withSend(
-  sent: (really: () => void, name: string, books: Record<string, number>) => void,
+  sent: (really: () => void, name: string, data: Record<string, number>) => void,
 ): (shipped: AnyEffect) => AnyEffect {
   return (shipped) => (api, event, params) => {
     const send = (to: string, name: string, body: unknown): void =>
-      sent(() => api.send(to, name, body), name, api.books as Record<string, number>)
+      sent(() => api.send(to, name, body), name, api.data as Record<string, number>)
     const wrapped = new Proxy(api, {
       get: (target, key) => {
         if (key === 'send') return send

@@ -15,16 +15,16 @@ function caught(cluster: ClusterDefinition): { seed: number; what: string } | nu
   return null
 }
 
-const offeredTwice = withSend((really, name, books) => {
+const offeredTwice = withSend((really, name, data) => {
   really()
   if (name !== 'offerCallback') return
   really()
-  books['callbacksToMaster'] = (books['callbacksToMaster'] ?? 0) + 1
+  data['callbacksToMaster'] = (data['callbacksToMaster'] ?? 0) + 1
 })
 
-const notReturned = withSend((really, name, books) => {
+const notReturned = withSend((really, name, data) => {
   if (name !== 'recoverResources') really()
-  else books['callsToAllocator'] = (books['callsToAllocator'] ?? 0) - 1
+  else data['callsToAllocator'] = (data['callsToAllocator'] ?? 0) - 1
 })
 
 const PLANTS: readonly (readonly [string, ClusterDefinition, RegExp])[] = [

@@ -19,7 +19,7 @@ import {
 } from './recording.fixture.ts'
 
 /** One decline of 5 s, then `sleep 1`. */
-const STORY: readonly RecordedLine[] = [
+const RECORDING: readonly RecordedLine[] = [
   { kind: 'meta', scenario: 'decline-once' },
   mark(0, 'start master'),
   ...agentRegisters(800, PLACE),
@@ -69,7 +69,7 @@ function changed(
   change: (line: RecordedLine) => RecordedLine | null,
 ): readonly RecordedLine[] {
   let hit = false
-  const lines = STORY.flatMap((line): readonly RecordedLine[] => {
+  const lines = RECORDING.flatMap((line): readonly RecordedLine[] => {
     if (hit || !match(line)) return [line]
     hit = true
     const other = change(line)
@@ -88,13 +88,13 @@ function moved(byMs: number) {
 
 /** Delays all lines from a time on. */
 function laterFrom(from: number, byMs: number): readonly RecordedLine[] {
-  return STORY.map((line) => ((line['t'] as number) >= from ? moved(byMs)(line) : line))
+  return RECORDING.map((line) => ((line['t'] as number) >= from ? moved(byMs)(line) : line))
 }
 
 describe('the comparison of a run with a recording', () => {
   it('finds no difference if only names and latencies differ', () => {
-    expect(differencesOf(SCENARIO, STORY)).toEqual([])
-    expect(differencesOf({ ...SCENARIO, seed: 8, network: { latencyMs: [2, 9] } }, STORY)).toEqual([])
+    expect(differencesOf(SCENARIO, RECORDING)).toEqual([])
+    expect(differencesOf({ ...SCENARIO, seed: 8, network: { latencyMs: [2, 9] } }, RECORDING)).toEqual([])
   })
 
   it('finds no difference if a busy machine begins a batch late, which delays the later ones', () => {
@@ -103,7 +103,7 @@ describe('the comparison of a run with a recording', () => {
   })
 
   it('ends where the test begins its clean-up', () => {
-    expect(recordingEnd(asText(STORY))).toBe(12_000)
+    expect(recordingEnd(asText(RECORDING))).toBe(12_000)
   })
 
   it('reports unreadable recordings', () => {
@@ -130,12 +130,12 @@ describe('a planted difference', () => {
     ],
     [
       'an extra offer',
-      [...STORY, offers(10_900, PLACE, 'O9')],
+      [...RECORDING, offers(10_900, PLACE, 'O9')],
       /ResourceOffersMessage .* recorded at 10.900 s, missing in ours/,
     ],
     [
       'a message that ours never has',
-      [...STORY, call(10_500, 'fw:test', 'REVIVE', { framework: 'F0000' })],
+      [...RECORDING, call(10_500, 'fw:test', 'REVIVE', { framework: 'F0000' })],
       /REVIVE: recorded at 10.500 s, missing in ours/,
     ],
     [
@@ -179,7 +179,7 @@ describe('a planted difference', () => {
     ],
     [
       'an update sent twice',
-      [...STORY, ...STORY.filter(is('StatusUpdateMessage', 'TASK_FINISHED')).slice(0, 1)],
+      [...RECORDING, ...RECORDING.filter(is('StatusUpdateMessage', 'TASK_FINISHED')).slice(0, 1)],
       /missing in ours/,
     ],
     [
@@ -213,8 +213,8 @@ describe('a planted difference', () => {
     expect(hidden.map(([what]) => what)).toEqual([])
   })
 
-  const messages = STORY.filter(({ kind }) => kind === 'msg')
-  const others = (line: RecordedLine): readonly RecordedLine[] => STORY.filter((other) => other !== line)
+  const messages = RECORDING.filter(({ kind }) => kind === 'msg')
+  const others = (line: RecordedLine): readonly RecordedLine[] => RECORDING.filter((other) => other !== line)
   const passed = (lines: readonly RecordedLine[]): boolean => differencesOf(SCENARIO, lines).length === 0
 
   it('is found for every omitted message', () => {
@@ -222,7 +222,7 @@ describe('a planted difference', () => {
   })
 
   it('is found for every duplicated message', () => {
-    expect(messages.filter((line) => passed([...STORY, moved(1)(line)]))).toEqual([])
+    expect(messages.filter((line) => passed([...RECORDING, moved(1)(line)]))).toEqual([])
   })
 
   it('is found for every delayed message, except for an end that the scenario sets', () => {
@@ -235,8 +235,10 @@ describe('a planted difference', () => {
       ...SCENARIO,
       actions: [{ atMs: 5000, do: 'loseNext', from: 'node', to: 'master', name: 'StatusUpdateMessage' }],
     }
-    expect(differencesOf(lossy as ScenarioDocument, STORY)).not.toEqual([])
+    expect(differencesOf(lossy as ScenarioDocument, RECORDING)).not.toEqual([])
     const slow = { ...SCENARIO, master: { agentPingTimeoutMs: 3000 } }
-    expect(differencesOf(slow, STORY).join('\n')).toMatch(/PingSlaveMessage connected true: ours at .* not recorded/)
+    expect(differencesOf(slow, RECORDING).join('\n')).toMatch(
+      /PingSlaveMessage connected true: ours at .* not recorded/,
+    )
   })
 })

@@ -10,7 +10,7 @@ import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { withoutLastCall, withoutLateShutdowns } from './lastCall.ts'
 import { matched, type Difference, type Sides } from './matching.ts'
-import { castOf, type Chances, OWN_NAMES, translate, withOwners } from './names.ts'
+import { componentsOf, type Chances, OWN_NAMES, translate, withOwners } from './names.ts'
 import { recordedLog } from './recorded.ts'
 import { simulatedLog } from './simulated.ts'
 import type { EventLog } from './eventLog.ts'
@@ -23,7 +23,7 @@ export function compareRecording(trace: TraceStore, scenario: Scenario, recordin
   if (!read.ok) return [read.error]
   const theirs = withOwners(withoutLateShutdowns(withoutLastCall(read.value)))
   const ours = withOwners(withoutLateShutdowns(withoutLastCall(simulatedLog(trace, scenario), theirs.endMs)))
-  const differences = fewest([...castOf(theirs).tasks.keys()], (chances) =>
+  const differences = fewest([...componentsOf(theirs).tasks.keys()], (chances) =>
     differencesOf(trace, scenario, sidesOf(theirs, ours, chances)),
   )
   return [...differences].sort((a, b) => a.at - b.at).map(({ text }) => text)
@@ -56,13 +56,13 @@ function fewest(
 }
 
 function sidesOf(theirs: EventLog, ours: EventLog, chances: Chances): Sides {
-  const theirCast = castOf(theirs)
-  const ourCast = castOf(ours)
+  const theirCast = componentsOf(theirs)
+  const ourCast = componentsOf(ours)
   const translated = translate(theirCast, ourCast, chances)
   const ownNames = { ...OWN_NAMES, tellsInstances: translated.tellsInstances }
   return {
-    theirs: { log: theirs, cast: theirCast, names: translated },
-    ours: { log: ours, cast: ourCast, names: ownNames },
+    theirs: { log: theirs, components: theirCast, names: translated },
+    ours: { log: ours, components: ourCast, names: ownNames },
   }
 }
 
@@ -81,7 +81,7 @@ function differencesOf(trace: TraceStore, scenario: Scenario, sides: Sides): rea
  */
 export const OTHER_SEEDS = [1, 2, 3, 4, 5, 6, 7, 8]
 
-/** End of a recording's story in ms since its start; null if it cannot be parsed. */
+/** End of a recording's recording in ms since its start; null if it cannot be parsed. */
 export function recordingEnd(recording: string): number | null {
   const read = recordedLog(recording)
   return read.ok ? read.value.endMs : null

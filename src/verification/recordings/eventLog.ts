@@ -58,7 +58,7 @@ export interface Item {
 
 export interface EventLog {
   readonly items: readonly Item[]
-  /** End of the story in ms; later events are not compared. */
+  /** End of the recording in ms; later events are not compared. */
   readonly endMs: number
 }
 

@@ -49,7 +49,7 @@ function inPieces(firsts: readonly First[], pattern: readonly (readonly string[]
 
 export function firstOffersDifference({ theirs, ours }: Sides): readonly Difference[] {
   // Agents with different resources can be distinguished.
-  if (theirs.cast.agents.size > 1 || ours.cast.agents.size > 1) return []
+  if (theirs.components.agents.size > 1 || ours.components.agents.size > 1) return []
   const recorded = firstsOf(theirs)
   const simulated = firstsOf(ours).slice(0, recorded.length)
   const there = moments(recorded)

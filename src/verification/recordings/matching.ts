@@ -66,7 +66,7 @@ export function words({ strand, key }: TopicItem): string {
 }
 
 /**
- * Median delay of the simulated messages relative to the recorded ones; below 0 if the simulated story ends earlier.
+ * Median delay of the simulated messages relative to the recorded ones; below 0 if the simulated recording ends earlier.
  */
 function shiftOf(pairs: readonly Pair[]): number {
   const shifts = pairs.map(({ theirs, ours }) => ours.item.at - theirs.item.at).sort((a, b) => a - b)

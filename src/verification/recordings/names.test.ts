@@ -37,7 +37,7 @@ const handled = (t: number, name: string, keys: RecordedLine = {}): RecordedLine
   ...keys,
 })
 
-const V1_STORY: readonly RecordedLine[] = [
+const V1_RECORDING: readonly RecordedLine[] = [
   { t: 10, kind: 'http_call', from: 'http-client', to: 'master', msg: 'POST /api/v1', call: 'SUBSCRIBE' },
   ...agentRegisters(800, PLACE),
   handled(2300, 'SUBSCRIBE', { fw_name: 'mesos-execute', roles: ['*'] }),
@@ -51,11 +51,11 @@ const V1_STORY: readonly RecordedLine[] = [
 
 describe('a recording over HTTP', () => {
   it("matches although calls have no sender, events have no sending time, and operators' requests are missing", () => {
-    expect(differencesOf(V1, V1_STORY)).toEqual([])
+    expect(differencesOf(V1, V1_RECORDING)).toEqual([])
   })
 
   it('matches if neither calls nor events name the scheduler', () => {
-    const nameless = V1_STORY.map((line) => (line['kind'] === 'http_event' ? { ...line, to: 'http-client' } : line))
+    const nameless = V1_RECORDING.map((line) => (line['kind'] === 'http_event' ? { ...line, to: 'http-client' } : line))
     expect(differencesOf(V1, nameless)).toEqual([])
   })
 
@@ -63,10 +63,10 @@ describe('a recording over HTTP', () => {
     expect(
       differencesOf(
         V1,
-        V1_STORY.filter((line) => line['event'] !== 'OFFERS'),
+        V1_RECORDING.filter((line) => line['event'] !== 'OFFERS'),
       ).join(),
     ).toMatch(/OFFERS .* not recorded/)
-    const revived = [...V1_STORY, handled(3000, 'REVIVE', { framework: 'F0000' })]
+    const revived = [...V1_RECORDING, handled(3000, 'REVIVE', { framework: 'F0000' })]
     expect(differencesOf(V1, revived).join()).toMatch(/REVIVE: recorded at 3.000 s, missing in ours/)
   })
 })
@@ -79,7 +79,7 @@ const TAKEN_OVER: ScenarioDocument = {
   untilMs: 6000,
 }
 
-const TAKE_OVER_STORY: readonly RecordedLine[] = [
+const TAKE_OVER_RECORDING: readonly RecordedLine[] = [
   ...subscribes(1000, PLACE),
   call(3000, 'fw:test.2', 'SUBSCRIBE', { fw_name: 'test', framework: 'F0000', roles: ['*'] }),
   msg(3002, 'master', 'fw:test', 'FrameworkErrorMessage', { message: 'Framework failed over' }),
@@ -90,18 +90,18 @@ const TAKE_OVER_STORY: readonly RecordedLine[] = [
 
 describe('two schedulers of one framework', () => {
   it('are distinguished', () => {
-    expect(differencesOf(TAKEN_OVER, TAKE_OVER_STORY)).toEqual([])
+    expect(differencesOf(TAKEN_OVER, TAKE_OVER_RECORDING)).toEqual([])
   })
 
   it('are not confused', () => {
-    const wrong = TAKE_OVER_STORY.map((line) =>
+    const wrong = TAKE_OVER_RECORDING.map((line) =>
       line['msg'] === 'FrameworkErrorMessage' ? { ...line, to: 'fw:test.2' } : line,
     )
     expect(differencesOf(TAKEN_OVER, wrong)).not.toEqual([])
   })
 
   it('receive an error whose kind is compared', () => {
-    const wrong = TAKE_OVER_STORY.map((line) =>
+    const wrong = TAKE_OVER_RECORDING.map((line) =>
       line['msg'] === 'FrameworkErrorMessage' ? { ...line, message: 'Framework disconnected' } : line,
     )
     expect(differencesOf(TAKEN_OVER, wrong).join()).toMatch(/FrameworkErrorMessage disconnected: .*failed over/)
@@ -127,7 +127,7 @@ const PAIR: ScenarioDocument = {
 }
 
 /** A recording with only offers and launches, in which the agents registered in the opposite order. */
-function pairStory(first: string, second: string): readonly RecordedLine[] {
+function pairRecording(first: string, second: string): readonly RecordedLine[] {
   const resources = { S0: 'cpus:2;mem:512', S1: 'cpus:1;mem:512' } as const
   const offered = (['S0', 'S1'] as const).map((agent, at) => ({
     offer: `O${at}`,
@@ -157,11 +157,11 @@ function pairStory(first: string, second: string): readonly RecordedLine[] {
 
 describe('a shortened recording', () => {
   it('is compared in the kinds that it contains; agents are matched by resources, tasks by order', () => {
-    expect(differencesOf(PAIR, pairStory('S0', 'S1'))).toEqual([])
+    expect(differencesOf(PAIR, pairRecording('S0', 'S1'))).toEqual([])
   })
 
   it('shows missing messages of the kinds that it contains', () => {
-    const lacking = pairStory('S0', 'S1').filter((line) => line['t'] !== 2007)
+    const lacking = pairRecording('S0', 'S1').filter((line) => line['t'] !== 2007)
     expect(differencesOf(PAIR, lacking).join()).toMatch(/ACCEPT .* not recorded/)
   })
 })

@@ -7,7 +7,7 @@ import { isTerminal } from '#model/taskState.ts'
 import { isUpdate, type Item, type EventLog } from './eventLog.ts'
 
 /** Names in an event log, in order of appearance. */
-export interface Cast {
+export interface Components {
   readonly frameworks: readonly string[]
   /** Processes of each framework; the second is a scheduler that took over. */
   readonly instances: ReadonlyMap<string, readonly string[]>
@@ -89,7 +89,7 @@ function sortByTask(executors: Lists['map'], tasks: Lists['map'], items: readonl
   for (const list of executors.values()) list.sort((a, b) => rank(a) - rank(b))
 }
 
-export function castOf({ items }: EventLog): Cast {
+export function componentsOf({ items }: EventLog): Components {
   const [instances, agents, tasks, executors] = [new Lists(), new Lists(), new Lists(), new Lists()]
   const owners = new Map<string, string>()
   for (const item of items) {
@@ -119,7 +119,7 @@ export function castOf({ items }: EventLog): Cast {
  * executor.proto, Event.
  */
 export function withOwners(log: EventLog): EventLog {
-  const { owners } = castOf(log)
+  const { owners } = componentsOf(log)
   const items = log.items.map((item) => {
     if (item.framework !== null || item.task === null) return item
     return { ...item, framework: owners.get(executorKey(item) ?? '') ?? null }
@@ -139,7 +139,7 @@ export interface Names {
 /** A log with its names, and their translation. */
 export interface Side {
   readonly log: EventLog
-  readonly cast: Cast
+  readonly components: Components
   readonly names: Names
 }
 
@@ -173,14 +173,15 @@ function paired(
 
 /** Pairs tasks by name, else in order of launch, or in order of their end for the frameworks in `byEnding`. */
 function tasksPaired(
-  theirs: Cast,
-  ours: Cast,
+  theirs: Components,
+  ours: Components,
   frameworks: ReadonlyMap<string, string>,
   byEnding: ReadonlySet<string>,
 ): ReadonlyMap<string, string> {
   const map = new Map<string, string>()
   for (const framework of theirs.tasks.keys()) {
-    const listOf = ({ endings, tasks }: Cast, id: string) => (byEnding.has(framework) ? endings : tasks).get(id) ?? []
+    const listOf = ({ endings, tasks }: Components, id: string) =>
+      (byEnding.has(framework) ? endings : tasks).get(id) ?? []
     const list = listOf(theirs, framework)
     const own = listOf(ours, frameworks.get(framework) ?? '')
     const alike = !byEnding.has(framework) && list.every((task) => own.includes(task))
@@ -202,8 +203,8 @@ export interface Chances {
 
 /** Pairs equal agents with the most tasks in common; those without a common task in their order. */
 function agentsPaired(
-  theirs: Cast,
-  ours: Cast,
+  theirs: Components,
+  ours: Components,
   taskOf: (key: string) => string,
   byTasks: boolean,
 ): ReadonlyMap<string, string> {
@@ -223,7 +224,7 @@ function agentsPaired(
   return map
 }
 
-export function translate(theirs: Cast, ours: Cast, { byEnding, byTasks }: Chances): Names {
+export function translate(theirs: Components, ours: Components, { byEnding, byTasks }: Chances): Names {
   const frameworks = paired(theirs.frameworks, ours.frameworks, (id) => [id, ...(theirs.instances.get(id) ?? [])])
   const tasks = tasksPaired(theirs, ours, frameworks, byEnding)
   const taskOf = (key: string): string => `${frameworks.get(key.split('/', 1)[0] ?? '') ?? ''}/${tasks.get(key) ?? ''}`

@@ -136,12 +136,12 @@ function brokenOf(line: Line, n: number): Item | null {
   return anItem({ n, kind: 'broken', at, receivedAt: at, from, to, name: 'link broken' })
 }
 
-/** Whether a line begins the test's clean-up after the story. */
+/** Whether a line begins the test's clean-up after the recording. */
 function isCleanup(line: Line): boolean {
   return line['kind'] === 'mark' && (text(line['text']) ?? '').startsWith('cleanup')
 }
 
-/** Parses a recording. The story ends where the test begins its clean-up, or with the last line. */
+/** Parses a recording. The recording ends where the test begins its clean-up, or with the last line. */
 export function recordedLog(source: string): Result<EventLog, string> {
   const read = readLines(source)
   if (!read.ok) return read

@@ -173,8 +173,8 @@ function offerDifferences(
   { pairs }: Matching,
 ): readonly Difference[] {
   const intervalMs = scenario.master.allocationIntervalMs
-  const there = openingsOf(theirs.log, theirs.cast.homes, intervalMs)
-  const here = openingsOf(ours.log, ours.cast.homes, intervalMs)
+  const there = openingsOf(theirs.log, theirs.components.homes, intervalMs)
+  const here = openingsOf(ours.log, ours.components.homes, intervalMs)
   const batches = pairs
     .filter(
       ({ ours: described }) =>

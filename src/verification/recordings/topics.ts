@@ -4,7 +4,7 @@
  * order across strands is random.
  */
 import { pushTo } from '#base/collections.ts'
-import { agentAt, executorKey, type Cast, type Side } from './names.ts'
+import { agentAt, executorKey, type Components, type Side } from './names.ts'
 import { isOffers, type Actor, type Item, type LoggedOffer } from './eventLog.ts'
 
 /** An item, or one offer of a message with several. */
@@ -19,9 +19,9 @@ export interface TopicItem {
 }
 
 /** Number of a framework's process, if both logs have several. */
-function instance({ cast, names }: Side, { role, id }: Actor, framework: string | null): string {
+function instance({ components, names }: Side, { role, id }: Actor, framework: string | null): string {
   if (role !== 'framework' || !names.tellsInstances || framework === null) return ''
-  const at = cast.instances.get(framework)?.indexOf(id) ?? 0
+  const at = components.instances.get(framework)?.indexOf(id) ?? 0
   return at > 0 ? `(${at + 1})` : ''
 }
 
@@ -39,10 +39,10 @@ function taskTopic({ names }: Side, framework: string | null, task: string): str
 function executorTopic(side: Side, item: Item): string | null {
   const key = executorKey(item)
   if (key === null) return null
-  const owner = item.framework ?? side.cast.owners.get(key) ?? null
+  const owner = item.framework ?? side.components.owners.get(key) ?? null
   const id = item.executor ?? ''
-  if (owner !== null && side.cast.tasks.get(owner)?.includes(id)) return taskTopic(side, owner, id)
-  const at = owner === null ? -1 : (side.cast.executors.get(owner)?.indexOf(key) ?? -1)
+  if (owner !== null && side.components.tasks.get(owner)?.includes(id)) return taskTopic(side, owner, id)
+  const at = owner === null ? -1 : (side.components.executors.get(owner)?.indexOf(key) ?? -1)
   return `executor ${owner === null ? '' : side.names.framework(owner)}/${at + 1}`
 }
 
@@ -69,7 +69,7 @@ function agentMark(side: Side, item: Item): string {
   const agent = agentAt(item)
   const id = item.task ?? item.executor
   if (agent === null || id === null) return ''
-  const home = side.cast.homes.get(`${item.framework ?? ''}/${id}`)
+  const home = side.components.homes.get(`${item.framework ?? ''}/${id}`)
   return home === undefined || home === agent ? '' : `on ${side.names.agent(agent)}`
 }
 
@@ -146,11 +146,11 @@ export function strandsOf(side: Side): ReadonlyMap<string, readonly TopicItem[]>
 
 /** Broken links by their two ends. */
 export function breaksOf(side: Side): ReadonlyMap<string, readonly Item[]> {
-  const { cast, names } = side
+  const { components, names } = side
   const strands = new Map<string, Item[]>()
   const idOf = ({ role, id }: Actor, other: Actor): string => {
     if (role === 'agent') return names.agent(id)
-    if (role === 'framework') return names.framework(frameworkOf(cast, id))
+    if (role === 'framework') return names.framework(frameworkOf(components, id))
     const executor = executorNamed(side, id, other)
     return role === 'executor' ? executor : role
   }
@@ -162,14 +162,14 @@ export function breaksOf(side: Side): ReadonlyMap<string, readonly Item[]> {
   return strands
 }
 
-function frameworkOf({ instances }: Cast, process: string): string {
+function frameworkOf({ instances }: Components, process: string): string {
   return [...instances].find(([, list]) => list.includes(process))?.[0] ?? process
 }
 
-function executorNamed({ cast, names }: Side, id: string, other: Actor): string {
+function executorNamed({ components, names }: Side, id: string, other: Actor): string {
   const key = `${id}@${other.id}`
-  const owner = cast.owners.get(key)
+  const owner = components.owners.get(key)
   if (owner === undefined) return `executor ${id}`
-  const isTask = cast.tasks.get(owner)?.includes(id) ?? false
+  const isTask = components.tasks.get(owner)?.includes(id) ?? false
   return isTask ? `executor ${names.task(owner, id)}` : `executor ${names.framework(owner)}`
 }

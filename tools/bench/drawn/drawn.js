@@ -81,10 +81,10 @@ async function whole(document_) {
   const height = Math.ceil(diagramModel(run.trace, run.scenario, WHOLE).axis.endY) + 200
   const ordinal = run.trace.count - 1
   const ours = await repeated(7, () => drawn(run, { ordinal, height, view: WHOLE, words }))
-  const parts = sequence(run.trace, { cast: run.cast })
+  const parts = sequence(run.trace, { components: run.components })
   const join = await repeated(7, () => timed(() => drawByJoin(place, parts)))
   mermaid.initialize({ startOnLoad: false, maxTextSize: 1e7, maxEdges: 1e5 })
-  const text = sequenceDiagram('mermaid', run.trace, { cast: run.cast })
+  const text = sequenceDiagram('mermaid', run.trace, { components: run.components })
   const theirs = await repeated(3, () =>
     timed(async () => {
       const { svg } = await mermaid.render(`drawing-${performance.now().toFixed()}`, text)

@@ -1,5 +1,5 @@
 // Runs of one scenario, cut at different lengths; their first records are equal.
-import { castOf } from '#derive/diagram/lanes.ts'
+import { componentsOf } from '#derive/diagram/lanes.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { RECORD } from '#model/trace/records.ts'
 import { TraceStore } from '#model/trace/store.ts'
@@ -21,5 +21,5 @@ export function runOf(document, { records = Infinity, messages = Infinity }) {
     trace.append(run.takeChunk())
     for (let i = from; i < trace.count; i += 1) if (trace.type[i] === RECORD.sent) sent += 1
   }
-  return { trace, scenario: parsed.value, cast: castOf(parsed.value) }
+  return { trace, scenario: parsed.value, components: componentsOf(parsed.value) }
 }

@@ -38,7 +38,7 @@ const CLUSTER_CHANGES: Readonly<Record<string, readonly ((of: Case) => readonly 
 const NO_ROOM_NEEDED: ReadonlySet<string> = new Set(['Backoff', 'LaunchTokens', 'OffersSuppressed', 'QuotaLimit'])
 
 /** Adds an agent and changes the checks, for an app that would not pass them on the new agent either. */
-function roomWithoutChecks(of: Case): readonly Change[] {
+function capacityWithoutChecks(of: Case): readonly Change[] {
   const checks = [...otherChecks(of), ...withoutReadiness(of)]
   return anotherAgent(of).flatMap((agent) => checks.map((check) => withAgent(check, agent)))
 }
@@ -59,8 +59,8 @@ export function candidates(of: Case): readonly Change[] {
   const why = of.explanation.why ?? ''
   if (why === 'NotDeployed') return of.explanation.facts['how'] === 'refused' ? accepted(of) : submitAgain(of)
   const special = [...(SCHEDULER_CHANGES[why] ?? []), ...(CLUSTER_CHANGES[why] ?? [])].flatMap((changes) => changes(of))
-  const isWaitingForOffer = of.waiter.unmatched > 0
-  const room =
+  const isWaitingForOffer = of.pendingWorkload.unmatched > 0
+  const candidate =
     isWaitingForOffer && !NO_ROOM_NEEDED.has(why)
       ? [
           releaseLeftovers,
@@ -69,7 +69,7 @@ export function candidates(of: Case): readonly Change[] {
           allObstacles,
           anotherAgent,
           raiseLimit,
-          roomWithoutChecks,
+          capacityWithoutChecks,
           ...(why === 'HeldByOthers' ? [] : [stopHolders]),
         ]
       : []
@@ -79,6 +79,6 @@ export function candidates(of: Case): readonly Change[] {
     ...anew(of),
     ...forced(of),
     ...special,
-    ...room.flatMap((changes) => changes(of)),
+    ...candidate.flatMap((changes) => changes(of)),
   ]
 }

@@ -1,7 +1,7 @@
 /** Input of the search for changes, and helpers that create the operations of a change. */
 import { must } from '#base/assert.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import type { Waiter } from '#derive/why/waiter.ts'
+import type { PendingWorkload } from '#derive/why/pendingWorkload.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import type { Deed, Explanation, Fix, FixFacts } from '#model/questions.ts'
 import { applyPatch, type PatchOperation } from '#model/patch.ts'
@@ -29,7 +29,7 @@ export interface Case {
   readonly document: ScenarioDocument
   readonly moment: TraceMoment
   readonly explanation: Explanation
-  readonly waiter: Waiter
+  readonly pendingWorkload: PendingWorkload
   /** Place in the document that defines the waiting app or tasks, or null. */
   readonly source: AppSource | null
 }
@@ -97,8 +97,8 @@ export function together(changes: readonly Change[]): Change {
 }
 
 /** Index of the waiting framework in the document, and its keys. */
-export function frameworkIn({ document, waiter }: Case) {
-  const index = document.frameworks.findIndex(({ id }) => id === waiter.framework)
+export function frameworkIn({ document, pendingWorkload }: Case) {
+  const index = document.frameworks.findIndex(({ id }) => id === pendingWorkload.framework)
   const said = (document.frameworks[index] ?? {}) as Readonly<Record<string, unknown>>
   return { index, said, flags: (said['flags'] ?? {}) as Readonly<Record<string, unknown>> }
 }

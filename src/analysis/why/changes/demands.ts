@@ -41,7 +41,7 @@ function smallerVolume({ document }: Case, source: AppSource, missingMb: number)
 /** Lowers the demand to the free resources of an agent; null if these are too few for the program. */
 function less(of: Case, source: AppSource, resources: string): Change | null {
   const free = quantities(resourcesOf(resources).filter(({ source }) => source === undefined))
-  const { demand } = of.waiter
+  const { demand } = of.pendingWorkload
   if (!demand || demand.disks.length > 0) return null
   const short = SCALARS.filter((name) => demand.scalars[name] > (free.get(name) ?? 0))
   const there = (name: ScalarName): number => free.get(name) ?? 0
@@ -69,11 +69,11 @@ export function lowered(of: Case): readonly Change[] {
 }
 
 /** Moves volumes from path and mount disks to the root disk, without the keys that only those disks have. */
-function onRootDisk({ document, waiter }: Case, source: AppSource): readonly Change[] {
+function onRootDisk({ document, pendingWorkload }: Case, source: AppSource): readonly Change[] {
   const operations = volumesOf(source).flatMap(({ path, type, size }) =>
     type === 'path' || type === 'mount' ? [setting(document, path, { type: 'root', size })] : [],
   )
-  return operations.length === 0 ? [] : [change(operations, 'rootVolume', { app: waiter.point?.id ?? '' })]
+  return operations.length === 0 ? [] : [change(operations, 'rootVolume', { app: pendingWorkload.point?.id ?? '' })]
 }
 
 interface PortDocument {
@@ -140,9 +140,9 @@ function otherRoles(of: Case, source: AppSource): readonly Change[] {
   return [...drop(source, 'acceptedResourceRoles', 'anyRole'), ...taken]
 }
 
-function onGpuAgents({ document, waiter }: Case, source: AppSource): readonly Change[] {
+function onGpuAgents({ document, pendingWorkload }: Case, source: AppSource): readonly Change[] {
   const path = [...source.pathOf('labels'), 'GPU_SCHEDULING_BEHAVIOR']
-  const facts = { app: waiter.point?.id ?? '' }
+  const facts = { app: pendingWorkload.point?.id ?? '' }
   return [change([setting(document, path, 'unrestricted')], 'gpuAgentsForApp', facts)]
 }
 
@@ -160,16 +160,16 @@ function otherRegion({ document }: Case, source: AppSource, region: string): rea
  * Stops old instances before new ones start, so that no additional room is needed. Source:
  * docs/reference/marathon.md#rolling-upgrade.
  */
-function oldOnesFirst({ document, waiter }: Case, source: AppSource): readonly Change[] {
-  if (waiter.running === 0) return []
+function oldOnesFirst({ document, pendingWorkload }: Case, source: AppSource): readonly Change[] {
+  if (pendingWorkload.running === 0) return []
   const value = { minimumHealthCapacity: 0, maximumOverCapacity: 0 }
   return [change([setting(document, source.pathOf('upgradeStrategy'), value)], 'oldFirst', {})]
 }
 
 /** Changes of an app that waits for an offer. */
 export function otherDemands(of: Case): readonly Change[] {
-  const { source, waiter, explanation } = of
-  if (!source || waiter.kind !== 'marathon') return []
+  const { source, pendingWorkload, explanation } = of
+  if (!source || pendingWorkload.kind !== 'marathon') return []
   const reasons = new Set(explanation.agents.flatMap(({ misfits }) => misfits.map(({ reason }) => reason)))
   return [
     ...(reasons.has('InsufficientDisk') ? onRootDisk(of, source) : []),
@@ -206,9 +206,9 @@ const isScalar = ({ reason, disk }: Misfit): boolean => shortResource(reason) !=
 
 /** Removes all obstacles on the agent that fits best, if it has several and the app can avoid each. */
 export function allObstacles(of: Case): readonly Change[] {
-  const { source, waiter, explanation } = of
+  const { source, pendingWorkload, explanation } = of
   const { closest } = explanation
-  if (!source || !closest || waiter.kind !== 'marathon') return []
+  if (!source || !closest || pendingWorkload.kind !== 'marathon') return []
   // A new region rewrites the list of constraints, and so comes before their removal.
   const others = closest.misfits.filter((misfit) => !isScalar(misfit))
   const ordered = others.toSorted((a, b) => Number(b.reason === 'Region') - Number(a.reason === 'Region'))

@@ -1,5 +1,5 @@
 /** Changes against launches that fail before the process starts: longer timeouts, and the repair of agents. */
-import { agentsOf } from '#derive/why/rooms.ts'
+import { agentsOf } from '#derive/why/candidates.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
 import { podBehind } from '#model/marathon/podDocument.ts'
 import { expandedIds } from '#model/scenario/agent.ts'
@@ -45,7 +45,7 @@ function shortMarathonTimeouts(of: Case, { flags }: MarathonSpec, withinMs: numb
  * least to the usual one. For a pull of 200 s, the agents' 1 minute becomes 7, and Marathon's 5 minutes stay.
  */
 export function longerTimeouts(of: Case): readonly Change[] {
-  const { point: app, framework } = of.waiter
+  const { point: app, framework } = of.pendingWorkload
   const marathon = of.moment.scenario.frameworks.find(({ id }) => id === framework)
   if (!app || marathon?.kind !== 'marathon') return []
   const slowestMs = slowestContainerMs(of.moment, app)
@@ -68,7 +68,7 @@ export function longerTimeouts(of: Case): readonly Change[] {
 
 /** Ends a `failLaunches` of all agents; repairs or avoids a single faulty agent. A fault of one app is the app's own. */
 export function repairLaunches(of: Case): readonly Change[] {
-  const { framework, point: app, kind } = of.waiter
+  const { framework, point: app, kind } = of.pendingWorkload
   const faults = launchFaultsAt(of.moment.scenario.actions, of.moment.at).filter((fault) => fault.app === undefined)
   if (!app || faults.length === 0) return []
   // After many failures, Marathon would wait for minutes before it tries the repaired agent.

@@ -13,8 +13,8 @@ function flagSetting(of: Case, flag: string, value: unknown) {
 
 /** Shortens the declines: a plain framework has a key for this, Marathon a flag. */
 function shorterDecline(of: Case): readonly Change[] {
-  const { waiter, moment } = of
-  const spec = moment.scenario.frameworks.find(({ id }) => id === waiter.framework)
+  const { pendingWorkload, moment } = of
+  const spec = moment.scenario.frameworks.find(({ id }) => id === pendingWorkload.framework)
   const now = spec?.kind === 'marathon' ? spec.flags.declineOfferDurationMs : spec?.kind === 'batch' ? spec.refuseMs : 0
   const shorter = spec?.kind === 'batch' ? SHORT_FILTER_MS / 5 : SHORT_FILTER_MS
   if (now <= shorter) return []
@@ -22,47 +22,47 @@ function shorterDecline(of: Case): readonly Change[] {
     spec?.kind === 'batch'
       ? setting(of.document, ['frameworks', frameworkIn(of).index, 'refuseMs'], shorter)
       : flagSetting(of, 'declineOfferDurationMs', shorter)
-  const facts = { framework: waiter.framework, ms: shorter }
+  const facts = { framework: pendingWorkload.framework, ms: shorter }
   return [change([operation], 'shorterDecline', facts, (now - shorter) / now)]
 }
 
 /** Adds a revive. Marathon revives by itself when a new app is submitted. */
 function revive(of: Case): readonly Change[] {
-  const { framework, kind } = of.waiter
+  const { framework, kind } = of.pendingWorkload
   return [
     kind === 'marathon' ? { ...restartApp(of), size: 2 } : actionChange(of, 'revive', { do: 'revive', framework }),
   ]
 }
 
 function moreTokens(of: Case): readonly Change[] {
-  const { waiter, moment } = of
-  const spec = moment.scenario.frameworks.find(({ id }) => id === waiter.framework)
+  const { pendingWorkload, moment } = of
+  const spec = moment.scenario.frameworks.find(({ id }) => id === pendingWorkload.framework)
   if (spec?.kind !== 'marathon') return []
   const now = spec.flags.launchTokens
-  const missing = Math.max(1, waiter.wanted - waiter.running)
-  const facts = { framework: waiter.framework, count: now + missing }
+  const missing = Math.max(1, pendingWorkload.wanted - pendingWorkload.running)
+  const facts = { framework: pendingWorkload.framework, count: now + missing }
   return [change([flagSetting(of, 'launchTokens', now + missing)], 'moreTokens', facts, missing / Math.max(1, now))]
 }
 
 function noBackoff(of: Case): readonly Change[] {
-  const { source, waiter } = of
+  const { source, pendingWorkload } = of
   if (!source) return []
-  const app = waiter.point?.id ?? ''
+  const app = pendingWorkload.point?.id ?? ''
   return [
-    change([acting(of, { do: 'resetDelay', framework: waiter.framework, app })], 'resetDelay', { app }),
+    change([acting(of, { do: 'resetDelay', framework: pendingWorkload.framework, app })], 'resetDelay', { app }),
     change([setting(of.document, source.pathOf('backoffSeconds'), 0)], 'noBackoff', { app }),
   ]
 }
 
 /** Moves the framework to the role for which the agents are reserved. */
 function joinRole(of: Case): readonly Change[] {
-  const { explanation, waiter, document } = of
+  const { explanation, pendingWorkload, document } = of
   const { index, said } = frameworkIn(of)
   const others = String(explanation.facts['others'] ?? '').split(', ')
   return others.map((role) => {
     const path = ['frameworks', index, ...('roles' in said ? ['roles'] : ['role'])]
     const value = 'roles' in said ? [role] : role
-    return change([setting(document, path, value)], 'joinRole', { framework: waiter.framework, role })
+    return change([setting(document, path, value)], 'joinRole', { framework: pendingWorkload.framework, role })
   })
 }
 
@@ -70,11 +70,11 @@ function withCapability(of: Case, capability: string, does: Change['does']): rea
   const { index, said } = frameworkIn(of)
   const own = (said['capabilities'] ?? []) as readonly string[]
   const operation = setting(of.document, ['frameworks', index, 'capabilities'], [...own, capability])
-  return [change([operation], does, { framework: of.waiter.framework })]
+  return [change([operation], does, { framework: of.pendingWorkload.framework })]
 }
 
 export function gpuSupport(of: Case): readonly Change[] {
-  const { framework, kind } = of.waiter
+  const { framework, kind } = of.pendingWorkload
   const { flags } = frameworkIn(of)
   const said = flags['enableFeatures'] ?? []
   const own = typeof said === 'string' ? said.split(',').filter((name) => name !== '') : (said as readonly string[])
@@ -97,7 +97,7 @@ export function gpuSupport(of: Case): readonly Change[] {
 }
 
 function gpuAgents(of: Case): readonly Change[] {
-  const { framework } = of.waiter
+  const { framework } = of.pendingWorkload
   return [change([flagSetting(of, 'gpuSchedulingBehavior', 'unrestricted')], 'gpuAgents', { framework })]
 }
 
@@ -105,26 +105,28 @@ function dropOfferConstraints(of: Case): readonly Change[] {
   const { index, said } = frameworkIn(of)
   if (!('offerConstraints' in said)) return []
   const remove = removal(['frameworks', index, 'offerConstraints'])
-  return [change([remove], 'dropOfferConstraints', { framework: of.waiter.framework })]
+  return [change([remove], 'dropOfferConstraints', { framework: of.pendingWorkload.framework })]
 }
 
 function smallerOffers(of: Case): readonly Change[] {
   const { index, said } = frameworkIn(of)
   const remove = removal(['frameworks', index, 'offerFilters'])
   const own =
-    'offerFilters' in said ? [change([remove], 'smallerOffers', { framework: of.waiter.framework, how: 'own' })] : []
+    'offerFilters' in said
+      ? [change([remove], 'smallerOffers', { framework: of.pendingWorkload.framework, how: 'own' })]
+      : []
   const least = setting(of.document, ['master', 'minAllocatableResources'], ['cpus:0.01', 'mem:32'])
   return [...own, change([least], 'smallerOffers', {})]
 }
 
 function neverSuppress(of: Case): readonly Change[] {
-  const { framework, kind } = of.waiter
+  const { framework, kind } = of.pendingWorkload
   if (kind !== 'marathon') return []
   return [change([flagSetting(of, 'disableSuppressOffers', true)], 'neverSuppress', { framework })]
 }
 
 function ignoreMaintenance(of: Case): readonly Change[] {
-  const { framework } = of.waiter
+  const { framework } = of.pendingWorkload
   if (of.explanation.facts['standing'] !== 'maintenance') return []
   // Another agent is preferable, because this one may be shut down at any time.
   return [change([flagSetting(of, 'maintenanceMode', false)], 'ignoreMaintenance', { framework }, 1.6)]
@@ -132,7 +134,7 @@ function ignoreMaintenance(of: Case): readonly Change[] {
 
 /** Cancels an upgrade, so that the old version continues while the new one does not work. */
 export function cancelUpgrade(of: Case): readonly Change[] {
-  const { framework, point, old } = of.waiter
+  const { framework, point, old } = of.pendingWorkload
   if (!point || old === 0 || point.deployments.length === 0) return []
   return [
     change([acting(of, { do: 'cancelDeployment', framework, app: point.id })], 'cancelUpgrade', { app: point.id }),
@@ -155,12 +157,12 @@ function checksOf(source: AppSource) {
   )
 }
 
-export function otherChecks({ document, moment, source, waiter }: Case): readonly Change[] {
+export function otherChecks({ document, moment, source, pendingWorkload }: Case): readonly Change[] {
   const checks = source ? checksOf(source) : []
   if (!source || checks.length === 0) return []
   const paths = source.podPath ? checks.map(({ path }) => path) : [source.pathOf('healthChecks')]
-  const app = waiter.point?.id ?? ''
-  const startupMs = waiter.point ? (behaviorOf(moment, waiter.point).startupMs ?? 0) : 0
+  const app = pendingWorkload.point?.id ?? ''
+  const startupMs = pendingWorkload.point ? (behaviorOf(moment, pendingWorkload.point).startupMs ?? 0) : 0
   // Half as much again as the start takes, in whole minutes.
   const seconds = Math.max(LONG_GRACE_S, Math.ceil((1.5 * startupMs) / 60_000) * 60)
   const patient = checks.flatMap(({ gracePeriodSeconds = LONG_GRACE_S, path }) =>
@@ -172,10 +174,10 @@ export function otherChecks({ document, moment, source, waiter }: Case): readonl
   ]
 }
 
-export function withoutReadiness({ source, waiter }: Case): readonly Change[] {
+export function withoutReadiness({ source, pendingWorkload }: Case): readonly Change[] {
   if (!source || !('readinessChecks' in source.values)) return []
   const remove = removal(source.pathOf('readinessChecks'))
-  const facts = { app: waiter.point?.id ?? '' }
+  const facts = { app: pendingWorkload.point?.id ?? '' }
   return [{ ...change([remove], 'dropReadiness', facts, 2), isLastResort: true }]
 }
 
@@ -189,11 +191,11 @@ function shorterShutdown({ document, source, explanation }: Case): readonly Chan
 }
 
 /** Replaces lost instances at once. Not possible with a volume, which binds the instance to its agent. */
-function replaceAtOnce({ document, source, explanation, waiter }: Case): readonly Change[] {
+function replaceAtOnce({ document, source, explanation, pendingWorkload }: Case): readonly Change[] {
   if (!source || !/^(?:strategy|forever)$/.test(String(explanation.facts['how'] ?? ''))) return []
   const value = { inactiveAfterSeconds: 0, expungeAfterSeconds: 0 }
   const operation = setting(document, source.pathOf('unreachableStrategy'), value)
-  return [change([operation], 'replaceAtOnce', { app: waiter.point?.id ?? '' })]
+  return [change([operation], 'replaceAtOnce', { app: pendingWorkload.point?.id ?? '' })]
 }
 
 /** Changes by cause. */
@@ -205,7 +207,7 @@ export const SCHEDULER_CHANGES: Readonly<Record<string, readonly ((of: Case) => 
   AgentsUnavailable: [ignoreMaintenance],
   OtherRole: [joinRole],
   Gpus: [gpuSupport],
-  Region: [(of) => (of.waiter.kind === 'batch' ? withCapability(of, 'REGION_AWARE', 'regionSupport') : [])],
+  Region: [(of) => (of.pendingWorkload.kind === 'batch' ? withCapability(of, 'REGION_AWARE', 'regionSupport') : [])],
   OfferConstraints: [dropOfferConstraints],
   MinAllocatable: [smallerOffers],
   DeclinedScarceResources: [gpuAgents],

@@ -9,7 +9,7 @@ const web = { app: '/web' }
 const jobs = { framework: 'jobs' }
 const ONE = [agents(1)]
 const app = (atMs: number, more: object = {}) => submit(atMs, { id: '/web', cpus: 1, ...more })
-const sick = { env: { MESOSCOPE_HEALTHY_AFTER: 'never' } }
+const unhealthy = { env: { MESOSCOPE_HEALTHY_AFTER: 'never' } }
 const checked = {
   healthChecks: [
     { protocol: 'HTTP', gracePeriodSeconds: 10, intervalSeconds: 5, timeoutSeconds: 2, maxConsecutiveFailures: 0 },
@@ -67,7 +67,7 @@ export const LIFE = [
   ),
   row(
     'marathon#2583: unhealthy, and never killed',
-    cluster(ONE, [app(2000, { ...sick, ...checked })]),
+    cluster(ONE, [app(2000, { ...unhealthy, ...checked })]),
     web,
     60,
     'Unhealthy',
@@ -83,7 +83,7 @@ export const LIFE = [
   ),
   row(
     'marathon#688: the new version has a check that fails',
-    cluster(ONE, [app(2000), ask(20_000, 'updateApp', { app: { id: '/web', ...sick, ...checked } })]),
+    cluster(ONE, [app(2000), ask(20_000, 'updateApp', { app: { id: '/web', ...unhealthy, ...checked } })]),
     web,
     50,
     'Unhealthy',
@@ -110,7 +110,7 @@ export const LIFE = [
   ),
   row(
     'marathon#5510: the app that others need is sick',
-    cluster(ONE, [shop({ ...sick, ...checked })]),
+    cluster(ONE, [shop({ ...unhealthy, ...checked })]),
     ui,
     40,
     'DeploymentWaits',

@@ -8,7 +8,7 @@ export default {
   'inspector.lostAt': 'lost {s}',
   'inspector.since': 'since {s} s',
   'inspector.machines': 'State machines',
-  'inspector.books': 'Tracks',
+  'inspector.tracks': 'Tracks',
   'inspector.history': 'History',
   'inspector.event': 'Triggering event',
   'inspector.fields': 'Fields',

@@ -7,7 +7,7 @@ export default {
   'inspector.lostAt': '丢失 {s}',
   'inspector.since': '自 {s} 秒起',
   'inspector.machines': '状态机',
-  'inspector.books': '跟踪的对象',
+  'inspector.tracks': '跟踪的对象',
   'inspector.history': '历史',
   'inspector.event': '触发事件',
   'inspector.fields': '字段',

@@ -32,13 +32,13 @@ const OUTCOMES: Readonly<Record<string, Outcome>> = {
 
 /** The line of an action that had no effect or was refused; null for any other. */
 export function refusedLine(context: Context, chapter: ChapterLog): Line | null {
-  const { phrases, cursor, ledger } = context
-  const impossible = chapter.action ? refusalAt(ledger.trace, chapter.first) : null
+  const { phrases, cursor, scan } = context
+  const impossible = chapter.action ? refusalAt(scan.trace, chapter.first) : null
   const events = eventsUntil(chapter.events.slice(0, 3), cursor)
   const answer = events.find(({ kind }) => kind === 'refusal')?.at
   const end =
-    ledger.trace.fate[events.find(({ kind, messages }) => kind === 'action' && messages.length > 0)?.at ?? -1] ?? -1
-  const isLost = end >= 0 && end <= cursor && ledger.trace.typeOf(end) === 'lost'
+    scan.trace.fate[events.find(({ kind, messages }) => kind === 'action' && messages.length > 0)?.at ?? -1] ?? -1
+  const isLost = end >= 0 && end <= cursor && scan.trace.typeOf(end) === 'lost'
   if (impossible === null && answer === undefined && !isLost) return null
   const opening = actionText(context, chapter)
   const scheduler = phrases.framework(String(chapter.action?.['framework']))
@@ -52,7 +52,7 @@ export function refusedLine(context: Context, chapter: ChapterLog): Line | null 
   const full = answer !== undefined && refusalText(context, answer)
   return {
     title,
-    toMs: ledger.ms(answer ?? (isLost ? end : chapter.first)),
+    toMs: scan.ms(answer ?? (isLost ? end : chapter.first)),
     outcome: 'refused',
     why,
     isTrouble: true,
@@ -66,7 +66,7 @@ function resultOf(
   events: readonly Event[],
   kinds: (typeof RESULTS)[number],
 ): Result | null {
-  const { phrases, ledger } = context
+  const { phrases, scan } = context
   // A scheduler that has crashed or left does not get the master's error.
   const isShown = (kind: EventKind): boolean =>
     kind !== 'frameworkError' || chapter.kind === 'recovery' || chapter.kind === 'other'
@@ -80,16 +80,16 @@ function resultOf(
   const sent = last.messages[0] ?? last.at
   const ms =
     last.kind === 'late'
-      ? (ledger.trace.due[sent] as number) - ledger.ms(sent) || 0
-      : ledger.ms(last.at) - ledger.ms(chapter.first)
+      ? (scan.trace.due[sent] as number) - scan.ms(sent) || 0
+      : scan.ms(last.at) - scan.ms(chapter.first)
   const tasks = same.flatMap(({ task }) => task ?? [])
   const params = {
     who: subjectsOf(context, kind, subjects),
     count: subjects.length,
     time: phrases.time(ms),
     what: phrases.tasks(tasks),
-    at: phrases.moment(ledger.ms(last.at)),
-    message: last.kind === 'frameworkError' ? String(fieldOf(ledger.trace.body(sent), 'message')) : '',
+    at: phrases.moment(scan.ms(last.at)),
+    message: last.kind === 'frameworkError' ? String(fieldOf(scan.trace.body(sent), 'message')) : '',
   }
   const later = ms >= LATER_MS && phrases.optional(`result.${kind}.later`, params)
   return {
@@ -140,7 +140,7 @@ function openingText(context: Context, chapter: ChapterLog, events: readonly Eve
 }
 
 export function actionLine(context: Context, chapter: ChapterLog, lineOf: (child: ChapterLog) => Line): Line {
-  const { phrases, cursor, ledger } = context
+  const { phrases, cursor, scan } = context
   const { action } = chapter
   const events = eventsUntil(chapter.events, cursor)
   const opening = openingText(context, chapter, events)
@@ -163,7 +163,7 @@ export function actionLine(context: Context, chapter: ChapterLog, lineOf: (child
   const about = action?.do !== 'teardown' && phrases.optional(`about.${action?.do}`, { scheduler })
   return {
     title,
-    toMs: ledger.ms(results.at(-1)?.at ?? chapter.first),
+    toMs: scan.ms(results.at(-1)?.at ?? chapter.first),
     outcome,
     isTrouble: isFault(chapter),
     caption: () => phrases.caption(title, ...doubledSentences(context, events), about),

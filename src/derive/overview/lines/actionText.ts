@@ -38,14 +38,14 @@ export function askedText(context: Context, { action, workload, kind }: ChapterL
   return isValid ? sized(context, workload.id, count, cpus, mem) : workload.id
 }
 
-function endName({ phrases, ledger }: Context, component: string): string {
-  const role = ledger.role(component)
+function endName({ phrases, scan }: Context, component: string): string {
+  const role = scan.role(component)
   if (role === 'master') return phrases.t('master')
   return role === 'driver' || role === 'scheduler' ? phrases.framework(baseComponentOf(component)) : component
 }
 
 function paramsOf(context: Context, chapter: ChapterLog, action: ActionBody): Params {
-  const { phrases, ledger, cursor } = context
+  const { phrases, scan, cursor } = context
   const plain = Object.entries(action).filter((entry): entry is [string, string | number] =>
     /^(?:string|number)$/.test(typeof entry[1]),
   )
@@ -56,7 +56,7 @@ function paramsOf(context: Context, chapter: ChapterLog, action: ActionBody): Pa
     action.do === 'addAgent'
       ? events
           .filter(({ kind }) => kind === 'action')
-          .map(({ at }) => String(fieldOf(fieldOf(ledger.trace.body(at), 'agent'), 'id')))
+          .map(({ at }) => String(fieldOf(fieldOf(scan.trace.body(at), 'agent'), 'id')))
       : []
   const room = (key: string): string =>
     typeof action[key] === 'string' && action[key] !== ''

@@ -43,17 +43,17 @@ export function lossText(own: WorkloadContext): string | null {
 
 /** The one agent on which all launches fail although the app is sound; null if there is no such pattern. */
 function badAgent(own: WorkloadContext, failures: readonly TaskNews[]): string | null {
-  const { ledger, workload, moment } = own
+  const { scan, workload, moment } = own
   const [agent, ...others] = unique(failures.map(({ task }) => task.agent))
-  if (failures.length < MIN_PATTERN || others.length > 0 || ledger.scenario.agents.length < 2) return null
-  const known = explainAt(ledger, workload, moment).failures
+  if (failures.length < MIN_PATTERN || others.length > 0 || scan.scenario.agents.length < 2) return null
+  const known = explainAt(scan, workload, moment).failures
   return known && !known.broken && /^(?:pull|fetch|start|register)$/.test(known.kind) ? (agent ?? null) : null
 }
 
 /** What comes next for a failing app, unless it is just the next launch. */
 function outlook(own: WorkloadContext): string | false {
-  const { phrases, ledger, workload, moment, isOver } = own
-  const { why, facts } = diagnoseAt(ledger, workload, moment)
+  const { phrases, scan, workload, moment, isOver } = own
+  const { why, facts } = diagnoseAt(scan, workload, moment)
   if (why === null || isOver) return false
   if (why === 'Backoff' && facts['how'] !== 'over')
     return phrases.t('tell.nextLaunch', { at: phrases.moment(Number(facts['untilMs'])) })
@@ -61,14 +61,14 @@ function outlook(own: WorkloadContext): string | false {
 }
 
 export function failing(own: WorkloadContext): Parts {
-  const { phrases, chapter, cursor, workload, ledger, moment, counts } = own
+  const { phrases, chapter, cursor, workload, scan, moment, counts } = own
   const failures = eventsUntil(chapter.failures, cursor)
   const last = failures.at(-1) as TaskNews
   const step = stepOf(last.task, last.at)
   const agent = badAgent(own, failures)
   const count = failures.length
   const sentences = () => {
-    const known = explainAt(ledger, workload, moment).failures
+    const known = explainAt(scan, workload, moment).failures
     const scheduler = phrases.framework(workload.framework)
     const delays = delaysText(own, chapter)
     return [
@@ -95,7 +95,7 @@ export function failing(own: WorkloadContext): Parts {
   return {
     statement: (name) => phrases.t(key, { name, agent: agent ?? '', cause: failureText(own, last) }),
     outcome: 'failing',
-    why: () => diagnoseAt(ledger, workload, moment).why,
+    why: () => diagnoseAt(scan, workload, moment).why,
     isTrouble: true,
     remark: phrases.t(key === 'line.finishes' ? 'remark.times' : 'repeat.failures', { count }),
     sentences,

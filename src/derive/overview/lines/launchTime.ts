@@ -22,39 +22,37 @@ export function launchedTasks({ workload, chapter, cursor }: WorkloadContext): r
 
 /** What a wait before a launch was for, by the cause that the history has for its middle. */
 function waitText(own: WorkloadContext, { fromMs, toMs }: Phase): string {
-  const { ledger, phrases, workload, events, moment } = own
+  const { scan, phrases, workload, events, moment } = own
   const middleMs = (fromMs + toMs) / 2
   // In a large cluster hundreds of launches queue for seconds, and each cause costs a look at every agent.
-  const history = ledger.scenario.agents.length <= SMALL_CLUSTER ? workload.history : null
-  const waits = history ? lastingWaitsOf(momentAt(ledger, moment), history) : []
+  const history = scan.scenario.agents.length <= SMALL_CLUSTER ? workload.history : null
+  const waits = history ? lastingWaitsOf(momentAt(scan, moment), history) : []
   const { why = null, facts = {} } = waits.findLast((wait) => wait.fromMs <= middleMs)?.step ?? {}
   if (why !== null && isShortage(why)) return phrases.t(facts.oldOn === undefined ? 'phase.room' : 'phase.oldInstances')
   if (why !== null && isObstacle(why)) return ''
-  const hasDeclined = events.some(
-    ({ round }) => round && round.declines.length > 0 && ledger.ms(round.sent) <= middleMs,
-  )
+  const hasDeclined = events.some(({ round }) => round && round.declines.length > 0 && scan.ms(round.sent) <= middleMs)
   return phrases.t(hasDeclined ? 'phase.fittingOffer' : 'phase.offer')
 }
 
 /** The phase of a task's launch that took more than a time, as `pulling nginx`. */
 function longPhase(own: WorkloadContext, task: Task, ms: number): string {
-  const { ledger, phrases, workload, chapter, moment } = own
-  const launch = launchOfTask(momentAt(ledger, moment), workload.framework, task.id)
-  const phases = launch?.phases.map((one) => ({ ...one, fromMs: Math.max(one.fromMs, ledger.ms(chapter.first)) }))
+  const { scan, phrases, workload, chapter, moment } = own
+  const launch = launchOfTask(momentAt(scan, moment), workload.framework, task.id)
+  const phases = launch?.phases.map((one) => ({ ...one, fromMs: Math.max(one.fromMs, scan.ms(chapter.first)) }))
   const phase = phases?.find(({ fromMs, toMs }) => toMs - fromMs > ms)
   if (!launch || !phase) return ''
   const { kind } = phase
   if (kind === 'offer') return waitText(own, phase)
-  const image = (ledger.tasks.get(launch.awaited)?.at(-1) ?? task).image ?? ''
+  const image = (scan.tasks.get(launch.awaited)?.at(-1) ?? task).image ?? ''
   return phrases.optional(`phase.${kind === 'starting' && workload.kind === 'process' ? 'process' : kind}`, { image })
 }
 
 /** `took 7.1 s, mostly pulling nginx`; empty if nothing was launched. */
 export function tookText(own: WorkloadContext): string {
-  const { ledger, phrases, chapter, moment } = own
+  const { scan, phrases, chapter, moment } = own
   const last = launchedTasks(own).at(-1)
   if (!last) return ''
-  const ms = moment.at - ledger.ms((chapter.root ?? chapter).first)
+  const ms = moment.at - scan.ms((chapter.root ?? chapter).first)
   const time = phrases.time(ms)
   if (chapter.root) return phrases.t('remark.inAll', { time })
   const mostly = ms < NOTABLE_MS || chapter.failures.length > 0 ? '' : longPhase(own, last, ms / 2)

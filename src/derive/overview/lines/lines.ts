@@ -3,7 +3,7 @@ import { lastAtMost } from '#base/search.ts'
 import type { Chapter } from '../chapter.ts'
 import type { Owner } from '../../trace/owners.ts'
 import { ownerOf, type Phrases } from '../phrases.ts'
-import type { Ledger } from '../scan/ledger.ts'
+import type { Scan } from '../scan/scan.ts'
 import type { ChapterLog } from '../scan/types.ts'
 import { actionLine, refusedLine } from './actionLine.ts'
 import type { Line } from './line.ts'
@@ -43,22 +43,22 @@ function isSame(a: Chapter, b: Chapter): boolean {
 }
 
 export class Lines {
-  private readonly ledger: Ledger
+  private readonly scan: Scan
   private readonly phrases: Phrases
   private readonly memos = new Map<ChapterLog, Memo>()
 
-  constructor(ledger: Ledger, phrases: Phrases) {
-    this.ledger = ledger
+  constructor(scan: Scan, phrases: Phrases) {
+    this.scan = scan
     this.phrases = phrases
   }
 
   private isLarge(cursor: number): boolean {
-    const { scenario, chapters } = this.ledger
+    const { scenario, chapters } = this.scan
     return (chapters[Math.floor(MAX_EAGER / Math.max(1, scenario.agents.length))]?.listed ?? Infinity) <= cursor
   }
 
   private compute(chapter: ChapterLog, { at: cursor }: Memo): Line {
-    const context = { ledger: this.ledger, phrases: this.phrases, cursor }
+    const context = { scan: this.scan, phrases: this.phrases, cursor }
     if (chapter.origin === 'start') return startLine(context, chapter)
     if (chapter.kind === 'offer') return offerLine(context, chapter)
     const refused = chapter.action && refusedLine(context, chapter)
@@ -69,13 +69,13 @@ export class Lines {
   }
 
   private memoAt(chapter: ChapterLog, cursor: number): Memo {
-    const { trace } = this.ledger
+    const { trace } = this.scan
     const changed = chapter.marks[lastAtMost(chapter.marks, cursor)] ?? chapter.listed
     const last = this.memos.get(chapter)
     const known = last?.changed === changed ? last : undefined
     if (known?.line && !known.line.isMoving && known.at <= cursor) return known
     const isCoarse = this.isLarge(cursor) && trace.typeOf(cursor) !== 'halted'
-    const second = (): number => trace.ordinalAt(Math.floor(this.ledger.ms(cursor) / 1000) * 1000 - 1)
+    const second = (): number => trace.ordinalAt(Math.floor(this.scan.ms(cursor) / 1000) * 1000 - 1)
     const at = isCoarse ? Math.max(changed, second()) : cursor
     if (known?.at === at) return known
     const memo: Memo = { changed, at, line: null, chapter: null }
@@ -98,7 +98,7 @@ export class Lines {
 
   private chapterOf(log: ChapterLog, line: () => Line): Chapter {
     const { id, kind, first, subject } = log
-    const fromMs = this.ledger.ms(first)
+    const fromMs = this.scan.ms(first)
     const chapter = {
       id,
       kind,

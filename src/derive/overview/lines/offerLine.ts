@@ -5,7 +5,7 @@ import { stepAt } from '../../history/steps.ts'
 import { type Context, eventsUntil, until } from '../context.ts'
 import { countBy, unique } from '../phrases.ts'
 import { entriesOf, orderFor, orderOf, verdictOf } from '../rows/shares.ts'
-import type { Ledger } from '../scan/ledger.ts'
+import type { Scan } from '../scan/scan.ts'
 import type { Round, Task, ChapterLog } from '../scan/types.ts'
 import type { Line } from './line.ts'
 
@@ -13,19 +13,19 @@ function openOffers({ declines, accepts, rescinds, size }: Round, cursor: number
   return size - until(declines, cursor).length - until(accepts, cursor).length - until(rescinds, cursor).length
 }
 
-function keepsOffers({ frameworks }: Ledger, { framework }: Round): boolean {
+function keepsOffers({ frameworks }: Scan, { framework }: Round): boolean {
   return /^(?:hoarder|bcs|external)$/.test(frameworks.get(framework)?.kind ?? '')
 }
 
 /** `its share: 22 % → 44 %`, once the master has taken back what the launch left of the round's offers. */
-function shareText({ ledger, phrases, cursor }: Context, { grant, entries, winner }: GrantOrder, round: Round): string {
-  const { trace } = ledger
+function shareText({ scan, phrases, cursor }: Context, { grant, entries, winner }: GrantOrder, round: Round): string {
+  const { trace } = scan
   const series = trace.series.get(shareSeries(grant.role, grant.framework))
-  const answers = [round.accepts, keepsOffers(ledger, round) ? [] : round.declines]
+  const answers = [round.accepts, keepsOffers(scan, round) ? [] : round.declines]
   const arrival = trace.fate[Math.max(...answers.map((sent) => until(sent, cursor).at(-1) ?? -1))] ?? -1
-  const after = arrival < 0 ? Infinity : trace.ordinalAt(ledger.ms(arrival))
+  const after = arrival < 0 ? Infinity : trace.ordinalAt(scan.ms(arrival))
   const share = series?.values[trace.pointAt(series, after)]
-  const hasMovedOn = after < cursor && ledger.ms(cursor) > ledger.ms(arrival)
+  const hasMovedOn = after < cursor && scan.ms(cursor) > scan.ms(arrival)
   if (!hasMovedOn || share === undefined) return ''
   return phrases.t('remark.share', {
     who: phrases.framework(entries[winner]?.framework ?? ''),
@@ -35,16 +35,16 @@ function shareText({ ledger, phrases, cursor }: Context, { grant, entries, winne
 }
 
 /** A master offers an agent until it marks it unreachable, although no launch arrives there. */
-function usedKey({ ledger }: Context, tasks: readonly Task[]) {
+function usedKey({ scan }: Context, tasks: readonly Task[]) {
   const isLost = ({ agent, accepted }: Task): boolean => {
-    const { down, cut = 'toMaster' } = stepAt(ledger.history.component(agent)?.steps ?? [], accepted) ?? {}
+    const { down, cut = 'toMaster' } = stepAt(scan.history.component(agent)?.steps ?? [], accepted) ?? {}
     return down !== undefined || cut !== 'toMaster'
   }
   return tasks.every(isLost) ? 'line.launchLost' : 'line.starts'
 }
 
 /** What became of offers with which nothing has been launched. */
-function unusedKey({ ledger: { trace }, cursor }: Context, round: Round) {
+function unusedKey({ scan: { trace }, cursor }: Context, round: Round) {
   const end = trace.fate[round.sent] ?? -1
   if (end >= 0 && end <= cursor && trace.typeOf(end) === 'lost') return 'line.offerLost'
   return openOffers(round, cursor) > 0 ? 'line.gets' : 'line.declines'
@@ -94,14 +94,14 @@ function contestLine(
   }
 }
 
-function idleLine({ phrases, cursor, ledger }: Context, rounds: readonly Round[]): Omit<Line, 'order'> {
+function idleLine({ phrases, cursor, scan }: Context, rounds: readonly Round[]): Omit<Line, 'order'> {
   const names = (some: readonly Round[]) => {
     const frameworks = unique(some.map(({ framework }) => framework))
     return { who: phrases.names(frameworks, 'frameworks'), count: frameworks.length }
   }
   const kept = rounds.filter(
     (round) =>
-      keepsOffers(ledger, round) &&
+      keepsOffers(scan, round) &&
       until(round.declines, cursor).length === 0 &&
       until(round.accepts, cursor).length === 0,
   )
@@ -124,15 +124,13 @@ function idleLine({ phrases, cursor, ledger }: Context, rounds: readonly Round[]
 }
 
 export function offerLine(context: Context, chapter: ChapterLog): Line {
-  const { trace } = context.ledger
+  const { trace } = context.scan
   const rounds = eventsUntil(chapter.events, context.cursor).flatMap(({ kind, round }) =>
     kind === 'offer' && round ? [round] : [],
   )
   const first = orderFor(context, chapter.first, firstGrant(trace, chapter.first))
   const line = chapter.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, chapter, rounds, first)
   const answers = rounds.flatMap(({ sent, accepts, declines, rescinds }) => [[sent], accepts, declines, rescinds])
-  const toMs = context.ledger.ms(
-    answers.reduce((last, one) => Math.max(last, until(one, context.cursor).at(-1) ?? 0), 0),
-  )
+  const toMs = context.scan.ms(answers.reduce((last, one) => Math.max(last, until(one, context.cursor).at(-1) ?? 0), 0))
   return { ...line, toMs, ...(first ? { order: entriesOf(first) } : {}) }
 }

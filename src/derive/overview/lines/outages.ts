@@ -6,7 +6,7 @@ import { type Context, eventsUntil, momentAt } from '../context.ts'
 import { countsAt, endCauseOf, isKilledOnReturn, stepOf } from '../facts.ts'
 import { countBy, instancesOf, unique } from '../phrases.ts'
 import { causeText, stateText } from '../rows/endings.ts'
-import { rootOf } from '../scan/ledger.ts'
+import { rootOf } from '../scan/scan.ts'
 import { AT_ONCE_MS } from '../scan/taskSteps.ts'
 import type { ChapterLog, Event, Task, Workload } from '../scan/types.ts'
 import { shortWhy } from './why.ts'
@@ -23,16 +23,16 @@ export interface Result {
 
 /** What happens to the tasks of an agent that crashes or is cut off, before the master knows. */
 export function strandedResults(
-  { phrases, cursor, ledger }: Context,
+  { phrases, cursor, scan }: Context,
   { losses, first, action }: ChapterLog,
 ): readonly Result[] {
   const known = eventsUntil(losses, cursor)
   const at = known[0]?.at ?? 0
-  const after = Math.min(cursor, ledger.trace.ordinalAt(ledger.ms(first) + AT_ONCE_MS - 1))
+  const after = Math.min(cursor, scan.trace.ordinalAt(scan.ms(first) + AT_ONCE_MS - 1))
   // The master reports the tasks that it has given up by then.
   const steps = unique(known.map(({ task }) => task)).flatMap((task) => stepOf(task, after) ?? [])
-  const facts = steps.flatMap(({ state, fact }) => (state === 'ended' ? [] : [fact]))
-  const dead = facts.filter((fact) => fact === 'dead').length
+  const facts = steps.flatMap(({ state, discrepancy }) => (state === 'ended' ? [] : [discrepancy]))
+  const dead = facts.filter((discrepancy) => discrepancy === 'dead').length
   const alive = facts.length - dead
   return [
     ...(alive > 0 ? [{ text: phrases.t('result.keepRunning', { count: alive }), at }] : []),
@@ -56,10 +56,10 @@ function killResult({ phrases }: Context, kills: readonly Event[]): Result | nul
 
 /** The newest news of each task: `t-0 is lost; 2 instances of /web are unreachable`. */
 function newsResult(context: Context, chapter: ChapterLog, events: readonly Event[]): Result | null {
-  const { phrases, ledger, cursor } = context
+  const { phrases, scan, cursor } = context
   const killed = new Set(lateKills(events).map(({ task }) => task))
   const isHeard = ({ messages }: Event): boolean =>
-    messages.some((sent) => sent <= cursor && ledger.trace.stepOf(sent) === 11)
+    messages.some((sent) => sent <= cursor && scan.trace.stepOf(sent) === 11)
   const isNews = (event: Event): boolean =>
     event.kind === 'removedWith' || ((event.kind === 'status' || event.kind === 'confirm') && isHeard(event))
   // A task that returns may have been waiting for its kill.
@@ -102,15 +102,15 @@ export function taskResults(context: Context, chapter: ChapterLog, events: reado
 }
 
 /** `For 69 s, /cache had 4 processes instead of 2`, if lost tasks ran beside their replacements until a record. */
-function doubledText({ phrases, ledger }: Context, workload: Workload, back: number): string | null {
-  const lost = workload.tasks.filter((task) => stepOf(task, back)?.fact === 'stillRunning')
+function doubledText({ phrases, scan }: Context, workload: Workload, back: number): string | null {
+  const lost = workload.tasks.filter((task) => stepOf(task, back)?.discrepancy === 'stillRunning')
   const counts = countsAt(workload, back)
   const count = instancesOf(lost).length + (counts?.serving ?? 0)
   if (!counts || counts.old > 0 || lost.length === 0 || count <= counts.wanted || counts.wanted === 0) return null
   const isSame = ({ serving, wanted }: typeof counts): boolean => serving === counts.serving && wanted === counts.wanted
   const steps = stepsUntil(workload.history?.counts ?? [], back)
   const since = steps[steps.findLastIndex((step) => !isSame(step)) + 1] ?? counts
-  const time = phrases.time(ledger.ms(back) - since.atMs)
+  const time = phrases.time(scan.ms(back) - since.atMs)
   return phrases.t('tell.doubled', { time, name: phrases.name(workload), count, wanted: counts.wanted })
 }
 
@@ -127,10 +127,10 @@ export function returnedText({ phrases, chapter, workload, cursor }: WorkloadCon
 }
 
 /** The instances that run on because their scheduler cannot deliver their kill, and why; null if there are none. */
-export function undeliveredKills({ phrases, ledger, workload, moment, cursor }: WorkloadContext) {
+export function undeliveredKills({ phrases, scan, workload, moment, cursor }: WorkloadContext) {
   const isSpared = (step: TaskStep | undefined): boolean => step?.state === 'running' && step.stopping !== null
   const count = instancesOf(workload.tasks.filter((task) => isSpared(stepOf(task, cursor)))).length
-  const cause = count > 0 && schedulerTrouble(momentAt(ledger, moment), workload.framework)
+  const cause = count > 0 && schedulerTrouble(momentAt(scan, moment), workload.framework)
   if (!cause) return null
   const sentence = phrases.t('tell.undelivered', { why: shortWhy(phrases, cause, workload) })
   return { remark: phrases.t('remark.notKilled', { count }), sentence }

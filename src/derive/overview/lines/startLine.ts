@@ -25,7 +25,7 @@ export function joinText({ phrases }: Context, events: readonly Event[]): string
     : phrases.t('line.join', { who: phrases.words.list(names), count: agents.length + frameworks.length })
 }
 
-function importLine({ phrases, ledger: { scenario } }: Context): Line {
+function importLine({ phrases, scan: { scenario } }: Context): Line {
   const agents = scenario.agents.filter(({ startAtMs }) => startAtMs === 0)
   const tasks = agents.flatMap((agent) => agent.tasks.filter(({ state }) => !isTerminal(state)))
   const used = [...tasks, ...agents.flatMap(({ executors }) => executors)]
@@ -50,27 +50,27 @@ function importLine({ phrases, ledger: { scenario } }: Context): Line {
 
 export function startLine(context: Context, chapter: ChapterLog): Line {
   if (chapter.kind === 'import') return importLine(context)
-  const { phrases, cursor, ledger } = context
+  const { phrases, cursor, scan } = context
   const events = eventsUntil(chapter.events, cursor)
   const joined = joinText(context, events) ?? phrases.t('line.start')
   const round = events.find((event) => event.round && until(event.round.declines, cursor).length > 0)?.round
   const declines = round && phrases.t('line.nothingToRun', { scheduler: phrases.framework(round.framework) })
-  const held = events.find((event) => ledger.frameworks.get(event.round?.framework ?? '')?.kind === 'hoarder')?.round
+  const held = events.find((event) => scan.frameworks.get(event.round?.framework ?? '')?.kind === 'hoarder')?.round
   const holds = held && phrases.t('line.holds', { who: phrases.framework(held.framework), count: 1 })
   const title = phrases.paragraph([joined, declines, holds].filter((part) => part !== undefined))
   const [asker] = subjects(events, 'request')
   const asked = asker !== undefined && phrases.t('tell.asked', { scheduler: phrases.framework(asker) })
   const takenBack = held && until(held.rescinds, cursor)[0]
-  const timeout = takenBack !== undefined && phrases.t('tell.takenBack', { at: phrases.moment(ledger.ms(takenBack)) })
+  const timeout = takenBack !== undefined && phrases.t('tell.takenBack', { at: phrases.moment(scan.ms(takenBack)) })
   const agents = new Set(subjects(events, 'register'))
   const total = () =>
     phrases.room(
-      ledger.scenario.agents.filter(({ id }) => agents.has(id)).map(({ resources }) => formatResources(resources)),
+      scan.scenario.agents.filter(({ id }) => agents.has(id)).map(({ resources }) => formatResources(resources)),
     )
   const told = events.findLast(({ kind }) => kind === 'register' || kind === 'subscribe')?.at ?? 0
   return {
     title,
-    toMs: ledger.ms(Math.max(told, round?.declines[0] ?? 0, held?.sent ?? 0)),
+    toMs: scan.ms(Math.max(told, round?.declines[0] ?? 0, held?.sent ?? 0)),
     caption: () =>
       agents.size > 0
         ? phrases.caption(phrases.t('head.cluster', { total: total() }), asked, timeout, phrases.t('tell.cluster'))

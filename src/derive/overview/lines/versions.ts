@@ -2,11 +2,11 @@
 import { shortResource } from '#model/shortages.ts'
 import { countUntil, stepsUntil } from '../../history/steps.ts'
 import type { Version } from '../../history/types.ts'
-import { waiterOf } from '../../why/explain.ts'
+import { pendingWorkloadOf } from '../../why/explain.ts'
 import { type Context, momentAt, subjectOf } from '../context.ts'
 import { isServing, newVersionOf, stepOf, versionAt } from '../facts.ts'
 import { instancesOf, unique } from '../phrases.ts'
-import { rootOf } from '../scan/ledger.ts'
+import { rootOf } from '../scan/scan.ts'
 import type { Task, Workload } from '../scan/types.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
@@ -33,7 +33,9 @@ function versionsText({ phrases }: Context, tasks: readonly Task[]) {
 
 /** The tasks of older versions that serve, and that the master can reach. */
 function oldServing({ workload, cursor }: WorkloadContext): readonly Task[] {
-  return oldTasks(workload, cursor).filter((task) => isServing(stepOf(task, cursor)) && !stepOf(task, cursor)?.fact)
+  return oldTasks(workload, cursor).filter(
+    (task) => isServing(stepOf(task, cursor)) && !stepOf(task, cursor)?.discrepancy,
+  )
 }
 
 /** The tasks of older versions that had not ended when the chapter's request was made. */
@@ -52,11 +54,12 @@ export function versionInFocus(own: WorkloadContext): number | null {
 
 /** `2 of 5 replaced`, or else `2 of 5 running`; empty if there is nothing to count. */
 export function progressText(own: WorkloadContext): string {
-  const { ledger, workload, moment, state, counts } = own
+  const { scan, workload, moment, state, counts } = own
   const { wanted } = counts
   // `explain` does not count what the master or the scheduler is wrong about.
-  const waiter = state === 'waiting' && workload.id ? waiterOf(momentAt(ledger, moment), subjectOf(workload)) : null
-  const running = waiter?.serving ?? counts.running
+  const pendingWorkload =
+    state === 'waiting' && workload.id ? pendingWorkloadOf(momentAt(scan, moment), subjectOf(workload)) : null
+  const running = pendingWorkload?.serving ?? counts.running
   if (instancesOf(replacedTasks(own)).length >= wanted) return own.phrases.t('remark.replaced', { running, wanted })
   return running > 0 ? own.phrases.t('remark.running', { running, wanted }) : ''
 }

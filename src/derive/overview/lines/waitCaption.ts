@@ -12,9 +12,9 @@ import { shortWhy } from './why.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** The unused amount of a resource on all agents, in its own unit. */
-function freeOf({ ledger, cursor }: Context, resource: string): number {
+function freeOf({ scan, cursor }: Context, resource: string): number {
   const amount = (text: string): number => quantities(resourcesOf(text)).get(resource) ?? 0
-  const free = agentsAt(ledger.trace, cursor, Infinity).map(({ active, point }) =>
+  const free = agentsAt(scan.trace, cursor, Infinity).map(({ active, point }) =>
     active ? Object.values(point.used).reduce((rest, used) => rest - amount(used), amount(point.total)) : 0,
   )
   return free.reduce((sum, milli) => sum + milli, 0) / 1000
@@ -29,8 +29,8 @@ export function waitKey(own: WorkloadContext) {
 
 /** `old`: the statement that an older version serves meanwhile. */
 export function waitCaption(own: WorkloadContext, name: string, old: string | null): Caption {
-  const { phrases, ledger, workload, moment, isOver } = own
-  const found = explainAt(ledger, workload, moment)
+  const { phrases, scan, workload, moment, isOver } = own
+  const found = explainAt(scan, workload, moment)
   const { why, facts, filters, agents } = found
   const due = filters.reduce((first, { untilMs }) => Math.min(first, untilMs), Infinity)
   const isDeclined = why === 'ClusterFull' || NO_MATCH_REASONS.some((reason) => reason === why)

@@ -10,7 +10,11 @@ export function isShortage(why: Why): why is (typeof INSUFFICIENT)[ScalarName] |
 }
 
 /** `no agent has 3 CPUs free` */
-export function shortWhy(phrases: Phrases, { why, facts }: Diagnosis, waiter: { readonly framework: string }): string {
+export function shortWhy(
+  phrases: Phrases,
+  { why, facts }: Diagnosis,
+  pendingWorkload: { readonly framework: string },
+): string {
   if (phrases.words.hidesCauses) return phrases.t('why.hidden')
   const cause = (why === 'UnfulfilledConstraint' ? why : (facts['near'] ?? why ?? 'NoOffers')) as Why
   const needed = String(facts['needed'] ?? '')
@@ -23,7 +27,7 @@ export function shortWhy(phrases: Phrases, { why, facts }: Diagnosis, waiter: { 
   if (cause === 'InsufficientPorts' && port !== '') return phrases.t('why.port', { port })
   if (cause === 'UnfulfilledConstraint' && /^hostname\W+UNIQUE$/.test(needed)) return phrases.t('why.unique')
   if (cause === 'NoOffers' && facts.agent === undefined && facts.how === undefined) return phrases.t('why.noAgent')
-  const others = String(facts['framework'] ?? waiter.framework).split(', ')
+  const others = String(facts['framework'] ?? pendingWorkload.framework).split(', ')
   const framework = phrases.names(others, 'frameworks')
   const params = { agent: '', role: '', others: '', ...facts, needed, framework, count: others.length }
   const variant = facts.direction ?? facts.check ?? facts.how

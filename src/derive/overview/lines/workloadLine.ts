@@ -5,7 +5,7 @@ import { causeIn, countsAt, runningTasks, stepOf } from '../facts.ts'
 import { countBy, instancesOf } from '../phrases.ts'
 import { quoted, stateText } from '../rows/endings.ts'
 import { stillPulling } from '../rows/taskRows.ts'
-import { endOf, rootOf } from '../scan/ledger.ts'
+import { endOf, rootOf } from '../scan/scan.ts'
 import type { ChapterLog, Task, Workload } from '../scan/types.ts'
 import { failureRounds, presentObstacle } from '../waits.ts'
 import { actionText } from './actionText.ts'
@@ -41,12 +41,12 @@ function endsText(own: WorkloadContext): string {
 }
 
 /** Events that are worth a sentence even when all went well in the end. */
-function mishaps({ phrases, events, ledger, cursor }: WorkloadContext): readonly string[] {
+function mishaps({ phrases, events, scan, cursor }: WorkloadContext): readonly string[] {
   return MISHAPS.flatMap((name) => {
     const { task, at, status } = events.find(({ kind }) => kind === name) ?? {}
     if (!task || at === undefined) return []
     const sent = task.statuses.find(({ state }) => state === status?.state)?.messages[0] ?? at
-    const ms = ledger.ms(at) - ledger.ms(sent)
+    const ms = scan.ms(at) - scan.ms(sent)
     if (name === 'resend' && (ms < NOTABLE_MS || at > cursor)) return []
     const params = { what: phrases.subject([task]), agents: task.agent, time: phrases.time(ms) }
     return [phrases.sentence(phrases.t(`mishap.${name}`, params))]
@@ -54,7 +54,7 @@ function mishaps({ phrases, events, ledger, cursor }: WorkloadContext): readonly
 }
 
 function stopped(own: WorkloadContext): Parts {
-  const { phrases, ledger, chapter, counts, moment, workload, cursor } = own
+  const { phrases, scan, chapter, counts, moment, workload, cursor } = own
   const steps = workload.tasks.flatMap((task) => stepOf(task, cursor) ?? [])
   const last = steps.findLast(({ ordinal, state }) => state === 'ended' && ordinal >= chapter.first)
   const isLeft = steps.some(({ state }) => state !== 'ended')
@@ -63,8 +63,7 @@ function stopped(own: WorkloadContext): Parts {
   return {
     statement: (name) => phrases.t(key, { name }),
     outcome: 'stopped',
-    remark:
-      last && !isLeft ? phrases.t('remark.took', { time: phrases.time(moment.at - ledger.ms(chapter.first)) }) : '',
+    remark: last && !isLeft ? phrases.t('remark.took', { time: phrases.time(moment.at - scan.ms(chapter.first)) }) : '',
     sentences: () => [failed && quoted(own, failed), ...mishaps(own)],
   }
 }
@@ -115,7 +114,7 @@ function running(own: WorkloadContext): Parts {
   const step = loss && lossStep(own, loss)
   const key = runningKey(own)
   const undelivered = undeliveredKills(own)
-  const alive = runningTasks(workload, cursor).filter((task) => stepOf(task, cursor)?.fact !== 'dead')
+  const alive = runningTasks(workload, cursor).filter((task) => stepOf(task, cursor)?.discrepancy !== 'dead')
   const places = phrases.places(alive.length > 0 ? alive : runningTasks(workload, cursor))
   const sentences = () => [
     ...replacementSentences(own),
@@ -165,9 +164,9 @@ function ended(own: WorkloadContext): Parts {
 
 /** Why instances that run do not count yet. */
 function pendingCheck(own: WorkloadContext): readonly (string | false)[] {
-  const { ledger, phrases, workload, counts, moment } = own
+  const { scan, phrases, workload, counts, moment } = own
   if (workload.kind !== 'app' || tasksIn(own, 'checking', 'unhealthy').length === 0) return []
-  const { why, facts } = diagnoseAt(ledger, workload, moment)
+  const { why, facts } = diagnoseAt(scan, workload, moment)
   if (why !== 'Unhealthy' && why !== 'NotReady') return []
   return [whyText(phrases.words, why, facts, workload.framework), counts.old > 0 && phrases.t('tell.oldStay')]
 }
@@ -189,9 +188,9 @@ function launchKey(own: WorkloadContext) {
 }
 
 function launching(own: WorkloadContext): Parts {
-  const { ledger, phrases, chapter, workload, cursor, moment, isOver } = own
+  const { scan, phrases, chapter, workload, cursor, moment, isOver } = own
   const key = launchKey(own)
-  const obstacle = key === 'line.awaitsOffer' ? presentObstacle(ledger, workload, moment) : null
+  const obstacle = key === 'line.awaitsOffer' ? presentObstacle(scan, workload, moment) : null
   const statement = (name: string): string =>
     obstacle
       ? phrases.t('line.waiting', { name, why: shortWhy(phrases, obstacle, workload) })
@@ -231,25 +230,25 @@ function beginning(own: WorkloadContext): string | null {
 }
 
 /** `/web`, `Version 2 of /web`, or for one of several jobs `Job a of batch`. */
-function nameOf({ phrases, ledger, workload, chapter }: WorkloadContext, number: number | null): string {
+function nameOf({ phrases, scan, workload, chapter }: WorkloadContext, number: number | null): string {
   const name = phrases.name(workload)
   if (number !== null) return phrases.t('versionOf', { number, name })
-  const spec = ledger.frameworks.get(workload.framework)
+  const spec = scan.frameworks.get(workload.framework)
   const others = spec?.kind === 'batch' ? spec.tasks.length - (rootOf(chapter).action ? 0 : workload.specs.length) : 0
   if (workload.kind !== 'job' || others <= 0) return name
   return phrases.t('jobOf', { scheduler: name, job: phrases.cut(workload.specs.map(({ id }) => id)) })
 }
 
-export function workloadLine({ ledger, phrases, cursor }: Context, chapter: ChapterLog): Line {
+export function workloadLine({ scan, phrases, cursor }: Context, chapter: ChapterLog): Line {
   const workload = chapter.workload as Workload
-  const status = statusAt(ledger, chapter, cursor)
+  const status = statusAt(scan, chapter, cursor)
   const { state, moment } = status
   const isOver = endOf(chapter, cursor) !== null
   const counts = countsAt(workload, moment.ordinal) ?? NO_COUNTS
   const events = eventsOf(chapter, cursor)
   const own: WorkloadContext = {
     ...status,
-    ledger,
+    scan,
     phrases,
     cursor: moment.ordinal,
     chapter,

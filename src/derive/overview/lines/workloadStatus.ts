@@ -4,7 +4,7 @@ import { appAt } from '../../trace/seriesIndex.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import { type Context, diagnoseAt, eventsUntil, until } from '../context.ts'
 import { countsAt } from '../facts.ts'
-import { endOf, type Ledger, WAIT_MS } from '../scan/ledger.ts'
+import { endOf, type Scan, WAIT_MS } from '../scan/scan.ts'
 import type { ChapterLog, Event, Moment, Round, Workload } from '../scan/types.ts'
 import { isObstacle, isStep, lastingWaits, lastMoment } from '../waits.ts'
 
@@ -42,7 +42,7 @@ function lastRound({ events }: ChapterLog, cursor: number): Round | undefined {
 }
 
 /** Whether the newest offers are answered, and some were declined after the last progress. */
-function hasDeclined({ trace }: Ledger, chapter: ChapterLog, cursor: number): boolean {
+function hasDeclined({ trace }: Scan, chapter: ChapterLog, cursor: number): boolean {
   const round = lastRound(chapter, cursor)
   if (!round) return false
   const declines = until(round.declines, cursor)
@@ -56,30 +56,30 @@ function hasDeclined({ trace }: Ledger, chapter: ChapterLog, cursor: number): bo
  * The wait of a chapter with a lasting cause. A final line tells the last moment at which that cause held; any other
  * tells the present, also in the seconds in which that has another cause.
  */
-function lastingWait(ledger: Ledger, chapter: ChapterLog, now: Moment, isOver: boolean): WorkloadStatus | null {
+function lastingWait(scan: Scan, chapter: ChapterLog, now: Moment, isOver: boolean): WorkloadStatus | null {
   const workload = chapter.workload as Workload
   const { why, seen } = chapter.wait as NonNullable<ChapterLog['wait']>
-  const holds = (moment: Moment): boolean => diagnoseAt(ledger, workload, moment).why === why
-  const waiting = (moment: Moment) =>
-    ({ state: 'waiting', moment, found: diagnoseAt(ledger, workload, moment) }) as const
+  const holds = (moment: Moment): boolean => diagnoseAt(scan, workload, moment).why === why
+  const waiting = (moment: Moment) => ({ state: 'waiting', moment, found: diagnoseAt(scan, workload, moment) }) as const
   if (holds(now)) return waiting(now)
-  const present = diagnoseAt(ledger, workload, now).why
+  const present = diagnoseAt(scan, workload, now).why
   if (!isOver) return present === null || isStep(present) ? null : waiting(now)
-  const sampled = lastingWaits(ledger, chapter, now).findLast((wait) => wait.why === why)?.seen
+  const sampled = lastingWaits(scan, chapter, now).findLast((wait) => wait.why === why)?.seen
   const earlier = [sampled, seen].filter((one): one is Moment => one !== undefined && one.at < now.at && holds(one))
   const [latest] = earlier.sort((a, b) => b.at - a.at)
-  return latest ? waiting(lastMoment(ledger, latest, now, holds)) : null
+  return latest ? waiting(lastMoment(scan, latest, now, holds)) : null
 }
 
 /** A wait that is not known to last: offers were declined for an obstacle, a step is slow, or the run has ended. */
-function presentWait(ledger: Ledger, chapter: ChapterLog, moment: Moment, isOver: boolean): WorkloadStatus | null {
-  const waits = lastingWaits(ledger, chapter, moment)
+function presentWait(scan: Scan, chapter: ChapterLog, moment: Moment, isOver: boolean): WorkloadStatus | null {
+  const waits = lastingWaits(scan, chapter, moment)
   const last = waits.at(-1)
   const slowStep = last?.isOpen && isStep(last.why) && last.toMs - last.fromMs >= SLOW_STEP_MS ? last.why : null
-  const isEnd = ledger.trace.typeOf(moment.ordinal) === 'halted'
-  const isUnsampled = !isOver && (chapter.patienceMs ?? 0) > WAIT_MS && moment.at - ledger.ms(chapter.first) >= WAIT_MS
-  if (!isEnd && !isUnsampled && slowStep === null && !hasDeclined(ledger, chapter, moment.ordinal)) return null
-  const found = diagnoseAt(ledger, chapter.workload as Workload, moment)
+  const isEnd = scan.trace.typeOf(moment.ordinal) === 'halted'
+  const isUnsampled =
+    !isOver && (chapter.diagnoseAfterMs ?? 0) > WAIT_MS && moment.at - scan.ms(chapter.first) >= WAIT_MS
+  if (!isEnd && !isUnsampled && slowStep === null && !hasDeclined(scan, chapter, moment.ordinal)) return null
+  const found = diagnoseAt(scan, chapter.workload as Workload, moment)
   const { why } = found
   if (why === null || !(isEnd || why === slowStep || isObstacle(why))) return null
   // A final line names a cause only if that has held throughout.
@@ -87,28 +87,23 @@ function presentWait(ledger: Ledger, chapter: ChapterLog, moment: Moment, isOver
 }
 
 /** A final line follows Marathon, for which an instance that finishes after a long time has not failed. */
-function isFailing(
-  { trace }: Ledger,
-  { failures, workload }: ChapterLog,
-  { ordinal }: Moment,
-  isOver: boolean,
-): boolean {
+function isFailing({ trace }: Scan, { failures, workload }: ChapterLog, { ordinal }: Moment, isOver: boolean): boolean {
   if (eventsUntil(failures, ordinal).length === 0) return false
   if (workload?.kind !== 'app' || !(isOver || trace.typeOf(ordinal) === 'halted')) return true
   return appAt(trace, workload.framework, workload.id, ordinal)?.point.failures !== undefined
 }
 
-export function statusAt(ledger: Ledger, chapter: ChapterLog, cursor: number): WorkloadStatus {
+export function statusAt(scan: Scan, chapter: ChapterLog, cursor: number): WorkloadStatus {
   const end = endOf(chapter, cursor)
-  const moment = end ?? { ordinal: cursor, at: ledger.ms(cursor) }
+  const moment = end ?? { ordinal: cursor, at: scan.ms(cursor) }
   if (end && end.state !== 'interrupted') return { state: end.state, moment }
   const counts = countsAt(chapter.workload as Workload, moment.ordinal)
   if (moment.ordinal < chapter.opened || !counts) return { state: 'asked', moment }
-  if (isFailing(ledger, chapter, moment, end !== null)) return { state: 'failing', moment }
+  if (isFailing(scan, chapter, moment, end !== null)) return { state: 'failing', moment }
   const wait =
     chapter.wait && chapter.wait.at <= cursor
-      ? lastingWait(ledger, chapter, moment, end !== null)
-      : presentWait(ledger, chapter, moment, end !== null)
+      ? lastingWait(scan, chapter, moment, end !== null)
+      : presentWait(scan, chapter, moment, end !== null)
   if (wait) return wait
   if (counts.running > counts.wanted || counts.wanted === 0) return { state: 'stopping', moment }
   const hasLaunched = eventsUntil(chapter.events, moment.ordinal).some(({ kind }) => kind === 'accept')

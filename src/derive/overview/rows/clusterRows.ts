@@ -11,13 +11,13 @@ import { askedText, actionText } from '../lines/actionText.ts'
 import { unique } from '../phrases.ts'
 import { endsOf, isFault } from '../scan/actions.ts'
 import { type ClusterEventKind, type EventKind, type OpeningEventKind, TRAITS } from '../scan/eventKinds.ts'
-import { taskCount } from '../scan/ledger.ts'
+import { taskCount } from '../scan/scan.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import type { ActionBody, Workload } from '../scan/types.ts'
 import type { Draft, Drafters, RowContext } from './draft.ts'
 
-export function laneOf({ ledger }: Context, component: string): LaneId {
-  const role = ledger.role(component)
+export function laneOf({ scan }: Context, component: string): LaneId {
+  const role = scan.role(component)
   if (role === 'client') return 'client'
   if (role === 'master' || role === 'allocator' || role === 'observer') return 'master'
   if (role === 'scheduler' || role === 'driver') return `framework:${baseComponentOf(component)}`
@@ -34,11 +34,11 @@ function actionLane(context: Context, action: ActionBody): LaneId {
 }
 
 function action(context: RowContext): Draft {
-  const { phrases, chapter, ledger } = context
+  const { phrases, chapter, scan } = context
   const body = chapter.action as ActionBody
   const text = actionText(context, chapter)
   const lane = actionLane(context, body)
-  const refusal = refusalAt(ledger.trace, chapter.first)
+  const refusal = refusalAt(scan.trace, chapter.first)
   if (refusal) {
     const reason = translatedRefusal(phrases.words, refusal)
     const caption = phrases.caption(text, phrases.t('tell.impossible', { reason }))
@@ -46,7 +46,7 @@ function action(context: RowContext): Draft {
   }
   const asked = askedText(context, chapter)
   const scheduler = phrases.framework(String(body['framework']))
-  const isFirstRequest = chapter.first === ledger.firstSubmit
+  const isFirstRequest = chapter.first === scan.firstSubmit
   const headline = asked === null ? text : phrases.t('head.submit', { scheduler, what: asked })
   const caption = phrases.caption(
     headline,
@@ -62,8 +62,8 @@ function action(context: RowContext): Draft {
 }
 
 /** The message of a refusal, or its list of errors. */
-export function refusalText({ ledger }: Context, answer: number): string {
-  return maskCredentials(errorsOf(ledger.trace, answer).message) || ledger.name(answer)
+export function refusalText({ scan }: Context, answer: number): string {
+  return maskCredentials(errorsOf(scan.trace, answer).message) || scan.name(answer)
 }
 
 /** The first sentence of a refusal. */
@@ -72,10 +72,10 @@ export function briefRefusal(context: Context, answer: number): string {
 }
 
 function refusal(context: RowContext): Draft {
-  const { phrases, ledger, first } = context
-  const status = ledger.name(first.at)
+  const { phrases, scan, first } = context
+  const status = scan.name(first.at)
   const headline = phrases.t('head.refusal', {
-    scheduler: phrases.framework(baseComponentOf(ledger.from(first.at))),
+    scheduler: phrases.framework(baseComponentOf(scan.from(first.at))),
     status,
   })
   const label = phrases.t('row.refusal', { status, message: briefRefusal(context, first.at) })
@@ -83,13 +83,13 @@ function refusal(context: RowContext): Draft {
 }
 
 function wants(context: RowContext): Draft {
-  const { phrases, chapter, ledger, cursor, first } = context
+  const { phrases, chapter, scan, cursor, first } = context
   const workload = chapter.workload as Workload
   const scheduler = phrases.framework(workload.framework)
   const count =
     workload.id === ''
       ? taskCount(workload.specs)
-      : (countsAt(workload, Math.min(cursor, ledger.trace.ordinalAt(ledger.ms(first.at))))?.wanted ?? 1)
+      : (countsAt(workload, Math.min(cursor, scan.trace.ordinalAt(scan.ms(first.at))))?.wanted ?? 1)
   const what = askedText(context, chapter) ?? `${workload.id} × ${count}`
   const label = phrases.t('row.wants', { scheduler, what })
   return { label, caption: phrases.caption(label, phrases.t('tell.wants')), lane: `framework:${workload.framework}` }
@@ -108,7 +108,7 @@ export function subjectsOf({ phrases }: Context, kind: EventKind, subjects: read
 
 /** A row whose texts are found by its kind. */
 export function clusterRow(context: RowContext<ClusterEventKind>): Draft {
-  const { phrases, plan, ledger, first, chapter, kind } = context
+  const { phrases, plan, scan, first, chapter, kind } = context
   const { events } = plan
   const { about, isTrouble = false } = TRAITS[kind]
   const subjects = unique(events.flatMap(({ subject }) => subject ?? []))
@@ -118,11 +118,11 @@ export function clusterRow(context: RowContext<ClusterEventKind>): Draft {
     count: kind === 'rescind' ? events.length : subjects.length,
     time: phrases.time(
       kind === 'late'
-        ? (ledger.trace.due[sent] as number) - ledger.ms(sent) || 0
-        : ledger.ms(first.at) - ledger.ms(chapter.first),
+        ? (scan.trace.due[sent] as number) - scan.ms(sent) || 0
+        : scan.ms(first.at) - scan.ms(chapter.first),
     ),
-    message: kind === 'frameworkError' ? String(fieldOf(ledger.trace.body(sent), 'message')) : '',
-    scheduler: phrases.framework(chapter.workload?.framework ?? baseComponentOf(ledger.from(sent))),
+    message: kind === 'frameworkError' ? String(fieldOf(scan.trace.body(sent), 'message')) : '',
+    scheduler: phrases.framework(chapter.workload?.framework ?? baseComponentOf(scan.from(sent))),
   }
   const label = phrases.t(`row.${kind}`, params)
   const lane: LaneId = kind === 'member' ? `framework:${chapter.workload?.framework ?? ''}` : 'master'

@@ -18,8 +18,8 @@ export interface Declined {
   readonly text: string
 }
 
-function bodyOf({ ledger }: Context, decline: number): MessageBodies['DECLINE'] {
-  return ledger.trace.body(decline) as MessageBodies['DECLINE']
+function bodyOf({ scan }: Context, decline: number): MessageBodies['DECLINE'] {
+  return scan.trace.body(decline) as MessageBodies['DECLINE']
 }
 
 export function refuseMs(context: Context, decline: number): number {
@@ -28,7 +28,7 @@ export function refuseMs(context: Context, decline: number): number {
 
 /** The offers that these DECLINEs of a round answer. */
 function declinedOffers(context: Context, round: Round, declines: readonly number[]): readonly Offered[] {
-  const offers = offersOf(context.ledger.trace, round)
+  const offers = offersOf(context.scan.trace, round)
   if (declines.length === offers.length) return offers
   for (let k = round.declinedIds.length; k < declines.length; k += 1)
     round.declinedIds.push(bodyOf(context, declines[k] as number).offerIds)
@@ -61,12 +61,12 @@ export function declinedIn(
   workload: Workload | null,
   answers: readonly { readonly round: Round; readonly declines: readonly number[] }[],
 ): readonly Declined[] {
-  const { ledger } = context
+  const { scan } = context
   const groups = new Map<string, { agents: string[]; reasons: (DeclineReason | null)[] }>()
   for (const { round, declines } of answers) {
     const at = declines[0] as number
-    const candidate = workload ? { id: workload.id, demand: demandAt(ledger, workload, at) } : undefined
-    const reasonFor = declineReasons(momentAt(ledger, at), round.framework, candidate)
+    const candidate = workload ? { id: workload.id, demand: demandAt(scan, workload, at) } : undefined
+    const reasonFor = declineReasons(momentAt(scan, at), round.framework, candidate)
     for (const offer of declinedOffers(context, round, declines)) {
       const reason = reasonFor(offer)
       const key = reason?.kind === 'misfit' ? reason.reason : (reason?.kind ?? '')

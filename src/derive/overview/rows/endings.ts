@@ -20,7 +20,7 @@ interface Body {
 }
 
 /** The update in its newest message so far: an agent may add the reason. */
-export function reportOf({ ledger: { trace }, cursor }: Context, { messages }: Status): Report {
+export function reportOf({ scan: { trace }, cursor }: Context, { messages }: Status): Report {
   const { update, status } = trace.body(
     messages.findLast((sent) => sent <= cursor && trace.stepOf(sent) < 12) as number,
   ) as Body
@@ -38,12 +38,12 @@ export function stateText({ phrases }: Context, state: string): string {
 }
 
 /** What has become of a task's agent at a record; empty if it is well. */
-function agentText({ ledger, phrases }: Context, { agent }: Task, ordinal: number): string {
-  const steps = stepsUntil(ledger.history.component(agent)?.steps ?? [], ordinal)
+function agentText({ scan, phrases }: Context, { agent }: Task, ordinal: number): string {
+  const steps = stepsUntil(scan.history.component(agent)?.steps ?? [], ordinal)
   const step = steps.at(-1)
   if (step?.states.includes('maintenance')) return phrases.t('end.maintenance')
   // An agent unregisters before its process ends.
-  const left = until(ledger.unregistered.get(agent) ?? [], ordinal).at(-1)
+  const left = until(scan.unregistered.get(agent) ?? [], ordinal).at(-1)
   const hasLeft = left !== undefined && !steps.some((one) => one.ordinal > left && one.states.length === 0)
   if (step?.down === 'shutdown' || hasLeft) return phrases.t('end.shutdown')
   return step?.states.includes('unreachable') ? phrases.t('end.unreachable') : ''

@@ -26,17 +26,17 @@ function roundsOf({ plan }: RowContext): readonly Round[] {
 }
 
 /** What keeps free resources out of an offer: earlier declines, or the quota of the framework's role. */
-function withheld({ ledger, phrases, first }: RowContext, framework: string, offers: readonly Offered[]): string[] {
-  const moment = momentAt(ledger, first.at)
+function withheld({ scan, phrases, first }: RowContext, framework: string, offers: readonly Offered[]): string[] {
+  const moment = momentAt(scan, first.at)
   const offered = new Set(offers.map(({ agent }) => agent))
-  const filtered = refusalsOf(moment, ledger.nameOf(framework)).flatMap(({ agent, at, reason }) =>
+  const filtered = refusalsOf(moment, scan.nameOf(framework)).flatMap(({ agent, at, reason }) =>
     reason === 'Filtered' && at === moment.at && !offered.has(agent) ? [agent] : [],
   )
   const params = { agents: phrases.agents(filtered), count: filtered.length, scheduler: phrases.framework(framework) }
-  const role = ledger.frameworks.get(framework)?.roles.find((one) => {
-    const series = ledger.trace.series.get(quotaSeries(one))
+  const role = scan.frameworks.get(framework)?.roles.find((one) => {
+    const series = scan.trace.series.get(quotaSeries(one))
     const { limits = {}, consumed = {} } =
-      (series && pointOf<QuotaPoint | null>(ledger.trace, series, first.at)?.body) ?? {}
+      (series && pointOf<QuotaPoint | null>(scan.trace, series, first.at)?.body) ?? {}
     return Object.entries(limits).some(([resource, limit]) => (consumed[resource] ?? 0) >= limit)
   })
   return [
@@ -78,9 +78,9 @@ function offerDraft(context: RowContext, framework: string, offers: readonly Off
 
 /** One row, or among competing frameworks one for each agent, since the allocator sorts again for each. */
 export function offerRows(context: RowContext): readonly Draft[] {
-  const { ledger, phrases, chapter } = context
+  const { scan, phrases, chapter } = context
   const round = context.first.round as Round
-  const offers = roundsOf(context).flatMap((one) => offersOf(ledger.trace, one))
+  const offers = roundsOf(context).flatMap((one) => offersOf(scan.trace, one))
   const grants = round.allocation < 0 ? [] : grantsOf(context, round)
   const isSplit = !chapter.workload && chapter.origin !== 'idle' && grants.length <= MAX_GRANT_ROWS
   const orders = (isSplit ? grants : grants.slice(0, 1)).flatMap(
@@ -130,7 +130,7 @@ function decline(context: RowContext): Draft {
 function compared(context: RowContext): Draft {
   const { phrases } = context
   const round = context.first.round as Round
-  const order = orderFor(context, round.allocation, firstGrant(context.ledger.trace, round.allocation))
+  const order = orderFor(context, round.allocation, firstGrant(context.scan.trace, round.allocation))
   const { clause = '', figures = '', sentences = [] } = order ? verdictOf(context, order) : {}
   const caption = phrases.caption(clause, ...sentences)
   return { label: phrases.t('row.compare', { figures }), shortLabel: figures, caption, lane: 'master' }
@@ -138,10 +138,10 @@ function compared(context: RowContext): Draft {
 
 /** A wait of a workload: for the next allocation round, or for the cause that `explain` finds. */
 function wait(context: RowContext): Draft {
-  const { phrases, ledger, first, chapter, plan } = context
+  const { phrases, scan, first, chapter, plan } = context
   const workload = chapter.workload as Workload
-  const ms = ledger.ms(first.at) - ledger.ms(first.since ?? first.at)
-  const interval = ledger.scenario.master.allocationIntervalMs
+  const ms = scan.ms(first.at) - scan.ms(first.since ?? first.at)
+  const interval = scan.scenario.master.allocationIntervalMs
   const name = phrases.name(workload)
   if (plan.kind === 'round' && ms <= interval * 1.1) {
     const label = phrases.t('row.round', { time: phrases.time(ms) })
@@ -152,14 +152,14 @@ function wait(context: RowContext): Draft {
       lane: 'master',
     }
   }
-  const spec = ledger.frameworks.get(workload.framework)
+  const spec = scan.frameworks.get(workload.framework)
   const lane = `framework:${workload.framework}` as const
-  const revive = until(ledger.revives.get(workload.framework) ?? [], first.at).at(-1)
+  const revive = until(scan.revives.get(workload.framework) ?? [], first.at).at(-1)
   if (
     plan.kind === 'round' &&
     spec?.kind === 'marathon' &&
     revive !== undefined &&
-    ledger.ms(first.at) - ledger.ms(revive) <= interval * 1.1
+    scan.ms(first.at) - scan.ms(revive) <= interval * 1.1
   ) {
     const params = { time: phrases.time(ms), scheduler: phrases.framework(spec.id) }
     const rule = phrases.t('tell.reviveInterval', { time: phrases.time(spec.flags.minReviveOffersIntervalMs) })
@@ -169,8 +169,8 @@ function wait(context: RowContext): Draft {
       lane,
     }
   }
-  const ordinal = plan.kind === 'wait' ? first.at : Math.min(first.at, firstAt(ledger, ledger.ms(first.at) - ms / 2))
-  const found = diagnoseAt(ledger, workload, ordinal)
+  const ordinal = plan.kind === 'wait' ? first.at : Math.min(first.at, firstAt(scan, scan.ms(first.at) - ms / 2))
+  const found = diagnoseAt(scan, workload, ordinal)
   const why = shortWhy(phrases, found, workload)
   const label =
     plan.kind === 'wait' ? phrases.t('row.wait', { why }) : phrases.t('row.waited', { why, time: phrases.time(ms) })
@@ -182,9 +182,9 @@ function wait(context: RowContext): Draft {
   }
 }
 
-function kept({ phrases, first, ledger }: RowContext): Draft {
+function kept({ phrases, first, scan }: RowContext): Draft {
   const { framework, sent } = first.round as Round
-  const label = phrases.t('row.kept', { scheduler: phrases.framework(framework), at: phrases.moment(ledger.ms(sent)) })
+  const label = phrases.t('row.kept', { scheduler: phrases.framework(framework), at: phrases.moment(scan.ms(sent)) })
   return { label, caption: phrases.caption(label, phrases.t('tell.kept')), lane: `framework:${framework}` }
 }
 

@@ -3,7 +3,7 @@ import { isTerminal } from '#model/taskState.ts'
 import { eventsOf, eventsUntil, firstAt, horizonOf, until } from '../context.ts'
 import { endCauseOf, hasEnded, isShort, stepOf } from '../facts.ts'
 import { type EventKind, isKind, TRAITS } from '../scan/eventKinds.ts'
-import { type Ledger, NO_MESSAGES, WAIT_MS } from '../scan/ledger.ts'
+import { type Scan, NO_MESSAGES, WAIT_MS } from '../scan/scan.ts'
 import { offersOf, signatureOf } from '../scan/offers.ts'
 import type { ChapterLog, Event, Round, Task } from '../scan/types.ts'
 import { failureRounds } from '../waits.ts'
@@ -34,7 +34,7 @@ function isOfRound(kind: EventKind): boolean {
 }
 
 function derived(kind: EventKind, at: number, base: Event, more: Partial<Event> = {}): Event {
-  return { at, kind, messages: NO_MESSAGES, isEcho: base.isEcho, ...more }
+  return { at, kind, messages: NO_MESSAGES, isSkippedByNext: base.isSkippedByNext, ...more }
 }
 
 function isDeclined({ declines, accepts, rescinds, size }: Round, cursor: number): boolean {
@@ -42,19 +42,19 @@ function isDeclined({ declines, accepts, rescinds, size }: Round, cursor: number
 }
 
 /** A note if the workload lacks instances for long after an event. */
-function longWait(ledger: Ledger, chapter: ChapterLog, last: Event, before: number): Event | null {
+function longWait(scan: Scan, chapter: ChapterLog, last: Event, before: number): Event | null {
   const { workload } = chapter
-  const at = firstAt(ledger, ledger.ms(last.at) + WAIT_MS)
+  const at = firstAt(scan, scan.ms(last.at) + WAIT_MS)
   if (!workload || at > before || at < chapter.opened || TRAITS[last.kind].explainsPause) return null
   if (last.kind === 'offer' && until(last.round?.declines ?? [], at).length > 0) return null
   const isNews = last.status && last.task && !hasEnded(last.task, last.at)
-  const isUnheard = isNews && !until(last.messages, at).some((sent) => ledger.trace.stepOf(sent) === 11)
-  const more = { since: last.at, isEcho: false, ...(isUnheard && last.task ? { task: last.task } : {}) }
+  const isUnheard = isNews && !until(last.messages, at).some((sent) => scan.trace.stepOf(sent) === 11)
+  const more = { since: last.at, isSkippedByNext: false, ...(isUnheard && last.task ? { task: last.task } : {}) }
   return isShort(workload, at) ? derived(isUnheard ? 'unheard' : 'wait', at, last, more) : null
 }
 
 /** The events of a chapter, with the answers to its offers and the notes on its waits. */
-function expanded(ledger: Ledger, chapter: ChapterLog, cursor: number): readonly Event[] {
+function expanded(scan: Scan, chapter: ChapterLog, cursor: number): readonly Event[] {
   const all: Event[] = []
   let last: Event | null = null
   const checkedByMesos = new Set<Task | undefined>()
@@ -63,8 +63,8 @@ function expanded(ledger: Ledger, chapter: ChapterLog, cursor: number): readonly
     if (isKind(kind, 'health', 'healthFails')) checkedByMesos.add(event.task)
     // The status update with the result has a row already.
     if (isKind(kind, 'healthy', 'unhealthy') && checkedByMesos.has(event.task)) continue
-    const pause = last ? ledger.ms(at) - ledger.ms(last.at) : 0
-    const wait = last && pause >= WAIT_MS ? longWait(ledger, chapter, last, at - 1) : null
+    const pause = last ? scan.ms(at) - scan.ms(last.at) : 0
+    const wait = last && pause >= WAIT_MS ? longWait(scan, chapter, last, at - 1) : null
     if (wait) all.push(wait)
     else if (
       last &&
@@ -95,7 +95,7 @@ function expanded(ledger: Ledger, chapter: ChapterLog, cursor: number): readonly
       }
     last = event
   }
-  const wait = last && longWait(ledger, chapter, last, horizonOf(chapter, cursor))
+  const wait = last && longWait(scan, chapter, last, horizonOf(chapter, cursor))
   return (wait ? [...all, wait] : all).sort((a, b) => a.at - b.at)
 }
 
@@ -128,14 +128,14 @@ function failedAgain(chapter: ChapterLog, cursor: number): readonly Event[] {
     .slice(1)
     .map(({ at, task }) => {
       const update = task.statuses.find(({ state, messages }) => isTerminal(state) && (messages[0] as number) <= at)
-      return { at, kind: 'failedAgain', task, messages: update?.messages ?? NO_MESSAGES, isEcho: false }
+      return { at, kind: 'failedAgain', task, messages: update?.messages ?? NO_MESSAGES, isSkippedByNext: false }
     })
 }
 
 class Planner {
   readonly plans: Plan[] = []
   private readonly alike = new Map<string, Plan[]>()
-  private readonly ledger: Ledger
+  private readonly scan: Scan
   private readonly chapter: ChapterLog
   private readonly cursor: number
   private readonly isRetry: (event: Event) => boolean
@@ -146,8 +146,8 @@ class Planner {
   private readonly offered = new Map<Plan, Set<string>>()
   private readonly ofRound = new Map<Round, Map<EventKind, Plan>>()
 
-  constructor(ledger: Ledger, chapter: ChapterLog, cursor: number) {
-    this.ledger = ledger
+  constructor(scan: Scan, chapter: ChapterLog, cursor: number) {
+    this.scan = scan
     this.chapter = chapter
     this.cursor = cursor
     this.isRetry = retryTest(chapter, cursor)
@@ -158,7 +158,7 @@ class Planner {
     if (!round || !isOfRound(kind) || this.chapter.origin === 'contest') return undefined
     const isIdle = this.chapter.origin === 'idle'
     if (!isIdle && !isDeclined(round, this.cursor)) return undefined
-    const signature = isIdle ? round.framework : signatureOf(this.ledger.trace, round)
+    const signature = isIdle ? round.framework : signatureOf(this.scan.trace, round)
     const first = this.declined.get(signature) ?? round
     this.declined.set(signature, first)
     return first === round ? undefined : this.ofRound.get(first)?.get(kind)
@@ -166,7 +166,7 @@ class Planner {
 
   /** Whether a row of offers has an agent of this round already: their amounts must not be added up. */
   private isOffered(plan: Plan, round: Round): boolean {
-    const { trace } = this.ledger
+    const { trace } = this.scan
     const agents =
       this.offered.get(plan) ?? new Set(offersOf(trace, plan.events[0]?.round as Round).map(({ agent }) => agent))
     this.offered.set(plan, agents)
@@ -185,7 +185,7 @@ class Planner {
     if (isKind(kind, 'round', 'wait', 'compare') || (kind === 'offer' && round && round.allocation >= 0)) return false
     const offerOf = (one: Round | undefined) => one && this.ofRound.get(one)?.get('offer')
     if (kind === 'decline' && offerOf(round) !== offerOf(plan.events[0]?.round)) return false
-    const pause = this.ledger.ms(event.at) - this.ledger.ms((plan.events.at(-1) as Event).at)
+    const pause = this.scan.ms(event.at) - this.scan.ms((plan.events.at(-1) as Event).at)
     const isNear = plan.folded.length === 0 && pause <= (this.chapter.origin === 'start' ? 2 * MERGE_MS : MERGE_MS)
     return isNear && !(kind === 'offer' && round && this.isOffered(plan, round))
   }
@@ -223,9 +223,9 @@ class Planner {
 }
 
 /** The rows of a chapter at a record, in the order of their first events. */
-export function plansAt(ledger: Ledger, chapter: ChapterLog, cursor: number): readonly Plan[] {
-  const planner = new Planner(ledger, chapter, cursor)
-  for (const event of expanded(ledger, chapter, cursor)) planner.add(event)
+export function plansAt(scan: Scan, chapter: ChapterLog, cursor: number): readonly Plan[] {
+  const planner = new Planner(scan, chapter, cursor)
+  for (const event of expanded(scan, chapter, cursor)) planner.add(event)
   const notes = failedAgain(chapter, cursor).map((event): Plan => ({
     id: `failedAgain-${event.at}`,
     kind: event.kind,

@@ -20,8 +20,8 @@ const MAX_DELAYS = 4
 
 /** One arrow for each pair of lanes; it has arrived when all its messages have. */
 function hopsOf(context: Context, chapter: ChapterLog, { kind, events }: Plan): readonly Hop[] {
-  const { ledger, cursor } = context
-  const { trace } = ledger
+  const { scan, cursor } = context
+  const { trace } = scan
   const hops = new Map<string, Hop>()
   const lanes = new Map<number, ReturnType<typeof laneOf>>()
   const lane = (name: number) =>
@@ -45,19 +45,19 @@ function hopsOf(context: Context, chapter: ChapterLog, { kind, events }: Plan): 
 
 /** `1 s, 1.2 s, … 5.2 s`: Marathon's delays before the launches of a crash loop; empty if it had none. */
 export function delaysText(context: Context, chapter: ChapterLog): string {
-  const { phrases, cursor, ledger } = context
+  const { phrases, cursor, scan } = context
   // A timer before the first failure is the rest of an earlier delay.
   const first = chapter.failures[0]?.at ?? Infinity
   const timers = eventsUntil(chapter.events, cursor).filter(({ kind, at }) => kind === 'backoff' && at > first)
   const isLastOfBurst = ({ at }: Event, k: number): boolean =>
-    ledger.ms(timers[k + 1]?.at ?? at) >= (ledger.trace.due[at] as number) || k === timers.length - 1
+    scan.ms(timers[k + 1]?.at ?? at) >= (scan.trace.due[at] as number) || k === timers.length - 1
   const delays = timers.filter(isLastOfBurst).map(({ at }) => phrases.time(delayOf(context, at)))
   const shown = delays.length <= MAX_DELAYS ? delays : [...delays.slice(0, MAX_DELAYS - 1), `… ${delays.at(-1)}`]
   return phrases.words.series(shown)
 }
 
 function repeatOf(context: Context, chapter: ChapterLog, plan: Plan, plans: readonly Plan[]): Row['repeat'] {
-  const { phrases, ledger, cursor } = context
+  const { phrases, scan, cursor } = context
   if (plan.fold === null) return null
   if (plan.fold === 'retries') {
     const [count, delays] = [eventsUntil(chapter.failures, cursor).length, delaysText(context, chapter)]
@@ -74,9 +74,9 @@ function repeatOf(context: Context, chapter: ChapterLog, plan: Plan, plans: read
   const count = Math.max(offer.folded.length, plan.folded.length) + 1
   const declines = until(offer.folded.at(-1)?.round?.declines ?? [], cursor)
   const last = declines.at(-1)
-  const due = last === undefined ? 0 : ledger.ms(last) + refuseMs(context, last)
+  const due = last === undefined ? 0 : scan.ms(last) + refuseMs(context, last)
   const isDue =
-    due > ledger.ms(cursor) &&
+    due > scan.ms(cursor) &&
     chapter.workload !== null &&
     chapter.events.findLast(({ at }) => at <= cursor)?.kind === 'offer' &&
     cursor < (chapter.next?.at ?? Infinity)
@@ -188,9 +188,9 @@ function inOrder(rows: readonly Row[], chapter: ChapterLog): readonly Row[] {
 
 /** `stops` has the stop of each row as far as the trace reaches: a row that will merge more is not complete yet. */
 export function rowsAt(context: Context, chapter: ChapterLog, stops: ReadonlyMap<string, number>): readonly Row[] {
-  const { ledger, cursor } = context
-  const plans = plansAt(ledger, chapter, cursor)
-  const own = stopsOf(ledger, plans)
+  const { scan, cursor } = context
+  const plans = plansAt(scan, chapter, cursor)
+  const own = stopsOf(scan, plans)
   const stopAt = (plan: Plan): number => {
     const stop = stops.get(plan.id) ?? own.get(plan.id) ?? Infinity
     return stop <= cursor ? stop : Infinity

@@ -17,12 +17,12 @@ export function entriesOf({ entries }: GrantOrder): readonly OrderEntry[] {
 const GRANTS = new WeakMap<Round, readonly number[]>()
 
 /** The indexes of an allocation's grants to the framework of a round, in the order in which they were made. */
-export function grantsOf({ ledger }: Context, round: Round): readonly number[] {
+export function grantsOf({ scan }: Context, round: Round): readonly number[] {
   const known = GRANTS.get(round)
   if (known) return known
-  const run = roundAt(ledger.trace, round.allocation)
+  const run = roundAt(scan.trace, round.allocation)
   const own = (run?.record.grants ?? []).flatMap(({ framework }, index) =>
-    framework === ledger.nameOf(round.framework) ? [index] : [],
+    framework === scan.nameOf(round.framework) ? [index] : [],
   )
   GRANTS.set(
     round,
@@ -32,10 +32,10 @@ export function grantsOf({ ledger }: Context, round: Round): readonly number[] {
 }
 
 /** The order for one grant, with the scenario's ids of the frameworks. */
-export function orderFor({ ledger }: Context, allocation: number, grant: number): GrantOrder | null {
-  const order = orderAt(ledger.trace, allocation, grant)
-  if (!order || ledger.namesById.size === 0) return order
-  return { ...order, entries: order.entries.map((place) => ({ ...place, framework: ledger.idOf(place.framework) })) }
+export function orderFor({ scan }: Context, allocation: number, grant: number): GrantOrder | null {
+  const order = orderAt(scan.trace, allocation, grant)
+  if (!order || scan.namesById.size === 0) return order
+  return { ...order, entries: order.entries.map((place) => ({ ...place, framework: scan.idOf(place.framework) })) }
 }
 
 export function orderOf(context: Context, round: Round): GrantOrder | null {

@@ -60,10 +60,10 @@ function kill(context: RowContext<'kill'>): Draft {
 }
 
 function accept(context: RowContext<'accept'>): Draft {
-  const { phrases, tasks, ledger, first } = context
+  const { phrases, tasks, scan, first } = context
   const places = placesOf(context)
   const resources = tasks.map((task) => task.resources)
-  const isFirst = first.at === ledger.firstAccept
+  const isFirst = first.at === scan.firstAccept
   return plain(context, {
     caption: phrases.caption(
       phrases.t('head.accept', places),
@@ -80,7 +80,7 @@ function progressUntil({ events }: ChapterLog, cursor: number): ChapterLog['even
 
 /** An agent pulls an image or fetches files: with the time that it took, once the tasks have moved on. */
 function pull(context: RowContext<'pull' | 'fetch'>): Draft {
-  const { phrases, ledger, chapter, tasks, first, cursor, plan } = context
+  const { phrases, scan, chapter, tasks, first, cursor, plan } = context
   const next = progressUntil(chapter, cursor).filter(
     ({ at, task, kind }) => at > first.at && task && kind !== plan.kind && kind !== 'launch' && tasks.includes(task),
   )
@@ -90,9 +90,7 @@ function pull(context: RowContext<'pull' | 'fetch'>): Draft {
     count: new Set(tasks.map(({ agent }) => agent)).size,
   }
   const isOver = new Set(next.map(({ task }) => task)).size === tasks.length
-  const ends = [
-    ...new Map(next.toReversed().map(({ task, at }) => [task, ledger.ms(at) - ledger.ms(first.at)])).values(),
-  ]
+  const ends = [...new Map(next.toReversed().map(({ task, at }) => [task, scan.ms(at) - scan.ms(first.at)])).values()]
   const label = phrases.t(`row.${context.kind}`, places)
   const [least, most] = [phrases.time(Math.min(...ends)), phrases.time(Math.max(...ends))]
   const time = least === most ? most : phrases.t('range', { least, most })
@@ -106,7 +104,7 @@ function pull(context: RowContext<'pull' | 'fetch'>): Draft {
 }
 
 /** `agent-3 is still pulling nginx: 3 s so far.`, if the newest event of any task is the pull of its image. */
-export function stillPulling({ phrases, cursor, ledger }: Context, chapter: ChapterLog): string | false {
+export function stillPulling({ phrases, cursor, scan }: Context, chapter: ChapterLog): string | false {
   if (!chapter.events.some(({ kind }) => kind === 'pull')) return false
   const newest = new Map(
     progressUntil(chapter, cursor).flatMap((event) => (event.task ? [[event.task, event] as const] : [])),
@@ -117,7 +115,7 @@ export function stillPulling({ phrases, cursor, ledger }: Context, chapter: Chap
   const agents = tasks.map(({ agent }) => agent)
   const [first] = tasks
   if (!first) return false
-  const time = phrases.time(ledger.ms(cursor) - ledger.ms(newest.get(first)?.at ?? cursor))
+  const time = phrases.time(scan.ms(cursor) - scan.ms(newest.get(first)?.at ?? cursor))
   const params = { agents: phrases.agents(agents), image: first.image ?? '', count: new Set(agents).size, time }
   return phrases.t('tell.stillPulling', params)
 }
@@ -139,7 +137,7 @@ function status(context: RowContext): Draft {
   const places = placesOf(context)
   const headline = phrases.optional(`head.${state}`, places) || phrases.t('head.status', places)
   if (/^TASK_(?:STAGING|STARTING|RUNNING|KILLING)$/.test(state)) {
-    const isBack = context.ledger.trace.stepOf(first.at) === 11
+    const isBack = context.scan.trace.stepOf(first.at) === 11
     const label = phrases.t('row.statusOn', places)
     const others = state === 'TASK_RUNNING' && stillPulling(context, context.chapter)
     const caption = phrases.caption(headline, others, phrases.optional(isBack ? 'tell.back' : `tell.${state}`, places))
@@ -161,7 +159,7 @@ function status(context: RowContext): Draft {
 
 /** A launch that fails after an earlier one, with the time between them. */
 function failedAgain(context: RowContext): Draft {
-  const { phrases, first, chapter, ledger } = context
+  const { phrases, first, chapter, scan } = context
   const task = first.task as Task
   const step = stepOf(task, first.at)
   const label = phrases.t('row.failedAgain', {
@@ -170,7 +168,7 @@ function failedAgain(context: RowContext): Draft {
   })
   const timer = eventsUntil(chapter.events, task.accepted).findLast(({ kind }) => kind === 'backoff')?.at
   const delayMs = timer === undefined ? 0 : delayOf(context, timer)
-  const offerMs = timer === undefined ? 0 : ledger.ms(task.accepted) - ledger.ms(timer) - delayMs
+  const offerMs = timer === undefined ? 0 : scan.ms(task.accepted) - scan.ms(timer) - delayMs
   const times = { time: phrases.time(delayMs), more: phrases.time(offerMs) }
   const waited = delayMs > 0 && phrases.t(offerMs >= 100 ? 'tell.failedAgain.offer' : 'tell.failedAgain', times)
   const report = step?.state === 'ended' && quoted(context, { ...step.end, state: step.end.status })
@@ -179,8 +177,8 @@ function failedAgain(context: RowContext): Draft {
 }
 
 /** Length of the delay whose timer is armed at a record. */
-export function delayOf({ ledger }: Pick<RowContext, 'ledger'>, timer: number): number {
-  return (ledger.trace.due[timer] as number) - ledger.ms(timer)
+export function delayOf({ scan }: Pick<RowContext, 'scan'>, timer: number): number {
+  return (scan.trace.due[timer] as number) - scan.ms(timer)
 }
 
 function backoff(context: RowContext): Draft {

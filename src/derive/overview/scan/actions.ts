@@ -6,7 +6,7 @@ import { submittedTasks } from '#model/scenario/action.ts'
 import type { ActionName, ActionOf } from '#model/scenario/types.ts'
 import type { ChapterKind } from '../chapter.ts'
 import { hasEnded } from '../facts.ts'
-import type { Ledger } from './ledger.ts'
+import type { Scan } from './scan.ts'
 import { appOfAction, appsOfAction, groupOfAction, plainAction } from './requests.ts'
 import type { ActionBody, Task, ChapterLog, Workload } from './types.ts'
 
@@ -32,24 +32,24 @@ export function isFault({ kind, action }: ChapterLog): boolean {
 }
 
 /** The tasks that an action names: by their id, by their app, or by their executor. */
-function tasksOf(ledger: Ledger, { task, executor, framework }: ActionBody, i: number): readonly Task[] {
+function tasksOf(scan: Scan, { task, executor, framework }: ActionBody, i: number): readonly Task[] {
   const id = typeof executor === 'string' ? executor.slice(0, executor.lastIndexOf('@')) : task
   if (typeof id !== 'string') return []
-  const named = ledger.executors.get(String(executor)) ?? ledger.tasks.get(id)
+  const named = scan.executors.get(String(executor)) ?? scan.tasks.get(id)
   const ofApp = (): readonly Task[] =>
-    [...ledger.apps.values()].find((app) => app.id === id || app.id === canonicalPath(id))?.tasks ?? []
+    [...scan.apps.values()].find((app) => app.id === id || app.id === canonicalPath(id))?.tasks ?? []
   return (named ?? ofApp()).filter(
     (one) => !hasEnded(one, i) && (framework ?? one.workload.framework) === one.workload.framework,
   )
 }
 
-function workloadOf(ledger: Ledger, action: ActionBody, [task]: readonly Task[]): Workload | null {
+function workloadOf(scan: Scan, action: ActionBody, [task]: readonly Task[]): Workload | null {
   const framework = String(action['framework'])
-  if (action.do === 'submitTasks') return ledger.job(framework, submittedTasks(action as ActionOf<'submitTasks'>))
+  if (action.do === 'submitTasks') return scan.job(framework, submittedTasks(action as ActionOf<'submitTasks'>))
   if (task) return task.workload.id === '' ? null : task.workload
   if (action['framework'] === undefined) return null
   const id = appOfAction(action)
-  return id === null ? null : ledger.app(framework, id)
+  return id === null ? null : scan.app(framework, id)
 }
 
 /** The components at the ends of the link or the message that an action names. */
@@ -60,21 +60,21 @@ export function endsOf(action: ActionBody): readonly string[] {
 }
 
 /** The key under which a chapter watches a component. */
-export function keyOf(ledger: Ledger, component: string): string {
-  const role = ledger.role(component)
+export function keyOf(scan: Scan, component: string): string {
+  const role = scan.role(component)
   if (role === 'master' || role === 'allocator' || role === 'observer') return 'master'
   if (role === 'scheduler' || role === 'driver') return `framework:${baseComponentOf(component)}`
   return role === 'client' ? 'client' : `agent:${agentOf(component) ?? component}`
 }
 
-export function linkKey(ledger: Ledger, ends: readonly string[]): string {
+export function linkKey(scan: Scan, ends: readonly string[]): string {
   return `link:${ends
-    .map((end) => keyOf(ledger, end))
+    .map((end) => keyOf(scan, end))
     .toSorted()
     .join(' ')}`
 }
 
-function watchedBy(ledger: Ledger, action: ActionBody): readonly string[] {
+function watchedBy(scan: Scan, action: ActionBody): readonly string[] {
   const { agent, framework } = action
   if (action.do.endsWith('Master')) return ['master']
   if (action.do === 'setWeight' || action.do === 'setQuota') return ['allocator']
@@ -83,15 +83,15 @@ function watchedBy(ledger: Ledger, action: ActionBody): readonly string[] {
   if (OF_OPERATOR.test(action.do)) return [`operator:${String(agent)}`]
   if (agent !== undefined) return [`agent:${String(fieldOf(agent, 'id') ?? agent)}`]
   if (/^(?:cut|heal|close)/.test(action.do)) {
-    const keys = endsOf(action).map((end) => keyOf(ledger, end))
-    return [linkKey(ledger, endsOf(action)), ...(keys.includes('master') ? keys.filter((key) => key !== 'master') : [])]
+    const keys = endsOf(action).map((end) => keyOf(scan, end))
+    return [linkKey(scan, endsOf(action)), ...(keys.includes('master') ? keys.filter((key) => key !== 'master') : [])]
   }
   return /Scheduler$|^(?:teardown|suppress|revive|reconcile|call)$/.test(action.do)
     ? [`framework:${String(framework)}`]
     : []
 }
 
-function subjectOf(ledger: Ledger, action: ActionBody, [task]: readonly Task[]): string | null {
+function subjectOf(scan: Scan, action: ActionBody, [task]: readonly Task[]): string | null {
   const { agent, framework, role } = action
   if (action.do.endsWith('Master')) return 'master'
   if (task) return task.workload.framework
@@ -99,121 +99,120 @@ function subjectOf(ledger: Ledger, action: ActionBody, [task]: readonly Task[]):
   if (typeof framework === 'string') return groupOfAction(action) ?? framework
   if (role !== undefined) return 'master'
   if (typeof action['app'] === 'string') return canonicalPath(action['app'])
-  const keys = endsOf(action).map((end) => keyOf(ledger, end))
+  const keys = endsOf(action).map((end) => keyOf(scan, end))
   const key = keys.find((one) => one.startsWith('agent:')) ?? keys.find((one) => one.startsWith('framework:'))
   return key?.slice(key.indexOf(':') + 1) ?? null
 }
 
 /** Agents that are added at once share a chapter. */
-function sharedChapter(ledger: Ledger, action: ActionBody, i: number): ChapterLog | null {
-  const last = ledger.lastAction
-  const isSame = action.do === 'addAgent' && last?.action?.do === 'addAgent' && ledger.ms(last.first) === ledger.ms(i)
+function sharedChapter(scan: Scan, action: ActionBody, i: number): ChapterLog | null {
+  const last = scan.lastAction
+  const isSame = action.do === 'addAgent' && last?.action?.do === 'addAgent' && scan.ms(last.first) === scan.ms(i)
   return isSame && action.impossible === undefined && last.action?.impossible === undefined ? last : null
 }
 
 /** An outside scheduler acknowledges and declines all the time; all calls of one such type share a chapter. */
-function isRoutine(ledger: Ledger, action: ActionBody, i: number): boolean {
+function isRoutine(scan: Scan, action: ActionBody, i: number): boolean {
   const type = fieldOf(action['call'], 'type')
   if ((type !== 'ACKNOWLEDGE' && type !== 'DECLINE') || action.impossible !== undefined) return false
   const subject = String(action['framework'])
   const key = `${type}:${subject}`
-  const chapter = ledger.watchers.get(key) ?? ledger.open(i, { kind: 'other', origin: 'action', subject, action })
-  ledger.watchers.set(key, chapter)
-  ledger.add(chapter, { at: i, kind: 'action', subject }, true)
+  const chapter = scan.watchers.get(key) ?? scan.open(i, { kind: 'other', origin: 'action', subject, action })
+  scan.watchers.set(key, chapter)
+  scan.add(chapter, { at: i, kind: 'action', subject }, true)
   return true
 }
 
-export function scanAction(ledger: Ledger, i: number): void {
-  const action = plainAction(ledger.trace.body(i) as ActionBody)
-  if (isRoutine(ledger, action, i)) return
-  const tasks = tasksOf(ledger, action, i)
-  const workload = workloadOf(ledger, action, tasks)
-  const subject = workload ? workload.id || workload.framework : subjectOf(ledger, action, tasks)
+export function scanAction(scan: Scan, i: number): void {
+  const action = plainAction(scan.trace.body(i) as ActionBody)
+  if (isRoutine(scan, action, i)) return
+  const tasks = tasksOf(scan, action, i)
+  const workload = workloadOf(scan, action, tasks)
+  const subject = workload ? workload.id || workload.framework : subjectOf(scan, action, tasks)
   const isNew = action.do === 'updateApp' && !workload?.chapter && workload?.tasks.length === 0
   const kind = isNew ? 'launch' : kindOf(action.do)
-  const chapter =
-    sharedChapter(ledger, action, i) ?? ledger.open(i, { kind, origin: 'action', subject, action, workload })
-  ledger.add(chapter, { at: i, kind: 'action', ...(tasks[0] ? { task: tasks[0] } : {}) })
-  ledger.lastAction = chapter
+  const chapter = sharedChapter(scan, action, i) ?? scan.open(i, { kind, origin: 'action', subject, action, workload })
+  scan.add(chapter, { at: i, kind: 'action', ...(tasks[0] ? { task: tasks[0] } : {}) })
+  scan.lastAction = chapter
   if (action.impossible !== undefined) return
-  ledger.lastNoted = chapter
-  if (ledger.firstSubmit < 0 && kind === 'launch' && workload?.kind === 'app') ledger.firstSubmit = i
-  ledger.requests.set(i, chapter)
+  scan.lastNoted = chapter
+  if (scan.firstSubmit < 0 && kind === 'launch' && workload?.kind === 'app') scan.firstSubmit = i
+  scan.requests.set(i, chapter)
   // Making a task healthy costs nothing, and the other actions on a task await its end.
   if (action['healthy'] !== true) for (const task of tasks) task.target = chapter
   if (action.do === 'restartProcess') for (const task of workload?.tasks ?? []) task.target = chapter
-  for (const key of watchedBy(ledger, action)) ledger.watchers.set(key, chapter)
-  if (ON_MESSAGE.test(action.do)) ledger.traps.push({ chapter, left: Number(action['count'] ?? 1) })
+  for (const key of watchedBy(scan, action)) scan.watchers.set(key, chapter)
+  if (ON_MESSAGE.test(action.do)) scan.traps.push({ chapter, left: Number(action['count'] ?? 1) })
   if (!workload || ON_REQUEST.test(action.do) || (action.do === 'killTask' && workload.kind === 'app')) return
-  ledger.takeOver(chapter, i)
-  if (workload.kind === 'job') ledger.setWanting(workload, true)
+  scan.takeOver(chapter, i)
+  if (workload.kind === 'job') scan.setWanting(workload, true)
 }
 
 /** A message of the client that an action caused. */
-export function scanRequest(ledger: Ledger, i: number): void {
-  const chapter = ledger.causeIn(i, ledger.requests)
-  if (!chapter || ledger.name(i).startsWith('GET ')) return
-  ledger.requests.set(i, chapter)
-  ledger.add(chapter, { at: i, kind: 'action', messages: [i] })
+export function scanRequest(scan: Scan, i: number): void {
+  const chapter = scan.causeIn(i, scan.requests)
+  if (!chapter || scan.name(i).startsWith('GET ')) return
+  scan.requests.set(i, chapter)
+  scan.add(chapter, { at: i, kind: 'action', messages: [i] })
 }
 
-export function scanRequestArrival(ledger: Ledger, i: number): void {
-  const chapter = ledger.requests.get(ledger.trace.link[i] as number)
+export function scanRequestArrival(scan: Scan, i: number): void {
+  const chapter = scan.requests.get(scan.trace.link[i] as number)
   if (chapter?.workload && chapter.opened === Infinity) chapter.workload.pending = chapter
 }
 
 /** Gives each app of a request about several apps a chapter of its own. */
-function openChildren(ledger: Ledger, parent: ChapterLog, action: ActionBody, i: number): void {
+function openChildren(scan: Scan, parent: ChapterLog, action: ActionBody, i: number): void {
   const framework = String(action['framework'])
   const known = (): readonly string[] =>
-    [...ledger.apps.values()]
+    [...scan.apps.values()]
       .filter((app) => app.framework === framework && app.tasks.some((task) => !hasEnded(task, i)))
       .map(({ id }) => id)
   for (const id of appsOfAction(action, known)) {
-    const workload = ledger.app(framework, id)
+    const workload = scan.app(framework, id)
     const kind = workload.tasks.length === 0 ? 'launch' : action['method'] === 'DELETE' ? 'kill' : 'change'
-    const child = ledger.open(i, { kind, origin: 'demand', subject: id, workload })
-    ledger.add(child, { at: i, kind: 'member', subject: parent.subject ?? '', since: parent.first }, true)
-    ledger.takeOver(child, i)
+    const child = scan.open(i, { kind, origin: 'demand', subject: id, workload })
+    scan.add(child, { at: i, kind: 'member', subject: parent.subject ?? '', since: parent.first }, true)
+    scan.takeOver(child, i)
     parent.children.push(child)
   }
 }
 
 /** A scheduler's answer to a request. */
-export function scanAnswer(ledger: Ledger, i: number): void {
-  const chapter = ledger.requests.get(ledger.trace.cause[ledger.trace.cause[i] as number] as number)
+export function scanAnswer(scan: Scan, i: number): void {
+  const chapter = scan.requests.get(scan.trace.cause[scan.trace.cause[i] as number] as number)
   if (!chapter?.action) return
   const { workload, action } = chapter
-  if (Number(ledger.name(i)) >= 400) {
+  if (Number(scan.name(i)) >= 400) {
     if (workload?.pending === chapter) workload.pending = null
-    ledger.add(chapter, { at: i, kind: 'refusal', messages: [i] })
+    scan.add(chapter, { at: i, kind: 'refusal', messages: [i] })
     return
   }
-  ledger.mark(chapter, i)
-  if (!workload) return openChildren(ledger, chapter, action, i)
-  ledger.current(workload, i)
+  scan.mark(chapter, i)
+  if (!workload) return openChildren(scan, chapter, action, i)
+  scan.current(workload, i)
   if (workload.kind !== 'process' || !/^(?:submit|stop)/.test(action.do)) return
   workload.unplaced =
     action.do === 'stopProcess' ? 0 : Number(fieldOf(fieldOf(action['process'], 'spec'), 'instance') ?? 1)
-  ledger.setWanting(workload, workload.unplaced > 0)
+  scan.setWanting(workload, workload.unplaced > 0)
 }
 
 /** Gives a message to the action that loses, repeats or delays it. */
-export function scanTrapped(ledger: Ledger, i: number): void {
+export function scanTrapped(scan: Scan, i: number): void {
   const isEnd = (named: unknown, component: string): boolean =>
     named === component || named === baseComponentOf(component) || (named !== 'master' && named === agentOf(component))
-  const index = ledger.traps.findIndex(({ chapter: { action } }) =>
+  const index = scan.traps.findIndex(({ chapter: { action } }) =>
     action?.do === 'deliverAt'
-      ? action['message'] === ledger.trace.messageId(i)
-      : isEnd(action?.['from'], ledger.from(i)) &&
-        isEnd(action?.['to'], ledger.to(i)) &&
-        (action?.['name'] ?? ledger.name(i)) === ledger.name(i),
+      ? action['message'] === scan.trace.messageId(i)
+      : isEnd(action?.['from'], scan.from(i)) &&
+        isEnd(action?.['to'], scan.to(i)) &&
+        (action?.['name'] ?? scan.name(i)) === scan.name(i),
   )
-  const trap = ledger.traps[index]
+  const trap = scan.traps[index]
   if (!trap) return
   const name = trap.chapter.action?.do
   const kind = name === 'loseNext' ? 'lost' : name === 'duplicateNext' ? 'doubled' : 'late'
-  ledger.add(trap.chapter, { at: i, kind, messages: [i], subject: ledger.name(i) })
+  scan.add(trap.chapter, { at: i, kind, messages: [i], subject: scan.name(i) })
   trap.left -= 1
-  if (trap.left === 0) ledger.traps.splice(index, 1)
+  if (trap.left === 0) scan.traps.splice(index, 1)
 }

@@ -1,36 +1,36 @@
 /** Finds the fault behind what happens to a task, by the cause that the history or the message gives. */
 import { stepAt } from '../../history/steps.ts'
 import { causeIn, stepOf } from '../facts.ts'
-import type { Ledger } from './ledger.ts'
+import type { Scan } from './scan.ts'
 import type { ChapterLog, Task } from './types.ts'
 
 /** Reasons with which an agent that has restarted reports what became of its tasks. */
 const AFTER_RESTART = /^REASON_(?:(?:SLAVE|AGENT)_RESTARTED|EXECUTOR_REREGISTRATION_TIMEOUT)$/
 
 /** The repair or the call after which a scheduler asks for the state of its tasks; null if it asks by routine. */
-function askerOf(ledger: Ledger, i: number): ChapterLog | null {
-  const chapter = ledger.causeOf(i)
+function askerOf(scan: Scan, i: number): ChapterLog | null {
+  const chapter = scan.causeOf(i)
   const name = chapter?.action?.do
   return chapter?.kind === 'recovery' || name === 'reconcile' || name === 'call' ? chapter : null
 }
 
 /** The chapter of the fault, repair or order that causes a record about a task; null if the task has its own reasons. */
-export function faultOf(ledger: Ledger, task: Task, i: number): ChapterLog | null {
+export function faultOf(scan: Scan, task: Task, i: number): ChapterLog | null {
   const [agent, framework] = [`agent:${task.agent}`, `framework:${task.workload.framework}`]
   const step = stepOf(task, i)
   const cause = causeIn(step)
-  if (cause === 'teardown') return ledger.watcher(framework, 'master')
-  if (cause === 'drain') return ledger.watcher(`operator:${task.agent}`)
-  if (cause === 'givenUp' || cause === 'surplus') return ledger.watcher(agent, framework, 'master', 'returned')
-  const { trace } = ledger
+  if (cause === 'teardown') return scan.watcher(framework, 'master')
+  if (cause === 'drain') return scan.watcher(`operator:${task.agent}`)
+  if (cause === 'givenUp' || cause === 'surplus') return scan.watcher(agent, framework, 'master', 'returned')
+  const { trace } = scan
   const isMessage = trace.typeOf(i) === 'sent'
   const [state = '', reason = ''] = isMessage ? [trace.member(i, 'state'), trace.member(i, 'reason')] : []
   const isFromMaster = isMessage && trace.stepOf(i) === 11
-  if (isFromMaster && reason === 'REASON_RECONCILIATION') return askerOf(ledger, i)
+  if (isFromMaster && reason === 'REASON_RECONCILIATION') return askerOf(scan, i)
   if (isFromMaster || cause === 'lost' || cause === 'maintenance' || step?.state === 'unreachable')
-    return state === 'TASK_ERROR' || reason === 'REASON_INVALID_OFFERS' ? null : ledger.watcher(agent, 'master')
+    return state === 'TASK_ERROR' || reason === 'REASON_INVALID_OFFERS' ? null : scan.watcher(agent, 'master')
   if (cause !== null || !isMessage) return null
-  const trouble = stepAt(ledger.history.component(task.agent)?.steps ?? [], i)?.states ?? []
-  if (trouble.includes('draining') && state.startsWith('TASK_KILL')) return ledger.watcher(`operator:${task.agent}`)
-  return trouble.includes('down') || AFTER_RESTART.test(reason) ? ledger.watcher(agent) : null
+  const trouble = stepAt(scan.history.component(task.agent)?.steps ?? [], i)?.states ?? []
+  if (trouble.includes('draining') && state.startsWith('TASK_KILL')) return scan.watcher(`operator:${task.agent}`)
+  return trouble.includes('down') || AFTER_RESTART.test(reason) ? scan.watcher(agent) : null
 }

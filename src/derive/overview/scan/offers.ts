@@ -9,7 +9,7 @@ import { appAt } from '../../trace/seriesIndex.ts'
 import { type Demand, demandOfApp, demandOfTask, shortScalars } from '../../why/demand.ts'
 import { demandOfProcess } from '../../why/processDemand.ts'
 import { isStarting, justNoted } from './cluster.ts'
-import { type Ledger, rootOf } from './ledger.ts'
+import { type Scan, rootOf } from './scan.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import { scanLaunches } from './tasks.ts'
 import type { Offered, Round, ChapterLog, Workload } from './types.ts'
@@ -34,7 +34,7 @@ export function signatureOf(trace: TraceStore, round: Round): string {
 }
 
 /** What one more instance of a workload needs at a record; null if only its scheduler knows. */
-export function demandAt({ trace, scenario, frameworks }: Ledger, workload: Workload, ordinal: number): Demand | null {
+export function demandAt({ trace, scenario, frameworks }: Scan, workload: Workload, ordinal: number): Demand | null {
   const { kind, framework, id, specs, tasks } = workload
   if (kind === 'process')
     return demandOfProcess({ trace, scenario, ordinal, at: trace.at[ordinal] as number }, framework, id)
@@ -51,7 +51,7 @@ function contendersIn({ name, children, idle }: SorterEntry): readonly string[] 
 }
 
 export class OfferScan {
-  private readonly ledger: Ledger
+  private readonly scan: Scan
   private readonly bySent = new Map<number, Round>()
   /** The newest allocation among competing frameworks, with its rounds and its chapter. */
   private allocation = -1
@@ -64,12 +64,12 @@ export class OfferScan {
   private readonly useless = new Map<string, number>()
   private outstanding = 0
 
-  constructor(ledger: Ledger) {
-    this.ledger = ledger
+  constructor(scan: Scan) {
+    this.scan = scan
   }
 
   allocated(i: number): void {
-    const { trace, frameworks } = this.ledger
+    const { trace, frameworks } = this.scan
     const series = frameworks.size > 1 ? trace.series.get(sortersSeries()) : undefined
     const k = series ? trace.pointAt(series, i) : -1
     const roles = series?.ordinals[k] === i ? (trace.pointBody(series, k) as SortersPoint).roles : []
@@ -84,9 +84,9 @@ export class OfferScan {
   }
 
   offered(i: number): void {
-    const { ledger, allocation } = this
-    if (ledger.from(i) !== 'master') return
-    const framework = baseComponentOf(ledger.to(i))
+    const { scan, allocation } = this
+    if (scan.from(i) !== 'master') return
+    const framework = baseComponentOf(scan.to(i))
     const lists = { declines: [], accepts: [], rescinds: [], chapters: [], declinedIds: [] }
     const size = this.outstanding
     const round: Round = {
@@ -101,58 +101,62 @@ export class OfferScan {
     }
     this.outstanding = 0
     this.bySent.set(i, round)
-    pushTo(ledger.rounds, framework, round)
-    const wanting = [...(ledger.wanting.get(framework) ?? [])]
+    pushTo(scan.rounds, framework, round)
+    const wanting = [...(scan.wanting.get(framework) ?? [])]
     if (allocation >= 0) this.compete(round, wanting)
     for (const workload of wanting) {
-      const chapter = ledger.current(workload, i)
-      if (chapter) ledger.add(chapter, { at: i, kind: 'offer', messages: [i], round }, isEchoOf(ledger, chapter, round))
+      const chapter = scan.current(workload, i)
+      if (chapter) scan.add(chapter, { at: i, kind: 'offer', messages: [i], round }, nextSkips(scan, chapter, round))
     }
-    const chooser = ledger.watchers.get(`offer:${framework}`)
-    if (chooser && offersOf(ledger.trace, round).some(({ agent }) => agent === chooser.action?.['agent'])) {
-      ledger.watchers.delete(`offer:${framework}`)
+    const chooser = scan.watchers.get(`offer:${framework}`)
+    if (chooser && offersOf(scan.trace, round).some(({ agent }) => agent === chooser.action?.['agent'])) {
+      scan.watchers.delete(`offer:${framework}`)
       this.show(chooser, round, wanting.length > 0)
     } else if (wanting.length === 0 && allocation < 0) this.showUnwanted(round)
   }
 
   private showUnwanted(round: Round): void {
-    const { ledger } = this
-    const last = ledger.lastAction
-    const isAsked = last !== null && isAnswerTo(ledger, last, round)
+    const { scan } = this
+    const last = scan.lastAction
+    const isAsked = last !== null && isAnswerTo(scan, last, round)
     const isIdle =
-      isStarting(ledger, round.sent) && !ledger.chapters.some(({ workload }) => workload?.framework === round.framework)
-    const chapter = isAsked ? last : isIdle ? ledger.chapters[0] : null
+      isStarting(scan, round.sent) && !scan.chapters.some(({ workload }) => workload?.framework === round.framework)
+    const chapter = isAsked ? last : isIdle ? scan.chapters[0] : null
     if (chapter) this.show(chapter, round, false)
   }
 
-  private show(chapter: ChapterLog, round: Round, isEcho: boolean): void {
+  private show(chapter: ChapterLog, round: Round, isSkippedByNext: boolean): void {
     round.chapters.push(chapter)
-    this.ledger.add(chapter, { at: round.sent, kind: 'offer', messages: [round.sent], round }, isEcho)
+    this.scan.add(chapter, { at: round.sent, kind: 'offer', messages: [round.sent], round }, isSkippedByNext)
   }
 
   private compete(round: Round, wanting: readonly Workload[]): void {
-    const { ledger } = this
-    const isEcho = wanting.some(({ chapter }) => chapter && rootOf(chapter).origin === 'action')
+    const { scan } = this
+    const isSkippedByNext = wanting.some(({ chapter }) => chapter && rootOf(chapter).origin === 'action')
     if (!this.contest && this.seemsUseful(round, wanting))
       this.contest = this.openContest(round, round.sent, this.siblings)
     this.siblings.push(round)
     round.contest = this.contest
-    if (this.contest) return this.show(this.contest, round, isEcho)
-    const action = ledger.lastAction?.first ?? -1
-    const joined = ledger.watchers.get('join')?.first ?? -1
+    if (this.contest) return this.show(this.contest, round, isSkippedByNext)
+    const action = scan.lastAction?.first ?? -1
+    const joined = scan.watchers.get('join')?.first ?? -1
     if (!this.idle || (this.idle.first < action && this.idle.first < this.lastContest) || this.idle.first < joined)
-      this.idle = ledger.open(round.sent, {
+      this.idle = scan.open(round.sent, {
         kind: 'offer',
         origin: 'idle',
         subject: round.framework,
         first: round.allocation,
       })
-    this.show(this.idle, round, isEcho || (action >= 0 && ledger.ms(round.sent) - ledger.ms(action) < AFTER_ACTION_MS))
+    this.show(
+      this.idle,
+      round,
+      isSkippedByNext || (action >= 0 && scan.ms(round.sent) - scan.ms(action) < AFTER_ACTION_MS),
+    )
   }
 
   private openContest(round: Round, i: number, earlier: readonly Round[]): ChapterLog {
     const { framework: subject, allocation: first } = round
-    const chapter = this.ledger.open(i, { kind: 'offer', origin: 'contest', subject, first })
+    const chapter = this.scan.open(i, { kind: 'offer', origin: 'contest', subject, first })
     this.lastContest = first
     for (const other of earlier) {
       other.contest = chapter
@@ -162,16 +166,13 @@ export class OfferScan {
   }
 
   private seemsUseful(round: Round, wanting: readonly Workload[]): boolean {
-    const { ledger } = this
+    const { scan } = this
     if (wanting.length === 0) return false
-    if (
-      this.useless.size > 0 &&
-      this.useless.get(signatureOf(ledger.trace, round)) === (ledger.lastAction?.first ?? -1)
-    )
+    if (this.useless.size > 0 && this.useless.get(signatureOf(scan.trace, round)) === (scan.lastAction?.first ?? -1))
       return false
-    const offers = offersOf(ledger.trace, round)
+    const offers = offersOf(scan.trace, round)
     return wanting.some((workload) => {
-      const demand = (workload.demand ??= demandAt(ledger, workload, round.sent))
+      const demand = (workload.demand ??= demandAt(scan, workload, round.sent))
       return (
         demand !== null && offers.some(({ resources }) => shortScalars(demand, resourcesOf(resources)).length === 0)
       )
@@ -180,34 +181,32 @@ export class OfferScan {
 
   /** The round of an answer. Marathon and batch schedulers answer as they get an offer; the others may keep it. */
   private roundOf(i: number, framework: string, idOf: () => string | undefined): Round | undefined {
-    const { ledger } = this
-    const kind = ledger.frameworks.get(framework)?.kind
-    const caused = kind === 'marathon' || kind === 'batch' ? ledger.causeIn(i, this.bySent) : undefined
+    const { scan } = this
+    const kind = scan.frameworks.get(framework)?.kind
+    const caused = kind === 'marathon' || kind === 'batch' ? scan.causeIn(i, this.bySent) : undefined
     if (caused?.framework === framework) return caused
     const id = idOf()
-    return ledger.rounds
-      .get(framework)
-      ?.findLast((round) => offersOf(ledger.trace, round).some((offer) => offer.id === id))
+    return scan.rounds.get(framework)?.findLast((round) => offersOf(scan.trace, round).some((offer) => offer.id === id))
   }
 
   private answered(round: Round | undefined, list: 'declines' | 'accepts' | 'rescinds', i: number): void {
     round?.[list].push(i)
-    for (const chapter of round?.chapters ?? []) this.ledger.mark(chapter, i)
+    for (const chapter of round?.chapters ?? []) this.scan.mark(chapter, i)
   }
 
   declined(i: number): void {
-    const { ledger } = this
-    const idOf = () => (ledger.trace.body(i) as MessageBodies['DECLINE']).offerIds[0]
-    const round = this.roundOf(i, baseComponentOf(ledger.from(i)), idOf)
+    const { scan } = this
+    const idOf = () => (scan.trace.body(i) as MessageBodies['DECLINE']).offerIds[0]
+    const round = this.roundOf(i, baseComponentOf(scan.from(i)), idOf)
     this.answered(round, 'declines', i)
     if (round?.contest && round.declines.length === round.size)
-      this.useless.set(signatureOf(ledger.trace, round), ledger.lastAction?.first ?? -1)
+      this.useless.set(signatureOf(scan.trace, round), scan.lastAction?.first ?? -1)
   }
 
   accepted(i: number): void {
-    const { ledger } = this
-    const body = ledger.trace.body(i) as MessageBodies['ACCEPT']
-    const round = this.roundOf(i, baseComponentOf(ledger.from(i)), () => body.offerIds[0])
+    const { scan } = this
+    const body = scan.trace.body(i) as MessageBodies['ACCEPT']
+    const round = this.roundOf(i, baseComponentOf(scan.from(i)), () => body.offerIds[0])
     if (body.operations.length === 0) return this.answered(round, 'declines', i)
     this.answered(round, 'accepts', i)
     if (
@@ -217,30 +216,30 @@ export class OfferScan {
       body.operations.some(({ type }) => type.startsWith('LAUNCH'))
     ) {
       const isSibling = (other: Round): boolean => other.allocation === round.allocation
-      const all = [...ledger.rounds.values()].flatMap((rounds) => rounds.slice(-20).filter(isSibling))
+      const all = [...scan.rounds.values()].flatMap((rounds) => rounds.slice(-20).filter(isSibling))
       this.openContest(
         round,
         i,
         [...new Set([round, ...all])].sort((a, b) => a.sent - b.sent),
       )
     }
-    scanLaunches(ledger, i, body, round ?? null, round ? offersOf(ledger.trace, round) : [])
+    scanLaunches(scan, i, body, round ?? null, round ? offersOf(scan.trace, round) : [])
   }
 
   rescinded(i: number): void {
-    const { ledger } = this
-    if (ledger.from(i) !== 'master') return
-    const framework = baseComponentOf(ledger.to(i))
-    const { offerId } = ledger.trace.body(i) as MessageBodies['RESCIND']
-    const chapter = justNoted(ledger, i)
-    if (chapter) ledger.add(chapter, { at: i, kind: 'rescind', messages: [i], subject: framework })
-    const isOpen = (round: Round): boolean => offersOf(ledger.trace, round).some(({ id }) => id === offerId)
-    this.answered(ledger.rounds.get(framework)?.findLast(isOpen), 'rescinds', i)
+    const { scan } = this
+    if (scan.from(i) !== 'master') return
+    const framework = baseComponentOf(scan.to(i))
+    const { offerId } = scan.trace.body(i) as MessageBodies['RESCIND']
+    const chapter = justNoted(scan, i)
+    if (chapter) scan.add(chapter, { at: i, kind: 'rescind', messages: [i], subject: framework })
+    const isOpen = (round: Round): boolean => offersOf(scan.trace, round).some(({ id }) => id === offerId)
+    this.answered(scan.rounds.get(framework)?.findLast(isOpen), 'rescinds', i)
   }
 }
 
 /** Whether offers are the first ones for a framework that has asked for them, or the first of a new agent. */
-function isAnswerTo({ trace, rounds }: Ledger, { action, events, first }: ChapterLog, round: Round): boolean {
+function isAnswerTo({ trace, rounds }: Scan, { action, events, first }: ChapterLog, round: Round): boolean {
   const hasAsked = action?.['framework'] === round.framework && events.some(({ kind }) => kind === 'revive')
   const added = action?.do === 'addAgent' ? fieldOf(action['agent'], 'id') : null
   const isAnswer = (one: Round): boolean =>
@@ -253,11 +252,11 @@ function isAnswerTo({ trace, rounds }: Ledger, { action, events, first }: Chapte
  * Next stops for an offer in the chapter of the user's own action, and otherwise in that of the competing frameworks.
  * It does not stop for a workload that has declined before while the user follows another one.
  */
-function isEchoOf(ledger: Ledger, chapter: ChapterLog, { contest, sent }: Round): boolean {
-  const { lastAction: last } = ledger
+function nextSkips(scan: Scan, chapter: ChapterLog, { contest, sent }: Round): boolean {
+  const { lastAction: last } = scan
   const isElsewhere =
     last?.workload &&
     last.first > (chapter.events.find(({ kind }) => kind === 'offer')?.at ?? sent) &&
-    ledger.idleMs(last, sent) < AFTER_ACTION_MS
+    scan.idleMs(last, sent) < AFTER_ACTION_MS
   return Boolean(isElsewhere) || (contest !== null && rootOf(chapter).origin !== 'action')
 }

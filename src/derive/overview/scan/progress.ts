@@ -13,13 +13,13 @@ import { RECORD } from '#model/trace/records.ts'
 import { componentsUntil } from '../../history/steps.ts'
 import type { HistoryEvent } from '../../history/types.ts'
 import { appAt, servedAt, servingSince } from '../../trace/seriesIndex.ts'
-import { waiterOf } from '../../why/explain.ts'
+import { pendingWorkloadOf } from '../../why/explain.ts'
 import { isLooping } from '../../why/failures.ts'
 import { isWaiting } from '../../why/instances.ts'
 import { diagnoseAt, firstAt, momentAt, seriesOf, subjectOf } from '../context.ts'
 import { countsAt, isServing, isShort, stepOf } from '../facts.ts'
 import { failureRounds, isObstacle, isStep, lastingWaits, lastMoment, proofMs } from '../waits.ts'
-import { endOf, type Ledger, WAIT_MS } from './ledger.ts'
+import { endOf, type Scan, WAIT_MS } from './scan.ts'
 import { countJob, newsBegin, scanTaskStep, taskFor } from './taskSteps.ts'
 import type { ChapterLog, End, Moment, Task, Workload } from './types.ts'
 
@@ -29,16 +29,16 @@ const TICK_MS = 1000
 const MAX_LOAD = 1000
 
 /** Whether `explain` says that an app waits. Its scheduler learns later than the master that instances run. */
-function isExplainedAsWaiting(ledger: Ledger, workload: Workload, when: Moment | number): boolean {
+function isExplainedAsWaiting(scan: Scan, workload: Workload, when: Moment | number): boolean {
   if (workload.id === '') return false
-  const moment = momentAt(ledger, when)
+  const moment = momentAt(scan, when)
   // Without trouble in the cluster the scheduler's counts decide, which are read without parsing its instances.
-  const series = componentsUntil(ledger.history, moment.ordinal).length === 0 ? seriesOf(ledger, workload) : undefined
-  const k = series ? ledger.trace.pointAt(series, moment.ordinal) : -1
-  const served = series && k >= 0 ? servedAt(ledger.trace, series, k) : null
+  const series = componentsUntil(scan.history, moment.ordinal).length === 0 ? seriesOf(scan, workload) : undefined
+  const k = series ? scan.trace.pointAt(series, moment.ordinal) : -1
+  const served = series && k >= 0 ? servedAt(scan.trace, series, k) : null
   if (served) return served.serving < served.wanted
-  const waiter = waiterOf(moment, subjectOf(workload))
-  return waiter === null || isWaiting(moment, workload.framework, waiter)
+  const pendingWorkload = pendingWorkloadOf(moment, subjectOf(workload))
+  return pendingWorkload === null || isWaiting(moment, workload.framework, pendingWorkload)
 }
 
 /** The offer with which the newest launch of a chapter began, if that was after a record. */
@@ -48,7 +48,7 @@ function lastLaunchBegin({ events }: ChapterLog, after: number): number | null {
 }
 
 export class Progress {
-  private readonly ledger: Ledger
+  private readonly scan: Scan
   /** Number of the history's events that are read. */
   private read = 0
   private nextTickMs = 0
@@ -61,8 +61,8 @@ export class Progress {
   /** Workloads whose counts changed after their chapter's end, with the record of the change. */
   private readonly changed = new Map<Workload, number>()
 
-  constructor(ledger: Ledger) {
-    this.ledger = ledger
+  constructor(scan: Scan) {
+    this.scan = scan
   }
 
   /** The trace has grown, and may have further points. */
@@ -72,8 +72,8 @@ export class Progress {
 
   /** The time before a record has passed. */
   before(i: number): void {
-    const { ledger } = this
-    const ms = ledger.ms(i)
+    const { scan } = this
+    const ms = scan.ms(i)
     if (ms < this.nextTickMs) return
     this.nextTickMs = ms - (ms % TICK_MS) + TICK_MS
     if (i === 0) return
@@ -84,65 +84,65 @@ export class Progress {
 
   /** A record has been filed. */
   after(i: number): void {
-    const { ledger, due } = this
-    const { events } = ledger.history
-    const { touched } = ledger
+    const { scan, due } = this
+    const { events } = scan.history
+    const { touched } = scan
     for (; (events[this.read]?.step.ordinal ?? Infinity) <= i; this.read += 1)
       this.follow(events[this.read] as HistoryEvent, i)
     if (due.size > 0) for (const workload of due.get(i) ?? []) touched.add(workload)
     if (touched.size > 0) this.look(i)
-    if (ledger.trace.type[i] === RECORD.halted) this.conclude(i)
+    if (scan.trace.type[i] === RECORD.halted) this.conclude(i)
   }
 
   private look(i: number): void {
-    const { ledger } = this
-    const moment = { ordinal: i, at: ledger.ms(i) }
-    for (const workload of ledger.touched) {
+    const { scan } = this
+    const moment = { ordinal: i, at: scan.ms(i) }
+    for (const workload of scan.touched) {
       if (!workload.chapter || endOf(workload.chapter)) continue
       if (workload.id === '' && workload.counts.length === 0) countJob(workload, { ordinal: i, atMs: moment.at })
       this.underWay.add(workload)
       if (!this.finish(workload, i, moment)) this.awaitPoint(workload, i)
     }
-    ledger.touched.clear()
+    scan.touched.clear()
     this.due.delete(i)
   }
 
   private awaitPoint(workload: Workload, i: number): void {
-    const series = seriesOf(this.ledger, workload)
-    const next = series?.ordinals[this.ledger.trace.pointAt(series, i) + 1]
+    const series = seriesOf(this.scan, workload)
+    const next = series?.ordinals[this.scan.trace.pointAt(series, i) + 1]
     if (next !== undefined && !this.due.get(next)?.includes(workload)) pushTo(this.due, next, workload)
   }
 
   private follow(event: HistoryEvent, i: number): void {
-    const { ledger } = this
-    if (event.kind === 'component') for (const workload of this.underWay) ledger.touched.add(workload)
+    const { scan } = this
+    if (event.kind === 'component') for (const workload of this.underWay) scan.touched.add(workload)
     if (event.kind === 'task') {
-      const task = taskFor(ledger, event.task)
-      scanTaskStep(ledger, task, event.step)
+      const task = taskFor(scan, event.task)
+      scanTaskStep(scan, task, event.step)
       if (event.step === event.task.steps[0]) this.endWaitByLaunch(task.workload, i)
       if (task.workload.id === '') this.endJob(task, i)
-      ledger.touched.add(task.workload)
+      scan.touched.add(task.workload)
     }
     if (event.kind !== 'counts' && event.kind !== 'version') return
     const { id, framework, kind } = event.workload
     if (kind === 'job' || kind === 'tasks') return
-    const workload = ledger.app(framework, id)
+    const workload = scan.app(framework, id)
     workload.history = event.workload
-    ledger.touched.add(workload)
+    scan.touched.add(workload)
     if (!workload.chapter) return
-    ledger.mark(workload.chapter, i)
+    scan.mark(workload.chapter, i)
     if (endOf(workload.chapter) && !this.changed.has(workload)) this.changed.set(workload, i)
   }
 
   /** The last task of a job has ended after all had run. A short job stays one chapter. */
   private endJob(task: Task, i: number): void {
-    const { ledger } = this
+    const { scan } = this
     const { workload } = task
     const { chapter } = workload
     const end = chapter && endOf(chapter)
     if (!chapter || end?.state !== 'running' || countsAt(workload, i)?.wanted !== 0) return
-    if (ledger.ms(i) - end.at < proofMs(ledger, chapter, i) && !task.target) ledger.setEnd(chapter, i, null)
-    else ledger.begin(workload, i, 'sequel', newsBegin(ledger, chapter, task, i))
+    if (scan.ms(i) - end.at < proofMs(scan, chapter, i) && !task.target) scan.setEnd(chapter, i, null)
+    else scan.begin(workload, i, 'sequel', newsBegin(scan, chapter, task, i))
   }
 
   /** Begins a chapter for each app that has changed without a request or a loss of its own, as in a group's rollback. */
@@ -151,7 +151,7 @@ export class Progress {
       const end = workload.chapter && endOf(workload.chapter)
       const isOther = end && countsAt(workload, i - 1)?.wanted !== countsAt(workload, end.ordinal)?.wanted
       if (!end || workload.pending || !(isOther || isShort(workload, i - 1))) continue
-      this.ledger.add(this.ledger.begin(workload, i, 'demand', Math.max(at, end.ordinal + 1)), { at: i, kind: 'wants' })
+      this.scan.add(this.scan.begin(workload, i, 'demand', Math.max(at, end.ordinal + 1)), { at: i, kind: 'wants' })
     }
     this.changed.clear()
   }
@@ -163,7 +163,7 @@ export class Progress {
       const state = this.stateOf(chapter, moment, isLast)
       if (state === null) return false
       if (state === 'running') this.finishRunning(chapter, i, moment)
-      else this.ledger.setEnd(chapter, i, { ...moment, state })
+      else this.scan.setEnd(chapter, i, { ...moment, state })
     }
     this.underWay.delete(workload)
     return true
@@ -171,7 +171,7 @@ export class Progress {
 
   /** `isLast`: the run ends here, so that nothing is awaited any more. */
   private stateOf(chapter: ChapterLog, moment: Moment, isLast: boolean): End['state'] | null {
-    const { ledger } = this
+    const { scan } = this
     const workload = chapter.workload as Workload
     const { ordinal } = moment
     const counts = countsAt(workload, ordinal)
@@ -192,102 +192,100 @@ export class Progress {
     const isDestroyed = chapter.action?.do === 'destroyApp' || chapter.action?.do === 'stopProcess'
     if ((counts.running > counts.wanted || isDestroyed || (awaitsEffect && chapter.losses.length === 0)) && !isLast)
       return null
-    if (isExplainedAsWaiting(ledger, workload, moment)) return null
+    if (isExplainedAsWaiting(scan, workload, moment)) return null
     const app =
-      failureRounds(chapter, ordinal, 2).length > 1
-        ? appAt(ledger.trace, workload.framework, workload.id, ordinal)
-        : null
-    if (!app || !isLooping(momentAt(ledger, moment), app)) return 'running'
+      failureRounds(chapter, ordinal, 2).length > 1 ? appAt(scan.trace, workload.framework, workload.id, ordinal) : null
+    if (!app || !isLooping(momentAt(scan, moment), app)) return 'running'
     this.loops.add(chapter)
     return null
   }
 
   private finishRunning(chapter: ChapterLog, i: number, now: Moment): void {
-    const { ledger } = this
+    const { scan } = this
     const workload = chapter.workload as Workload
     for (const task of workload.tasks)
       if (task.target === chapter && stepOf(task, i)?.state === 'running') task.target = null
-    if (!this.loops.delete(chapter) && !chapter.wait) return ledger.setEnd(chapter, i, { ...now, state: 'running' })
+    if (!this.loops.delete(chapter) && !chapter.wait) return scan.setEnd(chapter, i, { ...now, state: 'running' })
     // Only time shows that a crash loop is over; the app has run since its last launch.
     const lastFailure = chapter.failures.at(-1)?.at
     const since =
-      lastFailure === undefined ? null : servingSince(ledger.trace, seriesOf(ledger, workload), now.ordinal, 'all')
-    const isSince = since !== null && since > (lastFailure as number) && !isExplainedAsWaiting(ledger, workload, since)
-    const moment = isSince ? { ordinal: since, at: ledger.ms(since) } : now
+      lastFailure === undefined ? null : servingSince(scan.trace, seriesOf(scan, workload), now.ordinal, 'all')
+    const isSince = since !== null && since > (lastFailure as number) && !isExplainedAsWaiting(scan, workload, since)
+    const moment = isSince ? { ordinal: since, at: scan.ms(since) } : now
     const launch = lastFailure === undefined ? null : lastLaunchBegin(chapter, lastFailure)
-    const sequel = ledger.begin(workload, i, 'sequel', Math.min(launch ?? Infinity, moment.ordinal))
-    if (launch === null) ledger.add(sequel, { at: i, kind: 'runsAgain' })
-    ledger.setEnd(sequel, i, { ...moment, state: 'running' })
+    const sequel = scan.begin(workload, i, 'sequel', Math.min(launch ?? Infinity, moment.ordinal))
+    if (launch === null) scan.add(sequel, { at: i, kind: 'runsAgain' })
+    scan.setEnd(sequel, i, { ...moment, state: 'running' })
   }
 
   /** A wait is over as soon as the last missing instance is placed. */
   private endWaitByLaunch(workload: Workload, i: number): void {
-    const { ledger } = this
+    const { scan } = this
     const { chapter, framework, id, unplaced } = workload
     if (!chapter?.wait || endOf(chapter)) return
-    const point = workload.kind === 'app' ? appAt(ledger.trace, framework, id, i)?.point : undefined
+    const point = workload.kind === 'app' ? appAt(scan.trace, framework, id, i)?.point : undefined
     if ((point ? (point.unmatched ?? point.queued) : unplaced) > 0) return
-    ledger.begin(workload, i, 'sequel', lastLaunchBegin(chapter, chapter.wait.at - 1) ?? i)
+    scan.begin(workload, i, 'sequel', lastLaunchBegin(chapter, chapter.wait.at - 1) ?? i)
   }
 
   /** Gives a lasting cause to the current chapter, or to a sequel if that chapter has told something else. */
   private checkWait(workload: Workload, i: number, moment: Moment): void {
-    const { ledger } = this
+    const { scan } = this
     const current = workload.chapter as ChapterLog
-    const load = (ledger.scenario.agents.length * this.underWay.size) / MAX_LOAD
-    if (moment.at - ledger.ms(current.first) >= WAIT_MS - 2 * TICK_MS)
-      current.patienceMs ??= WAIT_MS * Math.max(1, load)
+    const load = (scan.scenario.agents.length * this.underWay.size) / MAX_LOAD
+    if (moment.at - scan.ms(current.first) >= WAIT_MS - 2 * TICK_MS)
+      current.diagnoseAfterMs ??= WAIT_MS * Math.max(1, load)
     const failure = current.failures.at(-1)
-    if (failure && moment.at - ledger.ms(failure.at) < proofMs(ledger, current, i)) return
-    const wait = lastingWaits(ledger, current, moment).at(-1)
+    if (failure && moment.at - scan.ms(failure.at) < proofMs(scan, current, i)) return
+    const wait = lastingWaits(scan, current, moment).at(-1)
     if (!wait?.isOpen || wait.why === current.wait?.why) return
     const { why } = wait
     if (failure ? !isObstacle(why) : isStep(why) && !current.wait) return
-    if (diagnoseAt(ledger, workload, moment).why !== why) return
+    if (diagnoseAt(scan, workload, moment).why !== why) return
     const chapter = this.chapterOfWait(current, why, i, moment)
     if (!isStep(why)) chapter.wait = { at: i, why, seen: moment }
-    ledger.mark(chapter, i)
+    scan.mark(chapter, i)
   }
 
   private chapterOfWait(current: ChapterLog, why: Why, i: number, moment: Moment): ChapterLog {
-    const { ledger } = this
-    const waits = lastingWaits(ledger, current, moment)
+    const { scan } = this
+    const waits = lastingWaits(scan, current, moment)
     const other = waits.findLast((wait) => wait.why !== why)
     const failure = current.failures.at(-1)
     if (!other && !failure && (current.wait?.why ?? why) === why) return current
     const last = waits.at(-1)
     const earlier = other?.seen ?? current.wait?.seen
-    const isOther = (one: Moment): boolean => diagnoseAt(ledger, current.workload as Workload, one).why !== why
+    const isOther = (one: Moment): boolean => diagnoseAt(scan, current.workload as Workload, one).why !== why
     const sinceMs =
-      last?.why === why && last.isOpen ? last.fromMs : earlier && lastMoment(ledger, earlier, moment, isOther).at + 1
-    const fromMs = Math.max(sinceMs ?? moment.at, ledger.ms(failure?.at ?? current.first) + 1)
+      last?.why === why && last.isOpen ? last.fromMs : earlier && lastMoment(scan, earlier, moment, isOther).at + 1
+    const fromMs = Math.max(sinceMs ?? moment.at, scan.ms(failure?.at ?? current.first) + 1)
     return this.beginWait(current, 'sequel', i, fromMs)
   }
 
   private beginWait(current: ChapterLog, origin: 'sequel' | 'loss', i: number, fromMs: number): ChapterLog {
-    const { ledger } = this
-    const chapter = ledger.begin(current.workload as Workload, i, origin, Math.min(i, firstAt(ledger, fromMs)))
-    ledger.add(chapter, { at: i, kind: 'wait' })
+    const { scan } = this
+    const chapter = scan.begin(current.workload as Workload, i, origin, Math.min(i, firstAt(scan, fromMs)))
+    scan.add(chapter, { at: i, kind: 'wait' })
     return chapter
   }
 
   /** At the end of the run, the last chapter of each workload must tell the state that it is left in. */
   private conclude(i: number): void {
-    const { ledger } = this
-    const moment = { ordinal: i, at: ledger.ms(i) }
+    const { scan } = this
+    const moment = { ordinal: i, at: scan.ms(i) }
     this.beginUnannounced(i)
-    for (const workload of [...ledger.apps.values(), ...[...ledger.jobs.values()].flat()]) {
+    for (const workload of [...scan.apps.values(), ...[...scan.jobs.values()].flat()]) {
       if (!workload.chapter) continue
       const wasOver = endOf(workload.chapter) !== null
       if (!wasOver && this.finish(workload, i, moment, true)) continue
       const { chapter } = workload
       const end = endOf(chapter)
       // Instances that are cut off or unmanaged are told by the chapter of the fault, until the run ends that way.
-      if (end && (end.state !== 'running' || !isExplainedAsWaiting(ledger, workload, moment))) continue
-      const { why } = diagnoseAt(ledger, workload, moment)
+      if (end && (end.state !== 'running' || !isExplainedAsWaiting(scan, workload, moment))) continue
+      const { why } = diagnoseAt(scan, workload, moment)
       if (why === null) continue
       if (end) {
-        const wait = lastingWaits(ledger, chapter, moment).at(-1)
+        const wait = lastingWaits(scan, chapter, moment).at(-1)
         const fromMs = wait?.why === why && wait.isOpen ? Math.max(wait.fromMs, end.at + 1) : moment.at
         this.beginWait(chapter, 'loss', i, fromMs)
       } else if (chapter.failures.length === 0) this.chapterOfWait(chapter, why, i, moment)

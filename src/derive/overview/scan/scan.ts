@@ -1,156 +1,254 @@
-/**
- * Reads each record of a trace once and files it under chapters. What it decides at a record depends on no later
- * one. Most records are skipped by the number of their name, without a look at their body.
- */
-import type { Scenario } from '#model/scenario/types.ts'
+/** The state of the scan: chapters, workloads, tasks and offers so far. */
+import { getOrAdd, pushTo } from '#base/collections.ts'
+import { baseComponentOf, type Role, roleOf } from '#model/roles.ts'
+import type { AgentSpec, FrameworkSpec, Scenario, TaskSpec } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { History } from '../../history/types.ts'
-import { scanAction, scanAnswer, scanRequest, scanRequestArrival, scanTrapped } from './actions.ts'
-import { CLUSTER_MESSAGES, CLUSTER_STATES, scanClusterState, scanLost, scanSetting } from './cluster.ts'
-import type { TaskEventKind } from './eventKinds.ts'
-import { Ledger } from './ledger.ts'
-import { OfferScan } from './offers.ts'
-import { Progress } from './progress.ts'
-import { JobQueue, scanBackoff, scanHealth, scanLauncher, scanReschedule } from './schedulers.ts'
-import { StatusScan } from './statuses.ts'
-import { scanNestedPull, scanPull, scanRun } from './tasks.ts'
+import type { ChapterLog, End, Event, Round, Task, Workload } from './types.ts'
 
-type Handler = (i: number) => void
-type Rule = readonly [names: readonly string[], handler: Handler]
+/** The longest chain of records that is followed from an effect to its cause. */
+const MAX_CAUSES = 24
+/** A plain launch may wait this long for an offer: Marathon takes up to 5 s to ask for one, the allocator 1 s. */
+export const WAIT_MS = 7000
+export const NO_MESSAGES: readonly number[] = []
 
-/** Handlers by the number of a string. */
-class Table {
-  private readonly byName: ReadonlyMap<string, Handler>
-  private readonly byNumber: (Handler | null)[] = []
-  private readonly other: (name: string) => Handler | null
-
-  constructor(rules: readonly Rule[], other: (name: string) => Handler | null = () => null) {
-    this.byName = new Map(rules.flatMap(([names, handler]) => names.map((name) => [name, handler] as const)))
-    this.other = other
-  }
-
-  at(trace: TraceStore, number: number): Handler | null {
-    const known = this.byNumber[number]
-    if (known !== undefined) return known
-    const name = trace.text(number)
-    return (this.byNumber[number] = this.byName.get(name) ?? this.other(name))
-  }
-}
-
-function messageTable(ledger: Ledger, offers: OfferScan, statuses: StatusScan): Table {
-  const toProcess = (kind: TaskEventKind) => (i: number) => statuses.note(i, ledger.to(i), kind)
-  const rules: readonly Rule[] = [
-    ...Object.entries(CLUSTER_MESSAGES).map(([name, handler]): Rule => [[name], (i) => handler(ledger, i)]),
-    [['ResourceOffersMessage', 'OFFERS'], (i) => offers.offered(i)],
-    [['DECLINE'], (i) => offers.declined(i)],
-    [['ACCEPT'], (i) => offers.accepted(i)],
-    [['RescindResourceOfferMessage', 'RESCIND'], (i) => offers.rescinded(i)],
-    [['RunTaskMessage', 'RunTaskGroupMessage', 'LAUNCH', 'LAUNCH_GROUP'], (i) => scanRun(ledger, i)],
-    [['StatusUpdateMessage', 'UPDATE', 'status_update_event'], (i) => statuses.hop(i)],
-    [['KILL', 'KillTaskMessage', 'SHUTDOWN', 'ShutdownExecutorMessage'], (i) => statuses.kill(i)],
-    [['health_status_changed_event', 'failed_health_check_event'], (i) => scanHealth(ledger, i)],
-    [['StartCmd'], toProcess('daemonStarts')],
-    [['StopCmd'], toProcess('daemonStops')],
-    [
-      ['PUT /process/{id}/reload', 'PUT /process/{id}/restart'],
-      (i) => statuses.note(i, ledger.trace.member(i, 'id') ?? '', 'daemonAsked'),
-    ],
-    [['ReloadCmd'], toProcess('daemonReloads')],
-    [['MESSAGE', 'FrameworkToExecutorMessage'], (i) => statuses.command(i)],
-    [['SIGKILL'], toProcess('sigkill')],
-  ]
-  const answer: Handler = (i) => {
-    if (ledger.to(i) === 'client') scanAnswer(ledger, i)
-  }
-  const request: Handler = (i) => {
-    if (ledger.from(i) === 'client') scanRequest(ledger, i)
-  }
-  return new Table(rules, (name) => (/^\d{3}$/.test(name) ? answer : isRequest(name) ? request : null))
-}
-
-function isRequest(name: string): boolean {
-  return /^(?:POST|PUT|PATCH|DELETE) /.test(name)
-}
-
-/** Handlers of `state` records by the new state. */
-function stateTable(ledger: Ledger, offers: OfferScan, statuses: StatusScan): Table {
-  const cluster: Handler = (i) => {
-    const isExit = ledger.name(i) === 'run' && ledger.from(i).startsWith('process:')
-    if (isExit) statuses.note(i, ledger.from(i), 'processExits')
-    else scanClusterState(ledger, i)
-  }
-  return new Table([
-    [CLUSTER_STATES, cluster],
-    [['outstanding'], () => offers.created()],
-    [['matching'], (i) => scanLauncher(ledger, i)],
-    [['staging.downloading'], (i) => statuses.note(i, ledger.from(i).replace(/^.*\//, ''), 'download')],
-    [['terminating.destroyed'], (i) => statuses.destroyed(i)],
-    [['fail'], (i) => scanReschedule(ledger, i)],
-    [['registering.pulling', 'registering.fetching'], (i) => scanPull(ledger, i)],
-    [['pulling', 'fetching'], (i) => scanNestedPull(ledger, i)],
-  ])
-}
+type NewChapter = Pick<ChapterLog, 'kind' | 'origin' | 'subject'> &
+  Partial<Pick<ChapterLog, 'action' | 'workload' | 'first' | 'root'>>
+export type NewEvent = Omit<Event, 'isSkippedByNext' | 'messages'> & Partial<Pick<Event, 'messages'>>
 
 export class Scan {
-  readonly ledger: Ledger
-  private readonly offers: OfferScan
-  private readonly statuses: StatusScan
-  private readonly jobs: JobQueue
-  private readonly progress: Progress
-  private readonly messages: Table
-  private readonly arrivals: Table
-  private readonly entered: Table
-  private readonly left: Table
-  private readonly timers: Table
-  private read = 0
+  readonly trace: TraceStore
+  scenario: Scenario
+  readonly history: History
+  readonly agents: ReadonlyMap<string, AgentSpec>
+  readonly frameworks: ReadonlyMap<string, FrameworkSpec>
+  /** By `first`. */
+  readonly chapters: ChapterLog[] = []
+  readonly byId = new Map<string, ChapterLog>()
+  /** The newest chapter about `master`, `framework:ID`, `link:ID`, `agent:ID`, or an operator's order for one: `operator:ID`. */
+  readonly watchers = new Map<string, ChapterLog>()
+  /** Chapters of requests, by the ordinal of the action and of its message. */
+  readonly requests = new Map<number, ChapterLog>()
+  /** Chapters of the messages about the cluster, by their ordinal. */
+  readonly noted = new Map<number, ChapterLog>()
+  /** Chapters of actions that wait for a message to lose, repeat or delay. */
+  readonly traps: { readonly chapter: ChapterLog; left: number }[] = []
+  /** Master and allocator call an outside scheduler's framework by the name that it subscribes with. */
+  readonly namesById = new Map<string, string>()
+  readonly apps = new Map<string, Workload>()
+  /** By framework. */
+  readonly jobs = new Map<string, Workload[]>()
+  /** Workloads that have got a chapter or have changed, since `Progress` has looked last. */
+  readonly touched = new Set<Workload>()
+  readonly wanting = new Map<string, Set<Workload>>()
+  readonly rounds = new Map<string, Round[]>()
+  /** The calls with which it asks for offers again. */
+  readonly revives = new Map<string, number[]>()
+  /** The messages with which each agent has said that it shuts down. */
+  readonly unregistered = new Map<string, number[]>()
+  /** By id; frameworks may use the same ids, and the newest task is last. */
+  readonly tasks = new Map<string, Task[]>()
+  /** By `EXECUTOR@AGENT`, except for executors that have the id of their task. */
+  readonly executors = new Map<string, Task[]>()
+  /** The newest chapter of an action, and the newest that got an event about the cluster. */
+  lastAction: ChapterLog | null = null
+  lastNoted: ChapterLog | null = null
+  /** The first request to run an app and the first ACCEPT for one, whose captions introduce terms. */
+  firstSubmit = -1
+  firstAccept = -1
 
   constructor(trace: TraceStore, scenario: Scenario, history: History) {
-    const ledger = new Ledger(trace, scenario, history)
-    this.ledger = ledger
-    this.offers = new OfferScan(ledger)
-    this.statuses = new StatusScan(ledger)
-    this.jobs = new JobQueue(ledger)
-    this.progress = new Progress(ledger)
-    this.messages = messageTable(ledger, this.offers, this.statuses)
-    this.arrivals = new Table([[['updateWeights', 'updateQuota'], (i) => scanSetting(ledger, i)]], (name) =>
-      isRequest(name) ? (i) => scanRequestArrival(ledger, i) : null,
-    )
-    this.entered = stateTable(ledger, this.offers, this.statuses)
-    this.left = new Table([[['matching'], (i) => scanLauncher(ledger, i)]])
-    this.timers = new Table([[['backoff'], (i) => scanBackoff(ledger, i)]])
+    this.trace = trace
+    this.history = history
+    this.scenario = scenario
+    this.agents = new Map(scenario.agents.map((spec) => [spec.id, spec]))
+    this.frameworks = new Map(scenario.frameworks.map((spec) => [spec.id, spec]))
   }
 
-  grow(): void {
-    const { ledger, jobs, progress } = this
-    const { trace, scenario } = ledger
-    if (this.read === trace.count) return
-    progress.resume(this.read)
-    if (this.read === 0) {
-      const isImport = scenario.agents.some(({ agentId, tasks }) => agentId !== null || tasks.length > 0)
-      ledger.open(0, { kind: isImport ? 'import' : 'start', origin: 'start', subject: null })
-    }
-    for (let i = this.read; i < trace.count; i += 1) {
-      progress.before(i)
-      if ((trace.at[i] as number) >= jobs.nextMs) jobs.release(i)
-      this.record(trace, i)
-      progress.after(i)
-    }
-    this.read = trace.count
+  /** Takes a scenario with further actions, as a live session has; false if its cluster differs. */
+  adopt(scenario: Scenario): boolean {
+    const clusterOf = ({ agents, frameworks }: Scenario): string => JSON.stringify([agents.length, frameworks])
+    if (scenario !== this.scenario && clusterOf(scenario) !== clusterOf(this.scenario)) return false
+    this.scenario = scenario
+    return true
   }
 
-  private record(trace: TraceStore, i: number): void {
-    const type = trace.type[i]
-    if (type === RECORD.sent) {
-      this.messages.at(trace, trace.name[i] as number)?.(i)
-      if (this.ledger.traps.length > 0) scanTrapped(this.ledger, i)
-    } else if (type === RECORD.delivered) this.arrivals.at(trace, trace.name[i] as number)?.(i)
-    else if (type === RECORD.state) {
-      this.left.at(trace, trace.link[i] as number)?.(i)
-      this.entered.at(trace, trace.to[i] as number)?.(i)
-    } else if (type === RECORD.timer) this.timers.at(trace, trace.name[i] as number)?.(i)
-    else if (type === RECORD.allocation) this.offers.allocated(i)
-    else if (type === RECORD.action) scanAction(this.ledger, i)
-    else if (type === RECORD.lost) scanLost(this.ledger, i)
+  ms(i: number): number {
+    return this.trace.at[i] as number
   }
+
+  from(i: number): string {
+    return this.trace.text(this.trace.from[i] as number)
+  }
+
+  to(i: number): string {
+    return this.trace.text(this.trace.to[i] as number)
+  }
+
+  name(i: number): string {
+    return this.trace.text(this.trace.name[i] as number)
+  }
+
+  /** The scenario's id of a framework that the master names. */
+  idOf(name: string): string {
+    return this.frameworks.has(name) ? name : ([...this.namesById].findLast(([, own]) => own === name)?.[0] ?? name)
+  }
+
+  nameOf(framework: string): string {
+    return this.namesById.get(framework) ?? framework
+  }
+
+  role(component: string): Role {
+    return roleOf(component, (id) => !this.frameworks.has(baseComponentOf(id)))
+  }
+
+  open(i: number, { first = i, action = null, workload = null, root = null, ...rest }: NewChapter): ChapterLog {
+    let id = `${rest.origin}-${first}`
+    if (this.byId.has(id)) id += `-${this.chapters.length}`
+    const lists = { events: [], marks: [i], children: [], failures: [], losses: [], ends: [] }
+    const state = { diagnoseAfterMs: null, wait: null, opened: Infinity, next: null }
+    const chapter: ChapterLog = { ...rest, ...lists, ...state, id, first, listed: i, action, workload, root }
+    this.chapters.splice(this.chapters.findLastIndex((other) => other.first <= first) + 1, 0, chapter)
+    this.byId.set(id, chapter)
+    return chapter
+  }
+
+  mark(chapter: ChapterLog, i: number): void {
+    if ((chapter.marks.at(-1) as number) < i) chapter.marks.push(i)
+  }
+
+  add(chapter: ChapterLog, fields: NewEvent, isSkippedByNext = false): void {
+    const { at, kind, messages = NO_MESSAGES, subject, task, status, round, since } = fields
+    const event = { at, kind, messages, isSkippedByNext, subject, task, status, round, since } as Event
+    chapter.events.push(event)
+    this.mark(chapter, at)
+  }
+
+  /** Time from the newest event of a chapter to a record. */
+  idleMs(chapter: ChapterLog, i: number): number {
+    return this.ms(i) - this.ms(chapter.events.at(-1)?.at ?? chapter.first)
+  }
+
+  /** The newest of the chapters that watch these keys. */
+  watcher(...keys: readonly string[]): ChapterLog | null {
+    let newest: ChapterLog | null = null
+    for (const key of keys) {
+      const chapter = this.watchers.get(key)
+      if (chapter && (!newest || chapter.first > newest.first)) newest = chapter
+    }
+    return newest
+  }
+
+  /** The chapter of the action, or of the message about the cluster, from which a record follows. */
+  causeOf(i: number): ChapterLog | null {
+    const { cause, type, name } = this.trace
+    let timer = -1
+    for (let k = cause[i] as number, left = MAX_CAUSES; k >= 0 && left > 0; k = cause[k] as number, left -= 1) {
+      const chapter = this.requests.get(k) ?? this.noted.get(k)
+      if (chapter) return chapter
+      if (type[k] !== RECORD.timer || this.trace.whatOf(k) !== 'fired') continue
+      // A timer that has armed itself again is routine.
+      if (name[k] === timer) return null
+      timer = name[k] as number
+    }
+    return null
+  }
+
+  /** The app or process with this id; the id is empty for the tasks of any other scheduler. */
+  app(framework: string, id: string): Workload {
+    const key = `${framework} ${id}`
+    let workload = this.apps.get(key)
+    if (!workload) {
+      const kind = id === '' ? 'outside' : this.frameworks.get(framework)?.kind === 'bcs' ? 'process' : 'app'
+      this.apps.set(key, (workload = newWorkload(kind, framework, id, [])))
+    }
+    return workload
+  }
+
+  job(framework: string, specs: readonly TaskSpec[]): Workload {
+    const workload = newWorkload('job', framework, '', specs)
+    pushTo(this.jobs, framework, workload)
+    return workload
+  }
+
+  setEnd(chapter: ChapterLog, i: number, end: End | null): void {
+    chapter.ends.push({ at: i, end })
+    this.mark(chapter, i)
+  }
+
+  /**
+   * Lets a chapter get the events of its workload, also those that came since the record `from`. The chapter before
+   * it ends with the millisecond before its start, unless it has ended earlier.
+   */
+  takeOver(chapter: ChapterLog, i: number, from = i): void {
+    const { workload } = chapter
+    if (!workload) return
+    const before = workload.chapter
+    if (before) {
+      const at = Math.max(this.ms(chapter.first) - 1, this.ms(before.first))
+      const ordinal = Math.max(before.first, Math.min(this.trace.ordinalAt(at), chapter.first - 1))
+      if ((endOf(before)?.at ?? Infinity) > at) this.setEnd(before, i, { state: 'interrupted', ordinal, at })
+      if (from < i) chapter.events.push(...before.events.filter((event) => event.at >= from))
+      before.next = { chapter, from, at: i }
+      this.mark(before, i)
+    }
+    Object.assign(workload, { chapter, pending: null, demand: null })
+    chapter.opened = from
+    this.mark(chapter, i)
+    this.touched.add(workload)
+  }
+
+  /** The chapter of a workload, or null. A scheduler that acts on a request has accepted it. */
+  current(workload: Workload, i: number): ChapterLog | null {
+    if (workload.pending) this.takeOver(workload.pending, i)
+    return workload.chapter
+  }
+
+  /** Begins a chapter for a workload without an action of its own, at the record `first`. */
+  begin(workload: Workload, i: number, origin: 'demand' | 'loss' | 'sequel', first = i): ChapterLog {
+    const before = workload.chapter
+    const root = origin === 'sequel' && before ? rootOf(before) : null
+    const kind = root?.kind ?? (origin === 'loss' ? 'recovery' : before && workload.id ? 'change' : 'launch')
+    const chapter = this.open(i, { kind, origin, subject: workload.id || workload.framework, workload, first, root })
+    this.takeOver(chapter, i, first)
+    return chapter
+  }
+
+  setWanting(workload: Workload, wants: boolean): void {
+    const all = getOrAdd(this.wanting, workload.framework, () => new Set())
+    if (wants) all.add(workload)
+    else all.delete(workload)
+  }
+
+  /** The nearest `sent` record among the causes of a record that has an entry. */
+  causeIn<T>(i: number, entries: ReadonlyMap<number, T>): T | undefined {
+    const { cause } = this.trace
+    for (let k = cause[i] as number, left = 10; k >= 0 && left > 0; k = cause[k] as number, left -= 1) {
+      const found = entries.get(k)
+      if (found !== undefined) return found
+    }
+    return undefined
+  }
+}
+
+/** The end of a chapter as it is known at a record; null while the chapter is under way. */
+export function endOf({ ends }: ChapterLog, cursor = Infinity): End | null {
+  return ends.findLast(({ at }) => at <= cursor)?.end ?? null
+}
+
+/** The chapter with which the matter of a chapter began. */
+export function rootOf(chapter: ChapterLog): ChapterLog {
+  return chapter.root ?? chapter
+}
+
+/** Number of tasks that the specs of a job describe. */
+export function taskCount(specs: readonly TaskSpec[]): number {
+  return specs.reduce((sum, { count }) => sum + (count ?? 1), 0)
+}
+
+function newWorkload(kind: Workload['kind'], framework: string, id: string, specs: readonly TaskSpec[]): Workload {
+  const unplaced = taskCount(specs)
+  const lists = { tasks: [], counts: [] }
+  return { kind, framework, id, specs, ...lists, history: null, chapter: null, pending: null, unplaced, demand: null }
 }

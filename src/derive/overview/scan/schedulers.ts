@@ -3,71 +3,71 @@
 import { pushTo } from '#base/collections.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
 import { joined } from './cluster.ts'
-import { type Ledger, rootOf } from './ledger.ts'
+import { type Scan, rootOf } from './scan.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import type { Workload } from './types.ts'
 
 const MACHINE = /^([^/]+)\/(?:launcher|app):(.+)$/
 
-function appOf(ledger: Ledger, i: number): Workload | null {
-  const [, scheduler = '', id] = MACHINE.exec(ledger.from(i)) ?? []
-  return id === undefined ? null : ledger.app(baseComponentOf(scheduler), id)
+function appOf(scan: Scan, i: number): Workload | null {
+  const [, scheduler = '', id] = MACHINE.exec(scan.from(i)) ?? []
+  return id === undefined ? null : scan.app(baseComponentOf(scheduler), id)
 }
 
 /** A launcher of Marathon begins or ceases to look at offers. */
-export function scanLauncher(ledger: Ledger, i: number): void {
-  const workload = appOf(ledger, i)
+export function scanLauncher(scan: Scan, i: number): void {
+  const workload = appOf(scan, i)
   if (!workload) return
-  const wants = ledger.to(i) === 'matching'
-  ledger.setWanting(workload, wants)
+  const wants = scan.to(i) === 'matching'
+  scan.setWanting(workload, wants)
   if (!wants) return
-  const current = ledger.current(workload, i)
-  if (current) return ledger.mark(current, i)
-  const chapter = ledger.begin(workload, i, 'demand')
-  ledger.add(chapter, { at: i, kind: 'wants' })
-  ledger.causeOf(i)?.children.push(chapter)
+  const current = scan.current(workload, i)
+  if (current) return scan.mark(current, i)
+  const chapter = scan.begin(workload, i, 'demand')
+  scan.add(chapter, { at: i, kind: 'wants' })
+  scan.causeOf(i)?.children.push(chapter)
 }
 
-export function scanBackoff(ledger: Ledger, i: number): void {
-  const workload = ledger.trace.whatOf(i) === 'armed' ? appOf(ledger, i) : null
-  const chapter = workload && ledger.current(workload, i)
-  if (chapter) ledger.add(chapter, { at: i, kind: 'backoff' })
+export function scanBackoff(scan: Scan, i: number): void {
+  const workload = scan.trace.whatOf(i) === 'armed' ? appOf(scan, i) : null
+  const chapter = workload && scan.current(workload, i)
+  if (chapter) scan.add(chapter, { at: i, kind: 'backoff' })
 }
 
 /** BCS looks for offers again after a task group has failed. */
-export function scanReschedule(ledger: Ledger, i: number): void {
-  const [, scheduler = '', name] = /^([^/]+)\/taskgroup:\d+\.([^.]+)\./.exec(ledger.from(i)) ?? []
+export function scanReschedule(scan: Scan, i: number): void {
+  const [, scheduler = '', name] = /^([^/]+)\/taskgroup:\d+\.([^.]+)\./.exec(scan.from(i)) ?? []
   if (name === undefined) return
-  const workload = ledger.app(baseComponentOf(scheduler), name)
+  const workload = scan.app(baseComponentOf(scheduler), name)
   if (workload.chapter && rootOf(workload.chapter).action?.do === 'stopProcess') return
   workload.unplaced += 1
-  ledger.setWanting(workload, true)
+  scan.setWanting(workload, true)
 }
 
 /** A result of one of Marathon's health checks. */
-export function scanHealth(ledger: Ledger, i: number): void {
-  const { trace } = ledger
-  const framework = baseComponentOf(ledger.from(i))
-  const workload = ledger.app(framework, trace.member(i, 'appId') ?? '')
+export function scanHealth(scan: Scan, i: number): void {
+  const { trace } = scan
+  const framework = baseComponentOf(scan.from(i))
+  const workload = scan.app(framework, trace.member(i, 'appId') ?? '')
   // Marathon calls the id of the instance `taskId` in the event of a failed check.
   const instance = trace.member(i, 'instanceId') ?? trace.member(i, 'taskId') ?? ''
   const task = workload.tasks.findLast(({ id }) => id.startsWith(instance))
   const isHealthy = trace.flag(i, 'alive') === true
-  if (!task || (!isHealthy && ledger.name(i) !== 'failed_health_check_event')) return
-  const chapter = ledger.current(workload, i)
-  if (chapter) ledger.add(chapter, { at: i, kind: isHealthy ? 'healthy' : 'unhealthy', task })
+  if (!task || (!isHealthy && scan.name(i) !== 'failed_health_check_event')) return
+  const chapter = scan.current(workload, i)
+  if (chapter) scan.add(chapter, { at: i, kind: isHealthy ? 'healthy' : 'unhealthy', task })
 }
 
 /** The jobs that the scenario gives to batch schedulers: the tasks of a framework that are due at the same time. */
 export class JobQueue {
-  private readonly ledger: Ledger
+  private readonly scan: Scan
   /** Latest first. */
   private readonly jobs: { readonly atMs: number; readonly framework: string; readonly specs: TaskSpec[] }[] = []
   nextMs = Infinity
 
-  constructor(ledger: Ledger) {
-    this.ledger = ledger
-    for (const spec of ledger.scenario.frameworks) {
+  constructor(scan: Scan) {
+    this.scan = scan
+    for (const spec of scan.scenario.frameworks) {
       if (spec.kind !== 'batch') continue
       const byTime = new Map<number, TaskSpec[]>()
       for (const task of spec.tasks) pushTo(byTime, Math.max(task.atMs, spec.startAtMs), task)
@@ -79,16 +79,16 @@ export class JobQueue {
 
   /** Begins the chapters of the jobs that are due at a record. */
   release(i: number): void {
-    const { ledger, jobs } = this
-    for (let job = jobs.at(-1); job && job.atMs <= ledger.ms(i); job = jobs.at(-1)) {
+    const { scan, jobs } = this
+    for (let job = jobs.at(-1); job && job.atMs <= scan.ms(i); job = jobs.at(-1)) {
       jobs.pop()
       // A framework that starts with a job joins first, and that has its outcome with the job's.
-      const isFirst = job.atMs === ledger.frameworks.get(job.framework)?.startAtMs
-      const join = isFirst ? joined(ledger, i, `framework:${job.framework}`) : null
-      const workload = ledger.job(job.framework, job.specs)
-      ledger.setWanting(workload, true)
-      const chapter = ledger.begin(workload, i, 'demand')
-      ledger.add(chapter, { at: i, kind: 'wants' }, job.atMs === 0)
+      const isFirst = job.atMs === scan.frameworks.get(job.framework)?.startAtMs
+      const join = isFirst ? joined(scan, i, `framework:${job.framework}`) : null
+      const workload = scan.job(job.framework, job.specs)
+      scan.setWanting(workload, true)
+      const chapter = scan.begin(workload, i, 'demand')
+      scan.add(chapter, { at: i, kind: 'wants' }, job.atMs === 0)
       if (join?.origin === 'join') join.children.push(chapter)
     }
     this.nextMs = jobs.at(-1)?.atMs ?? Infinity

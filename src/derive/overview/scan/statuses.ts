@@ -2,7 +2,7 @@
 import { faultOf } from './faults.ts'
 import { hasEnded, isKilledOnReturn } from '../facts.ts'
 import type { TaskEventKind } from './eventKinds.ts'
-import { endOf, type Ledger, type NewEvent } from './ledger.ts'
+import { endOf, type Scan, type NewEvent } from './scan.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import { addLaunchEvent, addressedTasks, taskIn, taskOf, tasksOfMachine } from './tasks.ts'
 import type { ChapterLog, Status, Task } from './types.ts'
@@ -10,47 +10,47 @@ import type { ChapterLog, Status, Task } from './types.ts'
 const STARTS: ReadonlySet<string> = new Set(['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING'])
 
 /** Adds news of a task to the chapter of its workload, and to that of the action or fault that caused it. */
-export function addNews(ledger: Ledger, task: Task, event: NewEvent, fault: ChapterLog | null): ChapterLog[] {
+export function addNews(scan: Scan, task: Task, event: NewEvent, fault: ChapterLog | null): ChapterLog[] {
   const { workload, target } = task
   const cause = target && !target.workload ? target : fault
-  const current = ledger.current(workload, event.at) ?? (cause ? null : ledger.begin(workload, event.at, 'loss'))
+  const current = scan.current(workload, event.at) ?? (cause ? null : scan.begin(workload, event.at, 'loss'))
   // A task that was given up concerns only the agent that brings it back.
   const isStray = cause && current && endOf(current) && isKilledOnReturn(task, event.at)
   const own = isStray ? null : current
-  if (own) ledger.add(own, event, cause !== null)
-  if (cause) ledger.add(cause, event)
+  if (own) scan.add(own, event, cause !== null)
+  if (cause) scan.add(cause, event)
   return [own, cause].filter((chapter) => chapter !== null)
 }
 
 export class StatusScan {
-  private readonly ledger: Ledger
+  private readonly scan: Scan
   /** By the ordinal of its newest message. */
   private readonly underWay = new Map<number, readonly [Task, Status]>()
   /** The messages of each task's newest command. */
   private readonly commands = new Map<Task, number[]>()
 
-  constructor(ledger: Ledger) {
-    this.ledger = ledger
+  constructor(scan: Scan) {
+    this.scan = scan
   }
 
   /** A message of steps 9 to 12. */
   hop(i: number): void {
-    const { ledger } = this
-    const step = ledger.trace.stepOf(i)
+    const { scan } = this
+    const step = scan.trace.stepOf(i)
     if (step < 9) return
-    const before = step > 9 ? ledger.causeIn(i, this.underWay) : undefined
+    const before = step > 9 ? scan.causeIn(i, this.underWay) : undefined
     if (before && before[1].step === step - 1) return this.extend(before[0], before[1], i, step)
     if (step === 12) return
-    const [id = '', state = ''] = [ledger.trace.member(i, 'taskId'), ledger.trace.member(i, 'state')]
+    const [id = '', state = ''] = [scan.trace.member(i, 'taskId'), scan.trace.member(i, 'state')]
     const task =
       step === 11
-        ? taskOf(ledger, baseComponentOf(ledger.to(i)), id)
-        : taskIn(ledger, i, step === 9 ? ledger.to(i) : ledger.from(i), id)
+        ? taskOf(scan, baseComponentOf(scan.to(i)), id)
+        : taskIn(scan, i, step === 9 ? scan.to(i) : scan.from(i), id)
     if (!task) return
     // An agent holds an update back until the one before is acknowledged, and repeats one that is not.
     const same = step === 10 ? task.statuses.filter((status) => status.state === state) : []
     const held = same.find((status) => status.step === 9)
-    const isResent = same.at(-1)?.messages.some((sent) => ledger.trace.stepOf(sent) === 10) ?? false
+    const isResent = same.at(-1)?.messages.some((sent) => scan.trace.stepOf(sent) === 10) ?? false
     if (held) this.extend(task, held, i, step)
     else this.begin(task, state, i, isResent)
   }
@@ -61,11 +61,11 @@ export class StatusScan {
     status.messages.push(i)
     status.step = step
     if (step === 11) task.reportedState = status.state
-    for (const chapter of status.chapters) this.ledger.mark(chapter, i)
+    for (const chapter of status.chapters) this.scan.mark(chapter, i)
   }
 
   private begin(task: Task, state: string, i: number, isResent: boolean): void {
-    const step = this.ledger.trace.stepOf(i)
+    const step = this.scan.trace.stepOf(i)
     const isFromMaster = step === 11
     // BCS reports a process that it restarts as being killed, and then as running.
     const isRestarted = step === 9 && state === 'TASK_RUNNING' && task.statuses.at(-1)?.state === 'TASK_KILLING'
@@ -77,82 +77,77 @@ export class StatusScan {
     task.statuses.push(status)
     this.extend(task, status, i, step)
     const event: NewEvent = { at: i, kind, messages: status.messages, task, status }
-    const isFailed = kind === 'health' && this.ledger.trace.flag(i, 'healthy') === false
+    const isFailed = kind === 'health' && this.scan.trace.flag(i, 'healthy') === false
     status.chapters.push(...this.file(task, isFailed ? { ...event, kind: 'healthFails' } : event, status))
   }
 
   private file(task: Task, event: NewEvent, { state, step }: Status): readonly ChapterLog[] {
-    const { ledger } = this
+    const { scan } = this
     const { kind, at } = event
     const isLaunch = STARTS.has(state) && step !== 11
-    if (kind === 'status' && isLaunch) return addLaunchEvent(ledger, task, event)
-    const fault = isLaunch ? null : faultOf(ledger, task, at)
-    if (kind === 'status' && !STARTS.has(state)) return addNews(ledger, task, event, fault)
+    if (kind === 'status' && isLaunch) return addLaunchEvent(scan, task, event)
+    const fault = isLaunch ? null : faultOf(scan, task, at)
+    if (kind === 'status' && !STARTS.has(state)) return addNews(scan, task, event, fault)
     // The rest repeats a state, or tells that a task is back. Neither begins a chapter.
-    const current = kind === 'confirm' ? null : ledger.current(task.workload, at)
+    const current = kind === 'confirm' ? null : scan.current(task.workload, at)
     const own = current && fault && endOf(current) ? null : current
-    if (own) ledger.add(own, event, fault !== null)
-    if (fault) ledger.add(fault, event)
+    if (own) scan.add(own, event, fault !== null)
+    if (fault) scan.add(fault, event)
     return [own, fault].filter((chapter) => chapter !== null)
   }
 
   /** Adds a message to those that it passes on, if it is their next hop. */
   private passOn(messages: number[] | null | undefined, i: number): void {
     const last = messages?.at(-1)
-    if (last !== undefined && this.ledger.to(last) === this.ledger.from(i)) messages?.push(i)
+    if (last !== undefined && this.scan.to(last) === this.scan.from(i)) messages?.push(i)
   }
 
   /** A KILL or a SHUTDOWN: from the scheduler to the master, to the agent, to the executor. */
   kill(i: number): void {
-    const { ledger } = this
-    for (const task of addressedTasks(ledger, i)) {
-      if (ledger.to(i) !== 'master') {
+    const { scan } = this
+    for (const task of addressedTasks(scan, i)) {
+      if (scan.to(i) !== 'master') {
         this.passOn(task.kill, i)
         continue
       }
       const messages = [i]
-      addNews(ledger, task, { at: i, kind: task.kill ? 'killAgain' : 'kill', messages, task }, faultOf(ledger, task, i))
+      addNews(scan, task, { at: i, kind: task.kill ? 'killAgain' : 'kill', messages, task }, faultOf(scan, task, i))
       task.kill = messages
     }
   }
 
   /** BCS' RELOAD or RESTART, on the same way as a kill. */
   command(i: number): void {
-    const { ledger, commands } = this
-    const data = ledger.trace.member(i, 'data')
+    const { scan, commands } = this
+    const data = scan.trace.member(i, 'data')
     if (data !== 'RELOAD' && data !== 'RESTART') return
-    for (const task of addressedTasks(ledger, i)) {
-      if (ledger.to(i) !== 'master') {
+    for (const task of addressedTasks(scan, i)) {
+      if (scan.to(i) !== 'master') {
         this.passOn(commands.get(task), i)
         continue
       }
       const messages = [i]
       commands.set(task, messages)
-      addNews(
-        ledger,
-        task,
-        { at: i, kind: data === 'RELOAD' ? 'reloadCommand' : 'restartCommand', messages, task },
-        null,
-      )
+      addNews(scan, task, { at: i, kind: data === 'RELOAD' ? 'reloadCommand' : 'restartCommand', messages, task }, null)
     }
   }
 
   /** An agent destroys an executor that it had told to shut down. */
   destroyed(i: number): void {
-    const { ledger } = this
-    if (ledger.trace.text(ledger.trace.link[i] as number) !== 'terminating.asked') return
-    for (const task of tasksOfMachine(ledger, i))
-      if (task.kill) addNews(ledger, task, { at: i, kind: 'destroyed', task }, null)
+    const { scan } = this
+    if (scan.trace.text(scan.trace.link[i] as number) !== 'terminating.asked') return
+    for (const task of tasksOfMachine(scan, i))
+      if (task.kill) addNews(scan, task, { at: i, kind: 'destroyed', task }, null)
   }
 
   /** A note on a task whose id follows the prefix of a component: `task:ID`, `process:ID`. */
   note(i: number, component: string, kind: TaskEventKind): void {
-    const { ledger } = this
-    const tasks = ledger.tasks.get(component.slice(component.indexOf(':') + 1))
+    const { scan } = this
+    const tasks = scan.tasks.get(component.slice(component.indexOf(':') + 1))
     const task = tasks?.findLast(({ kill }) => kill !== null) ?? tasks?.at(-1)
     if (!task) return
-    if (kind === 'daemonStarts' && hasEnded(task, i)) addNews(ledger, task, { at: i, kind: 'orphan', task }, null)
-    else if (kind === 'daemonStarts' || kind === 'download') addLaunchEvent(ledger, task, { at: i, kind, task })
-    else addNews(ledger, task, { at: i, kind, task }, faultOf(ledger, task, i))
+    if (kind === 'daemonStarts' && hasEnded(task, i)) addNews(scan, task, { at: i, kind: 'orphan', task }, null)
+    else if (kind === 'daemonStarts' || kind === 'download') addLaunchEvent(scan, task, { at: i, kind, task })
+    else addNews(scan, task, { at: i, kind, task }, faultOf(scan, task, i))
   }
 }

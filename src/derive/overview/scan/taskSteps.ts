@@ -7,7 +7,7 @@ import { causeIn, isServing, versionAt } from '../facts.ts'
 import { proofMs } from '../waits.ts'
 import { isKind } from './eventKinds.ts'
 import { faultOf } from './faults.ts'
-import { endOf, type Ledger, taskCount, WAIT_MS } from './ledger.ts'
+import { endOf, type Scan, taskCount, WAIT_MS } from './scan.ts'
 import { addNews } from './statuses.ts'
 import { addTask, taskOf } from './tasks.ts'
 import type { ChapterLog, Task, Workload } from './types.ts'
@@ -20,14 +20,14 @@ const REQUESTED: ReadonlySet<EndCause | null> = new Set(['upgrade', 'scale', 'de
 const FAILURES: ReadonlySet<EndCause | null> = new Set(['failed', 'memory', 'health', 'overdue', 'invalid', 'finished'])
 
 /** The scan's task for one of the history. Tasks of an imported cluster have no ACCEPT, and are added here. */
-export function taskFor(ledger: Ledger, history: TaskHistory): Task {
+export function taskFor(scan: Scan, history: TaskHistory): Task {
   const { id, agent, workload } = history
-  const bound = ledger.tasks.get(id)?.find((task) => task.history === history)
+  const bound = scan.tasks.get(id)?.find((task) => task.history === history)
   if (bound) return bound
-  const framework = ledger.idOf(workload.framework)
-  const known = taskOf(ledger, framework, id)
+  const framework = scan.idOf(workload.framework)
+  const known = taskOf(scan, framework, id)
   const reportedState = history.steps[0]?.state === 'launching' ? 'TASK_STAGING' : 'TASK_RUNNING'
-  const task = known && !known.history ? known : addTask(ledger, framework, id, agent, { reportedState })
+  const task = known && !known.history ? known : addTask(scan, framework, id, agent, { reportedState })
   task.history = history
   return task
 }
@@ -52,14 +52,14 @@ function countStep({ workload }: Task, before: TaskStep | undefined, step: TaskS
 }
 
 /** The record with which the news of a task began: its first message may be older than the master's knowledge. */
-export function newsBegin(ledger: Ledger, chapter: ChapterLog | null, task: Task, i: number): number {
-  const earliest = Math.max(firstAt(ledger, ledger.ms(i) - WAIT_MS), chapter?.ends.at(-1)?.at ?? chapter?.first ?? 0)
+export function newsBegin(scan: Scan, chapter: ChapterLog | null, task: Task, i: number): number {
+  const earliest = Math.max(firstAt(scan, scan.ms(i) - WAIT_MS), chapter?.ends.at(-1)?.at ?? chapter?.first ?? 0)
   let begin = i
   for (let k = (chapter?.events.length ?? 0) - 1; chapter && k >= 0; k -= 1) {
     const { at, kind, status, task: own } = chapter.events[k] as ChapterLog['events'][number]
     if (at <= earliest) break
     const isEnding = kind === 'status' && !/^TASK_(?:STAGING|STARTING|RUNNING)$/.test(status?.state ?? '')
-    const isNow = ledger.ms(i) - ledger.ms(at) < AT_ONCE_MS && isKind(kind, 'healthFails', 'unhealthy')
+    const isNow = scan.ms(i) - scan.ms(at) < AT_ONCE_MS && isKind(kind, 'healthFails', 'unhealthy')
     if (own === task && (isEnding || isNow || isKind(kind, 'kill', 'processExits', 'removedWith'))) begin = at
   }
   return begin
@@ -73,68 +73,67 @@ function isOwnFault({ target, workload, history }: Task, step: TaskStep): boolea
 }
 
 /** The chapter that tells a loss: the current one while it is under way or has run only briefly, else a new one. */
-function chapterForLoss(ledger: Ledger, task: Task, step: TaskStep, fault: ChapterLog | null): ChapterLog {
+function chapterForLoss(scan: Scan, task: Task, step: TaskStep, fault: ChapterLog | null): ChapterLog {
   const { workload } = task
   const i = step.ordinal
-  const current = ledger.current(workload, i)
+  const current = scan.current(workload, i)
   const end = current && endOf(current)
   if (current && !end && !(current.wait && fault)) return current
-  const isBrief = current && end && step.atMs - end.at < proofMs(ledger, current, i)
-  const isSameLoss = end && current.origin === 'loss' && step.atMs - ledger.ms(current.first) < AT_ONCE_MS
+  const isBrief = current && end && step.atMs - end.at < proofMs(scan, current, i)
+  const isSameLoss = end && current.origin === 'loss' && step.atMs - scan.ms(current.first) < AT_ONCE_MS
   if (!current || !(isSameLoss || (isBrief && fault === null && isOwnFault(task, step))))
-    return ledger.begin(workload, i, 'loss', newsBegin(ledger, current, task, i))
-  ledger.setEnd(current, i, null)
-  ledger.touched.add(workload)
+    return scan.begin(workload, i, 'loss', newsBegin(scan, current, task, i))
+  scan.setEnd(current, i, null)
+  scan.touched.add(workload)
   return current
 }
 
-function scanLoss(ledger: Ledger, task: Task, step: TaskStep): void {
+function scanLoss(scan: Scan, task: Task, step: TaskStep): void {
   const { workload, target, agent } = task
   const i = step.ordinal
-  const link = step.state === 'unhealthy' ? ledger.watcher(`link:agent:${agent} framework:${workload.framework}`) : null
-  const fault = link?.kind === 'fault' ? link : faultOf(ledger, task, i)
+  const link = step.state === 'unhealthy' ? scan.watcher(`link:agent:${agent} framework:${workload.framework}`) : null
+  const fault = link?.kind === 'fault' ? link : faultOf(scan, task, i)
   // The chapter of the action or the fault tells it, if the task is not replaced.
   if (workload.id === '' && (target !== null || (fault !== null && !workload.chapter))) return
-  const chapter = chapterForLoss(ledger, task, step, fault)
+  const chapter = chapterForLoss(scan, task, step, fault)
   chapter.losses.push({ at: i, task })
-  ledger.mark(chapter, i)
+  scan.mark(chapter, i)
   if (fault && workload.id !== '' && !fault.children.includes(chapter)) fault.children.push(chapter)
 }
 
-function scanFailure(ledger: Ledger, task: Task, i: number): void {
+function scanFailure(scan: Scan, task: Task, i: number): void {
   const { workload } = task
-  const current = ledger.current(workload, i)
+  const current = scan.current(workload, i)
   // A scheduler that does not hear of the failure has that as its trouble.
-  if (!current || endOf(current) || schedulerTrouble(momentAt(ledger, i), workload.framework)) return
-  const chapter = current.wait ? ledger.begin(workload, i, 'sequel', newsBegin(ledger, current, task, i)) : current
+  if (!current || endOf(current) || schedulerTrouble(momentAt(scan, i), workload.framework)) return
+  const chapter = current.wait ? scan.begin(workload, i, 'sequel', newsBegin(scan, current, task, i)) : current
   chapter.failures.push({ at: i, task })
-  ledger.mark(chapter, i)
+  scan.mark(chapter, i)
 }
 
 /** The master is wrong about a task, or no longer: the fault that took its agent away tells that. */
-function scanFact(ledger: Ledger, task: Task, { ordinal, atMs }: TaskStep, before: TaskStep | undefined): void {
-  const fault = ledger.watcher(`agent:${task.agent}`)
+function scanFact(scan: Scan, task: Task, { ordinal, atMs }: TaskStep, before: TaskStep | undefined): void {
+  const fault = scan.watcher(`agent:${task.agent}`)
   if (fault?.kind !== 'fault' || !fault.action) return
-  const trouble = stepAt(ledger.history.component(task.agent)?.steps ?? [], ordinal)
-  if (before?.fact === null && trouble?.atMs === atMs) fault.losses.push({ at: ordinal, task })
-  ledger.mark(fault, ordinal)
+  const trouble = stepAt(scan.history.component(task.agent)?.steps ?? [], ordinal)
+  if (before?.discrepancy === null && trouble?.atMs === atMs) fault.losses.push({ at: ordinal, task })
+  scan.mark(fault, ordinal)
 }
 
-export function scanTaskStep(ledger: Ledger, task: Task, step: TaskStep): void {
+export function scanTaskStep(scan: Scan, task: Task, step: TaskStep): void {
   const { workload, history, contest, target } = task
   const i = step.ordinal
   const before = history?.steps[history.steps.lastIndexOf(step) - 1]
   const cause = causeIn(step)
   const endsNow = step.state === 'ended' && before?.state !== 'ended'
   if (workload.id === '') countStep(task, before, step)
-  if (step.fact !== (before?.fact ?? null)) scanFact(ledger, task, step, before)
+  if (step.discrepancy !== (before?.discrepancy ?? null)) scanFact(scan, task, step, before)
   const isDone = step.state === 'ended' && cause === 'finished' && step.end.planned
   const isRequested = REQUESTED.has(cause) && task.target === null
   // A state that did not last a millisecond was only a step of the master's bookkeeping.
   const hasServed = isServing(before) && before?.atMs !== step.atMs
-  if (hasServed && !isServing(step) && !isRequested && !isDone) scanLoss(ledger, task, step)
-  if (endsNow && cause === 'teardown')
-    addNews(ledger, task, { at: i, kind: 'removedWith', task }, faultOf(ledger, task, i))
-  if (endsNow && workload.id !== '' && isOwnFault(task, step)) scanFailure(ledger, task, i)
-  for (const chapter of [workload.chapter, contest, target]) if (chapter) ledger.mark(chapter, i)
+  if (hasServed && !isServing(step) && !isRequested && !isDone) scanLoss(scan, task, step)
+  if (endsNow && cause === 'teardown') addNews(scan, task, { at: i, kind: 'removedWith', task }, faultOf(scan, task, i))
+  if (endsNow && workload.id !== '' && isOwnFault(task, step)) scanFailure(scan, task, i)
+  for (const chapter of [workload.chapter, contest, target]) if (chapter) scan.mark(chapter, i)
 }

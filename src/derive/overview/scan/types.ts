@@ -101,7 +101,7 @@ export interface Event {
   /** `sent` records; empty for a note. */
   readonly messages: readonly number[]
   /** Whether Next passes it here: it stops for it in another chapter, or nowhere. */
-  readonly isEcho: boolean
+  readonly isSkippedByNext: boolean
   /** The agent, framework or message that it is about. */
   readonly subject?: string
   readonly task?: Task
@@ -162,7 +162,7 @@ export interface ChapterLog {
   /** The lasting cause for which its workload waits, from the record `at` on. A chapter has one at most. */
   wait: { readonly at: number; readonly why: Why; readonly seen: Moment } | null
   /** Its age from which the causes of its waits are looked up; null in its first seconds. */
-  patienceMs: number | null
+  diagnoseAfterMs: number | null
   /** The record from which it gets the events of its workload; Infinity while its request has no answer. */
   opened: number
   /** The next chapter of its workload, which gets the events from the record `from` on, as is known from `at` on. */

@@ -33,7 +33,7 @@ import type { Notes } from '../note.ts'
 import { masterOf } from './flags.ts'
 import { appsOf, needFeatures } from './marathon.ts'
 import { Names } from './names.ts'
-import { Room } from './room.ts'
+import { FreeResources } from './freeResources.ts'
 import { appsByMarathon, type SavedApps, type SavedByMarathon } from './savedApps.ts'
 import type { DumpedAgent, DumpedCluster, DumpedExecutor, DumpedFramework, DumpedTask, HeldTask } from './types.ts'
 
@@ -46,7 +46,7 @@ export interface Beside extends SavedByMarathon {
 interface AgentSlot {
   readonly agent: DumpedAgent
   readonly id: string
-  readonly room: Room
+  readonly freeResources: FreeResources
   readonly tasks: RunningDocument[]
   readonly executors: ExecutorDocument[]
   /** Resources of the assigned tasks and executors, by name only. */
@@ -73,7 +73,10 @@ export function scenarioOf(cluster: DumpedCluster, beside: Beside, notes: Notes)
   const places = new Map(
     cluster.agents.map((agent): [string, AgentSlot] => {
       const id = names.idFor(agent.hostname || agent.id)
-      return [agent.id, { agent, id, room: new Room(agent.total), tasks: [], executors: [], held: NO_RESOURCES }]
+      return [
+        agent.id,
+        { agent, id, freeResources: new FreeResources(agent.total), tasks: [], executors: [], held: NO_RESOURCES },
+      ]
     }),
   )
   for (const owner of owners) putAll(owner, places, notes)
@@ -113,7 +116,7 @@ function putAll(owner: Owner, places: ReadonlyMap<string, AgentSlot>, notes: Not
 
 function putExecutor(owner: Owner, executor: DumpedExecutor, place: AgentSlot | undefined, notes: Notes): void {
   const role = executor.role || owner.role
-  const held = place?.room.take(executor.resources, role)
+  const held = place?.freeResources.take(executor.resources, role)
   if (!place || !held) return notes.add(place ? 'taskTooLarge' : 'taskWithoutAgent', executor.id)
   place.executors.push({
     id: executor.id,
@@ -134,7 +137,7 @@ function putTask(owner: Owner, task: DumpedTask, place: AgentSlot, notes: Notes)
   const role = task.role || owner.role
   if (state === undefined || !isTaskId(task.id)) return notes.add('taskUnreadable', task.id)
   // A task that has ended and waits for its acknowledgement uses no resources.
-  const held = isTerminal(state) ? task.resources : place.room.take(task.resources, role)
+  const held = isTerminal(state) ? task.resources : place.freeResources.take(task.resources, role)
   if (!held) return notes.add('taskTooLarge', task.id)
   place.tasks.push({
     id: task.id,
@@ -161,13 +164,13 @@ function takeRest(
 ): readonly FrameworkDocument[] {
   let nobody: string | null = null
   for (const place of places.values()) {
-    const { agent, room } = place
+    const { agent, freeResources } = place
     const rest =
       agent.used && subtractResources(agent.used, place.held).filter(({ milli, ranges }) => ranges || milli > 10)
     if (!rest || rest.length === 0) continue
     const owner = owners.find(({ framework }) => agent.frameworkIds.includes(framework.id))
-    const role = owner?.role ?? room.left.find((resource) => resource.role !== '*')?.role ?? '*'
-    const held = room.take(rest, role)
+    const role = owner?.role ?? freeResources.left.find((resource) => resource.role !== '*')?.role ?? '*'
+    const held = freeResources.take(rest, role)
     if (!held) continue
     nobody ??= owner ? null : names.idFor('in-use')
     const id = `in-use-on-${place.id}`

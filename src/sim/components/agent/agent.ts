@@ -5,7 +5,7 @@ import { on } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
 import { findLeader, masterExited } from '../detector.ts'
 import { EXECUTOR_DEFINITIONS } from '../executor/definitions.ts'
-import { type AgentApi, AgentBooks, type AgentInput } from './books.ts'
+import { type AgentApi, AgentData, type AgentInput } from './data.ts'
 import { AGENT_EXECUTOR } from './executorEffects.ts'
 import * as executors from './executorRegistration.ts'
 import * as kill from './kill.ts'
@@ -19,7 +19,7 @@ import * as reservations from './reservations.ts'
 import * as sandboxes from './sandboxes.ts'
 import * as status from './statusUpdates.ts'
 import { UPDATES, UPDATES_TASK } from './updates.ts'
-import type { UpdatesInput } from './updatesBooks.ts'
+import type { UpdatesInput } from './updatesData.ts'
 
 /** The effect that answers the sender with an empty message. */
 function answering(name: 'PongSlaveMessage' | '202' | '503'): Effect<AgentApi> {
@@ -86,7 +86,7 @@ export const AGENT_EFFECTS = {
 const AGENT: Definition = defineComponent<AgentApi>({
   kind: 'agent',
   machine: agentMachine,
-  books: (input) => new AgentBooks(input as AgentInput),
+  data: (input) => new AgentData(input as AgentInput),
   effects: AGENT_EFFECTS,
 })
 

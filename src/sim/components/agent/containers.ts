@@ -7,7 +7,7 @@ import { NANOS_PER_MS } from '#base/units.ts'
 import type { CommandInfo, ContainerInfo, ExecutorInfo, TaskInfo } from '#model/messages/objects.ts'
 import type { ProcessPlan } from '../../kernel/definition.ts'
 import type { ExecutorInput, NestedPull } from '../executor/input.ts'
-import { type AgentApi, agentId, type ExecutorBook, executorsOf, frameworkOf } from './books.ts'
+import { type AgentApi, agentId, type ExecutorEntry, executorsOf, frameworkOf } from './data.ts'
 import { agentDisk } from './disk.ts'
 import type { ExecutorMachineInput } from './executorMachine.ts'
 import { type FailingSteps, failingSteps, failuresNow } from './launchFailures.ts'
@@ -24,7 +24,7 @@ const OVERHEAD = 'cpus:0.1;mem:32'
 export function executorForCommand(api: AgentApi, task: TaskInfo, frameworkId: string): ExecutorInfo {
   const { killPolicy, container } = task
   const docker = container?.type === 'DOCKER'
-  const v1 = api.books.spec.flags.httpCommandExecutor && !docker
+  const v1 = api.data.spec.flags.httpCommandExecutor && !docker
   return {
     executorId: task.taskId,
     frameworkId,
@@ -42,8 +42,8 @@ export function withApi(info: ExecutorInfo): ExecutorInfo {
   return { ...info, api: info.type === 'DEFAULT' ? 'v1' : (info.api ?? 'v0') }
 }
 
-function isReused({ books }: AgentApi, container: ContainerInfo | undefined, failing: FailingSteps): boolean {
-  return books.images.has(container?.image ?? '') && container?.forcePullImage !== true && !failing.isImageBroken
+function isReused({ data }: AgentApi, container: ContainerInfo | undefined, failing: FailingSteps): boolean {
+  return data.images.has(container?.image ?? '') && container?.forcePullImage !== true && !failing.isImageBroken
 }
 
 /**
@@ -53,7 +53,7 @@ function isReused({ books }: AgentApi, container: ContainerInfo | undefined, fai
 function pullMs(api: AgentApi, container: ContainerInfo | undefined, failing: FailingSteps): number | null {
   const image = container?.image
   if (image === undefined) return null
-  const { images, spec } = api.books
+  const { images, spec } = api.data
   const there = images.get(image) ?? 0
   if (isReused(api, container, failing)) return there > api.now ? there - api.now : null
   if (failing.steps.includes('pull')) return nextInt(api.rng, spec.fetchMs[0], spec.fetchMs[1])
@@ -64,7 +64,7 @@ function pullMs(api: AgentApi, container: ContainerInfo | undefined, failing: Fa
 }
 
 /** Begins to pull the images of the task groups that wait for a default executor. */
-function nestedPulls(api: AgentApi, { info, queued }: ExecutorBook): readonly NestedPull[] {
+function nestedPulls(api: AgentApi, { info, queued }: ExecutorEntry): readonly NestedPull[] {
   if (info.type !== 'DEFAULT') return []
   return [...queued.values()].flatMap(({ taskId, container, command }) => {
     const failing = failuresNow(api, agentId(api), command)
@@ -78,24 +78,24 @@ function nestedPulls(api: AgentApi, { info, queued }: ExecutorBook): readonly Ne
  * Forgets an image whose pull has failed, unless other containers wait for it. A pull that only outlasts its container
  * continues, as the Docker daemon keeps the layers.
  */
-export function cancelPull(api: AgentApi, ended: ExecutorBook): void {
-  const { books } = api
+export function cancelPull(api: AgentApi, ended: ExecutorEntry): void {
+  const { data } = api
   const image = ended.info.container?.image
-  if (image === undefined || (books.images.get(image) ?? 0) <= api.now) return
-  const waits = ({ info, machine }: ExecutorBook): boolean =>
+  if (image === undefined || (data.images.get(image) ?? 0) <= api.now) return
+  const waits = ({ info, machine }: ExecutorEntry): boolean =>
     info.container?.image === image && /^registering\.(?:pulling|fetching)$/.test(api.stateOf(machine) ?? '')
-  if ([...executorsOf(books)].some((other) => other !== ended && waits(other))) return
-  books.images.delete(image)
+  if ([...executorsOf(data)].some((other) => other !== ended && waits(other))) return
+  data.images.delete(image)
   delete agentDisk(api).images[image]
 }
 
 /** Time to fetch the uris, which are fetched in sequence, or null if there are none. */
 function fetchMs(api: AgentApi, command: CommandInfo | undefined): number | null {
   const uris = command?.uris ?? []
-  return uris.length === 0 ? null : uris.reduce((sum) => sum + nextInt(api.rng, ...api.books.spec.fetchMs), 0)
+  return uris.length === 0 ? null : uris.reduce((sum) => sum + nextInt(api.rng, ...api.data.spec.fetchMs), 0)
 }
 
-export function machineInput(api: AgentApi, executor: ExecutorBook): ExecutorMachineInput {
+export function machineInput(api: AgentApi, executor: ExecutorEntry): ExecutorMachineInput {
   const { frameworkId, executorId, info } = executor
   const failing = failingSteps(api, agentId(api), executor)
   return {
@@ -105,15 +105,15 @@ export function machineInput(api: AgentApi, executor: ExecutorBook): ExecutorMac
     docker: info.container?.type === 'DOCKER',
     pullMs: pullMs(api, info.container, failing),
     fetchMs: fetchMs(api, info.command),
-    launchMs: nextInt(api.rng, ...api.books.spec.containerLaunchMs),
+    launchMs: nextInt(api.rng, ...api.data.spec.containerLaunchMs),
     failing: failing.steps,
   }
 }
 
-export function graceMs(api: AgentApi, { info }: ExecutorBook): number {
+export function graceMs(api: AgentApi, { info }: ExecutorEntry): number {
   const { shutdownGracePeriod } = info
   if (shutdownGracePeriod !== undefined) return Math.ceil(shutdownGracePeriod / NANOS_PER_MS)
-  return api.books.spec.flags.executorShutdownGracePeriodMs
+  return api.data.spec.flags.executorShutdownGracePeriodMs
 }
 
 /**
@@ -121,24 +121,24 @@ export function graceMs(api: AgentApi, { info }: ExecutorBook): number {
  */
 const PROCESS_EXECUTOR = './bcs-process-executor'
 
-function driverKind({ info }: ExecutorBook): string {
+function driverKind({ info }: ExecutorEntry): string {
   if (info.command?.value === PROCESS_EXECUTOR) return 'process-driver'
   return info.api === 'v1' ? 'exec-library' : 'execdriver'
 }
 
-function codeKind({ generated, info }: ExecutorBook): string {
+function codeKind({ generated, info }: ExecutorEntry): string {
   if (!generated && info.command?.value === PROCESS_EXECUTOR) return 'process-executor'
   if (generated) return info.container?.type === 'DOCKER' ? 'docker-executor' : 'command-executor'
   return info.type === 'DEFAULT' ? 'default-executor' : 'custom-executor'
 }
 
-export function containerPlan(api: AgentApi, executor: ExecutorBook, pulls: readonly NestedPull[] = []): ProcessPlan {
+export function containerPlan(api: AgentApi, executor: ExecutorEntry, pulls: readonly NestedPull[] = []): ProcessPlan {
   const { key, executorId, frameworkId, checkpoint, info } = executor
-  const { spec } = api.books
+  const { spec } = api.data
   const { info: frameworkInfo } = frameworkOf(api, executor)
   const input: ExecutorInput = {
     agent: spec.id,
-    slaveId: api.books.info.id ?? '',
+    slaveId: api.data.info.id ?? '',
     driver: executor.driver,
     code: `executor:${key}@${spec.id}`,
     framework: frameworkInfo.name,
@@ -166,14 +166,14 @@ export function containerPlan(api: AgentApi, executor: ExecutorBook, pulls: read
 }
 
 /** Starts the process of the executor and subscribes to its end. */
-export function startContainer(api: AgentApi, executor: ExecutorBook): void {
+export function startContainer(api: AgentApi, executor: ExecutorEntry): void {
   agentDisk(api).containers[executor.key] = true
   api.startProcess(containerPlan(api, executor, nestedPulls(api, executor)))
   api.link(executor.driver)
 }
 
 /** Kills all processes of the container. Returns false if none was running. */
-export function destroyContainer(api: AgentApi, executor: ExecutorBook): boolean {
+export function destroyContainer(api: AgentApi, executor: ExecutorEntry): boolean {
   if (!api.isUp(executor.driver)) return false
   executor.destroyed = true
   api.endProcess(executor.process)

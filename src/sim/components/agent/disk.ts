@@ -1,20 +1,20 @@
 /**
  * An agent's data on disk. Its id and its draining state are always stored, frameworks with their executors and tasks
- * only if the framework uses checkpoints. The records of the status-update streams are separate (`updatesBooks.ts`).
+ * only if the framework uses checkpoints. The records of the status-update streams are separate (`updatesData.ts`).
  * Source: slave.cpp, recover.
  */
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { TaskInfo } from '#model/messages/objects.ts'
-import type { AgentApi, Draining, ExecutorBook, FrameworkBook } from './books.ts'
+import type { AgentApi, Draining, ExecutorEntry, FrameworkEntry } from './data.ts'
 
 export interface ExecutorFile extends Pick<
-  ExecutorBook,
+  ExecutorEntry,
   'key' | 'info' | 'generated' | 'containerId' | 'pid' | 'heard'
 > {
   readonly tasks: Record<string, TaskInfo>
 }
 
-export interface FrameworkFile extends Pick<FrameworkBook, 'id' | 'info' | 'pid'> {
+export interface FrameworkFile extends Pick<FrameworkEntry, 'id' | 'info' | 'pid'> {
   readonly executors: Record<string, ExecutorFile>
 }
 
@@ -55,23 +55,23 @@ export function forgetIdentity(api: AgentApi): void {
   Object.assign(agentDisk(api).containers, containers)
 }
 
-export function checkpointFramework(api: AgentApi, { id, info, pid }: FrameworkBook): void {
+export function checkpointFramework(api: AgentApi, { id, info, pid }: FrameworkEntry): void {
   const { frameworks } = agentDisk(api)
   if (info.checkpoint) frameworks[id] = { id, info, pid, executors: frameworks[id]?.executors ?? {} }
 }
 
-function executorFile(api: AgentApi, executor: ExecutorBook): ExecutorFile | undefined {
+function executorFile(api: AgentApi, executor: ExecutorEntry): ExecutorFile | undefined {
   return agentDisk(api).frameworks[executor.frameworkId]?.executors[executor.executorId]
 }
 
-export function checkpointExecutor(api: AgentApi, executor: ExecutorBook): void {
+export function checkpointExecutor(api: AgentApi, executor: ExecutorEntry): void {
   const { executorId, key, info, generated, containerId, pid, heard } = executor
   const framework = agentDisk(api).frameworks[executor.frameworkId]
   if (executor.checkpoint && framework)
     framework.executors[executorId] = { key, info, generated, containerId, pid, heard, tasks: {} }
 }
 
-export function checkpointPid(api: AgentApi, executor: ExecutorBook): void {
+export function checkpointPid(api: AgentApi, executor: ExecutorEntry): void {
   const file = executorFile(api, executor)
   if (file) file.pid = executor.pid
 }
@@ -80,29 +80,29 @@ export function checkpointPid(api: AgentApi, executor: ExecutorBook): void {
  * Stores that the executor has sent a status update. Mesos derives this from the stored statuses, which are removed
  * here once they are acknowledged. Source: slave.cpp, everSentTask.
  */
-export function checkpointHeard(api: AgentApi, executor: ExecutorBook): void {
+export function checkpointHeard(api: AgentApi, executor: ExecutorEntry): void {
   if (executor.heard) return
   executor.heard = true
   const file = executorFile(api, executor)
   if (file) file.heard = true
 }
 
-export function checkpointTask(api: AgentApi, executor: ExecutorBook, task: TaskInfo): void {
+export function checkpointTask(api: AgentApi, executor: ExecutorEntry, task: TaskInfo): void {
   const file = executorFile(api, executor)
   if (file) file.tasks[task.taskId] = task
 }
 
-export function checkpointedTasks(api: AgentApi, executor: ExecutorBook): readonly TaskInfo[] {
+export function checkpointedTasks(api: AgentApi, executor: ExecutorEntry): readonly TaskInfo[] {
   return Object.values(executorFile(api, executor)?.tasks ?? {})
 }
 
 /** Removes a task whose updates are all acknowledged, so that it is not recovered. */
-export function forgetTask(api: AgentApi, executor: ExecutorBook, taskId: string): void {
+export function forgetTask(api: AgentApi, executor: ExecutorEntry, taskId: string): void {
   const file = executorFile(api, executor)
   if (file) delete file.tasks[taskId]
 }
 
-export function forgetExecutor(api: AgentApi, executor: ExecutorBook): void {
+export function forgetExecutor(api: AgentApi, executor: ExecutorEntry): void {
   const framework = agentDisk(api).frameworks[executor.frameworkId]
   if (framework) delete framework.executors[executor.executorId]
 }

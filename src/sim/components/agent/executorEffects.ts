@@ -1,4 +1,4 @@
-/** Effects of an executor's machine on its agent's books. Source: slave.cpp. */
+/** Effects of an executor's machine on its agent's data. Source: slave.cpp. */
 import { nextInt } from '#base/rng.ts'
 import { evolve } from '#model/dialects.ts'
 import type { StatusUpdate, TaskInfo } from '#model/messages/objects.ts'
@@ -6,7 +6,7 @@ import type { ExecutorEvents } from '#model/messages/executorBodies.ts'
 import type { Definition, Effects, SimEvent } from '../../kernel/definition.ts'
 import { defineComponent } from '../define.ts'
 import { durationText } from '../durationText.ts'
-import { type AgentApi, type ExecutorBook, frameworkOf, ownExecutor, stateFor, type Termination } from './books.ts'
+import { type AgentApi, type ExecutorEntry, frameworkOf, ownExecutor, stateFor, type Termination } from './data.ts'
 import { cancelPull, destroyContainer, graceMs, startContainer } from './containers.ts'
 import { agentDisk, checkpointedTasks, checkpointPid } from './disk.ts'
 import { executorMachine } from './executorMachine.ts'
@@ -26,11 +26,11 @@ export const REAP_INTERVAL_MS = 100
 
 function watchRegistration(api: AgentApi): void {
   if ((api.context as { recovered: boolean }).recovered) return
-  const { executorRegistrationTimeoutMs } = api.books.spec.flags
+  const { executorRegistrationTimeoutMs } = api.data.spec.flags
   api.arm('executorRegistrationTimeout', executorRegistrationTimeoutMs, { type: 'executorRegistrationTimeout' })
 }
 
-function takeAddress(api: AgentApi, event: SimEvent): ExecutorBook {
+function takeAddress(api: AgentApi, event: SimEvent): ExecutorEntry {
   const executor = ownExecutor(api)
   executor.pid = event.from ?? null
   api.link(executor.driver)
@@ -46,7 +46,7 @@ function updateContainer(api: AgentApi): void {
 function registered(api: AgentApi, event: SimEvent): void {
   const executor = takeAddress(api, event)
   const { id: frameworkId, info: frameworkInfo } = frameworkOf(api, executor)
-  const { info: slaveInfo } = api.books
+  const { info: slaveInfo } = api.data
   const body = { executorInfo: executor.info, frameworkId, frameworkInfo, slaveId: slaveInfo.id ?? '', slaveInfo }
   api.send(event.from ?? '', 'ExecutorRegisteredMessage', body)
   updateContainer(api)
@@ -58,11 +58,11 @@ interface Return {
 }
 
 /**
- * Compares a returning executor's tasks and updates with the agent's books. Unknown updates are handled; launched tasks
+ * Compares a returning executor's tasks and updates with the agent's data. Unknown updates are handled; launched tasks
  * that the executor never received are dropped. An executor that never got a task is shut down; the function then
  * returns false. Source: slave.cpp, reregisterExecutor, subscribe.
  */
-function takeBack(api: AgentApi, executor: ExecutorBook, { tasks, updates }: Return): boolean {
+function takeBack(api: AgentApi, executor: ExecutorEntry, { tasks, updates }: Return): boolean {
   for (const update of updates) statusUpdate(api, update, executor.pid ?? '')
   const { info, id: frameworkId } = frameworkOf(api, executor)
   const known = new Set(tasks.map(({ taskId }) => taskId))
@@ -84,7 +84,7 @@ function takeBack(api: AgentApi, executor: ExecutorBook, { tasks, updates }: Ret
 
 function reregistered(api: AgentApi, event: SimEvent): void {
   const executor = takeAddress(api, event)
-  const { info: slaveInfo } = api.books
+  const { info: slaveInfo } = api.data
   api.send(event.from ?? '', 'ExecutorReregisteredMessage', { slaveId: slaveInfo.id ?? '', slaveInfo })
   if (takeBack(api, executor, event as unknown as Return)) updateContainer(api)
 }
@@ -92,7 +92,7 @@ function reregistered(api: AgentApi, event: SimEvent): void {
 function subscribed(api: AgentApi, event: SimEvent): void {
   const executor = takeAddress(api, event)
   const { info: frameworkInfo } = frameworkOf(api, executor)
-  const { info: agentInfo } = api.books
+  const { info: agentInfo } = api.data
   const { info: executorInfo, containerId } = executor
   const body: ExecutorEvents['SUBSCRIBED'] = { executorInfo, frameworkInfo, agentInfo, containerId }
   api.send(event.from ?? '', '200', {})
@@ -108,7 +108,7 @@ function beat(api: AgentApi): void {
   api.arm('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { periodic: true })
 }
 
-function sendTask(api: AgentApi, executor: ExecutorBook, task: TaskInfo): void {
+function sendTask(api: AgentApi, executor: ExecutorEntry, task: TaskInfo): void {
   const { id: frameworkId, info: framework } = frameworkOf(api, executor)
   const pid = executor.pid ?? ''
   if (executor.info.api === 'v1') return api.send(pid, 'LAUNCH', { task: evolve(task) })
@@ -138,7 +138,7 @@ function askToShutDown(api: AgentApi): void {
   api.arm('executorShutdownGrace', graceMs(api, executor), { type: 'executorShutdownGrace' })
 }
 
-function note(make: (api: AgentApi, executor: ExecutorBook, event: SimEvent) => Termination) {
+function note(make: (api: AgentApi, executor: ExecutorEntry, event: SimEvent) => Termination) {
   return (api: AgentApi, event: SimEvent): void => {
     const executor = ownExecutor(api)
     executor.termination = make(api, executor, event)
@@ -156,7 +156,7 @@ function reap(api: AgentApi): void {
 }
 
 /** Simplified: 9 (SIGKILL) if the container was killed or has live tasks, else 0. */
-function waitStatus({ destroyed, launched }: ExecutorBook): number {
+function waitStatus({ destroyed, launched }: ExecutorEntry): number {
   return destroyed || launched.size > 0 ? 9 : 0
 }
 
@@ -196,7 +196,7 @@ export const EXECUTOR_EFFECTS = {
   noteRegistrationTimeout: note((api) => ({
     state: 'TASK_FAILED',
     reason: 'REASON_EXECUTOR_REGISTRATION_TIMEOUT',
-    message: `Executor did not register within ${durationText(api.books.spec.flags.executorRegistrationTimeoutMs)}`,
+    message: `Executor did not register within ${durationText(api.data.spec.flags.executorRegistrationTimeoutMs)}`,
   })),
   notePullCutShort: note((_api, executor) => cutShort('pull', executor)),
   noteFetchCutShort: note((_api, executor) => cutShort('fetch', executor)),
@@ -204,7 +204,7 @@ export const EXECUTOR_EFFECTS = {
   noteReregistrationTimeout: note((api, executor) => ({
     state: stateFor(frameworkOf(api, executor).info, 'TASK_GONE'),
     reason: 'REASON_EXECUTOR_REREGISTRATION_TIMEOUT',
-    message: `Executor did not reregister within ${durationText(api.books.spec.flags.executorReregistrationTimeoutMs)}`,
+    message: `Executor did not reregister within ${durationText(api.data.spec.flags.executorReregistrationTimeoutMs)}`,
   })),
   noteLaunchFailed: note((_api, _executor, { during }) => destroyedDuring(during as string)),
   noteStepFailed: note((api, executor, { step }) => {

@@ -6,18 +6,18 @@ import { devolve } from '#model/dialects.ts'
 import type { TaskInfo, TaskStatus } from '#model/messages/objects.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
-import { type AgentApi, type ExecutorBook, executorOf, phaseOf, liveFramework } from './books.ts'
+import { type AgentApi, type ExecutorEntry, executorOf, phaseOf, liveFramework } from './data.ts'
 import { updateOf } from './statusUpdates.ts'
 
 /** Returns the executor if it may continue: the agent must know it and not be ending it. */
-function welcome(api: AgentApi, frameworkId: string, executorId: string): ExecutorBook | null {
-  const executor = executorOf(api.books, frameworkId, executorId)
+function welcome(api: AgentApi, frameworkId: string, executorId: string): ExecutorEntry | null {
+  const executor = executorOf(api.data, frameworkId, executorId)
   if (!executor || !liveFramework(api, frameworkId)) return null
   const phase = phaseOf(api, executor)
   return phase === 'terminating' || phase === 'terminated' ? null : executor
 }
 
-function hasWork({ queued, everSentTask }: ExecutorBook): boolean {
+function hasWork({ queued, everSentTask }: ExecutorEntry): boolean {
   return queued.size > 0 || everSentTask
 }
 
@@ -43,7 +43,7 @@ export function reregisterExecutor(api: AgentApi, event: Received<'agent', 'Rere
   const { frameworkId, executorId, tasks, updates } = event.body
   const executor = welcome(api, frameworkId, executorId)
   const isBack = executor !== null && phaseOf(api, executor) === 'running'
-  if (isBack && api.books.spec.flags.executorReregistrationRetryIntervalMs !== null) return
+  if (isBack && api.data.spec.flags.executorReregistrationRetryIntervalMs !== null) return
   if (!executor || isBack) return refuseExecutor(api, event)
   api.step(executor.machine, { type: 'reregisters', from: event.from ?? '', tasks, updates })
 }
@@ -55,7 +55,7 @@ export function subscribeExecutor(api: AgentApi, event: Received<'agent', 'SUBSC
   const updates = body.unacknowledgedUpdates.map(({ status }) =>
     updateOf(api, frameworkId, executorId, devolve<TaskStatus>(status)),
   )
-  if (!executorOf(api.books, frameworkId, executorId)) return api.send(event.from ?? '', '400', {})
+  if (!executorOf(api.data, frameworkId, executorId)) return api.send(event.from ?? '', '400', {})
   const executor = welcome(api, frameworkId, executorId)
   if (!executor) return refuseExecutor(api, event)
   executor.pid = event.from ?? null

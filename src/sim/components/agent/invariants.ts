@@ -2,8 +2,8 @@
 import { isTerminal } from '#model/taskState.ts'
 import type { Invariant, WorldView } from '../../kernel/definition.ts'
 import { firstError } from '../define.ts'
-import type { AgentBooks, ExecutorBook, FrameworkBook } from './books.ts'
-import type { UpdatesBooks } from './updatesBooks.ts'
+import type { AgentData, ExecutorEntry, FrameworkEntry } from './data.ts'
+import type { UpdatesData } from './updatesData.ts'
 
 const PREFIX = 'updates:'
 
@@ -15,7 +15,7 @@ function* agentsOf(view: WorldView): Generator<string> {
 /** At most one update of each task is sent and unacknowledged, and it is the oldest one. */
 function oneInFlight(view: WorldView): string | null {
   for (const agent of agentsOf(view)) {
-    const { streams } = view.booksOf(PREFIX + agent) as UpdatesBooks
+    const { streams } = view.dataOf(PREFIX + agent) as UpdatesData
     for (const { inFlight, pending, taskId } of streams.values()) {
       if (inFlight.size > 1) return `${inFlight.size} updates of ${taskId} are in flight from ${agent}`
       const [uuid] = inFlight
@@ -25,7 +25,7 @@ function oneInFlight(view: WorldView): string | null {
   return null
 }
 
-function wrongBucket({ queued, queuedGroups, launched, terminated }: ExecutorBook): string | null {
+function wrongBucket({ queued, queuedGroups, launched, terminated }: ExecutorEntry): string | null {
   for (const task of launched.values()) if (isTerminal(task.state)) return `${task.taskId} has ended and counts as live`
   for (const task of terminated.values()) if (!isTerminal(task.state)) return `${task.taskId} lives and counts as ended`
   for (const { tasks } of queuedGroups)
@@ -33,7 +33,7 @@ function wrongBucket({ queued, queuedGroups, launched, terminated }: ExecutorBoo
   return null
 }
 
-function wrongFramework(framework: FrameworkBook): string | null {
+function wrongFramework(framework: FrameworkEntry): string | null {
   const seen = new Set(framework.pending.keys())
   for (const executor of framework.executors.values()) {
     const wrong = wrongBucket(executor)
@@ -51,7 +51,7 @@ function wrongFramework(framework: FrameworkBook): string | null {
 /** Each task is in exactly one bucket, and in the right one. */
 function bucketsAgree(view: WorldView): string | null {
   return firstError(agentsOf(view), (agent) => {
-    const wrong = firstError((view.booksOf(agent) as AgentBooks).frameworks.values(), wrongFramework)
+    const wrong = firstError((view.dataOf(agent) as AgentData).frameworks.values(), wrongFramework)
     return wrong && `${agent}: ${wrong}`
   })
 }

@@ -8,15 +8,15 @@ import type { Received } from '../../kernel/handlers.ts'
 import {
   type AgentApi,
   agentId,
-  type ExecutorBook,
+  type ExecutorEntry,
   executorOf,
   executorWithTask,
-  type FrameworkBook,
+  type FrameworkEntry,
   type Launch,
   phaseOf,
   stateFor,
   liveFramework,
-} from './books.ts'
+} from './data.ts'
 import { agentDisk, forgetDisk } from './disk.ts'
 import { removeExecutor, removeFrameworkIfIdle } from './removal.ts'
 import { drained, makeUpdate, noteState, statusUpdate, storeUpdate, type OwnStatus } from './statusUpdates.ts'
@@ -35,7 +35,7 @@ function undelivered(api: AgentApi, details: Omit<OwnStatus, 'state' | 'reason'>
  * further tasks is removed before the updates are stored, so that they are kept. Source: slave.cpp, killPendingTask,
  * statusUpdate.
  */
-function killPending(api: AgentApi, framework: FrameworkBook, launch: Launch): void {
+function killPending(api: AgentApi, framework: FrameworkEntry, launch: Launch): void {
   const taskIds = launch.tasks.map(({ taskId }) => taskId)
   const { executorId } = launch.executor
   const message = launch.group ? GROUP_UNDELIVERED : UNDELIVERED
@@ -51,7 +51,7 @@ function killPending(api: AgentApi, framework: FrameworkBook, launch: Launch): v
   }
 }
 
-function kill(api: AgentApi, executor: ExecutorBook, taskId: string, killPolicy: KillPolicy | undefined): void {
+function kill(api: AgentApi, executor: ExecutorEntry, taskId: string, killPolicy: KillPolicy | undefined): void {
   const phase = phaseOf(api, executor)
   if (phase === 'terminating' || phase === 'terminated') return
   if (phase === 'registering' || executor.queued.has(taskId)) {
@@ -88,11 +88,11 @@ export function killTask(api: AgentApi, event: Received<'agent', 'KillTaskMessag
 
 export function shutdownExecutor(api: AgentApi, event: Received<'agent', 'ShutdownExecutorMessage'>): void {
   const { frameworkId = '', executorId = '' } = event.body
-  const executor = executorOf(api.books, frameworkId, executorId)
+  const executor = executorOf(api.data, frameworkId, executorId)
   if (executor) api.step(executor.machine, { type: 'shutdown' })
 }
 
-function endFramework(api: AgentApi, framework: FrameworkBook): void {
+function endFramework(api: AgentApi, framework: FrameworkEntry): void {
   if (framework.terminating) return
   framework.terminating = true
   for (const executor of framework.executors.values()) {
@@ -104,14 +104,14 @@ function endFramework(api: AgentApi, framework: FrameworkBook): void {
 
 export function shutdownFramework(api: AgentApi, event: Received<'agent', 'ShutdownFrameworkMessage'>): void {
   const { frameworkId } = event.body
-  const framework = api.books.frameworks.get(frameworkId)
+  const framework = api.data.frameworks.get(frameworkId)
   if (framework) endFramework(api, framework)
 }
 
 /** Shuts down all frameworks. The agent's process ends with the last one. */
 export function shutdown(api: AgentApi): void {
-  for (const framework of api.books.frameworks.values()) endFramework(api, framework)
-  if (api.books.frameworks.size === 0) api.step(agentId(api), { type: 'lastFrameworkRemoved' })
+  for (const framework of api.data.frameworks.values()) endFramework(api, framework)
+  if (api.data.frameworks.size === 0) api.step(agentId(api), { type: 'lastFrameworkRemoved' })
 }
 
 /**
@@ -124,8 +124,8 @@ export function endAgent(api: AgentApi): void {
 }
 
 /** The drain's maximum grace period, if the task has no kill policy or a longer one. Source: slave.cpp, drain. */
-function drainPolicy(api: AgentApi, { graces }: ExecutorBook, taskId: string): KillPolicy | undefined {
-  const gracePeriod = api.books.draining?.maxGracePeriod ?? null
+function drainPolicy(api: AgentApi, { graces }: ExecutorEntry, taskId: string): KillPolicy | undefined {
+  const gracePeriod = api.data.draining?.maxGracePeriod ?? null
   return gracePeriod === null || (graces.get(taskId) ?? Infinity) <= gracePeriod ? undefined : { gracePeriod }
 }
 
@@ -136,9 +136,9 @@ function drainPolicy(api: AgentApi, { graces }: ExecutorBook, taskId: string): K
 export function drain(api: AgentApi, event: Received<'agent', 'DrainSlaveMessage'>): void {
   const { config } = event.body
   const disk = agentDisk(api)
-  if (api.books.frameworks.size === 0 && Object.keys(disk.operations).length === 0) return
-  api.books.draining = { markGone: config.markGone, maxGracePeriod: config.maxGracePeriod ?? null }
-  disk.draining = api.books.draining
+  if (api.data.frameworks.size === 0 && Object.keys(disk.operations).length === 0) return
+  api.data.draining = { markGone: config.markGone, maxGracePeriod: config.maxGracePeriod ?? null }
+  disk.draining = api.data.draining
   drainAll(api)
 }
 
@@ -147,7 +147,7 @@ export function drain(api: AgentApi, event: Received<'agent', 'DrainSlaveMessage
  * slave.cpp, reregisterExecutorTimeout.
  */
 export function drainAll(api: AgentApi): void {
-  for (const framework of api.books.frameworks.values()) {
+  for (const framework of api.data.frameworks.values()) {
     if (framework.terminating) continue
     for (const launch of new Set(framework.pending.values())) killPending(api, framework, launch)
     for (const executor of framework.executors.values()) killAll(api, executor)
@@ -155,7 +155,7 @@ export function drainAll(api: AgentApi): void {
 }
 
 /** Kills an executor's tasks. A queued task may already have been removed with its group. */
-function killAll(api: AgentApi, executor: ExecutorBook): void {
+function killAll(api: AgentApi, executor: ExecutorEntry): void {
   const { queued, launched } = executor
   for (const taskId of [...launched.keys(), ...queued.keys()])
     if (queued.has(taskId) || launched.has(taskId)) kill(api, executor, taskId, drainPolicy(api, executor, taskId))

@@ -7,13 +7,13 @@ import {
   type AgentApi,
   agentId,
   driverId,
-  ExecutorBook,
+  ExecutorEntry,
   executorMachine,
-  type FrameworkBook,
+  type FrameworkEntry,
   type Launch,
   phaseOf,
   stateFor,
-} from './books.ts'
+} from './data.ts'
 import { executorForCommand, machineInput, withApi } from './containers.ts'
 import { checkpointExecutor, checkpointFramework, checkpointTask } from './disk.ts'
 import { tellExecutorExited } from './registration.ts'
@@ -26,10 +26,10 @@ import { isKnownTask } from './tasks.ts'
 /** Time for authorization and for keeping old sandboxes. Simplified: always granted, after 1 ms. */
 const AUTHORIZATION_MS = 1
 
-export function frameworkFor(api: AgentApi, frameworkId: string, info: FrameworkInfo, pid: string): FrameworkBook {
-  const known = api.books.frameworks.get(frameworkId)
+export function frameworkFor(api: AgentApi, frameworkId: string, info: FrameworkInfo, pid: string): FrameworkEntry {
+  const known = api.data.frameworks.get(frameworkId)
   if (known) return known
-  const made: FrameworkBook = {
+  const made: FrameworkEntry = {
     id: frameworkId,
     info: { ...info, id: frameworkId },
     pid,
@@ -37,7 +37,7 @@ export function frameworkFor(api: AgentApi, frameworkId: string, info: Framework
     pending: new Map(),
     executors: new Map(),
   }
-  api.books.frameworks.set(frameworkId, made)
+  api.data.frameworks.set(frameworkId, made)
   checkpointFramework(api, made)
   return made
 }
@@ -47,14 +47,14 @@ type RunMessage = Received<'agent', 'RunTaskMessage' | 'RunTaskGroupMessage'>
 /** Adds a launch. A duplicate message is ignored; Mesos relies on TCP and would fail a check. */
 function run(api: AgentApi, { frameworkId, framework: info, pid }: RunMessage['body'], launch: Launch): void {
   const [first] = launch.tasks
-  if (!first || first.slaveId !== api.books.info.id) return
+  if (!first || first.slaveId !== api.data.info.id) return
   const framework = frameworkFor(api, frameworkId, info, pid ?? '')
   if (framework.terminating || launch.tasks.some(({ taskId }) => isKnownTask(framework, taskId))) return
   for (const { taskId } of launch.tasks) {
     framework.pending.set(taskId, launch)
     noteState(api, framework.info.name, { taskId, state: 'TASK_STAGING' })
   }
-  api.books.authorizing.push({ frameworkId, launch })
+  api.data.authorizing.push({ frameworkId, launch })
   if (api.dueAt('launchAuthorization') === null)
     api.arm('launchAuthorization', AUTHORIZATION_MS, { type: 'launchAuthorization' })
 }
@@ -73,8 +73,8 @@ export function runTaskGroup(api: AgentApi, event: Received<'agent', 'RunTaskGro
 
 /** Checks all authorized launches in the order of their messages. */
 export function launchAuthorized(api: AgentApi): void {
-  for (const { frameworkId, launch } of api.books.authorizing.splice(0)) {
-    const framework = api.books.frameworks.get(frameworkId)
+  for (const { frameworkId, launch } of api.data.authorizing.splice(0)) {
+    const framework = api.data.frameworks.get(frameworkId)
     if (!framework) {
       tellNotLaunched(api, frameworkId, launch)
       continue
@@ -88,7 +88,7 @@ export function launchAuthorized(api: AgentApi): void {
 }
 
 /** Ends a launch without a task. */
-function abandon(api: AgentApi, framework: FrameworkBook, launch: Launch): void {
+function abandon(api: AgentApi, framework: FrameworkEntry, launch: Launch): void {
   removeFrameworkIfIdle(api, framework)
   tellNotLaunched(api, framework.id, launch)
 }
@@ -103,7 +103,7 @@ function tellNotLaunched(api: AgentApi, frameworkId: string, { launchExecutor, e
 
 type Why = Pick<OwnStatus, 'reason' | 'message' | 'executorId'>
 
-function sayDropped(api: AgentApi, framework: FrameworkBook, { tasks }: Launch, why: Why): void {
+function sayDropped(api: AgentApi, framework: FrameworkEntry, { tasks }: Launch, why: Why): void {
   const state = stateFor(framework.info, 'TASK_DROPPED')
   for (const { taskId } of tasks) {
     noteState(api, framework.info.name, { taskId, state, reason: why.reason })
@@ -112,14 +112,14 @@ function sayDropped(api: AgentApi, framework: FrameworkBook, { tasks }: Launch, 
 }
 
 /** Checks a launch. The first failed check drops it. Source: slave.cpp, __run. */
-function check(api: AgentApi, framework: FrameworkBook, launch: Launch): void {
+function check(api: AgentApi, framework: FrameworkEntry, launch: Launch): void {
   const { generated, launchExecutor } = launch
   const { executorId } = launch.executor
   const executor = framework.executors.get(executorId)
   const phase = executor ? phaseOf(api, executor) : null
   const drop = (reason: string, message: string) => sayDropped(api, framework, launch, { reason, message, executorId })
   const unknown = unknownResources(api, launch, executor)
-  if (api.books.draining !== null) {
+  if (api.data.draining !== null) {
     drop('REASON_SLAVE_DRAINING', 'Task was received while agent was already draining')
     abandon(api, framework, launch)
   } else if (unknown !== null) {
@@ -147,7 +147,7 @@ function check(api: AgentApi, framework: FrameworkBook, launch: Launch): void {
 function unknownResources(
   api: AgentApi,
   { tasks, executor }: Launch,
-  running: ExecutorBook | undefined,
+  running: ExecutorEntry | undefined,
 ): string | null {
   const used = tasks.map(({ resources }) => resources)
   if (!isKnownHere(api, used))
@@ -157,7 +157,7 @@ function unknownResources(
     : 'The checkpointed resources being used by the executor are unknown to the agent'
 }
 
-function queue(api: AgentApi, framework: FrameworkBook, launch: Launch, known: ExecutorBook | undefined): void {
+function queue(api: AgentApi, framework: FrameworkEntry, launch: Launch, known: ExecutorEntry | undefined): void {
   const executor = known ?? addExecutor(api, framework, launch.executor, launch.generated)
   for (const task of launch.tasks) {
     executor.queued.set(task.taskId, task)
@@ -173,15 +173,15 @@ function queue(api: AgentApi, framework: FrameworkBook, launch: Launch, known: E
  * Unique key of an executor on this agent. If executors of two frameworks have the same id, the later one's key
  * contains its framework.
  */
-function executorKey(api: AgentApi, framework: FrameworkBook, executorId: string): string {
+function executorKey(api: AgentApi, framework: FrameworkEntry, executorId: string): string {
   const agent = agentId(api)
   const taken = api.has(executorMachine(executorId, agent)) || api.isUp(driverId(executorId, agent))
   return taken ? `${executorId}~${framework.info.name}` : executorId
 }
 
-export function addExecutor(api: AgentApi, framework: FrameworkBook, info: ExecutorInfo, generated: boolean) {
+export function addExecutor(api: AgentApi, framework: FrameworkEntry, info: ExecutorInfo, generated: boolean) {
   const key = executorKey(api, framework, info.executorId)
-  const executor = new ExecutorBook(agentId(api), framework, { key, info, generated, containerId: api.uuid() })
+  const executor = new ExecutorEntry(agentId(api), framework, { key, info, generated, containerId: api.uuid() })
   framework.executors.set(info.executorId, executor)
   unscheduleRemoval(api, key)
   checkpointExecutor(api, executor)

@@ -6,7 +6,7 @@ import type { ContainerStep } from '#model/launchFailures.ts'
 import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
 import type { CommandInfo } from '#model/messages/objects.ts'
 import type { ActionApi } from '../../kernel/definition.ts'
-import type { ExecutorBook, Termination } from './books.ts'
+import type { ExecutorEntry, Termination } from './data.ts'
 
 export type Now = Pick<ActionApi, 'scenario' | 'now'>
 
@@ -21,7 +21,7 @@ export interface FailingSteps {
 }
 
 /** Steps that fail for an executor and the tasks that wait for it. */
-export function failingSteps(api: Now, agent: string, { info, queued }: ExecutorBook): FailingSteps {
+export function failingSteps(api: Now, agent: string, { info, queued }: ExecutorEntry): FailingSteps {
   const all = [info, ...queued.values()].map(({ command }) => failuresNow(api, agent, command))
   return {
     steps: [...new Set(all.flatMap(({ steps }) => steps))],
@@ -41,7 +41,7 @@ export function fetchError(containerId: string, end = 'exited with status 1'): s
 }
 
 /** The scenario does not say why a step fails, so each message has a common cause. */
-function causeOf(step: string, { info, containerId }: ExecutorBook): string {
+function causeOf(step: string, { info, containerId }: ExecutorEntry): string {
   const isDocker = info.container?.type === 'DOCKER'
   const image = tagged(info.container?.image ?? '')
   if (step === 'fetch') return fetchError(containerId)
@@ -59,7 +59,7 @@ function launchFailure(cause: string): Termination {
   return { state: 'TASK_FAILED', reason: 'REASON_CONTAINER_LAUNCH_FAILED', message }
 }
 
-export function stepFailure(step: string, executor: ExecutorBook): Termination {
+export function stepFailure(step: string, executor: ExecutorEntry): Termination {
   return launchFailure(causeOf(step, executor))
 }
 
@@ -74,7 +74,7 @@ export function destroyedDuring(during: string): Termination {
  * time the agent waits for it. Source: slave.cpp, registerExecutorTimeout, executorLaunched; destroy of both
  * containerizers.
  */
-export function cutShort(step: 'pull' | 'fetch' | 'start', { info, containerId }: ExecutorBook): Termination {
+export function cutShort(step: 'pull' | 'fetch' | 'start', { info, containerId }: ExecutorEntry): Termination {
   const isDocker = info.container?.type === 'DOCKER'
   const cause = {
     pull: 'discarded',

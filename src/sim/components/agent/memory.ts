@@ -7,16 +7,16 @@ import type { TaskInfo } from '#model/messages/objects.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, SimEvent } from '../../kernel/definition.ts'
 import { hasOwnCgroup, KILLED_STATUS, memoryKillMs, memoryLimitationAt, memoryMb } from '../executor/ending.ts'
-import { type AgentApi, agentId, type ExecutorBook, ownExecutor, type Termination } from './books.ts'
+import { type AgentApi, agentId, type ExecutorEntry, ownExecutor, type Termination } from './data.ts'
 import { findExecutor } from './lookUp.ts'
 
-export function memoryLimitation({ info, launched }: ExecutorBook): Termination {
+export function memoryLimitation({ info, launched }: ExecutorEntry): Termination {
   const parts = [info, ...launched.values()].map(({ resources }) => Math.round(memoryMb(resources) * 1000))
   return memoryLimitationAt(parts.reduce((sum, part) => sum + part) / 1000)
 }
 
 /** Memory of the other tasks of a default executor, which a task can use if they share the cgroup. */
-function sharedMb({ info, launched, queued }: ExecutorBook, { taskId }: TaskInfo): number {
+function sharedMb({ info, launched, queued }: ExecutorEntry, { taskId }: TaskInfo): number {
   if (info.type !== 'DEFAULT') return 0
   const tasks = new Map<string, { readonly resources: string }>([...launched, ...queued])
   tasks.delete(taskId)
@@ -27,7 +27,7 @@ function sharedMb({ info, launched, queued }: ExecutorBook, { taskId }: TaskInfo
  * Starts the timer at which a growing task exceeds the limit of its executor's container. In a Docker container or a
  * cgroup of its own, only the task's process ends (`../executor/supervise.ts`).
  */
-export function watchMemory(api: AgentApi, executor: ExecutorBook, task: TaskInfo): void {
+export function watchMemory(api: AgentApi, executor: ExecutorEntry, task: TaskInfo): void {
   if (executor.info.container?.type === 'DOCKER' || hasOwnCgroup(task.container)) return
   const ms = memoryKillMs(api, agentId(api), task, sharedMb(executor, task))
   const timer = `memoryGrowth ${task.taskId}`
@@ -38,7 +38,7 @@ export function memoryGrown(api: AgentApi, { taskId }: SimEvent): void {
   if (ownExecutor(api).launched.has(taskId as string)) api.step(api.id, { type: 'memoryLimit' })
 }
 
-/** Executor of a task, from the books of the task's agent; undefined if that agent is down. */
+/** Executor of a task, from the data of the task's agent; undefined if that agent is down. */
 const placeOf = (api: ActionApi, task: string) => findExecutor(api, ({ launched }) => launched.has(task))
 
 /**

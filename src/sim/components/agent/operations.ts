@@ -6,10 +6,10 @@ import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
 import { MASTER } from '../detector.ts'
-import { type AgentApi } from './books.ts'
+import { type AgentApi } from './data.ts'
 import { agentDisk } from './disk.ts'
 import { endDrainIfDone } from './removal.ts'
-import { RETRY_MAX_MS, RETRY_MIN_MS } from './updatesBooks.ts'
+import { RETRY_MAX_MS, RETRY_MIN_MS } from './updatesData.ts'
 
 const timerOf = (operation: string): string => `operationRetry ${operation}`
 
@@ -18,7 +18,7 @@ export function tellFinished(
   api: AgentApi,
   { frameworkId, operationUuid }: MessageBodies['ApplyOperationMessage'],
 ): void {
-  const slaveId = api.books.info.id ?? ''
+  const slaveId = api.data.info.id ?? ''
   agentDisk(api).operations[operationUuid] = {
     slaveId,
     operationUuid,
@@ -60,7 +60,7 @@ function acknowledgeOperation(api: AgentApi, event: Received<'agent', 'Acknowled
  * registration.
  */
 function reconcileOperations(api: AgentApi, event: Received<'agent', 'ReconcileOperationsMessage'>): void {
-  const slaveId = api.books.info.id ?? ''
+  const slaveId = api.data.info.id ?? ''
   for (const { operationUuid } of event.body.operations)
     if (!(operationUuid in agentDisk(api).operations)) {
       const status = { state: 'OPERATION_DROPPED', slaveId } as const

@@ -4,7 +4,7 @@
 import type { SeenStatus, Task, TaskInfo } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
-import { type AgentApi, agentId, containerProcess, ExecutorBook, executorsOf, type FrameworkBook } from './books.ts'
+import { type AgentApi, agentId, containerProcess, ExecutorEntry, executorsOf, type FrameworkEntry } from './data.ts'
 import { withStatus } from '../seenStatuses.ts'
 import { drainAll } from './kill.ts'
 import { agentDisk, forgetIdentity, type ExecutorFile, type FrameworkFile } from './disk.ts'
@@ -12,13 +12,13 @@ import type { ExecutorMachineInput } from './executorMachine.ts'
 import { ranBefore, resume } from './resumed.ts'
 import { recoverSandboxes } from './sandboxes.ts'
 import { taskRecord } from './tasks.ts'
-import { streamFiles, streamKey } from './updatesBooks.ts'
+import { streamFiles, streamKey } from './updatesData.ts'
 
 /** Time to read the containers' state. Simplified: always 5 ms. */
 const CONTAINER_RECOVERY_MS = 5
 
 /** A task with the newest state of its stored updates. */
-function recoveredTask(api: AgentApi, executor: ExecutorBook, info: TaskInfo): Task {
+function recoveredTask(api: AgentApi, executor: ExecutorEntry, info: TaskInfo): Task {
   const file = streamFiles(api.disk)[streamKey(executor.frameworkId, info.taskId)]
   let statuses: readonly SeenStatus[] = []
   for (const record of file?.records ?? [])
@@ -27,8 +27,8 @@ function recoveredTask(api: AgentApi, executor: ExecutorBook, info: TaskInfo): T
   return statuses.length === 0 ? task : { ...task, statuses }
 }
 
-function recoveredExecutor(api: AgentApi, framework: FrameworkBook, file: ExecutorFile): ExecutorBook {
-  const executor = new ExecutorBook(agentId(api), framework, file)
+function recoveredExecutor(api: AgentApi, framework: FrameworkEntry, file: ExecutorFile): ExecutorEntry {
+  const executor = new ExecutorEntry(agentId(api), framework, file)
   executor.pid = file.pid
   executor.heard = file.heard
   executor.everSentTask = file.heard
@@ -43,8 +43,8 @@ function recoveredExecutor(api: AgentApi, framework: FrameworkBook, file: Execut
 
 function recoverFramework(api: AgentApi, file: FrameworkFile): void {
   const { id, info, pid } = file
-  const framework: FrameworkBook = { id, info, pid, terminating: false, pending: new Map(), executors: new Map() }
-  api.books.frameworks.set(id, framework)
+  const framework: FrameworkEntry = { id, info, pid, terminating: false, pending: new Map(), executors: new Map() }
+  api.data.frameworks.set(id, framework)
   for (const executorFile of Object.values(file.executors)) {
     const executor = recoveredExecutor(api, framework, executorFile)
     framework.executors.set(executor.executorId, executor)
@@ -65,7 +65,7 @@ function recoverFramework(api: AgentApi, file: FrameworkFile): void {
 /** Kills containers that are in no checkpoint. */
 function destroyOrphans(api: AgentApi): void {
   const { containers } = agentDisk(api)
-  const known = new Set([...executorsOf(api.books)].map(({ key }) => key))
+  const known = new Set([...executorsOf(api.data)].map(({ key }) => key))
   for (const key of Object.keys(containers)) {
     if (known.has(key)) continue
     delete containers[key]
@@ -75,7 +75,7 @@ function destroyOrphans(api: AgentApi): void {
 
 /** Ends the containers of a rebooted host, and removes the old identity of a new agent. */
 function startAnew(api: AgentApi): void {
-  const { rebooted, isNew } = api.books.spec
+  const { rebooted, isNew } = api.data.spec
   const disk = agentDisk(api)
   if (isNew === true) forgetIdentity(api)
   if (rebooted !== true) return
@@ -87,18 +87,18 @@ export function recover(api: AgentApi): void {
   startAnew(api)
   if (ranBefore(api)) {
     resume(api)
-    api.step(api.id, { type: 'recovered', slaveId: api.books.info.id })
+    api.step(api.id, { type: 'recovered', slaveId: api.data.info.id })
     return
   }
   const { slaveId, draining, frameworks, images } = agentDisk(api)
-  const { books } = api
-  books.draining = draining
-  for (const [image, until] of Object.entries(images)) books.images.set(image, Math.min(until, api.now))
-  if (slaveId !== null) books.info = { ...books.info, id: slaveId }
+  const { data } = api
+  data.draining = draining
+  for (const [image, until] of Object.entries(images)) data.images.set(image, Math.min(until, api.now))
+  if (slaveId !== null) data.info = { ...data.info, id: slaveId }
   for (const file of Object.values(frameworks)) recoverFramework(api, file)
   destroyOrphans(api)
   recoverSandboxes(api)
-  if (books.frameworks.size === 0) api.step(api.id, { type: 'recovered', slaveId })
+  if (data.frameworks.size === 0) api.step(api.id, { type: 'recovered', slaveId })
   else api.arm('containerRecovery', CONTAINER_RECOVERY_MS, { type: 'containersRecovered', slaveId })
 }
 
@@ -112,9 +112,9 @@ const UNKNOWN_CONTAINER = {
   status: -1,
 }
 
-function reconnect(api: AgentApi, executor: ExecutorBook): void {
+function reconnect(api: AgentApi, executor: ExecutorEntry): void {
   const { pid, info } = executor
-  if (pid !== null && info.api !== 'v1') api.send(pid, 'ReconnectExecutorMessage', { slaveId: api.books.info.id ?? '' })
+  if (pid !== null && info.api !== 'v1') api.send(pid, 'ReconnectExecutorMessage', { slaveId: api.data.info.id ?? '' })
 }
 
 /**
@@ -122,36 +122,35 @@ function reconnect(api: AgentApi, executor: ExecutorBook): void {
  * once.
  */
 export function reconnectExecutors(api: AgentApi): void {
-  const { executorReregistrationTimeoutMs: timeout, executorReregistrationRetryIntervalMs: retry } =
-    api.books.spec.flags
+  const { executorReregistrationTimeoutMs: timeout, executorReregistrationRetryIntervalMs: retry } = api.data.spec.flags
   api.arm('executorReregistrationTimeout', timeout, { type: 'executorReregistrationTimeout' })
   if (retry !== null) api.arm('executorReregistrationRetry', retry, { type: 'executorReregistrationRetry' })
-  for (const executor of executorsOf(api.books)) {
+  for (const executor of executorsOf(api.data)) {
     if (api.isUp(executor.driver)) {
       api.link(executor.driver)
       reconnect(api, executor)
     } else {
-      if (api.books.spec.rebooted === true) executor.termination = UNKNOWN_CONTAINER
+      if (api.data.spec.rebooted === true) executor.termination = UNKNOWN_CONTAINER
       api.step(executor.machine, { type: 'containerEnded' })
     }
   }
 }
 
 export function reconnectAgain(api: AgentApi): void {
-  const retry = api.books.spec.flags.executorReregistrationRetryIntervalMs
+  const retry = api.data.spec.flags.executorReregistrationRetryIntervalMs
   if (retry !== null) api.arm('executorReregistrationRetry', retry, { type: 'executorReregistrationRetry' })
-  for (const executor of executorsOf(api.books))
+  for (const executor of executorsOf(api.data))
     if (api.stateOf(executor.machine) === 'registering.returning') reconnect(api, executor)
 }
 
 /** Kills executors that have not re-registered in time. Source: slave.cpp, reregisterExecutorTimeout. */
 export function dropUnreturned(api: AgentApi): void {
-  for (const executor of executorsOf(api.books)) api.step(executor.machine, { type: 'notReturned' })
-  if (api.books.draining) drainAll(api)
+  for (const executor of executorsOf(api.data)) api.step(executor.machine, { type: 'notReturned' })
+  if (api.data.draining) drainAll(api)
 }
 
 /** Called when the link to an executor's driver breaks. The end of its container is detected a moment later. */
 export function executorExited(api: AgentApi, event: SimEvent): void {
-  for (const executor of executorsOf(api.books))
+  for (const executor of executorsOf(api.data))
     if (executor.driver === event.peer) api.step(executor.machine, { type: 'exited' })
 }

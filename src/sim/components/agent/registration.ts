@@ -5,7 +5,7 @@ import type { ExecutorInfo, FrameworkInfo, Task } from '#model/messages/objects.
 import type { Received } from '../../kernel/handlers.ts'
 import { MASTER } from '../detector.ts'
 import { agentDisk } from './disk.ts'
-import { type AgentApi, agentId, executorsOf, phaseOf, stateFor } from './books.ts'
+import { type AgentApi, agentId, executorsOf, phaseOf, stateFor } from './data.ts'
 import { makeUpdate, storeUpdate } from './statusUpdates.ts'
 import { pauseOperations, resumeOperations } from './operations.ts'
 import { isKnownTask, taskRecord } from './tasks.ts'
@@ -52,8 +52,8 @@ const REPEAT_MS = 1000
 
 /** Waits randomly before registering, so that not all agents register at once. Source: slave.cpp, detected. */
 export function waitToRegister(api: AgentApi): void {
-  const factor = api.books.spec.flags.registrationBackoffFactorMs
-  api.books.backoffMs = (factor > 0 ? factor : REPEAT_MS) * 2
+  const factor = api.data.spec.flags.registrationBackoffFactorMs
+  api.data.backoffMs = (factor > 0 ? factor : REPEAT_MS) * 2
   api.arm('registrationBackoff', nextInt(api.rng, 0, factor), { type: 'registrationBackoff' })
 }
 
@@ -61,17 +61,17 @@ export function waitToRegister(api: AgentApi): void {
  * Registers, and repeats it after a random wait whose upper limit doubles. Source: slave.cpp, doReliableRegistration.
  */
 export function register(api: AgentApi): void {
-  if (api.books.info.id === undefined) {
+  if (api.data.info.id === undefined) {
     api.send(MASTER, 'RegisterSlaveMessage', {
-      slave: api.books.info,
+      slave: api.data.info,
       version: VERSION,
       agentCapabilities: CAPABILITIES,
       ...checkpointed(api),
     })
   } else api.send(MASTER, 'ReregisterSlaveMessage', reregistration(api))
-  const bound = Math.min(api.books.backoffMs, BACKOFF_CAP_MS)
+  const bound = Math.min(api.data.backoffMs, BACKOFF_CAP_MS)
   api.arm('registrationBackoff', nextInt(api.rng, 0, bound), { type: 'registrationBackoff' })
-  api.books.backoffMs = bound * 2
+  api.data.backoffMs = bound * 2
 }
 
 /**
@@ -79,7 +79,7 @@ export function register(api: AgentApi): void {
  * doReliableRegistration.
  */
 function reregistration(api: AgentApi): MessageBodies['ReregisterSlaveMessage'] {
-  const { info, frameworks } = api.books
+  const { info, frameworks } = api.data
   const tasks: Task[] = []
   const executorInfos: ExecutorInfo[] = []
   const frameworkInfos: FrameworkInfo[] = []
@@ -90,7 +90,7 @@ function reregistration(api: AgentApi): MessageBodies['ReregisterSlaveMessage'] 
     for (const { tasks: pending } of new Set(framework.pending.values()))
       for (const task of pending) tasks.push(taskRecord(nobody, task, 'TASK_STAGING'))
   }
-  for (const executor of executorsOf(api.books)) {
+  for (const executor of executorsOf(api.data)) {
     tasks.push(...executor.launched.values(), ...executor.terminated.values())
     for (const task of executor.queued.values()) tasks.push(taskRecord(executor, task, 'TASK_STAGING'))
     if (!executor.generated && phaseOf(api, executor) !== 'terminated') executorInfos.push(executor.info)
@@ -101,7 +101,7 @@ function reregistration(api: AgentApi): MessageBodies['ReregisterSlaveMessage'] 
 
 export function checkpointId(api: AgentApi, event: Received<'agent', 'SlaveRegisteredMessage'>): void {
   const { slaveId } = event.body
-  api.books.info = { ...api.books.info, id: slaveId }
+  api.data.info = { ...api.data.info, id: slaveId }
   agentDisk(api).slaveId = slaveId
 }
 
@@ -114,7 +114,7 @@ export function tellTotals(
   event: Received<'agent', 'SlaveRegisteredMessage' | 'SlaveReregisteredMessage'>,
 ): void {
   const { connection, slaveId } = event.body
-  api.books.pingTimeoutMs = connection.totalPingTimeoutSeconds * 1000
+  api.data.pingTimeoutMs = connection.totalPingTimeoutSeconds * 1000
   const operations = Object.keys(agentDisk(api).operations)
   const open = operations.length === 0 ? {} : { operations }
   api.send(MASTER, 'UpdateSlaveMessage', { slaveId, updateOversubscribedResources: false, ...open })
@@ -124,7 +124,7 @@ export function tellTotals(
 export function reconcileTasks(api: AgentApi, event: Received<'agent', 'SlaveReregisteredMessage'>): void {
   const { reconciliations } = event.body
   for (const { frameworkId, taskIds, framework: frameworkInfo } of reconciliations) {
-    const framework = api.books.frameworks.get(frameworkId)
+    const framework = api.data.frameworks.get(frameworkId)
     const info = framework?.info ?? frameworkInfo
     const state = info ? stateFor(info, 'TASK_DROPPED') : 'TASK_LOST'
     for (const taskId of taskIds) {
@@ -141,14 +141,14 @@ export function reconcileTasks(api: AgentApi, event: Received<'agent', 'SlaveRer
  * ping, pingTimeout.
  */
 export function watchMaster(api: AgentApi): void {
-  api.arm('pingWatchdog', api.books.pingTimeoutMs, { type: 'pingWatchdog' }, { periodic: true })
+  api.arm('pingWatchdog', api.data.pingTimeoutMs, { type: 'pingWatchdog' }, { periodic: true })
 }
 
 /**
  * Handles SIGUSR1: unregisters from the master, then shuts down as after ShutdownMessage. Source: slave.cpp, signaled.
  */
 export function unregister(api: AgentApi): void {
-  api.send(MASTER, 'UnregisterSlaveMessage', { slaveId: api.books.info.id ?? '' })
+  api.send(MASTER, 'UnregisterSlaveMessage', { slaveId: api.data.info.id ?? '' })
 }
 
 /**
@@ -158,6 +158,6 @@ export function unregister(api: AgentApi): void {
 export function tellExecutorExited(api: AgentApi, frameworkId: string, executorId: string, status: number): void {
   const state = api.stateOf(agentId(api)) ?? ''
   if (state.startsWith('recovering') || state === 'disconnected.noMaster') return
-  const slaveId = api.books.info.id ?? ''
+  const slaveId = api.data.info.id ?? ''
   api.send(MASTER, 'ExitedExecutorMessage', { slaveId, frameworkId, executorId, status })
 }

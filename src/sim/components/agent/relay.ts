@@ -2,12 +2,12 @@
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { MASTER } from '../detector.ts'
-import { type AgentApi, executorOf, phaseOf, liveFramework } from './books.ts'
+import { type AgentApi, executorOf, phaseOf, liveFramework } from './data.ts'
 import { checkpointFramework } from './disk.ts'
 
 export function relayToExecutor(api: AgentApi, event: Received<'agent', 'FrameworkToExecutorMessage'>): void {
   const body = event.body
-  const executor = executorOf(api.books, body.frameworkId, body.executorId)
+  const executor = executorOf(api.data, body.frameworkId, body.executorId)
   if (!executor || executor.pid === null || phaseOf(api, executor) !== 'running') return
   if (executor.info.api === 'v1') api.send(executor.pid, 'MESSAGE', { data: body.data })
   else api.send(executor.pid, 'FrameworkToExecutorMessage', body)
@@ -25,7 +25,7 @@ export function relayToMaster(api: AgentApi, event: Received<'agent', 'ExecutorT
 
 export function relayCallToMaster(api: AgentApi, event: Received<'agent', 'MESSAGE'>): void {
   const { frameworkId, executorId, data } = event.body
-  relay(api, { slaveId: api.books.info.id ?? '', frameworkId, executorId, data })
+  relay(api, { slaveId: api.data.info.id ?? '', frameworkId, executorId, data })
 }
 
 /**
@@ -39,5 +39,5 @@ export function updateFramework(api: AgentApi, event: Received<'agent', 'UpdateF
   framework.info = { ...frameworkInfo, id: frameworkId }
   framework.pid = pid
   checkpointFramework(api, framework)
-  api.send(`updates:${api.books.spec.id}`, 'resume', {})
+  api.send(`updates:${api.data.spec.id}`, 'resume', {})
 }

@@ -1,5 +1,5 @@
-/** Removes executors and frameworks from an agent's books. Source: slave.cpp, removeExecutor, removeFramework. */
-import { type AgentApi, agentId, type ExecutorBook, type FrameworkBook, phaseOf } from './books.ts'
+/** Removes executors and frameworks from an agent's data. Source: slave.cpp, removeExecutor, removeFramework. */
+import { type AgentApi, agentId, type ExecutorEntry, type FrameworkEntry, phaseOf } from './data.ts'
 import { agentDisk, forgetExecutor, forgetFramework } from './disk.ts'
 import { leaveSandbox } from './sandboxes.ts'
 import { hasIncompleteTasks } from './tasks.ts'
@@ -8,7 +8,7 @@ export function isTerminating(api: AgentApi): boolean {
   return api.stateOf(agentId(api)) === 'terminating'
 }
 
-export function removeExecutor(api: AgentApi, framework: FrameworkBook, executor: ExecutorBook): void {
+export function removeExecutor(api: AgentApi, framework: FrameworkEntry, executor: ExecutorEntry): void {
   framework.executors.delete(executor.executorId)
   forgetExecutor(api, executor)
   leaveSandbox(api, executor)
@@ -18,15 +18,15 @@ export function removeExecutor(api: AgentApi, framework: FrameworkBook, executor
 /**
  * Removes an ended executor if all updates of its tasks are acknowledged, or if its framework or the agent is ending.
  */
-export function removeExecutorIfDone(api: AgentApi, framework: FrameworkBook, executor: ExecutorBook): void {
+export function removeExecutorIfDone(api: AgentApi, framework: FrameworkEntry, executor: ExecutorEntry): void {
   if (phaseOf(api, executor) !== 'terminated') return
   if (framework.terminating || isTerminating(api) || !hasIncompleteTasks(executor))
     removeExecutor(api, framework, executor)
 }
 
 /** Removes a framework without executors, with its update streams, acknowledged or not. */
-export function removeFrameworkIfIdle(api: AgentApi, framework: FrameworkBook): void {
-  const { frameworks } = api.books
+export function removeFrameworkIfIdle(api: AgentApi, framework: FrameworkEntry): void {
+  const { frameworks } = api.data
   if (framework.pending.size > 0 || framework.executors.size > 0 || !frameworks.delete(framework.id)) return
   forgetFramework(api, framework.id)
   if (frameworks.size === 0 && isTerminating(api)) {
@@ -40,7 +40,7 @@ export function removeFrameworkIfIdle(api: AgentApi, framework: FrameworkBook): 
 /** Source: slave.cpp, updateDrainStatus. */
 export function endDrainIfDone(api: AgentApi): void {
   const disk = agentDisk(api)
-  if (api.books.frameworks.size > 0 || Object.keys(disk.operations).length > 0) return
-  api.books.draining = null
+  if (api.data.frameworks.size > 0 || Object.keys(disk.operations).length > 0) return
+  api.data.draining = null
   disk.draining = null
 }

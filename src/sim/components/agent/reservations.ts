@@ -6,7 +6,7 @@ import { type Resources, containsResources, normalise } from '#model/resources.t
 import type { Received } from '../../kernel/handlers.ts'
 import { bothSides, checkpointedAfter } from '../operations.ts'
 import { resourceText, resourcesIn, withReserved } from '../resourceText.ts'
-import { type AgentApi, executorsOf } from './books.ts'
+import { type AgentApi, executorsOf } from './data.ts'
 import { agentDisk } from './disk.ts'
 import { tellFinished } from './operations.ts'
 
@@ -39,7 +39,7 @@ export function isKnownHere(api: AgentApi, resources: readonly string[]): boolea
  * reservation that never arrived; the agent then keeps those that its tasks use.
  */
 function coversTasks(api: AgentApi, reserved: Resources, more: Resources = []): boolean {
-  const known = withReserved(resourcesIn(api.books.info.resources), reserved)
+  const known = withReserved(resourcesIn(api.data.info.resources), reserved)
   return containsResources(known, normalise([...more, ...reservedIn(inUse(api))]))
 }
 
@@ -47,8 +47,8 @@ function reservedIn(resources: readonly string[]): Resources {
   return resources.flatMap((text) => resourcesIn(text).filter(({ role }) => role !== '*'))
 }
 
-function inUse({ books }: AgentApi): readonly string[] {
-  return [...executorsOf(books)].flatMap(({ info, launched }) => [
+function inUse({ data }: AgentApi): readonly string[] {
+  return [...executorsOf(data)].flatMap(({ info, launched }) => [
     info.resources,
     ...[...launched.values()].map((task) => task.resources),
   ])

@@ -11,12 +11,12 @@ import type { ProcessPlan } from '../../kernel/definition.ts'
 import { infoBefore } from '../before.ts'
 import type { TaskProcessInput } from '../executor/task.ts'
 import { resourceText } from '../resourceText.ts'
-import { type AgentApi, agentId, type ExecutorBook, type FrameworkBook, executorsOf } from './books.ts'
+import { type AgentApi, agentId, type ExecutorEntry, type FrameworkEntry, executorsOf } from './data.ts'
 import { containerPlan, executorForCommand, machineInput } from './containers.ts'
 import { agentDisk, checkpointExecutor, checkpointTask } from './disk.ts'
 import { addExecutor, frameworkFor } from './launch.ts'
 import { taskRecord } from './tasks.ts'
-import { streamFiles, streamKey, type StreamRecord } from './updatesBooks.ts'
+import { streamFiles, streamKey, type StreamRecord } from './updatesData.ts'
 
 /** Remaining start-up time of a container that was starting when the scenario began. */
 const STILL_PULLING_MS = 10_000
@@ -27,24 +27,24 @@ const BEGUN = 'begun'
 export function ranBefore(api: AgentApi): boolean {
   const isFirst = api.disk[BEGUN] === undefined
   api.disk[BEGUN] = true
-  return isFirst && api.books.spec.agentId !== null
+  return isFirst && api.data.spec.agentId !== null
 }
 
-/** Fills the agent's books and disk, and starts the processes of its executors and tasks. */
+/** Fills the agent's data and disk, and starts the processes of its executors and tasks. */
 export function resume(api: AgentApi): void {
-  const { books } = api
-  const { agentId: slaveId, reserved, tasks, executors } = books.spec
+  const { data } = api
+  const { agentId: slaveId, reserved, tasks, executors } = data.spec
   const disk = agentDisk(api)
   disk.slaveId = slaveId
   disk.reserved = resourceText(reserved)
-  books.info = { ...books.info, id: must(slaveId, 'the agent was registered') }
+  data.info = { ...data.info, id: must(slaveId, 'the agent was registered') }
   const own = new Map(executors.map((executor) => [`${executor.framework} ${executor.id}`, executor]))
   for (const executor of executors) executorBefore(api, executor)
   for (const task of tasks) {
     const of = task.executor === null ? null : (own.get(`${task.framework} ${task.executor}`) ?? unlisted(task))
     takeTask(api, task, of)
   }
-  for (const executor of executorsOf(books)) begin(api, executor)
+  for (const executor of executorsOf(data)) begin(api, executor)
 }
 
 /** An executor that is missing in the state of a master before 0.24, which lists executors only with their tasks. */
@@ -52,7 +52,7 @@ function unlisted({ framework, executor, role }: RunningTask): RunningExecutor {
   return { id: executor ?? '', framework, resources: [], role, type: 'CUSTOM' }
 }
 
-function frameworkBefore(api: AgentApi, id: string): FrameworkBook {
+function frameworkBefore(api: AgentApi, id: string): FrameworkEntry {
   const info = infoBefore(api.scenario, id)
   return frameworkFor(api, info.id ?? '', info, `driver:${id}`)
 }
@@ -61,7 +61,7 @@ function roleOf(scenario: Scenario, { framework, role }: RunningTask | RunningEx
   return role ?? infoBefore(scenario, framework).roles[0] ?? '*'
 }
 
-function executorBefore(api: AgentApi, executor: RunningExecutor): ExecutorBook {
+function executorBefore(api: AgentApi, executor: RunningExecutor): ExecutorEntry {
   const framework = frameworkBefore(api, executor.framework)
   const info: ExecutorInfo = {
     type: executor.type,
@@ -76,7 +76,7 @@ function executorBefore(api: AgentApi, executor: RunningExecutor): ExecutorBook 
 }
 
 /** Adds an executor that is registered and has received tasks. */
-function add(api: AgentApi, framework: FrameworkBook, info: ExecutorInfo, generated: boolean): ExecutorBook {
+function add(api: AgentApi, framework: FrameworkEntry, info: ExecutorInfo, generated: boolean): ExecutorEntry {
   const executor = addExecutor(api, framework, info, generated)
   Object.assign(executor, { pid: executor.driver, everSentTask: true, heard: true })
   checkpointExecutor(api, executor)
@@ -88,14 +88,14 @@ function takeTask(api: AgentApi, task: RunningTask, of: RunningExecutor | null):
   const info: TaskInfo = {
     name: task.name ?? task.id,
     taskId: task.id,
-    slaveId: api.books.info.id ?? '',
+    slaveId: api.data.info.id ?? '',
     resources: resourceText(task.resources),
     allocationInfo: { role: roleOf(api.scenario, task) },
     ...(task.image === null ? {} : { container: { type: 'DOCKER', image: task.image } as const }),
   }
   const executor = of ? executorBefore(api, of) : add(api, framework, executorForCommand(api, info, framework.id), true)
   checkpointTask(api, executor, info)
-  if (task.image !== null) api.books.images.set(task.image, 0)
+  if (task.image !== null) api.data.images.set(task.image, 0)
   if (isTerminal(task.state)) executor.terminated.set(task.id, taskRecord(executor, info, task.state))
   else if (isStarting(task)) executor.queued.set(task.id, info)
   else executor.launched.set(task.id, { ...taskRecord(executor, info, task.state), statusUpdateState: task.state })
@@ -103,7 +103,7 @@ function takeTask(api: AgentApi, task: RunningTask, of: RunningExecutor | null):
 }
 
 /** Stores a task's acknowledged status on disk, for the agent's next start. */
-function storeStatus(api: AgentApi, { id: frameworkId, info }: FrameworkBook, task: TaskInfo, state: string): void {
+function storeStatus(api: AgentApi, { id: frameworkId, info }: FrameworkEntry, task: TaskInfo, state: string): void {
   const { taskId, slaveId } = task
   const uuid = api.uuid()
   const timestamp = EPOCH_MS / 1000
@@ -120,7 +120,7 @@ function isStarting({ state, executor }: RunningTask): boolean {
   return state === 'TASK_STAGING' && executor === null
 }
 
-function begin(api: AgentApi, executor: ExecutorBook): void {
+function begin(api: AgentApi, executor: ExecutorEntry): void {
   const input = { ...machineInput(api, executor), pullMs: null, fetchMs: null }
   if (executor.queued.size > 0) {
     executor.pid = null
@@ -136,7 +136,7 @@ function begin(api: AgentApi, executor: ExecutorBook): void {
 }
 
 /** Process of a running container: driver, executor and tasks, each in its state while tasks run. */
-function runningPlan(api: AgentApi, executor: ExecutorBook): ProcessPlan {
+function runningPlan(api: AgentApi, executor: ExecutorEntry): ProcessPlan {
   const running = [...executor.launched.values()].map(({ taskId, name, slaveId, resources }) => ({
     info: { name, taskId, slaveId, resources },
     process: api.isUp(`task:${taskId}`) ? `task:${taskId}~${executor.key}` : `task:${taskId}`,

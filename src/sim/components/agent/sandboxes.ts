@@ -3,7 +3,7 @@
  * removeExecutor, gc.cpp. Simplified: one sandbox per executor, and the disk counts as empty.
  */
 import type { SimEvent } from '../../kernel/definition.ts'
-import type { AgentApi, ExecutorBook } from './books.ts'
+import type { AgentApi, ExecutorEntry } from './data.ts'
 import { agentDisk } from './disk.ts'
 
 /** Periodic timers, so that removing sandboxes does not keep a run going. */
@@ -13,12 +13,12 @@ const timerOf = (key: string): string => `gcDelay ${key}`
 
 function arm(api: AgentApi, key: string, due: number): void {
   agentDisk(api).sandboxes[key] = due
-  api.step(api.books.spec.id, { type: 'sandboxLeft', key, delayMs: Math.max(0, due - api.now) })
+  api.step(api.data.spec.id, { type: 'sandboxLeft', key, delayMs: Math.max(0, due - api.now) })
 }
 
 /** Schedules the removal of a removed executor's sandbox. */
-export function leaveSandbox(api: AgentApi, { key }: ExecutorBook): void {
-  arm(api, key, api.now + api.books.spec.flags.gcDelayMs)
+export function leaveSandbox(api: AgentApi, { key }: ExecutorEntry): void {
+  arm(api, key, api.now + api.data.spec.flags.gcDelayMs)
 }
 
 /** Arms the timer on the agent's own machine, whichever machine requested it. */
@@ -41,7 +41,7 @@ export function removeSandbox(api: AgentApi, event: SimEvent): void {
 
 /** Removes sandboxes that are old enough for the free disk space. Source: slave.cpp, _checkDiskUsage, age. */
 export function watchDisk(api: AgentApi): void {
-  const { gcDelayMs, gcDiskHeadroom, diskWatchIntervalMs } = api.books.spec.flags
+  const { gcDelayMs, gcDiskHeadroom, diskWatchIntervalMs } = api.data.spec.flags
   const { sandboxes } = agentDisk(api)
   for (const [key, due] of Object.entries(sandboxes))
     if (due - api.now <= gcDelayMs * gcDiskHeadroom) unscheduleRemoval(api, key)

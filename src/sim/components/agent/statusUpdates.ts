@@ -7,13 +7,13 @@ import { MASTER } from '../detector.ts'
 import {
   type AgentApi,
   agentId,
-  type ExecutorBook,
+  type ExecutorEntry,
   executorsOf,
   executorWithTask,
-  type FrameworkBook,
+  type FrameworkEntry,
   isPartitionAware,
   liveFramework,
-} from './books.ts'
+} from './data.ts'
 import { checkpointHeard, forgetTask } from './disk.ts'
 import { removeExecutorIfDone, removeFrameworkIfIdle } from './removal.ts'
 import { noteForwarded, stateOfTask, updateTaskState } from './tasks.ts'
@@ -33,7 +33,7 @@ export interface OwnStatus {
 /** Creates an update of the agent itself. It is acknowledged like that of an executor. */
 export function makeUpdate(api: AgentApi, own: OwnStatus): StatusUpdate {
   const { frameworkId, taskId, state, reason, message } = own
-  const slaveId = api.books.info.id ?? ''
+  const slaveId = api.data.info.id ?? ''
   const timestamp = (EPOCH_MS + api.now) / 1000
   const uuid = api.uuid()
   const by = own.executorId === undefined ? {} : { executorId: own.executorId }
@@ -41,7 +41,7 @@ export function makeUpdate(api: AgentApi, own: OwnStatus): StatusUpdate {
   return { frameworkId, ...by, slaveId, status, timestamp, uuid }
 }
 
-/** Records a change of a task in the agent's books. Called only for tasks that the agent has. */
+/** Records a change of a task in the agent's data. Called only for tasks that the agent has. */
 export function noteState(api: AgentApi, framework: string, status: EndStatus & { readonly taskId: string }): void {
   const { taskId: task, state, reason = null, message, healthy } = status
   api.task({ framework, task, agent: agentId(api), state, seenBy: 'agent', reason })
@@ -58,8 +58,8 @@ export function storeUpdate(api: AgentApi, update: StatusUpdate, framework: stri
  * Changes the update of a task that a draining agent kills. If the agent is to be marked gone, TASK_KILLING is reported
  * as the end already, although the process still runs. Source: slave.cpp, statusUpdate.
  */
-export function drained(api: AgentApi, framework: FrameworkBook, update: StatusUpdate): StatusUpdate {
-  const { draining } = api.books
+export function drained(api: AgentApi, framework: FrameworkEntry, update: StatusUpdate): StatusUpdate {
+  const { draining } = api.data
   const { state } = update.status
   if (draining === null || (state !== 'TASK_KILLING' && state !== 'TASK_KILLED')) return update
   const gone = draining.markGone && isPartitionAware(framework.info)
@@ -93,12 +93,12 @@ function acknowledge(api: AgentApi, update: StatusUpdate, pid: string): void {
   const { taskId } = status
   const executor = executorAt(api, pid)
   if (executor?.info.api === 'v1') return api.send(pid, 'ACKNOWLEDGED', { taskId, uuid })
-  const slaveId = api.books.info.id ?? ''
+  const slaveId = api.data.info.id ?? ''
   api.send(pid, 'StatusUpdateAcknowledgementMessage', { slaveId, frameworkId, taskId, uuid })
 }
 
-export function executorAt(api: AgentApi, pid: string): ExecutorBook | undefined {
-  for (const executor of executorsOf(api.books)) if (executor.driver === pid) return executor
+export function executorAt(api: AgentApi, pid: string): ExecutorEntry | undefined {
+  for (const executor of executorsOf(api.data)) if (executor.driver === pid) return executor
   return undefined
 }
 
@@ -115,7 +115,7 @@ export function executorCallUpdate(api: AgentApi, event: Received<'agent', 'UPDA
   const { frameworkId, executorId } = event.body
   const status = devolve<TaskStatus>(event.body.status)
   const from = event.from ?? ''
-  const executor = api.books.frameworks.get(frameworkId)?.executors.get(executorId)
+  const executor = api.data.frameworks.get(frameworkId)?.executors.get(executorId)
   if (!executor || status.uuid === undefined || status.state === 'TASK_STAGING') return api.send(from, '400', {})
   if (executor.pid === null) return api.send(from, '403', {})
   api.send(from, '202', {})
@@ -128,7 +128,7 @@ export function executorCallUpdate(api: AgentApi, event: Received<'agent', 'UPDA
  */
 export function updateOf(api: AgentApi, frameworkId: string, executorId: string, status: TaskStatus): StatusUpdate {
   const { timestamp, uuid } = status
-  const slaveId = api.books.info.id ?? ''
+  const slaveId = api.data.info.id ?? ''
   return { frameworkId, executorId, slaveId, status, timestamp, ...(uuid === undefined ? {} : { uuid }) }
 }
 
@@ -140,7 +140,7 @@ export function acknowledgeExecutor(api: AgentApi, event: Received<'agent', 'upd
 
 export function forward(api: AgentApi, event: Received<'agent', 'forward'>): void {
   const { update } = event.body
-  const framework = api.books.frameworks.get(update.frameworkId)
+  const framework = api.data.frameworks.get(update.frameworkId)
   const executor = framework && executorWithTask(framework, update.status.taskId)
   const latest = executor ? noteForwarded(executor, update.status) : null
   api.send(MASTER, 'StatusUpdateMessage', {
@@ -157,7 +157,7 @@ export function acknowledgeUpdate(api: AgentApi, event: Received<'agent', 'Statu
 /** Source: slave.cpp, _statusUpdateAcknowledgement. */
 export function updateAcknowledged(api: AgentApi, event: Received<'agent', 'acknowledged'>): void {
   const { frameworkId, taskId, open } = event.body
-  const framework = api.books.frameworks.get(frameworkId)
+  const framework = api.data.frameworks.get(frameworkId)
   const executor = framework && executorWithTask(framework, taskId)
   if (!framework || !executor) return
   if (!open && executor.terminated.delete(taskId)) {

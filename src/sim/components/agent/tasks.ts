@@ -2,13 +2,13 @@
 import type { Task, TaskInfo, TaskStatus } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { withStatus } from '../seenStatuses.ts'
-import { type ExecutorBook, executorWithTask, type FrameworkBook } from './books.ts'
+import { type ExecutorEntry, executorWithTask, type FrameworkEntry } from './data.ts'
 
-export function isKnownTask(framework: FrameworkBook, taskId: string): boolean {
+export function isKnownTask(framework: FrameworkEntry, taskId: string): boolean {
   return framework.pending.has(taskId) || executorWithTask(framework, taskId) !== undefined
 }
 
-type Owner = Pick<ExecutorBook, 'frameworkId' | 'executorId' | 'generated'>
+type Owner = Pick<ExecutorEntry, 'frameworkId' | 'executorId' | 'generated'>
 
 export function taskRecord(executor: Owner, info: TaskInfo, state: string): Task {
   const { name, taskId, slaveId, resources, allocationInfo } = info
@@ -18,19 +18,19 @@ export function taskRecord(executor: Owner, info: TaskInfo, state: string): Task
 }
 
 /** Tasks that leave the queue together with this one: its whole task group, or only itself. */
-export function queuedGroupOf(executor: ExecutorBook, taskId: string): readonly string[] {
+export function queuedGroupOf(executor: ExecutorEntry, taskId: string): readonly string[] {
   const group = executor.queuedGroups.find(({ tasks }) => tasks.some((task) => task.taskId === taskId))
   return group ? group.tasks.map((task) => task.taskId) : [taskId]
 }
 
-function leaveQueue(executor: ExecutorBook, taskId: string): void {
+function leaveQueue(executor: ExecutorEntry, taskId: string): void {
   executor.queued.delete(taskId)
   const at = executor.queuedGroups.findIndex(({ tasks }) => tasks.every((task) => !executor.queued.has(task.taskId)))
   if (at >= 0) executor.queuedGroups.splice(at, 1)
 }
 
-/** State of a task in the agent's books, or null. A queued task is staging. */
-export function stateOfTask({ queued, launched, terminated }: ExecutorBook, taskId: string): string | null {
+/** State of a task in the agent's data, or null. A queued task is staging. */
+export function stateOfTask({ queued, launched, terminated }: ExecutorEntry, taskId: string): string | null {
   return queued.has(taskId) ? 'TASK_STAGING' : ((launched.get(taskId) ?? terminated.get(taskId))?.state ?? null)
 }
 
@@ -38,7 +38,7 @@ export function stateOfTask({ queued, launched, terminated }: ExecutorBook, task
  * Applies a status. Returns false if it is ignored: an ended task keeps its first final state, and a queued task can
  * only end.
  */
-export function updateTaskState(executor: ExecutorBook, status: TaskStatus): boolean {
+export function updateTaskState(executor: ExecutorEntry, status: TaskStatus): boolean {
   const { taskId, state } = status
   const ends = isTerminal(state)
   const queued = executor.queued.get(taskId)
@@ -58,7 +58,7 @@ export function updateTaskState(executor: ExecutorBook, status: TaskStatus): boo
 }
 
 /** Records the last forwarded status. Returns the task's newest state, which each update also contains. */
-export function noteForwarded(executor: ExecutorBook, status: TaskStatus): string | null {
+export function noteForwarded(executor: ExecutorEntry, status: TaskStatus): string | null {
   const bucket = executor.launched.has(status.taskId) ? executor.launched : executor.terminated
   const task = bucket.get(status.taskId)
   if (!task) return null
@@ -67,6 +67,6 @@ export function noteForwarded(executor: ExecutorBook, status: TaskStatus): strin
   return task.state
 }
 
-export function hasIncompleteTasks(executor: ExecutorBook): boolean {
+export function hasIncompleteTasks(executor: ExecutorEntry): boolean {
   return executor.queued.size > 0 || executor.launched.size > 0 || executor.terminated.size > 0
 }

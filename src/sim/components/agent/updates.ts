@@ -8,14 +8,14 @@ import { defineComponent } from '../define.ts'
 import {
   RETRY_MAX_MS,
   RETRY_MIN_MS,
-  type StreamBook,
+  type StreamEntry,
   streamFiles,
   type StreamInput,
   streamKey,
   type UpdatesApi,
   type UpdatesInput,
   type StreamFile,
-} from './updatesBooks.ts'
+} from './updatesData.ts'
 import { streamMachine, updatesMachine } from './updatesMachines.ts'
 
 /**
@@ -23,13 +23,13 @@ import { streamMachine, updatesMachine } from './updatesMachines.ts'
  * framework.
  */
 function machineId(api: UpdatesApi, taskId: string, framework: string): string {
-  const id = `updates:${api.books.agent}/task:${taskId}`
+  const id = `updates:${api.data.agent}/task:${taskId}`
   return api.has(id) ? `${id}~${framework}` : id
 }
 
-function openStream(api: UpdatesApi, { frameworkId, framework, taskId }: StreamFile, checkpoint: boolean): StreamBook {
+function openStream(api: UpdatesApi, { frameworkId, framework, taskId }: StreamFile, checkpoint: boolean): StreamEntry {
   const key = streamKey(frameworkId, taskId)
-  const book: StreamBook = {
+  const entry: StreamEntry = {
     key,
     machine: machineId(api, taskId, framework),
     frameworkId,
@@ -40,35 +40,35 @@ function openStream(api: UpdatesApi, { frameworkId, framework, taskId }: StreamF
     inFlight: new Set(),
     retryMs: RETRY_MIN_MS,
   }
-  api.books.streams.set(key, book)
-  return book
+  api.data.streams.set(key, entry)
+  return entry
 }
 
-function restoreStream(api: UpdatesApi, book: StreamBook): void {
-  const input: StreamInput = { key: book.key, pending: book.pending.length > 0 }
-  api.spawn('updates/task', book.machine, input)
+function restoreStream(api: UpdatesApi, entry: StreamEntry): void {
+  const input: StreamInput = { key: entry.key, pending: entry.pending.length > 0 }
+  api.spawn('updates/task', entry.machine, input)
 }
 
 function isPaused(api: UpdatesApi): boolean {
-  return api.stateOf(`updates:${api.books.agent}`) === 'paused'
+  return api.stateOf(`updates:${api.data.agent}`) === 'paused'
 }
 
-function point(api: UpdatesApi, book: StreamBook): void {
-  api.point(updatesSeries(api.books.agent, book.taskId), book.pending.length)
+function point(api: UpdatesApi, entry: StreamEntry): void {
+  api.point(updatesSeries(api.data.agent, entry.taskId), entry.pending.length)
 }
 
 /** Restores the streams from their records after a restart of the agent. */
 function replay(api: UpdatesApi): void {
   for (const file of Object.values(streamFiles(api.disk))) {
-    const book = openStream(api, file, true)
+    const entry = openStream(api, file, true)
     for (const record of file.records) {
       if (record.type === 'UPDATE') {
-        book.pending.push(record.update)
-        book.received.add(must(record.update.uuid, 'a stored update has a uuid'))
-      } else book.pending.shift()
+        entry.pending.push(record.update)
+        entry.received.add(must(record.update.uuid, 'a stored update has a uuid'))
+      } else entry.pending.shift()
     }
-    restoreStream(api, book)
-    point(api, book)
+    restoreStream(api, entry)
+    point(api, entry)
   }
 }
 
@@ -76,40 +76,40 @@ function store(api: UpdatesApi, event: Received<'updates', 'update'>): void {
   const { update, framework, checkpoint, pid } = event.body
   const { frameworkId, status, uuid } = update
   assert(uuid !== undefined, 'an update that is stored has a uuid')
-  let book = api.books.streams.get(streamKey(frameworkId, status.taskId))
-  if (!book) {
+  let entry = api.data.streams.get(streamKey(frameworkId, status.taskId))
+  if (!entry) {
     const file = { frameworkId, framework, taskId: status.taskId, records: [] }
-    book = openStream(api, file, checkpoint)
-    if (checkpoint) streamFiles(api.disk)[book.key] = file
-    restoreStream(api, book)
+    entry = openStream(api, file, checkpoint)
+    if (checkpoint) streamFiles(api.disk)[entry.key] = file
+    restoreStream(api, entry)
   }
-  const known = book.received.has(uuid)
-  api.step(book.machine, { type: 'update', update, known, paused: isPaused(api) })
-  api.send(api.books.agent, 'updated', { update, pid })
+  const known = entry.received.has(uuid)
+  api.step(entry.machine, { type: 'update', update, known, paused: isPaused(api) })
+  api.send(api.data.agent, 'updated', { update, pid })
 }
 
 function acknowledge(api: UpdatesApi, event: Received<'updates', 'acknowledgement'>): void {
   const { frameworkId, taskId, uuid } = event.body
-  const book = api.books.streams.get(streamKey(frameworkId, taskId))
-  const head = book?.pending[0]
-  if (!book || head?.uuid !== uuid) return
+  const entry = api.data.streams.get(streamKey(frameworkId, taskId))
+  const head = entry?.pending[0]
+  if (!entry || head?.uuid !== uuid) return
   const terminal = isTerminal(head.status.state)
-  const more = book.pending.length > 1
-  api.step(book.machine, { type: 'acknowledgement', uuid, matches: true, terminal, more, paused: isPaused(api) })
-  api.send(api.books.agent, 'acknowledged', { frameworkId, taskId, open: !terminal })
+  const more = entry.pending.length > 1
+  api.step(entry.machine, { type: 'acknowledgement', uuid, matches: true, terminal, more, paused: isPaused(api) })
+  api.send(api.data.agent, 'acknowledged', { frameworkId, taskId, open: !terminal })
 }
 
 function toAll(type: string) {
   return (api: UpdatesApi): void => {
-    for (const { machine } of api.books.streams.values()) api.step(machine, { type })
+    for (const { machine } of api.data.streams.values()) api.step(machine, { type })
   }
 }
 
 /** Closes the streams of a framework that is removed from the agent. Unacknowledged updates are lost. */
 function closeStreams(api: UpdatesApi, event: Received<'updates', 'cleanup'>): void {
   const { frameworkId } = event.body
-  for (const book of api.books.streams.values()) {
-    if (book.frameworkId === frameworkId) api.step(book.machine, { type: 'cleanup' })
+  for (const entry of api.data.streams.values()) {
+    if (entry.frameworkId === frameworkId) api.step(entry.machine, { type: 'cleanup' })
   }
 }
 
@@ -125,57 +125,57 @@ export const UPDATES_EFFECTS = {
 export const UPDATES: Definition = defineComponent<UpdatesApi>({
   kind: 'updates',
   machine: updatesMachine,
-  books: (input) => ({ agent: (input as UpdatesInput).agent, streams: new Map() }),
+  data: (input) => ({ agent: (input as UpdatesInput).agent, streams: new Map() }),
   effects: UPDATES_EFFECTS,
 })
 
-function bookOf(api: UpdatesApi): StreamBook {
+function entryOf(api: UpdatesApi): StreamEntry {
   const { key } = api.context as { key: string }
-  return must(api.books.streams.get(key), `${api.id} is in its manager's books`)
+  return must(api.data.streams.get(key), `${api.id} is in its manager's data`)
 }
 
 function append(api: UpdatesApi, event: SimEvent): void {
-  const book = bookOf(api)
-  const { update } = event as unknown as { update: StreamBook['pending'][number] }
-  book.pending.push(update)
-  book.received.add(must(update.uuid, 'a stored update has a uuid'))
-  if (book.checkpoint) streamFiles(api.disk)[book.key]?.records.push({ type: 'UPDATE', update })
-  point(api, book)
+  const entry = entryOf(api)
+  const { update } = event as unknown as { update: StreamEntry['pending'][number] }
+  entry.pending.push(update)
+  entry.received.add(must(update.uuid, 'a stored update has a uuid'))
+  if (entry.checkpoint) streamFiles(api.disk)[entry.key]?.records.push({ type: 'UPDATE', update })
+  point(api, entry)
 }
 
 /** Sends the oldest update. Its retry interval begins with the shortest, and doubles. */
 function send(api: UpdatesApi, retryMs: number): void {
-  const book = bookOf(api)
-  const update = must(book.pending[0], 'a pending stream has a head')
-  book.retryMs = retryMs
-  if (update.uuid !== undefined) book.inFlight.add(update.uuid)
-  api.send(api.books.agent, 'forward', { update })
+  const entry = entryOf(api)
+  const update = must(entry.pending[0], 'a pending stream has a head')
+  entry.retryMs = retryMs
+  if (update.uuid !== undefined) entry.inFlight.add(update.uuid)
+  api.send(api.data.agent, 'forward', { update })
   api.arm('statusUpdateRetry', retryMs, { type: 'statusUpdateRetry' })
 }
 
 function pop(api: UpdatesApi, event: SimEvent): void {
-  const book = bookOf(api)
+  const entry = entryOf(api)
   const uuid = event['uuid'] as string
-  book.pending.shift()
-  book.inFlight.delete(uuid)
-  if (book.checkpoint) streamFiles(api.disk)[book.key]?.records.push({ type: 'ACK', uuid })
-  point(api, book)
+  entry.pending.shift()
+  entry.inFlight.delete(uuid)
+  if (entry.checkpoint) streamFiles(api.disk)[entry.key]?.records.push({ type: 'ACK', uuid })
+  point(api, entry)
 }
 
 /** Closes a stream after its final update. Queued updates are deleted too, because they will not be acknowledged. */
 function close(api: UpdatesApi): void {
-  const book = bookOf(api)
-  const { pending } = book
-  api.books.streams.delete(book.key)
-  delete streamFiles(api.disk)[book.key]
-  if (pending.length > 0) api.point(updatesSeries(api.books.agent, book.taskId), 0)
+  const entry = entryOf(api)
+  const { pending } = entry
+  api.data.streams.delete(entry.key)
+  delete streamFiles(api.disk)[entry.key]
+  if (pending.length > 0) api.point(updatesSeries(api.data.agent, entry.taskId), 0)
   api.remove(api.id)
 }
 
 export const STREAM_EFFECTS = {
   append,
   forward: (api) => send(api, RETRY_MIN_MS),
-  forwardAgain: (api) => send(api, Math.min(bookOf(api).retryMs * 2, RETRY_MAX_MS)),
+  forwardAgain: (api) => send(api, Math.min(entryOf(api).retryMs * 2, RETRY_MAX_MS)),
   stopRetry: (api) => api.cancel('statusUpdateRetry'),
   pop,
   close,

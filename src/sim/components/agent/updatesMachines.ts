@@ -1,7 +1,7 @@
 /** The status-update manager and its streams. Source: task_status_update_manager.cpp. */
 import { chartWith } from '../define.ts'
 import type { STREAM_EFFECTS, UPDATES_EFFECTS } from './updates.ts'
-import type { StreamInput } from './updatesBooks.ts'
+import type { StreamInput } from './updatesData.ts'
 
 /** The manager is paused while its agent is not registered: updates are stored but not sent. */
 export const updatesMachine = chartWith<typeof UPDATES_EFFECTS>().createMachine({

@@ -130,7 +130,7 @@ function toyMaster(script: MasterScript): Definition {
   return defineComponent<MasterApi>({
     kind: 'toyMaster',
     machine,
-    books: () => ({}),
+    data: () => ({}),
     effects: {
       hear: (api, event) => hear(script, api, event),
       begin: (api) => {

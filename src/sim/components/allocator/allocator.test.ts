@@ -119,7 +119,7 @@ describe('SUPPRESS', () => {
   })
 })
 
-describe('timelines', () => {
+describe('recordsSeries', () => {
   it('contain shares by weight and by the dominant resource', () => {
     const says = [
       registerAgent(10),

@@ -1,5 +1,5 @@
 /**
- * The allocator as a component of the master's process: `#sim/allocator` with messages, timers and timelines. Source:
+ * The allocator as a component of the master's process: `#sim/allocator` with messages, timers and series. Source:
  * hierarchical.cpp.
  */
 import type { OfferCallback } from '#model/messages/allocatorBodies.ts'
@@ -11,12 +11,12 @@ import { runAllocation } from '../../allocator/run.ts'
 import { defineComponent } from '../define.ts'
 import { resourceText, resourcesIn } from '../resourceText.ts'
 import { allocationJson } from './json.ts'
-import { type AllocatorApi, AllocatorBooks, type FilterEntry } from './books.ts'
-import { BOOK_CALLS, recover } from './calls.ts'
+import { type AllocatorApi, AllocatorData, type FilterEntry } from './data.ts'
+import { ENTRY_CALLS, recover } from './calls.ts'
 import { allocatorMachine } from './machine.ts'
 import { endInverseFilter, generateInverseOffers, maintained } from './maintenance.ts'
 import { writeChangedSorters, writeSorters } from './sorters.ts'
-import { endFilter, nameOf, touch, touchAll, writeQuotas, writeShares } from './timelines.ts'
+import { endFilter, nameOf, touch, touchAll, writeQuotas, writeShares } from './series.ts'
 
 function armBatch(api: AllocatorApi): void {
   const { allocationIntervalMs } = api.scenario.master
@@ -25,26 +25,26 @@ function armBatch(api: AllocatorApi): void {
 
 /** Queues a batch run. The next interval starts when the run is done, or at once while paused. */
 function batch(api: AllocatorApi): void {
-  const { books } = api
-  const queued = queueBatch(books.state)
-  if (!books.state.queued) return armBatch(api)
-  books.batchWaiting = true
+  const { data } = api
+  const queued = queueBatch(data.state)
+  if (!data.state.queued) return armBatch(api)
+  data.batchWaiting = true
   if (queued) api.step(api.id, { type: 'queued' })
 }
 
 function run(api: AllocatorApi): void {
-  const { books } = api
+  const { data } = api
   const agents = maintained(api)
-  const plan = runAllocation(books.state, api.rng)
+  const plan = runAllocation(data.state, api.rng)
   if (plan) publish(api, plan)
   if (agents.length > 0) generateInverseOffers(api, agents)
-  if (!books.batchWaiting) return
-  books.batchWaiting = false
+  if (!data.batchWaiting) return
+  data.batchWaiting = false
   armBatch(api)
 }
 
 function publish(api: AllocatorApi, plan: AllocationPlan): void {
-  api.books.last = { run: plan.run, at: api.now, grants: plan.grants }
+  api.data.last = { run: plan.run, at: api.now, grants: plan.grants }
   api.allocation({ run: plan.run, trigger: plan.trigger, json: allocationJson(plan, (id) => nameOf(api, id)) })
   for (const { role, framework: id } of plan.grants) touch(api, role, id)
   // A new agent lowers every share. They are written here, once for all agents that joined since the last run.
@@ -54,7 +54,7 @@ function publish(api: AllocatorApi, plan: AllocationPlan): void {
   writeSorters(api, plan)
   writeChangedSorters(api)
   for (const callback of callbacks(api, plan)) {
-    api.books.callbacksToMaster += 1
+    api.data.callbacksToMaster += 1
     api.send('master', 'offerCallback', callback)
   }
 }
@@ -87,21 +87,21 @@ function mergeable(offers: readonly GrantedOffer[], agent: string, role: string)
 }
 
 function expireDeferred(api: AllocatorApi): void {
-  for (const entry of api.books.deferred.splice(0)) endFilter(api, entry)
+  for (const entry of api.data.deferred.splice(0)) endFilter(api, entry)
 }
 
 function pause(api: AllocatorApi): void {
-  api.books.callsHandled += 1
-  pauseState(api.books.state)
+  api.data.callsHandled += 1
+  pauseState(api.data.state)
 }
 
 function resume(api: AllocatorApi): void {
-  api.books.callsHandled += 1
-  resumeState(api.books.state)
+  api.data.callsHandled += 1
+  resumeState(api.data.state)
 }
 
 function endRecovery(api: AllocatorApi): void {
-  resumeState(api.books.state)
+  resumeState(api.data.state)
   api.step(api.id, { type: 'resumed' })
 }
 
@@ -112,19 +112,19 @@ export const ALLOCATOR_EFFECTS = {
   run,
   // A filter ends at its time. If a run is dispatched already, it ends after the run.
   expire: (api, event) => endFilter(api, event as FilterEntry),
-  expireLater: (api, event) => api.books.deferred.push(event as FilterEntry),
+  expireLater: (api, event) => api.data.deferred.push(event as FilterEntry),
   expireDeferred,
   pause,
   resume,
   endRecovery,
   inverseFilter: endInverseFilter,
   recover,
-  ...BOOK_CALLS,
+  ...ENTRY_CALLS,
 } satisfies Effects<AllocatorApi>
 
 export const ALLOCATOR = defineComponent<AllocatorApi>({
   kind: 'allocator',
   machine: allocatorMachine,
-  books: (_input, scenario) => new AllocatorBooks(scenario),
+  data: (_input, scenario) => new AllocatorData(scenario),
   effects: ALLOCATOR_EFFECTS,
 })

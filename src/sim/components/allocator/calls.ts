@@ -9,7 +9,7 @@ import * as frameworks from '../../allocator/frameworks.ts'
 import { quantitiesOf } from '../../allocator/quantities.ts'
 import { queueAgent, recover as startRecovery, updateWhitelist } from '../../allocator/queue.ts'
 import { updateQuota, updateWeights } from '../../allocator/roles.ts'
-import type { AllocatorApi } from './books.ts'
+import type { AllocatorApi } from './data.ts'
 import { answerInverseOffer, dropInverseFilters, forgetInverseOffers, setUnavailability } from './maintenance.ts'
 import { writeChangedSorters } from './sorters.ts'
 import {
@@ -22,14 +22,14 @@ import {
   writeQuotas,
   writeShares,
   writeSuppressed,
-} from './timelines.ts'
+} from './series.ts'
 
 type Call<Name extends keyof AllocatorCalls> = (api: AllocatorApi, body: AllocatorCalls[Name]) => void
 
 /** The effect of one of the master's calls: counts the call, runs it and writes the changed shares. */
 function effect<Name extends keyof AllocatorCalls>(name: Name, run: Call<Name>): Effect<AllocatorApi> {
   return on(name, (api: AllocatorApi, { body }: MessageEvent<Name, AllocatorCalls[Name]>) => {
-    api.books.callsHandled += 1
+    api.data.callsHandled += 1
     run(api, body)
     writeShares(api)
     writeChangedSorters(api)
@@ -58,7 +58,7 @@ function writeAllSuppressed(api: AllocatorApi, { frameworkId, frameworkInfo, sup
  * failover.
  */
 function leavePause(api: AllocatorApi): void {
-  if (api.books.state.paused || !(api.stateOf(api.id) ?? '').toLowerCase().includes('paused')) return
+  if (api.data.state.paused || !(api.stateOf(api.id) ?? '').toLowerCase().includes('paused')) return
   api.cancel('allocatorRecoveryTimeout')
   api.step(api.id, { type: 'resumed' })
 }
@@ -73,47 +73,47 @@ function refuseMsOf(filters: AllocatorCalls['recoverResources']['filters']): num
 
 function rolesMeant(api: AllocatorApi, frameworkId: string, roles: readonly string[]): readonly string[] {
   if (roles.length > 0) return roles
-  const { state } = api.books
+  const { state } = api.data
   const row = state.frameworkIndex.get(frameworkId)
   return [...(row?.roles ?? [])].map((role) => state.roles[role]?.name ?? '')
 }
 
-/** Calls that change the books and may queue a run. */
-export const BOOK_CALLS = {
+/** Calls that change the data and may queue a run. */
+export const ENTRY_CALLS = {
   addFramework: effect('addFramework', (api, body) => {
     const { frameworkId, frameworkInfo, used, active } = body
-    api.books.names.set(frameworkId, frameworkInfo.name)
+    api.data.names.set(frameworkId, frameworkInfo.name)
     const parts = used.map((part) => ({ ...part, resources: resourcesIn(part.resources) }))
     const spec = { framework: frameworkId, ...infoOf(body), active, used: parts }
-    const queued = frameworks.addFramework(api.books.state, spec)
+    const queued = frameworks.addFramework(api.data.state, spec)
     writeAllSuppressed(api, body)
     for (const role of frameworkInfo.roles) touch(api, role, frameworkId)
-    api.books.sortersChanged = true
+    api.data.sortersChanged = true
     dispatchIf(api, queued)
   }),
 
   removeFramework: effect('removeFramework', (api, { frameworkId }) => {
     touchAll(api)
-    frameworks.removeFramework(api.books.state, frameworkId)
+    frameworks.removeFramework(api.data.state, frameworkId)
     forgetFilters(api, frameworkId)
     forgetInverseOffers(api, frameworkId)
   }),
 
   activateFramework: effect('activateFramework', (api, { frameworkId }) => {
-    api.books.sortersChanged = true
-    dispatchIf(api, frameworks.activateFramework(api.books.state, frameworkId))
+    api.data.sortersChanged = true
+    dispatchIf(api, frameworks.activateFramework(api.data.state, frameworkId))
   }),
 
   deactivateFramework: effect('deactivateFramework', (api, { frameworkId }) => {
-    api.books.sortersChanged = true
-    frameworks.deactivateFramework(api.books.state, frameworkId)
+    api.data.sortersChanged = true
+    frameworks.deactivateFramework(api.data.state, frameworkId)
     dropFilters(api, frameworkId, () => true)
     dropInverseFilters(api, frameworkId)
   }),
 
   updateFramework: effect('updateFramework', (api, body) => {
     const { frameworkId, frameworkInfo, suppressedRoles } = body
-    const { state } = api.books
+    const { state } = api.data
     const before = new Set(state.frameworkIndex.get(frameworkId)?.suppressed)
     frameworks.updateFramework(state, frameworkId, infoOf(body))
     dropFilters(api, frameworkId, ({ role }) => {
@@ -127,7 +127,7 @@ export const BOOK_CALLS = {
   addSlave: effect('addSlave', (api, body) => {
     const { agent, slaveInfo, capabilities, total, used, unavailability } = body
     if (unavailability) setUnavailability(api, agent, unavailability)
-    const queued = agents.addAgent(api.books.state, {
+    const queued = agents.addAgent(api.data.state, {
       agent,
       resources: resourcesIn(total),
       hostname: slaveInfo.hostname,
@@ -147,13 +147,13 @@ export const BOOK_CALLS = {
 
   removeSlave: effect('removeSlave', (api, { agent }) => {
     touchAll(api)
-    agents.removeAgent(api.books.state, agent)
+    agents.removeAgent(api.data.state, agent)
     dropAgentFilters(api, agent)
     setUnavailability(api, agent, null)
   }),
 
   updateSlave: effect('updateSlave', (api, { agent, slaveInfo, total }) => {
-    const { state } = api.books
+    const { state } = api.data
     const row = state.agents.index.get(agent)
     const before = row === undefined ? {} : state.agents.attributes[row]
     const { hostname, attributes, domain = null } = slaveInfo
@@ -163,14 +163,14 @@ export const BOOK_CALLS = {
     dispatchIf(api, queued)
   }),
 
-  activateSlave: effect('activateSlave', (api, { agent }) => agents.setAgentActive(api.books.state, agent, true)),
+  activateSlave: effect('activateSlave', (api, { agent }) => agents.setAgentActive(api.data.state, agent, true)),
 
-  deactivateSlave: effect('deactivateSlave', (api, { agent }) => agents.setAgentActive(api.books.state, agent, false)),
+  deactivateSlave: effect('deactivateSlave', (api, { agent }) => agents.setAgentActive(api.data.state, agent, false)),
 
   recoverResources: effect('recoverResources', (api, body) => {
     const { frameworkId, agent, role, resources, filters, isAllocated } = body
     const refuseMs = refuseMsOf(filters)
-    const { filter } = frameworks.recoverResources(api.books.state, api.now, {
+    const { filter } = frameworks.recoverResources(api.data.state, api.now, {
       framework: frameworkId,
       role,
       agent,
@@ -185,28 +185,28 @@ export const BOOK_CALLS = {
   updateAllocation: effect('updateAllocation', (api, body) => {
     const { frameworkId, agent, role, from, to } = body
     const what = { framework: frameworkId, role, agent }
-    agents.updateAllocation(api.books.state, what, resourcesIn(from), resourcesIn(to))
+    agents.updateAllocation(api.data.state, what, resourcesIn(from), resourcesIn(to))
   }),
 
   updateAvailable: effect('updateAvailable', (api, { agent, from, to }) => {
-    agents.updateAvailable(api.books.state, agent, resourcesIn(from), resourcesIn(to))
+    agents.updateAvailable(api.data.state, agent, resourcesIn(from), resourcesIn(to))
     touchAll(api)
   }),
 
   transitionOfferedToAllocated: effect('transitionOfferedToAllocated', (api, body) => {
     const { frameworkId, agent, role, resources } = body
     const what = { framework: frameworkId, agent, role, resources: resourcesIn(resources) }
-    frameworks.transitionOfferedToAllocated(api.books.state, what)
+    frameworks.transitionOfferedToAllocated(api.data.state, what)
   }),
 
   suppressOffers: effect('suppressOffers', (api, { frameworkId, roles }) => {
-    frameworks.suppressOffers(api.books.state, frameworkId, roles)
+    frameworks.suppressOffers(api.data.state, frameworkId, roles)
     for (const role of rolesMeant(api, frameworkId, roles)) writeSuppressed(api, frameworkId, role, true)
   }),
 
   reviveOffers: effect('reviveOffers', (api, { frameworkId, roles }) => {
     const meant = rolesMeant(api, frameworkId, roles)
-    const queued = frameworks.reviveOffers(api.books.state, frameworkId, roles)
+    const queued = frameworks.reviveOffers(api.data.state, frameworkId, roles)
     dropFilters(api, frameworkId, ({ role }) => meant.includes(role))
     for (const role of meant) writeSuppressed(api, frameworkId, role, false)
     dispatchIf(api, queued)
@@ -216,19 +216,19 @@ export const BOOK_CALLS = {
   requestResources: effect('requestResources', () => undefined),
 
   updateQuota: effect('updateQuota', (api, { role, guarantees, limits }) => {
-    updateQuota(api.books.state, role, quantitiesOf(guarantees), quantitiesOf(limits))
+    updateQuota(api.data.state, role, quantitiesOf(guarantees), quantitiesOf(limits))
     writeQuotas(api)
   }),
 
   updateWeights: effect('updateWeights', (api, { role, weight }) => {
-    updateWeights(api.books.state, { [role]: weight })
+    updateWeights(api.data.state, { [role]: weight })
     touchAll(api)
   }),
 
-  updateWhitelist: effect('updateWhitelist', (api, { hostnames }) => updateWhitelist(api.books.state, hostnames)),
+  updateWhitelist: effect('updateWhitelist', (api, { hostnames }) => updateWhitelist(api.data.state, hostnames)),
 
   updateUnavailability: effect('updateUnavailability', (api, { agent, unavailability }) => {
-    const { state } = api.books
+    const { state } = api.data
     setUnavailability(api, agent, unavailability)
     const row = state.agents.index.get(agent)
     if (row !== undefined) dispatchIf(api, queueAgent(state, row, 'updateUnavailability'))
@@ -245,7 +245,7 @@ export const BOOK_CALLS = {
  */
 export const recover = effect('recover', (api, { expectedAgents }) => {
   const { allocatorAgentRecoveryFactor, allocatorRecoveryTimeoutMs } = api.scenario.master
-  if (!startRecovery(api.books.state, expectedAgents, allocatorAgentRecoveryFactor)) return
+  if (!startRecovery(api.data.state, expectedAgents, allocatorAgentRecoveryFactor)) return
   api.arm('allocatorRecoveryTimeout', allocatorRecoveryTimeoutMs, { type: 'allocatorRecoveryTimeout' })
   api.step(api.id, { type: 'paused' })
 })

@@ -1,11 +1,11 @@
 /**
- * The allocator's states. Calls of the master change its books, and some queue a run. A run is dispatched separately,
+ * The allocator's states. Calls of the master change its data, and some queue a run. A run is dispatched separately,
  * so that calls of the same instant share it. While paused, triggers are ignored and a queued run does nothing. Source:
  * hierarchical.cpp, initialize, generateOffers, pause, resume.
  */
 import { chartWith, runningEach } from '../define.ts'
 import type { ALLOCATOR_EFFECTS } from './allocator.ts'
-import { BOOK_CALLS } from './calls.ts'
+import { ENTRY_CALLS } from './calls.ts'
 
 export const allocatorMachine = chartWith<typeof ALLOCATOR_EFFECTS>().createMachine({
   id: 'allocator',
@@ -51,7 +51,7 @@ export const allocatorMachine = chartWith<typeof ALLOCATOR_EFFECTS>().createMach
     },
   },
   on: {
-    ...runningEach(BOOK_CALLS),
+    ...runningEach(ENTRY_CALLS),
     allocationInterval: { actions: 'batch' },
     allocatorRecoveryTimeout: { actions: 'endRecovery' },
     recover: { actions: 'recover' },

@@ -9,8 +9,8 @@ import type { Unavailability } from '#model/messages/objects.ts'
 import { DEFAULT_REFUSE_MS, LONGEST_REFUSE_MS } from '../../allocator/filters.ts'
 import { heldOn } from '../../allocator/views.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
-import type { AllocatorApi } from './books.ts'
-import { nameOf } from './timelines.ts'
+import type { AllocatorApi } from './data.ts'
+import { nameOf } from './series.ts'
 
 function timerOf(api: AllocatorApi, frameworkId: string, agent: string): string {
   return `inverseFilter/${nameOf(api, frameworkId)}/${agent}`
@@ -18,7 +18,7 @@ function timerOf(api: AllocatorApi, frameworkId: string, agent: string): string 
 
 /** Sets or cancels a maintenance window. A new window sends inverse offers to all frameworks again. */
 export function setUnavailability(api: AllocatorApi, agent: string, unavailability: Unavailability | null): void {
-  const { maintenance } = api.books
+  const { maintenance } = api.data
   for (const frameworkId of maintenance.get(agent)?.filtered ?? []) api.cancel(timerOf(api, frameworkId, agent))
   if (unavailability === null) maintenance.delete(agent)
   else maintenance.set(agent, { unavailability, outstanding: new Set(), filtered: new Set() })
@@ -29,7 +29,7 @@ export function setUnavailability(api: AllocatorApi, agent: string, unavailabili
  * with a `refuseMs` of 0, in the next run.
  */
 export function answerInverseOffer(api: AllocatorApi, frameworkId: string, agent: string, refuseMs: number): void {
-  const known = api.books.maintenance.get(agent)
+  const known = api.data.maintenance.get(agent)
   if (!known) return
   known.outstanding.delete(frameworkId)
   const waitMs = refuseMs < 0 ? DEFAULT_REFUSE_MS : Math.min(refuseMs, LONGEST_REFUSE_MS)
@@ -39,31 +39,31 @@ export function answerInverseOffer(api: AllocatorApi, frameworkId: string, agent
 }
 
 export function endInverseFilter(api: AllocatorApi, event: SimEvent): void {
-  api.books.maintenance.get(event['agent'] as string)?.filtered.delete(event['frameworkId'] as string)
+  api.data.maintenance.get(event['agent'] as string)?.filtered.delete(event['frameworkId'] as string)
 }
 
 export function dropInverseFilters(api: AllocatorApi, frameworkId: string): void {
-  for (const [agent, { filtered }] of api.books.maintenance)
+  for (const [agent, { filtered }] of api.data.maintenance)
     if (filtered.delete(frameworkId)) api.cancel(timerOf(api, frameworkId, agent))
 }
 
 export function forgetInverseOffers(api: AllocatorApi, frameworkId: string): void {
   dropInverseFilters(api, frameworkId)
-  for (const { outstanding } of api.books.maintenance.values()) outstanding.delete(frameworkId)
+  for (const { outstanding } of api.data.maintenance.values()) outstanding.delete(frameworkId)
 }
 
 /**
  * Agents of the queued run with scheduled maintenance. Must be called before the run, which clears its list of agents.
  */
-export function maintained({ books }: AllocatorApi): readonly string[] {
-  const { state, maintenance } = books
+export function maintained({ data }: AllocatorApi): readonly string[] {
+  const { state, maintenance } = data
   if (maintenance.size === 0 || state.paused) return []
   return [...maintenance.keys()].filter((agent) => state.agents.candidate[state.agents.index.get(agent) ?? -1] === 1)
 }
 
 /** Sends inverse offers. Called after the offers of a run, so that it includes the resources just offered. */
 export function generateInverseOffers(api: AllocatorApi, agents: readonly string[]): void {
-  const { state, maintenance } = api.books
+  const { state, maintenance } = api.data
   const asked = new Map<string, InverseOfferCallback['agents'][number][]>()
   for (const agent of agents) {
     const known = maintenance.get(agent)
@@ -77,7 +77,7 @@ export function generateInverseOffers(api: AllocatorApi, agents: readonly string
     }
   }
   for (const [frameworkId, list] of asked) {
-    api.books.callbacksToMaster += 1
+    api.data.callbacksToMaster += 1
     api.send('master', 'inverseOfferCallback', { framework: nameOf(api, frameworkId), frameworkId, agents: list })
   }
 }

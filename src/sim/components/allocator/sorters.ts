@@ -1,4 +1,4 @@
-/** Writes the timelines of the sorters, from which `derive/drf` computes the order of offers. */
+/** Writes the series of the sorters, from which `derive/drf` computes the order of offers. */
 import {
   changedSortersSeries,
   type SorterEntry,
@@ -8,15 +8,15 @@ import {
 } from '#model/trace/series.ts'
 import type { AllocationPlan } from '../../allocator/plan.ts'
 import type { SorterNode } from '../../allocator/sorterTree.ts'
-import type { AllocatorApi } from './books.ts'
-import { nameOf } from './timelines.ts'
+import type { AllocatorApi } from './data.ts'
+import { nameOf } from './series.ts'
 
 function membersOf({ children, idle }: SorterNode): SorterNode[] {
   return [...children, ...idle].sort((a, b) => (a.path < b.path ? -1 : 1))
 }
 
 function frameworkEntry(api: AllocatorApi, leaf: SorterNode, columns: readonly number[]): SorterEntry {
-  const { frameworks, clients } = api.books.state
+  const { frameworks, clients } = api.data.state
   const held = columns.map((column) => leaf.alloc[column] ?? 0)
   const entry = { name: nameOf(api, leaf.path), weight: 1, count: leaf.count, held }
   if (leaf.active) return entry
@@ -26,7 +26,7 @@ function frameworkEntry(api: AllocatorApi, leaf: SorterNode, columns: readonly n
 }
 
 function roleEntry(api: AllocatorApi, node: SorterNode, columns: readonly number[]): SorterEntry {
-  const frameworks = node.leaf ? api.books.state.roles[node.tag]?.sorter : null
+  const frameworks = node.leaf ? api.data.state.roles[node.tag]?.sorter : null
   return {
     name: node.path,
     weight: node.weight,
@@ -39,7 +39,7 @@ function roleEntry(api: AllocatorApi, node: SorterNode, columns: readonly number
 }
 
 function sortersOf(api: AllocatorApi): Sorters {
-  const { roleSorter, totals, names } = api.books.state
+  const { roleSorter, totals, names } = api.data.state
   const columns = [...names.keys()].filter((column) => totals.counted[column] && (totals.milli[column] ?? 0) > 0)
   return {
     resources: columns.map((column) => ({ name: names[column] as string, total: totals.milli[column] as number })),
@@ -48,19 +48,19 @@ function sortersOf(api: AllocatorApi): Sorters {
 }
 
 export function writeSorters(api: AllocatorApi, plan: AllocationPlan): void {
-  if (!api.timelines || plan.grants.length === 0) return
-  if (api.books.state.roles.reduce((sum, role) => sum + (role.sorter?.leaves.size ?? 0), 0) < 2) return
+  if (!api.recordsSeries || plan.grants.length === 0) return
+  if (api.data.state.roles.reduce((sum, role) => sum + (role.sorter?.leaves.size ?? 0), 0) < 2) return
   const point: SortersPoint = {
     ...sortersOf(api),
     turns: plan.turns,
     firstStageRefusals: plan.refusals.filter(({ stage }) => stage === 1).length,
   }
-  api.books.sortersChanged = false
+  api.data.sortersChanged = false
   api.point(sortersSeries(), plan.run, point)
 }
 
 export function writeChangedSorters(api: AllocatorApi): void {
-  if (!api.timelines || !api.books.sortersChanged) return
-  api.books.sortersChanged = false
+  if (!api.recordsSeries || !api.data.sortersChanged) return
+  api.data.sortersChanged = false
   api.point(changedSortersSeries(), 1, sortersOf(api))
 }

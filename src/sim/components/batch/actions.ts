@@ -4,7 +4,7 @@ import { submittedTasks } from '#model/scenario/action.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
 import { instanceOf, tellScheduler } from '../schedulerInstances.ts'
-import type { BatchBooks } from './books.ts'
+import type { BatchData } from './data.ts'
 
 type Call = ActionOf<'killTask' | 'suppress' | 'revive' | 'reconcile'>
 
@@ -16,7 +16,7 @@ function notRegistered(api: ActionApi, { framework }: Call): ActionRefusal | nul
 
 /** Returns the reason why a task cannot be killed: it is not launched yet. Ids unknown to the framework are allowed. */
 function notLaunched(api: ActionApi, { framework, task }: ActionOf<'killTask'>): ActionRefusal | null {
-  const { store } = api.booksOf(instanceOf(api, framework)) as BatchBooks
+  const { store } = api.dataOf(instanceOf(api, framework)) as BatchData
   if (store.tasks.has(task)) return null
   const [, name = task] = /^(.*)-\d+$/.exec(task) ?? []
   return store.batches.some(({ spec }) => spec.id === name) ? refuse('taskNotLaunched', { task }) : null

@@ -22,14 +22,14 @@ import {
 import {
   addBatches,
   type BatchApi,
-  type BatchBooks,
+  type BatchData,
   type BatchStore,
   storedBefore,
   takeNewlyDue,
   taskIdOf,
   waiting,
   wantsAny,
-} from './books.ts'
+} from './data.ts'
 import * as calls from './calls.ts'
 import { firstFit, type Launch } from './fit.ts'
 import { batchMachine } from './machine.ts'
@@ -37,7 +37,7 @@ import { noteReserved, reserveOperation, reserving, unreserveOperation } from '.
 import { CUSTOM_EXECUTOR, frameworkInfo, operationsOf } from './taskInfo.ts'
 import { noteCause } from '../causes.ts'
 
-function batchBooks(input: unknown, scenario: Scenario): BatchBooks {
+function batchData(input: unknown, scenario: Scenario): BatchData {
   const spec = frameworkSpec('batch', input, scenario)
   const store = storedBefore(spec, scenario.agents)
   const filters = { refuseSeconds: spec.refuseMs / 1000 }
@@ -46,24 +46,24 @@ function batchBooks(input: unknown, scenario: Scenario): BatchBooks {
 
 /** Called when the process starts: reads the store of an earlier process, then creates and starts the driver. */
 function start(api: BatchApi, event: Started<SchedulerInput<BatchStore>>): void {
-  const { books } = api
-  const { spec, framework } = books
+  const { data } = api
+  const { spec, framework } = data
   if (openStore(api, event)) noteCause(api, { note: 'fresh', framework })
-  books.driver = `driver:${api.id}`
-  startDriver(api, spec.api === 'v0' ? 'driver' : 'library', { ...subscription(books), implicitAcknowledgements: true })
+  data.driver = `driver:${api.id}`
+  startDriver(api, spec.api === 'v0' ? 'driver' : 'library', { ...subscription(data), implicitAcknowledgements: true })
   countPending(api)
   armStop(api, spec.stopAtMs)
 }
 
 function noteDue(api: BatchApi): void {
-  for (const [id, unlaunched] of takeNewlyDue(api.books.store, api.now))
-    noteCause(api, { note: 'job', framework: api.books.framework, id, unlaunched })
+  for (const [id, unlaunched] of takeNewlyDue(api.data.store, api.now))
+    noteCause(api, { note: 'job', framework: api.data.framework, id, unlaunched })
 }
 
 function countPending(api: BatchApi): void {
   noteDue(api)
-  const { pending, nextAt } = waiting(api.books.store, api.now)
-  api.books.pending = pending
+  const { pending, nextAt } = waiting(api.data.store, api.now)
+  api.data.pending = pending
   if (nextAt !== null) api.arm('taskDue', nextAt - api.now, { type: 'taskDue' })
 }
 
@@ -71,19 +71,19 @@ function noteRegistered(
   api: BatchApi,
   event: Received<'scheduler', 'registered'> | Received<'driver', 'SUBSCRIBED'>,
 ): void {
-  api.books.store.frameworkId = event.body.frameworkId
-  const { requestResources } = api.books.spec
+  api.data.store.frameworkId = event.body.frameworkId
+  const { requestResources } = api.data.spec
   if (requestResources !== null) calls.request(api, resourceText(requestResources))
 }
 
-function subscription({ spec, store }: BatchBooks) {
+function subscription({ spec, store }: BatchData) {
   const { suppressedRoles, offerConstraints } = spec
   const constraints = Object.keys(offerConstraints).length === 0 ? {} : { offerConstraints }
   return { frameworkInfo: frameworkInfo(spec, store.frameworkId), suppressedRoles, ...constraints }
 }
 
 function subscribe(api: BatchApi): void {
-  sendSubscribe(api, subscription(api.books))
+  sendSubscribe(api, subscription(api.data))
 }
 
 /**
@@ -99,10 +99,10 @@ function answerOffers(
   event: MessageEvent<'resourceOffers' | 'OFFERS', { readonly offers: readonly Offer[] }>,
 ): void {
   const { offers } = event.body
-  const wants = wantsAny(api.books.store, api.now)
+  const wants = wantsAny(api.data.store, api.now)
   noteDue(api)
   for (const offer of offers) {
-    const given = takeAnswer(api.books.answers, offer.hostname)
+    const given = takeAnswer(api.data.answers, offer.hostname)
     if (wants) answer(api, offer, given)
     else giveBack(api, offer, given)
   }
@@ -114,7 +114,7 @@ function answerInverseOffers(
   api: BatchApi,
   { body }: MessageEvent<'INVERSE_OFFERS', { readonly inverseOffers: readonly InverseOffer[] }>,
 ): void {
-  const { tasks } = api.books.store
+  const { tasks } = api.data.store
   const busy = new Set([...tasks.values()].filter(({ state }) => !isTerminal(state)).map(({ slaveId }) => slaveId))
   const idsOf = (stays: boolean): string[] =>
     body.inverseOffers.filter(({ slaveId }) => busy.has(slaveId) === stays).map(({ id }) => id)
@@ -123,25 +123,25 @@ function answerInverseOffers(
 }
 
 function answer(api: BatchApi, offer: Offer, given: OfferAnswer | null): void {
-  const { books } = api
+  const { data } = api
   const { role } = offer.allocationInfo
-  const { launches, reserved } = reserving(firstFit(books.store.batches, offer.resources, api.now, given?.launch), role)
+  const { launches, reserved } = reserving(firstFit(data.store.batches, offer.resources, api.now, given?.launch), role)
   if (launches.length === 0) return giveBack(api, offer, given)
   const first = reserved.length === 0 ? [] : [reserveOperation(reserved, role)]
-  calls.accept(api, offer.id, [...first, ...operationsOf(books, launches, offer.slaveId)])
-  noteReserved(books.store, offer.slaveId, reserved)
+  calls.accept(api, offer.id, [...first, ...operationsOf(data, launches, offer.slaveId)])
+  noteReserved(data.store, offer.slaveId, reserved)
   for (const launch of launches) noteLaunched(api, launch, offer)
 }
 
 /** Declines an offer without a launch, or accepts it to unreserve resources that are not needed any more. */
 function giveBack(api: BatchApi, offer: Offer, given: OfferAnswer | null): void {
-  const operation = unreserveOperation(api.books.store, offer)
-  if (operation === null) calls.decline(api, offer.id, filtersOf(given, api.books.filters))
+  const operation = unreserveOperation(api.data.store, offer)
+  if (operation === null) calls.decline(api, offer.id, filtersOf(given, api.data.filters))
   else calls.accept(api, offer.id, [operation])
 }
 
 function noteLaunched(api: BatchApi, { batch, first, resources }: Launch, { slaveId, hostname }: Offer): void {
-  const { tasks } = api.books.store
+  const { tasks } = api.data.store
   for (let at = 0; at < resources.length; at += 1) {
     tasks.set(taskIdOf(batch.spec, first + at), { state: 'TASK_STAGING', slaveId, agent: hostname })
   }
@@ -154,50 +154,50 @@ function noteUpdate(
   event: MessageEvent<'statusUpdate' | 'UPDATE', { readonly status: TaskStatus }>,
 ): void {
   const { status } = event.body
-  const { books } = api
-  const task = books.store.tasks.get(status.taskId)
+  const { data } = api
+  const task = data.store.tasks.get(status.taskId)
   api.task({
-    framework: books.framework,
+    framework: data.framework,
     task: status.taskId,
     agent: task?.agent ?? '',
     state: status.state,
     seenBy: 'scheduler',
     reason: status.reason ?? null,
   })
-  const before = books.store.open
+  const before = data.store.open
   if (task) {
-    if (isTerminal(task.state)) books.store.open += 1
+    if (isTerminal(task.state)) data.store.open += 1
     task.state = status.state
-    if (isTerminal(status.state)) books.store.open -= 1
+    if (isTerminal(status.state)) data.store.open -= 1
   }
-  const { onDone } = books.spec
-  const done = books.store.open === 0 && before > 0 && onDone !== null
+  const { onDone } = data.spec
+  const done = data.store.open === 0 && before > 0 && onDone !== null
   if (task && status.state === 'TASK_RUNNING') greet(api, task.slaveId)
-  if (done && onDone === 'teardown' && books.spec.api === 'v0') return leave(api, onDone)
+  if (done && onDone === 'teardown' && data.spec.api === 'v0') return leave(api, onDone)
   calls.returnFromUpdate(api, status)
   if (done) leave(api, onDone)
 }
 
 /** Sends a message to the framework's own executor. A command executor would ignore it. */
 function greet(api: BatchApi, slaveId: string): void {
-  const { executor, messageToExecutor } = api.books.spec
+  const { executor, messageToExecutor } = api.data.spec
   if (executor === 'custom' && messageToExecutor !== null)
     calls.message(api, CUSTOM_EXECUTOR, slaveId, messageToExecutor)
 }
 
 function leave(api: BatchApi, how: 'teardown' | 'disconnect'): void {
   calls.leave(api, how)
-  api.step(api.id, { type: 'leave', awaitsAnswer: how === 'teardown' && api.books.spec.api === 'v1' })
+  api.step(api.id, { type: 'leave', awaitsAnswer: how === 'teardown' && api.data.spec.api === 'v1' })
 }
 
 function submitTasks(api: BatchApi, event: SimEvent): void {
-  addBatches(api.books.store, event['tasks'] as readonly TaskSpec[])
+  addBatches(api.data.store, event['tasks'] as readonly TaskSpec[])
   countPending(api)
 }
 
 function killTask(api: BatchApi, event: SimEvent): void {
   const task = event['task'] as string
-  noteCause(api, { note: 'kill', framework: api.books.framework, task, reason: 'user' })
+  noteCause(api, { note: 'kill', framework: api.data.framework, task, reason: 'user' })
   calls.kill(api, task)
 }
 
@@ -213,7 +213,7 @@ export const BATCH_EFFECTS = {
   noteUpdate: on(['UPDATE', 'statusUpdate'], noteUpdate),
   countPending,
   submitTasks,
-  answerOffer: (api, event) => noteAnswer(api.books.answers, event),
+  answerOffer: (api, event) => noteAnswer(api.data.answers, event),
   killTask,
   suppress: (api, event) => calls.setOffers(api, 'suppress', rolesOf(event)),
   revive: (api, event) => calls.setOffers(api, 'revive', rolesOf(event)),
@@ -221,12 +221,12 @@ export const BATCH_EFFECTS = {
   teardown: (api) => leave(api, 'teardown'),
   ...EXIT_EFFECTS,
   // The v1 library closes its connection at once.
-  exitSoon: (api) => api.arm('processExit', api.books.spec.api === 'v0' ? EXIT_MS : 0, { type: 'processExit' }),
+  exitSoon: (api) => api.arm('processExit', api.data.spec.api === 'v0' ? EXIT_MS : 0, { type: 'processExit' }),
 } satisfies Effects<BatchApi>
 
 export const BATCH = defineComponent<BatchApi>({
   kind: 'batch',
   machine: batchMachine,
-  books: batchBooks,
+  data: batchData,
   effects: BATCH_EFFECTS,
 })

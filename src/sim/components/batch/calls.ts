@@ -4,18 +4,18 @@ import type { Filters, Operation, TaskStatus } from '#model/messages/objects.ts'
 import type { SentBy } from '#model/messages/channels.ts'
 import type { DriverCalls } from '#model/messages/driverBodies.ts'
 import { sendAcknowledge, sendCall } from '../driver/v1.ts'
-import type { BatchApi } from './books.ts'
+import type { BatchApi } from './data.ts'
 
 function isV0(api: BatchApi): boolean {
-  return api.books.spec.api === 'v0'
+  return api.data.spec.api === 'v0'
 }
 
 function method<Name extends keyof DriverCalls>(api: BatchApi, name: Name, body: SentBy['scheduler'][Name]): void {
-  api.send(api.books.driver, name, body)
+  api.send(api.data.driver, name, body)
 }
 
 export function accept(api: BatchApi, offerId: string, operations: readonly Operation[]): void {
-  const { filters } = api.books
+  const { filters } = api.data
   const offerIds = [offerId]
   if (!isV0(api)) return sendCall(api, 'ACCEPT', { offerIds, operations: evolve(operations), filters })
   const [only] = operations
@@ -34,7 +34,7 @@ export function answerInverse(
   inverseOfferIds: readonly string[],
 ): void {
   if (inverseOfferIds.length === 0) return
-  sendCall(api, type, { inverseOfferIds, filters: api.books.filters })
+  sendCall(api, type, { inverseOfferIds, filters: api.data.filters })
 }
 
 export function decline(api: BatchApi, offerId: string, filters: Filters): void {
@@ -47,13 +47,13 @@ export function decline(api: BatchApi, offerId: string, filters: Filters): void 
  * callback. A v1 scheduler acknowledges updates itself. Source: sched.cpp, statusUpdate.
  */
 export function returnFromUpdate(api: BatchApi, status: TaskStatus): void {
-  if (isV0(api)) api.step(api.books.driver, { type: 'returned', status })
+  if (isV0(api)) api.step(api.data.driver, { type: 'returned', status })
   else sendAcknowledge(api, status.taskId, status.slaveId, status.uuid)
 }
 
 export function kill(api: BatchApi, taskId: string): void {
   if (isV0(api)) return method(api, 'killTask', { taskId })
-  const agentId = api.books.store.tasks.get(taskId)?.slaveId
+  const agentId = api.data.store.tasks.get(taskId)?.slaveId
   sendCall(api, 'KILL', { taskId, ...(agentId === undefined ? {} : { agentId }) })
 }
 

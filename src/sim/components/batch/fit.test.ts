@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { formatResources, resourcesOf } from '#model/resources.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
-import type { Batch } from './books.ts'
+import type { Batch } from './data.ts'
 import { firstFit, take } from './fit.ts'
 
 function aTask(keys: Partial<TaskSpec>): TaskSpec {

@@ -15,7 +15,7 @@ import {
 } from '#model/resources.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
 import { resourcesIn } from '../resourceText.ts'
-import { sizeOf, type Batch } from './books.ts'
+import { sizeOf, type Batch } from './data.ts'
 
 /**
  * Resources of a task group's default executor: the minimum that validation requires. Source:

@@ -10,7 +10,7 @@ import { chartWith, defineComponent } from '../define.ts'
 import { armStop, EXIT_EFFECTS, EXIT_STATES, frameworkSpec, rolesOf, startDriver } from '../schedulerLife.ts'
 import { plainFrameworkInfo } from './taskInfo.ts'
 
-interface HoarderBooks {
+interface HoarderData {
   readonly spec: HoarderSpec
   /** Always 0: it launches nothing. */
   readonly pending: 0
@@ -18,7 +18,7 @@ interface HoarderBooks {
   readonly held: Set<string>
 }
 
-type HoarderApi = Api<HoarderBooks, SentBy['scheduler']>
+type HoarderApi = Api<HoarderData, SentBy['scheduler']>
 
 export const hoarderMachine = chartWith<typeof EFFECTS>().createMachine({
   id: 'hoarder',
@@ -42,7 +42,7 @@ export const hoarderMachine = chartWith<typeof EFFECTS>().createMachine({
 })
 
 function start(api: HoarderApi): void {
-  const { spec } = api.books
+  const { spec } = api.data
   const { suppressedRoles } = spec
   startDriver(api, 'driver', {
     frameworkInfo: plainFrameworkInfo(spec),
@@ -60,9 +60,9 @@ const on = receiver<HoarderApi, 'scheduler'>()
 
 const EFFECTS = {
   start,
-  hold: on('resourceOffers', ({ books }, { body }) => body.offers.forEach(({ id }) => books.held.add(id))),
-  forget: on('offerRescinded', ({ books }, { body }) => books.held.delete(body.offerId)),
-  forgetAll: (api) => api.books.held.clear(),
+  hold: on('resourceOffers', ({ data }, { body }) => body.offers.forEach(({ id }) => data.held.add(id))),
+  forget: on('offerRescinded', ({ data }, { body }) => data.held.delete(body.offerId)),
+  forgetAll: (api) => api.data.held.clear(),
   suppress: (api, event) => api.send(driverOf(api), 'suppressOffers', { roles: rolesOf(event) }),
   revive: (api, event) => api.send(driverOf(api), 'reviveOffers', { roles: rolesOf(event) }),
   teardown: (api) => api.send(driverOf(api), 'stop', { failover: false }),
@@ -72,6 +72,6 @@ const EFFECTS = {
 export const HOARDER = defineComponent<HoarderApi>({
   kind: 'hoarder',
   machine: hoarderMachine,
-  books: (input, scenario) => ({ spec: frameworkSpec('hoarder', input, scenario), pending: 0, held: new Set() }),
+  data: (input, scenario) => ({ spec: frameworkSpec('hoarder', input, scenario), pending: 0, held: new Set() }),
   effects: EFFECTS,
 })

@@ -7,7 +7,7 @@ import type { Offer, Operation } from '#model/messages/objects.ts'
 import { type Resources, addResources, formatResources, subtractResources, withRole } from '#model/resources.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { resourcesIn } from '../resourceText.ts'
-import { type BatchStore, sizeOf, taskIdOf } from './books.ts'
+import { type BatchStore, sizeOf, taskIdOf } from './data.ts'
 import type { Launch } from './fit.ts'
 
 export interface Reserving {

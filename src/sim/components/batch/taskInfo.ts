@@ -3,7 +3,7 @@ import { NANOS_PER_MS } from '#base/units.ts'
 import type { ExecutorInfo, FrameworkInfo, Operation, TaskInfo } from '#model/messages/objects.ts'
 import { commandOf } from '#model/process.ts'
 import type { BatchSpec, TaskSpec } from '#model/scenario/types.ts'
-import { taskIdOf, type BatchBooks } from './books.ts'
+import { taskIdOf, type BatchData } from './data.ts'
 import { GROUP_EXECUTOR, type Launch } from './fit.ts'
 
 /** Capabilities of our frameworks: they use the refined format of reservations, as Mesos' example frameworks do. */
@@ -37,7 +37,7 @@ export function frameworkInfo(spec: BatchSpec, frameworkId: string | null): Fram
 export const CUSTOM_EXECUTOR = 'custom'
 
 /** The framework's own executor for all its tasks on an agent. It needs no resources besides those of the tasks. */
-function customExecutor({ spec, store }: BatchBooks): ExecutorInfo {
+function customExecutor({ spec, store }: BatchData): ExecutorInfo {
   return {
     type: 'CUSTOM',
     executorId: CUSTOM_EXECUTOR,
@@ -49,24 +49,24 @@ function customExecutor({ spec, store }: BatchBooks): ExecutorInfo {
   }
 }
 
-function tasksOf(books: BatchBooks, { batch, first, resources }: Launch, slaveId: string): readonly TaskInfo[] {
+function tasksOf(data: BatchData, { batch, first, resources }: Launch, slaveId: string): readonly TaskInfo[] {
   const { spec } = batch
   const { runMs, exitCode, ignoreSigterm, killGraceMs, image, maxCompletionMs } = spec
   const value = commandOf({ runMs, exitCode, ignoresSigterm: ignoreSigterm })
-  const custom = books.spec.executor === 'custom' && !spec.group
+  const custom = data.spec.executor === 'custom' && !spec.group
   return resources.map((text, at): TaskInfo => ({
     name: taskIdOf(spec, first + at),
     taskId: taskIdOf(spec, first + at),
     slaveId,
     resources: text,
-    ...(custom ? { executor: customExecutor(books), data: value } : { command: { shell: true, value } }),
+    ...(custom ? { executor: customExecutor(data), data: value } : { command: { shell: true, value } }),
     ...(image === null ? {} : { container: { type: spec.group ? 'MESOS' : 'DOCKER', image } as const }),
     ...(maxCompletionMs === null ? {} : { maxCompletionTime: maxCompletionMs * NANOS_PER_MS }),
     ...(killGraceMs === null ? {} : { killPolicy: { gracePeriod: killGraceMs * NANOS_PER_MS } }),
   }))
 }
 
-function groupExecutor({ store }: BatchBooks, spec: TaskSpec): ExecutorInfo {
+function groupExecutor({ store }: BatchData, spec: TaskSpec): ExecutorInfo {
   return {
     type: 'DEFAULT',
     executorId: `${spec.id}-executor`,
@@ -77,14 +77,14 @@ function groupExecutor({ store }: BatchBooks, spec: TaskSpec): ExecutorInfo {
 }
 
 /** One LAUNCH for all single tasks, and one LAUNCH_GROUP for each group. */
-export function operationsOf(books: BatchBooks, launches: readonly Launch[], slaveId: string): readonly Operation[] {
+export function operationsOf(data: BatchData, launches: readonly Launch[], slaveId: string): readonly Operation[] {
   const single = launches.filter(({ batch }) => !batch.spec.group)
-  const taskInfos = single.flatMap((launch) => tasksOf(books, launch, slaveId))
+  const taskInfos = single.flatMap((launch) => tasksOf(data, launch, slaveId))
   const groups = launches
     .filter(({ batch }) => batch.spec.group)
     .map((launch): Operation => {
-      const tasks = tasksOf(books, launch, slaveId)
-      return { type: 'LAUNCH_GROUP', executor: groupExecutor(books, launch.batch.spec), taskGroup: { tasks } }
+      const tasks = tasksOf(data, launch, slaveId)
+      return { type: 'LAUNCH_GROUP', executor: groupExecutor(data, launch.batch.spec), taskGroup: { tasks } }
     })
   return taskInfos.length === 0 ? groups : [{ type: 'LAUNCH', taskInfos }, ...groups]
 }

@@ -6,13 +6,13 @@ import {
   instanceOf,
   type OnFramework,
   runningInstances,
-  schedulerBooks,
+  schedulerData,
   tellClient,
   tellScheduler,
 } from '../schedulerInstances.ts'
 import { daemonId, processId } from './info.ts'
 import { daemonProcess } from './processes.ts'
-import type { BcsBooks } from './scheduler/books.ts'
+import type { BcsData } from './scheduler/data.ts'
 
 export function usesBcs(api: Pick<ActionApi, 'scenario'>): boolean {
   return api.scenario.frameworks.some(({ kind }) => kind === 'bcs')
@@ -28,7 +28,7 @@ function notRegistered(api: ActionApi, { framework }: OnFramework): ActionRefusa
 const ON_PROCESS: ActionDefinition<ActionOf<'stopProcess' | 'reloadProcess' | 'restartProcess'>> = {
   possible: (api, action) => {
     const { framework, process } = action
-    const app = schedulerBooks<BcsBooks>(api, framework)?.store.apps.get(process)
+    const app = schedulerData<BcsData>(api, framework)?.store.apps.get(process)
     if (!app) return refuse('noProcess', { framework, process })
     return app.stopping ? refuse('processStopping', { process }) : notRegistered(api, action)
   },
@@ -63,7 +63,7 @@ export const BCS_ACTIONS = {
 } satisfies Partial<ActionTable<ActionName>>
 
 function unknownTask(api: ActionApi, { framework, task }: ActionOf<'killTask'>): ActionRefusal | null {
-  const groups = [...(schedulerBooks<BcsBooks>(api, framework)?.store.groups.values() ?? [])]
+  const groups = [...(schedulerData<BcsData>(api, framework)?.store.groups.values() ?? [])]
   return groups.some(({ tasks }) => tasks.has(task)) ? null : refuse('noTask', { framework, task })
 }
 

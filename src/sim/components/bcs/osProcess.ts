@@ -127,7 +127,7 @@ const EFFECTS = {
 export const OS_PROCESS = defineComponent<OsApi>({
   kind: 'process',
   machine: osProcessMachine,
-  books: () => ({}),
+  data: () => ({}),
   effects: EFFECTS,
 })
 

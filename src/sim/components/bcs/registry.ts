@@ -48,6 +48,6 @@ const EFFECTS = {
 export const REGISTRY: Definition = defineComponent<RegistryApi>({
   kind: 'registry',
   machine: registryMachine,
-  books: () => ({}),
+  data: () => ({}),
   effects: EFFECTS,
 })

@@ -13,12 +13,12 @@ const CLIENT = 'client'
 /** Time without a response after which the client looks up the scheduler again. The value is ours. */
 const RETRY_MS = 1000
 
-interface ClientBooks {
+interface ClientData {
   /** The component that answered last, by framework. */
   readonly addresses: Map<string, string>
 }
 
-type ClientApi = Api<ClientBooks, SentBy['client']>
+type ClientApi = Api<ClientData, SentBy['client']>
 
 function connectionOf(framework: string): string {
   return `${CLIENT}/connection:${framework}`
@@ -50,12 +50,12 @@ function askForInfo(api: ClientApi): void {
   const { framework } = contextOf(api)
   const address = lookUp(api, framework)
   if (address === null) return
-  api.books.addresses.set(framework, address)
+  api.data.addresses.set(framework, address)
   api.send(address, 'GET /v2/info', { path: '/v2/info' })
 }
 
 function openStream(api: ClientApi): void {
-  const address = api.books.addresses.get(contextOf(api).framework)
+  const address = api.data.addresses.get(contextOf(api).framework)
   if (address === undefined) return
   api.link(address)
   api.send(address, 'GET /v2/events', { path: '/v2/events' })
@@ -81,7 +81,7 @@ function connectionLost(api: ClientApi, event: SimEvent): void {
 function request(api: ClientApi, event: SimEvent): void {
   const framework = event['framework'] as string
   const { name, body } = requestFor(event)
-  api.send(api.books.addresses.get(framework) ?? framework, name, body)
+  api.send(api.data.addresses.get(framework) ?? framework, name, body)
 }
 
 export const CLIENT_EFFECTS = {
@@ -103,7 +103,7 @@ export const CLIENT_DEFINITIONS: readonly Definition[] = [
   defineComponent<ClientApi>({
     kind: 'client',
     machine: clientMachine,
-    books: () => ({ addresses: new Map() }),
+    data: () => ({ addresses: new Map() }),
     effects: CLIENT_EFFECTS,
   }),
   defineComponent<ClientApi>({ kind: 'client/connection', machine: connectionMachine, effects: CONNECTION_EFFECTS }),

@@ -3,12 +3,12 @@
  * docs/reference/mesos.md#scheduler-callbacks.
  */
 import { type Effects } from '../../kernel/definition.ts'
-import { callBack, type DriverApi, on, statusOf } from './books.ts'
+import { callBack, type DriverApi, on, statusOf } from './data.ts'
 import { forgetOffer, saveOffer } from './savedOffers.ts'
 
 export const CALLBACK_EFFECTS = {
   resourceOffers: on('ResourceOffersMessage', (api, { body: { offers, pids } }) => {
-    const { savedOffers } = api.books
+    const { savedOffers } = api.data
     let at = 0
     for (const { id, slaveId } of offers) {
       const pid = pids[at]
@@ -18,14 +18,14 @@ export const CALLBACK_EFFECTS = {
     callBack(api, 'resourceOffers', { offers })
   }),
   offerRescinded: on('RescindResourceOfferMessage', (api, { body: { offerId } }) => {
-    forgetOffer(api.books.savedOffers, offerId)
+    forgetOffer(api.data.savedOffers, offerId)
     callBack(api, 'offerRescinded', { offerId })
   }),
   statusUpdate: on('StatusUpdateMessage', (api, { body: { update, pid } }) => {
     callBack(api, 'statusUpdate', { status: statusOf(update, pid) })
   }),
   slaveLost: on('LostSlaveMessage', (api, { body: { slaveId } }) => {
-    api.books.savedAgents.delete(slaveId)
+    api.data.savedAgents.delete(slaveId)
     callBack(api, 'slaveLost', { slaveId })
   }),
   executorLost: on('ExitedExecutorMessage', (api, { body: { executorId, slaveId, status } }) => {

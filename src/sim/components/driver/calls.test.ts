@@ -11,10 +11,10 @@ describe('the driver', () => {
     { operation: { type: 'LAUNCH_GROUP', taskGroup: { tasks } }, receiver: 'master' },
   ])('sends a framework message to $receiver after a $operation.type', ({ operation, receiver }) => {
     const receivers: string[] = []
-    const books = { info: { id: 'F0' }, savedOffers: makeSavedOffers(), savedAgents: new Map() }
+    const data = { info: { id: 'F0' }, savedOffers: makeSavedOffers(), savedAgents: new Map() }
     // The casts allow stubs with only the parts of the API and of the events that these two effects read.
-    const api = { books, send: (to: string) => receivers.push(to) } as never
-    saveOffer(books.savedOffers, { id: 'O0', slaveId: 'S0', pid: 'agent-1' })
+    const api = { data, send: (to: string) => receivers.push(to) } as never
+    saveOffer(data.savedOffers, { id: 'O0', slaveId: 'S0', pid: 'agent-1' })
     accept(api, { body: { offerIds: ['O0'], operations: [operation] } } as never)
     sendMessage(api, { body: { executorId: 'executor', slaveId: 'S0', data: 'hello' } } as never)
     expect(receivers).toEqual(['master', receiver])

@@ -5,7 +5,7 @@ import type { Filters, Operation, TaskInfo, TaskStatus } from '#model/messages/o
 import type { Effects } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { MASTER } from '../detector.ts'
-import { callBack, type DriverApi, on } from './books.ts'
+import { callBack, type DriverApi, on } from './data.ts'
 import { forgetOffer, savedOffer } from './savedOffers.ts'
 import { frameworkIdOf, sendUpdateFramework } from './subscription.ts'
 
@@ -43,8 +43,8 @@ export function accept(api: DriverApi, event: Received<'driver', 'acceptOffers' 
   const operations = operationsOf(call).map((operation) => withFrameworkId(operation, frameworkId))
   const slaves = new Set(operations.flatMap(launchedBy).map(({ slaveId }) => slaveId))
   for (const offerId of call.offerIds) {
-    const saved = savedOffer(api.books.savedOffers, offerId)
-    if (saved && slaves.has(saved.slaveId)) api.books.savedAgents.set(saved.slaveId, saved.pid)
+    const saved = savedOffer(api.data.savedOffers, offerId)
+    if (saved && slaves.has(saved.slaveId)) api.data.savedAgents.set(saved.slaveId, saved.pid)
   }
   api.send(MASTER, 'ACCEPT', { frameworkId, offerIds: call.offerIds, operations, filters: call.filters ?? {} })
 }
@@ -54,7 +54,7 @@ export function accept(api: DriverApi, event: Received<'driver', 'acceptOffers' 
  * sched.cpp, acceptOffers.
  */
 function answerLaunch(api: DriverApi, event: Received<'driver', 'acceptOffers' | 'launchTasks'>): void {
-  const partitionAware = api.books.info.capabilities.includes('PARTITION_AWARE')
+  const partitionAware = api.data.info.capabilities.includes('PARTITION_AWARE')
   const tasks = operationsOf(event.body).flatMap(launchedBy)
   for (const { taskId } of tasks) {
     const status: TaskStatus = {
@@ -71,12 +71,12 @@ function answerLaunch(api: DriverApi, event: Received<'driver', 'acceptOffers' |
 
 /** Roles of a call; an empty list means all roles of the framework. */
 function rolesIn(api: DriverApi, { roles }: { readonly roles: readonly string[] }): readonly string[] {
-  return roles.length === 0 ? api.books.info.roles : roles
+  return roles.length === 0 ? api.data.info.roles : roles
 }
 
 function noteRoles(api: DriverApi, suppressed: readonly string[]): void {
-  api.books.suppressedRoles = suppressed
-  if (api.stateOf(api.id) !== 'running.connected') api.books.updateAfterRegistration = true
+  api.data.suppressedRoles = suppressed
+  if (api.stateOf(api.id) !== 'running.connected') api.data.updateAfterRegistration = true
 }
 
 /**
@@ -86,17 +86,17 @@ function noteRoles(api: DriverApi, suppressed: readonly string[]): void {
 export function sendMessage(api: DriverApi, event: Received<'driver', 'sendFrameworkMessage'>): void {
   const { executorId, slaveId, data } = event.body
   const frameworkId = frameworkIdOf(api)
-  const pid = api.books.savedAgents.get(slaveId)
+  const pid = api.data.savedAgents.get(slaveId)
   if (pid === undefined) api.send(MASTER, 'MESSAGE', { frameworkId, slaveId, executorId, data })
   else api.send(pid, 'FrameworkToExecutorMessage', { slaveId, frameworkId, executorId, data })
 }
 
 function noteUpdate(api: DriverApi, event: Received<'driver', 'updateFramework'>): void {
   const { frameworkInfo, suppressedRoles } = event.body
-  const { id } = api.books.info
-  api.books.info = id === undefined ? frameworkInfo : { ...frameworkInfo, id }
-  api.books.suppressedRoles = suppressedRoles
-  api.books.updateAfterRegistration = true
+  const { id } = api.data.info
+  api.data.info = id === undefined ? frameworkInfo : { ...frameworkInfo, id }
+  api.data.suppressedRoles = suppressedRoles
+  api.data.updateAfterRegistration = true
 }
 
 /** Acknowledges an update, if it has a uuid and an agent: no component waits for the acknowledgement of others. */
@@ -112,9 +112,9 @@ export const CALL_EFFECTS = {
   decline: on('declineOffer', (api, { body: { offerId, filters } }) => {
     api.send(MASTER, 'DECLINE', { frameworkId: frameworkIdOf(api), offerIds: [offerId], filters: filters ?? {} })
   }),
-  forgetOffers: on(['acceptOffers', 'declineOffer', 'launchTasks'], ({ books }, event) => {
-    if (event.type === 'declineOffer') forgetOffer(books.savedOffers, event.body.offerId)
-    else for (const id of event.body.offerIds) forgetOffer(books.savedOffers, id)
+  forgetOffers: on(['acceptOffers', 'declineOffer', 'launchTasks'], ({ data }, event) => {
+    if (event.type === 'declineOffer') forgetOffer(data.savedOffers, event.body.offerId)
+    else for (const id of event.body.offerIds) forgetOffer(data.savedOffers, id)
   }),
   revive: on('reviveOffers', (api, { body: { roles } }) => {
     api.send(MASTER, 'REVIVE', { frameworkId: frameworkIdOf(api), roles })
@@ -123,11 +123,11 @@ export const CALL_EFFECTS = {
     api.send(MASTER, 'SUPPRESS', { frameworkId: frameworkIdOf(api), roles })
   }),
   noteRevived: on('reviveOffers', (api, { body }) => {
-    const suppressed = api.books.suppressedRoles.filter((role) => !rolesIn(api, body).includes(role))
+    const suppressed = api.data.suppressedRoles.filter((role) => !rolesIn(api, body).includes(role))
     noteRoles(api, suppressed)
   }),
   noteSuppressed: on('suppressOffers', (api, { body }) => {
-    noteRoles(api, [...new Set([...api.books.suppressedRoles, ...rolesIn(api, body)])])
+    noteRoles(api, [...new Set([...api.data.suppressedRoles, ...rolesIn(api, body)])])
   }),
   /** The call contains only the task's id: no agent, no kill policy. Source: sched.cpp, killTask. */
   kill: on('killTask', (api, { body: { taskId } }) => {
@@ -148,11 +148,11 @@ export const CALL_EFFECTS = {
   }),
   /** Called when the callback has returned and the driver still runs. Source: sched.cpp, statusUpdate. */
   acknowledgeImplicitly: (api, event) => {
-    if (api.books.implicitAcknowledgements) acknowledge(api, event['status'] as TaskStatus) // -- set by the scheduler
+    if (api.data.implicitAcknowledgements) acknowledge(api, event['status'] as TaskStatus) // -- set by the scheduler
   },
   /** Throws if the driver acknowledges too. Mesos aborts the process of such a scheduler. Source: sched.cpp. */
   acknowledgeExplicitly: on('acknowledgeStatusUpdate', (api, { body }) => {
-    assert(!api.books.implicitAcknowledgements, `${api.books.scheduler} lets its driver acknowledge`)
+    assert(!api.data.implicitAcknowledgements, `${api.data.scheduler} lets its driver acknowledge`)
     acknowledge(api, body.status)
   }),
 } satisfies Effects<DriverApi>

@@ -1,14 +1,14 @@
 /** Definition of the v0 driver: SchedulerDriver and SchedulerProcess in one component. */
 import { defineComponent } from '../define.ts'
 import { findLeader, masterExited } from '../detector.ts'
-import type { DriverApi, DriverBooks, DriverInput } from './books.ts'
+import type { DriverApi, DriverData, DriverInput } from './data.ts'
 import { CALLBACK_EFFECTS } from './callbacks.ts'
 import { CALL_EFFECTS } from './calls.ts'
 import { driverMachine } from './machine.ts'
 import { makeSavedOffers } from './savedOffers.ts'
 import { BACKOFF_FACTOR_MS, CONNECTION_EFFECTS } from './subscription.ts'
 
-function driverBooks(input: DriverInput): DriverBooks {
+function driverData(input: DriverInput): DriverData {
   const { scheduler, implicitAcknowledgements, frameworkInfo, suppressedRoles, offerConstraints } = input
   return {
     scheduler,
@@ -29,6 +29,6 @@ export const DRIVER_EFFECTS = { findLeader, masterExited, ...CONNECTION_EFFECTS,
 export const DRIVER = defineComponent<DriverApi>({
   kind: 'driver',
   machine: driverMachine,
-  books: (input) => driverBooks(input as DriverInput),
+  data: (input) => driverData(input as DriverInput),
   effects: DRIVER_EFFECTS,
 })

@@ -5,19 +5,19 @@ import type { Api, Definition, Effects } from '../../kernel/definition.ts'
 import { on, type MessageEvent, type Received } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
 import { findLeader, MASTER } from '../detector.ts'
-import type { DriverInput } from './books.ts'
+import type { DriverInput } from './data.ts'
 import { libraryMachine } from './libraryMachine.ts'
 
 /** connection_delay_max. Source: src/scheduler/constants.hpp. */
 export const CONNECT_DELAY_MS = 500
 
-interface LibraryBooks {
+interface LibraryData {
   readonly scheduler: string
   /** Unanswered calls, oldest first: a connection returns responses in order. */
   calls: string[]
 }
 
-type LibraryApi = Api<LibraryBooks, SentBy['driver']>
+type LibraryApi = Api<LibraryData, SentBy['driver']>
 
 function awaitConnection(api: LibraryApi): void {
   api.arm('connectDelay', nextInt(api.rng, 0, CONNECT_DELAY_MS), { type: 'connectDelay' })
@@ -31,12 +31,12 @@ function connect(api: LibraryApi): void {
 /** Sends a call to the master. The scheduler sets the framework id, the library adds the stream id. */
 function forward(api: LibraryApi, event: Received<'driver', 'send'>): void {
   const { type, body } = event.body
-  if (type !== 'SUBSCRIBE') api.books.calls.push(type)
+  if (type !== 'SUBSCRIBE') api.data.calls.push(type)
   api.send(MASTER, type, body)
 }
 
 function toScheduler(api: LibraryApi, type: string, body: unknown): void {
-  api.send(api.books.scheduler, 'received', { events: [{ type, body }] })
+  api.send(api.data.scheduler, 'received', { events: [{ type, body }] })
 }
 
 type Refusal = MessageEvent<'400' | '401' | '403', { readonly message?: string }>
@@ -57,7 +57,7 @@ function tellRefused(api: LibraryApi, { type, body }: Refusal, call: string): vo
  * this way.
  */
 function callRefused(api: LibraryApi, event: Refusal): void {
-  tellRefused(api, event, api.books.calls.shift() ?? '')
+  tellRefused(api, event, api.data.calls.shift() ?? '')
 }
 
 export const LIBRARY_EFFECTS = {
@@ -65,14 +65,14 @@ export const LIBRARY_EFFECTS = {
   awaitConnection,
   connect,
   linkMaster: (api) => {
-    api.books.calls = []
+    api.data.calls = []
     api.link(MASTER)
   },
-  connected: (api) => api.send(api.books.scheduler, 'connected', {}),
-  disconnected: (api) => api.send(api.books.scheduler, 'disconnected', {}),
+  connected: (api) => api.send(api.data.scheduler, 'connected', {}),
+  disconnected: (api) => api.send(api.data.scheduler, 'disconnected', {}),
   forward: on('send', forward),
   received: (api, event) => toScheduler(api, event.type, event.body),
-  answered: (api) => void api.books.calls.shift(),
+  answered: (api) => void api.data.calls.shift(),
   refused: on(['400', '401', '403'], (api: LibraryApi, event: Refusal) => tellRefused(api, event, 'SUBSCRIBE')),
   callRefused: on(['400', '401', '403'], callRefused),
 } satisfies Effects<LibraryApi>
@@ -80,6 +80,6 @@ export const LIBRARY_EFFECTS = {
 export const LIBRARY: Definition = defineComponent<LibraryApi>({
   kind: 'library',
   machine: libraryMachine,
-  books: (input) => ({ scheduler: (input as DriverInput).scheduler, calls: [] }),
+  data: (input) => ({ scheduler: (input as DriverInput).scheduler, calls: [] }),
   effects: LIBRARY_EFFECTS,
 })

@@ -2,7 +2,7 @@
 import { nextInt } from '#base/rng.ts'
 import { type Effects } from '../../kernel/definition.ts'
 import { MASTER } from '../detector.ts'
-import { callBack, type DriverApi, on } from './books.ts'
+import { callBack, type DriverApi, on } from './data.ts'
 
 /** MESOS_REGISTRATION_BACKOFF_FACTOR. Source: sched/constants.hpp. */
 export const BACKOFF_FACTOR_MS = 2000
@@ -13,7 +13,7 @@ export const BACKOFF_CAP_MS = 60_000
 function linkMaster(api: DriverApi): void {
   api.cancel('zkSessionTimeout')
   api.link(MASTER)
-  api.books.backoffMs = BACKOFF_FACTOR_MS
+  api.data.backoffMs = BACKOFF_FACTOR_MS
 }
 
 /**
@@ -21,24 +21,24 @@ function linkMaster(api: DriverApi): void {
  * doReliableRegistration.
  */
 function subscribe(api: DriverApi): void {
-  const { books } = api
-  const { info, suppressedRoles, constrained, failover } = books
+  const { data } = api
+  const { info, suppressedRoles, constrained, failover } = data
   api.send(MASTER, 'SUBSCRIBE', { frameworkInfo: info, suppressedRoles, ...constrained, force: failover })
   const failoverMs = info.failoverTimeout * 1000
-  const bound = failoverMs > 0 ? Math.min(books.backoffMs, Math.floor(failoverMs / 10)) : books.backoffMs
+  const bound = failoverMs > 0 ? Math.min(data.backoffMs, Math.floor(failoverMs / 10)) : data.backoffMs
   api.arm('subscribeBackoff', nextInt(api.rng, 0, bound), { type: 'subscribeBackoff' })
-  books.backoffMs = Math.min(bound * 2, BACKOFF_CAP_MS)
+  data.backoffMs = Math.min(bound * 2, BACKOFF_CAP_MS)
 }
 
 function connected(api: DriverApi, id: string): void {
-  api.books.info = { ...api.books.info, id }
-  api.books.failover = false
-  if (api.books.updateAfterRegistration) sendUpdateFramework(api)
+  api.data.info = { ...api.data.info, id }
+  api.data.failover = false
+  if (api.data.updateAfterRegistration) sendUpdateFramework(api)
 }
 
 export function sendUpdateFramework(api: DriverApi): void {
-  const { info, suppressedRoles, constrained } = api.books
-  api.books.updateAfterRegistration = false
+  const { info, suppressedRoles, constrained } = api.data
+  api.data.updateAfterRegistration = false
   api.send(MASTER, 'UPDATE_FRAMEWORK', {
     frameworkId: frameworkIdOf(api),
     frameworkInfo: info,
@@ -48,7 +48,7 @@ export function sendUpdateFramework(api: DriverApi): void {
 }
 
 export function frameworkIdOf(api: DriverApi): string {
-  return api.books.info.id ?? ''
+  return api.data.info.id ?? ''
 }
 
 export const CONNECTION_EFFECTS = {

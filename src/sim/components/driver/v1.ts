@@ -17,14 +17,14 @@ type Body<Type> = Omit<Extract<SchedulerCall, { readonly type: Type }>['body'], 
 const SUBSCRIBE_AGAIN_MS = 1000
 
 export function sendSubscribe(api: CallerApi, body: Body<'SUBSCRIBE'>): void {
-  api.send(api.books.driver, 'send', { type: 'SUBSCRIBE', body })
+  api.send(api.data.driver, 'send', { type: 'SUBSCRIBE', body })
   api.arm('subscribeAgain', SUBSCRIBE_AGAIN_MS, { type: 'subscribeAgain' })
 }
 
 /** Sends a call with the framework's id. */
 export function sendCall<Type extends SchedulerCall['type']>(api: CallerApi, type: Type, body: Body<Type>): void {
-  const call: unknown = { type, body: { frameworkId: api.books.store.frameworkId ?? '', ...body } }
-  api.send(api.books.driver, 'send', call as SchedulerCall) // -- `body` is that of the type
+  const call: unknown = { type, body: { frameworkId: api.data.store.frameworkId ?? '', ...body } }
+  api.send(api.data.driver, 'send', call as SchedulerCall) // -- `body` is that of the type
 }
 
 /** Acknowledges a status update, if it has an agent and a uuid. */

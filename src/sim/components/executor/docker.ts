@@ -5,7 +5,7 @@
 import type { Effects, SimEvent } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
 import { chartWith } from '../define.ts'
-import { type ExecutorApi, onlyTask, type SupervisedTask, withTask, defineExecutor } from './books.ts'
+import { type ExecutorApi, onlyTask, type SupervisedTask, withTask, defineExecutor } from './data.ts'
 import * as watch from './supervise.ts'
 import { checkHealth } from './verdict.ts'
 
@@ -81,8 +81,8 @@ function run(api: ExecutorApi, { body }: Received<'executor', 'launchTask'>): vo
  * Called when the container ends during the inspection. Postponed kills are discarded, because they would find no task.
  * Source: docker/executor.cpp, reaped, _killTask.
  */
-function postponeEnd({ books }: ExecutorApi, event: SimEvent): void {
-  books.postponed.splice(0, books.postponed.length, event)
+function postponeEnd({ data }: ExecutorApi, event: SimEvent): void {
+  data.postponed.splice(0, data.postponed.length, event)
 }
 
 /**
@@ -92,11 +92,11 @@ function postponeEnd({ books }: ExecutorApi, event: SimEvent): void {
 function sayRunning(api: ExecutorApi): void {
   const task = onlyTask(api)
   if (task && !task.overdue) watch.sayUp(api, task)
-  for (const event of api.books.postponed.splice(0)) api.step(api.id, event)
+  for (const event of api.data.postponed.splice(0)) api.step(api.id, event)
 }
 
-function shutdownGrace({ books }: ExecutorApi): number {
-  return Math.max(0, watch.wholeSeconds(books.input.shutdownGraceMs - SHUTDOWN_MARGIN_MS))
+function shutdownGrace({ data }: ExecutorApi): number {
+  return Math.max(0, watch.wholeSeconds(data.input.shutdownGraceMs - SHUTDOWN_MARGIN_MS))
 }
 
 /** Sends SIGTERM again with another `docker stop`. The earlier one continues in the Docker daemon. */
@@ -112,11 +112,9 @@ function retryLater(api: ExecutorApi): void {
 
 const EFFECTS = {
   run: on('launchTask', run),
-  postpone: (api, event) => void api.books.postponed.push(event),
+  postpone: (api, event) => void api.data.postponed.push(event),
   postponeEnd,
-  noteOverdue: withTask(
-    ({ books }, task) => void (task.overdue = !books.postponed.some(({ type }) => type === 'exit')),
-  ),
+  noteOverdue: withTask(({ data }, task) => void (task.overdue = !data.postponed.some(({ type }) => type === 'exit'))),
   sayRunning,
   stop: watch.onKill(watch.kill),
   stopInShutdown: withTask((api, task) => watch.kill(api, task, shutdownGrace(api))),

@@ -62,14 +62,14 @@ export const driverMachine = wire.wireChart<typeof EFFECTS>().createMachine({
 })
 
 function register(api: WireApi): void {
-  const { agent, frameworkId, executorId } = api.books.input
+  const { agent, frameworkId, executorId } = api.data.input
   wire.linkAgent(api)
   api.send(agent, 'RegisterExecutorMessage', { frameworkId, executorId })
 }
 
 /** Registers with a restarted agent, with all tasks and updates that the agent may not have stored. */
 function reregister(api: WireApi): void {
-  const { input, tasks, updates } = api.books
+  const { input, tasks, updates } = api.data
   const { agent, frameworkId, executorId } = input
   wire.linkAgent(api)
   api.send(agent, 'ReregisterExecutorMessage', {
@@ -82,7 +82,7 @@ function reregister(api: WireApi): void {
 
 function callLaunch(api: WireApi, event: Received<'execdriver', 'RunTaskMessage'>): void {
   const { task } = event.body
-  api.books.tasks.set(task.taskId, task)
+  api.data.tasks.set(task.taskId, task)
   wire.call(api, 'launchTask', { task })
 }
 
@@ -92,12 +92,12 @@ function callLaunch(api: WireApi, event: Received<'execdriver', 'RunTaskMessage'
  */
 function callKill(api: WireApi, event: Received<'execdriver', 'KillTaskMessage'>): void {
   const { taskId, killPolicy } = event.body
-  wire.call(api, 'killTask', { taskId, ...(killPolicy && api.books.input.docker ? { killPolicy } : {}) })
+  wire.call(api, 'killTask', { taskId, ...(killPolicy && api.data.input.docker ? { killPolicy } : {}) })
 }
 
 function sendUpdate(api: WireApi, event: Received<'execdriver', 'sendStatusUpdate'>): void {
   const update = wire.keepUpdate(api, event)
-  api.send(api.books.input.agent, 'StatusUpdateMessage', { update, pid: api.id })
+  api.send(api.data.input.agent, 'StatusUpdateMessage', { update, pid: api.id })
 }
 
 /**
@@ -105,7 +105,7 @@ function sendUpdate(api: WireApi, event: Received<'execdriver', 'sendStatusUpdat
  * statusUpdateAcknowledgement.
  */
 function noteAcknowledged(api: WireApi, { body }: Received<'execdriver', 'StatusUpdateAcknowledgementMessage'>): void {
-  const { updates, input } = api.books
+  const { updates, input } = api.data
   const ends = isTerminal(updates.get(body.uuid)?.status.state ?? '')
   wire.forgetUpdate(api, body)
   if (ends && input.docker) api.step(api.id, { type: 'stop' })
@@ -126,7 +126,7 @@ const EFFECTS = {
   callKill: on('KillTaskMessage', callKill),
   sendUpdate: on('sendStatusUpdate', sendUpdate),
   sendMessage: on('sendFrameworkMessage', (api, { body: { data } }) => {
-    const { agent, slaveId, frameworkId, executorId } = api.books.input
+    const { agent, slaveId, frameworkId, executorId } = api.data.input
     api.send(agent, 'ExecutorToFrameworkMessage', { slaveId, frameworkId, executorId, data })
   }),
   forgetUpdate: on('StatusUpdateAcknowledgementMessage', noteAcknowledged),
@@ -136,6 +136,6 @@ const EFFECTS = {
 export const EXEC_DRIVER: Definition = defineComponent<WireApi>({
   kind: 'execdriver',
   machine: driverMachine,
-  books: wire.wireBooks,
+  data: wire.wireData,
   effects: EFFECTS,
 })

@@ -1,6 +1,6 @@
 /** Health checks that an executor performs. Source: health_checker.cpp. */
 import type { HealthCheckInfo } from '#model/messages/objects.ts'
-import { type ExecutorApi, type SupervisedTask, timerOf } from './books.ts'
+import { type ExecutorApi, type SupervisedTask, timerOf } from './data.ts'
 import type { TaskProcess } from './task.ts'
 
 /**
@@ -30,7 +30,7 @@ export function startChecks(api: ExecutorApi, task: SupervisedTask): void {
  * continues in parallel. Source: default_executor.cpp, received; checker_process.cpp, pause, resume.
  */
 export function resumeChecks(api: ExecutorApi): void {
-  for (const task of api.books.tasks.values()) {
+  for (const task of api.data.tasks.values()) {
     if (!task.info.healthCheck || task.killed) continue
     let series = 0
     while (api.dueAt(seriesTimer(api, task, series)) !== null) series += 1
@@ -60,7 +60,7 @@ export function check(api: ExecutorApi, task: SupervisedTask, series: number): V
  * executor is disconnected. Source: default_executor.cpp, disconnected.
  */
 function isPaused(api: ExecutorApi): boolean {
-  return api.books.traits.groups && api.stateOf(api.books.input.driver) !== 'subscribed'
+  return api.data.traits.groups && api.stateOf(api.data.input.driver) !== 'subscribed'
 }
 
 /** The first success is reported, and the first one after failures. */

@@ -85,17 +85,17 @@ export const libraryMachine = wire.wireChart<typeof EFFECTS>().createMachine({
  * Connects to the agent. Agent and executor are on one host, so a connection fails at once if the agent does not run.
  */
 export function connect(api: WireApi): void {
-  const up = api.isUp(api.books.input.agent)
+  const up = api.isUp(api.data.input.agent)
   if (up) wire.linkAgent(api)
   api.step(api.id, { type: up ? 'connected' : 'refused' })
 }
 
 function waitToConnect(api: WireApi): void {
-  api.arm('connectDelay', nextInt(api.rng, 0, api.books.input.reconnectBackoffMs), { type: 'connectDelay' })
+  api.arm('connectDelay', nextInt(api.rng, 0, api.data.input.reconnectBackoffMs), { type: 'connectDelay' })
 }
 
 function subscribe(api: WireApi): void {
-  const { input, tasks, updates } = api.books
+  const { input, tasks, updates } = api.data
   const { agent, frameworkId, executorId } = input
   api.send(agent, 'SUBSCRIBE', {
     frameworkId,
@@ -113,13 +113,13 @@ export function callRegistered(api: WireApi, event: Received<'execdriver', 'SUBS
 
 function callLaunch(api: WireApi, event: Received<'execdriver', 'LAUNCH'>): void {
   const task = devolve<TaskInfo>(event.body.task)
-  api.books.tasks.set(task.taskId, task)
+  api.data.tasks.set(task.taskId, task)
   wire.call(api, 'launchTask', { task })
 }
 
 function callLaunchGroup(api: WireApi, event: Received<'execdriver', 'LAUNCH_GROUP'>): void {
   const taskGroup = devolve<TaskGroupInfo>(event.body.taskGroup)
-  for (const task of taskGroup.tasks) api.books.tasks.set(task.taskId, task)
+  for (const task of taskGroup.tasks) api.data.tasks.set(task.taskId, task)
   wire.call(api, 'launchTaskGroup', { taskGroup })
 }
 
@@ -135,14 +135,14 @@ export function callAcknowledged(api: WireApi, event: Received<'execdriver', 'AC
 }
 
 function sendUpdate(api: WireApi, event: Received<'execdriver', 'sendStatusUpdate'>): void {
-  const { agent, frameworkId, executorId } = api.books.input
+  const { agent, frameworkId, executorId } = api.data.input
   const { status } = wire.keepUpdate(api, event)
   api.send(agent, 'UPDATE', { frameworkId, executorId, status: evolve(status) })
 }
 
 function sendMessage(api: WireApi, event: Received<'execdriver', 'sendFrameworkMessage'>): void {
   const { data } = event.body
-  const { agent, frameworkId, executorId } = api.books.input
+  const { agent, frameworkId, executorId } = api.data.input
   api.send(agent, 'MESSAGE', { frameworkId, executorId, data })
 }
 
@@ -151,7 +151,7 @@ function startBeating(api: WireApi): void {
 }
 
 function beat(api: WireApi): void {
-  const { agent, frameworkId, executorId } = api.books.input
+  const { agent, frameworkId, executorId } = api.data.input
   api.send(agent, 'HEARTBEAT', { frameworkId, executorId })
   startBeating(api)
 }
@@ -179,6 +179,6 @@ const EFFECTS = {
 export const EXEC_LIBRARY: Definition = defineComponent<WireApi>({
   kind: 'exec-library',
   machine: libraryMachine,
-  books: wire.wireBooks,
+  data: wire.wireData,
   effects: EFFECTS,
 })

@@ -6,7 +6,7 @@ import type { TaskInfo } from '#model/messages/objects.ts'
 import type { Effect, Effects, SimEvent } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
 import { chartWith } from '../define.ts'
-import { type ExecutorApi, type SupervisedTask, defineExecutor } from './books.ts'
+import { type ExecutorApi, type SupervisedTask, defineExecutor } from './data.ts'
 import { resumeChecks } from './health.ts'
 import { beginNestedLaunch, endNestedLaunch } from './nested.ts'
 import * as watch from './supervise.ts'
@@ -80,7 +80,7 @@ export const defaultMachine = multi.createMachine({
 /** Wraps an effect so that it gets the task of the timer event. */
 function withTask(act: (api: ExecutorApi, task: SupervisedTask, event: SimEvent) => void): Effect<ExecutorApi> {
   return (api, event) => {
-    const task = api.books.tasks.get(event['taskId'] as string)
+    const task = api.data.tasks.get(event['taskId'] as string)
     if (task) act(api, task, event)
   }
 }
@@ -95,7 +95,7 @@ function launchGroup(api: ExecutorApi, event: Received<'executor', 'launchTaskGr
   const launches = tasks.map((task) => beginNestedLaunch(api, task))
   const errors = launches.map(({ error }) => error)
   const slowest = Math.max(...launches.map(({ ms }) => ms))
-  api.books.launching += tasks.length
+  api.data.launching += tasks.length
   api.arm(`containerLaunch ${tasks[0]?.taskId}`, slowest, { type: 'containerLaunch', tasks, errors })
 }
 
@@ -106,8 +106,8 @@ function launchGroup(api: ExecutorApi, event: Received<'executor', 'launchTaskGr
 function runGroup(api: ExecutorApi, event: SimEvent): void {
   const tasks = event['tasks'] as readonly TaskInfo[]
   for (const { taskId } of tasks) endNestedLaunch(api, taskId)
-  if (!api.isUp(api.books.input.agent)) return void api.step(api.id, { type: 'lastEnded' })
-  api.books.launching -= tasks.length
+  if (!api.isUp(api.data.input.agent)) return void api.step(api.id, { type: 'lastEnded' })
+  api.data.launching -= tasks.length
   const ids = tasks.map(({ taskId }) => taskId)
   const errors = event['errors'] as readonly (string | null)[]
   const started = tasks.flatMap((info, k) => (errors[k] === null ? [watch.start(api, info, ids)] : []))
@@ -120,11 +120,11 @@ function runGroup(api: ExecutorApi, event: SimEvent): void {
 }
 
 function goWithLast(api: ExecutorApi): void {
-  if (api.books.tasks.size + api.books.launching === 0) api.step(api.id, { type: 'lastEnded' })
+  if (api.data.tasks.size + api.data.launching === 0) api.step(api.id, { type: 'lastEnded' })
 }
 
 function sayEnded(api: ExecutorApi, { body }: Received<'executor', 'exit'>): void {
-  const task = api.books.tasks.get(body.taskId)
+  const task = api.data.tasks.get(body.taskId)
   if (!task) return
   watch.sayEnded(api, task, body)
   goWithLast(api)
@@ -135,12 +135,12 @@ function sayEnded(api: ExecutorApi, { body }: Received<'executor', 'exit'>): voi
  * too. Source: default_executor.cpp, waited.
  */
 function sayEndedOfGroup(api: ExecutorApi, { body }: Received<'executor', 'exit'>): void {
-  const task = api.books.tasks.get(body.taskId)
+  const task = api.data.tasks.get(body.taskId)
   if (!task) return
   const state = watch.sayEnded(api, task, body)
   if (state !== 'TASK_FINISHED') {
     for (const taskId of task.group ?? []) {
-      const other = api.books.tasks.get(taskId)
+      const other = api.data.tasks.get(taskId)
       if (other) killSibling(api, other)
     }
   }
@@ -148,7 +148,7 @@ function sayEndedOfGroup(api: ExecutorApi, { body }: Received<'executor', 'exit'
 }
 
 function killSibling(api: ExecutorApi, task: SupervisedTask): void {
-  noteCause(api, { note: 'kill', framework: api.books.input.framework, task: task.info.taskId, reason: 'sibling' })
+  noteCause(api, { note: 'kill', framework: api.data.input.framework, task: task.info.taskId, reason: 'sibling' })
   watch.kill(api, task, watch.ownGrace(api, task))
 }
 
@@ -157,14 +157,14 @@ function launch(api: ExecutorApi, { body }: Received<'executor', 'launchTask'>):
 }
 
 function kill(api: ExecutorApi, { body }: Received<'executor', 'killTask'>): void {
-  const task = api.books.tasks.get(body.taskId)
+  const task = api.data.tasks.get(body.taskId)
   if (task) watch.kill(api, task, watch.graceOf(api, task, body.killPolicy))
 }
 
 /** Returns a framework message to its sender, as Mesos' example executors do. */
 function echo(api: ExecutorApi, event: Received<'executor', 'frameworkMessage'>): void {
   const { data } = event.body
-  api.send(api.books.input.driver, 'sendFrameworkMessage', { data })
+  api.send(api.data.input.driver, 'sendFrameworkMessage', { data })
 }
 
 /**
@@ -172,9 +172,9 @@ function echo(api: ExecutorApi, event: Received<'executor', 'frameworkMessage'>)
  * ends itself and reports no task as killed; the containers end with it. Source: default_executor.cpp, shutdown.
  */
 function killAll(api: ExecutorApi): void {
-  const { traits, input } = api.books
+  const { traits, input } = api.data
   if (traits.groups && !api.isUp(input.agent)) return void api.step(api.id, { type: 'lastEnded' })
-  for (const task of api.books.tasks.values()) watch.kill(api, task, watch.ownGrace(api, task))
+  for (const task of api.data.tasks.values()) watch.kill(api, task, watch.ownGrace(api, task))
   goWithLast(api)
 }
 

@@ -8,7 +8,7 @@ import type { TaskInfo } from '#model/messages/objects.ts'
 import type { Definition, SimEvent } from '../../kernel/definition.ts'
 import { fetchError, MANIFEST_ERROR, failuresNow } from '../agent/launchFailures.ts'
 import { defineComponent } from '../define.ts'
-import type { ExecutorApi } from './books.ts'
+import type { ExecutorApi } from './data.ts'
 
 interface Downloads {
   /** Null without a pull; likewise `fetchMs`. */
@@ -68,7 +68,7 @@ function machineOf(api: ExecutorApi, taskId: string): string {
 }
 
 function downloadsOf(api: ExecutorApi, { taskId, container, command }: TaskInfo): Downloads {
-  const { agent, fetchMs, pulls = [] } = api.books.input
+  const { agent, fetchMs, pulls = [] } = api.data.input
   // A group that is sent to a running executor shares the outcome of its first pulls.
   const isFirst = pulls.some((one) => one.taskId === taskId)
   const pull = pulls.find((one) => (isFirst ? one.taskId === taskId : one.image === container?.image))
@@ -83,7 +83,7 @@ function downloadsOf(api: ExecutorApi, { taskId, container, command }: TaskInfo)
 }
 
 export function beginNestedLaunch(api: ExecutorApi, task: TaskInfo): NestedLaunch {
-  const launchMs = nextInt(api.rng, ...api.books.input.containerLaunchMs)
+  const launchMs = nextInt(api.rng, ...api.data.input.containerLaunchMs)
   const downloads = downloadsOf(api, task)
   const { pullMs, fetchMs, failing } = downloads
   endNestedLaunch(api, task.taskId)

@@ -2,7 +2,7 @@
 import type { Effects } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
 import { chartWith } from '../define.ts'
-import { type ExecutorApi, withTask, defineExecutor } from './books.ts'
+import { type ExecutorApi, withTask, defineExecutor } from './data.ts'
 import * as watch from './supervise.ts'
 import { checkHealth } from './verdict.ts'
 
@@ -50,7 +50,7 @@ function launch(api: ExecutorApi, event: Received<'executor', 'launchTask'>): vo
 
 /** Grace period of the task in a shutdown: shorter than the agent's grace period for the executor. */
 function shutdownGrace(api: ExecutorApi): number {
-  return Math.max(0, api.books.input.shutdownGraceMs - SHUTDOWN_MARGIN_MS)
+  return Math.max(0, api.data.input.shutdownGraceMs - SHUTDOWN_MARGIN_MS)
 }
 
 const EFFECTS = {

@@ -9,7 +9,7 @@ import { mannerIn, processOf } from '#model/process.ts'
 import { textFromBytes } from '#model/scheduler/bytes.ts'
 import type { Effect } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
-import { type ExecutorApi, SupervisedTask, timerOf, withTask } from './books.ts'
+import { type ExecutorApi, SupervisedTask, timerOf, withTask } from './data.ts'
 import { forcedExit, hasOwnCgroup, memoryKillMs, memoryLimitationAt, memoryLimitMb, memoryMb } from './ending.ts'
 import { startChecks, stopChecks } from './health.ts'
 import type { TaskProcessInput } from './task.ts'
@@ -18,7 +18,7 @@ type StatusDetails = Pick<TaskStatus, 'message' | 'reason' | 'healthy'>
 
 /** Passes a status to the driver, which adds uuid and timestamp. */
 export function say(api: ExecutorApi, taskId: string, state: string, said: StatusDetails = {}): void {
-  const { driver, framework, agent } = api.books.input
+  const { driver, framework, agent } = api.data.input
   const status: TaskStatus = {
     taskId,
     state,
@@ -26,7 +26,7 @@ export function say(api: ExecutorApi, taskId: string, state: string, said: Statu
     timestamp: (EPOCH_MS + api.now) / 1000,
     ...said,
   }
-  api.books.unacknowledged += 1
+  api.data.unacknowledged += 1
   api.task({ framework, task: taskId, agent, state, seenBy: 'executor', reason: said.reason ?? null })
   api.send(driver, 'sendStatusUpdate', { status })
 }
@@ -34,7 +34,7 @@ export function say(api: ExecutorApi, taskId: string, state: string, said: Statu
 /** Id of a task's process. If two frameworks use the same task id, the later process' id contains its framework. */
 function processId(api: ExecutorApi, taskId: string): string {
   const id = `task:${taskId}`
-  return api.isUp(id) ? `${id}~${api.books.input.framework}` : id
+  return api.isUp(id) ? `${id}~${api.data.input.framework}` : id
 }
 
 /** Command of a task. A custom executor gets it as `data`: text from plain frameworks, base64 over the HTTP API. */
@@ -63,9 +63,9 @@ export function finishAtOnce(api: ExecutorApi, info: TaskInfo): boolean {
 export function start(api: ExecutorApi, info: TaskInfo, group: readonly string[] | null = null): SupervisedTask {
   const process = processId(api, info.taskId)
   const task = new SupervisedTask(info, process, group)
-  api.books.tasks.set(info.taskId, task)
-  const exit = forcedExit(api, api.books.input.agent, info, api.books.traits.docker)
-  const killMs = hasOwnCgroup(info.container) ? memoryKillMs(api, api.books.input.agent, info) : null
+  api.data.tasks.set(info.taskId, task)
+  const exit = forcedExit(api, api.data.input.agent, info, api.data.traits.docker)
+  const killMs = hasOwnCgroup(info.container) ? memoryKillMs(api, api.data.input.agent, info) : null
   const ends = { ...(exit ? { exit } : {}), ...(killMs === null ? {} : { memoryKillMs: killMs }) }
   const input: TaskProcessInput = { taskId: info.taskId, parent: api.id, ...ends }
   api.spawn('task', process, input)
@@ -97,7 +97,7 @@ export function armCompletion(api: ExecutorApi, task: SupervisedTask): void {
 
 /** Launches a task: sends TASK_STARTING if the executor does, then TASK_RUNNING at once. */
 export function launch(api: ExecutorApi, info: TaskInfo): void {
-  if (api.books.traits.starting) say(api, info.taskId, 'TASK_STARTING')
+  if (api.data.traits.starting) say(api, info.taskId, 'TASK_STARTING')
   sayRunning(api, start(api, info))
 }
 
@@ -110,7 +110,7 @@ const KILL_GRACE_MS = 3000
  * docker/executor.cpp, killTask; docker.cpp, stop.
  */
 export function graceOf(api: ExecutorApi, task: SupervisedTask, killPolicy?: KillPolicy): number {
-  const { traits, input } = api.books
+  const { traits, input } = api.data
   const policy = killPolicy ?? task.info.killPolicy
   const named = policy && Math.ceil(policy.gracePeriod / NANOS_PER_MS)
   return traits.docker ? wholeSeconds(named ?? input.shutdownGraceMs) : (named ?? KILL_GRACE_MS)
@@ -133,7 +133,7 @@ export function wholeSeconds(ms: number): number {
  * Source: default_executor.cpp, kill.
  */
 export function ownGrace(api: ExecutorApi, task: SupervisedTask): number {
-  return api.books.traits.groups ? KILL_GRACE_MS : graceOf(api, task)
+  return api.data.traits.groups ? KILL_GRACE_MS : graceOf(api, task)
 }
 
 /**
@@ -146,7 +146,7 @@ export function kill(api: ExecutorApi, task: SupervisedTask, graceMs: number): v
   task.killed = true
   stopChecks(api, task)
   api.cancel(timerOf(api, task, 'maxCompletionTime'))
-  if (!task.overdue && api.books.input.frameworkInfo.capabilities.includes('TASK_KILLING_STATE'))
+  if (!task.overdue && api.data.input.frameworkInfo.capabilities.includes('TASK_KILLING_STATE'))
     say(api, taskId, 'TASK_KILLING')
   api.send(task.process, 'SIGTERM', {})
   task.killedAt = api.now
@@ -163,7 +163,7 @@ function armGrace(api: ExecutorApi, task: SupervisedTask, leftMs: number): void 
  * for another `docker stop`, from now. Source: launcher/executor.cpp, kill; docker/executor.cpp, _killTask.
  */
 export function shortenGrace(api: ExecutorApi, task: SupervisedTask, graceMs: number): void {
-  const since = api.books.traits.docker ? api.now : task.killedAt
+  const since = api.data.traits.docker ? api.now : task.killedAt
   if (since + graceMs < task.killAt) armGrace(api, task, Math.max(0, since + graceMs - api.now))
 }
 
@@ -217,13 +217,13 @@ export function sayEnded(api: ExecutorApi, task: SupervisedTask, end: TaskExit):
   stopChecks(api, task)
   api.cancel(timerOf(api, task, 'killGrace'))
   api.cancel(timerOf(api, task, 'maxCompletionTime'))
-  api.books.tasks.delete(taskId)
+  api.data.tasks.delete(taskId)
   api.remove(task.process)
   const { state = stateAtEnd(task, end.exitCode), ...limitation } = limitationOf(task, end)
   say(api, taskId, state, {
-    message: api.books.traits.docker ? containerText(end) : commandText(end),
+    message: api.data.traits.docker ? containerText(end) : commandText(end),
     ...(task.overdue ? { reason: 'REASON_MAX_COMPLETION_TIME_REACHED' } : {}),
-    ...(task.unhealthy || (api.books.unhealthy && api.books.traits.groups) ? { healthy: false } : {}),
+    ...(task.unhealthy || (api.data.unhealthy && api.data.traits.groups) ? { healthy: false } : {}),
     ...limitation,
   })
   return state
@@ -246,19 +246,19 @@ const SELF_EXIT_MS = 1000
 const FAIL_SAFE_MS = 60_000
 
 export function waitToGo(api: ExecutorApi): void {
-  if (!api.books.input.v1) return api.arm('selfExit', SELF_EXIT_MS, { type: 'selfExit' })
+  if (!api.data.input.v1) return api.arm('selfExit', SELF_EXIT_MS, { type: 'selfExit' })
   api.arm('selfExit', FAIL_SAFE_MS, { type: 'selfExit' })
-  if (api.books.unacknowledged === 0) api.step(api.id, { type: 'settled' })
+  if (api.data.unacknowledged === 0) api.step(api.id, { type: 'settled' })
 }
 
 /** Notifies the machine when all updates are acknowledged: a v1 executor then exits. */
 export function countAcknowledged(api: ExecutorApi): void {
-  const { books } = api
-  books.unacknowledged = Math.max(0, books.unacknowledged - 1)
-  if (books.unacknowledged === 0) api.step(api.id, { type: 'settled' })
+  const { data } = api
+  data.unacknowledged = Math.max(0, data.unacknowledged - 1)
+  if (data.unacknowledged === 0) api.step(api.id, { type: 'settled' })
 }
 
 /** Stops the driver, and with it the process. */
 export function stopDriver(api: ExecutorApi): void {
-  api.send(api.books.input.driver, 'stop', {})
+  api.send(api.data.input.driver, 'stop', {})
 }

@@ -166,6 +166,6 @@ const EFFECTS = {
 export const TASK: Definition = defineComponent<TaskApi>({
   kind: 'task',
   machine: taskMachine,
-  books: () => ({}),
+  data: () => ({}),
   effects: EFFECTS,
 })

@@ -1,6 +1,6 @@
 /** Reports the result of a health check. Source: launcher/executor.cpp, taskHealthUpdated. */
 import type { SimEvent } from '../../kernel/definition.ts'
-import type { ExecutorApi, SupervisedTask } from './books.ts'
+import type { ExecutorApi, SupervisedTask } from './data.ts'
 import { check } from './health.ts'
 import { graceOf, kill, say } from './supervise.ts'
 
@@ -14,7 +14,7 @@ export function checkHealth(api: ExecutorApi, task: SupervisedTask, event: SimEv
   say(api, taskId, 'TASK_RUNNING', { reason: REASON, healthy: verdict === 'healthy' })
   if (verdict !== 'kill') return
   task.unhealthy = true
-  api.books.unhealthy = true
+  api.data.unhealthy = true
   kill(api, task, graceOf(api, task))
   api.step(api.id, { type: 'unhealthy', taskId })
 }

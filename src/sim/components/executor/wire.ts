@@ -11,16 +11,16 @@ import { type Received, on } from '../../kernel/handlers.ts'
 import { chartWith } from '../define.ts'
 import type { ExecutorInput } from './input.ts'
 
-export interface WireBooks {
+export interface WireData {
   readonly input: ExecutorInput
   /** Unacknowledged updates by uuid. */
   readonly updates: Map<string, StatusUpdate>
   readonly tasks: Map<string, TaskInfo>
 }
 
-export type WireApi = Api<WireBooks, SentBy['execdriver']>
+export type WireApi = Api<WireData, SentBy['execdriver']>
 
-export function wireBooks(input: unknown): WireBooks {
+export function wireData(input: unknown): WireData {
   return { input: input as ExecutorInput, updates: new Map(), tasks: new Map() }
 }
 
@@ -49,28 +49,28 @@ export function call<Name extends keyof ExecutorCallbacks>(
   name: Name,
   body: SentBy['execdriver'][Name],
 ): void {
-  api.send(api.books.input.code, name, body)
+  api.send(api.data.input.code, name, body)
 }
 
 /** Adds uuid and timestamp to an update and stores it until it is acknowledged. Source: exec.cpp, sendStatusUpdate. */
 export function keepUpdate(api: WireApi, event: Received<'execdriver', 'sendStatusUpdate'>): StatusUpdate {
   const { status } = event.body
-  const { frameworkId, executorId, slaveId } = api.books.input
+  const { frameworkId, executorId, slaveId } = api.data.input
   const uuid = api.uuid()
   const timestamp = (EPOCH_MS + api.now) / 1000
   const stamped = { ...status, slaveId, executorId, timestamp, uuid }
   const update: StatusUpdate = { frameworkId, executorId, slaveId, status: stamped, timestamp, uuid }
-  api.books.updates.set(uuid, update)
+  api.data.updates.set(uuid, update)
   return update
 }
 
 export function forgetUpdate(api: WireApi, { taskId, uuid }: { taskId: string; uuid: string }): void {
-  api.books.updates.delete(uuid)
-  api.books.tasks.delete(taskId)
+  api.data.updates.delete(uuid)
+  api.data.tasks.delete(taskId)
 }
 
 export function linkAgent(api: WireApi): void {
-  api.link(api.books.input.agent)
+  api.link(api.data.input.agent)
 }
 
 /**
@@ -79,11 +79,11 @@ export function linkAgent(api: WireApi): void {
  */
 function callShutdown(api: WireApi): void {
   call(api, 'shutdown', {})
-  api.arm('executorShutdownGrace', api.books.input.shutdownGraceMs, { type: 'executorShutdownGrace' })
+  api.arm('executorShutdownGrace', api.data.input.shutdownGraceMs, { type: 'executorShutdownGrace' })
 }
 
 export function endProcess(api: WireApi): void {
-  const { driver } = api.books.input
+  const { driver } = api.data.input
   api.endProcess(driver.replace(/^execdriver:/, 'container:'))
 }
 
@@ -95,7 +95,7 @@ function callMessage(api: WireApi, event: Received<'execdriver', 'FrameworkToExe
 export const WIRE_EFFECTS = {
   callShutdown,
   callMessage: on(['FrameworkToExecutorMessage', 'MESSAGE'], callMessage),
-  waitForAgent: (api) => api.arm('recoveryTimeout', api.books.input.recoveryTimeoutMs, { type: 'recoveryTimeout' }),
+  waitForAgent: (api) => api.arm('recoveryTimeout', api.data.input.recoveryTimeoutMs, { type: 'recoveryTimeout' }),
   stopWaiting: (api) => api.cancel('recoveryTimeout'),
   endProcess,
 } satisfies Effects<WireApi>

@@ -11,12 +11,12 @@ import { SECOND } from '../schedulerInstances.ts'
 import { EXIT_EFFECTS } from '../schedulerLife.ts'
 import { externalMachine } from './machine.ts'
 
-interface ExternalBooks {
+interface ExternalData {
   /** The framework's id in the scenario. */
   readonly framework: string
 }
 
-type ExternalApi = Api<ExternalBooks, SentBy['driver']>
+type ExternalApi = Api<ExternalData, SentBy['driver']>
 
 function forward(api: ExternalApi, event: SimEvent): void {
   const call = readCall(event['call'])
@@ -25,7 +25,7 @@ function forward(api: ExternalApi, event: SimEvent): void {
 
 function noteStatus(api: ExternalApi, event: Received<'driver', 'UPDATE'>): void {
   const { taskId: task, state, reason = null } = event.body.status
-  api.task({ framework: api.books.framework, task, agent: '', state, seenBy: 'scheduler', reason })
+  api.task({ framework: api.data.framework, task, agent: '', state, seenBy: 'scheduler', reason })
 }
 
 export const EXTERNAL_EFFECTS = {
@@ -39,7 +39,7 @@ export const EXTERNAL_EFFECTS = {
 export const EXTERNAL = defineComponent<ExternalApi>({
   kind: 'external',
   machine: externalMachine,
-  books: (input) => input as ExternalBooks,
+  data: (input) => input as ExternalData,
   effects: EXTERNAL_EFFECTS,
 })
 

@@ -6,11 +6,11 @@ import { canonicalPath, isBelow, parsePodTaskId, parseTaskId } from '#model/mara
 import type { Action, ActionName, ActionOf } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
-import type { MasterBooks } from '../master/books.ts'
-import { instanceOf, type OnFramework, schedulerBooks, tellClient, tellScheduler } from '../schedulerInstances.ts'
+import type { MasterData } from '../master/data.ts'
+import { instanceOf, type OnFramework, schedulerData, tellClient, tellScheduler } from '../schedulerInstances.ts'
 import { deploymentsOf } from './appPoint.ts'
 import { isActive } from './conditions.ts'
-import { eachInstanceOf, type MarathonBooks } from './books.ts'
+import { eachInstanceOf, type MarathonData } from './data.ts'
 import { podJson } from '#model/marathon/writePod.ts'
 import { podSpec } from './store.ts'
 
@@ -26,7 +26,7 @@ const ON_APP_OR_POD: ActionDefinition<ActionOf<'scaleApp'> | ActionOf<'destroyAp
   possible: notLeading,
   perform: (api, action) => {
     const { framework, force = action.do === 'destroyApp' } = action
-    const store = schedulerBooks<MarathonBooks>(api, framework)?.store
+    const store = schedulerData<MarathonData>(api, framework)?.store
     const pod = store && podSpec(store, canonicalPath(action.app))?.app
     if (!pod) return tellClient(api, action)
     const change =
@@ -43,7 +43,7 @@ const submitGroup: ActionDefinition<ActionOf<'submitGroup'>> = {
   possible: notLeading,
   perform: (api, action) => {
     const id = canonicalPath(typeof action.group['id'] === 'string' ? action.group['id'] : '/')
-    const store = schedulerBooks<MarathonBooks>(api, action.framework)?.store
+    const store = schedulerData<MarathonData>(api, action.framework)?.store
     const isThere =
       id === '/' || store?.groups.has(id) || [...(store?.apps.keys() ?? [])].some((app) => isBelow(app, id))
     tellClient(api, action, { isThere })
@@ -51,8 +51,8 @@ const submitGroup: ActionDefinition<ActionOf<'submitGroup'>> = {
 }
 
 function deploymentAt(api: ActionApi, { framework, app }: ActionOf<'cancelDeployment'>): string | undefined {
-  const books = schedulerBooks<MarathonBooks>(api, framework)
-  return books ? deploymentsOf(books, canonicalPath(app))[0] : undefined
+  const data = schedulerData<MarathonData>(api, framework)
+  return data ? deploymentsOf(data, canonicalPath(app))[0] : undefined
 }
 
 const cancelDeployment: ActionDefinition<ActionOf<'cancelDeployment'>> = {
@@ -64,7 +64,7 @@ const cancelDeployment: ActionDefinition<ActionOf<'cancelDeployment'>> = {
 
 /** The live tasks of an app as the master knows them: they outlast a crash of their scheduler. */
 function tasksAtMaster(api: ActionApi, app: string): readonly string[] {
-  const frameworks = (api.booksOf('master') as MasterBooks | null)?.frameworks.values() ?? []
+  const frameworks = (api.dataOf('master') as MasterData | null)?.frameworks.values() ?? []
   const tasks = [...frameworks].flatMap((framework) => [...framework.tasks.values()])
   return tasks.flatMap(({ taskId, state }) => (!isTerminal(state) && parseTaskId(taskId)?.app === app ? [taskId] : []))
 }
@@ -82,9 +82,9 @@ export function taskNamed(
   const app = canonicalPath(name)
   const marathons = api.scenario.frameworks.filter(({ id, kind }) => kind === 'marathon' && id === (framework ?? id))
   const tasks = marathons.flatMap(({ id }) => {
-    const books = schedulerBooks<MarathonBooks>(api, id)
-    return books
-      ? [...eachInstanceOf(books, app)].flatMap((one) => (isActive(one) && one.task ? [one.task.id] : []))
+    const data = schedulerData<MarathonData>(api, id)
+    return data
+      ? [...eachInstanceOf(data, app)].flatMap((one) => (isActive(one) && one.task ? [one.task.id] : []))
       : tasksAtMaster(api, app)
   })
   const [task] = tasks
@@ -121,7 +121,7 @@ export const MARATHON_ACTIONS = {
 
 function unknownTask(api: ActionApi, { framework, task, scale }: ActionOf<'killTask'>): ActionRefusal | null {
   const name = parseTaskId(task) ?? parsePodTaskId(task)
-  const instance = name ? schedulerBooks<MarathonBooks>(api, framework)?.store.instances.get(name.instance) : undefined
+  const instance = name ? schedulerData<MarathonData>(api, framework)?.store.instances.get(name.instance) : undefined
   if (instance?.task?.containers?.some(({ id }) => id === task))
     return scale === true ? refuse('killAndScalePod', { task }) : null
   return instance?.task?.id === task ? null : refuse('noTask', { framework, task })

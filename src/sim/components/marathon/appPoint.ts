@@ -7,13 +7,13 @@ import { normalisedApp } from '#model/marathon/write.ts'
 import { appSeries, MAX_OFFERS_SHOWN, MAX_TASKS_SHOWN, type AppPoint, type AppTask } from '#model/trace/series.ts'
 import { delayedUntil } from './backoff.ts'
 import {
-  type LauncherBook,
+  type LauncherEntry,
   type MarathonApi,
-  type MarathonBooks,
+  type MarathonData,
   eachInstanceOf,
   instancesOf,
   isInDeployment,
-} from './books.ts'
+} from './data.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
 import { isHealthy, isOutOfTheWay } from './conditions.ts'
 import { failuresOf } from './failures.ts'
@@ -35,9 +35,9 @@ function isStaged({ condition, task }: InstanceRecord): boolean {
   return condition === 'Provisioned' || (task?.state === 'TASK_STAGING' && condition === 'Staging')
 }
 
-export function countsOf(books: MarathonBooks, app: string): Counts {
+export function countsOf(data: MarathonData, app: string): Counts {
   const counts = { tasksStaged: 0, tasksRunning: 0, tasksHealthy: 0, tasksUnhealthy: 0 }
-  for (const instance of eachInstanceOf(books, app)) {
+  for (const instance of eachInstanceOf(data, app)) {
     if (isStaged(instance)) counts.tasksStaged += 1
     if (instance.condition !== 'Running') continue
     counts.tasksRunning += 1
@@ -47,14 +47,14 @@ export function countsOf(books: MarathonBooks, app: string): Counts {
   return counts
 }
 
-export function deploymentsOf(books: MarathonBooks, app: string): readonly string[] {
-  return books.store.locks.get(app) ?? []
+export function deploymentsOf(data: MarathonData, app: string): readonly string[] {
+  return data.store.locks.get(app) ?? []
 }
 
 /** Instances in the launch queue: scheduled or provisioned. */
-export function queuedOf(books: MarathonBooks, app: string): readonly InstanceRecord[] {
-  const scheduled = books.launchers.get(app)?.scheduled
-  return instancesOf(books, app).filter(
+export function queuedOf(data: MarathonData, app: string): readonly InstanceRecord[] {
+  const scheduled = data.launchers.get(app)?.scheduled
+  return instancesOf(data, app).filter(
     ({ id, condition }) => condition === 'Provisioned' || (scheduled?.has(id) ?? false),
   )
 }
@@ -67,16 +67,16 @@ interface Queued {
   readonly delayUntilMs: number | null
 }
 
-function queueOf({ books, now }: MarathonApi, app: string): Queued {
-  const scheduled = books.launchers.get(app)?.scheduled
+function queueOf({ data, now }: MarathonApi, app: string): Queued {
+  const scheduled = data.launchers.get(app)?.scheduled
   const versions = new Map<number, number>()
   let count = 0
   let since = Infinity
-  for (const { id, condition, spec, since: changedAt } of eachInstanceOf(books, app)) {
+  for (const { id, condition, spec, since: changedAt } of eachInstanceOf(data, app)) {
     if (condition !== 'Provisioned' && !scheduled?.has(id)) continue
     count += 1
     since = Math.min(since, changedAt)
-    if (!versions.has(spec.version)) versions.set(spec.version, delayedUntil(books, spec) ?? 0)
+    if (!versions.has(spec.version)) versions.set(spec.version, delayedUntil(data, spec) ?? 0)
   }
   const first = Math.min(...versions.values())
   return { count, since: count === 0 ? null : since, delayUntilMs: count > 0 && first > now ? first : null }
@@ -90,7 +90,7 @@ function statusOf(point: Pick<AppPoint, 'deployments' | 'queued' | 'wanted' | 'r
 }
 
 /** Whether an instance has an outdated configuration or a goal other than Running. */
-function isLeaving({ store }: MarathonBooks, { goal, spec }: InstanceRecord): boolean {
+function isLeaving({ store }: MarathonData, { goal, spec }: InstanceRecord): boolean {
   return goal !== 'Running' || spec.configVersion !== store.apps.get(spec.app.id)?.configVersion
 }
 
@@ -103,9 +103,9 @@ export function lackOf(api: MarathonApi, instance: InstanceRecord): AppTask['lac
 }
 
 function servingOf(api: MarathonApi, app: string): number {
-  const version = api.books.store.apps.get(app)?.configVersion
+  const version = api.data.store.apps.get(app)?.configVersion
   let count = 0
-  for (const instance of eachInstanceOf(api.books, app)) {
+  for (const instance of eachInstanceOf(api.data, app)) {
     const { condition, goal, spec } = instance
     if (condition !== 'Running' || goal !== 'Running' || spec.configVersion !== version) continue
     if (lackOf(api, instance) === undefined) count += 1
@@ -117,7 +117,7 @@ function shownTask(api: MarathonApi, instance: InstanceRecord): AppTask {
   const { id, task, condition, healthy, reservation } = instance
   const lacks = lackOf(api, instance)
   return {
-    ...(isLeaving(api.books, instance) ? { leaves: true } : {}),
+    ...(isLeaving(api.data, instance) ? { leaves: true } : {}),
     ...(lacks === undefined ? {} : { lacks }),
     instance: id,
     id: task?.id ?? id,
@@ -131,12 +131,12 @@ function shownTask(api: MarathonApi, instance: InstanceRecord): AppTask {
   }
 }
 
-function queueMembers(book: LauncherBook | undefined): Pick<AppPoint, 'funnel' | 'funnelLastOffers' | 'offers'> {
-  if (!book || book.funnel.processed === 0) return {}
+function queueMembers(entry: LauncherEntry | undefined): Pick<AppPoint, 'funnel' | 'funnelLastOffers' | 'offers'> {
+  if (!entry || entry.funnel.processed === 0) return {}
   return {
-    funnel: funnelSteps(book.funnel),
-    funnelLastOffers: funnelSteps(lastOffersFunnel(book)),
-    offers: [...book.unused.values()].slice(-MAX_OFFERS_SHOWN).sort((a, b) => (a.agent < b.agent ? -1 : 1)),
+    funnel: funnelSteps(entry.funnel),
+    funnelLastOffers: funnelSteps(lastOffersFunnel(entry)),
+    offers: [...entry.unused.values()].slice(-MAX_OFFERS_SHOWN).sort((a, b) => (a.agent < b.agent ? -1 : 1)),
   }
 }
 
@@ -158,20 +158,20 @@ function isBrief({ focus }: MarathonApi, { serving = 0, wanted }: Pick<AppPoint,
  * Whether the app was deleted. Instances whose reservation is not released yet, or whose agent is unreachable, may be
  * left.
  */
-export function isGone(books: MarathonBooks, id: string): boolean {
-  if (books.store.apps.has(id)) return false
-  const isStopping = isInDeployment(books, id)
-  for (const instance of eachInstanceOf(books, id)) if (isStopping || !isOutOfTheWay(instance)) return false
+export function isGone(data: MarathonData, id: string): boolean {
+  if (data.store.apps.has(id)) return false
+  const isStopping = isInDeployment(data, id)
+  for (const instance of eachInstanceOf(data, id)) if (isStopping || !isOutOfTheWay(instance)) return false
   return true
 }
 
 function appPoint(api: MarathonApi, id: string): AppPoint {
-  const { books } = api
-  const instances = books.byApp.get(id)
+  const { data } = api
+  const instances = data.byApp.get(id)
   const total = instances?.size ?? 0
-  const counts = countsOf(books, id)
+  const counts = countsOf(data, id)
   const queued = queueOf(api, id)
-  const spec = books.store.apps.get(id)
+  const spec = data.store.apps.get(id)
   const point = {
     id,
     wanted: spec?.app.instances ?? 0,
@@ -181,19 +181,19 @@ function appPoint(api: MarathonApi, id: string): AppPoint {
     unhealthy: counts.tasksUnhealthy,
     serving: servingOf(api, id),
     queued: queued.count,
-    unmatched: books.launchers.get(id)?.scheduled.size ?? 0,
+    unmatched: data.launchers.get(id)?.scheduled.size ?? 0,
     since: queued.since,
     delayUntilMs: queued.delayUntilMs,
-    tokens: books.tokens,
-    deployments: deploymentsOf(books, id),
+    tokens: data.tokens,
+    deployments: deploymentsOf(data, id),
   }
-  const failures = failuresOf(books, id)
+  const failures = failuresOf(data, id)
   const shown = isBrief(api, point) ? 0 : MAX_TASKS_SHOWN
   return {
     ...point,
     status: statusOf(point),
-    ...(isGone(books, id) ? { gone: true } : {}),
-    ...(shown === 0 ? {} : queueMembers(books.launchers.get(id))),
+    ...(isGone(data, id) ? { gone: true } : {}),
+    ...(shown === 0 ? {} : queueMembers(data.launchers.get(id))),
     tasks: firstOf(instances?.values() ?? [], shown).map((instance) => shownTask(api, instance)),
     tasksOmitted: Math.max(0, total - shown),
     ...(failures ? { failures } : {}),
@@ -201,16 +201,16 @@ function appPoint(api: MarathonApi, id: string): AppPoint {
 }
 
 /** Marks the apps with waiting instances as changed when the launch tokens are exhausted or available again. */
-export function touchByTokens(books: MarathonBooks): void {
-  const out = books.tokens <= 0
-  if (out === books.tokensOut) return
-  books.tokensOut = out
-  for (const { app, scheduled } of books.launchers.values()) if (scheduled.size > 0) books.touched.add(app)
+export function touchByTokens(data: MarathonData): void {
+  const out = data.tokens <= 0
+  if (out === data.tokensOut) return
+  data.tokensOut = out
+  for (const { app, scheduled } of data.launchers.values()) if (scheduled.size > 0) data.touched.add(app)
 }
 
 /** A focus on all points of an app includes the apps that are being deployed, for which it may wait. */
-function isInFocus({ focus, books }: MarathonApi, id: string): boolean {
-  return focus === null || focus.app === id || (focus.serving < 0 && isInDeployment(books, id))
+function isInFocus({ focus, data }: MarathonApi, id: string): boolean {
+  return focus === null || focus.app === id || (focus.serving < 0 && isInDeployment(data, id))
 }
 
 function documentOf(spec: RunSpec): object {
@@ -218,23 +218,23 @@ function documentOf(spec: RunSpec): object {
   return spec.app.pod ? { ...document, pod: podJson(spec.app) } : document
 }
 
-/** Writes the timelines of changed apps. A point contains the app's document if that is new. */
+/** Writes the series of changed apps. A point contains the app's document if that is new. */
 export function writePoints(api: MarathonApi): void {
-  const { books } = api
-  if (!api.timelines) return books.touched.clear()
-  for (const id of books.touched) {
+  const { data } = api
+  if (!api.recordsSeries) return data.touched.clear()
+  for (const id of data.touched) {
     if (!isInFocus(api, id)) continue
     const point = appPoint(api, id)
     const text = JSON.stringify(point)
-    const spec = books.store.apps.get(id)
+    const spec = data.store.apps.get(id)
     const version = spec?.version ?? null
-    const shown = books.shown.get(id)
+    const shown = data.shown.get(id)
     if (shown?.text === text && shown.version === version) continue
-    books.shown.set(id, { text, version })
+    data.shown.set(id, { text, version })
     const isNew = spec && shown?.version !== version
     const app = isNew ? documentOf(spec) : null
     const json = app === null ? text : `${text.slice(0, -1)},"app":${JSON.stringify(app)}}`
-    api.pointOfJson(appSeries(books.framework, id), point.wanted, json)
+    api.pointOfJson(appSeries(data.framework, id), point.wanted, json)
   }
-  books.touched.clear()
+  data.touched.clear()
 }

@@ -8,7 +8,7 @@ import type { App } from '#model/marathon/shape.ts'
 import { createdApp, normalisedApp } from '#model/marathon/write.ts'
 import { queuedOf } from './appPoint.ts'
 import { delayedUntil, dropDelay } from './backoff.ts'
-import { instancesOf, type MarathonApi, nextVersion } from './books.ts'
+import { instancesOf, type MarathonApi, nextVersion } from './data.ts'
 import { appSpec, type InstanceRecord, type RunSpec } from './store.ts'
 import { deploy, onlyApp, refuseChange, updatedSpec, withoutApp } from './change.ts'
 import { clusterOf } from './cluster.ts'
@@ -32,7 +32,7 @@ export function tellError(api: MarathonApi, request: Request, { status, body }: 
 
 /** `POST /v2/apps`: answers 201, then deploys. */
 export function postApp(api: MarathonApi, request: Request): void {
-  const app = parseApp(request.body, clusterOf(api.books))
+  const app = parseApp(request.body, clusterOf(api.data))
   if (app.ok) deployApp(api, request, undefined, app.value)
   else tellError(api, request, app.error, parentGroup(idIn(request.body)))
 }
@@ -71,7 +71,7 @@ function deployApp(
 /** `PATCH /v2/apps/{id}`: unlike PUT it does not create an app. */
 export function patchApp(api: MarathonApi, request: Request): void {
   const id = canonicalPath(appInPath(request, '/v2/apps'))
-  if (appSpec(api.books.store, id)) putApp(api, request)
+  if (appSpec(api.data.store, id)) putApp(api, request)
   else missing(api, request, id)
 }
 
@@ -89,16 +89,16 @@ function versionAsked(body: unknown): string | null {
 function rollBack(api: MarathonApi, request: Request, before: RunSpec, wanted: string): void {
   const { id } = before.app
   const at = Date.parse(wanted)
-  const then = api.books.store.versions.get(id)?.find((one) => Date.parse(formatIso(one.version)) === at)
+  const then = api.data.store.versions.get(id)?.find((one) => Date.parse(formatIso(one.version)) === at)
   if (then) deployApp(api, request, before, then.app, true)
   else missing(api, request, id)
 }
 
 export function putApp(api: MarathonApi, request: Request): void {
-  const { books } = api
+  const { data } = api
   const id = canonicalPath(appInPath(request, '/v2/apps'))
-  const before = appSpec(books.store, id)
-  const view = clusterOf(books)
+  const before = appSpec(data.store, id)
+  const view = clusterOf(data)
   const isPartial = request.query?.['partialUpdate'] !== 'false'
   const wanted = before && isPartial ? versionAsked(request.body) : null
   if (before && wanted !== null) return rollBack(api, request, before, wanted)
@@ -110,7 +110,7 @@ export function putApp(api: MarathonApi, request: Request): void {
 /** Deploys the same configuration as a new version. */
 export function restartApp(api: MarathonApi, request: Request): void {
   const id = canonicalPath(appInPath(request, '/v2/apps', '/restart'))
-  const before = appSpec(api.books.store, id)
+  const before = appSpec(api.data.store, id)
   if (!before) return missing(api, request, id)
   const version = nextVersion(api)
   deploy(api, { request, ...onlyApp({ ...before, version, configVersion: version }), version })
@@ -119,7 +119,7 @@ export function restartApp(api: MarathonApi, request: Request): void {
 /** Deletes an app. Unlike other requests it overrides a running deployment unless `force` is false. */
 export function deleteApp(api: MarathonApi, request: Request): void {
   const id = canonicalPath(appInPath(request, '/v2/apps'))
-  if (!appSpec(api.books.store, id)) return missing(api, request, id)
+  if (!appSpec(api.data.store, id)) return missing(api, request, id)
   deploy(api, { request, ...withoutApp(id), version: nextVersion(api), force: isForced(request, true) })
 }
 
@@ -134,7 +134,7 @@ export function withoutVictims(app: App, victims: readonly InstanceRecord[]): Ap
 
 /** Reduces the number of instances by the number of victims, which are killed first. */
 export function scaleBy(api: MarathonApi, request: Request, id: string, victims: readonly InstanceRecord[]): void {
-  const before = appSpec(api.books.store, id)
+  const before = appSpec(api.data.store, id)
   if (!before) return missing(api, request, id)
   const version = nextVersion(api)
   const app = withoutVictims(before.app, victims)
@@ -144,11 +144,11 @@ export function scaleBy(api: MarathonApi, request: Request, id: string, victims:
 
 /** Ends the backoff of an app with queued instances. */
 export function deleteDelay(api: MarathonApi, request: Request): void {
-  const { books } = api
+  const { data } = api
   const id = canonicalPath(appInPath(request, '/v2/queue', '/delay'))
-  if (queuedOf(books, id).length === 0) return refuse(api, request, 404, `Application ${id} not found in tasks queue.`)
-  for (const { spec } of instancesOf(books, id)) {
-    if (delayedUntil(books, spec) !== null) dropDelay(books, spec)
+  if (queuedOf(data, id).length === 0) return refuse(api, request, 404, `Application ${id} not found in tasks queue.`)
+  for (const { spec } of instancesOf(data, id)) {
+    if (delayedUntil(data, spec) !== null) dropDelay(data, spec)
   }
   recount(api, id)
   answer(api, request, 204)

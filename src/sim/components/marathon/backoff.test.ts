@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { parseApp } from '#model/marathon/answer.ts'
 import { addDelay, cleanDelays, delayedUntil, isDelayed } from './backoff.ts'
-import type { MarathonBooks } from './books.ts'
+import type { MarathonData } from './data.ts'
 import type { RunSpec } from './store.ts'
 import { submit, runMarathon } from './marathon.fixture.ts'
 
@@ -11,16 +11,16 @@ function aSpec(keys: object = {}): RunSpec {
   return { app: app.value, version: 1, lastScalingAt: 1, configVersion: 1 }
 }
 
-function noDelays(): MarathonBooks {
-  return { delays: new Map() } as unknown as MarathonBooks
+function noDelays(): MarathonData {
+  return { delays: new Map() } as unknown as MarathonData
 }
 
 /** Delays in seconds, truncated to three decimals. */
 function sequence(spec: RunSpec, length: number): readonly number[] {
-  const books = noDelays()
+  const data = noDelays()
   return Array.from({ length }, () => {
-    addDelay(books, spec, 0)
-    const [delay] = books.delays.values()
+    addDelay(data, spec, 0)
+    const [delay] = data.delays.values()
     return Math.round((delay?.delayNs ?? 0) / 1e6) / 1000
   })
 }
@@ -45,23 +45,23 @@ describe('launch backoff', () => {
   })
 
   it('allows a launch from the end of the delay, in whole ms', () => {
-    const books = noDelays()
+    const data = noDelays()
     const spec = aSpec()
-    expect(delayedUntil(books, spec)).toBeNull()
-    addDelay(books, spec, 500)
-    addDelay(books, spec, 500)
-    addDelay(books, spec, 500)
-    expect(delayedUntil(books, spec)).toBe(500 + 1323)
-    expect(isDelayed(books, spec, 1822)).toBe(true)
-    expect(isDelayed(books, spec, 1823)).toBe(false)
+    expect(delayedUntil(data, spec)).toBeNull()
+    addDelay(data, spec, 500)
+    addDelay(data, spec, 500)
+    addDelay(data, spec, 500)
+    expect(delayedUntil(data, spec)).toBe(500 + 1323)
+    expect(isDelayed(data, spec, 1822)).toBe(true)
+    expect(isDelayed(data, spec, 1823)).toBe(false)
   })
 
   it('is removed when the maximum has passed since the last launch', () => {
-    const books = noDelays()
-    addDelay(books, aSpec(), 0)
-    expect(cleanDelays(books, 300_000)).toEqual([])
-    expect(cleanDelays(books, 300_001)).toEqual(['/a'])
-    expect(books.delays.size).toBe(0)
+    const data = noDelays()
+    addDelay(data, aSpec(), 0)
+    expect(cleanDelays(data, 300_000)).toEqual([])
+    expect(cleanDelays(data, 300_001)).toEqual(['/a'])
+    expect(data.delays.size).toBe(0)
   })
 })
 

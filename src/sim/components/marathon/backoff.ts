@@ -1,6 +1,6 @@
 /** Launch backoff. Source: RateLimiter.scala, NotifyRateLimiterStepImpl.scala; docs/reference/marathon.md#backoff. */
 import { NANOS_PER_MS, type SimTime } from '#base/units.ts'
-import type { Delay, MarathonApi, MarathonBooks } from './books.ts'
+import type { Delay, MarathonApi, MarathonData } from './data.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
 
 const NS = 1e9
@@ -16,33 +16,33 @@ function keyOf(app: string, configVersion: SimTime): string {
   return `${app}@${configVersion}`
 }
 
-function delayOf(books: MarathonBooks, { app, configVersion }: RunSpec): Delay | undefined {
-  return books.delays.get(keyOf(app.id, configVersion))
+function delayOf(data: MarathonData, { app, configVersion }: RunSpec): Delay | undefined {
+  return data.delays.get(keyOf(app.id, configVersion))
 }
 
 /** First instant at which a launch is allowed, rounded up to whole ms; null if there is no delay. */
-export function delayedUntil(books: MarathonBooks, spec: RunSpec): SimTime | null {
-  const delay = delayOf(books, spec)
+export function delayedUntil(data: MarathonData, spec: RunSpec): SimTime | null {
+  const delay = delayOf(data, spec)
   return delay ? delay.reference + Math.ceil(delay.delayNs / NANOS_PER_MS) : null
 }
 
-export function isDelayed(books: MarathonBooks, spec: RunSpec, now: SimTime): boolean {
-  return (delayedUntil(books, spec) ?? 0) > now
+export function isDelayed(data: MarathonData, spec: RunSpec, now: SimTime): boolean {
+  return (delayedUntil(data, spec) ?? 0) > now
 }
 
 /**
  * Adds a delay after a failure: at first the app's own backoff, then multiplied each time and cut to whole nanoseconds.
  */
-export function addDelay(books: MarathonBooks, spec: RunSpec, now: SimTime): void {
+export function addDelay(data: MarathonData, spec: RunSpec, now: SimTime): void {
   const { id, backoffSeconds, backoffFactor, maxLaunchDelaySeconds } = spec.app
   const maxNs = maxLaunchDelaySeconds * NS
-  const delay = delayOf(books, spec)
+  const delay = delayOf(data, spec)
   if (delay) {
     delay.delayNs = Math.min(maxNs, Math.floor(delay.delayNs * backoffFactor))
     delay.reference = now
     return
   }
-  books.delays.set(keyOf(id, spec.configVersion), {
+  data.delays.set(keyOf(id, spec.configVersion), {
     app: id,
     maxMs: maxLaunchDelaySeconds * 1000,
     delayNs: Math.min(backoffSeconds * NS, maxNs),
@@ -50,32 +50,32 @@ export function addDelay(books: MarathonBooks, spec: RunSpec, now: SimTime): voi
   })
 }
 
-export function dropDelay(books: MarathonBooks, spec: RunSpec): boolean {
-  return books.delays.delete(keyOf(spec.app.id, spec.configVersion))
+export function dropDelay(data: MarathonData, spec: RunSpec): boolean {
+  return data.delays.delete(keyOf(spec.app.id, spec.configVersion))
 }
 
-export function dropDelaysOf(books: MarathonBooks, app: string): void {
-  for (const [key, delay] of books.delays) if (delay.app === app) books.delays.delete(key)
+export function dropDelaysOf(data: MarathonData, app: string): void {
+  for (const [key, delay] of data.delays) if (delay.app === app) data.delays.delete(key)
 }
 
 /** Changes the delay of an instance's configuration according to the instance's new condition. */
 export function noteCondition(api: MarathonApi, { condition, spec }: InstanceRecord, reason: string | null): void {
-  const { books } = api
+  const { data } = api
   const drained = reason === 'REASON_SLAVE_DRAINING' && (condition === 'Killed' || condition === 'Gone')
-  if (drained) dropDelay(books, spec)
-  else if (ADDS.has(condition)) addDelay(books, spec, api.now)
+  if (drained) dropDelay(data, spec)
+  else if (ADDS.has(condition)) addDelay(data, spec, api.now)
   else if (ADVANCES.has(condition)) {
-    const delay = delayOf(books, spec)
+    const delay = delayOf(data, spec)
     if (delay) delay.reference = api.now
   }
 }
 
 /** Removes delays older than their maximum and returns the ids of the apps. */
-export function cleanDelays(books: MarathonBooks, now: SimTime): readonly string[] {
+export function cleanDelays(data: MarathonData, now: SimTime): readonly string[] {
   const apps: string[] = []
-  for (const [key, delay] of books.delays) {
+  for (const [key, delay] of data.delays) {
     if (now <= delay.reference + delay.maxMs) continue
-    books.delays.delete(key)
+    data.delays.delete(key)
     apps.push(delay.app)
   }
   return apps

@@ -7,7 +7,7 @@ import type { Fields } from '#base/json.ts'
 import { mergeAppUpdate, replaceApp } from '#model/marathon/answer.ts'
 import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
 import { tellError, withoutVictims } from './apps.ts'
-import { instancesOf, type MarathonApi, nextVersion } from './books.ts'
+import { instancesOf, type MarathonApi, nextVersion } from './data.ts'
 import { appSpec, type InstanceRecord } from './store.ts'
 import { deploy, updatedSpec } from './change.ts'
 import { clusterOf } from './cluster.ts'
@@ -22,7 +22,7 @@ export function putApps(api: MarathonApi, request: Request): void {
   const documents = Array.isArray(request.body) ? (request.body as readonly Fields[]) : []
   const isPatch = request.method === 'PATCH'
   const version = nextVersion(api)
-  const target = new Map(api.books.store.apps)
+  const target = new Map(api.data.store.apps)
   for (const document of documents) {
     if (typeof document['id'] !== 'string')
       return refuse(api, request, 422, 'requirement failed: App Update must have app id set')
@@ -30,7 +30,7 @@ export function putApps(api: MarathonApi, request: Request): void {
     if (isPatch && !target.has(id)) return refuse(api, request, 404, `App '${id}' does not exist`)
     const before = target.get(id)
     // Service ports given to other apps of the same request count as used.
-    const view = clusterOf({ spec: api.books.spec, store: { ...api.books.store, apps: target } })
+    const view = clusterOf({ spec: api.data.spec, store: { ...api.data.store, apps: target } })
     const isPartial = before && request.query?.['partialUpdate'] !== 'false'
     const app = isPartial ? mergeAppUpdate(before.app, document, view) : replaceApp(id, document, view)
     if (!app.ok) return tellError(api, request, app.error)
@@ -41,7 +41,7 @@ export function putApps(api: MarathonApi, request: Request): void {
 
 /** `DELETE /v2/deployments/{id}`: deploys the apps as they were before it; with `force` only ends the deployment. */
 export function deleteDeployment(api: MarathonApi, request: Request): void {
-  const { store } = api.books
+  const { store } = api.data
   const id = request.path.slice('/v2/deployments/'.length)
   const record = store.deployments.get(id)
   if (!record) return refuse(api, request, 404, `DeploymentPlan ${id} does not exist`)
@@ -64,9 +64,9 @@ type Victims = ReadonlyMap<string, readonly InstanceRecord[]>
 /** `DELETE /v2/apps/{id}/tasks` */
 export function deleteTasksOfApp(api: MarathonApi, request: Request): void {
   const app = canonicalPath(request.path.slice('/v2/apps'.length, -'/tasks'.length))
-  if (!appSpec(api.books.store, app)) return refuse(api, request, 404, `App '${app}' does not exist`)
+  if (!appSpec(api.data.store, app)) return refuse(api, request, 404, `App '${app}' does not exist`)
   const { host = '*' } = request.query ?? {}
-  const victims = instancesOf(api.books, app).filter(({ task }) => host === '*' || task?.placement.agent === host)
+  const victims = instancesOf(api.data, app).filter(({ task }) => host === '*' || task?.placement.agent === host)
   killAll(api, request, new Map([[app, victims]]))
 }
 
@@ -82,7 +82,7 @@ export function deleteTasks(api: MarathonApi, request: Request): void {
   for (const id of ids) {
     const name = parseTaskId(id)
     if (!name) return refuse(api, request, 400, `Invalid task id '${id}'. [${noTaskId(id)}]`)
-    const instance = api.books.store.instances.get(name.instance)
+    const instance = api.data.store.instances.get(name.instance)
     if (instance) pushTo(victims, instance.spec.app.id, instance)
   }
   killAll(api, request, victims)
@@ -104,7 +104,7 @@ function killAll(api: MarathonApi, request: Request, victims: Victims): void {
 
 function scaleAll(api: MarathonApi, request: Request, victims: Victims): void {
   const version = nextVersion(api)
-  const target = new Map(api.books.store.apps)
+  const target = new Map(api.data.store.apps)
   for (const [app, instances] of victims) {
     const before = target.get(app)
     if (!before) continue

@@ -8,18 +8,18 @@ import { normalisedApp } from '#model/marathon/write.ts'
 import type { Checker, CheckResult, DefinitionNote, FieldChange } from '#model/trace/causes.ts'
 import { noteCause, recordsCauses } from '../causes.ts'
 import { isGone, lackOf } from './appPoint.ts'
-import { eachInstanceOf, isInDeployment, type MarathonApi } from './books.ts'
+import { eachInstanceOf, isInDeployment, type MarathonApi } from './data.ts'
 import type { InstanceRecord, RunSpec, TaskRecord } from './store.ts'
 
 function noteWorkload(api: MarathonApi, id: string, definition?: DefinitionNote): void {
-  const { books } = api
-  const app = books.store.apps.get(id)?.app
-  const [wanted, deploying] = [app?.instances ?? 0, isInDeployment(books, id)]
-  const presence = app ? 'present' : !deploying && isGone(books, id) ? 'gone' : 'deleted'
+  const { data } = api
+  const app = data.store.apps.get(id)?.app
+  const [wanted, deploying] = [app?.instances ?? 0, isInDeployment(data, id)]
+  const presence = app ? 'present' : !deploying && isGone(data, id) ? 'gone' : 'deleted'
   const text = `${wanted} ${deploying} ${presence}`
-  if (!definition && books.noted.get(id) === text) return
-  books.noted.set(id, text)
-  const about = { framework: books.framework, id, kind: app?.pod ? 'pod' : 'app' } as const
+  if (!definition && data.noted.get(id) === text) return
+  data.noted.set(id, text)
+  const about = { framework: data.framework, id, kind: app?.pod ? 'pod' : 'app' } as const
   noteCause(api, { note: 'workload', ...about, wanted, deploying, presence, ...(definition && { definition }) })
 }
 
@@ -44,21 +44,21 @@ function definitionOf(
   if (!isConfigChange(before.app, app)) return { key, cause: 'restart', changes: [] }
   const changes = fieldChanges(documentOf(before.app), documentOf(app)).filter((change) => !isDefault(change))
   if (!isRollback) return { key, cause: 'update', changes }
-  const earlier = api.books.store.versions.get(app.id)?.findLast((one) => !isConfigChange(one.app, app))
+  const earlier = api.data.store.versions.get(app.id)?.findLast((one) => !isConfigChange(one.app, app))
   return { key, cause: 'rollback', changes, ...(earlier && { restores: earlier.configVersion }) }
 }
 
 /** Called when a change of an app is stored. */
 export function noteChange(api: MarathonApi, id: string, before: RunSpec | undefined, isRollback: boolean): void {
   if (!recordsCauses(api)) return
-  const spec = api.books.store.apps.get(id)
+  const spec = api.data.store.apps.get(id)
   const isNew = spec !== undefined && spec.configVersion !== before?.configVersion
   noteWorkload(api, id, isNew ? definitionOf(api, spec, before, isRollback) : undefined)
 }
 
 /** Called when Marathon starts with the apps of the scenario, and without the store of an earlier process. */
 export function noteStored(api: MarathonApi): void {
-  const { framework, store } = api.books
+  const { framework, store } = api.data
   noteCause(api, { note: 'fresh', framework })
   for (const id of store.apps.keys()) noteChange(api, id, undefined, false)
 }
@@ -74,7 +74,7 @@ export function noteLaunch(api: MarathonApi, { app, configVersion: key }: RunSpe
     const container = pod?.containers[k]
     const isChecked = pod && container ? healthCheckOf(container, pod) !== null : app.healthChecks.some(isMesosLevel)
     const checkers: readonly Checker[] = isChecked ? ['executor', ...own] : own
-    noteCause(api, { note: 'launch', framework: api.books.framework, task: id, key, checkers })
+    noteCause(api, { note: 'launch', framework: api.data.framework, task: id, key, checkers })
   }
 }
 
@@ -89,14 +89,14 @@ function noteOwnChecks(api: MarathonApi, instance: InstanceRecord): void {
   const result = resultOf(api, instance)
   if (result === task.notedCheck) return
   task.notedCheck = result
-  noteCause(api, { note: 'check', framework: api.books.framework, task: task.id, by: 'scheduler', result })
+  noteCause(api, { note: 'check', framework: api.data.framework, task: task.id, by: 'scheduler', result })
 }
 
 /** Called at the end of an event, for the apps that it has changed. */
 export function noteTouched(api: MarathonApi): void {
   if (!recordsCauses(api)) return
-  for (const id of api.books.touched) {
+  for (const id of api.data.touched) {
     noteWorkload(api, id)
-    for (const instance of eachInstanceOf(api.books, id)) noteOwnChecks(api, instance)
+    for (const instance of eachInstanceOf(api.data, id)) noteOwnChecks(api, instance)
   }
 }

@@ -6,7 +6,7 @@ import { parentGroup } from '#model/marathon/ids.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { isConfigChange } from '#model/marathon/update.ts'
 import { deploymentsOf } from './appPoint.ts'
-import { type MarathonApi, type MarathonBooks, noteVersion, touch } from './books.ts'
+import { type MarathonApi, type MarathonData, noteVersion, touch } from './data.ts'
 import { addDeployment, type DeploymentRecord, type RunSpec } from './store.ts'
 import { cancelDeployment, startDeployment } from './deployment.ts'
 import { publishGroupChange } from './events.ts'
@@ -49,7 +49,7 @@ export function refuseChange(
   { request, group, version }: Pick<AppsChange, 'request' | 'group' | 'version'>,
   refusal: Refusal,
 ): void {
-  const { status, message, ...more } = limitRefusal(api.books) ?? refusal
+  const { status, message, ...more } = limitRefusal(api.data) ?? refusal
   publishGroupChange(api, group, version, message)
   refuse(api, request, status, message, more)
 }
@@ -66,17 +66,17 @@ function tooMany(most: number): string {
   )
 }
 
-function limitRefusal({ spec, store }: MarathonBooks): Refusal | null {
+function limitRefusal({ spec, store }: MarathonData): Refusal | null {
   const most = spec.flags.maxRunningDeployments
   return store.deployments.size >= most ? { status: 403, message: tooMany(most) } : null
 }
 
 /** Returns whether the change can be deployed now. With `force`, cancels running deployments of the same apps. */
 function clearTheWay(api: MarathonApi, change: AppsChange, apps: readonly string[]): boolean {
-  const { books } = api
-  const inTheWay = [...new Set(apps.flatMap((app) => deploymentsOf(books, app)))]
+  const { data } = api
+  const inTheWay = [...new Set(apps.flatMap((app) => deploymentsOf(data, app)))]
   const isLocked = inTheWay.length > 0 && !(change.force ?? isForced(change.request, false))
-  if (isLocked || limitRefusal(books)) {
+  if (isLocked || limitRefusal(data)) {
     refuseChange(api, change, { status: 409, message: LOCKED, deployments: inTheWay.map((id) => ({ id })) })
     return false
   }
@@ -93,8 +93,8 @@ export function deploy(
   change: AppsChange,
   reply = (plan: DeploymentRecord) => answerDeployment(api, change.request, plan),
 ): void {
-  const { books } = api
-  const { store } = books
+  const { data } = api
+  const { store } = data
   const { target, only, version, groups = store.groups, sentenced = [] } = change
   const before = only === undefined ? undefined : store.apps.get(only)
   const original = new Map(only === undefined ? store.apps : before ? [[only, before]] : [])
@@ -112,8 +112,8 @@ export function deploy(
   addDeployment(store, record)
   for (const id of affected) {
     noteChange(api, id, original.get(id), change.isRollback === true)
-    noteVersion(books, id)
-    touch(books, id)
+    noteVersion(data, id)
+    touch(data, id)
   }
   publishGroupChange(api, change.group, version)
   reply(record)

@@ -1,9 +1,9 @@
 /** Context in which documents are validated: the apps of the store, and Marathon's flags. */
 import type { ClusterView } from '#model/marathon/answer.ts'
 import type { App } from '#model/marathon/shape.ts'
-import { type MarathonBooks } from './books.ts'
+import { type MarathonData } from './data.ts'
 
-export function clusterOf({ spec, store }: Pick<MarathonBooks, 'spec' | 'store'>): ClusterView {
+export function clusterOf({ spec, store }: Pick<MarathonData, 'spec' | 'store'>): ClusterView {
   const { roles, flags } = spec
   const { apps, groups } = store
   const plain: App[] = []

@@ -4,7 +4,7 @@
  */
 import type { SimEvent } from '../../kernel/definition.ts'
 import { chartWith } from '../define.ts'
-import { type MarathonApi, deploymentMachine, endMachine, ownName, touch } from './books.ts'
+import { type MarathonApi, deploymentMachine, endMachine, ownName, touch } from './data.ts'
 import { type DeploymentAction, type DeploymentRecord, removeDeployment } from './store.ts'
 import { publishDeployment, publishStep } from './events.ts'
 import { addChecks } from './health.ts'
@@ -46,14 +46,14 @@ const MACHINES: Readonly<Record<DeploymentAction['action'], ActionMachine | null
 }
 
 function planOf(api: MarathonApi): DeploymentRecord | undefined {
-  return api.books.store.deployments.get(ownName(api.id))
+  return api.data.store.deployments.get(ownName(api.id))
 }
 
 /** Starts a stored plan from its first step. */
 export function startDeployment(api: MarathonApi, plan: DeploymentRecord): void {
-  const { books } = api
-  const id = deploymentMachine(books, plan.id)
-  books.progress.set(plan.id, { step: 0, open: new Set() })
+  const { data } = api
+  const id = deploymentMachine(data, plan.id)
+  data.progress.set(plan.id, { step: 0, open: new Set() })
   api.spawn('marathon/deployment', id, null)
   api.step(id, { type: 'begin', last: plan.steps.length === 0 })
 }
@@ -63,13 +63,13 @@ export function startDeployment(api: MarathonApi, plan: DeploymentRecord): void 
  * DeploymentManagerActor.scala, stopDeployment.
  */
 export function cancelDeployment(api: MarathonApi, id: string): void {
-  api.step(deploymentMachine(api.books, id), { type: 'cancel', reason: 'The upgrade has been cancelled' })
+  api.step(deploymentMachine(api.data, id), { type: 'cancel', reason: 'The upgrade has been cancelled' })
 }
 
 function startStep(api: MarathonApi): void {
-  const { books } = api
+  const { data } = api
   const plan = planOf(api)
-  const progress = plan && books.progress.get(plan.id)
+  const progress = plan && data.progress.get(plan.id)
   const actions = plan?.steps[progress?.step ?? 0]
   if (!plan || !progress || !actions) return
   publishStep(api, 'deployment_info', plan, actions)
@@ -78,17 +78,17 @@ function startStep(api: MarathonApi): void {
 }
 
 function startAction(api: MarathonApi, plan: DeploymentRecord, { action, app }: DeploymentAction): void {
-  const { books } = api
+  const { data } = api
   const kind = MACHINES[action]
-  touch(books, app)
+  touch(data, app)
   const spec = plan.targets.get(app) ?? null
   if (spec) addChecks(api, spec)
   if (kind === null) {
     api.step(api.id, { type: 'actionDone', app })
     return
   }
-  const id = actionMachine(books, kind, app)
-  books.actions.set(id, {
+  const id = actionMachine(data, kind, app)
+  data.actions.set(id, {
     deployment: plan.id,
     spec,
     sentenced: plan.sentenced,
@@ -105,14 +105,14 @@ function startAction(api: MarathonApi, plan: DeploymentRecord, { action, app }: 
 
 function noteDone(api: MarathonApi, event: SimEvent): void {
   const plan = planOf(api)
-  const progress = plan && api.books.progress.get(plan.id)
+  const progress = plan && api.data.progress.get(plan.id)
   if (!plan || !progress?.open.delete(event['app'] as string) || progress.open.size > 0) return
   api.step(api.id, { type: 'stepDone', last: progress.step === plan.steps.length - 1 })
 }
 
 function endStep(api: MarathonApi): void {
   const plan = planOf(api)
-  const progress = plan && api.books.progress.get(plan.id)
+  const progress = plan && api.data.progress.get(plan.id)
   const actions = plan?.steps[progress?.step ?? 0]
   if (!plan || !progress || !actions) return
   publishStep(api, 'deployment_step_success', plan, actions)
@@ -121,20 +121,20 @@ function endStep(api: MarathonApi): void {
 
 /** Removes the plan. This happens before the event is published, so that the apps are already free then. */
 function drop(api: MarathonApi): DeploymentRecord | undefined {
-  const { books } = api
+  const { data } = api
   const plan = planOf(api)
   if (!plan) return undefined
-  removeDeployment(books.store, plan)
-  books.progress.delete(plan.id)
-  forgetResults(books, plan.affectedApps)
-  for (const [id, action] of books.actions) {
+  removeDeployment(data.store, plan)
+  data.progress.delete(plan.id)
+  forgetResults(data, plan.affectedApps)
+  for (const [id, action] of data.actions) {
     if (action.deployment !== plan.id) continue
-    books.actions.delete(id)
+    data.actions.delete(id)
     endMachine(api, id, 'cancel')
   }
   for (const app of plan.affectedApps) {
-    touch(books, app)
-    books.toScale.add(app)
+    touch(data, app)
+    data.toScale.add(app)
   }
   return plan
 }
@@ -154,12 +154,12 @@ function fail(api: MarathonApi, event: SimEvent): void {
 
 /** Called when an action is done. Removes its machine before the deployment continues. */
 export function actionDone(api: MarathonApi): void {
-  const { books } = api
-  const action = books.actions.get(api.id)
+  const { data } = api
+  const action = data.actions.get(api.id)
   if (!action) return
-  books.actions.delete(api.id)
+  data.actions.delete(api.id)
   api.remove(api.id)
-  api.step(deploymentMachine(books, action.deployment), { type: 'actionDone', app: ownName(api.id) })
+  api.step(deploymentMachine(data, action.deployment), { type: 'actionDone', app: ownName(api.id) })
 }
 
 export const DEPLOYMENT_EFFECTS = { startStep, noteDone, endStep, succeed, fail }

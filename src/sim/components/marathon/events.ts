@@ -2,14 +2,14 @@
 import type { Fields } from '#base/json.ts'
 import type { EventType } from '#model/messages/marathon.ts'
 import { formatIso } from '#base/units.ts'
-import type { MarathonApi } from './books.ts'
+import type { MarathonApi } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { deploymentBody, stepBody } from './plan.ts'
 import type { DeploymentRecord, DeploymentAction } from './store.ts'
 
 /** Sends an event to every attached client. */
 export function publish(api: MarathonApi, eventType: EventType, fields: Fields): void {
-  for (const to of api.books.streams) {
+  for (const to of api.data.streams) {
     api.send(to, eventType, { eventType, timestamp: formatIso(api.now), ...fields })
   }
 }

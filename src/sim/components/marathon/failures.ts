@@ -6,7 +6,7 @@ import { formatIso } from '#base/units.ts'
 import { type EndStatus, failureKind, type FailureKind } from '#model/failureKind.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
 import type { AppFailures } from '#model/trace/series.ts'
-import { type MarathonApi, type MarathonBooks, touch } from './books.ts'
+import { type MarathonApi, type MarathonData, touch } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 
 const FAILED_STATES: ReadonlySet<string> = new Set([
@@ -22,9 +22,9 @@ const FAILED_STATES: ReadonlySet<string> = new Set([
 /** Run time below which a task that exits with code 0 counts as a failure: Marathon expects it to keep running. */
 const SHORT_RUN_MS = 30_000
 
-function storeLastFailure({ books, now }: MarathonApi, { spec, task }: InstanceRecord, status: EndStatus): void {
+function storeLastFailure({ data, now }: MarathonApi, { spec, task }: InstanceRecord, status: EndStatus): void {
   if (!task) return
-  books.store.failures.set(spec.app.id, {
+  data.store.failures.set(spec.app.id, {
     appId: spec.app.id,
     host: task.placement.agent,
     message: status.message ?? '',
@@ -36,13 +36,13 @@ function storeLastFailure({ books, now }: MarathonApi, { spec, task }: InstanceR
   })
 }
 
-function count({ books, now }: MarathonApi, instance: InstanceRecord, status: EndStatus, kind: FailureKind): void {
+function count({ data, now }: MarathonApi, instance: InstanceRecord, status: EndStatus, kind: FailureKind): void {
   const { spec, task, goal } = instance
   const { id } = spec.app
-  const isCurrent = goal === 'Running' && spec.configVersion === books.store.apps.get(id)?.configVersion
+  const isCurrent = goal === 'Running' && spec.configVersion === data.store.apps.get(id)?.configVersion
   if (!task || task.isCounted || !isCurrent) return
   task.isCounted = true
-  const before = historyOf(books, id)
+  const before = historyOf(data, id)
   const failures: AppFailures = {
     count: (before?.count ?? 0) + 1,
     state: status.state,
@@ -53,8 +53,8 @@ function count({ books, now }: MarathonApi, instance: InstanceRecord, status: En
     atMs: now,
     ranMs: task.startedAt === null ? 0 : now - task.startedAt,
   }
-  books.store.histories.set(id, { configVersion: spec.configVersion, failures })
-  touch(books, id)
+  data.store.histories.set(id, { configVersion: spec.configVersion, failures })
+  touch(data, id)
 }
 
 export function noteFailure(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
@@ -77,13 +77,13 @@ export function noteOverdueKill(api: MarathonApi, instance: InstanceRecord, time
   count(api, instance, { state: 'TASK_KILLED', message }, 'overdue')
 }
 
-function historyOf({ store }: MarathonBooks, app: string): AppFailures | null {
+function historyOf({ store }: MarathonData, app: string): AppFailures | null {
   const history = store.histories.get(app)
   return history && history.configVersion === store.apps.get(app)?.configVersion ? history.failures : null
 }
 
 /** Failures of the app's current configuration. A single task that finished is none. */
-export function failuresOf(books: MarathonBooks, app: string): AppFailures | null {
-  const failures = historyOf(books, app)
+export function failuresOf(data: MarathonData, app: string): AppFailures | null {
+  const failures = historyOf(data, app)
   return failures?.kind === 'finished' && failures.count === 1 ? null : failures
 }

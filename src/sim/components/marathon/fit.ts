@@ -12,7 +12,7 @@ import type { App } from '#model/marathon/shape.ts'
 import { needs } from '#model/marathon/task.ts'
 import type { Offer, Operation } from '#model/messages/objects.ts'
 import type { Resources } from '#model/resources.ts'
-import { type MarathonApi, type MarathonBooks, type PreparedSpec, instancesOf } from './books.ts'
+import { type MarathonApi, type MarathonData, type PreparedSpec, instancesOf } from './data.ts'
 import type { InstanceRecord, Placement, RunSpec } from './store.ts'
 import { isLost, isScheduled } from './conditions.ts'
 import { matchOffer, type MatchResult } from './match.ts'
@@ -20,16 +20,16 @@ import { matchOffer, type MatchResult } from './match.ts'
 /** Prepared requirements by app. Cached, because an app's document never changes. */
 const prepared = new WeakMap<App, PreparedSpec>()
 
-export function prepare(app: App, books: MarathonBooks): PreparedSpec {
+export function prepare(app: App, data: MarathonData): PreparedSpec {
   return getOrAdd(prepared, app, () => ({
     needs: needs(app),
     constraints: prepareConstraints(app.constraints),
-    roles: acceptedRoles(app, books),
+    roles: acceptedRoles(app, data),
   }))
 }
 
 /** Accepted roles of an app, by default according to the flag accepted_resource_roles_default_behavior. */
-function acceptedRoles({ acceptedResourceRoles, role }: App, { spec }: MarathonBooks): readonly string[] {
+function acceptedRoles({ acceptedResourceRoles, role }: App, { spec }: MarathonData): readonly string[] {
   if (acceptedResourceRoles !== null) return acceptedResourceRoles
   switch (spec.flags.acceptedResourceRolesDefaultBehavior) {
     case 'unreserved':
@@ -60,9 +60,9 @@ export function siteOf({ agent, region, zone, attributes }: Placement): Site {
 }
 
 /** Instances of the app that count for its constraints. Source: docs/reference/marathon.md#constraints. */
-function placedOf(books: MarathonBooks, { app, configVersion }: RunSpec): readonly InstanceRecord[] {
+function placedOf(data: MarathonData, { app, configVersion }: RunSpec): readonly InstanceRecord[] {
   if (app.constraints.length === 0) return []
-  return instancesOf(books, app.id).filter((instance) => {
+  return instancesOf(data, app.id).filter((instance) => {
     // The launcher does not treat UnreachableInactive as lost. Source: Condition.scala, isLost.
     const keepsPlace = !isLost(instance) || instance.condition === 'UnreachableInactive'
     const counts = instance.task && !isScheduled(instance) && keepsPlace
@@ -74,13 +74,13 @@ function placedOf(books: MarathonBooks, { app, configVersion }: RunSpec): readon
  * Target number of the app's instances. Marathon's last release reads it from the first placed instance. Source:
  * Constraints.scala, checkGroupBy.
  */
-function targetOf({ spec, store }: MarathonBooks, { app }: RunSpec, placed: readonly InstanceRecord[]): number {
+function targetOf({ spec, store }: MarathonData, { app }: RunSpec, placed: readonly InstanceRecord[]): number {
   if (spec.asImplemented) return placed[0]?.spec.app.instances ?? 1
   return store.apps.get(app.id)?.app.instances ?? app.instances
 }
 
 /** Whether the agent's host is in maintenance, or will be within `drainingSeconds`. Source: Availability.scala. */
-function isInMaintenance({ unavailability }: Offer, now: number, flags: MarathonBooks['spec']['flags']): boolean {
+function isInMaintenance({ unavailability }: Offer, now: number, flags: MarathonData['spec']['flags']): boolean {
   if (!flags.maintenanceMode || unavailability === undefined) return false
   const startMs = unavailability.start / NANOS_PER_MS - EPOCH_MS
   const endMs = startMs + (unavailability.duration ?? Number.POSITIVE_INFINITY) / NANOS_PER_MS
@@ -111,21 +111,21 @@ export interface Terms {
 }
 
 export function tryFit(api: MarathonApi, round: Round, instance: InstanceRecord, terms: Terms): MatchResult {
-  const { books } = api
+  const { data } = api
   const { offered, ...special } = terms
   const { app } = instance.spec
-  const placed = placedOf(books, instance.spec)
+  const placed = placedOf(data, instance.spec)
   const request = {
-    ...prepare(app, books),
+    ...prepare(app, data),
     ...special,
-    instances: targetOf(books, instance.spec, placed),
-    asImplemented: books.spec.asImplemented,
+    instances: targetOf(data, instance.spec, placed),
+    asImplemented: data.spec.asImplemented,
     site: siteOf(round.placement),
     placed: placed.flatMap(({ task }) => (task ? [siteOf(task.placement)] : [])),
     ...(app.constraints.length > 0 ? { hosts: hostsAt(api.scenario, api.now) } : {}),
-    mastersRegion: books.mastersRegion,
-    gpusAreScarce: areGpusScarce(app, books.spec.flags.gpuSchedulingBehavior),
-    inMaintenance: isInMaintenance(round.offer, api.now, books.spec.flags),
+    mastersRegion: data.mastersRegion,
+    gpusAreScarce: areGpusScarce(app, data.spec.flags.gpuSchedulingBehavior),
+    inMaintenance: isInMaintenance(round.offer, api.now, data.spec.flags),
     rng: api.rng,
   }
   return matchOffer(request, offered)

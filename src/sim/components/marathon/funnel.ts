@@ -1,6 +1,6 @@
 /** Statistics of unused offers. Source: OfferMatchStatistics.scala; docs/reference/marathon.md#queue-and-statistics. */
 import { NO_MATCH_REASONS, type FunnelStep, type UnusedOffer } from '#model/trace/series.ts'
-import type { Funnel, LauncherBook } from './books.ts'
+import type { Funnel, LauncherEntry } from './data.ts'
 
 export function makeFunnel(): Funnel {
   return { processed: 0, declined: {} }
@@ -17,17 +17,17 @@ export function funnelSteps({ processed, declined }: Funnel): readonly FunnelSte
   })
 }
 
-export function noteUsed(book: LauncherBook, now: number): void {
-  book.funnel.processed += 1
-  book.lastUsedAt = now
+export function noteUsed(entry: LauncherEntry, now: number): void {
+  entry.funnel.processed += 1
+  entry.lastUsedAt = now
 }
 
 /** Counts an unused offer once, under its first reason. */
-export function noteUnused(book: LauncherBook, offer: UnusedOffer): void {
-  count(book.funnel, offer)
-  book.unused.delete(offer.agent)
-  book.unused.set(offer.agent, offer)
-  book.lastUnusedAt = offer.at
+export function noteUnused(entry: LauncherEntry, offer: UnusedOffer): void {
+  count(entry.funnel, offer)
+  entry.unused.delete(offer.agent)
+  entry.unused.set(offer.agent, offer)
+  entry.lastUnusedAt = offer.at
 }
 
 function count(funnel: Funnel, { reasons: [first] }: UnusedOffer): void {
@@ -36,7 +36,7 @@ function count(funnel: Funnel, { reasons: [first] }: UnusedOffer): void {
 }
 
 /** The funnel of the newest unused offer of each agent. */
-export function lastOffersFunnel({ unused }: LauncherBook): Funnel {
+export function lastOffersFunnel({ unused }: LauncherEntry): Funnel {
   const funnel = makeFunnel()
   for (const offer of unused.values()) count(funnel, offer)
   return funnel

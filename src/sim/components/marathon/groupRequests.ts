@@ -3,7 +3,7 @@ import { isPlainObject } from '#base/json.ts'
 import { formatIso } from '#base/units.ts'
 import { changeGroup, createGroup, type GroupChange } from '#model/marathon/group.ts'
 import { canonicalPath, isBelow, parentGroup } from '#model/marathon/ids.ts'
-import { type MarathonApi, nextVersion } from './books.ts'
+import { type MarathonApi, nextVersion } from './data.ts'
 import { type Apps, deploy, updatedSpec } from './change.ts'
 import { clusterOf } from './cluster.ts'
 import { answer, answerDeployment, appInPath, refuse, type Request } from './http.ts'
@@ -16,7 +16,7 @@ export function versioned(before: Apps, { apps }: GroupChange, version: number):
 
 /** The group's apps at an earlier version, if the document requests one; else null. */
 function asBefore(api: MarathonApi, { body }: Request, path: string, version: number): Apps | null {
-  const { apps, versions } = api.books.store
+  const { apps, versions } = api.data.store
   const wanted = isPlainObject(body) ? body['version'] : undefined
   if (typeof wanted !== 'string') return null
   const older = [...apps].map(([id, spec]) => {
@@ -34,9 +34,9 @@ export function putGroup(api: MarathonApi, request: Request): void {
   const about = { request, group: parentGroup(path), version }
   const before = isPost ? null : asBefore(api, request, path, version)
   if (before) return deploy(api, { ...about, target: before })
-  const change = (isPost ? createGroup : changeGroup)(request.body, clusterOf(api.books), path)
+  const change = (isPost ? createGroup : changeGroup)(request.body, clusterOf(api.data), path)
   if (!change.ok) return answer(api, request, change.error.status, change.error.body)
-  const target = versioned(api.books.store.apps, change.value, version)
+  const target = versioned(api.data.store.apps, change.value, version)
   const headers = isPost ? { Location: change.value.id } : {}
   deploy(api, { ...about, target, groups: change.value.dependencies }, (plan) =>
     answerDeployment(api, request, plan, isPost ? 201 : 200, headers),
@@ -45,7 +45,7 @@ export function putGroup(api: MarathonApi, request: Request): void {
 
 export function deleteGroup(api: MarathonApi, request: Request): void {
   const group = canonicalPath(appInPath(request, '/v2/groups'))
-  const { apps, groups } = api.books.store
+  const { apps, groups } = api.data.store
   if (group !== '/' && !groups.has(group) && ![...apps.keys(), ...groups.keys()].some((id) => isBelow(id, group)))
     return refuse(api, request, 404, `Group '${group}' does not exist`)
   const isLeft = (id: string): boolean => id !== group && !isBelow(id, group)

@@ -10,11 +10,11 @@ import { formatIso } from '#base/units.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { chartWith } from '../define.ts'
-import { type CheckBook, type MarathonApi, type MarathonBooks, endMachine, instancesOf } from './books.ts'
+import { type CheckEntry, type MarathonApi, type MarathonData, endMachine, instancesOf } from './data.ts'
 import { terminate } from './instances.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
 import { publish } from './events.ts'
-import { type FailureBefore, noteHealth, noteResult } from './healthBook.ts'
+import { type FailureBefore, noteHealth, noteResult } from './healthEntry.ts'
 import { tellDeployment } from './progress.ts'
 import { noteUnhealthyKill } from './failures.ts'
 
@@ -39,8 +39,8 @@ export const healthChart = chartWith<typeof HEALTH_EFFECTS>().createMachine({
   on: { remove: '.removed' },
 })
 
-function machineOf(books: MarathonBooks, { app, version }: RunSpec, index: number): string {
-  return `${books.id}/health:${app.id}@${version}#${index}`
+function machineOf(data: MarathonData, { app, version }: RunSpec, index: number): string {
+  return `${data.id}/health:${app.id}@${version}#${index}`
 }
 
 /**
@@ -48,13 +48,13 @@ function machineOf(books: MarathonBooks, { app, version }: RunSpec, index: numbe
  * rounds.
  */
 export function addChecks(api: MarathonApi, spec: RunSpec): void {
-  const { books } = api
+  const { data } = api
   // Marathon registers no checks of a pod. Source: DeploymentActor.scala, performStep.
   if (spec.app.pod) return
   for (const [index, check] of spec.app.healthChecks.entries()) {
-    const id = machineOf(books, spec, index)
-    if (books.checks.has(id)) continue
-    books.checks.set(id, { app: spec.app.id, version: spec.version, index, check, rounds: 0 })
+    const id = machineOf(data, spec, index)
+    if (data.checks.has(id)) continue
+    data.checks.set(id, { app: spec.app.id, version: spec.version, index, check, rounds: 0 })
     publish(api, 'add_health_check_event', {
       appId: spec.app.id,
       version: formatIso(spec.version),
@@ -68,10 +68,10 @@ export function addChecks(api: MarathonApi, spec: RunSpec): void {
 
 /** Ends the health checks of an app, or of the versions that `isOver` selects. */
 export function removeChecks(api: MarathonApi, app: string, isOver: (version: number) => boolean = () => true): void {
-  const { books } = api
-  for (const [id, check] of books.checks) {
+  const { data } = api
+  for (const [id, check] of data.checks) {
     if (check.app !== app || !isOver(check.version)) continue
-    books.checks.delete(id)
+    data.checks.delete(id)
     endMachine(api, id, 'remove')
     publish(api, 'remove_health_check_event', { appId: app })
   }
@@ -82,32 +82,32 @@ export function removeChecks(api: MarathonApi, app: string, isOver: (version: nu
  * MarathonHealthCheckManager.scala, reconcile.
  */
 export function reconcileChecks(api: MarathonApi): void {
-  const { books } = api
-  for (const spec of books.store.apps.values()) {
-    const specs = new Map(instancesOf(books, spec.app.id).map((instance) => [instance.spec.version, instance.spec]))
+  const { data } = api
+  for (const spec of data.store.apps.values()) {
+    const specs = new Map(instancesOf(data, spec.app.id).map((instance) => [instance.spec.version, instance.spec]))
     removeChecks(api, spec.app.id, (version) => version < spec.version && !specs.has(version))
     for (const one of [spec, ...specs.values()]) addChecks(api, one)
   }
 }
 
-function bookOf(api: MarathonApi): CheckBook | undefined {
-  return api.books.checks.get(api.id)
+function entryOf(api: MarathonApi): CheckEntry | undefined {
+  return api.data.checks.get(api.id)
 }
 
 /** Whether the check is of an older version without instances: such a version never runs again. */
-function isIdle({ books }: MarathonApi, { app, version }: CheckBook): boolean {
+function isIdle({ data }: MarathonApi, { app, version }: CheckEntry): boolean {
   return (
-    books.store.apps.get(app)?.version !== version &&
-    !instancesOf(books, app).some(({ spec }) => spec.version === version)
+    data.store.apps.get(app)?.version !== version &&
+    !instancesOf(data, app).some(({ spec }) => spec.version === version)
   )
 }
 
 function awaitRound(api: MarathonApi): void {
-  const book = bookOf(api)
-  if (!book || isIdle(api, book)) return
-  const intervalMs = book.check.intervalSeconds * 1000
-  const wait = book.rounds === 0 ? Math.min(intervalMs, FIRST_ROUND_MS) : intervalMs
-  book.rounds += 1
+  const entry = entryOf(api)
+  if (!entry || isIdle(api, entry)) return
+  const intervalMs = entry.check.intervalSeconds * 1000
+  const wait = entry.rounds === 0 ? Math.min(intervalMs, FIRST_ROUND_MS) : intervalMs
+  entry.rounds += 1
   api.arm('healthCheck', wait, { type: 'healthCheck' }, { periodic: true })
 }
 
@@ -117,13 +117,13 @@ function portOf({ task }: InstanceRecord, check: HealthCheck): number | null {
 
 /** Sends a probe over the network from the leader to each running task of the version. */
 function probeAll(api: MarathonApi): void {
-  const book = bookOf(api)
-  if (!book) return
-  const { protocol, path, timeoutSeconds } = book.check
-  for (const instance of instancesOf(api.books, book.app)) {
-    if (!instance.task || instance.condition !== 'Running' || instance.spec.version !== book.version) continue
+  const entry = entryOf(api)
+  if (!entry) return
+  const { protocol, path, timeoutSeconds } = entry.check
+  for (const instance of instancesOf(api.data, entry.app)) {
+    if (!instance.task || instance.condition !== 'Running' || instance.spec.version !== entry.version) continue
     const task = instance.task.id
-    const probe = { port: portOf(instance, book.check), check: api.id }
+    const probe = { port: portOf(instance, entry.check), check: api.id }
     if (protocol === 'TCP') api.send(`task:${task}`, 'connect', { path: null, ...probe })
     else api.send(`task:${task}`, 'GET {path}', { path: path ?? '/', ...probe })
     api.arm(`healthTimeout/${task}`, timeoutSeconds * 1000, { type: 'probeTimeout', task }, { periodic: true })
@@ -131,16 +131,16 @@ function probeAll(api: MarathonApi): void {
 }
 
 function instanceWith(api: MarathonApi, task: string): InstanceRecord | undefined {
-  const book = bookOf(api)
-  return book && instancesOf(api.books, book.app).find((instance) => instance.task?.id === task)
+  const entry = entryOf(api)
+  return entry && instancesOf(api.data, entry.app).find((instance) => instance.task?.id === task)
 }
 
 /** Records a result. `cause`: reason of the failure, or null for a success. */
 function take(api: MarathonApi, task: string, cause: string | null): void {
-  const book = bookOf(api)
+  const entry = entryOf(api)
   const instance = instanceWith(api, task)
-  if (!book || !instance) return
-  const kill = noteResult(api, instance, { index: book.index, cause })
+  if (!entry || !instance) return
+  const kill = noteResult(api, instance, { index: entry.index, cause })
   if (noteHealth(api, instance)) tellDeployment(api, instance)
   if (kill) killUnhealthy(api, instance, kill)
 }
@@ -176,7 +176,7 @@ export const HEALTH_EFFECTS = {
   },
   noteTimeout: (api: MarathonApi, event: SimEvent) => {
     const task = event['task'] as string
-    take(api, task, timeoutText(bookOf(api)?.check, instanceWith(api, task)))
+    take(api, task, timeoutText(entryOf(api)?.check, instanceWith(api, task)))
   },
 }
 

@@ -7,7 +7,7 @@ import { formatIso } from '#base/units.ts'
 import type { HttpAnswer, HttpRequest } from '#model/messages/marathonBodies.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import { infoJson } from './answers/info.ts'
-import type { MarathonApi } from './books.ts'
+import type { MarathonApi } from './data.ts'
 import { publish } from './events.ts'
 import type { DeploymentRecord } from './store.ts'
 
@@ -66,12 +66,12 @@ export function appInPath({ path }: Request, prefix: string, suffix = ''): strin
 
 /** Answers the client's first request with the leader and the framework's id. */
 export function getInfo(api: MarathonApi, request: Request): void {
-  answer(api, request, 200, infoJson(api.books))
+  answer(api, request, 200, infoJson(api.data))
 }
 
 /** Opens an event stream: the response stays open and events follow on it. */
 export function getEvents(api: MarathonApi, request: Request): void {
-  const { streams } = api.books
+  const { streams } = api.data
   if (!streams.includes(request.from)) streams.push(request.from)
   api.link(request.from)
   answer(api, request, 200)
@@ -79,7 +79,7 @@ export function getEvents(api: MarathonApi, request: Request): void {
 }
 
 export function streamEnded(api: MarathonApi, event: SimEvent): void {
-  const { streams } = api.books
+  const { streams } = api.data
   const at = streams.indexOf(event.peer ?? '')
   if (at < 0) return
   streams.splice(at, 1)

@@ -10,18 +10,18 @@ import type { SimEvent } from '../../kernel/definition.ts'
 import { ADVANCES, noteCondition } from './backoff.ts'
 import {
   type MarathonApi,
-  type MarathonBooks,
+  type MarathonData,
   endMachine,
   instanceMachine,
   instancesOf,
   isInDeployment,
   ownName,
   touch,
-} from './books.ts'
+} from './data.ts'
 import { type Goal, type InstanceRecord, newInstance, type RunSpec, type TaskRecord } from './store.ts'
 import { isActive, isLive, isLost, isTerminalCondition, unreachableSince } from './conditions.ts'
 import { publishInstanceChanged, publishStatusUpdate } from './events.ts'
-import { noteHealthOfTask } from './healthBook.ts'
+import { noteHealthOfTask } from './healthEntry.ts'
 import { noteFailure } from './failures.ts'
 import { killTask, noteEnded, noteKillReason } from './kills.ts'
 import { askAgain, dropLauncher, requeue } from './launcher.ts'
@@ -32,8 +32,8 @@ import type { KillReason } from '#model/trace/causes.ts'
 /** Adds an instance to those of its app, and starts its machine in its condition. */
 function remember(api: MarathonApi, instance: InstanceRecord): void {
   const { id, spec, condition } = instance
-  getOrAdd(api.books.byApp, spec.app.id, () => new Map()).set(id, instance)
-  api.spawn('marathon/instance', instanceMachine(api.books, id), { condition })
+  getOrAdd(api.data.byApp, spec.app.id, () => new Map()).set(id, instance)
+  api.spawn('marathon/instance', instanceMachine(api.data, id), { condition })
 }
 
 /** Restores an instance from the store with its condition. */
@@ -48,7 +48,7 @@ export function restoreInstance(api: MarathonApi, instance: InstanceRecord): voi
  * Source: LaunchQueueActor.scala.
  */
 export function schedule(api: MarathonApi, spec: RunSpec, count: number): void {
-  const again = instancesOf(api.books, spec.app.id).filter(isStopped).slice(0, count)
+  const again = instancesOf(api.data, spec.app.id).filter(isStopped).slice(0, count)
   for (const instance of again) reschedule(api, instance, spec)
   for (let n = again.length; n < count; n += 1) add(api, spec)
 }
@@ -60,12 +60,12 @@ function isStopped({ goal, condition, reservation }: InstanceRecord): boolean {
 /** Source: InstanceUpdateOperation.scala, RescheduleReserved. */
 function reschedule(api: MarathonApi, instance: InstanceRecord, spec: RunSpec): void {
   Object.assign(instance, { spec, goal: 'Running' satisfies Goal })
-  api.step(instanceMachine(api.books, instance.id), { type: 'reschedule' })
+  api.step(instanceMachine(api.data, instance.id), { type: 'reschedule' })
 }
 
 function add(api: MarathonApi, spec: RunSpec): void {
   const instance = newInstance(instanceId(spec.app.id, timeBased(api.uuid())), spec, api.now)
-  api.books.store.instances.set(instance.id, instance)
+  api.data.store.instances.set(instance.id, instance)
   remember(api, instance)
   requeue(api, instance)
   publishInstanceChanged(api, instance)
@@ -81,7 +81,7 @@ export function provision(api: MarathonApi, event: SimEvent): void {
 }
 
 function recordOf(api: MarathonApi): InstanceRecord | undefined {
-  return api.books.store.instances.get(ownName(api.id))
+  return api.data.store.instances.get(ownName(api.id))
 }
 
 function noteStatus(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
@@ -113,31 +113,31 @@ export function changed(api: MarathonApi, event: SimEvent): void {
 const UNBORN: ReadonlySet<string> = new Set(['Provisioned', 'Staging', 'Starting'])
 
 /** Updates the sets of instances that the leader's periodic checks process. */
-function noteWatched({ books, now }: MarathonApi, instance: InstanceRecord, status?: TaskStatus): void {
+function noteWatched({ data, now }: MarathonApi, instance: InstanceRecord, status?: TaskStatus): void {
   const { id, condition } = instance
-  if (UNBORN.has(condition)) books.unborn.add(id)
-  else books.unborn.delete(id)
+  if (UNBORN.has(condition)) data.unborn.add(id)
+  else data.unborn.delete(id)
   const lost = condition === 'Unreachable' || condition === 'UnreachableInactive'
   instance.lostSince = lost ? (instance.lostSince ?? unreachableSince(status, now)) : null
-  if (condition === 'UnreachableInactive') books.lost.add(id)
-  else books.lost.delete(id)
-  noteReservation(books, instance)
+  if (condition === 'UnreachableInactive') data.lost.add(id)
+  else data.lost.delete(id)
+  noteReservation(data, instance)
 }
 
 /** Tracks reservations that may expire, and those of ended instances, which are to be released. */
-function noteReservation(books: MarathonBooks, instance: InstanceRecord): void {
+function noteReservation(data: MarathonData, instance: InstanceRecord): void {
   const { id, reservation, spec } = instance
-  if (reservation !== null && reservation.timeoutAt !== null) books.reserving.add(id)
-  else books.reserving.delete(id)
-  if (!isLeftover(instance, isActive(instance))) books.leftovers.delete(id)
-  else if (!books.leftovers.has(id)) {
-    books.leftovers.set(id, spec.app.role)
-    books.revive.releases.set(spec.app.role, (books.revive.requestCount += 1))
+  if (reservation !== null && reservation.timeoutAt !== null) data.reserving.add(id)
+  else data.reserving.delete(id)
+  if (!isLeftover(instance, isActive(instance))) data.leftovers.delete(id)
+  else if (!data.leftovers.has(id)) {
+    data.leftovers.set(id, spec.app.role)
+    data.revive.releases.set(spec.app.role, (data.revive.requestCount += 1))
   }
 }
 
 function afterChange(api: MarathonApi, instance: InstanceRecord, before: string, status?: TaskStatus): void {
-  const { books } = api
+  const { data } = api
   const { condition } = instance
   const moved = before !== condition
   noteHealthOfTask(api, instance, status?.healthy)
@@ -151,8 +151,8 @@ function afterChange(api: MarathonApi, instance: InstanceRecord, before: string,
   const abandoned = condition === 'Scheduled' && status !== undefined
   if ((ended || abandoned) && instance.task) forgetTask(api, instance.task)
   if (abandoned) instance.task = null
-  if (ended || condition === 'UnreachableInactive') books.toScale.add(instance.spec.app.id)
-  touch(books, instance.spec.app.id)
+  if (ended || condition === 'UnreachableInactive') data.toScale.add(instance.spec.app.id)
+  touch(data, instance.spec.app.id)
   if (instance.goal !== 'Running' && isLive(instance)) killTask(api, instance)
   if (isOver(instance) || isGivenUp(instance, api.now)) expunge(api, instance)
   else tellDeployment(api, instance)
@@ -160,12 +160,12 @@ function afterChange(api: MarathonApi, instance: InstanceRecord, before: string,
 
 /** Removes the kill, health and readiness of an ended task. */
 function forgetTask(api: MarathonApi, { id: task, containers = [] }: TaskRecord): void {
-  const { books } = api
+  const { data } = api
   noteEnded(api, task)
   for (const { id } of containers) noteEnded(api, id)
-  books.health.delete(task)
-  books.ready.delete(task)
-  books.readiness.delete(task)
+  data.health.delete(task)
+  data.ready.delete(task)
+  data.readiness.delete(task)
 }
 
 /**
@@ -174,7 +174,7 @@ function forgetTask(api: MarathonApi, { id: task, containers = [] }: TaskRecord)
  * OfferMatcherLaunchTokensActor.scala; docs/reference/marathon.md#launch-tokens.
  */
 function tellChanged(api: MarathonApi, instance: InstanceRecord): void {
-  if (instance.condition === 'Running' && instance.task?.mesosHealthy !== false) api.books.tokens += 1
+  if (instance.condition === 'Running' && instance.task?.mesosHealthy !== false) api.data.tokens += 1
   publishInstanceChanged(api, instance)
 }
 
@@ -199,24 +199,24 @@ function isOver(instance: InstanceRecord): boolean {
 
 /** Removes the instance's record. The scale check decides whether another instance replaces it. */
 export function expunge(api: MarathonApi, instance: InstanceRecord): void {
-  const { books } = api
+  const { data } = api
   const app = instance.spec.app.id
-  if (!books.store.instances.has(instance.id)) return
+  if (!data.store.instances.has(instance.id)) return
   if (instance.lostSince !== null) noteKillReason(api, instance, 'givenUp')
-  books.leftovers.delete(instance.id)
+  data.leftovers.delete(instance.id)
   requeue(api, instance, true)
-  books.store.instances.delete(instance.id)
-  books.byApp.get(app)?.delete(instance.id)
-  books.unborn.delete(instance.id)
-  books.lost.delete(instance.id)
-  books.reserving.delete(instance.id)
-  endMachine(api, instanceMachine(books, instance.id), 'expunge')
+  data.store.instances.delete(instance.id)
+  data.byApp.get(app)?.delete(instance.id)
+  data.unborn.delete(instance.id)
+  data.lost.delete(instance.id)
+  data.reserving.delete(instance.id)
+  endMachine(api, instanceMachine(data, instance.id), 'expunge')
   if (instance.task) forgetTask(api, instance.task)
-  books.toScale.add(app)
-  touch(books, app)
+  data.toScale.add(app)
+  touch(data, app)
   tellDeployment(api, instance)
-  const isLast = books.byApp.get(app)?.size === 0
-  if (isLast && !books.store.apps.has(app) && !isInDeployment(books, app)) dropLauncher(api, app)
+  const isLast = data.byApp.get(app)?.size === 0
+  if (isLast && !data.store.apps.has(app) && !isInDeployment(data, app)) dropLauncher(api, app)
 }
 
 /**
@@ -234,7 +234,7 @@ export function forceExpunge(api: MarathonApi, instance: InstanceRecord): void {
  */
 export function wipeOut(api: MarathonApi, instance: InstanceRecord): void {
   setGoal(api, instance, 'Decommissioned', 'user')
-  if (api.books.store.instances.has(instance.id)) forceExpunge(api, instance)
+  if (api.data.store.instances.has(instance.id)) forceExpunge(api, instance)
 }
 
 /**
@@ -252,8 +252,8 @@ export function setGoal(
   instance.goal = goal
   tellChanged(api, instance)
   requeue(api, instance)
-  touch(api.books, instance.spec.app.id)
-  noteReservation(api.books, instance)
+  touch(api.data, instance.spec.app.id)
+  noteReservation(api.data, instance)
   if (isLive(instance)) killTask(api, instance)
   else if (isOver(instance)) expunge(api, instance)
 }

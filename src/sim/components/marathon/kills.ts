@@ -3,7 +3,7 @@
  * then SIGKILL). Source: KillServiceActor.scala; docs/reference/marathon.md#killing.
  */
 import { chartWith } from '../define.ts'
-import { type MarathonApi, type MarathonBooks, endMachine, ownName } from './books.ts'
+import { type MarathonApi, type MarathonData, endMachine, ownName } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { openTaskIds } from './podState.ts'
 import type { KillReason } from '#model/trace/causes.ts'
@@ -22,13 +22,13 @@ export const killMachine = chartWith<typeof KILL_EFFECTS>().createMachine({
   on: { taskEnded: '.done' },
 })
 
-function machineOf(books: MarathonBooks, task: string): string {
-  return `${books.id}/kill:${task}`
+function machineOf(data: MarathonData, task: string): string {
+  return `${data.id}/kill:${task}`
 }
 
 /** Records why the task of an instance is to end. The first reason counts. */
 export function noteKillReason(api: MarathonApi, { task }: InstanceRecord, reason: KillReason): void {
-  const { framework } = api.books
+  const { framework } = api.data
   for (const id of task ? openTaskIds(task) : []) noteCause(api, { note: 'kill', framework, task: id, reason })
 }
 
@@ -39,42 +39,42 @@ export function killTask(api: MarathonApi, { task }: InstanceRecord): void {
 
 /** Kills a task that belongs to no instance any more. */
 export function killUnknown(api: MarathonApi, task: string): void {
-  noteCause(api, { note: 'kill', framework: api.books.framework, task, reason: 'givenUp' })
+  noteCause(api, { note: 'kill', framework: api.data.framework, task, reason: 'givenUp' })
   killById(api, task)
 }
 
 function killById(api: MarathonApi, task: string): void {
-  const { books } = api
-  if (books.kills.has(task)) return
-  books.kills.set(task, false)
-  api.spawn('marathon/kill', machineOf(books, task), null)
+  const { data } = api
+  if (data.kills.has(task)) return
+  data.kills.set(task, false)
+  api.spawn('marathon/kill', machineOf(data, task), null)
   issueKills(api)
 }
 
 function issueKills(api: MarathonApi): void {
-  const { books } = api
-  let room = books.spec.flags.killChunkSize
-  for (const issued of books.kills.values()) if (issued) room -= 1
-  for (const [task, issued] of books.kills) {
+  const { data } = api
+  let room = data.spec.flags.killChunkSize
+  for (const issued of data.kills.values()) if (issued) room -= 1
+  for (const [task, issued] of data.kills) {
     if (room <= 0) return
     if (issued) continue
-    books.kills.set(task, true)
+    data.kills.set(task, true)
     room -= 1
-    api.step(machineOf(books, task), { type: 'issue' })
+    api.step(machineOf(data, task), { type: 'issue' })
   }
 }
 
 /** Called when the task has ended or is unknown. */
 export function noteEnded(api: MarathonApi, task: string): void {
-  const { books } = api
-  if (!books.kills.delete(task)) return
-  endMachine(api, machineOf(books, task), 'taskEnded')
+  const { data } = api
+  if (!data.kills.delete(task)) return
+  endMachine(api, machineOf(data, task), 'taskEnded')
   issueKills(api)
 }
 
 export const KILL_EFFECTS = {
   sendKill: (api: MarathonApi) => {
-    const { driver, spec } = api.books
+    const { driver, spec } = api.data
     api.send(driver, 'killTask', { taskId: ownName(api.id) })
     api.arm('killRetry', spec.flags.killRetryTimeoutMs, { type: 'killRetry' })
   },

@@ -7,13 +7,13 @@ import { chartWith } from '../define.ts'
 import { delayedUntil, isDelayed } from './backoff.ts'
 import {
   endMachine,
-  LauncherBook,
+  LauncherEntry,
   launcherMachine,
   type MarathonApi,
-  type MarathonBooks,
+  type MarathonData,
   ownName,
   touch,
-} from './books.ts'
+} from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { isScheduled } from './conditions.ts'
 import { makeFunnel } from './funnel.ts'
@@ -47,14 +47,14 @@ export const launcherChart = launcher.createMachine({
   },
 })
 
-function launcherOf(api: MarathonApi, app: string): LauncherBook {
-  const { books } = api
-  const known = books.launchers.get(app)
+function launcherOf(api: MarathonApi, app: string): LauncherEntry {
+  const { data } = api
+  const known = data.launchers.get(app)
   if (known) return known
-  const book = new LauncherBook(app, (books.launchersMade += 1))
-  books.launchers.set(app, book)
-  api.spawn('marathon/launcher', launcherMachine(books, app), null)
-  return book
+  const entry = new LauncherEntry(app, (data.launchersMade += 1))
+  data.launchers.set(app, entry)
+  api.spawn('marathon/launcher', launcherMachine(data, app), null)
+  return entry
 }
 
 /**
@@ -62,70 +62,70 @@ function launcherOf(api: MarathonApi, app: string): LauncherBook {
  * expunged.
  */
 export function requeue(api: MarathonApi, instance: InstanceRecord, gone = false): void {
-  const { books } = api
-  const book = launcherOf(api, instance.spec.app.id)
+  const { data } = api
+  const entry = launcherOf(api, instance.spec.app.id)
   const waits = !gone && isScheduled(instance)
-  if (!waits || book.scheduled.get(instance.id) !== instance.spec.version) dequeue(books, book, instance.id)
-  if (waits) enqueue(api, book, instance)
+  if (!waits || entry.scheduled.get(instance.id) !== instance.spec.version) dequeue(data, entry, instance.id)
+  if (waits) enqueue(api, entry, instance)
   recount(api, instance.spec.app.id)
   noteChange(api, instance)
 }
 
-function enqueue({ books, now }: MarathonApi, book: LauncherBook, { id, spec }: InstanceRecord): void {
-  if (book.scheduled.has(id)) return
-  const known = book.versions.get(spec.version)
-  const version = known ?? { spec, count: 0, isLaunchable: !isDelayed(books, spec, now), requestNumber: 0 }
-  if (!known) book.versions.set(spec.version, version)
+function enqueue({ data, now }: MarathonApi, entry: LauncherEntry, { id, spec }: InstanceRecord): void {
+  if (entry.scheduled.has(id)) return
+  const known = entry.versions.get(spec.version)
+  const version = known ?? { spec, count: 0, isLaunchable: !isDelayed(data, spec, now), requestNumber: 0 }
+  if (!known) entry.versions.set(spec.version, version)
   version.count += 1
-  version.requestNumber = books.revive.requestCount += 1
-  book.scheduled.set(id, spec.version)
-  noteWanted(books, book, id, version.isLaunchable)
+  version.requestNumber = data.revive.requestCount += 1
+  entry.scheduled.set(id, spec.version)
+  noteWanted(data, entry, id, version.isLaunchable)
 }
 
-function dequeue(books: MarathonBooks, book: LauncherBook, id: string): void {
-  const key = book.scheduled.get(id)
+function dequeue(data: MarathonData, entry: LauncherEntry, id: string): void {
+  const key = entry.scheduled.get(id)
   if (key === undefined) return
-  const version = book.versions.get(key)
-  if (version && --version.count === 0) book.versions.delete(key)
-  book.scheduled.delete(id)
-  noteWanted(books, book, id, false)
+  const version = entry.versions.get(key)
+  if (version && --version.count === 0) entry.versions.delete(key)
+  entry.scheduled.delete(id)
+  noteWanted(data, entry, id, false)
 }
 
 /** Counts the launchable instances again: after a change of the delay, or of the instances that wait. */
 export function recount(api: MarathonApi, app: string): void {
-  const { books } = api
-  const book = books.launchers.get(app)
-  if (!book) return
+  const { data } = api
+  const entry = data.launchers.get(app)
+  if (!entry) return
   let isChanged = false
-  for (const [key, version] of book.versions) {
-    const isLaunchable = !isDelayed(books, version.spec, api.now)
+  for (const [key, version] of entry.versions) {
+    const isLaunchable = !isDelayed(data, version.spec, api.now)
     if (isLaunchable === version.isLaunchable) continue
     isChanged = true
     version.isLaunchable = isLaunchable
-    if (isLaunchable) version.requestNumber = books.revive.requestCount += 1
-    for (const [id, waitsWith] of book.scheduled) if (waitsWith === key) noteWanted(books, book, id, isLaunchable)
+    if (isLaunchable) version.requestNumber = data.revive.requestCount += 1
+    for (const [id, waitsWith] of entry.scheduled) if (waitsWith === key) noteWanted(data, entry, id, isLaunchable)
   }
-  const event = { type: 'count', scheduled: book.scheduled.size, launchable: book.launchable.size }
-  api.step(launcherMachine(books, app), event)
+  const event = { type: 'count', scheduled: entry.scheduled.size, launchable: entry.launchable.size }
+  api.step(launcherMachine(data, app), event)
   if (isChanged) noteElement(api)
-  touch(books, app)
+  touch(data, app)
 }
 
 /** Removes the launcher of a deleted app without instances. */
 export function dropLauncher(api: MarathonApi, app: string): void {
-  const { books } = api
-  if (!books.launchers.delete(app)) return
-  books.byApp.delete(app)
-  endMachine(api, launcherMachine(books, app), 'remove')
+  const { data } = api
+  if (!data.launchers.delete(app)) return
+  data.byApp.delete(app)
+  endMachine(api, launcherMachine(data, app), 'remove')
 }
 
-function noteWanted(books: MarathonBooks, book: LauncherBook, id: string, wants: boolean): void {
-  if (book.launchable.has(id) === wants) return
-  books.pending += wants ? 1 : -1
-  if (wants) book.launchable.add(id)
-  else book.launchable.delete(id)
-  if (book.launchable.size > 0) books.launchableApps.add(book.app)
-  else books.launchableApps.delete(book.app)
+function noteWanted(data: MarathonData, entry: LauncherEntry, id: string, wants: boolean): void {
+  if (entry.launchable.has(id) === wants) return
+  data.pending += wants ? 1 : -1
+  if (wants) entry.launchable.add(id)
+  else entry.launchable.delete(id)
+  if (entry.launchable.size > 0) data.launchableApps.add(entry.app)
+  else data.launchableApps.delete(entry.app)
 }
 
 /**
@@ -134,21 +134,21 @@ function noteWanted(books: MarathonBooks, book: LauncherBook, id: string, wants:
  * RateLimiterActor.scala, AdvanceDelay; ReviveOffersState.scala, withoutDelay.
  */
 export function askAgain(api: MarathonApi, { spec }: InstanceRecord): void {
-  const { books } = api
-  if (!books.spec.asImplemented || isDelayed(books, spec, api.now)) return
-  for (const version of books.launchers.get(spec.app.id)?.versions.values() ?? [])
-    if (version.spec.configVersion === spec.configVersion) version.requestNumber = books.revive.requestCount += 1
+  const { data } = api
+  if (!data.spec.asImplemented || isDelayed(data, spec, api.now)) return
+  for (const version of data.launchers.get(spec.app.id)?.versions.values() ?? [])
+    if (version.spec.configVersion === spec.configVersion) version.requestNumber = data.revive.requestCount += 1
   noteElement(api)
 }
 
-function bookOf(api: MarathonApi): LauncherBook | undefined {
-  return api.books.launchers.get(ownName(api.id))
+function entryOf(api: MarathonApi): LauncherEntry | undefined {
+  return api.data.launchers.get(ownName(api.id))
 }
 
 /** Arms the timer for the end of the shortest delay. */
 function awaitBackoff(api: MarathonApi): void {
-  const { books, now } = api
-  const ends = [...(bookOf(api)?.versions.values() ?? [])].map(({ spec }) => delayedUntil(books, spec) ?? now)
+  const { data, now } = api
+  const ends = [...(entryOf(api)?.versions.values() ?? [])].map(({ spec }) => delayedUntil(data, spec) ?? now)
   api.arm('backoff', Math.max(0, Math.min(...ends) - now), { type: 'backoff' })
 }
 
@@ -160,9 +160,9 @@ export const LAUNCHER_EFFECTS = {
    * OfferMatchStatisticsActor, LaunchFinished.
    */
   forgetStatistics: (api: MarathonApi) => {
-    const book = bookOf(api)
-    if (!book) return
-    book.funnel = makeFunnel()
-    book.unused.clear()
+    const entry = entryOf(api)
+    if (!entry) return
+    entry.funnel = makeFunnel()
+    entry.unused.clear()
   },
 }

@@ -1,4 +1,4 @@
-/** Definition of the Marathon component and of the machines on its books. */
+/** Definition of the Marathon component and of the machines on its data. */
 import { must } from '#base/assert.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { Definition, Effect, Effects } from '../../kernel/definition.ts'
@@ -6,7 +6,7 @@ import { on, receiver, type Started, wrapping } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
 import { armStop, EXIT_EFFECTS, frameworkSpec, openStore, type SchedulerInput, startDriver } from '../schedulerLife.ts'
 import { touchByTokens, writePoints } from './appPoint.ts'
-import { instancesOf, type MarathonApi, MarathonBooks, touch } from './books.ts'
+import { instancesOf, type MarathonApi, MarathonData, touch } from './data.ts'
 import { requestEffects } from './routes.ts'
 import type { MarathonStore, RunSpec } from './store.ts'
 import { DEPLOYMENT_EFFECTS, deploymentChart, startDeployment } from './deployment.ts'
@@ -33,10 +33,10 @@ import { noteStored, noteTouched } from './causes.ts'
 
 type MarathonInput = SchedulerInput<MarathonStore>
 
-function marathonBooks(input: MarathonInput, scenario: Scenario, pods: () => PodCode): MarathonBooks {
+function marathonData(input: MarathonInput, scenario: Scenario, pods: () => PodCode): MarathonData {
   const spec = frameworkSpec('marathon', input, scenario)
   const store = input.store ?? storedBefore(spec, scenario, pods)
-  return new MarathonBooks(spec, store, scenario.master.domain?.region ?? null)
+  return new MarathonData(spec, store, scenario.master.domain?.region ?? null)
 }
 
 /**
@@ -44,28 +44,28 @@ function marathonBooks(input: MarathonInput, scenario: Scenario, pods: () => Pod
  * roles.
  */
 function start(api: MarathonApi, event: Started<MarathonInput>): void {
-  const { books } = api
+  const { data } = api
   const isFresh = openStore(api, event)
-  books.id = api.id
-  books.driver = `driver:${api.id}`
-  books.startedAt = api.now
+  data.id = api.id
+  data.driver = `driver:${api.id}`
+  data.startedAt = api.now
   if (isFresh) noteStored(api)
-  for (const instance of books.store.instances.values()) restoreInstance(api, instance)
-  if (isFresh) for (const spec of books.store.apps.values()) scheduleMissing(api, spec)
+  for (const instance of data.store.instances.values()) restoreInstance(api, instance)
+  if (isFresh) for (const spec of data.store.apps.values()) scheduleMissing(api, spec)
   reconcileChecks(api)
-  const { suppressedRoles, stopAtMs } = books.spec
+  const { suppressedRoles, stopAtMs } = data.spec
   // Marathon acknowledges updates itself, once they are stored.
-  startDriver(api, 'driver', { frameworkInfo: frameworkInfo(books), suppressedRoles, implicitAcknowledgements: false })
+  startDriver(api, 'driver', { frameworkInfo: frameworkInfo(data), suppressedRoles, implicitAcknowledgements: false })
   timers.startBeats(api)
   api.arm('snapshot', SNAPSHOT_MS, { type: 'snapshot' })
-  for (const plan of books.store.deployments.values()) startDeployment(api, plan)
+  for (const plan of data.store.deployments.values()) startDeployment(api, plan)
   armStop(api, stopAtMs)
 }
 
 /** Schedules the instances that were missing when the scenario began. */
 function scheduleMissing(api: MarathonApi, spec: RunSpec): void {
-  touch(api.books, spec.app.id)
-  const missing = spec.app.instances - instancesOf(api.books, spec.app.id).length
+  touch(api.data, spec.app.id)
+  const missing = spec.app.instances - instancesOf(api.data, spec.app.id).length
   if (missing > 0) schedule(api, spec, missing)
 }
 
@@ -75,11 +75,11 @@ type MarathonEffects = Effects<MarathonApi>
 function settling(effects: MarathonEffects): MarathonEffects {
   const wrapped = Object.entries(effects).map(([name, run]) => {
     const effect: Effect<MarathonApi> = (api, event, params) => {
-      const { books } = api
-      books.depth += 1
+      const { data } = api
+      data.depth += 1
       run(api, event, params)
-      books.depth -= 1
-      if (books.depth === 0) api.step(books.id, { type: 'settle' })
+      data.depth -= 1
+      if (data.depth === 0) api.step(data.id, { type: 'settle' })
     }
     return [name, wrapping(run, effect)] as const
   })
@@ -87,14 +87,14 @@ function settling(effects: MarathonEffects): MarathonEffects {
 }
 
 function settle(api: MarathonApi): void {
-  api.books.depth += 1
+  api.data.depth += 1
   timers.scaleTouched(api)
   considerOffers(api)
   timers.considerBeats(api)
-  touchByTokens(api.books)
+  touchByTokens(api.data)
   noteTouched(api)
   writePoints(api)
-  api.books.depth -= 1
+  api.data.depth -= 1
 }
 
 const onCallback = receiver<MarathonApi, 'scheduler'>()
@@ -102,14 +102,14 @@ const onCallback = receiver<MarathonApi, 'scheduler'>()
 const OWN_EFFECTS = {
   start: on('start', start),
   registered: onCallback('registered', (api, { body: { frameworkId, masterInfo } }) => {
-    api.books.store.frameworkId = frameworkId
+    api.data.store.frameworkId = frameworkId
     publish(api, 'scheduler_registered_event', { frameworkId, master: masterInfo.hostname })
   }),
   reregistered: onCallback('reregistered', (api, { body }) => {
     publish(api, 'scheduler_reregistered_event', { master: body.masterInfo.hostname })
   }),
   disconnected: (api) => publish(api, 'scheduler_disconnected_event', {}),
-  answerOffer: (api, event) => noteAnswer(api.books.answers, event),
+  answerOffer: (api, event) => noteAnswer(api.data.answers, event),
   statusUpdate: on('statusUpdate', statusUpdate),
   frameworkMessage: onCallback('frameworkMessage', (api, { body: { executorId, slaveId, data } }) => {
     publish(api, 'framework_message_event', { executorId, slaveId, message: data })
@@ -124,7 +124,7 @@ const OWN_EFFECTS = {
   scaleApps: timers.scaleApps,
   killOverdue: timers.killOverdue,
   expungeLost: timers.expungeLost,
-  teardown: (api) => api.send(api.books.driver, 'stop', { failover: false }),
+  teardown: (api) => api.send(api.data.driver, 'stop', { failover: false }),
 } satisfies MarathonEffects
 
 const LEAVING = { settle, ...EXIT_EFFECTS }
@@ -141,27 +141,27 @@ export function marathonWith(code: PodCode | null): Definition {
   return defineComponent<MarathonApi>({
     kind: 'marathon',
     machine: marathonMachine,
-    books: (input, scenario) => marathonBooks(input as MarathonInput, scenario, pods), // -- written by frameworkProcess
+    data: (input, scenario) => marathonData(input as MarathonInput, scenario, pods), // -- written by frameworkProcess
     effects: { ...settling({ ...OWN_EFFECTS, ...withPods }), ...LEAVING },
   })
 }
 
 export const INSTANCE_EFFECTS = { changed, provision }
 
-/** Defines a kind of machine that works on Marathon's books. */
-function ofBooks(kind: string, machine: Definition['machine'], effects: MarathonEffects): Definition {
+/** Defines a kind of machine that works on Marathon's data. */
+function ofData(kind: string, machine: Definition['machine'], effects: MarathonEffects): Definition {
   return defineComponent<MarathonApi>({ kind: `marathon/${kind}`, machine, effects: settling(effects) })
 }
 
 export const MARATHON_DEFINITIONS: readonly Definition[] = [
   marathonWith(null),
-  ofBooks('instance', instanceChart, INSTANCE_EFFECTS),
-  ofBooks('launcher', launcherChart, LAUNCHER_EFFECTS),
-  ofBooks('deployment', deploymentChart, DEPLOYMENT_EFFECTS),
-  ofBooks('scale', scaleChart, SCALE_EFFECTS),
-  ofBooks('replace', replaceChart, REPLACE_EFFECTS),
-  ofBooks('stop', stopChart, STOP_EFFECTS),
-  ofBooks('kill', killMachine, KILL_EFFECTS),
-  ofBooks('health', healthChart, HEALTH_EFFECTS),
-  ofBooks('readiness', readinessChart, READINESS_EFFECTS),
+  ofData('instance', instanceChart, INSTANCE_EFFECTS),
+  ofData('launcher', launcherChart, LAUNCHER_EFFECTS),
+  ofData('deployment', deploymentChart, DEPLOYMENT_EFFECTS),
+  ofData('scale', scaleChart, SCALE_EFFECTS),
+  ofData('replace', replaceChart, REPLACE_EFFECTS),
+  ofData('stop', stopChart, STOP_EFFECTS),
+  ofData('kill', killMachine, KILL_EFFECTS),
+  ofData('health', healthChart, HEALTH_EFFECTS),
+  ofData('readiness', readinessChart, READINESS_EFFECTS),
 ]

@@ -9,7 +9,7 @@ import { asOffered, forAnyTask, withoutLabels } from '#model/reservations.ts'
 import { subtractResources } from '#model/resources.ts'
 import { filtersOf, type OfferAnswer, takeAnswer } from '../offerAnswers.ts'
 import { resourcesIn, resourceText } from '../resourceText.ts'
-import { type LauncherBook, type MarathonApi, type MarathonBooks, instanceMachine, touch } from './books.ts'
+import { type LauncherEntry, type MarathonApi, type MarathonData, instanceMachine, touch } from './data.ts'
 import type { InstanceRecord, TaskRecord } from './store.ts'
 import { type Fit, placementOf, type Round, tryFit } from './fit.ts'
 import { noteUnused, noteUsed } from './funnel.ts'
@@ -31,38 +31,38 @@ import { noteLaunch } from './causes.ts'
  * Waiting instances with the offer's role: one of each version, since instances of a version have the same
  * requirements. For a resident app all of them, because each has its own reservation.
  */
-function candidates(books: MarathonBooks, book: LauncherBook, { offer, reserved }: Round): readonly InstanceRecord[] {
+function candidates(data: MarathonData, entry: LauncherEntry, { offer, reserved }: Round): readonly InstanceRecord[] {
   const { role } = offer.allocationInfo
   const found: InstanceRecord[] = []
-  for (const id of book.launchable) {
-    const instance = books.store.instances.get(id)
+  for (const id of entry.launchable) {
+    const instance = data.store.instances.get(id)
     if (!instance || instance.spec.app.role !== role || reserved.has(id)) continue
     const isAlike = found.some(({ spec }) => spec.version === instance.spec.version)
     if (isAlike && !isResident(instance.spec.app)) continue
     found.push(instance)
-    if (found.length === book.versions.size && !isResident(instance.spec.app)) break
+    if (found.length === entry.versions.size && !isResident(instance.spec.app)) break
   }
   return found
 }
 
 /** One launcher's turn: at most one launch or reservation. Returns true if there was one. */
-function askLauncher(api: MarathonApi, round: Round, book: LauncherBook): boolean {
+function askLauncher(api: MarathonApi, round: Round, entry: LauncherEntry): boolean {
   const { offer } = round
-  const waiting = candidates(api.books, book, round)
+  const waiting = candidates(api.data, entry, round)
   const turn = turnOf(api, round, waiting)
   if (turn === null) return false
   if (turn.kind === 'none') {
     const { reasons } = turn.result
     const resources = resourceText(round.rest)
-    noteUnused(book, { offer: offer.id, agent: offer.hostname, at: api.now, resources, reasons })
-    touch(api.books, book.app)
+    noteUnused(entry, { offer: offer.id, agent: offer.hostname, at: api.now, resources, reasons })
+    touch(api.data, entry.app)
     return false
   }
-  noteUsed(book, api.now)
+  noteUsed(entry, api.now)
   if (turn.kind === 'launch') launch(api, round, turn.instance, turn.fit)
   else reserve(api, round, turn.instance, turn.taken)
   round.decisions += 1
-  api.books.tokens -= 1
+  api.data.tokens -= 1
   return true
 }
 
@@ -86,7 +86,7 @@ function turnOf(api: MarathonApi, round: Round, waiting: readonly InstanceRecord
 
 /** Adds a launch to the answer. The instance is stored as Provisioned before anything is sent. */
 function launch(api: MarathonApi, round: Round, instance: InstanceRecord, { taken, hostPorts }: Fit): void {
-  const { books } = api
+  const { data } = api
   const { pod } = instance.spec.app
   const task: TaskRecord = {
     ...(pod ? round.pods().podTasks(pod, instance) : { id: taskId(instance.id, instance.incarnation + 1) }),
@@ -98,26 +98,26 @@ function launch(api: MarathonApi, round: Round, instance: InstanceRecord, { take
     mesosHealthy: null,
   }
   noteLaunch(api, instance.spec, task)
-  api.step(instanceMachine(books, instance.id), { type: 'provision', task })
-  const { frameworkId } = books.store
+  api.step(instanceMachine(data, instance.id), { type: 'provision', task })
+  const { frameworkId } = data.store
   if (pod) round.operations.push(round.pods().launchGroup({ pod, instance, task, frameworkId }, taken))
   else {
-    const { mesosUser } = books.spec.flags
+    const { mesosUser } = data.spec.flags
     const info = taskInfo({ spec: instance.spec, task, resources: resourceText(taken), mesosUser })
     round.operations.push({ type: 'LAUNCH', taskInfos: [info] })
   }
   round.rest = subtractResources(round.rest, taken)
 }
 
-function matchers(api: MarathonApi): LauncherBook[] {
-  const { books } = api
-  const found = [...books.launchableApps].flatMap((app) => books.launchers.get(app) ?? [])
+function matchers(api: MarathonApi): LauncherEntry[] {
+  const { data } = api
+  const found = [...data.launchableApps].flatMap((app) => data.launchers.get(app) ?? [])
   return found.sort((a, b) => a.order - b.order)
 }
 
 /** Launchers in random order, but apps with a reservation in the offer come first. */
-function inOrderOfAsking(api: MarathonApi, { offer }: Round): LauncherBook[] {
-  const preferred = appsWithReservations(api.books, offer.resources)
+function inOrderOfAsking(api: MarathonApi, { offer }: Round): LauncherEntry[] {
+  const preferred = appsWithReservations(api.data, offer.resources)
   const all = matchers(api)
   const first = all.filter(({ app }) => preferred.has(app))
   const others = all.filter(({ app }) => !preferred.has(app))
@@ -126,27 +126,27 @@ function inOrderOfAsking(api: MarathonApi, { offer }: Round): LauncherBook[] {
 
 /** Round robin: a launcher that launched goes to the end of the queue; one that cannot use the offer leaves it. */
 function askInTurn(api: MarathonApi, round: Round): void {
-  const { books } = api
-  const { maxInstancesPerOffer } = books.spec.flags
+  const { data } = api
+  const { maxInstancesPerOffer } = data.spec.flags
   const queue = inOrderOfAsking(api, round)
-  while (queue.length > 0 && round.decisions < maxInstancesPerOffer && books.tokens > 0) {
-    const book = queue.shift() as LauncherBook
-    if (askLauncher(api, round, book)) queue.push(book)
+  while (queue.length > 0 && round.decisions < maxInstancesPerOffer && data.tokens > 0) {
+    const entry = queue.shift() as LauncherEntry
+    if (askLauncher(api, round, entry)) queue.push(entry)
   }
 }
 
 /** Uses an answer that an action has set: asks each of its apps once, and no others. */
 function askChosen(api: MarathonApi, round: Round, { launch: chosen }: OfferAnswer): void {
   for (const id of chosen) {
-    const book = matchers(api).find(({ app }) => app === id)
-    if (book) askLauncher(api, round, book)
+    const entry = matchers(api).find(({ app }) => app === id)
+    if (entry) askLauncher(api, round, entry)
   }
 }
 
 function decline(api: MarathonApi, offerId: string, resend: boolean, answer: OfferAnswer | null = null): void {
-  const { books } = api
-  const refuseSeconds = books.spec.flags.declineOfferDurationMs / 1000
-  api.send(books.driver, 'declineOffer', { offerId, filters: filtersOf(answer, resend ? {} : { refuseSeconds }) })
+  const { data } = api
+  const refuseSeconds = data.spec.flags.declineOfferDurationMs / 1000
+  api.send(data.driver, 'declineOffer', { offerId, filters: filtersOf(answer, resend ? {} : { refuseSeconds }) })
 }
 
 /**
@@ -154,12 +154,12 @@ function decline(api: MarathonApi, offerId: string, resend: boolean, answer: Off
  * StopOnFirstMatchingOfferMatcher.scala.
  */
 function released(api: MarathonApi, round: Round): boolean {
-  const { books } = api
-  const found = releases(books, round.rest)
+  const { data } = api
+  const found = releases(data, round.rest)
   for (const [instance, resources] of found) {
-    round.operations.push(...releaseOperations(books, instance, resources))
-    const record = books.store.instances.get(instance)
-    if (record && books.leftovers.has(instance)) forceExpunge(api, record)
+    round.operations.push(...releaseOperations(data, instance, resources))
+    const record = data.store.instances.get(instance)
+    if (record && data.leftovers.has(instance)) forceExpunge(api, record)
   }
   return found.size > 0
 }
@@ -169,19 +169,19 @@ function released(api: MarathonApi, round: Round): boolean {
  * allocation run.
  */
 function processOffer(api: MarathonApi, offer: Offer, pods: () => PodCode): void {
-  const { books } = api
+  const { data } = api
   const rest = resourcesIn(offer.resources)
   const placement = placementOf(offer)
   const round: Round = { offer, placement, rest, operations: [], decisions: 0, reserved: new Set(), pods }
   const isReleased = released(api, round)
-  const wanted = !isReleased && books.launchableApps.size > 0
-  const exhausted = wanted && books.tokens <= 0
-  const answer = takeAnswer(books.answers, offer.hostname)
+  const wanted = !isReleased && data.launchableApps.size > 0
+  const exhausted = wanted && data.tokens <= 0
+  const answer = takeAnswer(data.answers, offer.hostname)
   if (answer && !isReleased) askChosen(api, round, answer)
   else if (wanted && !exhausted) askInTurn(api, round)
   if (round.operations.length === 0) return decline(api, offer.id, exhausted, answer)
   const { operations } = round
-  api.send(books.driver, 'acceptOffers', { offerIds: [offer.id], operations, filters: { refuseSeconds: 0 } })
+  api.send(data.driver, 'acceptOffers', { offerIds: [offer.id], operations, filters: { refuseSeconds: 0 } })
 }
 
 /**
@@ -194,7 +194,7 @@ export function inOrderOfMatching(offers: readonly Offer[], parallel: number, qu
 }
 
 export function resourceOffers(api: MarathonApi, offers: readonly Offer[], pods: () => PodCode): void {
-  const { maxParallelOffers, maxQueuedOffers } = api.books.spec.flags
+  const { maxParallelOffers, maxQueuedOffers } = api.data.spec.flags
   const { matched, overflow } = inOrderOfMatching(offers, maxParallelOffers, maxQueuedOffers)
   for (const { id } of overflow) decline(api, id, true)
   for (const offer of matched) processOffer(api, offer, pods)

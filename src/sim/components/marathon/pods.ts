@@ -9,7 +9,7 @@ import { set } from '#model/marathon/reader.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { killedInstanceJson } from './answers/pods.ts'
 import { tellError } from './apps.ts'
-import { instancesOf, type MarathonApi, nextVersion } from './books.ts'
+import { instancesOf, type MarathonApi, nextVersion } from './data.ts'
 import { deploy, onlyApp, updatedSpec, withoutApp } from './change.ts'
 import { clusterOf } from './cluster.ts'
 import { publish } from './events.ts'
@@ -22,7 +22,7 @@ function podInPath(request: Request): string {
 }
 
 function deployPod(api: MarathonApi, request: Request, pod: App, isPost: boolean): void {
-  const { store } = api.books
+  const { store } = api.data
   const version = nextVersion(api)
   deploy(api, { request, ...onlyApp(updatedSpec(podSpec(store, pod.id), pod, version)), version }, (plan) => {
     store.podIds.add(pod.id)
@@ -33,8 +33,8 @@ function deployPod(api: MarathonApi, request: Request, pod: App, isPost: boolean
 }
 
 export function postPod(api: MarathonApi, request: Request): void {
-  const { store } = api.books
-  const pod = parsePod(request.body, clusterOf(api.books))
+  const { store } = api.data
+  const pod = parsePod(request.body, clusterOf(api.data))
   if (!pod.ok) return tellError(api, request, pod.error)
   const { id } = pod.value
   if (podSpec(store, id))
@@ -44,9 +44,9 @@ export function postPod(api: MarathonApi, request: Request): void {
 
 /** Replaces the whole pod, or creates it. Pods have no partial updates: scaling also sends the whole document. */
 export function putPod(api: MarathonApi, request: Request): void {
-  const { store } = api.books
+  const { store } = api.data
   const id = podInPath(request)
-  const pod = parsePod(request.body, clusterOf(api.books), podSpec(store, id)?.app ?? null, isForced(request, false))
+  const pod = parsePod(request.body, clusterOf(api.data), podSpec(store, id)?.app ?? null, isForced(request, false))
   if (!pod.ok) return tellError(api, request, pod.error)
   if (pod.value.id === id) deployPod(api, request, pod.value, false)
   else refuse(api, request, 400, `'${id}' does not match definition's id ('${pod.value.id}')`)
@@ -54,7 +54,7 @@ export function putPod(api: MarathonApi, request: Request): void {
 
 /** Unlike the deletion of an app, this overrides a running deployment only with `force`. */
 export function deletePod(api: MarathonApi, request: Request): void {
-  const { store } = api.books
+  const { store } = api.data
   const id = podInPath(request)
   if (!podSpec(store, id)) return refuse(api, request, 404, `Pod '${id}' does not exist`)
   deploy(api, { request, ...withoutApp(id), version: nextVersion(api) }, (plan) => {
@@ -70,11 +70,11 @@ function kill(api: MarathonApi, request: Request, victim: InstanceRecord): void 
 
 /** Kills all containers of an instance, which is then launched again. */
 export function deletePodInstance(api: MarathonApi, request: Request): void {
-  const { books } = api
+  const { data } = api
   const id = podInPath(request)
-  if (!podSpec(books.store, id)) return refuse(api, request, 404, `Pod '${id}' does not exist`)
+  if (!podSpec(data.store, id)) return refuse(api, request, 404, `Pod '${id}' does not exist`)
   const wanted = request.path.split('::instances/')[1] ?? ''
-  const victim = instancesOf(books, id).find((instance) => instance.id === wanted)
+  const victim = instancesOf(data, id).find((instance) => instance.id === wanted)
   if (!victim) return refuse(api, request, 404, `Task '${wanted}' does not exist`)
   const body = killedInstanceJson(victim)
   kill(api, request, victim)
@@ -86,7 +86,7 @@ const BAD_INSTANCE_ID = String.raw`must fully match regular expression '^(.+)\.(
 
 /** Kills the listed instances and answers with them. Ids of no instance of this pod are skipped. */
 export function deletePodInstances(api: MarathonApi, request: Request): void {
-  const { books } = api
+  const { data } = api
   const ids: unknown = request.body
   const findings = new Findings()
   const wanted = set(anyText)((ids ?? null) as Json, '', findings)
@@ -94,8 +94,8 @@ export function deletePodInstances(api: MarathonApi, request: Request): void {
   wanted.forEach((one, index) => findings.demand(INSTANCE_ID.test(one), `/(${index})`, BAD_INSTANCE_ID))
   if (findings.any) return tellError(api, request, notValid(findings))
   const id = podInPath(request)
-  if (!podSpec(books.store, id)) return refuse(api, request, 404, `Pod '${id}' does not exist`)
-  const victims = instancesOf(books, id).filter((instance) => wanted.includes(instance.id))
+  if (!podSpec(data.store, id)) return refuse(api, request, 404, `Pod '${id}' does not exist`)
+  const victims = instancesOf(data, id).filter((instance) => wanted.includes(instance.id))
   const body = victims.map(killedInstanceJson)
   for (const victim of victims) kill(api, request, victim)
   answer(api, request, 200, body)

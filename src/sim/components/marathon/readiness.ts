@@ -9,7 +9,7 @@ import type { App, ReadinessCheck } from '#model/marathon/shape.ts'
 import { parseTaskId } from '#model/marathon/ids.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import { chartWith } from '../define.ts'
-import { type MarathonApi, type MarathonBooks, endMachine, ownName, type ReadinessResult, touch } from './books.ts'
+import { type MarathonApi, type MarathonData, endMachine, ownName, type ReadinessResult, touch } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { isHealthy } from './conditions.ts'
 import { tellDeployment } from './progress.ts'
@@ -41,35 +41,35 @@ export const readinessChart = chartWith<typeof READINESS_EFFECTS>().createMachin
  * Whether a deployment of the instance is done: it runs, its health checks succeed, and so does its readiness check if
  * it has one.
  */
-export function isDone(books: MarathonBooks, instance: InstanceRecord): boolean {
+export function isDone(data: MarathonData, instance: InstanceRecord): boolean {
   if (!isHealthy(instance)) return false
-  return instance.spec.app.readinessChecks.length === 0 || books.ready.has(instance.task?.id ?? '')
+  return instance.spec.app.readinessChecks.length === 0 || data.ready.has(instance.task?.id ?? '')
 }
 
 /** The results of an app's tasks, which only a running deployment has. Source: DeploymentPlan.scala, DeploymentStepInfo. */
-export function readinessResults(books: MarathonBooks, app: string): readonly ReadinessResult[] {
-  return [...books.readiness.values()].filter(({ taskId }) => parseTaskId(taskId)?.app === app)
+export function readinessResults(data: MarathonData, app: string): readonly ReadinessResult[] {
+  return [...data.readiness.values()].filter(({ taskId }) => parseTaskId(taskId)?.app === app)
 }
 
 /** Called at the end of a deployment. */
-export function forgetResults(books: MarathonBooks, apps: readonly string[]): void {
-  for (const app of apps) for (const { taskId } of readinessResults(books, app)) books.readiness.delete(taskId)
+export function forgetResults(data: MarathonData, apps: readonly string[]): void {
+  for (const app of apps) for (const { taskId } of readinessResults(data, app)) data.readiness.delete(taskId)
 }
 
-function machineOf(books: MarathonBooks, task: string): string {
-  return `${books.id}/readiness:${task}`
+function machineOf(data: MarathonData, task: string): string {
+  return `${data.id}/readiness:${task}`
 }
 
 /** Whether the readiness check of a task is still running. */
 export function isBecomingReady(api: MarathonApi, task: string): boolean {
-  return api.has(machineOf(api.books, task))
+  return api.has(machineOf(api.data, task))
 }
 
 /** Called for each instance that is being deployed: starts its readiness checks once it runs. */
 export function watchReadiness(api: MarathonApi, { condition, task, spec }: InstanceRecord): void {
-  const { books } = api
-  if (!task || condition !== 'Running' || spec.app.readinessChecks.length === 0 || books.ready.has(task.id)) return
-  const id = machineOf(books, task.id)
+  const { data } = api
+  if (!task || condition !== 'Running' || spec.app.readinessChecks.length === 0 || data.ready.has(task.id)) return
+  const id = machineOf(data, task.id)
   if (api.has(id)) return
   api.spawn('marathon/readiness', id, null)
   api.step(id, { type: 'begin' })
@@ -77,14 +77,14 @@ export function watchReadiness(api: MarathonApi, { condition, task, spec }: Inst
 
 function checkOf(api: MarathonApi): { instance: InstanceRecord; check: ReadinessCheck } | null {
   const name = parseTaskId(ownName(api.id))
-  const instance = name ? api.books.store.instances.get(name.instance) : undefined
+  const instance = name ? api.data.store.instances.get(name.instance) : undefined
   const [check] = instance?.spec.app.readinessChecks ?? []
   const current = instance?.task?.id === ownName(api.id) && instance.condition === 'Running'
   return instance && check && current ? { instance, check } : null
 }
 
 function isDeployed(api: MarathonApi, app: string): boolean {
-  return [...api.books.actions.values()].some(({ spec }) => spec?.app.id === app)
+  return [...api.data.actions.values()].some(({ spec }) => spec?.app.id === app)
 }
 
 /** Declared ports: those of the host or, with container networks, of the container. */
@@ -108,18 +108,18 @@ function probe(api: MarathonApi): void {
 
 /** Records a response. The interval until the next probe begins now. */
 function take(api: MarathonApi, status: number): void {
-  const { books } = api
+  const { data } = api
   const found = checkOf(api)
   if (!found) return endMachine(api, api.id, 'remove')
   const { instance, check } = found
   const ready = check.httpStatusCodesForReady.includes(status)
   const result = { name: check.name, taskId: ownName(api.id), ready }
-  books.readiness.set(ownName(api.id), { ...result, status: check.preserveLastResponse ? status : null })
+  data.readiness.set(ownName(api.id), { ...result, status: check.preserveLastResponse ? status : null })
   if (!ready)
     return api.arm('readinessCheck', check.intervalSeconds * 1000, { type: 'readinessCheck' }, { periodic: true })
-  books.ready.add(ownName(api.id))
+  data.ready.add(ownName(api.id))
   endMachine(api, api.id, 'ready')
-  touch(books, found.instance.spec.app.id)
+  touch(data, found.instance.spec.app.id)
   tellDeployment(api, instance)
 }
 

@@ -6,7 +6,7 @@ import type { App } from '#model/marathon/shape.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import { chartWith } from '../define.ts'
 import { dropDelay } from './backoff.ts'
-import { actionOf, type ActionOnSpec, instancesOf, type MarathonApi } from './books.ts'
+import { actionOf, type ActionOnSpec, instancesOf, type MarathonApi } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { countsAsHealthy, isOutOfTheWay } from './conditions.ts'
 import { actionDone } from './deployment.ts'
@@ -60,7 +60,7 @@ export function startNow(app: App, maxCapacity: number, oldLeft: number, started
 }
 
 function newOf(api: MarathonApi, { spec }: ActionOnSpec): readonly InstanceRecord[] {
-  return instancesOf(api.books, spec.app.id).filter((instance) => instance.spec.version === spec.version)
+  return instancesOf(api.data, spec.app.id).filter((instance) => instance.spec.version === spec.version)
 }
 
 /**
@@ -73,13 +73,13 @@ function inOrderOfKilling(old: readonly InstanceRecord[], isWell: (instance: Ins
 
 /** Plans the replacement. Old instances that are already being killed are not waited for, but count as current. */
 function plan(api: MarathonApi): void {
-  const { books } = api
+  const { data } = api
   const action = actionOf(api)
   if (!action) return
   const { app, version } = action.spec
-  if (dropDelay(books, action.spec)) recount(api, app.id)
-  const isWell = (instance: InstanceRecord): boolean => countsAsHealthy(instance, books.spec.asImplemented)
-  const all = instancesOf(books, app.id)
+  if (dropDelay(data, action.spec)) recount(api, app.id)
+  const isWell = (instance: InstanceRecord): boolean => countsAsHealthy(instance, data.spec.asImplemented)
+  const all = instancesOf(data, app.id)
   const wanted = all.filter(({ goal }) => goal === 'Running')
   const old = wanted.filter(({ spec }) => spec.version !== version)
   const { maxCapacity, killNow } = ignitionOf(app, wanted.filter(isWell).length, all.length)
@@ -100,7 +100,7 @@ function plan(api: MarathonApi): void {
 function takeOver(api: MarathonApi, action: ActionOnSpec): void {
   const { healthChecks, readinessChecks } = action.spec.app
   for (const instance of newOf(api, action)) {
-    const isUp = isDone(api.books, instance)
+    const isUp = isDone(api.data, instance)
     if (isUp) action.seen.add(instance.id)
     if (isUp || (healthChecks.length === 0 && readinessChecks.length === 0)) action.ready.add(instance.id)
   }
@@ -113,7 +113,7 @@ function startMore(api: MarathonApi, action: ActionOnSpec): void {
 }
 
 function killNext(api: MarathonApi, { toKill }: ActionOnSpec): void {
-  const next = api.books.store.instances.get(toKill.shift() ?? '')
+  const next = api.data.store.instances.get(toKill.shift() ?? '')
   if (next) retire(api, next, 'upgrade')
 }
 
@@ -125,7 +125,7 @@ function look(api: MarathonApi, event: SimEvent): void {
   const action = actionOf(api)
   if (!action) return
   const id = event['instance'] as string | undefined
-  const instance = api.books.store.instances.get(id ?? '')
+  const instance = api.data.store.instances.get(id ?? '')
   if (id === undefined) for (const one of newOf(api, action)) watchReadiness(api, one)
   else if (action.old.has(id)) noteOld(api, action, id, instance)
   else if (instance?.goal === 'Running') noteNew(api, action, instance)
@@ -149,7 +149,7 @@ function noteNew(api: MarathonApi, action: ActionOnSpec, instance: InstanceRecor
   if (isOutOfTheWay(instance)) {
     ready.delete(id)
     seen.delete(id)
-  } else if (!seen.has(id) && isDone(api.books, instance)) {
+  } else if (!seen.has(id) && isDone(api.data, instance)) {
     ready.add(id)
     seen.add(id)
     killNext(api, action)

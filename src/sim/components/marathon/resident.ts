@@ -25,7 +25,7 @@ import {
   withRole,
 } from '#model/resources.ts'
 import { resourcesIn } from '../resourceText.ts'
-import { type MarathonApi, type MarathonBooks, touch } from './books.ts'
+import { type MarathonApi, type MarathonData, touch } from './data.ts'
 import type { InstanceRecord, LocalVolume, ReservationRecord } from './store.ts'
 import { isScheduled } from './conditions.ts'
 import { publishInstanceChanged } from './events.ts'
@@ -37,13 +37,13 @@ export function isResident(app: App): boolean {
   return hasVolumes(app, 'persistent')
 }
 
-function labelsOf(books: MarathonBooks, instance: string): Readonly<Record<string, string>> {
-  return { [FRAMEWORK_LABEL]: books.store.frameworkId ?? '', [INSTANCE_LABEL]: instance }
+function labelsOf(data: MarathonData, instance: string): Readonly<Record<string, string>> {
+  return { [FRAMEWORK_LABEL]: data.store.frameworkId ?? '', [INSTANCE_LABEL]: instance }
 }
 
 /** The instance that a resource is reserved for by this Marathon, or null. */
-export function reservedFor(books: MarathonBooks, { labels }: Resource): string | null {
-  if (labels === undefined || labelIn(labels, FRAMEWORK_LABEL) !== books.store.frameworkId) return null
+export function reservedFor(data: MarathonData, { labels }: Resource): string | null {
+  if (labels === undefined || labelIn(labels, FRAMEWORK_LABEL) !== data.store.frameworkId) return null
   return labelIn(labels, INSTANCE_LABEL)
 }
 
@@ -108,7 +108,7 @@ function onReservation(api: MarathonApi, round: Round, instance: InstanceRecord,
 /** Reserves only unreserved resources, regardless of the roles that the app accepts. Source: ResourceSelector.reservable. */
 function reservable(api: MarathonApi, round: Round, instance: InstanceRecord): Turn {
   const { app } = instance.spec
-  const all = prepare(app, api.books)
+  const all = prepare(app, api.data)
   const diskMilli = rootDiskNeeded(app)
   const result = tryFit(api, round, instance, {
     offered: round.rest,
@@ -142,18 +142,18 @@ function makeVolumes(api: MarathonApi, app: App, offered: Resources): readonly L
 
 /** Adds RESERVE of all resources and CREATE of the volumes to the answer. The launch follows with a later offer. */
 export function reserve(api: MarathonApi, round: Round, instance: InstanceRecord, taken: Resources): void {
-  const { books } = api
+  const { data } = api
   const { app } = instance.spec
   const volumes = makeVolumes(api, app, round.rest)
-  const labels = labelsOf(books, instance.id)
+  const labels = labelsOf(data, instance.id)
   const { agent, slaveId } = round.placement
-  const timeoutAt = api.now + books.spec.flags.taskReservationTimeoutMs
+  const timeoutAt = api.now + data.spec.flags.taskReservationTimeoutMs
   instance.reservation = { agent, slaveId, labels: labelsText(labels), volumes, timeoutAt }
-  books.reserving.add(instance.id)
+  data.reserving.add(instance.id)
   round.reserved.add(instance.id)
   noteChange(api, instance)
   publishInstanceChanged(api, instance)
-  touch(books, app.id)
+  touch(data, app.id)
   round.operations.push(
     { type: 'RESERVE', resources: formatResources(taken), role: app.role, labels },
     { type: 'CREATE', volumes: formatResources(volumes.map((volume) => volumeResource(app.role, labels, volume))) },
@@ -185,12 +185,12 @@ export function isReservationOverdue(instance: InstanceRecord, now: number): boo
 }
 
 /** The offer's reservations for expunged or ended instances, by instance. */
-export function releases(books: MarathonBooks, offered: Resources): ReadonlyMap<string, readonly Resource[]> {
+export function releases(data: MarathonData, offered: Resources): ReadonlyMap<string, readonly Resource[]> {
   const groups = new Map<string, Resource[]>()
   for (const entry of offered) {
-    const instance = reservedFor(books, entry)
+    const instance = reservedFor(data, entry)
     if (instance === null) continue
-    const isKept = books.store.instances.get(instance)?.reservation && !books.leftovers.has(instance)
+    const isKept = data.store.instances.get(instance)?.reservation && !data.leftovers.has(instance)
     if (!isKept) pushTo(groups, instance, entry)
   }
   return groups
@@ -198,7 +198,7 @@ export function releases(books: MarathonBooks, offered: Resources): ReadonlyMap<
 
 /** Operations that release the volumes of an instance, then its reservation. */
 export function releaseOperations(
-  books: MarathonBooks,
+  data: MarathonData,
   instance: string,
   group: readonly Resource[],
 ): readonly Operation[] {
@@ -207,16 +207,16 @@ export function releaseOperations(
   const resources = formatResources(withRole(withoutVolumes(group), '*'))
   return [
     ...(volumes.length > 0 ? [{ type: 'DESTROY' as const, volumes: formatResources(volumes) }] : []),
-    { type: 'UNRESERVE', resources, role, labels: labelsOf(books, instance) },
+    { type: 'UNRESERVE', resources, role, labels: labelsOf(data, instance) },
   ]
 }
 
 /** Ids of apps with a reservation in the offer, whose launchers are asked first. */
-export function appsWithReservations(books: MarathonBooks, offered: string): ReadonlySet<string> {
+export function appsWithReservations(data: MarathonData, offered: string): ReadonlySet<string> {
   const apps = new Set<string>()
   for (const entry of resourcesIn(offered)) {
-    const instance = reservedFor(books, entry)
-    const app = instance === null ? undefined : books.store.instances.get(instance)?.spec.app.id
+    const instance = reservedFor(data, entry)
+    const app = instance === null ? undefined : data.store.instances.get(instance)?.spec.app.id
     if (app !== undefined) apps.add(app)
   }
   return apps

@@ -6,7 +6,7 @@
  * docs/reference/marathon.md#revive-and-suppress, #timelines.
  */
 import type { FrameworkInfo } from '#model/messages/objects.ts'
-import type { MarathonApi, MarathonBooks, OffersWanted } from './books.ts'
+import type { MarathonApi, MarathonData, OffersWanted } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { nextOnGrid } from './grid.ts'
 import { marathonInfo } from './info.ts'
@@ -26,12 +26,12 @@ const REPEAT_TICKS = 2
  * Marathon's FrameworkInfo. At first it contains only Marathon's own role; the roles of instances follow with the first
  * directive. Source: MarathonSchedulerDriver.scala.
  */
-export function frameworkInfo(books: MarathonBooks, roles = books.spec.roles): FrameworkInfo {
-  return marathonInfo(books.spec, books.store.frameworkId, [...roles].sort())
+export function frameworkInfo(data: MarathonData, roles = data.spec.roles): FrameworkInfo {
+  return marathonInfo(data.spec, data.store.frameworkId, [...roles].sort())
 }
 
 /** Roles that need offers: those of launchable instances and of reservations to be released. */
-function offersWanted({ launchers, leftovers, revive }: MarathonBooks): OffersWanted {
+function offersWanted({ launchers, leftovers, revive }: MarathonData): OffersWanted {
   const wanted = new Map<string, number | null>([...revive.roles].map((role) => [role, null]))
   const note = (role: string, requestNumber: number): void => {
     wanted.set(role, Math.max(wanted.get(role) ?? 0, requestNumber))
@@ -43,8 +43,8 @@ function offersWanted({ launchers, leftovers, revive }: MarathonBooks): OffersWa
   return wanted
 }
 
-function take({ books, now }: MarathonApi, next: OffersWanted): void {
-  const { revive, spec } = books
+function take({ data, now }: MarathonApi, next: OffersWanted): void {
+  const { revive, spec } = data
   revive.isWaiting = false
   revive.taken.push(next)
   revive.takesAt = Math.max(now, revive.takesAt + spec.flags.minReviveOffersIntervalMs)
@@ -59,17 +59,17 @@ function isSame(a: OffersWanted, b: OffersWanted): boolean {
  * in Marathon's last release every change does, so that an app may wait 5 s longer while others start.
  */
 export function noteElement(api: MarathonApi): void {
-  const { books } = api
-  const { revive } = books
+  const { data } = api
+  const { revive } = data
   if (revive.loadedAt === null || revive.isWaiting) return
-  const next = offersWanted(books)
-  if (!books.spec.asImplemented && isSame(next, revive.taken.at(-1) ?? revive.announced)) return
+  const next = offersWanted(data)
+  if (!data.spec.asImplemented && isSame(next, revive.taken.at(-1) ?? revive.announced)) return
   if (api.now >= revive.takesAt) take(api, next)
   else revive.isWaiting = true
 }
 
 export function noteChange(api: MarathonApi, { spec }: InstanceRecord): void {
-  api.books.revive.roles.add(spec.app.role)
+  api.data.revive.roles.add(spec.app.role)
   noteElement(api)
 }
 
@@ -101,14 +101,14 @@ function directives(announced: OffersWanted, next: OffersWanted, suppresses: boo
 
 /** Sends the calls for a change and stores it as `announced`. */
 function direct(api: MarathonApi, next: OffersWanted): void {
-  const { books } = api
-  const { revive: book, driver, spec } = books
-  const { update, suppressed, revive, repeat } = directives(book.announced, next, !spec.flags.disableSuppressOffers)
-  book.announced = next
-  const info = frameworkInfo(books, [...next.keys()])
+  const { data } = api
+  const { revive: entry, driver, spec } = data
+  const { update, suppressed, revive, repeat } = directives(entry.announced, next, !spec.flags.disableSuppressOffers)
+  entry.announced = next
+  const info = frameworkInfo(data, [...next.keys()])
   if (update) api.send(driver, 'updateFramework', { frameworkInfo: info, suppressedRoles: suppressed })
   if (revive.length > 0) api.send(driver, 'reviveOffers', { roles: revive })
-  for (const role of repeat) book.repeatIn.set(role, REPEAT_TICKS)
+  for (const role of repeat) entry.repeatIn.set(role, REPEAT_TICKS)
 }
 
 /**
@@ -116,13 +116,13 @@ function direct(api: MarathonApi, next: OffersWanted): void {
  * timer.
  */
 export function considerOffers(api: MarathonApi): void {
-  const { revive } = api.books
-  if (revive.isWaiting && api.now >= revive.takesAt) take(api, offersWanted(api.books))
+  const { revive } = api.data
+  if (revive.isWaiting && api.now >= revive.takesAt) take(api, offersWanted(api.data))
   for (const next of revive.taken.splice(0)) direct(api, next)
   if (revive.isWaiting && api.dueAt('reviveInterval') === null)
     api.arm('reviveInterval', revive.takesAt - api.now, { type: 'reviveInterval' })
   armRepeat(api)
-  if (api.timelines) writePlans(api)
+  if (api.recordsSeries) writePlans(api)
 }
 
 /**
@@ -130,7 +130,7 @@ export function considerOffers(api: MarathonApi): void {
  * A first request finds the role not suppressed, so that only its repetition counts.
  */
 function nextRevive(api: MarathonApi, role: string): number {
-  const { revive, spec, startedAt } = api.books
+  const { revive, spec, startedAt } = api.data
   const interval = Math.max(1, spec.flags.minReviveOffersIntervalMs)
   const suppresses = !spec.flags.disableSuppressOffers
   if (revive.loadedAt === null) return startedAt + SNAPSHOT_MS + (suppresses ? REPEAT_TICKS * interval : 0)
@@ -143,7 +143,7 @@ function nextRevive(api: MarathonApi, role: string): number {
 }
 
 function writePlans(api: MarathonApi): void {
-  const { revive, framework } = api.books
+  const { revive, framework } = api.data
   for (const role of revive.roles) {
     const at = nextRevive(api, role)
     if (at === (revive.planned.get(role) ?? -1)) continue
@@ -157,7 +157,7 @@ function writePlans(api: MarathonApi): void {
  * repeated.
  */
 function armRepeat(api: MarathonApi): void {
-  const { revive, spec } = api.books
+  const { revive, spec } = api.data
   if (revive.repeatIn.size === 0 || revive.loadedAt === null || api.dueAt('reviveRepeat') !== null) return
   const interval = Math.max(1, spec.flags.minReviveOffersIntervalMs)
   const due = nextOnGrid(api.now, revive.loadedAt, interval)
@@ -166,11 +166,11 @@ function armRepeat(api: MarathonApi): void {
 
 /** Repeats due revives, except for roles that were suppressed meanwhile. */
 export function reviveRepeat(api: MarathonApi): void {
-  const { books } = api
-  const { repeatIn, announced } = books.revive
+  const { data } = api
+  const { repeatIn, announced } = data.revive
   const due: string[] = []
   for (const [role, ticks] of repeatIn) {
-    const isSuppressed = (announced.get(role) ?? null) === null && !books.spec.flags.disableSuppressOffers
+    const isSuppressed = (announced.get(role) ?? null) === null && !data.spec.flags.disableSuppressOffers
     if (isSuppressed) repeatIn.delete(role)
     else if (ticks > 1) repeatIn.set(role, ticks - 1)
     else {
@@ -178,13 +178,13 @@ export function reviveRepeat(api: MarathonApi): void {
       due.push(role)
     }
   }
-  if (due.length > 0) api.send(books.driver, 'reviveOffers', { roles: due })
+  if (due.length > 0) api.send(data.driver, 'reviveOffers', { roles: due })
 }
 
 export function snapshotLoaded(api: MarathonApi): void {
-  const { revive } = api.books
+  const { revive } = api.data
   revive.loadedAt = api.now
   revive.takesAt = api.now
-  take(api, offersWanted(api.books))
-  revive.takesAt = api.now + api.books.spec.flags.minReviveOffersIntervalMs
+  take(api, offersWanted(api.data))
+  revive.takesAt = api.now + api.data.spec.flags.minReviveOffersIntervalMs
 }

@@ -5,7 +5,7 @@
 import { cancel } from 'xstate'
 import type { SimEvent } from '../../kernel/definition.ts'
 import { chartWith } from '../define.ts'
-import { type ActionBook, actionOf, instancesOf, type MarathonApi, type MarathonBooks } from './books.ts'
+import { type ActionEntry, actionOf, instancesOf, type MarathonApi, type MarathonData } from './data.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
 import { isActive, isOutOfTheWay, isScheduled, isTerminalCondition } from './conditions.ts'
 import { actionDone } from './deployment.ts'
@@ -47,8 +47,8 @@ export const scaleChart = chartWith<typeof SCALE_EFFECTS>().createMachine({
 })
 
 /** Instances with the goal Running that are active or wait for an offer. */
-export function counted(books: MarathonBooks, app: string): readonly InstanceRecord[] {
-  return instancesOf(books, app).filter(
+export function counted(data: MarathonData, app: string): readonly InstanceRecord[] {
+  return instancesOf(data, app).filter(
     (instance) => instance.goal === 'Running' && (isActive(instance) || isScheduled(instance)),
   )
 }
@@ -63,7 +63,7 @@ export function killSurplusOf(
   reason: 'scale' | 'surplus',
   sentenced: readonly string[] = [],
 ): readonly InstanceRecord[] {
-  const instances = counted(api.books, spec.app.id)
+  const instances = counted(api.data, spec.app.id)
   const named = instances.filter(({ id }) => sentenced.includes(id))
   const others = instances.filter(({ id }) => !sentenced.includes(id))
   const surplus = Math.max(0, instances.length - spec.app.instances - named.length)
@@ -74,7 +74,7 @@ export function killSurplusOf(
 
 /** Schedules the instances that are missing to the target. */
 export function startMissingOf(api: MarathonApi, spec: RunSpec): void {
-  const missing = spec.app.instances - counted(api.books, spec.app.id).length
+  const missing = spec.app.instances - counted(api.data, spec.app.id).length
   if (missing > 0) schedule(api, spec, missing)
 }
 
@@ -88,7 +88,7 @@ function killSurplus(api: MarathonApi): void {
 function lookForSurplus(api: MarathonApi): void {
   const old = actionOf(api)?.old ?? new Set<string>()
   for (const id of old) {
-    const instance = api.books.store.instances.get(id)
+    const instance = api.data.store.instances.get(id)
     if (!instance || isOutOfTheWay(instance)) old.delete(id)
   }
   if (old.size === 0) api.step(api.id, { type: 'noneLeft' })
@@ -97,8 +97,8 @@ function lookForSurplus(api: MarathonApi): void {
 function startMissing(api: MarathonApi): void {
   const action = actionOf(api)
   if (!action) return
-  const already = counted(api.books, action.spec.app.id)
-  for (const instance of already) if (isDone(api.books, instance)) action.seen.add(instance.id)
+  const already = counted(api.data, action.spec.app.id)
+  for (const instance of already) if (isDone(api.data, instance)) action.seen.add(instance.id)
   action.toStart = Math.max(0, action.spec.app.instances - already.length)
   startMissingOf(api, action.spec)
   api.arm('recount', FIRST_RECOUNT_MS, { type: 'recount' })
@@ -121,19 +121,19 @@ function lookForReady(api: MarathonApi, event: SimEvent): void {
   const action = actionOf(api)
   if (!action) return
   const id = event['instance'] as string | undefined
-  const instance = api.books.store.instances.get(id ?? '')
+  const instance = api.data.store.instances.get(id ?? '')
   if (instance?.spec.version === action.spec.version) noteNew(api, action, instance)
   else if (id !== undefined && !instance) action.ready.delete(id)
   if (action.ready.size >= action.toStart) api.step(api.id, { type: 'allReady' })
 }
 
-function noteNew(api: MarathonApi, { ready, seen }: ActionBook, instance: InstanceRecord): void {
+function noteNew(api: MarathonApi, { ready, seen }: ActionEntry, instance: InstanceRecord): void {
   const { id, condition } = instance
   watchReadiness(api, instance)
   if (isTerminalCondition(condition)) {
     ready.delete(id)
     seen.delete(id)
-  } else if (!seen.has(id) && isDone(api.books, instance)) {
+  } else if (!seen.has(id) && isDone(api.data, instance)) {
     ready.add(id)
     seen.add(id)
   }

@@ -4,7 +4,7 @@
  */
 import { chartWith } from '../define.ts'
 import { dropDelaysOf } from './backoff.ts'
-import { eachInstanceOf, type MarathonApi, instancesOf, ownName } from './books.ts'
+import { eachInstanceOf, type MarathonApi, instancesOf, ownName } from './data.ts'
 import { isOutOfTheWay } from './conditions.ts'
 import { actionDone } from './deployment.ts'
 import { publish } from './events.ts'
@@ -31,7 +31,7 @@ export const stopChart = chartWith<typeof STOP_EFFECTS>().createMachine({
 /** Ends the app's health checks, then decommissions its instances. */
 function decommissionAll(api: MarathonApi): void {
   removeChecks(api, ownName(api.id))
-  for (const instance of instancesOf(api.books, ownName(api.id))) setGoal(api, instance, 'Decommissioned', 'destroy')
+  for (const instance of instancesOf(api.data, ownName(api.id))) setGoal(api, instance, 'Decommissioned', 'destroy')
   api.step(api.id, { type: 'look' })
 }
 
@@ -40,14 +40,14 @@ function decommissionAll(api: MarathonApi): void {
  * watchForDecommissionedInstances.
  */
 function look(api: MarathonApi): void {
-  for (const instance of eachInstanceOf(api.books, ownName(api.id))) if (!isOutOfTheWay(instance)) return
+  for (const instance of eachInstanceOf(api.data, ownName(api.id))) if (!isOutOfTheWay(instance)) return
   api.step(api.id, { type: 'allGone' })
 }
 
 function finish(api: MarathonApi): void {
   const app = ownName(api.id)
-  dropDelaysOf(api.books, app)
-  if (!api.books.byApp.get(app)?.size) dropLauncher(api, app)
+  dropDelaysOf(api.data, app)
+  if (!api.data.byApp.get(app)?.size) dropLauncher(api, app)
   publish(api, 'app_terminated_event', { appId: app })
   actionDone(api)
 }

@@ -4,7 +4,7 @@
  */
 import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
 import { formatIso } from '#base/units.ts'
-import type { MarathonApi } from './books.ts'
+import type { MarathonApi } from './data.ts'
 import { appSpec, type InstanceRecord } from './store.ts'
 import { isActive } from './conditions.ts'
 import { answer, type Request, refuse } from './http.ts'
@@ -58,13 +58,13 @@ function partsOf({ path }: Request): { readonly app: string; readonly task: stri
  * deleteOne.
  */
 export function deleteTask(api: MarathonApi, request: Request): void {
-  const { books } = api
+  const { data } = api
   const { app, task } = partsOf(request)
   const [scale, wipe] = [request.query?.['scale'] === 'true', request.query?.['wipe'] === 'true']
   if (scale && wipe) return refuse(api, request, 400, 'You cannot use scale and wipe at the same time.')
-  if (!appSpec(books.store, app)) return refuse(api, request, 404, `App '${app}' does not exist`)
+  if (!appSpec(data.store, app)) return refuse(api, request, 404, `App '${app}' does not exist`)
   const name = parseTaskId(task)
-  const instance = name ? books.store.instances.get(name.instance) : undefined
+  const instance = name ? data.store.instances.get(name.instance) : undefined
   if (!instance?.task || instance.spec.app.id !== app) return refuse(api, request, 404, `Task '${task}' does not exist`)
   if (scale) return scaleBy(api, request, app, isActive(instance) ? [instance] : [])
   const body = { task: taskBody(instance) }

@@ -3,7 +3,7 @@
  * docs/reference/marathon.md#launch-tokens, #backoff.
  */
 import { cleanDelays as cleaned, DELAY_CLEANUP_MS } from './backoff.ts'
-import { isInDeployment, type MarathonApi } from './books.ts'
+import { isInDeployment, type MarathonApi } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { isTerminalCondition } from './conditions.ts'
 import { nextOnGrid } from './grid.ts'
@@ -22,36 +22,36 @@ const OVERDUE_MS = 5000
 /** Arms a periodic timer on its grid, unless it is running. */
 function beat(api: MarathonApi, name: string, firstMs: number, everyMs: number): void {
   if (api.dueAt(name) !== null) return
-  const due = nextOnGrid(api.now, api.books.startedAt + firstMs, everyMs)
+  const due = nextOnGrid(api.now, api.data.startedAt + firstMs, everyMs)
   api.arm(name, due - api.now, { type: name }, { periodic: true })
 }
 
 export function startBeats(api: MarathonApi): void {
-  const { flags } = api.books.spec
+  const { flags } = api.data.spec
   beat(api, 'reconciliation', flags.reconciliationInitialDelayMs, flags.reconciliationIntervalMs)
   beat(api, 'scaleApps', flags.scaleAppsInitialDelayMs, flags.scaleAppsIntervalMs)
 }
 
 /** Called after every event: arms the timers that have something to do. */
 export function considerBeats(api: MarathonApi): void {
-  const { books } = api
-  const { flags } = books.spec
+  const { data } = api
+  const { flags } = data.spec
   const refreshMs = flags.launchTokenRefreshIntervalMs
-  if (books.tokens !== flags.launchTokens) beat(api, 'launchTokenRefresh', refreshMs, refreshMs)
-  if (books.delays.size > 0) beat(api, 'delayCleanup', DELAY_CLEANUP_MS, DELAY_CLEANUP_MS)
-  if (books.unborn.size > 0 || books.reserving.size > 0) beat(api, 'overdueTasks', OVERDUE_FIRST_MS, OVERDUE_MS)
-  if (books.lost.size > 0) {
+  if (data.tokens !== flags.launchTokens) beat(api, 'launchTokenRefresh', refreshMs, refreshMs)
+  if (data.delays.size > 0) beat(api, 'delayCleanup', DELAY_CLEANUP_MS, DELAY_CLEANUP_MS)
+  if (data.unborn.size > 0 || data.reserving.size > 0) beat(api, 'overdueTasks', OVERDUE_FIRST_MS, OVERDUE_MS)
+  if (data.lost.size > 0) {
     beat(api, 'taskLostExpunge', flags.taskLostExpungeInitialDelayMs, flags.taskLostExpungeIntervalMs)
   }
 }
 
 export function refreshTokens(api: MarathonApi): void {
-  const { books } = api
-  books.tokens = books.spec.flags.launchTokens
+  const { data } = api
+  data.tokens = data.spec.flags.launchTokens
 }
 
 export function cleanDelays(api: MarathonApi): void {
-  for (const app of cleaned(api.books, api.now)) recount(api, app)
+  for (const app of cleaned(api.data, api.now)) recount(api, app)
 }
 
 /**
@@ -59,36 +59,36 @@ export function cleanDelays(api: MarathonApi): void {
  * left to `killOverdue`. Source: MarathonSchedulerActor.scala, reconcileTasks, TaskStatusCollector.
  */
 export function reconcile(api: MarathonApi): void {
-  const { books } = api
-  const { apps, instances } = books.store
+  const { data } = api
+  const { apps, instances } = data.store
   const known = [...instances.values()].flatMap(({ task, condition, spec }) =>
     task && task.state !== null && !isTerminalCondition(condition) && apps.has(spec.app.id)
       ? openTaskIds(task).map((taskId) => ({ taskId, slaveId: task.placement.slaveId }))
       : [],
   )
-  if (known.length > 0) api.send(books.driver, 'reconcileTasks', { statuses: known })
-  api.send(books.driver, 'reconcileTasks', { statuses: [] })
+  if (known.length > 0) api.send(data.driver, 'reconcileTasks', { statuses: known })
+  api.send(data.driver, 'reconcileTasks', { statuses: [] })
   reconcileChecks(api)
   startBeats(api)
 }
 
 /** Scales an app to its target, unless a deployment affects it. Source: SchedulerActions, scale. */
 function scaleApp(api: MarathonApi, app: string): void {
-  const { books } = api
-  const spec = books.store.apps.get(app)
-  if (!spec || isInDeployment(books, app)) return
+  const { data } = api
+  const spec = data.store.apps.get(app)
+  if (!spec || isInDeployment(data, app)) return
   killSurplusOf(api, spec, 'surplus')
   startMissingOf(api, spec)
 }
 
 export function scaleApps(api: MarathonApi): void {
-  for (const app of api.books.store.apps.keys()) scaleApp(api, app)
+  for (const app of api.data.store.apps.keys()) scaleApp(api, app)
   startBeats(api)
 }
 
 /** Runs the scale checks that the event requested. */
 export function scaleTouched(api: MarathonApi): void {
-  const { toScale } = api.books
+  const { toScale } = api.data
   for (const app of toScale) {
     toScale.delete(app)
     scaleApp(api, app)
@@ -96,23 +96,23 @@ export function scaleTouched(api: MarathonApi): void {
 }
 
 /** Time within which a launch must get its first status from Mesos, or leave staging; null if it has done both. */
-function timeoutOf({ books }: MarathonApi, { condition }: InstanceRecord): number | null {
-  const { taskLaunchConfirmTimeoutMs, taskLaunchTimeoutMs } = books.spec.flags
+function timeoutOf({ data }: MarathonApi, { condition }: InstanceRecord): number | null {
+  const { taskLaunchConfirmTimeoutMs, taskLaunchTimeoutMs } = data.spec.flags
   if (condition === 'Provisioned') return taskLaunchConfirmTimeoutMs
   return condition === 'Staging' || condition === 'Starting' ? taskLaunchTimeoutMs : null
 }
 
 export function killOverdue(api: MarathonApi): void {
-  const { books } = api
-  for (const id of books.unborn) {
-    const instance = books.store.instances.get(id)
+  const { data } = api
+  for (const id of data.unborn) {
+    const instance = data.store.instances.get(id)
     const timeoutMs = instance ? timeoutOf(api, instance) : null
     if (!instance?.task || timeoutMs === null || api.now - instance.task.stagedAt <= timeoutMs) continue
     noteOverdueKill(api, instance, timeoutMs)
     terminate(api, instance, 'overdue')
   }
-  for (const id of books.reserving) {
-    const instance = books.store.instances.get(id)
+  for (const id of data.reserving) {
+    const instance = data.store.instances.get(id)
     if (instance && isReservationOverdue(instance, api.now)) forceExpunge(api, instance)
   }
 }
@@ -122,9 +122,9 @@ export function killOverdue(api: MarathonApi): void {
  * ExpungeOverdueLostTasksActor.scala.
  */
 export function expungeLost(api: MarathonApi): void {
-  const { books, now } = api
-  for (const id of books.lost) {
-    const instance = books.store.instances.get(id)
+  const { data, now } = api
+  for (const id of data.lost) {
+    const instance = data.store.instances.get(id)
     if (instance && isGivenUp(instance, now)) forceExpunge(api, instance)
   }
 }

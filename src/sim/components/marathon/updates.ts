@@ -6,7 +6,7 @@ import { parsePodTaskId, parseTaskId } from '#model/marathon/ids.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { Received } from '../../kernel/handlers.ts'
-import { type MarathonApi, instanceMachine } from './books.ts'
+import { type MarathonApi, instanceMachine } from './data.ts'
 import type { ContainerRecord, InstanceRecord } from './store.ts'
 import { conditionNamed, isAliveState, isTerminalCondition, unreachableSince } from './conditions.ts'
 import { publish, publishStatusUpdate } from './events.ts'
@@ -16,7 +16,7 @@ import { combinedStatus, hasEnded } from './podState.ts'
 /** Finds an instance by the part of the task id that contains its id. */
 function instanceOf(api: MarathonApi, taskId: string): InstanceRecord | undefined {
   const name = parseTaskId(taskId) ?? parsePodTaskId(taskId)
-  return name ? api.books.store.instances.get(name.instance) : undefined
+  return name ? api.data.store.instances.get(name.instance) : undefined
 }
 
 const LOST_STATES: ReadonlySet<string> = new Set(['TASK_UNREACHABLE', 'TASK_LOST'])
@@ -33,7 +33,7 @@ function updateOfUnknownTask(api: MarathonApi, status: TaskStatus): void {
   const { taskId, state } = status
   const ofPod = parsePodTaskId(taskId)
   // Simplified: the pods of an imported cluster continue to run, although Marathon does not know them.
-  if (ofPod && !api.books.store.podIds.has(ofPod.app)) return
+  if (ofPod && !api.data.store.podIds.has(ofPod.app)) return
   if (isAliveState(state)) return killUnknown(api, taskId)
   if (state === 'TASK_KILLING') return
   if (isTerminal(state)) noteEnded(api, taskId)
@@ -92,7 +92,7 @@ function applyStatus(api: MarathonApi, instance: InstanceRecord, status: TaskSta
   const { state, reason } = status
   const isInactive = LOST_STATES.has(state) && shouldBecomeInactive(instance, status, api.now)
   if (!isNews(instance, status, isInactive)) return
-  api.step(instanceMachine(api.books, instance.id), {
+  api.step(instanceMachine(api.data, instance.id), {
     type: state,
     status,
     reason: reason ?? null,
@@ -106,8 +106,8 @@ export function statusUpdate(api: MarathonApi, event: Received<'scheduler', 'sta
   const { taskId: task, state, reason = null } = status
   const instance = instanceOf(api, task)
   const agent = instance?.task?.placement.agent ?? ''
-  api.task({ framework: api.books.framework, task, agent, state, seenBy: 'scheduler', reason })
+  api.task({ framework: api.data.framework, task, agent, state, seenBy: 'scheduler', reason })
   if (instance) updateOfInstance(api, instance, status)
   else updateOfUnknownTask(api, status)
-  if (status.uuid !== undefined) api.send(api.books.driver, 'acknowledgeStatusUpdate', { status })
+  if (status.uuid !== undefined) api.send(api.data.driver, 'acknowledgeStatusUpdate', { status })
 }

@@ -6,7 +6,7 @@ import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { ExecutorInfo, Operation, TaskInfo } from '#model/messages/objects.ts'
 import { addResources, NO_RESOURCES, type Resources, subtractResources } from '#model/resources.ts'
 import { resourceText, resourcesIn } from '../resourceText.ts'
-import type { FrameworkRecord, MasterApi, OfferRecord } from './books.ts'
+import type { FrameworkRecord, MasterApi, OfferRecord } from './data.ts'
 import { isPartitionAware, offerNamed, pidOf } from './lookUp.ts'
 import { call } from './calls.ts'
 import { endOffer, writeEnd } from './offers.ts'
@@ -25,7 +25,7 @@ interface Launching extends LaunchGround {
 export function ACCEPT(api: MasterApi, framework: FrameworkRecord, body: MessageBodies['ACCEPT']): void {
   const error = offersError(api, framework, body.offerIds)
   if (error !== null) return refuseOffers(api, framework, body, error)
-  const offers = body.offerIds.flatMap((id) => offerNamed(api.books, id) ?? [])
+  const offers = body.offerIds.flatMap((id) => offerNamed(api.data, id) ?? [])
   const [first] = offers
   const agent = first?.agent
   if (!first || !agent?.registered) return
@@ -59,7 +59,7 @@ function offersError(api: MasterApi, framework: FrameworkRecord, ids: readonly s
   if (repeated !== undefined) return `Duplicate offer ${repeated} in offer list`
   const offers: OfferRecord[] = []
   for (const id of ids) {
-    const offer = offerNamed(api.books, id)
+    const offer = offerNamed(api.data, id)
     if (!offer) return `Offer ${id} is no longer valid`
     offers.push(offer)
   }
@@ -83,7 +83,7 @@ function offersError(api: MasterApi, framework: FrameworkRecord, ids: readonly s
  */
 function refuseOffers(api: MasterApi, framework: FrameworkRecord, body: MessageBodies['ACCEPT'], error: string): void {
   for (const id of body.offerIds) {
-    const offer = offerNamed(api.books, id)
+    const offer = offerNamed(api.data, id)
     if (offer) endOffer(api, offer, 'discard')
   }
   const state = isPartitionAware(framework) ? 'TASK_DROPPED' : 'TASK_LOST'

@@ -7,7 +7,7 @@ import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/defi
 import { agentIds } from '../../kernel/sim.ts'
 import { bothSides } from '../operations.ts'
 import { SECOND } from '../schedulerInstances.ts'
-import type { MasterBooks } from './books.ts'
+import type { MasterData } from './data.ts'
 import type { OPERATOR_EFFECTS } from './leading.ts'
 import { masterProcess } from './master.ts'
 import { operatorReservation, slaveIdBy, tornDown, unusedOf, volumesToDestroy } from './operator.ts'
@@ -15,7 +15,7 @@ import { quotaError } from './quota.ts'
 import { staticError } from './reservations.ts'
 import { roleError } from './roleNames.ts'
 
-type Check<A extends ActionName> = (books: MasterBooks, action: ActionOf<A>) => ActionRefusal | null
+type Check<A extends ActionName> = (data: MasterData, action: ActionOf<A>) => ActionRefusal | null
 
 /** Actions at 0 ms come before the start of the cluster. */
 function notUp({ now }: ActionApi): ActionRefusal {
@@ -30,31 +30,31 @@ function operator<A extends keyof typeof OPERATOR_EFFECTS>(refusal: Check<A>): A
       const state = api.stateOf('master')
       if (state === 'contending') return refuse('masterNotElected')
       if (state !== 'leading') return refuse('masterRecovering')
-      return refusal(api.booksOf('master') as MasterBooks, action)
+      return refusal(api.dataOf('master') as MasterData, action)
     },
     perform: (api, { atMs: _atMs, do: type, ...keys }) => void api.step('master', { type, ...keys }),
   }
 }
 
-function unknownAgent(books: MasterBooks, { agent }: { readonly agent: string }): ActionRefusal | null {
-  return slaveIdBy(books, agent) === undefined ? refuse('unknownAgent', { agent }) : null
+function unknownAgent(data: MasterData, { agent }: { readonly agent: string }): ActionRefusal | null {
+  return slaveIdBy(data, agent) === undefined ? refuse('unknownAgent', { agent }) : null
 }
 
 /** Possible also while the agent is disconnected: it is deactivated when it returns. */
-function deactivationRefusal(books: MasterBooks, action: ActionOf<'deactivateAgent'>): ActionRefusal | null {
-  const isOff = books.deactivated.has(slaveIdBy(books, action.agent) ?? '')
-  return unknownAgent(books, action) ?? (isOff ? refuse('agentDeactivated', { agent: action.agent }) : null)
+function deactivationRefusal(data: MasterData, action: ActionOf<'deactivateAgent'>): ActionRefusal | null {
+  const isOff = data.deactivated.has(slaveIdBy(data, action.agent) ?? '')
+  return unknownAgent(data, action) ?? (isOff ? refuse('agentDeactivated', { agent: action.agent }) : null)
 }
 
-function reactivationRefusal(books: MasterBooks, action: ActionOf<'reactivateAgent'>): ActionRefusal | null {
-  const slaveId = slaveIdBy(books, action.agent)
-  if (slaveId === undefined) return unknownAgent(books, action)
-  if (books.draining.get(slaveId)?.state === 'DRAINING') return refuse('agentDraining', { agent: action.agent })
-  return books.deactivated.has(slaveId) ? null : refuse('agentNotDeactivated', { agent: action.agent })
+function reactivationRefusal(data: MasterData, action: ActionOf<'reactivateAgent'>): ActionRefusal | null {
+  const slaveId = slaveIdBy(data, action.agent)
+  if (slaveId === undefined) return unknownAgent(data, action)
+  if (data.draining.get(slaveId)?.state === 'DRAINING') return refuse('agentDraining', { agent: action.agent })
+  return data.deactivated.has(slaveId) ? null : refuse('agentNotDeactivated', { agent: action.agent })
 }
 
-function reservationRefusal(books: MasterBooks, action: ActionOf<'reserve' | 'unreserve'>): ActionRefusal | null {
-  const agent = books.agentAt.get(action.agent)
+function reservationRefusal(data: MasterData, action: ActionOf<'reserve' | 'unreserve'>): ActionRefusal | null {
+  const agent = data.agentAt.get(action.agent)
   if (!agent) return refuse('agentNotRegistered', { agent: action.agent })
   if (action.role === '*') return refuse('reserveForStar')
   const error = roleError(action.role)
@@ -71,8 +71,8 @@ function reservationRefusal(books: MasterBooks, action: ActionOf<'reserve' | 'un
   return refuseVerbatim(staticError({ name: agent.name, reserved }, operation))
 }
 
-function teardownRefusal(books: MasterBooks, { framework, frameworkId }: ActionOf<'teardown'>): ActionRefusal | null {
-  const isKnown = tornDown(books, { framework, frameworkId }).length > 0
+function teardownRefusal(data: MasterData, { framework, frameworkId }: ActionOf<'teardown'>): ActionRefusal | null {
+  const isKnown = tornDown(data, { framework, frameworkId }).length > 0
   return isKnown ? null : refuse('unknownFramework', { framework: frameworkId ?? framework })
 }
 
@@ -91,7 +91,7 @@ function restart(api: ActionApi): void {
 }
 
 function crash(api: ActionApi): void {
-  const { session } = api.booksOf('master') as MasterBooks
+  const { session } = api.dataOf('master') as MasterData
   if (api.stateOf('master') !== 'contending') session.diedAt = api.now
   api.endProcess('master')
 }
@@ -133,5 +133,5 @@ export const MASTER_ACTIONS: ActionTable<keyof typeof OPERATOR_EFFECTS | 'crashM
   setWeight: operator(
     (_, { role, weight }) => refuseVerbatim(roleError(role)) ?? (weight > 0 ? null : refuse('badWeight')),
   ),
-  setQuota: operator((books, action) => refuseVerbatim(quotaError(books, action))),
+  setQuota: operator((data, action) => refuseVerbatim(quotaError(data, action))),
 }

@@ -7,7 +7,7 @@ import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { MessageEvent, Received } from '../../kernel/handlers.ts'
 import { resourceText, resourcesIn, withReserved } from '../resourceText.ts'
-import type { AgentRecord, FrameworkRecord, MasterApi } from './books.ts'
+import type { AgentRecord, FrameworkRecord, MasterApi } from './data.ts'
 import { agentMachine, frameworkMachine, freeKey, isAgentConnected, observerOf, offersOn, lastPart } from './lookUp.ts'
 import { call } from './calls.ts'
 import { usedParts } from './holdings.ts'
@@ -27,7 +27,7 @@ export function slaveIdOf(api: MasterApi): string {
 /** Record of a registered agent, whose machine's effect runs. */
 export function recordOf(api: MasterApi): AgentRecord {
   const id = slaveIdOf(api)
-  return must(api.books.agents.get(id), `the agent ${id} is registered`)
+  return must(api.data.agents.get(id), `the agent ${id} is registered`)
 }
 
 export function keyOf(api: MasterApi): string {
@@ -44,7 +44,7 @@ export function spawnAgent(api: MasterApi, name: string, slaveId: string): strin
   if (before !== null && HISTORY.has(before)) api.remove(own)
   const key = freeKey(api, 'agent', name, lastPart(slaveId))
   const input: AgentContext = { id: slaveId, reregisterTimeoutMs: api.scenario.master.agentReregisterTimeoutMs }
-  api.books.names.set(slaveId, name)
+  api.data.names.set(slaveId, name)
   api.spawn('master/agent', agentMachine({ key }), input)
   return key
 }
@@ -53,19 +53,19 @@ const HISTORY: ReadonlySet<string> = new Set(['removed', 'gone', 'unreachable'])
 
 /** Registers an agent without an id. Source: registerSlave. */
 export function RegisterSlaveMessage(api: MasterApi, event: Received<'master', 'RegisterSlaveMessage'>): void {
-  const { books } = api
+  const { data } = api
   const name = event.from ?? ''
   const { slave } = event.body
-  if (books.registering.has(name) || isDown(api, name) || !isAcceptable(api, event.body)) return
-  const known = books.agentAt.get(name)
+  if (data.registering.has(name) || isDown(api, name) || !isAcceptable(api, event.body)) return
+  const known = data.agentAt.get(name)
   if (known) {
     const resent = isAgentConnected(api, known)
     api.step(agentMachine(known), event)
     if (resent) return
   }
-  const slaveId = `${books.info.id}-S${books.nextAgent}`
-  books.nextAgent += 1
-  books.registering.add(name)
+  const slaveId = `${data.info.id}-S${data.nextAgent}`
+  data.nextAgent += 1
+  data.registering.add(name)
   const key = spawnAgent(api, name, slaveId)
   api.step(agentMachine({ key }), { ...event, body: { ...event.body, slave: { ...slave, id: slaveId } } })
 }
@@ -95,7 +95,7 @@ export function writeAdmit(api: MasterApi, event: Received<'master', 'RegisterSl
 export function admit(api: MasterApi, event: MessageEvent<'written', MessageBodies['RegisterSlaveMessage']>): void {
   const { body } = event
   const agent = register(api, event['name'] as string, body)
-  api.books.registering.delete(agent.name)
+  api.data.registering.delete(agent.name)
   watchAgent(api, agent)
   tellAllocator(api, agent)
   tellRegistered(api)
@@ -106,9 +106,9 @@ type Registering = Pick<
   'slave' | 'agentCapabilities' | 'checkpointedResources'
 >
 
-/** Adds an agent to the books. Its machine `master/agent` is registered already, or will be at once. */
+/** Adds an agent to the data. Its machine `master/agent` is registered already, or will be at once. */
 export function register(api: MasterApi, name: string, body: Registering): AgentRecord {
-  const { books } = api
+  const { data } = api
   const { slave: info, agentCapabilities: capabilities, checkpointedResources } = body
   const reserved = resourcesIn(checkpointedResources ?? '')
   const agent: AgentRecord = {
@@ -134,11 +134,11 @@ export function register(api: MasterApi, name: string, body: Registering): Agent
     registeredAt: api.now,
     reregisteredAt: null,
   }
-  books.named.length = 0
-  books.agents.set(agent.id, agent)
-  books.agentAt.set(name, agent)
-  books.names.set(agent.id, name)
-  books.touched.add(agent.id)
+  data.named.length = 0
+  data.agents.set(agent.id, agent)
+  data.agentAt.set(name, agent)
+  data.names.set(agent.id, name)
+  data.touched.add(agent.id)
   return agent
 }
 
@@ -159,7 +159,7 @@ export function tellAllocator(api: MasterApi, agent: AgentRecord): void {
   const { name, info, capabilities, total } = agent
   const body = { agent: name, slaveInfo: info, capabilities, total: resourceText(total), used: usedParts(agent) }
   call(api, 'addSlave', { ...body, ...unavailabilityOf(api, name) })
-  if (api.books.deactivated.has(agent.id)) call(api, 'deactivateSlave', { agent: name })
+  if (api.data.deactivated.has(agent.id)) call(api, 'deactivateSlave', { agent: name })
 }
 
 export function connectionOf(api: MasterApi): { readonly totalPingTimeoutSeconds: number } {
@@ -182,7 +182,7 @@ export function disconnect(api: MasterApi): void {
 /** Ends tasks of frameworks without checkpoints: they are assumed to have ended with the agent. */
 export function loseUncheckpointed(api: MasterApi): void {
   const agent = recordOf(api)
-  for (const framework of api.books.frameworks.values())
+  for (const framework of api.data.frameworks.values())
     if (!framework.info.checkpoint) loseFrameworkOn(api, agent, framework)
 }
 
@@ -195,11 +195,11 @@ function loseFrameworkOn(api: MasterApi, agent: AgentRecord, framework: Framewor
 
 /** Called when a process that the master linked to has ended. */
 export function exited(api: MasterApi, event: SimEvent): void {
-  const { books } = api
+  const { data } = api
   const peer = event.peer ?? ''
-  for (const framework of books.frameworks.values())
+  for (const framework of data.frameworks.values())
     if (framework.pid === peer) api.step(frameworkMachine(framework), event)
-  const agent = books.agentAt.get(peer)
+  const agent = data.agentAt.get(peer)
   if (agent) api.step(agentMachine(agent), event)
 }
 
@@ -210,7 +210,7 @@ export function exited(api: MasterApi, event: SimEvent): void {
  */
 export function UpdateSlaveMessage(api: MasterApi, event: Received<'master', 'UpdateSlaveMessage'>): void {
   const { slaveId, total, operations = [] } = event.body
-  const agent = api.books.agents.get(slaveId)
+  const agent = api.data.agents.get(slaveId)
   if (!agent) return
   const reported = new Set(operations)
   const missing = [...agent.operations].filter((uuid) => !reported.has(uuid))
@@ -221,7 +221,7 @@ export function UpdateSlaveMessage(api: MasterApi, event: Received<'master', 'Up
   agent.operations = new Set([...missing, ...operations])
   if (total !== undefined && total !== resourceText(agent.total)) {
     agent.total = resourcesIn(total)
-    api.books.touched.add(agent.id)
+    api.data.touched.add(agent.id)
     for (const offer of offersOn(agent)) endOffer(api, offer, 'rescind')
     call(api, 'updateSlave', { agent: agent.name, slaveInfo: agent.info, total })
   }

@@ -7,7 +7,7 @@ import { devolve } from '#model/dialects.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { Effect } from '../../kernel/definition.ts'
 import { type MessageEvent, on } from '../../kernel/handlers.ts'
-import type { FrameworkRecord, MasterApi } from './books.ts'
+import type { FrameworkRecord, MasterApi } from './data.ts'
 import { frameworkMachine, isConnected } from './lookUp.ts'
 
 type FromFramework = { readonly frameworkId: string }
@@ -29,9 +29,9 @@ export function onCall<Name extends keyof MessageBodies>(
 
 function callerOf(api: MasterApi, event: MessageEvent<string, FromFramework>): FrameworkRecord | null {
   const { frameworkId } = event.body
-  const framework = api.books.frameworks.get(frameworkId)
+  const framework = api.data.frameworks.get(frameworkId)
   if (!framework) {
-    const isOver = api.books.completedFrameworks.get(frameworkId)?.v1 === true
+    const isOver = api.data.completedFrameworks.get(frameworkId)?.v1 === true
     if (isOver) api.send(event.from ?? '', '400', { message: 'Framework cannot be found' })
     return null
   }

@@ -6,7 +6,7 @@ import { EPOCH_MS, NANOS_PER_MS } from '#base/units.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { durationText } from '../durationText.ts'
-import type { AgentRecord, MasterApi, TaskRecord } from './books.ts'
+import type { AgentRecord, MasterApi, TaskRecord } from './data.ts'
 import { agentMachine, isPartitionAware, observerOf } from './lookUp.ts'
 import { call } from './calls.ts'
 import { writeGone } from './holdings.ts'
@@ -22,7 +22,7 @@ const MARKED_GONE = { message: 'Agent has been marked gone' }
 
 export function writeUnreachable(api: MasterApi, event: SimEvent): void {
   const slaveId = slaveIdOf(api)
-  const name = api.books.names.get(slaveId) ?? ''
+  const name = api.data.names.get(slaveId) ?? ''
   const { agentReregisterTimeoutMs } = api.scenario.master
   const cause =
     event.type === 'notBack'
@@ -37,12 +37,12 @@ export function writeUnreachable(api: MasterApi, event: SimEvent): void {
  * partition-aware. Source: __removeSlave.
  */
 export function becomeUnreachable(api: MasterApi, event: SimEvent): void {
-  const { books } = api
+  const { data } = api
   const slaveId = slaveIdOf(api)
-  const agent = books.agents.get(slaveId)
+  const agent = data.agents.get(slaveId)
   const atMs = event['atMs'] as number
-  books.recovered.delete(slaveId)
-  books.unreachable.set(slaveId, { name: books.names.get(slaveId) ?? '', atMs })
+  data.recovered.delete(slaveId)
+  data.unreachable.set(slaveId, { name: data.names.get(slaveId) ?? '', atMs })
   if (agent) leave(api, agent, (task) => loseTask(api, task, event['cause'] as string, atMs))
   else tellAllSlaveLost(api, slaveId)
 }
@@ -59,11 +59,11 @@ function loseTask(api: MasterApi, task: TaskRecord, message: string, atMs: numbe
 
 /** Removes a registered agent with its executors and offers. The allocator releases all resources held there. */
 function leave(api: MasterApi, agent: AgentRecord, giveUp: (task: TaskRecord) => void): void {
-  const { books } = api
+  const { data } = api
   call(api, 'removeSlave', { agent: agent.name })
-  books.agents.delete(agent.id)
+  data.agents.delete(agent.id)
   agent.registered = false
-  if (books.agentAt.get(agent.name) === agent) books.agentAt.delete(agent.name)
+  if (data.agentAt.get(agent.name) === agent) data.agentAt.delete(agent.name)
   api.unlink(agent.name)
   if (api.has(observerOf(agent))) api.remove(observerOf(agent))
   for (const task of agent.tasks.values()) giveUp(task)
@@ -92,23 +92,23 @@ export function writeRemoval(api: MasterApi, cause: string): void {
  * lost, also those of partition-aware frameworks.
  */
 export function becomeRemoved(api: MasterApi, event: SimEvent): void {
-  const { books } = api
+  const { data } = api
   const agent = recordOf(api)
   const message = `Agent ${agent.info.hostname} removed: ${event['cause'] as string}`
-  books.draining.delete(agent.id)
-  books.deactivated.delete(agent.id)
+  data.draining.delete(agent.id)
+  data.deactivated.delete(agent.id)
   leave(api, agent, (task) => endAndTell(api, task, { state: 'TASK_LOST', reason: REMOVED, message }, true))
 }
 
 export function UnregisterSlaveMessage(api: MasterApi, event: Received<'master', 'UnregisterSlaveMessage'>): void {
   const { slaveId } = event.body
-  const agent = api.books.agents.get(slaveId)
+  const agent = api.data.agents.get(slaveId)
   if (agent && agent.name === event.from) api.step(agentMachine(agent), event)
 }
 
 export function writeGoneToRegistry(api: MasterApi): void {
   const slaveId = slaveIdOf(api)
-  const name = api.books.names.get(slaveId) ?? ''
+  const name = api.data.names.get(slaveId) ?? ''
   apply(api, { kind: 'markGone', key: keyOf(api), slaveId, name, atMs: api.now })
 }
 
@@ -118,18 +118,18 @@ export function writeGoneToRegistry(api: MasterApi): void {
  * (MESOS-9739). Source: markGone, __removeSlave.
  */
 export function becomeGone(api: MasterApi): void {
-  const { books } = api
+  const { data } = api
   const slaveId = slaveIdOf(api)
-  const agent = books.agents.get(slaveId)
-  books.gone.add(slaveId)
-  if (books.recovered.has(slaveId)) return
-  books.draining.delete(slaveId)
-  books.deactivated.delete(slaveId)
+  const agent = data.agents.get(slaveId)
+  data.gone.add(slaveId)
+  if (data.recovered.has(slaveId)) return
+  data.draining.delete(slaveId)
+  data.deactivated.delete(slaveId)
   if (agent) {
     api.send(agent.name, 'ShutdownMessage', MARKED_GONE)
     leave(api, agent, (task) => tellTaskGone(api, task))
-  } else if (books.unreachable.delete(slaveId))
-    for (const framework of books.frameworks.values())
+  } else if (data.unreachable.delete(slaveId))
+    for (const framework of data.frameworks.values())
       for (const task of framework.unreachable.values()) if (task.slaveId === slaveId) tellTaskGone(api, task)
 }
 

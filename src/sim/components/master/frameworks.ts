@@ -5,7 +5,7 @@
 import { must } from '#base/assert.ts'
 import type { SimEvent, Effects } from '../../kernel/definition.ts'
 import { type Received, on } from '../../kernel/handlers.ts'
-import type { FrameworkRecord, MasterApi } from './books.ts'
+import type { FrameworkRecord, MasterApi } from './data.ts'
 import { writeTouched, usedParts } from './holdings.ts'
 import { frameworkMachine, offersOf } from './lookUp.ts'
 import { call } from './calls.ts'
@@ -17,7 +17,7 @@ import { HEARTBEAT_MS, tellError, tellRegistered } from './tell.ts'
 /** The framework whose machine's effect runs. */
 function selfOf(api: MasterApi): FrameworkRecord {
   const { id } = api.context as { readonly id: string }
-  return must(api.books.frameworks.get(id), `the master knows the framework ${id}`)
+  return must(api.data.frameworks.get(id), `the master knows the framework ${id}`)
 }
 
 /** Stores the properties of the framework's new subscription. */
@@ -33,7 +33,7 @@ function adopt(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>): void {
 /** Makes the sender's address that of the framework, and links to it. */
 function take(api: MasterApi, event: SimEvent): void {
   const framework = selfOf(api)
-  const { frameworkAt } = api.books
+  const { frameworkAt } = api.data
   if (framework.pid !== '' && framework.pid !== event.from) {
     api.unlink(framework.pid)
     frameworkAt.delete(framework.pid)
@@ -48,7 +48,7 @@ function take(api: MasterApi, event: SimEvent): void {
 function addToAllocator(api: MasterApi, framework: FrameworkRecord, active: boolean): void {
   const { id, info } = framework
   const used: { agent: string; role: string; resources: string }[] = []
-  for (const agent of api.books.agents.values()) {
+  for (const agent of api.data.agents.values()) {
     if (!agent.used.has(id)) continue
     for (const { role, resources } of usedParts(agent, id)) used.push({ agent: agent.name, role, resources })
   }
@@ -73,7 +73,7 @@ function update(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>): void {
 export function tellAllocator(api: MasterApi, framework: FrameworkRecord): void {
   const { id, info } = framework
   call(api, 'updateFramework', { frameworkId: id, frameworkInfo: info, ...offerSettings(framework) })
-  for (const offer of offersOf(api.books, framework))
+  for (const offer of offersOf(api.data, framework))
     if (!info.roles.includes(offer.role)) endOffer(api, offer, 'rescind')
 }
 
@@ -97,7 +97,7 @@ function heartbeat(api: MasterApi): void {
  */
 export function updateOnAgents(api: MasterApi, { id, pid, info, v1 }: FrameworkRecord): void {
   const body = { frameworkId: id, pid: v1 ? '' : pid, frameworkInfo: info }
-  for (const agent of api.books.agents.values()) api.send(agent.name, 'UpdateFrameworkMessage', body)
+  for (const agent of api.data.agents.values()) api.send(agent.name, 'UpdateFrameworkMessage', body)
 }
 
 /** Notifies the old instance that it was taken over, unless the new one has the same address. */
@@ -116,12 +116,12 @@ function refuseDisconnected(api: MasterApi): void {
 function tellDisconnected(api: MasterApi): void {
   const { pid, v1 } = selfOf(api)
   api.cancel('heartbeat')
-  api.books.frameworkAt.delete(pid)
+  api.data.frameworkAt.delete(pid)
   if (!v1) tellError(api, pid, false, 'Framework disconnected')
 }
 
 function endOffers(api: MasterApi, type: 'rescind' | 'discard'): void {
-  for (const offer of offersOf(api.books, selfOf(api))) endOffer(api, offer, type)
+  for (const offer of offersOf(api.data, selfOf(api))) endOffer(api, offer, type)
   removeInverseOf(api, selfOf(api), type === 'rescind')
 }
 
@@ -130,26 +130,26 @@ function endOffers(api: MasterApi, type: 'rescind' | 'discard'): void {
  * scheduler's stream is closed. Source: removeFramework.
  */
 function removeFramework(api: MasterApi): void {
-  const { books } = api
+  const { data } = api
   const framework = selfOf(api)
   api.cancel('heartbeat')
-  for (const agent of books.agents.values())
+  for (const agent of data.agents.values())
     api.send(agent.name, 'ShutdownFrameworkMessage', { frameworkId: framework.id })
   removeTasksOf(api, framework)
-  for (const agent of books.agents.values()) removeExecutorsOf(api, agent, framework.id, false)
+  for (const agent of data.agents.values()) removeExecutorsOf(api, agent, framework.id, false)
   call(api, 'pause', {})
   call(api, 'removeFramework', { frameworkId: framework.id })
   call(api, 'resume', {})
   if (framework.pid !== '') {
     api.unlink(framework.pid)
-    books.frameworkAt.delete(framework.pid)
+    data.frameworkAt.delete(framework.pid)
     if (framework.v1) api.hangUp(framework.pid)
   }
-  books.frameworks.delete(framework.id)
+  data.frameworks.delete(framework.id)
   framework.unregisteredAt = api.now
   // The last 50 are kept, so that they cannot subscribe again.
-  books.completedFrameworks.set(framework.id, framework)
-  dropOldest(books.completedFrameworks, api.scenario.master.maxCompletedFrameworks)
+  data.completedFrameworks.set(framework.id, framework)
+  dropOldest(data.completedFrameworks, api.scenario.master.maxCompletedFrameworks)
   writeTouched(api)
 }
 
@@ -166,7 +166,7 @@ export function DeactivateFrameworkMessage(
   event: Received<'master', 'DeactivateFrameworkMessage'>,
 ): void {
   const { frameworkId } = event.body
-  const framework = api.books.frameworks.get(frameworkId)
+  const framework = api.data.frameworks.get(frameworkId)
   if (framework && framework.pid === event.from) api.step(frameworkMachine(framework), event)
 }
 

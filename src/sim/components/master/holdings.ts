@@ -1,23 +1,23 @@
-/** Resources of an agent that are held by offers, tasks and executors, and their timelines. */
+/** Resources of an agent that are held by offers, tasks and executors, and their series. */
 import type { UsedPart } from '#model/messages/allocatorBodies.ts'
 import { addResources, NO_RESOURCES, subtractResources, type Resources } from '#model/resources.ts'
 import { type AgentPoint, agentSeries, type TaskPoint, taskSeries } from '#model/trace/series.ts'
 import type { Effect } from '../../kernel/definition.ts'
 import { wrapping } from '../../kernel/handlers.ts'
 import { resourceText } from '../resourceText.ts'
-import type { AgentRecord, MasterApi, TaskRecord } from './books.ts'
+import type { AgentRecord, MasterApi, TaskRecord } from './data.ts'
 import { isAgentActive, offersOn } from './lookUp.ts'
 
 export function occupy(api: MasterApi, agent: AgentRecord, frameworkId: string, resources: Resources): void {
   agent.used.set(frameworkId, addResources(agent.used.get(frameworkId) ?? NO_RESOURCES, resources))
-  api.books.touched.add(agent.id)
+  api.data.touched.add(agent.id)
 }
 
 export function vacate(api: MasterApi, agent: AgentRecord, frameworkId: string, resources: Resources): void {
   const left = subtractResources(agent.used.get(frameworkId) ?? NO_RESOURCES, resources)
   if (left.length === 0) agent.used.delete(frameworkId)
   else agent.used.set(frameworkId, left)
-  api.books.touched.add(agent.id)
+  api.data.touched.add(agent.id)
 }
 
 /** Resources of an agent's tasks and executors by framework and role. `only`: id of a single framework. */
@@ -39,7 +39,7 @@ export function usedParts(agent: AgentRecord, only?: string): UsedPart[] {
 }
 
 function named(api: MasterApi, frameworkId: string): string {
-  return api.books.frameworks.get(frameworkId)?.name ?? frameworkId
+  return api.data.frameworks.get(frameworkId)?.name ?? frameworkId
 }
 
 /** Sums resources by the framework's name: a framework is registered twice if its scheduler lost its id. */
@@ -65,11 +65,11 @@ function seriesOf(api: MasterApi, agent: AgentRecord): number {
   return agent.series
 }
 
-/** Writes the timelines of all agents that the event has changed. */
+/** Writes the series of all agents that the event has changed. */
 export function writeTouched(api: MasterApi): void {
-  const { touched, agents } = api.books
+  const { touched, agents } = api.data
   if (touched.size === 0) return
-  if (!api.timelines) return touched.clear()
+  if (!api.recordsSeries) return touched.clear()
   for (const id of touched) {
     const agent = agents.get(id)
     if (agent) api.point(seriesOf(api, agent), isAgentActive(api, agent) ? 1 : 0, agentPoint(api, agent))
@@ -77,7 +77,7 @@ export function writeTouched(api: MasterApi): void {
   touched.clear()
 }
 
-/** Wraps an effect so that the timelines of the agents that it changed are written once after it. */
+/** Wraps an effect so that the series of the agents that it changed are written once after it. */
 export function thenWritten(run: Effect<MasterApi>): Effect<MasterApi> {
   return wrapping(run, (api, event, params) => {
     run(api, event, params)
@@ -97,7 +97,7 @@ export function writeGone(api: MasterApi, agent: AgentRecord): void {
  */
 export function writeTask(api: MasterApi, task: TaskRecord, live: boolean): void {
   const framework = named(api, task.frameworkId)
-  const agent = api.books.names.get(task.slaveId) ?? task.slaveId
+  const agent = api.data.names.get(task.slaveId) ?? task.slaveId
   const { state, reason } = task
   const known = `${state} ${reason ?? ''}`
   if (known !== task.recorded) api.task({ framework, task: task.taskId, agent, state, seenBy: 'master', reason })
@@ -110,6 +110,6 @@ export function writeTask(api: MasterApi, task: TaskRecord, live: boolean): void
     reason,
     resources: resourceText(task.resources),
   }
-  const key = api.books.frameworks.get(task.frameworkId)?.key ?? framework
+  const key = api.data.frameworks.get(task.frameworkId)?.key ?? framework
   api.point(taskSeries(key, task.taskId), live ? 1 : 0, body)
 }

@@ -4,8 +4,8 @@ import { resourcesOf } from '#model/resources.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { addAgent } from '../../allocator/agents.ts'
 import type { WorldView } from '../../kernel/definition.ts'
-import { AllocatorBooks, type FilterEntry } from '../allocator/books.ts'
-import { type AgentRecord, type FrameworkRecord, MasterBooks, type OfferRecord } from './books.ts'
+import { AllocatorData, type FilterEntry } from '../allocator/data.ts'
+import { type AgentRecord, type FrameworkRecord, MasterData, type OfferRecord } from './data.ts'
 import { putOffer } from './lookUp.ts'
 import { MASTER_INVARIANTS } from './invariants.ts'
 
@@ -39,17 +39,17 @@ function anAgent(): AgentRecord {
   }
 }
 
-/** Creates a master and an allocator with consistent books for one agent. */
+/** Creates a master and an allocator with consistent data for one agent. */
 function aWorld() {
-  const master = new MasterBooks()
-  const allocator = new AllocatorBooks(scenario)
+  const master = new MasterData()
+  const allocator = new AllocatorData(scenario)
   const agent = anAgent()
   master.agents.set(agent.id, agent)
   addAgent(allocator.state, { agent: 'a', resources: agent.total })
   const view: WorldView = {
     now: 0,
     scenario,
-    booksOf: (id) => (id === 'master' ? master : id === 'allocator' ? allocator : null),
+    dataOf: (id) => (id === 'master' ? master : id === 'allocator' ? allocator : null),
     stateOf: () => 'outstanding',
     ids: () => [],
   }
@@ -103,7 +103,7 @@ function anOffer(agent: AgentRecord, id: string): OfferRecord {
 }
 
 describe('the invariants', () => {
-  it('report nothing for consistent books', () => {
+  it('report nothing for consistent data', () => {
     expect(aWorld().faults()).toEqual([])
   })
 

@@ -1,17 +1,17 @@
-/** Invariants of the master's books and the allocator's. */
+/** Invariants of the master's data and the allocator's. */
 import { valuesIn } from '#base/window.ts'
 import { addResources, containsResources, equalResources, NO_RESOURCES, subtractResources } from '#model/resources.ts'
 import type { Grant } from '../../allocator/plan.ts'
 import { agentUsage } from '../../allocator/views.ts'
 import type { Invariant, WorldView } from '../../kernel/definition.ts'
-import type { AllocatorBooks } from '../allocator/books.ts'
+import type { AllocatorData } from '../allocator/data.ts'
 import { firstError } from '../define.ts'
 import { resourceText, resourcesIn, sumOf } from '../resourceText.ts'
-import type { AgentRecord, MasterBooks } from './books.ts'
+import type { AgentRecord, MasterData } from './data.ts'
 import { offersOn, offeredOn } from './lookUp.ts'
 
-function booksOf(view: WorldView): MasterBooks | null {
-  return view.booksOf('master') as MasterBooks | null
+function dataOf(view: WorldView): MasterData | null {
+  return view.dataOf('master') as MasterData | null
 }
 
 /** Checks that offers, tasks and executors together hold at most the agent's total. */
@@ -32,15 +32,15 @@ function usedError(agent: AgentRecord): string | null {
 
 const RESOURCES: Invariant = {
   name: 'resources are conserved on every agent',
-  check: (view) => firstError(booksOf(view)?.agents.values() ?? [], (agent) => heldError(agent) ?? usedError(agent)),
+  check: (view) => firstError(dataOf(view)?.agents.values() ?? [], (agent) => heldError(agent) ?? usedError(agent)),
 }
 
-/** Whether all messages between master and allocator are handled. Otherwise their books may differ. */
-function isSettled(master: MasterBooks, allocator: AllocatorBooks): boolean {
+/** Whether all messages between master and allocator are handled. Otherwise their data may differ. */
+function isSettled(master: MasterData, allocator: AllocatorData): boolean {
   return master.callsToAllocator === allocator.callsHandled && allocator.callbacksToMaster === master.callbacksHandled
 }
 
-function allocatorError(allocator: AllocatorBooks, agent: AgentRecord): string | null {
+function allocatorError(allocator: AllocatorData, agent: AgentRecord): string | null {
   const usage = agentUsage(allocator.state, agent.name)
   const launched = sumOf(usage.held.map((row) => row.launched))
   const offered = sumOf(usage.held.map((row) => row.offered))
@@ -58,8 +58,8 @@ function allocatorError(allocator: AllocatorBooks, agent: AgentRecord): string |
 const SAME_SUMS: Invariant = {
   name: 'the allocator counts what the master counts',
   check: (view) => {
-    const master = booksOf(view)
-    const allocator = view.booksOf('allocator') as AllocatorBooks | null
+    const master = dataOf(view)
+    const allocator = view.dataOf('allocator') as AllocatorData | null
     if (!master || !allocator || !isSettled(master, allocator)) return null
     return firstError(master.agents.values(), (agent) => allocatorError(allocator, agent))
   },
@@ -72,18 +72,18 @@ const SAME_SUMS: Invariant = {
 const OFFERS: Invariant = {
   name: 'an offer is in exactly one state and offered once',
   check: (view) => {
-    const books = booksOf(view)
-    if (!books) return null
+    const data = dataOf(view)
+    if (!data) return null
     let ofFrameworks = 0
-    for (const framework of books.frameworks.values()) ofFrameworks += framework.offers
+    for (const framework of data.frameworks.values()) ofFrameworks += framework.offers
     let ofAgents = 0
-    for (const agent of books.agents.values()) ofAgents += offersOn(agent).length
-    if (ofFrameworks !== books.offers.size || ofAgents !== books.offers.size)
-      return `${books.offers.size} offers are out, frameworks have ${ofFrameworks}, agents ${ofAgents}`
-    for (const offer of valuesIn(books.offers)) {
+    for (const agent of data.agents.values()) ofAgents += offersOn(agent).length
+    if (ofFrameworks !== data.offers.size || ofAgents !== data.offers.size)
+      return `${data.offers.size} offers are out, frameworks have ${ofFrameworks}, agents ${ofAgents}`
+    for (const offer of valuesIn(data.offers)) {
       const state = offer.machine?.state.value ?? 'nothing'
       if (state !== 'outstanding') return `${offer.key} is out, its machine says ${state}`
-      if (books.frameworks.get(offer.framework.id) !== offer.framework) return `${offer.key} is not its framework's`
+      if (data.frameworks.get(offer.framework.id) !== offer.framework) return `${offer.key} is not its framework's`
     }
     return null
   },
@@ -93,19 +93,19 @@ const OFFERS: Invariant = {
 const FILTERS: Invariant = {
   name: 'no offer is made against a filter',
   check: (view) => {
-    const books = view.booksOf('allocator') as AllocatorBooks | null
-    if (!books || books.last.at !== view.now) return null
-    return firstError(books.last.grants, (grant) => filterError(books, grant))
+    const data = view.dataOf('allocator') as AllocatorData | null
+    if (!data || data.last.at !== view.now) return null
+    return firstError(data.last.grants, (grant) => filterError(data, grant))
   },
 }
 
-function filterError(books: AllocatorBooks, { framework, role, agent, resources }: Grant): string | null {
-  const own = books.filters.get(framework)
+function filterError(data: AllocatorData, { framework, role, agent, resources }: Grant): string | null {
+  const own = data.filters.get(framework)
   if (!own) return null
   for (const filter of valuesIn(own)) {
-    if (filter.agent !== agent || filter.role !== role || filter.run >= books.last.run) continue
+    if (filter.agent !== agent || filter.role !== role || filter.run >= data.last.run) continue
     if (containsResources(resourcesIn(filter.resources), resources))
-      return `${books.names.get(framework) ?? framework} refused ${filter.resources} of ${agent} and is offered it`
+      return `${data.names.get(framework) ?? framework} refused ${filter.resources} of ${agent} and is offered it`
   }
   return null
 }

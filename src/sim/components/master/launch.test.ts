@@ -293,7 +293,7 @@ describe('RECONCILE', () => {
     return after(lines, 150).flatMap((line) => /Message (\w+ \w+) REASON_RECONCILIATION/.exec(line)?.[1] ?? [])
   }
 
-  it('answers according to the master’s books, with states that the framework supports', () => {
+  it('answers according to the master’s data, with states that the framework supports', () => {
     expect(answers(AWARE)).toEqual([
       't TASK_STARTING',
       't TASK_STARTING',

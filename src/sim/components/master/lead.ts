@@ -7,7 +7,7 @@ import { nextInt } from '#base/rng.ts'
 import { formatResources } from '#model/resources.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
-import type { MasterApi, Session } from './books.ts'
+import type { MasterApi, Session } from './data.ts'
 import { agentMachine } from './lookUp.ts'
 import { spawnAgent } from './agents.ts'
 import { call } from './calls.ts'
@@ -17,9 +17,9 @@ import type { Registry } from './registry.ts'
 const FETCH_MS = [0, 1] as const
 
 /** Time until the session of the last leader expires, ms. */
-function sessionLeft({ books, scenario, now }: MasterApi): number {
+function sessionLeft({ data, scenario, now }: MasterApi): number {
   const { detector, zkSessionTimeoutMs } = scenario.master
-  const { diedAt } = books.session
+  const { diedAt } = data.session
   return detector === 'standalone' || diedAt === null ? 0 : Math.max(0, diedAt + zkSessionTimeoutMs - now)
 }
 
@@ -28,11 +28,11 @@ export function contend(api: MasterApi): void {
 }
 
 export function readRegistry(api: MasterApi): void {
-  api.disk['session'] ??= api.books.session
-  api.books.session = api.disk['session'] as Session
+  api.disk['session'] ??= api.data.session
+  api.data.session = api.disk['session'] as Session
   if (sessionLeft(api) > 0) return void api.step(api.id, { type: 'outranked' })
-  api.books.info = { ...api.books.info, id: api.uuid() }
-  api.books.startedAt = api.now
+  api.data.info = { ...api.data.info, id: api.uuid() }
+  api.data.startedAt = api.now
   api.arm('registryFetch', nextInt(api.rng, ...FETCH_MS), { type: 'registryRead' })
 }
 
@@ -63,7 +63,7 @@ export function lead(api: MasterApi): void {
 
 /** Ends the master because the registry does not answer. Source: master.cpp, fail. */
 export function die(api: MasterApi): void {
-  api.books.session.diedAt = api.now
+  api.data.session.diedAt = api.now
   api.endProcess('master')
 }
 
@@ -93,18 +93,18 @@ function outdated(api: MasterApi, lost: Registry['gone']): string[] {
 
 /** Restores weights and quotas from the registry or, if it has none yet, from the scenario. */
 function recoverSettings(api: MasterApi, registry: Registry): void {
-  const { books, scenario } = api
+  const { data, scenario } = api
   for (const [role, { weight, quota }] of Object.entries(scenario.roles)) {
     registry.weights[role] ??= weight
     if (quota)
       registry.quotas[role] ??= { guarantees: formatResources(quota.guarantees), limits: formatResources(quota.limits) }
   }
   for (const [role, weight] of Object.entries(registry.weights)) {
-    books.weights.set(role, weight)
+    data.weights.set(role, weight)
     if (weight !== 1) call(api, 'updateWeights', { role, weight })
   }
   for (const [role, quota] of Object.entries(registry.quotas)) {
-    books.quotas.set(role, quota)
+    data.quotas.set(role, quota)
     call(api, 'updateQuota', { role, ...quota })
   }
   const { whitelist } = scenario.master
@@ -112,23 +112,23 @@ function recoverSettings(api: MasterApi, registry: Registry): void {
 }
 
 function recoverAgents(api: MasterApi, registry: Registry): void {
-  const { books, scenario } = api
+  const { data, scenario } = api
   const recovered = Object.entries(registry.agents)
   for (const [slaveId, { name, info }] of recovered) {
-    books.recovered.set(slaveId, { name, info })
+    data.recovered.set(slaveId, { name, info })
     recoverAgent(api, name, slaveId, 'recover')
   }
   for (const [slaveId, { name, atMs }] of Object.entries(registry.unreachable)) {
-    books.unreachable.set(slaveId, { name, atMs })
+    data.unreachable.set(slaveId, { name, atMs })
     recoverAgent(api, name, slaveId, 'recoverUnreachable')
   }
   for (const [slaveId, { name }] of Object.entries(registry.gone)) {
-    books.gone.add(slaveId)
+    data.gone.add(slaveId)
     recoverAgent(api, name, slaveId, 'recoverGone')
   }
-  for (const slaveId of Object.keys(registry.deactivated)) books.deactivated.add(slaveId)
-  for (const [slaveId, drain] of Object.entries(registry.draining)) books.draining.set(slaveId, drain)
-  for (const [agent, machine] of Object.entries(registry.machines)) books.machines.set(agent, machine)
+  for (const slaveId of Object.keys(registry.deactivated)) data.deactivated.add(slaveId)
+  for (const [slaveId, drain] of Object.entries(registry.draining)) data.draining.set(slaveId, drain)
+  for (const [agent, machine] of Object.entries(registry.machines)) data.machines.set(agent, machine)
   if (recovered.length === 0) return
   call(api, 'recover', { expectedAgents: recovered.length })
   const timeout = { type: 'recoveredAgentsTimeout', expected: recovered.length }
@@ -145,9 +145,9 @@ function recoverAgent(api: MasterApi, name: string, slaveId: string, type: strin
  * missing, the master ends itself.
  */
 export function recoveredAgentsTimeout(api: MasterApi, event: SimEvent): void {
-  const { books, scenario } = api
+  const { data, scenario } = api
   const expected = event['expected'] as number
-  if (books.recovered.size > scenario.master.recoveryAgentRemovalLimit * expected) return api.endProcess('master')
-  for (const [slaveId, { name: agent }] of books.recovered)
+  if (data.recovered.size > scenario.master.recoveryAgentRemovalLimit * expected) return api.endProcess('master')
+  for (const [slaveId, { name: agent }] of data.recovered)
     api.step(api.id, { type: 'markUnreachable', body: { agent, slaveId, awaited: true } })
 }

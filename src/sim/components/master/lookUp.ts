@@ -1,9 +1,9 @@
-/** Names of the master's machines, and the objects that its books have under a name. */
+/** Names of the master's machines, and the objects that its data has under a name. */
 import { valueAt, valuesIn } from '#base/window.ts'
 import type { Resources } from '#model/resources.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import { sumOf } from '../resourceText.ts'
-import type { MasterApi, FrameworkRecord, AgentRecord, OfferRecord, MasterBooks } from './books.ts'
+import type { MasterApi, FrameworkRecord, AgentRecord, OfferRecord, MasterData } from './data.ts'
 import type { AgentContext } from './machines/agent.ts'
 
 /** Key of a task: task ids are unique only within a framework. */
@@ -46,7 +46,7 @@ export function isAgentActive(api: MasterApi, agent: AgentRecord): boolean {
 }
 
 /** Registered agent by name. `place`: its index in the allocator's call, used for the cache `named`. */
-export function agentNamed({ agentAt, named }: MasterBooks, place: number, name: string): AgentRecord | undefined {
+export function agentNamed({ agentAt, named }: MasterData, place: number, name: string): AgentRecord | undefined {
   const guess = named[place]
   if (guess?.registered && guess.name === name) return guess
   const agent = agentAt.get(name)
@@ -62,7 +62,7 @@ export function agentKey(api: MasterApi, name: string, slaveId: string): string 
 
 /** Steps the machine of an agent, which need not be registered. */
 export function stepAgent(api: MasterApi, slaveId: string, event: SimEvent): void {
-  const key = agentKey(api, api.books.names.get(slaveId) ?? '', slaveId)
+  const key = agentKey(api, api.data.names.get(slaveId) ?? '', slaveId)
   if (key !== undefined) api.step(agentMachine({ key }), event)
 }
 
@@ -70,11 +70,11 @@ export function stepAgent(api: MasterApi, slaveId: string, event: SimEvent): voi
 export const lastPart = (id: string): string => id.slice(id.lastIndexOf('-') + 1)
 
 /** Outstanding offer by id, or undefined. Ids of another master's offers match none. */
-export function offerNamed(books: MasterBooks, id: string): OfferRecord | undefined {
-  const guess = valueAt(books.offers, books.asked + 1)
-  const offer = guess?.id === id ? guess : valueAt(books.offers, numberAtEnd(id))
+export function offerNamed(data: MasterData, id: string): OfferRecord | undefined {
+  const guess = valueAt(data.offers, data.asked + 1)
+  const offer = guess?.id === id ? guess : valueAt(data.offers, numberAtEnd(id))
   if (offer?.id !== id) return undefined
-  books.asked = offer.number
+  data.asked = offer.number
   return offer
 }
 
@@ -115,9 +115,9 @@ export function offeredOn(agent: AgentRecord): Resources {
 }
 
 /** Offers of a framework, oldest first. */
-export function offersOf(books: MasterBooks, framework: FrameworkRecord): OfferRecord[] {
+export function offersOf(data: MasterData, framework: FrameworkRecord): OfferRecord[] {
   if (framework.offers === 0) return []
-  return valuesIn(books.offers).filter((offer) => offer.framework === framework)
+  return valuesIn(data.offers).filter((offer) => offer.framework === framework)
 }
 
 /** The scheduler's address for agents. One over HTTP has none: its messages pass through the master. */

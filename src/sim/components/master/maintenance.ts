@@ -8,7 +8,7 @@ import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { InverseOffer } from '#model/messages/objects.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
-import type { AgentRecord, FrameworkRecord, InverseOfferRecord, MasterApi } from './books.ts'
+import type { AgentRecord, FrameworkRecord, InverseOfferRecord, MasterApi } from './data.ts'
 import { agentMachine, isActive, isAgentActive, offersOn } from './lookUp.ts'
 import { call } from './calls.ts'
 import { endOffer } from './offers.ts'
@@ -22,14 +22,14 @@ import { tellInverseOffers, tellInverseRescind } from './tell.ts'
  * _registerSlave.
  */
 export function isDown(api: MasterApi, agent: string): boolean {
-  if (api.books.machines.get(agent)?.mode !== 'DOWN') return false
+  if (api.data.machines.get(agent)?.mode !== 'DOWN') return false
   api.send(agent, 'ShutdownMessage', { message: 'Machine is `DOWN`' })
   return true
 }
 
 export function scheduleMaintenance(api: MasterApi, event: SimEvent): void {
   const agent = event['agent'] as string
-  const mode = api.books.machines.get(agent)?.mode ?? 'DRAINING'
+  const mode = api.data.machines.get(agent)?.mode ?? 'DRAINING'
   const durationMs = (event['durationMs'] as number | undefined) ?? null
   apply(api, { kind: 'machine', agent, machine: { startMs: event['startMs'] as number, durationMs, mode } })
 }
@@ -41,16 +41,16 @@ export function cancelMaintenance(api: MasterApi, event: SimEvent): void {
 
 export function startMaintenance(api: MasterApi, event: SimEvent): void {
   const agent = event['agent'] as string
-  const machine = api.books.machines.get(agent)
+  const machine = api.data.machines.get(agent)
   if (machine) apply(api, { kind: 'machine', agent, machine: { ...machine, mode: 'DOWN' } })
 }
 
 /** Called when the change is written to the registry. */
 export function machineChanged(api: MasterApi, name: string, machine: MachineRecord | null): void {
-  const { books } = api
-  const agent = books.agentAt.get(name)
-  if (machine) books.machines.set(name, machine)
-  else books.machines.delete(name)
+  const { data } = api
+  const agent = data.agentAt.get(name)
+  if (machine) data.machines.set(name, machine)
+  else data.machines.delete(name)
   if (!agent) return
   if (machine?.mode === 'DOWN') return void api.step(agentMachine(agent), { type: 'machineDown' })
   rescindAllOn(api, agent)
@@ -59,16 +59,16 @@ export function machineChanged(api: MasterApi, name: string, machine: MachineRec
 
 /** Handles a callback of the allocator with the inverse offers for one framework, and sends them in one message. */
 export function inverseOfferCallback(api: MasterApi, event: Received<'master', 'inverseOfferCallback'>): void {
-  const { books } = api
-  books.callbacksHandled += 1
+  const { data } = api
+  data.callbacksHandled += 1
   const { frameworkId, agents } = event.body
-  const framework = books.frameworks.get(frameworkId)
+  const framework = data.frameworks.get(frameworkId)
   if (!framework || !isActive(api, framework)) return
   const made: InverseOffer[] = []
   const pids: string[] = []
   for (const { agent: name, unavailability: window } of agents) {
-    const agent = books.agentAt.get(name)
-    if (!agent || !isAgentActive(api, agent) || !books.machines.has(name)) continue
+    const agent = data.agentAt.get(name)
+    if (!agent || !isAgentActive(api, agent) || !data.machines.has(name)) continue
     made.push({ id: ask(api, framework, agent).id, frameworkId, slaveId: agent.id, unavailability: window })
     pids.push(name)
   }
@@ -77,10 +77,10 @@ export function inverseOfferCallback(api: MasterApi, event: Received<'master', '
 
 /** Creates an inverse offer. Offers and inverse offers share one sequence of numbers. */
 function ask(api: MasterApi, framework: FrameworkRecord, agent: AgentRecord): InverseOfferRecord {
-  const { books, scenario } = api
-  const key = `O${skipNumber(books.offers)}`
-  const record = { id: `${books.info.id}-${key}`, key, framework, agent }
-  books.inverseOffers.set(record.id, record)
+  const { data, scenario } = api
+  const key = `O${skipNumber(data.offers)}`
+  const record = { id: `${data.info.id}-${key}`, key, framework, agent }
+  data.inverseOffers.set(record.id, record)
   const { offerTimeoutMs } = scenario.master
   if (offerTimeoutMs !== null)
     api.arm(timerOf(record), offerTimeoutMs, { type: 'inverseOfferTimeout', inverseOfferId: record.id })
@@ -92,7 +92,7 @@ function timerOf({ key }: InverseOfferRecord): string {
 }
 
 function remove(api: MasterApi, record: InverseOfferRecord): void {
-  api.books.inverseOffers.delete(record.id)
+  api.data.inverseOffers.delete(record.id)
   api.cancel(timerOf(record))
 }
 
@@ -104,20 +104,19 @@ function rescind(api: MasterApi, record: InverseOfferRecord, notify: boolean): v
 }
 
 export function inverseOfferTimeout(api: MasterApi, event: SimEvent): void {
-  const record = api.books.inverseOffers.get(event['inverseOfferId'] as string)
+  const record = api.data.inverseOffers.get(event['inverseOfferId'] as string)
   if (record) rescind(api, record, true)
 }
 
 /** Rescinds an agent's offers, whose resources are released, and its inverse offers. */
 export function rescindAllOn(api: MasterApi, agent: AgentRecord): void {
   for (const offer of offersOn(agent)) endOffer(api, offer, 'rescind')
-  for (const record of api.books.inverseOffers.values()) if (record.agent === agent) rescind(api, record, true)
+  for (const record of api.data.inverseOffers.values()) if (record.agent === agent) rescind(api, record, true)
 }
 
 /** `notify`: whether the framework is notified. */
 export function removeInverseOf(api: MasterApi, framework: FrameworkRecord, notify: boolean): void {
-  for (const record of api.books.inverseOffers.values())
-    if (record.framework === framework) rescind(api, record, notify)
+  for (const record of api.data.inverseOffers.values()) if (record.framework === framework) rescind(api, record, notify)
 }
 
 type Answer = MessageBodies['ACCEPT_INVERSE_OFFERS' | 'DECLINE_INVERSE_OFFERS']
@@ -126,7 +125,7 @@ type Answer = MessageBodies['ACCEPT_INVERSE_OFFERS' | 'DECLINE_INVERSE_OFFERS']
 export function answerInverseOffers(status: 'ACCEPT' | 'DECLINE') {
   return (api: MasterApi, caller: FrameworkRecord, { inverseOfferIds, filters }: Answer): void => {
     for (const id of inverseOfferIds) {
-      const record = api.books.inverseOffers.get(id)
+      const record = api.data.inverseOffers.get(id)
       if (record?.framework !== caller) continue
       call(api, 'updateInverseOffer', { frameworkId: caller.id, agent: record.agent.name, status, filters })
       remove(api, record)

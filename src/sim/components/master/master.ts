@@ -6,7 +6,7 @@ import { ALLOCATOR } from '../allocator/allocator.ts'
 import { defineComponent } from '../define.ts'
 import * as agents from './agents.ts'
 import * as departures from './departures.ts'
-import { type MasterApi, MasterBooks } from './books.ts'
+import { type MasterApi, MasterData } from './data.ts'
 import { FRAMEWORK_EFFECTS } from './frameworks.ts'
 import { thenWritten } from './holdings.ts'
 import * as lead from './lead.ts'
@@ -37,7 +37,7 @@ export const MASTER_EFFECTS = {
 const MASTER = defineComponent<MasterApi>({
   kind: 'master',
   machine: masterMachine,
-  books: () => new MasterBooks(),
+  data: () => new MasterData(),
   effects: Object.fromEntries(Object.entries(MASTER_EFFECTS).map(([name, run]) => [name, thenWritten(run)])),
 })
 
@@ -78,12 +78,12 @@ export const OBSERVER_EFFECTS = {
 const OBSERVER = defineComponent<observers.ObserverApi>({
   kind: 'observer',
   machine: observerMachine,
-  books: (input) => ({ ...(input as ObserverInput), asked: false }),
+  data: (input) => ({ ...(input as ObserverInput), asked: false }),
   effects: OBSERVER_EFFECTS,
 })
 
 /**
- * Timers of frameworks, offers and agents are events of their own, so their effects write the changed timelines
+ * Timers of frameworks, offers and agents are events of their own, so their effects write the changed series
  * themselves.
  */
 export const MASTER_DEFINITIONS: readonly Definition[] = [

@@ -5,36 +5,36 @@
 import type { SentBy } from '#model/messages/channels.ts'
 import type { Api } from '../../kernel/definition.ts'
 import type { MessageEvent, Received } from '../../kernel/handlers.ts'
-import type { MasterApi } from './books.ts'
+import type { MasterApi } from './data.ts'
 import { stepAgent } from './lookUp.ts'
 import type { ObserverInput } from './machines/observer.ts'
 
-export interface ObserverBooks extends ObserverInput {
+export interface ObserverData extends ObserverInput {
   /** Whether the observer has requested to mark the agent unreachable and has not cancelled the request. */
   asked: boolean
 }
 
-export type ObserverApi = Api<ObserverBooks, SentBy['observer']>
+export type ObserverApi = Api<ObserverData, SentBy['observer']>
 
 export function ping(api: ObserverApi): void {
-  const { agent, pingTimeoutMs } = api.books
+  const { agent, pingTimeoutMs } = api.data
   api.send(agent, 'PingSlaveMessage', { connected: api.stateOf(api.id) !== 'disconnected' })
   api.arm('agentPingTimeout', pingTimeoutMs, { type: 'agentPingTimeout' }, { periodic: true })
 }
 
 export function askUnreachable(api: ObserverApi): void {
-  const { books } = api
-  if (books.asked) return
-  books.asked = true
-  api.send('master', 'markUnreachable', { agent: books.agent, slaveId: books.slaveId })
+  const { data } = api
+  if (data.asked) return
+  data.asked = true
+  api.send('master', 'markUnreachable', { agent: data.agent, slaveId: data.slaveId })
 }
 
 /** Cancels a pending request when the agent answers. */
 export function pong(api: ObserverApi): void {
-  const { books } = api
-  if (!books.asked) return
-  books.asked = false
-  api.send('master', 'ponged', { agent: books.agent, slaveId: books.slaveId })
+  const { data } = api
+  if (!data.asked) return
+  data.asked = false
+  api.send('master', 'ponged', { agent: data.agent, slaveId: data.slaveId })
 }
 
 /** Request to mark an agent unreachable, from its observer or from the master itself. */
@@ -53,7 +53,7 @@ interface RemovalRequest {
  */
 export function markUnreachable(api: MasterApi, event: MessageEvent<'markUnreachable', RemovalRequest>): void {
   const { agent, slaveId, permitted, awaited } = event.body
-  if (awaited && !api.books.recovered.has(slaveId)) return
+  if (awaited && !api.data.recovered.has(slaveId)) return
   const wait = permitted ? 0 : waitForPermit(api)
   if (wait > 0) {
     const body: RemovalRequest = { agent, slaveId, permitted: true, awaited }
@@ -79,8 +79,8 @@ function permitTimer(agent: string): string {
 function waitForPermit(api: MasterApi): number {
   const limit = api.scenario.master.agentRemovalRateLimit
   if (!limit) return 0
-  const at = Math.max(api.now, api.books.nextPermitMs)
-  api.books.nextPermitMs = at + Math.ceil(limit.perMs / limit.count)
+  const at = Math.max(api.now, api.data.nextPermitMs)
+  api.data.nextPermitMs = at + Math.ceil(limit.perMs / limit.count)
   return at - api.now
 }
 

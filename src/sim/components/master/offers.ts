@@ -9,7 +9,7 @@ import { offerSeries, type OfferEnd, type OfferPoint } from '#model/trace/series
 import type { SimEvent, Effect } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { resourcesIn } from '../resourceText.ts'
-import type { AgentRecord, FrameworkRecord, MasterApi, OfferRecord } from './books.ts'
+import type { AgentRecord, FrameworkRecord, MasterApi, OfferRecord } from './data.ts'
 import { thenWritten } from './holdings.ts'
 import { agentNamed, dropOffer, isActive, isAgentActive, offerNamed, putOffer } from './lookUp.ts'
 import { call } from './calls.ts'
@@ -21,16 +21,16 @@ import { tellOffers, tellRescind } from './tell.ts'
  * role and agent.
  */
 export function offerCallback(api: MasterApi, event: Received<'master', 'offerCallback'>): void {
-  const { books } = api
-  books.callbacksHandled += 1
+  const { data } = api
+  data.callbacksHandled += 1
   const { frameworkId, offers } = event.body
-  const framework = books.frameworks.get(frameworkId)
+  const framework = data.frameworks.get(frameworkId)
   const ready = framework && isActive(api, framework) ? framework : null
   const made: Offer[] = []
   let info: AllocationInfo = { role: '' }
   let place = 0
   for (const { agent: name, role, resources } of offers) {
-    const agent = agentNamed(books, place, name)
+    const agent = agentNamed(data, place, name)
     place += 1
     if (ready && agent && isAgentActive(api, agent)) {
       if (info.role !== role) info = { role }
@@ -49,19 +49,19 @@ function makeOffer(
   info: AllocationInfo,
   text: string,
 ): Offer {
-  const { books } = api
+  const { data } = api
   const { role } = info
-  const number = nextNumber(books.offers)
+  const number = nextNumber(data.offers)
   const key = `O${number}`
-  const id = `${books.info.id}-${key}`
+  const id = `${data.info.id}-${key}`
   const resources = resourcesIn(text)
   const record: OfferRecord = { id, key, number, framework, agent, role, resources, text, series: -1, machine: null }
-  addTo(books.offers, record)
+  addTo(data.offers, record)
   framework.offers += 1
   putOffer(agent, record)
-  if (api.timelines) books.touched.add(agent.id)
+  if (api.recordsSeries) data.touched.add(agent.id)
   record.machine = api.bulk.spawn('master/offer', 'master/offer:O', number, id)
-  if (api.timelines) writeOpen(api, number, record)
+  if (api.recordsSeries) writeOpen(api, number, record)
   return messageOf(api, record, info)
 }
 
@@ -77,7 +77,7 @@ const NO_EXECUTORS: readonly string[] = []
 /** The offer as it is sent to the framework. */
 function messageOf(api: MasterApi, offer: OfferRecord, allocationInfo: AllocationInfo): Offer {
   const message = plainMessageOf(offer, allocationInfo)
-  return api.books.machines.size === 0 ? message : { ...message, ...unavailabilityOf(api, offer.agent.name) }
+  return api.data.machines.size === 0 ? message : { ...message, ...unavailabilityOf(api, offer.agent.name) }
 }
 
 function plainMessageOf({ id, framework, agent, text: resources }: OfferRecord, allocationInfo: AllocationInfo): Offer {
@@ -100,22 +100,22 @@ function watch(api: MasterApi, event: SimEvent): void {
   if (offerTimeoutMs !== null) api.arm('offerTimeout', offerTimeoutMs, { type: 'offerTimeout', id: event.body })
 }
 
-/** Removes an offer from the books. The caller releases its resources. */
+/** Removes an offer from the data. The caller releases its resources. */
 function removeOffer(api: MasterApi, offer: OfferRecord, end: OfferEnd): void {
-  const { books } = api
+  const { data } = api
   const { agent, machine } = offer
-  removeFrom(books.offers, offer.number)
+  removeFrom(data.offers, offer.number)
   offer.framework.offers -= 1
   if (agent.offer === offer && agent.furtherOffers === null) agent.offer = null
   else dropOffer(agent, offer)
-  if (api.timelines) books.touched.add(agent.id)
+  if (api.recordsSeries) data.touched.add(agent.id)
   if (end !== 'accepted') writeEnd(api, offer, { end })
   if (machine) api.bulk.remove(machine)
 }
 
 /** Writes the last point. If an ACCEPT has several offers, `used` is the total in the point of each. */
 export function writeEnd(api: MasterApi, offer: OfferRecord, how: Pick<OfferPoint, 'end' | 'used'>): void {
-  if (!api.timelines || !api.books.frameworks.has(offer.framework.id)) return
+  if (!api.recordsSeries || !api.data.frameworks.has(offer.framework.id)) return
   api.point(offer.series, 0, { ...pointOf(offer), ...how })
 }
 
@@ -136,11 +136,11 @@ function giveBack(api: MasterApi, { framework, agent, role, text: resources }: O
  */
 function ending(end: OfferEnd): Effect<MasterApi> {
   return (api, event) => {
-    const offer = (event['offer'] as OfferRecord | undefined) ?? offerNamed(api.books, event['id'] as string)
+    const offer = (event['offer'] as OfferRecord | undefined) ?? offerNamed(api.data, event['id'] as string)
     if (!offer) return
     const { framework } = offer
     if (end !== 'accepted') giveBack(api, offer, event['filters'] as Filters | undefined)
-    if (end === 'rescinded' && api.books.frameworks.has(framework.id) && framework.pid !== '')
+    if (end === 'rescinded' && api.data.frameworks.has(framework.id) && framework.pid !== '')
       tellRescind(api, framework, offer)
     removeOffer(api, offer, end)
   }
@@ -164,7 +164,7 @@ export function endOffer(api: MasterApi, offer: OfferRecord, type: Ending, filte
 export function DECLINE(api: MasterApi, _caller: FrameworkRecord, body: MessageBodies['DECLINE']): void {
   const { offerIds, filters } = body
   for (const id of offerIds) {
-    const offer = offerNamed(api.books, id)
+    const offer = offerNamed(api.data, id)
     if (offer) endOffer(api, offer, 'decline', filters)
   }
 }

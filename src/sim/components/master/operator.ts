@@ -14,7 +14,7 @@ import {
 import type { SimEvent, Effect } from '../../kernel/definition.ts'
 import { bothSides, type Conversion, type Reservation } from '../operations.ts'
 import { resourceText } from '../resourceText.ts'
-import type { AgentRecord, FrameworkRecord, MasterApi } from './books.ts'
+import type { AgentRecord, FrameworkRecord, MasterApi } from './data.ts'
 import { frameworkMachine, offersOn, stepAgent } from './lookUp.ts'
 import { keyOf, recordOf } from './agents.ts'
 import { call } from './calls.ts'
@@ -31,12 +31,12 @@ import { checkDrained, forgetUnreachable } from './tasks.ts'
 const OPERATOR_FILTER = { refuseSeconds: 5 }
 
 /** Slave id of an agent by its name. The agent may be registered, recovered or unreachable. */
-export function slaveIdBy(books: MasterApi['books'], name: string): string | undefined {
-  const registered = books.agentAt.get(name)
+export function slaveIdBy(data: MasterApi['data'], name: string): string | undefined {
+  const registered = data.agentAt.get(name)
   if (registered) return registered.id
-  for (const [id, recovered] of books.recovered) if (recovered.name === name) return id
+  for (const [id, recovered] of data.recovered) if (recovered.name === name) return id
   let newest: string | undefined
-  for (const [id, lost] of books.unreachable) if (lost.name === name) newest = id
+  for (const [id, lost] of data.unreachable) if (lost.name === name) newest = id
   return newest
 }
 
@@ -45,23 +45,23 @@ export function slaveIdBy(books: MasterApi['books'], name: string): string | und
  * An external scheduler is known by its connection, because it chooses its name itself.
  */
 export function tornDown(
-  books: MasterApi['books'],
+  data: MasterApi['data'],
   { framework, frameworkId }: Readonly<Record<string, unknown>>,
 ): readonly FrameworkRecord[] {
   const ownerOf = ({ pid, name }: FrameworkRecord): string => /^driver:([^~]+)/.exec(pid)?.[1] ?? name
-  return [...books.frameworks.values()].filter((one) =>
+  return [...data.frameworks.values()].filter((one) =>
     frameworkId === undefined ? ownerOf(one) === framework : one.id === frameworkId,
   )
 }
 
 export function teardown(api: MasterApi, event: SimEvent): void {
-  for (const framework of tornDown(api.books, event)) api.step(frameworkMachine(framework), { type: 'remove' })
+  for (const framework of tornDown(api.data, event)) api.step(frameworkMachine(framework), { type: 'remove' })
 }
 
 /** Wraps the effect of a request about an agent, so that it gets the slave id, and does nothing for an unknown agent. */
 function aboutAgent(act: (api: MasterApi, slaveId: string, event: SimEvent) => void): Effect<MasterApi> {
   return (api, event) => {
-    const slaveId = slaveIdBy(api.books, event['agent'] as string)
+    const slaveId = slaveIdBy(api.data, event['agent'] as string)
     if (slaveId !== undefined) act(api, slaveId, event)
   }
 }
@@ -92,15 +92,15 @@ export function settled(api: MasterApi, event: SimEvent): void {
   const operation = event['operation'] as RegistryOperation
   switch (operation.kind) {
     case 'deactivate':
-      api.books.deactivated.add(operation.slaveId)
+      api.data.deactivated.add(operation.slaveId)
       return stepAgent(api, operation.slaveId, { type: 'deactivate' })
     case 'reactivate':
-      api.books.deactivated.delete(operation.slaveId)
-      api.books.draining.delete(operation.slaveId)
+      api.data.deactivated.delete(operation.slaveId)
+      api.data.draining.delete(operation.slaveId)
       return stepAgent(api, operation.slaveId, { type: 'reactivate' })
     case 'drain':
-      api.books.deactivated.add(operation.slaveId)
-      api.books.draining.set(operation.slaveId, operation.drain)
+      api.data.deactivated.add(operation.slaveId)
+      api.data.draining.set(operation.slaveId, operation.drain)
       return stepAgent(api, operation.slaveId, { type: 'drain' })
     case 'machine':
       return machineChanged(api, operation.agent, operation.machine)
@@ -110,8 +110,8 @@ export function settled(api: MasterApi, event: SimEvent): void {
       return quotaSet(api, operation)
     case 'prune':
       for (const id of operation.slaveIds) {
-        if (api.books.unreachable.delete(id)) forgetUnreachable(api, id)
-        api.books.gone.delete(id)
+        if (api.data.unreachable.delete(id)) forgetUnreachable(api, id)
+        api.data.gone.delete(id)
       }
       return
     default:
@@ -122,7 +122,7 @@ export function settled(api: MasterApi, event: SimEvent): void {
 export function deactivate(api: MasterApi): void {
   const agent = recordOf(api)
   call(api, 'deactivateSlave', { agent: agent.name })
-  api.books.touched.add(agent.id)
+  api.data.touched.add(agent.id)
 }
 
 export function startDraining(api: MasterApi): void {
@@ -133,24 +133,24 @@ export function startDraining(api: MasterApi): void {
 
 export function finishDraining(api: MasterApi): void {
   const agent = recordOf(api)
-  const request = api.books.draining.get(agent.id)
+  const request = api.data.draining.get(agent.id)
   if (!request) return
   const drain = { ...request, state: 'DRAINED' as const }
-  api.books.draining.set(agent.id, drain)
+  api.data.draining.set(agent.id, drain)
   if (!drain.markGone) apply(api, { kind: 'drain', key: keyOf(api), slaveId: agent.id, drain })
 }
 
 /** Sets a weight. All offers are rescinded if the role is in use. Source: weights_handler.cpp. */
 function weightSet(api: MasterApi, role: string, weight: number): void {
-  const { books } = api
-  books.weights.set(role, weight)
+  const { data } = api
+  data.weights.set(role, weight)
   call(api, 'updateWeights', { role, weight })
-  const isUsed = [...books.frameworks.values()].some(({ info }) => info.roles.includes(role))
-  if (isUsed) for (const offer of valuesIn(books.offers)) endOffer(api, offer, 'rescind')
+  const isUsed = [...data.frameworks.values()].some(({ info }) => info.roles.includes(role))
+  if (isUsed) for (const offer of valuesIn(data.offers)) endOffer(api, offer, 'rescind')
 }
 
 function quotaSet(api: MasterApi, { role, quota }: Extract<RegistryOperation, { readonly kind: 'quota' }>): void {
-  api.books.quotas.set(role, quota)
+  api.data.quotas.set(role, quota)
   call(api, 'updateQuota', { role, ...quota })
   rescindForQuota(api, role, quota)
 }
@@ -158,7 +158,7 @@ function quotaSet(api: MasterApi, { role, quota }: Extract<RegistryOperation, { 
 type ReservationKeys = Omit<Reservation, 'type'> & { readonly destroyVolumes?: boolean }
 
 export function changeReservation(api: MasterApi, event: SimEvent, type: Reservation['type']): void {
-  const agent = api.books.agentAt.get(event['agent'] as string)
+  const agent = api.data.agentAt.get(event['agent'] as string)
   if (!agent) return
   const keys = event as unknown as ReservationKeys
   const volumes = volumesToDestroy(agent, keys)

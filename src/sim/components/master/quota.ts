@@ -3,7 +3,7 @@ import { errorText } from '#model/errors/text.ts'
 import { formatMilli, quantities } from '#model/resources.ts'
 import { parseQuantities, type Quantities } from '../../allocator/quantities.ts'
 import { resourcesIn } from '../resourceText.ts'
-import type { MasterBooks } from './books.ts'
+import type { MasterData } from './data.ts'
 import { usedParts } from './holdings.ts'
 import type { QuotaRecord } from './registry.ts'
 import { roleError } from './roleNames.ts'
@@ -14,7 +14,7 @@ interface QuotaRequest extends QuotaRecord {
 }
 
 /** Returns the reason why a quota cannot be set, or null. `force` skips the checks against the cluster. */
-export function quotaError(books: MasterBooks, request: QuotaRequest): string | null {
+export function quotaError(data: MasterData, request: QuotaRequest): string | null {
   const error = roleError(request.role)
   if (error !== null) return error
   if (request.role.includes('/')) return 'quota is for top-level roles only'
@@ -24,7 +24,7 @@ export function quotaError(books: MasterBooks, request: QuotaRequest): string | 
   if (!limits.ok) return errorText(limits.error)
   const invalid = aboveError(guarantees.value, limits.value)
   if (invalid !== null || request.force === true) return invalid
-  return capacityError(books, request.role, guarantees.value) ?? consumptionError(books, request.role, limits.value)
+  return capacityError(data, request.role, guarantees.value) ?? consumptionError(data, request.role, limits.value)
 }
 
 function aboveError(guarantees: Quantities, limits: Quantities): string | null {
@@ -38,11 +38,11 @@ function add(sums: Map<string, number>, amounts: Iterable<readonly [string, numb
 }
 
 /** Checks that all guarantees together fit the registered agents. */
-function capacityError(books: MasterBooks, role: string, guarantees: Quantities): string | null {
+function capacityError(data: MasterData, role: string, guarantees: Quantities): string | null {
   const total = new Map<string, number>()
-  for (const agent of books.agents.values()) add(total, quantities(agent.total))
+  for (const agent of data.agents.values()) add(total, quantities(agent.total))
   const wanted = new Map(guarantees)
-  for (const [other, quota] of books.quotas) {
+  for (const [other, quota] of data.quotas) {
     const known = parseQuantities(quota.guarantees)
     if (other !== role && known.ok) add(wanted, known.value)
   }
@@ -58,9 +58,9 @@ export function isWithin(name: string, role: string): boolean {
 }
 
 /** Consumed quota of a role and those below it: their reservations, plus the unreserved resources of their tasks. */
-export function consumedQuota(books: MasterBooks, role: string): Map<string, number> {
+export function consumedQuota(data: MasterData, role: string): Map<string, number> {
   const consumed = new Map<string, number>()
-  for (const agent of books.agents.values()) {
+  for (const agent of data.agents.values()) {
     add(consumed, quantities(agent.total.filter((entry) => isWithin(entry.role, role))))
     for (const part of usedParts(agent))
       if (isWithin(part.role, role)) {
@@ -71,8 +71,8 @@ export function consumedQuota(books: MasterBooks, role: string): Map<string, num
   return consumed
 }
 
-function consumptionError(books: MasterBooks, role: string, limits: Quantities): string | null {
-  const consumed = consumedQuota(books, role)
+function consumptionError(data: MasterData, role: string, limits: Quantities): string | null {
+  const consumed = consumedQuota(data, role)
   for (const [name, limit] of limits)
     if ((consumed.get(name) ?? 0) > limit)
       return `the role consumes ${formatMilli(consumed.get(name) ?? 0)} ${name}, more than the limit`

@@ -2,7 +2,7 @@
 import { valuesIn } from '#base/window.ts'
 import { quantities } from '#model/resources.ts'
 import { quantitiesOf } from '../../allocator/quantities.ts'
-import type { MasterApi, OfferRecord } from './books.ts'
+import type { MasterApi, OfferRecord } from './data.ts'
 import { offersOf, offersOn } from './lookUp.ts'
 import { endOffer } from './offers.ts'
 import { consumedQuota, isWithin } from './quota.ts'
@@ -14,20 +14,20 @@ import type { QuotaRecord } from './registry.ts'
  * are reserved and offered count twice.
  */
 export function rescindForQuota(api: MasterApi, role: string, quota: QuotaRecord): void {
-  const { books } = api
+  const { data } = api
   const isOwn = (offer: OfferRecord): boolean => isWithin(offer.role, role)
-  const held = consumedQuota(books, role)
+  const held = consumedQuota(data, role)
   const count = (offer: OfferRecord, sign: 1 | -1): void => {
     for (const [name, amount] of quantities(offer.resources))
       held.set(name, Math.max(0, (held.get(name) ?? 0) + sign * amount))
   }
-  for (const offer of valuesIn(books.offers)) if (isOwn(offer)) count(offer, 1)
+  for (const offer of valuesIn(data.offers)) if (isOwn(offer)) count(offer, 1)
 
   const limits = [...quantitiesOf(quota.limits)]
   const isFitting = (): boolean => limits.every(([name, limit]) => (held.get(name) ?? 0) <= limit)
-  for (const framework of books.frameworks.values()) {
+  for (const framework of data.frameworks.values()) {
     if (isFitting()) break
-    for (const offer of offersOf(books, framework)) {
+    for (const offer of offersOf(data, framework)) {
       if (isFitting()) break
       if (!isOwn(offer)) continue
       count(offer, -1)
@@ -37,7 +37,7 @@ export function rescindForQuota(api: MasterApi, role: string, quota: QuotaRecord
 
   const guarantees = [...quantitiesOf(quota.guarantees)]
   const isReached = (): boolean => guarantees.every(([name, wanted]) => (held.get(name) ?? 0) >= wanted)
-  for (const agent of books.agents.values()) {
+  for (const agent of data.agents.values()) {
     if (isReached()) return
     for (const offer of offersOn(agent)) {
       if (isReached()) return

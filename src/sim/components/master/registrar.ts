@@ -1,11 +1,11 @@
 /**
  * The registrar writes operations to the registry in batches, then continues the machines that wait for them. The
- * master's books change only after the write. Source: registrar.cpp, apply, update, _update.
+ * master's data change only after the write. Source: registrar.cpp, apply, update, _update.
  */
 import { nextInt } from '#base/rng.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'
-import { AgentBooks } from '../agent/books.ts'
-import type { MasterApi } from './books.ts'
+import { AgentData } from '../agent/data.ts'
+import type { MasterApi } from './data.ts'
 import { agentMachine } from './lookUp.ts'
 import { applyOperation, emptyRegistry, type Registry, type RegistryOperation } from './registry.ts'
 
@@ -17,8 +17,8 @@ const STORE_MS = [0, 1] as const
  * master/main.cpp.
  */
 export function registryOf(api: MasterApi): Registry {
-  const { disk, books, scenario } = api
-  if (scenario.master.registry === 'in_memory') return (books.registry ??= emptyRegistry())
+  const { disk, data, scenario } = api
+  if (scenario.master.registry === 'in_memory') return (data.registry ??= emptyRegistry())
   disk['registry'] ??= registryBefore(scenario.agents)
   return disk['registry'] as Registry
 }
@@ -28,7 +28,7 @@ function registryBefore(agents: readonly AgentSpec[]): Registry {
   const registry = emptyRegistry()
   for (const spec of agents) {
     if (spec.agentId === null) continue
-    const { info } = new AgentBooks(spec)
+    const { info } = new AgentData(spec)
     registry.agents[spec.agentId] = { name: spec.id, info: { ...info, id: spec.agentId } }
   }
   return registry
@@ -36,14 +36,14 @@ function registryBefore(agents: readonly AgentSpec[]): Registry {
 
 /** Queues an operation for the next batch. */
 export function apply(api: MasterApi, operation: RegistryOperation): void {
-  const { registrar } = api.books
+  const { registrar } = api.data
   registrar.queue.push(operation)
   if (registrar.storing.length === 0) api.step('master', { type: 'storeRegistry' })
 }
 
 /** Writes the next batch. The timer belongs to the master's machine, whichever machine queued the operations. */
 export function storeRegistry(api: MasterApi): void {
-  const { registrar } = api.books
+  const { registrar } = api.data
   registrar.storing = registrar.queue
   registrar.queue = []
   const wait = nextInt(api.rng, ...STORE_MS)
@@ -51,9 +51,9 @@ export function storeRegistry(api: MasterApi): void {
   api.arm('registryStoreTimeout', api.scenario.master.registryStoreTimeoutMs, { type: 'registryStoreTimeout' })
 }
 
-/** Called when the batch is written: applies its operations to the books. */
+/** Called when the batch is written: applies its operations to the data. */
 export function registryStored(api: MasterApi): void {
-  const { registrar } = api.books
+  const { registrar } = api.data
   const stored = registrar.storing
   const registry = registryOf(api)
   for (const operation of stored) applyOperation(registry, operation)

@@ -10,7 +10,7 @@ import { isTerminal } from '#model/taskState.ts'
 import type { MessageEvent, Received } from '../../kernel/handlers.ts'
 import { resourceText, resourcesIn, withReserved } from '../resourceText.ts'
 import { healthIn } from '../seenStatuses.ts'
-import type { AgentRecord, FrameworkRecord, MasterApi } from './books.ts'
+import type { AgentRecord, FrameworkRecord, MasterApi } from './data.ts'
 import { agentMachine, frameworkMachine, observerOf, taskKey, agentKey, pidOf } from './lookUp.ts'
 import * as agents from './agents.ts'
 import { call } from './calls.ts'
@@ -25,12 +25,12 @@ type Reregister = MessageBodies['ReregisterSlaveMessage']
 const REREGISTERED = 'REASON_SLAVE_REREGISTERED'
 
 export function ReregisterSlaveMessage(api: MasterApi, event: Received<'master', 'ReregisterSlaveMessage'>): void {
-  const { books } = api
+  const { data } = api
   const { slave } = event.body
   const slaveId = slave.id ?? ''
   const name = event.from ?? ''
   if (slaveId === '' || isDown(api, name) || !agents.isAcceptable(api, event.body)) return
-  const other = books.agents.get(slaveId)
+  const other = data.agents.get(slaveId)
   if (other && other.name !== name)
     return api.send(name, 'ShutdownMessage', { message: 'Agent attempted to reregister with different IP / hostname' })
   const key = other?.key ?? agentKey(api, name, slaveId) ?? agents.spawnAgent(api, name, slaveId)
@@ -38,7 +38,7 @@ export function ReregisterSlaveMessage(api: MasterApi, event: Received<'master',
 }
 
 export function overlayOf(api: MasterApi, slaveId: string): 'drained' | 'draining' | 'deactivated' | null {
-  const { draining, deactivated } = api.books
+  const { draining, deactivated } = api.data
   const drain = draining.get(slaveId)
   if (drain) return drain.state === 'DRAINED' ? 'drained' : 'draining'
   return deactivated.has(slaveId) ? 'deactivated' : null
@@ -62,14 +62,14 @@ export function readmit(
   api: MasterApi,
   event: Received<'master', 'ReregisterSlaveMessage'> | MessageEvent<'written', Reregister>,
 ): void {
-  const { books } = api
+  const { data } = api
   const { body } = event
   const slaveId = agents.slaveIdOf(api)
   const name = event.from ?? ''
-  const reason = books.recovered.has(slaveId) ? null : REREGISTERED
-  if (reason !== null) tellReturned(api, body, books.unreachable.has(slaveId))
-  books.recovered.delete(slaveId)
-  books.unreachable.delete(slaveId)
+  const reason = data.recovered.has(slaveId) ? null : REREGISTERED
+  if (reason !== null) tellReturned(api, body, data.unreachable.has(slaveId))
+  data.recovered.delete(slaveId)
+  data.unreachable.delete(slaveId)
   const agent = agents.register(api, name, body)
   agent.reregisteredAt = api.now
   const unknown = unknownFrameworksOf(api, body)
@@ -87,11 +87,11 @@ type UnknownFrameworks = ReadonlyMap<string, FrameworkRecord>
 
 /** Creates records of reported frameworks that are neither known nor completed. */
 function unknownFrameworksOf(api: MasterApi, body: Reregister): UnknownFrameworks {
-  const { books } = api
+  const { data } = api
   const unknown = new Map<string, FrameworkRecord>()
   for (const info of body.frameworks) {
     const id = info.id ?? ''
-    if (!books.frameworks.has(id) && !books.completedFrameworks.has(id)) unknown.set(id, addRecord(api, id, info))
+    if (!data.frameworks.has(id) && !data.completedFrameworks.has(id)) unknown.set(id, addRecord(api, id, info))
   }
   return unknown
 }
@@ -102,11 +102,11 @@ function unknownFrameworksOf(api: MasterApi, body: Reregister): UnknownFramework
  */
 function takeOver(api: MasterApi, agent: AgentRecord, body: Reregister, reason: string | null): void {
   for (const executor of body.executorInfos) {
-    const framework = api.books.frameworks.get(executor.frameworkId ?? '')
+    const framework = api.data.frameworks.get(executor.frameworkId ?? '')
     if (framework) addExecutor(api, framework, agent, executor, roleOf(framework, executor.allocationInfo))
   }
   for (const task of body.tasks) {
-    const framework = api.books.frameworks.get(task.frameworkId)
+    const framework = api.data.frameworks.get(task.frameworkId)
     if (!framework) continue
     addTask(api, framework, agent, {
       taskId: task.taskId,
@@ -131,7 +131,7 @@ function roleOf(framework: FrameworkRecord, allocation: { readonly role: string 
 /** Sends the states of returned tasks to connected schedulers. */
 function tellReturned(api: MasterApi, { tasks }: Reregister, wasUnreachable: boolean): void {
   for (const { taskId, slaveId, executorId, state, frameworkId, statuses } of tasks) {
-    const framework = api.books.frameworks.get(frameworkId)
+    const framework = api.data.frameworks.get(frameworkId)
     const message = wasUnreachable ? 'Unreachable agent re-reregistered' : 'Unknown agent reregistered'
     const fields = { taskId, slaveId, executorId, state, reason: REREGISTERED, message, ...healthIn(statuses) }
     if (framework) tellMade(api, framework, fields)
@@ -143,7 +143,7 @@ function tellReturned(api: MasterApi, { tasks }: Reregister, wasUnreachable: boo
  * messages.
  */
 function endFinished(api: MasterApi, agent: AgentRecord, frameworkId: string | undefined): void {
-  if (frameworkId !== undefined && api.books.completedFrameworks.has(frameworkId))
+  if (frameworkId !== undefined && api.data.completedFrameworks.has(frameworkId))
     api.send(agent.name, 'ShutdownFrameworkMessage', { frameworkId })
 }
 
@@ -156,7 +156,7 @@ function tellReregistered(api: MasterApi, agent: AgentRecord, reconciliations: R
 
 /** Sends the drain configuration to a draining or drained agent. */
 export function tellDrain(api: MasterApi, agent: AgentRecord): void {
-  const drain = api.books.draining.get(agent.id)
+  const drain = api.data.draining.get(agent.id)
   if (!drain) return
   const { maxGraceMs, markGone } = drain
   const config = maxGraceMs === null ? { markGone } : { maxGracePeriod: maxGraceMs * NANOS_PER_MS, markGone }
@@ -171,7 +171,7 @@ function tellFrameworksOf(api: MasterApi, agent: AgentRecord, body: Reregister, 
   for (const { id = '' } of body.frameworks) {
     const unknownFramework = unknown.get(id)
     if (unknownFramework) api.step(frameworkMachine(unknownFramework), { type: 'recover' })
-    const framework = api.books.frameworks.get(id)
+    const framework = api.data.frameworks.get(id)
     if (!framework || unknownFramework) continue
     const pid = pidOf(framework)
     api.send(agent.name, 'UpdateFrameworkMessage', { frameworkId: id, pid, frameworkInfo: framework.info })
@@ -179,7 +179,7 @@ function tellFrameworksOf(api: MasterApi, agent: AgentRecord, body: Reregister, 
 }
 
 /**
- * Reconciles a registered agent, connected or not, with the books. Reported states are not applied and unknown tasks
+ * Reconciles a registered agent, connected or not, with the data. Reported states are not applied and unknown tasks
  * are not added, because updates follow for both. Source: ___reregisterSlave, reconcileKnownSlave.
  */
 export function reconcile(api: MasterApi, event: Received<'master', 'ReregisterSlaveMessage'>): void {
@@ -208,7 +208,7 @@ function changeInfo(api: MasterApi, agent: AgentRecord, info: AgentInfo): void {
   agent.attributes = info.attributes
   agent.domain = info.domain
   agent.total = withReserved(resourcesIn(info.resources), agent.reserved)
-  api.books.touched.add(agent.id)
+  api.data.touched.add(agent.id)
   apply(api, { kind: 'updateSlave', slaveId: agent.id, agent: { name: agent.name, info } })
   call(api, 'updateSlave', { agent: agent.name, slaveInfo: info, total: resourceText(agent.total) })
 }
@@ -222,7 +222,7 @@ function missingTasks(api: MasterApi, agent: AgentRecord, body: Reregister): Rec
     pushTo(missing, task.frameworkId, task.taskId)
   }
   return [...missing].map(([frameworkId, taskIds]) => {
-    const framework = api.books.frameworks.get(frameworkId)?.info
+    const framework = api.data.frameworks.get(frameworkId)?.info
     return framework ? { frameworkId, taskIds, framework } : { frameworkId, taskIds }
   })
 }
@@ -251,7 +251,7 @@ export function reconnect(api: MasterApi): void {
 
 export function activate(api: MasterApi): void {
   const agent = agents.recordOf(api)
-  api.books.deactivated.delete(agent.id)
+  api.data.deactivated.delete(agent.id)
   call(api, 'activateSlave', { agent: agent.name })
-  api.books.touched.add(agent.id)
+  api.data.touched.add(agent.id)
 }

@@ -5,7 +5,7 @@
 import { addResources, containsResources, type Resources, subtractResources } from '#model/resources.ts'
 import { bothSides, checkpointedAfter, type Conversion, type Reservation, type VolumeOperation } from '../operations.ts'
 import { resourceText, resourcesIn } from '../resourceText.ts'
-import type { AgentRecord, MasterApi } from './books.ts'
+import type { AgentRecord, MasterApi } from './data.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { call } from './calls.ts'
 import { roleError } from './roleNames.ts'
@@ -89,7 +89,7 @@ export function reserveOn(api: MasterApi, agent: AgentRecord, operation: Convers
   const sides = bothSides(operation)
   agent.total = addResources(subtractResources(agent.total, sides.from), sides.to)
   agent.reserved = checkpointedAfter(agent.reserved, sides)
-  api.books.touched.add(agent.id)
+  api.data.touched.add(agent.id)
   const by = frameworkId === undefined ? {} : { frameworkId }
   const operationUuid = api.uuid()
   agent.operations.add(operationUuid)
@@ -105,7 +105,7 @@ export function UpdateOperationStatusMessage(
   event: Received<'master', 'UpdateOperationStatusMessage'>,
 ): void {
   const { slaveId, operationUuid, status } = event.body
-  const agent = api.books.agents.get(slaveId)
+  const agent = api.data.agents.get(slaveId)
   if (!agent) return
   agent.operations.delete(operationUuid)
   if (status.uuid !== undefined)

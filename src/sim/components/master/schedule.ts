@@ -1,7 +1,7 @@
 /** The maintenance schedule in the format of messages. Source: mesos.proto, Unavailability. */
 import { EPOCH_MS, NANOS_PER_MS } from '#base/units.ts'
 import type { Unavailability } from '#model/messages/objects.ts'
-import type { MasterApi } from './books.ts'
+import type { MasterApi } from './data.ts'
 import type { MachineRecord } from './registry.ts'
 
 export function unavailability({ startMs, durationMs }: MachineRecord): Unavailability {
@@ -10,7 +10,7 @@ export function unavailability({ startMs, durationMs }: MachineRecord): Unavaila
 }
 
 /** Property of offers and of calls to the allocator, omitted if no maintenance is scheduled. */
-export function unavailabilityOf({ books }: MasterApi, agent: string): { readonly unavailability?: Unavailability } {
-  const machine = books.machines.get(agent)
+export function unavailabilityOf({ data }: MasterApi, agent: string): { readonly unavailability?: Unavailability } {
+  const machine = data.machines.get(agent)
   return machine ? { unavailability: unavailability(machine) } : {}
 }

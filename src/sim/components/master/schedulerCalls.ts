@@ -8,7 +8,7 @@ import { NANOS_PER_MS, EPOCH_MS } from '#base/units.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { FrameworkInfo } from '#model/messages/objects.ts'
 import { healthIn } from '../seenStatuses.ts'
-import type { FrameworkRecord, MasterApi } from './books.ts'
+import type { FrameworkRecord, MasterApi } from './data.ts'
 import { isAgentConnected, isPartitionAware } from './lookUp.ts'
 import { call } from './calls.ts'
 import { tellAllocator, updateOnAgents } from './frameworks.ts'
@@ -42,7 +42,7 @@ export function KILL(api: MasterApi, framework: FrameworkRecord, message: Messag
   const task = framework.tasks.get(taskId)
   if (!task) return reconcileOne(api, framework, taskId, slaveId)
   if (slaveId !== undefined && slaveId !== task.slaveId) return
-  const agent = api.books.agents.get(task.slaveId)
+  const agent = api.data.agents.get(task.slaveId)
   if (!agent) return
   getOrAdd(agent.killed, framework.id, () => new Set()).add(taskId)
   noteCause(api, { note: 'killReceived', framework: framework.name, task: taskId })
@@ -53,7 +53,7 @@ export function KILL(api: MasterApi, framework: FrameworkRecord, message: Messag
 
 export function SHUTDOWN(api: MasterApi, framework: FrameworkRecord, body: MessageBodies['SHUTDOWN']): void {
   const { slaveId, executorId } = body
-  const agent = api.books.agents.get(slaveId)
+  const agent = api.data.agents.get(slaveId)
   if (!agent) return
   for (const task of agent.tasks.values())
     if (task.frameworkId === framework.id && (task.executorId ?? task.taskId) === executorId)
@@ -63,7 +63,7 @@ export function SHUTDOWN(api: MasterApi, framework: FrameworkRecord, body: Messa
 
 export function MESSAGE(api: MasterApi, framework: FrameworkRecord, message: MessageBodies['MESSAGE']): void {
   const { slaveId, executorId, data } = message
-  const agent = api.books.agents.get(slaveId)
+  const agent = api.data.agents.get(slaveId)
   if (!agent || !isAgentConnected(api, agent)) return
   const body = { slaveId, frameworkId: framework.id, executorId, data }
   api.send(agent.name, 'FrameworkToExecutorMessage', body)
@@ -111,7 +111,7 @@ function answerFor(
   taskId: string,
   slaveId: string | undefined,
 ): Answer | null {
-  const { agents, recovered, unreachable, gone } = api.books
+  const { agents, recovered, unreachable, gone } = api.data
   const isAware = isPartitionAware(framework)
   const task = framework.tasks.get(taskId)
   if (task) {

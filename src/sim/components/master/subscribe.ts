@@ -7,7 +7,7 @@ import type { FrameworkInfo } from '#model/messages/objects.ts'
 import type { OfferConstraints } from '#model/offerConstraints.ts'
 import { compilePattern } from '#model/pattern.ts'
 import type { Received } from '../../kernel/handlers.ts'
-import { FrameworkRecord, type MasterApi } from './books.ts'
+import { FrameworkRecord, type MasterApi } from './data.ts'
 import { frameworkMachine, freeKey, isConnected, lastPart } from './lookUp.ts'
 import { roleError } from './roleNames.ts'
 import { tellError, tellRegistered } from './tell.ts'
@@ -29,7 +29,7 @@ export function SUBSCRIBE(api: MasterApi, event: Subscribe): void {
   const id = body.frameworkInfo.id ?? ''
   if (id === '') return subscribeNew(api, event, v1)
   // The new properties of a known framework are applied only if the subscription is accepted.
-  const known = api.books.frameworks.get(id) ?? recover(api, id, body.frameworkInfo)
+  const known = api.data.frameworks.get(id) ?? recover(api, id, body.frameworkInfo)
   step(api, known, event, preserved(known.info, body.frameworkInfo), v1)
 }
 
@@ -50,22 +50,22 @@ function preserved(before: FrameworkInfo, requested: FrameworkInfo): FrameworkIn
 
 /** Subscribes a framework without an id: a new one, or one that repeats SUBSCRIBE because the answer was lost. */
 function subscribeNew(api: MasterApi, event: Subscribe, v1: boolean): void {
-  const registered = api.books.frameworks.get(api.books.frameworkAt.get(event.from ?? '') ?? '')
+  const registered = api.data.frameworks.get(api.data.frameworkAt.get(event.from ?? '') ?? '')
   if (registered && !v1 && isConnected(api, registered)) return tellRegistered(api, registered, false)
-  const n = api.books.nextFramework
-  api.books.nextFramework += 1
-  const id = `${api.books.info.id}-${String(n).padStart(4, '0')}`
+  const n = api.data.nextFramework
+  api.data.nextFramework += 1
+  const id = `${api.data.info.id}-${String(n).padStart(4, '0')}`
   step(api, addRecord(api, id, event.body.frameworkInfo), event, event.body.frameworkInfo, v1)
 }
 
 /** Creates the record of an unknown framework, and its machine in the state `absent`. */
 export function addRecord(api: MasterApi, id: string, info: FrameworkInfo): FrameworkRecord {
-  const { books } = api
+  const { data } = api
   const own = `master/framework:${info.name}`
   if (api.stateOf(own) === 'completed') api.remove(own)
   const key = freeKey(api, 'framework', info.name, lastPart(id))
   const framework = new FrameworkRecord(key, id, info, api.now)
-  books.frameworks.set(id, framework)
+  data.frameworks.set(id, framework)
   api.spawn('master/framework', frameworkMachine(framework), id)
   return framework
 }
@@ -97,7 +97,7 @@ export function infoError(api: MasterApi, { id = '', roles, failoverTimeout }: F
   const error = id === '' ? null : idError(id)
   if (error !== null) return error
   if (!(failoverTimeout <= LONGEST_TIMEOUT_S)) return `The framework failover_timeout (${failoverTimeout}) is invalid`
-  return api.books.completedFrameworks.has(id) ? 'Framework has been removed' : null
+  return api.data.completedFrameworks.has(id) ? 'Framework has been removed' : null
 }
 
 /** A set of texts in Mesos' format. Source: stout, stringify.hpp. */
@@ -121,8 +121,8 @@ export function offerSettingsError(options: SubscribeOptions): string | null {
 }
 
 /** Source: validation.cpp, framework::validateUpdate. */
-export function principalError({ books }: MasterApi, { id = '', principal }: FrameworkInfo): string | null {
-  const before = books.frameworks.get(id)
+export function principalError({ data }: MasterApi, { id = '', principal }: FrameworkInfo): string | null {
+  const before = data.frameworks.get(id)
   return before && before.info.principal !== principal ? "Changing framework's principal is not allowed." : null
 }
 

@@ -10,7 +10,7 @@ import { isTerminal } from '#model/taskState.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import { resourceText, resourcesIn } from '../resourceText.ts'
 import { withWholeStatus } from '../seenStatuses.ts'
-import type { AgentRecord, FrameworkRecord, MasterApi, TaskRecord } from './books.ts'
+import type { AgentRecord, FrameworkRecord, MasterApi, TaskRecord } from './data.ts'
 import { agentMachine, freeKey, taskKey, taskMachine } from './lookUp.ts'
 import { call } from './calls.ts'
 import { occupy, vacate, writeTask } from './holdings.ts'
@@ -121,7 +121,7 @@ export function loseSight(api: MasterApi, task: TaskRecord, state: string, reaso
 }
 
 export function frameworkOf(api: MasterApi, { frameworkId }: TaskInput): FrameworkRecord {
-  return must(api.books.frameworks.get(frameworkId), `the master knows the framework ${frameworkId}`)
+  return must(api.data.frameworks.get(frameworkId), `the master knows the framework ${frameworkId}`)
 }
 
 function selfOf(api: MasterApi): { framework: FrameworkRecord; task: TaskRecord } {
@@ -134,7 +134,7 @@ function selfOf(api: MasterApi): { framework: FrameworkRecord; task: TaskRecord 
 /** Entry action of live states: counts the task's resources as used on its agent. */
 function hold(api: MasterApi): void {
   const { task } = selfOf(api)
-  const agent = api.books.agents.get(task.slaveId)
+  const agent = api.data.agents.get(task.slaveId)
   task.held = true
   if (agent) occupy(api, agent, task.frameworkId, task.resources)
 }
@@ -145,7 +145,7 @@ function hold(api: MasterApi): void {
  */
 function release(api: MasterApi, event: SimEvent): void {
   const { task } = selfOf(api)
-  const agent = api.books.agents.get(task.slaveId)
+  const agent = api.data.agents.get(task.slaveId)
   task.held = false
   if (!agent) return
   vacate(api, agent, task.frameworkId, task.resources)
@@ -191,7 +191,7 @@ export const TASK_EFFECTS = { hold, release, complete, keepUnreachable }
 
 /** Removes the task from its agent's tasks and kills. */
 function leaveAgent(api: MasterApi, task: TaskRecord): void {
-  const agent = api.books.agents.get(task.slaveId)
+  const agent = api.data.agents.get(task.slaveId)
   if (!agent) return
   agent.tasks.delete(taskKey(task.frameworkId, task.taskId))
   const killed = agent.killed.get(task.frameworkId)
@@ -205,7 +205,7 @@ function leaveAgent(api: MasterApi, task: TaskRecord): void {
  * checkAndTransitionDrainingAgent and its callers.
  */
 export function checkDrained(api: MasterApi, agent: AgentRecord): void {
-  const drain = api.books.draining.get(agent.id)
+  const drain = api.data.draining.get(agent.id)
   if (drain?.state !== 'DRAINING' || agent.tasks.size > 0 || agent.operations.size > 0) return
   api.step(agentMachine(agent), { type: 'drained', markGone: drain.markGone })
 }
@@ -259,7 +259,7 @@ export function removeTasksOf(api: MasterApi, framework: FrameworkRecord): void 
  * unreachable nor completed.
  */
 export function forgetUnreachable(api: MasterApi, slaveId: string): void {
-  for (const framework of api.books.frameworks.values())
+  for (const framework of api.data.frameworks.values())
     for (const task of framework.unreachable.values())
       if (task.slaveId === slaveId) {
         noteCause(api, { note: 'dropped', framework: framework.name, task: task.taskId })

@@ -6,7 +6,7 @@ import { evolve } from '#model/dialects.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { Offer, StatusUpdate, TaskStatus, InverseOffer } from '#model/messages/objects.ts'
 import { EPOCH_MS } from '#base/units.ts'
-import type { FrameworkRecord, MasterApi, OfferRecord } from './books.ts'
+import type { FrameworkRecord, MasterApi, OfferRecord } from './data.ts'
 import { isConnected } from './lookUp.ts'
 
 /** DEFAULT_HEARTBEAT_INTERVAL. Source: master/constants.hpp. */
@@ -18,7 +18,7 @@ export function secondsNow(api: MasterApi): number {
 }
 
 export function tellRegistered(api: MasterApi, framework: FrameworkRecord, again: boolean): void {
-  const body = { frameworkId: framework.id, masterInfo: api.books.info }
+  const body = { frameworkId: framework.id, masterInfo: api.data.info }
   if (framework.v1) {
     api.send(framework.pid, '200', {})
     api.send(framework.pid, 'SUBSCRIBED', { ...body, heartbeatIntervalSeconds: HEARTBEAT_MS / 1000 })
@@ -84,7 +84,7 @@ export function tellError(api: MasterApi, to: string, v1: boolean, message: stri
 
 /** Notifies all connected frameworks that an agent is lost (master.cpp, sendSlaveLost). */
 export function tellAllSlaveLost(api: MasterApi, slaveId: string): void {
-  for (const framework of api.books.frameworks.values()) {
+  for (const framework of api.data.frameworks.values()) {
     if (!isConnected(api, framework)) continue
     if (framework.v1) api.send(framework.pid, 'FAILURE', { agentId: slaveId })
     else api.send(framework.pid, 'LostSlaveMessage', { slaveId })

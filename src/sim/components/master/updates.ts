@@ -6,7 +6,7 @@ import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { StatusUpdate, TaskStatus } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { Received } from '../../kernel/handlers.ts'
-import type { FrameworkRecord, MasterApi, TaskRecord } from './books.ts'
+import type { FrameworkRecord, MasterApi, TaskRecord } from './data.ts'
 import { isAgentConnected, isConnected, taskKey } from './lookUp.ts'
 import { changeTask, checkDrained, closeTask, removeExecutor, endTask, frameworkOf } from './tasks.ts'
 import { withWholeStatus } from '../seenStatuses.ts'
@@ -17,8 +17,8 @@ import { noteCause } from '../causes.ts'
 export function StatusUpdateMessage(api: MasterApi, event: Received<'master', 'StatusUpdateMessage'>): void {
   const { update } = event.body
   const { status } = update
-  const agent = api.books.agents.get(update.slaveId ?? status.slaveId ?? '')
-  const framework = api.books.frameworks.get(update.frameworkId)
+  const agent = api.data.agents.get(update.slaveId ?? status.slaveId ?? '')
+  const framework = api.data.frameworks.get(update.frameworkId)
   if (!agent || !framework) return
   const task = agent.tasks.get(taskKey(framework.id, status.taskId))
   if (isConnected(api, framework)) {
@@ -95,7 +95,7 @@ export function endAndTell(api: MasterApi, task: TaskRecord, outcome: Outcome, s
  */
 export function ACKNOWLEDGE(api: MasterApi, _caller: FrameworkRecord, body: MessageBodies['ACKNOWLEDGE']): void {
   const { slaveId, taskId, uuid, frameworkId } = body
-  const agent = api.books.agents.get(slaveId)
+  const agent = api.data.agents.get(slaveId)
   if (!agent || !isAgentConnected(api, agent)) return
   const task = agent.tasks.get(taskKey(frameworkId, taskId))
   if (task && task.statusState === undefined) return
@@ -110,10 +110,10 @@ export function ACKNOWLEDGE(api: MasterApi, _caller: FrameworkRecord, body: Mess
  */
 export function ExitedExecutorMessage(api: MasterApi, event: Received<'master', 'ExitedExecutorMessage'>): void {
   const body = event.body
-  const agent = api.books.agents.get(body.slaveId)
+  const agent = api.data.agents.get(body.slaveId)
   if (!agent?.executors.get(body.frameworkId)?.has(body.executorId)) return
   removeExecutor(api, agent, body.frameworkId, body.executorId, false)
-  const framework = api.books.frameworks.get(body.frameworkId)
+  const framework = api.data.frameworks.get(body.frameworkId)
   if (framework && isConnected(api, framework)) tellExecutorLost(api, framework, body)
 }
 
@@ -122,8 +122,8 @@ export function ExecutorToFrameworkMessage(
   event: Received<'master', 'ExecutorToFrameworkMessage'>,
 ): void {
   const body = event.body
-  const framework = api.books.frameworks.get(body.frameworkId)
-  if (!api.books.agents.has(body.slaveId) || !framework || !isConnected(api, framework)) return
+  const framework = api.data.frameworks.get(body.frameworkId)
+  if (!api.data.agents.has(body.slaveId) || !framework || !isConnected(api, framework)) return
   const { slaveId, executorId, data } = body
   if (framework.v1) api.send(framework.pid, 'MESSAGE', { agentId: slaveId, executorId, data })
   else api.send(framework.pid, 'ExecutorToFrameworkMessage', body)

@@ -14,7 +14,7 @@ import {
 } from '#model/resources.ts'
 import { allocatedText } from '../allocatedText.ts'
 import { resourcesIn, sumOf } from '../resourceText.ts'
-import type { AgentRecord, FrameworkRecord } from './books.ts'
+import type { AgentRecord, FrameworkRecord } from './data.ts'
 
 export interface LaunchGround {
   readonly framework: FrameworkRecord
@@ -46,7 +46,7 @@ export function taskError(ground: LaunchGround, task: TaskInfo): string | null {
     commonError(ground, task) ??
     kindError(task) ??
     (executor && customError(ground, executor)) ??
-    roomError(ground, task)
+    capacityError(ground, task)
   )
 }
 
@@ -144,7 +144,7 @@ export function executorNeeds({ framework, agent }: LaunchGround, executor: Exec
   return resourcesIn(executor.resources)
 }
 
-function roomError(ground: LaunchGround, task: TaskInfo): string | null {
+function capacityError(ground: LaunchGround, task: TaskInfo): string | null {
   const needs = addResources(resourcesIn(task.resources), executorNeeds(ground, task.executor))
   return needsError(ground, needs, 'task and its executor is')
 }

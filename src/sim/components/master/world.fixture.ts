@@ -37,34 +37,34 @@ const peerMachine = chartWith<Record<'say' | 'hear' | 'answerPing', unknown>>().
 })
 
 /** Restores the ids from disk, as agents and schedulers do. */
-function remember({ books, disk }: Api<Heard>): void {
-  if (books.slaveId === '') books.slaveId = (disk['slaveId'] as string | undefined) ?? ''
-  if (books.frameworkId === '') books.frameworkId = (disk['frameworkId'] as string | undefined) ?? ''
+function remember({ data, disk }: Api<Heard>): void {
+  if (data.slaveId === '') data.slaveId = (disk['slaveId'] as string | undefined) ?? ''
+  if (data.frameworkId === '') data.frameworkId = (disk['frameworkId'] as string | undefined) ?? ''
 }
 
 function hear(api: Api<Heard>, event: SimEvent): void {
-  const { books } = api
+  const { data } = api
   const body = event.body as Record<string, unknown>
-  books.messages.push({ name: event.type, body })
-  if (typeof body?.['frameworkId'] === 'string') books.frameworkId = body['frameworkId']
-  if (event.type.startsWith('Slave')) books.slaveId = body['slaveId'] as string
+  data.messages.push({ name: event.type, body })
+  if (typeof body?.['frameworkId'] === 'string') data.frameworkId = body['frameworkId']
+  if (event.type.startsWith('Slave')) data.slaveId = body['slaveId'] as string
   if (event.type === 'ResourceOffersMessage' || event.type === 'OFFERS')
-    books.offers.push(...devolve<{ offers: Offer[] }>(body as { offers: Offer[] }).offers)
-  api.disk['slaveId'] = books.slaveId
-  api.disk['frameworkId'] = books.frameworkId
+    data.offers.push(...devolve<{ offers: Offer[] }>(body as { offers: Offer[] }).offers)
+  api.disk['slaveId'] = data.slaveId
+  api.disk['frameworkId'] = data.frameworkId
 }
 
 function say(api: Api<Heard>, event: SimEvent): void {
   remember(api)
   const body = event['says']
-  const made: unknown = typeof body === 'function' ? (body as (heard: Heard) => unknown)(api.books) : body
+  const made: unknown = typeof body === 'function' ? (body as (heard: Heard) => unknown)(api.data) : body
   api.send('master', event['name'] as string, made)
 }
 
 const PEER: Definition = defineComponent<Api<Heard>>({
   kind: 'peer',
   machine: peerMachine,
-  books: () => ({ frameworkId: '', slaveId: '', offers: [], messages: [] }),
+  data: () => ({ frameworkId: '', slaveId: '', offers: [], messages: [] }),
   effects: {
     say,
     hear,

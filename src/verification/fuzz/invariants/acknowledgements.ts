@@ -24,7 +24,7 @@ interface Status {
   readonly agentId?: string
 }
 
-interface Book {
+interface Entry {
   /** Dotted state path of each component. */
   readonly states: Map<string, string>
   /** Ordinal of each component's last change of state. */
@@ -54,55 +54,55 @@ function isConnected(state: string | undefined): boolean {
   return state === 'running.connected' || state === 'started.linked.subscribed'
 }
 
-function noteDelivered(trace: TraceStore, book: Book, i: number): string | null {
+function noteDelivered(trace: TraceStore, entry: Entry, i: number): string | null {
   const name = nameAt(trace, i)
   const to = toAt(trace, i)
   const from = fromAt(trace, i)
   if (name === 'StatusUpdateAcknowledgementMessage' && from === 'master') {
-    if (book.states.get(to)?.startsWith('running')) book.toManager.add(i)
+    if (entry.states.get(to)?.startsWith('running')) entry.toManager.add(i)
   } else if (name === 'acknowledgement') {
-    book.settled.add(`${to} ${(deliveredBody(trace, i) as { uuid: string }).uuid}`)
-  } else if (from === `driver:${to}` && isConnected(book.states.get(from))) {
+    entry.settled.add(`${to} ${(deliveredBody(trace, i) as { uuid: string }).uuid}`)
+  } else if (from === `driver:${to}` && isConnected(entry.states.get(from))) {
     const status = statusIn(name, deliveredBody(trace, i))
     const at = trace.at[i] as number
-    if (status) book.owed.push({ framework: to, uuid: status.uuid, taskId: status.taskId, ordinal: i, at })
+    if (status) entry.owed.push({ framework: to, uuid: status.uuid, taskId: status.taskId, ordinal: i, at })
   }
   return null
 }
 
-function noteSent(trace: TraceStore, book: Book, i: number): string | null {
+function noteSent(trace: TraceStore, entry: Entry, i: number): string | null {
   const name = nameAt(trace, i)
   const from = fromAt(trace, i)
-  if (name === 'acknowledgement') book.toManager.delete(trace.cause[i] as number)
+  if (name === 'acknowledgement') entry.toManager.delete(trace.cause[i] as number)
   if (name === 'ACKNOWLEDGE') {
     const { uuid } = trace.body(i) as { uuid: string }
-    book.owed = book.owed.filter((update) => update.uuid !== uuid || `driver:${update.framework}` !== from)
+    entry.owed = entry.owed.filter((update) => update.uuid !== uuid || `driver:${update.framework}` !== from)
   }
   if (name === 'forward' && from.startsWith('updates:')) {
     const { status } = (trace.body(i) as { update: { status: Status } }).update
-    if (book.settled.has(`${from} ${status.uuid}`))
+    if (entry.settled.has(`${from} ${status.uuid}`))
       return `${from} sends an update of ${status.taskId} again that was acknowledged`
   }
   return null
 }
 
-function noteState(trace: TraceStore, book: Book, i: number): void {
+function noteState(trace: TraceStore, entry: Entry, i: number): void {
   const of = fromAt(trace, i)
-  book.states.set(of, toAt(trace, i))
-  book.changed.set(of, i)
+  entry.states.set(of, toAt(trace, i))
+  entry.changed.set(of, i)
 }
 
 /**
  * Error text for an overdue acknowledgement, or null. A component whose state has changed since is skipped: it may
  * have ended, failed over, or lost its master.
  */
-function overdue(book: Book, callbackMs: number, now: number): string | null {
-  const late = book.owed.filter(({ at }) => at + callbackMs + PATIENCE_MS < now)
+function overdue(entry: Entry, callbackMs: number, now: number): string | null {
+  const late = entry.owed.filter(({ at }) => at + callbackMs + PATIENCE_MS < now)
   if (late.length === 0) return null
   const left = new Set(late)
-  book.owed = book.owed.filter((update) => !left.has(update))
+  entry.owed = entry.owed.filter((update) => !left.has(update))
   const forgotten = late.find(({ framework, ordinal }) =>
-    [framework, `driver:${framework}`].every((id) => (book.changed.get(id) ?? -1) < ordinal),
+    [framework, `driver:${framework}`].every((id) => (entry.changed.get(id) ?? -1) < ordinal),
   )
   return forgotten ? `${forgotten.framework} never acknowledged an update of ${forgotten.taskId}` : null
 }
@@ -111,18 +111,18 @@ function overdue(book: Book, callbackMs: number, now: number): string | null {
 const CALLBACK_MS = 1000
 
 export function acknowledgementError(trace: TraceStore): string | null {
-  const book: Book = { states: new Map(), changed: new Map(), owed: [], toManager: new Set(), settled: new Set() }
+  const entry: Entry = { states: new Map(), changed: new Map(), owed: [], toManager: new Set(), settled: new Set() }
   for (let i = 0; i < trace.count; i += 1) {
     const type = trace.typeOf(i)
-    if (type === 'state') noteState(trace, book, i)
+    if (type === 'state') noteState(trace, entry, i)
     const fault =
       type === 'sent'
-        ? noteSent(trace, book, i)
+        ? noteSent(trace, entry, i)
         : type === 'delivered'
-          ? noteDelivered(trace, book, i)
-          : overdue(book, CALLBACK_MS, trace.at[i] as number)
+          ? noteDelivered(trace, entry, i)
+          : overdue(entry, CALLBACK_MS, trace.at[i] as number)
     if (fault !== null) return fault
   }
-  const [dropped] = book.toManager
+  const [dropped] = entry.toManager
   return dropped === undefined ? null : `${toAt(trace, dropped)} did not pass on an acknowledgement (record ${dropped})`
 }

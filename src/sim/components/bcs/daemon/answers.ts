@@ -11,12 +11,12 @@ import {
   type DaemonApi,
   daemonDisk,
   machineOf,
-  type ProcessBook,
+  type ProcessEntry,
   statusInfo,
   statusOf,
   unixSeconds,
   type Waiting,
-} from './books.ts'
+} from './data.ts'
 
 /** Directory of the daemon for packages and working directories. */
 const WORKSPACE = '/data/bcs/process'
@@ -53,7 +53,7 @@ function filledIn(text: string): string {
 }
 
 function prepared(api: DaemonApi, info: ProcessInfo): ProcessInfo {
-  const { asImplemented } = api.books
+  const { asImplemented } = api.data
   const uris = info.uris.map((uri) => {
     const file = fileOf(uri.value)
     return {
@@ -80,7 +80,7 @@ function prepared(api: DaemonApi, info: ProcessInfo): ProcessInfo {
 function noteCached(api: DaemonApi, { uris, behaviour }: ProcessInfo): void {
   const [uri] = uris
   if (!uri || !behaviour.cached) return
-  const { packages } = api.books
+  const { packages } = api.data
   packages[uri.packagesFile ?? ''] ??= md5Of(pathOf(uri.value))
   daemonDisk(api).packages = packages
 }
@@ -88,15 +88,15 @@ function noteCached(api: DaemonApi, { uris, behaviour }: ProcessInfo): void {
 /** `POST /process`: answers at once; the process is prepared and started afterwards. */
 function createProcess(api: DaemonApi, event: Received<'daemon', 'POST /process'>): void {
   const { call, process } = event.body
-  const { processes } = api.books
+  const { processes } = api.data
   const to = { call, to: event.from ?? '' }
   if (processes.has(process.id)) return fail(api, to, CODES.create, `process ${process.id} already exists`)
   const now = unixSeconds(api)
-  const book: ProcessBook = {
+  const entry: ProcessEntry = {
     info: prepared(api, process),
     message: '',
     pid: 0,
-    exitCode: api.books.asImplemented ? 0 : null,
+    exitCode: api.data.asImplemented ? 0 : null,
     registerTime: now,
     lastStartTime: 0,
     executorHeartBeatTime: now,
@@ -106,8 +106,8 @@ function createProcess(api: DaemonApi, event: Received<'daemon', 'POST /process'
     reloading: null,
     pendingMd5: null,
   }
-  processes.set(process.id, book)
-  noteCached(api, book.info)
+  processes.set(process.id, entry)
+  noteCached(api, entry.info)
   answer(api, to, { result: true })
   api.spawn('daemon/process', machineOf(api, process.id), { id: process.id })
   api.step(machineOf(api, process.id), { type: 'create' })
@@ -119,10 +119,10 @@ type Request = MessageEvent<string, { readonly call: number; readonly id: string
 const senderOf = ({ from = '', body }: Request): Waiting => ({ call: body.call, to: from })
 
 /** The process that a request names. If there is none, the request fails with `code`. */
-function found(api: DaemonApi, request: Request, code: number): ProcessBook | undefined {
-  const book = api.books.processes.get(request.body.id)
-  if (!book) fail(api, senderOf(request), code, `process ${request.body.id} not found`)
-  return book
+function found(api: DaemonApi, request: Request, code: number): ProcessEntry | undefined {
+  const entry = api.data.processes.get(request.body.id)
+  if (!entry) fail(api, senderOf(request), code, `process ${request.body.id} not found`)
+  return entry
 }
 
 const on = receiver<DaemonApi, 'daemon'>()
@@ -130,8 +130,8 @@ const on = receiver<DaemonApi, 'daemon'>()
 export const ANSWER_EFFECTS = {
   createProcess: on('POST /process', createProcess),
   inspectProcess: on('GET /process/{id}/status', (api, request) => {
-    const book = found(api, request, CODES.inspect)
-    if (book) answer(api, senderOf(request), { result: true, data: statusInfo(api, book) })
+    const entry = found(api, request, CODES.inspect)
+    if (entry) answer(api, senderOf(request), { result: true, data: statusInfo(api, entry) })
   }),
   stopProcess: on('PUT /process/{id}/stop/{timeout}', (api, request) => {
     const { id, timeout } = request.body
@@ -141,7 +141,7 @@ export const ANSWER_EFFECTS = {
   /** Deletes only a stopped process. For an unknown process it also reports success. */
   deleteProcess: on('DELETE /process/{id}', (api, request) => {
     const { id } = request.body
-    const status = api.books.processes.has(id) ? statusOf(api, id) : 'stopped'
+    const status = api.data.processes.has(id) ? statusOf(api, id) : 'stopped'
     if (status !== 'stopped')
       return fail(api, senderOf(request), CODES.delete, `process ${id} status ${status} can't be deleted`)
     api.step(machineOf(api, id), { type: 'delete' })
@@ -149,9 +149,9 @@ export const ANSWER_EFFECTS = {
   }),
   /** The route is ours: the design names only the function, and the code of BCS has no handler. */
   heartBeat: on('POST /heartbeat', (api, request) => {
-    const book = api.books.processes.get(request.body.id)
-    if (book) book.executorHeartBeatTime = unixSeconds(api)
-    answer(api, senderOf(request), { result: book !== undefined })
+    const entry = api.data.processes.get(request.body.id)
+    if (entry) entry.executorHeartBeatTime = unixSeconds(api)
+    answer(api, senderOf(request), { result: entry !== undefined })
   }),
   reloadProcess: on('PUT /process/{id}/reload', (api, request) => {
     const { id } = request.body
@@ -164,10 +164,10 @@ export const ANSWER_EFFECTS = {
   /** Stops the process as StopProcess does, then starts it again, beginning with its package. */
   restartProcess: on('PUT /process/{id}/restart', (api, request) => {
     const { id } = request.body
-    const book = found(api, request, CODES.stop)
-    if (!book) return
+    const entry = found(api, request, CODES.stop)
+    if (!entry) return
     if (statusOf(api, id) !== 'running') return fail(api, senderOf(request), CODES.stop, `process ${id} does not run`)
-    book.restarting = senderOf(request)
-    api.step(machineOf(api, id), { type: 'stop', timeout: book.info.stopTimeout, waiting: null })
+    entry.restarting = senderOf(request)
+    api.step(machineOf(api, id), { type: 'stop', timeout: entry.info.stopTimeout, waiting: null })
   }),
 } satisfies Effects<DaemonApi>

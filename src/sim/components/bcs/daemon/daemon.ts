@@ -8,7 +8,7 @@ import type { Effects, SimEvent } from '../../../kernel/definition.ts'
 import { on, type Received } from '../../../kernel/handlers.ts'
 import { chartWith, defineComponent } from '../../define.ts'
 import { ANSWER_EFFECTS } from './answers.ts'
-import { type DaemonApi, type DaemonBooks, daemonDisk, machineOf, store } from './books.ts'
+import { type DaemonApi, type DaemonData, daemonDisk, machineOf, store } from './data.ts'
 import { armCheck, CHECK_INTERVAL_MS, checkAll } from './checks.ts'
 import { askMetadata, askPackage, fromRegistry, notePackage, releaseLock, takeLock } from './packages.ts'
 import { processMachine } from './processMachine.ts'
@@ -45,15 +45,15 @@ export const daemonMachine = chartWith<typeof DAEMON_EFFECTS>().createMachine({
 /** Restores the processes that an earlier daemon stored, and arms the first check at the host's own phase. */
 function readFiles(api: DaemonApi): void {
   const { processes, packages } = daemonDisk(api)
-  const { books } = api
-  books.packages = packages
+  const { data } = api
+  data.packages = packages
   const isFirst = Object.keys(processes).length === 0
   for (const [id, { status, ...stored }] of Object.entries(processes)) {
-    books.processes.set(id, { ...stored, stop: null, restarting: null, reloading: null })
+    data.processes.set(id, { ...stored, stop: null, restarting: null, reloading: null })
     api.spawn('daemon/process', machineOf(api, id), { id })
     api.step(machineOf(api, id), { type: `was ${status}` })
   }
-  const phase = books.checkPhaseMs ?? nextInt(api.rng, 1, CHECK_INTERVAL_MS)
+  const phase = data.checkPhaseMs ?? nextInt(api.rng, 1, CHECK_INTERVAL_MS)
   armCheck(api, isFirst ? phase : undefined)
 }
 
@@ -85,7 +85,7 @@ const DAEMON_EFFECTS = {
 export const DAEMON = defineComponent<DaemonApi>({
   kind: 'process-daemon',
   machine: daemonMachine,
-  books: (input, scenario) => daemonBooks((input as DaemonInput).agent, scenario),
+  data: (input, scenario) => daemonData((input as DaemonInput).agent, scenario),
   effects: DAEMON_EFFECTS,
 })
 
@@ -125,7 +125,7 @@ export const DAEMON_PROCESS = defineComponent<DaemonApi>({
 })
 
 /** All schedulers share the daemons, so a daemon behaves like the code of BCS if any scheduler does. */
-function daemonBooks(agent: string, scenario: Scenario): DaemonBooks {
+function daemonData(agent: string, scenario: Scenario): DaemonData {
   const schedulers = scenario.frameworks.filter((spec) => spec.kind === 'bcs')
   return {
     agent,

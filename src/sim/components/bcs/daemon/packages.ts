@@ -5,7 +5,7 @@
 import type { PackageUri } from '#model/messages/bcsBodies.ts'
 import type { Received } from '../../../kernel/handlers.ts'
 import { pathOf } from '../info.ts'
-import { type DaemonApi, daemonDisk, machineOf, ownProcess } from './books.ts'
+import { type DaemonApi, daemonDisk, machineOf, ownProcess } from './data.ts'
 
 const REGISTRY = 'registry'
 
@@ -15,8 +15,8 @@ const fileOf = (uri: PackageUri): string => uri.packagesFile ?? ''
  * Whether to ask the registry for the package's md5. The design observes the pull policy; the code of BCS always asks,
  * and so does the design without a policy.
  */
-function needsRegistry({ books }: DaemonApi, uri: PackageUri): boolean {
-  return books.asImplemented || uri.pullPolicy !== 'IfNotPresent' || books.packages[fileOf(uri)] === undefined
+function needsRegistry({ data }: DaemonApi, uri: PackageUri): boolean {
+  return data.asImplemented || uri.pullPolicy !== 'IfNotPresent' || data.packages[fileOf(uri)] === undefined
 }
 
 /** Takes the lock of the process's package, or waits for other processes with the same package. */
@@ -27,8 +27,8 @@ export function takeLock(api: DaemonApi): void {
     api.step(api.id, { type: 'locked', needsRegistry: false })
     return
   }
-  const line = api.books.locks.get(fileOf(uri)) ?? []
-  api.books.locks.set(fileOf(uri), line)
+  const line = api.data.locks.get(fileOf(uri)) ?? []
+  api.data.locks.set(fileOf(uri), line)
   line.push(info.id)
   if (line.length === 1) api.step(api.id, { type: 'locked', needsRegistry: needsRegistry(api, uri) })
 }
@@ -36,7 +36,7 @@ export function takeLock(api: DaemonApi): void {
 /** Releases the lock and passes it to the next process in the queue. */
 export function releaseLock(api: DaemonApi): void {
   const { info } = ownProcess(api)
-  const { locks, processes } = api.books
+  const { locks, processes } = api.data
   for (const [file, line] of locks) {
     if (line[0] !== info.id) continue
     line.shift()
@@ -61,25 +61,25 @@ export function askPackage(api: DaemonApi): void {
 /** Passes a response of the registry to the process that asked, if it is still waiting. */
 export function fromRegistry(api: DaemonApi, event: Received<'daemon', '200'>): void {
   const { process, of, md5 } = event.body
-  const { processes, packages, asImplemented } = api.books
-  const book = processes.get(process)
-  const [uri] = book?.info.uris ?? []
-  if (!book || !uri) return
-  const { unpackMs } = book.info.behaviour
+  const { processes, packages, asImplemented } = api.data
+  const entry = processes.get(process)
+  const [uri] = entry?.info.uris ?? []
+  if (!entry || !uri) return
+  const { unpackMs } = entry.info.behaviour
   if (of === 'package') {
     api.step(machineOf(api, process), { type: 'package', md5, unpackMs })
     return
   }
   const wantsNew = !asImplemented && uri.pullPolicy === 'Always'
-  book.pendingMd5 = md5
+  entry.pendingMd5 = md5
   api.step(machineOf(api, process), { type: 'md5', cached: !wantsNew && packages[fileOf(uri)] === md5 })
 }
 
 /** Adds the unpacked package to the cache, where the next process finds it. */
 export function notePackage(api: DaemonApi): void {
-  const book = ownProcess(api)
-  const [uri] = book.info.uris
-  if (!uri || book.pendingMd5 === null) return
-  api.books.packages[fileOf(uri)] = book.pendingMd5
-  daemonDisk(api).packages = api.books.packages
+  const entry = ownProcess(api)
+  const [uri] = entry.info.uris
+  if (!uri || entry.pendingMd5 === null) return
+  api.data.packages[fileOf(uri)] = entry.pendingMd5
+  daemonDisk(api).packages = api.data.packages
 }

@@ -6,7 +6,7 @@ import type { MessageEvent } from '../../../kernel/handlers.ts'
 import { CODES, processId } from '../info.ts'
 import { osProcess } from '../osProcess.ts'
 import { answer, fail } from './answers.ts'
-import { type DaemonApi, daemonDisk, ownProcess, unixSeconds, type Waiting } from './books.ts'
+import { type DaemonApi, daemonDisk, ownProcess, unixSeconds, type Waiting } from './data.ts'
 import { isRunning } from './checks.ts'
 import { releaseLock } from './packages.ts'
 
@@ -18,13 +18,13 @@ const STOP_POLL_MS = 1000
  * found.
  */
 function isFoundCommand(api: DaemonApi, command: string): boolean {
-  return !(api.books.asImplemented && /\s/.test(command.trim()))
+  return !(api.data.asImplemented && /\s/.test(command.trim()))
 }
 
 /** Runs the start command and waits for its end: it must start the process in the background. */
 export function execStart(api: DaemonApi): void {
   const { info } = ownProcess(api)
-  const { agent, asImplemented } = api.books
+  const { agent, asImplemented } = api.data
   if (!isFoundCommand(api, info.startCmd)) {
     const message = `fork/exec ${info.startCmd}: no such file or directory`
     api.step(api.id, { type: 'startCmd', exitCode: 127, message })
@@ -36,11 +36,11 @@ export function execStart(api: DaemonApi): void {
 }
 
 export function noteStarted(api: DaemonApi): void {
-  const book = ownProcess(api)
-  book.lastStartTime = unixSeconds(api)
-  const { restarting } = book
+  const entry = ownProcess(api)
+  entry.lastStartTime = unixSeconds(api)
+  const { restarting } = entry
   if (restarting) answer(api, restarting, { result: true })
-  book.restarting = null
+  entry.restarting = null
 }
 
 /** Arms a timer that only shows the start grace period; the check itself compares whole seconds. */
@@ -49,16 +49,16 @@ export function armGrace(api: DaemonApi): void {
 }
 
 export function noteRunning(api: DaemonApi): void {
-  const book = ownProcess(api)
-  if (book.pid === 0) book.pid = nextInt(api.rng, 1000, 32_767)
-  book.message = `process ${book.info.id} is running`
+  const entry = ownProcess(api)
+  if (entry.pid === 0) entry.pid = nextInt(api.rng, 1000, 32_767)
+  entry.message = `process ${entry.info.id} is running`
 }
 
 export function noteFailed(api: DaemonApi, event: SimEvent): void {
-  const book = ownProcess(api)
+  const entry = ownProcess(api)
   const code = event['exitCode'] as number | undefined
-  book.message = (event['message'] as string | undefined) ?? `exit status ${code ?? 1}`
-  if (!api.books.asImplemented && code !== undefined) book.exitCode = code
+  entry.message = (event['message'] as string | undefined) ?? `exit status ${code ?? 1}`
+  if (!api.data.asImplemented && code !== undefined) entry.exitCode = code
   releaseLock(api)
 }
 
@@ -68,16 +68,16 @@ export function noteExit(api: DaemonApi, event: MessageEvent<'processExit', Exit
 }
 
 export function noteDone(api: DaemonApi): void {
-  const book = ownProcess(api)
-  book.message = `process ${book.info.id} is done`
+  const entry = ownProcess(api)
+  entry.message = `process ${entry.info.id} is done`
   tellStopped(api, { result: true })
-  if (book.restarting) api.step(api.id, { type: 'create' })
+  if (entry.restarting) api.step(api.id, { type: 'create' })
 }
 
 function tellStopped(api: DaemonApi, outcome: Parameters<typeof answer>[2]): void {
-  const book = ownProcess(api)
-  if (book.stop) answer(api, book.stop, outcome)
-  book.stop = null
+  const entry = ownProcess(api)
+  if (entry.stop) answer(api, entry.stop, outcome)
+  entry.stop = null
 }
 
 export function refuseStop(api: DaemonApi, event: SimEvent): void {
@@ -97,10 +97,10 @@ export function answerStop(api: DaemonApi, event: SimEvent): void {
  * effect.
  */
 export function execStop(api: DaemonApi, event: SimEvent): void {
-  const book = ownProcess(api)
-  const { info } = book
-  book.stop = event['waiting'] as Waiting | null
-  book.stopTimeout = event['timeout'] as number
+  const entry = ownProcess(api)
+  const { info } = entry
+  entry.stop = event['waiting'] as Waiting | null
+  entry.stopTimeout = event['timeout'] as number
   const id = processId(info.id)
   if (info.stopCmd === '' || !isFoundCommand(api, info.stopCmd) || !api.isUp(id)) return stopCmdEnded(api)
   api.link(id)
@@ -112,7 +112,7 @@ export function execStop(api: DaemonApi, event: SimEvent): void {
  * and the stop never completes.
  */
 export function stopCmdEnded(api: DaemonApi): void {
-  const panics = api.books.asImplemented && ownProcess(api).stopTimeout === 0
+  const panics = api.data.asImplemented && ownProcess(api).stopTimeout === 0
   if (panics) ownProcess(api).stop = null
   api.step(api.id, { type: 'stopCmd', panics })
 }
@@ -144,9 +144,9 @@ export function kill(api: DaemonApi): void {
 }
 
 export function noteSurvived(api: DaemonApi): void {
-  const book = ownProcess(api)
-  book.message = `stop process ${book.info.id} pid ${book.pid} failed`
-  tellStopped(api, { result: false, code: CODES.stop, message: book.message })
+  const entry = ownProcess(api)
+  entry.message = `stop process ${entry.info.id} pid ${entry.pid} failed`
+  tellStopped(api, { result: false, code: CODES.stop, message: entry.message })
 }
 
 export function reload(api: DaemonApi, event: SimEvent): void {
@@ -158,15 +158,15 @@ export function reload(api: DaemonApi, event: SimEvent): void {
 }
 
 export function answerReload(api: DaemonApi): void {
-  const book = ownProcess(api)
-  if (book.reloading) answer(api, book.reloading, { result: true })
-  book.reloading = null
+  const entry = ownProcess(api)
+  if (entry.reloading) answer(api, entry.reloading, { result: true })
+  entry.reloading = null
 }
 
 /** Removes the process from memory. The code of BCS keeps its file, so that a restarted daemon reads it again. */
 export function forget(api: DaemonApi): void {
   const { info } = ownProcess(api)
-  if (!api.books.asImplemented) delete daemonDisk(api).processes[info.id]
-  api.books.processes.delete(info.id)
+  if (!api.data.asImplemented) delete daemonDisk(api).processes[info.id]
+  api.data.processes.delete(info.id)
   api.remove(api.id)
 }

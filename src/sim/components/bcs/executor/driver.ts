@@ -10,8 +10,8 @@ import { receiver } from '../../../kernel/handlers.ts'
 import { chartWith, defineComponent } from '../../define.ts'
 import type { ExecutorInput } from '../../executor/input.ts'
 import { callAcknowledged, callRegistered, connect } from '../../executor/library.ts'
-import { call, endProcess, type WireApi, wireBooks } from '../../executor/wire.ts'
-import { isAsImplemented } from './books.ts'
+import { call, endProcess, type WireApi, wireData } from '../../executor/wire.ts'
+import { isAsImplemented } from './data.ts'
 
 const SUBSCRIBE_AGAIN_MS = 1000
 
@@ -61,7 +61,7 @@ const on = receiver<WireApi, 'execdriver'>()
 const EFFECTS = {
   connect,
   subscribe: (api) => {
-    const { agent, frameworkId, executorId } = api.books.input
+    const { agent, frameworkId, executorId } = api.data.input
     api.send(agent, 'SUBSCRIBE', { frameworkId, executorId, unacknowledgedTasks: [], unacknowledgedUpdates: [] })
   },
   waitToSubscribe: (api) => api.arm('subscribeAgain', SUBSCRIBE_AGAIN_MS, { type: 'subscribeAgain' }),
@@ -73,11 +73,11 @@ const EFFECTS = {
   callShutdown: (api) => call(api, 'shutdown', {}),
   /** The code of BCS does not handle a framework message. */
   callMessage: on('MESSAGE', (api, { body: { data } }) => {
-    if (!isAsImplemented(api.scenario, api.books.input.framework)) call(api, 'frameworkMessage', { data })
+    if (!isAsImplemented(api.scenario, api.data.input.framework)) call(api, 'frameworkMessage', { data })
   }),
   /** Sends an update once. A lost one is covered by the next report, every 30 s. */
   sendUpdate: on('sendStatusUpdate', (api, { body }) => {
-    const { agent, frameworkId, executorId } = api.books.input
+    const { agent, frameworkId, executorId } = api.data.input
     api.send(agent, 'UPDATE', { frameworkId, executorId, status: evolve(body.status) })
   }),
   endProcess,
@@ -86,6 +86,6 @@ const EFFECTS = {
 export const PROCESS_DRIVER = defineComponent<WireApi>({
   kind: 'process-driver',
   machine: driverMachine,
-  books: wireBooks,
+  data: wireData,
   effects: EFFECTS,
 })

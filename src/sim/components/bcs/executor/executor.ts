@@ -8,7 +8,7 @@ import { on, type Received } from '../../../kernel/handlers.ts'
 import type { Effects } from '../../../kernel/definition.ts'
 import { defineComponent } from '../../define.ts'
 import type { ExecutorInput } from '../../executor/input.ts'
-import { type ExecutorApi, ExecutorBooks, ownTask } from './books.ts'
+import { type ExecutorApi, ExecutorData, ownTask } from './data.ts'
 import * as health from './health.ts'
 import * as loops from './loops.ts'
 import { executorMachine } from './machine.ts'
@@ -33,7 +33,7 @@ const STATE_OF: Readonly<Record<string, string>> = {
  */
 function report(api: ExecutorApi): void {
   const task = ownTask(api)
-  const { input, pending } = api.books
+  const { input, pending } = api.data
   const state = STATE_OF[api.stateOf(api.id) ?? ''] ?? 'TASK_RUNNING'
   const uuid = api.uuid()
   const status: TaskStatus = {
@@ -55,14 +55,14 @@ function report(api: ExecutorApi): void {
 /** Handles an acknowledgement, if its task and uuid match a pending update. */
 function forgetUpdate(api: ExecutorApi, event: Received<'executor', 'acknowledged'>): void {
   const { taskId, uuid } = event.body
-  const { pending } = api.books
+  const { pending } = api.data
   if (pending.get(taskId) !== uuid) return
   pending.delete(taskId)
   if (pending.size === 0) api.step(api.id, { type: 'acknowledgedAll' })
 }
 
 function awaitAcknowledgements(api: ExecutorApi): void {
-  if (api.books.pending.size === 0) api.step(api.id, { type: 'acknowledgedAll' })
+  if (api.data.pending.size === 0) api.step(api.id, { type: 'acknowledgedAll' })
   else api.arm('ackWait', ACK_WAIT_MS, { type: 'ackWait' })
 }
 
@@ -71,13 +71,13 @@ function awaitAcknowledgements(api: ExecutorApi): void {
  * cases.
  */
 function exitSoon(api: ExecutorApi): void {
-  const since = api.now - api.books.startedAt
+  const since = api.now - api.data.startedAt
   api.arm('exitLook', EXIT_LOOK_MS - (since % EXIT_LOOK_MS), { type: 'exitLook' })
 }
 
 export const EXECUTOR_EFFECTS = {
   noteStart: (api) => {
-    api.books.startedAt = api.now
+    api.data.startedAt = api.now
   },
   launch: on('launchTaskGroup', loops.launch),
   startInspecting: loops.startInspecting,
@@ -88,7 +88,7 @@ export const EXECUTOR_EFFECTS = {
   requestTimedOut: loops.requestTimedOut,
   daemonGone: loops.daemonGone,
   noteAsked: (api) => {
-    api.books.asked = true
+    api.data.asked = true
   },
   forgetUpdate: on('acknowledged', forgetUpdate),
   command: on('frameworkMessage', loops.command),
@@ -99,13 +99,13 @@ export const EXECUTOR_EFFECTS = {
   awaitAcknowledgements,
   stopWaiting: (api) => api.cancel('ackWait'),
   exitSoon,
-  exit: (api) => api.send(api.books.input.driver, 'stop', {}),
+  exit: (api) => api.send(api.data.input.driver, 'stop', {}),
 } satisfies Effects<ExecutorApi>
 
 export const PROCESS_EXECUTOR = defineComponent<ExecutorApi>({
   kind: 'process-executor',
   machine: executorMachine,
-  books: (input, scenario) => new ExecutorBooks(input as ExecutorInput, scenario),
+  data: (input, scenario) => new ExecutorData(input as ExecutorInput, scenario),
   effects: EXECUTOR_EFFECTS,
 })
 

@@ -5,7 +5,7 @@
 import type { SimEvent } from '../../../kernel/definition.ts'
 import type { Received } from '../../../kernel/handlers.ts'
 import { processId } from '../info.ts'
-import { type ExecutorApi, ownTask, type TaskBook, taskMachineOf } from './books.ts'
+import { type ExecutorApi, ownTask, type TaskEntry, taskMachineOf } from './data.ts'
 
 const timerOf = (id: string): string => `healthCheck ${id}`
 
@@ -13,20 +13,20 @@ const timerOf = (id: string): string => `healthCheck ${id}`
 export function startChecking(api: ExecutorApi): void {
   const task = ownTask(api)
   const [check] = task.process.healthChecks
-  if (!check || api.books.asImplemented || task.runningAt > 0) return
+  if (!check || api.data.asImplemented || task.runningAt > 0) return
   task.runningAt = api.now
-  api.step(api.books.input.code, { type: 'checkFrom', task: task.id, delayMs: check.delaySeconds * 1000 })
+  api.step(api.data.input.code, { type: 'checkFrom', task: task.id, delayMs: check.delaySeconds * 1000 })
 }
 
 export function waitToCheck(api: ExecutorApi, event: SimEvent): void {
   const task = event['task'] as string
-  const interval = (api.books.tasks.get(task)?.process.healthChecks[0]?.intervalSeconds ?? 0) * 1000
+  const interval = (api.data.tasks.get(task)?.process.healthChecks[0]?.intervalSeconds ?? 0) * 1000
   api.arm(timerOf(task), (event['delayMs'] as number) + interval, { type: 'healthCheck', task })
 }
 
 /** Performs a check. It fails at once if the process has ended; the next check follows after the interval. */
 export function check(api: ExecutorApi, event: SimEvent): void {
-  const task = api.books.tasks.get(event['task'] as string)
+  const task = api.data.tasks.get(event['task'] as string)
   if (!task) return
   const to = processId(task.id)
   if (api.isUp(to)) api.send(to, 'healthCheck', { type: task.process.healthChecks[0]?.type ?? 'TCP' })
@@ -36,7 +36,7 @@ export function check(api: ExecutorApi, event: SimEvent): void {
 
 export function checked(api: ExecutorApi, event: Received<'executor', 'checked'>): void {
   const { id, healthy } = event.body
-  const task = api.books.tasks.get(id)
+  const task = api.data.tasks.get(id)
   if (task) settle(api, task, healthy)
 }
 
@@ -44,7 +44,7 @@ export function checked(api: ExecutorApi, event: Received<'executor', 'checked'>
  * Records a result. Failures in the grace period before the first success do not count; too many consecutive failures
  * end the group.
  */
-function settle(api: ExecutorApi, task: TaskBook, healthy: boolean): void {
+function settle(api: ExecutorApi, task: TaskEntry, healthy: boolean): void {
   const [about] = task.process.healthChecks
   if (!about) return
   const inGrace = task.healthy === null && api.now - task.runningAt < about.gracePeriodSeconds * 1000

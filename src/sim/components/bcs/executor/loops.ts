@@ -2,7 +2,7 @@
 import type { DaemonAnswer, ProcessInfo, StatusInfo } from '#model/messages/bcsBodies.ts'
 import type { SimEvent } from '../../../kernel/definition.ts'
 import type { Received } from '../../../kernel/handlers.ts'
-import { type Call, decodeData, type ExecutorApi, type LoopName, LOOPS, type TaskBook, taskMachineOf } from './books.ts'
+import { type Call, decodeData, type ExecutorApi, type LoopName, LOOPS, type TaskEntry, taskMachineOf } from './data.ts'
 import { ask, settle, tell } from './requests.ts'
 
 const LOOK_MS = 1000
@@ -15,17 +15,17 @@ const machineOf = (api: ExecutorApi, id: string): string => taskMachineOf(api.id
 
 const stateOf = (api: ExecutorApi, id: string): string => api.stateOf(machineOf(api, id)) ?? 'finish'
 
-function taskBook(id: string, process: ProcessInfo, message: string): TaskBook {
+function taskEntry(id: string, process: ProcessInfo, message: string): TaskEntry {
   return { id, process, message, healthy: null, failures: 0, runningAt: 0, down: false }
 }
 
 /** Parses all tasks of the group first. An executor gets only one group. */
 export function launch(api: ExecutorApi, event: Received<'executor', 'launchTaskGroup'>): void {
   const { taskGroup } = event.body
-  const { tasks, loops } = api.books
+  const { tasks, loops } = api.data
   for (const task of taskGroup.tasks) {
     const process = decodeData(task)
-    if (process) tasks.set(task.taskId, taskBook(task.taskId, process, ''))
+    if (process) tasks.set(task.taskId, taskEntry(task.taskId, process, ''))
     else return refuse(api, task.taskId)
     api.spawn('process-executor/task', machineOf(api, task.taskId), { id: task.taskId })
   }
@@ -35,7 +35,7 @@ export function launch(api: ExecutorApi, event: Received<'executor', 'launchTask
 
 function refuse(api: ExecutorApi, id: string): void {
   const process = { id } as ProcessInfo
-  api.books.tasks.set(id, taskBook(id, process, `task ${id} data is empty`))
+  api.data.tasks.set(id, taskEntry(id, process, `task ${id} data is empty`))
   api.spawn('process-executor/task', machineOf(api, id), { id })
   api.step(machineOf(api, id), { type: 'broken' })
   api.step(api.id, { type: 'badTask' })
@@ -43,7 +43,7 @@ function refuse(api: ExecutorApi, id: string): void {
 
 /** The next task of the round, or null at its end. */
 function nextOf(api: ExecutorApi, name: LoopName): string | null {
-  const loop = api.books.loops[name]
+  const loop = api.data.loops[name]
   const [id = null, ...rest] = loop.queue
   loop.queue = rest
   return id
@@ -51,7 +51,7 @@ function nextOf(api: ExecutorApi, name: LoopName): string | null {
 
 function createNext(api: ExecutorApi): void {
   const id = nextOf(api, 'launch')
-  const task = api.books.tasks.get(id ?? '')
+  const task = api.data.tasks.get(id ?? '')
   if (!task) {
     api.step(api.id, { type: 'launched' })
     return
@@ -61,7 +61,7 @@ function createNext(api: ExecutorApi): void {
 }
 
 function createFailed(api: ExecutorApi, id: string, message: string): void {
-  const task = api.books.tasks.get(id)
+  const task = api.data.tasks.get(id)
   if (task) task.message = message
   api.step(machineOf(api, id), { type: 'createFailed' })
   api.step(api.id, { type: 'launchFailed' })
@@ -74,21 +74,21 @@ function waitFor(api: ExecutorApi, loop: 'inspect' | 'shutdown'): void {
 
 export function startInspecting(api: ExecutorApi): void {
   waitFor(api, 'inspect')
-  if (!api.books.asImplemented) api.arm('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' })
+  if (!api.data.asImplemented) api.arm('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' })
 }
 
 export const waitToLook = (api: ExecutorApi): void => waitFor(api, 'shutdown')
 
 /** Sends the design's heartbeat. The code of BCS has the function but never calls it. */
 export function beat(api: ExecutorApi): void {
-  for (const id of api.books.tasks.keys()) tell(api, 'POST /heartbeat', { id })
+  for (const id of api.data.tasks.keys()) tell(api, 'POST /heartbeat', { id })
   api.arm('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' })
 }
 
 export function inspectRound(api: ExecutorApi): void {
-  const { books } = api
-  books.rounds += 1
-  books.loops.inspect.queue = [...books.tasks.keys()]
+  const { data } = api
+  data.rounds += 1
+  data.loops.inspect.queue = [...data.tasks.keys()]
   inspectNext(api)
 }
 
@@ -100,11 +100,11 @@ function inspectNext(api: ExecutorApi): void {
 
 /** Passes a process's status from the daemon to its task, whose machine reports changes. */
 function note(api: ExecutorApi, id: string, info: StatusInfo): void {
-  const { books } = api
-  const task = books.tasks.get(id)
+  const { data } = api
+  const task = data.tasks.get(id)
   if (task) task.message = info.message
-  const endedWell = !books.asImplemented && info.exitCode === 0 && info.lastStartTime > 0
-  api.step(machineOf(api, id), { type: info.status, asked: books.asked, endedWell })
+  const endedWell = !data.asImplemented && info.exitCode === 0 && info.lastStartTime > 0
+  api.step(machineOf(api, id), { type: info.status, asked: data.asked, endedWell })
 }
 
 function inspected(api: ExecutorApi, { task }: Call, { data }: DaemonAnswer): void {
@@ -112,7 +112,7 @@ function inspected(api: ExecutorApi, { task }: Call, { data }: DaemonAnswer): vo
     const before = stateOf(api, task)
     note(api, task, data)
     const after = stateOf(api, task)
-    if (after === before && api.books.rounds % REPORT_ROUNDS === 0) api.step(machineOf(api, task), { type: 'again' })
+    if (after === before && api.data.rounds % REPORT_ROUNDS === 0) api.step(machineOf(api, task), { type: 'again' })
     if (after === 'finish' || after === 'failed') return
   }
   inspectNext(api)
@@ -120,7 +120,7 @@ function inspected(api: ExecutorApi, { task }: Call, { data }: DaemonAnswer): vo
 
 /** Notifies the executor that a task has ended; it then shuts down the whole group. */
 export function taskEnded(api: ExecutorApi): void {
-  api.step(api.books.input.code, { type: 'taskEnded' })
+  api.step(api.data.input.code, { type: 'taskEnded' })
 }
 
 /**
@@ -129,7 +129,7 @@ export function taskEnded(api: ExecutorApi): void {
  * executor then never exits. Source: executor/executor.go, innerShutdown.
  */
 export function shutdownRound(api: ExecutorApi): void {
-  const { asImplemented, loops, tasks } = api.books
+  const { asImplemented, loops, tasks } = api.data
   if (asImplemented) for (const task of tasks.values()) task.down = false
   loops.shutdown.queue = [...tasks.values()].filter(({ down }) => !down).map(({ id }) => id)
   shutdownNext(api)
@@ -142,7 +142,7 @@ function shutdownNext(api: ExecutorApi): void {
 }
 
 function endShutdownRound(api: ExecutorApi): void {
-  const isDown = [...api.books.tasks.values()].every(({ down }) => down)
+  const isDown = [...api.data.tasks.values()].every(({ down }) => down)
   if (isDown) api.step(api.id, { type: 'allDown' })
   else waitFor(api, 'shutdown')
 }
@@ -152,7 +152,7 @@ function shutdownStep(api: ExecutorApi, { task: id, name }: Call, { data, result
   if (name !== 'GET /process/{id}/status') return shutdownNext(api)
   if (!result || !data) return endShutdownRound(api)
   note(api, id, data)
-  const task = api.books.tasks.get(id)
+  const task = api.data.tasks.get(id)
   const state = stateOf(api, id)
   if (!task || state === 'killing') return shutdownNext(api)
   if (state === 'starting' || state === 'running') {
@@ -165,7 +165,7 @@ function shutdownStep(api: ExecutorApi, { task: id, name }: Call, { data, result
 }
 
 export function answered(api: ExecutorApi, { body: answer }: Received<'executor', '200'>): void {
-  const loop = LOOPS.find((name) => api.books.loops[name].call?.number === answer.call)
+  const loop = LOOPS.find((name) => api.data.loops[name].call?.number === answer.call)
   // The request may have been given up.
   const of = loop && settle(api, loop)
   if (!of) return
@@ -197,5 +197,5 @@ export function daemonGone(api: ExecutorApi): void {
 export function command(api: ExecutorApi, event: Received<'executor', 'frameworkMessage'>): void {
   const { data } = event.body
   const name = data === 'RELOAD' ? 'PUT /process/{id}/reload' : data === 'RESTART' ? 'PUT /process/{id}/restart' : null
-  if (name) for (const id of api.books.tasks.keys()) tell(api, name, { id })
+  if (name) for (const id of api.data.tasks.keys()) tell(api, name, { id })
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { type Row, walked } from '../tables.fixture.ts'
-import { decodeData, encodeData } from './books.ts'
+import { decodeData, encodeData } from './data.ts'
 import { driverMachine } from './driver.ts'
 import { executorMachine } from './machine.ts'
 import { taskMachine } from './taskMachine.ts'

@@ -5,7 +5,7 @@
 import type { SentBy } from '#model/messages/channels.ts'
 import type { DaemonCalls } from '#model/messages/bcsBodies.ts'
 import { daemonId } from '../info.ts'
-import type { Call, ExecutorApi, LoopName } from './books.ts'
+import type { Call, ExecutorApi, LoopName } from './data.ts'
 
 /** Timeout for the header of the response. */
 const HTTP_LIMIT_MS = 5000
@@ -16,10 +16,10 @@ type Body<Name extends keyof DaemonCalls> = Omit<SentBy['executor'][Name], 'call
 
 /** Sends a request without waiting for its answer, and returns its number. */
 export function tell<Name extends keyof DaemonCalls>(api: ExecutorApi, name: Name, body: Body<Name>): number {
-  const { books } = api
-  const call = books.nextCall
-  books.nextCall += 1
-  const to = daemonId(books.input.agent)
+  const { data } = api
+  const call = data.nextCall
+  data.nextCall += 1
+  const to = daemonId(data.input.agent)
   api.link(to)
   api.send(to, name, { call, ...body } as SentBy['executor'][Name]) // -- only `call` was missing
   return call
@@ -33,7 +33,7 @@ export function ask<Name extends keyof DaemonCalls>(
   name: Name,
   body: Body<Name>,
 ): boolean {
-  const { input, loops } = api.books
+  const { input, loops } = api.data
   if (!api.isUp(daemonId(input.agent))) return false
   loops[loop].call = { number: tell(api, name, body), loop, task, name }
   api.arm(timerOf(loop), HTTP_LIMIT_MS, { type: 'httpTimeout', loop })
@@ -42,8 +42,8 @@ export function ask<Name extends keyof DaemonCalls>(
 
 /** Ends the loop's request after a response or a failure, and returns it; null if there is none. */
 export function settle(api: ExecutorApi, loop: LoopName): Call | null {
-  const { call } = api.books.loops[loop]
-  api.books.loops[loop].call = null
+  const { call } = api.data.loops[loop]
+  api.data.loops[loop].call = null
   if (call) api.cancel(timerOf(loop))
   return call
 }

@@ -7,7 +7,7 @@ import type { HttpAnswer, HttpRequest } from '#model/messages/marathonBodies.ts'
 import type { SimEvent } from '../../../kernel/definition.ts'
 import type { MessageEvent, Received } from '../../../kernel/handlers.ts'
 import { sendAcknowledge, sendCall } from '../../driver/v1.ts'
-import { type App, appMachineOf, type BcsApi, groupMachineOf, groupsOf, ownGroup, type Taskgroup } from './books.ts'
+import { type App, appMachineOf, type BcsApi, groupMachineOf, groupsOf, ownGroup, type Taskgroup } from './data.ts'
 import * as calls from './calls.ts'
 import { noteProcess, pointOf, settleApp } from './settle.ts'
 import { isOver, taskState, worstOf } from './status.ts'
@@ -29,7 +29,7 @@ export function submitProcess(api: BcsApi, event: HttpEvent): void {
   const parsed = parseProcess(event.body.body)
   if (!parsed.ok) return answer(api, event, '400', { message: 'the document is refused', details: parsed.error })
   const { name, instance } = parsed.value
-  if (api.books.store.apps.has(name)) return answer(api, event, '409', { message: `${name} is there already` })
+  if (api.data.store.apps.has(name)) return answer(api, event, '409', { message: `${name} is there already` })
   answer(api, event, '201', { name })
   const made: App = {
     spec: parsed.value,
@@ -39,7 +39,7 @@ export function submitProcess(api: BcsApi, event: HttpEvent): void {
     lastRescheduleAt: 0,
     gaveUp: false,
   }
-  api.books.store.apps.set(name, made)
+  api.data.store.apps.set(name, made)
   noteProcess(api, name, instance, 'present')
   openTransaction(api, { kind: 'launch', app: name, left: Array.from({ length: instance }, (_, index) => index) })
   api.spawn('bcs/app', appMachineOf(api, name), { id: name })
@@ -54,7 +54,7 @@ function answer(api: BcsApi, event: HttpEvent, status: AnswerStatus, body: unkno
 /** The application in the request's path. Answers the request and returns null if it is unknown or being stopped. */
 function named(api: BcsApi, event: HttpEvent): App | null {
   const name = event.body.path.split('/')[2] ?? ''
-  const app = api.books.store.apps.get(name)
+  const app = api.data.store.apps.get(name)
   if (!app) answer(api, event, '404', { message: `there is no process ${name}` })
   else if (app.stopping) answer(api, event, '409', { message: `${name} is being stopped` })
   return app && !app.stopping ? app : null
@@ -73,7 +73,7 @@ export function commandProcess(api: BcsApi, event: HttpEvent): void {
   if (!app) return
   answer(api, event, '200', { name: app.spec.name })
   const data = event.type.endsWith('reload') ? 'RELOAD' : 'RESTART'
-  for (const { id, slaveId, status } of groupsOf(api.books, app.spec.name))
+  for (const { id, slaveId, status } of groupsOf(api.data, app.spec.name))
     if (!isOver(status)) sendCall(api, 'MESSAGE', { agentId: slaveId, executorId: id, data })
 }
 
@@ -84,7 +84,7 @@ export function killTask(api: BcsApi, event: SimEvent): void {
 }
 
 export function groupOf(api: BcsApi, task: string): Taskgroup | undefined {
-  return [...api.books.store.groups.values()].find(({ tasks }) => tasks.has(task))
+  return [...api.data.store.groups.values()].find(({ tasks }) => tasks.has(task))
 }
 
 /** Acknowledges a status update, then handles it. */
@@ -92,7 +92,7 @@ export function noteUpdate(api: BcsApi, event: Received<'driver', 'UPDATE'>): vo
   const { taskId, state, reason, agentId, uuid } = event.body.status
   sendAcknowledge(api, taskId, agentId, uuid)
   const group = groupOf(api, taskId)
-  const { framework } = api.books
+  const { framework } = api.data
   const agent = group?.agent ?? ''
   api.task({ framework, task: taskId, agent, state, seenBy: 'scheduler', reason: reason ?? null })
   const next = taskState(state)
@@ -121,12 +121,12 @@ export function noteStatus(api: BcsApi): void {
  */
 export function reschedule(api: BcsApi, policies: readonly string[]): void {
   const group = ownGroup(api)
-  const app = api.books.store.apps.get(group.app)
+  const app = api.data.store.apps.get(group.app)
   if (!app || app.stopping || group.replaced) return
   const { policy, interval, backoff, maxtimes } = app.spec.restartPolicy
   if (api.now - app.lastRescheduleAt >= RESET_MS) app.times = 0
   if (!policies.includes(policy) || (maxtimes > 0 && app.times >= maxtimes)) return
-  const delayMs = api.books.spec.asImplemented ? 0 : (interval + app.times * backoff) * 1000
+  const delayMs = api.data.spec.asImplemented ? 0 : (interval + app.times * backoff) * 1000
   app.times += 1
   app.lastRescheduleAt = api.now
   group.replaced = true
@@ -136,7 +136,7 @@ export function reschedule(api: BcsApi, policies: readonly string[]): void {
 
 /** Marks the tasks of executors without recent updates as lost. */
 export function checkSilence(api: BcsApi): void {
-  for (const group of api.books.store.groups.values()) {
+  for (const group of api.data.store.groups.values()) {
     const isLive = group.status === 'running' || group.status === 'starting'
     if (!isLive || api.now - group.lastNewsAt < SILENCE_MS) continue
     for (const task of group.tasks.keys()) group.tasks.set(task, 'lost')

@@ -3,7 +3,7 @@ import { evolve } from '#model/dialects.ts'
 import type { FrameworkInfo, Operation } from '#model/messages/objects.ts'
 import { plainFrameworkInfo } from '../../batch/taskInfo.ts'
 import { sendCall, sendSubscribe } from '../../driver/v1.ts'
-import type { BcsApi, BcsBooks, Taskgroup } from './books.ts'
+import type { BcsApi, BcsData, Taskgroup } from './data.ts'
 import { noteCause } from '../../causes.ts'
 import type { KillReason } from '#model/trace/causes.ts'
 
@@ -12,7 +12,7 @@ const FAILOVER_SECONDS = 604_800
 /** Filter of declines and of an ACCEPT's unused resources. */
 const FILTERS = { refuseSeconds: 1 }
 
-function frameworkInfo({ spec, store }: BcsBooks): FrameworkInfo {
+function frameworkInfo({ spec, store }: BcsData): FrameworkInfo {
   const capabilities = [...new Set(['PARTITION_AWARE' as const, ...(spec.capabilities ?? [])])]
   return {
     ...plainFrameworkInfo({ ...spec, capabilities }),
@@ -23,7 +23,7 @@ function frameworkInfo({ spec, store }: BcsBooks): FrameworkInfo {
 }
 
 export function subscribe(api: BcsApi): void {
-  sendSubscribe(api, { frameworkInfo: frameworkInfo(api.books), suppressedRoles: api.books.spec.suppressedRoles })
+  sendSubscribe(api, { frameworkInfo: frameworkInfo(api.data), suppressedRoles: api.data.spec.suppressedRoles })
 }
 
 export function accept(api: BcsApi, offerId: string, operation: Operation): void {
@@ -36,6 +36,6 @@ export function decline(api: BcsApi, offerIds: readonly string[]): void {
 
 /** Kills a taskgroup by shutting down its executor. */
 export function shutdown(api: BcsApi, { id, slaveId, tasks }: Taskgroup, reason: KillReason): void {
-  for (const task of tasks.keys()) noteCause(api, { note: 'kill', framework: api.books.framework, task, reason })
+  for (const task of tasks.keys()) noteCause(api, { note: 'kill', framework: api.data.framework, task, reason })
   sendCall(api, 'SHUTDOWN', { executorId: id, agentId: slaveId })
 }

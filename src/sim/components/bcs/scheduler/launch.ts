@@ -17,8 +17,8 @@ import {
 } from '#model/resources.ts'
 import { take } from '../../batch/fit.ts'
 import { resourcesIn } from '../../resourceText.ts'
-import { encodeData } from '../executor/books.ts'
-import type { BcsApi, Offer } from './books.ts'
+import { encodeData } from '../executor/data.ts'
+import type { BcsApi, Offer } from './data.ts'
 
 const EXECUTOR_BINARY = 'file:///data/bcs/mesos/libexec/mesos/bcs-process-executor'
 const EXECUTOR_RESOURCES = 'cpus:0.01;mem:64;disk:64'
@@ -213,7 +213,7 @@ function nanotime(api: BcsApi): string {
 }
 
 export function newGroup(api: BcsApi, spec: ProcessSpec, index: number, offer: Offer): NewGroup {
-  const { framework, spec: scheduler, store } = api.books
+  const { framework, spec: scheduler, store } = api.data
   const tail = `${index}.${spec.name}.${spec.namespace}.${framework}`
   const id = `${tail}.${nanotime(api)}`
   const target: Target = { spec, groupId: id, index, offer, asImplemented: scheduler.asImplemented }

@@ -1,13 +1,13 @@
-/** Machines on the books of a BCS scheduler. Source: docs/reference/bcs.md#scheduler-states, #scheduler. */
+/** Machines on the data of a BCS scheduler. Source: docs/reference/bcs.md#scheduler-states, #scheduler. */
 import { chartWith } from '../../define.ts'
 import type { APP_EFFECTS, GROUP_EFFECTS, TRANSACTION_EFFECTS } from './scheduler.ts'
 
-export interface BookInput {
+export interface EntryInput {
   readonly id: string
 }
 
 /** A taskgroup has the worst status of its tasks. */
-export const taskgroupMachine = chartWith<typeof GROUP_EFFECTS, BookInput>().createMachine({
+export const taskgroupMachine = chartWith<typeof GROUP_EFFECTS, EntryInput>().createMachine({
   id: 'taskgroup',
   context: ({ input }) => input,
   initial: 'staging',
@@ -38,7 +38,7 @@ export const taskgroupMachine = chartWith<typeof GROUP_EFFECTS, BookInput>().cre
 })
 
 /** The status of an application depends on all its taskgroups and transactions. */
-export const appMachine = chartWith<typeof APP_EFFECTS, BookInput>().createMachine({
+export const appMachine = chartWith<typeof APP_EFFECTS, EntryInput>().createMachine({
   id: 'application',
   context: ({ input }) => input,
   initial: 'staging',
@@ -62,7 +62,7 @@ export const appMachine = chartWith<typeof APP_EFFECTS, BookInput>().createMachi
   },
 })
 
-const transaction = chartWith<typeof TRANSACTION_EFFECTS, BookInput>().extend({
+const transaction = chartWith<typeof TRANSACTION_EFFECTS, EntryInput>().extend({
   guards: {
     isDone: ({ event }) => event['done'] === true,
     hasMissed: ({ event }) => event['missed'] === true,

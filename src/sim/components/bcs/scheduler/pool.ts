@@ -9,7 +9,7 @@ import type { Scenario } from '#model/scenario/types.ts'
 import type { SimEvent } from '../../../kernel/definition.ts'
 import type { Received } from '../../../kernel/handlers.ts'
 import { resourcesIn } from '../../resourceText.ts'
-import type { BcsApi, Offer, PooledOffer } from './books.ts'
+import type { BcsApi, Offer, PooledOffer } from './data.ts'
 import * as calls from './calls.ts'
 
 /** Time in which an offer may be used; it is declined a little later. */
@@ -22,7 +22,7 @@ const timerOf = (host: string): string => `offerLife ${host}`
 
 /** Adds offers to the pool. If a host already has one, both offers are declined. */
 export function keepOffers(api: BcsApi, event: Received<'driver', 'OFFERS'>): void {
-  const { pool } = api.books
+  const { pool } = api.data
   for (const offer of event.body.offers) {
     const { hostname } = offer
     const kept = pool.get(hostname)
@@ -37,25 +37,25 @@ export function keepOffers(api: BcsApi, event: Received<'driver', 'OFFERS'>): vo
 }
 
 function drop(api: BcsApi, host: string): void {
-  api.books.pool.delete(host)
+  api.data.pool.delete(host)
   api.cancel(timerOf(host))
 }
 
 export function giveBack(api: BcsApi, event: SimEvent): void {
   const host = event['host'] as string
-  const kept = api.books.pool.get(host)
+  const kept = api.data.pool.get(host)
   if (!kept) return
-  api.books.pool.delete(host)
+  api.data.pool.delete(host)
   calls.decline(api, [kept.offer.id])
 }
 
 export function rescinded(api: BcsApi, event: Received<'driver', 'RESCIND'>): void {
   const { offerId } = event.body
-  for (const [host, { offer }] of api.books.pool) if (offer.id === offerId) drop(api, host)
+  for (const [host, { offer }] of api.data.pool) if (offer.id === offerId) drop(api, host)
 }
 
 export function clearPool(api: BcsApi): void {
-  for (const host of api.books.pool.keys()) drop(api, host)
+  for (const host of api.data.pool.keys()) drop(api, host)
 }
 
 /** Called when a transaction uses the offer of a host. */
@@ -81,14 +81,14 @@ function score(api: BcsApi, { hostname, resources }: Offer): number {
 }
 
 function isUsable(api: BcsApi, { offer, since }: PooledOffer): boolean {
-  const lostAt = api.books.lost.get(offer.hostname)
+  const lostAt = api.data.lost.get(offer.hostname)
   const isLost = lostAt !== undefined && api.now - lostAt < LOST_AGENT_MS
   return api.now - since < OFFER_VALID_MS && !isLost
 }
 
 /** Usable offers, the one with the largest free share first; equal ones by hostname. */
 export function ranked(api: BcsApi): readonly Offer[] {
-  const usable = [...api.books.pool.values()].filter((kept) => isUsable(api, kept)).map(({ offer }) => offer)
+  const usable = [...api.data.pool.values()].filter((kept) => isUsable(api, kept)).map(({ offer }) => offer)
   const scores = new Map(usable.map((offer) => [offer.hostname, score(api, offer)]))
   const of = ({ hostname }: Offer): number => scores.get(hostname) ?? 0
   return usable.sort((a, b) => of(b) - of(a) || (a.hostname < b.hostname ? -1 : 1))
@@ -97,7 +97,7 @@ export function ranked(api: BcsApi): readonly Offer[] {
 export function noteFailure(api: BcsApi, event: Received<'driver', 'FAILURE'>): void {
   const { agentId, executorId } = event.body
   if (executorId !== undefined) return
-  const hosts = [...api.books.store.groups.values()].filter(({ slaveId }) => slaveId === agentId)
-  for (const { agent } of hosts) api.books.lost.set(agent, api.now)
-  for (const [host, { offer }] of api.books.pool) if (offer.agentId === agentId) api.books.lost.set(host, api.now)
+  const hosts = [...api.data.store.groups.values()].filter(({ slaveId }) => slaveId === agentId)
+  for (const { agent } of hosts) api.data.lost.set(agent, api.now)
+  for (const [host, { offer }] of api.data.pool) if (offer.agentId === agentId) api.data.lost.set(host, api.now)
 }

@@ -21,13 +21,13 @@ import * as apps from './apps.ts'
 import {
   appMachineOf,
   type BcsApi,
-  type BcsBooks,
+  type BcsData,
   type BcsStore,
   countPending,
   groupMachineOf,
   makeStore,
   transactionMachineOf,
-} from './books.ts'
+} from './data.ts'
 import * as calls from './calls.ts'
 import { appMachine, taskgroupMachine, transactionMachine } from './machines.ts'
 import * as pool from './pool.ts'
@@ -90,15 +90,15 @@ export const bcsMachine = chartWith<typeof SCHEDULER_EFFECTS>().createMachine({
 /** Reads the store of an earlier process: its applications, taskgroups and open transactions continue. */
 function start(api: BcsApi, event: Started<SchedulerInput<BcsStore>>): void {
   openStore(api, event)
-  api.books.driver = `driver:${api.id}`
+  api.data.driver = `driver:${api.id}`
   restore(api)
   startDriver(api, 'library')
   api.arm('silenceCheck', apps.SILENCE_CHECK_MS, { type: 'silenceCheck' }, { periodic: true })
-  armStop(api, api.books.spec.stopAtMs)
+  armStop(api, api.data.spec.stopAtMs)
 }
 
 function restore(api: BcsApi): void {
-  const { store } = api.books
+  const { store } = api.data
   for (const [id, { status }] of store.groups) {
     api.spawn('bcs/taskgroup', groupMachineOf(api, id), { id })
     if (status !== 'staging') api.step(groupMachineOf(api, id), { type: status })
@@ -113,25 +113,25 @@ function restore(api: BcsApi): void {
 
 function noteRegistered(api: BcsApi, event: Received<'driver', 'SUBSCRIBED'>): void {
   const { frameworkId } = event.body
-  api.books.store.frameworkId = frameworkId ?? api.books.store.frameworkId
+  api.data.store.frameworkId = frameworkId ?? api.data.store.frameworkId
   api.arm('masterSilence', SILENT_MASTER_MS, { type: 'masterSilence' }, { periodic: true })
 }
 
 /** Handles the events of the v1 library in sequence. */
 function takeEvents(api: BcsApi, event: Received<'scheduler', 'received'>): void {
   const { events } = event.body
-  api.books.lastEventAt = api.now
+  api.data.lastEventAt = api.now
   for (const { type, body } of events) api.step(api.id, { type, body })
 }
 
 /** Makes the library reconnect after a silence of the master: it drops its connections and detects the leader again. */
 function watchMaster(api: BcsApi): void {
-  const silent = api.now - api.books.lastEventAt
-  if (silent >= SILENT_MASTER_MS) api.step(api.books.driver, { type: 'detected', leader: 'master' })
+  const silent = api.now - api.data.lastEventAt
+  if (silent >= SILENT_MASTER_MS) api.step(api.data.driver, { type: 'detected', leader: 'master' })
   else api.arm('masterSilence', SILENT_MASTER_MS - silent, { type: 'masterSilence' }, { periodic: true })
 }
 
-function bcsBooks(input: unknown, scenario: Scenario): BcsBooks {
+function bcsData(input: unknown, scenario: Scenario): BcsData {
   const spec = frameworkSpec('bcs', input, scenario)
   const store = makeStore()
   return { framework: spec.id, spec, driver: '', store, pool: new Map(), lost: new Map(), lastEventAt: 0, pending: 0 }
@@ -167,7 +167,7 @@ const SCHEDULER_EFFECTS = {
 export const BCS = defineComponent<BcsApi>({
   kind: 'bcs',
   machine: bcsMachine,
-  books: bcsBooks,
+  data: bcsData,
   effects: SCHEDULER_EFFECTS,
 })
 

@@ -1,12 +1,12 @@
 /** Computes the status of an application and writes its timeline. Source: docs/reference/bcs.md#scheduler-states. */
 import { type AppPoint, appSeries, MAX_TASKS_SHOWN } from '#model/trace/series.ts'
-import { appMachineOf, type BcsApi, groupMachineOf, groupsOf } from './books.ts'
+import { appMachineOf, type BcsApi, groupMachineOf, groupsOf } from './data.ts'
 import { appStatus } from './status.ts'
 import { noteCause } from '../../causes.ts'
 import type { WorkloadNote } from '#model/trace/causes.ts'
 
 export function settleApp(api: BcsApi, name: string): void {
-  const { store } = api.books
+  const { store } = api.data
   const app = store.apps.get(name)
   if (!app || !api.has(appMachineOf(api, name))) return
   const open = [...store.transactions.values()].filter((one) => one.app === name)
@@ -15,7 +15,7 @@ export function settleApp(api: BcsApi, name: string): void {
     launching: open.some(({ kind }) => kind === 'launch'),
     rescheduling: open.some(({ kind }) => kind === 'reschedule'),
     gaveUp: app.gaveUp,
-    groups: groupsOf(api.books, name).map((group) => group.status),
+    groups: groupsOf(api.data, name).map((group) => group.status),
   })
   if (status !== app.status) {
     app.status = status
@@ -24,13 +24,13 @@ export function settleApp(api: BcsApi, name: string): void {
 }
 
 export function forgetGroup(api: BcsApi, id: string): void {
-  api.books.store.groups.delete(id)
+  api.data.store.groups.delete(id)
   api.remove(groupMachineOf(api, id))
 }
 
 export function forgetApp(api: BcsApi, name: string): void {
-  const { store, framework } = api.books
-  for (const { id } of groupsOf(api.books, name)) forgetGroup(api, id)
+  const { store, framework } = api.data
+  for (const { id } of groupsOf(api.data, name)) forgetGroup(api, id)
   store.apps.delete(name)
   api.remove(appMachineOf(api, name))
   api.point(appSeries(framework, name), 0)
@@ -39,7 +39,7 @@ export function forgetApp(api: BcsApi, name: string): void {
 
 /** A process has one definition, from its submission until it is stopped. */
 export function noteProcess(api: BcsApi, id: string, wanted: number, presence: WorkloadNote['presence']): void {
-  const { framework } = api.books
+  const { framework } = api.data
   const created = presence === 'present' ? { definition: { key: api.now, cause: 'created', changes: [] } as const } : {}
   noteCause(api, { note: 'workload', framework, id, kind: 'process', wanted, deploying: false, presence, ...created })
 }
@@ -50,10 +50,10 @@ export function notePoint(api: BcsApi): void {
 }
 
 export function pointOf(api: BcsApi, name: string): void {
-  const { store, framework } = api.books
+  const { store, framework } = api.data
   const app = store.apps.get(name)
   if (!app) return
-  const groups = groupsOf(api.books, name)
+  const groups = groupsOf(api.data, name)
   const tasks = groups.flatMap((group) => [...group.tasks].map(([id, state]) => ({ id, group, state })))
   const open = [...store.transactions.values()].filter((one) => one.app === name)
   const waiting = open.filter(({ left }) => left.length > 0)

@@ -12,7 +12,7 @@ import {
   type TransactionKind,
   transactionMachineOf,
   type Offer,
-} from './books.ts'
+} from './data.ts'
 import * as calls from './calls.ts'
 import { mayGo, type Placed } from './constraints.ts'
 import { fits, newGroup } from './launch.ts'
@@ -33,7 +33,7 @@ type TransactionRequest = Pick<Transaction, 'kind' | 'app'> &
   Partial<Pick<Transaction, 'left' | 'delayMs' | 'replaces'>>
 
 export function openTransaction(api: BcsApi, request: TransactionRequest): void {
-  const { store } = api.books
+  const { store } = api.data
   const id = String(store.nextTransaction)
   store.nextTransaction += 1
   store.transactions.set(id, { id, left: [], createdAt: api.now, delayMs: 0, misses: 0, replaces: null, ...request })
@@ -59,7 +59,7 @@ export function lookLater(api: BcsApi): void {
 
 export function look(api: BcsApi): void {
   const own = ownTransaction(api)
-  const app = api.books.store.apps.get(own.app)
+  const app = api.data.store.apps.get(own.app)
   const isConnected = api.stateOf(ownerOf(api)) === 'running.registered'
   if (!app) api.step(api.id, { type: 'cancelled' })
   else if (!isConnected) api.step(api.id, { type: 'looked' })
@@ -68,7 +68,7 @@ export function look(api: BcsApi): void {
 }
 
 function placed(api: BcsApi): readonly Placed[] {
-  const { apps, groups } = api.books.store
+  const { apps, groups } = api.data.store
   const attributes = new Map(api.scenario.agents.map((agent) => [agent.id, agent.attributes]))
   return [...groups.values()]
     .filter(({ status }) => !isOver(status))
@@ -114,19 +114,19 @@ function launchOn(api: BcsApi, own: Transaction, spec: App['spec'], index: numbe
     lastNewsAt: api.now,
     replaced: false,
   }
-  api.books.store.groups.set(id, made)
+  api.data.store.groups.set(id, made)
   if (own.replaces !== null) forgetGroup(api, own.replaces)
   api.spawn('bcs/taskgroup', groupMachineOf(api, id), { id })
 }
 
 function lookForEnds(api: BcsApi, { app }: Transaction): void {
-  const done = groupsOf(api.books, app).every(({ status }) => isOver(status) || status === 'lost')
+  const done = groupsOf(api.data, app).every(({ status }) => isOver(status) || status === 'lost')
   api.step(api.id, { type: 'looked', done })
 }
 
 function closeOwn(api: BcsApi): Transaction {
   const own = ownTransaction(api)
-  api.books.store.transactions.delete(own.id)
+  api.data.store.transactions.delete(own.id)
   countPending(api)
   api.remove(api.id)
   return own
@@ -141,20 +141,20 @@ export function close(api: BcsApi): void {
 /** Called when no fitting offer was found in time. Launched taskgroups stay. */
 export function giveUp(api: BcsApi): void {
   const { kind, app } = closeOwn(api)
-  const book = api.books.store.apps.get(app)
-  if (book && kind === 'launch') book.gaveUp = true
+  const entry = api.data.store.apps.get(app)
+  if (entry && kind === 'launch') entry.gaveUp = true
   settleApp(api, app)
 }
 
 /** Cancels all transactions of an application and shuts down its taskgroups. */
 export function stopApp(api: BcsApi, app: App): void {
-  const { store } = api.books
+  const { store } = api.data
   const { name } = app.spec
   app.stopping = true
   noteProcess(api, name, 0, 'deleted')
   for (const { id, app: of } of store.transactions.values())
     if (of === name) api.step(transactionMachineOf(api, id), { type: 'cancelled' })
-  for (const group of groupsOf(api.books, name)) if (!isOver(group.status)) calls.shutdown(api, group, 'destroy')
+  for (const group of groupsOf(api.data, name)) if (!isOver(group.status)) calls.shutdown(api, group, 'destroy')
   openTransaction(api, { kind: 'delete', app: name })
   settleApp(api, name)
 }

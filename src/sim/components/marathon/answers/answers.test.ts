@@ -7,7 +7,7 @@ import { marathonView } from './view.ts'
 
 const WEB = { id: '/web', cmd: 'sleep infinity', cpus: 1, mem: 128 }
 
-/** Marathon's books at a given time, with an app submitted at 7 s. */
+/** Marathon's data at a given time, with an app submitted at 7 s. */
 function viewAt(untilMs: number, app: object, actions: readonly object[] = []) {
   const scenario = parseScenario({
     version: 1,
@@ -57,7 +57,7 @@ describe('a queued app', () => {
     [1000, true],
   ])('is overdue %i ms after the end of its backoff: %s', (ms, overdue) => {
     const view = viewAt(20_000, { cmd: 'exit 1', backoffSeconds: 60 })
-    const [delay] = view.books.delays.values()
+    const [delay] = view.data.delays.values()
     const now = (delay?.reference ?? 0) + 60_000 + ms
     expect(queueAnswer({ ...view, now }, [])).toMatchObject({ queue: [{ delay: { timeLeftSeconds: 0, overdue } }] })
   })

@@ -4,7 +4,7 @@ import { formatIso, type SimTime } from '#base/units.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { normalisedApp } from '#model/marathon/write.ts'
 import { countsOf, deploymentsOf } from '../appPoint.ts'
-import type { MarathonBooks } from '../books.ts'
+import type { MarathonData } from '../data.ts'
 import { readinessResults } from '../readiness.ts'
 import { appSpec, appSpecs, type RunSpec } from '../store.ts'
 import { labelSelector } from './labels.ts'
@@ -44,22 +44,22 @@ export function specJson(spec: RunSpec): object {
 }
 
 /** Results of readiness checks. Simulated processes respond without a body. Source: ReadinessConversions.scala. */
-export function readinessOf(books: MarathonBooks, app: string): readonly object[] {
-  return readinessResults(books, app).map(({ status, ...result }) => ({
+export function readinessOf(data: MarathonData, app: string): readonly object[] {
+  return readinessResults(data, app).map(({ status, ...result }) => ({
     ...result,
     ...(status === null ? {} : { lastResponse: { status, contentType: '', body: '' } }),
   }))
 }
 
 export function appInfo(view: MarathonView, spec: RunSpec, embeds: ReadonlySet<Embed>): object {
-  const { books } = view
+  const { data } = view
   const { id } = spec.app
-  const failure = embeds.has('lastTaskFailure') ? books.store.failures.get(id) : undefined
+  const failure = embeds.has('lastTaskFailure') ? data.store.failures.get(id) : undefined
   return {
     ...specJson(spec),
-    ...(embeds.has('counts') ? countsOf(books, id) : {}),
-    ...(embeds.has('deployments') ? { deployments: deploymentsOf(books, id).map((one) => ({ id: one })) } : {}),
-    ...(embeds.has('readiness') ? { readinessCheckResults: readinessOf(books, id) } : {}),
+    ...(embeds.has('counts') ? countsOf(data, id) : {}),
+    ...(embeds.has('deployments') ? { deployments: deploymentsOf(data, id).map((one) => ({ id: one })) } : {}),
+    ...(embeds.has('readiness') ? { readinessCheckResults: readinessOf(data, id) } : {}),
     ...(embeds.has('tasks') ? { tasks: tasksOf(view, id) } : {}),
     ...(embeds.has('taskStats') ? taskStats(view, spec) : {}),
     ...(failure === undefined ? {} : { lastTaskFailure: failure }),
@@ -88,7 +88,7 @@ function fits({ cmd, id, label }: AppSearch): (app: App) => boolean {
 export function appsAnswer(view: MarathonView, search: AppSearch, embeds: ReadonlySet<Embed>): object {
   const holds = fits(search)
   const all = new Set<Embed>([...embeds, 'counts', 'deployments'])
-  const apps = appSpecs(view.books.store).filter(({ app }) => holds(app))
+  const apps = appSpecs(view.data.store).filter(({ app }) => holds(app))
   return { apps: apps.map((spec) => appInfo(view, spec, all)) }
 }
 
@@ -96,24 +96,24 @@ const ALWAYS: readonly Embed[] = ['counts', 'tasks', 'lastTaskFailure', 'deploym
 
 /** `GET /v2/apps/{id}`, or null if there is no such app. */
 export function appAnswer(view: MarathonView, id: string, embeds: ReadonlySet<Embed>): object | null {
-  const spec = appSpec(view.books.store, id)
+  const spec = appSpec(view.data.store, id)
   return spec ? { app: appInfo(view, spec, new Set([...embeds, ...ALWAYS])) } : null
 }
 
 /** `GET /v2/apps/{group}/*`. */
 export function appsBelow(view: MarathonView, group: string, embeds: ReadonlySet<Embed>): object {
   const all = new Set([...embeds, ...ALWAYS])
-  return { '*': appSpecs(view.books.store, group).map((spec) => appInfo(view, spec, all)) }
+  return { '*': appSpecs(view.data.store, group).map((spec) => appInfo(view, spec, all)) }
 }
 
 /** `GET /v2/apps/{id}/versions`, newest first, or null if there is no such app. */
-export function versionsAnswer({ books }: MarathonView, id: string): object | null {
-  if (!appSpec(books.store, id)) return null
-  const versions = (books.store.versions.get(id) ?? []).map(({ version }) => formatIso(version))
+export function versionsAnswer({ data }: MarathonView, id: string): object | null {
+  if (!appSpec(data.store, id)) return null
+  const versions = (data.store.versions.get(id) ?? []).map(({ version }) => formatIso(version))
   return { versions: versions.reverse() }
 }
 
-export function versionAnswer({ books }: MarathonView, id: string, version: SimTime): object | null {
-  const spec = books.store.versions.get(id)?.find((one) => one.version === version)
+export function versionAnswer({ data }: MarathonView, id: string, version: SimTime): object | null {
+  const spec = data.store.versions.get(id)?.find((one) => one.version === version)
   return spec && !spec.app.pod ? specJson(spec) : null
 }

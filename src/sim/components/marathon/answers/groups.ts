@@ -30,7 +30,7 @@ function below({ id, groups }: Group, name: string): Group {
  * The tree of submitted groups and of those that the ids of the apps imply. A group's version is that of its newest
  * app; a group without apps has the version of the last change.
  */
-function treeOf({ books: { store } }: MarathonView): Group {
+function treeOf({ data: { store } }: MarathonView): Group {
   const root = emptyGroup('/')
   const enter = (names: readonly string[], version: SimTime): Group => {
     root.version = Math.max(root.version, version)
@@ -67,7 +67,7 @@ function groupJson(view: MarathonView, group: Group, members: ReadonlySet<string
     ...(members.has('group.groups')
       ? { groups: [...group.groups.values()].map((one) => groupJson(view, one, members, embeds)) }
       : {}),
-    dependencies: view.books.store.groups.get(group.id) ?? [],
+    dependencies: view.data.store.groups.get(group.id) ?? [],
     version: formatIso(group.version),
   }
 }
@@ -85,13 +85,13 @@ export function groupAnswer(view: MarathonView, id: string, words: readonly stri
 /** `GET /v2/groups/{id}/apps`. */
 export function groupApps(view: MarathonView, id: string, words: readonly string[]): readonly object[] {
   const embeds = embedsOf(words.filter((word) => word.startsWith('group.apps.')))
-  return appSpecs(view.books.store, id).map((spec) => appInfo(view, spec, embeds))
+  return appSpecs(view.data.store, id).map((spec) => appInfo(view, spec, embeds))
 }
 
 /** The steps that a `PUT /v2/groups/{id}?dryRun=true` would take. Source: GroupsResource.scala, update. */
-export function dryRun({ books }: MarathonView, path: string, body: unknown): Result<object, MarathonError> {
-  const { store } = books
-  const change = changeGroup(body, clusterOf(books), path)
+export function dryRun({ data }: MarathonView, path: string, body: unknown): Result<object, MarathonError> {
+  const { store } = data
+  const change = changeGroup(body, clusterOf(data), path)
   if (!change.ok) return change
   const target = versioned(store.apps, change.value, store.lastVersion + 1)
   const steps = planSteps({ original: store.apps, target, groups: change.value.dependencies })
@@ -100,7 +100,7 @@ export function dryRun({ books }: MarathonView, path: string, body: unknown): Re
 
 /** `GET /v2/groups/{id}/versions`, newest first. */
 export function groupVersions(view: MarathonView, id: string): readonly string[] {
-  const found = [...view.books.store.versions].filter(([app]) => isBelow(app, id)).flatMap(([, specs]) => specs)
+  const found = [...view.data.store.versions].filter(([app]) => isBelow(app, id)).flatMap(([, specs]) => specs)
   const versions = new Set(found.map(({ version }) => version))
   return [...versions].sort((a, b) => b - a).map(formatIso)
 }

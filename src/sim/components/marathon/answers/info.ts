@@ -1,9 +1,9 @@
 /** `GET /v2/info`. Source: InfoResource.scala. */
 import { hostAndPort } from '../../served.ts'
-import type { MarathonBooks } from '../books.ts'
+import type { MarathonData } from '../data.ts'
 import type { MarathonView } from './view.ts'
 
-export function infoJson({ id, spec, store }: MarathonBooks): object {
+export function infoJson({ id, spec, store }: MarathonData): object {
   const { flags } = spec
   return {
     name: 'marathon',
@@ -26,24 +26,24 @@ export function infoJson({ id, spec, store }: MarathonBooks): object {
 }
 
 /** Address of the leading instance. Source: LeaderResource.scala, index. */
-export function leaderOf({ books, served }: MarathonView): string {
-  return served ? hostAndPort(served.ip, served.port) : `${books.id}:8080`
+export function leaderOf({ data, served }: MarathonView): string {
+  return served ? hostAndPort(served.ip, served.port) : `${data.id}:8080`
 }
 
 /** `GET /v2/info` over HTTP, with further members that simulated clients do not read. */
 export function infoAnswer(view: MarathonView): object {
-  const { books, served } = view
-  const { marathon_config: config, ...rest } = infoJson(books) as { readonly marathon_config: object }
-  const { flags } = books.spec
+  const { data, served } = view
+  const { marathon_config: config, ...rest } = infoJson(data) as { readonly marathon_config: object }
+  const { flags } = data.spec
   return {
     ...rest,
     leader: leaderOf(view),
     marathon_config: {
       ...config,
-      framework_name: books.framework,
+      framework_name: data.framework,
       ha: true,
       executor: '//cmd',
-      hostname: served?.ip ?? books.id,
+      hostname: served?.ip ?? data.id,
       mesos_leader_ui_url: `http://${served ? leaderOf(view) : 'master:5050'}/`,
       mesos_user: flags.mesosUser,
       launch_token: flags.launchTokens,

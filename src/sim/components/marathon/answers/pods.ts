@@ -4,7 +4,7 @@ import { podJson } from '#model/marathon/writePod.ts'
 import { DEFAULT_EXECUTOR_RESOURCES } from '#model/marathon/podDocument.ts'
 import type { Pod, PodContainer, PodResources } from '#model/marathon/readPod.ts'
 import { toMilli } from '#model/resources.ts'
-import { instancesOf, type MarathonBooks } from '../books.ts'
+import { instancesOf, type MarathonData } from '../data.ts'
 import { isScheduled } from '../conditions.ts'
 import { hostPortsByName } from '../podLaunch.ts'
 import { hasEnded } from '../podState.ts'
@@ -108,7 +108,7 @@ const STATE_CLASSES: Readonly<Record<string, string>> = {
 }
 
 /** The pod's last failure, until the failed instance is launched again. */
-function terminationHistory({ store }: MarathonBooks, pod: string, instances: readonly InstanceRecord[]) {
+function terminationHistory({ store }: MarathonData, pod: string, instances: readonly InstanceRecord[]) {
   const failure = store.failures.get(pod)
   const failed = instances.find(({ task }) => task?.containers?.some(({ id }) => id === failure?.taskId))
   if (!failure || !failed?.task) return []
@@ -128,8 +128,8 @@ function terminationHistory({ store }: MarathonBooks, pod: string, instances: re
  * `GET /v2/pods/{id}::status`. Instances that never had an agent are left out. A pod is stable if as many instances are
  * stable as it should have.
  */
-export function podStatus({ books, now }: MarathonView, { app, version }: RunSpec): object {
-  const records = instancesOf(books, app.id).filter(({ task, reservation }) => task !== null || reservation !== null)
+export function podStatus({ data, now }: MarathonView, { app, version }: RunSpec): object {
+  const records = instancesOf(data, app.id).filter(({ task, reservation }) => task !== null || reservation !== null)
   const instances = records.map(instanceStatus)
   const isStable = instances.filter(({ status }) => status === 'STABLE').length >= app.instances
   const since = formatIso(records.length === 0 ? now : records.reduce((last, one) => Math.max(last, one.since), 0))
@@ -139,7 +139,7 @@ export function podStatus({ books, now }: MarathonView, { app, version }: RunSpe
     status: isStable ? 'STABLE' : 'DEGRADED',
     statusSince: since,
     instances,
-    terminationHistory: terminationHistory(books, app.id, records),
+    terminationHistory: terminationHistory(data, app.id, records),
     lastUpdated: formatIso(now),
     lastChanged: since,
   }

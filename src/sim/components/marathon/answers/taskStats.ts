@@ -1,6 +1,6 @@
 /** `embed=taskStats`. Source: TaskStatsByVersion.scala, TaskForStatistics.scala, TaskLifeTime.scala. */
 import type { SimTime } from '#base/units.ts'
-import { instancesOf } from '../books.ts'
+import { instancesOf } from '../data.ts'
 import type { InstanceRecord, RunSpec } from '../store.ts'
 import type { MarathonView } from './view.ts'
 
@@ -20,8 +20,8 @@ function statsOf(instances: readonly InstanceRecord[], now: SimTime): object {
 }
 
 /** The statistics under both names: Marathon 1.11 writes `tasksStats`, its web UI and older versions use `taskStats`. */
-export function taskStats({ books, now }: MarathonView, { app, configVersion, lastScalingAt }: RunSpec): object {
-  const launched = instancesOf(books, app.id).filter(({ task, condition }) => task && condition !== 'Scheduled')
+export function taskStats({ data, now }: MarathonView, { app, configVersion, lastScalingAt }: RunSpec): object {
+  const launched = instancesOf(data, app.id).filter(({ task, condition }) => task && condition !== 'Scheduled')
   const groups = {
     totalSummary: launched,
     startedAfterLastScaling: launched.filter(({ spec }) => spec.version >= lastScalingAt),

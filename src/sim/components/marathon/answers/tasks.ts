@@ -2,9 +2,9 @@
 import { formatIso, type SimTime } from '#base/units.ts'
 import { servicePorts } from '#model/marathon/normalise.ts'
 import { taskAddress } from '../../served.ts'
-import { type CheckHealth, instancesOf } from '../books.ts'
+import { type CheckHealth, instancesOf } from '../data.ts'
 import { appSpec, type InstanceRecord } from '../store.ts'
-import { isAlive } from '../healthBook.ts'
+import { isAlive } from '../healthEntry.ts'
 import { taskBody } from '../taskKiller.ts'
 import type { MarathonView } from './view.ts'
 
@@ -26,31 +26,31 @@ function healthJson(instance: string, health: CheckHealth): object {
 }
 
 /** A task as JSON, or null for an instance that was never launched. */
-export function taskJson({ books, served }: MarathonView, instance: InstanceRecord): object | null {
+export function taskJson({ data, served }: MarathonView, instance: InstanceRecord): object | null {
   const { task, id } = instance
   if (!task) return null
   const { region, zone } = task.placement
   return {
-    ipAddresses: served && task.state !== null ? [taskAddress(served, books.store.frameworkId ?? '', task.id)] : [],
+    ipAddresses: served && task.state !== null ? [taskAddress(served, data.store.frameworkId ?? '', task.id)] : [],
     ...taskBody(instance),
-    healthCheckResults: [...(books.health.get(task.id)?.values() ?? [])].map((health) => healthJson(id, health)),
+    healthCheckResults: [...(data.health.get(task.id)?.values() ?? [])].map((health) => healthJson(id, health)),
     ...(region === null ? {} : { region }),
     ...(zone === null ? {} : { zone }),
   }
 }
 
 export function tasksOf(view: MarathonView, app: string): readonly object[] {
-  return instancesOf(view.books, app).flatMap((instance) => taskJson(view, instance) ?? [])
+  return instancesOf(view.data, app).flatMap((instance) => taskJson(view, instance) ?? [])
 }
 
 const CONDITIONS: Readonly<Record<string, string>> = { running: 'Running', staging: 'Staging' }
 
 /** `GET /v2/tasks`, filtered by the requested conditions; unknown ones are ignored. */
 export function tasksAnswer(view: MarathonView, statuses: readonly string[]): object {
-  const { books } = view
+  const { data } = view
   const wanted = new Set(statuses.flatMap((status) => CONDITIONS[status.toLowerCase()] ?? []))
-  const tasks = [...books.store.instances.values()].flatMap((instance) => {
-    const app = appSpec(books.store, instance.spec.app.id)?.app
+  const tasks = [...data.store.instances.values()].flatMap((instance) => {
+    const app = appSpec(data.store, instance.spec.app.id)?.app
     const task = app && (wanted.size === 0 || wanted.has(instance.condition)) ? taskJson(view, instance) : null
     return task && app ? { ...task, servicePorts: servicePorts(app) } : []
   })

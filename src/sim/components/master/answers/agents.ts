@@ -4,7 +4,7 @@ import type { AgentInfo } from '#model/messages/objects.ts'
 import type { Resources } from '#model/resources.ts'
 import { resourcesProtobuf } from '#model/scheduler/resources.ts'
 import { sumOf } from '../../resourceText.ts'
-import type { AgentRecord } from '../books.ts'
+import type { AgentRecord } from '../data.ts'
 import { agentMachine, offeredOn } from '../lookUp.ts'
 import type { RegistryDrain } from '../registry.ts'
 import { attributesJson, domainJson, reservedByRole, resourcesJson, secondsAt, unreservedOf } from './values.ts'
@@ -42,9 +42,9 @@ function byRole(resources: Resources, written: (part: Resources) => Json): JsonO
 }
 
 export function agentJson(view: MasterView, agent: AgentRecord): JsonObject {
-  const { books, stateOf } = view
+  const { data, stateOf } = view
   const { id, info, total, registeredAt, reregisteredAt, capabilities } = agent
-  const drain = books.draining.get(id)
+  const drain = data.draining.get(id)
   return {
     ...infoJson(view, id, info),
     pid: `slave(1)@${addressOf(view, view.hostname(info.hostname), info.port)}`,
@@ -56,7 +56,7 @@ export function agentJson(view: MasterView, agent: AgentRecord): JsonObject {
     reserved_resources: byRole(total, resourcesJson),
     unreserved_resources: resourcesJson(unreservedOf(total)),
     active: stateOf(agentMachine(agent)) === 'registered.connected.active',
-    deactivated: books.deactivated.has(id),
+    deactivated: data.deactivated.has(id),
     version: MESOS_VERSION,
     capabilities: [...capabilities],
     ...(drain === undefined ? {} : { drain_info: drainJson(drain) }),
@@ -76,12 +76,12 @@ function fullAgentJson(view: MasterView, agent: AgentRecord): JsonObject {
 
 /** Agents of the registry that have not re-registered since the failover. */
 export function recoveredAgents(view: MasterView): readonly JsonObject[] {
-  return [...view.books.recovered].map(([id, { info }]) => infoJson(view, id, info))
+  return [...view.data.recovered].map(([id, { info }]) => infoJson(view, id, info))
 }
 
 /** `GET /slaves`. `only`: id of a single agent. */
 export function slavesAnswer(view: MasterView, only?: string): JsonObject {
-  const agents = [...view.books.agents.values()].filter(({ id }) => only === undefined || id === only)
+  const agents = [...view.data.agents.values()].filter(({ id }) => only === undefined || id === only)
   const recovered = recoveredAgents(view).filter(({ id }) => only === undefined || id === only)
   return { slaves: agents.map((agent) => fullAgentJson(view, agent)), recovered_slaves: recovered }
 }

@@ -5,14 +5,14 @@
 import type { Json, JsonObject } from '#model/marathon/jsonText.ts'
 import { type Resources, NO_RESOURCES } from '#model/resources.ts'
 import { sumOf } from '../../resourceText.ts'
-import type { FrameworkRecord } from '../books.ts'
+import type { FrameworkRecord } from '../data.ts'
 import { frameworkMachine, offersOf } from '../lookUp.ts'
 import { executorJson, offerJson, taskJson } from './tasks.ts'
 import { resourcesJson, secondsAt } from './values.ts'
 import { addressOf, type MasterView } from './view.ts'
 
-export function usedBy({ books }: MasterView, id: string): Resources {
-  return sumOf([...books.agents.values()].map(({ used }) => used.get(id) ?? NO_RESOURCES))
+export function usedBy({ data }: MasterView, id: string): Resources {
+  return sumOf([...data.agents.values()].map(({ used }) => used.get(id) ?? NO_RESOURCES))
 }
 
 /** The driver's address. A scheduler over HTTP has none. */
@@ -23,10 +23,10 @@ function pidOf(view: MasterView, { pid, v1, info }: FrameworkRecord): { readonly
 const SCHEDULER_PORT = 15_101
 
 export function frameworkSummary(view: MasterView, framework: FrameworkRecord): JsonObject {
-  const { books, stateOf } = view
+  const { data, stateOf } = view
   const { id, name, info, pid } = framework
   const state = stateOf(frameworkMachine(framework)) ?? ''
-  const offered = sumOf(offersOf(books, framework).map(({ resources }) => resources))
+  const offered = sumOf(offersOf(data, framework).map(({ resources }) => resources))
   return {
     id,
     name: view.frameworkName(name),
@@ -42,9 +42,9 @@ export function frameworkSummary(view: MasterView, framework: FrameworkRecord): 
   }
 }
 
-function executorsOf({ books }: MasterView, id: string): readonly Json[] {
+function executorsOf({ data }: MasterView, id: string): readonly Json[] {
   const found: Json[] = []
-  for (const agent of books.agents.values())
+  for (const agent of data.agents.values())
     for (const executor of agent.executors.get(id)?.values() ?? []) found.push(executorJson(executor, agent.id))
   return found
 }
@@ -55,9 +55,9 @@ export function rolesJson({ info }: FrameworkRecord): JsonObject {
 }
 
 export function frameworkJson(view: MasterView, framework: FrameworkRecord): JsonObject {
-  const { books } = view
+  const { data } = view
   const { id, info, registeredAt, reregisteredAt, unregisteredAt } = framework
-  const offers = offersOf(books, framework)
+  const offers = offersOf(data, framework)
   const held = sumOf([usedBy(view, id), ...offers.map(({ resources }) => resources)])
   return {
     ...frameworkSummary(view, framework),
@@ -82,7 +82,7 @@ export function frameworkJson(view: MasterView, framework: FrameworkRecord): Jso
 
 /** `GET /frameworks`. `only`: id of a single framework. */
 export function frameworksAnswer(view: MasterView, only?: string): JsonObject {
-  const { frameworks, completedFrameworks } = view.books
+  const { frameworks, completedFrameworks } = view.data
   const render = (all: ReadonlyMap<string, FrameworkRecord>) =>
     [...all.values()]
       .filter(({ id }) => only === undefined || id === only)

@@ -1,10 +1,10 @@
 /**
- * The master's metrics, as far as its books contain them: gauges, and counts of the ended tasks that it stores. Source:
+ * The master's metrics, as far as its data contain them: gauges, and counts of the ended tasks that it stores. Source:
  * master/metrics.cpp; master.cpp, _slaves_active to _resources_percent.
  */
 import { type Resources, scalarMilli } from '#model/resources.ts'
 import { sumOf } from '../../resourceText.ts'
-import type { AgentRecord, FrameworkRecord } from '../books.ts'
+import type { AgentRecord, FrameworkRecord } from '../data.ts'
 import { agentMachine, frameworkMachine } from '../lookUp.ts'
 import { type MasterView, allFrameworks, allTasks } from './view.ts'
 
@@ -20,9 +20,9 @@ function split(states: readonly (string | null)[], state: string): readonly [num
   return [count, states.length - count]
 }
 
-function memberMetrics({ books, stateOf }: MasterView): Metrics {
-  const agents = [...books.agents.values()].map((agent: AgentRecord) => stateOf(agentMachine(agent)))
-  const frameworks = [...books.frameworks.values()].map((one: FrameworkRecord) => stateOf(frameworkMachine(one)))
+function memberMetrics({ data, stateOf }: MasterView): Metrics {
+  const agents = [...data.agents.values()].map((agent: AgentRecord) => stateOf(agentMachine(agent)))
+  const frameworks = [...data.frameworks.values()].map((one: FrameworkRecord) => stateOf(frameworkMachine(one)))
   const [slavesConnected, slavesDisconnected] = split(agents, 'registered.connected')
   const [slavesActive, slavesInactive] = split(agents, 'registered.connected.active')
   const [connected, disconnected] = split(frameworks, 'connected')
@@ -32,12 +32,12 @@ function memberMetrics({ books, stateOf }: MasterView): Metrics {
     'master/slaves_disconnected': slavesDisconnected,
     'master/slaves_active': slavesActive,
     'master/slaves_inactive': slavesInactive,
-    'master/slaves_unreachable': books.unreachable.size,
+    'master/slaves_unreachable': data.unreachable.size,
     'master/frameworks_connected': connected,
     'master/frameworks_disconnected': disconnected,
     'master/frameworks_active': active,
     'master/frameworks_inactive': inactive,
-    'master/outstanding_offers': [...books.frameworks.values()].reduce((sum, { offers }) => sum + offers, 0),
+    'master/outstanding_offers': [...data.frameworks.values()].reduce((sum, { offers }) => sum + offers, 0),
   }
 }
 
@@ -63,12 +63,12 @@ function amounts(name: string, total: Resources, used: Resources): Metrics {
 
 /** `GET /metrics/snapshot`: names in alphabetical order. */
 export function metricsAnswer(view: MasterView, now: number): Readonly<Metrics> {
-  const agents = [...view.books.agents.values()]
+  const agents = [...view.data.agents.values()]
   const total = sumOf(agents.map((agent) => agent.total))
   const used = sumOf(agents.flatMap((agent) => [...agent.used.values()]))
   const metrics: Metrics = {
     'master/elected': 1,
-    'master/uptime_secs': (now - view.books.startedAt) / 1000,
+    'master/uptime_secs': (now - view.data.startedAt) / 1000,
     ...memberMetrics(view),
     ...taskMetrics(view),
     ...Object.assign({}, ...NAMES.map((name) => amounts(name, total, used))),

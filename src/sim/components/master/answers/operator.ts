@@ -7,7 +7,7 @@ import type { AgentInfo } from '#model/messages/objects.ts'
 import { attributeJson, masterInfoJson } from '#model/scheduler/events.ts'
 import { resourcesProtobuf } from '#model/scheduler/resources.ts'
 import { resourcesIn, sumOf } from '../../resourceText.ts'
-import type { AgentRecord, FrameworkRecord } from '../books.ts'
+import type { AgentRecord, FrameworkRecord } from '../data.ts'
 import { agentMachine, frameworkMachine, offersOf, offeredOn } from '../lookUp.ts'
 import { drainJson, MESOS_VERSION } from './agents.ts'
 import { rolesJson, usedBy } from './frameworks.ts'
@@ -31,11 +31,11 @@ function agentInfo(view: MasterView, id: string, info: AgentInfo): object {
 
 export function agentResponse(view: MasterView, record: AgentRecord): object {
   const { id, info, total, registeredAt, reregisteredAt, used, capabilities } = record
-  const drain = view.books.draining.get(id)
+  const drain = view.data.draining.get(id)
   return {
     agent_info: agentInfo(view, id, info),
     active: view.stateOf(agentMachine(record)) === 'registered.connected.active',
-    deactivated: view.books.deactivated.has(id),
+    deactivated: view.data.deactivated.has(id),
     version: MESOS_VERSION,
     pid: `slave(1)@${addressOf(view, view.hostname(info.hostname), info.port)}`,
     registered_time: timeAt(registeredAt),
@@ -49,7 +49,7 @@ export function agentResponse(view: MasterView, record: AgentRecord): object {
 }
 
 export function agentsResponse(view: MasterView): object {
-  const { agents, recovered } = view.books
+  const { agents, recovered } = view.data
   return {
     agents: [...agents.values()].map((one) => agentResponse(view, one)),
     recovered_agents: [...recovered].map(([id, { info }]) => agentInfo(view, id, info)),
@@ -59,7 +59,7 @@ export function agentsResponse(view: MasterView): object {
 export function frameworkResponse(view: MasterView, record: FrameworkRecord): object {
   const { id, name, info, pid, registeredAt, reregisteredAt, unregisteredAt } = record
   const state = view.stateOf(frameworkMachine(record)) ?? ''
-  const offers = offersOf(view.books, record)
+  const offers = offersOf(view.data, record)
   return {
     framework_info: {
       user: info.user,
@@ -94,7 +94,7 @@ export function frameworkResponse(view: MasterView, record: FrameworkRecord): ob
 }
 
 export function frameworksResponse(view: MasterView): object {
-  const { frameworks, completedFrameworks } = view.books
+  const { frameworks, completedFrameworks } = view.data
   return {
     frameworks: [...frameworks.values()].map((one) => frameworkResponse(view, one)),
     completed_frameworks: [...completedFrameworks.values()].map((one) => frameworkResponse(view, one)),
@@ -117,6 +117,6 @@ export function rolesResponse(view: MasterView): object {
 }
 
 export function masterResponse(view: MasterView): object {
-  const at = secondsAt(view.books.startedAt)
+  const at = secondsAt(view.data.startedAt)
   return { master_info: masterInfoJson(masterInfoOf(view), view.served?.ip), start_time: at, elected_time: at }
 }

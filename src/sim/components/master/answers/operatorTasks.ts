@@ -6,7 +6,7 @@ import { uuidToBytes } from '#model/scheduler/bytes.ts'
 import { present } from '#model/scheduler/reader.ts'
 import { resourcesProtobuf } from '#model/scheduler/resources.ts'
 import type { StoredStatus } from '../../seenStatuses.ts'
-import type { FrameworkRecord, TaskRecord } from '../books.ts'
+import type { FrameworkRecord, TaskRecord } from '../data.ts'
 import { containerStatusOf } from './tasks.ts'
 import { type MasterView, allFrameworks } from './view.ts'
 
@@ -55,8 +55,8 @@ export function tasksResponse(view: MasterView): object {
   }
 }
 
-export function executorsResponse({ books }: MasterView): object {
-  const executors = [...books.agents.values()].flatMap((one) =>
+export function executorsResponse({ data }: MasterView): object {
+  const executors = [...data.agents.values()].flatMap((one) =>
     [...one.executors.values()].flatMap((byId) =>
       [...byId.values()].map(({ info, resources, role }) => ({
         executor_info: {

@@ -5,7 +5,7 @@ import type { UsedPart } from '#model/messages/allocatorBodies.ts'
 import { addResources, type Resources, subtractResources } from '#model/resources.ts'
 import { quantitiesOf } from '../../../allocator/quantities.ts'
 import { resourcesIn, sumOf } from '../../resourceText.ts'
-import type { TaskRecord } from '../books.ts'
+import type { TaskRecord } from '../data.ts'
 import { usedParts } from '../holdings.ts'
 import { isWithin } from '../quota.ts'
 import type { QuotaRecord } from '../registry.ts'
@@ -31,39 +31,39 @@ function withAncestors(role: string): readonly string[] {
 }
 
 /** Quotas by role. A quota without guarantees and limits was removed. */
-export function quotasOf({ books }: MasterView): ReadonlyMap<string, QuotaRecord> {
-  return new Map([...books.quotas].filter(([, { guarantees, limits }]) => guarantees !== '' || limits !== ''))
+export function quotasOf({ data }: MasterView): ReadonlyMap<string, QuotaRecord> {
+  return new Map([...data.quotas].filter(([, { guarantees, limits }]) => guarantees !== '' || limits !== ''))
 }
 
 /** Roles with a framework, a weight, a quota or a reservation, and their ancestors. Source: master.cpp, knownRoles. */
 function knownRoles(view: MasterView, parts: readonly UsedPart[]): readonly string[] {
-  const { books } = view
-  const subscribed = [...books.frameworks.values()].flatMap(({ info }) => info.roles)
-  const reserved = [...books.agents.values()].flatMap(({ total }) => [...reservedByRole(total).keys()])
+  const { data } = view
+  const subscribed = [...data.frameworks.values()].flatMap(({ info }) => info.roles)
+  const reserved = [...data.agents.values()].flatMap(({ total }) => [...reservedByRole(total).keys()])
   const used = parts.map(({ role }) => role)
-  const named = [...subscribed, ...used, ...books.weights.keys(), ...quotasOf(view).keys(), ...reserved]
+  const named = [...subscribed, ...used, ...data.weights.keys(), ...quotasOf(view).keys(), ...reserved]
   return [...new Set(named.flatMap(withAncestors))].sort()
 }
 
 /** Amounts include the roles below. Source: master.cpp, RoleResourceBreakdown. */
-function roleJson({ books }: MasterView, parts: readonly UsedPart[], name: string) {
+function roleJson({ data }: MasterView, parts: readonly UsedPart[], name: string) {
   const isInside = ({ role }: { readonly role: string }): boolean => isWithin(role, name)
   const reservedPart = (resources: Resources) => resources.filter((entry) => entry.role !== '*' && isInside(entry))
-  const frameworks = [...books.frameworks.values()].filter(
+  const frameworks = [...data.frameworks.values()].filter(
     ({ id, info }) => info.roles.includes(name) || parts.some((part) => part.frameworkId === id && part.role === name),
   )
   const allocated = sumOf(parts.filter(isInside).map(({ resources }) => resourcesIn(resources)))
   const offered = sumOf(
-    valuesIn(books.offers)
+    valuesIn(data.offers)
       .filter(isInside)
       .map(({ resources }) => resources),
   )
-  const reserved = sumOf([...books.agents.values()].map(({ total }) => reservedPart(total)))
+  const reserved = sumOf([...data.agents.values()].map(({ total }) => reservedPart(total)))
   const usedReserved = sumOf(parts.map(({ resources }) => reservedPart(resourcesIn(resources))))
-  const quota = books.quotas.get(name)
+  const quota = data.quotas.get(name)
   return {
     name,
-    weight: books.weights.get(name) ?? 1,
+    weight: data.weights.get(name) ?? 1,
     quota: {
       role: name,
       guarantee: amountsJson(quota?.guarantees ?? ''),
@@ -79,7 +79,7 @@ function roleJson({ books }: MasterView, parts: readonly UsedPart[], name: strin
 }
 
 export function rolesAnswer(view: MasterView) {
-  const parts = [...view.books.agents.values()].flatMap((agent) => usedParts(agent))
+  const parts = [...view.data.agents.values()].flatMap((agent) => usedParts(agent))
   return { roles: knownRoles(view, parts).map((name) => roleJson(view, parts, name)) }
 }
 

@@ -9,13 +9,13 @@ import { frameworksAnswer } from './frameworks.ts'
 import { domainJson, secondsAt } from './values.ts'
 import { addressOf, masterInfoOf, type MasterView, masterView } from './view.ts'
 
-function countsOf({ books, stateOf }: MasterView): JsonObject {
-  const agents = [...books.agents.values()]
+function countsOf({ data, stateOf }: MasterView): JsonObject {
+  const agents = [...data.agents.values()]
   const active = agents.filter((agent) => stateOf(agentMachine(agent)) === 'registered.connected.active').length
   return {
     activated_slaves: active,
     deactivated_slaves: agents.length - active,
-    unreachable_slaves: books.unreachable.size,
+    unreachable_slaves: data.unreachable.size,
   }
 }
 
@@ -23,15 +23,15 @@ function countsOf({ books, stateOf }: MasterView): JsonObject {
 export function stateAnswer(world: WorldView, served: Served | null = null): JsonObject | null {
   const view = masterView(world, served)
   if (!view) return null
-  const { books, scenario } = view
+  const { data, scenario } = view
   const { id, hostname, port } = masterInfoOf(view)
   const { domain } = scenario.master
   const pid = `master@${addressOf(view, hostname, port)}`
   const where = domain ? { domain: domainJson(domain) } : {}
   return {
     ...VERSION,
-    start_time: secondsAt(books.startedAt),
-    elected_time: secondsAt(books.startedAt),
+    start_time: secondsAt(data.startedAt),
+    elected_time: secondsAt(data.startedAt),
     id,
     pid,
     hostname,
@@ -41,7 +41,7 @@ export function stateAnswer(world: WorldView, served: Served | null = null): Jso
     leader: pid,
     leader_info: { id, pid, port, hostname, ...where },
     ...flagsAnswer(scenario.master),
-    slaves: [...books.agents.values()].map((agent) => agentJson(view, agent)),
+    slaves: [...data.agents.values()].map((agent) => agentJson(view, agent)),
     recovered_slaves: recoveredAgents(view),
     ...frameworksAnswer(view),
     orphan_tasks: [],

@@ -3,7 +3,7 @@ import { getOrAdd } from '#base/collections.ts'
 import type { JsonObject } from '#model/marathon/jsonText.ts'
 import type { WorldView } from '../../../kernel/definition.ts'
 import type { Served } from '../../served.ts'
-import type { TaskRecord } from '../books.ts'
+import type { TaskRecord } from '../data.ts'
 import { agentJson } from './agents.ts'
 import { frameworkSummary } from './frameworks.ts'
 import { masterInfoOf, masterView, allTasks } from './view.ts'
@@ -41,7 +41,7 @@ function count({ counts, others }: Tally, { state }: TaskRecord, other: string):
 export function summaryAnswer(world: WorldView, served: Served | null = null): JsonObject | null {
   const view = masterView(world, served)
   if (!view) return null
-  const { agents, frameworks } = view.books
+  const { agents, frameworks } = view.data
   const onAgents = new Map<string, Tally>()
   const ofFrameworks = new Map<string, Tally>()
   for (const framework of frameworks.values())

@@ -2,7 +2,7 @@
 import type { Json, JsonObject } from '#model/marathon/jsonText.ts'
 import type { StoredStatus } from '../../seenStatuses.ts'
 import { containerStatus } from '../../served.ts'
-import type { ExecutorRecord, OfferRecord, TaskRecord } from '../books.ts'
+import type { ExecutorRecord, OfferRecord, TaskRecord } from '../data.ts'
 import { resourcesJson } from './values.ts'
 import type { MasterView } from './view.ts'
 

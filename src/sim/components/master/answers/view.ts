@@ -1,12 +1,12 @@
-/** Data for the master's endpoints: its books, the states of its machines, and names from the scenario. */
+/** Data for the master's endpoints: its data, the states of its machines, and names from the scenario. */
 import type { MasterInfo } from '#model/messages/objects.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { WorldView } from '../../../kernel/definition.ts'
 import { hostAndPort, type Served } from '../../served.ts'
-import type { MasterBooks, FrameworkRecord, TaskRecord } from '../books.ts'
+import type { MasterData, FrameworkRecord, TaskRecord } from '../data.ts'
 
 export interface MasterView {
-  readonly books: MasterBooks
+  readonly data: MasterData
   readonly scenario: Scenario
   /** Dotted state of a machine, or null. */
   readonly stateOf: (id: string) => string | null
@@ -29,18 +29,18 @@ export function addressOf({ served }: MasterView, hostname: string, port: number
 }
 
 /** The master's id and the address at which clients reach it. */
-export function masterInfoOf({ books, served }: MasterView): MasterInfo {
-  return served ? { id: books.info.id, hostname: served.ip, port: served.port } : books.info
+export function masterInfoOf({ data, served }: MasterView): MasterInfo {
+  return served ? { id: data.info.id, hostname: served.ip, port: served.port } : data.info
 }
 
 /** Returns null while no master leads: it then does not answer, or answers 503. */
 export function masterView(world: WorldView, served: Served | null = null): MasterView | null {
   if (world.stateOf('master') !== 'leading') return null
-  const books = world.booksOf('master') as MasterBooks | null
+  const data = world.dataOf('master') as MasterData | null
   const { scenario } = world
   return (
-    books && {
-      books,
+    data && {
+      data,
       scenario,
       served,
       stateOf: (id) => world.stateOf(id),
@@ -51,8 +51,8 @@ export function masterView(world: WorldView, served: Served | null = null): Mast
 }
 
 /** Registered and completed frameworks. */
-export function allFrameworks({ books }: MasterView): readonly FrameworkRecord[] {
-  return [...books.frameworks.values(), ...books.completedFrameworks.values()]
+export function allFrameworks({ data }: MasterView): readonly FrameworkRecord[] {
+  return [...data.frameworks.values(), ...data.completedFrameworks.values()]
 }
 
 /** A framework's live, unreachable and ended tasks. */

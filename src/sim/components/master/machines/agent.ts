@@ -1,7 +1,7 @@
 /**
- * The master's state machine of an agent. The registry is written before the books change, so the states `…ing` wait
+ * The master's state machine of an agent. The registry is written before the data change, so the states `…ing` wait
  * for the registrar. Deactivated, draining and drained are states of a connected agent; when it returns, they are
- * restored from the books. Source: master.hpp, Slaves; master.cpp, registerSlave … __removeSlave.
+ * restored from the data. Source: master.hpp, Slaves; master.cpp, registerSlave … __removeSlave.
  */
 import { chartWith } from '../../define.ts'
 import type { AGENT_EFFECTS } from '../master.ts'

@@ -10,7 +10,7 @@ export function SubmitButton({ work, isMain }: { readonly work: Work; readonly i
   const { t } = useWords()
   const chord = useChord('submit')
   const label = t(work === 'app' ? 'act.submit' : `act.submit.${work}`)
-  const main = { look: 'primary', 'data-tip': label, 'data-chord': chord } as const
+  const main = { variant: 'primary', 'data-tip': label, 'data-chord': chord } as const
   return (
     <Button {...(isMain ? main : {})} data-work={work} onClick={() => openWork(panels, work)}>
       <Icon name="plus" />

@@ -88,7 +88,7 @@ function Form(): ReactNode {
       ))}
       <Outlook form={form} note={note} />
       <div className={styles.buttons}>
-        <Button look="primary" type="submit" data-first onClick={ignoreSecondClick}>
+        <Button variant="primary" type="submit" data-first onClick={ignoreSecondClick}>
           {t('submit')}
         </Button>
         <Button onClick={form.showMore}>{t('more')}</Button>

@@ -27,7 +27,7 @@ import { AppFields } from './AppFields.tsx'
 import { appNamed, changeText, freshText, isDeploying, printed, withRemovedKeys } from './documents.ts'
 import { exampleOf, EXAMPLES } from './examples.ts'
 import { Corrections } from './Corrections.tsx'
-import { NoRoom, RoomPicture, useForecast } from './Room.tsx'
+import { NoCapacity, CapacityPicture, useForecast } from './Capacity.tsx'
 import { clusterOf, judged, readText, type Judgement } from './judge.ts'
 import styles from './submit.module.css'
 
@@ -104,7 +104,7 @@ function Examples({ choose }: { readonly choose: (text: string) => void }): Reac
     <p className={styles.examples}>
       {t('submit.example')}
       {EXAMPLES.map((name) => (
-        <Button key={name} look="bare" onClick={() => choose(printed(exampleOf(name, scenario)))}>
+        <Button key={name} variant="bare" onClick={() => choose(printed(exampleOf(name, scenario)))}>
           {say(`example.${name}`)}
         </Button>
       ))}
@@ -222,10 +222,10 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
     <>
       <Verdict judgement={judgement} />
       {judgement.app ? <ReleaseNotes app={judgement.app} /> : null}
-      {room ? <NoRoom found={room} framework={framework} /> : null}
+      {room ? <NoCapacity found={room} framework={framework} /> : null}
       {isRefused && read.doc !== null ? <Button onClick={writing.send}>{t('sendAnyway')}</Button> : null}
       <Button onClick={() => closeDialog(panels)}>{t('dialog.cancel')}</Button>
-      <Button look="primary" type="submit" form="submit-app" disabled={read.doc === null}>
+      <Button variant="primary" type="submit" form="submit-app" disabled={read.doc === null}>
         {t(about !== null ? 'submit.update' : isPodDocument(read.doc) ? 'submit.doPod' : 'submit.do')}
       </Button>
     </>
@@ -247,7 +247,7 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
         >
           <Content {...writing} />
         </Tabs>
-        {room ? <RoomPicture found={room} framework={framework} name={judgement.app?.id ?? ''} /> : null}
+        {room ? <CapacityPicture found={room} framework={framework} name={judgement.app?.id ?? ''} /> : null}
         {about === null ? null : <CheckField label={t('submit.force')} checked={force} onChange={setForce} />}
       </form>
     </DialogFrame>

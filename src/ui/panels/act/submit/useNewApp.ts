@@ -9,7 +9,7 @@ import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { useFieldsDraft } from '../../../widgets/useDraft.ts'
 import { type Example, exampleOf } from './examples.ts'
 import { emptyClusterOf, judged } from './judge.ts'
-import { useForecast } from './Room.tsx'
+import { useForecast } from './Capacity.tsx'
 import { type Amount, AMOUNTS, amountOf, appOf, FIRST_FIELDS, proposedName, unusedName } from './shortForm.ts'
 
 /** Virtual ms within which a submitted app has reached Marathon. */

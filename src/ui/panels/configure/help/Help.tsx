@@ -32,7 +32,7 @@ function KeyOf({ command }: { readonly command: Command }): ReactNode {
   }
   return (
     <Button
-      look="bare"
+      variant="bare"
       className={styles.key}
       aria-label={t('help.change', { name: t(command.name) })}
       onClick={() => setListening(true)}
@@ -86,7 +86,7 @@ export function Help(): ReactNode {
       <p className={styles.note}>
         {t('help.shortcutsNote')} {t('help.remap')}
         {Object.keys(keys).length > 0 ? (
-          <Button look="bare" onClick={() => intents.setSettings({ keys: {} })}>
+          <Button variant="bare" onClick={() => intents.setSettings({ keys: {} })}>
             {t('help.reset')}
           </Button>
         ) : null}

@@ -83,7 +83,7 @@ export function Status({
           {isRepairable(text) ? (
             <Button onClick={() => write(repairJson(text))}>{importText('mend.clean')}</Button>
           ) : null}
-          <Button look="bare" onClick={discard}>
+          <Button variant="bare" onClick={discard}>
             {t('discard')}
           </Button>
         </div>

@@ -7,7 +7,7 @@ import {
   groupSubmits,
   podsOf,
   type Submit,
-  withRoomForDeployments,
+  withCapacityForDeployments,
   withWrittenApps,
 } from '#model/import/gather.ts'
 import { judgeText } from '#model/import/judge.ts'
@@ -129,7 +129,7 @@ export function submitAll(app: App, words: Words, framework: string, { all }: Su
     currentBranch(store.getState()).document,
   )
   const details = intents.edit(
-    withRoomForDeployments(document, framework),
+    withCapacityForDeployments(document, framework),
     actionBranch(words, { do: 'submitApp', framework, app: { id: all[0]?.ids[0] ?? '/' } } as ActionDraft),
   )
   if (details.length > 0) intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })

@@ -2,7 +2,7 @@
 import { compareWith, comparing } from '#store/compare/comparing.ts'
 import { type ReactNode, useEffect } from 'react'
 import { useSession } from '../../../widgets/context.ts'
-import { useRoom } from '../../../widgets/media.ts'
+import { useScreenSize } from '../../../widgets/media.ts'
 import { Tabs } from '../../../widgets/Tabs.tsx'
 import styles from './compare.module.css'
 import { Details, useHasSelection } from './Details.tsx'
@@ -18,7 +18,7 @@ function Column(paired: Paired): ReactNode {
   const hasSelection = useHasSelection(sides)
   const list = <DifferenceList {...paired} />
   const details = <Details {...paired} hasSelection={hasSelection} />
-  if (useRoom() === 'desktop')
+  if (useScreenSize() === 'desktop')
     return (
       <div className={styles.column}>
         <aside className={styles.inspector} aria-label={say('details')}>

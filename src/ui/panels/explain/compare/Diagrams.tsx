@@ -14,7 +14,7 @@ import { Caption } from '../../../overview/Caption.tsx'
 import { diagramWords } from '../../../shell/diagramWords.ts'
 import { useDiagramProps } from '../../../shell/useDiagramProps.ts'
 import { AppContext, useApp, useSession } from '../../../widgets/context.ts'
-import { useRoom } from '../../../widgets/media.ts'
+import { useScreenSize } from '../../../widgets/media.ts'
 import { MenuAt, type MenuGroup } from '../../../widgets/Menu.tsx'
 import { followGroups, viewGroups } from '../../../acting/viewGroups.ts'
 import { DeliveryDrag } from '../../act/delivery/DeliveryDrag.tsx'
@@ -142,7 +142,7 @@ function Both(props: Paired): ReactNode {
   const [linked] = useState(() => new Linked())
   const cursor = useSession((session) => session.cursor)
   const side = useStore(comparing, (state) => state.side)
-  const phone = useRoom() === 'phone'
+  const phone = useScreenSize() === 'phone'
   useSteady(props.pair, linked, cursor)
   const { playback } = useApp()
   useEffect(() => {

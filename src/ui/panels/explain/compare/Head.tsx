@@ -9,7 +9,7 @@ import { useStore } from 'zustand'
 import { useBranchName } from '../../../shell/BranchMenu.tsx'
 import { Button, CommandButton, IconButton, useChord } from '../../../widgets/Button.tsx'
 import { useApp, useSessionShallow } from '../../../widgets/context.ts'
-import { useRoom } from '../../../widgets/media.ts'
+import { useScreenSize } from '../../../widgets/media.ts'
 import { Segmented } from '../../../widgets/Segmented.tsx'
 import { SelectField } from '../../../widgets/Field.tsx'
 import styles from './compare.module.css'
@@ -23,12 +23,12 @@ function Choice({ labels, current, other, sides }: Comparison): ReactNode {
   const { say, names } = labels
   const nameOf = useBranchName()
   const order = useSessionShallow((session) => session.order)
-  const phone = useRoom() === 'phone'
+  const phone = useScreenSize() === 'phone'
   const side = useStore(comparing, (state) => state.side)
   return (
     <div className={styles.choice}>
       <span className={styles.a}>{say('name.left', { name: names.left })}</span>
-      <Button look="bare" onClick={() => workIn(app, other, sides)} aria-label={say('swap')} data-tip={say('swap')}>
+      <Button variant="bare" onClick={() => workIn(app, other, sides)} aria-label={say('swap')} data-tip={say('swap')}>
         ⇄
       </Button>
       <b>{say('right')}</b>
@@ -90,14 +90,14 @@ function Story({ pair, labels, navigation }: Paired): ReactNode {
     <p className={styles.story}>
       {sentences.filter((sentence) => sentence !== '').join(words.gap)}{' '}
       {k === null ? null : (
-        <Button look="bare" onClick={() => navigation.choose(k)}>
+        <Button variant="bare" onClick={() => navigation.choose(k)}>
           {say('goFirst')}
         </Button>
       )}
       {differences.hidden > 0 ? (
         <span className={styles.aside}>
           {say('hidden', { count: differences.hidden })}{' '}
-          <CommandButton id="deeper" look="bare">
+          <CommandButton id="deeper" variant="bare">
             {say('deeper')}
           </CommandButton>
         </span>

@@ -50,7 +50,7 @@ function Verdict({ report, one }: { readonly report: LogReport; readonly one: Lo
         ))}
       </div>
       {failure ? (
-        <Button look="primary" className={styles.simulate} onClick={simulate}>
+        <Button variant="primary" className={styles.simulate} onClick={simulate}>
           {t('simulate')}
         </Button>
       ) : null}

@@ -62,7 +62,7 @@ function PasteLog(): ReactNode {
   return (
     <div className={styles.paste}>
       <TextField label={t('empty')} rows={10} value={text} onChange={setText} />
-      <Button look="primary" disabled={text.trim() === ''} onClick={() => read(text)}>
+      <Button variant="primary" disabled={text.trim() === ''} onClick={() => read(text)}>
         {t('read')}
       </Button>
     </div>

@@ -19,8 +19,8 @@ it('reports an error in the expression or in a path as plain text, and cannot st
 
   fill(field(en.expression), 'lost')
   expect(start().disabled).toBe(false)
-  await user.click(screen.getByRole('button', { name: en.addKnob }))
-  await user.selectOptions(screen.getByRole('combobox', { name: en.knob }), en['knob.path'])
+  await user.click(screen.getByRole('button', { name: en.addParameter }))
+  await user.selectOptions(screen.getByRole('combobox', { name: en.parameter }), en['parameter.path'])
   fill(field(en.path), '/nowhere/at/all')
   expect(screen.getByRole('alert').textContent).toContain('/nowhere/at/all')
   expect(start().disabled).toBe(true)

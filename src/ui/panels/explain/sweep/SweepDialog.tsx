@@ -11,10 +11,10 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { Copy } from '../../share/dialog/Copy.tsx'
-import { choicesOf, commandOf, type Draft, type DraftForm, draftIn, firstDraft } from './draft.ts'
+import { choicesOf, commandOf, type Draft, type DraftForm, draftIn, storedDraft, firstDraft } from './draft.ts'
 import { finding, isGood, fieldErrorsOf, startSearch, stopSearch } from './sweepSearch.ts'
 import styles from './sweep.module.css'
-import { Stories } from './Stories.tsx'
+import { HitGroups } from './HitGroups.tsx'
 import { What } from './What.tsx'
 import { Where } from './Where.tsx'
 
@@ -26,11 +26,11 @@ function Progress(): ReactNode {
     if (running) place.current?.scrollIntoView({ block: 'nearest' })
   }, [running])
   if (!found) return null
-  const { tried, total, hits, stories, impossible, failed } = found
+  const { tried, total, hits, hitGroups, impossible, failed } = found
   const parts = [
     t('tried', { tried: number(tried), count: total }),
     t('hits', { count: hits }),
-    t('stories', { count: stories.length }),
+    t('hitGroups', { count: hitGroups.length }),
     ...(impossible > 0 ? [t('impossible', { count: impossible })] : []),
     ...(failed > 0 ? [t('failed', { count: failed })] : []),
   ]
@@ -76,7 +76,7 @@ function useSearchDraft(): DraftForm {
     kept !== null &&
     (kept.app === '' ? choices.apps.length === 0 : choices.apps.includes(kept.app)) &&
     choices.roles.includes(kept.role) &&
-    kept.knobs.every(({ path, name }) => path || choices.knobs.includes(name))
+    kept.parameters.every(({ path, name }) => path || choices.parameters.includes(name))
   const draft = fits
     ? kept
     : { ...firstDraft(choices), ...(kept ? { from: kept.from, to: kept.to, own: kept.own } : {}) }
@@ -85,7 +85,7 @@ function useSearchDraft(): DraftForm {
   })
   const change = (part: Partial<Draft>): void => {
     finding.setState({ draft: { ...draft, ...part } })
-    intents.setDraft('find', JSON.stringify({ ...draft, ...part }))
+    intents.setDraft('find', storedDraft({ ...draft, ...part }))
   }
   return { draft, choices, change }
 }
@@ -113,11 +113,11 @@ export function SweepDialog(): ReactNode {
         <p className={styles.row}>
           {/* Separate keys: a button that became a submit button during the click would submit the form. */}
           {running ? (
-            <Button key="stop" look="primary" onClick={stopSearch}>
+            <Button key="stop" variant="primary" onClick={stopSearch}>
               {t('stop')}
             </Button>
           ) : (
-            <Button key="start" look="primary" type="submit" disabled={!isGood(fieldErrors)}>
+            <Button key="start" variant="primary" type="submit" disabled={!isGood(fieldErrors)}>
               {t('start')}
             </Button>
           )}
@@ -125,7 +125,7 @@ export function SweepDialog(): ReactNode {
         </p>
       </form>
       <Progress />
-      <Stories />
+      <HitGroups />
       <Command draft={draft} base={session.base} />
     </DialogFrame>
   )

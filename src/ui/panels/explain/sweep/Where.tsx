@@ -1,6 +1,6 @@
 /** Form for the runs to search: the seeds, and the scenario values that vary. */
 import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
-import { MAX_KNOBS } from '#model/sweep/knobs.ts'
+import { MAX_PARAMETERS } from '#model/sweep/parameters.ts'
 import type { SyntaxIssue } from '#model/sweep/grammar.ts'
 import type { Say } from '#content/locales/words.ts'
 import type { ReactNode } from 'react'
@@ -8,7 +8,7 @@ import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useWords } from '../../../widgets/context.ts'
 import { FieldRow, SelectField, TextField } from '../../../widgets/Field.tsx'
 import { binder } from '../../../widgets/useDraft.ts'
-import { type DraftForm, type KnobDraft, knobNamed, nextKnob, varyOf } from './draft.ts'
+import { type DraftForm, type ParameterDraft, parameterNamed, nextParameter, varyOf } from './draft.ts'
 import { MAX_RUNS } from './sweepSearch.ts'
 import styles from './sweep.module.css'
 import { FieldError } from './FieldError.tsx'
@@ -20,42 +20,44 @@ interface WhereProps extends DraftForm {
 }
 
 /** Translates the name of a varied value such as `refuseMs(marathon)`. */
-function knobText(say: Say<typeof SWEEP_TEXTS.en>, knob: string): string {
-  const [, word, name] = /^([A-Za-z]+)(?:\((.+)\))?$/.exec(knob) ?? []
-  if (word === 'latencyMs' || word === 'losses' || word === 'agents') return say(`knob.${word}`)
-  if (word === 'refuseMs') return name === undefined ? say('knob.refuseMs') : say('knob.refuseMsOf', { name })
-  return word === 'instances' ? say('knob.instances', { name: name ?? '' }) : knob
+function parameterText(say: Say<typeof SWEEP_TEXTS.en>, parameter: string): string {
+  const [, word, name] = /^([A-Za-z]+)(?:\((.+)\))?$/.exec(parameter) ?? []
+  if (word === 'latencyMs' || word === 'losses' || word === 'agents') return say(`parameter.${word}`)
+  if (word === 'refuseMs') return name === undefined ? say('parameter.refuseMs') : say('parameter.refuseMsOf', { name })
+  return word === 'instances' ? say('parameter.instances', { name: name ?? '' }) : parameter
 }
 
 interface RowProps {
-  readonly knob: KnobDraft
+  readonly parameter: ParameterDraft
   readonly names: readonly string[]
-  readonly change: (knob: KnobDraft | null) => void
+  readonly change: (parameter: ParameterDraft | null) => void
 }
 
 const PATH = ' path'
 
-function Row({ knob, names, change }: RowProps): ReactNode {
+function Row({ parameter, names, change }: RowProps): ReactNode {
   const say = useWords(SWEEP_TEXTS).t
-  const field = binder(knob, (part) => change({ ...knob, ...part }))
-  const called = knob.path ? knob.name || say('knob.path') : knobText(say, knob.name)
+  const field = binder(parameter, (part) => change({ ...parameter, ...part }))
+  const called = parameter.path ? parameter.name || say('parameter.path') : parameterText(say, parameter.name)
   return (
     <li>
       <FieldRow>
         <SelectField
           size="wide"
-          label={say('knob')}
-          value={knob.path ? PATH : knob.name}
+          label={say('parameter')}
+          value={parameter.path ? PATH : parameter.name}
           options={[...names, PATH]}
-          nameOf={(name) => (name === PATH ? say('knob.path') : knobText(say, name))}
+          nameOf={(name) => (name === PATH ? say('parameter.path') : parameterText(say, name))}
           onChange={(name) =>
-            change(name === PATH ? { ...knob, path: true, name: '/master/allocationIntervalMs' } : knobNamed(name))
+            change(
+              name === PATH ? { ...parameter, path: true, name: '/master/allocationIntervalMs' } : parameterNamed(name),
+            )
           }
         />
-        {knob.path ? <TextField size="wide" label={say('path')} {...field('name')} /> : null}
+        {parameter.path ? <TextField size="wide" label={say('path')} {...field('name')} /> : null}
         <TextField {...NUMERIC} label={say('from')} {...field('from')} />
         <TextField {...NUMERIC} label={say('to')} {...field('to')} />
-        <IconButton icon="cross" label={say('removeKnob', { name: called })} onClick={() => change(null)} />
+        <IconButton icon="cross" label={say('removeParameter', { name: called })} onClick={() => change(null)} />
       </FieldRow>
     </li>
   )
@@ -64,9 +66,9 @@ function Row({ knob, names, change }: RowProps): ReactNode {
 export function Where({ draft, choices, issue, badSeeds, change }: WhereProps): ReactNode {
   const { t } = useWords(SWEEP_TEXTS)
 
-  const { knobs } = draft
-  const setKnob = (n: number, knob: KnobDraft | null): void =>
-    change({ knobs: knobs.flatMap((one, k) => (k === n ? (knob ?? []) : one)) })
+  const { parameters } = draft
+  const setParameter = (n: number, parameter: ParameterDraft | null): void =>
+    change({ parameters: parameters.flatMap((one, k) => (k === n ? (parameter ?? []) : one)) })
   return (
     <>
       <fieldset className={styles.part}>
@@ -82,11 +84,11 @@ export function Where({ draft, choices, issue, badSeeds, change }: WhereProps): 
         ) : null}
       </fieldset>
       <fieldset className={styles.part}>
-        <legend>{t('knobs')}</legend>
-        {knobs.length === 0 ? <p className={styles.note}>{t('noKnobs')}</p> : null}
-        <ul className={styles.knobs}>
-          {knobs.map((knob, n) => (
-            <Row key={n} knob={knob} names={choices.knobs} change={(next) => setKnob(n, next)} />
+        <legend>{t('parameters')}</legend>
+        {parameters.length === 0 ? <p className={styles.note}>{t('noParameters')}</p> : null}
+        <ul className={styles.parameters}>
+          {parameters.map((parameter, n) => (
+            <Row key={n} parameter={parameter} names={choices.parameters} change={(next) => setParameter(n, next)} />
           ))}
         </ul>
         {issue ? (
@@ -94,8 +96,12 @@ export function Where({ draft, choices, issue, badSeeds, change }: WhereProps): 
             <FieldError text={varyOf(draft)} issue={issue} />
           </div>
         ) : null}
-        {knobs.length < MAX_KNOBS ? (
-          <Button onClick={() => change({ knobs: [...knobs, nextKnob(choices.knobs, knobs)] })}>{t('addKnob')}</Button>
+        {parameters.length < MAX_PARAMETERS ? (
+          <Button
+            onClick={() => change({ parameters: [...parameters, nextParameter(choices.parameters, parameters)] })}
+          >
+            {t('addParameter')}
+          </Button>
         ) : null}
       </fieldset>
     </>

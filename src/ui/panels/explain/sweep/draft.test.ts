@@ -6,11 +6,12 @@ import {
   commandOf,
   type Draft,
   draftIn,
+  storedDraft,
   expressionOf,
   firstDraft,
   KINDS,
-  knobNamed,
-  nextKnob,
+  parameterNamed,
+  nextParameter,
   varyOf,
 } from './draft.ts'
 import { isGood, fieldErrorsOf } from './sweepSearch.ts'
@@ -26,17 +27,17 @@ describe('the form of a search', () => {
       const draft: Draft = { ...first, kind }
       expect(isGood(fieldErrorsOf(draft, document)), `${kind}: ${expressionOf(draft)}`).toBe(true)
     }
-    for (const name of choices.knobs) {
-      const draft: Draft = { ...first, knobs: [knobNamed(name)] }
+    for (const name of choices.parameters) {
+      const draft: Draft = { ...first, parameters: [parameterNamed(name)] }
       expect(fieldErrorsOf(draft, document).vary, varyOf(draft)).toBeNull()
     }
   })
 
   it('offers each varied value once, then a path', () => {
     const names = ['latencyMs', 'losses']
-    const one = nextKnob(names, [])
-    const two = nextKnob(names, [one])
-    expect([one.name, two.name, nextKnob(names, [one, two]).path]).toEqual(['latencyMs', 'losses', true])
+    const one = nextParameter(names, [])
+    const two = nextParameter(names, [one])
+    expect([one.name, two.name, nextParameter(names, [one, two]).path]).toEqual(['latencyMs', 'losses', true])
   })
 
   it('rejects seeds that are invalid, reversed or too many', () => {
@@ -58,14 +59,14 @@ describe('the form of a search', () => {
     expect(commandOf(draft, 'first-app')).toBe(
       "npm run -s mesoscope -- sweep first-app --seeds 1..200 --find 'waits(/my-app) > 10s' --distinct",
     )
-    const odd: Draft = { ...draft, kind: 'own', own: "lost ' ; rm", knobs: [knobNamed('losses')] }
+    const odd: Draft = { ...draft, kind: 'own', own: "lost ' ; rm", parameters: [parameterNamed('losses')] }
     expect(commandOf(odd, null)).toContain(`scenario.json --seeds 1..200 --find 'lost '\\'' ; rm' --vary 'losses=0..5'`)
   })
 
   it('is restored from its stored text; invalid fields get their defaults', () => {
     const first = firstDraft(choicesOf(BUILT_IN[0]?.document as ScenarioDocument))
-    const draft: Draft = { ...first, kind: 'own', own: 'lost', to: '77', knobs: [knobNamed('losses')] }
-    expect(draftIn(JSON.stringify(draft), first)).toEqual(draft)
+    const draft: Draft = { ...first, kind: 'own', own: 'lost', to: '77', parameters: [parameterNamed('losses')] }
+    expect(draftIn(storedDraft(draft), first)).toEqual(draft)
     expect(draftIn('{"kind":"x","to":7,"knobs":[3,{"name":"a"}]}', first)).toEqual(first)
     for (const text of [undefined, '{', '[]']) expect(draftIn(text, first)).toBeNull()
   })

@@ -1,7 +1,7 @@
 /** Draft of a search: choices that form an expression, seeds, and varied values. */
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { knobNames } from '#model/sweep/knobs.ts'
+import { parameterNames } from '#model/sweep/parameters.ts'
 import { fieldsIn } from '../../../widgets/useDraft.ts'
 import { shellWord } from '../../share/dialog/curl.ts'
 
@@ -9,7 +9,7 @@ export const KINDS = ['waits', 'lostStatus', 'rescinded', 'share', 'task', 'own'
 export type Kind = (typeof KINDS)[number]
 
 /** A varied value as typed. `path`: whether the name is a JSON pointer. */
-export interface KnobDraft {
+export interface ParameterDraft {
   readonly name: string
   readonly path: boolean
   readonly from: string
@@ -29,14 +29,14 @@ export interface Draft {
   readonly own: string
   readonly from: string
   readonly to: string
-  readonly knobs: readonly KnobDraft[]
+  readonly parameters: readonly ParameterDraft[]
 }
 
 export interface Choices {
   readonly apps: readonly string[]
   readonly roles: readonly string[]
   readonly frameworks: readonly string[]
-  readonly knobs: readonly string[]
+  readonly parameters: readonly string[]
 }
 
 /** Props of a part of the form. */
@@ -61,7 +61,7 @@ export function choicesOf(document: ScenarioDocument): Choices {
     apps: [...new Set(apps)],
     roles: [...new Set(roles)],
     frameworks: document.frameworks.map(({ id }) => id),
-    knobs: knobNames(document),
+    parameters: parameterNames(document),
   }
 }
 
@@ -77,15 +77,20 @@ export function firstDraft({ apps, roles }: Choices): Draft {
     own: 'lost and count(RECONCILE) >= 1',
     from: '1',
     to: '200',
-    knobs: [],
+    parameters: [],
   }
 }
 
-function knobIn(value: unknown): KnobDraft[] {
+function parameterIn(value: unknown): ParameterDraft[] {
   if (!isPlainObject(value)) return []
   const { name, path, from, to } = value
   if (typeof name !== 'string' || typeof from !== 'string' || typeof to !== 'string') return []
   return [{ name, path: path === true, from, to }]
+}
+
+/** The draft as it is stored. The released format has the parameters under the key `knobs`. */
+export function storedDraft({ parameters, ...fields }: Draft): string {
+  return JSON.stringify({ ...fields, knobs: parameters })
 }
 
 /** Parses a stored draft; returns null if there is none. */
@@ -93,8 +98,8 @@ export function draftIn(text: string | undefined, first: Draft): Draft | null {
   const kept = parseOrUndefined(text ?? '')
   if (!isPlainObject(kept)) return null
   const kind = KINDS.find((one) => one === kept['kind']) ?? first.kind
-  const knobs = Array.isArray(kept['knobs']) ? kept['knobs'].flatMap(knobIn) : []
-  return { ...fieldsIn(text ?? '', first), kind, knobs }
+  const parameters = Array.isArray(kept['knobs']) ? kept['knobs'].flatMap(parameterIn) : []
+  return { ...fieldsIn(text ?? '', first), kind, parameters }
 }
 
 /** The condition in the syntax of `mesoscope sweep --find`. */
@@ -117,8 +122,8 @@ export function expressionOf(draft: Draft): string {
 }
 
 /** The varied values in the syntax of `mesoscope sweep --vary`. */
-export function varyOf({ knobs }: Draft): string {
-  return knobs.map(({ name, from, to }) => `${name.trim()}=${from.trim()}..${to.trim()}`).join(',')
+export function varyOf({ parameters }: Draft): string {
+  return parameters.map(({ name, from, to }) => `${name.trim()}=${from.trim()}..${to.trim()}`).join(',')
 }
 
 /** Default ranges, which cover values that usually change the result. */
@@ -131,14 +136,14 @@ const BOUNDS: Readonly<Record<string, readonly [string, string]>> = {
 }
 
 /** A further row: the first value that does not vary yet, else a path. */
-export function nextKnob(names: readonly string[], knobs: readonly KnobDraft[]): KnobDraft {
-  const taken = new Set(knobs.map(({ name }) => name))
+export function nextParameter(names: readonly string[], parameters: readonly ParameterDraft[]): ParameterDraft {
+  const taken = new Set(parameters.map(({ name }) => name))
   const name = names.find((one) => !taken.has(one))
   if (name === undefined) return { name: '', path: true, from: '0', to: '10' }
-  return knobNamed(name)
+  return parameterNamed(name)
 }
 
-export function knobNamed(name: string): KnobDraft {
+export function parameterNamed(name: string): ParameterDraft {
   const [from = '0', to = '10'] = BOUNDS[name.replace(/\(.*$/, '')] ?? []
   return { name, path: false, from, to }
 }

@@ -2,11 +2,11 @@
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withEnd } from '#model/scenario/edit.ts'
 import { type HitFound } from '#model/sweep/answers.ts'
-import { readKnobs, variantOf } from '#model/sweep/knobs.ts'
+import { readParameters, variantOf } from '#model/sweep/parameters.ts'
 import { readPredicate } from '#model/sweep/measures.ts'
 import type { SyntaxIssue } from '#model/sweep/grammar.ts'
 import type { App } from '#store/app.ts'
-import { shrink, sweep, type Found, type Story, type Sweep } from '#store/simulator/sweeping.ts'
+import { shrink, sweep, type Found, type HitGroup, type Sweep } from '#store/simulator/sweeping.ts'
 import { poolSize, WorkerPool } from '#store/simulator/workerPool.ts'
 import { createStore } from 'zustand/vanilla'
 import { expressionOf, varyOf, type Draft } from './draft.ts'
@@ -63,7 +63,7 @@ function seedOf(text: string): number {
 /** FieldErrors that prevent a search. */
 export function fieldErrorsOf(draft: Draft, document: ScenarioDocument): FieldErrors {
   const find = readPredicate(expressionOf(draft))
-  const vary = readKnobs(varyOf(draft), document)
+  const vary = readParameters(varyOf(draft), document)
   const [from, to] = [seedOf(draft.from), seedOf(draft.to)]
   return {
     find: find.ok ? null : find.error,
@@ -90,7 +90,7 @@ export function startSearch(app: App, draft: Draft, document: ScenarioDocument, 
     to: seedOf(draft.to),
   }
   const total = wanted.to - wanted.from + 1
-  const found: Found = { tried: 0, total, hits: 0, impossible: 0, failed: 0, stories: [] }
+  const found: Found = { tried: 0, total, hits: 0, impossible: 0, failed: 0, hitGroups: [] }
   finding.setState({ running: true, stopped: false, sweep: wanted, base, found, small: new Map() })
   const tell = (next: Found): void => {
     if (pool === own) finding.setState({ found: next })
@@ -129,11 +129,11 @@ export async function shrinkHit({ makeWorker }: App, seed: number): Promise<void
   setSmall(seed, answer.ok ? { state: 'done', ...answer.value } : { state: 'failed', why: answer.why })
 }
 
-/** Scenario and moment of a story, from the shrunk scenario if there is one. */
-export function shownOf({ sweep: of, small }: Finding, { hit }: Story): ShownRun | null {
+/** Scenario and moment of a group of hits, from the shrunk scenario if there is one. */
+export function shownOf({ sweep: of, small }: Finding, { hit }: HitGroup): ShownRun | null {
   const smaller = small.get(hit.seed)
   if (smaller?.state === 'done') return smaller
   if (!of) return null
-  const knobs = readKnobs(of.vary, of.document)
-  return knobs.ok ? { document: variantOf(of.document, hit.seed, knobs.value), hit } : null
+  const parameters = readParameters(of.vary, of.document)
+  return parameters.ok ? { document: variantOf(of.document, hit.seed, parameters.value), hit } : null
 }

@@ -1,5 +1,5 @@
 /** Creates the thumbnail of a run around a moment: lanes as lines, messages as strokes. */
-import { castOf } from '#derive/diagram/lanes.ts'
+import { componentsOf } from '#derive/diagram/lanes.ts'
 import { sequence } from '#derive/text/sequence.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { readScenario } from '#model/scenario/parse.ts'
@@ -30,7 +30,7 @@ export interface Thumbnail {
 export function thumbnail(trace: TraceStore, document: ScenarioDocument, ordinal: number): Thumbnail {
   const read = readScenario(document)
   if (!read.ok) return { lanes: [], strokes: [] }
-  const { lanes, messages } = sequence(trace, { cast: castOf(read.value.scenario), depth: 1 })
+  const { lanes, messages } = sequence(trace, { components: componentsOf(read.value.scenario), depth: 1 })
   const behind = messages.findIndex((message) => message.ordinal >= ordinal)
   const moment = behind < 0 ? messages.length - 1 : behind
   const first = Math.max(0, Math.min(moment - Math.floor(MAX_MESSAGES / 2), messages.length - MAX_MESSAGES))

@@ -113,7 +113,7 @@ function Progress({ part, onStop }: { readonly part: Remedies | undefined; reado
           ? t('searchingOn', { n: changesTried + 1, count: changesPlanned })
           : t('searching')}
       </output>{' '}
-      <Button look="bare" onClick={onStop}>
+      <Button variant="bare" onClick={onStop}>
         {t('stop')}
       </Button>
     </p>

@@ -125,7 +125,7 @@ function About({ choice, moment }: { readonly choice: Choice; readonly moment: T
         {explanation.why === 'QuotaLimit' ? (
           <Limit facts={explanation.facts} />
         ) : (
-          <FitPicture moment={moment} owner={owner} asks={explanation.asks} rooms={explanation.agents} />
+          <FitPicture moment={moment} owner={owner} asks={explanation.asks} candidates={explanation.agents} />
         )}
       </div>
       <Checks explanation={explanation} />

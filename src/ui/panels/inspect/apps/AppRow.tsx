@@ -19,7 +19,7 @@ import { useIsAsking } from '../../../widgets/useHidesCauses.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 import { appName } from './appName.ts'
 import styles from './apps.module.css'
-import { type AppState, countIn, standingOf } from './appState.ts'
+import { type AppState, countIn, statusOf } from './appState.ts'
 import { clauseOf } from './clause.ts'
 import { BreakableName, OwnerRow, WhyButton } from './OwnerRow.tsx'
 import { Tasks } from './Tasks.tsx'
@@ -79,7 +79,7 @@ export function AppRow({ row, state, cause }: AppRowProps): ReactNode {
   const owner = { framework, app: point.id }
   const isSelected = isHighlighted(useHighlight().owner, owner)
   const isProcess = useBranch((branch) => kindOf(branch.scenario, framework) === 'bcs')
-  const standing = standingOf(state)
+  const standing = statusOf(state)
   // A check may never pass, so an app that waits for one has the button too.
   const asksWhy = standing === 'waits' || standing === 'sick' || countIn(state, 'checking') > 0
   const isAsking = useIsAsking()

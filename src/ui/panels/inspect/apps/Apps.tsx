@@ -11,7 +11,7 @@ import { useWords } from '../../../widgets/context.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
 import { AppRow, type AppRowProps } from './AppRow.tsx'
 import styles from './apps.module.css'
-import { appStateAt, STANDINGS, standingOf } from './appState.ts'
+import { appStateAt, STATUSES, statusOf } from './appState.ts'
 import { causeText } from './causeText.ts'
 import { Frameworks } from './Frameworks.tsx'
 
@@ -22,13 +22,13 @@ const MAX_CAUSES = 12
 function rowsAt(words: Words, moment: TraceMoment): readonly AppRowProps[] {
   const rows = appsAt(moment.trace, moment.ordinal).flatMap((row) => {
     const state = appStateAt(moment, row)
-    return state ? [{ row, state, place: STANDINGS.indexOf(standingOf(state)) }] : []
+    return state ? [{ row, state, place: STATUSES.indexOf(statusOf(state)) }] : []
   })
   const history = historyOf(moment)
   return rows
     .sort((a, b) => a.place - b.place)
     .map(({ row, state, place }, n) => {
-      const hasCause = STANDINGS[place] === 'waits' && n < MAX_CAUSES
+      const hasCause = STATUSES[place] === 'waits' && n < MAX_CAUSES
       const cause = hasCause ? causeText(words, moment, history.workload(row.point.id, row.framework)) : null
       return { row, state, cause }
     })

@@ -15,7 +15,7 @@ import { frameworkName } from '../../../widgets/names.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 import { FrameworkControls } from '../drf/FrameworkControls.tsx'
 import styles from './apps.module.css'
-import { type AppStanding, schedulerTrouble } from './appState.ts'
+import { type AppStatus, schedulerTrouble } from './appState.ts'
 import { causeText } from './causeText.ts'
 import { OwnerRow, WhyButton } from './OwnerRow.tsx'
 
@@ -35,7 +35,7 @@ function hasOwnRow({ kind }: Workload): boolean {
   return kind !== 'job' && kind !== 'tasks'
 }
 
-function statusOf(words: Words, { spec, workloads, moment }: RowProps): { standing: AppStanding; text: string } {
+function statusOf(words: Words, { spec, workloads, moment }: RowProps): { standing: AppStatus; text: string } {
   const { t } = words.with(APP_TEXTS)
   const countOf = ({ counts }: Workload, name: keyof Pick<Counts, 'serving' | 'wanted'>): number =>
     stepAt(counts, moment.ordinal)?.[name] ?? 0

@@ -7,10 +7,10 @@ import { useApp, useWords } from '../../../widgets/context.ts'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import { breakable } from './appName.ts'
 import styles from './apps.module.css'
-import type { AppStanding } from './appState.ts'
+import type { AppStatus } from './appState.ts'
 
 /** Dashed ring if it waits, triangle if in trouble, disc if it runs, ring if it starts or is stopped. */
-function Mark({ standing }: { readonly standing: AppStanding }): ReactNode {
+function Mark({ standing }: { readonly standing: AppStatus }): ReactNode {
   return (
     <svg className={styles.mark} data-standing={standing} viewBox="0 0 20 20" aria-hidden="true">
       {standing === 'sick' ? (
@@ -52,7 +52,7 @@ export function WhyButton({ id, name = id }: { readonly id: string; readonly nam
 interface OwnerRowProps extends ComponentProps<'li'> {
   readonly owner: Owner
   readonly name: string
-  readonly standing: AppStanding
+  readonly standing: AppStatus
   readonly isSelected: boolean
 }
 

@@ -7,10 +7,10 @@ import { isLooping } from '#derive/why/failures.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 
 /** Order of the list: waiting apps, apps in trouble, all others. */
-export const STANDINGS = ['waits', 'sick', 'starts', 'runs', 'stopped'] as const
-export type AppStanding = (typeof STANDINGS)[number]
+export const STATUSES = ['waits', 'sick', 'starts', 'runs', 'stopped'] as const
+export type AppStatus = (typeof STATUSES)[number]
 
-export interface LiveTask extends Pick<LiveStep, 'state' | 'fact'> {
+export interface LiveTask extends Pick<LiveStep, 'state' | 'discrepancy'> {
   readonly agent: string
   readonly instance: string
   /** Whether it has the newest version. */
@@ -41,7 +41,7 @@ function liveTasks(moment: TraceMoment, workload: Workload, { point }: AppAt): r
     const step = task && stepAt(task.steps, moment.ordinal)
     if (!task || !step || step.state === 'ended') return []
     const { agent, instance } = task
-    return [{ agent, instance, state: step.state, fact: step.fact, isCurrent: task.version === version }]
+    return [{ agent, instance, state: step.state, discrepancy: step.discrepancy, isCurrent: task.version === version }]
   })
 }
 
@@ -65,7 +65,7 @@ export function countIn({ tasks }: AppState, state: LiveTask['state']): number {
   return new Set(tasks.filter((task) => task.isCurrent && task.state === state).map(({ instance }) => instance)).size
 }
 
-export function standingOf(state: AppState): AppStanding {
+export function statusOf(state: AppState): AppStatus {
   const { wanted, running, unconfirmed } = state.counts
   if (wanted === 0) return 'stopped'
   if (state.scheduler !== null || state.isLooping || unconfirmed > 0 || countIn(state, 'unhealthy') > 0) return 'sick'

@@ -5,7 +5,7 @@ import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { expect, it } from 'vitest'
-import { appStateAt, standingOf } from './appState.ts'
+import { appStateAt, statusOf } from './appState.ts'
 import { causeText } from './causeText.ts'
 import { clauseOf } from './clause.ts'
 
@@ -31,7 +31,7 @@ function rowAfter(action, afterMs) {
   const moment = { trace, scenario: parsed.value, at, ordinal: trace.ordinalAt(at) }
   const state = appStateAt(moment, appsAt(trace, moment.ordinal)[0])
   const cause = causeText(words, moment, historyOf(moment).workload('/web'))
-  return state && `${standingOf(state)}: ${clauseOf(words, state, { framework: 'Marathon', cause })}`
+  return state && `${statusOf(state)}: ${clauseOf(words, state, { framework: 'Marathon', cause })}`
 }
 
 const scale = (instances) => ({ do: 'scaleApp', framework, app: '/web', instances })

@@ -18,7 +18,7 @@ function agentsIn({ tasks }: AppState, state: LiveTask['state']): readonly strin
 function doubtText(words: Words, { counts, tasks }: AppState): string | null {
   const { t } = words.with(APP_TEXTS)
   if (counts.unconfirmed === 0) return null
-  const dead = new Set(tasks.filter(({ fact }) => fact === 'dead').map(({ instance }) => instance)).size
+  const dead = new Set(tasks.filter(({ discrepancy }) => discrepancy === 'dead').map(({ instance }) => instance)).size
   return dead > 0 ? t('dead', { count: dead }) : t('cutOff', { count: counts.unconfirmed })
 }
 

@@ -7,7 +7,7 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useSession, useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
 import { MenuButton } from '../../../widgets/Menu.tsx'
-import { useRoom } from '../../../widgets/media.ts'
+import { useScreenSize } from '../../../widgets/media.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 import { AllControls } from '../drf/FrameworkControls.tsx'
 import { Order } from '../drf/Order.tsx'
@@ -43,7 +43,7 @@ export function ClusterColumn(): ReactNode {
   const { task, agent } = useHighlight()
   const isSelected = task !== null || agent !== null
   // In a wide window the controls are in the list of frameworks on the left.
-  const hasControls = useRoom() !== 'desktop'
+  const hasControls = useScreenSize() !== 'desktop'
   const showsShares = useSession((session) => panelChoice('shares', session)) ?? competes
   return (
     <div className={styles.column}>

@@ -2,7 +2,7 @@
 import { parseAmounts } from '#derive/cluster/amounts.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import type { AgentRoom } from '#model/questions.ts'
+import type { AgentCapacity } from '#model/questions.ts'
 import type { ReactNode } from 'react'
 import { cardsScene } from './cards.ts'
 import styles from './cluster.module.css'
@@ -18,21 +18,21 @@ interface FitPictureProps {
   /** Resources of one instance, in the text format of Mesos. */
   readonly asks: string
   /** The best fit first. */
-  readonly rooms: readonly AgentRoom[]
+  readonly candidates: readonly AgentCapacity[]
 }
 
-export function FitPicture({ moment, owner, asks, rooms }: FitPictureProps): ReactNode {
+export function FitPicture({ moment, owner, asks, candidates }: FitPictureProps): ReactNode {
   const style = { ...useStyle(), highlight: { owner: null, task: null, agent: null } }
   const { t } = style.words
-  if (asks === '' || rooms.length === 0) return null
+  if (asks === '' || candidates.length === 0) return null
   const whole = clusterModel(moment, null)
-  const nearest = new Set(rooms.slice(0, MAX_AGENTS).map(({ agent }) => agent))
+  const nearest = new Set(candidates.slice(0, MAX_AGENTS).map(({ agent }) => agent))
   const model: ClusterModel = {
     ...whole,
     agents: whole.agents.filter(({ id }) => nearest.has(id)),
     waiting: [{ owner, count: 1, need: parseAmounts(asks) }],
     moreWaiting: 0,
-    fit: { owner, rooms },
+    fit: { owner, candidates },
   }
   const layout = (width: number) => {
     const scene = cardsScene(model, { ...style, width })

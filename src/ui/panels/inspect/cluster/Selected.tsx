@@ -158,11 +158,11 @@ function Instance({ moment, launch }: { readonly moment: TraceMoment; readonly l
   const { t } = words
   const { id: task, owner, phases, progress, reason } = launch
   const isSelected = highlight.task === task
-  const { health, version, fact, isStopping } = marksOf(moment, launch)
+  const { health, version, discrepancy, isStopping } = marksOf(moment, launch)
   const hasEnded = isTerminal(launch.states.at(-1) ?? '')
   const facts = [
     t('selected.where', { task: shortTask(task), agent: launch.agent }),
-    (fact === 'dead' || fact === 'stillRunning') && t(`fact.${fact}`),
+    (discrepancy === 'dead' || discrepancy === 'stillRunning') && t(`fact.${discrepancy}`),
     isStopping && t('stopping'),
     ...(hasEnded ? [reason] : [health && t(`health.${health}`), version && t(`version.${version}`)]),
   ]
@@ -178,7 +178,7 @@ function Instance({ moment, launch }: { readonly moment: TraceMoment; readonly l
       <p>{facts.filter(Boolean).join(' · ')}</p>
       <div className={styles.machine}>
         <States launch={launch} />
-        <Button look="bare" onClick={() => openMachine(`master/task:${task}`)}>
+        <Button variant="bare" onClick={() => openMachine(`master/task:${task}`)}>
           {t('beside.machine')}
           <Icon name="right" small />
         </Button>

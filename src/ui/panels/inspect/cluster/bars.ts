@@ -57,9 +57,9 @@ export function waitingKey(owner: Owner, measure: Measure): string {
 }
 
 /** A process that runs is solid, whatever the master believes. */
-function lookOf(state: string, { version, isStopping, fact }: TaskMarks): Box['look'] {
+function variantOf(state: string, { version, isStopping, discrepancy }: TaskMarks): Box['variant'] {
   if (state === 'TASK_STAGING' || state === 'TASK_STARTING') return 'pending'
-  const isAlive = fact === 'stillRunning' || (state === 'TASK_RUNNING' && fact !== 'dead')
+  const isAlive = discrepancy === 'stillRunning' || (state === 'TASK_RUNNING' && discrepancy !== 'dead')
   return isAlive && !isStopping && version !== 'old' ? 'solid' : 'faded'
 }
 
@@ -75,14 +75,14 @@ function taskBox(model: ClusterModel, style: Style, bar: Bar, task: TaskView, fr
   const rect = span(bar, from, amounts[bar.measure])
   const described = words.series([
     name,
-    ...(state === 'TASK_RUNNING' && !marks.isStopping && marks.fact !== 'dead' ? [stateText(words, state)] : []),
+    ...(state === 'TASK_RUNNING' && !marks.isStopping && marks.discrepancy !== 'dead' ? [stateText(words, state)] : []),
     ...remarks,
     needText(words, amounts),
   ])
   return {
     key: `${bar.key} ${ownerKey(owner)} ${id}`,
     ...rect,
-    look: lookOf(state, marks),
+    variant: variantOf(state, marks),
     color: style.color(owner),
     label: fitting(
       [words.series([name, ...remarks]), words.series([name, ...remarks.slice(0, 1)]), ...shortForms(name)],
@@ -93,7 +93,7 @@ function taskBox(model: ClusterModel, style: Style, bar: Bar, task: TaskView, fr
     target: { kind: 'task', task: id, owner },
     isSelected: highlight.task === id,
     isDimmed: isDimmed(style, owner),
-    isTrouble: marks.health === 'unhealthy' || marks.fact === 'dead' || marks.fact === 'stillRunning',
+    isTrouble: marks.health === 'unhealthy' || marks.discrepancy === 'dead' || marks.discrepancy === 'stillRunning',
     origin: waitingKey(owner, bar.measure),
   }
 }
@@ -107,12 +107,12 @@ function ownerBoxes(model: ClusterModel, style: Style, bar: Bar, tasks: readonly
   const { version } = marks
   const instances = new Set(tasks.map(({ id }) => parsePodTaskId(id)?.instance ?? id)).size
   const text = `${ownerName(owner)} × ${instances}`
-  const look = lookOf(typical.state, marks)
+  const variant = variantOf(typical.state, marks)
   const marked = version ? [style.words.series([text, style.words.t(`version.${version}`)])] : []
   const label = fitting([...marked, text, ownerName(owner)], whole)
   const all = {
     key: `${bar.key} ${ownerKey(owner)} ${version}`,
-    look,
+    variant,
     color: style.color(owner),
     label,
     isDimmed: isDimmed(style, owner),
@@ -151,7 +151,7 @@ function unusedBoxes({ words, color }: Style, bar: Bar, usage: Usage, drawn = 0)
     return {
       key: `${bar.key} offer ${framework}`,
       ...rect,
-      look: 'hatched',
+      variant: 'hatched',
       color: color({ framework, app: null }),
       tip,
     }
@@ -161,14 +161,14 @@ function unusedBoxes({ words, color }: Style, bar: Bar, usage: Usage, drawn = 0)
     const rect = between(right, right + amount)
     const tip = words.t('reserved', { amount: amountText(words, measure, amount), role })
     const label = fitting([words.t('reservedFor', { role }), role], rect)
-    return { key: `${bar.key} reserved ${role}`, ...rect, look: 'outline', label, tip }
+    return { key: `${bar.key} reserved ${role}`, ...rect, variant: 'outline', label, tip }
   })
   return [...offers, ...reservations]
 }
 
 function track(bar: Bar, usage: Usage): Box[] {
   const total = usage.total[bar.measure]
-  return total > 0 ? [{ key: `${bar.key} track`, ...span(bar, 0, total), look: 'track' }] : []
+  return total > 0 ? [{ key: `${bar.key} track`, ...span(bar, 0, total), variant: 'track' }] : []
 }
 
 export function agentBar(model: ClusterModel, style: Style, bar: Bar, agent: AgentView): Box[] {
@@ -183,7 +183,13 @@ export function agentBar(model: ClusterModel, style: Style, bar: Bar, agent: Age
   const rest = agent.used[bar.measure] - from
   if (rest > 0.0005) {
     const tip = style.words.t('executors', { amount: amountText(style.words, bar.measure, rest) })
-    blocks.push({ key: `${bar.key} executors`, ...span(bar, from, rest), look: 'faded', color: style.color(null), tip })
+    blocks.push({
+      key: `${bar.key} executors`,
+      ...span(bar, from, rest),
+      variant: 'faded',
+      color: style.color(null),
+      tip,
+    })
   }
   return [...track(bar, agent), ...blocks, ...unusedBoxes(style, bar, agent, from)]
 }
@@ -195,7 +201,7 @@ export function summedBar(style: Style, bar: Bar, usage: Usage): Box[] {
     from += amount
     const tip = `${frameworkName(framework)}${style.words.colon}${amountText(style.words, bar.measure, amount)}`
     const color = style.color({ framework, app: null })
-    return { key: `${bar.key} ${framework}`, ...span(bar, from - amount, amount), look: 'solid', color, tip }
+    return { key: `${bar.key} ${framework}`, ...span(bar, from - amount, amount), variant: 'solid', color, tip }
   })
   return [...track(bar, usage), ...blocks, ...unusedBoxes(style, bar, usage)]
 }

@@ -70,11 +70,11 @@ export function card(model: ClusterModel, style: Style, scales: Scales, agent: A
   const tone = trouble ? 'trouble' : undefined
   const described = [amountsText(words, agent.total, scales.measures), summary, ...notes.map(({ text }) => text)]
   const frame: Box[] = [
-    { key, ...rect, look: 'card', isTrouble: trouble },
+    { key, ...rect, variant: 'card', isTrouble: trouble },
     {
       key,
       ...rect,
-      look: 'area',
+      variant: 'area',
       name: `${name}${words.colon}${described.join('; ')}`,
       target: { kind: 'agent', agent: agent.id },
       isSelected: style.highlight.agent === agent.id,
@@ -106,9 +106,9 @@ function waitingRows(style: Style, scales: Scales, { owner, count, need }: Waiti
       const text = truncate(textWidth(title) <= width - x ? title : counted, width - x)
       labels.push({ key, x, y: bar.y + bar.height / 2, text, tone: 'strong' })
     }
-    const looks = { look: 'pending', color: style.color(owner), isDimmed: isDimmed(style, owner) } as const
+    const variants = { variant: 'pending', color: style.color(owner), isDimmed: isDimmed(style, owner) } as const
     const texts = { label, tip: name, name: isFirst ? name : undefined }
-    return [{ key: waitingKey(owner, bar.measure), ...rect, ...looks, ...texts, target: { kind: 'owner', owner } }]
+    return [{ key: waitingKey(owner, bar.measure), ...rect, ...variants, ...texts, target: { kind: 'owner', owner } }]
   }
   const scene = stack(rows(style, scales, key, need, block).slice(0, isBrief ? 1 : undefined), BAR_GAP, top)
   return { ...scene, labels: [...scene.labels, ...labels] }

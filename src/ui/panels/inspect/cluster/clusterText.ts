@@ -37,11 +37,11 @@ export function stateText({ maybe }: ClusterWords, state: string): string {
 export function remarksOf(
   words: ClusterWords,
   state: string,
-  { version, health, isStopping, fact }: TaskMarks,
+  { version, health, isStopping, discrepancy }: TaskMarks,
 ): string[] {
   const isRunning = state === 'TASK_RUNNING'
   return [
-    ...(fact === 'dead' || fact === 'stillRunning' ? [words.t(`fact.${fact}`)] : []),
+    ...(discrepancy === 'dead' || discrepancy === 'stillRunning' ? [words.t(`fact.${discrepancy}`)] : []),
     ...(isStopping ? [words.t('stopping')] : isRunning ? [] : [stateText(words, state)]),
     ...(isRunning && health !== null && health !== 'healthy' ? [words.t(`health.${health}`)] : []),
     ...(version ? [words.t(`version.${version}`)] : []),

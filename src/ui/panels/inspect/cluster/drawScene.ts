@@ -54,7 +54,7 @@ function patternId(id: string, color: string | undefined): string {
 }
 
 function drawPatterns(svg: SVGSVGElement, boxes: readonly Box[], id: string): void {
-  const colors = new Set(boxes.filter(({ look }) => look === 'hatched').map(({ color }) => color ?? ''))
+  const colors = new Set(boxes.filter(({ variant }) => variant === 'hatched').map(({ color }) => color ?? ''))
   select(svg)
     .select('defs')
     .selectAll<SVGPatternElement, string>('pattern')
@@ -92,13 +92,13 @@ function drawBoxes(layer: Layer, boxes: readonly Box[], { durationMs, id }: Draw
       added.append('rect')
       added.append('text').attr('aria-hidden', true)
       return added.each((box, i, nodes) => {
-        const grows = box.look === 'hatched' ? { ...box, width: 0 } : box
+        const grows = box.variant === 'hatched' ? { ...box, width: 0 } : box
         moveBox(nodes[i] as SVGGElement, before.get(box.origin ?? '') ?? grows, 0)
       })
     })
   const changed = all
     .filter(hasChanged)
-    .attr('data-look', ({ look }) => look)
+    .attr('data-variant', ({ variant }) => variant)
     .attr('data-kind', ({ target }) => target?.kind ?? null)
     .attr('data-agent', ({ target }) => (target?.kind === 'agent' ? target.agent : null))
     .attr('data-task', ({ target, name }) => (target?.kind === 'task' && name ? target.task : null))
@@ -114,8 +114,8 @@ function drawBoxes(layer: Layer, boxes: readonly Box[], { durationMs, id }: Draw
     .style('--color', ({ color }) => color ?? null)
   changed
     .select('rect')
-    .attr('rx', ({ look, height }) => (look === 'card' || look === 'area' ? 8 : Math.min(4, height / 4)))
-    .style('fill', ({ look, color }) => (look === 'hatched' ? `url(#${patternId(id, color)})` : null))
+    .attr('rx', ({ variant, height }) => (variant === 'card' || variant === 'area' ? 8 : Math.min(4, height / 4)))
+    .style('fill', ({ variant, color }) => (variant === 'hatched' ? `url(#${patternId(id, color)})` : null))
   changed.select('text').text(({ label }) => label ?? '')
   changed.each((box, i, nodes) => moveBox(nodes[i] as SVGGElement, box, durationMs))
   // The picture is one tab stop; the arrow keys move within it.
@@ -147,7 +147,7 @@ function drawLabels(layer: Layer, labels: readonly Label[], durationMs: number):
 /** `svg` has `defs` and the groups `data-layer` = `ground`, `boxes` and `labels`. */
 export function drawScene(svg: SVGSVGElement, { boxes, labels }: Scene, options: DrawOptions): void {
   const layer = (name: string): Layer => select(svg).select<SVGGElement>(`[data-layer=${name}]`)
-  const isGround = ({ look }: Box): boolean => look === 'card' || look === 'track'
+  const isGround = ({ variant }: Box): boolean => variant === 'card' || variant === 'track'
   drawPatterns(svg, boxes, options.id)
   drawBoxes(layer('ground'), boxes.filter(isGround), options)
   drawBoxes(

@@ -7,7 +7,7 @@ import { type Waiting, waitingAt } from '#derive/cluster/waiting.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import { explain } from '#derive/why/explain.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import type { AgentRoom } from '#model/questions.ts'
+import type { AgentCapacity } from '#model/questions.ts'
 import { type Highlight, isHighlighted } from '#store/session/highlight.ts'
 import type { OwnerColor } from '../../../widgets/useOwnerColor.ts'
 import type { ClusterWords } from './clusterText.ts'
@@ -19,7 +19,7 @@ const MAX_WAITING = 3
 /** How one more instance of an owner would fit on each agent. */
 export interface Fit {
   readonly owner: Owner
-  readonly rooms: readonly AgentRoom[]
+  readonly candidates: readonly AgentCapacity[]
   /** Agents that are not offered to its framework, because it declined them. */
   readonly filtered?: readonly string[]
 }
@@ -51,7 +51,7 @@ function fitOf(moment: TraceMoment, waiting: readonly Waiting[], selected: Owner
   // Room is not what an app lacks that keeps failing.
   return why === 'Backoff'
     ? null
-    : { owner, rooms: agents, filtered: why === 'Filtered' ? filters.map(({ agent }) => agent) : [] }
+    : { owner, candidates: agents, filtered: why === 'Filtered' ? filters.map(({ agent }) => agent) : [] }
 }
 
 export function clusterModel(moment: TraceMoment, selected: Owner | null): ClusterModel {
@@ -68,7 +68,7 @@ const SCARCE = 0.25
 
 /** CPUs and memory; GPUs if an agent has some; disk and ports if they are, or are about to be, scarce. */
 export function measuresOf({ agents, waiting, fit }: ClusterModel): readonly Measure[] {
-  const lacksPorts = fit?.rooms.some(({ misfits }) => misfits.some(({ reason }) => reason === 'InsufficientPorts'))
+  const lacksPorts = fit?.candidates.some(({ misfits }) => misfits.some(({ reason }) => reason === 'InsufficientPorts'))
   return MEASURES.filter((measure) => {
     if (measure === 'cpus' || measure === 'mem' || (measure === 'ports' && lacksPorts)) return true
     const need = Math.max(0, ...waiting.map((one) => one.need[measure]))

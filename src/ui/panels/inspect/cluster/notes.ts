@@ -3,7 +3,7 @@ import type { AgentStatus, AgentView } from '#derive/cluster/agents.ts'
 import { imageOf } from '#derive/cluster/apps.ts'
 import { declinedBy } from '#derive/cluster/declines.ts'
 import { downloadOn, marksOf } from '#derive/cluster/tasks.ts'
-import type { AgentRoom, Misfit } from '#model/questions.ts'
+import type { AgentCapacity, Misfit } from '#model/questions.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import { shortResource } from '#model/shortages.ts'
 import { frameworkName } from '../../../widgets/names.ts'
@@ -37,7 +37,7 @@ function misfitText(words: ClusterWords, name: string, { reason, needed = '' }: 
   return t('fit.refused', { name, reason: words.maybe(`check.${reason}`, {}, reason) })
 }
 
-function fitText(words: ClusterWords, name: string, { standing, misfits }: AgentRoom): string {
+function fitText(words: ClusterWords, name: string, { standing, misfits }: AgentCapacity): string {
   if (standing === 'unlisted') return words.t('fit.unlisted')
   if (standing === 'maintenance') return words.t('fit.maintenance', { name })
   const other = misfits.find(({ reason }) => !shortResource(reason))
@@ -52,9 +52,9 @@ function fitText(words: ClusterWords, name: string, { standing, misfits }: Agent
 
 /** Red only if the instance fits nowhere. A batch framework that fits somewhere gets no note: it always wants more. */
 export function fitNote(words: ClusterWords, fit: Fit | null, agent: AgentView): Note | null {
-  const room = fit?.rooms.find((one) => one.agent === agent.id)
+  const room = fit?.candidates.find((one) => one.agent === agent.id)
   if (!fit || !room || agent.status !== 'active') return null
-  const fitsNowhere = fit.rooms.every(({ standing, misfits }) => standing !== 'active' || misfits.length > 0)
+  const fitsNowhere = fit.candidates.every(({ standing, misfits }) => standing !== 'active' || misfits.length > 0)
   if (fit.owner.app === null && !fitsNowhere) return null
   const name = ownerName(fit.owner)
   if (room.standing === 'active' && room.misfits.length === 0) {
@@ -78,10 +78,10 @@ function downloadText(words: ClusterWords, model: ClusterModel, agent: AgentView
 function statusNotes({ t }: ClusterWords, { moment, tasksOf }: ClusterModel, agent: AgentView): readonly Note[] {
   const { status } = agent
   if (status === 'active') return []
-  const facts = tasksOf(agent).map((task) => marksOf(moment, task).fact)
-  const counted = (['cutOff', 'stillRunning', 'dead'] as const).flatMap((fact) => {
-    const count = facts.filter((one) => one === fact).length
-    return count > 0 ? [{ text: t(`tasks.${fact}`, { count }), isTrouble: false }] : []
+  const facts = tasksOf(agent).map((task) => marksOf(moment, task).discrepancy)
+  const counted = (['cutOff', 'stillRunning', 'dead'] as const).flatMap((discrepancy) => {
+    const count = facts.filter((one) => one === discrepancy).length
+    return count > 0 ? [{ text: t(`tasks.${discrepancy}`, { count }), isTrouble: false }] : []
   })
   return [{ text: t(`status.${status}.note`), isTrouble: isTrouble(status) }, ...counted]
 }
@@ -94,7 +94,7 @@ export function notesOf(words: ClusterWords, model: ClusterModel, agent: AgentVi
     t('note.offered', { amount: offerText(words, amounts), framework: frameworkName(framework) }),
   )
   const download = downloadText(words, model, agent)
-  const hasRoom = model.fit?.rooms.some((room) => room.agent === agent.id && room.misfits.length === 0)
+  const hasRoom = model.fit?.candidates.some((room) => room.agent === agent.id && room.misfits.length === 0)
   const isQuiet = offers.length === 0 && download === null && !fit?.isTrouble && !hasRoom
   const declined = isQuiet ? declinedBy(model.moment, agent.id) : null
   const reserved = agent.reservedFor.length > 0 ? words.list(agent.reservedFor.map(([role]) => role)) : null

@@ -27,7 +27,7 @@ export function phasesScene({ id, phases, owner }: Launch, { words, color, width
     const box: Box = {
       key,
       ...rect,
-      look: 'solid',
+      variant: 'solid',
       color: color(phase.kind === 'offer' || phase.kind === 'backoff' ? null : owner),
       name: `${text}${words.colon}${time}`,
     }

@@ -19,7 +19,7 @@ export interface Box extends Rect {
   /** Stays the same while the thing exists, so that it moves and is not redrawn. */
   readonly key: string
   /** `card` and `track` lie below all others. `area` is transparent. */
-  readonly look: 'card' | 'track' | 'area' | 'solid' | 'pending' | 'faded' | 'hatched' | 'outline'
+  readonly variant: 'card' | 'track' | 'area' | 'solid' | 'pending' | 'faded' | 'hatched' | 'outline'
   readonly color?: string | undefined
   readonly label?: string | undefined
   readonly tip?: string | undefined

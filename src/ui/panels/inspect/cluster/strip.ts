@@ -37,7 +37,7 @@ function agentRow(model: ClusterModel, style: Style, agent: AgentView, y: number
     isShown && isCovered(box) && box.x + (box.width + textWidth(box.label ?? '')) / 2 > start - 4
   const blocks = bar.map((box) => (isUnder(box) ? { ...box, label: undefined } : box))
   const frame = { key, x: 0, y, width, height: HEIGHT, name: `${name}${words.colon}${agentSummary(style, agent)}` }
-  const area: Box = { ...frame, look: 'area', target: { kind: 'agent', agent: agent.id } }
+  const area: Box = { ...frame, variant: 'area', target: { kind: 'agent', agent: agent.id } }
   return { height: HEIGHT, boxes: [area, ...blocks], labels }
 }
 
@@ -51,7 +51,7 @@ export function stripScene(model: ClusterModel, style: Style): Scene {
     const scale = scaleLinear([0, usage.total[measure] || 1], [0, width * 0.55]).clamp(true)
     const used = amountText(words, measure, usage.used[measure])
     const text = words.t('strip.used', { used, total: amountText(words, measure, usage.total[measure]) })
-    const area: Box = { key: measure, x: 0, y, width, height: 14, look: 'area', name: text }
+    const area: Box = { key: measure, x: 0, y, width, height: 14, variant: 'area', name: text }
     const boxes = summedBar(style, { key: measure, measure, scale, y, height: 14 }, usage)
     return { height: 14, boxes: [area, ...boxes], labels: [{ key: measure, x: width, y: y + 7, text, anchor: 'end' }] }
   })

@@ -27,9 +27,9 @@ function tileBar(model: ClusterModel, style: Style, bar: Bar, agent: AgentView):
     if (!first) return []
     const amount = amountOf(tasks, bar)
     from += amount
-    const look = tasks.some(({ state }) => state === 'TASK_RUNNING') ? 'solid' : 'faded'
+    const variant = tasks.some(({ state }) => state === 'TASK_RUNNING') ? 'solid' : 'faded'
     const colors = { color: style.color(first.owner), isDimmed: isDimmed(style, first.owner) }
-    return [{ key: `${bar.key} ${key}`, ...span(bar, from - amount, amount), look, ...colors, isOverlay: true }]
+    return [{ key: `${bar.key} ${key}`, ...span(bar, from - amount, amount), variant, ...colors, isOverlay: true }]
   })
   const room = summedBar(style, bar, { ...agent, usedBy: [], reservedFor: [] })
   return [...room.map((box) => ({ ...box, isOverlay: true })), ...owners]
@@ -54,8 +54,8 @@ function tile(model: ClusterModel, style: Style, agent: AgentView, rect: Rect): 
   const color = agent.status === 'active' ? undefined : 'var(--text-2)'
   const isSelected = style.highlight.agent === agent.id
   const boxes: Box[] = [
-    { key, ...rect, look: 'card', color, isTrouble: trouble },
-    { key, ...rect, look: 'area', name, tip: name, target: { kind: 'agent', agent: agent.id }, isSelected },
+    { key, ...rect, variant: 'card', color, isTrouble: trouble },
+    { key, ...rect, variant: 'area', name, tip: name, target: { kind: 'agent', agent: agent.id }, isSelected },
   ]
   const line = (suffix: string, y: number, text: string): Label => {
     const tone = trouble ? 'trouble' : undefined
@@ -110,8 +110,8 @@ function groupCard(model: ClusterModel, style: Style, one: AgentGroup, isOpen: b
     { key: `${key} size`, x: PAD, y: top + 30, text: size },
   ]
   const frame: Box[] = [
-    { ...rect, look: 'card', ...color, isTrouble: isTrouble(one.status) },
-    { ...rect, look: 'area', name, target: { kind: 'group', key: one.key }, isSelected: isOpen },
+    { ...rect, variant: 'card', ...color, isTrouble: isTrouble(one.status) },
+    { ...rect, variant: 'area', name, target: { kind: 'group', key: one.key }, isSelected: isOpen },
   ]
   return { height: rect.height, boxes: [...frame, ...bars], labels }
 }

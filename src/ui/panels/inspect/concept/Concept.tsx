@@ -4,10 +4,10 @@
  */
 import { CONCEPT_TEXTS } from '#content/locales/features/concept.ts'
 import { must } from '#base/assert.ts'
-import { ConceptCast } from '#derive/concept/cast.ts'
+import { ConceptComponents } from '#derive/concept/components.ts'
 import { columnsThatFit, conceptLayout, type ConceptLayout } from '#derive/concept/layout.ts'
 import { type BoxState, boxStates, type Flight, flightsOf } from '#derive/concept/moment.ts'
-import { castOf } from '#derive/diagram/lanes.ts'
+import { componentsOf } from '#derive/diagram/lanes.ts'
 import { runCommand } from '#store/commands/commands.ts'
 import { modelOf } from '#store/commands/playCommands.ts'
 import { headOf } from '#store/playback/follow.ts'
@@ -31,9 +31,12 @@ function useFigure(width: number, height: number) {
   const scenario = useBranch((branch) => branch.scenario)
   const [expanded, setExpanded] = useState<readonly Group[]>([])
   const columns = columnsThatFit(width)
-  const cast = useMemo(() => new ConceptCast(castOf(scenario), { columns, expanded }), [scenario, columns, expanded])
-  const layout = useMemo(() => conceptLayout(cast, width, height), [cast, width, height])
-  return { scenario, cast, layout, expanded, setExpanded }
+  const components = useMemo(
+    () => new ConceptComponents(componentsOf(scenario), { columns, expanded }),
+    [scenario, columns, expanded],
+  )
+  const layout = useMemo(() => conceptLayout(components, width, height), [components, width, height])
+  return { scenario, components, layout, expanded, setExpanded }
 }
 
 export function Concept(): ReactNode {
@@ -42,7 +45,7 @@ export function Concept(): ReactNode {
   const { t } = words
   const body = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(body)
-  const { scenario, cast, layout, expanded, setExpanded } = useFigure(width, height)
+  const { scenario, components, layout, expanded, setExpanded } = useFigure(width, height)
   const moment = useMoment('atOnce')
   useBranch((branch) => branch.revision)
   useSession((session) => session.view)
@@ -52,8 +55,8 @@ export function Concept(): ReactNode {
   const { trace } = currentBranch(session)
   const ordinal = Math.min(moment.ordinal, session.cursor.ordinal)
   const naming: Naming = { words, scenario, docker: dockerTasks(trace, ordinal) }
-  const states = boxStates(modelOf(session), cast, ordinal)
-  const { group, chips } = useMoving({ cast, layout, naming })
+  const states = boxStates(modelOf(session), components, ordinal)
+  const { group, chips } = useMoving({ components, layout, naming })
   const choose = (state: BoxState): void => {
     const { role } = state.box
     if (role === 'schedulers' || role === 'agents') setExpanded([...expanded, role])
@@ -87,7 +90,7 @@ export function Concept(): ReactNode {
           <section className={styles.chips} aria-label={t('concept.messages')} ref={chips} />
         </div>
       </div>
-      <Now naming={naming} cast={cast} />
+      <Now naming={naming} components={components} />
       <div className={styles.buttons}>
         {expanded.length > 0 ? <Button onClick={() => setExpanded([])}>{t('concept.fold')}</Button> : null}
         <IconButton icon="cross" label={t('concept.close')} onClick={() => runCommand(app, 'nextView')} />
@@ -97,9 +100,9 @@ export function Concept(): ReactNode {
 }
 
 /** Notes below the figure about its folded and hidden parts. */
-function Now({ naming: { words, docker }, cast }: Omit<Moving, 'layout'>): ReactNode {
+function Now({ naming: { words, docker }, components }: Omit<Moving, 'layout'>): ReactNode {
   const session = useApp().store.getState()
-  const { folded, more } = flightsOf(modelOf(session), cast, session.cursor)
+  const { folded, more } = flightsOf(modelOf(session), components, session.cursor)
   const list = folded?.looks.map((look) => messageText(words, look, session.view.dialect)).join(' → ') ?? ''
   return (
     <div className={styles.now}>
@@ -127,7 +130,7 @@ function isSelected({ box, newest }: BoxState, selection: Session['selection']):
 }
 
 interface Moving {
-  readonly cast: ConceptCast
+  readonly components: ConceptComponents
   readonly layout: ConceptLayout
   readonly naming: Naming
 }
@@ -161,11 +164,11 @@ function useMoving(moving: Moving) {
   return { group, chips }
 }
 
-function paint(drawing: ConceptDrawing | null, { cast, layout, naming }: Moving, session: Session): void {
+function paint(drawing: ConceptDrawing | null, { components, layout, naming }: Moving, session: Session): void {
   if (!drawing || layout.width === 0 || session.order.length === 0) return
   const { selection, view, cursor } = session
   const model = modelOf(session)
-  const { flights } = flightsOf(model, cast, cursor)
+  const { flights } = flightsOf(model, components, cursor)
   const { trace } = model
   const chosen =
     selection?.kind === 'record' && selection.ordinal < trace.count ? headOf(trace, selection.ordinal) : null

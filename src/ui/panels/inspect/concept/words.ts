@@ -2,7 +2,7 @@
 import { memberAt } from '#base/json.ts'
 import type { CONCEPT_TEXTS } from '#content/locales/features/concept.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
-import type { Box } from '#derive/concept/cast.ts'
+import type { Box } from '#derive/concept/components.ts'
 import type { BoxState } from '#derive/concept/moment.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import type { Scenario } from '#model/scenario/types.ts'

@@ -48,7 +48,7 @@ export function FrameworkControls({ spec }: { readonly spec: FrameworkSpec }): R
       <div>{steppers(ROLE_SETTINGS, changeRole)}</div>
       <p>
         {t('set.fromNow')}{' '}
-        <Button look="bare" onClick={() => openDialog(app.panels, 'operate', 'setQuota')}>
+        <Button variant="bare" onClick={() => openDialog(app.panels, 'operate', 'setQuota')}>
           {t('set.others')}
         </Button>
       </p>

@@ -75,13 +75,13 @@ function resourceRow(view: OrderView, place: RankedFramework, amount: Amount, y:
   const color = view.color({ framework: place.framework, app: null })
   const isDominant = resource === place.dominant
   const used = held - offeredOf(view, place, amount)
-  const box = (name: string, look: Box['look'], from: number, to: number): Box => ({
+  const box = (name: string, variant: Box['variant'], from: number, to: number): Box => ({
     key: `${key} ${name}`,
     x: x(from),
     y,
     width: x(to) - x(from),
     height: BAR,
-    look,
+    variant,
     color,
   })
   const quota = view.quotaOf(place.role)
@@ -90,7 +90,12 @@ function resourceRow(view: OrderView, place: RankedFramework, amount: Amount, y:
     if (milli === undefined) return []
     const mark = { x: x(milli / 1000) - 1, y: y - 2, width: 2, height: BAR + 4 }
     return [
-      { key: `${key} ${part}`, ...mark, look: 'solid', color: part === 'limits' ? 'var(--trouble)' : 'var(--text-1)' },
+      {
+        key: `${key} ${part}`,
+        ...mark,
+        variant: 'solid',
+        color: part === 'limits' ? 'var(--trouble)' : 'var(--text-1)',
+      },
     ]
   })
   const line = { y: y + BAR / 2, tone: isDominant ? ('strong' as const) : undefined }
@@ -172,8 +177,8 @@ function placeCard(view: OrderView, place: RankedFramework, index: number, top: 
     { key: `${key} share`, x: width - PAD, y: top + 16, text: share, anchor: 'end', tone: 'figure', color },
   ]
   const frame: Box[] = [
-    { ...rect, look: 'card', color: isWinner ? color : undefined, isSelected: isWinner },
-    { ...rect, look: 'area', name, share: place.framework },
+    { ...rect, variant: 'card', color: isWinner ? color : undefined, isSelected: isWinner },
+    { ...rect, variant: 'area', name, share: place.framework },
   ]
   return { height: rect.height, boxes: [...frame, ...body.boxes], labels: [...head, ...body.labels] }
 }

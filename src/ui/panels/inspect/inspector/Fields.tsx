@@ -95,7 +95,7 @@ export function Json({ record }: { readonly record: TraceRecord }): ReactNode {
       <h3 className={styles.sub}>
         JSON
         <span className={styles.space} />
-        <Button look="bare" className={styles.copy} onClick={() => copy(record.i, JSON.stringify(record))}>
+        <Button variant="bare" className={styles.copy} onClick={() => copy(record.i, JSON.stringify(record))}>
           {copied === record.i ? t('inspector.copied') : t('inspector.copy')}
         </Button>
       </h3>

@@ -71,7 +71,7 @@ function Meta({ found }: { readonly found: Inspected }): ReactNode {
       )}
       {endedAt === null ? null : <span>{duration(endedAt - record.at)}</span>}
       {found.chosen ? (
-        <CommandButton id="deliver" look="bare">
+        <CommandButton id="deliver" variant="bare">
           {t('act.deliver')}
         </CommandButton>
       ) : null}

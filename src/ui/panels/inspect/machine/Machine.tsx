@@ -65,7 +65,7 @@ function CopyButton({ chart }: { readonly chart: Chart }): ReactNode {
     setResult({ kind: chart.kind, isCopied: await copyText(JSON.stringify(xstateConfig(chart.picture), null, 2)) })
   return (
     <>
-      <Button look="bare" onClick={() => void copy()} onBlur={() => setResult(null)}>
+      <Button variant="bare" onClick={() => void copy()} onBlur={() => setResult(null)}>
         {t('machine.copy')}
       </Button>
       <output className={styles.copied}>
@@ -88,7 +88,7 @@ function Shown({ chart, of, ordinal, isTable }: Subject & { readonly chart: Char
     <>
       {fold === null ? null : (
         // oxlint-disable-next-line jsx-a11y/no-autofocus -- it replaces the group's button, which had the focus
-        <Button look="bare" className={styles.back} autoFocus onClick={() => setFold(null)}>
+        <Button variant="bare" className={styles.back} autoFocus onClick={() => setFold(null)}>
           ◂ {words.t('machine.whole')}
         </Button>
       )}
@@ -121,7 +121,7 @@ export function Machine(): ReactNode {
       <div className={styles.bar}>
         <Picker {...subject} />
         {chart ? (
-          <Button look="bare" aria-pressed={isTable} onClick={() => setTable(!isTable)}>
+          <Button variant="bare" aria-pressed={isTable} onClick={() => setTable(!isTable)}>
             {t('machine.all', { count: Object.keys(chart.next).length })}
           </Button>
         ) : null}

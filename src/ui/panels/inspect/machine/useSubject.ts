@@ -38,8 +38,8 @@ function highlightedId(trace: TraceStore, { task, agent, owner }: Highlight, ord
   if (owner.app === null) return owner.framework
   // The newest machine of the app: one of its instances, or a BCS process.
   const own = [`/instance:${owner.app.slice(1).replaceAll('/', '_')}.`, `/app:${owner.app}`]
-  const books = stateIndex(trace).booksOf(owner.framework, ordinal, Infinity)
-  return books.find(({ of }) => own.some((part) => of.includes(part)))?.of ?? owner.framework
+  const data = stateIndex(trace).dataOf(owner.framework, ordinal, Infinity)
+  return data.find(({ of }) => own.some((part) => of.includes(part)))?.of ?? owner.framework
 }
 
 /** Forgets the user's choice when another app, task or component is selected, or another scenario opens. */

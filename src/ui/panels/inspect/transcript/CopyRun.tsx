@@ -1,7 +1,7 @@
 /** Copies the run as shown in the view: as a Markdown table, text, or a Mermaid diagram. */
 import { TRANSCRIPT_TEXTS } from '#content/locales/features/transcript.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
-import { castOf } from '#derive/diagram/lanes.ts'
+import { componentsOf } from '#derive/diagram/lanes.ts'
 import { sequenceDiagram } from '#derive/text/sequence.ts'
 import { traceText } from '#derive/text/text.ts'
 import { markdownTable, type Transcript } from '#derive/panels/transcript.ts'
@@ -29,17 +29,17 @@ function textOf(
 ): string {
   const { trace, scenario, document } = currentBranch(session)
   const { depth, dialect } = session.view
-  const cast = castOf(scenario)
+  const components = componentsOf(scenario)
   const rows = Math.min(table.length, MAX_ROWS)
   const to = rows < table.length ? table.ordinals.at(rows) : trace.count
   if (format === 'text') {
-    const text = traceText(trace, { depth, cast, ordinals: true, to })
+    const text = traceText(trace, { depth, components, ordinals: true, to })
     // Only the lines of actions contain documents.
     return redactForSharing(document).document === document ? text : text.replace(/( ms {2}action .*?=)[[{].*/g, '$1…')
   }
   if (format === 'mermaid') {
     return sequenceDiagram('mermaid', trace, {
-      cast,
+      components,
       depth,
       dialect,
       to,
@@ -66,7 +66,11 @@ export function CopyRun({ table }: { readonly table: Transcript }): ReactNode {
     <p className={styles.copy}>
       <span>{t('transcript.count', { count: table.length })}</span>
       {FORMATS.map((format) => (
-        <Button key={format} look="bare" onClick={() => copy(format, textOf(format, words, store.getState(), table))}>
+        <Button
+          key={format}
+          variant="bare"
+          onClick={() => copy(format, textOf(format, words, store.getState(), table))}
+        >
           {copied === format ? t('transcript.copied') : t(`transcript.copy.${format}`)}
         </Button>
       ))}

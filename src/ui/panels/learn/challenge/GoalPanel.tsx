@@ -7,7 +7,7 @@ import type { LessonText } from '#model/lesson/text.ts'
 import { openNextChallenge, openSample, playToTime } from '#store/learning/challenge.ts'
 import { revealedHelp, saveRevealedHelp } from '#store/learning/revealedHelp.ts'
 import { explainedGoal } from '#store/learning/subjectMessage.ts'
-import { canTravel } from '#store/session/undo.ts'
+import { canUndoOrRedo } from '#store/session/undo.ts'
 import { type ReactNode, type Ref, useEffect, useRef, useState } from 'react'
 import { Button, CommandButton } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
@@ -70,11 +70,11 @@ function SolvedButtons({ lesson, atMs }: { readonly lesson: Lesson; readonly atM
   return (
     <>
       {isAhead ? <Button onClick={() => void playToTime(app, atMs)}>{t('goal.result')}</Button> : null}
-      <CommandButton id="copyLink" look="outline">
+      <CommandButton id="copyLink" variant="outline">
         {t('goal.copy')}
       </CommandButton>
       {id !== undefined && difficulty ? (
-        <Button look="primary" onClick={() => void openNextChallenge(app, id)}>
+        <Button variant="primary" onClick={() => void openNextChallenge(app, id)}>
           {t('goal.next')}
         </Button>
       ) : null}
@@ -122,7 +122,7 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
   const attempt = useAttempt(lesson, goal)
   const watch = useSample({ lesson, goal }, attempt)
   const panel = useOpeningFocus(lesson)
-  const canUndo = useSession((session) => canTravel(session, 'undo'))
+  const canUndo = useSession((session) => canUndoOrRedo(session, 'undo'))
   const isEditing = useOpenPanels(({ dialog }) => dialog?.name === 'editor')
   const [revealed, setRevealed] = useState(() => revealedHelp(goal))
   const [isBroken, setBroken] = useState(false)
@@ -152,15 +152,15 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
       </div>
       {outcome === 'open' && verdict ? <Diagnosis lesson={lesson} goal={goal} verdict={verdict} /> : null}
       <div className={styles.buttons}>
-        <CommandButton id="undo" look="outline" isOff={!canUndo}>
+        <CommandButton id="undo" variant="outline" isOff={!canUndo}>
           {t('goal.undo')}
         </CommandButton>
-        <CommandButton id="startAgain" look="outline" />
+        <CommandButton id="startAgain" variant="outline" />
         {outcome === 'solved' && verdict ? (
           <SolvedButtons lesson={lesson} atMs={resultMs(lesson, verdict)} />
         ) : (
           <>
-            <CommandButton id="editor" look="outline">
+            <CommandButton id="editor" variant="outline">
               {t('goal.edit')}
             </CommandButton>
             {next && outcome !== 'watched' ? (

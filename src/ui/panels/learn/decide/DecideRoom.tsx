@@ -55,7 +55,7 @@ function Lead({ title, children }: { readonly title: string; readonly children: 
 function Onward({ label, onClick }: { readonly label: string; readonly onClick: () => void }): ReactNode {
   return (
     <div className={styles.actions}>
-      <Button look="primary" onClick={onClick}>
+      <Button variant="primary" onClick={onClick}>
         {label}
       </Button>
     </div>
@@ -238,7 +238,7 @@ export function DecideRoom(): ReactNode {
         <Dialog.Popup className={styles.room}>
           <header className={styles.top}>
             <Dialog.Title className={styles.name}>{tell('title')}</Dialog.Title>
-            <Button look="bare" onClick={close}>
+            <Button variant="bare" onClick={close}>
               {tell('open')}
             </Button>
             <CommandButton id="language" icon="globe" />

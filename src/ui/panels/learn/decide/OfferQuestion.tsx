@@ -32,7 +32,7 @@ function Answers({ choice, launch, onAnswer }: QuestionProps & { readonly launch
     <div className={styles.answers}>
       {launch.length === 0 ? null : (
         <>
-          <Button look="primary" className={styles.accept} onClick={() => onAnswer(launch)}>
+          <Button variant="primary" className={styles.accept} onClick={() => onAnswer(launch)}>
             {tell('accept', { apps: words.list(launch) })}
           </Button>
           <p>{hasRest ? tell('accept.rest', left) : tell('accept.all')}</p>

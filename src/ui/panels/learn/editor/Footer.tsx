@@ -45,7 +45,7 @@ function AddPart({ lesson: { parts }, onForm }: FooterProps): ReactNode {
       {picked ? <p>{t('addAbout', { subject: subjectName(words, picked, subjectOptions(words, moment)) })}</p> : null}
       <Button
         name="addPart"
-        look={parts.length === 0 ? 'primary' : 'outline'}
+        variant={parts.length === 0 ? 'primary' : 'outline'}
         className={styles.addPart}
         data-chord={useChord('addMoment')}
         disabled={isFull}
@@ -90,7 +90,7 @@ export function Footer({ lesson, onForm }: FooterProps): ReactNode {
         {t('preview')}
       </Button>
       <Button
-        look={isEmpty ? 'outline' : 'primary'}
+        variant={isEmpty ? 'outline' : 'primary'}
         disabled={isEmpty}
         onClick={ifSound(() => openDialog(app.panels, 'shareLesson'))}
       >

@@ -56,7 +56,7 @@ export function GoalHelp({ goal, onChange }: { readonly goal: Goal; readonly onC
           {t('solution.record')}
         </Button>
         {solution ? (
-          <Button look="bare" onClick={() => onChange(changed(goal, { solution: undefined }))}>
+          <Button variant="bare" onClick={() => onChange(changed(goal, { solution: undefined }))}>
             {t('solution.remove')}
           </Button>
         ) : null}

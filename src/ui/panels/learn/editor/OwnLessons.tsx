@@ -58,7 +58,7 @@ export function OwnLessons(): ReactNode {
               {t('own.edit')}
             </Button>
             <Button
-              look="bare"
+              variant="bare"
               aria-label={`${t('own.delete')}${colon}${titleOf(draft)}`}
               onClick={() => void remove(draft)}
             >
@@ -71,14 +71,14 @@ export function OwnLessons(): ReactNode {
         <div role="alert">
           {t('own.deleted', { title: titleOf(deleted) })}
           {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- the button that had the focus has left with its lesson */}
-          <Button autoFocus look="bare" onClick={() => void restore(deleted)}>
+          <Button autoFocus variant="bare" onClick={() => void restore(deleted)}>
             {t('own.restore')}
           </Button>
         </div>
       ) : null}
       <div>
         <Button onClick={() => void startLesson(app)}>{t('own.write')}</Button>
-        <Button look="bare" onClick={() => chooseLessonFile(app)}>
+        <Button variant="bare" onClick={() => chooseLessonFile(app)}>
           {t('openFile')}
         </Button>
       </div>

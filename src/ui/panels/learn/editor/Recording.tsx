@@ -36,7 +36,7 @@ export function Recording({ lesson, n, goal }: RecordingProps): ReactNode {
       <p>{t('solution.recording')}</p>
       <output data-solved={isSolved}>{t(isSolved ? 'verdict.solved' : 'verdict.unsolved')}</output>
       <div>
-        <Button look="primary" disabled={!isSolved} onClick={save}>
+        <Button variant="primary" disabled={!isSolved} onClick={save}>
           {t('solution.save')}
         </Button>
         <Button name="cancelSolution" onClick={end}>

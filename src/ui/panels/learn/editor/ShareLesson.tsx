@@ -74,8 +74,8 @@ function Shared({ lesson }: { readonly lesson: Lesson }): ReactNode {
       actions={
         <>
           <Button onClick={() => void saveLessonFile(lesson)}>{t('saveFile')}</Button>
-          <CommandButton id="handout" look="outline" />
-          <CommandButton id="presentMoments" look="outline">
+          <CommandButton id="handout" variant="outline" />
+          <CommandButton id="presentMoments" variant="outline">
             {t('share.present')}
           </CommandButton>
         </>

@@ -72,7 +72,7 @@ interface AddButtonProps {
 
 export function AddButton({ label, name, onClick }: AddButtonProps): ReactNode {
   return (
-    <Button look="bare" className={styles.add} name={name} onClick={onClick}>
+    <Button variant="bare" className={styles.add} name={name} onClick={onClick}>
       <Icon name="plus" small />
       {label}
     </Button>

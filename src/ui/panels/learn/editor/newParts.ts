@@ -9,7 +9,7 @@ import type { App } from '#store/app.ts'
 import { momentAt, placeNow } from '#store/authoring/editorRun.ts'
 import { changeLesson, editorOf } from '#store/authoring/editorState.ts'
 import { insertParts } from '#store/authoring/lessonEdits.ts'
-import { beatsIn } from '#store/playback/beats.ts'
+import { launchStepsIn } from '#store/playback/launchSteps.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { openChapter } from '../../../overview/openChapter.ts'
 
@@ -17,7 +17,7 @@ const STEPS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
 
 /** Ordinals at which each of the twelve steps first arrives, as far as the run is simulated. */
 export function stepRecords(trace: TraceStore): readonly number[] {
-  const beats = beatsIn(trace)
+  const beats = launchStepsIn(trace)
   return STEPS.map((step) => beats.firstOf(step))
     .filter((ordinal) => ordinal >= 0)
     .toSorted((a, b) => a - b)

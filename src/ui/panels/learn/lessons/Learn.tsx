@@ -17,18 +17,18 @@ const STEPS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
 function Steps(): ReactNode {
   const { playback, panels } = useApp()
   const { t } = useWords(LESSON_TEXTS)
-  const { beats } = playback.timeline()
+  const { launchSteps } = playback.timeline()
   return (
     <ol className={styles.steps}>
       {STEPS.map((step) => {
-        const ordinal = beats.firstOf(step)
+        const ordinal = launchSteps.firstOf(step)
         return (
           <li key={step}>
             <h3>{t(`step.${step}.headline`)}</h3>
             <p>{t(`step.${step}.text`)}</p>
             {ordinal < 0 ? null : (
               <Button
-                look="bare"
+                variant="bare"
                 onClick={() => {
                   closeDialog(panels)
                   playback.land(ordinal)

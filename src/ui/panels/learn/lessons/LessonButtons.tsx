@@ -70,7 +70,7 @@ export function LessonButtons({ lesson, progress: { part, task }, onMissing }: B
   return (
     <div className={styles.actions}>
       <Button onClick={() => backward(app)}>{t('narration.back')}</Button>
-      <Button look={task === 'open' ? 'outline' : 'primary'} ref={next} onClick={isEnd ? leave : advance}>
+      <Button variant={task === 'open' ? 'outline' : 'primary'} ref={next} onClick={isEnd ? leave : advance}>
         {isEnd ? last : forward}
       </Button>
     </div>

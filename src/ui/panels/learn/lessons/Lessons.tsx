@@ -95,7 +95,7 @@ function Stop({ lesson, n, record, isNext }: StopProps): ReactNode {
       <div className={styles.lessonActions}>
         {isBegun ? (
           <Button
-            look={isNext ? 'primary' : 'outline'}
+            variant={isNext ? 'primary' : 'outline'}
             {...(isNext ? { 'data-first': '' } : {})}
             aria-label={named(t('goOn'))}
             onClick={() => void continueLesson(app, lesson)}
@@ -104,7 +104,7 @@ function Stop({ lesson, n, record, isNext }: StopProps): ReactNode {
           </Button>
         ) : null}
         <Button
-          look={isBegun ? 'bare' : isNext ? 'primary' : 'outline'}
+          variant={isBegun ? 'bare' : isNext ? 'primary' : 'outline'}
           {...(isNext && !isBegun ? { 'data-first': '' } : {})}
           aria-label={named(again)}
           onClick={() => void beginLesson(app, lesson)}
@@ -112,7 +112,7 @@ function Stop({ lesson, n, record, isNext }: StopProps): ReactNode {
           {again}
         </Button>
         <Button
-          look="bare"
+          variant="bare"
           aria-label={named(t('handout'))}
           onClick={() => openDialog(app.panels, 'handout', lesson.id)}
         >

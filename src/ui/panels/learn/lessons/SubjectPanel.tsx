@@ -3,7 +3,7 @@ import type { Subject } from '#model/lesson/document.ts'
 import type { ReactNode } from 'react'
 import { useOpenPanels, usePanel, useSession } from '../../../widgets/context.ts'
 import { lazily } from '../../../widgets/lazily.tsx'
-import { useRoom } from '../../../widgets/media.ts'
+import { useScreenSize } from '../../../widgets/media.ts'
 import styles from './lesson.module.css'
 
 const Apps = lazily(async () => (await import('../../inspect/apps/Apps.tsx')).Apps)
@@ -11,7 +11,7 @@ const Order = lazily(async () => (await import('../../inspect/drf/Order.tsx')).O
 const Strip = lazily(async () => (await import('../../inspect/cluster/ClusterStrip.tsx')).ClusterStrip)
 
 export function SubjectPanel({ subject }: { readonly subject: Subject | undefined }): ReactNode {
-  const isDesktop = useRoom() === 'desktop'
+  const isDesktop = useScreenSize() === 'desktop'
   const isEmbedded = useSession((session) => session.embed)
   const presenting = useOpenPanels((panels) => panels.presenting)
   const isSheetOpen = useOpenPanels(({ sheet }) => sheet.size !== 'closed') && !isDesktop

@@ -21,7 +21,7 @@ export function Markers(): ReactNode {
   const here = useSession((session) => markerHere(session) !== null)
   const add = (): void => intents.setMarkers(withMarker(currentBranch(store.getState()), cursor))
   const actions = (
-    <Button look="primary" disabled={here} onClick={add}>
+    <Button variant="primary" disabled={here} onClick={add}>
       {t('marker.add', { s: seconds(cursor.at) })}
     </Button>
   )

@@ -35,7 +35,7 @@ function Row({ run, forget }: { readonly run: Summary; readonly forget: (id: str
   }
   return (
     <li className={styles.row}>
-      <Button look="bare" className={styles.open} onClick={open}>
+      <Button variant="bare" className={styles.open} onClick={open}>
         <span>{name}</span>
         <small>{runNote(words, run, isOpen)}</small>
       </Button>

@@ -1,20 +1,20 @@
 /** A button that copies a text and confirms it. */
 import type { ReactNode } from 'react'
-import { Button, type Look } from '../../../widgets/Button.tsx'
+import { Button, type Variant } from '../../../widgets/Button.tsx'
 import { useWords } from '../../../widgets/context.ts'
 import { useCopy } from '../../../widgets/useCopy.ts'
 
 interface CopyProps {
   readonly text: string
   readonly label: string
-  readonly look?: Look
+  readonly variant?: Variant
 }
 
-export function Copy({ text, label, look = 'outline' }: CopyProps): ReactNode {
+export function Copy({ text, label, variant = 'outline' }: CopyProps): ReactNode {
   const { t } = useWords()
   const [copied, copy] = useCopy<string>()
   return (
-    <Button look={look} onClick={() => copy(text, text)}>
+    <Button variant={variant} onClick={() => copy(text, text)}>
       {copied === text ? t('share.copied') : label}
     </Button>
   )

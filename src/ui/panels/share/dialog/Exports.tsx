@@ -1,6 +1,6 @@
 /** Exports of the current moment: pictures, storyboard, files and commands. */
 import type { Words } from '#content/locales/words.ts'
-import { castOf } from '#derive/diagram/lanes.ts'
+import { componentsOf } from '#derive/diagram/lanes.ts'
 import { PRIVACY_TEXTS } from '#content/locales/features/privacy.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { MERMAID_DRAWS } from '#derive/text/dialects.ts'
@@ -56,7 +56,7 @@ function diagramText(format: 'mermaid' | 'plantuml', session: Session, words: Wo
   if (view.figure === 'overview')
     return overviewDiagram(format, overviewOf(trace, scenario, words), cursor.ordinal, words)
   return sequenceDiagram(format, trace, {
-    cast: castOf(scenario),
+    components: componentsOf(scenario),
     depth: view.depth,
     dialect: view.dialect,
     to: cursor.ordinal + 1,

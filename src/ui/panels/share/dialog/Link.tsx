@@ -37,7 +37,7 @@ export function Link({ label, fragment, note }: LinkProps): ReactNode {
         value={link}
       />
       <p className={styles.files}>
-        <Copy text={link} label={t('share.copy')} look="primary" />
+        <Copy text={link} label={t('share.copy')} variant="primary" />
         <CheckField label={t('share.bare')} checked={isBare} onChange={setBare} />
       </p>
       <PublicAddress {...address} />

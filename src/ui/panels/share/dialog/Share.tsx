@@ -32,7 +32,7 @@ export function Share(): ReactNode {
       )}
       {lesson || panels.getState().editor ? null : (
         <p className={styles.files}>
-          <CommandButton id="addMoment" look="outline">
+          <CommandButton id="addMoment" variant="outline">
             {t('share.explain')}
           </CommandButton>
         </p>

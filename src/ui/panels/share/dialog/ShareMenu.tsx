@@ -34,7 +34,7 @@ export function ShareMenu({ compact = false }: { readonly compact?: boolean }): 
     <MenuButton
       groups={groups}
       trigger={
-        <Button look={compact ? 'icon' : 'outline'} data-command="share" aria-label={t('top.share')}>
+        <Button variant={compact ? 'icon' : 'outline'} data-command="share" aria-label={t('top.share')}>
           <Icon name="share" />
           {compact ? null : t('top.share')}
         </Button>

@@ -61,7 +61,7 @@ function Paper({ lesson }: { readonly lesson: Lesson }): ReactNode {
         <output className={styles.progress}>{isDone ? (played ? '' : t('none')) : drawing}</output>
         <CheckField label={t('lines')} checked={isLined} onChange={setLined} />
         {asks ? <CheckField label={t('answers')} checked={hasAnswers} onChange={setAnswers} /> : null}
-        <Button look="primary" disabled={!isDone} onClick={() => window.print()}>
+        <Button variant="primary" disabled={!isDone} onClick={() => window.print()}>
           {t('print')}
         </Button>
         <Button onClick={() => closeDialog(panels)}>{t('close')}</Button>

@@ -55,15 +55,15 @@ function Bar({ notes, noted, onPress, onWindow }: BarProps): ReactNode {
         chord={useChord('play')}
         onClick={play}
       />
-      <Button look="bare" aria-pressed={noted} data-chord="s" onClick={() => onPress('notes')}>
+      <Button variant="bare" aria-pressed={noted} data-chord="s" onClick={() => onPress('notes')}>
         {t('notes')}
       </Button>
       {notes.other ? null : (
-        <Button look="bare" onClick={onWindow}>
+        <Button variant="bare" onClick={onWindow}>
           {t('window')}
         </Button>
       )}
-      <Button look="bare" data-chord="b" onClick={() => onPress('blank')}>
+      <Button variant="bare" data-chord="b" onClick={() => onPress('blank')}>
         {t('blank')}
       </Button>
       <IconButton icon="cross" label={t('end')} chord="Escape" onClick={() => onPress('end')} />

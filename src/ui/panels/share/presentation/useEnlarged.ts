@@ -2,7 +2,7 @@
  * Enlarges the page for a projector: it is laid out for a small window and scaled as a whole, including text, arrows
  * and buttons.
  */
-import type { LaneBook } from '#derive/diagram/lanes.ts'
+import type { LaneRegistry } from '#derive/diagram/lanes.ts'
 import { layoutOf, NARROW_BELOW } from '#derive/diagram/layout.ts'
 import { modelOf } from '#store/commands/playCommands.ts'
 import { useLayoutEffect, useMemo } from 'react'
@@ -28,10 +28,10 @@ export function enlargementFor(width: number, height: number, lanesPx = 0): numb
 /** Maximum number of iterations: lanes with more room also use more width. */
 const MAX_TRIES = 8
 
-function leastWidth(book: LaneBook): number {
+function leastWidth(entry: LaneRegistry): number {
   let width = NARROW_BELOW
   for (let tries = 0; tries < MAX_TRIES; tries += 1) {
-    const taken = Math.ceil(layoutOf(book, width).width)
+    const taken = Math.ceil(layoutOf(entry, width).width)
     if (taken <= width) break
     width = taken
   }

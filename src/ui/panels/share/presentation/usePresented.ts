@@ -10,8 +10,8 @@ import { useMoment } from '../../../widgets/moment.ts'
 
 export function present(app: App, lesson: Lesson | null, way: 'forward' | 'backward'): void {
   if (lesson) return way === 'forward' ? void lead(app) : backward(app)
-  if (way === 'forward') app.playback.playBeat(app.reducedMotion())
-  else app.playback.previousBeat()
+  if (way === 'forward') app.playback.playLaunchStep(app.reducedMotion())
+  else app.playback.previousLaunchStep()
 }
 
 export interface SlideTexts {
@@ -43,9 +43,9 @@ export function useStepTexts(): SlideTexts {
   const { t } = useWords()
   const { playback } = useApp()
   const { ordinal } = useMoment('atOnce')
-  const to = playback.nextBeat()
-  const { trace, beats } = playback.timeline()
-  const sent = beats.at(ordinal)
+  const to = playback.nextLaunchStep()
+  const { trace, launchSteps } = playback.timeline()
+  const sent = launchSteps.at(ordinal)
   const step = (sent < 0 ? undefined : STEPS[trace.stepOf(sent)]) ?? 0
   const following = to === null ? undefined : STEPS[trace.stepOf(to)]
   return {

@@ -1,0 +1,155 @@
+/**
+ * Boxes of the concept figure: three layers, control on the left, execution on the right. The boxes of an agent, its
+ * executor and its task form a column. If there are many frameworks or agents, the first ones have their own boxes
+ * and one box represents the rest. Source: docs/reference/launch-steps.md#layers.
+ */
+import { agentOf, ownerOf, roleOf, type Role } from '#model/roles.ts'
+import type { Components, Tone } from '../diagram/lanes.ts'
+
+/** From top to bottom. */
+export const LAYERS = ['application', 'service', 'core'] as const
+export type Layer = (typeof LAYERS)[number]
+
+/** The place and colour of the boxes of each role. */
+const ROLES = {
+  client: { layer: 'application', side: 'control', tone: 'client' },
+  scheduler: { layer: 'service', side: 'control', tone: 'scheduler' },
+  schedulers: { layer: 'service', side: 'control', tone: 'scheduler' },
+  master: { layer: 'core', side: 'control', tone: 'master' },
+  task: { layer: 'application', side: 'execution', tone: 'executor' },
+  executor: { layer: 'service', side: 'execution', tone: 'executor' },
+  agent: { layer: 'core', side: 'execution', tone: 'agent' },
+  agents: { layer: 'core', side: 'execution', tone: 'agent' },
+  registry: { layer: 'service', side: 'execution', tone: 'executor' },
+} as const
+
+export interface Box {
+  readonly id: string
+  readonly role: keyof typeof ROLES
+  readonly layer: Layer
+  readonly side: 'control' | 'execution'
+  /** Column within its side; -1 if the box spans all of them. */
+  readonly column: number
+  readonly tone: Tone
+  /** Component or agent that the box represents, if it is a single one. */
+  readonly component: string | null
+  /** Agent of a box on the execution side; null for the group of the remaining agents. */
+  readonly agent: string | null
+  /** Number of members of a group box; 0 for other boxes. */
+  readonly members: number
+}
+
+/** Number of columns on a side: four single ones and one group. */
+export const SHOWN_COLUMNS = 5
+
+export interface ConceptOptions {
+  /** Number of columns that fit, for both sides together. */
+  readonly columns: number
+  /** Groups that the user unfolded. */
+  readonly expanded: readonly ('schedulers' | 'agents')[]
+}
+
+/** Maximum number of columns on an unfolded side; beyond it, a group remains. */
+const MAX_COLUMNS = 24
+
+export class ConceptComponents {
+  readonly boxes: readonly Box[]
+  readonly controlColumns: number
+  readonly executionColumns: number
+  private readonly byId: ReadonlyMap<string, Box>
+  private readonly agents: ReadonlySet<string>
+
+  constructor(components: Components, { columns, expanded }: ConceptOptions) {
+    this.agents = new Set(components.agents)
+    const frameworks = components.frameworks.map(({ id }) => id)
+    const registry = components.frameworks.some(({ kind }) => kind === 'bcs')
+    const shares = sharesOf(frameworks.length, components.agents.length, columns - (registry ? 1 : 0))
+    const schedulers = columnsOf(frameworks, expanded.includes('schedulers') ? MAX_COLUMNS : shares.control)
+    const agents = columnsOf(components.agents, expanded.includes('agents') ? MAX_COLUMNS : shares.execution)
+    this.controlColumns = Math.max(1, schedulers.length)
+    this.executionColumns = Math.max(1, agents.length) + (registry ? 1 : 0)
+    this.boxes = [
+      singleBox('client', 'client', -1),
+      ...schedulers.map((id, column) => schedulerBox(id, column, frameworks.length - schedulers.length + 1)),
+      singleBox('master', 'master', -1),
+      ...agents.flatMap((id, column) => executionBoxes(id, column, components.agents.length - agents.length + 1)),
+      ...(registry ? [singleBox('registry', 'registry', agents.length)] : []),
+    ]
+    this.byId = new Map(this.boxes.map((box) => [box.id, box]))
+  }
+
+  box(id: string): Box | undefined {
+    return this.byId.get(id)
+  }
+
+  /** Box of one end of a message. `other` is the other end, which determines the agent of a task or a process. */
+  boxOf(component: string, other: string, agentOfTask: (task: string) => string | null): Box | null {
+    const id = (ownerOf(component) ?? component).replace(/~\d+(?=$|@)/, '')
+    const role = roleOf(id, (name) => this.agents.has(name))
+    const control = this.controlBoxOf(id, role)
+    if (control) return control
+    const ofTask = (): string | null => (role === 'task' ? agentOfTask(id.slice('task:'.length)) : null)
+    const agent = this.agentOfEnd(id) ?? ofTask() ?? this.agentOfEnd(ownerOf(other) ?? other)
+    return agent === null ? null : this.executionBoxOf(layerOf(role), agent)
+  }
+
+  private controlBoxOf(id: string, role: Role): Box | null {
+    if (role === 'client' || role === 'registry') return this.box(role) ?? null
+    if (role === 'master' || role === 'allocator' || role === 'observer') return this.box('master') ?? null
+    if (role !== 'scheduler' && role !== 'driver') return null
+    const framework = role === 'driver' ? id.slice('driver:'.length) : id
+    return this.box(framework) ?? this.box('schedulers') ?? null
+  }
+
+  private agentOfEnd(id: string): string | null {
+    return roleOf(id, (name) => this.agents.has(name)) === 'agent' ? id : agentOf(id)
+  }
+
+  private executionBoxOf(part: 'agent' | 'executor' | 'task', agent: string): Box | null {
+    const prefix = part === 'agent' ? '' : `${part}@`
+    return this.box(`${prefix}${agent}`) ?? this.box(part === 'agent' ? 'agents' : `${prefix}*`) ?? null
+  }
+}
+
+/**
+ * Number of columns for each side. The wider side is reduced first; each side keeps at least one column and a group.
+ */
+function sharesOf(frameworks: number, agents: number, columns: number): { control: number; execution: number } {
+  let control = Math.min(frameworks, SHOWN_COLUMNS)
+  let execution = Math.min(agents, SHOWN_COLUMNS)
+  while (control + execution > columns && Math.max(control, execution) > 2) {
+    if (execution >= control) execution -= 1
+    else control -= 1
+  }
+  return { control, execution }
+}
+
+/** Ids with their own column; a final `null` stands for the group of the rest. */
+function columnsOf(ids: readonly string[], columns: number): readonly (string | null)[] {
+  return ids.length <= columns ? ids : [...ids.slice(0, columns - 1), null]
+}
+
+function layerOf(role: Role): 'agent' | 'executor' | 'task' {
+  if (role === 'agent' || role === 'updates') return 'agent'
+  return role === 'task' || role === 'process' ? 'task' : 'executor'
+}
+
+/** The box of one component. */
+function singleBox(role: Box['role'], id: string, column: number): Box {
+  return { id, role, ...ROLES[role], column, component: id, agent: null, members: 0 }
+}
+
+/** `id`: null for the group of the `rest`. */
+function schedulerBox(id: string | null, column: number, rest: number): Box {
+  if (id !== null) return singleBox('scheduler', id, column)
+  return { ...singleBox('schedulers', 'schedulers', column), component: null, members: rest }
+}
+
+function executionBoxes(agent: string | null, column: number, rest: number): Box[] {
+  const shared = { agent, members: agent === null ? rest : 0, component: null }
+  return [
+    { ...singleBox('task', `task@${agent ?? '*'}`, column), ...shared },
+    { ...singleBox('executor', `executor@${agent ?? '*'}`, column), ...shared },
+    { ...singleBox(agent === null ? 'agents' : 'agent', agent ?? 'agents', column), ...shared, component: agent },
+  ]
+}

@@ -1,0 +1,156 @@
+/**
+ * Reads each record of a trace once and files it under chapters. What it decides at a record depends on no later
+ * one. Most records are skipped by the number of their name, without a look at their body.
+ */
+import type { Scenario } from '#model/scenario/types.ts'
+import { RECORD } from '#model/trace/records.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import type { History } from '../../history/types.ts'
+import { scanAction, scanAnswer, scanRequest, scanRequestArrival, scanTrapped } from './actions.ts'
+import { CLUSTER_MESSAGES, CLUSTER_STATES, scanClusterState, scanLost, scanSetting } from './cluster.ts'
+import type { TaskEventKind } from './eventKinds.ts'
+import { Scan } from './scan.ts'
+import { OfferScan } from './offers.ts'
+import { Progress } from './progress.ts'
+import { JobQueue, scanBackoff, scanHealth, scanLauncher, scanReschedule } from './schedulers.ts'
+import { StatusScan } from './statuses.ts'
+import { scanNestedPull, scanPull, scanRun } from './tasks.ts'
+
+type Handler = (i: number) => void
+type Rule = readonly [names: readonly string[], handler: Handler]
+
+/** Handlers by the number of a string. */
+class Table {
+  private readonly byName: ReadonlyMap<string, Handler>
+  private readonly byNumber: (Handler | null)[] = []
+  private readonly other: (name: string) => Handler | null
+
+  constructor(rules: readonly Rule[], other: (name: string) => Handler | null = () => null) {
+    this.byName = new Map(rules.flatMap(([names, handler]) => names.map((name) => [name, handler] as const)))
+    this.other = other
+  }
+
+  at(trace: TraceStore, number: number): Handler | null {
+    const known = this.byNumber[number]
+    if (known !== undefined) return known
+    const name = trace.text(number)
+    return (this.byNumber[number] = this.byName.get(name) ?? this.other(name))
+  }
+}
+
+function messageTable(scan: Scan, offers: OfferScan, statuses: StatusScan): Table {
+  const toProcess = (kind: TaskEventKind) => (i: number) => statuses.note(i, scan.to(i), kind)
+  const rules: readonly Rule[] = [
+    ...Object.entries(CLUSTER_MESSAGES).map(([name, handler]): Rule => [[name], (i) => handler(scan, i)]),
+    [['ResourceOffersMessage', 'OFFERS'], (i) => offers.offered(i)],
+    [['DECLINE'], (i) => offers.declined(i)],
+    [['ACCEPT'], (i) => offers.accepted(i)],
+    [['RescindResourceOfferMessage', 'RESCIND'], (i) => offers.rescinded(i)],
+    [['RunTaskMessage', 'RunTaskGroupMessage', 'LAUNCH', 'LAUNCH_GROUP'], (i) => scanRun(scan, i)],
+    [['StatusUpdateMessage', 'UPDATE', 'status_update_event'], (i) => statuses.hop(i)],
+    [['KILL', 'KillTaskMessage', 'SHUTDOWN', 'ShutdownExecutorMessage'], (i) => statuses.kill(i)],
+    [['health_status_changed_event', 'failed_health_check_event'], (i) => scanHealth(scan, i)],
+    [['StartCmd'], toProcess('daemonStarts')],
+    [['StopCmd'], toProcess('daemonStops')],
+    [
+      ['PUT /process/{id}/reload', 'PUT /process/{id}/restart'],
+      (i) => statuses.note(i, scan.trace.member(i, 'id') ?? '', 'daemonAsked'),
+    ],
+    [['ReloadCmd'], toProcess('daemonReloads')],
+    [['MESSAGE', 'FrameworkToExecutorMessage'], (i) => statuses.command(i)],
+    [['SIGKILL'], toProcess('sigkill')],
+  ]
+  const answer: Handler = (i) => {
+    if (scan.to(i) === 'client') scanAnswer(scan, i)
+  }
+  const request: Handler = (i) => {
+    if (scan.from(i) === 'client') scanRequest(scan, i)
+  }
+  return new Table(rules, (name) => (/^\d{3}$/.test(name) ? answer : isRequest(name) ? request : null))
+}
+
+function isRequest(name: string): boolean {
+  return /^(?:POST|PUT|PATCH|DELETE) /.test(name)
+}
+
+/** Handlers of `state` records by the new state. */
+function stateTable(scan: Scan, offers: OfferScan, statuses: StatusScan): Table {
+  const cluster: Handler = (i) => {
+    const isExit = scan.name(i) === 'run' && scan.from(i).startsWith('process:')
+    if (isExit) statuses.note(i, scan.from(i), 'processExits')
+    else scanClusterState(scan, i)
+  }
+  return new Table([
+    [CLUSTER_STATES, cluster],
+    [['outstanding'], () => offers.created()],
+    [['matching'], (i) => scanLauncher(scan, i)],
+    [['staging.downloading'], (i) => statuses.note(i, scan.from(i).replace(/^.*\//, ''), 'download')],
+    [['terminating.destroyed'], (i) => statuses.destroyed(i)],
+    [['fail'], (i) => scanReschedule(scan, i)],
+    [['registering.pulling', 'registering.fetching'], (i) => scanPull(scan, i)],
+    [['pulling', 'fetching'], (i) => scanNestedPull(scan, i)],
+  ])
+}
+
+export class Scanner {
+  readonly scan: Scan
+  private readonly offers: OfferScan
+  private readonly statuses: StatusScan
+  private readonly jobs: JobQueue
+  private readonly progress: Progress
+  private readonly messages: Table
+  private readonly arrivals: Table
+  private readonly entered: Table
+  private readonly left: Table
+  private readonly timers: Table
+  private read = 0
+
+  constructor(trace: TraceStore, scenario: Scenario, history: History) {
+    const scan = new Scan(trace, scenario, history)
+    this.scan = scan
+    this.offers = new OfferScan(scan)
+    this.statuses = new StatusScan(scan)
+    this.jobs = new JobQueue(scan)
+    this.progress = new Progress(scan)
+    this.messages = messageTable(scan, this.offers, this.statuses)
+    this.arrivals = new Table([[['updateWeights', 'updateQuota'], (i) => scanSetting(scan, i)]], (name) =>
+      isRequest(name) ? (i) => scanRequestArrival(scan, i) : null,
+    )
+    this.entered = stateTable(scan, this.offers, this.statuses)
+    this.left = new Table([[['matching'], (i) => scanLauncher(scan, i)]])
+    this.timers = new Table([[['backoff'], (i) => scanBackoff(scan, i)]])
+  }
+
+  grow(): void {
+    const { scan, jobs, progress } = this
+    const { trace, scenario } = scan
+    if (this.read === trace.count) return
+    progress.resume(this.read)
+    if (this.read === 0) {
+      const isImport = scenario.agents.some(({ agentId, tasks }) => agentId !== null || tasks.length > 0)
+      scan.open(0, { kind: isImport ? 'import' : 'start', origin: 'start', subject: null })
+    }
+    for (let i = this.read; i < trace.count; i += 1) {
+      progress.before(i)
+      if ((trace.at[i] as number) >= jobs.nextMs) jobs.release(i)
+      this.record(trace, i)
+      progress.after(i)
+    }
+    this.read = trace.count
+  }
+
+  private record(trace: TraceStore, i: number): void {
+    const type = trace.type[i]
+    if (type === RECORD.sent) {
+      this.messages.at(trace, trace.name[i] as number)?.(i)
+      if (this.scan.traps.length > 0) scanTrapped(this.scan, i)
+    } else if (type === RECORD.delivered) this.arrivals.at(trace, trace.name[i] as number)?.(i)
+    else if (type === RECORD.state) {
+      this.left.at(trace, trace.link[i] as number)?.(i)
+      this.entered.at(trace, trace.to[i] as number)?.(i)
+    } else if (type === RECORD.timer) this.timers.at(trace, trace.name[i] as number)?.(i)
+    else if (type === RECORD.allocation) this.offers.allocated(i)
+    else if (type === RECORD.action) scanAction(this.scan, i)
+    else if (type === RECORD.lost) scanLost(this.scan, i)
+  }
+}

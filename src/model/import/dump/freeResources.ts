@@ -1,0 +1,74 @@
+/**
+ * Assigns an agent's resources to tasks. A summary has only amounts: resources reserved for the task's role are used
+ * first, as a scheduler would, then unreserved ones.
+ */
+import {
+  normalise,
+  type Range,
+  type Resource,
+  type Resources,
+  subtractRanges,
+  subtractResources,
+} from '../../resources.ts'
+
+/** Tolerance in thousandths: amounts are sums of floating-point numbers. */
+const NOISE_MILLI = 10
+
+/** Roles whose reservations a role may use: the role itself and its ancestors. */
+function ownAndAbove(role: string): readonly string[] {
+  const parts = role.split('/')
+  return parts.map((_, n) => parts.slice(0, parts.length - n).join('/'))
+}
+
+function overlap(a: readonly Range[], b: readonly Range[]): readonly Range[] {
+  return subtractRanges(a, subtractRanges(a, b))
+}
+
+export class FreeResources {
+  #left: Resources
+
+  constructor(total: Resources) {
+    this.#left = total
+  }
+
+  get left(): Resources {
+    return this.#left
+  }
+
+  /** Takes amounts for a role and returns the resources that were taken, or null if too little is left. */
+  take(wanted: Resources, role: string): Resources | null {
+    const taken: Resource[] = []
+    for (const entry of wanted) {
+      const part = this.#part(entry, role)
+      if (!part) return null
+      taken.push(...part)
+    }
+    const all = normalise(taken)
+    this.#left = subtractResources(this.#left, all)
+    return all
+  }
+
+  #part(wanted: Resource, role: string): readonly Resource[] | null {
+    // An entry with a role comes from a protobuf and is exact; amounts of a summary have the role `*`.
+    const roles = wanted.role === '*' ? [...ownAndAbove(role), '*'] : [wanted.role]
+    let { milli } = wanted
+    let ranges = wanted.ranges
+    const parts: Resource[] = []
+    for (const one of new Set(roles)) {
+      const freeResources = this.#left.find(
+        ({ name, role: of, revocable }) => name === wanted.name && of === one && revocable === wanted.revocable,
+      )
+      if (!freeResources) continue
+      if (ranges && freeResources.ranges) {
+        const shared = overlap(ranges, freeResources.ranges)
+        if (shared.length > 0) parts.push({ ...wanted, role: one, ranges: shared })
+        ranges = subtractRanges(ranges, shared)
+      } else if (!ranges && milli > 0) {
+        const amount = Math.min(milli, freeResources.milli)
+        if (amount > 0) parts.push({ ...wanted, role: one, milli: amount })
+        milli -= amount
+      }
+    }
+    return milli > NOISE_MILLI || (ranges && ranges.length > 0) ? null : parts
+  }
+}

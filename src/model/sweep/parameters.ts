@@ -1,0 +1,220 @@
+/**
+ * Values of a scenario that a sweep varies in addition to the seed. A parameter is a value and its limits. The drawn value
+ * depends only on the seed and the parameter's name: a seed gives the same scenario on every machine, and an additional parameter
+ * does not change the values of others.
+ *
+ * ```
+ * parameters = parameter { "," parameter }     parameter = name "=" number ".." number
+ * name  = "latencyMs" | "losses" | "agents" | "refuseMs" [ "(" framework ")" ] | "instances(" app ")" | JSON pointer
+ * ```
+ */
+import { err, ok, type Result } from '#base/result.ts'
+import { makeRng, nextInt, type RngState } from '#base/rng.ts'
+import { applyPatch } from '../patch.ts'
+import { expandedIds } from '../scenario/agent.ts'
+import type { Action, AgentDocument, FrameworkDocument, ScenarioDocument } from '../scenario/document.ts'
+import { DEFAULT_END_MS } from '../scenario/edit.ts'
+import type { SyntaxCode, SyntaxIssue } from './grammar.ts'
+
+export interface Parameter {
+  /** Text of the parameter: `latencyMs`, `refuseMs(marathon)`, `/agents/0/count`. */
+  readonly name: string
+  readonly from: number
+  readonly to: number
+}
+
+export const MAX_PARAMETERS = 8
+
+const PARAMETER =
+  /^\s*(\/[^=]*|[A-Za-z]+(?:\([^()]+\))?)\s*=\s*(-?\d{1,12}(?:\.\d{1,3})?)\s*\.\.\s*(-?\d{1,12}(?:\.\d{1,3})?)\s*$/
+
+function withRefuse(document: ScenarioDocument, ms: number, of: string | null): ScenarioDocument {
+  const frameworks = document.frameworks.map((one) => {
+    if (!refuses(one, of)) return one
+    return one.kind === 'marathon'
+      ? { ...one, flags: { ...one.flags, declineOfferDurationMs: ms } }
+      : { ...one, refuseMs: ms }
+  })
+  return { ...document, frameworks }
+}
+
+function refuses(framework: FrameworkDocument, of: string | null): boolean {
+  return (framework.kind === 'batch' || framework.kind === 'marathon') && (of === null || framework.id === of)
+}
+
+/** The first `wanted` agents; if there are fewer, copies of the last one are added. */
+function withAgents(document: ScenarioDocument, wanted: number): ScenarioDocument {
+  let left = wanted
+  const agents: AgentDocument[] = []
+  for (const agent of document.agents) {
+    const taken = Math.min(agent.count ?? 1, left)
+    left -= taken
+    if (taken > 0) agents.push(agent.count === undefined ? agent : { ...agent, count: taken })
+  }
+  const last = document.agents.at(-1)
+  if (left === 0 || !last) return { ...document, agents }
+  if (last.count !== undefined) {
+    const grown = { ...last, count: last.count + left }
+    return { ...document, agents: [...agents.slice(0, -1), grown] }
+  }
+  const taken = new Set(agents.map(({ id }) => id))
+  for (let n = agents.length + 1; left > 0; n += 1) {
+    const id = `agent-${n}`
+    if (taken.has(id)) continue
+    agents.push({ ...last, id })
+    left -= 1
+  }
+  return { ...document, agents }
+}
+
+/** Adds actions that lose messages at random times, on random links between the master and agents or drivers. */
+function withLosses(document: ScenarioDocument, count: number, _of: unknown, rng: RngState): ScenarioDocument {
+  const peers = [
+    ...document.frameworks.map(({ id }) => `driver:${id}`),
+    ...document.agents.flatMap((agent) => expandedIds(agent.id, agent.count)),
+  ]
+  if (peers.length === 0) return document
+  const end = document.untilMs ?? DEFAULT_END_MS
+  const lost = Array.from({ length: count }, (): Action => {
+    const peer = peers[nextInt(rng, 0, peers.length - 1)] as string
+    const [from, to] = nextInt(rng, 0, 1) === 0 ? [peer, 'master'] : ['master', peer]
+    return { atMs: nextInt(rng, 0, Math.max(0, end - 1)), do: 'loseNext', from, to }
+  })
+  return { ...document, actions: [...(document.actions ?? []), ...lost] }
+}
+
+function isSubmitOf(action: Action, app: string | null): boolean {
+  if (action.do !== 'submitApp') return false
+  const id = String(action.app['id'] ?? '')
+  return id === app || `/${id}` === app
+}
+
+function withInstances(document: ScenarioDocument, instances: number, app: string | null): ScenarioDocument {
+  const actions = (document.actions ?? []).map((action) =>
+    action.do === 'submitApp' && isSubmitOf(action, app) ? { ...action, app: { ...action.app, instances } } : action,
+  )
+  return { ...document, actions }
+}
+
+function withLatency(document: ScenarioDocument, highest: number): ScenarioDocument {
+  const now = document.network?.latencyMs ?? 1
+  const lowest = typeof now === 'number' ? now : now[0]
+  return { ...document, network: { ...document.network, latencyMs: [Math.min(lowest, highest), highest] } }
+}
+
+function withPointer(document: ScenarioDocument, path: string, value: number): Result<ScenarioDocument, string> {
+  const replaced = applyPatch(document, [{ op: 'replace', path, value }])
+  if (replaced.ok) return ok(replaced.value as ScenarioDocument)
+  const added = applyPatch(document, [{ op: 'add', path, value }])
+  return added.ok ? ok(added.value as ScenarioDocument) : err(added.error.message)
+}
+
+interface ParameterKind {
+  /** Higher values would make the runs too slow. */
+  readonly most: number
+  /** Whether a document has the parameter. `of`: the framework or app in brackets after its name. */
+  readonly isIn: (document: ScenarioDocument, of: string | null) => boolean
+  readonly turn: (document: ScenarioDocument, value: number, of: string | null, rng: RngState) => ScenarioDocument
+}
+
+const always: ParameterKind['isIn'] = (_, of) => of === null
+const hasRefusing: ParameterKind['isIn'] = ({ frameworks }, of) => frameworks.some((one) => refuses(one, of))
+const hasApp: ParameterKind['isIn'] = ({ actions = [] }, of) => actions.some((action) => isSubmitOf(action, of))
+
+const KINDS = new Map<string, ParameterKind>([
+  ['latencyMs', { most: 600_000, isIn: always, turn: withLatency }],
+  ['losses', { most: 100, isIn: always, turn: withLosses }],
+  ['agents', { most: 1000, isIn: always, turn: withAgents }],
+  ['refuseMs', { most: 31_536_000_000, isIn: hasRefusing, turn: withRefuse }],
+  ['instances', { most: 1000, isIn: hasApp, turn: withInstances }],
+])
+
+/** No kind for a JSON pointer or an unknown word. */
+function partsOf(name: string) {
+  const [, word = '', of] = /^([A-Za-z]+)(?:\(([^()]+)\))?$/.exec(name) ?? []
+  return { kind: KINDS.get(word), of: of?.trim() ?? null }
+}
+
+function turned(document: ScenarioDocument, name: string, value: number, rng: RngState) {
+  const { kind, of } = partsOf(name)
+  return kind ? ok(kind.turn(document, value, of, rng)) : withPointer(document, name, value)
+}
+
+function drawn({ from, to }: Parameter, rng: RngState): number {
+  if (Number.isInteger(from) && Number.isInteger(to)) return nextInt(rng, from, to)
+  return nextInt(rng, Math.round(from * 1000), Math.round(to * 1000)) / 1000
+}
+
+/** The scenario for a seed, with each parameter set to the value that the seed draws for it. */
+export function variantOf(
+  document: ScenarioDocument,
+  seed: number,
+  parameters: readonly Parameter[],
+): ScenarioDocument {
+  let variant: ScenarioDocument = { ...document, seed }
+  // Losses come last, because they are drawn from the agents that then exist.
+  const ordered = [...parameters].sort((a, b) => Number(a.name === 'losses') - Number(b.name === 'losses'))
+  for (const parameter of ordered) {
+    const rng = makeRng(seed, `parameter ${parameter.name}`)
+    const next = turned(variant, parameter.name, drawn(parameter, rng), rng)
+    if (next.ok) variant = next.value
+  }
+  return variant
+}
+
+function issue(at: number, code: SyntaxCode, about: string, message: string): Result<never, SyntaxIssue> {
+  return err({ at, code, about, message })
+}
+
+function readParameter(text: string, at: number, document: ScenarioDocument): Result<Parameter, SyntaxIssue> {
+  const place = at + text.length - text.trimStart().length
+  const match = PARAMETER.exec(text)
+  if (!match) return issue(place, 'parameter', text.trim(), `'${text.trim()}' is not a parameter: NAME=A..B is`)
+  const [, written = '', low = '', high = ''] = match
+  const name = written.trim()
+  const parameter: Parameter = { name, from: Number(low), to: Number(high) }
+  const { kind, of } = partsOf(name)
+  if (!name.startsWith('/') && !kind?.isIn(document, of))
+    return issue(place, 'parameter', name, `this scenario has no parameter '${name}'`)
+  const isWhole = Number.isInteger(parameter.from) && Number.isInteger(parameter.to)
+  const isOutside = kind && (parameter.from < 0 || parameter.to > kind.most || !isWhole)
+  const rule = kind ? `whole numbers from 0 to ${kind.most}, upwards` : 'upwards'
+  if (parameter.from > parameter.to || isOutside) return issue(place, 'range', name, `${name}: ${rule}`)
+  const tried = turned(document, name, parameter.from, makeRng(0, name))
+  return tried.ok ? ok(parameter) : issue(place, 'parameter', name, `${name}: ${tried.error}`)
+}
+
+/** Parses parameters in the format of the command's option; an empty text means none. */
+export function readParameters(text: string, document: ScenarioDocument): Result<readonly Parameter[], SyntaxIssue> {
+  if (text.trim() === '') return ok([])
+  if (text.length > 2000) return issue(2000, 'long', '2000', 'longer than 2000 characters')
+  const parameters: Parameter[] = []
+  let at = 0
+  for (const part of text.split(',')) {
+    const parameter = readParameter(part, at, document)
+    if (!parameter.ok) return parameter
+    if (parameters.some(({ name }) => name === parameter.value.name))
+      return issue(at, 'many', parameter.value.name, `'${parameter.value.name}' stands there twice`)
+    parameters.push(parameter.value)
+    at += part.length + 1
+  }
+  return parameters.length > MAX_PARAMETERS
+    ? issue(0, 'many', String(MAX_PARAMETERS), `at most ${MAX_PARAMETERS} parameters`)
+    : ok(parameters)
+}
+
+/** Names of the parameters that this scenario has, without JSON pointers. */
+export function parameterNames(document: ScenarioDocument): readonly string[] {
+  const refusing = document.frameworks.filter((framework) => refuses(framework, null)).map(({ id }) => id)
+  const apps = (document.actions ?? []).flatMap((action) =>
+    action.do === 'submitApp' ? [`instances(${String(action.app['id'])})`] : [],
+  )
+  return [
+    'latencyMs',
+    'losses',
+    'agents',
+    ...(refusing.length > 1 ? ['refuseMs'] : []),
+    ...refusing.map((id) => `refuseMs(${id})`),
+    ...new Set(apps),
+  ]
+}

@@ -1,0 +1,118 @@
+/** Data of a plain framework. */
+import type { SentBy } from '#model/messages/channels.ts'
+import type { Filters } from '#model/messages/objects.ts'
+import type { AgentSpec, BatchSpec, TaskSpec } from '#model/scenario/types.ts'
+import { isTerminal } from '#model/taskState.ts'
+import type { Api } from '../../kernel/definition.ts'
+import type { OfferAnswers } from '../offerAnswers.ts'
+
+/** Tasks of one kind. Those before `next` are launched. */
+export interface Batch {
+  readonly spec: TaskSpec
+  next: number
+  /** Set once the timeline `causes` has the batch. */
+  isNoted?: true
+}
+
+export interface LaunchedTask {
+  state: string
+  readonly slaveId: string
+  /** The agent's id in the scenario. */
+  readonly agent: string
+}
+
+/** Persistent state. A scheduler needs it to fail over. */
+export interface BatchStore {
+  frameworkId: string | null
+  readonly batches: Batch[]
+  /** Launched tasks by id. */
+  readonly tasks: Map<string, LaunchedTask>
+  /** Reserved resources that are not released, by agent id. */
+  readonly reserved: Map<string, string>
+  /** Number of tasks that have not ended, launched or not. */
+  open: number
+}
+
+export interface BatchData {
+  readonly framework: string
+  readonly spec: BatchSpec
+  driver: string
+  store: BatchStore
+  /** Filters of every answer to an offer. */
+  readonly filters: Filters
+  /** Answers to offers that actions have set, by agent. */
+  readonly answers: OfferAnswers
+  /** Number of tasks that are due and not launched. */
+  pending: number
+}
+
+export type BatchApi = Api<BatchData, SentBy['scheduler']>
+
+export function sizeOf(spec: TaskSpec): number {
+  return spec.count ?? 1
+}
+
+export function taskIdOf(spec: TaskSpec, index: number): string {
+  return spec.count === null ? spec.id : `${spec.id}-${index}`
+}
+
+/** Whether there is a task to launch now. */
+export function wantsAny({ batches }: BatchStore, now: number): boolean {
+  return batches.some(({ spec, next }) => next < sizeOf(spec) && spec.atMs <= now)
+}
+
+export function makeStore(tasks: readonly TaskSpec[]): BatchStore {
+  const store: BatchStore = { frameworkId: null, batches: [], tasks: new Map(), reserved: new Map(), open: 0 }
+  addBatches(store, tasks)
+  return store
+}
+
+/** Initial store, with the tasks that run on agents when the scenario begins. */
+export function storedBefore(spec: BatchSpec, agents: readonly AgentSpec[]): BatchStore {
+  const store = makeStore(spec.tasks)
+  store.frameworkId = spec.frameworkId
+  if (spec.frameworkId === null) return store
+  for (const { id: agent, agentId, tasks } of agents)
+    for (const { id, framework, state } of tasks) {
+      if (framework !== spec.id) continue
+      store.tasks.set(id, { state, slaveId: agentId ?? '', agent })
+      if (!isTerminal(state)) store.open += 1
+    }
+  return store
+}
+
+export function addBatches(store: BatchStore, tasks: readonly TaskSpec[]): void {
+  for (const spec of tasks) {
+    store.batches.push({ spec, next: 0 })
+    store.open += sizeOf(spec)
+  }
+}
+
+/** Number of due launches, and the time of the next later one (null: none). */
+export function waiting(store: BatchStore, now: number): { readonly pending: number; readonly nextAt: number | null } {
+  let pending = 0
+  let nextAt: number | null = null
+  for (const { spec, next } of store.batches) {
+    const left = sizeOf(spec) - next
+    if (left === 0) continue
+    if (spec.atMs <= now) pending += left
+    else nextAt = nextAt === null ? spec.atMs : Math.min(nextAt, spec.atMs)
+  }
+  return { pending, nextAt }
+}
+
+/** For each id with a batch that became due since the last call, the number of its due tasks that are not launched. */
+export function takeNewlyDue({ batches }: BatchStore, now: number): ReadonlyMap<string, number> {
+  const unlaunched = new Map<string, number>()
+  for (const batch of batches) {
+    if (batch.isNoted || batch.spec.atMs > now) continue
+    batch.isNoted = true
+    unlaunched.set(batch.spec.id, 0)
+  }
+  if (unlaunched.size === 0) return unlaunched
+  for (const { spec, next, isNoted } of batches) {
+    const sum = unlaunched.get(spec.id)
+    if (isNoted && sum !== undefined) unlaunched.set(spec.id, sum + sizeOf(spec) - next)
+  }
+  return unlaunched
+}

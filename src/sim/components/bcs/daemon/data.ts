@@ -1,0 +1,87 @@
+/** Data of a process-daemon, in memory and in its files. Source: docs/reference/bcs.md#process-states, #daemon. */
+import type { ProcessInfo, ProcessStatus, StatusInfo } from '#model/messages/bcsBodies.ts'
+import type { SentBy } from '#model/messages/channels.ts'
+import { must } from '#base/assert.ts'
+import { EPOCH_MS } from '#base/units.ts'
+import type { Api } from '../../../kernel/definition.ts'
+
+/** Executor that waits for the response to a request, and the number of that request. */
+export interface Waiting {
+  readonly call: number
+  readonly to: string
+}
+
+export interface ProcessEntry {
+  info: ProcessInfo
+  message: string
+  pid: number
+  exitCode: number | null
+  readonly registerTime: number
+  lastStartTime: number
+  /** Time of the executor's last heartbeat, in Unix seconds. */
+  executorHeartBeatTime: number
+  stop: Waiting | null
+  /** Timeout of the current stop, in seconds. */
+  stopTimeout: number
+  restarting: Waiting | null
+  reloading: Waiting | null
+  /** Package md5 from the registry, until the package is unpacked. */
+  pendingMd5: string | null
+}
+
+/** Contents of a process's file. A restarted daemon continues from its `status`. */
+export type StoredProcess = Omit<ProcessEntry, 'stop' | 'restarting' | 'reloading'> & { readonly status: ProcessStatus }
+
+export interface DaemonData {
+  readonly agent: string
+  /** Whether to behave like the code of BCS where it differs from the design. */
+  readonly asImplemented: boolean
+  readonly processes: Map<string, ProcessEntry>
+  /** Md5 by package file. */
+  packages: Record<string, string>
+  /** Processes that need a package file; the first one holds the lock. */
+  readonly locks: Map<string, string[]>
+  readonly checkPhaseMs: number | null
+}
+
+export type DaemonApi = Api<DaemonData, SentBy['daemon']>
+
+export const machineOf = ({ data }: DaemonApi, id: string): string => `daemon:${data.agent}/process:${id}`
+
+export function unixSeconds(api: DaemonApi): number {
+  return Math.floor((EPOCH_MS + api.now) / 1000)
+}
+
+interface DaemonDisk {
+  processes: Record<string, StoredProcess>
+  packages: Record<string, string>
+}
+
+export function daemonDisk(api: DaemonApi): DaemonDisk {
+  const { disk } = api
+  disk['processes'] ??= {}
+  disk['packages'] ??= {}
+  return disk as unknown as DaemonDisk
+}
+
+/** The process of the machine whose effect runs. */
+export function ownProcess(api: DaemonApi): ProcessEntry {
+  const id = (api.context as { readonly id: string }).id
+  return must(api.data.processes.get(id), `${api.id} is in its daemon's data`)
+}
+
+export function statusOf(api: DaemonApi, id: string): ProcessStatus {
+  const state = api.stateOf(machineOf(api, id)) ?? 'stopped'
+  return (state.split('.')[0] ?? state) as ProcessStatus
+}
+
+export function statusInfo(api: DaemonApi, entry: ProcessEntry): StatusInfo {
+  const { info, exitCode, message, pid, registerTime, lastStartTime } = entry
+  return { id: info.id, status: statusOf(api, info.id), exitCode, message, pid, registerTime, lastStartTime }
+}
+
+/** Writes the process's file. Called at every change. */
+export function store(api: DaemonApi): void {
+  const { stop: _stop, restarting: _restarting, reloading: _reloading, ...kept } = ownProcess(api)
+  daemonDisk(api).processes[kept.info.id] = { ...kept, status: statusOf(api, kept.info.id) }
+}

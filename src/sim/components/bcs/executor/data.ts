@@ -1,0 +1,96 @@
+/** Data of a process-executor. Source: docs/reference/bcs.md#task-states, #executor-states. */
+import type { DaemonCalls, ProcessInfo } from '#model/messages/bcsBodies.ts'
+import type { SentBy } from '#model/messages/channels.ts'
+import { must } from '#base/assert.ts'
+import { fieldOf, isPlainObject, parseOrUndefined } from '#base/json.ts'
+import { readUtf8, writeUtf8 } from '#base/utf8.ts'
+import type { TaskInfo } from '#model/messages/objects.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import { fromBase64, toBase64 } from '#model/scheduler/bytes.ts'
+import type { Api } from '../../../kernel/definition.ts'
+import type { ExecutorInput } from '../../executor/input.ts'
+
+/** The executor's three loops. Each sends one request to the daemon at a time. */
+export const LOOPS = ['launch', 'inspect', 'shutdown'] as const
+export type LoopName = (typeof LOOPS)[number]
+
+export interface Loop {
+  /** Tasks left in the current round. */
+  queue: readonly string[]
+  /** The request whose response the loop waits for. */
+  call: Call | null
+}
+
+export interface TaskEntry {
+  readonly id: string
+  readonly process: ProcessInfo
+  message: string
+  /** Null before the first health check. */
+  healthy: boolean | null
+  /** Number of consecutive failed checks. */
+  failures: number
+  runningAt: number
+  /** Whether the shutdown of the task is complete. */
+  down: boolean
+}
+
+export interface Call {
+  readonly number: number
+  readonly loop: LoopName
+  readonly task: string
+  readonly name: keyof DaemonCalls
+}
+
+export class ExecutorData {
+  readonly input: ExecutorInput
+  /** Whether to behave like the code of BCS where it differs from the design. */
+  readonly asImplemented: boolean
+  startedAt = 0
+  readonly tasks = new Map<string, TaskEntry>()
+  /** For each task, the uuid of its newest update that is not acknowledged. */
+  readonly pending = new Map<string, string>()
+  readonly loops: Record<LoopName, Loop> = { launch: idleLoop(), inspect: idleLoop(), shutdown: idleLoop() }
+  nextCall = 1
+  /** Number of rounds of the inspect loop. */
+  rounds = 0
+  /** Whether a scheduler, user or signal requested the shutdown. Tasks that end afterwards count as finished. */
+  asked = false
+
+  constructor(input: ExecutorInput, scenario: Scenario) {
+    this.input = input
+    this.asImplemented = isAsImplemented(scenario, input.framework)
+  }
+}
+
+export type ExecutorApi = Api<ExecutorData, SentBy['executor']>
+
+export function isAsImplemented(scenario: Scenario, framework: string): boolean {
+  const spec = scenario.frameworks.find(({ id }) => id === framework)
+  return spec?.kind === 'bcs' && spec.asImplemented
+}
+
+export const taskMachineOf = (code: string, id: string): string => `${code}/task:${id}`
+
+/** The task of the machine whose effect runs. */
+export function ownTask(api: ExecutorApi): TaskEntry {
+  const { id } = api.context as { readonly id: string }
+  return must(api.data.tasks.get(id), `${api.id} is in its executor's data`)
+}
+
+/** "DataClass": base64 of JSON. Source: docs/reference/bcs.md#process-data. */
+export function encodeData(process: ProcessInfo): string {
+  const text = JSON.stringify({ procInfo: process })
+  const bytes = new Uint8Array(text.length * 3)
+  return toBase64(bytes.subarray(0, writeUtf8(bytes, 0, text)))
+}
+
+/** Returns null if the data does not come from a BCS scheduler. */
+export function decodeData({ data = '' }: TaskInfo): ProcessInfo | null {
+  const bytes = fromBase64(data)
+  const info = bytes && fieldOf(parseOrUndefined(readUtf8(bytes, 0, bytes.length)), 'procInfo')
+  return isPlainObject(info) ? (info as unknown as ProcessInfo) : null // -- only `encodeData` writes this key
+}
+
+function idleLoop(): Loop {
+  return { queue: [], call: null }
+}

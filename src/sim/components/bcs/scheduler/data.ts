@@ -1,0 +1,120 @@
+/** Data of a BCS scheduler. Source: docs/reference/bcs.md#scheduler-states, #scheduler. */
+import type { SentBy } from '#model/messages/channels.ts'
+import { must } from '#base/assert.ts'
+import type { ProcessSpec } from '#model/bcs/process.ts'
+import type { Evolved } from '#model/dialects.ts'
+import type { Offer as AnyOffer } from '#model/messages/objects.ts'
+import type { BcsSpec } from '#model/scenario/types.ts'
+import type { Api } from '../../../kernel/definition.ts'
+import type { GroupStatus, TaskState } from './status.ts'
+
+export interface App {
+  readonly spec: ProcessSpec
+  status: string
+  /** Whether its user stopped the application. */
+  stopping: boolean
+  /** Number of reschedules since the last reset; `lastRescheduleAt`: time of the last one. */
+  times: number
+  lastRescheduleAt: number
+  /** Whether a launch found no fitting offer in time. */
+  gaveUp: boolean
+}
+
+export interface Taskgroup {
+  /** Id of the taskgroup and of its executor. */
+  readonly id: string
+  readonly app: string
+  readonly index: number
+  /** The agent's id in the scenario. */
+  readonly agent: string
+  readonly slaveId: string
+  readonly tasks: Map<string, TaskState>
+  status: GroupStatus
+  lastNewsAt: number
+  /** Whether a transaction is launching its successor. */
+  replaced: boolean
+}
+
+export type TransactionKind = 'launch' | 'reschedule' | 'delete'
+
+export interface Transaction {
+  readonly id: string
+  readonly kind: TransactionKind
+  readonly app: string
+  /** Indexes of taskgroups still to launch. */
+  left: readonly number[]
+  readonly createdAt: number
+  /** Delay of a reschedule before its first attempt, ms. */
+  readonly delayMs: number
+  /** Number of consecutive attempts without a fitting offer. */
+  misses: number
+  /** Id of the taskgroup that a reschedule replaces, else null. */
+  readonly replaces: string | null
+}
+
+/** Persistent state, which survives the process. */
+export interface BcsStore {
+  frameworkId: string | null
+  readonly apps: Map<string, App>
+  readonly groups: Map<string, Taskgroup>
+  readonly transactions: Map<string, Transaction>
+  nextTransaction: number
+}
+
+/** An offer with the field names of the v1 API. */
+export type Offer = Evolved<AnyOffer>
+
+export interface PooledOffer {
+  readonly offer: Offer
+  readonly since: number
+}
+
+export interface BcsData {
+  readonly framework: string
+  readonly spec: BcsSpec
+  driver: string
+  store: BcsStore
+  /** One offer per host. */
+  readonly pool: Map<string, PooledOffer>
+  /** Virtual time at which a host's agent was lost. */
+  readonly lost: Map<string, number>
+  lastEventAt: number
+  /** Number of launches that wait for an offer. */
+  pending: number
+}
+
+export type BcsApi = Api<BcsData, SentBy['scheduler']>
+
+export function makeStore(): BcsStore {
+  return { frameworkId: null, apps: new Map(), groups: new Map(), transactions: new Map(), nextTransaction: 1 }
+}
+
+export const appMachineOf = (api: BcsApi, app: string): string => `${ownerOf(api)}/app:${app}`
+export const groupMachineOf = (api: BcsApi, id: string): string => `${ownerOf(api)}/taskgroup:${id}`
+export const transactionMachineOf = (api: BcsApi, id: string): string => `${ownerOf(api)}/transaction:${id}`
+
+/** Id of the scheduler component, also if the effect of one of its machines runs. */
+export function ownerOf({ id }: BcsApi): string {
+  const slash = id.indexOf('/')
+  return slash < 0 ? id : id.slice(0, slash)
+}
+
+export function ownTransaction(api: BcsApi): Transaction {
+  const { id } = api.context as { readonly id: string }
+  return must(api.data.store.transactions.get(id), `${api.id} is in its scheduler's data`)
+}
+
+export function ownGroup(api: BcsApi): Taskgroup {
+  const { id } = api.context as { readonly id: string }
+  return must(api.data.store.groups.get(id), `${api.id} is in its scheduler's data`)
+}
+
+export function groupsOf({ store }: BcsData, app: string): readonly Taskgroup[] {
+  return [...store.groups.values()].filter((group) => group.app === app)
+}
+
+export function countPending({ data }: BcsApi): void {
+  let pending = 0
+  for (const { kind, left } of data.store.transactions.values()) if (kind !== 'delete') pending += left.length
+  data.pending = pending
+}

@@ -1,0 +1,110 @@
+/** Data of an executor, common to all kinds of executors. */
+import type { AnyStateMachine } from 'xstate'
+import type { SentBy } from '#model/messages/channels.ts'
+import type { TaskInfo } from '#model/messages/objects.ts'
+import type { Api, SimEvent, Definition, Effects } from '../../kernel/definition.ts'
+import { defineComponent } from '../define.ts'
+import type { ExecutorInput } from './input.ts'
+
+export class SupervisedTask {
+  readonly info: TaskInfo
+  /** Id of the component that is the task's process. */
+  readonly process: string
+  /** Ids of all tasks in its group, including itself. */
+  readonly group: readonly string[] | null
+  killed = false
+  /** Whether the task exceeded its max_completion_time. */
+  overdue = false
+  /** Whether the task was killed because it was unhealthy. */
+  unhealthy = false
+  /** Virtual time at which the health checks began, ms. */
+  checkedSince = 0
+  /** Whether no health check has succeeded yet. */
+  untested = true
+  failures = 0
+  /** Maximum number of parallel series of health checks so far. */
+  series = 0
+  /** Virtual time of the first SIGTERM, ms. */
+  killedAt = 0
+  /** Virtual time at which SIGKILL follows, ms. */
+  killAt = 0
+
+  constructor(info: TaskInfo, process: string, group: readonly string[] | null) {
+    this.info = info
+    this.process = process
+    this.group = group
+  }
+}
+
+/** Differences between the built-in executors. */
+export interface ExecutorTraits {
+  /** Whether the executor sends TASK_STARTING first. */
+  readonly starting: boolean
+  /** Whether its task is a Docker container. */
+  readonly docker: boolean
+  /** Whether it runs task groups. */
+  readonly groups: boolean
+  /** Whether it runs several tasks at a time, so that timer names must contain the task's id. */
+  readonly many: boolean
+}
+
+export interface ExecutorData {
+  readonly input: ExecutorInput
+  readonly traits: ExecutorTraits
+  readonly tasks: Map<string, SupervisedTask>
+  /** Tasks whose nested containers are being launched. */
+  launching: number
+  /**
+   * Whether a task was killed because it was unhealthy. An executor of task groups then reports all further ends as
+   * unhealthy. Source: default_executor.cpp, waited.
+   */
+  unhealthy: boolean
+  /** Events that wait for the end of `docker inspect`. */
+  readonly postponed: SimEvent[]
+  /** Number of updates that the agent has not acknowledged. Only the v1 library reports acknowledgements. */
+  unacknowledged: number
+}
+
+export type ExecutorApi = Api<ExecutorData, SentBy['executor']>
+
+export function timerOf(api: ExecutorApi, { info }: SupervisedTask, name: string): string {
+  return api.data.traits.many ? `${name} ${info.taskId}` : name
+}
+
+function dataOf(input: ExecutorInput, traits: ExecutorTraits): ExecutorData {
+  const running = input.running ?? []
+  // An imported cluster state does not distinguish task groups, so all tasks of a default executor are treated as one
+  // group.
+  const group = traits.groups ? running.map(({ info }) => info.taskId) : null
+  const tasks = new Map(running.map(({ info, process }) => [info.taskId, new SupervisedTask(info, process, group)]))
+  return { input, traits, tasks, launching: 0, unhealthy: false, postponed: [], unacknowledged: 0 }
+}
+
+/** Defines a built-in executor. `traits`: its differences from the command executor. */
+export function defineExecutor(
+  kind: string,
+  machine: AnyStateMachine,
+  effects: Effects<ExecutorApi>,
+  traits: Partial<ExecutorTraits> = {},
+): Definition {
+  const all = { starting: true, docker: false, groups: false, many: false, ...traits }
+  return defineComponent<ExecutorApi>({
+    kind,
+    machine,
+    effects,
+    data: (input) => dataOf(input as ExecutorInput, all),
+  })
+}
+
+/** The task of an executor that runs only one. */
+export function onlyTask(api: ExecutorApi): SupervisedTask | undefined {
+  return api.data.tasks.values().next().value
+}
+
+/** Wraps an effect so that it gets the executor's only task, and does nothing without one. */
+export function withTask<E extends SimEvent>(act: (api: ExecutorApi, task: SupervisedTask, event: E) => void) {
+  return (api: ExecutorApi, event: E): void => {
+    const task = onlyTask(api)
+    if (task) act(api, task, event)
+  }
+}

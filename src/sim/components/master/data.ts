@@ -1,0 +1,234 @@
+/**
+ * The master's data. A crash deletes them, except for the data that the registrar wrote to disk (`registrar.ts`).
+ * Source: src/master/master.hpp.
+ */
+import type { SentBy } from '#model/messages/channels.ts'
+import { makeWindow, type Window } from '#base/window.ts'
+import type { AgentInfo, ExecutorInfo, FrameworkInfo, MasterInfo } from '#model/messages/objects.ts'
+import type { OfferConstraints } from '#model/offerConstraints.ts'
+import type { Resources } from '#model/resources.ts'
+import type { Machine } from '../../kernel/bulk.ts'
+import type { Api } from '../../kernel/definition.ts'
+import type { StoredStatus } from '../seenStatuses.ts'
+import type {
+  MachineRecord,
+  QuotaRecord,
+  Registry,
+  RegistryOperation,
+  RegistryAgent,
+  RegistryDrain,
+  RegistryLost,
+} from './registry.ts'
+
+export type MasterApi = Api<MasterData, SentBy['master']>
+
+export class FrameworkRecord {
+  /** Short name of its machine: the framework's id in the scenario, made unique if two are registered. */
+  readonly key: string
+  /** The framework's id in the scenario, which is also `FrameworkInfo.name`. */
+  readonly name: string
+  readonly id: string
+  info: FrameworkInfo
+  /** Address of the registered driver; empty until it subscribes after a failover of the master. */
+  pid = ''
+  v1 = false
+  suppressed: readonly string[] = []
+  constraints: OfferConstraints | null = null
+  /** Active tasks: live ones, and those with an unacknowledged terminal update. */
+  readonly tasks = new Map<string, TaskRecord>()
+  /** Tasks on unreachable agents. */
+  readonly unreachable = new Map<string, TaskRecord>()
+  /** Ended tasks, newest last. The number is limited. */
+  readonly completed = new Map<string, TaskRecord>()
+  /** Number of its offers, which are in `offers` of the data. */
+  offers = 0
+  /**
+   * Virtual time in ms at which this master first knew the framework, at which it last subscribed, and at which it was
+   * removed (null: it was not).
+   */
+  readonly registeredAt: number
+  reregisteredAt: number
+  unregisteredAt: number | null = null
+  /** Cached reference to its machine. */
+  machine: Machine | null = null
+
+  constructor(key: string, id: string, info: FrameworkInfo, now: number) {
+    this.key = key
+    this.name = info.name
+    this.id = id
+    this.info = { ...info, id }
+    this.registeredAt = now
+    this.reregisteredAt = now
+  }
+}
+
+/** Field order matters: fields read for every offer come first, because 10,000 records exceed the CPU cache. */
+export interface AgentRecord {
+  readonly key: string
+  /** The agent's id in the scenario, which is also its address. */
+  readonly name: string
+  readonly id: string
+  info: AgentInfo
+  /** Copies of `info.attributes` and `info.domain`. */
+  attributes: AgentInfo['attributes']
+  domain: AgentInfo['domain']
+  total: Resources
+  /** The part of `total` that was reserved at run time: `checkpointed_resources`. */
+  reserved: Resources
+  capabilities: readonly string[]
+  /** Tasks by `taskKey`. */
+  readonly tasks: Map<string, TaskRecord>
+  /** Executors by framework id and executor id. */
+  readonly executors: Map<string, Map<string, ExecutorRecord>>
+  /** The oldest offer, which mostly is the only one. */
+  offer: OfferRecord | null
+  /** All later offers, oldest first, or null. */
+  furtherOffers: OfferRecord[] | null
+  /**
+   * Ids of killed tasks by framework id, until the agent confirms the kill. Sent again without the kill policy when the
+   * agent re-registers.
+   */
+  readonly killed: Map<string, Set<string>>
+  /** Uuids of operations whose result the agent has not reported. */
+  operations: Set<string>
+  /** Resources of its tasks and executors, by framework id. */
+  readonly used: Map<string, Resources>
+  /** Whether the agent is registered. */
+  registered: boolean
+  /**
+   * Virtual time in ms at which this master registered the agent; `reregisteredAt`: time of its last re-registration,
+   * or null.
+   */
+  readonly registeredAt: number
+  reregisteredAt: number | null
+  /** String number of its timeline's name; -1 before the first point. */
+  series: number
+  /** Cached reference to its machine. */
+  machine: Machine | null
+}
+
+export interface ExecutorRecord {
+  readonly info: ExecutorInfo
+  readonly role: string
+  readonly resources: Resources
+}
+
+export interface TaskRecord {
+  /** Short name of its machine. */
+  readonly key: string
+  readonly taskId: string
+  readonly name: string
+  readonly frameworkId: string
+  readonly slaveId: string
+  /** Absent for a command task. */
+  readonly executorId: string | undefined
+  /** Role that its resources are allocated to. */
+  readonly role: string
+  readonly resources: Resources
+  /** Whether its resources count as used on the agent, which is the case while its machine is in a live state. */
+  held: boolean
+  /** Newest known state: the agent's `latest_state`. */
+  state: string
+  reason: string | null
+  /** State and reason of its newest `task` record. */
+  recorded: string
+  /** State and uuid of the last forwarded update. */
+  statusState: string | undefined
+  statusUuid: string | undefined
+  /**
+   * Statuses seen by this master or by the agent, oldest first. Of consecutive ones with the same state only the newest
+   * is kept.
+   */
+  statuses: readonly StoredStatus[]
+}
+
+export interface OfferRecord {
+  /** `MASTER-O0` */
+  readonly id: string
+  /** `O0`: short name of its machine. */
+  readonly key: string
+  /** The number in `id` and `key`. */
+  readonly number: number
+  readonly framework: FrameworkRecord
+  readonly agent: AgentRecord
+  readonly role: string
+  readonly resources: Resources
+  readonly text: string
+  /** String number of its timeline's name; -1 before the first point. */
+  series: number
+  /** Null until its machine has started. */
+  machine: Machine | null
+}
+
+export interface Registrar {
+  /** Operations that are being written. */
+  storing: RegistryOperation[]
+  /** Operations that wait for the current write. */
+  queue: RegistryOperation[]
+}
+
+/** ZooKeeper considers a leader that died as leading until its session expires. */
+export interface Session {
+  /** Virtual time in ms at which the last leader died, or null. */
+  diedAt: number | null
+}
+
+export class MasterData {
+  session: Session = { diedAt: null }
+  /** Set when the master begins to lead, like all fields below. */
+  info: MasterInfo = { id: '', hostname: 'master', port: 5050 }
+  /** Virtual ms. */
+  startedAt = 0
+  nextFramework = 0
+  nextAgent = 0
+  readonly frameworks = new Map<string, FrameworkRecord>()
+  /** Framework id by the address of its registered driver. */
+  readonly frameworkAt = new Map<string, string>()
+  /** Removed frameworks by id, newest last. The number is limited. */
+  readonly completedFrameworks = new Map<string, FrameworkRecord>()
+  /** Registered agents by slave id, connected or not. */
+  readonly agents = new Map<string, AgentRecord>()
+  /** Registered agents by name. */
+  readonly agentAt = new Map<string, AgentRecord>()
+  /** Agents in the order of the allocator's last call, as a cache: the next call mostly has the same order. */
+  readonly named: AgentRecord[] = []
+  /** Names of agents whose registration is being written. */
+  readonly registering = new Set<string>()
+  /** Agents of the registry that have not re-registered since the failover, by slave id. */
+  readonly recovered = new Map<string, RegistryAgent>()
+  readonly unreachable = new Map<string, RegistryLost>()
+  readonly gone = new Set<string>()
+  /** Names of all agents ever known, by slave id. */
+  readonly names = new Map<string, string>()
+  /** Slave ids of agents that an operator deactivated. Kept over a failover. */
+  readonly deactivated = new Set<string>()
+  readonly draining = new Map<string, RegistryDrain>()
+  /** Offers by number: looking up ids is slow, and there may be millions of offers. */
+  readonly offers: Window<OfferRecord> = makeWindow()
+  /** Number of the offer looked up last: the next look-up is mostly for the following one. */
+  asked = -1
+  /** Inverse offers by id. */
+  readonly inverseOffers = new Map<string, InverseOfferRecord>()
+  /** Maintenance schedule, by the agent on the machine. */
+  readonly machines = new Map<string, MachineRecord>()
+  readonly registrar: Registrar = { storing: [], queue: [] }
+  /** Registry in memory, set on first use; only with `--registry=in_memory`. */
+  registry: Registry | null = null
+  readonly weights = new Map<string, number>()
+  readonly quotas = new Map<string, QuotaRecord>()
+  /** Virtual ms at which the rate limit next permits to mark an agent unreachable (agent_removal_rate_limit). */
+  nextPermitMs = 0
+  /** Slave ids of agents whose timeline must be written at the end of the event. */
+  readonly touched = new Set<string>()
+  /** Number of calls to the allocator, and of handled callbacks; for the invariants. */
+  callsToAllocator = 0
+  callbacksHandled = 0
+}
+
+/** An unanswered request to a framework to leave an agent. */
+export interface InverseOfferRecord {
+  readonly id: string
+  readonly key: string
+  readonly framework: FrameworkRecord
+  readonly agent: AgentRecord
+}

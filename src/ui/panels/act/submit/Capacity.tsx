@@ -1,0 +1,73 @@
+/**
+ * Checks before an app is submitted whether it would fit on an agent. If not, shows why, with a picture and a suitable
+ * new agent.
+ */
+import { WHY_TEXTS } from '#content/locales/features/why.ts'
+import { type Forecast, forecast, forecastCandidates } from '#derive/why/forecast.ts'
+import type { App } from '#model/marathon/shape.ts'
+import { normalisedApp } from '#model/marathon/write.ts'
+import { currentBranch, shownMoment } from '#store/session/session.ts'
+import { type ReactNode, useMemo } from 'react'
+import { perform } from '../../../acting/perform.ts'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
+import { Icon } from '../../../widgets/Icon.tsx'
+import { useMoment, useShownMoment } from '../../../widgets/moment.ts'
+import { FitPicture } from '../../inspect/cluster/FitPicture.tsx'
+import { fixText, whyText } from '../../explain/why/whyText.ts'
+import styles from './submit.module.css'
+
+/** Forecast for an app at the cursor; null if Marathon refuses it anyway. */
+export function useForecast(app: App | null, framework: string): Forecast | null {
+  const { store } = useApp()
+  const cursor = useMoment()
+  const revision = useBranch((branch) => branch.revision)
+  const now = useMemo(() => {
+    const { document } = currentBranch(store.getState())
+    const moment = shownMoment(store.getState(), cursor)
+    // The trace grows in place, so its revision is the dependency.
+    return revision < 0 ? null : { moment, document, candidates: forecastCandidates(moment, framework) }
+  }, [store, cursor, revision, framework])
+  return useMemo(() => {
+    if (app === null || now === null) return null
+    const asked = { framework, app: normalisedApp(app), candidates: now.candidates }
+    return forecast(now.moment, asked, now.document)
+  }, [app, framework, now])
+}
+
+interface CapacityProps {
+  readonly found: Forecast
+  readonly framework: string
+}
+
+/** Note that the app would wait, with the reason and a solution. */
+export function NoCapacity({ found, framework }: CapacityProps): ReactNode {
+  const page = useApp()
+  const words = useWords(WHY_TEXTS)
+  const { fit, fitAtBest: most, wanted, cause, rest, newAgent } = found
+  if (fit >= wanted) return null
+  const why = rest ? whyText(words, rest.why, rest.facts, framework) : ''
+  const part = [
+    words.t(most > fit ? 'forecast.between' : 'forecast.part', { fit, most, wanted }),
+    ...(rest ? [words.t('forecast.rest', { why })] : []),
+  ]
+  return (
+    <div className={styles.room} aria-live="polite">
+      <p>
+        <Icon name="warning" />
+        {cause ? words.t('forecast.waits', { why }) : part.join(words.gap)}
+      </p>
+      {newAgent && (
+        <Button onClick={() => void perform(page, words, { do: 'addAgent', agent: newAgent.agent })}>
+          {fixText(words, newAgent)}
+        </Button>
+      )}
+    </div>
+  )
+}
+
+export function CapacityPicture({ found, framework, name }: CapacityProps & { readonly name: string }): ReactNode {
+  const moment = useShownMoment()
+  if (!found.cause) return null
+  return <FitPicture moment={moment} owner={{ framework, app: name }} asks={found.asks} candidates={found.agents} />
+}

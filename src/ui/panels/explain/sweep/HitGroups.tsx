@@ -1,0 +1,119 @@
+/** Results of a search: each kind of run once, with its moment, a thumbnail, and links to open it. */
+import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
+import { redactForSharing } from '#content/scenarios/redaction.ts'
+import { encodeLink } from '#model/link/encode.ts'
+import { builtIn } from '#store/links/builtIn.ts'
+import { deflate } from '#store/links/deflate.ts'
+import { copyText } from '#store/session/clipboard.ts'
+import { openBranch } from '#store/session/openBranch.ts'
+import { closeDialog } from '#store/session/openPanels.ts'
+import type { HitGroup } from '#store/simulator/sweeping.ts'
+import { type ReactNode, useState } from 'react'
+import { useStore } from 'zustand'
+import { partBranch } from '../../../acting/branchName.ts'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { Picture, useThumbnails } from './Picture.tsx'
+import { sentenceOf } from '../../../wording/sentence.ts'
+import { finding, shownOf, type ShownRun, shrinkHit, type Small } from './sweepSearch.ts'
+import styles from './sweep.module.css'
+
+/** Upper limit of groups of hits in the list. */
+const MAX_SHOWN = 40
+
+/** Button that creates and copies the link of a run. */
+function CopyLink({ shown, seed }: { readonly shown: ShownRun; readonly seed: number }): ReactNode {
+  const { t } = useWords(SWEEP_TEXTS)
+  const { intents } = useApp()
+  const [said, setSaid] = useState<string | null>(null)
+  const copy = async (): Promise<void> => {
+    const { base: id } = finding.getState()
+    const original = id === null ? undefined : builtIn(id)
+    const base = original && id !== null ? { id, document: original } : null
+    const { document } = redactForSharing(shown.document)
+    const link = await encodeLink({ document, base, position: shown.hit.position }, deflate)
+    const isCopied = link.ok && (await copyText(`${location.origin}${location.pathname}${link.value}`))
+    if (link.ok && !isCopied) intents.notify({ key: 'notice.notCopied', params: {}, tone: 'warning' })
+    else setSaid(isCopied ? t('share.copied') : t('noLink'))
+  }
+  return (
+    <Button onClick={() => void copy()} aria-label={said ?? t('linkOf', { seed: String(seed) })}>
+      {said ?? t('link')}
+    </Button>
+  )
+}
+
+function SmallText({ small }: { readonly small: Small | undefined }): ReactNode {
+  const { t, seconds } = useWords(SWEEP_TEXTS)
+  if (!small) return null
+  if (small.state === 'working') return <output className={styles.note}>{t('shrinking')}</output>
+  if (small.state === 'failed') return <output className={styles.note}>{t('shrinkFailed', { why: small.why })}</output>
+  const { agents, frameworks, actions = [], untilMs } = small.document
+  const params = { agents: agents.length, frameworks: frameworks.length, actions: actions.length }
+  return <output className={styles.note}>{t('shrunk', { ...params, s: seconds(untilMs ?? 0) })}</output>
+}
+
+function Item({ hitGroup, shown }: { readonly hitGroup: HitGroup; readonly shown: ShownRun }): ReactNode {
+  const app = useApp()
+  const words = useWords(SWEEP_TEXTS)
+  const small = useStore(finding, (now) => now.small.get(hitGroup.hit.seed))
+  const find = useStore(finding, (now) => now.sweep?.find ?? '')
+  const { seed } = hitGroup.hit
+  const { record, body, records, position } = shown.hit
+  const lost = record.type === 'lost' ? record.why : null
+  const open = (): void => {
+    closeDialog(app.panels)
+    const name = partBranch(words, SWEEP_TEXTS, 'branch', { seed: String(seed), find })
+    openBranch(app, shown.document, name, { position })
+  }
+  return (
+    <div className={styles.words}>
+      <h3>{words.t('seed', { seed: String(seed) })}</h3>
+      <p>{sentenceOf({ words, record, look: null, body, lost })}</p>
+      <p className={styles.note}>
+        {words.t('moment', { n: position.ordinal + 1, count: records, s: words.seconds(position.at) })}
+        {hitGroup.runs > 1 ? ` · ${words.t('others', { count: hitGroup.runs - 1 })}` : ''}
+      </p>
+      <p className={styles.row}>
+        <Button onClick={open} aria-label={words.t('openOf', { seed: String(seed) })}>
+          {words.t('open')}
+        </Button>
+        {small && small.state !== 'failed' ? null : (
+          <Button onClick={() => void shrinkHit(app, seed)} aria-label={words.t('shrinkOf', { seed: String(seed) })}>
+            {words.t('shrink')}
+          </Button>
+        )}
+        <CopyLink key={small?.state} shown={shown} seed={seed} />
+      </p>
+      <SmallText small={small} />
+    </div>
+  )
+}
+
+export function HitGroups(): ReactNode {
+  const { t } = useWords(SWEEP_TEXTS)
+  const now = useStore(finding)
+  const hitGroups = now.found?.hitGroups ?? []
+  const shown = hitGroups.slice(0, MAX_SHOWN).flatMap((hitGroup) => {
+    const what = shownOf(now, hitGroup)
+    return what ? [{ hitGroup, what }] : []
+  })
+  const pictures = useThumbnails(shown.map(({ what }) => what))
+  if (shown.length === 0) return null
+  return (
+    <section aria-label={t('list')}>
+      <h3 className={styles.heading}>{t('list')}</h3>
+      <ul className={styles.list}>
+        {shown.map(({ hitGroup, what }) => (
+          <li key={hitGroup.hit.seed} className={styles.card}>
+            <Picture picture={pictures.get(what.hit)} />
+            <Item hitGroup={hitGroup} shown={what} />
+          </li>
+        ))}
+      </ul>
+      {hitGroups.length > MAX_SHOWN ? (
+        <p className={styles.note}>{t('more', { count: hitGroups.length - MAX_SHOWN })}</p>
+      ) : null}
+    </section>
+  )
+}

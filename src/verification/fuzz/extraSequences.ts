@@ -1,0 +1,89 @@
+/**
+ * Sequences for the rarest messages, which need one kind of framework and an undisturbed start. Each has a random stream of
+ * its own, so that they do not make the other sequences rarer.
+ */
+import { makeRng, type RngState } from '#base/rng.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { idsOf } from './actions.ts'
+import { chance, pick } from './cluster.ts'
+import { podSteps } from './podSequence.ts'
+import { type Step, step, type TimedStep } from './sequence.ts'
+
+interface ExtraSequence {
+  readonly kind: string
+  /** Share of the clusters with such a framework. */
+  readonly percent: number
+  readonly steps: (rng: RngState, framework: string, document: ScenarioDocument) => readonly Step[]
+}
+
+const APP = { cmd: 'sleep 600', cpus: 0.1, mem: 32 }
+
+/** The first answer of a new master is lost, so that Marathon re-registers. */
+const reregistration: ExtraSequence['steps'] = (rng, framework, { master, untilMs }) => {
+  // A driver finds a new master only through ZooKeeper, and only after the old one's session has expired.
+  if (master?.detector !== 'leader' || (untilMs ?? 0) < 30_000) return []
+  const welcome = { from: 'master', to: `driver:${framework}`, name: 'FrameworkRegisteredMessage', count: 1 }
+  return [
+    step(rng, [3000, 5000], 'crashMaster'),
+    step(rng, [0, 0], 'loseNext', welcome),
+    step(rng, [200, 1000], 'restartMaster'),
+  ]
+}
+
+/** A process that is not ready refuses the connection of one health check, and answers the other with 503. */
+const failingChecks: ExtraSequence['steps'] = (rng, framework) => {
+  const often = { portIndex: 0, intervalSeconds: 1, timeoutSeconds: 1, gracePeriodSeconds: 2 }
+  const healthChecks = ['TCP', 'HTTP'].map((protocol) => ({ protocol, ...often }))
+  const env = { MESOSCOPE_HEALTHY_AFTER: pick(rng, ['3', 'never']) }
+  return [step(rng, [1000, 3000], 'submitApp', { framework, app: { id: '/late', ...APP, env, healthChecks } })]
+}
+
+/** An agent restarts under a running task, whose executor reconnects. */
+const recovery: ExtraSequence['steps'] = (rng, framework, { agents }) => {
+  const agent = pick(rng, agents).id
+  const app = { id: '/steady', ...APP, instances: 3 }
+  return [
+    step(rng, [500, 1500], 'submitApp', { framework, app }),
+    step(rng, [0, 500], 'resetDelay', { framework, app: app.id }),
+    step(rng, [9000, 11_000], 'crashAgent', { agent }),
+    step(rng, [100, 1000], 'restartAgent', { agent, rebooted: false, newId: false }),
+  ]
+}
+
+const reload: ExtraSequence['steps'] = (rng, framework) => {
+  const commands = { startCmd: './start.sh', stopCmd: './stop.sh', reloadCmd: './reload.sh' }
+  const resources = { limits: { cpu: '0.1', memory: '32' } }
+  const processes = [{ procName: 'conf', workPath: '/conf', pidFile: '/conf/pid', ...commands, resources }]
+  const metadata = { name: 'conf', namespace: 'fuzz' }
+  const process = { kind: 'process', metadata, spec: { instance: 1, template: { spec: { processes } } } }
+  const change = pick(rng, ['reloadProcess', 'reloadProcess', 'restartProcess'] as const)
+  return [
+    step(rng, [1000, 3000], 'submitProcess', { framework, process }),
+    step(rng, [10_000, 15_000], change, { framework, process: metadata.name }),
+  ]
+}
+
+const pause: ExtraSequence['steps'] = (rng, framework) => [
+  step(rng, [4500, 8000], 'suppress', { framework }),
+  step(rng, [500, 5000], 'revive', { framework }),
+]
+
+const SEQUENCES: Readonly<Record<string, ExtraSequence>> = {
+  pods: { kind: 'marathon', percent: 20, steps: podSteps },
+  reregistration: { kind: 'marathon', percent: 20, steps: reregistration },
+  failingChecks: { kind: 'marathon', percent: 10, steps: failingChecks },
+  recovery: { kind: 'marathon', percent: 10, steps: recovery },
+  reload: { kind: 'bcs', percent: 12, steps: reload },
+  pause: { kind: 'batch', percent: 5, steps: pause },
+}
+
+export function extraSteps(document: ScenarioDocument): readonly TimedStep[] {
+  return Object.entries(SEQUENCES).flatMap(([name, { kind, percent, steps }]) => {
+    const rng = makeRng(document.seed ?? 0, name)
+    const ids = idsOf(document, kind)
+    if (ids.length === 0 || !chance(rng, percent)) return []
+    // These sequences begin with the run.
+    let atMs = 0
+    return steps(rng, pick(rng, ids), document).map((one) => ({ ...one, atMs: (atMs += one.afterMs) }))
+  })
+}

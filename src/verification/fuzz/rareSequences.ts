@@ -1,0 +1,193 @@
+/**
+ * Sequences that produce rare messages: a lost answer to a re-registration, a scheduler takeover, a reservation that
+ * never reached its agent, tasks that return when their framework has forgotten them.
+ */
+import { nextInt } from '#base/rng.ts'
+import type { AgentDocument, FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
+import { idsOf } from './actions.ts'
+import { chance, pick, times } from './cluster.ts'
+import { about, step, type Step, type Sequence, NOW } from './sequence.ts'
+
+/** Frameworks that use the v0 driver. */
+function v0(document: ScenarioDocument): readonly FrameworkDocument[] {
+  return document.frameworks.filter((framework) => framework.kind !== 'batch' || framework.api !== 'v1')
+}
+
+/** The first answer of a new master is lost. Asked again, it reports that the framework is already registered. */
+const lostWelcome: Sequence = (rng, document) => {
+  const marathons = idsOf(document, 'marathon')
+  const framework = chance(rng, 70) && marathons.length > 0 ? pick(rng, marathons) : pick(rng, v0(document))?.id
+  if (framework === undefined) return []
+  const lost = {
+    from: 'master',
+    to: `driver:${framework}`,
+    name: 'FrameworkRegisteredMessage',
+    count: nextInt(rng, 1, 2),
+  }
+  return [
+    step(rng, [0, 4000], 'crashMaster'),
+    step(rng, NOW, 'loseNext', lost),
+    step(rng, [200, 4000], 'restartMaster'),
+  ]
+}
+
+/** A second scheduler instance registers while the first runs: the first receives an error, aborts and unregisters. */
+const takenOver: Sequence = (rng, document) => {
+  const framework = pick(rng, v0(document))?.id
+  return framework === undefined ? [] : [step(rng, NOW, 'restartScheduler', { framework, takeover: true })]
+}
+
+/** The agent never receives a reservation, so that master and agent disagree when it returns. */
+const forgottenReservation: Sequence = (rng, document) => {
+  const agent = pick(rng, document.agents).id
+  return [
+    step(rng, NOW, 'loseNext', { from: 'master', to: agent, name: 'ApplyOperationMessage', count: 1 }),
+    step(rng, NOW, 'reserve', { agent, role: pick(rng, ['prod', 'dev']), resources: 'cpus:0.5' }),
+    step(rng, [500, 3000], 'crashAgent', { agent }),
+    step(rng, [500, 3000], 'restartAgent', { agent }),
+  ]
+}
+
+/**
+ * Time after which the master removes an agent that does not answer its pings, ms, including the phase of the last
+ * ping.
+ */
+function patienceMs({ master }: ScenarioDocument): number {
+  return (master?.agentPingTimeoutMs ?? 15_000) * ((master?.maxAgentPingTimeouts ?? 5) + 1)
+}
+
+/** Agents are removed and their instances forgotten; when they return, Marathon does not know their tasks. */
+const unknownTasks: Sequence = (rng, document) => {
+  const ids = idsOf(document, 'marathon')
+  const patience = patienceMs(document)
+  if (ids.length === 0 || patience > 20_000) return []
+  const framework = pick(rng, ids)
+  const app = { id: '/lost', cmd: 'sleep 600', cpus: 0.1, mem: 32, instances: nextInt(rng, 1, 3) }
+  const between = document.agents.map(({ id }: AgentDocument) => ['master', id])
+  const [first, ...rest] = between.map((ends) => step(rng, NOW, 'healLink', { between: ends }))
+  const cuts = between.map((ends) => step(rng, NOW, 'cutLink', { between: ends }))
+  const begin = cuts.map((cut, k): Step => (k === 0 ? { ...cut, afterMs: nextInt(rng, 4000, 7000) } : cut))
+  const back = first ? [{ ...first, afterMs: nextInt(rng, patience, patience + 8000) }, ...rest] : []
+  return [step(rng, NOW, 'submitApp', { framework, app }), ...begin, ...back]
+}
+
+/** Two simultaneous requests: the second is refused because of a lock or of too many deployments. */
+const crowded = about('marathon', (rng, framework) => {
+  return ['/one', '/two', '/three'].slice(0, nextInt(rng, 2, 3)).map((id) =>
+    step(rng, [0, 400], 'submitApp', {
+      framework,
+      app: { id, cmd: 'sleep 600', cpus: 0.1, mem: 32, portDefinitions: [{ port: 0 }, { port: 0 }] },
+    }),
+  )
+})
+
+/** Health checks over the network fail. */
+const failingChecks = about('marathon', (rng, framework) => {
+  const often = { intervalSeconds: 1, gracePeriodSeconds: 1, timeoutSeconds: 1 }
+  const protocol = pick(rng, ['HTTP', 'TCP'])
+  const healthChecks = [{ protocol, portIndex: 0, ...often, maxConsecutiveFailures: pick(rng, [0, 2]) }]
+  const app = { id: '/unwell', cmd: 'sleep 600', cpus: 0.1, mem: 32, healthChecks }
+  const failures = Array.from({ length: 3 }, () => step(rng, [500, 3000], 'setHealth', { healthy: false }))
+  return [
+    step(rng, NOW, 'submitApp', { framework, app }),
+    { ...failures[0], afterMs: nextInt(rng, 4000, 7000) } as Step,
+    ...failures,
+  ]
+})
+
+/** Members that make an app resident, for a framework with a role of its own. */
+const RESIDENT = {
+  container: { type: 'MESOS', volumes: [{ containerPath: 'data', mode: 'RW', persistent: { size: 50 } }] },
+}
+
+/** Three changes of one app, with or without waiting in between. */
+const manyChanges = about('marathon', (rng, framework) => {
+  const id = '/wish'
+  const app = {
+    id,
+    cmd: pick(rng, ['sleep 600', 'sleep 2; exit 1']),
+    cpus: 0.1,
+    mem: 32,
+    instances: nextInt(rng, 1, 3),
+    ...(chance(rng, 40) ? RESIDENT : {}),
+  }
+  const change = (): Step => {
+    const name = pick(rng, ['updateApp', 'scaleApp', 'scaleApp', 'restartApp', 'killTask'] as const)
+    if (name === 'killTask')
+      return step(rng, [1000, 4000], name, { framework, [pick(rng, ['scale', 'wipe'])]: chance(rng, 40) })
+    const subject = name === 'updateApp' ? { id, cpus: pick(rng, [0.2, 0.3]) } : id
+    return step(rng, [500, 5000], name, { framework, app: subject })
+  }
+  return [
+    step(rng, NOW, 'submitApp', { framework, app }),
+    { ...change(), afterMs: nextInt(rng, 3000, 6000) },
+    change(),
+    change(),
+  ]
+})
+
+/** Requests on an app and a group for which the page has no control. */
+const requests = about('marathon', (rng, framework) => {
+  const app = { id: '/web', cmd: 'sleep 600', cpus: 0.1, mem: 32 }
+  const more = Array.from({ length: nextInt(rng, 4, 8) }, () => step(rng, [200, 2000], 'request', { framework }))
+  return [step(rng, NOW, 'submitApp', { framework, app }), ...more]
+})
+
+/** A group is submitted, sometimes cancelled, and submitted again. */
+const group = about('marathon', (rng, framework) => {
+  const cancelled = { framework, app: pick(rng, ['/shop/db', '/shop/cart']), force: chance(rng, 50) }
+  return [
+    step(rng, NOW, 'submitGroup', { framework }),
+    ...(chance(rng, 60) ? [step(rng, [100, 4000], 'cancelDeployment', cancelled)] : []),
+    step(rng, [500, 5000], 'submitGroup', { framework }),
+  ]
+})
+
+/** One direction of a link is cut and mostly restored. */
+const oneWay: Sequence = (rng, document) => {
+  const ends = [pick(rng, document.agents).id, 'master']
+  const [from, to] = chance(rng, 50) ? ends : ends.toReversed()
+  const heal = step(rng, [500, 9000], 'healLink', { between: ends })
+  return [step(rng, NOW, 'cutOneWay', { from, to }), ...(chance(rng, 80) ? [heal] : [])]
+}
+
+/** The user answers an offer in place of the scheduler. */
+const answered: Sequence = (rng) => [step(rng, NOW, 'answerOffer'), step(rng, [500, 5000], 'answerOffer')]
+
+/** Maintenance of a machine is scheduled, and sometimes cancelled. */
+const maintained: Sequence = (rng, document) => {
+  const agent = pick(rng, document.agents).id
+  const scheduled = step(rng, NOW, 'scheduleMaintenance', { agent, startMs: 60_000 })
+  if (chance(rng, 30)) return [scheduled, step(rng, [500, 6000], 'cancelMaintenance', { agent })]
+  return [
+    scheduled,
+    step(rng, [500, 9000], 'startMaintenance', { agent }),
+    step(rng, [500, 5000], 'stopMaintenance', { agent }),
+    step(rng, [0, 3000], 'restartAgent', { agent }),
+    // The agent has no tasks, so that frameworks with offers of it can leave.
+    step(rng, [500, 4000], 'scheduleMaintenance', { agent, startMs: 90_000 }),
+  ]
+}
+
+/** One end of a connection with the master considers it closed. */
+const halfOpen: Sequence = (rng, document) => {
+  const peer = chance(rng, 50) ? pick(rng, document.agents).id : pick(rng, document.frameworks).id
+  const [of, other] = chance(rng, 70) ? ['master', peer] : [peer, 'master']
+  return [step(rng, NOW, 'closeConnection', { of, peer: other })]
+}
+
+export const RARE_SEQUENCES: readonly Sequence[] = [
+  ...times(2, requests),
+  ...times(2, group),
+  oneWay,
+  answered,
+  ...times(5, maintained),
+  halfOpen,
+  ...times(2, lostWelcome),
+  takenOver,
+  forgottenReservation,
+  ...times(3, unknownTasks),
+  crowded,
+  ...times(2, failingChecks),
+  ...times(3, manyChanges),
+]

@@ -1,0 +1,36 @@
+/** Types of a sequence and of its steps. */
+import { nextInt, type RngState } from '#base/rng.ts'
+import type { ActionName } from '#model/actions/actions.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import type { Keys } from '#model/actions/chooser.ts'
+import { idsOf } from './actions.ts'
+import { pick } from './cluster.ts'
+
+export interface Step {
+  /** Virtual ms after the previous step. */
+  readonly afterMs: number
+  readonly name: ActionName
+  /** Keys that the sequence has already chosen. */
+  readonly keys: Keys
+}
+
+export type Sequence = (rng: RngState, document: ScenarioDocument) => readonly Step[]
+
+/** A sequence about a random framework of one kind. It has no steps if the cluster has none. */
+export function about(
+  kind: string,
+  steps: (rng: RngState, framework: string, document: ScenarioDocument) => readonly Step[],
+): Sequence {
+  return (rng, document) => {
+    const ids = idsOf(document, kind)
+    return ids.length === 0 ? [] : steps(rng, pick(rng, ids), document)
+  }
+}
+
+export const NOW = [0, 0] as const
+
+export function step(rng: RngState, [low, high]: readonly [number, number], name: ActionName, keys: Keys = {}): Step {
+  return { afterMs: nextInt(rng, low, high), name, keys }
+}
+
+export type TimedStep = Step & { readonly atMs: number }

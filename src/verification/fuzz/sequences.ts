@@ -1,0 +1,182 @@
+/**
+ * Short random sequences: single actions, or sequences that only together have an effect (a crash and a restart, a
+ * reservation and its end, an app and its changes). The subject of a sequence is drawn at its begin, the keys of each
+ * step when its time has come.
+ */
+import { nextInt, type RngState } from '#base/rng.ts'
+import { ACTION_NAMES, type ActionName } from '#model/actions/actions.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import type { Keys } from '#model/actions/chooser.ts'
+import { chance, pick, times } from './cluster.ts'
+import { extraSteps } from './extraSequences.ts'
+import { RARE_SEQUENCES } from './rareSequences.ts'
+import { about, step, type Step, type Sequence, type TimedStep, NOW } from './sequence.ts'
+
+const SOON = [50, 3000] as const
+const LATER = [1000, 9000] as const
+
+function anAgent(rng: RngState, document: ScenarioDocument): Keys {
+  return { agent: pick(rng, document.agents).id }
+}
+
+function aFramework(rng: RngState, document: ScenarioDocument): Keys {
+  return { framework: pick(rng, document.frameworks).id }
+}
+
+/** A component stops and restarts, after a short or a long time. */
+function twoSteps(
+  first: ActionName,
+  second: ActionName,
+  subject: (r: RngState, d: ScenarioDocument) => Keys,
+): Sequence {
+  return (rng, document) => {
+    const keys = subject(rng, document)
+    return [step(rng, NOW, first, keys), step(rng, chance(rng, 70) ? SOON : LATER, second, keys)]
+  }
+}
+
+/** The answer to a returning scheduler is lost, or the master fails in between. */
+const failover: Sequence = (rng, document) => {
+  const { framework } = aFramework(rng, document) as { framework: string }
+  const answers = ['FrameworkRegisteredMessage', 'SUBSCRIBED'] as const
+  const lost = { from: 'master', to: `driver:${framework}`, name: pick(rng, answers), count: 1 }
+  return [
+    step(rng, NOW, 'crashScheduler', { framework }),
+    step(rng, SOON, 'loseNext', lost),
+    step(rng, NOW, 'restartScheduler', { framework, takeover: false }),
+    ...(chance(rng, 30) ? [step(rng, SOON, 'restartScheduler', { framework, takeover: true })] : []),
+  ]
+}
+
+const cut: Sequence = (rng, document) => {
+  const ends = [pick(rng, document.agents).id, pick(rng, ['master', pick(rng, document.frameworks).id])]
+  const keys = { between: ends }
+  return [step(rng, NOW, 'cutLink', keys), step(rng, chance(rng, 50) ? SOON : LATER, 'healLink', keys)]
+}
+
+/** All agents become unreachable and return about when the master removes them. */
+const silence: Sequence = (rng, document) => {
+  const all = document.agents.map(({ id }) => ['master', id])
+  const [first, ...rest] = all.map((between) => step(rng, [3000, 9000], 'healLink', { between }))
+  const cuts = all.map((between) => step(rng, NOW, 'cutLink', { between }))
+  return [...cuts, ...(first ? [first] : []), ...rest.map((one) => ({ ...one, afterMs: nextInt(rng, 0, 500) }))]
+}
+
+/** An app is submitted, followed by one or two changes. */
+const app = about('marathon', (rng, framework) => {
+  const id = pick(rng, ['/web', '/db', '/shop/cart'])
+  const changes = [
+    'updateApp',
+    'scaleApp',
+    'restartApp',
+    'destroyApp',
+    'destroyApp',
+    'resetDelay',
+    'killTask',
+    'setHealth',
+  ] as const
+  const then = Array.from({ length: nextInt(rng, 1, 2) }, (): Step => {
+    const name = pick(rng, changes)
+    const isTask = name === 'killTask' || name === 'setHealth'
+    const keys = name === 'updateApp' || isTask ? {} : { app: id }
+    return step(rng, LATER, name, isTask ? {} : { framework, ...keys })
+  })
+  return [step(rng, NOW, 'submitApp', { framework }), ...then]
+})
+
+/** Marathon checks an app over the network, and cannot reach the agents or finds the task unhealthy. */
+const unhealthy = about('marathon', (rng, framework, document) => {
+  const often = { intervalSeconds: 1, gracePeriodSeconds: 2, delaySeconds: 1, timeoutSeconds: 1 }
+  const protocol = pick(rng, ['HTTP', 'TCP', 'MESOS_HTTP', 'COMMAND'] as const)
+  const what = protocol === 'COMMAND' ? { command: { value: 'true' } } : { portIndex: 0 }
+  const healthChecks = [{ protocol, ...what, ...often, maxConsecutiveFailures: pick(rng, [1, 2]) }]
+  const app = { id: '/web', cmd: 'sleep 600', cpus: 0.1, mem: 32, instances: nextInt(rng, 1, 3), healthChecks }
+  const away = document.agents.map(({ id }) => step(rng, NOW, 'cutLink', { between: [framework, id] }))
+  const back = document.agents.map(({ id }) => step(rng, NOW, 'healLink', { between: [framework, id] }))
+  const fault = chance(rng, 60)
+    ? [step(rng, [6000, 9000], 'resetDelay', { framework, app: '/web' }), ...away, step(rng, LATER, 'revive'), ...back]
+    : [step(rng, [6000, 9000], 'setHealth', { healthy: false }), step(rng, LATER, 'setHealth', { healthy: true })]
+  const end = chance(rng, 60) ? [step(rng, LATER, 'destroyApp', { framework, app: '/web' })] : []
+  return [step(rng, NOW, 'submitApp', { framework, app }), ...fault, ...end]
+})
+
+const processes = about('bcs', (rng, framework) => {
+  const faults = ['crashDaemon', 'restartDaemon', 'crashExecutor', 'killTask', 'finishTask'] as const
+  const commands = ['reloadProcess', 'restartProcess'] as const
+  return [
+    step(rng, NOW, 'submitProcess', { framework }),
+    ...(chance(rng, 80) ? [step(rng, [5000, 12_000], pick(rng, commands), { framework })] : []),
+    ...(chance(rng, 30) ? [step(rng, LATER, pick(rng, faults))] : []),
+    step(rng, LATER, 'stopProcess', { framework }),
+  ]
+})
+
+/** The launches on an agent fail at one step for a while. */
+const brokenAgent: Sequence = (rng, document) => {
+  const keys = anAgent(rng, document)
+  return [step(rng, NOW, 'failLaunches', keys), step(rng, LATER, 'repairLaunches', keys)]
+}
+
+/** One of several actions, with equal probability. */
+function oneOf(...names: readonly ActionName[]): Sequence {
+  return (rng) => [step(rng, NOW, pick(rng, names))]
+}
+
+/** Any single action. */
+const alone: Sequence = (rng) => [step(rng, NOW, pick(rng, ACTION_NAMES))]
+
+const network = oneOf('loseNext', 'duplicateNext', 'delayNext', 'deliverAt', 'setLatency')
+const tasks = oneOf(
+  ...times(3, 'failTask'),
+  ...times(3, 'exceedMemory'),
+  'finishTask',
+  'killTask',
+  'setHealth',
+  'crashExecutor',
+  'submitTasks',
+)
+const commands = oneOf('suppress', 'revive', 'reconcile', 'setQuota', 'setWeight', 'teardown')
+const agents = oneOf('addAgent', 'unregisterAgent', 'markAgentGone', 'drainAgent')
+
+const SEQUENCES: readonly Sequence[] = [
+  alone,
+  ...times(3, network),
+  ...times(4, tasks),
+  ...times(2, commands),
+  ...times(2, agents),
+  ...times(
+    2,
+    twoSteps('crashMaster', 'restartMaster', () => ({})),
+  ),
+  ...times(2, twoSteps('crashAgent', 'restartAgent', anAgent)),
+  twoSteps('crashScheduler', 'restartScheduler', (r, d) => ({ ...aFramework(r, d), takeover: false })),
+  twoSteps('crashDaemon', 'restartDaemon', anAgent),
+  twoSteps('deactivateAgent', 'reactivateAgent', anAgent),
+  twoSteps('reserve', 'unreserve', (r, d) => ({ ...anAgent(r, d), role: 'prod', resources: 'cpus:0.5' })),
+  twoSteps('submitTasks', 'finishTask', () => ({})),
+  brokenAgent,
+  failover,
+  cut,
+  ...times(2, silence),
+  ...times(2, app),
+  ...times(2, unhealthy),
+  ...times(7, processes),
+  ...RARE_SEQUENCES,
+]
+
+/** Steps of some random sequences with their times, in order. */
+export function randomTimeline(rng: RngState, document: ScenarioDocument, most: number): readonly TimedStep[] {
+  const untilMs = document.untilMs ?? 30_000
+  const found: TimedStep[] = []
+  let begin = nextInt(rng, 500, 4000)
+  for (let k = nextInt(rng, 2, most); k > 0; k -= 1) {
+    let atMs = begin
+    for (const one of pick(rng, SEQUENCES)(rng, document)) {
+      atMs += one.afterMs
+      if (atMs < untilMs) found.push({ ...one, atMs })
+    }
+    begin = Math.min(begin + nextInt(rng, 1, Math.floor(untilMs / 3)), untilMs - 1)
+  }
+  found.push(...extraSteps(document).filter(({ atMs }) => atMs < untilMs))
+  return found.sort((a, b) => a.atMs - b.atMs)
+}
