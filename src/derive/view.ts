@@ -18,6 +18,12 @@ export type Density = (typeof DENSITIES)[number]
 export const FIGURES = ['sequence', 'concept', 'overview'] as const
 export type Figure = (typeof FIGURES)[number]
 
+/** Whose rows the diagram shows. An instance is named by its own id, or by that of one of its tasks. */
+export type Follow =
+  | { readonly kind: 'all' }
+  | { readonly kind: 'app'; readonly owner: Owner }
+  | { readonly kind: 'instance'; readonly id: string }
+
 export interface ViewOptions {
   readonly figure: Figure
   readonly depth: Depth
@@ -32,6 +38,10 @@ export interface ViewOptions {
   readonly folded: Readonly<Record<string, boolean>>
   /** Repetitions that the user opened, by the ordinal of their first record. */
   readonly open: readonly number[]
+  /** Null or absent: Messages follows everything, Inside and Wire follow the first instance of each chapter. */
+  readonly follow?: Follow | null
+  /** Records that get a row although the depth, `follow`, a hidden lane or a fold would leave them out. */
+  readonly revealed?: readonly number[]
   /** The app or framework whose messages the detailed diagram shows alone. */
   readonly only?: Owner | null
 }

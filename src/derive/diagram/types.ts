@@ -1,0 +1,107 @@
+/**
+ * The data of the sequence diagram at every depth (docs/diagram.md). Texts are in the user's language and dialect;
+ * positions are ordinals of the trace. A row of the Overview is a `DiagramRow` without the optional members.
+ */
+import type { Chapter, Hop, Row, Stop } from '../overview/chapter.ts'
+import type { Follow } from '../view.ts'
+
+/** The five colours of the DC/OS figure. Source: docs/reference/launch-steps.md#colours. */
+export type Tone = 'client' | 'scheduler' | 'master' | 'agent' | 'executor'
+
+/** One lifeline: a program, or a part of one. */
+export interface Lane {
+  /** As in `view.hidden`: `marathon`, `driver:marathon`, `allocator`, `agent-1`, `execdriver`. */
+  readonly id: string
+  /** Name of the part, such as "driver". */
+  readonly name: string
+  /** As in `view.folded`. The lanes of one program are neighbours. */
+  readonly program: string
+  readonly programName: string
+  readonly role: Tone
+  /** The scheduler's framework, which gives the lane its colour; null for other lanes. */
+  readonly framework: string | null
+  /** The component whose chart the lane's head opens; of several, the first that takes part. Null if it has none. */
+  readonly component: string | null
+  /** Number of the chapter's rows that touch the lane. */
+  readonly rows: number
+}
+
+export interface DiagramHop extends Omit<Hop, 'from' | 'to'> {
+  /** Ids of lanes; equal for a call within one lane. */
+  readonly from: string
+  readonly to: string
+  /** For a late or crossing message: index of the row after which it left; -1 if it left before the first row. */
+  readonly sentAfter?: number
+}
+
+/** The state that a row caused, as the program of that lane sees it: "task staging". */
+export interface StateMark {
+  readonly lane: string
+  /** Ordinal of the `state` record. */
+  readonly ordinal: number
+  /** Id of the machine, such as `master/task:ID`. */
+  readonly machine: string
+  /** What has the state: "task". */
+  readonly of: string
+  readonly state: string
+  readonly isTrouble: boolean
+}
+
+/** Repetitions in one row. If the fold is open, that row is a heading without records, and the repetitions follow. */
+export interface Fold {
+  /** Identifies the fold in `view.open`. */
+  readonly ordinal: number
+  readonly count: number
+  readonly isOpen: boolean
+}
+
+export interface DiagramRow extends Pick<Row, 'id' | 'label' | 'owner' | 'isTrouble' | 'records' | 'stop' | 'repeat'> {
+  /** `timer` and `note` stand on `lane`; `pause` and `fold` are lines across all lanes. */
+  readonly shape: Row['shape'] | 'timer' | 'pause' | 'fold'
+  readonly shortLabel: string
+  readonly hops: readonly DiagramHop[]
+  readonly lane: string | null
+  /** Virtual ms of the arrival, or of the event. Absent for a pause and for a message in flight. */
+  readonly atMs?: number
+  /** Trouble that follows the label, in red: "lost", "delayed by 4 s". */
+  readonly remark?: string
+  /** The most telling change of each lane. */
+  readonly marks?: readonly StateMark[]
+  readonly fold?: Fold
+}
+
+export interface FollowChoice {
+  readonly value: Follow
+  /** "instance 1 of 3", "/web", "everything". */
+  readonly label: string
+}
+
+/** The rows of one chapter at a cursor, in order of arrival; messages in flight come last. */
+export interface DiagramBody {
+  readonly count: number
+  /** Builds only the rows from `from` to before `to`. */
+  readonly slice: (from: number, to: number) => readonly DiagramRow[]
+  /** Index of the row that shows a record (`sent`, `delivered`, `lost`, `state`, `timer`, `action`), or -1. */
+  readonly indexOf: (record: number) => number
+  /** Index of the last row that has arrived, or -1. */
+  readonly newest: number
+  /** Number of rows that are left out because they are not followed, or their lane is hidden. */
+  readonly hidden: number
+  /** From left to right, without hidden lanes. They cover the whole chapter, so that they do not jump between steps. */
+  readonly lanes: readonly Lane[]
+  /** Null in the Overview. */
+  readonly follow: { readonly current: FollowChoice; readonly choices: () => readonly FollowChoice[] } | null
+}
+
+/** One run in one view. It reads records as the trace grows. */
+export interface DiagramModel {
+  readonly chaptersAt: (cursor: number) => readonly Chapter[]
+  /** Id of the chapter that is open unless the user opens another. */
+  readonly openAt: (cursor: number) => string | null
+  /** Id of the chapter whose rows show a record. */
+  readonly chapterOf: (record: number, cursor: number) => string | null
+  readonly bodyAt: (chapter: string, cursor: number) => DiagramBody
+  /** Where Next and Back go: one row of what is followed. Null if the trace has no such row so far. */
+  readonly nextStop: (cursor: number) => Stop | null
+  readonly previousStop: (cursor: number) => Stop | null
+}
