@@ -1,5 +1,6 @@
 /** The actions that would end the trouble of a moment: a restart, a reconnection, a rollback. */
-import { sameJson } from '#base/json.ts'
+import { type Fields, sameJson } from '#base/json.ts'
+import { actsOn, TRAITS } from '#model/actions/traits.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
 import type { ActionKeys, ActionName } from '#model/actions/actions.ts'
 import type { Action } from '#model/scenario/types.ts'
@@ -12,57 +13,17 @@ import type { TraceMoment } from './trace/moment.ts'
 
 export type Repair = { [A in ActionName]: { readonly do: A } & ActionKeys[A] }[ActionName]
 
-/** A lasting fault or its end. `subject` is the same for both. */
-interface Effect {
-  readonly subject: string
-  /** Null if the action ends the fault. */
-  readonly repair: Repair | null
+/** The keys that name what an action acts on, as its repair takes them. Null where `repairsAt` does not pair the two. */
+function targetOf(action: Action): Fields | null {
+  if (actsOn(action, 'master')) return {}
+  if (actsOn(action, 'scheduler')) return { framework: action['framework'] }
+  if (actsOn(action, 'link')) return { between: action['between'] ?? [action['from'], action['to']] }
+  return actsOn(action, 'agent', 'agentUse', 'machine', 'daemon') ? { agent: action['agent'] } : null
 }
 
-function linkEffect(a: string, b: string, isCut: boolean): Effect {
-  return { subject: `link ${[a, b].toSorted().join(' ')}`, repair: isCut ? { do: 'healLink', between: [a, b] } : null }
-}
-
-type AgentRepair = 'restartAgent' | 'reactivateAgent' | 'restartDaemon' | 'stopMaintenance'
-
-const AGENT_FAULTS: Readonly<Partial<Record<ActionName, AgentRepair>>> = {
-  crashAgent: 'restartAgent',
-  unregisterAgent: 'restartAgent',
-  drainAgent: 'reactivateAgent',
-  deactivateAgent: 'reactivateAgent',
-  crashDaemon: 'restartDaemon',
-  startMaintenance: 'stopMaintenance',
-}
-
-function agentEffect(name: ActionName, agent: string): Effect {
-  const repair = AGENT_FAULTS[name]
-  return { subject: `${repair ?? name} ${agent}`, repair: repair ? { do: repair, agent } : null }
-}
-
-function effectOf(action: Action): Effect | null {
-  switch (action.do) {
-    case 'crashMaster':
-    case 'restartMaster':
-      return { subject: 'master', repair: action.do === 'crashMaster' ? { do: 'restartMaster' } : null }
-    case 'crashScheduler':
-    case 'restartScheduler': {
-      const { framework } = action
-      const restart: Repair = { do: 'restartScheduler', framework }
-      return { subject: `scheduler ${framework}`, repair: action.do === 'restartScheduler' ? null : restart }
-    }
-    case 'suppress':
-    case 'revive': {
-      const { framework } = action
-      return { subject: `offers ${framework}`, repair: action.do === 'suppress' ? { do: 'revive', framework } : null }
-    }
-    case 'cutLink':
-    case 'healLink':
-      return linkEffect(...action.between, action.do === 'cutLink')
-    case 'cutOneWay':
-      return linkEffect(action.from, action.to, true)
-    default:
-      return 'agent' in action && typeof action.agent === 'string' ? agentEffect(action.do, action.agent) : null
-  }
+/** The same text for a fault and for the action that repairs it: `healLink agent-1 master`. */
+function repairKey(repair: ActionName, target: Fields): string {
+  return [repair, ...Object.values(target).flat().toSorted()].join(' ')
 }
 
 /** Repairs of the faults that last, the newest first. An action that the cluster refused counts for nothing. */
@@ -71,9 +32,10 @@ export function repairsAt(moment: TraceMoment): readonly Repair[] {
   const done = stepsUntil(historyOf(moment).actions, ordinal).map(({ action }) => action)
   const open = new Map<string, Repair>()
   for (const action of done) {
-    const effect = action.impossible === undefined ? effectOf(action as Action) : null
-    if (effect) open.delete(effect.subject)
-    if (effect?.repair) open.set(effect.subject, effect.repair)
+    const target = action.impossible === undefined ? targetOf(action as Action) : null
+    const { repair } = TRAITS[action.do]
+    if (target) open.delete(repairKey(repair ?? action.do, target))
+    if (target && repair) open.set(repairKey(repair, target), { do: repair, ...target } as Repair)
     if (action.do === 'markAgentGone' || (action.do === 'drainAgent' && action.markGone))
       open.delete(`reactivateAgent ${action.agent}`)
   }

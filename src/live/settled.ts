@@ -1,23 +1,16 @@
 /** Checks whether a cluster is settled, so that requests are answered as by one that has run for a long time. */
+import { actsOn, takesDown } from '#model/actions/traits.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { WorldView } from '#sim/kernel/definition.ts'
 
 const UP = /^(?:running|serving|leading)(?:\.registered)?$|^hoarding$/
 
-/** Actions that permanently stop an agent or a scheduler, or keep it from accepting tasks. */
-const TAKES_DOWN: ReadonlySet<string> = new Set([
-  'crashAgent',
-  'unregisterAgent',
-  'markAgentGone',
-  'deactivateAgent',
-  'drainAgent',
-  'crashScheduler',
-  'teardown',
-])
-
 /** Agents and frameworks that the document itself stops before a given time; they are not waited for. */
 function takenDown({ actions = [] }: ScenarioDocument, now: number): ReadonlySet<string> {
-  const done = actions.filter((action) => TAKES_DOWN.has(action.do) && (action.atMs ?? 0) <= now)
+  const done = actions.filter(
+    (action) =>
+      (action.atMs ?? 0) <= now && takesDown(action) && actsOn(action, 'agent', 'agentUse', 'machine', 'scheduler'),
+  )
   return new Set(
     done.flatMap((action) => {
       const { agent, framework } = action as { readonly agent?: unknown; readonly framework?: unknown }

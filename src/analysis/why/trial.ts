@@ -1,6 +1,7 @@
 /** One test run: finds the time from which more instances work, and stay up. */
 import { appAt } from '#derive/trace/seriesIndex.ts'
-import type { ActionName } from '#model/actions/actions.ts'
+import { actsOn, takesDown } from '#model/actions/traits.ts'
+import type { Action } from '#model/scenario/types.ts'
 import type { AppFailures } from '#model/trace/series.ts'
 import { type Baseline, launchTime } from './launchTime.ts'
 import type { Replay } from './replay.ts'
@@ -14,15 +15,8 @@ export interface Goal extends Baseline {
   readonly stepMs: number
 }
 
-/** Actions of the scenario whose failures no change prevents. A launch has to last only until the next one. */
-const SCRIPTED: ReadonlySet<ActionName> = new Set([
-  'failTask',
-  'finishTask',
-  'exceedMemory',
-  'setHealth',
-  'crashExecutor',
-  'failLaunches',
-])
+/** No change prevents a failure that the scenario itself causes. A launch has to last only until the next one. */
+const endsTasks = (action: Action): boolean => takesDown(action) && actsOn(action, 'task', 'launches')
 
 export class Trial {
   /** Null if there is no lasting launch as far as the run has been followed. */
@@ -72,7 +66,7 @@ export class Trial {
     const { subject, pendingWorkload, lastsMs } = goal
     if (lastsMs === 0 || !('app' in subject)) return true
     const from = Math.max(launchMs, goal.at)
-    const scripted = replay.scenario.actions.find((action) => action.atMs > from && SCRIPTED.has(action.do))
+    const scripted = replay.scenario.actions.find((action) => action.atMs > from && endsTasks(action))
     const until = Math.min(from + lastsMs, (scripted?.atMs ?? Infinity) - 1)
     yield* this.advance(until)
     const { trace } = replay

@@ -130,7 +130,7 @@ export class ComponentWriter {
     if (action.do === 'scheduleMaintenance')
       add({ window: [action.startMs, action.startMs + (action.durationMs ?? Infinity)] })
     else if (action.do === 'startMaintenance') add({ isDown: true })
-    else if (action.do.endsWith('Maintenance')) add({ window: null })
+    else if (action.do === 'cancelMaintenance' || action.do === 'stopMaintenance') add({ window: null })
     // An agent on a machine in maintenance is shut down again.
     else if (action.do === 'restartAgent' && before.window === null) add({ isDown: false })
   }

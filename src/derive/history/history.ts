@@ -1,4 +1,5 @@
 /** The history of a trace: derived once, extended as the trace grows, and rebuilt after a cut. */
+import { TRAITS } from '#model/actions/traits.ts'
 import { addedAgent } from '#model/scenario/action.ts'
 import type { FrameworkSpec, Scenario } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
@@ -171,7 +172,7 @@ class HistoryReader extends Log implements History {
   private howEnded(): 'crash' | 'shutdown' {
     const last = this.actions.at(-1)
     const isByAction = last !== undefined && this.trace.cause[this.ordinal] === last.ordinal
-    return isByAction && last.action.do.startsWith('crash') ? 'crash' : 'shutdown'
+    return isByAction && TRAITS[last.action.do].fault === 'crash' ? 'crash' : 'shutdown'
   }
 
   /** `task:ID`, `task:ID~FRAMEWORK`, or BCS' `process:ID`. */

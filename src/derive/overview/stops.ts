@@ -1,4 +1,5 @@
 /** Where Back, Next and playing stop, and where a chapter has its outcome. These look at the whole trace so far. */
+import { TRAITS } from '#model/actions/traits.ts'
 import { lastAtMost } from '#base/search.ts'
 import type { Stop } from './chapter.ts'
 import { firstAt } from './context.ts'
@@ -182,9 +183,10 @@ export class Stops {
   /** How long a chapter may be silent before a further consequence follows. */
   private maxQuietMs({ action, subject, first }: ChapterLog, seen: ReadonlySet<string>): number {
     const { master, frameworks } = this.scan.scenario
-    const name = action?.do ?? ''
+    const name = action?.do
+    const traits = name && TRAITS[name]
     const isAgent = subject !== null && subject !== 'master' && !this.scan.frameworks.has(subject)
-    if (/^(?:crashAgent|cutLink|cutOneWay)$/.test(name) && isAgent && !seen.has('agentUnreachable'))
+    if ((name === 'crashAgent' || traits?.fault === 'cut') && isAgent && !seen.has('agentUnreachable'))
       return master.agentPingTimeoutMs * (master.maxAgentPingTimeouts + 1) + QUIET_MS
     const spec = frameworks.find(({ id }) => id === subject)
     if (
@@ -199,7 +201,7 @@ export class Stops {
         ? this.scan.chapters.findLast((one) => one.first < first && one.subject === subject)
         : undefined
     if (before?.events.some(({ kind }) => kind === 'agentUnreachable') && !seen.has('agentBack')) return 2 * PATIENCE_MS
-    return /^(?:restart|heal|drain|kill)/.test(name) ? RESTART_QUIET_MS : QUIET_MS
+    return traits?.hasLateEffects ? RESTART_QUIET_MS : QUIET_MS
   }
 
   private actionSettled(chapter: ChapterLog): number | null {

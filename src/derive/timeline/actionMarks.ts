@@ -1,4 +1,5 @@
 /** The row of the user's actions and markers. */
+import { TRAITS } from '#model/actions/traits.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { countUntil, stepsUntil } from '../history/steps.ts'
 import type { UserAction } from '../history/types.ts'
@@ -26,7 +27,7 @@ function versionLabels({ history, words, ordinal }: SeenRun, k: number): readonl
 function actionText(run: SeenRun, k: number): ItemText {
   const { action } = run.history.actions[k] as UserAction
   const what = run.names.action(action)
-  const short = action.do.startsWith('submit') ? [run.words.t('deed.short.submit')] : []
+  const short = TRAITS[action.do].kind === 'launch' ? [run.words.t('deed.short.submit')] : []
   const isDone = action.impossible === undefined
   const labels = isDone ? (versionLabels(run, k) ?? [what, ...short]) : [run.words.t('deed.noEffect', { what })]
   return { labels, detail: labels[0] as string }

@@ -67,7 +67,7 @@ export function normalisedApp(app: App, info?: VersionInfo): JsonObject {
     ...writeVersion(info),
     killSelection: app.killSelection,
     unreachableStrategy: app.unreachableStrategy,
-  })
+  } satisfies Record<Exclude<keyof App, 'pod'>, unknown>)
 }
 
 /** The answer to `POST /v2/apps`. */

@@ -55,6 +55,17 @@ export type Kept<T> =
         ? { readonly [K in keyof T as unknown extends T[K] ? never : K]?: Kept<T[K]> }
         : never)
 
+type HasText<T> = T extends string
+  ? true
+  : T extends readonly (infer Item)[]
+    ? HasText<Item>
+    : T extends object
+      ? { [K in keyof T]-?: HasText<T[K]> }[keyof T]
+      : never
+
+/** Like `Kept`, but every key of `T` that holds text needs a rule, so that a new field is not replaced unnoticed. */
+export type KeptAll<T> = { readonly [K in keyof T as true extends HasText<T[K]> ? K : never]-?: Kept<T[K]> }
+
 export function replaced(kind: SecretKind): TextRule {
   return new TextRule(kind, (text, placeholders) => placeholders.whole(text))
 }

@@ -1,24 +1,12 @@
 /** Decides which actions exist for a kind of framework, whatever its state. */
+import { TRAITS } from '#model/actions/traits.ts'
 import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 
 export type FrameworkKind = Scenario['frameworks'][number]['kind']
 
-/** Actions that a scenario may contain for any framework, but that only these kinds carry out. */
-const ONLY_FOR: Readonly<Partial<Record<ActionName, readonly FrameworkKind[]>>> = {
-  suppress: ['batch', 'hoarder', 'bcs'],
-  revive: ['batch', 'hoarder', 'bcs'],
-  reconcile: ['marathon', 'batch', 'bcs'],
-  crashScheduler: ['marathon', 'batch', 'hoarder', 'bcs'],
-  restartScheduler: ['marathon', 'batch', 'hoarder', 'bcs'],
-  // BCS runs its processes outside containers.
-  exceedMemory: ['marathon', 'batch', 'external'],
-  crashDaemon: ['bcs'],
-  restartDaemon: ['bcs'],
-}
-
 export function fitsKind(name: ActionName, kind: FrameworkKind | undefined): boolean {
-  const kinds = ONLY_FOR[name] ?? ACTIONS[name].frameworks
+  const kinds = TRAITS[name].worksWith ?? ACTIONS[name].frameworks
   return kinds === undefined || (kind !== undefined && kinds.includes(kind))
 }
 

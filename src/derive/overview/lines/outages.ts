@@ -1,4 +1,5 @@
 /** What a fault or its repair does to tasks, in words. */
+import { TRAITS } from '#model/actions/traits.ts'
 import { hasDied, stepsUntil } from '../../history/steps.ts'
 import type { TaskStep } from '../../history/types.ts'
 import { schedulerTrouble } from '../../why/moment.ts'
@@ -37,7 +38,9 @@ export function strandedResults(
   return [
     ...(alive > 0 ? [{ text: phrases.t('result.keepRunning', { count: alive }), at }] : []),
     // Behind a cut link a task ends only by coincidence.
-    ...(dead > 0 && !action?.do.startsWith('cut') ? [{ text: phrases.t('result.dead', { count: dead }), at }] : []),
+    ...(dead > 0 && !(action && TRAITS[action.do].fault === 'cut')
+      ? [{ text: phrases.t('result.dead', { count: dead }), at }]
+      : []),
   ]
 }
 

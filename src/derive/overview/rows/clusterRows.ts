@@ -1,6 +1,7 @@
 /** Texts of the rows about actions, requests, agents, frameworks and the master. */
 import { fieldOf } from '#base/json.ts'
 import { translatedRefusal } from '#content/locales/refusalText.ts'
+import { actsOn } from '#model/actions/traits.ts'
 import { refusalAt } from '#model/errors/refusal.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { errorsOf } from '../../why/refused.ts'
@@ -28,7 +29,7 @@ function actionLane(context: Context, action: ActionBody): LaneId {
   const { framework, agent, task, executor } = action
   if (typeof framework === 'string') return `framework:${framework}`
   if (task !== undefined || executor !== undefined) return 'executors'
-  if (agent !== undefined) return /^(?:add|crash|restart|unregister)/.test(action.do) ? 'agents' : 'master'
+  if (agent !== undefined) return actsOn(action, 'agent', 'daemon') ? 'agents' : 'master'
   const end = endsOf(action).find((one) => one !== 'master')
   return end === undefined ? 'master' : laneOf(context, end)
 }

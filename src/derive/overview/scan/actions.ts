@@ -1,34 +1,18 @@
 /** Begins a chapter for each action, and follows requests to their answers. */
 import { fieldOf, listOf } from '#base/json.ts'
+import { actsOn, TRAITS } from '#model/actions/traits.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { agentOf, baseComponentOf } from '#model/roles.ts'
 import { submittedTasks } from '#model/scenario/action.ts'
-import type { ActionName, ActionOf } from '#model/scenario/types.ts'
-import type { ChapterKind } from '../chapter.ts'
+import type { ActionOf } from '#model/scenario/types.ts'
 import { hasEnded } from '../facts.ts'
 import type { Scan } from './scan.ts'
 import { appOfAction, appsOfAction, groupOfAction, plainAction } from './requests.ts'
 import type { ActionBody, Task, ChapterLog, Workload } from './types.ts'
 
-const KINDS: readonly (readonly [ChapterKind, RegExp])[] = [
-  ['launch', /^submit/],
-  ['change', /^(?:update|scale|restart|reload)(?:App|Process)$|^(?:resetDelay|cancelDeployment|request)$/],
-  ['kill', /^(?:kill|destroy|stopProcess|finish|teardown)/],
-  ['recovery', /^(?:restart|heal|reactivate|repair|stopMaintenance|cancelMaintenance)/],
-  ['fault', /^(?:crash|cut|close|fail|exceed|setHealth|unregister|mark|drain|deactivate|startMaint|deliverAt)|Next$/],
-]
-const ON_REQUEST = /App$|Process$|^(?:resetDelay|cancelDeployment)$/
-/** Orders that change how an agent is used, not whether it can be reached. */
-const OF_OPERATOR = /^(?:(?:deactivate|reactivate|drain)Agent|(?:schedule|cancel)Maintenance|reserve|unreserve)$/
-const ON_MESSAGE = /Next$|^deliverAt$/
-
-function kindOf(name: ActionName): ChapterKind {
-  return KINDS.find(([, pattern]) => pattern.test(name))?.[0] ?? 'other'
-}
-
 /** Whether a chapter begins with something that goes wrong, not with an operator's planned stop. */
 export function isFault({ kind, action }: ChapterLog): boolean {
-  return kind === 'fault' && !/^(?:(?:drain|deactivate|unregister)Agent|startMaintenance)$/.test(action?.do ?? '')
+  return kind === 'fault' && (!action || TRAITS[action.do].fault !== undefined)
 }
 
 /** The tasks that an action names: by their id, by their app, or by their executor. */
@@ -76,24 +60,33 @@ export function linkKey(scan: Scan, ends: readonly string[]): string {
 
 function watchedBy(scan: Scan, action: ActionBody): readonly string[] {
   const { agent, framework } = action
-  if (action.do.endsWith('Master')) return ['master']
-  if (action.do === 'setWeight' || action.do === 'setQuota') return ['allocator']
-  if (action.do === 'answerOffer') return [`offer:${String(framework)}`]
-  if (action.do.endsWith('Launches')) return []
-  if (OF_OPERATOR.test(action.do)) return [`operator:${String(agent)}`]
-  if (agent !== undefined) return [`agent:${String(fieldOf(agent, 'id') ?? agent)}`]
-  if (/^(?:cut|heal|close)/.test(action.do)) {
-    const keys = endsOf(action).map((end) => keyOf(scan, end))
-    return [linkKey(scan, endsOf(action)), ...(keys.includes('master') ? keys.filter((key) => key !== 'master') : [])]
+  switch (TRAITS[action.do].subject) {
+    case 'master':
+      return ['master']
+    case 'role':
+      return ['allocator']
+    case 'offer':
+      return [`offer:${String(framework)}`]
+    case 'scheduler':
+      return [`framework:${String(framework)}`]
+    case 'agentUse':
+      return [`operator:${String(agent)}`]
+    case 'agent':
+    case 'machine':
+    case 'daemon':
+      return [`agent:${String(fieldOf(agent, 'id') ?? agent)}`]
+    case 'link': {
+      const keys = endsOf(action).map((end) => keyOf(scan, end))
+      return [linkKey(scan, endsOf(action)), ...(keys.includes('master') ? keys.filter((key) => key !== 'master') : [])]
+    }
+    default:
+      return []
   }
-  return /Scheduler$|^(?:teardown|suppress|revive|reconcile|call)$/.test(action.do)
-    ? [`framework:${String(framework)}`]
-    : []
 }
 
 function subjectOf(scan: Scan, action: ActionBody, [task]: readonly Task[]): string | null {
   const { agent, framework, role } = action
-  if (action.do.endsWith('Master')) return 'master'
+  if (actsOn(action, 'master')) return 'master'
   if (task) return task.workload.framework
   if (agent !== undefined && framework === undefined) return String(fieldOf(agent, 'id') ?? agent)
   if (typeof framework === 'string') return groupOfAction(action) ?? framework
@@ -130,7 +123,7 @@ export function scanAction(scan: Scan, i: number): void {
   const workload = workloadOf(scan, action, tasks)
   const subject = workload ? workload.id || workload.framework : subjectOf(scan, action, tasks)
   const isNew = action.do === 'updateApp' && !workload?.chapter && workload?.tasks.length === 0
-  const kind = isNew ? 'launch' : kindOf(action.do)
+  const kind = isNew ? 'launch' : TRAITS[action.do].kind
   const chapter = sharedChapter(scan, action, i) ?? scan.open(i, { kind, origin: 'action', subject, action, workload })
   scan.add(chapter, { at: i, kind: 'action', ...(tasks[0] ? { task: tasks[0] } : {}) })
   scan.lastAction = chapter
@@ -142,8 +135,8 @@ export function scanAction(scan: Scan, i: number): void {
   if (action['healthy'] !== true) for (const task of tasks) task.target = chapter
   if (action.do === 'restartProcess') for (const task of workload?.tasks ?? []) task.target = chapter
   for (const key of watchedBy(scan, action)) scan.watchers.set(key, chapter)
-  if (ON_MESSAGE.test(action.do)) scan.traps.push({ chapter, left: Number(action['count'] ?? 1) })
-  if (!workload || ON_REQUEST.test(action.do) || (action.do === 'killTask' && workload.kind === 'app')) return
+  if (actsOn(action, 'message')) scan.traps.push({ chapter, left: Number(action['count'] ?? 1) })
+  if (!workload || actsOn(action, 'workload') || (action.do === 'killTask' && workload.kind === 'app')) return
   scan.takeOver(chapter, i)
   if (workload.kind === 'job') scan.setWanting(workload, true)
 }
@@ -191,7 +184,7 @@ export function scanAnswer(scan: Scan, i: number): void {
   scan.mark(chapter, i)
   if (!workload) return openChildren(scan, chapter, action, i)
   scan.current(workload, i)
-  if (workload.kind !== 'process' || !/^(?:submit|stop)/.test(action.do)) return
+  if (workload.kind !== 'process' || TRAITS[action.do].kind === 'change') return
   workload.unplaced =
     action.do === 'stopProcess' ? 0 : Number(fieldOf(fieldOf(action['process'], 'spec'), 'instance') ?? 1)
   scan.setWanting(workload, workload.unplaced > 0)

@@ -5,6 +5,7 @@ import { hasEnded } from '../facts.ts'
 import { linkKey } from './actions.ts'
 import { type ClusterEventKind, isKind } from './eventKinds.ts'
 import type { Scan } from './scan.ts'
+import { TRAITS } from '#model/actions/traits.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import type { ChapterLog } from './types.ts'
 
@@ -128,11 +129,13 @@ function atOnce(kind: ClusterEventKind): Handler {
 }
 
 /** A call that schedulers also make by themselves; it is shown if an action asked for it, or during the start. */
-function call(kind: ClusterEventKind, actions: RegExp, isInStart = false): Handler {
+function call(kind: ClusterEventKind, isInStart = false): Handler {
   return (scan, i) => {
     const framework = baseComponentOf(scan.from(i))
     const watcher = scan.causeOf(i)
-    const chapter = actions.test(watcher?.action?.do ?? '') ? watcher : null
+    const name = watcher?.action?.do
+    const isAfterRepair = kind === 'reconcile' && name !== undefined && TRAITS[name].kind === 'recovery'
+    const chapter = (name === kind && kind !== 'request') || name === 'call' || isAfterRepair ? watcher : null
     note(scan, chapter ?? (isInStart && isStarting(scan, i) ? startOf(scan) : null), i, kind, framework)
   }
 }
@@ -167,8 +170,8 @@ const frameworkError: Handler = (scan, i) => {
   if (scan.from(i) === 'master') note(scan, joined(scan, i, `framework:${framework}`), i, 'frameworkError', framework)
 }
 
-const revive = call('revive', /^(?:revive|call)$/)
-const suppress = call('suppress', /^(?:suppress|call)$/, true)
+const revive = call('revive')
+const suppress = call('suppress', true)
 
 /** Handlers of `sent` records by the name of the message. */
 export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
@@ -183,8 +186,8 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   ShutdownMessage: toAgent('shutdown', 'agent'),
   DrainSlaveMessage: toAgent('drain', 'operator'),
   ApplyOperationMessage: (scan, i) => {
-    if (/^(?:un)?reserve$/.test(scan.watcher(`operator:${scan.to(i)}`)?.action?.do ?? ''))
-      toAgent('operation', 'operator')(scan, i)
+    const order = scan.watcher(`operator:${scan.to(i)}`)?.action?.do
+    if (order === 'reserve' || order === 'unreserve') toAgent('operation', 'operator')(scan, i)
   },
   LostSlaveMessage: atOnce('agentLost'),
   FAILURE: (scan, i) => {
@@ -194,12 +197,12 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   TEARDOWN: teardown,
   FrameworkErrorMessage: frameworkError,
   ERROR: frameworkError,
-  RECONCILE: call('reconcile', /^(?:reconcile|restart|heal|call)/),
+  RECONCILE: call('reconcile'),
   REVIVE: (scan, i) => {
     pushTo(scan.revives, baseComponentOf(scan.from(i)), i)
     revive(scan, i)
   },
-  REQUEST: call('request', /^call$/, true),
+  REQUEST: call('request', true),
   SUPPRESS: suppress,
   UPDATE_FRAMEWORK: (scan, i) => {
     if (listOf(scan.trace.body(i), 'suppressedRoles').length === 0)

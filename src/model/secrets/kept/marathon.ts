@@ -16,6 +16,7 @@ import {
   CREDENTIAL,
   IMAGE,
   type Kept,
+  type KeptAll,
   keptIf,
   LABELS,
   mapOf,
@@ -97,7 +98,7 @@ const VOLUME: Rule = {
   external: { provider: oneOf('dvdi', 'csi'), options: VOLUME_OPTIONS },
 }
 
-const CONTAINER: Kept<Marathon.RawContainer> = {
+const CONTAINER: KeptAll<Marathon.RawContainer> = {
   type: oneOf('MESOS', 'DOCKER'),
   docker: {
     image: IMAGE,
@@ -122,6 +123,7 @@ const VERSION = keptIf(isTimeText)
 
 const APP_MEMBERS = {
   id: APP_ID,
+  user: OTHER,
   cmd: COMMAND,
   args: ARGUMENTS,
   env: ENVIRONMENT,
@@ -159,7 +161,7 @@ const APP_MEMBERS = {
   killSelection: KILL_SELECTION,
   unreachableStrategy: UNREACHABLE,
   version: VERSION,
-} as const satisfies Kept<Marathon.RawApp>
+} as const satisfies KeptAll<Marathon.RawApp>
 
 export const APP: Rule = {
   ...APP_MEMBERS,
@@ -173,8 +175,9 @@ const POD_CHECK: Kept<PodCheck> = {
   exec: { command: SHELL_OR_ARGV },
 }
 
-const POD_CONTAINER: Kept<PodContainer> = {
+const POD_CONTAINER: KeptAll<PodContainer> = {
   name: SHORT_NAME,
+  user: OTHER,
   exec: { command: SHELL_OR_ARGV },
   image: { kind: oneOf('DOCKER', 'APPC'), id: IMAGE, pullConfig: REFERENCE, labels: LABELS },
   environment: ENVIRONMENT,
@@ -190,6 +193,7 @@ const POD_CONTAINER: Kept<PodContainer> = {
 
 const POD_MEMBERS = {
   id: APP_ID,
+  user: OTHER,
   containers: [POD_CONTAINER],
   environment: ENVIRONMENT,
   labels: LABELS,
@@ -203,7 +207,7 @@ const POD_MEMBERS = {
     killSelection: KILL_SELECTION,
     unreachableStrategy: UNREACHABLE,
   },
-} as const satisfies Kept<Pod>
+} as const satisfies KeptAll<Pod>
 
 export const POD: Rule = { ...POD_MEMBERS, ...EVIDENCE, version: VERSION, scaling: { kind: oneOf('fixed') } }
 

@@ -1,0 +1,127 @@
+/**
+ * What each action means: its kind, its subject, whether it is a fault, and its repair. Chapters, menus, the judge of
+ * challenges and the search for fixes read this table, and never the spelling of a name.
+ */
+import type { FrameworkDocument } from '../scenario/document.ts'
+import type { ActionName } from './actions.ts'
+
+export type ActionKind = 'launch' | 'change' | 'kill' | 'fault' | 'recovery' | 'other'
+
+/** What an action acts on. */
+export type ActionSubject =
+  /** One app or process. The action is a request, which its scheduler may refuse. */
+  | 'workload'
+  /** Any other request to a scheduler. */
+  | 'request'
+  /** The process of a task or of its executor, without the scheduler's part. */
+  | 'task'
+  | 'launches'
+  | 'offer'
+  | 'scheduler'
+  | 'master'
+  | 'role'
+  /** The process of an agent. */
+  | 'agent'
+  /** How the master uses an agent; the agent itself stays reachable. */
+  | 'agentUse'
+  /** The agent's machine, which the master takes out of the cluster or back into it. */
+  | 'machine'
+  | 'daemon'
+  | 'link'
+  | 'latency'
+  | 'message'
+
+export interface ActionTraits {
+  /** The kind of its chapter. `fault` also covers an operator's planned stop. */
+  readonly kind: ActionKind
+  readonly subject: ActionSubject
+  /** How something goes wrong; absent if the action is somebody's order. */
+  readonly fault?: 'crash' | 'cut' | 'failure'
+  /** The action that ends its lasting effect. It takes the same agent, framework or link. */
+  readonly repair?: ActionName
+  /** A consequence can follow after seconds in which nothing happens, so playing waits longer for it. */
+  readonly hasLateEffects?: true
+  /** The kinds of frameworks on which it has an effect, where a scenario may name more. */
+  readonly worksWith?: readonly FrameworkDocument['kind'][]
+}
+
+const SIMULATED = ['marathon', 'batch', 'hoarder', 'bcs'] as const
+
+export const TRAITS: Readonly<Record<ActionName, ActionTraits>> = {
+  submitApp: { kind: 'launch', subject: 'workload' },
+  updateApp: { kind: 'change', subject: 'workload' },
+  submitGroup: { kind: 'launch', subject: 'request' },
+  scaleApp: { kind: 'change', subject: 'workload' },
+  restartApp: { kind: 'change', subject: 'workload', hasLateEffects: true },
+  destroyApp: { kind: 'kill', subject: 'workload' },
+  resetDelay: { kind: 'change', subject: 'workload' },
+  request: { kind: 'change', subject: 'request' },
+  call: { kind: 'other', subject: 'scheduler' },
+  cancelDeployment: { kind: 'change', subject: 'workload' },
+  submitTasks: { kind: 'launch', subject: 'request' },
+  submitProcess: { kind: 'launch', subject: 'workload' },
+  stopProcess: { kind: 'kill', subject: 'workload' },
+  reloadProcess: { kind: 'change', subject: 'workload' },
+  restartProcess: { kind: 'change', subject: 'workload', hasLateEffects: true },
+  killTask: { kind: 'kill', subject: 'request', hasLateEffects: true },
+  finishTask: { kind: 'kill', subject: 'task' },
+  failTask: { kind: 'fault', subject: 'task', fault: 'failure' },
+  // BCS runs its processes outside containers.
+  exceedMemory: { kind: 'fault', subject: 'task', fault: 'failure', worksWith: ['marathon', 'batch', 'external'] },
+  failLaunches: { kind: 'fault', subject: 'launches', fault: 'failure', repair: 'repairLaunches' },
+  repairLaunches: { kind: 'recovery', subject: 'launches' },
+  setHealth: { kind: 'fault', subject: 'task', fault: 'failure', repair: 'setHealth' },
+  answerOffer: { kind: 'other', subject: 'offer' },
+  suppress: { kind: 'other', subject: 'scheduler', repair: 'revive', worksWith: ['batch', 'hoarder', 'bcs'] },
+  revive: { kind: 'other', subject: 'scheduler', worksWith: ['batch', 'hoarder', 'bcs'] },
+  reconcile: { kind: 'other', subject: 'scheduler', worksWith: ['marathon', 'batch', 'bcs'] },
+  teardown: { kind: 'kill', subject: 'scheduler' },
+  crashScheduler: {
+    kind: 'fault',
+    subject: 'scheduler',
+    fault: 'crash',
+    repair: 'restartScheduler',
+    worksWith: SIMULATED,
+  },
+  restartScheduler: { kind: 'recovery', subject: 'scheduler', hasLateEffects: true, worksWith: SIMULATED },
+  crashMaster: { kind: 'fault', subject: 'master', fault: 'crash', repair: 'restartMaster' },
+  restartMaster: { kind: 'recovery', subject: 'master', hasLateEffects: true },
+  addAgent: { kind: 'other', subject: 'agent' },
+  unregisterAgent: { kind: 'fault', subject: 'agent', repair: 'restartAgent' },
+  crashAgent: { kind: 'fault', subject: 'agent', fault: 'crash', repair: 'restartAgent' },
+  restartAgent: { kind: 'recovery', subject: 'agent', hasLateEffects: true },
+  markAgentGone: { kind: 'fault', subject: 'machine' },
+  deactivateAgent: { kind: 'fault', subject: 'agentUse', repair: 'reactivateAgent' },
+  reactivateAgent: { kind: 'recovery', subject: 'agentUse' },
+  drainAgent: { kind: 'fault', subject: 'agentUse', repair: 'reactivateAgent', hasLateEffects: true },
+  scheduleMaintenance: { kind: 'other', subject: 'agentUse' },
+  cancelMaintenance: { kind: 'recovery', subject: 'agentUse' },
+  startMaintenance: { kind: 'fault', subject: 'machine', repair: 'stopMaintenance' },
+  stopMaintenance: { kind: 'recovery', subject: 'machine' },
+  crashExecutor: { kind: 'fault', subject: 'task', fault: 'crash' },
+  crashDaemon: { kind: 'fault', subject: 'daemon', fault: 'crash', repair: 'restartDaemon', worksWith: ['bcs'] },
+  restartDaemon: { kind: 'recovery', subject: 'daemon', hasLateEffects: true, worksWith: ['bcs'] },
+  reserve: { kind: 'other', subject: 'agentUse' },
+  unreserve: { kind: 'other', subject: 'agentUse' },
+  setWeight: { kind: 'other', subject: 'role' },
+  setQuota: { kind: 'other', subject: 'role' },
+  cutLink: { kind: 'fault', subject: 'link', fault: 'cut', repair: 'healLink' },
+  cutOneWay: { kind: 'fault', subject: 'link', fault: 'cut', repair: 'healLink' },
+  healLink: { kind: 'recovery', subject: 'link', hasLateEffects: true },
+  closeConnection: { kind: 'fault', subject: 'link', fault: 'failure' },
+  setLatency: { kind: 'other', subject: 'latency', fault: 'failure', repair: 'setLatency' },
+  loseNext: { kind: 'fault', subject: 'message', fault: 'failure' },
+  duplicateNext: { kind: 'fault', subject: 'message', fault: 'failure' },
+  delayNext: { kind: 'fault', subject: 'message', fault: 'failure' },
+  deliverAt: { kind: 'fault', subject: 'message', fault: 'failure' },
+}
+
+export function actsOn(action: { readonly do: ActionName }, ...subjects: readonly ActionSubject[]): boolean {
+  return subjects.includes(TRAITS[action.do].subject)
+}
+
+/** Whether the action breaks or stops its subject, by a fault or on purpose. */
+export function takesDown(action: { readonly do: ActionName }): boolean {
+  const { kind } = TRAITS[action.do]
+  return kind === 'fault' || kind === 'kill'
+}
