@@ -11,6 +11,24 @@ describe('/live', () => {
     expect(live.ask('GET', '/live/ready').status).toBe(503)
   })
 
+  it('has no Marathon between a change of the master and the restart by its supervisor', () => {
+    const live = new TestCluster()
+    live.ask('POST', '/v2/apps', { id: '/web', cmd: 'sleep 1000' })
+    live.wait(5000)
+    live.ask('POST', '/live/actions', [{ do: 'crashMaster' }, { do: 'restartMaster' }])
+    const statusAfter = (ms: number) => (
+      live.wait(ms),
+      ['/v2/apps', '/live/ready'].map((url) => live.ask('GET', url).status)
+    )
+    expect([9000, 2000, 13_000, 3000].map(statusAfter)).toEqual([
+      [200, 503],
+      [503, 503],
+      [503, 503],
+      [200, 200],
+    ])
+    expect(live.json('GET', '/v2/apps/web')).toMatchObject({ app: { tasksRunning: 1 } })
+  })
+
   it('performs actions immediately, and returns the reason if one is refused', () => {
     const live = new TestCluster()
     const { atMs } = live.json<{ atMs: number }>('POST', '/live/actions', { do: 'crashAgent', agent: 'node-1' })

@@ -16,7 +16,7 @@ export type AgentAvailability =
 /** The cases of each cause that has several. */
 interface Cases {
   NotDeployed: 'refused' | 'unheard' | 'deleted'
-  SchedulerGone: 'ended' | 'removed'
+  SchedulerGone: 'ended' | 'removed' | 'restarting'
   MasterUnreachable: 'cut' | 'unheard' | 'missed'
   Backoff: 'over'
   OffersSuppressed: 'revives' | 'lost'

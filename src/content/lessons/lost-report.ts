@@ -24,8 +24,8 @@ export const LOST_REPORT = lesson({
       moment: { type: 'delivered', where: { name: 'SlaveReregisteredMessage' } },
       title: { en: 'A new master takes over', zh: '新的管理节点接手' },
       text: {
-        en: 'The new master knows no tasks. It learns about /my-app from the agent, which registers again.',
-        zh: '新的管理节点不知道任何任务。代理节点重新注册，它才得知 /my-app 的存在。',
+        en: 'The new master knows no tasks. It learns about /my-app from the agent, which registers again. Marathon exits on purpose when the master changes, and is restarted 15 s later.',
+        zh: '新的管理节点不知道任何任务。代理节点重新注册，它才得知 /my-app 的存在。管理节点变更时 Marathon 会主动退出，15 秒后被重启。',
       },
     },
     {

@@ -102,6 +102,9 @@ class HistoryReader extends Log implements History {
     this.events.push({ kind: 'action', step })
     if (action.impossible !== undefined) return
     if (action.do === 'addAgent') this.agents.add(addedAgent(action).id)
+    // A crash cancels the restart that the scheduler waits for.
+    if (action.do === 'crashScheduler' && this.component(action.framework)?.steps.at(-1)?.down === 'restarting')
+      this.componentWriter.processChanges(action.framework, 'scheduler', 'crash')
     for (const { id, kind } of this.componentWriter.act(step, (end) => this.kindOf(end)))
       if (kind === 'agent') this.taskWriter.agentChanges(id)
   }
@@ -203,8 +206,10 @@ class HistoryReader extends Log implements History {
 
   private readScheduler(process: string, state: string): void {
     const framework = baseComponentOf(process)
-    const down = state === '' ? this.howEnded() : undefined
-    if (this.trace.text(this.trace.link[this.ordinal] as number) === '') this.done.delete(framework)
+    const before = this.trace.text(this.trace.link[this.ordinal] as number)
+    const ended = state === '' ? this.howEnded() : undefined
+    const down = ended === 'shutdown' && before === 'abdicating' ? 'restarting' : ended
+    if (before === '') this.done.delete(framework)
     if (down === 'shutdown' && this.hasLeftWhenDone(framework)) return
     this.componentWriter.processChanges(process, 'scheduler', down)
   }

@@ -155,8 +155,11 @@ export interface ComponentStep extends Stamp {
   readonly states: readonly ComponentState[]
   /** With `cutOff`: the direction in which messages are lost. */
   readonly cut?: 'both' | 'toMaster' | 'fromMaster'
-  /** With `down`: `shutdown` is an orderly stop; `recovering`: a master that runs again, but does not lead yet. */
-  readonly down?: 'crash' | 'shutdown' | 'recovering'
+  /**
+   * With `down`: `shutdown` is an orderly stop; `recovering`: a master that runs again, but does not lead yet;
+   * `restarting`: a Marathon that exited because the leading master changed, and waits for its supervisor.
+   */
+  readonly down?: 'crash' | 'shutdown' | 'recovering' | 'restarting'
 }
 
 /** The master, an agent or a scheduler (by its framework's id) that has had trouble. */

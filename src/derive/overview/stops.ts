@@ -196,6 +196,11 @@ export class Stops {
       !seen.has('frameworkRemoved')
     )
       return spec.failoverTimeoutMs + QUIET_MS
+    // Marathon exits when the master changes, and returns only after its supervisor's delay.
+    if (name === 'restartMaster' && seen.has('masterLeads') && !seen.has('frameworkBack'))
+      return (
+        RESTART_QUIET_MS + Math.max(0, ...frameworks.map((one) => (one.kind === 'marathon' ? one.restartDelayMs : 0)))
+      )
     const before =
       name === 'healLink' && isAgent
         ? this.scan.chapters.findLast((one) => one.first < first && one.subject === subject)

@@ -9,7 +9,7 @@ const NOTICED: readonly ComponentState[] = ['disconnected', 'unreachable', 'remo
 
 function variantOf({ kind }: Component, { states, down }: ComponentStep): BarVariant {
   const hasFact = states.some((state) => FACTS.includes(state))
-  if (states.includes('maintenance') || down === 'shutdown') return 'planned'
+  if (states.includes('maintenance') || down === 'shutdown' || down === 'restarting') return 'planned'
   if (states.some((state) => NOTICED.includes(state))) return 'outage'
   return !hasFact ? 'planned' : kind === 'master' ? 'outage' : 'unnoticed'
 }

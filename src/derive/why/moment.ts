@@ -1,6 +1,7 @@
 /** The connections between scheduler, master and agents at a moment of a run. */
 import type { Why, WhyFacts } from '#model/questions.ts'
 import { historyOf } from '../history/history.ts'
+import { stepAt } from '../history/steps.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import { registrationAt } from './registrations.ts'
@@ -50,6 +51,17 @@ export function masterViewOf({ trace, ordinal }: TraceMoment, kind: 'framework' 
   return now ? { state: now.state, since: trace.at[now.ordinal] as number } : { state: null, since: 0 }
 }
 
+/** The cause for a Marathon that exited because the leading master changed, and waits for its supervisor. */
+function schedulerRestarting(moment: TraceMoment, framework: string): Cause | null {
+  const steps = historyOf(moment).component(framework)?.steps ?? []
+  const spec =
+    stepAt(steps, moment.ordinal)?.down === 'restarting' &&
+    moment.scenario.frameworks.find(({ id }) => id === framework)
+  if (!spec || spec.kind !== 'marathon') return null
+  const since = Math.max(...schedulersOf(framework).map((one) => stateOf(moment, one).since))
+  return { why: 'SchedulerGone', facts: { framework, how: 'restarting', untilMs: since + spec.restartDelayMs }, since }
+}
+
 function schedulerGone(moment: TraceMoment, framework: string): Cause | null {
   const removed = masterViewOf(moment, 'framework', framework)
   const id = runningScheduler(moment, framework)
@@ -62,7 +74,7 @@ function schedulerGone(moment: TraceMoment, framework: string): Cause | null {
         facts: { framework, how: 'removed' },
         since: Math.min(since, removed.since),
       }
-    return { why: 'SchedulerGone', facts: { framework, how: 'ended' }, since }
+    return schedulerRestarting(moment, framework) ?? { why: 'SchedulerGone', facts: { framework, how: 'ended' }, since }
   }
   if (removed.state !== 'completed') return null
   return { why: 'SchedulerGone', facts: { framework, how: 'removed' }, since: removed.since }
@@ -97,11 +109,15 @@ function masterUnreachable(moment: TraceMoment, framework: string): Cause | null
 
 /** The first obstacle between a scheduler and its master, or null. */
 export function schedulerTrouble(moment: TraceMoment, framework: string): Cause | null {
-  return schedulerGone(moment, framework) ?? masterGone(moment) ?? masterUnreachable(moment, framework)
+  const gone = schedulerGone(moment, framework)
+  if (gone && gone.facts.how !== 'restarting') return gone
+  return masterGone(moment) ?? gone ?? masterUnreachable(moment, framework)
 }
 
+/** Whether the scheduler stays away unless someone acts. */
 export function isSchedulerGone(moment: TraceMoment, framework: string): boolean {
-  return schedulerGone(moment, framework) !== null
+  const gone = schedulerGone(moment, framework)
+  return gone !== null && gone.facts.how !== 'restarting'
 }
 
 const LEFT = /^(?:registered\.disconnected|markingUnreachable|unreachable|markingGone|gone|removing|removed)/

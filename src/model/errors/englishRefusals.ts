@@ -32,6 +32,7 @@ export const ENGLISH_REFUSALS = {
   'refusal.processStopping': '{process} is being stopped',
   'refusal.noBcs': 'no BCS scheduler is here: hosts have no process-daemon',
   'refusal.schedulerDown': '{framework} does not run: nobody answers',
+  'refusal.schedulerRestarting': '{framework} exited when the leading master changed, and has not been restarted yet',
   'refusal.noSchedulerToReplace': '{framework} does not run: there is nothing to take over from',
   'refusal.daemonNotRunning': 'the daemon of {agent} does not run',
   'refusal.daemonRunning': 'the daemon of {agent} already runs',

@@ -142,6 +142,8 @@ export const ABOUT: Readonly<Record<string, string>> = {
   'framework.offerConstraints.value': 'A text, or a regular expression that must match the whole value.',
   'framework.tasks': 'Tasks that the framework launches.',
   'framework.asImplemented': 'Follows the code instead of the design (bk-bcs) or the documentation (Marathon).',
+  'framework.restartDelayMs':
+    'Marathon exits when the leading master changes. Time until its supervisor starts it again; 15 s on DC/OS.',
   'framework.flags': 'Flags of the framework.',
   'framework.flags.daemonCheckPhaseMs': 'Time of the first check by the process-daemons; null: a random time for each.',
   'flags.declineOfferDurationMs': 'Duration of the filter of a declined offer. Marathon: 120 s.',

@@ -122,6 +122,8 @@ const MARATHON = object({
   ...COMMON,
   ...RETURNING,
   asImplemented: withDefault(boolean(), false),
+  /** Source: RestartSec in Marathon's systemd unit on DC/OS. */
+  restartDelayMs: withDefault(ms(), 15_000),
   flags: withDefault(MARATHON_FLAGS, {}),
   apps: withDefault(list(document('id'), 10_000), []),
   pods: withDefault(list(document('id'), 10_000), []),

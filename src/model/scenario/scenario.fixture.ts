@@ -118,6 +118,7 @@ const kindKeys = {
   external: loose({}),
   marathon: loose({
     asImplemented: flag,
+    restartDelayMs: ms,
     flags: loose({
       declineOfferDurationMs: ms,
       suppressOffers: flag,

@@ -45,7 +45,9 @@ describe("the master's record of a task", () => {
     const app = { id: '/a', cmd: 'sleep 100', cpus: 1, mem: 64, healthChecks: [check] }
     const records = runCluster({
       master: { registry: 'in_memory', zkSessionTimeoutMs: 1000 },
-      frameworks: [{ id: 'marathon', kind: 'marathon', apps: [], flags: { reconciliationInitialDelayMs: 10_000 } }],
+      frameworks: [
+        { id: 'marathon', kind: 'marathon', restartDelayMs: 0, flags: { reconciliationInitialDelayMs: 10_000 } },
+      ],
       actions: [
         { atMs: 1500, do: 'submitApp', framework: 'marathon', app },
         { atMs: 12_000, do: 'crashMaster' },

@@ -4,7 +4,7 @@ import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionTable } from '../kernel/definition.ts'
 import { frameworkProcess } from './frameworkProcess.ts'
-import { instanceOf, otherInstance, runningInstances } from './schedulerInstances.ts'
+import { instanceOf, otherInstance, restartingInstance, runningInstances } from './schedulerInstances.ts'
 
 function restartRefusal(api: ActionApi, { framework, takeover }: ActionOf<'restartScheduler'>): ActionRefusal | null {
   const up = runningInstances(api, framework)
@@ -20,14 +20,17 @@ function restart(api: ActionApi, { framework, takeover, forgets }: ActionOf<'res
   const { store } = (api.dataOf(first) ?? {}) as { readonly store?: object }
   const stored = forgets === true ? undefined : store && cloneData(store)
   const plan =
-    takeover === true ? frameworkProcess(spec, otherInstance(framework, first), stored) : frameworkProcess(spec)
+    takeover === true ? frameworkProcess(spec, otherInstance(framework, first), stored) : frameworkProcess(spec, first)
   if (plan) api.startProcess(forgets === true ? { ...plan, wiped: true } : plan)
 }
 
 export const SCHEDULER_ACTIONS: ActionTable<'crashScheduler' | 'restartScheduler'> = {
   crashScheduler: {
+    // A Marathon that waits for its supervisor can be crashed too, and then stays down.
     possible: (api, { framework }) =>
-      runningInstances(api, framework).length > 0 ? null : refuse('notRunning', { id: framework }),
+      runningInstances(api, framework).length > 0 || restartingInstance(api, framework)
+        ? null
+        : refuse('notRunning', { id: framework }),
     perform: (api, { framework }) => api.endProcess(instanceOf(api, framework)),
   },
   restartScheduler: { possible: restartRefusal, perform: restart },

@@ -10,9 +10,14 @@ export function runningInstances(api: ActionApi, framework: string): readonly st
   return [framework, framework + SECOND].filter((instance) => api.processUp(instance))
 }
 
-/** The newest running instance of a framework, which actions apply to. */
+/** The instance that has exited and waits for its supervisor to start it again. */
+export function restartingInstance(api: ActionApi, framework: string): string | undefined {
+  return [framework, framework + SECOND].find((instance) => api.restartsAt(instance) !== null)
+}
+
+/** The instance that actions apply to: the newest running one, or else the one that waits for its restart. */
 export function instanceOf(api: ActionApi, framework: string): string {
-  return runningInstances(api, framework).at(-1) ?? framework
+  return runningInstances(api, framework).at(-1) ?? restartingInstance(api, framework) ?? framework
 }
 
 export function otherInstance(framework: string, instance: string): string {

@@ -21,6 +21,7 @@ function actionApi(sim: Sim): ActionApi {
     startProcess: (plan) => startProcess(sim, plan),
     endProcess: (process) => endProcess(sim, process),
     processUp: (process) => sim.world.processes.has(process),
+    restartsAt: (process) => sim.world.restarts.get(process) ?? null,
   }
 }
 

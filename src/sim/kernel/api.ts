@@ -8,7 +8,7 @@ import { BulkApi, type Machine } from './bulk.ts'
 import type { AllocationEntry, Api, ArmOptions, Focus, ProcessPlan, SimEvent, TaskEntry } from './definition.ts'
 import { armTimer, cancelTimer, stepInstance } from './machines.ts'
 import { sendMessage, wayKey } from './network.ts'
-import { addLink, endProcess, forget, hangUp, startProcess } from './processes.ts'
+import { addLink, endProcess, forget, hangUp, restartProcess, startProcess } from './processes.ts'
 import { dataOf, instanceOf, type Sim } from './sim.ts'
 import { spawnMachine } from './spawn.ts'
 import { API, type Instance } from './world.ts'
@@ -157,6 +157,10 @@ class MachineApi implements Api<object> {
 
   endProcess(process: string): void {
     endProcess(this.sim, process)
+  }
+
+  restartProcess(plan: ProcessPlan, delayMs: number): void {
+    restartProcess(this.sim, plan, delayMs)
   }
 
   task({ framework, task, agent, state, seenBy, reason }: TaskEntry): void {

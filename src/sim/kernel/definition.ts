@@ -157,6 +157,8 @@ export interface Api<B, Sent = Bodies> {
   startProcess(plan: ProcessPlan): void
   /** Ends a process: removes its machines, cancels their timers, and notifies the components that linked to it. */
   endProcess(process: string): void
+  /** Ends a process and starts it again after a delay, as a supervisor such as systemd does. */
+  restartProcess(plan: ProcessPlan, delayMs: number): void
 
   /** Writes a `task` record. */
   task(entry: TaskEntry): void
@@ -184,6 +186,8 @@ export interface ActionApi {
   startProcess(plan: ProcessPlan): void
   endProcess(process: string): void
   processUp(process: string): boolean
+  /** When the supervisor will start an ended process again, or null. `endProcess` cancels that restart. */
+  restartsAt(process: string): SimTime | null
 }
 
 /** An action of a scenario: whether it is possible, and its effect. */

@@ -9,12 +9,21 @@ import type { Instance, Process, World } from './world.ts'
 export function startProcess(sim: Sim, plan: ProcessPlan): void {
   const { world } = sim
   if (world.processes.has(plan.process)) return
+  world.restarts.delete(plan.process)
   if (plan.wiped === true) world.disks.delete(plan.process)
   world.processes.set(plan.process, { name: plan.process, host: plan.host, members: new Set(), machines: [] })
   for (const member of plan.members) {
     for (const to of member.links ?? []) addLink(world, member.id, to)
     spawnMachine(sim, member, plan.process, member.id)
   }
+}
+
+/** Ends a process, and starts it again after a delay. Starting or ending it in the meantime cancels the restart. */
+export function restartProcess(sim: Sim, plan: ProcessPlan, delayMs: number): void {
+  const at = sim.world.now + delayMs
+  endProcess(sim, plan.process)
+  sim.world.restarts.set(plan.process, at)
+  enqueue(sim, at, { kind: 'restart', plan, cause: sim.cause })
 }
 
 /** Subscribes `watcher` to the end of the process of `to`. */
@@ -83,6 +92,7 @@ function noticedAt(sim: Sim, peer: string, watcher: string): number {
  */
 export function endProcess(sim: Sim, name: string): void {
   const { world } = sim
+  world.restarts.delete(name)
   const process = world.processes.get(name)
   if (!process) return
   const cause = sim.cause

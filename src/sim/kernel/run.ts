@@ -307,6 +307,9 @@ function handleChore(sim: Sim, chore: Chore): void {
       return finishService(sim, chore.of, chore.flight, chore.cause)
     case 'boot':
       return startProcess(sim, chore.plan)
+    case 'restart':
+      sim.cause = chore.cause
+      if (sim.world.restarts.get(chore.plan.process) === sim.world.now) startProcess(sim, chore.plan)
   }
 }
 

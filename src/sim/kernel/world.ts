@@ -164,6 +164,7 @@ export type Chore =
     }
   | { readonly kind: 'service'; readonly of: string; readonly flight: Flight; readonly cause: number }
   | { readonly kind: 'boot'; readonly plan: ProcessPlan }
+  | { readonly kind: 'restart'; readonly plan: ProcessPlan; readonly cause: number }
 
 /** Only three object shapes, so that the engine reads members of queued entries fast. */
 export type QueueEntry = Flight | Timer | (Due & { readonly kind: 'chore'; readonly chore: Chore })
@@ -194,6 +195,8 @@ export class World {
   readonly queue: DueQueue = makeQueue()
   readonly instances = new Map<string, Instance>()
   readonly processes = new Map<string, Process>()
+  /** Ended processes that their supervisor will start again, with the time at which it will. */
+  readonly restarts = new Map<string, SimTime>()
   /** Files on disk, by process; they survive its end. */
   readonly disks = new Map<string, Record<string, unknown>>()
   /** Number of messages sent so far, by sender. */

@@ -106,7 +106,7 @@ export function repairs(of: Case): readonly Change[] {
   const { framework } = pendingWorkload
   // Marathon refuses to register anew while it has instances in its store. Source: MesosSchedulerDriverFactory.scala.
   const isRefused = pendingWorkload.kind === 'marathon' && explanation.facts['how'] === 'removed'
-  const scheduler = runningScheduler(moment, framework) === null && !isRefused
+  const scheduler = runningScheduler(moment, framework) === null && !isRefused && explanation.why !== 'MasterGone'
   // The lost message may be the answer: the scheduler then considers the task launched.
   const isUnanswered = explanation.facts['how'] === 'unanswered'
   return [

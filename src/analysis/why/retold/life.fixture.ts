@@ -205,7 +205,7 @@ export const LIFE = [
   ),
   row(
     'an app while its master has a successor',
-    cluster(ONE, [act(10_000, 'crashMaster', {}), act(20_000, 'restartMaster', {}), app(21_000)]),
+    cluster(ONE, [act(10_000, 'crashMaster', {}), act(20_000, 'restartMaster', {}), app(36_000)]),
     web,
     59,
     null,

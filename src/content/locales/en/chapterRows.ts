@@ -213,6 +213,9 @@ export default {
   'row.frameworkBack': { one: '{who} is connected again', other: '{who} are connected again' },
   'row.frameworkRemoved': 'the master removes {who}',
   'row.masterLeads': 'the master leads after {time}',
+  'row.abdicates': '{who} exits on purpose',
+  'tell.abdicates':
+    'Marathon does not reconnect when the leading master changes. Its supervisor starts a new process. Running tasks are not affected.',
   'row.applied': 'the allocator has the new setting',
   'row.ping': '{who} does not answer a ping',
   'row.probe': 'the health checks do not reach {who}',

@@ -174,6 +174,10 @@ export default {
   'remark.simulated': 'the messages are simulated',
   'result.masterLeads': 'It leads at once',
   'result.masterLeads.later': 'It leads after {time}',
+  'result.abdicates': {
+    one: '{who} exits on purpose, and is restarted',
+    other: '{who} exit on purpose, and are restarted',
+  },
   'result.agentUnreachable': 'After {time} the master marks {who} unreachable',
   'result.frameworkRemoved': 'The master removes the framework',
   'result.frameworkRemoved.later': 'After {time} the master removes the framework',

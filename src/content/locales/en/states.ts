@@ -121,6 +121,7 @@ export default {
   'state.forwarding': 'forwarding',
   'state.opening': 'opening',
   'state.leaving': 'leaving',
+  'state.abdicating': 'abdicating',
   'state.tearingDown': 'tearing down',
   'state.reaped': 'reaped',
   'state.Expunged': 'expunged',

@@ -8,6 +8,8 @@ export default {
   'why.NotDeployed.refused': '{framework} rejected it: {message}',
   'why.NotDeployed.unheard': 'It does not exist: {framework} was not running when it was submitted.',
   'why.SchedulerGone.ended': '{framework} is not running. Its tasks may still be, but nothing is managing them.',
+  'why.SchedulerGone.restarting':
+    '{framework} exited on purpose when the leading master changed. Its supervisor restarts it at {until} s.',
   'why.SchedulerGone.removed': 'The master has removed {framework} and killed its tasks.',
   'why.MasterGone': 'There is no leading master, so no offers are made.',
   'why.MasterUnreachable.cut': 'The link between {framework} and the master is cut.',

@@ -192,6 +192,8 @@ export default {
   'row.frameworkBack': '{who} 已重新连接',
   'row.frameworkRemoved': '管理节点移除 {who}',
   'row.masterLeads': '{time}后，管理节点开始主导',
+  'row.abdicates': '{who} 主动退出',
+  'tell.abdicates': '主导的管理节点变更时，Marathon 不会重新连接，而是由监管进程启动一个新进程。运行中的任务不受影响。',
   'row.applied': '分配器已收到新的设置',
   'row.ping': '{who} 没有应答 ping',
   'row.probe': '健康检查到不了 {who}',

@@ -168,6 +168,7 @@ export default {
   'remark.simulated': '消息是模拟的',
   'result.masterLeads': '它立即开始主导',
   'result.masterLeads.later': '{time}后它开始主导',
+  'result.abdicates': '{who} 主动退出，随后被重启',
   'result.agentUnreachable': '{time}后，管理节点将 {who} 标记为不可达',
   'result.frameworkRemoved': '管理节点移除了该框架',
   'result.frameworkRemoved.later': '{time}后，管理节点移除了该框架',

@@ -28,6 +28,7 @@ export default {
   'refusal.processStopping': '{process} 正在停止',
   'refusal.noBcs': '没有 BCS 调度器，因此主机上没有 process-daemon',
   'refusal.schedulerDown': '{framework} 没有运行，请求无人响应',
+  'refusal.schedulerRestarting': '{framework} 因主导的管理节点变更而退出，尚未重启',
   'refusal.noSchedulerToReplace': '{framework} 没有运行，无从接管',
   'refusal.daemonNotRunning': '{agent} 上的 process-daemon 没有运行',
   'refusal.daemonRunning': '{agent} 上的 process-daemon 已在运行',

@@ -120,6 +120,7 @@ export default {
   'state.forwarding': '转发中',
   'state.opening': '打开中',
   'state.leaving': '离开中',
+  'state.abdicating': '放弃领导权',
   'state.tearingDown': '正在注销框架',
   'state.reaped': '已回收',
   'state.Expunged': '已清除',

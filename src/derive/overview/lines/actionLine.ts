@@ -17,6 +17,7 @@ import { joinText } from './startLine.ts'
 /** Events that sum up a chapter; of each group, the newest is told. */
 const RESULTS: readonly (readonly (ClusterEventKind | 'sigkill')[])[] = [
   ['masterLeads'],
+  ['abdicates'],
   ['agentDisconnected', 'agentUnreachable', 'agentGone', 'agentRemoved'],
   ['agentDrained', 'agentBack'],
   ['frameworkDisconnected', 'frameworkBack', 'frameworkRemoved', 'frameworkError'],

@@ -126,7 +126,8 @@ export function clusterRow(context: RowContext<ClusterEventKind>): Draft {
     scheduler: phrases.framework(chapter.workload?.framework ?? baseComponentOf(scan.from(sent))),
   }
   const label = phrases.t(`row.${kind}`, params)
-  const lane: LaneId = kind === 'member' ? `framework:${chapter.workload?.framework ?? ''}` : 'master'
+  const own = kind === 'member' ? chapter.workload?.framework : kind === 'abdicates' ? first.subject : undefined
+  const lane: LaneId = own === undefined ? 'master' : `framework:${own}`
   const caption = phrases.caption(label, phrases.optional(`tell.${kind}`, params))
   return { label, caption, lane, isTrouble, agents: about === undefined ? subjects : [] }
 }

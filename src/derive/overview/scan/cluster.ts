@@ -74,7 +74,7 @@ const FRAMEWORK_STATES: Readonly<Record<string, ClusterEventKind>> = {
   'connected.active': 'frameworkBack',
   completed: 'frameworkRemoved',
 }
-export const CLUSTER_STATES = [...Object.keys(AGENT_STATES), ...Object.keys(FRAMEWORK_STATES), 'leading']
+export const CLUSTER_STATES = [...Object.keys(AGENT_STATES), ...Object.keys(FRAMEWORK_STATES), 'leading', 'abdicating']
 
 function scanAgentState(scan: Scan, i: number, agent: string, before: string): void {
   const kind = AGENT_STATES[scan.to(i)]
@@ -104,6 +104,7 @@ function scanFrameworkState(scan: Scan, i: number, framework: string, before: st
 
 export function scanClusterState(scan: Scan, i: number): void {
   const machine = scan.from(i)
+  if (scan.to(i) === 'abdicating') return note(scan, scan.watcher('master'), i, 'abdicates', baseComponentOf(machine))
   if (!machine.startsWith('master')) return
   if (machine === 'master') return note(scan, scan.watcher('master'), i, 'masterLeads', 'master')
   const [, kind, name] = /^master\/(agent|framework):([^~]+)/.exec(machine) ?? []

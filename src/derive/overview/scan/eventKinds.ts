@@ -102,6 +102,7 @@ const CLUSTER_EVENTS = {
   inverseDecline: { rows: 'once', about: 'framework' },
   agentLost: { about: 'framework', isTrouble: true },
   frameworkDisconnected: { about: 'framework', isTrouble: true },
+  abdicates: { about: 'framework' },
   frameworkBack: { rows: 'merged', about: 'framework' },
   frameworkRemoved: { about: 'framework' },
   frameworkError: { about: 'framework', isTrouble: true },

@@ -17,11 +17,16 @@ export interface DriverInput {
   readonly offerConstraints?: OfferConstraints
   /** Whether the driver acknowledges updates when the callback returns (Mesos' default). */
   readonly implicitAcknowledgements: boolean
+  /** Whether the scheduler stops the driver inside its callback `disconnected`, as Marathon does. */
+  readonly stopsWhenDisconnected?: boolean
 }
 
 export interface DriverData {
   readonly scheduler: string
   readonly implicitAcknowledgements: boolean
+  readonly stopsWhenDisconnected: boolean
+  /** Set from that callback on. The real callback is synchronous, so the driver never subscribes to the new leader. */
+  isStopping: boolean
   info: FrameworkInfo
   suppressedRoles: readonly string[]
   /** Empty if the framework has no constraints. */

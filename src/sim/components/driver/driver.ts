@@ -13,6 +13,8 @@ function driverData(input: DriverInput): DriverData {
   return {
     scheduler,
     implicitAcknowledgements,
+    stopsWhenDisconnected: input.stopsWhenDisconnected ?? false,
+    isStopping: false,
     info: frameworkInfo,
     suppressedRoles,
     constrained: offerConstraints === undefined ? {} : { offerConstraints },

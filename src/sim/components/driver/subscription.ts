@@ -22,6 +22,7 @@ function linkMaster(api: DriverApi): void {
  */
 function subscribe(api: DriverApi): void {
   const { data } = api
+  if (data.isStopping) return
   const { info, suppressedRoles, constrained, failover } = data
   api.send(MASTER, 'SUBSCRIBE', { frameworkInfo: info, suppressedRoles, ...constrained, force: failover })
   const failoverMs = info.failoverTimeout * 1000
@@ -63,7 +64,10 @@ export const CONNECTION_EFFECTS = {
     callBack(api, 'reregistered', { masterInfo })
   }),
   /** Saved offers and addresses of the lost master are kept, as in Mesos; launches on them fail anyway. */
-  disconnected: (api) => callBack(api, 'disconnected', {}),
+  disconnected: (api) => {
+    api.data.isStopping = api.data.stopsWhenDisconnected
+    callBack(api, 'disconnected', {})
+  },
   teardown: (api) => api.send(MASTER, 'TEARDOWN', { frameworkId: frameworkIdOf(api) }),
   deactivate: (api) => api.send(MASTER, 'DeactivateFrameworkMessage', { frameworkId: frameworkIdOf(api) }),
 } satisfies Effects<DriverApi>

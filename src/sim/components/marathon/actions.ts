@@ -7,7 +7,14 @@ import type { Action, ActionName, ActionOf } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
 import type { MasterData } from '../master/data.ts'
-import { instanceOf, type OnFramework, schedulerData, tellClient, tellScheduler } from '../schedulerInstances.ts'
+import {
+  instanceOf,
+  type OnFramework,
+  restartingInstance,
+  schedulerData,
+  tellClient,
+  tellScheduler,
+} from '../schedulerInstances.ts'
 import { deploymentsOf } from './appPoint.ts'
 import { isActive } from './conditions.ts'
 import { eachInstanceOf, type MarathonData } from './data.ts'
@@ -16,7 +23,9 @@ import { podSpec } from './store.ts'
 
 function notLeading(api: ActionApi, { framework }: OnFramework): ActionRefusal | null {
   const state = api.stateOf(instanceOf(api, framework))
-  return state?.startsWith('leading') ? null : refuse('schedulerDown', { framework })
+  if (state?.startsWith('leading')) return null
+  const isRestarting = state === 'abdicating' || restartingInstance(api, framework) !== undefined
+  return isRestarting ? refuse('schedulerRestarting', { framework }) : refuse('schedulerDown', { framework })
 }
 
 const REQUEST: ActionDefinition<OnFramework> = { possible: notLeading, perform: tellClient }

@@ -144,16 +144,16 @@ describe('a deployment', () => {
 describe('the leader', () => {
   const leading = (state: string) => `leading.${state}`
 
-  it('registers, disconnects, registers again', () => {
+  it('registers, and exits when it is disconnected', () => {
     expect(step(marathonMachine, leading('starting'), { type: 'registered' })[0]).toBe(leading('registered'))
-    expect(step(marathonMachine, leading('registered'), { type: 'disconnected' })[0]).toBe(leading('disconnected'))
-    expect(step(marathonMachine, leading('disconnected'), { type: 'reregistered' })[0]).toBe(leading('registered'))
+    expect(step(marathonMachine, leading('registered'), { type: 'disconnected' })[0]).toBe('abdicating')
+    expect(step(marathonMachine, 'abdicating', { type: 'processExit' })).toEqual(['abdicating', 'exitForRestart'])
   })
 
   it('accepts offers only while registered, requests and updates always', () => {
     expect(step(marathonMachine, leading('starting'), { type: 'resourceOffers' })).toEqual([leading('starting')])
-    expect(step(marathonMachine, leading('disconnected'), { type: 'POST /v2/apps' })).toEqual([
-      leading('disconnected'),
+    expect(step(marathonMachine, leading('starting'), { type: 'POST /v2/apps' })).toEqual([
+      leading('starting'),
       'postApp',
     ])
     expect(step(marathonMachine, leading('starting'), { type: 'statusUpdate' })[1]).toBe('statusUpdate')

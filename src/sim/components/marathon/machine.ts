@@ -16,11 +16,6 @@ const ANSWERS = {
   refused: { actions: 'probed' },
 } as const
 
-const register = {
-  registered: { target: 'registered', actions: 'registered' },
-  reregistered: { target: 'registered', actions: 'reregistered' },
-} as const
-
 export const marathonMachine = chartWith<Record<EffectName, unknown>>().createMachine({
   id: 'marathon',
   context: {},
@@ -30,14 +25,18 @@ export const marathonMachine = chartWith<Record<EffectName, unknown>>().createMa
     leading: {
       initial: 'starting',
       states: {
-        starting: { on: register },
+        starting: {
+          on: {
+            registered: { target: 'registered', actions: 'registered' },
+            reregistered: { target: 'registered', actions: 'reregistered' },
+          },
+        },
         registered: {
           on: {
             resourceOffers: { actions: 'resourceOffers' },
-            disconnected: { target: 'disconnected', actions: 'disconnected' },
+            disconnected: { target: '#marathon.abdicating', actions: 'disconnected' },
           },
         },
-        disconnected: { on: register },
       },
       on: {
         ...REQUEST_TRANSITIONS,
@@ -61,6 +60,8 @@ export const marathonMachine = chartWith<Record<EffectName, unknown>>().createMa
         error: 'leaving',
       },
     },
+    // The leading master has changed. Marathon never reconnects: it gives up its own leadership and exits.
+    abdicating: { entry: 'exitSoon', on: { processExit: { actions: 'exitForRestart' } } },
     leaving: EXIT_STATES.leaving,
   },
 })

@@ -20,6 +20,8 @@ export interface Story {
   readonly role?: string
   /** Whether to reproduce the bugs of Marathon's last release. */
   readonly asImplemented?: boolean
+  /** Further keys of the framework. */
+  readonly keys?: { readonly restartDelayMs?: number; readonly stopAtMs?: number }
 }
 
 const AGENT: AgentDocument = { id: 'agent-1', resources: 'cpus:4;mem:4096;ports:[31000-31100]' }
@@ -95,6 +97,7 @@ export function runMarathon({
   flags = {},
   role = '*',
   asImplemented = false,
+  keys,
   actions,
   untilMs,
   ...rest
@@ -104,7 +107,7 @@ export function runMarathon({
     seed: 3,
     ...rest,
     agents,
-    frameworks: [{ id: 'marathon', kind: 'marathon', role, asImplemented, flags }],
+    frameworks: [{ id: 'marathon', kind: 'marathon', role, asImplemented, flags, ...keys }],
     actions,
     untilMs,
   }

@@ -4,6 +4,7 @@ import type { Scenario } from '#model/scenario/types.ts'
 import type { Definition, Effect, Effects } from '../../kernel/definition.ts'
 import { on, receiver, type Started, wrapping } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
+import { frameworkProcess } from '../frameworkProcess.ts'
 import { armStop, EXIT_EFFECTS, frameworkSpec, openStore, type SchedulerInput, startDriver } from '../schedulerLife.ts'
 import { touchByTokens, writePoints } from './appPoint.ts'
 import { instancesOf, type MarathonApi, MarathonData, touch } from './data.ts'
@@ -55,7 +56,8 @@ function start(api: MarathonApi, event: Started<MarathonInput>): void {
   reconcileChecks(api)
   const { suppressedRoles, stopAtMs } = data.spec
   // Marathon acknowledges updates itself, once they are stored.
-  startDriver(api, 'driver', { frameworkInfo: frameworkInfo(data), suppressedRoles, implicitAcknowledgements: false })
+  const options = { implicitAcknowledgements: false, stopsWhenDisconnected: true }
+  startDriver(api, 'driver', { frameworkInfo: frameworkInfo(data), suppressedRoles, ...options })
   timers.startBeats(api)
   api.arm('snapshot', SNAPSHOT_MS, { type: 'snapshot' })
   for (const plan of data.store.deployments.values()) startDeployment(api, plan)
@@ -97,6 +99,18 @@ function settle(api: MarathonApi): void {
   api.data.depth -= 1
 }
 
+/** Exits after the loss of the master. The supervisor starts a new process, which reads the store from the disk. */
+function exitForRestart(api: MarathonApi): void {
+  const { spec } = api.data
+  api.disk['isStopDue'] = (api.dueAt('stopAt') ?? Infinity) < api.now + spec.restartDelayMs
+  api.restartProcess(must(frameworkProcess(spec, api.id), 'Marathon has a process'), spec.restartDelayMs)
+}
+
+/** Tears the framework down if its `stopAtMs` passed while it waited for its restart. */
+function stopIfDue(api: MarathonApi): void {
+  if (api.disk['isStopDue'] === true) armStop(api, api.now)
+}
+
 const onCallback = receiver<MarathonApi, 'scheduler'>()
 
 const OWN_EFFECTS = {
@@ -104,11 +118,16 @@ const OWN_EFFECTS = {
   registered: onCallback('registered', (api, { body: { frameworkId, masterInfo } }) => {
     api.data.store.frameworkId = frameworkId
     publish(api, 'scheduler_registered_event', { frameworkId, master: masterInfo.hostname })
+    stopIfDue(api)
   }),
   reregistered: onCallback('reregistered', (api, { body }) => {
     publish(api, 'scheduler_reregistered_event', { master: body.masterInfo.hostname })
+    stopIfDue(api)
   }),
-  disconnected: (api) => publish(api, 'scheduler_disconnected_event', {}),
+  disconnected: (api) => {
+    publish(api, 'scheduler_disconnected_event', {})
+    api.send(api.data.driver, 'stop', { failover: true })
+  },
   answerOffer: (api, event) => noteAnswer(api.data.answers, event),
   statusUpdate: on('statusUpdate', statusUpdate),
   frameworkMessage: onCallback('frameworkMessage', (api, { body: { executorId, slaveId, data } }) => {
@@ -127,7 +146,7 @@ const OWN_EFFECTS = {
   teardown: (api) => api.send(api.data.driver, 'stop', { failover: false }),
 } satisfies MarathonEffects
 
-const LEAVING = { settle, ...EXIT_EFFECTS }
+const LEAVING = { settle, exitForRestart, ...EXIT_EFFECTS }
 
 export type EffectName = keyof typeof OWN_EFFECTS | keyof typeof LEAVING | 'resourceOffers'
 
