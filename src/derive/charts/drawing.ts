@@ -1,7 +1,7 @@
 /** Reduces a machine to what its chart draws: boxes, frames around them, and one arrow for each pair. */
 import type { Chart } from '#model/chart.ts'
 import { type Grid, type Plan, PLANS } from './plans.ts'
-import { eventOf, isWithin, leafOf, type Move, movesFrom, type Step } from './transitions.ts'
+import { isWithin, leafOf, type Move, movesFrom, type Step } from './transitions.ts'
 
 /** First and last of the rows or columns that a box takes. */
 export type Span = readonly [first: number, last: number]
@@ -174,24 +174,16 @@ export function drawingOf(chart: Chart, fold: string | null = null): Drawing {
   return { boxes, frames, arrows: [...arrows.values()] }
 }
 
-/** Whether an end of an arrow is a state's box, or a frame around it. */
-function covers({ boxes, frames }: Drawing, end: string, state: string): boolean {
-  const members = frames.find(({ id }) => id === end)?.boxes ?? boxes.filter(({ id }) => id === end)
-  return members.some(({ states }) => states.includes(state))
-}
-
 /**
- * The arrow of a step. A step that the chart says only in words gets an arrow of its own, without moves. Null for a
- * step within one box, or outside an opened fold.
+ * The arrow of a step, from the box that it left to the box that it entered. If the chart has the step only in words
+ * or as an arrow of a frame, this is a new arrow without moves. Null for a step within one box, or outside an opened
+ * fold.
  */
 export function arrowOf(chart: Chart, drawing: Drawing, step: Step): Arrow | null {
   // A machine may leave its first state before it is recorded.
   const before = step.before === '' ? leafOf(chart, '') : step.before
   const [from, to] = [boxOf(drawing, before), boxOf(drawing, step.state)]
   if (!from || !to || from === to) return null
-  const fitting = drawing.arrows.filter(
-    (one) => covers(drawing, one.from, before) && covers(drawing, one.to, step.state),
-  )
-  const hears = ({ moves }: Arrow): boolean => moves.some(({ transition }) => eventOf(transition) === step.event)
-  return fitting.find(hears) ?? fitting[0] ?? { from: from.id, to: to.id, moves: [], name: null }
+  const drawn = drawing.arrows.find((arrow) => arrow.from === from.id && arrow.to === to.id)
+  return drawn ?? { from: from.id, to: to.id, moves: [], name: null }
 }

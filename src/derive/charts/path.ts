@@ -11,8 +11,8 @@ export interface MarkedLine extends Line {
 const isSame = (a: Arrow, b: Arrow | null | undefined): boolean => a.from === b?.from && a.to === b.to
 
 /**
- * The lines of a layout, and one for each step that had no arrow. These are added in the order of the steps, so a
- * later step moves none. The last step's line is named by its own event, if that fits.
+ * The lines of a layout, and one more for each step that has no arrow from box to box. The last step's line is named
+ * by its own event, if that fits.
  */
 export function markedLines(
   chart: Chart,
@@ -22,12 +22,15 @@ export function markedLines(
   nameOf: (step: Step) => string,
 ): readonly MarkedLine[] {
   const taken = steps.map((step) => arrowOf(chart, drawing, step))
-  const lines = [...layout.lines]
+  const last = steps.at(-1)
+  // The arrow of a frame gives way to the last step's own arrow, which says the same.
+  const isReplaced = ({ arrow }: Line): boolean =>
+    !isSame(arrow, taken.at(-1)) && arrow.moves.some(({ from, to }) => from === last?.before && to === last.state)
+  const lines = layout.lines.filter((line) => !isReplaced(line))
   taken.forEach((arrow, k) => {
     if (arrow && !lines.some((line) => isSame(line.arrow, arrow)))
       lines.push(addedLine(layout, arrow, nameOf(steps[k] as Step), lines))
   })
-  const last = steps.at(-1)
   return lines.map((line, k): MarkedLine => {
     const { arrow } = line
     if (last && isSame(arrow, taken.at(-1))) {

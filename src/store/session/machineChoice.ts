@@ -1,15 +1,24 @@
-/** The state machine that the user chose for the chart below the diagram. */
+/** The state machine that the user chose for the chart beside the diagram. */
 import { createStore } from 'zustand/vanilla'
 import { openBeside } from './lowerPanel.ts'
 
-/** `id` is null while the chart follows the selection. Global: the page has only one such panel. */
-export const machineChoice = createStore<{ readonly id: string | null }>(() => ({ id: null }))
+export interface MachineChoice {
+  /** Null while the chart follows the selection. */
+  readonly id: string | null
+  /** The `state` record that the user clicked. The chart stays at this record until the cursor moves. */
+  readonly pinned: number | null
+  /** The `state` record that the open chart shows as its last step. The diagram highlights its mark. */
+  readonly transition: number | null
+}
+
+/** Global: the page has only one chart. */
+export const machineChoice = createStore<MachineChoice>(() => ({ id: null, pinned: null, transition: null }))
 
 /**
  * Opens the chart of a component (`master`, `agent-1`), of a lane of any view (`agents`, `executors`, `framework:ID`),
- * or of a machine within a component (`master/task:ID`).
+ * or of a machine within a component (`master/task:ID`): at the `state` record `transition`, or else at the cursor.
  */
-export function openMachine(id: string): void {
-  machineChoice.setState({ id })
+export function openMachine(id: string, transition: number | null = null): void {
+  machineChoice.setState({ id, pinned: transition })
   openBeside('machine')
 }

@@ -6,7 +6,7 @@ import { type ChartTexts, type Layout, layoutOf } from '#derive/charts/layout.ts
 import { type MarkedLine, markedLines } from '#derive/charts/path.ts'
 import { leafOf, type Step } from '#derive/charts/transitions.ts'
 import type { Chart } from '#model/chart.ts'
-import { type CSSProperties, Fragment, type ReactNode, useId, useMemo, useRef, useState } from 'react'
+import { type CSSProperties, Fragment, type ReactNode, useId, useMemo, useRef } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { stateText } from '../../../widgets/names.ts'
 import { useSize } from '../../../widgets/useSize.ts'
@@ -156,27 +156,16 @@ function Drawn({ width, height, ...props }: PictureProps & { readonly width: num
   )
 }
 
-/** The caption below the panel gains and loses lines from step to step: that is less than this. */
-const CAPTION_PLAY_PX = 80
-
-/** The least height that the chart has had lately, so that its layout does not follow the caption. */
-function useSteadyHeight(height: number): number {
-  const [least, setLeast] = useState(height)
-  if (height < least || height > least + CAPTION_PLAY_PX) setLeast(height)
-  return least
-}
-
 export function ChartPicture(props: PictureProps): ReactNode {
   const words = useWords(MACHINE_TEXTS)
   const area = useRef<HTMLElement>(null)
   const size = useSize(area)
-  const height = useSteadyHeight(size.height)
   const state = props.steps.at(-1)?.state
   const now = state ? words.t('machine.now', { state: stateText(words, state) }) : words.t('machine.gone')
   const label = words.t('machine.chart', { name: props.name, count: Object.keys(props.chart.next).length, now })
   return (
     <figure ref={area} className={styles.figure} aria-label={label} data-chart>
-      {size.width > 0 ? <Drawn {...props} width={size.width} height={height} /> : null}
+      {size.width > 0 ? <Drawn {...props} {...size} /> : null}
     </figure>
   )
 }

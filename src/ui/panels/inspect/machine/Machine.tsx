@@ -1,18 +1,19 @@
 /** The state chart panel: a choice of the machine, its chart, its last step and what can happen next. */
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
+import { endOfEvent } from '#derive/charts/changedMachine.ts'
 import { drawingOf } from '#derive/charts/drawing.ts'
 import { stepsOf } from '#derive/charts/transitions.ts'
 import { xstateConfig } from '#derive/charts/xstateConfig.ts'
+import { componentsOf } from '#derive/diagram/lanes.ts'
 import { stateIndex } from '#derive/trace/stateIndex.ts'
 import type { Chart } from '#model/chart.ts'
 import { ownerOf } from '#model/roles.ts'
 import { copyText } from '#store/session/clipboard.ts'
 import { machineChoice } from '#store/session/machineChoice.ts'
-import { timelineView } from '#store/session/timelineView.ts'
 import { type ReactNode, useLayoutEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
 import { Button } from '../../../widgets/Button.tsx'
-import { useBranch, useWords } from '../../../widgets/context.ts'
+import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { componentName } from '../../../widgets/names.ts'
 import { SelectField } from '../../../widgets/Field.tsx'
 import { ChartPicture } from './ChartPicture.tsx'
@@ -23,11 +24,15 @@ import { useChart } from './useChart.ts'
 import { FOLLOW, type Subject, useSubject } from './useSubject.ts'
 
 function Picker({ of, ordinal }: Subject): ReactNode {
-  const isFollowing = useStore(machineChoice).id === FOLLOW
+  const isFollowing = useStore(machineChoice, ({ id }) => id === FOLLOW)
   const words = useWords(MACHINE_TEXTS)
   const { t } = words
   const trace = useBranch((branch) => branch.trace)
-  const groups = useMemo(() => choicesAt(words, trace, ordinal, of), [words, trace, ordinal, of])
+  const scenario = useBranch((branch) => branch.scenario)
+  const groups = useMemo(
+    () => choicesAt(words, trace, new Set(componentsOf(scenario).agents), ordinal, of),
+    [words, trace, scenario, ordinal, of],
+  )
   const owner = ownerOf(of)
   return (
     <>
@@ -35,7 +40,7 @@ function Picker({ of, ordinal }: Subject): ReactNode {
         label={t('machine.choose')}
         hidesLabel
         value={isFollowing ? FOLLOW : of}
-        onChange={(id) => machineChoice.setState({ id })}
+        onChange={(id) => machineChoice.setState({ id, pinned: null })}
       >
         <option value={FOLLOW}>
           {isFollowing ? `${t('machine.follow')}${words.colon}${componentName(words, of)}` : t('machine.follow')}
@@ -83,7 +88,12 @@ function Shown({ chart, of, ordinal, isTable }: Subject & { readonly chart: Char
   const drawing = useMemo(() => (fold === null ? whole : drawingOf(chart, fold)), [chart, fold, whole])
   const changedAt = stateIndex(trace).at(of, ordinal)?.ordinal ?? -1
   const steps = useMemo(() => stepsOf(trace, chart, of, changedAt), [trace, chart, of, changedAt])
-  if (isTable) return <AllStates chart={chart} current={steps.at(-1)?.state ?? ''} />
+  const transition = steps.at(-1)?.ordinal ?? null
+  useLayoutEffect(() => {
+    machineChoice.setState({ transition })
+    return () => machineChoice.setState({ transition: null })
+  }, [transition])
+  if (isTable) return <AllStates chart={chart} drawing={whole} current={steps.at(-1)?.state ?? ''} />
   return (
     <>
       {fold === null ? null : (
@@ -98,21 +108,21 @@ function Shown({ chart, of, ordinal, isTable }: Subject & { readonly chart: Char
   )
 }
 
-/** In a window lower than this, the timeline's tracks would take the room that the chart needs. */
-const LOW_WINDOW_PX = 1000
-
-/** Folds the timeline to its ruler while the chart is open. The user can unfold it again. */
-function useFoldedTimeline(): void {
-  useLayoutEffect(() => {
-    if (window.innerHeight >= LOW_WINDOW_PX || timelineView.getState().isFolded) return undefined
-    timelineView.setState({ isFolded: true })
-    return () => timelineView.setState({ isFolded: false })
-  }, [])
+/** Says that the chart shows an earlier moment than the diagram, and offers to move the cursor there. */
+function PastNote({ ordinal }: Pick<Subject, 'ordinal'>): ReactNode {
+  const { t, seconds } = useWords(MACHINE_TEXTS)
+  const { intents } = useApp()
+  const trace = useBranch((branch) => branch.trace)
+  const at = trace.at[ordinal] as number
+  return (
+    <Button variant="bare" onClick={() => intents.seek({ ordinal: endOfEvent(trace, ordinal), at })}>
+      {t('machine.goBack', { s: seconds(at) })}
+    </Button>
+  )
 }
 
 export function Machine(): ReactNode {
   const { t } = useWords(MACHINE_TEXTS)
-  useFoldedTimeline()
   const subject = useSubject()
   const chart = useChart(subject.of)
   const [isTable, setTable] = useState(false)
@@ -120,18 +130,21 @@ export function Machine(): ReactNode {
     <div className={styles.place} data-machine={subject.of}>
       <div className={styles.bar}>
         <Picker {...subject} />
-        {chart ? (
-          <Button variant="bare" aria-pressed={isTable} onClick={() => setTable(!isTable)}>
-            {t('machine.all', { count: Object.keys(chart.next).length })}
-          </Button>
-        ) : null}
-        {chart ? <CopyButton chart={chart} /> : null}
+        {subject.isPast ? <PastNote ordinal={subject.ordinal} /> : null}
       </div>
       {chart ? (
         <Shown key={chart.kind} chart={chart} isTable={isTable} {...subject} />
       ) : (
         <output className={styles.meta}>{chart === null ? t('machine.unknown') : t('machine.loading')}</output>
       )}
+      {chart ? (
+        <div className={styles.bar}>
+          <Button variant="bare" aria-pressed={isTable} onClick={() => setTable(!isTable)}>
+            {t('machine.all', { count: Object.keys(chart.next).length })}
+          </Button>
+          <CopyButton chart={chart} />
+        </div>
+      ) : null}
     </div>
   )
 }

@@ -15,17 +15,22 @@ import styles from './machine.module.css'
 /** A way out of a state: the events, and the name of the state or group that they lead to. */
 type Exit = readonly [events: string, target: string]
 
-/** The ways out of a state. With a drawing, the states of another group count as one target. */
-function exitsOf(words: Words, chart: Chart, state: string, drawing: Drawing | null): readonly Exit[] {
-  const own = drawing && boxOf(drawing, state)
+/**
+ * The ways out of a state. `isBrief`: the states of another group count as one target. An exit whose arrow has a name
+ * of its own gets that name, because a single guard would mislead: an agent crashes on "registered, if the leader sent
+ * it" only after the guard for the right id has failed.
+ */
+function exitsOf(words: Words, chart: Chart, state: string, drawing: Drawing, isBrief: boolean): readonly Exit[] {
+  const own = boxOf(drawing, state)
   const targetOf = ({ to }: Move): string => {
-    const box = drawing && boxOf(drawing, to)
-    return box && box !== own ? boxName(words, box) : stateText(words, to)
+    const box = boxOf(drawing, to)
+    return isBrief && box && box !== own ? boxName(words, box) : stateText(words, to)
   }
   return groups(movesFrom(chart, state), targetOf).map(([target, moves]) => {
+    const arrow = drawing.arrows.find((one) => one.moves.some(({ transition }) => transition === moves[0]?.transition))
     const isMany = new Set(moves.map(({ to }) => to)).size > 1
-    const arrow = drawing?.arrows.find((one) => one.moves.some(({ transition }) => transition === moves[0]?.transition))
-    return [isMany && arrow ? arrowText(words, chart, arrow) : movesText(words, moves), target]
+    const isNamed = arrow?.name && (isBrief || boxOf(drawing, moves[0]?.to ?? '')?.kind === 'state')
+    return [arrow && (isMany || isNamed) ? arrowText(words, chart, arrow) : movesText(words, moves), target]
   })
 }
 
@@ -72,13 +77,13 @@ export function LastAndNext({ chart, drawing, last }: LastAndNextProps): ReactNo
       </dd>
       <dt>{words.t('machine.next')}</dt>
       <dd>
-        <Exits exits={exitsOf(words, chart, last.state, drawing)} />
+        <Exits exits={exitsOf(words, chart, last.state, drawing, true)} />
       </dd>
     </dl>
   )
 }
 
-export function AllStates({ chart, current }: { readonly chart: Chart; readonly current: string }): ReactNode {
+export function AllStates({ chart, drawing, current }: Omit<LastAndNextProps, 'last'> & { readonly current: string }): ReactNode {
   const words = useWords(MACHINE_TEXTS)
   return (
     <Table className={styles.table} columns={[words.t('machine.state'), words.t('machine.leadsTo')]}>
@@ -89,7 +94,7 @@ export function AllStates({ chart, current }: { readonly chart: Chart; readonly 
             <code>{state}</code>
           </th>
           <td>
-            <Exits exits={exitsOf(words, chart, state, null)} />
+            <Exits exits={exitsOf(words, chart, state, drawing, false)} />
           </td>
         </tr>
       ))}

@@ -6,6 +6,7 @@ import type { Arrow, Box } from '#derive/charts/drawing.ts'
 import type { ChartTexts } from '#derive/charts/layout.ts'
 import { eventOf, type Move, movesFrom } from '#derive/charts/transitions.ts'
 import type { Chart } from '#model/chart.ts'
+import { groups } from 'd3'
 import { stateText } from '../../../widgets/names.ts'
 
 /** Two events share a label up to so many characters; beyond that it names the first. */
@@ -38,23 +39,17 @@ export function boxName(words: Words, { id, kind, states }: Box): string {
   return kind === 'state' ? stateText(words, states[0] ?? id) : groupText(words, id)
 }
 
-/** An event with its guard, if it has one. */
-function moveText(words: Words, { transition }: Move): string {
-  const event = eventText(words, eventOf(transition))
-  const { guard } = transition
-  return guard === null
-    ? event
-    : words.with(MACHINE_TEXTS).t('machine.guarded', { event, guard: guardText(words, guard) })
-}
-
-/** The different ways among some moves. A guard is left out if the same event needs none. */
+/** The events of some moves, with each guard once: `TASK_LOST / TASK_UNREACHABLE, if it is away too long`. */
 export function movesText(words: Words, moves: readonly Move[]): string {
-  const unguarded = moves.filter(({ transition }) => transition.guard === null).map((move) => moveText(words, move))
-  const texts = moves.map((move) => {
-    const event = eventText(words, eventOf(move.transition))
-    return unguarded.includes(event) ? event : moveText(words, move)
-  })
-  return [...new Set(texts)].join(' / ')
+  const { t } = words.with(MACHINE_TEXTS)
+  const nameOf = ({ transition }: Move): string => eventText(words, eventOf(transition))
+  const unguarded = new Set(moves.filter(({ transition }) => transition.guard === null).map(nameOf))
+  return groups(moves, (move) => (unguarded.has(nameOf(move)) ? null : move.transition.guard))
+    .map(([guard, same]) => {
+      const event = [...new Set(same.map(nameOf))].join(' / ')
+      return guard === null ? event : t('machine.guarded', { event, guard: guardText(words, guard) })
+    })
+    .join('; ')
 }
 
 /** A move on its arrow. Where the same event can lead elsewhere, the guard says more than the event. */

@@ -4,15 +4,35 @@ import { Story } from '#derive/trace.fixture.ts'
 import { expect, it } from 'vitest'
 import { choicesAt } from './choices.ts'
 
-it('offers the live machines by component, under distinct names', () => {
+const words = makeWords('en', en)
+const uuid = (n: number): string => `0000000${n}-0000-0000-0000-000000000000`
+
+function cluster() {
   const story = new Story()
-  const long = 'x'.repeat(30)
-  const tasks = [`master/task:${long}1`, `master/task:${long}2`]
-  const onAgent = ['node', 'execdriver:e@node', 'executor:e@node', 'node/executor:e']
-  for (const id of ['allocator', 'master', ...tasks, ...onAgent, 'crashed']) story.state(id, 'running')
+  const agents = [1, 2, 3, 4, 5, 6].map((n) => `node-${n}`)
+  for (const id of ['allocator', 'master', 'crashed']) story.state(id, 'running')
+  agents.forEach((agent, n) => {
+    const task = `web.${uuid(n)}`
+    const machines = [agent, `observer:${agent}`, `master/task:${task}`, `executor:${task}@${agent}`]
+    for (const id of [...machines, `${agent}/executor:${task}`]) story.state(id, 'running')
+  })
   const end = story.state('crashed', '', 'gone')
-  const groups = choicesAt(makeWords('en', en), story.into(), end, 'master')
-  expect(groups.map(({ choices }) => choices[0]?.id)).toEqual(['master', 'node'])
-  expect(groups.map(({ choices }) => choices.length)).toEqual([4, 4])
-  expect(new Set(groups.flatMap(({ choices }) => choices.map(({ name }) => name))).size).toBe(8)
+  const trace = story.into()
+  return (shown: string) => choicesAt(words, trace, new Set(agents), end, shown).flatMap(({ choices }) => choices)
+}
+
+it('offers one live machine of each kind, the one that changed last', () => {
+  const task = `web.${uuid(5)}`
+  const onAgent = ['node-6', `node-6/executor:${task}`, `executor:${task}@node-6`]
+  const ids = cluster()('master').map(({ id }) => id)
+  expect(ids.toSorted()).toEqual(['master', 'allocator', `master/task:${task}`, ...onAgent].toSorted())
+})
+
+it('offers the other views of the shown task, and a few other tasks under distinct names', () => {
+  const task = `web.${uuid(1)}`
+  const choices = cluster()(`master/task:${task}`)
+  const ids = choices.map(({ id }) => id)
+  expect(ids).toEqual(expect.arrayContaining(['node-2', `node-2/executor:${task}`, `executor:${task}@node-2`]))
+  expect(ids.filter((id) => id.startsWith('master/task:'))).toHaveLength(4)
+  expect(new Set(choices.map(({ name }) => name)).size).toBe(choices.length)
 })

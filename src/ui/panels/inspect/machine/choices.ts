@@ -5,6 +5,7 @@ import type { Words } from '#content/locales/words.ts'
 import { stateIndex } from '#derive/trace/stateIndex.ts'
 import { agentOf, ownerOf } from '#model/roles.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { group as groupBy } from 'd3'
 import { componentName } from '../../../widgets/names.ts'
 
 interface ChoiceGroup {
@@ -14,8 +15,13 @@ interface ChoiceGroup {
 }
 
 const MAX_COMPONENTS = 80
-/** Of the machines within one component, those that changed last are offered. */
+/** Of the machines within one component, only those that changed last are considered. */
 const MAX_WITHIN = 24
+/** Number of offered machines of the shown machine's kind, such as the other agents. */
+const MAX_SIBLINGS = 4
+/** Machines of the plumbing. They are offered only beside one of their kind; a click on a state mark opens any. */
+const INTERNAL = /^(?:client$|observer:|driver:|execdriver:|updates:[^/]*$)/
+const UUID = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/
 
 /** The component that a machine is listed under: its process, or the agent on which it runs. */
 function groupOf(id: string): string {
@@ -34,14 +40,42 @@ export function machineName(words: Words, id: string): string {
   return words.with(MACHINE_TEXTS).t('machine.keptBy', { name, owner: componentName(words, owner) })
 }
 
-/** The machines that exist at a record, and `shown` even if it has ended. */
-export function choicesAt(words: Words, trace: TraceStore, ordinal: number, shown: string): readonly ChoiceGroup[] {
+/** Ids without the names of agents and tasks: `agent-2/executor:web.1` and `agent-1/executor:db.7` are one kind. */
+function kindOf(id: string, agents: ReadonlySet<string>): string {
+  const owner = ownerOf(id) ?? id
+  const inner = id.slice(owner.length).replace(/:.*/s, '')
+  return (agents.has(owner) ? 'agent' : owner.replace(/:.*/s, '')) + inner
+}
+
+/**
+ * One live machine of each kind: that of the shown machine's task or agent, else the one that changed last. `shown` is
+ * offered even if it has ended.
+ */
+function offeredAt(trace: TraceStore, agents: ReadonlySet<string>, ordinal: number, shown: string): readonly string[] {
   const index = stateIndex(trace)
   const components = new Set([...index.components(ordinal, MAX_COMPONENTS), ownerOf(shown) ?? shown])
-  const within = index.within(components, ordinal, MAX_WITHIN)
+  const live = [...new Set([shown, ...components, ...index.within(components, ordinal, MAX_WITHIN)])]
+  const task = UUID.exec(shown)?.[0] ?? shown
+  const agent = live.flatMap((id) => (id.includes(task) ? groupOf(id) : [])).find((group) => agents.has(group))
+  const nearness = (id: string): number =>
+    id === shown ? 3 : id.includes(task) ? 2 : Number(groupOf(id) === agent || id.endsWith(`:${agent}`))
+  const changedAt = (id: string): number => index.at(id, ordinal)?.ordinal ?? -1
+  const nearestFirst = live.toSorted((a, b) => nearness(b) - nearness(a) || changedAt(b) - changedAt(a))
+  return [...groupBy(nearestFirst, (id) => kindOf(id, agents)).values()].flatMap((ids) =>
+    ids[0] === shown ? ids.slice(0, MAX_SIBLINGS) : ids.slice(0, 1).filter((id) => !INTERNAL.test(id)),
+  )
+}
+
+export function choicesAt(
+  words: Words,
+  trace: TraceStore,
+  agents: ReadonlySet<string>,
+  ordinal: number,
+  shown: string,
+): readonly ChoiceGroup[] {
   const groups = new Map<string, { id: string; name: string }[]>()
   const uses = new Map<string, number>()
-  for (const id of new Set([...components, ...within, shown])) {
+  for (const id of offeredAt(trace, agents, ordinal, shown)) {
     const name = machineName(words, id)
     const n = (uses.get(name) ?? 0) + 1
     uses.set(name, n)

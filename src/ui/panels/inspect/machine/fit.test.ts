@@ -1,17 +1,18 @@
 import { en } from '#content/locales/en/index.ts'
-import { makeWords } from '#content/locales/words.ts'
+import { makeWords, type Words } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
-import { type Drawing, drawingOf } from '#derive/charts/drawing.ts'
+import { boxOf, type Drawing, drawingOf } from '#derive/charts/drawing.ts'
 import { contains, NAME_TEXT, overlaps, type Rect, segmentsOf, widthOf, wrapped } from '#derive/charts/geometry.ts'
 import { type ChartTexts, layoutOf, type Size } from '#derive/charts/layout.ts'
+import { markedLines } from '#derive/charts/path.ts'
 import { eventOf, movesFrom } from '#derive/charts/transitions.ts'
 import { chartFrom } from '#sim/components/chartOf.ts'
 import { CLUSTER } from '#sim/components/index.ts'
 import { describe, expect, it } from 'vitest'
 import { chartTexts, eventText, guardText } from './chartTexts.ts'
 
-/** The room of the chart in windows of 1366×768 and 390×844. */
-const LAPTOP = { width: 746, height: 330 }
+/** The size of the chart in windows of 1366×768 and 390×844. */
+const LAPTOP = { width: 654, height: 372 }
 const PHONE = { width: 390, height: 340 }
 const LANGUAGES = [makeWords('en', en), makeWords('zh', zh)]
 const CHARTS = [...CLUSTER.definitions].map(([kind, { machine }]) => chartFrom(kind, machine))
@@ -76,6 +77,18 @@ describe.each(CHARTS)('the chart of $kind', (chart) => {
       }),
     )
     expect(flaws).toEqual([])
+  })
+
+  it('draws every step from the box that it leaves to the box that it enters', () => {
+    const layout = layoutOf(whole, LAPTOP, chartTexts(LANGUAGES[0] as Words, chart))
+    for (const { from, to } of Object.keys(chart.next).flatMap((state) => movesFrom(chart, state))) {
+      const ends = [boxOf(whole, from)?.id, boxOf(whole, to)?.id]
+      if (ends[0] === ends[1]) continue
+      const step = { of: '', before: from, state: to, event: '', ordinal: 0, atMs: 0 }
+      const last = markedLines(chart, whole, layout, [step], () => 'event').find(({ role }) => role === 'last')
+      expect([last?.arrow.from, last?.arrow.to]).toEqual(ends)
+      expect(last?.points.length, `${from}>${to}`).toBeGreaterThan(1)
+    }
   })
 
   it('has words for its events and guards', () => {

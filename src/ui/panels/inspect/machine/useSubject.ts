@@ -4,7 +4,7 @@ import { stateIndex } from '#derive/trace/stateIndex.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { headOf } from '#store/playback/follow.ts'
 import type { Highlight } from '#store/session/highlight.ts'
-import { machineChoice } from '#store/session/machineChoice.ts'
+import { type MachineChoice, machineChoice } from '#store/session/machineChoice.ts'
 import { addedAgents } from '#store/session/scenarioFacts.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { useEffect, useState } from 'react'
@@ -20,6 +20,8 @@ export interface Subject {
   readonly of: string
   /** The record at which its state is shown. */
   readonly ordinal: number
+  /** Whether the chart shows a clicked transition, and the machine is in another state at the cursor. */
+  readonly isPast?: boolean
 }
 
 /** The machine that a record changed; for a message without such an effect so far, its receiver. */
@@ -42,21 +44,25 @@ function highlightedId(trace: TraceStore, { task, agent, owner }: Highlight, ord
   return data.find(({ of }) => own.some((part) => of.includes(part)))?.of ?? owner.framework
 }
 
-/** Forgets the user's choice when another app, task or component is selected, or another scenario opens. */
-function useChoice(): string | null {
+/**
+ * Forgets the user's choice when another app, task or component is selected, or another scenario opens. Releases a
+ * clicked transition when the cursor moves.
+ */
+function useChoice(): Pick<MachineChoice, 'id' | 'pinned'> {
   const { store, highlight } = useApp()
   useEffect(() => {
-    const forget = (): void => machineChoice.setState({ id: null })
+    const forget = (): void => machineChoice.setState({ id: null, pinned: null })
     const stops = [
       highlight.subscribe(forget),
       store.subscribe((now, before) => {
         const isOther = now.selection !== before.selection && now.selection?.kind === 'component'
         if (isOther || now.workspace !== before.workspace) forget()
+        else if (now.cursor !== before.cursor || now.current !== before.current) machineChoice.setState({ pinned: null })
       }),
     ]
     return () => stops.forEach((stop) => stop())
   }, [store, highlight])
-  return useStore(machineChoice).id
+  return { id: useStore(machineChoice, ({ id }) => id), pinned: useStore(machineChoice, ({ pinned }) => pinned) }
 }
 
 /** Without a choice or a selection the chart keeps the machine that it opened with, so that stepping moves nothing. */
@@ -71,7 +77,7 @@ function useOpenedWith(trace: TraceStore, ordinal: number): string {
 export function useSubject(): Subject {
   const { store } = useApp()
   const moment = useMoment()
-  const choice = useChoice()
+  const { id: choice, pinned } = useChoice()
   const highlight = useHighlight()
   const selection = useSession((session) => session.selection)
   useBranch((branch) => branch.revision)
@@ -79,6 +85,10 @@ export function useSubject(): Subject {
   // The cursor stops at the arrival of a message; the chart shows what that arrival does.
   const ordinal = endOfEvent(trace, Math.min(moment.ordinal, trace.count - 1))
   const openedWith = useOpenedWith(trace, ordinal)
+  if (choice !== null && pinned !== null && pinned < trace.count) {
+    const isPast = pinned !== stateIndex(trace).at(choice, ordinal)?.ordinal
+    return { of: choice, ordinal: pinned, isPast }
+  }
   if (choice === FOLLOW) {
     const isRecord = selection?.kind === 'record' && selection.ordinal < trace.count
     const selected = isRecord ? ofRecord(trace, selection.ordinal, ordinal) : null
