@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { CHIP_PX, meets, placedChips, type ChipRequest } from './chips.ts'
 import { ConceptComponents, type Box } from './components.ts'
 import { alongWay, beside, columnsThatFit, conceptLayout, wayBetween, type ConceptLayout } from './layout.ts'
-import { boxStates, flightsOf } from './moment.ts'
-import { DiagramModel } from '../diagram/model.ts'
+import { boxStates, flightsOf, momentDuring } from './moment.ts'
+import { Transcript } from '../panels/transcript.ts'
 import type { Components } from '../diagram/lanes.ts'
 import { CAST, firstApp, Story } from '../trace.fixture.ts'
 import { DEFAULT_VIEW } from '../view.ts'
@@ -186,7 +186,7 @@ describe('labels of messages', () => {
 
 describe('the figure at a moment', () => {
   const story = firstApp(0)
-  const model = new DiagramModel(story.into(), CAST, DEFAULT_VIEW)
+  const model = new Transcript(story.into(), CAST, DEFAULT_VIEW)
   const components = new ConceptComponents(CAST, { columns: 10, expanded: [] })
   const { trace } = model
   const step = (n: number, type: string): number => {
@@ -202,31 +202,16 @@ describe('the figure at a moment', () => {
     expect(arrived).toMatchObject({ step: 7, part: 1, phase: 'delivered', age: 0 })
   })
 
-  it('has the message halfway at half of its time', () => {
-    const from = step(7, 'sent')
-    const mark = model.marks.markOf(from)
-    const end = model.marks.mate.at(mark)
-    const y = (model.axis.y(mark) + model.axis.y(end)) / 2
-    const flying = flightsOf(model, components, model.axis.cursorAt(y)).flights.filter(
-      ({ phase }) => phase === 'flying',
-    )
-    expect(flying.find((flight) => flight.step === 7)?.part).toBeCloseTo(0.5)
+  it('has the message halfway at half of the step that delivers it', () => {
+    const halfway = momentDuring(model, at(step(6, 'delivered')), step(7, 'delivered'), 0.5)
+    const { flights } = flightsOf(model, components, halfway)
+    expect(flights.find((flight) => flight.step === 7)).toMatchObject({ phase: 'flying', part: 0.5 })
   })
 
-  it('shows the messages since the last quiet gap, in paler colours', () => {
+  it('shows the messages that have just arrived in paler colours', () => {
     const ages = flightsOf(model, components, at(step(6, 'delivered'))).flights.map(({ step: n, age }) => [n, age])
     expect(ages).toContainEqual([6, 0])
     expect(ages).toContainEqual([5, 1])
-  })
-
-  it('shows the repetition in place of messages of a folded one', () => {
-    const idle = new DiagramModel(firstApp(6).into(), CAST, DEFAULT_VIEW)
-    const fold = idle.axis.folds[0]
-    if (!fold) throw new Error('nothing folds')
-    const inside = idle.marks.ord.at(fold.firstMark + 2)
-    const found = flightsOf(idle, components, { ordinal: inside, at: idle.trace.at[inside] as number })
-    expect(found.flights).toEqual([])
-    expect(found.folded?.looks.map(({ name }) => name)).toEqual(['ResourceOffersMessage', 'DECLINE'])
   })
 
   it('drops a lost message on its path', () => {
@@ -234,13 +219,13 @@ describe('the figure at a moment', () => {
     lost.state('master', 'running')
     lost.wait(2)
     const ordinal = lost.lose('driver:marathon', 'master', 'ACCEPT')
-    const broken = new DiagramModel(lost.into(), CAST, DEFAULT_VIEW)
+    const broken = new Transcript(lost.into(), CAST, DEFAULT_VIEW)
     const { flights } = flightsOf(broken, components, { ordinal, at: 2 })
     expect(flights).toMatchObject([{ phase: 'lost', part: 0.6, from: { id: 'marathon' } }])
   })
 
   it('has the state of each box', () => {
-    const of = (ordinal: number, id: string) => boxStates(model, components, ordinal).find(({ box }) => box.id === id)
+    const of = (ordinal: number, id: string) => boxStates(trace, components, ordinal).find(({ box }) => box.id === id)
     const end = trace.count - 1
     expect(of(0, 'executor@agent-1')).toMatchObject({ state: null, alive: 0 })
     expect(of(end, 'executor@agent-1')).toMatchObject({ state: 'running', alive: 1, newest: 'executor:t1@agent-1' })

@@ -1,19 +1,17 @@
 /** State of the concept figure at a moment: the state of each box, and the messages in flight between boxes. */
 import type { TaskPoint } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
-import { FOLDED, GAP, type Fold } from '../diagram/axis.ts'
 import { cpusOf } from '../trace/agentCpus.ts'
 import type { Box, ConceptComponents } from './components.ts'
 import { executionsOf } from '../trace/executions.ts'
-import type { Phase } from '../diagram/geometry.ts'
-import { DELIVERED, LOST, SENT } from '../diagram/marks.ts'
 import type { MessageLook } from '../diagram/messages.ts'
-import type { DiagramModel } from '../diagram/model.ts'
+import { Holdings } from '../diagram/holdings.ts'
+import type { Transcript } from '../panels/transcript.ts'
+import { perTrace } from '../trace/perTrace.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import type { Cursor } from '../view.ts'
 
 export interface Flight {
-  readonly key: number
   /** Ordinal of the `sent` record. */
   readonly sent: number
   readonly look: MessageLook
@@ -23,7 +21,7 @@ export interface Flight {
   readonly to: Box
   /** Travelled fraction of the path, 0..1; 1 if delivered, the position of the loss if lost. */
   readonly part: number
-  readonly phase: Phase
+  readonly phase: 'flying' | 'delivered' | 'lost'
   /** 0 for a message in flight or just arrived; 1, 2 for earlier ones. */
   readonly age: number
 }
@@ -32,8 +30,6 @@ export interface Flights {
   readonly flights: readonly Flight[]
   /** Number of further messages in flight that are not listed. */
   readonly more: number
-  /** Folded repetition at the cursor and the number of its past exchanges; null if there is none. */
-  readonly folded: { readonly fold: Fold; readonly done: number; readonly looks: readonly MessageLook[] } | null
 }
 
 /** Maximum number of messages in flight that can be distinguished. */
@@ -42,79 +38,63 @@ const MAX_FLYING = 14
 const MAX_ARRIVED = 3
 const LOST_PART = 0.6
 
-export function flightsOf(model: DiagramModel, components: ConceptComponents, cursor: Cursor): Flights {
-  const { axis, marks } = model
-  const nowMark = axis.markAtCursor(cursor)
-  const nowY = axis.yOf(cursor)
-  if (axis.segment.at(nowMark) === FOLDED) return { flights: [], more: 0, folded: foldedAt(model, nowMark) }
-  const starts: number[] = []
-  marks.spanning(nowMark + 1, (start) => {
-    if (axis.segment.at(start) !== FOLDED && marks.kind.at(start) === SENT) starts.push(start)
-  })
-  const flying = starts.slice(-MAX_FLYING).flatMap((start) => {
-    const end = marks.mate.at(start)
-    const y0 = axis.y(start)
-    const y1 = end < 0 ? y0 : axis.y(end)
-    const part = y1 <= y0 ? 0 : Math.min(1, Math.max(0, (nowY - y0) / (y1 - y0)))
-    return flightOf(model, components, start, { part, phase: 'flying', age: 0 })
-  })
-  return {
-    flights: [...arrivedBefore(model, components, nowMark), ...flying],
-    more: Math.max(0, starts.length - MAX_FLYING),
-    folded: null,
-  }
+/** An arrived message is no longer drawn after this time, unless it is the newest. */
+const RECENT_MS = 200
+/** Number of rows before the cursor that are searched for messages in flight. */
+const MAX_LOOK = 2000
+
+/** The `sent` records of the last messages up to a record, oldest first. */
+function sentUntil(transcript: Transcript, ordinal: number): readonly number[] {
+  const end = transcript.rowAt(ordinal) + 1
+  const from = Math.max(0, end - MAX_LOOK)
+  const rows = Array.from({ length: end - from }, (_, k) => transcript.ordinals.at(from + k))
+  return rows.filter((row) => transcript.trace.typeOf(row) === 'sent')
 }
 
-/** Messages that arrived or were lost since the last quiet gap, newest last. */
-function arrivedBefore(model: DiagramModel, components: ConceptComponents, nowMark: number): Flight[] {
-  const { axis, marks } = model
-  const found: Flight[] = []
-  // The last message is highlighted until something else happens.
-  const since = marks.mate.at(nowMark) >= 0 && marks.kind.at(nowMark) !== SENT ? 0 : 1
-  for (let k = nowMark; k > 0 && found.length < MAX_ARRIVED; k -= 1) {
-    const kind = marks.kind.at(k)
-    const start = marks.mate.at(k)
-    if ((kind === DELIVERED || kind === LOST) && start >= 0) {
-      const phase = kind === LOST ? 'lost' : 'delivered'
-      const part = kind === LOST ? LOST_PART : 1
-      found.unshift(...flightOf(model, components, k, { part, phase, age: found.length + since }))
-    }
-    if (axis.segment.at(k) === GAP || axis.segment.at(k) === FOLDED) break
-  }
-  return found
+export function flightsOf(transcript: Transcript, components: ConceptComponents, cursor: Cursor): Flights {
+  const { trace } = transcript
+  const endOf = (sent: number): number => ((trace.fate[sent] as number) < 0 ? Infinity : (trace.fate[sent] as number))
+  const endMs = (sent: number): number => trace.at[endOf(sent)] ?? Infinity
+  const messages = sentUntil(transcript, cursor.ordinal)
+  const underWay = messages.filter((sent) => endOf(sent) > cursor.ordinal)
+  const flying = underWay.slice(-MAX_FLYING).flatMap((sent) => {
+    const sentMs = trace.at[sent] as number
+    const part = Math.min(1, (cursor.at - sentMs) / (endMs(sent) - sentMs)) || 0
+    return flightOf(transcript, components, { sent, part, phase: 'flying', age: 0 })
+  })
+  const newestFirst = messages.filter((sent) => endOf(sent) <= cursor.ordinal).sort((a, b) => endOf(b) - endOf(a))
+  const arrived = newestFirst.slice(0, MAX_ARRIVED).flatMap((sent, age) => {
+    if (age > 0 && cursor.at - endMs(sent) > RECENT_MS) return []
+    const isLost = trace.typeOf(endOf(sent)) === 'lost'
+    const phase = isLost ? 'lost' : 'delivered'
+    return flightOf(transcript, components, { sent, part: isLost ? LOST_PART : 1, phase, age })
+  })
+  return { flights: [...arrived.toReversed(), ...flying], more: Math.max(0, underWay.length - MAX_FLYING) }
 }
 
-/** `mark`: of the sending for a message in flight, else of its end. */
+/**
+ * The moment at a fraction of a step from the cursor to the record `stop`. The pause before the step's first message
+ * is skipped, so that the whole step shows motion.
+ */
+export function momentDuring(transcript: Transcript, cursor: Cursor, stop: number, part: number): Cursor {
+  const { trace } = transcript
+  const arrives = (sent: number): boolean => (trace.fate[sent] as number) > cursor.ordinal && (trace.fate[sent] as number) <= stop
+  const fromMs = Math.max(cursor.at, trace.at[sentUntil(transcript, stop).find(arrives) ?? stop] as number)
+  const at = fromMs + part * ((trace.at[stop] as number) - fromMs)
+  return { ordinal: Math.max(cursor.ordinal, Math.min(stop, trace.ordinalAt(at))), at }
+}
+
+/** Empty if an end of the message has no box. */
 function flightOf(
-  model: DiagramModel,
+  { trace, looks }: Transcript,
   components: ConceptComponents,
-  mark: number,
-  progress: Pick<Flight, 'part' | 'phase' | 'age'>,
+  progress: Pick<Flight, 'sent' | 'part' | 'phase' | 'age'>,
 ): Flight[] {
-  const { trace, marks, looks } = model
-  const sent = marks.message.at(mark)
+  const { sent } = progress
   const [from, to] = [trace.text(trace.from[sent] as number), trace.text(trace.to[sent] as number)]
-  const executions = executionsOf(trace)
-  const agentOfTask = (task: string): string | null => executions.agentOfTask(task)
+  const agentOfTask = (task: string): string | null => executionsOf(trace).agentOfTask(task)
   const [a, b] = [components.boxOf(from, to, agentOfTask), components.boxOf(to, from, agentOfTask)]
-  if (!a || !b) return []
-  const look = looks.at(sent)
-  return [{ key: mark, sent, look, step: trace.stepOf(sent), from: a, to: b, ...progress }]
-}
-
-function foldedAt(model: DiagramModel, mark: number): Flights['folded'] {
-  const { axis, marks, looks } = model
-  const fold = axis.foldAt(mark)
-  if (!fold) return null
-  const found: MessageLook[] = []
-  const until = Math.min(fold.endMark, fold.firstMark + Math.ceil(fold.marksPerTime))
-  for (let k = fold.firstMark; k < until; k += 1) {
-    if (marks.kind.at(k) !== SENT) continue
-    const look = looks.at(marks.message.at(k))
-    if (!found.includes(look)) found.push(look)
-  }
-  const done = Math.min(fold.times, Math.floor((mark + 1 - fold.firstMark) / fold.marksPerTime))
-  return { fold, done, looks: found }
+  return a && b ? [{ look: looks.at(sent), step: trace.stepOf(sent), from: a, to: b, ...progress }] : []
 }
 
 export interface BoxState {
@@ -136,12 +116,14 @@ export interface BoxState {
 
 const NOTHING = { state: null, taskState: null, alive: 0, newest: null, cpus: null, waiting: 0, offers: 0 } as const
 
-export function boxStates(model: DiagramModel, components: ConceptComponents, ordinal: number): BoxState[] {
-  return components.boxes.map((box) => boxState(model, box, ordinal))
+const holdingsOf = perTrace((trace) => new Holdings(trace))
+
+export function boxStates(trace: TraceStore, components: ConceptComponents, ordinal: number): BoxState[] {
+  return components.boxes.map((box) => boxState(trace, box, ordinal))
 }
 
-function boxState(model: DiagramModel, box: Box, ordinal: number): BoxState {
-  const { trace, holdings } = model
+function boxState(trace: TraceStore, box: Box, ordinal: number): BoxState {
+  const holdings = holdingsOf(trace)
   const nothing = { ...NOTHING, box }
   if (box.role === 'task') return taskState(trace, box, ordinal)
   if (box.role === 'executor') return executorState(trace, box, ordinal)
@@ -154,10 +136,10 @@ function boxState(model: DiagramModel, box: Box, ordinal: number): BoxState {
     const cpus = cpusOf(trace, box.component, ordinal)
     return { ...shared, cpus, waiting: holdings.updatesWaiting(box.component, ordinal) }
   }
-  return box.role === 'master' ? { ...shared, offers: offersOut(model, ordinal) } : shared
+  return box.role === 'master' ? { ...shared, offers: offersOut(holdings, ordinal) } : shared
 }
 
-function offersOut({ holdings }: DiagramModel, ordinal: number): number {
+function offersOut(holdings: Holdings, ordinal: number): number {
   let out = 0
   holdings.offers.all.overlapping(ordinal, ordinal, (_, __, end) => {
     if (end > ordinal) out += 1

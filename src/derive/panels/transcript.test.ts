@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { DiagramModel } from '../diagram/model.ts'
 import { CAST, Story } from '../trace.fixture.ts'
-import { markdownTable, rowWindow, scrollTo, transcriptOf } from './transcript.ts'
+import { markdownTable, rowWindow, scrollTo, Transcript } from './transcript.ts'
 import { DEFAULT_VIEW } from '../view.ts'
 
 function aRun() {
@@ -15,8 +14,7 @@ function aRun() {
 }
 
 function transcript(depth: 1 | 2 | 3) {
-  const model = new DiagramModel(aRun().into(), CAST, { ...DEFAULT_VIEW, depth })
-  const table = transcriptOf(model)
+  const table = new Transcript(aRun().into(), CAST, { ...DEFAULT_VIEW, depth })
   return { table, rows: Array.from({ length: table.length }, (_, k) => table.row(k)) }
 }
 

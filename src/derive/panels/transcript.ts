@@ -1,10 +1,11 @@
-/** The run as a table with a row for each event that the view shows, in order. Extended with the diagram's marks. */
-import { getOrAdd } from '#base/collections.ts'
+/** The run as a table with a row for each event at a depth, in order of sending. Extended with the trace. */
+import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { type Components, componentsOf, isShown, LaneRegistry } from '../diagram/lanes.ts'
+import { MessageLooks } from '../diagram/messages.ts'
 import { IntColumn } from '../trace/columns.ts'
-import { ACTION, ALLOCATION, ENDED, EXITED, SENT, STUB, type Marks } from '../diagram/marks.ts'
-import type { DiagramModel } from '../diagram/model.ts'
+import type { ViewOptions } from '../view.ts'
 
 export interface TranscriptRow {
   readonly ordinal: number
@@ -21,29 +22,39 @@ export interface TranscriptRow {
   readonly isLost: boolean
 }
 
-const ROW_KINDS: ReadonlySet<number> = new Set([SENT, STUB, ALLOCATION, EXITED, ACTION, ENDED])
-
 /** Ordinals of the rows of one view, ascending. */
 export class Transcript {
   readonly ordinals = new IntColumn()
+  readonly trace: TraceStore
+  readonly lanes: LaneRegistry
+  readonly looks: MessageLooks
   private read = 0
-  private readonly model: DiagramModel
 
-  constructor(model: DiagramModel) {
-    this.model = model
+  constructor(trace: TraceStore, components: Components, view: ViewOptions) {
+    this.trace = trace
+    this.lanes = new LaneRegistry(components, view)
+    this.looks = new MessageLooks(trace, this.lanes)
+    this.grow()
   }
 
   get length(): number {
     return this.ordinals.length
   }
 
-  /** Reads the new marks. */
+  /** Reads the new records. */
   grow(): void {
-    const { marks } = this.model
-    for (let k = this.read; k < marks.length; k += 1) {
-      if (ROW_KINDS.has(marks.kind.at(k))) this.ordinals.push(marks.ord.at(k))
-    }
-    this.read = marks.length
+    for (; this.read < this.trace.count; this.read += 1) if (this.isRow(this.read)) this.ordinals.push(this.read)
+  }
+
+  private isRow(i: number): boolean {
+    const { trace, lanes } = this
+    const type = trace.type[i]
+    if (type === RECORD.allocation) return lanes.laneOf('allocator').role === 'allocator'
+    if (type !== RECORD.sent && type !== RECORD.exited)
+      return type === RECORD.action || type === RECORD.broken || type === RECORD.halted
+    const from = lanes.laneOfNumber(trace, trace.from[i] as number)
+    const to = lanes.laneOfNumber(trace, trace.to[i] as number)
+    return !from.hidden && isShown(lanes.view, type === RECORD.sent ? lanes.depthOf(trace, i) : 2, from, to)
   }
 
   /** Index of the last row at or before a record, or -1. */
@@ -52,7 +63,7 @@ export class Transcript {
   }
 
   row(k: number): TranscriptRow {
-    const { trace, lanes } = this.model
+    const { trace, lanes } = this
     const ordinal = this.ordinals.at(k)
     const type = trace.typeOf(ordinal)
     const isMessage = type === 'sent'
@@ -80,13 +91,18 @@ function endOf(trace: TraceStore, sent: number): { at: number; isLost: boolean }
   return Number.isNaN(due) ? null : { at: due, isLost: false }
 }
 
-const KNOWN = new WeakMap<Marks, Transcript>()
+const KNOWN = new WeakMap<TraceStore, { key: string; scenario: Scenario; transcript: Transcript }>()
 
-/** Memoized transcript of a model, extended with new records. */
-export function transcriptOf(model: DiagramModel): Transcript {
-  const known = getOrAdd(KNOWN, model.marks, () => new Transcript(model))
-  known.grow()
-  return known
+/** The transcript of a run in a view. The last one of each trace is memoized, and extended with new records. */
+export function transcriptOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): Transcript {
+  const key = JSON.stringify([trace.cuts, view.depth, view.hidden, view.folded, view.dialect])
+  let known = KNOWN.get(trace)
+  if (known?.key !== key || known.scenario !== scenario) {
+    known = { key, scenario, transcript: new Transcript(trace, componentsOf(scenario), view) }
+    KNOWN.set(trace, known)
+  }
+  known.transcript.grow()
+  return known.transcript
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Commands for comparing two branches. */
 import type { App } from '../app.ts'
 import { type Command, inGroup } from './command.ts'
-import { comparedBranch, compareWith, comparing, counterpartOf } from '../compare/comparing.ts'
+import { comparedBranch, compareWith, comparing, counterpartOf, startComparison } from '../compare/comparing.ts'
 
 function isOpen({ store }: App): boolean {
   return comparedBranch(store.getState(), comparing.getState().with) !== null
@@ -15,8 +15,8 @@ export function isSingleRun(app: App): boolean {
 function toggle(app: App): void {
   const session = app.store.getState()
   const other = isOpen(app) ? null : counterpartOf(session)
-  if (other !== null) app.intents.setPlaying(false)
-  compareWith(other)
+  if (other === null) compareWith(null)
+  else startComparison(app, other)
   if (!isOpen(app) && session.order.length < 2)
     app.intents.notify({ key: 'notice.onlyBranch', params: {}, tone: 'info' })
 }

@@ -9,6 +9,8 @@ export interface Comparing {
   readonly with: string | null
   /** The side that is shown on a phone. */
   readonly side: 'left' | 'right'
+  /** Whether the cursor is still to move to the outcomes. A comparison from a link stays at the link's moment. */
+  readonly seeksOutcome: boolean
   /** Moves to the next (1) or previous (-1) difference; null outside comparison mode. */
   readonly go: ((by: 1 | -1) => void) | null
   /** Clears the selection of the right side; returns whether there was one. */
@@ -23,6 +25,7 @@ export interface Comparing {
 export const comparing = createStore<Comparing>(() => ({
   with: null,
   side: 'left',
+  seeksOutcome: false,
   go: null,
   unselect: null,
   acting: null,
@@ -41,7 +44,13 @@ export function counterpartOf(session: Session): string | null {
 }
 
 export function compareWith(id: string | null): void {
-  comparing.setState({ with: id, side: 'left' })
+  comparing.setState({ with: id, side: 'left', seeksOutcome: false })
+}
+
+/** Opens a comparison at the user's request. The cursor then moves on to the outcomes of both runs. */
+export function startComparison({ intents }: App, id: string): void {
+  intents.setPlaying(false)
+  comparing.setState({ with: id, side: 'left', seeksOutcome: true })
 }
 
 /** Returns `id` if that branch still exists and is not the current one, else null. */

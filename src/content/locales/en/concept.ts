@@ -21,7 +21,6 @@ export default {
   'concept.wire.executorApi': 'Executor API',
   'concept.wire.internalApi': 'Internal API',
   'concept.more': { one: '{count} more message is in flight.', other: '{count} more messages are in flight.' },
-  'concept.folded': '{list}, repeating: {done} of {times} times.',
   'concept.fold': 'Group the others again',
   'concept.note':
     'The DC/OS figure labels a Docker container’s executor “CMD Executor”; with the Docker containerizer of Mesos it is the docker executor.',

@@ -20,7 +20,6 @@ export default {
   'concept.wire.executorApi': '执行器 API',
   'concept.wire.internalApi': '内部 API',
   'concept.more': '另有 {count} 条消息在途。',
-  'concept.folded': '{list}，反复进行：第 {done} 次，共 {times} 次。',
   'concept.fold': '重新合并其余各项',
   'concept.note':
     'DC/OS 的示意图把 Docker 容器的助手称作“CMD Executor”；使用 Mesos 的 Docker containerizer 时，它其实是 docker 执行器。',

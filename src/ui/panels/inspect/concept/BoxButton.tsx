@@ -2,9 +2,9 @@
 import type { Rect } from '#derive/concept/layout.ts'
 import type { BoxState } from '#derive/concept/moment.ts'
 import type { CSSProperties, ReactNode } from 'react'
-import tones from '../../../diagram/tones.module.css'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import styles from './concept.module.css'
+import tones from './tones.module.css'
 import { boxDetail, boxLabel, DETAIL_PX, boxName, boxText, type Naming } from './words.ts'
 
 interface BoxProps {

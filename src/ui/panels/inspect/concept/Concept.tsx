@@ -6,12 +6,13 @@ import { CONCEPT_TEXTS } from '#content/locales/features/concept.ts'
 import { must } from '#base/assert.ts'
 import { ConceptComponents } from '#derive/concept/components.ts'
 import { columnsThatFit, conceptLayout, type ConceptLayout } from '#derive/concept/layout.ts'
-import { type BoxState, boxStates, type Flight, flightsOf } from '#derive/concept/moment.ts'
+import { type BoxState, boxStates, type Flight, flightsOf, momentDuring } from '#derive/concept/moment.ts'
 import { componentsOf } from '#derive/diagram/lanes.ts'
+import { transcriptOf } from '#derive/panels/transcript.ts'
 import { runCommand } from '#store/commands/commands.ts'
-import { modelOf } from '#store/commands/playCommands.ts'
 import { headOf } from '#store/playback/follow.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
+import { timer, type Timer } from 'd3'
 import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { useSize } from '../../../widgets/useSize.ts'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
@@ -55,7 +56,7 @@ export function Concept(): ReactNode {
   const { trace } = currentBranch(session)
   const ordinal = Math.min(moment.ordinal, session.cursor.ordinal)
   const naming: Naming = { words, scenario, docker: dockerTasks(trace, ordinal) }
-  const states = boxStates(modelOf(session), components, ordinal)
+  const states = boxStates(trace, components, ordinal)
   const { group, chips } = useMoving({ components, layout, naming })
   const choose = (state: BoxState): void => {
     const { role } = state.box
@@ -99,16 +100,13 @@ export function Concept(): ReactNode {
   )
 }
 
-/** Notes below the figure about its folded and hidden parts. */
+/** Notes below the figure about what it leaves out. */
 function Now({ naming: { words, docker }, components }: Omit<Moving, 'layout'>): ReactNode {
   const session = useApp().store.getState()
-  const { folded, more } = flightsOf(modelOf(session), components, session.cursor)
-  const list = folded?.looks.map((look) => messageText(words, look, session.view.dialect)).join(' → ') ?? ''
+  const { trace, scenario } = currentBranch(session)
+  const { more } = flightsOf(transcriptOf(trace, scenario, session.view), components, session.cursor)
   return (
     <div className={styles.now}>
-      {folded ? (
-        <small>{words.t('concept.folded', { list, done: folded.done, times: folded.fold.times })}</small>
-      ) : null}
       {more > 0 ? <small>{words.t('concept.more', { count: more })}</small> : null}
       {docker.size > 0 ? <small>{words.t('concept.note')}</small> : null}
     </div>
@@ -135,13 +133,15 @@ interface Moving {
   readonly naming: Naming
 }
 
-/** Draws the moving messages, without React, whenever the cursor or the data changes. */
+/** Draws the moving messages, without React, whenever the cursor or the data changes and while a step is played. */
 function useMoving(moving: Moving) {
   const app = useApp()
   const group = useRef<SVGGElement>(null)
   const chips = useRef<HTMLElement>(null)
   const drawing = useRef<ConceptDrawing>(null)
-  const { store, intents } = app
+  const latest = useRef(moving)
+  const redraw = useRef<() => void>(null)
+  const { store, intents, playback } = app
   useLayoutEffect(() => {
     const made = new ConceptDrawing(
       must(group.current, 'the group is mounted'),
@@ -157,19 +157,47 @@ function useMoving(moving: Moving) {
     }
   }, [intents])
   useLayoutEffect(() => {
-    const draw = (): void => paint(drawing.current, moving, store.getState())
-    draw()
-    return store.subscribe(draw)
+    latest.current = moving
+    redraw.current?.()
   })
+  useLayoutEffect(() => {
+    let step: StepUnderWay | null = null
+    let animation: Timer | undefined
+    const draw = (): void => paint(drawing.current, latest.current, store.getState(), step)
+    const stopFlights = playback.pace.subscribe(({ flight }, before) => {
+      if (flight === before.flight) return
+      animation?.stop()
+      step = null
+      if (!flight) return draw()
+      animation = timer((elapsedMs) => {
+        step = { stop: flight.stop.ordinal, part: Math.min(1, elapsedMs / flight.durationMs) }
+        draw()
+      })
+    })
+    const stopSession = store.subscribe(draw)
+    redraw.current = draw
+    draw()
+    return () => {
+      animation?.stop()
+      stopFlights()
+      stopSession()
+    }
+  }, [store, playback])
   return { group, chips }
 }
 
-function paint(drawing: ConceptDrawing | null, { components, layout, naming }: Moving, session: Session): void {
+/** A step that is being played: the record at which it ends, and how far it is, 0 to 1. */
+interface StepUnderWay {
+  readonly stop: number
+  readonly part: number
+}
+
+function paint(drawing: ConceptDrawing | null, { components, layout, naming }: Moving, session: Session, step: StepUnderWay | null): void {
   if (!drawing || layout.width === 0 || session.order.length === 0) return
   const { selection, view, cursor } = session
-  const model = modelOf(session)
-  const { flights } = flightsOf(model, components, cursor)
-  const { trace } = model
+  const { trace, scenario } = currentBranch(session)
+  const transcript = transcriptOf(trace, scenario, view)
+  const { flights } = flightsOf(transcript, components, step ? momentDuring(transcript, cursor, step.stop, step.part) : cursor)
   const chosen =
     selection?.kind === 'record' && selection.ordinal < trace.count ? headOf(trace, selection.ordinal) : null
   const label = ({ look }: Flight): string => messageText(naming.words, look, view.dialect)

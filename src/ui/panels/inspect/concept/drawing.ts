@@ -5,12 +5,11 @@
 import { placedChips, type Chip, type ChipRequest } from '#derive/concept/chips.ts'
 import { alongWay, obstacles, wayBetween, type Along, type ConceptLayout, type XY } from '#derive/concept/layout.ts'
 import type { Flight } from '#derive/concept/moment.ts'
+import { select, type Selection } from 'd3'
 import { widthsIn, type WidthOf } from '../../../widgets/textWidth.ts'
-import { Pen, short } from '../../../diagram/draw/pen.ts'
-import { Pool, type Pooled } from '../../../diagram/draw/pool.ts'
-import { crossAt, FILLED, headPath } from '../../../diagram/draw/shapes.ts'
-import tones from '../../../diagram/tones.module.css'
 import styles from './concept.module.css'
+import { crossAt, FILLED, headPath } from './heads.ts'
+import tones from './tones.module.css'
 
 export interface Picture {
   readonly layout: ConceptLayout
@@ -28,33 +27,15 @@ interface Drawn {
   readonly at: Along
 }
 
-class FlightNode implements Pooled {
-  readonly root: Pen
-  readonly band: Pen
-  readonly rest: Pen
-  readonly line: Pen
-  readonly head: Pen
-  seen = 0
-
-  constructor(parent: Pen) {
-    this.root = parent.add('g')
-    this.band = this.root.add('path', styles.band)
-    this.rest = this.root.add('path', styles.rest)
-    this.line = this.root.add('path', styles.line)
-    this.head = this.root.add('path', styles.head)
-  }
-}
-
 export class ConceptDrawing {
-  private readonly pool: Pool<FlightNode>
+  private readonly group: SVGGElement
   private readonly chips: HTMLElement
   private readonly buttons = new Map<number, HTMLButtonElement>()
   private readonly widthOf: WidthOf
   private readonly onSelect: (sent: number) => void
 
   constructor(group: SVGGElement, chips: HTMLElement, onSelect: (sent: number) => void) {
-    const root = new Pen(group).add('g')
-    this.pool = new Pool(() => new FlightNode(root))
+    this.group = group
     this.chips = chips
     this.onSelect = onSelect
     this.widthOf = widthsIn('500 12px')
@@ -66,11 +47,7 @@ export class ConceptDrawing {
       const way = wayBetween(layout, flight.from, flight.to)
       return { flight, way, at: alongWay(way, flight.part) }
     })
-    this.pool.draw(
-      drawn,
-      ({ flight }) => flight.key,
-      (node, item) => putFlight(node, item, picture.selected === item.flight.sent),
-    )
+    drawFlights(select(this.group), drawn, picture.selected)
     this.drawChips(drawn, picture)
   }
 
@@ -87,7 +64,7 @@ export class ConceptDrawing {
     const labelled = layout.narrow ? byRank.filter(({ flight }) => flight.age === 0) : byRank
     const requests = labelled.map((item) => this.requestOf(item, picture))
     const placed = placedChips(requests, { width: layout.width, height: layout.height, boxes: obstacles(layout) })
-    const byKey = new Map(drawn.map((item) => [item.flight.key, item.flight]))
+    const byKey = new Map(drawn.map((item) => [item.flight.sent, item.flight]))
     for (const [key, button] of this.buttons) {
       if (placed.some((chip) => chip.key === key)) continue
       button.remove()
@@ -101,7 +78,7 @@ export class ConceptDrawing {
     const { x, y, ux, uy } = alongWay(way, 0.2 + 0.6 * flight.part)
     const step = flight.step > 0 ? this.widthOf(String(flight.step)) + 5 : 0
     const width = Math.ceil(this.widthOf(label(flight)) + step + 20)
-    const shared = { key: flight.key, width, modest: flight.age > 0 }
+    const shared = { key: flight.sent, width, modest: flight.age > 0 }
     return at.done.length > 2 ? { ...shared, x: at.x, y: at.y, ux: at.ux, uy: at.uy } : { ...shared, x, y, ux, uy }
   }
 
@@ -135,16 +112,34 @@ function write(element: HTMLElement, text: string): void {
   if (element.textContent !== text) element.textContent = text
 }
 
-function putFlight(node: FlightNode, { flight, way, at }: Drawn, selected: boolean): void {
-  const lost = flight.phase === 'lost'
-  node.root.attr('class', `${styles.flight} ${tones[flight.look.kind]}`).attr('data-age', flight.age)
-  node.root.attr('data-phase', flight.phase)
-  node.band.shown(selected).attr('d', path(way))
-  node.rest.shown(flight.phase !== 'delivered').attr('d', path(way))
-  node.line.attr('d', path(at.done))
+type Group = Selection<SVGGElement, unknown, null, undefined>
+
+/** The paths of one message: a band if it is selected, the way ahead, the way so far, and the head. */
+function pathsOf({ flight, way, at }: Drawn, selected: number | null) {
+  const isLost = flight.phase === 'lost'
   const { glyph } = flight.look
-  node.head.attr('d', lost ? crossAt(at.x, at.y) : headPath(glyph, at))
-  node.head.attr('data-hollow', lost || !FILLED.has(glyph) ? '' : null)
+  return [
+    { part: styles.band, d: flight.sent === selected ? path(way) : null },
+    { part: styles.rest, d: flight.phase === 'delivered' ? null : path(way) },
+    { part: styles.line, d: path(at.done) },
+    { part: styles.head, d: isLost ? crossAt(at) : headPath(glyph, at), isHollow: isLost || !FILLED.has(glyph) },
+  ]
+}
+
+function drawFlights(group: Group, drawn: readonly Drawn[], selected: number | null): void {
+  group
+    .selectAll<SVGGElement, Drawn>('g')
+    .data(drawn, ({ flight }) => flight.sent)
+    .join('g')
+    .attr('class', ({ flight }) => `${styles.flight} ${tones[flight.look.kind]}`)
+    .attr('data-age', ({ flight }) => flight.age)
+    .attr('data-phase', ({ flight }) => flight.phase)
+    .selectAll('path')
+    .data((item) => pathsOf(item, selected))
+    .join('path')
+    .attr('class', ({ part }) => part ?? null)
+    .attr('d', ({ d }) => d)
+    .attr('data-hollow', ({ isHollow }) => (isHollow ? '' : null))
 }
 
 const CORNER_PX = 9
@@ -153,16 +148,16 @@ const CORNER_PX = 9
 export function path(points: readonly XY[]): string {
   const [first] = points
   if (!first) return ''
-  let d = `M${short(first.x)} ${short(first.y)}`
+  let d = `M${first.x} ${first.y}`
   for (let i = 1; i < points.length; i += 1) {
     const [before, corner, after] = [points[i - 1] as XY, points[i] as XY, points[i + 1]]
     const [inside, room] = towards(corner, before, CORNER_PX)
     if (!after || room < 1) {
-      d += `L${short(corner.x)} ${short(corner.y)}`
+      d += `L${corner.x} ${corner.y}`
       continue
     }
     const [out] = towards(corner, after, CORNER_PX)
-    d += `L${short(inside.x)} ${short(inside.y)}Q${short(corner.x)} ${short(corner.y)} ${short(out.x)} ${short(out.y)}`
+    d += `L${inside.x} ${inside.y}Q${corner.x} ${corner.y} ${out.x} ${out.y}`
   }
   return d
 }

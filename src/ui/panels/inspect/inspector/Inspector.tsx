@@ -1,10 +1,7 @@
-/** Details of the selected record, or of the one at the cursor: sentence, reason, states, fields, JSON, source. */
+/** Details of the selected record, or of the row at the cursor: sentence, states, fields, cause, source, JSON. */
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
-import type { MessageLook } from '#derive/diagram/messages.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
-import { CROSS, FILLED, headPath } from '../../../diagram/draw/shapes.ts'
-import tones from '../../../diagram/tones.module.css'
 import { CommandButton, IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
 import { useMoment } from '../../../widgets/moment.ts'
@@ -12,26 +9,12 @@ import { componentName } from '../../../widgets/names.ts'
 import { CloseButton, type Closing } from '../../../widgets/CloseButton.tsx'
 import { ComponentDetails } from './ComponentDetails.tsx'
 import { Fields, Json } from './Fields.tsx'
-import { inspectedAt, type Inspected } from './inspected.ts'
+import { inspectedAt, type Inspected, type Named } from './inspected.ts'
 import styles from './inspector.module.css'
 import { ReasonOf } from './Reason.tsx'
 import { Receipt } from './Receipt.tsx'
 import { sentenceOf, titleOf } from '../../../wording/sentence.ts'
 import { States } from './States.tsx'
-
-const TIP = { x: 7, y: 0, ux: 1, uy: 0 }
-
-/** The head of a message's arrow as in the diagram, which shows the kind by its shape and colour. */
-function Glyph({ look, lost }: { readonly look: MessageLook; readonly lost: boolean }): ReactNode {
-  return (
-    <svg className={`${styles.glyph} ${tones[lost ? 'fault' : look.kind]}`} viewBox="-9 -9 18 18" aria-hidden="true">
-      <path
-        d={lost ? CROSS : headPath(look.glyph, TIP, look.glyph === 'crossed' ? 0.85 : 1)}
-        className={!lost && FILLED.has(look.glyph) ? styles.full : styles.hollow}
-      />
-    </svg>
-  )
-}
 
 function Head({ found, closes }: { readonly found: Inspected } & Closing): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
@@ -39,7 +22,6 @@ function Head({ found, closes }: { readonly found: Inspected } & Closing): React
   const { t } = words
   return (
     <header className={styles.head}>
-      {found.look ? <Glyph look={found.look} lost={found.lost !== null} /> : null}
       <h2 className={styles.title}>{titleOf({ words, ...found })}</h2>
       <span className={styles.number}>#{found.record.i + 1}</span>
       <span className={styles.space} />
@@ -59,17 +41,21 @@ function Head({ found, closes }: { readonly found: Inspected } & Closing): React
 function Meta({ found }: { readonly found: Inspected }): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
   const { t, seconds, duration } = words
-  const { record, endedAt, lost, standsFor } = found
+  const { record, endedAt, lost, droppedByMs, standsFor } = found
   const nameOf = (id: string): string => componentName(words, standsFor(id))
   if (record.type !== 'sent') return <p className={styles.meta}>{t('inspector.at', { s: seconds(record.at) })}</p>
   return (
     <p className={styles.meta}>
-      <span>{t('inspector.way', { from: nameOf(record.from), to: nameOf(record.to) })}</span>
-      <span>{t('inspector.sent', { s: seconds(record.at) })}</span>
-      {endedAt === null ? null : (
-        <span>{t(lost === null ? 'inspector.arrived' : 'inspector.lostAt', { s: seconds(endedAt) })}</span>
+      <code className={styles.name}>{record.name}</code>
+      <span>{t('inspector.sent', { from: nameOf(record.from), to: nameOf(record.to), s: seconds(record.at) })}</span>
+      {endedAt === null || lost !== null ? null : (
+        <span>{t('inspector.arrived', { s: seconds(endedAt), span: duration(endedAt - record.at) })}</span>
       )}
-      {endedAt === null ? null : <span>{duration(endedAt - record.at)}</span>}
+      {endedAt === null || lost === null ? null : (
+        <b className={styles.lost}>
+          {t(droppedByMs === null ? 'inspector.lostAt' : 'inspector.dropped', { s: seconds(droppedByMs ?? endedAt) })}
+        </b>
+      )}
       {found.chosen ? (
         <CommandButton id="deliver" variant="bare">
           {t('act.deliver')}
@@ -79,22 +65,54 @@ function Meta({ found }: { readonly found: Inspected }): ReactNode {
   )
 }
 
+/** Buttons that select related records. */
+function Related({ title, records, shown }: { title: string; records: readonly Named[]; shown: number }): ReactNode {
+  const words = useWords(INSPECTOR_TEXTS)
+  const { intents } = useApp()
+  if (records.length === 0) return null
+  const nameOf = ({ record, look }: Named): string => {
+    const message = titleOf({ words, record, look, body: null })
+    if (record.type !== 'sent') return message
+    const [from, to] = [componentName(words, record.from), componentName(words, record.to)]
+    return words.t('message.name', { message, from, to })
+  }
+  return (
+    <section className={styles.section}>
+      <h3 className={styles.sub}>{title}</h3>
+      {records.map((one) => (
+        <button
+          key={one.record.i}
+          type="button"
+          className={styles.link}
+          aria-current={one.record.i === shown || undefined}
+          onClick={() => intents.select({ kind: 'record', ordinal: one.record.i })}
+        >
+          {nameOf(one)}
+        </button>
+      ))}
+    </section>
+  )
+}
+
 function RecordDetails({ found, closes }: { readonly found: Inspected } & Closing): ReactNode {
-  const words = useWords()
+  const words = useWords(INSPECTOR_TEXTS)
+  const shown = found.record.i
   return (
     <>
       <Head found={found} closes={closes} />
       <section className={styles.section}>
-        <p className={styles.sentence}>{sentenceOf({ words, ...found })}</p>
         <Meta found={found} />
+        <p className={styles.sentence}>{sentenceOf({ words, ...found })}</p>
       </section>
       <ReasonOf found={found} />
       <States states={found.states} />
       <Fields body={found.body ?? bodyOf(found)} />
-      <Json record={found.record} />
+      <Related title={words.t('inspector.cause')} records={found.cause ? [found.cause] : []} shown={shown} />
+      <Related title={words.t('inspector.row')} records={found.siblings} shown={shown} />
       {found.receipts.map((receipt) => (
         <Receipt key={receipt.source} receipt={receipt} />
       ))}
+      <Json record={found.record} />
     </>
   )
 }
@@ -107,6 +125,7 @@ function bodyOf({ record }: Inspected): unknown {
 
 export function Inspector({ closes = false }: Closing): ReactNode {
   const { store } = useApp()
+  const words = useWords()
   const { t } = useWords(INSPECTOR_TEXTS)
   const moment = useMoment()
   const selection = useSession((session) => session.selection)
@@ -114,7 +133,7 @@ export function Inspector({ closes = false }: Closing): ReactNode {
   useSession((session) => session.view)
   const session = store.getState()
   const ordinal = Math.min(moment.ordinal, currentBranch(session).trace.count - 1)
-  const found = selection?.kind === 'component' ? null : inspectedAt(session, ordinal)
+  const found = selection?.kind === 'component' ? null : inspectedAt(session, words, ordinal)
   return (
     <div className={styles.inspector}>
       {selection?.kind === 'component' ? <ComponentDetails id={selection.id} ordinal={ordinal} /> : null}

@@ -1,14 +1,15 @@
-/** States of the components that took part in an event, with the last transition of each. */
+/** A list of state changes. A click on one opens the machine's chart at that transition. */
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import type { StateAt } from '#derive/trace/stateIndex.ts'
+import { openMachine } from '#store/session/machineChoice.ts'
 import type { ReactNode } from 'react'
-import { useApp, useWords } from '../../../widgets/context.ts'
-import { componentName, stateText } from '../../../widgets/names.ts'
+import { useWords } from '../../../widgets/context.ts'
+import { stateText } from '../../../widgets/names.ts'
+import { machineName } from '../machine/choices.ts'
 import styles from './inspector.module.css'
 
 export function States({ states, title }: { readonly states: readonly StateAt[]; readonly title?: string }): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
-  const { intents } = useApp()
   const { t } = words
   if (states.length === 0) return null
   return (
@@ -17,12 +18,8 @@ export function States({ states, title }: { readonly states: readonly StateAt[];
       <ul className={styles.states}>
         {states.map((state) => (
           <li key={`${state.of} ${state.ordinal}`}>
-            <button
-              type="button"
-              className={styles.link}
-              onClick={() => intents.select({ kind: 'component', id: state.of })}
-            >
-              {componentName(words, state.of)}
+            <button type="button" className={styles.link} onClick={() => openMachine(state.of, state.ordinal)}>
+              {machineName(words, state.of)}
             </button>
             <span className={styles.change}>
               {state.before === '' ? null : (

@@ -1,9 +1,14 @@
-/** Collects the data that the inspector shows: of a record, or of a component at the cursor. */
-import { modelOf } from '#store/commands/playCommands.ts'
-import { headOf } from '#store/playback/follow.ts'
-import { currentBranch, type Session } from '#store/session/session.ts'
-import type { MessageLook } from '#derive/diagram/messages.ts'
+/** Collects the data that the inspector shows of a record and of the diagram's row that has it. */
+import type { Words } from '#content/locales/words.ts'
+import { diagramOf } from '#derive/diagram/diagram.ts'
+import { componentsOf, LaneRegistry } from '#derive/diagram/lanes.ts'
+import { type MessageLook, MessageLooks } from '#derive/diagram/messages.ts'
+import type { DiagramRow } from '#derive/diagram/types.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { stepsUntil } from '#derive/history/steps.ts'
 import { stateOf, type StateAt } from '#derive/trace/stateIndex.ts'
+import { causeOf, headOf } from '#store/playback/follow.ts'
+import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
 import type { Receipt } from '#model/messages/catalogue.ts'
 import { recordReceipt, refusalReceipt, taskReasonReceipt, timerReceipt } from '#model/receipts.ts'
 import type { Role } from '#model/roles.ts'
@@ -11,15 +16,24 @@ import { recordAt } from '#model/trace/decode.ts'
 import type { TraceRecord } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
-export interface Inspected {
-  /** The record; for a message always its `sent` record. */
+export interface Named {
+  /** For a message always its `sent` record. */
   readonly record: TraceRecord
   readonly look: MessageLook | null
+}
+
+export interface Inspected extends Named {
   readonly body: unknown
   /** Virtual ms of the arrival or loss; null if it is not known yet. */
   readonly endedAt: number | null
   readonly lost: string | null
-  /** States of the involved components at that time. */
+  /** Virtual ms of the user's action that dropped the message; null if there is none. */
+  readonly droppedByMs: number | null
+  /** The messages of its row, in order; empty unless the row has several. */
+  readonly siblings: readonly Named[]
+  /** The message or action that caused it. */
+  readonly cause: Named | null
+  /** The changes of state that the messages of its row have caused. */
   readonly states: readonly StateAt[]
   /** Maps a component to the one whose lane represents it in this view. */
   readonly standsFor: (id: string) => string
@@ -29,48 +43,63 @@ export interface Inspected {
   readonly chosen: boolean
 }
 
-const MAX_LOOK = 60
-const MAX_STATES = 8
+const MAX_LOOK = 2000
+/** A row of the Overview may stand for thousands of messages. */
+const MAX_SIBLINGS = 24
 
-/** The last message at or before a record, or the record itself if there is none nearby. */
-function messageBefore(trace: TraceStore, ordinal: number): number {
-  for (let i = ordinal; i >= 0 && i > ordinal - 400; i -= 1) {
-    const type = trace.type[i] as number
-    if (type === 0 || type === 1 || type === 2 || type === 8) return i
-  }
-  return ordinal
+/** The row that shows a record, or without a record the newest row of the open chapter. */
+function rowOf(session: Session, words: Words, cursor: number, record: number | null): DiagramRow | undefined {
+  const { trace, scenario } = currentBranch(session)
+  const diagram = diagramOf(trace, scenario, session.view, words)
+  const chapter = record === null ? diagram.openAt(cursor) : diagram.chapterOf(record, cursor)
+  const body = chapter === null ? null : diagram.bodyAt(chapter, cursor)
+  const index = (record === null ? body?.newest : body?.indexOf(record)) ?? -1
+  return index < 0 ? undefined : body?.slice(index, index + 1)[0]
 }
 
-export function inspectedAt(session: Session, cursorOrdinal: number): Inspected | null {
-  const { trace } = currentBranch(session)
-  const { selection } = session
-  const chosen = selection?.kind === 'record' ? selection.ordinal : -1
-  const { marks, looks, lanes } = modelOf(session)
-  // Without a selection: the last record that the diagram shows.
-  const mark = marks.ord.lastAtMost(cursorOrdinal)
-  const shown = mark > 0 ? marks.ord.at(mark) : -1
-  const ordinal = chosen >= 0 ? chosen : shown >= 0 ? shown : messageBefore(trace, cursorOrdinal)
-  if (ordinal < 0 || ordinal >= trace.count) return null
+/** Time of the last action that asked to lose a message like this one. */
+function droppedByMs(branch: Branch, sent: TraceRecord): number | null {
+  const facts: Readonly<Record<string, unknown>> = { ...sent }
+  const fits = (action: object): boolean =>
+    Object.entries(action).every(([key, value]) => !['from', 'to', 'name'].includes(key) || value === facts[key])
+  const actions = stepsUntil(historyOf(branch).actions, sent.i)
+  return actions.findLast(({ action }) => action.do === 'loseNext' && fits(action))?.atMs ?? null
+}
+
+/** The selected record, or else the newest row at the cursor. */
+export function inspectedAt(session: Session, words: Words, cursor: number): Inspected | null {
+  const branch = currentBranch(session)
+  const { trace } = branch
+  const chosen = session.selection?.kind === 'record' ? session.selection.ordinal : null
+  if (chosen !== null && chosen >= trace.count) return null
+  const row = rowOf(session, words, cursor, chosen === null ? null : headOf(trace, chosen))
+  const messages = (row?.records ?? []).filter((i) => trace.typeOf(i) === 'sent').slice(0, MAX_SIBLINGS)
+  const ordinal = chosen ?? messages[0] ?? row?.records[0] ?? cursor
+  if (ordinal < 0) return null
+  const lanes = new LaneRegistry(componentsOf(branch.scenario), session.view)
+  const looks = new MessageLooks(trace, lanes)
+  const named = (i: number): Named => ({ record: recordAt(trace, i), look: trace.typeOf(i) === 'sent' ? looks.at(i) : null })
   const head = headOf(trace, ordinal)
-  const record = recordAt(trace, head)
+  const { record, look } = named(head)
   const isMessage = record.type === 'sent'
-  const look = isMessage ? looks.at(head) : null
   const fate = isMessage ? (trace.fate[head] as number) : -1
   const end = fate >= 0 ? recordAt(trace, fate) : null
+  const lost = end?.type === 'lost' ? end.why : null
+  const cause = causeOf(trace, head)
+  const changes = (messages.includes(head) ? messages : [head]).flatMap((i) => changedBy(trace, i))
   return {
     record,
     look,
     body: isMessage ? record.body : null,
     endedAt: end ? end.at : isMessage ? record.arrivesAt : null,
-    lost: end?.type === 'lost' ? end.why : null,
-    states: isMessage
-      ? changedBy(trace, fate < 0 ? head : fate)
-      : record.type === 'state'
-        ? [stateOf(trace, head)]
-        : [],
+    lost,
+    droppedByMs: lost === 'lost by an action' ? droppedByMs(branch, record) : null,
+    siblings: messages.length > 1 && messages.includes(head) ? messages.map(named) : [],
+    cause: cause < 0 ? null : named(cause),
+    states: [...new Map(changes.map((state) => [state.ordinal, state])).values()],
     receipts: receiptsOf(record, look, (id) => lanes.roleOf(id)),
     standsFor: (id) => lanes.laneOf(id).component ?? id,
-    chosen: chosen >= 0,
+    chosen: chosen !== null,
   }
 }
 
@@ -97,7 +126,9 @@ function present(receipts: readonly (Receipt | undefined)[]): readonly Receipt[]
 }
 
 /** States that a record changed: those caused at the same virtual time, directly or through calls. */
-function changedBy(trace: TraceStore, ordinal: number): readonly StateAt[] {
+function changedBy(trace: TraceStore, record: number): readonly StateAt[] {
+  if (trace.typeOf(record) === 'state') return [stateOf(trace, record)]
+  const ordinal = trace.typeOf(record) === 'sent' ? Math.max(record, trace.fate[record] as number) : record
   const caused = new Set([ordinal])
   const found: StateAt[] = []
   const end = Math.min(trace.count, ordinal + MAX_LOOK)
@@ -106,5 +137,5 @@ function changedBy(trace: TraceStore, ordinal: number): readonly StateAt[] {
     caused.add(i)
     if (trace.typeOf(i) === 'state') found.push(stateOf(trace, i))
   }
-  return found.slice(0, MAX_STATES)
+  return found
 }

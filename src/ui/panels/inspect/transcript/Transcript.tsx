@@ -4,7 +4,6 @@
  */
 import { TRANSCRIPT_TEXTS } from '#content/locales/features/transcript.ts'
 import { rowWindow, scrollTo, transcriptOf, type Transcript as Table } from '#derive/panels/transcript.ts'
-import { modelOf } from '#store/commands/playCommands.ts'
 import { headOf } from '#store/playback/follow.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type KeyboardEvent, type ReactNode, type RefObject, useCallback, useEffect, useRef, useState } from 'react'
@@ -38,8 +37,8 @@ function useRows(): { readonly table: Table; readonly selected: number; readonly
   useSession((session) => session.view)
   const selection = useSession((session) => session.selection)
   const session = store.getState()
-  const { trace } = currentBranch(session)
-  const table = transcriptOf(modelOf(session))
+  const { trace, scenario } = currentBranch(session)
+  const table = transcriptOf(trace, scenario, session.view)
   const chosen = selection?.kind === 'record' && selection.ordinal < trace.count ? selection.ordinal : -1
   return { table, selected: chosen < 0 ? -1 : table.rowAt(headOf(trace, chosen)), now: table.rowAt(moment.ordinal) }
 }

@@ -1,9 +1,8 @@
 /** Texts of the cells in a row of the transcript. */
 import { TRANSCRIPT_TEXTS } from '#content/locales/features/transcript.ts'
 import type { Words } from '#content/locales/words.ts'
-import type { TranscriptRow } from '#derive/panels/transcript.ts'
+import { transcriptOf, type TranscriptRow } from '#derive/panels/transcript.ts'
 import { recordAt } from '#model/trace/decode.ts'
-import { modelOf } from '#store/commands/playCommands.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { componentName, messageText } from '../../../widgets/names.ts'
 import { sentenceOf, titleOf } from '../../../wording/sentence.ts'
@@ -13,12 +12,12 @@ export type Column = (typeof COLUMNS)[number]
 
 export function cellsOf(words: Words, session: Session, row: TranscriptRow): Readonly<Record<Column, string>> {
   const { t, seconds } = words
-  const { trace } = currentBranch(session)
-  const model = modelOf(session)
+  const { trace, scenario } = currentBranch(session)
+  const { looks, lanes } = transcriptOf(trace, scenario, session.view)
   const record = recordAt(trace, row.ordinal)
-  const look = row.isMessage ? model.looks.at(row.ordinal) : null
+  const look = row.isMessage ? looks.at(row.ordinal) : null
   const body = record.type === 'sent' ? record.body : null
-  const standsFor = (id: string): string => model.lanes.laneOf(id).component ?? id
+  const standsFor = (id: string): string => lanes.laneOf(id).component ?? id
   const context = { words, record, look, body, standsFor }
   const title = look ? messageText(words, look, session.view.dialect) : titleOf(context)
   const nameOf = (id: string): string => (id === '' ? '' : componentName(words, id))

@@ -1,0 +1,18 @@
+/** Compares the current run with what would have happened without some of its actions. */
+import { sameJson } from '#base/json.ts'
+import type { Action } from '#model/scenario/document.ts'
+import type { App } from '../app.ts'
+import { branchWith } from '../links/opening.ts'
+import { addBranch } from '../session/edits.ts'
+import { currentBranch } from '../session/session.ts'
+import { startComparison } from './comparing.ts'
+
+/** `actions`: as the document has them. `name`: for the other branch, unless it exists already. */
+export function compareWithout(app: App, actions: readonly Action[], name: string): void {
+  const session = app.store.getState()
+  const { document } = currentBranch(session)
+  const kept = (document.actions ?? []).filter((action) => !actions.some((other) => sameJson(action, other)))
+  const without = { ...document, actions: kept }
+  const id = branchWith(session, without) ?? addBranch(app.opener.writer, without, name)
+  if (id !== null && id !== session.current) startComparison(app, id)
+}
