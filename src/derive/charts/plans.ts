@@ -160,7 +160,7 @@ const AGENT_EXECUTOR: Plan = {
 }
 
 const DAEMON_PROCESS: Plan = {
-  grid: ['known staging starting running', 'deleted stopped stopped stopping'],
+  grid: ['known staging starting', 'deleted stopped running', '. stopped stopping'],
   folds: {
     staging: {
       states: 'staging',

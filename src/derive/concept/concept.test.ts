@@ -203,7 +203,7 @@ describe('the figure at a moment', () => {
   })
 
   it('has the message halfway at half of the step that delivers it', () => {
-    const halfway = momentDuring(model, at(step(6, 'delivered')), step(7, 'delivered'), 0.5)
+    const halfway = momentDuring(model, at(step(7, 'sent')), step(7, 'delivered'), 0.5)
     const { flights } = flightsOf(model, components, halfway)
     expect(flights.find((flight) => flight.step === 7)).toMatchObject({ phase: 'flying', part: 0.5 })
   })

@@ -78,7 +78,8 @@ export function flightsOf(transcript: Transcript, components: ConceptComponents,
  */
 export function momentDuring(transcript: Transcript, cursor: Cursor, stop: number, part: number): Cursor {
   const { trace } = transcript
-  const arrives = (sent: number): boolean => (trace.fate[sent] as number) > cursor.ordinal && (trace.fate[sent] as number) <= stop
+  const arrives = (sent: number): boolean =>
+    (trace.fate[sent] as number) > cursor.ordinal && (trace.fate[sent] as number) <= stop
   const fromMs = Math.max(cursor.at, trace.at[sentUntil(transcript, stop).find(arrives) ?? stop] as number)
   const at = fromMs + part * ((trace.at[stop] as number) - fromMs)
   return { ordinal: Math.max(cursor.ordinal, Math.min(stop, trace.ordinalAt(at))), at }

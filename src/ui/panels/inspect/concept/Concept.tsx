@@ -192,12 +192,21 @@ interface StepUnderWay {
   readonly part: number
 }
 
-function paint(drawing: ConceptDrawing | null, { components, layout, naming }: Moving, session: Session, step: StepUnderWay | null): void {
+function paint(
+  drawing: ConceptDrawing | null,
+  { components, layout, naming }: Moving,
+  session: Session,
+  step: StepUnderWay | null,
+): void {
   if (!drawing || layout.width === 0 || session.order.length === 0) return
   const { selection, view, cursor } = session
   const { trace, scenario } = currentBranch(session)
   const transcript = transcriptOf(trace, scenario, view)
-  const { flights } = flightsOf(transcript, components, step ? momentDuring(transcript, cursor, step.stop, step.part) : cursor)
+  const { flights } = flightsOf(
+    transcript,
+    components,
+    step ? momentDuring(transcript, cursor, step.stop, step.part) : cursor,
+  )
   const chosen =
     selection?.kind === 'record' && selection.ordinal < trace.count ? headOf(trace, selection.ordinal) : null
   const label = ({ look }: Flight): string => messageText(naming.words, look, view.dialect)

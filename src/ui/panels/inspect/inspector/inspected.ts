@@ -78,7 +78,10 @@ export function inspectedAt(session: Session, words: Words, cursor: number): Ins
   if (ordinal < 0) return null
   const lanes = new LaneRegistry(componentsOf(branch.scenario), session.view)
   const looks = new MessageLooks(trace, lanes)
-  const named = (i: number): Named => ({ record: recordAt(trace, i), look: trace.typeOf(i) === 'sent' ? looks.at(i) : null })
+  const named = (i: number): Named => ({
+    record: recordAt(trace, i),
+    look: trace.typeOf(i) === 'sent' ? looks.at(i) : null,
+  })
   const head = headOf(trace, ordinal)
   const { record, look } = named(head)
   const isMessage = record.type === 'sent'

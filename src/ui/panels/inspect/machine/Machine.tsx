@@ -17,7 +17,7 @@ import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { componentName } from '../../../widgets/names.ts'
 import { SelectField } from '../../../widgets/Field.tsx'
 import { ChartPicture } from './ChartPicture.tsx'
-import { choicesAt } from './choices.ts'
+import { choicesOf, shortlistAt } from './choices.ts'
 import styles from './machine.module.css'
 import { AllStates, LastAndNext } from './Transitions.tsx'
 import { useChart } from './useChart.ts'
@@ -30,7 +30,7 @@ function Picker({ of, ordinal }: Subject): ReactNode {
   const trace = useBranch((branch) => branch.trace)
   const scenario = useBranch((branch) => branch.scenario)
   const groups = useMemo(
-    () => choicesAt(words, trace, new Set(componentsOf(scenario).agents), ordinal, of),
+    () => choicesOf(words, shortlistAt(trace, new Set(componentsOf(scenario).agents), ordinal, of)),
     [words, trace, scenario, ordinal, of],
   )
   const owner = ownerOf(of)

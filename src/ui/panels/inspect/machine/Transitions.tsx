@@ -83,7 +83,11 @@ export function LastAndNext({ chart, drawing, last }: LastAndNextProps): ReactNo
   )
 }
 
-export function AllStates({ chart, drawing, current }: Omit<LastAndNextProps, 'last'> & { readonly current: string }): ReactNode {
+export function AllStates({
+  chart,
+  drawing,
+  current,
+}: Omit<LastAndNextProps, 'last'> & { readonly current: string }): ReactNode {
   const words = useWords(MACHINE_TEXTS)
   return (
     <Table className={styles.table} columns={[words.t('machine.state'), words.t('machine.leadsTo')]}>

@@ -47,14 +47,17 @@ function kindOf(id: string, agents: ReadonlySet<string>): string {
   return (agents.has(owner) ? 'agent' : owner.replace(/:.*/s, '')) + inner
 }
 
-/**
- * One live machine of each kind: that of the shown machine's task or agent, else the one that changed last. `shown` is
- * offered even if it has ended.
- */
-function offeredAt(trace: TraceStore, agents: ReadonlySet<string>, ordinal: number, shown: string): readonly string[] {
+/** The machines that exist at a record, and `shown` even if it has ended. */
+function liveAt(trace: TraceStore, ordinal: number, shown: string): readonly string[] {
   const index = stateIndex(trace)
   const components = new Set([...index.components(ordinal, MAX_COMPONENTS), ownerOf(shown) ?? shown])
-  const live = [...new Set([shown, ...components, ...index.within(components, ordinal, MAX_WITHIN)])]
+  return [...new Set([...components, ...index.within(components, ordinal, MAX_WITHIN), shown])]
+}
+
+/** One live machine of each kind: that of the shown machine's task or agent, else the one that changed last. */
+export function shortlistAt(trace: TraceStore, agents: ReadonlySet<string>, ordinal: number, shown: string): string[] {
+  const index = stateIndex(trace)
+  const live = liveAt(trace, ordinal, shown)
   const task = UUID.exec(shown)?.[0] ?? shown
   const agent = live.flatMap((id) => (id.includes(task) ? groupOf(id) : [])).find((group) => agents.has(group))
   const nearness = (id: string): number =>
@@ -66,16 +69,15 @@ function offeredAt(trace: TraceStore, agents: ReadonlySet<string>, ordinal: numb
   )
 }
 
-export function choicesAt(
-  words: Words,
-  trace: TraceStore,
-  agents: ReadonlySet<string>,
-  ordinal: number,
-  shown: string,
-): readonly ChoiceGroup[] {
+/** All live machines, for the author of a lesson. */
+export function choicesAt(words: Words, trace: TraceStore, ordinal: number, shown: string): readonly ChoiceGroup[] {
+  return choicesOf(words, liveAt(trace, ordinal, shown))
+}
+
+export function choicesOf(words: Words, ids: readonly string[]): readonly ChoiceGroup[] {
   const groups = new Map<string, { id: string; name: string }[]>()
   const uses = new Map<string, number>()
-  for (const id of offeredAt(trace, agents, ordinal, shown)) {
+  for (const id of ids) {
     const name = machineName(words, id)
     const n = (uses.get(name) ?? 0) + 1
     uses.set(name, n)

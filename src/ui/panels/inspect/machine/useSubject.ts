@@ -57,7 +57,8 @@ function useChoice(): Pick<MachineChoice, 'id' | 'pinned'> {
       store.subscribe((now, before) => {
         const isOther = now.selection !== before.selection && now.selection?.kind === 'component'
         if (isOther || now.workspace !== before.workspace) forget()
-        else if (now.cursor !== before.cursor || now.current !== before.current) machineChoice.setState({ pinned: null })
+        else if (now.cursor !== before.cursor || now.current !== before.current)
+          machineChoice.setState({ pinned: null })
       }),
     ]
     return () => stops.forEach((stop) => stop())
