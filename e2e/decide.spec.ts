@@ -7,7 +7,10 @@ test('by mouse, with the same decisions as Marathon and Mesos: one app is dragge
 }) => {
   const deciding = new Deciding(page)
   await deciding.open()
-  await expect(page.getByRole('button', { name: /^Accept/ })).toHaveCount(0)
+  await expect(deciding.button('accept.empty')).toBeDisabled()
+  await deciding.button('decline').click()
+  await expect(deciding.title('differs.title')).toBeVisible()
+  await deciding.button('tryAgain').click()
   await deciding.app('/report').dragTo(deciding.offer)
   await expect(deciding.app('/report')).toHaveAttribute('aria-pressed', 'true')
   await expect(deciding.app('/train')).toContainText(deciding.word('lack.cpus'))
@@ -40,5 +43,5 @@ test('by keyboard, with different decisions: the run continues from the answer',
   await keyboard.use(deciding.button('weight', { framework: 'analytics', weight: 2 }))
   await expect(page.getByText(deciding.word('weight.done', { framework: 'analytics', weight: 2 }))).toBeVisible()
   await keyboard.use(deciding.button('lab'))
-  await expect(page.getByRole('region', { name: 'Overview', exact: true })).toBeVisible()
+  await expect(page.locator('[data-chapter]').first()).toBeVisible()
 })

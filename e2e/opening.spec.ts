@@ -131,6 +131,15 @@ test.describe('from the opening into the lab', () => {
     await opening.hears(6)
   })
 
+  test('Learn opens the lessons and the glossary, which knows the terms of Kubernetes', async ({ page }) => {
+    const opening = new Opening(page)
+    await opening.open()
+    await opening.link('learn').click()
+    await page.getByRole('tab', { name: 'Glossary' }).click()
+    await page.getByRole('searchbox').fill('kubelet')
+    await expect(page.getByRole('term').first()).toContainText('agent')
+  })
+
   test('on a phone, the short form opens on the empty playground', async ({ page }) => {
     const [opening, mesoscope] = [new Opening(page), new Mesoscope(page)]
     await page.setViewportSize({ width: 390, height: 844 })

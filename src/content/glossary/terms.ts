@@ -7,6 +7,38 @@ type Translated = Readonly<Record<Lang, string>>
 export interface Term extends Translated {
   readonly id: string
   readonly meaning: Translated
+  /** The nearest term of Kubernetes, if it has one. */
+  readonly kubernetes: string | undefined
+}
+
+/** Source: docs/glossary.md. Kubernetes has no offers, so nothing there matches their terms. */
+const KUBERNETES: Readonly<Record<string, string>> = {
+  agent: 'node, kubelet',
+  app: 'Deployment',
+  attribute: 'node label',
+  backoff: 'CrashLoopBackOff',
+  batch: 'Job controller',
+  client: 'kubectl',
+  constraint: 'nodeSelector, affinity',
+  deployment: 'rollout',
+  executor: 'kubelet, container runtime',
+  framework: 'controller, operator',
+  grace: 'terminationGracePeriodSeconds',
+  health: 'liveness probe',
+  instance: 'replica',
+  marathon: 'Deployment controller, kube-scheduler',
+  master: 'control plane',
+  partition: 'node.kubernetes.io/unreachable',
+  placement: 'scheduling, binding',
+  quota: 'ResourceQuota',
+  readiness: 'readiness probe',
+  reservation: 'taint, toleration',
+  role: 'namespace',
+  rolling: 'rolling update',
+  scheduler: 'kube-scheduler',
+  status: 'Pod status',
+  task: 'container',
+  group: 'Pod',
 }
 
 function translated(key: string): Translated {
@@ -22,6 +54,7 @@ export const TERMS: readonly Term[] = idsAfter('term.').map((id) => ({
   id,
   ...translated(`term.${id}`),
   meaning: translated(`meaning.${id}`),
+  kubernetes: KUBERNETES[id],
 }))
 
 /** The terms that captions explain, with the words by which they appear in the sentences of a language. */

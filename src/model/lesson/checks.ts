@@ -3,7 +3,7 @@ import { coded } from '../errors/coded.ts'
 import { ACTION } from '../scenario/action.ts'
 import { readScenario } from '../scenario/parse.ts'
 import { below, type Issues, issueAt, read } from '../scenario/read.ts'
-import type { LessonAction, LessonDocument, Moment, Part, Question } from './document.ts'
+import type { LessonAction, LessonDocument, Moment, Part, Pointing, Question } from './document.ts'
 import { LESSON_LIMITS } from './limits.ts'
 
 /** The forms of a moment: the key that marks each, then the others that it may have. */
@@ -28,14 +28,25 @@ function checkAction(action: LessonAction, path: string, issues: Issues): void {
   read(ACTION, { ...action, atMs: 0 }, path, issues)
 }
 
+function checkSubjects({ subject, subjects = [] }: Pointing, path: string, issues: Issues): void {
+  const byPath = [['subject', subject] as const, ...subjects.map((one, n) => [`subjects/${n}`, one] as const)]
+  for (const [key, one] of byPath) {
+    if (one?.kind !== 'row' || !one.match) continue
+    checkMoment(one.match, `${path}/${key}/match`, issues)
+    if (one.ordinal !== undefined) issues.push(issueAt(`${path}/${key}/ordinal`, coded('unknownKey')))
+  }
+}
+
 function checkQuestion({ answers = [] }: Question, path: string, issues: Issues): void {
-  for (const [n, { moment, actions = [] }] of answers.entries()) {
+  for (const [n, { moment, actions = [], ...answer }] of answers.entries()) {
+    checkSubjects(answer, `${path}/answers/${n}`, issues)
     if (moment) checkMoment(moment, `${path}/answers/${n}/moment`, issues)
     for (const [k, action] of actions.entries()) checkAction(action, `${path}/answers/${n}/actions/${k}`, issues)
   }
 }
 
-function checkPart({ moment, question, task, goal }: Part, path: string, issues: Issues): void {
+function checkPart({ moment, question, task, goal, ...part }: Part, path: string, issues: Issues): void {
+  checkSubjects(part, path, issues)
   if (moment) checkMoment(moment, `${path}/moment`, issues)
   if (question) checkQuestion(question, `${path}/question`, issues)
   if (!task) return

@@ -39,15 +39,26 @@ export type Moment = RecordPattern | TimeMoment | DelayMoment | OrdinalMoment
 
 /**
  * What a part points at. An id that ends in `*` matches any id with that beginning.
- * - `row`: the row or arrow of the record `ordinal`; without one, of the part's moment.
- * - `share`: a framework's dominant share. `lane`: a lane's head. `state`: the state in a lane's head.
+ * - `row`: the row of the record `ordinal`, or of the newest record that fits `match`; without either, of the moment.
+ * - `share`: a framework's dominant share. `lane`: a lane's head. `state`: a machine's current state, on its lifeline.
  * - `track`: the timeline's track of a workload or component, or `shares` or `actions`. `bar`: a task's bars there.
  * - `chart`: a state in the chart of a machine; without `state`, the current one.
  */
 export type Subject =
-  | { readonly kind: 'row'; readonly ordinal?: number }
+  | { readonly kind: 'row'; readonly ordinal?: number; readonly match?: RecordPattern }
   | { readonly kind: 'task' | 'agent' | 'app' | 'share' | 'lane' | 'state' | 'track' | 'bar'; readonly id: string }
   | { readonly kind: 'chart'; readonly id: string; readonly state?: string }
+
+/** What a part or an answer points at: `subject`, then all of `subjects`. Default: the row of the moment. */
+export interface Pointing {
+  readonly subject?: Subject
+  readonly subjects?: readonly Subject[]
+}
+
+export function subjectsOf({ subject, subjects = [] }: Pointing = {}): readonly Subject[] {
+  if (subject) return [subject, ...subjects]
+  return subjects.length > 0 ? subjects : [{ kind: 'row' }]
+}
 
 /** A part inherits each absent key from the part before it, and the first part from the lesson. */
 export interface LessonView {
@@ -66,7 +77,7 @@ export interface LessonView {
 /** A scenario's action without its time: it is added at the cursor. */
 export type LessonAction = { [A in ActionName]: { readonly do: A } & ActionKeys[A] }[ActionName]
 
-export interface Answer {
+export interface Answer extends Pointing {
   readonly text: LessonText
   /** If no answer of a question has this key, the answers are options, none right or wrong. */
   readonly correct?: boolean
@@ -74,9 +85,8 @@ export interface Answer {
   readonly explanation?: LessonText
   /** Performed on a new branch when the answer is chosen. */
   readonly actions?: readonly LessonAction[]
-  /** Where the run then stops, and what is pointed at there. */
+  /** Where the run then stops. */
   readonly moment?: RecordPattern | DelayMoment
-  readonly subject?: Subject
 }
 
 export interface Question {
@@ -105,12 +115,10 @@ export interface StoredPicture {
   readonly height: number
 }
 
-export interface Part {
+export interface Part extends Pointing {
   /** Default: the moment of the previous part, or the start of the run. */
   readonly moment?: Moment
   readonly view?: LessonView
-  /** Default: the row of the moment. */
-  readonly subject?: Subject
   readonly title?: LessonText
   /** May contain placeholders for values of the run, such as `{time}` or `{share:dev}`. */
   readonly text?: LessonText

@@ -4,6 +4,7 @@ export const LESSON_LIMITS = {
   megabytes: 16,
   parts: 50,
   answers: 8,
+  subjects: 8,
   /** Of one answer. */
   actions: 20,
   review: 20,

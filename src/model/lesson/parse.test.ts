@@ -77,6 +77,12 @@ describe('parseLesson', () => {
     ['/parts/0/moment', 'badMoment', withPart({ moment: {} })],
     ['/parts/0/moment', 'badMoment', withPart({ moment: { atMs: 1, afterMs: 1 } })],
     ['/parts/0/moment/where/to', 'notScalar', withPart({ moment: { type: 'sent', where: { to: [] } } })],
+    ['/parts/0/subjects', 'tooManyEntries', withPart({ subjects: Array.from({ length: 9 }, () => ({ kind: 'row' })) })],
+    [
+      '/parts/0/subjects/0/match/where/to',
+      'notScalar',
+      withPart({ subjects: [{ kind: 'row', match: { type: 'sent', where: { to: [] } } }] }),
+    ],
     ['/parts/0/goal', 'taskAndGoal', withPart({ task: TASK, goal: GOAL })],
     ['/parts/0/task/solution/agent', 'missingKey', withPart({ task: { ...TASK, solution: { do: 'crashAgent' } } })],
     ['/scenario/agents', 'missingKey', { ...BASE, scenario: { version: 1, frameworks: [] } }],

@@ -36,12 +36,14 @@ const MOMENT = object({ ...RELATIVE_KEYS, atMs: optional(ms()), ordinal: optiona
 
 const NAMED_SUBJECTS = ['task', 'agent', 'app', 'share', 'lane', 'state', 'track', 'bar'] as const
 const SUBJECT = variants('kind', {
-  row: object({ kind: required(constant('row')), ordinal: optional(whole()) }),
+  row: object({ kind: required(constant('row')), ordinal: optional(whole()), match: optional(PATTERN) }),
   chart: object({ kind: required(constant('chart')), id: required(NAME), state: optional(NAME) }),
   ...Object.fromEntries(
     NAMED_SUBJECTS.map((kind) => [kind, object({ kind: required(constant(kind)), id: required(NAME) })]),
   ),
 })
+
+const POINTING = { subject: optional(SUBJECT), subjects: optional(list(SUBJECT, MAX.subjects)) }
 
 const VIEW = object({
   figure: optional(choice('overview', 'sequence', 'concept')),
@@ -60,7 +62,7 @@ const ANSWER = object({
   explanation: optional(TEXT),
   actions: optional(list(ACTION, MAX.actions)),
   moment: optional(object(RELATIVE_KEYS)),
-  subject: optional(SUBJECT),
+  ...POINTING,
 })
 
 const QUESTION = object({
@@ -83,7 +85,7 @@ const PICTURE = object({
 const PART = object({
   moment: optional(MOMENT),
   view: optional(VIEW),
-  subject: optional(SUBJECT),
+  ...POINTING,
   title: optional(TITLE),
   text: optional(TEXT),
   question: optional(QUESTION),

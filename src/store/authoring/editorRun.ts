@@ -11,24 +11,16 @@ import type { TraceStore } from '#model/trace/store.ts'
 import type { App } from '../app.ts'
 import { lessonRun } from '../learning/lessonRun.ts'
 import { jumpTo, simulateUntil } from '../learning/lessonSearch.ts'
+import { switchToDocument } from '../learning/ownAnswer.ts'
 import { baseOf, titleOf } from '../links/builtIn.ts'
-import { branchWith, sameDocument } from '../links/opening.ts'
-import { addBranch, switchBranch, undoOrRedoTo } from '../session/edits.ts'
+import { addBranch, switchBranch } from '../session/edits.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 import { SideRuns } from '../simulator/sideRuns.ts'
 import { editorOf, type EditorState } from './editorState.ts'
 
-/** Switches to a document in the open workspace, by its branch or by undo and redo; false if it has none. */
-function switchTo({ opener: { writer } }: App, document: ScenarioDocument): boolean {
-  const known = branchWith(writer.session, document)
-  if (known === null) return undoOrRedoTo(writer, (other) => sameDocument(other, document))
-  switchBranch(writer, known)
-  return true
-}
-
 /** Opens a lesson's scenario, unless the open workspace has it. */
 export async function openScenario(app: App, document: ScenarioDocument): Promise<void> {
-  if (switchTo(app, document)) return
+  if (switchToDocument(app, document)) return
   const base = (await baseOf(document))?.id ?? null
   app.intents.openDocument(document, { name: titleOf(document, app.store.getState().lang), base })
 }
@@ -37,7 +29,7 @@ export function showRun(app: App, document: ScenarioDocument, run: EditorState['
   const editor = editorOf(app)
   const { writer } = app.opener
   editor.setState({ run: 'other' })
-  if (!switchTo(app, document)) {
+  if (!switchToDocument(app, document)) {
     const name = documentText(editor.getState().draft?.lesson.title, writer.session.lang)
     switchBranch(writer, addBranch(writer, document, name || null) ?? writer.session.current)
   }

@@ -1,5 +1,5 @@
 /** Changes to a lesson that is being written, as pure functions. */
-import type { Lesson, Part, Question } from '#model/lesson/document.ts'
+import type { Lesson, Part, Pointing, Question, Subject } from '#model/lesson/document.ts'
 import type { Goal } from '#model/lesson/goal.ts'
 import type { Bilingual, LessonText } from '#model/lesson/text.ts'
 
@@ -21,6 +21,11 @@ export function withText(before: LessonText | undefined, lang: keyof Bilingual, 
 
 export function withPart(lesson: Lesson, n: number, changes: Changes<Part>): Lesson {
   return { ...lesson, parts: lesson.parts.map((part, k) => (k === n ? changed(part, changes) : part)) }
+}
+
+/** A single subject is written as `subject`, which older releases also read. */
+export function pointingAt(subjects: readonly Subject[]): Changes<Pointing> {
+  return subjects.length > 1 ? { subject: undefined, subjects } : { subject: subjects[0], subjects: undefined }
 }
 
 /** The parts with their inherited views and moments written out, so that they keep them in another order. */

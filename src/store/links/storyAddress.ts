@@ -1,9 +1,11 @@
 /** Fragments of the story: `#/story` is the opening, `#/story/7` its seventh step, `#/story/end` the whole run. */
-export type StoryAddress = { readonly is: 'opening' | 'end' | 'submit' } | { readonly is: 'step'; readonly n: number }
+export type StoryAddress =
+  | { readonly is: 'opening' | 'end' | 'submit' | 'learn' }
+  | { readonly is: 'step'; readonly n: number }
 
 export function readAddress(hash: string): StoryAddress {
   const part = /^#\/story\/([\w-]+)/.exec(hash)?.[1] ?? ''
-  if (part === 'end' || part === 'submit') return { is: part }
+  if (part === 'end' || part === 'submit' || part === 'learn') return { is: part }
   const n = Number(part)
   return Number.isInteger(n) && n > 0 ? { is: 'step', n } : { is: 'opening' }
 }

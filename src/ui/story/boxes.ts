@@ -44,7 +44,8 @@ export function boxTexts(moment: StoryState, words: StoryWords): Readonly<Record
   const isAsked = past.some(({ meaning }) => meaning.is === 'asks')
   const app = appOf(past)
   const isLaunched = past.some(({ step }) => step === 8)
-  const isRunning = past.some(({ meaning }) => meaning.is === 'reports' && meaning.state === 'running')
+  // The process already runs when its first report reaches the client.
+  const isRunning = past.some(({ step }) => step === 12)
   const born = (text: string, isBorn = true): BoxText => ({ text, isBorn })
   return {
     client: born(isAsked || isOpening ? say('at.client', { app }) : say('at.client.idle')),

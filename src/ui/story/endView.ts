@@ -43,5 +43,6 @@ export function writeEnd(host: HTMLElement, messages: readonly StoryMessage[], w
   doors.append(...LAB_LINKS.map((door, i) => labLinkOf(door, i, words)))
   const again = element('div', 'again')
   again.append(button('quiet', 'again', say('again')), button('quiet', 'share', say('share')))
-  host.replaceChildren(thought, element('p', 'levels', say('levels')), listOf(messages, words), doors, again)
+  const [levels, kubernetes] = [element('p', 'levels', say('levels')), element('p', 'kubernetes', say('kubernetes'))]
+  host.replaceChildren(thought, levels, listOf(messages, words), doors, kubernetes, again)
 }

@@ -12,6 +12,8 @@ import type { StoryPage } from './storyPage.ts'
 
 type OpenLab = (arrival: Arrival) => unknown
 
+const LEARN: Arrival = { isPlayground: true, dialog: { name: 'learn', about: null } }
+
 /** Keys that open the lab and run the same command as there. */
 const LAB_KEYS: Readonly<Record<string, string>> = { n: 'submit', '?': 'help', '/': 'search' }
 
@@ -59,6 +61,7 @@ function doing(story: StoryPage, openLab: OpenLab): Readonly<Record<string, (but
     loop: () => story.toggleLoop(),
     lab: () => openLab(story.state.phase === 'told' ? story.place() : { isPlayground: true }),
     submit: () => openLab({ isPlayground: true, opensForm: true }),
+    learn: () => openLab(LEARN),
     share: (button) => void share(button, story, openLab),
     theme: toggleTheme,
     language: () => {
@@ -76,6 +79,7 @@ export function follow(story: StoryPage, openLab: OpenLab): boolean {
   const address = readAddress(location.hash)
   if (location.hash !== '' && !isStoryAddress(location.hash)) return false
   if (address.is === 'submit') openLab({ isPlayground: true, opensForm: true })
+  else if (address.is === 'learn') openLab(LEARN)
   else if (address.is === 'end') story.send({ do: 'whole' })
   else if (address.is === 'step') story.send({ do: 'go', n: address.n })
   else story.send({ do: 'leave' })

@@ -110,13 +110,26 @@ export function isSamePlace(a: StoryMessage, b: StoryMessage, places: Places): b
 /** Minimum distance between boxes for two lines of text. */
 const TWO_LINES = 84
 
+/** Height of a text's middle above its baseline, and the gap between the text and its leader line, px. */
+const MIDDLE = 5
+
+/** Connects a text with its vertical track, because other tracks may lie between them. */
+function leader(message: StoryMessage, { x, y, anchor }: Beside, places: Places): readonly Drawn[] {
+  const { x1, x2 } = wayOf(message, places)
+  if (x1 !== x2) return []
+  const start = x + (anchor === 'end' ? MIDDLE : -MIDDLE)
+  return [drawn('path', { class: 'leader', d: `M${start} ${y - MIDDLE}H${x1}m-2 0a2 2 0 1 0 4 0a2 2 0 1 0-4 0` })]
+}
+
 export function saying({ message, said, term, isNew }: Saying, places: Places): Drawn {
-  const { x, y, anchor, room } = besideTrack(message, places)
+  const beside = besideTrack(message, places)
+  const { x, y, anchor, room } = beside
   const place = { x, 'text-anchor': anchor }
   const { client, scheduler } = places.boxes
   const hasTerm = scheduler.top - client.bottom >= TWO_LINES && widthOf(term, '400 14px') < room
   const termY = y + (places.isStacked ? 29 : 21)
   return drawn('g', { key: `said ${message.step} ${message.sent}`, class: isNew ? 'said' : 'said before' }, [
+    ...leader(message, beside, places),
     drawn('text', { ...place, y, class: 'words-of' }, said),
     ...(hasTerm ? [drawn('text', { ...place, y: termY, class: 'term-of' }, term)] : []),
   ])

@@ -16,14 +16,14 @@ export function openingPicture(
   const traces = shown.map((message, i) => onMap(message, places, isDone ? 'plain' : i === at ? 'flying' : 'past'))
   const isLast = at === messages.length - 1 && messages.length > 1
   const [before, last] = shown.length > 1 ? shown.slice(-2) : [undefined, shown[0]]
-  const isFree = before && last && !places.isStacked && !isSamePlace(before, last, places)
+  const isFree = before && last && !isDone && !places.isStacked && !isSamePlace(before, last, places)
   const said = [...(isFree ? [before] : []), ...(last ? [last] : [])]
   return [
     ...traces,
     ...said.map((message) => {
       const isNew = message === last
       const said = isDone ? words.say('said.running') : words.said(message, isLast && isNew)
-      return saying({ message, said, term: words.term(message), isNew }, places)
+      return saying({ message, said, term: `${message.step} · ${words.term(message)}`, isNew }, places)
     }),
   ]
 }

@@ -183,11 +183,10 @@ export class StoryPage {
   }
 
   private writeBoxes(): void {
-    const { host, state, narrated, echo } = this
+    const { host, state, narrated } = this
     const isOpening = state.phase === 'opening'
     const arrived = isOpening ? this.loopView.at + (this.loopView.isDone ? 1 : 0) : state.n - (state.isMoving ? 1 : 0)
-    const isOver = state.phase === 'end' ? !state.isMoving : isOpening && this.loopView.isDone
-    const past = [...narrated.slice(0, Math.max(0, arrived)), ...(isOver ? echo : [])]
+    const past = narrated.slice(0, Math.max(0, state.phase === 'end' ? narrated.length : arrived))
     const texts = boxTexts({ trace: this.run.trace, agent: 'agent-1', past, isOpening }, this.words)
     const now = narrated[isOpening ? this.loopView.at : state.n - 1]
     for (const box of host.querySelectorAll<HTMLElement>('.box')) {
@@ -196,7 +195,9 @@ export class StoryPage {
       if (text.textContent !== texts[role].text) text.textContent = texts[role].text
       box.toggleAttribute('data-unborn', !texts[role].isBorn)
       box.toggleAttribute('data-acts', role === now?.from)
-      box.toggleAttribute('data-dim', state.phase === 'told' && role !== now?.from && role !== now?.to)
+      const isUp = role === 'task' && past.length === STEPS
+      box.toggleAttribute('data-up', isUp)
+      box.toggleAttribute('data-dim', state.phase === 'told' && !isUp && role !== now?.from && role !== now?.to)
     }
   }
 

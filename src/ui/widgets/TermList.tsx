@@ -12,7 +12,7 @@ interface TermListProps {
 }
 
 export function TermList({ terms, isBilingual = false, className }: TermListProps): ReactNode {
-  const { lang } = useWords()
+  const { lang, colon } = useWords()
   const other = lang === 'en' ? 'zh' : 'en'
   return (
     <dl className={className}>
@@ -21,7 +21,10 @@ export function TermList({ terms, isBilingual = false, className }: TermListProp
           <dt>
             {term[lang]} {isBilingual ? <span lang={LANGUAGES[other].tag}>{term[other]}</span> : null}
           </dt>
-          <dd>{term.meaning[lang]}</dd>
+          <dd>
+            {term.meaning[lang]}
+            {term.kubernetes ? <i>{` (Kubernetes${colon}${term.kubernetes})`}</i> : null}
+          </dd>
         </div>
       ))}
     </dl>

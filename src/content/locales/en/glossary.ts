@@ -19,6 +19,8 @@ export default {
   'meaning.attribute': 'key/value fact about an agent',
   'term.backoff': 'backoff',
   'meaning.backoff': 'growing wait between launches after failures',
+  'term.batch': 'batch framework',
+  'meaning.batch': 'simple framework of this simulator that launches each of its tasks once',
   'term.checkpointing': 'checkpointing',
   'meaning.checkpointing': 'writing state to disk to survive restarts',
   'term.client': 'client',

@@ -50,7 +50,10 @@ export default {
   afterTask: 'This run already includes the tasks of earlier parts, so changes to it are not saved in the lesson.',
 
   subject: 'Points at',
-  'subject.hint': 'Or click a row, task, agent, app, share, track, bar or state.',
+  'subject.nth': 'Subject {n}',
+  'subject.add': 'Point at one more',
+  'subject.remove': 'Remove subject {n}',
+  'subject.hint': 'Or click a row, task, agent, app, share, track, bar or state. Shift+click adds one.',
   'subject.default': 'The message at this moment',
   'subjects.row': 'Rows',
   'subjects.app': 'Apps',

@@ -44,7 +44,7 @@ export default {
   'lesson.done': 'completed',
   'lesson.reached': '{n} of {of} parts',
   'learn.glossary': 'Glossary',
-  'learn.find': 'Find a term',
+  'learn.find': 'Find a term of Mesos or Kubernetes',
   'learn.show': 'Show step {n} in the run',
   'learn.slave': 'Agents were once called “slaves”. The old word remains only in the names of messages and fields.',
   menu: 'Lesson menu',

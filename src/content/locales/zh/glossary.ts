@@ -15,6 +15,8 @@ export default {
   'meaning.attribute': '代理节点的键值信息',
   'term.backoff': '退避',
   'meaning.backoff': '失败后逐渐加长的启动间隔',
+  'term.batch': '批处理框架',
+  'meaning.batch': '本模拟器中的简单框架，每个任务只启动一次',
   'term.checkpointing': '检查点',
   'meaning.checkpointing': '把状态写入磁盘，以便重启后继续',
   'term.client': '客户端',

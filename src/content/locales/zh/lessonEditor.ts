@@ -49,7 +49,10 @@ export default {
   afterTask: '此运行已包含前面各部分的操作，因此对它的修改不会保存到课程中。',
 
   subject: '指向',
-  'subject.hint': '也可以点击一行、任务、代理节点、应用、份额、轨道、时间条或状态。',
+  'subject.hint': '也可以点击一行、任务、代理节点、应用、份额、轨道、时间条或状态。按住 Shift 点击可以再加一个。',
+  'subject.nth': '对象 {n}',
+  'subject.add': '再指向一个',
+  'subject.remove': '移除对象 {n}',
   'subject.default': '此刻的消息',
   'subjects.row': '消息',
   'subjects.app': '应用',

@@ -42,7 +42,7 @@ export default {
   'lesson.done': '已完成',
   'lesson.reached': '已完成 {n}/{of} 部分',
   'learn.glossary': '术语表',
-  'learn.find': '查找术语',
+  'learn.find': '查找 Mesos 或 Kubernetes 的术语',
   'learn.show': '在运行中显示第 {n} 步',
   'learn.slave': '代理节点过去称为“slave”。这个词只保留在协议的消息名称中。',
   menu: '本课菜单',

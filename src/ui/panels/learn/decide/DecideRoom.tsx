@@ -6,7 +6,7 @@ import { contendersAt, grantedTo } from '#derive/decide/contenders.ts'
 import { answerIn, appsRunning, type AppStates, type Launch, offerChoice, restOf } from '#derive/decide/offerChoice.ts'
 import { freeOn } from '#derive/story/amount.ts'
 import type { Decision } from '#model/questions.ts'
-import { decideBranch } from '#store/learning/ownAnswer.ts'
+import { decideBranch, switchToDocument } from '#store/learning/ownAnswer.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { Dialog } from '@base-ui/react/dialog'
@@ -52,12 +52,20 @@ function Lead({ title, children }: { readonly title: string; readonly children: 
   )
 }
 
-function Onward({ label, onClick }: { readonly label: string; readonly onClick: () => void }): ReactNode {
+interface OnwardProps {
+  readonly onNext: () => void
+  /** Returns to the first offer. */
+  readonly onAgain: () => void
+}
+
+function Onward({ label, onNext, onAgain }: OnwardProps & { readonly label: string }): ReactNode {
+  const { tell } = useDecideWords()
   return (
     <div className={styles.actions}>
-      <Button variant="primary" onClick={onClick}>
+      <Button variant="primary" onClick={onNext}>
         {label}
       </Button>
+      <Button onClick={onAgain}>{tell('tryAgain')}</Button>
     </div>
   )
 }
@@ -82,7 +90,7 @@ function Scheduler({ onAnswered }: { readonly onAnswered: (answered: Answered) =
   const { tell } = words
   const decision = useFirstDecision(isOfferToMarathon)
   if (decision === undefined) return <output className={styles.page}>{tell('loading')}</output>
-  const { trace } = currentBranch(app.store.getState())
+  const { trace, document } = currentBranch(app.store.getState())
   const ordinal = (decision?.ordinal ?? 0) - 1
   const choice = decision && offerChoice(trace, ordinal, decision)
   if (!choice || choice.waiting.length === 0) return <p className={styles.page}>{tell('failed')}</p>
@@ -93,7 +101,7 @@ function Scheduler({ onAnswered }: { readonly onAnswered: (answered: Answered) =
     const name = answerBranch(words, launch)
     const filter = refuseMs === undefined ? {} : { refuseMs }
     if (decideBranch(app, { atMs, do: 'answerOffer', framework, agent, launch, ...filter }, name))
-      onAnswered({ choice, own: launch, theirs, atMs })
+      onAnswered({ choice, own: launch, theirs, atMs, document })
   }
   return (
     <OfferQuestion choice={choice} onAnswer={answer}>
@@ -126,7 +134,7 @@ function OnAgent({ choice, own, running }: Answered & Pick<AppStates, 'running'>
   return <OfferCard title={title} choice={choice} launch={launch} label={launch.join(', ')} />
 }
 
-function GoesOn({ answered, onNext }: { readonly answered: Answered; readonly onNext: () => void }): ReactNode {
+function Outcome({ answered, ...onward }: OnwardProps & { readonly answered: Answered }): ReactNode {
   const words = useDecideWords()
   const { tell } = words
   const { choice, own, atMs } = answered
@@ -141,7 +149,7 @@ function GoesOn({ answered, onNext }: { readonly answered: Answered; readonly on
         <h3>{tell('yours')}</h3>
         {later ? laterText(words, later, own).map((text) => <p key={text}>{text}</p>) : <p>{tell('computing')}</p>}
         {later ? <OnAgent {...answered} running={later.running} /> : null}
-        <Onward label={tell('next')} onClick={onNext} />
+        <Onward label={tell('next')} {...onward} />
       </section>
     </div>
   )
@@ -173,7 +181,7 @@ function Weighted({ atMs, weight }: { readonly atMs: number; readonly weight: nu
   return <p>{tell('weight.done', { weight, framework: frameworkName(first) })}</p>
 }
 
-function Allocator({ onLab }: { readonly onLab: () => void }): ReactNode {
+function Allocator(onward: OnwardProps): ReactNode {
   const app = useApp()
   const words = useDecideWords()
   const { tell } = words
@@ -190,19 +198,20 @@ function Allocator({ onLab }: { readonly onLab: () => void }): ReactNode {
     <div className={styles.told}>
       <Lead title={tell('allocator.title')}>
         <p>{tell('allocator.about', { agent: NEW_AGENT, amount: words.amount(free) })}</p>
-        <Holdings
-          contenders={contenders}
-          head={({ framework }) => (
-            <Button
-              aria-pressed={answer === framework}
-              disabled={answer !== null && answer !== framework}
-              onClick={() => (answer === null ? setAnswer(framework) : undefined)}
-            >
-              {tell('ask', { framework: frameworkName(framework) })}
-            </Button>
-          )}
-        />
       </Lead>
+      <Holdings
+        contenders={contenders}
+        first={answer === null ? null : decision.framework}
+        button={(framework) => (
+          <Button
+            aria-pressed={answer === framework}
+            disabled={answer !== null && answer !== framework}
+            onClick={() => (answer === null ? setAnswer(framework) : undefined)}
+          >
+            {tell('ask', { framework: frameworkName(framework) })}
+          </Button>
+        )}
+      />
       <section className={styles.result} aria-live="polite">
         {answer === null ? null : (
           <>
@@ -218,7 +227,7 @@ function Allocator({ onLab }: { readonly onLab: () => void }): ReactNode {
             {weight === null ? null : <Weighted atMs={atMs} weight={weight} />}
             <h3>{tell('end')}</h3>
             <p>{tell('conclusion')}</p>
-            <Onward label={tell('lab')} onClick={onLab} />
+            <Onward label={tell('lab')} {...onward} />
           </>
         )}
       </section>
@@ -231,6 +240,11 @@ export function DecideRoom(): ReactNode {
   const { tell } = useDecideWords()
   const [answered, setAnswered] = useState<Answered | null>(null)
   const [isAllocator, setAllocator] = useState(false)
+  const tryAgain = (): void => {
+    if (answered) switchToDocument(app, answered.document)
+    setAnswered(null)
+    setAllocator(false)
+  }
   const close = (): void => closeDialog(app.panels)
   return (
     <Dialog.Root open onOpenChange={(open) => (open ? undefined : close())}>
@@ -247,9 +261,9 @@ export function DecideRoom(): ReactNode {
           <div className={styles.frame}>
             <div className={styles.page}>
               {isAllocator ? (
-                <Allocator onLab={close} />
+                <Allocator onNext={close} onAgain={tryAgain} />
               ) : answered ? (
-                <GoesOn answered={answered} onNext={() => setAllocator(true)} />
+                <Outcome answered={answered} onNext={() => setAllocator(true)} onAgain={tryAgain} />
               ) : (
                 <Scheduler onAnswered={setAnswered} />
               )}

@@ -1,5 +1,5 @@
 /** Resources held by each framework, which the user compares to choose the next one. */
-import type { Contender, Contenders } from '#derive/decide/contenders.ts'
+import type { Contenders } from '#derive/decide/contenders.ts'
 import type { CSSProperties, ReactNode } from 'react'
 import { frameworkName } from '../../../widgets/names.ts'
 import styles from './decide.module.css'
@@ -7,42 +7,59 @@ import { type DecideWords, useDecideWords } from './decideWords.ts'
 
 const GB = 1024
 
-function Bar({ part, text }: { readonly part: number; readonly text: string }): ReactNode {
+interface GaugeProps {
+  readonly part: number
+  readonly text: string
+  /** Whether this is the framework's dominant resource; null until the user has answered. */
+  readonly isDominant: boolean | null
+}
+
+function Gauge({ part, text, isDominant }: GaugeProps): ReactNode {
+  const { tell, number } = useDecideWords()
   return (
-    <dd>
+    <div>
+      <div
+        className={styles.gauge}
+        style={{ '--part': part } as CSSProperties}
+        data-minor={isDominant === false || undefined}
+      >
+        {isDominant === null ? null : tell('percent', { share: number(part * 100, 0) })}
+      </div>
       {text}
-      <i className={styles.bar} style={{ '--part': part } as CSSProperties} aria-hidden="true" />
-    </dd>
+    </div>
   )
 }
 
 interface HoldingsProps {
   readonly contenders: Contenders
-  /** Returns the button or the name of a framework. */
-  readonly head: (contender: Contender) => ReactNode
+  /** The framework that Mesos asks first; null until the user has answered. */
+  readonly first: string | null
+  readonly button: (framework: string) => ReactNode
 }
 
-export function Holdings({ contenders: { total, frameworks }, head }: HoldingsProps): ReactNode {
+export function Holdings({ contenders: { total, frameworks }, first, button }: HoldingsProps): ReactNode {
   const { tell, number } = useDecideWords()
   const byName = frameworks.toSorted((a, b) => (a.framework < b.framework ? -1 : 1))
   return (
     <ul className={styles.contenders}>
-      {byName.map((contender) => {
-        const { used, framework } = contender
-        const memory = { used: number(used.memMb / GB, 1), total: number(total.memMb / GB, 1) }
-        return (
-          <li key={framework}>
-            {head(contender)}
-            <dl>
-              <Bar
-                part={used.cpus / (total.cpus || 1)}
-                text={tell('holds.cpus', { used: number(used.cpus, 1), total: number(total.cpus, 1) })}
-              />
-              <Bar part={used.memMb / (total.memMb || 1)} text={tell('holds.memory', memory)} />
-            </dl>
-          </li>
-        )
-      })}
+      {byName.map(({ used, framework, resource }) => (
+        <li key={framework} data-first={framework === first || undefined}>
+          <h3>{tell(framework === first ? 'holds.first' : 'holds', { framework: frameworkName(framework) })}</h3>
+          <div className={styles.gauges}>
+            <Gauge
+              part={used.cpus / (total.cpus || 1)}
+              text={tell('holds.cpus', { used: number(used.cpus, 1), total: number(total.cpus, 1) })}
+              isDominant={first === null ? null : resource === 'cpus'}
+            />
+            <Gauge
+              part={used.memMb / (total.memMb || 1)}
+              text={tell('holds.memory', { used: number(used.memMb / GB, 1), total: number(total.memMb / GB, 1) })}
+              isDominant={first === null ? null : resource === 'memMb'}
+            />
+          </div>
+          {button(framework)}
+        </li>
+      ))}
     </ul>
   )
 }

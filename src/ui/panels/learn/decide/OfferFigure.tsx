@@ -81,36 +81,16 @@ export function OfferFigure({ choice, launch, drops, ref, label }: OfferFigurePr
   const { tell } = words
   const { room, waiting } = choice
   const rest = restOf(choice, launch)
-  const taken = usedBy(choice, launch)
-  const count = launch.length
-  const taking = { count, apps: count > 2 ? tell('takes.many', { count }) : words.list(launch) }
-  const hasRest = rest.cpus > 0 && rest.memMb > 0
   return (
-    <figure
-      ref={ref}
-      className={styles.offer}
-      style={sizeOf(room)}
-      aria-label={label}
-      data-free={launch.length === 0 || undefined}
-    >
-      {launch.length === 0 ? null : (
-        <>
-          <span className={styles.takes} style={{ ...sizeOf({ cpus: taken.cpus, memMb: rest.memMb }) }} data-at="top">
-            <span>{tell('takesCpus', taking)}</span>
+    <figure ref={ref} className={styles.offer} style={sizeOf(room)} aria-label={label}>
+      {rest.cpus > 0 && rest.memMb > 0 ? (
+        <div className={styles.rest} style={sizeOf(rest)}>
+          <span className={styles.label}>
+            <b>{tell('free')}</b>
+            <small>{words.amount(rest)}</small>
           </span>
-          <span className={styles.takes} style={{ ...sizeOf({ cpus: rest.cpus, memMb: taken.memMb }) }} data-at="side">
-            <span>{tell('takesMemory', taking)}</span>
-          </span>
-          {hasRest ? (
-            <div className={styles.rest} style={sizeOf(rest)}>
-              <span className={styles.label}>
-                <b>{tell('left')}</b>
-                <small>{words.amount(rest)}</small>
-              </span>
-            </div>
-          ) : null}
-        </>
-      )}
+        </div>
+      ) : null}
       {launch.map((id, n) => {
         const app = waiting.find((one) => one.id === id)
         const before = usedBy(choice, launch.slice(0, n))

@@ -26,19 +26,16 @@ function Answers({ choice, launch, onAnswer }: QuestionProps & { readonly launch
   const { tell } = words
   const [time, setTime] = useState<Time>('120000')
   const rest = restOf(choice, launch)
+  const isEmpty = launch.length === 0
   const hasRest = rest.cpus > 0 || rest.memMb > 0
   const left = { cpus: amountText(words, 'cpus', rest.cpus), memory: amountText(words, 'mem', rest.memMb) }
   return (
     <div className={styles.answers}>
-      {launch.length === 0 ? null : (
-        <>
-          <Button variant="primary" className={styles.accept} onClick={() => onAnswer(launch)}>
-            {tell('accept', { apps: words.list(launch) })}
-          </Button>
-          <p>{hasRest ? tell('accept.rest', left) : tell('accept.all')}</p>
-          <hr />
-        </>
-      )}
+      <Button variant="primary" className={styles.accept} disabled={isEmpty} onClick={() => onAnswer(launch)}>
+        {isEmpty ? tell('accept.empty') : tell('accept', { apps: words.list(launch) })}
+      </Button>
+      <p>{isEmpty ? tell('accept.first') : hasRest ? tell('accept.rest', left) : tell('accept.all')}</p>
+      <hr />
       <div className={styles.decline}>
         <Button onClick={() => onAnswer([], Number(time))}>{tell('decline')}</Button>
         <span aria-hidden="true">{tell('for')}</span>
@@ -105,7 +102,7 @@ export function OfferQuestion({ choice, onAnswer, children }: PropsWithChildren<
           drops={drops}
           label={launch.length === 0 ? left : said}
         />
-        {launch.length === 0 ? null : <p className={styles.left}>{left}</p>}
+        <p className={styles.left}>{launch.length === 0 ? null : `${left}${words.gap}${tell('hatched')}`}</p>
       </div>
       <Answers choice={choice} launch={launch} onAnswer={onAnswer} />
       <output className="unseen">{said}</output>

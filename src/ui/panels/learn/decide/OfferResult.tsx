@@ -1,5 +1,6 @@
 /** Compares the user's answer with that of the run's scheduler, and explains the difference. */
 import type { Launch, OfferChoice } from '#derive/decide/offerChoice.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { ReactNode } from 'react'
 import { frameworkName } from '../../../widgets/names.ts'
 import styles from './decide.module.css'
@@ -17,6 +18,8 @@ export interface Answered {
   /** Answer of the run's scheduler; null until the run has reached it. */
   readonly theirs: Launch | null
   readonly atMs: number
+  /** The scenario without the user's answer. */
+  readonly document: ScenarioDocument
 }
 
 export function OfferResult({ choice, own, theirs }: Answered): ReactNode {

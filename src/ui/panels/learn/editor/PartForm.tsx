@@ -1,6 +1,6 @@
 /** The form of the open part: its texts, its subject and moment, and its question, task or goal. */
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
-import type { Lesson, Part, Task } from '#model/lesson/document.ts'
+import { type Lesson, type Part, subjectsOf, type Task } from '#model/lesson/document.ts'
 import { openPart, placeNow } from '#store/authoring/editorRun.ts'
 import { changeLesson, editorOf } from '#store/authoring/editorState.ts'
 import { withPlace } from '#store/authoring/lessonEdits.ts'
@@ -13,7 +13,7 @@ import { AddButton, Section, TextField } from './fields.tsx'
 import styles from './form.module.css'
 import { GoalForm } from './GoalForm.tsx'
 import { NEW_QUESTION, QuestionForm } from './QuestionForm.tsx'
-import { SubjectField } from './SubjectField.tsx'
+import { SubjectFields } from './SubjectField.tsx'
 import { focusSoon, type OnChange, type PartChange, useEditor, useEditorWords, usePartChange } from './useEditor.ts'
 
 interface PartFormProps {
@@ -67,13 +67,13 @@ function Exercises({ lesson, n }: Omit<PartFormProps, 'stop'>): ReactNode {
   const { store } = useApp()
   const { t } = useEditorWords()
   const change = usePartChange(n)
-  const { question, task, goal, subject } = lesson.parts[n] as Part
+  const { question, task, goal } = lesson.parts[n] as Part
   const addQuestion = (): void => {
     change({ question: NEW_QUESTION })
     focusSoon('[name=question]')
   }
   const addGoal = (): void => {
-    change({ goal: newGoal(currentBranch(store.getState()), subject) })
+    change({ goal: newGoal(currentBranch(store.getState()), subjectsOf(lesson.parts[n])[0]) })
     focusSoon('[name=condition1]')
   }
   return (
@@ -117,7 +117,7 @@ export function PartForm({ lesson, n, stop }: PartFormProps): ReactNode {
         placeholder={t('part.textHint')}
         isLong
       />
-      <SubjectField subject={part.subject} moment={moment} onChange={(subject, field) => change({ subject }, field)} />
+      <SubjectFields part={part} moment={moment} onChange={change} />
       <Place lesson={lesson} n={n} stop={stop} />
       <Exercises lesson={lesson} n={n} />
       <details className={styles.more}>

@@ -1,35 +1,38 @@
-/** A part's subject as a list, for those who cannot or do not want to click it in the picture. */
+/** A part's subjects as lists, for those who cannot or do not want to click them in the picture. */
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import type { Subject } from '#model/lesson/document.ts'
+import { type Part, type Subject, subjectsOf } from '#model/lesson/document.ts'
+import { LESSON_LIMITS } from '#model/lesson/limits.ts'
+import { pointingAt } from '#store/authoring/lessonEdits.ts'
 import { type ReactNode, useMemo } from 'react'
-import { LISTED_KINDS, subjectKey, subjectName, subjectOptions } from './subjects.ts'
-import { type OnChange, useEditorWords } from './useEditor.ts'
+import { IconButton } from '../../../widgets/Button.tsx'
 import { SelectField } from '../../../widgets/Field.tsx'
+import { AddButton } from './fields.tsx'
+import styles from './form.module.css'
+import { LISTED_KINDS, subjectKey, subjectName, type SubjectOption, subjectOptions } from './subjects.ts'
+import { focusSoon, type PartChange, useEditorWords } from './useEditor.ts'
 
 interface SubjectFieldProps {
-  readonly subject: Subject | undefined
-  /** The part's moment. */
-  readonly moment: TraceMoment | null
-  readonly onChange: OnChange<Subject | undefined>
+  readonly subject: Subject
+  /** Its index among the part's subjects. */
+  readonly n: number
+  readonly options: readonly SubjectOption[]
+  readonly onChange: (subject: Subject) => void
 }
 
-export function SubjectField({ subject, moment, onChange }: SubjectFieldProps): ReactNode {
+function SubjectField({ subject, n, options, onChange }: SubjectFieldProps): ReactNode {
   const words = useEditorWords()
   const { t } = words
-  const options = useMemo(() => (moment ? subjectOptions(words, moment) : []), [words, moment])
   const value = subjectKey(subject)
   const find = (key: string) => options.find((option) => subjectKey(option.subject) === key)
   return (
     <SelectField
-      label={t('subject')}
-      name="subject"
+      label={n === 0 ? t('subject') : t('subject.nth', { n: n + 1 })}
+      name={n === 0 ? 'subject' : `subject${n}`}
       value={value}
-      onChange={(key) => onChange(find(key)?.subject, 'subject')}
+      onChange={(key) => onChange(find(key)?.subject ?? { kind: 'row' })}
     >
       <option value="">{t('subject.default')}</option>
-      {subject && value !== '' && !find(value) ? (
-        <option value={value}>{subjectName(words, subject, options)}</option>
-      ) : null}
+      {value !== '' && !find(value) ? <option value={value}>{subjectName(words, subject, options)}</option> : null}
       {LISTED_KINDS.map((kind) => {
         const own = options.filter((option) => option.subject.kind === kind)
         return own.length === 0 ? null : (
@@ -43,5 +46,42 @@ export function SubjectField({ subject, moment, onChange }: SubjectFieldProps): 
         )
       })}
     </SelectField>
+  )
+}
+
+interface SubjectFieldsProps {
+  readonly part: Part
+  readonly moment: TraceMoment | null
+  readonly onChange: PartChange
+}
+
+export function SubjectFields({ part, moment, onChange }: SubjectFieldsProps): ReactNode {
+  const words = useEditorWords()
+  const options = useMemo(() => (moment ? subjectOptions(words, moment) : []), [words, moment])
+  const subjects = subjectsOf(part)
+  const change = (next: readonly Subject[]): void => onChange(pointingAt(next))
+  const add = (): void => {
+    change([...subjects, { kind: 'row' }])
+    focusSoon(`[name=subject${subjects.length}]`)
+  }
+  const remove = (n: number): void => {
+    change(subjects.toSpliced(n, 1))
+    focusSoon('[name=subject]')
+  }
+  return (
+    <>
+      {subjects.map((subject, n) => (
+        // oxlint-disable-next-line react/no-array-index-key -- a field keeps the focus while its subject changes
+        <div key={n} className={styles.subject}>
+          <SubjectField {...{ subject, n, options }} onChange={(next) => change(subjects.with(n, next))} />
+          {subjects.length > 1 ? (
+            <IconButton icon="cross" label={words.t('subject.remove', { n: n + 1 })} onClick={() => remove(n)} />
+          ) : null}
+        </div>
+      ))}
+      {subjects.length < LESSON_LIMITS.subjects ? (
+        <AddButton name="addSubject" label={words.t('subject.add')} onClick={add} />
+      ) : null}
+    </>
   )
 }

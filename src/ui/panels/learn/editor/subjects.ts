@@ -26,6 +26,7 @@ export function subjectKey(subject: Subject | undefined): string {
   if (!subject) return ''
   if (subject.kind === 'chart' && subject.state) return `chart ${subject.id} ${subject.state}`
   if (subject.kind !== 'row') return `${subject.kind} ${subject.id}`
+  if (subject.match) return `row ${JSON.stringify(subject.match)}`
   return subject.ordinal === undefined ? '' : `row ${subject.ordinal}`
 }
 
@@ -45,6 +46,7 @@ function rowOptions(words: EditorWords, { trace, scenario, ordinal }: TraceMomen
 
 function plainName(words: EditorWords, subject: Subject): string {
   const { t } = words
+  if (subject.kind === 'row' && subject.match) return String(subject.match.where?.['name'] ?? subject.match.type)
   if (subject.kind === 'row')
     return subject.ordinal === undefined ? t('subject.default') : t('subject.row', { n: subject.ordinal + 1 })
   if (subject.kind === 'chart') {

@@ -50,7 +50,7 @@ function Glossary(): ReactNode {
   const wanted = query.trim().toLowerCase()
   const other = lang === 'en' ? 'zh' : 'en'
   const found = TERMS.filter((term) =>
-    `${term[lang]} ${term[other]} ${term.meaning[lang]}`.toLowerCase().includes(wanted),
+    `${term[lang]} ${term[other]} ${term.meaning[lang]} ${term.kubernetes ?? ''}`.toLowerCase().includes(wanted),
   )
   return (
     <>
