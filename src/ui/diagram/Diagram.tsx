@@ -1,131 +1,182 @@
-/**
- * The sequence diagram. React renders the lane heads, the patterns and one empty group; D3 draws inside that group (ADR
- * 0004).
- */
-import { must } from '#base/assert.ts'
-import { laneStates } from '#derive/diagram/laneState.ts'
-import { layoutOf, type Layout } from '#derive/diagram/layout.ts'
-import { diagramModel } from '#derive/diagram/model.ts'
-import { useId, useLayoutEffect, useMemo, useRef, useState } from 'react'
-import { Controller, type Elements, type Input } from './controller.ts'
-import styles from './diagram.module.css'
-import { listen } from './gestures.ts'
-import { LaneHeads } from './LaneHeads.tsx'
-import type { DiagramProps } from './types.ts'
-import { useSize } from '../widgets/useSize.ts'
+/** The sequence diagram of a run at one record, at any depth. It reads nothing from the session. */
+import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
+import { diagramOf } from '#derive/diagram/diagram.ts'
+import type { DiagramBody, DiagramRow, Lane, StateMark } from '#derive/diagram/types.ts'
+import type { Chapter } from '#derive/overview/chapter.ts'
+import { type Owner, ownerColorIndex } from '#derive/trace/owners.ts'
+import type { ViewOptions } from '#derive/view.ts'
+import type { Flight } from '#store/playback/pace.ts'
+import type { MenuPlace } from '#store/session/openPanels.ts'
+import { type ReactNode, useState } from 'react'
+import { useWords } from '../widgets/context.ts'
+import { emphasize, type Highlights } from './emphasis.ts'
+import { Footer } from './Footer.tsx'
+import { type DiagramWords, laneStatuses, mergedLanes, overviewLanes, type Run } from './lanes.ts'
+import { Sequence } from './Sequence.tsx'
 
-export function Diagram(props: DiagramProps) {
-  const { trace, scenario, view, cursor, words } = props
-  const prefix = useId()
-  const hatch = `${prefix}hatch`
-  const { parts, left, useUpdate, moveBy, controller } = useDrawing(prefix, hatch)
-  const { root, body, svg, group, names, heads, ahead, gutter } = parts
-  const { width, height } = useSize(body)
-  // Both calls are memoized by their arguments and updated with the trace, so no `useMemo` is needed.
-  const model = props.model ?? diagramModel(trace, scenario, view)
-  const layout = layoutOf(model.lanes, width)
-  useUpdate({ props, model, layout, width, height })
-  // Later records do not change the states at a record, so the heads are rendered only when the cursor reaches a new
-  // record.
-  const reached = Math.min(cursor.ordinal, trace.count - 1)
-  const states = useMemo(() => laneStates(model, layout.shown, reached), [model, layout, reached])
-  const { onController } = props
-  useLayoutEffect(() => {
-    onController?.(controller.current)
-    return () => onController?.(null)
-  }, [onController, controller])
-  return (
-    <div className={styles.diagram} ref={root} data-form={layout.form}>
-      <LaneHeads
-        layout={layout}
-        states={states}
-        words={words}
-        fresh={cursor.ordinal}
-        onMenu={props.onLaneMenu}
-        onSelect={props.onSelectLane}
-        row={heads}
-        beyond={lanesBeyond(layout, left + width)}
-        isWhole={layout.width <= width}
-        onMore={() => moveBy(width * 0.5)}
-      />
-      <div className={styles.body} ref={body} role="application" aria-label={words.diagram}>
-        <div className={styles.ahead} data-ahead="" ref={ahead} />
-        <div className={styles.gutter} ref={gutter} />
-        <svg className={styles.svg} ref={svg} aria-hidden="true">
-          <defs>
-            {/* Slanted stripes in an upright tile: a rotated pattern is much slower to paint. */}
-            <pattern id={hatch} width="6" height="6" patternUnits="userSpaceOnUse">
-              <path d="M0 0H3.3L0 3.3zM6 0V3.3L3.3 6H0z" className={styles.hatch} />
-            </pattern>
-            <pattern id={`${prefix}dash`} width="8" height="8" patternUnits="userSpaceOnUse">
-              <rect width="8" height="5" className={styles.dash} />
-            </pattern>
-          </defs>
-          <g ref={group} />
-        </svg>
-        <div className={styles.names} ref={names} />
-      </div>
-    </div>
+export interface DiagramProps extends Run, Highlights {
+  /** The last record that is shown. */
+  readonly ordinal: number
+  readonly view: ViewOptions
+  /** The open chapter; null: none. By default that of the first subject, or else the one at `ordinal`. */
+  readonly chapter?: string | null | undefined
+  /** The other run of a comparison, so that both diagrams have the same lanes. */
+  readonly alongside?: (Run & { readonly ordinal?: number; readonly chapter?: string | null }) | undefined
+  /** Replaces the text at the right of a chapter's line. */
+  readonly remarkOf?: ((chapter: Chapter) => string) | undefined
+  /** For a picture: only the open chapter, with the rows up to the subjects or the newest one, and no controls. */
+  readonly still?: { readonly width: number; readonly maxRows: number } | undefined
+  readonly flight?: Flight | null | undefined
+  /** Ordinal of the `state` record that the open chart shows. */
+  readonly transition?: number | null | undefined
+  readonly markers?: readonly { readonly ordinal: number; readonly name: string }[] | undefined
+  /** Whether texts leave out the causes, which a challenge asks for. */
+  readonly hidesCauses?: boolean | undefined
+  readonly isBusy?: boolean | undefined
+  readonly onOpenChapter?: ((chapter: Chapter) => void) | undefined
+  readonly onSelect?: ((ordinal: number | null, row: DiagramRow) => void) | undefined
+  readonly onState?: ((mark: StateMark) => void) | undefined
+  readonly onLane?: ((lane: Lane) => void) | undefined
+  readonly onView?: ((patch: Partial<ViewOptions>) => void) | undefined
+  readonly onMenu?: ((menu: MenuPlace) => void) | undefined
+}
+
+/** The chapters and the open one's rows. A selected record or a subject gets a row even if the view leaves it out. */
+function contentOf(props: DiagramProps, words: DiagramWords) {
+  const { trace, scenario, ordinal, view, selection, subjects, hidesCauses } = props
+  const formats = hidesCauses ? { ...words, hidesCauses } : words
+  const plain = diagramOf(trace, scenario, view, formats)
+  const missing = [...(subjects?.records ?? []), ...(typeof selection === 'number' ? [selection] : [])].filter(
+    (record) => {
+      const id = record <= ordinal ? plain.chapterOf(record, ordinal) : undefined
+      return id === null || (id !== undefined && plain.bodyAt(id, ordinal).indexOf(record) < 0)
+    },
   )
+  const revealed = [...(view.revealed ?? []), ...missing]
+  const model = missing.length > 0 ? diagramOf(trace, scenario, { ...view, revealed }, formats) : plain
+  const subject = subjects?.records.findLast((record) => record <= ordinal)
+  const byDefault = () => (subject === undefined ? null : model.chapterOf(subject, ordinal)) ?? model.openAt(ordinal)
+  const id = props.chapter === undefined ? byDefault() : props.chapter
+  const chapters = model.chaptersAt(ordinal)
+  const open = chapters.find((chapter) => chapter.id === id) ?? null
+  return { model, chapters, open, body: open && model.bodyAt(open.id, ordinal) }
 }
 
-/** Number of lanes beyond the right edge of the view: those whose heads do not fit. */
-function lanesBeyond({ shown, x, room, width, form }: Layout, right: number): number {
-  if (right <= 0 || width <= right + 2) return 0
-  const half = (n: number): number => (form === 'narrow' ? 12 : Math.min(44, (room[n] as number) / 2))
-  return shown.filter(({ n }) => (x[n] as number) + half(n) > right).length
+function lanesOf({ scenario, view }: DiagramProps, body: DiagramBody | null, words: DiagramWords): readonly Lane[] {
+  if (body && body.lanes.length > 0) return body.lanes
+  return overviewLanes(words, scenario.frameworks, view.figure === 'overview' && body ? body.slice(0, body.count) : [])
 }
 
-/** Refs of the elements that the controller draws into. */
-function useParts() {
+function sharedLanes(props: DiagramProps, body: DiagramBody | null, open: string | null, words: DiagramWords) {
+  const { alongside, view } = props
+  const own = lanesOf(props, body, words)
+  if (!alongside) return own
+  const ordinal = Math.min(alongside.trace.count - 1, alongside.ordinal ?? Infinity)
+  const other = { chapter: open, ...alongside, ordinal, view }
+  const theirs = contentOf(other, words).body
+  if (!theirs) return own
+  const lanes = lanesOf(other, theirs, words)
+  return body ? mergedLanes(own, lanes) : lanes
+}
+
+/** The last `maxRows` rows that end just after the subjects, or with the newest row. */
+function stillBody(body: DiagramBody, { subjects, marked = [] }: DiagramProps, maxRows: number): DiagramBody {
+  const indexes = [...(subjects?.records ?? []), ...marked].map(body.indexOf).filter((index) => index >= 0)
+  const end = Math.min(body.count, indexes.length > 0 ? Math.max(maxRows, Math.max(...indexes) + 2) : body.newest + 1)
+  const first = Math.max(0, end - 3 * maxRows, Math.min(end - maxRows, ...indexes))
+  const shifted = (row: DiagramRow): DiagramRow => ({
+    ...row,
+    hops: row.hops.map((hop) => (hop.sentAfter === undefined ? hop : { ...hop, sentAfter: hop.sentAfter - first })),
+  })
   return {
-    root: useRef<HTMLDivElement>(null),
-    body: useRef<HTMLDivElement>(null),
-    svg: useRef<SVGSVGElement>(null),
-    group: useRef<SVGGElement>(null),
-    names: useRef<HTMLDivElement>(null),
-    heads: useRef<HTMLDivElement>(null),
-    ahead: useRef<HTMLDivElement>(null),
-    gutter: useRef<HTMLDivElement>(null),
+    ...body,
+    count: end - first,
+    newest: body.newest - first,
+    slice: (from, to) => body.slice(first + from, first + to).map(shifted),
+    indexOf: (record) => body.indexOf(record) - first,
   }
 }
 
-function elementsOf(parts: ReturnType<typeof useParts>): Elements {
-  return {
-    root: must(parts.root.current, 'the diagram is mounted'),
-    body: must(parts.body.current, 'the body is mounted'),
-    svg: must(parts.svg.current, 'the drawing is mounted'),
-    group: must(parts.group.current, 'the group is mounted'),
-    names: must(parts.names.current, 'the list of names is mounted'),
-    heads: must(parts.heads.current, 'the heads are mounted'),
-    ahead: must(parts.ahead.current, 'the ground ahead is mounted'),
-    gutter: must(parts.gutter.current, 'the gutter is mounted'),
-  }
-}
-
-/** Creates the controller when the elements are mounted, and disposes of it when they are unmounted. */
-function useDrawing(prefix: string, hatch: string) {
-  const parts = useParts()
-  const mounted = useRef(parts)
-  const controller = useRef<Controller>(null)
-  const [left, setLeft] = useState(0)
-  useLayoutEffect(() => {
-    const elements = elementsOf(mounted.current)
-    const made = new Controller(elements, prefix, { hatch, dash: `${prefix}dash` }, setLeft)
-    controller.current = made
-    const stop = listen(elements.body, elements.heads, made)
-    return () => {
-      stop()
-      made.destroy()
-      elements.group.replaceChildren()
-      elements.names.replaceChildren()
-      controller.current = null
+function handlersOf({ trace, view, selection, selectedRow, onSelect, onView, onMenu }: DiagramProps) {
+  const recordOf = ({ records }: DiagramRow) => records.find((record) => trace.typeOf(record) === 'sent') ?? records[0]
+  const onRow = (row: DiagramRow): void => {
+    const { fold } = row
+    if (fold) {
+      const others = view.open.filter((ordinal) => ordinal !== fold.ordinal)
+      return onView?.({ open: fold.isOpen ? others : [...others, fold.ordinal] })
     }
-  }, [prefix, hatch])
-  const useUpdate = (input: Input): void =>
-    useLayoutEffect(() => {
-      controller.current?.update(input)
-    })
-  const moveBy = (dx: number): void => controller.current?.moveBy(dx, 0)
-  return { parts, left, useUpdate, moveBy, controller }
+    const isSelected = selectedRow ? row.id === selectedRow : row.records.includes(selection ?? -1)
+    onSelect?.(isSelected ? null : (recordOf(row) ?? null), row)
+  }
+  const onRowMenu = (row: DiagramRow, place: Omit<MenuPlace, 'what'>): void =>
+    onMenu?.({ what: { kind: 'message', ordinal: recordOf(row) ?? -1 }, ...place })
+  const onLaneMenu = ({ id }: Lane, place: Omit<MenuPlace, 'what'>): void =>
+    onMenu?.({ what: { kind: 'lane', id }, ...place })
+  // The program that was unfolded last comes last, and so gets the room first.
+  const onUnfold = (program: string): void => {
+    const { [program]: _, ...others } = view.folded
+    onView?.({ folded: { ...others, [program]: false } })
+  }
+  const hasParts = view.figure !== 'overview'
+  return {
+    rows: { onRow, onRowMenu: onMenu && onRowMenu },
+    heads: {
+      onLaneMenu: hasParts && onMenu ? onLaneMenu : undefined,
+      onUnfold: hasParts && onView ? onUnfold : undefined,
+    },
+  }
+}
+
+/** Whether the selection has changed more recently than the cursor, so that the view stays with it. */
+function useIsSelectionNew(selection: number | null, ordinal: number): boolean {
+  const [last, setLast] = useState({ selection, ordinal, isNew: selection !== null })
+  if (last.selection === selection && last.ordinal === ordinal) return last.isNew
+  const isNew = last.selection !== selection && (selection !== null || last.ordinal === ordinal)
+  setLast({ selection, ordinal, isNew })
+  return isNew
+}
+
+export function Diagram(props: DiagramProps): ReactNode {
+  const { scenario, ordinal, view, still, subjects, flight, transition, onState, onLane, onView } = props
+  const words = useWords(OVERVIEW_TEXTS)
+  const { model, chapters, open, body: whole } = contentOf(props, words)
+  const body = whole && still ? stillBody(whole, props, still.maxRows) : whole
+  const isOverview = view.figure === 'overview'
+  const isSelectionNew = useIsSelectionNew(props.selection ?? null, ordinal)
+  const handlers = handlersOf(props)
+  const colorOf = (owner: Owner | null): string => `var(--owner-${owner ? ownerColorIndex(scenario, owner) : 'none'})`
+  const markers = props.markers?.filter(
+    (marker) => marker.ordinal <= ordinal && model.openAt(marker.ordinal) === open?.id,
+  )
+  const marks = { transition, subjects: subjects?.records, onState }
+  return (
+    <Sequence
+      name={isOverview ? words.t('title') : words.t('diagram.title')}
+      chapters={still ? chapters.filter((chapter) => chapter === open) : chapters}
+      open={open?.id ?? null}
+      lanes={sharedLanes(props, whole, open?.id ?? null, words)}
+      folded={view.folded}
+      hasGutter={!isOverview}
+      fixedWidth={still?.width}
+      heads={{ ...handlers.heads, statusOf: laneStatuses(words, props, ordinal), subjects: subjects?.lanes, onLane }}
+      rows={
+        body && {
+          ...emphasize(body, props, isSelectionNew),
+          ...handlers.rows,
+          ...marks,
+          body,
+          flight,
+          markers,
+          times: isOverview ? 'gaps' : 'all',
+        }
+      }
+      colorOf={colorOf}
+      isDimmed={props.isDimmed}
+      remarkOf={props.remarkOf}
+      isBusy={props.isBusy}
+      onOpenChapter={props.onOpenChapter}
+    >
+      {still ? null : <Footer {...{ body, view, onView }} />}
+    </Sequence>
+  )
 }

@@ -5,7 +5,7 @@ import type { Layout } from '#derive/diagram/layout.ts'
 import { type CSSProperties, memo, type ReactNode, type Ref } from 'react'
 import { estimatedWidth } from '../widgets/textWidth.ts'
 import { BOLD, type HeadPlace, headPlaces, PADDING_PX } from './headPlaces.ts'
-import styles from './heads.module.css'
+import styles from './oldHeads.module.css'
 import tones from './tones.module.css'
 import type { DiagramProps, PagePosition } from './types.ts'
 

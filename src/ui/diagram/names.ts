@@ -3,7 +3,7 @@
  * (`aria-activedescendant`) and tests use it; the drawing itself has no roles.
  */
 import type { Arrow, FoldCard, Scene } from '#derive/diagram/geometry.ts'
-import styles from './diagram.module.css'
+import styles from './oldDiagram.module.css'
 import type { DiagramWords } from './types.ts'
 
 /** Upper limit of elements in the list; those nearest to the cursor are kept. */

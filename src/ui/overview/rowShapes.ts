@@ -1,8 +1,8 @@
 /** The shapes of one row of the Overview, at any point of its message's flight. */
 import type { Hop } from '#derive/overview/chapter.ts'
 import { interpolateNumber, scaleLinear } from 'd3'
-import { arrow } from '../sequence/arrow.ts'
-import { type Drawn, drawn } from '../sequence/nodes.ts'
+import { arrow } from '../diagram/arrow.ts'
+import { type Drawn, drawn } from '../diagram/nodes.ts'
 import type { Lanes } from './lanes.ts'
 import { type Label, LINE_PX, type PlacedRow } from './rowLayout.ts'
 

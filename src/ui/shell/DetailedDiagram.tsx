@@ -1,7 +1,7 @@
 /** Connects the detailed diagram to the session: passes its props and handles its callbacks. */
 import type { Words } from '#content/locales/words.ts'
 import { type ReactNode, useEffect, useMemo, useState } from 'react'
-import { Diagram } from '../diagram/Diagram.tsx'
+import { Diagram } from '../diagram/OldDiagram.tsx'
 import type { Controller } from '../diagram/controller.ts'
 import { HighlightBar } from '../diagram/HighlightBar.tsx'
 import type { SignInPage } from '../diagram/signs.ts'

@@ -1,7 +1,7 @@
 /** Draws messages on the map: their tracks, and in the opening the texts of the last two. */
 import { KIND_OF, type StoryMessage } from '#derive/story/messages.ts'
-import { arrow, type Arrow } from '../sequence/arrow.ts'
-import { type Drawn, drawn } from '../sequence/nodes.ts'
+import { arrow, type Arrow } from '../diagram/arrow.ts'
+import { type Drawn, drawn } from '../diagram/nodes.ts'
 import type { Places } from './places.ts'
 import { widthOf } from '../widgets/textWidth.ts'
 import { trackWidth, wayOf } from './tracks.ts'

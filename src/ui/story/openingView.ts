@@ -2,7 +2,7 @@
 import type { StoryMessage } from '#derive/story/messages.ts'
 import { isSamePlace, onMap, saying } from './mapDrawing.ts'
 import type { LoopView } from './loop.ts'
-import type { Drawn } from '../sequence/nodes.ts'
+import type { Drawn } from '../diagram/nodes.ts'
 import type { Places } from './places.ts'
 import type { StoryWords } from './storyWords.ts'
 

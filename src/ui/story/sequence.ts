@@ -1,7 +1,7 @@
 /** The sequence diagram next to the map: message n is always in row n, so that nothing scrolls. */
 import { KIND_OF, type StoryMessage, type StoryRole } from '#derive/story/messages.ts'
-import { arrow, type Arrow } from '../sequence/arrow.ts'
-import { type Drawn, drawn } from '../sequence/nodes.ts'
+import { arrow, type Arrow } from '../diagram/arrow.ts'
+import { type Drawn, drawn } from '../diagram/nodes.ts'
 import type { Bounds } from './places.ts'
 import type { StoryWords } from './storyWords.ts'
 import { widthOf } from '../widgets/textWidth.ts'

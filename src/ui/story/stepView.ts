@@ -2,10 +2,10 @@
  * Picture of a step: the message on the map and in the sequence, earlier messages dimmed, later ones only as numbers.
  */
 import type { StoryMessage } from '#derive/story/messages.ts'
-import type { Arrow } from '../sequence/arrow.ts'
+import type { Arrow } from '../diagram/arrow.ts'
 import { type CardPlace, isCovered } from './cardPlace.ts'
 import { onMap } from './mapDrawing.ts'
-import type { Drawn } from '../sequence/nodes.ts'
+import type { Drawn } from '../diagram/nodes.ts'
 import type { Places } from './places.ts'
 import { ghostOf, type Grid, laneOf, LANES, rowOf } from './sequence.ts'
 import type { StoryWords } from './storyWords.ts'

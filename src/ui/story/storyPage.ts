@@ -8,7 +8,7 @@ import { find, setControls, setDots, setPausable, translate } from './controls.t
 import { writeEnd } from './endView.ts'
 import type { StoryRun } from './engine.ts'
 import { FIRST_MS, Loop, type LoopView } from './loop.ts'
-import { draw } from '../sequence/nodes.ts'
+import { draw } from '../diagram/nodes.ts'
 import { openingPicture } from './openingView.ts'
 import { type Places, readPlaces } from './places.ts'
 import { after, ECHO_MS, FLIGHT_MS, holdMs, OPENING, type StoryEvent, type StoryState } from './player.ts'

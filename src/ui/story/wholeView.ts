@@ -1,7 +1,7 @@
 /** The whole run on one screen: all arrows with their meaning, and brackets for offer, decision, launch and report. */
 import { bracketsOf, type Bracket } from '#derive/story/brackets.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
-import { type Drawn, drawn } from '../sequence/nodes.ts'
+import { type Drawn, drawn } from '../diagram/nodes.ts'
 import type { Bounds, Places } from './places.ts'
 import { type Grid, headWidth, LANES, laneOf, rowOf } from './sequence.ts'
 import type { StoryKey, StoryWords } from './storyWords.ts'

@@ -13,7 +13,7 @@ import { lengthText, tickText } from '#derive/timeline/times.ts'
 import type { BarVariant, MarkVariant } from '#derive/timeline/types.ts'
 import { select } from 'd3'
 import { textWidth, truncate } from '../widgets/textWidth.ts'
-import { draw, type Drawn, drawn } from '../sequence/nodes.ts'
+import { draw, type Drawn, drawn } from '../diagram/nodes.ts'
 import type { OwnerColor } from '../widgets/useOwnerColor.ts'
 
 export const RULER_PX = 24

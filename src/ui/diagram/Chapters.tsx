@@ -1,0 +1,67 @@
+/** The chapters as one line each, with the open one's rows below its line. */
+import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
+import type { Chapter } from '#derive/overview/chapter.ts'
+import type { Owner } from '#derive/trace/owners.ts'
+import { type ReactNode, useState } from 'react'
+import { Button } from '../widgets/Button.tsx'
+import { useWords } from '../widgets/context.ts'
+import { Icon } from '../widgets/Icon.tsx'
+import styles from './diagram.module.css'
+
+/** Chapters listed on each side of the open one; a button shows as many more. */
+const PAGE = 25
+
+export interface ChaptersProps<C> {
+  readonly chapters: readonly C[]
+  readonly open: string | null
+  readonly colorOf: (owner: Owner | null) => string
+  readonly isDimmed?: ((owner: Owner | null) => boolean) | undefined
+  readonly onOpenChapter?: ((chapter: C) => void) | undefined
+  /** By default the chapter's start in virtual time. */
+  readonly timeOf?: (chapter: C) => string
+  /** The text at the right of a line; by default what came of the chapter. */
+  readonly remarkOf?: ((chapter: C) => string) | undefined
+}
+
+export function Chapters<C extends Chapter>(props: ChaptersProps<C> & { readonly children: ReactNode }): ReactNode {
+  const { chapters, open, colorOf, isDimmed, onOpenChapter, timeOf, remarkOf, children } = props
+  const { t, number } = useWords(OVERVIEW_TEXTS)
+  const [reach, setReach] = useState(PAGE)
+  const place = chapters.findIndex(({ id }) => id === open)
+  const middle = place < 0 ? chapters.length : place
+  const [from, to] = [Math.max(0, middle - reach), Math.min(chapters.length, middle + reach + 1)]
+  const dotOf = ({ kind, isTrouble, owner }: Chapter): string =>
+    kind === 'fault' && isTrouble ? 'var(--trouble)' : colorOf(owner)
+  const more = (label: string): ReactNode => (
+    <li>
+      <Button variant="bare" wide onClick={() => setReach(reach * 3)}>
+        {label}
+      </Button>
+    </li>
+  )
+  return (
+    <ol className={styles.chapters} aria-label={t('chapters')}>
+      {from > 0 ? more(t('earlier', { count: from })) : null}
+      {chapters.slice(from, to).map((chapter) => (
+        <li key={chapter.id} data-chapter={chapter.id}>
+          <button
+            type="button"
+            className={styles.chapter}
+            aria-expanded={chapter.id === open}
+            data-trouble={chapter.isTrouble || undefined}
+            data-dimmed={isDimmed?.(chapter.owner) || undefined}
+            onClick={() => onOpenChapter?.(chapter)}
+          >
+            <Icon name={chapter.id === open ? 'down' : 'right'} />
+            <time>{timeOf?.(chapter) ?? t('time.s', { s: number(chapter.fromMs / 1000, 1) })}</time>
+            <i style={{ background: dotOf(chapter) }} />
+            <span>{chapter.title}</span>
+            <small>{remarkOf?.(chapter) ?? chapter.remark}</small>
+          </button>
+          {chapter.id === open ? children : null}
+        </li>
+      ))}
+      {to < chapters.length ? more(t('later', { count: chapters.length - to })) : null}
+    </ol>
+  )
+}

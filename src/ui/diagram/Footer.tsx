@@ -1,0 +1,72 @@
+/** The line under the rows: whom they follow, and the key to numbers, lines and marks. */
+import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
+import type { DiagramBody } from '#derive/diagram/types.ts'
+import type { ViewOptions } from '#derive/view.ts'
+import type { ReactNode } from 'react'
+import { Button } from '../widgets/Button.tsx'
+import { useWords } from '../widgets/context.ts'
+import { Icon } from '../widgets/Icon.tsx'
+import { MenuButton, type MenuGroup } from '../widgets/Menu.tsx'
+import styles from './diagram.module.css'
+
+interface FooterProps {
+  readonly body: DiagramBody | null
+  readonly view: ViewOptions
+  readonly onView: ((patch: Partial<ViewOptions>) => void) | undefined
+}
+
+function Follow({ body, view, onView }: FooterProps): ReactNode {
+  const { t } = useWords(OVERVIEW_TEXTS)
+  if (!body?.follow) return null
+  const { current, choices } = body.follow
+  const groups = (): readonly MenuGroup[] => [
+    {
+      items: choices().map(({ value, label }) => ({
+        label,
+        chosen: label === current.label,
+        run: () => onView?.({ follow: value }),
+      })),
+    },
+    ...(view.hidden.length > 0
+      ? [{ items: [{ label: t('command.showLanes'), run: () => onView?.({ hidden: [] }) }] }]
+      : []),
+  ]
+  const text = t('follow', { what: current.label })
+  const trigger = (
+    <Button>
+      {text}
+      <Icon name="down" small />
+    </Button>
+  )
+  return (
+    <div className={styles.follow}>
+      {onView ? <MenuButton trigger={trigger} groups={groups} /> : <small>{text}</small>}
+      {body.hidden > 0 ? <small>{t('follow.hidden', { count: body.hidden })}</small> : null}
+    </div>
+  )
+}
+
+export function Footer(props: FooterProps): ReactNode {
+  const { t } = useWords(OVERVIEW_TEXTS)
+  return (
+    <div className={styles.footer}>
+      <Follow {...props} />
+      <ul className={styles.legend} aria-label={t('legend')}>
+        <li>
+          <b aria-hidden="true">5</b>
+          {t('legend.step')}
+        </li>
+        {(['message', 'decline', 'status'] as const).map((shape) => (
+          <li key={shape} data-line>
+            <i data-shape={shape} />
+            {t(`legend.${shape}`)}
+          </li>
+        ))}
+        <li>
+          <em>{t('legend.state')}</em>
+          {t('legend.state.whose')}
+        </li>
+      </ul>
+    </div>
+  )
+}

@@ -1,0 +1,77 @@
+/** The rows of the open chapter. React owns the `<svg>`, D3 everything inside it (ADR 0004). */
+import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
+import type { DiagramBody, DiagramRow } from '#derive/diagram/types.ts'
+import { type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react'
+import { useWords } from '../widgets/context.ts'
+import { widthsIn } from '../widgets/textWidth.ts'
+import type { Columns } from './columns.ts'
+import { drawRows, type Scene } from './drawRows.ts'
+import type { DiagramWords } from './lanes.ts'
+import { layoutRows, type RowSpace } from './rowLayout.ts'
+import styles from './rows.module.css'
+import { type Target, useRowWindow, useScrolling } from './useRowWindow.ts'
+
+export interface RowsProps extends Omit<Scene, 'layout' | 'first' | 'nameOf'>, Pick<RowSpace, 'times'> {
+  readonly title: string
+  readonly body: Pick<DiagramBody, 'count' | 'slice'>
+  readonly target: Target
+  /** The user's markers in this chapter. */
+  readonly markers?: readonly { readonly ordinal: number; readonly name: string }[] | undefined
+  /** The element that scrolls, and its height. */
+  readonly area: RefObject<HTMLElement | null>
+  readonly height: number
+}
+
+/** `Marathon to Master: accepts agent-1, task staging` */
+function rowName(words: DiagramWords, columns: Columns, row: DiagramRow): string {
+  const laneName = (id: string): string => {
+    const lanes = columns.all.flatMap((column) => column.lanes)
+    const lane = lanes.find((one) => one.id === id)
+    const isPart = lanes.some((other) => other !== lane && other.program === lane?.program)
+    return lane && isPart ? `${lane.programName} (${lane.name})` : (lane?.programName ?? id)
+  }
+  const { hops, label, remark, marks = [], repeat } = row
+  const [from, to] = [hops[0]?.from, hops.at(-1)?.to]
+  return words.series(
+    [
+      from && to ? words.t('row', { from: laneName(from), to: laneName(to), label }) : label,
+      remark ?? '',
+      hops.some(({ fate }) => fate === 'sent') ? words.t('row.inFlight') : '',
+      ...marks.map(({ of, state }) => `${of} ${state}`),
+      repeat?.label ?? '',
+    ].filter((part) => part !== ''),
+  )
+}
+
+export function Rows({ title, body, target, markers = [], area, height, times, ...scene }: RowsProps): ReactNode {
+  const svg = useRef<SVGSVGElement>(null)
+  const words = useWords(OVERVIEW_TEXTS)
+  const { columns } = scene
+  const drawn = useRowWindow(body.count, height, target)
+  const { first, end, above, below } = drawn
+  const rows = body.slice(first, end)
+  const rowBefore = (ordinal: number) =>
+    end < body.count && ordinal > (rows.at(-1)?.stop ?? 0) ? null : rows.findLast(({ stop }) => stop <= ordinal)
+  const layout = layoutRows(rows, {
+    columns,
+    times,
+    widthOf: widthsIn('600 13px'),
+    smallWidthOf: widthsIn('600 12px'),
+    timeText: (ms) => words.t('time.s', { s: times === 'all' ? words.seconds(ms) : words.number(ms / 1000, 0) }),
+    markersAfter: (row) => markers.filter(({ ordinal }) => rowBefore(ordinal) === row).map(({ name }) => name),
+  })
+  useLayoutEffect(() => {
+    if (svg.current) drawRows(svg.current, { ...scene, layout, first, nameOf: (row) => rowName(words, columns, row) })
+  })
+  useScrolling({ area, svg, layout, rows: drawn, target })
+  return (
+    <svg
+      ref={svg}
+      className={styles.rows}
+      style={{ marginTop: above, marginBottom: below }}
+      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a drawing cannot be a fieldset
+      role="group"
+      aria-label={words.t('messages', { title })}
+    />
+  )
+}

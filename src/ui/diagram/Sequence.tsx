@@ -1,0 +1,88 @@
+/** A sequence diagram of any chapters and rows, those of a run or of a log: heads, chapters, and the open one's rows. */
+import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
+import type { Lane } from '#derive/diagram/types.ts'
+import type { Chapter } from '#derive/overview/chapter.ts'
+import { type ReactNode, useMemo, useRef } from 'react'
+import { useWords } from '../widgets/context.ts'
+import { useSize } from '../widgets/useSize.ts'
+import { Chapters, type ChaptersProps } from './Chapters.tsx'
+import { type Column, fitColumns, NARROW_PX } from './columns.ts'
+import styles from './diagram.module.css'
+import { Heads, type HeadsProps } from './Heads.tsx'
+import { Rows, type RowsProps } from './Rows.tsx'
+
+const NONE = [] as const
+const NOT_FOLDED = {}
+
+interface SequenceProps<C> extends ChaptersProps<C> {
+  readonly name: string
+  readonly lanes: readonly Lane[]
+  readonly folded?: Readonly<Record<string, boolean>>
+  readonly heads: Omit<HeadsProps, 'columns' | 'colorOf'>
+  /** Null if no chapter is open. */
+  readonly rows: Omit<RowsProps, 'title' | 'columns' | 'colorOf' | 'downSince' | 'area' | 'height'> | null
+  readonly hasGutter?: boolean
+  /** For a picture: its width. It is then as high as its rows, and nothing scrolls. */
+  readonly fixedWidth?: number | undefined
+  readonly isBusy?: boolean | undefined
+  /** Stands under the chapters. */
+  readonly children?: ReactNode
+}
+
+export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode {
+  const {
+    name,
+    lanes,
+    folded = NOT_FOLDED,
+    heads,
+    rows,
+    hasGutter = false,
+    fixedWidth,
+    isBusy,
+    children,
+    ...list
+  } = props
+  const { t } = useWords(OVERVIEW_TEXTS)
+  const area = useRef<HTMLDivElement>(null)
+  const size = useSize(area)
+  const width = fixedWidth ?? size.width
+  const kept = heads.subjects ?? NONE
+  const columns = useMemo(
+    () => fitColumns(lanes, { width, hasGutter, folded, kept }),
+    [lanes, width, hasGutter, folded, kept],
+  )
+  const { colorOf } = list
+  const title = list.chapters.find(({ id }) => id === list.open)?.title ?? t('title')
+  const downSince = (column: Column): number | undefined => {
+    const head = columns.heads.find((one) => one.columns.includes(column))
+    return head && heads.statusOf(head.programs[0] as Lane, head.programs.length > 1).downSince
+  }
+  const key = `${list.open} ${rows?.target.key} ${width} ${size.height}`
+  return (
+    <section
+      className={styles.diagram}
+      style={fixedWidth === undefined ? undefined : { width }}
+      aria-label={name}
+      aria-busy={isBusy || width === 0}
+      tabIndex={-1}
+      data-diagram
+      data-narrow={width < NARROW_PX || undefined}
+      data-export={fixedWidth === undefined ? undefined : ''}
+    >
+      <Heads {...heads} {...{ columns, colorOf }} />
+      <div className={styles.area} ref={area}>
+        <Chapters {...list}>
+          {rows && width > 0 ? (
+            <Rows
+              {...rows}
+              {...{ title, columns, colorOf, downSince, area }}
+              target={{ ...rows.target, key }}
+              height={size.height}
+            />
+          ) : null}
+        </Chapters>
+      </div>
+      {children}
+    </section>
+  )
+}

@@ -1,0 +1,138 @@
+/**
+ * Fits the lanes of a chapter into the width. A column is one lifeline on the screen: a lane, a folded program, or
+ * several programs of one role.
+ *
+ * Every role starts as one column. The spare columns are then given away, the busiest programs first. With room for 8:
+ *
+ *     You | Marathon           | Master  | agent-1         | 2 agents | Executor
+ *         | scheduler | driver | 3 parts | agent | updates |          | 3 parts
+ */
+import type { Lane, Tone } from '#derive/diagram/types.ts'
+import { group, sum } from 'd3'
+
+export interface Column {
+  readonly lanes: readonly Lane[]
+  readonly x: number
+}
+
+/** The columns under one name: those of a program, or the one that several programs share. */
+export interface Head {
+  /** The first lane of each program. */
+  readonly programs: readonly Lane[]
+  readonly columns: readonly Column[]
+}
+
+export interface Columns {
+  readonly heads: readonly Head[]
+  readonly all: readonly Column[]
+  /** Undefined for a lane that is not shown. */
+  readonly x: (lane: string) => number | undefined
+  /** The name of a lane's program if it shares its column with other programs. */
+  readonly sharedName: (lane: string) => string | undefined
+  /** Distance between two columns, px. */
+  readonly step: number
+  /** Width of the time gutter at the left, px. */
+  readonly gutter: number
+  readonly width: number
+}
+
+export interface Fit {
+  readonly width: number
+  readonly hasGutter: boolean
+  /** By program: true folds it, false unfolds it. A later entry outranks an earlier one. */
+  readonly folded: Readonly<Record<string, boolean>>
+  /** Lanes that need a column of their own, such as the subjects of a lesson. */
+  readonly kept: readonly string[]
+}
+
+interface Program {
+  readonly id: string
+  readonly role: Tone
+  readonly lanes: readonly Lane[]
+  readonly rows: number
+}
+
+/** Below this width there is no gutter, and columns stand closer. */
+export const NARROW_PX = 560
+const GUTTER_PX = 62
+/** Least distance between columns: normally, in a narrow diagram, and for a program that the user unfolds. */
+const STEP_PX = { wide: 84, narrow: 66, requested: 52 }
+/** Programs that are tried for a column of their own; a cluster may have thousands. */
+const MAX_CANDIDATES = 32
+
+function programsOf(lanes: readonly Lane[]): readonly Program[] {
+  return [...group(lanes, ({ program }) => program)].map(([id, parts]) => ({
+    id,
+    role: (parts[0] as Lane).role,
+    lanes: parts,
+    rows: sum(parts, ({ rows }) => rows),
+  }))
+}
+
+/** The number of columns of each program that does not share one. */
+function allot(programs: readonly Program[], space: number, { width, folded, kept }: Fit): Map<Program, number> {
+  const byRole = group(programs, ({ role }) => role)
+  const own = new Map<Program, number>()
+  const total = (): number =>
+    sum(own.values()) + sum(byRole.values(), (members) => Number(members.some((member) => !own.has(member))))
+  const give = (program: Program, count: number, step: number): void => {
+    const before = own.get(program)
+    if (count <= (before ?? 0)) return
+    own.set(program, count)
+    if (total() <= Math.max(byRole.size, space / step)) return
+    if (before === undefined) own.delete(program)
+    else own.set(program, before)
+  }
+  const step = width < NARROW_PX ? STEP_PX.narrow : STEP_PX.wide
+  const separate = (program: Program): void => give(program, 1, step)
+  const unfold = (program: Program): void => give(program, folded[program.id] ? 1 : program.lanes.length, step)
+  const unfolded = Object.keys(folded).filter((id) => folded[id] === false)
+  const requested = [
+    ...programs.filter(({ lanes }) => lanes.some(({ id }) => kept.includes(id))),
+    ...unfolded.toReversed().flatMap((id) => programs.filter((program) => program.id === id)),
+  ]
+  for (const program of requested)
+    for (const count of [1, program.lanes.length]) give(program, count, STEP_PX.requested)
+  const busiest = programs.toSorted((a, b) => b.rows - a.rows).slice(0, MAX_CANDIDATES)
+  const isLeading = (program: Program): boolean =>
+    program.role === 'scheduler' || busiest.find(({ role }) => role === program.role) === program
+  for (const rank of [busiest.filter(isLeading), busiest]) {
+    rank.forEach(separate)
+    rank.forEach(unfold)
+  }
+  return own
+}
+
+export function fitColumns(lanes: readonly Lane[], fit: Fit): Columns {
+  const { width } = fit
+  const gutter = fit.hasGutter && width >= NARROW_PX ? GUTTER_PX : 0
+  const programs = programsOf(lanes)
+  const own = allot(programs, width - gutter, fit)
+  const groups = [...group(programs, (program) => (own.has(program) ? program : program.role)).values()]
+  const count = sum(groups, ([first]) => own.get(first as Program) ?? 1)
+  const step = (width - gutter) / Math.max(1, count)
+  let place = 0
+  const columnOf = (members: readonly Lane[]): Column => ({
+    lanes: members,
+    x: Math.round(gutter + step * ((place += 1) - 0.5)),
+  })
+  const heads = groups.map((members) => {
+    const parts = members.flatMap((program) => program.lanes)
+    const isUnfolded = (own.get(members[0] as Program) ?? 1) > 1
+    return {
+      programs: members.map((program) => program.lanes[0] as Lane),
+      columns: isUnfolded ? parts.map((lane) => columnOf([lane])) : [columnOf(parts)],
+    }
+  })
+  const places = new Map(
+    heads.flatMap((head) =>
+      head.columns.flatMap((column) => column.lanes.map((lane) => [lane.id, { head, lane, x: column.x }] as const)),
+    ),
+  )
+  const sharedName = (id: string): string | undefined => {
+    const found = places.get(id)
+    return found && found.head.programs.length > 1 ? found.lane.programName : undefined
+  }
+  const all = heads.flatMap(({ columns }) => columns)
+  return { heads, all, x: (id) => places.get(id)?.x, sharedName, step, gutter, width }
+}

@@ -1,0 +1,200 @@
+/** Draws placed rows with D3. Every call gives the picture of its arguments. */
+import type { DiagramRow, StateMark } from '#derive/diagram/types.ts'
+import type { Owner } from '#derive/trace/owners.ts'
+import type { Flight } from '#store/playback/pace.ts'
+import { easeSinInOut, interrupt, local, select, type Selection, transition } from 'd3'
+import type { Column, Columns } from './columns.ts'
+import { draw, type Drawn, drawn } from './nodes.ts'
+import type { PlacedRow, RowLayout } from './rowLayout.ts'
+import { HEAD_PX, labelShapes, type MarkStates, rowShapes } from './rowShapes.ts'
+
+/** Why a row stands out, or steps back. */
+export interface Emphasis {
+  /** The newest row. */
+  readonly current?: boolean
+  readonly selected?: boolean
+  /** The first difference of a comparison. */
+  readonly marked?: boolean
+  /** What a lesson points at. */
+  readonly subject?: boolean
+  /** A match of the search. */
+  readonly match?: boolean
+  /** A cause or an effect of the selected row. */
+  readonly related?: boolean
+  readonly dimmed?: boolean
+}
+
+export interface RowHandlers {
+  readonly onRow?: ((row: DiagramRow) => void) | undefined
+  readonly onState?: ((mark: StateMark) => void) | undefined
+  /** `place`: where the menu opens, in px of the window. */
+  readonly onRowMenu?: ((row: DiagramRow, place: { x: number; y: number }) => void) | undefined
+}
+
+export interface Scene extends RowHandlers, MarkStates {
+  readonly layout: RowLayout
+  readonly columns: Columns
+  /** Index of the first placed row among all rows of the chapter. */
+  readonly first: number
+  readonly flight?: Flight | null | undefined
+  /** The record since which a column's component is down. */
+  readonly downSince: (column: Column) => number | undefined
+  readonly emphasisOf: (row: DiagramRow, index: number) => Emphasis
+  readonly colorOf: (owner: Owner | null) => string
+  /** Name of a row for screen readers. */
+  readonly nameOf: (row: DiagramRow) => string
+}
+
+type Root = Selection<SVGSVGElement, unknown, null, undefined>
+
+/** The flight that a row's element animates, and how far it is. */
+const flights = local<{ readonly flight: Flight; progress: number; paint: () => void }>()
+
+function layer(root: Root, name: string) {
+  return root.selectChildren<SVGGElement, string>(`.${name}`).data([name]).join('g').attr('class', name)
+}
+
+const colorOfRow = (row: DiagramRow, { colorOf }: Scene): string =>
+  row.isTrouble ? 'var(--trouble)' : colorOf(row.owner)
+
+/** The line of a component that is down turns red at the first row after its end. */
+function lifelines({ columns, layout, downSince }: Scene): readonly Drawn[] {
+  return columns.all.flatMap((column) => {
+    const since = downSince(column) ?? Infinity
+    const end = layout.rows.find(({ row }) => (row.records[0] ?? -1) >= since)?.top ?? layout.height
+    const alive = drawn('path', { class: 'lifeline', d: `M${column.x},0V${end}` })
+    const down = drawn('path', { class: 'lifeline down', d: `M${column.x},${end}V${layout.height}` })
+    return end < layout.height ? [alive, down] : [alive]
+  })
+}
+
+/** A late or crossing message slopes from the row after which it was sent to the row of its arrival. */
+function slopes(scene: Scene): readonly Drawn[] {
+  const { rows } = scene.layout
+  return rows.flatMap(({ row, top, y, hops }) =>
+    hops.flatMap(({ hop, from, to, end }) => {
+      if (hop.sentAfter === undefined || hop.fate !== 'arrived') return []
+      const sender = rows[hop.sentAfter - scene.first]
+      const [y0, y1] = [sender ? sender.top + sender.height + 1 : 0, top + y]
+      const x1 = end - Math.sign(to - from) * HEAD_PX
+      const middle = (from + x1) / 2
+      const line = drawn('path', { class: 'line', d: `M${from},${y0}C${middle},${y0} ${middle},${y1} ${x1},${y1}` })
+      const start = drawn('circle', { class: 'tip', cx: from, cy: y0, r: 3 })
+      const attributes = { key: `${row.id} ${from}`, class: `slope ${row.shape}` }
+      return [drawn('g', { ...attributes, style: `--kind: ${colorOfRow(row, scene)}` }, [line, start])]
+    }),
+  )
+}
+
+/** Everything that lies under the rows. */
+function ground(scene: Scene, emphases: readonly Emphasis[]): readonly Drawn[] {
+  const { layout, columns } = scene
+  const bands = layout.rows.flatMap(({ top, height }, k) => {
+    const box = { x: 3, y: top, width: Math.max(0, columns.width - 6), height, rx: 6 }
+    return emphases[k]?.current || emphases[k]?.marked ? [drawn('rect', { class: 'band', ...box })] : []
+  })
+  const frames = layout.frames.map(({ left, right, top, bottom, label }) =>
+    drawn('g', { class: 'frame' }, [
+      drawn('rect', { x: left, y: top, width: Math.max(0, right - left), height: bottom - top || 0.1, rx: 8 }),
+      ...labelShapes(label),
+    ]),
+  )
+  return Object.entries({ bands, lifelines: lifelines(scene), slopes: slopes(scene), frames }).map(([key, shapes]) =>
+    drawn('g', { key }, shapes),
+  )
+}
+
+/** Paints a row. A travelling one gets a transition; a redraw on the way continues it, anything else ends it. */
+function paintRow(element: SVGGElement, placed: PlacedRow, scene: Scene): void {
+  const paintAt = (progress: number): void => draw(element, rowShapes(placed, scene.columns, progress, scene))
+  const flight = scene.flight?.stop.row === placed.row.id ? scene.flight : null
+  if (!flight) {
+    interrupt(element, 'flight')
+    flights.remove(element)
+    return paintAt(1)
+  }
+  const running = flights.get(element)
+  const state = running?.flight === flight ? running : { flight, progress: 0, paint: () => undefined }
+  state.paint = () => void paintAt(state.progress)
+  state.paint()
+  if (state === running) return
+  flights.set(element, state)
+  select(element)
+    .transition(transition('flight').duration(flight.durationMs).ease(easeSinInOut))
+    .tween('progress', () => (progress) => {
+      state.progress = progress
+      state.paint()
+    })
+}
+
+function phaseOf({ hops, fold }: DiagramRow): string {
+  if (fold) return 'folded'
+  if (hops.some(({ fate }) => fate === 'lost')) return 'lost'
+  return hops.some(({ fate }) => fate === 'sent') ? 'flying' : 'delivered'
+}
+
+function onClick({ target }: MouseEvent, { row }: PlacedRow, { onRow, onState }: Scene): void {
+  const ordinal = (target as Element).closest('[data-transition]')?.getAttribute('data-transition')
+  const mark = row.marks?.find((one) => String(one.ordinal) === ordinal)
+  if (mark && onState) onState(mark)
+  else onRow?.(row)
+}
+
+/** Enter and Space select a row, Shift+Enter opens the chart of its last mark, ↑ and ↓ move to the neighbouring row. */
+function onKey(event: KeyboardEvent, { row }: PlacedRow, { onRow, onState }: Scene): void {
+  if (event.ctrlKey || event.metaKey || event.altKey) return
+  const element = event.currentTarget as SVGGElement
+  const mark = row.marks?.at(-1)
+  if (event.key === 'Enter' && event.shiftKey && mark) onState?.(mark)
+  else if (event.key === 'Enter' || event.key === ' ') onRow?.(row)
+  else if (event.key === 'ArrowUp') (element.previousElementSibling as SVGGElement | null)?.focus()
+  else if (event.key === 'ArrowDown') (element.nextElementSibling as SVGGElement | null)?.focus()
+  else return
+  event.preventDefault()
+}
+
+function onContextMenu(event: MouseEvent, { row }: PlacedRow, { onRowMenu }: Scene): void {
+  if (!onRowMenu || row.records.length === 0) return
+  event.preventDefault()
+  onRowMenu(row, { x: event.clientX, y: event.clientY })
+}
+
+export function drawRows(svg: SVGSVGElement, scene: Scene): void {
+  const { layout, columns, first } = scene
+  const root = select(svg).attr('width', columns.width).attr('height', layout.height)
+  const emphases = layout.rows.map(({ row }, k) => scene.emphasisOf(row, first + k))
+  draw(layer(root, 'ground').attr('aria-hidden', true).node() as SVGGElement, ground(scene, emphases))
+  const flag = (name: keyof Emphasis) => (_: PlacedRow, k: number) => (emphases[k]?.[name] ? '' : null)
+  const classOf = ({ row }: PlacedRow, k: number): string => {
+    const names = Object.entries({ ...emphases[k], trouble: row.isTrouble }).flatMap(([name, isOn]) =>
+      isOn ? name : [],
+    )
+    return ['row', row.shape, ...names].join(' ')
+  }
+  // The rows are one stop of the Tab key.
+  const selected = emphases.findIndex((emphasis) => emphasis.selected)
+  const tabStop = selected < 0 ? emphases.length - 1 : selected
+  layer(root, 'rows')
+    .selectChildren<SVGGElement, PlacedRow>()
+    .data(layout.rows, ({ row }) => row.id)
+    .join(
+      (enter) => enter.append('g').attr('role', 'button'),
+      (update) => update,
+      (exit) => exit.interrupt('flight').remove(),
+    )
+    .attr('class', classOf)
+    .attr('tabindex', (_, k) => (k === tabStop ? 0 : -1))
+    .attr('data-row', ({ row }) => row.id)
+    .attr('data-records', ({ row }) => row.records.join(' '))
+    .attr('data-phase', ({ row }) => phaseOf(row))
+    .attr('data-marked', flag('marked'))
+    .attr('data-subject', flag('subject'))
+    .attr('aria-label', ({ row }) => scene.nameOf(row))
+    .attr('aria-pressed', ({ row }, k) => (row.fold ? row.fold.isOpen : emphases[k]?.selected === true))
+    .attr('transform', ({ top }) => `translate(0 ${top})`)
+    .style('--kind', ({ row }) => colorOfRow(row, scene))
+    .on('click', (event: MouseEvent, placed) => onClick(event, placed, scene))
+    .on('keydown', (event: KeyboardEvent, placed) => onKey(event, placed, scene))
+    .on('contextmenu', (event: MouseEvent, placed) => onContextMenu(event, placed, scene))
+    .each((placed, k, elements) => paintRow(elements[k] as SVGGElement, placed, scene))
+}

@@ -1,0 +1,58 @@
+/** Which rows of a chapter stand out, and which of them are scrolled into view. */
+import type { DiagramBody, DiagramRow } from '#derive/diagram/types.ts'
+import type { Owner } from '#derive/trace/owners.ts'
+import type { Emphasis } from './drawRows.ts'
+import type { Target } from './useRowWindow.ts'
+
+/** Positions are ordinals of records. */
+export interface Highlights {
+  readonly selection?: number | null | undefined
+  /** Id of the selected row, if several rows of the Overview cite the selected record. */
+  readonly selectedRow?: string | null | undefined
+  /** The first difference of a comparison. */
+  readonly marked?: readonly number[] | undefined
+  /** What a lesson points at: messages and state changes, and the ids of lanes. */
+  readonly subjects?: { readonly records: readonly number[]; readonly lanes: readonly string[] } | undefined
+  /** Matches of the search. */
+  readonly matches?: ReadonlySet<number> | undefined
+  /** Causes and effects of the selection. */
+  readonly related?: ReadonlySet<number> | undefined
+  readonly isDimmed?: ((owner: Owner | null) => boolean) | undefined
+}
+
+function indexesOf(body: DiagramBody, records: readonly number[] = []): readonly number[] {
+  return records.map((record) => body.indexOf(record)).filter((index) => index >= 0)
+}
+
+/** `isSelectionNew`: whether the selection has changed since the cursor last moved. */
+export function emphasize(body: DiagramBody, highlights: Highlights, isSelectionNew: boolean) {
+  const { selection, selectedRow, matches, related, isDimmed } = highlights
+  const [marked, subjects] = [indexesOf(body, highlights.marked), indexesOf(body, highlights.subjects?.records)]
+  const [selected] = indexesOf(body, typeof selection === 'number' ? [selection] : [])
+  const emphasisOf = (row: DiagramRow, index: number): Emphasis => {
+    const isRelated = related !== undefined && row.records.some((record) => related.has(record))
+    const isSelected = selectedRow ? row.id === selectedRow : index === selected
+    return {
+      current: index === body.newest && marked.length === 0,
+      selected: isSelected,
+      marked: marked.includes(index),
+      subject: subjects.includes(index),
+      match: matches !== undefined && matches.size > 0 && row.records.some((record) => matches.has(record)),
+      related: isRelated && !isSelected,
+      dimmed: !isSelected && (isDimmed?.(row.owner) === true || (related !== undefined && !isRelated)),
+    }
+  }
+  const targetOf = (indexes: readonly number[], align: Target['align']): Target => {
+    const [from, to] = [Math.min(...indexes), Math.max(...indexes)]
+    return { from, to, align, key: `${from} ${to} ${body.count} ${align}` }
+  }
+  const targetNow = (): Target => {
+    if (selected !== undefined && isSelectionNew) return targetOf([selected], 'nearest')
+    if (subjects.length > 0) return targetOf(subjects, 'middle')
+    if (marked.length > 0) return targetOf(marked.slice(0, 1), 'middle')
+    // A few of the messages in flight stay in view under the newest row.
+    const newest = targetOf([Math.max(0, body.newest), Math.min(body.count - 1, body.newest + 3)], 'bottom')
+    return isSelectionNew ? { ...newest, align: 'nearest' } : newest
+  }
+  return { emphasisOf, target: targetNow() }
+}

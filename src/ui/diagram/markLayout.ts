@@ -1,0 +1,127 @@
+/** Places the state marks of one row on their lifelines, and its arrows between them. */
+import type { DiagramHop, DiagramRow, StateMark } from '#derive/diagram/types.ts'
+import type { WidthOf } from '../widgets/textWidth.ts'
+import type { Columns } from './columns.ts'
+import { wrap } from './wrap.ts'
+
+export const BADGE_RADIUS = 9
+export const MARK_LINE_PX = 13
+const MARK_PADDING_PX = 7
+/** Shortest arrow that can be read, and the shortest one with a step's number. */
+const MIN_ARROW_PX = 16
+const MIN_NUMBERED_PX = 26
+
+export interface Space {
+  readonly columns: Columns
+  /** Widths of a label, and of the smaller text of a mark or a time. */
+  readonly widthOf: WidthOf
+  readonly smallWidthOf: WidthOf
+}
+
+export interface PlacedMark {
+  readonly mark: StateMark
+  /** Position of its lifeline. */
+  readonly x: number
+  readonly left: number
+  readonly width: number
+  readonly height: number
+  /** `of` is drawn lighter than `state`. */
+  readonly lines: readonly { readonly of: string; readonly state: string }[]
+}
+
+export interface PlacedHop {
+  readonly hop: DiagramHop
+  /** Positions of the lifelines, and of the line's ends, which leave room for marks. */
+  readonly from: number
+  readonly to: number
+  readonly start: number
+  readonly end: number
+  /** The step's number; null if it has none or there is no room. */
+  readonly step: number | null
+}
+
+/** One line if it fits into `maxWidth`; else the subject above the state. */
+function sized(mark: StateMark, x: number, maxWidth: number, { smallWidthOf, columns }: Space): PlacedMark {
+  const { of, state } = mark
+  const broken = (text: string) => (text ? wrap(text, Math.max(84, columns.step), smallWidthOf) : [])
+  const lines =
+    smallWidthOf(`${of} ${state}`) + 2 * MARK_PADDING_PX <= maxWidth
+      ? [{ of: of && `${of} `, state }]
+      : [
+          ...broken(`${of} `.trimStart()).map((line) => ({ of: line, state: '' })),
+          ...broken(state).map((line) => ({ of: '', state: line })),
+        ]
+  const padding = lines.length > 1 ? MARK_PADDING_PX - 3 : MARK_PADDING_PX
+  const width = Math.max(...lines.map((line) => smallWidthOf((line.of + line.state).trim()))) + 2 * padding
+  return { mark, x, lines, width, left: x - width / 2, height: lines.length * MARK_LINE_PX + 5 }
+}
+
+/** Moves marks sideways until they leave room for arrows and stay within the diagram. */
+function spread(marks: readonly PlacedMark[], lifelines: readonly number[], [min, max]: readonly [number, number]) {
+  let edge = min
+  const pushedRight = marks.map((mark) => {
+    const [before, after] = [lifelines.findLast((x) => x < mark.x), lifelines.find((x) => x > mark.x)]
+    const least = before === undefined ? -Infinity : before + MIN_NUMBERED_PX + 4
+    const most = after === undefined ? Infinity : after - MIN_NUMBERED_PX - 4 - mark.width
+    const wanted = least > most ? mark.left : Math.max(least, Math.min(most, mark.left))
+    const left = Math.max(edge, wanted)
+    edge = left + mark.width + MIN_ARROW_PX
+    return { ...mark, left }
+  })
+  edge = max
+  return pushedRight
+    .toReversed()
+    .map((mark) => {
+      const left = Math.max(2, Math.min(mark.left, edge - mark.width))
+      edge = left - MIN_ARROW_PX
+      return { ...mark, left }
+    })
+    .toReversed()
+}
+
+/** `min`: the left end of the room for marks. Of several marks in one column, trouble or else the last is shown. */
+export function placeMarks(row: DiagramRow, min: number, space: Space): readonly PlacedMark[] {
+  const { x, step, width } = space.columns
+  const byColumn = new Map<number, StateMark>()
+  for (const mark of row.marks ?? []) {
+    const at = x(mark.lane)
+    if (at !== undefined && !byColumn.get(at)?.isTrouble) byColumn.set(at, mark)
+  }
+  const ends = row.hops.flatMap(({ from, to }) => [x(from) ?? [], x(to) ?? []].flat())
+  const lifelines = [...new Set([...ends, ...byColumn.keys()])].toSorted((a, b) => a - b)
+  const roomAt = (at: number): number => {
+    const side = (next: number | undefined, edge: number): number => {
+      if (next === undefined) return Math.min(step, Math.abs(edge - at))
+      return byColumn.has(next) ? Math.abs(next - at) / 2 - 18 : Math.min(step, Math.abs(next - at) - 36)
+    }
+    const place = lifelines.indexOf(at)
+    return side(lifelines[place - 1], min) + side(lifelines[place + 1], width - 2)
+  }
+  const marks = [...byColumn].map(([at, mark]) => sized(mark, at, roomAt(at), space)).toSorted((a, b) => a.x - b.x)
+  return spread(marks, lifelines, [min, width - 2])
+}
+
+/** The arrows between different columns. */
+export function placeHops(row: DiagramRow, marks: readonly PlacedMark[], { columns }: Space): readonly PlacedHop[] {
+  const crossing = row.hops.flatMap((hop) => {
+    const [from, to] = [columns.x(hop.from), columns.x(hop.to)]
+    return from === undefined || to === undefined || from === to ? [] : [{ hop, from, to }]
+  })
+  const edgeOf = (x: number, direction: number): number | undefined => {
+    const mark = marks.find((one) => one.x === x)
+    return mark && (direction > 0 ? mark.left + mark.width : mark.left)
+  }
+  const placed = crossing.map(({ hop, from, to }) => {
+    const direction = Math.sign(to - from)
+    const [edge, end] = [edgeOf(from, direction), edgeOf(to, -direction) ?? to]
+    const badge = edge === undefined ? from : edge + direction * (BADGE_RADIUS + 1)
+    const step = (end - badge) * direction >= MIN_NUMBERED_PX ? hop.step : null
+    return { hop, from, to, start: step === null ? (edge ?? from) : badge, end, step }
+  })
+  // An arrow ends before the number of the next one.
+  return placed.map((one) =>
+    placed.some(({ start, step }) => step !== null && start === one.end)
+      ? { ...one, end: one.end - Math.sign(one.to - one.from) * (BADGE_RADIUS + 1) }
+      : one,
+  )
+}

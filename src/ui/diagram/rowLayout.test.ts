@@ -1,0 +1,111 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { fitColumns } from './columns.ts'
+import { layoutRows } from './rowLayout.ts'
+import { wrap } from './wrap.ts'
+
+function program(id: string, role: string, parts: readonly string[], rows: number) {
+  return parts.map((name) => ({ id: `${id} ${name}`, name, program: id, programName: id, role, rows }))
+}
+
+const LANES = [
+  ...program('You', 'client', ['client'], 2),
+  ...program('Marathon', 'scheduler', ['scheduler', 'driver'], 9),
+  ...program('Master', 'master', ['master', 'allocator', 'observer'], 3),
+  ...program('agent-1', 'agent', ['agent', 'updates'], 8),
+  ...program('agent-2', 'agent', ['agent', 'updates'], 1),
+  ...program('agent-3', 'agent', ['agent', 'updates'], 1),
+  ...program('Executor', 'executor', ['driver', 'executor', 'task'], 2),
+]
+const FIT = { width: 786, hasGutter: true, folded: {}, kept: [] }
+const widthOf = (text: string): number => text.length * 7
+
+function headsOf(fit: object): readonly string[] {
+  const { heads } = fitColumns(LANES, { ...FIT, ...fit })
+  return heads.map(({ programs, columns }) => `${programs.map((lane) => lane.program).join('+')} ${columns.length}`)
+}
+
+describe('columns', () => {
+  it('unfolds the busiest programs, and lets the other agents share a lane', () => {
+    expect(headsOf({})).toEqual(['You 1', 'Marathon 2', 'Master 1', 'agent-1 2', 'agent-2+agent-3 1', 'Executor 1'])
+  })
+
+  it('has one lane for each role on a phone', () => {
+    expect(headsOf({ width: 390 })).toEqual([
+      'You 1',
+      'Marathon 1',
+      'Master 1',
+      'agent-1+agent-2+agent-3 1',
+      'Executor 1',
+    ])
+  })
+
+  it('unfolds the program that the user asks for instead of another', () => {
+    expect(headsOf({ folded: { Executor: false } })).toEqual(expect.arrayContaining(['Executor 3', 'Marathon 1']))
+    expect(headsOf({ width: 390, folded: { Master: false, Executor: false } })).toContain('Executor 3')
+    expect(headsOf({ folded: { Marathon: true } })).toContain('Marathon 1')
+  })
+
+  it('gives a lane that a lesson names a column of its own', () => {
+    expect(headsOf({ width: 390, kept: ['Master allocator'] })).toContain('Master 3')
+  })
+})
+
+it('breaks a long name between its parts, and loses no letter', () => {
+  expect(wrap('sends StatusUpdateAcknowledgementMessage', 140, widthOf)).toEqual([
+    'sends StatusUpdate',
+    'Acknowledgement',
+    'Message',
+  ])
+})
+
+const lane = fc.constantFrom(...LANES.map(({ id }) => id))
+const text = fc
+  .array(fc.constantFrom('declines', 'agent-1:', '4 CPUs', '拒绝邀约', '/a'.repeat(40)), { minLength: 1, maxLength: 6 })
+  .map((words) => words.join(' '))
+const mark = fc.record({ of: fc.constantFrom('task', 'instance'), state: fc.constantFrom('idle', 'provisioned') })
+const anyRow = fc
+  .record({
+    shape: fc.constantFrom('message', 'note', 'timer', 'pause'),
+    ends: fc.tuple(lane, lane),
+    label: text,
+    remark: fc.constantFrom(undefined, 'delayed by 4 s'),
+    atMs: fc.nat(90_000_000),
+    state: fc.option(mark),
+    repeat: fc.option(fc.constant({ id: 'r', label: '3 times so far; the next offer is due at 166 s' })),
+  })
+  .map(({ ends: [from, to], state, ...row }) => ({
+    ...row,
+    shortLabel: row.label,
+    hops: row.shape === 'message' ? [{ from, to, step: 7, fate: 'arrived' }] : [],
+    lane: row.shape === 'note' || row.shape === 'timer' ? to : null,
+    marks: state ? [{ ...state, lane: to }] : [],
+  }))
+
+it('keeps labels and marks inside their row and apart, and arrows pointing at their receiver', () => {
+  fc.assert(
+    fc.property(fc.array(anyRow, { maxLength: 8 }), fc.integer({ min: 320, max: 1200 }), (rows, width) => {
+      const columns = fitColumns(LANES, { ...FIT, width })
+      const layout = layoutRows(rows, { columns, widthOf, smallWidthOf: widthOf, times: 'all', timeText: String })
+      layout.rows.forEach(({ row, top, height, y, label, marks, hops }, k) => {
+        const boxes = [
+          { ...label, height: label.lines.length * 16 },
+          ...marks.map((one) => ({ ...one, top: y - one.height / 2 })),
+        ]
+        for (const box of boxes) {
+          expect(
+            Math.min(box.left, box.top, width - box.left - box.width, height - box.top - box.height),
+          ).toBeGreaterThan(-0.1)
+          const meets = (other: typeof box): boolean =>
+            Math.min(box.left + box.width, other.left + other.width) > Math.max(box.left, other.left) &&
+            Math.min(box.top + box.height, other.top + other.height) > Math.max(box.top, other.top)
+          expect(boxes.filter(meets)).toEqual([box])
+        }
+        expect(label.lines.map((line) => line.text).join('')).toContain(row.label)
+        for (const { from, to, start, end } of hops) expect(Math.sign(end - start)).toBe(Math.sign(to - from))
+        expect(top + height).toBeLessThanOrEqual(layout.rows[k + 1]?.top ?? layout.height)
+      })
+    }),
+    { seed: 1, numRuns: 300 },
+  )
+})

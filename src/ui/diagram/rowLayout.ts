@@ -1,0 +1,217 @@
+/**
+ * Places rows below each other. A row has its label on top, and under it one level line with its arrows and marks:
+ *
+ *                  accepts agent-1
+ *     11.006 s   (6)─────────▶( task staging )
+ *
+ * A row without an arrow has its label beside its symbol, if there is room.
+ */
+import type { DiagramRow } from '#derive/diagram/types.ts'
+import { extent, group, max } from 'd3'
+import { BADGE_RADIUS, type PlacedHop, type PlacedMark, placeHops, placeMarks, type Space } from './markLayout.ts'
+import { wrap } from './wrap.ts'
+
+export const LINE_PX = 16
+export const SYMBOL_PX = 18
+/** Space that a label leaves to the edges. */
+const EDGE_PX = 8
+const MAX_LABEL_PX = 560
+/** Without a gutter, only a row that comes this long after the one above it has a time, virtual ms. */
+const LONG_GAP_MS = 5000
+
+export interface Label {
+  /** `remark` is drawn in red. */
+  readonly lines: readonly { readonly text: string; readonly remark: string; readonly width: number }[]
+  readonly left: number
+  readonly top: number
+  readonly width: number
+}
+
+/** Positions within a row are relative to its top. */
+interface RowParts {
+  readonly height: number
+  /** The line of the arrows and marks. */
+  readonly y: number
+  readonly label: Label
+  readonly marks: readonly PlacedMark[]
+  readonly hops: readonly PlacedHop[]
+  /** A timer's clock, or the loop of a call within one column. It reaches from `x` in `direction`. */
+  readonly symbol?: { readonly x: number; readonly direction: number }
+}
+
+export interface PlacedRow extends RowParts {
+  readonly row: DiagramRow
+  readonly top: number
+  readonly time: string
+}
+
+/** A frame around a repeated exchange, or the line of a marker, which has no height. */
+export interface Frame {
+  readonly left: number
+  readonly right: number
+  readonly top: number
+  readonly bottom: number
+  readonly label: Label
+}
+
+export interface RowLayout {
+  readonly rows: readonly PlacedRow[]
+  readonly frames: readonly Frame[]
+  readonly height: number
+}
+
+export interface RowSpace extends Space {
+  /** `all`: whenever the time has changed. `gaps`: after a long gap. */
+  readonly times: 'all' | 'gaps' | 'none'
+  readonly timeText: (ms: number) => string
+  /** Names of the markers that follow a row. */
+  readonly markersAfter?: (row: DiagramRow) => readonly string[]
+}
+
+type Range = readonly [left: number, right: number]
+
+function labelIn([from, to]: Range, middle: number, [text, remark]: readonly string[], { widthOf }: Space): Label {
+  const room = Math.min(MAX_LABEL_PX, to - from)
+  const [main, red] = [remark ? `${text} ` : (text ?? ''), remark ?? '']
+  const parts =
+    widthOf(main + red) <= room
+      ? [{ text: main, remark: red }]
+      : [
+          ...wrap(main, room, widthOf).map((line) => ({ text: line, remark: '' })),
+          ...(red ? wrap(red, room, widthOf) : []).map((line) => ({ text: '', remark: line })),
+        ]
+  const lines = parts.map((line) => ({ ...line, width: widthOf((line.text + line.remark).trimEnd()) }))
+  const width = max(lines, (line) => line.width) ?? 0
+  return { lines, width, top: 2, left: Math.max(from, Math.min(to - width, middle - width / 2)) }
+}
+
+/** The label and the remark. A column that several programs share does not tell which one is meant, so the label does. */
+function textsOf(row: DiagramRow, { columns, widthOf }: Space): readonly string[] {
+  const label = widthOf(row.label) > 2.8 * columns.width ? row.shortLabel : row.label
+  const lanes = [row.lane ?? '', ...row.hops.flatMap(({ from, to }) => [from, to])]
+  const names = [...new Set(lanes.flatMap((lane) => columns.sharedName(lane) ?? []))]
+  const missing = names.filter((name) => !label.includes(name)).slice(0, 2)
+  const fold = row.fold ? (row.fold.isOpen ? '▾ ' : '▸ ') : ''
+  return [`${fold}${[label, ...missing].join(' · ')}`, row.remark ?? '']
+}
+
+function labelAbove(label: Label, marks: readonly PlacedMark[], least: number) {
+  const half = Math.max(least, ...marks.map(({ height }) => height / 2))
+  const y = label.top + label.lines.length * LINE_PX + 2 + half
+  return { label, y, height: y + half + 1 }
+}
+
+function labelOnLine(label: Label, least: number) {
+  const height = Math.max(least, label.lines.length * LINE_PX) + 10
+  return { label: { ...label, top: (height - label.lines.length * LINE_PX) / 2 }, y: height / 2, height }
+}
+
+function arrowRow(texts: readonly string[], range: Range, parts: Pick<RowParts, 'marks' | 'hops'>, space: Space) {
+  const { marks, hops } = parts
+  const [left, right] = extent(hops.flatMap(({ start, end }) => [start, end])) as Range
+  const late = hops.find(({ hop }) => hop.sentAfter !== undefined)
+  // The slope of a late message needs the middle.
+  const aside = late && late.end + (Math.sign(late.to - late.from) * space.widthOf(texts.join(' '))) / 2
+  const label = labelIn(range, aside ?? (left + right) / 2, texts, space)
+  return { ...parts, ...labelAbove(label, marks, hops.some(({ step }) => step !== null) ? BADGE_RADIUS : 6) }
+}
+
+/** A timer, a loop, or a note with a mark: the label stands on the side that has more room. */
+function standingRow(row: DiagramRow, x: number, [min, end]: Range, marks: readonly PlacedMark[], space: Space) {
+  const texts = textsOf(row, space)
+  const overhang = row.shape === 'timer' ? SYMBOL_PX / 2 : 0
+  const [left, right] = extent([
+    x - overhang,
+    x + overhang,
+    ...marks.flatMap((one) => [one.left, one.left + one.width]),
+  ]) as Range
+  const direction = end - right >= Math.min(left - min, space.widthOf(texts.join(' ')) + 2 * SYMBOL_PX) ? 1 : -1
+  const edge = direction > 0 ? right : left
+  const hasSymbol = row.shape !== 'note'
+  const symbol = { x: marks.length === 0 ? x - direction * overhang : edge + direction * 2, direction }
+  const from = (hasSymbol ? symbol.x + direction * SYMBOL_PX : edge) + direction * 7
+  const range: Range = direction > 0 ? [from, end] : [min, from]
+  const parts = { marks, hops: [], ...(hasSymbol ? { symbol } : {}) }
+  const beside = range[1] - range[0] >= 100 ? labelIn(range, from, texts, space) : null
+  if (beside && beside.lines.length <= 2)
+    return { ...parts, ...labelOnLine(beside, Math.max(SYMBOL_PX, ...marks.map(({ height }) => height - 4))) }
+  return { ...parts, ...labelAbove(labelIn([min, end], x, texts, space), marks, SYMBOL_PX / 2) }
+}
+
+function partsOf(row: DiagramRow, time: string, space: Space): RowParts {
+  const { columns } = space
+  const { gutter, width } = columns
+  const afterTime = Math.max(gutter, time === '' ? 0 : space.smallWidthOf(time) + 4) + EDGE_PX
+  const range: Range = [afterTime, width - EDGE_PX]
+  const marks = placeMarks(row, gutter > 0 ? afterTime - 4 : 2, space)
+  const hops = placeHops(row, marks, space)
+  if (hops.length > 0) return arrowRow(textsOf(row, space), range, { marks, hops }, space)
+  const x = columns.x(row.lane ?? row.hops[0]?.to ?? '') ?? columns.x(row.hops[0]?.from ?? '')
+  const isPlain = row.shape === 'note' && marks.length === 0
+  if (x !== undefined && !isPlain && row.shape !== 'pause' && row.shape !== 'fold') {
+    const standing = standingRow(row, x, range, marks, space)
+    const isUnderTime = standing.label.top > 2 && marks.some(({ left }) => left < afterTime - 4)
+    // Without a gutter, the time stands on the line of the label.
+    if (!isUnderTime) return standing
+    return { ...standing, ...labelAbove(labelIn(range, x, textsOf(row, space), space), marks, SYMBOL_PX / 2) }
+  }
+  const label = labelIn([afterTime + 6, width - EDGE_PX - 6], x ?? (gutter + width) / 2, textsOf(row, space), space)
+  return { marks: [], hops, ...labelOnLine(label, 0) }
+}
+
+function frameAround(rows: readonly PlacedRow[], text: string, space: Space): Frame {
+  const { width } = space.columns
+  const edges = rows.flatMap(({ label, hops, marks }) => [
+    ...[label, ...marks].flatMap((box) => [box.left, box.left + box.width]),
+    ...hops.flatMap(({ from, to }) => [from, to]),
+  ])
+  const [from, to] = extent(edges) as Range
+  const last = rows.at(-1) as PlacedRow
+  const label = {
+    ...labelIn([EDGE_PX, width - EDGE_PX], (from + to) / 2, [text], space),
+    top: last.top + last.height + 2,
+  }
+  return {
+    label,
+    left: Math.max(2, Math.min(from, label.left) - 14),
+    right: Math.min(width - 2, Math.max(to, label.left + label.width) + 14),
+    top: (rows[0] as PlacedRow).top - 4,
+    bottom: label.top + label.lines.length * LINE_PX + 4,
+  }
+}
+
+export function layoutRows(rows: readonly DiagramRow[], space: RowSpace): RowLayout {
+  const { width } = space.columns
+  const placed: PlacedRow[] = []
+  const frames: Frame[] = []
+  let [top, run] = [4, 0]
+  let lastMs: number | undefined
+  const timeOf = ({ atMs }: DiagramRow): string => {
+    if (atMs === undefined || space.times === 'none') return ''
+    const isShown = space.times === 'all' ? atMs !== lastMs : atMs - (lastMs ?? atMs) >= LONG_GAP_MS
+    lastMs = atMs
+    return isShown ? space.timeText(atMs) : ''
+  }
+  const addFrame = (frame: Frame): void => {
+    frames.push(frame)
+    top = frame.label.top + frame.label.lines.length * LINE_PX + 8
+  }
+  // Only neighbours share a frame.
+  const runs = group(rows, (row, k) => (row.repeat && rows[k - 1]?.repeat?.id === row.repeat.id ? run : (run += 1)))
+  for (const members of runs.values()) {
+    const { repeat } = members.at(-1) as DiagramRow
+    top += repeat ? 8 : 0
+    for (const row of members) {
+      const time = timeOf(row)
+      const parts = partsOf(row, time, space)
+      placed.push({ ...parts, row, top, time })
+      top += parts.height
+    }
+    if (repeat) addFrame(frameAround(placed.slice(-members.length), repeat.label, space))
+    for (const name of members.flatMap((row) => space.markersAfter?.(row) ?? [])) {
+      const label = { ...labelIn([EDGE_PX, width - EDGE_PX], width, [`⚑ ${name}`], space), top: top + 2 }
+      addFrame({ label, left: EDGE_PX, right: label.left - 4, top: top + 10, bottom: top + 10 })
+    }
+  }
+  return { rows: placed, frames, height: top + 4 }
+}

@@ -1,0 +1,128 @@
+/** The shapes of one row, at any point of its message's flight. */
+import type { DiagramHop } from '#derive/diagram/types.ts'
+import { interpolateNumber, scaleLinear } from 'd3'
+import type { Columns } from './columns.ts'
+import { BADGE_RADIUS, MARK_LINE_PX, type PlacedHop, type PlacedMark } from './markLayout.ts'
+import { type Drawn, drawn } from './nodes.ts'
+import { type Label, LINE_PX, type PlacedRow, SYMBOL_PX } from './rowLayout.ts'
+
+/** How far an arrow gets whose message is lost, or still under way. */
+const REACH: Readonly<Record<DiagramHop['fate'], number>> = { arrived: 1, unseen: 1, lost: 0.6, sent: 0.55 }
+/** The part of a flight in which the arrows travel; in the rest, the last state appears. */
+const TRAVEL = 0.75
+export const HEAD_PX = 9
+
+export interface MarkStates {
+  /** Ordinals of the `state` records whose chart is open, and that a lesson points at. */
+  readonly transition?: number | null | undefined
+  readonly subjects?: readonly number[] | undefined
+}
+
+/** A label on a plate, so that no lifeline shows between its words. */
+export function labelShapes(
+  { lines, left, top, width }: Label,
+  attributes: Drawn['attributes'] = {},
+): readonly Drawn[] {
+  const spans = lines.flatMap(({ text, remark, width: own }, k) => {
+    const start = { x: left + (width - own) / 2, y: top + 12 + k * LINE_PX }
+    return [
+      ...(text ? [drawn('tspan', start, text)] : []),
+      ...(remark ? [drawn('tspan', { class: 'remark', ...(text ? {} : start) }, remark)] : []),
+    ]
+  })
+  const plate = { x: left - 3, y: top, width: width + 6, height: lines.length * LINE_PX, rx: 3 }
+  return [
+    drawn('rect', { key: 'plate', class: 'plate', ...plate }),
+    drawn('text', { key: 'label', class: 'label', ...attributes }, spans),
+  ]
+}
+
+function tipShape(x: number, y: number, direction: number, fate: DiagramHop['fate']): Drawn {
+  if (fate === 'lost') return drawn('path', { key: 'tip', class: 'cross', d: `M${x - 5},${y - 5}l10,10m0,-10l-10,10` })
+  const d = `M${x},${y}l${-direction * HEAD_PX},-4.5v9z`
+  return drawn('path', { key: 'tip', class: fate === 'sent' ? 'tip open' : 'tip', d })
+}
+
+function badgeShape(x: number, y: number, step: number): Drawn {
+  return drawn('g', { key: 'step', class: 'step' }, [
+    drawn('circle', { cx: x, cy: y, r: BADGE_RADIUS }),
+    drawn('text', { x, y: y + 4.2 }, String(step)),
+  ])
+}
+
+/** `part`: how much of its way the message has travelled. The line of a late message is its slope, drawn apart. */
+function hopShape({ hop, from, to, start, end, step }: PlacedHop, y: number, part: number): Drawn {
+  const direction = Math.sign(to - from)
+  const isSloped = hop.sentAfter !== undefined && hop.fate === 'arrived'
+  const least = start + direction * Math.min(20, Math.abs(end - start))
+  const x = isSloped ? end : interpolateNumber(least, end)(part * REACH[hop.fate])
+  const fate = hop.fate === 'lost' && part < 1 ? 'arrived' : hop.fate
+  const line = `M${start},${y}H${fate === 'lost' ? x : x - direction * HEAD_PX}`
+  return drawn('g', { key: `hop ${from} ${to}`, class: `hop ${hop.fate}` }, [
+    ...(isSloped ? [] : [drawn('path', { key: 'line', class: 'line', d: line })]),
+    tipShape(x, y, direction, fate),
+    ...(step === null || isSloped ? [] : [badgeShape(start, y, step)]),
+  ])
+}
+
+function markShape({ mark, left, width, height, lines }: PlacedMark, y: number, opacity: number, states: MarkStates) {
+  const top = y - height / 2
+  const spans = lines.flatMap(({ of, state }, k) => {
+    const start = { x: left + width / 2, y: top + 13 + k * MARK_LINE_PX }
+    return [
+      ...(of ? [drawn('tspan', { class: 'of', ...start }, of)] : []),
+      ...(state ? [drawn('tspan', of ? {} : start, state)] : []),
+    ]
+  })
+  const attributes = {
+    key: `mark ${mark.lane}`,
+    class: `mark${mark.isTrouble ? ' bad' : ''}${mark.ordinal === states.transition ? ' open' : ''}`,
+    'data-transition': mark.ordinal,
+    ...(opacity < 1 ? { opacity } : {}),
+    ...(states.subjects?.includes(mark.ordinal) ? { 'data-subject': '', 'data-phase': 'delivered' } : {}),
+  }
+  return drawn('g', attributes, [drawn('rect', { x: left, y: top, width, height, rx: 9 }), drawn('text', {}, spans)])
+}
+
+function symbolShapes({ row, symbol, y }: PlacedRow): readonly Drawn[] {
+  if (!symbol) return []
+  const { x, direction } = symbol
+  if (row.shape === 'timer') {
+    const cx = x + (direction * SYMBOL_PX) / 2
+    const face = [drawn('circle', { cx, cy: y, r: 7.5 }), drawn('path', { d: `M${cx},${y - 4.5}V${y}h3.5` })]
+    return [drawn('g', { key: 'clock', class: 'clock' }, face)]
+  }
+  const loop = `M${x},${y - 6}h${direction * SYMBOL_PX}v11H${x + direction * HEAD_PX}`
+  const tip = tipShape(x, y + 5, -direction, row.hops[0]?.fate ?? 'arrived')
+  return [drawn('g', { key: 'loop', class: 'hop' }, [drawn('path', { class: 'line', d: loop }), tip])]
+}
+
+/** `progress`: 0 when the message leaves, 1 when it has arrived and its state is shown. */
+export function rowShapes(placed: PlacedRow, columns: Columns, progress: number, states: MarkStates): readonly Drawn[] {
+  const { row, label, height, y, hops, marks, time } = placed
+  const { width, gutter } = columns
+  // The hops of a status update travel one after the other.
+  const arrivalOf = (k: number): number => (TRAVEL * (k + 1)) / hops.length || 0
+  const between = (from: number, to: number): number => scaleLinear([from, to], [0, 1]).clamp(true)(progress)
+  const underWay = hops.findIndex(({ hop }) => hop.fate === 'sent')
+  const arrows = hops.flatMap((hop, k) => {
+    const part = progress === 1 ? 1 : between(arrivalOf(k - 1), arrivalOf(k))
+    return (part === 0 && k > 0) || (underWay >= 0 && k > underWay) ? [] : [hopShape(hop, y, part)]
+  })
+  const opacityOf = ({ x }: PlacedMark): number => {
+    const arrival = arrivalOf(hops.findIndex(({ to }) => to === x))
+    return progress === 1 ? 1 : between(arrival, arrival + 1 - TRAVEL)
+  }
+  const isLine = row.shape === 'pause' || row.shape === 'fold'
+  const ruleStart = time === '' ? 8 : Math.max(gutter, 60) + 8
+  const timeY = gutter > 0 ? y + 4 : label.top + 12
+  return [
+    drawn('rect', { key: 'target', class: 'target', x: 3, width: Math.max(0, width - 6), height, rx: 6 }),
+    ...(isLine ? [drawn('path', { key: 'rule', class: 'rule', d: `M${ruleStart},${y}H${width - 8}` })] : []),
+    ...(time === '' ? [] : [drawn('text', { key: 'time', class: 'time', x: 8, y: timeY }, time)]),
+    ...labelShapes(label, { 'data-row-label': '' }),
+    ...arrows,
+    ...symbolShapes(placed),
+    ...marks.map((mark) => markShape(mark, y, opacityOf(mark), states)),
+  ]
+}

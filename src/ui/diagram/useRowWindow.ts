@@ -1,0 +1,132 @@
+/**
+ * Scrolling through a chapter of any length. Only a window of rows is built and drawn; margins of an estimated height
+ * stand for the rows above and below it.
+ */
+import { type RefObject, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
+import type { RowLayout } from './rowLayout.ts'
+
+/** A chapter of up to so many rows is drawn whole. */
+const WHOLE_CHAPTER = 48
+/** Rows that are drawn beyond the edge of the view. */
+const SPARE_ROWS = 5
+const ROW_PX = { least: 26, usual: 36 }
+/** Browsers limit the height of an element. */
+const MAX_HEIGHT_PX = 8_000_000
+/** Space under the row that is scrolled into view. */
+const BELOW_PX = 6
+
+/** The rows to scroll into view whenever `key` changes. */
+export interface Target {
+  readonly key: string
+  readonly from: number
+  readonly to: number
+  /** `nearest` scrolls only if they are out of view. */
+  readonly align: 'bottom' | 'middle' | 'nearest'
+}
+
+export interface RowWindow {
+  readonly first: number
+  readonly end: number
+  /** Heights of the rows that are not drawn, px. */
+  readonly above: number
+  readonly below: number
+  readonly count: number
+  readonly moveTo: (first: number) => void
+}
+
+const rowHeightOf = (count: number): number => Math.min(ROW_PX.usual, MAX_HEIGHT_PX / count)
+
+export function useRowWindow(count: number, viewHeight: number, target: Target): RowWindow {
+  const size = count <= WHOLE_CHAPTER ? count : Math.ceil(viewHeight / ROW_PX.least) + 2 * SPARE_ROWS
+  const [state, setState] = useState({ key: '', first: 0 })
+  const clamped = (first: number): number => Math.max(0, Math.min(count - size, first))
+  let first = clamped(state.first)
+  if (state.key !== target.key) {
+    const isDrawn = target.from >= first && target.to < first + size
+    const around = target.align === 'middle' ? target.from - Math.floor(size / 2) : target.to + SPARE_ROWS - size
+    if (!isDrawn) first = clamped(Math.min(around, target.from - 1))
+    setState({ key: target.key, first })
+  }
+  const end = Math.min(count, first + size)
+  const moveTo = (to: number): void => setState({ key: target.key, first: clamped(to) })
+  return { first, end, count, moveTo, above: first * rowHeightOf(count), below: (count - end) * rowHeightOf(count) }
+}
+
+/** Position of an element within what the area scrolls. A presentation enlarges the page, so px of the screen differ. */
+function topIn(area: HTMLElement, element: Element): number {
+  const view = area.getBoundingClientRect()
+  return (element.getBoundingClientRect().top - view.top) / (view.height / area.offsetHeight || 1) + area.scrollTop
+}
+
+/** Height of the open chapter's line, which stays above its rows. */
+const headHeightOf = (area: HTMLElement): number =>
+  area.querySelector<HTMLElement>('[aria-expanded=true]')?.offsetHeight ?? 0
+
+function reveal(area: HTMLElement, svg: SVGSVGElement, layout: RowLayout, first: number, target: Target): void {
+  const [origin, head, height] = [topIn(area, svg), headHeightOf(area), area.clientHeight]
+  const [upper, lower] = [layout.rows[target.from - first], layout.rows[target.to - first]]
+  const isLast = !lower || lower === layout.rows.at(-1)
+  const latest = origin + (upper?.top ?? layout.height) - head
+  const earliest = origin + (isLast ? layout.height : lower.top + lower.height) + BELOW_PX - height
+  if (target.align === 'nearest' && area.scrollTop >= earliest && area.scrollTop <= latest) return
+  const wanted = { bottom: earliest, middle: (earliest + latest) / 2, nearest: Math.max(earliest, area.scrollTop) }
+  const top = Math.min(latest, wanted[target.align])
+  // The view starts with a whole line or row.
+  const lines = [...area.querySelectorAll('[data-chapter]')].map((line) => topIn(area, line))
+  const edges = [0, ...lines.filter((y) => y < origin), ...layout.rows.map((row) => origin + row.top - head)]
+  area.scrollTop = Math.min(latest, edges.find((edge) => edge >= top - 1) ?? top)
+}
+
+/** Hides the row that the open chapter's line would cut in half. */
+function markCovered(svg: SVGSVGElement, layout: RowLayout, edge: number): void {
+  svg.querySelectorAll('.row').forEach((element, k) => {
+    const { top = 0, height = 0 } = layout.rows[k] ?? {}
+    element.toggleAttribute('data-covered', top < edge - 4 && top + height > edge)
+  })
+}
+
+interface Scrolled {
+  readonly area: RefObject<HTMLElement | null>
+  readonly svg: RefObject<SVGSVGElement | null>
+  readonly layout: RowLayout
+  readonly rows: RowWindow
+  readonly target: Target
+}
+
+/** Keeps the target in view, moves the window while the user scrolls, and holds the rows still when it moves. */
+export function useScrolling({ area, svg, layout, rows, target }: Scrolled): void {
+  const { first, end, count, above } = rows
+  const last = useRef({ first, above, layout, key: '' })
+  const onScroll = useEffectEvent((): void => {
+    if (!area.current || !svg.current) return
+    const y = area.current.scrollTop - topIn(area.current, svg.current)
+    markCovered(svg.current, layout, y + headHeightOf(area.current))
+    const isUncovered = (first > 0 && y < 0) || (end < count && y + area.current.clientHeight > layout.height)
+    if (!isUncovered) return
+    const within = layout.rows.findIndex(({ top, height }) => top + height > y)
+    const beyond = y < 0 ? first + y / rowHeightOf(count) : end + (y - layout.height) / rowHeightOf(count)
+    rows.moveTo(Math.floor(y < 0 || within < 0 ? beyond : first + within) - SPARE_ROWS)
+  })
+  useLayoutEffect(() => {
+    const before = last.current
+    last.current = { first, above, layout, key: target.key }
+    if (!area.current || !svg.current) return
+    const common = Math.max(first, before.first) + 1
+    const [old, now] = [before.layout.rows[common - before.first], layout.rows[common - first]]
+    if (first !== before.first && old && old.row.id === now?.row.id)
+      area.current.scrollBy(0, above + now.top - (before.above + old.top))
+    if (target.key === before.key && first === before.first) return
+    if (target.key !== before.key) reveal(area.current, svg.current, layout, first, target)
+    markCovered(
+      svg.current,
+      layout,
+      area.current.scrollTop - topIn(area.current, svg.current) + headHeightOf(area.current),
+    )
+  })
+  useLayoutEffect(() => {
+    const element = area.current
+    const listener = (): void => onScroll()
+    element?.addEventListener('scroll', listener, { passive: true })
+    return () => element?.removeEventListener('scroll', listener)
+  }, [area])
+}
