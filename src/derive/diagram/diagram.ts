@@ -1,27 +1,93 @@
-/** The sequence diagram of a run, at the depth of a view. */
+/** The sequence diagram of a run, at the depth of a view (docs/diagram.md). */
+import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
+import type { Words } from '#content/locales/words.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { overviewOf } from '../overview/overview.ts'
+import type { Overview } from '../overview/chapter.ts'
+import { chapterStarts, overviewOf, overviewStops } from '../overview/overview.ts'
 import type { Formats } from '../text/whyText.ts'
 import type { ViewOptions } from '../view.ts'
-import type { DiagramModel } from './types.ts'
+import { detailBody, nextDetailStop, previousDetailStop } from './detail.ts'
+import { eventOf } from './effects.ts'
+import { overviewBody } from './overviewBody.ts'
+import { runIndex } from './runIndex.ts'
+import { Sections } from './sections.ts'
+import type { DiagramBody, DiagramModel, DiagramStops } from './types.ts'
 
-export function diagramOf(trace: TraceStore, scenario: Scenario, _view: ViewOptions, words: Formats): DiagramModel {
-  const overview = overviewOf(trace, scenario, words)
+/** Number of the newest chapters in which the Overview's row of a record is searched. */
+const MAX_SEARCHED = 30
+
+export function sectionsOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): Sections {
+  return new Sections(runIndex(trace, scenario), view, chapterStarts(trace, scenario))
+}
+
+/** Where Next and Back go. It needs no texts. */
+export function stopsOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): DiagramStops {
+  if (view.figure === 'overview') return overviewStops(trace, scenario)
   return {
-    ...overview,
-    chapterOf: (record) => overview.openAt(record),
-    bodyAt: (chapter, cursor) => {
+    nextStop: (cursor) => nextDetailStop(sectionsOf(trace, scenario, view), Math.min(cursor, trace.count - 1)),
+    previousStop: (cursor) => previousDetailStop(sectionsOf(trace, scenario, view), Math.min(cursor, trace.count)),
+  }
+}
+
+function overviewChapterOf(overview: Overview, record: number, cursor: number): string | null {
+  const open = overview.openAt(Math.min(record, cursor))
+  const cites = (id: string): boolean =>
+    overview.bodyAt(id, cursor).rows.some(({ records }) => records.includes(record))
+  const earlier = overview.chaptersAt(cursor).filter(({ first }) => first <= record)
+  const candidates = [
+    overview.openAt(cursor) ?? [],
+    earlier
+      .slice(-MAX_SEARCHED)
+      .map(({ id }) => id)
+      .reverse(),
+  ].flat()
+  return candidates.find(cites) ?? open
+}
+
+/** Cheap to call: what it reads from the trace is memoized for each trace and chapter. */
+export function diagramOf(
+  trace: TraceStore,
+  scenario: Scenario,
+  view: ViewOptions,
+  words: Words & Pick<Formats, 'hidesCauses'>,
+): DiagramModel {
+  const overview = overviewOf(trace, scenario, words)
+  const contextAt = (cursor: number) => ({
+    run: runIndex(trace, scenario),
+    words: { ...words.with(ARROW_TEXTS), hidesCauses: words.hidesCauses ?? false },
+    cursor: Math.min(cursor, trace.count - 1),
+  })
+  const shared = { chaptersAt: overview.chaptersAt, ...stopsOf(trace, scenario, view) }
+  if (view.figure === 'overview') {
+    const chapterOf = (record: number, cursor: number) => overviewChapterOf(overview, record, cursor)
+    const bodyAt = (chapter: string, cursor: number): DiagramBody => {
+      const context = contextAt(cursor)
       const { rows } = overview.bodyAt(chapter, cursor)
-      return {
-        count: rows.length,
-        slice: (from, to) => rows.slice(from, to),
-        indexOf: (record) => rows.findIndex(({ records }) => records.includes(record)),
-        newest: rows.findLastIndex(({ stop }) => stop <= cursor),
-        hidden: 0,
-        lanes: [],
-        follow: null,
-      }
+      // At a stop, the messages that are still under way are the next steps.
+      const isAtStop = overview.previousStop(context.cursor + 1)?.ordinal === context.cursor
+      const revealed =
+        view.revealed?.filter((i) => i >= 0 && i <= context.cursor && chapterOf(i, cursor) === chapter) ?? []
+      const isShown = (row: (typeof rows)[number]): boolean =>
+        !isAtStop || row.stop <= cursor || revealed.some((record) => row.records.includes(record))
+      return overviewBody(context, view, rows.filter(isShown), revealed)
+    }
+    return { ...shared, openAt: overview.openAt, chapterOf, bodyAt }
+  }
+  const sectionAt = (record: number) => (record < 0 ? null : sectionsOf(trace, scenario, view).at(record))
+  return {
+    ...shared,
+    openAt: (cursor) => sectionAt(cursor)?.chapter.id ?? null,
+    chapterOf: (record, cursor) => {
+      const event = record < trace.count ? eventOf(runIndex(trace, scenario), record, view.depth) : record
+      return sectionAt(Math.min(event, cursor))?.chapter.id ?? null
+    },
+    bodyAt: (chapter, cursor) => {
+      const sections = sectionsOf(trace, scenario, view)
+      const section = cursor < 0 ? null : sections.of(chapter)
+      return section
+        ? detailBody(contextAt(cursor), view, sections, section)
+        : overviewBody(contextAt(cursor), view, [], [])
     },
   }
 }

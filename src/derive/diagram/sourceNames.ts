@@ -11,6 +11,12 @@ export const PROCESS_DAEMON = 'process-daemon'
 /** The libprocess actors inside the two drivers. Source: sched.cpp, exec.cpp. */
 export const DRIVER_PROCESSES = { driver: 'SchedulerProcess', execdriver: 'ExecutorProcess' } as const
 
+/** The classes of the two drivers, by role. */
+export const DRIVER_CLASSES: Readonly<Record<string, string>> = {
+  driver: 'MesosSchedulerDriver',
+  execdriver: 'MesosExecutorDriver',
+}
+
 export function isBcsExecutor(component: string): boolean {
   return BCS_EXECUTOR.test(component)
 }

@@ -83,25 +83,30 @@ export interface DiagramBody {
   readonly slice: (from: number, to: number) => readonly DiagramRow[]
   /** Index of the row that shows a record (`sent`, `delivered`, `lost`, `state`, `timer`, `action`), or -1. */
   readonly indexOf: (record: number) => number
+  /** The mark of any `state` record, on the lane that its machine has at this depth. */
+  readonly markOf: (state: number) => StateMark
   /** Index of the last row that has arrived, or -1. */
   readonly newest: number
   /** Number of rows that are left out because they are not followed, or their lane is hidden. */
   readonly hidden: number
-  /** From left to right, without hidden lanes. They cover the whole chapter, so that they do not jump between steps. */
+  /** From left to right, without hidden lanes. They cover the whole chapter, so that they do not jump. Empty in the Overview. */
   readonly lanes: readonly Lane[]
   /** Null in the Overview. */
   readonly follow: { readonly current: FollowChoice; readonly choices: () => readonly FollowChoice[] } | null
 }
 
+/** Where Next and Back go: one row of what is followed. Null if the trace has no such row so far. */
+export interface DiagramStops {
+  readonly nextStop: (cursor: number) => Stop | null
+  readonly previousStop: (cursor: number) => Stop | null
+}
+
 /** One run in one view. It reads records as the trace grows. */
-export interface DiagramModel {
+export interface DiagramModel extends DiagramStops {
   readonly chaptersAt: (cursor: number) => readonly Chapter[]
   /** Id of the chapter that is open unless the user opens another. */
   readonly openAt: (cursor: number) => string | null
   /** Id of the chapter whose rows show a record. */
   readonly chapterOf: (record: number, cursor: number) => string | null
   readonly bodyAt: (chapter: string, cursor: number) => DiagramBody
-  /** Where Next and Back go: one row of what is followed. Null if the trace has no such row so far. */
-  readonly nextStop: (cursor: number) => Stop | null
-  readonly previousStop: (cursor: number) => Stop | null
 }

@@ -95,6 +95,9 @@ export interface ChapterBody {
   readonly caption: Caption
 }
 
+/** The record from which a chapter is listed, and whose it is. */
+export type ChapterStart = Pick<Chapter, 'id' | 'first' | 'owner'>
+
 /** A place where Back, Next and playing stop. */
 export interface Stop {
   readonly ordinal: number

@@ -3,8 +3,8 @@ import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { historyOf } from '../history/history.ts'
 import type { Formats } from '../text/whyText.ts'
-import type { Chapter, ChapterBody, Overview } from './chapter.ts'
-import { Lines } from './lines/lines.ts'
+import type { Chapter, ChapterBody, ChapterStart, Overview } from './chapter.ts'
+import { Lines, ownerOfChapter } from './lines/lines.ts'
 import { Phrases } from './phrases.ts'
 import { rowsAt } from './rows/rows.ts'
 import { Scanner } from './scan/scanner.ts'
@@ -19,6 +19,7 @@ const LINGER_MS = 1000
 interface Index {
   readonly scanner: Scanner
   readonly stops: Stops
+  starts: readonly ChapterStart[]
   readonly languages: Map<string, { readonly phrases: Phrases; readonly lines: Lines }>
 }
 
@@ -30,11 +31,30 @@ function indexOf(trace: TraceStore, scenario: Scenario): Index {
   let index = INDEXES.get(trace)
   if (index?.scanner.scan.history !== history || !index.scanner.scan.adopt(scenario)) {
     const scanner = new Scanner(trace, scenario, history)
-    index = { scanner, stops: new Stops(scanner.scan), languages: new Map() }
+    index = { scanner, stops: new Stops(scanner.scan), starts: [], languages: new Map() }
     INDEXES.set(trace, index)
   }
   index.scanner.grow()
   return index
+}
+
+/** All chapters of the trace so far, in the order in which they are listed. */
+export function chapterStarts(trace: TraceStore, scenario: Scenario): readonly ChapterStart[] {
+  const index = indexOf(trace, scenario)
+  const { chapters } = index.scanner.scan
+  if (index.starts.length !== chapters.length)
+    index.starts = chapters
+      .map((chapter) => ({ id: chapter.id, first: chapter.listed, owner: ownerOfChapter(chapter) }))
+      .sort((a, b) => a.first - b.first)
+  return index.starts
+}
+
+/** The stops of the Overview, which are the same in every language. */
+export function overviewStops(trace: TraceStore, scenario: Scenario): Pick<Overview, 'nextStop' | 'previousStop'> {
+  return {
+    nextStop: (cursor) => indexOf(trace, scenario).stops.next(Math.min(cursor, trace.count - 1)),
+    previousStop: (cursor) => indexOf(trace, scenario).stops.previous(Math.min(cursor, trace.count)),
+  }
 }
 
 function wordingKey({ lang, hidesCauses }: Formats): string {
@@ -90,8 +110,7 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
       const isOver = isPast && (stops.settledAt(stopped) ?? Infinity) <= at
       return isOver || action.first > stop.ordinal ? action.id : stopped.id
     },
-    nextStop: (cursor) => now().stops.next(within(cursor)),
-    previousStop: (cursor) => now().stops.previous(Math.min(cursor, trace.count)),
+    ...overviewStops(trace, scenario),
     settledAt: (id) => {
       const { scan, stops } = now()
       const chapter = scan.byId.get(id)

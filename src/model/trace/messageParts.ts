@@ -14,6 +14,7 @@ type Key =
   | keyof (TaskStatus & Offer & Grant & MessageBodies['DECLINE'] & DriverCalls['declineOffer'])
   | keyof Pick<StatusUpdateEvent, 'taskStatus'>
   | 'instanceId'
+  | 'latestState'
 
 /** Matches a text under one of the keys, at any depth; of a list, its first entry. */
 function member(...keys: readonly Key[]): RegExp {
@@ -62,6 +63,25 @@ export function reportedState(trace: Readable, sent: number): string | undefined
 /** The first offer that a call answers. */
 export function answeredOffer(trace: Readable, sent: number): string | undefined {
   return first(OFFER, trace.bodyText(sent))
+}
+
+const TEXTS = {
+  agent: member('agent'),
+  framework: member('framework'),
+  hostname: member('hostname'),
+  id: member('id'),
+  latestState: member('latestState'),
+  resources: member('resources'),
+}
+
+/** The texts under a key, at any depth. */
+export function textsIn(trace: Readable, sent: number, key: keyof typeof TEXTS): readonly string[] {
+  return all(TEXTS[key], trace.bodyText(sent))
+}
+
+/** The duration of the filter that a call asks for, in seconds; 0 if it names none. */
+export function refuseSecondsIn(trace: Readable, sent: number): number {
+  return Number(first(/"refuseSeconds":([\d.e+]+)/, trace.bodyText(sent)) ?? 0)
 }
 
 /** Task and state, or else the agent, that a message is about; empty if it names none. */

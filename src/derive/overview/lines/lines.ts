@@ -25,7 +25,7 @@ interface Memo {
   chapter: Chapter | null
 }
 
-function ownerOfChapter({ workload, kind, subject, origin, action }: ChapterLog): Owner | null {
+export function ownerOfChapter({ workload, kind, subject, origin, action }: ChapterLog): Owner | null {
   if (workload) return ownerOf(workload)
   const framework = kind === 'offer' && origin === 'contest' ? subject : action?.['framework']
   return typeof framework === 'string' ? { framework, app: null } : null

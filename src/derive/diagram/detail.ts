@@ -1,0 +1,145 @@
+/** The diagram at Messages, Inside and Wire: a row for each message. */
+import { sameJson } from '#base/json.ts'
+import type { Stop } from '../overview/chapter.ts'
+import { frameworkName, shortTask } from '../text/names.ts'
+import { ownerKey } from '../trace/owners.ts'
+import type { Follow, ViewOptions } from '../view.ts'
+import { eventOf } from './effects.ts'
+import type { LabelContext } from './labels.ts'
+import { lanesOf } from './laneHeads.ts'
+import { instanceOfId } from './parts.ts'
+import { ROW, type RowList } from './rowList.ts'
+import { messageRow, rowAt, type RowContext, rowId } from './rows.ts'
+import type { Section, Sections } from './sections.ts'
+import { markOf } from './stateMarks.ts'
+import { followedOwner } from './subjects.ts'
+import type { DiagramBody, FollowChoice, Lane } from './types.ts'
+
+type Context = Pick<LabelContext, 'run' | 'words' | 'cursor'>
+
+/** Instances that the menu offers; a row's menu reaches any other. */
+const MAX_CHOICES = 20
+
+function followOf({ run, words }: Context, sections: Sections, section: Section): DiagramBody['follow'] {
+  const { chapter, end, follow } = section
+  const launched = (owner = followedOwner(run.trace, follow) ?? chapter.owner) =>
+    sections.launched(chapter.first, end, owner, Infinity)
+  const choiceOf = (value: Follow, instances = launched()): FollowChoice => {
+    if (value.kind === 'all') return { value, label: words.t('follow.all') }
+    if (value.kind === 'app') return { value, label: value.owner.app ?? frameworkName(value.owner.framework) }
+    const id = instanceOfId(value.id)
+    const n = instances.findIndex((instance) => instance.id === id) + 1
+    return { value, label: n > 0 ? words.t('follow.instance', { n, count: instances.length }) : shortTask(id) }
+  }
+  const choices = (): readonly FollowChoice[] => {
+    const instances = launched()
+    const owners = [chapter.owner ?? [], ...launched(null).map(({ owner }) => owner)].flat()
+    const apps = [...new Map(owners.map((owner) => [ownerKey(owner), owner])).values()]
+    const values: Follow[] = [
+      ...instances.slice(0, MAX_CHOICES).map(({ id }) => ({ kind: 'instance', id }) as const),
+      ...apps.slice(0, MAX_CHOICES).map((owner) => ({ kind: 'app', owner }) as const),
+      { kind: 'all' },
+    ]
+    return values.map((value) => choiceOf(value, instances))
+  }
+  return { current: choiceOf(follow, follow.kind === 'instance' ? launched() : []), choices }
+}
+
+const LANES = new WeakMap<RowList, readonly Lane[]>()
+
+/** Returns the same array for as long as the lanes of a list are equal. */
+function stable(list: RowList, lanes: readonly Lane[]): readonly Lane[] {
+  if (!sameJson(LANES.get(list), lanes)) LANES.set(list, lanes)
+  return LANES.get(list) ?? lanes
+}
+
+/** The messages in flight that get a row. Pings do not, since they fold when they arrive. */
+function flightsOf({ run, list, cursor, end, revealed }: RowContext): readonly number[] {
+  if (cursor >= end) return []
+  const isFlying = (i: number): boolean =>
+    run.sentOf(i) === i && i <= cursor && !(run.endOf(i) >= 0 && run.endOf(i) <= cursor)
+  const isShown = (i: number): boolean =>
+    list.shows(i) && (!run.typeOf(i).isPeriodic || run.delayOf(i) > 0 || list.options.openFolds.length > 0)
+  const flights = new Set([...run.inFlight(cursor).filter(isShown), ...revealed.filter(isFlying)])
+  const { due } = run.trace
+  return [...flights].sort((a, b) => (due[a] as number) - (due[b] as number) || a - b)
+}
+
+export function detailBody(base: Context, view: ViewOptions, sections: Sections, section: Section): DiagramBody {
+  const { run, cursor } = base
+  const { end, follow } = section
+  const list = sections.listOf(section)
+  const revealed = (view.revealed ?? []).filter((record) => record < run.trace.count)
+  const context = { ...base, dialect: view.dialect, isOneInstance: follow.kind === 'instance', list, end, revealed }
+  const newest = list.rowAt(Math.min(cursor, end - 1))
+  const flights = flightsOf(context)
+  const uses = new Map(list.lanes)
+  const states = revealed.filter((record) => run.trace.typeOf(record) === 'state')
+  for (const part of [...flights, ...states].flatMap((record) => list.partsOf(record)))
+    if (!uses.has(list.laneOf(part))) uses.set(list.laneOf(part), { part, rows: 0 })
+  const count = newest + 1 + flights.length
+  const rowOf = (k: number) =>
+    k <= newest ? rowAt(context, k) : messageRow(context, flights[k - newest - 1] as number, [], Infinity)
+  return {
+    count,
+    newest,
+    slice: (from, to) => {
+      const first = Math.max(0, from)
+      return Array.from({ length: Math.max(0, Math.min(to, count) - first) }, (_, k) => rowOf(first + k))
+    },
+    indexOf: (record) => {
+      if (record < 0 || record >= run.trace.count) return -1
+      const flight = flights.indexOf(run.sentOf(record))
+      if (flight >= 0) return newest + 1 + flight
+      const event = eventOf(run, record, view.depth)
+      return event <= cursor ? list.rowOf(event) : -1
+    },
+    markOf: (state) => markOf(run, base.words, state, list.laneOf(run.from(state))),
+    hidden: list.hidden.lastAtMost(cursor) + 1,
+    lanes: stable(list, lanesOf(context, run.scenario, uses)),
+    follow: followOf(base, sections, section),
+  }
+}
+
+/** Pauses and headings are no stops; nor is a fold that may still grow, so that an idle cluster counts as quiet. */
+function stopAt(list: RowList, row: number, { chapter }: Section, end: number): Stop | null {
+  const kind = list.kinds.at(row)
+  const first = list.events.at(list.starts.at(row))
+  if (first >= end || kind === ROW.pause || kind === ROW.heading) return null
+  if (kind === ROW.fold && row === list.starts.length - 1 && end === Infinity) return null
+  return { ordinal: list.stopOf(row, end), chapter: chapter.id, row: rowId(first) }
+}
+
+export function nextDetailStop(sections: Sections, cursor: number): Stop | null {
+  for (let start = Math.max(0, cursor); start < Infinity;) {
+    const section = sections.at(start)
+    if (!section) return null
+    const end = Math.min(section.end, sections.nextStart(start))
+    const list = sections.listOf(section)
+    // A row that is drawn whole at the cursor is passed, even if its stop lies a few records later.
+    const drawn = list.rowAt(cursor)
+    const isWhole = drawn >= 0 && (list.eventsOf(drawn, end - 1).at(-1) as number) <= cursor
+    for (let row = Math.max(0, drawn + Number(isWhole)); row < list.starts.length; row += 1) {
+      if (list.events.at(list.starts.at(row)) >= end) break
+      const stop = stopAt(list, row, section, end)
+      if (stop && stop.ordinal > cursor) return stop
+    }
+    start = end
+  }
+  return null
+}
+
+export function previousDetailStop(sections: Sections, cursor: number): Stop | null {
+  for (let start = cursor - 1; start >= 0;) {
+    const section = sections.at(start)
+    if (!section) return null
+    const end = Math.min(section.end, sections.nextStart(start))
+    const list = sections.listOf(section)
+    for (let row = list.rowAt(start); row >= 0; row -= 1) {
+      const stop = stopAt(list, row, section, end)
+      if (stop && stop.ordinal < cursor) return stop
+    }
+    start = list.first - 1
+  }
+  return null
+}

@@ -1,0 +1,92 @@
+/**
+ * What an event caused inside its program, and what caused it. An event is a `delivered` or `lost` record, a fired
+ * timer, an `exited` record or an action; the records of its step follow it directly.
+ *
+ * At Messages, the arrival of an offer at Marathon's driver has these effects, since the inner call has no row:
+ *
+ *     ResourceOffersMessage → resourceOffers() → state "instance provisioned"
+ *                                              → acceptOffers() → sent ACCEPT
+ */
+import type { Scenario } from '#model/scenario/types.ts'
+import { type Depth, RECORD } from '#model/trace/records.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { type RunIndex, runIndex } from './runIndex.ts'
+
+export interface Effects {
+  /** `state` records. */
+  readonly states: readonly number[]
+  /** `sent` records, without the inner calls that the depth leaves out. */
+  readonly sent: readonly number[]
+  /** The last record of all that. */
+  readonly last: number
+}
+
+/** Whether a message is a call within a program that has no row at a depth. */
+function isFoldedCall(run: RunIndex, sent: number, depth: Depth): boolean {
+  return run.isInner(sent) && run.typeOf(sent).depth > depth && run.trace.due[sent] === run.trace.at[sent]
+}
+
+/** Whether a fired timer counts as part of the step that armed it. Wire leaves out only those of 0 ms. */
+export function isFoldedTimer({ trace, shortTimers }: RunIndex, fired: number, depth: Depth): boolean {
+  const armed = trace.cause[fired] as number
+  return shortTimers.get(armed) === fired && (depth < 3 || trace.at[fired] === trace.at[armed])
+}
+
+export function effectsOf(run: RunIndex, event: number, depth: Depth): Effects {
+  const { type, cause, count } = run.trace
+  const states: number[] = []
+  const sent: number[] = []
+  const events = [event]
+  let last = event
+  for (const root of events) {
+    last = Math.max(last, root)
+    // A message that is lost as it leaves has its `lost` record within the sender's step.
+    for (let i = root + 1; i < count && (cause[i] === root || isLostAtOnce(run, i)); i += 1) {
+      if (cause[i] !== root) continue
+      last = Math.max(last, i)
+      if (type[i] === RECORD.state) states.push(i)
+      else if (type[i] === RECORD.sent) {
+        if (!isFoldedCall(run, i, depth)) sent.push(i)
+        else if (run.endOf(i) >= 0) events.push(run.endOf(i))
+      } else if (type[i] === RECORD.timer) {
+        const fired = run.shortTimers.get(i)
+        if (fired !== undefined && isFoldedTimer(run, fired, depth)) events.push(fired)
+      }
+    }
+  }
+  return { states, sent, last }
+}
+
+function isLostAtOnce({ trace }: RunIndex, i: number): boolean {
+  return trace.type[i] === RECORD.lost && trace.link[i] === i - 1
+}
+
+/** The event in whose effects `effectsOf` lists a record; -1 if the record has no cause. */
+export function eventBefore(run: RunIndex, record: number, depth: Depth): number {
+  const { type, cause, link } = run.trace
+  let event = cause[record] as number
+  for (;;) {
+    if (type[event] === RECORD.delivered && isFoldedCall(run, link[event] as number, depth))
+      event = cause[link[event] as number] as number
+    else if (type[event] === RECORD.timer && isFoldedTimer(run, event, depth))
+      event = cause[cause[event] as number] as number
+    else return event
+  }
+}
+
+/** The event whose row shows a record. For a message that is still in flight, its `sent` record. */
+export function eventOf(run: RunIndex, record: number, depth: Depth): number {
+  const { trace } = run
+  const type = trace.typeOf(record)
+  if (type === 'sent') return run.endOf(record) < 0 ? record : run.endOf(record)
+  const isEffect =
+    ['state', 'task', 'allocation'].includes(type) || (type === 'timer' && trace.whatOf(record) !== 'fired')
+  const event = isEffect ? eventBefore(run, record, depth) : record
+  return event < 0 ? record : event
+}
+
+/** The `state` records that the row of a record caused in its receiver, inner calls included. */
+export function statesCausedBy(trace: TraceStore, scenario: Scenario, record: number): readonly number[] {
+  const run = runIndex(trace, scenario)
+  return effectsOf(run, eventOf(run, record, 3), 1).states
+}

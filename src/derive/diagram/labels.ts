@@ -1,0 +1,159 @@
+/** The label of a message's row: its real name, and then what distinguishes it from others of that name. */
+import type { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
+import type { FeatureWords } from '#content/locales/words.ts'
+import { maskCredentials } from '#model/secrets/mask.ts'
+import { shortResource } from '#model/shortages.ts'
+import { answeredOffer, appNamesIn, refuseSecondsIn, reportedState, textsIn } from '#model/trace/messageParts.ts'
+import { type OfferPoint, offerSeries } from '#model/trace/series.ts'
+import type { Series } from '#model/trace/store.ts'
+import { type DeclineReason, declineReasons } from '../declineReason.ts'
+import { amountOf } from '../story/amount.ts'
+import { amountText } from '../text/amounts.ts'
+import { frameworkName, shortTask } from '../text/names.ts'
+import type { Dialect } from '../view.ts'
+import type { RunIndex } from './runIndex.ts'
+import { bcsCallOf } from './sourceNames.ts'
+import { acknowledgedState, forwardedState, isQueued, isRetried } from './statusUpdates.ts'
+import { instancesIn, instancesOf } from './subjects.ts'
+
+export type RowWords = FeatureWords<typeof ARROW_TEXTS.en> & { readonly hidesCauses: boolean }
+
+export interface LabelContext {
+  readonly run: RunIndex
+  readonly words: RowWords
+  readonly dialect: Dialect
+  readonly cursor: number
+  /** Whether the rows are those of one instance, which need not be named. */
+  readonly isOneInstance: boolean
+}
+
+/** Lists of more names are counted instead. */
+const MAX_NAMES = 3
+/** Virtual ms after which an offer without an answer is called open. */
+const OPEN_OFFER_MS = 500
+const CALLERS: ReadonlySet<string> = new Set(['driver', 'execdriver'])
+
+/** The name in a dialect. The figure has words of its own only for its steps; `nameOf` is the name on the wire there. */
+export function nameOf({ run, dialect }: Pick<LabelContext, 'run' | 'dialect'>, sent: number): string {
+  const { name, entry } = run.typeOf(sent)
+  const call = dialect === 'http' ? undefined : bcsCallOf(run.trace, sent)
+  const shown = call ?? (dialect === 'figure' ? name : (entry?.[dialect] ?? name))
+  const isCall = run.isInner(sent) && (CALLERS.has(run.from(sent).role) || CALLERS.has(run.to(sent).role))
+  return isCall || call !== undefined ? `${shown}()` : shown
+}
+
+function reasonText(words: RowWords, decline: DeclineReason): string {
+  if (decline.kind === 'idle') return words.t('idle')
+  const { subject } = decline
+  if (decline.kind === 'backoff') return words.t('backoff', { subject })
+  const resource = shortResource(decline.reason)
+  if (!resource || !Number.isFinite(Number(decline.needed)))
+    return words.t('misfit', { subject, reason: words.t(decline.reason) })
+  return words.t('needs', { subject, needed: amountText(words, resource, Number(decline.needed)) })
+}
+
+function seriesOfOffer({ trace }: RunIndex, id: string): Series | undefined {
+  return trace.series.get(offerSeries(id.slice(id.lastIndexOf('-') + 1)))
+}
+
+function agentsText({ words }: LabelContext, agents: readonly string[]): string[] {
+  const names = [...new Set(agents)]
+  return names.length > MAX_NAMES ? [words.t('agents', { count: names.length })] : names
+}
+
+function offerDetails(context: LabelContext, sent: number): string[] {
+  const { run, words, cursor } = context
+  const { trace } = run
+  const hosts = textsIn(trace, sent, 'hostname')
+  const agents = agentsText(context, hosts.length > 0 ? hosts : textsIn(trace, sent, 'agent'))
+  if (run.to(sent).role !== 'driver' || (trace.at[cursor] as number) - (trace.at[sent] as number) < OPEN_OFFER_MS)
+    return agents
+  const isOpen = (series?: Series): boolean => series?.values[trace.pointAt(series, cursor)] === 1
+  const count = textsIn(trace, sent, 'id').filter((id) => isOpen(seriesOfOffer(run, id))).length
+  return count > 0 ? [...agents, words.t('openOffers', { count })] : agents
+}
+
+function filterText({ run, words }: LabelContext, sent: number): string[] {
+  const seconds = refuseSecondsIn(run.trace, sent)
+  return seconds ? [words.t('filter', { span: words.duration(seconds * 1000) })] : []
+}
+
+/** For a call that answers an offer: its agent, and for a decline the reason and the filter. */
+function answerDetails(context: LabelContext, sent: number, id: string): string[] {
+  const { run, words } = context
+  const { trace, scenario } = run
+  const series = seriesOfOffer(run, id)
+  if (!series) return []
+  const { agent, framework, resources } = trace.pointBody(series, 0) as OfferPoint
+  if (run.typeOf(sent).kind !== 'decline' || run.isInner(sent)) return [agent]
+  const moment = { trace, scenario, ordinal: sent, at: trace.at[sent] as number }
+  const reason = words.hidesCauses ? null : declineReasons(moment, framework)({ id, resources })
+  return [agent, ...(reason ? [reasonText(words, reason)] : []), ...filterText(context, sent)]
+}
+
+function allocatorDetails(context: LabelContext, sent: number): string[] {
+  const { run, words } = context
+  const [agent] = textsIn(run.trace, sent, 'agent')
+  if (agent === undefined) return textsIn(run.trace, sent, 'framework').slice(0, 1).map(frameworkName)
+  const cpus = textsIn(run.trace, sent, 'resources').map((text) => amountText(words, 'cpus', amountOf(text).cpus))
+  return [agent, ...cpus.slice(0, 1), ...filterText(context, sent)]
+}
+
+function instanceDetails({ run, words, isOneInstance }: LabelContext, sent: number): string[] {
+  const ids = instancesIn(run, sent)
+  if (ids.length > 1) return [words.t('instances', { count: ids.length })]
+  return isOneInstance || instancesOf(run.trace).byId.size === 1 ? [] : ids.map(shortTask)
+}
+
+/** `event`: the end of the message, or -1 while it is in flight. */
+function statusDetails({ run, words, cursor }: LabelContext, sent: number, event: number): string[] {
+  const { trace } = run
+  const hasArrived = event >= 0 && event <= cursor && trace.typeOf(event) === 'delivered'
+  if (run.typeOf(sent).isAcknowledgement) {
+    const released = hasArrived && run.to(sent).role === 'agent' ? forwardedState(run, event) : undefined
+    if (released !== undefined) return [words.t('releases', { state: released })]
+    return [acknowledgedState(run, sent) ?? []].flat()
+  }
+  if (!run.typeOf(sent).isStatusUpdate) return []
+  const { role } = run.from(sent)
+  const [latest] = role === 'agent' ? textsIn(trace, sent, 'latestState') : []
+  const reason = trace.member(sent, 'reason')
+  const health = trace.flag(sent, 'healthy')
+  return [
+    reason !== undefined &&
+      reason
+        .replace(/^REASON_/, '')
+        .replaceAll('_', ' ')
+        .toLowerCase(),
+    health !== undefined && words.t(health ? 'healthy' : 'unhealthy'),
+    role === 'agent' && isRetried(run, sent) && words.t('retry'),
+    latest !== undefined && latest !== reportedState(trace, sent) && words.t('latestState', { state: latest }),
+    role === 'execdriver' && hasArrived && isQueued(run, event) && words.t('queued'),
+  ].filter((text) => text !== false)
+}
+
+function detailsOf(context: LabelContext, sent: number, event: number): string[] {
+  const { run } = context
+  const { kind } = run.typeOf(sent)
+  if (run.to(sent).role === 'allocator') return allocatorDetails(context, sent)
+  if (run.from(sent).role === 'client') return appNamesIn(run.trace, sent).slice(0, 1).map(maskCredentials)
+  const offer = kind === 'control' || kind === 'status' ? undefined : answeredOffer(run.trace, sent)
+  if (offer !== undefined) return [...answerDetails(context, sent, offer), ...instanceDetails(context, sent)]
+  if (kind === 'offer') return offerDetails(context, sent)
+  return [...instanceDetails(context, sent), ...(kind === 'status' ? statusDetails(context, sent, event) : [])]
+}
+
+export function messageLabel(context: LabelContext, sent: number, event: number) {
+  const { run, words, dialect } = context
+  const { entry, kind, isStatusUpdate } = run.typeOf(sent)
+  const name = nameOf(context, sent)
+  const state = kind === 'status' || kind === 'control' ? reportedState(run.trace, sent) : undefined
+  const states = state?.startsWith('TASK_') ? [state] : []
+  const isNamedByState = isStatusUpdate && dialect === 'figure' && states.length > 0
+  const step = dialect === 'figure' && entry?.step !== undefined && !isStatusUpdate
+  const head = isNamedByState ? (state as string) : name
+  const details = [...(isNamedByState ? [] : states), ...detailsOf(context, sent, event)]
+  const withDetails = (text: string): string => (details.length > 0 ? text + words.colon + words.series(details) : text)
+  const glossed = step ? words.t('glossed', { name, gloss: words.maybe(`message.${entry.figure}`, {}, name) }) : head
+  return { label: withDetails(glossed), shortLabel: withDetails(head) }
+}

@@ -1,0 +1,71 @@
+/** Names and orders the lanes that take part in a chapter. */
+import { naturalOrder } from '#base/naturalOrder.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import type { Role } from '#model/roles.ts'
+import { frameworkName } from '../text/names.ts'
+import type { LabelContext } from './labels.ts'
+import { type Part, TONES } from './parts.ts'
+import type { LaneUse } from './rowList.ts'
+import { DRIVER_CLASSES, isBcsExecutor, PROCESS_DAEMON, PROCESS_EXECUTOR } from './sourceNames.ts'
+import type { Lane } from './types.ts'
+
+type Naming = Pick<LabelContext, 'words' | 'dialect'>
+
+/** Roles that have no machine. */
+const WITHOUT_CHART: ReadonlySet<Role> = new Set(['client', 'registry'])
+const PROGRAM_ORDER: readonly string[] = [
+  'client',
+  'scheduler',
+  'master',
+  'agent',
+  'agents',
+  'executor',
+  'daemon',
+  'registry',
+]
+
+function programName({ words }: Naming, { role, program, component }: Part): string {
+  if (TONES[role] === 'scheduler') return frameworkName(program)
+  if (TONES[role] === 'agent') return program
+  if (program === 'daemon') return PROCESS_DAEMON
+  return isBcsExecutor(component) ? PROCESS_EXECUTOR : words.maybe(`lane.${program}`, {}, program)
+}
+
+function laneOf(naming: Naming, id: string, { part, rows }: LaneUse): Lane {
+  const { words, dialect } = naming
+  const tone = TONES[part.role]
+  if (id === 'agents') {
+    const name = words.t('otherAgents')
+    return { id, name: '', program: id, programName: name, role: tone, framework: null, component: null, rows }
+  }
+  // A lane that stands for a whole program has the name and the chart of its main part.
+  const isWhole = id === part.program
+  const role = isWhole && part.program !== 'daemon' && part.role !== 'registry' ? tone : isWhole ? id : part.role
+  const own = tone === 'executor' ? part.component.replace(/^execdriver:/, 'executor:') : id
+  const source = dialect === 'driver' ? DRIVER_CLASSES[role] : undefined
+  return {
+    id,
+    name: source ?? words.maybe(`part.${role}`, {}, role),
+    program: part.program,
+    programName: programName(naming, part),
+    role: tone,
+    framework: part.framework,
+    component: WITHOUT_CHART.has(part.role) ? null : isWhole ? own : part.component,
+    rows,
+  }
+}
+
+/** The lanes from left to right: programs as a launch passes them, and within a program its parts likewise. */
+export function lanesOf(naming: Naming, scenario: Scenario, uses: ReadonlyMap<string, LaneUse>): readonly Lane[] {
+  const place = ({ role, program, framework }: Lane): number => {
+    const kind = program === 'agents' || role === 'executor' ? program : role
+    return PROGRAM_ORDER.indexOf(kind) * 1e4 + scenario.frameworks.findIndex(({ id }) => id === framework)
+  }
+  const inner = ({ id, program, role }: Lane): number => {
+    if (role === 'executor') return ['execdriver', 'executor', 'task', 'daemon', 'process'].indexOf(id)
+    return id === program ? 0 : (uses.get(id) as LaneUse).part.order
+  }
+  return [...uses]
+    .map(([id, use]) => laneOf(naming, id, use))
+    .sort((a, b) => place(a) - place(b) || naturalOrder(a.program, b.program) || inner(a) - inner(b))
+}

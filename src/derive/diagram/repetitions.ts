@@ -1,0 +1,77 @@
+/**
+ * Decides which rows are repetitions, and fold. It sees the rows of a chapter in their order. A repetition is
+ * - a ping or a heartbeat that arrives;
+ * - an event for the client, except a status update and trouble;
+ * - a message or timer in its third or a later round since a task, an agent or a framework last changed its state;
+ * - within one round, a message about no task that five of its type precede, such as the declines of 1,000 offers.
+ */
+import { RECORD } from '#model/trace/records.ts'
+import type { MessageType, RunIndex } from './runIndex.ts'
+import { rankOf, TELLING } from './stateMarks.ts'
+
+/** Virtual ms after which the same message begins a new round. */
+const ROUND_MS = 200
+const SHOWN_ROUNDS = 2
+const SHOWN_PER_ROUND = 5
+
+interface Count {
+  count: number
+  lastMs: number
+}
+
+/** Whether a record is the arrival of one of the many events that Marathon sends its client besides status updates. */
+export function isClientEvent(run: RunIndex, event: number): boolean {
+  if (run.trace.type[event] !== RECORD.delivered || run.to(event).role !== 'client') return false
+  const { name, kind, isStatusUpdate } = run.typeOf(event)
+  return name.includes('_') && kind !== 'fault' && !isStatusUpdate
+}
+
+export class Repetitions {
+  private readonly run: RunIndex
+  private readonly rounds = new Map<number, Count>()
+  private readonly bursts = new Map<MessageType, Count>()
+
+  constructor(run: RunIndex) {
+    this.run = run
+  }
+
+  /** Whether a `state` record makes what follows it new again. Offers come and go in every round. */
+  isNews(state: number): boolean {
+    const { kind } = this.run.from(state)
+    return kind === 'health' || (kind !== 'offer' && kind !== 'allocator' && rankOf(this.run, state) >= TELLING)
+  }
+
+  reset(): void {
+    if (this.rounds.size > 0) this.rounds.clear()
+  }
+
+  /** `event`: a `delivered` or `lost` record. Asking twice about one event gives the same answer. */
+  isRepeated(event: number): boolean {
+    const { trace } = this.run
+    const isLost = trace.type[event] === RECORD.lost
+    if (!isLost && this.run.typeOf(event).isPeriodic) return true
+    // A collision of these hashes only folds a row one round early.
+    const ends = Math.imul(trace.from[event] as number, 0x9e3779b1) ^ Math.imul(trace.to[event] as number, 0x85ebca6b)
+    const key = (ends + (trace.name[event] as number) * 2 + Number(isLost)) & 0x3fffffff
+    const now = trace.at[event] as number
+    const seen = this.rounds.get(key) ?? { count: 0, lastMs: -Infinity }
+    if (seen.count === 0) this.rounds.set(key, seen)
+    if (now - seen.lastMs >= ROUND_MS) seen.count += 1
+    seen.lastMs = now
+    return seen.count > SHOWN_ROUNDS
+  }
+
+  /** Counts a `delivered` record in its round. */
+  isOneOfMany(event: number): boolean {
+    const { run } = this
+    const type = run.typeOf(event)
+    if (isClientEvent(run, event)) return true
+    if (type.kind !== 'decline' && run.to(event).role !== 'allocator' && !type.name.includes('Slave')) return false
+    const now = run.trace.at[event] as number
+    const burst = this.bursts.get(type) ?? { count: 0, lastMs: now }
+    this.bursts.set(type, burst)
+    burst.count = now - burst.lastMs >= ROUND_MS ? 1 : burst.count + 1
+    burst.lastMs = now
+    return burst.count > SHOWN_PER_ROUND
+  }
+}

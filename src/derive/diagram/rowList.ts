@@ -1,0 +1,249 @@
+/**
+ * The rows of one chapter at Messages, Inside or Wire, as numbers only: texts are made for the visible rows. The list
+ * is the same at every cursor; a cursor shows the events up to its ordinal.
+ *
+ *     events   [381, 453, 460, 529, 533, 625]     ordinals, ascending
+ *     starts   [0,   1,     1,     3,    5]       each row's first index in `events`
+ *     kinds    [row, pause, row,   fold, row]     453 and 460 are two hops of one status; 529 and 533 a ping and a pong
+ */
+import { getOrAdd } from '#base/collections.ts'
+import { type Depth, RECORD } from '#model/trace/records.ts'
+import { ByteColumn, IntColumn } from '../trace/columns.ts'
+import { effectsOf, eventBefore, isFoldedTimer } from './effects.ts'
+import { laneOf, type Part, partOf } from './parts.ts'
+import { isClientEvent, Repetitions } from './repetitions.ts'
+import type { RunIndex } from './runIndex.ts'
+import { rankOf, TELLING } from './stateMarks.ts'
+import { isRetried } from './statusUpdates.ts'
+import type { Subject } from './subjects.ts'
+
+/** `pause` and `heading`, the first row of an open fold, have no events of their own. */
+export const ROW = { events: 0, pause: 1, fold: 2, heading: 3 } as const
+
+/** Virtual ms between two rows from which a pause stands between them. */
+export const PAUSE_MS = 200
+/** Further agents share the lane `agents`. */
+const MAX_AGENTS = 12
+const CLIENT = partOf('client', new Set())
+
+export interface ListOptions {
+  readonly depth: Depth
+  /** Null for everything. */
+  readonly subject: Subject | null
+  readonly hiddenLanes: readonly string[]
+  readonly openFolds: readonly number[]
+  /** Events that get a row of their own in any case. */
+  readonly revealed: ReadonlySet<number>
+}
+
+export interface LaneUse {
+  /** The first part that the lane stands for. */
+  readonly part: Part
+  rows: number
+}
+
+export class RowList {
+  readonly events = new IntColumn(64)
+  readonly starts = new IntColumn(64)
+  readonly kinds = new ByteColumn(64)
+  /** The events that would have a row if everything were followed and no lane hidden. */
+  readonly hidden = new IntColumn(64)
+  /** The last event of each open fold, by its first. */
+  readonly foldEnds = new Map<number, number>()
+  readonly lanes = new Map<string, LaneUse>()
+  readonly run: RunIndex
+  readonly options: ListOptions
+  readonly first: number
+  /** The record after the last one that was read. */
+  read: number
+  private readonly repetitions: Repetitions
+  private readonly agents = new Set<string>()
+  /** The first event of the fold that the last row belongs to, or -1. */
+  private fold = -1
+
+  constructor(run: RunIndex, first: number, options: ListOptions) {
+    this.run = run
+    this.options = options
+    this.first = first
+    this.read = first
+    this.repetitions = new Repetitions(run)
+  }
+
+  /** Reads the records before `end`. */
+  grow(end: number): this {
+    const { type } = this.run.trace
+    const { revealed } = this.options
+    for (; this.read < end; this.read += 1) {
+      const i = this.read
+      if (type[i] === RECORD.action || (type[i] === RECORD.state && this.repetitions.isNews(i)))
+        this.repetitions.reset()
+      if (revealed.size > 0 && revealed.has(i) && type[i] !== RECORD.sent) this.add(i, false)
+      else if (type[i] === RECORD.delivered || type[i] === RECORD.lost) this.readMessage(i)
+      else if (type[i] === RECORD.action) this.readAction(i)
+      else if (type[i] === RECORD.exited) this.readEvent(i)
+      else if (type[i] === RECORD.timer && this.run.trace.whatOf(i) === 'fired') this.readEvent(i)
+    }
+    return this
+  }
+
+  laneOf(part: Part): string {
+    if (part.role !== 'agent' && part.role !== 'updates') return laneOf(part, this.options.depth)
+    if (this.agents.size < MAX_AGENTS) this.agents.add(part.program)
+    return this.agents.has(part.program) ? laneOf(part, this.options.depth) : 'agents'
+  }
+
+  /** Mishaps have a row at every depth, and so has the acknowledgement that ends the retries of an update. */
+  private isAtDepth(sent: number): boolean {
+    const { run } = this
+    const type = run.typeOf(sent)
+    if (type.depth <= this.options.depth) return true
+    if (run.isInner(sent)) return false
+    const isMishap = run.trace.type[run.endOf(sent)] === RECORD.lost || run.delayOf(sent) > 0
+    return isMishap || (type.isAcknowledgement && isRetried(run, sent))
+  }
+
+  private isLaneHidden(part: Part): boolean {
+    const { hiddenLanes, depth } = this.options
+    return hiddenLanes.length > 0 && (hiddenLanes.includes(laneOf(part, depth)) || this.isInHiddenGroup(part))
+  }
+
+  private isInHiddenGroup(part: Part): boolean {
+    const isOfAgent = part.role === 'agent' || part.role === 'updates'
+    return isOfAgent && this.options.hiddenLanes.includes('agents') && this.laneOf(part) === 'agents'
+  }
+
+  private isFollowed(sent: number): boolean {
+    const { run, hidden } = this
+    const { subject, depth, hiddenLanes } = this.options
+    if (this.isLaneHidden(run.from(sent)) || this.isLaneHidden(run.to(sent))) return false
+    if (!subject) return true
+    // Saves reading most bodies: a status, and the allocator's bookkeeping, is about what its cause was about.
+    const isRelay =
+      run.to(sent).role === 'allocator' || (run.typeOf(sent).kind === 'status' && !run.from(sent).framework)
+    const cause = isRelay && hiddenLanes.length === 0 ? eventBefore(run, sent, depth) : -1
+    if (cause >= 0 && hidden.at(hidden.lastAtMost(cause)) === cause) return false
+    return subject.hasMessage(sent)
+  }
+
+  /** Whether a message has a row once it has arrived. */
+  shows(sent: number): boolean {
+    return this.isAtDepth(sent) && this.isFollowed(sent)
+  }
+
+  /** Whether the states of a machine are marked. */
+  marks(part: Part): boolean {
+    return !this.isLaneHidden(part) && (this.options.subject?.hasPart(part) ?? true)
+  }
+
+  private readMessage(event: number): void {
+    const { run, repetitions } = this
+    const sent = run.trace.link[event] as number
+    if (!this.isAtDepth(sent)) return
+    if (!this.isFollowed(sent)) return this.hidden.push(event)
+    const isRepeated = repetitions.isRepeated(event) && !this.bringsNews(event)
+    const isUsual = run.delayOf(sent) === 0 && run.endOf(sent) === event
+    const isDelivered = run.trace.type[event] === RECORD.delivered
+    if (isUsual && (isRepeated || (isDelivered && repetitions.isOneOfMany(event)))) return this.add(event, true)
+    if (!isUsual || !isDelivered || !this.passesOn(sent)) return this.add(event, false)
+    this.events.push(event)
+    this.use(run.to(event))
+  }
+
+  private bringsNews(event: number): boolean {
+    return effectsOf(this.run, event, this.options.depth).states.some((state) => this.repetitions.isNews(state))
+  }
+
+  /** Whether a status update continues the last row at Messages. */
+  private passesOn(sent: number): boolean {
+    const { run, events } = this
+    if (this.options.depth !== 1 || this.fold >= 0 || !run.typeOf(sent).isStatusUpdate) return false
+    const last = events.at(events.length - 1)
+    if (run.trace.type[last] !== RECORD.delivered || eventBefore(run, sent, 1) !== last) return false
+    const before = run.sentOf(last)
+    return run.typeOf(before).isStatusUpdate && run.delayOf(before) === 0 && run.endOf(before) === last
+  }
+
+  /** A request needs no row besides that of its message. */
+  private readAction(event: number): void {
+    const [sent] = effectsOf(this.run, event, this.options.depth).sent
+    if (sent === undefined || this.run.from(sent).role !== 'client') this.add(event, false)
+  }
+
+  /** A timer or a broken connection has a row if it leads to a message or a state that is shown. */
+  private readEvent(event: number): void {
+    const { run, repetitions } = this
+    const { depth } = this.options
+    const isTimer = run.trace.type[event] === RECORD.timer
+    if (isTimer && isFoldedTimer(run, event, depth)) return
+    const effects = effectsOf(run, event, depth)
+    const part = run.from(event)
+    const minRank = depth === 3 || !isTimer ? 1 : TELLING
+    const states = effects.states.filter((i) => run.from(i).program === part.program && rankOf(run, i) >= minRank)
+    const sent = effects.sent.filter((i) => this.isAtDepth(i))
+    if (states.length === 0 && sent.length === 0) return
+    const shown = sent.filter((i) => this.isFollowed(i))
+    const marked = states.filter((state) => this.marks(run.from(state)))
+    if (this.isLaneHidden(part) || shown.length + marked.length === 0) return this.hidden.push(event)
+    const isRepeated = (i: number): boolean => run.endOf(i) >= 0 && repetitions.isRepeated(run.endOf(i))
+    const isNews = marked.some((state) => repetitions.isNews(state))
+    this.add(event, isTimer && !isNews && shown.length > 0 && shown.every(isRepeated))
+  }
+
+  private add(event: number, isRepetition: boolean): void {
+    const { events, run } = this
+    const continues = isRepetition && this.fold >= 0
+    if (!continues) this.fold = isRepetition ? event : -1
+    const isOpen = isRepetition && this.options.openFolds.includes(this.fold)
+    if (continues && !isOpen) return events.push(event)
+    const before = events.length > 0 ? events.at(events.length - 1) : this.first
+    if ((run.trace.at[event] as number) - (run.trace.at[before] as number) >= PAUSE_MS) this.startRow(ROW.pause)
+    if (isOpen) this.foldEnds.set(this.fold, event)
+    if (isOpen && !continues) this.startRow(ROW.heading)
+    this.startRow(isRepetition && !isOpen ? ROW.fold : ROW.events)
+    events.push(event)
+    if (!isRepetition || isOpen || isClientEvent(run, event)) for (const part of this.partsOf(event)) this.use(part)
+  }
+
+  private startRow(kind: number): void {
+    this.starts.push(this.events.length)
+    this.kinds.push(kind)
+  }
+
+  /** The parts on whose lanes the row of an event stands. An action stands on the first program that it changes. */
+  partsOf(event: number): readonly Part[] {
+    const { run } = this
+    if (run.sentOf(event) >= 0) return [run.from(event), run.to(event)]
+    if ((run.trace.from[event] as number) >= 0) return [run.from(event)]
+    const { states, sent } = effectsOf(run, event, this.options.depth)
+    const [first] = [...states.toSorted((a, b) => rankOf(run, b) - rankOf(run, a)), ...sent]
+    return [first === undefined || this.isLaneHidden(run.from(first)) ? CLIENT : run.from(first)]
+  }
+
+  private use(part: Part): void {
+    getOrAdd(this.lanes, this.laneOf(part), () => ({ part, rows: 0 })).rows += 1
+  }
+
+  /** Index of the row of the last event at or before a record; -1 if there is none. */
+  rowAt(record: number): number {
+    return this.starts.lastAtMost(this.events.lastAtMost(record))
+  }
+
+  /** Index of the row that has an event, or -1. */
+  rowOf(event: number): number {
+    return this.events.at(this.events.lastAtMost(event)) === event ? this.rowAt(event) : -1
+  }
+
+  /** The events of a row up to a cursor. */
+  eventsOf(row: number, cursor: number): Int32Array {
+    const end = row + 1 < this.starts.length ? this.starts.at(row + 1) : this.events.length
+    return this.events.data.subarray(this.starts.at(row), Math.min(end, this.events.lastAtMost(cursor) + 1))
+  }
+
+  /** Where Next stops for a row: after the states that it causes, but before the next row and before `end`. */
+  stopOf(row: number, end: number): number {
+    const last = this.eventsOf(row, end - 1).at(-1) as number
+    const k = this.events.lastAtMost(last) + 1
+    const limit = Math.min(end, k < this.events.length ? this.events.at(k) : Infinity)
+    return Math.min(effectsOf(this.run, last, this.options.depth).last, limit - 1)
+  }
+}

@@ -1,0 +1,234 @@
+/** Makes the rows of a `RowList` that are on the screen: hops, labels, marks and folds. */
+import { RECORD } from '#model/trace/records.ts'
+import { componentName, timerName } from '../text/names.ts'
+import type { Owner } from '../trace/owners.ts'
+import { effectsOf } from './effects.ts'
+import { type LabelContext, messageLabel, nameOf } from './labels.ts'
+import { messageOwners } from './messageOwners.ts'
+import { isClientEvent } from './repetitions.ts'
+import { ROW, type RowList } from './rowList.ts'
+import { marksOf } from './stateMarks.ts'
+import { instancesOf } from './subjects.ts'
+import type { DiagramHop, DiagramRow, StateMark } from './types.ts'
+
+export interface RowContext extends LabelContext {
+  readonly list: RowList
+  /** The record after the chapter's last. */
+  readonly end: number
+  readonly revealed: readonly number[]
+}
+
+const BLANK = { hops: [], lane: null, owner: null, isTrouble: false, records: [], repeat: null } as const
+/** Events of a fold that are read for its label, and rows around a message that are searched for one that crosses it. */
+const FOLD_SAMPLE = 60
+const CROSSING_ROWS = 8
+
+export function rowId(event: number): string {
+  return `row-${event}`
+}
+
+function texts(label: string) {
+  return { label, shortLabel: label }
+}
+
+function marksAt(context: RowContext, event: number, lane: string | null): readonly StateMark[] {
+  const { run, words, list, cursor, revealed } = context
+  const states = run.trace.type[event] === RECORD.state ? [event] : effectsOf(run, event, list.options.depth).states
+  return marksOf(
+    run,
+    words,
+    states.filter((state) => state <= cursor),
+    {
+      laneOf: (part) => (list.laneOf(part) === lane && list.marks(part) ? lane : null),
+      minRank: 1,
+      preferred: revealed,
+    },
+  )
+}
+
+/** Whether a message in the opposite direction was in the network at the same time as this one. */
+function isCrossed({ run, list, cursor }: RowContext, event: number): boolean {
+  const { at, from, to } = run.trace
+  const sent = run.sentOf(event)
+  const k = list.events.lastAtMost(event)
+  const near = list.events.data.subarray(
+    Math.max(0, k - CROSSING_ROWS),
+    Math.min(list.events.length, k + CROSSING_ROWS),
+  )
+  return near.some((end) => {
+    const other = run.sentOf(end)
+    if (other < 0 || end > cursor || from[other] !== to[sent] || to[other] !== from[sent]) return false
+    return (at[other] as number) < (at[event] as number) && (at[sent] as number) < (at[end] as number)
+  })
+}
+
+/** `event`: the end of the message, or -1 while it is in flight. */
+function hopOf(context: RowContext, sent: number, event: number, canSlope: boolean): DiagramHop {
+  const { run, list } = context
+  const fate = event < 0 ? 'sent' : run.trace.type[event] === RECORD.lost ? 'lost' : 'arrived'
+  const slopes =
+    canSlope && fate !== 'sent' && (run.delayOf(sent) > 0 || (!run.isInner(sent) && isCrossed(context, event)))
+  const step = run.trace.stepOf(sent)
+  return {
+    from: list.laneOf(run.from(sent)),
+    to: list.laneOf(run.to(sent)),
+    // Steps 2 and 3 are the offers before a launch; a decline beside an accept is none of the twelve.
+    step: step === 0 || (step === 3 && run.trace.stepOf(offerBefore(context, sent)) === 5) ? null : step,
+    fate,
+    ...(slopes ? { sentAfter: list.rowAt(sent) } : {}),
+  }
+}
+
+function offerBefore({ run }: RowContext, sent: number): number {
+  let i = run.trace.cause[sent] as number
+  while (run.sentOf(i) >= 0 && run.isInner(i)) i = run.trace.cause[i] as number
+  return i
+}
+
+function remarkOf({ run, words }: RowContext, sent: number, event: number): string {
+  const { trace } = run
+  if (trace.type[event] === RECORD.lost) {
+    const { why } = trace.body(event) as { readonly why: string }
+    return why === 'lost by an action'
+      ? words.t('lost')
+      : words.t('lostWhy', { why: words.maybe(`lost.${why}`, {}, why) })
+  }
+  if (event >= 0 && run.endOf(sent) !== event) return words.t('duplicate')
+  return run.delayOf(sent) > 0 ? words.t('delayed', { span: words.duration(run.delayOf(sent)) }) : ''
+}
+
+function ownerOfMessage({ run }: RowContext, sent: number): Owner | null {
+  const { kind } = run.typeOf(sent)
+  const [first, second] = kind === 'offer' || kind === 'decline' ? [] : messageOwners(run.trace).of(sent)
+  return second && first ? { framework: first.framework, app: null } : (first ?? null)
+}
+
+/** The row of one message, or of the hops of one status. Without `events` the message is in flight. */
+export function messageRow(context: RowContext, sent: number, events: readonly number[], stop: number): DiagramRow {
+  const { run } = context
+  const [event = -1] = events
+  const { kind } = run.typeOf(sent)
+  const hops =
+    event < 0
+      ? [hopOf(context, sent, -1, false)]
+      : events.map((i) => hopOf(context, run.sentOf(i), i, events.length === 1))
+  const remark = remarkOf(context, sent, event)
+  return {
+    ...BLANK,
+    ...messageLabel(context, sent, event),
+    id: rowId(event < 0 ? Math.max(sent, run.endOf(sent)) : event),
+    shape: kind === 'decline' || kind === 'status' ? kind : 'message',
+    hops,
+    owner: ownerOfMessage(context, sent),
+    isTrouble: kind === 'fault' || hops[0]?.fate === 'lost',
+    // The second copy of a duplicated message has no `sent` record of its own.
+    records: event < 0 ? [sent] : events.map((i) => (run.endOf(run.sentOf(i)) === i ? run.sentOf(i) : i)),
+    stop,
+    marks: events.flatMap((i, k) => (hops[k]?.fate === 'arrived' ? marksAt(context, i, hops[k].to) : [])),
+    ...(event < 0 ? {} : { atMs: run.trace.at[event] as number }),
+    ...(remark === '' ? {} : { remark }),
+  }
+}
+
+function eventLabel({ run, words }: RowContext, event: number): string {
+  const { trace } = run
+  const name = trace.text(trace.name[event] as number)
+  switch (trace.typeOf(event)) {
+    case 'timer': {
+      const span = words.duration((trace.at[event] as number) - (trace.at[trace.cause[event] as number] ?? 0))
+      return words.maybe(`fired.${name}`, { span }, words.t('fired', { timer: timerName(words, name), span }))
+    }
+    case 'exited':
+      return words.t('exited', { peer: componentName(words, trace.text(trace.to[event] as number)) })
+    case 'action': {
+      const body = trace.body(event) as Readonly<Record<string, unknown>>
+      const [agent, from, to] = [body['agent'], body['from'], body['to']]
+      const ends = [agent, from, to].filter((id) => typeof id === 'string').map((id) => componentName(words, id))
+      const action = words.maybe(`action.${String(body['do'])}`, {}, String(body['do']))
+      return ends.length > 0 ? action + words.colon + ends.join(' → ') : action
+    }
+    default:
+      return words.t('starts')
+  }
+}
+
+/** The row of a timer, an action or a broken connection. */
+function eventRow(context: RowContext, event: number, stop: number): DiagramRow {
+  const { run, list } = context
+  const [part] = list.partsOf(event)
+  const lane = part ? list.laneOf(part) : null
+  return {
+    ...BLANK,
+    ...texts(eventLabel(context, event)),
+    id: rowId(event),
+    shape: run.trace.type[event] === RECORD.timer ? 'timer' : 'note',
+    lane,
+    owner: instancesOf(run.trace).byId.get(part?.instance ?? '')?.owner ?? null,
+    isTrouble: run.trace.type[event] === RECORD.exited,
+    records: [event],
+    stop,
+    atMs: run.trace.at[event] as number,
+    marks: marksAt(context, event, lane),
+  }
+}
+
+function pauseRow({ run, words, list }: RowContext, row: number): DiagramRow {
+  const { trace } = run
+  const k = list.starts.at(row)
+  const next = list.events.at(k)
+  const ms = (trace.at[next] as number) - (trace.at[k > 0 ? list.events.at(k - 1) : list.first] as number)
+  const span = words.duration(ms)
+  const isLate = run.sentOf(next) >= 0 && run.delayOf(run.sentOf(next)) > 0
+  const timer = trace.type[next] === RECORD.timer ? trace.text(trace.name[next] as number) : ''
+  const label = isLate ? words.t('pause.late', { span }) : words.maybe(`pause.${timer}`, { span }, span)
+  return { ...BLANK, label, shortLabel: span, id: `pause-${next}`, shape: 'pause', stop: next }
+}
+
+function foldRow(context: RowContext, events: Int32Array, isOpen: boolean, stop: number): DiagramRow {
+  const { run, words } = context
+  const { at, type } = run.trace
+  const [first, last] = [events[0] as number, events.at(-1) as number]
+  const sample = [...events.subarray(0, FOLD_SAMPLE)]
+  const messages = sample.filter((event) => run.sentOf(event) >= 0)
+  const between = messages.filter((event) => !run.isInner(event))
+  const named = (event: number): string => {
+    const name = nameOf(context, run.sentOf(event))
+    return type[event] === RECORD.lost ? words.t('lostName', { name }) : name
+  }
+  const names = [...new Set((between.length > 0 ? between : messages).map(named))]
+  const what =
+    names.length > 0 ? words.series(names.slice(0, 3)) + (names.length > 3 ? ' …' : '') : eventLabel(context, first)
+  const ms = (at[last] as number) - (at[first] as number)
+  const count = events.reduce((sum, event) => sum + Number(type[event] !== RECORD.timer), 0) || events.length
+  return {
+    ...BLANK,
+    ...texts(words.t(ms >= 1000 ? 'foldSpan' : 'fold', { what, count, span: words.duration(ms) })),
+    id: isOpen ? `fold-${first}` : rowId(first),
+    shape: 'fold',
+    isTrouble: sample.some((event) => type[event] === RECORD.lost),
+    records: isOpen ? [] : sample.map((event) => (run.sentOf(event) < 0 ? event : run.sentOf(event))),
+    stop,
+    atMs: at[first] as number,
+    fold: { ordinal: first, count, isOpen },
+  }
+}
+
+/** A row that has begun at the cursor. */
+export function rowAt(context: RowContext, row: number): DiagramRow {
+  const { run, list, cursor, end } = context
+  const kind = list.kinds.at(row)
+  if (kind === ROW.pause) return pauseRow(context, row)
+  const last = Math.min(cursor, end - 1)
+  if (kind === ROW.heading) {
+    const start = list.starts.at(row)
+    const first = list.events.at(start)
+    const after = list.events.lastAtMost(Math.min(last, list.foldEnds.get(first) as number)) + 1
+    return foldRow(context, list.events.data.subarray(start, after), true, first)
+  }
+  const events = list.eventsOf(row, last)
+  const stop = list.stopOf(row, end)
+  const isAlone = events.length === 1 && isClientEvent(run, events[0] as number)
+  if (kind === ROW.fold && !isAlone) return foldRow(context, events, false, stop)
+  const sent = run.sentOf(events[0] as number)
+  return sent < 0 ? eventRow(context, events[0] as number, stop) : messageRow(context, sent, [...events], stop)
+}

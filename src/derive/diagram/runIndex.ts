@@ -1,0 +1,181 @@
+/** What the diagram knows about a trace in any view. It reads columns only, and grows with the trace. */
+import { getOrAdd } from '#base/collections.ts'
+import type { MessageEntry, MessageKind } from '#model/messages/catalogue.ts'
+import { messageEntry } from '#model/messages/index.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import { type Depth, RECORD } from '#model/trace/records.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { ByteColumn } from '../trace/columns.ts'
+import { perTrace } from '../trace/perTrace.ts'
+import { componentsOf } from './lanes.ts'
+import { type Part, partOf, ROLES } from './parts.ts'
+
+/** A name of a message between two roles. */
+export interface MessageType {
+  readonly name: string
+  readonly entry: MessageEntry | undefined
+  readonly kind: MessageKind
+  /** The least depth at which it has a row. */
+  readonly depth: Depth
+  /** Whether it is sent at intervals for as long as both ends live. */
+  readonly isPeriodic: boolean
+  readonly isStatusUpdate: boolean
+  readonly isAcknowledgement: boolean
+}
+
+const PERIODIC = /^(?:P[io]ngSlaveMessage|ponged|HEARTBEAT|POST \/heartbeat)$/
+const ACKNOWLEDGEMENT = /^(?:ACKNOWLEDGE|StatusUpdateAcknowledgementMessage)$/
+/** Of the trace's depth 3, but the Overview tells about them, so Messages must have them too. */
+const TOLD =
+  /^(?:(?:Re|Un)?[Rr]egisterSlave|Slave(?:Re)?[Rr]egistered|ExitedExecutor|FrameworkToExecutor)Message$|^(?:MESSAGE|RECONCILE)$/
+/** Between programs, but left to Inside. */
+const HANDSHAKE = /^(?:(?:Re)?[Rr]egisterExecutor|Executor(?:Re)?[Rr]egistered)Message$|^SUBSCRIBED?$/
+
+/** Messages shows what passes between programs, without replies, events for the client and the executor's handshake. */
+function depthOf(name: string, kind: MessageKind, depth: Depth, from: Part, to: Part): Depth {
+  if (from.program === to.program) return depth === 1 ? 2 : depth
+  if (depth !== 2) return TOLD.test(name) ? 1 : depth
+  const isHandshake = HANDSHAKE.test(name) && (from.role === 'execdriver' || to.role === 'execdriver')
+  return isHandshake || (to.role === 'client' && kind !== 'fault') ? 2 : 1
+}
+
+/** A timer of up to this many ms only splits one piece of work. */
+export const SHORT_TIMER_MS = 1
+/** Records per entry of `latestDue`. */
+const BLOCK = 256
+
+export class RunIndex {
+  readonly trace: TraceStore
+  scenario!: Scenario
+  /** The `fired` record of each short timer, by its `armed` record. */
+  readonly shortTimers = new Map<number, number>()
+  private agents: ReadonlySet<string> = new Set()
+  private readonly parts: (Part | undefined)[] = []
+  private readonly types = new Map<number, MessageType>()
+  /** 1 for a `sent` record whose message has ended. */
+  private readonly hasEnded = new ByteColumn()
+  /** The first end of each duplicated message; `trace.fate` has the last. */
+  private readonly firstEnds = new Map<number, number>()
+  /** For each block of records, the latest time at which one of its messages is due. */
+  private readonly latestDue: number[] = []
+
+  constructor(trace: TraceStore) {
+    this.trace = trace
+  }
+
+  adopt(scenario: Scenario): this {
+    if (scenario !== this.scenario) this.agents = new Set(componentsOf(scenario).agents)
+    this.scenario = scenario
+    return this
+  }
+
+  grow(): void {
+    const { type, at, due, link, cause, count } = this.trace
+    for (let i = this.hasEnded.length; i < count; i += 1) {
+      this.hasEnded.push(0)
+      const block = Math.floor(i / BLOCK)
+      if (block === this.latestDue.length) this.latestDue.push(0)
+      if (type[i] === RECORD.sent) {
+        if ((due[i] as number) > (this.latestDue[block] as number)) this.latestDue[block] = due[i] as number
+      } else if (type[i] === RECORD.delivered || type[i] === RECORD.lost) this.noteEnd(link[i] as number)
+      else if (type[i] === RECORD.timer && this.trace.whatOf(i) === 'fired') {
+        const armed = cause[i] as number
+        if ((at[i] as number) - (at[armed] as number) <= SHORT_TIMER_MS) this.shortTimers.set(armed, i)
+      }
+    }
+  }
+
+  private noteEnd(sent: number): void {
+    if (this.hasEnded.at(sent) === 1 && !this.firstEnds.has(sent)) {
+      let first = sent + 1
+      while (this.sentOf(first) !== sent) first += 1
+      this.firstEnds.set(sent, first)
+    }
+    this.hasEnded.data[sent] = 1
+  }
+
+  /** The `sent` record of a `sent`, `delivered` or `lost` record; -1 for any other. */
+  sentOf(i: number): number {
+    const type = this.trace.type[i]
+    if (type === RECORD.delivered || type === RECORD.lost) return this.trace.link[i] as number
+    return type === RECORD.sent ? i : -1
+  }
+
+  /** The record at which a message arrives or is lost; -1 if the trace does not reach so far. */
+  endOf(sent: number): number {
+    return this.firstEnds.get(sent) ?? (this.trace.fate[sent] as number)
+  }
+
+  /** The sender of a message, or the component or machine of another record. */
+  from(i: number): Part {
+    return this.part(this.trace.from[i] as number)
+  }
+
+  to(i: number): Part {
+    return this.part(this.trace.to[i] as number)
+  }
+
+  private part(string: number): Part {
+    // A write far beyond its end would turn the array into a slow dictionary.
+    while (this.parts.length <= string) this.parts.push(undefined)
+    return (this.parts[string] ??= partOf(this.trace.text(string), this.agents))
+  }
+
+  /** Whether a message stays within one program. */
+  isInner(sent: number): boolean {
+    return this.from(sent).program === this.to(sent).program
+  }
+
+  typeOf(sent: number): MessageType {
+    const { trace } = this
+    const from = this.from(sent)
+    const to = this.to(sent)
+    const key = ((trace.name[sent] as number) * ROLES.length + from.order) * ROLES.length + to.order
+    return this.types.get(key) ?? getOrAdd(this.types, key, () => this.newType(sent, from, to))
+  }
+
+  private newType(sent: number, from: Part, to: Part): MessageType {
+    const name = this.trace.text(this.trace.name[sent] as number)
+    const entry = messageEntry(name, from.role, to.role)
+    const kind = entry?.kind ?? 'control'
+    return {
+      name,
+      entry,
+      kind,
+      depth: depthOf(name, kind, this.trace.depthOf(sent), from, to),
+      isPeriodic: PERIODIC.test(name),
+      isStatusUpdate: entry?.figure === 'statusUpdate' && from.program !== to.program,
+      isAcknowledgement: ACKNOWLEDGEMENT.test(name) && to.role !== 'execdriver',
+    }
+  }
+
+  /** Virtual ms by which a message arrives later than the network's latency allows; else 0. */
+  delayOf(sent: number): number {
+    const { trace, scenario } = this
+    const taken = (trace.due[sent] as number) - (trace.at[sent] as number)
+    if (!(taken > scenario.network.latencyMs[1])) return 0
+    return scenario.network.links.some(({ latencyMs }) => taken <= latencyMs[1]) ? 0 : taken
+  }
+
+  /** The `sent` records of the messages that are in the network at a cursor, ascending. */
+  inFlight(cursor: number): readonly number[] {
+    const { type, at, due } = this.trace
+    const now = at[cursor] as number
+    const found: number[] = []
+    for (let block = 0; block * BLOCK <= cursor; block += 1) {
+      if ((this.latestDue[block] as number) < now) continue
+      for (let i = block * BLOCK; i <= Math.min(cursor, (block + 1) * BLOCK - 1); i += 1) {
+        if (type[i] !== RECORD.sent || !((due[i] as number) >= now) || due[i] === at[i]) continue
+        if (this.endOf(i) < 0 || this.endOf(i) > cursor) found.push(i)
+      }
+    }
+    return found
+  }
+}
+
+const indexOf = perTrace((trace) => new RunIndex(trace))
+
+/** Memoized, and up to date with the trace. */
+export function runIndex(trace: TraceStore, scenario: Scenario): RunIndex {
+  return indexOf(trace).adopt(scenario)
+}

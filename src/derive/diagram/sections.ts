@@ -1,0 +1,127 @@
+/**
+ * Divides a run into the sections that the chapters show at Messages, Inside and Wire. A section begins with its
+ * chapter. It ends where the next chapter begins; while an app is followed, the chapters of other apps do not end it.
+ */
+import { firstNot } from '#base/search.ts'
+import type { ChapterStart } from '../overview/chapter.ts'
+import type { Owner } from '../trace/owners.ts'
+import type { Follow, ViewOptions } from '../view.ts'
+import { eventOf } from './effects.ts'
+import { type ListOptions, ROW, RowList } from './rowList.ts'
+import type { RunIndex } from './runIndex.ts'
+import { followedOwner, includes, type Instance, instancesOf, Subject } from './subjects.ts'
+
+export interface Section {
+  readonly chapter: ChapterStart
+  /** The record after its last; Infinity if no chapter ends it so far. */
+  readonly end: number
+  readonly follow: Follow
+}
+
+const EVERYTHING: Follow = { kind: 'all' }
+/** Lists that are kept for one trace. */
+const MAX_LISTS = 16
+const LISTS = new WeakMap<RunIndex, Map<string, RowList>>()
+
+function concerns(followed: Owner | null, { owner }: ChapterStart): boolean {
+  return !followed || !owner || includes(followed, owner) || includes(owner, followed)
+}
+
+export class Sections {
+  private readonly run: RunIndex
+  private readonly view: ViewOptions
+  /** Ascending by `first`. */
+  private readonly chapters: readonly ChapterStart[]
+  private readonly followed: Owner | null
+
+  constructor(run: RunIndex, view: ViewOptions, chapters: readonly ChapterStart[]) {
+    this.run = run
+    this.view = view
+    this.chapters = chapters
+    this.followed = view.follow ? followedOwner(run.trace, view.follow) : null
+  }
+
+  private endAfter(k: number, owner: Owner | null): number {
+    let next = k + 1
+    while (next < this.chapters.length && !concerns(owner, this.chapters[next] as ChapterStart)) next += 1
+    return this.chapters[next]?.first ?? Infinity
+  }
+
+  /** The instances that are launched in a range of records, at most `limit`. */
+  launched(first: number, end: number, owner: Owner | null, limit: number): readonly Instance[] {
+    const { launches } = instancesOf(this.run.trace)
+    const found = new Set<Instance>()
+    let k = firstNot(0, launches.length, (n) => (launches[n]?.ordinal as number) < first)
+    for (let launch = launches[k]; launch && launch.ordinal < end && found.size < limit; launch = launches[(k += 1)])
+      if (!owner || includes(owner, launch.instance.owner)) found.add(launch.instance)
+    return [...found]
+  }
+
+  private followIn(k: number): Follow {
+    const { view, followed, run } = this
+    const chapter = this.chapters[k] as ChapterStart
+    if (view.follow?.kind === 'all') return EVERYTHING
+    if (view.follow && followed && concerns(followed, chapter)) return view.follow
+    if (view.depth === 1 || !chapter.owner || instancesOf(run.trace).byId.size < 2) return EVERYTHING
+    const [instance] = this.launched(chapter.first, this.endAfter(k, chapter.owner), chapter.owner, 1)
+    return instance ? { kind: 'instance', id: instance.id } : EVERYTHING
+  }
+
+  private section(k: number): Section | null {
+    const chapter = this.chapters[k]
+    if (!chapter) return null
+    const follow = this.followIn(k)
+    return { chapter, follow, end: this.endAfter(k, followedOwner(this.run.trace, follow)) }
+  }
+
+  of(id: string): Section | null {
+    return this.section(this.chapters.findIndex((chapter) => chapter.id === id))
+  }
+
+  /** The section of the newest chapter at a record that concerns what the user follows. */
+  at(record: number): Section | null {
+    const { chapters } = this
+    let k = Math.max(0, firstNot(0, chapters.length, (n) => (chapters[n] as ChapterStart).first <= record) - 1)
+    while (k > 0 && !concerns(this.followed, chapters[k] as ChapterStart)) k -= 1
+    return this.section(k)
+  }
+
+  /** The first record after this one at which `at` gives another section. */
+  nextStart(record: number): number {
+    return (
+      this.chapters.find((chapter) => chapter.first > record && concerns(this.followed, chapter))?.first ?? Infinity
+    )
+  }
+
+  /** The rows of a section, up to date with the trace. */
+  listOf(section: Section): RowList {
+    const plain = this.cachedList(section, [])
+    const isMissing = (event: number): boolean =>
+      event >= plain.first && event < section.end && plain.kinds.at(plain.rowOf(event)) !== ROW.events
+    const known = (this.view.revealed ?? []).filter((record) => record >= 0 && record < this.run.trace.count)
+    // Selecting a row reveals its record; that must not make the list again.
+    const missing = known.map((record) => eventOf(this.run, record, this.view.depth)).filter(isMissing)
+    return missing.length === 0 ? plain : this.cachedList(section, missing)
+  }
+
+  private cachedList({ chapter, end, follow }: Section, revealed: readonly number[]): RowList {
+    const { run, view } = this
+    const first = chapter === this.chapters[0] ? 0 : chapter.first
+    const openFolds = view.open.filter((ordinal) => ordinal >= first && ordinal < end)
+    const key = JSON.stringify([first, view.depth, follow, view.hidden, openFolds, revealed])
+    const lists = LISTS.get(run) ?? new Map<string, RowList>()
+    LISTS.set(run, lists)
+    const options = (): ListOptions => {
+      const owner = followedOwner(run.trace, follow)
+      const subject = owner && new Subject(run, follow, owner)
+      return { depth: view.depth, subject, hiddenLanes: view.hidden, openFolds, revealed: new Set(revealed) }
+    }
+    const known = lists.get(key)
+    // A chapter may be recognised after its first record was read as part of the section before it.
+    const list = known && known.read <= end ? known : new RowList(run, first, options())
+    lists.delete(key)
+    lists.set(key, list)
+    if (lists.size > MAX_LISTS) lists.delete(lists.keys().next().value as string)
+    return list.grow(Math.min(end, run.trace.count))
+  }
+}

@@ -1,0 +1,39 @@
+/** Follows a status update through the agent's stream, which sends one update at a time until it is acknowledged. */
+import { reportedState } from '#model/trace/messageParts.ts'
+import { RECORD } from '#model/trace/records.ts'
+import { effectsOf } from './effects.ts'
+import type { RunIndex } from './runIndex.ts'
+
+/** The records that led to a message, nearest first, back to the agent's stream or the executor. */
+function* causesOf(run: RunIndex, sent: number): Generator<number> {
+  const { cause, type } = run.trace
+  for (let i = cause[sent] as number; i >= 0; i = cause[i] as number) {
+    yield i
+    if (type[i] === RECORD.timer || (type[i] === RECORD.delivered && run.to(i).role === 'updates')) return
+    if (run.sentOf(i) >= 0 && run.typeOf(i).kind !== 'status' && !run.isInner(i)) return
+  }
+}
+
+/** Whether an update, or the one that an acknowledgement answers, was sent again because no acknowledgement came. */
+export function isRetried(run: RunIndex, sent: number): boolean {
+  const origin = [...causesOf(run, sent)].at(-1) ?? -1
+  return run.trace.type[origin] === RECORD.timer && run.from(origin).role === 'updates'
+}
+
+/** The state of the update that an acknowledgement answers. */
+export function acknowledgedState(run: RunIndex, sent: number): string | undefined {
+  const update = [...causesOf(run, sent)].find((i) => run.sentOf(i) === i && run.typeOf(i).isStatusUpdate)
+  return update === undefined ? undefined : reportedState(run.trace, update)
+}
+
+/** The state of the update that the agent sends to the master because of an event; undefined if it sends none. */
+export function forwardedState(run: RunIndex, event: number): string | undefined {
+  const update = effectsOf(run, event, 1).sent.find((i) => run.typeOf(i).isStatusUpdate)
+  return update === undefined ? undefined : reportedState(run.trace, update)
+}
+
+/** Whether the executor's update that arrives at an event enters the stream, but does not leave it. */
+export function isQueued(run: RunIndex, event: number): boolean {
+  const enters = effectsOf(run, event, 3).sent.some((i) => run.to(i).role === 'updates' && run.endOf(i) >= 0)
+  return enters && forwardedState(run, event) === undefined
+}
