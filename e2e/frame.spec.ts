@@ -15,7 +15,7 @@ test('a depth changes only the diagram, and a crashed scheduler looks dead at ea
   await mesoscope.menuItem(/^Crash Marathon/).click()
   await expect(mesoscope.caption.getByRole('button', { name: /^Restart/ })).toBeVisible()
   const cluster = page.getByRole('complementary', { name: mesoscope.word('shell.right') })
-  const parts = [overview.form, mesoscope.apps, cluster, mesoscope.caption, page.getByRole('contentinfo')]
+  const parts = [mesoscope.apps, cluster, mesoscope.caption, page.getByRole('contentinfo')]
   const frame = () => Promise.all(parts.map(async (part) => [await part.boundingBox(), await part.innerText()]))
   await expect(page.locator('[data-lane][data-down]')).toContainText('Marathon')
   const before = await frame()

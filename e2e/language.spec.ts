@@ -34,15 +34,15 @@ test.describe('the language', () => {
     await mesoscope.open()
     await mesoscope.button('command.language').click()
     const chinese = new Mesoscope(page, 'zh')
-    await expect(chinese.button('act.submit')).toBeVisible()
+    await expect(chinese.button('act.newApp')).toBeVisible()
     await expect(page).toHaveURL(/lang=zh/)
     await page.reload()
-    await expect(chinese.button('act.submit')).toBeVisible()
+    await expect(chinese.button('act.newApp')).toBeVisible()
   })
 
   test('is set by a link', async ({ page }) => {
     const chinese = new Mesoscope(page, 'zh')
     await chinese.open('#/s/first-app?v=1&lang=zh')
-    await expect(chinese.button('act.submit')).toBeVisible()
+    await expect(chinese.button('act.newApp')).toBeVisible()
   })
 })

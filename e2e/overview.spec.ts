@@ -18,6 +18,7 @@ test('two clicks from the opening page launch three instances @smoke @everywhere
   for (const label of [/You to Marathon: .*\/web/, /offer/, /accept/, /launch/, /running/])
     await expect(overview.region.getByRole('group').getByRole('button', { name: label }).first()).toBeVisible()
   expect(await mesoscope.state()).toMatchObject({ view: 'overview', depth: 1, playing: false })
+  await overview.openForm()
   await expect(overview.field('name')).toHaveValue('/api')
 })
 

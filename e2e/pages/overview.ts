@@ -61,11 +61,25 @@ export class Overview {
     await expect(this.caption).toContainText(this.word('paused.outcome'), { timeout: 50_000 })
   }
 
+  /** Opens the short form, unless it stands in the left column. */
+  async openForm(): Promise<void> {
+    const opener = this.mesoscope.button('act.app').or(this.mesoscope.button('act.newApp'))
+    await expect(this.form.or(opener).first()).toBeVisible()
+    if (!(await this.form.isVisible())) await opener.first().click()
+  }
+
+  /** Clicks one of the caption's experiments, and waits for its result. */
+  async experiment(name: string | RegExp): Promise<void> {
+    const button = this.caption.getByRole('group').getByRole('button', { name })
+    await button.click()
+    await expect(button).toBeHidden()
+    await this.paused()
+  }
+
   /** Submits an example and plays it quickly to its outcome. */
   async example(name: 'plain' | 'docker' | 'big' | 'crash'): Promise<void> {
     await this.mesoscope.setSpeed('16×')
-    if (!(await this.form.isVisible()) && this.mesoscope.page.viewportSize()!.width <= 1100)
-      await this.mesoscope.button('act.app').click()
+    await this.openForm()
     await this.formButton(`example.${name}`).click()
     await this.paused()
   }

@@ -1,30 +1,48 @@
-/** How far the time axis reaches, and where it is folded. */
-import type { Scenario } from '#model/scenario/types.ts'
-import { max, sort } from 'd3'
+/** Where the time axis starts and ends, and where it is folded. */
+import { max, min, sort } from 'd3'
 import { foldsOf, type Period } from './axis.ts'
 import { outlineOf } from './outline.ts'
 import type { SeenRun } from './types.ts'
 
-const FIRST_END_MS = 15_000
+/** The axis of a run in which nothing has been done yet, and the shortest one after that. */
+const IDLE_MS = 15_000
+const MIN_MS = 2500
+const GROWTH = 1.6
+/** Part of the axis that stays free before the first action, and after the cursor for the newest labels. */
+const MARGIN = 0.12
+/** An idle beginning is left out if it would take more than this part of the axis. */
+const MAX_IDLE_SHARE = 0.2
 
-/**
- * End of the time axis. Without an end of the scenario it doubles when the user comes near it, so that the bars
- * seldom move.
- */
-function axisEndMs({ untilMs, actions }: Scenario, seenMs: number, isLive: boolean): number {
-  if (untilMs !== null && !isLive) return Math.max(untilMs, seenMs, 1)
-  const neededMs = 1.1 * actions.reduce((last, { atMs }) => Math.max(last, atMs), seenMs)
-  return FIRST_END_MS * 2 ** Math.max(0, Math.ceil(Math.log2(neededMs / FIRST_END_MS)))
+/** The time of the first action or workload that the user has seen. */
+function firstActivityMs({ history, at }: SeenRun): number | undefined {
+  const firstMs = min([history.actions[0], history.workloads[0]?.since], (stamp) => stamp?.atMs)
+  return firstMs !== undefined && firstMs <= at ? firstMs : undefined
+}
+
+/** Without an end of the scenario, the axis grows in steps when the user comes near its end, so that bars seldom move. */
+function axisEndMs(run: SeenRun, isLive: boolean): number {
+  const { untilMs, actions } = run.scenario
+  if (untilMs !== null && !isLive) return Math.max(untilMs, run.at, 1)
+  const firstMs = firstActivityMs(run)
+  const [fromMs, leastMs] = firstMs === undefined ? [0, IDLE_MS] : [firstMs, MIN_MS]
+  const neededMs = (1 + MARGIN) * (Math.max(run.at, actions.at(-1)?.atMs ?? 0) - fromMs)
+  const steps = Math.max(0, Math.ceil(Math.log(neededMs / leastMs) / Math.log(GROWTH)))
+  return Math.round(fromMs + leastMs * GROWTH ** steps)
 }
 
 export interface Extent {
+  /** Shortly before the first action, or 0. */
+  readonly startMs: number
   readonly endMs: number
   readonly folds: readonly Period[]
 }
 
 /** `runs`: both sides of a comparison share the axis. */
 export function extentOf(runs: readonly SeenRun[], isLiveRun: boolean): Extent {
-  const endMs = max(runs, ({ scenario, at }) => axisEndMs(scenario, at, isLiveRun)) ?? 1
+  const endMs = max(runs, (run) => axisEndMs(run, isLiveRun)) ?? 1
+  const firstMs = min(runs, firstActivityMs) ?? 0
+  const isIdleLong = firstMs > MAX_IDLE_SHARE * endMs && firstMs < endMs
+  const startMs = isIdleLong ? Math.floor(Math.max(0, firstMs - MARGIN * (endMs - firstMs))) : 0
   const changesMs = sort(runs.flatMap(({ history, at }) => outlineOf(history).changesUntil(at)))
-  return { endMs, folds: foldsOf(changesMs, endMs) }
+  return { startMs, endMs, folds: foldsOf(changesMs, endMs) }
 }

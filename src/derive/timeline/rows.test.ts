@@ -15,11 +15,10 @@ function scenesOf(run: SeenRun, unfolding = ROOMY, width = 1034): readonly RowSc
   const context = {
     axis,
     seenMs: run.at,
-    isNarrow: false,
     words: run.words,
     measure: (text: string) => 5.5 * text.length,
   }
-  return placeRows(rowsOf(run, unfolding), false).map((row) => rowScene(row, context))
+  return placeRows(rowsOf(run, unfolding)).map((row) => rowScene(row, context))
 }
 
 /** What a screenshot says: each row's name and its labels from left to right. */
@@ -75,8 +74,8 @@ describe('the rows of the timeline', () => {
     }
   })
 
-  it('are folded to 46 px while one app is launched', () => {
-    expect(heightOf(scenesOf(seenUntil(upgrade, 25_000)))).toBe(46)
+  it('are folded to 42 px while one app is launched', () => {
+    expect(heightOf(scenesOf(seenUntil(upgrade, 25_000)))).toBe(42)
   })
 
   it('unfold for a selection, and stay folded if the user says so', () => {
@@ -98,7 +97,7 @@ describe('the rows of the timeline', () => {
       '27 more workloads',
     ])
     expect(read(run)).toContain('27 of 27 serving')
-    const unfolded = placeRows(rowsOf(run, { ...ROOMY, chosen: { 'rest rest': true } }), false)
+    const unfolded = placeRows(rowsOf(run, { ...ROOMY, chosen: { 'rest rest': true } }))
     expect([unfolded.length, rowsBetween(unfolded, 300, 400).length]).toEqual([32, 5])
   })
 

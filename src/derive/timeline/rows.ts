@@ -79,7 +79,7 @@ export function rowsOf(run: SeenRun, unfolding: Unfolding): readonly TrackRow[] 
   const outline = outlineOf(history)
   const [named, rest] = namedAndRest(run, unfolding)
   // The instances of the last track push no other track out of view.
-  const last = rest.length === 0 ? named.at(-1) : undefined
+  const last = rest.length === 0 && !run.hasShares ? named.at(-1) : undefined
   let { spareRows } = unfolding
   const workloadRows = (workload: Workload): readonly TrackRow[] => {
     const key = keyOf(workload)
@@ -102,10 +102,10 @@ export function rowsOf(run: SeenRun, unfolding: Unfolding): readonly TrackRow[] 
         bars: componentBars(run, component),
       })),
     ),
-    ...(run.hasShares ? [shares] : []),
     ...named.flatMap(workloadRows),
     ...(rest.length > 0 ? [{ ...sum, isOpen: isRestOpen }] : []),
     ...(isRestOpen ? rest.flatMap(workloadRows) : []),
+    ...(run.hasShares ? [shares] : []),
   ]
 }
 

@@ -21,17 +21,15 @@ const MIN_PX = 3
 const MARK_PX = 8
 const PAD_PX = 4
 export const INSTANCE_PX = 16
-/** A narrow timeline has no column of names: a name takes a line above its bars. */
-export const NAME_LINE_PX = 18
 
-const HEIGHTS: Readonly<Record<TrackRow['kind'], readonly [wide: number, narrow: number]>> = {
-  actions: [20, 20],
-  side: [24, 38],
-  component: [20, 36],
-  shares: [48, 60],
-  workload: [26, 44],
-  rest: [26, 44],
-  instance: [INSTANCE_PX, INSTANCE_PX],
+const HEIGHTS: Readonly<Record<TrackRow['kind'], number>> = {
+  actions: 18,
+  side: 18,
+  component: 18,
+  shares: 36,
+  workload: 24,
+  rest: 24,
+  instance: INSTANCE_PX,
 }
 
 const GROUNDS: Readonly<Partial<Record<BarVariant, Label['ground']>>> = {
@@ -85,15 +83,14 @@ export interface RowScene extends PlacedRow {
 export interface SceneContext {
   readonly axis: TimeAxis
   readonly seenMs: number
-  readonly isNarrow: boolean
   readonly words: TimelineWords
   readonly measure: (text: string) => number
 }
 
-export function placeRows(rows: readonly TrackRow[], isNarrow: boolean): readonly PlacedRow[] {
+export function placeRows(rows: readonly TrackRow[]): readonly PlacedRow[] {
   let bottom = 0
   return rows.map((row) => {
-    const height = HEIGHTS[row.kind][isNarrow ? 1 : 0]
+    const height = HEIGHTS[row.kind]
     return { row, height, top: (bottom += height) - height }
   })
 }
@@ -108,16 +105,12 @@ export function rowsBetween(placed: readonly PlacedRow[], top: number, bottom: n
   return placed.slice(Math.max(0, after(top) - 1), after(bottom - 1))
 }
 
-export function hasNameLine({ kind }: TrackRow, isNarrow: boolean): boolean {
-  return isNarrow && kind !== 'actions' && kind !== 'instance'
-}
-
 type Extent = Pick<Area, 'x' | 'width'>
 type Band = Pick<Area, 'y' | 'height'>
 
-function bandOf({ row, top, height }: PlacedRow, isNarrow: boolean): Band {
-  const above = hasNameLine(row, isNarrow) ? NAME_LINE_PX : row.kind === 'instance' ? 1 : 3
-  return { y: top + above, height: height - above - (row.kind === 'instance' ? 1 : 2) }
+function bandOf({ row, top, height }: PlacedRow): Band {
+  const margin = row.kind === 'workload' || row.kind === 'rest' ? 2 : 1
+  return { y: top + margin, height: height - 2 * margin }
 }
 
 const rank = ({ variant }: Bar): number => BAR_VARIANTS.indexOf(variant)
@@ -192,19 +185,20 @@ function barLabels(row: TrackRow, boxes: readonly Box[], covers: readonly Extent
     if (box.width < 4 * PAD_PX) return []
     const { variant, fromMs, toMs, level = 0, text } = box.bar
     const { labels } = text(Math.min(toMs, context.seenMs) - fromMs)
-    // Without a column of names, the bars of an instance name its agent.
-    const isUnnamed = context.isNarrow && row.kind === 'instance'
-    const texts = !isUnnamed
-      ? labels
-      : variant === 'serving'
-        ? [...labels.map((it) => `${row.name} · ${it}`), ...labels, row.name]
-        : labels
     const ground = level > 0 ? 'pattern' : (GROUNDS[variant] ?? 'plain')
     const [left, right] = freePart(box, [...covers, ...slivers])
-    return fitted(texts, right - left - PAD_PX - 2, { x: left + PAD_PX, y: box.y + box.height / 2, ground }, context)
+    return fitted(labels, right - left - PAD_PX - 2, { x: left + PAD_PX, y: box.y + box.height / 2, ground }, context)
   })
   // A crash loop would repeat its label for every launch.
   return found.sort((a, b) => a.x - b.x).filter(({ text }, k) => row.kind === 'instance' || text !== found[k - 1]?.text)
+}
+
+/** The newest numbers of a workload, to the right of a bar that is still too short for them. */
+function newestLabel(boxes: readonly Box[], labels: readonly Label[], context: SceneContext): Label[] {
+  const box = boxes.find(({ bar }) => bar.toMs > context.seenMs)
+  if (!box || labels.some(({ x }) => x >= box.x)) return []
+  const at = { x: box.x + box.width + 2 * PAD_PX, y: box.y + box.height / 2, ground: 'plain' } as const
+  return fitted(box.bar.text(context.seenMs - box.bar.fromMs).labels, context.axis.width + 4 * PAD_PX - at.x, at, context)
 }
 
 /** `Crash the master` gives `Crash the…` and `Crash…`. */
@@ -228,11 +222,12 @@ function markLabels(row: TrackRow, glyphs: readonly Glyph[], boxes: readonly Box
     const isLike = (other: Mark): boolean => other.text(0).labels.at(-1) === labels.at(-1)
     const all = [...(unlabelled.slice(-1).every(isLike) ? unlabelled : []), ...marks]
     const isOneKind = [all[0], all.at(-1)].every((one) => isLike(one as Mark))
+    const names = all.map((one) => one.text(0).labels.at(-1) ?? '')
     const counted = isOneKind
-      ? context.words.t('times', { what: labels.at(-1) ?? '', count: all.length })
-      : `${labels.at(-1)} +${marks.length - 1}`
-    const texts = all.length === 1 ? labels : [counted]
-    const found = fitted([...texts, ...beginnings(texts[0] ?? '')], room, at, context)
+      ? [context.words.t('times', { what: labels.at(-1) ?? '', count: all.length })]
+      : [context.words.series(names), context.words.t('actions', { count: all.length })]
+    const texts = all.length === 1 ? labels : counted
+    const found = fitted([...texts, ...(all.length === 1 ? beginnings(texts[0] ?? '') : [])], room, at, context)
     unlabelled = found.length === 0 && isOneKind ? all : []
     return found
   })
@@ -279,7 +274,7 @@ function shareLabels(lines: readonly ShareLine[], band: Band, context: SceneCont
 export function rowScene(placed: PlacedRow, context: SceneContext): RowScene {
   const { row } = placed
   const { bars = [], marks = [], lines = [] } = row.content()
-  const band = bandOf(placed, context.isNarrow)
+  const band = bandOf(placed)
   const boxes = boxesOf(bars, band, context)
   // The instances of an unfolded workload show its failures.
   const glyphs = row.isOpen ? [] : glyphsOf(marks, band, context)
@@ -289,6 +284,7 @@ export function rowScene(placed: PlacedRow, context: SceneContext): RowScene {
     ...barLabels(row, boxes, [...glyphs, ...beside.map(({ x, width }) => ({ x, width: width + PAD_PX }))], context),
     ...shareLabels(lines, band, context),
   ]
+  if (row.kind === 'workload' || row.kind === 'component') labels.push(...newestLabel(boxes, labels, context))
   return { ...placed, boxes, glyphs, labels, curves: shareCurves(lines, band, context) }
 }
 

@@ -8,7 +8,7 @@ import { endMark, endOf } from './taskBars.ts'
 import { lengthText } from './times.ts'
 import type { Bar, BarVariant, ItemText, Mark, RowContent, SeenRun } from './types.ts'
 
-type Level = Stamp & Pick<Counts, 'wanted' | 'serving' | 'unconfirmed'>
+type Level = Stamp & Pick<Counts, 'wanted' | 'running' | 'serving' | 'unconfirmed'>
 
 /** A period with the same numbers and the same cause. */
 interface Stretch extends Level {
@@ -29,7 +29,7 @@ const ORDINARY: ReadonlySet<Why | null> = new Set([
 const NOTED_WAIT_MS = 10_000
 
 function isSame(a: Stretch, b: Stretch): boolean {
-  return a.wanted === b.wanted && a.serving === b.serving && a.unconfirmed === b.unconfirmed && a.wait === b.wait
+  return (['wanted', 'running', 'serving', 'unconfirmed', 'wait'] as const).every((key) => a[key] === b[key])
 }
 
 /** Cuts the levels where the cause of a shortage changes, and joins neighbours that look the same. */
@@ -60,9 +60,9 @@ function causeTexts({ names, words }: SeenRun, wait: Wait | null, workload: Work
   return /^hostname\W+UNIQUE$/.test(String(wait?.facts['needed'])) ? [cause, words.t('count.unique')] : [cause]
 }
 
-function stretchText(run: SeenRun, stretch: Stretch, workload: Workload | null, durationMs: number): ItemText {
+function stretchText(run: SeenRun, stretch: Stretch & Pick<Bar, 'variant'>, workload: Workload | null, durationMs: number): ItemText {
   const { t, colon } = run.words
-  const { serving, wanted, unconfirmed: count } = stretch
+  const { serving, running: newest, wanted, unconfirmed: count, variant } = stretch
   const short = t('count.short', { serving, wanted })
   const texts = (detail: string, ...shorter: string[]): ItemText => ({ detail, labels: [detail, ...shorter] })
   const causes = causeTexts(run, stretch.wait, workload)
@@ -74,10 +74,15 @@ function stretchText(run: SeenRun, stretch: Stretch, workload: Workload | null, 
   }
   if (count > 0) {
     const params = { counted: short, count }
-    return texts(t('count.unconfirmed', params), t('count.doubted', params), `${short}?`)
+    return texts(t('count.unconfirmed', params), t('count.doubted', params), t('count.doubtedShort', params))
   }
+  // The list of apps counts only the newest version.
+  const versions = { old: serving - newest, running: newest, wanted }
+  if (serving > newest) return texts(t('count.old', versions), t('count.oldShort', versions))
   if (serving > wanted) return texts(t('count.surplus', { serving, wanted }), short)
   if (serving === wanted) return texts(t('count.serving', { serving, wanted }), short)
+  // “0 of 4” would look like the present beside a list that says “4 of 4”.
+  if (serving === 0 && variant === 'starting') return texts(t('lasting', { what: t('count.starting'), time: lengthText(run.words, durationMs) }), t('count.starting'))
   const lasting = t('lasting', { what: short, time: lengthText(run.words, durationMs) })
   const [detail = lasting, ...shorter] = causes.map((cause) => lasting + colon + cause)
   // Without the duration, which the bar's length shows too, the cause may still fit.
@@ -106,7 +111,7 @@ function barsOf(
     const isMissing = serving < reached || !ORDINARY.has(wait?.why ?? null) || (failures[k]?.fromMs ?? Infinity) < toMs
     const complete: BarVariant = unconfirmed > 0 ? 'unconfirmed' : 'serving'
     const variant = serving >= wanted ? complete : isMissing ? 'missing' : 'starting'
-    const text = (durationMs: number): ItemText => stretchText(run, stretch, workload, durationMs)
+    const text = (durationMs: number): ItemText => stretchText(run, { ...stretch, variant }, workload, durationMs)
     return [{ variant, fromMs, toMs, ordinal, text, level: serving < wanted ? serving / wanted : 0 }]
   })
 }
@@ -159,7 +164,7 @@ export function sumContent(run: SeenRun, workloads: readonly Workload[]): RowCon
     wanted += step.wanted - (before?.wanted ?? 0)
     unconfirmed += step.unconfirmed - (before?.unconfirmed ?? 0)
     if (levels.at(-1)?.atMs === step.atMs) levels.pop()
-    levels.push({ ordinal: step.ordinal, atMs: step.atMs, wanted, serving, unconfirmed })
+    levels.push({ ordinal: step.ordinal, atMs: step.atMs, wanted, running: serving, serving, unconfirmed })
   }
   return { bars: barsOf(run, stretchesOf(run, levels, []), null, []) }
 }

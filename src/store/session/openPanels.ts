@@ -43,6 +43,8 @@ export interface OpenPanels {
   /** The lesson that is playing, and the index of its part on the screen. */
   readonly lesson: Lesson | null
   readonly part: number
+  /** The panels that the lesson's part wants open or closed; null: it has no wish. */
+  readonly lessonPanels: { readonly order?: boolean; readonly apps?: boolean; readonly cluster?: boolean } | null
   /** Whether the run is being simulated up to that part. */
   readonly isSeekingPart: boolean
   readonly answer: ChosenAnswer | null
@@ -90,6 +92,7 @@ export function makeOpenPanels(sheet: 'closed' | 'low'): OpenPanelsStore {
     menu: null,
     lesson: null,
     part: 0,
+    lessonPanels: null,
     isSeekingPart: false,
     answer: null,
     presenting: false,

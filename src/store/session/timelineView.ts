@@ -8,7 +8,7 @@ export interface TimelineView {
   readonly zoom: Period | null
   /** Whether only the ruler is shown. */
   readonly isFolded: boolean
-  /** Height of the tracks that the user chose; null: it follows them. */
+  /** Height of the tracks that the user chose; null: the usual one. */
   readonly heightPx: number | null
   /** Rows that the user folded or unfolded, by their keys. */
   readonly chosen: Readonly<Record<string, boolean>>

@@ -15,18 +15,19 @@ export function addAgentEntry(app: App, words: Words): MenuAction {
   return { label: words.with(CLUSTER_TEXTS).t('do.addAgent'), run }
 }
 
+export function addFramework(app: App, words: Words, kind: AddedKind): void {
+  const session = app.store.getState()
+  const { document, scenario } = currentBranch(session)
+  const atMs = Math.floor(session.cursor.at) + 1
+  if (editScenario(app, words, withFramework(document, scenario, kind, atMs))) showOutcome(app, atMs)
+}
+
 export function addFrameworkGroups(app: App, words: Words): readonly MenuGroup[] {
   const { t } = words.with(DRF_TEXTS)
-  const add = (kind: AddedKind): void => {
-    const session = app.store.getState()
-    const { document, scenario } = currentBranch(session)
-    const atMs = Math.floor(session.cursor.at) + 1
-    if (editScenario(app, words, withFramework(document, scenario, kind, atMs))) showOutcome(app, atMs)
-  }
   const items = ADDED_KINDS.map((kind) => ({
     label: t(`add.${kind}`),
     note: t(`add.${kind}.note`),
-    run: () => add(kind),
+    run: () => addFramework(app, words, kind),
   }))
   return [{ label: t('add.hint'), items }]
 }

@@ -12,6 +12,7 @@ import { until } from '#store/links/opening.ts'
 import { playToOutcome } from '#store/playback/outcome.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
+import { focusResultAfterDialog } from '../widgets/focus.ts'
 import { isPhone } from '../widgets/media.ts'
 import type { MenuAction } from '../widgets/Menu.tsx'
 import { actionLabel } from './actionLabel.ts'
@@ -19,7 +20,8 @@ import { actionBranch } from './branchName.ts'
 
 /** Plays to the outcome of what the user did at `atMs`, and closes a sheet that would hide it. */
 export function showOutcome(app: App, atMs: number): void {
-  const { sheet, editor } = app.panels.getState()
+  const { sheet, editor, dialog } = app.panels.getState()
+  if (dialog !== null) focusResultAfterDialog()
   const hides = sheet.size === 'high' || (sheet.size === 'low' && editor === null && isPhone())
   if (hides) app.panels.setState({ sheet: { ...sheet, size: 'closed' } })
   playToOutcome(app, atMs)

@@ -1,7 +1,6 @@
 /** Entries that end the trouble at the cursor, for the caption and the menus. */
 import type { Words } from '#content/locales/words.ts'
-import { type Repair, repairsAt, rollbacksAt } from '#derive/repairs.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
+import { type Repair, repairsAt } from '#derive/repairs.ts'
 import type { App } from '#store/app.ts'
 import { shownMoment } from '#store/session/session.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
@@ -10,11 +9,6 @@ import { actionEntry } from './perform.ts'
 export function repairEntry(app: App, words: Words, repair: Repair): MenuAction {
   const name = repair.do === 'cancelDeployment' ? repair.app : repair.do === 'updateApp' && String(repair.app['id'])
   return actionEntry(app, words, repair, name ? words.t('act.rollBack', { name }) : undefined)
-}
-
-/** Restarts and reconnections come before rollbacks, which need a working Marathon. */
-export function nextMoves(app: App, words: Words, moment: TraceMoment): readonly MenuAction[] {
-  return [...repairsAt(moment), ...rollbacksAt(moment)].map((repair) => repairEntry(app, words, repair))
 }
 
 /** No group if nothing is broken. */

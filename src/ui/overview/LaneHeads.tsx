@@ -12,7 +12,7 @@ import { frameworkName, stateText } from '../widgets/names.ts'
 import { type OwnerColor, useOwnerColor } from '../widgets/useOwnerColor.ts'
 import type { Lanes } from './lanes.ts'
 import styles from './overview.module.css'
-import { Term } from './Term.tsx'
+import { Term } from '../caption/Term.tsx'
 
 type SayOverview = Say<typeof OVERVIEW_TEXTS.en>
 type FixedLane = Exclude<LaneId, `framework:${string}`>

@@ -4,10 +4,10 @@ import type { Owner } from '#derive/trace/owners.ts'
 import { RowPlayer } from '#store/playback/rowPlayer.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { type ReactNode, useEffect, useRef } from 'react'
+import { usePublishedCaption } from '../caption/captionState.ts'
 import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
 import { useHighlight } from '../widgets/useHighlight.ts'
 import { useSize } from '../widgets/useSize.ts'
-import { CaptionOf } from './Caption.tsx'
 import { Chapters } from './Chapters.tsx'
 import { LaneHeads, useLaneFacts } from './LaneHeads.tsx'
 import { lanesOf } from './lanes.ts'
@@ -37,6 +37,7 @@ export function Overview(): ReactNode {
   useRowPlayer()
   const say = useWords(OVERVIEW_TEXTS).t
   const { chapters, open, flight, pause, onOpen, onSelect } = useOverviewState()
+  usePublishedCaption({ open, pause, flight })
   useSharedOwner(open?.chapter.owner ?? null)
   const scenario = useBranch((branch) => branch.scenario)
   const isBusy = useSession(({ opening, replaying }) => opening || typeof replaying === 'number')
@@ -48,7 +49,6 @@ export function Overview(): ReactNode {
   const selectedOwner = useHighlight().owner
   const isDimmed = (owner: Owner | null): boolean => !!owner && !!selectedOwner && !isHighlighted(selectedOwner, owner)
   return (
-    <>
       <section
         className={styles.overview}
         aria-label={say('title')}
@@ -75,7 +75,5 @@ export function Overview(): ReactNode {
         </div>
         <Legend />
       </section>
-      <CaptionOf open={open} pause={pause} flight={flight} />
-    </>
   )
 }

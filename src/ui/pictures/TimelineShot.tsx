@@ -22,12 +22,12 @@ export function TimelineShot({ shot, width }: { readonly shot: Shot; readonly wi
   const run = useSeenRun(current, cursor)
   const target = shot.timeline ?? null
   const unfolding = shot.timeline ? { ...FOLDED, spareRows: 12, isSelected: isTarget(target, run) } : FOLDED
-  const rows = rowsBetween(placeRows(rowsOf(run, unfolding), false), 0, MAX_PX[shot.timeline ? 'alone' : 'under'])
+  const rows = rowsBetween(placeRows(rowsOf(run, unfolding)), 0, MAX_PX[shot.timeline ? 'alone' : 'under'])
   // Before the first workload there is nothing to show but the ruler.
   if (rows.length < 2 && !shot.timeline) return null
   const { endMs, folds } = extentOf([run], false)
   const axis = timeAxis(endMs, folds, width - LEFT_PX - RIGHT_PX, null)
-  const context = { axis, seenMs: run.at, isNarrow: false, words: run.words, measure: textWidth }
+  const context = { axis, seenMs: run.at, words: run.words, measure: textWidth }
   const scenes = rows.map((row) => rowScene(row, context))
   return (
     <>

@@ -242,7 +242,7 @@ export function withFrame(picture: Picture, root: HTMLElement, element: Element)
 /** Exports the current diagram at its visible size; null if there is none. */
 export function pictureOfDiagram(extent: Extent = 'visible'): Picture | null {
   const overview = document.querySelector<HTMLElement>('main [data-overview]')
-  if (overview) return pictureOfOverview(overview, document.querySelector<HTMLElement>('main [data-caption]'))
+  if (overview) return pictureOfOverview(overview, document.querySelector<HTMLElement>('[data-caption] > [aria-live]'))
   const root = document.querySelector('[role=application]')?.parentElement
   return root ? pictureOf(root, extent) : null
 }

@@ -1,6 +1,6 @@
 /**
- * The frame of the page, the same at every depth: top bar, form and apps on the left, diagram and caption, cluster on
- * the right, play bar. On smaller screens a sheet replaces the two columns.
+ * The frame of the page, the same at every depth: top bar, words and apps on the left, the diagram, one subject on the
+ * right, timeline and play bar. A smaller screen has the words in a box of their own, and the rest in a sheet.
  */
 import { LANGUAGES } from '#content/locales/languages.ts'
 import { comparedBranch, comparing } from '#store/compare/comparing.ts'
@@ -8,7 +8,7 @@ import { isLive, live } from '#store/live/live.ts'
 import { chordText } from '#store/commands/keys.ts'
 import { type ReactNode, useEffect } from 'react'
 import { useStore } from 'zustand'
-import { LessonSlot } from '../panels/learn/lessons/LessonSlot.tsx'
+import { useBeside } from '../panels/inspect/dock/useBeside.ts'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { useScreenSize } from '../widgets/media.ts'
 import { isMac } from '../widgets/Button.tsx'
@@ -16,19 +16,22 @@ import { AfterDiagram } from './AfterDiagram.tsx'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { Dialogs } from './Dialogs.tsx'
 import {
+  BesidePanel,
   ClusterStrip,
   Compare,
   DropPlace,
+  LessonEditor,
   LiveBar,
   PlaceMenu,
   Presentation,
-  PreviewBar,
+  Sheet,
   Speaker,
   Tips,
 } from './later.tsx'
+import { LeftColumn, WordsBox } from './LeftColumn.tsx'
 import { Notices } from './Notices.tsx'
+import { RightColumn } from './RightColumn.tsx'
 import styles from './shell.module.css'
-import { Sides } from './Sides.tsx'
 import { Stage } from './Stage.tsx'
 import { TopBar } from './TopBar.tsx'
 import { Transport } from './Transport.tsx'
@@ -60,6 +63,18 @@ export function PageEffects(): ReactNode {
   return null
 }
 
+/** The lesson editor takes the place of its children, and shows them in one of its tabs. */
+function OrEditor({ children }: { readonly children: ReactNode }): ReactNode {
+  const isWriting = useOpenPanels(({ editor }) => editor === 'writing')
+  return isWriting ? <LessonEditor fallback={children}>{children}</LessonEditor> : children
+}
+
+/** A phone shows the sheet only while it is open. */
+function SheetPlace({ isPhone }: { readonly isPhone: boolean }): ReactNode {
+  const isHidden = useOpenPanels(({ sheet, editor }) => sheet.size === 'closed' && editor !== 'writing') && isPhone
+  return <OrEditor>{isHidden ? null : <Sheet />}</OrEditor>
+}
+
 export function Shell(): ReactNode {
   const screenSize = useScreenSize()
   const embed = useSession((session) => session.embed)
@@ -70,8 +85,14 @@ export function Shell(): ReactNode {
   const compared = useSession((session) => comparedBranch(session, wanted))
   const shownIn = useStore(live, (state) => state.shownIn)
   const isShownLive = useSession((session) => shownIn !== null && isLive(session))
-  const isPreview = useOpenPanels((s) => s.editor === 'preview')
-  const hasStrip = compared === null && screenSize !== 'desktop' && !presenting
+  const tab = useBeside((state) => state.tab)
+  const isSingleRun = compared === null
+  // A comparison brings its own words.
+  const hasWords = useOpenPanels(({ lesson }) => lesson !== null || isSingleRun) && !presenting
+  const hasColumns = screenSize === 'desktop' && !embed && !presenting
+  const hasSheet = screenSize !== 'desktop' && !embed && !presenting && isSingleRun
+  const hasStrip = screenSize !== 'desktop' && !presenting && isSingleRun
+  const coveringTab = hasColumns || presenting || !isSingleRun ? null : tab
   const { t } = useWords()
   if (empty) return <Opening />
   return (
@@ -84,23 +105,35 @@ export function Shell(): ReactNode {
         data-compare={compared !== null || undefined}
       >
         {embed || presenting ? null : <TopBar screenSize={screenSize} />}
+        {hasColumns && hasWords ? (
+          <OrEditor>
+            <LeftColumn />
+          </OrEditor>
+        ) : null}
         <main className={styles.main} aria-label={t('diagram.title')}>
-          {isPreview && !presenting ? <PreviewBar /> : null}
-          <AfterDiagram>{hasStrip ? <ClusterStrip /> : null}</AfterDiagram>
-          <div className={styles.view}>
+          {hasStrip ? (
+            <div className={styles.strip}>
+              <AfterDiagram>
+                <ClusterStrip />
+              </AfterDiagram>
+            </div>
+          ) : null}
+          <div className={styles.view} data-covered-view={coveringTab !== null || undefined}>
             <ErrorBoundary>
               {compared === null ? <Stage key={presenting ? 'presented' : 'seen'} /> : <Compare other={compared} />}
             </ErrorBoundary>
+            {coveringTab ? <BesidePanel tab={coveringTab} /> : null}
             <Notices />
           </div>
-          <LessonSlot />
           {isShownLive ? <LiveBar /> : null}
           {placed ? <PlaceMenu /> : null}
         </main>
+        {hasWords && !hasColumns ? <WordsBox /> : null}
         <AfterDiagram>
-          {embed || presenting ? null : <Sides screenSize={screenSize} isComparing={compared !== null} />}
+          {hasColumns && isSingleRun ? <RightColumn /> : null}
+          {hasSheet ? <SheetPlace isPhone={screenSize === 'phone'} /> : null}
         </AfterDiagram>
-        {presenting ? <Presentation /> : <Transport screenSize={screenSize} hasSheet={!embed && compared === null} />}
+        {presenting ? <Presentation /> : <Transport screenSize={screenSize} hasSheet={hasSheet} />}
         <Speaker />
         {embed ? null : <DropPlace />}
         <Dialogs />

@@ -5,6 +5,7 @@ import { timelineView } from '#store/session/timelineView.ts'
 import { openWork } from '#store/session/work.ts'
 import { type ReactNode, useLayoutEffect, useRef } from 'react'
 import { useWork } from '../panels/act/buttons/SubmitButton.tsx'
+import { RULER_PX, useTracksHeight } from '../timeline/height.ts'
 import { useAtEnd } from '../widgets/atEnd.ts'
 import { Button, CommandButton, IconButton, useChord } from '../widgets/Button.tsx'
 import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
@@ -177,15 +178,16 @@ export function Transport({
   const embed = useSession((session) => session.embed)
   const footer = useRef<HTMLElement>(null)
   const { height } = useSize(footer)
-  // Notices and other layers stay above the footer, whose height follows the timeline.
+  // Notices and other layers stay above the footer, which the user can resize.
   useLayoutEffect(() => {
     if (height > 0) document.documentElement.style.setProperty('--size-transport', `${height}px`)
   }, [height])
+  const timelinePx = RULER_PX + useTracksHeight(screenSize)
   const isWide = screenSize === 'desktop'
   return (
     <footer ref={footer} className={styles.transport} data-room={screenSize}>
       <AfterDiagram>
-        <Timeline screenSize={screenSize} fallback={<div className={styles.loading} />} />
+        <Timeline screenSize={screenSize} fallback={<div style={{ height: timelinePx }} />} />
       </AfterDiagram>
       <div className={styles.bar}>
         <div className={styles.buttons} role="toolbar" aria-label={t('transport.title')}>

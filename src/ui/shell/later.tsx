@@ -1,4 +1,5 @@
 /** Components that are loaded when they are first shown. */
+import type { BesideTab } from '#store/session/lowerPanel.ts'
 import type { ReactNode } from 'react'
 import { lazily } from '../widgets/lazily.tsx'
 import type { ScreenSize } from '../widgets/media.ts'
@@ -8,6 +9,9 @@ import { onceReady } from './onceReady.tsx'
 export const Inspector = lazily<Closing>(
   async () => (await import('../panels/inspect/inspector/Inspector.tsx')).Inspector,
 )
+export const BesidePanel = lazily<{ readonly tab: BesideTab }>(
+  async () => (await import('../panels/inspect/dock/Beside.tsx')).BesidePanel,
+)
 export const Apps = lazily(async () => (await import('../panels/inspect/apps/Apps.tsx')).Apps)
 export const DetailedDiagram = lazily(async () => (await import('./DetailedDiagram.tsx')).DetailedDiagram)
 export const ClusterColumn = lazily(
@@ -16,8 +20,8 @@ export const ClusterColumn = lazily(
 export const ClusterStrip = lazily(
   async () => (await import('../panels/inspect/cluster/ClusterStrip.tsx')).ClusterStrip,
 )
-export const Caption = lazily(async () => (await import('../overview/Caption.tsx')).Caption)
-export const PresentedCaption = lazily(async () => (await import('../overview/PresentedCaption.tsx')).PresentedCaption)
+export const Caption = lazily(async () => (await import('../caption/Caption.tsx')).Caption)
+export const PresentedCaption = lazily(async () => (await import('../caption/PresentedCaption.tsx')).PresentedCaption)
 export const Overview = lazily(async () => (await import('../overview/Overview.tsx')).Overview)
 export const Timeline = lazily<{ readonly screenSize: ScreenSize }>(
   async () => (await import('../timeline/Timeline.tsx')).Timeline,

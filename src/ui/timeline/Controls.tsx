@@ -56,7 +56,7 @@ function resize(px: number): void {
   timelineView.setState(px < MIN_PX ? { isFolded: true, heightPx: null } : { isFolded: false, heightPx })
 }
 
-/** A double click or Enter returns to the automatic height. */
+/** A double click or Enter returns to the usual height. */
 export function ResizeEdge({ height }: { readonly height: number }): ReactNode {
   const { t } = useWords(TIMELINE_TEXTS)
   const bottom = useRef(0)

@@ -9,7 +9,8 @@ import { textWidth } from '../widgets/textWidth.ts'
 import { momentText } from '../shell/momentText.ts'
 import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
 import { useMoment } from '../widgets/moment.ts'
-import { clearRuler, RULER_PX } from './draw.ts'
+import { clearRuler } from './draw.ts'
+import { RULER_PX } from './height.ts'
 import styles from './timeline.module.css'
 
 interface Plot {
@@ -17,13 +18,14 @@ interface Plot {
   readonly left: number
 }
 
-/** What lies after the cursor is pale. Both parts only move, which the browser does without painting. */
-export function CursorLine({
-  axis,
-  left,
-  width,
-  at,
-}: Plot & { readonly width: number; readonly at: number }): ReactNode {
+interface CursorProps extends Plot {
+  readonly width: number
+  /** The end of what is drawn; by default the cursor. */
+  readonly seenMs?: number
+}
+
+/** The bars after the cursor are pale, but not the labels behind their ends. */
+export function CursorLine({ axis, left, width, at, seenMs = at }: CursorProps & { readonly at: number }): ReactNode {
   const words = useWords(TIMELINE_TEXTS)
   const x = axis.x(at)
   const msPerPx = axis.timeAt(x + 1) - axis.timeAt(x - 1)
@@ -41,7 +43,7 @@ export function CursorLine({
   return (
     <div ref={element} className={styles.cursor} aria-hidden="true">
       <svg className={styles.after} style={moved(left + Math.min(Math.max(0, x), width))} data-picture>
-        <rect width="100%" height="100%" />
+        <rect width={Math.max(0, Math.round(axis.x(seenMs) - Math.max(0, x)))} height="100%" />
         {isVisible ? <rect width="1.5" height="100%" /> : null}
       </svg>
       {isVisible ? <b style={{ ...moved(pillX), width: pillPx }}>{text}</b> : null}
@@ -50,7 +52,8 @@ export function CursorLine({
 }
 
 /** The cursor of the page. A zoomed timeline turns to the next page when the cursor leaves it. */
-export function MovingCursor({ axis, left, width }: Plot & { readonly width: number }): ReactNode {
+export function MovingCursor(props: CursorProps): ReactNode {
+  const { axis } = props
   const { store } = useApp()
   const at = useSession(({ cursor }) => cursor.at)
   useEffect(
@@ -62,7 +65,7 @@ export function MovingCursor({ axis, left, width }: Plot & { readonly width: num
       }),
     [store, axis],
   )
-  return <CursorLine {...{ axis, left, width, at }} />
+  return <CursorLine {...props} at={at} />
 }
 
 /** `onHold`: the axis must stand still under a drag. */

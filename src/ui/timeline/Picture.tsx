@@ -4,7 +4,8 @@ import type { TimelineTarget } from '#derive/timeline/types.ts'
 import { extent } from 'd3'
 import { memo, type ReactNode, useId, useLayoutEffect, useRef } from 'react'
 import { useOwnerColor } from '../widgets/useOwnerColor.ts'
-import { drawRows, drawRuler, RULER_PX } from './draw.ts'
+import { drawRows, drawRuler } from './draw.ts'
+import { RULER_PX } from './height.ts'
 import styles from './picture.module.css'
 
 /** `id`: prefix of their ids. They have no owner's colour, so that all rows can share them. */

@@ -12,7 +12,7 @@ import type { ScreenSize } from '../widgets/media.ts'
 import { useSize } from '../widgets/useSize.ts'
 import { ResizeEdge, Tools } from './Controls.tsx'
 import { MovingCursor, Slider } from './Cursor.tsx'
-import { RULER_PX } from './draw.ts'
+import { RULER_PX, useTracksHeight } from './height.ts'
 import styles from './timeline.module.css'
 import { Tracks } from './Tracks.tsx'
 import { useRows } from './useRows.ts'
@@ -21,8 +21,8 @@ import { useWheelZoom } from './useZoom.ts'
 
 export { InlineKey } from './Key.tsx'
 
-/** Space beside the plot. On the left it holds the names, except on a phone; on a desktop it matches the left column. */
-const MARGINS = { desktop: [304, 28], tablet: [132, 28], phone: [16, 22] } as const
+/** Space beside the plot. On the left it holds the names; on a desktop it matches the left column. */
+const MARGINS = { desktop: [304, 28], tablet: [132, 28], phone: [92, 22] } as const
 
 /** Another scenario starts with the whole run and its own unfolding. */
 function useFreshView(): void {
@@ -41,7 +41,8 @@ export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): R
   const element = useRef<HTMLElement>(null)
   const { width } = useSize(element)
   const sides = useSides()
-  const { rows, height } = useRows(sides, screenSize)
+  const height = useTracksHeight(screenSize)
+  const rows = useRows(sides, screenSize, height)
   const zoom = useStore(timelineView, (view) => view.zoom)
   const isLiveRun = useSession(isLive)
   const [held, setHeld] = useState<Extent | null>(null)
@@ -55,12 +56,13 @@ export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): R
   )
   const extent = held ?? ownExtent
   const [left, right] = MARGINS[screenSize]
-  const isNarrow = screenSize === 'phone'
+  // The idle beginning of the run returns when the cursor goes there.
+  const startMs = useSession(({ cursor }) => (cursor.at < extent.startMs ? 0 : extent.startMs))
   const { words, at: seenMs } = sides[0].run
   const context = useMemo((): SceneContext => {
-    const axis = timeAxis(extent.endMs, extent.folds, Math.max(1, width - left - right), zoom)
-    return { axis, seenMs, isNarrow, words, measure: textWidth }
-  }, [extent, width, left, right, zoom, seenMs, isNarrow, words])
+    const axis = timeAxis(extent.endMs, extent.folds, Math.max(1, width - left - right), zoom ?? [startMs, extent.endMs])
+    return { axis, seenMs, words, measure: textWidth }
+  }, [extent, width, left, right, zoom, startMs, seenMs, words])
   const { axis } = context
   useWheelZoom(element, axis, left)
   return (
@@ -75,7 +77,7 @@ export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): R
       <Tools isNarrow={screenSize !== 'desktop'} />
       <Slider axis={axis} left={left} onHold={(isHeld) => setHeld(isHeld ? extent : null)} />
       <Tracks {...{ rows, sides, context, left, width, height }} />
-      <MovingCursor {...{ axis, left, width }} />
+      <MovingCursor {...{ axis, left, width, seenMs }} />
     </section>
   )
 }

@@ -21,10 +21,9 @@ import {
   useState,
 } from 'react'
 import { useStore } from 'zustand'
-import { textWidth } from '../widgets/textWidth.ts'
 import { useApp } from '../widgets/context.ts'
 import { useHighlight } from '../widgets/useHighlight.ts'
-import { RULER_PX } from './draw.ts'
+import { RULER_PX } from './height.ts'
 import { ItemCard, type Pointed, taskOf } from './ItemCard.tsx'
 import { holdsTarget, Picture } from './Picture.tsx'
 import styles from './timeline.module.css'
@@ -53,7 +52,7 @@ function Toggles({ rows, context, left }: Pick<TracksProps, 'rows' | 'context' |
       <button
         key={`${row.side} ${row.key}`}
         type="button"
-        style={{ top, height, width: context.isNarrow ? left + 24 + textWidth(row.name) : left - 8 }}
+        style={{ top, height, width: left - 8 }}
         aria-label={row.kind === 'rest' ? row.name : context.words.t('instancesOf', { name: row.name })}
         aria-expanded={row.isOpen}
         onClick={() => toggle(row)}

@@ -3,9 +3,7 @@ import type { Task } from '#derive/history/types.ts'
 import { ticksOf } from '#derive/timeline/axis.ts'
 import {
   type Area,
-  hasNameLine,
   type Label,
-  NAME_LINE_PX,
   type RowScene,
   type SceneContext,
 } from '#derive/timeline/scene.ts'
@@ -15,9 +13,8 @@ import { select } from 'd3'
 import { textWidth, truncate } from '../widgets/textWidth.ts'
 import { draw, type Drawn, drawn } from '../diagram/nodes.ts'
 import type { OwnerColor } from '../widgets/useOwnerColor.ts'
+import { RULER_PX } from './height.ts'
 
-export const RULER_PX = 24
-const EDGE_PX = 16
 const CHEVRON_PX = 14
 
 /** Symbols around their centre. */
@@ -107,36 +104,38 @@ function rowPatches({ row, boxes, labels }: RowScene, { patterns, selected }: Dr
   return [
     ...boxes.flatMap(({ bar, ...area }) => patchesOf(area, bar, patterns)).map((patch) => ({ ...patch, radius })),
     ...plates.map(({ x, y, width, ground }) => ({
-      x: x - 2,
-      y: y - 6.5,
-      width: width + 4,
-      height: 13,
+      x: x - 3,
+      y: y - 7.5,
+      width: width + 6,
+      height: 15,
       variant: ground === 'dots' ? 'serving' : 'plate',
     })),
     ...boxes.filter(({ bar }) => bar.task?.id === selected).map((box) => ({ ...box, variant: 'selected' })),
   ]
 }
 
-/** Middle of the line that holds the row's name, and where the name begins. */
-function namePlace({ row, top, height }: RowScene, { left, isNarrow }: Drawing): readonly [number, number] {
+/** Margin at both sides of the column of names, which is narrow on a phone. */
+function edgeOf({ left }: Drawing): number {
+  return left < 100 ? 6 : 16
+}
+
+/** Where the row's name begins. */
+function namePlace({ row, top, height }: RowScene, drawing: Drawing): readonly [number, number] {
   const indent = row.isOpen === undefined ? 0 : CHEVRON_PX
-  return hasNameLine(row, isNarrow) ? [indent, top + NAME_LINE_PX / 2] : [EDGE_PX + indent - left, top + height / 2]
+  return [edgeOf(drawing) + indent - drawing.left, top + height / 2]
 }
 
 function nameTexts(scene: RowScene, drawing: Drawing): readonly Text[] {
   const { row } = scene
-  if (drawing.isNarrow && !hasNameLine(row, true)) return []
   const [x, y] = namePlace(scene, drawing)
-  const right = drawing.isNarrow ? drawing.axis.width : -EDGE_PX
+  const right = -edgeOf(drawing)
   if (row.kind === 'instance') return [{ x: right, y, text: truncate(row.name, right - x), variant: 'note' }]
+  if (row.kind === 'actions' || row.kind === 'shares')
+    return [{ x, y, text: truncate(row.name, right - x), variant: 'heading' }]
   // Bold letters are wider than the measured ones.
   const name = truncate(row.name, (right - x) / 1.1)
-  const room = right - x - 1.1 * textWidth(name) - 8
-  const note = row.content().notes?.find((text) => textWidth(text) <= room)
-  const variant = row.kind === 'actions' || row.kind === 'shares' ? 'heading' : 'name'
-  // Above the bars, a note follows the name: at the right edge it would lie after the cursor, and be pale.
-  const noteEnd = drawing.isNarrow ? right - room + textWidth(note ?? '') : right
-  return [{ x, y, text: name, variant }, ...(note ? [{ x: noteEnd, y, text: note, variant: 'note' }] : [])]
+  const note = row.content().notes?.find((text) => textWidth(text) <= right - x - 1.1 * textWidth(name) - 8)
+  return [{ x, y, text: name, variant: 'name' }, ...(note ? [{ x: right, y, text: note, variant: 'note' }] : [])]
 }
 
 function rowShapes(scene: RowScene, drawing: Drawing): readonly Shape[] {
@@ -155,18 +154,21 @@ export function drawRuler(ruler: Element, { axis, words }: SceneContext, height:
   const folds = axis.folds
     .map(([from, to]) => ({ ms: to - from, x: Math.max(0, axis.x(from)), right: Math.min(axis.width, axis.x(to)) }))
     .filter(({ x, right }) => right > x)
-    .map((fold) => ({ ...fold, middle: (fold.x + fold.right) / 2, text: lengthText(words, fold.ms) }))
+    .map((fold) => ({ ...fold, middle: (fold.x + fold.right) / 2, text: words.t('foldedFor', { time: lengthText(words, fold.ms) }) }))
   const ticks = ticksOf(axis).map(([ms, step]) => ({ x: axis.x(ms), text: tickText(words, ms, step, axis.endMs) }))
   const isClear = (tick: (typeof ticks)[number]): boolean =>
     folds.every(({ middle, text }) => Math.abs(middle - tick.x) > (textWidth(text) + textWidth(tick.text)) / 2 + 6)
   const y = RULER_PX / 2
   const lines = ticks.map(({ x }) => ({ path: `M${x},${RULER_PX - 4}v${height + 4}`, variant: 'grid' }))
   const bands = folds.map(({ x, right }) => ({ x, y: 2, width: right - x, height: RULER_PX + height, variant: 'fold' }))
+  // The zigzags lie under the bars, whose labels they would cut.
+  const zigzag = 'l3,4l-3,4'.repeat(Math.ceil((RULER_PX + height) / 8))
+  const edges = folds.flatMap(({ x, right }) => [x, right].map((at) => ({ path: `M${at - 1.5},${RULER_PX - 4}${zigzag}`, variant: 'foldEdge' })))
   const times = [
     ...ticks.filter(isClear).map(({ x, text }) => ({ x, y, text, variant: 'tick' })),
     ...folds.map(({ middle, text }) => ({ x: middle, y, text, variant: 'foldLength' })),
   ]
-  draw(ruler, [layer('grid', lines.map(pathOf)), layer('folds', bands.map(rectOf)), layer('times', times.map(textOf))])
+  draw(ruler, [layer('grid', lines.map(pathOf)), layer('folds', [...bands.map(rectOf), ...edges.map(pathOf)]), layer('times', times.map(textOf))])
 }
 
 /** Hides the ruler's labels that reach between two positions of the plot, and shows the others. */
@@ -177,16 +179,6 @@ export function clearRuler(picture: Element, from: number, to: number): void {
       const [x, reach] = [Number(attributes['x']), textWidth(text) / 2 + 2]
       this.toggleAttribute('data-hidden', x + reach > from && x - reach < to)
     })
-}
-
-/** A zigzag at each side of a fold cuts through the bars. */
-function foldEdges({ axis, scenes }: Drawing): readonly Shape[] {
-  const [top, bottom] = [scenes[0]?.top ?? 0, (scenes.at(-1)?.top ?? 0) + (scenes.at(-1)?.height ?? 0)]
-  const zigzag = 'l3,4l-3,4'.repeat(Math.ceil((bottom - top) / 8))
-  const xs = axis.folds.flat().map(axis.x)
-  return xs
-    .filter((x) => x >= 0 && x <= axis.width)
-    .map((x) => ({ path: `M${x - 1.5},${top}${zigzag}`, variant: 'foldEdge' }))
 }
 
 function trackOf(scene: RowScene, drawing: Drawing): Drawn {
@@ -215,7 +207,6 @@ export function drawRows(group: Element, drawing: Drawing): void {
   const frame = subject && drawn('rect', { ...subject, rx: 2, 'data-variant': 'subject', 'data-timeline-subject': '' })
   draw(group, [
     layer('tracks', tracks),
-    layer('folds', foldEdges(drawing).map(pathOf)),
     layer('subject', frame ? [frame] : []),
   ])
 }

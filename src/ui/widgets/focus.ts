@@ -30,23 +30,43 @@ export function focusDiagram(): void {
   document.querySelector<HTMLElement>(DIAGRAM)?.focus({ preventScroll: true })
 }
 
+/** Focuses the caption, whose buttons are then next in the tab order; without a caption, the diagram. */
+function focusCaption(): void {
+  const caption = document.querySelector<HTMLElement>('[data-caption]')
+  if (caption) caption.focus({ preventScroll: true })
+  else focusDiagram()
+}
+
+/** Whether the open dialog has started an action, so that the focus goes to its result. */
+let hasActed = false
+
+export function focusResultAfterDialog(): void {
+  hasActed = true
+}
+
 /** For dialogs: returns the element that was focused when the dialog opened, or the diagram if that element is gone. */
 export function useOpener(): () => HTMLElement | true {
   const [opener] = useState(onPage)
+  useEffect(() => void (hasActed = false), [])
   return () => {
+    const target = (hasActed && document.querySelector<HTMLElement>('[data-caption]')) || opener
     // A hidden or removed element has no boxes. Safari has `checkVisibility` only from 17.4 on.
-    if (opener && opener.getClientRects().length > 0) return opener
+    if (target && target.getClientRects().length > 0) return target
     return document.querySelector<HTMLElement>(DIAGRAM) ?? true
   }
 }
 
-/** For components that may be removed while they contain the focus: moves it to the diagram. */
+/**
+ * For components that may be removed while they contain the focus. It moves to the caption from the caption's buttons
+ * and from the form below it, and otherwise to the diagram.
+ */
 export function useFocusKept(part: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
     const element = part.current
+    const focus = element?.closest('[data-caption], [data-form]') ? focusCaption : focusDiagram
     return () => {
-      // The diagram may be hidden behind the component until this render is complete.
-      if (element?.contains(document.activeElement)) queueMicrotask(focusDiagram)
+      // The target may be hidden behind the component until this render is complete.
+      if (element?.contains(document.activeElement)) queueMicrotask(focus)
     }
   }, [part])
 }

@@ -37,4 +37,5 @@ export default {
   'act.rollBack': 'Roll back {name}',
   'act.killAndScale': 'Kill {name} and scale down',
   'act.killAndWipe': 'Kill {name} and wipe its volume',
+  'act.newApp': 'New app',
 } as const

@@ -2,6 +2,4 @@
 export default {
   'beside.title': 'More views',
   'beside.close': 'Close this view',
-  'beside.shrink': 'Show the diagram too',
-  'beside.enlarge': 'Enlarge this view',
 } as const

@@ -45,7 +45,7 @@ export default {
   'sheet.to.low': 'Open the panels',
   'sheet.to.high': 'Expand the panels',
   'shell.opening': 'Opening…',
-  'shell.left': 'New app and apps',
+  'shell.left': 'Explanation and apps',
   'shell.right': 'Cluster and shares',
   'time.s': '{s} s',
   'top.learn': 'Learn',

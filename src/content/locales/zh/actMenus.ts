@@ -36,4 +36,5 @@ export default {
   'act.rollBack': '回滚 {name}',
   'act.killAndScale': '终止 {name} 并缩容',
   'act.killAndWipe': '终止 {name} 并清除其卷',
+  'act.newApp': '新应用',
 }

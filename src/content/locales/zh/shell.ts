@@ -44,7 +44,7 @@ export default {
   'sheet.to.low': '打开面板',
   'sheet.to.high': '展开面板',
   'shell.opening': '正在打开…',
-  'shell.left': '新应用与应用列表',
+  'shell.left': '说明和应用',
   'shell.right': '集群与份额',
   'time.s': '{s} 秒',
   'top.learn': '学习',

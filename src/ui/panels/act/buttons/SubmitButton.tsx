@@ -1,18 +1,18 @@
 /** The main button: it submits an app, a job or a process. A scenario with several kinds of framework has several. */
+import { openDialog } from '#store/session/openPanels.ts'
 import { openWork, type Work, workOf } from '#store/session/work.ts'
 import type { ReactNode } from 'react'
-import { Button, useChord } from '../../../widgets/Button.tsx'
+import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
 
 export function SubmitButton({ work, isMain }: { readonly work: Work; readonly isMain: boolean }): ReactNode {
   const { panels } = useApp()
   const { t } = useWords()
-  const chord = useChord('submit')
-  const label = t(work === 'app' ? 'act.submit' : `act.submit.${work}`)
-  const main = { variant: 'primary', 'data-tip': label, 'data-chord': chord } as const
+  const label = t(work === 'app' ? 'act.newApp' : `act.submit.${work}`)
+  const open = (): void => (work === 'app' ? openDialog(panels, 'newApp') : openWork(panels, work))
   return (
-    <Button {...(isMain ? main : {})} data-work={work} onClick={() => openWork(panels, work)}>
+    <Button variant={isMain ? 'primary' : 'outline'} data-work={work} onClick={open}>
       <Icon name="plus" />
       {label}
     </Button>

@@ -4,6 +4,7 @@ import { type FormEvent, type MouseEvent, type ReactNode, useEffect, useId, useR
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
+import { useFocusKept } from '../../../widgets/focus.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
 import { frameworkName } from '../../../widgets/names.ts'
 import { Stepper } from '../../../widgets/Stepper.tsx'
@@ -110,12 +111,13 @@ function Form(): ReactNode {
   )
 }
 
-/** In the left column. */
+/** In the left column, until the first app is submitted. */
 export function NewApp(): ReactNode {
   const { t } = useWords(NEW_APP_TEXTS)
   const { panels } = useApp()
   const isWanted = useOpenPanels(({ focusesForm }) => focusesForm)
   const section = useRef<HTMLElement>(null)
+  useFocusKept(section)
   useEffect(() => {
     if (!isWanted) return
     section.current?.querySelector('input')?.focus()
@@ -129,7 +131,6 @@ export function NewApp(): ReactNode {
   )
 }
 
-/** On a phone or a tablet. */
 export function NewAppDialog(): ReactNode {
   const { t } = useWords(NEW_APP_TEXTS)
   return (

@@ -10,7 +10,6 @@ import { useStore } from 'zustand'
 import { Diagram } from '../../../diagram/OldDiagram.tsx'
 import type { Controller } from '../../../diagram/controller.ts'
 import type { DiagramProps } from '../../../diagram/types.ts'
-import { Caption } from '../../../overview/Caption.tsx'
 import { diagramWords } from '../../../shell/diagramWords.ts'
 import { useDiagramProps } from '../../../shell/useDiagramProps.ts'
 import { AppContext, useApp, useSession } from '../../../widgets/context.ts'
@@ -94,7 +93,6 @@ function Half({ pair, labels, linked, side, setOpen, setTab, select, openMenu, c
         />
         {controller ? <DeliveryDrag controller={controller} /> : null}
       </div>
-      <Caption branch={labels.say(side)} />
     </figure>
   )
 }

@@ -9,7 +9,6 @@ import type { LogReport, Program } from '#model/logs/report.ts'
 import { arrive } from '#store/session/arrival.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useMemo, useRef, useState } from 'react'
-import card from '../../../overview/caption.module.css'
 import { Chapters } from '../../../overview/Chapters.tsx'
 import { Heads } from '../../../overview/LaneHeads.tsx'
 import { lanesOf } from '../../../overview/lanes.ts'
@@ -42,7 +41,7 @@ function Verdict({ report, one }: { readonly report: LogReport; readonly one: Lo
     void arrive(app, failure ?? {})
   }
   return (
-    <div className={card.card} data-trouble={one.finding !== null || undefined}>
+    <div className={styles.finding} data-trouble={one.finding !== null || undefined}>
       <div aria-live="polite">
         <h2>{headline}</h2>
         {sentences.map((sentence) => (

@@ -120,9 +120,10 @@ function Progress({ part, onStop }: { readonly part: Remedies | undefined; reado
   )
 }
 
-type FixesProps = Asked & { readonly subject: Subject }
+/** `isOffered`: whether the page has another button for a fix. */
+type FixesProps = Asked & { readonly subject: Subject; readonly isOffered?: (fix: Fix) => boolean }
 
-function Search({ subject, cursor, document }: FixesProps): ReactNode {
+function Search({ subject, cursor, document, isOffered }: FixesProps): ReactNode {
   const { t } = useWords(WHY_TEXTS)
   const text = useMemo(() => printScenario(document), [document])
   const record = cursor.ordinal < 0 ? {} : { record: cursor.ordinal }
@@ -131,10 +132,11 @@ function Search({ subject, cursor, document }: FixesProps): ReactNode {
   const [stopped, setStopped] = useState<{ key: string; text: string; fixes: readonly Fix[] } | null>(null)
   const isStopped = stopped?.key === key && stopped.text === text
   const asked = useAsked(isStopped ? null : question)
+  const shown = (fixes: readonly Fix[]): readonly Fix[] => fixes.filter((fix) => !isOffered?.(fix))
   if (isStopped)
     return (
       <>
-        <List fixes={stopped.fixes} document={document} cursor={cursor} />
+        <List fixes={shown(stopped.fixes)} document={document} cursor={cursor} />
         <output className={styles.note}>{t('stopped')}</output>
       </>
     )
@@ -142,7 +144,7 @@ function Search({ subject, cursor, document }: FixesProps): ReactNode {
   const remedies = asked.state === 'answered' ? asked.answer : asked.part
   return (
     <>
-      {remedies ? <List fixes={remedies.fixes} document={document} cursor={cursor} /> : null}
+      {remedies ? <List fixes={shown(remedies.fixes)} document={document} cursor={cursor} /> : null}
       {asked.state === 'answered' ? (
         <Note remedies={asked.answer} />
       ) : (

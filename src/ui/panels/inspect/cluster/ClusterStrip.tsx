@@ -1,7 +1,6 @@
 /** The cluster on a phone. A tap selects a task or an agent and opens the whole picture in the sheet. */
 import type { ReactNode } from 'react'
 import { useApp } from '../../../widgets/context.ts'
-import styles from './cluster.module.css'
 import { clusterModel } from './model.ts'
 import type { Target } from './scene.ts'
 import { SceneView } from './SceneView.tsx'
@@ -19,12 +18,10 @@ export function ClusterStrip(): ReactNode {
     panels.setState({ sheet: { tab: 'cluster', size: 'high' } })
   }
   return (
-    <div className={styles.strip}>
       <SceneView
         label={style.words.t('strip.title')}
         layout={(width) => stripScene(model, { ...style, width })}
         onSelect={onSelect}
       />
-    </div>
   )
 }

@@ -1,4 +1,4 @@
-/** Layout for a phone: one bar of CPUs for each agent, or the sums of a larger cluster. */
+/** Layout for a phone: three rows, with one bar of CPUs for each agent (from four agents on in two columns), or the sums of a larger cluster. */
 import { type AgentView, sumUsage } from '#derive/cluster/agents.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import { max, scaleLinear } from 'd3'
@@ -9,9 +9,10 @@ import { isTrouble } from './notes.ts'
 import { type Box, type Label, type Scene, stack } from './scene.ts'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 
-const MAX_ROWS = 4
+const ROWS = 3
+const COLUMN_GAP = 12
 const HEIGHT = 24
-const LEFT = 68
+const LEFT = 56
 
 function agentRow(model: ClusterModel, style: Style, agent: AgentView, y: number): Scene {
   const { words, width } = style
@@ -23,29 +24,33 @@ function agentRow(model: ClusterModel, style: Style, agent: AgentView, y: number
   const tone = isTrouble(agent.status) ? 'trouble' : undefined
   const end = scale(agent.total.cpus) - 6
   const amount = amountText(words, 'cpus', agent.unused.cpus)
-  const free = words.t('strip.free', { amount })
-  const hasRoom = scale(agent.used.cpus) + textWidth(free) + 6 <= end
-  const text = isActive ? (hasRoom ? free : amount) : agentSummary(style, agent)
-  const start = end - textWidth(text) - 6
-  const isCovered = (box: Box): boolean => box.label !== undefined && box.x + box.width > start
-  // A state is always shown, also over a task. A reservation's label says more than the free amount.
-  const isShown = !isActive || !bar.some((box) => isCovered(box) || (box.target && box.x + box.width > start))
+  // No text covers a task: the red name of an agent shows its trouble too.
+  const isFree = (text: string): boolean =>
+    !bar.some((box) => (box.label !== undefined || box.target) && box.x + box.width > end - textWidth(text) - 6)
+  const text = (isActive ? [words.t('strip.free', { amount }), amount] : [agentSummary(style, agent)]).find(isFree)
   const labels: Label[] = [{ key, x: 0, y: y + HEIGHT / 2, text: truncate(name, LEFT - 2), tone }]
-  if (isShown)
-    labels.push({ key: `${key} free`, x: end, y: y + HEIGHT / 2, text, anchor: 'end', tone: tone ?? 'strong' })
-  const isUnder = (box: Box): boolean =>
-    isShown && isCovered(box) && box.x + (box.width + textWidth(box.label ?? '')) / 2 > start - 4
-  const blocks = bar.map((box) => (isUnder(box) ? { ...box, label: undefined } : box))
+  if (text) labels.push({ key: `${key} free`, x: end, y: y + HEIGHT / 2, text, anchor: 'end', tone: tone ?? 'strong' })
   const frame = { key, x: 0, y, width, height: HEIGHT, name: `${name}${words.colon}${agentSummary(style, agent)}` }
   const area: Box = { ...frame, variant: 'area', target: { kind: 'agent', agent: agent.id } }
-  return { height: HEIGHT, boxes: [area, ...blocks], labels }
+  return { height: HEIGHT, boxes: [area, ...bar], labels }
+}
+
+function column(model: ClusterModel, style: Style, agents: readonly AgentView[], left: number): Scene {
+  const { height, boxes, labels } = stack(agents.map((agent) => (y: number) => agentRow(model, style, agent, y)), 4)
+  const moved = <T extends { readonly x: number }>(item: T): T => ({ ...item, x: item.x + left })
+  return { height, boxes: boxes.map(moved), labels: labels.map(moved) }
 }
 
 export function stripScene(model: ClusterModel, style: Style): Scene {
   const { agents } = model
   const { words, width } = style
-  const rows = agents.map((agent) => (y: number) => agentRow(model, style, agent, y))
-  if (rows.length <= MAX_ROWS) return stack(rows, 4)
+  if (agents.length <= ROWS) return column(model, style, agents, 0)
+  if (agents.length <= 2 * ROWS) {
+    const half = { ...style, width: (width - COLUMN_GAP) / 2 }
+    const left = column(model, half, agents.slice(0, ROWS), 0)
+    const right = column(model, half, agents.slice(ROWS), half.width + COLUMN_GAP)
+    return { ...left, boxes: [...left.boxes, ...right.boxes], labels: [...left.labels, ...right.labels] }
+  }
   const usage = sumUsage(agents)
   const sums = (['cpus', 'mem'] as const).map((measure) => (y: number): Scene => {
     const scale = scaleLinear([0, usage.total[measure] || 1], [0, width * 0.55]).clamp(true)

@@ -30,8 +30,8 @@ export function Term({ id, children, onClick }: TermProps): ReactNode {
         type="button"
         className={styles.term}
         aria-describedby={box ? tip : undefined}
-        onPointerEnter={show}
-        onFocus={show}
+        onPointerMove={(event) => (event.pointerType === 'mouse' && !box ? show(event) : undefined)}
+        onFocus={(event) => (event.currentTarget.matches(':focus-visible') ? show(event) : undefined)}
         onClick={(event) => {
           show(event)
           onClick?.()

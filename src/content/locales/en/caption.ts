@@ -1,0 +1,11 @@
+/** The caption's frame, and the experiments that it offers. The caption's own sentences are in `chapters.ts`. */
+export default {
+  tryNext: 'Try next',
+  brokenVersion: 'Ship a broken version',
+  brokenVersionOf: 'Ship a broken version of {name}',
+  addFramework: 'Add a second framework',
+  cutLink: 'Cut {name} off from the master',
+  weight: 'Raise the weight of {name} to {amount}',
+  limit: 'Limit {name} to {amount}',
+  compare: 'Compare with before',
+} as const

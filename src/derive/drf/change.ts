@@ -1,0 +1,53 @@
+/**
+ * The order of offers before and after a change of a weight or quota. An open offer counts towards its framework's
+ * share and would hide the effect, so both orders are taken at moments without one.
+ */
+import { agentViews, sumUsage } from '../cluster/agents.ts'
+import { historyOf } from '../history/history.ts'
+import { stepAt } from '../history/steps.ts'
+import type { UserAction } from '../history/types.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import { type NextOffer, nextOffer } from './next.ts'
+import { orderNow } from './order.ts'
+
+/** A moment without open offers is searched so far from the change, in steps of virtual ms. */
+export const SEARCH_MS = 2000
+const STEP_MS = 100
+
+/** Whether the allocator counts more CPUs or memory for any framework than its tasks use. */
+export function hasOpenOffers(moment: TraceMoment): boolean {
+  const { usedBy, offeredTo } = sumUsage(agentViews(moment))
+  const used = new Map(usedBy)
+  const isUnused = (framework: string, resource: string, held: number): boolean =>
+    (resource === 'cpus' || resource === 'mem') && held > (used.get(framework)?.[resource] ?? 0) + 0.001
+  const { entries = [] } = orderNow(moment.trace, moment.ordinal) ?? {}
+  return (
+    offeredTo.length > 0 ||
+    entries.some(({ framework, amounts }) => amounts.some(({ resource, held }) => isUnused(framework, resource, held)))
+  )
+}
+
+/**
+ * The nearest moment without open offers, later (1) or earlier (-1). Returns `start` if there is none: BCS, for
+ * example, holds on to its offers.
+ */
+export function withoutOpenOffers(start: TraceMoment, direction: 1 | -1): TraceMoment {
+  for (let ms = 0; ms <= SEARCH_MS; ms += STEP_MS) {
+    const at = start.at + direction * ms
+    const moment = ms === 0 ? start : { ...start, at, ordinal: start.trace.ordinalAt(at) }
+    if (moment.ordinal >= 0 && !hasOpenOffers(moment)) return moment
+  }
+  return start
+}
+
+export function changesRole(action: { readonly do: string }): boolean {
+  return action.do === 'setWeight' || action.do === 'setQuota'
+}
+
+/** The order before the user's latest action; null unless that action changed a weight or quota. */
+export function orderBeforeChange(moment: TraceMoment): { change: UserAction; order: NextOffer } | null {
+  const change = stepAt(historyOf(moment).actions, moment.ordinal)
+  if (!change || !changesRole(change.action) || change.action.impossible !== undefined) return null
+  const order = nextOffer(withoutOpenOffers({ ...moment, ordinal: change.ordinal - 1, at: change.atMs }, -1))
+  return order && { change, order }
+}

@@ -1,0 +1,118 @@
+/**
+ * What the user could try next. Repairs come first, then changes that the run has not seen yet, in the order of a tour:
+ *
+ *     after a launch         ship a broken version, crash its agent, add a second framework
+ *     after the bad version  roll back
+ *     after the agent crash  restart the agent, crash the master
+ *     with two frameworks    raise a weight, set a limit
+ */
+import { asList, asObject } from '#base/json.ts'
+import { MANNER_VARIABLES } from '#model/process.ts'
+import { type Order, orderNow } from './drf/order.ts'
+import { roleAction, takesQuota } from './drf/settings.ts'
+import { historyOf } from './history/history.ts'
+import { stepAt, stepsUntil, workloadsUntil } from './history/steps.ts'
+import type { Workload } from './history/types.ts'
+import { type Repair, repairsAt, rollbacksAt } from './repairs.ts'
+import type { TraceMoment } from './trace/moment.ts'
+import { appAt } from './trace/seriesIndex.ts'
+
+export const MAX_EXPERIMENTS = 3
+const MAX_WEIGHT = 10
+
+/** `amount`: the new weight, or the limit in CPUs. */
+export type Experiment =
+  | { readonly kind: 'repair'; readonly action: Repair }
+  | { readonly kind: 'crash'; readonly action: Repair }
+  | { readonly kind: 'brokenVersion' | 'cutLink'; readonly action: Repair; readonly name: string }
+  | { readonly kind: 'weight' | 'limit'; readonly action: Repair; readonly name: string; readonly amount: number }
+  | { readonly kind: 'addFramework' }
+
+/** A command check needs no port. With the default grace period, the first failure would count only after 5 minutes. */
+const HEALTH_CHECK = {
+  protocol: 'COMMAND',
+  command: { value: './healthy' },
+  gracePeriodSeconds: 10,
+  intervalSeconds: 5,
+  timeoutSeconds: 2,
+}
+
+/** An update of the app that starts, but never passes its health check. */
+function brokenVersion({ trace, ordinal }: TraceMoment, { id, framework }: Workload): Experiment {
+  const { env, healthChecks } = asObject(appAt(trace, framework, id, ordinal)?.point.app) ?? {}
+  const app = {
+    id,
+    env: { ...asObject(env), [MANNER_VARIABLES.healthyAfter]: 'never' },
+    ...(asList(healthChecks).length === 0 && { healthChecks: [HEALTH_CHECK] }),
+  }
+  return { kind: 'brokenVersion', name: id, action: { do: 'updateApp', framework, app } }
+}
+
+/** The smallest whole weight that moves the last framework to the front, or else twice its weight. */
+function higherWeight({ entries }: Order): Experiment[] {
+  const [first, last] = [entries[0], entries.at(-1)]
+  if (!first || !last || first.role === last.role || last.share === 0) return []
+  const needed = Math.floor(last.share / (first.share / first.weight) + 1e-9) + 1
+  const weight = needed > last.weight && needed <= MAX_WEIGHT ? needed : 2 * last.weight
+  const action = { do: 'setWeight', role: last.role, weight } as const
+  return [{ kind: 'weight', name: last.framework, amount: weight, action }]
+}
+
+/** A limit at what the framework with the largest share holds, so that it gets no more CPUs. */
+function cpuLimit(moment: TraceMoment, { entries }: Order): Experiment[] {
+  const largest = entries.filter(({ role }) => takesQuota(role)).sort((a, b) => b.share - a.share)[0]
+  const workloads = workloadsUntil(historyOf(moment), moment.ordinal)
+  const amount = Math.floor(largest?.amounts.find(({ resource }) => resource === 'cpus')?.held ?? 0)
+  if (!largest || amount < 1 || !workloads.some(({ framework }) => framework === largest.framework)) return []
+  return [{ kind: 'limit', name: largest.framework, amount, action: roleAction(moment, largest.role, 'limit', amount) }]
+}
+
+/** The agent of the newest task that serves and that the master can reach. */
+function servingAgent(workloads: readonly Workload[], ordinal: number): string | undefined {
+  for (const { tasks } of workloads) {
+    const serving = tasks.findLast(({ steps }) => {
+      const step = stepAt(steps, ordinal)
+      return step?.state === 'running' && step.discrepancy === null
+    })
+    if (serving) return serving.agent
+  }
+  return undefined
+}
+
+/** Experiments for a cluster whose master and schedulers work. An action that the run has had is not offered again. */
+function newExperiments(moment: TraceMoment, hasFault: boolean): readonly Experiment[] {
+  const { trace, ordinal, scenario } = moment
+  const history = historyOf(moment)
+  const done = stepsUntil(history.actions, ordinal).map(({ action }) => action.do as string)
+  const workloads = workloadsUntil(history, ordinal).toReversed()
+  const agent = servingAgent(workloads, ordinal)
+  if (agent === undefined) return []
+  const stableApp = workloads.find(({ kind, counts }) => {
+    const now = stepAt(counts, ordinal)
+    return kind === 'app' && now !== undefined && now.wanted > 0 && now.running >= now.wanted && !now.deploying
+  })
+  const isUntouched = stableApp && !stepsUntil(stableApp.versions, ordinal).some(({ cause }) => cause === 'rollback')
+  const order = scenario.frameworks.length > 1 ? orderNow(trace, ordinal) : null
+  const crashMaster: Experiment = { kind: 'crash', action: { do: 'crashMaster' } }
+  const faults: readonly Experiment[] = [
+    crashMaster,
+    { kind: 'cutLink', name: agent, action: { do: 'cutLink', between: ['master', agent] } },
+  ]
+  const isNew = (experiment: Experiment): boolean => !('action' in experiment && done.includes(experiment.action.do))
+  const addFramework: Experiment[] = scenario.frameworks.length === 1 ? [{ kind: 'addFramework' }] : []
+  if (hasFault) return [crashMaster, ...addFramework].filter(isNew)
+  return [
+    ...(order ? [...higherWeight(order), ...cpuLimit(moment, order)].filter(isNew) : []),
+    ...(isUntouched ? [brokenVersion(moment, stableApp)] : []),
+    ...[{ kind: 'crash', action: { do: 'crashAgent', agent } } as const, ...addFramework, ...faults].filter(isNew),
+  ]
+}
+
+export function experimentsAt(moment: TraceMoment): readonly Experiment[] {
+  const [repairs, rollbacks] = [repairsAt(moment), rollbacksAt(moment)]
+  // A rollback needs a working Marathon, so restarts and reconnections come before it.
+  const first = [...repairs, ...rollbacks].map((action): Experiment => ({ kind: 'repair', action }))
+  const isBlocked = repairs.some((repair) => repair.do === 'restartMaster' || repair.do === 'restartScheduler')
+  const others = isBlocked || rollbacks.length > 0 ? [] : newExperiments(moment, repairs.length > 0)
+  return [...first, ...others].slice(0, MAX_EXPERIMENTS)
+}

@@ -1,0 +1,61 @@
+/** The caption: what the current row or outcome means, then tested fixes or the next experiments. */
+import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
+import type { Chapter } from '#derive/overview/chapter.ts'
+import type { Subject } from '#model/questions.ts'
+import type { ReactNode } from 'react'
+import { useCaptionState } from '../overview/useOverview.ts'
+import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
+import { lazily } from '../widgets/lazily.tsx'
+import styles from './caption.module.css'
+import { type CaptionState, useDiagramCaption } from './captionState.ts'
+import { WithTerms } from './Term.tsx'
+
+const Experiments = lazily(async () => (await import('./Experiments.tsx')).Experiments)
+
+/** The app or framework that waits or fails in a chapter; null if there is nothing to fix. */
+function subjectToFix({ outcome, owner }: Chapter): Subject | null {
+  if (!owner || (outcome !== 'waiting' && outcome !== 'failing')) return null
+  return owner.app === null ? { framework: owner.framework } : { app: owner.app }
+}
+
+function Text({ open, pause, flight }: CaptionState): ReactNode {
+  const { t, gap } = useWords(OVERVIEW_TEXTS)
+  const { headline, sentences } = open?.caption ?? { headline: t('before'), sentences: [t('before.how')] }
+  const isResting = useSession(({ playing, embed }) => !playing && !embed)
+  const isHeld = useOpenPanels(({ scrubbing, presenting }) => scrubbing || presenting)
+  const isTrouble = open !== null && (open.current ?? open.chapter).isTrouble
+  return (
+    <>
+      <div className={styles.text} aria-live="polite" aria-atomic="true" data-trouble={isTrouble || undefined}>
+        <h2>{headline}</h2>
+        <p>
+          <WithTerms text={sentences.join(gap)} />
+        </p>
+        {pause === null ? null : <small>{t(`paused.${pause}`)}</small>}
+      </div>
+      {open && open.chapter.kind !== 'start' && isResting && !isHeld && !flight ? (
+        <Experiments
+          hasResult={open.current === null || open.chapter.outcome !== null}
+          subject={open.current === null ? subjectToFix(open.chapter) : null}
+        />
+      ) : null}
+    </>
+  )
+}
+
+/** For the concept figure, which has no rows of its own. */
+function TextAtCursor(): ReactNode {
+  return <Text {...useCaptionState()} />
+}
+
+export function Caption(): ReactNode {
+  const { t } = useWords(OVERVIEW_TEXTS)
+  const state = useDiagramCaption()
+  const isBusy = useSession(({ opening, replaying }) => opening || typeof replaying === 'number')
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls, and gets the focus after an action
+    <section className={styles.caption} aria-label={t('caption')} tabIndex={0} data-caption>
+      {isBusy ? null : state ? <Text {...state} /> : <TextAtCursor />}
+    </section>
+  )
+}

@@ -1,0 +1,80 @@
+/** The caption's buttons: repairs, then the tested fixes of a workload that waits, or else experiments. */
+import { asObject, sameJson } from '#base/json.ts'
+import { CAPTION_TEXTS } from '#content/locales/features/caption.ts'
+import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
+import { experimentsAt } from '#derive/experiments.ts'
+import type { Repair } from '#derive/repairs.ts'
+import type { Fix, Subject } from '#model/questions.ts'
+import { openDialog } from '#store/session/openPanels.ts'
+import { type ReactNode, useRef } from 'react'
+import { experimentEntries } from '../acting/experimentMenu.ts'
+import { Button } from '../widgets/Button.tsx'
+import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
+import { useFocusKept } from '../widgets/focus.ts'
+import { lazily } from '../widgets/lazily.tsx'
+import { useShownMoment } from '../widgets/moment.ts'
+import styles from './caption.module.css'
+
+const Fixes = lazily(async () => (await import('../panels/explain/why/Fixes.tsx')).Fixes)
+
+/** Whether a fix only adds the action of a repair. */
+function isSameAs({ change }: Fix, repair: Repair): boolean {
+  const [only] = change
+  const action = change.length === 1 && only && 'value' in only ? asObject(only.value) : undefined
+  const sorted = (value: unknown): unknown => (Array.isArray(value) ? value.toSorted() : value)
+  return !!action && Object.entries(repair).every(([key, value]) => sameJson(sorted(action[key]), sorted(value)))
+}
+
+/** Fixes are searched only while the run is paused: each is tested by a run of its own. */
+function TestedFixes({ subject, repairs }: { readonly subject: Subject; readonly repairs: readonly Repair[] }) {
+  const { panels } = useApp()
+  const { t } = useWords(OVERVIEW_TEXTS)
+  const cursor = useSession((session) => session.cursor)
+  const document = useBranch((branch) => branch.document)
+  const name = 'app' in subject ? subject.app : subject.framework
+  const isOffered = (fix: Fix): boolean => repairs.some((repair) => isSameAs(fix, repair))
+  return (
+    <div className={styles.fixes}>
+      <Fixes subject={subject} cursor={cursor} document={document} isOffered={isOffered} />
+      <Button variant="bare" className={styles.evidence} onClick={() => openDialog(panels, 'why', name)}>
+        {t('evidence')}
+      </Button>
+    </div>
+  )
+}
+
+interface ExperimentsProps {
+  /** False in the middle of a chapter, where only repairs are offered. */
+  readonly hasResult: boolean
+  /** The workload that waits or fails. */
+  readonly subject: Subject | null
+}
+
+export function Experiments({ hasResult, subject }: ExperimentsProps): ReactNode {
+  const app = useApp()
+  const words = useWords(CAPTION_TEXTS)
+  const moment = useShownMoment()
+  const controls = useRef<HTMLDivElement>(null)
+  // The buttons leave as soon as one of them starts playing.
+  useFocusKept(controls)
+  const all = experimentsAt(moment)
+  const repairs = all.filter((experiment) => experiment.kind === 'repair')
+  // Without a repair, the fixes are the next thing to try; a job's queue is normal, and hides no experiment.
+  const isOnlyRepairs = !hasResult || (subject !== null && 'app' in subject && repairs.length === 0)
+  const entries = experimentEntries(app, words, moment, isOnlyRepairs ? repairs : all, hasResult && !subject)
+  return (
+    <div ref={controls} className={styles.controls} data-controls>
+      {entries.length === 0 ? null : (
+        <fieldset className={styles.experiments}>
+          <legend>{words.t('tryNext')}</legend>
+          {entries.map(({ label, run }) => (
+            <Button key={label} onClick={(event) => (event.detail > 1 ? undefined : run())}>
+              {label}
+            </Button>
+          ))}
+        </fieldset>
+      )}
+      {subject ? <TestedFixes subject={subject} repairs={repairs.map(({ action }) => action)} /> : null}
+    </div>
+  )
+}

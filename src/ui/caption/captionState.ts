@@ -1,0 +1,29 @@
+/** What the caption explains. The diagram publishes it, because the diagram knows which chapter and row are open. */
+import type { Caption, Chapter } from '#derive/overview/chapter.ts'
+import type { Flight, Pace } from '#store/playback/pace.ts'
+import { useLayoutEffect } from 'react'
+import { createStore, useStore } from 'zustand'
+
+export interface CaptionState {
+  readonly open: {
+    readonly chapter: Chapter
+    /** The row that the caption explains; null if it explains the whole chapter. */
+    readonly current: { readonly isTrouble: boolean } | null
+    readonly caption: Caption
+  } | null
+  readonly flight: Flight | null
+  /** Why playing has paused by itself at the cursor. */
+  readonly pause: NonNullable<Pace['pause']>['reason'] | null
+}
+
+const published = createStore<CaptionState | null>(() => null)
+
+export function usePublishedCaption({ open, pause, flight }: CaptionState): void {
+  useLayoutEffect(() => published.setState({ open, pause, flight }, true), [open, pause, flight])
+  useLayoutEffect(() => () => published.setState(null, true), [])
+}
+
+/** Null while no diagram is shown. */
+export function useDiagramCaption(): CaptionState | null {
+  return useStore(published)
+}

@@ -1,0 +1,54 @@
+/** The words of the page, and on a wide screen the column that has them above the apps and the buttons. */
+import type { Scenario } from '#model/scenario/types.ts'
+import type { ReactNode } from 'react'
+import { SubmitButton, useWork } from '../panels/act/buttons/SubmitButton.tsx'
+import { LessonSlot } from '../panels/learn/lessons/LessonSlot.tsx'
+import { useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
+import { AfterDiagram } from './AfterDiagram.tsx'
+import { ErrorBoundary } from './ErrorBoundary.tsx'
+import { Apps, BreakMenu, Caption, NewApp, PreviewBar } from './later.tsx'
+import styles from './shell.module.css'
+
+/** The lesson or challenge, else the caption. An embedded page has a caption only in the Overview. */
+export function WordsBox(): ReactNode {
+  const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
+  const isPreview = useOpenPanels(({ editor }) => editor === 'preview')
+  const hasCaption = useSession(({ embed, view }) => !embed || view.figure === 'overview') && !isInLesson
+  return (
+    <div className={styles.words} data-words={isInLesson ? 'lesson' : hasCaption ? 'caption' : 'none'}>
+      {isPreview ? <PreviewBar /> : null}
+      <LessonSlot />
+      <ErrorBoundary>{hasCaption ? <Caption /> : null}</ErrorBoundary>
+    </div>
+  )
+}
+
+/** Whether nothing has been submitted to the cluster, at any time of the scenario. */
+function isUnused({ frameworks, actions }: Scenario): boolean {
+  const hasWork = frameworks.some((one) => one.kind !== 'marathon' || one.apps.length > 0)
+  return !hasWork && !actions.some((action) => action.do === 'request' || action.do.startsWith('submit'))
+}
+
+export function LeftColumn(): ReactNode {
+  const { t } = useWords()
+  const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
+  const hasApps = useOpenPanels(({ lessonPanels }) => lessonPanels?.apps ?? true)
+  const works = useWork()
+  const hasForm = useBranch(({ scenario }) => isUnused(scenario)) && works[0] === 'app' && !isInLesson
+  return (
+    <aside className={styles.left} aria-label={t('shell.left')} data-form={hasForm || undefined}>
+      <WordsBox />
+      <AfterDiagram>
+        {hasForm || hasApps ? (
+          <div className={styles.apps}>{hasForm ? <NewApp /> : <Apps />}</div>
+        ) : null}
+        <section className={styles.actions} aria-label={t('act.title')}>
+          {works.slice(hasForm ? 1 : 0).map((work) => (
+            <SubmitButton key={work} work={work} isMain={work === works[0] && !isInLesson} />
+          ))}
+          <BreakMenu fallback={<span />} />
+        </section>
+      </AfterDiagram>
+    </aside>
+  )
+}

@@ -1,0 +1,45 @@
+/** The right column of a wide screen. It has one subject: a state chart, the transcript, the selection, or the cluster. */
+import type { ReactNode } from 'react'
+import { useBeside } from '../panels/inspect/dock/useBeside.ts'
+import { useOpenPanels, usePanel, useSession, useWords } from '../widgets/context.ts'
+import { ErrorBoundary } from './ErrorBoundary.tsx'
+import { Apps, BesidePanel, ClusterColumn, Inspector } from './later.tsx'
+import styles from './shell.module.css'
+
+export function RightColumn(): ReactNode {
+  const { t } = useWords()
+  const tab = useBeside((state) => state.tab)
+  const hasInspector = usePanel('inspector')
+  const lessonChoice = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster)
+  const hasCluster = usePanel('capacity')
+  // The run up to a link's moment arrives in many chunks; drawing the cluster for each would block the page.
+  const isReplaying = useSession(({ replaying }) => typeof replaying === 'number')
+  const isWriting = useOpenPanels(({ editor }) => editor === 'writing')
+  const inspector = (
+    <aside className={styles.right} aria-label={t('inspector.title')}>
+      <ErrorBoundary>
+        <Inspector closes />
+      </ErrorBoundary>
+    </aside>
+  )
+  // A row of the transcript is selected in order to read its details.
+  if (tab !== null)
+    return (
+      <div className={styles.wideRight}>
+        <BesidePanel tab={tab} />
+        {tab === 'transcript' && hasInspector ? inspector : null}
+      </div>
+    )
+  if (hasInspector) return inspector
+  if (!hasCluster && lessonChoice !== true) return null
+  return (
+    <aside key="cluster" className={styles.right} aria-label={t('shell.right')}>
+      {isWriting ? (
+        <div data-editor-apps>
+          <Apps />
+        </div>
+      ) : null}
+      <ErrorBoundary>{isReplaying ? null : <ClusterColumn />}</ErrorBoundary>
+    </aside>
+  )
+}
