@@ -198,7 +198,12 @@ function newestLabel(boxes: readonly Box[], labels: readonly Label[], context: S
   const box = boxes.find(({ bar }) => bar.toMs > context.seenMs)
   if (!box || labels.some(({ x }) => x >= box.x)) return []
   const at = { x: box.x + box.width + 2 * PAD_PX, y: box.y + box.height / 2, ground: 'plain' } as const
-  return fitted(box.bar.text(context.seenMs - box.bar.fromMs).labels, context.axis.width + 4 * PAD_PX - at.x, at, context)
+  return fitted(
+    box.bar.text(context.seenMs - box.bar.fromMs).labels,
+    context.axis.width + 4 * PAD_PX - at.x,
+    at,
+    context,
+  )
 }
 
 /** `Crash the master` gives `Crash the…` and `Crash…`. */

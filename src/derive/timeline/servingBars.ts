@@ -60,7 +60,12 @@ function causeTexts({ names, words }: SeenRun, wait: Wait | null, workload: Work
   return /^hostname\W+UNIQUE$/.test(String(wait?.facts['needed'])) ? [cause, words.t('count.unique')] : [cause]
 }
 
-function stretchText(run: SeenRun, stretch: Stretch & Pick<Bar, 'variant'>, workload: Workload | null, durationMs: number): ItemText {
+function stretchText(
+  run: SeenRun,
+  stretch: Stretch & Pick<Bar, 'variant'>,
+  workload: Workload | null,
+  durationMs: number,
+): ItemText {
   const { t, colon } = run.words
   const { serving, running: newest, wanted, unconfirmed: count, variant } = stretch
   const short = t('count.short', { serving, wanted })
@@ -82,7 +87,11 @@ function stretchText(run: SeenRun, stretch: Stretch & Pick<Bar, 'variant'>, work
   if (serving > wanted) return texts(t('count.surplus', { serving, wanted }), short)
   if (serving === wanted) return texts(t('count.serving', { serving, wanted }), short)
   // “0 of 4” would look like the present beside a list that says “4 of 4”.
-  if (serving === 0 && variant === 'starting') return texts(t('lasting', { what: t('count.starting'), time: lengthText(run.words, durationMs) }), t('count.starting'))
+  if (serving === 0 && variant === 'starting')
+    return texts(
+      t('lasting', { what: t('count.starting'), time: lengthText(run.words, durationMs) }),
+      t('count.starting'),
+    )
   const lasting = t('lasting', { what: short, time: lengthText(run.words, durationMs) })
   const [detail = lasting, ...shorter] = causes.map((cause) => lasting + colon + cause)
   // Without the duration, which the bar's length shows too, the cause may still fit.

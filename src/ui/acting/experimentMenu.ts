@@ -55,7 +55,8 @@ export function experimentEntries(
 ): readonly MenuAction[] {
   const comparison = mayCompare ? comparisonEntries(app, words) : []
   // The comparison takes the place of a crash, which “Break it” has too.
-  const dropped = comparison.length + experiments.length > MAX_EXPERIMENTS ? experiments.find(({ kind }) => kind === 'crash') : null
+  const dropped =
+    comparison.length + experiments.length > MAX_EXPERIMENTS ? experiments.find(({ kind }) => kind === 'crash') : null
   const entries = experiments.filter((one) => one !== dropped).map((one) => entryOf(app, words, moment, one))
   return [...entries, ...comparison].slice(0, MAX_EXPERIMENTS)
 }

@@ -49,31 +49,31 @@ export function Overview(): ReactNode {
   const selectedOwner = useHighlight().owner
   const isDimmed = (owner: Owner | null): boolean => !!owner && !!selectedOwner && !isHighlighted(selectedOwner, owner)
   return (
-      <section
-        className={styles.overview}
-        aria-label={say('title')}
-        aria-busy={isBusy || width === 0}
-        tabIndex={-1}
-        data-overview
-        data-drawing
-      >
-        <div className={styles.headRoom} style={{ width }}>
-          <LaneHeads lanes={lanes} />
-        </div>
-        <div className={styles.area} ref={area}>
-          <Chapters chapters={chapters} open={open?.chapter.id ?? null} isDimmed={isDimmed} onOpen={onOpen}>
-            {open && width > 0 ? (
-              <Sequence
-                rows={open.rows}
-                title={open.chapter.title}
-                current={open.current?.id ?? null}
-                selected={open.selected?.id ?? null}
-                {...{ lanes, down, width, flight, isDimmed, onSelect }}
-              />
-            ) : null}
-          </Chapters>
-        </div>
-        <Legend />
-      </section>
+    <section
+      className={styles.overview}
+      aria-label={say('title')}
+      aria-busy={isBusy || width === 0}
+      tabIndex={-1}
+      data-overview
+      data-drawing
+    >
+      <div className={styles.headRoom} style={{ width }}>
+        <LaneHeads lanes={lanes} />
+      </div>
+      <div className={styles.area} ref={area}>
+        <Chapters chapters={chapters} open={open?.chapter.id ?? null} isDimmed={isDimmed} onOpen={onOpen}>
+          {open && width > 0 ? (
+            <Sequence
+              rows={open.rows}
+              title={open.chapter.title}
+              current={open.current?.id ?? null}
+              selected={open.selected?.id ?? null}
+              {...{ lanes, down, width, flight, isDimmed, onSelect }}
+            />
+          ) : null}
+        </Chapters>
+      </div>
+      <Legend />
+    </section>
   )
 }

@@ -39,9 +39,7 @@ export function LeftColumn(): ReactNode {
     <aside className={styles.left} aria-label={t('shell.left')} data-form={hasForm || undefined}>
       <WordsBox />
       <AfterDiagram>
-        {hasForm || hasApps ? (
-          <div className={styles.apps}>{hasForm ? <NewApp /> : <Apps />}</div>
-        ) : null}
+        {hasForm || hasApps ? <div className={styles.apps}>{hasForm ? <NewApp /> : <Apps />}</div> : null}
         <section className={styles.actions} aria-label={t('act.title')}>
           {works.slice(hasForm ? 1 : 0).map((work) => (
             <SubmitButton key={work} work={work} isMain={work === works[0] && !isInLesson} />

@@ -60,7 +60,12 @@ export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): R
   const startMs = useSession(({ cursor }) => (cursor.at < extent.startMs ? 0 : extent.startMs))
   const { words, at: seenMs } = sides[0].run
   const context = useMemo((): SceneContext => {
-    const axis = timeAxis(extent.endMs, extent.folds, Math.max(1, width - left - right), zoom ?? [startMs, extent.endMs])
+    const axis = timeAxis(
+      extent.endMs,
+      extent.folds,
+      Math.max(1, width - left - right),
+      zoom ?? [startMs, extent.endMs],
+    )
     return { axis, seenMs, words, measure: textWidth }
   }, [extent, width, left, right, zoom, startMs, seenMs, words])
   const { axis } = context

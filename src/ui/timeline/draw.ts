@@ -1,12 +1,7 @@
 /** Draws the ruler and the visible rows. The cursor is not part of it, so that moving it draws nothing here. */
 import type { Task } from '#derive/history/types.ts'
 import { ticksOf } from '#derive/timeline/axis.ts'
-import {
-  type Area,
-  type Label,
-  type RowScene,
-  type SceneContext,
-} from '#derive/timeline/scene.ts'
+import { type Area, type Label, type RowScene, type SceneContext } from '#derive/timeline/scene.ts'
 import { lengthText, tickText } from '#derive/timeline/times.ts'
 import type { BarVariant, MarkVariant } from '#derive/timeline/types.ts'
 import { select } from 'd3'
@@ -154,7 +149,11 @@ export function drawRuler(ruler: Element, { axis, words }: SceneContext, height:
   const folds = axis.folds
     .map(([from, to]) => ({ ms: to - from, x: Math.max(0, axis.x(from)), right: Math.min(axis.width, axis.x(to)) }))
     .filter(({ x, right }) => right > x)
-    .map((fold) => ({ ...fold, middle: (fold.x + fold.right) / 2, text: words.t('foldedFor', { time: lengthText(words, fold.ms) }) }))
+    .map((fold) => ({
+      ...fold,
+      middle: (fold.x + fold.right) / 2,
+      text: words.t('foldedFor', { time: lengthText(words, fold.ms) }),
+    }))
   const ticks = ticksOf(axis).map(([ms, step]) => ({ x: axis.x(ms), text: tickText(words, ms, step, axis.endMs) }))
   const isClear = (tick: (typeof ticks)[number]): boolean =>
     folds.every(({ middle, text }) => Math.abs(middle - tick.x) > (textWidth(text) + textWidth(tick.text)) / 2 + 6)
@@ -163,12 +162,18 @@ export function drawRuler(ruler: Element, { axis, words }: SceneContext, height:
   const bands = folds.map(({ x, right }) => ({ x, y: 2, width: right - x, height: RULER_PX + height, variant: 'fold' }))
   // The zigzags lie under the bars, whose labels they would cut.
   const zigzag = 'l3,4l-3,4'.repeat(Math.ceil((RULER_PX + height) / 8))
-  const edges = folds.flatMap(({ x, right }) => [x, right].map((at) => ({ path: `M${at - 1.5},${RULER_PX - 4}${zigzag}`, variant: 'foldEdge' })))
+  const edges = folds.flatMap(({ x, right }) =>
+    [x, right].map((at) => ({ path: `M${at - 1.5},${RULER_PX - 4}${zigzag}`, variant: 'foldEdge' })),
+  )
   const times = [
     ...ticks.filter(isClear).map(({ x, text }) => ({ x, y, text, variant: 'tick' })),
     ...folds.map(({ middle, text }) => ({ x: middle, y, text, variant: 'foldLength' })),
   ]
-  draw(ruler, [layer('grid', lines.map(pathOf)), layer('folds', [...bands.map(rectOf), ...edges.map(pathOf)]), layer('times', times.map(textOf))])
+  draw(ruler, [
+    layer('grid', lines.map(pathOf)),
+    layer('folds', [...bands.map(rectOf), ...edges.map(pathOf)]),
+    layer('times', times.map(textOf)),
+  ])
 }
 
 /** Hides the ruler's labels that reach between two positions of the plot, and shows the others. */
@@ -205,8 +210,5 @@ export function drawRows(group: Element, drawing: Drawing): void {
   const { scenes, subject } = drawing
   const tracks = scenes.map((scene) => trackOf(scene, drawing))
   const frame = subject && drawn('rect', { ...subject, rx: 2, 'data-variant': 'subject', 'data-timeline-subject': '' })
-  draw(group, [
-    layer('tracks', tracks),
-    layer('subject', frame ? [frame] : []),
-  ])
+  draw(group, [layer('tracks', tracks), layer('subject', frame ? [frame] : [])])
 }

@@ -18,10 +18,10 @@ export function ClusterStrip(): ReactNode {
     panels.setState({ sheet: { tab: 'cluster', size: 'high' } })
   }
   return (
-      <SceneView
-        label={style.words.t('strip.title')}
-        layout={(width) => stripScene(model, { ...style, width })}
-        onSelect={onSelect}
-      />
+    <SceneView
+      label={style.words.t('strip.title')}
+      layout={(width) => stripScene(model, { ...style, width })}
+      onSelect={onSelect}
+    />
   )
 }

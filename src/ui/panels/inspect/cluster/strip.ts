@@ -36,7 +36,10 @@ function agentRow(model: ClusterModel, style: Style, agent: AgentView, y: number
 }
 
 function column(model: ClusterModel, style: Style, agents: readonly AgentView[], left: number): Scene {
-  const { height, boxes, labels } = stack(agents.map((agent) => (y: number) => agentRow(model, style, agent, y)), 4)
+  const { height, boxes, labels } = stack(
+    agents.map((agent) => (y: number) => agentRow(model, style, agent, y)),
+    4,
+  )
   const moved = <T extends { readonly x: number }>(item: T): T => ({ ...item, x: item.x + left })
   return { height, boxes: boxes.map(moved), labels: labels.map(moved) }
 }
