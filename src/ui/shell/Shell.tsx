@@ -75,25 +75,56 @@ function SheetPlace({ isPhone }: { readonly isPhone: boolean }): ReactNode {
   return <OrEditor>{isHidden ? null : <Sheet />}</OrEditor>
 }
 
+interface CentreProps {
+  /** Id of the branch that is compared with the current one. */
+  readonly compared: string | null
+  readonly hasStrip: boolean
+  /** Without the columns, a chart or the transcript takes the place of the diagram. */
+  readonly hasColumns: boolean
+}
+
+function Centre({ compared, hasStrip, hasColumns }: CentreProps): ReactNode {
+  const placed = useOpenPanels((s) => s.menu !== null)
+  const shownIn = useStore(live, (state) => state.shownIn)
+  const isShownLive = useSession((session) => shownIn !== null && isLive(session))
+  const tab = useBeside((state) => state.tab)
+  const { t } = useWords()
+  const presenting = useOpenPanels((s) => s.presenting)
+  const coveringTab = hasColumns || presenting || compared !== null ? null : tab
+  return (
+    <main className={styles.main} aria-label={t('diagram.title')}>
+      {hasStrip ? (
+        <div className={styles.strip}>
+          <AfterDiagram>
+            <ClusterStrip />
+          </AfterDiagram>
+        </div>
+      ) : null}
+      <div className={styles.view} data-covered-view={coveringTab !== null || undefined}>
+        <ErrorBoundary>
+          {compared === null ? <Stage key={presenting ? 'presented' : 'seen'} /> : <Compare other={compared} />}
+        </ErrorBoundary>
+        {coveringTab ? <BesidePanel tab={coveringTab} /> : null}
+        <Notices />
+      </div>
+      {isShownLive ? <LiveBar /> : null}
+      {placed ? <PlaceMenu /> : null}
+    </main>
+  )
+}
+
 export function Shell(): ReactNode {
   const screenSize = useScreenSize()
   const embed = useSession((session) => session.embed)
-  const placed = useOpenPanels((s) => s.menu !== null)
   const presenting = useOpenPanels((s) => s.presenting)
   const empty = useSession((session) => session.order.length === 0)
   const wanted = useStore(comparing, (state) => state.with)
   const compared = useSession((session) => comparedBranch(session, wanted))
-  const shownIn = useStore(live, (state) => state.shownIn)
-  const isShownLive = useSession((session) => shownIn !== null && isLive(session))
-  const tab = useBeside((state) => state.tab)
   const isSingleRun = compared === null
   // A comparison brings its own words.
   const hasWords = useOpenPanels(({ lesson }) => lesson !== null || isSingleRun) && !presenting
   const hasColumns = screenSize === 'desktop' && !embed && !presenting
   const hasSheet = screenSize !== 'desktop' && !embed && !presenting && isSingleRun
-  const hasStrip = screenSize !== 'desktop' && !presenting && isSingleRun
-  const coveringTab = hasColumns || presenting || !isSingleRun ? null : tab
-  const { t } = useWords()
   if (empty) return <Opening />
   return (
     <>
@@ -110,24 +141,11 @@ export function Shell(): ReactNode {
             <LeftColumn />
           </OrEditor>
         ) : null}
-        <main className={styles.main} aria-label={t('diagram.title')}>
-          {hasStrip ? (
-            <div className={styles.strip}>
-              <AfterDiagram>
-                <ClusterStrip />
-              </AfterDiagram>
-            </div>
-          ) : null}
-          <div className={styles.view} data-covered-view={coveringTab !== null || undefined}>
-            <ErrorBoundary>
-              {compared === null ? <Stage key={presenting ? 'presented' : 'seen'} /> : <Compare other={compared} />}
-            </ErrorBoundary>
-            {coveringTab ? <BesidePanel tab={coveringTab} /> : null}
-            <Notices />
-          </div>
-          {isShownLive ? <LiveBar /> : null}
-          {placed ? <PlaceMenu /> : null}
-        </main>
+        <Centre
+          compared={compared}
+          hasStrip={screenSize !== 'desktop' && !presenting && isSingleRun}
+          hasColumns={hasColumns}
+        />
         {hasWords && !hasColumns ? <WordsBox /> : null}
         <AfterDiagram>
           {hasColumns && isSingleRun ? <RightColumn /> : null}

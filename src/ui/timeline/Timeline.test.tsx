@@ -62,6 +62,7 @@ describe('the timeline', () => {
       app.intents.branchHere('copy')
       work()
       compareWith(first)
+      timelineView.setState({ heightPx: 140 })
     })
     await waitFor(() => expect(tracks('workload')).toEqual(['/shop', '/cache', '/shop', '/cache']))
     expect(drawn()).toMatch(/copy.*main/)
