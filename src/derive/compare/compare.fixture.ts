@@ -1,81 +1,33 @@
-/** Small clusters that run twice, with and without an edit, and the steps of their comparison at once. */
-import { atOnce } from '#base/steps.ts'
+/** Small clusters that run twice, with and without an edit. */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
-import type { Scenario } from '#model/scenario/types.ts'
-import type { TraceStore } from '#model/trace/store.ts'
 import { simulate } from '#sim/simulate.ts'
-import type { DiagramModel } from '../diagram/model.ts'
-import { aligning } from './alignment.ts'
-import { shownDifferencesInSteps } from './differences.ts'
-import { commonRowsInSteps } from './rows.ts'
-import { layingOut, type SharedModel } from './sharedAxis.ts'
+import type { TraceMoment } from '../trace/moment.ts'
 
-export interface Ran {
-  readonly document: ScenarioDocument
-  readonly scenario: Scenario
-  readonly trace: TraceStore
-}
-
-export function ran(document: unknown): Ran {
-  const parsed = parseScenario(document)
-  if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
-  return { document: document as ScenarioDocument, scenario: parsed.value, trace: simulate(parsed.value).trace }
-}
-
-const SUBMIT = {
-  atMs: 3000,
+export const submit = (atMs: number, app: object): object => ({
+  atMs,
   do: 'submitApp',
   framework: 'marathon',
-  app: { id: '/web', cmd: 'sleep 600', cpus: 1, mem: 64 },
-}
+  app: { cmd: 'sleep 600', cpus: 1, mem: 64, ...app },
+})
 
-const KNOWN = new Map<string, Ran>()
+export const agents = (...cpus: number[]): object[] =>
+  cpus.map((count, k) => ({ id: `agent-${k + 1}`, resources: `cpus:${count};mem:4096;ports:[31000-31005]` }))
 
-/**
- * Marathon on two agents with an app of one instance, plus `actions`. Memoized: equal arguments return the same
- * object.
- */
-export function marathonRun(actions: readonly object[] = [], more: object = {}): Ran {
-  const key = JSON.stringify([actions, more])
-  const known = KNOWN.get(key) ?? madeRun(actions, more)
-  KNOWN.set(key, known)
-  return known
-}
-
-function madeRun(actions: readonly object[], more: object): Ran {
-  return ran({
+/** The end of a run of Marathon on one agent, with an app of one instance and `actions`. */
+export function marathonRun(actions: readonly object[] = [], more: object = {}): TraceMoment & { document: ScenarioDocument } {
+  const document = {
     version: 1,
-    agents: ['a', 'b'].map((id) => ({ id, resources: 'cpus:4;mem:4096;ports:[31000-31005]' })),
+    agents: agents(4),
     frameworks: [{ id: 'marathon', kind: 'marathon' }],
-    actions: [SUBMIT, ...actions],
+    actions: [submit(3000, { id: '/web' }), ...actions],
     untilMs: 40_000,
     ...more,
-  })
+  } as ScenarioDocument
+  const parsed = parseScenario(document)
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
+  const { trace } = simulate(parsed.value)
+  return { document, scenario: parsed.value, trace, ordinal: trace.count - 1, at: 40_000 }
 }
 
-export function aligned(left: TraceStore, right: TraceStore, span: Span = { untilMs: Infinity }): Alignment {
-  return atOnce(aligning(left, right, span))
-}
-
-/** Number of records in [from, to) with this verdict. */
-export function countVerdict(side: Side, from: number, to: number, verdict: number): number {
-  return side.verdict.subarray(Math.max(0, from), Math.min(to, side.count)).filter((one) => one === verdict).length
-}
-
-export function shownDifferences(alignment: Alignment, left: DiagramModel, right: DiagramModel): Differences {
-  return atOnce(shownDifferencesInSteps(alignment, left, right))
-}
-
-export function commonRows(
-  alignment: Alignment,
-  left: DiagramModel,
-  right: DiagramModel,
-  open: readonly number[],
-): Rows {
-  return atOnce(commonRowsInSteps(alignment, left, right, open))
-}
-
-export function layOut(left: SharedModel, right: SharedModel, rows: Rows): void {
-  atOnce(layingOut(left, right, rows))()
-}
+export const LOSE_UPDATE = { atMs: 2000, do: 'loseNext', from: 'agent-1', to: 'master', name: 'StatusUpdateMessage' }

@@ -1,148 +1,122 @@
-/** Differences of two aligned runs, ordered by time: one entry for each message. */
-import type { Steps } from '#base/steps.ts'
-import { RECORD } from '#model/trace/records.ts'
-import type { DiagramModel } from '../diagram/model.ts'
-import type { TraceStore } from '#model/trace/store.ts'
-import { CHANGED, MOVED, ONLY, SAME, type Alignment, type Side } from './alignment.ts'
-import { sayTheSame } from './content.ts'
+/**
+ * The rows that differ between two runs, chapter by chapter. Rows are compared as the user sees them, so generated ids
+ * and the jitter of the network make no difference:
+ *
+ *     A                          B
+ *     11.006  ACCEPT             11.006  ACCEPT
+ *     15.008  RunTaskMessage     11.008  RunTaskMessage     moved
+ *     15.037  TASK_STARTING      11.039  TASK_STARTING      the same: as late as the row before it
+ *     15.040  update: lost       11.041  update             changed
+ *     25.037  retry                                         only in A
+ */
+import type { DiagramModel, DiagramRow } from '../diagram/types.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import { type Both, both, type ChapterPair, isSameOutcome } from './chapters.ts'
 
-/** `left`, `right`: only that run has the record. */
-export type DifferenceKind = 'left' | 'right' | 'moved' | 'changed'
+/** A run up to the end of the comparison, in the user's view. */
+export interface ComparedRun extends TraceMoment {
+  readonly diagram: DiagramModel
+}
 
-export interface Difference {
-  readonly kind: DifferenceKind
-  /** Ordinal of the `sent` record, or of a record that is not a message; -1 if that run has none. */
-  readonly left: number
-  readonly right: number
-  /** Virtual ms of the first difference; for a message that both runs sent equally, its earlier arrival or loss. */
-  readonly at: number
-  /** Number of equal records since the previous difference, at every depth. */
-  readonly equalBefore: number
+export interface ComparedRow {
+  /** The label with its remark. */
+  readonly text: string
+  /** A record by which the diagram finds the row. */
+  readonly record: number
+  /** The record at which the row is complete, and its virtual time. */
+  readonly stop: number
+  readonly atMs: number
+  /** Equal for rows that look the same. */
+  readonly key: string
+}
+
+/** A side is null if only the other run has the row. */
+export interface Difference extends Both<ComparedRow | null> {
+  readonly pair: ChapterPair
+  /** Whether the rows differ in their time alone. */
+  readonly isMoved: boolean
+  /** The earlier of the rows' times. */
+  readonly atMs: number
 }
 
 export interface Differences {
+  /** Sorted by time. */
   readonly list: readonly Difference[]
-  /** Number of equal records after the last difference. */
-  readonly equalAfter: number
-  readonly counts: Readonly<Record<DifferenceKind, number>>
-  /** Number of differing records of both runs that this view does not show. */
-  readonly hidden: number
+  /** False if the runs have more rows than are compared. */
+  readonly isComplete: boolean
 }
 
-/** Number of records processed per step. */
-const STEP_SIZE = 8000
+/** Limits of the compared rows on each side, which keep a large run from blocking the page. */
+const MAX_ROWS = { chapter: 2000, run: 10_000 }
+/** Number of differing rows after which the search for the next equal pair gives up. */
+const MAX_SKIPPED = 40
+/** A row is moved if it has gained or lost so much time since the last equal row. */
+const MOVED_MS = 250
 
-/** The differences that the two diagrams show. Cost: O(records). */
-export function* shownDifferencesInSteps(
-  alignment: Alignment,
-  one: DiagramModel,
-  two: DiagramModel,
-): Steps<Differences> {
-  const { left, right } = alignment
-  const shows = ({ marks }: DiagramModel, ordinal: number): boolean => ordinal >= 0 && marks.markOf(ordinal) >= 0
-  const ours = yield* changedHeads(left, (l) => entryOf(alignment, l))
-  const theirs = yield* changedHeads(right, (r) =>
-    (right.mate[r] as number) >= 0 ? null : { kind: 'right', left: -1, right: r, at: right.trace.at[r] as number },
-  )
-  const entries = yield* mergedInTime(ours, theirs)
-  const sums = yield* samesBefore(left)
+/** The short uuid of a task, and the number of an offer. */
+const GENERATED = /(?<=\.)[0-9a-f]{4,}\b|\bO\d+\b/g
+
+function comparedRow({ trace, ordinal }: ComparedRun, row: DiagramRow): ComparedRow[] {
+  const [record] = row.records
+  if (record === undefined || row.shape === 'pause') return []
+  const stop = Math.min(row.stop, ordinal)
+  const text = row.remark ? `${row.label} (${row.remark})` : row.label
+  const hops = row.hops.map(({ from, to, fate }) => `${from}>${to}${fate === 'lost' ? ' lost' : ''}`)
+  const key = [text.replace(GENERATED, '#'), row.lane, ...hops].join(' ')
+  return [{ text, record, stop, atMs: trace.at[stop] as number, key }]
+}
+
+/** The fewest rows to skip on each side until the rows are equal again; null if no equal rows are near. */
+function skipsAt(rows: Both<readonly ComparedRow[]>, at: Both<number>): Both<number> | null {
+  for (let total = 0; total <= MAX_SKIPPED; total += 1)
+    for (let left = 0; left <= total; left += 1) {
+      const row = rows.left[at.left + left]
+      if (row && row.key === rows.right[at.right + total - left]?.key) return { left, right: total - left }
+    }
+  return null
+}
+
+function differencesIn(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): readonly Difference[] {
+  const found: Difference[] = []
+  const add = (left: ComparedRow | null, right: ComparedRow | null, isMoved: boolean): void =>
+    void found.push({ left, right, pair, isMoved, atMs: Math.min(left?.atMs ?? Infinity, right?.atMs ?? Infinity) })
+  let at = { left: 0, right: 0 }
+  let lagMs = 0
+  while (at.left < rows.left.length || at.right < rows.right.length) {
+    const skips = skipsAt(rows, at) ?? { left: 1, right: 1 }
+    const isEqual = skips.left + skips.right === 0
+    const taken = both((side) => rows[side].slice(at[side], at[side] + (isEqual ? 1 : skips[side])))
+    const [left, right] = [taken.left[0], taken.right[0]]
+    if (isEqual && left && right) {
+      if (Math.abs(left.atMs - right.atMs - lagMs) >= MOVED_MS) add(left, right, true)
+      lagMs = left.atMs - right.atMs
+    } else
+      for (let k = 0; k < Math.max(taken.left.length, taken.right.length); k += 1)
+        add(taken.left[k] ?? null, taken.right[k] ?? null, false)
+    at = { left: at.left + taken.left.length, right: at.right + taken.right.length }
+  }
+  return found
+}
+
+/** Chapters whose outcomes differ are compared first, so that they are within the limit. */
+export function differencesOf(runs: Both<ComparedRun>, pairs: readonly ChapterPair[]): Differences {
   const list: Difference[] = []
-  const counts = { left: 0, right: 0, moved: 0, changed: 0 }
-  let before = 0
-  for (const [n, entry] of entries.entries()) {
-    if (n % STEP_SIZE === STEP_SIZE - 1) yield
-    if (!shows(one, entry.left) && !shows(two, entry.right)) continue
-    const passed = Math.max(before, sums[placeOf(left, entry)] as number)
-    list.push({ ...entry, equalBefore: passed - before })
-    counts[entry.kind] += 1
-    before = passed
+  let budget = MAX_ROWS.run
+  let isComplete = true
+  for (const pair of pairs.toSorted((a, b) => Number(isSameOutcome(a)) - Number(isSameOutcome(b)))) {
+    if (budget <= 0) {
+      isComplete = false
+      break
+    }
+    const bodies = both((side) => pair[side] && runs[side].diagram.bodyAt(pair[side].id, runs[side].ordinal))
+    const count = Math.max(bodies.left?.count ?? 0, bodies.right?.count ?? 0)
+    const rows = both((side) => {
+      const first = bodies[side]?.slice(0, Math.min(bodies[side].count, MAX_ROWS.chapter)) ?? []
+      return first.flatMap((row) => comparedRow(runs[side], row))
+    })
+    isComplete &&= count <= MAX_ROWS.chapter
+    budget -= Math.min(count, MAX_ROWS.chapter) + 1
+    list.push(...differencesIn(pair, rows))
   }
-  const equalAfter = (sums[left.count] as number) - before
-  return { list, equalAfter, counts, hidden: entries.length - list.length }
-}
-
-type Entry = Omit<Difference, 'equalBefore'>
-
-function orderIn({ left, right }: Entry): number {
-  return left >= 0 ? left : right
-}
-
-function inTime(a: Entry, b: Entry): number {
-  return a.at - b.at || orderIn(a) - orderIn(b)
-}
-
-/** Merges both lists by time. Each is nearly sorted, so sorting them separately is fast. */
-function* mergedInTime(ours: Entry[], theirs: Entry[]): Steps<Entry[]> {
-  ours.sort(inTime)
-  yield
-  theirs.sort(inTime)
-  yield
-  const both: Entry[] = []
-  let k = 0
-  for (const entry of ours) {
-    while (k < theirs.length && inTime(theirs[k] as Entry, entry) < 0) both.push(theirs[k++] as Entry)
-    both.push(entry)
-    if (both.length % STEP_SIZE === 0) yield
-  }
-  while (k < theirs.length) both.push(theirs[k++] as Entry)
-  return both
-}
-
-/**
- * Entries for the differing records of a side, without deliveries and losses. Records of halts are skipped, because
- * the length of a run is not a difference.
- */
-function* changedHeads({ trace, verdict, count }: Side, entry: (i: number) => Entry | null): Steps<Entry[]> {
-  const heads: Entry[] = []
-  for (let i = 0; i < count; i += 1) {
-    if (i % STEP_SIZE === STEP_SIZE - 1) yield
-    const type = trace.type[i]
-    const isHead = type !== RECORD.delivered && type !== RECORD.lost && type !== RECORD.halted
-    const made = (verdict[i] as number) >= MOVED && isHead ? entry(i) : null
-    if (made) heads.push(made)
-  }
-  return heads
-}
-
-function entryOf({ left, right }: Alignment, l: number): Entry {
-  const r = left.mate[l] as number
-  const at = left.trace.at[l] as number
-  if (left.verdict[l] === ONLY || r < 0) return { kind: 'left', left: l, right: -1, at }
-  const kind = left.verdict[l] === CHANGED ? 'changed' : 'moved'
-  const first = Math.min(at, right.trace.at[r] as number)
-  return { kind, left: l, right: r, at: partsAtEnd({ left, right }, l, r) ?? first }
-}
-
-/** Time from which a message differs that both runs sent equally: the earlier of its two arrivals or losses. */
-function partsAtEnd({ left, right }: Pick<Alignment, 'left' | 'right'>, l: number, r: number): number | null {
-  const [one, two] = [left.trace, right.trace]
-  if (one.type[l] !== RECORD.sent || one.at[l] !== two.at[r] || !sayTheSame(one, l, two, r)) return null
-  const ends = [endOf(one, l), endOf(two, r)].filter((at) => at !== null)
-  return ends.length === 0 ? null : Math.min(...ends)
-}
-
-function endOf(trace: TraceStore, sent: number): number | null {
-  const fate = trace.fate[sent] as number
-  return fate < 0 ? null : (trace.at[fate] as number)
-}
-
-/** Position of an entry among the records of the left side. */
-function placeOf({ trace, count }: Side, { left, at }: Entry): number {
-  return left >= 0 ? left : Math.min(count, trace.ordinalAt(at - 1) + 1)
-}
-
-/** For every n, the number of equal records among the first n. */
-export function* samesBefore({ verdict, count }: Side): Steps<Int32Array> {
-  const sums = new Int32Array(count + 1)
-  for (let i = 0; i < count; i += 1) {
-    if (i % (4 * STEP_SIZE) === 0) yield
-    sums[i + 1] = (sums[i] as number) + (verdict[i] === SAME ? 1 : 0)
-  }
-  return sums
-}
-
-/** The next difference (`by` 1) or the previous one (-1) from a moment; null if there is none. */
-export function nextDifference(list: readonly Difference[], now: number, by: 1 | -1): number | null {
-  const k = by === 1 ? list.findIndex(({ at }) => at > now) : list.findLastIndex(({ at }) => at < now)
-  return k < 0 ? null : k
+  return { list: list.sort((a, b) => a.atMs - b.atMs), isComplete }
 }

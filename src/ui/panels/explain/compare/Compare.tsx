@@ -1,57 +1,151 @@
-/** Comparison of two branches on a common clock: where and why they diverge, and all differences. */
+/** A comparison of two branches: what differs in the outcomes, and both runs side by side at one cursor. */
+import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
+import { type Both, type SideName, SIDES } from '#derive/compare/chapters.ts'
+import type { App } from '#store/app.ts'
+import { keepBeside } from '#store/compare/comparedRun.ts'
 import { compareWith, comparing } from '#store/compare/comparing.ts'
-import { type ReactNode, useEffect } from 'react'
-import { useSession } from '../../../widgets/context.ts'
+import { beside, openBeside } from '#store/session/lowerPanel.ts'
+import { type ReactNode, useEffect, useMemo, useState } from 'react'
+import { useStore } from 'zustand'
+import { Button, IconButton, useChord } from '../../../widgets/Button.tsx'
+import { AppContext, useApp, useSession, useWords } from '../../../widgets/context.ts'
+import { lazily } from '../../../widgets/lazily.tsx'
 import { useScreenSize } from '../../../widgets/media.ts'
-import { Tabs } from '../../../widgets/Tabs.tsx'
+import { Segmented } from '../../../widgets/Segmented.tsx'
+import { Cluster } from '../../inspect/cluster/Cluster.tsx'
+import { Inspector } from '../../inspect/inspector/Inspector.tsx'
 import styles from './compare.module.css'
-import { Details, useHasSelection } from './Details.tsx'
-import { DifferenceList } from './DifferenceList.tsx'
-import { Diagrams } from './Diagrams.tsx'
-import { Head } from './Head.tsx'
-import { type Paired, type Tab, useComparison } from './useComparison.ts'
+import { Side } from './Side.tsx'
+import { sideApp, workIn } from './sides.ts'
+import { DifferenceSteps, Outcomes, Totals } from './Summary.tsx'
+import { type Comparison, useComparison } from './useComparison.ts'
+import { type Navigation, useNavigation } from './useNavigation.ts'
 
-/** The cluster or the selection of either branch, and the differences. In a narrow window they are tabs, closed at first. */
-function Column(paired: Paired): ReactNode {
-  const { labels, sides, tab, setTab } = paired
-  const { say, words } = labels
-  const hasSelection = useHasSelection(sides)
-  const list = <DifferenceList {...paired} />
-  const details = <Details {...paired} hasSelection={hasSelection} />
-  if (useScreenSize() === 'desktop')
+const Machine = lazily(async () => (await import('../../inspect/machine/Machine.tsx')).Machine)
+
+interface Props {
+  readonly ids: Both<string>
+  readonly apps: Both<App>
+  readonly comparison: Comparison
+}
+
+/** The selection of either run, or its cluster, or else the outcomes. */
+function Column({ apps, comparison, navigation }: Props & { readonly navigation: Navigation }): ReactNode {
+  const { t } = useWords(COMPARE_TEXTS)
+  const [cluster, setCluster] = useState<SideName | null>(null)
+  const hasLeft = useSession(({ selection }) => selection !== null)
+  const hasRight = useStore(comparing, ({ selection }) => selection !== null)
+  const selected = hasLeft ? 'left' : hasRight ? 'right' : null
+  const side = selected ?? cluster
+  const back = (): void => {
+    if (selected) apps[selected].intents.select(null)
+    setCluster(null)
+  }
+  if (side !== null)
     return (
-      <div className={styles.column}>
-        <aside className={styles.inspector} aria-label={say('details')}>
-          {details}
-        </aside>
-        {list}
-      </div>
+      <aside className={styles.details} aria-label={t('details', { side: t(side) })}>
+        <header>
+          <Button variant="bare" onClick={back}>
+            ‹ {t('back')}
+          </Button>
+          <b>{t('details', { side: t(side) })}</b>
+        </header>
+        <AppContext value={apps[side]}>{selected ? <Inspector key={side} /> : <Cluster key={side} />}</AppContext>
+      </aside>
     )
-  const nameOf = (one: Tab) =>
-    one === 'details' ? words.t(hasSelection ? 'sheet.details' : 'sheet.cluster') : say(one)
   return (
-    <div className={styles.column} data-tab={tab}>
-      <Tabs
-        label={say('title')}
-        value={tab}
-        options={['diagrams', 'list', 'details']}
-        nameOf={nameOf}
-        onChange={setTab}
-      >
-        {{ diagrams: null, list, details }[tab]}
-      </Tabs>
+    <div className={styles.words}>
+      <Outcomes comparison={comparison} />
+      <DifferenceSteps {...{ comparison, navigation }} />
+      <Button onClick={() => compareWith(null)}>{t('close')}</Button>
+      <Totals comparison={comparison} />
+      <div className={styles.steps}>
+        {SIDES.map((one) => (
+          <Button key={one} variant="bare" onClick={() => setCluster(one)}>
+            {t('cluster', { side: t(one) })}
+          </Button>
+        ))}
+      </div>
     </div>
   )
 }
 
-function Compared({ current, other }: { readonly current: string; readonly other: string }): ReactNode {
-  const comparison = useComparison(current, other)
-  const { pair, labels } = comparison
+/** A phone shows one run at a time. A state chart takes the place of the other run, on a phone that of its own. */
+function Runs(props: Props): ReactNode {
+  const { ids, apps, comparison } = props
+  const { t } = useWords(COMPARE_TEXTS)
+  const navigation = useNavigation(comparison)
+  const active = useStore(comparing, ({ side }) => side)
+  const hasChart = useStore(beside, ({ tab }) => tab === 'machine')
+  const isPhone = useScreenSize() === 'phone'
+  const chord = useChord('compare')
+  const chart = (
+    <section key="chart" className={styles.side} aria-label={t('chart', { side: t(active) })}>
+      <header>
+        <span>{t('chart', { side: t(active) })}</span>
+        <IconButton icon="cross" label={t('closeChart')} onClick={() => openBeside(null)} />
+      </header>
+      <div>
+        <Machine />
+      </div>
+    </section>
+  )
+  const runOf = (side: SideName): ReactNode => (
+    <Side {...{ side, ids, comparison, navigation }}>
+      {isPhone ? (
+        <Segmented label={t('side')} value={active} options={SIDES} nameOf={(one) => t(one)} onChange={(one) => comparing.setState({ side: one })} />
+      ) : null}
+      {side === 'right' ? (
+        <Button variant="bare" aria-label={t('swap')} data-tip={t('swap')} onClick={() => workIn(apps.left, ids.right)}>
+          ⇄
+        </Button>
+      ) : null}
+      {side === 'right' || isPhone ? <IconButton icon="cross" label={t('stop')} chord={chord} onClick={() => compareWith(null)} /> : null}
+    </Side>
+  )
   return (
-    <section className={styles.compare} aria-label={labels.say('title')}>
-      <Head {...comparison} />
-      <Diagrams {...comparison} />
-      {pair ? <Column {...comparison} pair={pair} /> : null}
+    <>
+      <Column {...props} navigation={navigation} />
+      {(isPhone ? [active] : SIDES).map((side) => {
+        const isChart = hasChart && (isPhone || side !== active)
+        return (
+          // A phone keeps one frame for both runs, so that the switch between them keeps the focus.
+          <AppContext key={isPhone ? 'phone' : side} value={apps[isChart ? active : side]}>
+            {isChart ? chart : runOf(side)}
+          </AppContext>
+        )
+      })}
+    </>
+  )
+}
+
+/** Keeps the other branch simulated, and lets commands for the selection act on the run that has one. */
+function useApps(other: string): Both<App> {
+  const left = useApp()
+  const apps = useMemo(() => ({ left, right: sideApp(left, other) }), [left, other])
+  useEffect(() => {
+    comparing.setState({ acting: () => (comparing.getState().selection ? apps.right : left) })
+    const stopSimulating = keepBeside(left, other)
+    const stopSelecting = left.store.subscribe((now, before) => {
+      if (now.selection && now.selection !== before.selection) comparing.setState({ selection: null })
+    })
+    return () => {
+      stopSimulating()
+      stopSelecting()
+      comparing.setState({ acting: null })
+    }
+  }, [left, other, apps])
+  return apps
+}
+
+function Compared({ left, right }: Both<string>): ReactNode {
+  const { t } = useWords(COMPARE_TEXTS)
+  const ids = useMemo(() => ({ left, right }), [left, right])
+  const apps = useApps(right)
+  const comparison = useComparison(ids)
+  return (
+    <section className={styles.compare} aria-label={t('title')} aria-busy={comparison === null}>
+      {comparison ? <Runs {...{ ids, apps, comparison }} /> : <output className={styles.working}>{t('working')}</output>}
     </section>
   )
 }
@@ -59,10 +153,9 @@ function Compared({ current, other }: { readonly current: string; readonly other
 /** `other`: id of the branch that is compared with the current one. */
 export function Compare({ other }: { readonly other: string }): ReactNode {
   const current = useSession((session) => session.current)
-  const isThere = useSession((session) => session.branches[other] !== undefined)
-  const isSame = current === other
+  const isValid = useSession((session) => session.branches[other] !== undefined) && current !== other
   useEffect(() => {
-    if ((!isThere || isSame) && comparing.getState().with === other) compareWith(null)
-  }, [isThere, isSame, other])
-  return isThere && !isSame ? <Compared key={`${current} ${other}`} current={current} other={other} /> : null
+    if (!isValid && comparing.getState().with === other) compareWith(null)
+  }, [isValid, other])
+  return isValid ? <Compared key={`${current} ${other}`} left={current} right={other} /> : null
 }

@@ -1,75 +1,129 @@
-/** The state of an open comparison, which all its parts get as their props. */
-import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
+/** The data of an open comparison: both runs up to a common end, their outcomes, chapters and differing rows. */
+import { anyChapter, type Both, both, type ChapterPair, isSameOutcome, pairChapters } from '#derive/compare/chapters.ts'
+import { type ComparedRun, type Differences, differencesOf } from '#derive/compare/differences.ts'
+import { type Edits, editsBetween } from '#derive/compare/edits.ts'
+import { type Outcomes, outcomesOf } from '#derive/compare/outcomes.ts'
+import { diagramOf } from '#derive/diagram/diagram.ts'
+import type { ViewOptions } from '#derive/view.ts'
 import type { App } from '#store/app.ts'
-import { keepBeside } from '#store/compare/comparedRun.ts'
 import { comparing } from '#store/compare/comparing.ts'
-import { useEffect, useLayoutEffect, useMemo, useState } from 'react'
-import { useBranchName } from '../../../shell/BranchMenu.tsx'
-import { useApp, useWords } from '../../../widgets/context.ts'
-import type { Labels } from './differenceText.ts'
-import type { Laid } from './pairing.ts'
-import { activeSide, focusLeft, makeSides, sideApp, type SidesStore } from './sides.ts'
-import { useDifferences } from './useDifferences.ts'
-import { type Pair, usePair } from './usePair.ts'
+import type { Branch, Session } from '#store/session/session.ts'
+import { useEffect, useMemo, useState } from 'react'
+import { useApp, useSession, useSessionShallow, useWords } from '../../../widgets/context.ts'
 
-export type Tab = 'diagrams' | 'list' | 'details'
+export interface Comparison {
+  readonly runs: Both<ComparedRun>
+  /** Virtual ms up to which the runs are compared. */
+  readonly untilMs: number
+  readonly view: ViewOptions
+  readonly edits: Edits
+  readonly outcomes: Outcomes
+  readonly pairs: readonly ChapterPair[]
+  /** The chapter with the most important difference; null if the runs have no chapters. */
+  readonly lead: ChapterPair | null
+  readonly differences: Differences
+}
 
-/** Keeps the other branch simulated as far as this one, and makes playback use the common layout. */
-function useTogether(other: string, pair: Pair | null): void {
+/** Time after the last differing action at which the outcomes are read: a little less than the worker is ahead. */
+const SETTLE_MS = 55_000
+/** A run that has not advanced for this long, in real time, is compared as far as it is. */
+const STALLED_MS = 1500
+
+const branchesOf = ({ branches }: Session, ids: Both<string>): Both<Branch> => both((side) => branches[ids[side]] as Branch)
+
+const endOf = ({ halted, trace, aheadMs }: Branch): number => (halted ? (trace.at[trace.count - 1] ?? 0) : aheadMs)
+
+/** Time of the last action that only one run has; if they differ from the start, of the last one before the cursor. */
+function lastEditMs({ left, right }: Both<Branch>, cursorMs: number): number {
+  const edits = editsBetween(left.document, right.document)
+  const past = edits.keys.length > 0 ? (left.document.actions ?? []).filter(({ atMs = 0 }) => atMs <= cursorMs) : []
+  return [...edits.left, ...edits.right, ...past].reduce((last, { atMs = 0 }) => Math.max(last, atMs), 0)
+}
+
+/** Moves the cursor forward to a time, or to the end of the current run. */
+function advance({ store, intents }: App, branch: Branch, ms: number): void {
+  const at = Math.min(ms, endOf(branch))
+  if (at > store.getState().cursor.at) intents.seek({ ordinal: branch.trace.ordinalAt(at), at })
+}
+
+/**
+ * The end of the comparison: when the last differing action has had time to act, or the furthest place at which the
+ * cursor has rested. It never moves back, so the outcomes stay while the user steps through the differences. Null until
+ * both runs are simulated that far.
+ */
+function useUntilMs(ids: Both<string>): number | null {
   const app = useApp()
-  const { playback } = app
-  useEffect(() => keepBeside(app, other), [app, other])
-  const models = pair?.models
+  const epochs = useSession(({ branches }) => `${branches[ids.left]?.epoch} ${branches[ids.right]?.epoch}`)
+  const [end, setEnd] = useState<{ readonly epochs: string; readonly ms: number } | null>(null)
   useEffect(() => {
-    playback.share(models?.left ?? null)
-    comparing.setState({ models: models ? [models.left, models.right] : [] })
+    const first = app.store.getState()
+    const editMs = lastEditMs(branchesOf(first, ids), first.cursor.at)
+    let untilMs = -1
+    let stalled: ReturnType<typeof setTimeout> | undefined
+    const check = (isStalled = false): void => {
+      const session = app.store.getState()
+      if (session.current !== ids.left || !session.branches[ids.right] || (session.playing && untilMs >= 0)) return
+      const { left, right } = branchesOf(session, ids)
+      const wantedMs = Math.max(editMs + SETTLE_MS, session.cursor.at)
+      const reachedMs = Math.min(wantedMs, ...[left, right].map(({ halted, aheadMs }) => (halted ? Infinity : aheadMs)))
+      const ms = Math.min(reachedMs, Math.max(endOf(left), endOf(right)))
+      clearTimeout(stalled)
+      if (ms <= untilMs || left.trace.count === 0 || right.trace.count === 0) return
+      if (reachedMs < wantedMs && !isStalled) {
+        stalled = setTimeout(() => check(true), STALLED_MS)
+        return
+      }
+      untilMs = ms
+      setEnd({ epochs, ms })
+      if (!comparing.getState().seeksOutcome) return
+      comparing.setState({ seeksOutcome: false })
+      advance(app, left, ms)
+    }
+    const stop = app.store.subscribe(() => check())
+    check()
     return () => {
-      playback.share(null)
-      comparing.setState({ models: [] })
+      stop()
+      clearTimeout(stalled)
     }
-  }, [playback, models])
+  }, [app, ids, epochs])
+  return end?.epochs === epochs ? end.ms : null
 }
 
-/** Translations of the comparison, and the names of both branches. */
-function useLabels(current: string, other: string): Labels {
+function leadOf(pairs: readonly ChapterPair[], { workloads }: Outcomes): ChapterPair | null {
+  const differing = pairs.filter((pair) => !isSameOutcome(pair))
+  const workload = workloads.find(({ aspect }) => aspect !== null)?.workload
+  const own = differing.filter((pair) => anyChapter(pair).subject === (workload?.id || workload?.framework))
+  return own[0] ?? differing[0] ?? pairs.at(-1) ?? null
+}
+
+/** Null while the runs are being simulated. */
+export function useComparison(ids: Both<string>): Comparison | null {
   const words = useWords()
-  const say = useWords(COMPARE_TEXTS).t
-  const nameOf = useBranchName()
-  const [left, right] = [nameOf(current), nameOf(other)]
-  return useMemo<Labels>(() => ({ words, say, names: { left, right } }), [words, say, left, right])
+  const untilMs = useUntilMs(ids)
+  const chosenView = useSession((session) => session.view)
+  const [left, right] = [useRun(ids.left, untilMs), useRun(ids.right, untilMs)]
+  return useMemo(() => {
+    if (untilMs === null) return null
+    // An instance has no counterpart in the other run, so the comparison follows an app or everything.
+    const follow = chosenView.follow?.kind === 'app' ? chosenView.follow : ({ kind: 'all' } as const)
+    const view = { ...chosenView, follow }
+    const runs = both((side) => {
+      const run = { left, right }[side]
+      return { ...run, diagram: diagramOf(run.trace, run.scenario, view, words) }
+    })
+    const outcomes = outcomesOf(runs)
+    const pairs = pairChapters(both((side) => runs[side].diagram.chaptersAt(runs[side].ordinal)))
+    const [edits, differences] = [editsBetween(left.document, right.document), differencesOf(runs, pairs)]
+    return { runs, untilMs, view, edits, outcomes, pairs, lead: leadOf(pairs, outcomes), differences }
+  }, [left, right, untilMs, chosenView, words])
 }
 
-/** The selections on both sides, and the `App` of the other branch. Commands and Esc act on the focused side. */
-function useSides(laid: Laid | null, other: string): { sides: SidesStore; beside: App } {
-  const app = useApp()
-  const [sides] = useState(makeSides)
-  const beside = useMemo(() => sideApp(app, other, sides), [app, other, sides])
-  useLayoutEffect(() => sides.setState({ laid }), [sides, laid])
-  useEffect(() => {
-    const isRight = (): boolean => activeSide(sides.getState(), app.store.getState()) === 'right'
-    const unselect = (): boolean => {
-      const was = isRight() && sides.getState().right !== null
-      focusLeft(sides)
-      return was
-    }
-    comparing.setState({ acting: () => (isRight() ? beside : app), unselect })
-    return () => comparing.setState({ acting: null, unselect: null })
-  }, [app, beside, sides])
-  return { sides, beside }
+/** A branch up to a time. The same object while later records arrive. */
+function useRun(id: string, untilMs: number | null) {
+  return useSessionShallow(({ branches }) => {
+    const branch = branches[id] as Branch
+    const { trace, scenario, document } = branch
+    const at = Math.min(untilMs ?? 0, endOf(branch))
+    return { trace, scenario, document, cuts: trace.cuts, ordinal: trace.ordinalAt(at), at }
+  })
 }
-
-export function useComparison(current: string, other: string) {
-  const labels = useLabels(current, other)
-  const [open, setOpen] = useState<readonly number[]>([])
-  const [tab, setTab] = useState<Tab>('diagrams')
-  const { pair, part } = usePair(current, other, open)
-  const { sides, beside } = useSides(pair?.laid ?? null, other)
-  const navigation = useDifferences(pair, sides)
-  useTogether(other, pair)
-  return { current, other, labels, pair, part, sides, beside, navigation, setOpen, tab, setTab }
-}
-
-export type Comparison = ReturnType<typeof useComparison>
-
-/** A comparison whose first pairing is done. */
-export type Paired = Comparison & { readonly pair: Pair }

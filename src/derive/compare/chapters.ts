@@ -1,0 +1,49 @@
+/** Pairs the chapters of two runs, so that the same chapter can be open in both. */
+import { pushTo } from '#base/collections.ts'
+import type { Chapter } from '../overview/chapter.ts'
+
+/** `left` is the current branch (A), `right` the compared one (B). */
+export type SideName = 'left' | 'right'
+export type Both<T> = Readonly<Record<SideName, T>>
+
+export const SIDES: readonly SideName[] = ['left', 'right']
+
+export function both<T>(make: (side: SideName) => T): Both<T> {
+  return { left: make('left'), right: make('right') }
+}
+
+/** A side is null if its run has no such chapter. */
+export type ChapterPair = Both<Chapter | null>
+
+export function anyChapter({ left, right }: ChapterPair): Chapter {
+  return (left ?? right) as Chapter
+}
+
+export function isSameOutcome({ left, right }: ChapterPair): boolean {
+  return left?.title === right?.title && left?.remark === right?.remark && left?.outcome === right?.outcome
+}
+
+/**
+ * Chapters are a pair if they have the same kind and subject: first those that begin at the same time, then the others
+ * in their order. The result is sorted by time.
+ */
+export function pairChapters({ left, right }: Both<readonly Chapter[]>): readonly ChapterPair[] {
+  const partners = new Map<Chapter, Chapter>()
+  const unpaired = new Set(right)
+  const subjectKey = ({ kind, subject }: Chapter): string => `${kind} ${subject}`
+  for (const keyOf of [(chapter: Chapter) => `${subjectKey(chapter)} ${chapter.fromMs}`, subjectKey]) {
+    const candidates = new Map<string, Chapter[]>()
+    for (const chapter of unpaired) pushTo(candidates, keyOf(chapter), chapter)
+    for (const chapter of left) {
+      const partner = partners.has(chapter) ? undefined : candidates.get(keyOf(chapter))?.shift()
+      if (!partner) continue
+      partners.set(chapter, partner)
+      unpaired.delete(partner)
+    }
+  }
+  const pairs: ChapterPair[] = [
+    ...left.map((chapter) => ({ left: chapter, right: partners.get(chapter) ?? null })),
+    ...[...unpaired].map((chapter) => ({ left: null, right: chapter })),
+  ]
+  return pairs.sort((a, b) => anyChapter(a).fromMs - anyChapter(b).fromMs)
+}

@@ -1,0 +1,75 @@
+/** One of the two runs: its name and its diagram. The context is that of its branch. */
+import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
+import { type Both, isSameOutcome, type SideName } from '#derive/compare/chapters.ts'
+import type { Chapter } from '#derive/overview/chapter.ts'
+import { compareWith, comparing } from '#store/compare/comparing.ts'
+import { openMachine } from '#store/session/machineChoice.ts'
+import { type ReactNode, useMemo } from 'react'
+import { Diagram } from '../../../diagram/Diagram.tsx'
+import { useBranchName } from '../../../shell/BranchMenu.tsx'
+import { useApp, useSession, useSessionShallow, useWords } from '../../../widgets/context.ts'
+import { SelectField } from '../../../widgets/Field.tsx'
+import { usePast } from '../../../widgets/moment.ts'
+import styles from './compare.module.css'
+import type { Comparison } from './useComparison.ts'
+import type { Navigation } from './useNavigation.ts'
+
+interface SideProps {
+  readonly side: SideName
+  readonly ids: Both<string>
+  readonly comparison: Comparison
+  readonly navigation: Navigation
+  /** Buttons at the end of its head. */
+  readonly children: ReactNode
+}
+
+function BranchPicker({ ids }: Pick<SideProps, 'ids'>): ReactNode {
+  const { t } = useWords(COMPARE_TEXTS)
+  const nameOf = useBranchName()
+  const options = useSessionShallow(({ order }) => order.filter((id) => id !== ids.left))
+  return <SelectField label={t('with')} hidesLabel value={ids.right} {...{ options, nameOf }} onChange={compareWith} />
+}
+
+export function Side({ side, ids, comparison, navigation, children }: SideProps): ReactNode {
+  const { intents, panels } = useApp()
+  const { t } = useWords(COMPARE_TEXTS)
+  const name = useBranchName()(ids[side])
+  const { runs, pairs, view } = comparison
+  const { trace, scenario } = runs[side]
+  const ordinal = useSession(({ cursor }) => cursor.ordinal)
+  usePast(ordinal)
+  const selection = useSession((session) => (session.selection?.kind === 'record' ? session.selection.ordinal : null))
+  const pairById = useMemo(() => new Map(pairs.map((pair) => [pair[side]?.id, pair])), [pairs, side])
+  const record = navigation.marked?.[side]?.record
+  const marked = useMemo(() => (record === undefined ? [] : [record]), [record])
+  const remarkOf = ({ id }: Chapter): string | undefined => {
+    const pair = pairById.get(id)
+    return pair && pair !== navigation.open && isSameOutcome(pair) ? t('sameInBoth') : undefined
+  }
+  const activate = (): void => comparing.setState({ side })
+  return (
+    <section className={styles.side} aria-label={t('name', { side: t(side), name })} onPointerDownCapture={activate} onFocusCapture={activate}>
+      <header>
+        <b>{t(side)}</b>
+        {side === 'left' ? <span>{name}</span> : <BranchPicker ids={ids} />}
+        {children}
+      </header>
+      <div>
+        <Diagram
+          {...{ trace, scenario, view, selection, marked, remarkOf }}
+          ordinal={Math.min(ordinal, trace.count - 1)}
+          alongside={runs[side === 'left' ? 'right' : 'left']}
+          chapter={navigation.open?.[side]?.id ?? null}
+          onOpenChapter={({ id }) => {
+            const pair = pairById.get(id)
+            if (pair) navigation.openChapter(pair)
+          }}
+          onSelect={(chosen) => intents.select(chosen === null ? null : { kind: 'record', ordinal: chosen })}
+          onState={({ machine, ordinal: transition }) => openMachine(machine, transition)}
+          onView={intents.setView}
+          onMenu={(menu) => panels.setState({ menu })}
+        />
+      </div>
+    </section>
+  )
+}

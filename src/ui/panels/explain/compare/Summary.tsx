@@ -1,0 +1,84 @@
+/** The words of a comparison: the outcomes, the edit that led to them, the marked difference, and every app. */
+import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
+import { both } from '#derive/compare/chapters.ts'
+import type { WorkloadComparison } from '#derive/compare/outcomes.ts'
+import { ownerOf } from '#derive/history/steps.ts'
+import { type ReactNode, useMemo } from 'react'
+import { Button, IconButton, useChord } from '../../../widgets/Button.tsx'
+import { useWords } from '../../../widgets/context.ts'
+import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
+import styles from './compare.module.css'
+import { differenceText, editText, summaryOf, workloadName } from './sentences.ts'
+import type { Comparison } from './useComparison.ts'
+import type { Navigation } from './useNavigation.ts'
+
+const MAX_APPS = 20
+
+export function Outcomes({ comparison: { runs, outcomes, edits } }: { readonly comparison: Comparison }): ReactNode {
+  const words = useWords(COMPARE_TEXTS)
+  const { headline, paragraphs } = useMemo(() => summaryOf(words, runs, outcomes), [words, runs, outcomes])
+  return (
+    <div className={styles.outcomes} data-caption>
+      <h2>{headline}</h2>
+      {paragraphs.map((text) => (
+        <p key={text}>{text}</p>
+      ))}
+      <p>{editText(words, edits)}</p>
+    </div>
+  )
+}
+
+export function DifferenceSteps(props: { readonly comparison: Comparison; readonly navigation: Navigation }): ReactNode {
+  const words = useWords(COMPARE_TEXTS)
+  const { t } = words
+  const { list, isComplete } = props.comparison.differences
+  const { marked, step, goTo } = props.navigation
+  const [next, previous] = [useChord('nextDifference'), useChord('previousDifference')]
+  const count = list.length
+  if (count === 0) return <p>{t(isComplete ? 'none' : 'noneSoFar')}</p>
+  return (
+    <section className={styles.steps} aria-label={t('differences')}>
+      <Button onClick={() => goTo(list[0])}>{t('goFirst')}</Button>
+      <IconButton icon="left" label={t('previous')} chord={previous} onClick={() => step(-1)} />
+      <IconButton icon="right" label={t('next')} chord={next} onClick={() => step(1)} />
+      <output>
+        {marked ? (
+          <>
+            <b>{t(isComplete ? 'place' : 'placeSoFar', { n: list.indexOf(marked) + 1, count })}</b>
+            {differenceText(words, marked)}
+          </>
+        ) : null}
+      </output>
+    </section>
+  )
+}
+
+function AppLine(comparison: WorkloadComparison): ReactNode {
+  const { t } = useWords(COMPARE_TEXTS)
+  const colorOf = useOwnerColor()
+  const { left, right } = both((side) => {
+    const counts = comparison[side]?.counts
+    return counts ? t('app.running', { running: counts.running, wanted: counts.wanted }) : t('app.absent')
+  })
+  return (
+    <li>
+      <i style={{ background: colorOf(ownerOf(comparison.workload)) }} />
+      <b>{workloadName(comparison.workload)}</b>
+      <small>{left === right ? t('app.both', { state: left }) : t('app.each', { left, right })}</small>
+    </li>
+  )
+}
+
+export function Totals({ comparison: { outcomes, runs, untilMs } }: { readonly comparison: Comparison }): ReactNode {
+  const { t, seconds, number } = useWords(COMPARE_TEXTS)
+  return (
+    <>
+      <ul className={styles.apps}>
+        {outcomes.workloads.slice(0, MAX_APPS).map((one) => (
+          <AppLine key={`${one.workload.framework} ${one.workload.id}`} {...one} />
+        ))}
+      </ul>
+      <small>{t('until', { s: seconds(untilMs), ...both((side) => number(runs[side].ordinal + 1)) })}</small>
+    </>
+  )
+}

@@ -1,0 +1,130 @@
+/** The comparison in words: the outcomes, the edit that separates the runs, and one differing row. */
+import type { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
+import type { FeatureWords } from '#content/locales/words.ts'
+import { type Both, type SideName, SIDES } from '#derive/compare/chapters.ts'
+import type { Difference } from '#derive/compare/differences.ts'
+import type { Edits } from '#derive/compare/edits.ts'
+import type { ComponentComparison, Outcomes, WorkloadComparison } from '#derive/compare/outcomes.ts'
+import type { Workload } from '#derive/history/types.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import type { Action } from '#model/scenario/document.ts'
+import type { ActionDraft } from '#store/session/possible.ts'
+import { actionLabel } from '../../../acting/actionLabel.ts'
+import { componentName, frameworkName } from '../../../widgets/names.ts'
+import { causeText } from '../../inspect/apps/causeText.ts'
+
+export type CompareWords = FeatureWords<typeof COMPARE_TEXTS.en>
+
+/** Number of differing workloads that get sentences, and of names in a list. */
+const MAX_TOLD = 3
+
+export function workloadName({ id, framework }: Workload): string {
+  return id === '' ? frameworkName(framework) : id
+}
+
+function headlineOf({ t, duration }: CompareWords, { workload, aspect, left, right }: WorkloadComparison): string {
+  const name = workloadName(workload)
+  const where = (isLeft: boolean) => ({ name, side: t(isLeft ? 'left' : 'right') })
+  if (!left || !right) return t('headline.presence', where(left !== null))
+  const [a, b] = [left.counts, right.counts]
+  if (aspect === 'running' && Math.min(a.running, b.running) === 0) return t('headline.only', where(a.running > 0))
+  if (aspect === 'running') return t('headline.running', where(a.running > b.running))
+  if (aspect === 'wanted') return t('headline.wanted', where(a.wanted > b.wanted))
+  if (aspect === 'unconfirmed') return t('headline.unconfirmed', where(a.unconfirmed > b.unconfirmed))
+  if (aspect === 'failures') return t('headline.failures', where(left.failures > right.failures))
+  if (aspect !== 'time') return t(aspect === 'version' ? 'headline.version' : 'headline.agents', { name })
+  const lagMs = (left.shortUntilMs ?? 0) - (right.shortUntilMs ?? 0)
+  return t('headline.time', { ...where(lagMs > 0), span: duration(Math.abs(lagMs)) })
+}
+
+/** "In B, /big has 0 of 2 instances running. It has waited for 48 s: no agent has 6 CPUs." */
+function sideSentences(words: CompareWords, moment: TraceMoment, comparison: WorkloadComparison, own: SideName) {
+  const { t, duration, seconds } = words
+  const { aspect, [own]: outcome } = comparison
+  const subject = { name: workloadName(comparison.workload), side: t(own) }
+  if (!outcome) return [t('outcome.absent', subject)]
+  const { counts, shortFromMs, shortUntilMs, failures, version, agents, workload } = outcome
+  const facts = { ...subject, running: counts.running, count: counts.wanted }
+  const span = duration((shortUntilMs ?? moment.at) - shortFromMs)
+  const why = shortUntilMs === null ? causeText(words, moment, workload) : null
+  const state =
+    counts.wanted === 0
+      ? [t('outcome.none', subject)]
+      : shortUntilMs === null
+        ? [t('outcome.short', facts), why === null ? t('outcome.waited', { span }) : t('outcome.why', { span, why })]
+        : [t('outcome.running', { ...facts, s: seconds(shortUntilMs), span })]
+  return [
+    ...state,
+    counts.unconfirmed > 0 && t('outcome.unconfirmed', { count: counts.unconfirmed }),
+    failures > 0 && t('outcome.failures', { count: failures }),
+    aspect === 'version' && t('outcome.version', { version }),
+    aspect === 'agents' && agents.length > 0 && t('outcome.agents', { agents: namesOf(words, agents) }),
+  ].filter((sentence) => sentence !== false)
+}
+
+function namesOf({ t, list }: CompareWords, names: readonly string[]): string {
+  if (names.length <= MAX_TOLD + 1) return list(names)
+  return list([...names.slice(0, MAX_TOLD), t('others', { count: names.length - MAX_TOLD })])
+}
+
+function componentSentence(words: CompareWords, { id, left: [a], right: [b] }: ComponentComparison): string {
+  const { t } = words
+  const name = componentName(words, id)
+  if (a && b) return t('component.both', { name, a: t(`trouble.${a}`), b: t(`trouble.${b}`) })
+  return t('component.one', { name, state: t(`trouble.${a ?? b ?? 'down'}`), side: t(a ? 'left' : 'right') })
+}
+
+export interface Summary {
+  readonly headline: string
+  readonly paragraphs: readonly string[]
+}
+
+export function summaryOf(words: CompareWords, moments: Both<TraceMoment>, outcomes: Outcomes): Summary {
+  const { t, gap } = words
+  const differing = outcomes.workloads.filter(({ aspect }) => aspect !== null)
+  const names = (some: readonly WorkloadComparison[]) => ({
+    names: namesOf(words, some.map(({ workload }) => workloadName(workload))),
+    count: some.length,
+  })
+  const [same, untold] = [outcomes.workloads.slice(differing.length), differing.slice(MAX_TOLD)]
+  const troubles = outcomes.components.slice(0, MAX_TOLD).map((one) => componentSentence(words, one))
+  const paragraphs = [
+    ...differing
+      .slice(0, MAX_TOLD)
+      .flatMap((one) => SIDES.map((side) => sideSentences(words, moments[side], one, side).join(gap))),
+    untold.length > 0 ? t('outcome.more', names(untold)) : '',
+    troubles.join(gap),
+    same.length > 0 ? t('outcome.same', names(same)) : '',
+  ]
+  const [lead] = differing
+  const headline = lead ? headlineOf(words, lead) : t(troubles.length > 0 ? 'headline.cluster' : 'headline.same')
+  return { headline, paragraphs: paragraphs.filter((text) => text !== '') }
+}
+
+/** Describes the edit by which the documents differ. */
+export function editText(words: CompareWords, edits: Edits): string {
+  const { t } = words
+  const first = ([action]: readonly Action[]) => ({
+    what: actionLabel(words, action as ActionDraft),
+    s: words.seconds(action?.atMs ?? 0),
+  })
+  const [[a], [b]] = [edits.left, edits.right]
+  const isChanged = edits.left.length === 1 && edits.right.length === 1 && a?.do === b?.do && a?.atMs === b?.atMs
+  const added = SIDES.filter((side) => edits[side].length > 0).map((side) =>
+    t('edit.actions', { branch: t(side), count: edits[side].length, ...first(edits[side]) }),
+  )
+  const sentences = [
+    ...(edits.keys.length > 0 ? [t('edit.keys', { keys: words.list(edits.keys) })] : []),
+    ...(isChanged ? [t('edit.other', first(edits.left))] : added),
+  ]
+  return sentences.length === 0 ? t('edit.none') : sentences.join(words.gap)
+}
+
+export function differenceText({ t, seconds, gap }: CompareWords, difference: Difference): string {
+  const { left, right, isMoved } = difference
+  if (left && right && isMoved) return t('row.moved', { what: left.text, a: seconds(left.atMs), b: seconds(right.atMs) })
+  return SIDES.flatMap((side) => {
+    const row = difference[side]
+    return row ? t(left && right ? 'row.changed' : 'row.only', { side: t(side), what: row.text, s: seconds(row.atMs) }) : []
+  }).join(gap)
+}

@@ -1,0 +1,64 @@
+/** Which chapter is open in both diagrams, which rows are marked, and the steps from difference to difference. */
+import type { ChapterPair } from '#derive/compare/chapters.ts'
+import type { Difference } from '#derive/compare/differences.ts'
+import type { Cursor } from '#derive/view.ts'
+import { comparing } from '#store/compare/comparing.ts'
+import { useEffect, useEffectEvent, useState } from 'react'
+import { useApp, useSession } from '../../../widgets/context.ts'
+import type { Comparison } from './useComparison.ts'
+
+export interface Navigation {
+  readonly open: ChapterPair | null
+  /** The difference that the user went to, else the first one in the open chapter. */
+  readonly marked: Difference | null
+  readonly openChapter: (pair: ChapterPair) => void
+  readonly goTo: (difference: Difference | undefined) => void
+  readonly step: (by: 1 | -1) => void
+}
+
+/** What the user chose. It holds until the cursor moves or the comparison changes. */
+interface Choice {
+  readonly comparison: Comparison
+  readonly cursor: Cursor
+  readonly pair: ChapterPair
+  readonly difference: Difference | null
+}
+
+/** The first moment at which both diagrams show the rows of a difference. */
+function cursorAt({ runs }: Comparison, { left, right }: Difference): Cursor {
+  const at = Math.max(left?.atMs ?? 0, right?.atMs ?? 0)
+  return { ordinal: left?.atMs === at ? left.stop : runs.left.trace.ordinalAt(at), at }
+}
+
+export function useNavigation(comparison: Comparison): Navigation {
+  const { intents } = useApp()
+  const { runs, pairs, lead, differences } = comparison
+  const { list } = differences
+  const cursor = useSession((session) => session.cursor)
+  const [last, setChoice] = useState<Choice | null>(null)
+  const choice = last?.comparison === comparison && last.cursor === cursor ? last : null
+  const isAtEnd = cursor.at >= runs.left.at
+  const atCursor = isAtEnd ? null : runs.left.diagram.openAt(cursor.ordinal)
+  const open = choice?.pair ?? (isAtEnd ? lead : (pairs.find(({ left }) => left?.id === atCursor) ?? null))
+  const marked = choice?.difference ?? list.find(({ pair, atMs }) => pair === open && atMs <= cursor.at) ?? null
+  const goTo = (difference: Difference | undefined): void => {
+    if (!difference) return
+    const target = cursorAt(comparison, difference)
+    intents.setPlaying(false)
+    intents.seek(target)
+    // A phone shows only one run: the one that has the row.
+    if (!difference.left || !difference.right) comparing.setState({ side: difference.left ? 'left' : 'right' })
+    setChoice({ comparison, cursor: target, pair: difference.pair, difference })
+  }
+  const step = (by: 1 | -1): void => {
+    if (marked && (choice || isAtEnd)) goTo(list[list.indexOf(marked) + by] ?? marked)
+    else if (by === 1) goTo(isAtEnd ? list[0] : list.find(({ atMs }) => atMs > cursor.at))
+    else goTo(list.findLast(({ atMs }) => atMs < cursor.at))
+  }
+  const onCommand = useEffectEvent(step)
+  useEffect(() => {
+    comparing.setState({ go: (by) => onCommand(by) })
+    return () => comparing.setState({ go: null })
+  }, [])
+  return { open, marked, goTo, step, openChapter: (pair) => setChoice({ comparison, cursor, pair, difference: null }) }
+}
