@@ -95,7 +95,8 @@ function escape({ panels, intents, store }: App): void {
   else if (signs) panels.setState({ signs: false })
   else if (menu) panels.setState({ menu: null })
   else if (find.open) panels.setState({ find: { open: false, text: '' } })
-  else if (comparing.getState().unselect?.() === true || store.getState().selection) intents.select(null)
+  else if (comparing.getState().selection) comparing.setState({ selection: null })
+  else if (store.getState().selection) intents.select(null)
   else if (comparing.getState().with !== null) compareWith(null)
 }
 

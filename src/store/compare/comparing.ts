@@ -1,24 +1,21 @@
-/** State of comparison mode: the compared branch, and the side that a narrow screen shows. */
-import type { DiagramModel } from '#derive/diagram/model.ts'
+/** State of comparison mode: the compared branch, and the user's place in it. */
 import { createStore } from 'zustand/vanilla'
 import type { App } from '../app.ts'
-import type { Session } from '../session/session.ts'
+import type { Selection, Session } from '../session/session.ts'
 
 export interface Comparing {
   /** Id of the branch compared with the current one, or null. */
   readonly with: string | null
-  /** The side that is shown on a phone. */
+  /** The side that the user touched last. A phone shows only this one. */
   readonly side: 'left' | 'right'
   /** Whether the cursor is still to move to the outcomes. A comparison from a link stays at the link's moment. */
   readonly seeksOutcome: boolean
   /** Moves to the next (1) or previous (-1) difference; null outside comparison mode. */
   readonly go: ((by: 1 | -1) => void) | null
-  /** Clears the selection of the right side; returns whether there was one. */
-  readonly unselect: (() => boolean) | null
-  /** Returns the `App` of the focused side, for commands that act on the selection. */
+  /** The selection in the compared branch; the session has that of the current one. At most one of them is set. */
+  readonly selection: Selection | null
+  /** Returns the `App` of the side with the selection, for commands that act on the selection. */
   readonly acting: (() => App) | null
-  /** Diagram models of both runs, with a shared layout. */
-  readonly models: readonly DiagramModel[]
 }
 
 /** Global: the page compares at most one pair. */
@@ -27,9 +24,8 @@ export const comparing = createStore<Comparing>(() => ({
   side: 'left',
   seeksOutcome: false,
   go: null,
-  unselect: null,
+  selection: null,
   acting: null,
-  models: [],
 }))
 
 /**
@@ -44,13 +40,13 @@ export function counterpartOf(session: Session): string | null {
 }
 
 export function compareWith(id: string | null): void {
-  comparing.setState({ with: id, side: 'left', seeksOutcome: false })
+  comparing.setState({ with: id, side: 'left', seeksOutcome: false, selection: null })
 }
 
 /** Opens a comparison at the user's request. The cursor then moves on to the outcomes of both runs. */
 export function startComparison({ intents }: App, id: string): void {
   intents.setPlaying(false)
-  comparing.setState({ with: id, side: 'left', seeksOutcome: true })
+  comparing.setState({ with: id, side: 'left', seeksOutcome: true, selection: null })
 }
 
 /** Returns `id` if that branch still exists and is not the current one, else null. */

@@ -9,13 +9,13 @@ export interface Shot {
   readonly trace: TraceStore
   readonly scenario: Scenario
   readonly ordinal: number
-  /** The concept figure is drawn as the detailed diagram. */
+  /** The concept figure is drawn as the sequence diagram. */
   readonly view: Partial<ViewOptions>
   /** The part that the picture is for. As on the page, it withholds the causes that this part asks for. */
   readonly of?: { readonly lesson: Lesson; readonly part: number }
-  /** The record whose row or arrow is emphasized. */
+  /** The record whose row is emphasized. */
   readonly record?: number
-  /** Drawn beside the Overview. */
+  /** Drawn beside the diagram. */
   readonly panel?: 'cluster' | 'order'
   /** Makes the timeline the whole picture, with this target unfolded and framed. */
   readonly timeline?: TimelineTarget

@@ -42,10 +42,11 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
   const pairById = useMemo(() => new Map(pairs.map((pair) => [pair[side]?.id, pair])), [pairs, side])
   const record = navigation.marked?.[side]?.record
   const marked = useMemo(() => (record === undefined ? [] : [record]), [record])
-  const remarkOf = ({ id }: Chapter): string | undefined => {
-    const pair = pairById.get(id)
-    return pair && pair !== navigation.open && isSameOutcome(pair) ? t('sameInBoth') : undefined
+  const remarkOf = (chapter: Chapter): string => {
+    const pair = pairById.get(chapter.id)
+    return pair && pair !== navigation.open && isSameOutcome(pair) ? t('sameInBoth') : chapter.result
   }
+  const otherSide = side === 'left' ? 'right' : 'left'
   const activate = (): void => comparing.setState({ side })
   return (
     <section className={styles.side} aria-label={t('name', { side: t(side), name })} onPointerDownCapture={activate} onFocusCapture={activate}>
@@ -58,7 +59,7 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
         <Diagram
           {...{ trace, scenario, view, selection, marked, remarkOf }}
           ordinal={Math.min(ordinal, trace.count - 1)}
-          alongside={runs[side === 'left' ? 'right' : 'left']}
+          alongside={{ ...runs[otherSide], chapter: navigation.open?.[otherSide]?.id ?? null }}
           chapter={navigation.open?.[side]?.id ?? null}
           onOpenChapter={({ id }) => {
             const pair = pairById.get(id)
@@ -66,6 +67,7 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
           }}
           onSelect={(chosen) => intents.select(chosen === null ? null : { kind: 'record', ordinal: chosen })}
           onState={({ machine, ordinal: transition }) => openMachine(machine, transition)}
+          onLane={(lane) => openMachine(lane.component ?? lane.id)}
           onView={intents.setView}
           onMenu={(menu) => panels.setState({ menu })}
         />

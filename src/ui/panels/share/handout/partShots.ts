@@ -24,10 +24,8 @@ export async function playedLesson(lesson: Lesson, session: Session, run: RunSce
   return played && parsed?.ok ? { trace: played.trace, scenario: parsed.value } : isOpen ? open : null
 }
 
-function pointing(subject: Subject, ordinal: number, isOverview: boolean): Pick<Shot, 'record' | 'panel' | 'framed'> {
-  // The detailed diagram already emphasizes the message at its cursor.
-  if (subject.kind === 'row' && !isOverview) return subject.ordinal === undefined ? {} : { record: subject.ordinal }
-  if (subject.kind === 'row') return { record: subject.ordinal ?? ordinal, framed: '[data-row].current' }
+function pointing(subject: Subject, ordinal: number): Pick<Shot, 'record' | 'panel' | 'framed'> {
+  if (subject.kind === 'row') return { record: subject.ordinal ?? ordinal, framed: '[data-row][data-subject]' }
   const { kind } = subject
   if (kind === 'chart' || kind === 'track' || kind === 'bar') return {}
   if (kind === 'app') return { panel: 'cluster' }
@@ -45,5 +43,5 @@ export function shotOf(lesson: Lesson, n: number, { trace, scenario }: Played, f
   if (timeline) return { ...shot, timeline }
   const machine = subject.kind === 'chart' && machineOfSubject(trace, ordinal, subject.id)
   if (machine) return { ...shot, machine, framed: stateSelector(subject.state) }
-  return ordinal < 0 ? null : { ...shot, ...pointing(subject, ordinal, view.figure === 'overview') }
+  return ordinal < 0 ? null : { ...shot, ...pointing(subject, ordinal) }
 }

@@ -1,0 +1,197 @@
+/** Copies elements of the page into an SVG: drawings with their computed styles, HTML as rectangles and texts. */
+
+const SVG = 'http://www.w3.org/2000/svg'
+/** Width of an ellipsis, in em. */
+const ELLIPSIS_EM = 0.8
+/** Inherited CSS properties of shapes and texts that are written as attributes. */
+const STYLE_PROPERTIES = [
+  'fill',
+  'fill-opacity',
+  'stroke',
+  'stroke-width',
+  'stroke-opacity',
+  'stroke-dasharray',
+  'stroke-linecap',
+  'stroke-linejoin',
+  'font-family',
+  'font-size',
+  'font-weight',
+  'font-style',
+  'text-anchor',
+  'dominant-baseline',
+  'letter-spacing',
+  'paint-order',
+  'visibility',
+] as const
+
+export function made(name: string, attributes: Readonly<Record<string, string | number>>): SVGElement {
+  const element = document.createElementNS(SVG, name)
+  for (const [key, value] of Object.entries(attributes)) element.setAttribute(key, String(value))
+  return element
+}
+
+/** An empty picture in the colour behind an element. */
+export function blank(width: number, height: number, behind: Element): SVGElement {
+  const picture = made('svg', { xmlns: SVG, width, height, viewBox: `0 0 ${width} ${height}` })
+  picture.append(made('rect', { width, height, fill: groundOf(behind) }))
+  return picture
+}
+
+export const textOf = (element: Element): string => new XMLSerializer().serializeToString(element)
+
+/** Copies an SVG element with those styles that it does not inherit; null if it is hidden. */
+function copied(source: Element, parent: CSSStyleDeclaration | null): Element | null {
+  const looks = getComputedStyle(source)
+  if (looks.display === 'none') return null
+  const copy = source.cloneNode(false) as Element
+  for (const name of ['class', 'style', 'color']) copy.removeAttribute(name)
+  for (const name of STYLE_PROPERTIES) {
+    const value = looks.getPropertyValue(name)
+    if (value !== '' && value !== parent?.getPropertyValue(name)) copy.setAttribute(name, value.replaceAll('"', "'"))
+  }
+  if (looks.opacity !== '1') copy.setAttribute('opacity', looks.opacity)
+  else copy.removeAttribute('opacity')
+  const moved = source instanceof SVGGraphicsElement && !(source instanceof SVGSVGElement)
+  if (moved && looks.transform !== 'none') copy.setAttribute('transform', looks.transform)
+  for (const child of source.childNodes) {
+    const inner = child instanceof Element ? copied(child, looks) : child.cloneNode()
+    if (inner) copy.append(inner)
+  }
+  return copy
+}
+
+function isClear(colour: string): boolean {
+  return colour === 'transparent' || /^rgba\(.*, 0\)$|\/ 0\)$/.test(colour)
+}
+
+/** Position of the exported element on the screen, and its scale there (a presentation is enlarged). */
+interface Origin {
+  readonly left: number
+  readonly top: number
+  readonly scale: number
+}
+
+export function originOf(root: HTMLElement): Origin {
+  const { left, top, width } = root.getBoundingClientRect()
+  return { left, top, scale: width / root.offsetWidth || 1 }
+}
+
+/** Converts a rectangle on the screen to px of the picture. */
+export function boxIn({ left, top, scale }: Origin, of: DOMRect): Record<'x' | 'y' | 'width' | 'height', number> {
+  const [x, y] = [(of.left - left) / scale, (of.top - top) / scale]
+  return { x, y, width: of.width / scale, height: of.height / scale }
+}
+
+function addDrawing(drawing: SVGSVGElement, origin: Origin, into: SVGElement): void {
+  const copy = copied(drawing, null)
+  if (!copy) return
+  for (const [key, value] of Object.entries(boxIn(origin, drawing.getBoundingClientRect())))
+    copy.setAttribute(key, String(value))
+  into.append(copy)
+}
+
+function borderOf({ borderTopStyle: style, borderTopColor, borderTopWidth }: CSSStyleDeclaration) {
+  const dashes = style === 'dashed' ? '4 3' : style === 'dotted' ? '2 2' : 'none'
+  return style === 'none'
+    ? null
+    : { stroke: borderTopColor, 'stroke-width': borderTopWidth, 'stroke-dasharray': dashes }
+}
+
+/** Adds the backgrounds and texts of an HTML element and its descendants to the picture. */
+export function painted(element: Element, origin: Origin, into: SVGElement): void {
+  const looks = getComputedStyle(element)
+  if (looks.display === 'none' || looks.visibility === 'hidden' || element.matches('[data-not-exported]')) return
+  const box = boxIn(origin, element.getBoundingClientRect())
+  // The states and groups of a chart are told apart by their borders.
+  const border = element.matches('[data-chart] > *') ? borderOf(looks) : null
+  if ((border || !isClear(looks.backgroundColor)) && box.width > 0) {
+    const rx = Math.min(Number.parseFloat(looks.borderTopLeftRadius) || 0, box.height / 2)
+    into.append(made('rect', { ...box, rx, fill: looks.backgroundColor, ...border }))
+  }
+  // A legend's sample of a line is a border too.
+  if (element.matches('i[data-shape]'))
+    into.append(made('path', { d: `M${box.x},${box.y + box.height / 2}h${box.width}`, ...borderOf(looks) }))
+  for (const child of element.childNodes) {
+    if (child instanceof Text) writeText(child, looks, origin, into)
+    else if (child instanceof SVGSVGElement && child.matches('[role=group], [data-picture]'))
+      addDrawing(child, origin, into)
+    else if (child instanceof Element && !(child instanceof SVGElement)) painted(child, origin, into)
+  }
+}
+
+/** Right edge at which the parent elements clip a text, in px of the window. */
+function edgeOf(node: Text): number {
+  let edge = Number.POSITIVE_INFINITY
+  for (let at = node.parentElement; at; at = at.parentElement) {
+    if (getComputedStyle(at).overflowX !== 'visible') edge = Math.min(edge, at.getBoundingClientRect().right)
+  }
+  return edge
+}
+
+/** The text of the range, truncated with an ellipsis if it is clipped; the range is shortened accordingly. */
+function fitting(range: Range, looks: CSSStyleDeclaration, edge: number): string {
+  const whole = range.toString()
+  if (range.getBoundingClientRect().right <= edge + 1) return whole
+  const last = edge - Number.parseFloat(looks.fontSize) * ELLIPSIS_EM
+  const { startOffset, endContainer } = range
+  let { endOffset } = range
+  while (endOffset > startOffset && range.getBoundingClientRect().right > last) {
+    endOffset -= 1
+    range.setEnd(endContainer, endOffset)
+  }
+  const kept = range.toString().trimEnd()
+  return kept === '' ? '' : `${kept}…`
+}
+
+/** Offsets at which the lines of a text begin. */
+function lineStarts(node: Text): readonly number[] {
+  const range = document.createRange()
+  range.selectNodeContents(node)
+  const starts = [0]
+  if (range.getClientRects().length < 2) return starts
+  let bottom = Number.POSITIVE_INFINITY
+  for (let k = 0; k < node.length; k += 1) {
+    if (node.data[k] === ' ') continue
+    range.setStart(node, k)
+    range.setEnd(node, k + 1)
+    const box = range.getBoundingClientRect()
+    if (box.top + box.height / 2 > bottom) starts.push(k)
+    bottom = box.bottom
+  }
+  return starts
+}
+
+function writeText(node: Text, looks: CSSStyleDeclaration, origin: Origin, into: SVGElement): void {
+  lineStarts(node).forEach((start, k, starts) => {
+    const line = node.data.slice(start, starts[k + 1])
+    if (line.trim() === '') return
+    const range = document.createRange()
+    // Surrounding blanks have a width of their own and are excluded from the range.
+    range.setStart(node, start + line.length - line.trimStart().length)
+    range.setEnd(node, start + line.trimEnd().length)
+    const text = fitting(range, looks, edgeOf(node))
+    const box = boxIn(origin, range.getBoundingClientRect())
+    if (text === '' || box.width === 0) return
+    const element = made('text', {
+      x: box.x,
+      y: box.y + box.height / 2,
+      fill: looks.color,
+      'font-family': looks.fontFamily.replaceAll('"', "'"),
+      'font-size': looks.fontSize,
+      'font-weight': looks.fontWeight,
+      'dominant-baseline': 'central',
+    })
+    element.textContent = text
+    into.append(element)
+  })
+}
+
+/** The first opaque background behind an element. */
+function groundOf(element: Element): string {
+  for (let at: Element | null = element; at; at = at.parentElement) {
+    const { backgroundColor } = getComputedStyle(at)
+    if (!isClear(backgroundColor)) return backgroundColor
+  }
+  return 'white'
+}
+
