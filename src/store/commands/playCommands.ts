@@ -3,7 +3,6 @@ import { diagramModel, type DiagramModel } from '#derive/diagram/model.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { App } from '../app.ts'
 import { type Command, hasRun, inGroup } from './command.ts'
-import { comparing } from '../compare/comparing.ts'
 import { causeOf, effectOf, headOf, neighbourOf, shownIn } from '../playback/follow.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 import { startAgain } from '../session/startAgain.ts'
@@ -12,11 +11,10 @@ const SLOWEST = 1 / 16
 const FASTEST = 16
 const PAN_PX = 160
 
-/** The diagram model of the current run; in comparison mode, the one with the layout shared by both runs. */
+/** The diagram model of the current run. */
 export function modelOf(session: Session): DiagramModel {
   const { trace, scenario } = currentBranch(session)
-  const compared = comparing.getState().models.find((model) => model.trace === trace)
-  return compared ?? diagramModel(trace, scenario, session.view)
+  return diagramModel(trace, scenario, session.view)
 }
 
 function selectedOrdinal({ store }: App): number {

@@ -1,7 +1,6 @@
 /** The level of detail: the Overview, or a depth of the detailed diagram. */
 import type { Depth } from '#model/trace/records.ts'
 import type { App } from '../app.ts'
-import { compareWith } from '../compare/comparing.ts'
 import { savePreferredFigure } from '../links/preferredView.ts'
 import { isOverviewShown } from './overviewShown.ts'
 import type { Session } from './session.ts'
@@ -16,8 +15,6 @@ export function levelOf(session: Session): Level {
 
 /** Shows a level at the user's request; links without a view then open in it too. */
 export function chooseLevel({ intents, opener, store }: App, level: Level): void {
-  // A comparison always shows two detailed diagrams.
-  if (level === 0) compareWith(null)
   intents.setView(level === 0 ? { figure: 'overview' } : { depth: level, folded: {} })
   if (!store.getState().embed) savePreferredFigure(opener.storage, level === 0 ? 'overview' : 'sequence')
 }

@@ -20,7 +20,7 @@ export interface ChaptersProps<C> {
   /** By default the chapter's start in virtual time. */
   readonly timeOf?: (chapter: C) => string
   /** The text at the right of a line; by default what came of the chapter. */
-  readonly remarkOf?: ((chapter: C) => string) | undefined
+  readonly remarkOf?: ((chapter: C) => string | undefined) | undefined
 }
 
 export function Chapters<C extends Chapter>(props: ChaptersProps<C> & { readonly children: ReactNode }): ReactNode {

@@ -23,7 +23,7 @@ export interface DiagramProps extends Run, Highlights {
   /** The other run of a comparison, so that both diagrams have the same lanes. */
   readonly alongside?: (Run & { readonly ordinal?: number; readonly chapter?: string | null }) | undefined
   /** Replaces the text at the right of a chapter's line. */
-  readonly remarkOf?: ((chapter: Chapter) => string) | undefined
+  readonly remarkOf?: ((chapter: Chapter) => string | undefined) | undefined
   /** For a picture: only the open chapter, with the rows up to the subjects or the newest one, and no controls. */
   readonly still?: { readonly width: number; readonly maxRows: number } | undefined
   readonly flight?: Flight | null | undefined

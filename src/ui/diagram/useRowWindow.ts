@@ -3,10 +3,13 @@
  * stand for the rows above and below it.
  */
 import { type RefObject, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
+import { create } from 'zustand'
 import type { RowLayout } from './rowLayout.ts'
 
 /** A chapter of up to so many rows is drawn whole. */
 const WHOLE_CHAPTER = 48
+/** The same while the diagram is exported as a picture. */
+const WHOLE_EXPORT = 400
 /** Rows that are drawn beyond the edge of the view. */
 const SPARE_ROWS = 5
 const ROW_PX = { least: 26, usual: 36 }
@@ -34,10 +37,14 @@ export interface RowWindow {
   readonly moveTo: (first: number) => void
 }
 
+/** True while the page's diagrams are exported. */
+export const useExporting = create(() => false)
+
 const rowHeightOf = (count: number): number => Math.min(ROW_PX.usual, MAX_HEIGHT_PX / count)
 
 export function useRowWindow(count: number, viewHeight: number, target: Target): RowWindow {
-  const size = count <= WHOLE_CHAPTER ? count : Math.ceil(viewHeight / ROW_PX.least) + 2 * SPARE_ROWS
+  const onScreen = count <= WHOLE_CHAPTER ? count : Math.ceil(viewHeight / ROW_PX.least) + 2 * SPARE_ROWS
+  const size = useExporting() ? Math.min(count, WHOLE_EXPORT) : onScreen
   const [state, setState] = useState({ key: '', first: 0 })
   const clamped = (first: number): number => Math.max(0, Math.min(count - size, first))
   let first = clamped(state.first)

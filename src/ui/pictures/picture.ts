@@ -1,6 +1,6 @@
 /** The diagram, its caption and the timeline as self-contained pictures. */
 import { flushSync } from 'react-dom'
-import { exporting } from '../diagram/useRowWindow.ts'
+import { useExporting } from '../diagram/useRowWindow.ts'
 import { blank, boxIn, made, originOf, painted, textOf } from './paint.ts'
 
 export interface Picture {
@@ -11,20 +11,19 @@ export interface Picture {
 
 const CAPTION_GAP_PX = 12
 
-/** A picture of some elements side by side, with a caption below them. */
+/** A picture of some elements side by side, after their caption. */
 export function pictureOf(roots: readonly HTMLElement[], caption: HTMLElement | null = null): Picture {
-  const top = Math.max(...roots.map((root) => root.offsetHeight))
-  const width = roots.reduce((sum, root) => sum + root.offsetWidth, 0)
-  const height = top + (caption ? caption.offsetHeight + 2 * CAPTION_GAP_PX : 0)
+  let left = caption ? caption.offsetWidth + 2 * CAPTION_GAP_PX : 0
+  const width = roots.reduce((sum, root) => sum + root.offsetWidth, left)
+  const height = Math.max(...roots.map((root) => root.offsetHeight), caption ? caption.offsetHeight + 2 * CAPTION_GAP_PX : 0)
   const picture = blank(width, height, roots[0] as HTMLElement)
   const paintAt = (element: HTMLElement, x: number, y: number): void =>
     painted(element, originOf(element), picture.appendChild(made('g', { transform: `translate(${x},${y})` })))
-  let left = 0
   for (const root of roots) {
     paintAt(root, left, 0)
     left += root.offsetWidth
   }
-  if (caption) paintAt(caption, CAPTION_GAP_PX, top + CAPTION_GAP_PX)
+  if (caption) paintAt(caption, CAPTION_GAP_PX, CAPTION_GAP_PX)
   return { svg: textOf(picture), width, height }
 }
 
@@ -35,13 +34,13 @@ export function pictureOfDiagram(): Picture | null {
   const roots = diagrams.length > 0 ? diagrams : found('main [data-drawing]')
   if (roots.length === 0) return null
   const scrolled = roots.flatMap((root) => [...root.children]).map((child) => [child, child.scrollTop] as const)
-  flushSync(() => exporting.setState(true))
+  flushSync(() => useExporting.setState(true))
   for (const root of roots) root.dataset['export'] = ''
   try {
-    return pictureOf(roots, document.querySelector<HTMLElement>('[data-caption]'))
+    return pictureOf(roots, document.querySelector<HTMLElement>('[data-caption] > [aria-live]'))
   } finally {
     for (const root of roots) delete root.dataset['export']
-    flushSync(() => exporting.setState(false))
+    flushSync(() => useExporting.setState(false))
     for (const [child, top] of scrolled) child.scrollTop = top
   }
 }

@@ -42,9 +42,9 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
   const pairById = useMemo(() => new Map(pairs.map((pair) => [pair[side]?.id, pair])), [pairs, side])
   const record = navigation.marked?.[side]?.record
   const marked = useMemo(() => (record === undefined ? [] : [record]), [record])
-  const remarkOf = (chapter: Chapter): string => {
+  const remarkOf = (chapter: Chapter): string | undefined => {
     const pair = pairById.get(chapter.id)
-    return pair && pair !== navigation.open && isSameOutcome(pair) ? t('sameInBoth') : chapter.result
+    return pair && pair !== navigation.open && isSameOutcome(pair) ? t('sameInBoth') : undefined
   }
   const otherSide = side === 'left' ? 'right' : 'left'
   const activate = (): void => comparing.setState({ side })

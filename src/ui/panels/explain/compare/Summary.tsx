@@ -18,12 +18,14 @@ export function Outcomes({ comparison: { runs, outcomes, edits } }: { readonly c
   const words = useWords(COMPARE_TEXTS)
   const { headline, paragraphs } = useMemo(() => summaryOf(words, runs, outcomes), [words, runs, outcomes])
   return (
-    <div className={styles.outcomes} data-caption>
+    <div data-caption>
+<div className={styles.outcomes} aria-live="polite">
       <h2>{headline}</h2>
       {paragraphs.map((text) => (
         <p key={text}>{text}</p>
       ))}
       <p>{editText(words, edits)}</p>
+</div>
     </div>
   )
 }

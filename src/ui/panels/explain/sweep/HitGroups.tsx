@@ -106,7 +106,7 @@ export function HitGroups(): ReactNode {
       <ul className={styles.list}>
         {shown.map(({ hitGroup, what }) => (
           <li key={hitGroup.hit.seed} className={styles.card}>
-            <Picture picture={pictures.get(what.hit)} />
+            <Picture moment={pictures.get(what.hit)} />
             <Item hitGroup={hitGroup} shown={what} />
           </li>
         ))}

@@ -1,39 +1,34 @@
-/** The thumbnails of the listed runs. */
+/** The thumbnails of the listed runs: the last rows of the diagram before the moment that was found. */
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import { DEFAULT_VIEW, type ViewOptions } from '#derive/view.ts'
+import { readScenario } from '#model/scenario/parse.ts'
 import type { HitFound } from '#model/sweep/answers.ts'
 import { SideRuns } from '#store/simulator/sideRuns.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { Diagram } from '../../../diagram/Diagram.tsx'
 import { useApp } from '../../../widgets/context.ts'
-import styles from './picture.module.css'
+import styles from './sweep.module.css'
 import type { ShownRun } from './sweepSearch.ts'
-import { HEIGHT, type Thumbnail, thumbnail, WIDTH } from './thumbnail.ts'
+
+const VIEW: ViewOptions = { ...DEFAULT_VIEW, figure: 'sequence', depth: 1, follow: { kind: 'all' } }
+const SIZE = { width: 380, maxRows: 4 }
 
 /** Decorative: the adjacent text has the same content. */
-export function Picture({ picture }: { readonly picture: Thumbnail | undefined }): ReactNode {
+export function Picture({ moment }: { readonly moment: TraceMoment | undefined }): ReactNode {
   return (
-    <svg className={styles.picture} viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">
-      {picture?.lanes.map((x) => (
-        <line key={x} className={styles.lane} x1={x} x2={x} y1={4} y2={HEIGHT - 4} />
-      ))}
-      {picture?.strokes.map(({ x1, y1, x2, y2, isLost, isMoment }) => (
-        <line
-          key={y1}
-          className={styles.stroke}
-          data-lost={isLost || undefined}
-          data-moment={isMoment || undefined}
-          {...{ x1, y1, x2, y2 }}
-        />
-      ))}
-    </svg>
+    <div className={styles.thumbnail} aria-hidden="true" inert>
+      {moment ? <Diagram {...moment} view={VIEW} still={SIZE} /> : null}
+    </div>
   )
 }
 
 /** Number of thumbnails; later entries of the list have none. */
 const MAX_THUMBNAILS = 12
 
-/** Thumbnails of the listed runs, created one after the other in a separate worker. */
-export function useThumbnails(shown: readonly ShownRun[]): ReadonlyMap<HitFound, Thumbnail> {
+/** The moments of the listed runs, simulated one after the other in a separate worker. */
+export function useThumbnails(shown: readonly ShownRun[]): ReadonlyMap<HitFound, TraceMoment> {
   const { makeWorker } = useApp()
-  const [pictures, setPictures] = useState<ReadonlyMap<HitFound, Thumbnail>>(new Map())
+  const [moments, setMoments] = useState<ReadonlyMap<HitFound, TraceMoment>>(new Map())
   const runs = useRef<SideRuns | null>(null)
   const begun = useRef(new Set<HitFound>())
   const last = useRef<Promise<void>>(Promise.resolve())
@@ -47,18 +42,19 @@ export function useThumbnails(shown: readonly ShownRun[]): ReadonlyMap<HitFound,
     [],
   )
   useEffect(() => {
-    const draw = async ({ document, hit }: ShownRun): Promise<void> => {
+    const simulate = async ({ document, hit }: ShownRun): Promise<void> => {
+      const read = readScenario(document)
       const trace = await runs.current?.run(document)
-      if (!trace) return
-      const picture = thumbnail(trace, document, hit.position.ordinal)
-      setPictures((before) => new Map(before).set(hit, picture))
+      if (!trace || !read.ok) return
+      const ordinal = Math.min(hit.position.ordinal, trace.count - 1)
+      setMoments((before) => new Map(before).set(hit, { trace, scenario: read.value.scenario, ordinal, at: hit.position.at }))
     }
-    const room = Math.max(0, MAX_THUMBNAILS - begun.current.size)
-    for (const one of shown.filter(({ hit }) => !begun.current.has(hit)).slice(0, room)) {
+    const free = Math.max(0, MAX_THUMBNAILS - begun.current.size)
+    for (const one of shown.filter(({ hit }) => !begun.current.has(hit)).slice(0, free)) {
       begun.current.add(one.hit)
       runs.current ??= new SideRuns(makeWorker)
-      last.current = last.current.then(() => draw(one))
+      last.current = last.current.then(() => simulate(one))
     }
   })
-  return pictures
+  return moments
 }

@@ -23,7 +23,7 @@ export function Ground({
           <p style={narrow ? undefined : { width: nameWidth }}>{t(`concept.layer.${layer}`)}</p>
         </div>
       ))}
-      <svg className={styles.svg} width={width} height={height} aria-hidden="true">
+      <svg data-picture className={styles.svg} width={width} height={height} aria-hidden="true">
         {wires.map((wire) => (
           <path
             key={`${wire.a} ${wire.b}`}

@@ -1,6 +1,7 @@
 /** Collects the data that the inspector shows of a record and of the diagram's row that has it. */
 import type { Words } from '#content/locales/words.ts'
 import { diagramOf } from '#derive/diagram/diagram.ts'
+import { statesCausedBy } from '#derive/diagram/effects.ts'
 import { componentsOf, LaneRegistry } from '#derive/diagram/lanes.ts'
 import { type MessageLook, MessageLooks } from '#derive/diagram/messages.ts'
 import type { DiagramRow } from '#derive/diagram/types.ts'
@@ -14,7 +15,6 @@ import { recordReceipt, refusalReceipt, taskReasonReceipt, timerReceipt } from '
 import type { Role } from '#model/roles.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { TraceRecord } from '#model/trace/records.ts'
-import type { TraceStore } from '#model/trace/store.ts'
 
 export interface Named {
   /** For a message always its `sent` record. */
@@ -43,7 +43,6 @@ export interface Inspected extends Named {
   readonly chosen: boolean
 }
 
-const MAX_LOOK = 2000
 /** A row of the Overview may stand for thousands of messages. */
 const MAX_SIBLINGS = 24
 
@@ -89,7 +88,7 @@ export function inspectedAt(session: Session, words: Words, cursor: number): Ins
   const end = fate >= 0 ? recordAt(trace, fate) : null
   const lost = end?.type === 'lost' ? end.why : null
   const cause = causeOf(trace, head)
-  const changes = (messages.includes(head) ? messages : [head]).flatMap((i) => changedBy(trace, i))
+  const changes = (messages.includes(head) ? messages : [head]).flatMap((i) => (trace.typeOf(i) === 'state' ? [i] : statesCausedBy(trace, branch.scenario, i)))
   return {
     record,
     look,
@@ -99,7 +98,7 @@ export function inspectedAt(session: Session, words: Words, cursor: number): Ins
     droppedByMs: lost === 'lost by an action' ? droppedByMs(branch, record) : null,
     siblings: messages.length > 1 && messages.includes(head) ? messages.map(named) : [],
     cause: cause < 0 ? null : named(cause),
-    states: [...new Map(changes.map((state) => [state.ordinal, state])).values()],
+    states: [...new Set(changes)].map((i) => stateOf(trace, i)),
     receipts: receiptsOf(record, look, (id) => lanes.roleOf(id)),
     standsFor: (id) => lanes.laneOf(id).component ?? id,
     chosen: chosen !== null,
@@ -126,19 +125,4 @@ function receiptsOf(record: TraceRecord, look: MessageLook | null, roleOf: (id: 
 function present(receipts: readonly (Receipt | undefined)[]): readonly Receipt[] {
   const bySource = new Map(receipts.flatMap((receipt) => (receipt ? [[receipt.source, receipt] as const] : [])))
   return [...bySource.values()]
-}
-
-/** States that a record changed: those caused at the same virtual time, directly or through calls. */
-function changedBy(trace: TraceStore, record: number): readonly StateAt[] {
-  if (trace.typeOf(record) === 'state') return [stateOf(trace, record)]
-  const ordinal = trace.typeOf(record) === 'sent' ? Math.max(record, trace.fate[record] as number) : record
-  const caused = new Set([ordinal])
-  const found: StateAt[] = []
-  const end = Math.min(trace.count, ordinal + MAX_LOOK)
-  for (let i = ordinal + 1; i < end && trace.at[i] === trace.at[ordinal]; i += 1) {
-    if (!caused.has(trace.cause[i] as number)) continue
-    caused.add(i)
-    if (trace.typeOf(i) === 'state') found.push(stateOf(trace, i))
-  }
-  return found
 }

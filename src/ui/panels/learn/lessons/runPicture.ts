@@ -21,7 +21,7 @@ export async function saveRunPicture({ store, playback }: App): Promise<void> {
   const name = titleOf(currentBranch(store.getState()).document, 'en')
   playback.lens?.fit()
   await rest()
-  const picture = pictureOfDiagram('untilNow')
+  const picture = pictureOfDiagram()
   playback.lens?.fit()
   if (picture) saveBlob(`${fileName(name)}.png`, await pngOf(picture))
 }
