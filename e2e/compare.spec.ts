@@ -1,28 +1,31 @@
-import type { Page } from '@playwright/test'
+import type { Locator, Page } from '@playwright/test'
 import { ComparePage } from './pages/compare.ts'
-import { DeliveryPage } from './pages/delivery.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { axeOn, violationsOf } from './pages/axe.ts'
 import { expect, test } from './test.ts'
 
-test.use({ prefersDetails: true, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-/**
- * A branch in which the agent crashes when a message is sent, by default the launch of its task. The cursor is at that
- * moment.
- */
-async function crashedBranch(mesoscope: Mesoscope, name = 'RunTaskMessage'): Promise<void> {
+/** A branch in which the agent crashes just when the master sends it the task. The cursor is at that moment. */
+async function crashedBranch(mesoscope: Mesoscope): Promise<void> {
   await mesoscope.open()
-  const sent = await mesoscope.find({ type: 'sent', name })
+  const sent = await mesoscope.find({ type: 'sent', name: 'RunTaskMessage' })
   await mesoscope.goto((await mesoscope.state()).records - 1)
   await mesoscope.goto(sent)
   await mesoscope.page.keyboard.press('x')
-  const agent = 'agent-1'
   await mesoscope
-    .menuItem(mesoscope.actionLabel('crashAgent', { name: agent }))
+    .menuItem(mesoscope.actionLabel('crashAgent', { name: 'agent-1' }))
     .first()
     .click()
   await expect(mesoscope.page).toHaveURL(/x=/)
+}
+
+async function openComparison(mesoscope: Mesoscope): Promise<ComparePage> {
+  const compare = new ComparePage(mesoscope)
+  await crashedBranch(mesoscope)
+  await mesoscope.page.keyboard.press('c')
+  await expect(compare.outcomes).toBeVisible()
+  return compare
 }
 
 /**
@@ -34,137 +37,75 @@ async function violations(page: Page, rules: readonly string[] = []): Promise<re
 }
 
 test.describe('comparing two branches', () => {
-  test('names where and why they diverge, and steps through the differences by key @smoke', async ({
+  test('begins with the outcomes, marks the first differing row, and steps by key @smoke', async ({
     mesoscope,
     page,
   }) => {
-    const compare = new ComparePage(mesoscope)
-    await crashedBranch(mesoscope)
-    await page.keyboard.press('c')
-    await expect(compare.region).toContainText('A has one more action: Crash agent-1')
-    await expect(compare.region).toContainText('launch task, Master to agent-1 is lost in A and arrives in B')
-    await expect(compare.region).toContainText('since this action: Crash agent-1')
+    const compare = await openComparison(mesoscope)
+    await expect(compare.outcomes.getByRole('heading')).toHaveText('/my-app is running only in B')
+    await expect(compare.outcomes).toContainText('agent-1 is down only in A')
+    await expect(compare.outcomes).toContainText('A has one more action: Crash agent-1')
+    for (const side of [compare.side('left', 'Crash agent-1'), compare.side('right', 'main')]) {
+      await expect(side.locator('[data-chapter] > [aria-expanded=true]')).toContainText('/my-app')
+      await expect(side.locator('[data-marked]')).toBeInViewport()
+    }
     await mesoscope.goto(0)
     await page.keyboard.press('J')
-    await expect(compare.here).toContainText('Crash agent-1')
-    const first = (await mesoscope.state()).at
+    await expect(compare.difference).toContainText('Difference 1 of')
+    expect((await mesoscope.state()).at).toBeGreaterThan(0)
     await page.keyboard.press('J')
-    await expect(compare.here).toContainText('launch task, Master to agent-1')
-    expect((await mesoscope.state()).at).toBeGreaterThan(first)
+    await expect(compare.difference).toContainText('Difference 2 of')
     await page.keyboard.press('K')
-    await expect(compare.here).toContainText('Crash agent-1')
-    await compare.button('goFirst').click()
-    await expect(compare.here).toContainText('launch task, Master to agent-1')
-    await page.keyboard.press('Escape')
+    await expect(compare.difference).toContainText('Difference 1 of')
+    await expect(compare.outcomes.getByRole('heading')).toHaveText('/my-app is running only in B')
     await page.keyboard.press('Escape')
     await expect(compare.region).toBeHidden()
-    await expect(mesoscope.diagram).toBeVisible()
+    await expect(page.locator('[data-diagram]')).toBeVisible()
   })
 
-  test('shows both on a common clock, with equal records as one card', async ({ mesoscope, page }) => {
-    const compare = new ComparePage(mesoscope)
-    await crashedBranch(mesoscope)
-    await mesoscope
-      .button('depth.2')
-      .or(page.getByRole('radio', { name: mesoscope.word('depth.2') }))
-      .first()
-      .click()
-    await page.keyboard.press('c')
-    const left = compare.diagram('left', 'Crash agent-1')
-    const right = compare.diagram('right', 'main')
-    await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 4 }))
-    const card = /^\d+ identical records$/
-    await expect(left.getByRole('option', { name: card }).first()).toBeVisible()
-    const name = (await left.getByRole('option', { name: card }).first().getAttribute('aria-label')) ?? ''
-    await expect(right.getByRole('option', { name }).first()).toBeVisible()
-    // The same message is at the same height on both sides.
-    const message = mesoscope.word('message.name', {
-      message: mesoscope.word('message.launchProcess'),
-      from: mesoscope.word('lane.client'),
-      to: 'Marathon',
-    })
-    const boxes = await Promise.all(
-      [left, right].map((side) => side.getByRole('option', { name: message }).first().boundingBox()),
-    )
-    expect(boxes[0]?.y).toBeCloseTo(boxes[1]?.y ?? -1, 0)
+  test('stays open at every depth, with the same lanes and chapter on both sides', async ({ mesoscope, page }) => {
+    const compare = await openComparison(mesoscope)
+    const sides = [compare.side('left', 'Crash agent-1'), compare.side('right', 'main')] as const
+    const lanesOf = (side: Locator) =>
+      side.locator('[data-lane]').evaluateAll((all) => all.map(({ dataset }) => dataset['lane']))
+    for (const depth of ['depth.1', 'depth.3'] as const) {
+      await page.getByRole('radio', { name: mesoscope.word(depth) }).click()
+      await expect(compare.region.locator('[data-marked]').first()).toBeInViewport()
+      expect(await lanesOf(sides[0])).toEqual(await lanesOf(sides[1]))
+    }
+    await sides[1].locator('[data-chapter] > button').first().click()
+    for (const side of sides)
+      await expect(side.locator('[data-chapter] > button').first()).toHaveAttribute('aria-expanded', 'true')
   })
 
-  test('shows the captions of both and the cluster of either, at the cursor', async ({ mesoscope, page }) => {
-    const compare = new ComparePage(mesoscope)
-    await crashedBranch(mesoscope, 'POST /v2/apps')
-    await page.keyboard.press('c')
-    await expect(compare.differences.first()).toBeVisible()
-    await page.keyboard.press('End')
-    await expect(compare.caption('left')).toContainText('Restart agent-1')
-    await expect(compare.caption('right')).toContainText('/my-app runs')
-    const task = compare.details.getByRole('button', { name: /my-app.*running/ })
-    await expect(compare.details).toContainText('agent-1')
-    await expect(task).toHaveCount(0)
-    await compare.detailsOf('right').check()
-    await expect(task).toHaveCount(1)
-    await mesoscope.goto(10)
-    await expect(task).toHaveCount(0)
+  test('shows the selection, a state chart and the cluster of either side', async ({ mesoscope }) => {
+    const compare = await openComparison(mesoscope)
+    const [left, right] = [compare.side('left', 'Crash agent-1'), compare.side('right', 'main')]
+    await left.locator('[data-marked]').press('Enter')
+    await expect(compare.details('left')).toContainText('launch task from Master to agent-1 is lost')
+    await right.locator('[data-marked]').press('Enter')
+    await expect(compare.details('right')).toContainText('Master forwards task my-app')
+    await expect(compare.details('right')).toContainText('master.cpp')
+    // The keys for the selection act on the side that has it.
+    await mesoscope.page.keyboard.press('h')
+    await expect(compare.details('right').getByRole('heading').first()).toContainText('accept')
+    await compare.region.getByRole('button', { name: compare.word('back') }).click()
+    await compare.button('cluster', { side: 'B' }).click()
+    await expect(compare.details('right').getByRole('button', { name: /my-app.*running/ })).toHaveCount(1)
+    await right.locator('[data-transition]').last().click()
+    await expect(compare.region.locator('[data-chart] [aria-current]')).toHaveAttribute('data-chart-state', /running/i)
+    await compare.button('closeChart').click()
+    await expect(left).toBeVisible()
   })
 
-  test('shows details of either side: the sentence, the fields, the source', async ({ mesoscope, page }) => {
-    const compare = new ComparePage(mesoscope)
-    await crashedBranch(mesoscope)
-    await page.keyboard.press('c')
-    await compare.button('goFirst').click()
-    await expect(compare.details).toContainText('launch task from Master to agent-1 is lost')
-    await expect(compare.detailsOf('left')).toBeChecked()
-    await compare.detailsOf('right').check()
-    await expect(compare.details).toContainText('Master forwards task my-app')
-    await expect(compare.details).toContainText(mesoscope.word('inspector.fields'))
-    await expect(compare.details).toContainText('master.cpp')
-    // The right side's keys select its next message.
-    await page.keyboard.press('h')
-    await expect(compare.details).toContainText('accept')
-    await expect(compare.detailsOf('right')).toBeChecked()
-    // Selects a lane on the other side.
-    await compare
-      .diagram('right', 'main')
-      .locator('..')
-      .getByRole('button', { name: /agent-1/ })
-      .first()
-      .click()
-    await mesoscope.menuItem(mesoscope.word('laneMenu.select')).click()
-    await expect(compare.details.getByRole('heading', { level: 2 }).first()).toHaveText('agent-1')
-    await expect(compare.details).not.toContainText(mesoscope.word('state.gone'))
-    await compare.detailsOf('left').check()
-    await expect(compare.details).toContainText(mesoscope.word('sentence.notThere', { of: 'agent-1' }))
-  })
-
-  test('lets the head of an arrow be dragged on the other side, which becomes the current branch', async ({
-    mesoscope,
-    page,
-  }) => {
-    const compare = new ComparePage(mesoscope)
-    const delivery = new DeliveryPage(mesoscope)
-    await crashedBranch(mesoscope)
-    await page.keyboard.press('c')
-    await compare.button('goFirst').click()
-    const name = mesoscope.word('message.name', { message: 'launch task', from: 'Master', to: 'agent-1' })
-    const message = compare.diagram('right', 'main').getByRole('option', { name, exact: true })
-    const head = await delivery.headOf(message)
-    await page.mouse.move(head.x, head.y)
-    await page.mouse.down()
-    await page.mouse.move(head.x, head.y - 12, { steps: 3 })
-    await page.mouse.up()
-    await expect(page.getByRole('button', { name: /^Branch: Deliver launch task at/ })).toBeVisible()
-    expect(await delivery.requests()).toHaveLength(1)
-    await expect(compare.region).toBeVisible()
-    await expect(compare.region).toContainText('A: Deliver launch task')
-  })
-
-  test('is opened from the menu, swapped, and edited', async ({ mesoscope, page }) => {
+  test('is opened from the menu, and swapped', async ({ mesoscope, page }) => {
     const compare = new ComparePage(mesoscope)
     await crashedBranch(mesoscope)
     await page.getByRole('button', { name: /^Branch:/ }).click()
     await mesoscope.menuItem(mesoscope.word('command.compare')).click()
-    await expect(compare.diagram('left', 'Crash agent-1')).toBeVisible()
+    await expect(compare.side('left', 'Crash agent-1')).toBeVisible()
     await compare.button('swap').click()
-    await expect(compare.diagram('left', 'main')).toBeVisible()
+    await expect(compare.side('left', 'main')).toBeVisible()
     await expect(compare.region).toContainText('B has one more action: Crash agent-1')
     expect((await mesoscope.state()).scenario).toBe('first-app')
   })
@@ -186,8 +127,8 @@ test.describe('comparing two branches', () => {
     await elsewhere.page.goto(page.url())
     await elsewhere.ready()
     const again = new ComparePage(elsewhere)
-    await expect(again.diagram('left', 'Crash agent-1')).toBeVisible()
-    await expect(again.diagram('right', 'main')).toBeVisible()
+    await expect(again.side('left', 'Crash agent-1')).toBeVisible()
+    await expect(again.side('right', 'main')).toBeVisible()
     await expect(again.region).toContainText('A has one more action: Crash agent-1')
     await elsewhere.page.context().close()
 
@@ -210,17 +151,9 @@ test.describe('comparing two branches', () => {
     test.describe(lang, () => {
       test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US' })
 
-      // Axe checks every row of both diagrams, three times.
-      test.setTimeout(180_000)
-
       test('has no axe violations', async ({ page }) => {
-        const mesoscope = new Mesoscope(page, lang)
-        const compare = new ComparePage(mesoscope)
-        await crashedBranch(mesoscope)
-        await page.keyboard.press('c')
-        await expect(compare.differences.first()).toBeVisible()
-        await page.keyboard.press('J')
-        if (lang === 'zh') await expect(compare.region).toContainText('A 多一个操作')
+        const compare = await openComparison(new Mesoscope(page, lang))
+        if (lang === 'zh') await expect(compare.region).toContainText('只在 B 中运行')
         expect(await violations(page)).toEqual([])
         // The colours do not depend on the language.
         if (lang === 'zh') return
@@ -240,16 +173,13 @@ test.describe('comparing on a phone', () => {
     const compare = new ComparePage(mesoscope)
     await crashedBranch(mesoscope)
     await page.keyboard.press('c')
-    await expect(compare.diagram('left', 'Crash agent-1')).toBeVisible()
-    await compare.button('next').tap()
+    await expect(compare.side('left', 'Crash agent-1')).toBeVisible()
     const { at } = await mesoscope.state()
     await page.getByRole('radio', { name: compare.word('right'), exact: true }).check()
-    await expect(compare.diagram('right', 'main')).toBeVisible()
-    await expect(compare.diagram('left', 'Crash agent-1')).toBeHidden()
+    await expect(compare.side('right', 'main')).toBeVisible()
+    await expect(compare.side('left', 'Crash agent-1')).toBeHidden()
     expect((await mesoscope.state()).at).toBe(at)
-    for (const tab of ['details', 'list', 'diagrams'] as const)
-      await compare.region.getByRole('tab', { name: compare.word(tab) }).tap()
-    await expect(compare.caption('right')).toBeVisible()
+    await expect(compare.outcomes.getByRole('heading')).toBeVisible()
     expect(await violations(page)).toEqual([])
     const wide = await page.evaluate(() => document.documentElement.scrollWidth)
     expect(wide).toBeLessThanOrEqual(390)

@@ -21,37 +21,26 @@ export class ComparePage {
     return this.mesoscope.page.getByRole('region', { name: this.word('title') })
   }
 
-  /** The diagram of one side, by the name of its branch. */
-  diagram(side: 'left' | 'right', name: string): Locator {
-    return this.region.getByRole('application', { name: this.word(`name.${side}`, { name }), exact: true })
+  /** One of the two runs, by the name of its branch. */
+  side(side: 'left' | 'right', name: string): Locator {
+    return this.region.getByRole('region', { name: this.word('name', { side: this.word(side), name }), exact: true })
   }
 
-  get differences(): Locator {
-    return this.region.getByRole('region', { name: this.word('list') }).getByRole('button')
+  get outcomes(): Locator {
+    return this.region.locator('[data-caption]')
   }
 
-  /** The cluster or the selection of either side. */
-  get details(): Locator {
-    return this.region.getByRole('complementary', { name: this.word('details') })
+  /** The sentence about the marked difference. */
+  get difference(): Locator {
+    return this.region.getByRole('region', { name: this.word('differences') }).getByRole('status')
   }
 
-  /** The radio button that selects the side of the details. */
-  detailsOf(side: 'left' | 'right'): Locator {
-    return this.region
-      .getByRole('radiogroup', { name: this.word('detailsOf') })
-      .getByRole('radio', { name: this.word(side), exact: true })
+  /** The cluster or the selection of one side. */
+  details(side: 'left' | 'right'): Locator {
+    return this.region.getByRole('complementary', { name: this.word('details', { side: this.word(side) }) })
   }
 
-  /** The difference at the cursor. */
-  get here(): Locator {
-    return this.region.getByRole('region', { name: this.word('list') }).locator('[aria-current=step]')
-  }
-
-  caption(side: 'left' | 'right'): Locator {
-    return this.mesoscope.caption.and(this.region.getByRole('region', { name: `(${this.word(side)})` }))
-  }
-
-  button(key: Key): Locator {
-    return this.region.getByRole('button', { name: this.word(key), exact: true })
+  button(key: Key, params = {}): Locator {
+    return this.region.getByRole('button', { name: this.word(key, params), exact: true })
   }
 }

@@ -15,7 +15,10 @@ export const agents = (...cpus: number[]): object[] =>
   cpus.map((count, k) => ({ id: `agent-${k + 1}`, resources: `cpus:${count};mem:4096;ports:[31000-31005]` }))
 
 /** The end of a run of Marathon on one agent, with an app of one instance and `actions`. */
-export function marathonRun(actions: readonly object[] = [], more: object = {}): TraceMoment & { document: ScenarioDocument } {
+export function marathonRun(
+  actions: readonly object[] = [],
+  more: object = {},
+): TraceMoment & { document: ScenarioDocument } {
   const document = {
     version: 1,
     agents: agents(4),

@@ -1,8 +1,8 @@
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
+import { samePrefix } from '#model/scenario/edit.ts'
 import { describe, expect, it } from 'vitest'
 import { diagramOf } from '../diagram/diagram.ts'
-import type { TraceMoment } from '../trace/moment.ts'
 import { DEFAULT_VIEW, type ViewOptions } from '../view.ts'
 import { type Both, both, isSameOutcome, pairChapters } from './chapters.ts'
 import { LOSE_UPDATE, marathonRun, submit } from './compare.fixture.ts'
@@ -12,14 +12,14 @@ import { editsBetween } from './edits.ts'
 const words = makeWords('en', en)
 const plain = marathonRun()
 
-function compared(moments: Both<TraceMoment>, view: Partial<ViewOptions>) {
+function compared(moments: Both<typeof plain>, view: Partial<ViewOptions>) {
   const runs = both((side) => {
     const { trace, scenario } = moments[side]
     const diagram = diagramOf(trace, scenario, { ...DEFAULT_VIEW, follow: { kind: 'all' }, ...view }, words)
     return { ...moments[side], diagram }
   })
   const pairs = pairChapters(both((side) => runs[side].diagram.chaptersAt(runs[side].ordinal)))
-  return { pairs, ...differencesOf(runs, pairs) }
+  return { pairs, ...differencesOf(runs, pairs, samePrefix(runs.left.document, runs.right.document)) }
 }
 
 const VIEWS: readonly Partial<ViewOptions>[] = [

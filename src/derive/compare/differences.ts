@@ -98,8 +98,15 @@ function differencesIn(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): r
   return found
 }
 
-/** Chapters whose outcomes differ are compared first, so that they are within the limit. */
-export function differencesOf(runs: Both<ComparedRun>, pairs: readonly ChapterPair[]): Differences {
+/**
+ * Chapters whose outcomes differ are compared first, so that they are within the limit. `sameUntilMs`: up to this time
+ * the runs are equal, although later events can fold their rows differently.
+ */
+export function differencesOf(
+  runs: Both<ComparedRun>,
+  pairs: readonly ChapterPair[],
+  sameUntilMs: number,
+): Differences {
   const list: Difference[] = []
   let budget = MAX_ROWS.run
   let isComplete = true
@@ -116,7 +123,7 @@ export function differencesOf(runs: Both<ComparedRun>, pairs: readonly ChapterPa
     })
     isComplete &&= count <= MAX_ROWS.chapter
     budget -= Math.min(count, MAX_ROWS.chapter) + 1
-    list.push(...differencesIn(pair, rows))
+    list.push(...differencesIn(pair, rows).filter(({ atMs }) => atMs >= sameUntilMs))
   }
   return { list: list.sort((a, b) => a.atMs - b.atMs), isComplete }
 }

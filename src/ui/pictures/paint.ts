@@ -194,4 +194,3 @@ function groundOf(element: Element): string {
   }
   return 'white'
 }
-

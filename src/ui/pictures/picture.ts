@@ -15,7 +15,10 @@ const CAPTION_GAP_PX = 12
 export function pictureOf(roots: readonly HTMLElement[], caption: HTMLElement | null = null): Picture {
   let left = caption ? caption.offsetWidth + 2 * CAPTION_GAP_PX : 0
   const width = roots.reduce((sum, root) => sum + root.offsetWidth, left)
-  const height = Math.max(...roots.map((root) => root.offsetHeight), caption ? caption.offsetHeight + 2 * CAPTION_GAP_PX : 0)
+  const height = Math.max(
+    ...roots.map((root) => root.offsetHeight),
+    caption ? caption.offsetHeight + 2 * CAPTION_GAP_PX : 0,
+  )
   const picture = blank(width, height, roots[0] as HTMLElement)
   const paintAt = (element: HTMLElement, x: number, y: number): void =>
     painted(element, originOf(element), picture.appendChild(made('g', { transform: `translate(${x},${y})` })))

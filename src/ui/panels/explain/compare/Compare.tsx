@@ -93,14 +93,22 @@ function Runs(props: Props): ReactNode {
   const runOf = (side: SideName): ReactNode => (
     <Side {...{ side, ids, comparison, navigation }}>
       {isPhone ? (
-        <Segmented label={t('side')} value={active} options={SIDES} nameOf={(one) => t(one)} onChange={(one) => comparing.setState({ side: one })} />
+        <Segmented
+          label={t('side')}
+          value={active}
+          options={SIDES}
+          nameOf={(one) => t(one)}
+          onChange={(one) => comparing.setState({ side: one })}
+        />
       ) : null}
       {side === 'right' ? (
         <Button variant="bare" aria-label={t('swap')} data-tip={t('swap')} onClick={() => workIn(apps.left, ids.right)}>
           ⇄
         </Button>
       ) : null}
-      {side === 'right' || isPhone ? <IconButton icon="cross" label={t('stop')} chord={chord} onClick={() => compareWith(null)} /> : null}
+      {side === 'right' || isPhone ? (
+        <IconButton icon="cross" label={t('stop')} chord={chord} onClick={() => compareWith(null)} />
+      ) : null}
     </Side>
   )
   return (
@@ -145,7 +153,11 @@ function Compared({ left, right }: Both<string>): ReactNode {
   const comparison = useComparison(ids)
   return (
     <section className={styles.compare} aria-label={t('title')} aria-busy={comparison === null}>
-      {comparison ? <Runs {...{ ids, apps, comparison }} /> : <output className={styles.working}>{t('working')}</output>}
+      {comparison ? (
+        <Runs {...{ ids, apps, comparison }} />
+      ) : (
+        <output className={styles.working}>{t('working')}</output>
+      )}
     </section>
   )
 }

@@ -49,7 +49,12 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
   const otherSide = side === 'left' ? 'right' : 'left'
   const activate = (): void => comparing.setState({ side })
   return (
-    <section className={styles.side} aria-label={t('name', { side: t(side), name })} onPointerDownCapture={activate} onFocusCapture={activate}>
+    <section
+      className={styles.side}
+      aria-label={t('name', { side: t(side), name })}
+      onPointerDownCapture={activate}
+      onFocusCapture={activate}
+    >
       <header>
         <b>{t(side)}</b>
         {side === 'left' ? <span>{name}</span> : <BranchPicker ids={ids} />}

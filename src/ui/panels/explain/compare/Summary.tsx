@@ -19,18 +19,21 @@ export function Outcomes({ comparison: { runs, outcomes, edits } }: { readonly c
   const { headline, paragraphs } = useMemo(() => summaryOf(words, runs, outcomes), [words, runs, outcomes])
   return (
     <div data-caption>
-<div className={styles.outcomes} aria-live="polite">
-      <h2>{headline}</h2>
-      {paragraphs.map((text) => (
-        <p key={text}>{text}</p>
-      ))}
-      <p>{editText(words, edits)}</p>
-</div>
+      <div className={styles.outcomes} aria-live="polite">
+        <h2>{headline}</h2>
+        {paragraphs.map((text) => (
+          <p key={text}>{text}</p>
+        ))}
+        <p>{editText(words, edits)}</p>
+      </div>
     </div>
   )
 }
 
-export function DifferenceSteps(props: { readonly comparison: Comparison; readonly navigation: Navigation }): ReactNode {
+export function DifferenceSteps(props: {
+  readonly comparison: Comparison
+  readonly navigation: Navigation
+}): ReactNode {
   const words = useWords(COMPARE_TEXTS)
   const { t } = words
   const { list, isComplete } = props.comparison.differences

@@ -83,7 +83,10 @@ export function summaryOf(words: CompareWords, moments: Both<TraceMoment>, outco
   const { t, gap } = words
   const differing = outcomes.workloads.filter(({ aspect }) => aspect !== null)
   const names = (some: readonly WorkloadComparison[]) => ({
-    names: namesOf(words, some.map(({ workload }) => workloadName(workload))),
+    names: namesOf(
+      words,
+      some.map(({ workload }) => workloadName(workload)),
+    ),
     count: some.length,
   })
   const [same, untold] = [outcomes.workloads.slice(differing.length), differing.slice(MAX_TOLD)]
@@ -122,9 +125,12 @@ export function editText(words: CompareWords, edits: Edits): string {
 
 export function differenceText({ t, seconds, gap }: CompareWords, difference: Difference): string {
   const { left, right, isMoved } = difference
-  if (left && right && isMoved) return t('row.moved', { what: left.text, a: seconds(left.atMs), b: seconds(right.atMs) })
+  if (left && right && isMoved)
+    return t('row.moved', { what: left.text, a: seconds(left.atMs), b: seconds(right.atMs) })
   return SIDES.flatMap((side) => {
     const row = difference[side]
-    return row ? t(left && right ? 'row.changed' : 'row.only', { side: t(side), what: row.text, s: seconds(row.atMs) }) : []
+    return row
+      ? t(left && right ? 'row.changed' : 'row.only', { side: t(side), what: row.text, s: seconds(row.atMs) })
+      : []
   }).join(gap)
 }

@@ -5,6 +5,7 @@ import { type Edits, editsBetween } from '#derive/compare/edits.ts'
 import { type Outcomes, outcomesOf } from '#derive/compare/outcomes.ts'
 import { diagramOf } from '#derive/diagram/diagram.ts'
 import type { ViewOptions } from '#derive/view.ts'
+import { samePrefix } from '#model/scenario/edit.ts'
 import type { App } from '#store/app.ts'
 import { comparing } from '#store/compare/comparing.ts'
 import type { Branch, Session } from '#store/session/session.ts'
@@ -29,7 +30,8 @@ const SETTLE_MS = 55_000
 /** A run that has not advanced for this long, in real time, is compared as far as it is. */
 const STALLED_MS = 1500
 
-const branchesOf = ({ branches }: Session, ids: Both<string>): Both<Branch> => both((side) => branches[ids[side]] as Branch)
+const branchesOf = ({ branches }: Session, ids: Both<string>): Both<Branch> =>
+  both((side) => branches[ids[side]] as Branch)
 
 const endOf = ({ halted, trace, aheadMs }: Branch): number => (halted ? (trace.at[trace.count - 1] ?? 0) : aheadMs)
 
@@ -113,7 +115,8 @@ export function useComparison(ids: Both<string>): Comparison | null {
     })
     const outcomes = outcomesOf(runs)
     const pairs = pairChapters(both((side) => runs[side].diagram.chaptersAt(runs[side].ordinal)))
-    const [edits, differences] = [editsBetween(left.document, right.document), differencesOf(runs, pairs)]
+    const edits = editsBetween(left.document, right.document)
+    const differences = differencesOf(runs, pairs, samePrefix(left.document, right.document))
     return { runs, untilMs, view, edits, outcomes, pairs, lead: leadOf(pairs, outcomes), differences }
   }, [left, right, untilMs, chosenView, words])
 }

@@ -47,7 +47,9 @@ export function useThumbnails(shown: readonly ShownRun[]): ReadonlyMap<HitFound,
       const trace = await runs.current?.run(document)
       if (!trace || !read.ok) return
       const ordinal = Math.min(hit.position.ordinal, trace.count - 1)
-      setMoments((before) => new Map(before).set(hit, { trace, scenario: read.value.scenario, ordinal, at: hit.position.at }))
+      setMoments((before) =>
+        new Map(before).set(hit, { trace, scenario: read.value.scenario, ordinal, at: hit.position.at }),
+      )
     }
     const free = Math.max(0, MAX_THUMBNAILS - begun.current.size)
     for (const one of shown.filter(({ hit }) => !begun.current.has(hit)).slice(0, free)) {

@@ -88,7 +88,9 @@ export function inspectedAt(session: Session, words: Words, cursor: number): Ins
   const end = fate >= 0 ? recordAt(trace, fate) : null
   const lost = end?.type === 'lost' ? end.why : null
   const cause = causeOf(trace, head)
-  const changes = (messages.includes(head) ? messages : [head]).flatMap((i) => (trace.typeOf(i) === 'state' ? [i] : statesCausedBy(trace, branch.scenario, i)))
+  const changes = (messages.includes(head) ? messages : [head]).flatMap((i) =>
+    trace.typeOf(i) === 'state' ? [i] : statesCausedBy(trace, branch.scenario, i),
+  )
   return {
     record,
     look,
