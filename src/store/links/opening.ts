@@ -107,7 +107,9 @@ export async function openLink(opener: Opener, fragment: string, visit: Visit): 
     await openFirst(opener)
     return visit.plays ? playFromStart(opener) : undefined
   }
-  const [{ decoded }] = await Promise.all([loadCodec(), loadBuiltIn()])
+  // A link with its own scenario needs no built-in one, unless stored work that is based on one is restored.
+  const needsBuiltIn = !fragment.startsWith('#/d/') || opener.persistence.mayHold()
+  const [{ decoded }] = await Promise.all([loadCodec(), needsBuiltIn && loadBuiltIn()])
   const link = await decoded(fragment)
   for (const { code, about, issues, cause } of link.problems) {
     const details = issues ? { details: issues } : {}

@@ -40,17 +40,24 @@ const preload = ([rel, href]) => {
   document.head.append(link)
   return new Promise((resolve) => link.addEventListener('load', resolve))
 }
-if (opens === 'lab') void FILES.dictionaries[language].map(preload)
-// The worker finds its files in the browser's cache, and saves the round trip between them.
-const store = (href) =>
-  fetch(href)
-    .then((response) => response.blob())
-    .catch(() => null)
-const loadNext = () => (opens === 'lab' ? FILES[view].map(preload) : FILES.worker.map(store))
-// The next files are requested when one is left: on a slow network the page then starts while they load.
-let missing = FILES[opens].length
-for (const loaded of FILES[opens].map(preload)) void loaded.then(() => (missing -= 1) === 1 && loadNext())
 // A built-in scenario without changes starts with records from the build, unless the worker is stored for offline use.
 const id = /^#\/s\/([\w-]+)(?:[?&](?:v|view|lang)=\w+)*$/.exec(location.hash)?.[1]
-if (Object.hasOwn(FILES.runs, id) && view === 'overview' && !navigator.serviceWorker?.controller)
-  dataset.firstRecords = FILES.runs[id]
+const hasRecords = Object.hasOwn(FILES.runs, id) && view === 'overview' && !navigator.serviceWorker?.controller
+if (hasRecords) dataset.firstRecords = FILES.runs[id]
+const labFiles = [
+  ...FILES.lab,
+  ...FILES.dictionaries[language],
+  ...(location.hash.startsWith('#/d/') ? [] : FILES.scenarios),
+]
+const firstFiles = opens === 'lab' ? labFiles : FILES.story
+// The worker finds its files in the browser's cache, and saves the round trip between them.
+const store = (href) =>
+  fetch(href, { priority: 'low' })
+    .then((response) => response.blob())
+    .catch(() => null)
+const loadWorker = () => FILES.worker.filter((file) => !firstFiles.some(([, href]) => href === file)).map(store)
+const loadNext = () => (opens === 'lab' ? FILES[view].map(preload) : loadWorker())
+// The next files are requested when one is left: on a slow network the page then starts while they load.
+let missing = firstFiles.length
+for (const loaded of firstFiles.map(preload)) void loaded.then(() => (missing -= 1) === 1 && loadNext())
+if (opens === 'lab' && !hasRecords) void loadWorker()

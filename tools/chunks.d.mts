@@ -1,0 +1,7 @@
+import type { Plugin, ResolveModulePreloadDependenciesFn } from 'vite'
+
+export declare const CHUNKS: { name: string | ((id: string) => string | null); test?: RegExp; priority: number }[]
+
+export declare const preloadsOf: ResolveModulePreloadDependenciesFn
+
+export declare function sharedWorker(): Plugin

@@ -1,0 +1,108 @@
+// Divides the page into few, large files: small files compress worse, and each costs a round trip. The simulator's
+// worker is part of the same build, so that the code which it shares with the page is downloaded once. Used by
+// vite.config.ts.
+import path from 'node:path'
+
+const STORY = /\/src\/story\.ts$/
+const LAB = /\/src\/main\.tsx$/
+/** The codec of links, which the lab imports on demand. */
+const LINK = /\/src\/store\/links\/link\.ts$/
+/** The two views of the lab; a link needs only one of them. */
+const OVERVIEW = /\/src\/ui\/overview\/Overview\.tsx$/
+const DETAILED = /\/src\/ui\/shell\/DetailedDiagram\.tsx$/
+/** What follows the view at every visit: the timeline, the cluster on a phone, the panels in a wide window, and saving. */
+const TIMELINE = /\/src\/ui\/timeline\/Timeline\.tsx$/
+const STRIP = /\/ClusterStrip\.tsx$/
+const PANELS = /\/src\/ui\/.*\/(Apps|NewApp|ClusterColumn|BreakMenu)\.tsx$/
+const SAVING = /\/src\/store\/.*\/(addressBar|autosave|workspaceStore|indexedDb|offline)\.ts$/
+/** Later parts of the lab that share a module with the story, and must not load the rest of it. */
+const SHARING = /\/DropPlace\.tsx$|\/locales\/\w+\/index\.ts$/
+const SCENARIOS = /\/src\/content\/scenarios\/index\.ts$/
+const PAGE = /\/src\/start\.ts$/
+const SIMULATOR = /\/src\/worker\/host\.ts$/
+/** Small modules that are kept separate from the page's chunks: those of start.ts, and the list of loaded texts. */
+const BEFORE = /\/src\/simulator\.ts$|preload-helper|virtual:first-texts/
+/**
+ * D3's index imports all its modules, so each entry would seem to need those that any part of the page uses. The
+ * bundler adds the ones that a chunk really uses as its dependencies.
+ */
+const D3 = /\/node_modules\/(d3|d3-[\w-]+|internmap|delaunator|robust-predicates)\//
+
+/** Whether an entry imports a module, directly or indirectly. `isLazy`: `import()` counts too. */
+function isPartOf(entry, id, build, isLazy) {
+  const seen = new Set([id])
+  for (const module of seen) {
+    if (entry.test(module)) return true
+    const { importers = [], dynamicImporters = [] } = build.getModuleInfo(module) ?? {}
+    for (const importer of isLazy ? [...importers, ...dynamicImporters] : importers) seen.add(importer)
+  }
+  return false
+}
+
+const either = (entries) => new RegExp(entries.map(({ source }) => source).join('|'))
+/** The modules that one of the entries needs at once. */
+const neededBy = (...entries) => {
+  const entry = either(entries)
+  return (id, build) => isPartOf(entry, id, build, false)
+}
+/** The modules that an entry needs at once or later. */
+const usedBy = (entry) => (id, build) => isPartOf(entry, id, build, true)
+
+/** A chunk of the modules that meet all conditions. No file may import the worker's entry: Safari would run it twice. */
+function chunk(name, ...conditions) {
+  const isIn = (id, build) => !D3.test(id) && !SIMULATOR.test(id) && conditions.every((holds) => holds(id, build))
+  return { name: (id, build) => (isIn(id, build) ? name : null) }
+}
+
+const [inLab, inView, inWorker] = [neededBy(LAB, LINK), neededBy(OVERVIEW), neededBy(SIMULATOR)]
+const AFTER_VIEW = [TIMELINE, STRIP, PANELS, SAVING]
+
+/**
+ * Groups for `codeSplitting`: earlier ones take their modules first. Whatever the worker uses comes first, so that no
+ * file that it imports touches the DOM.
+ */
+export const CHUNKS = [
+  { name: 'start', test: BEFORE },
+  chunk('base', usedBy(SIMULATOR), neededBy(STORY)),
+  chunk('model', usedBy(SIMULATOR), (id, build) => inLab(id, build) || (inWorker(id, build) && inView(id, build))),
+  chunk('appModel', neededBy(SIMULATOR), usedBy(PAGE)),
+  chunk('workerCore', neededBy(SIMULATOR)),
+  chunk('history', usedBy(SIMULATOR), neededBy(OVERVIEW)),
+  chunk('panelModel', usedBy(SIMULATOR), neededBy(DETAILED, ...AFTER_VIEW)),
+  chunk('common', neededBy(STORY), neededBy(LAB, LINK, OVERVIEW, DETAILED, SHARING, SCENARIOS, ...AFTER_VIEW)),
+  chunk('story', neededBy(STORY)),
+  { name: 'react', test: /\/node_modules\/(react|react-dom|scheduler)\// },
+  chunk('first', neededBy(LAB, LINK)),
+  chunk('scenarios', neededBy(SCENARIOS)),
+  chunk('views', neededBy(OVERVIEW, TIMELINE), neededBy(DETAILED)),
+  chunk('widgets', neededBy(STRIP, PANELS), neededBy(DETAILED)),
+  chunk('detailed', neededBy(DETAILED)),
+  chunk('overview', neededBy(OVERVIEW)),
+  chunk('timeline', neededBy(TIMELINE)),
+  chunk('saving', neededBy(SAVING)),
+  chunk('strip', neededBy(STRIP)),
+  chunk('panels', neededBy(PANELS)),
+].map((group, place, all) => ({ ...group, priority: all.length - place }))
+
+/** Vite preloads the files of an `import()` with `<link>` elements, which a worker cannot create. */
+export function preloadsOf(_file, dependencies, { hostId }) {
+  return /\/(host|workerCore|questions)-/.test(hostId) ? [] : dependencies
+}
+
+/** Builds the simulator's worker as an entry of the page's build. Vite would give it a build of its own. */
+export function sharedWorker() {
+  return {
+    name: 'shared-worker',
+    apply: 'build',
+    enforce: 'pre',
+    transform: {
+      filter: { id: /\/src\/simulator\.ts$/ },
+      handler(code, id) {
+        const entry = path.join(path.dirname(id), 'worker/host.ts')
+        const file = this.emitFile({ type: 'chunk', id: entry, name: 'host', preserveSignature: 'strict' })
+        const url = `import.meta.ROLLUP_FILE_URL_${file}`
+        return { code: code.replace("new URL('./worker/host.ts', import.meta.url)", url), map: null }
+      },
+    },
+  }
+}
